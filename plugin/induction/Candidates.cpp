@@ -21,7 +21,7 @@ struct CandidateTranslator {
   const Region &R;
   CutPoint P;
   const std::string Saved; ///< The flag that is set once the copies are saved.
-  Changes &Known;
+  LoopModSet &Known;
   SketchEmitter &Emitter;
   const ASTContext &Context;
   std::string Problem = {};
@@ -73,8 +73,8 @@ struct CandidateTranslator {
       Problem = "there is no '" + E.Text + "' at " + P.where();
     } else if (const auto *V = dyn_cast_or_null<VarDecl>(named(E));
                V &&
-               (Known.isAny(V) || V->getType().isVolatileQualified() ||
-                (!V->getType()->isArithmeticType() && Known.leadsToAny(V)))) {
+               (Known.isUntracked(V) || V->getType().isVolatileQualified() ||
+                (!V->getType()->isArithmeticType() && Known.reachesUntracked(V)))) {
       Problem = "'" + E.Text + "' is not followed through the loops";
     } else {
       for (const auto &Operand : E.Operands)
@@ -162,7 +162,7 @@ struct CandidateTranslator {
 } // namespace
 
 llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
-                         MutableArrayRef<CutPoint> Places, Changes &Known,
+                         MutableArrayRef<CutPoint> Places, LoopModSet &Known,
                          SketchEmitter &Emitter, const ASTContext &Context) {
   SmallVector<StringRef, 8> Parts;
   if (!llvm::Regex("^((([^:]*):)?([0-9]+): *)?(ranking-function|invariant) +(.+)$")

@@ -34,7 +34,7 @@ void ExprEditor::replace(const Expr *E, const Code &New) {
 }
 
 bool ExprEditor::isAny(const Expr *E) {
-  return Known.isAny(E) && !(Emitter.KeepsMemory && !Changes::named(E) &&
+  return Known.isUntracked(E) && !(Emitter.KeepsMemory && !LoopModSet::named(E) &&
                              !E->getType().isVolatileQualified());
 }
 
@@ -45,8 +45,8 @@ Code ExprEditor::simple(const Expr *LValue) {
       break;
     E = M->getBase()->IgnoreParens();
   }
-  const VarDecl *P = Changes::pointerOfCell(E);
-  return !isa<DeclRefExpr>(E) && (!P || Known.isAny(P)) ? Code()
+  const VarDecl *P = LoopModSet::pointerOfCell(E);
+  return !isa<DeclRefExpr>(E) && (!P || Known.isUntracked(P)) ? Code()
                                                         : written(LValue);
 }
 
@@ -215,7 +215,7 @@ void HavocRewriter::arithmetic(const BinaryOperator *B) {
 
 void HavocRewriter::assignment(const BinaryOperator *B) {
   const Expr *Left = B->getLHS(), *Right = B->getRHS();
-  if (Known.isAny(Left) && !Emitter.KeepsMemory) {
+  if (Known.isUntracked(Left) && !Emitter.KeepsMemory) {
     value(Right);
     if (const Code Link = linkOf(Left, Text.of(Right)); !Link.empty())
       return Text.replace(B, Link);
@@ -244,7 +244,7 @@ void HavocRewriter::assignment(const BinaryOperator *B) {
 
 void HavocRewriter::step(const UnaryOperator *U) {
   const Expr *Sub = U->getSubExpr();
-  if (Known.isAny(Sub) && !Emitter.KeepsMemory)
+  if (Known.isUntracked(Sub) && !Emitter.KeepsMemory)
     return Text.replace(U, nondetFor(Sub));
   place(Sub);
   QualType T = Sub->getType();
@@ -286,7 +286,7 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call, const FunctionDecl
   StringRef Name = F.getIdentifier() ? F.getName() : "";
   StringRef Plain = Name;
   Plain.consume_front("__builtin_");
-  const External What = effectOutside(F);
+  const External What = externalEffectOf(F);
   Codes New;
   auto End = [&](const Code &Last) {
     Text.replace(Call, c::parens(c::list({c::list(New), Last})));
@@ -338,7 +338,7 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call, const FunctionDecl
     return;
   if (Plain == "unreachable" || Plain == "trap")
     return End(Stop);
-  if (Emitter.Links && What == External::Allocates && Known.isAnyBlock(Call)) {
+  if (Emitter.Links && What == External::Allocates && Known.allocatesUntracked(Call)) {
     for (const Expr *Argument : Call->arguments())
       New.push_back(effect(Argument));
     return End("__transver_new()");
@@ -351,7 +351,7 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call, const FunctionDecl
     return;
   }
   if (Plain == "abs" || Plain == "labs" || Plain == "llabs" ||
-      (What == External::Allocates && Changes::keepsCall(F))) {
+      (What == External::Allocates && LoopModSet::keepsCall(F))) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
     if (const Expr *Count =
@@ -373,8 +373,8 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call, const FunctionDecl
                       What == External::CopiesText;
   for (const Expr *Argument : Call->arguments()) {
     New.push_back(effect(Argument));
-    const Expr *Given = Writes ? Changes::givenAway(Argument) : nullptr;
-    if (Given && !Known.isAny(Given))
+    const Expr *Given = Writes ? LoopModSet::variablePassedByAddress(Argument) : nullptr;
+    if (Given && !Known.isUntracked(Given))
       New.push_back(
           Emitter.havoc(Text.written(Given), Given->getType(), Context));
   }

@@ -89,7 +89,7 @@ private:
 class ExprEditor {
 public:
   ExprEditor(clang::ASTContext &Context, const TokenBuffer &Tokens,
-              Ranges &RangeOf, EditSet &Edits, Changes &Known, SketchEmitter &Emitter)
+              Ranges &RangeOf, EditSet &Edits, LoopModSet &Known, SketchEmitter &Emitter)
       : Context(Context), Tokens(Tokens), RangeOf(RangeOf), Edits(Edits),
         Known(Known), Emitter(Emitter) {}
 
@@ -119,7 +119,7 @@ private:
   const TokenBuffer &Tokens;
   Ranges &RangeOf;
   EditSet &Edits;
-  Changes &Known;
+  LoopModSet &Known;
   SketchEmitter &Emitter;
 };
 
@@ -148,7 +148,7 @@ private:
 /// Traverses function bodies and replaces accesses to untracked objects.
 class HavocRewriter {
 public:
-  HavocRewriter(ExprEditor &Text, UnitCFAs &Unit, Changes &Known, const Links &Order,
+  HavocRewriter(ExprEditor &Text, UnitCFAs &Unit, LoopModSet &Known, const Links &Order,
          SketchEmitter &Emitter)
       : Text(Text), Context(Unit.Context), Unit(Unit), Known(Known),
         Order(Order), Emitter(Emitter), Ends(Unit, Text) {}
@@ -189,7 +189,7 @@ private:
   ExprEditor &Text;
   clang::ASTContext &Context;
   UnitCFAs &Unit;
-  Changes &Known;
+  LoopModSet &Known;
   const Links &Order;
   SketchEmitter &Emitter;
   TrapChecker Ends;

@@ -18,7 +18,7 @@ const RecordDecl *recordOf(QualType T) {
 bool calls(const Expr *E, External What) {
   const auto *Call = dyn_cast<CallExpr>(E->IgnoreParens());
   const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-  return F && !F->hasBody() && effectOutside(*F) == What;
+  return F && !F->hasBody() && externalEffectOf(*F) == What;
 }
 
 /// Finds the members that point to structs, and excludes those that may be
@@ -109,7 +109,7 @@ void Finder::walk(const Stmt *S) {
       return walk(Call->getArg(0)->IgnoreParenCasts());
     const FunctionDecl *F = Call->getDirectCallee();
     if (F && !F->hasBody()) {
-      External What = effectOutside(*F);
+      External What = externalEffectOf(*F);
       if (What == External::Stateful || What == External::Fills ||
           What == External::Resizes || What == External::CopiesText)
         for (const Expr *Argument : Call->arguments()) {
@@ -129,7 +129,7 @@ void Finder::walk(const Stmt *S) {
 
 } // namespace
 
-Links::Links(UnitCFAs &Unit, const Changes &Known) {
+Links::Links(UnitCFAs &Unit, const LoopModSet &Known) {
   Finder Found;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (Known.isReached(I))

@@ -24,7 +24,7 @@ namespace transver {
 
 class Links {
 public:
-  Links(UnitCFAs &Unit, const Changes &Known);
+  Links(UnitCFAs &Unit, const LoopModSet &Known);
 
   /// Returns the index in members() of the member that the lvalue \p E
   /// accesses, or -1.

@@ -59,9 +59,9 @@ struct LongArrays : Visitor {
 /// Finds integer-to-pointer conversions, and VLA sizes inside types, which the
 /// rewriter does not visit.
 struct HiddenEffects : Visitor {
-  explicit HiddenEffects(Changes &Known) : Known(Known) {}
+  explicit HiddenEffects(LoopModSet &Known) : Known(Known) {}
 
-  Changes &Known;
+  LoopModSet &Known;
   bool PointersAreNumbers = false;
   /// A VLA size that would have to be rewritten, or null.
   const Expr *Length = nullptr;
@@ -128,7 +128,7 @@ struct HiddenEffects : Visitor {
     const auto *E = dyn_cast<Expr>(S);
     if (!E || isa<CallExpr>(S) || (B && B->isAssignmentOp()) ||
         (U && U->isIncrementDecrementOp()) ||
-        (Reads && E->isLValue() && (!Changes::named(E) || Known.isAny(E))))
+        (Reads && E->isLValue() && (!LoopModSet::named(E) || Known.isUntracked(E))))
       return false;
     return forEachChild(
         S, [&](const Stmt *Child) { return isPlain(Child, Reads); });
@@ -147,10 +147,10 @@ public:
 
 private:
   void refuse(const std::string &Why, SourceLocation At);
-  void configureEmitter(Changes &Known);
+  void configureEmitter(LoopModSet &Known);
   Code havocOf(const Region &R);
   void addPlaces(const Region &R, const Terms &Collected);
-  void addCandidates(Changes &Known);
+  void addCandidates(LoopModSet &Known);
   void hideLengths();
   void writeLoop(unsigned I);
   void writeLabel(unsigned I);
@@ -382,7 +382,7 @@ void Writer::addPlaces(const Region &R, const Terms &Collected) {
   RegionOf.push_back(nullptr);
 }
 
-void Writer::addCandidates(Changes &Known) {
+void Writer::addCandidates(LoopModSet &Known) {
   DiagnosticsEngine &Diags = Context.getDiagnostics();
   for (const std::string &Each : Opts.Candidates)
     if (llvm::Error E =
@@ -411,7 +411,7 @@ void Writer::hideLengths() {
             hole(Written.getTypePtr()->getSize().getZExtValue(), Hole::Length));
 }
 
-void Writer::configureEmitter(Changes &Known) {
+void Writer::configureEmitter(LoopModSet &Known) {
   K.ChecksReachability = Emitter.ForSafety = Opts.Woven.ChecksReachability;
   K.ChecksTermination = Emitter.ForTermination = Opts.Woven.ChecksTermination;
   Emitter.ForSearch = Opts.LoopAbstraction != LoopAbstractionKind::Induction;
@@ -421,7 +421,7 @@ void Writer::configureEmitter(Changes &Known) {
       !Context.getTranslationUnitDecl()
            ->lookup(DeclarationName(&Context.Idents.get(ValidMemory)))
            .empty();
-  Emitter.KeepsMemory = Emitter.TestsValidity && Known.leavesMemory();
+  Emitter.KeepsMemory = Emitter.TestsValidity && Known.preservesMemory();
   Emitter.HasIndex = Emitter.ForSafety && Opts.LoopAbstraction == LoopAbstractionKind::Exact;
   // With ungetc, a finite input can be read forever.
   const auto IsUngetc = [&](const UnitCFAs::Function &F) {
@@ -437,7 +437,7 @@ void Writer::configureEmitter(Changes &Known) {
 void Writer::run() {
   if (!Unit.HasMain)
     return refuse("the program has no main here", {});
-  if (Unit.calls().anyOrder() || Unit.HasExitHandlers)
+  if (Unit.calls().hasUnknownCallOrder() || Unit.HasExitHandlers)
     return refuse("functions run that nobody calls (threads, handlers, what "
                   "runs before or after main)",
                   {});
@@ -446,7 +446,7 @@ void Writer::run() {
     return refuse(Pointers.Problem, Pointers.ProblemAt);
   // For generic verifiers, plugin/lower enforces the evaluation order instead.
   if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
-    if (const std::vector<LateRead> Late = findLateReads(Unit, &Pointers);
+    if (const std::vector<EvalOrderHazard> Late = findEvalOrderHazards(Unit, &Pointers);
         !Late.empty())
       return refuse("an operand changes what is read before it",
                     Late[0].E->getExprLoc());
@@ -456,7 +456,7 @@ void Writer::run() {
     if (Each.Altogether <= MaxUnwoundIterations && Each.HasConstantLimit &&
         !isModelCode(*Each.Function) && Opts.Candidates.empty())
       Short.push_back(Each.Where);
-  Changes Known(Unit, Pointers, IsExact, IsExact ? Short : decltype(Short)());
+  LoopModSet Known(Unit, Pointers, IsExact, IsExact ? Short : decltype(Short)());
   K.Rounds = IsExact && !Short.empty() ? MaxUnwoundIterations : 0;
   HiddenEffects Odd(Known);
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
@@ -489,9 +489,9 @@ void Writer::run() {
     return refuse("the program may be ended from outside", {});
   // Confirming a recurrent set by execution identifies the loop by its line,
   // which requires a single entry.
-  if (Emitter.ForRecurrentSet && !Known.LeftAlone.empty())
+  if (Emitter.ForRecurrentSet && !Known.UnabstractedLoops.empty())
     return refuse("a loop is entered in the middle",
-                  Known.LeftAlone[0]->getBeginLoc());
+                  Known.UnabstractedLoops[0]->getBeginLoc());
   if (Emitter.ForSearch && !Emitter.TestsValidity && !Emitter.ForRecurrentSet)
     hideLengths();
 

@@ -54,7 +54,7 @@ Code TermSpeller::spellPlace(const Expr *E) {
   const auto Value = [&](const Expr *Of) { return spell(Of, /*Marks=*/false); };
   if (const auto *Paren = dyn_cast<ParenExpr>(E))
     return whole("($0)", spellPlace(Paren->getSubExpr()));
-  if (Known.isAny(E))
+  if (Known.isUntracked(E))
     return {};
   if (const VarDecl *V = variableIn(E)) {
     const auto IsIt = [&](const VarDecl *Each) {
@@ -64,9 +64,9 @@ Code TermSpeller::spellPlace(const Expr *E) {
         llvm::any_of(R.Variables, IsIt) || llvm::any_of(R.Arrays, IsIt);
     return R.sees(V) ? V->getNameAsString() : "";
   }
-  if (const VarDecl *Pointer = Changes::pointerOfCell(E))
+  if (const VarDecl *Pointer = LoopModSet::pointerOfCell(E))
     SawChange |= llvm::any_of(R.Cells, [&](const Expr *Cell) {
-      return Changes::pointerOfCell(Cell) == Pointer;
+      return LoopModSet::pointerOfCell(Cell) == Pointer;
     });
   if (const auto *M = dyn_cast<MemberExpr>(E))
     return whole(M->isArrow() ? "$0->$1" : "$0.$1",

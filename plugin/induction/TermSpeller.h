@@ -16,7 +16,7 @@ namespace transver {
 
 class TermSpeller {
 public:
-  TermSpeller(clang::ASTContext &Context, Changes &Known, const Region &R)
+  TermSpeller(clang::ASTContext &Context, LoopModSet &Known, const Region &R)
       : Context(Context), Known(Known), R(R) {}
 
   /// Returns \p E as a template, or empty code if it cannot be evaluated at the
@@ -37,7 +37,7 @@ private:
   Code spellConstant(const clang::Expr *E) const;
 
   clang::ASTContext &Context;
-  Changes &Known;
+  LoopModSet &Known;
   const Region &R;
 };
 

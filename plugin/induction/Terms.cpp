@@ -63,15 +63,15 @@ void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
     if (const Expr *Target = Child && !isa<Expr>(S) && Child != conditionOf(S)
                                  ? targetOf(Child)
                                  : nullptr) {
-      const VarDecl *Cell = Changes::pointerOfCell(Target);
-      Fed = Cell && !isa<ParmVarDecl>(Cell) ? Cell : Changes::named(Target);
+      const VarDecl *Cell = LoopModSet::pointerOfCell(Target);
+      Fed = Cell && !isa<ParmVarDecl>(Cell) ? Cell : LoopModSet::named(Target);
     }
     read(Child, Fed ? Fed->getCanonicalDecl() : nullptr, IsUsers);
     return true;
   });
 }
 
-Terms::Terms(UnitCFAs &Unit, Changes &Known, const SketchEmitter &Emitter,
+Terms::Terms(UnitCFAs &Unit, LoopModSet &Known, const SketchEmitter &Emitter,
              const Names &Fresh)
     : Unit(Unit), Known(Known), Emitter(Emitter), Fresh(Fresh) {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
@@ -376,7 +376,7 @@ void Terms::Finder::addElement(const ArraySubscriptExpr &E) {
              *Base = E.getBase()->IgnoreParenImpCasts();
   Speller.SawChange = false;
   const Code Array = Speller.spell(Base, /*Marks=*/false);
-  if (Emitter.HasIndex && !All.Known.isAny(&E))
+  if (Emitter.HasIndex && !All.Known.isUntracked(&E))
     add(Role::Variable, whole("$0[$1]", {Array, Speller.TheIndex}), E.getType());
   Speller.SawChange = false;
   const Code At = Index->isLValue() ? Speller.spellPlace(Index) : Code();
@@ -428,8 +428,8 @@ void Terms::Finder::addRead(const Stmt *S) {
   if (const auto *Load = dyn_cast<ImplicitCastExpr>(S);
       Load && Load->getCastKind() == CK_LValueToRValue &&
       Load->getType()->isIntegerType() && !elementIn(Load)) {
-    const VarDecl *V = Changes::named(Load->getSubExpr());
-    V = V ? V : Changes::pointerOfCell(Load->getSubExpr());
+    const VarDecl *V = LoopModSet::named(Load->getSubExpr());
+    V = V ? V : LoopModSet::pointerOfCell(Load->getSubExpr());
     if (V && All.Relevant.count(V->getCanonicalDecl()))
       addSide(Load);
   }
@@ -456,7 +456,7 @@ void Terms::addAtHead(const Region &R, CutPoint &P) const {
   for (const Expr *Cell : R.Cells)
     if (const Code Name = Find.Speller.spellPlace(Cell->IgnoreParens());
         !Name.empty() &&
-        Relevant.count(Changes::pointerOfCell(Cell)->getCanonicalDecl()))
+        Relevant.count(LoopModSet::pointerOfCell(Cell)->getCanonicalDecl()))
       Find.addChanged(Name, Cell->getType(),
                       !isa<UnaryOperator>(Cell->IgnoreParens()));
   Find.addCompared(Own, /*IsOwn=*/true);

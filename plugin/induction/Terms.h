@@ -22,7 +22,7 @@ namespace transver {
 
 class Terms {
 public:
-  Terms(UnitCFAs &Unit, Changes &Known, const SketchEmitter &Emitter, const Names &Fresh);
+  Terms(UnitCFAs &Unit, LoopModSet &Known, const SketchEmitter &Emitter, const Names &Fresh);
 
   /// Adds the terms for the head of \p R to \p P.
   void addAtHead(const Region &R, CutPoint &P) const;
@@ -42,7 +42,7 @@ private:
   void read(const clang::Stmt *S, const clang::VarDecl *For, bool IsUsers);
 
   UnitCFAs &Unit;
-  Changes &Known;
+  LoopModSet &Known;
   const SketchEmitter &Emitter;
   const Names &Fresh;
   /// Maps each variable to the variables it is computed from. The null key

@@ -45,7 +45,7 @@ Code TrapChecker::harmlessCall(const CallExpr &Call) {
     return {};
   if (!passesNoMemory(Call) || has(*F, Trait::Assumes))
     return never();
-  const External What = effectOutside(*F);
+  const External What = externalEffectOf(*F);
   if (!F->hasBody())
     return (What == External::Pure || What == External::Fresh ||
             What == External::Output) &&

@@ -60,7 +60,7 @@ void enforceEvalOrder(ASTContext &Context, const TokenBuffer &Tokens, Names &Fre
                EditSet &Edits) {
   OrderWriter W{Context, Tokens, Fresh, Edits};
   UnitCFAs Unit(Context);
-  for (const LateRead &Each : findLateReads(Unit))
+  for (const EvalOrderHazard &Each : findEvalOrderHazards(Unit))
     if (Each.isAssignment())
       W.takeRightFirst(cast<BinaryOperator>(Each.E));
     else

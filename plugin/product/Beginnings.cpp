@@ -24,7 +24,7 @@ static bool isStatement(const Stmt *S, const ASTContext &Context) {
 }
 
 llvm::DenseMap<LocationId, std::vector<const Stmt *>>
-beginningsOf(const CFA &C, const ASTContext &Context) {
+findStatementStarts(const CFA &C, const ASTContext &Context) {
   llvm::DenseSet<const Stmt *> InHeads;
   for (const auto &Place : C.Places)
     if (const auto *For = dyn_cast_or_null<ForStmt>(Place.first.S))

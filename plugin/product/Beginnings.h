@@ -11,7 +11,7 @@ namespace transver {
 /// Returns, for each location of C, the statements that begin there; `MATCH
 /// STATEMENT` matches these. C must have been built with CFADetail::Places.
 llvm::DenseMap<LocationId, std::vector<const clang::Stmt *>>
-beginningsOf(const CFA &C, const clang::ASTContext &Context);
+findStatementStarts(const CFA &C, const clang::ASTContext &Context);
 
 } // namespace transver
 

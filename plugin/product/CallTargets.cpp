@@ -36,7 +36,7 @@ public:
   std::vector<CallTargets::Sites> SitesOf;
   llvm::SetVector<const FunctionDecl *> AddressTaken;
   llvm::DenseSet<const Stmt *> TailCalls;
-  bool AnyOrder = false, StartsOthers = false;
+  bool HasUnknownCallOrder = false, StartsOthers = false;
   const Expr *AddressBits = nullptr;
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
@@ -97,12 +97,12 @@ public:
     if (const auto *Cleanup = V->getAttr<CleanupAttr>()) {
       Current->Cleanups.push_back(Cleanup->getFunctionDecl());
       AddressTaken.insert(Cleanup->getFunctionDecl()->getCanonicalDecl());
-      AnyOrder = true;
+      HasUnknownCallOrder = true;
     }
     return true;
   }
   bool VisitFunctionDecl(FunctionDecl *F) override {
-    AnyOrder |= F->hasAttr<ConstructorAttr>() || F->hasAttr<AliasAttr>() ||
+    HasUnknownCallOrder |= F->hasAttr<ConstructorAttr>() || F->hasAttr<AliasAttr>() ||
                 F->hasAttr<IFuncAttr>() || F->hasAttr<WeakRefAttr>();
     return true;
   }
@@ -115,7 +115,7 @@ public:
     // concurrently.
     if (Ref != Harmless && Seen.insert(F).second) {
       StartsOthers |= has(*F, Trait::StartsOthers);
-      AnyOrder |= StartsOthers || has(*F, Trait::ReturnsAnywhere);
+      HasUnknownCallOrder |= StartsOthers || has(*F, Trait::ReturnsAnywhere);
     }
     if (!Callees.empty() && Callees.back() == Ref)
       Callees.pop_back();
@@ -144,7 +144,7 @@ void CallTargets::traverse(const UnitCFAs &Unit, UnitListener &Listener) {
       .TraverseDecl(Unit.Context.getTranslationUnitDecl());
 }
 
-bool CallTargets::startsOthers(const UnitCFAs &Unit) {
+bool CallTargets::startsThreadsOrHandlers(const UnitCFAs &Unit) {
   struct First : Collector {
     using Collector::Collector;
     bool VisitDeclRefExpr(DeclRefExpr *Ref) override {
@@ -174,7 +174,7 @@ CallTargets::CallTargets(const UnitCFAs &Unit, UnitListener *Listener)
     if (IsNew && isUnknown(*F))
       TakenUnknown.push_back(F->getName());
   }
-  AnyOrder = C.AnyOrder || Unit.IsPart;
+  HasUnknownCallOrder = C.HasUnknownCallOrder || Unit.IsPart;
   StartsOthers = C.StartsOthers;
   AddressBits = C.AddressBits;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)

@@ -97,12 +97,12 @@ public:
   /// True if functions may run in an order that call expressions do not
   /// determine: because of threads, signal handlers, longjmp, constructors,
   /// cleanup attributes, aliases, or separately compiled units.
-  bool anyOrder() const { return AnyOrder; }
+  bool hasUnknownCallOrder() const { return HasUnknownCallOrder; }
 
   /// True if the unit may start threads or install signal handlers.
-  bool startsOthers() const { return StartsOthers; }
+  bool startsThreadsOrHandlers() const { return StartsOthers; }
   /// Likewise, but stops traversing at the first evidence and builds nothing.
-  static bool startsOthers(const UnitCFAs &Unit);
+  static bool startsThreadsOrHandlers(const UnitCFAs &Unit);
 
   /// Returns an expression that depends on the low bits of an address, such as
   /// `(long)p % 16`, or null. These bits are unknown until run time.
@@ -122,7 +122,7 @@ public:
 private:
   const UnitCFAs &Unit;
   const bool HasMain;
-  bool AnyOrder = false, StartsOthers = false;
+  bool HasUnknownCallOrder = false, StartsOthers = false;
   const clang::Expr *AddressBits = nullptr;
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> IndexOf;
   std::vector<Sites> SitesOf;

@@ -171,11 +171,11 @@ Candidates::Candidates(const Automaton &A)
     : A(A), OfKind(End), IsNone(End, false) {
   for (const State &S : A.States)
     for (const Transition &T : S.Transitions) {
-      Asked.End |=
+      Required.End |=
           S.Where == At::Exit || mentions(*T.When, Trigger::Kind::Exit);
-      Asked.Tests |= mentions(*T.When, Trigger::Kind::Test);
-      Asked.Use |= T.Where && mentions(*T.Where, TypeTest::Kind::Used);
-      Asked.Statements |= mentions(*T.When, Trigger::Kind::Statement);
+      Required.Tests |= mentions(*T.When, Trigger::Kind::Test);
+      Required.Use |= T.Where && mentions(*T.Where, TypeTest::Kind::Used);
+      Required.Statements |= mentions(*T.When, Trigger::Kind::Statement);
       addCallees(*T.When, CalleeNames);
     }
 }
@@ -188,16 +188,16 @@ std::vector<EdgeKind> kindsOf(const CFA &C) {
   return Kinds;
 }
 
-bool Candidates::isOther(const FunctionDecl &F) const {
+bool Candidates::isUnmatchedDefinition(const FunctionDecl &F) const {
   // A class such as ALLOCATOR matches only functions in the library table.
   return F.hasBody() && F.getIdentifier() && !isNamed(F.getName()) &&
          !CalleeNames.contains(F.getName()) &&
          !CalleeNames.contains(nameInUnit(F));
 }
 
-Candidates::OfEdge Candidates::compute(EdgeKind Kind,
+Candidates::EdgeCandidates Candidates::compute(EdgeKind Kind,
                                        const FunctionDecl *Callee) const {
-  OfEdge Found;
+  EdgeCandidates Found;
   auto Add = [&](ByState &To, size_t Q, unsigned I) {
     To.resize(A.States.size());
     To[Q].push_back(I);
@@ -218,21 +218,21 @@ Candidates::OfEdge Candidates::compute(EdgeKind Kind,
   return Found;
 }
 
-const Candidates::OfEdge &Candidates::find(const Edge &E, EdgeKind Kind) {
+const Candidates::EdgeCandidates &Candidates::find(const Edge &E, EdgeKind Kind) {
   const FunctionDecl *Callee = nullptr;
   if (Kind == Call)
     Callee = cast<CallExpr>(E.Op.Node)->getDirectCallee();
   if (!Callee) {
-    std::unique_ptr<OfEdge> &Found = OfKind[Kind];
+    std::unique_ptr<EdgeCandidates> &Found = OfKind[Kind];
     if (!Found)
-      Found = std::make_unique<OfEdge>(compute(Kind, nullptr));
+      Found = std::make_unique<EdgeCandidates>(compute(Kind, nullptr));
     IsNone[Kind] = Kind != Call && Found->empty();
     return *Found;
   }
-  const OfEdge *&Found = OfCallee[Callee];
+  const EdgeCandidates *&Found = OfCallee[Callee];
   if (Found)
     return *Found;
-  bool IsOther = isOther(*Callee);
+  bool IsOther = isUnmatchedDefinition(*Callee);
   if (IsOther && OfOther)
     return *(Found = OfOther);
   OfCalls.push_back(compute(Kind, Callee));

@@ -36,7 +36,7 @@ public:
   /// For each state, the indices of its transitions that could match. Empty if
   /// no state has any.
   using ByState = std::vector<std::vector<unsigned>>;
-  struct OfEdge {
+  struct EdgeCandidates {
     /// The transitions that could fire before and after the edge.
     ByState Before, After;
     bool empty() const { return Before.empty() && After.empty(); }
@@ -45,35 +45,35 @@ public:
   /// Which information beyond the operation some transition needs: automaton
   /// variables, whether a value is used, statement starts, or the program's
   /// end.
-  struct Questions {
+  struct Requirements {
     bool Tests = false, Use = false, Statements = false, End = false;
   };
-  const Questions &asked() const { return Asked; }
+  const Requirements &requirements() const { return Required; }
 
   /// True if edges of this kind are already known to have no candidates.
   bool isNone(EdgeKind Kind) const { return IsNone[Kind]; }
 
   /// Returns the candidates of E, whose kind is Kind. The result lives as long
   /// as this object.
-  const OfEdge &of(const Edge &E, EdgeKind Kind) {
+  const EdgeCandidates &of(const Edge &E, EdgeKind Kind) {
     // The candidates of a call also depend on the callee.
-    const std::unique_ptr<OfEdge> &Found = OfKind[Kind];
+    const std::unique_ptr<EdgeCandidates> &Found = OfKind[Kind];
     return Found && Kind != CallKind ? *Found : find(E, Kind);
   }
 
 private:
-  const OfEdge &find(const Edge &E, EdgeKind Kind);
-  OfEdge compute(EdgeKind Kind, const clang::FunctionDecl *Callee) const;
+  const EdgeCandidates &find(const Edge &E, EdgeKind Kind);
+  EdgeCandidates compute(EdgeKind Kind, const clang::FunctionDecl *Callee) const;
   /// True if F is a definition that no call pattern names. All such functions
   /// share one cache entry.
-  bool isOther(const clang::FunctionDecl &F) const;
+  bool isUnmatchedDefinition(const clang::FunctionDecl &F) const;
   const Automaton &A;
-  Questions Asked;
-  std::vector<std::unique_ptr<OfEdge>> OfKind; ///< Indexed by EdgeKind.
+  Requirements Required;
+  std::vector<std::unique_ptr<EdgeCandidates>> OfKind; ///< Indexed by EdgeKind.
   std::vector<char> IsNone;                    ///< Indexed by EdgeKind.
-  llvm::DenseMap<const clang::FunctionDecl *, const OfEdge *> OfCallee;
-  std::deque<OfEdge> OfCalls;      ///< Storage for OfCallee.
-  const OfEdge *OfOther = nullptr; ///< See isOther.
+  llvm::DenseMap<const clang::FunctionDecl *, const EdgeCandidates *> OfCallee;
+  std::deque<EdgeCandidates> OfCalls;      ///< Storage for OfCallee.
+  const EdgeCandidates *OfOther = nullptr; ///< See isUnmatchedDefinition.
   llvm::StringSet<> CalleeNames;   ///< The callees named in patterns.
 };
 

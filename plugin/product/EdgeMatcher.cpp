@@ -59,7 +59,7 @@ ProgramEnd programEndAt(UnitCFAs &Unit, const CFA &C, const Edge &E) {
 
 /// True if P matches calls or memory accesses. These are the only operations of
 /// a library model that are checked, since it performs them for its caller.
-bool isForCaller(const CPattern &P) {
+bool matchesCallOrAccess(const CPattern &P) {
   if (P.K != CPattern::Kind::Expression)
     return false;
   const CExpr &X = *P.Expr;
@@ -76,7 +76,7 @@ bool isForCaller(const CPattern &P) {
 
 /// True if F takes no pointer or struct, and so cannot access its caller's
 /// memory.
-bool isGivenNone(const FunctionDecl &F) {
+bool takesNoMemory(const FunctionDecl &F) {
   return llvm::none_of(F.parameters(), [](const ParmVarDecl *P) {
     return P->getType()->isPointerType() || P->getType()->isRecordType();
   });
@@ -85,10 +85,10 @@ bool isGivenNone(const FunctionDecl &F) {
 /// True if T applies only to the program's own code and not to library models,
 /// for example because it matches a line, a branch or arithmetic. With
 /// OnlyCalls, memory accesses in the model are exempt too.
-bool isOfCode(const Trigger &T, bool OnlyCalls) {
+bool appliesOnlyToUserCode(const Trigger &T, bool OnlyCalls) {
   switch (T.K) {
   case Trigger::Kind::Pattern:
-    return !isForCaller(T.Pattern) ||
+    return !matchesCallOrAccess(T.Pattern) ||
            (OnlyCalls && (T.Pattern.Expr->K != CExpr::Kind::Call ||
                           isAccessPattern(*T.Pattern.Expr)));
   case Trigger::Kind::Not:
@@ -133,7 +133,7 @@ public:
   explicit Discards(const FunctionDecl &F) : F(F) {}
 
   /// True if the value of E's expression is unused.
-  bool isThrownAway(const Edge &E) {
+  bool isUnused(const Edge &E) {
     if (!isDiscarded(cast<Expr>(E.Op.Node), E.Statement))
       return false;
     if (!KnowsValues)
@@ -156,8 +156,8 @@ public:
               const CFA &C)
       : Instance(C, Unit.Wanted.Loops), Unit(Unit), Context(Unit.Context),
         A(*O.A), OwnAllocation(O.OwnAllocation), C(C), Text(Context),
-        Asked(Possible.asked()), InModel(isModelCode(*C.Function)),
-        OnlyCalls(InModel && isGivenNone(*C.Function)), Values(*C.Function) {
+        Required(Possible.requirements()), InModel(isModelCode(*C.Function)),
+        OnlyCalls(InModel && takesNoMemory(*C.Function)), Values(*C.Function) {
     if (A.usesCPAcheckerSemantics())
       Observed.emplace(A, *C.Function, Context);
   }
@@ -180,7 +180,7 @@ public:
       return Found;
     for (unsigned I : Among) {
       const Transition &T = S.Transitions[I];
-      if ((Now == Event::RoundBegins &&
+      if ((Now == Event::IterationBegins &&
            !mentions(*T.When, Trigger::Kind::Cond)) ||
           (Now == Event::ProgramEnds && S.Where != At::Exit &&
            !mentions(*T.When, Trigger::Kind::Exit)) ||
@@ -189,7 +189,7 @@ public:
         continue;
       SeesEdges = Observed && T.Place == Placement::Default;
       bool Certain = false;
-      if (Asked.Tests && mentions(*T.When, Trigger::Kind::Test)) {
+      if (Required.Tests && mentions(*T.When, Trigger::Kind::Test)) {
         llvm::SmallVector<TriggerCase, 1> Cases;
         addCases(
             *T.When, {},
@@ -295,7 +295,7 @@ private:
   bool matches(const Trigger &T, const Edge &E, Alternative &Alt) {
     using Kind = Trigger::Kind;
     const Operation &Op = E.Op;
-    if ((InModel && isOfCode(T, OnlyCalls)) ||
+    if ((InModel && appliesOnlyToUserCode(T, OnlyCalls)) ||
         (Now == Event::Label && T.Operands.empty() && T.K != Kind::Label &&
          T.K != Kind::Place && T.K != Kind::True))
       return false;
@@ -355,14 +355,14 @@ private:
     case Kind::FunctionExit:
       return Op.K == Operation::Kind::FunctionReturn;
     case Kind::Cond:
-      if (Now == Event::RoundBegins)
+      if (Now == Event::IterationBegins)
         return Alt.AtLoopEntry = Instance.isOwnHead(E.From);
       return !(Instance.isOwnHead(E.From) &&
-               beginsRound(C.Locations[E.From])) &&
-             Instance.outcome(E) == LoopOutcome::GoesOn &&
+               beginsIteration(C.Locations[E.From])) &&
+             Instance.outcome(E) == LoopOutcome::Continues &&
              !isa<DoStmt>(E.Statement);
     case Kind::NotCond:
-      return Instance.outcome(E) == LoopOutcome::Leaves;
+      return Instance.outcome(E) == LoopOutcome::Exits;
     case Kind::Statement:
       return Beginning != nullptr;
     case Kind::Branch: {
@@ -397,8 +397,8 @@ private:
     if (T.K == Trigger::Kind::CoversLines)
       return llvm::is_contained(T.Lines, lineOf(*Step));
     if (T.K == Trigger::Kind::Text)
-      return sameText(T.Text, Text.of(*Step)) ||
-             sameText(T.Text, Text.asWritten(*Step));
+      return equalIgnoringSpace(T.Text, Text.of(*Step)) ||
+             equalIgnoringSpace(T.Text, Text.asWritten(*Step));
     const llvm::Regex Regex(posixRegex(T.Text));
     return Regex.match(Text.of(*Step)) || Regex.match(Text.asWritten(*Step));
   }
@@ -443,7 +443,7 @@ private:
   unsigned lineOf(const Edge &E, bool OfLoop = false) const {
     const SourceManager &SM = Context.getSourceManager();
     const Stmt *Node = !OfLoop                     ? E.Op.Node
-                       : Now == Event::RoundBegins ? C.Locations[E.From].Loop
+                       : Now == Event::IterationBegins ? C.Locations[E.From].Loop
                                                    : E.Statement;
     SourceLocation Loc = Node ? Node->getBeginLoc() : C.Locations[E.From].Where;
     PresumedLoc Place = SM.getPresumedLoc(Loc);
@@ -458,7 +458,7 @@ private:
       Alt.Bound.clear();
       Alt.Bound.resize(1);
       Alt.Bound[0].E = cast<Expr>(E.Op.Node);
-      Alt.Bound[0].IsDiscarded = Asked.Use && Values.isThrownAway(E);
+      Alt.Bound[0].IsDiscarded = Required.Use && Values.isUnused(E);
       return matchBound(*P.Expr->Operands[1], LValue, Context, Alt.Bound);
     }
     CallGuard Guard;
@@ -484,7 +484,7 @@ private:
   const CallExpr *OwnAllocation;
   const CFA &C;
   EdgeText Text;
-  const Candidates::Questions Asked;
+  const Candidates::Requirements Required;
   const bool InModel;
   const bool OnlyCalls;                    ///< See appliesOnlyToUserCode.
   std::pair<const Edge *, ProgramEnd> End; ///< Caches endAt.
@@ -510,8 +510,8 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
     LoopsOf.emplace(Unit.Context, A, C);
   llvm::SmallVector<LocationId, 4> Loops = {NoLoop};
   llvm::DenseMap<LocationId, std::vector<const Stmt *>> Beginnings;
-  if (Possible.asked().Statements)
-    Beginnings = beginningsOf(C, Unit.Context);
+  if (Possible.requirements().Statements)
+    Beginnings = findStatementStarts(C, Unit.Context);
   auto AddReactions = [&](const Candidates::ByState &Among, EdgeId I,
                           Event At) {
     bool Any = false;
@@ -531,11 +531,11 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
     if (Possible.isNone(Kinds[I]))
       continue;
     const Edge &E = C.Edges[I];
-    const Candidates::OfEdge &Among = Possible.of(E, Kinds[I]);
+    const Candidates::EdgeCandidates &Among = Possible.of(E, Kinds[I]);
     if (Among.empty())
       continue;
     const Location &From = C.Locations[E.From];
-    const bool RoundBegins = beginsRound(From);
+    const bool IterationBegins = beginsIteration(From);
     if (!Beginnings.empty() && From.Out.front() == I) {
       auto Begins = Beginnings.find(E.From);
       if (Begins != Beginnings.end())
@@ -549,7 +549,7 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
       AddReactions(Among.Before, I, Event::Label);
     // A label or the start of an iteration can be at the source of a blank
     // edge.
-    if (E.Op.K == Operation::Kind::Blank && !From.Label && !RoundBegins)
+    if (E.Op.K == Operation::Kind::Blank && !From.Label && !IterationBegins)
       continue;
     if (IsPerLoop)
       LoopsOf->of(E, Loops);
@@ -559,13 +559,13 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
         AddReactions(Own, I, At);
       }
     };
-    if (RoundBegins)
-      AddForLoops(Among.Before, Event::RoundBegins);
+    if (IterationBegins)
+      AddForLoops(Among.Before, Event::IterationBegins);
     // Transitions before a call belong to the call edge, those after it to the
     // return edge.
     if (E.Op.K != Operation::Kind::Return && !Among.Before.empty()) {
       AddForLoops(Among.Before, Event::Before);
-      if (A.K == Automaton::Kind::Instrumentation && Possible.asked().End)
+      if (A.K == Automaton::Kind::Instrumentation && Possible.requirements().End)
         AddForLoops(Among.Before, Event::ProgramEnds);
     }
     if (E.Op.K != Operation::Kind::Call && !Among.After.empty())

@@ -22,7 +22,7 @@ namespace transver {
 enum class Event {
   /// A label at the edge's source. CPAchecker has a separate edge for it.
   Label,
-  RoundBegins, /// The head of a loop that has no condition at its top.
+  IterationBegins, /// The head of a loop that has no condition at its top.
   Before,
   ProgramEnds, /// The return from main, or a call that terminates the program.
   After

@@ -8,8 +8,8 @@ namespace transver {
 namespace {
 
 LoopOutcome negate(LoopOutcome O) {
-  return O == LoopOutcome::GoesOn   ? LoopOutcome::Leaves
-         : O == LoopOutcome::Leaves ? LoopOutcome::GoesOn
+  return O == LoopOutcome::Continues   ? LoopOutcome::Exits
+         : O == LoopOutcome::Exits ? LoopOutcome::Continues
                                     : O;
 }
 
@@ -30,7 +30,7 @@ LoopOutcome decide(const Expr *Cond, const Expr *Atom, bool Truth,
   Found = false;
   if (Cond == Atom->IgnoreParenCasts()) {
     Found = true;
-    return Truth ? LoopOutcome::GoesOn : LoopOutcome::Leaves;
+    return Truth ? LoopOutcome::Continues : LoopOutcome::Exits;
   }
   if (const auto *U = dyn_cast<UnaryOperator>(Cond))
     if (U->getOpcode() == UO_LNot)
@@ -39,35 +39,35 @@ LoopOutcome decide(const Expr *Cond, const Expr *Atom, bool Truth,
     if (B->getOpcode() == BO_Comma)
       return decide(B->getRHS(), Atom, Truth, Found);
     if (!B->isLogicalOp())
-      return LoopOutcome::Open;
+      return LoopOutcome::Undecided;
     LoopOutcome Left = decide(B->getLHS(), Atom, Truth, Found);
     LoopOutcome Decisive =
-        B->getOpcode() == BO_LAnd ? LoopOutcome::Leaves : LoopOutcome::GoesOn;
+        B->getOpcode() == BO_LAnd ? LoopOutcome::Exits : LoopOutcome::Continues;
     if (Found)
-      return Left == Decisive ? Left : LoopOutcome::Open;
+      return Left == Decisive ? Left : LoopOutcome::Undecided;
     return decide(B->getRHS(), Atom, Truth, Found);
   }
   if (const auto *C = dyn_cast<BinaryConditionalOperator>(Cond)) {
     decide(C->getCommon(), Atom, Truth, Found);
     if (Found)
-      return Truth ? LoopOutcome::GoesOn : LoopOutcome::Open;
+      return Truth ? LoopOutcome::Continues : LoopOutcome::Undecided;
     return decide(C->getFalseExpr(), Atom, Truth, Found);
   }
   if (const auto *C = dyn_cast<ConditionalOperator>(Cond)) {
     decide(C->getCond(), Atom, Truth, Found);
     if (Found)
-      return LoopOutcome::Open;
+      return LoopOutcome::Undecided;
     LoopOutcome First = decide(C->getTrueExpr(), Atom, Truth, Found);
     return Found ? First : decide(C->getFalseExpr(), Atom, Truth, Found);
   }
-  return LoopOutcome::Open;
+  return LoopOutcome::Undecided;
 }
 
 } // namespace
 
 LoopOutcome loopOutcome(const Edge &E) {
   if (E.Op.K != Operation::Kind::Assume || !E.Statement || !E.Op.Node)
-    return LoopOutcome::Open;
+    return LoopOutcome::Undecided;
   const Expr *Cond = nullptr;
   if (const auto *W = dyn_cast<WhileStmt>(E.Statement))
     Cond = W->getCond();
@@ -80,7 +80,7 @@ LoopOutcome loopOutcome(const Edge &E) {
   const auto *Atom = dyn_cast<Expr>(E.Op.Node);
   bool Found;
   return Cond && Atom ? decide(Cond, Atom, E.Op.Truth, Found)
-                      : LoopOutcome::Open;
+                      : LoopOutcome::Undecided;
 }
 
 const Stmt *loopBody(const Stmt *S) {
@@ -93,7 +93,7 @@ const Stmt *loopBody(const Stmt *S) {
   return nullptr;
 }
 
-bool beginsRound(const Location &L) {
+bool beginsIteration(const Location &L) {
   if (!L.IsLoopHead)
     return false;
   const auto *For = dyn_cast_or_null<ForStmt>(L.Loop);

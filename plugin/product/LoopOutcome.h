@@ -15,7 +15,7 @@
 namespace transver {
 
 /// What a branch edge implies for the controlling expression that contains it.
-enum class LoopOutcome { Open, GoesOn, Leaves };
+enum class LoopOutcome { Undecided, Continues, Exits };
 
 /// Returns the outcome of the controlling expression that E determines. For an
 /// `if`, Continues means that the then-branch is taken. `do ... while (0)` has
@@ -25,7 +25,7 @@ LoopOutcome loopOutcome(const Edge &E);
 /// True if L is a loop head at which an iteration begins without a condition:
 /// that of `do`, of `for (;;)`, or of a loop formed by `goto`. For these,
 /// `cond` matches the entry of the body.
-bool beginsRound(const Location &L);
+bool beginsIteration(const Location &L);
 
 /// Returns the body of a `while`, `for` or `do`; null for any other S, or null.
 const clang::Stmt *loopBody(const clang::Stmt *S);

@@ -70,7 +70,7 @@ LoopInstance::LoopInstance(const CFA &C, bool HasLoops) : C(C) {
 LoopOutcome LoopInstance::outcome(const Edge &E) const {
   if (!Loops.count(E.Statement) ||
       (Head != NoLoop && C.Locations[Head].Loop != E.Statement))
-    return LoopOutcome::Open;
+    return LoopOutcome::Undecided;
   return loopOutcome(E);
 }
 

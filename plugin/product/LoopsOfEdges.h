@@ -41,7 +41,7 @@ public:
   /// True if E leaves an observed loop head or decides that loop's condition.
   bool isAtHead(const Edge &E) const {
     return (C.Locations[E.From].IsLoopHead && isOwnHead(E.From)) ||
-           outcome(E) != LoopOutcome::Open;
+           outcome(E) != LoopOutcome::Undecided;
   }
   LoopOutcome outcome(const Edge &E) const;
 

@@ -17,7 +17,7 @@ using namespace clang;
 
 namespace transver {
 
-const Expr *asMatched(const Expr *E) {
+const Expr *stripForMatching(const Expr *E) {
   for (;;) {
     const Expr *Next = E->IgnoreParenImpCasts();
     if (const auto *U = dyn_cast<UnaryOperator>(Next))
@@ -31,7 +31,7 @@ const Expr *asMatched(const Expr *E) {
 
 namespace {
 
-std::string squeezed(StringRef S) {
+std::string withoutSpace(StringRef S) {
   std::string Out;
   for (char C : S)
     if (!isspace(static_cast<unsigned char>(C)))
@@ -41,8 +41,8 @@ std::string squeezed(StringRef S) {
 
 bool sameExpr(const Expr *A, const Expr *B, const ASTContext &Context) {
   llvm::FoldingSetNodeID First, Second;
-  asMatched(A)->Profile(First, Context, /*Canonical=*/true);
-  asMatched(B)->Profile(Second, Context, /*Canonical=*/true);
+  stripForMatching(A)->Profile(First, Context, /*Canonical=*/true);
+  stripForMatching(B)->Profile(Second, Context, /*Canonical=*/true);
   return First == Second;
 }
 
@@ -82,38 +82,38 @@ public:
     case CExpr::Kind::Capture:
       return bind(P.Number, E);
     case CExpr::Kind::Name: {
-      const auto *Ref = dyn_cast<DeclRefExpr>(asMatched(E));
+      const auto *Ref = dyn_cast<DeclRefExpr>(stripForMatching(E));
       return Ref && Ref->getDecl()->getName() == P.Text;
     }
     case CExpr::Kind::Number: {
       llvm::APSInt Value;
       uint64_t Wanted;
-      if (!isa<IntegerLiteral>(asMatched(E)) &&
-          !isa<CharacterLiteral>(asMatched(E)))
+      if (!isa<IntegerLiteral>(stripForMatching(E)) &&
+          !isa<CharacterLiteral>(stripForMatching(E)))
         return false;
       StringRef Digits = StringRef(P.Text).rtrim("uUlL");
       return !Digits.getAsInteger(0, Wanted) &&
-             compat::evaluateInt(*asMatched(E), Context, Value) &&
+             compat::evaluateInt(*stripForMatching(E), Context, Value) &&
              Value.getZExtValue() == Wanted;
     }
     case CExpr::Kind::String: {
-      const auto *Literal = dyn_cast<StringLiteral>(asMatched(E));
+      const auto *Literal = dyn_cast<StringLiteral>(stripForMatching(E));
       return Literal && Literal->getCharByteWidth() == 1 &&
              ("\"" + Literal->getString() + "\"").str() == P.Text;
     }
     case CExpr::Kind::Prefix:
-      return matchPrefix(P, asMatched(E));
+      return matchPrefix(P, stripForMatching(E));
     case CExpr::Kind::Postfix: {
-      const auto *U = dyn_cast<UnaryOperator>(asMatched(E));
+      const auto *U = dyn_cast<UnaryOperator>(stripForMatching(E));
       return U && U->isPostfix() &&
              UnaryOperator::getOpcodeStr(U->getOpcode()) == P.Text &&
              match(*P.Operands[0], U->getSubExpr());
     }
     case CExpr::Kind::Binary: {
-      const auto *B = dyn_cast<BinaryOperator>(asMatched(E));
+      const auto *B = dyn_cast<BinaryOperator>(stripForMatching(E));
       // `x = $?` matches any write to x, including `x += 2` and `x++`.
       if (P.Text == "=" && P.Operands[1]->K == CExpr::Kind::Any) {
-        const auto *U = dyn_cast<UnaryOperator>(asMatched(E));
+        const auto *U = dyn_cast<UnaryOperator>(stripForMatching(E));
         if (U && U->isIncrementDecrementOp())
           return match(*P.Operands[0], U->getSubExpr());
         return B && B->isAssignmentOp() && match(*P.Operands[0], B->getLHS());
@@ -123,33 +123,33 @@ public:
              match(*P.Operands[1], B->getRHS());
     }
     case CExpr::Kind::Conditional: {
-      const auto *C = dyn_cast<ConditionalOperator>(asMatched(E));
+      const auto *C = dyn_cast<ConditionalOperator>(stripForMatching(E));
       return C && P.Operands.size() == 3 &&
              match(*P.Operands[0], C->getCond()) &&
              match(*P.Operands[1], C->getTrueExpr()) &&
              match(*P.Operands[2], C->getFalseExpr());
     }
     case CExpr::Kind::Call:
-      return matchCall(P, dyn_cast<CallExpr>(asMatched(E)));
+      return matchCall(P, dyn_cast<CallExpr>(stripForMatching(E)));
     case CExpr::Kind::Subscript: {
-      const auto *S = dyn_cast<ArraySubscriptExpr>(asMatched(E));
+      const auto *S = dyn_cast<ArraySubscriptExpr>(stripForMatching(E));
       return S && match(*P.Operands[0], S->getBase()) &&
              match(*P.Operands[1], S->getIdx());
     }
     case CExpr::Kind::Member: {
-      const auto *M = dyn_cast<MemberExpr>(asMatched(E));
+      const auto *M = dyn_cast<MemberExpr>(stripForMatching(E));
       return M && M->isArrow() == (P.Text == "->") &&
              (P.MemberName == "$?" ||
               M->getMemberDecl()->getName() == P.MemberName) &&
              match(*P.Operands[0], M->getBase());
     }
     case CExpr::Kind::Cast: {
-      const auto *C = dyn_cast<CStyleCastExpr>(asMatched(E));
+      const auto *C = dyn_cast<CStyleCastExpr>(stripForMatching(E));
       return C && sameType(P.Text, C->getTypeAsWritten()) &&
              match(*P.Operands[0], C->getSubExpr());
     }
     case CExpr::Kind::SizeofType: {
-      const auto *S = dyn_cast<UnaryExprOrTypeTraitExpr>(asMatched(E));
+      const auto *S = dyn_cast<UnaryExprOrTypeTraitExpr>(stripForMatching(E));
       return S && S->getKind() == UETT_SizeOf && S->isArgumentType() &&
              sameType(P.Text, S->getArgumentType());
     }
@@ -223,9 +223,9 @@ private:
   }
 
   bool sameType(StringRef Text, QualType Type) {
-    return squeezed(Text) ==
-               squeezed(Type.getAsString(Context.getPrintingPolicy())) ||
-           squeezed(Text) == squeezed(Type.getCanonicalType().getAsString(
+    return withoutSpace(Text) ==
+               withoutSpace(Type.getAsString(Context.getPrintingPolicy())) ||
+           withoutSpace(Text) == withoutSpace(Type.getCanonicalType().getAsString(
                                  Context.getPrintingPolicy()));
   }
 
@@ -247,11 +247,11 @@ QualType typeOfCapture(unsigned Capture, const Bindings &Bound,
   if (Bound[Capture].IsConversion)
     return Bound[Capture].E->getType();
   Arith A;
-  if (Capture == 0 && getArith(asMatched(Bound[0].E), Context, A))
+  if (Capture == 0 && getArith(stripForMatching(Bound[0].E), Context, A))
     return A.Type;
   // With `int i`, `i += 1.5` is computed in double.
   if (const auto *Compound =
-          dyn_cast<CompoundAssignOperator>(asMatched(Bound[Capture].E)))
+          dyn_cast<CompoundAssignOperator>(stripForMatching(Bound[Capture].E)))
     if (Capture == 0)
       return Compound->getComputationResultType();
   return Bound[Capture].E->getType();
@@ -345,8 +345,8 @@ bool mayHold(const CallExpr *Call, StringRef Name, ASTContext &Context) {
   return false;
 }
 
-bool sameText(StringRef A, StringRef B) {
-  return StringRef(squeezed(A)).rtrim(';') == StringRef(squeezed(B)).rtrim(';');
+bool equalIgnoringSpace(StringRef A, StringRef B) {
+  return StringRef(withoutSpace(A)).rtrim(';') == StringRef(withoutSpace(B)).rtrim(';');
 }
 
 bool bindVariable(const CExpr &P, const VarDecl *V, Bindings &Bound) {
@@ -440,8 +440,8 @@ bool matchPattern(const CPattern &P, const Operation &Op, ASTContext &Context,
       return false;
     QualType Type = Op.Var->getType();
     const PrintingPolicy &Policy = Context.getPrintingPolicy();
-    if (!sameText(P.Text, Type.getAsString(Policy)) &&
-        !sameText(
+    if (!equalIgnoringSpace(P.Text, Type.getAsString(Policy)) &&
+        !equalIgnoringSpace(
             P.Text,
             Type.getUnqualifiedType().getCanonicalType().getAsString(Policy)))
       return false;

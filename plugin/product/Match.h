@@ -67,7 +67,7 @@ bool matchPattern(const CPattern &P, const Operation &Op,
                   const clang::CallExpr *OwnAllocation = nullptr);
 
 /// True if A and B are equal except for white space and a final `;`.
-bool sameText(llvm::StringRef A, llvm::StringRef B);
+bool equalIgnoringSpace(llvm::StringRef A, llvm::StringRef B);
 
 /// Matches a subpattern against E, extending the existing captures in Bound.
 bool matchBound(const CExpr &Pattern, const clang::Expr *E,
@@ -103,7 +103,7 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit);
 
 /// Strips parentheses, implicit conversions and `__extension__`, which patterns
 /// ignore.
-const clang::Expr *asMatched(const clang::Expr *E);
+const clang::Expr *stripForMatching(const clang::Expr *E);
 
 } // namespace transver
 

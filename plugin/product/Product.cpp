@@ -63,8 +63,8 @@ bool UnitCFAs::isAddressTaken(const VarDecl *V) {
   return AddressTaken.count(V->getCanonicalDecl());
 }
 
-const Overlays &UnitCFAs::overlays() {
-  return Overlaid ? *Overlaid : Overlaid.emplace(Context);
+const TypePunning &UnitCFAs::typePunning() {
+  return Punning ? *Punning : Punning.emplace(Context);
 }
 
 bool UnitCFAs::mayHold(const CallExpr *Call, StringRef Name) {
@@ -194,7 +194,7 @@ Site makeSite(unsigned Automaton, const Edge &E, EdgeReactions &R,
   S.E = &E;
   S.Before = R.At != Event::After;
   S.AtLabel = R.At == Event::Label;
-  S.AtLoopEntry = R.At == Event::RoundBegins;
+  S.AtLoopEntry = R.At == Event::IterationBegins;
   S.AtProgramEnd = R.At == Event::ProgramEnds;
   S.Loop = R.Loop;
   S.Statement = R.Statement;

@@ -146,7 +146,7 @@ public:
   /// True if the unit takes the address of V or of a part of it.
   bool isAddressTaken(const clang::VarDecl *V);
   /// Returns the accesses that may overlap a pointer.
-  const Overlays &overlays();
+  const TypePunning &typePunning();
   const CFA &get(unsigned I);
   /// Returns the index of the definition F in Functions.
   unsigned indexOf(const clang::FunctionDecl &F) const;
@@ -169,7 +169,7 @@ private:
   bool KnowsAddresses = false;
   llvm::SetVector<const clang::VarDecl *> AddressTaken; ///< If KnowsAddresses.
   std::unique_ptr<CallTargets> Calls;                   ///< Built on demand.
-  std::optional<Overlays> Overlaid;                     ///< Built on demand.
+  std::optional<TypePunning> Punning;                     ///< Built on demand.
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> Index;
   /// Caches mayHold, by the callee's type and by name.
   llvm::DenseMap<const clang::Type *, llvm::StringMap<bool>> MayHold;

@@ -27,7 +27,7 @@ static bool add(llvm::SmallBitVector &Into, const llvm::SmallBitVector &From) {
 }
 
 Reachability::Set Reachability::statesAt(unsigned I, unsigned R) {
-  if (Calls.anyOrder())
+  if (Calls.hasUnknownCallOrder())
     return Set(N, true);
   // The fixpoint is computed lazily: a unit without reactions never needs it.
   if (!IsDone)
@@ -71,7 +71,7 @@ void Reachability::run() {
   // Callees usually precede their callers, so prefer low indices.
   for (int I; (I = Work.find_first()) >= 0;) {
     Work.reset(I);
-    analyse(I);
+    analyze(I);
   }
 }
 
@@ -220,7 +220,7 @@ Reachability::Set Reachability::over(const PerFunction &F, const Step &S,
   return States;
 }
 
-void Reachability::analyse(unsigned I) {
+void Reachability::analyze(unsigned I) {
   PerFunction &F = Functions[I];
   if (F.EntryStates.none())
     return;

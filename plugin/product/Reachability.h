@@ -76,7 +76,7 @@ private:
   void findSteps(unsigned I);
   unsigned groupOf(llvm::ArrayRef<unsigned> Members);
   void enter(unsigned I, unsigned Q);
-  void analyse(unsigned I);
+  void analyze(unsigned I);
   /// Transfer functions of the R-th reaction of F, of a call, and of a step.
   Set after(const PerFunction &F, unsigned R, const Set &States) const;
   Set call(const Step &S, Set States);

@@ -13,15 +13,15 @@ namespace {
 
 /// An abstract location for addresses: a variable, a function's result, or a
 /// pointee type.
-using Keeper = const void *;
+using Holder = const void *;
 
-Keeper anyOf(QualType Pointer) {
+Holder holderForType(QualType Pointer) {
   return Pointer->getPointeeType().getCanonicalType().getTypePtr();
 }
 
-Keeper keeperOf(const Expr *LValue) {
+Holder holderOf(const Expr *LValue) {
   const auto *Name = dyn_cast<DeclRefExpr>(LValue->IgnoreParens());
-  return Name ? Name->getDecl()->getCanonicalDecl() : anyOf(LValue->getType());
+  return Name ? Name->getDecl()->getCanonicalDecl() : holderForType(LValue->getType());
 }
 
 /// Returns the definition of Call's callee, unless that is a library model.
@@ -30,7 +30,7 @@ const FunctionDecl *ownCallee(const CallExpr &Call) {
   return F && hasOwnBody(*F) ? F->getDefinition() : nullptr;
 }
 
-bool leadsToPointer(const Expr *E, const ASTContext &Context) {
+bool pointsToPointer(const Expr *E, const ASTContext &Context) {
   const QualType Target = E->getType()->getPointeeType();
   return !Target.isNull() && holdsPointer(Target, Context);
 }
@@ -38,45 +38,45 @@ bool leadsToPointer(const Expr *E, const ASTContext &Context) {
 /// The origins of a pointer value, or of an lvalue's address.
 struct Derivation {
   Derivation(const Expr *E, const ASTContext &Context) : Context(Context) {
-    for (Open = {E}; !Open.empty() && !IsOverlay;)
-      step(Open.pop_back_val()->IgnoreParens());
+    for (Worklist = {E}; !Worklist.empty() && !IsPunned;)
+      step(Worklist.pop_back_val()->IgnoreParens());
   }
 
-  bool IsOverlay = false; ///< It passes through a punning union or cast.
-  llvm::SmallVector<Keeper, 2> From;
+  bool IsPunned = false; ///< It passes through a punning union or cast.
+  llvm::SmallVector<Holder, 2> From;
 
 private:
   void step(const Expr *E) {
     if (const auto *Member = dyn_cast<MemberExpr>(E)) {
       const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl());
-      IsOverlay =
+      IsPunned =
           Field && Field->getParent()->isUnion() &&
           any_of(Field->getParent()->fields(), [&](const FieldDecl *Other) {
             return Other != Field && holdsPointer(Other->getType(), Context);
           });
-      Open.push_back(Member->getBase());
+      Worklist.push_back(Member->getBase());
     } else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E)) {
-      Open.push_back(Element->getBase());
+      Worklist.push_back(Element->getBase());
     } else if (const auto *Cast = dyn_cast<CastExpr>(E)) {
       cast(*Cast);
     } else if (const auto *B = dyn_cast<BinaryOperator>(E)) {
       if (B->isAssignmentOp())
         return read(B->getLHS());
       if (B->isAdditiveOp() || B->isCommaOp())
-        Open.push_back(B->getRHS()->getType()->isPointerType() ? B->getRHS()
+        Worklist.push_back(B->getRHS()->getType()->isPointerType() ? B->getRHS()
                                                                : B->getLHS());
     } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       if (U->isIncrementDecrementOp())
         return read(U->getSubExpr());
-      Open.push_back(U->getSubExpr());
+      Worklist.push_back(U->getSubExpr());
     } else if (const auto *Choice = dyn_cast<AbstractConditionalOperator>(E)) {
-      Open.append({Choice->getTrueExpr(), Choice->getFalseExpr()});
+      Worklist.append({Choice->getTrueExpr(), Choice->getFalseExpr()});
     } else if (const auto *Again = dyn_cast<OpaqueValueExpr>(E)) {
-      Open.push_back(Again->getSourceExpr());
+      Worklist.push_back(Again->getSourceExpr());
     } else if (const auto *Block = dyn_cast<StmtExpr>(E)) {
       if (const auto *Last =
               dyn_cast_or_null<Expr>(Block->getSubStmt()->body_back()))
-        Open.push_back(Last);
+        Worklist.push_back(Last);
     } else if (const auto *Call = dyn_cast<CallExpr>(E)) {
       result(*Call);
     } else if (isa<VAArgExpr>(E)) {
@@ -88,23 +88,23 @@ private:
     if (Cast.getCastKind() == CK_LValueToRValue)
       return read(Cast.getSubExpr());
     if (Cast.getCastKind() == CK_BitCast) {
-      IsOverlay = leadsToPointer(Cast.getSubExpr(), Context);
+      IsPunned = pointsToPointer(Cast.getSubExpr(), Context);
       // Assume that a `void *` of unknown origin is cast back to its original
       // type.
       const auto *V = dyn_cast_or_null<VarDecl>(
           Cast.getSubExpr()->getReferencedDeclOfCallee());
-      if (leadsToPointer(&Cast, Context) && !(V && V->hasInit())) {
-        IsOverlay =
-            IsOverlay || Derivation(Cast.getSubExpr(), Context).IsOverlay;
+      if (pointsToPointer(&Cast, Context) && !(V && V->hasInit())) {
+        IsPunned =
+            IsPunned || Derivation(Cast.getSubExpr(), Context).IsPunned;
         return;
       }
     }
-    Open.push_back(Cast.getSubExpr());
+    Worklist.push_back(Cast.getSubExpr());
   }
 
   void read(const Expr *LValue) {
     if (LValue->getType()->isPointerType())
-      From.push_back(keeperOf(LValue));
+      From.push_back(holderOf(LValue));
   }
 
   void result(const CallExpr &Call) {
@@ -112,14 +112,14 @@ private:
       return;
     const FunctionDecl *F = Call.getDirectCallee();
     if (!F || ownCallee(Call))
-      From.push_back(F ? F->getCanonicalDecl() : anyOf(Call.getType()));
+      From.push_back(F ? F->getCanonicalDecl() : holderForType(Call.getType()));
     else if (Call.getNumArgs() && F->getIdentifier() &&
              !has(F->getName(), External::Resizes))
-      Open.push_back(Call.getArg(0)); // Like memcpy and strchr.
+      Worklist.push_back(Call.getArg(0)); // Like memcpy and strchr.
   }
 
   const ASTContext &Context;
-  llvm::SmallVector<const Expr *, 4> Open;
+  llvm::SmallVector<const Expr *, 4> Worklist;
 };
 
 /// Collects the flow of addresses between holders, and all non-pointer writes.
@@ -143,12 +143,12 @@ struct AddressFlow : Visitor {
   }
   bool VisitStmt(Stmt *S) override {
     if (auto *List = dyn_cast<InitListExpr>(S))
-      initialise(List->isSemanticForm() ? *List : *List->getSemanticForm());
+      flowFromInitList(List->isSemanticForm() ? *List : *List->getSemanticForm());
     return true;
   }
   bool VisitBinaryOperator(BinaryOperator *B) override {
     if (B->isAssignmentOp() && B->getType()->isPointerType())
-      flow(B->getRHS(), keeperOf(B->getLHS()));
+      flow(B->getRHS(), holderOf(B->getLHS()));
     else if (B->isAssignmentOp())
       Written.push_back(B->getLHS());
     return true;
@@ -158,7 +158,7 @@ struct AddressFlow : Visitor {
     if (U->isIncrementDecrementOp())
       Written.push_back(Operand);
     else if (U->getOpcode() == UO_AddrOf && Operand->getType()->isPointerType())
-      share(keeperOf(Operand), Operand->getType());
+      share(holderOf(Operand), Operand->getType());
     return true;
   }
   bool VisitCastExpr(CastExpr *Cast) override {
@@ -166,9 +166,9 @@ struct AddressFlow : Visitor {
     // pointers.
     const Expr *Operand = Cast->getSubExpr()->IgnoreParenCasts();
     if (Cast->getCastKind() == CK_BitCast && isa<DeclRefExpr>(Operand) &&
-        Operand->getType()->isPointerType() && leadsToPointer(Cast, Context) &&
-        !leadsToPointer(Operand, Context))
-      First.push_back(keeperOf(Operand));
+        Operand->getType()->isPointerType() && pointsToPointer(Cast, Context) &&
+        !pointsToPointer(Operand, Context))
+      First.push_back(holderOf(Operand));
     return true;
   }
   bool VisitDeclRefExpr(DeclRefExpr *Name) override {
@@ -183,11 +183,11 @@ struct AddressFlow : Visitor {
   bool VisitCallExpr(CallExpr *Call) override {
     Callee = Call->getCallee()->IgnoreParenImpCasts();
     const FunctionDecl *F = Call->getDirectCallee(), *Own = ownCallee(*Call);
-    const bool HandsOn =
+    const bool PassesArguments =
         !F || Own || any_of(Call->arguments(), [](const Expr *Argument) {
           return Argument->getType()->isFunctionPointerType();
         });
-    for (unsigned I = 0; HandsOn && I < Call->getNumArgs(); ++I)
+    for (unsigned I = 0; PassesArguments && I < Call->getNumArgs(); ++I)
       flow(Call->getArg(I),
            Own && I < Own->getNumParams() ? Own->getParamDecl(I) : nullptr);
     if (F && Call->getNumArgs() > 1 && has(*F, Trait::WritesBytes) &&
@@ -196,41 +196,41 @@ struct AddressFlow : Visitor {
     return true;
   }
 
-  llvm::DenseMap<Keeper, llvm::SmallVector<Keeper, 2>> Next;
-  std::vector<Keeper> First; ///< Holders assigned a punned address directly.
+  llvm::DenseMap<Holder, llvm::SmallVector<Holder, 2>> Next;
+  std::vector<Holder> First; ///< Holders assigned a punned address directly.
   std::vector<const Expr *> Written;
 
 private:
   /// Records that Value flows into To or, if To is null, into the holder for
   /// its type. Unless OfAnyType is set, a pointer to a type that contains
   /// pointers is assumed to have its declared type.
-  void flow(const Expr *Value, Keeper To, bool OfAnyType = false) {
+  void flow(const Expr *Value, Holder To, bool OfAnyType = false) {
     if (!Value->getType()->isPointerType() ||
-        (!OfAnyType && leadsToPointer(Value, Context)))
+        (!OfAnyType && pointsToPointer(Value, Context)))
       return;
-    To = To ? To : anyOf(Value->getType());
+    To = To ? To : holderForType(Value->getType());
     const Derivation Made(Value, Context);
-    if (Made.IsOverlay)
+    if (Made.IsPunned)
       First.push_back(To);
-    for (Keeper From : Made.From)
+    for (Holder From : Made.From)
       Next[From].push_back(To);
   }
 
-  void initialise(const InitListExpr &List) {
+  void flowFromInitList(const InitListExpr &List) {
     for (const Expr *Value : List.inits())
       if (const auto *Inner = dyn_cast_or_null<InitListExpr>(Value))
-        initialise(*Inner);
+        flowFromInitList(*Inner);
       else if (Value)
         flow(Value, nullptr);
   }
 
   /// Merges Own, which holds a T, with the holder for that type, because it can
   /// be accessed indirectly.
-  void share(Keeper Own, QualType T) {
+  void share(Holder Own, QualType T) {
     if (!T->isPointerType() || holdsPointer(T->getPointeeType(), Context))
       return;
-    Next[Own].push_back(anyOf(T));
-    Next[anyOf(T)].push_back(Own);
+    Next[Own].push_back(holderForType(T));
+    Next[holderForType(T)].push_back(Own);
   }
 
   bool writesWholeRecord(const CallExpr &Call) const {
@@ -248,27 +248,27 @@ private:
 
 } // namespace
 
-Overlays::Overlays(ASTContext &Context) : Context(Context) {
+TypePunning::TypePunning(ASTContext &Context) : Context(Context) {
   AddressFlow Found(Context);
   Found.TraverseDecl(Context.getTranslationUnitDecl());
-  for (std::vector<Keeper> &Open = Found.First; !Open.empty();) {
-    const Keeper Each = Open.back();
-    Open.pop_back();
-    if (Keepers.insert(Each).second)
-      llvm::append_range(Open, Found.Next.lookup(Each));
+  for (std::vector<Holder> &Worklist = Found.First; !Worklist.empty();) {
+    const Holder Each = Worklist.back();
+    Worklist.pop_back();
+    if (PunnedHolders.insert(Each).second)
+      llvm::append_range(Worklist, Found.Next.lookup(Each));
   }
   AreWritten =
-      llvm::any_of(Found.Written, [&](const Expr *E) { return has(E); });
+      llvm::any_of(Found.Written, [&](const Expr *E) { return mayOverlapPointer(E); });
 }
 
-bool Overlays::has(const Expr *E) const {
+bool TypePunning::mayOverlapPointer(const Expr *E) const {
   if (E->isLValue() && E->getType()->isPointerType())
     return false;
-  if (!E->isLValue() && leadsToPointer(E, Context))
+  if (!E->isLValue() && pointsToPointer(E, Context))
     return true;
   const Derivation Made(E, Context);
-  return Made.IsOverlay || llvm::any_of(Made.From, [&](Keeper Each) {
-           return Keepers.count(Each);
+  return Made.IsPunned || llvm::any_of(Made.From, [&](Holder Each) {
+           return PunnedHolders.count(Each);
          });
 }
 

@@ -21,13 +21,13 @@
 
 namespace transver {
 
-class Overlays {
+class TypePunning {
 public:
-  explicit Overlays(clang::ASTContext &Context);
+  explicit TypePunning(clang::ASTContext &Context);
 
   /// True if the non-pointer lvalue E, or the memory that the pointer value E
   /// points to, may overlap a pointer.
-  bool has(const clang::Expr *E) const;
+  bool mayOverlapPointer(const clang::Expr *E) const;
   /// True if the program's own code writes such memory, other than by copying
   /// whole structs.
   bool areWritten() const { return AreWritten; }
@@ -35,7 +35,7 @@ public:
 private:
   const clang::ASTContext &Context;
   /// The declarations and types that may hold a type-punned address.
-  llvm::DenseSet<const void *> Keepers;
+  llvm::DenseSet<const void *> PunnedHolders;
   bool AreWritten = false;
 };
 

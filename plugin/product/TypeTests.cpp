@@ -44,7 +44,7 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
   case Kind::Indirect:
     return Captured && Captured->isLValue() && isIndirect(Captured);
   case Kind::Overlays:
-    return Captured && Unit.overlays().has(Captured);
+    return Captured && Unit.typePunning().mayOverlapPointer(Captured);
   case Kind::Defined: {
     const auto *Call = Captured
                            ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
@@ -112,7 +112,7 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
   case Kind::Function: {
     if (!Captured)
       return false;
-    QualType Named = asMatched(Captured)->getType();
+    QualType Named = stripForMatching(Captured)->getType();
     return Test.K == Kind::Array
                ? Named->isArrayType()
                : Named->isFunctionType() ||

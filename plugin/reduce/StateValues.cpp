@@ -148,7 +148,7 @@ void StateValues::connect(Reduction &R) {
     for (auto &Edge : Own)
       Moves.push_back(std::move(Edge.second));
   }
-  if (R.Unit.calls().anyOrder())
+  if (R.Unit.calls().hasUnknownCallOrder())
     for (const auto &[Node, Id] : std::map(Nodes))
       unite(Id, Outside(Node.second));
 }

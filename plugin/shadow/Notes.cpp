@@ -9,10 +9,10 @@ using namespace clang;
 namespace transver {
 
 NotePlan::NotePlan(UnitCFAs &Unit, const UnitEffects &Effects,
-                   const PlanOptions &Wanted)
-    : UsesLog(Wanted.WholeProgram),
-      WholeFunctions(Unit.Functions.size(), Wanted.WholeProgram), Unit(Unit),
-      Effects(Effects), Wanted(Wanted), LoggedCallees(Effects.graph().size()) {}
+                   const PlanOptions &Opts)
+    : UsesLog(Opts.WholeProgram),
+      WholeFunctions(Unit.Functions.size(), Opts.WholeProgram), Unit(Unit),
+      Effects(Effects), Opts(Opts), LoggedCallees(Effects.graph().size()) {}
 
 void NotePlan::addCallees(unsigned I, EdgeId E) {
   EdgeFacts F = Effects.facts(I).edge(E);
@@ -75,16 +75,16 @@ Note NotePlan::noteOfWrite(const Expr *LValue) const {
   QualType T = LValue->getType();
   if (!LValue->isLValue() || containsVolatile(T, Context) ||
       LValue->refersToVectorElement())
-    return Note::Drop;
+    return Note::Invalidate;
   if (LValue->refersToBitField()) {
     // Log the bytes of the enclosing struct.
     const auto *Member = dyn_cast<MemberExpr>(LValue->IgnoreParens());
     return Member && !Member->getBase()->HasSideEffects(Context)
                ? Note::WriteBytes
-               : Note::Drop;
+               : Note::Invalidate;
   }
   if (!T->isScalarType())
-    return T->isIncompleteType() ? Note::Drop : Note::WriteBytes;
+    return T->isIncompleteType() ? Note::Invalidate : Note::WriteBytes;
   // A packed member or an underaligned type must be accessed bytewise.
   bool Aligned = Context.getTypeAlign(T) >=
                  Context.getTypeAlign(Context.getCanonicalType(T));
@@ -124,7 +124,7 @@ void NotePlan::noteWholeProgram(unsigned I, EdgeId E,
       Add(false, Note::OwnAddresses);
   }
   if (F.IsAsm || F.KeepsLiteral || F.HasCleanup || F.ReadsVolatile)
-    Add(true, Note::Drop);
+    Add(true, Note::Invalidate);
   if (const WriteFact *W = F.Write;
       W && W->LValue && W->Var && !W->Var->hasLocalStorage() &&
       !Hidden.count(W->Var->getCanonicalDecl()) &&
@@ -139,7 +139,7 @@ void NotePlan::noteWholeProgram(unsigned I, EdgeId E,
 }
 
 void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
-  if (Wanted.WholeProgram)
+  if (Opts.WholeProgram)
     noteWholeProgram(I, E, Into);
   const Operation &Op = Unit.get(I).Edges[E].Op;
   if (Op.K == Operation::Kind::FunctionReturn && Op.Node &&
@@ -161,14 +161,14 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   auto Add = [&](bool Before, Note What) {
     Into.push_back({E, Before, What, F.Call, nullptr});
   };
-  if (Wanted.WholeProgram && Callee && has(*Callee, Trait::StartsOthers))
-    Add(true, Note::Others);
+  if (Opts.WholeProgram && Callee && has(*Callee, Trait::StartsOthers))
+    Add(true, Note::StartsThreads);
   // A state saved before exit must not be compared in an exit handler.
-  if (Wanted.WholeProgram && Callee && has(*Callee, Trait::RunsExitHandlers))
-    return Add(true, Note::Drop);
+  if (Opts.WholeProgram && Callee && has(*Callee, Trait::RunsExitHandlers))
+    return Add(true, Note::Invalidate);
   // An implicitly declared function cannot be named before its call.
-  if (Wanted.WholeProgram && Effects.callsOut(F.Call))
-    return Add(true, Callee && Callee->isImplicit() ? Note::Drop : Note::GoOut);
+  if (Opts.WholeProgram && Effects.callsOut(F.Call))
+    return Add(true, Callee && Callee->isImplicit() ? Note::Invalidate : Note::CallOut);
   switch (Effects.externalOfCall(F.Call)) {
   case External::Pure:
   case External::Output:
@@ -181,27 +181,27 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
     // Without a prototype, the call may have the wrong arguments.
     if (!F.Call->getType()->isPointerType() ||
         F.Call->getNumArgs() < (has(*Callee, Trait::SizedByBoth) ? 2u : 1u))
-      return Add(true, Note::Drop);
+      return Add(true, Note::Invalidate);
     // A note after a call belongs to the return edge.
     const CFA &C = Unit.get(I);
     for (EdgeId Back : C.Locations[C.Edges[E].To].Out)
       if (C.Edges[Back].Op.K == Operation::Kind::Return)
-        Into.push_back({Back, false, Note::Born, F.Call, nullptr});
+        Into.push_back({Back, false, Note::Allocated, F.Call, nullptr});
     return;
   }
   case External::Frees:
-    return Add(true, F.Call->getNumArgs() ? Note::Free : Note::Drop);
+    return Add(true, F.Call->getNumArgs() ? Note::Free : Note::Invalidate);
   case External::Fills:
-    return Add(true, F.Call->getNumArgs() >= 3 ? Note::Bytes : Note::Drop);
+    return Add(true, F.Call->getNumArgs() >= 3 ? Note::Bytes : Note::Invalidate);
   case External::CopiesText:
-    return Add(true, F.Call->getNumArgs() == 2 ? Note::Text : Note::Drop);
+    return Add(true, F.Call->getNumArgs() == 2 ? Note::CopyString : Note::Invalidate);
   case External::Stateful:
-    if (Wanted.Repeats)
+    if (Opts.Repeats)
       return;
-    return Add(true, Note::Drop);
+    return Add(true, Note::Invalidate);
   case External::Resizes:
   case External::Jumps:
-    return Add(true, Note::Drop);
+    return Add(true, Note::Invalidate);
   }
 }
 

@@ -66,17 +66,17 @@ bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
   const FunctionDecl *F = Unit.Functions[I].Decl;
   if (isModelCode(*F))
     return false; // Library models terminate.
-  if (Head && Wanted.Ending &&
-      Wanted.Ending->count(Unit.get(I).Locations[*Head].Loop))
+  if (Head && Opts.Ending &&
+      Opts.Ending->count(Unit.get(I).Locations[*Head].Loop))
     return false;
-  if (Wanted.Only.empty()) {
-    const Stmt *Loop = Head && Wanted.SkipsCounted
+  if (Opts.Only.empty()) {
+    const Stmt *Loop = Head && Opts.SkipsCounted
                            ? Unit.get(I).Locations[*Head].Loop
                            : nullptr;
     const VarDecl *Counter = Loop ? counterOf(*Loop, Unit.Context) : nullptr;
     return !Counter || Effects.isAddressTaken(Counter);
   }
-  auto [Kind, Which] = StringRef(Wanted.Only).split(':');
+  auto [Kind, Which] = StringRef(Opts.Only).split(':');
   if (Kind == "function") { // `function:NAME` or `function:NAME:LINE`.
     const auto [Name, Line] = Which.split(':');
     const bool IsIt = F->getIdentifier() && F->getName() == Name;
@@ -93,20 +93,20 @@ bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
   return Place.isValid() && std::to_string(Place.getLine()) == Which;
 }
 
-ShadowPlan::ShadowPlan(UnitCFAs &Unit, const PlanOptions &Wanted)
-    : Unit(Unit), Effects(Unit), Wanted(Wanted),
-      Notes(Unit, Effects, this->Wanted) {
+ShadowPlan::ShadowPlan(UnitCFAs &Unit, const PlanOptions &Opts)
+    : Unit(Unit), Effects(Unit), Opts(Opts),
+      Notes(Unit, Effects, this->Opts) {
   llvm::BitVector Chosen(Unit.Functions.size(), true);
-  if (Wanted.WholeProgram && !Wanted.AllFunctions && Wanted.Only.empty())
+  if (Opts.WholeProgram && !Opts.AllFunctions && Opts.Only.empty())
     Chosen = recursionPlaces(Unit, Effects, [&](unsigned I) {
       return !mayBeExpandedElsewhere(*Unit.Functions[I].Decl);
     });
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
-    if (Wanted.Functions &&
-        (Wanted.AllFunctions || Effects.graph().isRecursive(I)) &&
+    if (Opts.Functions &&
+        (Opts.AllFunctions || Effects.graph().isRecursive(I)) &&
         Chosen.test(I) && isWanted(I, nullptr))
       planFunction(I);
-    if (!Wanted.Loops || Unit.Functions[I].HasNoLoop)
+    if (!Opts.Loops || Unit.Functions[I].HasNoLoop)
       continue;
     const CFA &C = Unit.get(I);
     llvm::BitVector Reachable = reachableLocations(C);
@@ -138,27 +138,27 @@ static bool handlesSignals(const ASTContext &Context) {
 /// Sets P.Refusal and returns true if the effect Whole makes state recording
 /// meaningless at P.
 bool ShadowPlan::refuses(Place &P, const Effect &Whole) {
-  P.IsWide = Wanted.WholeProgram && Whole.CallsOut;
-  P.ReadsShared = P.IsWide || Whole.Refs.any() || Whole.ReadsMemory;
+  P.CallsOtherUnits = Opts.WholeProgram && Whole.CallsOut;
+  P.ReadsShared = P.CallsOtherUnits || Whole.Refs.any() || Whole.ReadsMemory;
   // A place that calls other units cannot exclude these constructs statically.
   // They invalidate the log at run time instead.
-  if (Whole.HasAsm && !P.IsWide)
+  if (Whole.HasAsm && !P.CallsOtherUnits)
     P.Refusal = "it runs assembly code";
-  else if (Whole.Jumps && !P.IsWide)
+  else if (Whole.Jumps && !P.CallsOtherUnits)
     P.Refusal = "it contains a call of setjmp or longjmp";
-  else if (Whole.CallsUnknown && !P.IsWide)
+  else if (Whole.CallsUnknown && !P.CallsOtherUnits)
     P.Refusal = "it calls an unknown function through a pointer";
-  else if (Whole.KeepsLiteral && !P.IsWide)
+  else if (Whole.KeepsLiteral && !P.CallsOtherUnits)
     P.Refusal = "it stores the address of a compound literal";
-  else if (Whole.HasCleanup && !P.IsWide)
+  else if (Whole.HasCleanup && !P.CallsOtherUnits)
     P.Refusal = "it declares a variable with a cleanup function";
-  else if (Whole.ReadsVolatile && !P.IsWide && !Wanted.Unfair)
+  else if (Whole.ReadsVolatile && !P.CallsOtherUnits && !Opts.Unfair)
     P.Refusal = "it reads memory that is volatile or atomic, and may change "
                 "asynchronously";
   else if (Effects.hasAliases())
     P.Refusal = "a variable has an alias or an asm label";
-  else if ((Effects.hasOthers() || handlesSignals(Unit.Context)) &&
-           !Wanted.Unfair && (Whole.Refs.any() || Whole.ReadsMemory))
+  else if ((Effects.hasConcurrency() || handlesSignals(Unit.Context)) &&
+           !Opts.Unfair && (Whole.Refs.any() || Whole.ReadsMemory))
     P.Refusal = "it reads state that a thread or a signal handler may write";
   return !P.Refusal.empty();
 }
@@ -174,7 +174,7 @@ void ShadowPlan::refuseVolatile(Place &P, const VarDecl *V) const {
 /// A repeated state proves nothing if the loop polls an object that can change
 /// asynchronously.
 void ShadowPlan::refusePolled(Place &P, const VarDecl *V) const {
-  if (P.Refusal.empty() && !Wanted.Unfair &&
+  if (P.Refusal.empty() && !Opts.Unfair &&
       (!V->hasLocalStorage() || Effects.isAddressTaken(V)) &&
       containsVolatile(V->getType(), Unit.Context))
     P.Refusal =
@@ -195,13 +195,13 @@ bool ShadowPlan::passesOwnAddresses() {
   return *PassesOwnAddresses;
 }
 
-bool ShadowPlan::passesStarters() const {
+bool ShadowPlan::takesAddressOfThreadStarter() const {
   return llvm::any_of(Unit.calls().takenExternals(), [](const FunctionDecl *F) {
     return has(*F, Trait::StartsOthers);
   });
 }
 
-std::string ShadowPlan::whyNotAll() const {
+std::string ShadowPlan::findOtherNontermination() const {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     if (!Unit.Functions[I].Decl->isMain())
       continue;
@@ -231,7 +231,7 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
     P.AlarmCaveat = "memory is unbounded";
     P.Caveats.push_back("it allocates memory");
   }
-  if (P.IsWide) {
+  if (P.CallsOtherUnits) {
     P.UsesLog = true;
     P.AlarmCaveat = "memory is unbounded";
     P.Caveats.push_back("it calls functions of other units");
@@ -244,12 +244,12 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
       }))
     P.Caveats.push_back(
         "addresses of its local variables may be passed to recursive calls");
-  constexpr unsigned Most = 4; // Functions to list by name.
+  constexpr unsigned MaxListed = 4; // Functions to list by name.
   unsigned Named = 0;
   for (unsigned F : Whole.Stateful.set_bits()) {
-    if (Named++ == Most) {
+    if (Named++ == MaxListed) {
       P.Caveats.push_back("and " +
-                         std::to_string(Whole.Stateful.count() - Most) +
+                         std::to_string(Whole.Stateful.count() - MaxListed) +
                          " more functions");
       break;
     }
@@ -259,17 +259,17 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
     if (compat::startsWith(Name, "__VERIFIER_nondet") &&
         !Effects.externals()[F]->getReturnType()->isVoidType())
       continue;
-    if (Wanted.Repeats && P.AlarmCaveat.empty())
+    if (Opts.Repeats && P.AlarmCaveat.empty())
       P.AlarmCaveat = "'" + Name + "' may repeat its results";
     P.Caveats.push_back("it calls '" + Name +
                        "', which may have internal state");
   }
-  if (Effects.hasOthers() && Wanted.Unfair)
+  if (Effects.hasConcurrency() && Opts.Unfair)
     P.AlarmCaveat = "threads and handlers may never run";
   P.OnlyUnboundedMemory =
-      (Whole.Allocates || P.IsWide) && !Wanted.Repeats && !Wanted.Unfair;
+      (Whole.Allocates || P.CallsOtherUnits) && !Opts.Repeats && !Opts.Unfair;
   P.OnlyLog = P.UsesLog && P.Caveats.size() == 1;
-  if (Whole.Stateful.any() && !Wanted.Repeats)
+  if (Whole.Stateful.any() && !Opts.Repeats)
     P.UsesLog = true;
   Notes.UsesLog |= P.UsesLog && P.Refusal.empty();
 }
@@ -323,17 +323,17 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
   P.Function = I;
   P.Head = Head;
   findEntries(P, C, Region, Reached);
-  if (!Wanted.Shadows)
+  if (!Opts.Shadows)
     return addPlace(std::move(P));
 
   // The locations at which the state is compared.
   llvm::SmallVector<LocationId, 4> At;
-  if (beginsRound(C.Locations[Head]))
+  if (beginsIteration(C.Locations[Head]))
     At.push_back(Head);
   else
     for (const Edge &E : C.Edges)
       if (E.Statement && E.Statement == C.Locations[Head].Loop &&
-          loopOutcome(E) == LoopOutcome::GoesOn)
+          loopOutcome(E) == LoopOutcome::Continues)
         At.push_back(E.To);
 
   // The effect of one iteration.
@@ -359,7 +359,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
   }
   for (unsigned V : Whole.Mods.set_bits())
     Mods.insert(Effects.variables()[V]);
-  if (ReadsShared && Effects.hasOthers() && !Wanted.Unfair)
+  if (ReadsShared && Effects.hasConcurrency() && !Opts.Unfair)
     P.Refusal = "it reads state that a thread or a signal handler may write";
   if (!P.Refusal.empty() || refuses(P, Whole)) {
     addPlace(std::move(P));
@@ -368,7 +368,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
   P.ReadsShared |= ReadsShared;
 
   llvm::SetVector<const VarDecl *> Live;
-  if (Wanted.All) {
+  if (Opts.All) {
     // As in the published tools: every variable that the loop uses but does not
     // declare.
     for (EdgeId E : Edges) {
@@ -414,9 +414,9 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
         !Effects.isAddressTaken(V) && V->getType()->isScalarType()) {
       llvm::BitVector Assigned = assignedAt(Effects, I, C, V);
       for (LocationId L : At)
-        S.MaybeUnassigned |= !Assigned.test(L);
+        S.MaybeUninitialized |= !Assigned.test(L);
     }
-    if (S.MaybeUnassigned)
+    if (S.MaybeUninitialized)
       Notes.Flagged[I].insert(V);
     QualType Plain = V->getType();
     if (Plain.isVolatileQualified() && Plain->isScalarType() &&
@@ -461,7 +461,7 @@ void ShadowPlan::planFunction(unsigned I) {
   if (mayBeExpandedElsewhere(*C.Function))
     P.NoInstance = P.Refusal =
         "it is an inline function that other units may inline";
-  if (!Wanted.Shadows || !P.IsRecursive)
+  if (!Opts.Shadows || !P.IsRecursive)
     return addPlace(std::move(P));
   const Effect &Whole = Effects.of(I);
   for (const Edge &E : C.Edges)
@@ -470,7 +470,7 @@ void ShadowPlan::planFunction(unsigned I) {
       P.Refusal = "it contains a musttail call";
   if (!P.Refusal.empty() || refuses(P, Whole))
     return addPlace(std::move(P));
-  if (Whole.UsesOwnAddresses && !P.IsWide) {
+  if (Whole.UsesOwnAddresses && !P.CallsOtherUnits) {
     P.Refusal = "it computes with the addresses of its local variables";
     return addPlace(std::move(P));
   }

@@ -27,7 +27,7 @@ struct ShadowVariable {
   const clang::VarDecl *V;
   /// A local variable that may still be uninitialized, and must then not be
   /// read.
-  bool MaybeUnassigned = false;
+  bool MaybeUninitialized = false;
   /// A volatile variable that only this function can change. A non-volatile
   /// mirror holds its last value, so that it need not be read.
   bool IsMirrored = false;
@@ -58,7 +58,7 @@ struct Place {
   /// The only condition for soundness is that the log never fills up.
   bool OnlyLog = false;
   /// The place calls other units, which write to the same log.
-  bool IsWide = false;
+  bool CallsOtherUnits = false;
   /// It reads state that threads or signal handlers of other units may write.
   bool ReadsShared = false;
   /// If Loop is null, the statements that immediately precede an entry.
@@ -74,21 +74,21 @@ enum class Note {
   Write,      ///< Subject is about to be written.
   WriteBytes, ///< Likewise, bytewise; for a bit-field, its struct.
   Bytes,      ///< The call Subject writes a counted byte range.
-  Text,       ///< The call Subject copies a string.
+  CopyString,       ///< The call Subject copies a string.
   Free,       ///< The call Subject frees its first argument.
-  Born,       ///< The call Subject returned a new allocation.
+  Allocated,       ///< The call Subject returned a new allocation.
   Leave,      ///< The logged locals go out of scope.
-  Drop,       ///< The log is incomplete: report no recurrence.
+  Invalidate,       ///< The log is incomplete: report no recurrence.
   Assigned,   ///< Variable becomes initialized.
   ScalarInit, ///< Variable becomes uninitialized.
   Mirror,     ///< Variable was assigned the value of Subject.
   // For separately compiled units; see PlanOptions::WholeProgram.
   WriteWide,      ///< Subject, a named global, is about to be written.
   WriteBytesWide, ///< Likewise, bytewise.
-  GoOut,          ///< The call Subject may enter another unit.
+  CallOut,          ///< The call Subject may enter another unit.
   Enter,          ///< The function was entered, maybe from another unit.
   OwnAddresses,   ///< The function computes with its locals' addresses.
-  Others,         ///< Threads or signal handlers may run from here on.
+  StartsThreads,         ///< Threads or signal handlers may run from here on.
 };
 
 struct NoteAt {
@@ -100,7 +100,7 @@ struct NoteAt {
 };
 
 /// True if the code for N uses the value of its subject.
-inline bool needsValue(Note N) { return N == Note::Born || N == Note::Mirror; }
+inline bool needsValue(Note N) { return N == Note::Allocated || N == Note::Mirror; }
 
 struct PlanOptions {
   bool Loops = false, Functions = false; ///< The kinds of places to plan.
@@ -125,7 +125,7 @@ class NotePlan {
 public:
   /// The arguments must outlive this object.
   NotePlan(UnitCFAs &Unit, const UnitEffects &Effects,
-           const PlanOptions &Wanted);
+           const PlanOptions &Opts);
 
   bool UsesLog;
   /// The functions, and the loop regions of other functions, whose writes to
@@ -155,14 +155,14 @@ private:
 
   UnitCFAs &Unit;
   const UnitEffects &Effects;
-  const PlanOptions &Wanted;
+  const PlanOptions &Opts;
   /// The call graph nodes that addCallees has reached.
   llvm::BitVector LoggedCallees;
 };
 
 class ShadowPlan {
 public:
-  ShadowPlan(UnitCFAs &Unit, const PlanOptions &Wanted);
+  ShadowPlan(UnitCFAs &Unit, const PlanOptions &Opts);
   ShadowPlan(const ShadowPlan &) = delete;
 
   std::vector<Place> Places; ///< In source order.
@@ -184,10 +184,10 @@ public:
   }
   /// Returns why the program may fail to terminate even if all loops and
   /// recursions do, or an empty string.
-  std::string whyNotAll() const;
+  std::string findOtherNontermination() const;
   /// True if the address of a function that starts threads or installs signal
   /// handlers is taken.
-  bool passesStarters() const;
+  bool takesAddressOfThreadStarter() const;
 
 private:
   /// Reached holds the reachable locations of function I.
@@ -204,7 +204,7 @@ private:
 
   UnitCFAs &Unit;
   UnitEffects Effects;
-  PlanOptions Wanted;
+  PlanOptions Opts;
   NotePlan Notes;
   std::optional<bool> PassesOwnAddresses; ///< Computed on demand.
   llvm::DenseMap<std::pair<unsigned, unsigned>, unsigned> LoopIndex;

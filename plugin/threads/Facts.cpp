@@ -105,7 +105,7 @@ public:
 
   void walkBody() {
     if (F.Decl->isVariadic())
-      hinder(F.Decl->getLocation(), "it is variadic");
+      setObstacle(F.Decl->getLocation(), "it is variadic");
     for (const ParmVarDecl *V : F.Decl->parameters())
       declare(*V);
     for (const Stmt *S : F.Decl->getBody()->children()) {
@@ -118,35 +118,35 @@ public:
   void walk(const Stmt *S) {
     if (!S)
       return;
-    const bool WasInStep = InStep;
+    const bool WasInAction = InAction;
     const unsigned Before = Times;
-    if (!InStep && markOf(S) == StepWrites)
+    if (!InAction && markOf(S) == StepWrites)
       F.Accesses.push_back({nullptr, Top, true, false});
-    InStep |= !markOf(S).empty();
+    InAction |= !markOf(S).empty();
     if (isa<ForStmt, WhileStmt, DoStmt>(S))
-      Times = llvm::SaturatingMultiply(Times, roundsOf(*S));
-    if (look(S))
+      Times = llvm::SaturatingMultiply(Times, iterationBoundOf(*S));
+    if (visitNode(S))
       for (const Stmt *Child : S->children()) {
         if (isa<CompoundStmt>(S) && Child != cast<CompoundStmt>(S)->body_back())
           Discarded = Child;
         walk(Child);
       }
-    InStep = WasInStep;
+    InAction = WasInAction;
     Times = Before;
   }
 
 private:
   /// Records the effect of S itself. Returns true if its children remain to be
   /// walked.
-  bool look(const Stmt *S) {
+  bool visitNode(const Stmt *S) {
     if (const auto *E = dyn_cast<Expr>(S);
         E && !E->isLValue() && isFixed(E->getType()))
-      hinder(S->getBeginLoc(), "it uses a struct with a const member");
+      setObstacle(S->getBeginLoc(), "it uses a struct with a const member");
     if (const auto *E = dyn_cast<CallExpr>(S))
       return call(*E), false;
     if (const auto *E = dyn_cast<UnaryExprOrTypeTraitExpr>(S)) {
       if (E->isArgumentType() && E->getArgumentType()->isVariablyModifiedType())
-        hinder(S->getBeginLoc(), "it uses a variably modified type");
+        setObstacle(S->getBeginLoc(), "it uses a variably modified type");
       return false;
     }
     if (const auto *E = dyn_cast<ArraySubscriptExpr>(S);
@@ -156,7 +156,7 @@ private:
       return walk(E->getSemanticForm()), false;
     if (const auto *E = dyn_cast<UnaryOperator>(S);
         E && E->getType()->isVariablyModifiedType())
-      hinder(S->getBeginLoc(), "it uses a variably modified type");
+      setObstacle(S->getBeginLoc(), "it uses a variably modified type");
     const auto *B = dyn_cast<BinaryOperator>(S);
     const auto *U = dyn_cast<UnaryOperator>(S);
     const auto *Cast = dyn_cast<CastExpr>(S);
@@ -171,7 +171,7 @@ private:
     else if (Cast && arrayOf(Cast))
       take(Cast->getSubExpr());
     else if (isa<AtomicExpr>(S))
-      F.Accesses.push_back({nullptr, Top, true, InStep});
+      F.Accesses.push_back({nullptr, Top, true, InAction});
     else if (const auto *Name = dyn_cast<DeclRefExpr>(S))
       name(*Name);
     else if (const auto *Declaration = dyn_cast<DeclStmt>(S))
@@ -183,12 +183,12 @@ private:
              (isa<AsmStmt>(S) && !S->children().empty()) ||
              (isa<CStyleCastExpr>(S) &&
               Cast->getType()->isVariablyModifiedType()))
-      hinder(S->getBeginLoc(),
+      setObstacle(S->getBeginLoc(),
              "it contains a construct that cannot be split into steps");
     return true;
   }
 
-  void hinder(SourceLocation At, const char *Why) {
+  void setObstacle(SourceLocation At, const char *Why) {
     if (!F.Obstacle)
       F.ObstacleAt = At, F.Obstacle = Why;
   }
@@ -212,25 +212,25 @@ private:
       T = Array->getElementType();
     }
     if (T->isVariablyModifiedType())
-      hinder(D.getLocation(), "it uses a variably modified type");
+      setObstacle(D.getLocation(), "it uses a variably modified type");
     else if (D.hasAttr<CleanupAttr>())
-      hinder(D.getLocation(),
+      setObstacle(D.getLocation(),
              "it uses a cleanup attribute, which requires '--models'");
     else if (V && V->hasLocalStorage() && isFixed(T))
-      hinder(D.getLocation(), "it uses a struct with a const member");
+      setObstacle(D.getLocation(), "it uses a struct with a const member");
     else if (StringRef(T.getCanonicalType().getAsString())
                  .contains("__va_list_tag"))
-      hinder(D.getLocation(), "it uses a va_list");
+      setObstacle(D.getLocation(), "it uses a va_list");
   }
 
   void access(const Expr *LValue, bool Writes) {
-    F.Accesses.push_back({LValue, Top, Writes, InStep});
+    F.Accesses.push_back({LValue, Top, Writes, InAction});
   }
 
   /// Marks an object as escaping. An automaton's action neither writes through
   /// an address nor stores it, so there it counts as a read.
   void take(const Expr *LValue) {
-    if (InStep)
+    if (InAction)
       access(LValue, false);
     else
       P.Escaping.insert(objectOf(LValue));
@@ -240,25 +240,25 @@ private:
     const auto *G = dyn_cast<FunctionDecl>(Name.getDecl());
     if (!G && Name.getDecl()->getMostRecentDecl()->hasAttr<AliasAttr>())
       refuse(P.Unit, Name.getLocation(), "variable aliases are not supported");
-    else if (G && isPrimitive(*G) && !InStep)
+    else if (G && isPrimitive(*G) && !InAction)
       refuse(P.Unit, Name.getLocation(),
              "the address of '" + G->getName() + "' is taken");
-    else if (G && !InStep)
+    else if (G && !InAction)
       P.Taken.insert(G);
   }
 
   void call(const CallExpr &E) {
-    F.Calls.push_back({&E, Top, Top >= F.FirstLabel ? Many : Times, InStep});
+    F.Calls.push_back({&E, Top, Top >= F.FirstLabel ? Many : Times, InAction});
     const FunctionDecl *G = E.getDirectCallee();
     const StringRef Name = primitiveOf(E);
     if (!G)
       walk(E.getCallee());
     else if (G->hasAttr<ReturnsTwiceAttr>() ||
              (!G->hasBody() && nameOf(G).contains("alloca")))
-      hinder(E.getBeginLoc(), "it calls alloca or setjmp");
+      setObstacle(E.getBeginLoc(), "it calls alloca or setjmp");
     if (!Name.empty())
       P.Primitives.push_back(&E);
-    P.Tries |= Name.contains("trylock") || Name.contains("timedlock") ||
+    P.ObservesLocks |= Name.contains("trylock") || Name.contains("timedlock") ||
                (Name == "pthread_mutex_destroy" && &E != Discarded);
     const bool Starts = Name == "pthread_create";
     for (unsigned I = 0; I < E.getNumArgs(); ++I) {
@@ -288,7 +288,7 @@ private:
 
   /// Returns a bound on the iterations of `do ... while (0)` or of a loop such
   /// as `for (i = 0; i < 4; i++)`; Many for other loops.
-  unsigned roundsOf(const Stmt &S) const {
+  unsigned iterationBoundOf(const Stmt &S) const {
     const auto Number = [&](const Expr *E) -> int64_t {
       Expr::EvalResult Value;
       return E && E->EvaluateAsInt(Value, Context)
@@ -327,12 +327,12 @@ private:
   Function &F;
   ASTContext &Context;
   unsigned Top = 0, Times = 1;
-  bool InStep = false;
+  bool InAction = false;
   const Stmt *Discarded = nullptr; ///< A statement whose value is unused.
 };
 
-void Plan::walk(Function &F, const Expr *Initialiser) {
-  F.Decl ? Walker(*this, F).walkBody() : Walker(*this, F).walk(Initialiser);
+void Plan::walk(Function &F, const Expr *Initializer) {
+  F.Decl ? Walker(*this, F).walkBody() : Walker(*this, F).walk(Initializer);
 }
 
 } // namespace transver::threads

@@ -17,7 +17,7 @@ namespace transver::threads {
 constexpr const char *Nothing = "(void)0";
 
 /// Returns the running thread's copy of Name.
-inline Code mine(const Code &Name) {
+inline Code threadCopyOf(const Code &Name) {
   return c::quote("$0[__transver_self]", Name);
 }
 /// Allocates Times objects, by default one, and assigns them to the pointer
@@ -50,15 +50,15 @@ public:
   }
   /// Appends a branch, or an operation that may not return.
   void control(const Code &Text) { turn(), add(Text); }
-  void step(const Code &Text, Notice How) {
-    if (How == Notice::Takes || How == Notice::Both)
+  void step(const Code &Text, StepKind How) {
+    if (How == StepKind::Acquire || How == StepKind::Visible)
       turn();
     add(Text);
-    IsDue |= IsActive && (How == Notice::Gives || How == Notice::Both);
+    IsDue |= IsActive && (How == StepKind::Release || How == StepKind::Visible);
   }
   /// Appends a Call inside which the thread may be suspended. Ends runs if the
   /// thread exits there.
-  void resumable(const Code &Call, const Code &Ends, Notice How) {
+  void resumable(const Code &Call, const Code &Ends, StepKind How) {
     step(c::statements("__transver_at$0: $1; if (__transver_away) { $2 "
                        "__transver_pc[__transver_self] = $0; $3 }",
                        ++Places, Call,
@@ -110,7 +110,7 @@ protected:
         IsLibrary(isModelCode(*F.Decl)),
         IsMain(F.Decl->isMain() || F.Decl->getName() == RenamedMain ||
                F.Decl->getName() == AtExitMain),
-        Each(IsMain && !F.OfOthers ? "1" : "__transver_threads") {}
+        Each(IsMain && !F.InOtherThreads ? "1" : "__transver_threads") {}
 
   /// A block, and the heap-allocated variables that it has declared so far.
   struct Scope {
@@ -119,8 +119,8 @@ protected:
     size_t Statement; ///< The position in Out of its current statement.
   };
 
-  Notice noticeOf(const clang::Expr *LValue) const {
-    return !IsLibrary && P.isShared(LValue) ? Notice::Both : Notice::None;
+  StepKind stepKindOf(const clang::Expr *LValue) const {
+    return !IsLibrary && P.isShared(LValue) ? StepKind::Visible : StepKind::Invisible;
   }
 
   const std::string &nameOf(const clang::VarDecl &V) {
@@ -130,7 +130,7 @@ protected:
   }
   bool isOnHeap(const void *Object) const { return P.escapes(Object); }
   Code use(const void *Object, const Code &Name) const {
-    return isOnHeap(Object) ? c::quote("(*$0)", mine(Name)) : mine(Name);
+    return isOnHeap(Object) ? c::quote("(*$0)", threadCopyOf(Name)) : threadCopyOf(Name);
   }
   /// Declares one Name per thread, of type T or of pointer to T.
   Code forEach(clang::QualType T, const Code &Name, bool IsPointer = false) {
@@ -142,7 +142,7 @@ protected:
 
   /// Initializes a variable or literal with Init, which may be a braced list.
   /// An empty Init makes the value indeterminate.
-  void initialise(const void *Object, clang::QualType T, llvm::StringRef Name,
+  void initialize(const void *Object, clang::QualType T, llvm::StringRef Name,
                   const Code &Init, bool IsList) {
     const Code To = use(Object, Name);
     if (Init.empty() && (isOnHeap(Object) || Name.contains("___transver_")))
@@ -164,7 +164,7 @@ protected:
   void declare(const void *Object, clang::QualType T, const Code &Name,
                bool IsAhead = false) {
     const bool Lasts = IsMain && Scopes.size() == 1 && !F.Exits;
-    const Code Block = mine(Name), Itself = c::quote("$0_itself", Name);
+    const Code Block = threadCopyOf(Name), Itself = c::quote("$0_itself", Name);
     Code Text = forEach(T, Name, isOnHeap(Object));
     if (isOnHeap(Object) && Lasts)
       Text = c::statements("$0 static $1;", Text, Spelled.declare(T, Itself));
@@ -192,7 +192,7 @@ protected:
   }
   void endScopes(size_t Staying) {
     if (const Code Text = release(Staying); !Text.empty())
-      Out.step(Text, IsLibrary ? Notice::None : Notice::Both);
+      Out.step(Text, IsLibrary ? StepKind::Invisible : StepKind::Visible);
   }
   void leave(const Code &Return) {
     // No thread runs after main has returned.
@@ -214,10 +214,10 @@ protected:
       T = Atomic->getValueType();
     const Code Name = Unit.Fresh.fresh("s");
     Out.add(forEach(T, Name));
-    return mine(Name);
+    return threadCopyOf(Name);
   }
   /// Emits Operation, the translation of E, as one step and returns its value.
-  Code perform(const clang::Expr *E, const Code &Operation, Notice How,
+  Code perform(const clang::Expr *E, const Code &Operation, StepKind How,
                bool IsUsed) {
     IsUsed &= !E->getType()->isVoidType();
     const Code Result = IsUsed ? temporary(E) : Nothing;

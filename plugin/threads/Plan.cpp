@@ -44,9 +44,9 @@ Plan::Plan(LoweredUnit &Unit) : Unit(Unit), Definitions(Unit.Context) {
       refuse(Unit, Starts[0].E->getBeginLoc(), "the program has no main");
     return;
   }
-  number();
-  spread();
-  decide();
+  numberThreads();
+  findConcurrentCode();
+  findResumableFunctions();
 }
 
 std::vector<Plan::Function *> Plan::functionsAt(CallGraph::Node N) const {
@@ -65,7 +65,7 @@ std::vector<Plan::Function *> Plan::targetsOf(const Expr *Callee,
                            : Graph->pointerNode(Arguments));
 }
 
-void Plan::tell(SourceLocation At, const Twine &What, const Twine &Why,
+void Plan::report(SourceLocation At, const Twine &What, const Twine &Why,
                 bool IsRefused) {
   Unit.keep(At, What.str(), Why.str());
   Unit.Left.back().Kind = IsRefused ? Unlowered::Refused : Unlowered::Unsound;
@@ -89,8 +89,8 @@ unsigned Plan::count(Function &F, llvm::DenseMap<Function *, unsigned> &Known) {
   return Known[&F] = Sum;
 }
 
-void Plan::number() {
-  constexpr unsigned Usual = 3, MaxUnasked = 16;
+void Plan::numberThreads() {
+  constexpr unsigned Usual = 3, MaxDefault = 16;
   llvm::DenseMap<Function *, unsigned> Known;
   for (Start &S : Starts) {
     const Call *C = CallOf.lookup(S.E);
@@ -100,11 +100,11 @@ void Plan::number() {
         Times = llvm::SaturatingMultiply(count(*F, Known), C->Times);
     S.First = Threads;
     S.Count = Unit.Threads          ? std::min(Times, Unit.Threads)
-              : Times <= MaxUnasked ? Times
+              : Times <= MaxDefault ? Times
                                     : Usual;
     Threads += S.Count;
     if (S.Count < Times)
-      tell(S.E->getBeginLoc(), "more threads may be started here",
+      report(S.E->getBeginLoc(), "more threads may be started here",
            "executions are cut off after " + Twine(S.Count) +
                " threads (see '--threads')",
            false);
@@ -113,12 +113,12 @@ void Plan::number() {
 
 /// Determines which statements can run concurrently with another thread, and
 /// which objects these access.
-void Plan::spread() {
+void Plan::findConcurrentCode() {
   std::vector<CallGraph::Node> StartRoutines, Creators, Exiters;
   for (const Start &S : Starts)
     for (Function *F : S.Targets)
       if (S.Count) {
-        F->IsBusy = true;
+        F->IsConcurrent = true;
         StartRoutines.push_back(nodeOf(*F));
       }
   for (auto &[Decl, F] : Functions)
@@ -132,12 +132,12 @@ void Plan::spread() {
                         MayCreate = Graph->reaching(Creators),
                         MayExit = Graph->reaching(Exiters);
   for (auto &[Decl, F] : Functions) {
-    F->OfOthers = InThread.test(nodeOf(*F));
+    F->InOtherThreads = InThread.test(nodeOf(*F));
     F->Starts = MayCreate.test(nodeOf(*F));
     F->Exits = MayExit.test(nodeOf(*F));
   }
 
-  // IsBusy and Begin depend on the position of each call in its caller, which
+  // IsConcurrent and Begin depend on the position of each call in its caller, which
   // the call graph does not record.
   for (bool Changed = true; std::exchange(Changed, false);)
     for (auto &[Decl, F] : Functions) {
@@ -145,21 +145,21 @@ void Plan::spread() {
         Changed |= Holds && !Flag;
         Flag |= Holds;
       };
-      unsigned Begin = F->IsBusy ? 0 : F->Begin;
+      unsigned Begin = F->IsConcurrent ? 0 : F->Begin;
       for (const Call &C : F->Calls) {
         bool Starts = primitiveOf(*C.E) == "pthread_create",
              Exits = primitiveOf(*C.E) == "pthread_exit";
         // The first function that creates a thread is entered before any other
         // thread exists.
         const bool IsFirst =
-            !F->IsBusy && C.Top == F->Begin && C.Times == 1 &&
+            !F->IsConcurrent && C.Top == F->Begin && C.Times == 1 &&
             llvm::none_of(F->Calls, [&](const Call &Other) {
-              return Other.Top == C.Top && &Other != &C && !Other.InStep;
+              return Other.Top == C.Top && &Other != &C && !Other.InAction;
             });
         for (Function *G : C.Targets) {
           Starts |= G->Starts;
           Exits |= G->Exits;
-          Set(G->IsBusy, C.Top >= F->Begin && !IsFirst);
+          Set(G->IsConcurrent, C.Top >= F->Begin && !IsFirst);
           G->IsCalled = true;
         }
         if (Starts || Exits)
@@ -168,7 +168,7 @@ void Plan::spread() {
       for (Function *G : F->ImplicitCallees) {
         if (G->Starts || G->Exits)
           Begin = 0;
-        Set(G->IsBusy, Begin != Many);
+        Set(G->IsConcurrent, Begin != Many);
         G->IsCalled = true;
       }
       Changed |= Begin != std::exchange(F->Begin, Begin);
@@ -177,8 +177,8 @@ void Plan::spread() {
     for (const Access &A : F->Accesses) {
       if (A.E && A.Writes && A.Top >= F->Begin)
         Written.insert(objectOf(A.E));
-      if (A.E && F->OfOthers)
-        OfOthers.insert(objectOf(A.E));
+      if (A.E && F->InOtherThreads)
+        InOtherThreads.insert(objectOf(A.E));
     }
 }
 
@@ -190,10 +190,10 @@ bool Plan::isShared(const Expr *LValue) const {
   if (V->getType().isConstant(Unit.Context))
     return false;
   return escapes(V) || (V->hasGlobalStorage() && !V->getTLSKind() &&
-                        Written.count(V) && OfOthers.count(V));
+                        Written.count(V) && InOtherThreads.count(V));
 }
 
-Notice Plan::noticeOf(const CallExpr &E) const {
+StepKind Plan::stepKindOf(const CallExpr &E) const {
   const auto IsOwn = [&](unsigned I) {
     const Expr *Its = I < E.getNumArgs() ? E.getArg(I) : nullptr;
     return Its &&
@@ -202,23 +202,23 @@ Notice Plan::noticeOf(const CallExpr &E) const {
                                  Unit.Context, Expr::NPC_NeverValueDependent));
   };
   if (const StringRef Name = primitiveOf(E); !Name.empty())
-    return llvm::StringSwitch<Notice>(Name)
-        .Case("pthread_create", IsOwn(0) ? Notice::Gives : Notice::Both)
-        .Case("pthread_join", IsOwn(1) ? Notice::Takes : Notice::Both)
-        .EndsWith("_lock", Tries ? Notice::Both : Notice::Takes)
-        .EndsWith("_unlock", Tries ? Notice::Both : Notice::Gives)
-        .Case("pthread_cond_wait", Notice::Both)
-        .StartsWith("pthread_cond_", Notice::None)
-        .Case("pthread_self", Notice::None)
-        .Case("pthread_equal", Notice::None)
-        .Case("sched_yield", Notice::None)
-        .Case("__VERIFIER_atomic_begin", Notice::Takes)
-        .Default(Notice::Both);
+    return llvm::StringSwitch<StepKind>(Name)
+        .Case("pthread_create", IsOwn(0) ? StepKind::Release : StepKind::Visible)
+        .Case("pthread_join", IsOwn(1) ? StepKind::Acquire : StepKind::Visible)
+        .EndsWith("_lock", ObservesLocks ? StepKind::Visible : StepKind::Acquire)
+        .EndsWith("_unlock", ObservesLocks ? StepKind::Visible : StepKind::Release)
+        .Case("pthread_cond_wait", StepKind::Visible)
+        .StartsWith("pthread_cond_", StepKind::Invisible)
+        .Case("pthread_self", StepKind::Invisible)
+        .Case("pthread_equal", StepKind::Invisible)
+        .Case("sched_yield", StepKind::Invisible)
+        .Case("__VERIFIER_atomic_begin", StepKind::Acquire)
+        .Default(StepKind::Visible);
   const FunctionDecl *F = E.getDirectCallee();
-  if (!F || isWhole(E))
-    return Notice::Both;
+  if (!F || isAtomic(E))
+    return StepKind::Visible;
   if (hasOwnBody(*F) || compat::startsWith(nameOf(F), "__transver_"))
-    return Notice::None;
+    return StepKind::Invisible;
   const bool GetsMemory = llvm::any_of(E.arguments(), [](const Expr *A) {
     return A->getType()->isPointerType() &&
            !isa<clang::StringLiteral, PredefinedExpr>(A->IgnoreParenCasts());
@@ -226,18 +226,18 @@ Notice Plan::noticeOf(const CallExpr &E) const {
   return GetsMemory || (externalOf(*F) == External::Stateful &&
                         !compat::startsWith(nameOf(F), "__VERIFIER_") &&
                         nameOf(F) != "reach_error")
-             ? Notice::Both
-             : Notice::None;
+             ? StepKind::Visible
+             : StepKind::Invisible;
 }
 
 bool Plan::resumes(const CallExpr &E) const {
   return primitiveOf(E) == "pthread_exit" ||
-         (!isWhole(E) &&
+         (!isAtomic(E) &&
           llvm::any_of(CallOf.lookup(&E)->Targets,
                        [](const Function *F) { return F->Resumes; }));
 }
 
-bool Plan::isWhole(const CallExpr &E) const {
+bool Plan::isAtomic(const CallExpr &E) const {
   const FunctionDecl *F = E.getDirectCallee();
   // An unknown function may call back at any point, and cannot be suspended.
   if (F && CallOf.lookup(&E)->Targets.empty() && !F->getBuiltinID() &&
@@ -245,7 +245,7 @@ bool Plan::isWhole(const CallExpr &E) const {
       !compat::startsWith(nameOf(F), "__"))
     return true;
   return llvm::any_of(CallOf.lookup(&E)->Targets,
-                      [](const Function *G) { return G->IsWhole; }) ||
+                      [](const Function *G) { return G->IsAtomic; }) ||
          (F && !F->hasBody() && !isPrimitive(*F) &&
           llvm::any_of(E.arguments(), [](const Expr *A) {
             return A->getType()->isFunctionPointerType();
@@ -254,35 +254,35 @@ bool Plan::isWhole(const CallExpr &E) const {
 
 /// Determines which functions must be resumable, and reports those that cannot
 /// be.
-void Plan::decide() {
+void Plan::findResumableFunctions() {
   for (bool Changed = true; std::exchange(Changed, false);)
     for (auto &[Decl, Own] : Functions) {
       Function &F = *Own;
       const bool IsLibrary = isModelCode(*Decl);
       const auto Accesses = [&](const Access &A) {
-        return A.Top >= F.Begin && !A.InStep &&
+        return A.Top >= F.Begin && !A.InAction &&
                (!A.E || (!IsLibrary && isShared(A.E)));
       };
       const auto Calls = [&](const Call &C) {
-        return C.Top >= F.Begin && !C.InStep &&
+        return C.Top >= F.Begin && !C.InAction &&
                (llvm::any_of(C.Targets,
-                             [](const Function *G) { return G->IsNoticed; }) ||
+                             [](const Function *G) { return G->IsVisible; }) ||
                 ((!IsLibrary || !primitiveOf(*C.E).empty()) &&
-                 noticeOf(*C.E) != Notice::None));
+                 stepKindOf(*C.E) != StepKind::Invisible));
       };
       const bool CallsImplicitly = llvm::any_of(
-          F.ImplicitCallees, [](const Function *G) { return G->IsNoticed; });
-      if (F.IsNoticed ||
+          F.ImplicitCallees, [](const Function *G) { return G->IsVisible; });
+      if (F.IsVisible ||
           (!CallsImplicitly && llvm::none_of(F.Accesses, Accesses) &&
            llvm::none_of(F.Calls, Calls)))
         continue;
-      Changed = F.IsNoticed = true;
+      Changed = F.IsVisible = true;
       if (!F.Obstacle && !F.ImplicitCallees.empty())
         F.ObstacleAt = Decl->getLocation(),
         F.Obstacle = "it calls a function from inline assembly";
       if (!F.Obstacle && Graph->isRecursive(nodeOf(F)))
         F.ObstacleAt = Decl->getLocation(), F.Obstacle = "it is recursive";
-      F.IsWhole =
+      F.IsAtomic =
           F.Obstacle || compat::startsWith(nameOf(Decl), "__VERIFIER_atomic_");
     }
   llvm::SetVector<Function *> Reached;
@@ -293,12 +293,12 @@ void Plan::decide() {
   for (size_t I = 0; I < Reached.size(); ++I) {
     Function &F = *Reached[I];
     const StringRef Name = nameOf(F.Decl);
-    F.Resumes = F.IsNoticed && !F.IsWhole;
-    if (F.IsWhole && !compat::startsWith(Name, "__VERIFIER_atomic_"))
-      tell(F.ObstacleAt, "no context switches while '" + Name + "' runs",
+    F.Resumes = F.IsVisible && !F.IsAtomic;
+    if (F.IsAtomic && !compat::startsWith(Name, "__VERIFIER_atomic_"))
+      report(F.ObstacleAt, "no context switches while '" + Name + "' runs",
            F.Obstacle, /*IsRefused=*/!isModelCode(*F.Decl));
     for (const Call &C : F.Calls) {
-      if (F.IsWhole || C.InStep)
+      if (F.IsAtomic || C.InAction)
         continue;
       Reached.insert(C.Targets.begin(), C.Targets.end());
       const FunctionDecl *G = C.E->getDirectCallee();
@@ -306,10 +306,10 @@ void Plan::decide() {
         return A->getType()->isFunctionPointerType() &&
                !targetsOf(A, Many).empty();
       };
-      if (Threads > 1 && isWhole(*C.E) &&
+      if (Threads > 1 && isAtomic(*C.E) &&
           (G ? !G->hasBody() && llvm::any_of(C.E->arguments(), IsCode)
              : C.Targets.size() > 1))
-        tell(C.E->getBeginLoc(), "no context switches during this call",
+        report(C.E->getBeginLoc(), "no context switches during this call",
              G ? "the callee has no body and may call back into the program"
                : "one of the possible callees cannot be suspended",
              /*IsRefused=*/true);

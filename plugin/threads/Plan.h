@@ -60,7 +60,7 @@ const clang::Expr *rootOf(const clang::Expr *E);
 /// How an operation is visible to other threads. By Lipton's reduction (1975),
 /// no context switch is needed after an Acquire (a lock or a join), which is a
 /// right mover, or before a Release, which is a left mover.
-enum class Notice { None, Takes, Gives, Both };
+enum class StepKind { Invisible, Acquire, Release, Visible };
 
 class Plan {
 public:
@@ -74,13 +74,13 @@ public:
     const clang::CallExpr *E;
     unsigned Top;   ///< The index of its top-level statement in the body.
     unsigned Times; ///< The maximum executions per activation.
-    bool InStep;    ///< It is part of an automaton's action.
+    bool InAction;    ///< It is part of an automaton's action.
     std::vector<Function *> Targets = {};
   };
   struct Access {
     const clang::Expr *E; ///< Null for an automaton's action or an atomic.
     unsigned Top;
-    bool Writes, InStep;
+    bool Writes, InAction;
   };
   struct Function {
     const clang::FunctionDecl *Decl = nullptr;
@@ -94,12 +94,12 @@ public:
     /// It or a callee may call pthread_create or pthread_exit, respectively.
     bool Starts = false, Exits = false;
     /// It may be entered while other threads exist.
-    bool IsBusy = false;
+    bool IsConcurrent = false;
     /// It may run in a thread other than main.
-    bool OfOthers = false;
+    bool InOtherThreads = false;
     /// It has operations that others can observe.
-    bool IsNoticed = false;
-    bool IsWhole = false;  ///< It nevertheless runs without context switches.
+    bool IsVisible = false;
+    bool IsAtomic = false;  ///< It nevertheless runs without context switches.
     bool Resumes = false;  ///< It can be suspended and resumed.
     bool IsCalled = false; ///< It is called, not only used as a start routine.
     clang::SourceLocation ObstacleAt;
@@ -117,11 +117,11 @@ public:
   bool isShared(const clang::Expr *LValue) const;
   /// True if the address of a canonical variable or a compound literal escapes.
   bool escapes(const void *Object) const { return Escaping.count(Object); }
-  Notice noticeOf(const clang::CallExpr &E) const;
+  StepKind stepKindOf(const clang::CallExpr &E) const;
   /// resumes is true if the thread may be suspended inside the call, isAtomic
   /// if that must be prevented.
   bool resumes(const clang::CallExpr &E) const;
-  bool isWhole(const clang::CallExpr &E) const;
+  bool isAtomic(const clang::CallExpr &E) const;
 
   llvm::MapVector<const clang::FunctionDecl *, std::unique_ptr<Function>>
       Functions;
@@ -129,13 +129,13 @@ public:
   std::vector<Start> Starts;
   unsigned Threads = 1; ///< Including main.
   std::vector<const clang::CallExpr *> Primitives;
-  bool Tries = false; ///< The program can observe whether a lock is held.
+  bool ObservesLocks = false; ///< The program can observe whether a lock is held.
 
 private:
   class Walker;
   /// Records the calls and accesses of F's body, or of a file-scope
   /// initializer.
-  void walk(Function &F, const clang::Expr *Initialiser = nullptr);
+  void walk(Function &F, const clang::Expr *Initializer = nullptr);
   CallGraph::Node nodeOf(const Function &F) const {
     return Graph->nodeOf(*F.Decl);
   }
@@ -143,18 +143,18 @@ private:
   std::vector<Function *> functionsAt(CallGraph::Node N) const;
   std::vector<Function *> targetsOf(const clang::Expr *Callee,
                                     unsigned Arguments) const;
-  void spread();
-  void decide();
+  void findConcurrentCode();
+  void findResumableFunctions();
   unsigned count(Function &F, llvm::DenseMap<Function *, unsigned> &Known);
-  void number();
-  void tell(clang::SourceLocation At, const llvm::Twine &What,
+  void numberThreads();
+  void report(clang::SourceLocation At, const llvm::Twine &What,
             const llvm::Twine &Why, bool IsRefused);
 
   LoweredUnit &Unit;
   UnitCFAs Definitions;
   /// Built once the functions whose address escapes are known.
   std::optional<CallGraph> Graph;
-  llvm::DenseSet<const void *> Escaping, Written, OfOthers;
+  llvm::DenseSet<const void *> Escaping, Written, InOtherThreads;
   /// Their address escapes.
   llvm::SetVector<const clang::FunctionDecl *> Taken;
   llvm::DenseMap<const clang::CallExpr *, const Call *> CallOf;

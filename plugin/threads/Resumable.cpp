@@ -38,7 +38,7 @@ public:
     for (const ParmVarDecl *V : F.Decl->parameters())
       if (V->isReferenced()) {
         declare(V, V->getType(), nameOf(*V));
-        initialise(V, V->getType(), nameOf(*V), V->getName(), /*IsList=*/false);
+        initialize(V, V->getType(), nameOf(*V), V->getName(), /*IsList=*/false);
       }
     unsigned Top = 0;
     for (const Stmt *S : Body->body()) {
@@ -59,14 +59,14 @@ public:
     if (const VarDecl *V = namedVariable(E);
         V && V->hasLocalStorage() && Spelled.at(E->getLocation()) != " ")
       Spelled.set(E->getLocation(),
-                  lengthOf(*V) ? mine(nameOf(*V)) : use(V, nameOf(*V)));
+                  lengthOf(*V) ? threadCopyOf(nameOf(*V)) : use(V, nameOf(*V)));
     return true;
   }
   bool VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) override {
     const VarDecl *V =
         E->isArgumentType() ? nullptr : namedVariable(E->getArgumentExpr());
     if (V && lengthOf(*V) && E->getKind() == UETT_SizeOf)
-      Spelled.set(Unit.rangeOf(*E), mine(nameOf(*V) + "_size"));
+      Spelled.set(Unit.rangeOf(*E), threadCopyOf(nameOf(*V) + "_size"));
     return true;
   }
 
@@ -81,14 +81,14 @@ private:
 
   /// Declares a variable-length array as a pointer to heap memory and a size.
   void declareBlock(const VarDecl &V) {
-    const Code Name = nameOf(V), Block = mine(Name), Size = nameOf(V) + "_size",
+    const Code Name = nameOf(V), Block = threadCopyOf(Name), Size = nameOf(V) + "_size",
                Length = c::parens(value(lengthOf(V)));
     Out.add(c::statements(
         "$0 $1 $2 = $3 * sizeof *$4; $5",
         forEach(V.getType()->getAsArrayTypeUnsafe()->getElementType(), Name,
                 /*IsPointer=*/true),
         forEach(QualType(Unit.Context.getSizeType()).getCanonicalType(), Size),
-        mine(Size), Length, Block, allocate(Block, Length)));
+        threadCopyOf(Size), Length, Block, allocate(Block, Length)));
     UsesHeap = true;
     Scopes.back().Blocks.push_back(Block);
   }
@@ -98,10 +98,10 @@ private:
 
   /// True if S must be split into statements: it has a side effect or a load
   /// that may be shared.
-  bool hasParts(const Stmt *S) {
+  bool needsSplitting(const Stmt *S) {
     if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
       return false;
-    if (const auto Known = HasParts.find(S); Known != HasParts.end())
+    if (const auto Known = NeedsSplitting.find(S); Known != NeedsSplitting.end())
       return Known->second;
     const auto *B = dyn_cast<BinaryOperator>(S);
     const auto *U = dyn_cast<UnaryOperator>(S);
@@ -111,10 +111,10 @@ private:
         (U && U->isIncrementDecrementOp()) || isOnHeap(S) || loaded(S) ||
         !markOf(S).empty() ||
         (List && List->getSemanticForm()
-             ? hasParts(List->getSemanticForm())
+             ? needsSplitting(List->getSemanticForm())
              : llvm::any_of(S->children(),
-                            [&](const Stmt *Part) { return hasParts(Part); }));
-    return HasParts[S] = Has;
+                            [&](const Stmt *Part) { return needsSplitting(Part); }));
+    return NeedsSplitting[S] = Has;
   }
   /// Returns the lvalue that S loads, or null if only the current activation
   /// can change it.
@@ -138,7 +138,7 @@ private:
       S = List->getSemanticForm();
     for (const Stmt *Part : S->children()) {
       const auto *M = dyn_cast_or_null<MemberExpr>(Part);
-      if (!hasParts(Part))
+      if (!needsSplitting(Part))
         continue;
       if (isa<InitListExpr, DesignatedInitUpdateExpr>(Part) ||
           (M && !M->getMemberDecl()->getIdentifier()))
@@ -163,14 +163,14 @@ private:
   }
 
   Code value(const Expr *E, bool IsUsed = true) {
-    if (!hasParts(E))
+    if (!needsSplitting(E))
       return text(E);
     if (!markOf(E).empty())
       return react(E), Nothing;
     if (const Expr *Inner = E->IgnoreParens(); Inner != E)
       return c::parens(value(Inner, IsUsed));
     if (const Expr *Object = loaded(E))
-      return perform(E, value(Object), noticeOf(Object), true);
+      return perform(E, value(Object), stepKindOf(Object), true);
     if (const auto *Cast = dyn_cast<CastExpr>(E)) {
       if (Cast->getType()->isVoidType())
         return value(Cast->getSubExpr(), false), Nothing;
@@ -183,7 +183,7 @@ private:
     const auto *U = dyn_cast<UnaryOperator>(E);
     if (B && B->isCommaOp())
       return value(B->getLHS(), false), value(B->getRHS(), IsUsed);
-    if (B && B->isLogicalOp() && hasParts(B->getRHS()))
+    if (B && B->isLogicalOp() && needsSplitting(B->getRHS()))
       return logical(B);
     if (B && B->isAssignmentOp())
       return assignment(B, IsUsed);
@@ -195,7 +195,7 @@ private:
     if (const auto *Call = dyn_cast<CallExpr>(E))
       return call(Call, IsUsed);
     if (isa<AtomicExpr>(E))
-      return perform(E, withOperands(E), Notice::Both, IsUsed);
+      return perform(E, withOperands(E), StepKind::Visible, IsUsed);
     if (const auto *Block = dyn_cast<StmtExpr>(E)) {
       IsUsed &= !E->getType()->isVoidType();
       const Code Result = IsUsed ? temporary(E) : Nothing;
@@ -207,7 +207,7 @@ private:
       const std::string Name = Unit.Fresh.fresh("literal");
       const Code Init = value(Literal->getInitializer());
       declare(E, E->getType(), Name, /*IsAhead=*/true);
-      initialise(E, E->getType(), Name, Init,
+      initialize(E, E->getType(), Name, Init,
                  isa<InitListExpr>(Literal->getInitializer()));
       return use(E, Name);
     }
@@ -219,7 +219,7 @@ private:
     if (Mark != StepInvisible)
       Out.turn();
     Out.step(isa<Expr>(S) ? c::statement(text(S)) : text(S),
-             Mark == StepWrites ? Notice::Both : Notice::None);
+             Mark == StepWrites ? StepKind::Visible : StepKind::Invisible);
   }
 
   Code logical(const BinaryOperator *B) {
@@ -256,7 +256,7 @@ private:
     if (B->isCompoundAssignmentOp())
       return update(B, B->getLHS(), Left, B->getOpcodeStr().drop_back(), Right,
                     IsUsed);
-    return perform(B, c::assign(Left, Right), noticeOf(B->getLHS()), IsUsed);
+    return perform(B, c::assign(Left, Right), stepKindOf(B->getLHS()), IsUsed);
   }
 
   /// Translates `Object Op= By`, `++` or `--` into a separate load and store,
@@ -264,8 +264,8 @@ private:
   Code update(const Expr *E, const Expr *Object, const Code &Left,
               const Code &Op, const Code &By, bool IsUsed) {
     const auto *U = dyn_cast<UnaryOperator>(E);
-    const Notice How = noticeOf(Object);
-    if (How == Notice::None || Object->getType()->isAtomicType())
+    const StepKind How = stepKindOf(Object);
+    if (How == StepKind::Invisible || Object->getType()->isAtomicType())
       return perform(E,
                      c::quote(!U               ? "$0 $1= $2"
                               : U->isPostfix() ? "($0)$1$1"
@@ -281,9 +281,9 @@ private:
 
   Code call(const CallExpr *E, bool IsUsed) {
     const StringRef Primitive = primitiveOf(*E);
-    const Notice How = IsLibrary && Primitive.empty() && !P.isWhole(*E)
-                           ? Notice::None
-                           : P.noticeOf(*E);
+    const StepKind How = IsLibrary && Primitive.empty() && !P.isAtomic(*E)
+                           ? StepKind::Invisible
+                           : P.stepKindOf(*E);
     if (Primitive == "pthread_cond_wait" && E->getNumArgs() == 2) {
       value(E->getArg(0), false);
       const Code Mutex = value(E->getArg(1));
@@ -295,11 +295,11 @@ private:
     const Code Text = withOperands(E);
     if (Primitive.empty() || P.resumes(*E))
       Out.turn();
-    if (P.isWhole(*E))
+    if (P.isAtomic(*E))
       Out.add("__transver_atomic++;");
     if (!P.resumes(*E)) {
       const Code Result = perform(E, Text, How, IsUsed);
-      return Out.add(P.isWhole(*E) ? "__transver_atomic--;" : ""), Result;
+      return Out.add(P.isAtomic(*E) ? "__transver_atomic--;" : ""), Result;
     }
     IsUsed &= !E->getType()->isVoidType();
     const Code Result = IsUsed ? temporary(E) : Nothing;
@@ -341,7 +341,7 @@ private:
       } else if (V) {
         declare(V, V->getType(), nameOf(*V));
         const Expr *Init = V->getInit();
-        initialise(V, V->getType(), nameOf(*V), Init ? value(Init) : Code(),
+        initialize(V, V->getType(), nameOf(*V), Init ? value(Init) : Code(),
                    Init && isa<InitListExpr>(Init->IgnoreImplicit()));
       } else if (const auto *G = dyn_cast<FunctionDecl>(D)) {
         Out.add(c::statement(Spelled.declare(G->getType(), G->getName())));
@@ -359,7 +359,7 @@ private:
   }
 
   /// True if S has no lasting side effect, so that a loop around it only spins.
-  bool waits(const Stmt *S) const {
+  bool onlySpins(const Stmt *S) const {
     if (!S || !markOf(S).empty())
       return !S || markOf(S) == StepReads;
     const auto *B = dyn_cast<BinaryOperator>(S);
@@ -378,10 +378,10 @@ private:
            !(U && U->isIncrementDecrementOp()) &&
            (!Atomic || Atomic->getOp() == AtomicExpr::AO__c11_atomic_load ||
             Atomic->getOp() == AtomicExpr::AO__atomic_load_n) &&
-           (!Call || (primitiveOf(*Call) == "pthread_cond_wait" && !P.Tries) ||
+           (!Call || (primitiveOf(*Call) == "pthread_cond_wait" && !P.ObservesLocks) ||
             primitiveOf(*Call) == "sched_yield") &&
            llvm::all_of(S->children(),
-                        [&](const Stmt *Part) { return waits(Part); });
+                        [&](const Stmt *Part) { return onlySpins(Part); });
   }
 
   void loop(const Stmt *S, const Stmt *First, const Expr *Test,
@@ -392,7 +392,7 @@ private:
     statement(First);
     // One iteration of a spin loop is enough; assuming the exit condition
     // spares the verifier from unwinding it.
-    const bool Waits = Test && !Next && waits(Test) && waits(Body),
+    const bool Waits = Test && !Next && onlySpins(Test) && onlySpins(Body),
                IsDo = isa<DoStmt>(S);
     const auto Ask = [&](const char *Form) {
       Out.At = Unit.rangeOf(*Test).Begin;
@@ -493,7 +493,7 @@ private:
       const bool HasValue = Its && !F.Decl->getReturnType()->isVoidType();
       Code Value = Its ? value(Its, HasValue) : Code();
       if (HasValue && !release(0).empty())
-        Value = perform(Its, Value, Notice::None, true);
+        Value = perform(Its, Value, StepKind::Invisible, true);
       leave(HasValue ? c::statements("return $0;", Value) : Out.Leave);
     } else if (const auto *Attributed = dyn_cast<AttributedStmt>(S)) {
       statement(Attributed->getSubStmt(), Result);
@@ -504,7 +504,7 @@ private:
 
   std::vector<Target> Breaks, Continues;
   std::vector<size_t> Switches; ///< The scope depth of each open switch.
-  llvm::DenseMap<const Stmt *, bool> HasParts;
+  llvm::DenseMap<const Stmt *, bool> NeedsSplitting;
 };
 
 } // namespace

@@ -101,7 +101,7 @@ public:
       return;
     for (MainName = "main_thread"; Unit.Fresh.isUsed(MainName);)
       MainName += '_';
-    HasTurns = P.Main && P.Main->IsNoticed;
+    HasTurns = P.Main && P.Main->IsVisible;
     TraverseDecl(Context.getTranslationUnitDecl());
     for (const CallExpr *Call : P.Primitives)
       Spelled.set(Call->getCallee()->IgnoreParenCasts()->getExprLoc(),
@@ -111,7 +111,7 @@ public:
     if (functionNamed(IsAlone, Context))
       Used.push_back(IsAlone);
     if (Unit.WaitsAreErrors)
-      doubtOtherWaits();
+      reportBlockingModels();
     bool UsesHeap = false;
     std::vector<TokenRange> Bodies;
     for (const auto &[Decl, F] : P.Functions)
@@ -207,7 +207,7 @@ public:
 private:
   /// Reports library models that block by means of their own assumptions, which
   /// deadlock detection does not see.
-  void doubtOtherWaits() {
+  void reportBlockingModels() {
     for (const auto &[Decl, F] : P.Functions)
       for (const Plan::Call &C : F->Calls)
         for (const Plan::Function *G : C.Targets)
@@ -278,19 +278,19 @@ private:
                       Main.getReturnType()->isVoidType()
                           ? Call
                           : c::assign("__transver_status", Call));
-    const auto AsOne = [](bool IsWhole) {
-      return IsWhole ? "__transver_atomic++; " : "";
+    const auto AsOne = [](bool IsAtomic) {
+      return IsAtomic ? "__transver_atomic++; " : "";
     };
     Codes Others;
     for (const Plan::Start &S : P.Starts)
       for (unsigned T = S.First; T < S.First + S.Count; ++T) {
-        const bool IsWhole = llvm::any_of(
-            S.Targets, [](const Plan::Function *F) { return F->IsWhole; });
+        const bool IsAtomic = llvm::any_of(
+            S.Targets, [](const Plan::Function *F) { return F->IsAtomic; });
         // The thread may have ended inside an atomic section.
         Others.push_back(c::statements(
             "    if (__transver_takes_turn($0)) { __transver_begin_turn($0); "
             "$1__transver_end_turn($2); __transver_atomic = 0; }\n",
-            T, AsOne(IsWhole), callOf(S, T)));
+            T, AsOne(IsAtomic), callOf(S, T)));
       }
     // The loop is left only if main has called pthread_exit.
     const Code Last =
@@ -311,14 +311,14 @@ private:
         "$4"
         "  return 0; }",
         Parameters.empty() ? "void" : c::list(Parameters),
-        AsOne(P.Main->IsWhole), Turn, c::paste(Others), Last));
+        AsOne(P.Main->IsAtomic), Turn, c::paste(Others), Last));
     Used.insert(Used.end(), {"__transver_takes_turn", "__transver_begin_turn",
                              "__transver_end_turn", "__transver_yields"});
   }
 
   /// Returns the index of the `int` in pthread_mutex_t that holds the mutex
   /// kind, or 0 if there is none.
-  unsigned placeOfKind() const {
+  unsigned mutexKindIndex() const {
     const unsigned Place = Context.getTypeSize(Context.VoidPtrTy) == 64 ? 4 : 3;
     for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
              &Context.Idents.get("pthread_mutex_t")))
@@ -362,16 +362,16 @@ private:
       Lines.insert(Lines.begin(), Paragraph.trim());
       Used.push_back(Paragraph.str());
     }
-    const bool IsWary = Unit.WaitsAreErrors;
+    const bool ChecksDeadlock = Unit.WaitsAreErrors;
     Unit.Prologue.append({"# 1 \"<turns>\"",
                           TurnsText.part("numbers", {{"THREADS", P.Threads},
-                                                     {"KIND", placeOfKind()},
-                                                     {"WARY", int(IsWary)}})});
+                                                     {"KIND", mutexKindIndex()},
+                                                     {"WARY", int(ChecksDeadlock)}})});
     if (IsUsed("__transver_may_hang()")) {
-      if (IsWary)
+      if (ChecksDeadlock)
         Unit.Prologue.push_back("extern void reach_error(void);");
       Unit.Prologue.push_back(TurnsText.part(
-          "may_hang", {{"HANG", IsWary ? " reach_error(); " : ""}}));
+          "may_hang", {{"HANG", ChecksDeadlock ? " reach_error(); " : ""}}));
     }
     Unit.Prologue.append(Lines);
   }

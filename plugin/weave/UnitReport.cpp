@@ -56,7 +56,7 @@ llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
     return TerminatingLoops;
   if (namesAny(Context, Trait::NamesFiles))
     Report.setNamesFiles();
-  if (CFAs.isWholeProgram() && CFAs.overlays().areWritten())
+  if (CFAs.isWholeProgram() && CFAs.typePunning().areWritten())
     Report.setHalvesPointers();
   for (const TripCount &Each : estimateTripCounts(Context))
     Report.addTripCount(

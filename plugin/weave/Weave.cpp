@@ -140,7 +140,7 @@ void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
     // the program may have several threads.
     const bool IsOwn = isThreadLocal(L) &&
                        Unit.Context.getTargetInfo().isTLSSupported() &&
-                       (IsPart || CallTargets::startsOthers(CFAs));
+                       (IsPart || CallTargets::startsThreadsOrHandlers(CFAs));
     // libtool redeclares every symbol whose name has no dot as an ordinary
     // variable, which would conflict with a thread-local one.
     if (IsOwn && IsPart)

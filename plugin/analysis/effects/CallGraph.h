@@ -26,7 +26,7 @@
 //     With file-scope assembly, the external node calls every function.
 //
 // There are no edges for longjmp, asynchronous signals, constructors,
-// destructors or the handlers that exit runs; see CallTargets::anyOrder(). A
+// destructors or the handlers that exit runs; see CallTargets::hasUnknownCallOrder(). A
 // call through a pointer with the wrong number of arguments, which is
 // undefined, is resolved only if it names its callee: `((T)f)(x)`.
 //

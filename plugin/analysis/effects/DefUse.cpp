@@ -15,7 +15,7 @@ namespace transver {
 namespace {
 
 /// Strips the wrappers around E that neither compute nor convert a value.
-const Expr *peeled(const Expr *E) {
+const Expr *stripWrappers(const Expr *E) {
   for (;;) {
     if (const auto *P = dyn_cast<ParenExpr>(E))
       E = P->getSubExpr();
@@ -77,15 +77,15 @@ bool hasEdge(const Expr *E) {
          isa<VAArgExpr>(E) || isa<AtomicExpr>(E);
 }
 
-void leaves(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found);
+void forEachOperandVariable(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found);
 
 /// Calls Found for the variables in the array bounds of T.
-void leavesOfBounds(QualType T,
+void forEachBoundVariable(QualType T,
                     llvm::function_ref<void(const VarDecl *)> Found) {
   while (!T.isNull() && T->isVariablyModifiedType()) {
     if (const auto *Array = T->getAsArrayTypeUnsafe()) {
       if (const auto *Variable = dyn_cast<VariableArrayType>(Array))
-        leaves(Variable->getSizeExpr(), Found);
+        forEachOperandVariable(Variable->getSizeExpr(), Found);
       T = Array->getElementType();
     } else if (T->isAnyPointerType()) {
       T = T->getPointeeType();
@@ -96,10 +96,10 @@ void leavesOfBounds(QualType T,
 }
 
 /// Calls Found for the variables that E reads without an intervening CFA edge.
-void leaves(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found) {
+void forEachOperandVariable(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found) {
   if (!E)
     return;
-  E = peeled(E);
+  E = stripWrappers(E);
   if (const auto *Ref = dyn_cast<DeclRefExpr>(E)) {
     if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl()))
       Found(V);
@@ -107,39 +107,39 @@ void leaves(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found) {
   }
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     if (isa<ExplicitCastExpr>(Cast))
-      leavesOfBounds(Cast->getType(), Found);
+      forEachBoundVariable(Cast->getType(), Found);
     // Array decay reads no element, but a compound literal evaluates its
     // initializer.
     if (Cast->getCastKind() == CK_ArrayToPointerDecay) {
-      if (isa<CompoundLiteralExpr>(peeled(Cast->getSubExpr())))
-        leaves(Cast->getSubExpr(), Found);
+      if (isa<CompoundLiteralExpr>(stripWrappers(Cast->getSubExpr())))
+        forEachOperandVariable(Cast->getSubExpr(), Found);
       return;
     }
     if (Cast->getCastKind() != CK_FunctionToPointerDecay)
-      leaves(Cast->getSubExpr(), Found);
+      forEachOperandVariable(Cast->getSubExpr(), Found);
     return;
   }
   if (const auto *U = dyn_cast<UnaryOperator>(E);
       U && U->getOpcode() == UO_AddrOf &&
-      isa<CompoundLiteralExpr>(peeled(U->getSubExpr())))
-    return leaves(U->getSubExpr(), Found);
+      isa<CompoundLiteralExpr>(stripWrappers(U->getSubExpr())))
+    return forEachOperandVariable(U->getSubExpr(), Found);
   if (hasEdge(E))
     return;
   if (const auto *List = dyn_cast<InitListExpr>(E)) {
     if (const InitListExpr *Semantic = List->getSemanticForm())
       List = Semantic;
     for (const Expr *Init : List->inits())
-      leaves(Init, Found);
+      forEachOperandVariable(Init, Found);
     return;
   }
   if (const auto *Block = dyn_cast<StmtExpr>(E))
-    return leaves(valueOf(Block), Found);
+    return forEachOperandVariable(valueOf(Block), Found);
   if (const auto *Opaque = dyn_cast<OpaqueValueExpr>(E))
-    return leaves(Opaque->getSourceExpr(), Found);
+    return forEachOperandVariable(Opaque->getSourceExpr(), Found);
   if (const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(E))
-    leavesOfBounds(Size->getTypeOfArgument(), Found);
+    forEachBoundVariable(Size->getTypeOfArgument(), Found);
   for (const Stmt *Child : E->children())
-    leaves(dyn_cast_or_null<Expr>(Child), Found);
+    forEachOperandVariable(dyn_cast_or_null<Expr>(Child), Found);
 }
 
 } // namespace
@@ -311,17 +311,17 @@ private:
 
   /// True if E is the address of a compound literal or of a part of one.
   static bool isLiteralAddress(const Expr *E) {
-    E = peeled(E->IgnoreParenCasts());
+    E = stripWrappers(E->IgnoreParenCasts());
     if (const auto *U = dyn_cast<UnaryOperator>(E);
         U && U->getOpcode() == UO_AddrOf)
-      E = peeled(U->getSubExpr());
+      E = stripWrappers(U->getSubExpr());
     else if (!E->getType()->isArrayType())
       return false;
     while (true) {
       if (const auto *M = dyn_cast<MemberExpr>(E); M && !M->isArrow())
-        E = peeled(M->getBase());
+        E = stripWrappers(M->getBase());
       else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E))
-        E = peeled(S->getBase()->IgnoreParenImpCasts());
+        E = stripWrappers(S->getBase()->IgnoreParenImpCasts());
       else
         break;
     }
@@ -338,7 +338,7 @@ private:
   }
 
   void read(const Expr *E, Sink To) {
-    leaves(E, [&](const VarDecl *V) {
+    forEachOperandVariable(E, [&](const VarDecl *V) {
       if (V->getType().isConstQualified() &&
           !V->getType().isVolatileQualified() && !isa<ParmVarDecl>(V))
         return;        // Constant; a parameter differs between calls.
@@ -399,7 +399,7 @@ private:
         continue;
       for (const Stmt *Operand : P->children())
         if (Operand && Operand != Child && isa<Expr>(Operand))
-          leaves(cast<Expr>(Operand),
+          forEachOperandVariable(cast<Expr>(Operand),
                  [&](const VarDecl *Leaf) { Used |= Leaf == V; });
     }
     return Used;
@@ -407,7 +407,7 @@ private:
 
   void write(const Expr *LValue, const Expr *Node) {
     const VarDecl *V = baseVariable(LValue);
-    // peeled() would strip `__imag__ z`, which is a partial write.
+    // stripWrappers() would strip `__imag__ z`, which is a partial write.
     bool Whole =
         V && isa<DeclRefExpr>(LValue->IgnoreParens()) && !isUsedAround(V, Node);
     addWrite({V, LValue, Whole});
@@ -501,7 +501,7 @@ private:
       }
       if (U->getOpcode() == UO_AddrOf) {
         // `&*p` reads only p.
-        const Expr *Operand = peeled(U->getSubExpr());
+        const Expr *Operand = stripWrappers(U->getSubExpr());
         if (const auto *Star = dyn_cast<UnaryOperator>(Operand);
             Star && Star->getOpcode() == UO_Deref)
           read(Star->getSubExpr(), valueSink(U));
@@ -585,7 +585,7 @@ EdgeFacts FunctionFacts::edge(EdgeId E) const {
 
 const VarDecl *baseVariable(const Expr *LValue) {
   for (;;) {
-    LValue = peeled(LValue);
+    LValue = stripWrappers(LValue);
     if (const auto *Ref = dyn_cast<DeclRefExpr>(LValue)) {
       const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
       return V && !isMemory(V) ? V : nullptr;
@@ -601,7 +601,7 @@ const VarDecl *baseVariable(const Expr *LValue) {
         LValue = Subscript->getBase();
         continue;
       }
-      const auto *Decay = dyn_cast<CastExpr>(peeled(Subscript->getBase()));
+      const auto *Decay = dyn_cast<CastExpr>(stripWrappers(Subscript->getBase()));
       if (!Decay || Decay->getCastKind() != CK_ArrayToPointerDecay)
         return nullptr;
       LValue = Decay->getSubExpr();

@@ -14,7 +14,7 @@ using namespace clang;
 
 namespace transver {
 
-bool LateRead::isAssignment() const {
+bool EvalOrderHazard::isAssignment() const {
   const auto *B = dyn_cast<BinaryOperator>(E);
   return B && B->getOpcode() == BO_Assign;
 }
@@ -22,7 +22,7 @@ bool LateRead::isAssignment() const {
 namespace {
 
 /// The writes of an evaluation that are visible outside the functions it calls.
-struct LateEffect {
+struct WriteSet {
   /// Variables with static storage that are written by name.
   llvm::DenseSet<const VarDecl *> Named;
   /// Objects that are written through pointers, if points-to sets are known.
@@ -34,7 +34,7 @@ struct LateEffect {
     return ByPointer || AnyGlobal || !Named.empty() || !Objects.empty();
   }
 
-  void join(const LateEffect &Other) {
+  void join(const WriteSet &Other) {
     Named.insert(Other.Named.begin(), Other.Named.end());
     Objects |= Other.Objects;
     ByPointer |= Other.ByPointer;
@@ -52,7 +52,7 @@ public:
       for (const CallExpr *Call : Targets.sitesIn(I).Calls)
         recordExternalCall(*Call);
 
-    std::vector<LateEffect> Own(Graph.numFunctions());
+    std::vector<WriteSet> Own(Graph.numFunctions());
     for (unsigned I = 0; I < Graph.numFunctions(); ++I) {
       Current = &Own[I];
       TraverseStmt(Unit.Functions[I].Decl->getBody());
@@ -61,7 +61,7 @@ public:
   }
 
   /// Adds the effect of the calls that S itself makes, without its children.
-  void addEffect(const Stmt &S, LateEffect &Into) const {
+  void addEffect(const Stmt &S, WriteSet &Into) const {
     if (const auto *Call = dyn_cast<CallExpr>(&S)) {
       addExternalEffect(*Call, Into);
       Into.join(ByComponent[Graph.componentOf(Graph.nodeOf(*Call))]);
@@ -114,7 +114,7 @@ private:
     case External::Allocates:
       break;
     default:
-      LateEffect &By = Externals[F->getCanonicalDecl()];
+      WriteSet &By = Externals[F->getCanonicalDecl()];
       if (!Pointers)
         By.ByPointer |= Call.getNumArgs() != 0;
       else
@@ -124,7 +124,7 @@ private:
   }
 
   /// Adds the writes that code outside the unit may perform during Call.
-  void addExternalEffect(const CallExpr &Call, LateEffect &Into) const {
+  void addExternalEffect(const CallExpr &Call, WriteSet &Into) const {
     const FunctionDecl *F = Call.getDirectCallee();
     if (!F)
       Into.ByPointer = true;
@@ -163,30 +163,30 @@ private:
 
   const CallGraph &Graph;
   PointsTo *Pointers;
-  LateEffect *Current = nullptr; ///< Of the function being traversed.
-  llvm::DenseMap<const FunctionDecl *, LateEffect> Externals;
-  std::vector<LateEffect> ByComponent;
+  WriteSet *Current = nullptr; ///< Of the function being traversed.
+  llvm::DenseMap<const FunctionDecl *, WriteSet> Externals;
+  std::vector<WriteSet> ByComponent;
 };
 
-class LateReadFinder : public Visitor {
+class HazardFinder : public Visitor {
 public:
-  LateReadFinder(UnitCFAs &Unit, PointsTo *Pointers)
+  HazardFinder(UnitCFAs &Unit, PointsTo *Pointers)
       : Unit(Unit), Context(Unit.Context), Calls(Unit, Pointers),
         Pointers(Pointers) {}
-  std::vector<LateRead> Found;
+  std::vector<EvalOrderHazard> Found;
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     const bool Outer = IsInFunction;
     IsInFunction = true;
-    const bool GoesOn = Visitor::TraverseFunctionDecl(F);
+    const bool Continues = Visitor::TraverseFunctionDecl(F);
     IsInFunction = Outer;
-    return GoesOn;
+    return Continues;
   }
   bool VisitBinaryOperator(BinaryOperator *B) override {
     if (B->getOpcode() == BO_Assign && takesRightFirst(*B)) {
-      const LateEffect *Left = effectOf(B->getLHS());
+      const WriteSet *Left = effectOf(B->getLHS());
       if (Left &&
-          (B->getRHS()->HasSideEffects(Context) || isLate(B->getRHS(), *Left)))
+          (B->getRHS()->HasSideEffects(Context) || readsModified(B->getRHS(), *Left)))
         add(B);
     } else if (!B->isAssignmentOp() && !B->isLogicalOp() &&
                B->getOpcode() != BO_Comma) {
@@ -223,17 +223,17 @@ private:
   }
 
   /// Returns the writes of the calls within S, or null if there are none.
-  const LateEffect *effectOf(const Stmt *S) {
+  const WriteSet *effectOf(const Stmt *S) {
     if (!S || !IsInFunction || isa<UnaryExprOrTypeTraitExpr>(S) ||
         (isa<Expr>(S) && S->child_begin() == S->child_end()))
       return nullptr;
     const auto Old = EffectAt.find(S);
     if (Old != EffectAt.end())
       return Old->second ? &Effects[Old->second - 1] : nullptr;
-    LateEffect All;
+    WriteSet All;
     Calls.addEffect(*S, All);
     for (const Stmt *Child : S->children())
-      if (const LateEffect *Of = effectOf(Child))
+      if (const WriteSet *Of = effectOf(Child))
         All.join(*Of);
     if (All.any())
       Effects.push_back(std::move(All));
@@ -244,7 +244,7 @@ private:
   }
 
   /// True if By may change the value of an operand that names V.
-  bool changes(const LateEffect &By, const VarDecl *V) const {
+  bool changes(const WriteSet &By, const VarDecl *V) const {
     V = V->getCanonicalDecl();
     if (V->getType()->isArrayType() || V->getType().isConstQualified())
       return false; // An array operand is only its address.
@@ -252,7 +252,7 @@ private:
   }
 
   /// True if By may write to V or to a part of it.
-  bool writesTo(const LateEffect &By, const VarDecl *V) const {
+  bool writesTo(const WriteSet &By, const VarDecl *V) const {
     V = V->getCanonicalDecl();
     return By.Named.count(V) || (By.AnyGlobal && V->hasGlobalStorage()) ||
            (V->hasAttr<AliasAttr>() && By.any()) ||
@@ -261,7 +261,7 @@ private:
             By.Objects.test(Pointers->objectOf(V)));
   }
   /// True if By may write the lvalue E, which is accessed through a pointer.
-  bool changesMemory(const LateEffect &By, const Expr *E) const {
+  bool changesMemory(const WriteSet &By, const Expr *E) const {
     if (By.ByPointer || !Pointers)
       return By.ByPointer || llvm::any_of(By.Named, [&](const VarDecl *V) {
                return Unit.isAddressTaken(V);
@@ -275,7 +275,7 @@ private:
 
   /// True if By may write something that E reads. Calls and assignments within
   /// E are no hazard, because verifiers evaluate those in order.
-  bool isLate(const Expr *E, const LateEffect &By) const {
+  bool readsModified(const Expr *E, const WriteSet &By) const {
     E = E->IgnoreParenCasts();
     if (const auto *R = dyn_cast<DeclRefExpr>(E)) {
       const auto *V = dyn_cast<VarDecl>(R->getDecl());
@@ -283,39 +283,39 @@ private:
     }
     if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       if (U->getOpcode() == UO_AddrOf) // `&p->m` reads p.
-        return !variableOf(U->getSubExpr()) && isLate(U->getSubExpr(), By);
+        return !variableOf(U->getSubExpr()) && readsModified(U->getSubExpr(), By);
       return !U->isIncrementDecrementOp() &&
              ((U->getOpcode() == UO_Deref && changesMemory(By, U)) ||
-              isLate(U->getSubExpr(), By));
+              readsModified(U->getSubExpr(), By));
     }
     if (const auto *B = dyn_cast<BinaryOperator>(E))
       return !B->isAssignmentOp() &&
-             ((B->getOpcode() != BO_Comma && isLate(B->getLHS(), By)) ||
-              isLate(B->getRHS(), By));
+             ((B->getOpcode() != BO_Comma && readsModified(B->getLHS(), By)) ||
+              readsModified(B->getRHS(), By));
     if (const auto *C = dyn_cast<ConditionalOperator>(E))
-      return isLate(C->getCond(), By) || isLate(C->getTrueExpr(), By) ||
-             isLate(C->getFalseExpr(), By);
+      return readsModified(C->getCond(), By) || readsModified(C->getTrueExpr(), By) ||
+             readsModified(C->getFalseExpr(), By);
     if (const auto *M = dyn_cast<MemberExpr>(E))
       return (M->isArrow() && !M->getType()->isArrayType() &&
               changesMemory(By, M)) ||
-             isLate(M->getBase(), By);
+             readsModified(M->getBase(), By);
     if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
       const VarDecl *V = variableOf(S);
       return (V ? writesTo(By, V) : changesMemory(By, S)) ||
-             isLate(S->getBase(), By) || isLate(S->getIdx(), By);
+             readsModified(S->getBase(), By) || readsModified(S->getIdx(), By);
     }
     return false;
   }
 
   void inOrder(llvm::ArrayRef<const Expr *> Operands) {
-    LateEffect Behind;
+    WriteSet LaterWrites;
     for (size_t I = Operands.size(); I-- > 0;) {
       if (!Operands[I])
         continue;
-      if (Behind.any() && isLate(Operands[I], Behind))
+      if (LaterWrites.any() && readsModified(Operands[I], LaterWrites))
         add(Operands[I]);
-      if (const LateEffect *Of = I ? effectOf(Operands[I]) : nullptr)
-        Behind.join(*Of);
+      if (const WriteSet *Of = I ? effectOf(Operands[I]) : nullptr)
+        LaterWrites.join(*Of);
     }
   }
 
@@ -326,14 +326,14 @@ private:
   bool IsInFunction = false;
   /// 1 + an index into Effects, or 0 for no effect.
   llvm::DenseMap<const Stmt *, unsigned> EffectAt;
-  std::deque<LateEffect> Effects;
+  std::deque<WriteSet> Effects;
   llvm::DenseSet<const Expr *> Seen;
 };
 
 } // namespace
 
-std::vector<LateRead> findLateReads(UnitCFAs &Unit, PointsTo *Pointers) {
-  LateReadFinder All(Unit, Pointers);
+std::vector<EvalOrderHazard> findEvalOrderHazards(UnitCFAs &Unit, PointsTo *Pointers) {
+  HazardFinder All(Unit, Pointers);
   All.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   return std::move(All.Found);
 }

@@ -21,7 +21,7 @@
 namespace transver {
 
 /// An expression whose value depends on the order of evaluation.
-struct LateRead {
+struct EvalOrderHazard {
   /// An operand that a later operand may modify, or an assignment whose left
   /// side may modify what its right side reads. Clang evaluates the right side
   /// first.
@@ -31,7 +31,7 @@ struct LateRead {
 
 /// Returns all hazards of the unit, outer expressions first. Without Pointers,
 /// a write through a pointer is assumed to modify any address-taken object.
-std::vector<LateRead> findLateReads(UnitCFAs &Unit,
+std::vector<EvalOrderHazard> findEvalOrderHazards(UnitCFAs &Unit,
                                     PointsTo *Pointers = nullptr);
 
 } // namespace transver

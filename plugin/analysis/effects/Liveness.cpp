@@ -17,7 +17,7 @@ public:
         number(E);
     At.resize(C.Locations.size());
     for (int L = Region.find_first(); L >= 0; L = Region.find_next(L))
-      At[L].resize(Things.size());
+      At[L].resize(Entities.size());
   }
 
   /// Iterates to the least fixpoint. Locations are roughly in source order, so
@@ -25,7 +25,7 @@ public:
   void solve() {
     llvm::BitVector Queued = Region;
     Queued.resize(C.Locations.size());
-    llvm::BitVector Before(Things.size());
+    llvm::BitVector Before(Entities.size());
     while (Queued.any())
       for (int L = Queued.find_last(); L >= 0; L = Queued.find_prev(L)) {
         Queued.reset(L);
@@ -51,7 +51,7 @@ public:
   void collect(LocationId L, llvm::SetVector<const VarDecl *> &Into) const {
     for (int T = At[L].find_first(); T >= 0; T = At[L].find_next(T))
       if (IsVariable.test(T))
-        Into.insert(static_cast<const VarDecl *>(Things[T]));
+        Into.insert(static_cast<const VarDecl *>(Entities[T]));
   }
 
 private:
@@ -59,12 +59,12 @@ private:
     return Region.test(E.From) && Region.test(E.To);
   }
 
-  unsigned indexOf(const void *Thing, bool Variable) {
+  unsigned indexOf(const void *Entity, bool Variable) {
     auto [Found, New] =
-        Index.try_emplace({Thing, unsigned(Variable)}, Things.size());
+        Index.try_emplace({Entity, unsigned(Variable)}, Entities.size());
     if (New) {
-      Things.push_back(Thing);
-      IsVariable.resize(Things.size());
+      Entities.push_back(Entity);
+      IsVariable.resize(Entities.size());
       if (Variable)
         IsVariable.set(Found->second);
     }
@@ -155,7 +155,7 @@ private:
   unsigned I;
   const CFA &C;
   const llvm::BitVector &Region;
-  std::vector<const void *> Things;
+  std::vector<const void *> Entities;
   llvm::BitVector IsVariable;
   llvm::DenseMap<std::pair<const void *, unsigned>, unsigned> Index;
   std::vector<unsigned> Escaped;

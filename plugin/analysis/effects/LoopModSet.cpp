@@ -38,7 +38,7 @@ bool writesArguments(External What) {
 
 } // namespace
 
-bool canBeAny(QualType T, const ASTContext &Context) {
+bool canBeHavocked(QualType T, const ASTContext &Context) {
   unsigned Left = MaxMembers;
   return countLeaves(T, Context, Left);
 }
@@ -50,7 +50,7 @@ bool Region::sees(const VarDecl *V) const {
   return Here && Here->getCanonicalDecl() == V->getCanonicalDecl();
 }
 
-const VarDecl *Changes::named(const Expr *E) {
+const VarDecl *LoopModSet::named(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
     if (const auto *Ref = dyn_cast<DeclRefExpr>(E))
@@ -72,7 +72,7 @@ const VarDecl *Changes::named(const Expr *E) {
   }
 }
 
-const VarDecl *Changes::pointerOfCell(const Expr *E) {
+const VarDecl *LoopModSet::pointerOfCell(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
     const Expr *Pointer = nullptr;
@@ -100,14 +100,14 @@ ProgramWrites::ProgramWrites(UnitCFAs &Unit)
     : Graph(CallGraph::get(Unit)), Summaries(Unit.Functions.size()),
       Calls(Unit.calls()), Reached(Graph.size()) {
   for (unsigned I = 0; I < Summaries.size(); ++I) {
-    summarise(Unit.Functions[I].Decl->getBody(), Summaries[I]);
+    summarize(Unit.Functions[I].Decl->getBody(), Summaries[I]);
     Summaries[I].Callees = Graph.callees(I).vec();
     if (Unit.Functions[I].Decl->isMain())
       Reached = Graph.reachableFrom(I);
   }
 }
 
-void ProgramWrites::summarise(const Stmt *S, Summary &Into) const {
+void ProgramWrites::summarize(const Stmt *S, Summary &Into) const {
   if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
     return;
   if (const Expr *Target = targetOf(S))
@@ -116,7 +116,7 @@ void ProgramWrites::summarise(const Stmt *S, Summary &Into) const {
     for (const Decl *Each : D->decls()) {
       if (const auto *V = dyn_cast<VarDecl>(Each);
           V && V->hasLocalStorage() && V->getInit())
-        Into.Initialised.push_back(V);
+        Into.Initialized.push_back(V);
       if (const auto *Cleanup = Each->getAttr<CleanupAttr>())
         Into.Callees.push_back(Graph.nodeOf(*Cleanup->getFunctionDecl()));
     }
@@ -127,7 +127,7 @@ void ProgramWrites::summarise(const Stmt *S, Summary &Into) const {
       Into.Writes.push_back({nullptr, Call});
   }
   forEachChild(S, [&](const Stmt *Child) {
-    summarise(Child, Into);
+    summarize(Child, Into);
     return true;
   });
 }
@@ -136,7 +136,7 @@ ProgramWrites::Summary ProgramWrites::summaryOf(const Region &R) const {
   if (!R.Head || R.isLabel())
     return Summaries[R.Function];
   Summary Own;
-  summarise(R.Head, Own);
+  summarize(R.Head, Own);
   return Own;
 }
 
@@ -146,15 +146,15 @@ llvm::BitVector ProgramWrites::calledBy(const Summary &Own) const {
   return Called;
 }
 
-const CallExpr *Changes::releaseIn(const Region &R) {
+const CallExpr *LoopModSet::releaseIn(const Region &R) {
   const Summary Own = Code.summaryOf(R);
   const auto In = [](const Summary &S) -> const CallExpr * {
     for (const Write &W : S.Writes) {
       if (!W.Call)
         continue;
       const FunctionDecl *F = W.Call->getDirectCallee();
-      if (!F || effectOutside(*F) == External::Frees ||
-          effectOutside(*F) == External::Resizes)
+      if (!F || externalEffectOf(*F) == External::Frees ||
+          externalEffectOf(*F) == External::Resizes)
         return W.Call;
     }
     return nullptr;
@@ -168,7 +168,7 @@ const CallExpr *Changes::releaseIn(const Region &R) {
   return nullptr;
 }
 
-bool Changes::leavesMemory() {
+bool LoopModSet::preservesMemory() {
   const auto WritesOutside = [](const Write &W) {
     if (!W.Call)
       return false;
@@ -184,7 +184,7 @@ bool Changes::leavesMemory() {
           return Argument->getType()->isPointerType() &&
                  !Argument->getType()->getPointeeType().isConstQualified();
         });
-    switch (effectOutside(*F)) {
+    switch (externalEffectOf(*F)) {
     case External::Fills:
     case External::CopiesText:
       return Writes;
@@ -204,7 +204,7 @@ bool Changes::leavesMemory() {
       return F && F->getIdentifier() && F->getName() == AnyMemory;
     }
     const VarDecl *V = named(W.LValue);
-    return !V || isAny(V);
+    return !V || isUntracked(V);
   };
   for (const Region &R : Regions) {
     const Summary Own = Code.summaryOf(R);
@@ -225,23 +225,23 @@ static unsigned functionOf(const VarDecl *V, const UnitCFAs &Unit) {
   return Definition ? Unit.indexOf(*Definition) : ~0u;
 }
 
-void Changes::drop(PointsTo::Object O) {
+void LoopModSet::untrack(PointsTo::Object O) {
   std::vector<PointsTo::Object> Work = {O};
   while (!Work.empty()) {
     PointsTo::Object At = Work.back();
     Work.pop_back();
-    if (Any.test(At))
+    if (Untracked.test(At))
       continue;
-    Any.set(At);
+    Untracked.set(At);
     Settled = false;
     for (PointsTo::Object Held : Pointers.held(At))
       Work.push_back(Held);
   }
 }
 
-void Changes::dropAll(const PointsTo::Objects &Set) {
+void LoopModSet::untrackAll(const PointsTo::Objects &Set) {
   for (PointsTo::Object O : Set)
-    drop(O);
+    untrack(O);
 }
 
 /// True if V is declared within R, so that each iteration has a new instance.
@@ -274,7 +274,7 @@ static const VarDecl *pointerOfElement(const Expr *E) {
   while (const auto *S = dyn_cast<ArraySubscriptExpr>(E->IgnoreParens())) {
     E = S->getBase()->IgnoreParenImpCasts();
     if (E->getType()->isPointerType())
-      return isa<DeclRefExpr>(E) ? Changes::named(E) : nullptr;
+      return isa<DeclRefExpr>(E) ? LoopModSet::named(E) : nullptr;
   }
   return nullptr;
 }
@@ -289,28 +289,28 @@ static bool liesInUnion(const Expr *E) {
 
 /// Records a write to O, which has no name at the head of R. It may still be
 /// havocked through the pointer that the write uses.
-void Changes::changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
+void LoopModSet::changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
                               const Write &W) {
   if (!IsOwn || !W.LValue || R.isRecursion() || liesInUnion(W.LValue))
-    return drop(O);
+    return untrack(O);
   const VarDecl *Cell = pointerOfCell(W.LValue),
-                *P = Cell || !FollowsArrays ? Cell : pointerOfElement(W.LValue);
+                *P = Cell || !TracksArrays ? Cell : pointerOfElement(W.LValue);
   const auto IsChanged = [&](const VarDecl *V) {
     return V->getCanonicalDecl() == P->getCanonicalDecl();
   };
-  if (!P || !R.sees(P) || isAny(P) || llvm::any_of(R.Variables, IsChanged) ||
-      !canBeAny(W.LValue->getType(), Unit.Context))
-    return drop(O);
+  if (!P || !R.sees(P) || isUntracked(P) || llvm::any_of(R.Variables, IsChanged) ||
+      !canBeHavocked(W.LValue->getType(), Unit.Context))
+    return untrack(O);
   if (!Cell)
     R.Arrays.insert(P);
   else if (!llvm::is_contained(R.Cells, W.LValue))
     R.Cells.push_back(W.LValue);
-  dropAll(Pointers.held(O));
+  untrackAll(Pointers.held(O));
 }
 
-void Changes::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
+void LoopModSet::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
                      bool IsDirect) {
-  if (Any.test(O))
+  if (Untracked.test(O))
     return;
   const VarDecl *V = Pointers.variable(O);
   if (!V) // An allocation or a literal.
@@ -324,29 +324,29 @@ void Changes::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
         return;
     } else {
       if (Of == ~0u)
-        return drop(O);
+        return untrack(O);
       // V matters only if its activation is live while the region runs.
       if (Of != R.Function) {
         if (!RegionCallers.test(Of))
           return;
-        return IsOwn ? Unnamed.push_back({O, W}) : drop(O);
+        return IsOwn ? Unnamed.push_back({O, W}) : untrack(O);
       }
       if (Code.Graph.isRecursive(Of))
-        return drop(O);
+        return untrack(O);
       if (isInside(R, V))
         return;
     }
   }
   const QualType Element = Unit.Context.getBaseElementType(V->getType());
-  const bool IsArray = FollowsArrays && V->getType()->isArrayType() &&
+  const bool IsArray = TracksArrays && V->getType()->isArrayType() &&
                        Element->isArithmeticType();
-  if (!R.sees(V) || !canBeAny(IsArray ? Element : V->getType(), Unit.Context))
-    return drop(O);
+  if (!R.sees(V) || !canBeHavocked(IsArray ? Element : V->getType(), Unit.Context))
+    return untrack(O);
   (IsArray ? R.Arrays : R.Variables).insert(V);
-  dropAll(Pointers.held(O));
+  untrackAll(Pointers.held(O));
 }
 
-void Changes::plan(Region &R) {
+void LoopModSet::plan(Region &R) {
   R.Variables.clear();
   R.Cells.clear();
   R.Arrays.clear();
@@ -356,42 +356,42 @@ void Changes::plan(Region &R) {
     if (R.isLabel()) {
       Own = Code.Summaries[R.Function];
       // Their declarations may be executed again.
-      for (const VarDecl *V : Own.Initialised)
+      for (const VarDecl *V : Own.Initialized)
         change(R, Pointers.objectOf(V), true, {}, true);
     } else if (const auto *For = dyn_cast<ForStmt>(R.Head)) {
-      Code.summarise(For->getCond(), Own);
-      Code.summarise(For->getInc(), Own);
-      Code.summarise(For->getBody(), Own);
+      Code.summarize(For->getCond(), Own);
+      Code.summarize(For->getInc(), Own);
+      Code.summarize(For->getBody(), Own);
     } else {
-      Code.summarise(R.Head, Own);
+      Code.summarize(R.Head, Own);
     }
   } else {
     Own = Code.Summaries[R.Function];
     for (const ParmVarDecl *P : Unit.Functions[R.Function].Decl->parameters()) {
       PointsTo::Object O = Pointers.objectOf(P);
-      if (Any.test(O))
+      if (Untracked.test(O))
         continue;
-      if (!P->getIdentifier() || !canBeAny(P->getType(), Unit.Context)) {
-        drop(O);
+      if (!P->getIdentifier() || !canBeHavocked(P->getType(), Unit.Context)) {
+        untrack(O);
         continue;
       }
       R.Variables.insert(P);
-      dropAll(Pointers.held(O));
+      untrackAll(Pointers.held(O));
     }
-    dropAll(Pointers.returned(Unit.Functions[R.Function].Decl));
+    untrackAll(Pointers.returned(Unit.Functions[R.Function].Decl));
   }
   const llvm::BitVector Called = Code.calledBy(Own);
   auto Apply = [&](const Write &W, bool IsOwn, bool Cells) {
     if (W.Call) {
       // The writes of an external function are tracked only for variables.
       const FunctionDecl *F = W.Call->getDirectCallee();
-      if (Cells || !writesArguments(F ? effectOutside(*F) : External::Stateful))
+      if (Cells || !writesArguments(F ? externalEffectOf(*F) : External::Stateful))
         return;
       const bool Remembers = !F || !has(*F, Trait::Forgets);
       for (const Expr *Argument : W.Call->arguments())
         for (PointsTo::Object O : Pointers.targets(Argument))
           change(R, O, IsOwn, W, false);
-      if (Remembers && (!F || effectOutside(*F) == External::Stateful))
+      if (Remembers && (!F || externalEffectOf(*F) == External::Stateful))
         for (PointsTo::Object O : Pointers.held(PointsTo::Unknown))
           change(R, O, IsOwn, W, false);
       return;
@@ -415,11 +415,11 @@ void Changes::plan(Region &R) {
         Apply(W, false, Cells);
   }
   for (const auto &[O, W] : std::exchange(Unnamed, {}))
-    if (!Any.test(O))
+    if (!Untracked.test(O))
       changeByPointer(R, O, /*IsOwn=*/true, W);
 }
 
-const Expr *Changes::givenAway(const Expr *Argument) {
+const Expr *LoopModSet::variablePassedByAddress(const Expr *Argument) {
   const auto *U = dyn_cast<UnaryOperator>(Argument->IgnoreParenCasts());
   if (!U || U->getOpcode() != UO_AddrOf)
     return nullptr;
@@ -430,51 +430,51 @@ const Expr *Changes::givenAway(const Expr *Argument) {
 
 /// Handles a call of an external function. A variable that is passed as `&v` is
 /// havocked at the call; other objects that it may write become untracked.
-void Changes::dropWritten(const CallExpr &Call) {
+void LoopModSet::untrackExternalWrites(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
-  const External What = F ? effectOutside(*F) : External::Stateful;
+  const External What = F ? externalEffectOf(*F) : External::Stateful;
   // Its result is havocked.
   if (What != External::Allocates || !keepsCall(*F))
-    dropAll(Pointers.targets(&Call));
+    untrackAll(Pointers.targets(&Call));
   if (!writesArguments(What))
     return;
   for (const Expr *Argument : Call.arguments()) {
-    const Expr *LValue = givenAway(Argument);
-    if (!LValue || !canBeAny(LValue->getType(), Unit.Context))
-      dropAll(Pointers.targets(Argument));
+    const Expr *LValue = variablePassedByAddress(Argument);
+    if (!LValue || !canBeHavocked(LValue->getType(), Unit.Context))
+      untrackAll(Pointers.targets(Argument));
     else
       for (PointsTo::Object O : Pointers.targets(Argument))
-        dropAll(Pointers.held(O));
+        untrackAll(Pointers.held(O));
   }
 }
 
-bool Changes::keepsCall(const FunctionDecl &F) {
+bool LoopModSet::keepsCall(const FunctionDecl &F) {
   StringRef Name = F.getName();
   Name.consume_front("__builtin_");
   return Name == "malloc" || Name == "calloc" || Name == "alloca";
 }
 
-bool Changes::isAny(const Expr *E) {
+bool LoopModSet::isUntracked(const Expr *E) {
   if (E->getType().isVolatileQualified())
     return true;
   if (const VarDecl *V = named(E))
-    return isAny(V);
+    return isUntracked(V);
   const PointsTo::Objects &Where = Pointers.places(E);
-  return Where.empty() || Where.intersects(Any);
+  return Where.empty() || Where.intersects(Untracked);
 }
 
-bool Changes::leadsToAny(const VarDecl *V) {
+bool LoopModSet::reachesUntracked(const VarDecl *V) {
   PointsTo::Objects Reached = Pointers.held(Pointers.objectOf(V));
   for (bool Grows = true; std::exchange(Grows, false);)
     for (PointsTo::Object O : PointsTo::Objects(Reached))
       Grows |= (Reached |= Pointers.held(O));
-  return Reached.intersects(Any);
+  return Reached.intersects(Untracked);
 }
 
-Changes::Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays,
+LoopModSet::LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays,
                  ArrayRef<SourceLocation> Unwound)
-    : Unit(Unit), Pointers(Pointers), Code(Unit), FollowsArrays(FollowsArrays) {
-  Regions = regionsOf(Unit, Code, Unwound, LeftAlone);
+    : Unit(Unit), Pointers(Pointers), Code(Unit), TracksArrays(TracksArrays) {
+  Regions = regionsOf(Unit, Code, Unwound, UnabstractedLoops);
 
   std::vector<const Expr *> Accesses; // Through pointers.
   std::function<void(const Stmt *)> FindAccesses = [&](const Stmt *S) {
@@ -495,31 +495,31 @@ Changes::Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays,
     if (isReached(I))
       FindAccesses(Unit.Functions[I].Decl->getBody());
 
-  drop(PointsTo::Unknown);
+  untrack(PointsTo::Unknown);
   for (const VarDecl *V : Pointers.variables())
-    if (V && ((!FollowsArrays && V->getType()->isVariablyModifiedType() &&
+    if (V && ((!TracksArrays && V->getType()->isVariablyModifiedType() &&
                V->getType()->isArrayType()) ||
               // Another unit may write it.
               (V->hasExternalStorage() && !V->getDefinition())))
-      drop(Pointers.objectOf(V));
+      untrack(Pointers.objectOf(V));
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (isReached(I))
       for (const Write &W : Code.Summaries[I].Writes) {
         if (W.Call)
-          dropWritten(*W.Call);
+          untrackExternalWrites(*W.Call);
         else if (W.LValue->getType().isVolatileQualified())
           // A volatile write is not tracked, even if the object is read as
           // non-volatile.
-          named(W.LValue) ? drop(Pointers.objectOf(named(W.LValue)))
-                          : dropAll(Pointers.places(W.LValue));
+          named(W.LValue) ? untrack(Pointers.objectOf(named(W.LValue)))
+                          : untrackAll(Pointers.places(W.LValue));
       }
   do {
     Settled = true;
     for (Region &R : Regions)
       plan(R);
     for (const Expr *E : Accesses)
-      if (Pointers.places(E).intersects(Any))
-        dropAll(Pointers.places(E));
+      if (Pointers.places(E).intersects(Untracked))
+        untrackAll(Pointers.places(E));
   } while (!Settled);
 }
 

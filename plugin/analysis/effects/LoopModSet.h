@@ -59,7 +59,7 @@ public:
   };
   struct Summary {
     std::vector<Write> Writes;
-    std::vector<const clang::VarDecl *> Initialised;
+    std::vector<const clang::VarDecl *> Initialized;
     std::vector<CallGraph::Node> Callees;
   };
 
@@ -72,7 +72,7 @@ public:
   bool isReached(unsigned I) const { return Reached.test(I); }
   /// Returns the functions that the calls in Own may run, transitively.
   llvm::BitVector calledBy(const Summary &Own) const;
-  void summarise(const clang::Stmt *S, Summary &Into) const;
+  void summarize(const clang::Stmt *S, Summary &Into) const;
   /// Returns the writes and calls in R itself. This may include code before the
   /// loop.
   Summary summaryOf(const Region &R) const;
@@ -86,23 +86,23 @@ private:
 /// the regions are left empty.
 std::deque<Region> regionsOf(const UnitCFAs &Unit, const ProgramWrites &Code,
                              llvm::ArrayRef<clang::SourceLocation> Unwound,
-                             std::vector<const clang::Stmt *> &LeftAlone);
+                             std::vector<const clang::Stmt *> &UnabstractedLoops);
 
 /// The SV-COMP function that havocs a range of memory.
 constexpr const char *AnyMemory = "__VERIFIER_nondet_memory";
 
-class Changes {
+class LoopModSet {
 public:
   /// The loops whose keywords are at the locations in Unwound are not
   /// abstracted.
-  Changes(UnitCFAs &Unit, PointsTo &Pointers, bool FollowsArrays = false,
+  LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays = false,
           llvm::ArrayRef<clang::SourceLocation> Unwound = {});
 
   /// The reachable loops that are entered only at their head, outer ones first,
   /// and one function on each call cycle.
   std::deque<Region> Regions;
   /// The loops that are entered in the middle or are to be unwound.
-  std::vector<const clang::Stmt *> LeftAlone;
+  std::vector<const clang::Stmt *> UnabstractedLoops;
 
   /// Returns a call in R or its callees that may free memory, or null.
   const clang::CallExpr *releaseIn(const Region &R);
@@ -110,7 +110,7 @@ public:
   /// True if memory that is accessed through pointers is the same in every
   /// iteration: no region writes it, and no external function other than an
   /// input function writes memory.
-  bool leavesMemory();
+  bool preservesMemory();
 
   /// True if main can reach function I.
   bool isReached(unsigned I) const { return Code.isReached(I); }
@@ -119,21 +119,21 @@ public:
     return Code.calledBy(Code.summaryOf(R));
   }
   /// True if an untracked object can be reached from V.
-  bool leadsToAny(const clang::VarDecl *V);
+  bool reachesUntracked(const clang::VarDecl *V);
   /// True if the allocations of Call are untracked.
-  bool isAnyBlock(const clang::CallExpr *Call) {
-    return Pointers.targets(Call).intersects(Any);
+  bool allocatesUntracked(const clang::CallExpr *Call) {
+    return Pointers.targets(Call).intersects(Untracked);
   }
   /// True if the lvalue E may be a part of an untracked object.
-  bool isAny(const clang::Expr *E);
-  bool isAny(const clang::VarDecl *V) { return Any.test(Pointers.objectOf(V)); }
+  bool isUntracked(const clang::Expr *E);
+  bool isUntracked(const clang::VarDecl *V) { return Untracked.test(Pointers.objectOf(V)); }
 
   /// Returns the variable that the lvalue E is a part of, or null if it is
   /// accessed through a pointer.
   static const clang::VarDecl *named(const clang::Expr *E);
   /// Returns `v` if Argument is `&v`, or null. An external callee havocs such a
   /// variable.
-  static const clang::Expr *givenAway(const clang::Expr *Argument);
+  static const clang::Expr *variablePassedByAddress(const clang::Expr *Argument);
   /// True if calls of the allocator F are kept, because verifiers model it.
   static bool keepsCall(const clang::FunctionDecl &F);
   /// Returns p if E is `*p` or `p->m.n` for a variable p, or null.
@@ -148,24 +148,24 @@ private:
               bool IsDirect);
   void changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
                        const Write &W);
-  void dropWritten(const clang::CallExpr &Call);
-  void drop(PointsTo::Object O);
-  void dropAll(const PointsTo::Objects &Set);
+  void untrackExternalWrites(const clang::CallExpr &Call);
+  void untrack(PointsTo::Object O);
+  void untrackAll(const PointsTo::Objects &Set);
 
   UnitCFAs &Unit;
   PointsTo &Pointers;
   const ProgramWrites Code;
-  const bool FollowsArrays;
+  const bool TracksArrays;
   /// Callers' variables that the current region writes but cannot name.
   std::vector<std::pair<PointsTo::Object, Write>> Unnamed;
   /// The transitive callers of the function whose region is being planned.
   llvm::BitVector RegionCallers;
-  PointsTo::Objects Any;
+  PointsTo::Objects Untracked;
   bool Settled = false;
 };
 
 /// True if an object of type T can be havocked member by member.
-bool canBeAny(clang::QualType T, const clang::ASTContext &Context);
+bool canBeHavocked(clang::QualType T, const clang::ASTContext &Context);
 
 } // namespace transver
 

@@ -162,7 +162,7 @@ UnitEffects::UnitEffects(UnitCFAs &Unit)
             (R.To.K == Sink::Kind::Always ||
              Updates.lookup(R.To.By) != R.Var)) {
           setBit(Own[I].Refs, VariableBit(R.Var));
-          Wanted.insert(R.Var->getCanonicalDecl());
+          UsedGlobals.insert(R.Var->getCanonicalDecl());
         }
       if (F.Write && F.Write->Var && !F.Write->Var->hasLocalStorage())
         setBit(Own[I].Mods, VariableBit(F.Write->Var));
@@ -174,7 +174,7 @@ UnitEffects::UnitEffects(UnitCFAs &Unit)
     if (Unit.Functions[I].HasNoLoop)
       Unit.release(I); // Unlikely to be needed again.
   }
-  Others = Targets.startsOthers();
+  HasConcurrency = Targets.startsThreadsOrHandlers();
   // Addresses in file-scope initializers.
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *V = dyn_cast<VarDecl>(D);
@@ -187,7 +187,7 @@ UnitEffects::UnitEffects(UnitCFAs &Unit)
 }
 
 bool UnitEffects::isRead(const VarDecl *V) const {
-  return Wanted.count(V->getCanonicalDecl()) || isAddressTaken(V) ||
+  return UsedGlobals.count(V->getCanonicalDecl()) || isAddressTaken(V) ||
          (V->isExternallyVisible() && !Targets.hasMain());
 }
 

@@ -92,7 +92,7 @@ public:
     return AddressTaken;
   }
   /// True if threads or signal handlers may run concurrently.
-  bool hasOthers() const { return Others; }
+  bool hasConcurrency() const { return HasConcurrency; }
   /// True if some variable has an alias, a weakref or an asm label.
   bool hasAliases() const { return Aliases; }
   /// True if the value of the global V may be used. A variable that other units
@@ -113,8 +113,8 @@ private:
   mutable std::vector<const clang::FunctionDecl *> Externals;
   mutable llvm::DenseMap<const clang::Decl *, unsigned> BitOf;
   /// Globals whose value is used.
-  llvm::DenseSet<const clang::VarDecl *> Wanted;
-  bool Others = false, Aliases = false;
+  llvm::DenseSet<const clang::VarDecl *> UsedGlobals;
+  bool HasConcurrency = false, Aliases = false;
 };
 
 } // namespace transver

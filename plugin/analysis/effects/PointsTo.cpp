@@ -9,7 +9,7 @@ using namespace clang;
 
 namespace transver {
 
-External effectOutside(const FunctionDecl &F) {
+External externalEffectOf(const FunctionDecl &F) {
   if (!F.getIdentifier())
     return External::Stateful;
   StringRef Name = F.getName();
@@ -25,12 +25,12 @@ External effectOutside(const FunctionDecl &F) {
 Inclusions::Inclusions() {
   newNode(); // Nothing
   newObject(nullptr);
-  Node Given = ContentOf[Unknown];
-  Sets[Given].set(Unknown);
+  Node Escaped = ContentOf[Unknown];
+  Sets[Escaped].set(Unknown);
   // An unknown pointer may be used to load any escaped address and to store
   // any.
-  StoresOf[Given].push_back(Given);
-  LoadsInto[Given].push_back(Given);
+  StoresOf[Escaped].push_back(Escaped);
+  LoadsInto[Escaped].push_back(Escaped);
 }
 
 Inclusions::Node Inclusions::newNode() {
@@ -116,49 +116,49 @@ bool Inclusions::solve() {
   // The part of each set already propagated.
   std::vector<Objects> Done(Sets.size());
   std::deque<Node> Work;
-  llvm::BitVector Waits(Sets.size());
+  llvm::BitVector Queued(Sets.size());
   Same.resize(Sets.size());
   for (Node N = 0; N < Sets.size(); ++N)
     Same[N] = N;
-  const Node Given = ContentOf[Unknown];
-  auto Await = [&](Node N) {
-    if (!Waits.test(N) && N != Given)
+  const Node Escaped = ContentOf[Unknown];
+  auto Enqueue = [&](Node N) {
+    if (!Queued.test(N) && N != Escaped)
       Work.push_back(N);
-    Waits.set(N);
+    Queued.set(N);
   };
   for (Node N = 0; N < Sets.size(); ++N)
     if (!Sets[N].empty())
-      Await(N);
+      Enqueue(N);
   auto Flow = [&](const Objects &What, Node To) {
     To = sameAs(To);
     if ((Sets[To] |= What))
-      Await(To);
+      Enqueue(To);
   };
   // All escaped objects point to each other, so their contents share one set.
-  auto GiveAway = [&](Object O) {
+  auto Escape = [&](Object O) {
     const Node N = sameAs(ContentOf[O]);
-    if (N == Given)
+    if (N == Escaped)
       return;
-    Same[N] = Given;
-    Sets[Given] |= Sets[N];
-    Done[Given] &= Done[N];
+    Same[N] = Escaped;
+    Sets[Escaped] |= Sets[N];
+    Done[Escaped] &= Done[N];
     for (auto *List : {&Into, &LoadsInto, &StoresOf}) {
-      (*List)[Given].append((*List)[N].begin(), (*List)[N].end());
+      (*List)[Escaped].append((*List)[N].begin(), (*List)[N].end());
       (*List)[N].clear();
     }
     Sets[N].clear();
     Done[N].clear();
-    Await(Given);
+    Enqueue(Escaped);
   };
   // Give up on programs that take too long.
-  for (uint64_t Steps = 0; !Work.empty() || Waits.test(Given); ++Steps) {
+  for (uint64_t Steps = 0; !Work.empty() || Queued.test(Escaped); ++Steps) {
     if (Steps > 20000000)
       return false;
     // The set of escaped objects has many successors, so process it last.
-    const Node N = Work.empty() ? Given : Work.front();
+    const Node N = Work.empty() ? Escaped : Work.front();
     if (!Work.empty())
       Work.pop_front();
-    Waits.reset(N);
+    Queued.reset(N);
     if (sameAs(N) != N)
       continue;
     Objects New = Sets[N];
@@ -166,9 +166,9 @@ bool Inclusions::solve() {
     if (New.empty())
       continue;
     Done[N] |= New;
-    if (N == Given)
+    if (N == Escaped)
       for (Object O : New)
-        GiveAway(O);
+        Escape(O);
     if (!LoadsInto[N].empty() || !StoresOf[N].empty())
       for (Object O : New) {
         const Node Content = sameAs(ContentOf[O]);
@@ -397,7 +397,7 @@ PointsTo::Node PointsTo::callOutside(const CallExpr *Call,
   const bool IsInput = F && F->getIdentifier() &&
                        compat::startsWith(F->getName(), "__VERIFIER_nondet_");
   switch (IsInput ? External::Fresh
-          : F     ? effectOutside(*F)
+          : F     ? externalEffectOf(*F)
                   : External::Stateful) {
   case External::Ends:
   case External::Frees:

@@ -29,7 +29,7 @@ namespace transver {
 
 /// Returns the effect of F, which has no body. Like externalOf, but `alloca`
 /// counts as an allocator.
-External effectOutside(const clang::FunctionDecl &F);
+External externalEffectOf(const clang::FunctionDecl &F);
 
 /// A system of inclusion constraints between points-to sets. solve() computes
 /// its least solution.

@@ -83,7 +83,7 @@ private:
 static void findRegions(const UnitCFAs &Unit, unsigned I, bool IsCutItself,
                         ArrayRef<SourceLocation> Unwound,
                         std::deque<Region> &Regions,
-                        std::vector<const Stmt *> &LeftAlone) {
+                        std::vector<const Stmt *> &UnabstractedLoops) {
   const FunctionDecl *F = Unit.Functions[I].Decl;
   using Names = llvm::DenseMap<const IdentifierInfo *, const NamedDecl *>;
   Names Scope;
@@ -135,7 +135,7 @@ static void findRegions(const UnitCFAs &Unit, unsigned I, bool IsCutItself,
           if (IsCut(S))
             Outer = Add(S, Inner, Outer);
           else
-            LeftAlone.push_back(S);
+            UnabstractedLoops.push_back(S);
           for (const Stmt *Part :
                {static_cast<const Stmt *>(For->getCond()),
                 static_cast<const Stmt *>(For->getInc()), For->getBody()})
@@ -146,7 +146,7 @@ static void findRegions(const UnitCFAs &Unit, unsigned I, bool IsCutItself,
           if (IsCut(S))
             Outer = Add(S, Here, Outer);
           else
-            LeftAlone.push_back(S);
+            UnabstractedLoops.push_back(S);
         }
         if (const auto *L = dyn_cast<LabelStmt>(S);
             L && Entries.isJumpedBackTo(L->getDecl()))
@@ -177,13 +177,13 @@ static llvm::BitVector recursionsToCut(const ProgramWrites &Code) {
 
 std::deque<Region> regionsOf(const UnitCFAs &Unit, const ProgramWrites &Code,
                              ArrayRef<SourceLocation> Unwound,
-                             std::vector<const Stmt *> &LeftAlone) {
+                             std::vector<const Stmt *> &UnabstractedLoops) {
   const llvm::BitVector Cut = recursionsToCut(Code);
   // A deque keeps the Outer pointers valid.
   std::deque<Region> Regions;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (Code.isReached(I))
-      findRegions(Unit, I, Cut.test(I), Unwound, Regions, LeftAlone);
+      findRegions(Unit, I, Cut.test(I), Unwound, Regions, UnabstractedLoops);
   return Regions;
 }
 

@@ -44,7 +44,7 @@ public:
 private:
   bool isPlain(const VarDecl &V) const {
     const QualType T = V.getType().getCanonicalType();
-    return !Odd.count(V.getCanonicalDecl()) && !ReturnsAnywhere &&
+    return !Irregular.count(V.getCanonicalDecl()) && !ReturnsAnywhere &&
            !V.hasAttr<CleanupAttr>() &&
            (T->isIntegralOrEnumerationType() || T->isRealFloatingType() ||
             T->isPointerType());
@@ -67,7 +67,7 @@ private:
     if (const auto *Ref = dyn_cast<DeclRefExpr>(S)) {
       if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl())) {
         Uses.OnlyRead.erase(V->getCanonicalDecl());
-        Odd.insert(V->getCanonicalDecl());
+        Irregular.insert(V->getCanonicalDecl());
       }
       const auto *F = dyn_cast<FunctionDecl>(Ref->getDecl());
       ReturnsAnywhere |= F && has(*F, Trait::ReturnsAnywhere);
@@ -78,19 +78,19 @@ private:
         if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl())) {
           Uses.OnlyRead.erase(V->getCanonicalDecl());
           const auto *B = dyn_cast<BinaryOperator>(S);
-          give(*V, B && B->getOpcode() == BO_Assign ? B->getRHS() : nullptr);
+          recordAssignment(*V, B && B->getOpcode() == BO_Assign ? B->getRHS() : nullptr);
           return visit(B ? B->getRHS() : nullptr);
         }
     if (const auto *Block = dyn_cast<BlockExpr>(S))
       for (const BlockDecl::Capture &C : Block->getBlockDecl()->captures())
         Uses.OnlyRead.erase(C.getVariable()->getCanonicalDecl()),
-            Odd.insert(C.getVariable()->getCanonicalDecl());
+            Irregular.insert(C.getVariable()->getCanonicalDecl());
     if (const auto *Declaration = dyn_cast<DeclStmt>(S))
       for (const Decl *D : Declaration->decls())
         if (const auto *V = dyn_cast<VarDecl>(D); V && V->hasLocalStorage()) {
           Declared.push_back(V);
           if (V->getInit())
-            give(*V, V->getInit());
+            recordAssignment(*V, V->getInit());
           if (Depth > 1)
             Open.push_back(V);
         }
@@ -123,14 +123,14 @@ private:
   VariableUses &Uses;
   /// The value assigned to each canonical variable; null if there are several.
   llvm::DenseMap<const VarDecl *, const Expr *> Values;
-  void give(const VarDecl &V, const Expr *Value) {
+  void recordAssignment(const VarDecl &V, const Expr *Value) {
     const auto [Old, IsFirst] = Values.try_emplace(V.getCanonicalDecl(), Value);
     if (!IsFirst)
       Old->second = nullptr;
   }
   std::vector<const VarDecl *> Declared;
   /// Canonical variables that are used other than by a load or an assignment.
-  llvm::DenseSet<const VarDecl *> Odd;
+  llvm::DenseSet<const VarDecl *> Irregular;
   /// The function uses setjmp or the like.
   bool ReturnsAnywhere = false;
   Scope Open;

@@ -15,7 +15,7 @@ using namespace clang;
 namespace transver {
 
 /// True if the program itself defines a function with this name.
-static bool nameOwnBody(StringRef Name, const ASTContext &Context) {
+static bool isDefinedByProgram(StringRef Name, const ASTContext &Context) {
   return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
                           DeclarationName(&Context.Idents.get(Name))),
                       [](const NamedDecl *D) {
@@ -27,7 +27,7 @@ static bool nameOwnBody(StringRef Name, const ASTContext &Context) {
 const FunctionDecl *libraryCallee(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   StringRef Name = F && F->getIdentifier() ? F->getName() : "";
-  if (Name.consume_front("__builtin_") && nameOwnBody(Name, F->getASTContext()))
+  if (Name.consume_front("__builtin_") && isDefinedByProgram(Name, F->getASTContext()))
     return nullptr;
   if (!F || !F->getIdentifier() || hasOwnBody(*F) ||
       F->getMostRecentDecl()->hasAttr<AliasAttr>() ||
@@ -35,7 +35,7 @@ const FunctionDecl *libraryCallee(const CallExpr &Call) {
     return nullptr;
   // An asm label may redirect the call to one of the program's functions.
   const auto *Label = F->getMostRecentDecl()->getAttr<AsmLabelAttr>();
-  return Label && nameOwnBody(Label->getLabel(), F->getASTContext()) ? nullptr
+  return Label && isDefinedByProgram(Label->getLabel(), F->getASTContext()) ? nullptr
                                                                      : F;
 }
 bool isCallOf(const Expr *E, Trait T) {
@@ -190,12 +190,12 @@ public:
       return true;
     for (const Expr *Argument : Call->arguments())
       if (const VarDecl *V = decayedArray(Argument))
-        if (staysText(Argument))
+        if (keepsCharType(Argument))
           --Uses[V];
     return true;
   }
 
-  llvm::DenseSet<const VarDecl *> privates() const {
+  llvm::DenseSet<const VarDecl *> nonEscapingArrays() const {
     llvm::DenseSet<const VarDecl *> Those;
     for (const auto &[V, Count] : Uses)
       if (V && V->getType()->isArrayType() && Count <= 0)
@@ -205,7 +205,7 @@ public:
 
 private:
   /// True if E casts the array only to character or void pointers.
-  static bool staysText(const Expr *E) {
+  static bool keepsCharType(const Expr *E) {
     for (;; E = cast<CastExpr>(E)->getSubExpr()) {
       E = E->IgnoreParens();
       if (!isa<CastExpr>(E))
@@ -278,7 +278,7 @@ public:
     if (const auto *Call =
             dyn_cast<CallExpr>(E->getSubExpr()->IgnoreParenCasts());
         Call && !libraryCallee(*Call))
-      TakesText |=
+      CastsResultToString |=
           From->isVoidPointerType() && To->getPointeeType()->isCharType();
     KeepsTypes &= keepsType(*E, From->getPointeeType(), To->getPointeeType());
     return true;
@@ -361,7 +361,7 @@ public:
            !isa<IntegerLiteral>(Argument.IgnoreParenCasts());
   }
   bool preservesTypes() const {
-    return KeepsTypes && !(ReturnsOther && TakesText);
+    return KeepsTypes && !(ReturnsOther && CastsResultToString);
   }
 
   /// The functions whose own bodies may free or write memory.
@@ -376,7 +376,7 @@ private:
 
   /// Some function returns a non-character pointer as `void *`, and some call
   /// converts such a result to a character pointer.
-  bool ReturnsOther = false, TakesText = false;
+  bool ReturnsOther = false, CastsResultToString = false;
   const CallGraph &Graph;
   /// The function being traversed; not a function node at file scope.
   CallGraph::Node Caller = Graph.libraryNode();
@@ -386,7 +386,7 @@ private:
 llvm::DenseSet<const VarDecl *> privateArrays(Stmt *Body) {
   ArrayReader Read;
   Read.TraverseStmt(Body);
-  return Read.privates();
+  return Read.nonEscapingArrays();
 }
 
 MemoryRules memoryRulesOf(UnitCFAs &Unit) {

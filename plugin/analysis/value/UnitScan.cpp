@@ -22,7 +22,7 @@ bool isBuiltinAddressOf(const CallExpr &Call) {
 }
 
 /// Adds the symbol that D refers to through an alias or an asm label.
-static void noteNames(const Decl &D, llvm::StringSet<> &Aliased) {
+static void addAliasedSymbols(const Decl &D, llvm::StringSet<> &Aliased) {
   if (const auto *A = D.getAttr<AliasAttr>())
     Aliased.insert(A->getAliasee());
   if (const auto *A = D.getAttr<AsmLabelAttr>())
@@ -49,7 +49,7 @@ bool UnitScan::TraverseFunctionDecl(FunctionDecl *F) {
 }
 
 bool UnitScan::VisitFunctionDecl(FunctionDecl *F) {
-  noteNames(*F, Aliased);
+  addAliasedSymbols(*F, Aliased);
   if (const auto *A = F->getAttr<IFuncAttr>())
     Aliased.insert(A->getResolver());
   return true;
@@ -73,7 +73,7 @@ bool UnitScan::VisitCallExpr(CallExpr *E) {
 }
 
 bool UnitScan::VisitVarDecl(VarDecl *V) {
-  noteNames(*V, Aliased);
+  addAliasedSymbols(*V, Aliased);
   if (const auto *A = V->getAttr<CleanupAttr>())
     EscapedFunctions.insert(A->getFunctionDecl()->getCanonicalDecl());
   if (V->hasGlobalStorage() && V->isFileVarDecl() &&

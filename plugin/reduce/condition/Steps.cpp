@@ -384,7 +384,7 @@ std::string triggerOf(const EdgeSteps &In) {
 }
 
 std::string whyOrderIsUnknown(UnitCFAs &Unit) {
-  if (Unit.calls().anyOrder() || Unit.HasExitHandlers)
+  if (Unit.calls().hasUnknownCallOrder() || Unit.HasExitHandlers)
     return "threads, handlers or jumps between functions make the execution "
            "order unknown";
   return Unit.calls().hasMain() ? "" : "the program does not define 'main'";
@@ -480,9 +480,9 @@ bool ProgramSteps::holds(const Trigger &T, const Step &S,
   case Kind::Fails:
     return S.IsBranch && !E.Op.Truth;
   case Kind::Cond:
-    return loopOutcome(E) == LoopOutcome::GoesOn;
+    return loopOutcome(E) == LoopOutcome::Continues;
   case Kind::NotCond:
-    return loopOutcome(E) == LoopOutcome::Leaves;
+    return loopOutcome(E) == LoopOutcome::Exits;
   case Kind::Place:
     return isAt(T.Text, In);
   case Kind::CoversLines:

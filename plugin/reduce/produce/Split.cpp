@@ -92,7 +92,7 @@ using Choice = std::vector<std::string>;
 
 bool isLoopCondition(const Edge &E) {
   return E.Statement && isa<WhileStmt, DoStmt, ForStmt>(E.Statement) &&
-         loopOutcome(E) != LoopOutcome::Open;
+         loopOutcome(E) != LoopOutcome::Undecided;
 }
 
 std::vector<Choice> choicesOf(UnitCFAs &Unit, ProgramSteps &Steps) {

@@ -232,7 +232,7 @@ Residual::Explorer::Explorer(Residual &P) : P(P), Unit(P.Unit) {
       enter(I, P.entry(I, P.Initial));
   // If the order of execution is unknown, every state may occur at every
   // location.
-  if (!Calls.hasMain() || Calls.anyOrder())
+  if (!Calls.hasMain() || Calls.hasUnknownCallOrder())
     fromOutside(P.Initial);
   std::set<State> Seen;
   do {
@@ -241,7 +241,7 @@ Residual::Explorer::Explorer(Residual &P) : P(P), Unit(P.Unit) {
       Work.pop_back();
       expand(N);
     }
-    if (!Calls.anyOrder() || !P.Opts.Dynamic)
+    if (!Calls.hasUnknownCallOrder() || !P.Opts.Dynamic)
       break;
     size_t Before = Seen.size();
     for (unsigned I = 0; I < P.Functions.size(); ++I)
@@ -303,7 +303,7 @@ Residual::Residual(UnitCFAs &Unit, ProgramSteps &Steps, ConditionRun &Run,
     Walk.emplace(*this);
   while (Folds.hasGrown());
   // If the order of execution is unknown, every node must keep its state.
-  if (!Unit.calls().anyOrder()) {
+  if (!Unit.calls().hasUnknownCallOrder()) {
     Live = Walk->live();
     for (unsigned I = 0; I < Unit.Functions.size(); ++I)
       if (Unit.Functions[I].Decl->isMain()) {

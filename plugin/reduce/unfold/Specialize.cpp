@@ -51,7 +51,7 @@ public:
   }
 
   bool run(std::string &Why, SourceLocation &WhyAt) {
-    if (R.Unit.calls().anyOrder() || R.Unit.CallsMain) {
+    if (R.Unit.calls().hasUnknownCallOrder() || R.Unit.CallsMain) {
       Why = R.Unit.CallsMain
                 ? "the program calls 'main'"
                 : "the execution order of the program's functions is unknown";

@@ -116,7 +116,7 @@ StateCopies::takeGroup(const Place &P,
   const auto CanGroup = [&](const ShadowVariable &S) {
     const VarDecl *V = S.V;
     if (V->hasLocalStorage() || V->isStaticLocal() || !V->getIdentifier() ||
-        S.MaybeUnassigned || S.IsMirrored || isHidden(V, P))
+        S.MaybeUninitialized || S.IsMirrored || isHidden(V, P))
       return false;
     QualType T = V->getType().getUnqualifiedType();
     const RecordDecl *R = T->getAsRecordDecl();
@@ -194,7 +194,7 @@ StateCopies::CopyCode StateCopies::buildCopyCode(const ShadowVariable &S,
       (T->isArrayType() && Context.getBaseElementType(T)->isBooleanType());
   // An uninitialized _Bool whose address is taken may hold any byte.
   if (T->isBooleanType() && V->hasLocalStorage() && !isa<ParmVarDecl>(V) &&
-      !V->getInit() && !S.MaybeUnassigned && !S.IsMirrored &&
+      !V->getInit() && !S.MaybeUninitialized && !S.IsMirrored &&
       Plan.isAddressTaken(V)) {
     ByBytes = true;
     Differs =
@@ -308,7 +308,7 @@ bool StateCopies::addVariable(Instance &Inst, const ShadowVariable &S,
   if (Unit.Opts.Explain)
     addParts(Name, Value, T, Unit.Fresh, Context, Parts + MaxShownParts,
              Inst.State);
-  if (!S.MaybeUnassigned) {
+  if (!S.MaybeUninitialized) {
     Inst.Differs.push_back(Own.Differs);
     Inst.Save.push_back(Own.Save);
     return true;

@@ -34,7 +34,7 @@ unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
       Bytes = Size.Val.getInt().getLimitedValue(Max);
     break;
   }
-  case Note::Text:
+  case Note::CopyString:
     Bytes = Max;
     break;
   default:
@@ -261,7 +261,7 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
     return c::call(bytesFunction(), placeAndSize(N.Subject, Text));
   case Note::Bytes:
     return c::call(bytesFunction(), {Argument(0), Argument(2)});
-  case Note::Text: {
+  case Note::CopyString: {
     const Code Function = bytesFunction();
     return c::call(Function, {Argument(0), StringSize(Argument(1))});
   }
@@ -275,7 +275,7 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
                 "__transver_log_add(p, n, 1); }",
                 Storage.Saving)),
         placeAndSize(N.Subject, Text));
-  case Note::Born: {
+  case Note::Allocated: {
     const Code Function = blockFunction("born");
     const StringRef Name = Call->getDirectCallee()->getName();
     return c::call(

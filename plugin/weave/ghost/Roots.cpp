@@ -116,7 +116,7 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
     : Unit(Unit), Sets(Sets) {
   size_t Count = CFAs.Functions.size();
   HasStatics.assign(Count, false);
-  std::vector<CallGraph::Node> TerminatingLoops;
+  std::vector<CallGraph::Node> Exiting;
   for (unsigned I = 0; I < Count; ++I)
     Bodies.push_back(std::make_unique<Body>());
   Scan Walk(Bodies, AddressTaken);
@@ -135,14 +135,14 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
               "them"));
     if (llvm::any_of(Targets.sitesIn(I).Calls,
                      [&](const CallExpr *Call) { return mayEnd(CFAs, Call); }))
-      TerminatingLoops.push_back(I);
+      Exiting.push_back(I);
   }
-  Noted = CallGraph::get(CFAs).reaching(TerminatingLoops);
+  ActiveAtExit = CallGraph::get(CFAs).reaching(Exiting);
 }
 
 /// True if V may hold a pointer: as a pointer, as an integer of that size, or
 /// copied bytewise.
-bool Roots::counts(const VarDecl &V) const {
+bool Roots::isRoot(const VarDecl &V) const {
   ASTContext &Context = Unit.Context;
   QualType T = V.getType();
   if (T->isIncompleteType() || T->isReferenceType() ||
@@ -160,7 +160,7 @@ bool Roots::counts(const VarDecl &V) const {
                   V.hasExternalFormalLinkage());
 }
 
-Code Roots::note(const Code &Word, const VarDecl &V) const {
+Code Roots::registration(const Code &Word, const VarDecl &V) const {
   return c::quote("$0(&$1, sizeof $1)", Word,
                   Unit.Fresh.renamed(V.getName().str()));
 }
@@ -183,7 +183,7 @@ void Roots::refuse(const VarDecl &V, StringRef Why) {
 /// A jump past the declaration S skips the registration of V, so this repeats
 /// it, as Text, after each label that such a jump targets. Returns false if
 /// that is impossible.
-bool Roots::noteAtLabels(const VarDecl &V, const DeclStmt &S,
+bool Roots::registerAtLabels(const VarDecl &V, const DeclStmt &S,
                          const Stmt *Parent, const Body &Of, const Code &Text) {
   const TokenBuffer &Tokens = Unit.Tokens;
   const TokenIndex Begin = Tokens.indexOf(S.getBeginLoc()),
@@ -221,13 +221,13 @@ bool Roots::noteAtLabels(const VarDecl &V, const DeclStmt &S,
   return true;
 }
 
-void Roots::noteBehind(const DeclStmt &S, const Stmt *Parent, bool WithLocals,
+void Roots::registerAfter(const DeclStmt &S, const Stmt *Parent, bool WithLocals,
                        const Body &Of) {
   Codes Notes;
   std::vector<const VarDecl *> Variables;
   for (const Decl *D : S.decls())
     if (const auto *V = dyn_cast<VarDecl>(D))
-      if (!V->hasExternalStorage() && counts(*V) &&
+      if (!V->hasExternalStorage() && isRoot(*V) &&
           (V->isStaticLocal() || WithLocals))
         Variables.push_back(V);
   for (const VarDecl *V : Variables) {
@@ -236,12 +236,12 @@ void Roots::noteBehind(const DeclStmt &S, const Stmt *Parent, bool WithLocals,
       Steps.push_back(c::cast("void", c::literal(StepInvisible)));
     for (const Code &Word :
          Sets.rootFunctions(V->isStaticLocal() ? "ROOT" : "PUSH"))
-      Steps.push_back(note(Word, *V));
+      Steps.push_back(registration(Word, *V));
     const Code Own = Sets.isSequentialized() ? c::braces(c::sequence(Steps))
                                        : c::statement(c::sequence(Steps));
     if (!unregister(*V, Unit))
       refuse(*V, "it is declared 'register'");
-    else if (!noteAtLabels(*V, S, Parent, Of, Own))
+    else if (!registerAtLabels(*V, S, Parent, Of, Own))
       refuse(*V, "a jump may skip its declaration");
     else
       Notes.push_back(Own);
@@ -275,18 +275,18 @@ void Roots::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   const FunctionDecl &F = *C.Function;
   std::unique_ptr<Body> Found = std::move(Bodies[I]);
   for (const Body::Declared &D : Found->Declarations)
-    noteBehind(*D.S, D.Parent, Noted[I], *Found);
-  if (!Noted[I])
+    registerAfter(*D.S, D.Parent, ActiveAtExit[I], *Found);
+  if (!ActiveAtExit[I])
     return;
   Codes Enter, Leave;
   for (const Code &Word : Sets.rootFunctions("PUSH")) {
     Enter.push_back(c::call(Word, {0, 0}));
     for (const ParmVarDecl *P : F.parameters())
-      if (P->getIdentifier() && counts(*P)) {
+      if (P->getIdentifier() && isRoot(*P)) {
         if (!unregister(*P, Unit))
           refuse(*P, "it is declared 'register'");
         else
-          Enter.push_back(note(Word, *P));
+          Enter.push_back(registration(Word, *P));
       }
   }
   for (const Code &Word : Sets.rootFunctions("LEAVE"))
@@ -323,7 +323,7 @@ std::vector<Blocks::Global> Roots::globals() const {
       Known = V->getMostRecentDecl();
     // Referring to an unused external variable could break linking.
     bool IsDefined = V->hasDefinition() != VarDecl::DeclarationOnly;
-    if (counts(*Known) && (IsDefined || Known->isUsed()))
+    if (isRoot(*Known) && (IsDefined || Known->isUsed()))
       All.push_back({Unit.Fresh.renamed(V->getName().str()),
                      Context.getTypeSize(Known->getType()) /
                          Context.getTypeSize(Context.VoidPtrTy)});

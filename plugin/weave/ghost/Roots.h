@@ -27,7 +27,7 @@ public:
   /// True if function I has variables to register.
   bool concerns(unsigned I) const {
     return !Sets.tracksOneBlock() && !Sets.neverReportsLeaks() &&
-           (Noted[I] || HasStatics[I]);
+           (ActiveAtExit[I] || HasStatics[I]);
   }
 
   /// Adds the edits and sites that register the variables of function I.
@@ -39,19 +39,19 @@ public:
 private:
   struct Body;
   class Scan;
-  bool noteAtLabels(const clang::VarDecl &V, const clang::DeclStmt &S,
+  bool registerAtLabels(const clang::VarDecl &V, const clang::DeclStmt &S,
                     const clang::Stmt *Parent, const Body &Of,
                     const Code &Text);
-  bool counts(const clang::VarDecl &V) const;
-  void noteBehind(const clang::DeclStmt &S, const clang::Stmt *Parent,
+  bool isRoot(const clang::VarDecl &V) const;
+  void registerAfter(const clang::DeclStmt &S, const clang::Stmt *Parent,
                   bool WithLocals, const Body &Of);
-  Code note(const Code &Word, const clang::VarDecl &V) const;
+  Code registration(const Code &Word, const clang::VarDecl &V) const;
   void report(clang::SourceLocation Loc, const llvm::Twine &Why);
   void refuse(const clang::VarDecl &V, llvm::StringRef Why);
 
   UnitWeave &Unit;
   Blocks &Sets;
-  llvm::BitVector Noted;        ///< By function: it may be active at exit.
+  llvm::BitVector ActiveAtExit;        ///< By function: it may be active at exit.
   std::vector<bool> HasStatics; ///< By function.
   std::vector<std::unique_ptr<Body>>
       Bodies; ///< By function, until prepare() consumes it.

@@ -117,7 +117,7 @@ void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
       (P.IsLoop ? 0 : 1) + (P.ReadsShared && !Unit.Opts.Unfair ? 2 : 0);
   Inst.Differs.push_back(
       c::quote("__transver_log_differs($0[3], $1)", Turn, Flags));
-  Inst.Save.push_back(c::call("__transver_log_save", {Turn, int(P.IsWide)}));
+  Inst.Save.push_back(c::call("__transver_log_save", {Turn, int(P.CallsOtherUnits)}));
 }
 
 } // namespace transver

@@ -308,12 +308,12 @@ Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
                           UnaryOperator::getOpcodeStr(U->getOpcode()))
                : Value;
   }
-  case Note::Drop:
+  case Note::Invalidate:
     Log.use();
     // The schedule distinguishes an invalidated log (2) from a full one (1).
     return Unit.isNative() ? "__transver_log_full |= 2"
                            : "__transver_log_full = 1";
-  case Note::GoOut:
+  case Note::CallOut:
     return c::call("__transver_go_out",
                    c::cast(Unit.AddressType,
                            Text(cast<CallExpr>(N.Subject)->getCallee())));
@@ -331,7 +331,7 @@ Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
   }
   case Note::OwnAddresses:
     return "__transver_deep = 1";
-  case Note::Others:
+  case Note::StartsThreads:
     return "__transver_others = 1";
   default:
     return Log.note(N, Text);

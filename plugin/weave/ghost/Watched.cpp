@@ -60,7 +60,7 @@ bool mayHoldPointer(QualType T, const ASTContext &Context) {
 
 /// True if the static variable V can be registered: it belongs to this unit,
 /// has the size of its type, and referring to it adds no link-time dependency.
-bool isPlainStatic(const VarDecl &V) {
+bool canRegisterStatic(const VarDecl &V) {
   const RecordDecl *Record = V.getType()->getAsRecordDecl();
   return V.getIdentifier() && !V.getType()->isIncompleteType() &&
          (V.getType()->isArrayType() ||
@@ -97,7 +97,7 @@ struct Watched::Body {
   void visit(const Stmt &S);
   void takeAddress(const Expr *LValue);
   bool takesGuard(const Declared &D, const TokenBuffer &Tokens) const;
-  void settle(const TokenBuffer &Tokens);
+  void dropUnguardable(const TokenBuffer &Tokens);
 };
 
 void Watched::Body::walk(const Stmt *S) {
@@ -201,7 +201,7 @@ bool Watched::Body::takesGuard(const Declared &D,
 
 /// Removes the objects that cannot be registered from Addressed and Allocas,
 /// and marks the frame as open if there are any.
-void Watched::Body::settle(const TokenBuffer &Tokens) {
+void Watched::Body::dropUnguardable(const TokenBuffer &Tokens) {
   for (const Declared &D : Declarations) {
     llvm::SmallVector<const VarDecl *, 2> Own;
     for (const Decl *Each : D.S->decls())
@@ -238,11 +238,11 @@ static llvm::BitVector findEndingFunctions(UnitCFAs &CFAs) {
                   (F->isNoReturn() || externalOf(*F) == External::Stateful ||
                    externalOf(*F) == External::Ends));
   };
-  std::vector<CallGraph::Node> TerminatingLoops = {Graph.externalNode()};
+  std::vector<CallGraph::Node> Exiting = {Graph.externalNode()};
   for (unsigned I = 0; I < Graph.numFunctions(); ++I)
     if (llvm::any_of(CFAs.calls().sitesIn(I).Calls, MayExit))
-      TerminatingLoops.push_back(I);
-  return Graph.reaching(TerminatingLoops);
+      Exiting.push_back(I);
+  return Graph.reaching(Exiting);
 }
 
 Watched::~Watched() = default;
@@ -250,14 +250,14 @@ Watched::~Watched() = default;
 Watched::Watched(UnitWeave &Unit, UnitCFAs &CFAs)
     : Unit(Unit), Bodies(CFAs.Functions.size()), MayEnd(Bodies.size()) {
   for (const Automaton *A : Unit.Automata) {
-    AsksWithin |= usesBuildingBlock(*A, "WITHIN");
-    AsksLost |= usesBuildingBlock(*A, "LOST");
+    UsesWithin |= usesBuildingBlock(*A, "WITHIN");
+    UsesLost |= usesBuildingBlock(*A, "LOST");
   }
   for (unsigned I = 0; I < Bodies.size(); ++I) {
     Bodies[I].walk(CFAs.Functions[I].Decl->getBody());
-    Bodies[I].settle(Unit.Tokens);
+    Bodies[I].dropUnguardable(Unit.Tokens);
   }
-  if (AsksLost)
+  if (UsesLost)
     MayEnd = findEndingFunctions(CFAs);
 }
 
@@ -326,13 +326,13 @@ Code Watched::evaluated(const Code &Expression) {
 }
 
 /// Makes the address of V escape, so that the optimizer keeps V in memory.
-Code Watched::stays(const VarDecl &V) const {
+Code Watched::keepInMemory(const VarDecl &V) const {
   return c::call(function("stays"), address(V));
 }
 
 Code Watched::noteStatic(const VarDecl &V) const {
   if (V.getTLSKind() != VarDecl::TLS_None)
-    return c::quote("$0 + 1", stays(V));
+    return c::quote("$0 + 1", keepInMemory(V));
   return c::call(function("static"),
                  {address(V),
                   Unit.Context.getTypeSizeInChars(V.getType()).getQuantity(),
@@ -356,25 +356,25 @@ bool unregister(const VarDecl &V, UnitWeave &Unit) {
   return true;
 }
 
-void Watched::tellOfEntry(const FunctionDecl &F, const Body &B, bool MayEnd) {
+void Watched::registerAtEntry(const FunctionDecl &F, const Body &B, bool MayEnd) {
   Codes Text;
-  if (AsksLost && F.isMain() && B.TakesGuards)
+  if (UsesLost && F.isMain() && B.TakesGuards)
     Text.push_back(c::statements(
         "int __transver_guard$0 __attribute__((cleanup("
         "__transver_watched_returns))) = __transver_watched_main(1);",
         ++Count));
-  if (AsksWithin && (B.IsOpen || !B.Addressed.empty() || !B.Allocas.empty())) {
+  if (UsesWithin && (B.IsOpen || !B.Addressed.empty() || !B.Allocas.empty())) {
     // A returned struct may be stored in the caller's frame.
     const bool OpensCallers = B.IsOpen && F.getReturnType()->isRecordType();
     Text.push_back(guard(B.IsOpen ? "OPEN_FRAME" : "FRAME",
                          OpensCallers ? "0, 1" : "0, 0"));
   }
   for (const ParmVarDecl *P : F.parameters())
-    if (AsksWithin && B.Addressed.count(P))
+    if (UsesWithin && B.Addressed.count(P))
       Text.push_back(guard(*P));
     else if (MayEnd && P->getIdentifier() &&
              mayHoldPointer(P->getType(), Unit.Context) && unregister(*P, Unit))
-      Text.push_back(evaluated(stays(*P)));
+      Text.push_back(evaluated(keepInMemory(*P)));
   if (Text.empty())
     return;
   TokenIndex At = Unit.Tokens.indexOf(F.getBody()->getBeginLoc());
@@ -384,7 +384,7 @@ void Watched::tellOfEntry(const FunctionDecl &F, const Body &B, bool MayEnd) {
   Unit.Edits.insertLineAfter(At, c::quote("$0 ", c::list(Text, " ")));
 }
 
-void Watched::tellOfDeclarations(const Body &B, bool MayEnd, bool HasStatics) {
+void Watched::registerDeclarations(const Body &B, bool MayEnd, bool HasStatics) {
   for (const Body::Declared &D : B.Declarations) {
     const auto *For = dyn_cast<ForStmt>(D.Parent);
     const TokenRange R = Unit.RangeOf.ofStatement(D.S);
@@ -396,17 +396,17 @@ void Watched::tellOfDeclarations(const Body &B, bool MayEnd, bool HasStatics) {
       if (!V || !V->getIdentifier() || V->hasExternalStorage())
         continue;
       if (V->isStaticLocal()) {
-        if (!HasStatics || !isPlainStatic(*V))
+        if (!HasStatics || !canRegisterStatic(*V))
           continue;
         const Code Once = "__transver_once" + std::to_string(++Count);
         Text.append(
             {c::statements("static int $0;", Once),
              evaluated(c::quote("$0 || ($0 = $1)", Once, noteStatic(*V)))});
-      } else if (AsksWithin && B.Addressed.count(V)) {
+      } else if (UsesWithin && B.Addressed.count(V)) {
         Text.push_back(guard(*V));
       } else if (MayEnd && mayHoldPointer(V->getType(), Unit.Context) &&
                  unregister(*V, Unit)) {
-        Text.push_back(evaluated(stays(*V)));
+        Text.push_back(evaluated(keepInMemory(*V)));
       }
     }
     if (!Text.empty())
@@ -435,7 +435,7 @@ void Watched::addSites(const Body &B, const CFA &C, std::vector<Site> &Sites) {
     Own.push_back(std::move(S));
   }
   for (const Edge &E : C.Edges) {
-    if (!AsksWithin || E.Op.K != Operation::Kind::Call ||
+    if (!UsesWithin || E.Op.K != Operation::Kind::Call ||
         !B.Allocas.count(E.Op.Node))
       continue;
     Site S;
@@ -453,7 +453,7 @@ void Watched::addSites(const Body &B, const CFA &C, std::vector<Site> &Sites) {
   // would hide leaks.
   for (const Edge &E : C.Edges) {
     const FunctionDecl *Callee =
-        AsksLost && E.Op.K == Operation::Kind::Call
+        UsesLost && E.Op.K == Operation::Kind::Call
             ? cast<CallExpr>(E.Op.Node)->getDirectCallee()
             : nullptr;
     if (!Callee || !Callee->getIdentifier() || Callee->getName() != "exit")
@@ -471,9 +471,9 @@ void Watched::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   const FunctionDecl &F = *C.Function;
   if (F.hasAttr<NakedAttr>())
     return;
-  const bool Stays = AsksLost && MayEnd.test(I);
-  tellOfEntry(F, Bodies[I], Stays);
-  tellOfDeclarations(Bodies[I], Stays,
+  const bool Stays = UsesLost && MayEnd.test(I);
+  registerAtEntry(F, Bodies[I], Stays);
+  registerDeclarations(Bodies[I], Stays,
                      !F.isInlined() || !F.isExternallyVisible());
   addSites(Bodies[I], C, Sites);
 }
@@ -496,7 +496,7 @@ Code Watched::epilogue() const {
         !Seen.insert(V->getCanonicalDecl()).second)
       continue;
     V = V->getDefinition() ? V->getDefinition() : V->getMostRecentDecl();
-    if (isPlainStatic(*V))
+    if (canRegisterStatic(*V))
       Notes.push_back(noteStatic(*V));
   }
   return Notes.empty()

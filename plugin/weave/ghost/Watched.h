@@ -49,7 +49,7 @@ public:
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
   /// True if any local variable or frame was registered.
-  bool hasTold() const { return Count != 0; }
+  bool registersLocals() const { return Count != 0; }
 
   /// The definitions for the start and the end of the output; the latter may be
   /// empty.
@@ -58,19 +58,19 @@ public:
 
 private:
   struct Body;
-  void tellOfEntry(const clang::FunctionDecl &F, const Body &B, bool MayEnd);
-  void tellOfDeclarations(const Body &B, bool MayEnd, bool HasStatics);
+  void registerAtEntry(const clang::FunctionDecl &F, const Body &B, bool MayEnd);
+  void registerDeclarations(const Body &B, bool MayEnd, bool HasStatics);
   void addSites(const Body &B, const CFA &C, std::vector<Site> &Sites);
   Code address(const clang::VarDecl &V) const;
   /// Returns a declaration that registers Object, or V, until the scope ends.
   Code guard(llvm::StringRef Kind, const Code &Object);
   Code guard(const clang::VarDecl &V);
   Code evaluated(const Code &Expression);
-  Code stays(const clang::VarDecl &V) const;
+  Code keepInMemory(const clang::VarDecl &V) const;
   Code noteStatic(const clang::VarDecl &V) const;
 
   UnitWeave &Unit;
-  bool AsksWithin = false, AsksLost = false;
+  bool UsesWithin = false, UsesLost = false;
   std::vector<Body> Bodies; ///< By function.
   llvm::BitVector MayEnd;   ///< By function: it may be active at exit.
   unsigned Count = 0;       ///< The number of names generated.
