@@ -149,8 +149,9 @@ void addAssumedBodies(const DeclContext &Scope,
 
 /// Returns the library functions that the program defines itself. They are
 /// renamed so that the real library and sanitizer runtimes do not call them.
-std::vector<std::string> findOverriddenLibraryFunctions(const ASTContext &Context,
-                                      const ModelLibrary &W) {
+std::vector<std::string>
+findOverriddenLibraryFunctions(const ASTContext &Context,
+                               const ModelLibrary &W) {
   std::vector<std::string> Names;
   llvm::StringSet<> Aliased;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
@@ -226,8 +227,8 @@ bool hasState(const Automaton &A) {
 /// Analyzes the program's use of signals. Signals are not modeled if an
 /// automaton could observe a handler's execution and not only its effects.
 Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
-                  const ModelOptions &Given, const LoadedAutomata &Automata,
-                  AroundProgram &Around) {
+                       const ModelOptions &Given,
+                       const LoadedAutomata &Automata, AroundProgram &Around) {
   Signals Found;
   std::string Functions;
   compat::runOnThread(StackBytes, [&] {
@@ -251,9 +252,10 @@ Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
 
 /// Returns the harness that calls Main.Function, or an empty string after
 /// reporting an error.
-std::string generateHarness(const ModelOptions &Given, const ASTContext &Context,
-                    Options &Opts, const LoadedAutomata &Automata,
-                    DiagnosticsEngine &Diags) {
+std::string generateHarness(const ModelOptions &Given,
+                            const ASTContext &Context, Options &Opts,
+                            const LoadedAutomata &Automata,
+                            DiagnosticsEngine &Diags) {
   Entry Main = Given.Main;
   std::string Nearest, Why;
   const FunctionDecl *F = findEntry(Context, Main.Function, Nearest);
@@ -286,12 +288,12 @@ std::unique_ptr<PPCallbacks> createUnprintableDetector(TokenBuffer &Tokens) {
 }
 
 std::unique_ptr<ASTConsumer> createUnitTextBuilder(CompilerInstance &CI,
-                                              UnitText &Unit) {
+                                                   UnitText &Unit) {
   return std::make_unique<UnitTextBuilder>(CI, Unit);
 }
 
 bool takeModelOptions(std::vector<std::string> &Args, DiagnosticsEngine &Diags,
-                    ModelOptions &ModelOpts) {
+                      ModelOptions &ModelOpts) {
   std::vector<std::string> Others;
   for (const std::string &Word : Args) {
     auto [Key, Value] = StringRef(Word).split('=');
@@ -326,16 +328,17 @@ bool takeModelOptions(std::vector<std::string> &Args, DiagnosticsEngine &Diags,
   if (!ModelOpts.Directory.empty() ||
       (ModelOpts.Models.empty() && ModelOpts.Main.Function.empty()))
     return true;
-  error(Diags, Twine("'") + (ModelOpts.Models.empty() ? "entry" : "model-file") +
+  error(Diags, Twine("'") +
+                   (ModelOpts.Models.empty() ? "entry" : "model-file") +
                    "' needs 'model-dir'");
   return false;
 }
 
 bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
-                    const TokenBuffer &Tokens, const ModelOptions &Given,
-                    const Options &Opts,
-                    const std::shared_ptr<LoadedAutomata> &Automata,
-                    const std::string &Input) {
+                     const TokenBuffer &Tokens, const ModelOptions &Given,
+                     const Options &Opts,
+                     const std::shared_ptr<LoadedAutomata> &Automata,
+                     const std::string &Input) {
   DiagnosticsEngine &Diags = CI.getDiagnostics();
   // Engines, the real library and automata all handle these exactly, without a
   // loop.
@@ -348,15 +351,18 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     Macros.push_back("__WORLD_TAKES_TURNS");
   if (Given.AllMayFail)
     Macros.push_back("__WORLD_MAY_FAIL");
-  compat::runOnThread(
-      StackBytes, [&] { llvm::append_range(Macros, macrosForModels(Context)); });
+  compat::runOnThread(StackBytes, [&] {
+    llvm::append_range(Macros, macrosForModels(Context));
+  });
   const bool HasBounds =
       !Given.HasLibrary && !llvm::is_contained(Macros, NativeModelsMacro);
   if (HasBounds)
     Macros.push_back("__WORLD_HAS_BOUNDS");
   if (const LoopAbstractionKind Abstraction =
-          Automata->Then ? Automata->Then->LoopAbstraction : Opts.LoopAbstraction;
-      Abstraction == LoopAbstractionKind::Induction || Abstraction == LoopAbstractionKind::Search ||
+          Automata->Then ? Automata->Then->LoopAbstraction
+                         : Opts.LoopAbstraction;
+      Abstraction == LoopAbstractionKind::Induction ||
+      Abstraction == LoopAbstractionKind::Search ||
       Abstraction == LoopAbstractionKind::Exact)
     Macros.push_back("__WORLD_IN_ROUNDS");
   if (Opts.Shapes == ShapesKind::All &&
@@ -394,27 +400,28 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       llvm::any_of(functionsOf(Trait::RoundsOtherwise), IsNamed);
   if (Program.ChangesRounding)
     Macros.push_back("__WORLD_ROUNDS");
-  ModelLibrary W(Given.Directory, Without, Given.HasLibrary, [&](StringRef Path) {
-    auto Unit = std::make_unique<UnitText>();
-    Unit->File = Path.str();
-    if (!parseModelFile(CI, Path,
-                    (ModelPrefix + llvm::sys::path::filename(Path)).str(),
-                    Macros, [&](CompilerInstance &Nested) {
-                      return createUnitTextBuilder(Nested, *Unit);
-                    })) {
-      Unit.reset();
-      return Unit;
-    }
-    // The models' own headers count as model code too.
-    const std::string Own = Given.Directory + "/";
-    for (size_t At = 0;
-         (At = Unit->Text.find("\"" + Own, At)) != std::string::npos;)
-      Unit->Text.replace(At + 1, Own.size(), ModelPrefix);
-    for (UnitText::Declaration &D : Unit->Declarations)
-      if (compat::startsWith(D.File, Own))
-        D.File.replace(0, Own.size(), ModelPrefix);
-    return Unit;
-  });
+  ModelLibrary W(
+      Given.Directory, Without, Given.HasLibrary, [&](StringRef Path) {
+        auto Unit = std::make_unique<UnitText>();
+        Unit->File = Path.str();
+        if (!parseModelFile(
+                CI, Path, (ModelPrefix + llvm::sys::path::filename(Path)).str(),
+                Macros, [&](CompilerInstance &Nested) {
+                  return createUnitTextBuilder(Nested, *Unit);
+                })) {
+          Unit.reset();
+          return Unit;
+        }
+        // The models' own headers count as model code too.
+        const std::string Own = Given.Directory + "/";
+        for (size_t At = 0;
+             (At = Unit->Text.find("\"" + Own, At)) != std::string::npos;)
+          Unit->Text.replace(At + 1, Own.size(), ModelPrefix);
+        for (UnitText::Declaration &D : Unit->Declarations)
+          if (compat::startsWith(D.File, Own))
+            D.File.replace(0, Own.size(), ModelPrefix);
+        return Unit;
+      });
   std::string Why;
   if (!W.open(Why)) {
     error(Diags, Why);
@@ -479,7 +486,8 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   }
   if (HasSignals)
     Needed.push_back(DeliverSignals);
-  const std::vector<std::string> Own = findOverriddenLibraryFunctions(Context, W);
+  const std::vector<std::string> Own =
+      findOverriddenLibraryFunctions(Context, W);
   if (!HasEntry && Needed.empty() && Own.empty() &&
       Program.AddedInitializers.empty() && Program.Redirects.empty() &&
       Program.Passed.empty() && Program.Rewritten.empty() &&
@@ -583,10 +591,10 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
                        "': " + LinkError.Text);
       return true;
     }
-    Diags.Report(Diags.getCustomDiagID(
-        DiagnosticsEngine::Warning,
-        "transver: not using the library models: they conflict with the program "
-        "(%0:%1: %2)"))
+    Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Warning,
+                                       "transver: not using the library "
+                                       "models: they conflict with the program "
+                                       "(%0:%1: %2)"))
         << LinkError.File << LinkError.Line << LinkError.Text;
     return false;
   }

@@ -74,7 +74,8 @@ struct CandidateTranslator {
     } else if (const auto *V = dyn_cast_or_null<VarDecl>(named(E));
                V &&
                (Known.isUntracked(V) || V->getType().isVolatileQualified() ||
-                (!V->getType()->isArithmeticType() && Known.reachesUntracked(V)))) {
+                (!V->getType()->isArithmeticType() &&
+                 Known.reachesUntracked(V)))) {
       Problem = "'" + E.Text + "' is not followed through the loops";
     } else {
       for (const auto &Operand : E.Operands)
@@ -114,9 +115,9 @@ struct CandidateTranslator {
       serializeSteps(c::assign(Saved, 0), P.Forget);
       serializeSteps(Emitter.havoc(Saved, Context.BoolTy, Context), P.Havoc);
       serializeSteps(c::quote("$0, $1 |= $2",
-                         Emitter.havoc(Saves, Context.BoolTy, Context), Saved,
-                         Saves),
-                P.MaySave);
+                              Emitter.havoc(Saves, Context.BoolTy, Context),
+                              Saved, Saves),
+                     P.MaySave);
       P.Recurs = Saved;
     }
     const QualType Type = IsTyped ? named(Of)->getType() : Context.LongLongTy;
@@ -165,10 +166,12 @@ llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
                          MutableArrayRef<CutPoint> Places, LoopModSet &Known,
                          SketchEmitter &Emitter, const ASTContext &Context) {
   SmallVector<StringRef, 8> Parts;
-  if (!llvm::Regex("^((([^:]*):)?([0-9]+): *)?(ranking-function|invariant) +(.+)$")
+  if (!llvm::Regex(
+           "^((([^:]*):)?([0-9]+): *)?(ranking-function|invariant) +(.+)$")
            .match(Candidate, &Parts))
-    return makeError("expected '[FILE:]LINE: ranking-function EXPRESSION' or '[FILE:]LINE: "
-                   "invariant CONDITION'");
+    return makeError(
+        "expected '[FILE:]LINE: ranking-function EXPRESSION' or '[FILE:]LINE: "
+        "invariant CONDITION'");
   const StringRef File = Parts[3], Line = Parts[4];
   std::string Text = Parts[6].str();
   for (size_t At; (At = Text.find("\\at")) != std::string::npos;)
@@ -182,7 +185,7 @@ llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
       CParser(L, Sink, CParser::Mode::Operation).parseWholeExpression();
   if (!E || !Messages.empty())
     return makeError(Messages.empty() ? "it is no expression"
-                                    : Messages[0].Message);
+                                      : Messages[0].Message);
 
   std::string Problem = "no loop and no recursive function begins there";
   bool IsUsed = false;
@@ -192,8 +195,9 @@ llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
         (!File.empty() && llvm::sys::path::filename(File) !=
                               llvm::sys::path::filename(Places[I].File)))
       continue;
-    CandidateTranslator Try{*Regions[I], Places[I], "__transver_before" + std::to_string(I),
-                Known,       Emitter,      Context};
+    CandidateTranslator Try{
+        *Regions[I], Places[I], "__transver_before" + std::to_string(I),
+        Known,       Emitter,   Context};
     Try.add(*E, Parts[5] == "ranking-function", Parts[6].str());
     Problem = Try.Problem;
     // An explicit line must work for every loop on it, since any could be

@@ -28,8 +28,9 @@ namespace transver {
 /// candidate is malformed or applies nowhere.
 llvm::Error addCandidate(llvm::StringRef Candidate,
                          llvm::ArrayRef<const Region *> Regions,
-                         llvm::MutableArrayRef<CutPoint> Places, LoopModSet &Known,
-                         SketchEmitter &Emitter, const clang::ASTContext &Context);
+                         llvm::MutableArrayRef<CutPoint> Places,
+                         LoopModSet &Known, SketchEmitter &Emitter,
+                         const clang::ASTContext &Context);
 
 } // namespace transver
 

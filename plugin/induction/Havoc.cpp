@@ -34,8 +34,9 @@ void ExprEditor::replace(const Expr *E, const Code &New) {
 }
 
 bool ExprEditor::isAny(const Expr *E) {
-  return Known.isUntracked(E) && !(Emitter.KeepsMemory && !LoopModSet::named(E) &&
-                             !E->getType().isVolatileQualified());
+  return Known.isUntracked(E) &&
+         !(Emitter.KeepsMemory && !LoopModSet::named(E) &&
+           !E->getType().isVolatileQualified());
 }
 
 Code ExprEditor::simple(const Expr *LValue) {
@@ -47,7 +48,7 @@ Code ExprEditor::simple(const Expr *LValue) {
   }
   const VarDecl *P = LoopModSet::pointerOfCell(E);
   return !isa<DeclRefExpr>(E) && (!P || Known.isUntracked(P)) ? Code()
-                                                        : written(LValue);
+                                                              : written(LValue);
 }
 
 bool ExprEditor::takesInput(const FunctionDecl &F) const {
@@ -109,7 +110,8 @@ Code HavocRewriter::effectsOf(const Expr *E) {
       // property, so assume that the index is bounded.
       const auto *Index =
           dyn_cast<DeclRefExpr>(S->getIdx()->IgnoreParenImpCasts());
-      if (detectsOverflow() && !Emitter.ForRecurrentSet && Index && !Text.isAny(Index))
+      if (detectsOverflow() && !Emitter.ForRecurrentSet && Index &&
+          !Text.isAny(Index))
         Out.push_back(Emitter.assume(
             c::quote("$0 <= $1", Text.written(Index), Emitter.maxOffset())));
       const auto *Decay = dyn_cast<ImplicitCastExpr>(S->getLHS());
@@ -186,7 +188,7 @@ static const char *checkedBuiltin(BinaryOperatorKind K) {
 }
 
 Code HavocRewriter::checked(const char *Builtin, QualType T, const Code &Left,
-                     const Code &Right) {
+                            const Code &Right) {
   const Code Any = Emitter.ForRecurrentSet ? Emitter.any(T, Context) : Code();
   // Unary `+` promotes a `_Bool` operand, which CBMC rejects.
   return c::quote(
@@ -282,7 +284,8 @@ static const Expr *countOf(const CallExpr &Call) {
                                                          : nullptr;
 }
 
-void HavocRewriter::rewriteExternalCall(const CallExpr *Call, const FunctionDecl &F) {
+void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
+                                        const FunctionDecl &F) {
   StringRef Name = F.getIdentifier() ? F.getName() : "";
   StringRef Plain = Name;
   Plain.consume_front("__builtin_");
@@ -294,15 +297,18 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call, const FunctionDecl
   const Code Stop = Emitter.assume(0);
   if (Emitter.ForSafety && Name == "reach_error")
     return End(c::list(
-        {Emitter.check(Emitter.HasIndex ? "__transver_other" : "0", "e"), Stop}));
+        {Emitter.check(Emitter.HasIndex ? "__transver_other" : "0", "e"),
+         Stop}));
   // Reaching a model limit invalidates a proof. When searching for a
   // non-terminating execution, such paths can simply be discarded.
   if (compat::startsWith(Name, ModelLimitPrefix))
-    return End(c::list({Emitter.ForRecurrentSet ? Code() : Emitter.check(0, "e"), Stop}));
+    return End(c::list(
+        {Emitter.ForRecurrentSet ? Code() : Emitter.check(0, "e"), Stop}));
   if (Emitter.ForSafety && Name == ValidMemory) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
-    return Text.replace(Call->getCallee(), getProfileInfo(Profile::CBMC).Syntax.Valid);
+    return Text.replace(Call->getCallee(),
+                        getProfileInfo(Profile::CBMC).Syntax.Valid);
   }
   if (Emitter.KeepsMemory && Name == AnyMemory) {
     for (const Expr *Argument : Call->arguments())
@@ -338,7 +344,8 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call, const FunctionDecl
     return;
   if (Plain == "unreachable" || Plain == "trap")
     return End(Stop);
-  if (Emitter.Links && What == External::Allocates && Known.allocatesUntracked(Call)) {
+  if (Emitter.Links && What == External::Allocates &&
+      Known.allocatesUntracked(Call)) {
     for (const Expr *Argument : Call->arguments())
       New.push_back(effect(Argument));
     return End("__transver_new()");
@@ -354,10 +361,10 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call, const FunctionDecl
       (What == External::Allocates && LoopModSet::keepsCall(F))) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
-    if (const Expr *Count =
-            Emitter.ForSearch && !Emitter.TestsValidity && What == External::Allocates
-                ? countOf(*Call)
-                : nullptr)
+    if (const Expr *Count = Emitter.ForSearch && !Emitter.TestsValidity &&
+                                    What == External::Allocates
+                                ? countOf(*Call)
+                                : nullptr)
       Text.replace(Count, c::call("__transver_some", Text.of(Count)));
     return;
   }
@@ -373,7 +380,8 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call, const FunctionDecl
                       What == External::CopiesText;
   for (const Expr *Argument : Call->arguments()) {
     New.push_back(effect(Argument));
-    const Expr *Given = Writes ? LoopModSet::variablePassedByAddress(Argument) : nullptr;
+    const Expr *Given =
+        Writes ? LoopModSet::variablePassedByAddress(Argument) : nullptr;
     if (Given && !Known.isUntracked(Given))
       New.push_back(
           Emitter.havoc(Text.written(Given), Given->getType(), Context));
@@ -417,10 +425,11 @@ void HavocRewriter::rewriteIndirectCall(const CallExpr *Call) {
     Calls.push_back(c::call(F->getName(), Arguments));
   }
   // Choose one of the possible targets nondeterministically.
-  Code Rest = c::list({Emitter.assume(0), IsVoid ? Code() : Text.nondetLike(Call)});
+  Code Rest =
+      c::list({Emitter.assume(0), IsVoid ? Code() : Text.nondetLike(Call)});
   for (const Code &One : llvm::reverse(Calls))
-    Rest =
-        c::quote("$0 ? $1 : ($2)", Emitter.any(Context.IntTy, Context), One, Rest);
+    Rest = c::quote("$0 ? $1 : ($2)", Emitter.any(Context.IntTy, Context), One,
+                    Rest);
   Text.replace(Call, c::parens(c::list({First, Rest})));
 }
 

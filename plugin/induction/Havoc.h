@@ -15,8 +15,8 @@
 #ifndef TRANSVER_INDUCTION_HAVOC_H
 #define TRANSVER_INDUCTION_HAVOC_H
 
-#include "induction/Links.h"
 #include "analysis/effects/LoopModSet.h"
+#include "induction/Links.h"
 #include "source/Edits.h"
 #include "source/Ranges.h"
 #include "weave/unit/Names.h"
@@ -28,9 +28,9 @@ namespace transver {
 /// Settings of the abstraction, and generators for its nondeterministic values,
 /// assumptions and assertions.
 struct SketchEmitter {
-  bool ForSearch = false; ///< Use CBMC's primitives instead of SV-COMP's.
-  bool ForSafety = false; ///< Check that reach_error() is unreachable.
-  bool ForTermination = false;    ///< Prove termination with ranking functions.
+  bool ForSearch = false;      ///< Use CBMC's primitives instead of SV-COMP's.
+  bool ForSafety = false;      ///< Check that reach_error() is unreachable.
+  bool ForTermination = false; ///< Prove termination with ranking functions.
   /// The program uses the verifier's pointer validity test, so deallocations
   /// must be preserved.
   bool TestsValidity = false;
@@ -69,7 +69,7 @@ struct SketchEmitter {
   Code any(clang::QualType T, const clang::ASTContext &Context);
   /// Returns code that havocs \p LValue, which has type \p T.
   Code havoc(const Code &LValue, clang::QualType T,
-              const clang::ASTContext &Context);
+             const clang::ASTContext &Context);
   /// Returns an expression that asserts \p Condition under the name \p Id.
   Code check(const Code &Condition, llvm::StringRef Id) const {
     return ForSearch ? c::call("__CPROVER_assert", {Condition, c::literal(Id)})
@@ -89,7 +89,8 @@ private:
 class ExprEditor {
 public:
   ExprEditor(clang::ASTContext &Context, const TokenBuffer &Tokens,
-              Ranges &RangeOf, EditSet &Edits, LoopModSet &Known, SketchEmitter &Emitter)
+             Ranges &RangeOf, EditSet &Edits, LoopModSet &Known,
+             SketchEmitter &Emitter)
       : Context(Context), Tokens(Tokens), RangeOf(RangeOf), Edits(Edits),
         Known(Known), Emitter(Emitter) {}
 
@@ -148,8 +149,8 @@ private:
 /// Traverses function bodies and replaces accesses to untracked objects.
 class HavocRewriter {
 public:
-  HavocRewriter(ExprEditor &Text, UnitCFAs &Unit, LoopModSet &Known, const Links &Order,
-         SketchEmitter &Emitter)
+  HavocRewriter(ExprEditor &Text, UnitCFAs &Unit, LoopModSet &Known,
+                const Links &Order, SketchEmitter &Emitter)
       : Text(Text), Context(Unit.Context), Unit(Unit), Known(Known),
         Order(Order), Emitter(Emitter), Ends(Unit, Text) {}
 
@@ -166,14 +167,17 @@ private:
   /// Builtin.
   Code checked(const char *Builtin, clang::QualType T, const Code &Left,
                const Code &Right);
-  bool detectsOverflow() const { return Emitter.ForSearch && !Emitter.ForSafety; }
+  bool detectsOverflow() const {
+    return Emitter.ForSearch && !Emitter.ForSafety;
+  }
   void place(const clang::Expr *E);
   void assignment(const clang::BinaryOperator *B);
   void arithmetic(const clang::BinaryOperator *B);
   void step(const clang::UnaryOperator *U);
   void call(const clang::CallExpr *Call);
   void rewriteIndirectCall(const clang::CallExpr *Call);
-  void rewriteExternalCall(const clang::CallExpr *Call, const clang::FunctionDecl &F);
+  void rewriteExternalCall(const clang::CallExpr *Call,
+                           const clang::FunctionDecl &F);
   /// Returns the subexpressions of the lvalue \p E that have side effects, each
   /// cast to void.
   Code effectsOf(const clang::Expr *E);

@@ -140,10 +140,12 @@ Links::Links(UnitCFAs &Unit, const LoopModSet &Known) {
   if (Found.CastsFromVoid && Found.VoidPointees.size() > 1)
     for (const Type *T : Found.VoidPointees)
       Found.exclude(QualType(T, 0));
-  if (Found.AllExcluded || Unit.Context.getTypeSize(Unit.Context.VoidPtrTy) != 64)
+  if (Found.AllExcluded ||
+      Unit.Context.getTypeSize(Unit.Context.VoidPtrTy) != 64)
     return;
   for (const FieldDecl *F : Found.Written)
-    if (!Found.Excluded.count(F) && !Found.ExcludedRecords.count(F->getParent()))
+    if (!Found.Excluded.count(F) &&
+        !Found.ExcludedRecords.count(F->getParent()))
       Members.insert(F);
 }
 

@@ -1,11 +1,11 @@
 //===- LoopAbstraction.cpp - Loop abstraction for induction ---------------===//
 
 #include "induction/LoopAbstraction.h"
+#include "analysis/effects/EvalOrderHazards.h"
 #include "automaton/Liveness.h"
-#include "product/LoopOutcome.h"
 #include "induction/Candidates.h"
 #include "induction/Terms.h"
-#include "analysis/effects/EvalOrderHazards.h"
+#include "product/LoopOutcome.h"
 #include "shared/Profile.h"
 #include "shared/Reported.h"
 #include "support/Children.h"
@@ -128,7 +128,8 @@ struct HiddenEffects : Visitor {
     const auto *E = dyn_cast<Expr>(S);
     if (!E || isa<CallExpr>(S) || (B && B->isAssignmentOp()) ||
         (U && U->isIncrementDecrementOp()) ||
-        (Reads && E->isLValue() && (!LoopModSet::named(E) || Known.isUntracked(E))))
+        (Reads && E->isLValue() &&
+         (!LoopModSet::named(E) || Known.isUntracked(E))))
       return false;
     return forEachChild(
         S, [&](const Stmt *Child) { return isPlain(Child, Reads); });
@@ -289,7 +290,8 @@ void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
       Leaves.push_back(hole(I, Hole::After));
   }
   if (const unsigned I = Places[0]; RegionOf[I]->isRecursion()) {
-    Edits.insertLine(findExternalDeclStart(Tokens, Begin), hole(I, Hole::Statics));
+    Edits.insertLine(findExternalDeclStart(Tokens, Begin),
+                     hole(I, Hole::Statics));
     Code Summary = "return";
     Returns = AtEnd = hole(I, Hole::Leave);
     if (const std::string Ghost = resultOf(F); !Ghost.empty()) {
@@ -342,7 +344,7 @@ Code Writer::havocOf(const Region &R) {
   }
   for (const Expr *Cell : R.Cells)
     Steps.push_back(Emitter.havoc(c::parens(Fresh.text(RangeOf.of(Cell))),
-                                Cell->getType(), Context));
+                                  Cell->getType(), Context));
   for (const VarDecl *V : R.Arrays)
     Steps.push_back(c::quote("__CPROVER_havoc_object($0)",
                              Fresh.renamed(V->getNameAsString())));
@@ -376,7 +378,7 @@ void Writer::addPlaces(const Region &R, const Terms &Collected) {
   Returns.Is = CutPoint::Kind::Result;
   if (!resultOf(F).empty())
     serializeSteps(Emitter.havoc(resultOf(F), F.getReturnType(), Context),
-              Returns.Havoc);
+                   Returns.Havoc);
   Collected.addAtReturn(R, resultOf(F), K.Places.back(), Returns);
   K.Places.push_back(std::move(Returns));
   RegionOf.push_back(nullptr);
@@ -415,22 +417,25 @@ void Writer::configureEmitter(LoopModSet &Known) {
   K.ChecksReachability = Emitter.ForSafety = Opts.Woven.ChecksReachability;
   K.ChecksTermination = Emitter.ForTermination = Opts.Woven.ChecksTermination;
   Emitter.ForSearch = Opts.LoopAbstraction != LoopAbstractionKind::Induction;
-  Emitter.ForRecurrentSet = Opts.LoopAbstraction == LoopAbstractionKind::RecurrentSet;
+  Emitter.ForRecurrentSet =
+      Opts.LoopAbstraction == LoopAbstractionKind::RecurrentSet;
   K.QueriesValidity = Emitter.TestsValidity =
       Emitter.ForSafety &&
       !Context.getTranslationUnitDecl()
            ->lookup(DeclarationName(&Context.Idents.get(ValidMemory)))
            .empty();
   Emitter.KeepsMemory = Emitter.TestsValidity && Known.preservesMemory();
-  Emitter.HasIndex = Emitter.ForSafety && Opts.LoopAbstraction == LoopAbstractionKind::Exact;
+  Emitter.HasIndex =
+      Emitter.ForSafety && Opts.LoopAbstraction == LoopAbstractionKind::Exact;
   // With ungetc, a finite input can be read forever.
   const auto IsUngetc = [&](const UnitCFAs::Function &F) {
     return F.Decl->getIdentifier() &&
            (F.Decl->getName() == "ungetc" || F.Decl->getName() == "ungetwc");
   };
-  Emitter.HasFiniteInput = Emitter.ForSearch && Emitter.ForTermination &&
-                   has("__VERIFIER_nondet", External::Stateful) &&
-                   (Emitter.ForRecurrentSet || llvm::none_of(Unit.Functions, IsUngetc));
+  Emitter.HasFiniteInput =
+      Emitter.ForSearch && Emitter.ForTermination &&
+      has("__VERIFIER_nondet", External::Stateful) &&
+      (Emitter.ForRecurrentSet || llvm::none_of(Unit.Functions, IsUngetc));
   Emitter.Is32 = Context.getTypeSize(Context.VoidPtrTy) == 32;
 }
 
@@ -446,7 +451,8 @@ void Writer::run() {
     return refuse(Pointers.Problem, Pointers.ProblemAt);
   // For generic verifiers, plugin/lower enforces the evaluation order instead.
   if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
-    if (const std::vector<EvalOrderHazard> Late = findEvalOrderHazards(Unit, &Pointers);
+    if (const std::vector<EvalOrderHazard> Late =
+            findEvalOrderHazards(Unit, &Pointers);
         !Late.empty())
       return refuse("an operand changes what is read before it",
                     Late[0].E->getExprLoc());
@@ -456,7 +462,8 @@ void Writer::run() {
     if (Each.Altogether <= MaxUnwoundIterations && Each.HasConstantLimit &&
         !isModelCode(*Each.Function) && Opts.Candidates.empty())
       Short.push_back(Each.Where);
-  LoopModSet Known(Unit, Pointers, IsExact, IsExact ? Short : decltype(Short)());
+  LoopModSet Known(Unit, Pointers, IsExact,
+                   IsExact ? Short : decltype(Short)());
   K.Rounds = IsExact && !Short.empty() ? MaxUnwoundIterations : 0;
   HiddenEffects Odd(Known);
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
@@ -473,10 +480,11 @@ void Writer::run() {
   renameForeignKeywords(Context, Tokens, Fresh, Edits);
 
   const Links Order(Unit, Known);
-  K.Links = Emitter.Links = Emitter.ForSearch && !Emitter.ForSafety && !Emitter.ForRecurrentSet &&
-                                 !Emitter.PointersAreNumbers
-                             ? Order.members().size()
-                             : 0;
+  K.Links = Emitter.Links = Emitter.ForSearch && !Emitter.ForSafety &&
+                                    !Emitter.ForRecurrentSet &&
+                                    !Emitter.PointersAreNumbers
+                                ? Order.members().size()
+                                : 0;
   ExprEditor Text(Context, Tokens, RangeOf, Edits, Known, Emitter);
   HavocRewriter Rewriter(Text, Unit, Known, Order, Emitter);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
@@ -497,13 +505,15 @@ void Writer::run() {
 
   const Terms Collected(Unit, Known, Emitter, Fresh);
   K.Constants = Collected.Constants;
-  K.HasMoreExact = Opts.LoopAbstraction == LoopAbstractionKind::Search && !Emitter.TestsValidity &&
+  K.HasMoreExact = Opts.LoopAbstraction == LoopAbstractionKind::Search &&
+                   !Emitter.TestsValidity &&
                    (Collected.ComparesElements ||
                     (!Short.empty() && Short.size() < Known.Regions.size()));
   std::map<unsigned, std::vector<unsigned>> PlacesIn; // Keyed by function.
   for (const Region &R : Known.Regions) {
     // Memory freed in an earlier iteration would still appear valid.
-    if (const CallExpr *Call = Emitter.TestsValidity ? Known.releaseIn(R) : nullptr)
+    if (const CallExpr *Call =
+            Emitter.TestsValidity ? Known.releaseIn(R) : nullptr)
       return refuse("a round releases memory", Call->getExprLoc());
     PlacesIn[R.Function].push_back(K.Places.size());
     addPlaces(R, Collected);
@@ -516,8 +526,9 @@ void Writer::run() {
 
 } // namespace
 
-LoopAbstractionResult abstractLoops(ASTContext &Context, const TokenBuffer &Tokens,
-                             const Options &Opts, EditSet &Edits) {
+LoopAbstractionResult abstractLoops(ASTContext &Context,
+                                    const TokenBuffer &Tokens,
+                                    const Options &Opts, EditSet &Edits) {
   Writer W(Context, Tokens, Opts, Edits);
   W.run();
   return std::move(W.Result);
@@ -535,8 +546,9 @@ std::string reportClaims(const Sketch &K, const Filling &With,
                          StringRef InputName) {
   reported::Report R{reported::ThisVersion, InputName.str()};
   R.Induction = {"a candidate: no run may come to that state",
-                 K.ChecksReachability ? "a proof, as far as it is one of each automaton"
-                             : "a proof: every run ends",
+                 K.ChecksReachability
+                     ? "a proof, as far as it is one of each automaton"
+                     : "a proof: every run ends",
                  K.Trusted};
   for (size_t I = 0; I < K.Places.size(); ++I) {
     const CutPoint &P = K.Places[I];

@@ -9,8 +9,8 @@
 #ifndef TRANSVER_INDUCTION_TERMSPELLER_H
 #define TRANSVER_INDUCTION_TERMSPELLER_H
 
-#include "code/Code.h"
 #include "analysis/effects/LoopModSet.h"
+#include "code/Code.h"
 
 namespace transver {
 

@@ -289,8 +289,9 @@ static bool onlyAssignsInputs(const Stmt *S, const VarDecl *V) {
     return Call && !Call->getNumArgs() && Call->getDirectCallee() &&
            !hasOwnBody(*Call->getDirectCallee());
   }
-  return llvm::all_of(S->children(),
-                      [&](const Stmt *Child) { return onlyAssignsInputs(Child, V); });
+  return llvm::all_of(S->children(), [&](const Stmt *Child) {
+    return onlyAssignsInputs(Child, V);
+  });
 }
 
 /// Adds a ranking function for a comparison like `most < input`. A signed
@@ -366,8 +367,8 @@ void Terms::Finder::addCondition(const Expr *E, bool IsOwn) {
       Speller.AsIndex,
       Element ? variableIn(Element->getIdx()->IgnoreParenImpCasts()) : nullptr);
   addAtom(E, IsOwn);
-  if (B && B->isRelationalOp() && IsOwn && Emitter.ForTermination && Emitter.ForSearch &&
-      R.Head && !R.isLabel())
+  if (B && B->isRelationalOp() && IsOwn && Emitter.ForTermination &&
+      Emitter.ForSearch && R.Head && !R.isLabel())
     addInputBoundMeasure(*B);
 }
 
@@ -377,7 +378,8 @@ void Terms::Finder::addElement(const ArraySubscriptExpr &E) {
   Speller.SawChange = false;
   const Code Array = Speller.spell(Base, /*Marks=*/false);
   if (Emitter.HasIndex && !All.Known.isUntracked(&E))
-    add(Role::Variable, whole("$0[$1]", {Array, Speller.TheIndex}), E.getType());
+    add(Role::Variable, whole("$0[$1]", {Array, Speller.TheIndex}),
+        E.getType());
   Speller.SawChange = false;
   const Code At = Index->isLValue() ? Speller.spellPlace(Index) : Code();
   if (At.empty() || !Speller.SawChange)
@@ -386,10 +388,12 @@ void Terms::Finder::addElement(const ArraySubscriptExpr &E) {
       Moves >= 0)
     P.Terms[Moves].IsIndex = true;
   if (Emitter.ForTermination && Emitter.ForSearch)
-    addOfPointer(Role::Measure,
-                 c::quote("$0 - (long long)$1", Emitter.maxAdvancedOffset(), At),
-                 "what is left behind " + At.str(), 63, Nothing);
-  if (Emitter.TestsValidity && !Array.empty() && Base->getType()->isPointerType())
+    addOfPointer(
+        Role::Measure,
+        c::quote("$0 - (long long)$1", Emitter.maxAdvancedOffset(), At),
+        "what is left behind " + At.str(), 63, Nothing);
+  if (Emitter.TestsValidity && !Array.empty() &&
+      Base->getType()->isPointerType())
     addOfPointer(Role::Condition,
                  c::quote("$0 < ((long long)__CPROVER_OBJECT_SIZE($1) - $2) / "
                           "(long long)sizeof(*($1))",

@@ -22,7 +22,8 @@ namespace transver {
 
 class Terms {
 public:
-  Terms(UnitCFAs &Unit, LoopModSet &Known, const SketchEmitter &Emitter, const Names &Fresh);
+  Terms(UnitCFAs &Unit, LoopModSet &Known, const SketchEmitter &Emitter,
+        const Names &Fresh);
 
   /// Adds the terms for the head of \p R to \p P.
   void addAtHead(const Region &R, CutPoint &P) const;

@@ -9,8 +9,8 @@
 //===----------------------------------------------------------------------===//
 
 #include "Compat.h"
-#include "induction/Havoc.h"
 #include "analysis/effects/Literals.h"
+#include "induction/Havoc.h"
 #include "shared/ModelLimits.h"
 #include "support/ModelCode.h"
 
@@ -39,7 +39,8 @@ static bool releasesMemory(const DeclContext &Scope) {
 
 Code TrapChecker::harmlessCall(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
-  if (!F || Text.takesInput(*F) || !describeModelLimit(F->getNameAsString()).empty())
+  if (!F || Text.takesInput(*F) ||
+      !describeModelLimit(F->getNameAsString()).empty())
     return never();
   if (hasOwnBody(*F))
     return {};
@@ -84,7 +85,7 @@ Code TrapChecker::harmlessAccess(const Expr *LValue) {
   }
   if (!CanTestValidity)
     CanTestValidity = !releasesMemory(*Context.getTranslationUnitDecl()) &&
-                 !findWrittenLiteral(Unit);
+                      !findWrittenLiteral(Unit);
   const Code Object = Text.simple(LValue);
   if (!*CanTestValidity || Object.empty() || Text.isAny(LValue) ||
       LValue->refersToBitField())

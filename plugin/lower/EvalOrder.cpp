@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "lower/Pass.h"
 #include "analysis/effects/EvalOrderHazards.h"
+#include "lower/Pass.h"
 #include "support/Types.h"
 
 using namespace clang;
@@ -56,8 +56,8 @@ struct OrderWriter {
 
 } // namespace
 
-void enforceEvalOrder(ASTContext &Context, const TokenBuffer &Tokens, Names &Fresh,
-               EditSet &Edits) {
+void enforceEvalOrder(ASTContext &Context, const TokenBuffer &Tokens,
+                      Names &Fresh, EditSet &Edits) {
   OrderWriter W{Context, Tokens, Fresh, Edits};
   UnitCFAs Unit(Context);
   for (const EvalOrderHazard &Each : findEvalOrderHazards(Unit))

@@ -102,8 +102,9 @@ public:
     return true;
   }
   bool VisitFunctionDecl(FunctionDecl *F) override {
-    HasUnknownCallOrder |= F->hasAttr<ConstructorAttr>() || F->hasAttr<AliasAttr>() ||
-                F->hasAttr<IFuncAttr>() || F->hasAttr<WeakRefAttr>();
+    HasUnknownCallOrder |= F->hasAttr<ConstructorAttr>() ||
+                           F->hasAttr<AliasAttr>() || F->hasAttr<IFuncAttr>() ||
+                           F->hasAttr<WeakRefAttr>();
     return true;
   }
 

@@ -195,8 +195,8 @@ bool Candidates::isUnmatchedDefinition(const FunctionDecl &F) const {
          !CalleeNames.contains(nameInUnit(F));
 }
 
-Candidates::EdgeCandidates Candidates::compute(EdgeKind Kind,
-                                       const FunctionDecl *Callee) const {
+Candidates::EdgeCandidates
+Candidates::compute(EdgeKind Kind, const FunctionDecl *Callee) const {
   EdgeCandidates Found;
   auto Add = [&](ByState &To, size_t Q, unsigned I) {
     To.resize(A.States.size());
@@ -218,7 +218,8 @@ Candidates::EdgeCandidates Candidates::compute(EdgeKind Kind,
   return Found;
 }
 
-const Candidates::EdgeCandidates &Candidates::find(const Edge &E, EdgeKind Kind) {
+const Candidates::EdgeCandidates &Candidates::find(const Edge &E,
+                                                   EdgeKind Kind) {
   const FunctionDecl *Callee = nullptr;
   if (Kind == Call)
     Callee = cast<CallExpr>(E.Op.Node)->getDirectCallee();

@@ -63,18 +63,19 @@ public:
 
 private:
   const EdgeCandidates &find(const Edge &E, EdgeKind Kind);
-  EdgeCandidates compute(EdgeKind Kind, const clang::FunctionDecl *Callee) const;
+  EdgeCandidates compute(EdgeKind Kind,
+                         const clang::FunctionDecl *Callee) const;
   /// True if F is a definition that no call pattern names. All such functions
   /// share one cache entry.
   bool isUnmatchedDefinition(const clang::FunctionDecl &F) const;
   const Automaton &A;
   Requirements Required;
   std::vector<std::unique_ptr<EdgeCandidates>> OfKind; ///< Indexed by EdgeKind.
-  std::vector<char> IsNone;                    ///< Indexed by EdgeKind.
+  std::vector<char> IsNone;                            ///< Indexed by EdgeKind.
   llvm::DenseMap<const clang::FunctionDecl *, const EdgeCandidates *> OfCallee;
   std::deque<EdgeCandidates> OfCalls;      ///< Storage for OfCallee.
   const EdgeCandidates *OfOther = nullptr; ///< See isUnmatchedDefinition.
-  llvm::StringSet<> CalleeNames;   ///< The callees named in patterns.
+  llvm::StringSet<> CalleeNames;           ///< The callees named in patterns.
 };
 
 } // namespace transver

@@ -442,9 +442,10 @@ private:
   /// exits.
   unsigned lineOf(const Edge &E, bool OfLoop = false) const {
     const SourceManager &SM = Context.getSourceManager();
-    const Stmt *Node = !OfLoop                     ? E.Op.Node
-                       : Now == Event::IterationBegins ? C.Locations[E.From].Loop
-                                                   : E.Statement;
+    const Stmt *Node = !OfLoop ? E.Op.Node
+                       : Now == Event::IterationBegins
+                           ? C.Locations[E.From].Loop
+                           : E.Statement;
     SourceLocation Loc = Node ? Node->getBeginLoc() : C.Locations[E.From].Where;
     PresumedLoc Place = SM.getPresumedLoc(Loc);
     return Place.isValid() ? Place.getLine() : 0;
@@ -565,7 +566,8 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
     // return edge.
     if (E.Op.K != Operation::Kind::Return && !Among.Before.empty()) {
       AddForLoops(Among.Before, Event::Before);
-      if (A.K == Automaton::Kind::Instrumentation && Possible.requirements().End)
+      if (A.K == Automaton::Kind::Instrumentation &&
+          Possible.requirements().End)
         AddForLoops(Among.Before, Event::ProgramEnds);
     }
     if (E.Op.K != Operation::Kind::Call && !Among.After.empty())

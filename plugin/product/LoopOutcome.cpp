@@ -8,9 +8,9 @@ namespace transver {
 namespace {
 
 LoopOutcome negate(LoopOutcome O) {
-  return O == LoopOutcome::Continues   ? LoopOutcome::Exits
-         : O == LoopOutcome::Exits ? LoopOutcome::Continues
-                                    : O;
+  return O == LoopOutcome::Continues ? LoopOutcome::Exits
+         : O == LoopOutcome::Exits   ? LoopOutcome::Continues
+                                     : O;
 }
 
 /// Returns what it implies for Cond that its atomic condition Atom evaluates to

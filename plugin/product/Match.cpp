@@ -225,8 +225,9 @@ private:
   bool sameType(StringRef Text, QualType Type) {
     return withoutSpace(Text) ==
                withoutSpace(Type.getAsString(Context.getPrintingPolicy())) ||
-           withoutSpace(Text) == withoutSpace(Type.getCanonicalType().getAsString(
-                                 Context.getPrintingPolicy()));
+           withoutSpace(Text) ==
+               withoutSpace(Type.getCanonicalType().getAsString(
+                   Context.getPrintingPolicy()));
   }
 
   ASTContext &Context;
@@ -346,7 +347,8 @@ bool mayHold(const CallExpr *Call, StringRef Name, ASTContext &Context) {
 }
 
 bool equalIgnoringSpace(StringRef A, StringRef B) {
-  return StringRef(withoutSpace(A)).rtrim(';') == StringRef(withoutSpace(B)).rtrim(';');
+  return StringRef(withoutSpace(A)).rtrim(';') ==
+         StringRef(withoutSpace(B)).rtrim(';');
 }
 
 bool bindVariable(const CExpr &P, const VarDecl *V, Bindings &Bound) {

@@ -242,10 +242,10 @@ void buildProduct(
   bool KeepCFAs = false;
   // Other units and exit handlers may observe the automaton in any state.
   for (unsigned A = 0; A < Automata.size(); ++A)
-    NeedsState[A] =
-        Automata[A].A->States.size() > 1 && !Automata[A].A->isPerLoopOrFunction() &&
-        (Unit.IsPart ||
-         (Unit.HasExitHandlers && !reactionsAtEnd(*Automata[A].A).empty()));
+    NeedsState[A] = Automata[A].A->States.size() > 1 &&
+                    !Automata[A].A->isPerLoopOrFunction() &&
+                    (Unit.IsPart || (Unit.HasExitHandlers &&
+                                     !reactionsAtEnd(*Automata[A].A).empty()));
   for (unsigned A = 0; A < Automata.size(); ++A) {
     if (needsNoReachability(*Automata[A].A))
       continue;
@@ -303,8 +303,9 @@ void buildProduct(
   };
   if (!KeepCFAs) {
     Known(NeedsState);
-    bool OnlyPlaces = llvm::all_of(
-        Automata, [](const Observation &O) { return O.A->isPerLoopOrFunction(); });
+    bool OnlyPlaces = llvm::all_of(Automata, [](const Observation &O) {
+      return O.A->isPerLoopOrFunction();
+    });
     for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
       if (OnlyPlaces && Unit.Functions[I].HasNoLoop && !MustVisit(I))
         continue;

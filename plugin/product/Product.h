@@ -169,7 +169,7 @@ private:
   bool KnowsAddresses = false;
   llvm::SetVector<const clang::VarDecl *> AddressTaken; ///< If KnowsAddresses.
   std::unique_ptr<CallTargets> Calls;                   ///< Built on demand.
-  std::optional<TypePunning> Punning;                     ///< Built on demand.
+  std::optional<TypePunning> Punning;                   ///< Built on demand.
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> Index;
   /// Caches mayHold, by the callee's type and by name.
   llvm::DenseMap<const clang::Type *, llvm::StringMap<bool>> MayHold;

@@ -21,7 +21,8 @@ Holder holderForType(QualType Pointer) {
 
 Holder holderOf(const Expr *LValue) {
   const auto *Name = dyn_cast<DeclRefExpr>(LValue->IgnoreParens());
-  return Name ? Name->getDecl()->getCanonicalDecl() : holderForType(LValue->getType());
+  return Name ? Name->getDecl()->getCanonicalDecl()
+              : holderForType(LValue->getType());
 }
 
 /// Returns the definition of Call's callee, unless that is a library model.
@@ -63,8 +64,9 @@ private:
       if (B->isAssignmentOp())
         return read(B->getLHS());
       if (B->isAdditiveOp() || B->isCommaOp())
-        Worklist.push_back(B->getRHS()->getType()->isPointerType() ? B->getRHS()
-                                                               : B->getLHS());
+        Worklist.push_back(B->getRHS()->getType()->isPointerType()
+                               ? B->getRHS()
+                               : B->getLHS());
     } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       if (U->isIncrementDecrementOp())
         return read(U->getSubExpr());
@@ -94,8 +96,7 @@ private:
       const auto *V = dyn_cast_or_null<VarDecl>(
           Cast.getSubExpr()->getReferencedDeclOfCallee());
       if (pointsToPointer(&Cast, Context) && !(V && V->hasInit())) {
-        IsPunned =
-            IsPunned || Derivation(Cast.getSubExpr(), Context).IsPunned;
+        IsPunned = IsPunned || Derivation(Cast.getSubExpr(), Context).IsPunned;
         return;
       }
     }
@@ -143,7 +144,8 @@ struct AddressFlow : Visitor {
   }
   bool VisitStmt(Stmt *S) override {
     if (auto *List = dyn_cast<InitListExpr>(S))
-      flowFromInitList(List->isSemanticForm() ? *List : *List->getSemanticForm());
+      flowFromInitList(List->isSemanticForm() ? *List
+                                              : *List->getSemanticForm());
     return true;
   }
   bool VisitBinaryOperator(BinaryOperator *B) override {
@@ -257,8 +259,8 @@ TypePunning::TypePunning(ASTContext &Context) : Context(Context) {
     if (PunnedHolders.insert(Each).second)
       llvm::append_range(Worklist, Found.Next.lookup(Each));
   }
-  AreWritten =
-      llvm::any_of(Found.Written, [&](const Expr *E) { return mayOverlapPointer(E); });
+  AreWritten = llvm::any_of(
+      Found.Written, [&](const Expr *E) { return mayOverlapPointer(E); });
 }
 
 bool TypePunning::mayOverlapPointer(const Expr *E) const {

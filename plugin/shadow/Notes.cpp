@@ -168,7 +168,8 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
     return Add(true, Note::Invalidate);
   // An implicitly declared function cannot be named before its call.
   if (Opts.WholeProgram && Effects.callsOut(F.Call))
-    return Add(true, Callee && Callee->isImplicit() ? Note::Invalidate : Note::CallOut);
+    return Add(true, Callee && Callee->isImplicit() ? Note::Invalidate
+                                                    : Note::CallOut);
   switch (Effects.externalOfCall(F.Call)) {
   case External::Pure:
   case External::Output:
@@ -192,9 +193,11 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   case External::Frees:
     return Add(true, F.Call->getNumArgs() ? Note::Free : Note::Invalidate);
   case External::Fills:
-    return Add(true, F.Call->getNumArgs() >= 3 ? Note::Bytes : Note::Invalidate);
+    return Add(true,
+               F.Call->getNumArgs() >= 3 ? Note::Bytes : Note::Invalidate);
   case External::CopiesText:
-    return Add(true, F.Call->getNumArgs() == 2 ? Note::CopyString : Note::Invalidate);
+    return Add(true,
+               F.Call->getNumArgs() == 2 ? Note::CopyString : Note::Invalidate);
   case External::Stateful:
     if (Opts.Repeats)
       return;

@@ -70,9 +70,8 @@ bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
       Opts.Ending->count(Unit.get(I).Locations[*Head].Loop))
     return false;
   if (Opts.Only.empty()) {
-    const Stmt *Loop = Head && Opts.SkipsCounted
-                           ? Unit.get(I).Locations[*Head].Loop
-                           : nullptr;
+    const Stmt *Loop =
+        Head && Opts.SkipsCounted ? Unit.get(I).Locations[*Head].Loop : nullptr;
     const VarDecl *Counter = Loop ? counterOf(*Loop, Unit.Context) : nullptr;
     return !Counter || Effects.isAddressTaken(Counter);
   }
@@ -94,8 +93,7 @@ bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
 }
 
 ShadowPlan::ShadowPlan(UnitCFAs &Unit, const PlanOptions &Opts)
-    : Unit(Unit), Effects(Unit), Opts(Opts),
-      Notes(Unit, Effects, this->Opts) {
+    : Unit(Unit), Effects(Unit), Opts(Opts), Notes(Unit, Effects, this->Opts) {
   llvm::BitVector Chosen(Unit.Functions.size(), true);
   if (Opts.WholeProgram && !Opts.AllFunctions && Opts.Only.empty())
     Chosen = recursionPlaces(Unit, Effects, [&](unsigned I) {
@@ -249,8 +247,8 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
   for (unsigned F : Whole.Stateful.set_bits()) {
     if (Named++ == MaxListed) {
       P.Caveats.push_back("and " +
-                         std::to_string(Whole.Stateful.count() - MaxListed) +
-                         " more functions");
+                          std::to_string(Whole.Stateful.count() - MaxListed) +
+                          " more functions");
       break;
     }
     std::string Name = Effects.externals()[F]->getNameAsString();
@@ -262,7 +260,7 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
     if (Opts.Repeats && P.AlarmCaveat.empty())
       P.AlarmCaveat = "'" + Name + "' may repeat its results";
     P.Caveats.push_back("it calls '" + Name +
-                       "', which may have internal state");
+                        "', which may have internal state");
   }
   if (Effects.hasConcurrency() && Opts.Unfair)
     P.AlarmCaveat = "threads and handlers may never run";

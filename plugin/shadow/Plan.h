@@ -74,21 +74,21 @@ enum class Note {
   Write,      ///< Subject is about to be written.
   WriteBytes, ///< Likewise, bytewise; for a bit-field, its struct.
   Bytes,      ///< The call Subject writes a counted byte range.
-  CopyString,       ///< The call Subject copies a string.
+  CopyString, ///< The call Subject copies a string.
   Free,       ///< The call Subject frees its first argument.
-  Allocated,       ///< The call Subject returned a new allocation.
+  Allocated,  ///< The call Subject returned a new allocation.
   Leave,      ///< The logged locals go out of scope.
-  Invalidate,       ///< The log is incomplete: report no recurrence.
+  Invalidate, ///< The log is incomplete: report no recurrence.
   Assigned,   ///< Variable becomes initialized.
   ScalarInit, ///< Variable becomes uninitialized.
   Mirror,     ///< Variable was assigned the value of Subject.
   // For separately compiled units; see PlanOptions::WholeProgram.
   WriteWide,      ///< Subject, a named global, is about to be written.
   WriteBytesWide, ///< Likewise, bytewise.
-  CallOut,          ///< The call Subject may enter another unit.
+  CallOut,        ///< The call Subject may enter another unit.
   Enter,          ///< The function was entered, maybe from another unit.
   OwnAddresses,   ///< The function computes with its locals' addresses.
-  StartsThreads,         ///< Threads or signal handlers may run from here on.
+  StartsThreads,  ///< Threads or signal handlers may run from here on.
 };
 
 struct NoteAt {
@@ -100,7 +100,9 @@ struct NoteAt {
 };
 
 /// True if the code for N uses the value of its subject.
-inline bool needsValue(Note N) { return N == Note::Allocated || N == Note::Mirror; }
+inline bool needsValue(Note N) {
+  return N == Note::Allocated || N == Note::Mirror;
+}
 
 struct PlanOptions {
   bool Loops = false, Functions = false; ///< The kinds of places to plan.
@@ -124,8 +126,7 @@ struct PlanOptions {
 class NotePlan {
 public:
   /// The arguments must outlive this object.
-  NotePlan(UnitCFAs &Unit, const UnitEffects &Effects,
-           const PlanOptions &Opts);
+  NotePlan(UnitCFAs &Unit, const UnitEffects &Effects, const PlanOptions &Opts);
 
   bool UsesLog;
   /// The functions, and the loop regions of other functions, whose writes to

@@ -184,7 +184,7 @@ private:
              (isa<CStyleCastExpr>(S) &&
               Cast->getType()->isVariablyModifiedType()))
       setObstacle(S->getBeginLoc(),
-             "it contains a construct that cannot be split into steps");
+                  "it contains a construct that cannot be split into steps");
     return true;
   }
 
@@ -215,7 +215,7 @@ private:
       setObstacle(D.getLocation(), "it uses a variably modified type");
     else if (D.hasAttr<CleanupAttr>())
       setObstacle(D.getLocation(),
-             "it uses a cleanup attribute, which requires '--models'");
+                  "it uses a cleanup attribute, which requires '--models'");
     else if (V && V->hasLocalStorage() && isFixed(T))
       setObstacle(D.getLocation(), "it uses a struct with a const member");
     else if (StringRef(T.getCanonicalType().getAsString())
@@ -259,7 +259,7 @@ private:
     if (!Name.empty())
       P.Primitives.push_back(&E);
     P.ObservesLocks |= Name.contains("trylock") || Name.contains("timedlock") ||
-               (Name == "pthread_mutex_destroy" && &E != Discarded);
+                       (Name == "pthread_mutex_destroy" && &E != Discarded);
     const bool Starts = Name == "pthread_create";
     for (unsigned I = 0; I < E.getNumArgs(); ++I) {
       const Expr *Argument = E.getArg(I), *Object = pointeeOf(Argument);

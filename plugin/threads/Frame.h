@@ -120,7 +120,8 @@ protected:
   };
 
   StepKind stepKindOf(const clang::Expr *LValue) const {
-    return !IsLibrary && P.isShared(LValue) ? StepKind::Visible : StepKind::Invisible;
+    return !IsLibrary && P.isShared(LValue) ? StepKind::Visible
+                                            : StepKind::Invisible;
   }
 
   const std::string &nameOf(const clang::VarDecl &V) {
@@ -130,7 +131,8 @@ protected:
   }
   bool isOnHeap(const void *Object) const { return P.escapes(Object); }
   Code use(const void *Object, const Code &Name) const {
-    return isOnHeap(Object) ? c::quote("(*$0)", threadCopyOf(Name)) : threadCopyOf(Name);
+    return isOnHeap(Object) ? c::quote("(*$0)", threadCopyOf(Name))
+                            : threadCopyOf(Name);
   }
   /// Declares one Name per thread, of type T or of pointer to T.
   Code forEach(clang::QualType T, const Code &Name, bool IsPointer = false) {

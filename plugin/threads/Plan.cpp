@@ -66,7 +66,7 @@ std::vector<Plan::Function *> Plan::targetsOf(const Expr *Callee,
 }
 
 void Plan::report(SourceLocation At, const Twine &What, const Twine &Why,
-                bool IsRefused) {
+                  bool IsRefused) {
   Unit.keep(At, What.str(), Why.str());
   Unit.Left.back().Kind = IsRefused ? Unlowered::Refused : Unlowered::Unsound;
 }
@@ -105,9 +105,9 @@ void Plan::numberThreads() {
     Threads += S.Count;
     if (S.Count < Times)
       report(S.E->getBeginLoc(), "more threads may be started here",
-           "executions are cut off after " + Twine(S.Count) +
-               " threads (see '--threads')",
-           false);
+             "executions are cut off after " + Twine(S.Count) +
+                 " threads (see '--threads')",
+             false);
   }
 }
 
@@ -203,10 +203,13 @@ StepKind Plan::stepKindOf(const CallExpr &E) const {
   };
   if (const StringRef Name = primitiveOf(E); !Name.empty())
     return llvm::StringSwitch<StepKind>(Name)
-        .Case("pthread_create", IsOwn(0) ? StepKind::Release : StepKind::Visible)
+        .Case("pthread_create",
+              IsOwn(0) ? StepKind::Release : StepKind::Visible)
         .Case("pthread_join", IsOwn(1) ? StepKind::Acquire : StepKind::Visible)
-        .EndsWith("_lock", ObservesLocks ? StepKind::Visible : StepKind::Acquire)
-        .EndsWith("_unlock", ObservesLocks ? StepKind::Visible : StepKind::Release)
+        .EndsWith("_lock",
+                  ObservesLocks ? StepKind::Visible : StepKind::Acquire)
+        .EndsWith("_unlock",
+                  ObservesLocks ? StepKind::Visible : StepKind::Release)
         .Case("pthread_cond_wait", StepKind::Visible)
         .StartsWith("pthread_cond_", StepKind::Invisible)
         .Case("pthread_self", StepKind::Invisible)
@@ -296,7 +299,7 @@ void Plan::findResumableFunctions() {
     F.Resumes = F.IsVisible && !F.IsAtomic;
     if (F.IsAtomic && !compat::startsWith(Name, "__VERIFIER_atomic_"))
       report(F.ObstacleAt, "no context switches while '" + Name + "' runs",
-           F.Obstacle, /*IsRefused=*/!isModelCode(*F.Decl));
+             F.Obstacle, /*IsRefused=*/!isModelCode(*F.Decl));
     for (const Call &C : F.Calls) {
       if (F.IsAtomic || C.InAction)
         continue;
@@ -310,9 +313,9 @@ void Plan::findResumableFunctions() {
           (G ? !G->hasBody() && llvm::any_of(C.E->arguments(), IsCode)
              : C.Targets.size() > 1))
         report(C.E->getBeginLoc(), "no context switches during this call",
-             G ? "the callee has no body and may call back into the program"
-               : "one of the possible callees cannot be suspended",
-             /*IsRefused=*/true);
+               G ? "the callee has no body and may call back into the program"
+                 : "one of the possible callees cannot be suspended",
+               /*IsRefused=*/true);
     }
   }
   // Reject unmodeled synchronization, which would otherwise be treated as a

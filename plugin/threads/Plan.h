@@ -74,7 +74,7 @@ public:
     const clang::CallExpr *E;
     unsigned Top;   ///< The index of its top-level statement in the body.
     unsigned Times; ///< The maximum executions per activation.
-    bool InAction;    ///< It is part of an automaton's action.
+    bool InAction;  ///< It is part of an automaton's action.
     std::vector<Function *> Targets = {};
   };
   struct Access {
@@ -99,7 +99,7 @@ public:
     bool InOtherThreads = false;
     /// It has operations that others can observe.
     bool IsVisible = false;
-    bool IsAtomic = false;  ///< It nevertheless runs without context switches.
+    bool IsAtomic = false; ///< It nevertheless runs without context switches.
     bool Resumes = false;  ///< It can be suspended and resumed.
     bool IsCalled = false; ///< It is called, not only used as a start routine.
     clang::SourceLocation ObstacleAt;
@@ -129,7 +129,8 @@ public:
   std::vector<Start> Starts;
   unsigned Threads = 1; ///< Including main.
   std::vector<const clang::CallExpr *> Primitives;
-  bool ObservesLocks = false; ///< The program can observe whether a lock is held.
+  bool ObservesLocks =
+      false; ///< The program can observe whether a lock is held.
 
 private:
   class Walker;
@@ -148,7 +149,7 @@ private:
   unsigned count(Function &F, llvm::DenseMap<Function *, unsigned> &Known);
   void numberThreads();
   void report(clang::SourceLocation At, const llvm::Twine &What,
-            const llvm::Twine &Why, bool IsRefused);
+              const llvm::Twine &Why, bool IsRefused);
 
   LoweredUnit &Unit;
   UnitCFAs Definitions;

@@ -81,7 +81,8 @@ private:
 
   /// Declares a variable-length array as a pointer to heap memory and a size.
   void declareBlock(const VarDecl &V) {
-    const Code Name = nameOf(V), Block = threadCopyOf(Name), Size = nameOf(V) + "_size",
+    const Code Name = nameOf(V), Block = threadCopyOf(Name),
+               Size = nameOf(V) + "_size",
                Length = c::parens(value(lengthOf(V)));
     Out.add(c::statements(
         "$0 $1 $2 = $3 * sizeof *$4; $5",
@@ -101,19 +102,21 @@ private:
   bool needsSplitting(const Stmt *S) {
     if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
       return false;
-    if (const auto Known = NeedsSplitting.find(S); Known != NeedsSplitting.end())
+    if (const auto Known = NeedsSplitting.find(S);
+        Known != NeedsSplitting.end())
       return Known->second;
     const auto *B = dyn_cast<BinaryOperator>(S);
     const auto *U = dyn_cast<UnaryOperator>(S);
     const auto *List = dyn_cast<InitListExpr>(S);
-    const bool Has =
-        isa<CallExpr, StmtExpr, AtomicExpr>(S) || (B && B->isAssignmentOp()) ||
-        (U && U->isIncrementDecrementOp()) || isOnHeap(S) || loaded(S) ||
-        !markOf(S).empty() ||
-        (List && List->getSemanticForm()
-             ? needsSplitting(List->getSemanticForm())
-             : llvm::any_of(S->children(),
-                            [&](const Stmt *Part) { return needsSplitting(Part); }));
+    const bool Has = isa<CallExpr, StmtExpr, AtomicExpr>(S) ||
+                     (B && B->isAssignmentOp()) ||
+                     (U && U->isIncrementDecrementOp()) || isOnHeap(S) ||
+                     loaded(S) || !markOf(S).empty() ||
+                     (List && List->getSemanticForm()
+                          ? needsSplitting(List->getSemanticForm())
+                          : llvm::any_of(S->children(), [&](const Stmt *Part) {
+                              return needsSplitting(Part);
+                            }));
     return NeedsSplitting[S] = Has;
   }
   /// Returns the lvalue that S loads, or null if only the current activation
@@ -282,8 +285,8 @@ private:
   Code call(const CallExpr *E, bool IsUsed) {
     const StringRef Primitive = primitiveOf(*E);
     const StepKind How = IsLibrary && Primitive.empty() && !P.isAtomic(*E)
-                           ? StepKind::Invisible
-                           : P.stepKindOf(*E);
+                             ? StepKind::Invisible
+                             : P.stepKindOf(*E);
     if (Primitive == "pthread_cond_wait" && E->getNumArgs() == 2) {
       value(E->getArg(0), false);
       const Code Mutex = value(E->getArg(1));
@@ -378,7 +381,8 @@ private:
            !(U && U->isIncrementDecrementOp()) &&
            (!Atomic || Atomic->getOp() == AtomicExpr::AO__c11_atomic_load ||
             Atomic->getOp() == AtomicExpr::AO__atomic_load_n) &&
-           (!Call || (primitiveOf(*Call) == "pthread_cond_wait" && !P.ObservesLocks) ||
+           (!Call ||
+            (primitiveOf(*Call) == "pthread_cond_wait" && !P.ObservesLocks) ||
             primitiveOf(*Call) == "sched_yield") &&
            llvm::all_of(S->children(),
                         [&](const Stmt *Part) { return onlySpins(Part); });

@@ -295,7 +295,8 @@ private:
     // The loop is left only if main has called pthread_exit.
     const Code Last =
         P.Main->Exits && functionNamed(RunHandlersFunction, Context)
-            ? c::statements("  __transver_self = 0; $0(0);\n", RunHandlersFunction)
+            ? c::statements("  __transver_self = 0; $0(0);\n",
+                            RunHandlersFunction)
             : Code();
     Unit.Epilogue.push_back(c::statements(
         "# 1 \"<turns>\"\n"
@@ -363,10 +364,11 @@ private:
       Used.push_back(Paragraph.str());
     }
     const bool ChecksDeadlock = Unit.WaitsAreErrors;
-    Unit.Prologue.append({"# 1 \"<turns>\"",
-                          TurnsText.part("numbers", {{"THREADS", P.Threads},
-                                                     {"KIND", mutexKindIndex()},
-                                                     {"WARY", int(ChecksDeadlock)}})});
+    Unit.Prologue.append(
+        {"# 1 \"<turns>\"",
+         TurnsText.part("numbers", {{"THREADS", P.Threads},
+                                    {"KIND", mutexKindIndex()},
+                                    {"WARY", int(ChecksDeadlock)}})});
     if (IsUsed("__transver_may_hang()")) {
       if (ChecksDeadlock)
         Unit.Prologue.push_back("extern void reach_error(void);");

@@ -1,10 +1,10 @@
 //===- UnitReport.cpp - Unit-wide entries of the report -------------------===//
 
 #include "weave/UnitReport.h"
+#include "analysis/value/IntervalAnalysis.h"
+#include "analysis/value/SimpleTermination.h"
 #include "output/Report.h"
 #include "product/Access.h"
-#include "analysis/value/SimpleTermination.h"
-#include "analysis/value/IntervalAnalysis.h"
 #include "support/DataModel.h"
 #include "support/Library.h"
 #include "support/TripCountEstimate.h"
@@ -32,13 +32,14 @@ static std::string findAddressBitsCaveat(UnitCFAs &CFAs) {
 }
 
 llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
-                                           const KnownValues &Known) {
+                                                const KnownValues &Known) {
   ASTContext &Context = Unit.Context;
   const Options &Opts = Unit.Opts;
   ReportBuilder &Report = Unit.Report;
-  const TerminatingLoops Plain = Opts.UsesValueAnalysis && !Opts.EnvironmentRepeats
-                                ? findTerminatingLoops(Context, Known)
-                                : TerminatingLoops();
+  const TerminatingLoops Plain =
+      Opts.UsesValueAnalysis && !Opts.EnvironmentRepeats
+          ? findTerminatingLoops(Context, Known)
+          : TerminatingLoops();
   llvm::DenseSet<const Stmt *> TerminatingLoops;
   for (const auto &[Loop, Why] : Plain) {
     TerminatingLoops.insert(Loop);
@@ -46,7 +47,8 @@ llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
         Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
     if (At.isValid() &&
         !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
-      Report.addTerminatingLoop({At.getFilename(), At.getLine(), Why.RankingFunction});
+      Report.addTerminatingLoop(
+          {At.getFilename(), At.getLine(), Why.RankingFunction});
   }
   if (Opts.ExportsInvariants)
     Report.setLoopInvariants(exportLoopInvariants(Context, Known, Plain));
@@ -72,36 +74,39 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   ASTContext &Context = Unit.Context;
   // Why is evaluated at most once, and only if an automaton is affected.
   // IsUnseen means that the engines' built-in checks have the same gap.
-  const auto AddCaveat = [&](llvm::function_ref<bool(const Automaton &)> Concerns,
-                        llvm::function_ref<std::string()> Why,
-                        bool IsUnseen = false) {
-    std::optional<std::string> Reason;
-    for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
-      if (!Concerns(*Unit.Automata[I]))
-        continue;
-      if (!Reason)
-        Reason = Why();
-      if (!Reason->empty())
-        IsUnseen ? Unit.Report.addSharedCaveat(I, *Reason)
-                 : Unit.Report.addCaveat(I, *Reason);
-    }
-  };
-  AddCaveat([&](const Automaton &A) { return Unit.Shadow && !A.Shadows.empty(); },
-       [&] { return Unit.Shadow->getSoundnessCaveat(); });
-  AddCaveat(usesAssigned, [&] { return findUntrackedUninitRead(Context, Unit.Known); });
+  const auto AddCaveat =
+      [&](llvm::function_ref<bool(const Automaton &)> Concerns,
+          llvm::function_ref<std::string()> Why, bool IsUnseen = false) {
+        std::optional<std::string> Reason;
+        for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
+          if (!Concerns(*Unit.Automata[I]))
+            continue;
+          if (!Reason)
+            Reason = Why();
+          if (!Reason->empty())
+            IsUnseen ? Unit.Report.addSharedCaveat(I, *Reason)
+                     : Unit.Report.addCaveat(I, *Reason);
+        }
+      };
+  AddCaveat(
+      [&](const Automaton &A) { return Unit.Shadow && !A.Shadows.empty(); },
+      [&] { return Unit.Shadow->getSoundnessCaveat(); });
+  AddCaveat(usesAssigned,
+            [&] { return findUntrackedUninitRead(Context, Unit.Known); });
   AddCaveat(matchesAccesses, [&] { return findUnobservedAccess(Context); });
   AddCaveat(
       [&](const Automaton &A) {
-        return Unit.Opts.Prof != Profile::Native && usesBuildingBlock(A, "WITHIN");
+        return Unit.Opts.Prof != Profile::Native &&
+               usesBuildingBlock(A, "WITHIN");
       },
       [&] { return findUnobservedLifetimeEnd(Context); }, /*IsUnseen=*/true);
   AddCaveat([&](const Automaton &A) { return missesAtomics(A, Context); },
-       [] { return "what atomic builtins access is not looked at"; });
+            [] { return "what atomic builtins access is not looked at"; });
   AddCaveat([&](const Automaton &A) { return missesComplex(A, Context); },
-       [] { return "operations on complex integers are not looked at"; },
-       /*IsUnseen=*/true);
+            [] { return "operations on complex integers are not looked at"; },
+            /*IsUnseen=*/true);
   AddCaveat([](const Automaton &) { return true; },
-       [&] { return findAddressBitsCaveat(CFAs); });
+            [&] { return findAddressBitsCaveat(CFAs); });
 }
 
 } // namespace transver

@@ -2,29 +2,29 @@
 
 #include "weave/Weave.h"
 #include "Compat.h"
+#include "analysis/effects/Literals.h"
+#include "analysis/ownership/Ownership.h"
+#include "analysis/value/IntervalAnalysis.h"
+#include "analysis/value/SimpleTermination.h"
 #include "automaton/Monitors.h"
 #include "output/Report.h"
 #include "product/Access.h"
 #include "product/Product.h"
-#include "analysis/value/SimpleTermination.h"
-#include "analysis/effects/Literals.h"
-#include "analysis/ownership/Ownership.h"
-#include "analysis/value/IntervalAnalysis.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "weave/UnitReport.h"
 #include "weave/ModelBounds.h"
+#include "weave/UnitReport.h"
 #include "weave/discharge/AutomatonQueries.h"
-#include "weave/discharge/Suppressions.h"
 #include "weave/discharge/SiteKinds.h"
+#include "weave/discharge/Suppressions.h"
 #include "weave/discharge/Unobserved.h"
+#include "weave/ghost/GhostState.h"
 #include "weave/place/FunctionWeave.h"
 #include "weave/runtime/NativeRuntime.h"
 #include "weave/runtime/ProgramLog.h"
 #include "weave/unit/Helpers.h"
 #include "weave/unit/Names.h"
 #include "weave/unit/SiteText.h"
-#include "weave/ghost/GhostState.h"
 #include "clang/Basic/TargetInfo.h"
 
 using namespace clang;
@@ -69,8 +69,9 @@ const FunctionDecl *findSamplingHarness(const UnitCFAs &CFAs) {
 /// Creates one observation per automaton. An automaton declared FOR EACH
 /// ALLOCATION gets one per allocation call, named after the call's location.
 void createObservations(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven,
-             std::vector<Observation> &Observations,
-             std::vector<std::string> &NameOf, std::vector<bool> &IsUsers) {
+                        std::vector<Observation> &Observations,
+                        std::vector<std::string> &NameOf,
+                        std::vector<bool> &IsUsers) {
   for (const WovenAutomaton &W : Woven) {
     if (W.A->ForEach != Automaton::Each::Allocation) {
       Observations.push_back({W.A});
@@ -177,13 +178,15 @@ Codes declarePrimitives(const UnitWeave &Unit, bool KeepsError) {
 
 /// Replaces each automaton that static analysis shows cannot be violated by a
 /// copy without transitions. \p Idle owns the copies.
-void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts, const KnownValues &Known,
-                  std::vector<WovenAutomaton> &Woven,
-                  std::vector<std::unique_ptr<Automaton>> &Idle) {
+void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts,
+                           const KnownValues &Known,
+                           std::vector<WovenAutomaton> &Woven,
+                           std::vector<std::unique_ptr<Automaton>> &Idle) {
   ASTContext &Context = CFAs.Context;
   // Leak and invalid-free checks are unnecessary if the ownership analysis
   // proves them for the whole program.
-  const bool HasWholeProgramFacts = Opts.UsesValueAnalysis && CFAs.isWholeProgram();
+  const bool HasWholeProgramFacts =
+      Opts.UsesValueAnalysis && CFAs.isWholeProgram();
   std::optional<Ownership> Owned;
   const auto Owns = [&](bool Ownership::*What) {
     if (!Owned)
@@ -192,9 +195,11 @@ void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts, const KnownValue
   };
   for (WovenAutomaton &W : Woven)
     if ((onlyChecksLeaks(*W.A) &&
-         (Opts.CannotLeak || (HasWholeProgramFacts && (neverAddsBlocks(*W.A, Context, Known) ||
-                                             Owns(&Ownership::HasNoLeak))))) ||
-        (HasWholeProgramFacts && onlyChecksFrees(*W.A) && Owns(&Ownership::HasNoInvalidFree))) {
+         (Opts.CannotLeak ||
+          (HasWholeProgramFacts && (neverAddsBlocks(*W.A, Context, Known) ||
+                                    Owns(&Ownership::HasNoLeak))))) ||
+        (HasWholeProgramFacts && onlyChecksFrees(*W.A) &&
+         Owns(&Ownership::HasNoInvalidFree))) {
       Idle.push_back(cloneWithoutTransitions(*W.A));
       W.A = Idle.back().get();
     }
@@ -202,7 +207,7 @@ void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts, const KnownValue
 
 /// Configures \p CFAs to build the kinds of edges that the automata match.
 void requestEdgeKinds(UnitCFAs &CFAs, const Options &Opts,
-                 ArrayRef<WovenAutomaton> Woven) {
+                      ArrayRef<WovenAutomaton> Woven) {
   CFAs.AbortIgnored = Opts.AbortIgnored;
   CFAs.Wanted.Loops = CFAs.Wanted.Joins = false;
   for (const WovenAutomaton &W : Woven) {
@@ -220,7 +225,7 @@ void requestEdgeKinds(UnitCFAs &CFAs, const Options &Opts,
 /// Registers each automaton in the report and names its ghosts. Diagnoses
 /// automata that the options cannot support, and returns false in that case.
 bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
-           ArrayRef<Observation> Observations) {
+                      ArrayRef<Observation> Observations) {
   const Options &Opts = Unit.Opts;
   ReportBuilder &Report = Unit.Report;
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
@@ -283,8 +288,8 @@ public:
              bool KeepsError)
       : Unit(Unit), CFAs(CFAs), Ghost(Ghost), KeepsError(KeepsError) {
     for (const Automaton *A : Unit.Automata)
-      Of.push_back(
-          {declaresCaveats(*A), Unit.BlockSets && Unit.BlockSets->canDropUpdates(*A)});
+      Of.push_back({declaresCaveats(*A),
+                    Unit.BlockSets && Unit.BlockSets->canDropUpdates(*A)});
   }
 
   void weave(const CFA &C, std::vector<Site> &Sites);
@@ -330,7 +335,7 @@ bool UnitWeaver::tryDischarge(Site &S, const FunctionDecl &F) {
   }
   if (!Opts.Explain &&
       needsNoCode(S, *Unit.Automata[S.Automaton], Unit.GhostsOf[S.Automaton],
-               Of[S.Automaton].Forgets))
+                  Of[S.Automaton].Forgets))
     return true;
   if ((Opts.IsPart && isConfigureProbe(S)) || Ghost.isNeedless(S))
     return true;
@@ -468,10 +473,10 @@ void addDefinitions(UnitWeave &Unit, GhostState &Ghost, bool KeepsError,
   Add(Result.Prologue, Ghost.prologue());
   const PrimitiveEmitter &Prims = Unit.Prims;
   if (Unit.isNative())
-    addNativeRuntime({Prims.isUsed(c::UsesError), Prims.isUsed(c::UsesChoice),
-                      Prims.isUsed(c::UsesAssume), Prims.isUsed(c::UsesExplain)},
-                     Unit.Context, Unit.Fresh, Result.Prologue,
-                     Result.Epilogue);
+    addNativeRuntime(
+        {Prims.isUsed(c::UsesError), Prims.isUsed(c::UsesChoice),
+         Prims.isUsed(c::UsesAssume), Prims.isUsed(c::UsesExplain)},
+        Unit.Context, Unit.Fresh, Result.Prologue, Result.Epilogue);
   else if (Prims.isUsed(c::UsesExplain))
     Add(Result.Prologue, explainDeclarations(Unit.Context));
   Add(Result.Prologue, Ghost.afterRuntime());
@@ -492,8 +497,9 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   KnownValues Known;
   if (Opts.UsesValueAnalysis)
     Known = analyzeValues(CFAs,
-                     CFAs.isWholeProgram() ? KnownCallers::All : KnownCallers::StaticOnly,
-                     findSamplingHarness(CFAs));
+                          CFAs.isWholeProgram() ? KnownCallers::All
+                                                : KnownCallers::StaticOnly,
+                          findSamplingHarness(CFAs));
   disableProvedAutomata(CFAs, Opts, Known, Woven, Idle);
   requestEdgeKinds(CFAs, Opts, Woven);
   std::vector<Observation> Observations;
@@ -513,7 +519,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   ReportBuilder Report(!Opts.Report.empty());
   UnitWeave Unit{Context, Tokens, Edits,  Opts,    Automata, NameOf,
                  {},      Fresh,  Shared, RangeOf, Report};
-  const llvm::DenseSet<const Stmt *> TerminatingLoops = reportProgramFacts(Unit, CFAs, Known);
+  const llvm::DenseSet<const Stmt *> TerminatingLoops =
+      reportProgramFacts(Unit, CFAs, Known);
   if (Opts.UsesValueAnalysis) {
     Unit.Known = &Known;
     Unit.TerminatingLoops = &TerminatingLoops;

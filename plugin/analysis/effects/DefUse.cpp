@@ -77,11 +77,12 @@ bool hasEdge(const Expr *E) {
          isa<VAArgExpr>(E) || isa<AtomicExpr>(E);
 }
 
-void forEachOperandVariable(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found);
+void forEachOperandVariable(const Expr *E,
+                            llvm::function_ref<void(const VarDecl *)> Found);
 
 /// Calls Found for the variables in the array bounds of T.
 void forEachBoundVariable(QualType T,
-                    llvm::function_ref<void(const VarDecl *)> Found) {
+                          llvm::function_ref<void(const VarDecl *)> Found) {
   while (!T.isNull() && T->isVariablyModifiedType()) {
     if (const auto *Array = T->getAsArrayTypeUnsafe()) {
       if (const auto *Variable = dyn_cast<VariableArrayType>(Array))
@@ -96,7 +97,8 @@ void forEachBoundVariable(QualType T,
 }
 
 /// Calls Found for the variables that E reads without an intervening CFA edge.
-void forEachOperandVariable(const Expr *E, llvm::function_ref<void(const VarDecl *)> Found) {
+void forEachOperandVariable(const Expr *E,
+                            llvm::function_ref<void(const VarDecl *)> Found) {
   if (!E)
     return;
   E = stripWrappers(E);
@@ -399,8 +401,9 @@ private:
         continue;
       for (const Stmt *Operand : P->children())
         if (Operand && Operand != Child && isa<Expr>(Operand))
-          forEachOperandVariable(cast<Expr>(Operand),
-                 [&](const VarDecl *Leaf) { Used |= Leaf == V; });
+          forEachOperandVariable(cast<Expr>(Operand), [&](const VarDecl *Leaf) {
+            Used |= Leaf == V;
+          });
     }
     return Used;
   }
@@ -601,7 +604,8 @@ const VarDecl *baseVariable(const Expr *LValue) {
         LValue = Subscript->getBase();
         continue;
       }
-      const auto *Decay = dyn_cast<CastExpr>(stripWrappers(Subscript->getBase()));
+      const auto *Decay =
+          dyn_cast<CastExpr>(stripWrappers(Subscript->getBase()));
       if (!Decay || Decay->getCastKind() != CK_ArrayToPointerDecay)
         return nullptr;
       LValue = Decay->getSubExpr();

@@ -185,8 +185,8 @@ public:
   bool VisitBinaryOperator(BinaryOperator *B) override {
     if (B->getOpcode() == BO_Assign && takesRightFirst(*B)) {
       const WriteSet *Left = effectOf(B->getLHS());
-      if (Left &&
-          (B->getRHS()->HasSideEffects(Context) || readsModified(B->getRHS(), *Left)))
+      if (Left && (B->getRHS()->HasSideEffects(Context) ||
+                   readsModified(B->getRHS(), *Left)))
         add(B);
     } else if (!B->isAssignmentOp() && !B->isLogicalOp() &&
                B->getOpcode() != BO_Comma) {
@@ -283,7 +283,8 @@ private:
     }
     if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       if (U->getOpcode() == UO_AddrOf) // `&p->m` reads p.
-        return !variableOf(U->getSubExpr()) && readsModified(U->getSubExpr(), By);
+        return !variableOf(U->getSubExpr()) &&
+               readsModified(U->getSubExpr(), By);
       return !U->isIncrementDecrementOp() &&
              ((U->getOpcode() == UO_Deref && changesMemory(By, U)) ||
               readsModified(U->getSubExpr(), By));
@@ -293,7 +294,8 @@ private:
              ((B->getOpcode() != BO_Comma && readsModified(B->getLHS(), By)) ||
               readsModified(B->getRHS(), By));
     if (const auto *C = dyn_cast<ConditionalOperator>(E))
-      return readsModified(C->getCond(), By) || readsModified(C->getTrueExpr(), By) ||
+      return readsModified(C->getCond(), By) ||
+             readsModified(C->getTrueExpr(), By) ||
              readsModified(C->getFalseExpr(), By);
     if (const auto *M = dyn_cast<MemberExpr>(E))
       return (M->isArrow() && !M->getType()->isArrayType() &&
@@ -332,7 +334,8 @@ private:
 
 } // namespace
 
-std::vector<EvalOrderHazard> findEvalOrderHazards(UnitCFAs &Unit, PointsTo *Pointers) {
+std::vector<EvalOrderHazard> findEvalOrderHazards(UnitCFAs &Unit,
+                                                  PointsTo *Pointers) {
   HazardFinder All(Unit, Pointers);
   All.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   return std::move(All.Found);

@@ -32,7 +32,7 @@ struct EvalOrderHazard {
 /// Returns all hazards of the unit, outer expressions first. Without Pointers,
 /// a write through a pointer is assumed to modify any address-taken object.
 std::vector<EvalOrderHazard> findEvalOrderHazards(UnitCFAs &Unit,
-                                    PointsTo *Pointers = nullptr);
+                                                  PointsTo *Pointers = nullptr);
 
 } // namespace transver
 

@@ -290,7 +290,7 @@ static bool liesInUnion(const Expr *E) {
 /// Records a write to O, which has no name at the head of R. It may still be
 /// havocked through the pointer that the write uses.
 void LoopModSet::changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
-                              const Write &W) {
+                                 const Write &W) {
   if (!IsOwn || !W.LValue || R.isRecursion() || liesInUnion(W.LValue))
     return untrack(O);
   const VarDecl *Cell = pointerOfCell(W.LValue),
@@ -298,7 +298,8 @@ void LoopModSet::changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
   const auto IsChanged = [&](const VarDecl *V) {
     return V->getCanonicalDecl() == P->getCanonicalDecl();
   };
-  if (!P || !R.sees(P) || isUntracked(P) || llvm::any_of(R.Variables, IsChanged) ||
+  if (!P || !R.sees(P) || isUntracked(P) ||
+      llvm::any_of(R.Variables, IsChanged) ||
       !canBeHavocked(W.LValue->getType(), Unit.Context))
     return untrack(O);
   if (!Cell)
@@ -308,8 +309,8 @@ void LoopModSet::changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
   untrackAll(Pointers.held(O));
 }
 
-void LoopModSet::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &W,
-                     bool IsDirect) {
+void LoopModSet::change(Region &R, PointsTo::Object O, bool IsOwn,
+                        const Write &W, bool IsDirect) {
   if (Untracked.test(O))
     return;
   const VarDecl *V = Pointers.variable(O);
@@ -340,7 +341,8 @@ void LoopModSet::change(Region &R, PointsTo::Object O, bool IsOwn, const Write &
   const QualType Element = Unit.Context.getBaseElementType(V->getType());
   const bool IsArray = TracksArrays && V->getType()->isArrayType() &&
                        Element->isArithmeticType();
-  if (!R.sees(V) || !canBeHavocked(IsArray ? Element : V->getType(), Unit.Context))
+  if (!R.sees(V) ||
+      !canBeHavocked(IsArray ? Element : V->getType(), Unit.Context))
     return untrack(O);
   (IsArray ? R.Arrays : R.Variables).insert(V);
   untrackAll(Pointers.held(O));
@@ -385,7 +387,8 @@ void LoopModSet::plan(Region &R) {
     if (W.Call) {
       // The writes of an external function are tracked only for variables.
       const FunctionDecl *F = W.Call->getDirectCallee();
-      if (Cells || !writesArguments(F ? externalEffectOf(*F) : External::Stateful))
+      if (Cells ||
+          !writesArguments(F ? externalEffectOf(*F) : External::Stateful))
         return;
       const bool Remembers = !F || !has(*F, Trait::Forgets);
       for (const Expr *Argument : W.Call->arguments())
@@ -472,7 +475,7 @@ bool LoopModSet::reachesUntracked(const VarDecl *V) {
 }
 
 LoopModSet::LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays,
-                 ArrayRef<SourceLocation> Unwound)
+                       ArrayRef<SourceLocation> Unwound)
     : Unit(Unit), Pointers(Pointers), Code(Unit), TracksArrays(TracksArrays) {
   Regions = regionsOf(Unit, Code, Unwound, UnabstractedLoops);
 

@@ -84,9 +84,10 @@ private:
 
 /// Finds LoopModSet::Regions and LoopModSet::UnabstractedLoops. The mod sets of
 /// the regions are left empty.
-std::deque<Region> regionsOf(const UnitCFAs &Unit, const ProgramWrites &Code,
-                             llvm::ArrayRef<clang::SourceLocation> Unwound,
-                             std::vector<const clang::Stmt *> &UnabstractedLoops);
+std::deque<Region>
+regionsOf(const UnitCFAs &Unit, const ProgramWrites &Code,
+          llvm::ArrayRef<clang::SourceLocation> Unwound,
+          std::vector<const clang::Stmt *> &UnabstractedLoops);
 
 /// The SV-COMP function that havocs a range of memory.
 constexpr const char *AnyMemory = "__VERIFIER_nondet_memory";
@@ -96,7 +97,7 @@ public:
   /// The loops whose keywords are at the locations in Unwound are not
   /// abstracted.
   LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays = false,
-          llvm::ArrayRef<clang::SourceLocation> Unwound = {});
+             llvm::ArrayRef<clang::SourceLocation> Unwound = {});
 
   /// The reachable loops that are entered only at their head, outer ones first,
   /// and one function on each call cycle.
@@ -126,14 +127,17 @@ public:
   }
   /// True if the lvalue E may be a part of an untracked object.
   bool isUntracked(const clang::Expr *E);
-  bool isUntracked(const clang::VarDecl *V) { return Untracked.test(Pointers.objectOf(V)); }
+  bool isUntracked(const clang::VarDecl *V) {
+    return Untracked.test(Pointers.objectOf(V));
+  }
 
   /// Returns the variable that the lvalue E is a part of, or null if it is
   /// accessed through a pointer.
   static const clang::VarDecl *named(const clang::Expr *E);
   /// Returns `v` if Argument is `&v`, or null. An external callee havocs such a
   /// variable.
-  static const clang::Expr *variablePassedByAddress(const clang::Expr *Argument);
+  static const clang::Expr *
+  variablePassedByAddress(const clang::Expr *Argument);
   /// True if calls of the allocator F are kept, because verifiers model it.
   static bool keepsCall(const clang::FunctionDecl &F);
   /// Returns p if E is `*p` or `p->m.n` for a variable p, or null.

@@ -78,7 +78,8 @@ private:
         if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl())) {
           Uses.OnlyRead.erase(V->getCanonicalDecl());
           const auto *B = dyn_cast<BinaryOperator>(S);
-          recordAssignment(*V, B && B->getOpcode() == BO_Assign ? B->getRHS() : nullptr);
+          recordAssignment(*V, B && B->getOpcode() == BO_Assign ? B->getRHS()
+                                                                : nullptr);
           return visit(B ? B->getRHS() : nullptr);
         }
     if (const auto *Block = dyn_cast<BlockExpr>(S))

@@ -33,7 +33,8 @@ bool mayReturnUninitialized(const FunctionDecl &F) {
        has(F, Trait::AllocatesAt3) || has(F, Trait::AllocatesAt4)))
     return true;
   const FunctionDecl *Body = nullptr;
-  if (F.hasBody(Body) ? !isGeneratedStub(*Body) : F.getBuiltinID() || isNamed(Name))
+  if (F.hasBody(Body) ? !isGeneratedStub(*Body)
+                      : F.getBuiltinID() || isNamed(Name))
     return false;
   return F.hasAttr<RestrictAttr>() || F.hasAttr<AllocSizeAttr>() ||
          mayPointToFresh(F.getReturnType()) ||

@@ -27,7 +27,8 @@ static bool isDefinedByProgram(StringRef Name, const ASTContext &Context) {
 const FunctionDecl *libraryCallee(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   StringRef Name = F && F->getIdentifier() ? F->getName() : "";
-  if (Name.consume_front("__builtin_") && isDefinedByProgram(Name, F->getASTContext()))
+  if (Name.consume_front("__builtin_") &&
+      isDefinedByProgram(Name, F->getASTContext()))
     return nullptr;
   if (!F || !F->getIdentifier() || hasOwnBody(*F) ||
       F->getMostRecentDecl()->hasAttr<AliasAttr>() ||
@@ -35,8 +36,9 @@ const FunctionDecl *libraryCallee(const CallExpr &Call) {
     return nullptr;
   // An asm label may redirect the call to one of the program's functions.
   const auto *Label = F->getMostRecentDecl()->getAttr<AsmLabelAttr>();
-  return Label && isDefinedByProgram(Label->getLabel(), F->getASTContext()) ? nullptr
-                                                                     : F;
+  return Label && isDefinedByProgram(Label->getLabel(), F->getASTContext())
+             ? nullptr
+             : F;
 }
 bool isCallOf(const Expr *E, Trait T) {
   const auto *Call = dyn_cast<CallExpr>(E);

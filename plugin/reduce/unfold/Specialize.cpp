@@ -87,7 +87,7 @@ public:
       if (First && UsesState)
         R.Edits.insertLine(
             findExternalDeclStart(R.Tokens,
-                          R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
+                                  R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
             c::statements("static int $0;", Names.State));
       First = false;
       write(I, std::move(Texts[I]));
@@ -181,7 +181,7 @@ private:
         Variable = R.Fresh.fresh("func");
         R.Edits.insertLine(
             findExternalDeclStart(R.Tokens,
-                          R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
+                                  R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
             c::statements("static const char $0[] = \"$1\";", Variable, Text));
       }
       Text = Variable;
@@ -243,7 +243,8 @@ private:
       typeAsWritten(*firstOf(I))
           .getAsStringInternal(Prototype, R.Context.getPrintingPolicy());
       R.Edits.insertLine(
-          findExternalDeclStart(R.Tokens, R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
+          findExternalDeclStart(R.Tokens,
+                                R.Tokens.indexOf(firstOf(I)->getBeginLoc())),
           c::statements("static $0;", R.Fresh.renamed(Prototype)));
     }
     const Code End =

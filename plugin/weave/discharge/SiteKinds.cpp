@@ -69,7 +69,7 @@ bool isOwnErrorCall(const Site &S, StringRef Name) {
 }
 
 bool needsNoCode(const Site &S, const Automaton &A, const Ghosts &G,
-              bool Forgets) {
+                 bool Forgets) {
   if (S.Upkeep || !G.State.empty() || A.isPerLoopOrFunction())
     return false;
   return llvm::all_of(S.Reactions, [&](const Reaction &R) {
@@ -153,12 +153,14 @@ bool declaresCaveats(const Automaton &A) {
   });
 }
 
-void reportDeclaredCaveats(const Site &S, const UnitWeave &Unit, ReportBuilder &Report) {
+void reportDeclaredCaveats(const Site &S, const UnitWeave &Unit,
+                           ReportBuilder &Report) {
   for (const Reaction &R : S.Reactions)
     for (const Alternative &Alt : R.Alternatives)
       if (const Action *Doubt = findDoubtAction(*Alt.T);
-          Doubt && !(Doubt->IfNonString && S.E->Op.K == Operation::Kind::Call &&
-                     printsValidStrings(*cast<CallExpr>(S.E->Op.Node), Unit.Known)))
+          Doubt &&
+          !(Doubt->IfNonString && S.E->Op.K == Operation::Kind::Call &&
+            printsValidStrings(*cast<CallExpr>(S.E->Op.Node), Unit.Known)))
         Report.addSharedCaveat(S.Automaton, Doubt->Message);
 }
 

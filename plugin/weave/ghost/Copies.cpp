@@ -85,7 +85,7 @@ bool StateCopies::isHidden(const NamedDecl *D, const Place &P) {
   if (!Locals)
     Locals.emplace(*Function->Function, Unit.RangeOf, Unit.Tokens);
   return Locals->isShadowed(D, Unit.Tokens.indexOf(D->getLocation()),
-                      checkOf(P, *Function, Unit));
+                            checkOf(P, *Function, Unit));
 }
 
 const VarDecl *StateCopies::add(Instance &Inst, const std::string &Number) {
@@ -110,7 +110,7 @@ const VarDecl *StateCopies::add(Instance &Inst, const std::string &Number) {
 
 const StateCopies::CopyGroup *
 StateCopies::takeGroup(const Place &P,
-                          SmallVectorImpl<ShadowVariable> &Variables) {
+                       SmallVectorImpl<ShadowVariable> &Variables) {
   if (!Unit.isNative() || Unit.Opts.SharedShadow || Unit.Opts.Explain)
     return nullptr;
   const auto CanGroup = [&](const ShadowVariable &S) {
@@ -144,14 +144,15 @@ StateCopies::takeGroup(const Place &P,
 }
 
 bool StateCopies::defineGroup(ArrayRef<ShadowVariable> Variables,
-                                 CopyGroup &T) {
+                              CopyGroup &T) {
   Codes Members, Differs, Save;
   for (const ShadowVariable &S : Variables) {
     const std::string Member = "m" + std::to_string(Members.size());
     Members.push_back(
         declareValue(S.V->getType().getUnqualifiedType(), Member, Unit));
-    const CopyCode Own = buildCopyCode(S, Unit.Fresh.renamed(S.V->getName().str()),
-                                c::quote("__transver_to->$0", Member));
+    const CopyCode Own =
+        buildCopyCode(S, Unit.Fresh.renamed(S.V->getName().str()),
+                      c::quote("__transver_to->$0", Member));
     if (Members.back().empty() || Own.Differs.empty())
       return false;
     Differs.push_back(Own.Differs);
@@ -177,13 +178,15 @@ std::string StateCopies::sharedCopy(QualType T, Instance &Inst) {
   if (Used == Copies.size()) {
     Copies.push_back(
         Unit.Fresh.fresh("shadow_" + std::to_string(++SharedCount)));
-    Unit.Shared.line(Storage.declarePersistent(declare(T, Copies.back(), Context)));
+    Unit.Shared.line(
+        Storage.declarePersistent(declare(T, Copies.back(), Context)));
   }
   return Copies[Used];
 }
 
 StateCopies::CopyCode StateCopies::buildCopyCode(const ShadowVariable &S,
-                                          const Code &Value, const Code &Copy) {
+                                                 const Code &Value,
+                                                 const Code &Copy) {
   const VarDecl *V = S.V;
   const QualType T = V->getType().getUnqualifiedType();
   Code Differs = Compare.differs(Value, Copy, T);

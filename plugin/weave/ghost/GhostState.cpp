@@ -45,7 +45,8 @@ Codes GhostState::epilogue() {
     Lines.append(Sets.epilogue(RootsOf->globals()));
   if (Watch) {
     Lines.push_back(Watch->epilogue());
-    Watches = !Lines.back().empty() || Watch->registersLocals() || Sets.isUsed();
+    Watches =
+        !Lines.back().empty() || Watch->registersLocals() || Sets.isUsed();
   }
   if (Watches)
     // The error runtime declares `write`, which the allocator's warning uses.

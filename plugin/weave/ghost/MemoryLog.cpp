@@ -71,8 +71,8 @@ Code placeAndSize(const Expr *E, const OperandText &Text) {
 
 } // namespace
 
-MemoryLog::MemoryLog(UnitWeave &Unit, const ShadowStorage &Storage, ShadowPlan &Plan,
-                     unsigned Functions)
+MemoryLog::MemoryLog(UnitWeave &Unit, const ShadowStorage &Storage,
+                     ShadowPlan &Plan, unsigned Functions)
     : Unit(Unit), Context(Unit.Context), Storage(Storage),
       Capacity(std::max(MaxCells, Unit.Opts.LogCells)) {
   if (Storage.WholeProgram && Unit.Opts.FullLogIsError)
@@ -191,9 +191,9 @@ Code MemoryLog::bytesFunction() {
       "log_bytes", "void",
       c::quote("void *p, $0 n", typeName(Context.getSizeType(), Context)),
       Storage.WholeProgram ? c::statements("{ if ($0 && !__transver_log_full) "
-                                        "__transver_log_add(p, n, 0); }",
-                                        Storage.Saving)
-                        : MemoryLogC.body("bytes", Words));
+                                           "__transver_log_add(p, n, 0); }",
+                                           Storage.Saving)
+                           : MemoryLogC.body("bytes", Words));
 }
 
 Code MemoryLog::blockFunction(StringRef What) {
@@ -295,9 +295,10 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
 }
 
 Code MemoryLog::prologue(bool StartsOthers) const {
-  return Storage.WholeProgram ? programLog(Context, Capacity,
-                                        Unit.Opts.FullLogIsError, StartsOthers)
-                           : Code();
+  return Storage.WholeProgram
+             ? programLog(Context, Capacity, Unit.Opts.FullLogIsError,
+                          StartsOthers)
+             : Code();
 }
 
 Codes MemoryLog::epilogue(Equality &Compare) const {

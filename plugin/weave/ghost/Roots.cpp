@@ -125,7 +125,8 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
     const Body &Found = *Bodies[I];
     HasStatics[I] = Found.HasStatics;
     if (!Found.Threads.empty() && !std::exchange(Sets.HasThreads, true) &&
-        Sets.neverReportsLeaks() && !Unit.Opts.IsQuiet && Unit.Opts.Report.empty())
+        Sets.neverReportsLeaks() && !Unit.Opts.IsQuiet &&
+        Unit.Opts.Report.empty())
       Unit.Context.getDiagnostics().Report(
           Found.Threads[0]->getLocation(),
           Unit.Context.getDiagnostics().getCustomDiagID(
@@ -184,7 +185,8 @@ void Roots::refuse(const VarDecl &V, StringRef Why) {
 /// it, as Text, after each label that such a jump targets. Returns false if
 /// that is impossible.
 bool Roots::registerAtLabels(const VarDecl &V, const DeclStmt &S,
-                         const Stmt *Parent, const Body &Of, const Code &Text) {
+                             const Stmt *Parent, const Body &Of,
+                             const Code &Text) {
   const TokenBuffer &Tokens = Unit.Tokens;
   const TokenIndex Begin = Tokens.indexOf(S.getBeginLoc()),
                    End = Tokens.indexOf(Parent->getEndLoc());
@@ -221,8 +223,8 @@ bool Roots::registerAtLabels(const VarDecl &V, const DeclStmt &S,
   return true;
 }
 
-void Roots::registerAfter(const DeclStmt &S, const Stmt *Parent, bool WithLocals,
-                       const Body &Of) {
+void Roots::registerAfter(const DeclStmt &S, const Stmt *Parent,
+                          bool WithLocals, const Body &Of) {
   Codes Notes;
   std::vector<const VarDecl *> Variables;
   for (const Decl *D : S.decls())
@@ -238,7 +240,7 @@ void Roots::registerAfter(const DeclStmt &S, const Stmt *Parent, bool WithLocals
          Sets.rootFunctions(V->isStaticLocal() ? "ROOT" : "PUSH"))
       Steps.push_back(registration(Word, *V));
     const Code Own = Sets.isSequentialized() ? c::braces(c::sequence(Steps))
-                                       : c::statement(c::sequence(Steps));
+                                             : c::statement(c::sequence(Steps));
     if (!unregister(*V, Unit))
       refuse(*V, "it is declared 'register'");
     else if (!registerAtLabels(*V, S, Parent, Of, Own))

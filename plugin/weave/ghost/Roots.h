@@ -40,18 +40,18 @@ private:
   struct Body;
   class Scan;
   bool registerAtLabels(const clang::VarDecl &V, const clang::DeclStmt &S,
-                    const clang::Stmt *Parent, const Body &Of,
-                    const Code &Text);
+                        const clang::Stmt *Parent, const Body &Of,
+                        const Code &Text);
   bool isRoot(const clang::VarDecl &V) const;
   void registerAfter(const clang::DeclStmt &S, const clang::Stmt *Parent,
-                  bool WithLocals, const Body &Of);
+                     bool WithLocals, const Body &Of);
   Code registration(const Code &Word, const clang::VarDecl &V) const;
   void report(clang::SourceLocation Loc, const llvm::Twine &Why);
   void refuse(const clang::VarDecl &V, llvm::StringRef Why);
 
   UnitWeave &Unit;
   Blocks &Sets;
-  llvm::BitVector ActiveAtExit;        ///< By function: it may be active at exit.
+  llvm::BitVector ActiveAtExit; ///< By function: it may be active at exit.
   std::vector<bool> HasStatics; ///< By function.
   std::vector<std::unique_ptr<Body>>
       Bodies; ///< By function, until prepare() consumes it.

@@ -40,7 +40,8 @@ constexpr c::Fixed ScheduleC{
 };
 
 /// Returns the first iteration in which the state of \p P is worth copying.
-static uint64_t getFirstSaveIteration(const Place &P, const ASTContext &Context) {
+static uint64_t getFirstSaveIteration(const Place &P,
+                                      const ASTContext &Context) {
   // Copying this many bytes costs about as much as one iteration.
   constexpr uint64_t BytesPerIteration = 64;
   uint64_t Bytes = 0;
@@ -73,16 +74,18 @@ void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
                                 ScheduleC.body(Part, Words));
   };
   if (P.UsesLog && !Storage.WholeProgram) {
-    Unit.Shared.line(Storage.declarePersistent("unsigned long __transver_saves = 0"));
+    Unit.Shared.line(
+        Storage.declarePersistent("unsigned long __transver_saves = 0"));
     for (const char *Name : {"turns", "owner", "patience"})
-      Unit.Shared.line(
-          Storage.declarePersistent(c::quote("$0 __transver_$1 = 0", Word, Name)));
+      Unit.Shared.line(Storage.declarePersistent(
+          c::quote("$0 __transver_$1 = 0", Word, Name)));
     Unit.Shared.line(Storage.declarePersistent("int __transver_taken = 0"));
   }
   const Code First = getFirstSaveIteration(P, Unit.Context),
              Turn = Unit.Fresh.fresh("turn_" + Number);
   if (!P.IsLoop) {
-    Unit.Shared.line(Storage.declarePersistent(c::quote("$0 $1[5]", Word, Turn)));
+    Unit.Shared.line(
+        Storage.declarePersistent(c::quote("$0 $1[5]", Word, Turn)));
     Inst.Due =
         c::call(Helper("due_deeper", "$0 *turn, $0 frame, $0 first",
                        P.UsesLog ? "recursion_with_log" : "recursion"),
@@ -117,7 +120,8 @@ void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
       (P.IsLoop ? 0 : 1) + (P.ReadsShared && !Unit.Opts.Unfair ? 2 : 0);
   Inst.Differs.push_back(
       c::quote("__transver_log_differs($0[3], $1)", Turn, Flags));
-  Inst.Save.push_back(c::call("__transver_log_save", {Turn, int(P.CallsOtherUnits)}));
+  Inst.Save.push_back(
+      c::call("__transver_log_save", {Turn, int(P.CallsOtherUnits)}));
 }
 
 } // namespace transver

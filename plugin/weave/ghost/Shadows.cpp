@@ -53,8 +53,8 @@ static ShadowStorage chooseStorage(const ShadowPlan &Plan, UnitWeave &Unit) {
                                   return P.Refusal.empty();
                                 }) > 1)) {
     Storage.Saving = Unit.Fresh.fresh("saving");
-    Storage.SavingLine = Storage.declarePersistent(
-        c::quote("$0 $1 = 0", IsNative ? "unsigned long" : "int", Storage.Saving));
+    Storage.SavingLine = Storage.declarePersistent(c::quote(
+        "$0 $1 = 0", IsNative ? "unsigned long" : "int", Storage.Saving));
   }
   return Storage;
 }
@@ -152,9 +152,10 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
     std::string Text =
         "the state of this " + R.Kind + " is " +
         (State.empty() ? "empty" : State) + "; an alarm is real" +
-        (R.AlarmCaveat.empty() ? "" : " if " + R.AlarmCaveat) + "; silence is " +
+        (R.AlarmCaveat.empty() ? "" : " if " + R.AlarmCaveat) +
+        "; silence is " +
         (R.Caveats.empty() ? "a proof"
-                          : "no proof: " + llvm::join(R.Caveats, "; "));
+                           : "no proof: " + llvm::join(R.Caveats, "; "));
     DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
     Diags.Report(
         Loc, Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))
@@ -167,7 +168,7 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
 /// function. CBMC 6.6 havocs a block's variables when a `goto` leaves and
 /// reenters the block, which would make a state appear to be saved.
 static bool shouldDeclareAtEntry(const Instance &Inst, const CFA &C,
-                            const UnitWeave &Unit) {
+                                 const UnitWeave &Unit) {
   return Unit.Opts.Prof != Profile::Native &&
          llvm::any_of(C.Locations,
                       [](const Location &L) { return L.Label != nullptr; }) &&
@@ -187,8 +188,8 @@ Instance *Shadows::make(const Place &P, unsigned Automaton, const CFA &C) {
     const std::string Name = Unit.Fresh.fresh(Stem + "_" + Number);
     const Code Definition = defineLocal(L, Name);
     if (!P.IsLoop && !isAuto(L)) {
-      Unit.Shared.line(
-          (A.Shadows.empty() ? ShadowStorage() : Storage).declarePersistent(Definition));
+      Unit.Shared.line((A.Shadows.empty() ? ShadowStorage() : Storage)
+                           .declarePersistent(Definition));
     } else {
       Inst.Declarations.push_back(Definition);
       Inst.OfFunction.push_back(L);

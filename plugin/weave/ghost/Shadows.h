@@ -49,12 +49,16 @@ public:
   /// end of their lifetime, or empty code if none can be in the log.
   Code forget(llvm::ArrayRef<const clang::VarDecl *> Variables);
   /// Returns a unit-wide soundness caveat, or an empty string.
-  std::string getSoundnessCaveat() const { return Plan.findOtherNontermination(); }
+  std::string getSoundnessCaveat() const {
+    return Plan.findOtherNontermination();
+  }
   /// Expands NONDET() for an instance. It is false once any state has been
   /// saved.
   Code choice() const;
   /// Return the definitions, if any, for the top and the end of the output.
-  Code prologue() const { return Log.prologue(Plan.takesAddressOfThreadStarter()); }
+  Code prologue() const {
+    return Log.prologue(Plan.takesAddressOfThreadStarter());
+  }
   Codes epilogue();
 
 private:

@@ -295,7 +295,8 @@ bool Watched::isNeedless(Site &S) const {
   const FunctionDecl *Callee = Call->getDirectCallee();
   if (Callee && isUserSpecified(Callee->getName()) &&
       anyAction(S, [](const Action &Act) {
-        return adds(Act) || usesBuildingBlock(Act, "REMOVE") || usesBuildingBlock(Act, "HAS");
+        return adds(Act) || usesBuildingBlock(Act, "REMOVE") ||
+               usesBuildingBlock(Act, "HAS");
       }))
     return true;
   auto Keeps = [](const Action &Act) { return usesBuildingBlock(Act, "KEEP"); };
@@ -356,7 +357,8 @@ bool unregister(const VarDecl &V, UnitWeave &Unit) {
   return true;
 }
 
-void Watched::registerAtEntry(const FunctionDecl &F, const Body &B, bool MayEnd) {
+void Watched::registerAtEntry(const FunctionDecl &F, const Body &B,
+                              bool MayEnd) {
   Codes Text;
   if (UsesLost && F.isMain() && B.TakesGuards)
     Text.push_back(c::statements(
@@ -384,7 +386,8 @@ void Watched::registerAtEntry(const FunctionDecl &F, const Body &B, bool MayEnd)
   Unit.Edits.insertLineAfter(At, c::quote("$0 ", c::list(Text, " ")));
 }
 
-void Watched::registerDeclarations(const Body &B, bool MayEnd, bool HasStatics) {
+void Watched::registerDeclarations(const Body &B, bool MayEnd,
+                                   bool HasStatics) {
   for (const Body::Declared &D : B.Declarations) {
     const auto *For = dyn_cast<ForStmt>(D.Parent);
     const TokenRange R = Unit.RangeOf.ofStatement(D.S);
@@ -419,7 +422,8 @@ void Watched::registerDeclarations(const Body &B, bool MayEnd, bool HasStatics) 
 void Watched::addSites(const Body &B, const CFA &C, std::vector<Site> &Sites) {
   std::vector<Site> Own;
   for (const Site &Adds : Sites) {
-    if (!anyAction(Adds, adds) || !usesBuildingBlock(*Unit.Automata[Adds.Automaton], "LOST"))
+    if (!anyAction(Adds, adds) ||
+        !usesBuildingBlock(*Unit.Automata[Adds.Automaton], "LOST"))
       continue;
     const PresumedLoc At = Unit.Context.getSourceManager().getPresumedLoc(
         locationOf(Adds, *C.Function));
@@ -474,7 +478,7 @@ void Watched::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   const bool Stays = UsesLost && MayEnd.test(I);
   registerAtEntry(F, Bodies[I], Stays);
   registerDeclarations(Bodies[I], Stays,
-                     !F.isInlined() || !F.isExternallyVisible());
+                       !F.isInlined() || !F.isExternallyVisible());
   addSites(Bodies[I], C, Sites);
 }
 

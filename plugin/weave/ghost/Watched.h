@@ -58,7 +58,8 @@ public:
 
 private:
   struct Body;
-  void registerAtEntry(const clang::FunctionDecl &F, const Body &B, bool MayEnd);
+  void registerAtEntry(const clang::FunctionDecl &F, const Body &B,
+                       bool MayEnd);
   void registerDeclarations(const Body &B, bool MayEnd, bool HasStatics);
   void addSites(const Body &B, const CFA &C, std::vector<Site> &Sites);
   Code address(const clang::VarDecl &V) const;

@@ -66,11 +66,12 @@ TEST_F(CallGraphTest, SearchesInBothDirections) {
 }
 
 TEST_F(CallGraphTest, PointersReachTakenFunctionsOfTheirArity) {
-  parse("void one(int x) {} void two(int x, int y) {} void hidden(int x) {}"
-        "void any(int x, ...) {} void *table[] = {one, two, any};"
-        "void call(void (*p)(int)) { p(1); }"
-        "void many(void (*p)()) { p(1, 2, 3, 4, 5, 6); }"
-        "void cast(void) { ((void (*)(int, int))one)(1, 2); } int main(void) {}");
+  parse(
+      "void one(int x) {} void two(int x, int y) {} void hidden(int x) {}"
+      "void any(int x, ...) {} void *table[] = {one, two, any};"
+      "void call(void (*p)(int)) { p(1); }"
+      "void many(void (*p)()) { p(1, 2, 3, 4, 5, 6); }"
+      "void cast(void) { ((void (*)(int, int))one)(1, 2); } int main(void) {}");
   EXPECT_EQ(reachedBy("call"), "one any");
   EXPECT_EQ(reachedBy("many"), "any");
   EXPECT_EQ(reachedBy("cast"), "one");
