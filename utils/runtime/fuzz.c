@@ -463,11 +463,11 @@ static int run_one(const char *directory) {
 static void work(int from, int to, const char *directory) {
   const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
   const int last = null > from && null > to ? null : from > to ? from : to;
-  char request_count = 0, *whole = *directory ? realpath(directory, 0) : 0;
+  char request = 0, *whole = *directory ? realpath(directory, 0) : 0;
   if (!save_snapshot())
     _exit(RETRY_STATUS);
   is_persistent = 1;
-  while (read(from, &request_count, 1) == 1) {
+  while (read(from, &request, 1) == 1) {
     shared->is_running = 1;
 #ifdef TRANSVER_WORDS
     unpack(&now, shared->data, shared->size);
@@ -507,7 +507,7 @@ static void work(int from, int to, const char *directory) {
 }
 
 static void serve(int from, int to) {
-  char directory[] = "run-XXXXXX", request_count;
+  char directory[] = "run-XXXXXX", request;
   unsigned failures = 0; /* failures of persistent mode */
 #ifdef TRANSVER_WORDS
   if (!mkdtemp(directory)) /* each execution starts in an empty directory */
@@ -533,7 +533,7 @@ static void serve(int from, int to) {
         _exit(0);
       failures += worker < 0 ? 5 : !shared->is_running;
     }
-    if (!shared->is_running && read(from, &request_count, 1) != 1)
+    if (!shared->is_running && read(from, &request, 1) != 1)
       _exit(0);
 #ifdef TRANSVER_WORDS
     empty(directory);

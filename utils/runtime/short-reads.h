@@ -49,11 +49,11 @@ static void add_short_read_coverage(const struct short_reads *had, const unsigne
 /* Returns COUNT, the result of the scanf() call at PLACE, and records it if it is less than FORMAT
  * requests. */
 static int scanned(const void *place, const char *format, int count) {
-  int request_count = 0;
+  int conversions = 0;
   for (; *format; format++)
     if (*format == '%' && format[1])
-      request_count += !strchr("%*n", *++format);
-  if (count < request_count)
+      conversions += !strchr("%*n", *++format);
+  if (count < conversions)
     note_short_read(place, count);
   return count;
 }
