@@ -65,10 +65,10 @@ struct CandidateTranslator {
       Problem = "it calls a function";
     } else if (E.Text == "++" || E.Text == "--" ||
                (E.K == Kind::Binary && isAssignmentOperator(E.Text))) {
-      Problem = "it changes a variable";
+      Problem = "it modifies a variable";
     } else if (E.K == Kind::Capture || E.K == Kind::Any ||
                E.K == Kind::String) {
-      Problem = "it is no number";
+      Problem = "it is not a numeric expression";
     } else if (E.K == Kind::Name && !named(E)) {
       Problem = "there is no '" + E.Text + "' at " + P.where();
     } else if (const auto *V = dyn_cast_or_null<VarDecl>(named(E));
@@ -76,7 +76,7 @@ struct CandidateTranslator {
                (Known.isUntracked(V) || V->getType().isVolatileQualified() ||
                 (!V->getType()->isArithmeticType() &&
                  Known.reachesUntracked(V)))) {
-      Problem = "'" + E.Text + "' is not followed through the loops";
+      Problem = "'" + E.Text + "' is not tracked by the loop abstraction";
     } else {
       for (const auto &Operand : E.Operands)
         validate(*Operand);
@@ -106,7 +106,7 @@ struct CandidateTranslator {
                Result = c::quote("($0$1)", Back, Copy), Saves = Saved + "s";
     if (!IsTyped)
       Fits.push_back(c::quote("$0(long long)($1) == ($1)", Back, Value));
-    const std::string NeverGrows = Value + " never grows";
+    const std::string NeverGrows = Value + " never increases";
     if (llvm::any_of(P.Terms,
                      [&](const Term &T) { return T.Words == NeverGrows; }))
       return Result;
@@ -130,7 +130,7 @@ struct CandidateTranslator {
     P.Recurs = c::quote("$0 && $1 == $2", P.Recurs, Copy, Now).str();
     addCondition(c::quote("!$0 || $1 <= $2", Saved, Now, Copy), NeverGrows);
     addCondition(c::quote("!$0 || $1 >= $2", Saved, Now, Copy),
-                 Value + " never falls");
+                 Value + " never decreases");
     return Result;
   }
 
@@ -140,7 +140,7 @@ struct CandidateTranslator {
       return;
     const std::string Value = spell(E);
     if (IsRanking && UsesEarlierState)
-      Problem = "what falls is a value of one round";
+      Problem = "a ranking function cannot refer to an earlier iteration";
     Fits.push_back(
         c::quote(UsesEarlierState ? "(!$0 || ($1))" : "!!($1)", Saved, Value));
     addCondition(c::list(Fits, " && "), Words);
@@ -184,10 +184,10 @@ llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
   const std::unique_ptr<CExpr> E =
       CParser(L, Sink, CParser::Mode::Operation).parseWholeExpression();
   if (!E || !Messages.empty())
-    return makeError(Messages.empty() ? "it is no expression"
+    return makeError(Messages.empty() ? "expected an expression"
                                       : Messages[0].Message);
 
-  std::string Problem = "no loop and no recursive function begins there";
+  std::string Problem = "no loop or recursive function starts at that location";
   bool IsUsed = false;
   for (size_t I = 0; I < Places.size(); ++I) {
     if (!Regions[I] || StringRef(Places[I].File).contains("<models>/") ||

@@ -29,7 +29,7 @@ void ExprEditor::problem(const std::string &What, SourceLocation At) {
 void ExprEditor::replace(const Expr *E, const Code &New) {
   TokenRange R = RangeOf.of(E);
   if (R.empty())
-    return problem("an expression without tokens of its own", E->getExprLoc());
+    return problem("an expression without source tokens", E->getExprLoc());
   Edits.replace(R, New);
 }
 
@@ -123,7 +123,7 @@ Code HavocRewriter::effectsOf(const Expr *E) {
     } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       Out.push_back(effect(U->getSubExpr()));
     } else if (E->HasSideEffects(Context) || hasCall(E)) {
-      Text.problem("an object whose making has effects", E->getExprLoc());
+      Text.problem("an lvalue whose creation has side effects", E->getExprLoc());
     }
     return c::list(Out);
   }
@@ -320,7 +320,7 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
     return Text.problem("a call of '" + Name.str() + "'", Call->getExprLoc());
   if (Emitter.ForTermination && has(F, Trait::Waits))
     return Text.problem("a call of '" + Name.str() +
-                            "', which may wait for ever",
+                            "', which may block forever",
                         Call->getExprLoc());
   if (What == External::Ends || isProgramEnd(Name)) {
     for (const Expr *Argument : Call->arguments())
@@ -351,7 +351,7 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
     return End("__transver_new()");
   }
   if (Emitter.TestsValidity && What == External::Resizes)
-    return Text.problem("a block that may move", Call->getExprLoc());
+    return Text.problem("a reallocation", Call->getExprLoc());
   if (Emitter.TestsValidity && What == External::Frees) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
@@ -405,7 +405,7 @@ void HavocRewriter::rewriteIndirectCall(const CallExpr *Call) {
   auto Targets = Unit.calls().targets(Call, Outside);
   const bool IsVoid = Call->getType()->isVoidType();
   if (!Unit.calls().takenExternals().empty())
-    return Text.problem("a call through a pointer that may leave the program",
+    return Text.problem("an indirect call that may target an external function",
                         Call->getExprLoc());
   Codes Arguments, Calls;
   for (const Expr *Argument : Call->arguments())
@@ -420,7 +420,7 @@ void HavocRewriter::rewriteIndirectCall(const CallExpr *Call) {
       if (isa<VarDecl>(D) &&
           cast<VarDecl>(D)->getDeclName() == F->getDeclName())
         return Text.problem(
-            "a variable hides a function that a pointer leads to",
+            "a variable shadows the target of an indirect call",
             D->getLocation());
     Calls.push_back(c::call(F->getName(), Arguments));
   }
@@ -491,7 +491,7 @@ void HavocRewriter::operation(const Expr *E) {
         E, c::quote("({ $0; __transver_v; })",
                     declare(E->getType(), "__transver_v", Context)));
   if (isa<AtomicExpr>(E) || isa<AddrLabelExpr>(E))
-    return Text.problem("an expression of a rare kind", E->getExprLoc());
+    return Text.problem("an atomic builtin or label address", E->getExprLoc());
   if (const auto *G = dyn_cast<GenericSelectionExpr>(E))
     return value(G->getResultExpr());
   if (const auto *S = dyn_cast<StmtExpr>(E))
@@ -538,7 +538,7 @@ void HavocRewriter::rewrite(const Stmt *S) {
   if (const auto *D = dyn_cast<DeclStmt>(S)) {
     for (const Decl *Each : D->decls()) {
       if (Each->hasAttr<CleanupAttr>())
-        return Text.problem("a function that is called at the end of a scope",
+        return Text.problem("a cleanup attribute",
                             Each->getLocation());
       const auto *V = dyn_cast<VarDecl>(Each);
       if (!V || !V->hasLocalStorage())

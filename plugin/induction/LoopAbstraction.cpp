@@ -192,7 +192,7 @@ void Writer::refuse(const std::string &Why, SourceLocation At) {
   DiagnosticsEngine &Diags = Context.getDiagnostics();
   Diags.Report(At, Diags.getCustomDiagID(
                        DiagnosticsEngine::Error,
-                       "transver: no round of a loop can stand for all: %0"))
+                       "transver: loop abstraction does not support this program: %0"))
       << Why;
 }
 
@@ -204,7 +204,7 @@ void Writer::writeLoop(unsigned I) {
                                               : cast<DoStmt>(S)->getCond();
   const TokenRange Whole = RangeOf.ofStatement(S);
   if (Whole.empty())
-    return refuse("it has no tokens of its own", S->getBeginLoc());
+    return refuse("it has no source tokens", S->getBeginLoc());
   const Code Head = hole(I, Hole::Head), Begin = hole(I, Hole::Begin);
   if (Condition) {
     const TokenRange Test = RangeOf.of(Condition);
@@ -233,7 +233,7 @@ void Writer::writeLabel(unsigned I) {
   const Stmt *Sub = cast<LabelStmt>(RegionOf[I]->Head)->getSubStmt();
   const TokenRange Whole = RangeOf.ofStatement(Sub);
   if (Whole.empty() || isa<DeclStmt>(Sub))
-    return refuse("a label has no statement of its own", Sub->getBeginLoc());
+    return refuse("a label is not followed by a statement", Sub->getBeginLoc());
   Edits.replace(Whole, c::statements("{ $0, $1; $2 }", hole(I, Hole::Head),
                                      hole(I, Hole::Begin), c::tokens(Whole)));
   const Region *Outer = RegionOf[I]->Outer;
@@ -241,7 +241,7 @@ void Writer::writeLabel(unsigned I) {
     return;
   const auto *Body = dyn_cast<CompoundStmt>(loopBody(Outer->Head));
   if (!Body)
-    return refuse("a loop of `goto` within a loop without braces",
+    return refuse("a `goto` loop inside a loop body without braces",
                   Sub->getBeginLoc());
   Edits.insertAfter(Tokens.indexOf(Body->getLBracLoc()),
                     c::statements(" $0;", hole(I, Hole::Reset)));
@@ -262,7 +262,7 @@ void Writer::writeReturns(const Stmt *S, QualType Type, const Code &Before,
     return;
   const TokenRange Whole = RangeOf.ofStatement(R);
   if (Whole.empty())
-    return refuse("a return has no tokens of its own", R->getBeginLoc());
+    return refuse("a return statement has no source tokens", R->getBeginLoc());
   const bool HasValue = !Type->isVoidType();
   const Expr *Value = R->getRetValue();
   const Code Evaluation =
@@ -280,7 +280,7 @@ void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
   const TokenRange Body = RangeOf.of(F.getBody());
   const TokenIndex Begin = Tokens.indexOf(F.getBeginLoc());
   if (Body.empty() || Begin >= Body.Begin)
-    return refuse("a function has no tokens of its own", F.getLocation());
+    return refuse("a function has no source tokens", F.getLocation());
   const QualType Type = F.getReturnType();
   Codes Entry, Leaves;
   Code Returns, AtEnd;
@@ -441,10 +441,9 @@ void Writer::configureEmitter(LoopModSet &Known) {
 
 void Writer::run() {
   if (!Unit.HasMain)
-    return refuse("the program has no main here", {});
+    return refuse("the program does not define main", {});
   if (Unit.calls().hasUnknownCallOrder() || Unit.HasExitHandlers)
-    return refuse("functions run that nobody calls (threads, handlers, what "
-                  "runs before or after main)",
+    return refuse("functions may run without being called (threads, handlers, constructors or destructors)",
                   {});
   PointsTo Pointers(Unit);
   if (!Pointers.Problem.empty())
@@ -454,7 +453,7 @@ void Writer::run() {
     if (const std::vector<EvalOrderHazard> Late =
             findEvalOrderHazards(Unit, &Pointers);
         !Late.empty())
-      return refuse("an operand changes what is read before it",
+      return refuse("an operand modifies an object that an earlier operand reads",
                     Late[0].E->getExprLoc());
   const bool IsExact = Opts.LoopAbstraction == LoopAbstractionKind::Exact;
   std::vector<SourceLocation> Short;
@@ -473,7 +472,7 @@ void Writer::run() {
     if (Known.isReached(I))
       Odd.TraverseDecl(const_cast<FunctionDecl *>(Unit.Functions[I].Decl));
   if (Odd.Length)
-    return refuse("a length within a type has effects, or is not followed",
+    return refuse("an array size in a type has side effects or reads an untracked object",
                   Odd.Length->getExprLoc());
   Emitter.PointersAreNumbers = Odd.PointersAreNumbers;
   configureEmitter(Known);
@@ -494,7 +493,7 @@ void Writer::run() {
     return refuse(Text.Problem, Text.ProblemAt);
   K.Trusted = Rewriter.Trusted;
   if (Emitter.ForRecurrentSet && namesAny(Context, Trait::EndsLater))
-    return refuse("the program may be ended from outside", {});
+    return refuse("the program may be terminated asynchronously", {});
   // Confirming a recurrent set by execution identifies the loop by its line,
   // which requires a single entry.
   if (Emitter.ForRecurrentSet && !Known.UnabstractedLoops.empty())
@@ -514,7 +513,7 @@ void Writer::run() {
     // Memory freed in an earlier iteration would still appear valid.
     if (const CallExpr *Call =
             Emitter.TestsValidity ? Known.releaseIn(R) : nullptr)
-      return refuse("a round releases memory", Call->getExprLoc());
+      return refuse("a loop iteration frees memory", Call->getExprLoc());
     PlacesIn[R.Function].push_back(K.Places.size());
     addPlaces(R, Collected);
   }
@@ -545,10 +544,10 @@ Filling getDefaultFilling(const Sketch &K) {
 std::string reportClaims(const Sketch &K, const Filling &With,
                          StringRef InputName) {
   reported::Report R{reported::ThisVersion, InputName.str()};
-  R.Induction = {"a candidate: no run may come to that state",
+  R.Induction = {"a candidate: the state may be unreachable",
                  K.ChecksReachability
-                     ? "a proof, as far as it is one of each automaton"
-                     : "a proof: every run ends",
+                     ? "a proof, subject to the soundness of each automaton"
+                     : "a proof: every execution terminates",
                  K.Trusted};
   for (size_t I = 0; I < K.Places.size(); ++I) {
     const CutPoint &P = K.Places[I];

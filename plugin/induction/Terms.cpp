@@ -197,13 +197,13 @@ void Terms::Finder::addPointer(const Code &Pointer) {
     addOfPointer(Role::Measure, Age, "the age of " + Name, 64, Address);
     addOfPointer(Role::Measure,
                  c::quote("__transver_clock + 0xffffffff - $0", Age),
-                 "what is younger than " + Name, 64, Address);
+                 "the number of allocations after " + Name, 64, Address);
   }
   // A pointer stays within its finite object, which yields a ranking function.
   if (Emitter.ForTermination)
     addOfPointer(Role::Measure,
                  c::quote("$0 - $1", Emitter.maxAdvancedOffset(), Offset),
-                 "what is left behind " + Name);
+                 "the remaining capacity after " + Name);
   addOfPointer(Role::Offset, Offset, "the offset of " + Name);
   if (!Emitter.ForSafety)
     return;
@@ -391,7 +391,7 @@ void Terms::Finder::addElement(const ArraySubscriptExpr &E) {
     addOfPointer(
         Role::Measure,
         c::quote("$0 - (long long)$1", Emitter.maxAdvancedOffset(), At),
-        "what is left behind " + At.str(), 63, Nothing);
+        "the remaining capacity after " + At.str(), 63, Nothing);
   if (Emitter.TestsValidity && !Array.empty() &&
       Base->getType()->isPointerType())
     addOfPointer(Role::Condition,
@@ -451,7 +451,7 @@ void Terms::addAtHead(const Region &R, CutPoint &P) const {
   const Expr *Guard = IsLoop ? conditionOf(Own) : nullptr;
   P.Guard = Guard ? asSource(Find.Speller.spell(Guard)) : "1";
   if (Emitter.HasFiniteInput)
-    Find.addOfPointer(Role::Measure, InputsLeft, "what is left to be read", 56,
+    Find.addOfPointer(Role::Measure, InputsLeft, "the remaining input", 56,
                       Finder::Nothing);
   Find.addCompared(Guard, /*IsOwn=*/true);
   for (const VarDecl *V : R.Variables)

@@ -41,7 +41,7 @@ public:
     case CK_BitCast:
       return true;
     default:
-      return refuse(E, "it is made of a value that is no scalar");
+      return refuse(E, "it is converted from a non-scalar value");
     }
   }
 
@@ -55,7 +55,7 @@ public:
   bool VisitUnaryOperator(UnaryOperator *E) override {
     if (E->isIncrementDecrementOp() &&
         E->getSubExpr()->getType()->isBooleanType())
-      return refuse(E, "'++' and '--' mean something else for it");
+      return refuse(E, "'++' and '--' have different semantics for it");
     return true;
   }
 
@@ -75,7 +75,7 @@ public:
                Right = Unit.rangeOf(*E->getRHS());
     if (!isa<DeclRefExpr>(L) || L->getType().isVolatileQualified() ||
         All.empty() || Left.empty() || Right.empty())
-      return refuse(E, "its object would be named twice");
+      return refuse(E, "the left operand would be evaluated twice");
     const StringRef Operator = BinaryOperator::getOpcodeStr(
         BinaryOperator::getOpForCompoundAssignment(E->getOpcode()));
     Edits.push_back(
@@ -100,7 +100,7 @@ public:
     for (const auto Association : E->associations())
       if (!Association.getType().isNull() &&
           Association.getType()->isBooleanType())
-        return refuse(E, "a selection by type names it");
+        return refuse(E, "it is used in a _Generic association");
     return true;
   }
 
@@ -116,7 +116,7 @@ private:
   bool wrap(const Expr *E) {
     TokenRange Range = Unit.rangeOf(*E);
     if (Range.empty())
-      return refuse(E, "a conversion to it has no tokens of its own");
+      return refuse(E, "a conversion to it has no source tokens");
     Edits.push_back({Range, c::quote("(($0) != 0)", c::tokens(Range))});
     return true;
   }

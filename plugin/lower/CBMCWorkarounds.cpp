@@ -57,7 +57,7 @@ public:
     // The syntactic and the semantic form of a list share their designators.
     if (llvm::any_of(E->designators(), isRange) &&
         Seen.insert(E->getBeginLoc()).second && !expandRangeDesignator(*E))
-      Refused = "a range in an initialiser";
+      Refused = "a range designator";
     return true;
   }
 
@@ -77,7 +77,7 @@ public:
     }
     if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(E);
         Literal && readsObjects(Literal) && !copyToTemporary(*Literal))
-      Refused = "a structure that is written out";
+      Refused = "a struct compound literal";
     return true;
   }
 
@@ -85,9 +85,9 @@ public:
     const FunctionDecl *F = Call->getDirectCallee(), *Body = nullptr;
     if (F && F->getBuiltinID() == Builtin::BI__builtin_expect &&
         Call->getArg(1)->HasSideEffects(Context))
-      Refused = "an expectation that does something";
+      Refused = "a side effect in the second argument of __builtin_expect";
     if (F && has(*F, Trait::Cancels))
-      Refused = "the end of a thread that is cancelled";
+      Refused = "thread cancellation";
     // An external function never reads its variadic arguments.
     if (F && !F->hasBody(Body))
       return true;
@@ -128,7 +128,7 @@ public:
     if (const auto *List = dyn_cast<InitListExpr>(S)) {
       listCharacters(*List);
       if (isNonDefaultMutex(*List))
-        Refused = "a lock of a kind of its own";
+        Refused = "a mutex of a non-default kind";
     }
     if (!isa<StringLiteral, CharacterLiteral>(S))
       return true;
@@ -161,7 +161,7 @@ public:
               Context.getAsVariableArrayType(P->getOriginalType());
           F->doesThisDeclarationHaveABody() && Array && Array->getSizeExpr() &&
           Array->getSizeExpr()->HasSideEffects(Context))
-        Refused = "a parameter whose size does something";
+        Refused = "a side effect in a parameter's array size";
     return true;
   }
 
@@ -383,8 +383,7 @@ std::string applyCBMCWorkarounds(ASTContext &Context, const TokenBuffer &Tokens,
                          EditSet &Edits) {
   WorkaroundWriter S(Context, Tokens, Edits);
   S.TraverseDecl(Context.getTranslationUnitDecl());
-  return S.Refused ? c::statements("_Static_assert(0, \"$0 would be read "
-                                   "otherwise than it is meant\");",
+  return S.Refused ? c::statements("_Static_assert(0, \"$0 would be misinterpreted by this verifier\");",
                                    S.Refused)
                          .str()
                    : std::string();

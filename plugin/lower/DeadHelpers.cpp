@@ -28,8 +28,7 @@ void dropHelpers(LoweredUnit &Unit) {
     if (F->hasAttrs() || F->isReferenced()) {
       if (F->doesThisDeclarationHaveABody())
         Unit.keep(F->getLocation(), ("function '" + F->getName() + "'").str(),
-                  "it is called where its body cannot stand, or is used by "
-                  "its address");
+                  "a call cannot be inlined, or its address is taken");
       continue;
     }
     TokenRange Range = Unit.rangeOf(*F);

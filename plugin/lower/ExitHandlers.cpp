@@ -124,7 +124,7 @@ public:
       if (Found.EndsThread && !(Unit.Avoids & AvoidThreads)) {
         Unit.keep(Found.EndsThread->getLocation(),
                   "the last thread may end here",
-                  "what is done at the end of the program is not done then");
+                  "exit handlers are not run in that case");
         Unit.Left.back().Kind = Unlowered::Unsound;
       }
     }

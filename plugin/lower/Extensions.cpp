@@ -157,7 +157,7 @@ void dropExtensions(LoweredUnit &Unit) {
       else if (Names != "noreturn" && Names != "__noreturn__" &&
                !SM.isInSystemHeader(Tok.getLocation()))
         Unit.keep(Tok.getLocation(), "attribute '" + Names + "'",
-                  "it means something");
+                  "it may affect behavior");
       I = End - 1;
     } else if (const char *Standard =
                    standardSpelling(Tok, Tokens.spelling(I))) {

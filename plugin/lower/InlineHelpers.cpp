@@ -79,21 +79,21 @@ bool canInline(LoweredUnit &Unit, const FunctionDecl &Helper,
   Found.TraverseDecl(const_cast<FunctionDecl *>(&Helper));
   const char *Reason = nullptr;
   if (Body.empty() || Body.size() > MaxTokens)
-    Reason = "it is long";
+    Reason = "it is too large to inline";
   else if (!Found.IsSimple || Helper.isVariadic())
-    Reason = "it has a label or a variable of its own that stays";
+    Reason = "it is variadic or has a label, a static variable, assembly or a statement expression";
   for (const NamedDecl *D : Found.Globals) {
     if (D->getCanonicalDecl() == Helper.getCanonicalDecl())
       Reason = "it calls itself";
     else if (!IsDeclaredBefore(*D))
-      Reason = "it uses what is declared behind the call";
+      Reason = "it uses a declaration that follows the call";
     else if (D->getIdentifier() && Names.count(D->getName()))
-      Reason = "a name in it means something else where it is called";
+      Reason = "a name that it uses is shadowed in the caller";
   }
   if (!Helper.getReturnType()->isVoidType() &&
       (!Helper.getReturnType()->isScalarType() ||
        !isNameable(Helper.getReturnType())))
-    Reason = "the type of its value cannot be written";
+    Reason = "its return type is not a scalar type that can be spelled";
   if (Reason)
     Unit.keep(
         F.getLocation(),

@@ -105,8 +105,7 @@ private:
                                  Layout.getFieldOffset(F->getFieldIndex()) /
                                      Context.getCharWidth()));
     Unit.Epilogue.push_back(
-        c::statements("_Static_assert($0, \"the members of '$1' lie elsewhere "
-                      "for the compiler\");",
+        c::statements("_Static_assert($0, \"the layout of '$1' differs from the compiler's\");",
                       c::list(Facts, " && "), Name));
   }
 

@@ -188,7 +188,7 @@ void replaceInnerLiterals(LoweredUnit &Unit) {
                      : variableFor(Unit, *L.E, In.Begin);
     if (V.Use.empty()) {
       Unit.keep(L.E->getBeginLoc(), "this compound literal",
-                "it is taken to live until its function returns");
+                "its lifetime is extended to the end of the function");
       Unit.Left.back().Kind = Unlowered::Unsound;
       continue;
     }

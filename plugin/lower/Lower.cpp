@@ -30,7 +30,7 @@ void LoweredUnit::keep(SourceLocation Loc, StringRef What, StringRef Why) {
 
 std::string Unlowered::text() const {
   return File + ":" + std::to_string(Line) + ":" + std::to_string(Column) +
-         ": " + What + (Kind == Stays ? " stays as it is: " : ": ") + Why;
+         ": " + What + (Kind == Stays ? " was not lowered: " : ": ") + Why;
 }
 
 bool isStatementOf(const Expr *E, const Stmt *Parent) {

@@ -45,7 +45,7 @@ bool PartFinder::needsSplit(const Expr *E) {
 bool PartFinder::variable(QualType Type, Code &Name) {
   Type = Type.getUnqualifiedType();
   if (!Type->isScalarType() || !isNameable(Type))
-    return fail("a value would have to be kept whose type cannot be written");
+    return fail("it requires a temporary of an unsupported type");
   Name = Unit.Fresh.fresh("part");
   Declarations.push_back(declare(Type, Name.text(), Unit.Context));
   return true;
@@ -100,7 +100,7 @@ bool PartFinder::splitInOrder(ArrayRef<const Expr *> InOrder, Codes &Before,
       continue;
     Code Name;
     if (InOrder[I]->isGLValue())
-      return fail("the place of an object would have to be kept");
+      return fail("it requires saving the address of an lvalue");
     if (!variable(InOrder[I]->getType(), Name))
       return false;
     Before.push_back(c::assign(Name, Values[I]));
@@ -129,7 +129,7 @@ bool PartFinder::splitStatement(const Expr *E, Codes &Into) {
 bool PartFinder::split(const Expr *E, Parts &P, bool Used) {
   if (!needsSplit(E)) {
     P.Value = text(E);
-    return !P.Value.empty() || fail("it has no tokens of its own");
+    return !P.Value.empty() || fail("it has no source tokens");
   }
   if (const auto *Parens = dyn_cast<ParenExpr>(E)) {
     if (!split(Parens->getSubExpr(), P, Used))
@@ -171,7 +171,7 @@ bool PartFinder::split(const Expr *E, Parts &P, bool Used) {
   }
   if (const auto *List = dyn_cast<InitListExpr>(E))
     return splitList(List, P);
-  return fail("it stands in an expression of another kind");
+  return fail("it is inside an unsupported kind of expression");
 }
 
 /// Without designators, Clang evaluates an initializer list in source order.
@@ -182,7 +182,7 @@ bool PartFinder::splitList(const InitListExpr *List, Parts &P) {
   if (llvm::any_of(InOrder, [](const Expr *E) {
         return isa<DesignatedInitExpr>(E) || isa<ImplicitValueInitExpr>(E);
       }))
-    return fail("it stands in an initialiser with designators");
+    return fail("it is inside an initializer with designators");
   Codes Values(InOrder.size());
   if (!splitInOrder(InOrder, P.Before, Values))
     return false;
@@ -229,7 +229,7 @@ bool PartFinder::splitBinary(const BinaryOperator *B, Parts &P, bool Used) {
   Code Values[2];
   if (Assigns && !B->getType()->isScalarType() &&
       needsSplit(RightFirst ? B->getLHS() : B->getRHS()))
-    return fail("a structure would have to be kept");
+    return fail("it requires a temporary of struct type");
   const Expr *First = RightFirst ? B->getRHS() : B->getLHS();
   const Expr *Second = RightFirst ? B->getLHS() : B->getRHS();
   if (!splitInOrder({First, Second}, P.Before, Values))

@@ -168,8 +168,7 @@ private:
         Diags.Report(
             D->getLocation(),
             Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                  "transver: '%0' is no function here, and the "
-                                  "profile's function of that name is needed"))
+                                  "transver: '%0' is not declared as a function, but the profile needs a function of that name"))
             << Name;
       if (!F || (F->getLocation().isValid() && !F->isImplicit() &&
                  !F->getReturnType()->isVoidType()))
@@ -257,7 +256,7 @@ private:
     QualType Type = F.getReturnType();
     if (F.getNumParams() || !Type->isScalarType()) {
       Unit.keep(F.getLocation(), F.getName(),
-                "it is no function that gives one number or pointer");
+                "it has parameters or does not return a scalar");
       return;
     }
     StringRef Name = F.getName().drop_front(StringRef(NondetPrefix).size());

@@ -252,7 +252,7 @@ void Splitter::visit(const Stmt *S, bool InBlock) {
     else
       reportUnsplitInside(S, "its statement has an attribute");
   } else if (!isa<NullStmt>(S)) {
-    reportUnsplitInside(S, "it stands in a statement of another kind");
+    reportUnsplitInside(S, "it is inside an unsupported kind of statement");
   }
 }
 
@@ -349,7 +349,7 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
       }
   };
   if (!InBlock || !IsApart) {
-    Stays(InBlock ? "it stands in a declaration that cannot be taken apart"
+    Stays(InBlock ? "it is inside a declaration that cannot be split"
                   : "it is a declaration with a label");
     return;
   }
@@ -464,7 +464,7 @@ void Splitter::visitFor(const ForStmt *S) {
             place(V->getInit(), F.Before);
             continue;
           }
-          Finder.Why = "it stands behind another declaration";
+          Finder.Why = "it is in a 'for' clause with several declarators";
           reportUnsplit(V->getInit());
         }
   }

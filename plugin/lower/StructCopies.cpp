@@ -21,7 +21,7 @@ namespace transver {
 namespace {
 
 constexpr unsigned MaxCopied = 8, MaxMembers = 64;
-constexpr const char *ACopy = "a copy of a structure";
+constexpr const char *ACopy = "a struct copy";
 
 /// Returns the definition of the struct or union type \p T, or null.
 const RecordDecl *recordOf(QualType T) {
@@ -62,7 +62,7 @@ public:
     Code Target, Source;
     if (!isObject(B->getRHS()->IgnoreParens())) {
       Unit.keep(B->getRHS()->getExprLoc(), ACopy,
-                "what is copied is no object");
+                "the source is not an lvalue");
       return true;
     }
     for (const bool IsRight : {takesRightFirst(*B), !takesRightFirst(*B)})
@@ -87,7 +87,7 @@ public:
       TokenRange Range = Unit.rangeOf(*Init), Whole = Unit.rangeOf(*S);
       if (!S->isSingleDecl() || V->getType().isConstQualified() ||
           Range.empty() || !InBlock.count(S)) {
-        Unit.keep(Init->getExprLoc(), ACopy, "it is a part of a declaration");
+        Unit.keep(Init->getExprLoc(), ACopy, "it is part of a declaration");
         continue;
       }
       Codes Steps;

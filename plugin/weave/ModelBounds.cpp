@@ -64,13 +64,12 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
     if (Kind == BoundsKind::Pass)
       Unit.Report.addCaveat(I, Why);
     else if (Kind == BoundsKind::Error)
-      Unit.Report.addAlarmCaveat(I, "its run stays within the bounds: " + Why);
+      Unit.Report.addAlarmCaveat(I, "its execution stays within the model limits: " + Why);
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   if (Kind == BoundsKind::Pass && !Unit.Opts.IsQuiet)
     Diags.Report(Diags.getCustomDiagID(
         DiagnosticsEngine::Remark,
-        "transver: silence is no proof: %0 ('bounds=error' makes a violation "
-        "of a run that goes further)"))
+        "transver: violations may be missed: %0 (use 'bounds=error' to report executions that exceed the limit)"))
         << Why;
 }
 

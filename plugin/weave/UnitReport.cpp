@@ -26,8 +26,7 @@ static std::string findAddressBitsCaveat(UnitCFAs &CFAs) {
            : PresumedLoc();
   return At.isInvalid()
              ? ""
-             : std::string("the last bits of an address count, and no engine "
-                           "knows them: ") +
+             : std::string("the program depends on the low bits of an address, which no engine models: ") +
                    At.getFilename() + ":" + std::to_string(At.getLine());
 }
 
@@ -101,9 +100,9 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
       },
       [&] { return findUnobservedLifetimeEnd(Context); }, /*IsUnseen=*/true);
   AddCaveat([&](const Automaton &A) { return missesAtomics(A, Context); },
-            [] { return "what atomic builtins access is not looked at"; });
+            [] { return "accesses by atomic builtins are not checked"; });
   AddCaveat([&](const Automaton &A) { return missesComplex(A, Context); },
-            [] { return "operations on complex integers are not looked at"; },
+            [] { return "operations on complex integers are not checked"; },
             /*IsUnseen=*/true);
   AddCaveat([](const Automaton &) { return true; },
             [&] { return findAddressBitsCaveat(CFAs); });

@@ -243,9 +243,7 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
       Diags.Report(Observations[I].OwnAllocation->getExprLoc(),
                    Diags.getCustomDiagID(
                        DiagnosticsEngine::Error,
-                       "transver: automaton '%0' follows this block through "
-                       "the whole program, and this unit is one of several; "
-                       "'transver transform' makes one of them"))
+                       "transver: automaton '%0' tracks this allocation through the whole program, but this unit is compiled separately; use 'transver transform' to link the units first"))
           << A->Name;
       return false;
     }
@@ -255,9 +253,7 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
     if (Opts.IsPart && (KeepsBlocks || !A->ElementSets.empty())) {
       Diags.Report(Diags.getCustomDiagID(
           DiagnosticsEngine::Error,
-          "transver: automaton '%0' keeps %select{the blocks|a set}1 of the "
-          "whole program, and this unit is one of several; 'transver "
-          "transform' makes one of them"))
+          "transver: automaton '%0' tracks %select{the allocations|a set}1 of the whole program, but this unit is compiled separately; use 'transver transform' to link the units first"))
           << A->Name << !KeepsBlocks;
       return false;
     }
@@ -266,12 +262,12 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
     Unit.GhostsOf.back().IsSet = true;
     StringRef Why = checkStateSetSupport(*A);
     if (A->isPerLoopOrFunction())
-      Why = "it has an instance for each place";
+      Why = "it has an instance for each loop or function";
     if (Why.empty())
       continue;
     Diags.Report(Diags.getCustomDiagID(
         DiagnosticsEngine::Error,
-        "transver: automaton '%0' forks, and cannot be run: %1"))
+        "transver: automaton '%0' is nondeterministic and cannot be monitored at run time: %1"))
         << Unit.Names[I] << Why;
     Good = false;
   }
@@ -397,7 +393,7 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
     Diags.Report(C.Function->getLocation(),
                  Diags.getCustomDiagID(
                      DiagnosticsEngine::Error,
-                     "transver: this function has no tokens of its own"));
+                     "transver: cannot instrument a function that has no source tokens"));
     Unit.Failed = true;
     return;
   }
@@ -454,7 +450,7 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
     Ignores.forEachUnused(Unit.Names, [&](const Ignored &Rule) {
       Diags.Report(Diags.getCustomDiagID(
           DiagnosticsEngine::Warning,
-          "transver: %0:%1: nothing is left to be ignored here"))
+          "transver: %0:%1: this suppression matches no check"))
           << Rule.File << Rule.Line;
     });
 }

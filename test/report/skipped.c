@@ -14,10 +14,10 @@ int g(void);
 int f(int a) {
   // Its one value is evaluated once, for four elements.
   int x[4] = {[0 ... 3] = g() + a};
-  // ERROR: skipped.c:[[@LINE-1]]:31: error: transver: 'no-overflow' cannot be checked here: the value of a range designator can be checked before the statement only
+  // ERROR: skipped.c:[[@LINE-1]]:31: error: transver: 'no-overflow' cannot be checked here: the value of a range designator can only be checked before the statement
   // ERROR: 1 error generated.
-  // REMARK: skipped.c:[[@LINE-3]]:31: remark: transver: 'no-overflow' cannot be checked here: the value of a range designator can be checked before the statement only
-  // CHECK: no-overflow skipped.c:[[@LINE-4]]:31 f skipped - {{.*}} | the value of a range designator can be checked before the statement only
+  // REMARK: skipped.c:[[@LINE-3]]:31: remark: transver: 'no-overflow' cannot be checked here: the value of a range designator can only be checked before the statement
+  // CHECK: no-overflow skipped.c:[[@LINE-4]]:31 f skipped - {{.*}} | the value of a range designator can only be checked before the statement
   return x[0] + a;
   // CHECK: no-overflow skipped.c:[[@LINE-1]]:15 f woven S x[0] + a | -
 }

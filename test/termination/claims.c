@@ -16,7 +16,7 @@
 // RUN: %transver transform --property termination --remarks all %s -o %t.h.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=HANDLER
 // RUN: %transver transform --property termination --remarks all --fairness none %s -o %t.u.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=UNFAIR
 // RUN: %transver transform --property termination %s -o %t.s.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=SUMMARY
-// SUMMARY: remark: transver: nothing is claimed of 2 loops or functions; 'remarks=all' tells which
+// SUMMARY: remark: transver: 2 loops or functions not checked; use 'remarks=all' to list them
 extern int getchar(void);
 extern int rand(void);
 extern int __VERIFIER_nondet_int(void);
@@ -25,19 +25,19 @@ extern void *signal(int, void (*)(int));
 static int flag;
 static void handler(int n) { flag = n; }
 void input(void) {
-  // CHECK: claims.c:[[#@LINE+2]]:3: remark: transver: the state of this loop is memory; an alarm is real; silence is no proof: it calls 'getchar', which may have internal state
-  // REPEATS: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; an alarm is real if 'getchar' may repeat its results; silence is no proof: it calls 'getchar', which may have internal state
+  // CHECK: claims.c:[[#@LINE+2]]:3: remark: transver: the state of this loop is memory; no false alarms; violations may be missed: it calls 'getchar', which may have internal state
+  // REPEATS: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; no false alarms if 'getchar' may repeat its results; violations may be missed: it calls 'getchar', which may have internal state
   while (getchar() != -1)
     ;
 }
 void random_walk(void) {
   int x = 5;
-  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is x and memory; an alarm is real; silence is no proof: {{.*}}'rand'
+  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is x and memory; no false alarms; violations may be missed: {{.*}}'rand'
   while (x > 0)
     x += rand() % 3 - 1;
 }
 void fresh(void) {
-  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; an alarm is real; silence is a proof
+  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; no false alarms; no missed violations
   while (__VERIFIER_nondet_int())
     ;
 }
@@ -45,21 +45,21 @@ void waits(void) {
 #ifdef HANDLER
   signal(2, handler);
 #endif
-  // CHECK: claims.c:[[#@LINE+3]]:3: remark: transver: the state of this loop is empty; an alarm is real; silence is a proof
-  // HANDLER: claims.c:[[#@LINE+2]]:3: remark: transver: nothing is claimed of this loop: it reads state that a thread or a signal handler may write
-  // UNFAIR: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; an alarm is real if threads and handlers may never run; silence is a proof
+  // CHECK: claims.c:[[#@LINE+3]]:3: remark: transver: the state of this loop is empty; no false alarms; no missed violations
+  // HANDLER: claims.c:[[#@LINE+2]]:3: remark: transver: this loop is not checked: it reads state that a thread or a signal handler may write
+  // UNFAIR: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; no false alarms if threads and handlers may never run; no missed violations
   while (!flag)
     ;
 }
 void device(void) {
   extern volatile int port;
-  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: nothing is claimed of this loop: it changes 'port', which is volatile, and depends on its value
+  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: this loop is not checked: it changes 'port', which is volatile, and depends on its value
   while (port)
     port = port - 1;
 }
 void grows(void) {
   void *last = 0;
-  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; an alarm is real if memory is unbounded; silence is no proof: it allocates memory
+  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; no false alarms if memory is unbounded; violations may be missed: it allocates memory
   do
     last = malloc(1);
   while (last);

@@ -1,8 +1,8 @@
 // T2R, Figure 7: of two nested loops, the outer one saves x and y, the inner one y only, and its
 // ghosts are new in each round of the outer one.
 // RUN: %transver transform --property termination --remarks all %s -o %t.c 2>&1 | %FileCheck %s --check-prefix=REMARK
-// REMARK: figure-7.c:23:3: remark: transver: the state of this loop is x, y; an alarm is real; silence is a proof
-// REMARK: figure-7.c:25:5: remark: transver: the state of this loop is y; an alarm is real; silence is a proof
+// REMARK: figure-7.c:23:3: remark: transver: the state of this loop is x, y; no false alarms; no missed violations
+// REMARK: figure-7.c:25:5: remark: transver: the state of this loop is y; no false alarms; no missed violations
 // RUN: %FileCheck %s < %t.c
 // RUN: %explore --expect true EXPLORE_VALUES=0,2,-2 EXPLORE_DEPTH=30 %t.c
 // RUN: sed 's/x - 1;/x - (y != 0);/' %s > %t.spins.c

@@ -6,7 +6,7 @@ unsigned step(unsigned);
 static unsigned total;
 unsigned feeds_itself(unsigned x) {
   unsigned rounds = 0;
-  // CHECK: liveness.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is x; an alarm is real; silence is a proof
+  // CHECK: liveness.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is x; no false alarms; no missed violations
   while (x) {
     x = x * 2;
     rounds++;

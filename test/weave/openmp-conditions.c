@@ -8,7 +8,7 @@
 int main(void) {
   int n = 2, i;
 #pragma omp for
-  // CHECK: [[@LINE+1]]:17: error: transver: 'cover-branches' cannot be checked here: the condition of this OpenMP loop keeps its form
+  // CHECK: [[@LINE+1]]:17: error: transver: 'cover-branches' cannot be checked here: the condition of an OpenMP loop must keep its canonical form
   for (i = 0; i < n; i++)
     for (int k = 0; k < 2;)
       k += STEP;

@@ -10,9 +10,9 @@
 // RUN: %not --crash %t/known again again 2>&1 | %FileCheck %s --check-prefix RUNS
 // RUNS: known.c:18:5: Sets: lock(&a)
 // RUN: %not %transver transform --automaton %t/set.ia %t/unknown.c -o %t/unknown.t.c 2>&1 | %FileCheck %s --check-prefix UNKNOWN
-// UNKNOWN: unknown.c:4:3: error: transver: 'Sets' cannot be checked here: what is added to the set 'ids' is not known before the program runs
+// UNKNOWN: unknown.c:4:3: error: transver: 'Sets' cannot be checked here: the element added to the set 'ids' is not a compile-time constant
 // RUN: %not %clang %plugin %arg automaton=%t/set.ia %arg emit=object %arg program=parts -c %t/known.c -o %t/part.o 2>&1 | %FileCheck %s --check-prefix PART
-// PART: error: transver: automaton 'Sets' keeps a set of the whole program, and this unit is one of several
+// PART: error: transver: automaton 'Sets' tracks a set of the whole program, but this unit is compiled separately
 
 //--- set.ia
 INSTRUMENTATION AUTOMATON Sets

@@ -364,8 +364,8 @@ std::string findUnobservedAccess(ASTContext &Context) {
   const SourceManager &SM = Context.getSourceManager();
   const PresumedLoc At =
       SM.getPresumedLoc(SM.getExpansionLoc(Hidden[0]->getExprLoc()));
-  return "what is accessed at " + std::string(At.getFilename()) + ":" +
-         std::to_string(At.getLine()) + " is not looked at";
+  return "the memory access at " + std::string(At.getFilename()) + ":" +
+         std::to_string(At.getLine()) + " is not checked";
 }
 
 std::unique_ptr<Automaton> cloneWithoutTransitions(const Automaton &A) {

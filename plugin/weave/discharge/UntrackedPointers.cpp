@@ -18,10 +18,9 @@ namespace transver {
 namespace {
 
 constexpr const char
-    *MovedPointer = "a pointer that is moved may leave its block unseen",
-    *IntoVariable = "of what a pointer to a variable reaches, and how long, "
-                    "nothing is known",
-    *FromElsewhere = "of a pointer that no allocator gave nothing is known";
+    *MovedPointer = "pointer arithmetic may leave an allocation undetected",
+    *IntoVariable = "the bounds and lifetime of variables accessed through pointers are not tracked",
+    *FromElsewhere = "pointers that do not come from an allocator are not tracked";
 
 /// Returns true if jumping to a case of \p S may skip a declaration or enter a
 /// nested statement.
@@ -362,8 +361,7 @@ std::string findUnobservedLifetimeEnd(ASTContext &Context) {
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
       if (const SourceLocation At = findMissedLifetimeEnd(*F); At.isValid())
-        return appendLocation("verifiers do not see where this ends, and a pointer "
-                         "may outlive it",
+        return appendLocation("verifiers miss the end of this object's lifetime, and a pointer may outlive it",
                          At, Context);
   return "";
 }

@@ -74,7 +74,7 @@ std::string findUntrackedUninitRead(ASTContext &Context, const KnownValues *Know
   if (Found.empty())
     Found = findUninitializedMemory(Code, Reads.Allocators);
   return Found.empty() ? ""
-                       : "whether " + Found + " has a value is not looked at";
+                       : "whether " + Found + " is initialized is not checked";
 }
 
 bool usesAssigned(const Automaton &A) {

@@ -209,8 +209,7 @@ void Blocks::declare(Set &S) {
     Unit.Prims.markUsed(c::UsesChoice);
     break;
   case Kind::Table:
-    Unit.Report.addCaveat(S.Automaton, "paths with more blocks than the table "
-                                      "has are not judged");
+    Unit.Report.addCaveat(S.Automaton, "paths with more live allocations than the table can hold are not checked");
     break;
   case Kind::EachBlock:
   case Kind::Known:
@@ -230,7 +229,7 @@ Code Blocks::function(unsigned Automaton, StringRef Name, StringRef Word) {
       return define(S, Word);
     if (!Unit.Opts.WaitsAreErrors || neverReportsLeaks())
       Unit.Report.addCaveat(
-          Automaton, "what the variables of threads point to is not known");
+          Automaton, "pointers in the local variables of threads are not tracked");
     if (!neverReportsLeaks())
       define(S, Word);
     const char *Instead = neverReportsLeaks() ? "never" : "at_last";

@@ -290,7 +290,7 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
   case Note::Free:
     return c::call(blockFunction("free"), Argument(0));
   default:
-    llvm_unreachable("a note that is not of the log");
+    llvm_unreachable("not a memory log note");
   }
 }
 

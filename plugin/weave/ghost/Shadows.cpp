@@ -120,7 +120,7 @@ void Shadows::refuse(const Place &P, unsigned Automaton, const CFA &C,
   if (Unit.Opts.AllRemarks)
     Diags.Report(Loc, Diags.getCustomDiagID(
                           DiagnosticsEngine::Remark,
-                          "transver: nothing is claimed of this %0: %1"))
+                          "transver: this %0 is not checked: %1"))
         << (P.IsLoop ? "loop" : "function") << Why;
   ReportBuilder::Operation O;
   O.Outcome = "skipped";
@@ -151,11 +151,10 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
       State += State.empty() ? "memory" : " and memory";
     std::string Text =
         "the state of this " + R.Kind + " is " +
-        (State.empty() ? "empty" : State) + "; an alarm is real" +
+        (State.empty() ? "empty" : State) + "; no false alarms" +
         (R.AlarmCaveat.empty() ? "" : " if " + R.AlarmCaveat) +
-        "; silence is " +
-        (R.Caveats.empty() ? "a proof"
-                           : "no proof: " + llvm::join(R.Caveats, "; "));
+        (R.Caveats.empty() ? "; no missed violations"
+                          : "; violations may be missed: " + llvm::join(R.Caveats, "; "));
     DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
     Diags.Report(
         Loc, Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))
@@ -346,8 +345,7 @@ Codes Shadows::epilogue() {
       !Diags.getIgnoreAllWarnings()) {
     Diags.Report(Diags.getCustomDiagID(
         DiagnosticsEngine::Remark,
-        "transver: nothing is claimed of %0 loop%s0 or function%s0; "
-        "'remarks=all' tells which"))
+        "transver: %0 loop%s0 or function%s0 not checked; use 'remarks=all' to list them"))
         << Refused;
   }
   return Log.epilogue(Compare);

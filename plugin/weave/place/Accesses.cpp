@@ -16,9 +16,8 @@ namespace {
 
 StringRef getTemporaryFailure(Use U) {
   return U.hasBlock()
-             ? "the type of an operand has no name here"
-             : "the operand has side effects, and there is no block for a "
-               "temporary";
+             ? "the type of an operand cannot be spelled here"
+             : "the operand has side effects, and no temporary can be declared here";
 }
 
 bool isSameValue(const Expr *A, const Expr *B) {
@@ -68,7 +67,7 @@ void weaveConversion(FunctionWeave &W, const Expr *E, const Expr *Operand,
   const TokenRange R = W.Unit.RangeOf.of(Operand);
   if (R.empty() || U.MustHoist ||
       isa<OpaqueValueExpr>(Operand->IgnoreImplicit()))
-    return W.Outcomes.refuse(Sites, "the converted value has no place of its own");
+    return W.Outcomes.refuse(Sites, "no code can be inserted around the converted value");
   if (!IsRepeatable && !W.Temps.canDeclare(Operand->getType(), U))
     return W.Outcomes.refuse(Sites, getTemporaryFailure(U));
   // Wrap the operand, so that the conversion applies to the wrapped value.
@@ -92,7 +91,7 @@ void weaveElvisConversion(FunctionWeave &W, const BinaryConditionalOperator &E, 
   const Expr *Common = E.getCommon();
   const TokenRange R = W.Unit.RangeOf.of(Common);
   if (R.empty() || U.MustHoist || !W.Temps.canDeclare(Common->getType(), U))
-    return W.Outcomes.refuse(Sites, "the converted value cannot be held");
+    return W.Outcomes.refuse(Sites, "the converted value cannot be stored in a temporary");
   const HeldValue K = W.Temps.keep(Common, Common->getType(), U);
   const Codes Checks =
       W.Write.calls(Sites, "T", [&](const Expr *) { return K.Value; });
@@ -173,7 +172,7 @@ void weaveLoad(FunctionWeave &W, const Expr *LValue, Use U,
                const SiteList &Sites, ExprInfo &I) {
   if (W.Unit.RangeOf.of(LValue).empty() || U.MustHoist)
     return W.Outcomes.refuse(Sites,
-                         "the object that is read has no place of its own");
+                         "no code can be inserted around the object that is read");
   const bool Pure = W.Program.isRepeatable(LValue);
   if (Pure && U.isFirst()) {
     writeBefore(W, Sites, *U.F);
@@ -183,9 +182,8 @@ void weaveLoad(FunctionWeave &W, const Expr *LValue, Use U,
   }
   if (!Pure && (!U.hasBlock() || !W.Temps.canHold(LValue, U)))
     return W.Outcomes.refuse(
-        Sites, U.hasBlock() ? "the object that is read cannot be held"
-                            : "the object that is read has side effects, and "
-                              "there is no block for a temporary");
+        Sites, U.hasBlock() ? "the address of the object that is read cannot be stored in a temporary"
+                            : "the lvalue that is read has side effects, and no temporary can be declared here");
   Form F;
   F.Value = W.FormBuilder.holdLValue(LValue, U, false, F.Steps);
   F.Steps.append(W.Write.calls(Sites, Pure ? "C" : "T", [&](const Expr *X) {

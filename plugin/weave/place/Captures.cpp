@@ -221,15 +221,14 @@ void holdCapture(FunctionWeave &W, const Expr *E, Use U, ExprInfo &I) {
   }
   StringRef Problem;
   if (R.empty() || U.MustHoist)
-    Problem = "a captured operand has no place where it can be held";
+    Problem = "no code can be inserted to save a captured operand";
   else if (C.IsLValue && (E->refersToBitField() || E->refersToVectorElement()))
-    Problem = "a captured lvalue has side effects, and no address";
+    Problem = "a captured lvalue has side effects, and its address cannot be taken";
   else if (!W.Temps.canDeclare(Type, U))
     Problem =
         U.hasBlock()
-            ? "the type of a captured operand has no name here"
-            : "a captured operand must be held, and there is no block for "
-              "a temporary";
+            ? "the type of a captured operand cannot be spelled here"
+            : "a captured operand must be saved, and no temporary can be declared here";
   if (!Problem.empty())
     return W.Outcomes.refuse(C.Sites, Problem);
   if (C.IsLValue) {

@@ -279,7 +279,7 @@ Code CheckedOperation::textOf(const Expr *X) const {
 /// Form T: adds steps to \p F that evaluate the operands into temporaries.
 /// Returns false if the sites were refused.
 bool CheckedOperation::holdOperands(Form &F) {
-  constexpr const char *NoName = "the type of an operand has no name here";
+  constexpr const char *NoName = "the type of an operand cannot be spelled here";
   if (LValue && !W.Temps.canHold(LValue, U))
     return refuse(NoName);
   const auto Writes = [&](const Expr *X) {
@@ -327,7 +327,7 @@ bool CheckedOperation::readOnce(Form &F) {
     readsOf(S, &IsLocated);
   if (IsLocated)
     return refuse(
-        "it is read once, and both its value and its place are asked for");
+        "the object may be read only once, but both its value and its address are needed");
   Held[LValue] = OldValue = W.Temps.temporary(valueType(LValue, W.Context), U);
   F.Steps.push_back(c::assign(OldValue, Target));
   return true;
@@ -376,8 +376,8 @@ bool CheckedOperation::addAfter(Form &F) {
                         return needsResult(W.Unit, *S);
                       });
   if (IsKept && !W.Temps.canDeclare(E->getType(), U))
-    return refuse(U.hasBlock() ? "the type of the result has no name here"
-                               : "there is no block for a temporary");
+    return refuse(U.hasBlock() ? "the type of the result cannot be spelled here"
+                               : "no temporary can be declared here");
   HeldValue Result;
   if (IsKept) {
     Result = W.Temps.keep(E, E->getType(), U);
@@ -414,8 +414,7 @@ void CheckedOperation::weave(ExprInfo &I) {
     if (plainFits(A) && !A.WritesLeft)
       return AsValue(buildHelperCheck(W, *Before[0], A));
     return (void)refuse(
-        "an operand has side effects, and there is no block for a "
-        "temporary");
+        "an operand has side effects, and no temporary can be declared here");
   }
   Form F;
   if (Rebuild) {
@@ -460,7 +459,7 @@ void weaveOperation(FunctionWeave &W, const Expr *E, Use U,
   SiteList Both = Before;
   Both.append(After);
   if (W.Unit.RangeOf.of(E).empty() && !W.Program.InClause)
-    W.Outcomes.refuse(Both, "the operation has no tokens of its own");
+    W.Outcomes.refuse(Both, "the operation has no source tokens");
   else if (E->isLValue() || isa<ArraySubscriptExpr>(E))
     weaveAccess(W, E, U, Both, After.empty(), I);
   else

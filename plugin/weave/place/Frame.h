@@ -49,10 +49,8 @@ struct Use {
   /// Returns the reason for refusing a check that cannot precede the statement.
   const char *getHoistingFailure() const {
     return F && llvm::isa<clang::OMPExecutableDirective>(F->S)
-               ? "what OpenMP evaluates can be checked before the directive "
-                 "only"
-               : "the value of a range designator can be checked before the "
-                 "statement only";
+               ? "an expression that OpenMP evaluates can only be checked before the directive"
+               : "the value of a range designator can only be checked before the statement";
   }
   /// Returns true if temporaries can be declared.
   bool hasBlock() const { return F && F->TempOwner; }

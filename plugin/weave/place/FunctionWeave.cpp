@@ -74,7 +74,7 @@ void sortByPlace(FunctionWeave &W, const CFA &C, ArrayRef<Site> Sites) {
       if (const Stmt *First = statementOfHead(From))
         By.BodyLines[First].append(W.Write.statements(&S));
       else
-        W.Outcomes.refuse(&S, "this place has no statement");
+        W.Outcomes.refuse(&S, "there is no statement at this location");
       continue;
     }
     switch (Op.K) {
@@ -97,7 +97,7 @@ void sortByPlace(FunctionWeave &W, const CFA &C, ArrayRef<Site> Sites) {
         By.OnSwitch[Op.Node].push_back(&S);
       else
         W.Outcomes.refuse(&S,
-                      "the outcome of a switch has no place for an operation");
+                      "an action on a switch case cannot use captures, guards or per-instance variables");
       break;
     default:
       (S.Before ? By.BeforeNode : By.AfterNode)[Op.Node].push_back(&S);
@@ -147,7 +147,7 @@ void weaveFunction(UnitWeave &Unit, SiteTemplates &Templates, const CFA &C,
   if (HasBlock)
     Unit.Edits.insertLine(Close, "}");
   for (const Site &S : Sites)
-    W.Outcomes.refuse(&S, "the place of the operation was not found");
+    W.Outcomes.refuse(&S, "no insertion point was found for the operation");
 }
 
 } // namespace transver

@@ -115,9 +115,9 @@ static Code headerText(FunctionWeave &W, const ForStmt &S) {
 static void keepCondition(FunctionWeave &W, const Expr *Cond) {
   for (const Site *At : W.Sites.OnCondition.lookup(Cond->IgnoreParenImpCasts()))
     if (W.Unit.Automata[At->Automaton]->Property == EndFormula)
-      W.Outcomes.holds(*At, "OpenMP computes the number of rounds");
+      W.Outcomes.holds(*At, "OpenMP computes the iteration count");
     else
-      W.Outcomes.refuse(At, "the condition of this OpenMP loop keeps its form");
+      W.Outcomes.refuse(At, "the condition of an OpenMP loop must keep its canonical form");
 }
 
 void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,

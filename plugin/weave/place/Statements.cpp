@@ -37,7 +37,7 @@ void finish(FunctionWeave &W, Frame &Fr) {
     Diags.Report(Fr.S->getBeginLoc(),
                  Diags.getCustomDiagID(
                      DiagnosticsEngine::Error,
-                     "transver: this statement has no tokens of its own"));
+                     "transver: cannot instrument a statement that has no source tokens"));
     W.Unit.Failed = true;
     return;
   }

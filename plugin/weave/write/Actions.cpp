@@ -82,7 +82,7 @@ Code translateStmt(Firing &F, const CStmt &S) {
                                            : Code());
   }
   }
-  llvm_unreachable("a statement of no kind");
+  llvm_unreachable("unknown statement kind");
 }
 
 /// Translates an ASSERT or ASSUME action with condition \p E.
@@ -103,8 +103,8 @@ Code translateAction(Firing &F, const Action &Act) {
     if (Act.Expr)
       return translateAssertOrAssume(F, Act, *Act.Expr);
     return F.problem(Act.K == Action::Kind::Assert
-                         ? "an assertion cannot be read"
-                         : "an assumption cannot be read");
+                         ? "an assertion could not be parsed"
+                         : "an assumption could not be parsed");
   case Action::Kind::Do:
     return translateStmt(F, *Act.Body);
   case Action::Kind::Print:

@@ -53,7 +53,7 @@ Code captureText(Firing &F, unsigned Number) {
   if (B.Variable)
     return F.pass(F.Program.nameOf(B.Variable), B.Variable->getType());
   if (!B.E)
-    return F.problem("'$" + Twine(Number) + "' has no value here");
+    return F.problem("'$" + Twine(Number) + "' is not bound here");
   const Code Value = F.pass(F.operand(B.E), B.E->getType());
   const QualType Type = typeAsCalled(*F.Alt, B.E, F.Context);
   return Type.isNull() || !isVisibleAtFileScope(Type)
@@ -69,7 +69,7 @@ Code variableText(Firing &F, StringRef Name) {
   const VarDecl *V;
   Code Text = F.Program.lookupVariable(Name, V);
   if (Text.empty())
-    return F.problem("'" + Name + "' is no variable that is visible here");
+    return F.problem("'" + Name + "' does not name a visible variable");
   if (!V || !F.Helper)
     return Text;
   const QualType Type = V->getType();
@@ -128,12 +128,12 @@ Code elementText(Firing &F, const CExpr &Place, const CExpr *Put) {
     return Put ? c::assign(Flag, Put->Text) : Flag;
   }
   if (Put && Put->Text == "1")
-    return F.problem("what is added to the set '" + Place.Text +
-                     "' is not known before the program runs");
+    return F.problem("the element added to the set '" + Place.Text +
+                     "' is not a compile-time constant");
   const StringRef Type = IsCapture ? elementType(B, F.Context) : "long long";
   if (Type.empty() || Place.HoldsStrings)
     return F.problem("an element of the set '" + Place.Text +
-                     "' has no value here");
+                     "' is not bound here");
   const Code Function =
       Sets.function(F.S.Automaton, Place.Text, Put ? "remove" : "has", Type);
   return c::call(Function, c::cast(Type, c::parens(F.expression(Which))));
@@ -154,7 +154,7 @@ Code blockText(Firing &F, const CExpr &Call) {
           .Default(nullptr);
   return Expand ? Expand(F, Call)
                 : F.problem("the building block '" + Word +
-                            "' has no meaning here");
+                            "' cannot be used here");
 }
 
 /// Returns the replacement for \p E, or nothing if \p E is already plain C.
@@ -254,7 +254,7 @@ Code HelperCall::pass(const Code &Argument, QualType Type, Firing &F) {
     Type =
         F.Context.getPointerType(F.Context.VoidTy.withConst().withVolatile());
   if (!isVisibleAtFileScope(Type))
-    F.problem("the type of an operand has no name at file scope");
+    F.problem("the type of an operand cannot be spelled at file scope");
   add(F.Unit.Fresh.renamed(declare(Type, Name, F.Context)), Argument);
   return Passed.emplace_back(std::move(Text), Name).second;
 }

@@ -166,8 +166,7 @@ Code expandObjectQuery(Firing &F, const CExpr &Call,
   const Code Value = E ? Compute(F, E, LValuePath(E, F.Context)) : Code();
   if (Value.empty())
     return F.problem(Call.Operands[0]->Text +
-                     " needs an object that has an address, and no side effect "
-                     "where that would be asked twice");
+                     " needs an addressable object whose address can be computed without side effects");
   const bool IsConstant =
       Value.is(c::Kind::Text) && llvm::isDigit(Value.text().front());
   return IsConstant ? Value

@@ -10,12 +10,12 @@ namespace transver {
 Code expandSAVE(Firing &F, const CExpr &) {
   return F.shadowed()
              ? c::sequence(F.shadowed()->Save)
-             : F.problem("the building block 'SAVE' has no meaning here");
+             : F.problem("the building block 'SAVE' cannot be used here");
 }
 
 Code expandDIFFERS(Firing &F, const CExpr &) {
   if (!F.shadowed())
-    return F.problem("the building block 'DIFFERS' has no meaning here");
+    return F.problem("the building block 'DIFFERS' cannot be used here");
   const Codes &Any = F.shadowed()->Differs;
   return c::parens(Any.empty() ? "0" : c::list(Any, " || "));
 }
