@@ -22,6 +22,7 @@
 
 namespace transver {
 
+/// The pointer members for which an allocation order may be assumed.
 class Links {
 public:
   Links(UnitCFAs &Unit, const LoopModSet &Known);

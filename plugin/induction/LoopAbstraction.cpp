@@ -157,7 +157,7 @@ private:
   void writeLabel(unsigned I);
   void writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places);
   void writeReturns(const Stmt *S, QualType Type, const Code &Before,
-                    const Code &Behind);
+                    const Code &After);
 
   ASTContext &Context;
   const TokenBuffer &Tokens;
@@ -247,14 +247,14 @@ void Writer::writeLabel(unsigned I) {
                     c::statements(" $0;", hole(I, Hole::Reset)));
 }
 
-/// Inserts \p Before and \p Behind around the evaluation of each return value
+/// Inserts \p Before and \p After around the evaluation of each return value
 /// in \p S. The value is stored in `__transver_v`.
 void Writer::writeReturns(const Stmt *S, QualType Type, const Code &Before,
-                          const Code &Behind) {
+                          const Code &After) {
   if (!S)
     return;
   forEachChild(S, [&](const Stmt *Child) {
-    writeReturns(Child, Type, Before, Behind);
+    writeReturns(Child, Type, Before, After);
     return true;
   });
   const auto *R = dyn_cast<ReturnStmt>(S);
@@ -270,7 +270,7 @@ void Writer::writeReturns(const Stmt *S, QualType Type, const Code &Before,
                Value ? c::parens(c::tokens(RangeOf.of(Value))) : Code()},
               " = ");
   Edits.replace(Whole, c::braces(c::sequence(
-                           {Before, c::statements("$0;", Evaluation), Behind,
+                           {Before, c::statements("$0;", Evaluation), After,
                             HasValue ? "return __transver_v" : "return"})));
 }
 

@@ -23,6 +23,7 @@
 
 namespace transver {
 
+/// What abstractLoops() produces in addition to the token edits.
 struct LoopAbstractionResult {
   bool Good = true; ///< False if an error was reported.
   std::vector<std::string> Prologue;

@@ -14,6 +14,7 @@
 
 namespace transver {
 
+/// Spells program expressions as terms at the head of one region.
 class TermSpeller {
 public:
   TermSpeller(clang::ASTContext &Context, LoopModSet &Known, const Region &R)

@@ -20,6 +20,7 @@
 
 namespace transver {
 
+/// Selects the candidate terms for all cut points of a program.
 class Terms {
 public:
   Terms(UnitCFAs &Unit, LoopModSet &Known, const SketchEmitter &Emitter,

@@ -25,6 +25,7 @@
 
 namespace transver {
 
+/// An expression split into leading statements and a value.
 struct Parts {
   Codes Before; ///< The statements to run first.
   Code Value;   ///< The remaining expression; may be empty.

@@ -29,6 +29,7 @@ struct WovenAutomaton {
   bool IsUsers = false; ///< True unless it is a built-in property.
 };
 
+/// What weave() produces in addition to the token edits.
 struct WeaveResult {
   bool Good = true;                  ///< False if an error was reported.
   std::vector<std::string> Prologue; ///< Lines for the top of the output.

@@ -157,11 +157,11 @@ void reportDeclaredCaveats(const Site &S, const UnitWeave &Unit,
                            ReportBuilder &Report) {
   for (const Reaction &R : S.Reactions)
     for (const Alternative &Alt : R.Alternatives)
-      if (const Action *Doubt = findDoubtAction(*Alt.T);
-          Doubt &&
-          !(Doubt->IfNonString && S.E->Op.K == Operation::Kind::Call &&
+      if (const Action *Caveat = findDoubtAction(*Alt.T);
+          Caveat &&
+          !(Caveat->IfNonString && S.E->Op.K == Operation::Kind::Call &&
             printsValidStrings(*cast<CallExpr>(S.E->Op.Node), Unit.Known)))
-        Report.addSharedCaveat(S.Automaton, Doubt->Message);
+        Report.addSharedCaveat(S.Automaton, Caveat->Message);
 }
 
 } // namespace transver

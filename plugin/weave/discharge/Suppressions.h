@@ -14,6 +14,7 @@
 
 namespace transver {
 
+/// Matches sites against suppressions and tracks which rules were used.
 class Suppressions {
 public:
   /// \p Rules must outlive this object.

@@ -21,6 +21,7 @@
 
 namespace transver {
 
+/// Selects the arrays to track and generates their ghosts.
 class Arrays {
 public:
   Arrays(UnitWeave &Unit, UnitCFAs &CFAs);

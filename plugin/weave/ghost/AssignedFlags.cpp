@@ -112,9 +112,9 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
           IsKnown = false;
           if (!FlagOf[Cell].empty())
             continue;
-          const ScalarInit::Cell &Asked = Cells->cells()[Cell];
-          std::string Name = Asked.V->getNameAsString();
-          for (const FieldDecl *Field : Asked.Path)
+          const ScalarInit::Cell &Tested = Cells->cells()[Cell];
+          std::string Name = Tested.V->getNameAsString();
+          for (const FieldDecl *Field : Tested.Path)
             if (Field->getIdentifier())
               Name += "_" + Field->getNameAsString();
           FlagOf[Cell] = Unit.Fresh.fresh(Name + "_assigned");

@@ -24,6 +24,7 @@ bool usesAssigned(const Automaton &A);
 /// uninitialized, and an empty string otherwise. \p Known may be null.
 std::string findUntrackedUninitRead(clang::ASTContext &Context, const KnownValues *Known);
 
+/// Generates initialization flags, one function at a time.
 class AssignedFlags {
 public:
   explicit AssignedFlags(UnitWeave &Unit) : Unit(Unit) {}

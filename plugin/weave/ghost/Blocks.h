@@ -40,6 +40,7 @@ bool checksLeaks(const Automaton &A);
 
 class Arrays;
 
+/// Generates the block sets of all automata in a unit.
 class Blocks {
 public:
   explicit Blocks(UnitWeave &Unit) : Unit(Unit) {}

@@ -22,6 +22,7 @@
 
 namespace transver {
 
+/// Generates the shadow copies of variables, one function at a time.
 class StateCopies {
 public:
   StateCopies(UnitWeave &Unit, const ShadowStorage &Storage, const ShadowPlan &Plan,

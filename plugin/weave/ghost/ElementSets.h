@@ -18,6 +18,7 @@
 
 namespace transver {
 
+/// Generates the set variables of all automata in a unit.
 class ElementSets {
 public:
   explicit ElementSets(UnitWeave &Unit) : Unit(Unit), Text(Unit.Context) {}

@@ -7,6 +7,7 @@
 
 namespace transver {
 
+/// Generates exact comparisons of scalars and aggregates, ignoring padding.
 class Equality {
 public:
   Equality(UnitWeave &Unit, const ShadowStorage &Storage)

@@ -22,6 +22,7 @@
 
 namespace transver {
 
+/// Owns the generators of all ghost state in a unit.
 class GhostState {
 public:
   /// Creates the required ghost state and registers it in \p Unit.

@@ -20,6 +20,7 @@
 
 namespace transver {
 
+/// Generates the undo log of a unit and the calls that write to it.
 class MemoryLog {
 public:
   /// Sizes the log for the writes in \p Plan. \p Functions is the number of

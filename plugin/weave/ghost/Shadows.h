@@ -26,6 +26,7 @@
 
 namespace transver {
 
+/// Creates the instances of per-loop and per-function automata in a unit.
 class Shadows {
 public:
   Shadows(UnitWeave &Unit, UnitCFAs &CFAs);

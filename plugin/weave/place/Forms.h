@@ -25,6 +25,7 @@ struct Form {
   Code whole() const { return c::sequence({c::sequence(Steps), Value}); }
 };
 
+/// Builds the forms of one function and merges nested ones.
 class Forms {
 public:
   Forms(Operands &Program, BlockTemporaries &Temps)

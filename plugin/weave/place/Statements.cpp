@@ -97,19 +97,9 @@ void StatementWalk::visitCompound(const CompoundStmt *S,
   W.Program.Scope.resize(Outside);
 }
 
-void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
-                              const Stmt *Outer, Frame *ElseOf, bool IsValue) {
-  if (!S)
-    return;
-  if (!Outer)
-    Outer = S;
-  if (const auto *Compound = dyn_cast<CompoundStmt>(S)) {
-    FirstLabel = nullptr;
-    return visitCompound(Compound, false);
-  }
+void StatementWalk::visitLabeled(const Stmt *S, const Stmt *Parent, bool IsValue) {
   // Insert the pending lines before the label. Add braces if the labeled
   // statement is not directly in a block.
-  if (isa<LabelStmt>(S) || isa<SwitchCase>(S)) {
     auto Between = W.Sites.BodyLines.find(S);
     if (Between != W.Sites.BodyLines.end() && !Between->second.empty()) {
       TokenRange R = W.Unit.RangeOf.ofStatement(S);
@@ -124,10 +114,23 @@ void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
     if (!FirstLabel)
       FirstLabel = S;
     const auto *Label = dyn_cast<LabelStmt>(S);
-    return visitStmt(Label ? Label->getSubStmt()
+    visitStmt(Label ? Label->getSubStmt()
                            : cast<SwitchCase>(S)->getSubStmt(),
                      Parent, nullptr, nullptr, IsValue);
   }
+
+void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
+                              const Stmt *Outer, Frame *ElseOf, bool IsValue) {
+  if (!S)
+    return;
+  if (!Outer)
+    Outer = S;
+  if (const auto *Compound = dyn_cast<CompoundStmt>(S)) {
+    FirstLabel = nullptr;
+    return visitCompound(Compound, false);
+  }
+  if (isa<LabelStmt>(S) || isa<SwitchCase>(S))
+    return visitLabeled(S, Parent, IsValue);
   if (const auto *Attributed = dyn_cast<AttributedStmt>(S))
     return visitStmt(Attributed->getSubStmt(), Parent, Outer, nullptr, IsValue);
 

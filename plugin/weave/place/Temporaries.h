@@ -22,6 +22,7 @@ struct HeldValue {
   Code store(const Code &E) const { return c::fill(Store, E); }
 };
 
+/// Declares the temporaries of one function.
 class BlockTemporaries {
 public:
   explicit BlockTemporaries(const Operands &Program)

@@ -28,6 +28,7 @@ private:
   /// Visits the operands of \p E. Sets \p Effect if \p E itself has a side
   /// effect.
   ExprInfo visitParts(const clang::Expr *E, Use U, bool &Effect);
+  ExprInfo visitInitList(const clang::InitListExpr *List, Use U);
   ExprInfo visitChildren(const clang::Expr *E, Use U);
 
   FunctionWeave &W;
@@ -53,6 +54,8 @@ private:
   void visitStmt(const clang::Stmt *S, const clang::Stmt *Parent,
                  const clang::Stmt *Outer = nullptr, Frame *ElseOf = nullptr,
                  bool IsValue = false);
+  /// Visits \p S, a labeled statement or switch case.
+  void visitLabeled(const clang::Stmt *S, const clang::Stmt *Parent, bool IsValue);
   void visitDeclStmt(const clang::DeclStmt *S, Frame &F);
   void visitFor(const clang::ForStmt *S, Frame &F);
   void visitOpenMP(const clang::OMPExecutableDirective *S, Frame &F);

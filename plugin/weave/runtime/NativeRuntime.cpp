@@ -78,8 +78,8 @@ Code explainFunctions(bool Defined, const ASTContext &Context) {
         c::quote("$0 $1($2)", F.Result, Name,
                  c::quote(F.Parameters, explainInteger(true, Context),
                           explainInteger(false, Context)));
-    const FunctionDecl *Own = functionNamed(Name, Context);
-    if (!Defined || (Own && Own->isDefined())) {
+    const FunctionDecl *Existing = functionNamed(Name, Context);
+    if (!Defined || (Existing && Existing->isDefined())) {
       Lines.push_back(c::statements("extern $0;", Head));
       continue;
     }

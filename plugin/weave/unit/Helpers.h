@@ -18,6 +18,7 @@
 
 namespace transver {
 
+/// Inserts file-scope definitions into the unit, each at most once.
 class Helpers {
 public:
   Helpers(Names &Fresh, EditSet &Edits) : Fresh(Fresh), Edits(Edits) {}

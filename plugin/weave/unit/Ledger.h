@@ -16,6 +16,7 @@ namespace transver {
 
 using SiteList = llvm::SmallVector<const Site *, 2>;
 
+/// The outcomes of the sites of one function.
 class Ledger {
 public:
   Ledger(UnitWeave &Unit, const clang::FunctionDecl &F) : Unit(Unit), F(F) {}

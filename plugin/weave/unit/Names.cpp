@@ -13,7 +13,7 @@ namespace transver {
 Names::Names(const TokenBuffer &Tokens) : Tokens(Tokens) {}
 
 bool Names::isUsed(StringRef Name) const {
-  if (Given.contains(Name))
+  if (Generated.contains(Name))
     return true;
   // Most queried names are not in the identifier table, which avoids the scan
   // of all tokens.
@@ -31,7 +31,7 @@ std::string Names::fresh(StringRef Stem) {
   for (unsigned &Tried = LastNumbers.try_emplace(Stem, 1).first->second;
        isUsed(Name);)
     Name = Base + "_" + std::to_string(++Tried);
-  Given.insert(Name);
+  Generated.insert(Name);
   return Name;
 }
 
@@ -39,7 +39,7 @@ std::string Names::local(StringRef Stem) {
   std::string Base = ("__transver_" + Stem).str(), Name = Base;
   for (unsigned Number = 2; !Locals.count(Name) && isUsed(Name); ++Number)
     Name = Base + "_" + std::to_string(Number);
-  Given.insert(Name);
+  Generated.insert(Name);
   Locals.insert(Name);
   return Name;
 }

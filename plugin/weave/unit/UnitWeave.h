@@ -106,8 +106,8 @@ struct UnitWeave {
   Blocks *BlockSets = nullptr;
   ElementSets *Elements = nullptr;
   AssignedFlags *Flags = nullptr;
-  const KnownValues *Known = nullptr; ///< Null without value analysis.
-  /// Loops proved to terminate. Null without value analysis.
+  const KnownValues *Known = nullptr; ///< Null if values are not analyzed.
+  /// Loops proved to terminate. Null if values are not analyzed.
   const llvm::DenseSet<const clang::Stmt *> *TerminatingLoops = nullptr;
   Goals AllGoals = {};
   ProgramEnd End = {};

@@ -24,6 +24,7 @@ struct UsedCaptures {
   llvm::SmallVector<unsigned, 2> Read, Located;
   bool Fits = false;
 };
+/// Returns the captures used by the trigger tests and the actions of \p T.
 UsedCaptures capturesOf(const Transition &T);
 
 /// Returns true if all actions of \p T are TELL calls, which only emit a trace.

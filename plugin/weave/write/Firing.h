@@ -22,6 +22,7 @@ class HelperCall;
 class SiteTemplate;
 class ShapeHoles;
 
+/// The context for translating the transitions of one site to C.
 struct Firing {
   Operands &Program;
   const Site &S;

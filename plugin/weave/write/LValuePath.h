@@ -21,6 +21,7 @@
 
 namespace transver {
 
+/// An lvalue decomposed into a root, a constant offset and array indices.
 struct LValuePath {
   LValuePath(const clang::Expr *LValue, const clang::ASTContext &Context);
 

@@ -46,6 +46,7 @@ struct ExprInfo {
 /// Returns true if \p E needs no parentheses when used as an operand.
 bool isPrimary(const clang::Expr &E);
 
+/// Spells the expressions and variables of one function for use in checks.
 class Operands {
 public:
   Operands(UnitWeave &Unit, const clang::FunctionDecl &F) : Unit(Unit), F(F) {}

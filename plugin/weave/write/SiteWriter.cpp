@@ -81,11 +81,11 @@ Codes SiteWriter::calls(ArrayRef<const Site *> Sites, const char *Form,
 }
 
 Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
-  const auto AsAsked = [&](const Code &Tree) {
+  const auto InRequestedForm = [&](const Code &Tree) {
     return IsCall ? Tree : c::statement(Tree);
   };
   if (S.Upkeep)
-    return markAtomicStep(S, AsAsked(S.Upkeep([&](const Expr *E) {
+    return markAtomicStep(S, InRequestedForm(S.Upkeep([&](const Expr *E) {
                     return Program.textOf(E, Text);
                   })),
                   IsCall, Program.F, Unit);
@@ -111,7 +111,7 @@ Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
   Unit.Prims.markUsed(Tree.uses());
   if (IsOnlyGoal && !IsCall)
     return c::statement(Tree);
-  return markAtomicStep(S, AsAsked(Tree), IsCall, Program.F, Unit);
+  return markAtomicStep(S, InRequestedForm(Tree), IsCall, Program.F, Unit);
 }
 
 /// Returns the code for the GOAL at F.S. It is empty if the site is not a goal

@@ -29,6 +29,7 @@ inline bool isExternalInline(const clang::FunctionDecl &F) {
   return F.isInlined() && F.isExternallyVisible();
 }
 
+/// Generates the code for the sites of one function.
 class SiteWriter {
 public:
   SiteWriter(Operands &Program, SiteTemplates &Templates, Ledger &Outcomes)

@@ -37,6 +37,7 @@ const Alternative *certainAlternative(const Site &S);
 /// and no element sets or instances, and explanations must be off.
 const Alternative *templateOf(const Site &S, const UnitWeave &Unit);
 
+/// The code of one transition, with holes for its site-dependent parts.
 class SiteTemplate {
 public:
   /// Builds the template by calling \p Write on \p F.
