@@ -123,7 +123,8 @@ Code HavocRewriter::effectsOf(const Expr *E) {
     } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       Out.push_back(effect(U->getSubExpr()));
     } else if (E->HasSideEffects(Context) || hasCall(E)) {
-      Text.problem("an lvalue whose creation has side effects", E->getExprLoc());
+      Text.problem("an lvalue whose creation has side effects",
+                   E->getExprLoc());
     }
     return c::list(Out);
   }
@@ -419,9 +420,8 @@ void HavocRewriter::rewriteIndirectCall(const CallExpr *Call) {
     for (const Decl *D : Text.Current->decls())
       if (isa<VarDecl>(D) &&
           cast<VarDecl>(D)->getDeclName() == F->getDeclName())
-        return Text.problem(
-            "a variable shadows the target of an indirect call",
-            D->getLocation());
+        return Text.problem("a variable shadows the target of an indirect call",
+                            D->getLocation());
     Calls.push_back(c::call(F->getName(), Arguments));
   }
   // Choose one of the possible targets nondeterministically.
@@ -538,8 +538,7 @@ void HavocRewriter::rewrite(const Stmt *S) {
   if (const auto *D = dyn_cast<DeclStmt>(S)) {
     for (const Decl *Each : D->decls()) {
       if (Each->hasAttr<CleanupAttr>())
-        return Text.problem("a cleanup attribute",
-                            Each->getLocation());
+        return Text.problem("a cleanup attribute", Each->getLocation());
       const auto *V = dyn_cast<VarDecl>(Each);
       if (!V || !V->hasLocalStorage())
         continue;

@@ -190,9 +190,10 @@ void Writer::refuse(const std::string &Why, SourceLocation At) {
     return;
   Result.Good = false;
   DiagnosticsEngine &Diags = Context.getDiagnostics();
-  Diags.Report(At, Diags.getCustomDiagID(
-                       DiagnosticsEngine::Error,
-                       "transver: loop abstraction does not support this program: %0"))
+  Diags.Report(
+      At, Diags.getCustomDiagID(
+              DiagnosticsEngine::Error,
+              "transver: loop abstraction does not support this program: %0"))
       << Why;
 }
 
@@ -443,7 +444,8 @@ void Writer::run() {
   if (!Unit.HasMain)
     return refuse("the program does not define main", {});
   if (Unit.calls().hasUnknownCallOrder() || Unit.HasExitHandlers)
-    return refuse("functions may run without being called (threads, handlers, constructors or destructors)",
+    return refuse("functions may run without being called (threads, handlers, "
+                  "constructors or destructors)",
                   {});
   PointsTo Pointers(Unit);
   if (!Pointers.Problem.empty())
@@ -453,8 +455,9 @@ void Writer::run() {
     if (const std::vector<EvalOrderHazard> Late =
             findEvalOrderHazards(Unit, &Pointers);
         !Late.empty())
-      return refuse("an operand modifies an object that an earlier operand reads",
-                    Late[0].E->getExprLoc());
+      return refuse(
+          "an operand modifies an object that an earlier operand reads",
+          Late[0].E->getExprLoc());
   const bool IsExact = Opts.LoopAbstraction == LoopAbstractionKind::Exact;
   std::vector<SourceLocation> Short;
   for (const TripCount &Each : estimateTripCounts(Context))
@@ -472,8 +475,9 @@ void Writer::run() {
     if (Known.isReached(I))
       Odd.TraverseDecl(const_cast<FunctionDecl *>(Unit.Functions[I].Decl));
   if (Odd.Length)
-    return refuse("an array size in a type has side effects or reads an untracked object",
-                  Odd.Length->getExprLoc());
+    return refuse(
+        "an array size in a type has side effects or reads an untracked object",
+        Odd.Length->getExprLoc());
   Emitter.PointersAreNumbers = Odd.PointersAreNumbers;
   configureEmitter(Known);
   renameForeignKeywords(Context, Tokens, Fresh, Edits);

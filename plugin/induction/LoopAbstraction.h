@@ -34,8 +34,8 @@ struct LoopAbstractionResult {
 /// function into \p Edits. If the program is unsupported, the sketch records
 /// why.
 LoopAbstractionResult abstractLoops(clang::ASTContext &Context,
-                             const TokenBuffer &Tokens, const Options &Opts,
-                             EditSet &Edits);
+                                    const TokenBuffer &Tokens,
+                                    const Options &Opts, EditSet &Edits);
 
 /// Returns the filling for a generic verifier: the first candidate invariant
 /// and ranking function of each cut point.

@@ -34,14 +34,15 @@ Code SketchEmitter::any(QualType T, const ASTContext &Context) {
   return c::quote("__transver_any_$0()", Name);
 }
 
-Code SketchEmitter::havoc(const Code &LValue, QualType T, const ASTContext &Context) {
+Code SketchEmitter::havoc(const Code &LValue, QualType T,
+                          const ASTContext &Context) {
   if (const auto *Record = T->getAs<RecordType>()) {
     Codes All;
     // An anonymous struct adds no component to the member's path.
     for (const FieldDecl *F : Record->getDecl()->getDefinition()->fields())
       if (!F->isBitField() || F->getDeclName())
-        All.push_back(havoc(c::list({LValue, F->getName()}, "."), F->getType(),
-                             Context));
+        All.push_back(
+            havoc(c::list({LValue, F->getName()}, "."), F->getType(), Context));
     return c::list(All);
   }
   const Code Any = any(T, Context);
@@ -52,7 +53,7 @@ Code SketchEmitter::havoc(const Code &LValue, QualType T, const ASTContext &Cont
 }
 
 std::vector<std::string> SketchEmitter::prologue(const Names &Fresh,
-                                          ASTContext &Context) const {
+                                                 ASTContext &Context) const {
   std::vector<std::string> Lines;
   const auto Add = [&](const Code &Line) { Lines.push_back(Line.str()); };
   for (unsigned I = 0; I < Links; ++I) {
@@ -85,8 +86,8 @@ std::vector<std::string> SketchEmitter::prologue(const Names &Fresh,
     const std::string Input = "__VERIFIER_nondet_" + Name;
     Add(prototype(Input, T, Context.VoidTy, Fresh, Context));
     Add(NondetC.part("any", {{"TYPE", typeName(T, Context)},
-                                {"ANY", "__transver_any_" + Name},
-                                {"INPUT", Input}}));
+                             {"ANY", "__transver_any_" + Name},
+                             {"INPUT", Input}}));
   }
   if (UsesPointers)
     Add(NondetC.part("pointer"));

@@ -71,9 +71,7 @@ struct VariadicCalls : Visitor {
 
 } // namespace
 
-bool usesVAArg(ASTContext &Context) {
-  return !collectVAArgs(Context).empty();
-}
+bool usesVAArg(ASTContext &Context) { return !collectVAArgs(Context).empty(); }
 
 void guardVAArgs(LoweredUnit &Unit) {
   const Code Whole = "0x6585a49c3e7b1d2full",

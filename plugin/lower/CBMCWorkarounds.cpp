@@ -50,7 +50,8 @@ constexpr uint64_t MaxElements = 1 << 17;
 
 class WorkaroundWriter : public Visitor {
 public:
-  WorkaroundWriter(ASTContext &Context, const TokenBuffer &Tokens, EditSet &Edits)
+  WorkaroundWriter(ASTContext &Context, const TokenBuffer &Tokens,
+                   EditSet &Edits)
       : Context(Context), Tokens(Tokens), Edits(Edits) {}
 
   bool VisitDesignatedInitExpr(DesignatedInitExpr *E) override {
@@ -380,10 +381,11 @@ private:
 } // namespace
 
 std::string applyCBMCWorkarounds(ASTContext &Context, const TokenBuffer &Tokens,
-                         EditSet &Edits) {
+                                 EditSet &Edits) {
   WorkaroundWriter S(Context, Tokens, Edits);
   S.TraverseDecl(Context.getTranslationUnitDecl());
-  return S.Refused ? c::statements("_Static_assert(0, \"$0 would be misinterpreted by this verifier\");",
+  return S.Refused ? c::statements("_Static_assert(0, \"$0 would be "
+                                   "misinterpreted by this verifier\");",
                                    S.Refused)
                          .str()
                    : std::string();

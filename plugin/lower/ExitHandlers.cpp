@@ -79,7 +79,8 @@ public:
 
 private:
   template <typename T>
-  void note(const FunctionDecl *F, const T *A, std::vector<InitFunction> &Into) {
+  void note(const FunctionDecl *F, const T *A,
+            std::vector<InitFunction> &Into) {
     if (!A || A->isInherited())
       return;
     Attributes.push_back(A);
@@ -103,8 +104,8 @@ public:
     Found.TraverseDecl(Unit.Context.getTranslationUnitDecl());
     // A verifier without exit handlers may still support constructors that have
     // no priority.
-    const bool HasPriority =
-        llvm::any_of(Found.Constructors, [](const HandlerFinder::InitFunction &Each) {
+    const bool HasPriority = llvm::any_of(
+        Found.Constructors, [](const HandlerFinder::InitFunction &Each) {
           return Each.Priority != ConstructorAttr::DefaultPriority;
         });
     Found.HasPlain |= HasPriority || !Found.Destructors.empty() ||

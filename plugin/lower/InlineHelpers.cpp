@@ -67,7 +67,7 @@ constexpr unsigned MaxTokens = 160;
 /// Returns true if \p Helper can be inlined into \p F, which declares \p Names.
 /// Otherwise records the reason in \p Unit.
 bool canInline(LoweredUnit &Unit, const FunctionDecl &Helper,
-                const FunctionDecl &F, const llvm::StringSet<> &Names) {
+               const FunctionDecl &F, const llvm::StringSet<> &Names) {
   const auto IsDeclaredBefore = [&](const NamedDecl &D) {
     SourceLocation First = D.getCanonicalDecl()->getLocation();
     return First.isInvalid() ||
@@ -81,7 +81,8 @@ bool canInline(LoweredUnit &Unit, const FunctionDecl &Helper,
   if (Body.empty() || Body.size() > MaxTokens)
     Reason = "it is too large to inline";
   else if (!Found.IsSimple || Helper.isVariadic())
-    Reason = "it is variadic or has a label, a static variable, assembly or a statement expression";
+    Reason = "it is variadic or has a label, a static variable, assembly or a "
+             "statement expression";
   for (const NamedDecl *D : Found.Globals) {
     if (D->getCanonicalDecl() == Helper.getCanonicalDecl())
       Reason = "it calls itself";
@@ -136,7 +137,7 @@ bool PartFinder::canBeParameter(const Expr *Argument,
 
 /// Appends the body of \p Helper to \p P as an inlined block.
 void PartFinder::inlineCall(const FunctionDecl &Helper, const CallExpr &Call,
-                          ArrayRef<Code> Arguments, Parts &P, bool Used) {
+                            ArrayRef<Code> Arguments, Parts &P, bool Used) {
   Locals Inside(*Helper.getBody());
   HelperFinder Found;
   Found.TraverseStmt(Helper.getBody());

@@ -105,7 +105,8 @@ private:
                                  Layout.getFieldOffset(F->getFieldIndex()) /
                                      Context.getCharWidth()));
     Unit.Epilogue.push_back(
-        c::statements("_Static_assert($0, \"the layout of '$1' differs from the compiler's\");",
+        c::statements("_Static_assert($0, \"the layout of '$1' differs from "
+                      "the compiler's\");",
                       c::list(Facts, " && "), Name));
   }
 

@@ -111,8 +111,8 @@ std::string dedupEnterMarkers(StringRef Text, StringRef Name) {
 class PassConsumer : public ASTConsumer {
 public:
   PassConsumer(CompilerInstance &CI, Pass Run, const Options &Opts,
-               PrintOptions Print, std::string &Text, std::vector<Unlowered> &Left,
-               bool &Again)
+               PrintOptions Print, std::string &Text,
+               std::vector<Unlowered> &Left, bool &Again)
       : CI(CI), Run(Run), Opts(Opts), Print(std::move(Print)), Text(Text),
         Left(Left), Again(Again),
         Tokens(TokenBuffer::attach(CI.getPreprocessor())) {}
@@ -180,7 +180,8 @@ bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
       continue;
     std::vector<Unlowered> Here;
     bool Again = true;
-    for (unsigned Repetition = 0; Again && Repetition < MaxRepetitions; ++Repetition) {
+    for (unsigned Repetition = 0; Again && Repetition < MaxRepetitions;
+         ++Repetition) {
       PrintOptions Print;
       Print.Prologue = undefinitionsOf(Text);
       Print.LineMarkers = Opts.LineMarkers || S.Run != writePrimitives;
@@ -212,8 +213,8 @@ void addToReport(std::string &Report, StringRef Profile,
   R.Unlowered.emplace();
   for (const Unlowered &K : Left)
     R.Unlowered->push_back({K.File, K.Line, K.Column, K.What, K.Why});
-  const auto Caveat =
-      llvm::find_if(Left, [](const Unlowered &K) { return K.Kind != Unlowered::Stays; });
+  const auto Caveat = llvm::find_if(
+      Left, [](const Unlowered &K) { return K.Kind != Unlowered::Stays; });
   if (Caveat != Left.end())
     for (reported::Automaton &A : R.Automata) {
       A.NativeChecksUnsound = true;

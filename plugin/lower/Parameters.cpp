@@ -40,7 +40,7 @@ bool hasAddressTakenParameters(ASTContext &Context) {
 
 void copyParameters(LoweredUnit &Unit) {
   forEachAddressTakenParameter(Unit.Context, [&](const FunctionDecl &F,
-                                            const ParmVarDecl &P) {
+                                                 const ParmVarDecl &P) {
     const std::string Name = P.getNameAsString(), Copy = Unit.Fresh.fresh(Name);
     // va_start must still name the parameter itself.
     llvm::DenseSet<const Stmt *> Stay;

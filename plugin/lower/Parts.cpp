@@ -117,8 +117,8 @@ bool PartFinder::splitStatement(const Expr *E, Codes &Into) {
   const Expr *Bare = E->IgnoreParens();
   const auto *Cast = dyn_cast<CStyleCastExpr>(Bare);
   bool IsNoOp = P.Value.empty() ||
-                     (Cast && Cast->getType()->isVoidType() &&
-                      isa<IntegerLiteral>(Cast->getSubExpr()->IgnoreParens()));
+                (Cast && Cast->getType()->isVoidType() &&
+                 isa<IntegerLiteral>(Cast->getSubExpr()->IgnoreParens()));
   if (!IsNoOp)
     Into.push_back(E->getType()->isVoidType() || E->HasSideEffects(Unit.Context)
                        ? P.Value
@@ -269,7 +269,8 @@ bool PartFinder::splitConditional(const ConditionalOperator *C, Parts &P,
     return false;
   P.Before = std::move(Cond.Before);
   bool HasValue = Used && !C->getType()->isVoidType();
-  if (HasValue && !needsSplit(C->getTrueExpr()) && !needsSplit(C->getFalseExpr())) {
+  if (HasValue && !needsSplit(C->getTrueExpr()) &&
+      !needsSplit(C->getFalseExpr())) {
     P.Value = c::quote("$0 ? $1 : $2", Cond.Value, text(C->getTrueExpr()),
                        text(C->getFalseExpr()));
     return true;

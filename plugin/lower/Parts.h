@@ -67,8 +67,9 @@ private:
   /// Returns the generated helper that \p Call calls if it can be inlined, and
   /// null otherwise.
   const clang::FunctionDecl *helper(const clang::CallExpr *Call);
-  void inlineCall(const clang::FunctionDecl &Helper, const clang::CallExpr &Call,
-                llvm::ArrayRef<Code> Arguments, Parts &P, bool Used);
+  void inlineCall(const clang::FunctionDecl &Helper,
+                  const clang::CallExpr &Call, llvm::ArrayRef<Code> Arguments,
+                  Parts &P, bool Used);
   bool canBeParameter(const clang::Expr *Argument,
                       const clang::ParmVarDecl &Parameter,
                       const llvm::StringSet<> &Names);

@@ -30,8 +30,8 @@ struct Unlowered {
   std::string What, Why;
   enum {
     Stays,
-    Unsound,  ///< The output may miss violations because of it.
-    Refused ///< Likewise, and it is an error unless skip=remark is given.
+    Unsound, ///< The output may miss violations because of it.
+    Refused  ///< Likewise, and it is an error unless skip=remark is given.
   } Kind = Stays;
 
   /// Returns the diagnostic text, including the location.
@@ -85,13 +85,13 @@ void enforceEvalOrder(LoweredUnit &Unit);
 /// The same transformation, for output that does not go through the other
 /// passes.
 void enforceEvalOrder(clang::ASTContext &Context, const TokenBuffer &Tokens,
-               Names &Fresh, EditSet &Edits);
+                      Names &Fresh, EditSet &Edits);
 /// Names used when the program calls its exit handlers itself
 /// (ExitHandlers.cpp). RunHandlersFunction takes the exit status.
-constexpr const char
-    *HandlersStem = "at_exit",
-    *RunHandlersFunction = "__transver_at_exit_run",
-    *AtExitMain = "__transver_at_exit_main"; ///< The renamed main.
+constexpr const char *HandlersStem = "at_exit",
+                     *RunHandlersFunction = "__transver_at_exit_run",
+                     *AtExitMain =
+                         "__transver_at_exit_main"; ///< The renamed main.
 void runHandlers(LoweredUnit &Unit);
 /// Returns true if the unit defines main and has constructors that a new main
 /// can call.
@@ -119,8 +119,8 @@ void pinLayouts(LoweredUnit &Unit);
 /// Rewrites constructs that CBMC misinterprets (CBMCWorkarounds.cpp). If one
 /// cannot be rewritten, returns a line for the end of the output that makes
 /// CBMC reject the program. Otherwise returns an empty string.
-std::string applyCBMCWorkarounds(clang::ASTContext &Context, const TokenBuffer &Tokens,
-                         EditSet &Edits);
+std::string applyCBMCWorkarounds(clang::ASTContext &Context,
+                                 const TokenBuffer &Tokens, EditSet &Edits);
 /// Removes call arguments that have no parameter (Arguments.cpp).
 void dropSurplusArguments(LoweredUnit &Unit);
 /// Defines the error, assume and input functions in terms of the verifier's own

@@ -165,10 +165,11 @@ private:
       const auto *F = dyn_cast<FunctionDecl>(D);
       DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
       if (!F)
-        Diags.Report(
-            D->getLocation(),
-            Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                  "transver: '%0' is not declared as a function, but the profile needs a function of that name"))
+        Diags.Report(D->getLocation(),
+                     Diags.getCustomDiagID(
+                         DiagnosticsEngine::Error,
+                         "transver: '%0' is not declared as a function, but "
+                         "the profile needs a function of that name"))
             << Name;
       if (!F || (F->getLocation().isValid() && !F->isImplicit() &&
                  !F->getReturnType()->isVoidType()))
@@ -179,7 +180,8 @@ private:
 
   /// Instantiates the profile's template \p Form with \p Values, and records
   /// its use.
-  Code instantiate(StringRef Form, ArrayRef<std::pair<char, Code>> Values = {}) {
+  Code instantiate(StringRef Form,
+                   ArrayRef<std::pair<char, Code>> Values = {}) {
     UsedTemplates.push_back(Form);
     return filledIn(Form, Values);
   }
@@ -214,9 +216,9 @@ private:
                 "it is declared with other parameters");
       return;
     }
-    const Code Body = Prims.Assume
-                          ? instantiate(Prims.Assume, {{'C', "c"}})
-                          : c::statements("{ if (!c) $0 }", instantiate(Prims.Stop));
+    const Code Body =
+        Prims.Assume ? instantiate(Prims.Assume, {{'C', "c"}})
+                     : c::statements("{ if (!c) $0 }", instantiate(Prims.Stop));
     Code Head = heading(F, Unit.Context);
     // An implicit declaration gives the function the return type int.
     if (!Fits)
@@ -287,14 +289,16 @@ private:
     if (All.End == Unit.Tokens.size() || !Unit.Tokens[All.End].is(tok::semi))
       return;
     ++All.End; // Include the `;`, because an `else` may follow.
-    Unit.Edits.replace(All, c::statements("{ if (!($0)) $1 }",
-                                          c::tokens(Argument), instantiate(Prims.Stop)));
+    Unit.Edits.replace(All,
+                       c::statements("{ if (!($0)) $1 }", c::tokens(Argument),
+                                     instantiate(Prims.Stop)));
   }
 
   LoweredUnit &Unit;
   const Primitives &Prims;
   bool TestsValidity = false;
-  std::vector<StringRef> UsedTemplates; ///< The templates that were instantiated.
+  std::vector<StringRef>
+      UsedTemplates; ///< The templates that were instantiated.
 };
 
 } // namespace

@@ -78,7 +78,7 @@ private:
   bool place(const Expr *E, Codes &Into);
   /// Reports that \p E was not split, and visits the statements nested in it.
   void reportUnsplit(const Expr *E);
-  /// Calls reportUnsplit() for every expression in the unsupported statement \p S.
+  /// Reports every expression in the unsupported statement \p S as unsplit.
   void reportUnsplitInside(const Stmt *S, const char *Why);
   void visitInside(const Stmt *S);
   /// Opens a block before the statement of \p F, containing the temporaries and
@@ -357,7 +357,7 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
   Codes Before;
   Parts Ahead;
   bool Splits = !CanHoist || Finder.split(Variables[First]->getInit(), Ahead,
-                                            /*Used=*/true);
+                                          /*Used=*/true);
   Codes Declared = Finder.takeDeclarations();
   for (const VarDecl *V : Moved) {
     Parts P;

@@ -24,7 +24,8 @@ static llvm::MapVector<StringRef, bool> collectBounds(const UnitWeave &Unit) {
       const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
       if (Callee && Callee->getIdentifier() &&
           compat::startsWith(Callee->getName(), ModelLimitPrefix))
-        Bounds[Callee->getName()] |= !Unit.Known || !Unit.Known->Unreachable.count(S);
+        Bounds[Callee->getName()] |=
+            !Unit.Known || !Unit.Known->Unreachable.count(S);
     });
   }
   return Bounds;
@@ -64,12 +65,14 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
     if (Kind == BoundsKind::Pass)
       Unit.Report.addCaveat(I, Why);
     else if (Kind == BoundsKind::Error)
-      Unit.Report.addAlarmCaveat(I, "its execution stays within the model limits: " + Why);
+      Unit.Report.addAlarmCaveat(
+          I, "its execution stays within the model limits: " + Why);
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   if (Kind == BoundsKind::Pass && !Unit.Opts.IsQuiet)
     Diags.Report(Diags.getCustomDiagID(
         DiagnosticsEngine::Remark,
-        "transver: violations may be missed: %0 (use 'bounds=error' to report executions that exceed the limit)"))
+        "transver: violations may be missed: %0 (use 'bounds=error' to report "
+        "executions that exceed the limit)"))
         << Why;
 }
 

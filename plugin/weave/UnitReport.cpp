@@ -26,7 +26,8 @@ static std::string findAddressBitsCaveat(UnitCFAs &CFAs) {
            : PresumedLoc();
   return At.isInvalid()
              ? ""
-             : std::string("the program depends on the low bits of an address, which no engine models: ") +
+             : std::string("the program depends on the low bits of an address, "
+                           "which no engine models: ") +
                    At.getFilename() + ":" + std::to_string(At.getLine());
 }
 

@@ -240,10 +240,13 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
       Report.addSharedCaveat(Number, A->Doubt);
     Unit.GhostsOf.push_back(makeGhosts(*A, Unit.Fresh));
     if (Opts.IsPart && A->ForEach == Automaton::Each::Allocation) {
-      Diags.Report(Observations[I].OwnAllocation->getExprLoc(),
-                   Diags.getCustomDiagID(
-                       DiagnosticsEngine::Error,
-                       "transver: automaton '%0' tracks this allocation through the whole program, but this unit is compiled separately; use 'transver transform' to link the units first"))
+      Diags.Report(
+          Observations[I].OwnAllocation->getExprLoc(),
+          Diags.getCustomDiagID(
+              DiagnosticsEngine::Error,
+              "transver: automaton '%0' tracks this allocation through the "
+              "whole program, but this unit is compiled separately; use "
+              "'transver transform' to link the units first"))
           << A->Name;
       return false;
     }
@@ -253,7 +256,9 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
     if (Opts.IsPart && (KeepsBlocks || !A->ElementSets.empty())) {
       Diags.Report(Diags.getCustomDiagID(
           DiagnosticsEngine::Error,
-          "transver: automaton '%0' tracks %select{the allocations|a set}1 of the whole program, but this unit is compiled separately; use 'transver transform' to link the units first"))
+          "transver: automaton '%0' tracks %select{the allocations|a set}1 of "
+          "the whole program, but this unit is compiled separately; use "
+          "'transver transform' to link the units first"))
           << A->Name << !KeepsBlocks;
       return false;
     }
@@ -265,9 +270,10 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
       Why = "it has an instance for each loop or function";
     if (Why.empty())
       continue;
-    Diags.Report(Diags.getCustomDiagID(
-        DiagnosticsEngine::Error,
-        "transver: automaton '%0' is nondeterministic and cannot be monitored at run time: %1"))
+    Diags.Report(
+        Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                              "transver: automaton '%0' is nondeterministic "
+                              "and cannot be monitored at run time: %1"))
         << Unit.Names[I] << Why;
     Good = false;
   }
@@ -391,9 +397,9 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
   TokenIndex Begin = Unit.Tokens.indexOf(C.Function->getBeginLoc());
   if (Begin == Unit.Tokens.size()) {
     Diags.Report(C.Function->getLocation(),
-                 Diags.getCustomDiagID(
-                     DiagnosticsEngine::Error,
-                     "transver: cannot instrument a function that has no source tokens"));
+                 Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                                       "transver: cannot instrument a function "
+                                       "that has no source tokens"));
     Unit.Failed = true;
     return;
   }

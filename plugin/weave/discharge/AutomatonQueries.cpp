@@ -2,9 +2,9 @@
 
 #include "weave/discharge/AutomatonQueries.h"
 #include "Compat.h"
+#include "analysis/value/IntervalTransfer.h"
 #include "product/Access.h"
 #include "product/Match.h"
-#include "analysis/value/IntervalTransfer.h"
 #include "support/HiddenAccesses.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
@@ -148,8 +148,9 @@ bool onlyChecksLeaks(const Automaton &A) {
                if (Each.K != Action::Kind::Assert)
                  return true;
                StringRef Text = StringRef(Each.Text).trim();
-               Checks = Text.consume_front("!LOST(") && Text.consume_back(")") &&
-                      Text.find_first_of("()") == StringRef::npos;
+               Checks = Text.consume_front("!LOST(") &&
+                        Text.consume_back(")") &&
+                        Text.find_first_of("()") == StringRef::npos;
                return Checks;
              });
     });
@@ -208,7 +209,8 @@ bool onlyChecksFrees(const Automaton &A) {
     };
     const std::optional<Trait> Class = traitNamed(Callee);
     const bool UsesOutParameter =
-        Class ? llvm::all_of(functionsOf(*Class), AllocatesViaParameter) : AllocatesViaParameter(Callee);
+        Class ? llvm::all_of(functionsOf(*Class), AllocatesViaParameter)
+              : AllocatesViaParameter(Callee);
     const bool IsOfAll = !T.Where || T.Where->K == TypeTest::Kind::Library;
     for (const Action &Each : T.Actions) {
       const StringRef Text = Each.Text;
@@ -224,13 +226,15 @@ bool onlyChecksFrees(const Automaton &A) {
       const CExpr *Block = Each.Expr ? matchNullOrHas(*Each.Expr) : nullptr;
       const bool IsIndirect = Block && Block->K == CExpr::Kind::Prefix;
       if (!Block || !IsOfAll || IsIndirect != UsesOutParameter ||
-          (!UsesOutParameter && Callee != "DEALLOCATOR" && Callee != "REALLOCATOR"))
+          (!UsesOutParameter && Callee != "DEALLOCATOR" &&
+           Callee != "REALLOCATOR"))
         return false;
       Checks.insert(Callee);
     }
   }
   return !Checks.empty() && Adds.count("ALLOCATOR") &&
-         Adds.count("REALLOCATOR") && llvm::all_of(Checks, [&](const auto &Each) {
+         Adds.count("REALLOCATOR") &&
+         llvm::all_of(Checks, [&](const auto &Each) {
            return Each.first() == "DEALLOCATOR" || Adds.count(Each.first());
          });
 }
@@ -307,7 +311,7 @@ private:
 } // namespace
 
 bool neverAddsBlocks(const Automaton &A, ASTContext &Context,
-               const KnownValues &Known) {
+                     const KnownValues &Known) {
   // A block that is marked with KEEP right after ADD can never leak.
   Adders All, Keeping;
   for (const State &S : A.States)
@@ -390,7 +394,8 @@ static bool hasPattern(const Trigger &T) {
 /// Returns true if \p T matches only calls that end the program.
 static bool matchesProgramEnd(const Trigger &T) {
   if (T.K == Trigger::Kind::Or)
-    return matchesProgramEnd(*T.Operands[0]) && matchesProgramEnd(*T.Operands[1]);
+    return matchesProgramEnd(*T.Operands[0]) &&
+           matchesProgramEnd(*T.Operands[1]);
   return isProgramEnd(T.K == Trigger::Kind::FunctionCall ? StringRef(T.Text)
                                                          : calleeOf(T));
 }
@@ -406,7 +411,8 @@ static bool onlyPrints(const Transition &T, unsigned Q) {
 bool expectsOperations(const Automaton &A) {
   for (unsigned Q = 0; Q < A.States.size(); ++Q)
     for (const Transition &T : A.States[Q].Transitions)
-      if (hasPattern(*T.When) && !matchesProgramEnd(*T.When) && !onlyPrints(T, Q))
+      if (hasPattern(*T.When) && !matchesProgramEnd(*T.When) &&
+          !onlyPrints(T, Q))
         return true;
   return false;
 }

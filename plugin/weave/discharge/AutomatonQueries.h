@@ -24,7 +24,8 @@ namespace transver {
 /// program does not declare, returns a message such as "there is no function
 /// 'lokc'; did you mean 'lock'?". Returns an empty string if \p A can reach an
 /// error, or could not in any program.
-std::string explainVacuity(const Automaton &A, const clang::ASTContext &Context);
+std::string explainVacuity(const Automaton &A,
+                           const clang::ASTContext &Context);
 
 /// Returns true if the only violations of \p A are leaks (`!LOST(live)`).
 bool onlyChecksLeaks(const Automaton &A);
@@ -37,7 +38,7 @@ bool onlyChecksFrees(const Automaton &A);
 /// Returns true if the program never calls a function whose result \p A adds to
 /// a block set, so that nothing can leak.
 bool neverAddsBlocks(const Automaton &A, clang::ASTContext &Context,
-               const KnownValues &Known);
+                     const KnownValues &Known);
 
 /// Returns a copy of \p A with its name and property but no transitions.
 std::unique_ptr<Automaton> cloneWithoutTransitions(const Automaton &A);

@@ -20,7 +20,7 @@ bool holdsAlways(const Site &S, const UnitWeave &Unit);
 /// Returns true if one of \p Automata forbids calls of the input's own error
 /// function \p Name. Such calls can then be left unchanged.
 bool forbidsCallsOf(llvm::ArrayRef<const Automaton *> Automata,
-                llvm::StringRef Name);
+                    llvm::StringRef Name);
 
 /// Returns true if \p S only reports a call of the error function \p Name, so
 /// that the call itself already signals the violation.
@@ -29,7 +29,8 @@ bool isOwnErrorCall(const Site &S, llvm::StringRef Name);
 /// Returns true if \p S needs no code because it only changes the automaton's
 /// state, and that state is known statically. If \p Forgets is set, DO actions
 /// are ignored.
-bool needsNoCode(const Site &S, const Automaton &A, const Ghosts &G, bool Forgets);
+bool needsNoCode(const Site &S, const Automaton &A, const Ghosts &G,
+                 bool Forgets);
 
 /// Returns true if \p S only updates the block sets of \p A.
 bool onlyUpdatesBlockSets(const Site &S, const Automaton &A);
@@ -53,7 +54,8 @@ bool needsMainDepth(llvm::ArrayRef<Site> Sites);
 bool declaresCaveats(const Automaton &A);
 
 /// Adds the caveats that the DOUBT actions of \p S declare to \p Report.
-void reportDeclaredCaveats(const Site &S, const UnitWeave &Unit, ReportBuilder &Report);
+void reportDeclaredCaveats(const Site &S, const UnitWeave &Unit,
+                           ReportBuilder &Report);
 
 } // namespace transver
 

@@ -262,7 +262,8 @@ private:
 
   /// Given \p Capacity valid bytes at the start of an array of \p T, returns a
   /// lower bound on the valid bytes from element \p Index on.
-  uint64_t capacityFrom(uint64_t Capacity, const Expr *Index, QualType T) const {
+  uint64_t capacityFrom(uint64_t Capacity, const Expr *Index,
+                        QualType T) const {
     Interval By;
     const uint64_t Size = sizeInBytes(T, Context);
     if (!Size || !intervalOf(Index, Context, By, Known) ||
@@ -277,8 +278,9 @@ private:
     E = E->IgnoreParens();
     if (const auto *Member = dyn_cast<MemberExpr>(E)) {
       const auto *F = dyn_cast<FieldDecl>(Member->getMemberDecl());
-      const uint64_t Capacity = Member->isArrow() ? capacityOf(Member->getBase())
-                                              : capacityAt(Member->getBase());
+      const uint64_t Capacity = Member->isArrow()
+                                    ? capacityOf(Member->getBase())
+                                    : capacityAt(Member->getBase());
       const uint64_t Offset =
           F ? Context.getFieldOffset(F) / Context.getCharWidth() : Capacity;
       return Capacity > Offset ? Capacity - Offset : 0;
@@ -288,8 +290,8 @@ private:
           dyn_cast<ImplicitCastExpr>(Element->getBase()->IgnoreParens());
       uint64_t Capacity = capacityOf(Element->getBase());
       if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay)
-        Capacity = std::min(Capacity,
-                        sizeInBytes(Decay->getSubExpr()->getType(), Context));
+        Capacity = std::min(
+            Capacity, sizeInBytes(Decay->getSubExpr()->getType(), Context));
       return capacityFrom(Capacity, Element->getIdx(), Element->getType());
     }
     if (const auto *U = dyn_cast<UnaryOperator>(E))
@@ -313,8 +315,8 @@ private:
         B && B->getOpcode() == BO_Add && E->getType()->isPointerType()) {
       const bool IsLeft = B->getLHS()->getType()->isPointerType();
       return capacityFrom(capacityOf(IsLeft ? B->getLHS() : B->getRHS()),
-                    IsLeft ? B->getRHS() : B->getLHS(),
-                    E->getType()->getPointeeType());
+                          IsLeft ? B->getRHS() : B->getLHS(),
+                          E->getType()->getPointeeType());
     }
     if (const auto *Call = dyn_cast<CallExpr>(E)) {
       return isCallOf(Call, Trait::ReturnsObject)
@@ -322,7 +324,8 @@ private:
                  : 0;
     }
     const Interval *Value = Known->find(E);
-    return Value && Value->Low.isStrictlyPositive() ? Known->Capacity.lookup(E) : 0;
+    return Value && Value->Low.isStrictlyPositive() ? Known->Capacity.lookup(E)
+                                                    : 0;
   }
   /// Returns true if the lvalue \p E is a string character read by a library
   /// model.
@@ -353,7 +356,8 @@ private:
   /// null-terminated string.
   bool isBoundedString(const Expr *E) const {
     return Known && E->getType()->isPointerType() &&
-           Known->StringArguments.count(asPointer(E, Context)->IgnoreParenImpCasts());
+           Known->StringArguments.count(
+               asPointer(E, Context)->IgnoreParenImpCasts());
   }
   /// Returns true if capture \p N is known to point to a null-terminated
   /// string.
@@ -392,7 +396,8 @@ private:
   }
   /// Returns the buffer-bounds facts for the pointer \p E.
   Extent extentOf(const Expr *E) const {
-    return Known->ArgumentExtents.lookup(asPointer(E, Context)->IgnoreParenImpCasts());
+    return Known->ArgumentExtents.lookup(
+        asPointer(E, Context)->IgnoreParenImpCasts());
   }
   uint64_t capacityOfCapture(unsigned N) const {
     const Expr *E = N && N < Bound.size() ? Bound[N].E : nullptr;
@@ -414,9 +419,10 @@ private:
         // The size of a declared object is checked separately with ROOM.
         Holds = Capacity && objectAt(Bound[By.Number].E);
         const CExpr &Size = *E.Operands[4];
-        const bool IsAll = Size.K == CExpr::Kind::Binary && Size.Text == "+" &&
-                           isBlockOnCapture(*Size.Operands[0], "STRLEN", By.Number) &&
-                           Size.Operands[1]->Text == "1";
+        const bool IsAll =
+            Size.K == CExpr::Kind::Binary && Size.Text == "+" &&
+            isBlockOnCapture(*Size.Operands[0], "STRLEN", By.Number) &&
+            Size.Operands[1]->Text == "1";
         if (!Holds && (IsAll || Size.Text == "1"))
           Holds = isString(By.Number);
         if (Capacity && !Holds)
@@ -435,7 +441,8 @@ private:
     if (Known && (Block == "BASE" || Block == "INBOUNDS"))
       return isInside(N) ? std::optional<Values>(NonZero) : std::nullopt;
     if (Known && Block == "STRLEN") {
-      const Expr *Object = capacityOfCapture(N) ? objectAt(Bound[N].E) : nullptr;
+      const Expr *Object =
+          capacityOfCapture(N) ? objectAt(Bound[N].E) : nullptr;
       const auto *Text = dyn_cast_or_null<clang::StringLiteral>(Object);
       if (Text && Text->getCharByteWidth() == 1)
         return number(Text->getString().split('\0').first.size());
@@ -452,7 +459,7 @@ private:
       Values Capacity = NonZero; // Only the lower bound is known.
       Capacity.Range.Low = APInt(Bits, capacityOfCapture(N));
       return Capacity.Range.Low.isZero() ? std::nullopt
-                                     : std::optional<Values>(Capacity);
+                                         : std::optional<Values>(Capacity);
     }
     if (Block == "FITS" && Bound[0].IsConversion) {
       Conversion FormBuilder;

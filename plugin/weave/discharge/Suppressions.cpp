@@ -26,8 +26,8 @@ static bool isUnsanitized(const FunctionDecl &F, const Automaton &A) {
   return false;
 }
 
-bool Suppressions::covers(const Site &S, const FunctionDecl &F, const Automaton &A,
-                     StringRef Name) {
+bool Suppressions::covers(const Site &S, const FunctionDecl &F,
+                          const Automaton &A, StringRef Name) {
   if (!onlyChecks(S))
     return false;
   bool Covers = isUnsanitized(F, A);

@@ -18,7 +18,8 @@ namespace transver {
 class Suppressions {
 public:
   /// \p Rules must outlive this object.
-  Suppressions(const clang::ASTContext &Context, const std::vector<Ignored> &Rules)
+  Suppressions(const clang::ASTContext &Context,
+               const std::vector<Ignored> &Rules)
       : SM(Context.getSourceManager()), Rules(Rules), IsUsed(Rules.size()) {}
 
   /// Returns true if the check \p S in \p F is suppressed for automaton \p A,

@@ -19,8 +19,10 @@ namespace {
 
 constexpr const char
     *MovedPointer = "pointer arithmetic may leave an allocation undetected",
-    *IntoVariable = "the bounds and lifetime of variables accessed through pointers are not tracked",
-    *FromElsewhere = "pointers that do not come from an allocator are not tracked";
+    *IntoVariable = "the bounds and lifetime of variables accessed through "
+                    "pointers are not tracked",
+    *FromElsewhere =
+        "pointers that do not come from an allocator are not tracked";
 
 /// Returns true if jumping to a case of \p S may skip a declaration or enter a
 /// nested statement.
@@ -251,8 +253,7 @@ private:
 
   ASTContext &Context;
   const Stmt *Body = nullptr; ///< The function body being traversed.
-  bool HasJumps =
-      false; ///< Body has jumps that may skip an initialization.
+  bool HasJumps = false; ///< Body has jumps that may skip an initialization.
   /// Function and variable definitions.
   llvm::SetVector<const ValueDecl *> Reached;
 };
@@ -281,8 +282,8 @@ struct Jumps {
 
 /// Returns true if a verifier may miss the end of the lifetime of \p V. \p Rest
 /// is the scope of \p V, and \p All are the jumps of its function.
-bool mayMissLifetimeEnd(const VarDecl &V, ArrayRef<const Stmt *> Rest, const Jumps &All,
-                bool IsOutermost) {
+bool mayMissLifetimeEnd(const VarDecl &V, ArrayRef<const Stmt *> Rest,
+                        const Jumps &All, bool IsOutermost) {
   Jumps Own;
   llvm::SetVector<const VarDecl *> Taken, AfterLabel;
   for (const Stmt *S : Rest) {
@@ -345,7 +346,7 @@ SourceLocation findMissedLifetimeEnd(const FunctionDecl &F) {
 
 /// Appends the file and line of \p Loc to \p Why.
 std::string appendLocation(const char *Why, SourceLocation Loc,
-                      const ASTContext &Context) {
+                           const ASTContext &Context) {
   const SourceManager &SM = Context.getSourceManager();
   const PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Loc));
   return At.isValid() ? llvm::formatv("{0} ({1}:{2})", Why, At.getFilename(),
@@ -361,8 +362,9 @@ std::string findUnobservedLifetimeEnd(ASTContext &Context) {
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
       if (const SourceLocation At = findMissedLifetimeEnd(*F); At.isValid())
-        return appendLocation("verifiers miss the end of this object's lifetime, and a pointer may outlive it",
-                         At, Context);
+        return appendLocation("verifiers miss the end of this object's "
+                              "lifetime, and a pointer may outlive it",
+                              At, Context);
   return "";
 }
 

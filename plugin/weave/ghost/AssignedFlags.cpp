@@ -12,7 +12,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-void collectAssignedCaptures(const CExpr &E, llvm::SmallVectorImpl<unsigned> &Into) {
+void collectAssignedCaptures(const CExpr &E,
+                             llvm::SmallVectorImpl<unsigned> &Into) {
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
       E.Operands[0]->Text == "ASSIGNED")
     Into.push_back(E.Operands[1]->Number);
@@ -20,7 +21,8 @@ void collectAssignedCaptures(const CExpr &E, llvm::SmallVectorImpl<unsigned> &In
     collectAssignedCaptures(*Operand, Into);
 }
 
-void collectAssignedCaptures(const CStmt &S, llvm::SmallVectorImpl<unsigned> &Into) {
+void collectAssignedCaptures(const CStmt &S,
+                             llvm::SmallVectorImpl<unsigned> &Into) {
   if (S.Expr)
     collectAssignedCaptures(*S.Expr, Into);
   for (const auto &Child : S.Children)
@@ -53,7 +55,8 @@ bool isOnlyAssertion(const Site &S) {
 
 } // namespace
 
-std::string findUntrackedUninitRead(ASTContext &Context, const KnownValues *Known) {
+std::string findUntrackedUninitRead(ASTContext &Context,
+                                    const KnownValues *Known) {
   const FunctionDecl *Main = nullptr;
   bool RunsOthers = false; // Constructors or destructors.
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
@@ -79,8 +82,9 @@ std::string findUntrackedUninitRead(ASTContext &Context, const KnownValues *Know
 
 bool usesAssigned(const Automaton &A) {
   return llvm::any_of(A.States, [](const State &S) {
-    return llvm::any_of(
-        S.Transitions, [](const Transition &T) { return !getAssignedCaptures(T).empty(); });
+    return llvm::any_of(S.Transitions, [](const Transition &T) {
+      return !getAssignedCaptures(T).empty();
+    });
   });
 }
 
@@ -89,7 +93,8 @@ bool AssignedFlags::mayBeUninitialized(unsigned Cell, const Site &S) const {
     return Cells->mayBeUninitialized(Cell, *S.E);
   ScalarInit::Effect Done = Cells->effectOf(*S.E);
   return llvm::is_contained(Done.Clears, Cell) ||
-         (Cells->mayBeUninitialized(Cell, *S.E) && !llvm::is_contained(Done.Initializes, Cell));
+         (Cells->mayBeUninitialized(Cell, *S.E) &&
+          !llvm::is_contained(Done.Initializes, Cell));
 }
 
 void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,

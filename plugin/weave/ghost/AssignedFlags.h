@@ -22,7 +22,8 @@ bool usesAssigned(const Automaton &A);
 /// ASSIGNED tracks only local scalars and is true of all other objects. Returns
 /// a soundness caveat if the program may read such an object while it is
 /// uninitialized, and an empty string otherwise. \p Known may be null.
-std::string findUntrackedUninitRead(clang::ASTContext &Context, const KnownValues *Known);
+std::string findUntrackedUninitRead(clang::ASTContext &Context,
+                                    const KnownValues *Known);
 
 /// Generates initialization flags, one function at a time.
 class AssignedFlags {

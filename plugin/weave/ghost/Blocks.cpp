@@ -4,10 +4,10 @@
 #include "automaton/Monitors.h"
 #include "support/Types.h"
 #include "weave/discharge/UntrackedPointers.h"
-#include "weave/runtime/NativeRuntime.h"
-#include "weave/unit/Names.h"
 #include "weave/ghost/Arrays.h"
 #include "weave/ghost/Watched.h"
+#include "weave/runtime/NativeRuntime.h"
+#include "weave/unit/Names.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
@@ -62,7 +62,8 @@ bool hasHolders(const UnitWeave &Unit) {
 
 /// Returns the values of the holes in the runtime files for the set named \p
 /// Stem.
-SmallVector<c::Word, 12> holesOfSet(const std::string &Stem, bool IsSequentialized,
+SmallVector<c::Word, 12> holesOfSet(const std::string &Stem,
+                                    bool IsSequentialized,
                                     const UnitWeave &Unit) {
   const Options &Opts = Unit.Opts;
   const bool IsCBMC = Opts.Prof == Profile::CBMC;
@@ -74,7 +75,8 @@ SmallVector<c::Word, 12> holesOfSet(const std::string &Stem, bool IsSequentializ
       {"WORD", Unit.AddressType},
       {"SIZE", typeName(Unit.Context.getSizeType(), Unit.Context)},
       {"OWN", IsSequentialized ? "__thread" : ""},
-      {"ROOM", Opts.Explain || Opts.ChoosesNothing ? ReplayTableSize : Opts.Blocks},
+      {"ROOM",
+       Opts.Explain || Opts.ChoosesNothing ? ReplayTableSize : Opts.Blocks},
       {"ADDRESS", IsCBMC ? CBMCAddress : "__VERIFIER_nondet_ulong"},
       {"CHOICE", IsCBMC ? CBMCChoice : "__VERIFIER_nondet_bool"},
       {"VALID", ValidMemory},
@@ -95,8 +97,9 @@ bool usesBuildingBlock(const CExpr &E, StringRef Word) {
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
       E.Operands[0]->Text == Word)
     return true;
-  return llvm::any_of(E.Operands,
-                      [&](const auto &Part) { return usesBuildingBlock(*Part, Word); });
+  return llvm::any_of(E.Operands, [&](const auto &Part) {
+    return usesBuildingBlock(*Part, Word);
+  });
 }
 
 /// Returns true if \p E reads one of the automaton variables \p Locals.
@@ -110,8 +113,9 @@ bool reads(const CExpr &E, llvm::ArrayRef<Local> Locals) {
 
 bool usesBuildingBlock(const CStmt &S, StringRef Word) {
   return (S.Expr && usesBuildingBlock(*S.Expr, Word)) ||
-         llvm::any_of(S.Children,
-                      [&](const auto &Part) { return usesBuildingBlock(*Part, Word); });
+         llvm::any_of(S.Children, [&](const auto &Part) {
+           return usesBuildingBlock(*Part, Word);
+         });
 }
 
 } // namespace
@@ -124,8 +128,9 @@ bool usesBuildingBlock(const Action &Act, StringRef Word) {
 bool usesBuildingBlock(const Automaton &A, StringRef Word) {
   return llvm::any_of(A.States, [&](const State &S) {
     return llvm::any_of(S.Transitions, [&](const Transition &T) {
-      return llvm::any_of(T.Actions,
-                          [&](const Action &Act) { return usesBuildingBlock(Act, Word); });
+      return llvm::any_of(T.Actions, [&](const Action &Act) {
+        return usesBuildingBlock(Act, Word);
+      });
     });
   });
 }
@@ -137,7 +142,8 @@ bool Blocks::canDropUpdates(const Automaton &A) const {
   // every profile.
   if (Unit.Opts.Avoids & AvoidThreads)
     return false;
-  return (isWatched() || (Unit.hasValidityTest() && !usesBuildingBlock(A, "HAS"))) &&
+  return (isWatched() ||
+          (Unit.hasValidityTest() && !usesBuildingBlock(A, "HAS"))) &&
          !A.BlockSets.empty() && !usesBuildingBlock(A, "LOST") &&
          llvm::none_of(A.States, [&](const State &S) {
            return llvm::any_of(S.Transitions, [&](const Transition &T) {
@@ -168,9 +174,10 @@ Codes Blocks::linesOf(const c::Fixed &File, StringRef Part, const Set &S,
 
 Blocks::Kind Blocks::kindOf(const Automaton &A) const {
   return checksLeaks(A) ? tracksOneBlock() ? Kind::Owned : Kind::Table
-         : usesBuildingBlock(A, "WITHIN") && Unit.hasValidityTest()       ? Kind::Known
+         : usesBuildingBlock(A, "WITHIN") && Unit.hasValidityTest()
+             ? Kind::Known
          : Unit.Opts.ChoosesNothing && !Unit.isNative() ? Kind::EachBlock
-         : usesBuildingBlock(A, "WITHIN")                            ? Kind::OneBlock
+         : usesBuildingBlock(A, "WITHIN")               ? Kind::OneBlock
                                                         : Kind::OneGuess;
 }
 
@@ -209,7 +216,8 @@ void Blocks::declare(Set &S) {
     Unit.Prims.markUsed(c::UsesChoice);
     break;
   case Kind::Table:
-    Unit.Report.addCaveat(S.Automaton, "paths with more live allocations than the table can hold are not checked");
+    Unit.Report.addCaveat(S.Automaton, "paths with more live allocations than "
+                                       "the table can hold are not checked");
     break;
   case Kind::EachBlock:
   case Kind::Known:
@@ -229,7 +237,8 @@ Code Blocks::function(unsigned Automaton, StringRef Name, StringRef Word) {
       return define(S, Word);
     if (!Unit.Opts.WaitsAreErrors || neverReportsLeaks())
       Unit.Report.addCaveat(
-          Automaton, "pointers in the local variables of threads are not tracked");
+          Automaton,
+          "pointers in the local variables of threads are not tracked");
     if (!neverReportsLeaks())
       define(S, Word);
     const char *Instead = neverReportsLeaks() ? "never" : "at_last";
@@ -259,7 +268,8 @@ Code Blocks::define(Set &S, StringRef Word) {
       Define(LateGuessC, "state");
   }
   if (Word == "WITHIN" && S.K == Kind::OneBlock)
-    if (const std::string Why = findUntrackedPointer(Unit.Context); !Why.empty())
+    if (const std::string Why = findUntrackedPointer(Unit.Context);
+        !Why.empty())
       Unit.Report.addCaveat(S.Automaton, Why);
   const std::string Function = S.Stem + "_" + Word.str();
   if (Unit.isNative())
@@ -276,7 +286,8 @@ Code Blocks::define(Set &S, StringRef Word) {
     Define(File, Word.str() + "_TOO");
     return Function + "_TOO";
   }
-  return Word == "WITHIN" && TrackedArrays && missesArrays(*Unit.Automata[S.Automaton])
+  return Word == "WITHIN" && TrackedArrays &&
+                 missesArrays(*Unit.Automata[S.Automaton])
              ? TrackedArrays->extendWithin(Function)
              : Function;
 }
@@ -295,8 +306,9 @@ Codes Blocks::prologue() {
   Codes Texts;
   if (Unit.isNative())
     for (const Set &S : Sets)
-      Texts.push_back((S.K == Kind::OneBlock ? SortedC : AllBlocksC)
-                          .part("all", holesOfSet(S.Stem, isSequentialized(), Unit)));
+      Texts.push_back(
+          (S.K == Kind::OneBlock ? SortedC : AllBlocksC)
+              .part("all", holesOfSet(S.Stem, isSequentialized(), Unit)));
   return Texts;
 }
 
@@ -328,8 +340,8 @@ Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
         Texts.append(
             linesOf(OwnedC, "drop", S, c::Word{"DROPS", c::list(Drops, " ")}));
     }
-    if (S.K != Kind::Table ||
-        !(Unit.isNative() || Unit.Shared.hasLine(linesOf(TableC, "LOST", S)[0])))
+    if (S.K != Kind::Table || !(Unit.isNative() || Unit.Shared.hasLine(linesOf(
+                                                       TableC, "LOST", S)[0])))
       continue;
     if (!Unit.isNative())
       Texts.append(linesOf(TableC, "scan", S));

@@ -15,9 +15,9 @@
 #ifndef TRANSVER_WEAVE_GHOST_COPIES_H
 #define TRANSVER_WEAVE_GHOST_COPIES_H
 
+#include "weave/ghost/Equality.h"
 #include "weave/unit/Instance.h"
 #include "weave/unit/LocalNames.h"
-#include "weave/ghost/Equality.h"
 #include <map>
 
 namespace transver {
@@ -25,8 +25,8 @@ namespace transver {
 /// Generates the shadow copies of variables, one function at a time.
 class StateCopies {
 public:
-  StateCopies(UnitWeave &Unit, const ShadowStorage &Storage, const ShadowPlan &Plan,
-              Equality &Compare, GhostLines &Lines)
+  StateCopies(UnitWeave &Unit, const ShadowStorage &Storage,
+              const ShadowPlan &Plan, Equality &Compare, GhostLines &Lines)
       : Unit(Unit), Context(Unit.Context), Storage(Storage), Plan(Plan),
         Compare(Compare), Lines(Lines) {}
 
@@ -52,14 +52,14 @@ private:
     Code Type, Save, Differs;
   };
 
-  CopyCode buildCopyCode(const ShadowVariable &S, const Code &Value, const Code &Copy);
+  CopyCode buildCopyCode(const ShadowVariable &S, const Code &Value,
+                         const Code &Copy);
   bool addVariable(Instance &Inst, const ShadowVariable &S,
                    const std::string &Number);
   /// Removes the globals that can share a struct from \p Variables and returns
   /// that struct. Returns null if there are fewer than two.
-  const CopyGroup *
-  takeGroup(const Place &P,
-               llvm::SmallVectorImpl<ShadowVariable> &Variables);
+  const CopyGroup *takeGroup(const Place &P,
+                             llvm::SmallVectorImpl<ShadowVariable> &Variables);
   bool defineGroup(llvm::ArrayRef<ShadowVariable> Variables, CopyGroup &T);
   /// Returns the next copy of type \p T from the pool shared by all instances.
   std::string sharedCopy(clang::QualType T, Instance &Inst);

@@ -118,9 +118,9 @@ void Shadows::refuse(const Place &P, unsigned Automaton, const CFA &C,
   SourceLocation Loc = locationOf(P, C);
   ++Refused;
   if (Unit.Opts.AllRemarks)
-    Diags.Report(Loc, Diags.getCustomDiagID(
-                          DiagnosticsEngine::Remark,
-                          "transver: this %0 is not checked: %1"))
+    Diags.Report(Loc,
+                 Diags.getCustomDiagID(DiagnosticsEngine::Remark,
+                                       "transver: this %0 is not checked: %1"))
         << (P.IsLoop ? "loop" : "function") << Why;
   ReportBuilder::Operation O;
   O.Outcome = "skipped";
@@ -149,12 +149,12 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
     std::string State = llvm::join(R.Shadow, ", ");
     if (R.Memory)
       State += State.empty() ? "memory" : " and memory";
-    std::string Text =
-        "the state of this " + R.Kind + " is " +
-        (State.empty() ? "empty" : State) + "; no false alarms" +
-        (R.AlarmCaveat.empty() ? "" : " if " + R.AlarmCaveat) +
-        (R.Caveats.empty() ? "; no missed violations"
-                          : "; violations may be missed: " + llvm::join(R.Caveats, "; "));
+    std::string Text = "the state of this " + R.Kind + " is " +
+                       (State.empty() ? "empty" : State) + "; no false alarms" +
+                       (R.AlarmCaveat.empty() ? "" : " if " + R.AlarmCaveat) +
+                       (R.Caveats.empty() ? "; no missed violations"
+                                          : "; violations may be missed: " +
+                                                llvm::join(R.Caveats, "; "));
     DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
     Diags.Report(
         Loc, Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))
@@ -344,8 +344,8 @@ Codes Shadows::epilogue() {
   if (Refused && !Unit.Opts.AllRemarks && !Unit.Opts.IsPart &&
       !Diags.getIgnoreAllWarnings()) {
     Diags.Report(Diags.getCustomDiagID(
-        DiagnosticsEngine::Remark,
-        "transver: %0 loop%s0 or function%s0 not checked; use 'remarks=all' to list them"))
+        DiagnosticsEngine::Remark, "transver: %0 loop%s0 or function%s0 not "
+                                   "checked; use 'remarks=all' to list them"))
         << Refused;
   }
   return Log.epilogue(Compare);

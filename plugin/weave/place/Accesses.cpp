@@ -15,9 +15,9 @@ namespace transver {
 namespace {
 
 StringRef getTemporaryFailure(Use U) {
-  return U.hasBlock()
-             ? "the type of an operand cannot be spelled here"
-             : "the operand has side effects, and no temporary can be declared here";
+  return U.hasBlock() ? "the type of an operand cannot be spelled here"
+                      : "the operand has side effects, and no temporary can be "
+                        "declared here";
 }
 
 bool isSameValue(const Expr *A, const Expr *B) {
@@ -67,7 +67,8 @@ void weaveConversion(FunctionWeave &W, const Expr *E, const Expr *Operand,
   const TokenRange R = W.Unit.RangeOf.of(Operand);
   if (R.empty() || U.MustHoist ||
       isa<OpaqueValueExpr>(Operand->IgnoreImplicit()))
-    return W.Outcomes.refuse(Sites, "no code can be inserted around the converted value");
+    return W.Outcomes.refuse(
+        Sites, "no code can be inserted around the converted value");
   if (!IsRepeatable && !W.Temps.canDeclare(Operand->getType(), U))
     return W.Outcomes.refuse(Sites, getTemporaryFailure(U));
   // Wrap the operand, so that the conversion applies to the wrapped value.
@@ -86,12 +87,13 @@ void weaveConversion(FunctionWeave &W, const Expr *E, const Expr *Operand,
   ++I.Depth;
 }
 
-void weaveElvisConversion(FunctionWeave &W, const BinaryConditionalOperator &E, Use U,
-                 const SiteList &Sites, ExprInfo &I) {
+void weaveElvisConversion(FunctionWeave &W, const BinaryConditionalOperator &E,
+                          Use U, const SiteList &Sites, ExprInfo &I) {
   const Expr *Common = E.getCommon();
   const TokenRange R = W.Unit.RangeOf.of(Common);
   if (R.empty() || U.MustHoist || !W.Temps.canDeclare(Common->getType(), U))
-    return W.Outcomes.refuse(Sites, "the converted value cannot be stored in a temporary");
+    return W.Outcomes.refuse(
+        Sites, "the converted value cannot be stored in a temporary");
   const HeldValue K = W.Temps.keep(Common, Common->getType(), U);
   const Codes Checks =
       W.Write.calls(Sites, "T", [&](const Expr *) { return K.Value; });
@@ -116,9 +118,9 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
     return writeBefore(W, Sites, *U.F);
   I.Replaced = true;
   if (!Pointer || U.MustHoist)
-    return W.Outcomes.refuse(Sites, Pointer
-                                    ? U.getHoistingFailure()
-                                    : "this kind of lvalue cannot be wrapped");
+    return W.Outcomes.refuse(Sites,
+                             Pointer ? U.getHoistingFailure()
+                                     : "this kind of lvalue cannot be wrapped");
   const auto Uses = [&](const Expr *Part) {
     return llvm::any_of(Sites, [&](const Site *S) {
       return namesCapture(W.Unit, *S, [&](unsigned, const Expr *X) {
@@ -171,8 +173,8 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
 void weaveLoad(FunctionWeave &W, const Expr *LValue, Use U,
                const SiteList &Sites, ExprInfo &I) {
   if (W.Unit.RangeOf.of(LValue).empty() || U.MustHoist)
-    return W.Outcomes.refuse(Sites,
-                         "no code can be inserted around the object that is read");
+    return W.Outcomes.refuse(
+        Sites, "no code can be inserted around the object that is read");
   const bool Pure = W.Program.isRepeatable(LValue);
   if (Pure && U.isFirst()) {
     writeBefore(W, Sites, *U.F);
@@ -182,8 +184,10 @@ void weaveLoad(FunctionWeave &W, const Expr *LValue, Use U,
   }
   if (!Pure && (!U.hasBlock() || !W.Temps.canHold(LValue, U)))
     return W.Outcomes.refuse(
-        Sites, U.hasBlock() ? "the address of the object that is read cannot be stored in a temporary"
-                            : "the lvalue that is read has side effects, and no temporary can be declared here");
+        Sites, U.hasBlock() ? "the address of the object that is read cannot "
+                              "be stored in a temporary"
+                            : "the lvalue that is read has side effects, and "
+                              "no temporary can be declared here");
   Form F;
   F.Value = W.FormBuilder.holdLValue(LValue, U, false, F.Steps);
   F.Steps.append(W.Write.calls(Sites, Pure ? "C" : "T", [&](const Expr *X) {

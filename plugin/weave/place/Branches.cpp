@@ -102,7 +102,8 @@ void weaveCondition(FunctionWeave &W, const Expr *E, Use U,
                     const SiteList &Sites, bool IsValueNeeded) {
   const QualType Type = decayed(E->getType().getUnqualifiedType(), W.Context);
   if (IsValueNeeded && !W.Temps.canDeclare(Type, U))
-    return W.Outcomes.refuse(Sites, "the value of the condition cannot be stored in a temporary");
+    return W.Outcomes.refuse(
+        Sites, "the value of the condition cannot be stored in a temporary");
   Codes WhenTrue, WhenFalse;
   for (const Site *S : Sites)
     (S->E->Op.Truth ? WhenTrue : WhenFalse).append(W.Write.calls(S, "C"));

@@ -170,7 +170,8 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
                          unsigned N) {
     return W.Unit.Automata[S.Automaton]->usesCPAcheckerSemantics() &&
            Alt.T->Place == Placement::Default &&
-           llvm::is_contained(Used.Assumed, N) && isPureArithmetic(Alt.Bound[N].E);
+           llvm::is_contained(Used.Assumed, N) &&
+           isPureArithmetic(Alt.Bound[N].E);
   };
   for (const auto &[Alt, Used] : Users) {
     if (Alt->GuardedCall)
@@ -223,12 +224,13 @@ void holdCapture(FunctionWeave &W, const Expr *E, Use U, ExprInfo &I) {
   if (R.empty() || U.MustHoist)
     Problem = "no code can be inserted to save a captured operand";
   else if (C.IsLValue && (E->refersToBitField() || E->refersToVectorElement()))
-    Problem = "a captured lvalue has side effects, and its address cannot be taken";
-  else if (!W.Temps.canDeclare(Type, U))
     Problem =
-        U.hasBlock()
-            ? "the type of a captured operand cannot be spelled here"
-            : "a captured operand must be saved, and no temporary can be declared here";
+        "a captured lvalue has side effects, and its address cannot be taken";
+  else if (!W.Temps.canDeclare(Type, U))
+    Problem = U.hasBlock()
+                  ? "the type of a captured operand cannot be spelled here"
+                  : "a captured operand must be saved, and no temporary can be "
+                    "declared here";
   if (!Problem.empty())
     return W.Outcomes.refuse(C.Sites, Problem);
   if (C.IsLValue) {

@@ -37,7 +37,8 @@ Code asArgument(const FunctionWeave &W, const Expr *Operand) {
 
 /// Form V in the native profile: an overflow builtin computes the result and
 /// the check together. Returns empty code if no builtin applies.
-Code buildBuiltinCheck(FunctionWeave &W, const Expr *E, const Site &S, const Arith &A) {
+Code buildBuiltinCheck(FunctionWeave &W, const Expr *E, const Site &S,
+                       const Arith &A) {
   const bool IsNeg = A.Kind == ArithKind::Neg;
   const StringRef Word = A.Kind == ArithKind::Add            ? "add"
                          : A.Kind == ArithKind::Mul          ? "mul"
@@ -140,11 +141,10 @@ private:
   Use U;
   SiteList Before;
   const SiteList &After;
-  SmallVector<const Expr *, 4>
-      Values;                   ///< The operands, in evaluation order.
+  SmallVector<const Expr *, 4> Values; ///< The operands, in evaluation order.
   /// The operand that is modified or whose address is taken.
   const Expr *LValue = nullptr;
-  bool IsVolatile = false;      ///< LValue must be read only once.
+  bool IsVolatile = false; ///< LValue must be read only once.
   bool AllRepeatable = true;
   bool ValueIsUsed = U.ValueUsed && !E->getType()->isVoidType();
   bool TookForm = false; ///< The first operand's form was merged into this one.
@@ -279,7 +279,8 @@ Code CheckedOperation::textOf(const Expr *X) const {
 /// Form T: adds steps to \p F that evaluate the operands into temporaries.
 /// Returns false if the sites were refused.
 bool CheckedOperation::holdOperands(Form &F) {
-  constexpr const char *NoName = "the type of an operand cannot be spelled here";
+  constexpr const char *NoName =
+      "the type of an operand cannot be spelled here";
   if (LValue && !W.Temps.canHold(LValue, U))
     return refuse(NoName);
   const auto Writes = [&](const Expr *X) {
@@ -326,8 +327,8 @@ bool CheckedOperation::readOnce(Form &F) {
   for (const Site *S : llvm::concat<const Site *const>(Before, After))
     readsOf(S, &IsLocated);
   if (IsLocated)
-    return refuse(
-        "the object may be read only once, but both its value and its address are needed");
+    return refuse("the object may be read only once, but both its value and "
+                  "its address are needed");
   Held[LValue] = OldValue = W.Temps.temporary(valueType(LValue, W.Context), U);
   F.Steps.push_back(c::assign(OldValue, Target));
   return true;
@@ -401,7 +402,8 @@ void CheckedOperation::weave(ExprInfo &I) {
   // levels.
   if (W.Unit.isNative() && !U.MustHoist &&
       (I.Depth < MaxNestedParentheses || !U.hasBlock()) && plainFits(A))
-    if (const Code Call = buildBuiltinCheck(W, E, *Before[0], A); !Call.empty()) {
+    if (const Code Call = buildBuiltinCheck(W, E, *Before[0], A);
+        !Call.empty()) {
       I.Depth += A.WritesLeft ? 2 : 1;
       return AsValue(Call);
     }

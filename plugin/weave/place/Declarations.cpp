@@ -1,7 +1,7 @@
 //===- Declarations.cpp - Sites in declarations ---------------------------===//
 
-#include "weave/place/Walk.h"
 #include "weave/ghost/Shadows.h"
+#include "weave/place/Walk.h"
 
 using namespace clang;
 
@@ -28,7 +28,7 @@ static void weaveBetween(FunctionWeave &W, const VarDecl *V,
   const TokenRange R = HasValue ? W.Unit.RangeOf.of(Init) : TokenRange();
   if (R.empty())
     return W.Outcomes.refuse(Others,
-                         "no code can be inserted between two declarators");
+                             "no code can be inserted between two declarators");
   // `int a = (t = f(), action(t), t), b;`
   const HeldValue K = W.Temps.keep(Init, V->getType(), {&Fr, false, true});
   Form F{{K.store(c::tokens(R))}, K.Value};

@@ -1,9 +1,9 @@
 //===- EntryExit.cpp - Sites at function entry, return and program end ----===//
 
 #include "code/Fixed.h"
-#include "weave/place/FunctionWeave.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "weave/ghost/Shadows.h"
+#include "weave/place/FunctionWeave.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;

@@ -174,33 +174,33 @@ static bool definesType(TokenRange R, const TokenBuffer &Tokens) {
 
 ExprInfo ExpressionWalk::visitInitList(const InitListExpr *List, Use U) {
   ExprInfo I;
-    const InitListExpr *Semantic =
-        List->isSemanticForm() ? List : List->getSemanticForm();
-    if (!Semantic)
-      Semantic = List;
-    const InitListExpr *Written =
-        Semantic->isSyntacticForm() ? Semantic : Semantic->getSyntacticForm();
-    for (const Expr *Init : (Written ? Written : Semantic)->inits())
-      if (const auto *D = dyn_cast_or_null<DesignatedInitExpr>(Init))
-        if (llvm::any_of(D->designators(), [](const auto &Designator) {
-              return Designator.isArrayRangeDesignator();
-            }))
-          RangeInits.insert(D->getInit()->IgnoreImplicit());
-    auto IsInRange = [&](const Expr *Init) {
-      Init = Init->IgnoreImplicit();
-      if (const auto *Inner = dyn_cast<InitListExpr>(Init))
-        if (Inner->isSemanticForm() && Inner->getSyntacticForm())
-          Init = Inner->getSyntacticForm();
-      return RangeInits.count(Init) != 0;
-    };
-    for (const Expr *Init : Semantic->inits())
-      if (Init)
-        I.join(visit(Init, !RangeInits.empty() && IsInRange(Init)
-                               ? U.used(true).mustHoist()
-                               : U.used(true)));
-    if (Semantic->hasArrayFiller())
-      I.join(visit(Semantic->getArrayFiller(), U.used(true)));
-    I.Replaced |= I.Woven;
+  const InitListExpr *Semantic =
+      List->isSemanticForm() ? List : List->getSemanticForm();
+  if (!Semantic)
+    Semantic = List;
+  const InitListExpr *Written =
+      Semantic->isSyntacticForm() ? Semantic : Semantic->getSyntacticForm();
+  for (const Expr *Init : (Written ? Written : Semantic)->inits())
+    if (const auto *D = dyn_cast_or_null<DesignatedInitExpr>(Init))
+      if (llvm::any_of(D->designators(), [](const auto &Designator) {
+            return Designator.isArrayRangeDesignator();
+          }))
+        RangeInits.insert(D->getInit()->IgnoreImplicit());
+  auto IsInRange = [&](const Expr *Init) {
+    Init = Init->IgnoreImplicit();
+    if (const auto *Inner = dyn_cast<InitListExpr>(Init))
+      if (Inner->isSemanticForm() && Inner->getSyntacticForm())
+        Init = Inner->getSyntacticForm();
+    return RangeInits.count(Init) != 0;
+  };
+  for (const Expr *Init : Semantic->inits())
+    if (Init)
+      I.join(visit(Init, !RangeInits.empty() && IsInRange(Init)
+                             ? U.used(true).mustHoist()
+                             : U.used(true)));
+  if (Semantic->hasArrayFiller())
+    I.join(visit(Semantic->getArrayFiller(), U.used(true)));
+  I.Replaced |= I.Woven;
   return I;
 }
 

@@ -13,16 +13,15 @@ namespace transver {
 /// it.
 struct Frame {
   const clang::Stmt *S = nullptr;
-  const clang::Stmt *Parent =
-      nullptr; ///< The statement that contains S.
+  const clang::Stmt *Parent = nullptr; ///< The statement that contains S.
   const clang::Stmt *Labels = nullptr; ///< The first label of S, or null.
   /// The frame that declares the temporaries.
   Frame *TempOwner = nullptr;
   bool CanInsert =
       false; ///< The current expression runs once per execution of S.
-  bool ImpureSeen = false;    ///< A side effect has already been evaluated.
-  bool IsValue = false;       ///< S gives a statement expression its value.
-  bool WithPragmas = false;   ///< The pragmas directly before S apply to S.
+  bool ImpureSeen = false;  ///< A side effect has already been evaluated.
+  bool IsValue = false;     ///< S gives a statement expression its value.
+  bool WithPragmas = false; ///< The pragmas directly before S apply to S.
   /// The number of layout events (source/TokenBuffer.h) that must stay before
   /// the inserted code. They include pragmas that are statements of their own.
   unsigned EventsBefore = 0;
@@ -49,8 +48,10 @@ struct Use {
   /// Returns the reason for refusing a check that cannot precede the statement.
   const char *getHoistingFailure() const {
     return F && llvm::isa<clang::OMPExecutableDirective>(F->S)
-               ? "an expression that OpenMP evaluates can only be checked before the directive"
-               : "the value of a range designator can only be checked before the statement";
+               ? "an expression that OpenMP evaluates can only be checked "
+                 "before the directive"
+               : "the value of a range designator can only be checked before "
+                 "the statement";
   }
   /// Returns true if temporaries can be declared.
   bool hasBlock() const { return F && F->TempOwner; }

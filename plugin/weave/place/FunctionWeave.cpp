@@ -1,8 +1,8 @@
 //===- FunctionWeave.cpp - Placing the sites of a function ----------------===//
 
 #include "product/LoopOutcome.h"
-#include "weave/place/Walk.h"
 #include "weave/ghost/Shadows.h"
+#include "weave/place/Walk.h"
 
 using namespace clang;
 
@@ -96,8 +96,8 @@ void sortByPlace(FunctionWeave &W, const CFA &C, ArrayRef<Site> Sites) {
       else if (namesNoLocals(S))
         By.OnSwitch[Op.Node].push_back(&S);
       else
-        W.Outcomes.refuse(&S,
-                      "an action on a switch case cannot use captures, guards or per-instance variables");
+        W.Outcomes.refuse(&S, "an action on a switch case cannot use captures, "
+                              "guards or per-instance variables");
       break;
     default:
       (S.Before ? By.BeforeNode : By.AfterNode)[Op.Node].push_back(&S);

@@ -91,8 +91,9 @@ void weaveConversion(FunctionWeave &W, const clang::Expr *E,
                      ExprInfo &I);
 /// Instruments the conversion of the first operand of `a ?: b`, which happens
 /// only if that operand is nonzero.
-void weaveElvisConversion(FunctionWeave &W, const clang::BinaryConditionalOperator &E,
-                 Use U, const SiteList &Sites, ExprInfo &I);
+void weaveElvisConversion(FunctionWeave &W,
+                          const clang::BinaryConditionalOperator &E, Use U,
+                          const SiteList &Sites, ExprInfo &I);
 
 // Captured operands (Captures.cpp).
 

@@ -84,7 +84,8 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
   visitStmt(Body, S);
 }
 
-void StatementWalk::finishStandaloneDirective(const OMPExecutableDirective *S, Frame &Fr) {
+void StatementWalk::finishStandaloneDirective(const OMPExecutableDirective *S,
+                                              Frame &Fr) {
   const ArrayRef<LayoutEvent> Events = W.Unit.Tokens.events();
   const auto *Own = std::find_if(
       Events.begin() + EventsBefore, Events.end(), [&](const LayoutEvent &E) {
@@ -117,7 +118,8 @@ static void keepCondition(FunctionWeave &W, const Expr *Cond) {
     if (W.Unit.Automata[At->Automaton]->Property == EndFormula)
       W.Outcomes.holds(*At, "OpenMP computes the iteration count");
     else
-      W.Outcomes.refuse(At, "the condition of an OpenMP loop must keep its canonical form");
+      W.Outcomes.refuse(
+          At, "the condition of an OpenMP loop must keep its canonical form");
 }
 
 void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,

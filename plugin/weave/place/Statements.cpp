@@ -1,7 +1,7 @@
 //===- Statements.cpp - Weaving statements --------------------------------===//
 
-#include "weave/place/Walk.h"
 #include "weave/ghost/Shadows.h"
+#include "weave/place/Walk.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;
@@ -35,9 +35,9 @@ void finish(FunctionWeave &W, Frame &Fr) {
   if (R.empty()) {
     DiagnosticsEngine &Diags = W.Context.getDiagnostics();
     Diags.Report(Fr.S->getBeginLoc(),
-                 Diags.getCustomDiagID(
-                     DiagnosticsEngine::Error,
-                     "transver: cannot instrument a statement that has no source tokens"));
+                 Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                                       "transver: cannot instrument a "
+                                       "statement that has no source tokens"));
     W.Unit.Failed = true;
     return;
   }
@@ -97,27 +97,27 @@ void StatementWalk::visitCompound(const CompoundStmt *S,
   W.Program.Scope.resize(Outside);
 }
 
-void StatementWalk::visitLabeled(const Stmt *S, const Stmt *Parent, bool IsValue) {
+void StatementWalk::visitLabeled(const Stmt *S, const Stmt *Parent,
+                                 bool IsValue) {
   // Insert the pending lines before the label. Add braces if the labeled
   // statement is not directly in a block.
-    auto Between = W.Sites.BodyLines.find(S);
-    if (Between != W.Sites.BodyLines.end() && !Between->second.empty()) {
-      TokenRange R = W.Unit.RangeOf.ofStatement(S);
-      bool Braces = !isa<CompoundStmt>(Parent);
-      if (Braces)
-        W.Unit.Edits.insertLine(R.Begin, "{");
-      for (const Code &Line : Between->second)
-        W.Unit.Edits.insertLine(R.Begin, Line);
-      if (Braces)
-        W.Unit.Edits.insertAfter(R.End - 1, " }");
-    }
-    if (!FirstLabel)
-      FirstLabel = S;
-    const auto *Label = dyn_cast<LabelStmt>(S);
-    visitStmt(Label ? Label->getSubStmt()
-                           : cast<SwitchCase>(S)->getSubStmt(),
-                     Parent, nullptr, nullptr, IsValue);
+  auto Between = W.Sites.BodyLines.find(S);
+  if (Between != W.Sites.BodyLines.end() && !Between->second.empty()) {
+    TokenRange R = W.Unit.RangeOf.ofStatement(S);
+    bool Braces = !isa<CompoundStmt>(Parent);
+    if (Braces)
+      W.Unit.Edits.insertLine(R.Begin, "{");
+    for (const Code &Line : Between->second)
+      W.Unit.Edits.insertLine(R.Begin, Line);
+    if (Braces)
+      W.Unit.Edits.insertAfter(R.End - 1, " }");
   }
+  if (!FirstLabel)
+    FirstLabel = S;
+  const auto *Label = dyn_cast<LabelStmt>(S);
+  visitStmt(Label ? Label->getSubStmt() : cast<SwitchCase>(S)->getSubStmt(),
+            Parent, nullptr, nullptr, IsValue);
+}
 
 void StatementWalk::visitStmt(const Stmt *S, const Stmt *Parent,
                               const Stmt *Outer, Frame *ElseOf, bool IsValue) {

@@ -25,7 +25,8 @@ Code BlockTemporaries::temporary(QualType Type, Use U) {
   const TypeDecl *Named = namedBy(Type);
   TokenRange Statement = Unit.RangeOf.of(U.F->TempOwner->S);
   Code Declared;
-  if (Named && Named->getIdentifier() && isUnnameableBefore(*Named, Statement)) {
+  if (Named && Named->getIdentifier() &&
+      isUnnameableBefore(*Named, Statement)) {
     // Try the canonical type. If that cannot be spelled either, add a typedef
     // next to the type's definition.
     QualType Plain = Context.getCanonicalType(Type);
@@ -69,7 +70,7 @@ Code BlockTemporaries::typedefOf(QualType Type) {
 }
 
 bool BlockTemporaries::isUnnameableBefore(const TypeDecl &Named,
-                                    TokenRange Statement) const {
+                                          TokenRange Statement) const {
   const TypeDecl *Definition = &Named;
   if (const auto *Tag = dyn_cast<TagDecl>(&Named)) {
     if (const TypedefNameDecl *Name = Tag->getTypedefNameForAnonDecl())
@@ -82,7 +83,8 @@ bool BlockTemporaries::isUnnameableBefore(const TypeDecl &Named,
     return true;
   if (!Locals)
     Locals.emplace(Program.F, Unit.RangeOf, Unit.Tokens);
-  return Named.getIdentifier() && Locals->isShadowed(&Named, At, Statement.Begin);
+  return Named.getIdentifier() &&
+         Locals->isShadowed(&Named, At, Statement.Begin);
 }
 
 /// Returns the type of the argument \p E as written. For a transparent union
@@ -91,8 +93,8 @@ bool BlockTemporaries::isUnnameableBefore(const TypeDecl &Named,
 static QualType writtenType(const Expr *E, QualType Type) {
   const auto *L = dyn_cast<CompoundLiteralExpr>(E);
   const auto *FormBuilder = L && L->getLParenLoc().isInvalid()
-                         ? dyn_cast<InitListExpr>(L->getInitializer())
-                         : nullptr;
+                                ? dyn_cast<InitListExpr>(L->getInitializer())
+                                : nullptr;
   return FormBuilder && FormBuilder->getNumInits() == 1
              ? FormBuilder->getInit(0)->getType().getUnqualifiedType()
              : Type;
@@ -139,7 +141,8 @@ bool BlockTemporaries::canDeclare(QualType Type, Use U) const {
            (Defined >= Statement.End && Defined < Unit.Tokens.size());
   }
   const TypeDecl *Named = namedBy(Type);
-  if (!Named || !isUnnameableBefore(*Named, Statement) || isVisibleAtFileScope(Type))
+  if (!Named || !isUnnameableBefore(*Named, Statement) ||
+      isVisibleAtFileScope(Type))
     return true;
   Named = namedBy(Context.getCanonicalType(Type));
   if (!Named || !isUnnameableBefore(*Named, Statement))

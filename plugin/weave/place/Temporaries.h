@@ -47,7 +47,8 @@ private:
   Code typedefOf(clang::QualType Type);
   /// Returns true if \p Named cannot be referred to just before \p Statement,
   /// because the statement declares it or its name is shadowed.
-  bool isUnnameableBefore(const clang::TypeDecl &Named, TokenRange Statement) const;
+  bool isUnnameableBefore(const clang::TypeDecl &Named,
+                          TokenRange Statement) const;
 
   const Operands &Program;
   UnitWeave &Unit;

@@ -55,12 +55,14 @@ private:
                  const clang::Stmt *Outer = nullptr, Frame *ElseOf = nullptr,
                  bool IsValue = false);
   /// Visits \p S, a labeled statement or switch case.
-  void visitLabeled(const clang::Stmt *S, const clang::Stmt *Parent, bool IsValue);
+  void visitLabeled(const clang::Stmt *S, const clang::Stmt *Parent,
+                    bool IsValue);
   void visitDeclStmt(const clang::DeclStmt *S, Frame &F);
   void visitFor(const clang::ForStmt *S, Frame &F);
   void visitOpenMP(const clang::OMPExecutableDirective *S, Frame &F);
   /// Inserts the collected lines before the standalone directive \p S.
-  void finishStandaloneDirective(const clang::OMPExecutableDirective *S, Frame &F);
+  void finishStandaloneDirective(const clang::OMPExecutableDirective *S,
+                                 Frame &F);
   /// Visits the header of an OpenMP loop. \p Around holds the headers of the
   /// enclosing loops of the same directive; the header of \p S is appended.
   void visitCanonicalLoop(const clang::ForStmt *S, Frame &F, Codes &Around);

@@ -55,7 +55,8 @@ LocalNames::LocalNames(const FunctionDecl &F, Ranges &RangeOf,
   NameCollector(F, RangeOf, Tokens, All);
 }
 
-bool LocalNames::isShadowed(const NamedDecl *V, TokenIndex Own, TokenIndex At) const {
+bool LocalNames::isShadowed(const NamedDecl *V, TokenIndex Own,
+                            TokenIndex At) const {
   for (const Name &N : All)
     if (N.D->getIdentifier() == V->getIdentifier() &&
         N.D->getCanonicalDecl() != V->getCanonicalDecl() &&

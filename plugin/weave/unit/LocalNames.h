@@ -16,7 +16,8 @@ public:
              const TokenBuffer &Tokens);
   /// Returns true if, at token \p At, another declaration shadows \p V, which
   /// is declared at token \p Own.
-  bool isShadowed(const clang::NamedDecl *V, TokenIndex Own, TokenIndex At) const;
+  bool isShadowed(const clang::NamedDecl *V, TokenIndex Own,
+                  TokenIndex At) const;
 
   struct Name {
     const clang::NamedDecl *D;

@@ -205,7 +205,8 @@ private:
 constexpr const char *NamesOfRuntime[] = {"write", "getenv", "_exit", "abort"};
 
 /// Returns a definition of \p Name, with the type of \p F, that aborts.
-Code defineAbortingStub(const FunctionDecl &F, StringRef Name, const ASTContext &Context) {
+Code defineAbortingStub(const FunctionDecl &F, StringRef Name,
+                        const ASTContext &Context) {
   const FunctionDecl *Abort = functionNamed("abort", Context);
   const bool Returns = Abort && !Abort->getReturnType()->isVoidType();
   return defineAsDeclared(
@@ -231,7 +232,8 @@ void renameToken(TokenIndex I, StringRef New, Names &Fresh, EditSet &Edits) {
 
 /// Renames every occurrence of the identifiers in \p NewNames.
 void renameIdentifiers(const llvm::StringMap<std::string> &NewNames,
-                 const TokenBuffer &Tokens, Names &Fresh, EditSet &Edits) {
+                       const TokenBuffer &Tokens, Names &Fresh,
+                       EditSet &Edits) {
   const IdentifierTable &Known = Tokens.preprocessor().getIdentifierTable();
   llvm::SmallDenseMap<const IdentifierInfo *, StringRef> NewNameOf;
   // A 64-bit Bloom filter rejects most tokens without a map lookup.
@@ -324,11 +326,11 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
     if (Found == NewNames.end() || !Done.insert(F->getCanonicalDecl()).second)
       continue;
     // Weak, because another unit may define it under the same new name.
-    Epilogue.push_back(
-        c::list({IsPart ? "__attribute__((weak))" : "",
-                 defineAbortingStub(*F->getMostRecentDecl(), Found->second, Context)},
-                " ")
-            .str());
+    Epilogue.push_back(c::list({IsPart ? "__attribute__((weak))" : "",
+                                defineAbortingStub(*F->getMostRecentDecl(),
+                                                   Found->second, Context)},
+                               " ")
+                           .str());
   }
   // Declare abort unless the input does, possibly with another type.
   if (!Epilogue.empty() &&
@@ -353,7 +355,7 @@ bool isUsableAsErrorFunction(StringRef Name, const ASTContext &Context) {
 /// In GCC, `__float128` is a typedef name and cannot be combined with
 /// `_Complex`. Use the mode attribute instead, as glibc's headers do.
 static void replaceComplexFloat128(const TokenBuffer &Tokens, Names &Fresh,
-                                 EditSet &Edits) {
+                                   EditSet &Edits) {
   std::string Name;
   for (const Token &Tok : Tokens.all()) {
     if (Tok.isNot(tok::kw___float128))

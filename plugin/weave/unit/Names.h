@@ -83,7 +83,8 @@ void renameOwnErrors(clang::ASTContext &Context, const TokenBuffer &Tokens,
 /// Returns true if the input declares \p Name as a function without parameters
 /// and does not define it, so that the instrumentation can call it to report an
 /// error.
-bool isUsableAsErrorFunction(llvm::StringRef Name, const clang::ASTContext &Context);
+bool isUsableAsErrorFunction(llvm::StringRef Name,
+                             const clang::ASTContext &Context);
 
 /// Renames types that are keywords in other front ends. For example, system
 /// headers define `_Float32` as a typedef for Clang, which GCC-compatible

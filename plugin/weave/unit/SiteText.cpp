@@ -12,7 +12,7 @@ namespace transver {
 
 /// Describes the branch of a condition or switch that \p Op takes.
 static std::string describeBranch(const Operation &Op,
-                               const std::string &Condition) {
+                                  const std::string &Condition) {
   if (isa<SwitchStmt>(Op.Node)) {
     const auto *Case = dyn_cast_or_null<CaseStmt>(Op.Case);
     if (!Case)
@@ -40,7 +40,7 @@ static std::string firstTokens(const Stmt *Node, const TokenBuffer &Tokens,
 }
 
 std::string describeOperation(const Operation &Op, const TokenBuffer &Tokens,
-                      Ranges &RangeOf) {
+                              Ranges &RangeOf) {
   std::string Text;
   if (Op.Node)
     Text = firstTokens(Op.Node, Tokens, RangeOf);
@@ -75,7 +75,7 @@ ReportBuilder::Operation UnitWeave::describe(const Site &S,
 }
 
 std::string describeSite(const Site &S, const FunctionDecl &F,
-                      const UnitWeave &Unit) {
+                         const UnitWeave &Unit) {
   const ASTContext &Context = Unit.Context;
   PresumedLoc Place =
       Context.getSourceManager().getPresumedLoc(locationOf(S, F));

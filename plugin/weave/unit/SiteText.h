@@ -17,7 +17,7 @@ constexpr unsigned MaxShownTokens = 24;
 
 /// Returns a source excerpt for \p Op. A branch is shown as `[x]` or `[!(x)]`.
 std::string describeOperation(const Operation &Op, const TokenBuffer &Tokens,
-                      Ranges &RangeOf);
+                              Ranges &RangeOf);
 
 /// Returns the source location of site \p S of function \p F.
 clang::SourceLocation locationOf(const Site &S, const clang::FunctionDecl &F);
@@ -25,7 +25,7 @@ clang::SourceLocation locationOf(const Site &S, const clang::FunctionDecl &F);
 /// Returns `file:line:column: automaton: operation`, the message that the
 /// instrumented program prints for a violation at \p S.
 std::string describeSite(const Site &S, const clang::FunctionDecl &F,
-                      const UnitWeave &Unit);
+                         const UnitWeave &Unit);
 
 /// Returns the expression that the pattern of \p Alt matched, or null.
 inline const clang::Expr *matchedExpr(const Alternative &Alt) {

@@ -9,11 +9,12 @@ namespace transver {
 
 Code PrimitiveEmitter::error(const Code &Where) const {
   return c::error(IsNative ? c::call("__transver_violation", Where)
-                        : c::call(ReachError));
+                           : c::call(ReachError));
 }
 
 Code PrimitiveEmitter::choice() const {
-  return c::choice(c::call(IsNative ? ChooseFunction : "__VERIFIER_nondet_bool"));
+  return c::choice(
+      c::call(IsNative ? ChooseFunction : "__VERIFIER_nondet_bool"));
 }
 
 Code PrimitiveEmitter::stop() const {

@@ -119,7 +119,8 @@ struct UnitWeave {
   /// Returns true if the verifier can test pointer validity itself, so that the
   /// instrumentation need not track allocations.
   bool hasValidityTest() const {
-    return Opts.QueriesValidity || getProfileInfo(Opts.Prof).Syntax.Valid != nullptr;
+    return Opts.QueriesValidity ||
+           getProfileInfo(Opts.Prof).Syntax.Valid != nullptr;
   }
 
   /// A cached version of transver::capturesOf().

@@ -140,7 +140,8 @@ Code translateAsIfElse(Firing &F, ArrayRef<Action> Actions) {
   const CExpr &Flag = *Actions[0].Expr->Operands[0]->Operands[0];
   if (Flag.Text != Do->Expr->Operands[0]->Operands[0]->Text)
     return {};
-  const Code Check = translateAssertOrAssume(F, Actions[0], *Actions[0].Expr->Operands[1]);
+  const Code Check =
+      translateAssertOrAssume(F, Actions[0], *Actions[0].Expr->Operands[1]);
   return c::cases({F.expression(Flag), Check,
                    conditionOf(F, *Do->Expr->Operands[1], *Do->Children[0]),
                    translateStmt(F, *Do->Children[0])});
@@ -155,7 +156,8 @@ Code translateStateChange(Firing &F, unsigned To, ArrayRef<unsigned> From) {
   if (F.G.IsSet || (From.size() == 1 && From[0] == To))
     return c::sequence(Steps);
   const Code &State = F.G.State;
-  const Code Event = IsState ? emitEnteredEvent(F, F.A.States[To].Name) : Code();
+  const Code Event =
+      IsState ? emitEnteredEvent(F, F.A.States[To].Name) : Code();
   if (!llvm::is_contained(From, To))
     Steps.push_back(Event);
   else if (!Event.empty() && !State.empty())
@@ -178,8 +180,9 @@ Code translateActions(Firing &F, ArrayRef<unsigned> From) {
   // An instance that saves repeatedly has to compare and save in the same
   // iteration, so the if-else form does not apply.
   const bool SavesAgain = F.shadowed() && !F.shadowed()->Due.empty();
-  Steps.push_back(F.Unit.Opts.SaveElse && !SavesAgain ? translateAsIfElse(F, T.Actions)
-                                                      : Code());
+  Steps.push_back(F.Unit.Opts.SaveElse && !SavesAgain
+                      ? translateAsIfElse(F, T.Actions)
+                      : Code());
   if (Steps.back().empty())
     for (const Action &Act : T.Actions)
       Steps.push_back(translateAction(F, Act));

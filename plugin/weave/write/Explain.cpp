@@ -66,8 +66,9 @@ Code emitEvent(Firing &F, StringRef Function, StringRef Name) {
   if (!F.Unit.Opts.Explain)
     return {};
   return callRuntime(F, Function,
-                 {nameOfAutomaton(F), Name.empty() ? Code() : c::literal(Name),
-                  placeOfSite(F)});
+                     {nameOfAutomaton(F),
+                      Name.empty() ? Code() : c::literal(Name),
+                      placeOfSite(F)});
 }
 
 /// Returns operand \p E with its implicit arithmetic conversion made explicit.
@@ -190,7 +191,8 @@ void Explanation::addCaptures() {
     const Expr *E = F.Alt->Bound[N].E;
     if (!E || Named.test(N) || E->isEvaluatable(F.Context))
       continue;
-    const bool IsUsedByAction = llvm::is_contained(Used.Numbers, N) && !E->isLValue();
+    const bool IsUsedByAction =
+        llvm::is_contained(Used.Numbers, N) && !E->isLValue();
     if (!IsUsedByAction && !isSafeToRead(F, E))
       continue;
     const std::string Name = bareSourceOf(E, F.Unit);
@@ -410,11 +412,11 @@ Code emitExplainedError(Firing &F, Codes Values, StringRef Phrase) {
     if (SM.getPresumedLoc(Spelled).isValid() && !Macro.empty())
       Values.push_back(
           callRuntime(F, "note",
-                  {placeArguments(Spelled, F.Context),
-                   c::literal((SM.isMacroArgExpansion(Loc)
-                                   ? "written in an argument of macro '"
-                                   : "expanded from macro '") +
-                              Macro.str() + "'")}));
+                      {placeArguments(Spelled, F.Context),
+                       c::literal((SM.isMacroArgExpansion(Loc)
+                                       ? "written in an argument of macro '"
+                                       : "expanded from macro '") +
+                                  Macro.str() + "'")}));
   }
   const Code Why = callRuntime(
       F, "explain", {placeOfSite(F), nameOfAutomaton(F), c::literal(Phrase)});

@@ -4,8 +4,8 @@
 #include "automaton/CParser.h"
 #include "automaton/Lexer.h"
 #include "automaton/print/Print.h"
-#include "weave/unit/SiteText.h"
 #include "weave/ghost/ElementSets.h"
+#include "weave/unit/SiteText.h"
 #include "weave/write/Templates.h"
 #include "llvm/ADT/StringSwitch.h"
 

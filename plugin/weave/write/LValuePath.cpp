@@ -96,7 +96,8 @@ LValuePath::LValuePath(const Expr *E, const ASTContext &Context) {
       E = Member->getBase();
     } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
       const bool IsVector = S->getBase()->getType()->isVectorType();
-      const Expr *Whole = IsVector ? S->getBase() : getDecayedArray(S->getBase());
+      const Expr *Whole =
+          IsVector ? S->getBase() : getDecayedArray(S->getBase());
       Indices.push_back({S, constantSize(S->getType(), Context), {}});
       if (const auto *Array =
               Whole ? Context.getAsConstantArrayType(Whole->getType())
@@ -122,7 +123,8 @@ const Expr *LValuePath::base() const {
 }
 
 const Expr *LValuePath::variable() const {
-  return dyn_cast_or_null<DeclRefExpr>(IsPointer ? getDecayedArray(base()) : From);
+  return dyn_cast_or_null<DeclRefExpr>(IsPointer ? getDecayedArray(base())
+                                                 : From);
 }
 
 bool LValuePath::isDirect() const {

@@ -39,8 +39,7 @@ struct LValuePath {
     std::optional<uint64_t> Length;
   };
   llvm::SmallVector<Index, 2> Indices; ///< In reverse source order.
-  uint64_t Offset =
-      0; ///< Sum of the member offsets, in bytes.
+  uint64_t Offset = 0;                 ///< Sum of the member offsets, in bytes.
   /// The size in bytes, if it is constant. For a bit-field, Offset and Size
   /// cover the whole sequence of adjacent bit-fields.
   std::optional<uint64_t> Size;
@@ -59,7 +58,7 @@ struct LValuePath {
 
 /// Returns true if the index is a constant within the array's bounds.
 bool isConstantInBounds(const LValuePath::Index &I,
-                   const clang::ASTContext &Context);
+                        const clang::ASTContext &Context);
 
 /// Returns the array operand if \p E is an array-to-pointer decay, or null.
 const clang::Expr *getDecayedArray(const clang::Expr *E);

@@ -24,7 +24,8 @@ Code translateGuard(Firing &F) {
   for (StringRef Name : Alt.Guards) {
     const FunctionDecl *Named = functionNamed(Name, F.Context);
     if (!Named)
-      return F.problem("it may call '" + Name + "', which is not declared in this unit");
+      return F.problem("it may call '" + Name +
+                       "', which is not declared in this unit");
     Named = Named->getFirstDecl();
     Code Pointer = F.operand(Callee), Function = Unit.Fresh.renamed(Name.str());
     if (Unit.Tokens.indexOf(Named->getLocation()) >
@@ -117,7 +118,8 @@ bool excludeEachOther(const Alternative &X, const Alternative &Y) {
 
 /// Returns the condition for taking alternative \p I of a fork, given that no
 /// earlier one was taken. \p May is a nondeterministic choice.
-Code getForkCondition(const Reaction &R, ArrayRef<Code> When, size_t I, const Code &May) {
+Code getForkCondition(const Reaction &R, ArrayRef<Code> When, size_t I,
+                      const Code &May) {
   Codes Others;
   bool OthersCertain = false;
   for (size_t J = I + 1; J < When.size(); ++J)
@@ -193,11 +195,12 @@ Code translateForStateSet(Firing &F) {
     for (size_t I = 0; I < When.size(); ++I) {
       F.Alt = &R.Alternatives[I];
       const Transition &T = *F.Alt->T;
-      Bodies.push_back(c::sequence(
-          {translateActions(F, {}), T.To == Transition::Target::State
-                                 ? c::quote("next |= $0", maskOf(T.ToState))
-                             : T.To == Transition::Target::Stop ? Code()
-                                                                : Stays}));
+      Bodies.push_back(
+          c::sequence({translateActions(F, {}),
+                       T.To == Transition::Target::State
+                           ? c::quote("next |= $0", maskOf(T.ToState))
+                       : T.To == Transition::Target::Stop ? Code()
+                                                          : Stays}));
       None.push_back(c::negated(When[I]));
     }
     const bool IsCertain =

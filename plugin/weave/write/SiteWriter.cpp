@@ -14,8 +14,8 @@ namespace {
 
 /// If threads are sequentialized, marks \p Text, the code of \p S, as an atomic
 /// step.
-Code markAtomicStep(const Site &S, const Code &Text, bool IsCall, const FunctionDecl &F,
-            const UnitWeave &Unit) {
+Code markAtomicStep(const Site &S, const Code &Text, bool IsCall,
+                    const FunctionDecl &F, const UnitWeave &Unit) {
   if (!(Unit.Opts.Avoids & AvoidThreads) || Text.empty())
     return Text;
   const Automaton &A = *Unit.Automata[S.Automaton];
@@ -31,10 +31,10 @@ Code markAtomicStep(const Site &S, const Code &Text, bool IsCall, const Function
   // A library model runs atomically, including the updates of block sets in it.
   const bool IsInStep = isModelCode(F) && !HasState && A.ElementSets.empty() &&
                         llvm::all_of(A.Locals, isThreadLocal);
-  const Code Mark =
-      c::cast("void", c::literal(S.Upkeep || (Changes && IsInStep) ? StepInvisible
-                                 : Changes                         ? StepWrites
-                                           : StepReads));
+  const Code Mark = c::cast("void", c::literal(S.Upkeep || (Changes && IsInStep)
+                                                   ? StepInvisible
+                                               : Changes ? StepWrites
+                                                         : StepReads));
   const Code Both = c::sequence({Mark, Text});
   return IsCall ? c::parens(Both) : c::braces(Both);
 }
@@ -86,9 +86,9 @@ Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
   };
   if (S.Upkeep)
     return markAtomicStep(S, InRequestedForm(S.Upkeep([&](const Expr *E) {
-                    return Program.textOf(E, Text);
-                  })),
-                  IsCall, Program.F, Unit);
+                            return Program.textOf(E, Text);
+                          })),
+                          IsCall, Program.F, Unit);
   if (Outcomes.isSettled(S))
     return {}; // Already refused.
   // Declare the error function even if this site does not call it: consumers of
@@ -153,7 +153,8 @@ Code SiteWriter::writeByShape(Firing &F, bool IsCall) {
   const Alternative *Only = templateOf(F.S, Unit);
   const auto Found =
       Templates.ByTransition.find({F.S.Automaton, Only ? Only->T : nullptr});
-  if (Found == Templates.ByTransition.end() || !Found->second.DependsOnlyOnLValue)
+  if (Found == Templates.ByTransition.end() ||
+      !Found->second.DependsOnlyOnLValue)
     return Write();
   F.Alt = Only;
   ShapeHoles Shape(IsCall);

@@ -33,8 +33,8 @@ inline bool isExternalInline(const clang::FunctionDecl &F) {
 class SiteWriter {
 public:
   SiteWriter(Operands &Program, SiteTemplates &Templates, Ledger &Outcomes)
-      : Unit(Program.Unit), Program(Program), Templates(Templates), Outcomes(Outcomes) {
-  }
+      : Unit(Program.Unit), Program(Program), Templates(Templates),
+        Outcomes(Outcomes) {}
 
   /// Returns the code of \p S as a statement. The result is empty if the site
   /// has no effect or is refused.

@@ -103,16 +103,17 @@ bool ShapeHoles::take(const Expr *E, const Operands &Program) {
   for (const LValuePath::Index &I : Path.Indices) {
     if (!I.Stride)
       return false;
-    Key.append({*I.Stride,
-                I.Length && !isConstantInBounds(I, Context) ? *I.Length + 1 : 0});
+    Key.append({*I.Stride, I.Length && !isConstantInBounds(I, Context)
+                               ? *I.Length + 1
+                               : 0});
     Values.push_back(I.S->getIdx());
   }
   Values.push_back(Path.From);
   // A zero offset is omitted from the code, so it makes a different shape.
-  Key.append(
-      {Path.IsPointer, Path.IsBitField, Offset != 0, hasFixedSize() ? Size : 0});
-  return llvm::all_of(Values,
-                      [&](const Expr *V) { return Program.isValueAvailable(V); });
+  Key.append({Path.IsPointer, Path.IsBitField, Offset != 0,
+              hasFixedSize() ? Size : 0});
+  return llvm::all_of(
+      Values, [&](const Expr *V) { return Program.isValueAvailable(V); });
 }
 
 Code ShapeHoles::value(const Expr *E) {

@@ -28,11 +28,23 @@ static Code expandSetOperation(Firing &F, const CExpr &Call) {
   return Event.empty() ? Whole : c::parens(c::list({Event, Whole}));
 }
 
-Code expandADD(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
-Code expandREMOVE(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
-Code expandKEEP(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
-Code expandHAS(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
-Code expandWITHIN(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
-Code expandLOST(Firing &F, const CExpr &Call) { return expandSetOperation(F, Call); }
+Code expandADD(Firing &F, const CExpr &Call) {
+  return expandSetOperation(F, Call);
+}
+Code expandREMOVE(Firing &F, const CExpr &Call) {
+  return expandSetOperation(F, Call);
+}
+Code expandKEEP(Firing &F, const CExpr &Call) {
+  return expandSetOperation(F, Call);
+}
+Code expandHAS(Firing &F, const CExpr &Call) {
+  return expandSetOperation(F, Call);
+}
+Code expandWITHIN(Firing &F, const CExpr &Call) {
+  return expandSetOperation(F, Call);
+}
+Code expandLOST(Firing &F, const CExpr &Call) {
+  return expandSetOperation(F, Call);
+}
 
 } // namespace transver

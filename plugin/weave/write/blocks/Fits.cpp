@@ -33,10 +33,10 @@ Code fitsAtSite(Firing &F, const Arith &A) {
                Type);
   };
   FitsOperands Texts{F.operand(A.Left), A.Right ? F.operand(A.Right) : "1",
-                 IsConverted(A.Left, A.Type),
-                 !A.Right || IsConverted(A.Right, A.Kind == ArithKind::Shl
-                                                      ? A.AmountType
-                                                      : A.Type)};
+                     IsConverted(A.Left, A.Type),
+                     !A.Right || IsConverted(A.Right, A.Kind == ArithKind::Shl
+                                                          ? A.AmountType
+                                                          : A.Type)};
   const llvm::APInt One(Interval::IntervalBits, 1);
   Interval L, R{One, One};
   if (A.WritesLeft)
@@ -59,7 +59,7 @@ Code keepsValue(Firing &F, const Conversion &C) {
   else if (C.Operator.empty() && Cast && Cast->getCastKind() == CK_IntegralCast)
     Left = c::cast(typeName(C.From, F.Context), Left);
   return buildConversionCheck(C, Left, C.Right ? Operand(C.Right) : Code(),
-                         F.Context);
+                              F.Context);
 }
 
 } // namespace

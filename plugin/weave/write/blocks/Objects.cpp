@@ -116,7 +116,8 @@ Code isInBounds(Firing &F, const Expr *E, const LValuePath &Path) {
 /// Returns the number of bytes from the pointer \p E to the end of the variable
 /// it is derived from, or the maximum value if there is no such variable.
 Code capacityAt(Firing &F, const Expr *E, const LValuePath &) {
-  const Expr *Pointer = stripPointerArithmetic(E), *Object = getDecayedArray(Pointer);
+  const Expr *Pointer = stripPointerArithmetic(E),
+             *Object = getDecayedArray(Pointer);
   const auto *Of = dyn_cast<UnaryOperator>(Pointer);
   if (!Object && Of && Of->getOpcode() == UO_AddrOf)
     Object = Of->getSubExpr()->IgnoreParens();
@@ -149,7 +150,7 @@ Code capacityAt(Firing &F, const Expr *E, const LValuePath &) {
   if (IsBeginning)
     return Size;
   const Code Capacity = c::quote("($0)&$1 + $2 - ($0)$3", F.Unit.AddressType,
-                             Variable, Size, partOf(F, E));
+                                 Variable, Size, partOf(F, E));
   return c::parens(c::quote("$0 <= $1 ? $0 : 0", Capacity, Size));
 }
 
@@ -160,13 +161,15 @@ Code isAssigned(Firing &F, const Expr *E, const LValuePath &) {
 /// Applies \p Compute to the capture that is the argument of \p Call. \p
 /// IsTruth is true if the result is a condition rather than an address or size.
 Code expandObjectQuery(Firing &F, const CExpr &Call,
-              Code (*Compute)(Firing &, const Expr *, const LValuePath &),
-              bool IsTruth = false) {
+                       Code (*Compute)(Firing &, const Expr *,
+                                       const LValuePath &),
+                       bool IsTruth = false) {
   const Expr *E = F.bound(Call.Operands[1]->Number).E;
   const Code Value = E ? Compute(F, E, LValuePath(E, F.Context)) : Code();
   if (Value.empty())
     return F.problem(Call.Operands[0]->Text +
-                     " needs an addressable object whose address can be computed without side effects");
+                     " needs an addressable object whose address can be "
+                     "computed without side effects");
   const bool IsConstant =
       Value.is(c::Kind::Text) && llvm::isDigit(Value.text().front());
   return IsConstant ? Value

@@ -38,7 +38,8 @@ bool endsInAtomicConditions(const Expr *Whole, const ASTContext &Context) {
     return endsInAtomicConditions(Not->getSubExpr(), Context);
   const auto *B = dyn_cast<BinaryOperator>(Whole);
   if (B && B->isLogicalOp())
-    return endsInAtomicConditions(B->getLHS(), Context) && endsInAtomicConditions(B->getRHS(), Context);
+    return endsInAtomicConditions(B->getLHS(), Context) &&
+           endsInAtomicConditions(B->getRHS(), Context);
   return !isa<AbstractConditionalOperator, StmtExpr>(Whole) &&
          !(B && B->isCommaOp()) && !Whole->isEvaluatable(Context);
 }

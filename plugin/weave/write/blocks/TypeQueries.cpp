@@ -9,8 +9,9 @@ namespace transver {
 namespace {
 
 /// Applies \p Of to the integer type of the capture that \p Call takes.
-Code expandIntegerQuery(Firing &F, const CExpr &Call,
-               llvm::function_ref<Code(QualType, const ASTContext &)> Of) {
+Code expandIntegerQuery(
+    Firing &F, const CExpr &Call,
+    llvm::function_ref<Code(QualType, const ASTContext &)> Of) {
   const CExpr &Argument = *Call.Operands[1];
   const QualType T =
       Argument.K == CExpr::Kind::Capture
