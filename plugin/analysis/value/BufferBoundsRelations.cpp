@@ -160,13 +160,20 @@ uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
     return Known;
   }
   const auto *B = dyn_cast<BinaryOperator>(E);
-  if (!B || !B->getLHS()->getType()->isIntegralOrEnumerationType() ||
+  return B ? Known | relationOfBinary(B, Column) : Known;
+}
+
+/// Returns the relations of \p B that follow from those of its operands.
+Bounds Evaluator::relationOfBinary(const BinaryOperator *B,
+                                   unsigned Column) const {
+  Bounds Known = 0;
+  if (!B->getLHS()->getType()->isIntegralOrEnumerationType() ||
       !B->getRHS()->getType()->isIntegralOrEnumerationType())
     return Known;
   const Expr *L = B->getLHS(), *R = B->getRHS();
   if (B->getOpcode() == BO_Comma || B->getOpcode() == BO_Assign) {
     const int Row = B->getOpcode() == BO_Assign ? Vars.rowAt(L) : -1;
-    return Known | (Row < 0 ? relationOf(R, Column) : S.cell(Row, Column));
+    return Row < 0 ? relationOf(R, Column) : S.cell(Row, Column);
   }
   if (B->isAssignmentOp() || B->isComparisonOp() || B->isLogicalOp())
     return Known;
@@ -177,7 +184,7 @@ uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
     return relationOf(Part, Column) & Mask;
   };
   const AbstractValue Left = range(L), Right = range(R);
-  const bool IsSigned = E->getType()->isSignedIntegerOrEnumerationType();
+  const bool IsSigned = B->getType()->isSignedIntegerOrEnumerationType();
   switch (B->getOpcode()) {
   case BO_Add:
     if (Right.Low == Right.High && Right.Low >= 0)

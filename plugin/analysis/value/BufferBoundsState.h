@@ -218,6 +218,8 @@ public:
   uint64_t lengthAfter(const clang::CallExpr &Call) const;
 
 private:
+  Bounds relationOfBinary(const clang::BinaryOperator *B,
+                          unsigned Column) const;
   bool isElement(const clang::Expr *Pointer, const clang::Expr *Index) const;
   PointerInfo infoOfCall(const clang::CallExpr &Call) const;
   bool isStrlenPlusOne(const clang::Expr *Size,
@@ -243,6 +245,7 @@ public:
   void assume(const clang::Expr *Condition, bool Truth);
 
 private:
+  void declare(const clang::VarDecl &Declared);
   void setNumber(unsigned Row, const clang::Expr *Value);
   void allocate(unsigned Column, const clang::Expr *Bytes, uint64_t Size);
   void setPointer(unsigned Column, const clang::Expr *Value);

@@ -468,42 +468,44 @@ void Transfer::store(const Expr *LValue, const Expr *Value) {
     To.cell(Row, Column) |= AtMostLength;
 }
 
+void Transfer::declare(const VarDecl &Declared) {
+  const VarDecl *V = Declared.getCanonicalDecl();
+  // The declaration may be executed again, in a loop.
+  if (!V->getType()->isScalarType())
+    overwrite(Vars.baseOf(*V));
+  const Expr *Init = Declared.getInit();
+  if (const int Row = Vars.rowOf(V); Row >= 0)
+    return setNumber(Row, Init);
+  const auto Found = Vars.ColumnOf.find(V);
+  if (Found == Vars.ColumnOf.end())
+    return;
+  if (V->getType()->isPointerType())
+    return setPointer(Found->second, Init);
+  Vars.declare(Found->second, To);
+  const auto *Array =
+      cast<ConstantArrayType>(V->getType()->getAsArrayTypeUnsafe());
+  const uint64_t Size = Array->getSize().getLimitedValue();
+  const auto *List = dyn_cast_or_null<InitListExpr>(Init);
+  const auto *String = dyn_cast_or_null<StringLiteral>(
+      List && List->getNumInits() == 1 ? List->getInit(0)->IgnoreParens()
+                                       : Init);
+  const uint64_t End = String
+                           ? std::min<uint64_t>(String->getString().find('\0'),
+                                                String->getByteLength())
+                       : List ? List->getNumInits()
+                              : Size;
+  if (End < Size) {
+    To.cell(Zero, Found->second) = AtMostLength;
+    To.cell(Flags, Found->second) |= IsInitialized;
+    To.Infos[Found->second].addTerminator(End, End);
+  }
+}
+
 void Transfer::apply(const Edge &E) {
   const Operation &Op = E.Op;
   switch (Op.K) {
-  case Operation::Kind::Declare: {
-    const VarDecl *V = Op.Var->getCanonicalDecl();
-    // The declaration may be executed again, in a loop.
-    if (!V->getType()->isScalarType())
-      overwrite(Vars.baseOf(*V));
-    const Expr *Init = Op.Var->getInit();
-    if (const int Row = Vars.rowOf(V); Row >= 0)
-      return setNumber(Row, Init);
-    const auto Found = Vars.ColumnOf.find(V);
-    if (Found == Vars.ColumnOf.end())
-      return;
-    if (V->getType()->isPointerType())
-      return setPointer(Found->second, Init);
-    Vars.declare(Found->second, To);
-    const auto *Array =
-        cast<ConstantArrayType>(V->getType()->getAsArrayTypeUnsafe());
-    const uint64_t Size = Array->getSize().getLimitedValue();
-    const auto *List = dyn_cast_or_null<InitListExpr>(Init);
-    const auto *String = dyn_cast_or_null<StringLiteral>(
-        List && List->getNumInits() == 1 ? List->getInit(0)->IgnoreParens()
-                                         : Init);
-    const uint64_t End =
-        String ? std::min<uint64_t>(String->getString().find('\0'),
-                                    String->getByteLength())
-        : List ? List->getNumInits()
-               : Size;
-    if (End < Size) {
-      To.cell(Zero, Found->second) = AtMostLength;
-      To.cell(Flags, Found->second) |= IsInitialized;
-      To.Infos[Found->second].addTerminator(End, End);
-    }
-    return;
-  }
+  case Operation::Kind::Declare:
+    return declare(*Op.Var);
   case Operation::Kind::Assume:
     if (const auto *Condition = dyn_cast<Expr>(Op.Node))
       return assume(Condition, Op.Truth);
