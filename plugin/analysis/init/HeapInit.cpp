@@ -175,7 +175,7 @@ public:
   bool VisitStmt(Stmt *S) override {
     Reads |= isa<AtomicExpr>(S);
     if (isa<VAArgExpr>(S)) { // No argument may be left.
-      Block = "what 'va_arg' takes";
+      Block = "the argument read by 'va_arg'";
       Reads = true;
     }
     return true;

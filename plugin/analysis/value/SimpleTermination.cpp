@@ -114,7 +114,7 @@ public:
     if (Read.IsUnstructured)
       return {};
     if (L.Condition && !MayRereadInput && takesInput(L.Condition, Read))
-      return {"what is left to be read"};
+      return {"the remaining input"};
     if (OnlyInput)
       return {};
     const UnaryOperator *Guarded =
@@ -139,8 +139,8 @@ public:
     const Expr *Limit = B ? B->getRHS()->IgnoreParenImpCasts() : nullptr;
     if (!B || (B->getOpcode() != BO_LT && B->getOpcode() != BO_LE) ||
         !isLoopInvariant(Limit, Read))
-      return {(V->getType()->isPointerType() ? "what is left behind "
-                                             : "the room above ") +
+      return {(V->getType()->isPointerType() ? "the remaining capacity after "
+                                             : "the type's maximum minus ") +
                   Name,
               V, More};
     std::string Text;
@@ -558,8 +558,9 @@ exportLoopInvariants(const ASTContext &Unit, const KnownValues &Known,
   LoopHeads Heads(Unit);
   for (const auto &[Loop, Argument] : Terminating)
     if (Argument.Variable)
-      Heads.setTransitionInvariant(Loop, Argument.TransitionInvariant, Argument.Variable,
-                     /*IsSteady=*/true);
+      Heads.setTransitionInvariant(Loop, Argument.TransitionInvariant,
+                                   Argument.Variable,
+                                   /*IsSteady=*/true);
   for (const auto &[Loop, V, Low, High] : Known.LoopHeadBounds) {
     if (!Heads.names(Loop, *V))
       continue;
