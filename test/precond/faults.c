@@ -20,7 +20,7 @@ int too_long(void) { int own[40]; fill(own, 64); return own[0]; }
 int *one_more(int n) { if (n < 1 || n > 99) return 0; int *p = malloc(n * sizeof *p); fill(p, n + 1); return p; }
 // found: a write is outside of own
 int sometimes(int is_large) { char own[8]; memset(own, 1, is_large ? 100 : 4); return own[0]; }
-// found: memory is used that is freed
+// found: freed memory is used
 size_t freed(struct box *b) { free(b->name); return size_of(b); }
 // found: can no longer be freed
 int lost(int n) { char *p = malloc(10); if (n < 0) return -1; free(p); return 0; }

@@ -30,7 +30,7 @@ struct pool { void (*free_fn)(struct pool *, void *), (*free_first)(void *, stru
 void owner_itself(struct pool *p) { struct pool copy = *p; copy.free_fn(&copy, p); }
 // proved: p != NULL; p->free_first != NULL; a block of malloc() at p
 void owner_itself_first(struct pool *p) { struct pool copy = *p; copy.free_first(p, &copy); }
-// found: what is freed is no block
+// found: an invalid pointer is freed
 void variable(struct pool *p) { int own; p->free_fn(p, &own); }
 
 struct reader { void (*warn)(struct reader *), (*fail)(int *), (*steps[4])(int *); };

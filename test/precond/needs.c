@@ -72,7 +72,7 @@ void greet(const char *name) { say("hello, %s", name); }
 struct node { struct node *next; char *name; };
 // proved: l->name != NULL for each l; a string at l->name for each l; name != NULL; a string at name; an end of the list l, l->next, ...
 struct node *find(struct node *l, const char *name) { for (; l; l = l->next) if (!strcmp(l->name, name)) return l; return 0; }
-// proved: a block of malloc() at l for each l; an end of the list l, l->next, ...; another l in each round
+// proved: a block of malloc() at l for each l; an end of the list l, l->next, ...; another l in each iteration
 void destroy(struct node *l) { while (l) { struct node *next = l->next; free(l); l = next; } }
 // proved: name != NULL; a string at name
 struct node *push(struct node *l, const char *name) { struct node *n = malloc(sizeof *n); n->name = strdup(name); n->next = l; return n; }
@@ -123,7 +123,7 @@ int kinds(const int *kind, int n) {
 
 // open: 'depth' is recursive
 int depth(int n) { return n > 0 ? depth(n - 1) : 0; }
-// open: perhaps a signed result does not fit
+// open: perhaps a signed integer overflows
 int total(const int *a, int n) { int sum = 0; for (int i = 0; i < n; i++) sum += a[i]; return sum; }
 struct stack {
   int *start, *top, *end;

@@ -49,7 +49,7 @@ int unset_in_list(struct N *h) { int u[1]; if (!h) return 0; for (struct N *p = 
 void before_string(char *s) { assert(strlen(s - 1) >= 1); }
 // proved: a block of malloc() at p; s != NULL; p apart from s
 int free_member(struct P *s, int *p) { free(p); return s->a; }
-// proved: a != NULL if n > 0; n <= the number of elements at a; a block of malloc() at a[i] if n > 0 for each i; n < 257; another a[i] in each round
+// proved: a != NULL if n > 0; n <= the number of elements at a; a block of malloc() at a[i] if n > 0 for each i; n < 257; another a[i] in each iteration
 void index_wraps(int **a, int n) { for (int i = 0; i < n; i++) free(a[(unsigned char)i]); }
 // wrong
 int find(struct N *p, int k) { while (p && p->x != k) p = p->next; return p->x; }

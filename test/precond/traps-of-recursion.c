@@ -5,13 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 struct T { struct T *left, *right, **kids; int x, count; char *name; };
-// proved: what drop(t->left) needs, apart from all else; what drop(t->right) needs, apart from all else; a block of malloc() at t
+// proved: the precondition of drop(t->left) on disjoint memory; the precondition of drop(t->right) on disjoint memory; a block of malloc() at t
 void drop(struct T *t) { if (t) { drop(t->left); drop(t->right); free(t); } }
-// proved: t->name != NULL; a string at t->name; name != NULL if t != NULL; a string at name if t != NULL; what has(t->left, name) needs, apart from all else; what has(t->right, name) needs, apart from all else
+// proved: t->name != NULL; a string at t->name; name != NULL if t != NULL; a string at name if t != NULL; the precondition of has(t->left, name) on disjoint memory; the precondition of has(t->right, name) on disjoint memory
 int has(struct T *t, const char *name) { return t && (!strcmp(t->name, name) || has(t->left, name) || has(t->right, name)); }
-// proved: t != NULL; t->kids != NULL if t->count > 0; t->count <= the number of elements at t->kids; what drop(t->kids[i]) needs, apart from all else if t->count > 0 for each i
+// proved: t != NULL; t->kids != NULL if t->count > 0; t->count <= the number of elements at t->kids; the precondition of drop(t->kids[i]) on disjoint memory if t->count > 0 for each i
 void drop_kids(struct T *t) { for (int i = 0; i < t->count; i++) drop(t->kids[i]); }
-// proved: t != NULL; what drop(t->left) needs, apart from all else
+// proved: t != NULL; the precondition of drop(t->left) on disjoint memory
 void prune(struct T *t) { drop(t->left); t->left = 0; }
 // wrong
 void twice(struct T *t) { if (t) { twice(t->left); twice(t->left); free(t); } }

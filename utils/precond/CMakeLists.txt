@@ -1,10 +1,11 @@
-# The engine that checks functions one by one. It is a program of its own: the driver starts sooner without LLVM's code
-# and a solver, and does not end with it.
+# The precondition engine. It is a separate executable so that the driver starts without loading LLVM's IR libraries
+# and Z3, and survives a crash of the engine.
 
-file(GLOB PRECOND_SOURCES CONFIGURE_DEPENDS *.cpp)
+file(GLOB_RECURSE PRECOND_SOURCES CONFIGURE_DEPENDS *.cpp)
 find_path(Z3_HEADERS z3.h REQUIRED)
 find_library(Z3_HERE z3 REQUIRED)
 add_executable(transver-precond ${PRECOND_SOURCES} ../driver/support/Files.cpp)
+target_include_directories(transver-precond PRIVATE ..)
 target_include_directories(transver-precond SYSTEM PRIVATE ${Z3_HEADERS})
 if(TARGET LLVM)
   set(PRECOND_LLVM LLVM)

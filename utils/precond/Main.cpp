@@ -1,14 +1,23 @@
-//===- Main.cpp - The engine that checks functions one by one -------------===//
+//===- Main.cpp - Entry point of the precondition engine ------------------===//
 //
-// `transver-precond REQUEST.json` is run by `transver check` (utils/driver/project/Modular.h says what
-// they tell each other). The units are read once; each function gets a process of its own,
-// so that none can take the others' memory or time.
+// `transver check` runs `transver-precond REQUEST.json`;
+// utils/driver/project/Modular.h describes the protocol. The modules are loaded
+// once, and each function is analyzed in a forked process with its own time and
+// memory limits.
+//
+// The subdirectories, each of which depends only on those above it:
+//
+//   term/    terms, the solver interface and traces
+//   ir/      the LLVM modules and their C types
+//   memory/  the memory model, and printing of terms and access paths
+//   exec/    symbolic execution, which turns a function into a trace
+//   prove/   invariants, abduction and the search for bugs in a trace
 //
 //===----------------------------------------------------------------------===//
 
 #include "driver/support/Files.h"
 #include "driver/support/StringUtils.h"
-#include "Prove.h"
+#include "precond/prove/Prove.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Bitcode/BitcodeWriter.h"
 #include "llvm/Support/FileSystem.h"
@@ -36,19 +45,20 @@ public:
   void run();
 
 private:
-  const Function *functionOf(const json::Object &Asked) const {
-    const Function *F = Units.units()[integerOf(Asked, "unit")]->getFunction(
-        textOf(Asked, "name"));
+  const Function *functionOf(const json::Object &Entry) const {
+    const Function *F = Units.units()[integerOf(Entry, "unit")]->getFunction(
+        textOf(Entry, "name"));
     return F && !F->isDeclaration() && F->getSubprogram() ? F : nullptr;
   }
   [[noreturn]] void answer(const Function &F, const std::string &Path,
-                           const std::string &Kept, const json::Object &Known);
+                           const std::string &CachePath,
+                           const json::Object &Known);
 
   const json::Object &Request;
   Project Units;
-  Question Q;
+  AnalysisOptions Q;
   DenseMap<const Module *, std::pair<int64_t, uint64_t>>
-      Numbers; ///< with a hash
+      Numbers; ///< The index and content hash of each module.
 };
 
 Error Engine::load() {
@@ -58,7 +68,7 @@ Error Engine::load() {
       return errorCodeToError(Bitcode.getError());
     if (Error Failure = Units.add(**Bitcode))
       return Failure;
-    // (The file that it was compiled from has another name in each run.)
+    // The source file name differs between runs and must not affect the hash.
     Module &Unit = *Units.units().back();
     Unit.setSourceFileName("");
     std::string Code;
@@ -77,17 +87,17 @@ Error Engine::load() {
         {functionOf(Rule), {integerOf(Rule, "line"), textOf(Rule, "check")}});
   }
   for (const json::Object *Each : objectsOf(Request, "unseen"))
-    Q.Unseen.insert(
+    Q.BlindSpots.insert(
         {functionOf(*Each), {textOf(*Each, "check"), textOf(*Each, "why")}});
   return Error::success();
 }
 
 void Engine::answer(const Function &F, const std::string &Path,
-                    const std::string &Kept, const json::Object &Known) {
+                    const std::string &CachePath, const json::Object &Known) {
   const std::chrono::milliseconds Time(integerOf(Request, "milliseconds"));
   alarm(Time.count() / 1000 + 2);
-  if (const rlim_t Most = integerOf(Request, "memory")) {
-    const rlimit Limit = {Most, Most};
+  if (const rlim_t Max = integerOf(Request, "memory")) {
+    const rlimit Limit = {Max, Max};
     setrlimit(RLIMIT_AS, &Limit);
   }
   const auto Begin = std::chrono::steady_clock::now();
@@ -99,15 +109,15 @@ void Engine::answer(const Function &F, const std::string &Path,
             .count();
     const json::Value Whole = std::move(Answer);
     writeAnswer(Path, Whole);
-    if (!Kept.empty())
-      writeAnswer(Kept, Whole);
+    if (!CachePath.empty())
+      writeAnswer(CachePath, Whole);
   });
   _exit(0);
 }
 
 void Engine::run() {
   struct Job {
-    std::string Path, Kept;
+    std::string Path, CachePath;
     json::Object Known;
   };
   std::map<pid_t, Job> Running;
@@ -115,8 +125,8 @@ void Engine::run() {
     J.Known["open"] = json::Array{json::Object{{"what", Why}}};
     const json::Value Whole = std::move(J.Known);
     writeAnswer(J.Path, Whole);
-    if (!J.Kept.empty())
-      writeAnswer(J.Kept, Whole);
+    if (!J.CachePath.empty())
+      writeAnswer(J.CachePath, Whole);
   };
   const auto Wait = [&] {
     int Status = 0;
@@ -126,17 +136,18 @@ void Engine::run() {
     if (!sys::fs::exists(Ended.mapped().Path))
       Fail(Ended.mapped(), WIFSIGNALED(Status) && WTERMSIG(Status) == SIGALRM
                                ? "out of time"
-                               : "the engine 'needs' has failed");
+                               : "the engine 'preconditions' has failed");
   };
   for (const json::Object *Each : objectsOf(Request, "functions")) {
-    const json::Object &Asked = *Each;
-    Job J = {textOf(Asked, "answer"), "", {}};
-    const Function *F = functionOf(Asked);
+    const json::Object &Entry = *Each;
+    Job J = {textOf(Entry, "answer"), "", {}};
+    const Function *F = functionOf(Entry);
     if (!F) {
-      Fail(J, "the compiler makes no code of it");
+      Fail(J, "the compiler emitted no code for this function");
       continue;
     }
-    // An answer holds as long as the units do that it can come to.
+    // A cached result is valid while the modules reachable from F are
+    // unchanged.
     std::string Key = (textOf(Request, "salt") + F->getName()).str();
     json::Array Reached;
     for (const Module *Unit : Units.reachedBy(*F)) {
@@ -148,17 +159,17 @@ void Engine::run() {
     Key = utohexstr(xxHash64(Key));
     J.Known = json::Object{{"key", Key}, {"units", std::move(Reached)}};
     if (!textOf(Request, "kept").empty())
-      J.Kept = textOf(Request, "kept") + "/" + Key + ".json";
-    if (!J.Kept.empty() && !sys::fs::copy_file(J.Kept, J.Path))
+      J.CachePath = textOf(Request, "kept") + "/" + Key + ".json";
+    if (!J.CachePath.empty() && !sys::fs::copy_file(J.CachePath, J.Path))
       continue;
     while (int64_t(Running.size()) >=
            std::max<int64_t>(integerOf(Request, "jobs"), 1))
       Wait();
     const pid_t Child = fork();
     if (Child == 0)
-      answer(*F, J.Path, J.Kept, J.Known);
+      answer(*F, J.Path, J.CachePath, J.Known);
     Child > 0 ? void(Running[Child] = std::move(J))
-              : Fail({J.Path, "", J.Known}, "no process can be started");
+              : Fail({J.Path, "", J.Known}, "cannot start a process");
   }
   while (!Running.empty())
     Wait();
@@ -166,24 +177,24 @@ void Engine::run() {
 
 } // namespace
 
-int main(int Count, char **Words) {
-  auto Text = MemoryBuffer::getFile(Count == 2 ? Words[1] : "");
+int main(int Argc, char **Argv) {
+  auto Text = MemoryBuffer::getFile(Argc == 2 ? Argv[1] : "");
   Expected<json::Value> Request = json::parse(Text ? (*Text)->getBuffer() : "");
   if (!Request || !Request->getAsObject()) {
     consumeError(Request.takeError());
-    errs()
-        << "transver-precond: this is a part of 'transver check --functions'\n";
+    errs() << "transver-precond: internal tool; run 'transver check "
+              "--functions'\n";
     return 2;
   }
-  // Long chains of choices are taken apart by recursion.
+  // Deeply nested terms are processed recursively.
   if (rlimit Stack; !getrlimit(RLIMIT_STACK, &Stack)) {
     Stack.rlim_cur = std::min<rlim_t>(Stack.rlim_max, 120 << 20);
     setrlimit(RLIMIT_STACK, &Stack);
   }
   Engine E(*Request->getAsObject());
   if (Error Failure = E.load()) {
-    errs() << "error: a unit cannot be read: " << toString(std::move(Failure))
-           << '\n';
+    errs() << "error: cannot read translation unit: "
+           << toString(std::move(Failure)) << '\n';
     return 1;
   }
   E.run();

@@ -18,4 +18,4 @@ sh -ec "$script"
 echo 'int month(void) { return ms(30); }' >>time.c && commit
 if sh -ec "$script"; then exit 1; fi
 # What is handed on has it.
-grep 'a signed result does not fit' "$(sed -n -E 's/^ *(sarif_file|junit): //p' "$1")"
+grep 'a signed integer overflows' "$(sed -n -E 's/^ *(sarif_file|junit): //p' "$1")"

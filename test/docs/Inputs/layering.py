@@ -1,10 +1,12 @@
 """Checks a source tree against the include order of docs/architecture.md, and against the size limits.
 
 usage: layering.py DIRECTORY [EXCEPTIONS] < ORDER
+       layering.py --directory-sizes DIRECTORY
 
 ORDER lists layers, lowest first. A layer is a subdirectory with everything below it, or a top-level file with its
 header; `*` stands for the other top-level files. A file may include only its own layer and lower ones. EXCEPTIONS
 lists tolerated violations, one per line as this script prints them; an entry that no longer applies is an error.
+With --directory-sizes, only the number of source files per directory is checked.
 """
 import collections
 import re
@@ -13,9 +15,11 @@ from pathlib import Path
 
 MAX_LINES = 700
 MAX_FILES = 40
-top = Path(sys.argv[1]).resolve()
-exceptions = set(Path(sys.argv[2]).read_text().splitlines()) if sys.argv[2:] else set()
-order = sys.stdin.read().split()
+sizes_only = sys.argv[1] == "--directory-sizes"
+arguments = sys.argv[2:] if sizes_only else sys.argv[1:]
+top = Path(arguments[0]).resolve()
+exceptions = set(Path(arguments[1]).read_text().splitlines()) if arguments[1:] else set()
+order = [] if sizes_only else sys.stdin.read().split()
 sources = sorted(file for file in top.rglob("*") if file.suffix in (".c", ".cpp", ".def", ".h"))
 
 
@@ -41,7 +45,7 @@ def violations(file):
             yield f"includes {name}"
 
 
-found = [f"{file.relative_to(top)} {violation}" for file in sources for violation in violations(file)]
+found = [f"{file.relative_to(top)} {violation}" for file in sources if not sizes_only for violation in violations(file)]
 found += [f"{directory.relative_to(top)} has more than {MAX_FILES} source files"
           for directory, count in collections.Counter(file.parent for file in sources).items() if count > MAX_FILES]
 errors = [each for each in found if each not in exceptions]

@@ -6,7 +6,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "support/Formats.h"
-#include "precond/FormatScanner.h"
+#include "precond/exec/FormatScanner.h"
 #include "clang/Frontend/ASTUnit.h"
 #include "clang/Tooling/Tooling.h"
 #include "gtest/gtest.h"

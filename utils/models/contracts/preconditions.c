@@ -32,7 +32,7 @@ void __needs_reads(const void *from, size_t size);
 #include <time.h>
 #include <unistd.h>
 
-/* Primitives that utils/precond/Primitives.cpp implements, in addition to those of contracts.h. */
+/* Primitives that utils/precond/exec/Primitives.cpp implements, in addition to those of contracts.h. */
 
 /* Returns an uninitialized heap allocation or null; frees one. */
 void *__needs_block(size_t size);

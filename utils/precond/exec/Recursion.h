@@ -1,0 +1,41 @@
+//===- Recursion.h - Inductive summaries of recursive calls -----*- C++ -*-===//
+//
+// A function that frees a tree has the same precondition at every node:
+// `drop(t)` requires an allocation at t and, on disjoint memory, the
+// precondition of `drop(t->left)`. This is an inductive predicate as in
+// separation logic, and the proof is by induction too. The recursive call is
+// not inlined. Instead it checks an uninterpreted flag that stands for the
+// callee's precondition, and may free everything reachable from its arguments.
+// This is sound if
+//
+//   - the memory reachable from the arguments is unmodified, because
+//     preconditions describe the state at function entry;
+//   - the callee is proved in the same way;
+//   - the callee depends only on memory reachable from its arguments; and
+//   - there is a base case, without which the precondition is unsatisfiable.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_PRECOND_EXEC_RECURSION_H
+#define TRANSVER_PRECOND_EXEC_RECURSION_H
+
+#include "precond/exec/SymbolicExecutor.h"
+
+namespace transver::precond {
+
+/// Replaces a call of the recursive function \p F with a check of its
+/// precondition. Returns false if F is not recursive or the arguments do not
+/// allow a summary.
+bool summarizeRecursiveCall(SymbolicExecutor &M, const llvm::Function &F,
+                            llvm::ArrayRef<SymValue> Arguments);
+
+/// Returns true if the executed function modifies memory visible to its
+/// callers, not counting summarized recursive calls.
+bool changesMemory(const SymbolicExecutor &M);
+/// Returns why calls of the executed function cannot be summarized even though
+/// it is proved, or an empty string if they can.
+llvm::StringRef getReasonNotToSummarize(const SymbolicExecutor &M);
+
+} // namespace transver::precond
+
+#endif

@@ -1,0 +1,67 @@
+//===- Types.h - C types from debug information -----------------*- C++ -*-===//
+//
+// Symbolic execution works with byte offsets. Member names, signedness and
+// pointee types are recovered from the debug information.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_PRECOND_IR_TYPES_H
+#define TRANSVER_PRECOND_IR_TYPES_H
+
+#include "precond/term/Term.h"
+#include "llvm/IR/DebugInfoMetadata.h"
+
+namespace transver::precond {
+
+/// A C type; null is `void` or an unknown type. The functions below look
+/// through typedefs and qualifiers.
+using CType = const llvm::DIType *;
+
+CType plain(CType T);
+/// Returns the size in bytes, or 0 for an incomplete type.
+Int sizeOf(CType T);
+/// Returns the pointee type, or null if \p T is not a pointer.
+CType pointeeOf(CType T);
+bool isConst(CType T);
+bool isPointer(CType T);
+bool isStructure(CType T);
+/// Returns true for a struct or a union.
+bool isRecord(CType T);
+/// Returns the innermost element type of an array, or else \p T.
+CType elementOf(CType T);
+/// Returns the integer type with \p Bits bits and the signedness of \p T.
+IntType rangeOf(CType T, unsigned Bits);
+bool isFloating(CType T);
+bool isBool(CType T);
+/// Returns the type's name as written in a cast.
+std::string nameOf(CType T);
+
+/// Returns true if the types match, possibly across modules. Structs and unions
+/// are compared by name, other types by size.
+bool isSame(CType A, CType B);
+/// Returns true if \p Whole may have a subobject of type \p Part. With \p Far,
+/// also searches through pointer members.
+bool contains(CType Whole, CType Part, bool Far = false);
+
+/// A scalar subobject, as found by memberAt().
+struct Member {
+  bool IsFound = false, IsInUnion = false;
+  /// Null if unknown, or for a pointer in a union whose members disagree on the
+  /// pointee type.
+  CType Type = nullptr;
+  /// The access path. Each element is a member name, or an index if the name is
+  /// empty.
+  std::vector<std::pair<llvm::StringRef, Ref>> Way;
+  /// The byte range of the outermost array on the path that has a variable
+  /// index; both are 0 if there is none. ArrayEnd is 0 for a flexible array.
+  Int ArrayBegin = 0, ArrayEnd = 0;
+};
+/// Finds the scalar of \p Size bytes at \p Offset in an object of type \p T, or
+/// in an array of T if \p IsArray. In a union, prefers members with a \p Likely
+/// type.
+Member memberAt(CType T, bool IsArray, Ref Offset, Int Size, bool IsPointer,
+                llvm::ArrayRef<CType> Likely = {});
+
+} // namespace transver::precond
+
+#endif

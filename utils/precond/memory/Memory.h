@@ -1,0 +1,168 @@
+//===- Memory.h - Symbolic memory as a log of events ------------*- C++ -*-===//
+//
+// Memory is the list of all writes and deallocations, each guarded by its path,
+// so it needs no merging at join points. A read scans the list backward until
+// an event definitely covers the location, and otherwise falls back to the
+// contents at function entry.
+//
+// Two input pointers may alias if their types allow it. Aliasing between
+// structs of the same type is modeled exactly, by comparing addresses. Other
+// pairs, such as `int *count` and an `int` member, are either assumed to be
+// disjoint, which becomes a precondition, or a write to one havocs the other.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_PRECOND_MEMORY_MEMORY_H
+#define TRANSVER_PRECOND_MEMORY_MEMORY_H
+
+#include "precond/ir/Project.h"
+#include "precond/memory/Object.h"
+#include "llvm/ADT/StringSet.h"
+
+namespace transver::precond {
+
+/// The size in bytes and the kind of an integer or pointer in memory.
+struct Scalar {
+  Int Size;
+  bool IsPointer = false;
+  unsigned bits() const { return std::min<Int>(8 * Size, 64); }
+};
+
+struct Event {
+  enum Kind {
+    Store,
+    Fill,  ///< Sets each byte to Value.
+    Copy,  ///< Copies the current contents of From.
+    Havoc, ///< Writes arbitrary values.
+    Free,  ///< Definitely frees if Does is Initializes, otherwise possibly.
+    Note   ///< Has no effect; records that Value was observed at the location.
+  } What;
+  const Path *Where;
+  Object *Of; ///< Null means all shared and escaped objects.
+  Ref Offset = number(0);
+  Ref Size = nullptr; ///< Null means the whole object.
+  SymValue Value = {};
+  Target From = {};
+  Int Member =
+      0; ///< The size of the struct member written, or 0 if it is not a member.
+
+  /// The effect of a Havoc on whether the bytes are initialized.
+  enum Effect {
+    Initializes,
+    MayInitialize,
+    MayDeinitialize,
+    Deinitializes
+  } Does = MayInitialize;
+  bool HasNoZero = false;
+  /// If Stride is nonzero, only the first Width bytes of every Stride bytes
+  /// from Offset are affected.
+  Int Stride = 0, Width = 0;
+  /// Caused by a call that is not inlined. It also affects transitively
+  /// reachable memory, and the pointers that it writes are null or valid.
+  bool IsDeep = false;
+  /// Caused by a summarized recursive call (Recursion.h). It affects Of and
+  /// everything reachable from it.
+  bool IsRecursiveCall = false;
+  /// Summarizes earlier loop iterations, in which Of may have denoted other
+  /// objects.
+  bool IsEarlier = false;
+  bool IsEachAnother =
+      false; ///< Of has a different access path in each of those iterations.
+};
+
+/// Returns the size of \p S if the location is a struct member of a shared
+/// object, otherwise 0.
+Int memberSize(const Object &O, Ref Offset, Scalar S);
+
+/// Which potentially aliasing input objects are assumed to be disjoint.
+enum class Disjointness { None, AllButBytes, All };
+
+class Memory {
+public:
+  Memory(Project &Units, const llvm::DataLayout &Layout, Disjointness Taken)
+      : Units(Units), Layout(Layout), Taken(Taken) {}
+
+  /// Creates an object whose size is known.
+  Object *make(Object::Kind What, Ref Capacity);
+  /// Creates the pointee of an external pointer to \p Type.
+  Object *foreign(CType Type, bool IsInput, unsigned Birth,
+                  bool MayBeNull = true);
+  Object *objectOf(const llvm::GlobalValue &G);
+  /// Returns the value of \p C, or std::nullopt if it is unsupported.
+  std::optional<SymValue> constant(const llvm::Constant &C);
+  /// Returns an arbitrary integer, or a pointer with an unknown target.
+  SymValue makeNondet(Scalar S) const;
+
+  /// Returns the value at a location on path \p Where after the first \p Count
+  /// events.
+  SymValue read(Object *O, Ref Offset, Scalar S, const Path *Where,
+                size_t Count = SIZE_MAX);
+  Ref isAlive(Object *O, const Path *Where);
+  /// Returns the condition that a heap allocation starts at \p T.
+  Ref isBlock(const Target &T);
+  /// Returns the condition that, at function entry, the list starting at \p
+  /// First and linked at \p Offset is null-terminated.
+  Ref listEnds(const Object *First, Ref Offset);
+  /// Returns the offset at which an event stores the sought value, or null. An
+  /// event without a size stands for the initial contents. placesOf() returns
+  /// these locations and those that they were copied to.
+  using Finder = llvm::function_ref<Ref(const Event &)>;
+  std::vector<std::pair<Object *, Ref>> placesOf(Finder Finds) const;
+  bool isUntouched(const Object *O);
+  /// Returns true if \p Root and everything reachable from it is unmodified,
+  /// assuming that it is disjoint from objects with other access paths.
+  bool isUnmodified(const Object *Root, const Path *Where) const;
+  void record(const Event &E);
+  /// Returns true if \p E may leave bytes uninitialized.
+  bool mayDeinitialize(const Event &E) const;
+  bool mayBeUninit(const Object &O) const {
+    return !O.isShared() || HasSharedUninit;
+  }
+  /// Truncates Events to \p Count and AssumedDisjoint to \p Pairs entries.
+  void rewind(size_t Count, size_t Pairs);
+
+  std::vector<Event> Events;
+  llvm::StringSet<> Hidden; ///< Parameter names, which shadow globals.
+  /// Pairs of a written or freed object and an object assumed not to alias it.
+  llvm::SetVector<std::pair<const Object *, const Object *>> AssumedDisjoint;
+  /// A location whose initial value has been read, and that value.
+  struct Cell {
+    Object *Of;
+    Ref Offset;
+    Scalar Kind;
+    SymValue Value;
+  };
+  std::vector<Cell> Cells;
+
+private:
+  enum class Relation { Distinct, Same, Twin, MayOverlap };
+  Relation relate(const Event &E, const Object *O, Int Size);
+  /// A value that a read may return, and the condition under which it does.
+  struct Hit {
+    Ref If;
+    SymValue Value;
+    bool KeepsUninit = false;
+  };
+  void addHits(size_t I, Object *O, Ref Offset, Scalar S, Int Member,
+               const Path *Where, std::vector<Hit> &Hits);
+  SymValue left(size_t I, Object *O, Ref Offset, Scalar S);
+  SymValue first(Object *O, Ref Offset, Scalar S);
+  SymValue fixed(Object *O, Ref Offset, Scalar S);
+  SymValue given(Object *O, Ref Offset, Scalar S);
+  Ref claim(Meaning::Role Role, const Object *O, Ref Offset);
+
+  Project &Units;
+  const llvm::DataLayout &Layout;
+  const Disjointness Taken;
+  bool HasSharedUninit = false;
+  std::deque<Object> Objects;
+  llvm::DenseMap<const llvm::GlobalValue *, Object *> Globals;
+  /// Caches values by event index plus one (0 for the initial contents),
+  /// object, offset, size and pointerness.
+  std::map<std::tuple<size_t, const Object *, Ref, Int, bool>, SymValue> Known;
+  std::map<std::tuple<Meaning::Role, const Object *, Ref>, Ref> Claims;
+};
+
+} // namespace transver::precond
+
+#endif

@@ -1,0 +1,33 @@
+//===- Abduce.h - Abduction of preconditions --------------------*- C++ -*-===//
+//
+// Infers a precondition under which a check cannot fail. The solver provides a
+// counterexample. In that model every `?:` is resolved and wrap-around is
+// ignored, so the check becomes an inequality such as `i < capacity(a)`.
+// Symbols that are not inputs of the function are eliminated by substituting
+// their bounds, as in Fourier-Motzkin elimination: `i < n` leaves `n <=
+// capacity(a)`. The result is assumed, and the solver is queried for the next
+// counterexample.
+//
+// Soundness does not depend on these heuristics: a precondition is accepted
+// only if the solver finds no further counterexample and the check is still
+// reachable.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_PRECOND_PROVE_ABDUCE_H
+#define TRANSVER_PRECOND_PROVE_ABDUCE_H
+
+#include "precond/prove/ProofContext.h"
+
+namespace transver::precond {
+
+enum class Abduced {
+  Found,   ///< Preconditions that imply the check were added.
+  Nothing, ///< No sufficient precondition was found.
+  Refuted  ///< The derived condition is false: a loop runs too far.
+};
+Abduced abduce(ProofContext &K, const Step &Check);
+
+} // namespace transver::precond
+
+#endif

@@ -1,0 +1,297 @@
+//===- Faults.cpp - Search for bugs that no caller causes -----------------===//
+
+#include "precond/prove/Faults.h"
+#include "precond/prove/Abduce.h"
+#include "precond/prove/Example.h"
+#include "precond/prove/Invariants.h"
+
+using namespace llvm;
+
+namespace transver::precond {
+namespace {
+
+constexpr size_t MaxCandidates = 4;
+/// The maximum number of callee branches examined per check.
+constexpr unsigned MaxBranches = 16;
+
+/// Returns the call stack of \p At, outermost frame first.
+json::Array placesOf(const Site *At) {
+  if (!At)
+    return {};
+  json::Array Places = placesOf(At->Caller);
+  const DISubprogram *In = At->At->getFunction()->getSubprogram();
+  const DILocation *Place = At->At->getDebugLoc().get();
+  if (In)
+    Places.push_back(json::Object{
+        {"function", In->getName()},
+        {"file",
+         json::fixUTF8(Place ? Place->getFilename() : In->getFilename())},
+        {"line", Place && Place->getLine() ? Place->getLine() : In->getLine()},
+        {"column", Place ? Place->getColumn() : 0}});
+  return Places;
+}
+
+bool hasUnknownFlag(Ref C) {
+  return C->Kind == Op::Flag ? !C->IsInput
+                             : C->Kind >= Op::Not && C->Size < 200 &&
+                                   any_of(C->Operands, hasUnknownFlag);
+}
+
+/// Returns true if a failure of \p S may be the function's own fault, i.e. it
+/// does not depend on the validity of objects provided by callers.
+bool mayBeOwn(const Step &S, const Trace &Whole) {
+  if (S.What != Step::Check || S.CheckId == MayReadUninit)
+    return false;
+  // After a skipped call, it is unknown which allocations are still referenced
+  // and which were freed.
+  if (S.IsOwn)
+    return !Whole.SkipsCall ||
+           (S.CheckId != MayLeak && !hasUnknownFlag(S.Condition));
+  if (!S.Where->then(S.Condition))
+    return true;
+  bool IsOfCaller = S.Condition->Size > 200 || S.CheckId == MayOverflow;
+  if (!IsOfCaller)
+    visit(S.Condition, [&](Ref T) {
+      IsOfCaller |= T->Means && T->Means->Of &&
+                    T->Means->What >= Meaning::Address &&
+                    T->Means->What != Meaning::Length;
+    });
+  return !IsOfCaller;
+}
+
+/// Returns the condition under which \p T selects a positive constant.
+Ref isLargeConstant(Ref T) {
+  const auto Parts = partsOf(T);
+  if (Parts.size() != 1 || Parts[0].first->Kind != Op::Choice || T->High <= 0)
+    return truth(Parts.empty() && T->Constant > 0);
+  const auto [Choice, Factor] = Parts[0];
+  return choice(
+      (*Choice)[0],
+      isLargeConstant(add(times((*Choice)[1], Factor), constantOf(T))),
+      isLargeConstant(add(times((*Choice)[2], Factor), constantOf(T))));
+}
+
+/// Returns true if \p S depends on input structs or pointers at variable
+/// offsets. Two such offsets may coincide, so an example could be inconsistent.
+bool restsOnTable(const Step &S) {
+  bool Does = false;
+  visit(implies(S.Where->Condition, S.Condition), [&](Ref T) {
+    Does |= hasRole(T, Meaning::Cell) && !T->Means->Offset->isConstant() &&
+            isRecord(T->Means->Of->Type);
+    for (const Object *O = T->Means ? T->Means->Of : nullptr; O; O = O->Parent)
+      Does |= O->Offset && !O->Offset->isConstant();
+  });
+  return Does;
+}
+
+/// Returns true if \p C mentions an integer input. Addresses do not count,
+/// because a precondition should not require a pointer to be null.
+bool isOnGivenNumber(Ref C) {
+  bool Is = false;
+  visit(C, [&](Ref T) {
+    Is |=
+        (T->IsInput && hasRole(T, Meaning::Named)) || hasRole(T, Meaning::Cell);
+  });
+  return Is;
+}
+
+/// Identifies a check across executions by its call stack and message.
+using CheckKey = std::pair<std::vector<const Instruction *>, std::string>;
+
+CheckKey getCheckKey(const Step &S) {
+  CheckKey Name = {{}, S.Message};
+  for (const Site *At = S.At; At; At = At->Caller)
+    Name.first.push_back(At->At);
+  return Name;
+}
+
+/// Searches one symbolic execution of the function for candidate violations.
+class Search {
+public:
+  Search(Project &Units, const AnalysisOptions &Q, const Function &F,
+         ExecutionMode For, Deadline Until)
+      : M(Units, Q, F, {}, halfWayTo(Until), For), K(Until) {
+    execute(M);
+  }
+  /// Reports candidates to \p Found and adds them to \p Candidates, which holds
+  /// those of earlier searches.
+  void run(std::set<CheckKey> &Candidates,
+           function_ref<void(json::Object)> Found);
+  bool isExact() const {
+    return M.Done.Iterations.empty() && !M.Done.SkipsCall;
+  }
+
+private:
+  Ref whenAtFault(const Step &S, bool IsKnown);
+
+  SymbolicExecutor M;
+  ProofContext K;
+};
+
+/// Returns a condition under which \p S fails through the function's own fault,
+/// or null if none is found.
+Ref Search::whenAtFault(const Step &S, bool IsKnown) {
+  const bool IsGuess = M.For >= ExecutionMode::ShortRuns && !IsKnown;
+  if (S.IsOwn && !IsKnown && restsOnTable(S) && !K.alwaysFails(S))
+    return nullptr;
+  if (findAvoidableBranch(K, M.Done, S))
+    return nullptr;
+  // In an unrolled iteration the loop counter is a constant too, but the inputs
+  // may bound it.
+  const Instruction &At = *S.At->At;
+  const Ref Test = S.At->On ? S.At->On->Last : truth(true);
+  const bool IsCounted =
+      M.Units.bodyOf(*At.getFunction()).Loops.getLoopFor(At.getParent()) &&
+      Test->Kind == Op::AtMost && Test->IsInput &&
+      all_of(partsOf((*Test)[0]), [](auto &P) { return P.first->Means; });
+  if (const Ref TooMuch =
+          IsGuess && IsCounted ? nullptr : findOversizedConstant(K, S))
+    return TooMuch;
+  // A check that always fails in the first iterations may pass in later ones.
+  if ((IsGuess && !S.IsOwn) ||
+      K.checkSat({S.Where->Condition, negate(S.Condition)}) != Solver::Sat)
+    return nullptr;
+  // Callers are responsible for loops that overrun their objects. Look ahead,
+  // because an index check precedes the bounds check of the object.
+  const bool IsInOwn =
+      any_of(ArrayRef<Step>(&S, &M.Done.Steps.back() + 1).take_front(3),
+             [](const Step &Each) { return Each.Bound; });
+  return IsKnown || S.IsOwn || (K.alwaysFails(S) && !findForwardedNull(S)) ||
+                 (IsInOwn && !S.Condition->IsInput &&
+                  abduce(K, S) == Abduced::Refuted)
+             ? negate(S.Condition)
+             : nullptr;
+}
+
+void Search::run(std::set<CheckKey> &Candidates,
+                 function_ref<void(json::Object)> Found) {
+  const ArrayRef<Step> Steps = M.Done.Steps;
+  Invariants Loops(K, Steps);
+  std::set<CheckKey> Reported;
+  std::map<const Instruction *, unsigned> ByCall;
+  for (size_t I = 0; I < Steps.size() && Reported.size() < MaxCandidates &&
+                     !K.S.isPastDeadline();
+       ++I) {
+    const Step &S = Steps[I];
+    if (S.What == Step::Fact)
+      K.learn({S.Where, S.Condition});
+    if (S.What == Step::Begin)
+      Loops.enter(I,
+                  any_of(Steps.slice(I, S.Loop->Length), [&](const Step &Each) {
+                    return Each.Bound && Each.Bound->Birth >= S.Loop->Birth;
+                  }));
+    if (S.What != Step::Check)
+      continue;
+    const CheckKey Way = getCheckKey(S);
+    const bool IsKnown =
+        M.For >= ExecutionMode::ShortRuns && Candidates.count(Way);
+    const Ref Fails =
+        (mayBeOwn(S, M.Done) || S.Bound || (IsKnown && S.IsOwn)) &&
+                !Reported.count(Way) && ByCall[Way.first.back()] < 2
+            ? whenAtFault(S, IsKnown)
+            : nullptr;
+    if (json::Object Call =
+            Fails ? buildExampleCall(K, M, S, Fails) : json::Object();
+        !Call.empty()) {
+      Reported.insert(Way);
+      Candidates.insert(Way);
+      ++ByCall[Way.first.back()];
+      json::Object Candidate = makeFinding(S.At, S.CheckId, S.Message);
+      Candidate["example"] = std::move(Call);
+      Found(std::move(Candidate));
+    }
+    // Execution continues only if the check passed, except for uninitialized
+    // reads, which the sanitizers do not detect.
+    if (!Fails && !isFalse(S.Condition) && S.CheckId != MayReadUninit)
+      K.assume(S.Where, S.Condition);
+  }
+}
+
+} // namespace
+
+json::Object makeFinding(const Site *At, StringRef CheckId, StringRef What) {
+  json::Object Finding{{"check", CheckId.str()},
+                       {"what", json::fixUTF8(What)},
+                       {"at", placesOf(At)}};
+  if (What == NullUse || What == NullCall)
+    Finding["fault"] = "null";
+  else if (What == FreedUse || What == FreedArgument || What == DoubleFree)
+    Finding["fault"] = "freed";
+  return Finding;
+}
+
+std::optional<Step> findForwardedNull(const Step &Check) {
+  const Site *Call = Check.At ? Check.At->outermost() : nullptr;
+  if (Call == Check.At || !Call->On)
+    return std::nullopt;
+  for (const Path *P = Check.Where; P->Depth > Call->On->Depth; P = P->Before)
+    if (P->Last->Kind == Op::Zero && P->Last->IsInput &&
+        hasRole((*P->Last)[0], Meaning::Address))
+      return Step{Step::Check, P->Before,     negate(P->Last),
+                  Check.At,    Check.CheckId, Check.Message};
+  return std::nullopt;
+}
+
+std::optional<Step> findAvoidableBranch(ProofContext &K, const Trace &Whole,
+                                        const Step &Check) {
+  const auto Call = Check.Into ? Whole.UnsizedCalls.find(Check.At->outermost())
+                               : Whole.UnsizedCalls.end();
+  if (Call == Whole.UnsizedCalls.end())
+    return std::nullopt;
+  const Ref Fails = all({Check.Where->Condition, negate(Check.Condition)});
+  DenseSet<Ref> Decisive;
+  const auto Note = [&](Ref T) { Decisive.insert(T); };
+  visit(Fails, Note);
+  // A branch in one iteration affects the variables of the next.
+  for (const Iteration &R : Whole.Iterations)
+    for (const LoopVariable &C : R.Numbers)
+      if (C.Next && Decisive.count(C.Head))
+        visit(C.Next, Note);
+  std::vector<Ref> Uses;
+  for (const auto &[Of, Where] : Call->second.Uses)
+    if (Of == Check.Into)
+      Uses.push_back(Where->Condition);
+  unsigned NumQueries = 0;
+  for (const Path *Taken : reverse(Call->second.Branches)) {
+    const Ref Other = negate(Taken->Last);
+    const auto IsDecisive = [&](Ref C) { return Decisive.count(C); };
+    if ((none_of(conjuncts(Taken->Last), IsDecisive) &&
+         none_of(conjuncts(Other), IsDecisive)) ||
+        !isOnGivenNumber(Other))
+      continue;
+    if (++NumQueries > MaxBranches)
+      break;
+    const Ref Before = Taken->Before->Condition;
+    if (K.checkSat({Fails, Taken->Condition}) == Solver::Sat &&
+        K.checkSat({Before, Other, any(Uses), negate(Fails)}) == Solver::Sat)
+      return Step{Step::Check, Taken->Before, Other,
+                  Check.At,    Check.CheckId, Check.Message};
+  }
+  return std::nullopt;
+}
+
+Ref findOversizedConstant(ProofContext &K, const Step &Check) {
+  if (!Check.Bound || Check.Bound->Size > 200)
+    return nullptr;
+  const Ref When = isLargeConstant(Check.Bound);
+  return K.checkSat({Check.Where->Condition, When}) == Solver::Sat ? When
+                                                                   : nullptr;
+}
+
+void findCandidateViolations(Project &Units, const AnalysisOptions &Q,
+                             const Function &F, Deadline Until,
+                             function_ref<void(json::Object)> Found) {
+  std::set<CheckKey> Candidates;
+  Search Iterations(Units, Q, F, ExecutionMode::Faults, halfWayTo(Until));
+  Iterations.run(Candidates, Found);
+  // A havocked iteration does not show which inputs reach it, so retry with
+  // unrolling.
+  if (Iterations.isExact())
+    return;
+  Search(Units, Q, F, ExecutionMode::ShortRuns, halfWayTo(Until))
+      .run(Candidates, Found);
+  if (!Candidates.empty())
+    Search(Units, Q, F, ExecutionMode::LongRuns, Until).run(Candidates, Found);
+}
+
+} // namespace transver::precond

@@ -1,0 +1,60 @@
+//===- Invariants.h - Loop invariants and termination -----------*- C++ -*-===//
+//
+// Candidate invariants are built from the comparisons in the loop and the steps
+// of its variables. Candidates that fail on entry or are not preserved by an
+// iteration are dropped until the rest are inductive together (Houdini:
+// Flanagan and Leino, FME 2001). A candidate that is preserved but may fail on
+// entry, such as `i <= n` in `for (i = 0; i != n; i++)`, may give rise to a
+// precondition.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_PRECOND_PROVE_INVARIANTS_H
+#define TRANSVER_PRECOND_PROVE_INVARIANTS_H
+
+#include "precond/prove/ProofContext.h"
+#include <map>
+
+namespace transver::precond {
+
+class Invariants {
+public:
+  Invariants(ProofContext &K, llvm::ArrayRef<Step> Steps);
+  /// Adds the entry values of the loop that starts at step \p Begin to the
+  /// context, which must be at that step. Infers invariants only if \p
+  /// AreWanted.
+  void enter(size_t Begin, bool AreWanted = true);
+
+private:
+  struct Found {
+    /// The `Sometimes` invariants hold only under Requires.
+    std::vector<Ref> Always, Sometimes;
+    Ref Requires = nullptr;
+    std::vector<Lemma> All;
+  };
+  std::vector<Ref> candidates(size_t Begin) const;
+  void keepInductive(size_t Begin, std::vector<Ref> &Kept);
+  void solve(size_t Begin);
+  /// Assumes the steps of one iteration. Returns true if they contain a loop.
+  bool assumeIteration(size_t Begin);
+
+  ProofContext &K;
+  const llvm::ArrayRef<Step> Steps;
+  llvm::DenseSet<Ref> Used; ///< Terms that some step depends on.
+  std::map<size_t, Found> ByBegin;
+};
+
+/// Returns true if a lexicographic ranking function for \p R is found under the
+/// assumption \p If.
+bool isRanked(ProofContext &K, const Iteration &R, Ref If = truth(true));
+/// If \p C bounds an index that \p R advances cyclically (with `%` or `&`),
+/// returns C instantiated for the first and the next iteration. Otherwise
+/// returns null.
+Ref instantiateForRingIndex(const Iteration &R, Ref C);
+/// Returns conditions, each of which implies termination if it holds in every
+/// iteration.
+std::vector<Ref> getTerminationConditions(const Iteration &R);
+
+} // namespace transver::precond
+
+#endif

@@ -1,0 +1,155 @@
+//===- Trace.h - The result of symbolic execution ---------------*- C++ -*-===//
+//
+// The function is executed once along all branches, and values are merged into
+// `?:` terms at join points. The result is a list of assumptions and
+// assertions, each guarded by its path condition. A loop that is not unrolled
+// contributes one iteration from a havocked state.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_PRECOND_TERM_TRACE_H
+#define TRANSVER_PRECOND_TERM_TRACE_H
+
+#include "precond/term/Term.h"
+#include "llvm/ADT/StringRef.h"
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+
+namespace llvm {
+class Function;
+class Instruction;
+} // namespace llvm
+
+namespace transver::precond {
+
+/// A path condition, as a list of branch conditions in execution order. Paths
+/// are uniqued and share prefixes. A null pointer denotes an infeasible path.
+struct Path {
+  const Path *Before = nullptr;
+  Ref Last = truth(true);
+  Ref Condition = truth(true); ///< The conjunction of the whole list.
+  unsigned Depth = 0;
+
+  static const Path *start();
+  const Path *then(Ref Next) const;
+  bool has(Ref Literal) const;
+  bool beginsWith(const Path *Other) const;
+  /// Returns the condition of this path, simplified under the assumption \p
+  /// Known.
+  Ref given(const Path *Known) const;
+  std::vector<Ref> literals() const;
+};
+const Path *commonStart(const Path *A, const Path *B);
+
+/// An instruction together with its call stack.
+struct Site {
+  const llvm::Instruction *At = nullptr;
+  const Site *Caller = nullptr;
+  const Path *On = nullptr; ///< The path before the instruction executes.
+
+  /// Returns the enclosing site in the analyzed function.
+  const Site *outermost() const { return Caller ? Caller->outermost() : this; }
+};
+
+#define CHECK(NAME, WORD) inline constexpr llvm::StringLiteral NAME = WORD;
+#include "shared/Checks.def"
+
+/// Messages for the failures of MayAccessInvalid that the driver must
+/// distinguish. A finding with one of them has a "fault" field (see
+/// makeFinding() in Faults.h).
+inline constexpr llvm::StringLiteral NullUse = "a null pointer is used",
+                                     NullCall = "a null pointer is called",
+                                     FreedUse = "freed memory is used",
+                                     FreedArgument =
+                                         "freed memory is passed to a function",
+                                     DoubleFree = "memory is freed twice";
+
+/// An integer quantity that a loop modifies.
+struct LoopVariable {
+  Ref Head;        ///< Its symbol at the header of the current iteration.
+  Ref Entry, Next; ///< Its values in the first and the next iteration.
+  /// It counts the steps of a pointer, so no type bounds it.
+  bool IsOffset = false;
+  /// It is the address of a node; only its nullness is meaningful.
+  bool IsAddress = false;
+  Int Unit = 1; ///< The number of elements per step of an offset.
+};
+
+struct Iteration {
+  unsigned Birth = 0; ///< Terms with a smaller Birth are loop-invariant.
+  std::vector<LoopVariable> Numbers;
+  const Path *Back = nullptr; ///< The path of the back edge, if feasible.
+  /// For a list traversal, a condition that implies termination; otherwise
+  /// null.
+  Ref ListEnds = nullptr;
+  bool MustTerminate = true;
+  size_t Length = 0; ///< The number of steps from Begin to End.
+};
+
+struct Step {
+  enum Kind {
+    Fact,
+    Check, ///< Must hold, and is assumed afterward.
+    /// An unsupported construct, which is executed unless Condition holds.
+    Unsupported,
+    Begin, ///< Begin and End enclose the steps of Loop.
+    End
+  } What;
+  const Path *Where;
+  Ref Condition = truth(true);
+  const Site *At = nullptr;
+  std::string CheckId = {}; ///< The kind of a Check (Checks.def).
+  /// Describes the failure of a check, or the unsupported construct.
+  std::string Message = {};
+  const Iteration *Loop = nullptr;
+  /// A failure cannot be blamed on a caller, e.g. a double free.
+  bool IsOwn = false;
+  /// For an access to an object that is not Foreign, the number of bytes by
+  /// which it exceeds the object. Positive values are overflows.
+  Ref Bound = nullptr;
+  const Object *Into = nullptr; ///< The object that Bound refers to.
+  /// For a memory access, the path before the case split on the pointer's
+  /// targets; otherwise null.
+  const Path *Whole = nullptr;
+};
+
+/// A call in the analyzed function that passes no length, so the callee decides
+/// how much memory it accesses.
+struct UnsizedCall {
+  /// The paths just after the callee's branches, excluding loop exits.
+  std::vector<const Path *> Branches;
+  /// The callee's accesses to objects that are not Foreign.
+  std::vector<std::pair<const Object *, const Path *>> Uses;
+};
+
+struct Trace {
+  std::vector<Step> Steps;
+  std::deque<Iteration> Iterations;
+  std::deque<Site> Sites;
+  std::map<const Site *, UnsizedCall> UnsizedCalls;
+  const Path *Returns = nullptr;
+  /// The reason why execution was aborted, if it was.
+  std::optional<Step> Abandoned;
+  bool SkipsCall = false;
+  /// The callee and precondition of each summarized recursive call
+  /// (Recursion.h).
+  std::vector<std::pair<const llvm::Function *, Ref>> RecursiveCalls;
+  /// The assumptions that the trace relies on, as text for the report.
+  std::set<std::string> Assumes;
+  /// Whether one of Assumes guesses the behavior of a callee, as opposed to
+  /// restricting the environment. --strict rejects such proofs.
+  bool GuessesCallee = false;
+  /// For each callback modeled as free() or realloc(), the index among its
+  /// pointer arguments of the one that is freed.
+  std::map<const Object *, size_t> BlockOfHook;
+  /// The called functions that no module defines.
+  std::set<std::string> Unknown;
+  /// The instructions at which a check was suppressed.
+  std::set<const llvm::Instruction *> Ignored;
+};
+
+} // namespace transver::precond
+
+#endif
