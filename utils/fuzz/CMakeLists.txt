@@ -1,10 +1,10 @@
-# Fuzzers, with -DTRANSVER_FUZZERS=ON and Clang as the C++ compiler. How to run them is said
-# at the top of their sources.
+# libFuzzer targets. They require -DTRANSVER_FUZZERS=ON and Clang as the C++ compiler.
+# The header comment of each source file explains how to run it.
 
 if(NOT CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   message(FATAL_ERROR "TRANSVER_FUZZERS needs Clang: -DCMAKE_CXX_COMPILER=clang++-${TRANSVER_LLVM}")
 endif()
-# No exceptions and no types at run time in LLVM: nothing to check there.
+# LLVM is built without RTTI, so the vptr and function sanitizers are disabled.
 set(SANITIZERS address,undefined)
 add_compile_options(-g -O1 -fsanitize=fuzzer-no-link,${SANITIZERS}
   -fno-sanitize=vptr,function -fno-sanitize-recover=undefined)
@@ -17,7 +17,9 @@ add_executable(fuzz-automata fuzz-automata.cpp $<TARGET_OBJECTS:fuzzed-automaton
 target_link_libraries(fuzz-automata PRIVATE LLVM)
 
 add_executable(fuzz-conditions fuzz-conditions.cpp $<TARGET_OBJECTS:fuzzed-automaton>
-  ${PROJECT_SOURCE_DIR}/plugin/reduce/condition/Condition.cpp ${PROJECT_SOURCE_DIR}/plugin/reduce/condition/Witness.cpp)
+  ${PROJECT_SOURCE_DIR}/plugin/reduce/condition/Condition.cpp
+  ${PROJECT_SOURCE_DIR}/plugin/reduce/condition/Contraction.cpp
+  ${PROJECT_SOURCE_DIR}/plugin/reduce/condition/Witness.cpp)
 target_link_libraries(fuzz-conditions PRIVATE LLVM)
 
 add_executable(fuzz-unit fuzz-unit.cpp ${PLUGIN_SOURCES} $<TARGET_OBJECTS:fuzzed-automaton>)

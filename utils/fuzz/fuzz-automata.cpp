@@ -1,7 +1,8 @@
 //===- fuzz-automata.cpp - Fuzzing the automata parser --------------------===//
 //
-// Any bytes at all give automata or at least one error; what is printed is read
-// back without an error and prints the same. Seeds: the files of test/automata.
+// Checks that every input yields automata or at least one error, and that
+// printed automata parse without errors and print identically. The files in
+// test/automata serve as seeds.
 //
 //   cmake -G Ninja -B build-fuzz -DTRANSVER_FUZZERS=ON
 //   ninja -C build-fuzz fuzz-automata && mkdir corpus

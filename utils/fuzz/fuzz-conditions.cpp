@@ -1,9 +1,9 @@
-//===- fuzz-conditions.cpp - Fuzzing the readers of conditions ------------===//
+//===- fuzz-conditions.cpp - Fuzzing the condition parsers ----------------===//
 //
-// Any bytes at all are a condition or an error, in whichever of the three forms
-// (ours, CPAchecker's, a witness); no state leads to one that is not there, and
-// a label is read the same when it is read again. Seeds: the conditions of the
-// tests.
+// Checks that every input yields a condition or an error, in any of the three
+// formats (TransVer's, CPAchecker's, or a witness), that all transitions target
+// existing states, and that their labels can be parsed. The conditions in the
+// tests serve as seeds.
 //
 //   cmake -G Ninja -B build-fuzz -DTRANSVER_FUZZERS=ON
 //   ninja -C build-fuzz fuzz-conditions && mkdir corpus
@@ -20,7 +20,7 @@ using namespace transver;
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t *Data, size_t Size) {
   llvm::StringRef Input(reinterpret_cast<const char *>(Data), Size);
-  const std::string FileScope[] = {"int x;", "void f(void);"};
+  const llvm::StringSet<> FileScope = {"int x;", "void f(void);"};
   std::unique_ptr<Condition> C = readCondition(
       llvm::MemoryBuffer::getMemBufferCopy(Input, "fuzz.txt"), FileScope);
   if (!C)

@@ -1,9 +1,8 @@
 //===- fuzz-unit.cpp - Fuzzing the plugin with whole C files --------------===//
 //
-// Any bytes at all are parsed by Clang with the plugin's consumer. The plugin
-// must not crash where Clang alone does not; if the unit has no error, the new
-// text must have none, either, unless the plugin reported what it cannot
-// transform.
+// Parses each input with Clang and the plugin. The plugin must not crash unless
+// Clang alone does. If the input compiles, so must the instrumented program,
+// unless the plugin reported an unsupported construct.
 //
 //   cmake -G Ninja -B build-fuzz -DTRANSVER_FUZZERS=ON
 //   ninja -C build-fuzz fuzz-unit && mkdir corpus
@@ -46,8 +45,9 @@ private:
   std::string &Text;
 };
 
-/// Parses Input, with the plugin if Opts is given. Returns true if there was no
-/// error; Messages are Clang's. The input can read no file but itself.
+/// Parses \p Input, with the plugin if \p Opts is given, and returns true if
+/// there was no error. \p Messages receives Clang's diagnostics. The input
+/// cannot include other files.
 bool parse(StringRef Input, const Options *Opts, std::string &Text,
            std::string &Messages) {
   auto Files = llvm::makeIntrusiveRefCnt<llvm::vfs::InMemoryFileSystem>();
@@ -82,7 +82,8 @@ bool parse(StringRef Input, const Options *Opts, std::string &Text,
   return Good;
 }
 
-/// What Clang alone makes of Input. Its own crashes do not count.
+/// The outcome of parsing without the plugin, used to ignore Clang's own
+/// crashes.
 enum class Alone { Crash, Error, Good };
 Alone runAlone(StringRef Input) {
   bool Good = false;
