@@ -1,11 +1,11 @@
-# TransVer: a Clang plugin, the driver `transver` over it, and their tests.
+# Builds the TransVer Clang plugin, the driver `transver`, and their tests.
 #
 #   cmake -G Ninja -B build [-DTRANSVER_LLVM=14|16|19|22 | -DClang_DIR=...] && ninja -C build [check]
 
 cmake_minimum_required(VERSION 3.20)
 set(TRANSVER_LLVM 19 CACHE STRING "Major version of the LLVM to build against")
 
-# Clang's headers compile in half the time with Clang itself, which is there anyway.
+# Prefer Clang as the compiler: it is installed anyway, and compiles its own headers twice as fast as GCC.
 find_program(TRANSVER_CLANG clang PATHS "/usr/lib/llvm-${TRANSVER_LLVM}/bin" NO_DEFAULT_PATH)
 if(TRANSVER_CLANG AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT DEFINED ENV{CC})
   set(CMAKE_C_COMPILER "${TRANSVER_CLANG}")
@@ -17,7 +17,7 @@ if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, RelWithDebInfo or Debug" FORCE)
 endif()
 
-# Which Clang. A Clang_DIR that is given decides; else TRANSVER_LLVM names one of Debian's.
+# Select the Clang to build against: Clang_DIR if set, otherwise the Debian package for TRANSVER_LLVM.
 if(NOT Clang_DIR)
   set(Clang_DIR "/usr/lib/llvm-${TRANSVER_LLVM}/lib/cmake/clang" CACHE PATH "" FORCE)
 endif()
@@ -39,16 +39,15 @@ set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
-# Of Release only the optimisation differs from Debian's LLVM: -O2 is what it is built with.
-# The tests of the older versions run with assertions (see .ci/run).
+# Release builds use -O2, like Debian's LLVM. CI tests the older LLVM versions with assertions (see .ci/run).
 string(REPLACE "-O3" "-O2" CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 
 add_compile_options(-Wall -Wextra $<$<COMPILE_LANGUAGE:CXX>:-fno-plt> $<$<COMPILE_LANGUAGE:CXX>:-fno-exceptions> $<$<COMPILE_LANGUAGE:CXX>:-fvisibility-inlines-hidden>)
-# What GCC takes for faults in LLVM's headers and in std::optional, LLVM's own build turns off, too.
+# GCC reports false positives in LLVM's headers and in std::optional. LLVM's own build disables these warnings too.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(-Wno-maybe-uninitialized -Wno-nonnull)
 endif()
-# Newer versions would have words that the older ones lack.
+# The replacements for deprecated APIs do not exist in the older LLVM versions that we support.
 if(LLVM_VERSION_MAJOR GREATER 19)
   add_compile_options(-Wno-deprecated-declarations)
 endif()
@@ -61,7 +60,7 @@ include_directories(plugin utils ${CMAKE_BINARY_DIR}/include)
 include_directories(SYSTEM ${CLANG_INCLUDE_DIRS} ${LLVM_INCLUDE_DIRS})
 
 configure_file(utils/cmake/Config.h.in include/transver/Config.h)
-# C that comes along with woven programs, as string literals (plugin/code/Fixed.h).
+# Embed the C support code of instrumented programs as string literals (plugin/code/Fixed.h).
 file(GLOB_RECURSE FIXED_C CONFIGURE_DEPENDS plugin/*.c)
 foreach(TEXT ${FIXED_C})
   cmake_path(GET TEXT STEM NAME)
@@ -78,9 +77,9 @@ function(precompile TARGET)
     target_precompile_headers(${TARGET} PRIVATE ${ARGN})
   endif()
 endfunction()
-# Of the rest, most is spent on the same templates again and again. So the files of a folder are compiled as one; then
-# two things there cannot have the same name, either.
-option(TRANSVER_UNITY "Compile each folder at once: half the time for all, more for one change" ON)
+# Unity builds avoid instantiating the same templates repeatedly. The files of a directory are compiled as one
+# translation unit, so file-local names must be unique within the directory.
+option(TRANSVER_UNITY "Compile each directory as one unit (faster full builds, slower incremental builds)" ON)
 function(by_folder TARGET)
   set_target_properties(${TARGET} PROPERTIES UNITY_BUILD ${TRANSVER_UNITY} UNITY_BUILD_MODE GROUP)
   foreach(source ${ARGN})
@@ -93,7 +92,7 @@ endfunction()
 set(LLVM_HEADERS llvm/ADT/StringExtras.h llvm/Support/FileSystem.h llvm/Support/JSON.h llvm/Support/Path.h
   llvm/Support/raw_ostream.h map)
 
-# The properties, as a table in the plugin and in the driver.
+# Embed the built-in property automata in the plugin and the driver.
 file(GLOB AUTOMATA CONFIGURE_DEPENDS automata/*.ia)
 set(EMBEDDED ${CMAKE_BINARY_DIR}/EmbeddedAutomata.cpp)
 add_custom_command(OUTPUT ${EMBEDDED}
@@ -102,16 +101,16 @@ add_custom_command(OUTPUT ${EMBEDDED}
   DEPENDS ${AUTOMATA} automata/library.txt utils/cmake/EmbedAutomata.cmake
   COMMENT "Embedding the automata" VERBATIM)
 
-# What knows nothing of Clang, shared by the plugin and the driver.
+# Code that does not depend on Clang, shared by the plugin and the driver.
 file(GLOB_RECURSE AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/automaton/*.cpp plugin/code/*.cpp plugin/shared/*.cpp
   plugin/sketch/*.cpp)
 add_library(automaton OBJECT ${AUTOMATON_SOURCES} ${EMBEDDED})
 precompile(automaton ${LLVM_HEADERS})
 by_folder(automaton ${AUTOMATON_SOURCES})
 
-# The plugin. LLVM's and Clang's symbols stay undefined: they are those of the clang that
-# loads it, whose command line options must not be registered a second time. `now` makes a
-# symbol that this clang lacks an error when the plugin is loaded. Its own functions are not looked for then.
+# The plugin leaves LLVM's and Clang's symbols undefined and uses those of the clang that loads it; linking them
+# again would register their command-line options twice. `-z now` turns a missing symbol into a load-time error.
+# The plugin's own functions are bound at link time.
 file(GLOB_RECURSE PLUGIN_SOURCES CONFIGURE_DEPENDS plugin/*.cpp)
 list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(automaton|code|shared|sketch)/")
 add_library(transver-plugin MODULE ${PLUGIN_SOURCES} $<TARGET_OBJECTS:automaton>)

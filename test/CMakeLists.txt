@@ -1,7 +1,7 @@
-# `ninja check` runs everything below this folder with lit.
+# `ninja check` runs all tests in this directory with lit.
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
-# Debian keeps lit in one of these; elsewhere it may be on the path.
+# Search Debian's locations for lit, as well as PATH.
 find_program(TRANSVER_LIT NAMES lit.py lit llvm-lit
   PATHS ${LLVM_TOOLS_BINARY_DIR} ${LLVM_TOOLS_BINARY_DIR}/../build/utils/lit NO_CACHE)
 if(NOT TRANSVER_LIT)

@@ -1,6 +1,6 @@
 <?xml version="1.0"?>
 <!DOCTYPE benchmark PUBLIC "+//IDN sosy-lab.org//DTD BenchExec benchmark 2.3//EN" "https://www.sosy-lab.org/benchexec/benchmark-2.3.dtd">
-<!-- transver check over tasks of SV-COMP. Put the sets beside this file, or change their paths. -->
+<!-- Runs transver check on SV-COMP tasks. Put the task sets next to this file, or adjust their paths. -->
 <benchmark tool="toolinfo.transver" timelimit="300 s" hardtimelimit="330 s" memlimit="8 GB" cpuCores="2">
   <rundefinition name="auto">
     <option name="--engine">auto</option>

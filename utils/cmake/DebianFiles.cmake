@@ -1,4 +1,4 @@
-# What Debian wants of a package, done by cpack before it packs: manual pages are compressed, and there is a changelog.
+# Run by cpack before packaging. Compresses the manual pages and adds a changelog, as Debian policy requires.
 
 set(share ${CPACK_TEMPORARY_DIRECTORY}/usr/share)
 string(TIMESTAMP now "%a, %d %b %Y %H:%M:%S +0000" UTC)

@@ -1,4 +1,4 @@
-# Writes OUTPUT: a line `FILE: NAME...` for each of OBJECTS, with what it defines for others, as NM lists it.
+# Generates OUTPUT, with a line `FILE: NAME...` for each of OBJECTS that lists its external definitions according to NM.
 
 set(TEXT "")
 foreach(OBJECT IN LISTS OBJECTS)

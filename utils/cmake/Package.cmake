@@ -1,4 +1,4 @@
-# Others' CMake projects find TransVer, and `cpack` makes a package of it for Debian.
+# Installs the files for find_package(TransVer), and configures `cpack` to build a Debian package.
 
 include(CMakePackageConfigHelpers)
 set(TRANSVER_CONFIG ${CMAKE_INSTALL_LIBDIR}/cmake/TransVer)
@@ -16,7 +16,7 @@ set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
-# The plugin is for this Clang only. Programs are run with its sanitizers, in a sandbox.
+# The plugin works only with this Clang version. Checked programs run with its sanitizers, in a sandbox.
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
   "clang-${LLVM_VERSION_MAJOR}, libclang-rt-${LLVM_VERSION_MAJOR}-dev, bubblewrap")
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)

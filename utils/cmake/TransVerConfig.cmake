@@ -1,19 +1,19 @@
-# The programs of a project, checked by its tests:
+# Checks the programs of a CMake project as part of its tests:
 #
 #   find_package(TransVer REQUIRED)
 #   enable_testing()
-#   transver_check(app)                                         # for all that `transver check` looks for
-#   transver_check(app --property no-overflow --timelimit 30s)  # with words for it
+#   transver_check(app)                                         # the default properties
+#   transver_check(app --property no-overflow --timelimit 30s)  # options for `transver check`
 #
-# Each call adds a test: `transver check` on the C files of the target and of the libraries of the
-# project that it is linked with, compiled as the project says. It fails if there is a violation, and
-# is skipped if nobody knows. Call it when the target is complete.
+# Each call adds a test that runs `transver check` on the C files of the target and of the project libraries that it
+# links, with the project's compile flags. The test fails on a violation and is skipped if the verdict is unknown.
+# Call it after all sources and libraries have been added to the target.
 
 get_filename_component(TRANSVER_PREFIX ${CMAKE_CURRENT_LIST_DIR}/../../.. ABSOLUTE)
 set(TRANSVER_EXECUTABLE ${TRANSVER_PREFIX}/bin/transver)
 set(TRANSVER_CC ${TRANSVER_PREFIX}/bin/transver-cc)
 
-# Adds TARGET, and what it is linked with, to the list FOUND.
+# Appends TARGET and its transitive link dependencies to the list FOUND.
 function(_transver_targets TARGET FOUND)
   get_target_property(name ${TARGET} ALIASED_TARGET)
   if(NOT name)

@@ -1,10 +1,10 @@
-# The command `transver`: a driver over the plugin.
+# The driver `transver`, which runs the plugin and the verification engines.
 
 file(GLOB_RECURSE DRIVER_SOURCES CONFIGURE_DEPENDS *.cpp)
 list(FILTER DRIVER_SOURCES EXCLUDE REGEX "/driver/(cc/|commands/Main.cpp)")
 find_package(Threads REQUIRED)
 include(CheckCXXSourceCompiles)
-# The page of `check --report html`.
+# Embed the page template of `check --report html`.
 set(REPORT ${CMAKE_BINARY_DIR}/EmbeddedReport.cpp)
 set(REPORT_FILES report/frame.html report/common.js report/page.html report/page.css report/page.js report/index.html report/index.js
   report/steps.ia report/ways.ia)
@@ -16,8 +16,8 @@ add_custom_command(OUTPUT ${REPORT}
 # Everything but main(), so that the unit tests can link it.
 add_library(driver OBJECT ${DRIVER_SOURCES} ${REPORT})
 add_executable(transver commands/Main.cpp $<TARGET_OBJECTS:driver> $<TARGET_OBJECTS:automaton>)
-# To load all of LLVM takes longer than most of what a command does. So it has the few parts that it needs, if they are
-# there with what they need themselves (which LLVM's own targets insist on having the headers of).
+# Loading the shared LLVM library takes longer than most commands do. Link the few required components statically if
+# they and their dependencies are installed. LLVM's CMake targets would also require the dependencies' headers.
 set(LLVM_PARTS support object symbolize)
 execute_process(COMMAND ${LLVM_TOOLS_BINARY_DIR}/llvm-config --link-static --libfiles ${LLVM_PARTS}
   OUTPUT_VARIABLE OWN_LLVM OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
@@ -49,10 +49,10 @@ set_target_properties(transver PROPERTIES
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
 precompile(driver ${LLVM_HEADERS})
 by_folder(driver ${DRIVER_SOURCES})
-# The driver is of no use without its plugin.
+# The driver needs the plugin and the precondition engine at run time.
 add_dependencies(transver transver-plugin transver-precond)
 
-# transver-cc: a C compiler. It asks Clang's driver what a command line means.
+# transver-cc, a drop-in C compiler. It uses Clang's driver library to parse the command line.
 file(GLOB CC_SOURCES CONFIGURE_DEPENDS cc/*.cpp)
 add_executable(transver-cc ${CC_SOURCES} support/Arguments.cpp support/Clang.cpp support/Property.cpp
   $<TARGET_OBJECTS:automaton>)
@@ -66,8 +66,8 @@ set_target_properties(transver-cc PROPERTIES
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
 by_folder(transver-cc ${CC_SOURCES})
 add_dependencies(transver-cc transver-plugin)
-# CMake looks for these beside a compiler, with the beginning of its name. Those of another LLVM, which it would
-# find instead, cannot read what -flto makes.
+# CMake looks for these tools next to the compiler, with the same name prefix. Otherwise it may find those of another
+# LLVM version, which cannot read our -flto objects.
 foreach(tool llvm-ar llvm-ranlib)
   file(MAKE_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
   file(CREATE_LINK ${LLVM_TOOLS_BINARY_DIR}/${tool} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/transver-${tool} SYMBOLIC)
@@ -76,7 +76,7 @@ endforeach()
 
 install(TARGETS transver transver-cc RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
-# The manual page: docs/transver.1, and in it what the commands say of themselves.
+# The manual page: docs/transver.1 with the help text of each command inserted.
 set(MANUALS ${CMAKE_BINARY_DIR}/share/man/man1)
 file(WRITE ${MANUALS}/transver-cc.1 ".so man1/transver.1\n")
 add_custom_command(OUTPUT ${MANUALS}/transver.1
@@ -88,7 +88,7 @@ install(DIRECTORY ${MANUALS} DESTINATION ${CMAKE_INSTALL_MANDIR})
 
 install(FILES completion/transver.bash RENAME transver
   DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
-# Of packages Debian's zsh reads the second folder, of what is installed by hand the first.
+# Debian's zsh reads site-functions for local installations and vendor-completions for packages.
 foreach(folder site-functions vendor-completions)
   install(FILES completion/_transver DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/${folder})
 endforeach()

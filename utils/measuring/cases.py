@@ -1,12 +1,12 @@
-"""Runs `transver check` on cases with known verdicts, and says which engine decided what.
+"""Runs `transver check` on cases with known verdicts, and reports which engine decided each.
 
 usage: measure cases [--build FOLDER] [--engine E | --chain E,E...] [--timelimit T] [-j N] [-v] [FILE|FOLDER]...
 
-With --chain, `transver chain` is run instead, with these engines one after the other.
+With --chain, runs `transver chain` with the given sequence of engines instead.
 
-A case is a C file whose first lines are `// key: value`, as those of test/cases: `verdict`, and
-`property` or `automaton`; the name of its folder is its property otherwise. The output is a Markdown table; the
-exit status is 1 if a verdict is wrong.
+A case is a C file that starts with `// key: value` lines, as in test/cases. The keys are `verdict`, and
+`property` or `automaton`; the property defaults to the name of the directory. Prints a Markdown table, and
+exits with status 1 if a verdict is wrong.
 """
 import collections
 import concurrent.futures
@@ -37,7 +37,7 @@ def main():
     parser.add_argument("--chain")
     parser.add_argument("--timelimit", default="10s")
     parser.add_argument("-j", type=int, default=1)
-    parser.add_argument("-v", action="store_true", help="each case that is not decided rightly, with what was said")
+    parser.add_argument("-v", action="store_true", help="print the output for each undecided or wrong case")
     parser.add_argument("files", nargs="*", type=pathlib.Path)
     args = parser.parse_args()
     tools = harness.Tools(args.build)

@@ -1,11 +1,11 @@
-"""Measures what a chain decides that its engines alone do not.
+"""Measures which cases a chain of engines decides that the individual engines do not.
 
 usage: measure chains [OPTION]... [FILE|FOLDER]... [-- CLANG-FLAG...]
 
-Each case (as those of `measure cases`; test/chain/Inputs unless others are named) is given to the chain of --chain,
---runs times; to the same chain with `--reducer identity`, once; to each engine of --alone by itself, once; and so to
-each --command. Each has --seconds of time. The output is a Markdown table of verdicts with the processor's seconds, all
-processes together. The exit status is 1 if a verdict is wrong or an error, or if the chain's runs do not agree.
+Each case (see `measure cases`; default: test/chain/Inputs) is run --runs times with --chain, and once each with
+the same chain and `--reducer identity`, with every engine in --alone, and with every --command. Each run is limited
+to --seconds. Prints a Markdown table of verdicts and total CPU seconds. Exits with status 1 if a verdict is wrong,
+a run fails, or the runs of the chain disagree.
 """
 import concurrent.futures
 import os
@@ -22,7 +22,7 @@ def processor():
 
 
 def ask(command):
-    """The verdict of the command, and the seconds of the processor."""
+    """Runs the command and returns its verdict and CPU seconds."""
     begin = processor()
     verdict = harness.verdict(harness.run(command, timeout=1200))
     return verdict, processor() - begin
@@ -35,10 +35,10 @@ def main():
     parser.add_argument("--chain", default="frama-c,cbmc", help="ENGINE[:TIME],...")
     parser.add_argument("--alone", default="frama-c,cbmc,explore,libfuzzer")
     parser.add_argument("--command", action="append", default=[], metavar="NAME=COMMAND",
-                        help="a column of a verifier that is run as by `check --engine-command`")
+                        help="add a column for a verifier, run as with `check --engine-command`")
     parser.add_argument("--seconds", type=int, default=60)
     parser.add_argument("--runs", type=int, default=3)
-    parser.add_argument("-j", type=int, default=1, help=f"how many at the same time, of {os.cpu_count()} cores (1)")
+    parser.add_argument("-j", type=int, default=1, help=f"parallel jobs (default: 1; {os.cpu_count()} cores available)")
     parser.add_argument("files", nargs="*", type=pathlib.Path)
     args = parser.parse_args(words[:words.index("--")])
     transver = harness.Tools(args.build).transver
@@ -54,7 +54,7 @@ def main():
     print("| --- | --- |" + " --- |" * len(columns), flush=True)
     fault = False
     solved = [0] * len(columns)
-    # (Processes, since each counts the time of its children.)
+    # Use processes, not threads, because the CPU time of children is accounted per process.
     with concurrent.futures.ProcessPoolExecutor(args.j) as pool:
         asked = []
         for case in cases:

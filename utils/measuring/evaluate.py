@@ -1,15 +1,15 @@
-"""Compares what an engine can do by itself with what it can do after the transformation.
+"""Compares an engine's built-in checks with the same engine on the transformed program.
 
 usage: measure evaluate [--build FOLDER] [--timelimit T] [-o FOLDER] [-j N] [--engine E]... [--property P]... [FILE|FOLDER]...
        measure evaluate --validator CPACHECKER [-n N] [--seed K] [--validator-limit T] ... [FILE|FOLDER]...
 
 Each task is checked by CBMC's and Frama-C's own checks for the property, and by the same engine on the
 transformed program (transver check). A task is a C file with a header as in test/cases (`verdict`, `property`)
-or a task file of SV-COMP (.yml). The folder gets evaluation.md with the tables and every disagreement,
-two plots for each engine (SVG).
+or an SV-COMP task definition (.yml). The output directory receives evaluation.md, with the tables and all
+disagreements, and two SVG plots per engine.
 
-With --validator the witnesses of `transver check` are given to CPAchecker instead: of each property N proofs and
-N violations, drawn by the seed. The folder gets witnesses.md, and each program with its witnesses and what was said of them.
+With --validator, CPAchecker validates the witnesses of `transver check` instead: N proofs and N violations per
+property, sampled with the seed. The output directory receives witnesses.md and each program, witness and log.
 """
 import collections
 import concurrent.futures
@@ -26,16 +26,16 @@ import time
 import harness
 import witnesses
 
-# What the engines can check by themselves.
+# The engines' built-in checks.
 CBMC = {"no-overflow": ["--signed-overflow-check"], "memory-cleanup": ["--memory-cleanup-check"],
         "unsigned-overflow": ["--unsigned-overflow-check"], "division-by-zero": ["--div-by-zero-check"],
         "shift": ["--undefined-shift-check"], "array-bounds": ["--bounds-check"],
         "valid-deref": ["--pointer-check", "--bounds-check"]}
-# A proof of Eva is one that has no alarm of any kind; it has no word for a violation.
+# Eva proves a program only if it raises no alarm of any kind. It cannot report a definite violation.
 FRAMA_C = {"no-overflow": [], "division-by-zero": [], "shift": [], "array-bounds": [], "valid-deref": [],
            "unsigned-overflow": ["-warn-unsigned-overflow"]}
 PROPERTIES = [*CBMC, "termination"]
-BOUNDS = ["2", "5", "12", "36", "110", "330", "1000"]  # of the adapter of transver check
+BOUNDS = ["2", "5", "12", "36", "110", "330", "1000"]  # the unwinding bounds of transver check
 COLORS = {"by itself": "#c2410c", "transformed": "#1d4ed8"}
 
 Task = collections.namedtuple("Task", "file name property expected is32")
@@ -61,7 +61,7 @@ def tasks_of(paths, properties):
 
 
 def run(command, limit):
-    """Runs a command; what it printed, or None if it did not end, and its wall seconds."""
+    """Returns the result of a command, or None on timeout, and its wall-clock seconds."""
     begin = time.monotonic()
     try:
         done = subprocess.run([str(word) for word in command], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
@@ -108,13 +108,13 @@ def transformed(engine):
     def check(task, tools, limit):
         done, seconds = run([tools.transver, "check", "--engine", engine, "--timelimit", f"{limit}s", "--property",
                              task.property, task.file, *(["--", "-m32"] if task.is32 else [])], limit + 30)
-        found = re.search(r"^(true|false|unknown)\b", done.stdout if done else "", re.M)  # clang may warn before
+        found = re.search(r"^(true|false|unknown)\b", done.stdout if done else "", re.M)  # Clang's warnings may come first
         return Result(found[1] if found else "unknown", seconds)
     return check
 
 
 def plot(title, x_label, y_label, marks, lines, largest_x):
-    """An SVG with a logarithmic y axis of seconds; marks and lines are (x, y, color) in fractions of the area."""
+    """Returns an SVG plot with a logarithmic time axis. Points are (x, y, color), in fractions of the plot area."""
     width, height, left, low = 480, 360, 60, 40
     def at(x, y):
         return f"{left + x * (width - left - 20):.1f}", f"{height - low - y * (height - low - 30):.1f}"
@@ -160,7 +160,7 @@ def scatter(name, results, tasks):
 
 
 def table(results, properties):
-    """Verdicts for each property, by the engine's own check and after the transformation."""
+    """Yields a table of verdicts per property, for the built-in check and for the transformed program."""
     yield "| property | tasks | | right true | right false | wrong true | wrong false | unknown | time |"
     yield "|---|---:|---|---:|---:|---:|---:|---:|---:|"
     for property in properties:
@@ -182,9 +182,9 @@ def main():
     parser.add_argument("--property", action="append", help=f"only these ({', '.join(PROPERTIES)})")
     parser.add_argument("--engine", action="append", help="only these (cbmc, frama-c)")
     parser.add_argument("--validator", type=pathlib.Path, help="bin/cpachecker of a CPAchecker")
-    parser.add_argument("--validator-limit", type=int, default=90, help="its seconds of CPU time for each run (90, as in SV-COMP for violations)")
+    parser.add_argument("--validator-limit", type=int, default=90, help="CPU seconds per validator run (90, as in SV-COMP for violations)")
     parser.add_argument("-n", type=int, default=10, help="witnesses of each property and verdict (10)")
-    parser.add_argument("--seed", type=int, default=1, help="by which they are drawn (1)")
+    parser.add_argument("--seed", type=int, default=1, help="seed for sampling the witnesses (1)")
     parser.add_argument("-o", type=pathlib.Path, default=pathlib.Path("evaluation"))
     parser.add_argument("-j", type=int, default=1)
     parser.add_argument("paths", nargs="*", type=pathlib.Path)

@@ -1,16 +1,16 @@
-"""Runs `transver check` on small programs as people write them, and says what it finds, proves, and leaves open.
+"""Runs `transver check` on small, realistic programs and reports the outcome for each.
 
 usage: measure programs [--build FOLDER] [--timelimit T] [-j N] [-v] [--property P]... [--proved N] [NAME.c|FOLDER]...
 
-The programs are those of test/programs. Half of them have one flaw, on the line with `// FLAW PROPERTY`; the others
-have none. For each program one word is printed:
+The programs are in test/programs. Half of them have one bug, on the line marked `// FLAW PROPERTY`; the others
+are correct. The outcomes are:
 
-    found   the flaw was found on its line, and the command that is printed shows it in the program as it is
-    proved  the program has no flaw, and all that was asked is proved
-    open    neither, with what was said
-    wrong   something was found on another line
+  found   the bug was found on its line, and the printed command reproduces it in the original program
+  proved  the program is correct, and all requested properties were proved
+  open    neither; the tool's explanation follows
+  wrong   a violation was reported on another line
 
-The exit status is 1 if something is wrong; with --proved also if a flaw is not found, or fewer than N are proved.
+Exits with status 1 if an outcome is wrong; with --proved N, also if a bug is missed or fewer than N are proved.
 """
 import collections
 import concurrent.futures
@@ -24,7 +24,7 @@ import harness
 
 
 def flaw_of(program):
-    """The line and the property of the planted flaw, or None."""
+    """Returns the line and property of the seeded bug, or None."""
     for number, line in enumerate(program.read_text().splitlines(), 1):
         if found := re.search(r"// FLAW (\S+)", line):
             return number, found[1]
@@ -32,14 +32,14 @@ def flaw_of(program):
 
 
 def places(violation):
-    """The lines that a violation names."""
+    """Returns the lines that a violation refers to."""
     events = violation.get("counterexample", [])[-1:]
     return ({place["line"] for event in events for place in [event, *event.get("notes", [])] if "line" in place} |
             {int(line) for event in events for line in re.findall(r"\.c:(\d+) ", event.get("text", ""))})
 
 
 def shows(command, folder):
-    """Whether a command `… -o /tmp/NAME && … /tmp/NAME …` ends with an error, tells of one, or does not end."""
+    """Returns whether the reproducer `… -o /tmp/NAME && … /tmp/NAME …` fails, reports an error, or times out."""
     done = harness.run(["bash", "-c", command.replace("/tmp/", f"{folder}/")], timeout=10)
     return done is None or done.status != 0 or "runtime error:" in done.err
 
@@ -70,7 +70,7 @@ def judge(program, args, tools):
 
 
 def judge_twice(program, args, tools):
-    """What is found first differs from run to run: a flaw may have a second one."""
+    """Retries, because a bug may cause a second violation and the order of discovery varies between runs."""
     result = judge(program, args, tools)
     return judge(program, args, tools) if flaw_of(program) and result[0] != "found" else result
 
@@ -79,8 +79,8 @@ def main():
     parser = harness.parser(__doc__)
     parser.add_argument("--timelimit", default="20s")
     parser.add_argument("-j", type=int, default=1)
-    parser.add_argument("-v", action="store_true", help="what was said of each program")
-    parser.add_argument("--property", action="append", help="(that of the flaw)")
+    parser.add_argument("-v", action="store_true", help="print the output for each program")
+    parser.add_argument("--property", action="append", help="property to check (default: that of the seeded bug)")
     parser.add_argument("--proved", type=int)
     parser.add_argument("files", nargs="*", type=pathlib.Path)
     args = parser.parse_args()

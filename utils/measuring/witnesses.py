@@ -1,10 +1,12 @@
-"""`evaluate --validator`: what CPAchecker's validator says of the witnesses of `transver check`.
+"""Implements `evaluate --validator`: validates the witnesses of `transver check` with CPAchecker.
 
-A witness is *confirmed* if the validator comes to the same verdict, *rejected* if to the other one, and else
-*unconfirmed*. It is *unsupported* instead only if the validator shows that the witness is not the reason: it says that it
-cannot read the program or validate this property, it fails in the same way without any witness, or with its own witness of
-the same program and format; if the target is a condition, of which its source says that it finds none; or if it cannot
-confirm the smallest right witness that has the same feature (FEATURES), though it confirms that one without it.
+A witness is *confirmed* if the validator reaches the same verdict, *rejected* if it reaches the opposite one, and
+*unconfirmed* otherwise. It counts as *unsupported* only with evidence that the witness is not at fault:
+
+- the validator reports that it cannot parse the program or validate the property;
+- it fails in the same way without a witness, or with its own witness for the same program and format;
+- the target is a condition, which CPAchecker's source code documents as unsupported; or
+- it cannot confirm a minimal correct witness with the same feature (FEATURES), but confirms one without it.
 """
 
 import collections
@@ -22,13 +24,13 @@ SPECIFICATIONS = {"unreach-call": "unreach-call", "no-overflow": "no-overflow", 
                   "memory-cleanup": "valid-memcleanup", "termination": "termination"}
 OUTCOMES = ["confirmed", "unconfirmed", "rejected", "unsupported", "none written"]
 FORMATS = {"graphml": "GraphML", "yml": "YAML"}
-# Test suites of verifiers have much C of this kind.
+# Verifier test suites contain much pre-C99 code.
 OLD_C = ["-w", "-std=gnu11", "-Wno-error=implicit-function-declaration", "-Wno-error=implicit-int",
          "-Wno-error=int-conversion", "-Wno-error=incompatible-function-pointer-types"]
 CANNOT = r"Parsing failed.*|Unsupported (?:C )?feature.*|Unrecognized C code.*|Verifying .* is not supported.*|Unknown and unhandled function.*|Unhandled __VERIFIER_nondet_X.*"
 ERROR = r"^(?:Error: |Exception in thread ).*?(?= line \d| \(|$)"
 
-# Of proofs of termination: a body for `main` with a loop in line 2, and its invariants by line.
+# Features of termination witnesses, each with a body for `main` that has a loop in line 2, and invariants by line.
 FALLS = r"x < \at(x, AnyPrev)"
 PLAIN = ("int x = __VERIFIER_nondet_int();\nwhile (x > 0) x--;", [(2, FALLS)])
 FEATURES = {
@@ -45,12 +47,12 @@ FEATURES = {
 
 
 def decide(task, folder, tools, limit):
-    """Whether `transver check` comes to the task's verdict; the folder has the program and the witnesses then."""
+    """Returns whether `transver check` reaches the expected verdict. Leaves the program and witnesses in `folder`."""
     flags = [*OLD_C, *(["-m32"] if task.is32 else [])]
     # As in SV-COMP, both tools read one preprocessed file.
     if harness.run([tools.clang, "-E", "-P", "-xc", *flags, task.file, "-o", folder / "program.i"]).status:
         return False
-    # To CPAchecker these names, which glibc declares for clang, are keywords.
+    # glibc declares these names for Clang, but CPAchecker treats them as keywords.
     program = folder / "program.i"
     program.write_bytes(re.sub(rb"typedef [a-z ]+ _Float\w+;", b"", program.read_bytes()))
 
@@ -58,7 +60,7 @@ def decide(task, folder, tools, limit):
         done = harness.run([tools.transver, "check", "--timelimit", f"{limit}s", "--property", name, *words,
                             "program.i", "--", *flags], 2 * limit + 30, cwd=folder)
         return done or harness.Result(2, "", "")
-    # Validators let numbers wrap around; SV-COMP's tasks for termination have no overflow.
+    # Validators assume wrap-around, and SV-COMP's termination tasks are free of overflows, so skip tasks with one.
     if task.property == "termination" and check("no-overflow").status == 1:
         return False
     done = check(task.property, *(word for form in FORMATS for word in ("--witness", f"witness.{form}")))
@@ -67,8 +69,8 @@ def decide(task, folder, tools, limit):
 
 
 def ask(args, task, folder, log, *words):
-    """CPAchecker's verdict, or "", and all that it has said."""
-    def limit():  # (Its configurations override its own option.)
+    """Runs CPAchecker and returns its verdict (or "") and its output."""
+    def limit():  # CPAchecker's configurations override its time limit option.
         resource.setrlimit(resource.RLIMIT_CPU, (args.validator_limit, args.validator_limit))
     validator = args.validator.resolve()
     done = harness.run([validator, "--spec", validator.parents[1] / f"config/properties/{SPECIFICATIONS[task.property]}.prp",
@@ -85,7 +87,7 @@ def validate(args, task, folder, witness):
 
 
 def targets_condition(folder):
-    """Whether the target of the witness in YAML is the condition of a statement."""
+    """Returns whether the target of the YAML witness is the condition of a statement."""
     found = re.search(r'"target".*?line: (\d+)\s*column: (\d+)', (folder / "witness.yml").read_text(), re.S)
     lines = (folder / "program.i").read_text(errors="replace").split("\n")
     return found and re.search(r"\b(if|while|switch)\s*\(\s*$|\bfor\s*\([^;]*;\s*$",
@@ -93,12 +95,12 @@ def targets_condition(folder):
 
 
 def features_of(folder, tools):
-    """Those of FEATURES that the witness in YAML has."""
+    """Returns the FEATURES that the YAML witness uses."""
     witness, program = (folder / "witness.yml").read_text(), folder / "program.i"
     earlier = set(re.findall(r"\\at\((.*?), AnyPrev\)", witness))
     tree = harness.run([tools.clang, "-fsyntax-only", "-Xclang", "-ast-dump", *OLD_C, program]).out
     used = collections.Counter(re.findall(r"VarDecl .* used (\w+) '", tree))
-    # (What is within a node stands further right.)
+    # In the AST dump, children are indented further than their parent.
     nested = re.search(r"^([ |`]*)[|`]-(?:While|For)Stmt.*\n(?:\1[ |] .*\n)*?\1[ |] [ |`]*-(?:While|For)Stmt", tree, re.M)
     has = ['"loop_invariant"' in witness, nested,
            any(not name.isidentifier() for name in earlier), any(used[name] > 1 for name in earlier)]
@@ -106,7 +108,7 @@ def features_of(folder, tools):
 
 
 def write_probe(folder, body, invariants):
-    """The smallest program with a feature, and its witness."""
+    """Writes a minimal program and witness that use a feature."""
     folder.mkdir(parents=True, exist_ok=True)
     program = f"int __VERIFIER_nondet_int(void); int main(void) {{ {body} }}\n"
     (folder / "program.i").write_text(program)
@@ -122,7 +124,7 @@ def write_probe(folder, body, invariants):
 
 
 def lacking(args, task):
-    """Those of FEATURES that the validator does not have; none if it does not even confirm PLAIN."""
+    """Returns the FEATURES that the validator lacks, or none if it cannot even confirm PLAIN."""
     @functools.cache
     def confirms(feature):
         folder = (args.o / "features" / feature.replace(" ", "-")).resolve()
@@ -132,7 +134,7 @@ def lacking(args, task):
 
 
 def excuse(args, task, folder, form, verdict, said):
-    """Why no witness of this format would have been confirmed; None if that cannot be shown."""
+    """Returns why the validator could not confirm any witness in this format, or None without evidence."""
     if found := re.search(CANNOT, said):
         return "it says: " + found[0][:120]
     # (AutomatonWitnessViolationV2d0Parser.handleTarget: "we only deal with statements as targets")
@@ -156,7 +158,7 @@ def excuse(args, task, folder, form, verdict, said):
 
 
 def judge(args, task, folder, form, missing=()):
-    """The outcome, and a word about it. Missing: features of the witness that the validator lacks."""
+    """Returns the outcome and an explanation. `missing` lists the witness features that the validator lacks."""
     witness = folder / f"witness.{form}"
     if not witness.exists():
         return "none written", ""
@@ -172,7 +174,7 @@ def judge(args, task, folder, form, missing=()):
 
 
 def has_content(folder):
-    """Whether the witness has an invariant or an input: without one the validator does all the work."""
+    """Returns whether the witness has an invariant or an input. Otherwise the validator does all the work."""
     return any(re.search(r'^ *value: "(?!true"|1")|key="assumption"', witness.read_text(), re.M)
                for form in FORMATS for witness in folder.glob(f"witness.{form}"))
 

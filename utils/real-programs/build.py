@@ -1,16 +1,16 @@
 """Builds real programs with their own build systems and CC=transver-cc, and runs their own tests.
 
-The programs are in utils/real-programs/packages.txt. Each is built with plain clang first; what that gave is kept
-until its entry, the flags or clang change. Then for each property: does configuring find the same, does
-the build succeed without a new warning, are there monitors in what it linked, do the tests end as they
-do with the plain one, and how much longer does the build take (user and system time)? Violations, also
-those of programs that the build itself runs, are listed and are no difference (TRANSVER_OPTIONS=halt=0).
-A memory monitor follows the block that utils/real-programs/choose.c chooses.
+The programs are listed in utils/real-programs/packages.txt. Each is first built with plain Clang; this baseline is
+cached until its entry, the flags or Clang change. For each property, the script then checks that configuration gives
+the same results, the build succeeds without new warnings, the binaries contain monitors, and the tests behave as in
+the baseline. It also compares the CPU time of the builds. Violations, including those in programs that the build
+runs, are listed but do not count as differences (TRANSVER_OPTIONS=halt=0). Memory monitors track the allocation that
+utils/real-programs/choose.c selects.
 
-With --sanitize the programs are built with plain clang and that sanitizer instead, and what it says
-is listed: the confirmation of what monitors met, or that there was nothing to meet.
+With --sanitize, builds with plain Clang and the given sanitizer instead and lists its reports, as a cross-check of
+the monitors.
 
-CFLAGS (-g -O2), CPPFLAGS and LDFLAGS of the environment go to the builds.
+CFLAGS (default: -g -O2), CPPFLAGS and LDFLAGS are passed from the environment to the builds.
 """
 import collections
 import hashlib
@@ -28,7 +28,7 @@ import tempfile
 import harness
 
 HERE = harness.ROOT / "utils/real-programs"
-# The commands of an entry that does not name its own. Building includes the programs of the tests.
+# The default commands for each build system. The build step includes the test programs.
 SYSTEMS = {
     "autotools": dict(prepare="autoreconf -fi", configure="./configure --disable-dependency-tracking $OPTIONS",
                       build="make -s -j$JOBS && make -s -j$JOBS check TESTS=", test="make -s check"),
@@ -44,7 +44,7 @@ KEYS = ("needs", "prepare", "configure", "build", "test", "varies")
 
 Run = collections.namedtuple("Run", "seconds status found warnings printed monitors places")
 
-# What monitors and sanitizers print; a warning of the compiler is none.
+# Matches reports from monitors and sanitizers, but not compiler diagnostics.
 SIGN = r"^(\S+?:\d+:\d+: (?!warning: |note: |error: |fatal error: )[\w-]+.*|SUMMARY: \w+Sanitizer.*)$"
 
 
@@ -65,7 +65,7 @@ def read_table():
 
 
 def shell(command, folder, env, timeout):
-    """Runs a command in a session of its own, which ends as a whole if time is over."""
+    """Runs a command in its own session, so that a timeout kills all of its processes."""
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
     with tempfile.TemporaryFile() as log:
         child = subprocess.Popen(["bash", "-c", command], cwd=folder, env=env, stdin=subprocess.DEVNULL, stdout=log,
@@ -83,7 +83,7 @@ def shell(command, folder, env, timeout):
 
 
 def step(what, entry, folder, env, args):
-    """Runs a command of an entry that has to succeed; what it printed, and its seconds."""
+    """Runs a command of an entry, which must succeed. Returns its output and its time in seconds."""
     status, text, seconds = shell(entry[what], folder, env, args.timeout)
     if status:
         needs = f" (it needs Debian's {entry['needs']})" if entry["needs"] else ""
@@ -92,8 +92,8 @@ def step(what, entry, folder, env, args):
 
 
 def outcome(text, folder, env, told=""):
-    """The lines of what was printed, without what monitors told and what differs from run to run."""
-    # It may stand within a line of the program; ctest has the number of the test before each line.
+    """Returns the output lines without monitor reports and without the parts that vary between runs."""
+    # A report may appear in the middle of an output line, and ctest prefixes each line with the test number.
     for line in [*map(re.escape, sorted(set(told.splitlines()), key=len, reverse=True)), r"transver: \d+ violations?"]:
         text = re.sub(rf"(?m)^(\d+: )?{line}\n|{line}\n(\d+: )?", "", text)
     for compiler in env["CC"], env["CC"].split()[0], env["TRANSVER_CLANG"]:
@@ -108,7 +108,7 @@ def files(folder, pattern):
 
 
 def monitors(folder):
-    """How many places of violations the programs and shared libraries below a folder can name."""
+    """Counts the violation locations embedded in the programs and shared libraries under `folder`."""
     places = set()
     for path in files(folder, "*"):
         with open(path, "rb") as file:
@@ -120,8 +120,8 @@ def monitors(folder):
 
 def once(entry, source, kept, compiler, env, args):
     """Configures, builds and tests."""
-    folder = kept.parent / "program"  # the same one for each: programs keep and print where they are
-    shutil.rmtree(folder, ignore_errors=True)  # of one that failed
+    folder = kept.parent / "program"  # always the same path, since programs embed and print it
+    shutil.rmtree(folder, ignore_errors=True)  # left over from a failed build
     shutil.copytree(source, folder, symlinks=True)
     told = kept.with_name(kept.name + ".told")
     told.mkdir()
@@ -129,13 +129,13 @@ def once(entry, source, kept, compiler, env, args):
     headers = set(files(folder, "*.h"))
     found = step("configure", entry, folder, env, args)[0]
     found += "".join(path.read_text(errors="replace") for path in files(folder, "*.h") if path not in headers)
-    # Only from here on: the programs of configure overflow on purpose. Tests may hide what is printed.
+    # Collect reports only from here on, since configure tests overflow on purpose. Use a file, since tests may hide output.
     env["TRANSVER_OPTIONS"] += f":report={told}/monitors"
     for name in ("ASAN_OPTIONS", "UBSAN_OPTIONS"):
         env[name] = f"log_path={told}/sanitizer:" + env.get(name, "")
     built, seconds = step("build", entry, folder, env, args)
     status, text, _ = shell(entry["test"], folder, env, args.timeout)
-    for result in files(folder, "*.trs"):  # Automake hides beside it what a test prints
+    for result in files(folder, "*.trs"):  # Automake redirects test output to a .log file
         text += result.with_suffix(".log").read_text(errors="replace")
     said = "".join(path.read_text(errors="replace") for path in files(told, "*"))
     run = Run(seconds, status, outcome(found, folder, env),
@@ -151,7 +151,7 @@ def once(entry, source, kept, compiler, env, args):
 
 
 def cached(name, *parts):
-    """Where that is kept, beside what utils/real get fetched, which depends on the parts."""
+    """Returns a cache path keyed by `parts`, next to the downloads of `utils/real get`."""
     home = os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache"
     folder = pathlib.Path(os.environ.get("TRANSVER_CACHE") or f"{home}/transver") / "build-real"
     folder.mkdir(parents=True, exist_ok=True)
@@ -159,7 +159,7 @@ def cached(name, *parts):
 
 
 def prepared(name, entry, env, args):
-    """The sources, after what needs no compiler."""
+    """Returns the source directory after running the entry's `prepare` command."""
     source = harness.real_program(name)
     if not entry["prepare"]:
         return source
@@ -177,7 +177,7 @@ def plain_run(name, entry, source, work, clang, env, args):
     file = cached(name + "-plain", dict(entry, varies=""), flags, args.j, harness.must([clang, "--version"]).out)
     if file.exists() and not args.again:
         return Run(*json.loads(file.read_text()))
-    # Of several words, like the other: some scripts of configure remark on that.
+    # Give CC several words, as in the instrumented build, because some configure scripts comment on that.
     run = once(entry, source, work / "plain", f"{clang} --driver-mode=gcc", env, args)
     file.write_text(json.dumps(run))
     return run
@@ -201,9 +201,9 @@ def differences(plain, woven, varies, limit):
 
 
 def chooser(tools, work):
-    """What makes a link step take what monitors choose with it; a compilation has no use for it.
+    """Returns the flags that link choose.c into a program and are ignored when compiling.
 
-    An archive, of which a member is taken once only: libtool says it twice.
+    It is linked as an archive, because libtool passes the flags twice.
     """
     harness.must([tools.clang, "-O2", "-fPIC", "-c", HERE / "choose.c", "-o", work / "choose.o"])
     harness.must(["ar", "rc", work / "libchoose.a", work / "choose.o"])
@@ -217,11 +217,11 @@ def main():
     parser.add_argument("--property", action="append", help="default: no-overflow, memory-cleanup and termination")
     parser.add_argument("--sanitize", help="-fsanitize= of plain clang, instead of monitors")
     parser.add_argument("--options", default="halt=0", help="TRANSVER_OPTIONS of the tests (halt=0)")
-    parser.add_argument("--limit", type=float, default=2.5, help="how many times as long the build may take (2.5)")
+    parser.add_argument("--limit", type=float, default=2.5, help="maximum slowdown factor of the build (2.5)")
     parser.add_argument("--timeout", type=int, default=1800, help="seconds for one step (1800)")
-    parser.add_argument("--keep", type=pathlib.Path, help="build below this folder and leave all there")
-    parser.add_argument("--again", action="store_true", help="build with plain clang even if its result was kept")
-    parser.add_argument("--needs", action="store_true", help="only print the packages of Debian that the programs need")
+    parser.add_argument("--keep", type=pathlib.Path, help="build in this directory and keep the results")
+    parser.add_argument("--again", action="store_true", help="rebuild the baseline even if it is cached")
+    parser.add_argument("--needs", action="store_true", help="only print the Debian packages that the programs need")
     parser.add_argument("programs", nargs="*", help="default: all of " + ", ".join(table))
     args = parser.parse_args()
     for name in args.programs:
@@ -253,7 +253,7 @@ def main():
                   f"their exit status is {plain.status}", flush=True)
             for prop in args.property or ["no-overflow", "memory-cleanup", "termination"]:
                 command = f"{compiler} --property {prop}"
-                if prop == "memory-cleanup":  # termination has a schedule, which is better
+                if prop == "memory-cleanup":  # termination monitors work better with their built-in schedule
                     command += " " + chooser(tools, work)
                 try:
                     woven = once(entry, source, work / prop, command, env, args)

@@ -1,5 +1,5 @@
-/* What a monitor chooses in utils/real build: one choice in five is "yes", the
- * same ones in each run with the same CHOICES. */
+/* The monitors' nondeterministic choices in `utils/real build`. One in five is
+ * "yes"; the environment variable CHOICES determines the sequence. */
 #include <stdlib.h>
 
 int __transver_choose(void) {

@@ -1,9 +1,10 @@
-"""Builds real programs plain and transformed and compares what they print.
+"""Builds real programs with and without transformation and compares their output.
 
-sqlite runs a script of some hundred generated SQL statements, Lua a script that uses all of the
-language (Debian's source package has no tests), zlib its example, its coverage test and minigzip,
-bzip2 the samples of its own `make test`. Each program is built plain, as transformed text, and with
-emit=object, each unit by itself; or whole, as one transformed text of all its units. Violations of the property are no difference: they are listed.
+sqlite runs several hundred generated SQL statements. Lua runs a script that exercises the whole language
+(Debian's source package has no tests). zlib runs its example, its coverage test and minigzip, and bzip2 the
+samples of its `make test`. Each program is built plain, from transformed source, and with emit=object, one
+translation unit at a time; alternatively, all units are transformed into a single source file. Property
+violations are listed but do not count as differences.
 """
 import collections
 import concurrent.futures
@@ -19,7 +20,7 @@ HERE = harness.ROOT / "utils/real-programs"
 
 
 def sql_script():
-    """Deterministic; every statement prints the same rows with every build of sqlite."""
+    """Generates an SQL script whose output is the same for every build of sqlite."""
     draw = random.Random(42)
     yield "CREATE TABLE item(id INTEGER PRIMARY KEY, name TEXT, price REAL, amount INT, shelf INT)"
     yield "CREATE TABLE shelf(id INTEGER PRIMARY KEY, place TEXT UNIQUE)"
@@ -128,7 +129,7 @@ def compile_one(tools, way, words, file, output, flags):
 
 
 def compile_choice(tools, folder, answer):
-    """What a verifier chooses, for properties that need choices."""
+    """Compiles a definition of the nondeterministic choices that some properties need."""
     choice = folder / "choice.c"
     choice.write_text("#include <stdlib.h>\nint __transver_choose(void) { return %s; }\n"
                       % {"no": "0", "yes": "1", "random": "rand() & 1"}[answer])
@@ -137,7 +138,7 @@ def compile_choice(tools, folder, answer):
 
 
 def build_whole(tools, program, folder, args):
-    """Each program from one text of all its units: what a property says of the blocks of a program needs that."""
+    """Builds each program from a single merged source file, as properties about allocations require."""
     choice, built = compile_choice(tools, folder, args.answer), {}
     for main, file in program.mains.items():
         text, built[main] = folder / f"{main}.c", folder / main
@@ -166,7 +167,7 @@ def build(tools, way, program, folder, args):
 
 
 def outcomes(program, built, folder, source):
-    """What each command printed, and its status; where the property was violated."""
+    """Returns the output and status of each command, and the locations of violations."""
     results, alarms = [], collections.Counter()
     commands = program.test(built, folder, source)
     given = None
@@ -192,7 +193,7 @@ def main():
     parser.add_argument("--way", action="append", choices=("text", "object", "whole"),
                         help="only this one (text and object)")
     parser.add_argument("--answer", choices=("no", "yes", "random"), default="no",
-                        help="what the choices of the property are (no)")
+                        help="the result of the property's nondeterministic choices (no)")
     parser.add_argument("programs", nargs="*", metavar="sqlite|lua|zlib|bzip2")
     args = parser.parse_args()
     args.level, args.words = "-O" + args.level, [args.property]

@@ -1,4 +1,4 @@
--- Uses all parts of Lua that compute: integers that wrap, strings, patterns, tables,
+-- Exercises the Lua core: wrapping integers, strings, patterns, tables,
 -- closures, coroutines, metatables, the collector and the compiler itself.
 
 local function show(...) print(string.format(...)) end

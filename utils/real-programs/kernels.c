@@ -114,7 +114,7 @@ static T dot(void) {
   return c[3][4];
 }
 
-/* The worst for a monitor: no counter, and as many cells as its log holds. */
+/* The worst case for a monitor: no counter, and enough writes to fill its log. */
 static T tally(void) {
   T *counts = list;
   while (counts[0] < 300000)

@@ -1,5 +1,5 @@
-/* Runs the SQL statements of the standard input in a database in memory and prints rows,
- * errors and, at the end, how many statements there were. */
+/* Runs SQL statements from stdin on an in-memory database. Prints the rows, the
+ * errors, and finally the number of statements. */
 #include "sqlite3.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -30,7 +30,7 @@ int main(void) {
     sqlite3_stmt *statement = 0;
     const char *start = rest;
     int result = sqlite3_prepare_v2(database, start, -1, &statement, &rest);
-    if (result != SQLITE_OK) { /* what is wrong ends at the next semicolon */
+    if (result != SQLITE_OK) { /* skip to the next semicolon */
       const char *end = strchr(start, ';');
       rest = end ? end + 1 : "";
     }

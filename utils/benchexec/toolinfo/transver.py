@@ -1,7 +1,7 @@
 """BenchExec's tool-info module for `transver check`.
 
-Put the folder above this one on PYTHONPATH and say `tool="toolinfo.transver"` in the run definition
-(transver.xml): a name without a dot BenchExec looks for only among its own modules.
+Add the parent of this directory to PYTHONPATH and use `tool="toolinfo.transver"` in the benchmark definition
+(transver.xml). BenchExec resolves a name without a dot only among its own modules.
 """
 import benchexec.result as result
 from benchexec.tools.template import BaseTool2
@@ -19,7 +19,7 @@ class Tool(BaseTool2):
 
     def cmdline(self, executable, options, task, rlimits):
         words = [executable, "check", *options]
-        if task.single_input_file.endswith(".work"):  # it says itself what is asked, and for how long
+        if task.single_input_file.endswith(".work"):  # the file specifies the properties and the time limit
             return [*words, task.single_input_file]
         if task.property_file:
             words += ["--property", task.property_file]
