@@ -53,7 +53,7 @@ void __needs_scanned(const char *format, int count);
 /* Adds an assumption to the verdict. */
 void __needs_assumes(const char *words);
 
-#define STATUS() ((int)__shape_between(-1, 0))
+#define SUCCESS_OR_FAILURE() ((int)__shape_between(-1, 0))
 #define ANY_STRING(max_length)                                              \
   const size_t length = UP_TO(max_length);                                \
   char *const text = __shape_open(length + 1);                                 \
@@ -135,19 +135,19 @@ FILE *fopen(const char *path, const char *mode) { return __shape_length(path), _
 FILE *fopen64(const char *path, const char *mode) { return fopen(path, mode); }
 FILE *fdopen(int file, const char *mode) { return __shape_length(mode), NEW_STREAM(); }
 FILE *tmpfile(void) { return NEW_STREAM(); }
-int fclose(FILE *f) { return OPEN(f), __shape_close(f), STATUS(); }
-int fflush(FILE *f) { return f ? OPEN(f) : (void)0, STATUS(); }
+int fclose(FILE *f) { return OPEN(f), __shape_close(f), SUCCESS_OR_FAILURE(); }
+int fflush(FILE *f) { return f ? OPEN(f) : (void)0, SUCCESS_OR_FAILURE(); }
 int feof(FILE *f) { return OPEN(f), __VERIFIER_nondet_int(); }
 int ferror(FILE *f) { return OPEN(f), __VERIFIER_nondet_int(); }
 void clearerr(FILE *f) { OPEN(f); }
 int fileno(FILE *f) { return OPEN(f), (int)__shape_between(-1, INT_MAX); }
 void rewind(FILE *f) { OPEN(f), RESET_INPUT(); }
-int fseek(FILE *f, long by, int from) { return OPEN(f), RESET_INPUT(), STATUS(); }
+int fseek(FILE *f, long by, int from) { return OPEN(f), RESET_INPUT(), SUCCESS_OR_FAILURE(); }
 long ftell(FILE *f) { return OPEN(f), __shape_between(-1, LONG_MAX); }
-int remove(const char *path) { return __shape_length(path), STATUS(); }
-int unlink(const char *path) { return __shape_length(path), STATUS(); }
-int access(const char *path, int mode) { return __shape_length(path), STATUS(); }
-int rename(const char *old, const char *new) { return __shape_length(old), __shape_length(new), STATUS(); }
+int remove(const char *path) { return __shape_length(path), SUCCESS_OR_FAILURE(); }
+int unlink(const char *path) { return __shape_length(path), SUCCESS_OR_FAILURE(); }
+int access(const char *path, int mode) { return __shape_length(path), SUCCESS_OR_FAILURE(); }
+int rename(const char *old, const char *new) { return __shape_length(old), __shape_length(new), SUCCESS_OR_FAILURE(); }
 
 int fgetc(FILE *f) { return OPEN(f), take(1) ? (int)UP_TO(UCHAR_MAX) : EOF; }
 int getc(FILE *f) { return fgetc(f); }
@@ -226,7 +226,7 @@ ssize_t read(int file, void *to, size_t size) {
   __shape_may_write(to, size);
   const long got = take((long)size);
   __world_bytes(to, got);
-  return got ? got : STATUS();
+  return got ? got : SUCCESS_OR_FAILURE();
 }
 ssize_t write(int file, const void *from, size_t size) {
   return __world_reads(from, size), __shape_between(-1, (long)size);
