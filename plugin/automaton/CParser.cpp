@@ -424,9 +424,9 @@ std::unique_ptr<CExpr> CParser::parsePrimary() {
     break;
   case Token::Kind::Number:
   case Token::Kind::Char: {
-    std::string Mistake = checkConstant(T.Text);
-    if (!Mistake.empty()) {
-      Diags.error(T.Range, Mistake);
+    std::string Problem = checkConstant(T.Text);
+    if (!Problem.empty()) {
+      Diags.error(T.Range, Problem);
       return nullptr;
     }
     E = make(CExpr::Kind::Number, T.Range, T.Text);
@@ -435,9 +435,9 @@ std::unique_ptr<CExpr> CParser::parsePrimary() {
   case Token::Kind::String: {
     std::vector<Token> Parts;
     for (; L.token().is(Token::Kind::String); L.advance()) {
-      std::string Mistake = checkConstant(L.token().Text);
-      if (!Mistake.empty()) {
-        Diags.error(L.token().Range, Mistake);
+      std::string Problem = checkConstant(L.token().Text);
+      if (!Problem.empty()) {
+        Diags.error(L.token().Range, Problem);
         return nullptr;
       }
       Parts.push_back(L.token());

@@ -303,7 +303,7 @@ private:
       return;
     }
     if (Callee.Text == "TELL" && &Call != OwnStatement) {
-      Diags.error(Call.Range, "'TELL' has no value; it is a statement of a DO");
+      Diags.error(Call.Range, "'TELL' has no value; use it as a statement in a DO");
       return;
     }
     if (Callee.Text == "SAVE" || Callee.Text == "DIFFERS")

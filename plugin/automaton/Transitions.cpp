@@ -68,10 +68,10 @@ static bool parseRegex(AutomatonReader &In, std::string &Text) {
   }
   Text = In.Current->usesCPAcheckerSemantics() ? unescapeRegex(In.L.text(Body))
                                                : In.L.text(Body).str();
-  std::string Mistake = checkRegex(Text);
-  if (Mistake.empty())
+  std::string Problem = checkRegex(Text);
+  if (Problem.empty())
     return true;
-  In.Diags.error(Body, "invalid regular expression: " + Mistake);
+  In.Diags.error(Body, "invalid regular expression: " + Problem);
   return false;
 }
 

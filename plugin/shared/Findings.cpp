@@ -27,9 +27,9 @@ static bool fromJSON(const json::Value &V, Findings &F, json::Path P) {
   std::string Kind;
   int64_t Rounds = 0;
   if (!Map || !Map.map("kind", Kind) || !Map.map("goals", F.Goals) ||
-      !Map.map("doubts", F.Unproved) || !Map.mapOptional("bounds", F.Bounds) ||
+      !Map.map("unproved", F.Unproved) || !Map.mapOptional("bounds", F.Bounds) ||
       !Map.mapOptional("invariants", F.Invariants) ||
-      !Map.mapOptional("rounds", Rounds))
+      !Map.mapOptional("iterations", Rounds))
     return false;
   constexpr int64_t MaxRounds = 10000;
   F.Rounds = std::clamp<int64_t>(Rounds, 0, MaxRounds);
@@ -78,13 +78,13 @@ std::string printFindings(const Findings &F) {
   J.object([&] {
     J.attribute("kind", F.AreExecuted ? "executed" : "verified");
     List("goals", F.Goals);
-    List("doubts", F.Unproved);
+    List("unproved", F.Unproved);
     if (!F.Invariants.empty())
       List("invariants", F.Invariants);
     if (F.Bounds.empty())
       return;
     List("bounds", F.Bounds);
-    J.attribute("rounds", F.Rounds);
+    J.attribute("iterations", F.Rounds);
   });
   OS << '\n';
   return OS.str();

@@ -6,19 +6,19 @@
 // prove, such as Eva's alarms: it then covers only executions that pass them.
 //
 // `transver condition` converts tool output to this JSON format
-// (utils/driver/commands/Condition.cpp and Coverage.cpp), where "doubts" lists
-// the unproved checks:
+// (utils/driver/commands/Condition.cpp and Coverage.cpp):
 //
 //   {"kind": "verified" | "executed",
-//    "goals":  [{"file": …, "line": …, "function": …, "done": true}, …],
-//    "doubts": [{"file": …, "line": …, "function": …, "text": …},
-//               {"callee": …, "text": …}, …]}
+//    "goals": [{"file": …, "line": …, "function": …, "done": true}, …],
+//    "unproved": [{"file": …, "line": …, "function": …, "text": …},
+//                 {"callee": …, "text": …}, …]}
 //
 // A bounded verifier lists no goals. It reports that no goal is reached within
 // a total number of iterations of the listed loops and recursive functions. A
 // bound without a function applies to all of them.
 //
-//    "rounds": 3, "bounds": [{"function": …, "line": …}, {"callee": …}, …]
+//    "iterations": 3,
+//    "bounds": [{"function": …, "line": …}, {"callee": …}, …]
 //
 // Proved loop invariants are given as C expressions (reduce/Invariants.h):
 //

@@ -7,19 +7,19 @@
 
 namespace transver {
 
-/// What a call does to the state that the program can see.
+/// The effect of an undefined function on the state visible to the program.
 enum class External {
 #define EFFECT(NAME, WORD) NAME,
 #include "shared/Traits.def"
 };
 
-/// What else is known of a function.
+/// Further known properties of an undefined function.
 enum class Trait {
 #define TRAIT(NAME, WORD) NAME,
 #include "shared/Traits.def"
 };
 
-/// Their words, by their numbers.
+/// The keywords in library.txt, indexed by enumerator.
 inline constexpr llvm::StringRef EffectWords[] = {
 #define EFFECT(NAME, WORD) WORD,
 #include "shared/Traits.def"
