@@ -334,18 +334,23 @@ bool takeModelOptions(std::vector<std::string> &Args, DiagnosticsEngine &Diags,
   return false;
 }
 
-bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
-                     const TokenBuffer &Tokens, const ModelOptions &Given,
-                     const Options &Opts,
-                     const std::shared_ptr<LoadedAutomata> &Automata,
-                     const std::string &Input) {
-  DiagnosticsEngine &Diags = CI.getDiagnostics();
-  // Engines, the real library and automata all handle these exactly, without a
-  // loop.
-  llvm::SmallVector<StringRef, 16> Without = {"memcpy", "memmove", "memset"};
-  // Loop abstraction only needs to know that these write to their arguments.
-  if (Opts.LoopAbstraction != LoopAbstractionKind::None)
-    Without.append(std::begin(FormattedInput), std::end(FormattedInput));
+/// Returns true if a function other than main is checked.
+static bool hasHarness(const ModelOptions &Given) {
+  return !Given.Main.Function.empty() && Given.Main.Function != "main";
+}
+
+/// Returns true if the models mark their limits (shared/ModelLimits.h), which
+/// they do unless the program is to be executed.
+static bool hasModelLimits(const ModelOptions &Given,
+                           llvm::ArrayRef<std::string> Macros) {
+  return !Given.HasLibrary && !llvm::is_contained(Macros, NativeModelsMacro);
+}
+
+/// Returns the macros that configure the models for these options.
+static std::vector<std::string> getModelMacros(ASTContext &Context,
+                                               const ModelOptions &Given,
+                                               const Options &Opts,
+                                               const LoadedAutomata &Automata) {
   std::vector<std::string> Macros = Given.Macros;
   if (Opts.Avoids & AvoidThreads)
     Macros.push_back("__WORLD_TAKES_TURNS");
@@ -354,13 +359,10 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   compat::runOnThread(StackBytes, [&] {
     llvm::append_range(Macros, macrosForModels(Context));
   });
-  const bool HasBounds =
-      !Given.HasLibrary && !llvm::is_contained(Macros, NativeModelsMacro);
-  if (HasBounds)
+  if (hasModelLimits(Given, Macros))
     Macros.push_back("__WORLD_HAS_BOUNDS");
   if (const LoopAbstractionKind Abstraction =
-          Automata->Then ? Automata->Then->LoopAbstraction
-                         : Opts.LoopAbstraction;
+          Automata.Then ? Automata.Then->LoopAbstraction : Opts.LoopAbstraction;
       Abstraction == LoopAbstractionKind::Induction ||
       Abstraction == LoopAbstractionKind::Search ||
       Abstraction == LoopAbstractionKind::Exact)
@@ -368,72 +370,44 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   if (Opts.Shapes == ShapesKind::All &&
       has("__VERIFIER_nondet", External::Stateful))
     Macros.push_back("__WORLD_COUNTS_INPUT");
-  const auto IsNamed = [&](StringRef Name) {
-    return isReferencedIn(Context, Name);
-  };
-  // Code that is added regardless of which models are linked.
-  AroundProgram Always;
-  UnitText Program;
-  // The shape analysis uses contracts for some functions, handles the arguments
-  // of main and uninitialized variables itself, and does not support signals.
-  const bool IsForShapes = Opts.Shapes != ShapesKind::None;
-  std::vector<std::string> Models;
-  if (IsForShapes)
-    for (StringRef File : ContractFiles)
-      Models.push_back(Given.Directory + "/contracts/" + File.str());
-  llvm::append_range(Models, Given.Models);
-  if (!Given.HasLibrary) {
-    Signals Come;
-    Come.AreModeled = false;
-    if (!IsForShapes)
-      Come = analyzeSignals(Context, Tokens, Given, *Automata, Always);
-    Program.Passed = Come.Passed;
-    if (Come.AreModeled && Come.MaxSignals)
-      Always.After += emitHandlerDispatch(Come.Handlers);
-    Macros.push_back("__WORLD_SIGNALS=" + std::to_string(Come.MaxSignals));
-    if (!Come.AreModeled)
-      for (const std::string &Name : functionsOf(Trait::HandlesSignals))
-        Without.push_back(Name);
-  }
+  return Macros;
+}
+
+/// Parses the model file Path. Returns null if it does not compile.
+static std::unique_ptr<UnitText> readModel(CompilerInstance &CI,
+                                           const std::string &Directory,
+                                           llvm::ArrayRef<std::string> Macros,
+                                           StringRef Path) {
+  auto Unit = std::make_unique<UnitText>();
+  Unit->File = Path.str();
+  if (!parseModelFile(CI, Path,
+                      (ModelPrefix + llvm::sys::path::filename(Path)).str(),
+                      Macros, [&](CompilerInstance &Nested) {
+                        return createUnitTextBuilder(Nested, *Unit);
+                      }))
+    return nullptr;
+  // The models' own headers count as model code too.
+  const std::string Own = Directory + "/";
+  for (size_t At = 0;
+       (At = Unit->Text.find("\"" + Own, At)) != std::string::npos;)
+    Unit->Text.replace(At + 1, Own.size(), ModelPrefix);
+  for (UnitText::Declaration &D : Unit->Declarations)
+    if (compat::startsWith(D.File, Own))
+      D.File.replace(0, Own.size(), ModelPrefix);
+  return Unit;
+}
+
+/// Plans the rewrites of Program that turn implicit behavior into code:
+/// uninitialized reads, failing allocations, scanf formats, builtins and
+/// cleanup attributes. The functions that they call are added to Always.
+static void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
+                                const ModelOptions &Given, const Options &Opts,
+                                const LoadedAutomata &Automata,
+                                const ModelLibrary &W, UnitText &Program,
+                                AroundProgram &Always) {
   const bool HasSignals = !Program.Passed.empty();
-  Program.ChangesRounding =
-      llvm::any_of(functionsOf(Trait::RoundsOtherwise), IsNamed);
-  if (Program.ChangesRounding)
-    Macros.push_back("__WORLD_ROUNDS");
-  ModelLibrary W(
-      Given.Directory, Without, Given.HasLibrary, [&](StringRef Path) {
-        auto Unit = std::make_unique<UnitText>();
-        Unit->File = Path.str();
-        if (!parseModelFile(
-                CI, Path, (ModelPrefix + llvm::sys::path::filename(Path)).str(),
-                Macros, [&](CompilerInstance &Nested) {
-                  return createUnitTextBuilder(Nested, *Unit);
-                })) {
-          Unit.reset();
-          return Unit;
-        }
-        // The models' own headers count as model code too.
-        const std::string Own = Given.Directory + "/";
-        for (size_t At = 0;
-             (At = Unit->Text.find("\"" + Own, At)) != std::string::npos;)
-          Unit->Text.replace(At + 1, Own.size(), ModelPrefix);
-        for (UnitText::Declaration &D : Unit->Declarations)
-          if (compat::startsWith(D.File, Own))
-            D.File.replace(0, Own.size(), ModelPrefix);
-        return Unit;
-      });
-  std::string Why;
-  if (!W.open(Why)) {
-    error(Diags, Why);
-    return true;
-  }
-  for (const std::string &File : Models)
-    if (!W.addModels(File)) {
-      error(Diags, "the models in '" + File + "' do not compile");
-      return true;
-    }
-  if (!IsForShapes &&
-      llvm::none_of(Automata->all(), [](const WovenAutomaton &Each) {
+  if (Opts.Shapes == ShapesKind::None &&
+      llvm::none_of(Automata.all(), [](const WovenAutomaton &Each) {
         return usesAssigned(*Each.A);
       }))
     compat::runOnThread(StackBytes, [&] {
@@ -452,7 +426,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     });
   if (!Given.HasLibrary && Opts.LoopAbstraction == LoopAbstractionKind::None &&
       !llvm::is_contained(Given.Macros, NativeModelsMacro) &&
-      !mentionsText(*Automata, "scanf"))
+      !mentionsText(Automata, "scanf"))
     compat::runOnThread(StackBytes, [&] {
       specializeScans(Context, Always.Before, Program.Redirects);
     });
@@ -460,40 +434,50 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     redirectBuiltinAliases(Context, Always.Before, Program.Redirects);
     Program.Rewritten = lowerCleanups(Context, Tokens);
     if (!HasSignals &&
-        llvm::any_of(Automata->all(), [](const WovenAutomaton &Each) {
+        llvm::any_of(Automata.all(), [](const WovenAutomaton &Each) {
           return matchesAccesses(*Each.A);
         }))
       exposeBuiltinAccesses(Context, Always.Before, Program.Passed);
   });
-  Options Then = Opts;
-  const bool HasEntry =
-      !Given.Main.Function.empty() && Given.Main.Function != "main";
-  if (HasEntry) {
-    Program.RenamedMain = RenamedMain;
-    Always.After = generateHarness(Given, Context, Then, *Automata, Diags);
-    if (Always.After.empty())
-      return true;
-  }
-  llvm::SmallVector<StringRef, 4> Needed;
-  if (const FunctionDecl *Main = findEntry(Context, "main", Why);
-      Main && !HasEntry && !Given.HasLibrary && !IsForShapes &&
-      readsArguments(*Main)) {
-    Program.RenamedMain = RenamedMain;
-    Always.After += emitMainWithArguments(*Main);
-    Needed.push_back("__world_arguments");
-    if (readsEnvironment(*Main))
-      Needed.push_back("__world_variables");
-  }
-  if (HasSignals)
-    Needed.push_back(DeliverSignals);
-  const std::vector<std::string> Own =
-      findOverriddenLibraryFunctions(Context, W);
-  if (!HasEntry && Needed.empty() && Own.empty() &&
-      Program.AddedInitializers.empty() && Program.Redirects.empty() &&
-      Program.Passed.empty() && Program.Rewritten.empty() &&
-      !mayNeedModels(*Context.getTranslationUnitDecl(), W))
-    return false;
+}
 
+/// Adds the directives that the linked Units need to Lines. The models and the
+/// overridden library functions Own are renamed, so that the real library does
+/// not bind to them. Command-line macros that clash with a model are undefined.
+static void addLinkDirectives(CompilerInstance &CI, const ModelLibrary &W,
+                              llvm::ArrayRef<std::string> Own,
+                              llvm::ArrayRef<UnitText> Units,
+                              std::vector<std::string> &Lines) {
+  for (llvm::ArrayRef<std::string> Names :
+       {llvm::ArrayRef<std::string>(W.joined()),
+        llvm::ArrayRef<std::string>(Own)})
+    for (const std::string &Name : Names)
+      Lines.push_back(
+          c::quote("#pragma redefine_extname $0 __world_$0", Name).str());
+  for (const auto &[Macro, IsUndef] : CI.getPreprocessorOpts().Macros)
+    if (StringRef Name = StringRef(Macro).take_until(
+            [](char C) { return C == '=' || C == '('; });
+        !IsUndef && llvm::any_of(llvm::drop_begin(Units), [&](const auto &U) {
+          return U.Identifiers.count(Name);
+        }))
+      Lines.push_back(c::quote("#undef $0", Name).str());
+}
+
+/// Links Program with its models and transforms the result with the options
+/// Then. If that does not compile, retries without the model or stub at fault.
+/// The result is that of weaveWithModels().
+static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
+                         const TokenBuffer &Tokens, const ModelOptions &Given,
+                         Options Then,
+                         const std::shared_ptr<LoadedAutomata> &Automata,
+                         const std::string &Input, ModelLibrary &W,
+                         UnitText Program, AroundProgram Always,
+                         llvm::SmallVectorImpl<StringRef> &Needed,
+                         llvm::ArrayRef<std::string> Own, bool HasBounds) {
+  DiagnosticsEngine &Diags = CI.getDiagnostics();
+  const bool HasEntry = hasHarness(Given);
+  const std::vector<std::string> Undefinitions = Then.Undefinitions;
+  std::string Why;
   Program.File = Input;
   Program.IsWhole = true;
   if (HasEntry && namesExist(*Automata, Context))
@@ -541,22 +525,9 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       return HasEntry;
     }
     Text = Around.Before + Text + Around.After;
-    // Rename these symbols so that the real library does not bind to them.
-    Then.Undefinitions = Opts.Undefinitions;
+    Then.Undefinitions = Undefinitions;
     llvm::append_range(Then.Undefinitions, Program.Undefinitions);
-    for (llvm::ArrayRef<std::string> Names :
-         {llvm::ArrayRef<std::string>(W.joined()),
-          llvm::ArrayRef<std::string>(Own)})
-      for (const std::string &Name : Names)
-        Then.Undefinitions.push_back(
-            c::quote("#pragma redefine_extname $0 __world_$0", Name).str());
-    for (const auto &[Macro, IsUndef] : CI.getPreprocessorOpts().Macros)
-      if (StringRef Name = StringRef(Macro).take_until(
-              [](char C) { return C == '=' || C == '('; });
-          !IsUndef && llvm::any_of(llvm::drop_begin(Units), [&](const auto &U) {
-            return U.Identifiers.count(Name);
-          }))
-        Then.Undefinitions.push_back(c::quote("#undef $0", Name).str());
+    addLinkDirectives(CI, W, Own, Units, Then.Undefinitions);
     Then.IsPruned = Program.EntryFunction;
     LinkErrorFinder LinkError(*Diags.getClient());
     parseText(
@@ -598,6 +569,101 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
         << LinkError.File << LinkError.Line << LinkError.Text;
     return false;
   }
+}
+
+bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
+                     const TokenBuffer &Tokens, const ModelOptions &Given,
+                     const Options &Opts,
+                     const std::shared_ptr<LoadedAutomata> &Automata,
+                     const std::string &Input) {
+  DiagnosticsEngine &Diags = CI.getDiagnostics();
+  // Engines, the real library and automata all handle these exactly, without a
+  // loop.
+  llvm::SmallVector<StringRef, 16> Without = {"memcpy", "memmove", "memset"};
+  // Loop abstraction only needs to know that these write to their arguments.
+  if (Opts.LoopAbstraction != LoopAbstractionKind::None)
+    Without.append(std::begin(FormattedInput), std::end(FormattedInput));
+  std::vector<std::string> Macros =
+      getModelMacros(Context, Given, Opts, *Automata);
+  const auto IsNamed = [&](StringRef Name) {
+    return isReferencedIn(Context, Name);
+  };
+  // Code that is added regardless of which models are linked.
+  AroundProgram Always;
+  UnitText Program;
+  // The shape analysis uses contracts for some functions, handles the arguments
+  // of main and uninitialized variables itself, and does not support signals.
+  const bool IsForShapes = Opts.Shapes != ShapesKind::None;
+  std::vector<std::string> Models;
+  if (IsForShapes)
+    for (StringRef File : ContractFiles)
+      Models.push_back(Given.Directory + "/contracts/" + File.str());
+  llvm::append_range(Models, Given.Models);
+  if (!Given.HasLibrary) {
+    Signals Come;
+    Come.AreModeled = false;
+    if (!IsForShapes)
+      Come = analyzeSignals(Context, Tokens, Given, *Automata, Always);
+    Program.Passed = Come.Passed;
+    if (Come.AreModeled && Come.MaxSignals)
+      Always.After += emitHandlerDispatch(Come.Handlers);
+    Macros.push_back("__WORLD_SIGNALS=" + std::to_string(Come.MaxSignals));
+    if (!Come.AreModeled)
+      for (const std::string &Name : functionsOf(Trait::HandlesSignals))
+        Without.push_back(Name);
+  }
+  const bool HasSignals = !Program.Passed.empty();
+  Program.ChangesRounding =
+      llvm::any_of(functionsOf(Trait::RoundsOtherwise), IsNamed);
+  if (Program.ChangesRounding)
+    Macros.push_back("__WORLD_ROUNDS");
+  ModelLibrary W(Given.Directory, Without, Given.HasLibrary,
+                 [&](StringRef Path) {
+                   return readModel(CI, Given.Directory, Macros, Path);
+                 });
+  std::string Why;
+  if (!W.open(Why)) {
+    error(Diags, Why);
+    return true;
+  }
+  for (const std::string &File : Models)
+    if (!W.addModels(File)) {
+      error(Diags, "the models in '" + File + "' do not compile");
+      return true;
+    }
+  makeEffectsExplicit(Context, Tokens, Given, Opts, *Automata, W, Program,
+                      Always);
+  Options Then = Opts;
+  const bool HasEntry = hasHarness(Given);
+  if (HasEntry) {
+    Program.RenamedMain = RenamedMain;
+    Always.After = generateHarness(Given, Context, Then, *Automata, Diags);
+    if (Always.After.empty())
+      return true;
+  }
+  llvm::SmallVector<StringRef, 4> Needed;
+  if (const FunctionDecl *Main = findEntry(Context, "main", Why);
+      Main && !HasEntry && !Given.HasLibrary && !IsForShapes &&
+      readsArguments(*Main)) {
+    Program.RenamedMain = RenamedMain;
+    Always.After += emitMainWithArguments(*Main);
+    Needed.push_back("__world_arguments");
+    if (readsEnvironment(*Main))
+      Needed.push_back("__world_variables");
+  }
+  if (HasSignals)
+    Needed.push_back(DeliverSignals);
+  const std::vector<std::string> Own =
+      findOverriddenLibraryFunctions(Context, W);
+  if (!HasEntry && Needed.empty() && Own.empty() &&
+      Program.AddedInitializers.empty() && Program.Redirects.empty() &&
+      Program.Passed.empty() && Program.Rewritten.empty() &&
+      !mayNeedModels(*Context.getTranslationUnitDecl(), W))
+    return false;
+
+  return linkAndWeave(CI, Context, Tokens, Given, std::move(Then), Automata,
+                      Input, W, std::move(Program), std::move(Always), Needed,
+                      Own, hasModelLimits(Given, Macros));
 }
 
 } // namespace transver
