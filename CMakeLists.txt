@@ -69,13 +69,22 @@ foreach(TEXT ${FIXED_C})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${TEXT})
 endforeach()
 
-# What most units of a target include is most of what they cost: read it once for all. (A compiler cache does
-# better without.)
+# Use ccache if it is installed, unless the user has chosen a compiler launcher.
+option(TRANSVER_CCACHE "Use ccache if it is installed" ON)
+find_program(TRANSVER_CCACHE_PROGRAM ccache)
+if(TRANSVER_CCACHE AND TRANSVER_CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+  # ccache caches users of a precompiled header only with these settings.
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros
+    ${TRANSVER_CCACHE_PROGRAM})
+  add_compile_options("$<$<COMPILE_LANG_AND_ID:CXX,Clang>:SHELL:-Xclang -fno-pch-timestamp>")
+elseif(CMAKE_CXX_COMPILER_LAUNCHER)
+  set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
+endif()
+
+# Precompiles the headers that most sources of TARGET include; parsing them is most of the compile time.
 function(precompile TARGET)
-  if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
-    list(TRANSFORM ARGN REPLACE "(.+)" "<\\1>")
-    target_precompile_headers(${TARGET} PRIVATE ${ARGN})
-  endif()
+  list(TRANSFORM ARGN REPLACE "(.+)" "<\\1>")
+  target_precompile_headers(${TARGET} PRIVATE ${ARGN})
 endfunction()
 # Unity builds avoid instantiating the same templates repeatedly. The files of a directory are compiled as one
 # translation unit, so file-local names must be unique within the directory.

@@ -1,21 +1,29 @@
-# Configuration of lit for TransVer's tests.
+# The lit configuration of TransVer's tests.
 #
-# RUN lines are read by bash. Substitutions, besides lit's own:
-#   %clang       the clang that the plugin was built for
-#   %plugin      its flag that loads the plugin
-#   %arg         the flags before one word for the plugin:  %arg no-overflow %arg output=-
-#   %plugin-cfa  the plugin that only dumps the CFA
-#   %transver    the driver;  %transver-cc  the compiler
-#   %explore     Inputs/explore, which executes a C file exhaustively: %explore --expect false %t.c
+# RUN lines are executed by bash. Substitutions, in addition to lit's own:
+#   %clang        the clang that the plugin was built for
+#   %plugin       the flag that loads the plugin
+#   %arg          the flags that precede one plugin option:  %arg no-overflow %arg output=-
+#   %plugin-cfa   the plugin, dumping the CFA
+#   %transver     the driver;  %transver-cc  the compiler wrapper
+#   %check, %chain  `transver check` and `transver chain` with the limits described below
+#   %explore      Inputs/explore, which executes a C file exhaustively:  %explore --expect false %t.c
 #   %FileCheck, %split-file, %not, %python
-#   %cases, %utils, %tools, %automata, %build      folders
-# Features: llvm-14, llvm-16, llvm-19, llvm-22 (the one in use), since-llvm-19 (that or a newer one), m32 (32-bit
-# programs run here), x86-64, msan (so do those with MemorySanitizer), lto (and those with -flto),
-# csmith (with its headers), gcc, ccache, distcc, meson, cmake, ninja, autoreconf (the programs), npm (by which utils/real get fetches sqlite),
-# sandbox (bubblewrap works, by which programs are run), cbmc, frama-c, afl (engines of `transver check`), chromium (in which its reports are opened).
+#   %cases, %utils, %tools, %automata, %build   directories
 #
-# A test of more than ten seconds has a line `SLOW: why it is worth that`. It says `SLOW GUARD:` if it stands
-# between users and a wrong verdict, or harm; those run for each change (utils/check --guards).
+# Features for REQUIRES:
+#   llvm-14, llvm-16, llvm-19, llvm-22, since-llvm-19   the version in use
+#   m32, x86-64, msan, lto      programs built with -m32, -fsanitize=memory or -flto run on this machine
+#   sandbox             bubblewrap works
+#   cbmc, frama-c, afl  the engine is installed
+#   csmith, gcc, ccache, distcc, meson, cmake, ninja, autoreconf, npm, chromium   the program is installed
+#
+# No test may depend on the speed of the machine. %check has a time limit that only a hang reaches, and stops
+# fuzzers after 20,000 executions. A test names its engine. If it expects `unknown`, it also limits the engine's
+# work with --max-runs, --max-unwind or --max-refinements.
+#
+# A test that takes more than five seconds has a line `SLOW: why it is worth that`. `utils/check` skips these
+# tests; `utils/check --all` and CI run them.
 
 import os
 import platform
@@ -39,11 +47,14 @@ clang = os.path.join(tools, "clang")
 plugin = "-fplugin=" + os.path.join(config.build_dir, "lib", "libtransver.so")
 arg = "-Xclang -plugin-arg-transver -Xclang"
 config.clang = clang
-# Hundreds of tests execute programs with the same oracle.
+# Compiled harnesses, shared by hundreds of tests.
 oracles = os.path.join(config.build_dir, "test", "oracles")
 os.makedirs(oracles, exist_ok=True)
 config.oracles = oracles
 config.transver = os.path.join(config.build_dir, "bin", "transver")
+
+limits = "--timelimit %s --max-runs 20000" % lit_config.params.get("timelimit", "10m")
+config.environment["TRANSVER_TEST_LIMITS"] = limits  # For scripts that run `transver check`.
 
 # Longer names first: each is replaced wherever it occurs.
 config.substitutions += [
@@ -51,6 +62,8 @@ config.substitutions += [
     ("%plugin", plugin),
     ("%arg", arg),
     ("%clang", clang),
+    ("%check", f"{config.transver} check {limits}"),
+    ("%chain", f"{config.transver} chain {limits}"),
     ("%transver-cc", config.transver + "-cc"),
     ("%transver", config.transver),
     ("%explore", f"env CC={clang} EXPLORE_CACHE={oracles} {config.test_source_root}/Inputs/explore"),
@@ -66,13 +79,13 @@ config.substitutions += [
 ]
 
 config.environment["LC_ALL"] = "C"
-for name in ("HOME", "XDG_CACHE_HOME", "TRANSVER_CACHE"):  # where utils/real get keeps what it fetched
+for name in ("HOME", "XDG_CACHE_HOME", "TRANSVER_CACHE"):  # The cache of `utils/real get`.
     if name in os.environ:
         config.environment[name] = os.environ[name]
 
 
 def runs(flag, condition):
-    """Whether a program can be compiled with this flag, linked and run here, and the condition is zero then."""
+    """Whether a program that is built with this flag runs here, and evaluates the C condition to zero."""
     with tempfile.TemporaryDirectory() as folder:
         source, program = os.path.join(folder, "a.c"), os.path.join(folder, "a")
         with open(source, "w") as file:
@@ -100,7 +113,7 @@ if shutil.which("csmith") and any(map(os.path.exists, ("/usr/include/csmith/csmi
 for tool in ("gcc", "ccache", "distcc", "meson", "cmake", "ninja", "autoreconf"):
     if shutil.which(tool):
         config.available_features.add(tool)
-# The engines of `transver check` that are here; CBMC may be what utils/get-engines has fetched.
+# The installed engines. utils/get-engines may have put CBMC into the cache.
 cache = os.environ.get("TRANSVER_CACHE") or os.path.join(
     os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache"), "transver")
 cbmc = shutil.which("cbmc") or os.path.join(cache, "cbmc", "cbmc")

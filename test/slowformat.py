@@ -1,4 +1,4 @@
-"""lit's format for RUN lines, without the tests that have a line `MARK: why`, for the marks in TRANSVER_WITHOUT (a|b)."""
+"""lit's ShTest format, which skips the tests that have a line `SLOW: why` if TRANSVER_QUICK is set."""
 
 import os
 import re
@@ -9,9 +9,8 @@ import lit.Test
 
 class ShTest(lit.formats.ShTest):
     def execute(self, test, litConfig):
-        marks = os.environ.get("TRANSVER_WITHOUT")
-        if marks:
+        if os.environ.get("TRANSVER_QUICK"):
             with open(test.getSourcePath(), errors="replace") as file:
-                if re.search(rf"^(# |// )?({marks}): \S", file.read(), re.M):
+                if re.search(r"^(# |// )?SLOW: \S", file.read(), re.M):
                     return lit.Test.Result(lit.Test.EXCLUDED, "slow\n")
         return super().execute(test, litConfig)

@@ -1,5 +1,5 @@
 // continue in the condition of a do begins the condition again: a loop, even if nothing happens in it.
-// RUN: timeout 60 %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
+// RUN: timeout 300 %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int x;
 void f(void) {

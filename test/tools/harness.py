@@ -30,7 +30,7 @@ class Result:
         self.status, self.out, self.err = status, out, err
 
 
-def run(command, timeout=60, text=True, **options):
+def run(command, timeout=300, text=True, **options):
     """Runs a command; a Result, or None if it did not end in time."""
     options.setdefault("stdin", subprocess.DEVNULL)
     try:

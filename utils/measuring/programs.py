@@ -52,7 +52,7 @@ def judge(program, args, tools):
         for name in args.property or [flaw[1] if flaw else "no-overflow"]:
             result = pathlib.Path(folder, name + ".json")
             done = harness.run([tools.transver, "check", "--property", name, "--timelimit", args.timelimit,
-                                "--json", result, program], timeout=600)
+                                "--json", result, *args.check_option, program], timeout=3600)
             said += done.out + done.err if done else "hangs\n"
             verdicts.append(json.loads(result.read_text()) if result.exists() else {"verdict": "error"})
         violations = [v for v in verdicts if v["verdict"].startswith("false")]
@@ -69,15 +69,10 @@ def judge(program, args, tools):
     return word, time.monotonic() - begin, said
 
 
-def judge_twice(program, args, tools):
-    """Retries, because a bug may cause a second violation and the order of discovery varies between runs."""
-    result = judge(program, args, tools)
-    return judge(program, args, tools) if flaw_of(program) and result[0] != "found" else result
-
-
 def main():
     parser = harness.parser(__doc__)
     parser.add_argument("--timelimit", default="20s")
+    parser.add_argument("--check-option", action="append", default=[], help="passed on to `transver check`")
     parser.add_argument("-j", type=int, default=1)
     parser.add_argument("-v", action="store_true", help="print the output for each program")
     parser.add_argument("--property", action="append", help="property to check (default: that of the seeded bug)")
@@ -90,7 +85,7 @@ def main():
         programs += sorted(path.glob("*.c")) if path.is_dir() else [path]
     counts = collections.Counter()
     with concurrent.futures.ThreadPoolExecutor(args.j) as pool:
-        for program, (word, seconds, said) in zip(programs, pool.map(lambda p: judge_twice(p, args, tools), programs)):
+        for program, (word, seconds, said) in zip(programs, pool.map(lambda p: judge(p, args, tools), programs)):
             flaw = flaw_of(program)
             counts[word] += 1
             print(f"{word:7} {seconds:5.1f} s  {program.name:20} {flaw[1] if flaw else ''}".rstrip(), flush=True)

@@ -15,6 +15,12 @@ import subprocess
 import sys
 import tempfile
 
+# Replaces the default time limit, which a slow machine could reach, by the limits of the test suite.
+WRAPPER = """#!/usr/bin/env bash
+[[ $1 != check ]] || set -- check $TRANSVER_TEST_LIMITS "${{@:2}}"
+exec {bin}/transver "$@"
+"""
+
 
 def blocks(lines):
     """The indented blocks, with the name of the file that each is, or None."""
@@ -45,9 +51,12 @@ def pattern(expected):
 
 def main():
     text = pathlib.Path(sys.argv[1]).read_text()
-    environment = dict(os.environ, PATH=sys.argv[2] + ":" + os.environ["PATH"])
     commands = 0
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as wrappers:
+        wrapper = pathlib.Path(wrappers, "transver")
+        wrapper.write_text(WRAPPER.format(bin=sys.argv[2]))
+        wrapper.chmod(0o755)
+        environment = dict(os.environ, PATH=":".join([wrappers, sys.argv[2], os.environ["PATH"]]))
         for name, block in blocks(text.split("\n")):
             if name:
                 # Commands may follow in the same block.

@@ -25,7 +25,7 @@ REACH_ERROR = '#include <stdio.h>\nvoid reach_error(void) { fputs("1:1:1: no-ove
 
 def run(*command, env=None):
     done = subprocess.run(list(map(str, command)), stdin=subprocess.DEVNULL, capture_output=True, text=True,
-                          errors="replace", timeout=60, env=dict(os.environ, **(env or {})))
+                          errors="replace", timeout=300, env=dict(os.environ, **(env or {})))
     return done.returncode, done.stdout, done.stderr
 
 
