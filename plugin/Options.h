@@ -32,7 +32,7 @@ enum class DumpKind {
   Facts      ///< the program facts (output/ProgramFacts.h)
 };
 
-/// The reducer that generates the residual program (docs/reducers.md).
+/// The reducer that generates the residual program (docs/how-to/reducers.md).
 enum class ReducerKind {
   Identity,
   Product,

@@ -7,7 +7,7 @@
 // operation to weave, and a placement before or after the edge.
 //
 // The syntax is CPAchecker's specification language with the extensions in
-// docs/automata.md. OBSERVER and CONTROL automata have CPAchecker's semantics.
+// docs/reference/automata.md. OBSERVER and CONTROL automata have CPAchecker's semantics.
 //
 //===----------------------------------------------------------------------===//
 
@@ -212,7 +212,7 @@ struct ElementSet {
 
 struct Automaton {
   /// A Condition describes executions that are already verified
-  /// (docs/reducers.md). The other kinds are woven.
+  /// (docs/how-to/reducers.md). The other kinds are woven.
   enum class Kind { Observer, Control, Instrumentation, Condition };
   enum class Each { Program, Loop, Function, Allocation };
   Kind K = Kind::Observer;

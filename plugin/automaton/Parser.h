@@ -1,6 +1,6 @@
 //===- Parser.h - Parser for the automata language --------------*- C++ -*-===//
 //
-// Parses the language of docs/automata.md. The parser returns its diagnostics
+// Parses the language of docs/reference/automata.md. The parser returns its diagnostics
 // instead of printing them: the plugin shows them through Clang's diagnostics
 // engine and the driver through llvm::SourceMgr, in the same format.
 //
@@ -41,7 +41,7 @@ struct ParsedAutomata {
 
 /// How strictly a file is read.
 struct ParseOptions {
-  /// Set for condition files (docs/automata.md, "Condition files"). A GOTO to
+  /// Set for condition files (docs/reference/automata.md, "Condition files"). A GOTO to
   /// an undefined state is then not an error but denotes the reducers' residual
   /// state, ResidualState.
   bool UndefinedStateIsResidual = false;

@@ -1,7 +1,7 @@
 //===- Profile.cpp - Output profiles --------------------------------------===//
 //
 // These definitions follow each tool's documentation or observed behavior;
-// docs/profiles.md gives the source for each.
+// docs/reference/profiles.md gives the source for each.
 //
 //===----------------------------------------------------------------------===//
 

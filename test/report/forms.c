@@ -1,9 +1,9 @@
 // The report says of each operation what became of it, and which claims hold. It follows
-// docs/report.schema.json.
+// docs/reference/report.schema.json.
 
 // RUN: rm -rf %t && mkdir %t && cd %t && cp %s forms.c
 // RUN: %clang %plugin %arg no-overflow %arg report=r.json -c forms.c
-// RUN: %python %S/Inputs/validate.py %S/../../docs/report.schema.json r.json
+// RUN: %python %S/Inputs/validate.py %S/../../docs/reference/report.schema.json r.json
 // RUN: %python %S/Inputs/outcomes.py r.json | %FileCheck %s --match-full-lines
 // RUN: %FileCheck %s --check-prefix HEAD < r.json
 // HEAD: "input": "forms.c",
@@ -15,7 +15,7 @@
 
 // Native execution has the fourth form; no text is written here, so the report names none.
 // RUN: %clang %plugin %arg no-overflow %arg report=n.json %arg emit=object -c forms.c
-// RUN: %python %S/Inputs/validate.py %S/../../docs/report.schema.json n.json
+// RUN: %python %S/Inputs/validate.py %S/../../docs/reference/report.schema.json n.json
 // RUN: %python %S/Inputs/outcomes.py n.json | %FileCheck %s --check-prefix NATIVE
 // NATIVE: f woven V g() + h()
 // RUN: %not grep '"output"' n.json

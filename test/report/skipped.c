@@ -6,7 +6,7 @@
 
 // RUN: %clang %plugin %arg no-overflow %arg skip=remark %arg report=r.json -fsyntax-only skipped.c 2>&1 | %FileCheck %s --check-prefix REMARK --match-full-lines
 // RUN: %clang -fsyntax-only skipped.no-overflow.c
-// RUN: %python %S/Inputs/validate.py %S/../../docs/report.schema.json r.json
+// RUN: %python %S/Inputs/validate.py %S/../../docs/reference/report.schema.json r.json
 // RUN: %python %S/Inputs/outcomes.py r.json | %FileCheck %s --match-full-lines
 
 int g(void);

@@ -76,12 +76,12 @@ endforeach()
 
 install(TARGETS transver transver-cc RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
-# The manual page: docs/transver.1 with the help text of each command inserted.
+# The manual page: docs/reference/transver.1 with the help text of each command inserted.
 set(MANUALS ${CMAKE_BINARY_DIR}/share/man/man1)
 file(WRITE ${MANUALS}/transver-cc.1 ".so man1/transver.1\n")
 add_custom_command(OUTPUT ${MANUALS}/transver.1
-  COMMAND transver --manual ${PROJECT_SOURCE_DIR}/docs/transver.1 > ${MANUALS}/transver.1
-  DEPENDS transver ${PROJECT_SOURCE_DIR}/docs/transver.1
+  COMMAND transver --manual ${PROJECT_SOURCE_DIR}/docs/reference/transver.1 > ${MANUALS}/transver.1
+  DEPENDS transver ${PROJECT_SOURCE_DIR}/docs/reference/transver.1
   COMMENT "Writing the manual page" VERBATIM)
 add_custom_target(manual ALL DEPENDS ${MANUALS}/transver.1)
 install(DIRECTORY ${MANUALS} DESTINATION ${CMAKE_INSTALL_MANDIR})

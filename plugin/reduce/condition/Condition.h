@@ -13,7 +13,7 @@
 // edges. A step that matches no transition leads to the *residual state*, a
 // sink in which nothing is covered.
 //
-// Three formats are read into this representation: our own (docs/reducers.md),
+// Three formats are read into this representation: our own (docs/how-to/reducers.md),
 // CPAchecker's AssumptionAutomaton.txt, and SV-COMP violation witnesses.
 //
 // CPAchecker's files list the edges of its own CFA, many of which are not

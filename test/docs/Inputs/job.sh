@@ -1,5 +1,5 @@
 #!/bin/bash
-# Does what a job of docs/ci.md says, in the current folder, to a project in which one commit is harmless and the next overflows.
+# Does what a job of docs/how-to/ci.md says, in the current folder, to a project in which one commit is harmless and the next overflows.
 #
 # usage: job.sh JOB.yml [PACKAGE.deb]      (without a package nothing is installed)
 set -eu

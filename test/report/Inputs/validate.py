@@ -1,6 +1,6 @@
 """validate.py SCHEMA REPORT: checks a report against the schema, and its counts against its lists.
 
-Knows the part of JSON Schema that docs/report.schema.json uses, and fails on any other word.
+Knows the part of JSON Schema that docs/reference/report.schema.json uses, and fails on any other word.
 """
 
 import json

@@ -1,7 +1,7 @@
 //===- Coverage.h - Which goals a test suite executes -----------*- C++ -*-===//
 //
 // The program is instrumented with a call at each goal, compiled, and run with
-// each test. A test is a list of inputs: a file for replay (docs/check.md), or
+// each test. A test is a list of inputs: a file for replay (docs/reference/check.md), or
 // a test case of Test-Comp (XML).
 //
 //===----------------------------------------------------------------------===//

@@ -119,7 +119,7 @@ static __attribute__((noinline)) int within_other(word base, word at, word size,
                                               : within_statics(base, at, size);
 }
 
-/* Implements WITHIN (docs/automata.md): returns whether SIZE bytes at AT may be accessed through
+/* Implements WITHIN (docs/reference/automata.md): returns whether SIZE bytes at AT may be accessed through
  * the pointer BASE. */
 API int __transver_memory_within(word base, word at, word size) {
   const struct block *used = slot_at(at);
