@@ -133,7 +133,7 @@ bool CallGraph::mayCallBack(const FunctionDecl &F) const {
     return true;
   switch (externalOf(F)) {
   case External::Ends: // Inferred from `noreturn` for an unknown function.
-    return !isKnown(F.getName());
+    return !isNamed(F.getName());
   case External::Stateful:
     // A function of the C library that retains no pointers can call only its
     // arguments, unless another unit replaces it.
