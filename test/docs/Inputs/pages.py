@@ -1,4 +1,7 @@
-"""Tells pages that do not begin with "You get", and links that lead nowhere.
+"""Reports broken links, and pages that do not open with a summary.
+
+The first paragraph after a page's title must begin with "This " ("This guide shows how to ...",
+"This page describes ..."). README.md files are exempt.
 
 usage: pages.py FILE.md...
 """
@@ -15,11 +18,11 @@ def anchors(page):
 faults = []
 for page in map(pathlib.Path, sys.argv[1:]):
     text = page.read_text()
-    if page.name != "README.md" and not text.split("\n\n")[1].startswith("You get"):
-        faults.append(f"{page}: it does not begin with what one gets")
+    if page.name != "README.md" and not text.split("\n\n")[1].startswith(("This ", "You get")):
+        faults.append(f"{page}: the first paragraph does not begin with 'This '")
     prose = re.sub(r"^    .*|`[^`\n]*`", "", text, flags=re.M)
     for file, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", prose):
         target = page.parent / file if file else page
         if not target.exists() or (anchor and anchor not in anchors(target)):
-            faults.append(f"{page}: {file}#{anchor} leads nowhere")
+            faults.append(f"{page}: broken link {file}#{anchor}")
 sys.exit("\n".join(faults) or None)
