@@ -17,9 +17,9 @@
 //===----------------------------------------------------------------------===//
 
 #include "driver/commands/Commands.h"
+#include "driver/commands/CheckOptions.h"
 #include "driver/commands/Coverage.h"
 #include "driver/commands/Output.h"
-#include "driver/engines/FramaC.h"
 #include "driver/engines/Skipped.h"
 #include "driver/portfolio/Confirm.h"
 #include "driver/portfolio/Models.h"
@@ -78,9 +78,7 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
     if (!chooseEngine(Engine, {}, L.Who))
       return false;
     // These ask the property's automaton, and a chain has only what was woven.
-    if (is_contained(ArrayRef<const transver::Engine *>(
-                         {&Shapes, &OneRound, &ClosedSet}),
-                     L.Who.E))
+    if (!L.Who.capabilities().RunsInChain)
       return bad("'" + Engine + "' is no engine of a chain; 'check' has it");
     Links.push_back(std::move(L));
   }
@@ -269,7 +267,7 @@ std::string Chain::passOn(unsigned I, const std::string &Given, PartialResult &D
   if (!Found.Bounds.empty())
     Note = "; verified " + summaryOf(Found);
   if ((!Done.Corpora.empty() || !Done.Tests.empty()) &&
-      any_of(Rest, [](const Link &L) { return !L.Who.E->Proves; })) {
+      any_of(Rest, [](const Link &L) { return !L.Who.capabilities().Proves; })) {
     Arguments Its = Args;
     Its.Files = {ForTesters};
     TemporaryFolder Own;
@@ -373,17 +371,14 @@ Answer Chain::ask(const Link &L, unsigned I, Task &T, const Limits &Its,
                   PartialResult &Done) {
   const Engine &E = *L.Who.E;
   (void)sys::fs::create_directory(folderOf(I));
-  if (const std::string Unlike = whyNotAsked(&E, T); !Unlike.empty())
+  if (const std::string Unlike = E.checkDataModel(T); !Unlike.empty())
     return Answer::unknown(Unlike);
-  T.Program = E.Proves ? ForVerifiers : ForTesters;
-  if (&E == &FramaC) {
-    Session S(T, folderOf(I), Its);
-    return findWithEva(L.Who.Program, S, T.Program, Done.Found);
-  }
-  const bool SaysMore = E.Tests || &E == &CBMC || &E == &ESBMC ||
-                        &E == &CPAchecker || &E == &KLEE;
+  T.Program = E.capabilities().Proves ? ForVerifiers : ForTesters;
+  Session S(T, folderOf(I), Its);
+  if (std::optional<Answer> A = E.analyzeGoals(L.Who.Program, S, Done.Found))
+    return *A;
   Answer A =
-      T.IsFollowed && !SaysMore && Reducer != "identity"
+      T.Options.IsFollowed && !E.capabilities().HasPartialResults && Reducer != "identity"
           ? askByGoals(L, I, T, Its, Done.Found)
           : askFor(AllGoals, E, L.Who.Program, T, folderOf(I), Its, Done);
   // Its argument is about another text, and perhaps about some runs only.
@@ -398,9 +393,10 @@ Answer Chain::askFor(const std::string &Question, const Engine &E,
                      StringRef Program, Task &T, const std::string &Own,
                      const Limits &Its, PartialResult &Done) {
   (void)sys::fs::create_directory(Own);
-  if (E.Profile || (Question != AllGoals && !E.Word)) {
+  const Capabilities &Caps = E.capabilities();
+  if (Caps.Profile || (Question != AllGoals && !Caps.SketchOption)) {
     const std::string Text = Own + "/program.c",
-                      Profile = E.Profile ? E.Profile : "svcomp";
+                      Profile = Caps.Profile ? Caps.Profile : "svcomp";
     if (!runPlugin({Question, "output=" + Text, "report=" + Text + ".json",
                     "profile=" + Profile},
                    T.Program))
@@ -411,22 +407,22 @@ Answer Chain::askFor(const std::string &Question, const Engine &E,
     T.Rounds.clear();
     readRounds(readReport(Text + ".json"), T);
   }
-  if (E.Word) {
-    if (!E.IsFor(T))
+  if (Caps.SketchOption) {
+    if (!E.supports(T))
       return Answer::unknown("it has nothing to say of this property");
-    T.Transform = [this, Question, Given = T.Program](
+    T.Prepared.Transform = [this, Question, Given = T.Program](
                       std::vector<std::string> Words, StringRef Output) {
       Words.insert(Words.end(), {Question, ("output=" + Output).str()});
       return runPlugin(Words, Given);
     };
     T.Program = Own + "/sketch";
-    if (!T.Transform({E.Word}, T.Program))
+    if (!T.Prepared.Transform({Caps.SketchOption}, T.Program))
       return Answer::failed("the program cannot be written for it");
   }
   Session S(T, Own, Its);
-  const Answer A = unlessSkipped(E.Run(Program, S), &E, S);
+  const Answer A = unlessSkipped(E.run(Program, S), E, S);
   // What would be no proof of all runs is none of some.
-  if (unlessSkipped(Answer::proof(), &E, S).K == Answer::Kind::True)
+  if (unlessSkipped(Answer::proof(), E, S).K == Answer::Kind::True)
     Done = std::move(S.Done);
   return A;
 }
@@ -441,7 +437,7 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     const Clock::time_point Begin = Clock::now();
     const bool HasNext = I + 1 < Links.size();
     Task T = P.T;
-    T.IsFollowed = HasNext;
+    T.Options.IsFollowed = HasNext;
     PartialResult Done;
     EngineResult F;
     F.Who = Links[I].Who;
@@ -450,11 +446,11 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     F.Seconds = std::chrono::duration<double>(Clock::now() - Begin).count();
     if (IsStrict && F.What.K == Answer::Kind::False && F.What.Reason.empty())
       F.What.Reason = "the log of memory may have no room left";
-    confirm(Args, P, Folder, Limits{after(20)}, F);
+    confirm(ProgramOptions(Args), P, Folder, Limits{after(20)}, F);
     const EngineResult *Alarm = nullptr;
     V = decide(F, P.Alarms.WhyNot, P.Proofs.WhyNot, Alarm);
     if (Alarm)
-      tellAlarm(Args, P, *Alarm, Folder, V);
+      tellAlarm(ProgramOptions(Args), P, *Alarm, parseAlarmDetail(Args), Folder, V);
     if (V.S == IsTrue || V.S == IsFalse)
       break;
     // Undecided: what is left for the others?
@@ -507,7 +503,8 @@ int chain(const Arguments &Args) {
   Within.Memory = Asked.Memory;
   Within.Work = Asked.Work;
   Within.Deadline = after(Asked.Seconds);
-  if (int Status = prepare(Given, Asked.MallocMayFail, Folder, P))
+  const ProgramOptions Source(Given);
+  if (int Status = prepare(Source, Asked.MallocMayFail, Folder, P))
     return Status;
   // What it calls is in its text, whatever the compiler knows of it.
   if (HasModels && P.T.Linked.HasModels)
@@ -519,16 +516,16 @@ int chain(const Arguments &Args) {
   // Of a check in a function of its own all its calls are one goal.
   std::vector<std::string> More = {"line-markers=no", "avoid=helpers"};
   if (P.Proofs.IfLogSuffices)
-    More.push_back("full-log=error");
-  if (!transformAgain(Given, P, More, Chained.T.Program))
+    More.push_back(FullLogIsError);
+  if (!transformAgain(Source, P, More, Chained.T.Program))
     return IsError;
   Verdict V = Chain(Given, Chained, Folder, Within, Args.get("--reducer").str())
                   .run(Links, P.Proofs.IfLogSuffices);
   if (int Signal = stopSignal())
     return 128 + Signal;
   V.Property = join(Names, "+");
-  doubtVacuous(Given, P, Folder, V);
-  tellAssumptions(Given, P.T, V);
+  doubtVacuous(Source, P, Folder, V);
+  tellAssumptions(Source, P.T, V);
   return tell(Given, P, Folder, V);
 }
 

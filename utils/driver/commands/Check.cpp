@@ -6,11 +6,13 @@
 //===----------------------------------------------------------------------===//
 
 #include "driver/commands/CheckAll.h"
+#include "driver/commands/CheckOptions.h"
 #include "driver/commands/Commands.h"
 #include "driver/commands/Output.h"
 #include "driver/commands/Validate.h"
 #include "driver/project/Changed.h"
 #include "driver/project/Functions.h"
+#include "driver/project/Modular.h"
 #include "driver/project/OneFunction.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/project/Preconditions.h"
@@ -31,7 +33,7 @@ int checkProgram(const Arguments &Args, std::vector<Asked> &All) {
   InstrumentedProgram P;
   CheckOptions W;
   std::vector<std::string> Names;
-  if (!transformWords(Args, P.Words, Names) || !readWanted(Args, W))
+  if (!transformWords(Args, P.Words, Names) || !parseCheckOptions(Args, W))
     return IsError;
   if (Args.has("--report") &&
       !readReportOption(
@@ -46,7 +48,7 @@ int checkProgram(const Arguments &Args, std::vector<Asked> &All) {
   const Limits Within = W.Limits.until(after(W.Limits.Seconds));
   Verdict V;
   V.Property = join(Names, "+");
-  if (int Status = ask(Args, W, Within, Folder, P, V))
+  if (int Status = ask(ProgramOptions(Args), W, Within, Folder, P, V))
     return Status;
   if (V.S == IsUnknown && !whyFewProofs(Args).empty())
     V.Notes.push_back(whyFewProofs(Args));
@@ -132,6 +134,16 @@ int check(const Arguments &Given) {
   return Status >= IsError || writeResults(Args, All) ? Status : IsError;
 }
 
+std::vector<std::pair<std::string, std::string>> listEngines() {
+  std::vector<std::pair<std::string, std::string>> Rows;
+  for (const Engine *E : allEngines())
+    Rows.emplace_back(E->name().str(), E->description().str());
+  // This one checks functions modularly, outside the portfolio.
+  Rows.emplace_back(PreconditionEngine.str(),
+                    "precondition inference, for --entry and --functions");
+  return Rows;
+}
+
 } // namespace
 
 const CommandInfo CheckCommand = {
@@ -144,6 +156,7 @@ const CommandInfo CheckCommand = {
     ForCheck | ForWeaving | ForProgram,
     /*PassesWordsOn=*/true,
     check,
-    IsError};
+    IsError,
+    listEngines};
 
 } // namespace transver

@@ -1,17 +1,19 @@
 //===- CheckAll.cpp - Nobody has named a property -------------------------===//
 
 #include "driver/commands/CheckAll.h"
-#include "driver/report/Summary.h"
-#include "driver/report/PrintVerdict.h"
-#include "driver/project/Preconditions.h"
-#include "driver/project/PluginOptions.h"
+#include "driver/commands/CheckOptions.h"
 #include "driver/commands/Commands.h"
-#include "driver/support/Defaults.h"
-#include "driver/report/HtmlReport.h"
-#include "driver/program/LeftOut.h"
-#include "driver/portfolio/Portfolio.h"
-#include "driver/report/RegressionTest.h"
 #include "driver/portfolio/Models.h"
+#include "driver/portfolio/Phases.h"
+#include "driver/portfolio/Portfolio.h"
+#include "driver/program/LeftOut.h"
+#include "driver/project/PluginOptions.h"
+#include "driver/project/Preconditions.h"
+#include "driver/report/HtmlReport.h"
+#include "driver/report/PrintVerdict.h"
+#include "driver/report/RegressionTest.h"
+#include "driver/report/Summary.h"
+#include "driver/support/Defaults.h"
 #include "shared/Traits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -30,7 +32,8 @@ namespace {
 
 using Group = std::vector<Item *>;
 
-class Checker {
+/// Decides the default properties, as runPhases() directs.
+class Checker final : public PropertyChecker {
 public:
   Checker(const Arguments &Args, CheckOptions W) : Args(Args), W(std::move(W)) {
     for (DefaultProperty &P : defaultProperties()) {
@@ -43,35 +46,32 @@ public:
   int run();
   const std::deque<Item> &items() const { return Items; }
 
+  std::vector<PropertyStatus> status() const override {
+    std::vector<PropertyStatus> All;
+    for (const Item &I : Items)
+      All.push_back({I.Of.Cost, I.IsDone, I.HasNothingWoven});
+    return All;
+  }
+  /// Repeats the query for the remaining properties while each one decides some.
+  int check(ArrayRef<size_t> Indices, std::vector<EngineInstance> Engines,
+            double Seconds) override;
+
 private:
-  /// Asks the engines of which Takes is true about the open ones of Of. Nothing
-  /// is left open that was found or proved by it.
-  int askFor(const Group &Of, double Seconds,
-             function_ref<bool(const EngineInstance &)> Takes);
   /// What V, the answer about all of Of, says of each.
   void note(const Group &Of, const InstrumentedProgram &P, Verdict V);
   /// The part of that about those that hold although not all do.
-  void noteProved(const Group &Of, const InstrumentedProgram &P, const Verdict &V);
-  Group open(function_ref<bool(const Item &)> Which) {
-    Group Found;
-    for (Item &I : Items)
-      if (!I.IsDone && Which(I))
-        Found.push_back(&I);
-    return Found;
-  }
-  double left() const {
-    return std::chrono::duration<double>(Deadline - Clock::now()).count();
-  }
+  void noteProved(const Group &Of, const InstrumentedProgram &P,
+                  const Verdict &V);
 
   const Arguments &Args;
   CheckOptions W;
-  std::deque<Item> Items; ///< in the order in which they are told
-  Clock::time_point Deadline;
+  std::deque<Item> Items;  ///< in the order in which they are told
   std::vector<Need> Needs; ///< of the function, for whatever was asked
   bool IsFirst = true;
 };
 
-void Checker::noteProved(const Group &Of, const InstrumentedProgram &P, const Verdict &V) {
+void Checker::noteProved(const Group &Of, const InstrumentedProgram &P,
+                         const Verdict &V) {
   // (Whether assumptions let any run through is asked of whole proofs only.)
   if (V.S == IsTrue || V.IsAssumed || P.T.Facts.HasAssumptions)
     return;
@@ -85,9 +85,10 @@ void Checker::noteProved(const Group &Of, const InstrumentedProgram &P, const Ve
     I->V = Verdict();
     I->V.S = IsTrue;
     I->V.Property = I->Of.Name;
-    I->V.Engine = Shapes.Name;
+    I->V.DecidedBy = V.ProvedBy;
+    I->V.Engine = V.ProvedBy->name().str();
     I->V.Notes = {"proved by " + I->V.Engine};
-    tellAssumptions(Args, P.T, I->V);
+    tellAssumptions(ProgramOptions(Args), P.T, I->V);
     I->IsDone = true;
   }
 }
@@ -140,13 +141,15 @@ bool addLibrary(Arguments &Args, const std::string &Path) {
                              ": __VERIFIER_nondet\n");
 }
 
-int Checker::askFor(const Group &Of, double Seconds,
-                    function_ref<bool(const EngineInstance &)> Takes) {
+int Checker::check(ArrayRef<size_t> Indices,
+                   std::vector<EngineInstance> Engines, double Seconds) {
   CheckOptions Own = W;
-  erase_if(Own.Engines, [&](const EngineInstance &C) { return !Takes(C); });
-  Group Open = Of;
-  erase_if(Open, [](const Item *I) { return I->IsDone; });
-  const Clock::time_point End = std::min(Deadline, after(Seconds));
+  Own.Engines = std::move(Engines);
+  Group Open;
+  for (size_t Index : Indices)
+    if (!Items[Index].IsDone)
+      Open.push_back(&Items[Index]);
+  const Clock::time_point End = after(Seconds);
   // (Without engines there is something to see in the program, once.)
   while (!Open.empty() && (!Own.Engines.empty() || IsFirst) &&
          Clock::now() < End) {
@@ -176,12 +179,14 @@ int Checker::askFor(const Group &Of, double Seconds,
     V.Property = join(Names, "+");
     V.Needs = Needs;
     const Limits Within = W.Limits.until(End);
-    if (int Status = ask(Each, Own, Within, Folder, P, V))
+    if (int Status = ask(ProgramOptions(Each), Own, Within, Folder, P, V))
       return Status;
     IsFirst = false;
     // It would say the same again, unless a violation has cut it short.
     if (V.S != IsFalse || !V.Proved.empty())
-      erase_if(Own.Engines, [](const EngineInstance &C) { return C.E == &Shapes; });
+      erase_if(Own.Engines, [](const EngineInstance &C) {
+        return C.capabilities().Input == InputKind::Source;
+      });
     Needs = V.Needs;
     note(Open, P, std::move(V));
     for (Item *I : Open)
@@ -206,69 +211,15 @@ int Checker::askFor(const Group &Of, double Seconds,
 }
 
 int Checker::run() {
-  Deadline = after(W.Limits.Seconds);
-  const auto IsTester = [](const EngineInstance &C) { return C.E && C.E->Tests; };
-  // The analysis of shapes answers all questions at once, beside the testers.
-  const auto IsFirstAsked = [&](const EngineInstance &C) {
-    return IsTester(C) || C.E == &Shapes;
-  };
-  const auto Proves = [](const EngineInstance &C) {
-    return !C.E || (C.E->Proves && C.E != &Shapes);
-  };
-  const auto IsSimple = [](const Item &I) { return I.Of.Cost == 0; };
-  const auto Any = [](const Item &) { return true; };
-  // Most flaws of ordinary programs are found by running them; what can be proved
-  // takes seconds.
-  constexpr double TestersShare = 0.55;
-  // One function is soon seen through: there testers only help those that do not
-  // come to an end.
-  const bool IsSmall =
-      Args.has(EntryOption.Name) && !all_of(W.Engines, IsTester);
-  const auto Nobody = [](const EngineInstance &) { return false; };
-  if (int Status = IsSmall
-                       ? askFor(open(Any), left(), Nobody)
-                       : askFor(open(Any), TestersShare * left(), IsFirstAsked))
-    return Status;
-  const auto IsLeft = [](const Item &I) { return !I.HasNothingWoven; };
-  std::deque<Group> Waiting = {
-      open([&](const Item &I) { return IsSimple(I) && IsLeft(I); })};
-  for (unsigned Cost = 1; Cost <= MaxCost; ++Cost)
-    for (Item *I :
-         open([&](const Item &I) { return I.Of.Cost == Cost && IsLeft(I); }))
-      Waiting.push_back({I});
-  for (Item *I : open([&](const Item &I) { return !IsLeft(I); }))
-    Waiting.push_back({I});
-  // Who is done sooner leaves its time to the others; in the end, to those that
-  // were not.
-  for (unsigned Round = 0; Round < 2; ++Round) {
-    while (!Waiting.empty() && left() > 0 && !stopSignal()) {
-      const bool HasWoven =
-          any_of(Waiting.front(), [&](const Item *I) { return IsLeft(*I); });
-      // What is found for many, as what a function needs, holds for all.
-      double Share =
-          left() / std::min<size_t>(Waiting.size(), IsSmall && !Round ? 2 : 99);
-      // Who runs the program finds soon, or never.
-      if (!HasWoven)
-        Share = std::min(Share, TestersShare * W.Limits.Seconds);
-      if (int Status = askFor(Waiting.front(), Share, [&](const EngineInstance &C) {
-            if (!HasWoven)
-              return IsTester(C);
-            return Proves(C) && !(IsSmall && Round == 0 && IsTester(C));
-          }))
-        return Status;
-      Waiting.pop_front();
-    }
-    for (Item *I : open(IsLeft))
-      Waiting.push_back({I});
-  }
-  return stopSignal() ? 128 + stopSignal() : 0;
+  return runPhases(*this, W.Engines, W.Limits.Seconds,
+                   Args.has(EntryOption.Name), systemClock());
 }
 
 } // namespace
 
 int checkAll(const Arguments &Args, std::vector<Asked> &All) {
   CheckOptions W;
-  if (!readWanted(Args, W))
+  if (!parseCheckOptions(Args, W))
     return IsError;
   W.SilenceEnds = true;
   if (Args.has("--witness"))

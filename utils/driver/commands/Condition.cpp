@@ -27,7 +27,7 @@ namespace {
 /// Asks Eva; reports what goes wrong, and returns false.
 bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
                Limits Within, Findings &Found) {
-  std::string Program = FramaC.Find();
+  std::string Program = framaCEngine().locate();
   if (Program.empty()) {
     fail("there is no frama-c on PATH");
     return false;
@@ -37,7 +37,7 @@ bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
   T.Clang = clangPath(Args.get("--clang"));
   T.Flags = flagsForText(Args);
   T.Is32 = is_contained(T.Flags, "-m32");
-  T.MallocMayFail = Args.get("--malloc") == "may-fail";
+  T.Options.MallocMayFail = Args.get("--malloc") == "may-fail";
   std::vector<std::string> Flags = {"-E", "-o", T.Program};
   const std::string FactsFile = Folder.file("facts.json");
   if (runOnInput(Args, {}, Flags) ||

@@ -57,6 +57,12 @@ std::string commands(CommandList Commands) {
     if (Own.size() != Count)
       OS << "It also takes the options of the transformation, below.\n";
     printOptions(Own, OS);
+    if (!C->ListEngines)
+      continue;
+    OS << ".Pp\nThe engines are:\n.Bl -tag -width Ds\n";
+    for (const auto &[Name, Description] : C->ListEngines())
+      OS << ".It Cm " << Name << '\n' << text(Description) << '\n';
+    OS << ".El\n";
   }
   OS << ".Ss Options of the transformation\n";
   printOptions(Shared, OS);

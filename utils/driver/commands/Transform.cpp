@@ -5,7 +5,6 @@
 #include "driver/commands/Commands.h"
 #include "driver/program/LeftOut.h"
 #include "driver/support/Property.h"
-#include "driver/portfolio/Models.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/Path.h"
 

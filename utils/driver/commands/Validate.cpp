@@ -1,6 +1,8 @@
 //===- Validate.cpp - What others say of a program is checked -------------===//
 
 #include "driver/commands/Validate.h"
+#include "driver/commands/CheckOptions.h"
+#include "driver/engines/CBMC.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/commands/Output.h"
 #include "driver/commands/Commands.h"
@@ -37,13 +39,13 @@ struct Attempt {
   int run(double Share = 1) {
     CheckOptions W;
     std::vector<std::string> Names;
-    if (!transformWords(Args, P.Words, Names) || !readWanted(Args, W))
+    if (!transformWords(Args, P.Words, Names) || !parseCheckOptions(Args, W))
       return IsError;
     if (!Folder.createOrTell())
       return IsError;
     V.Property = join(Names, "+");
     W.RequiresEngine = Args.has(InvariantOption.Name);
-    return runPortfolio(Args, W, W.Limits.until(after(W.Limits.Seconds * Share)),
+    return runPortfolio(ProgramOptions(Args), W, W.Limits.until(after(W.Limits.Seconds * Share)),
                    Folder, P, V);
   }
   /// Tells the verdict if it is the one that the witness is for, and all of it was followed.
@@ -142,23 +144,23 @@ int validateEndless(const Arguments &Args, const Witness &W) {
   TemporaryFolder Own;
   InstrumentedProgram Asked;
   if (!Own.createOrTell() || !transformWords(Args, Asked.Words, Names) ||
-      prepare(Args, false, Own, Asked))
+      prepare(ProgramOptions(Args), false, Own, Asked))
     return IsError;
-  if (!Asked.T.AsksOnlyForEnd)
+  if (!Asked.T.Property.AsksOnlyForEnd)
     return wrong(
         "the witness is of a run without end, which does not violate '" +
         join(Names, "+") + "'");
-  const std::string Guide = Own.file(Asked.T.Property + ".ia"),
+  const std::string Guide = Own.file(Asked.T.Property.TerminationName + ".ia"),
                     OfStem = Own.file("stem.ia");
-  if (!writeFile(Guide, guide(Asked.T.Property, Stem, Cycle)) ||
+  if (!writeFile(Guide, guide(Asked.T.Property.TerminationName, Stem, Cycle)) ||
       !writeFile(OfStem, guide("Stem", Stem, {})))
     return IsError;
   const bool MayBeClosed = Cycle.size() == 1 && Cycle[0].IsAtLoop &&
                            Cycle[0].Value == "true" &&
-                           Cycle[0].Avoiding.empty() && !CBMC.Find().empty();
+                           Cycle[0].Avoiding.empty() && !cbmcEngine().locate().empty();
   if (Attempt Closed(Args); MayBeClosed) {
-    Closed.set("--engine", ClosedSet.Name);
-    Closed.P.T.Guide = OfStem;
+    Closed.set("--engine", "recurrent-set");
+    Closed.P.T.Options.Guide = OfStem;
     if (int Status = Closed.run(0.5))
       return Status;
     if (Closed.V.S == IsFalse && keepsTo(Closed.V.Alarm, Stem, Cycle[0]))
@@ -193,7 +195,7 @@ int validate(const Arguments &Args) {
 std::vector<Invariant> findArgument(const Arguments &Args) {
   Attempt Proof(Args);
   Proof.prove({});
-  if (!CBMC.Find().empty())
+  if (!cbmcEngine().locate().empty())
     (void)Proof.run(0.25);
   return Proof.V.Proof.Invariants;
 }
@@ -203,7 +205,7 @@ void keepProved(const Arguments &Args, std::vector<Invariant> &Invariants) {
     return;
   Attempt Proof(Args);
   Proof.prove(Invariants);
-  if (!CBMC.Find().empty())
+  if (!cbmcEngine().locate().empty())
     (void)Proof.run();
   erase_if(Invariants, [&](const Invariant &I) {
     return I.isTransition() &&

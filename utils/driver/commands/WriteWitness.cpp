@@ -3,7 +3,6 @@
 #include "driver/support/Files.h"
 #include "driver/commands/Output.h"
 #include "driver/program/LeftOut.h"
-#include "driver/portfolio/OwnChecks.h"
 #include "driver/support/Property.h"
 #include "driver/commands/Validate.h"
 #include "driver/witness/Formats.h"
@@ -106,19 +105,18 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const InstrumentedPro
   const bool HasOwn = V.Engine.empty() || !Invariants.empty();
   // The analysis of shapes proves all by itself; others get what the plugin has left.
   const ArrayRef<reported::Loop> Loops = P.Report.Loops;
-  if (V.Engine != Shapes.Name || P.T.AsksForEnd)
-    Add(invariantsIn(Loops, P.T.AsksForEnd));
+  if (!V.isDecidedFrom(InputKind::Source) || P.T.Property.AsksForEnd)
+    Add(invariantsIn(Loops, P.T.Property.AsksForEnd));
   erase_if(Invariants, [&](const Invariant &I) {
-    return I.isTransition() && !P.T.AsksForEnd;
+    return I.isTransition() && !P.T.Property.AsksForEnd;
   });
   // An engine that unwinds has no argument, and one about memory is no C.
-  const bool WasTried = V.Engine == OneRound.Name ||
-                        V.Engine == transver::Invariants.Name ||
+  const bool WasTried = V.isDecidedFrom(InputKind::Sketch) ||
                         Args.has("--engine");
   const size_t Ending =
       count_if(Invariants, [](const Invariant &I) { return I.isTransition(); });
   if (!Loops.empty() && !WasTried &&
-      (P.T.AsksForEnd ? Ending < Loops.size() : !HasOwn))
+      (P.T.Property.AsksForEnd ? Ending < Loops.size() : !HasOwn))
     Add(findArgument(Args));
   lookBackFurther(Invariants, Loops);
   // A place without a column is none to validators; units have had names changed.
@@ -135,8 +133,8 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const InstrumentedPro
 std::string whyNone(const InstrumentedProgram &P, const Verdict &V) {
   if (P.Report.Loops.empty())
     return "the program has no loop";
-  if (V.Engine.empty() || V.Engine == Shapes.Name)
-    return V.Engine.empty() && !P.T.AsksForEnd
+  if (V.Engine.empty() || V.isDecidedFrom(InputKind::Source))
+    return V.Engine.empty() && !P.T.Property.AsksForEnd
                ? "none was needed"
                : "none was found that C can say";
   return V.Proof.Witness.empty() || !MemoryBuffer::getFile(V.Proof.Witness)

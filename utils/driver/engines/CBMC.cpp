@@ -6,6 +6,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/engines/CBMC.h"
 #include "driver/engines/EngineError.h"
 #include "driver/engines/Skipped.h"
 #include "shared/ModelLimits.h"
@@ -82,7 +83,7 @@ struct Failure {
 
 /// Whether Line tells of a question about memory that is in no object which is
 /// alive. It has an answer: that is not valid. (Only a block that was freed may
-/// come again: OwnChecks.cpp.)
+/// come again: Prepare.cpp.)
 bool isAnswered(StringRef Line) {
   return Line.contains(" in RW_OK(") && !Line.contains("deallocated");
 }
@@ -112,7 +113,7 @@ SmallVector<Failure, 8> failures(StringRef Log) {
 
 /// The first assertion that fails and is a violation; empty if there is none.
 StringRef violated(const Task &T, StringRef Log) {
-  if (T.OwnChecks.empty())
+  if (T.Prepared.OwnChecks.empty())
     return Log.contains("reach_error: FAILURE") ? "reach_error" : "";
   for (const Failure &F : failures(Log))
     if (!F.isAboutBound())
@@ -213,8 +214,8 @@ public:
     std::string Own;
     for (const auto &[Loop, Bound] : Further)
       Own += (Own.empty() ? "" : ",") + Loop + ":" + std::to_string(Bound);
-    std::vector<std::string> Options = {"--unwind", 
-                                        std::to_string(std::min(Bounds[0], Limit))};
+    std::vector<std::string> Options = {
+        "--unwind", std::to_string(std::min(Bounds[0], Limit))};
     if (!Own.empty())
       Options.insert(Options.end(), {"--unwindset", Own});
     return Options;
@@ -277,7 +278,7 @@ private:
                                         330, 1000, 3000, 10000};
   const Task &T;
   const unsigned Limit; ///< No bound is larger.
-  size_t Most = 0; ///< the largest that was used
+  size_t Most = 0;      ///< the largest that was used
   std::map<std::string, unsigned> Further;
 };
 
@@ -292,25 +293,32 @@ std::string withOverflows(StringRef Program) {
   return Text;
 }
 
-Answer runCBMC(StringRef Program, Session &S) {
-  const Task &T = S.T;
-  // (What has no part in a violation is not solved for, and an input that has none
-  // is told as 0.)
+/// Returns the part of CBMC's command line that does not depend on the bounds.
+std::vector<std::string> baseCommand(StringRef Program, const Task &T) {
+  // With slicing, a trace reports the inputs that are irrelevant as 0.
   std::vector<std::string> Common = {
       Program.str(), "--no-standard-checks", "--unwinding-assertions",
       Slices,        "--object-bits",        "11"};
-  if (T.MallocMayFail)
+  if (T.Options.MallocMayFail)
     Common.insert(Common.end(), {"--malloc-may-fail", "--malloc-fail-null"});
   else
     Common.push_back("--no-malloc-may-fail");
   if (T.Is32)
     Common.push_back("--32");
-  if (T.MustEnd) // else `while (1);` ends the path, as an assumption does
+  if (T.Property
+          .MustEnd) // else `while (1);` ends the path, as an assumption does
     Common.push_back("--no-self-loops-to-assumptions");
   if (is_contained(T.Unlike, CharIsUnsigned))
     Common.push_back("--unsigned-char");
-  Common.insert(Common.end(), T.OwnChecks.begin(), T.OwnChecks.end());
+  Common.insert(Common.end(), T.Prepared.OwnChecks.begin(),
+                T.Prepared.OwnChecks.end());
   Common.push_back(T.Program);
+  return Common;
+}
+
+Answer runCBMC(StringRef Program, Session &S) {
+  const Task &T = S.T;
+  const std::vector<std::string> Common = baseCommand(Program, T);
   auto With = [&](ArrayRef<std::string> More) {
     std::vector<std::string> Command = Common;
     Command.insert(Command.end(), More.begin(), More.end());
@@ -351,7 +359,7 @@ Answer runCBMC(StringRef Program, Session &S) {
       std::vector<std::string> Whole = With(Options);
       Whole.erase(llvm::find(Whole, Slices));
       // No run can be told of its own failures, but of those that are inputs.
-      if (T.MallocMayFail && is_contained(T.Facts.Nondet, "bool")) {
+      if (T.Options.MallocMayFail && is_contained(T.Facts.Nondet, "bool")) {
         *llvm::find(Whole, "--malloc-may-fail") = "--no-malloc-may-fail";
         Whole.erase(llvm::find(Whole, "--malloc-fail-null"));
       }
@@ -372,7 +380,7 @@ Answer runCBMC(StringRef Program, Session &S) {
       }
       if (!withoutBody(Log).empty())
         A.Reason = "a function without a body was taken to do anything";
-      else if (!T.OwnChecks.empty())
+      else if (!T.Prepared.OwnChecks.empty())
         A.Reason = "its checks are not those of the property";
       return A;
     }
@@ -387,19 +395,20 @@ Answer runCBMC(StringRef Program, Session &S) {
       continue;
     }
     if (Log.contains("VERIFICATION SUCCESSFUL") || holdsAsAsked(Log) ||
-        (!T.OwnChecks.empty() && Log.contains("VERIFICATION FAILED") &&
+        (!T.Prepared.OwnChecks.empty() && Log.contains("VERIFICATION FAILED") &&
          failures(Log).empty()))
       return T.Facts.HasAssembly
                  ? Answer::unknown("cbmc does not know assembly code")
              : T.Facts.HasCleanups
                  ? Answer::unknown("cbmc does not call functions at the ends "
                                    "of scopes")
-             : T.OverflowMayNotEnd ? WithoutOverflow()
-                                   : Answer::proof();
+             : T.Property.OverflowMayNotEnd ? WithoutOverflow()
+                                            : Answer::proof();
     if (!Log.contains("VERIFICATION FAILED"))
       return complaint("cbmc", E, Log);
-    if (T.IsFollowed && !T.Facts.HasCleanups && !T.OverflowMayNotEnd &&
-        unlessSkipped(Answer::proof(), &CBMC, S).K == Answer::Kind::True)
+    if (T.Options.IsFollowed && !T.Facts.HasCleanups &&
+        !T.Property.OverflowMayNotEnd &&
+        unlessSkipped(Answer::proof(), cbmcEngine(), S).K == Answer::Kind::True)
       Loops.note(Log, S.Done);
   } while (Loops.goFurther(S.log()));
   if (!Beyond.empty())
@@ -416,18 +425,66 @@ Answer runCBMC(StringRef Program, Session &S) {
   return Answer::unknown("no bound that was tried suffices");
 }
 
+/// CBMC represents pointers differently from a machine, so a pointer that is
+/// partly overwritten is havocked (plugin/weave/runtime/blur.c).
+const char Overlays[] = R"(INSTRUMENTATION AUTOMATON Overlays
+INITIAL STATE Run;
+STATE USEFIRST Run :
+  MATCH ENTRY -> GOTO Run;
+  MATCH {WRITE($1)} WHERE OVERLAYS($1) && !BITFIELD($1) AFTER -> DO {BLUR(ADDRESS($1) + SIZE($1));} GOTO Run;
+  MATCH {WRITES_BYTES($1, $?, $2)} || MATCH {WRITES_BYTES($1, $2)} WHERE OVERLAYS($1) && INTEGER($2) AFTER ->
+    DO {BLUR((char *)$1 + $2);} GOTO Run;
+END AUTOMATON
+)";
+
+class CBMCEngine final : public Engine {
+public:
+  CBMCEngine()
+      : Engine("cbmc", "bounded model checking; a proof if a bound suffices") {
+    Caps.Profile = "cbmc";
+    Caps.DataModels = DataModelSupport::UnsignedChar;
+    Caps.ProvesTermination = true;
+    Caps.ChecksModelLimits = true;
+    Caps.HandlesImplicitCalls = true;
+    Caps.OmitsChoices = true;
+    Caps.EnablesPreconditionSearch = true;
+    Caps.HasPartialResults = true;
+  }
+
+  std::string locate() const override { return findCBMC(); }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runCBMC(Executable, S);
+  }
+
+private:
+  Error addWorkarounds(const Preparation &In, const Task &T,
+                       std::vector<std::string> &Options) const override {
+    if (!In.IsNative) {
+      if (Error Failure = addCBMCOptions(In, T, Options))
+        return Failure;
+    } else if (T.Property.FaultIsError) {
+      Options.push_back("avoid=parameters");
+    }
+    if (!In.Program.Report.SplitsPointers)
+      return Error::success();
+    return addAutomaton(In, "overlays.ia", Overlays, Options);
+  }
+};
+
 } // namespace
 
-const Engine CBMC = {"cbmc",
-                     "bounded model checking, with proofs where a "
-                     "bound suffices",
-                     findCBMC,
-                     runCBMC,
-                     /*Profile=*/"cbmc",
-                     /*IsDefault=*/true,
-                     /*Proves=*/true,
-                     /*Tests=*/false,
-                     /*Knows=*/CharIsUnsigned,
-                     /*SeesEnds=*/true};
+Error addCBMCOptions(const Preparation &In, const Task &T,
+                     std::vector<std::string> &Options) {
+  // Track one nondeterministically chosen allocation. This is cheaper but can
+  // cause false alarms, which replay filters out (Capabilities::OmitsChoices).
+  if (none_of(In.Program.Words,
+              [](StringRef Option) { return Option.consume_front("blocks="); }))
+    Options.push_back("blocks=1");
+  if (!T.Facts.Frees)
+    return Error::success();
+  return addAllocatorChecks(In, Options);
+}
+
+const Engine &cbmcEngine() { return engineSingleton<CBMCEngine>(); }
 
 } // namespace transver

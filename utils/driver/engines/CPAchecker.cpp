@@ -13,10 +13,10 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/engines/CommandLine.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/StringUtils.h"
-#include "driver/engines/CommandLine.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -27,10 +27,6 @@ using namespace llvm;
 
 namespace transver {
 namespace {
-
-std::string findCPAchecker() {
-  return findProgram({"cpachecker"}, "TRANSVER_CPACHECKER");
-}
 
 /// Lines of its log that it answers all the same after, and why that answer is
 /// none.
@@ -128,7 +124,7 @@ Answer askBy(const Twine &How, StringRef Program, Session &S, StringRef File) {
       "cpa.predicate.enableMemoryAssignmentFunctions=true --output-path {out} "
       "--spec {prp} '" +
       File.str() + "'";
-  if (!S.T.MallocMayFail)
+  if (!S.T.Options.MallocMayFail)
     Line += " --option cpa.predicate.memoryAllocationsAlwaysSucceed=true";
   Answer Failure;
   std::vector<std::string> Command = commandOf(Line, S, Failure);
@@ -222,13 +218,13 @@ Answer askForCondition(StringRef Config, StringRef Program, Session &S) {
 }
 
 Answer runCPAchecker(StringRef Program, Session &S) {
-  if (S.T.IsFollowed)
+  if (S.T.Options.IsFollowed)
     if (const std::string Config = conditionalConfig(Program); !Config.empty())
       return askForCondition(Config, Program, S);
-  if (S.T.Parts.empty())
+  if (S.T.Prepared.Parts.empty())
     return ask(Program, S, S.T.Program);
   Answer A;
-  for (const std::string &Part : S.T.Parts) {
+  for (const std::string &Part : S.T.Prepared.Parts) {
     A = ask(Program, S, Part);
     if (A.K != Answer::Kind::True)
       return A;
@@ -238,18 +234,33 @@ Answer runCPAchecker(StringRef Program, Session &S) {
   return A;
 }
 
+class CPAcheckerEngine final : public Engine {
+public:
+  CPAcheckerEngine() : Engine("cpachecker", "predicate and value analysis") {
+    Caps.Profile = "cpachecker";
+    Caps.HasPartialResults = true;
+  }
+
+  std::string locate() const override {
+    return findProgram({"cpachecker"}, "TRANSVER_CPACHECKER");
+  }
+  Error prepare(const Preparation &In, Task &T) const override {
+    std::vector<std::string> Options;
+    if (Error Failure = addProfileOptions(In, T, Options))
+      return Failure;
+    if (Error Failure = writeInProfile(In, T, Options))
+      return Failure;
+    T.Prepared.Parts =
+        transformParts(In.Source, In.Program, Options, T.Program);
+    return Error::success();
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runCPAchecker(Executable, S);
+  }
+};
+
 } // namespace
 
-const Engine CPAchecker = {"cpachecker",
-                           "the configurable software verifier",
-                           findCPAchecker,
-                           runCPAchecker,
-                           /*Profile=*/"cpachecker",
-                           /*IsDefault=*/true,
-                           /*Proves=*/true,
-                           /*Tests=*/false,
-                           /*Knows=*/"",
-                           /*SeesEnds=*/false,
-                           /*InParts=*/true};
+const Engine &cpacheckerEngine() { return engineSingleton<CPAcheckerEngine>(); }
 
 } // namespace transver

@@ -82,4 +82,65 @@ Answer readAnswer(StringRef Engine, const Session &S, const ProcessStatus &E,
   return complaint(Engine, E, S.log());
 }
 
+CommandLineEngine::CommandLineEngine(const CommandLineTool &Tool)
+    : Engine(Tool.Name, Tool.Description), Tool(Tool) {
+  Caps.Profile = Tool.Profile;
+}
+
+std::string CommandLineEngine::locate() const {
+  return findProgram({Tool.Executable}, Tool.Variable);
+}
+
+Answer CommandLineEngine::run(StringRef Program, Session &S) const {
+  if (S.left() < Tool.MinSeconds)
+    return Answer::unknown("not started: it needs " +
+                           std::to_string(Tool.MinSeconds) +
+                           " s to begin with; --timelimit can give them");
+  Answer Failure;
+  std::vector<std::string> Command = commandOf(Tool.Arguments, S, Failure);
+  if (Command.empty())
+    return Failure;
+  Command.insert(Command.begin(), Program.str());
+  ProcessStatus E = S.run(Command);
+  Answer A = readAnswer(Tool.Name, S, E, Tool.True, Tool.False);
+  if (Tool.Witness && A.K == Answer::Kind::True) {
+    A.Witness = S.file("out") + "/" + Tool.Witness;
+    A.Program = S.T.Program;
+  }
+  return A;
+}
+
+namespace {
+
+class UserCommandEngine final : public Engine {
+public:
+  UserCommandEngine() : Engine("engine-command", "the user's command") {
+    // The user is responsible for configuring the tool to fit the program.
+    Caps.DataModels = DataModelSupport::Any;
+    Caps.HandlesImplicitCalls = true;
+  }
+
+  Answer run(StringRef Line, Session &S) const override {
+    Answer Failure;
+    std::vector<std::string> Command = commandOf(Line, S, Failure);
+    if (Command.empty())
+      return Failure;
+    std::string Program = findProgram({Command[0]});
+    if (Program.empty())
+      return Answer::failed("there is no program '" + Command[0] + "'");
+    Command[0] = Program;
+    ProcessStatus E = S.run(Command);
+    return readAnswer(
+        "the engine", S, E,
+        "^(RESULT: |Verification result: |VERIFICATION )?(TRUE|SUCCESSFUL)",
+        "^(RESULT: |Verification result: |VERIFICATION )?(FALSE|FAILED)");
+  }
+};
+
+} // namespace
+
+const Engine &userCommandEngine() {
+  return engineSingleton<UserCommandEngine>();
+}
+
 } // namespace transver

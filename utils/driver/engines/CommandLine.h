@@ -21,8 +21,37 @@ std::vector<std::string> commandOf(llvm::StringRef Line, Session &S,
 
 /// What an engine has said, and ended as E: the answer is in the last line that
 /// matches either expression.
-Answer readAnswer(llvm::StringRef Engine, const Session &S, const ProcessStatus &E,
-                  llvm::StringRef True, llvm::StringRef False);
+Answer readAnswer(llvm::StringRef Engine, const Session &S,
+                  const ProcessStatus &E, llvm::StringRef True,
+                  llvm::StringRef False);
+
+/// A verifier that is described completely by its command line and output.
+struct CommandLineTool {
+  const char *Name, *Description;
+  const char *Executable; ///< Its name on PATH.
+  const char *Variable;   ///< An environment variable that overrides its path.
+  const char *Arguments;  ///< With the placeholders described above.
+  /// Regular expressions for the output lines that report a proof and an alarm.
+  const char *True, *False;
+  const char *Profile = nullptr; ///< As Capabilities::Profile.
+  const char *Witness = nullptr; ///< Its correctness witness, within {out}.
+  unsigned MinSeconds = 1;       ///< With less time left it is not started.
+};
+
+/// The adapter for a CommandLineTool.
+class CommandLineEngine : public Engine {
+public:
+  explicit CommandLineEngine(const CommandLineTool &Tool);
+  std::string locate() const override;
+  Answer run(llvm::StringRef Executable, Session &S) const override;
+
+private:
+  CommandLineTool Tool;
+};
+
+/// Returns the engine for `--engine-command`. Its run() takes the user's whole
+/// command line in place of an executable.
+const Engine &userCommandEngine();
 
 } // namespace transver
 

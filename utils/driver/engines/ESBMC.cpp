@@ -14,8 +14,6 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-std::string findESBMC() { return findProgram({"esbmc"}, "TRANSVER_ESBMC"); }
-
 /// Profile `esbmc` keeps each input in a variable first.
 const StringRef Kept = "__transver_input_";
 
@@ -58,7 +56,7 @@ Answer runESBMC(StringRef Program, Session &S) {
   if (is_contained(S.T.Unlike, CharIsUnsigned))
     Line += " --funsigned-char";
   // Some of its checks are on unless they are turned off.
-  std::vector<std::string> Own = S.T.OwnChecks;
+  std::vector<std::string> Own = S.T.Prepared.OwnChecks;
   for (const std::string Check :
        {"bounds-check", "pointer-check", "div-by-zero-check", "align-check"})
     if (const auto Asked = find(Own, "--" + Check); Asked != Own.end())
@@ -66,7 +64,7 @@ Answer runESBMC(StringRef Program, Session &S) {
     else
       Line += " --no-" + Check;
   Line += " " + join(Own, " ") + " --timeout {seconds}s {file}";
-  if (!S.T.MallocMayFail)
+  if (!S.T.Options.MallocMayFail)
     Line += " --force-malloc-success --force-realloc-success";
   // An input that does not matter is one all the same.
   for (const std::string &Name : S.T.Facts.Nondet)
@@ -85,7 +83,7 @@ Answer runESBMC(StringRef Program, Session &S) {
     S.Done.setBounds({Finding()}, Steps);
   if (A.K == Answer::Kind::False)
     readTrace(S.log(), A);
-  if (A.K == Answer::Kind::False && !S.T.OwnChecks.empty())
+  if (A.K == Answer::Kind::False && !S.T.Prepared.OwnChecks.empty())
     A.Reason = "its checks are not those of the property";
   if (A.K == Answer::Kind::True && S.T.Facts.CallsMain)
     return Answer::unknown("it says true, but ends each run at the first "
@@ -93,16 +91,24 @@ Answer runESBMC(StringRef Program, Session &S) {
   return A;
 }
 
+class ESBMCEngine final : public Engine {
+public:
+  ESBMCEngine() : Engine("esbmc", "bounded model checking with SMT") {
+    Caps.Profile = "esbmc";
+    Caps.DataModels = DataModelSupport::UnsignedChar;
+    Caps.HasPartialResults = true;
+  }
+
+  std::string locate() const override {
+    return findProgram({"esbmc"}, "TRANSVER_ESBMC");
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runESBMC(Executable, S);
+  }
+};
+
 } // namespace
 
-const Engine ESBMC = {"esbmc",
-                      "bounded model checking with SMT",
-                      findESBMC,
-                      runESBMC,
-                      "esbmc",
-                      /*IsDefault=*/true,
-                      /*Proves=*/true,
-                      /*Tests=*/false,
-                      /*Knows=*/CharIsUnsigned};
+const Engine &esbmcEngine() { return engineSingleton<ESBMCEngine>(); }
 
 } // namespace transver

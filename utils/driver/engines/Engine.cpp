@@ -1,11 +1,11 @@
 //===- Engine.cpp - Verifiers and testers that answer a task --------------===//
 
 #include "driver/engines/Engine.h"
+#include "driver/engines/EngineError.h"
+#include "driver/engines/Native.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Sandbox.h"
-#include "driver/engines/EngineError.h"
-#include "driver/engines/Native.h"
 #include "llvm/ADT/APFloat.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -55,7 +55,7 @@ Session::Session(const Task &T, const Session &Outer, double Seconds)
 }
 
 ProcessStatus Session::run(ArrayRef<std::string> Command,
-                   ArrayRef<std::string> Environment, double Seconds) {
+                           ArrayRef<std::string> Environment, double Seconds) {
   // A tester that steps back far while it compiles a large program never gets to run it.
   Limits L = Within;
   L.Nice = std::min(L.Nice, 3);
@@ -67,8 +67,8 @@ ProcessStatus Session::runHere(ArrayRef<std::string> Command) {
 }
 
 ProcessStatus Session::runProgram(ArrayRef<std::string> Command,
-                          ArrayRef<std::string> Environment, double Seconds,
-                          bool HasShadow) {
+                                  ArrayRef<std::string> Environment,
+                                  double Seconds, bool HasShadow) {
   ProcessStatus E;
   E.Why = whyNoSandbox();
   if (!E.Why.empty())
@@ -106,14 +106,15 @@ std::string Session::written(StringRef Name) const {
 }
 
 ProcessStatus Session::runWithin(ArrayRef<std::string> Command,
-                         ArrayRef<std::string> Environment, Limits L,
-                         double Seconds, bool IsHere) {
+                                 ArrayRef<std::string> Environment, Limits L,
+                                 double Seconds, bool IsHere) {
   if (Seconds > 0)
     L.Deadline = std::min(
         L.Deadline, Clock::now() + std::chrono::milliseconds(
                                        static_cast<long long>(Seconds * 1000)));
   std::string Printed = file("log");
-  ProcessStatus E = runProcess(Command, IsHere ? "" : Folder, Printed, L, Environment);
+  ProcessStatus E =
+      runProcess(Command, IsHere ? "" : Folder, Printed, L, Environment);
   Log.clear();
   if (auto Buffer = MemoryBuffer::getFile(Printed))
     Log = (*Buffer)->getBuffer().str();
@@ -174,14 +175,13 @@ Answer Session::ended(StringRef Program, const ProcessStatus &E) const {
   return complaint(Program, E, Log);
 }
 
-std::string whyNotAsked(const Engine *E, const Task &T) {
-  if (!E || E->Tests || StringRef(E->Knows) == "*")
+std::string Engine::checkDataModel(const Task &T) const {
+  if (Caps.IsTester || Caps.DataModels == DataModelSupport::Any)
     return {};
-  SmallVector<StringRef, 4> Known;
-  StringRef(E->Knows).split(Known, '|');
-  for (const std::string &Each : T.Unlike)
-    if (!is_contained(Known, Each))
-      return "not asked: here " + Each + ", and it cannot be told so";
+  for (const std::string &Deviation : T.Unlike)
+    if (Deviation != CharIsUnsigned ||
+        Caps.DataModels != DataModelSupport::UnsignedChar)
+      return "not asked: here " + Deviation + ", and it cannot be told so";
   return {};
 }
 

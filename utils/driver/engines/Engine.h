@@ -1,27 +1,34 @@
-//===- Engine.h - Verifiers and testers that answer a task ------*- C++ -*-===//
+//===- Engine.h - The interface of verifiers and testers --------*- C++ -*-===//
 //
-// An engine is a program of somebody else that decides whether reach_error()
-// can be called. Its adapter is one small file of this folder: where the
-// program is, the command line, the profile in which it reads the text (how
-// reach_error, __VERIFIER_assume and __VERIFIER_nondet_* are said to it), and
-// how its answer is read.
+// An engine decides whether a program can call reach_error(). Its adapter is a
+// subclass of Engine in one file, and one line in portfolio/Engines.def. For each
+// query the portfolio calls:
 //
-// An adapter says no more than the engine did: an engine that was bounded, that
-// cut paths, or that took a function without a body to do nothing, has proved
-// nothing.
+//   locate()    Is the tool installed?
+//   supports()  Does it apply to this program and property?
+//   prepare()   Generate its input, for example C in its dialect.
+//   run()       Run it in a Session, and parse its output into an Answer.
+//
+// Code outside an adapter never tests which engine it holds; it consults the
+// engine's Capabilities. A tool that needs only a command line can derive from
+// CommandLineEngine (see External.cpp).
+//
+// An adapter must not claim more than the tool did. A tool that was bounded, cut
+// paths, or treated an undefined function as a no-op has proved nothing.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_ENGINE_H
 #define TRANSVER_DRIVER_ENGINE_H
 
-#include "driver/support/ProgramInputs.h"
 #include "driver/engines/Invariant.h"
-#include "driver/program/Task.h"
+#include "driver/program/InstrumentedProgram.h"
 #include "driver/support/Process.h"
+#include "driver/support/ProgramInputs.h"
 #include "shared/Findings.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
+#include "llvm/Support/Error.h"
 #include <map>
 #include <optional>
 #include <string>
@@ -112,7 +119,7 @@ std::vector<std::string> followingValues();
 /// that give the same answers; empty if it does, as far as can be seen.
 /// HasInput: all that the program is given is known, too.
 std::string findNondeterminism(const Task &T, const std::string &Object,
-                      bool HasInput = false);
+                               bool HasInput = false);
 
 /// What an engine has done that has not decided. It is kept up to date, since the
 /// time may end at any moment; at most one of these is not empty.
@@ -138,7 +145,8 @@ public:
   /// Runs a program; what it prints is in log() then. Seconds: less time than
   /// is left, if not 0.
   ProcessStatus run(llvm::ArrayRef<std::string> Command,
-            llvm::ArrayRef<std::string> Environment = {}, double Seconds = 0);
+                    llvm::ArrayRef<std::string> Environment = {},
+                    double Seconds = 0);
   /// The same in the user's folder, where the paths of the command line begin.
   ProcessStatus runHere(llvm::ArrayRef<std::string> Command);
   /// The same for what executes the user's program: where it can do no harm
@@ -146,8 +154,8 @@ public:
   /// only write those that written() names. HasShadow: it reserves most of the
   /// address space, as some sanitizers do.
   ProcessStatus runProgram(llvm::ArrayRef<std::string> Command,
-                   llvm::ArrayRef<std::string> Environment = {},
-                   double Seconds = 0, bool HasShadow = false);
+                           llvm::ArrayRef<std::string> Environment = {},
+                           double Seconds = 0, bool HasShadow = false);
   /// A file that the user's program may write; its folder is there.
   std::string written(llvm::StringRef Name) const;
   const std::string &log() const { return Log; }
@@ -177,8 +185,8 @@ public:
 
 private:
   ProcessStatus runWithin(llvm::ArrayRef<std::string> Command,
-                  llvm::ArrayRef<std::string> Environment, Limits L,
-                  double Seconds, bool IsHere = false);
+                          llvm::ArrayRef<std::string> Environment, Limits L,
+                          double Seconds, bool IsHere = false);
 
   std::string Folder;
   Limits Within;
@@ -192,47 +200,166 @@ std::vector<std::string> underFuzzer();
 bool compileHarness(Session &S, llvm::StringRef Compiler,
                     llvm::ArrayRef<std::string> More, Answer &Failure);
 
-struct Engine {
-  const char *Name;
-  const char *Help;
-  /// The path of its program, empty if it is not there.
-  std::string (*Find)();
-  Answer (*Run)(llvm::StringRef Program, Session &S);
-  /// The profile of the text that it gets; null: what everybody gets.
-  const char *Profile = nullptr;
-  /// Whether it is asked when nobody names an engine.
-  bool IsDefault = true;
-  /// Whether it can prove that there is no violation.
-  bool Proves = true;
-  /// Whether it only runs the program.
-  bool Tests = false;
-  /// Which of Task::Unlike it can be told, `|` between them; `*`: all, since it
-  /// gets what the compiler made of the program.
-  const char *Knows = "";
-  /// Whether it has seen each run end when it proves something.
-  bool SeesEnds = false;
-  /// Whether it asks for each part of a property by itself.
-  bool InParts = false;
-  /// Not null: it gets the sketch that the plugin writes with this word.
-  const char *Word = nullptr;
-  /// Not null: it is asked about such tasks only.
-  bool (*IsFor)(const Task &) = nullptr;
-
-  /// It cannot guess which block of memory is to be followed, and needs not: its
-  /// runs follow all.
-  bool followsAll() const { return Tests && !Proves; }
+/// The form in which an engine takes the program.
+enum class InputKind {
+  Instrumented, ///< C in which a violation is a call of reach_error().
+  Sketch,       ///< The same with holes for loop invariants (plugin/sketch).
+  /// The user's source. The engine checks all properties in one run, and uses
+  /// contracts instead of the library models.
+  Source
 };
 
-extern const Engine Explore, LibFuzzer, AFL, CBMC, FramaC, ESBMC, CPAchecker,
-    KLEE, OneRound, Invariants, ClosedSet, Shapes, Turns;
-/// Those that need a command line only.
-llvm::ArrayRef<Engine> externalEngines();
-/// Runs a user's command line, in which `{file}` is the program.
-Answer runUserCommand(llvm::StringRef Command, Session &S);
+/// The deviations from the default data model that an engine can represent.
+enum class DataModelSupport { Default, UnsignedChar, Any };
 
-/// Why E is not asked about T: it would take the program for another one. Empty
-/// if it is. (Who names a command, E is null, says there what it has to know.)
-std::string whyNotAsked(const Engine *E, const Task &T);
+/// When the scheduler runs an engine that does not execute the program.
+enum class Priority {
+  Normal,
+  Early,   ///< It finishes quickly, so it runs together with the testers.
+  Fallback ///< Others usually answer sooner, so they get a head start.
+};
+
+/// The facts about an engine that the rest of the driver may depend on. The
+/// defaults describe a sound verifier that follows the conventions of SV-COMP.
+struct Capabilities {
+  InputKind Input = InputKind::Instrumented;
+  /// The plugin's `profile=` for the engine's dialect of C; null for plain C.
+  const char *Profile = nullptr;
+  /// For InputKind::Sketch, the plugin option that generates the sketch.
+  const char *SketchOption = nullptr;
+  DataModelSupport DataModels = DataModelSupport::Default;
+  Priority Scheduling = Priority::Normal;
+
+  bool IsDefault = true; ///< `--engine auto` selects it, if it is installed.
+  bool Proves = true;    ///< It can answer Answer::Kind::True.
+  bool IsTester = false; ///< It compiles and executes the program.
+  /// Its proofs also show that every execution terminates.
+  bool ProvesTermination = false;
+  /// It gives no proof if an execution exceeds a limit of a library model.
+  bool ChecksModelLimits = false;
+  /// It does not silently skip constructors, destructors and cleanup functions.
+  bool HandlesImplicitCalls = false;
+  /// Its counterexamples contain only the program's inputs, and not the
+  /// nondeterministic choices of the instrumentation.
+  bool OmitsChoices = false;
+  /// Selecting it enables the bounded search for a function's preconditions.
+  bool EnablesPreconditionSearch = false;
+  bool RunsInChain = true; ///< It can work on a residual program.
+  /// It fills Session::Done. Otherwise `chain` queries it for each goal.
+  bool HasPartialResults = false;
+
+  /// A fuzzer cannot guess which allocation to track, so it tracks all.
+  bool isFuzzer() const { return IsTester && !Proves; }
+};
+
+/// The material from which Engine::prepare() generates an engine's input. The
+/// referenced objects outlive the engine's run.
+struct Preparation {
+  const ProgramOptions &Source;
+  const InstrumentedProgram &Program;
+  const TemporaryFolder &Folder; ///< Shared by all engines.
+  std::string Name;              ///< A prefix for the engine's files in Folder.
+  /// A full memory log must be an error (EngineInstance::IsForProof).
+  bool IsForProof = false;
+  /// The engine uses its built-in checks instead of the automata.
+  bool IsNative = false;
+};
+
+/// The plugin option for Preparation::IsForProof.
+constexpr char FullLogIsError[] = "full-log=error";
+
+/// The adapter of a verifier or tester. There is one immutable object for each
+/// engine, and its methods are called from several threads.
+class Engine {
+public:
+  virtual ~Engine() = default;
+
+  /// The name for `--engine`.
+  llvm::StringRef name() const { return Name; }
+  /// One line for `--help`.
+  llvm::StringRef description() const { return Description; }
+  const Capabilities &capabilities() const { return Caps; }
+
+  /// Returns the path of the executable, or an empty string if it is not
+  /// installed. A built-in engine returns its name.
+  virtual std::string locate() const { return Name; }
+
+  /// Returns false if the engine does not apply to this kind of program or
+  /// property. It is then left out without a note.
+  virtual bool supports(const Task &) const { return true; }
+
+  /// Generates the engine's input. \p T starts as a copy of the common task;
+  /// this sets its Program and Prepared. The default writes the instrumented
+  /// program in Capabilities::Profile.
+  virtual llvm::Error prepare(const Preparation &In, Task &T) const;
+
+  /// Decides whether the program of \p S can call reach_error().
+  /// \p Executable is the result of locate().
+  virtual Answer run(llvm::StringRef Executable, Session &S) const = 0;
+
+  /// For `chain`: analyzes the program of \p S, which is plain C, and records
+  /// the status of each call of reach_error() in \p Found. Returns nothing if
+  /// the engine has no such mode.
+  virtual std::optional<Answer> analyzeGoals(llvm::StringRef /*Executable*/,
+                                             Session & /*S*/,
+                                             Findings & /*Found*/) const {
+    return std::nullopt;
+  }
+
+  /// Returns why the engine would misread the data model of \p T, or an empty
+  /// string if it would not.
+  std::string checkDataModel(const Task &T) const;
+
+  /// Returns the command-line options with which the engine itself checks all
+  /// properties of \p P, or none if it cannot (see Prepare.cpp).
+  std::vector<std::string> nativeChecks(const InstrumentedProgram &P) const;
+
+  /// Replaces prepare() for Preparation::IsNative.
+  llvm::Error prepareNative(const Preparation &In, Task &T) const;
+
+protected:
+  Engine(const char *Name, const char *Description)
+      : Name(Name), Description(Description) {}
+
+  /// Adds plugin options that work around the engine's defects.
+  virtual llvm::Error
+  addWorkarounds(const Preparation &, const Task &,
+                 std::vector<std::string> & /*Options*/) const {
+    return llvm::Error::success();
+  }
+
+  /// The two steps of prepare() for an engine with a profile: computing the
+  /// plugin's \p Options, and running the plugin with them.
+  llvm::Error addProfileOptions(const Preparation &In, Task &T,
+                                std::vector<std::string> &Options) const;
+  llvm::Error writeInProfile(const Preparation &In, Task &T,
+                             std::vector<std::string> Options) const;
+
+  Capabilities Caps;
+
+private:
+  const char *Name, *Description;
+};
+
+/// Returns the only object of the adapter class \p T.
+template <typename T> const Engine &engineSingleton() {
+  static const T Instance;
+  return Instance;
+}
+
+/// Returns an error for Engine::prepare().
+llvm::Error prepareError(const llvm::Twine &Message);
+
+/// Writes the automaton \p Text to the file \p Name, and adds it to the plugin's
+/// \p Options.
+llvm::Error addAutomaton(const Preparation &In, llvm::StringRef Name,
+                         llvm::StringRef Text,
+                         std::vector<std::string> &Options);
+
+/// Adds an automaton that fails where a verifier's allocator model differs from
+/// a real allocator.
+llvm::Error addAllocatorChecks(const Preparation &In,
+                               std::vector<std::string> &Options);
 
 /// The path of the first of Names that is on $PATH, or $Variable names; empty
 /// if none is.

@@ -8,11 +8,11 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/engines/EngineError.h"
+#include "automaton/Embedded.h"
 #include "driver/engines/Engine.h"
+#include "driver/engines/EngineError.h"
 #include "driver/engines/Native.h"
 #include "driver/engines/Reached.h"
-#include "automaton/Embedded.h"
 #include "shared/LibraryTable.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSwitch.h"
@@ -53,7 +53,7 @@ bool isDeterministic(StringRef Name, bool HasInput) {
 } // namespace
 
 std::string findNondeterminism(const Task &T, const std::string &Compiled,
-                      bool HasInput) {
+                               bool HasInput) {
   if (HasInput &&
       (T.Facts.HasVolatile || T.Facts.HasThreads || T.Facts.HasAssembly))
     return "it may change by itself";
@@ -135,7 +135,7 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
   for (const std::string &Flag : harnessFlags(T))
     Link.push_back(Flag);
   // (States recur only if blocks are released; here `free` is wrapped anyway.)
-  if (T.KnowsBlocks && !T.AsksForEnd)
+  if (T.Property.KnowsBlocks && !T.Property.AsksForEnd)
     Link.push_back("-DTRANSVER_KEEPS");
   return S.link(Link, Failure);
 }
@@ -145,8 +145,9 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
 std::vector<std::string> followingAll(const Task &T) {
   std::vector<std::string> Flags = followingValues();
   Flags.push_back("-O0");
-  Flags.push_back(T.OverflowMayNotEnd ? "-fsanitize=signed-integer-overflow"
-                                      : "-fwrapv");
+  Flags.push_back(T.Property.OverflowMayNotEnd
+                      ? "-fsanitize=signed-integer-overflow"
+                      : "-fwrapv");
   return Flags;
 }
 
@@ -160,7 +161,7 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
     Why = "it has threads";
   if (S.T.Facts.HasAssembly)
     Why = "it has assembly code";
-  if (S.T.MallocMayFail)
+  if (S.T.Options.MallocMayFail)
     Why = "not each allocation failed in them";
   Answer Failure;
   if (Why.empty() && !WasThere && !build(S, followingAll(S.T), Failure))
@@ -170,7 +171,8 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
         S.runProgram({S.file("program")}, Environment, 0, /*HasShadow=*/true);
     if (!E.exitedWith(0))
       return complaint("the program", E, ""); // what it prints is its own
-    if (S.T.FaultIsError && StringRef(S.log()).contains("Sanitizer: SEGV")) {
+    if (S.T.Property.FaultIsError &&
+        StringRef(S.log()).contains("Sanitizer: SEGV")) {
       Answer A = Answer::alarm();
       A.HasInputs = true; // few of them matter
       A.Reason = "a run crashes";
@@ -195,7 +197,8 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
 Answer runExplore(StringRef, Session &S) {
   const Task &T = S.T;
   Answer Failure;
-  const bool Follows = T.UnsetIsError && build(S, followingAll(T), Failure);
+  const bool Follows =
+      T.Property.UnsetIsError && build(S, followingAll(T), Failure);
   if (!Follows && !build(S, {"-O1", "-fwrapv"}, Failure))
     return Failure;
 
@@ -252,20 +255,24 @@ Answer runExplore(StringRef, Session &S) {
   return Answer::unknown("no run of those that were tried calls it");
 }
 
-std::string findExplore() { return "explore"; }
+class ExploreEngine final : public Engine {
+public:
+  ExploreEngine()
+      : Engine("explore",
+               "executes the program for combinations of small inputs") {
+    Caps.IsTester = true;
+    Caps.ChecksModelLimits = true;
+    Caps.HasPartialResults = true;
+    Caps.ProvesTermination = true;
+  }
+
+  Answer run(StringRef Executable, Session &S) const override {
+    return runExplore(Executable, S);
+  }
+};
 
 } // namespace
 
-const Engine Explore = {"explore",
-                        "runs the program for every answer to its "
-                        "questions that it can think of",
-                        findExplore,
-                        runExplore,
-                        /*Profile=*/nullptr,
-                        /*IsDefault=*/true,
-                        /*Proves=*/true,
-                        /*Tests=*/true,
-                        /*Knows=*/"",
-                        /*SeesEnds=*/true};
+const Engine &exploreEngine() { return engineSingleton<ExploreEngine>(); }
 
 } // namespace transver

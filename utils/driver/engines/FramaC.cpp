@@ -26,10 +26,6 @@ namespace {
 const char *const UsesSpecification = "using specification for function ";
 const char *const Precisions[] = {"1", "5", "9"};
 
-std::string findFramaC() {
-  return findProgram({"frama-c"}, "TRANSVER_FRAMA_C");
-}
-
 std::string harness(const Task &T) {
   std::string Text = "/*@ requires never: \\false; assigns \\nothing; */\n"
                      "extern void reach_error(void);\n"
@@ -84,7 +80,7 @@ public:
                                           Precision.str(),
                                           "-machdep",
                                           T.Is32 ? "gcc_x86_32" : "gcc_x86_64",
-                                          T.MallocMayFail
+                                          T.Options.MallocMayFail
                                               ? "-eva-alloc-returns-null"
                                               : "-eva-no-alloc-returns-null",
                                           S.file("program.i"),
@@ -284,7 +280,29 @@ Answer findWithEva(StringRef Program, Session &S, StringRef Name,
   return A;
 }
 
-const Engine FramaC = {"frama-c", "abstract interpretation by Eva: proofs only",
-                       findFramaC, runFramaC, "frama-c"};
+namespace {
+
+class FramaCEngine final : public Engine {
+public:
+  FramaCEngine()
+      : Engine("frama-c", "abstract interpretation with Eva; proofs only") {
+    Caps.Profile = "frama-c";
+  }
+
+  std::string locate() const override {
+    return findProgram({"frama-c"}, "TRANSVER_FRAMA_C");
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runFramaC(Executable, S);
+  }
+  std::optional<Answer> analyzeGoals(StringRef Executable, Session &S,
+                                     Findings &Found) const override {
+    return findWithEva(Executable, S, S.T.Program, Found);
+  }
+};
+
+} // namespace
+
+const Engine &framaCEngine() { return engineSingleton<FramaCEngine>(); }
 
 } // namespace transver

@@ -8,6 +8,8 @@
 
 namespace transver {
 
+const Engine &framaCEngine();
+
 /// Lets Eva look at the program of S, more and more precisely while time is
 /// left and something is open. Found has what the last complete analysis said;
 /// its lines are those that the program's line markers name, or lines of Name

@@ -39,13 +39,13 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   // To be soon at work is worth more than what it saves in a run.
   std::vector<std::string> Harness = {
       Compiler.str(), "-w", "-O0", "-DTRANSVER_CONSTANTS=" + Constants,
-      "-DTRANSVER_INPUT_SIZE=" + std::to_string(T.InputSize)};
+      "-DTRANSVER_INPUT_SIZE=" + std::to_string(T.Options.InputSize)};
   Harness.insert(Harness.end(), More.begin(), More.end());
-  if (T.FaultIsError)
+  if (T.Property.FaultIsError)
     Harness.push_back("-DTRANSVER_FAULTS");
-  if (T.UnsetIsError)
+  if (T.Property.UnsetIsError)
     Harness.push_back("-DTRANSVER_UNSET");
-  if (T.AsksForEnd &&
+  if (T.Property.AsksForEnd &&
       findNondeterminism(T, S.file("program.o"), /*HasInput=*/true).empty())
     Harness.push_back("-DTRANSVER_ENDS");
   // Whether it reads more than its inputs.
@@ -100,9 +100,9 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
     HarnessFlags = {"-DTRANSVER_AFL"};
   std::vector<std::string> Own = underFuzzer();
   Own.insert(Own.end(), {"-O1", "-fwrapv"});
-  if (T.AsksForEnd)
+  if (T.Property.AsksForEnd)
     append_range(Own, watchingJumps());
-  if (T.KnowsBlocks)
+  if (T.Property.KnowsBlocks)
     for (std::string &Flag : keepingBlocks())
       Own.push_back(std::move(Flag));
   if (!S.compile(Compiler, Own, ProgramFlags, "program.o", Failure))
@@ -162,10 +162,10 @@ bool writeSeeds(Session &S, Answer &Failure) {
 bool buildWatched(Session &S) {
   const Task &T = S.T;
   const std::vector<std::string> Checks =
-      T.UnsetIsError ? followingValues()
-                     : std::vector<std::string>{"-fsanitize=address"};
+      T.Property.UnsetIsError ? followingValues()
+                              : std::vector<std::string>{"-fsanitize=address"};
   std::vector<std::string> Harness = {"-DTRANSVER_AFL", "-DTRANSVER_WATCHED"};
-  if (T.UnsetIsError) // all that writes memory has to tell it
+  if (T.Property.UnsetIsError) // all that writes memory has to tell it
     append_range(Harness, Checks);
   Answer Ignored;
   if (!compileHarness(S, T.Clang, Harness, Ignored))
@@ -184,8 +184,6 @@ bool buildWatched(Session &S) {
   return S.link(Link, Ignored);
 }
 
-std::string findLibFuzzer() { return "libfuzzer"; }
-
 Answer runLibFuzzer(StringRef, Session &S) {
   Answer A;
   if (!build(S, S.T.Clang, /*IsLibFuzzer=*/true, A))
@@ -196,8 +194,9 @@ Answer runLibFuzzer(StringRef, Session &S) {
                                          "TRANSVER_GIVEN=" +
                                              S.written("given")};
   // (The harness is chosen by what the program reads.)
-  const bool IsWatched = (S.T.FaultIsError || S.T.UnsetIsError) &&
-                         !findNondeterminism(S.T, S.file("program.o")).empty();
+  const bool IsWatched =
+      (S.T.Property.FaultIsError || S.T.Property.UnsetIsError) &&
+      !findNondeterminism(S.T, S.file("program.o")).empty();
   std::vector<std::string> Folders = {S.file("seeds")};
   const WorkLimits &Work = S.workLimits();
   unsigned RunsLeft = Work.Runs;
@@ -245,8 +244,6 @@ Answer runLibFuzzer(StringRef, Session &S) {
   return Answer::unknown("no input that was tried violates it");
 }
 
-std::string findAFL() { return findProgram({"afl-fuzz"}, "TRANSVER_AFL"); }
-
 Answer runAFL(StringRef Program, Session &S) {
   SmallString<128> Compiler(sys::path::parent_path(Program));
   sys::path::append(Compiler, "afl-clang-fast");
@@ -274,24 +271,43 @@ Answer runAFL(StringRef Program, Session &S) {
   return Answer::unknown("no input that was tried violates it");
 }
 
+class LibFuzzerEngine final : public Engine {
+public:
+  LibFuzzerEngine()
+      : Engine("libfuzzer", "coverage-guided fuzzing with Clang's fuzzer") {
+    Caps.IsTester = true;
+    Caps.ChecksModelLimits = true;
+    Caps.HasPartialResults = true;
+    Caps.Proves = false;
+  }
+
+  Answer run(StringRef Executable, Session &S) const override {
+    return runLibFuzzer(Executable, S);
+  }
+};
+
+class AFLEngine final : public Engine {
+public:
+  AFLEngine() : Engine("afl++", "coverage-guided fuzzing") {
+    Caps.IsTester = true;
+    Caps.ChecksModelLimits = true;
+    Caps.HasPartialResults = true;
+    Caps.Proves = false;
+    Caps.IsDefault = false; // It would duplicate libFuzzer's work.
+  }
+
+  std::string locate() const override {
+    return findProgram({"afl-fuzz"}, "TRANSVER_AFL");
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runAFL(Executable, S);
+  }
+};
+
 } // namespace
 
-const Engine LibFuzzer = {"libfuzzer",
-                          "coverage-guided fuzzing, with Clang's "
-                          "own fuzzer",
-                          findLibFuzzer,
-                          runLibFuzzer,
-                          /*Profile=*/nullptr,
-                          /*IsDefault=*/true,
-                          /*Proves=*/false,
-                          /*Tests=*/true};
-const Engine AFL = {"afl++",
-                    "coverage-guided fuzzing",
-                    findAFL,
-                    runAFL,
-                    /*Profile=*/nullptr,
-                    /*IsDefault=*/false,
-                    /*Proves=*/false,
-                    /*Tests=*/true}; // libFuzzer does the same
+const Engine &libFuzzerEngine() { return engineSingleton<LibFuzzerEngine>(); }
+
+const Engine &aflEngine() { return engineSingleton<AFLEngine>(); }
 
 } // namespace transver

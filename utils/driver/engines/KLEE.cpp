@@ -17,8 +17,6 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-std::string findKLEE() { return findProgram({"klee"}, "TRANSVER_KLEE"); }
-
 /// The version behind `Before` in the output of `Program --version`, 0 if it
 /// does not say.
 unsigned majorVersion(StringRef Program, StringRef Before, Session &S) {
@@ -88,8 +86,8 @@ void readTests(Session &S, Answer &A) {
     if (sys::fs::exists(Stem + ".assert.err")) {
       A.Inputs = std::move(Inputs);
       A.HasInputs = true;
-    } else if (Answer Failure;
-               S.T.IsFollowed && S.write(Name, replayText(Inputs), Failure)) {
+    } else if (Answer Failure; S.T.Options.IsFollowed &&
+                               S.write(Name, replayText(Inputs), Failure)) {
       S.Done.Tests.push_back(S.file(Name));
     }
   }
@@ -130,17 +128,26 @@ Answer runKLEE(StringRef Program, Session &S) {
                 : complaint("klee", E, Log);
 }
 
+class KLEEEngine final : public Engine {
+public:
+  KLEEEngine() : Engine("klee", "symbolic execution") {
+    Caps.Profile = "klee";
+    Caps.DataModels = DataModelSupport::Any;
+    Caps.ProvesTermination = true;
+    Caps.HandlesImplicitCalls = true;
+    Caps.HasPartialResults = true;
+  }
+
+  std::string locate() const override {
+    return findProgram({"klee"}, "TRANSVER_KLEE");
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runKLEE(Executable, S);
+  }
+};
+
 } // namespace
 
-const Engine KLEE = {"klee",
-                     "symbolic execution",
-                     findKLEE,
-                     runKLEE,
-                     "klee",
-                     /*IsDefault=*/true,
-                     /*Proves=*/true,
-                     /*Tests=*/false,
-                     /*Knows=*/"*",
-                     /*SeesEnds=*/true};
+const Engine &kleeEngine() { return engineSingleton<KLEEEngine>(); }
 
 } // namespace transver

@@ -7,8 +7,9 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/program/Claims.h"
+#include "driver/engines/CBMC.h"
 #include "driver/engines/Engine.h"
+#include "driver/program/Claims.h"
 
 using namespace llvm;
 
@@ -29,7 +30,7 @@ Answer askInTurns(StringRef Program, Session &S, std::vector<std::string> Words,
         Rounds;
   Words.insert(Words.end(),
                {"output=" + T.Program, "report=" + S.file("report.json")});
-  const ProcessStatus E = S.runHere(T.Analyse(Words));
+  const ProcessStatus E = S.runHere(T.Prepared.Analyse(Words));
   if (E.What != ProcessStatus::How::Exited)
     return S.ended("clang", E);
   Claim Alarm;
@@ -39,7 +40,7 @@ Answer askInTurns(StringRef Program, Session &S, std::vector<std::string> Words,
     return Answer::unknown(
         StringRef(S.log()).split("error: ").second.split('\n').first.str());
   Session Own(T, S, S.left());
-  return CBMC.Run(Program, Own);
+  return cbmcEngine().run(Program, Own);
 }
 
 Answer runTurns(StringRef Program, Session &S) {
@@ -47,7 +48,8 @@ Answer runTurns(StringRef Program, Session &S) {
   Answer A = askInTurns(Program, S, inTurns(), Silence);
   // What is judged at the end is judged of all runs if none can wait for ever. That is
   // asked apart: its alarms are no violations, and would hide those that are.
-  if (A.K == Answer::Kind::True && !Silence.WhyNot.empty() && S.T.MustEnd) {
+  if (A.K == Answer::Kind::True && !Silence.WhyNot.empty() &&
+      S.T.Property.MustEnd) {
     std::vector<std::string> Words = inTurns();
     Words.push_back("waits=error");
     A = askInTurns(Program, S, Words, Silence);
@@ -73,23 +75,50 @@ Answer runTurns(StringRef Program, Session &S) {
   return A;
 }
 
+class SequentializeEngine final : public Engine {
+public:
+  SequentializeEngine()
+      : Engine("sequentialize",
+               "CBMC on a sequential encoding of the threads") {
+    Caps.Profile = cbmcEngine().capabilities().Profile;
+    Caps.DataModels = DataModelSupport::UnsignedChar;
+    Caps.ChecksModelLimits = true;
+    Caps.OmitsChoices = true;
+  }
+
+  std::string locate() const override { return cbmcEngine().locate(); }
+  bool supports(const Task &T) const override {
+    return (T.Facts.HasThreads || T.Facts.SetsMutexType) &&
+           !T.Property.AsksForProgress;
+  }
+  /// Only computes the plugin's options; run() transforms the program.
+  Error prepare(const Preparation &In, Task &T) const override {
+    std::vector<std::string> Common = In.Program.Words;
+    if (Error Failure = addProfileOptions(In, T, Common))
+      return Failure;
+    T.Prepared.Analyse = [&Source = In.Source,
+                          Common](std::vector<std::string> Options) {
+      append_range(Options, Common);
+      return Source.pluginCommand(Options, {"-w"});
+    };
+    T.Program = In.Program.T.Program;
+    return Error::success();
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runTurns(Executable, S);
+  }
+
+private:
+  Error addWorkarounds(const Preparation &In, const Task &T,
+                       std::vector<std::string> &Options) const override {
+    return addCBMCOptions(In, T, Options);
+  }
+};
+
 } // namespace
 
-const Engine Turns = {"sequentialize",
-                      "threads take turns in one, for CBMC",
-                      [] { return CBMC.Find(); },
-                      runTurns,
-                      /*Profile=*/"cbmc",
-                      /*IsDefault=*/true,
-                      /*Proves=*/true,
-                      /*Tests=*/false,
-                      /*Knows=*/CharIsUnsigned,
-                      /*SeesEnds=*/false,
-                      /*InParts=*/false,
-                      /*Word=*/nullptr,
-                      [](const Task &T) {
-                        return (T.Facts.HasThreads || T.Facts.SetsMutexType) &&
-                               !T.AsksForProgress;
-                      }};
+const Engine &sequentializeEngine() {
+  return engineSingleton<SequentializeEngine>();
+}
 
 } // namespace transver

@@ -31,11 +31,13 @@ bool isCheck(StringRef Word) {
 
 /// What the analysis has found; nothing, and the answer in Failure, if it has not come to
 /// an end.
-std::optional<json::Object> analyse(Session &S, bool ChecksTermination, Answer &Failure) {
+std::optional<json::Object> analyse(Session &S, bool ChecksTermination,
+                                    Answer &Failure) {
   const std::string Output = S.file("shapes.json");
-  const std::vector<std::string> Command = S.T.Analyse(
+  const std::vector<std::string> Command = S.T.Prepared.Analyse(
       {ChecksTermination ? "shapes=all" : "shapes=safety", "output=" + Output});
-  const ProcessStatus E = Command.empty() ? ProcessStatus() : S.runHere(Command);
+  const ProcessStatus E =
+      Command.empty() ? ProcessStatus() : S.runHere(Command);
   auto Text = MemoryBuffer::getFile(Output);
   if (!E.exitedWith(0) || !Text) {
     Failure = S.ended("the compiler", E);
@@ -53,14 +55,53 @@ std::optional<json::Object> analyse(Session &S, bool ChecksTermination, Answer &
   return std::nullopt;
 }
 
+/// Selects the plugin options and, for each property, the checks that imply it.
+void prepareShapes(const ProgramOptions &Source, const InstrumentedProgram &P,
+                   Task &T) {
+  std::vector<std::string> Words;
+  bool IsWhole = false, IsOther = false;
+  for (StringRef Word : P.Words) {
+    const StringRef Key = Word.split('=').first;
+    IsWhole |= Key == "model-dir";
+    IsOther |= is_contained(
+        ArrayRef<StringRef>({"condition", "entry", "candidate"}), Key);
+    if (is_contained(ArrayRef<StringRef>({"model-dir", "model-file",
+                                          "input-size", "allocations",
+                                          "library", "with", "invariants"}),
+                     Key))
+      Words.push_back(Word.str());
+  }
+  if (T.Options.MallocMayFail)
+    Words.push_back("allocations=may-fail");
+  // (A property may have several automata.)
+  std::map<std::string, std::optional<std::vector<std::string>>> ByName;
+  for (const reported::Automaton *A : askedOf(P)) {
+    auto &Own = ByName.try_emplace(A->Name, std::in_place).first->second;
+    if (const auto Said = nativeOf(*A, "shapes");
+        Said && Own && IsWhole && !IsOther)
+      for (StringRef Word : *Said)
+        Own->push_back(Word.str());
+    else
+      Own.reset();
+  }
+  for (auto &[Name, Own] : ByName)
+    T.Prepared.ForShapes.push_back(
+        {Name, Own.value_or(std::vector<std::string>())});
+  T.Prepared.Analyse = [&Source, Words](std::vector<std::string> More) {
+    append_range(More, Words);
+    // The contracts of <ctype.h> are more precise than glibc's lookup tables.
+    return Source.pluginCommand(More, {"-w", "-D__NO_CTYPE"});
+  };
+}
+
 Answer runShapes(StringRef, Session &S) {
   Answer A;
   std::vector<std::string> Proved, Notes;
   std::vector<Invariant> Shown;
-  const auto ChecksTermination = [](const Task::Described &Each) {
+  const auto ChecksTermination = [](const PreparedInput::Described &Each) {
     return is_contained(Each.Words, MayDiverge);
   };
-  for (const Task::Described &Each : S.T.ForShapes)
+  for (const PreparedInput::Described &Each : S.T.Prepared.ForShapes)
     if (const auto Wrong = find_if_not(Each.Words, isCheck);
         Wrong != Each.Words.end())
       return Answer::failed("it has no check '" + *Wrong + "'");
@@ -68,16 +109,16 @@ Answer runShapes(StringRef, Session &S) {
       A.Reason = "it has no check for " + Each.Property;
   // Whether runs end takes longer to see, and need not keep the rest waiting.
   for (const bool WithEnd : {false, true}) {
-    const auto IsTurn = [&](const Task::Described &Each) {
+    const auto IsTurn = [&](const PreparedInput::Described &Each) {
       return !Each.Words.empty() && ChecksTermination(Each) == WithEnd;
     };
-    if (none_of(S.T.ForShapes, IsTurn))
+    if (none_of(S.T.Prepared.ForShapes, IsTurn))
       continue;
     const std::optional<json::Object> Found = analyse(S, WithEnd, A);
     if (!Found)
       break;
-    for (const Task::Described &Each :
-         make_filter_range(S.T.ForShapes, IsTurn)) {
+    for (const PreparedInput::Described &Each :
+         make_filter_range(S.T.Prepared.ForShapes, IsTurn)) {
       const json::Object &Open = *Found->getObject("open");
       const auto Doubt = find_if(
           Each.Words, [&](const std::string &Word) { return Open.get(Word); });
@@ -96,7 +137,7 @@ Answer runShapes(StringRef, Session &S) {
     if (WithEnd && Notes.empty())
       Notes.push_back("ends: no loop has a second round");
   }
-  if (!Proved.empty() && Proved.size() == S.T.ForShapes.size()) {
+  if (!Proved.empty() && Proved.size() == S.T.Prepared.ForShapes.size()) {
     A = Answer::proof();
     A.JudgesAll = true;
     A.Notes = std::move(Notes);
@@ -104,21 +145,35 @@ Answer runShapes(StringRef, Session &S) {
   }
   A.Proved = std::move(Proved);
   A.IsAside = true;
-  A.HasNoSay = all_of(S.T.ForShapes,
+  A.HasNoSay = all_of(S.T.Prepared.ForShapes,
                       [](const auto &Each) { return Each.Words.empty(); });
   return A;
 }
 
-Engine shapesEngine() {
-  Engine E = {"shapes", "proofs for lists, trees, texts and arrays of any size",
-              [] { return std::string("shapes"); }, runShapes};
-  E.Knows = "*";
-  E.SeesEnds = true;
-  return E;
-}
+class ShapesEngine final : public Engine {
+public:
+  ShapesEngine()
+      : Engine("shapes",
+               "shape analysis; proofs for lists, trees, strings and arrays") {
+    Caps.Input = InputKind::Source;
+    Caps.DataModels = DataModelSupport::Any;
+    Caps.Scheduling = Priority::Early;
+    Caps.ProvesTermination = true;
+    Caps.ChecksModelLimits = true;
+    Caps.RunsInChain = false;
+  }
+
+  Error prepare(const Preparation &In, Task &T) const override {
+    prepareShapes(In.Source, In.Program, T);
+    return Error::success();
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runShapes(Executable, S);
+  }
+};
 
 } // namespace
 
-const Engine Shapes = shapesEngine();
+const Engine &shapesEngine() { return engineSingleton<ShapesEngine>(); }
 
 } // namespace transver

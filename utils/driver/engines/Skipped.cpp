@@ -33,24 +33,19 @@ const Warning Warnings[] = {
      "it calls itself unsound"},
 };
 
-/// Only our own engines and CBMC tell whether a run gets beyond a bound of the world.
-bool seesBounds(const Engine *E) {
-  return E && (E->Find == CBMC.Find || E->Word || E->Tests || E == &Shapes ||
-               E == &Turns);
-}
-
 } // namespace
 
-bool mustFailAtBounds(const Engine *E, Task &T) {
-  if (seesBounds(E))
+bool mustFailAtBounds(const Engine &E, Task &T) {
+  if (E.capabilities().ChecksModelLimits)
     return false;
-  T.FailsAtBounds = !T.Facts.ModelLimits.empty();
-  if (T.FailsAtBounds)
-    T.NoAlarm = "it may be where the library's bodies do not follow a run";
-  return T.FailsAtBounds;
+  T.Prepared.FailsAtBounds = !T.Facts.ModelLimits.empty();
+  if (T.Prepared.FailsAtBounds)
+    T.Prepared.NoAlarm =
+        "it may be where the library's bodies do not follow a run";
+  return T.Prepared.FailsAtBounds;
 }
 
-static std::string whatWasSkipped(const Engine *E, const Task &T,
+static std::string whatWasSkipped(const Engine &E, const Task &T,
                                   StringRef Log) {
   const reported::ProgramFacts &Own =
       T.ProfileFacts ? *T.ProfileFacts : T.Facts;
@@ -59,11 +54,12 @@ static std::string whatWasSkipped(const Engine *E, const Task &T,
   };
   // No engine warns when it skips these calls. CBMC's adapter checks for them,
   // and engines that compile the program execute them.
-  if (E && E->Find != CBMC.Find && !E->Word && E != &KLEE &&
-      HasImplicitCalls(T.Facts) && HasImplicitCalls(Own))
+  if (!E.capabilities().HandlesImplicitCalls && HasImplicitCalls(T.Facts) &&
+      HasImplicitCalls(Own))
     return "verifiers skip functions that attributes call, and the program "
            "has some";
-  if (!seesBounds(E) && !T.FailsAtBounds && !Own.ModelLimits.empty())
+  if (!E.capabilities().ChecksModelLimits && !T.Prepared.FailsAtBounds &&
+      !Own.ModelLimits.empty())
     return describeModelLimit(Own.ModelLimits.front());
   if (T.Facts.HasAssembly)
     return "verifiers skip assembly code, and the program has some";
@@ -82,8 +78,9 @@ static std::string whatWasSkipped(const Engine *E, const Task &T,
   return {};
 }
 
-Answer unlessSkipped(Answer A, const Engine *E, const Session &S) {
-  if (A.K != Answer::Kind::True || (E && E->Tests) || E == &Shapes)
+Answer unlessSkipped(Answer A, const Engine &E, const Session &S) {
+  if (A.K != Answer::Kind::True || E.capabilities().IsTester ||
+      E.capabilities().Input == InputKind::Source)
     return A;
   const std::string Skipped = whatWasSkipped(E, S.T, S.log());
   return Skipped.empty()

@@ -12,14 +12,14 @@
 
 namespace transver {
 
-/// A, which E (null: a user's command) has given in S; but no proof of a program of which it has
-/// skipped something.
-Answer unlessSkipped(Answer A, const Engine *E, const Session &S);
+/// Returns the answer \p A that \p E gave in \p S, or "unknown" if it is a proof
+/// and the engine skipped part of the program.
+Answer unlessSkipped(Answer A, const Engine &E, const Session &S);
 
-/// Whether E (null: the user's command) would take a bound of the world (shared/ModelLimits.h)
+/// Whether E would take a bound of the world (shared/ModelLimits.h)
 /// in the program of T for a function that does nothing. Then it is to get the program with
 /// `bounds=error`, of whose alarms only a run can tell; T is told so.
-bool mustFailAtBounds(const Engine *E, Task &T);
+bool mustFailAtBounds(const Engine &E, Task &T);
 
 } // namespace transver
 

@@ -7,6 +7,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "driver/inference/Search.h"
+#include "driver/inference/SketchEngine.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -18,12 +19,12 @@ namespace {
 bool isBounded(StringRef Program, Session &S) {
   if (S.T.Facts.HasThreads || S.T.Facts.MayBlock || S.T.Facts.HasAssembly ||
       S.T.Facts.HasCleanups || S.T.Facts.HasConstructors ||
-      !S.T.Transform({"loop-abstraction=plain"}, S.file("plain.c")))
+      !S.T.Prepared.Transform({"loop-abstraction=plain"}, S.file("plain.c")))
     return false;
   for (unsigned Bound : {3, 12, 40}) {
     std::vector<std::string> Command = boundedCommand(Program, S.T, Bound);
     Command.insert(Command.end(), {"--no-assertions", S.file("plain.c")});
-    if (S.T.OverflowMayNotEnd)
+    if (S.T.Property.OverflowMayNotEnd)
       Command.push_back("--signed-overflow-check");
     // What is thought of later shall have its time, too.
     if (S.run(Command, {}, std::min(S.left() / 4, 3.0)).What !=
@@ -52,20 +53,21 @@ Answer runOneRound(StringRef Program, Session &S) {
   Teacher Cheap(Program, S), Exact(Program, S);
   const bool HasSketch = Cheap.read(S.T.Program);
   // Without a loop there is nothing that others do not do as well.
-  if (!S.T.AsksForProgress &&
-      (!HasSketch || (Cheap.K.Places.empty() && !S.T.HasCandidates))) {
+  if (!S.T.Property.AsksForProgress &&
+      (!HasSketch || (Cheap.K.Places.empty() && !S.T.Property.HasCandidates))) {
     Answer None =
         HasSketch ? Answer::unknown("the program has no loop") : Cheap.Failure;
     None.HasNoSay = true;
     return None;
   }
-  const bool MayBeBounded = S.T.AsksOnlyForEnd && !S.T.HasCandidates;
+  const bool MayBeBounded =
+      S.T.Property.AsksOnlyForEnd && !S.T.Property.HasCandidates;
   Search First(Cheap);
   if (HasSketch &&
       First.run(Cheap.K.HasMoreExact || MayBeBounded ? S.left() / 2 : 0))
     return First.answer();
   if (Cheap.K.HasMoreExact &&
-      S.T.Transform({"loop-abstraction=exact"}, S.file("exact")) &&
+      S.T.Prepared.Transform({"loop-abstraction=exact"}, S.file("exact")) &&
       Exact.read(S.file("exact")))
     if (Search Second(Exact);
         Second.run(First.isOver() && !MayBeBounded ? 0 : S.left() / 2))
@@ -81,17 +83,45 @@ Answer runOneRound(StringRef Program, Session &S) {
   return First.answer();
 }
 
+class RankingEngine final : public SketchEngine {
+public:
+  RankingEngine()
+      : SketchEngine("ranking",
+                     "termination proofs by ranking functions (needs CBMC)",
+                     "loop-abstraction=search") {
+    Caps.EnablesPreconditionSearch = true;
+    Caps.RunsInChain = false;
+  }
+
+  bool supports(const Task &T) const override {
+    return T.Property.AsksForProgress;
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runOneRound(Executable, S);
+  }
+};
+
+class InvariantsEngine final : public SketchEngine {
+public:
+  InvariantsEngine()
+      : SketchEngine("invariants",
+                     "proofs by inductive invariants (needs CBMC)",
+                     "loop-abstraction=search") {
+    Caps.EnablesPreconditionSearch = true;
+  }
+
+  bool supports(const Task &T) const override {
+    return !T.Property.AsksForProgress;
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runOneRound(Executable, S);
+  }
+};
+
 } // namespace
 
-const Engine OneRound = sketchEngine(
-    "ranking",
-    "proofs that loops end, by what falls in each round (with CBMC)",
-    runOneRound, "loop-abstraction=search",
-    [](const Task &T) { return T.AsksForProgress; });
+const Engine &rankingEngine() { return engineSingleton<RankingEngine>(); }
 
-const Engine Invariants = sketchEngine(
-    "invariants", "proofs by what holds in each round of a loop (with CBMC)",
-    runOneRound, "loop-abstraction=search",
-    [](const Task &T) { return !T.AsksForProgress; });
+const Engine &invariantsEngine() { return engineSingleton<InvariantsEngine>(); }
 
 } // namespace transver

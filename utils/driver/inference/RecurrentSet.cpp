@@ -11,8 +11,10 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/engines/CBMC.h"
 #include "driver/inference/Argument.h"
 #include "driver/inference/InvariantLearner.h"
+#include "driver/inference/SketchEngine.h"
 #include "driver/inference/Teacher.h"
 #include "llvm/ADT/StringExtras.h"
 #include <deque>
@@ -65,8 +67,9 @@ struct Candidate {
   }
 
   bool learn(const Path &P) {
-    const auto Begin = find_if(
-        P.States, [](const Seen &Each) { return Each.What == TraceTag::Inside; });
+    const auto Begin = find_if(P.States, [](const Seen &Each) {
+      return Each.What == TraceTag::Inside;
+    });
     if (Begin == P.States.end())
       return false;
     if (any_of(Set, [&](const Formula &F) { return !F.in(Begin->State); }))
@@ -108,7 +111,7 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
                 : P.words(Set) + " holds, and each round keeps it";
   Answer A;
   if (!S.write("closed.ia",
-               "INSTRUMENTATION AUTOMATON " + S.T.Property +
+               "INSTRUMENTATION AUTOMATON " + S.T.Property.TerminationName +
                    " FOR EACH LOOP\n"
                    "LOCAL int later = 0;\nINITIAL STATE Head;\nSTATE USEFIRST "
                    "Head AT LOOP_HEAD :\n"
@@ -122,15 +125,15 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
                                                 ":" + itostr(P.Line)};
   Task Reached = S.T;
   Reached.Program = S.file("reach.c");
-  Reached.OverflowMayNotEnd = false;
+  Reached.Property.OverflowMayNotEnd = false;
   std::vector<std::string> Words = Instead;
   Words.push_back("profile=cbmc");
-  if (!S.T.Guide.empty())
-    Words.push_back("automaton=" + S.T.Guide);
-  if (!S.T.Transform(Words, Reached.Program))
+  if (!S.T.Options.Guide.empty())
+    Words.push_back("automaton=" + S.T.Options.Guide);
+  if (!S.T.Prepared.Transform(Words, Reached.Program))
     return A;
   Session Own(Reached, S, S.left() / 2);
-  A = CBMC.Run(Program, Own);
+  A = cbmcEngine().run(Program, Own);
   A.Instead = Instead;
   A.Reason = "a run has to come into the closed set";
   return A;
@@ -139,8 +142,8 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
 /// What CBMC knows of some rounds of each loop: no random input may come there.
 void addSolvedSeeds(Teacher &Asked, std::vector<Seed> &Seeds) {
   Filling With = Asked.blank();
-  With.Overflows =
-      Asked.S.T.OverflowMayNotEnd ? Overflow::EndsPath : Overflow::Wraps;
+  With.Overflows = Asked.S.T.Property.OverflowMayNotEnd ? Overflow::EndsPath
+                                                        : Overflow::Wraps;
   for (unsigned I = 0; I < With.Guesses.size(); ++I) {
     if (!isAloneOnLine(Asked.K, Asked.K.Places[I]) ||
         any_of(Seeds, [&](const Seed &Each) { return Each.Place == I; }))
@@ -162,7 +165,7 @@ Answer runClosedSet(StringRef Program, Session &S) {
   if (!Asked.read(S.T.Program) || !Asked.K.Trusted.empty() ||
       S.T.Facts.HasThreads)
     return None;
-  const bool Wraps = !S.T.OverflowMayNotEnd;
+  const bool Wraps = !S.T.Property.OverflowMayNotEnd;
   const Overflow UpToOverflow = Wraps ? Overflow::Wraps : Overflow::EndsPath,
                  Always = Wraps ? Overflow::Wraps : Overflow::Havocs;
   std::vector<Seed> Seeds;
@@ -207,11 +210,29 @@ Answer runClosedSet(StringRef Program, Session &S) {
   return None;
 }
 
+class RecurrentSetEngine final : public SketchEngine {
+public:
+  RecurrentSetEngine()
+      : SketchEngine("recurrent-set",
+                     "non-termination by recurrent sets (needs CBMC)",
+                     "loop-abstraction=recurrent-set") {
+    // Most infinite loops repeat a state, which other engines find sooner.
+    Caps.Scheduling = Priority::Fallback;
+    Caps.RunsInChain = false;
+  }
+
+  bool supports(const Task &T) const override {
+    return T.Property.AsksOnlyForEnd;
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runClosedSet(Executable, S);
+  }
+};
+
 } // namespace
 
-const Engine ClosedSet = sketchEngine(
-    "recurrent-set", "loops that never end, by what each round keeps (with CBMC)",
-    runClosedSet, "loop-abstraction=recurrent-set",
-    [](const Task &T) { return T.AsksOnlyForEnd; });
+const Engine &recurrentSetEngine() {
+  return engineSingleton<RecurrentSetEngine>();
+}
 
 } // namespace transver

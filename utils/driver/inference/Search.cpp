@@ -125,7 +125,7 @@ void Search::learn(ArrayRef<Path> Paths) {
   if (!std::exchange(With.TracesIterations, true)) {
     if (Asked.K.ChecksReachability)
       lookAtRuns();
-    else if (Asked.S.T.MayAssumeFits)
+    else if (Asked.S.T.Property.MayAssumeFits)
       With.Overflows = Overflow::EndsPath;
     return;
   }
@@ -179,10 +179,10 @@ bool Search::holdsIfWrapping() {
 bool Search::run(double Spare) {
   while (!IsOver && Asked.S.left() > Spare) {
     Filling Now = With;
-    Now.TracesHeads =
-        HasRun && (Asked.K.ChecksReachability || any_of(Places, [](const Place &Here) {
-                     return Here.At > Stage::Alone;
-                   }));
+    Now.TracesHeads = HasRun && (Asked.K.ChecksReachability ||
+                                 any_of(Places, [](const Place &Here) {
+                                   return Here.At > Stage::Alone;
+                                 }));
     bool IsAll = true;
     for (size_t I = 0; I < Places.size(); ++I)
       if (Places[I].HasFallen)

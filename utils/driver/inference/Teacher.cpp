@@ -17,22 +17,13 @@ std::vector<std::string> boundedCommand(StringRef CBMC, const Task &T,
       "11", "--unwinding-assertions", "--unwind", utostr(Rounds),
       // Else it takes a loop without a body for the end of the run.
       "--no-self-loops-to-assumptions"};
-  if (T.MallocMayFail)
+  if (T.Options.MallocMayFail)
     Command.insert(Command.end(), {"--malloc-may-fail", "--malloc-fail-null"});
   else
     Command.push_back("--no-malloc-may-fail");
   if (T.Is32)
     Command.push_back("--32");
   return Command;
-}
-
-Engine sketchEngine(const char *Name, const char *Help,
-                    decltype(Engine::Run) Run, const char *Word,
-                    decltype(Engine::IsFor) IsFor) {
-  Engine E{Name, Help, [] { return CBMC.Find(); }, Run};
-  E.Word = Word;
-  E.IsFor = IsFor;
-  return E;
 }
 
 bool Teacher::read(StringRef File) {
@@ -53,7 +44,7 @@ Filling Teacher::blank() const {
   Filling With;
   With.Guesses.resize(K.Places.size());
   With.Links.resize(2 * K.Links);
-  With.MallocMayFail = S.T.MallocMayFail;
+  With.MallocMayFail = S.T.Options.MallocMayFail;
   With.TracesIterations = true;
   return With;
 }
@@ -162,10 +153,12 @@ std::vector<Path> Teacher::run(Overflow Overflows) {
   Compile.insert(Compile.end(), {S.file("rounds.c"), "-o", S.file("rounds")});
   Answer Ignored;
   if (!S.write("rounds.c",
-               settings(With) + Sizes + runtime("induction-run.h") + fill(K, With),
+               settings(With) + Sizes + runtime("induction-run.h") +
+                   fill(K, With),
                Ignored) ||
       !S.run(Compile).exitedWith(0) ||
-      S.runProgram({S.file("rounds")}, {}, 2).What == ProcessStatus::How::NotRun)
+      S.runProgram({S.file("rounds")}, {}, 2).What ==
+          ProcessStatus::How::NotRun)
     return {};
   std::vector<Path> Runs(1);
   for (StringRef Line : split(S.log(), '\n')) {

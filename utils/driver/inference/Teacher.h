@@ -35,11 +35,6 @@ struct Path {
 std::vector<std::string> boundedCommand(llvm::StringRef CBMC, const Task &T,
                                         unsigned Rounds);
 
-/// An engine that gets the sketch which the plugin writes with Word, and asks CBMC.
-Engine sketchEngine(const char *Name, const char *Help,
-                    decltype(Engine::Run) Run, const char *Word,
-                    decltype(Engine::IsFor) IsFor);
-
 class Teacher {
 public:
   Teacher(llvm::StringRef CBMC, Session &S) : S(S), CBMC(CBMC) {}

@@ -2,7 +2,6 @@
 
 #include "driver/portfolio/Confirm.h"
 #include "driver/portfolio/Models.h"
-#include "driver/portfolio/OwnChecks.h"
 #include "driver/support/Limits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -74,7 +73,7 @@ bool isBeyondRuns(const Answer &A, const InstrumentedProgram &P,
       (A.RanNatively && (P.T.Facts.HasThreads || guessesAddress(A, P.T))))
     return true;
   if (!P.T.Facts.HasThreads &&
-      (!P.T.MallocMayFail || is_contained(P.Words, FailuresAreInputs)))
+      (!P.T.Options.MallocMayFail || is_contained(P.Words, FailuresAreInputs)))
     return false;
   // What the world only guesses for an engine may be the reason as well.
   const auto Facts = readReport(ReplayReport).Program;
@@ -83,7 +82,7 @@ bool isBeyondRuns(const Answer &A, const InstrumentedProgram &P,
 
 } // namespace
 
-void confirm(const Arguments &Args, const InstrumentedProgram &P,
+void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
              const TemporaryFolder &Folder, const Limits &Within, EngineResult &F,
              Clock::time_point Last) {
   Answer &A = F.What;
@@ -99,17 +98,15 @@ void confirm(const Arguments &Args, const InstrumentedProgram &P,
   const std::string Program = Own + "/program-that-tells.c";
   std::vector<std::string> Words = {"explain=yes", "library=computes"};
   const std::string Report = Program + ".json";
-  if (P.T.Facts.HasThreads || P.T.MallocMayFail)
+  if (P.T.Facts.HasThreads || P.T.Options.MallocMayFail)
     Words.push_back("report=" + Report);
   // The run tells what its world does; the text has the words for it.
   if (A.IsEndless)
     Words.push_back("environment=repeats");
   // Of other engines the choices of what is followed are inputs, too.
-  if (F.Who.E &&
-      (F.Who.E->followsAll() ||
-       (F.Who.E->Profile && StringRef(F.Who.E->Profile) == CBMC.Profile)))
+  if (F.Who.capabilities().isFuzzer() || F.Who.capabilities().OmitsChoices)
     Words.push_back("choices=none");
-  if (transformAgain(Args, asking(P, A.Instead), Words, Program))
+  if (transformAgain(Source, asking(P, A.Instead), Words, Program))
     Telling.Program = Program;
   // What is found at the last moment has a little more time.
   Session S(
@@ -129,7 +126,7 @@ void confirm(const Arguments &Args, const InstrumentedProgram &P,
       R.Explanation.empty()) // nothing is woven there
     explainLast(R,
                 "each time the program jumps from here it is as it was before",
-                P.T.Property);
+                P.T.Property.TerminationName);
   std::string Doubt;
   const auto Assumed =
       find_if(R.Steps, [](const Step &S) { return S.Where.IsAssumed; });
@@ -146,7 +143,7 @@ void confirm(const Arguments &Args, const InstrumentedProgram &P,
   } else if (R.Confirmed) {
     // A run that goes on for ever has to be defined at each step; a violation that
     // has happened stays one.
-    if (!R.Overflow.empty() && (P.T.OverflowMayNotEnd || A.IsEndless))
+    if (!R.Overflow.empty() && (P.T.Property.OverflowMayNotEnd || A.IsEndless))
       Doubt = "only because of an overflow, which C leaves undefined: " +
               R.Overflow;
   } else if (!A.Reason.empty()) {

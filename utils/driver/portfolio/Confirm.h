@@ -18,7 +18,7 @@ namespace transver {
 /// Runs the alarm F.What, if it is one, and puts what is seen into F.Run; an
 /// alarm that does not count becomes an unknown with the reason.
 /// Last: what is not confirmed by then stays open.
-void confirm(const Arguments &Args, const InstrumentedProgram &P,
+void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
              const TemporaryFolder &Folder, const Limits &Within, EngineResult &F,
              Clock::time_point Last = Clock::time_point::max());
 

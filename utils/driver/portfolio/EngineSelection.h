@@ -3,8 +3,8 @@
 #ifndef TRANSVER_DRIVER_PORTFOLIO_ENGINESELECTION_H
 #define TRANSVER_DRIVER_PORTFOLIO_ENGINESELECTION_H
 
-#include "driver/support/Arguments.h"
 #include "driver/engines/Engine.h"
+#include "driver/support/Arguments.h"
 #include <string>
 #include <vector>
 
@@ -15,13 +15,15 @@ constexpr char NativeSuffix[] = ":native";
 
 /// An engine that is asked.
 struct EngineInstance {
-  const Engine *E = nullptr; ///< null: the user's command
+  const Engine *E = nullptr;
   std::string Program, Name;
   /// It works on the program in which a log without room is an error, so only
   /// its proof counts.
   bool IsForProof = false;
-  /// It works on the program as it is, with checks of its own (OwnChecks.h).
+  /// It works on the program as it is, with checks of its own (Prepare.cpp).
   bool IsNative = false;
+
+  const Capabilities &capabilities() const { return E->capabilities(); }
 };
 
 /// All engines, also those that are not on this machine.
@@ -34,10 +36,6 @@ std::vector<std::string> engineNames();
 /// that would have been right, too), or not there, and returns false.
 bool chooseEngine(llvm::StringRef Name, std::vector<std::string> Others,
                   EngineInstance &Found);
-
-/// The engines that `--engine` and `--engine-command` name. Reports what is not
-/// there, and returns false.
-bool chooseEngines(const Arguments &Args, std::vector<EngineInstance> &Found);
 
 /// A line for a verdict that stays open where CBMC would be asked and is not there; else
 /// empty.

@@ -13,35 +13,6 @@ using namespace llvm;
 
 namespace transver {
 
-void addModelOptions(const Arguments &Args, bool Otherwise,
-                std::vector<std::string> &Words, bool &IsThere) {
-  // (Bodies do not answer as before: their input has an end.)
-  IsThere = (Otherwise && Args.get("--environment") != "repeats") ||
-            Args.has(EntryOption.Name);
-  std::vector<std::string> Models;
-  for (const auto &[Name, Value] : Args.Options) {
-    if (Name != "--models")
-      continue;
-    IsThere = Value != "no";
-    if (Value != "no" && Value != "yes")
-      Models.push_back("model-file=" + Value);
-  }
-  if (Args.has(EntryOption.Name))
-    Words.push_back("entry=" + Args.get(EntryOption.Name).str());
-  if (!IsThere)
-    return;
-  SmallString<256> Folder(sys::path::parent_path(runtimeFolder()));
-  sys::path::append(Folder, "models");
-  Words.push_back(("model-dir=" + Folder).str());
-  if (!Args.has("--malloc"))
-    Words.push_back("allocations=fail");
-  else if (Args.get("--malloc") == "may-fail")
-    Words.push_back(FailuresAreInputs);
-  if (uint64_t Size = 0; parseBytes(Args.get(InputSizeOption.Name), Size))
-    Words.push_back("input-size=" + std::to_string(Size));
-  Words.insert(Words.end(), Models.begin(), Models.end());
-}
-
 void withRealLibrary(std::vector<std::string> &Words) {
   Words.push_back("library=real");
   Words.push_back("other-blocks=some");
@@ -67,7 +38,7 @@ std::string assumptionAbout(ArrayRef<std::string> Names) {
 
 /// Tells what V assumes of functions of which nothing is known; with --strict it is no
 /// proof because of these.
-static void tellAssumed(const Arguments &Args,
+static void tellAssumed(const ProgramOptions &Source,
                         const reported::LinkedCode &Linked, Verdict &V) {
   const std::vector<std::string> &Names = Linked.Stubs;
   if (!Names.empty())
@@ -79,7 +50,7 @@ static void tellAssumed(const Arguments &Args,
         "type, and so do the pointers in that");
   if (V.S == IsTrue && !V.Assumes.empty())
     V.Notes.insert(V.Notes.begin(), V.Assumes.begin(), V.Assumes.end());
-  if (Names.empty() || !Args.has("--strict"))
+  if (Names.empty() || !Source.IsStrict)
     return;
   V.IsSilent = false;
   V.IsAssumed = true;
@@ -89,20 +60,20 @@ static void tellAssumed(const Arguments &Args,
   }
 }
 
-void tellAssumptions(const Arguments &Args, const Task &T, Verdict &V,
+void tellAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
                      bool HasEngine) {
   for (const ModelAssumption &Each : ModelAssumptions) {
     if (!is_contained(T.Facts.ModelAssumptions, Each.Name) ||
-        (Each.HasContract && V.Engine == Shapes.Name))
+        (Each.HasContract && V.isDecidedFrom(InputKind::Source)))
       continue;
     std::string Text = Each.Description.str();
     if (const size_t At = Text.find("{}"); At != std::string::npos)
-      Text.replace(At, 2, sizeText(T.InputSize));
+      Text.replace(At, 2, sizeText(T.Options.InputSize));
     V.Assumes.push_back(std::move(Text));
   }
   if (HasEngine && T.Facts.HasThreads)
     V.Assumes.push_back("for threads that can be started");
-  tellAssumed(Args, T.Linked, V);
+  tellAssumed(Source, T.Linked, V);
 }
 
 void doubtCut(const reported::LinkedCode &Linked, Verdict &V) {

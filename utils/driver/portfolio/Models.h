@@ -8,18 +8,11 @@
 #ifndef TRANSVER_DRIVER_PORTFOLIO_MODELS_H
 #define TRANSVER_DRIVER_PORTFOLIO_MODELS_H
 
-#include "driver/support/Arguments.h"
 #include "driver/program/InstrumentedProgram.h"
 #include <string>
 #include <vector>
 
 namespace transver {
-
-/// Adds to Words, for the plugin, what --models, --input-size and --entry say;
-/// Otherwise: whether there is a world if they say nothing.
-/// IsThere says whether there is a world then.
-void addModelOptions(const Arguments &Args, bool Otherwise,
-                std::vector<std::string> &Words, bool &IsThere);
 
 /// Lets functions of the library be without a body in the world of Words: the
 /// program is to run, and then has the real ones.
@@ -29,7 +22,7 @@ void withRealLibrary(std::vector<std::string> &Words);
 /// library models, and those of stubs for undefined functions. With --strict,
 /// a proof that uses a stub becomes `unknown`. \p HasEngine is true if an engine
 /// explored the executions, which assumes that thread creation succeeds.
-void tellAssumptions(const Arguments &Args, const struct Task &T,
+void tellAssumptions(const ProgramOptions &Source, const struct Task &T,
                      struct Verdict &V, bool HasEngine = true);
 
 /// Withdraws a proof if the harness (--entry) covers only some of the possible

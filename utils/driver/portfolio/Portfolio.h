@@ -1,46 +1,45 @@
-//===- Portfolio.h - What the engines are asked -----------------*- C++ -*-===//
+//===- Portfolio.h - Deciding one query with several engines ----*- C++ -*-===//
 //
-// One question is a program with one or more properties woven in: engines work
-// on it side by side until the first definite answer. `check` asks one if the
-// user named a property, and several if not (CheckAll.h).
+// A query is a program with one or more properties woven in. The portfolio
+// transforms the program, runs the engines concurrently (Scheduler.h), replays
+// their alarms (Confirm.h), and combines their answers (Verdict.h).
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_PORTFOLIO_PORTFOLIO_H
 #define TRANSVER_DRIVER_PORTFOLIO_PORTFOLIO_H
 
-#include "driver/portfolio/EngineSelection.h"
-#include "driver/support/Limits.h"
 #include "driver/portfolio/Verdict.h"
+#include "driver/support/Limits.h"
 
 namespace transver {
 
-/// What the words of the command say, but for the transformation.
+/// The options of `check` that control the portfolio.
 struct CheckOptions {
   std::vector<EngineInstance> Engines;
   AskedLimits Limits;
-  Clock::time_point End; ///< of the time for all questions
-  unsigned AtOnce = 64;
-  std::string ReportFile; ///< empty: none
-  /// An engine that finds no violation ends the others also where that is no
-  /// proof of all the properties.
+  Clock::time_point End; ///< The deadline for all queries together.
+  unsigned AtOnce = 64;  ///< The maximum number of concurrent engines.
+  /// Plugin options for every query: library models and static analyses.
+  std::vector<std::string> PluginOptions;
+  bool HasModels = false;         ///< PluginOptions enable the library models.
+  bool ExportsInvariants = false; ///< A proof needs invariants, for a witness.
+  AlarmDetail Detail;
+  std::string ReportFile; ///< The HTML report; empty if none is requested.
+  /// Stop at the first engine that finds no violation, even if that does not
+  /// prove all the properties.
   bool SilenceEnds = false;
-  /// The argument is wanted, also where no operation can violate the property.
+  /// Run an engine even if the plugin discharges every check.
   bool RequiresEngine = false;
 };
 
-/// Reads them; reports what is wrong, and returns false.
-bool readWanted(const Arguments &Args, CheckOptions &W);
-
-/// Transforms the program as P.Words say, asks the engines of W, and puts what
-/// their answers mean into V, whose Property is its name there. Folder is for
-/// this question alone. An exit status that is not 0 if there is no answer.
-int runPortfolio(const Arguments &Args, CheckOptions W, Limits Within,
-            const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V);
-
-/// Lets the plugin decide by values what needs no engine (plugin/analysis/value/IntervalAnalysis.h);
-/// who names an engine wants to know what that one says.
-void followValues(const Arguments &Args, std::vector<std::string> &Words);
+/// Transforms \p Source with the plugin options P.Words into \p P, runs the
+/// engines, and stores the verdict in \p V, whose Property must be set.
+/// \p Folder must not be shared with another query. Returns 0, or an exit status
+/// if there is no verdict.
+int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
+                 Limits Within, const TemporaryFolder &Folder,
+                 InstrumentedProgram &P, Verdict &V);
 
 } // namespace transver
 

@@ -1,6 +1,7 @@
 //===- Vacuity.cpp - Proofs about no run ----------------------------------===//
 
 #include "driver/portfolio/Vacuity.h"
+#include "driver/engines/CBMC.h"
 #include "driver/support/Files.h"
 #include "driver/program/LeftOut.h"
 #include "driver/support/Limits.h"
@@ -21,27 +22,27 @@ static const char RunEnds[] = "INSTRUMENTATION AUTOMATON RunEnds\n"
                               "END AUTOMATON\n";
 
 /// Whether CBMC proves that no run of P, with further words, comes to its end.
-static bool endsNever(const Arguments &Args, const InstrumentedProgram &P,
+static bool endsNever(const ProgramOptions &Source, const InstrumentedProgram &P,
                       const TemporaryFolder &Folder,
                       std::vector<std::string> Words, double Seconds = 5) {
   // It proves that only if it has unwound all loops: then all runs that do not end
   // stop at an assumption.
-  const std::string Program = CBMC.Find();
+  const std::string Program = cbmcEngine().locate();
   const std::string Own = Folder.file("vacuity"), Automaton = Own + "/ends.spc";
   Task T = P.T;
   T.Program = Own + "/program.c";
-  T.MustEnd = true; // who stays in `while (1);` is stopped by no assumption
+  T.Property.MustEnd = true; // who stays in `while (1);` is stopped by no assumption
   Words.insert(Words.end(), {"automaton=" + Automaton, "abort=ignore",
-                             std::string("profile=") + CBMC.Profile});
+                             std::string("profile=") + cbmcEngine().capabilities().Profile});
   if (Program.empty() || Seconds <= 0 || sys::fs::create_directory(Own) ||
       writeWholeFile(Automaton, RunEnds) ||
-      !transformAgain(Args, P, Words, T.Program))
+      !transformAgain(Source, P, Words, T.Program))
     return false;
   Session S(T, Own, Limits{after(Seconds), 0, nullptr, 0});
-  return CBMC.Run(Program, S).K == Answer::Kind::True;
+  return cbmcEngine().run(Program, S).K == Answer::Kind::True;
 }
 
-bool alwaysViolates(const Arguments &Args, const InstrumentedProgram &P,
+bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
                     const TemporaryFolder &Folder, double Seconds) {
   // Others than those that were tried may be good.
   if (!P.T.Linked.HarnessLimits.empty())
@@ -54,21 +55,21 @@ bool alwaysViolates(const Arguments &Args, const InstrumentedProgram &P,
   Any.T = P.T;
   copy_if(P.Words, std::back_inserter(Any.Words),
           [](StringRef Word) { return !Word.consume_front("precondition="); });
-  return endsNever(Args, Any, Folder, std::move(Words), Seconds);
+  return endsNever(Source, Any, Folder, std::move(Words), Seconds);
 }
 
-bool hasNoCall(const Arguments &Args, const InstrumentedProgram &P,
+bool hasNoCall(const ProgramOptions &Source, const InstrumentedProgram &P,
                const TemporaryFolder &Folder) {
-  return endsNever(Args, P, Folder, {"entry-called"});
+  return endsNever(Source, P, Folder, {"entry-called"});
 }
 
-void doubtVacuous(const Arguments &Args, const InstrumentedProgram &P,
+void doubtVacuous(const ProgramOptions &Source, const InstrumentedProgram &P,
                   const TemporaryFolder &Folder, Verdict &V) {
-  // (Of one function the needs are looked at: Needs.cpp.)
+  // (Of one function the needs are looked at: project/Preconditions.cpp.)
   // (A residual program may well have no run.)
   if (V.S != IsTrue || !P.T.Facts.HasAssumptions ||
-      Args.has(EntryOption.Name) || any_of(P.Words, leavesOut) ||
-      !endsNever(Args, P, Folder, {}))
+      Source.HasEntry || any_of(P.Words, leavesOut) ||
+      !endsNever(Source, P, Folder, {}))
     return;
   V.S = IsUnknown;
   V.IsSilent = false;

@@ -14,16 +14,16 @@
 namespace transver {
 
 /// Takes back the proof V if the program's assumptions let no run through.
-void doubtVacuous(const Arguments &Args, const InstrumentedProgram &P,
+void doubtVacuous(const ProgramOptions &Source, const InstrumentedProgram &P,
                   const TemporaryFolder &Folder, Verdict &V);
 
 /// Whether it is proved within Seconds that no call of the function of P (--entry)
 /// returns without a violation, whatever it needs.
-bool alwaysViolates(const Arguments &Args, const InstrumentedProgram &P,
+bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
                     const TemporaryFolder &Folder, double Seconds);
 
 /// Whether it is proved that no call of that function keeps to what P says it needs.
-bool hasNoCall(const Arguments &Args, const InstrumentedProgram &P,
+bool hasNoCall(const ProgramOptions &Source, const InstrumentedProgram &P,
                const TemporaryFolder &Folder);
 
 } // namespace transver

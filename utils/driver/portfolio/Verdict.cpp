@@ -1,11 +1,11 @@
 //===- Verdict.cpp - What answers mean for the property -------------------===//
 
 #include "driver/portfolio/Verdict.h"
+#include "automaton/Liveness.h"
+#include "driver/portfolio/Models.h"
+#include "driver/replay/Reproducer.h"
 #include "driver/replay/Trace.h"
 #include "driver/support/Limits.h"
-#include "driver/replay/Reproducer.h"
-#include "driver/portfolio/Models.h"
-#include "automaton/Liveness.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -35,13 +35,19 @@ bool isProof(const EngineResult &F, StringRef NoProof) {
   return F.Who.IsForProof || (F.NoProof ? F.NoProof->empty() : NoProof.empty());
 }
 
-Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm, StringRef NoProof,
-               const EngineResult *&Alarm) {
+Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
+               StringRef NoProof, const EngineResult *&Alarm) {
   auto IsProof = [&](const EngineResult &F) { return isProof(F, NoProof); };
   Verdict V;
+  Alarm = nullptr;
   const EngineResult *True = nullptr, *False = nullptr, *Native = nullptr;
   bool AllFailed = !Done.empty();
   for (const EngineResult &F : Done) {
+    assert(F.Who.E && "a result has no engine");
+    assert((F.What.K != Answer::Kind::True || F.Who.capabilities().Proves) &&
+           "a fuzzer claims a proof");
+    if (!F.What.Proved.empty())
+      V.ProvedBy = F.Who.E;
     if (F.What.K == Answer::Kind::True && F.Who.IsNative)
       Native = &F;
     else if (F.What.K == Answer::Kind::True &&
@@ -73,20 +79,25 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm, StringRef NoProof
     By = Native;
     V.S = IsTrue;
     V.Notes.push_back(std::string("proved by the checks of ") +
-                      By->Who.E->Name + " in " + seconds(By->Seconds) + "; " +
-                      True->Who.Name +
+                      By->Who.E->name().str() + " in " + seconds(By->Seconds) +
+                      "; " + True->Who.Name +
                       " finds no violation in the transformed program either");
   }
   // An engine's own checks that say otherwise are no reason to doubt, but worth
   // a look.
   for (const EngineResult &F : Done)
     if (F.Who.IsNative && V.S == IsFalse && F.What.K == Answer::Kind::True)
-      V.Notes.push_back(std::string("the checks of ") + F.Who.E->Name +
+      V.Notes.push_back(std::string("the checks of ") + F.Who.E->name().str() +
                         " find none");
     else if (F.Who.IsNative && V.S == IsTrue && !F.Run.Why.empty())
-      V.Notes.push_back("the checks of " + std::string(F.Who.E->Name) +
+      V.Notes.push_back("the checks of " + F.Who.E->name().str() +
                         " find a violation that no run shows");
+  assert((V.S == IsFalse) == (Alarm != nullptr) && "only false has an alarm");
+  assert((V.S != IsFalse || NoAlarm.empty()) && "an uncertain alarm decided");
+  assert((V.S != IsTrue || (True && !(False && NoAlarm.empty()))) &&
+         "true needs a passing instrumented program and no real alarm");
   if (By) {
+    V.DecidedBy = By->Who.E;
     V.Engine = By->Who.Name;
     V.Seconds = By->Seconds;
     return V;
@@ -102,7 +113,7 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm, StringRef NoProof
   // Why there is no proof is worth more than that some runs showed nothing.
   for (const int Turn : {0, 1, 2})
     for (const EngineResult &F : Done) {
-      if ((F.What.IsAside ? 1 : F.Who.E && F.Who.E->Tests ? 2 : 0) != Turn)
+      if ((F.What.IsAside ? 1 : F.Who.capabilities().IsTester ? 2 : 0) != Turn)
         continue;
       if (F.What.K == Answer::Kind::Failed)
         V.Notes.push_back(F.Who.Name + " failed: " + F.What.Reason);
@@ -115,7 +126,8 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm, StringRef NoProof
   return V;
 }
 
-void tellAlarm(const Arguments &Args, const InstrumentedProgram &P, const EngineResult &Alarm,
+void tellAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
+               const EngineResult &Alarm, AlarmDetail Detail,
                const TemporaryFolder &Folder, Verdict &V,
                Clock::time_point End) {
   V.Run = Alarm.Run;
@@ -132,14 +144,15 @@ void tellAlarm(const Arguments &Args, const InstrumentedProgram &P, const Engine
   bool HasInputs = any_of(V.Alarm.Events, [](const Counterexample::Event &E) {
     return E.K == Counterexample::Event::Kind::Input && E.Where.Within.empty();
   });
-  if (V.Run.Confirmed && !HasInputs && !Args.has(EntryOption.Name)) {
+  if (V.Run.Confirmed && !HasInputs && !Source.HasEntry) {
     (void)sys::fs::create_directory(Folder.file("plainly"));
     Session S(P.T, Folder.file("plainly"),
               Limits{std::min(after(40), End), 0, nullptr, 0});
-    ProgramInputs World = Alarm.What.World.value_or(V.Run.Was.value_or(ProgramInputs()));
+    ProgramInputs World =
+        Alarm.What.World.value_or(V.Run.Was.value_or(ProgramInputs()));
     World.NeedsFolder = P.T.NamesFiles;
     V.Plainly =
-        showPlainly(Args, World, V.Alarm, !describes("leaked", P).empty(),
+        showPlainly(Source, World, V.Alarm, !describes("leaked", P).empty(),
                     isEndless(V.Alarm, P.Report), End, S);
     if (V.Plainly.empty() && V.Run.Was && !V.Run.Was->Arguments.empty()) {
       std::string Words;
@@ -149,13 +162,13 @@ void tellAlarm(const Arguments &Args, const InstrumentedProgram &P, const Engine
     }
   }
   const auto Trace = [&](Traced What) {
-    return traceAlarm(Args, P, Alarm.What, Folder, What);
+    return traceAlarm(Source, P, Alarm.What, Folder, What);
   };
-  if (Args.has("--witness"))
+  if (Detail.Branches)
     if (Replayed Seen = Trace(Traced::Ways);
         Seen.Confirmed && Seen.Steps.size() == V.Run.Steps.size())
       V.Ways = std::move(Seen.Trace);
-  if (!V.ReportFile.empty() || Args.has("--sarif")) {
+  if (!V.ReportFile.empty() || Detail.Steps) {
     Replayed Seen = Trace(Traced::Steps);
     // What is shown is told by one run: addresses differ from run to run.
     if (Seen.Confirmed && Seen.Steps.size() == V.Run.Steps.size()) {

@@ -10,13 +10,12 @@
 #ifndef TRANSVER_DRIVER_PORTFOLIO_VERDICT_H
 #define TRANSVER_DRIVER_PORTFOLIO_VERDICT_H
 
-#include "driver/support/Arguments.h"
-#include "driver/program/InstrumentedProgram.h"
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/program/Claims.h"
+#include "driver/program/InstrumentedProgram.h"
 #include "driver/replay/Counterexample.h"
-#include "driver/support/Process.h"
 #include "driver/replay/Replay.h"
+#include "driver/support/Process.h"
 #include <string>
 #include <vector>
 
@@ -52,8 +51,10 @@ struct Verdict {
   std::vector<std::string> Assumes;
   /// The properties that hold, also if not all that were asked do.
   std::vector<std::string> Proved;
-  std::string Engine; ///< that decided; empty if none
-  double Seconds = 0; ///< it took
+  const transver::Engine *ProvedBy = nullptr;  ///< The engine behind Proved.
+  const transver::Engine *DecidedBy = nullptr; ///< Null if no engine decided.
+  std::string Engine;                          ///< that decided; empty if none
+  double Seconds = 0;                          ///< it took
   bool Confirmed = false;
   /// It rests on what nobody knows, which is no proof with --strict.
   bool IsAssumed = false;
@@ -69,6 +70,11 @@ struct Verdict {
 
   std::vector<Need> Needs; ///< the verdict is about callers that keep these
 
+  /// Returns true if the deciding engine takes its input in the form \p Kind.
+  bool isDecidedFrom(InputKind Kind) const {
+    return DecidedBy && DecidedBy->capabilities().Input == Kind;
+  }
+
   std::string text() const {
     return S == IsTrue    ? "true"
            : S == IsFalse ? "false(" + Property + ")"
@@ -77,14 +83,27 @@ struct Verdict {
   }
 };
 
-/// What the engines' answers mean for the property. NoAlarm and NoProof say why
-/// an alarm may be none, why silence is no proof; empty if it is. Alarm is the
-/// answer that a violation was found by, if that is the verdict.
+/// Combines the engines' results. \p NoAlarm is why an alarm may be false and
+/// \p NoProof why "no violation found" is not a proof; both are empty if there is
+/// no such caveat. Sets \p Alarm to the deciding result if the verdict is
+/// `false`, and to null otherwise.
+///
+/// A proof together with an alarm, both without caveats, gives `unknown`. An
+/// engine's built-in checks prove the property only if another engine finds no
+/// violation in the instrumented program. The verdict is `error` if every engine
+/// failed.
 Verdict decide(llvm::ArrayRef<EngineResult> Done, llvm::StringRef NoAlarm,
                llvm::StringRef NoProof, const EngineResult *&Alarm);
 
+/// The traces that tellAlarm() records, each at the cost of another replay.
+struct AlarmDetail {
+  bool Branches = false; ///< The branches taken, for a witness.
+  bool Steps = false;    ///< Every step. An HTML report implies this.
+};
+
 /// Puts what the run of an alarm tells into V. Nothing is tried behind End.
-void tellAlarm(const Arguments &Args, const InstrumentedProgram &P, const EngineResult &Alarm,
+void tellAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
+               const EngineResult &Alarm, AlarmDetail Detail,
                const TemporaryFolder &Folder, Verdict &V,
                Clock::time_point End = Clock::time_point::max());
 

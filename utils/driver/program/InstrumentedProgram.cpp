@@ -29,7 +29,8 @@ void readRounds(const reported::Report &Report, Task &T) {
   }
 }
 
-InstrumentedProgram asking(const InstrumentedProgram &P, ArrayRef<std::string> Words) {
+InstrumentedProgram asking(const InstrumentedProgram &P,
+                           ArrayRef<std::string> Words) {
   const auto Asks = [](StringRef Word) {
     return is_contained(
         ArrayRef<StringRef>({"property", "automaton", "assume"}),
@@ -43,31 +44,30 @@ InstrumentedProgram asking(const InstrumentedProgram &P, ArrayRef<std::string> W
   return Other;
 }
 
-bool transformAgain(const Arguments &Args, const InstrumentedProgram &P,
+bool transformAgain(const ProgramOptions &Source, const InstrumentedProgram &P,
                     ArrayRef<std::string> More, StringRef Output) {
   std::vector<std::string> Words = P.Words;
   Words.push_back(("output=" + Output).str());
   Words.insert(Words.end(), More.begin(), More.end());
-  return runOnInput(Args, Words, {"-fsyntax-only", "-w"}) == 0;
+  return Source.withoutWarnings().runPlugin(Words) == 0;
 }
 
-int prepare(const Arguments &Args, bool MallocMayFail,
+int prepare(const ProgramOptions &Source, bool MallocMayFail,
             const TemporaryFolder &Folder, InstrumentedProgram &P) {
   Task &T = P.T;
   T.Program = Folder.file("program.c");
-  T.Clang = clangPath(Args.get("--clang"));
-  T.Flags = flagsForText(Args);
+  T.Clang = Source.Clang;
+  T.Flags = Source.OutputFlags;
   T.RuntimeFolder = runtimeFolder();
-  T.MallocMayFail = MallocMayFail;
-  if (uint64_t Size = 0; parseBytes(Args.get(InputSizeOption.Name), Size))
-    T.InputSize = Size;
+  T.Options.MallocMayFail = MallocMayFail;
+  T.Options.InputSize = Source.InputSize;
   std::string Report = Folder.file("report.json");
   std::vector<std::string> Words = P.Words;
   Words.push_back("output=" + T.Program);
   Words.push_back("report=" + Report);
   if (MallocMayFail)
     Words.push_back("allocations=may-fail");
-  if (int Status = runOnInput(Args, Words, {"-fsyntax-only"}))
+  if (int Status = Source.runPlugin(Words))
     return Status == 128 ? 128 : IsError;
 
   auto ReportText = MemoryBuffer::getFile(Report);
@@ -93,49 +93,52 @@ int prepare(const Arguments &Args, bool MallocMayFail,
   P.Alarms = alarmClaim(P.Report);
   P.Proofs = silenceClaim(P.Report);
   // Who says so has granted what such alarms rest on.
-  const bool IsUnfair = Args.get("--environment") == "repeats" ||
-                        Args.get("--fairness") == "none";
-  if (IsUnfair)
+  if (Source.AllowsUnfairness)
     P.Granted = P.Alarms.Assumption;
-  if ((P.Alarms.IfUnboundedMemory && !T.MallocMayFail) || !P.Granted.empty())
+  if ((P.Alarms.IfUnboundedMemory && !T.Options.MallocMayFail) ||
+      !P.Granted.empty())
     P.Alarms.WhyNot.clear();
   collectLiterals((*ProgramText)->getBuffer(), T);
   // (Beside others it would answer for them, too.)
-  T.UnsetIsError = askedOf(P).size() == 1 &&
-                   !describes("use-of-uninitialized-value", P).empty();
-  T.FaultIsError = !describes("SEGV", P).empty();
-  T.KnowsBlocks = T.FaultIsError || !describes("attempting", P).empty();
+  T.Property.UnsetIsError = askedOf(P).size() == 1 &&
+                            !describes("use-of-uninitialized-value", P).empty();
+  T.Property.FaultIsError = !describes("SEGV", P).empty();
+  T.Property.KnowsBlocks =
+      T.Property.FaultIsError || !describes("attempting", P).empty();
   // (A property may have several automata, of which one has the formula.)
   StringSet<> Asked, Ending;
   for (const reported::Automaton *A : askedOf(P)) {
     const StringRef Name = A->Name;
     Asked.insert(Name);
     if (A->Property == EndFormula && Ending.insert(Name).second)
-      T.Property =
+      T.Property.TerminationName =
           Name.take_while([](char C) { return isAlnum(C) || C == '_'; }).str();
   }
-  T.AsksForEnd = !Ending.empty();
-  T.AsksOnlyForEnd = T.AsksForEnd && Ending.size() == Asked.size();
-  T.AsksForProgress =
-      T.AsksForEnd ||
+  T.Property.AsksForEnd = !Ending.empty();
+  T.Property.AsksOnlyForEnd =
+      T.Property.AsksForEnd && Ending.size() == Asked.size();
+  T.Property.AsksForProgress =
+      T.Property.AsksForEnd ||
       any_of(P.Report.Automata, [](const reported::Automaton &A) {
         return StringRef(A.Property).ltrim() == ResponseFormula;
       });
-  T.OverflowMayNotEnd =
-      (T.AsksOnlyForEnd || (T.AsksForProgress && !T.AsksForEnd)) &&
+  T.Property.OverflowMayNotEnd =
+      (T.Property.AsksOnlyForEnd ||
+       (T.Property.AsksForProgress && !T.Property.AsksForEnd)) &&
       !definesOverflow(T.Flags);
-  T.MayAssumeFits = T.OverflowMayNotEnd && !Args.has("--strict");
-  T.HasCandidates = any_of(
+  T.Property.MayAssumeFits = T.Property.OverflowMayNotEnd && !Source.IsStrict;
+  T.Property.HasCandidates = any_of(
       P.Words, [](StringRef W) { return W.consume_front("candidate="); });
-  T.MustEnd = T.AsksForProgress ||
-              any_of(P.Report.Automata, [](const reported::Automaton &A) {
-                return A.RequiresTermination;
-              });
+  T.Property.MustEnd =
+      T.Property.AsksForProgress ||
+      any_of(P.Report.Automata, [](const reported::Automaton &A) {
+        return A.RequiresTermination;
+      });
   return 0;
 }
 
-std::optional<SmallVector<StringRef, 4>>
-nativeOf(const reported::Automaton &A, StringRef Tool) {
+std::optional<SmallVector<StringRef, 4>> nativeOf(const reported::Automaton &A,
+                                                  StringRef Tool) {
   for (StringRef Text : A.Native) {
     SmallVector<StringRef, 4> Words;
     Text.split(Words, ' ', -1, false);

@@ -9,6 +9,7 @@
 #define TRANSVER_DRIVER_PROGRAM_INSTRUMENTEDPROGRAM_H
 
 #include "driver/program/Claims.h"
+#include "driver/program/ProgramOptions.h"
 #include "driver/program/Task.h"
 #include "driver/support/Process.h"
 #include "driver/support/Status.h"
@@ -29,22 +30,23 @@ struct InstrumentedProgram {
 /// Adds to T.Rounds the loops of a report whose rounds can be paid for at once.
 void readRounds(const reported::Report &Report, Task &T);
 
-/// Transforms the program of Args, as P.Words say, into Folder; an exit status
+/// Transforms the program of Source, as P.Words say, into Folder; an exit status
 /// that is not 0 if there is nothing to go on with.
-int prepare(const Arguments &Args, bool MallocMayFail,
+int prepare(const ProgramOptions &Source, bool MallocMayFail,
             const TemporaryFolder &Folder, InstrumentedProgram &P);
 
 /// P with further words; if they name an automaton, that is the only one.
-InstrumentedProgram asking(const InstrumentedProgram &P, llvm::ArrayRef<std::string> Words);
+InstrumentedProgram asking(const InstrumentedProgram &P,
+                           llvm::ArrayRef<std::string> Words);
 
 /// Transforms the program once more, with further words, into the file Output;
 /// false if that fails.
-bool transformAgain(const Arguments &Args, const InstrumentedProgram &P,
+bool transformAgain(const ProgramOptions &Source, const InstrumentedProgram &P,
                     llvm::ArrayRef<std::string> More, llvm::StringRef Output);
 
 /// Transforms the program for each part of what P.Words ask, into files beside
 /// Output, and returns these; none if it has one part only.
-std::vector<std::string> transformParts(const Arguments &Args,
+std::vector<std::string> transformParts(const ProgramOptions &Source,
                                         const InstrumentedProgram &P,
                                         llvm::ArrayRef<std::string> More,
                                         llvm::StringRef Output);

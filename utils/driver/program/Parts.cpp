@@ -5,15 +5,15 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/program/InstrumentedProgram.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Property.h"
-#include "driver/program/InstrumentedProgram.h"
 
 using namespace llvm;
 
 namespace transver {
 
-std::vector<std::string> transformParts(const Arguments &Args,
+std::vector<std::string> transformParts(const ProgramOptions &Source,
                                         const InstrumentedProgram &P,
                                         ArrayRef<std::string> More,
                                         StringRef Output) {
@@ -34,7 +34,7 @@ std::vector<std::string> transformParts(const Arguments &Args,
         (Output.drop_back(2) + "-" + Twine(Files.size()) + ".c").str());
     std::vector<std::string> Words = {Part, "output=" + Files.back()};
     Words.insert(Words.end(), Others.begin(), Others.end());
-    if (runOnInput(Args, Words, {"-fsyntax-only", "-w"}) != 0)
+    if (Source.withoutWarnings().runPlugin(Words) != 0)
       return {};
   }
   return Files;

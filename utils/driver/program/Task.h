@@ -1,4 +1,9 @@
 //===- Task.h - The input of an engine --------------------------*- C++ -*-===//
+//
+// A task has four parts: the program with its facts, the checked property, the
+// user's options, and the input that Engine::prepare() generated for one engine.
+//
+//===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_PROGRAM_TASK_H
 #define TRANSVER_DRIVER_PROGRAM_TASK_H
@@ -13,85 +18,109 @@
 
 namespace transver {
 
-/// A word of Task::Unlike.
+/// An element of Task::Unlike.
 constexpr char CharIsUnsigned[] = "char is unsigned";
 
-/// An instrumented program, and what can be said of it for every engine.
-struct Task {
-  std::string Program; ///< the path of its text
-  /// For engines that ask in parts: the same program for each part of the
-  /// property. Empty: it has no parts.
-  std::vector<std::string> Parts;
-  std::string Clang;              ///< a compiler for it
-  std::vector<std::string> Flags; ///< the user's, for that compiler
-  std::string RuntimeFolder;      ///< of the harnesses' sources
-  bool Is32 = false;              ///< pointers have 32 bits
-  /// What the target or the user's flags make otherwise than verifiers take it
-  /// (plugin/support/DataModel.h).
-  std::vector<std::string> Unlike;
-  /// Why silence of this engine is no proof, if it gets a text of its own: empty
-  /// if it is one. Else what is said of the text that everybody gets counts.
-  std::optional<std::string> NoProof;
-  /// Not empty: an alarm of this engine may be none, and has to be seen in a run.
-  std::string NoAlarm;
-  bool FailsAtBounds = false; ///< of the world, too (Skipped.h)
-  /// A run that goes on for ever is no proof.
+/// The aspects of the checked properties that calls of reach_error() do not
+/// express.
+struct PropertyTraits {
+  bool AsksForEnd = false;     ///< One of the properties is termination.
+  bool AsksOnlyForEnd = false; ///< All of them are.
+  /// One of them is termination or another liveness property.
+  bool AsksForProgress = false;
+  std::string TerminationName; ///< The name of the termination property.
+  /// A proof must show that every execution terminates.
   bool MustEnd = false;
-  /// The property is that runs end, and one that overflows need not: C leaves it
-  /// undefined, unless a flag says that numbers wrap.
+  /// Signed overflow is undefined, so an execution that overflows cannot be
+  /// said to terminate.
   bool OverflowMayNotEnd = false;
-  /// What the program does depends on the folder that it is started in.
-  bool NamesFiles = false;
-  /// A property is that runs end; all are; one is, or that no run waits for ever.
-  bool AsksForEnd = false, AsksOnlyForEnd = false, AsksForProgress = false;
-  /// A proof of that may take for granted that nothing overflows, if it says so.
+  /// A termination proof may assume that nothing overflows, if it reports so.
   bool MayAssumeFits = false;
-  bool HasCandidates = false; ///< somebody has said what falls or holds
-  std::string Property;       ///< the name of the one that runs end
-  std::string Guide; ///< not empty: an automaton that keeps runs to a witness
-  /// Writes the program once more, with further words for the plugin, into a file;
-  /// if they name an automaton, that is the only one.
-  std::function<bool(std::vector<std::string> Words, llvm::StringRef Output)>
-      Transform;
-  /// The properties that are asked, each with the checks of the analysis of shapes that
-  /// it describes (`NATIVE "shapes …"`); with none if these do not say all of it.
+  /// The user supplied candidate invariants or ranking functions.
+  bool HasCandidates = false;
+  /// An invalid memory access violates one of the properties.
+  bool FaultIsError = false;
+  /// An invalid memory access or an invalid deallocation does.
+  bool KnowsBlocks = false;
+  /// The only property forbids uses of uninitialized memory, so every report of
+  /// MemorySanitizer is a violation.
+  bool UnsetIsError = false;
+};
+
+/// The choices of the user and of the command, for all engines.
+struct EngineOptions {
+  bool MallocMayFail = false;
+  /// The maximum size in bytes of the standard input and of each file.
+  uint64_t InputSize = 1 << 30;
+  /// Another engine continues with this one's partial result (Session::Done).
+  bool IsFollowed = false;
+  /// An automaton file that restricts the executions to a witness, or empty.
+  std::string Guide;
+};
+
+/// The results of Engine::prepare(), besides the program.
+struct PreparedInput {
+  /// Why "no violation found" is not a proof for this input; empty if it is one.
+  /// If unset, InstrumentedProgram::Proofs applies.
+  std::optional<std::string> NoProof;
+  /// If not empty, why an alarm may be false unless a replay confirms it.
+  std::string NoAlarm;
+  /// Exceeding a limit of a library model calls reach_error() (Skipped.h).
+  bool FailsAtBounds = false;
+  /// One program for each part of the property; empty if it has one part.
+  std::vector<std::string> Parts;
+  /// If not empty, the program has no calls of reach_error(), and these options
+  /// enable the engine's built-in checks.
+  std::vector<std::string> OwnChecks;
+
+  /// A property and the checks of the shape analysis that imply it (`NATIVE
+  /// "shapes ..."`). Words is empty if no checks do.
   struct Described {
     std::string Property;
     std::vector<std::string> Words;
   };
   std::vector<Described> ForShapes;
-  /// The command that gives the program without automata to the plugin, with these
-  /// words; empty if there is none. (For the engine `sequentialize` it has the automata.)
-  std::function<std::vector<std::string>(std::vector<std::string> Words)>
+
+  /// Transforms the program again with additional plugin options. An automaton
+  /// among them replaces the properties. Returns false on failure.
+  std::function<bool(std::vector<std::string> Options, llvm::StringRef Output)>
+      Transform;
+  /// Returns the command line that runs the plugin with additional options, for
+  /// engines that run it within their own limits; empty on failure.
+  std::function<std::vector<std::string>(std::vector<std::string> Options)>
       Analyse;
-  /// Memory that is not there is the violation, or one of them.
-  bool FaultIsError = false;
-  /// The same, or what is released without being there.
-  bool KnowsBlocks = false;
+};
+
+/// An instrumented program, and everything an engine needs to check it.
+struct Task {
+  std::string Program;            ///< The path of the program.
+  std::string Clang;              ///< The compiler for it.
+  std::vector<std::string> Flags; ///< The user's flags for that compiler.
+  std::string RuntimeFolder;      ///< The directory of the harnesses' sources.
+
   /// Features of the program, as the plugin reports them.
   reported::ProgramFacts Facts;
   /// The facts of this engine's own version of the program, if it has one. They
   /// differ from Facts where its profile lowers a construct.
   std::optional<reported::ProgramFacts> ProfileFacts;
   reported::LinkedCode Linked; ///< The models, stubs and harness in it.
-  bool MallocMayFail = false;
-  uint64_t InputSize =
-      1 << 30; ///< bytes of the standard input, and of each file
-  /// That memory without a value decides something is the violation, which
-  /// MemorySanitizer finds where the program is run.
-  bool UnsetIsError = false;
-  /// Not empty: it calls no reach_error(), and these options make the engine look
-  /// for the violation by itself (OwnChecks.h).
-  std::vector<std::string> OwnChecks;
-  /// Another engine goes on with what this one leaves (Session::Done).
-  bool IsFollowed = false;
-  /// Integer constants of its text, to be tried as inputs.
+  bool Is32 = false;           ///< Pointers have 32 bits.
+  /// The deviations from the data model that verifiers assume
+  /// (plugin/support/DataModel.h).
+  std::vector<std::string> Unlike;
+  /// The program's behavior depends on its working directory.
+  bool NamesFiles = false;
+
+  /// The program's integer literals, which testers try as inputs.
   std::vector<std::string> Constants;
-  /// How often its loops are likely to go round, by function and line.
-  std::map<std::pair<std::string, unsigned>, unsigned> Rounds;
-  /// Its string and character literals, as strings of C: what it may look for in
-  /// what it reads.
+  /// Its string and character literals in C syntax, for a fuzzer's dictionary.
   std::vector<std::string> Words;
+  /// The estimated trip counts of its loops, by function and line.
+  std::map<std::pair<std::string, unsigned>, unsigned> Rounds;
+
+  PropertyTraits Property;
+  EngineOptions Options;
+  PreparedInput Prepared;
 };
 
 } // namespace transver

@@ -161,7 +161,7 @@ public:
     // So may other engines, or a sandbox that was not there.
     Of += whyNoSandbox();
     for (const Engine *E : allEngines())
-      Of += E->Find();
+      Of += E->locate();
     std::vector<std::string> Words = Options;
     (void)addProjectWords(First, Words);
     Same = utohexstr(xxHash64(Of + join(Words, " ")));

@@ -58,8 +58,8 @@ std::vector<Described> describedProperties(const Arguments &Args) {
         SmallVector<StringRef, 8> Words;
         Said.split(Words, ' ', -1, false);
         for (StringRef Word : drop_begin(Words))
-          if (Words[0] == Shapes.Name || Words[0] == "sanitizer")
-            (Words[0] == Shapes.Name ? D.Checks : D.Sanitizers)
+          if (Words[0] == "shapes" || Words[0] == "sanitizer")
+            (Words[0] == "shapes" ? D.Checks : D.Sanitizers)
                 .push_back(Word.str());
       }
       if (D.Checks.size() == Before)
@@ -537,7 +537,7 @@ static bool writePageOf(const Arguments &Args, Verdict &V) {
   TemporaryFolder Folder;
   std::vector<std::string> Names;
   return !Folder.create() && transformWords(One, P.Words, Names) &&
-         !prepare(One, false, Folder, P) && writeReport(One, P, Folder, V);
+         !prepare(ProgramOptions(One), false, Folder, P) && writeReport(One, P, Folder, V);
 }
 
 bool tellAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints) {

@@ -1,6 +1,9 @@
 //===- PluginOptions.cpp - From the command line to the plugin ------------===//
 
 #include "driver/project/PluginOptions.h"
+#include "driver/portfolio/Models.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Limits.h"
 #include "driver/support/Property.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/LineIterator.h"
@@ -140,6 +143,35 @@ bool transformWords(const Arguments &Args, std::vector<std::string> &Words,
   addWordsOf(ForWeaving, Args, Words);
   Words.insert(Words.end(), Args.Words.begin(), Args.Words.end());
   return true;
+}
+
+void addModelOptions(const Arguments &Args, bool Otherwise,
+                std::vector<std::string> &Words, bool &IsThere) {
+  // (Bodies do not answer as before: their input has an end.)
+  IsThere = (Otherwise && Args.get("--environment") != "repeats") ||
+            Args.has(EntryOption.Name);
+  std::vector<std::string> Models;
+  for (const auto &[Name, Value] : Args.Options) {
+    if (Name != "--models")
+      continue;
+    IsThere = Value != "no";
+    if (Value != "no" && Value != "yes")
+      Models.push_back("model-file=" + Value);
+  }
+  if (Args.has(EntryOption.Name))
+    Words.push_back("entry=" + Args.get(EntryOption.Name).str());
+  if (!IsThere)
+    return;
+  SmallString<256> Folder(sys::path::parent_path(runtimeFolder()));
+  sys::path::append(Folder, "models");
+  Words.push_back(("model-dir=" + Folder).str());
+  if (!Args.has("--malloc"))
+    Words.push_back("allocations=fail");
+  else if (Args.get("--malloc") == "may-fail")
+    Words.push_back(FailuresAreInputs);
+  if (uint64_t Size = 0; parseBytes(Args.get(InputSizeOption.Name), Size))
+    Words.push_back("input-size=" + std::to_string(Size));
+  Words.insert(Words.end(), Models.begin(), Models.end());
 }
 
 } // namespace transver

@@ -30,6 +30,12 @@ std::string asCandidate(const Invariant &I);
 /// an error and returns nothing if it cannot be read.
 std::optional<Witness> witnessIn(llvm::StringRef Path, const Arguments &Args);
 
+/// Adds to Words, for the plugin, what --models, --input-size and --entry say;
+/// Otherwise: whether there is a world if they say nothing.
+/// IsThere says whether there is a world then.
+void addModelOptions(const Arguments &Args, bool Otherwise,
+                std::vector<std::string> &Words, bool &IsThere);
+
 } // namespace transver
 
 #endif

@@ -12,6 +12,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "driver/portfolio/Confirm.h"
+#include "driver/engines/CBMC.h"
 #include "driver/project/Preconditions.h"
 #include "driver/support/Files.h"
 #include "driver/portfolio/Portfolio.h"
@@ -125,22 +126,22 @@ class BadCalls {
 public:
   /// P: the program without needs, whose properties are called Property together.
   /// Known: what it needs in any case.
-  BadCalls(const Arguments &Args, const InstrumentedProgram &P, ArrayRef<Need> Known,
+  BadCalls(const ProgramOptions &Source, const InstrumentedProgram &P, ArrayRef<Need> Known,
            std::string Property, const TemporaryFolder &In, Limits Within)
       : P(P), Property(std::move(Property)), Within(Within),
         Folder(In.file("bad-calls")), Searched(P.T), Running(P.T) {
     Running.Program = Folder + "/run.c";
     Searched.Program = Folder + "/program.c";
-    std::vector<std::string> Words = {std::string("profile=") + CBMC.Profile,
+    std::vector<std::string> Words = {std::string("profile=") + cbmcEngine().capabilities().Profile,
                                       "blocks=1", "precondition=any"};
     for (const Need &N : Known)
       Words.push_back("precondition=" + N.Condition);
     const std::string All = Folder + "/switches.c";
     if (sys::fs::create_directory(Folder) ||
-        !transformAgain(Args, P,
+        !transformAgain(Source, P,
                         {"explain=yes", "library=computes", "choices=none"},
                         Running.Program) ||
-        !transformAgain(Args, P, Words, All))
+        !transformAgain(Source, P, Words, All))
       return;
     if (auto Buffer = MemoryBuffer::getFile(All))
       Text = (*Buffer)->getBuffer().str();
@@ -160,7 +161,7 @@ public:
     Limits Soon = Within;
     Soon.Deadline = after(std::min(Left, std::max(0.7, Left / 6)));
     Session S(Searched, Folder, Soon);
-    const Answer A = CBMC.Run(CBMC.Find(), S);
+    const Answer A = cbmcEngine().run(cbmcEngine().locate(), S);
     std::vector<BadCall> Found;
     if (A.K != Answer::Kind::False || !run(A, /*IsGuess=*/false, Found))
       return Found;
@@ -240,14 +241,12 @@ std::vector<std::string> contentOf(const TemporaryFolder &Folder) {
 class NeedSearch {
 public:
   /// P has the words of the question, V its name and what is known to be needed.
-  NeedSearch(const Arguments &Args, const CheckOptions &W, Limits Within,
+  NeedSearch(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
              const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V)
-      : Quiet(Args), W(W), Within(Within), Folder(Folder), P(P), V(V),
-        Words(P.Words), Known(V.Needs), Property(V.Property) {
-    Quiet.ClangFlags.push_back("-w"); // what there is to say is said once
-  }
+      : Quiet(Source.withoutWarnings()), W(W), Within(Within), Folder(Folder), P(P), V(V),
+        Words(P.Words), Known(V.Needs), Property(V.Property) {}
 
-  int run(const Arguments &Args);
+  int run(const ProgramOptions &Source);
 
 private:
   double left() const {
@@ -259,7 +258,7 @@ private:
     All.insert(All.end(), Needs.begin(), Needs.end());
     return All;
   }
-  int open(const Arguments &Args);
+  int open(const ProgramOptions &Source);
   void settle();
   int ask();
   int giveUp();
@@ -268,7 +267,7 @@ private:
            alwaysViolates(Quiet, Plain, Folder, std::min(Seconds, left()));
   }
 
-  Arguments Quiet;
+  const ProgramOptions Quiet; ///< Warnings are printed only once.
   const CheckOptions &W;
   const Limits Within;
   const TemporaryFolder &Folder;
@@ -346,26 +345,24 @@ int NeedSearch::giveUp() {
 }
 
 /// Makes the program without needs, and what looks for bad calls in it.
-int NeedSearch::open(const Arguments &Args) {
+int NeedSearch::open(const ProgramOptions &Source) {
   Plain.Words = Words;
-  bool HasModels = false;
-  addModelOptions(Args, /*Otherwise=*/true, Plain.Words, HasModels);
-  followValues(Args, Plain.Words);
-  if (int Status = prepare(Args, W.Limits.MallocMayFail, Folder, Plain))
+  append_range(Plain.Words, W.PluginOptions);
+  if (int Status = prepare(Source, W.Limits.MallocMayFail, Folder, Plain))
     return Status;
   if (!isInviolable(Plain.Report) && any_of(W.Engines, [](const EngineInstance &C) {
-        return C.E == &CBMC || C.E == &Invariants || C.E == &OneRound;
+        return C.capabilities().EnablesPreconditionSearch;
       }))
     Search.emplace(Quiet, Plain, Known, Property, Folder, Within);
   Before = contentOf(Folder);
   return 0;
 }
 
-int NeedSearch::run(const Arguments &Args) {
+int NeedSearch::run(const ProgramOptions &Source) {
   Before = contentOf(Folder);
   // Who keeps to what was needed before needs no more most times.
   if (Known.empty())
-    if (int Status = open(Args))
+    if (int Status = open(Source))
       return Status;
   for (;;) {
     settle();
@@ -414,11 +411,11 @@ int NeedSearch::run(const Arguments &Args) {
 
 } // namespace
 
-int ask(const Arguments &Args, const CheckOptions &W, Limits Within,
+int ask(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
         const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V) {
-  return Args.has(EntryOption.Name)
-             ? NeedSearch(Args, W, Within, Folder, P, V).run(Args)
-             : runPortfolio(Args, W, Within, Folder, P, V);
+  return Source.HasEntry
+             ? NeedSearch(Source, W, Within, Folder, P, V).run(Source)
+             : runPortfolio(Source, W, Within, Folder, P, V);
 }
 
 } // namespace transver

@@ -409,7 +409,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     Seen.FaultAt = std::move(U.FatalAt);
     return true;
   };
-  if (T.UnsetIsError) {
+  if (T.Property.UnsetIsError) {
     // All that writes memory has to tell it.
     const std::vector<std::string> Follow = followingValues();
     if (Watching.empty())
@@ -447,7 +447,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
       Plainly.insert(Plainly.end(), Checks.begin() + 1, Checks.end());
     append_range(Plainly, watchingJumps());
     Runtime = buildRuntime(S, {"-DTRANSVER_ENDS"});
-  } else if (T.KnowsBlocks) {
+  } else if (T.Property.KnowsBlocks) {
     Plainly = keepingBlocks();
   }
   R.IsIncomplete = !has("plain", Plainly, Runtime);

@@ -46,14 +46,14 @@ std::string nameOf(const std::string &Clang) {
 
 } // namespace
 
-std::string showPlainly(const Arguments &Args, const ProgramInputs &G,
+std::string showPlainly(const ProgramOptions &Source, const ProgramInputs &G,
                         const Counterexample &C, bool IsLeak, bool IsEndless,
                         Clock::time_point End, Session &S) {
   std::string Other; // that complains, but of no line of the violation
   bool HasWaited = false;
   const std::string Program = S.file("plain");
   const std::string Kept =
-      ("/tmp/" + sys::path::stem(Args.Files.front())).str();
+      ("/tmp/" + sys::path::stem(Source.Files.front())).str();
   const auto lineWith = [&](ArrayRef<std::string> Words) {
     std::string Line = shellWord(nameOf(S.T.Clang));
     for (const std::string &Word : Words)
@@ -72,8 +72,8 @@ std::string showPlainly(const Arguments &Args, const ProgramInputs &G,
     Sanitizer.split(Own, ' ', -1, /*KeepEmpty=*/false);
     for (StringRef Word : Own)
       Words.push_back(Word.str());
-    Words.insert(Words.end(), Args.Files.begin(), Args.Files.end());
-    Words.insert(Words.end(), Args.ClangFlags.begin(), Args.ClangFlags.end());
+    Words.insert(Words.end(), Source.Files.begin(), Source.Files.end());
+    Words.insert(Words.end(), Source.ClangFlags.begin(), Source.ClangFlags.end());
     std::vector<std::string> Compile = {S.T.Clang, "-w"};
     Compile.insert(Compile.end(), Words.begin(), Words.end());
     Compile.insert(Compile.end(), {"-o", Program});

@@ -3,7 +3,7 @@
 #ifndef TRANSVER_DRIVER_REPLAY_REPRODUCER_H
 #define TRANSVER_DRIVER_REPLAY_REPRODUCER_H
 
-#include "driver/support/Arguments.h"
+#include "driver/program/ProgramOptions.h"
 #include "driver/replay/Counterexample.h"
 #include "driver/support/ProgramInputs.h"
 #include "driver/engines/Engine.h"
@@ -16,7 +16,7 @@ namespace transver {
 /// as of a block whose loss is the violation. It was tried, in the folder of S;
 /// empty if nothing shows it. IsLeak: a block that is never freed is the violation;
 /// IsEndless: that the program does not end. Nothing is tried behind End.
-std::string showPlainly(const Arguments &Args, const ProgramInputs &G,
+std::string showPlainly(const ProgramOptions &Source, const ProgramInputs &G,
                         const Counterexample &C, bool IsLeak, bool IsEndless,
                         Clock::time_point End, Session &S);
 

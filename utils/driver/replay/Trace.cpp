@@ -12,7 +12,7 @@ namespace transver {
 // The automata that record a trace, embedded by the build.
 extern const char report_steps_ia[], report_ways_ia[];
 
-Replayed traceAlarm(const Arguments &Args, const InstrumentedProgram &P,
+Replayed traceAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                     const Answer &A, const TemporaryFolder &Folder,
                     Traced What) {
   const bool IsAll = What == Traced::Steps;
@@ -21,7 +21,7 @@ Replayed traceAlarm(const Arguments &Args, const InstrumentedProgram &P,
   T.Program = Folder.file("program-that-tells-its-steps.c");
   if (writeWholeFile(Steps, IsAll ? report_steps_ia : report_ways_ia) ||
       !transformAgain(
-          Args, asking(P, A.Instead),
+          Source, asking(P, A.Instead),
           {IsAll ? "explain=yes" : "explain=branches", "automaton=" + Steps},
           T.Program))
     return {};

@@ -13,7 +13,7 @@ enum class Traced { Steps, Ways };
 
 /// Replays the alarm A in a variant of P that records a trace. The result is
 /// unconfirmed if that variant cannot be built or does not fail.
-Replayed traceAlarm(const Arguments &Args, const InstrumentedProgram &P,
+Replayed traceAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                     const Answer &A, const TemporaryFolder &Folder,
                     Traced What);
 

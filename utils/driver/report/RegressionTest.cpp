@@ -36,7 +36,7 @@ std::string mainForEntry(const Arguments &Args, const InstrumentedProgram &P,
         [&](StringRef Key) { return Word.substr(0, Key.size()) == Key; });
   });
   const std::string Program = Folder.file("program-for-test.c");
-  if (!transformAgain(Args, Plain, {}, Program))
+  if (!transformAgain(ProgramOptions(Args), Plain, {}, Program))
     return "";
   auto Text = MemoryBuffer::getFile(Program);
   StringRef Rest =

@@ -143,6 +143,11 @@ static void showHelp(const CommandInfo &Command) {
   if (Command.PassesWordsOn)
     Show("--WORD=VALUE", "a further option of the plugin");
   Show("-h, --help", "this help");
+  if (!Command.ListEngines)
+    return;
+  outs() << "\nengines:\n";
+  for (const auto &[Name, Description] : Command.ListEngines())
+    Show(Name, Description);
 }
 
 Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Words,

@@ -68,6 +68,8 @@ struct CommandInfo {
   /// Runs it; returns the exit status.
   int (*Run)(const Arguments &);
   int ErrorStatus = 1; ///< if its words are wrong
+  /// Returns the names and descriptions of the engines for the help; may be null.
+  std::vector<std::pair<std::string, std::string>> (*ListEngines)() = nullptr;
 };
 
 struct Arguments {

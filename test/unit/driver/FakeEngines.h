@@ -1,0 +1,53 @@
+//===- FakeEngines.h - Engines and a clock for tests ------------*- C++ -*-===//
+
+#ifndef TRANSVER_TEST_UNIT_DRIVER_FAKEENGINES_H
+#define TRANSVER_TEST_UNIT_DRIVER_FAKEENGINES_H
+
+#include "driver/portfolio/Scheduler.h"
+#include <mutex>
+
+namespace transver {
+
+/// An engine that has only a name and capabilities.
+class FakeEngine final : public Engine {
+public:
+  FakeEngine(const char *Name, bool Proves, bool IsTester,
+             Priority Scheduling = Priority::Normal)
+      : Engine(Name, "") {
+    Caps.Proves = Proves;
+    Caps.IsTester = IsTester;
+    Caps.Scheduling = Scheduling;
+  }
+  Answer run(llvm::StringRef, Session &) const override { return {}; }
+  operator EngineInstance() const { return {this, "", name().str()}; }
+};
+
+inline const FakeEngine Verifier("verifier", true, false),
+    OtherVerifier("other", true, false), Fuzzer("fuzzer", false, true),
+    Enumerator("enumerator", true, true),
+    Analyzer("analyzer", true, false, Priority::Early),
+    Fallback("fallback", true, false, Priority::Fallback);
+
+/// A clock that advances only in sleep() and advance(), without blocking.
+class FakeClock : public SchedulerClock {
+public:
+  double now() const override {
+    std::lock_guard<std::mutex> Held(Lock);
+    return Now;
+  }
+  void sleep(double Seconds, const std::atomic<bool> &) override {
+    advance(Seconds);
+  }
+  void advance(double Seconds) {
+    std::lock_guard<std::mutex> Held(Lock);
+    Now += Seconds;
+  }
+
+private:
+  mutable std::mutex Lock;
+  double Now = 0;
+};
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,117 @@
+//===- VerdictTest.cpp - Tests for combining engine results ---------------===//
+
+#include "driver/portfolio/Verdict.h"
+#include "FakeEngines.h"
+#include "gtest/gtest.h"
+
+namespace transver {
+namespace {
+
+EngineResult result(const FakeEngine &E, Answer A) {
+  EngineResult Result;
+  Result.Who = E;
+  Result.What = std::move(A);
+  return Result;
+}
+
+EngineResult nativeProof() {
+  EngineResult Result = result(OtherVerifier, Answer::proof());
+  Result.Who.IsNative = true;
+  return Result;
+}
+
+Verdict combine(std::vector<EngineResult> Results, llvm::StringRef NoAlarm = "",
+                llvm::StringRef NoProof = "") {
+  const EngineResult *Alarm = nullptr;
+  Verdict V = decide(Results, NoAlarm, NoProof, Alarm);
+  EXPECT_EQ(Alarm != nullptr, V.S == IsFalse);
+  return V;
+}
+
+/// Checks every combination of two answers and the two caveats.
+TEST(Decide, MatchesTheTruthTable) {
+  const Answer Answers[] = {Answer::proof(), Answer::alarm(),
+                            Answer::unknown("?"), Answer::failed("!")};
+  for (const Answer &A : Answers)
+    for (const Answer &B : Answers)
+      for (llvm::StringRef NoAlarm : {"", "imprecise"})
+        for (llvm::StringRef NoProof : {"", "unsound"}) {
+          const auto Count = [&](Answer::Kind K) {
+            return (A.K == K) + (B.K == K);
+          };
+          const bool Proved = Count(Answer::Kind::True) && NoProof.empty();
+          const bool Refuted = Count(Answer::Kind::False) && NoAlarm.empty();
+          Status Expected = IsUnknown;
+          if (Proved != Refuted)
+            Expected = Proved ? IsTrue : IsFalse;
+          else if (Count(Answer::Kind::Failed) == 2)
+            Expected = IsError;
+          EXPECT_EQ(combine({result(Verifier, A), result(OtherVerifier, B)},
+                            NoAlarm, NoProof)
+                        .S,
+                    Expected)
+              << int(A.K) << ' ' << int(B.K) << ' ' << NoAlarm.str() << ' '
+              << NoProof.str();
+        }
+}
+
+TEST(Decide, NoResultIsUnknown) { EXPECT_EQ(combine({}).S, IsUnknown); }
+
+TEST(Decide, FirstAlarmDecides) {
+  const Verdict V = combine({result(Verifier, Answer::unknown("?")),
+                             result(Fuzzer, Answer::alarm()),
+                             result(OtherVerifier, Answer::alarm())});
+  EXPECT_EQ(V.Engine, "fuzzer");
+  EXPECT_EQ(V.DecidedBy, &Fuzzer);
+}
+
+TEST(Decide, CaveatOfAnEngineOverridesTheCommonOne) {
+  EngineResult Result = result(Verifier, Answer::proof());
+  Result.NoProof = "unsound";
+  EXPECT_EQ(combine({Result}).S, IsUnknown);
+  Result.NoProof = "";
+  EXPECT_EQ(combine({Result}, "", "unsound").S, IsTrue);
+}
+
+TEST(Decide, SoundProofIsPreferredToAnEarlierUnsoundOne) {
+  EngineResult Sound = result(OtherVerifier, Answer::proof());
+  Sound.Who.IsForProof = true;
+  const Verdict V =
+      combine({result(Verifier, Answer::proof()), Sound}, "", "unsound");
+  EXPECT_EQ(V.S, IsTrue);
+  EXPECT_EQ(V.Engine, "other");
+}
+
+TEST(Decide, NativeChecksDoNotProveAlone) {
+  EXPECT_EQ(combine({nativeProof()}).S, IsUnknown);
+  EXPECT_EQ(
+      combine({nativeProof(), result(Verifier, Answer::proof())}, "", "unsound")
+          .S,
+      IsTrue);
+}
+
+TEST(Decide, EvenAnUncertainAlarmBlocksANativeProof) {
+  EXPECT_EQ(combine({nativeProof(), result(Verifier, Answer::proof()),
+                     result(Fuzzer, Answer::alarm())},
+                    "imprecise", "unsound")
+                .S,
+            IsUnknown);
+}
+
+TEST(Decide, ReasonsOfVerifiersPrecedeThoseOfTesters) {
+  const Verdict V = combine({result(Fuzzer, Answer::unknown("a")),
+                             result(Verifier, Answer::unknown("b"))});
+  EXPECT_EQ(V.Notes, (std::vector<std::string>{"verifier: b", "fuzzer: a"}));
+}
+
+TEST(Decide, KeepsPartialProofs) {
+  Answer Partial = Answer::unknown("?");
+  Partial.Proved = {"p"};
+  const Verdict V = combine({result(Analyzer, Partial)});
+  EXPECT_EQ(V.S, IsUnknown);
+  EXPECT_EQ(V.Proved, Partial.Proved);
+  EXPECT_EQ(V.ProvedBy, &Analyzer);
+}
+
+} // namespace
+} // namespace transver

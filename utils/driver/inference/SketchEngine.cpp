@@ -1,0 +1,58 @@
+//===- SketchEngine.cpp - Engines that complete a sketch ------------------===//
+
+#include "driver/inference/SketchEngine.h"
+#include "driver/engines/CBMC.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace transver {
+
+SketchEngine::SketchEngine(const char *Name, const char *Description,
+                           const char *SketchOption)
+    : Engine(Name, Description) {
+  Caps.Input = InputKind::Sketch;
+  Caps.SketchOption = SketchOption;
+  Caps.ChecksModelLimits = true;
+  Caps.HandlesImplicitCalls = true;
+}
+
+std::string SketchEngine::locate() const { return cbmcEngine().locate(); }
+
+/// Removes the properties that are assumed to hold from \p Options. A proof
+/// without an assumption is also valid with it.
+static std::vector<std::string> withoutAssumed(ArrayRef<std::string> Options) {
+  std::vector<std::string> Rest;
+  copy_if(Options, std::back_inserter(Rest), [&](StringRef Option) {
+    return Option.substr(0, 7) != "assume=" &&
+           !(Option.consume_front("property=") &&
+             is_contained(Options, ("assume=" + Option).str()));
+  });
+  return Rest;
+}
+
+Error SketchEngine::prepare(const Preparation &In, Task &T) const {
+  const InstrumentedProgram &P = In.Program;
+  InstrumentedProgram Own;
+  Own.Words = T.Property.AsksForProgress ? withoutAssumed(P.Words) : P.Words;
+  // CBMC's memory model is more precise than the instrumentation's.
+  if (!P.Proofs.WhyNot.empty())
+    Own.Words.push_back("validity=queried");
+  T.Prepared.Transform = [&Source = In.Source,
+                          Own](std::vector<std::string> Options,
+                               StringRef Output) {
+    return transformAgain(Source, asking(Own, Options), {}, Output);
+  };
+  T.Program = In.Folder.file(In.Name + "-sketch");
+  const std::string Report = T.Program + ".json";
+  Claim Alarm, Soundness;
+  std::string Why;
+  if (!T.Prepared.Transform({Caps.SketchOption, "report=" + Report},
+                            T.Program) ||
+      !readClaims(Report, Alarm, Soundness, Why))
+    return prepareError("the program cannot be written for it");
+  T.Prepared.NoProof = Soundness.WhyNot;
+  return Error::success();
+}
+
+} // namespace transver

@@ -1,0 +1,44 @@
+//===- Phases.h - Dividing time among properties ----------------*- C++ -*-===//
+//
+// Without `--property`, `check` decides all default properties within one time
+// limit. It works in phases. Each phase partitions the open properties into
+// groups, and runs some of the engines on one group after the other. Time that a
+// group does not use goes to the later ones.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_PORTFOLIO_PHASES_H
+#define TRANSVER_DRIVER_PORTFOLIO_PHASES_H
+
+#include "driver/portfolio/Scheduler.h"
+
+namespace transver {
+
+/// The state of one property, as far as scheduling depends on it.
+struct PropertyStatus {
+  unsigned Cost = 0; ///< As DefaultProperty::Cost.
+  bool IsDone = false;
+  /// The plugin discharged all its checks; only a sanitizer could find more.
+  bool HasNothingWoven = false;
+};
+
+/// The properties to decide, which are identified by their indices.
+class PropertyChecker {
+public:
+  virtual ~PropertyChecker() = default;
+  /// Returns the current status of every property.
+  virtual std::vector<PropertyStatus> status() const = 0;
+  /// Runs \p Engines on the properties \p Group for at most \p Seconds. Returns
+  /// 0, or an exit status that ends all phases.
+  virtual int check(llvm::ArrayRef<size_t> Group,
+                    std::vector<EngineInstance> Engines, double Seconds) = 0;
+};
+
+/// Runs the phases for at most \p Seconds. \p IsFunction selects the phases for
+/// a single function (`--entry`). Returns 0, or an exit status after an error.
+int runPhases(PropertyChecker &Checker, llvm::ArrayRef<EngineInstance> Engines,
+              double Seconds, bool IsFunction, const SchedulerClock &Time);
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,99 @@
+//===- Scheduler.cpp - Running engines concurrently -----------------------===//
+
+#include "driver/portfolio/Scheduler.h"
+#include "driver/support/Limits.h"
+#include "llvm/ADT/STLExtras.h"
+#include <condition_variable>
+#include <mutex>
+#include <thread>
+
+using namespace llvm;
+
+namespace transver {
+
+SchedulerClock &systemClock() {
+  static struct : SchedulerClock {
+    double now() const override {
+      return std::chrono::duration<double>(Clock::now().time_since_epoch())
+          .count();
+    }
+    void sleep(double Seconds, const std::atomic<bool> &Interrupt) override {
+      const Clock::time_point End = after(Seconds);
+      while (!Interrupt && Clock::now() < End)
+        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    }
+  } System;
+  return System;
+}
+
+Launch planLaunch(const EngineInstance &Instance,
+                  ArrayRef<EngineInstance> All) {
+  const Capabilities &Caps = Instance.capabilities();
+  if (Caps.Scheduling == Priority::Fallback && All.size() > 1)
+    return {/*Nice=*/3, /*Delay=*/1};
+  if (!Caps.IsTester)
+    return {};
+  // Testers find violations early or not at all, so they yield to verifiers.
+  // Without verifiers they would only yield to unrelated processes.
+  const bool HasVerifier = any_of(All, [](const EngineInstance &Other) {
+    return !Other.capabilities().IsTester &&
+           Other.capabilities().Scheduling != Priority::Early;
+  });
+  return {/*Nice=*/HasVerifier ? 10 : 2, /*Delay=*/0};
+}
+
+std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
+                                     EngineRunner &Runner, Limits Within,
+                                     unsigned MaxParallel,
+                                     SchedulerClock &Time) {
+  assert(MaxParallel > 0 && "no engine could start");
+  // An engine that contradicts the decisive result may be about to answer.
+  constexpr double GraceSeconds = 0.1;
+  std::vector<EngineResult> Results;
+  std::mutex Lock; // Guards Results and Running.
+  std::condition_variable Finished;
+  unsigned Running = 0;
+  std::atomic<bool> Stop(false);
+  Within.Stop = &Stop;
+
+  const auto RunOne = [&](const EngineInstance &Instance) {
+    const Launch How = planLaunch(Instance, Engines);
+    if (How.Delay > 0) {
+      Time.sleep(How.Delay, Stop);
+      if (Stop)
+        return;
+    }
+    Limits Own = Within;
+    Own.Nice = How.Nice;
+    EngineResult Result = Runner.run(Instance, Own);
+    const bool IsDecisive = Runner.isDecisive(Result);
+    if (!Stop || isDefinite(Result.What)) {
+      std::lock_guard<std::mutex> Held(Lock);
+      Results.push_back(std::move(Result));
+    }
+    if (IsDecisive) {
+      Time.sleep(GraceSeconds, Stop);
+      Stop = true;
+    }
+  };
+
+  std::vector<std::thread> Threads;
+  for (const EngineInstance &Instance : Engines) {
+    std::unique_lock<std::mutex> Held(Lock);
+    Finished.wait(Held, [&] { return Running < MaxParallel; });
+    if (Stop || stopSignal())
+      break;
+    ++Running;
+    Threads.emplace_back([&, Next = &Instance] {
+      RunOne(*Next);
+      std::lock_guard<std::mutex> Held(Lock);
+      --Running;
+      Finished.notify_all();
+    });
+  }
+  for (std::thread &Thread : Threads)
+    Thread.join();
+  return Results;
+}
+
+} // namespace transver

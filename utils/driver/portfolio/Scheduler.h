@@ -1,0 +1,62 @@
+//===- Scheduler.h - Running engines concurrently ---------------*- C++ -*-===//
+//
+// Runs each engine in a thread, until one result decides the query. The
+// scheduler knows engines only by their capabilities, and reads the time through
+// an interface, so that it can be tested without processes and without waiting.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_PORTFOLIO_SCHEDULER_H
+#define TRANSVER_DRIVER_PORTFOLIO_SCHEDULER_H
+
+#include "driver/portfolio/Verdict.h"
+#include "llvm/ADT/ArrayRef.h"
+
+namespace transver {
+
+/// The scheduler's source of time. All times are in seconds.
+class SchedulerClock {
+public:
+  virtual ~SchedulerClock() = default;
+  /// Returns the time since an arbitrary, fixed point.
+  virtual double now() const = 0;
+  /// Blocks for \p Seconds, or until \p Interrupt is true.
+  virtual void sleep(double Seconds, const std::atomic<bool> &Interrupt) = 0;
+};
+
+/// Returns the real clock.
+SchedulerClock &systemClock();
+
+/// How one engine is started.
+struct Launch {
+  int Nice = 0;     ///< The niceness of its processes.
+  double Delay = 0; ///< The seconds by which its start is postponed.
+};
+
+/// Returns how to start \p Instance, which is one of \p All.
+Launch planLaunch(const EngineInstance &Instance,
+                  llvm::ArrayRef<EngineInstance> All);
+
+/// The work that the scheduler distributes. Its methods are called from several
+/// threads.
+class EngineRunner {
+public:
+  virtual ~EngineRunner() = default;
+  /// Runs \p Instance. It must return soon after Within.Stop becomes true.
+  virtual EngineResult run(const EngineInstance &Instance,
+                           const Limits &Within) = 0;
+  /// Returns true if \p Result makes the remaining engines unnecessary.
+  virtual bool isDecisive(const EngineResult &Result) = 0;
+};
+
+/// Starts \p Engines in order, at most \p MaxParallel at a time, and stops all
+/// of them shortly after the first decisive result. Returns the results in the
+/// order of their arrival, without those of engines that were interrupted.
+std::vector<EngineResult> runEngines(llvm::ArrayRef<EngineInstance> Engines,
+                                     EngineRunner &Runner, Limits Within,
+                                     unsigned MaxParallel,
+                                     SchedulerClock &Time);
+
+} // namespace transver
+
+#endif

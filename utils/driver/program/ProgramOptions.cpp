@@ -1,0 +1,42 @@
+//===- ProgramOptions.cpp - The user's program and its options ------------===//
+
+#include "driver/program/ProgramOptions.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Limits.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace transver {
+
+ProgramOptions::ProgramOptions(const Arguments &Args)
+    : Clang(clangPath(Args.get("--clang"))), Files(Args.Files),
+      ClangFlags(Args.ClangFlags), OutputFlags(flagsForText(Args)),
+      HasEntry(Args.has(EntryOption.Name)), IsStrict(Args.has("--strict")),
+      AllowsUnfairness(Args.get("--environment") == "repeats" ||
+                       Args.get("--fairness") == "none"),
+      InputFlags(withInput(Args, {"-fsyntax-only"})) {
+  if (uint64_t Size = 0; parseBytes(Args.get(InputSizeOption.Name), Size))
+    InputSize = Size;
+}
+
+ProgramOptions ProgramOptions::withoutWarnings() const {
+  ProgramOptions Quiet = *this;
+  Quiet.InputFlags.insert(Quiet.InputFlags.begin(), "-w");
+  return Quiet;
+}
+
+int ProgramOptions::runPlugin(ArrayRef<std::string> Options) const {
+  return runClang(Clang, Options, InputFlags);
+}
+
+std::vector<std::string>
+ProgramOptions::pluginCommand(ArrayRef<std::string> Options,
+                              std::vector<std::string> Flags) const {
+  append_range(Flags, InputFlags);
+  std::vector<std::string> Command;
+  clangCommand(Clang, Options, Flags, Command);
+  return Command;
+}
+
+} // namespace transver
