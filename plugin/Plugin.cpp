@@ -251,7 +251,11 @@ private:
   /// they describe the input \p Context.
   void addFacts(ASTContext &Context, std::string &Report) {
     reported::Report R = cantFail(reported::parse(Report));
-    R.Program = OutputFacts ? *OutputFacts : collectProgramFacts(Context);
+    const reported::ProgramFacts InputFacts = collectProgramFacts(Context);
+    R.Program = OutputFacts ? *OutputFacts : InputFacts;
+    // The instrumentation scans memory through volatile pointers, which does
+    // not make the program's behavior depend on its environment.
+    R.Program->HasVolatile = InputFacts.HasVolatile;
     R.Linked = collectLinkedCode(Context);
     Report = R.Unlowered || R.Induction ? printSorted(R) : print(R);
   }
