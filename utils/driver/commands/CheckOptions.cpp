@@ -25,6 +25,14 @@ static bool chooseEngines(const Arguments &Args,
   for (StringRef Name : Names) {
     if (Name == "none") // Only the plugin's own static analyses.
       continue;
+    if (Name.consume_front("no-")) {
+      const std::vector<std::string> Known = engineNames();
+      if (!is_contained(Known, Name))
+        return bad("there is no engine '" + Name + "'" +
+                   didYouMean(Name, Known));
+      erase_if(Found, [&](const EngineInstance &C) { return C.Name == Name; });
+      continue;
+    }
     if (Name == "auto") {
       for (const Engine *E : allEngines())
         if (std::string Program =
