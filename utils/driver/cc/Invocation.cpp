@@ -1,4 +1,4 @@
-//===- Invocation.cpp - What clang will do --------------------------------===//
+//===- Invocation.cpp - Classifying a Clang command line ------------------===//
 
 #include "driver/cc/Invocation.h"
 #include "Compat.h"
@@ -23,9 +23,9 @@ static bool isHeader(StringRef File, StringRef Language) {
       .Default(false);
 }
 
-/// The machine that the compiler Clang makes code for.
+/// Returns the target for which \p Clang compiles with \p Args.
 static Triple targetOf(StringRef Clang, const opt::InputArgList &Args) {
-  // aarch64-linux-gnu-clang is a cross compiler by its name.
+  // A name such as aarch64-linux-gnu-clang implies the target.
   StringRef Name = sys::path::filename(Clang).split("-clang").first;
   if (Triple(Name).getArch() == Triple::UnknownArch)
     Name = LLVM_DEFAULT_TARGET_TRIPLE;
@@ -50,7 +50,7 @@ Invocation::Invocation(StringRef Clang, ArrayRef<const char *> Words) {
   BumpPtrAllocator Allocator;
   StringSaver Saver(Allocator);
   SmallVector<const char *, 64> Expanded(Words.begin(), Words.end());
-  // What cannot be read clang complains of.
+  // Clang itself reports unreadable response files.
   cl::ExpandResponseFiles(Saver, cl::TokenizeGNUCommandLine, Expanded);
   opt::InputArgList Args = compat::parseDriverOptions(Expanded);
 
@@ -63,7 +63,7 @@ Invocation::Invocation(StringRef Clang, ArrayRef<const char *> Words) {
       HasInput = true;
       HasObjects |= !isHeader(A->getValue(), Language);
     } else if (A->getOption().hasFlag(options::LinkerInput)) {
-      // `-lm` and `-Wl,--version` alone are work for the linker, too.
+      // `-lm` or `-Wl,--version` alone also runs the linker.
       HasInput = HasObjects = true;
     }
   }

@@ -1,8 +1,8 @@
-//===- Invocation.h - What clang will do ------------------------*- C++ -*-===//
+//===- Invocation.h - Classifying a Clang command line ----------*- C++ -*-===//
 //
-// The few things that transver-cc has to know of a command line before clang
-// gets it. They are asked of Clang's own table of options, so `-o`, `-cfoo`,
-// `@file` and all abbreviations are what they are to clang.
+// Determines what transver-cc must know about a command line before passing it
+// to Clang. It uses Clang's own option table, so joined options, aliases and
+// `@file` are parsed as Clang parses them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,16 +17,20 @@ namespace transver {
 
 struct Invocation {
   bool HasInput =
-      false;          ///< else clang prints something (`--version`), or fails
-  bool Links = false; ///< the linker runs, and makes a program or a library
-  /// What it makes runs on this machine's C library, as the run-time library does.
+      /// If false, Clang only prints information (`--version`) or fails.
+      false;
+  bool Links = false; ///< The linker produces a program or a library.
+  /// The output uses the host's C library, so the runtime library can be linked
+  /// in.
   bool TakesLibraries = false;
-  /// That is a program, and no sanitizer brings its own malloc().
+  /// In addition, the output is an executable, and no sanitizer replaces
+  /// malloc().
   bool TakesAllocator = false;
-  bool MayBeDynamic = false;   ///< it is ELF, and not a part for another link
-  std::string Output;          ///< what the linker makes
+  /// The output is ELF, and neither static nor relocatable.
+  bool MayBeDynamic = false;
+  std::string Output; ///< The linker's output file.
 
-  /// Reads Words, what follows on a command line behind the compiler Clang.
+  /// Parses the arguments \p Words of the compiler \p Clang.
   Invocation(llvm::StringRef Clang, llvm::ArrayRef<const char *> Words);
 };
 

@@ -1,20 +1,20 @@
-//===- Main.cpp - transver-cc, a C compiler that weaves -------------------===//
+//===- Main.cpp - transver-cc, an instrumenting C compiler ----------------===//
 //
-// A drop-in CC: clang with its own command line, and flags of the plugin in
-// front of it. Each unit of C is compiled instrumented, with automata that all
-// units share; all else (other languages, assembler, objects, `--version`) is
-// clang's alone. Where the linker runs, the run-time library is one more
-// library. This program then is clang: it executes it and is gone, but where
-// --on-error=plain has something left to say.
+// A drop-in replacement for CC that runs Clang with the plugin's flags
+// prepended. Each C translation unit is instrumented with automata whose state
+// all units share. Clang handles everything else (other languages, assembly,
+// objects, `--version`) unchanged. When linking, the runtime library is added.
+// The process replaces itself with Clang, except when --on-error=plain requires
+// warnings after linking.
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/support/Arguments.h"
-#include "driver/support/Clang.h"
-#include "driver/support/Property.h"
 #include "driver/cc/Invocation.h"
 #include "driver/cc/PlainUnits.h"
 #include "driver/cc/Sharing.h"
+#include "driver/support/Arguments.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Property.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
@@ -33,14 +33,14 @@ using namespace transver;
 namespace {
 
 struct Settings {
-  std::vector<std::string> Words; ///< for the plugin
-  std::vector<const char *> Rest; ///< the words for clang
+  std::vector<std::string> Words; ///< Plugin options.
+  std::vector<const char *> Rest; ///< Clang's arguments.
   std::string Clang;
-  bool Weaves = false;  ///< a property was named
-  bool IsPlain = false; ///< `none` was: this is clang
+  bool Weaves = false;  ///< A property was specified.
+  bool IsPlain = false; ///< `none` was specified: behave like Clang.
   bool FallsBack = false;
 
-  /// A property, some separated by commas, or `none`.
+  /// Adds a comma-separated list of properties, or `none`.
   bool addProperties(StringRef Given) {
     SmallVector<StringRef, 4> Parts;
     Given.split(Parts, ',', -1, /*KeepEmpty=*/false);
@@ -59,12 +59,12 @@ struct Settings {
     return true;
   }
 
-  /// Takes an option that is ours. (No option of clang's begins like one.)
+  /// Handles an option of transver-cc. None of these conflicts with Clang's.
   bool take(StringRef Name, StringRef Value) {
     if (Name == "--property")
       return addProperties(Value);
     if (Name == "--automaton") {
-      // The build may well call the compiler in folders of its own.
+      // The build may run the compiler in other directories.
       SmallString<128> Path(Value);
       sys::fs::make_absolute(Path);
       Words.push_back(("automaton=" + Path).str());
@@ -84,7 +84,8 @@ struct Settings {
   }
 };
 
-/// Takes our options out of Words, and adds what the environment says.
+/// Separates transver-cc's options from Clang's, and adds the settings from the
+/// environment.
 bool read(ArrayRef<const char *> Words, Settings &S) {
   const std::vector<OptionInfo> Ours = optionsOf(ForCC);
   for (size_t I = 0; I != Words.size(); ++I) {
@@ -117,14 +118,14 @@ bool read(ArrayRef<const char *> Words, Settings &S) {
   return true;
 }
 
-/// The word for the plugin Word as flags of clang.
+/// Appends the Clang flags that pass the option \p Word to the plugin.
 void addWord(std::vector<std::string> &Command, const std::string &Word) {
   Command.insert(Command.end(),
                  {"-Xclang", "-plugin-arg-transver", "-Xclang", Word});
 }
 
-/// Tells a ccache that runs as clang what an object depends on besides its
-/// sources and the words of the command line.
+/// Declares the plugin, automata and library files as dependencies, in case
+/// Clang is wrapped by ccache.
 void announceFiles(ArrayRef<std::string> Words, StringRef Plugin) {
   const char *Given = std::getenv("CCACHE_EXTRAFILES");
   std::string Files = Given && *Given ? Given + std::string(":") : "";
@@ -155,8 +156,9 @@ int main(int Count, const char **Argv) {
   Invocation What(Program, IsFrontEnd ? ForDriver.take_front(0) : ForDriver);
   bool Weaves = What.HasInput && !S.IsPlain;
   if (Weaves && !S.Weaves)
-    return fail("what is to be checked? --property, --automaton or "
-                "TRANSVER_PROPERTY says it (TRANSVER_PROPERTY=none: nothing)");
+    return fail(
+        "no property specified; use --property, --automaton or "
+        "TRANSVER_PROPERTY (TRANSVER_PROPERTY=none disables instrumentation)");
   if (Weaves) {
     std::string Plugin;
     if (!findPlugin(Plugin))
@@ -173,7 +175,7 @@ int main(int Count, const char **Argv) {
     Command.push_back("--end-no-unused-arguments");
     announceFiles(S.Words, Plugin);
   }
-  // First and whole: the objects have weak definitions of the same functions.
+  // Link the whole runtime first, to override the objects' weak definitions.
   if (Weaves && What.TakesLibraries) {
     std::string Runtime = besideDriver("libtransver_rt.a");
     if (sys::fs::exists(Runtime))

@@ -1,4 +1,4 @@
-//===- PlainUnits.cpp - Units without the property ------------------------===//
+//===- PlainUnits.cpp - Uninstrumented translation units ------------------===//
 
 #include "driver/cc/PlainUnits.h"
 #include "llvm/ADT/STLExtras.h"

@@ -1,9 +1,9 @@
-//===- PlainUnits.h - Units without the property ----------------*- C++ -*-===//
+//===- PlainUnits.h - Uninstrumented translation units ----------*- C++ -*-===//
 //
-// With --on-error=plain a unit that cannot be transformed is compiled as it is.
-// Its object has a note of that in the section `.transver.plain`, which the
-// linker joins with those of the other objects: what is linked says itself
-// which of its units are not checked, whatever was built when.
+// With --on-error=plain, a unit that cannot be transformed is compiled
+// unchanged. Its object file records this in the section `.transver.plain`. The
+// linker concatenates these sections, so a binary lists its unchecked units
+// even after incremental builds.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,8 +16,8 @@
 
 namespace transver {
 
-/// The notes `UNIT: REASON` in the object, library or program File, each once;
-/// none if it cannot be read as one.
+/// Returns the distinct `UNIT: REASON` notes in the object, library or
+/// executable \p File, or none if it cannot be read.
 std::vector<std::string> plainUnits(llvm::StringRef File);
 
 } // namespace transver

@@ -1,10 +1,10 @@
-//===- Sharing.cpp - One state for a program and its libraries ------------===//
+//===- Sharing.cpp - Sharing state between shared libraries ---------------===//
 
 #include "driver/cc/Sharing.h"
-#include "driver/support/Arguments.h"
-#include "driver/support/Property.h"
 #include "automaton/Monitors.h"
 #include "automaton/Parser.h"
+#include "driver/support/Arguments.h"
+#include "driver/support/Property.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/CommandLine.h"
@@ -61,13 +61,14 @@ static StringRef behindComments(StringRef Text) {
   }
 }
 
-/// The version script Script, in which our symbols are global.
+/// Returns the version script \p Script with TransVer's symbols made global.
 static std::string amended(StringRef Script) {
   StringRef Rest = behindComments(Script);
-  // They have the same version in all libraries, or they would not be joined.
+  // The symbols are unified only if they have the same version in all
+  // libraries.
   if (!Rest.consume_front("{"))
     return (Script + "\nTRANSVER { global: " + Symbols + "; };\n").str();
-  // A node without a name has to be the only one.
+  // An anonymous version node must be the only node.
   Rest = behindComments(Rest);
   auto [Label, Behind] = Rest.split(':');
   if (Label.rtrim() == "global")
@@ -75,8 +76,8 @@ static std::string amended(StringRef Script) {
   return ("{ global: " + Twine(Symbols) + "; " + Rest).str();
 }
 
-/// The name of the first version script, as a part of one of Words, whose
-/// index is At; empty if there is none.
+/// Returns the path of the first version script as a substring of Words[At], or
+/// an empty string if there is none.
 static StringRef versionScript(ArrayRef<const char *> Words, size_t &At) {
   bool IsNext = false;
   for (At = 1; At < Words.size(); ++At) {
@@ -114,12 +115,13 @@ bool shareState(std::vector<std::string> &Command) {
   cl::ExpandResponseFiles(Saver, cl::TokenizeGNUCommandLine, Words);
   size_t At;
   StringRef Name = versionScript(Words, At);
-  // What cannot be read the linker complains of.
+  // The linker itself reports an unreadable script.
   auto Script = MemoryBuffer::getFile(Name);
   if (!Script)
     return true;
 
-  // Nobody is left to remove a file, so the linker inherits one without a name.
+  // After exec, this process cannot remove the file, so the linker inherits a
+  // descriptor of an unlinked one.
   int File;
   SmallString<128> Path;
   if (std::error_code Error =

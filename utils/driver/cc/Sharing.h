@@ -1,9 +1,9 @@
-//===- Sharing.h - One state for a program and its libraries ----*- C++ -*-===//
+//===- Sharing.h - Sharing state between shared libraries -------*- C++ -*-===//
 //
-// The state of automata is in weak symbols, which the dynamic linker joins.
-// Where it does not see them, each library has a state of its own, and a block
-// that one allocates and another frees is a false alarm. That is so for what a
-// program loads later, under -Bsymbolic, and under a version script.
+// The automata keep their state in weak symbols, which the dynamic linker
+// unifies. If it cannot see them, each library has its own state, and memory
+// that one library allocates and another frees causes a false alarm. This
+// happens with dlopen(), -Bsymbolic and version scripts.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,14 +16,15 @@
 
 namespace transver {
 
-/// Whether an automaton that the plugin's Words name remembers something.
+/// Returns true if an automaton named in the plugin options \p Words has state.
 bool keepsState(llvm::ArrayRef<std::string> Words);
 
-/// Whether one asks the program's allocator, which then has to be ours.
+/// Returns true if such an automaton queries the allocator, which must then be
+/// TransVer's.
 bool monitorsHeap(llvm::ArrayRef<std::string> Words);
 
-/// Changes Command, which makes clang link, so that the symbols of the state
-/// are exported and may be another file's. False after an error.
+/// Modifies the link command \p Command so that the state symbols are exported
+/// and preemptible. Returns false after an error.
 bool shareState(std::vector<std::string> &Command);
 
 } // namespace transver

@@ -1,5 +1,5 @@
-# Words after `transver` when somebody presses Tab. The command itself knows them; where it says
-# nothing, files are meant.
+# Bash completion for transver. The command computes the candidates itself; if
+# it prints none, file names are completed.
 _transver() {
   local IFS=$'\n'
   COMPREPLY=($("$1" --complete "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null))

@@ -1,8 +1,9 @@
-//===- CBMC.cpp - The bounded model checker -------------------------------===//
+//===- CBMC.cpp - Adapter for CBMC ----------------------------------------===//
 //
-// Loops are unwound more and more until time is up, each only as far as it needs:
-// of two loops, one in the other, the product is paid for. With unwinding
-// assertions a bound that suffices is a proof; an alarm within a bound is one.
+// Runs CBMC with increasing unwinding bounds until it decides or time runs out.
+// Each loop has its own bound, because the cost of nested loops is the product
+// of their bounds. If no unwinding assertion fails, the result is a proof. A
+// violation within the bounds is an alarm.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,7 +26,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// On $PATH, or where utils/get-engines puts it.
+/// Searches PATH, then the directory into which utils/get-engines installs.
 std::string findCBMC() {
   std::string Path = findProgram({"cbmc"}, "TRANSVER_CBMC");
   if (!Path.empty())
@@ -44,17 +45,18 @@ std::string findCBMC() {
   return sys::fs::can_execute(Cached) ? Cached.str().str() : std::string();
 }
 
-/// Size bytes that were written at once, from the last line `  transver_bytes={ 1, 2
-/// } (…)` before their `INPUT memory: SIZE`; of many only those are told that
-/// matter: `{ [3ul]=7 }`.
+/// Appends the inputs for a memory block of \p Size bytes. \p Values comes from
+/// the last trace line `transver_bytes={ 1, 2 } (...)` before `INPUT memory:
+/// SIZE`. For a large block, CBMC prints only the relevant bytes: `{ [3ul]=7
+/// }`.
 void addBytes(StringRef Values, uint64_t Size, Answer &A) {
   constexpr uint64_t MaxSingle = 4096;
   Values = Values.split('{').second.split('}').first;
-  SmallVector<StringRef, 64> Told;
-  Values.split(Told, ',', -1, false);
+  SmallVector<StringRef, 64> Entries;
+  Values.split(Entries, ',', -1, false);
   std::vector<std::string> Bytes(std::min(Size, MaxSingle), "0");
   uint64_t At = 0;
-  for (StringRef Byte : Told) {
+  for (StringRef Byte : Entries) {
     Byte = Byte.trim();
     if (Byte.consume_front("[")) {
       // `[sizeof(int) /*4ul*/ ]=0`
@@ -72,32 +74,33 @@ void addBytes(StringRef Values, uint64_t Size, Answer &A) {
     A.Inputs.push_back({"zeros", std::to_string(Size - Bytes.size())});
 }
 
-/// An assertion that fails: `[main.overflow.1] line 5 arithmetic overflow`.
+/// A failed assertion: `[main.overflow.1] line 5 arithmetic overflow`.
 struct Failure {
   StringRef Name, Text;
-  /// Loops or recursion are not unwound far enough.
+  /// True for the unwinding assertion of a loop or a recursion.
   bool isAboutBound() const {
     return Name.contains(".unwind.") || Name.contains(".recursion");
   }
 };
 
-/// Whether Line tells of a question about memory that is in no object which is
-/// alive. It has an answer: that is not valid. (Only a block that was freed may
-/// come again: Prepare.cpp.)
-bool isAnswered(StringRef Line) {
+/// Returns true if \p Line only reports that a validity query was applied to a
+/// pointer outside every live object. The query's result, "invalid", is correct
+/// then. Freed memory is an exception, because its address may be reused (see
+/// Prepare.cpp).
+bool isValidityQuery(StringRef Line) {
   return Line.contains(" in RW_OK(") && !Line.contains("deallocated");
 }
 
-/// Whether nothing else fails.
-bool holdsAsAsked(StringRef Log) {
+/// Returns true if verification failed only because of validity queries.
+bool hasOnlyValidityFailures(StringRef Log) {
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
   return Log.contains("VERIFICATION FAILED") && all_of(Lines, [](StringRef L) {
-           return !L.contains(": FAILURE") || isAnswered(L);
+           return !L.contains(": FAILURE") || isValidityQuery(L);
          });
 }
 
-/// Those of Log. The program's own assertions are left out.
+/// Returns the failed assertions in \p Log, except the program's own.
 SmallVector<Failure, 8> failures(StringRef Log) {
   SmallVector<Failure, 8> All;
   SmallVector<StringRef, 64> Lines;
@@ -106,12 +109,13 @@ SmallVector<Failure, 8> failures(StringRef Log) {
     if (auto [Name, Text] = Line.split("] ");
         Name.consume_front("[") && Text.consume_back(": FAILURE") &&
         (!Name.contains(".assertion.") || Text.contains("reach_error")) &&
-        !Text.contains("no body for ") && !isAnswered(Text))
+        !Text.contains("no body for ") && !isValidityQuery(Text))
       All.push_back({Name, Text});
   return All;
 }
 
-/// The first assertion that fails and is a violation; empty if there is none.
+/// Returns the name of the first failed assertion that violates the property,
+/// or an empty string.
 StringRef violated(const Task &T, StringRef Log) {
   if (T.Prepared.OwnChecks.empty())
     return Log.contains("reach_error: FAILURE") ? "reach_error" : "";
@@ -121,12 +125,12 @@ StringRef violated(const Task &T, StringRef Log) {
   return {};
 }
 
-/// Lines `  INPUT TYPE: VALUE (BITS)` of the trace of the assertion Violated.
-/// An unwinding assertion that fails has one, too. False if bytes play a part that
-/// are not told.
+/// Reads the `INPUT TYPE: VALUE (BITS)` lines from the trace of the assertion
+/// \p Violated, skipping other traces. Returns false if the trace depends on
+/// input bytes that it does not list.
 bool readTrace(StringRef Log, StringRef Violated, Answer &A) {
   bool IsOurs = false, IsWhole = true;
-  // A state is told by the line of its place, and what it assigns.
+  // A state consists of a line with its location, followed by assignments.
   bool GivesBytes = false, UsesBytes = false;
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
@@ -159,7 +163,7 @@ bool readTrace(StringRef Log, StringRef Violated, Answer &A) {
       continue;
     }
     auto [Type, Rest] = Line.split(": ");
-    if (Type == "argc") // cbmc's own, for main
+    if (Type == "argc") // CBMC's own input for main.
       continue;
     auto [Value, Bits] = Rest.rsplit(" (");
     A.Inputs.push_back({Type.str(), valueFromBits(Type, Value, Bits)});
@@ -167,13 +171,14 @@ bool readTrace(StringRef Log, StringRef Violated, Answer &A) {
   return IsWhole;
 }
 
-/// A function that is called and has no body, and is no input; empty if there
-/// is none. IsBound: one that stands for a bound of the world, instead of another.
-StringRef withoutBody(StringRef Log, bool IsBound = false) {
+/// Returns a called function that has no body and is not an input function, or
+/// an empty string. \p IsBound selects the functions that mark a limit of a
+/// library model, instead of all others.
+StringRef findBodilessCallee(StringRef Log, bool IsBound = false) {
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
   for (StringRef Line : Lines) {
-    // A warning of version 5, a property of version 6.
+    // CBMC 5 prints a warning; CBMC 6 reports a failed property.
     StringRef Name = Line.split("no body for function ").second.rtrim();
     if (Name.empty() && Line.contains(": FAILURE"))
       Name = Line.split("no body for callee ").second.split(':').first;
@@ -186,10 +191,10 @@ StringRef withoutBody(StringRef Log, bool IsBound = false) {
 
 constexpr char Slices[] = "--slice-formula";
 
-/// What an assertion about a bound is about: `[f.unwind.1] line 3 unwinding
-/// assertion loop 0`, `[f.recursion] …`.
+/// The loop or function that an unwinding assertion refers to: `[f.unwind.1]
+/// line 3 unwinding assertion loop 0` or `[f.recursion] ...`.
 struct Unwound {
-  std::string Name; ///< as --unwindset has it
+  std::string Name; ///< The identifier for --unwindset.
   Finding Where;
 
   explicit Unwound(const Failure &F) {
@@ -204,8 +209,8 @@ struct Unwound {
   }
 };
 
-/// How far loops and recursion are unwound. Where the program says how often a loop
-/// goes round, it goes so far at once.
+/// The current unwinding bounds of loops and recursive functions. A loop with
+/// an estimated trip count is unwound that far in one step.
 class Unwinding {
 public:
   Unwinding(const Task &T, unsigned Limit) : T(T), Limit(Limit) {}
@@ -221,9 +226,10 @@ public:
     return Options;
   }
 
-  /// Goes further where Log says that it did not suffice; false if there is no
-  /// larger bound. Who is late gets at once what others have.
-  bool goFurther(StringRef Log) {
+  /// Increases the bounds whose unwinding assertions failed in \p Log. Returns
+  /// false if none can be increased. A loop that fails for the first time
+  /// starts at the largest bound in use.
+  bool increaseBounds(StringRef Log) {
     SmallVector<std::string, 8> Short;
     bool HasKnown = false;
     for (const Failure &F : failures(Log)) {
@@ -253,8 +259,8 @@ public:
     return true;
   }
 
-  /// Notes what is verified, if Log has no other failures than those of bounds.
-  /// The first loop that a run takes too far is one of these.
+  /// Records a partial result if only unwinding assertions failed in \p Log.
+  /// Every unverified execution first exceeds the bound of one of those loops.
   void note(StringRef Log, PartialResult &Done) const {
     std::vector<Finding> Open;
     unsigned Least = ~0u;
@@ -278,12 +284,12 @@ private:
                                         330, 1000, 3000, 10000};
   const Task &T;
   const unsigned Limit; ///< No bound is larger.
-  size_t Most = 0;      ///< the largest that was used
+  size_t Most = 0;      ///< Index of the largest bound used so far.
   std::map<std::string, unsigned> Further;
 };
 
-/// The text of a program whose signed operations are looked at; empty if it cannot
-/// be read.
+/// Returns the source in the file \p Program without the pragma that disables
+/// signed-overflow checks, or an empty string if it cannot be read.
 std::string withOverflows(StringRef Program) {
   auto Buffer = MemoryBuffer::getFile(Program);
   std::string Text = Buffer ? (*Buffer)->getBuffer().str() : std::string();
@@ -306,7 +312,7 @@ std::vector<std::string> baseCommand(StringRef Program, const Task &T) {
   if (T.Is32)
     Common.push_back("--32");
   if (T.Property
-          .MustEnd) // else `while (1);` ends the path, as an assumption does
+          .MustEnd) // Otherwise `while (1);` ends the path like an assumption.
     Common.push_back("--no-self-loops-to-assumptions");
   if (is_contained(T.Unlike, CharIsUnsigned))
     Common.push_back("--unsigned-char");
@@ -325,7 +331,7 @@ Answer runCBMC(StringRef Program, Session &S) {
     return Command;
   };
   Unwinding Loops(T, S.workLimits().Unwind);
-  // All runs end, if those do that overflow.
+  // Termination is proved only if no execution has a signed overflow.
   auto WithoutOverflow = [&] {
     Answer Unwritten;
     if (!S.write("overflows.c", withOverflows(T.Program), Unwritten))
@@ -338,15 +344,15 @@ Answer runCBMC(StringRef Program, Session &S) {
       return S.ended("cbmc", E);
     for (const Failure &F : failures(S.log()))
       if (F.Name.contains(".overflow."))
-        return Answer::unknown(
-            "all runs end, but some overflow, which C leaves undefined: " +
-            F.Text.str());
+        return Answer::unknown("all executions terminate, but some have a "
+                               "signed overflow, which is undefined: " +
+                               F.Text.str());
     return Answer::proof();
   };
   std::string Beyond;
   do {
-    // The trace costs little beside the search for it, which nobody may have
-    // the time to repeat.
+    // A trace is cheap compared with the search, and there may be no time to
+    // repeat the search.
     std::vector<std::string> Options = Loops.options();
     Options.push_back("--trace");
     ProcessStatus E = S.run(With(Options));
@@ -355,10 +361,11 @@ Answer runCBMC(StringRef Program, Session &S) {
       return Beyond.empty() ? S.ended("cbmc", E) : Answer::unknown(Beyond);
     if (StringRef Violated = violated(T, Log); !Violated.empty()) {
       Answer A = Answer::alarm();
-      // Once more, with all that there is.
+      // A second run without slicing yields all inputs.
       std::vector<std::string> Whole = With(Options);
       Whole.erase(llvm::find(Whole, Slices));
-      // No run can be told of its own failures, but of those that are inputs.
+      // Replay can reproduce allocation failures that are inputs, but not those
+      // that CBMC injects.
       if (T.Options.MallocMayFail && is_contained(T.Facts.Nondet, "bool")) {
         *llvm::find(Whole, "--malloc-may-fail") = "--no-malloc-may-fail";
         Whole.erase(llvm::find(Whole, "--malloc-fail-null"));
@@ -378,30 +385,32 @@ Answer runCBMC(StringRef Program, Session &S) {
           return S.ended("cbmc", E);
         Log = S.log();
       }
-      if (!withoutBody(Log).empty())
-        A.Reason = "a function without a body was taken to do anything";
+      if (!findBodilessCallee(Log).empty())
+        A.Reason = "a function without a body was assumed to return any value";
       else if (!T.Prepared.OwnChecks.empty())
-        A.Reason = "its checks are not those of the property";
+        A.Reason = "the engine's built-in checks only approximate the property";
       return A;
     }
-    StringRef Missing = withoutBody(Log);
+    StringRef Missing = findBodilessCallee(Log);
     if (!Missing.empty())
-      return Answer::unknown("cbmc knows nothing of the function '" +
+      return Answer::unknown("cbmc has no model of the function '" +
                              Missing.str() + "'");
-    // No proof comes of it, but there may be a violation in later rounds.
-    if (const std::string Why = describeModelLimit(withoutBody(Log, true));
+    // A proof is impossible, but a larger bound may still reveal a violation.
+    if (const std::string Why =
+            describeModelLimit(findBodilessCallee(Log, true));
         !Why.empty()) {
       Beyond = Why;
       continue;
     }
-    if (Log.contains("VERIFICATION SUCCESSFUL") || holdsAsAsked(Log) ||
+    if (Log.contains("VERIFICATION SUCCESSFUL") ||
+        hasOnlyValidityFailures(Log) ||
         (!T.Prepared.OwnChecks.empty() && Log.contains("VERIFICATION FAILED") &&
          failures(Log).empty()))
       return T.Facts.HasAssembly
-                 ? Answer::unknown("cbmc does not know assembly code")
+                 ? Answer::unknown("cbmc does not support inline assembly")
              : T.Facts.HasCleanups
-                 ? Answer::unknown("cbmc does not call functions at the ends "
-                                   "of scopes")
+                 ? Answer::unknown(
+                       "cbmc does not support the cleanup attribute")
              : T.Property.OverflowMayNotEnd ? WithoutOverflow()
                                             : Answer::proof();
     if (!Log.contains("VERIFICATION FAILED"))
@@ -410,19 +419,19 @@ Answer runCBMC(StringRef Program, Session &S) {
         !T.Property.OverflowMayNotEnd &&
         unlessSkipped(Answer::proof(), cbmcEngine(), S).K == Answer::Kind::True)
       Loops.note(Log, S.Done);
-  } while (Loops.goFurther(S.log()));
+  } while (Loops.increaseBounds(S.log()));
   if (!Beyond.empty())
     return Answer::unknown(Beyond);
-  // What its library asks of its callers is an assertion, too.
+  // The preconditions of CBMC's library functions are assertions too.
   for (const Failure &F : failures(S.log()))
     if (!F.isAboutBound())
       return Answer::unknown(F.Text.contains("deallocated dynamic object")
-                                 ? "the address of memory that is gone is "
-                                   "looked at, and there may "
-                                   "be other memory now"
-                                 : "finds fault with the program: " +
+                                 ? "the program uses a pointer to freed "
+                                   "memory, whose address may have been reused"
+                                 : "a built-in check of cbmc failed: " +
                                        F.Text.str());
-  return Answer::unknown("no bound that was tried suffices");
+  return Answer::unknown(
+      "no violation found up to the largest unwinding bound");
 }
 
 /// CBMC represents pointers differently from a machine, so a pointer that is

@@ -1,15 +1,15 @@
-//===- CPAchecker.cpp - The configurable software verifier ----------------===//
+//===- CPAchecker.cpp - Adapter for CPAchecker ----------------------------===//
 //
-// A question with several parts is too much for it where each alone is easy, so
-// it is asked one after the other.
+// The parts of a property are checked one at a time, because CPAchecker often
+// fails on their combination even if each is easy.
 //
-// Its value analysis, which is among those that run by default, misses what is
-// written through a pointer or an unknown index, and says nothing of it. So it
-// follows only the variables that change by their names
-// (plugin/reduce/produce/PlainVariables.h).
+// Its value analysis, which runs by default, silently misses writes through
+// pointers and unknown indices. It is therefore restricted to variables that
+// are modified only by name (plugin/reduce/produce/PlainVariables.h).
 //
-// Where another engine follows, that analysis runs alone, and writes what it has
-// explored as a condition. Then only that file says whether all is verified.
+// If another engine follows in a chain, the value analysis runs alone and
+// writes the explored state space as a condition. Only that file then
+// determines whether the whole program is verified.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,19 +28,19 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Lines of its log that it answers all the same after, and why that answer is
-/// none.
-const std::pair<const char *, const char *> Doubts[] = {
-    {"Inline assembler ignored", "it does not know assembly code"},
+/// Patterns for warnings that invalidate CPAchecker's verdict, each with the
+/// reason to report.
+const std::pair<const char *, const char *> UnsoundWarnings[] = {
+    {"Inline assembler ignored", "it does not support inline assembly"},
     {"no possible target functions were found",
-     "it does not know what is called through a pointer"},
+     "it cannot resolve a call through a function pointer"},
     {"Assuming external function ([A-Za-z_0-9]+)",
-     "it takes functions without a body to write nothing"}};
+     "it assumes that functions without a body have no side effects"}};
 
-std::string doubtOf(StringRef Log) {
+std::string findUnsoundWarning(StringRef Log) {
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
-  for (const auto &[Words, Why] : Doubts)
+  for (const auto &[Words, Why] : UnsoundWarnings)
     for (StringRef Line : Lines) {
       SmallVector<StringRef, 2> Groups;
       if (!Regex(Words).match(Line, &Groups))
@@ -54,8 +54,8 @@ std::string doubtOf(StringRef Log) {
   return {};
 }
 
-/// The inputs of an alarm, from the test harness beside it: for each function
-/// the values that it returns, in their order.
+/// Reads the inputs of an alarm from CPAchecker's test harness, which lists the
+/// return values of each input function in order.
 void readHarness(StringRef Text, Answer &A) {
   Regex Head("^[^;]*__VERIFIER_nondet_([A-Za-z_0-9]+) ?\\(.*\\{$"),
       Value("retval = (\\([^0-9)]*\\))?\\(?([^;()]+)\\)?;");
@@ -75,7 +75,8 @@ void readHarness(StringRef Text, Answer &A) {
   }
 }
 
-/// The file `Counterexample.N` plus Suffix in Folder; empty if there is none.
+/// Returns the file `Counterexample.N<Suffix>` in \p Folder, or an empty
+/// string.
 std::string counterexample(StringRef Folder, StringRef Suffix) {
   std::error_code Error;
   for (sys::fs::directory_iterator At(Folder, Error), End; At != End && !Error;
@@ -87,7 +88,8 @@ std::string counterexample(StringRef Folder, StringRef Suffix) {
   return {};
 }
 
-/// What the plugin says of the variables of File; empty if it cannot.
+/// Returns the plugin's classification of the variables in \p File, or an empty
+/// object on failure.
 json::Object variablesOf(StringRef File, Session &S) {
   std::vector<std::string> Flags = {"-fsyntax-only", "-w"}, Command;
   append_range(Flags, S.T.Flags);
@@ -100,8 +102,9 @@ json::Object variablesOf(StringRef File, Session &S) {
              : json::Object();
 }
 
-/// The options with which it follows the values of no other than the plain
-/// Variables. (Within a block of statements it would follow all.)
+/// Returns the options that restrict the value analysis to the plain \p
+/// Variables. Basic blocks must not be aggregated, because within one the
+/// analysis tracks every variable.
 std::string plainValuesOnly(const json::Object &Variables) {
   constexpr size_t LongestWord = 100000;
   std::string Names = "__CPAchecker_TMP_[0-9]+|__retval__";
@@ -114,9 +117,10 @@ std::string plainValuesOnly(const json::Object &Variables) {
          Names + ")(__[0-9]+)?";
 }
 
-/// How names the analysis, and its time.
-Answer askBy(const Twine &How, StringRef Program, Session &S, StringRef File) {
-  // (With its own assertions it ends at a loop that is never reached.)
+/// Runs CPAchecker on \p File. \p How selects the analysis and its time limit.
+Answer runAnalysis(const Twine &How, StringRef Program, Session &S,
+                   StringRef File) {
+  // With Java assertions enabled, CPAchecker aborts on an unreachable loop.
   std::string Line =
       How.str() +
       " --{bits} --disable-java-assertions --option "
@@ -134,15 +138,15 @@ Answer askBy(const Twine &How, StringRef Program, Session &S, StringRef File) {
   ProcessStatus E = S.run(Command);
   Answer A = readAnswer("cpachecker", S, E, "^Verification result: TRUE",
                         "^Verification result: FALSE");
-  std::string Doubt = doubtOf(S.log());
-  if (A.K == Answer::Kind::True && !Doubt.empty())
-    return Answer::unknown("it says true, but " + Doubt);
+  std::string Caveat = findUnsoundWarning(S.log());
+  if (A.K == Answer::Kind::True && !Caveat.empty())
+    return Answer::unknown("the engine reports true, but " + Caveat);
   if (A.K == Answer::Kind::True) {
     A.Witness = S.file("out") + "/witness-2.0.yml";
     A.Program = File.str();
   }
   if (A.K == Answer::Kind::False) {
-    A.Reason = std::move(Doubt);
+    A.Reason = std::move(Caveat);
     if (auto Harness =
             MemoryBuffer::getFile(counterexample(S.file("out"), ".harness.c")))
       readHarness((*Harness)->getBuffer(), A);
@@ -150,23 +154,24 @@ Answer askBy(const Twine &How, StringRef Program, Session &S, StringRef File) {
   return A;
 }
 
-/// By default it runs several analyses, and an exception in one ends them all: the
-/// strongest gets the rest of the time then.
+/// Runs the default configuration. An exception in one of its analyses aborts
+/// all of them; the predicate analysis then gets the remaining time.
 Answer ask(StringRef Program, Session &S, StringRef File) {
-  const Answer First = askBy("--default --timelimit {seconds}s" +
-                                 plainValuesOnly(variablesOf(File, S)),
-                             Program, S, File);
+  const Answer First = runAnalysis("--default --timelimit {seconds}s" +
+                                       plainValuesOnly(variablesOf(File, S)),
+                                   Program, S, File);
   if (First.K != Answer::Kind::Failed ||
       !StringRef(S.log()).contains("Exception in thread"))
     return First;
-  Answer Second =
-      askBy("--predicateAnalysis --timelimit {seconds}s", Program, S, File);
+  Answer Second = runAnalysis("--predicateAnalysis --timelimit {seconds}s",
+                              Program, S, File);
   if (Second.K == Answer::Kind::Unknown)
-    Second.Reason += " (asked again after " + First.Reason + ")";
+    Second.Reason += " (retried after " + First.Reason + ")";
   return Second;
 }
 
-/// The configuration that writes a condition; empty if it is not there.
+/// Returns the path of the configuration that writes a condition, or an empty
+/// string if it is not installed.
 std::string conditionalConfig(StringRef Program) {
   SmallString<128> Path;
   if (sys::fs::real_path(Program, Path))
@@ -177,17 +182,18 @@ std::string conditionalConfig(StringRef Program) {
   return sys::fs::exists(Path) ? Path.str().str() : std::string();
 }
 
-Answer askForCondition(StringRef Config, StringRef Program, Session &S) {
+Answer runForCondition(StringRef Config, StringRef Program, Session &S) {
   const json::Object Variables = variablesOf(S.T.Program, S);
   if (const auto Unseen = Variables.getBoolean("unseenCalls");
       !Unseen || *Unseen)
     return ask(Program, S, S.T.Program);
-  // It writes the file when its own time is over, and that takes a while.
+  // CPAchecker writes the condition after its own time limit, so leave time for
+  // that.
   constexpr double ToBegin = 2, Share = 0.7;
   const std::string Seconds =
       std::to_string(std::max(1, int((S.left() - ToBegin) * Share)));
-  // (Its analysis of pointers to functions knows as little of memory.)
-  Answer A = askBy(
+  // Omit the function-pointer analysis, which does not model memory either.
+  Answer A = runAnalysis(
       "--config '" + Config + "' --option limits.time.cpu=" + Seconds +
           "s --option limits.time.wall=" + Seconds +
           "s --option CompositeCPA.cpas=cpa.location.LocationCPA,"
@@ -199,7 +205,7 @@ Answer askForCondition(StringRef Config, StringRef Program, Session &S) {
       Program, S, S.T.Program);
   if (A.K == Answer::Kind::False) {
     if (A.Reason.empty())
-      A.Reason = "its value analysis knows nothing of memory";
+      A.Reason = "its value analysis does not model memory";
     return A;
   }
   const std::string File = S.file("out") + "/AssumptionAutomaton.txt";
@@ -207,20 +213,21 @@ Answer askForCondition(StringRef Config, StringRef Program, Session &S) {
   const StringRef Text = Buffer ? (*Buffer)->getBuffer().rtrim() : "";
   if (Text.take_back(13) != "END AUTOMATON")
     return A.K == Answer::Kind::True
-               ? Answer::unknown("it says true, but has written no condition")
+               ? Answer::unknown(
+                     "the engine reports true, but wrote no condition")
                : A;
-  if (const std::string Doubt = doubtOf(S.log()); !Doubt.empty())
-    return Answer::unknown("its condition is not used: " + Doubt);
+  if (const std::string Caveat = findUnsoundWarning(S.log()); !Caveat.empty())
+    return Answer::unknown("its condition is not used: " + Caveat);
   if (Text.contains("\nINITIAL STATE __TRUE;"))
     return A.K == Answer::Kind::True ? A : Answer::proof();
   S.Done.Condition = File;
-  return Answer::unknown("it has verified some runs");
+  return Answer::unknown("only some executions were verified");
 }
 
 Answer runCPAchecker(StringRef Program, Session &S) {
   if (S.T.Options.IsFollowed)
     if (const std::string Config = conditionalConfig(Program); !Config.empty())
-      return askForCondition(Config, Program, S);
+      return runForCondition(Config, Program, S);
   if (S.T.Prepared.Parts.empty())
     return ask(Program, S, S.T.Program);
   Answer A;
@@ -229,7 +236,7 @@ Answer runCPAchecker(StringRef Program, Session &S) {
     if (A.K != Answer::Kind::True)
       return A;
   }
-  // There is a witness for each part, and none for all.
+  // Each part has a witness, but none covers the whole property.
   A.Witness.clear();
   return A;
 }

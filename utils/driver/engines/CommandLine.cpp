@@ -1,4 +1,4 @@
-//===- CommandLine.cpp - Verifiers that are asked by a command ------------===//
+//===- CommandLine.cpp - Verifiers run from a command template ------------===//
 
 #include "driver/engines/CommandLine.h"
 #include "driver/engines/EngineError.h"
@@ -20,7 +20,7 @@ const char Harness[] =
     "\"reach_error\"); }\n"
     "void __VERIFIER_assume(int c) { if (!c) abort(); }\n";
 
-/// The words of a command, in which `'…'` and `"…"` keep blanks.
+/// Splits \p Command at white space, except within single or double quotes.
 std::vector<std::string> wordsOf(StringRef Command) {
   std::vector<std::string> Words;
   bool Inside = false;
@@ -95,7 +95,7 @@ Answer CommandLineEngine::run(StringRef Program, Session &S) const {
   if (S.left() < Tool.MinSeconds)
     return Answer::unknown("not started: it needs " +
                            std::to_string(Tool.MinSeconds) +
-                           " s to begin with; --timelimit can give them");
+                           " s to start up; increase --timelimit");
   Answer Failure;
   std::vector<std::string> Command = commandOf(Tool.Arguments, S, Failure);
   if (Command.empty())
@@ -127,7 +127,7 @@ public:
       return Failure;
     std::string Program = findProgram({Command[0]});
     if (Program.empty())
-      return Answer::failed("there is no program '" + Command[0] + "'");
+      return Answer::failed("cannot find the executable '" + Command[0] + "'");
     Command[0] = Program;
     ProcessStatus E = S.run(Command);
     return readAnswer(

@@ -1,9 +1,14 @@
-//===- CommandLine.h - Verifiers that are asked by a command ----*- C++ -*-===//
+//===- CommandLine.h - Verifiers run from a command template ----*- C++ -*-===//
 //
-// In the command line of a verifier {file} is the program, {harness} a file
-// beside it that defines reach_error() by a failing assertion, {prp} the
-// property file, {bits} 32 or 64, {model} ILP32 or LP64, {seconds} the time that
-// is left, {out} a folder of its own.
+// A command template may contain these placeholders:
+//
+//   {file}     the program
+//   {harness}  a C file that defines reach_error() as a failing assertion
+//   {prp}      the property file
+//   {bits}     32 or 64
+//   {model}    ILP32 or LP64
+//   {seconds}  the remaining time
+//   {out}      a directory for the verifier's output
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,13 +19,13 @@
 
 namespace transver {
 
-/// The words of Line, filled in; the files that they name are written. Empty,
-/// and the answer to give in Failure, if they cannot be.
+/// Splits \p Line into arguments, substitutes the placeholders, and writes the
+/// files that they name. On error, sets \p Failure and returns no arguments.
 std::vector<std::string> commandOf(llvm::StringRef Line, Session &S,
                                    Answer &Failure);
 
-/// What an engine has said, and ended as E: the answer is in the last line that
-/// matches either expression.
+/// Returns the verdict in the last log line that matches the regular expression
+/// \p True or \p False. If none matches, diagnoses the failure using \p E.
 Answer readAnswer(llvm::StringRef Engine, const Session &S,
                   const ProcessStatus &E, llvm::StringRef True,
                   llvm::StringRef False);

@@ -1,8 +1,9 @@
-//===- ESBMC.cpp - Bounded model checking with SMT ------------------------===//
+//===- ESBMC.cpp - Adapter for ESBMC --------------------------------------===//
 //
-// Its k-induction is not used. In version 8.4 the inductive step leaves some of what a
-// loop changes as it was (a caller's variable, a list), and "proves" programs that
-// violate. The engine `invariants` has that part.
+// Uses incremental bounded model checking only. In ESBMC 8.4, the inductive
+// step of k-induction does not havoc everything that a loop modifies (a
+// caller's variable, a list), and so proves incorrect programs. The engine
+// `invariants` provides induction instead.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,11 +15,11 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Profile `esbmc` keeps each input in a variable first.
+/// The prefix of the variables in which the profile `esbmc` stores each input.
 const StringRef Kept = "__transver_input_";
 
-/// States of the trace, `State N file F line L column C function NAME thread T`,
-/// each with an assignment `  VARIABLE = VALUE (BITS)`.
+/// Reads the inputs from a trace. Each state is a line `State N file F line L
+/// column C function NAME thread T` followed by `VARIABLE = VALUE (BITS)`.
 void readTrace(StringRef Log, Answer &A) {
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
@@ -32,7 +33,7 @@ void readTrace(StringRef Log, Answer &A) {
       continue;
     StringRef Type = typeOfNondet(Variable);
     auto [Value, Bits] = Rest.split(" (");
-    // Of a pointer it tells the object.
+    // For a pointer, ESBMC prints an object instead of bits.
     A.HasInputs &= !Type.empty() && (!Bits.empty() || Type == "_Bool");
     A.Inputs.push_back({Type.str(), valueFromBits(Type, Value, Bits)});
   }
@@ -40,8 +41,8 @@ void readTrace(StringRef Log, Answer &A) {
     A.Inputs.clear();
 }
 
-/// The greatest k with which it has found no violation; 0 if there is none. The
-/// forward condition is checked behind the base case.
+/// Returns the greatest k for which the base case holds, or 0. ESBMC checks the
+/// forward condition only after the base case.
 unsigned verifiedSteps(StringRef Log) {
   unsigned Steps = 0;
   (void)Log.rsplit("Checking forward condition, k = ")
@@ -50,12 +51,12 @@ unsigned verifiedSteps(StringRef Log) {
 }
 
 Answer runESBMC(StringRef Program, Session &S) {
-  // (Its own Clang would refuse old C that the user's flags let through.)
+  // ESBMC's own Clang would reject legacy C that the user's flags allow.
   std::string Line = "--{bits} --incremental-bmc --unlimited-k-steps --quiet "
                      "-Wc,-Wno-everything";
   if (is_contained(S.T.Unlike, CharIsUnsigned))
     Line += " --funsigned-char";
-  // Some of its checks are on unless they are turned off.
+  // These checks are enabled by default.
   std::vector<std::string> Own = S.T.Prepared.OwnChecks;
   for (const std::string Check :
        {"bounds-check", "pointer-check", "div-by-zero-check", "align-check"})
@@ -66,7 +67,7 @@ Answer runESBMC(StringRef Program, Session &S) {
   Line += " " + join(Own, " ") + " --timeout {seconds}s {file}";
   if (!S.T.Options.MallocMayFail)
     Line += " --force-malloc-success --force-realloc-success";
-  // An input that does not matter is one all the same.
+  // Replay needs every input, including those that slicing would remove.
   for (const std::string &Name : S.T.Facts.Nondet)
     Line += " --no-slice-name c:@" +
             (Kept + (Name == "memory" ? "uchar" : Name)).str();
@@ -84,10 +85,10 @@ Answer runESBMC(StringRef Program, Session &S) {
   if (A.K == Answer::Kind::False)
     readTrace(S.log(), A);
   if (A.K == Answer::Kind::False && !S.T.Prepared.OwnChecks.empty())
-    A.Reason = "its checks are not those of the property";
+    A.Reason = "the engine's built-in checks only approximate the property";
   if (A.K == Answer::Kind::True && S.T.Facts.CallsMain)
-    return Answer::unknown("it says true, but ends each run at the first "
-                           "return of main, which may call itself");
+    return Answer::unknown("the engine reports true, but it does not support "
+                           "recursive calls of main");
   return A;
 }
 

@@ -1,4 +1,4 @@
-//===- Engine.cpp - Verifiers and testers that answer a task --------------===//
+//===- Engine.cpp - The interface of verifiers and testers ----------------===//
 
 #include "driver/engines/Engine.h"
 #include "driver/engines/EngineError.h"
@@ -56,7 +56,8 @@ Session::Session(const Task &T, const Session &Outer, double Seconds)
 
 ProcessStatus Session::run(ArrayRef<std::string> Command,
                            ArrayRef<std::string> Environment, double Seconds) {
-  // A tester that steps back far while it compiles a large program never gets to run it.
+  // At a very low priority, a tester would never finish compiling a large
+  // program.
   Limits L = Within;
   L.Nice = std::min(L.Nice, 3);
   return runWithin(Command, Environment, L, Seconds);
@@ -81,8 +82,8 @@ ProcessStatus Session::runProgram(ArrayRef<std::string> Command,
                static_cast<uint64_t>(sysconf(_SC_PAGESIZE)) / 2;
   if (isSandboxOff())
     return runWithin(Command, Environment, L, Seconds);
-  // A sandbox is a session of its own, and Linux shares time among sessions first,
-  // however nice their processes are (sched(7), "autogroup").
+  // The sandbox starts a new session, and Linux divides CPU time among sessions
+  // regardless of their processes' nice values (sched(7), "autogroup").
   std::vector<std::string> Inside;
   if (L.Nice)
     Inside = {"/bin/sh", "-c",
@@ -92,7 +93,7 @@ ProcessStatus Session::runProgram(ArrayRef<std::string> Command,
   append_range(Inside, Command);
   E = runWithin(inSandbox(Inside, Environment, {Folder, written("")}), {}, L,
                 Seconds);
-  // It tells of a signal as a shell does.
+  // The sandbox reports a signal as a shell does, as 128 plus its number.
   if (E.What == ProcessStatus::How::Exited && E.Status > 128) {
     E.What = ProcessStatus::How::Killed;
     E.Status -= 128;
@@ -181,7 +182,8 @@ std::string Engine::checkDataModel(const Task &T) const {
   for (const std::string &Deviation : T.Unlike)
     if (Deviation != CharIsUnsigned ||
         Caps.DataModels != DataModelSupport::UnsignedChar)
-      return "not asked: here " + Deviation + ", and it cannot be told so";
+      return "not run: on this target " + Deviation +
+             ", which the engine does not support";
   return {};
 }
 
@@ -193,7 +195,7 @@ std::string findProgram(ArrayRef<StringRef> Names, const char *Variable) {
     if (Found.empty())
       if (ErrorOr<std::string> Path = sys::findProgramByName(Name))
         Found = *Path;
-  // Engines run in folders of their own.
+  // Engines run in their own working directories.
   if (!Found.empty())
     (void)sys::fs::make_absolute(Found);
   return Found.str().str();
@@ -207,11 +209,11 @@ StringRef typeOfNondet(StringRef Name) {
 }
 
 void PartialResult::setBounds(std::vector<Finding> Bounds, unsigned Unwound) {
-  // Each round is a copy of the loop in the residual program, and after a few
-  // the next engine gains less than it has more to read.
+  // Each verified iteration becomes a copy of the loop body in the residual
+  // program. Beyond a few, the extra code outweighs the benefit.
   constexpr unsigned MaxRounds = 3;
   Found.Bounds = std::move(Bounds);
-  // Whether the first and the last test of a condition count differs.
+  // Engines differ on whether the first and last loop tests count.
   Found.Rounds = std::min(std::max(Unwound, 2u) - 2, MaxRounds);
 }
 

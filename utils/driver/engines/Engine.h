@@ -36,50 +36,54 @@
 
 namespace transver {
 
-/// What one call of __VERIFIER_nondet_*() gave, as the replay file has it. The
-/// type may be `@NAME` for __VERIFIER_nondet_NAME; then all are, and they are in
-/// order for each function alone.
+/// The result of one call of __VERIFIER_nondet_*(), as in a replay file. Type
+/// may be `@NAME` for __VERIFIER_nondet_NAME. All inputs then have this form,
+/// and only the inputs of the same function are ordered.
 struct Input {
   std::string Type, Value;
 };
 
 struct Answer {
   enum class Kind {
-    True,    ///< reach_error() cannot be called
-    False,   ///< it can: Inputs is how, if HasInputs. With a Reason, it may
-             ///< be none, and only counts if a run confirms it
-    Unknown, ///< the engine did not decide: Reason
-    Failed   ///< it did not do what was asked of it: Reason
+    True, ///< reach_error() is unreachable.
+    /// reach_error() is reachable, with Inputs if HasInputs is set. If Reason
+    /// is not empty, the alarm counts only if replay confirms it.
+    False,
+    Unknown, ///< The engine did not decide; see Reason.
+    Failed   ///< The engine malfunctioned; see Reason.
   };
   Kind K = Kind::Unknown;
   std::string Reason;
   std::vector<Input> Inputs;
   bool HasInputs = false;
-  /// Asks for the inputs of this alarm once more, where some may be missing; empty
-  /// if there is no more to know.
+  /// Reruns the engine to obtain inputs that may be missing from this alarm.
+  /// Null if the inputs are complete.
   std::function<ProcessStatus(class Session &, Answer &)> Again;
-  /// What else the program was given, if it reads more than Inputs.
+  /// The arguments, environment and files, if the program reads more than
+  /// Inputs.
   std::optional<ProgramInputs> World;
-  bool RanNatively = false; ///< the call was seen in a run of the program
-  /// That run goes on for ever: all that decides about it has recurred.
+  bool RanNatively = false; ///< A native execution reached the error.
+  /// That execution does not terminate: its relevant state has repeated.
   bool IsEndless = false;
-  bool HasNoSay = false; ///< the program is none for this engine
-  /// Of a proof: nothing is left open that the property leaves open for others.
+  bool HasNoSay = false; ///< The engine does not apply to this program.
+  /// The proof is not subject to the soundness caveats of the instrumentation.
   bool JudgesAll = false;
-  /// The properties that hold, also if not all do.
+  /// The properties that were proved, even if others were not.
   std::vector<std::string> Proved;
-  /// Its reason says little of the program, and is told behind those of provers.
+  /// Reason is of little interest and is printed after those of other
+  /// verifiers.
   bool IsAside = false;
-  /// Of a proof: the file with the engine's own witness, and the program that
-  /// the engine was given; empty if it writes none.
+  /// For a proof: the paths of the engine's own witness and of the program that
+  /// it refers to. Empty if the engine writes no witness.
   std::string Witness, Program;
-  /// Of a proof: why it holds and what it takes for granted, a line each.
+  /// For a proof: its argument and assumptions, one line each.
   std::vector<std::string> Notes;
-  /// Of a proof: what it has shown of the user's loops, and the candidates that it has not.
+  /// For a proof: the invariants of the user's loops, and the candidates that
+  /// remain unproved.
   std::vector<Invariant> Invariants;
   std::vector<std::string> Unproved;
-  /// Of an alarm: the words of the automaton that its run violates, if that is another
-  /// one than was asked for.
+  /// For an alarm: the plugin options that generate the program to replay, if
+  /// it differs from the program that was to be checked.
   std::vector<std::string> Instead;
 
   static Answer unknown(std::string Why) {
@@ -104,80 +108,86 @@ struct Answer {
   }
 };
 
-/// Flags for a program that runs in a harness, and is alone there
-/// (runtime/single-process.h).
+/// Returns the compiler flags that confine a program in a harness to one
+/// process (runtime/single-process.h).
 std::vector<std::string> underHarness();
-/// Flags for one whose long jumps are looked at like rounds (runtime/jumps.h).
+/// Returns the flags that check long jumps for non-termination, like loop
+/// iterations (runtime/jumps.h).
 std::vector<std::string> watchingJumps();
-/// Flags for a program whose blocks stay when it releases them (runtime/no-reuse.h).
+/// Returns the flags that prevent the reuse of freed memory
+/// (runtime/no-reuse.h).
 std::vector<std::string> keepingBlocks();
-/// Flags with which MemorySanitizer sees what has no value (the same file, and
-/// runtime/printf-msan.h).
+/// Returns the flags that detect uninitialized values with MemorySanitizer (see
+/// also runtime/printf-msan.h).
 std::vector<std::string> followingValues();
 
-/// Why one run of a program, compiled to the file Object, does not speak for all
-/// that give the same answers; empty if it does, as far as can be seen.
-/// HasInput: all that the program is given is known, too.
+/// Returns why two executions of the program, compiled to \p Object, may differ
+/// although they get the same nondeterministic values, or an empty string if no
+/// reason is found. \p HasInput means that its external input is fixed as well.
 std::string findNondeterminism(const Task &T, const std::string &Object,
                                bool HasInput = false);
 
-/// What an engine has done that has not decided. It is kept up to date, since the
-/// time may end at any moment; at most one of these is not empty.
+/// The progress of an engine that has not reached a verdict. Engines update it
+/// continually, since time may run out at any moment. At most one member is
+/// nonempty.
 struct PartialResult {
   Findings Found;
-  std::string Condition;            ///< a file, about the text that it got
-  std::vector<std::string> Corpora; ///< folders with a fuzzer's inputs
-  std::vector<std::string> Tests;   ///< files for replay
+  /// A condition file for the engine's input.
+  std::string Condition;
+  std::vector<std::string> Corpora; ///< Directories of fuzzer inputs.
+  std::vector<std::string> Tests;   ///< Replay files.
 
-  /// No run violates the property that unwinds each of Bounds at most Unwound
-  /// times, as CBMC counts.
+  /// Records that the property holds in all executions that unwind each of \p
+  /// Bounds at most \p Unwound times, as CBMC counts.
   void setBounds(std::vector<Finding> Bounds, unsigned Unwound);
 };
 
-/// One run of one engine: its folder, and its limits.
+/// One run of one engine, with its working directory and resource limits.
 class Session {
 public:
   Session(const Task &T, std::string Folder, Limits Within)
       : T(T), Folder(std::move(Folder)), Within(Within) {}
-  /// One for another task, in the folder of Outer and with Seconds of its time.
+  /// Creates a session for another task, which shares the directory of \p Outer
+  /// and gets at most \p Seconds of its time.
   Session(const Task &T, const Session &Outer, double Seconds);
 
-  /// Runs a program; what it prints is in log() then. Seconds: less time than
-  /// is left, if not 0.
+  /// Runs \p Command and stores its output in log(). If not 0, \p Seconds is an
+  /// additional time limit.
   ProcessStatus run(llvm::ArrayRef<std::string> Command,
                     llvm::ArrayRef<std::string> Environment = {},
                     double Seconds = 0);
-  /// The same in the user's folder, where the paths of the command line begin.
+  /// Like run(), but in the user's working directory, for relative paths.
   ProcessStatus runHere(llvm::ArrayRef<std::string> Command);
-  /// The same for what executes the user's program: where it can do no harm
-  /// (Sandbox.h), with no other variables than Environment. Of our files it can
-  /// only write those that written() names. HasShadow: it reserves most of the
-  /// address space, as some sanitizers do.
+  /// Like run(), for a command that executes the user's program. It runs in the
+  /// sandbox (Sandbox.h) with only the variables in \p Environment, and can
+  /// write only the session files that written() returns. \p HasShadow lifts
+  /// the memory limit for sanitizers that reserve most of the address space.
   ProcessStatus runProgram(llvm::ArrayRef<std::string> Command,
                            llvm::ArrayRef<std::string> Environment = {},
                            double Seconds = 0, bool HasShadow = false);
-  /// A file that the user's program may write; its folder is there.
+  /// Returns a path that the user's program may write, and creates its
+  /// directory.
   std::string written(llvm::StringRef Name) const;
   const std::string &log() const { return Log; }
-  /// The last line of the log that is not empty.
+  /// Returns the last nonempty line of the log.
   llvm::StringRef lastLine() const;
-  /// A file of this session's own.
+  /// Returns the path of the file \p Name in the session's directory.
   std::string file(llvm::StringRef Name) const;
-  /// Writes one; false (and the answer to give in Failure) if it cannot.
+  /// Writes a session file. On error, sets \p Failure and returns false.
   bool write(llvm::StringRef Name, llvm::StringRef Text, Answer &Failure);
-  /// Compiles the program to be run (Native.h), with flags before and after the
-  /// user's, to a file of the session; false, and the answer in Failure, if that
-  /// fails.
+  /// Compiles the program for native execution (Native.h) to the session file
+  /// \p Output. \p Before and \p After surround the user's flags. On error,
+  /// sets \p Failure and returns false.
   bool compile(llvm::StringRef Compiler, llvm::ArrayRef<std::string> Before,
                llvm::ArrayRef<std::string> After, llvm::StringRef Output,
                Answer &Failure);
-  /// Runs a command that links; a program that cannot be linked is no failure
-  /// of the engine.
+  /// Runs a link command. On error, sets \p Failure and returns false. A linker
+  /// error yields "unknown", because the engine is not at fault.
   bool link(llvm::ArrayRef<std::string> Command, Answer &Failure);
   /// Seconds until the deadline.
   double left() const;
   const WorkLimits &workLimits() const { return Within.Work; }
-  /// The answer of an engine whose program ended otherwise than it should.
+  /// Returns the answer for a tool \p Program that ended abnormally with \p E.
   Answer ended(llvm::StringRef Program, const ProcessStatus &E) const;
 
   const Task &T;
@@ -193,10 +203,10 @@ private:
   std::string Log;
 };
 
-/// Flags for the program that runtime/fuzz.c runs.
+/// Returns the compiler flags for a program that runtime/fuzz.c drives.
 std::vector<std::string> underFuzzer();
-/// Compiles that for program.o, which is compiled so, to harness.o; false, and
-/// the answer in Failure, if that fails.
+/// Compiles runtime/fuzz.c to harness.o, configured for the existing program.o.
+/// On error, sets \p Failure and returns false.
 bool compileHarness(Session &S, llvm::StringRef Compiler,
                     llvm::ArrayRef<std::string> More, Answer &Failure);
 
@@ -361,20 +371,20 @@ llvm::Error addAutomaton(const Preparation &In, llvm::StringRef Name,
 llvm::Error addAllocatorChecks(const Preparation &In,
                                std::vector<std::string> &Options);
 
-/// The path of the first of Names that is on $PATH, or $Variable names; empty
-/// if none is.
+/// Returns the absolute path in the environment variable \p Variable, or else
+/// of the first of \p Names on PATH, or else an empty string.
 std::string findProgram(llvm::ArrayRef<llvm::StringRef> Names,
                         const char *Variable = nullptr);
 
-/// The C type of the values of `__VERIFIER_nondet_Name`; empty if it is not
-/// known.
+/// Returns the result type of `__VERIFIER_nondet_<Name>`, or an empty string if
+/// it is unknown.
 llvm::StringRef typeOfNondet(llvm::StringRef Name);
 
-/// A line of a replay file, `TYPE VALUE`, and the text of a whole one.
+/// Parse a line `TYPE VALUE` of a replay file, and format a whole file.
 Input readInput(llvm::StringRef Line);
 std::string replayText(llvm::ArrayRef<Input> Inputs);
-/// A value as that file has it. Bits are its binary digits, and what is between
-/// them; of a truth value Text counts.
+/// Formats a value for a replay file from its binary digits \p Bits, ignoring
+/// separators. A Boolean is read from \p Text instead.
 std::string valueFromBits(llvm::StringRef Type, llvm::StringRef Text,
                           llvm::StringRef Bits);
 

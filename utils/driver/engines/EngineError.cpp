@@ -1,4 +1,4 @@
-//===- EngineError.cpp - Engines that do not answer -----------------------===//
+//===- EngineError.cpp - Diagnosing engine failures -----------------------===//
 
 #include "driver/engines/EngineError.h"
 #include "llvm/ADT/SmallVector.h"
@@ -10,12 +10,12 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// What an engine's words mean for the user.
+/// A known kind of failure, with a description and advice for the user.
 struct Cause {
-  const char *Words; ///< a regular expression for a line of its log
+  const char *Words; ///< A regular expression for a log line.
   const char *What, *Help;
-  /// It did its work: there was not enough of something, or the program is none
-  /// that it reads.
+  /// The result is "unknown" rather than a failure: the engine ran out of a
+  /// resource or does not support the program.
   bool IsAnswer;
 };
 
@@ -27,21 +27,21 @@ const Cause Causes[] = {
      "a larger --timelimit may help", true},
     // CPAchecker: vectors, complex numbers; realloc(), the result of memset()
     {"parsing failed|unsupported feature|unrecognized c code",
-     "it cannot read the program", "another engine may", true},
+     "the engine cannot parse the program", "try another engine", true},
     {"(unrecogni[sz]ed|unknown|invalid|unsupported) (command.line )?"
      "(option|argument)|no such option|invalid command line|"
      "mix of old and new command-line arguments|"
      "is required to be explicitly set",
-     "it does not take its command line", "another version may", false},
+     "the engine rejects its command line", "try another version", false},
     {"(java|python).*(not found|too old)|no suitable java|"
      "error while loading shared libraries",
-     "it cannot be started", "install what it names", false}};
+     "it cannot be started", "install the missing dependency", false}};
 
 bool matches(const char *Words, StringRef Line) {
   return Regex(Words, Regex::IgnoreCase).match(Line);
 }
 
-/// A line as a part of ours.
+/// Truncates and quotes \p Line for use in a message.
 std::string quoted(StringRef Line) {
   const size_t Most = 200;
   std::string Text = Line.trim().substr(0, Most).str();
@@ -91,7 +91,7 @@ Answer complaint(StringRef Engine, const ProcessStatus &E, StringRef Log) {
     return Answer::unknown("out of time; a larger --timelimit may help");
   if (E.What == ProcessStatus::How::Stopped)
     return Answer::unknown(describe(E));
-  // What goes wrong is said soon, or last; an engine may print without end.
+  // Errors appear near the start or the end, and a log can be huge.
   constexpr size_t First = 1 << 18, Last = 1 << 12;
   const std::string Ends =
       (Log.take_front(First) + Log.substr(First).take_back(Last)).str();
@@ -108,15 +108,15 @@ Answer complaint(StringRef Engine, const ProcessStatus &E, StringRef Log) {
                           : Answer::failed((Engine + ": " + Text).str());
       }
   }
-  // Some end well after an error, too.
+  // Some engines exit with status 0 after an error.
   std::string Words = firstError(Log);
   if (E.exitedWith(0) && !matches("^error|exception in thread", Words))
-    return Answer::unknown((Engine + " does not know").str());
+    return Answer::unknown((Engine + " gave no verdict").str());
   std::string Text = Engine.str();
   if (!E.exitedWith(0))
     Text += ": " + describe(E);
   if (E.What == ProcessStatus::How::Killed)
-    Text += "; another engine may do better";
+    Text += "; try another engine";
   return Answer::failed(Text + (Words.empty() ? "" : ": " + quoted(Words)));
 }
 

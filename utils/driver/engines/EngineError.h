@@ -1,8 +1,8 @@
-//===- EngineError.h - Engines that do not answer ---------------*- C++ -*-===//
+//===- EngineError.h - Diagnosing engine failures ---------------*- C++ -*-===//
 //
-// An engine may be too old, run out of memory or time, crash, or refuse the
-// program. Each is one line for the user: what happened, what helps, and the
-// engine's own first error, since nobody else can say it better.
+// An engine may be too old, run out of memory or time, crash, or reject the
+// program. Each case is reported in one line: what happened, what may help, and
+// the engine's own first error message.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,16 +13,17 @@
 
 namespace transver {
 
-/// The first error that a log tells, else its last line; empty if there is
-/// none.
+/// Returns the first error message in \p Log, or else its last nonempty line.
 std::string firstError(llvm::StringRef Log);
 
-/// Why a program cannot be linked, by the linker's first complaint in Log.
+/// Returns a message that quotes the linker's error in \p Log.
 std::string cannotBeLinked(llvm::StringRef Log);
 
-/// The answer of an engine that has ended as E and gave none: it failed, or,
-/// where more time or memory may help, does not know.
-Answer complaint(llvm::StringRef Engine, const ProcessStatus &E, llvm::StringRef Log);
+/// Returns the answer for an engine that ended with \p E and no verdict:
+/// "unknown" if it ran out of resources, gave up or does not support the
+/// program, and a failure otherwise.
+Answer complaint(llvm::StringRef Engine, const ProcessStatus &E,
+                 llvm::StringRef Log);
 
 } // namespace transver
 

@@ -1,9 +1,9 @@
-//===- Explore.cpp - Runs the program for every answer --------------------===//
+//===- Explore.cpp - Testing by enumeration of inputs ---------------------===//
 //
-// The engine that is always there: the program is compiled and run, and forks
-// where it asks for an input (runtime/explore.c). What only asks for truth
-// values, as a program without inputs whose state is recorded does, is decided
-// if all runs end; of other types a few values are tried, so silence says
+// This built-in engine compiles and runs the program, forking at each
+// nondeterministic input (runtime/explore.c). If all inputs are Boolean and all
+// executions terminate, the search is exhaustive and can yield a proof. For
+// other types only a few values are tried, so finding no violation proves
 // nothing.
 //
 //===----------------------------------------------------------------------===//
@@ -22,16 +22,16 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Whether the library of functions without a body says of Name that it always
-/// does the same. HasInput: when it has the same input.
+/// Returns true if the external function \p Name is known to be deterministic.
+/// \p HasInput means that the program's external input is fixed.
 bool isDeterministic(StringRef Name, bool HasInput) {
   if (Name.consume_front("__VERIFIER_") || Name == "reach_error" ||
       Name.substr(0, 7) == "__msan_" || Name.substr(0, 12) == "__sanitizer_" ||
-      Name.contains("__sancov_") || Name == "srand" || // rand is not
+      Name.contains("__sancov_") || Name == "srand" || // but not rand
       Name == "_GLOBAL_OFFSET_TABLE_" || Name == "stdout" || Name == "stderr" ||
       Name == "__stack_chk_fail" || Name.substr(0, 11) == "__transver_")
     return true;
-  // (Who starts a thread uses another function, too.)
+  // A program that starts threads also calls some other pthread function.
   if (Name.substr(0, 13) == "pthread_mutex")
     return !HasInput && !Name.contains("time") && !Name.contains("clock");
   if (!Name.consume_front("__isoc99_"))
@@ -56,20 +56,20 @@ std::string findNondeterminism(const Task &T, const std::string &Compiled,
                                bool HasInput) {
   if (HasInput &&
       (T.Facts.HasVolatile || T.Facts.HasThreads || T.Facts.HasAssembly))
-    return "it may change by itself";
+    return "it uses volatile objects, threads or inline assembly";
   if (!HasInput && T.Facts.HasVolatile)
     return "it has a 'volatile'";
   if (!HasInput && T.Facts.UsesVaArg)
-    return "it may ask for an argument that is not there";
+    return "va_arg may read a missing argument";
   if (!HasInput && T.Facts.UsesMainParameters)
     return "main has parameters";
   Expected<std::set<std::string>> Used = reachedOutside(Compiled);
   if (!Used) {
     consumeError(Used.takeError());
-    return "its object cannot be read";
+    return "its object file cannot be read";
   }
   for (StringRef Name : *Used) {
-    Name.consume_front("transver_"); // so the harness calls it
+    Name.consume_front("transver_"); // The harness renames functions.
     if (!(Name == "time" && !T.Facts.UsesTime) &&
         !isDeterministic(Name, HasInput))
       return "it uses '" + Name.str() + "'";
@@ -79,9 +79,8 @@ std::string findNondeterminism(const Task &T, const std::string &Compiled,
 
 namespace {
 
-/// The answers of a run that failed: `TYPE VALUE` in each line between the last
-/// `answers:`, which may stand behind what the program has printed, and the
-/// verdict.
+/// Reads the inputs of a failing execution: the `TYPE VALUE` lines between the
+/// last `answers:` and the verdict. The program's own output may precede them.
 void readInputs(StringRef Log, Answer &A) {
   size_t At = Log.rfind("answers:");
   if (At == StringRef::npos)
@@ -96,20 +95,20 @@ void readInputs(StringRef Log, Answer &A) {
   }
 }
 
-/// What stands last in the log, behind what the program has printed.
+/// Returns the harness's verdict, which follows the program's output in the
+/// log.
 StringRef verdictOf(const Session &S) {
   StringRef Log = S.log();
   size_t At = Log.rfind("VERDICT ");
   return At == StringRef::npos ? StringRef() : Log.substr(At).rtrim();
 }
 
-/// Compiles and links the program; false, and the answer in Failure, if that
-/// fails.
+/// Compiles and links the program. On error, sets \p Failure and returns false.
 bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
   const Task &T = S.T;
   std::vector<std::string> Own = underHarness();
   Own.push_back("-g");
-  // No other thread sees a table of blocks half changed.
+  // Updates of the allocation tables must be atomic.
   if (T.Facts.HasThreads &&
       !S.write("atomic.txt",
                "fun:__transver_*_ADD\nfun:__transver_*_REMOVE\nfun:__transver_*"
@@ -134,15 +133,16 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
        "-lm", "-o", S.file("program")});
   for (const std::string &Flag : harnessFlags(T))
     Link.push_back(Flag);
-  // (States recur only if blocks are released; here `free` is wrapped anyway.)
+  // States can repeat only if freed memory is reused. `free` is already
+  // wrapped.
   if (T.Property.KnowsBlocks && !T.Property.AsksForEnd)
     Link.push_back("-DTRANSVER_KEEPS");
   return S.link(Link, Failure);
 }
 
-/// Flags with which MemorySanitizer sees what has no value and, where it is asked
-/// whether runs end, another one what overflows.
-std::vector<std::string> followingAll(const Task &T) {
+/// Returns the flags that detect uninitialized values and, where termination
+/// depends on it, signed overflow.
+std::vector<std::string> sanitizerFlags(const Task &T) {
   std::vector<std::string> Flags = followingValues();
   Flags.push_back("-O0");
   Flags.push_back(T.Property.OverflowMayNotEnd
@@ -151,10 +151,10 @@ std::vector<std::string> followingAll(const Task &T) {
   return Flags;
 }
 
-/// All answers were tried, and no run violates it: a proof, if nothing else
-/// than the answers decides what happens. What a variable without a value holds
-/// is looked for by MemorySanitizer, in all runs again if it has not been there
-/// yet.
+/// Called after an exhaustive search has found no violation. Returns a proof if
+/// the inputs alone determine each execution. To exclude a dependence on
+/// uninitialized values, repeats the search under MemorySanitizer, unless \p
+/// WasThere indicates that it was already enabled.
 Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
   std::string Why = findNondeterminism(S.T, S.file("program.o"));
   if (S.T.Facts.HasThreads)
@@ -162,33 +162,33 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
   if (S.T.Facts.HasAssembly)
     Why = "it has assembly code";
   if (S.T.Options.MallocMayFail)
-    Why = "not each allocation failed in them";
+    Why = "not every allocation failure was tried";
   Answer Failure;
-  if (Why.empty() && !WasThere && !build(S, followingAll(S.T), Failure))
-    Why = "what variables without a value hold cannot be followed here";
+  if (Why.empty() && !WasThere && !build(S, sanitizerFlags(S.T), Failure))
+    Why = "MemorySanitizer is not available to detect uninitialized variables";
   if (Why.empty() && !WasThere) {
     ProcessStatus E =
         S.runProgram({S.file("program")}, Environment, 0, /*HasShadow=*/true);
     if (!E.exitedWith(0))
-      return complaint("the program", E, ""); // what it prints is its own
+      return complaint("the program", E, ""); // The log is program output.
     if (S.T.Property.FaultIsError &&
         StringRef(S.log()).contains("Sanitizer: SEGV")) {
       Answer A = Answer::alarm();
-      A.HasInputs = true; // few of them matter
-      A.Reason = "a run crashes";
+      A.HasInputs = true; // They rarely matter.
+      A.Reason = "an execution crashes";
       return A;
     }
     if (StringRef(S.log()).contains("MemorySanitizer"))
-      Why = "a variable without a value decides";
+      Why = "execution depends on an uninitialized variable";
     else if (StringRef(S.log()).contains("signed integer overflow"))
-      Why = "it overflows, which C leaves undefined";
+      Why = "it has a signed overflow, which is undefined";
     else if (!verdictOf(S).contains("VERDICT true") ||
              !verdictOf(S).contains(" exhaustive"))
-      Why = "they differ from run to run";
+      Why = "repeated executions behave differently";
   }
   if (!Why.empty())
-    return Answer::unknown("no run violates it, but there may be others: " +
-                           Why);
+    return Answer::unknown(
+        "no violation found, but other executions may exist: " + Why);
   Answer A = Answer::proof();
   A.JudgesAll = WasThere;
   return A;
@@ -198,7 +198,7 @@ Answer runExplore(StringRef, Session &S) {
   const Task &T = S.T;
   Answer Failure;
   const bool Follows =
-      T.Property.UnsetIsError && build(S, followingAll(T), Failure);
+      T.Property.UnsetIsError && build(S, sanitizerFlags(T), Failure);
   if (!Follows && !build(S, {"-O1", "-fwrapv"}, Failure))
     return Failure;
 
@@ -208,18 +208,19 @@ Answer runExplore(StringRef, Session &S) {
       Few += "," + T.Constants[I];
     Many += "," + T.Constants[I];
   }
-  struct Round {
+  struct SearchBounds {
     const char *Depth;
     unsigned Runs;
     const char *Milliseconds;
     bool HasMany;
   };
   unsigned RunsLeft = S.workLimits().Runs;
-  for (const Round &R :
-       {Round{"6", 2000, "100", true}, Round{"12", 4000, "250", false},
-        Round{"40", 10000, "500", true}, Round{"14", 200000, "500", true},
-        Round{"200", 100000, "1000", false},
-        Round{"200", 100000000, "4000", true}}) {
+  for (const SearchBounds &R : {SearchBounds{"6", 2000, "100", true},
+                                SearchBounds{"12", 4000, "250", false},
+                                SearchBounds{"40", 10000, "500", true},
+                                SearchBounds{"14", 200000, "500", true},
+                                SearchBounds{"200", 100000, "1000", false},
+                                SearchBounds{"200", 100000000, "4000", true}}) {
     if (!RunsLeft)
       break;
     const unsigned Runs = std::min(R.Runs, RunsLeft);
@@ -237,7 +238,7 @@ Answer runExplore(StringRef, Session &S) {
                     {"EXPLORE_UNSET=error", "MSAN_OPTIONS=symbolize=0"});
     ProcessStatus E = S.runProgram({S.file("program")}, Bounds, 0, Follows);
     if (!E.exitedWith(0))
-      return complaint("the program", E, ""); // what it prints is its own
+      return complaint("the program", E, ""); // The log is program output.
     StringRef Verdict = verdictOf(S);
     if (Verdict.consume_front("VERDICT false")) {
       Answer A = Answer::alarm();
@@ -249,10 +250,11 @@ Answer runExplore(StringRef, Session &S) {
       if (Verdict.consume_back(" exhaustive"))
         return proveBy(S, Bounds, Follows);
       if (R.HasMany)
-        return Answer::unknown("no run of those that were tried calls it");
+        return Answer::unknown(
+            "no violation found; the search was not exhaustive");
     }
   }
-  return Answer::unknown("no run of those that were tried calls it");
+  return Answer::unknown("no violation found; the search was not exhaustive");
 }
 
 class ExploreEngine final : public Engine {

@@ -1,12 +1,12 @@
-//===- FramaC.cpp - Abstract interpretation by Frama-C's Eva --------------===//
+//===- FramaC.cpp - Adapter for Frama-C's Eva -----------------------------===//
 //
-// Eva over-approximates, so what it cannot reach cannot be reached; an alarm of
-// it means nothing here. Its proof counts only if nothing else was doubtful: no
-// alarm of any kind (after one it goes on with the states in which that did not
-// happen), no warning.
+// Eva over-approximates, so it can prove unreachability but its alarms are
+// inconclusive. A proof counts only if there is no warning and no alarm of any
+// kind, because after an alarm Eva continues with only the states that do not
+// trigger it.
 //
-// Of the calls of reach_error() one by one it speaks in its table of
-// properties: the precondition of a call that it did not reach is "Dead".
+// Eva's property table gives the status of each call of reach_error(): the
+// precondition of an unreachable call is "Dead".
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,7 +22,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// What Eva prints of a function without a body that it comes to.
+/// Eva prints this when it reaches a function without a body.
 const char *const UsesSpecification = "using specification for function ";
 const char *const Precisions[] = {"1", "5", "9"};
 
@@ -43,33 +43,35 @@ std::string harness(const Task &T) {
   return Text;
 }
 
-/// Functions that call others, which the specifications of Frama-C's headers
-/// leave out.
+/// Functions with callbacks that Frama-C's specifications ignore.
 const char *const CallsBack[] = {"atexit",  "at_quick_exit", "on_exit",
                                  "bsearch", "qsort",         "qsort_r"};
 
-/// Why Eva does not see all that the program does; empty if it does.
+/// Returns why Eva would miss part of the program's behavior, or an empty
+/// string.
 std::string unseen(const Task &T) {
   return T.Facts.HasConstructors || T.Facts.HasCleanups
-             ? "Eva does not run functions that attributes call"
+             ? "Eva does not support constructor, destructor or cleanup "
+               "attributes"
              : "";
 }
 
-/// One program, analysed again and again.
+/// Runs Eva repeatedly on one program.
 class Eva {
 public:
-  /// Primitives: what the program does not say itself, as harness() does.
+  /// \p Primitives holds the declarations that the program lacks; see
+  /// harness().
   Eva(StringRef Program, Session &S, std::string Primitives)
       : Program(Program), S(S), Primitives(std::move(Primitives)) {}
 
-  /// Text is preprocessed.
+  /// Writes the preprocessed program \p Text and the harness.
   bool write(StringRef Text, Answer &Failure) {
     return S.write("program.i", Text, Failure) && writeHarness(Failure);
   }
 
-  /// Runs Eva, with more options behind the others, for at most so many seconds
-  /// (0: until the session's deadline); false, and the answer, if
-  /// it does not come to its summary.
+  /// Runs Eva with the trailing options \p Then for at most \p Seconds (0:
+  /// until the session's deadline). If it prints no summary, sets \p Failure
+  /// and returns false.
   bool analyse(StringRef Precision, ArrayRef<std::string> Then, double Seconds,
                Answer &Failure) {
     const Task &T = S.T;
@@ -93,7 +95,7 @@ public:
       }
       if (!E.Status && StringRef(S.log()).contains("ANALYSIS SUMMARY"))
         return true;
-      // The headers may contradict what the program has declared by itself.
+      // The headers may conflict with the program's own declarations.
       if (++Tried == std::size(Headers)) {
         Failure = Answer::unknown("Eva cannot read the program");
         return false;
@@ -104,7 +106,7 @@ public:
   }
 
 private:
-  /// Frama-C's own headers say what the functions of the library do.
+  /// Frama-C's headers provide the specifications of library functions.
   static constexpr const char *Headers[] = {
       "#include <stdio.h>\n#include <stdlib.h>\n#include <string.h>\n",
       "#include <stdlib.h>\n#include <string.h>\n", ""};
@@ -125,7 +127,7 @@ Answer runFramaC(StringRef Program, Session &S) {
   auto Text = MemoryBuffer::getFile(S.T.Program);
   if (!Text)
     return Answer::failed("cannot read the program");
-  // The program is in Frama-C's own profile.
+  // The profile `frama-c` already declares the primitives.
   Eva Analysis(Program, S, "");
   if (!Analysis.write((*Text)->getBuffer(), Failure))
     return Failure;
@@ -133,7 +135,7 @@ Answer runFramaC(StringRef Program, Session &S) {
     if (!Analysis.analyse(Precision, {}, 0, Failure))
       return Failure;
     StringRef Log = S.log();
-    // Asked in each summary: a word that is missing proves nothing.
+    // Require the explicit count of 0 alarms: missing output proves nothing.
     bool IsClean =
         none_of(CallsBack,
                 [&](const char *Name) {
@@ -150,14 +152,14 @@ Answer runFramaC(StringRef Program, Session &S) {
 }
 
 //===----------------------------------------------------------------------===//
-// Goal by goal
+// Per-goal analysis
 //===----------------------------------------------------------------------===//
 
-/// Looks for warnings that are no alarms: what Eva did not understand, or took
-/// for granted. Behind the call of a function that it knows nothing of, it is
-/// in doubt; any other makes all of it doubtful, and is returned.
+/// Processes the warnings that are not alarms. A call of an unspecified
+/// function is added to \p Found as an unproved check. Any other warning
+/// invalidates the whole analysis and is returned.
 std::string readWarnings(StringRef Log, Findings &Found) {
-  auto Doubt = [&](StringRef Callee) {
+  auto Caveat = [&](StringRef Callee) {
     Finding F;
     F.Callee = Callee.str();
     F.Text = F.Callee + " is known";
@@ -167,26 +169,26 @@ std::string readWarnings(StringRef Log, Findings &Found) {
     auto [Line, Rest] = Log.split('\n');
     Log = Rest;
     if (is_contained(CallsBack, Line.split(UsesSpecification).second))
-      Doubt(Line.split(UsesSpecification).second);
+      Caveat(Line.split(UsesSpecification).second);
     if (!Line.contains("arning:") || Line.contains("[eva:alarm]"))
       continue;
     // The message may begin on the line below.
     StringRef Message = Line.split("arning:").second.trim();
     if (Message.empty())
       Message = Rest.split('\n').first.trim();
-    // Said of an alarm that is certain.
+    // This accompanies a definite alarm.
     if (Message.contains("all target addresses were invalid"))
       continue;
     if (!Line.contains("[kernel:annot:missing-spec]") ||
         !Message.consume_front("Neither code nor specification for function "))
       return Message.str();
-    Doubt(Message.split(',').first);
+    Caveat(Message.split(',').first);
   }
   return {};
 }
 
-/// Reads the table: directory, file, line, function, kind, status, property.
-/// Whatever is not certain is a doubt. False if it is not what it should be.
+/// Reads Eva's property table into \p Found. A property that is neither valid
+/// nor dead is unproved. Returns false if the table is malformed.
 bool readTable(StringRef Table, const OriginalLines &Lines, Findings &Found) {
   enum Column {
     Directory,
@@ -211,7 +213,7 @@ bool readTable(StringRef Table, const OriginalLines &Lines, Findings &Found) {
                      Cells[Status] == "Considered valid" ||
                      Cells[Status] == "Dead";
     bool IsGoal = Cells[Kind] == "precondition of reach_error";
-    // Of the function itself: all its calls together.
+    // This row summarizes all calls of the function.
     if (Cells[Function] == "reach_error" && Cells[Kind] == "precondition")
       continue;
     if (!IsGoal && IsCertain)
@@ -252,22 +254,23 @@ Answer findWithEva(StringRef Program, Session &S, StringRef Name,
   if (!Analysis.write(Lines.text(), A))
     return A;
   bool HasFound = false;
-  double Patience = 0; // without end
+  double TimeBudget = 0; // No limit.
   for (const char *Precision : Precisions) {
     std::string Table = S.file("table");
     Answer Failure;
     const Clock::time_point Begin = Clock::now();
     if (!Analysis.analyse(Precision,
                           {"-then", "-no-unicode", "-report-csv", Table},
-                          Patience, Failure))
+                          TimeBudget, Failure))
       return HasFound ? A : Failure;
-    // More precision is worth some time, but others may do what is left.
-    Patience =
+    // Limit the time for higher precision, since later engines can do the rest.
+    TimeBudget =
         1 + 2 * std::chrono::duration<double>(Clock::now() - Begin).count();
     Findings New;
     std::string Warning = readWarnings(S.log(), New);
     if (!Warning.empty())
-      return Answer::unknown("Eva is not sure of anything: " + Warning);
+      return Answer::unknown(
+          "Eva's results are unreliable after this warning: " + Warning);
     auto Rows = MemoryBuffer::getFile(Table);
     if (!Rows || !readTable((*Rows)->getBuffer(), Lines, New))
       return Answer::failed("Eva's table of properties cannot be read");

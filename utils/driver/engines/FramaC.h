@@ -1,4 +1,4 @@
-//===- FramaC.h - What Eva says of each goal --------------------*- C++ -*-===//
+//===- FramaC.h - Per-goal analysis with Eva --------------------*- C++ -*-===//
 
 #ifndef TRANSVER_DRIVER_FRAMAC_H
 #define TRANSVER_DRIVER_FRAMAC_H
@@ -10,11 +10,11 @@ namespace transver {
 
 const Engine &framaCEngine();
 
-/// Lets Eva look at the program of S, more and more precisely while time is
-/// left and something is open. Found has what the last complete analysis said;
-/// its lines are those that the program's line markers name, or lines of Name
-/// if it has none. The answer is a proof if nothing is open, unknown if there
-/// are findings, and tells why if there are none.
+/// Runs Eva on the program of \p S with increasing precision until everything
+/// is proved or time runs out. \p Found receives the results of the last
+/// complete analysis. Its locations follow the program's line markers, or refer
+/// to \p Name if there are none. Returns a proof if nothing remains open, and
+/// otherwise the reason.
 Answer findWithEva(llvm::StringRef Program, Session &S, llvm::StringRef Name,
                    Findings &Found);
 

@@ -1,8 +1,8 @@
-//===- Fuzzers.cpp - libFuzzer and AFL++ ----------------------------------===//
+//===- Fuzzers.cpp - Adapters for libFuzzer and AFL++ ---------------------===//
 //
-// Testers: they find violations and prove nothing. Both drive the program by
-// runtime/fuzz.c, which says how an input is made of bytes; libFuzzer comes
-// with Clang.
+// Fuzzers find violations but prove nothing. Both drive the program through
+// runtime/fuzz.c, which decodes their bytes into inputs. libFuzzer ships with
+// Clang.
 //
 //===----------------------------------------------------------------------===//
 
@@ -36,7 +36,7 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   std::string Constants;
   for (const std::string &C : T.Constants)
     Constants += C + "LL,";
-  // To be soon at work is worth more than what it saves in a run.
+  // A short compile time matters more than a fast harness.
   std::vector<std::string> Harness = {
       Compiler.str(), "-w", "-O0", "-DTRANSVER_CONSTANTS=" + Constants,
       "-DTRANSVER_INPUT_SIZE=" + std::to_string(T.Options.InputSize)};
@@ -48,7 +48,7 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   if (T.Property.AsksForEnd &&
       findNondeterminism(T, S.file("program.o"), /*HasInput=*/true).empty())
     Harness.push_back("-DTRANSVER_ENDS");
-  // Whether it reads more than its inputs.
+  // Only a program that reads external input needs a dictionary.
   if (!findNondeterminism(T, S.file("program.o")).empty()) {
     std::string Words;
     for (const std::string &Word : T.Words)
@@ -69,8 +69,9 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
 
 namespace {
 
-/// Lets the linker lead calls to the harness that look for something in texts
-/// (runtime/compare-log.h), or read (runtime/short-reads.h).
+/// Returns the linker flags that redirect string comparison and parsing
+/// functions (runtime/compare-log.h) and input functions
+/// (runtime/short-reads.h) to the harness.
 std::vector<std::string> watchCalls() {
   constexpr StringRef Names =
       "strcmp strcasecmp strncmp strncasecmp memcmp bcmp strchr strrchr strstr "
@@ -88,8 +89,8 @@ std::vector<std::string> watchCalls() {
   return Flags;
 }
 
-/// Compiles the program and the harness with Compiler and links them; false,
-/// and the answer in Failure, if that fails.
+/// Compiles and links the program and the harness. On error, sets \p Failure
+/// and returns false.
 bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
   const Task &T = S.T;
   std::vector<std::string> ProgramFlags, HarnessFlags;
@@ -109,7 +110,7 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
     return false;
   if (!compileHarness(S, Compiler, HarnessFlags, Failure))
     return false;
-  // Names that are looked up late are looked up in each run.
+  // Lazy binding would repeat the symbol lookups in every execution.
   std::vector<std::string> Link = {Compiler.str(), "-w", "-Wl,-z,now"};
   for (const std::string &Flag : harnessFlags(T))
     Link.push_back(Flag);
@@ -124,7 +125,8 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
   return S.link(Link, Failure);
 }
 
-/// The alarm whose inputs the harness has written; false if there is none.
+/// Reads the alarm that the harness has written. Returns false if there is
+/// none.
 bool readFound(Session &S, Answer &A) {
   std::string Path = S.written("found");
   auto Buffer = MemoryBuffer::getFile(Path);
@@ -136,7 +138,7 @@ bool readFound(Session &S, Answer &A) {
   (*Buffer)->getBuffer().split(Lines, '\n', -1, false);
   for (StringRef Line : Lines) {
     if (Line == "crash")
-      A.Reason = "a run crashes";
+      A.Reason = "an execution crashes";
     else if (Line == "endless")
       A.IsEndless = true;
     else if (!Line.empty())
@@ -146,7 +148,7 @@ bool readFound(Session &S, Answer &A) {
   return true;
 }
 
-/// Seeds: nothing but zeros; every choice yes; special values.
+/// Writes the initial corpus: all zeros, all choices true, and special values.
 bool writeSeeds(Session &S, Answer &Failure) {
   (void)sys::fs::create_directory(S.file("seeds"));
   std::string Zeros(64, '\0'), Yes(64, '\1'), Mixed;
@@ -157,21 +159,22 @@ bool writeSeeds(Session &S, Answer &Failure) {
          S.write("seeds/mixed", Mixed, Failure);
 }
 
-/// Builds the program that makes runs once more while a sanitizer looks: at addresses, or
-/// at memory without a value, if that is the error; false if it cannot be.
+/// Builds the executable that reruns the corpus under AddressSanitizer, or
+/// under MemorySanitizer if the property concerns uninitialized memory. Returns
+/// false on error.
 bool buildWatched(Session &S) {
   const Task &T = S.T;
   const std::vector<std::string> Checks =
       T.Property.UnsetIsError ? followingValues()
                               : std::vector<std::string>{"-fsanitize=address"};
   std::vector<std::string> Harness = {"-DTRANSVER_AFL", "-DTRANSVER_WATCHED"};
-  if (T.Property.UnsetIsError) // all that writes memory has to tell it
+  if (T.Property.UnsetIsError) // MSan must see every write.
     append_range(Harness, Checks);
   Answer Ignored;
   if (!compileHarness(S, T.Clang, Harness, Ignored))
     return false;
   std::vector<std::string> Own = underFuzzer();
-  // (An optimiser drops what nobody reads, and writes to literals.)
+  // The optimizer would remove dead stores and writes to literals.
   Own.insert(Own.end(), {"-O0", "-fwrapv"});
   if (!S.compile(T.Clang, Own, Checks, "watched.o", Ignored))
     return false;
@@ -190,17 +193,17 @@ Answer runLibFuzzer(StringRef, Session &S) {
     return A;
   if (!writeSeeds(S, A))
     return A;
-  const std::vector<std::string> Told = {"TRANSVER_FOUND=" + S.written("found"),
-                                         "TRANSVER_GIVEN=" +
-                                             S.written("given")};
-  // (The harness is chosen by what the program reads.)
+  const std::vector<std::string> Entries = {
+      "TRANSVER_FOUND=" + S.written("found"),
+      "TRANSVER_GIVEN=" + S.written("given")};
+  // The harness configuration depends on whether the program reads input.
   const bool IsWatched =
       (S.T.Property.FaultIsError || S.T.Property.UnsetIsError) &&
       !findNondeterminism(S.T, S.file("program.o")).empty();
   std::vector<std::string> Folders = {S.file("seeds")};
   const WorkLimits &Work = S.workLimits();
   unsigned RunsLeft = Work.Runs;
-  // What one part of the time has brought is looked at before the next one.
+  // Fuzz in phases, and rerun each phase's corpus under the sanitizer.
   for (double Part : {0.2, 0.4, 0.75, 1.0}) {
     if (!IsWatched && Part < 1)
       continue;
@@ -226,7 +229,7 @@ Answer runLibFuzzer(StringRef, Session &S) {
       RunsLeft -= Runs;
     }
     Command.insert(Command.end(), Folders.begin(), Folders.end());
-    ProcessStatus E = S.runProgram(Command, Told);
+    ProcessStatus E = S.runProgram(Command, Entries);
     if (readFound(S, A))
       return A;
     if (E.What == ProcessStatus::How::Exited && E.Status)
@@ -236,19 +239,20 @@ Answer runLibFuzzer(StringRef, Session &S) {
     const std::string Checks =
         "_OPTIONS=symbolize=0:detect_leaks=0:allocator_may_return_null=1";
     S.runProgram({S.file("watched"), Folders.front(), Folders.back()},
-                 {Told[0], Told[1], "ASAN" + Checks, "MSAN" + Checks}, 0,
+                 {Entries[0], Entries[1], "ASAN" + Checks, "MSAN" + Checks}, 0,
                  /*HasShadow=*/true);
     if (readFound(S, A))
       return A;
   }
-  return Answer::unknown("no input that was tried violates it");
+  return Answer::unknown("no violation found by fuzzing");
 }
 
 Answer runAFL(StringRef Program, Session &S) {
   SmallString<128> Compiler(sys::path::parent_path(Program));
   sys::path::append(Compiler, "afl-clang-fast");
   if (!sys::fs::can_execute(Compiler))
-    return Answer::failed("there is no afl-clang-fast beside afl-fuzz");
+    return Answer::failed(
+        "cannot find afl-clang-fast in the directory of afl-fuzz");
   Answer A;
   if (!build(S, Compiler, /*IsLibFuzzer=*/false, A))
     return A;
@@ -268,7 +272,7 @@ Answer runAFL(StringRef Program, Session &S) {
     return A;
   if (E.What == ProcessStatus::How::Exited && E.Status)
     return S.ended("afl-fuzz", E);
-  return Answer::unknown("no input that was tried violates it");
+  return Answer::unknown("no violation found by fuzzing");
 }
 
 class LibFuzzerEngine final : public Engine {

@@ -7,18 +7,18 @@
 
 namespace transver {
 
-/// What holds whenever control reaches the head of a loop.
+/// A condition that holds whenever control reaches the head of a loop.
 struct Invariant {
   std::string File;
-  unsigned Line = 0, Column = 0; ///< of the loop's first word; 0: not known
-  std::string Function;          ///< empty if it is not known
+  unsigned Line = 0, Column = 0; ///< Of the loop's keyword; 0 if unknown.
+  std::string Function;          ///< Empty if unknown.
   /// A C expression, in which `\at(x, AnyPrev)` is x at any earlier visit.
   std::string Value;
   bool isTransition() const { return llvm::StringRef(Value).contains("\\at"); }
 };
 
-/// What a report, or the analysis of shapes, says of each loop by itself:
-/// why it ends, or what holds.
+/// Returns the invariants of \p Loops. With \p OfEnd, returns their transition
+/// invariants and the supporting invariants instead.
 std::vector<Invariant> invariantsIn(llvm::ArrayRef<reported::Loop> Loops,
                                     bool OfEnd);
 

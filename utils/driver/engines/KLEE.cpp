@@ -1,7 +1,7 @@
-//===- KLEE.cpp - Symbolic execution of bitcode ---------------------------===//
+//===- KLEE.cpp - Adapter for KLEE ----------------------------------------===//
 //
-// KLEE reads bitcode of the LLVM that it was built with, and of older ones, so
-// the program is compiled by a clang that is not newer.
+// KLEE cannot read bitcode that is newer than the LLVM it was built with, so
+// the program is compiled by a Clang of at most that version.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,8 +17,8 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// The version behind `Before` in the output of `Program --version`, 0 if it
-/// does not say.
+/// Returns the number after \p Before in the output of `Program --version`, or
+/// 0.
 unsigned majorVersion(StringRef Program, StringRef Before, Session &S) {
   S.run({Program.str(), "--version"}, {}, /*Seconds=*/10);
   unsigned Version = 0;
@@ -27,7 +27,7 @@ unsigned majorVersion(StringRef Program, StringRef Before, Session &S) {
   return Version;
 }
 
-/// A clang whose bitcode is read by LLVM Version; empty if there is none.
+/// Returns a Clang whose bitcode LLVM \p Version can read, or an empty string.
 std::string clangFor(unsigned Version, Session &S) {
   unsigned Ours = majorVersion(S.T.Clang, "clang version", S);
   if (!Version || (Ours && Ours <= Version))
@@ -40,9 +40,9 @@ std::string clangFor(unsigned Version, Session &S) {
                                         : std::string();
 }
 
-/// The inputs of one of its tests: `KTEST`, a version, the command line, two numbers, and
-/// the objects that were made symbolic, in their order, each as a name and bytes. Numbers
-/// have 32 bits, the highest first. False if Bytes is no such test.
+/// Reads the inputs from a .ktest file: `KTEST`, a version, the command line,
+/// two numbers, and the symbolic objects in order, each as a name and bytes.
+/// Numbers are 32-bit big-endian. Returns false if \p Bytes is malformed.
 bool readTest(StringRef Bytes, std::vector<Input> &Inputs) {
   bool IsGood = Bytes.consume_front("KTEST");
   const auto Take = [&](size_t Count) {
@@ -70,7 +70,8 @@ bool readTest(StringRef Bytes, std::vector<Input> &Inputs) {
   return IsGood;
 }
 
-/// Its tests say what the alarm A is called with, and what has been executed.
+/// Reads KLEE's tests. The failing one supplies the inputs of the alarm \p A;
+/// the others become the partial result.
 void readTests(Session &S, Answer &A) {
   std::error_code Error;
   for (sys::fs::directory_iterator At(S.file("out"), Error), End;
@@ -109,10 +110,10 @@ Answer runKLEE(StringRef Program, Session &S) {
   if (!Compiled.exitedWith(0))
     return S.ended("clang", Compiled);
   ProcessStatus E = S.run(
-      // Else it executes the functions that it does not know.
+      // Otherwise KLEE executes undefined functions natively.
       {Program.str(), "--external-calls=none", "--output-dir=" + S.file("out"),
        "--exit-on-error-type=Assert", "--only-output-states-covering-new",
-       // It needs some of the time to write its tests.
+       // Leave time for writing the tests.
        "--max-time=" + std::to_string(std::max(1, int(S.left() * 0.8))) + "s",
        S.file("program.bc")});
   StringRef Log = S.log();
@@ -124,7 +125,7 @@ Answer runKLEE(StringRef Program, Session &S) {
   if (IsDone && Log.contains("KLEE: done: partially completed paths = 0") &&
       !Log.contains("WARNING") && !Log.contains("HaltTimer"))
     return Answer::proof();
-  return IsDone ? Answer::unknown("klee has not completed all paths")
+  return IsDone ? Answer::unknown("klee did not explore all paths")
                 : complaint("klee", E, Log);
 }
 

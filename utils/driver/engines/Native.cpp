@@ -1,4 +1,4 @@
-//===- Native.cpp - Programs that are run mean what they say --------------===//
+//===- Native.cpp - Compiler flags for native execution -------------------===//
 
 #include "driver/engines/Native.h"
 #include "llvm/ADT/STLExtras.h"
@@ -9,14 +9,14 @@ namespace transver {
 
 ArrayRef<std::string> nativeFlags() {
   static const std::string Flags[] = {
-      // A variable without a value has one, the same in each run.
+      // Give uninitialized variables the same value in every execution.
       "-ftrivial-auto-var-init=pattern",
-      // No conclusions from what must not happen.
+      // Do not optimize on the basis of undefined behavior.
       "-fno-strict-aliasing", "-fno-delete-null-pointer-checks",
       "-fno-finite-loops",
-      // Where control cannot come, and behind calls that must not return.
+      // Trap in unreachable code and after noreturn calls.
       "-mllvm", "-trap-unreachable",
-      // A return to an address that was overwritten.
+      // Detect overwritten return addresses.
       "-fstack-protector-strong"};
   return Flags;
 }
@@ -25,7 +25,7 @@ std::vector<std::string> harnessFlags(const Task &T) {
   std::vector<std::string> Flags;
   if (T.Is32)
     Flags.push_back("-m32");
-  // How a result of type char is widened.
+  // The harness must extend char results in the same way as the program.
   if (is_contained(T.Unlike, CharIsUnsigned))
     Flags.push_back("-funsigned-char");
   return Flags;

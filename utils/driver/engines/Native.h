@@ -1,10 +1,10 @@
-//===- Native.h - Programs that are run mean what they say ------*- C++ -*-===//
+//===- Native.h - Compiler flags for native execution -----------*- C++ -*-===//
 //
-// A compiler may take what C leaves undefined as something that does not happen:
-// a branch on a variable without a value ends nowhere, and control runs on into
-// whatever function comes next, which may call reach_error(). A program that is
-// run to judge it is compiled so that such an operation does what the machine
-// does, and control never leaves the text: it traps instead.
+// A compiler may assume that undefined behavior does not occur. After a branch
+// on an uninitialized variable, for example, control may fall through into the
+// next function, which may call reach_error(). Programs that are executed to
+// obtain a verdict are therefore compiled so that undefined operations behave
+// as on the machine, and so that control traps instead of leaving a function.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,10 +17,11 @@
 
 namespace transver {
 
-/// Clang's flags for such a program; behind the user's, which they overrule.
+/// Returns these Clang flags. They must follow the user's, to override them.
 llvm::ArrayRef<std::string> nativeFlags();
 
-/// Flags for a harness that calls the program of T, and is called by it.
+/// Returns the flags that make a harness ABI-compatible with the program of \p
+/// T.
 std::vector<std::string> harnessFlags(const Task &T);
 
 } // namespace transver

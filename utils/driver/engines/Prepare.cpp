@@ -30,7 +30,7 @@ Error addAutomaton(const Preparation &In, StringRef Name, StringRef Text,
                    std::vector<std::string> &Options) {
   Options.push_back("automaton=" + In.Folder.file(Name));
   if (writeWholeFile(In.Folder.file(Name), Text))
-    return prepareError("no file can be written for it");
+    return prepareError("cannot write the engine's input file");
   return Error::success();
 }
 
@@ -96,7 +96,7 @@ Error Engine::prepare(const Preparation &In, Task &T) const {
   if (T.Prepared.FailsAtBounds) {
     T.Program = Path;
     if (!transformAgain(In.Source, In.Program, Options, Path))
-      return prepareError("the program cannot be written for it");
+      return prepareError("cannot generate the engine's input");
   } else if (Caps.isFuzzer() && !T.Facts.Nondet.empty() &&
              transformAgain(In.Source, In.Program, {"choices=none"}, Path)) {
     T.Program = Path;
@@ -160,7 +160,7 @@ Error Engine::prepareNative(const Preparation &In, Task &T) const {
   T.Program = In.Folder.file(In.Name + "-program.c");
   T.Prepared.OwnChecks = nativeChecks(In.Program);
   if (T.Prepared.OwnChecks.empty())
-    return prepareError("it has no check of its own for this");
+    return prepareError("the engine has no built-in check for this property");
   InstrumentedProgram Plain;
   copy_if(In.Program.Words, std::back_inserter(Plain.Words), [](StringRef W) {
     return !W.consume_front("property=") && !W.consume_front("automaton=");
@@ -183,7 +183,7 @@ Error Engine::prepareNative(const Preparation &In, Task &T) const {
       if (!writeWholeFile(T.Program, Text))
         return Error::success();
     }
-  return prepareError("the program cannot be written for it");
+  return prepareError("cannot generate the engine's input");
 }
 
 } // namespace transver

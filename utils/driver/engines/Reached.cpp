@@ -1,4 +1,4 @@
-//===- Reached.cpp - What a compiled program may call ---------------------===//
+//===- Reached.cpp - Reachable external symbols ---------------------------===//
 
 #include "driver/engines/Reached.h"
 #include "llvm/ADT/DenseMap.h"
@@ -32,7 +32,7 @@ public:
       Expected<StringRef> Name = Section.getName();
       if (!Name)
         return Name.takeError();
-      // Whatever runs before and behind main.
+      // Constructors and destructors are roots too.
       if (Name->contains("_array") || Name->contains("tors"))
         reachSection(Section.getIndex());
     }
@@ -84,7 +84,7 @@ private:
   }
 
   const ObjectFile &O;
-  DenseMap<uint64_t, std::vector<SymbolRef>> UsedBy; ///< by section
+  DenseMap<uint64_t, std::vector<SymbolRef>> UsedBy; ///< By section index.
   DenseSet<uint64_t> Reached;
   SmallVector<uint64_t, 32> Work;
   std::set<std::string> Outside;

@@ -1,9 +1,9 @@
-//===- Reached.h - What a compiled program may call -------------*- C++ -*-===//
+//===- Reached.h - Reachable external symbols -------------------*- C++ -*-===//
 //
-// A program that is linked from files with many functions uses few of them. What
-// the others call says nothing about its runs. Each function of the object has a
-// section of its own (-ffunction-sections), and a section's relocations name what
-// it uses: so, as a linker does, one walks from main.
+// A program often contains many functions that it never calls, and their
+// callees are irrelevant to its executions. With -ffunction-sections, each
+// function has its own section, whose relocations name the symbols it uses.
+// This traverses them from main, like a linker's garbage collection.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,9 +17,8 @@
 
 namespace transver {
 
-/// The names that the object file Path uses and does not define, as far as they
-/// are reached from a function whose name ends with `main` and from what runs
-/// around it.
+/// Returns the undefined symbols of the object file \p Path that are reachable
+/// from a constructor, a destructor, or a function whose name ends in `main`.
 llvm::Expected<std::set<std::string>> reachedOutside(llvm::StringRef Path);
 
 } // namespace transver

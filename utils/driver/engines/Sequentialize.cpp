@@ -1,9 +1,10 @@
-//===- Sequentialize.cpp - Threads take turns, and CBMC sees none ---------===//
+//===- Sequentialize.cpp - CBMC on a sequentialized program ---------------===//
 //
-// CBMC's own threads give up where they share pointers, and know few ways to wait. Here it
-// gets the program without threads (plugin/threads), whose turns are inputs: so an alarm is
-// one that a run can repeat, and when the rounds are unwound to their end, all
-// interleavings have been seen.
+// CBMC's own concurrency support rejects shared pointers and models few
+// synchronization primitives. This engine gives it a sequential program
+// (plugin/threads) in which context switches are inputs. Alarms can therefore
+// be replayed, and if all scheduling rounds are fully unwound, every
+// interleaving is covered.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,12 +17,15 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// The words of the text without threads.
-std::vector<std::string> inTurns() { return {"avoid=threads", "skip=remark"}; }
+/// Returns the plugin options that sequentialize the program.
+std::vector<std::string> sequentializeOptions() {
+  return {"avoid=threads", "skip=remark"};
+}
 
-/// What CBMC says of the text that Words make, and what that claims of Silence.
-Answer askInTurns(StringRef Program, Session &S, std::vector<std::string> Words,
-                  Claim &Silence) {
+/// Runs CBMC on the program that the plugin options \p Words generate, and
+/// stores that transformation's soundness claim in \p Soundness.
+Answer checkSequentialized(StringRef Program, Session &S,
+                           std::vector<std::string> Words, Claim &Soundness) {
   Task T = S.T;
   T.Program = S.file("program.c");
   T.Rounds.clear();
@@ -36,41 +40,42 @@ Answer askInTurns(StringRef Program, Session &S, std::vector<std::string> Words,
   Claim Alarm;
   std::string Why;
   if (!E.exitedWith(0) ||
-      !readClaims(S.file("report.json"), Alarm, Silence, Why))
+      !readClaims(S.file("report.json"), Alarm, Soundness, Why))
     return Answer::unknown(
         StringRef(S.log()).split("error: ").second.split('\n').first.str());
   Session Own(T, S, S.left());
   return cbmcEngine().run(Program, Own);
 }
 
-Answer runTurns(StringRef Program, Session &S) {
-  Claim Silence;
-  Answer A = askInTurns(Program, S, inTurns(), Silence);
-  // What is judged at the end is judged of all runs if none can wait for ever. That is
-  // asked apart: its alarms are no violations, and would hide those that are.
-  if (A.K == Answer::Kind::True && !Silence.WhyNot.empty() &&
+Answer runSequentialize(StringRef Program, Session &S) {
+  Claim Soundness;
+  Answer A = checkSequentialized(Program, S, sequentializeOptions(), Soundness);
+  // A check at program exit covers all executions only if none blocks forever.
+  // Use a separate query for that, because its alarms are not violations and
+  // would hide real ones.
+  if (A.K == Answer::Kind::True && !Soundness.WhyNot.empty() &&
       S.T.Property.MustEnd) {
-    std::vector<std::string> Words = inTurns();
+    std::vector<std::string> Words = sequentializeOptions();
     Words.push_back("waits=error");
-    A = askInTurns(Program, S, Words, Silence);
+    A = checkSequentialized(Program, S, Words, Soundness);
     if (A.K == Answer::Kind::False)
       return Answer::unknown(
-          "finds no violation, but that is no proof: threads may wait for each "
-          "other for ever, or still run at the end");
-    if (Silence.IfRunsEnd)
-      Silence = {};
+          "finds no violation, but that is not a proof: threads may deadlock, "
+          "or still be running at exit");
+    if (Soundness.IfRunsEnd)
+      Soundness = {};
   }
-  if (A.K == Answer::Kind::True && !Silence.WhyNot.empty())
-    return Answer::unknown("finds no violation, but that is no proof: " +
-                           Silence.WhyNot);
+  if (A.K == Answer::Kind::True && !Soundness.WhyNot.empty())
+    return Answer::unknown("finds no violation, but that is not a proof: " +
+                           Soundness.WhyNot);
   if (A.K == Answer::Kind::True) {
     A.JudgesAll = true;
-    A.Notes.push_back("for all turns of its threads, which see memory in one "
-                      "order (sequential consistency)");
+    A.Notes.push_back(
+        "for all thread interleavings under sequential consistency");
   } else if (A.K == Answer::Kind::False) {
-    A.Instead = inTurns();
+    A.Instead = sequentializeOptions();
     if (A.Reason.empty())
-      A.Reason = "a run has to take these turns";
+      A.Reason = "the thread schedule must be confirmed by replay";
   }
   return A;
 }
@@ -105,7 +110,7 @@ public:
     return Error::success();
   }
   Answer run(StringRef Executable, Session &S) const override {
-    return runTurns(Executable, S);
+    return runSequentialize(Executable, S);
   }
 
 private:

@@ -1,8 +1,9 @@
-//===- Shapes.cpp - Proofs for memory of any size -------------------------===//
+//===- Shapes.cpp - Adapter for the shape analysis ------------------------===//
 //
-// The plugin's own analysis (plugin/analysis/shape/ShapeAnalysis.h). It gets no woven text: it looks at
-// the program as it is, for all that can go wrong at once, and each automaton says which
-// of that it describes.
+// Runs the plugin's shape analysis (plugin/analysis/shape/ShapeAnalysis.h),
+// which proves properties of unbounded data structures. It analyzes the
+// uninstrumented program for all kinds of errors at once. Each automaton
+// declares which of these checks imply its property.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,8 +30,8 @@ bool isCheck(StringRef Word) {
   });
 }
 
-/// What the analysis has found; nothing, and the answer in Failure, if it has not come to
-/// an end.
+/// Runs the analysis and returns its results. If it does not finish, sets \p
+/// Failure and returns nothing.
 std::optional<json::Object> analyse(Session &S, bool ChecksTermination,
                                     Answer &Failure) {
   const std::string Output = S.file("shapes.json");
@@ -49,9 +50,10 @@ std::optional<json::Object> analyse(Session &S, bool ChecksTermination,
     consumeError(Parsed.takeError());
   if (Found && Found->getObject("open"))
     return std::move(*Found);
-  Failure = Found && Found->getString("stopped")
-                ? Answer::unknown(Found->getString("stopped")->str())
-                : Answer::failed("its findings are broken");
+  Failure =
+      Found && Found->getString("stopped")
+          ? Answer::unknown(Found->getString("stopped")->str())
+          : Answer::failed("the output of the shape analysis is malformed");
   return std::nullopt;
 }
 
@@ -73,13 +75,13 @@ void prepareShapes(const ProgramOptions &Source, const InstrumentedProgram &P,
   }
   if (T.Options.MallocMayFail)
     Words.push_back("allocations=may-fail");
-  // (A property may have several automata.)
+  // A property may have several automata.
   std::map<std::string, std::optional<std::vector<std::string>>> ByName;
   for (const reported::Automaton *A : askedOf(P)) {
     auto &Own = ByName.try_emplace(A->Name, std::in_place).first->second;
-    if (const auto Said = nativeOf(*A, "shapes");
-        Said && Own && IsWhole && !IsOther)
-      for (StringRef Word : *Said)
+    if (const auto Declared = nativeOf(*A, "shapes");
+        Declared && Own && IsWhole && !IsOther)
+      for (StringRef Word : *Declared)
         Own->push_back(Word.str());
     else
       Own.reset();
@@ -107,35 +109,35 @@ Answer runShapes(StringRef, Session &S) {
       return Answer::failed("it has no check '" + *Wrong + "'");
     else if (Each.Words.empty())
       A.Reason = "it has no check for " + Each.Property;
-  // Whether runs end takes longer to see, and need not keep the rest waiting.
+  // Termination takes longer, so check the safety properties first.
   for (const bool WithEnd : {false, true}) {
-    const auto IsTurn = [&](const PreparedInput::Described &Each) {
+    const auto IsInThisPass = [&](const PreparedInput::Described &Each) {
       return !Each.Words.empty() && ChecksTermination(Each) == WithEnd;
     };
-    if (none_of(S.T.Prepared.ForShapes, IsTurn))
+    if (none_of(S.T.Prepared.ForShapes, IsInThisPass))
       continue;
     const std::optional<json::Object> Found = analyse(S, WithEnd, A);
     if (!Found)
       break;
     for (const PreparedInput::Described &Each :
-         make_filter_range(S.T.Prepared.ForShapes, IsTurn)) {
+         make_filter_range(S.T.Prepared.ForShapes, IsInThisPass)) {
       const json::Object &Open = *Found->getObject("open");
-      const auto Doubt = find_if(
+      const auto Caveat = find_if(
           Each.Words, [&](const std::string &Word) { return Open.get(Word); });
-      if (Doubt == Each.Words.end())
+      if (Caveat == Each.Words.end())
         Proved.push_back(Each.Property);
       else if (A.Reason.empty())
-        A.Reason = Open.getString(*Doubt)->str();
+        A.Reason = Open.getString(*Caveat)->str();
     }
     std::vector<reported::Loop> Loops;
     json::Path::Root Root;
-    if (const json::Value *Told = Found->get("loops");
-        Told && fromJSON(*Told, Loops, Root))
+    if (const json::Value *Entries = Found->get("loops");
+        Entries && fromJSON(*Entries, Loops, Root))
       append_range(Shown, invariantsIn(Loops, WithEnd));
     for (const json::Value &Why : *Found->getArray("ending"))
-      Notes.push_back("ends: " + Why.getAsString()->str());
+      Notes.push_back("terminates: " + Why.getAsString()->str());
     if (WithEnd && Notes.empty())
-      Notes.push_back("ends: no loop has a second round");
+      Notes.push_back("terminates: no loop has a second iteration");
   }
   if (!Proved.empty() && Proved.size() == S.T.Prepared.ForShapes.size()) {
     A = Answer::proof();

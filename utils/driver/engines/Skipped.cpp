@@ -1,4 +1,4 @@
-//===- Skipped.cpp - What an engine did not look at -----------------------===//
+//===- Skipped.cpp - Proofs that skip part of the program -----------------===//
 
 #include "driver/engines/Skipped.h"
 #include "shared/ModelLimits.h"
@@ -10,7 +10,7 @@ namespace transver {
 namespace {
 
 struct Warning {
-  const char *Words; ///< a regular expression for a line of an engine's output
+  const char *Words; ///< A regular expression for a line of output.
   const char *What;
 };
 
@@ -21,16 +21,16 @@ const Warning Warnings[] = {
      "it skipped assembly code"},
     // CPAchecker
     {"no possible target functions were found",
-     "it skipped a call through a pointer"},
+     "it skipped a call through a function pointer"},
     // ESBMC, 2LS, CBMC 5
     {"no body for function '?(__VERIFIER_nondet_|nondet_)?([A-Za-z0-9_]+)",
-     "it knows nothing of a function"},
+     "it has no model of a function"},
     // KLEE
     {"undefined reference to (function|variable)",
-     "it knows nothing of a function"},
-    // Whoever says so himself.
+     "it has no model of a function"},
+    // Any engine that admits to being unsound.
     {"(probably|potentially|may be|is|are) unsound|unsoundness",
-     "it calls itself unsound"},
+     "it warns that its result may be unsound"},
 };
 
 } // namespace
@@ -41,12 +41,12 @@ bool mustFailAtBounds(const Engine &E, Task &T) {
   T.Prepared.FailsAtBounds = !T.Facts.ModelLimits.empty();
   if (T.Prepared.FailsAtBounds)
     T.Prepared.NoAlarm =
-        "it may be where the library's bodies do not follow a run";
+        "the execution may only have exceeded a limit of a library model";
   return T.Prepared.FailsAtBounds;
 }
 
-static std::string whatWasSkipped(const Engine &E, const Task &T,
-                                  StringRef Log) {
+static std::string findSkippedCode(const Engine &E, const Task &T,
+                                   StringRef Log) {
   const reported::ProgramFacts &Own =
       T.ProfileFacts ? *T.ProfileFacts : T.Facts;
   const auto HasImplicitCalls = [](const reported::ProgramFacts &Facts) {
@@ -56,20 +56,20 @@ static std::string whatWasSkipped(const Engine &E, const Task &T,
   // and engines that compile the program execute them.
   if (!E.capabilities().HandlesImplicitCalls && HasImplicitCalls(T.Facts) &&
       HasImplicitCalls(Own))
-    return "verifiers skip functions that attributes call, and the program "
-           "has some";
+    return "the engine ignores the program's constructor, destructor or "
+           "cleanup functions";
   if (!E.capabilities().ChecksModelLimits && !T.Prepared.FailsAtBounds &&
       !Own.ModelLimits.empty())
     return describeModelLimit(Own.ModelLimits.front());
   if (T.Facts.HasAssembly)
-    return "verifiers skip assembly code, and the program has some";
+    return "the engine ignores the program's inline assembly";
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
   for (const Warning &W : Warnings) {
     Regex Words(W.Words, Regex::IgnoreCase);
     for (StringRef Line : Lines) {
       SmallVector<StringRef, 4> Parts;
-      // Inputs have no body anywhere.
+      // Input functions never have a body.
       if (Words.match(Line, &Parts) && (Parts.size() < 3 || Parts[1].empty()))
         return std::string(W.What) + ": '" + Line.trim().substr(0, 200).str() +
                "'";
@@ -82,7 +82,7 @@ Answer unlessSkipped(Answer A, const Engine &E, const Session &S) {
   if (A.K != Answer::Kind::True || E.capabilities().IsTester ||
       E.capabilities().Input == InputKind::Source)
     return A;
-  const std::string Skipped = whatWasSkipped(E, S.T, S.log());
+  const std::string Skipped = findSkippedCode(E, S.T, S.log());
   return Skipped.empty()
              ? A
              : Answer::unknown("no violation found, but " + Skipped);

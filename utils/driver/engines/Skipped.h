@@ -1,7 +1,7 @@
-//===- Skipped.h - What an engine did not look at ---------------*- C++ -*-===//
+//===- Skipped.h - Proofs that skip part of the program ---------*- C++ -*-===//
 //
-// Some verifiers say "true" of a program that they have read by half, and tell
-// the rest as a warning. Such a proof is none.
+// Some verifiers answer "true" after ignoring part of the program, and at most
+// print a warning. Such an answer is not a proof.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,9 +16,10 @@ namespace transver {
 /// and the engine skipped part of the program.
 Answer unlessSkipped(Answer A, const Engine &E, const Session &S);
 
-/// Whether E would take a bound of the world (shared/ModelLimits.h)
-/// in the program of T for a function that does nothing. Then it is to get the program with
-/// `bounds=error`, of whose alarms only a run can tell; T is told so.
+/// Returns true if the program of \p T has a limit of a library model
+/// (shared/ModelLimits.h) that \p E would treat as a no-op. The engine must
+/// then get the program with `bounds=error`, and its alarms need confirmation
+/// by replay. Records both facts in \p T.
 bool mustFailAtBounds(const Engine &E, Task &T);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Argument.cpp - A proof, for people and for validators --------------===//
+//===- Argument.cpp - Explaining a proof ----------------------------------===//
 
 #include "driver/inference/Argument.h"
 #include "driver/program/InstrumentedProgram.h"
@@ -18,7 +18,7 @@ bool isAloneOnLine(const Sketch &K, const CutPoint &P) {
          });
 }
 
-static std::string inEarlierRound(StringRef Variable) {
+static std::string inEarlierIteration(StringRef Variable) {
   return c::quote("\\at($0, AnyPrev)", Variable).str();
 }
 
@@ -28,7 +28,7 @@ std::string sourceOf(const CutPoint &P, const Formula &F, bool Earlier) {
     const Term &T = P.Terms[Leaf.number()];
     Exists &= Leaf.op() == Op::Now && !T.Source.empty();
     Code Value = T.source([&](StringRef V) {
-      return Earlier && T.Changes ? inEarlierRound(V) : V.str();
+      return Earlier && T.Changes ? inEarlierIteration(V) : V.str();
     });
     if (T.Is != Term::Role::Variable)
       Value = c::parens(Value);
@@ -39,13 +39,14 @@ std::string sourceOf(const CutPoint &P, const Formula &F, bool Earlier) {
   return Exists ? Text.str() : "";
 }
 
-/// That the order has fallen since any earlier visit of the head, unless the loop ends
-/// now; empty if that cannot be said.
+/// Returns a C expression stating that the ranking function has decreased since
+/// every earlier visit of the loop head, unless the loop exits now. Returns an
+/// empty string if this is not expressible.
 static std::string transitionInvariant(const CutPoint &P, const Guess &G) {
   if (P.Guard.empty() || G.Span > 1 || !P.Recurs.empty() ||
       P.find(Term::Role::Waits) >= 0)
     return "";
-  Code Falls;
+  Code Decreases;
   for (const Measure &M : reverse(*G.Order)) {
     const auto Both = [&](StringRef Relation) {
       return c::quote("($0) $1 ($2)", sourceOf(P, M.Of), Relation,
@@ -54,45 +55,47 @@ static std::string transitionInvariant(const CutPoint &P, const Guess &G) {
     if (sourceOf(P, M.Of).empty())
       return "";
     if (G.Order->size() == 1) {
-      Falls = Both("<");
+      Decreases = Both("<");
       break;
     }
-    // All that is below the floor is one; said without `?:`, at which
-    // CPAchecker's validator ends.
+    // All values below the lower bound count as equal. Avoid `?:`, on which
+    // CPAchecker's validator aborts.
     const Formula Above(Op::AtLeast, M.Of, M.Floor);
-    Falls = c::quote(Falls.empty() ? "($0 && $1)"
+    Decreases =
+        c::quote(Decreases.empty() ? "($0 && $1)"
                                    : "($0 && $1) || (($2 || !($3)) && ($4))",
-                     Both("<"), sourceOf(P, Above, /*Earlier=*/true),
-                     Both("<="), sourceOf(P, Above), Falls);
+                 Both("<"), sourceOf(P, Above, /*Earlier=*/true), Both("<="),
+                 sourceOf(P, Above), Decreases);
   }
-  if (Falls.empty())
-    Falls = 0;
+  if (Decreases.empty())
+    Decreases = 0;
   if (P.Guard == "1")
-    return Falls.str();
+    return Decreases.str();
   Term Guard;
   Guard.Source = P.Guard;
-  // Without its first part a state that leaves the loop would follow itself,
-  // and the relation would not be well-founded.
-  return c::quote("($0) && (!($1) || $2)", Guard.source(inEarlierRound),
-                  Guard.source(), Falls)
+  // Without the first conjunct, a state that exits the loop would be related to
+  // itself, and the relation would not be well-founded.
+  return c::quote("($0) && (!($1) || $2)", Guard.source(inEarlierIteration),
+                  Guard.source(), Decreases)
       .str();
 }
 
-static std::string whyItEnds(const CutPoint &P, const Guess &G) {
+static std::string describeRanking(const CutPoint &P, const Guess &G) {
   std::vector<std::string> Words;
   for (const Measure &M : *G.Order)
     Words.push_back(P.words(M.Of));
   if (Words.empty())
-    return P.Recurs.empty() ? "no round follows another" : "no state recurs";
-  return join(Words, ", then ") + " falls " +
+    return P.Recurs.empty() ? "the loop has no second iteration"
+                            : "no state repeats";
+  return join(Words, ", then ") + " decreases " +
          (P.Is == CutPoint::Kind::Function
               ? "in each call of '" + P.Function + "'"
-          : G.Span > 1 ? "in any two rounds"
-                       : "in each round");
+          : G.Span > 1 ? "over any two iterations"
+                       : "in each iteration");
 }
 
-static std::string whatHolds(const CutPoint &P, const Guess &G) {
-  // More says nothing to a person.
+static std::string describeInvariants(const CutPoint &P, const Guess &G) {
+  // Longer lists are unreadable.
   constexpr size_t Longest = 160;
   std::vector<std::string> Words;
   bool HasMore = false;
@@ -101,14 +104,14 @@ static std::string whatHolds(const CutPoint &P, const Guess &G) {
         join(Words, "; ").size() + Text.size() > Longest)
       HasMore = true;
     else if (!is_contained(Words, Text))
-      Words.push_back(F.is(0) ? "no run comes here" : Text);
+      Words.push_back(F.is(0) ? "unreachable" : Text);
   if (HasMore)
     Words.push_back("...");
   return (P.Is == CutPoint::Kind::Result
               ? "where '" + P.Function + "' returns: "
           : P.Is == CutPoint::Kind::Function
               ? "in each call of '" + P.Function + "': "
-              : "in each round: ") +
+              : "in each iteration: ") +
          join(Words, "; ");
 }
 
@@ -135,11 +138,11 @@ Answer argumentOf(const Sketch &K, const Filling &Proved) {
     if (isModelCode(P.File))
       continue;
     if (G.Order)
-      A.Notes.push_back(
-          (P.find(Term::Role::Waits) < 0 ? "ends: " : "while it waits: ") +
-          whyItEnds(P, G) + " (" + P.where() + ")");
+      A.Notes.push_back((P.find(Term::Role::Waits) < 0 ? "terminates: "
+                                                       : "while it waits: ") +
+                        describeRanking(P, G) + " (" + P.where() + ")");
     if (!G.Facts.empty())
-      A.Notes.push_back(whatHolds(P, G) + " (" + P.where() + ")");
+      A.Notes.push_back(describeInvariants(P, G) + " (" + P.where() + ")");
     if (isAloneOnLine(K, P))
       addInvariants(P, G, A);
     for (unsigned T = 0; T < P.Terms.size(); ++T) {
@@ -153,11 +156,11 @@ Answer argumentOf(const Sketch &K, const Filling &Proved) {
     }
   }
   for (const std::string &Each : A.Unproved)
-    A.Notes.push_back("not shown, and not needed: " + Each);
+    A.Notes.push_back("candidate not proved and not needed: " + Each);
   if (Proved.Overflows == Overflow::EndsPath)
-    A.Notes.push_back("taken for granted: no signed operation overflows");
+    A.Notes.push_back("assumed: no signed operation overflows");
   if (K.ChecksTermination && !K.Trusted.empty())
-    A.Notes.push_back("taken for granted: these return: " +
+    A.Notes.push_back("assumed: these functions return: " +
                       join(K.Trusted, ", "));
   return A;
 }

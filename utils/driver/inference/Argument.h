@@ -1,4 +1,4 @@
-//===- Argument.h - A proof, for people and for validators ------*- C++ -*-===//
+//===- Argument.h - Explaining a proof --------------------------*- C++ -*-===//
 
 #ifndef TRANSVER_DRIVER_INFERENCE_ARGUMENT_H
 #define TRANSVER_DRIVER_INFERENCE_ARGUMENT_H
@@ -8,14 +8,16 @@
 
 namespace transver {
 
-/// Whether P is a loop of the user's that its line tells from all others.
+/// Returns true if \p P is a user loop that its function and line identify.
 bool isAloneOnLine(const Sketch &K, const CutPoint &P);
 
-/// F as C in the user's program, computed so that nothing overflows; empty if that
-/// has no words for it. Earlier: of the values in any earlier round.
+/// Returns \p F as an overflow-free C expression over the user's variables, or
+/// an empty string if it is not expressible. With \p Earlier, variables denote
+/// their values in an earlier iteration.
 std::string sourceOf(const CutPoint &P, const Formula &F, bool Earlier = false);
 
-/// The answer for claims that CBMC has proved.
+/// Returns a proof with notes and invariants for the formulas that CBMC has
+/// proved.
 Answer argumentOf(const Sketch &K, const Filling &Proved);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Equalities.cpp - Linear equations that all samples solve -----------===//
+//===- Equalities.cpp - Inferring linear equalities -----------------------===//
 
 #include "driver/inference/Equalities.h"
 #include <map>
@@ -25,14 +25,16 @@ uint64_t inverse(uint64_t A) {
   return Result;
 }
 
-/// Makes From 0 in the column Pivot, where By is 1.
+/// Subtracts a multiple of \p By, which has 1 in column \p Pivot, so that \p
+/// From has 0 there.
 void eliminate(Row &From, const Row &By, size_t Pivot) {
   if (const uint64_t Factor = From[Pivot])
     for (size_t I = Pivot; I < From.size(); ++I)
       From[I] = (From[I] + Prime - times(Factor, By[I])) % Prime;
 }
 
-/// What Factor times the column Of is equal to; nothing if that has large numbers.
+/// Expresses \p Factor times the column \p Of as a sum of pivot columns.
+/// Returns nothing if a coefficient is too large.
 std::optional<Formula> sumFor(size_t Of, uint64_t Factor,
                               const std::map<size_t, Row> &Basis,
                               ArrayRef<Formula> Columns) {
@@ -52,7 +54,7 @@ std::optional<Formula> sumFor(size_t Of, uint64_t Factor,
 
 std::vector<Formula> equalities(ArrayRef<Formula> Columns, size_t First,
                                 ArrayRef<const Sample *> Samples) {
-  std::map<size_t, Row> Basis; // in reduced echelon form, by pivot
+  std::map<size_t, Row> Basis; // Reduced row echelon form, by pivot.
   for (const Sample *S : Samples) {
     Row New;
     for (const Formula &Column : Columns)

@@ -1,7 +1,8 @@
-//===- Equalities.h - Linear equations that all samples solve ---*- C++ -*-===//
+//===- Equalities.h - Inferring linear equalities ---------------*- C++ -*-===//
 //
-// The affine hull of the samples (Karr, 1976), by elimination modulo a large prime:
-// numbers do not grow there, and only small coefficients are of interest.
+// Computes the affine hull of the samples (Karr, 1976) by Gaussian elimination
+// modulo a large prime. This keeps numbers bounded, and suffices because only
+// small coefficients are of interest.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,8 +13,10 @@
 
 namespace transver {
 
-/// For each of Columns from First on that is a sum of small multiples of those before
-/// it in all Samples: that equation. (It is a guess, to be tried on them.)
+/// Returns an equation for each of \p Columns, from index \p First, that is a
+/// linear combination of earlier columns with small coefficients in all \p
+/// Samples. The caller must check the equations, since they were derived modulo
+/// a prime.
 std::vector<Formula> equalities(llvm::ArrayRef<Formula> Columns, size_t First,
                                 llvm::ArrayRef<const Sample *> Samples);
 

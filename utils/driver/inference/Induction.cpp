@@ -1,8 +1,8 @@
-//===- Induction.cpp - Proofs for loops without a bound -------------------===//
+//===- Induction.cpp - Proofs for unbounded loops -------------------------===//
 //
-// Two names for one search (inference/Search.h): `ranking` where runs have to end,
-// `invariants` where only an error is looked for. It begins with the sketch that
-// is cheapest for CBMC.
+// Two engines share one search (inference/Search.h): `ranking` for termination
+// and liveness, and `invariants` for safety. The search starts with the sketch
+// that is cheapest for CBMC.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,7 +15,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Whether no loop of the program as it is needs more than a few rounds.
+/// Returns true if CBMC can fully unwind the original loops with a small bound.
 bool isBounded(StringRef Program, Session &S) {
   if (S.T.Facts.HasThreads || S.T.Facts.MayBlock || S.T.Facts.HasAssembly ||
       S.T.Facts.HasCleanups || S.T.Facts.HasConstructors ||
@@ -26,13 +26,13 @@ bool isBounded(StringRef Program, Session &S) {
     Command.insert(Command.end(), {"--no-assertions", S.file("plain.c")});
     if (S.T.Property.OverflowMayNotEnd)
       Command.push_back("--signed-overflow-check");
-    // What is thought of later shall have its time, too.
+    // Leave time for the rest of the search.
     if (S.run(Command, {}, std::min(S.left() / 4, 3.0)).What !=
         ProcessStatus::How::Exited)
       return false;
     StringRef Log = S.log();
-    // What has no body is taken to do nothing, which is too little of any but
-    // those that bring an input or end the run.
+    // CBMC treats a function without a body as a no-op. That is sound only for
+    // the verifier primitives.
     for (auto [At, Rest] = Log.split("no body for "); !Rest.empty();
          std::tie(At, Rest) = Rest.split("no body for ")) {
       StringRef Name = Rest.split(' ').second;
@@ -49,10 +49,10 @@ bool isBounded(StringRef Program, Session &S) {
   return false;
 }
 
-Answer runOneRound(StringRef Program, Session &S) {
+Answer runInduction(StringRef Program, Session &S) {
   Teacher Cheap(Program, S), Exact(Program, S);
   const bool HasSketch = Cheap.read(S.T.Program);
-  // Without a loop there is nothing that others do not do as well.
+  // Without loops, this engine has no advantage over the others.
   if (!S.T.Property.AsksForProgress &&
       (!HasSketch || (Cheap.K.Places.empty() && !S.T.Property.HasCandidates))) {
     Answer None =
@@ -74,7 +74,7 @@ Answer runOneRound(StringRef Program, Session &S) {
       return Second.answer();
   if (MayBeBounded && isBounded(Program, S)) {
     Answer A = Answer::proof();
-    A.Notes.push_back("ends: no loop has more than a few rounds");
+    A.Notes.push_back("terminates: every loop has a small bound");
     return A;
   }
   if (!HasSketch)
@@ -97,7 +97,7 @@ public:
     return T.Property.AsksForProgress;
   }
   Answer run(StringRef Executable, Session &S) const override {
-    return runOneRound(Executable, S);
+    return runInduction(Executable, S);
   }
 };
 
@@ -114,7 +114,7 @@ public:
     return !T.Property.AsksForProgress;
   }
   Answer run(StringRef Executable, Session &S) const override {
-    return runOneRound(Executable, S);
+    return runInduction(Executable, S);
   }
 };
 

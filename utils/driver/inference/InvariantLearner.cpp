@@ -1,4 +1,4 @@
-//===- InvariantLearner.cpp - What holds in all states that were seen -----===//
+//===- InvariantLearner.cpp - Learning invariants from states -------------===//
 
 #include "driver/inference/InvariantLearner.h"
 #include "driver/inference/Equalities.h"
@@ -11,9 +11,9 @@ namespace transver {
 using Op = Formula::Op;
 using Role = Term::Role;
 
-/// Of so many variables each is compared with each.
+/// The number of variables for which pairwise relations are tried.
 constexpr size_t MaxPaired = 8;
-/// A bound that has failed so often follows a counter.
+/// A bound that has failed this often is probably chasing a counter.
 constexpr size_t MaxTries = 5;
 
 bool Facts::has(const Formula &F, bool Term::*Trait) const {
@@ -24,13 +24,14 @@ bool Facts::has(const Formula &F, bool Term::*Trait) const {
 }
 
 bool Facts::isWanted(const Formula &F) const {
-  if (!OfSet) // what stays as it is, the path knows
+  if (!ForRecurrentSet) // Unmodified values are not havocked.
     return has(F, &Term::Changes);
-  bool CanBeTold = true;
+  bool IsExpressible = true;
   F.forEachTerm([&](const Formula &Leaf) {
-    CanBeTold &= Leaf.op() == Op::Now && !P.Terms[Leaf.number()].Source.empty();
+    IsExpressible &=
+        Leaf.op() == Op::Now && !P.Terms[Leaf.number()].Source.empty();
   });
-  return CanBeTold;
+  return IsExpressible;
 }
 
 void Facts::addCompared() {
@@ -63,7 +64,7 @@ void Facts::addOfOne(unsigned I) {
   OfOne.Bounds.insert(OfOne.Bounds.end(), {{V, 0}, {0, V}});
   if (T.Is == Role::Side)
     return;
-  Family &Bits = OfSet ? Monotone : OfTwo;
+  Family &Bits = ForRecurrentSet ? Monotone : OfTwo;
   for (Number Mask : {1, 3, 7}) {
     for (Number Rest = 0; Rest <= Mask; ++Rest)
       Bits.Atoms.emplace_back(Op::Equal, Formula(Op::Mask, V, Mask), Rest);
@@ -84,8 +85,8 @@ void Facts::addOfTwo(unsigned I, unsigned J) {
                         {K, V + U, 0}});
 }
 
-Facts::Facts(const Sketch &K, const CutPoint &P, bool OfSet)
-    : P(P), OfSet(OfSet), Limits{-1, 0, 1} {
+Facts::Facts(const Sketch &K, const CutPoint &P, bool ForRecurrentSet)
+    : P(P), ForRecurrentSet(ForRecurrentSet), Limits{-1, 0, 1} {
   for (StringRef Digits : K.Constants)
     if (int64_t Value = 0; to_integer(Digits, Value))
       Constants.insert({Value, -Value});
@@ -122,7 +123,8 @@ void Facts::addOfRun(const Sample &State) {
     Run.push_back(State);
 }
 
-/// Looks for what tells a state from the known ones of which a condition holds.
+/// Finds formulas that separate a state from the known states that satisfy a
+/// given condition.
 class Facts::Under {
 public:
   Under(Facts &All, const Formula &If, const Sample &State)
@@ -141,7 +143,7 @@ public:
 
   std::optional<Formula> of(const Family &F) {
     for (const Formula &Atom : F.Atoms)
-      if (tells(Atom))
+      if (separates(Atom))
         return Atom;
     for (const Bound &B : F.Bounds)
       if (std::optional<Formula> Found = of(B))
@@ -157,11 +159,13 @@ public:
         continue;
       (T.Changes ? Changing : Columns).push_back(Formula::now(I));
     }
-    for (const Formula &V : All.OfSet ? std::vector<Formula>() : Changing)
+    for (const Formula &V :
+         All.ForRecurrentSet ? std::vector<Formula>() : Changing)
       Columns.push_back(Formula::atEntry(V.number()));
-    const size_t First = All.OfSet ? 1 : Columns.size();
+    const size_t First = All.ForRecurrentSet ? 1 : Columns.size();
     append_range(Columns, Changing);
-    // What has wrapped around solves the equation of the others in its last bits.
+    // Ignore large values: after wraparound, an equation holds only in the low
+    // bits.
     std::vector<const Sample *> Small = Known;
     erase_if(Small, [&](const Sample *S) {
       return any_of(Columns, [&](const Formula &C) {
@@ -172,7 +176,7 @@ public:
       for (const Formula &F :
            {E, Formula(Op::Equal,
                        Formula(Op::Mask, E.left() - E.right(), UINT32_MAX), 0)})
-        if (All.isWanted(F) && tells(F))
+        if (All.isWanted(F) && separates(F))
           return F;
     return {};
   }
@@ -182,7 +186,8 @@ private:
     return ArrayRef<const Sample *>(Known).take_front(
         All.has(F, &Term::OfPointer) ? WithPointers : Known.size());
   }
-  /// Of elements something is said for a range of indices, and nothing else is.
+  /// Formulas about array elements must be guarded by an index range, and other
+  /// formulas must not be.
   bool fits(const Formula &F) const {
     bool OfElement = false;
     F.forEachTerm([&](const Formula &Leaf) {
@@ -194,7 +199,7 @@ private:
                ? OfElement && (All.HasConditions || All.has(F, &Term::Changes))
                : !All.has(F, &Term::OfIndex);
   }
-  bool tells(const Formula &F) const {
+  bool separates(const Formula &F) const {
     return !F.in(State) && fits(F) &&
            all_of(knownFor(F), [&](const Sample *S) { return F.in(*S); });
   }
@@ -213,7 +218,7 @@ private:
     if (B.Left.is(0) || B.Right.is(0)) {
       for (Number Limit : All.Limits)
         Worth.insert(B.Left.is(0) ? -Limit : Limit);
-      if (All.Constants.count(Least) && !All.OfSet)
+      if (All.Constants.count(Least) && !All.ForRecurrentSet)
         Worth.insert(Least);
     }
     auto Best = Worth.upper_bound(Least);
@@ -231,10 +236,11 @@ private:
   const Sample &State;
   const bool OfIndex;
   std::vector<const Sample *> Known;
-  size_t WithPointers; ///< the first of them
+  /// The length of the prefix of Known with pointer values.
+  size_t WithPointers;
 };
 
-/// The indices that a variable has passed, and those that it has not.
+/// Returns the index ranges that a variable has or has not yet traversed.
 std::vector<Formula> Facts::ranges() const {
   std::vector<Formula> Ranges;
   const int Index = P.find(Role::AnyIndex);
@@ -268,7 +274,7 @@ std::vector<Formula> Facts::conditionsOf(const Sample &State) const {
       if (!has(P.formula(C), &Term::OfIndex))
         All.insert(All.end(), {P.formula(C), negation(P.formula(C))});
     for (unsigned I : Variables)
-      if (!P.Terms[I].OfIndex && !OfSet)
+      if (!P.Terms[I].OfIndex && !ForRecurrentSet)
         All.insert(All.end(), {{Op::Unequal, P.now(I), Formula::atEntry(I)},
                                {Op::AtLeast, Formula::atEntry(I), 0}});
   }
@@ -276,7 +282,8 @@ std::vector<Formula> Facts::conditionsOf(const Sample &State) const {
   return All;
 }
 
-/// A machine with few states is in one of them.
+/// For a small state machine, returns the disjunction of its known states if
+/// that excludes \p State.
 std::optional<Formula> Facts::oneOfFew(const Sample &State) const {
   constexpr size_t MaxValues = 12, MaxStates = 100;
   std::vector<unsigned> Few;
@@ -308,7 +315,7 @@ std::optional<Formula> Facts::oneOfFew(const Sample &State) const {
 }
 
 std::vector<Formula> Facts::excluding(const Sample &State) {
-  const size_t Most = OfSet ? 1 : 3;
+  const size_t Most = ForRecurrentSet ? 1 : 3;
   std::vector<Formula> Found;
   const auto Try = [&](const Formula &If) {
     Under Look(*this, If, State);
@@ -326,17 +333,17 @@ std::vector<Formula> Facts::excluding(const Sample &State) {
     if (has(If, &Term::OfIndex) && !HasConditions)
       return Take(Look.equation());
     Take(Look.of(Monotone));
-    if (!OfSet)
+    if (!ForRecurrentSet)
       Take(Look.equation());
     if (Found.size() < 2)
       Take(Look.of(OfOne));
-    if (OfSet)
+    if (ForRecurrentSet)
       Take(Look.equation());
     if (Found.empty())
       Take(Look.of(OfTwo));
   };
   if (const std::optional<Formula> Machine =
-          OfSet ? std::nullopt : oneOfFew(State))
+          ForRecurrentSet ? std::nullopt : oneOfFew(State))
     return {*Machine};
   Try(1);
   for (const Formula &If : conditionsOf(State))

@@ -1,11 +1,11 @@
-//===- InvariantLearner.h - What holds in all states that were seen -*- C++ -*-===//
+//===- InvariantLearner.h - Learning invariants from states -----*- C++ -*-===//
 //
-// Thousands of conditions may hold at a place: what the program compares, bounds,
-// linear equations, each perhaps only if another one does. A verifier cannot be
-// given all of them. So one is thought of only when it is needed: a path to a
-// failure has begun in some state, and here is a condition that holds in all
-// states that are known, and not in that one (Sorcar; Neider et al., SAS 2019).
-// If there is none, the state is as good as known, and so are those that follow it.
+// A cut point has thousands of candidate invariants: the program's comparisons,
+// bounds, linear equations, and implications between them. That is too many for
+// a verifier, so candidates are chosen on demand. Given the state in which a
+// counterexample starts, the learner returns a formula that holds in all known
+// states but not in that one (Sorcar; Neider et al., SAS 2019). If there is
+// none, the state and its successors are treated as reachable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,30 +21,33 @@ namespace transver {
 
 class Facts {
 public:
-  /// OfSet: for a closed set, which may say more of what does not change, but only
-  /// what a run can tell, and nothing of the loop's entry.
-  Facts(const Sketch &K, const CutPoint &P, bool OfSet = false);
+  /// With \p ForRecurrentSet, learns a recurrent set. Its formulas may mention
+  /// unmodified variables, but must be expressible in C and may not refer to
+  /// values at loop entry.
+  Facts(const Sketch &K, const CutPoint &P, bool ForRecurrentSet = false);
 
-  /// A state of a run, which knows nothing of pointers.
+  /// Adds a state from a native execution, which has no pointer information.
   void addOfRun(const Sample &State);
-  /// One that no fact has kept a path from.
+  /// Adds a state from a counterexample that no candidate excludes.
   void add(const Sample &State) { Shown.push_back(State); }
-  /// From now on facts may have conditions; they might have kept paths from some.
+  /// Enables implications. Forgets the counterexample states, since an
+  /// implication might exclude them.
   void allowConditions() {
     HasConditions = true;
     Shown.clear();
     Tried.clear();
   }
 
-  /// A few facts that State violates; none if it cannot be told from those known.
+  /// Returns a few formulas that hold in the known states but not in \p State,
+  /// or none if no candidate separates them.
   std::vector<Formula> excluding(const Sample &State);
 
 private:
-  /// `Left >= Right + c`, for the largest c that is worth a try.
+  /// `Left >= Right + c`, for the largest plausible constant c.
   struct Bound {
     Formula Left, Right;
   };
-  /// What is tried together: at most one fact of a family is taken at a time.
+  /// A group of candidates from which at most one is chosen at a time.
   struct Family {
     std::vector<Formula> Atoms;
     std::vector<Bound> Bounds;
@@ -61,9 +64,9 @@ private:
   std::optional<Formula> oneOfFew(const Sample &State) const;
 
   const CutPoint &P;
-  const bool OfSet;
+  const bool ForRecurrentSet;
   bool HasConditions = false;
-  std::vector<unsigned> Variables; ///< terms
+  std::vector<unsigned> Variables; ///< Indices of terms.
   Family Compared, Monotone, OfOne, OfTwo;
   std::set<Number> Limits, Constants;
   std::map<const Bound *, std::set<Number>> Tried;

@@ -1,4 +1,4 @@
-//===- RankingSynthesis.cpp - What falls in all rounds that were seen -----===//
+//===- RankingSynthesis.cpp - Ranking functions from samples --------------===//
 
 #include "driver/inference/RankingSynthesis.h"
 
@@ -11,7 +11,7 @@ using Op = Formula::Op;
 using Role = Term::Role;
 using Order = std::vector<Measure>;
 
-/// The candidates of a place, the simplest first.
+/// The candidate ranking functions of a cut point, simplest first.
 struct Candidates {
   const CutPoint &P;
   std::vector<Formula> Distances = {}, Variables = {}, Conditions = {};
@@ -66,7 +66,7 @@ struct Candidates {
                                  {Op::Min, U, V},
                                  {Op::Abs, U - V}})
           add(F);
-      // These go round their type, and may.
+      // These types may wrap around without undefined behavior.
       if (const Term &T = P.Terms[V.number()];
           T.Is == Role::Variable && (T.IsUnsigned || T.Bits < 32)) {
         const Number Largest = (Number(1) << T.Bits) - 1;
@@ -102,7 +102,7 @@ struct Candidates {
             for (size_t K = 0; K < J && A * A * B * B <= 4; ++K)
               add(Two + Variables[K], Below), add(Two - Variables[K], Below);
           }
-    // One thing falls in one mode, another in the other.
+    // Different expressions may decrease in different phases of the loop.
     for (const Formula &V : Variables)
       Conditions.insert(Conditions.end(), {{Op::Less, V, 0}, {Op::Less, 0, V}});
     for (const Formula &C : Conditions)
@@ -111,47 +111,49 @@ struct Candidates {
   }
 };
 
-struct Round {
+struct Iteration {
   Sample Before, After;
 };
 
-bool fallsIn(const Order &O, const Round &R) {
+bool decreasesIn(const Order &O, const Iteration &R) {
   for (const Measure &M : O)
     if (M.in(R.After) != M.in(R.Before))
       return M.in(R.After) < M.in(R.Before);
   return false;
 }
 
-std::optional<Order> greedily(ArrayRef<Measure> From, ArrayRef<Round> Rounds) {
+std::optional<Order> greedily(ArrayRef<Measure> From,
+                              ArrayRef<Iteration> Rounds) {
   constexpr size_t Longest = 6;
   Order Found;
-  for (std::vector<Round> Left = Rounds; !Left.empty();) {
+  for (std::vector<Iteration> Left = Rounds; !Left.empty();) {
     const Measure *Best = nullptr;
     size_t Most = 0;
     for (const Measure &M : From) {
-      size_t Falls = 0;
+      size_t Decreases = 0;
       if (Most < Left.size() &&
           all_of(
               Left,
-              [&](const Round &R) {
+              [&](const Iteration &R) {
                 const Number By = M.in(R.Before) - M.in(R.After);
-                Falls += By > 0;
+                Decreases += By > 0;
                 return By >= 0;
               }) &&
-          Falls > Most)
-        Best = &M, Most = Falls;
+          Decreases > Most)
+        Best = &M, Most = Decreases;
     }
     if (!Best || Found.size() == Longest)
       return {};
     Found.push_back(*Best);
-    erase_if(Left, [&](const Round &R) {
+    erase_if(Left, [&](const Iteration &R) {
       return Best->in(R.After) < Best->in(R.Before);
     });
   }
   for (size_t I = Found.size(); I-- > 0;) {
     Order Fewer = Found;
     Fewer.erase(Fewer.begin() + I);
-    if (all_of(Rounds, [&](const Round &R) { return fallsIn(Fewer, R); }))
+    if (all_of(Rounds,
+               [&](const Iteration &R) { return decreasesIn(Fewer, R); }))
       Found = std::move(Fewer);
   }
   return Found;
@@ -159,10 +161,10 @@ std::optional<Order> greedily(ArrayRef<Measure> From, ArrayRef<Round> Rounds) {
 
 } // namespace
 
-std::optional<Order> findOrder(const CutPoint &P, ArrayRef<Sample> Seen,
-                               Effort Most) {
-  std::vector<Round> Rounds;
-  for (const Sample &S : reverse(Seen)) // the latest tell most
+std::optional<Order> findRanking(const CutPoint &P, ArrayRef<Sample> Seen,
+                                 Effort Most) {
+  std::vector<Iteration> Rounds;
+  for (const Sample &S : reverse(Seen)) // The latest are most useful.
     Rounds.push_back({{S.AtEntry, {}}, {S.Now, {}}});
   Candidates From{P};
   std::optional<Order> Best;

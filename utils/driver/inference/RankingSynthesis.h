@@ -1,10 +1,11 @@
-//===- RankingSynthesis.h - What falls in all rounds that were seen -*- C++ -*-===//
+//===- RankingSynthesis.h - Ranking functions from samples ------*- C++ -*-===//
 //
-// Candidates are the distances of what the program compares, its variables, and
-// then sums of them. One that never grows, and sometimes falls, takes care of the
-// rounds in which it falls; the others need the next one (a lexicographic order,
-// found greedily: Alias et al., SAS 2010). Each has a floor near 0, and not the
-// least number of its type: a counter that only ends by overflowing is no argument.
+// Greedily builds a lexicographic ranking function (Alias et al., SAS 2010).
+// The candidates are differences of compared values, variables, and sums of
+// these. A candidate that never increases accounts for the iterations in which
+// it decreases; the next component must account for the rest. Each has a lower
+// bound near 0 rather than the minimum of its type, so that a loop that exits
+// only through overflow is not proved to terminate.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,13 +16,13 @@
 
 namespace transver {
 
-/// How far-fetched an order may be.
+/// The size of the candidate set.
 enum class Effort { Plain, Pairs, All };
 
-/// The simplest order in which each of Rounds falls, from AtEntry to Now; nothing if
-/// none is thought of.
+/// Returns the simplest ranking function found that decreases from AtEntry to
+/// Now in each of \p Rounds, or nothing.
 std::optional<std::vector<Measure>>
-findOrder(const CutPoint &P, llvm::ArrayRef<Sample> Rounds, Effort Most);
+findRanking(const CutPoint &P, llvm::ArrayRef<Sample> Rounds, Effort Most);
 
 } // namespace transver
 

@@ -1,13 +1,14 @@
-//===- RecurrentSet.cpp - Loops that never end, though no state recurs soon -===//
+//===- RecurrentSet.cpp - Non-termination by recurrent sets ---------------===//
 //
-// With an odd x, `while (x != 0) x += 2;` comes to the same state again after 2^31
-// rounds. But each round that begins with an odd x leads to another one that does.
-// Such a set is learnt like an invariant (inference/InvariantLearner.h), from the last states of
-// a run that has not ended, and CBMC proves it closed. That a run comes into it is
-// a question of reachability, whose answer is confirmed like any alarm.
+// For odd x, `while (x != 0) x += 2;` repeats a state only after 2^31
+// iterations. However, every iteration that starts with an odd x is followed by
+// another such iteration. This recurrent set is learned like an invariant
+// (inference/InvariantLearner.h) from the last states of an unfinished
+// execution, and CBMC proves it closed. Whether the set is reachable is a
+// separate query, whose counterexample is confirmed like any alarm.
 //
-// A set counts if it is closed whatever a signed overflow gives. If it is closed
-// only up to one, the loop has an overflow, and that is said instead.
+// The set must be closed for every result of a signed overflow. If it is closed
+// only until an overflow, the overflow is reported instead.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,13 +26,13 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// States of one run at one loop.
+/// States of one execution at one loop.
 struct Seed {
   unsigned Place;
   std::vector<Sample> States;
 };
 
-/// The last rounds of P at each loop that it has been in at last.
+/// Adds a seed for each loop from its last iterations in \p P.
 void addSeeds(const Sketch &K, const Path &P, std::vector<Seed> &Seeds) {
   constexpr size_t Most = 5;
   std::map<unsigned, std::vector<Sample>> Last;
@@ -45,19 +46,19 @@ void addSeeds(const Sketch &K, const Path &P, std::vector<Seed> &Seeds) {
       Seeds.push_back({Place, std::move(States)});
 }
 
-/// A set around a seed.
+/// A candidate recurrent set that contains a seed.
 struct Candidate {
   unsigned Place;
   Facts Known;
   std::vector<Formula> Set = {};
 
-  /// Makes it closed, if it can.
-  bool close(Teacher &Asked, Overflow Overflows) {
-    Filling With = Asked.blank();
+  /// Refines the set until it is closed. Returns false on failure.
+  bool close(Teacher &Oracle, Overflow Overflows) {
+    Filling With = Oracle.blank();
     With.Overflows = Overflows;
-    for (unsigned Patience = 10; Patience; --Patience) {
+    for (unsigned AttemptsLeft = 10; AttemptsLeft; --AttemptsLeft) {
       With.Guesses[Place].Closed = Set;
-      const auto Paths = Asked.ask(With);
+      const auto Paths = Oracle.check(With);
       if (!Paths || Paths->empty())
         return bool(Paths);
       if (!all_of(*Paths, [&](const Path &P) { return learn(P); }))
@@ -84,15 +85,16 @@ struct Candidate {
     return true;
   }
 
-  /// Leaves out what it is closed without: more runs come into it then.
-  void widen(Teacher &Asked, Overflow Overflows) {
-    Filling With = Asked.blank();
+  /// Drops the conjuncts that closure does not need, so that more executions
+  /// reach the set.
+  void widen(Teacher &Oracle, Overflow Overflows) {
+    Filling With = Oracle.blank();
     With.Overflows = Overflows;
     With.TracesIterations = false;
     for (size_t I = Set.size(); Set.size() > 1 && I-- > 0;) {
       std::vector<Formula> &Fewer = With.Guesses[Place].Closed.emplace(Set);
       Fewer.erase(Fewer.begin() + I);
-      if (const auto Paths = Asked.ask(With); Paths && Paths->empty())
+      if (const auto Paths = Oracle.check(With); Paths && Paths->empty())
         Set = Fewer;
     }
   }
@@ -102,13 +104,13 @@ struct Candidate {
   }
 };
 
-/// Looks for a run that begins a round of P in Set; of a `do` loop the first round is
-/// not one from any state.
+/// Searches for an execution that starts an iteration of \p P in \p Set. The
+/// first iteration is skipped, because a `do` loop enters it unconditionally.
 Answer reach(StringRef Program, Session &S, const CutPoint &P,
              const Formula &Set) {
   const std::string Why =
-      Set.is(1) ? "no round can leave it"
-                : P.words(Set) + " holds, and each round keeps it";
+      Set.is(1) ? "no iteration can exit it"
+                : P.words(Set) + " holds, and each iteration preserves it";
   Answer A;
   if (!S.write("closed.ia",
                "INSTRUMENTATION AUTOMATON " + S.T.Property.TerminationName +
@@ -135,74 +137,73 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
   Session Own(Reached, S, S.left() / 2);
   A = cbmcEngine().run(Program, Own);
   A.Instead = Instead;
-  A.Reason = "a run has to come into the closed set";
+  A.Reason = "replay must confirm that the recurrent set is reachable";
   return A;
 }
 
-/// What CBMC knows of some rounds of each loop: no random input may come there.
-void addSolvedSeeds(Teacher &Asked, std::vector<Seed> &Seeds) {
-  Filling With = Asked.blank();
-  With.Overflows = Asked.S.T.Property.OverflowMayNotEnd ? Overflow::EndsPath
-                                                        : Overflow::Wraps;
+/// Obtains seeds from CBMC for the loops that random inputs did not reach.
+void addSolvedSeeds(Teacher &Oracle, std::vector<Seed> &Seeds) {
+  Filling With = Oracle.blank();
+  With.Overflows = Oracle.S.T.Property.OverflowMayNotEnd ? Overflow::EndsPath
+                                                         : Overflow::Wraps;
   for (unsigned I = 0; I < With.Guesses.size(); ++I) {
-    if (!isAloneOnLine(Asked.K, Asked.K.Places[I]) ||
+    if (!isAloneOnLine(Oracle.K, Oracle.K.Places[I]) ||
         any_of(Seeds, [&](const Seed &Each) { return Each.Place == I; }))
       continue;
     With.Guesses[I] = {
         {}, std::vector<Measure>(), /*Span=*/3, {}, /*IsExact=*/true};
     for (const Path &P :
-         Asked.ask(With, Asked.S.left() / 8).value_or(std::vector<Path>()))
-      addSeeds(Asked.K, P, Seeds);
+         Oracle.check(With, Oracle.S.left() / 8).value_or(std::vector<Path>()))
+      addSeeds(Oracle.K, P, Seeds);
     With.Guesses[I] = {};
   }
 }
 
-Answer runClosedSet(StringRef Program, Session &S) {
-  Answer None =
-      Answer::unknown("no set of states was found that a loop never leaves");
+Answer runRecurrentSet(StringRef Program, Session &S) {
+  Answer None = Answer::unknown("no recurrent set was found");
   None.HasNoSay = true;
-  Teacher Asked(Program, S);
-  if (!Asked.read(S.T.Program) || !Asked.K.Trusted.empty() ||
+  Teacher Oracle(Program, S);
+  if (!Oracle.read(S.T.Program) || !Oracle.K.Trusted.empty() ||
       S.T.Facts.HasThreads)
     return None;
   const bool Wraps = !S.T.Property.OverflowMayNotEnd;
   const Overflow UpToOverflow = Wraps ? Overflow::Wraps : Overflow::EndsPath,
                  Always = Wraps ? Overflow::Wraps : Overflow::Havocs;
   std::vector<Seed> Seeds;
-  for (const Path &Run : Asked.run(UpToOverflow))
+  for (const Path &Run : Oracle.run(UpToOverflow))
     if (Run.IsUnfinished)
-      addSeeds(Asked.K, Run, Seeds);
+      addSeeds(Oracle.K, Run, Seeds);
   std::deque<Candidate> Tried;
   constexpr size_t Most = 8;
   bool HasSolved = false;
   for (size_t I = 0; Tried.size() < Most && S.left() > 0; ++I) {
     if (I == Seeds.size() && !std::exchange(HasSolved, true))
-      addSolvedSeeds(Asked, Seeds);
+      addSolvedSeeds(Oracle, Seeds);
     if (I == Seeds.size())
       break;
     const Seed &From = Seeds[I];
-    const CutPoint &P = Asked.K.Places[From.Place];
+    const CutPoint &P = Oracle.K.Places[From.Place];
     if (any_of(Tried, [&](const Candidate &C) {
           return C.Place == From.Place && C.whole().in(From.States[0]);
         }))
       continue;
     Candidate &C = Tried.emplace_back(
-        Candidate{From.Place, Facts(Asked.K, P, /*OfSet=*/true)});
+        Candidate{From.Place, Facts(Oracle.K, P, /*ForRecurrentSet=*/true)});
     for (const Sample &State : From.States)
       C.Known.add(State);
-    if (!C.close(Asked, UpToOverflow))
+    if (!C.close(Oracle, UpToOverflow))
       continue;
-    if (Candidate Real = C; Wraps || Real.close(Asked, Always)) {
-      Real.widen(Asked, Always);
+    if (Candidate Real = C; Wraps || Real.close(Oracle, Always)) {
+      Real.widen(Oracle, Always);
       if (Answer A = reach(Program, S, P, Real.whole());
           A.K == Answer::Kind::False)
         return A;
     } else if (None.HasNoSay) {
-      C.widen(Asked, UpToOverflow);
+      C.widen(Oracle, UpToOverflow);
       if (reach(Program, S, P, C.whole()).K == Answer::Kind::False)
         None = Answer::unknown(
             "the loop at " + P.where() +
-            " does not end before a signed number overflows" +
+            " does not terminate before a signed overflow" +
             (C.Set.empty() ? "" : " once " + P.words(C.whole()) + " holds") +
             "; see --property no-overflow, or -fwrapv");
     }
@@ -225,7 +226,7 @@ public:
     return T.Property.AsksOnlyForEnd;
   }
   Answer run(StringRef Executable, Session &S) const override {
-    return runClosedSet(Executable, S);
+    return runRecurrentSet(Executable, S);
   }
 };
 

@@ -1,4 +1,4 @@
-//===- Search.cpp - From counterexamples to a proof -----------------------===//
+//===- Search.cpp - Counterexample-guided proof search --------------------===//
 
 #include "driver/inference/Search.h"
 #include "driver/inference/Argument.h"
@@ -9,26 +9,27 @@ using namespace llvm;
 
 namespace transver {
 
-static unsigned patienceWith(const Sketch &K) {
+static unsigned maxAttempts(const Sketch &K) {
   return 30 + 5 * K.Places.size();
 }
 
-Search::Search(Teacher &Asked)
-    : Asked(Asked), With(Asked.blank()), Patience(patienceWith(Asked.K)) {
+Search::Search(Teacher &Oracle)
+    : Oracle(Oracle), With(Oracle.blank()),
+      AttemptsLeft(maxAttempts(Oracle.K)) {
   With.Links.flip();
   With.TracesIterations = false;
   for (size_t I = 0; I < With.Guesses.size(); ++I) {
-    const CutPoint &P = Asked.K.Places[I];
+    const CutPoint &P = Oracle.K.Places[I];
     Places.push_back(
-        {P, With.Guesses[I] = firstGuess(Asked.K, P), Facts(Asked.K, P)});
+        {P, With.Guesses[I] = firstGuess(Oracle.K, P), Facts(Oracle.K, P)});
   }
 }
 
-void Search::lookAtRuns() {
+void Search::sampleExecutions() {
   HasRun = true;
-  for (const Path &Run : Asked.run(With.Overflows)) {
-    // (Of memory a run knows less than CBMC.)
-    IsOver |= Run.Fails && !Asked.K.QueriesValidity && Asked.K.HasMoreExact;
+  for (const Path &Run : Oracle.run(With.Overflows)) {
+    // A native execution models memory less precisely than CBMC.
+    IsOver |= Run.Fails && !Oracle.K.QueriesValidity && Oracle.K.HasMoreExact;
     for (const auto &[What, Index, State] : Run.States) {
       Place &Here = Places[Index];
       const int Turns = Here.P.find(Term::Role::Turns);
@@ -46,23 +47,23 @@ void Search::lookAtRuns() {
     Here.At = any_of(Here.P.Terms, [](const Term &T) { return T.IsGiven; })
                   ? Stage::WithFacts
                   : Stage::Alone;
-    if (Here.G.Order && !Here.HasFallen && Here.At == Stage::Alone)
-      findOrder(Here);
+    if (Here.G.Order && !Here.HasDecreased && Here.At == Stage::Alone)
+      findRanking(Here);
   }
 }
 
 bool Search::allowConditions() {
   if (std::exchange(HasConditions, true))
     return false;
-  Patience = patienceWith(Asked.K);
+  AttemptsLeft = maxAttempts(Oracle.K);
   for (Place &Here : Places) {
     Here.Known.allowConditions();
-    append_range(Here.G.Facts, firstGuess(Asked.K, Here.P).Facts);
+    append_range(Here.G.Facts, firstGuess(Oracle.K, Here.P).Facts);
   }
   return true;
 }
 
-/// Sees to it that the facts exclude State, if they can.
+/// Strengthens the invariant to exclude \p State. Returns false if it cannot.
 bool Search::exclude(Place &Here, const Sample &State) {
   if (any_of(Here.G.Facts, [&](const Formula &F) { return !F.in(State); }))
     return true;
@@ -72,8 +73,8 @@ bool Search::exclude(Place &Here, const Sample &State) {
   return !New.empty();
 }
 
-/// Learns facts from P; whether it cannot be told from a run.
-bool Search::follow(const Path &P) {
+/// Refines the invariants using \p P. Returns true if the path may be feasible.
+bool Search::learnFromPath(const Path &P) {
   bool IsReal = true;
   for (const Seen &Each : P.States) {
     Place &Here = Places[Each.Place];
@@ -95,11 +96,11 @@ bool Search::follow(const Path &P) {
   return IsReal;
 }
 
-void Search::findOrder(Place &Here) {
+void Search::findRanking(Place &Here) {
   HasLearnt = true;
   for (; Here.At != Stage::Open;
        Here.At = Stage(int(Here.At) + 1), Here.Shown.clear()) {
-    Here.G.Span = Here.At == Stage::TwoRounds ? 2 : 1;
+    Here.G.Span = Here.At == Stage::TwoIterations ? 2 : 1;
     if (Here.Shown.size() > (Here.At <= Stage::Alone ? 2 : 12) ||
         (Here.G.Span > 1 && Here.P.Is != CutPoint::Kind::Loop))
       continue;
@@ -110,7 +111,7 @@ void Search::findOrder(Place &Here) {
       else if (Here.Run[I - 1].Now == Here.Run[I].AtEntry)
         Rounds.push_back({Here.Run[I].Now, Here.Run[I - 1].AtEntry});
     append_range(Rounds, Here.Shown);
-    Here.G.Order = transver::findOrder(
+    Here.G.Order = transver::findRanking(
         Here.P, Rounds, Here.At == Stage::Alone ? Effort::Pairs : Effort::All);
     if (Here.G.Order && Here.At == Stage::WithConditions)
       allowConditions();
@@ -121,11 +122,11 @@ void Search::findOrder(Place &Here) {
 }
 
 void Search::learn(ArrayRef<Path> Paths) {
-  // Most first guesses are right, and were asked as cheaply as can be.
+  // The first guess is usually right, so it was checked without traces.
   if (!std::exchange(With.TracesIterations, true)) {
-    if (Asked.K.ChecksReachability)
-      lookAtRuns();
-    else if (Asked.S.T.Property.MayAssumeFits)
+    if (Oracle.K.ChecksReachability)
+      sampleExecutions();
+    else if (Oracle.S.T.Property.MayAssumeFits)
       With.Overflows = Overflow::EndsPath;
     return;
   }
@@ -135,18 +136,19 @@ void Search::learn(ArrayRef<Path> Paths) {
     if (P.Fails == TraceTag::Link && P.Of < With.Links.size()) {
       With.Links[P.Of] = false;
       for (Place &Here : Places)
-        Here.HasFallen = false;
+        Here.HasDecreased = false;
       HasLearnt = true;
     } else if (P.Fails != TraceTag::Pair || P.States.empty()) {
-      IsStuck |= !HasRun || (follow(P) && P.Fails == TraceTag::Error);
+      IsStuck |= !HasRun || (learnFromPath(P) && P.Fails == TraceTag::Error);
     } else if (Place &Here = Places[P.Of];
-               Here.At < Stage::WithFacts || follow(P)) {
+               Here.At < Stage::WithFacts || learnFromPath(P)) {
       Here.Shown.push_back(P.States.back().State);
       if (HasRun) {
-        findOrder(Here);
+        findRanking(Here);
         continue;
       }
-      const auto Order = transver::findOrder(Here.P, Here.Shown, Effort::Plain);
+      const auto Order =
+          transver::findRanking(Here.P, Here.Shown, Effort::Plain);
       if (Order && Order->size() == 1 && Here.Shown.size() <= 2 &&
           none_of(Here.P.Terms, [](const Term &T) { return T.IsGiven; }))
         Here.G.Order = Order, HasLearnt = true;
@@ -154,22 +156,22 @@ void Search::learn(ArrayRef<Path> Paths) {
         IsStuck = true;
     }
   }
-  if (!IsStuck && HasLearnt && --Patience)
+  if (!IsStuck && HasLearnt && --AttemptsLeft)
     return;
   if (HasRun) {
     IsOver = !allowConditions();
     return;
   }
-  Patience = patienceWith(Asked.K);
-  lookAtRuns();
+  AttemptsLeft = maxAttempts(Oracle.K);
+  sampleExecutions();
 }
 
-/// Whether all guesses hold without what they were allowed to take for granted.
+/// Returns true if the proof also holds when signed overflow wraps around.
 bool Search::holdsIfWrapping() {
   Filling Wrapping = With;
   Wrapping.Overflows = Overflow::Wraps;
   Wrapping.TracesIterations = false;
-  const auto Paths = Asked.ask(Wrapping, Asked.S.left() / 4);
+  const auto Paths = Oracle.check(Wrapping, Oracle.S.left() / 4);
   if (!Paths || !Paths->empty())
     return false;
   With.Overflows = Overflow::Wraps;
@@ -177,31 +179,31 @@ bool Search::holdsIfWrapping() {
 }
 
 bool Search::run(double Spare) {
-  while (!IsOver && Asked.S.left() > Spare) {
+  while (!IsOver && Oracle.S.left() > Spare) {
     Filling Now = With;
-    Now.TracesHeads = HasRun && (Asked.K.ChecksReachability ||
+    Now.TracesHeads = HasRun && (Oracle.K.ChecksReachability ||
                                  any_of(Places, [](const Place &Here) {
                                    return Here.At > Stage::Alone;
                                  }));
     bool IsAll = true;
     for (size_t I = 0; I < Places.size(); ++I)
-      if (Places[I].HasFallen)
+      if (Places[I].HasDecreased)
         Now.Guesses[I].Order.reset(), IsAll = false;
-    // (A question that is cut short is lost.)
-    const auto Paths = Asked.ask(Now, Asked.S.left() - Spare * 2 / 3);
+    // An interrupted query is wasted, so it may use some of the spare time.
+    const auto Paths = Oracle.check(Now, Oracle.S.left() - Spare * 2 / 3);
     HasAnswered = bool(Paths);
     if (!Paths) {
-      IsOver = Asked.S.left() > Spare;
+      IsOver = Oracle.S.left() > Spare;
       return false;
     }
     for (size_t I = 0; I < Places.size(); ++I)
-      Places[I].HasFallen = !Paths->empty() && Places[I].G.Order &&
-                            none_of(*Paths, [&](const Path &P) {
-                              return P.Fails == TraceTag::Pair && P.Of == I;
-                            });
+      Places[I].HasDecreased = !Paths->empty() && Places[I].G.Order &&
+                               none_of(*Paths, [&](const Path &P) {
+                                 return P.Fails == TraceTag::Pair && P.Of == I;
+                               });
     if (!Paths->empty()) {
       learn(*Paths);
-      IsOver |= ++Refinements >= Asked.S.workLimits().Refinements;
+      IsOver |= ++Refinements >= Oracle.S.workLimits().Refinements;
       continue;
     }
     const bool HasAll = none_of(
@@ -219,20 +221,20 @@ bool Search::run(double Spare) {
 
 Answer Search::answer() const {
   if (IsProved)
-    return argumentOf(Asked.K, With);
+    return argumentOf(Oracle.K, With);
   if (!HasAnswered)
-    return Asked.Failure;
+    return Oracle.Failure;
   if (!IsOver)
-    return Asked.S.ended("cbmc", {ProcessStatus::How::TimedOut, 0, {}});
-  if (Asked.K.ChecksReachability &&
+    return Oracle.S.ended("cbmc", {ProcessStatus::How::TimedOut, 0, {}});
+  if (Oracle.K.ChecksReachability &&
       none_of(Places, [](const Place &Here) { return Here.At == Stage::Open; }))
-    return Answer::unknown("one round of each loop, from any state that was "
-                           "thought of, may reach the error");
+    return Answer::unknown(
+        "no inductive invariant was found that excludes the error");
   std::vector<std::string> Open;
   for (const Place &Here : Places)
     if (!Here.IsSure && Here.P.Is != CutPoint::Kind::Result)
       Open.push_back(Here.P.where());
-  return Answer::unknown("nothing was found that falls in each round of " +
+  return Answer::unknown("no ranking function was found for " +
                          join(Open, ", "));
 }
 

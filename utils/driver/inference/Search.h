@@ -1,13 +1,15 @@
-//===- Search.h - From counterexamples to a proof ---------------*- C++ -*-===//
+//===- Search.h - Counterexample-guided proof search ------------*- C++ -*-===//
 //
-// CBMC is given one guess for each place, and shows a path for each assertion that
-// fails. If the path begins a round in a state that no run was seen to have, a fact
-// is added that excludes it (Facts.h). Else what fails is wrong: a fact is dropped,
-// an order has one more round to fall in (Orders.h), or the error may be reached.
-// Where that leads nowhere, richer guesses are allowed.
+// CBMC checks one guess for each cut point and returns a path for each failed
+// assertion. If the path starts an iteration in a state that can be separated
+// from those seen in executions, the invariant is strengthened to exclude it
+// (InvariantLearner.h). Otherwise the path is taken to be feasible: a conjunct
+// is dropped, the ranking function must cover one more iteration
+// (RankingSynthesis.h), or the error may be reachable. When the search is
+// stuck, it allows richer guesses.
 //
-// However the guesses came about: the proof is one text that asserts all of them,
-// and in which CBMC finds nothing.
+// Soundness does not depend on these heuristics. The proof is a single program
+// that asserts all guesses and that CBMC verifies.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,46 +24,57 @@ namespace transver {
 
 class Search {
 public:
-  explicit Search(Teacher &Asked);
+  explicit Search(Teacher &Oracle);
 
-  /// Goes on until it is over, or only Spare seconds are left; whether there is a proof.
+  /// Searches until it finishes or only \p Spare seconds remain. Returns true
+  /// if it has found a proof.
   bool run(double Spare = 0);
   bool isOver() const { return IsOver; }
-  /// The proof with its argument, or why there is none.
+  /// Returns the proof with its explanation, or the reason why there is none.
   Answer answer() const;
 
 private:
-  /// What an order may rest on; each allows more than the one before.
-  enum class Stage { Plain, Alone, WithFacts, TwoRounds, WithConditions, Open };
+  /// The means allowed for a ranking function, in increasing order of power.
+  enum class Stage {
+    Plain,
+    Alone,
+    WithFacts,
+    TwoIterations,
+    WithConditions,
+    Open
+  };
   struct Place {
     const CutPoint &P;
     Guess &G;
     Facts Known;
-    std::vector<Sample> Excluded = {}; ///< what its facts are there for
+    /// States that the invariant must exclude.
+    std::vector<Sample> Excluded = {};
     std::vector<Sample> Run = {},
-                        Shown = {}; ///< rounds: of runs, and of this stage
+                        /// Iterations from executions, and from this stage's
+        /// counterexamples.
+        Shown = {};
     Stage At = Stage::Plain;
-    bool HasFallen = false; ///< when CBMC was last asked for it
-    bool IsSure = false;    ///< in a text in which nothing fails
+    bool HasDecreased = false; ///< The ranking function passed its last check.
+    bool IsSure = false;       ///< Verified in a query without failures.
   };
 
-  void lookAtRuns();
+  void sampleExecutions();
   bool allowConditions();
   bool exclude(Place &Here, const Sample &State);
-  bool follow(const Path &P);
-  void findOrder(Place &Here);
+  bool learnFromPath(const Path &P);
+  void findRanking(Place &Here);
   void learn(llvm::ArrayRef<Path> Paths);
   bool holdsIfWrapping();
 
-  Teacher &Asked;
+  Teacher &Oracle;
   Filling With;
   std::deque<Place> Places;
   bool HasRun = false, HasWrapped = false, HasConditions = false,
        IsOver = false, IsProved = false;
-  bool HasAnswered = true; ///< CBMC, the last time
-  bool HasLearnt = false;  ///< from that
+  bool HasAnswered = true;  ///< CBMC answered the last query.
+  bool HasLearnt = false;   ///< That answer changed a guess.
   unsigned Refinements = 0; ///< Queries that returned counterexamples.
-  unsigned Patience; ///< how often it is asked yet, unless more is allowed
+  unsigned AttemptsLeft;    ///< Queries left before richer guesses are allowed.
 };
 
 } // namespace transver

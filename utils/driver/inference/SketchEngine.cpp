@@ -50,7 +50,7 @@ Error SketchEngine::prepare(const Preparation &In, Task &T) const {
   if (!T.Prepared.Transform({Caps.SketchOption, "report=" + Report},
                             T.Program) ||
       !readClaims(Report, Alarm, Soundness, Why))
-    return prepareError("the program cannot be written for it");
+    return prepareError("cannot generate the engine's input");
   T.Prepared.NoProof = Soundness.WhyNot;
   return Error::success();
 }

@@ -1,4 +1,4 @@
-//===- Teacher.cpp - Who answers guesses ----------------------------------===//
+//===- Teacher.cpp - Sampling states and checking guesses -----------------===//
 
 #include "driver/inference/Teacher.h"
 #include "driver/engines/Native.h"
@@ -15,7 +15,7 @@ std::vector<std::string> boundedCommand(StringRef CBMC, const Task &T,
   std::vector<std::string> Command = {
       CBMC.str(), "--no-standard-checks", "--slice-formula", "--object-bits",
       "11", "--unwinding-assertions", "--unwind", utostr(Rounds),
-      // Else it takes a loop without a body for the end of the run.
+      // Otherwise CBMC treats an empty loop as the end of the execution.
       "--no-self-loops-to-assumptions"};
   if (T.Options.MallocMayFail)
     Command.insert(Command.end(), {"--malloc-may-fail", "--malloc-fail-null"});
@@ -35,8 +35,7 @@ bool Teacher::read(StringRef File) {
     return false;
   }
   K = std::move(*Read);
-  Failure =
-      Answer::unknown("no round of a loop can stand for all: " + K.Refused);
+  Failure = Answer::unknown("loop induction is not applicable: " + K.Refused);
   return K.Refused.empty();
 }
 
@@ -66,13 +65,13 @@ void Teacher::add(Path &To, StringRef Name, ArrayRef<Number> Values) const {
   Sample State{Values.take_front(Terms.size()),
                Values.drop_front(Terms.size())};
   for (size_t I = 0; I < Terms.size(); ++I)
-    if (Terms[I].IsUnsigned) // a run tells 64 bits with a sign
+    if (Terms[I].IsUnsigned) // Executions print signed 64-bit values.
       State.Now[I] = uint64_t(State.Now[I]),
       State.AtEntry[I] = uint64_t(State.AtEntry[I]);
   To.States.push_back({TraceTag(Name[0]), Place, std::move(State)});
 }
 
-/// `-3ll (11111111 … 11111101)`
+/// Parses a value such as `-3ll (11111111 ... 11111101)`.
 static Number fromBits(StringRef Value) {
   const StringRef Bits = Value.rsplit('(').second;
   unsigned __int128 N = Bits.substr(0, 1) == "1" ? -1 : 0;
@@ -82,8 +81,8 @@ static Number fromBits(StringRef Value) {
   return Number(N);
 }
 
-std::optional<std::vector<Path>> Teacher::ask(const Filling &With,
-                                              double Seconds) {
+std::optional<std::vector<Path>> Teacher::check(const Filling &With,
+                                                double Seconds) {
   if (!S.write("rounds.i",
                settings(With) + runtime("induction-cbmc.h") + fill(K, With),
                Failure))
@@ -103,7 +102,7 @@ std::optional<std::vector<Path>> Teacher::ask(const Filling &With,
     return {};
   }
   std::vector<Path> Paths;
-  StringMap<size_t> ByName; // 1 + the index
+  StringMap<size_t> ByName; // The index in Paths, plus 1.
   size_t Current = 0;
   for (StringRef Line : split(S.log(), '\n')) {
     if (Line.consume_front("Trace for ")) {
@@ -119,7 +118,7 @@ std::optional<std::vector<Path>> Teacher::ask(const Filling &With,
       const auto [Name, Text] = Line.rsplit(": ").first.split("] ");
       if (Name.contains(".unwind.") || Name.contains(".recursion")) {
         Failure = Answer::unknown(
-            "a loop is left as it is, and needs more rounds than a few");
+            "a loop that cannot be abstracted exceeds the unwinding bound");
         return {};
       }
       const StringRef What = Text.substr(Text.rfind(' ') + 1);

@@ -1,9 +1,9 @@
-//===- Teacher.h - Who answers guesses --------------------------*- C++ -*-===//
+//===- Teacher.h - Sampling states and checking guesses ---------*- C++ -*-===//
 //
-// A proof is learnt from examples (Garg et al., CAV 2014). There are two sources
-// of them. Runs of the sketch with small random inputs give thousands of states in
-// a tenth of a second, which leave few wrong guesses. CBMC judges one guess, and
-// if that is wrong, shows states for which it is. Only its silence proves anything.
+// Proofs are learned from examples (Garg et al., CAV 2014), which have two
+// sources. Executing the sketch on small random inputs quickly yields thousands
+// of states, which refute most wrong guesses. CBMC checks one guess and returns
+// counterexamples if it is wrong. Only CBMC's verdict proves anything.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,23 +15,24 @@
 
 namespace transver {
 
-/// A state that a path has at a place.
+/// The state of a path at a cut point.
 struct Seen {
   TraceTag What;
   unsigned Place;
   Sample State;
 };
 
-/// A path up to an assertion that fails; or a run, which has none unless it comes to
-/// the error.
+/// A counterexample that ends in a failed assertion, or a native execution. For
+/// an execution, Fails is set only if it reaches the error.
 struct Path {
   std::optional<TraceTag> Fails;
-  unsigned Of = 0;           ///< the place, or link, of that assertion
-  bool IsUnfinished = false; ///< the run was cut, or has overflowed
+  unsigned Of = 0;           ///< The assertion's cut point or link.
+  bool IsUnfinished = false; ///< The execution was cut off or overflowed.
   std::vector<Seen> States;
 };
 
-/// CBMC's command, but for the file: it checks nothing by itself, and unwinds so far.
+/// Returns a CBMC command line without the input file. It disables the built-in
+/// checks and unwinds loops \p Rounds times.
 std::vector<std::string> boundedCommand(llvm::StringRef CBMC, const Task &T,
                                         unsigned Rounds);
 
@@ -39,14 +40,17 @@ class Teacher {
 public:
   Teacher(llvm::StringRef CBMC, Session &S) : S(S), CBMC(CBMC) {}
 
-  /// Reads the sketch; false, and Failure, if there is none.
+  /// Reads the sketch. On error, sets Failure and returns false.
   bool read(llvm::StringRef File);
-  /// A filling that claims nothing.
+  /// Returns a filling without any guesses.
   Filling blank() const;
-  /// A path for each assertion that fails. Nothing, and Failure, if CBMC does not
-  /// answer within Seconds (0: as long as there is time).
-  std::optional<std::vector<Path>> ask(const Filling &With, double Seconds = 0);
-  /// None if the program cannot be run here.
+  /// Returns a path for each assertion that fails under \p With. If CBMC does
+  /// not answer within \p Seconds (0: by the deadline), sets Failure and
+  /// returns nothing.
+  std::optional<std::vector<Path>> check(const Filling &With,
+                                         double Seconds = 0);
+  /// Executes the sketch on random inputs. Returns no paths if it cannot be
+  /// run.
   std::vector<Path> run(Overflow Overflows);
 
   Session &S;

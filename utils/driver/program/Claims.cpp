@@ -1,4 +1,4 @@
-//===- Claims.cpp - What a transformation claims --------------------------===//
+//===- Claims.cpp - Guarantees of a transformation ------------------------===//
 
 #include "driver/program/Claims.h"
 #include "llvm/ADT/STLExtras.h"
@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace transver {
 
-/// The automata of Report that are called Name; empty: all.
+/// Returns the automata called \p Name, or all if it is empty.
 static auto automataCalled(const reported::Report &Report, StringRef Name) {
   return make_filter_range(Report.Automata,
                            [Name](const reported::Automaton &A) {
@@ -30,7 +30,7 @@ static Claim claimOfAll(const reported::Report &Report, StringRef Of,
     const bool Unbounded = C.If == reported::IfUnboundedMemory,
                Log = C.If == reported::IfLogSuffices,
                Ends = Log || C.If == reported::IfRunsEnd;
-    // The first reason that is none on this condition says most.
+    // Prefer the first reason that applies even if all executions terminate.
     if (Result.WhyNot.empty()) {
       Result = {Why, Unbounded, Log, Ends, C.Assumption};
     } else {
@@ -69,9 +69,10 @@ bool isInviolable(const reported::Report &Report, StringRef Name) {
 std::vector<std::string> whyLoopsEnd(const reported::Report &Report) {
   std::vector<std::string> Lines;
   for (const reported::TerminatingLoop &Loop : Report.TerminatingLoops)
-    Lines.push_back(("ends: " + Loop.RankingFunction +
-                     " falls in each round (" + sys::path::filename(Loop.File) +
-                     ":" + Twine(Loop.Line) + ")")
+    Lines.push_back(("terminates: " + Loop.RankingFunction +
+                     " decreases in each iteration (" +
+                     sys::path::filename(Loop.File) + ":" + Twine(Loop.Line) +
+                     ")")
                         .str());
   return Lines;
 }
@@ -93,7 +94,7 @@ reported::Report readReport(StringRef Path, std::string *Why) {
   Expected<reported::Report> Parsed = reported::parse((*Buffer)->getBuffer());
   if (Parsed)
     return std::move(*Parsed);
-  Failure = "the report is broken: " + toString(Parsed.takeError());
+  Failure = "the report is malformed: " + toString(Parsed.takeError());
   return {};
 }
 

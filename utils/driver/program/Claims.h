@@ -1,7 +1,8 @@
-//===- Claims.h - What a transformation claims ------------------*- C++ -*-===//
+//===- Claims.h - Guarantees of a transformation ----------------*- C++ -*-===//
 //
-// The report of a transformation says for each automaton whether a violation
-// that is found is one, and whether a program without one has none.
+// For each automaton, the plugin's report states whether the instrumented
+// program is free of false alarms, and whether it is sound, that is, preserves
+// every violation.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,39 +14,41 @@
 
 namespace transver {
 
-/// What a report says of a claim.
+/// Whether a guarantee holds, and under which conditions.
 struct Claim {
-  std::string WhyNot; ///< empty: it holds
-  /// It would hold then.
+  std::string WhyNot; ///< Empty if the claim holds.
+  /// Conditions under which the claim would hold despite WhyNot.
   bool IfUnboundedMemory = false, IfLogSuffices = false, IfRunsEnd = false;
   /// An assumption about the environment under which the claim holds, or empty.
   std::string Assumption = {};
 };
 
-/// Whether an alarm is real, and whether silence is a proof, for all automata of a
-/// report; for those called Of, if that is not empty.
+/// Return the claims "no false alarms" and "sound", respectively, for the
+/// automata called \p Of, or for all if it is empty.
 Claim alarmClaim(const reported::Report &Report, llvm::StringRef Of = "");
 Claim silenceClaim(const reported::Report &Report, llvm::StringRef Of = "");
 
-/// Whether no operation is left in the transformed program that could violate the
-/// automaton Name; empty: any of them.
+/// Returns true if no operation in the instrumented program can violate the
+/// automaton \p Name, or any automaton if \p Name is empty.
 bool hasNothingWoven(const reported::Report &Report, llvm::StringRef Name = "");
 
-/// Whether that proves it: no engine is needed to know that it holds.
+/// Returns true if hasNothingWoven() alone proves the property, without an
+/// engine.
 bool isInviolable(const reported::Report &Report, llvm::StringRef Name = "");
 
-/// The report in the file Path; if it cannot be read, one of Version 0, and Why.
+/// Reads a report. On error, sets \p Why and returns a report with Version 0.
 reported::Report readReport(llvm::StringRef Path, std::string *Why = nullptr);
 
-/// Both claims of the report in the file Path; false, and Why, if it cannot be
-/// read.
+/// Reads both claims from a report file. On error, sets \p Why and returns
+/// false.
 bool readClaims(llvm::StringRef Path, Claim &Alarm, Claim &Silence,
                 std::string &Why);
 
-/// A line for each loop that plainly ends, with what falls in it.
+/// Returns a note with the ranking function of each loop that the plugin has
+/// proved to terminate.
 std::vector<std::string> whyLoopsEnd(const reported::Report &Report);
 
-/// How many operations the program's author wants to be left alone.
+/// Returns the number of operations whose checks the program suppresses.
 unsigned countIgnored(const reported::Report &Report);
 
 } // namespace transver

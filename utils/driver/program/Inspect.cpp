@@ -11,8 +11,7 @@ namespace transver {
 
 namespace {
 
-/// Calls Do with each line of Text that is the user's and not of the headers of
-/// the system.
+/// Calls \p Do for each line of \p Text outside system headers.
 void forOwnLines(StringRef Text, function_ref<void(StringRef)> Do) {
   SmallVector<StringRef, 0> Lines;
   Text.split(Lines, '\n');
@@ -25,15 +24,15 @@ void forOwnLines(StringRef Text, function_ref<void(StringRef)> Do) {
   }
 }
 
-/// Adds the integers of Text's lines that have woven code, or of those that
-/// have none; system headers are left out.
+/// Collects the integer literals and their neighboring values, either from
+/// instrumented lines or from the others, as \p InWoven selects.
 void findConstants(StringRef Text, bool InWoven, Task &T) {
   forOwnLines(Text, [&](StringRef Line) {
     if (Line.contains("__transver_") != InWoven)
       return;
     for (size_t I = 0; I < Line.size() && T.Constants.size() < 40;) {
       if (!isDigit(Line[I])) {
-        // A word may contain digits.
+        // Skip digits within identifiers.
         bool IsWord = isAlpha(Line[I]) || Line[I] == '_';
         ++I;
         while (IsWord && I < Line.size() &&
@@ -58,7 +57,7 @@ void findConstants(StringRef Text, bool InWoven, Task &T) {
   });
 }
 
-/// Adds the literals of the user's lines.
+/// Collects the string and character literals outside system headers.
 void findWords(StringRef Text, Task &T) {
   forOwnLines(Text, [&](StringRef Line) {
     for (size_t I = 0; I < Line.size() && T.Words.size() < 200; ++I) {
@@ -85,7 +84,7 @@ void findWords(StringRef Text, Task &T) {
 
 void collectLiterals(StringRef Text, Task &T) {
   findWords(Text, T);
-  // The user's lines come first, but an operation that is woven stays on its.
+  // Prefer unmodified lines, but instrumented lines contain user code too.
   findConstants(Text, /*InWoven=*/false, T);
   findConstants(Text, /*InWoven=*/true, T);
 }

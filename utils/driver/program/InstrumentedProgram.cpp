@@ -19,7 +19,7 @@ void readRounds(const reported::Report &Report, Task &T) {
   for (const reported::TripCount &Loop : Report.TripCounts) {
     if (Loop.TotalIterations > Most)
       continue;
-    // (A main that gets its arguments from the world has another name.)
+    // main is renamed if a library model supplies its arguments.
     for (const std::string &Name :
          {Loop.Function,
           Loop.Function == "main" ? "main_of_program" : Loop.Function}) {
@@ -77,7 +77,7 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   Expected<reported::Report> Parsed =
       reported::parse((*ReportText)->getBuffer());
   if (!Parsed)
-    return wrong("the report of the transformation is broken: " +
+    return wrong("the report of the transformation is malformed: " +
                  toString(Parsed.takeError()));
   P.Report = std::move(*Parsed);
   if (!P.Report.Program || !P.Report.Linked)
@@ -92,20 +92,20 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   T.NamesFiles = P.Report.UsesFileSystem;
   P.Alarms = alarmClaim(P.Report);
   P.Proofs = silenceClaim(P.Report);
-  // Who says so has granted what such alarms rest on.
+  // This option explicitly accepts the assumption behind such alarms.
   if (Source.AllowsUnfairness)
     P.Granted = P.Alarms.Assumption;
   if ((P.Alarms.IfUnboundedMemory && !T.Options.MallocMayFail) ||
       !P.Granted.empty())
     P.Alarms.WhyNot.clear();
   collectLiterals((*ProgramText)->getBuffer(), T);
-  // (Beside others it would answer for them, too.)
+  // With several properties, a sanitizer report would be attributed to all.
   T.Property.UnsetIsError = askedOf(P).size() == 1 &&
                             !describes("use-of-uninitialized-value", P).empty();
   T.Property.FaultIsError = !describes("SEGV", P).empty();
   T.Property.KnowsBlocks =
       T.Property.FaultIsError || !describes("attempting", P).empty();
-  // (A property may have several automata, of which one has the formula.)
+  // A property may have several automata, of which only one has the formula.
   StringSet<> Asked, Ending;
   for (const reported::Automaton *A : askedOf(P)) {
     const StringRef Name = A->Name;

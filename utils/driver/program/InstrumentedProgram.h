@@ -17,55 +17,57 @@
 
 namespace transver {
 
-/// A program as the engines get it, and what may be concluded.
+/// An instrumented program, and the guarantees of its transformation.
 struct InstrumentedProgram {
-  std::vector<std::string> Words; ///< for the plugin, but for outputs
+  std::vector<std::string> Words; ///< Plugin options, except output paths.
   Task T;
   reported::Report Report;
   Claim Alarms, Proofs;
-  /// What alarms rest on that an option allows, and no run need show; may be empty.
+  /// An assumption behind alarms that the user has accepted, so that replay
+  /// need not confirm it. May be empty.
   std::string Granted;
 };
 
-/// Adds to T.Rounds the loops of a report whose rounds can be paid for at once.
+/// Adds to T.Rounds the trip counts that are small enough to unwind in one
+/// step.
 void readRounds(const reported::Report &Report, Task &T);
 
-/// Transforms the program of Source, as P.Words say, into Folder; an exit status
-/// that is not 0 if there is nothing to go on with.
+/// Instruments \p Source with the options P.Words, writes the result to \p
+/// Folder, and fills in \p P. Returns 0, or an exit status after an error.
 int prepare(const ProgramOptions &Source, bool MallocMayFail,
             const TemporaryFolder &Folder, InstrumentedProgram &P);
 
-/// P with further words; if they name an automaton, that is the only one.
+/// Returns the options of \p P extended by \p Words. If these name a property
+/// or an automaton, they replace those of \p P.
 InstrumentedProgram asking(const InstrumentedProgram &P,
                            llvm::ArrayRef<std::string> Words);
 
-/// Transforms the program once more, with further words, into the file Output;
-/// false if that fails.
+/// Transforms the program again into \p Output, with the additional options \p
+/// More. Returns false on error.
 bool transformAgain(const ProgramOptions &Source, const InstrumentedProgram &P,
                     llvm::ArrayRef<std::string> More, llvm::StringRef Output);
 
-/// Transforms the program for each part of what P.Words ask, into files beside
-/// Output, and returns these; none if it has one part only.
+/// Writes one program for each part of the properties next to \p Output, and
+/// returns their paths. Returns none if there is only one part, or on error.
 std::vector<std::string> transformParts(const ProgramOptions &Source,
                                         const InstrumentedProgram &P,
                                         llvm::ArrayRef<std::string> More,
                                         llvm::StringRef Output);
 
-/// What the report of P says of each automaton but those whose violations are
-/// assumed away: they are not looked for.
+/// Returns the automata that are checked, as opposed to assumed.
 std::vector<const reported::Automaton *> askedOf(const InstrumentedProgram &P);
 
-/// The name of the automaton of P that describes what AddressSanitizer calls
-/// Fault: its file has a part of that (`NATIVE "clang use-after"`). Empty if none
-/// does.
+/// Returns the name of the automaton that corresponds to the sanitizer error \p
+/// Fault, or an empty string. An automaton declares a substring of the error's
+/// name, as in `NATIVE "clang use-after"`.
 std::string describes(llvm::StringRef Fault, const InstrumentedProgram &P);
 
 /// Returns the arguments of A's `NATIVE "Tool ..."` declaration, if it has one.
 std::optional<llvm::SmallVector<llvm::StringRef, 4>>
 nativeOf(const reported::Automaton &A, llvm::StringRef Tool);
 
-/// Whether a file, as line markers and debug information name it, is one of the
-/// world's.
+/// Returns true if \p File, as spelled in line markers and debug information,
+/// belongs to a library model.
 bool isModelCode(llvm::StringRef File);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- LeftOut.cpp - Verdicts about some runs only ------------------------===//
+//===- LeftOut.cpp - Verdicts about a subset of executions ----------------===//
 
 #include "driver/program/LeftOut.h"
 #include "driver/support/Files.h"
@@ -11,9 +11,9 @@ namespace transver {
 
 std::string whatIsLeftOut(const Arguments &Args) {
   if (Args.has(BaseOption.Name))
-    return ("the runs that " + Args.get(BaseOption.Name) + " has, too").str();
+    return ("the executions shared with " + Args.get(BaseOption.Name)).str();
   if (Args.has(PartOption.Name))
-    return ("the runs of other parts than " + Args.get(PartOption.Name)).str();
+    return ("the executions outside part " + Args.get(PartOption.Name)).str();
   return Args.has("--condition") ? "what the condition covers" : "";
 }
 
@@ -22,8 +22,9 @@ bool leavesOut(StringRef Word) {
                       Word.split('=').first);
 }
 
-/// All that is asked, without what each machine may have of its own: engines, limits,
-/// outputs and paths. A file that an option names counts by its content.
+/// Returns a machine-independent description of the query, without engines,
+/// limits, outputs and paths. A file named by an option is represented by its
+/// hash.
 static std::string questionOf(const Arguments &Args) {
   constexpr StringRef OfMachine[] = {
       "--part",  "--engine",    "--engine-command", "--first",

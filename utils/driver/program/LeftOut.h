@@ -1,8 +1,9 @@
-//===- LeftOut.h - Verdicts about some runs only ----------------*- C++ -*-===//
+//===- LeftOut.h - Verdicts about a subset of executions --------*- C++ -*-===//
 //
-// With --condition, --base or --part the engines get a residual program. A
-// violation of it is one of the program; its `true` is about what is left, and
-// has to say so. The verdicts of all parts join to one (`transver join`).
+// With --condition, --base or --part, the engines check a residual program. Its
+// violations are violations of the original, but `true` covers only the
+// remaining executions, and the report must state that. `transver join`
+// combines the verdicts of all parts.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,13 +15,14 @@
 
 namespace transver {
 
-/// Which runs Args leaves out, for a person; empty if none.
+/// Describes the executions that \p Args excludes; empty if there are none.
 std::string whatIsLeftOut(const Arguments &Args);
 
-/// Whether a word for the plugin leaves runs out.
+/// Returns true if the plugin option \p Word excludes executions.
 bool leavesOut(llvm::StringRef Word);
 
-/// The attributes of a verdict in JSON that say so, and by which parts join.
+/// Prints the JSON attributes that describe the excluded executions and
+/// identify the part for `transver join`.
 void printLeftOut(const Arguments &Args, llvm::json::OStream &JSON);
 
 } // namespace transver

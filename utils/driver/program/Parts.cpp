@@ -1,7 +1,7 @@
-//===- Parts.cpp - One question for each part of a property ---------------===//
+//===- Parts.cpp - One program for each part of a property ----------------===//
 //
-// Several automata in one text are one hard question; some engines decide the
-// parts in a fraction of the time.
+// Some engines check each automaton separately in a fraction of the time that
+// they need for all of them in one program.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,4 +1,4 @@
-//===- Arguments.cpp - The words of a command -----------------------------===//
+//===- Arguments.cpp - Command-line parsing -------------------------------===//
 
 #include "driver/support/Arguments.h"
 #include "llvm/ADT/STLExtras.h"
@@ -37,7 +37,7 @@ bool hasOneInput(const Arguments &Args, StringRef Command) {
     fail("no input file, see 'transver " + Command + " --help'");
   else if (Args.Files.size() > 1)
     fail("one input file at a time, not '" + Args.Files[0] + "' and '" +
-         Args.Files[1] + "' (flags for clang stand after '--')");
+         Args.Files[1] + "' (flags for clang go after '--')");
   return Args.Files.size() == 1;
 }
 
@@ -50,7 +50,7 @@ bool namePrograms(const Arguments &Args) {
     if (sys::fs::is_directory(File))
       return !fail(
           "'" + File +
-          "' is a folder: name C files, or the 'compile_commands.json' "
+          "' is a directory: specify C files, or the 'compile_commands.json' "
           "of a build");
     if (!SaysLanguage && File != "-" && sys::fs::exists(File) &&
         !StringSwitch<bool>(sys::path::extension(File).lower())
@@ -58,14 +58,15 @@ bool namePrograms(const Arguments &Args) {
              .Cases(".yml", ".yaml", true) // a task of SV-COMP
              .Cases(".cc", ".cpp", ".cxx", ".c++", ".ii", ".mm", ".hpp", true)
              .Default(false))
-      return !fail("'" + File +
-                   "' is no C file by its name; '-- -x c' reads it as one");
+      return !fail(
+          "'" + File +
+          "' does not have a C file extension; '-- -x c' reads it as one");
   }
   return true;
 }
 
-/// The candidate with the least edit distance, if that is small for Word's
-/// length; else one that contains Word.
+/// Returns the candidate with the least edit distance, if that is small
+/// relative to the length of \p Word, or else one that contains \p Word.
 static std::string nearest(StringRef Word, ArrayRef<std::string> Candidates) {
   std::string Best;
   StringRef Letters = Word.ltrim('-');
@@ -107,7 +108,7 @@ std::string OptionInfo::help() const {
 
 std::vector<OptionInfo> optionsOf(unsigned Groups) {
   static constexpr std::pair<unsigned, OptionInfo> Table[] = {
-#define PLUGIN_OPTION(W, VALUES, DEFAULT, FOR, HELP)                                    \
+#define PLUGIN_OPTION(W, VALUES, DEFAULT, FOR, HELP)                           \
   {FOR, {"--" W, VALUES, HELP, DEFAULT, /*IsWord=*/true}},
 #define FORWARDED(W, VALUES, FOR, HELP) PLUGIN_OPTION(W, VALUES, "", FOR, HELP)
 #define REPEATED(NAME, FOR) {FOR, NAME##Option},
@@ -141,7 +142,7 @@ static void showHelp(const CommandInfo &Command) {
                       : Option.Name,
          Option.help());
   if (Command.PassesWordsOn)
-    Show("--WORD=VALUE", "a further option of the plugin");
+    Show("--WORD=VALUE", "any other plugin option");
   Show("-h, --help", "this help");
   if (!Command.ListEngines)
     return;

@@ -1,8 +1,8 @@
-//===- Arguments.h - The words of a command ---------------------*- C++ -*-===//
+//===- Arguments.h - Command-line parsing -----------------------*- C++ -*-===//
 //
-// Splits the words after `transver COMMAND` into options, files and, after
-// `--`, flags for clang. A word that it does not know is an error that names
-// the nearest one.
+// Splits the arguments of `transver COMMAND` into options, files and, after
+// `--`, Clang flags. An unknown option is an error that suggests the closest
+// match.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,9 +18,9 @@
 
 namespace transver {
 
-/// Who has an option: a command, or all commands that do something.
+/// The command, or class of commands, that accepts an option.
 enum OptionGroup : unsigned {
-  ForPlugin = 0, ///< no command lists it
+  ForPlugin = 0, ///< Not listed by any command.
   ForTransform = 1 << 0,
   ForCheck = 1 << 1,
   ForTasks = 1 << 2,
@@ -30,29 +30,30 @@ enum OptionGroup : unsigned {
   ForDumpCFA = 1 << 6,
   ForAutomata = 1 << 7,
   ForCC = 1 << 8,      ///< transver-cc
-  ForWeaving = 1 << 9, ///< who transforms a program
-  ForProgram = 1 << 10 ///< who reads one: `-p` may say how it is compiled
+  ForWeaving = 1 << 9, ///< Commands that transform a program.
+  ForProgram = 1 << 10 ///< Commands that read a program and accept `-p`.
 };
 
 /// An option that a command takes: a row of shared/Options.def.
 struct OptionInfo {
-  const char *Name; ///< with its dashes
-  /// What its value is called in the help, null if it takes none.
+  const char *Name; ///< Including the dashes.
+  /// The value's name in the help, or null if the option takes no value.
   const char *Value;
   const char *Help;
-  const char *Default = ""; ///< for `{}` in Help
-  bool IsWord = false;      ///< the plugin takes it as it is
+  const char *Default = ""; ///< Replaces `{}` in Help.
+  bool IsWord = false;      ///< Passed to the plugin unchanged.
 
   std::string help() const;
 };
 
-// Those that the code asks for by name: EntryOption, PartOption, ...
+// Constants for the options that code refers to: EntryOption, PartOption, ...
 #define OPTION(NAME, W, VALUES, FOR, HELP)                                     \
   inline constexpr OptionInfo NAME##Option = {W, VALUES, HELP};
-#define CUSTOM(NAME, W, VALUES, FOR, HELP) OPTION(NAME, "--" W, VALUES, FOR, HELP)
+#define CUSTOM(NAME, W, VALUES, FOR, HELP)                                     \
+  OPTION(NAME, "--" W, VALUES, FOR, HELP)
 #include "shared/Options.def"
 
-/// The options of these groups, one group after the other.
+/// Returns the options of the OptionGroup mask \p Groups, ordered by group.
 std::vector<OptionInfo> optionsOf(unsigned Groups);
 
 struct Arguments;
@@ -62,57 +63,60 @@ struct CommandInfo {
   const char *Name;
   const char *Usage;
   const char *Help;
-  unsigned Groups; ///< of its options
-  /// `--word=value` that is none of them is a word for the plugin.
+  unsigned Groups; ///< A mask of OptionGroup values.
+  /// An unknown `--name=value` is passed to the plugin.
   bool PassesWordsOn;
-  /// Runs it; returns the exit status.
+  /// Runs the command and returns its exit status.
   int (*Run)(const Arguments &);
-  int ErrorStatus = 1; ///< if its words are wrong
+  int ErrorStatus = 1; ///< The exit status for a usage error.
   /// Returns the names and descriptions of the engines for the help; may be null.
   std::vector<std::pair<std::string, std::string>> (*ListEngines)() = nullptr;
 };
 
 struct Arguments {
   std::vector<std::pair<std::string, std::string>>
-      Options;                    ///< as in OptionInfo; value or ""
-  std::vector<std::string> Words; ///< `word=value` for the plugin
+      /// Pairs of OptionInfo::Name and value, which is empty for a flag.
+      Options;
+  std::vector<std::string> Words; ///< Plugin options, as `name=value`.
   std::vector<std::string> Files;
   std::vector<std::string> ClangFlags;
 
-  /// The value of the last Name, Otherwise if it was not given.
+  /// Returns the last value of the option \p Name, or \p Otherwise if it is
+  /// absent.
   llvm::StringRef get(llvm::StringRef Name,
                       llvm::StringRef Otherwise = "") const;
   bool has(llvm::StringRef Name) const;
 };
 
-/// Adds the words for the plugin that the options of Group in Args are.
+/// Appends to \p Words the plugin options of \p Group that \p Args contains.
 void addWordsOf(OptionGroup Group, const Arguments &Args,
                 std::vector<std::string> &Words);
 
-/// What parseArguments() found: words to go on with, or an exit status.
+/// The outcome of parseArguments().
 enum class Parsed { Arguments, HelpShown, Error };
 
-/// Errors and the help that `--help` asks for are printed here.
+/// Parses \p Words into \p Result. Prints errors, and the help for `--help`.
 Parsed parseArguments(const CommandInfo &Command,
                       llvm::ArrayRef<const char *> Words, Arguments &Result);
 
-/// Whether a command that reads one file was given one; reports it if not.
+/// Returns true if there is exactly one input file; otherwise reports an error.
 bool hasOneInput(const Arguments &Args, llvm::StringRef Command);
 
-/// Whether Clang can take the files for programs; reports the first that it
-/// would hand to the linker, which says nothing of it.
+/// Returns true if Clang will treat all input files as source files. Otherwise
+/// reports the first that Clang would silently pass to the linker.
 bool namePrograms(const Arguments &Args);
 
 /// Prints "transver: error: Message" and returns 1, an exit status.
 int fail(const llvm::Twine &Message);
-/// The same for a function that says whether all is well: false.
+/// Like fail(), but returns false.
 inline bool bad(const llvm::Twine &Message) { return !fail(Message); }
 
-/// ", did you mean 'x'?" with the nearest of Candidates, empty if none is near.
+/// Returns ", did you mean 'x'?" for the closest of \p Candidates, or an empty
+/// string if none is close.
 std::string didYouMean(llvm::StringRef Word,
                        llvm::ArrayRef<std::string> Candidates);
 
-/// `'a', 'b' and 'c'`.
+/// Formats \p Names as `'a', 'b' and 'c'`.
 std::string listOf(llvm::ArrayRef<std::string> Names);
 
 } // namespace transver

@@ -31,7 +31,7 @@ std::string besideDriver(StringRef Name) {
 }
 
 bool findClang(StringRef Clang, std::string &Path) {
-  // A path is taken as it is, a name is looked for in $PATH.
+  // A path is used as is; a name is looked up in PATH.
   ErrorOr<std::string> Program = sys::findProgramByName(Clang);
   std::error_code Error = Program.getError();
   if (Program && !sys::fs::exists(*Program))
@@ -40,7 +40,7 @@ bool findClang(StringRef Clang, std::string &Path) {
     Error = std::make_error_code(std::errc::permission_denied);
   if (Error)
     fail("cannot run clang '" + Clang + "': " + Error.message() +
-         " (--clang and TRANSVER_CLANG name another)");
+         " (select another with --clang or TRANSVER_CLANG)");
   else
     Path = *Program;
   return !Error;
@@ -57,7 +57,7 @@ bool findPlugin(std::string &Path) {
   Path = besideDriver("libtransver.so");
   if (sys::fs::exists(Path))
     return true;
-  fail("the plugin is not where it should be: '" + Path + "'");
+  fail("cannot find the plugin: '" + Path + "'");
   return false;
 }
 
@@ -76,7 +76,7 @@ bool clangCommand(StringRef Clang, ArrayRef<std::string> Words,
   if (!findClang(Clang, Program) || !findPlugin(Plugin))
     return false;
   Command = {Program, "-fplugin=" + Plugin};
-  // What the driver makes for itself, an engine parses next.
+  // Skip verification of internal outputs, since an engine parses them next.
   for (const std::string &Word :
        Words.empty() ? Words.vec() : withVerify(Words, false))
     Command.insert(Command.end(),

@@ -14,50 +14,54 @@ namespace transver {
 /// The path of this program, found once in main().
 extern std::string DriverPath;
 
-/// The clang to run: Named, else $TRANSVER_CLANG, else the one of the build.
+/// Returns \p Named if not empty, else $TRANSVER_CLANG, else the Clang that
+/// TransVer was built with.
 std::string clangPath(llvm::StringRef Named);
 
-/// The program that Clang, a path or a name, is; reports it if there is none.
+/// Resolves the path or name \p Clang. Reports an error and returns false if it
+/// is not executable.
 bool findClang(llvm::StringRef Clang, std::string &Path);
 
-/// The file Name in the folder lib that is beside the driver's own.
+/// Returns the path of \p Name in the installation's lib directory.
 std::string besideDriver(llvm::StringRef Name);
 
-/// share/transver/runtime beside it: the sources of what programs are linked
-/// with.
+/// Returns the installation's share/transver/runtime, which holds the sources
+/// of the harnesses.
 std::string runtimeFolder();
 
-/// Where the plugin is; reports it if it is not there.
+/// Locates the plugin. Reports an error and returns false if it is missing.
 bool findPlugin(std::string &Path);
 
-/// Words with `verify=`, unless the user has said that.
+/// Returns \p Words with a `verify=` option added, unless it has one.
 std::vector<std::string> withVerify(std::vector<std::string> Words,
                                     bool Verifies);
 
-/// The command line of clang with the plugin, Words for it, and Flags. Reports
-/// what cannot be found, and returns false.
+/// Builds the command that runs Clang with the plugin options \p Words and with
+/// \p Flags. Reports an error and returns false if Clang or the plugin is
+/// missing.
 bool clangCommand(llvm::StringRef Clang, llvm::ArrayRef<std::string> Words,
                   llvm::ArrayRef<std::string> Flags,
                   std::vector<std::string> &Command);
 
-/// Runs clang with the plugin, Words for it, and Flags; returns the exit status
-/// that the driver shall have. Reports what cannot be found, cannot be run, or
-/// crashes.
+/// Runs the command of clangCommand() and returns the exit status for the
+/// driver. Reports an error if Clang cannot be run or crashes.
 int runClang(llvm::StringRef Clang, llvm::ArrayRef<std::string> Words,
              llvm::ArrayRef<std::string> Flags);
 
-/// The same for the one input file of Args, with Flags and then the user's own.
+/// Calls runClang() on the input file, with \p Flags followed by the user's
+/// flags.
 int runOnInput(const Arguments &Args, llvm::ArrayRef<std::string> Words,
                std::vector<std::string> Flags);
 
-/// The user's flags for a text that was made of the input: it has what they include.
+/// Returns the user's flags without forced includes, which the plugin's output
+/// already contains.
 std::vector<std::string> flagsForText(const Arguments &Args);
 
-/// Flags, and behind them the user's and the input.
+/// Returns \p Flags followed by the user's flags and the input file.
 std::vector<std::string> withInput(const Arguments &Args,
                                    std::vector<std::string> Flags);
 
-/// Whether the user's flags say what a signed overflow does.
+/// Returns true if \p Flags make signed overflow wrap around.
 bool definesOverflow(llvm::ArrayRef<std::string> Flags);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- CompileCommands.cpp - How a build compiles a file ------------------===//
+//===- CompileCommands.cpp - Compilation databases ------------------------===//
 
 #include "driver/support/CompileCommands.h"
 #include "llvm/ADT/STLExtras.h"
@@ -27,25 +27,24 @@ std::string absolute(StringRef Path, StringRef Folder) {
   return Full.str().str();
 }
 
-/// Flags that say where something is written, alone or with their value.
+/// Flags that control the output, without and with a value.
 const StringRef OutputAlone[] = {"-c",  "-S",   "-E",  "-M", "-MM",
                                  "-MD", "-MMD", "-MP", "-MG"};
 const StringRef OutputWithValue[] = {"-o", "-MF", "-MT", "-MQ", "-MJ"};
-/// What may stand before the compiler.
+/// Wrappers that may precede the compiler in a command.
 const StringRef Launchers[] = {"ccache", "distcc", "icecc", "sccache"};
-/// Flags whose value is a file or a folder.
+/// Flags whose value is a path.
 const StringRef PathFlags[] = {"-isystem",  "-iquote",      "-idirafter",
                                "-include",  "-imacros",     "-isysroot",
                                "-I",        "--sysroot=",   "-fprofile-use=",
                                "--sysroot", "-resource-dir"};
 
-/// Of the words of a command: the flags for the text of File, with paths that
-/// hold anywhere.
+/// Extracts from the command \p Words the flags that affect how \p File is
+/// parsed, and makes their paths absolute.
 std::vector<std::string> flagsOf(ArrayRef<std::string> Words, StringRef Folder,
                                  StringRef File) {
   std::vector<std::string> Flags;
   size_t I = 1;
-  // A launcher stands before the compiler.
   if (Words.size() > 1 && !Words[0].empty() && !Words[1].empty() &&
       Words[1][0] != '-' &&
       is_contained(Launchers, sys::path::filename(Words[0])))
@@ -76,7 +75,7 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Words, StringRef Folder,
     if (Value.empty() && I + 1 < Words.size()) {
       std::string Full = absolute(Words[++I], Folder);
       if (*Path == "-I") {
-        Flags.push_back("-I" + Full); // the same, however it is written
+        Flags.push_back("-I" + Full); // Normalize the spelling.
         continue;
       }
       Flags.push_back(Path->str());
@@ -98,13 +97,13 @@ bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
     return bad("'" + Path + "': " + toString(Parsed.takeError()));
   const json::Array *Entries = Parsed->getAsArray();
   if (!Entries)
-    return bad("'" + Path + "' is no compilation database: not a list");
+    return bad("'" + Path + "' is not a compilation database: not a list");
   for (const json::Value &Entry : *Entries) {
     const json::Object *Object = Entry.getAsObject();
     if (!Object || !Object->getString("directory") ||
         !Object->getString("file"))
       return bad("'" + Path +
-                 "' is no compilation database: an entry has no "
+                 "' is not a compilation database: an entry has no "
                  "'directory' or no 'file'");
     auto Folder = Object->getString("directory");
     auto File = Object->getString("file");
@@ -123,7 +122,7 @@ bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
       cl::TokenizeGNUCommandLine(*Command, Saver, Split);
       Words.assign(Split.begin(), Split.end());
     } else {
-      return bad("'" + Path + "' is no compilation database: '" + *File +
+      return bad("'" + Path + "' is not a compilation database: '" + *File +
                  "' has neither 'arguments' nor 'command'");
     }
     CompileCommand U;
@@ -136,7 +135,7 @@ bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
 
 constexpr StringRef DatabaseName = "compile_commands.json";
 
-/// Build is the database, or its folder.
+/// Returns the database path for \p Build, which is that path or its directory.
 SmallString<256> databaseOf(StringRef Build) {
   SmallString<256> Path(Build);
   if (sys::fs::is_directory(Path))
@@ -162,8 +161,8 @@ Arguments forOneFile(Arguments Args, const std::string &File) {
   return Args;
 }
 
-/// Reads the database that Args name, if they do, and makes Files those that they
-/// mean; false after an error.
+/// Reads the database that \p Args names, if any. Sets \p Files to all its C
+/// files unless source files were given. Returns false after an error.
 static bool readBuild(const Arguments &Args, SmallVectorImpl<char> &Database,
                       std::vector<CompileCommand> &Units,
                       std::vector<std::string> &Files) {

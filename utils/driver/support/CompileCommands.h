@@ -1,9 +1,8 @@
-//===- CompileCommands.h - How a build compiles a file ----------*- C++ -*-===//
+//===- CompileCommands.h - Compilation databases ----------------*- C++ -*-===//
 //
-// A compilation database (compile_commands.json, as CMake, Meson and Bear write
-// it) has the command of each file of a build. Of that command only what
-// concerns the text matters here: macros, folders, the language, the target;
-// not what is written where.
+// A compilation database (compile_commands.json, written by CMake, Meson or
+// Bear) lists the command for each file of a build. Only the flags that affect
+// parsing are kept: macros, include paths, language and target.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,22 +19,22 @@ struct CompileCommand {
   std::vector<std::string> Flags;
 };
 
-/// Reads the database Build, or the one in that folder. Reports what is wrong,
-/// and returns false.
+/// Reads the database \p Build, or the one in that directory. Reports an error
+/// and returns false on failure.
 bool readCompileCommands(llvm::StringRef Build,
                          std::vector<CompileCommand> &Into);
 
-/// Puts the flags that the database of `-p` has for the files of Args before
-/// those that are given. Without files, or with the database as the only one,
-/// the files are all C files of the database. Several files, which are one
-/// program, must have the same flags. Reports what is wrong, and returns false.
+/// Prepends to the user's flags those that the `-p` database has for the input
+/// files. If there is no input, or the database is the input, selects all its C
+/// files. The files form one program and must have the same flags. Reports an
+/// error and returns false on failure.
 bool useCompileCommands(Arguments &Args);
 
-/// Makes Files those of the database, if Args name none, or the database itself.
-/// Reports what is wrong, and returns false.
+/// Sets \p Files to the database's C files if \p Args has no input or the
+/// database is the input. Reports an error and returns false on failure.
 bool filesOfBuild(const Arguments &Args, std::vector<std::string> &Files);
 
-/// Args for File alone, one of those that they mean; a build that they name stays named.
+/// Returns \p Args with \p File as the only input, keeping the database.
 Arguments forOneFile(Arguments Args, const std::string &File);
 
 } // namespace transver

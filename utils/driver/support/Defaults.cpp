@@ -1,8 +1,8 @@
-//===- Defaults.cpp - What is looked for by default -----------------------===//
+//===- Defaults.cpp - Properties checked by default -----------------------===//
 
 #include "driver/support/Defaults.h"
-#include "driver/support/Property.h"
 #include "automaton/Parser.h"
+#include "driver/support/Property.h"
 #include "llvm/ADT/STLExtras.h"
 #include <tuple>
 
@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace transver {
 
-/// What an automaton keeps, a verifier has to keep.
+/// Estimates the verification cost from the amount of state that \p A keeps.
 static unsigned costOf(const Automaton &A) {
   if (!A.Shadows.empty())
     return 2;
@@ -30,7 +30,7 @@ std::vector<DefaultProperty> defaultProperties() {
     P.Name = Name;
     for (const Automaton &A : Parsed.Automata) {
       P.Cost = std::max(P.Cost, costOf(A));
-      // What a file includes says it of the file that it stands in.
+      // Ignore the DEFAULT declarations of included files.
       if (A.Rank && A.NameRange.Buffer == 0)
         std::tie(P.Rank, P.Finds) = std::tie(A.Rank, A.Finds);
     }

@@ -1,4 +1,4 @@
-//===- Defaults.h - What is looked for by default ---------------*- C++ -*-===//
+//===- Defaults.h - Properties checked by default ---------------*- C++ -*-===//
 
 #ifndef TRANSVER_DRIVER_SUPPORT_DEFAULTS_H
 #define TRANSVER_DRIVER_SUPPORT_DEFAULTS_H
@@ -8,19 +8,19 @@
 
 namespace transver {
 
-/// A property with a DEFAULT in its file.
+/// A property whose file has a DEFAULT declaration.
 struct DefaultProperty {
   std::string Name;
   unsigned Rank = 0;
-  std::string Finds; ///< what it looks for, in a user's words
-  /// What it asks of an engine, from 0 (it looks at one operation at a time, so
-  /// that any number of such properties cost about as much as one) to MaxCost.
+  std::string Finds; ///< A description of its violations, for users.
+  /// The verification cost, from 0 to MaxCost. Properties of cost 0 are
+  /// stateless, so checking many of them costs about as much as checking one.
   unsigned Cost = 0;
 };
 
 constexpr unsigned MaxCost = 2;
 
-/// In the order of their ranks.
+/// Returns the default properties, sorted by rank.
 std::vector<DefaultProperty> defaultProperties();
 
 } // namespace transver

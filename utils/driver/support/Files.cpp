@@ -1,4 +1,4 @@
-//===- Files.cpp - Files that are whole or not there ----------------------===//
+//===- Files.cpp - File utilities -----------------------------------------===//
 
 #include "driver/support/Files.h"
 #include "llvm/ADT/SmallString.h"

@@ -1,4 +1,4 @@
-//===- Files.h - Files that are whole or not there --------------*- C++ -*-===//
+//===- Files.h - File utilities ---------------------------------*- C++ -*-===//
 
 #ifndef TRANSVER_DRIVER_SUPPORT_FILES_H
 #define TRANSVER_DRIVER_SUPPORT_FILES_H
@@ -10,13 +10,14 @@
 
 namespace transver {
 
-/// Writes Text to the file Path whole, or leaves what was there.
+/// Atomically replaces the file \p Path with \p Text.
 std::error_code writeWholeFile(llvm::StringRef Path, llvm::StringRef Text);
 
-/// The object of JSON that is in the file Path; empty if there is none.
+/// Returns the JSON object in the file \p Path, or an empty object on error.
 llvm::json::Object objectIn(llvm::StringRef Path);
 
-/// The SHA-256 of a file; nothing if it cannot be read.
+/// Returns the SHA-256 of a file in hexadecimal, or nothing if it is
+/// unreadable.
 std::optional<std::string> hashOfFile(llvm::StringRef Path);
 
 } // namespace transver

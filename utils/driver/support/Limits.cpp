@@ -1,4 +1,4 @@
-//===- Limits.cpp - Times and sizes as a user writes them -----------------===//
+//===- Limits.cpp - Parsing resource limits -------------------------------===//
 
 #include "driver/support/Limits.h"
 #include "llvm/Support/Format.h"
@@ -41,10 +41,11 @@ bool readLimits(const Arguments &Args, AskedLimits &Asked) {
   };
   StringRef Time = Args.get("--timelimit", "60s");
   if (!parseSeconds(Time, Asked.Seconds))
-    return Bad("--timelimit is a time as '10s', not '" + Time + "'");
+    return Bad("--timelimit takes a duration such as '10s', not '" + Time +
+               "'");
   StringRef Memory = Args.get("--memlimit");
   if (Args.has("--memlimit") && !parseBytes(Memory, Asked.Memory))
-    return Bad("--memlimit is a size as '2G', not '" + Memory + "'");
+    return Bad("--memlimit takes a size such as '2G', not '" + Memory + "'");
   for (auto [Name, Field] :
        {std::pair{MaxRunsOption.Name, &Asked.Work.Runs},
         std::pair{MaxUnwindOption.Name, &Asked.Work.Unwind},
@@ -55,7 +56,7 @@ bool readLimits(const Arguments &Args, AskedLimits &Asked) {
                  Args.get(Name) + "'");
   StringRef Input = Args.get("--input-size");
   if (uint64_t Size = 0; Args.has("--input-size") && !parseBytes(Input, Size))
-    return Bad("--input-size is a size as '64K', not '" + Input + "'");
+    return Bad("--input-size takes a size such as '64K', not '" + Input + "'");
   StringRef Malloc = Args.get("--malloc", "never-fails");
   Asked.MallocMayFail = Malloc == "may-fail";
   if (Malloc != "never-fails" && !Asked.MallocMayFail)

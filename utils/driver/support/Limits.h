@@ -1,4 +1,4 @@
-//===- Limits.h - Times and sizes as a user writes them ---------*- C++ -*-===//
+//===- Limits.h - Parsing resource limits -----------------------*- C++ -*-===//
 
 #ifndef TRANSVER_DRIVER_SUPPORT_LIMITS_H
 #define TRANSVER_DRIVER_SUPPORT_LIMITS_H
@@ -8,17 +8,17 @@
 
 namespace transver {
 
-/// "10s", "2m", "1h" or a number of seconds; false if it is none of these, or
-/// not a time that one could wait for.
+/// Parses "10s", "2m", "1h" or a number of seconds. Returns false if \p Text is
+/// malformed, not positive, or unreasonably large.
 bool parseSeconds(llvm::StringRef Text, double &Seconds);
 
-/// "2G", "500M" or a number of bytes; false if it is none of these.
+/// Parses "2G", "500M" or a number of bytes. Returns false on error.
 bool parseBytes(llvm::StringRef Text, uint64_t &Bytes);
 
-/// What the options of a command allow its engines.
+/// The engine limits given on the command line.
 struct AskedLimits {
-  double Seconds = 0;  ///< `--timelimit`, of all together
-  uint64_t Memory = 0; ///< `--memlimit`, of each; 0: no limit
+  double Seconds = 0;  ///< `--timelimit`, for all engines together.
+  uint64_t Memory = 0; ///< `--memlimit`, for each engine; 0 means no limit.
   WorkLimits Work;
   bool MallocMayFail = false;
 
@@ -28,16 +28,17 @@ struct AskedLimits {
   }
 };
 
-/// Reads the options; reports what is wrong, and returns false.
+/// Reads the limit options. Reports an error and returns false if one is
+/// invalid.
 bool readLimits(const Arguments &Args, AskedLimits &Asked);
 
-/// The point in time so many seconds from now.
+/// Returns the time \p Seconds from now.
 inline Clock::time_point after(double Seconds) {
   return Clock::now() +
          std::chrono::milliseconds(static_cast<long long>(Seconds * 1000));
 }
 
-/// "0.52 s".
+/// Formats a duration, as in "0.52 s".
 std::string seconds(double Value);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- OriginalLines.cpp - A preprocessed text and its lines --------------===//
+//===- OriginalLines.cpp - Mapping lines to source locations --------------===//
 
 #include "driver/support/OriginalLines.h"
 #include "shared/LineMarker.h"

@@ -1,9 +1,9 @@
-//===- OriginalLines.h - A preprocessed text and its lines ------*- C++ -*-===//
+//===- OriginalLines.h - Mapping lines to source locations ------*- C++ -*-===//
 //
-// Tools that are handed a preprocessed text name lines of files in ways of
-// their own (relative to this, with symbolic links or without). So they get the
-// text without its line markers, and the lines that they name are found again
-// here, spelled as the markers do.
+// Tools differ in how they print the paths from line markers: relative or
+// absolute, with or without symbolic links. They are therefore given
+// preprocessed source without markers, and this class maps the line numbers
+// that they report back to the markers' locations.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,24 +18,24 @@ namespace transver {
 
 class OriginalLines {
 public:
-  /// Name: the file of what stands before the first marker.
+  /// \p Name is the file name for the lines before the first marker.
   OriginalLines(llvm::StringRef Preprocessed, llvm::StringRef Name);
 
-  /// The text on the same lines, with the markers blank.
+  /// Returns the source with each marker replaced by an empty line.
   const std::string &text() const { return Text; }
 
   struct Place {
     std::string File;
     unsigned Line = 0;
   };
-  /// Where a line of it comes from; the lines are counted from 1. Line is 0 if
-  /// there is no such line.
+  /// Returns the origin of the 1-based \p Line of text(). The result has line 0
+  /// if \p Line is out of range.
   Place at(unsigned Line) const;
 
 private:
   std::string Text;
   std::vector<std::string> Files;
-  /// By line: which file, and its line.
+  /// For each line, its index in Files and its original line number.
   std::vector<std::pair<unsigned, unsigned>> Lines;
 };
 

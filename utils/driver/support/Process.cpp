@@ -25,7 +25,7 @@ static void note(int Signal) { StopAsked = Signal; }
 
 int stopSignal() { return StopAsked; }
 
-/// In the child: becomes the program, or reports why not through Pipe.
+/// Executes the program in the child process, or writes errno to \p Pipe.
 [[noreturn]] static void become(char *const *Words, char *const *Environment,
                                 const char *Folder, const char *Log,
                                 uint64_t Memory, int Nice, int Pipe) {
@@ -52,11 +52,12 @@ int stopSignal() { return StopAsked; }
   _exit(127);
 }
 
-ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder, StringRef Log,
-                 const Limits &Within, ArrayRef<std::string> Environment) {
+ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder,
+                         StringRef Log, const Limits &Within,
+                         ArrayRef<std::string> Environment) {
   ProcessStatus Result;
-  // All memory that the child needs is there before it is forked off: other
-  // threads may hold the allocator's lock.
+  // Allocate everything before fork(), since another thread may hold the
+  // allocator's lock.
   std::vector<char *> Words, Variables;
   for (const std::string &Word : Command)
     Words.push_back(const_cast<char *>(Word.c_str()));
@@ -91,7 +92,7 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder, String
     Result.Why = std::strerror(ForkError);
     return Result;
   }
-  setpgid(Child, Child); // whoever of us is first
+  setpgid(Child, Child); // The child does this too, to avoid a race.
   int Error = 0;
   ssize_t Got = read(Pipe[0], &Error, sizeof Error);
   close(Pipe[0]);
@@ -104,7 +105,8 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder, String
       break;
     bool IsLate = Clock::now() >= Within.Deadline;
     if (IsLate || StopAsked || (Within.Stop && *Within.Stop)) {
-      Result.What = IsLate ? ProcessStatus::How::TimedOut : ProcessStatus::How::Stopped;
+      Result.What =
+          IsLate ? ProcessStatus::How::TimedOut : ProcessStatus::How::Stopped;
       kill(-Child, SIGKILL);
       while (waitpid(Child, &Status, 0) < 0 && errno == EINTR)
         ;
@@ -112,7 +114,7 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder, String
     }
     usleep(Pause);
   }
-  kill(-Child, SIGKILL); // what it has left behind
+  kill(-Child, SIGKILL); // Kill any remaining descendants.
   if (Got == sizeof Error) {
     Result.What = ProcessStatus::How::NotRun;
     Result.Why = std::strerror(Error);
@@ -154,7 +156,7 @@ std::error_code TemporaryFolder::create() {
 bool TemporaryFolder::createOrTell() {
   const std::error_code Error = create();
   return !Error ||
-         bad("cannot make a folder for what is temporary: " + Error.message());
+         bad("cannot create a temporary directory: " + Error.message());
 }
 
 TemporaryFolder::~TemporaryFolder() {

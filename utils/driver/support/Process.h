@@ -1,13 +1,11 @@
 //===- Process.h - Running other programs -----------------------*- C++ -*-===//
 //
-// An engine is a foreign program: it may hang, crash, eat all memory, or start
-// programs of its own. Each runs as the leader of a process group of its own,
-// within limits, and when it is over, for whatever reason, the whole group is
-// killed: nothing of it goes on behind our back.
+// An engine may hang, crash, exhaust memory, or start other processes. Each
+// therefore runs with resource limits in its own process group, and the whole
+// group is killed when the engine ends for any reason.
 //
-// Several threads may run programs at the same time. A Stop ends those that
-// were started with it; the signals that end this program (interrupt,
-// terminate, hang-up) end all.
+// Several threads may run programs concurrently. Limits::Stop cancels the
+// programs started with that flag; SIGINT, SIGTERM and SIGHUP cancel all.
 //
 //===----------------------------------------------------------------------===//
 
@@ -32,25 +30,25 @@ struct WorkLimits {
   unsigned Runs = Unlimited;        ///< Executions of the program.
   unsigned Unwind = Unlimited;      ///< Unwindings of a loop or a recursion.
   unsigned Refinements = Unlimited; ///< Counterexamples to candidate proofs.
-  unsigned Seed = 1;                ///< Of the fuzzers' random numbers.
+  unsigned Seed = 1;                ///< The fuzzers' random seed.
 };
 
-/// What a program may use.
+/// The resource limits of a process.
 struct Limits {
   Clock::time_point Deadline;
-  uint64_t Memory = 0; ///< bytes of address space; 0: no limit
-  const std::atomic<bool> *Stop = nullptr; ///< ends it when it becomes true
-  int Nice = 0; ///< how much it steps back for others
+  uint64_t Memory = 0; ///< Bytes of address space; 0 means no limit.
+  const std::atomic<bool> *Stop = nullptr; ///< Cancels the process when set.
+  int Nice = 0;                            ///< The increment of its nice value.
   WorkLimits Work = {};
 };
 
 struct ProcessStatus {
   enum class How {
-    Exited,   ///< Status is the exit status
-    Killed,   ///< by the signal Status
-    TimedOut, ///< at the deadline
-    Stopped,  ///< as Limits::Stop asked, or this program is to end
-    NotRun    ///< it could not be started: Why
+    Exited,   ///< Status is the exit status.
+    Killed,   ///< Status is the signal number.
+    TimedOut, ///< Killed at the deadline.
+    Stopped,  ///< Canceled by Limits::Stop or by a signal to the driver.
+    NotRun    ///< It could not be started; see Why.
   };
   How What = How::NotRun;
   int Status = 0;
@@ -60,43 +58,43 @@ struct ProcessStatus {
   }
 };
 
-/// Runs Command, whose first word is a path, in Folder (or where we are, if
-/// that is empty), with nothing to read, and all that it prints in the file
-/// Log. Environment has further variables, `NAME=value`.
-ProcessStatus runProcess(llvm::ArrayRef<std::string> Command, llvm::StringRef Folder,
-                 llvm::StringRef Log, const Limits &Within,
-                 llvm::ArrayRef<std::string> Environment = {});
+/// Runs \p Command, whose first element is a path, in \p Folder (the current
+/// directory if empty). Standard input is empty, and all output goes to the
+/// file \p Log. \p Environment holds additional `NAME=value` variables.
+ProcessStatus runProcess(llvm::ArrayRef<std::string> Command,
+                         llvm::StringRef Folder, llvm::StringRef Log,
+                         const Limits &Within,
+                         llvm::ArrayRef<std::string> Environment = {});
 
-/// A few words about how it ended, for a message.
+/// Describes \p E for a message.
 std::string describe(const ProcessStatus &E);
 
-/// The signal that asks this program to end, 0 if none does.
+/// Returns the termination signal that the driver has received, or 0.
 int stopSignal();
 
-/// A folder for what is only needed while this program runs; it is removed with
-/// all that is in it.
+/// A temporary directory, which the destructor removes with its contents.
 class TemporaryFolder {
 public:
   TemporaryFolder() = default;
   ~TemporaryFolder();
   TemporaryFolder(const TemporaryFolder &) = delete;
   TemporaryFolder &operator=(const TemporaryFolder &) = delete;
-  /// Makes it; an error names what could not be made.
+  /// Creates the directory.
   std::error_code create();
-  /// The same; false if it has told the user that it could not.
+  /// Like create(), but reports an error and returns false on failure.
   bool createOrTell();
   const std::string &path() const { return Path; }
-  /// The path of a file in it.
+  /// Returns the path of \p Name in the directory.
   std::string file(llvm::StringRef Name) const;
 
 private:
   std::string Path;
 };
 
-/// While it is there, nothing is left behind: the signals that end this program are
-/// kept until stopSignal() is asked, so that what was begun can be cleaned up, and
-/// the temporary files of all that is run are in a folder that goes with it (who is
-/// killed removes none). Threads begin after it.
+/// Ensures cleanup on interruption. Termination signals are only recorded for
+/// stopSignal(), so that destructors run. TMPDIR points to a directory that is
+/// removed with this object, because killed processes leave their temporary
+/// files behind. Must be constructed before any thread starts.
 class TidyUp {
 public:
   TidyUp();

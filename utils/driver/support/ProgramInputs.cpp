@@ -1,4 +1,4 @@
-//===- ProgramInputs.cpp - What a program is given by who starts it -------===//
+//===- ProgramInputs.cpp - The external inputs of a program ---------------===//
 
 #include "driver/support/ProgramInputs.h"
 #include "llvm/ADT/SmallVector.h"
@@ -20,7 +20,7 @@ std::optional<std::string> contentOf(const Twine &Path) {
   return (*Buffer)->getBuffer().str();
 }
 
-/// The strings of a file in which a zero stands behind each.
+/// Reads a file of null-terminated strings.
 std::vector<std::string> stringsOf(const Twine &Path) {
   std::vector<std::string> Strings;
   std::string Text = contentOf(Path).value_or("");
@@ -32,7 +32,7 @@ std::vector<std::string> stringsOf(const Twine &Path) {
   return Strings;
 }
 
-/// The format by which the shell's printf writes Text, in quotes.
+/// Returns a quoted format with which the shell's printf prints \p Text.
 std::string printfFormat(StringRef Text) {
   std::string Format = "'";
   raw_string_ostream OS(Format);
@@ -51,8 +51,8 @@ std::string printfFormat(StringRef Text) {
   return Format;
 }
 
-/// One word for the shell. $(…) drops the newlines at its end, so they stand
-/// behind it, each as Newline, which is read within double quotes.
+/// Quotes \p Text as one shell word. Since $(...) strips trailing newlines,
+/// each is appended separately as \p Newline, within double quotes.
 std::string wordOf(StringRef Text, StringRef Newline) {
   if (!Text.empty() && all_of(Text, [](char C) {
         return isAlnum(C) || StringRef("-_./=:,+@%").contains(C);
@@ -96,7 +96,7 @@ std::string shellWord(StringRef Text) { return wordOf(Text, "\n"); }
 
 std::string shellLine(const ProgramInputs &G, StringRef Program) {
   std::string Line;
-  bool Newlines = false; // at the end of a word; $n is one, on this one line
+  bool Newlines = false; // A word ends in a newline, spelled $n.
   auto Word = [&](StringRef Text) {
     Newlines |= !Text.empty() && Text.back() == '\n';
     return wordOf(Text, "$n");

@@ -1,9 +1,9 @@
-//===- ProgramInputs.h - What a program is given by who starts it -*- C++ -*-===//
+//===- ProgramInputs.h - The external inputs of a program -------*- C++ -*-===//
 //
-// A violation of an ordinary program is seen best by starting the program: with
-// these arguments, variables, files and this standard input. A line for the shell
-// says it, and the same line is run when the violation is confirmed, so what is
-// printed was tried.
+// A violation in an ordinary program is reproduced by running it with certain
+// arguments, environment variables, files and standard input. These are printed
+// as a shell command. The same command is run to confirm the violation, so the
+// printed reproducer is known to work.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,22 +20,22 @@ namespace transver {
 
 struct ProgramInputs {
   std::vector<std::string> Arguments;
-  std::vector<std::string> Variables; ///< NAME=VALUE; NAME if it is not set
-  std::string Input;                  ///< all of the standard input
-  /// Name, below the current folder, and text of each file.
+  std::vector<std::string> Variables; ///< NAME=VALUE, or NAME if unset.
+  std::string Input;                  ///< The standard input.
+  /// The relative path and the contents of each file.
   std::vector<std::pair<std::string, std::string>> Files;
-  /// There must be no others where the program starts, nor may it harm any.
+  /// The program must run in a fresh directory, even if Files is empty.
   bool NeedsFolder = false;
 };
 
-/// Reads what runtime/fuzz-input.h has written to Folder.
+/// Reads the inputs that runtime/fuzz-input.h has written to \p Folder.
 std::optional<ProgramInputs> readProgramInputs(llvm::StringRef Folder);
 
-/// One word for the shell.
+/// Quotes \p Text as one shell word.
 std::string shellWord(llvm::StringRef Text);
 
-/// A line for the shell that runs Program so; files are in a folder that it
-/// makes.
+/// Returns a shell command that runs \p Program with the inputs \p G. It
+/// creates any files in a new temporary directory.
 std::string shellLine(const ProgramInputs &G, llvm::StringRef Program);
 
 } // namespace transver

@@ -1,11 +1,11 @@
-//===- Property.cpp - Which property is meant -----------------------------===//
+//===- Property.cpp - Resolving property names and files ------------------===//
 
 #include "driver/support/Property.h"
+#include "automaton/Embedded.h"
+#include "automaton/Parser.h"
 #include "driver/support/Arguments.h"
 #include "driver/support/Clang.h"
 #include "driver/support/StringUtils.h"
-#include "automaton/Embedded.h"
-#include "automaton/Parser.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -41,8 +41,9 @@ std::string aboutProperty(StringRef Text) {
   return StringRef(About).trim().str();
 }
 
-/// The option and the name in Formula that make Text, what an automaton says in
-/// its PROPERTY, say the same; false if it says something else.
+/// Returns true if \p Formula matches an automaton's PROPERTY string \p Text.
+/// If \p Text contains FUNCTION_NAME, adds the matching `function=` to \p
+/// Options.
 static bool means(StringRef Text, StringRef Formula,
                   std::vector<std::string> &Options) {
   constexpr StringRef Word = "FUNCTION_NAME";
@@ -61,11 +62,10 @@ static bool means(StringRef Text, StringRef Formula,
   return true;
 }
 
-/// The property whose automaton says PROPERTY "Formula"; empty if there is
-/// none.
+/// Returns the property that declares PROPERTY "Formula", or an empty string.
 static std::string propertyOfFormula(std::string Formula,
                                      std::vector<std::string> &Options) {
-  // To cover a call is to find a run with it.
+  // Covering a call is the same as reaching it.
   SmallVector<StringRef, 2> Groups;
   if (Regex("^COVEREDGES\\(@CALL\\((.*)\\)\\)$").match(Formula, &Groups))
     Formula = ("G!call(" + Groups[1] + "())").str();
@@ -75,7 +75,7 @@ static std::string propertyOfFormula(std::string Formula,
     if (!Text.Buffers.back())
       continue;
     ParsedAutomata Parsed = parseAutomata(Text);
-    // One that says more is not meant.
+    // Skip properties that combine several formulas.
     if (llvm::any_of(Parsed.Automata, [&](const Automaton &A) {
           return !A.Property.empty() &&
                  A.Property != Parsed.Automata.front().Property;
@@ -115,8 +115,8 @@ std::vector<std::string> partsOfProperty(StringRef Name) {
   return Parts.size() > 1 ? Parts : std::vector<std::string>{Name.str()};
 }
 
-/// The property whose automata say just these PROPERTY "Formula"; empty if
-/// there is none.
+/// Returns the property whose automata declare exactly \p Formulas, or an empty
+/// string.
 static std::string propertyOfFormulas(std::vector<std::string> Formulas) {
   for (std::string &Formula : Formulas)
     Formula = withoutBlanks(Formula);
@@ -127,8 +127,8 @@ static std::string propertyOfFormulas(std::vector<std::string> Formulas) {
   return "";
 }
 
-/// `CHECK( init(main()), LTL(G ! overflow) )`, or with COVER and FQL, one a
-/// line; `//` and blank lines between.
+/// Reads an SV-COMP property file. Each line is empty, a `//` comment, `CHECK(
+/// init(main()), LTL(G ! overflow) )`, or the same with COVER and FQL.
 static bool readPropertyFile(StringRef Path, std::vector<std::string> &Names,
                              std::vector<std::string> &Options) {
   auto Buffer = MemoryBuffer::getFile(Path);
@@ -153,7 +153,7 @@ static bool readPropertyFile(StringRef Path, std::vector<std::string> &Names,
     if (!Check.match(Dense, &Groups) ||
         (Groups[1] == "CHECK") != (Groups[2] == "LTL")) {
       fail(Path + ":" + Twine(Number) +
-           ": this is no 'CHECK( init(main()), LTL(...) )' and no 'COVER( "
+           ": expected 'CHECK( init(main()), LTL(...) )' or 'COVER( "
            "init(main()), FQL(...) )'");
       return false;
     }
@@ -163,8 +163,8 @@ static bool readPropertyFile(StringRef Path, std::vector<std::string> &Names,
       StringRef Formula =
           Line.substr(Line.find(Groups[2])).drop_front(3).ltrim().drop_front();
       Formula = Formula.rtrim().drop_back().rtrim().drop_back().trim();
-      fail(Path + ":" + Twine(Number) + ": no property here is '" + Formula +
-           "'");
+      fail(Path + ":" + Twine(Number) + ": no property matches the formula '" +
+           Formula + "'");
       return false;
     }
     if (!is_contained(Names, Name))
@@ -174,7 +174,7 @@ static bool readPropertyFile(StringRef Path, std::vector<std::string> &Names,
     fail(Path + ": the file has no CHECK(...)");
     return false;
   }
-  // Several lines can be one property together.
+  // Several formulas together may form one property.
   std::string Together =
       Formulas.size() > 1 ? propertyOfFormulas(Formulas) : std::string();
   if (!Together.empty()) {

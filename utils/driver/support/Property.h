@@ -1,7 +1,7 @@
-//===- Property.h - Which property is meant ---------------------*- C++ -*-===//
+//===- Property.h - Resolving property names and files ----------*- C++ -*-===//
 //
-// `--property` takes the name of a property or a property file of SV-COMP,
-// whose formulas are looked up in the PROPERTY texts of the automata.
+// `--property` takes a property name or an SV-COMP property file, whose
+// formulas are looked up in the automata's PROPERTY declarations.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,23 +16,23 @@
 
 namespace transver {
 
-/// The names of all properties that there are.
+/// Returns the names of all available properties.
 std::vector<std::string> allProperties();
 
-/// The automaton file of the property Name, null if there is none.
+/// Returns the automaton file of the property \p Name, or null.
 std::unique_ptr<llvm::MemoryBuffer> propertyText(llvm::StringRef Name);
 
-/// What the text of an automaton file says of itself: its first comment, of
-/// which the first line is a sentence for a list.
+/// Returns the leading comment of the automaton file \p Text. Its first line is
+/// a summary.
 std::string aboutProperty(llvm::StringRef Text);
 
-/// The properties that Name is made of, if its automata say several formulas and
-/// each is a property of its own; else Name alone.
+/// Returns the components of the property \p Name if it has several formulas
+/// and each is a property itself. Otherwise returns just \p Name.
 std::vector<std::string> partsOfProperty(llvm::StringRef Name);
 
-/// Adds the names of the properties that Given means: itself, or those of the
-/// `.prp` file that it names, and the plugin's options that the formulas there
-/// mean. Reports what it does not find and returns false.
+/// Appends to \p Names the properties denoted by \p Given, a name or a `.prp`
+/// file, and to \p Options the plugin options that its formulas imply. Reports
+/// an error and returns false on failure.
 bool resolveProperty(llvm::StringRef Given, std::vector<std::string> &Names,
                      std::vector<std::string> &Options);
 

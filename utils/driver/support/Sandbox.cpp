@@ -1,4 +1,4 @@
-//===- Sandbox.cpp - Where the user's program runs ------------------------===//
+//===- Sandbox.cpp - Isolating the user's program -------------------------===//
 
 #include "driver/support/Sandbox.h"
 #include "driver/support/Process.h"
@@ -15,19 +15,19 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Of each file, and of all temporary files together.
+/// The size limit for each file, and for each temporary file system.
 constexpr uint64_t MaxBytes = 256 << 20;
-/// Processes and threads of a run.
+/// The limit on processes and threads.
 constexpr unsigned MaxTasks = 256;
-/// Who is nobody, where we are root.
+/// The ID of the user `nobody`, used when the driver runs as root.
 const char Nobody[] = "65534";
 
-/// What there is to shut a program in.
+/// The programs and features available for building the sandbox.
 struct Tools {
   std::string Bubblewrap, Prlimit, Setpriv;
-  bool HasSizes = true; ///< of temporary file systems; since bubblewrap 0.7
-  bool IsOff = false;   ///< as the user wants it
-  std::string Why;      ///< not empty: why it cannot be
+  bool HasSizes = true; ///< tmpfs size limits (bubblewrap 0.7 and later).
+  bool IsOff = false;   ///< Disabled by the user.
+  std::string Why;      ///< If not empty, why no sandbox is available.
 };
 
 void add(std::vector<std::string> &To, std::initializer_list<StringRef> Words) {
@@ -35,7 +35,7 @@ void add(std::vector<std::string> &To, std::initializer_list<StringRef> Words) {
     To.push_back(Word.str());
 }
 
-/// An empty folder in which everybody can write.
+/// Mounts an empty, world-writable file system at \p Folder.
 void addTemporary(std::vector<std::string> &To, const Tools &With,
                   StringRef Folder) {
   add(To, {"--perms", "1777"});
@@ -44,8 +44,8 @@ void addTemporary(std::vector<std::string> &To, const Tools &With,
   add(To, {"--tmpfs", Folder});
 }
 
-/// The tasks that a run may bring the system to. Older kernels count all of a
-/// user, so those that are there are not to count.
+/// Returns the value for RLIMIT_NPROC. Older kernels count all tasks of the
+/// user, so the existing ones are added.
 std::string mostTasks() {
   unsigned There = 0;
   if (auto Load = MemoryBuffer::getFileAsStream("/proc/loadavg"))
@@ -63,8 +63,8 @@ std::vector<std::string> shutIn(const Tools &With,
   add(Line, {"--unshare-ipc", "--unshare-pid", "--unshare-net", "--unshare-uts",
              "--unshare-cgroup-try", "--hostname", "sandbox",
              "--die-with-parent", "--new-session", "--clearenv"});
-  // Root becomes somebody else inside: files that belong to it, and limits that
-  // do not hold for it, need no other right.
+  // Root must switch users inside the sandbox: even without capabilities, it
+  // can access the files it owns and is exempt from some limits.
   if (IsRoot)
     add(Line, {"--cap-drop", "ALL", "--cap-add", "CAP_SETUID", "--cap-add",
                "CAP_SETGID"});
@@ -88,7 +88,8 @@ std::vector<std::string> shutIn(const Tools &With,
   addTemporary(Line, With, "/tmp");
   add(Line, {"--perms", "0777", "--dir", "/tmp/home"});
   if (!Files.Folder.empty()) {
-    // What bubblewrap makes by itself is for its owner only.
+    // Directories that bubblewrap creates implicitly are accessible only to
+    // their owner.
     std::vector<StringRef> Above;
     for (StringRef Path = sys::path::parent_path(Files.Folder);
          Path.size() > 1 && Path != "/tmp"; Path = sys::path::parent_path(Path))
@@ -113,7 +114,8 @@ std::string pathOf(StringRef Program) {
   return Found ? *Found : "";
 }
 
-/// Whether a program runs in it; else Why has what bubblewrap says.
+/// Returns true if a trivial program runs in the sandbox. Otherwise sets \p Why
+/// to bubblewrap's error.
 bool works(const Tools &With, std::string &Why) {
   std::string Program = pathOf("true");
   TemporaryFolder Own;
@@ -164,7 +166,7 @@ const Tools &tools() {
   return Found;
 }
 
-/// Makes files and folders those of nobody, who is to use them.
+/// Recursively changes the owner of \p Folder to the user `nobody`.
 void give(const std::string &Folder) {
   uid_t Who = 65534;
   (void)lchown(Folder.c_str(), Who, Who);

@@ -1,14 +1,14 @@
-//===- Sandbox.h - Where the user's program runs ----------------*- C++ -*-===//
+//===- Sandbox.h - Isolating the user's program -----------------*- C++ -*-===//
 //
-// What is checked is run with inputs that nobody would give it: sooner or later
-// `if (n < 0) remove(name)` removes, and `kill(n, 9)` kills. So it runs where
-// nothing is: bubblewrap gives it a file system of its own, in which the system
-// is read-only and the home folder is not there, no network, no other processes,
-// no terminal, none of our environment, and no rights, also if we are root. It
-// can write to one folder of ours, and to temporary files of limited size.
+// Testers run the program on arbitrary inputs, so code such as `remove(name)`
+// or `kill(n, 9)` will eventually do damage. The program therefore runs under
+// bubblewrap, with read-only system directories and without the home directory,
+// network, other processes, terminal, environment variables or privileges, even
+// if the driver runs as root. It can write only to one session directory and to
+// temporary files of limited size.
 //
-// Where that cannot be had, nothing is run, unless the user says by
-// TRANSVER_SANDBOX=none that the whole machine is for throwing away.
+// If no sandbox is available, the program is not run, unless the user sets
+// TRANSVER_SANDBOX=none on a disposable machine.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,21 +22,21 @@
 
 namespace transver {
 
-/// Why the user's program cannot be run here, and what to do about it; empty if
-/// it can. Found out once.
+/// Returns why the user's program cannot be run and how to fix that, or an
+/// empty string if it can. The result is cached.
 const std::string &whyNoSandbox();
 
-/// Whether the user wants none: then programs run as any other does.
+/// Returns true if the user has disabled the sandbox.
 bool isSandboxOff();
 
-/// What a run in the sandbox sees of our files.
+/// The host directories that are visible in the sandbox.
 struct Shown {
-  std::string Folder;   ///< the program's, with all that it reads
-  std::string Writable; ///< what it may write to, in Folder
+  std::string Folder;   ///< Read-only; holds the program and its inputs.
+  std::string Writable; ///< A writable subdirectory of Folder.
 };
 
-/// The command line that runs Command, with no other variables than
-/// Environment, in the sandbox. Only if there is one.
+/// Returns the command line that runs \p Command in the sandbox, with \p
+/// Environment added to a minimal environment. A sandbox must be available.
 std::vector<std::string> inSandbox(llvm::ArrayRef<std::string> Command,
                                    llvm::ArrayRef<std::string> Environment,
                                    const Shown &Files);

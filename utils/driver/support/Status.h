@@ -16,8 +16,8 @@ inline int wrong(const llvm::Twine &Message) {
   return IsError;
 }
 
-/// Writes a file whole, or not at all, `-` to the standard output; reports why
-/// not, and returns false.
+/// Writes a file atomically; `-` is the standard output. Reports an error and
+/// returns false on failure.
 bool writeFile(llvm::StringRef Path, llvm::StringRef Text);
 
 } // namespace transver

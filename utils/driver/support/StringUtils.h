@@ -1,4 +1,4 @@
-//===- StringUtils.h - Small steps with texts and JSON ----------*- C++ -*-===//
+//===- StringUtils.h - String and JSON helpers ------------------*- C++ -*-===//
 
 #ifndef TRANSVER_DRIVER_SUPPORT_STRINGUTILS_H
 #define TRANSVER_DRIVER_SUPPORT_STRINGUTILS_H
@@ -8,18 +8,18 @@
 
 namespace transver {
 
-/// Text as JSON can hold it.
+/// Returns \p Text with invalid UTF-8 replaced, as JSON requires.
 inline std::string utf8(llvm::StringRef Text) {
   return llvm::json::fixUTF8(Text);
 }
 
-/// A member of O; empty if it has no such text.
+/// Returns the string member \p Key of \p O, or an empty string.
 inline std::string textOf(const llvm::json::Object &O, llvm::StringRef Key) {
   auto Text = O.getString(Key);
   return Text ? Text->str() : std::string();
 }
 
-/// A member of O; 0 if it has no such number.
+/// Returns the integer member \p Key of \p O, or 0.
 inline int64_t integerOf(const llvm::json::Object &O, llvm::StringRef Key) {
   auto Number = O.getInteger(Key);
   return Number ? *Number : 0;
@@ -28,7 +28,7 @@ inline unsigned numberOf(const llvm::json::Object &O, llvm::StringRef Key) {
   return unsigned(integerOf(O, Key));
 }
 
-/// The objects, or the texts, of an array of O; none if it has no such array.
+/// Returns the objects in the array member \p Key of \p O, if there is one.
 inline std::vector<const llvm::json::Object *>
 objectsOf(const llvm::json::Object &O, llvm::StringRef Key) {
   std::vector<const llvm::json::Object *> All;
@@ -48,7 +48,7 @@ inline std::vector<std::string> textsOf(const llvm::json::Object &O,
   return All;
 }
 
-/// Text without any white space.
+/// Returns \p Text with all white space removed.
 inline std::string withoutBlanks(llvm::StringRef Text) {
   std::string Result = Text.str();
   llvm::erase_if(Result, llvm::isSpace);

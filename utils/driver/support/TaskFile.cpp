@@ -28,7 +28,7 @@ public:
     yaml::Node *Root =
         Document == Stream->end() ? nullptr : Document->getRoot();
     if (Stream->failed() || !Root)
-      return IsGood && fail("'" + Task.Path + "' is no task file") == 0;
+      return IsGood && fail("'" + Task.Path + "' is not a task file") == 0;
     auto *Map = dyn_cast<yaml::MappingNode>(Root);
     if (!Map)
       return error(Root, "a task file is a mapping");
@@ -40,8 +40,7 @@ public:
         HasVersion = true;
         StringRef Version = text(Value);
         if (Version.split('.').first != "1" && Version.split('.').first != "2")
-          error(Value, "this version of the format is not known; 1.0 and 2.0 "
-                       "are");
+          error(Value, "unsupported format version; expected 1.0 or 2.0");
       } else if (Key == "input_files") {
         HasInput = true;
         readInputs(Value);
@@ -69,18 +68,18 @@ private:
     return false;
   }
 
-  /// A scalar's value; empty, and an error, if N is none.
+  /// Returns the value of the scalar \p N. Reports an error for other nodes.
   StringRef text(yaml::Node *N) {
     if (auto *Scalar = dyn_cast_or_null<yaml::ScalarNode>(N)) {
       Storage.emplace_back();
       return Scalar->getValue(Storage.back());
     }
     if (N)
-      error(N, "expected a text here");
+      error(N, "expected a string here");
     return {};
   }
 
-  /// Names in a task file are relative to it.
+  /// Resolves \p Name relative to the task file's directory.
   std::string pathOf(StringRef Name) {
     SmallString<256> Path;
     if (!sys::path::is_absolute(Name))
@@ -161,7 +160,7 @@ private:
   TaskFile &Task;
   SourceMgr SM;
   std::unique_ptr<yaml::Stream> Stream;
-  std::list<SmallString<64>> Storage; // what text() gave stays
+  std::list<SmallString<64>> Storage; // Owns the results of text().
   bool IsGood = true;
 };
 

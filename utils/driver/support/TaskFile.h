@@ -1,7 +1,7 @@
-//===- TaskFile.h - Verification tasks of SV-COMP ---------------*- C++ -*-===//
+//===- TaskFile.h - SV-COMP task definitions --------------------*- C++ -*-===//
 //
-// A task definition (format 2.0) names a program, the properties that are to be
-// checked of it, the verdicts that are right, and the data model.
+// A task definition (format 2.0) names a program, the properties to check, the
+// expected verdicts, and the data model.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,20 +17,20 @@ namespace transver {
 struct TaskFile {
   enum class Verdict { Unknown, True, False };
   struct Property {
-    std::string File; ///< of SV-COMP's property, as the driver can open it
+    std::string File; ///< The resolved path of the property file.
     Verdict Expected = Verdict::Unknown;
   };
   std::string Path;
-  std::vector<std::string> Inputs; ///< as the driver can open them
+  std::vector<std::string> Inputs; ///< Resolved paths.
   std::vector<Property> Properties;
   bool IsC = true, Is32 = false;
 };
 
-/// Whether Path is called like a task file.
+/// Returns true if \p Path has the extension of a task file.
 bool isTaskFile(llvm::StringRef Path);
 
-/// Reads one; reports what is wrong with file, line and caret, and returns
-/// false.
+/// Reads a task file. Reports errors with their locations and returns false on
+/// failure.
 bool readTaskFile(llvm::StringRef Path, TaskFile &Task);
 
 } // namespace transver
