@@ -1,5 +1,5 @@
-// A condition file as CPAchecker writes it: names that look like keywords, assumptions
-// that are a verifier's own text and need not be C.
+// A condition file written by CPAchecker is parsed, including names that look like keywords and verifier-specific
+// assumptions that are not C.
 //
 // RUN: %transver automata %s > %t 2>&1
 // RUN: %FileCheck --implicit-check-not=error: %s < %t

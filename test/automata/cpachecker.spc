@@ -1,5 +1,5 @@
-// CPAchecker's own forms: a bare AUTOMATON is a CONTROL automaton, `$$x` an automaton
-// variable, ASSUME a list of conditions, OTHERWISE the last resort.
+// CPAchecker's syntax is accepted: a bare AUTOMATON is a CONTROL automaton, `$$x` an automaton variable, ASSUME a list
+// of conditions, and OTHERWISE the default transition.
 //
 // RUN: %transver automata --dump=text %s > %t
 // RUN: %FileCheck %s < %t

@@ -1,4 +1,4 @@
-// asm goto evaluates its operands and then goes on or to one of its labels.
+// asm goto evaluates its operands, then falls through or jumps to one of its labels.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int x) {

@@ -1,4 +1,4 @@
-// An asm statement: its outputs' lvalues, its inputs, the statement.
+// An asm statement evaluates its output lvalues, then its inputs, then the assembly.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int *l(void), r(void);

@@ -1,4 +1,4 @@
-// The lvalue of a structure comes first.
+// In a struct assignment, the lvalue is evaluated first.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 struct s { int a; } *l(void), r(void);

@@ -1,4 +1,4 @@
-// Atomic builtins: operands, then the operation.
+// An atomic builtin evaluates its operands, then performs the operation.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int *l(void), r(void);

@@ -1,4 +1,4 @@
-// Control does not come back from a function that is declared not to return.
+// A call of a noreturn function has no return edge.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 _Noreturn void stop(void);

@@ -1,4 +1,4 @@
-// The callee, then the arguments from left to right, then the call and its return.
+// A call evaluates the callee, then the arguments from left to right, then calls and returns.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void (*callee(void))(int, int);

@@ -1,4 +1,4 @@
-// Of __builtin_choose_expr, only the chosen expression is evaluated.
+// __builtin_choose_expr evaluates only the chosen expression.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(int);

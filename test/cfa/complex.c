@@ -1,4 +1,4 @@
-// Arithmetic on complex numbers; their parts are no operations.
+// Complex arithmetic is an operation; selecting the real or imaginary part is not.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 double f(_Complex double z) {

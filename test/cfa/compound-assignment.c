@@ -1,4 +1,4 @@
-// A compound assignment: right operand, lvalue, read, operation.
+// A compound assignment evaluates the right operand, then the lvalue, then reads and operates.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int *l(void), r(void);

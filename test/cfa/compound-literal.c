@@ -1,4 +1,4 @@
-// The elements of a compound literal are evaluated where it stands.
+// The elements of a compound literal are evaluated where the literal occurs.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 struct s { int a, b; };

@@ -1,4 +1,4 @@
-// Casts that keep the truth of a logical operator do not hide it.
+// A logical operator is recognized through casts that preserve its truth value.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int a, int b) {

@@ -1,4 +1,4 @@
-// The logical condition of a do loop leads to the head and behind the loop.
+// A logical condition of a do loop branches to the loop head and to the loop exit.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int a, int b) {

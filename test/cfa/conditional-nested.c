@@ -1,4 +1,4 @@
-// A conditional operator in a condition, and one whose condition is another one.
+// A conditional operator may be a condition, including that of another conditional operator.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int f(int a, int b, int c) {

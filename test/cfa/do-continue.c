@@ -1,4 +1,4 @@
-// continue leads to the condition of a do loop.
+// continue jumps to the condition of a do loop.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int a, int b, int c) {

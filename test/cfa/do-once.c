@@ -1,4 +1,4 @@
-// A condition that is constant and false closes no loop, but both of its edges stay.
+// A constant false condition forms no loop, but both of its edges remain.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int x) {

@@ -1,4 +1,4 @@
-// Labels of a switch inside a loop (Duff's device): the loop has one head, its own.
+// A loop that contains switch labels (Duff's device) has only its own head.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(int);

@@ -1,4 +1,4 @@
-// A chain of else-ifs.
+// Checks the CFA of an else-if chain.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int x) {

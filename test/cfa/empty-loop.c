@@ -1,4 +1,4 @@
-// An empty endless loop is a blank edge from its head to itself.
+// An empty infinite loop is a blank edge from its head to itself.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(void) {

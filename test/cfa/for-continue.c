@@ -1,4 +1,4 @@
-// continue leads to the increment of a for loop, break behind the loop.
+// In a for loop, continue jumps to the increment and break to the loop exit.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int x) {

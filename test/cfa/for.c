@@ -1,4 +1,4 @@
-// A for loop: initialisation, head, condition, body, increment.
+// A for loop consists of initialization, head, condition, body and increment.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(int);

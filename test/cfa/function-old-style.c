@@ -1,4 +1,4 @@
-// Functions without prototypes.
+// Checks the CFA of functions without prototypes.
 // RUN: %clang -fsyntax-only -std=gnu89 %plugin-cfa %s | %FileCheck %s
 
 int f(a, b)

@@ -1,4 +1,4 @@
-// Of a generic selection, only the chosen expression is evaluated.
+// A generic selection evaluates only the chosen expression.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(int);

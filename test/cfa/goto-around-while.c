@@ -1,4 +1,4 @@
-// A goto loop around a while loop: each has a head of its own, even at the same place.
+// A goto loop and the while loop inside it have separate heads, even at the same location.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int a, int b) {

@@ -1,4 +1,4 @@
-// A loop that goto closes has its head at the label.
+// A loop formed by goto has its head at the label.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int x) {

@@ -1,4 +1,4 @@
-// Initialisers are evaluated in the order of the elements, not of the designators.
+// Initializers are evaluated in the order of the elements, not of the designators.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 struct s { int a, b[3], c; };

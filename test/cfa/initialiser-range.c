@@ -1,4 +1,4 @@
-// The initialiser of a range designator is evaluated once.
+// The initializer of a range designator is evaluated once.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 struct s { int m; };

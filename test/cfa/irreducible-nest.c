@@ -1,4 +1,4 @@
-// Loops in a loop with several entries have heads of their own.
+// Loops nested in an irreducible loop have their own heads.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(void);

@@ -1,4 +1,4 @@
-// A loop with two entries: one of the labels is the head, so each round passes one.
+// In a loop with two entries, one of the labels is the head, so each iteration passes a head.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int x) {

@@ -1,4 +1,4 @@
-// Labels on the same statement stay apart, so that each can be asked for.
+// Labels on the same statement get separate locations, so that each can be matched.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int x) {

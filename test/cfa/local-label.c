@@ -1,4 +1,4 @@
-// Labels that are local to a block.
+// Checks the CFA of block-local labels.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int x) {

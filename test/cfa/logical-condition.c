@@ -1,4 +1,4 @@
-// && and || in a condition are no operations: each atomic condition leads on.
+// && and || in a condition are not operations: each atomic condition branches directly.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int a, int b, int c) {

@@ -1,4 +1,4 @@
-// The value of a logical operator: its conditions, a join, and one edge for the whole.
+// A logical operator used as a value consists of its conditions, a join, and one edge for the result.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int f(int a, int b) {

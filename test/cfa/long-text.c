@@ -1,4 +1,4 @@
-// The text of a long operation is on one line and shortened.
+// The source text of a long operation is printed on one line and truncated.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int f(int variable) {

@@ -1,4 +1,4 @@
-// A loop statement whose body is never left makes no loop around it.
+// A loop statement whose body never completes does not form a loop.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(void);

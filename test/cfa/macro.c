@@ -1,4 +1,4 @@
-// The line of an operation in a macro is that of its expansion.
+// An operation in a macro has the line of the macro's expansion.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 #define ADD(a, b)                                                              \

@@ -1,4 +1,4 @@
-// Dereferences and subscripts are operations, but not where C only takes the address.
+// Dereferences and subscripts are operations, unless only their address is taken.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 struct s { int m; };

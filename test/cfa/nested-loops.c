@@ -1,4 +1,4 @@
-// Two loops that start at the same place are two heads.
+// Two loops that start at the same location have separate heads.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(void);

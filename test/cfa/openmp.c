@@ -1,4 +1,4 @@
-// The clauses of an OpenMP directive and then its statement, as one thread would.
+// An OpenMP directive evaluates its clauses and then its statement, as a single thread would.
 // RUN: %clang -fsyntax-only -fopenmp %plugin-cfa %s | %FileCheck %s
 
 int g(int);

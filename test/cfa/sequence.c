@@ -1,4 +1,4 @@
-// Two functions are two automata.
+// Each function has its own CFA.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(void) {}

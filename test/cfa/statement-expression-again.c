@@ -1,4 +1,4 @@
-// continue in the condition of a do begins the condition again: a loop, even if nothing happens in it.
+// continue in the condition of a do loop restarts the condition, which forms a loop even if it is empty.
 // RUN: timeout 300 %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int x;

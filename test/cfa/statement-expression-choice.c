@@ -1,4 +1,4 @@
-// A jump to an expression passes all of it, whatever its statement expressions jump over.
+// A jump to an expression evaluates all of it, whatever its statement expressions jump over.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(void);

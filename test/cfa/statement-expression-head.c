@@ -1,4 +1,4 @@
-// break in what a switch chooses by, or in the first expression of a for, belongs to the loop around.
+// break in the operand of a switch or in the initializer of a for belongs to the enclosing loop.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(void);

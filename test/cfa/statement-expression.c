@@ -1,4 +1,4 @@
-// The statements of a statement expression are statements of their own.
+// The statements in a statement expression are separate statements in the CFA.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(int);

@@ -1,4 +1,4 @@
-// Static and extern locals and functions have no edges; a bound has.
+// Declarations of static and extern locals and of functions have no edges, but an array bound does.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(void);

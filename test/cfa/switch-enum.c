@@ -1,4 +1,4 @@
-// A switch over all constants of an enumeration can still choose none.
+// A switch over all enumerators may still match no case.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 enum e { A, B };

@@ -1,4 +1,4 @@
-// In a switch inside a loop, break leaves the switch and continue the round.
+// In a switch inside a loop, break leaves the switch and continue ends the iteration.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(void);

@@ -1,4 +1,4 @@
-// One edge per label in the order of the text; a case falls through, a range is one edge.
+// A switch has one edge per label, in source order; cases fall through, and a range is one edge.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int x) {

@@ -1,4 +1,4 @@
-// What sizeof, alignof, case labels and some builtins contain is not evaluated.
+// The operands of sizeof, alignof, case labels and some builtins are not evaluated.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int g(int);

@@ -1,4 +1,4 @@
-// Unreachable code has its edges, and nobody falls off the end after a return.
+// Unreachable code keeps its edges, and there is no implicit return after a return.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int f(int x) {

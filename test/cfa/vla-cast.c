@@ -1,4 +1,4 @@
-// The bounds of the type of a cast come before the operand.
+// The array bounds in a cast's type are evaluated before the operand.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int n(void);

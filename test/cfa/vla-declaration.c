@@ -1,4 +1,4 @@
-// The bounds of a declaration come before the variable; behind a typedef, only once.
+// Array bounds are evaluated before the variable is declared; those of a typedef only once.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int n(void), m(void);

@@ -1,4 +1,4 @@
-// The bounds of the type of va_arg come before the operand.
+// The array bounds in the type of va_arg are evaluated before the operand.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 int n(void);

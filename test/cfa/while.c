@@ -1,4 +1,4 @@
-// The head of a while loop stands before its condition.
+// The head of a while loop precedes its condition.
 // RUN: %clang -fsyntax-only %plugin-cfa %s | %FileCheck %s
 
 void f(int x) {

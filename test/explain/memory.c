@@ -1,4 +1,4 @@
-// The block that is never freed: where it was allocated, whichever way it came from there.
+// A leak is explained with the block's allocation site, however the pointer was passed on.
 // RUN: %clang -c %utils/runtime/explain.c -o %t.rt.o
 // RUN: printf 'int __transver_choose(void) { static int n; return n++ == 1; }\n' > %t.choose.c && %clang -c %t.choose.c -o %t.choose.o
 // RUN: cd %S && %clang %plugin %arg memory-cleanup %arg emit=object %arg explain=yes memory.c %t.rt.o %t.choose.o -o %t

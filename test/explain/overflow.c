@@ -1,11 +1,11 @@
-// The place, the values and the type of an overflow; and where a macro is written.
+// An overflow is explained with its location, values and type, and the definition site of a macro.
 // RUN: %clang -c %utils/runtime/explain.c -o %t.rt.o
 // RUN: cd %S && %clang %plugin %arg no-overflow %arg emit=object %arg explain=yes overflow.c %t.rt.o -o %t
 // RUN: (env TRANSVER_OPTIONS=halt=0 %t 2>&1 || true) | %FileCheck %s
-// By itself the object says what it says without explain=yes.
+// Without the runtime library, the object prints the same as without explain=yes.
 // RUN: cd %S && %clang %plugin %arg no-overflow %arg emit=object %arg explain=yes overflow.c -o %t && (env TRANSVER_OPTIONS=halt=0 %t 2>&1 || true) | %FileCheck %s --check-prefix ALONE
 // ALONE: {{^}}overflow.c:30:15: no-overflow: a + 1{{$}}
-// The message, from the driver's text for a verifier.
+// The message is also printed by the driver's output for a verifier.
 // RUN: cd %S && %transver transform --explain --property no-overflow overflow.c -o %t.c
 // RUN: printf 'void reach_error(void) {}\n' > %t.re.c && %clang -w %t.c %t.re.c %t.rt.o -o %t && (%t 2>&1 || true) | %FileCheck %s
 #define MIDDLE(x, y) (((x) + (y)) / 2)

@@ -1,4 +1,4 @@
-// A program that has functions with the names of the system's own does not keep the run-time part from writing.
+// The runtime library can print even if the program defines functions with the names of system functions.
 // RUN: %clang -c %utils/runtime/explain.c -o %t.e.o && %clang -c %utils/runtime/transver_rt.c -o %t.r.o && rm -f %t.why %t.steps
 // RUN: cd %S && %transver transform --explain --property no-overflow --automaton %utils/driver/report/steps.ia own-files.c -o %t.c
 // RUN: %clang -w %t.c %t.r.o %t.e.o -o %t && env TRANSVER_OPTIONS=explain=%t.why:steps=%t.steps %not --crash %t 2> %t.err

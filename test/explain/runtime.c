@@ -1,8 +1,8 @@
-// What the run-time part prints of hostile strings, of more than it can keep, and of threads.
+// The runtime library handles malicious strings, more data than it can store, and threads.
 // RUN: %clang -Wall -Wextra -pedantic -std=c99 -Werror -fsanitize=address,undefined -pthread -I%utils/runtime %s %utils/runtime/explain.c -o %t
 // RUN: rm -f %t.json && env "TRANSVER_OPTIONS=halt=0 explain=%t.json" %t && %python -c "import json, sys; [print(ascii(json.loads(l)['text'])) for l in open(sys.argv[1], encoding='utf-8')]" %t.json | %FileCheck %s
 // RUN: env TRANSVER_OPTIONS=explain=/none/of/it %t > %t.out 2>&1; test $? = 3
-// A file that is the terminal's, a pipe's or no file at all is not read for its lines.
+// Source lines are not read from a terminal, a pipe or a missing file.
 // RUN: mkfifo %t.fifo || true; %t %t.fifo 2>&1 | %FileCheck %s --check-prefix FIFO
 // FIFO: fifo:1:1: fine [p]
 // CHECK: 'a"b\\c\n\x01 \ufffd\ufffd\xe9\ufffd\ufffd\ufffd\ufffd\u20ac\U0001f600: v = 1'

@@ -1,4 +1,4 @@
-// The text of ERROR, and where the automaton came to its state: with a ghost variable or without.
+// An explanation has the ERROR message and the location where the automaton entered its state, with or without a ghost variable.
 // RUN: %clang -c %utils/runtime/explain.c -o %t.rt.o
 // RUN: cd %S && for way in 1 2 3; do %clang -DWAY=$way %plugin %arg lock %arg emit=object %arg explain=yes states.c %t.rt.o -o %t && %not --crash %t 2>&1 | %FileCheck %s --check-prefix WAY$way || exit 1; done
 void lock(int *m) { *m = 1; }

@@ -1,4 +1,4 @@
-// A user's list of functions adds to what is known of the library.
+// A user-supplied function list extends the library description.
 // RUN: %transver transform --property memory-cleanup --library %S/Inputs/pool.txt %s -o %t.c
 // RUN: %FileCheck %s --input-file %t.c
 // RUN: %explore --expect false %t.c

@@ -1,4 +1,4 @@
-// SV-COMP's property file names the property; a run tells where a block is left.
+// SV-COMP's property file selects the property, and an execution reports where a block is leaked.
 // RUN: printf 'CHECK( init(main()), LTL(G valid-memcleanup) )\n' > %t.prp
 // RUN: %transver transform --property %t.prp %s -o %t.c
 // RUN: %explore --expect false %t.c

@@ -1,5 +1,5 @@
-// TransVer, Figure 7: one block is tracked, chosen where it is allocated; freed, it is not; at the end
-// of the program none is left.
+// Figure 7 of the TransVer paper: one block is chosen for tracking when it is allocated, and untracked when it is
+// freed; none may be tracked at exit.
 // RUN: %transver transform --property memory-cleanup %s -o %t.c
 // RUN: %clang -Wall -Wextra -Werror -fsyntax-only %t.c
 // RUN: %FileCheck %s --input-file %t.c

@@ -1,8 +1,8 @@
-// Cleanups that are written out as calls run where the compiler runs them, in its order.
+// Cleanups lowered to calls run at the same points and in the same order as with the compiler.
 // RUN: %clang %s -o %t.plain && %t.plain > %t.expected
 // RUN: %transver transform --models yes --property unreach-call %s -o %t.c
 // RUN: %clang -w %t.c -o %t && %t | diff %t.expected -
-// Only where a name is hidden the attribute stays.
+// The attribute remains only where a name is shadowed.
 // RUN: test $(grep -c 'cleanup *(' %t.c) = 1
 extern int __tell(const char *, ...) __asm__("printf");
 static void gone(int *p) { __tell("%d ", *p), *p = -1; }

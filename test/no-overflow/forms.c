@@ -1,4 +1,4 @@
-// Each operation is placed in the first form that is exact.
+// Each check is inserted in the first form that is exact.
 // RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg line-markers=no %arg output=- %s | %FileCheck %s
 // RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg profile=native %arg output=- %s | %FileCheck --check-prefix=NATIVE %s
 int f(void);
@@ -37,12 +37,12 @@ int one_statement(int a) {
   return a;
 }
 
-// A chain is one list, whatever its length.
+// A chain of operations becomes one flat list, whatever its length.
 // CHECK-LABEL: int chain(
 // CHECK: return (__transver_t1 = f(), __transver_add_int(__transver_t1, a, [[L:[0-9]+]]), __transver_t2 = __transver_t1 + a, __transver_t3 = f(), __transver_add_int(__transver_t2, __transver_t3, [[L]]), __transver_t2 + __transver_t3);
 int chain(int a) { return f() + a + f(); }
 
-// The value of a statement expression stays its value.
+// The value of a statement expression is preserved.
 // CHECK-LABEL: int labelled(
 // CHECK: return ({
 // CHECK-NEXT: int __transver_t1;
@@ -53,7 +53,7 @@ int labelled(int a) { return ({ again: f() + a; }); }
 // CHECK: __transver_value_int(f(), n, [[@LINE+1]])
 int bound(int n, int a[f() + n]) { return a[0]; }
 
-// A static helper would be missing where another unit expands the function.
+// A static helper would be missing where another unit inlines the function.
 // CHECK-LABEL: inline int elsewhere(
 // CHECK-NOT: __transver_add_int
 // CHECK: (__transver_t1 = f(), (({{.*}}) ? (void)0 : reach_error()), __transver_t1 + a)

@@ -1,4 +1,4 @@
-// What an OpenMP clause or header computes is checked before the pragma, or it is refused.
+// Arithmetic in an OpenMP clause or loop header is checked before the pragma, or rejected.
 // RUN: %clang -fsyntax-only -fopenmp %plugin %arg no-overflow %arg line-markers=no %arg output=- %s | %FileCheck %s
 // RUN: %not %clang -fsyntax-only -fopenmp -DWITH_CALL %plugin %arg no-overflow %arg output=- %s 2>&1 | %FileCheck --check-prefix=REFUSED %s
 int f(void);

@@ -1,4 +1,4 @@
-// The input's own error functions get other names, also in the text that repeats operands.
+// The program's own error functions are renamed, also in copies of operands.
 // RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg output=- %s | %FileCheck %s
 // CHECK: extern void reach_error(void);
 // CHECK: extern void __transver_own_reach_error(void);

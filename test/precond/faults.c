@@ -1,4 +1,4 @@
-// What no caller is to blame for is a violation, told at the call and confirmed by a run.
+// An error that no caller can avoid is a violation, reported at the call and confirmed by an execution.
 // REQUIRES: sandbox
 // RUN: %python %S/Inputs/expect.py %transver %s %t
 #include <stdlib.h>
@@ -27,10 +27,10 @@ int lost(int n) { char *p = malloc(10); if (n < 0) return -1; free(p); return 0;
 // found: in put()
 void checked_before(struct box *b, int *at) { if (!at) put(b, at); }
 
-// The fault of a function is not that of its callers, and a need is no fault.
+// A bug in a function is not attributed to its callers, and a precondition is not a bug.
 // open: a write is outside of own
 int calls_wrong(void) { return too_long(); }
-// (Nor is a null pointer that was given, on a line that is suspect for another reason.)
+// (Nor is a null argument, on a line that has a candidate violation for another reason.)
 // open
 size_t each_freed(struct box *b, char **all, const int *order, int n) {
   size_t length = 0;

@@ -1,4 +1,4 @@
-// Functions that callers provide: which pointer they free, and what is called behind one that may change anything.
+// Checks caller-supplied callbacks: which pointer they free, and calls after a callback that may modify anything.
 // RUN: %python %S/Inputs/expect.py %transver %s %t
 // clang-format off
 #include <stddef.h>

@@ -1,4 +1,4 @@
-// How far a callee goes in an object that it is lent may be up to what callers give: then that is a need.
+// If a callee's accesses to an object passed to it depend on the caller's arguments, the bound becomes a precondition.
 // REQUIRES: sandbox
 // RUN: %python %S/Inputs/expect.py %transver %s %t
 #include <string.h>
@@ -30,13 +30,13 @@ int further_down(const struct out *o) { char s[4] = {0}; return two_calls_down(o
 // proved: o != NULL; o->mode >= -48; o->mode < 80
 void digit(struct out *o) { unsigned char s[2] = {'0' + o->mode}; print(o, s); }
 
-// The call that breaks such a need is at fault.
+// A call that violates such a precondition is a bug.
 // found: a read is outside of s
 unsigned breaks_it(void) { return one_character(0xe2); }
 // found: a read is outside of s
 int has_asked(const struct out *o) { char s[4] = {0}; return o->mode == 3 ? by_mode(o, s) : 0; }
 
-// So is one that is of no use unless it goes too far, and one that names too large a length.
+// So is a call that is useless unless it goes out of bounds, and one that passes too large a length.
 static int header(const struct out *o, const char *s) { return o->mode != 1 ? -1 : s[0] + s[7]; }
 // found: a read is outside of s
 int too_short(const struct out *o) { char s[4] = {0}; return header(o, s); }

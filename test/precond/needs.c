@@ -1,4 +1,4 @@
-// What only some arguments violate is a need, said as weakly as it is plain to read.
+// An error that only some arguments cause gives a precondition, as weak as possible while still readable.
 // RUN: %python %S/Inputs/expect.py %transver %s %t
 #include <assert.h>
 #include <ctype.h>

@@ -1,4 +1,4 @@
-// Faults that hide in numbers that wrap around, in formats and in calls: no proof, or one with the need that keeps them out.
+// Errors hidden in wraparound, formats and calls give no proof, or a proof with a precondition that excludes them.
 // RUN: %python %S/Inputs/expect.py %transver %s %t
 // clang-format off
 #include <assert.h>

@@ -1,4 +1,4 @@
-// Faults that the compiled code does not show: no proof; and their right siblings are proved.
+// Errors that are invisible in the compiled code give no proof; the correct variants are proved.
 // RUN: %python %S/Inputs/expect.py %transver %s %t
 // clang-format off
 #include <limits.h>

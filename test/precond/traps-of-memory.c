@@ -1,4 +1,4 @@
-// Faults that hide in earlier rounds, in scopes, and where arguments overlap: no proof, or one with the need that keeps them out.
+// Errors hidden in earlier iterations, scopes and aliased arguments give no proof, or a precondition that excludes them.
 // RUN: %python %S/Inputs/expect.py %transver %s %t
 // clang-format off
 #include <assert.h>

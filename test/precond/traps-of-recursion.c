@@ -1,4 +1,4 @@
-// A recursion over what pointers lead to is proved by induction, and a ring by the node that ends it; not so what only looks like these.
+// Recursion over linked structures is proved by induction, and a circular list by its sentinel; near misses are not proved.
 // RUN: %python %S/Inputs/expect.py %transver %s %t
 // clang-format off
 #include <assert.h>

@@ -1,4 +1,4 @@
-// A need keeps the premises and the alternatives without which it would forbid calls that are right.
+// A precondition keeps the premises and disjuncts without which it would reject correct calls.
 // RUN: %python %S/Inputs/expect.py %transver %s %t
 // clang-format off
 #include <string.h>
@@ -14,7 +14,7 @@ void each_fourth(char *row, unsigned short size) { for (int i = 0; i < size; i +
 // proved: a != NULL if (m < n && m != 0) || (m == n && n != 0); m <= the number of elements at a if m < n; b != NULL if (m < n && m != 0) || (m == n && n != 0); m <= the number of elements at b if m < n; n <= the number of elements at a if m == n; n <= the number of elements at b if m == n
 int order(const char *a, size_t m, const char *b, size_t n) { return m == n ? memcmp(a, b, n) : m < n ? memcmp(a, b, m) : 1; }
 
-// Nothing is taken for granted of a pointer that another member of its union calls larger.
+// Nothing is assumed about a pointer that another member of its union declares with a larger pointee.
 struct large { char all[100]; };
 union either { struct large *large; char *text; };
 // proved: u != NULL; u->large != NULL; 11 or more bytes at u->large
@@ -43,7 +43,7 @@ int in_table(int i) { static const char names[3][4] = {"Jan", "Feb", "Mar"}; ret
 // wrong
 int table_without_end(int i) { static const char names[3][4] = {"Jan", "Feb", "Marc"}; return count_up_to(names[i == 1 ? 2 : 0], 20); }
 
-// A premise about one element or node is none about another, though both would be called `i` or `p`.
+// A premise about one element or node does not apply to another, even if both are printed as `i` or `p`.
 struct node { struct node *next; int on, *value; };
 // proved: a != NULL if n > 0; n <= the number of elements at a; a[i].value != NULL if n > 0 && a[i].on == 1 for each i
 int same_element(struct node *a, int n) { int s = 0; for (int i = 0; i < n; i++) if (a[i].on == 1) s ^= *a[i].value; return s; }
@@ -60,7 +60,7 @@ int other_list(struct node *a, struct node *b) {
   return s;
 }
 
-// How many rounds there are is for callers to say, though the first rounds alone see constants.
+// The iteration count depends on the caller, even though the first iterations involve only constants.
 struct ring { int *all; size_t mask, length; };
 // open
 int *grown(struct ring *r, size_t least) {
