@@ -1,7 +1,7 @@
 // The automata as JSON: each location and each edge with its place.
 // RUN: cd %S && %transver dump-cfa --json json.c | %python -m json.tool | %FileCheck %s
 // RUN: %not %transver dump-cfa --json --dot %s 2>&1 | %FileCheck --check-prefix=BOTH %s
-// BOTH: error: --dot and --json are two forms of the same
+// BOTH: error: --dot and --json are mutually exclusive
 int f(int n) {
   while (n > 0)
     n--;

@@ -62,7 +62,7 @@ static int automata(const Arguments &Args) {
     if (!File) {
       std::vector<std::string> Known = allProperties();
       if (Given.find_first_of("/.") == StringRef::npos)
-        return fail("there is no property and no file '" + Given + "'" +
+        return fail("no such property or file: '" + Given + "'" +
                     didYouMean(Given, Known));
       return fail("cannot read '" + Given + "': " + File.getError().message());
     }

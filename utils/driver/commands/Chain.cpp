@@ -66,24 +66,24 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
       continue;
     if ((Name == "--first") != Links.empty()) {
       fail(Links.empty() ? "a chain begins with --first"
-                         : "a chain has one --first; what follows is --then");
+                         : "--first may be given only once; use --then for later engines");
       return false;
     }
     auto [Engine, Time] = StringRef(Value).split(':');
     Link L;
     if (!Time.empty() && !parseSeconds(Time, L.Seconds)) {
-      fail("'" + Time + "' is no time as '10s'");
+      fail("'" + Time + "' is not a duration such as '10s'");
       return false;
     }
     if (!chooseEngine(Engine, {}, L.Who))
       return false;
     // These ask the property's automaton, and a chain has only what was woven.
     if (!L.Who.capabilities().RunsInChain)
-      return bad("'" + Engine + "' is no engine of a chain; 'check' has it");
+      return bad("'" + Engine + "' cannot be used in a chain; use it with 'check'");
     Links.push_back(std::move(L));
   }
   if (Links.empty())
-    fail("which engines? --first and --then say it");
+    fail("no engines specified; use --first and --then");
   return !Links.empty();
 }
 
@@ -136,12 +136,12 @@ private:
   std::string folderOf(unsigned I) const {
     return Folder.file("link-" + std::to_string(I + 1));
   }
-  Answer ask(const Link &L, unsigned I, Task &T, const Limits &Its,
+  Answer runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
              PartialResult &Done);
-  Answer askFor(const std::string &Question, const Engine &E, StringRef Program,
+  Answer runQuery(const std::string &Question, const Engine &E, StringRef Program,
                 Task &T, const std::string &Own, const Limits &Its,
                 PartialResult &Done);
-  Answer askByGoals(const Link &L, unsigned I, Task &T, const Limits &Its,
+  Answer runPerGoal(const Link &L, unsigned I, Task &T, const Limits &Its,
                     Findings &Found);
   std::vector<Finding> goalsOf(const std::string &Program, unsigned I);
   std::string passOn(unsigned I, const std::string &Given, PartialResult &Done,
@@ -239,7 +239,7 @@ std::string Chain::reduceBy(const std::string &Condition,
   if (!Size)
     return "; no residual program could be made of it" + firstError();
   if (By == Tried.end())
-    return "; its residual program would be too large to pay";
+    return "; its residual program would be too large to help";
   if (!runPlugin({"output=" + Output + ".read"}, Output))
     return "; its residual program cannot be read" + firstError();
   keep(Output, "residual-" + Twine(I + 1) + ".c");
@@ -321,7 +321,7 @@ std::vector<Finding> Chain::goalsOf(const std::string &Program, unsigned I) {
 
 /// Asks for all goals in half of the time, and then for those of each line. The other
 /// calls end a run meanwhile: a run that comes to one of them is theirs.
-Answer Chain::askByGoals(const Link &L, unsigned I, Task &T, const Limits &Its,
+Answer Chain::runPerGoal(const Link &L, unsigned I, Task &T, const Limits &Its,
                          Findings &Found) {
   std::vector<Finding> Goals = goalsOf(T.Program, I);
   std::set<unsigned> Lines;
@@ -333,7 +333,7 @@ Answer Chain::askByGoals(const Link &L, unsigned I, Task &T, const Limits &Its,
     Share.Deadline = Clock::now() + (Its.Deadline - Clock::now()) / Shares;
     Task One = T;
     PartialResult Nothing;
-    return askFor(Question, *L.Who.E, L.Who.Program, One, Own, Share, Nothing);
+    return runQuery(Question, *L.Who.E, L.Who.Program, One, Own, Share, Nothing);
   };
   const Answer Whole = Ask(AllGoals, folderOf(I), Lines.size() > 1 ? 2 : 1);
   if (Whole.K != Answer::Kind::Unknown || Lines.size() < 2)
@@ -367,7 +367,7 @@ Answer Chain::askByGoals(const Link &L, unsigned I, Task &T, const Limits &Its,
 }
 
 /// T.Program is the text that the engine got, afterwards.
-Answer Chain::ask(const Link &L, unsigned I, Task &T, const Limits &Its,
+Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
                   PartialResult &Done) {
   const Engine &E = *L.Who.E;
   (void)sys::fs::create_directory(folderOf(I));
@@ -379,8 +379,8 @@ Answer Chain::ask(const Link &L, unsigned I, Task &T, const Limits &Its,
     return *A;
   Answer A =
       T.Options.IsFollowed && !E.capabilities().HasPartialResults && Reducer != "identity"
-          ? askByGoals(L, I, T, Its, Done.Found)
-          : askFor(AllGoals, E, L.Who.Program, T, folderOf(I), Its, Done);
+          ? runPerGoal(L, I, T, Its, Done.Found)
+          : runQuery(AllGoals, E, L.Who.Program, T, folderOf(I), Its, Done);
   // Its argument is about another text, and perhaps about some runs only.
   A.Invariants.clear();
   A.Witness.clear();
@@ -389,7 +389,7 @@ Answer Chain::ask(const Link &L, unsigned I, Task &T, const Limits &Its,
 }
 
 /// Asks E, in the folder Own, for the automaton that the word Question names.
-Answer Chain::askFor(const std::string &Question, const Engine &E,
+Answer Chain::runQuery(const std::string &Question, const Engine &E,
                      StringRef Program, Task &T, const std::string &Own,
                      const Limits &Its, PartialResult &Done) {
   (void)sys::fs::create_directory(Own);
@@ -409,7 +409,7 @@ Answer Chain::askFor(const std::string &Question, const Engine &E,
   }
   if (Caps.SketchOption) {
     if (!E.supports(T))
-      return Answer::unknown("it has nothing to say of this property");
+      return Answer::unknown("it does not support this property");
     T.Prepared.Transform = [this, Question, Given = T.Program](
                       std::vector<std::string> Words, StringRef Output) {
       Words.insert(Words.end(), {Question, ("output=" + Output).str()});
@@ -442,15 +442,15 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     EngineResult F;
     F.Who = Links[I].Who;
     F.Who.IsForProof = IsStrict;
-    F.What = ask(Links[I], I, T, Its, Done);
+    F.What = runLink(Links[I], I, T, Its, Done);
     F.Seconds = std::chrono::duration<double>(Clock::now() - Begin).count();
     if (IsStrict && F.What.K == Answer::Kind::False && F.What.Reason.empty())
-      F.What.Reason = "the log of memory may have no room left";
+      F.What.Reason = "the memory log may overflow";
     confirm(ProgramOptions(Args), P, Folder, Limits{after(20)}, F);
     const EngineResult *Alarm = nullptr;
     V = decide(F, P.Alarms.WhyNot, P.Proofs.WhyNot, Alarm);
     if (Alarm)
-      tellAlarm(ProgramOptions(Args), P, *Alarm, parseAlarmDetail(Args), Folder, V);
+      describeAlarm(ProgramOptions(Args), P, *Alarm, parseAlarmDetail(Args), Folder, V);
     if (V.S == IsTrue || V.S == IsFalse)
       break;
     // Undecided: what is left for the others?
@@ -459,7 +459,7 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     V.Notes.clear();
     if (!Done.Found.Goals.empty())
       Note = Links[I].Who.Name + ": verified " + doneOfAll(Done.Found) +
-             " goals in " + seconds(F.Seconds) + ", in doubt at " +
+             " goals in " + seconds(F.Seconds) + ", unproved checks at " +
              std::to_string(Done.Found.Unproved.size()) + " places";
     Notes.push_back(Note + passOn(I, T.Program, Done, Links.drop_front(I + 1)));
     V.S = V.S == IsError && HasNext ? IsUnknown : V.S;
@@ -484,7 +484,7 @@ int chain(const Arguments &Args) {
                    [](const auto &O) { return O.first == "--reducer"; });
   if (!Args.has("--property") && !Args.has("--automaton"))
     Given.Options.emplace_back("--property", "unreach-call");
-  if (!readLinks(Args, Links) || !transformWords(Given, P.Words, Names))
+  if (!readLinks(Args, Links) || !buildPluginOptions(Given, P.Words, Names))
     return IsError;
   bool HasModels = false;
   addModelOptions(Given, /*Otherwise=*/true, P.Words, HasModels);
@@ -493,7 +493,7 @@ int chain(const Arguments &Args) {
     return IsError;
   if (Args.has("--keep"))
     if (std::error_code Error = sys::fs::create_directories(Args.get("--keep")))
-      return wrong("cannot make the folder '" + Args.get("--keep") +
+      return wrong("cannot create the directory '" + Args.get("--keep") +
                    "': " + Error.message());
   const TidyUp Tidy;
   TemporaryFolder Folder;
@@ -524,9 +524,9 @@ int chain(const Arguments &Args) {
   if (int Signal = stopSignal())
     return 128 + Signal;
   V.Property = join(Names, "+");
-  doubtVacuous(Source, P, Folder, V);
-  tellAssumptions(Source, P.T, V);
-  return tell(Given, P, Folder, V);
+  rejectVacuousProof(Source, P, Folder, V);
+  addAssumptions(Source, P.T, V);
+  return reportResult(Given, P, Folder, V);
 }
 
 } // namespace
@@ -534,7 +534,7 @@ int chain(const Arguments &Args) {
 const CommandInfo ChainCommand = {
     "chain",
     "--first ENGINE --then ENGINE... [OPTION]... FILE [-- CLANG-FLAG...]",
-    "Lets engines work one after the other, each on what is left of FILE.\n"
+    "Runs engines in sequence, each on the unverified part of FILE.\n"
     "The exit status is as for 'check'.",
     ForChain | ForWeaving | ForProgram,
     /*PassesWordsOn=*/true,

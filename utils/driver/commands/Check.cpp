@@ -29,11 +29,11 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-int checkProgram(const Arguments &Args, std::vector<Asked> &All) {
+int checkProgram(const Arguments &Args, std::vector<QueryResult> &All) {
   InstrumentedProgram P;
   CheckOptions W;
   std::vector<std::string> Names;
-  if (!transformWords(Args, P.Words, Names) || !parseCheckOptions(Args, W))
+  if (!buildPluginOptions(Args, P.Words, Names) || !parseCheckOptions(Args, W))
     return IsError;
   if (Args.has("--report") &&
       !readReportOption(
@@ -48,22 +48,22 @@ int checkProgram(const Arguments &Args, std::vector<Asked> &All) {
   const Limits Within = W.Limits.until(after(W.Limits.Seconds));
   Verdict V;
   V.Property = join(Names, "+");
-  if (int Status = ask(ProgramOptions(Args), W, Within, Folder, P, V))
+  if (int Status = checkQuery(ProgramOptions(Args), W, Within, Folder, P, V))
     return Status;
-  if (V.S == IsUnknown && !whyFewProofs(Args).empty())
-    V.Notes.push_back(whyFewProofs(Args));
-  const int Status = tell(Args, P, Folder, V);
+  if (V.S == IsUnknown && !missingProverHint(Args).empty())
+    V.Notes.push_back(missingProverHint(Args));
+  const int Status = reportResult(Args, P, Folder, V);
   All.push_back({std::move(Names), std::move(V)});
   return Status;
 }
 
 /// Checks a task for each of its properties, or for those that are named.
-int checkTask(const Arguments &Args, std::vector<Asked> &All) {
+int checkTask(const Arguments &Args, std::vector<QueryResult> &All) {
   TaskFile Task;
   if (!readTaskFile(Args.Files[0], Task))
     return IsError;
   if (!Task.IsC || Task.Inputs.empty())
-    return wrong("'" + Task.Path + "' is no task of a C program");
+    return wrong("'" + Task.Path + "' is not a task for a C program");
   Arguments Each = Args;
   Each.Files = Task.Inputs;
   if (Task.Is32)
@@ -123,7 +123,7 @@ int check(const Arguments &Given) {
     return wrong("no input file, see 'transver check --help'");
   if (Args.has("--validate"))
     return validate(Args);
-  std::vector<Asked> All;
+  std::vector<QueryResult> All;
   int Status = IsError;
   if (!isTaskFile(Args.Files[0]))
     Status = Args.has("--property") || Args.has("--automaton")
@@ -150,8 +150,8 @@ const CommandInfo CheckCommand = {
     "check",
     "[--property NAME | --automaton FILE]... [OPTION]... FILE... [-- "
     "CLANG-FLAG...]",
-    "Says whether FILE violates the property: true, false(NAME) or unknown.\n"
-    "Without one it looks for all that 'transver automata' lists as default.\n"
+    "Checks whether FILE satisfies the property: true, false(NAME) or unknown.\n"
+    "Without a property, checks the defaults that 'transver automata' lists.\n"
     "The exit status is 0, 1 or 2; 3 and more mean an error.",
     ForCheck | ForWeaving | ForProgram,
     /*PassesWordsOn=*/true,

@@ -66,7 +66,7 @@ private:
   const Arguments &Args;
   CheckOptions W;
   std::deque<Item> Items;  ///< in the order in which they are told
-  std::vector<Need> Needs; ///< of the function, for whatever was asked
+  std::vector<Precondition> Preconditions; ///< of the function, for whatever was asked
   bool IsFirst = true;
 };
 
@@ -88,7 +88,7 @@ void Checker::noteProved(const Group &Of, const InstrumentedProgram &P,
     I->V.DecidedBy = V.ProvedBy;
     I->V.Engine = V.ProvedBy->name().str();
     I->V.Notes = {"proved by " + I->V.Engine};
-    tellAssumptions(ProgramOptions(Args), P.T, I->V);
+    addAssumptions(ProgramOptions(Args), P.T, I->V);
     I->IsDone = true;
   }
 }
@@ -117,12 +117,12 @@ void Checker::note(const Group &Of, const InstrumentedProgram &P, Verdict V) {
       continue;
     I->V = V;
     I->V.Property = I->Of.Name;
-    I->IsDone = V.S == IsTrue || (V.IsSilent && I->NoProof.empty()) ||
+    I->IsDone = V.S == IsTrue || (V.FoundNoViolation && I->NoProof.empty()) ||
                 (!P.T.Facts.HasAssembly && !V.IsAssumed &&
                  isInviolable(P.Report, I->Of.Name));
     I->V.S = I->IsDone ? IsTrue : IsUnknown;
-    erase_if(I->V.Needs,
-             [&](const Need &N) { return N.Automaton != I->Of.Name; });
+    erase_if(I->V.Preconditions,
+             [&](const Precondition &N) { return N.Automaton != I->Of.Name; });
   }
 }
 
@@ -168,7 +168,7 @@ int Checker::check(ArrayRef<size_t> Indices,
       return IsError;
     if (!addLibrary(Each, Folder.file("library.txt")))
       return IsError;
-    if (!transformWords(Each, P.Words, Names))
+    if (!buildPluginOptions(Each, P.Words, Names))
       return IsError;
     for (const Item &I : Items)
       if (I.V.S == IsFalse) {
@@ -177,9 +177,9 @@ int Checker::check(ArrayRef<size_t> Indices,
       }
     Verdict V;
     V.Property = join(Names, "+");
-    V.Needs = Needs;
+    V.Preconditions = Preconditions;
     const Limits Within = W.Limits.until(End);
-    if (int Status = ask(ProgramOptions(Each), Own, Within, Folder, P, V))
+    if (int Status = checkQuery(ProgramOptions(Each), Own, Within, Folder, P, V))
       return Status;
     IsFirst = false;
     // It would say the same again, unless a violation has cut it short.
@@ -187,7 +187,7 @@ int Checker::check(ArrayRef<size_t> Indices,
       erase_if(Own.Engines, [](const EngineInstance &C) {
         return C.capabilities().Input == InputKind::Source;
       });
-    Needs = V.Needs;
+    Preconditions = V.Preconditions;
     note(Open, P, std::move(V));
     for (Item *I : Open)
       if (I->V.S == IsFalse && Args.has(WriteTestOption.Name) &&
@@ -217,13 +217,13 @@ int Checker::run() {
 
 } // namespace
 
-int checkAll(const Arguments &Args, std::vector<Asked> &All) {
+int checkAll(const Arguments &Args, std::vector<QueryResult> &All) {
   CheckOptions W;
   if (!parseCheckOptions(Args, W))
     return IsError;
-  W.SilenceEnds = true;
+  W.StopIfNoViolation = true;
   if (Args.has("--witness"))
-    return wrong("a witness is about one property: --property says which");
+    return wrong("--witness requires a single property; use --property");
   if (Args.has("--report") &&
       !readReportOption(Args.get("--report"), sys::path::stem(Args.Files[0]),
                         W.ReportFile))
@@ -234,7 +234,7 @@ int checkAll(const Arguments &Args, std::vector<Asked> &All) {
     return Status;
   for (const Item &I : C.items())
     All.push_back({{I.Of.Name}, I.V});
-  return tellItems(Args, C.items());
+  return printSummary(Args, C.items());
 }
 
 } // namespace transver

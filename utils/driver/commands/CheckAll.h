@@ -22,7 +22,7 @@ namespace transver {
 
 /// Checks the program of Args for all that automata look for by default, and
 /// adds what is known to All; the exit status.
-int checkAll(const Arguments &Args, std::vector<Asked> &All);
+int checkAll(const Arguments &Args, std::vector<QueryResult> &All);
 
 } // namespace transver
 

@@ -29,7 +29,7 @@ bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
                Limits Within, Findings &Found) {
   std::string Program = framaCEngine().locate();
   if (Program.empty()) {
-    fail("there is no frama-c on PATH");
+    fail("frama-c was not found in PATH");
     return false;
   }
   Task T;
@@ -72,11 +72,11 @@ std::vector<std::string> valuesOf(const Arguments &Args, StringRef Name) {
 }
 
 /// The standard output of the command has the condition; a person reads this.
-void tell(const Findings &F) {
+void reportResult(const Findings &F) {
   errs() << "transver: " << (F.AreExecuted ? "executed " : "verified ")
          << countDone(F) << " of " << F.Goals.size() << " goals";
   if (!F.AreExecuted)
-    errs() << ", in doubt at " << F.Unproved.size() << " places";
+    errs() << ", unproved checks at " << F.Unproved.size() << " places";
   errs() << '\n';
 }
 
@@ -87,8 +87,7 @@ int condition(const Arguments &Args) {
   StringRef From = Args.get("--from");
   if (From != "frama-c" && From != "coverage")
     return fail(From.empty()
-                    ? Twine("who has done what? --from frama-c or --from "
-                            "coverage says it")
+                    ? Twine("no source of results specified; use --from frama-c or --from coverage")
                     : "--from is 'frama-c' or 'coverage', not '" + From + "'");
   if (File == "-")
     return fail("the program is read more than once; it cannot be the "
@@ -101,7 +100,7 @@ int condition(const Arguments &Args) {
     if (!findTestFiles(Named, Tests))
       return 1;
   if (From == "coverage" && !Args.has("--tests"))
-    return fail("which tests? --tests says it");
+    return fail("no tests specified; use --tests");
   if (From != "coverage" && (Args.has("--tests") || Args.has("--goals")))
     return fail("'--tests' and '--goals' are for --from coverage");
 
@@ -132,7 +131,7 @@ int condition(const Arguments &Args) {
   if (int Status = runOnInput(Args, {"findings=" + Path, "output=" + Output},
                               {"-fsyntax-only"}))
     return Status;
-  tell(Found);
+  reportResult(Found);
   return 0;
 }
 
@@ -141,8 +140,7 @@ int condition(const Arguments &Args) {
 const CommandInfo ConditionCommand = {
     "condition",
     "--from frama-c|coverage [OPTION]... FILE [-- CLANG-FLAG...]",
-    "Writes what a verifier has proved of FILE, or tests have executed, as a "
-    "condition.",
+    "Writes a condition that covers the verified or tested paths of FILE.",
     ForCondition | ForProgram,
     /*PassesWordsOn=*/false,
     condition};

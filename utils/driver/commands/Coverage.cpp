@@ -208,7 +208,7 @@ bool collect(GoalProgram &P, Findings &Found) {
 bool findTestFiles(StringRef Named, std::vector<std::string> &Found) {
   if (!sys::fs::is_directory(Named)) {
     if (!sys::fs::exists(Named))
-      return bad("there is no test '" + Named + "'");
+      return bad("no such test: '" + Named + "'");
     Found.push_back(Named.str());
     return true;
   }
@@ -235,7 +235,7 @@ bool findByTests(const Arguments &Args, StringRef Goals,
       AllInputs.push_back(std::move(*Inputs));
     else if (!IsOther)
       return bad("'" + Test +
-                 "' is no test: a list of inputs, or a test case of Test-Comp");
+                 "' is not a test: expected a list of inputs or a Test-Comp test case");
   }
   GoalProgram P;
   P.T = taskFor(Args, Folder.file("program.c"));
@@ -269,7 +269,7 @@ bool findByTests(const Arguments &Args, StringRef Goals,
     if (E.What == ProcessStatus::How::Stopped)
       return false;
   }
-  return collect(P, Found) || bad("what was reached cannot be read");
+  return collect(P, Found) || bad("cannot read the coverage data");
 }
 
 bool findByCorpus(const Arguments &Args, StringRef Goals,

@@ -11,7 +11,7 @@ static int dumpCFA(const Arguments &Args) {
   if (Args.Files.size() != 1)
     return fail("one input file is needed, see 'transver dump-cfa --help'");
   if (Args.has("--dot") && Args.has("--json"))
-    return fail("--dot and --json are two forms of the same");
+    return fail("--dot and --json are mutually exclusive");
   return runOnInput(Args,
                     {Args.has("--dot")    ? "dump-cfa=dot"
                      : Args.has("--json") ? "dump-cfa=json"

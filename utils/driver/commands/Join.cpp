@@ -24,7 +24,7 @@ bool readPartVerdict(const std::string &File, PartVerdict &Read) {
   if (!Part || numberOf(*Part, "index") == 0 ||
       numberOf(*Part, "index") > numberOf(*Part, "of"))
     return bad("'" + File +
-               "' is not what 'check --part I/N --json FILE' writes");
+               "' was not written by 'check --part I/N --json FILE'");
   Read = {File, textOf(Root, "verdict"), *Part};
   return true;
 }
@@ -81,8 +81,7 @@ int joinParts(const Arguments &Args) {
 const CommandInfo JoinCommand = {
     "join",
     "FILE...",
-    "Joins what 'check --part I/N --json FILE' has written into the verdict of "
-    "the program.\n"
+    "Combines the results of 'check --part I/N --json FILE' into one verdict.\n"
     "The exit status is as for 'check'.",
     /*Groups=*/0,
     /*PassesWordsOn=*/false,

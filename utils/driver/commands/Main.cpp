@@ -31,8 +31,7 @@ static void showCommands(raw_ostream &OS) {
         "commands:\n";
   for (const CommandInfo *Command : Commands)
     OS << "  " << left_justify(Command->Name, 12) << Command->Help << '\n';
-  OS << "\n'transver COMMAND --help' says more; 'transver --version' the "
-        "version.\n";
+  OS << "\n'transver COMMAND --help' describes a command; 'transver --version' prints the version.\n";
 }
 
 int main(int Count, const char **Words) {
@@ -79,6 +78,6 @@ int main(int Count, const char **Words) {
     }
     Known.push_back(Command->Name);
   }
-  return fail("there is no command '" + Name + "'; the commands are " +
+  return fail("unknown command '" + Name + "'; the commands are " +
               listOf(Known));
 }

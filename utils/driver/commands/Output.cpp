@@ -7,9 +7,9 @@ using namespace llvm;
 
 namespace transver {
 
-int tell(const Arguments &Args, const InstrumentedProgram &P,
+int reportResult(const Arguments &Args, const InstrumentedProgram &P,
          const TemporaryFolder &Folder, const Verdict &V) {
-  if (!tellPlainly(Args, V))
+  if (!printResult(Args, V))
     return IsError;
   if (!V.ReportFile.empty()) {
     if (!writeReport(Args, P, Folder, V))

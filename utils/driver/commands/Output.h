@@ -12,7 +12,7 @@ namespace transver {
 bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P, const Verdict &V);
 
 /// Prints V, and writes the files that are asked for; the exit status.
-int tell(const Arguments &Args, const InstrumentedProgram &P,
+int reportResult(const Arguments &Args, const InstrumentedProgram &P,
          const TemporaryFolder &Folder, const Verdict &V);
 
 } // namespace transver

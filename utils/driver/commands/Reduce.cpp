@@ -17,7 +17,7 @@ static int reduce(const Arguments &Args) {
   const std::string &File = Args.Files[0];
   if (whatIsLeftOut(Args).empty())
     return fail(
-        "what is verified already? --condition, --base or --part says it");
+        "no condition specified; use --condition, --base or --part");
 
   std::string Output = Args.get("-o").str();
   bool Dumps = Args.has("--dump-condition") || Args.has("--dump-product");

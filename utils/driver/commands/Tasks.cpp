@@ -170,7 +170,7 @@ public:
       return Outcome::Kept;
     if (std::error_code Error =
             sys::fs::create_directories(sys::path::parent_path(Base))) {
-      Why = "cannot make the folder: " + Error.message();
+      Why = "cannot create the directory: " + Error.message();
       return Outcome::Failed;
     }
     std::string Report = Folder.file("report" + std::to_string(Slot));
@@ -252,7 +252,7 @@ int tasks(const Arguments &Args) {
     return fail("no tasks, see 'transver tasks --help'");
   std::string Output = Args.get("-o").str();
   if (Output.empty())
-    return fail("where do the new tasks belong? -o says it");
+    return fail("no output directory specified; use -o");
   unsigned AtOnce = std::max(1u, std::thread::hardware_concurrency());
   if (Args.has("-j") && (Args.get("-j").getAsInteger(10, AtOnce) || !AtOnce))
     return fail("-j is a number, not '" + Args.get("-j") + "'");
@@ -295,7 +295,7 @@ int tasks(const Arguments &Args) {
     return 1;
   std::string Why;
   if (std::error_code Error = sys::fs::create_directories(Output))
-    return fail("cannot make the folder '" + Output + "': " + Error.message());
+    return fail("cannot create the directory '" + Output + "': " + Error.message());
   if (!writeText(Output + "/unreach-call.prp",
                  "CHECK( init(main()), LTL(G ! call(reach_error())) )\n", Why))
     return fail(Why);
@@ -342,8 +342,7 @@ const CommandInfo TasksCommand = {
     "-o FOLDER [OPTION]... (FILE.yml | FILE.set | FOLDER)... [-- "
     "CLANG-FLAG...]",
     "Transforms verification tasks into tasks for a verifier of reachability:\n"
-    "a program, its task file, and the verdict that is right. What is there "
-    "and\n"
+    "a program, its task file, and the expected verdict. Existing output that is\n"
     "newer than its task is kept, if it was made with the same options.",
     ForTasks | ForWeaving,
     /*PassesWordsOn=*/true,

@@ -17,7 +17,7 @@ static int transform(const Arguments &Args) {
     return fail("no input file, see 'transver transform --help'");
   const std::string &File = Args.Files[0];
   std::vector<std::string> PluginWords, Names;
-  if (!transformWords(Args, PluginWords, Names))
+  if (!buildPluginOptions(Args, PluginWords, Names))
     return 1;
   if (!Args.has("--loop-abstraction") &&
       (Args.has(RankingFunctionOption.Name) || Args.has(InvariantOption.Name) ||
@@ -28,7 +28,7 @@ static int transform(const Arguments &Args) {
   if (HasModels)
     PluginWords.push_back(("bounds=" + Args.get("--bounds", "pass")).str());
   else if (Args.has("--bounds"))
-    return fail("--bounds is for the bodies of '--models yes'");
+    return fail("--bounds requires '--models yes'");
   std::string Suffix;
   for (const std::string &Name : Names)
     Suffix += "." + Name;
@@ -38,7 +38,7 @@ static int transform(const Arguments &Args) {
     return fail("--emit is 'text' or 'object', not '" + Emit + "'");
   bool Object = Emit == "object";
   if (Args.Files.size() > 1 && Object)
-    return fail("several units become one text; transver-cc makes objects");
+    return fail("cannot emit an object for several input files; use transver-cc");
   std::string Output = Args.get("-o").str();
   if (Output.empty())
     Output = (File == "-" ? "stdin" : sys::path::stem(File).str()) + Suffix +
@@ -60,7 +60,7 @@ const CommandInfo TransformCommand = {
     "(--property NAME | --automaton FILE)... [OPTION]... FILE... [-- "
     "CLANG-FLAG...]",
     "Writes FILE with calls of reach_error() where it violates the property; "
-    "several FILEs, one program, become one.",
+    "several FILEs are linked into one program.",
     ForTransform | ForWeaving | ForProgram,
     /*PassesWordsOn=*/true,
     transform};

@@ -39,7 +39,7 @@ struct Attempt {
   int run(double Share = 1) {
     CheckOptions W;
     std::vector<std::string> Names;
-    if (!transformWords(Args, P.Words, Names) || !parseCheckOptions(Args, W))
+    if (!buildPluginOptions(Args, P.Words, Names) || !parseCheckOptions(Args, W))
       return IsError;
     if (!Folder.createOrTell())
       return IsError;
@@ -49,19 +49,19 @@ struct Attempt {
                    Folder, P, V);
   }
   /// Tells the verdict if it is the one that the witness is for, and all of it was followed.
-  int tellIf(Status Meant, ArrayRef<std::string> Left) {
+  int reportValidation(Status Meant, ArrayRef<std::string> Left) {
     for (const std::string &Each : Left)
       V.Notes.push_back("not followed: " + Each);
     const bool IsConfirmed =
         V.S == Meant && Left.empty() && V.Proof.Unproved.empty();
     if (V.S == IsTrue && Meant == IsFalse)
-      V.Notes = {"no run without end keeps to its waypoints"};
+      V.Notes = {"no non-terminating execution matches its waypoints"};
     V.Notes.insert(V.Notes.begin(), IsConfirmed
                                         ? "the witness is confirmed"
                                         : "the witness is not confirmed");
     if (!IsConfirmed && (V.S == Meant || V.S == IsTrue))
       V.S = IsUnknown;
-    return tell(Args, P, Folder, V);
+    return reportResult(Args, P, Folder, V);
   }
 
   Arguments Args;
@@ -125,7 +125,7 @@ bool keepsTo(const Counterexample &C, ArrayRef<Waypoint> Stem,
          C.Events.back().Where.Line == Cycle.Line;
 }
 
-int validateEndless(const Arguments &Args, const Witness &W) {
+int validateNonTermination(const Arguments &Args, const Witness &W) {
   std::vector<Waypoint> Stem, Cycle;
   std::vector<std::string> Left, Names;
   std::vector<std::string> Avoiding;
@@ -139,16 +139,15 @@ int validateEndless(const Arguments &Args, const Witness &W) {
       (Each.Action == "cycle" ? Cycle : Stem).push_back(std::move(Each));
     }
   if (Cycle.empty())
-    return wrong("of violations only runs without end are validated, and the "
-                 "witness has no cycle that can be followed");
+    return wrong("only violation witnesses for termination can be validated, and this witness has no supported cycle");
   TemporaryFolder Own;
   InstrumentedProgram Asked;
-  if (!Own.createOrTell() || !transformWords(Args, Asked.Words, Names) ||
+  if (!Own.createOrTell() || !buildPluginOptions(Args, Asked.Words, Names) ||
       prepare(ProgramOptions(Args), false, Own, Asked))
     return IsError;
   if (!Asked.T.Property.AsksOnlyForEnd)
     return wrong(
-        "the witness is of a run without end, which does not violate '" +
+        "the witness describes non-termination, which does not violate '" +
         join(Names, "+") + "'");
   const std::string Guide = Own.file(Asked.T.Property.TerminationName + ".ia"),
                     OfStem = Own.file("stem.ia");
@@ -164,13 +163,13 @@ int validateEndless(const Arguments &Args, const Witness &W) {
     if (int Status = Closed.run(0.5))
       return Status;
     if (Closed.V.S == IsFalse && keepsTo(Closed.V.Alarm, Stem, Cycle[0]))
-      return Closed.tellIf(IsFalse, Left);
+      return Closed.reportValidation(IsFalse, Left);
   }
   Attempt Lasso(Args);
   Lasso.set("--property", "");
   Lasso.set("--automaton", Guide);
   const int Status = Lasso.run(MayBeClosed ? 0.5 : 1);
-  return Status ? Status : Lasso.tellIf(IsFalse, Left);
+  return Status ? Status : Lasso.reportValidation(IsFalse, Left);
 }
 
 } // namespace
@@ -181,18 +180,18 @@ int validate(const Arguments &Args) {
     return IsError;
   if (W->IsOfOtherProgram)
     return wrong("'" + Args.get("--validate") +
-                 "' is the witness of another program, by its hash");
+                 "' is a witness for a different program: the file hash does not match");
   const TidyUp Tidy;
   if (W->IsOfViolation)
-    return validateEndless(Args, *W);
+    return validateNonTermination(Args, *W);
   Attempt Proof(Args);
   if (!W->Invariants.empty())
     Proof.prove(W->Invariants);
   const int Status = Proof.run();
-  return Status ? Status : Proof.tellIf(IsTrue, W->Others);
+  return Status ? Status : Proof.reportValidation(IsTrue, W->Others);
 }
 
-std::vector<Invariant> findArgument(const Arguments &Args) {
+std::vector<Invariant> inferInvariants(const Arguments &Args) {
   Attempt Proof(Args);
   Proof.prove({});
   if (!cbmcEngine().locate().empty())

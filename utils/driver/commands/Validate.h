@@ -18,7 +18,7 @@ namespace transver {
 int validate(const Arguments &Args);
 
 /// What a proof by one round shows of a program that others have proved without a word.
-std::vector<Invariant> findArgument(const Arguments &Args);
+std::vector<Invariant> inferInvariants(const Arguments &Args);
 
 /// Leaves out of Invariants the transition invariants that cannot be proved of the
 /// program itself.

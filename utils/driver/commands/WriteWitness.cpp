@@ -20,7 +20,7 @@ using namespace llvm;
 
 namespace transver {
 
-bool WitnessTask::isOfEnd() const {
+bool WitnessTask::isTermination() const {
   return !Formulas.empty() && Formulas.front() == EndFormula;
 }
 
@@ -43,7 +43,7 @@ std::vector<std::string> formulasCalled(StringRef Name, const InstrumentedProgra
 }
 
 /// Whether Said is Message with something in the places of `$1` and `@name`.
-bool isSaidBy(StringRef Said, StringRef Message) {
+bool matchesMessage(StringRef Said, StringRef Message) {
   SmallVector<StringRef, 4> Parts;
   while (Regex("^([^$@]*)[$@][A-Za-z0-9_]*(.*)").match(Message, &Parts)) {
     if (!Said.contains(Parts[1]))
@@ -72,7 +72,7 @@ void findViolatedPart(const Verdict &V, WitnessTask &Task, WitnessRun &Run) {
       for (const Transition &T : S.Transitions)
         for (const Action &Each : T.Actions)
           if (Each.K == Action::Kind::Assert && !Each.Message.empty() &&
-              isSaidBy(Last.Operation, Each.Message)) {
+              matchesMessage(Last.Operation, Each.Message)) {
             IsIt = true;
             Run.IsLate = T.When->K == Trigger::Kind::Exit;
           }
@@ -117,14 +117,14 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const InstrumentedPro
       count_if(Invariants, [](const Invariant &I) { return I.isTransition(); });
   if (!Loops.empty() && !WasTried &&
       (P.T.Property.AsksForEnd ? Ending < Loops.size() : !HasOwn))
-    Add(findArgument(Args));
-  lookBackFurther(Invariants, Loops);
+    Add(inferInvariants(Args));
+  generalizeToAllVisits(Invariants, Loops);
   // A place without a column is none to validators; units have had names changed.
   const UserText Text(Args.Files);
   erase_if(Invariants, [&](Invariant &I) {
     I.File = Text.inputNamed(I.File).str();
     I.Column = I.Column ? I.Column : loopAt(I.File, I.Line);
-    return !I.Column || !Text.speaks(I.Value);
+    return !I.Column || !Text.usesOnlySourceNames(I.Value);
   });
   return Invariants;
 }
@@ -136,18 +136,18 @@ std::string whyNone(const InstrumentedProgram &P, const Verdict &V) {
   if (V.Engine.empty() || V.isDecidedFrom(InputKind::Source))
     return V.Engine.empty() && !P.T.Property.AsksForEnd
                ? "none was needed"
-               : "none was found that C can say";
+               : "none was found that is expressible in C";
   return V.Proof.Witness.empty() || !MemoryBuffer::getFile(V.Proof.Witness)
              ? V.Engine + " gives none"
              : "those of " + V.Engine +
-                   " speak of the transformed program only";
+                   " refer only to the transformed program";
 }
 
 /// Prints the witness of V; why there is none, or nothing.
 std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
                          const Verdict &V, bool IsGraph, raw_ostream &OS) {
   if (V.S != IsTrue && V.S != IsFalse)
-    return "there is one for a verdict only";
+    return "the verdict is neither true nor false";
   WitnessTask Task;
   for (const std::string &Input : Args.Files)
     if (const std::optional<std::string> Hash = hashOfFile(Input))
@@ -183,21 +183,19 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
       !Own.empty())
     Task.Formulas = std::move(Own);
   findViolatedPart(V, Task, Run);
-  if (IsGraph && Task.isOfEnd())
-    return "a run without end is told in YAML only";
+  if (IsGraph && Task.isTermination())
+    return "non-termination witnesses require the YAML format";
   if (!IsGraph && Run.IsLate)
-    return "YAML needs the statement that is wrong, and this shows at the "
-           "program's end only; name a FILE.graphml";
+    return "YAML requires a violating statement, but this violation is detected at program exit; use FILE.graphml";
   if (IsGraph) {
     printGraphML(&Run, Task, OS);
     return "";
   }
-  addBranches(V.Ways, Task.isOfEnd(), Run);
+  addBranches(V.Branches, Task.isTermination(), Run);
   printYAML(Run, Task, OS);
-  if (!Task.isOfEnd() && isInCondition(Run.Where, Run.Column))
+  if (!Task.isTermination() && isInCondition(Run.Where, Run.Column))
     outs()
-        << "  CPAchecker 4.2 finds no violation in a condition by a witness in "
-           "YAML; for it name a FILE.graphml\n";
+        << "  CPAchecker 4.2 cannot validate a YAML witness whose target is a condition; use FILE.graphml\n";
   return "";
 }
 

@@ -13,15 +13,15 @@ namespace transver {
 /// What a sanitizer calls Fault, in words of the program.
 static std::string describeFault(StringRef Fault) {
   const std::pair<StringRef, StringRef> Words[] = {
-      {"SEGV", "there is no memory at this address"},
-      {"heap-buffer-overflow", "this is outside of the block of memory"},
-      {"buffer-overflow", "this is outside of the variable"},
-      {"negative-size", "no memory has so many bytes"},
-      {"use-after-free", "this block of memory was released before"},
-      {"use-after", "this variable is gone"},
-      {"attempting", "this is no block of memory that can be released"},
+      {"SEGV", "access to an unmapped address"},
+      {"heap-buffer-overflow", "access outside the bounds of a heap allocation"},
+      {"buffer-overflow", "access outside the bounds of a variable"},
+      {"negative-size", "size argument is too large"},
+      {"use-after-free", "use of memory after it is freed"},
+      {"use-after", "use of a variable after its lifetime ended"},
+      {"attempting", "free of a pointer that is not a live heap allocation"},
       {"use-of-uninitialized-value",
-       "this depends on a variable without a value"}};
+       "use of an uninitialized value"}};
   if (Fault.contains("no-argument"))
     return "the function was called without this argument";
   for (const auto &[Part, Text] : Words)
@@ -41,7 +41,7 @@ static void explainLast(Replayed &R, const std::string &Text,
                                   {"line", At.Line}});
 }
 
-void takeFault(const InstrumentedProgram &P, Replayed &R) {
+void acceptFaultAsViolation(const InstrumentedProgram &P, Replayed &R) {
   const std::string Name = describes(R.Fault, P);
   if (Name.empty())
     return;
@@ -67,7 +67,7 @@ bool guessesAddress(const Answer &A, const Task &T) {
 /// Whether the alarm may depend on choices that a replay cannot reproduce: the
 /// thread schedule, or which allocations fail. \p ReplayReport is the path of
 /// the replayed program's report.
-bool isBeyondRuns(const Answer &A, const InstrumentedProgram &P,
+bool dependsOnUnreplayableChoices(const Answer &A, const InstrumentedProgram &P,
                   StringRef ReplayReport) {
   if (!P.Granted.empty() ||
       (A.RanNatively && (P.T.Facts.HasThreads || guessesAddress(A, P.T))))
@@ -115,49 +115,49 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
              0, Within.Stop, 0});
   Replay Run(S);
   Replayed &R = F.Run = Run.run(A);
-  takeFault(P, R);
+  acceptFaultAsViolation(P, R);
   if (Answer Truer;
       R.IsRefuted && A.Again && A.Again(S, Truer).What == ProcessStatus::How::Exited) {
     A.Inputs = std::move(Truer.Inputs);
     R = Run.run(A);
-    takeFault(P, R);
+    acceptFaultAsViolation(P, R);
   }
   if (R.Confirmed && A.IsEndless &&
       R.Explanation.empty()) // nothing is woven there
     explainLast(R,
-                "each time the program jumps from here it is as it was before",
+                "infinite loop: the program state repeats at this jump",
                 P.T.Property.TerminationName);
-  std::string Doubt;
+  std::string Caveat;
   const auto Assumed =
       find_if(R.Steps, [](const Step &S) { return S.Where.IsAssumed; });
   if (!R.Confirmed && Clock::now() >= Last) {
-    Doubt = "no time was left to confirm it; a larger --timelimit may help";
+    Caveat = "no time was left to replay it; a larger --timelimit may help";
   } else if (Assumed != R.Steps.end() &&
              !(R.Confirmed &&
                is_contained(P.T.Linked.PointerStubs, Assumed->Where.Within) &&
-               Run.isProgramsOwn(A, R.Steps.back().Where))) {
-    Doubt = "nothing is known of '" + Assumed->Where.Within + "', called at " +
+               Run.isIndependentOfStubs(A, R.Steps.back().Where))) {
+    Caveat = "there is no definition of '" + Assumed->Where.Within + "', called at " +
             Assumed->Where.File + ":" + std::to_string(Assumed->Where.Line);
   } else if (!R.Confirmed && !P.T.Linked.Stubs.empty()) {
-    Doubt = "nothing is known of '" + P.T.Linked.Stubs[0] + "', and " + R.Why;
+    Caveat = "there is no definition of '" + P.T.Linked.Stubs[0] + "', and " + R.Why;
   } else if (R.Confirmed) {
     // A run that goes on for ever has to be defined at each step; a violation that
     // has happened stays one.
     if (!R.Overflow.empty() && (P.T.Property.OverflowMayNotEnd || A.IsEndless))
-      Doubt = "only because of an overflow, which C leaves undefined: " +
+      Caveat = "it depends on undefined signed overflow: " +
               R.Overflow;
   } else if (!A.Reason.empty()) {
-    Doubt = A.Reason + ", and " + R.Why;
+    Caveat = A.Reason + ", and " + R.Why;
   } else if (R.IsIncomplete) {
-    Doubt = R.Why;
-  } else if (R.IsRefuted && !isBeyondRuns(A, P, Report)) {
-    Doubt = R.Why;
+    Caveat = R.Why;
+  } else if (R.IsRefuted && !dependsOnUnreplayableChoices(A, P, Report)) {
+    Caveat = R.Why;
   } else if (R.IsRefuted && !A.RanNatively && !P.T.Facts.WaitFunction.empty()) {
-    Doubt = "it may take '" + P.T.Facts.WaitFunction + "' not to wait, and " +
+    Caveat = "it may take '" + P.T.Facts.WaitFunction + "' not to wait, and " +
             R.Why;
   }
-  if (!Doubt.empty())
-    A = Answer::unknown("finds a violation, but it may be none: " + Doubt);
+  if (!Caveat.empty())
+    A = Answer::unknown("reports a violation that may be a false alarm: " + Caveat);
 }
 
 } // namespace transver

@@ -24,7 +24,7 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
 
 /// A fault that ended the run R is the violation, if an automaton of P describes
 /// what the compiler's own check calls so.
-void takeFault(const InstrumentedProgram &P, Replayed &R);
+void acceptFaultAsViolation(const InstrumentedProgram &P, Replayed &R);
 
 } // namespace transver
 

@@ -35,7 +35,7 @@ bool chooseEngine(StringRef Name, std::vector<std::string> Others,
   }
   if (!Found.E) {
     std::string Hint = didYouMean(Name, Others);
-    return bad("there is no engine '" + Name + "'" +
+    return bad("unknown engine '" + Name + "'" +
                (Hint.empty() ? "; the engines are " + listOf(Others) : Hint));
   }
   Found.Name = Found.E->name().str();
@@ -43,16 +43,15 @@ bool chooseEngine(StringRef Name, std::vector<std::string> Others,
   if (Found.Program.empty())
     return bad(
         "the engine '" + Name +
-        "' is not on this machine's PATH; install it, or leave out --engine");
+        "' was not found in PATH; install it or omit --engine");
   return !Found.E->capabilities().IsTester || whyNoSandbox().empty() ||
          bad("the engine '" + Name + "' runs the program: " + whyNoSandbox());
 }
 
-std::string whyFewProofs(const Arguments &Args) {
+std::string missingProverHint(const Arguments &Args) {
   return !Args.has("--engine") && !Args.has("--engine-command") &&
                  cbmcEngine().locate().empty()
-             ? "cbmc is not there, which proves more: utils/get-engines of "
-               "TransVer's sources brings it"
+             ? "cbmc is not installed; it proves more, and utils/get-engines in TransVer's sources installs it"
              : "";
 }
 

@@ -39,7 +39,7 @@ bool chooseEngine(llvm::StringRef Name, std::vector<std::string> Others,
 
 /// A line for a verdict that stays open where CBMC would be asked and is not there; else
 /// empty.
-std::string whyFewProofs(const Arguments &Args);
+std::string missingProverHint(const Arguments &Args);
 
 } // namespace transver
 

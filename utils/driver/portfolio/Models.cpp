@@ -33,12 +33,12 @@ std::string assumptionAbout(ArrayRef<std::string> Names) {
          (Names.size() == 1 ? " returns, frees" : " return, free") +
          " nothing that is still used, and " +
          (Names.size() == 1 ? "changes" : "change") +
-         " only what the arguments lead to";
+         " only memory reachable from the arguments";
 }
 
 /// Tells what V assumes of functions of which nothing is known; with --strict it is no
 /// proof because of these.
-static void tellAssumed(const ProgramOptions &Source,
+static void addStubAssumptions(const ProgramOptions &Source,
                         const reported::LinkedCode &Linked, Verdict &V) {
   const std::vector<std::string> &Names = Linked.Stubs;
   if (!Names.empty())
@@ -46,21 +46,20 @@ static void tellAssumed(const ProgramOptions &Source,
   if (!Linked.PointerStubs.empty())
     V.Assumes.push_back(
         "assuming that each pointer from " + listOf(Linked.PointerStubs) +
-        " is null, an argument, or leads to a new object of its "
-        "type, and so do the pointers in that");
+        " is null, an argument, or points to a new object of its type, and likewise for the pointers in that object");
   if (V.S == IsTrue && !V.Assumes.empty())
     V.Notes.insert(V.Notes.begin(), V.Assumes.begin(), V.Assumes.end());
   if (Names.empty() || !Source.IsStrict)
     return;
-  V.IsSilent = false;
+  V.FoundNoViolation = false;
   V.IsAssumed = true;
   if (V.S == IsTrue) {
     V.S = IsUnknown;
-    V.Notes.push_back("that is no proof with --strict");
+    V.Notes.push_back("--strict does not accept a proof with this assumption");
   }
 }
 
-void tellAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
+void addAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
                      bool HasEngine) {
   for (const ModelAssumption &Each : ModelAssumptions) {
     if (!is_contained(T.Facts.ModelAssumptions, Each.Name) ||
@@ -73,17 +72,17 @@ void tellAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
   }
   if (HasEngine && T.Facts.HasThreads)
     V.Assumes.push_back("for threads that can be started");
-  tellAssumed(Source, T.Linked, V);
+  addStubAssumptions(Source, T.Linked, V);
 }
 
-void doubtCut(const reported::LinkedCode &Linked, Verdict &V) {
+void rejectIncompleteProof(const reported::LinkedCode &Linked, Verdict &V) {
   if (Linked.HarnessLimits.empty())
     return;
-  V.IsSilent = false; // that is no answer about any of the properties
+  V.FoundNoViolation = false; // that is no answer about any of the properties
   if (V.S != IsTrue)
     return;
   V.S = IsUnknown;
-  V.Notes = {V.Engine + " finds no violation, but that is no proof: " +
+  V.Notes = {V.Engine + " finds no violation, but that is not a proof: " +
              Linked.HarnessLimits.front()};
 }
 

@@ -22,12 +22,12 @@ void withRealLibrary(std::vector<std::string> &Words);
 /// library models, and those of stubs for undefined functions. With --strict,
 /// a proof that uses a stub becomes `unknown`. \p HasEngine is true if an engine
 /// explored the executions, which assumes that thread creation succeeds.
-void tellAssumptions(const ProgramOptions &Source, const struct Task &T,
+void addAssumptions(const ProgramOptions &Source, const struct Task &T,
                      struct Verdict &V, bool HasEngine = true);
 
 /// Withdraws a proof if the harness (--entry) covers only some of the possible
 /// arguments.
-void doubtCut(const reported::LinkedCode &Linked, struct Verdict &V);
+void rejectIncompleteProof(const reported::LinkedCode &Linked, struct Verdict &V);
 
 /// The word with which each allocation asks whether it fails.
 constexpr char FailuresAreInputs[] = "allocations=all-fail";

@@ -26,9 +26,9 @@ bool isBadCall(const Replayed &R) {
 void weaken(Answer &A, const InstrumentedProgram &P,
             const std::string &NoProof) {
   if (A.K == Answer::Kind::True && !A.JudgesAll && !NoProof.empty())
-    A = Answer::unknown("finds no violation, but that is no proof: " + NoProof);
+    A = Answer::unknown("finds no violation, but that is not a proof: " + NoProof);
   else if (A.K == Answer::Kind::False && !P.Alarms.WhyNot.empty())
-    A = Answer::unknown("finds a violation, but it may be none: " +
+    A = Answer::unknown("reports a violation that may be a false alarm: " +
                         P.Alarms.WhyNot);
 }
 
@@ -167,7 +167,7 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
     A.Reason = T.Prepared.NoAlarm;
   A = unlessSkipped(std::move(A), E, S);
   if (Instance.IsForProof && A.K == Answer::Kind::False)
-    A = Answer::unknown("the log of memory may have no room left");
+    A = Answer::unknown("the memory log may overflow");
   replay(Result, Own);
 
   // A memory error that violates no checked property must not hide one that
@@ -198,7 +198,7 @@ bool Query::isDecisive(const EngineResult &Result) {
   (Result.Who.IsNative ? NativeChecksPass : WovenChecksPass) = true;
   return (WovenChecksPass && NativeChecksPass) ||
          (!Result.Who.IsNative && (isProof(Result, P.Proofs.WhyNot) ||
-                                   (Options.SilenceEnds && !HasNative)));
+                                   (Options.StopIfNoViolation && !HasNative)));
 }
 
 void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
@@ -209,14 +209,14 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
   if (V.S == IsUnknown && !whyNoSandbox().empty())
     V.Notes.push_back(whyNoSandbox());
   V.ReportFile = Options.ReportFile;
-  V.IsSilent = WovenChecksPass;
+  V.FoundNoViolation = WovenChecksPass;
   if (V.S == IsTrue && P.T.Property.AsksOnlyForEnd && V.Proof.Notes.empty())
-    V.Notes.push_back("ends: no run comes to a state again");
-  doubtVacuous(Source, P, Folder, V);
-  tellAssumptions(Source, P.T, V);
-  doubtCut(P.T.Linked, V);
+    V.Notes.push_back("terminates: no execution repeats a state");
+  rejectVacuousProof(Source, P, Folder, V);
+  addAssumptions(Source, P.T, V);
+  rejectIncompleteProof(P.T.Linked, V);
   if (Alarm)
-    tellAlarm(Source, programFor(Alarm->Who), *Alarm, Options.Detail, Folder, V,
+    describeAlarm(Source, programFor(Alarm->Who), *Alarm, Options.Detail, Folder, V,
               Last);
   if (V.S == IsTrue || V.Run.Confirmed)
     return;
@@ -231,7 +231,7 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
 
 int Query::solve(Verdict &V) {
   if (!prepareForTesters())
-    return wrong("the program cannot be transformed without library bodies");
+    return wrong("cannot transform the program without library models");
   erase_if(Engines,
            [&](const EngineInstance &E) { return !E.E->supports(P.T); });
   addProofInstances();
@@ -264,12 +264,12 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
       Options.RequiresEngine)
     return Query(Source, Options, Within, Folder, P).solve(V);
   V.S = IsTrue;
-  V.IsSilent = true;
+  V.FoundNoViolation = true;
   V.ReportFile = Options.ReportFile;
   V.Notes = {"proved without an engine: no operation can violate it"};
   if (P.T.Property.AsksForEnd)
     append_range(V.Notes, whyLoopsEnd(P.Report));
-  tellAssumptions(Source, P.T, V, /*HasEngine=*/false);
+  addAssumptions(Source, P.T, V, /*HasEngine=*/false);
   return 0;
 }
 

@@ -28,7 +28,7 @@ struct CheckOptions {
   std::string ReportFile; ///< The HTML report; empty if none is requested.
   /// Stop at the first engine that finds no violation, even if that does not
   /// prove all the properties.
-  bool SilenceEnds = false;
+  bool StopIfNoViolation = false;
   /// Run an engine even if the plugin discharges every check.
   bool RequiresEngine = false;
 };

@@ -22,7 +22,7 @@ static const char RunEnds[] = "INSTRUMENTATION AUTOMATON RunEnds\n"
                               "END AUTOMATON\n";
 
 /// Whether CBMC proves that no run of P, with further words, comes to its end.
-static bool endsNever(const ProgramOptions &Source, const InstrumentedProgram &P,
+static bool provesNoExit(const ProgramOptions &Source, const InstrumentedProgram &P,
                       const TemporaryFolder &Folder,
                       std::vector<std::string> Words, double Seconds = 5) {
   // It proves that only if it has unwound all loops: then all runs that do not end
@@ -55,26 +55,25 @@ bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
   Any.T = P.T;
   copy_if(P.Words, std::back_inserter(Any.Words),
           [](StringRef Word) { return !Word.consume_front("precondition="); });
-  return endsNever(Source, Any, Folder, std::move(Words), Seconds);
+  return provesNoExit(Source, Any, Folder, std::move(Words), Seconds);
 }
 
-bool hasNoCall(const ProgramOptions &Source, const InstrumentedProgram &P,
+bool hasUnsatisfiablePreconditions(const ProgramOptions &Source, const InstrumentedProgram &P,
                const TemporaryFolder &Folder) {
-  return endsNever(Source, P, Folder, {"entry-called"});
+  return provesNoExit(Source, P, Folder, {"entry-called"});
 }
 
-void doubtVacuous(const ProgramOptions &Source, const InstrumentedProgram &P,
+void rejectVacuousProof(const ProgramOptions &Source, const InstrumentedProgram &P,
                   const TemporaryFolder &Folder, Verdict &V) {
   // (Of one function the needs are looked at: project/Preconditions.cpp.)
   // (A residual program may well have no run.)
   if (V.S != IsTrue || !P.T.Facts.HasAssumptions ||
       Source.HasEntry || any_of(P.Words, leavesOut) ||
-      !endsNever(Source, P, Folder, {}))
+      !provesNoExit(Source, P, Folder, {}))
     return;
   V.S = IsUnknown;
-  V.IsSilent = false;
-  V.Notes = {V.Engine + " finds no violation, but that is no proof: the "
-                        "program's assumptions let no run through"};
+  V.FoundNoViolation = false;
+  V.Notes = {V.Engine + " finds no violation, but that is not a proof: no execution satisfies the program's assumptions"};
 }
 
 } // namespace transver

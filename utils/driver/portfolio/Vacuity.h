@@ -13,8 +13,8 @@
 
 namespace transver {
 
-/// Takes back the proof V if the program's assumptions let no run through.
-void doubtVacuous(const ProgramOptions &Source, const InstrumentedProgram &P,
+/// Takes back the proof V if no execution satisfies the program's assumptions.
+void rejectVacuousProof(const ProgramOptions &Source, const InstrumentedProgram &P,
                   const TemporaryFolder &Folder, Verdict &V);
 
 /// Whether it is proved within Seconds that no call of the function of P (--entry)
@@ -23,7 +23,7 @@ bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
                     const TemporaryFolder &Folder, double Seconds);
 
 /// Whether it is proved that no call of that function keeps to what P says it needs.
-bool hasNoCall(const ProgramOptions &Source, const InstrumentedProgram &P,
+bool hasUnsatisfiablePreconditions(const ProgramOptions &Source, const InstrumentedProgram &P,
                const TemporaryFolder &Folder);
 
 } // namespace transver

@@ -91,7 +91,7 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
                         " find none");
     else if (F.Who.IsNative && V.S == IsTrue && !F.Run.Why.empty())
       V.Notes.push_back("the checks of " + F.Who.E->name().str() +
-                        " find a violation that no run shows");
+                        " report a violation that replay does not confirm");
   assert((V.S == IsFalse) == (Alarm != nullptr) && "only false has an alarm");
   assert((V.S != IsFalse || NoAlarm.empty()) && "an uncertain alarm decided");
   assert((V.S != IsTrue || (True && !(False && NoAlarm.empty()))) &&
@@ -104,12 +104,12 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
   }
   if (True)
     V.Notes.push_back(True->Who.Name +
-                      " finds no violation, but that is no proof: " +
+                      " finds no violation, but that is not a proof: " +
                       True->NoProof.value_or(NoProof.str()));
   if (False)
     V.Notes.push_back(
         False->Who.Name +
-        " finds a violation, but it may be none: " + NoAlarm.str());
+        " reports a violation that may be a false alarm: " + NoAlarm.str());
   // Why there is no proof is worth more than that some runs showed nothing.
   for (const int Turn : {0, 1, 2})
     for (const EngineResult &F : Done) {
@@ -126,7 +126,7 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
   return V;
 }
 
-void tellAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
+void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                const EngineResult &Alarm, AlarmDetail Detail,
                const TemporaryFolder &Folder, Verdict &V,
                Clock::time_point End) {
@@ -136,7 +136,7 @@ void tellAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                     (V.Confirmed ? ", confirmed by running it"
                                  : ", not confirmed: " + V.Run.Why));
   if (!P.Granted.empty())
-    V.Notes.push_back("taken for granted: " + P.Granted);
+    V.Notes.push_back("assumed: " + P.Granted);
   if (!V.Run.Overflow.empty())
     V.Notes.push_back("before that " + V.Run.Overflow);
   V.Alarm = explain(V.Run, P.Report);
@@ -151,10 +151,10 @@ void tellAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
     ProgramInputs World =
         Alarm.What.World.value_or(V.Run.Was.value_or(ProgramInputs()));
     World.NeedsFolder = P.T.NamesFiles;
-    V.Plainly =
-        showPlainly(Source, World, V.Alarm, !describes("leaked", P).empty(),
+    V.Reproducer =
+        findReproducer(Source, World, V.Alarm, !describes("leaked", P).empty(),
                     isEndless(V.Alarm, P.Report), End, S);
-    if (V.Plainly.empty() && V.Run.Was && !V.Run.Was->Arguments.empty()) {
+    if (V.Reproducer.empty() && V.Run.Was && !V.Run.Was->Arguments.empty()) {
       std::string Words;
       for (const std::string &Each : V.Run.Was->Arguments)
         Words += " " + shellWord(Each);
@@ -165,9 +165,9 @@ void tellAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
     return traceAlarm(Source, P, Alarm.What, Folder, What);
   };
   if (Detail.Branches)
-    if (Replayed Seen = Trace(Traced::Ways);
+    if (Replayed Seen = Trace(Traced::Branches);
         Seen.Confirmed && Seen.Steps.size() == V.Run.Steps.size())
-      V.Ways = std::move(Seen.Trace);
+      V.Branches = std::move(Seen.Trace);
   if (!V.ReportFile.empty() || Detail.Steps) {
     Replayed Seen = Trace(Traced::Steps);
     // What is shown is told by one run: addresses differ from run to run.
@@ -179,7 +179,7 @@ void tellAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
 }
 
 std::string ignoredText(size_t Count) {
-  return "not judged, as the program's author wants: " + std::to_string(Count) +
+  return "suppressed by the program's author: " + std::to_string(Count) +
          (Count == 1 ? " operation" : " operations");
 }
 

@@ -36,7 +36,7 @@ bool isDefinite(const Answer &A);
 bool isProof(const EngineResult &F, llvm::StringRef NoProof);
 
 /// What a function needs of its callers (--entry).
-struct Need {
+struct Precondition {
   std::string Condition;
   std::string Else;      ///< what is violated otherwise, and where
   std::string Automaton; ///< whose violation that is
@@ -58,17 +58,17 @@ struct Verdict {
   bool Confirmed = false;
   /// It rests on what nobody knows, which is no proof with --strict.
   bool IsAssumed = false;
-  bool IsSilent = false; ///< some engine finds no violation in the program
+  bool FoundNoViolation = false; ///< some engine finds no violation in the program
   Counterexample Alarm;  ///< of a violation
   Replayed Run;          ///< that shows it
-  std::string Ways;      ///< that it takes, as its trace; only for a witness
+  std::string Branches;      ///< that it takes, as its trace; only for a witness
   /// Of a violation: a line for the shell that shows it in the program as it is;
   /// may be empty.
-  std::string Plainly;
+  std::string Reproducer;
   std::string ReportFile; ///< where the page goes; empty if nobody wants it
   Answer Proof;           ///< as the engine gave it
 
-  std::vector<Need> Needs; ///< the verdict is about callers that keep these
+  std::vector<Precondition> Preconditions; ///< the verdict is about callers that keep these
 
   /// Returns true if the deciding engine takes its input in the form \p Kind.
   bool isDecidedFrom(InputKind Kind) const {
@@ -95,14 +95,14 @@ struct Verdict {
 Verdict decide(llvm::ArrayRef<EngineResult> Done, llvm::StringRef NoAlarm,
                llvm::StringRef NoProof, const EngineResult *&Alarm);
 
-/// The traces that tellAlarm() records, each at the cost of another replay.
+/// The traces that describeAlarm() records, each at the cost of another replay.
 struct AlarmDetail {
   bool Branches = false; ///< The branches taken, for a witness.
   bool Steps = false;    ///< Every step. An HTML report implies this.
 };
 
 /// Puts what the run of an alarm tells into V. Nothing is tried behind End.
-void tellAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
+void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                const EngineResult &Alarm, AlarmDetail Detail,
                const TemporaryFolder &Folder, Verdict &V,
                Clock::time_point End = Clock::time_point::max());

@@ -103,14 +103,14 @@ std::string testOf(const FunctionAnswer &A, StringRef Path) {
   for (const std::string &Word : Command)
     Text += " " + shellWord(Word);
   return Text +
-         " && ./a.out\n//\n// fails as long as that is so.\n#undef main\n"
+         " && ./a.out\n//\n// fails until the violation is fixed.\n#undef main\n"
          "#define main main_of_program\n" +
          programWith(*A.Unit, A.Main, Path) +
          "\nconst char *__asan_default_options(void) { return \"" +
          RunOptions.str() + "\"; }\n";
 }
 
-std::string Trials::objectOf(const ListedUnit &U) {
+std::string ExampleRunner::objectOf(const ListedUnit &U) {
   const std::lock_guard<std::mutex> Held(Lock);
   const auto [Known, IsNew] = Objects.try_emplace(
       &U, Folder + "/unit-" + std::to_string(Objects.size()) + ".o");
@@ -122,7 +122,7 @@ std::string Trials::objectOf(const ListedUnit &U) {
   return Known->second;
 }
 
-bool Trials::fails(const FunctionAnswer &A, const json::Object &Suspect,
+bool ExampleRunner::fails(const FunctionAnswer &A, const json::Object &Suspect,
                    const std::string &Own) {
   const std::string Source = Own + "/test.c", Program = Own + "/test";
   std::vector<std::string> Command = sanitizing(*A.Unit);
@@ -158,7 +158,7 @@ bool Trials::fails(const FunctionAnswer &A, const json::Object &Suspect,
          });
 }
 
-bool Trials::confirms(const FunctionAnswer &A, const json::Object &Suspect,
+bool ExampleRunner::confirms(const FunctionAnswer &A, const json::Object &Suspect,
                       StringRef Key) {
   if (!whyNoSandbox().empty())
     return false;

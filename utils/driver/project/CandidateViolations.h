@@ -14,10 +14,10 @@ std::string testOf(const FunctionAnswer &A, llvm::StringRef Path);
 
 /// Compiles examples with the units that they come to, each of these once, and runs them in
 /// the sandbox. Several threads may ask.
-class Trials {
+class ExampleRunner {
 public:
   /// Folder is there as long as this; Kept may be empty.
-  Trials(llvm::StringRef Folder, llvm::StringRef Kept)
+  ExampleRunner(llvm::StringRef Folder, llvm::StringRef Kept)
       : Folder(Folder), Kept(Kept) {}
   /// Whether a sanitizer finds fault with the example of Suspect at its places. The answer is
   /// kept for Key.

@@ -22,11 +22,11 @@ std::string realPath(StringRef Path) {
 }
 
 bool runGit(StringRef Folder, const TemporaryFolder &Temporary,
-            std::vector<std::string> Words, std::string &Said,
+            std::vector<std::string> Words, std::string &Output,
             ArrayRef<std::string> Environment) {
   const std::string Git = findProgram({"git"}), Log = Temporary.file("git");
   if (Git.empty()) {
-    Said = "git is not on this machine's PATH";
+    Output = "git was not found in PATH";
     return false;
   }
   Words.insert(Words.begin(), {Git, "--no-pager", "-c", "core.quotePath=false",
@@ -34,7 +34,7 @@ bool runGit(StringRef Folder, const TemporaryFolder &Temporary,
   const ProcessStatus E = runProcess(Words, Folder, Log,
                              Limits{after(60), 0, nullptr, 0}, Environment);
   if (auto Text = MemoryBuffer::getFile(Log))
-    Said = (*Text)->getBuffer().str();
+    Output = (*Text)->getBuffer().str();
   return E.exitedWith(0);
 }
 
@@ -48,8 +48,8 @@ bool changedSince(StringRef Commit, StringRef File, Changes &Into) {
               {"diff", "--unified=0", "--no-color", "--no-ext-diff",
                "--no-prefix", Commit.str(), "--"},
               Diff)) {
-    const std::string &Said = Diff.empty() ? Root : Diff;
-    fail("--changed-since: " + StringRef(Said).trim().split('\n').first);
+    const std::string &Output = Diff.empty() ? Root : Diff;
+    fail("--changed-since: " + StringRef(Output).trim().split('\n').first);
     return false;
   }
   SmallVector<StringRef, 0> Rows;

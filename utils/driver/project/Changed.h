@@ -50,7 +50,7 @@ private:
 
 /// Runs git in Folder; false if it fails. Said is what it prints.
 bool runGit(llvm::StringRef Folder, const TemporaryFolder &Temporary,
-            std::vector<std::string> Words, std::string &Said,
+            std::vector<std::string> Words, std::string &Output,
             llvm::ArrayRef<std::string> Environment = {});
 
 /// The real path of a file; Path itself if there is none.

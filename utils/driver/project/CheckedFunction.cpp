@@ -29,13 +29,13 @@ std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
   return All;
 }
 
-void tellFunction(const CheckedFunction &F, StringRef Verdict) {
+void printFunction(const CheckedFunction &F, StringRef Verdict) {
   if (Verdict.empty())
     Verdict = F.S == IsTrue ? "proved" : F.S == IsFalse ? "FOUND: " : "open: ";
   outs() << lineWithPlace(F.File, F.Line, F.Name + ": " + Verdict.str(),
                           F.What);
-  if (!F.Needs.empty() && F.S == IsTrue)
-    outs() << "; it needs " << F.Needs;
+  if (!F.Preconditions.empty() && F.S == IsTrue)
+    outs() << "; it needs " << F.Preconditions;
   if (!F.Assumes.empty() && F.S == IsTrue)
     outs() << "; " << join(F.Assumes, "; ");
   outs() << '\n';
@@ -51,8 +51,8 @@ json::Object asJSON(const CheckedFunction &F) {
                  {"verdict", VerdictWords[F.S]}};
   if (!F.What.empty())
     O["what"] = utf8(F.What);
-  if (!F.Needs.empty())
-    O["preconditions"] = utf8(F.Needs);
+  if (!F.Preconditions.empty())
+    O["preconditions"] = utf8(F.Preconditions);
   if (!F.Assumes.empty())
     O["assumes"] = utf8(join(F.Assumes, "; "));
   if (!F.Ignored.empty())
@@ -69,7 +69,7 @@ bool readJSON(const json::Object &O, CheckedFunction &F) {
   F.S = Status(Word - VerdictWords);
   F.Line = numberOf(O, "line");
   F.What = textOf(O, "what");
-  F.Needs = textOf(O, "preconditions");
+  F.Preconditions = textOf(O, "preconditions");
   if (O.get("assumes"))
     F.Assumes = {textOf(O, "assumes")};
   if (const json::Array *Lines = O.getArray("ignored"))

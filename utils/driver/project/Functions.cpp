@@ -63,14 +63,14 @@ bool readJobs(const Arguments &Args, unsigned Otherwise, unsigned &Jobs) {
 /// One property of an answer, which may be all of it.
 void readProperty(const json::Object &O, CheckedFunction &F,
                   std::vector<std::string> &Open,
-                  std::vector<std::string> &Needs) {
+                  std::vector<std::string> &Preconditions) {
   const std::string Verdict = textOf(O, "verdict");
   if (const json::Array *Array = O.getArray("preconditions"))
     for (const json::Value &V : *Array)
-      if (const json::Object *Need = V.getAsObject())
-        if (std::string Text = textOf(*Need, "condition");
-            !is_contained(Needs, Text))
-          Needs.push_back(std::move(Text));
+      if (const json::Object *Precondition = V.getAsObject())
+        if (std::string Text = textOf(*Precondition, "condition");
+            !is_contained(Preconditions, Text))
+          Preconditions.push_back(std::move(Text));
   for (const std::string &Note : textsOf(O, "notes"))
     if (StringRef(Note).take_front(9) == "assuming " &&
         !is_contained(F.Assumes, Note))
@@ -105,13 +105,13 @@ void readProperty(const json::Object &O, CheckedFunction &F,
 bool readAnswer(const json::Object &O, CheckedFunction &F) {
   if (textOf(O, "verdict").empty())
     return false;
-  std::vector<std::string> Open, Needs;
+  std::vector<std::string> Open, Preconditions;
   F.S = IsTrue;
   for (const json::Object *Property : objectsOf(O, "properties"))
-    readProperty(*Property, F, Open, Needs);
+    readProperty(*Property, F, Open, Preconditions);
   if (!O.get("properties"))
-    readProperty(O, F, Open, Needs);
-  F.Needs = join(Needs, "; ");
+    readProperty(O, F, Open, Preconditions);
+  F.Preconditions = join(Preconditions, "; ");
   if (F.S == IsTrue && !Open.empty()) {
     F.S = IsUnknown;
     F.What = join(Open, ", ");
@@ -140,7 +140,7 @@ public:
   FunctionChecker(const Arguments &Args, const Arguments &First) : Args(Args) {
     // Other words, or another TransVer, may have another answer.
     std::string Of;
-    for (const auto &[Name, Value] : withoutNeeds(Args, HasOthers).Options)
+    for (const auto &[Name, Value] : withoutPreconditionEngine(Args, HasOthers).Options)
       if (!is_contained(OfAll, Name)) {
         Options.push_back(Name);
         if (!Value.empty())
@@ -163,7 +163,7 @@ public:
     for (const Engine *E : allEngines())
       Of += E->locate();
     std::vector<std::string> Words = Options;
-    (void)addProjectWords(First, Words);
+    (void)addProjectOptions(First, Words);
     Same = utohexstr(xxHash64(Of + join(Words, " ")));
     Kept = folderOfAnswers();
     SmallString<128> Folder; // files are named from there
@@ -185,14 +185,14 @@ public:
   /// See decideFunctions.
   bool decide(const std::deque<ListedUnit> &Units,
               MutableArrayRef<CheckedFunction> All, double Seconds = 1e9);
-  /// See tellFunctions.
-  int tell(std::vector<CheckedFunction> &All) const;
+  /// See reportFunctions.
+  int reportResult(std::vector<CheckedFunction> &All) const;
 
 private:
-  bool askNeedsFirst(const std::deque<ListedUnit> &Units,
+  bool checkModularly(const std::deque<ListedUnit> &Units,
                      MutableArrayRef<CheckedFunction> All,
                      const TemporaryFolder &Folder);
-  void askOthers(MutableArrayRef<CheckedFunction> All, unsigned Jobs,
+  void checkWithPortfolio(MutableArrayRef<CheckedFunction> All, unsigned Jobs,
                  Clock::time_point End, const TemporaryFolder &Folder);
   void check(CheckedFunction &F, StringRef Folder);
   std::vector<Written> written(ArrayRef<CheckedFunction> All,
@@ -200,7 +200,7 @@ private:
   json::Array pagesOf(const CheckedFunction &F,
                       std::set<std::string> &Taken) const;
   bool writeFiles(ArrayRef<CheckedFunction> All) const;
-  void tellProgress(size_t Done, size_t Of) const;
+  void showProgress(size_t Done, size_t Of) const;
 
   const Arguments &Args;
   bool HasOthers = true;
@@ -250,7 +250,7 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
   // It keeps its own time.
   const ProcessStatus E =
       runProcess(Command, "", Log, Limits{after(3600), 0, nullptr, 0},
-                 {std::string(HasAskedNeeds) + "=1"});
+                 {std::string(SkipPreconditionEngine) + "=1"});
   if (!readAnswer(objectIn(Answer), F)) {
     auto Buffer = MemoryBuffer::getFile(Log);
     const StringRef Error = "error: ";
@@ -262,7 +262,7 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
       F.What = describe(E);
     return;
   }
-  const bool HasLines = F.S == IsFalse || !F.Needs.empty();
+  const bool HasLines = F.S == IsFalse || !F.Preconditions.empty();
   auto Text = MemoryBuffer::getFile(Answer);
   if (!IsKept || !Text)
     return;
@@ -339,13 +339,13 @@ bool FunctionChecker::writeFiles(ArrayRef<CheckedFunction> All) const {
          writeFile(Page, writeIndexPage(std::move(Known), Args.Files));
 }
 
-void FunctionChecker::tellProgress(size_t Done, size_t Of) const {
+void FunctionChecker::showProgress(size_t Done, size_t Of) const {
   if (errs().is_displayed())
     errs() << '\r' << Done << " of " << Of << " functions"
            << (Done == Of ? "\r                              \r" : "");
 }
 
-bool FunctionChecker::askNeedsFirst(const std::deque<ListedUnit> &Units,
+bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
                                     MutableArrayRef<CheckedFunction> All,
                                     const TemporaryFolder &Folder) {
   unsigned Jobs;
@@ -355,22 +355,22 @@ bool FunctionChecker::askNeedsFirst(const std::deque<ListedUnit> &Units,
   for (const CheckedFunction &F : All)
     Answers.push_back({F.Unit, F.Name, IsUnknown, ""});
   if (!readJobs(Args, std::thread::hardware_concurrency(), Jobs) ||
-      !askNeeds(Args, Units, Answers, Jobs, Seconds, Kept,
-                [&](size_t Done) { tellProgress(Done, All.size()); }))
+      !runPreconditionEngine(Args, Units, Answers, Jobs, Seconds, Kept,
+                [&](size_t Done) { showProgress(Done, All.size()); }))
     return false;
-  tellProgress(All.size(), All.size());
+  showProgress(All.size(), All.size());
   for (size_t I = 0; I < All.size(); ++I) {
     const FunctionAnswer &A = Answers[I];
     CheckedFunction &F = All[I];
     F.S = A.S;
     F.What = A.What;
-    F.Needs = join(A.Needs, "; ");
+    F.Preconditions = join(A.Preconditions, "; ");
     F.Assumes = A.Assumes;
     F.Ignored = A.Ignored;
     F.Seconds = A.Seconds;
     F.Others = A.Others;
     const bool IsLeft =
-        A.S == IsUnknown || (F.isMain() && A.S == IsTrue && !A.Needs.empty());
+        A.S == IsUnknown || (F.isMain() && A.S == IsTrue && !A.Preconditions.empty());
     const bool IsSeenWhole = all_of(A.Others, [&](const ListedUnit *U) {
       return F.isMain() && U->Args.ClangFlags == F.Unit->Args.ClangFlags;
     });
@@ -395,13 +395,13 @@ bool FunctionChecker::askNeedsFirst(const std::deque<ListedUnit> &Units,
     for (const auto &[Option, Name] : Wanted)
       if (Option != "--report" || A.S == IsFalse)
         Own.Options.emplace_back(Option, F.Files + "/" + Name.str());
-    if (!tellAnswer(Own, A, /*Prints=*/false))
+    if (!reportAnswer(Own, A, /*Prints=*/false))
       return false;
   }
   return true;
 }
 
-void FunctionChecker::askOthers(MutableArrayRef<CheckedFunction> All,
+void FunctionChecker::checkWithPortfolio(MutableArrayRef<CheckedFunction> All,
                                 unsigned Jobs, Clock::time_point End,
                                 const TemporaryFolder &Folder) {
   std::vector<CheckedFunction *> Open;
@@ -425,17 +425,17 @@ void FunctionChecker::askOthers(MutableArrayRef<CheckedFunction> All,
     if (F.S != IsUnknown || (Open[I]->S == IsUnknown && Open[I]->What.empty()))
       *Open[I] = std::move(F);
     const std::lock_guard<std::mutex> Held(Lock);
-    tellProgress(++Done, Open.size());
+    showProgress(++Done, Open.size());
   });
 }
 
 /// Tells the comments of F, which has been followed to its end, that leave nothing out.
-void tellIdleComments(const CheckedFunction &F) {
+void warnUnusedSuppressions(const CheckedFunction &F) {
   for (const json::Object *Rule : objectsOf(*F.Listed, "ignores"))
     if (const unsigned Line = numberOf(*Rule, "line");
         Line && !is_contained(F.Ignored, Line))
       errs() << F.File << ':' << Line
-             << ": warning: nothing is left to be ignored here\n";
+             << ": warning: this comment suppresses nothing\n";
 }
 
 bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
@@ -446,10 +446,10 @@ bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
   // Each of the other engines' checks is several processes.
   unsigned Jobs;
   if (!readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs) ||
-      (needsCanAnswer(Args) && !All.empty() &&
-       !askNeedsFirst(Units, All, Temporary)))
+      (canUsePreconditionEngine(Args) && !All.empty() &&
+       !checkModularly(Units, All, Temporary)))
     return false;
-  askOthers(All, Jobs, after(Seconds), Temporary);
+  checkWithPortfolio(All, Jobs, after(Seconds), Temporary);
   // Else nothing is ever found in a container, and nobody knows why.
   if (any_of(All,
              [](const CheckedFunction &F) {
@@ -460,7 +460,7 @@ bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
   return !stopSignal();
 }
 
-int FunctionChecker::tell(std::vector<CheckedFunction> &All) const {
+int FunctionChecker::reportResult(std::vector<CheckedFunction> &All) const {
   std::vector<CheckedFunction> Sorted; // the worst first
   for (Status S : {IsFalse, IsUnknown, IsTrue})
     for (CheckedFunction &F : All)
@@ -471,7 +471,7 @@ int FunctionChecker::tell(std::vector<CheckedFunction> &All) const {
   size_t Ignored = 0;
   for (const CheckedFunction &F : All) {
     ++Count[F.S];
-    tellFunction(F);
+    printFunction(F);
     Ignored += F.Ignored.size();
   }
   outs() << All.size() << (All.size() == 1 ? " function: " : " functions: ")
@@ -488,9 +488,9 @@ int FunctionChecker::tell(std::vector<CheckedFunction> &All) const {
 
 } // namespace
 
-int tellFunctions(const Arguments &Args, std::vector<CheckedFunction> &All) {
+int reportFunctions(const Arguments &Args, std::vector<CheckedFunction> &All) {
   FunctionChecker Each(Args);
-  return Each.namePage() ? Each.tell(All) : IsError;
+  return Each.namePage() ? Each.reportResult(All) : IsError;
 }
 
 int statusOfFailure() { return stopSignal() ? 128 + stopSignal() : IsError; }
@@ -528,15 +528,13 @@ int checkFunctions(const Arguments &Args) {
   if (Files.empty())
     return wrong("no input file, see 'transver check --help'");
   if (Args.has(BaseOption.Name) || Args.has(PartOption.Name))
-    return wrong("'--base' and '--part' are about the runs of main; for "
-                 "functions there is --changed-since");
+    return wrong("'--base' and '--part' apply to whole programs; use --changed-since for functions");
   if (Args.has("--witness"))
     return wrong(
-        "'--witness' is for one program; name a function by --entry, or see "
-        "--json for all");
-  if (Args.has(WriteTestOption.Name) && !needsCanAnswer(Args))
-    return wrong("'--write-test' is for one function here; name it by --entry");
-  if (isAskedInVain(Args) ||
+        "'--witness' requires a single program; select a function with --entry, or use --json");
+  if (Args.has(WriteTestOption.Name) && !canUsePreconditionEngine(Args))
+    return wrong("'--write-test' requires a single function here; select it with --entry");
+  if (diagnoseUnusableEngine(Args) ||
       !listUnits(Args, Files, std::thread::hardware_concurrency(), Units))
     return IsError;
   std::vector<CheckedFunction> All = functionsOf(Units);
@@ -556,8 +554,8 @@ int checkFunctions(const Arguments &Args) {
     return statusOfFailure();
   for (const CheckedFunction &F : All)
     if (F.S == IsTrue && F.IsDone && !Args.has("--property"))
-      tellIdleComments(F);
-  return Each.tell(All);
+      warnUnusedSuppressions(F);
+  return Each.reportResult(All);
 }
 
 } // namespace transver

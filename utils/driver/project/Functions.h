@@ -26,7 +26,7 @@ struct CheckedFunction {
 
   Status S = IsUnknown;
   std::string What;  ///< the violation, or what is open
-  std::string Needs; ///< of its callers, `;` between them
+  std::string Preconditions; ///< of its callers, `;` between them
   std::string Files; ///< the folder with what OwnFiles are
   std::vector<std::string> Assumes;
   std::vector<unsigned> Ignored; ///< lines of operations
@@ -52,11 +52,11 @@ bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
 int statusOfFailure();
 
 /// Prints what is known of F, with Verdict in the place of its usual word.
-void tellFunction(const CheckedFunction &F, llvm::StringRef Verdict = "");
+void printFunction(const CheckedFunction &F, llvm::StringRef Verdict = "");
 
 /// Prints that of All, which it sorts by the worst, and their sum, and writes the files that
 /// Args name; returns the exit status.
-int tellFunctions(const Arguments &Args, std::vector<CheckedFunction> &All);
+int reportFunctions(const Arguments &Args, std::vector<CheckedFunction> &All);
 
 /// F as `--json` has it.
 llvm::json::Object asJSON(const CheckedFunction &F);

@@ -101,7 +101,7 @@ void addIgnored(const json::Object &F, size_t Unit, ArrayRef<Described> Asked,
 }
 
 /// Compiles File to the code that the engine reads; what the compiler says is in Log.
-bool compileForNeeds(const Arguments &Unit, StringRef File,
+bool compileToBitcode(const Arguments &Unit, StringRef File,
                      ArrayRef<std::string> Flags, const std::string &Output,
                      const std::string &Log) {
   std::vector<std::string> Command(1);
@@ -148,7 +148,7 @@ bool compileUnit(const ListedUnit &U, const std::string &Output) {
   // (The code is the same from run to run.)
   Flags.push_back("-ffile-prefix-map=" + Output + "=unit");
   return !writeWholeFile(Output + ".c", OS.str()) &&
-         compileForNeeds(U.Args, Output + ".c", Flags, Output, Output + ".log");
+         compileToBitcode(U.Args, Output + ".c", Flags, Output, Output + ".log");
 }
 
 /// A file of share/transver.
@@ -184,7 +184,7 @@ std::string findingText(const json::Object &Finding, bool HasPlace = true) {
 }
 
 /// The places of a finding, without the first From.
-std::string wayText(const json::Object &Finding, size_t From) {
+std::string callPathText(const json::Object &Finding, size_t From) {
   const std::vector<const json::Object *> At = objectsOf(Finding, "at");
   std::string Text;
   for (const json::Object *Each : drop_begin(At, From))
@@ -239,7 +239,7 @@ const Described *propertyOf(const json::Object &Finding,
 }
 
 /// Fills in A from the engine's Answer and from the suspect that is Confirmed, if any.
-void readNeedsAnswer(const Arguments &Args, const json::Object &Answer,
+void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
                      const json::Object *Confirmed, ArrayRef<Described> Asked,
                      FunctionAnswer &A) {
   const auto IsProved = Answer.getBoolean("proved");
@@ -256,7 +256,7 @@ void readNeedsAnswer(const Arguments &Args, const json::Object &Answer,
                           : findingText(*Open[0]);
   if (A.S == IsTrue && IsAssumed && Args.has(StrictOption.Name)) {
     A.S = IsUnknown;
-    A.What = "that is no proof with --strict: " + A.Assumes.back();
+    A.What = "--strict does not accept a proof with this assumption: " + A.Assumes.back();
   }
   if (const auto Seconds = Answer.getNumber("seconds"))
     A.Seconds = *Seconds;
@@ -264,7 +264,7 @@ void readNeedsAnswer(const Arguments &Args, const json::Object &Answer,
     for (const json::Value &Line : *Lines)
       A.Ignored.push_back(*Line.getAsInteger());
   for (const json::Object *N : objectsOf(Answer, "preconditions"))
-    A.Needs.push_back(textOf(*N, "condition"));
+    A.Preconditions.push_back(textOf(*N, "condition"));
   for (const Described &D : Asked) {
     Verdict V;
     V.Property = D.Name;
@@ -291,7 +291,7 @@ void readNeedsAnswer(const Arguments &Args, const json::Object &Answer,
     for (const json::Object *N : objectsOf(Answer, "preconditions"))
       if (const Described *For = propertyOf(*N, Asked);
           (For ? For : Asked.data()) == &D)
-        V.Needs.push_back({textOf(*N, "condition"), findingText(*N), D.Name});
+        V.Preconditions.push_back({textOf(*N, "condition"), findingText(*N), D.Name});
     A.Properties.push_back({{D.Name}, std::move(V)});
   }
 }
@@ -321,7 +321,7 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
                      Flag.consume_back("signed-char");
             });
     IsCompiled[I] =
-        compileForNeeds(Units[0].Args, sharedFile("models/contracts/preconditions.c"), Target,
+        compileToBitcode(Units[0].Args, sharedFile("models/contracts/preconditions.c"), Target,
                         Output, Output + ".log");
   });
   for (size_t I = 0; I < Files.size() && !stopSignal(); ++I) {
@@ -334,9 +334,9 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
       errs() << (Log ? (*Log)->getBuffer() : "");
       return false;
     }
-    if (!compileForNeeds(Units[0].Args, "/dev/null", {"-x", "c"}, Output,
+    if (!compileToBitcode(Units[0].Args, "/dev/null", {"-x", "c"}, Output,
                          Output + ".log"))
-      return bad("clang makes no code for the engine '" + PreconditionEngine + "'");
+      return bad("clang failed to generate LLVM IR for the engine '" + PreconditionEngine + "'");
   }
   return !stopSignal();
 }
@@ -385,7 +385,7 @@ bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
     Units.push_back({Own});
     Words.push_back({"dump-cfa=functions",
                      "output=" + Folder.file(std::to_string(Words.size()))});
-    if (!addProjectWords(Own, Words.back()))
+    if (!addProjectOptions(Own, Words.back()))
       return false;
   }
   inParallel(Units.size(), Jobs, [&](size_t I) {
@@ -405,7 +405,7 @@ bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
   return true;
 }
 
-bool needsCanAnswer(const Arguments &Args) {
+bool canUsePreconditionEngine(const Arguments &Args) {
   const StringRef Known[] = {"--property",  "--engine",    "--timelimit",
                              "--memlimit",  "-j",          "-p",
                              "--entry",     "--functions", "--changed-since",
@@ -424,7 +424,7 @@ bool needsCanAnswer(const Arguments &Args) {
          !describedProperties(Args).empty();
 }
 
-bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
+bool runPreconditionEngine(const Arguments &Args, const std::deque<ListedUnit> &Units,
               MutableArrayRef<FunctionAnswer> Answers, unsigned Jobs,
               double Seconds, StringRef Kept,
               function_ref<void(size_t)> Progress) {
@@ -494,7 +494,7 @@ bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
     return !stopSignal() &&
            bad("the engine '" + PreconditionEngine + "' has failed: " + describe(E));
   }
-  Trials Runs(Folder.path(), Kept);
+  ExampleRunner Runs(Folder.path(), Kept);
   std::vector<json::Object> Said(Answers.size());
   std::vector<std::vector<const json::Object *>> Confirmed(Answers.size());
   inParallel(Answers.size(), Jobs, [&](size_t I) {
@@ -512,16 +512,16 @@ bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
   std::set<std::string> Faults;
   for (const auto &Each : Confirmed)
     for (const json::Object *Suspect : Each)
-      Faults.insert(wayText(*Suspect, 0));
+      Faults.insert(callPathText(*Suspect, 0));
   for (size_t I = 0; I < Answers.size(); ++I) {
     const auto Own = find_if(Confirmed[I], [&](const json::Object *Suspect) {
       return none_of(
           seq<size_t>(1, objectsOf(*Suspect, "at").size()),
-          [&](size_t From) { return Faults.count(wayText(*Suspect, From)); });
+          [&](size_t From) { return Faults.count(callPathText(*Suspect, From)); });
     });
     if (Own == Confirmed[I].end() && !Confirmed[I].empty())
       Said[I]["open"] = json::Array{json::Object(*Confirmed[I][0])};
-    readNeedsAnswer(Args, Said[I], Own == Confirmed[I].end() ? nullptr : *Own,
+    readEngineAnswer(Args, Said[I], Own == Confirmed[I].end() ? nullptr : *Own,
                     Asked, Answers[I]);
   }
   return !stopSignal();
@@ -536,12 +536,12 @@ static bool writePageOf(const Arguments &Args, Verdict &V) {
   InstrumentedProgram P;
   TemporaryFolder Folder;
   std::vector<std::string> Names;
-  return !Folder.create() && transformWords(One, P.Words, Names) &&
+  return !Folder.create() && buildPluginOptions(One, P.Words, Names) &&
          !prepare(ProgramOptions(One), false, Folder, P) && writeReport(One, P, Folder, V);
 }
 
-bool tellAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints) {
-  std::vector<Asked> All = A.Properties;
+bool reportAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints) {
+  std::vector<QueryResult> All = A.Properties;
   const bool IsOne = Args.has("--property");
   std::string Page;
   if (Args.has("--report") &&
@@ -552,7 +552,7 @@ bool tellAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints) {
                         Page))
     return false;
   const auto Found =
-      find_if(All, [](const Asked &Each) { return Each.V.S == IsFalse; });
+      find_if(All, [](const QueryResult &Each) { return Each.V.S == IsFalse; });
   const size_t Worst = Found == All.end() ? 0 : Found - All.begin();
   Verdict &V = All[Worst].V;
   if (!Page.empty() && (IsOne || V.S == IsFalse)) {
@@ -560,14 +560,14 @@ bool tellAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints) {
     if (!writePageOf(Args, V))
       return false;
   }
-  if (Prints && !IsOne && tellLines(Args, All) == IsError)
+  if (Prints && !IsOne && printDefaultVerdicts(Args, All) == IsError)
     return false;
   if (Prints && IsOne) {
     Verdict Whole = V;
-    for (const Asked &Each : All)
+    for (const QueryResult &Each : All)
       if (&Each.V != &V)
-        append_range(Whole.Needs, Each.V.Needs);
-    if (!tellPlainly(Args, Whole))
+        append_range(Whole.Preconditions, Each.V.Preconditions);
+    if (!printResult(Args, Whole))
       return false;
     if (!Page.empty() && Page != "-")
       outs() << "  report: " << Page << '\n';

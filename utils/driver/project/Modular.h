@@ -55,8 +55,8 @@ struct FunctionAnswer {
   Status S = IsUnknown;
   std::string What; ///< the violation or what is open, with its place
   /// One for each property; the needs are with those that they are for.
-  std::vector<Asked> Properties = {};
-  std::vector<std::string> Needs = {}, Assumes = {};
+  std::vector<QueryResult> Properties = {};
+  std::vector<std::string> Preconditions = {}, Assumes = {};
   std::vector<unsigned> Ignored = {}; ///< lines of operations
   std::string Main = {};              ///< of a violation: what calls it so
   std::vector<const ListedUnit *> Others = {}; ///< that it can come to
@@ -64,18 +64,18 @@ struct FunctionAnswer {
 };
 
 /// Whether the engine can answer what Args ask, and is not left out by them.
-bool needsCanAnswer(const Arguments &Args);
+bool canUsePreconditionEngine(const Arguments &Args);
 
 /// Fills in the answers, Jobs at a time and in Seconds each; Kept is a folder for them, or
 /// empty. Progress is told how many there are. False after an error, which has been reported.
-bool askNeeds(const Arguments &Args, const std::deque<ListedUnit> &Units,
+bool runPreconditionEngine(const Arguments &Args, const std::deque<ListedUnit> &Units,
               llvm::MutableArrayRef<FunctionAnswer> Answers, unsigned Jobs,
               double Seconds, llvm::StringRef Kept,
               llvm::function_ref<void(size_t)> Progress);
 
 /// Writes the files that Args name (--json, --sarif, --report, --write-test …) for A; false
 /// after an error. Prints it for a person, too, if Prints.
-bool tellAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints);
+bool reportAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints);
 
 /// Calls Body for each number below Count, in Jobs threads, until a signal asks to stop.
 void inParallel(size_t Count, unsigned Jobs,

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace transver {
 
-Arguments withoutNeeds(Arguments Args, bool &HasOthers) {
+Arguments withoutPreconditionEngine(Arguments Args, bool &HasOthers) {
   HasOthers = true;
   for (auto &[Name, Value] : Args.Options)
     if (Name == "--engine") {
@@ -26,22 +26,21 @@ Arguments withoutNeeds(Arguments Args, bool &HasOthers) {
   return Args;
 }
 
-bool isAskedInVain(const Arguments &Args) {
-  return Args.get("--engine") == PreconditionEngine && !needsCanAnswer(Args) &&
+bool diagnoseUnusableEngine(const Arguments &Args) {
+  return Args.get("--engine") == PreconditionEngine && !canUsePreconditionEngine(Args) &&
          wrong("the engine '" + PreconditionEngine +
-               "' answers for the built-in properties of "
-               "functions, and takes no options of the transformation");
+               "' supports only built-in properties of functions, and no transformation options");
 }
 
 std::optional<int> checkEntry(Arguments &Args) {
   bool HasOthers;
-  const Arguments Own = std::exchange(Args, withoutNeeds(Args, HasOthers));
-  if (isAskedInVain(Own))
+  const Arguments Own = std::exchange(Args, withoutPreconditionEngine(Args, HasOthers));
+  if (diagnoseUnusableEngine(Own))
     return IsError;
   AskedLimits Limit;
   std::deque<ListedUnit> Units;
-  if (!needsCanAnswer(Own) || (Own.Files.empty() && !Own.has("-p")) ||
-      getenv(HasAskedNeeds))
+  if (!canUsePreconditionEngine(Own) || (Own.Files.empty() && !Own.has("-p")) ||
+      getenv(SkipPreconditionEngine))
     return std::nullopt;
   const TidyUp Tidy;
   const Clock::time_point Begin = Clock::now();
@@ -66,7 +65,7 @@ std::optional<int> checkEntry(Arguments &Args) {
   if (Unit == Units.end())
     return std::nullopt;
   FunctionAnswer A = {&*Unit, Name, IsUnknown, ""};
-  if (!askNeeds(Own, Units, A, std::thread::hardware_concurrency(),
+  if (!runPreconditionEngine(Own, Units, A, std::thread::hardware_concurrency(),
                 Limit.Seconds / (HasOthers ? 2 : 1), "", [](size_t) {}))
     return stopSignal() ? 128 + stopSignal() : IsError;
   const bool IsSeenWhole =
@@ -82,7 +81,7 @@ std::optional<int> checkEntry(Arguments &Args) {
         "--timelimit", std::to_string(std::max(Limit.Seconds - Used, 1.0)));
     return std::nullopt;
   }
-  return tellAnswer(A.Unit->Args, A, /*Prints=*/true) ? A.S : IsError;
+  return reportAnswer(A.Unit->Args, A, /*Prints=*/true) ? A.S : IsError;
 }
 
 } // namespace transver

@@ -14,15 +14,15 @@
 namespace transver {
 
 /// A variable of the environment: the check of one function is a part of that of all.
-inline constexpr char HasAskedNeeds[] = "TRANSVER_HAS_ASKED_NEEDS";
+inline constexpr char SkipPreconditionEngine[] = "TRANSVER_HAS_ASKED_NEEDS";
 
 /// Args without the engine that the others know nothing of; none of them are left if that is
 /// the only one.
-Arguments withoutNeeds(Arguments Args, bool &HasOthers);
+Arguments withoutPreconditionEngine(Arguments Args, bool &HasOthers);
 
 /// Whether the engine `preconditions` is the only one that Args name, and cannot answer; that is
 /// reported.
-bool isAskedInVain(const Arguments &Args);
+bool diagnoseUnusableEngine(const Arguments &Args);
 
 /// Asks the engine `preconditions` about the function of --entry. The exit status, if that is the
 /// answer; else Args are those for the other engines.

@@ -24,7 +24,7 @@ std::string wordFor(StringRef Verb, StringRef Text) {
       .str();
 }
 
-std::unique_ptr<MemoryBuffer> readOrTell(StringRef Path) {
+std::unique_ptr<MemoryBuffer> readOrDiagnose(StringRef Path) {
   auto Text = MemoryBuffer::getFile(Path);
   if (Text)
     return std::move(*Text);
@@ -34,13 +34,13 @@ std::unique_ptr<MemoryBuffer> readOrTell(StringRef Path) {
 
 /// Adds the options for --ranking-function, --invariant and --candidates.
 /// Returns false after reporting an error.
-bool candidateWords(const Arguments &Args, std::vector<std::string> &Words) {
+bool addCandidateOptions(const Arguments &Args, std::vector<std::string> &Words) {
   for (const auto &[Name, Value] : Args.Options) {
     if (Name == "--ranking-function" || Name == "--invariant")
       Words.push_back(wordFor(Name.substr(2), Value));
     if (Name != "--candidates")
       continue;
-    const std::unique_ptr<MemoryBuffer> Text = readOrTell(Value);
+    const std::unique_ptr<MemoryBuffer> Text = readOrDiagnose(Value);
     if (!Text)
       return false;
     if (!Text->getBuffer().contains("entry_type")) {
@@ -68,7 +68,7 @@ std::string asCandidate(const Invariant &I) {
 }
 
 std::optional<Witness> witnessIn(StringRef Path, const Arguments &Args) {
-  const std::unique_ptr<MemoryBuffer> Text = readOrTell(Path);
+  const std::unique_ptr<MemoryBuffer> Text = readOrDiagnose(Path);
   if (!Text)
     return {};
   Expected<Witness> Read = readWitness(*Text, Args.Files);
@@ -78,7 +78,7 @@ std::optional<Witness> witnessIn(StringRef Path, const Arguments &Args) {
   return {};
 }
 
-bool addProjectWords(const Arguments &Args, std::vector<std::string> &Words) {
+bool addProjectOptions(const Arguments &Args, std::vector<std::string> &Words) {
   SmallString<256> Folder(Args.Files.empty() ? "." : Args.Files[0]), Path;
   if (sys::fs::make_absolute(Folder))
     return true;
@@ -110,7 +110,7 @@ bool addProjectWords(const Arguments &Args, std::vector<std::string> &Words) {
   return true;
 }
 
-bool transformWords(const Arguments &Args, std::vector<std::string> &Words,
+bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
                     std::vector<std::string> &Names) {
   // The instances of several automata run in the order given.
   for (const auto &[Name, Value] : Args.Options) {
@@ -126,16 +126,16 @@ bool transformWords(const Arguments &Args, std::vector<std::string> &Words,
     }
   }
   if (Names.empty()) {
-    fail("what is to be checked? --property or --automaton says it");
+    fail("no property specified; use --property or --automaton");
     return false;
   }
-  if (!addProjectWords(Args, Words) || !candidateWords(Args, Words))
+  if (!addProjectOptions(Args, Words) || !addCandidateOptions(Args, Words))
     return false;
   // The first file is clang's input; the plugin reads the others.
   for (const std::string &Other :
        ArrayRef<std::string>(Args.Files).drop_front()) {
     if (Other == "-" || Args.Files[0] == "-") {
-      fail("the standard input cannot be one of several units");
+      fail("standard input cannot be combined with other input files");
       return false;
     }
     Words.push_back("with=" + Other);

@@ -15,12 +15,12 @@ namespace transver {
 
 /// Adds what the file `.transver` of the project says, which is the nearest one at
 /// the first input or above; false after an error, which has been reported.
-bool addProjectWords(const Arguments &Args, std::vector<std::string> &Words);
+bool addProjectOptions(const Arguments &Args, std::vector<std::string> &Words);
 
 /// The words for the plugin that Args means: properties, automata, their
 /// options, the units of the program besides the first. Names are those of the
 /// automata. Reports what is wrong and returns false.
-bool transformWords(const Arguments &Args, std::vector<std::string> &Words,
+bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
                     std::vector<std::string> &Names);
 
 /// Formats I as the value of `--invariant`.

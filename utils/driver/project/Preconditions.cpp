@@ -84,13 +84,13 @@ struct BadCall {
 
 /// Conditions of which each call of Bad breaks one, that ask the least; none if that
 /// is too much. They are not among Refused.
-std::vector<Need> keepOut(ArrayRef<BadCall> Bad,
-                          ArrayRef<std::vector<Need>> Refused) {
+std::vector<Precondition> choosePreconditions(ArrayRef<BadCall> Bad,
+                          ArrayRef<std::vector<Precondition>> Refused) {
   constexpr unsigned Most = 20;
-  std::vector<Need> Chosen;
+  std::vector<Precondition> Chosen;
   const auto IsChosen = [&](StringRef Condition) {
     return any_of(Chosen,
-                  [&](const Need &N) { return N.Condition == Condition; });
+                  [&](const Precondition &N) { return N.Condition == Condition; });
   };
   // Each call that is still let in needs one of its own conditions.
   const std::function<bool(unsigned)> Choose = [&](unsigned Left) {
@@ -100,9 +100,9 @@ std::vector<Need> keepOut(ArrayRef<BadCall> Bad,
       });
     });
     if (In == Bad.end())
-      return none_of(Refused, [&](ArrayRef<Need> Set) {
+      return none_of(Refused, [&](ArrayRef<Precondition> Set) {
         return all_of(Set,
-                      [&](const Need &N) { return IsChosen(N.Condition); });
+                      [&](const Precondition &N) { return IsChosen(N.Condition); });
       });
     for (const Replayed::Condition &C : In->Broken) {
       if (C.Cost > Left)
@@ -126,7 +126,7 @@ class BadCalls {
 public:
   /// P: the program without needs, whose properties are called Property together.
   /// Known: what it needs in any case.
-  BadCalls(const ProgramOptions &Source, const InstrumentedProgram &P, ArrayRef<Need> Known,
+  BadCalls(const ProgramOptions &Source, const InstrumentedProgram &P, ArrayRef<Precondition> Known,
            std::string Property, const TemporaryFolder &In, Limits Within)
       : P(P), Property(std::move(Property)), Within(Within),
         Folder(In.file("bad-calls")), Searched(P.T), Running(P.T) {
@@ -134,7 +134,7 @@ public:
     Searched.Program = Folder + "/program.c";
     std::vector<std::string> Words = {std::string("profile=") + cbmcEngine().capabilities().Profile,
                                       "blocks=1", "precondition=any"};
-    for (const Need &N : Known)
+    for (const Precondition &N : Known)
       Words.push_back("precondition=" + N.Condition);
     const std::string All = Folder + "/switches.c";
     if (sys::fs::create_directory(Folder) ||
@@ -148,11 +148,11 @@ public:
   }
 
   /// A call that keeps to Needs, and some like it; none if none is found soon.
-  std::vector<BadCall> find(ArrayRef<Need> Needs) {
+  std::vector<BadCall> find(ArrayRef<Precondition> Preconditions) {
     std::string Program = Text;
     for (size_t I = 0; I < Conditions.size(); ++I)
-      if (any_of(Needs,
-                 [&](const Need &N) { return N.Condition == Conditions[I]; }))
+      if (any_of(Preconditions,
+                 [&](const Precondition &N) { return N.Condition == Conditions[I]; }))
         turnOn(Program, I);
     const double Left =
         std::chrono::duration<double>(Within.Deadline - Clock::now()).count();
@@ -194,7 +194,7 @@ private:
     Verdict V;
     V.Property = Property;
     V.Run = Again.run(A, IsGuess);
-    takeFault(P, V.Run);
+    acceptFaultAsViolation(P, V.Run);
     if (V.Run.Conditions.empty() ||
         (!V.Run.Confirmed && (IsGuess || V.Run.Fault.empty())))
       return false;
@@ -238,13 +238,13 @@ std::vector<std::string> contentOf(const TemporaryFolder &Folder) {
 }
 
 /// One question about a function, asked until its callers can keep to what it needs.
-class NeedSearch {
+class PreconditionSearch {
 public:
   /// P has the words of the question, V its name and what is known to be needed.
-  NeedSearch(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
+  PreconditionSearch(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
              const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V)
       : Quiet(Source.withoutWarnings()), W(W), Within(Within), Folder(Folder), P(P), V(V),
-        Words(P.Words), Known(V.Needs), Property(V.Property) {}
+        Words(P.Words), Known(V.Preconditions), Property(V.Property) {}
 
   int run(const ProgramOptions &Source);
 
@@ -253,16 +253,16 @@ private:
     return std::chrono::duration<double>(Within.Deadline - Clock::now())
         .count();
   }
-  std::vector<Need> all() const {
-    std::vector<Need> All = Known;
-    All.insert(All.end(), Needs.begin(), Needs.end());
+  std::vector<Precondition> all() const {
+    std::vector<Precondition> All = Known;
+    All.insert(All.end(), Preconditions.begin(), Preconditions.end());
     return All;
   }
   int open(const ProgramOptions &Source);
   void settle();
-  int ask();
+  int runQuery();
   int giveUp();
-  bool isItsOwn(double Seconds) {
+  bool violatesOnEveryCall(double Seconds) {
     return any_of(Bad, [](const BadCall &Call) { return Call.IsViolation; }) &&
            alwaysViolates(Quiet, Plain, Folder, std::min(Seconds, left()));
   }
@@ -274,14 +274,14 @@ private:
   InstrumentedProgram &P;
   Verdict &V;
   const std::vector<std::string> Words;
-  const std::vector<Need> Known;
+  const std::vector<Precondition> Known;
   const std::string Property;
   std::vector<std::string> Before; ///< in Folder: what stays there
 
   InstrumentedProgram Plain; ///< the program without needs
   std::vector<BadCall> Bad;
-  std::vector<Need> Needs;                ///< that keep them out
-  std::vector<std::vector<Need>> Refused; ///< which no good call keeps
+  std::vector<Precondition> Preconditions;                ///< that keep them out
+  std::vector<std::vector<Precondition>> Refused; ///< which no good call keeps
   std::optional<BadCalls> Search;
   bool IsOwn = false; ///< no call returns without a violation
   size_t Searches = 0;
@@ -291,22 +291,22 @@ private:
 
 /// Finds Needs that keep all bad calls out that are found soon; none, though there
 /// are such calls, if nothing does.
-void NeedSearch::settle() {
+void PreconditionSearch::settle() {
   while (Search && left() > 0) {
     std::vector<BadCall> Next = Search->find(all());
     if (Next.empty())
       return;
     std::move(Next.begin(), Next.end(), std::back_inserter(Bad));
-    if (++Searches == MaxBefore && isItsOwn(1)) {
+    if (++Searches == MaxBefore && violatesOnEveryCall(1)) {
       IsOwn = true;
       return;
     }
-    const std::vector<Need> Last = std::move(Needs);
-    Needs = keepOut(Bad, Refused);
+    const std::vector<Precondition> Last = std::move(Preconditions);
+    Preconditions = choosePreconditions(Bad, Refused);
     // (Else the run was another than the one that was found.)
-    if (Needs.empty() ||
-        std::equal(Needs.begin(), Needs.end(), Last.begin(), Last.end(),
-                   [](const Need &A, const Need &B) {
+    if (Preconditions.empty() ||
+        std::equal(Preconditions.begin(), Preconditions.end(), Last.begin(), Last.end(),
+                   [](const Precondition &A, const Precondition &B) {
                      return A.Condition == B.Condition;
                    }))
       return;
@@ -314,38 +314,37 @@ void NeedSearch::settle() {
 }
 
 /// Asks the engines, with Needs.
-int NeedSearch::ask() {
+int PreconditionSearch::runQuery() {
   for (const std::string &Path : contentOf(Folder))
     if (!is_contained(Before, Path) && sys::fs::remove(Path))
       sys::fs::remove_directories(Path);
   P = InstrumentedProgram();
   P.Words = Words;
-  for (const Need &N : all())
+  for (const Precondition &N : all())
     P.Words.push_back("precondition=" + N.Condition);
   V = Verdict();
   V.Property = Property;
   const int Status = runPortfolio(Quiet, W, Within, Folder, P, V);
-  V.Needs = all();
+  V.Preconditions = all();
   return Status;
 }
 
 /// Nothing that is known here keeps all bad calls out.
-int NeedSearch::giveUp() {
-  Needs.clear();
-  if (isItsOwn(left() / 2))
-    return ask();
+int PreconditionSearch::giveUp() {
+  Preconditions.clear();
+  if (violatesOnEveryCall(left() / 2))
+    return runQuery();
   P = Plain;
   V = Verdict();
   V.Property = Property;
-  V.Needs = Known;
-  V.Notes = {"no condition that is known here keeps some calls out that "
-             "violate it: " +
+  V.Preconditions = Known;
+  V.Notes = {"no precondition was found that excludes all violating calls: " +
              Bad.back().What};
   return 0;
 }
 
 /// Makes the program without needs, and what looks for bad calls in it.
-int NeedSearch::open(const ProgramOptions &Source) {
+int PreconditionSearch::open(const ProgramOptions &Source) {
   Plain.Words = Words;
   append_range(Plain.Words, W.PluginOptions);
   if (int Status = prepare(Source, W.Limits.MallocMayFail, Folder, Plain))
@@ -358,7 +357,7 @@ int NeedSearch::open(const ProgramOptions &Source) {
   return 0;
 }
 
-int NeedSearch::run(const ProgramOptions &Source) {
+int PreconditionSearch::run(const ProgramOptions &Source) {
   Before = contentOf(Folder);
   // Who keeps to what was needed before needs no more most times.
   if (Known.empty())
@@ -366,9 +365,9 @@ int NeedSearch::run(const ProgramOptions &Source) {
       return Status;
   for (;;) {
     settle();
-    if (!Bad.empty() && Needs.empty() && !IsOwn)
+    if (!Bad.empty() && Preconditions.empty() && !IsOwn)
       return giveUp();
-    if (int Status = ask())
+    if (int Status = runQuery())
       return Status;
     if (!V.Run.Conditions.empty()) {
       if (IsOwn)
@@ -377,11 +376,11 @@ int NeedSearch::run(const ProgramOptions &Source) {
       if (Plain.Words.empty())
         if (int Status = open(Quiet))
           return Status;
-      if (Bad.size() == MaxBefore && isItsOwn(1))
+      if (Bad.size() == MaxBefore && violatesOnEveryCall(1))
         return 0;
-    } else if (V.S == IsTrue && !Needs.empty() && hasNoCall(Quiet, P, Folder)) {
-      Refused.push_back(Needs);
-    } else if (V.S == IsFalse && V.Run.Confirmed && !V.Needs.empty()) {
+    } else if (V.S == IsTrue && !Preconditions.empty() && hasUnsatisfiablePreconditions(Quiet, P, Folder)) {
+      Refused.push_back(Preconditions);
+    } else if (V.S == IsFalse && V.Run.Confirmed && !V.Preconditions.empty()) {
       // All that callers could keep to is taken for granted already.
       Bad.emplace_back(V);
       if (Plain.Words.empty())
@@ -393,13 +392,12 @@ int NeedSearch::run(const ProgramOptions &Source) {
       if (V.S == IsFalse &&
           (!V.Run.Confirmed || P.T.Facts.ReportsPreconditions)) {
         V.S = IsUnknown;
-        V.Notes = {V.Engine + " finds a violation, but no run shows what the "
-                              "function was called with"};
+        V.Notes = {V.Engine + " reports a violation, but replay does not reveal the function's arguments"};
       }
       return 0;
     }
-    Needs = keepOut(Bad, Refused);
-    if (Needs.empty())
+    Preconditions = choosePreconditions(Bad, Refused);
+    if (Preconditions.empty())
       return giveUp();
     if (left() <= 0) {
       V.S = IsUnknown;
@@ -411,10 +409,10 @@ int NeedSearch::run(const ProgramOptions &Source) {
 
 } // namespace
 
-int ask(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
+int checkQuery(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
         const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V) {
   return Source.HasEntry
-             ? NeedSearch(Source, W, Within, Folder, P, V).run(Source)
+             ? PreconditionSearch(Source, W, Within, Folder, P, V).run(Source)
              : runPortfolio(Source, W, Within, Folder, P, V);
 }
 

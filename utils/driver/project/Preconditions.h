@@ -9,7 +9,7 @@ namespace transver {
 
 /// The same as runPortfolio; about one function it asks again as long as its callers can
 /// keep what was found from happening (Needs.cpp). V.Needs are known already.
-int ask(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
+int checkQuery(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
         const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V);
 
 } // namespace transver

@@ -74,12 +74,12 @@ public:
 
   /// Asks git in the current folder, and makes the copies; false after an error.
   bool read() {
-    if (!ask({"rev-parse", "--show-toplevel"}))
+    if (!git({"rev-parse", "--show-toplevel"}))
       return false;
-    Root = realPath(StringRef(Said).rtrim('\n'));
-    if (!ask({"diff", "--cached", "--name-only", "--no-renames", "-z"}))
+    Root = realPath(StringRef(Output).rtrim('\n'));
+    if (!git({"diff", "--cached", "--name-only", "--no-renames", "-z"}))
       return false;
-    for (StringRef File : split(Said, '\0'))
+    for (StringRef File : split(Output, '\0'))
       if (isSource(File))
         C.Touched.insert(File.str());
     if (C.Touched.empty())
@@ -88,9 +88,9 @@ public:
     C.After.Folder = Temporary.file("after");
     const std::string OfHead = "GIT_INDEX_FILE=" + Temporary.file("index");
     const bool HasHead =
-        runGit(Root, Temporary, {"rev-parse", "--verify", "HEAD"}, Said);
+        runGit(Root, Temporary, {"rev-parse", "--verify", "HEAD"}, Output);
     if (!readBuild() || !copySources(C.After, {}) ||
-        (HasHead && !(ask({"read-tree", "HEAD"}, OfHead) &&
+        (HasHead && !(git({"read-tree", "HEAD"}, OfHead) &&
                       copySources(C.Before, OfHead))))
       return false;
     for (Snapshot *S : {&C.Before, &C.After}) {
@@ -102,10 +102,10 @@ public:
   }
 
 private:
-  bool ask(std::vector<std::string> Words,
+  bool git(std::vector<std::string> Words,
            ArrayRef<std::string> Environment = {}) {
-    return runGit(Root, Temporary, std::move(Words), Said, Environment) ||
-           bad("--staged: " + StringRef(Said).trim().split('\n').first);
+    return runGit(Root, Temporary, std::move(Words), Output, Environment) ||
+           bad("--staged: " + StringRef(Output).trim().split('\n').first);
   }
 
   bool isOfGit(const std::string &File) const {
@@ -139,9 +139,9 @@ private:
 
   /// Writes the sources of the index that Environment names.
   bool copySources(Snapshot &S, ArrayRef<std::string> Environment) {
-    if (!ask({"ls-files", "-t", "-z"}, Environment))
+    if (!git({"ls-files", "-t", "-z"}, Environment))
       return false;
-    for (StringRef File : split(Said, '\0'))
+    for (StringRef File : split(Output, '\0'))
       if (File.consume_front("H ") && isSource(File)) // not what is sparse
         S.Sources.insert(File.str());
     constexpr size_t MaxWords = 500;
@@ -150,7 +150,7 @@ private:
                                         "--prefix=" + S.Folder + "/", "--"};
       while (Next != S.Sources.end() && Words.size() < MaxWords)
         Words.push_back(*Next++);
-      if (!ask(Words, Environment))
+      if (!git(Words, Environment))
         return false;
     }
     return true;
@@ -202,7 +202,7 @@ private:
   const Arguments &Args;
   const TemporaryFolder &Temporary;
   NextCommit &C;
-  std::string Root, Said;
+  std::string Root, Output;
   std::vector<CompileCommand> Commands; ///< with paths from Root
 };
 
@@ -245,7 +245,7 @@ struct ProjectVersion {
 };
 
 /// Lets the compiler say why files of the commit are not checked.
-void tellBrokenFiles(const NextCommit &Commit, const ProjectVersion &After) {
+void warnUncompilableFiles(const NextCommit &Commit, const ProjectVersion &After) {
   for (const Arguments &Unit : Commit.After.Units)
     if (Commit.Touched.count(Unit.Files[0]) &&
         none_of(After.Units, [&](const ListedUnit &U) {
@@ -254,8 +254,7 @@ void tellBrokenFiles(const NextCommit &Commit, const ProjectVersion &After) {
       std::deque<ListedUnit> None;
       (void)listUnits(Unit, 1, /*Complains=*/true, None);
       errs() << "transver: warning: '" << Unit.Files[0]
-             << "' is not checked; '-p FOLDER' or '-- FLAG...' say how it is "
-                "compiled\n";
+             << "' is not checked; '-p FOLDER' or '-- FLAG...' can supply its compiler flags\n";
     }
 }
 
@@ -271,7 +270,7 @@ int checkDifference(const Arguments &Args, const NextCommit &Commit) {
   }
   if (!After.list())
     return statusOfFailure();
-  tellBrokenFiles(Commit, After);
+  warnUncompilableFiles(Commit, After);
   std::set<std::pair<std::string, std::string>> Staying;
   for (const CheckedFunction &F : After.Functions)
     Staying.insert({F.File, F.Name});
@@ -327,8 +326,8 @@ int checkDifference(const Arguments &Args, const NextCommit &Commit) {
       const bool IsOld = Known.count(&F);
       Count[S] += !IsOld;
       if ((S == IsFalse && !IsOld) ||
-          (IsEdited(F) && (S != IsTrue || !F.Needs.empty())))
-        tellFunction(F, IsOld ? "as before this commit: " : "");
+          (IsEdited(F) && (S != IsTrue || !F.Preconditions.empty())))
+        printFunction(F, IsOld ? "as before this commit: " : "");
     }
   outs() << "transver: the commit concerns " << All.size()
          << (All.size() == 1 ? " function: " : " functions: ") << Count[IsTrue]
@@ -343,16 +342,16 @@ int checkDifference(const Arguments &Args, const NextCommit &Commit) {
 
 int checkStaged(const Arguments &Given) {
   if (!Given.Files.empty())
-    return wrong("'--staged' takes no files: git knows them");
+    return wrong("'--staged' takes no input files; it checks the git index");
   for (StringRef Option :
        {"--entry", "--changed-since", "--base", "--part", "--json", "--sarif",
         "--junit", "--report", "--witness", "--write-test"})
     if (Given.has(Option))
-      return wrong("'--staged' does not go with '" + Option + "'");
+      return wrong("'--staged' cannot be combined with '" + Option + "'");
   Arguments Args = Given;
   if (!Args.has("--timelimit"))
     Args.Options.emplace_back("--timelimit", "10s");
-  if (AskedLimits Limit; !readLimits(Args, Limit) || isAskedInVain(Args))
+  if (AskedLimits Limit; !readLimits(Args, Limit) || diagnoseUnusableEngine(Args))
     return IsError;
   const TidyUp Tidy;
   TemporaryFolder Folder;

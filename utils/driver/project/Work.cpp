@@ -120,11 +120,11 @@ int doWork(const Arguments &Args, const json::Object &Work) {
   });
   if (All.empty())
     return wrong("'" + Its.Files[0] + "' defines no function '" + Asked.Name +
-                 "' any more; write the work again");
+                 "' any more; rerun --write-work");
   const TidyUp Tidy;
   if (!decideFunctions(Its, Units, All, 1e9))
     return statusOfFailure();
-  const int Status = tellFunctions(Its, All);
+  const int Status = reportFunctions(Its, All);
   // Who runs it may keep no files, and read what is printed.
   if (std::error_code Error =
           writeWholeFile(answerOf(Path),
@@ -139,11 +139,11 @@ int sumUp(const Arguments &Args) {
   for (const std::string &Work : filesIn(Args.Files[0], WorkEnd)) {
     CheckedFunction &F = All.emplace_back(functionOf(objectIn(Work)));
     if (F.Name.empty())
-      return wrong("'" + Work + "' is no unit of work");
+      return wrong("'" + Work + "' is not a unit of work");
     if (!readJSON(objectIn(answerOf(Work)), F))
       F.What = "'" + Work + "' has no answer yet";
   }
-  return tellFunctions(Args, All);
+  return reportFunctions(Args, All);
 }
 
 } // namespace
@@ -153,19 +153,19 @@ int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
   const std::string Folder = Args.get(WriteWorkOption.Name).str();
   for (StringRef Name : {"--json", "--report", "--sarif", "--junit"})
     if (Args.has(Name))
-      return wrong("'--write-work' checks nothing; leave out '" + Name + "'");
+      return wrong("'--write-work' checks nothing; remove '" + Name + "'");
   std::error_code Error = sys::fs::create_directories(Folder);
   if (Error)
     return wrong("'" + Folder + "' cannot be made: " + Error.message());
   if (!isWork(Folder) && sys::fs::directory_iterator(Folder, Error) !=
                              sys::fs::directory_iterator())
-    return wrong("'" + Folder + "' has other files; name a new folder");
+    return wrong("'" + Folder + "' is not empty; specify a new directory");
   // Without any time the engine tells only which units each can come to.
   std::vector<FunctionAnswer> Reaches;
   for (const CheckedFunction &F : All)
     Reaches.push_back({F.Unit, F.Name, IsUnknown, ""});
-  if (needsCanAnswer(Args) && !All.empty() &&
-      !askNeeds(Args, Units, Reaches, std::thread::hardware_concurrency(), 0,
+  if (canUsePreconditionEngine(Args) && !All.empty() &&
+      !runPreconditionEngine(Args, Units, Reaches, std::thread::hardware_concurrency(), 0,
                 "", [](size_t) {}))
     return statusOfFailure();
   SmallString<256> Here;
@@ -219,14 +219,14 @@ int checkWork(const Arguments &Args) {
     if (IsAll ? !is_contained(OfSummary, Name) : !is_contained(OfMachine, Name))
       return wrong("'" + Name + "' is not for " +
                    (IsAll ? "the summary of work" : "a unit of work") +
-                   ", which asks what '--write-work' was asked");
+                   ", which uses the options given to '--write-work'");
   if (!Args.Words.empty() || !Args.ClangFlags.empty())
-    return wrong("work has its own words and flags");
+    return wrong("a unit of work takes no plugin options or compiler flags");
   if (IsAll)
     return sumUp(Args);
   const json::Object Work = objectIn(Args.Files[0]);
   return functionOf(Work).Name.empty()
-             ? wrong("'" + Args.Files[0] + "' is no unit of work")
+             ? wrong("'" + Args.Files[0] + "' is not a unit of work")
              : doWork(Args, Work);
 }
 

@@ -127,12 +127,12 @@ static bool readExplanation(StringRef Text, Counterexample::Event &E) {
   if (const json::Object *Saved = Root->getObject("saved")) {
     auto Rounds = [&](StringRef Key) {
       int64_t Count = NumberOf(*Saved, Key);
-      return std::to_string(Count) + (Count == 1 ? " round" : " rounds");
+      return std::to_string(Count) + (Count == 1 ? " iteration" : " iterations");
     };
     E.Notes.push_back({{TextOf(*Saved, "file"), "",
                         static_cast<unsigned>(NumberOf(*Saved, "line"))},
-                       "the same state was here " + Rounds("loop") +
-                           " before, after " + Rounds("stem")});
+                       "the same state occurred here " + Rounds("loop") +
+                           " earlier, after " + Rounds("stem")});
   }
   return true;
 }
@@ -153,7 +153,7 @@ Counterexample explain(const Replayed &Run, const reported::Report &Report) {
       // The weave asks for truth values and addresses, on lines that ask for
       // nothing in the user's text.
       StringRef Line = S.Where.Line ? Files.line(S.Where) : StringRef();
-      if (S.Where.IsShape || S.Where.IsTurn)
+      if (S.Where.IsShape || S.Where.IsContextSwitch)
         E.K = Counterexample::Event::Kind::Choice;
       else if (!S.Where.Argument.empty())
         ;
@@ -240,9 +240,9 @@ void printText(const Counterexample &C, raw_ostream &OS) {
   using Kind = Counterexample::Event::Kind;
   for (size_t I = 0; I < C.Events.size(); ++I) {
     const Counterexample::Event &E = C.Events[I];
-    if (E.Where.IsTurn && E.Where.Line && E.Value != "0")
+    if (E.Where.IsContextSwitch && E.Where.Line && E.Value != "0")
       OS << E.Where.File << ':' << E.Where.Line
-         << ": note: another thread has a turn here\n";
+         << ": note: context switch to another thread\n";
     // What is watched is the checker's own affair.
     if (E.K == Kind::Choice || (E.Where.isFailure() && E.Value == "0") ||
         (E.Where.IsSignal && !signalAt(C.Events, I)))
@@ -265,7 +265,7 @@ void printText(const Counterexample &C, raw_ostream &OS) {
       else if (E.Where.isFailure())
         OS << E.Where.Variable << " fails";
       else if (!E.Where.Variable.empty())
-        OS << '\'' << E.Where.Variable << "' has no value; here it is "
+        OS << '\'' << E.Where.Variable << "' is uninitialized; its value here is "
            << E.Value;
       else if (E.Where.Within.empty())
         OS << "input " << E.Type << ' ' << E.Value << oftenSame(C.Events, I);

@@ -32,7 +32,7 @@ public:
   SourceLine find(ArrayRef<StringRef> Calls) {
     std::string Within;
     std::string Variable;
-    bool IsAssumed = false, IsGuessed = false, IsSignal = false, IsTurn = false;
+    bool IsAssumed = false, IsGuessed = false, IsSignal = false, IsContextSwitch = false;
     for (StringRef Call : Calls) {
       uint64_t Address;
       if (Call.getAsInteger(0, Address) || Address == 0)
@@ -45,7 +45,7 @@ public:
         continue;
       }
       StringRef Function = Info->FunctionName;
-      IsTurn |= Function == "__transver_yields" ||
+      IsContextSwitch |= Function == "__transver_yields" ||
                 Function == "__transver_takes_turn";
       if (Info->Line == 0 || sys::path::filename(Info->FileName) == "<turns>" ||
           Function.substr(0, 11) == "__transver_" ||
@@ -85,12 +85,12 @@ public:
       At.IsGuessed = IsGuessed;
       At.Variable = Variable;
       At.IsSignal = IsSignal;
-      At.IsTurn = IsTurn;
+      At.IsContextSwitch = IsContextSwitch;
       At.Address = Address;
       return At;
     }
     SourceLine Nowhere;
-    Nowhere.IsTurn = IsTurn;
+    Nowhere.IsContextSwitch = IsContextSwitch;
     return Nowhere;
   }
 
@@ -345,7 +345,7 @@ bool Replay::has(StringRef Name, ArrayRef<std::string> Checks,
   return Known->second.empty();
 }
 
-bool Replay::isProgramsOwn(const Answer &A, const SourceLine &At) {
+bool Replay::isIndependentOfStubs(const Answer &A, const SourceLine &At) {
   if (!has("unread", {"-fsanitize=address", "-fsanitize-recover=address"},
            Runtime))
     return false;
@@ -368,7 +368,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
          {}});
   }
   if (!A.HasInputs && !T.Facts.Nondet.empty()) {
-    R.Why = "the engine does not tell the inputs";
+    R.Why = "the engine does not report the inputs";
     return R;
   }
   if (!whyNoSandbox().empty()) {
@@ -398,11 +398,11 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     if (Seen.Confirmed || U.Fatal.empty())
       return false;
     Seen.IsRefuted = true;
-    Seen.Why = "its run does something undefined before: " + U.FatalAt.File +
+    Seen.Why = "its replay first has undefined behavior: " + U.FatalAt.File +
                ":" + std::to_string(U.FatalAt.Line) + ": " + U.Fatal;
     if (U.FatalAt.IsGuessed) {
       Seen.Why =
-          "its run fails in what is guessed of '" + U.FatalAt.Within + "'";
+          "its replay fails in the stub for '" + U.FatalAt.Within + "'";
       return true;
     }
     Seen.Fault = std::move(U.Fatal);
@@ -440,17 +440,17 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   if (IsGuess)
     return R;
   // Memory that AddressSanitizer keeps is never as it was.
-  std::vector<std::string> Plainly;
+  std::vector<std::string> PlainFlags;
   if (A.IsEndless) {
-    Plainly = {"-include", T.RuntimeFolder + "/sections.h"};
+    PlainFlags = {"-include", T.RuntimeFolder + "/sections.h"};
     if (!definesOverflow(T.Flags))
-      Plainly.insert(Plainly.end(), Checks.begin() + 1, Checks.end());
-    append_range(Plainly, watchingJumps());
+      PlainFlags.insert(PlainFlags.end(), Checks.begin() + 1, Checks.end());
+    append_range(PlainFlags, watchingJumps());
     Runtime = buildRuntime(S, {"-DTRANSVER_ENDS"});
   } else if (T.Property.KnowsBlocks) {
-    Plainly = keepingBlocks();
+    PlainFlags = keepingBlocks();
   }
-  R.IsIncomplete = !has("plain", Plainly, Runtime);
+  R.IsIncomplete = !has("plain", PlainFlags, Runtime);
   if (R.IsIncomplete) {
     R.Why = Built["plain"];
     return R;
@@ -462,7 +462,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     Seen.Overflow = U.First;
     if (R.Why.empty())
       R.Why =
-          "a run with these inputs does not violate it (" + describe(E) + ")";
+          "replaying its inputs shows no violation (" + describe(E) + ")";
     return Seen.Confirmed;
   };
   if (Confirms("plain"))
@@ -470,8 +470,8 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   R.IsRefuted = true;
   // What has no value yet was something else, and may as well be 0.
   // (The driver of Clang 14 would want to be asked twice.)
-  Plainly.insert(Plainly.end(), {"-Xclang", "-ftrivial-auto-var-init=zero"});
-  return has("zeros", Plainly, Runtime) && Confirms("zeros") ? Seen : R;
+  PlainFlags.insert(PlainFlags.end(), {"-Xclang", "-ftrivial-auto-var-init=zero"});
+  return has("zeros", PlainFlags, Runtime) && Confirms("zeros") ? Seen : R;
 }
 
 } // namespace transver

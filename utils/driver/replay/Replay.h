@@ -33,7 +33,7 @@ struct SourceLine {
   bool IsShape = false;  ///< no value, but which objects there are
   bool IsSignal = false; ///< that comes, or 0
   /// Whether a thread is put off there; or who comes next, if the line is 0.
-  bool IsTurn = false;
+  bool IsContextSwitch = false;
   uint64_t Address = 0;  ///< of the call: it tells those of one line apart
 
   bool isFailure() const { return llvm::StringRef(Variable).contains('('); }
@@ -87,7 +87,7 @@ public:
   Replayed run(const Answer &A, bool IsGuess = false);
   /// Whether the violation At, which run(A) has shown, needs no more of functions of which
   /// nothing is known than that they give blocks (runtime/stub-results.h).
-  bool isProgramsOwn(const Answer &A, const SourceLine &At);
+  bool isIndependentOfStubs(const Answer &A, const SourceLine &At);
 
 private:
   /// Whether the program is there as Name, compiled with Checks.

@@ -14,7 +14,7 @@ namespace transver {
 namespace {
 
 /// Whether Log names a line of the violation.
-bool namesIt(StringRef Log, const Counterexample &C) {
+bool mentionsViolation(StringRef Log, const Counterexample &C) {
   auto Names = [&](const SourceLine &Where) {
     if (!Where.Line)
       return false;
@@ -46,7 +46,7 @@ std::string nameOf(const std::string &Clang) {
 
 } // namespace
 
-std::string showPlainly(const ProgramOptions &Source, const ProgramInputs &G,
+std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
                         const Counterexample &C, bool IsLeak, bool IsEndless,
                         Clock::time_point End, Session &S) {
   std::string Other; // that complains, but of no line of the violation
@@ -102,7 +102,7 @@ std::string showPlainly(const ProgramOptions &Source, const ProgramInputs &G,
       Words.erase(Words.begin() + 1, Words.begin() + 1 + Own.size());
       return lineWith(Words);
     }
-    const bool IsIt = namesIt(S.log(), C);
+    const bool IsIt = mentionsViolation(S.log(), C);
     StringRef Summary = StringRef(S.log()).split("SUMMARY: ").second;
     Summary = Summary.split('\n').first;
     if (IsIt)

@@ -16,7 +16,7 @@ namespace transver {
 /// as of a block whose loss is the violation. It was tried, in the folder of S;
 /// empty if nothing shows it. IsLeak: a block that is never freed is the violation;
 /// IsEndless: that the program does not end. Nothing is tried behind End.
-std::string showPlainly(const ProgramOptions &Source, const ProgramInputs &G,
+std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
                         const Counterexample &C, bool IsLeak, bool IsEndless,
                         Clock::time_point End, Session &S);
 

@@ -171,7 +171,7 @@ std::array<std::string, 3> wordsOf(const json::Object &Step) {
     return {"the state is saved here", "", ""};
   if (Kind == "left-out") {
     auto Count = Step.getInteger("count");
-    return {"… " + std::to_string(Count ? *Count : 0) + " steps are not kept …",
+    return {"… " + std::to_string(Count ? *Count : 0) + " steps omitted …",
             "", ""};
   }
   if (Kind == "violation")

@@ -9,7 +9,7 @@
 namespace transver {
 
 /// The detail of a trace: every step, or only the branches taken.
-enum class Traced { Steps, Ways };
+enum class Traced { Steps, Branches };
 
 /// Replays the alarm A in a variant of P that records a trace. The result is
 /// unconfirmed if that variant cannot be built or does not fail.

@@ -21,9 +21,9 @@ void printAttributes(const Verdict &V, json::OStream &JSON) {
     for (const std::string &Note : V.Notes)
       JSON.value(Note);
   });
-  if (!V.Needs.empty())
+  if (!V.Preconditions.empty())
     JSON.attributeArray("preconditions", [&] {
-      for (const Need &N : V.Needs)
+      for (const Precondition &N : V.Preconditions)
         JSON.object([&] {
           JSON.attribute("condition", N.Condition);
           JSON.attribute("else", N.Else);
@@ -31,8 +31,8 @@ void printAttributes(const Verdict &V, json::OStream &JSON) {
     });
   if (V.S == IsFalse) {
     JSON.attribute("confirmed", V.Confirmed);
-    if (!V.Plainly.empty())
-      JSON.attribute("command", V.Plainly);
+    if (!V.Reproducer.empty())
+      JSON.attribute("command", V.Reproducer);
     JSON.attributeBegin("counterexample");
     printJSON(V.Alarm, JSON);
     JSON.attributeEnd();
@@ -71,15 +71,15 @@ void printVerdict(const Verdict &V, raw_ostream &OS) {
   OS << V.text() << '\n';
   for (const std::string &Note : V.Notes)
     OS << "  " << Note << '\n';
-  for (const Need &N : V.Needs)
-    OS << "  it needs " << N.Condition << "; else " << withoutJumps(N.Else)
+  for (const Precondition &N : V.Preconditions)
+    OS << "  it needs " << N.Condition << "; else " << withoutLocationSyntax(N.Else)
        << '\n';
   printText(V.Alarm, OS);
-  if (!V.Plainly.empty())
-    OS << "  without TransVer: " << V.Plainly << '\n';
+  if (!V.Reproducer.empty())
+    OS << "  without TransVer: " << V.Reproducer << '\n';
 }
 
-bool tellPlainly(const Arguments &Args, const Verdict &V) {
+bool printResult(const Arguments &Args, const Verdict &V) {
   printVerdict(V, outs());
   if (const std::string What = whatIsLeftOut(Args);
       !What.empty() && V.S == IsTrue)

@@ -19,7 +19,7 @@ bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
 void printVerdict(const Verdict &V, llvm::raw_ostream &OS);
 
 /// Prints V, and writes it as JSON if that is asked for; false after an error.
-bool tellPlainly(const Arguments &Args, const Verdict &V);
+bool printResult(const Arguments &Args, const Verdict &V);
 
 } // namespace transver
 

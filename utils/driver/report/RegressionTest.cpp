@@ -130,16 +130,16 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
   if (V.S != IsFalse)
     return None("there is no violation");
   if (!V.Confirmed)
-    return None("no run has shown the violation");
+    return None("the violation was not confirmed by replay");
   const bool HasEntry = Args.has(EntryOption.Name);
   if (V.Run.Was && !V.Run.Was->Arguments.empty())
-    return None(V.Plainly.empty() ? "the program needs arguments"
+    return None(V.Reproducer.empty() ? "the program needs arguments"
                                   : "the command below shows it");
   for (const Event &E : V.Alarm.Events)
     if (isInput(E) && !HasEntry &&
         (!E.Where.Within.empty() || !E.Where.Variable.empty()))
-      return None(V.Plainly.empty()
-                      ? "the program needs more than its own inputs"
+      return None(V.Reproducer.empty()
+                      ? "the violation depends on library calls or uninitialized values"
                       : "the command below shows it");
   std::string Program;
   for (const std::string &File : Args.Files)
@@ -165,7 +165,7 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
   for (const std::string &Flag : Args.ClangFlags)
     Own += " " + Flag;
   Text += ".\n//\n//     clang " + Flags + Own + " " + Name +
-          " && timeout 10 ./a.out\n//\n// fails as long as it is.\n";
+          " && timeout 10 ./a.out\n//\n// fails until the violation is fixed.\n";
   if (HasEntry)
     Text += "#define main main_of_program\n";
   for (const std::string &File : Args.Files)
@@ -198,7 +198,7 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
     return None("the program cannot be compiled with its inputs in one file");
   Session S(P.T, Folder.path(), Within(10));
   if (S.runProgram({Tried}, {}, 5, /*HasShadow=*/true).exitedWith(0))
-    return None(V.Plainly.empty() ? "no sanitizer sees this violation"
+    return None(V.Reproducer.empty() ? "no sanitizer detects this violation"
                                   : "the command below shows it");
   if (std::error_code Error = sys::fs::rename(New, Path)) {
     fail("cannot write '" + Path + "': " + Error.message());

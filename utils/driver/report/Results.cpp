@@ -14,7 +14,7 @@ namespace transver {
 
 /// Of a violation, the one of the properties that it violates; the name of all
 /// together if the run does not say.
-static std::string violated(const Asked &A) {
+static std::string violated(const QueryResult &A) {
   const auto &Events = A.V.Alarm.Events;
   if (A.Properties.size() > 1 && !Events.empty() &&
       is_contained(A.Properties, Events.back().Automaton))
@@ -22,9 +22,9 @@ static std::string violated(const Asked &A) {
   return A.V.Property;
 }
 
-static std::vector<Result> resultsOf(ArrayRef<Asked> All) {
+static std::vector<Result> resultsOf(ArrayRef<QueryResult> All) {
   std::vector<Result> Results;
-  for (const Asked &A : All) {
+  for (const QueryResult &A : All) {
     const std::string Notes = join(A.V.Notes, "; ");
     const std::string Found = A.V.S == IsFalse ? violated(A) : "";
     if (!Found.empty())
@@ -34,7 +34,7 @@ static std::vector<Result> resultsOf(ArrayRef<Asked> All) {
         Results.push_back({Property, A.V.S, &A.V, Notes});
       else if (Property != Found && A.Properties.size() > 1)
         Results.push_back({Property, IsUnknown, &A.V,
-                           Found + " is violated, nobody has looked further"});
+                           Found + " is violated, so checking stopped"});
   }
   return Results;
 }
@@ -42,7 +42,7 @@ static std::vector<Result> resultsOf(ArrayRef<Asked> All) {
 /// The numbers behind the name of a file.
 static const char LineAndColumn[] = ":([0-9]+)(:[0-9]+)?: ";
 
-std::string withoutJumps(StringRef Text) {
+std::string withoutLocationSyntax(StringRef Text) {
   const Regex Place(LineAndColumn);
   std::string Result = Text.str();
   while (Place.match(Result))
@@ -63,12 +63,12 @@ std::string lineWithPlace(StringRef File, unsigned Line, StringRef Words,
                           StringRef What) {
   const std::string Named = leadingPlace(What).first;
   if (!sys::fs::exists(Named))
-    return (File + ":" + Twine(Line) + ": " + Words + withoutJumps(What)).str();
+    return (File + ":" + Twine(Line) + ": " + Words + withoutLocationSyntax(What)).str();
   const auto [Numbers, Rest] = What.drop_front(Named.size()).split(' ');
   // Editors look for a place with a column first, wherever it stands.
   const bool HasColumn = Numbers.count(':') == 3;
   return (Named + Numbers + " " + Words +
-          (HasColumn ? Rest.str() : withoutJumps(Rest)))
+          (HasColumn ? Rest.str() : withoutLocationSyntax(Rest)))
       .str();
 }
 
@@ -125,7 +125,7 @@ std::string asJUnit(const Arguments &Args, ArrayRef<Result> Results) {
   return OS.str();
 }
 
-bool writeResults(const Arguments &Args, ArrayRef<Asked> All) {
+bool writeResults(const Arguments &Args, ArrayRef<QueryResult> All) {
   const std::vector<Result> Results = resultsOf(All);
   for (const auto &[Option, Write] :
        {std::pair("--sarif", &asSARIF), std::pair("--junit", &asJUnit)})

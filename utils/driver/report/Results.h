@@ -14,7 +14,7 @@
 namespace transver {
 
 /// Properties that were woven into one program, and the answer.
-struct Asked {
+struct QueryResult {
   std::vector<std::string> Properties;
   Verdict V;
 };
@@ -29,7 +29,7 @@ struct Result {
 
 /// For a line that does not begin with its place: `a.c:3:9: ` in Text becomes
 /// `a.c, line 3: `. Editors would take all before it for the name of a file.
-std::string withoutJumps(llvm::StringRef Text);
+std::string withoutLocationSyntax(llvm::StringRef Text);
 
 /// What stands before the first `:LINE: ` or `:LINE:COLUMN: ` of Text, and that line.
 std::pair<std::string, unsigned> leadingPlace(llvm::StringRef Text);
@@ -47,7 +47,7 @@ std::string asJUnit(const Arguments &Args, llvm::ArrayRef<Result> Results);
 
 /// Writes the files that Args ask for; false, and a report, if one cannot be
 /// written.
-bool writeResults(const Arguments &Args, llvm::ArrayRef<Asked> All);
+bool writeResults(const Arguments &Args, llvm::ArrayRef<QueryResult> All);
 
 } // namespace transver
 

@@ -32,7 +32,7 @@ struct Line {
 
 /// Why nobody knows, in a few words; which engine gave up is of no interest here.
 std::string whyOpen(const Item &I) {
-  if (!I.NoProof.empty() && (I.V.IsSilent || I.HasNothingWoven))
+  if (!I.NoProof.empty() && (I.V.FoundNoViolation || I.HasNothingWoven))
     return I.NoProof;
   if (I.V.Notes.empty())
     return "no time was left";
@@ -42,7 +42,7 @@ std::string whyOpen(const Item &I) {
 }
 
 /// The place and the words of the violation; the property if nobody knows them.
-std::string whatIsFound(const Verdict &V) {
+std::string describeViolation(const Verdict &V) {
   const auto &Events = V.Alarm.Events;
   if (Events.empty() || Events.back().Operation.empty())
     return V.Property;
@@ -76,7 +76,7 @@ std::string itemsAsJSON(const Arguments &Args, const std::deque<Item> &Items,
 
 } // namespace
 
-int tellItems(const Arguments &Args, const std::deque<Item> &Items) {
+int printSummary(const Arguments &Args, const std::deque<Item> &Items) {
   std::vector<Line> Lines;
   for (const Item &I : Items) {
     auto Same =
@@ -93,17 +93,17 @@ int tellItems(const Arguments &Args, const std::deque<Item> &Items) {
     outs() << left_justify(L.Finds, Width + 2);
     if (const Item *I = L.found()) {
       Status = IsFalse;
-      outs() << "FOUND: " << withoutJumps(whatIsFound(I->V)) << '\n';
+      outs() << "FOUND: " << withoutLocationSyntax(describeViolation(I->V)) << '\n';
     } else if (const Item *I = L.open()) {
       Status = Status == IsFalse ? IsFalse : IsUnknown;
-      outs() << "unknown: " << withoutJumps(whyOpen(*I)) << '\n';
+      outs() << "unknown: " << withoutLocationSyntax(whyOpen(*I)) << '\n';
     } else {
       outs() << "none\n";
     }
     for (const Item *I : L.Of)
-      for (const Need &N : I->V.Needs)
+      for (const Precondition &N : I->V.Preconditions)
         outs().indent(Width + 2) << "it needs " << N.Condition << "; else "
-                                 << withoutJumps(N.Else) << '\n';
+                                 << withoutLocationSyntax(N.Else) << '\n';
   }
   std::vector<std::string> Assumes;
   for (const Item &I : Items)
@@ -114,8 +114,8 @@ int tellItems(const Arguments &Args, const std::deque<Item> &Items) {
     outs() << Each << '\n';
   if (const std::string What = whatIsLeftOut(Args); !What.empty())
     outs() << "not looked at: " << What << '\n';
-  if (Status == IsUnknown && !whyFewProofs(Args).empty())
-    outs() << whyFewProofs(Args) << '\n';
+  if (Status == IsUnknown && !missingProverHint(Args).empty())
+    outs() << missingProverHint(Args) << '\n';
   for (const Line &L : Lines)
     for (const Item *I : L.Of)
       if (I->V.S == IsFalse) {
@@ -138,13 +138,13 @@ std::string fileOfProperty(StringRef File, StringRef Property, StringRef End) {
   return Own.str().str();
 }
 
-int tellLines(const Arguments &Args, ArrayRef<Asked> All) {
+int printDefaultVerdicts(const Arguments &Args, ArrayRef<QueryResult> All) {
   std::deque<Item> Items;
   for (DefaultProperty &P : defaultProperties())
-    for (const Asked &Each : All)
+    for (const QueryResult &Each : All)
       if (Each.V.Property == P.Name)
         Items.push_back({P, Each.V.S != IsUnknown, Each.V, ""});
-  return tellItems(Args, Items);
+  return printSummary(Args, Items);
 }
 
 } // namespace transver

@@ -21,11 +21,11 @@ struct Item {
 };
 
 /// Prints the summary of Items and writes `--json`. Returns the exit status.
-int tellItems(const Arguments &Args, const std::deque<Item> &Items);
+int printSummary(const Arguments &Args, const std::deque<Item> &Items);
 
 /// Prints a line for each of All, the verdicts about the default properties, and writes them as
 /// JSON if that is asked for; the exit status.
-int tellLines(const Arguments &Args, llvm::ArrayRef<Asked> All);
+int printDefaultVerdicts(const Arguments &Args, llvm::ArrayRef<QueryResult> All);
 
 /// The file for the violation of Property, where the user has named one for all.
 std::string fileOfProperty(llvm::StringRef File, llvm::StringRef Property,

@@ -1,4 +1,4 @@
-// What all pages have: `data` holds all that is shown; everything is put in as text, never as markup.
+// Shared by all pages. The contents of `data` are inserted as text, never as markup.
 "use strict";
 const data = JSON.parse(document.getElementById("data").textContent);
 const byId = id => document.getElementById(id);

@@ -1,4 +1,4 @@
-// The page over all functions, the worst first.
+// The index page: all functions, with violations first.
 const count = verdict => data.functions.filter(f => f.verdict === verdict).length;
 const violated = count("false"), open = count("unknown");
 byId("verdict").textContent = `${violated} with violations, ${open} open, ${count("true")} proved`;

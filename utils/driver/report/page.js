@@ -1,4 +1,4 @@
-// The page of a report.
+// The report page for one verdict.
 /* ---- drawing: layers from the top, edges as curves through their layers ---- */
 
 const SVG = "http://www.w3.org/2000/svg";
@@ -9,7 +9,7 @@ function svg(name, attributes, text) {
   return node;
 }
 
-// The edges that close a cycle, seen from the start.
+// Returns the back edges of a depth-first search from the start node.
 function backEdges(count, groups, start) {
   const out = Array.from({length: count}, () => []), state = new Uint8Array(count), back = new Set();
   groups.forEach((g, i) => out[g.from].push(i));
@@ -44,7 +44,7 @@ function draw(nodes, edges, start) {
   const loops = groups.filter(g => g.from === g.to);
   const flow = groups.map((g, i) => ({g, up: g.from === g.to ? null : back.has(i)})).filter(f => f.up !== null)
     .map(f => ({g: f.g, up: f.up, a: f.up ? f.g.to : f.g.from, b: f.up ? f.g.from : f.g.to}));
-  // Layers: the longest way from above.
+  // Assign each node to a layer by its longest path from the top.
   const layer = new Array(count).fill(0), waits = new Array(count).fill(0), out = Array.from({length: count}, () => []);
   for (const f of flow) { waits[f.b]++; out[f.a].push(f); }
   const ready = [...waits.keys()].filter(n => !waits[n]);
@@ -152,7 +152,7 @@ function draw(nodes, edges, start) {
 
 /* ---- the program ---- */
 
-const rows = new Map(); // of the file that is shown: line -> element
+const rows = new Map(); // Maps the lines of the displayed file to their elements.
 let shownFile = -1;
 
 function wovenRow(text, inside) {
@@ -205,14 +205,14 @@ const savedAt = hasLasso ? steps.map(s => s.kind).lastIndexOf("saved") : -1;
 // An address that is shown as a number is one that is shown as an address elsewhere.
 const readable = value => /^\d{11,}$/.test(value) ? `${value} = 0x${BigInt(value).toString(16)}` : value;
 
-// The activations of functions after the steps up to and including `until`, with the last values that were told.
+// Returns the call stack after step `until`, with the last recorded values.
 function framesAt(until) {
   const frames = [];
   let leaving = false;
   for (let i = 0; i <= until; i++) {
     const step = steps[i];
     if (step.kind === "left-out") { frames.length = 0; leaving = false; continue; }
-    // What is violated by a return is so before its function is left.
+    // A violation at a return occurs before its function is left.
     const atReturn = i && step.kind === "violation" && step.function === steps[i - 1].function && step.line === steps[i - 1].line;
     if (leaving && frames.length && !atReturn) { frames.pop(); leaving = false; }
     if (step.kind === "entry") frames.push({name: step.function, values: new Map()});
@@ -254,7 +254,7 @@ function listSteps() {
   });
 }
 
-// The column counts bytes; the mark is on the word or operator there.
+// The column counts bytes. Highlights the word or operator at that column.
 function markColumn(row, column) {
   const cell = row.lastChild, text = cell.textContent;
   if (!column) return;
@@ -268,7 +268,7 @@ function markColumn(row, column) {
   if (found) cell.replaceChildren(text.slice(0, at), make("mark", "", found[0]), text.slice(at + found[0].length));
 }
 
-// Without moving the page, which scrollIntoView would.
+// Unlike scrollIntoView, this does not scroll the page itself.
 function reveal(box, element) {
   if (!element) return;
   const a = box.getBoundingClientRect(), b = element.getBoundingClientRect();

@@ -21,7 +21,7 @@ struct WitnessTask {
   std::string Time; ///< at which it is written
 
   /// Whether it asks if the program ends.
-  bool isOfEnd() const;
+  bool isTermination() const;
   /// The formulas as a property file has them.
   std::string specification() const;
 };

@@ -8,7 +8,7 @@ using namespace llvm;
 namespace transver {
 
 /// Whether Relation speaks of no variable but these.
-static bool speaksOnlyOf(StringRef Relation, ArrayRef<std::string> Names) {
+static bool usesOnlyVariables(StringRef Relation, ArrayRef<std::string> Names) {
   bool Does = true;
   forEachWord(Relation, [&](StringRef Word) {
     Does &= isOneOf(Word, {"at", "AnyPrev", "long", "__int128"}) ||
@@ -17,7 +17,7 @@ static bool speaksOnlyOf(StringRef Relation, ArrayRef<std::string> Names) {
   return Does;
 }
 
-void lookBackFurther(std::vector<Invariant> &All,
+void generalizeToAllVisits(std::vector<Invariant> &All,
                      ArrayRef<reported::Loop> Loops) {
   // (The plugin's own argument holds anywhere in the loop, and comes first.)
   std::vector<Invariant> Own = invariantsIn(Loops, /*OfEnd=*/true);
@@ -31,7 +31,7 @@ void lookBackFurther(std::vector<Invariant> &All,
     for (const reported::OuterLoop &Outer : Loop.OuterLoops) {
       const auto Its =
           find_if(Own, [&](const Invariant &I) { return IsAt(I, Outer.Line); });
-      IsSaid &= Its != Own.end() && speaksOnlyOf(Its->Value, Outer.Variables);
+      IsSaid &= Its != Own.end() && usesOnlyVariables(Its->Value, Outer.Variables);
       if (IsSaid)
         Earlier += "(" + Its->Value + ") || ";
     }

@@ -21,7 +21,7 @@
 namespace transver {
 
 /// Makes transition invariants of one entry true of all visits, or removes them.
-void lookBackFurther(std::vector<Invariant> &All,
+void generalizeToAllVisits(std::vector<Invariant> &All,
                      llvm::ArrayRef<reported::Loop> Loops);
 
 } // namespace transver

@@ -195,10 +195,10 @@ std::vector<Invariant> readInvariants(StringRef Text,
     for (StringRef Each : Conjuncts)
       if (Each.empty() || Each == "1")
         continue;
-      else if (!Each.contains('\\') && User.speaks(Each))
+      else if (!Each.contains('\\') && User.usesOnlySourceNames(Each))
         Plain.push_back(Each.str());
       else if (std::string Value = withoutCopies(Each, I.Value);
-               StringRef(Value).contains("\\at") && User.speaks(Value))
+               StringRef(Value).contains("\\at") && User.usesOnlySourceNames(Value))
         Earlier.push_back(std::move(Value));
     for (const std::vector<std::string> &Parts : {Plain, Earlier})
       if (!Parts.empty())

@@ -164,7 +164,7 @@ bool isInCondition(const SourceLine &Where, unsigned Column) {
 }
 
 /// The first statement of the body behind the parenthesis Open.
-static size_t bodyBehind(StringRef Code, size_t Open) {
+static size_t bodyAfter(StringRef Code, size_t Open) {
   size_t At = Open;
   for (size_t Depth = 0; At < Code.size(); ++At)
     if (Depth += Code[At] == '('; Code[At] == ')' && !--Depth)
@@ -174,7 +174,7 @@ static size_t bodyBehind(StringRef Code, size_t Open) {
   return Code.substr(First, 1) == "}" ? Body : First;
 }
 
-bool moveToRound(SourceLine &Where, unsigned &Column) {
+bool moveIntoCycle(SourceLine &Where, unsigned &Column) {
   const std::string Text = codeOf(codeFrom(Where.File, 1));
   const StringRef Code = Text;
   const size_t At = offsetOf(Code, Where.Line, Column);
@@ -189,7 +189,7 @@ bool moveToRound(SourceLine &Where, unsigned &Column) {
   if (Regex("^for[[:space:]]*\\([^;]*;[[:space:]]*;").match(Code.substr(At)))
     return true;
   if (Before.count('{') == Before.count('}')) // a function that calls itself
-    return Move(bodyBehind(Code, Code.find('(', At)), false);
+    return Move(bodyAfter(Code, Code.find('(', At)), false);
   for (size_t Open = At; (Open = openAt(Code, Open)) != StringRef::npos;) {
     const StringRef Word = wordBefore(Code, Open);
     const size_t Begin = Word.data() - Code.data();
@@ -208,7 +208,7 @@ bool moveToRound(SourceLine &Where, unsigned &Column) {
     IsFirst &= !Code.contains("goto") &&
                StringRef(Where.Function).take_front(4) == "main";
     // CPAchecker takes the wrong branch of a loop whose body is empty.
-    const size_t Body = bodyBehind(Code, Open);
+    const size_t Body = bodyAfter(Code, Open);
     IsFirst &= Code.substr(Body, 1).find_first_of("{;") == StringRef::npos;
     return Move(IsFirst ? Begin : Body, IsFirst);
   }
@@ -234,7 +234,7 @@ std::string conditionAt(StringRef Code, unsigned Line, unsigned Column) {
   if (!Regex("^(if|while|for)[[:space:]]*\\(")
            .match(Code.substr(Begin, 80), &Head))
     return "";
-  const size_t Open = Begin + Head[0].size() - 1, Body = bodyBehind(Code, Open);
+  const size_t Open = Begin + Head[0].size() - 1, Body = bodyAfter(Code, Open);
   StringRef Condition =
       Code.slice(Open + 1, Body).rtrim(" \t\r\n{").drop_back();
   if (Head[1] == "for")
@@ -276,7 +276,7 @@ StringRef UserText::inputNamed(StringRef File) const {
   return Found == "?" ? StringRef() : Found;
 }
 
-bool UserText::speaks(StringRef Expression) const {
+bool UserText::usesOnlySourceNames(StringRef Expression) const {
   bool Known = true;
   forEachWord(Expression, [&](StringRef Word) {
     constexpr const char *CWords[] = {"int",      "char",   "short",   "long",

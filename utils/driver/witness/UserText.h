@@ -41,7 +41,7 @@ bool isInCondition(const SourceLine &Where, unsigned Column);
 
 /// Moves the place at which a state recurs to one that each round passes. True if
 /// that is a loop whose condition has never failed before; else it is a statement.
-bool moveToRound(SourceLine &Where, unsigned &Column);
+bool moveIntoCycle(SourceLine &Where, unsigned &Column);
 
 /// The line of the loop whose body begins with the statement at this place; 0 if
 /// there is none.
@@ -66,7 +66,7 @@ public:
   llvm::StringRef inputNamed(llvm::StringRef File) const;
 
   /// Whether an expression names nothing but what the user names.
-  bool speaks(llvm::StringRef Expression) const;
+  bool usesOnlySourceNames(llvm::StringRef Expression) const;
 
 private:
   std::vector<std::string> Files;

@@ -46,7 +46,7 @@ void printHead(StringRef EntryType, const WitnessTask &Task, raw_ostream &OS) {
   }
   OS << "- entry_type: \"" << EntryType
      << "\"\n  metadata:\n    format_version: \""
-     << (Task.isOfEnd() ? "2.1" : "2.0") << "\"\n    uuid: \"" << uuid()
+     << (Task.isTermination() ? "2.1" : "2.0") << "\"\n    uuid: \"" << uuid()
      << "\"\n    creation_time: \"" << Task.Time
      << "\"\n    producer:\n      name: \"TransVer\"\n      version: "
      << quoted(TRANSVER_VERSION) << "\n    task:\n      input_files:\n"
@@ -91,7 +91,7 @@ void printYAML(const WitnessRun &Run, const WitnessTask &Task,
     All.back().Last = std::move(Last);
     All.emplace_back();
   };
-  const bool IsEndless = Task.isOfEnd();
+  const bool IsEndless = Task.isTermination();
   bool HasCycle = false;
   ArrayRef<WitnessRun::Branch> Left = Run.Branches;
   const auto BranchesUpTo = [&](size_t Input) {
@@ -120,7 +120,7 @@ void printYAML(const WitnessRun &Run, const WitnessTask &Task,
     moveToStatement(Where, Column);
     End(waypoint("target", "follow", Where, Column));
   } else if (!HasCycle || !All.back().Avoided.empty()) {
-    const bool IsLoop = moveToRound(Where, Column);
+    const bool IsLoop = moveIntoCycle(Where, Column);
     End(IsLoop ? waypoint("branching", "cycle", Where, Column, "true")
                : waypoint("assumption", "cycle", Where, Column, "1",
                           "c_expression"));
