@@ -1,18 +1,17 @@
 //===- Chain.cpp - transver chain -----------------------------------------===//
 //
-// Conditional verification with tools that know nothing of it (Reducers,
-// Section 3): a verifier works on the program; what it has verified becomes a
-// condition; the reducer makes the residual program of it; the next verifier or
-// tester works on that; and so on, until one of them decides.
+// Conditional verification with off-the-shelf tools (Reducers, Section 3). The
+// paths that one engine verified become a condition, the reducer turns the
+// condition into a residual program, and the next engine works on that, until
+// one decides.
 //
-// CPAchecker writes a condition itself. Of others it is made of what they say:
-// goals that are proved, bounds that were reached, branches that were executed. Who
-// says nothing but a verdict is asked for each goal by itself, if all are too much.
+// CPAchecker emits a condition itself. For other engines it is derived from
+// proved goals, reached bounds or executed branches. An engine that gives only
+// a verdict is queried goal by goal if it cannot decide all at once.
 //
-// What tests executed is not verified. So there are two residual programs: one
-// for engines that can prove something, made of what was proved, and one for
-// mere testers, which is also without the paths on which they have nothing left
-// to do.
+// Tested paths are not verified, so there are two residual programs. The one
+// for verifiers omits only proved paths; the one for testers also omits paths
+// that have no uncovered goal.
 //
 //===----------------------------------------------------------------------===//
 
@@ -44,7 +43,8 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// The plugin's word for all calls of reach_error(), and an automaton for those of a line.
+/// The plugin option that targets all calls of reach_error(), and an automaton
+/// template that targets those on one line.
 constexpr const char *AllGoals = "property=unreach-call", *OneGoal = R"(
 INSTRUMENTATION AUTOMATON Goal
 INITIAL STATE Run;
@@ -56,10 +56,11 @@ END AUTOMATON
 /// An engine of the chain, and its time.
 struct Link {
   EngineInstance Who;
-  double Seconds = 0; ///< 0: an equal share of what is left
+  double Seconds = 0; ///< 0 means an equal share of the remaining time.
 };
 
-/// Reads `--first NAME[:TIME]` and `--then NAME[:TIME]`; reports what is wrong.
+/// Parses `--first NAME[:TIME]` and `--then NAME[:TIME]`. Returns false after
+/// reporting an error.
 bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
   for (const auto &[Name, Value] : Args.Options) {
     if (Name != "--first" && Name != "--then")
@@ -77,7 +78,8 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
     }
     if (!chooseEngine(Engine, {}, L.Who))
       return false;
-    // These ask the property's automaton, and a chain has only what was woven.
+    // Some engines require the property's automaton, but a chain passes on only
+    // the instrumented program.
     if (!L.Who.capabilities().RunsInChain)
       return bad("'" + Engine + "' cannot be used in a chain; use it with 'check'");
     Links.push_back(std::move(L));
@@ -87,8 +89,8 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
   return !Links.empty();
 }
 
-/// The seconds of the first of Links: its own, or as many as the others without have of
-/// what the rest leaves. (So the time of one that gives up early is not lost.)
+/// Returns the time for the first of \p Links: its explicit limit, or an equal
+/// share of the unreserved time. Unused time thus goes to later engines.
 double shareOf(ArrayRef<Link> Links, const Limits &Within) {
   if (Links[0].Seconds > 0)
     return Links[0].Seconds;
@@ -102,19 +104,20 @@ double shareOf(ArrayRef<Link> Links, const Limits &Within) {
   return Free > 0 ? Free / Sharers : Left / Links.size();
 }
 
-/// "5 of 6".
+/// Formats the number of finished goals, as in "5 of 6".
 std::string doneOfAll(const Findings &F) {
   return std::to_string(countDone(F)) + " of " + std::to_string(F.Goals.size());
 }
 
-/// Of a program and its residual program.
+/// The sizes of a program and its residual program.
 struct Sizes {
-  unsigned Whole = 0, Left = 0; ///< locations
+  unsigned Whole = 0, Left = 0; ///< In CFA locations.
   uint64_t WholeBytes = 0, LeftBytes = 0;
 
-  /// Copies of a loop cost a verifier more than the cuts in them save: where they
-  /// meet again, its counter is no constant any more. A variable for the state
-  /// leaves the loops as they are, and costs what it is compared with.
+  /// Returns true if the reduction by the reducer \p By is likely to help.
+  /// Duplicated loops cost a verifier more than the removed paths save, because
+  /// the counter is no longer constant where the copies join. The ghost reducer
+  /// keeps loops intact and only adds comparisons.
   bool pays(StringRef By) const {
     return By == "ghost" ? LeftBytes <= 2 * WholeBytes + 20000 : Left < Whole;
   }
@@ -128,8 +131,8 @@ public:
         Reducer(std::move(Reducer)), ForVerifiers(P.T.Program),
         ForTesters(P.T.Program) {}
 
-  /// Asks the engines one after the other. IsStrict: a log without room is an
-  /// error in the program, so alarms have to be seen to happen.
+  /// Runs the engines in sequence. If \p IsStrict, overflow of the memory log
+  /// is an error in the program, so alarms count only if replay confirms them.
   Verdict run(ArrayRef<Link> Links, bool IsStrict);
 
 private:
@@ -159,11 +162,11 @@ private:
   const InstrumentedProgram &P;
   const TemporaryFolder &Folder;
   Limits Within;
-  std::string Reducer; ///< empty: the first that pays
+  std::string Reducer; ///< If empty, the first one that helps is used.
   std::string ForVerifiers, ForTesters;
 };
 
-/// Runs the plugin, silently, within the limits; its words are in the log.
+/// Runs the plugin within the limits, with its output redirected to the log.
 bool Chain::runPlugin(ArrayRef<std::string> Words, const std::string &Input) {
   std::vector<std::string> Flags = {"-fsyntax-only", "-w"}, Command;
   Flags.insert(Flags.end(), Args.ClangFlags.begin(), Args.ClangFlags.end());
@@ -173,7 +176,7 @@ bool Chain::runPlugin(ArrayRef<std::string> Words, const std::string &Input) {
              .exitedWith(0);
 }
 
-/// What clang complained of first, if it did.
+/// Returns ": " and Clang's first error, or an empty string.
 std::string Chain::firstError() const {
   auto Log = MemoryBuffer::getFile(Folder.file("plugin.log"));
   if (!Log)
@@ -182,7 +185,8 @@ std::string Chain::firstError() const {
   return Message.empty() ? "" : (": " + Message.split('\n').first).str();
 }
 
-/// The number behind the first line of Log that begins with Row; 0 if none.
+/// Returns the number on the first line of \p Log that starts with \p Row, or
+/// 0.
 unsigned numberIn(StringRef Log, StringRef Row) {
   unsigned Number = 0;
   (void)Log.split(("\n" + Row + " ").str())
@@ -209,7 +213,7 @@ std::optional<Sizes> Chain::reduceOne(const std::string &Condition,
   return Of;
 }
 
-/// Copies a file to the user's folder, if there is one.
+/// Copies a file to the directory of --keep, if given.
 void Chain::keep(StringRef Path, const Twine &Name) const {
   if (!Args.has("--keep"))
     return;
@@ -220,8 +224,9 @@ void Chain::keep(StringRef Path, const Twine &Name) const {
     fail("cannot write '" + To + "': " + Error.message());
 }
 
-/// Makes the residual programs of a condition of link I, which is about the text
-/// About; both of what is verified, else the testers' one. Tells of it.
+/// Reduces the program \p About by the condition of link \p I. The result is
+/// for verifiers if \p IsVerified, and otherwise only for testers. Returns a
+/// note.
 std::string Chain::reduceBy(const std::string &Condition,
                             const std::string &About, unsigned I,
                             bool IsVerified) {
@@ -243,7 +248,7 @@ std::string Chain::reduceBy(const std::string &Condition,
   if (!runPlugin({"output=" + Output + ".read"}, Output))
     return "; its residual program cannot be read" + firstError();
   keep(Output, "residual-" + Twine(I + 1) + ".c");
-  // Where the testers' program is another, it keeps what it has.
+  // If the testers already have their own residual program, keep it.
   if (!IsVerified || ForVerifiers == ForTesters)
     ForTesters = Output;
   if (IsVerified)
@@ -254,8 +259,8 @@ std::string Chain::reduceBy(const std::string &Condition,
       By == Tried.begin() ? "" : ", by " + By->str());
 }
 
-/// Gives the Rest of the chain what link I has left of the text Given, and tells
-/// of it.
+/// Reduces the program \p Given by the partial result of link \p I, for the
+/// engines in \p Rest. Returns a note.
 std::string Chain::passOn(unsigned I, const std::string &Given, PartialResult &Done,
                           ArrayRef<Link> Rest) {
   if (Rest.empty() || Reducer == "identity")
@@ -286,7 +291,7 @@ std::string Chain::passOn(unsigned I, const std::string &Given, PartialResult &D
                     Assuming = folderOf(I) + "/assuming.c",
                     Condition = folderOf(I) + "/condition.txt";
   const bool IsWritten = !writeWholeFile(In, printFindings(Found));
-  // Its line markers keep the places of the goals.
+  // Keep line markers in the first output, so that the goals' locations match.
   if (!Found.Invariants.empty() &&
       runPlugin({"proved=" + In, "output=" + Assuming}, About) &&
       runPlugin({"line-markers=no", "output=" + Assuming + ".c"}, Assuming)) {
@@ -302,7 +307,7 @@ std::string Chain::passOn(unsigned I, const std::string &Given, PartialResult &D
   return Note + reduceBy(Condition, About, I, !Found.AreExecuted);
 }
 
-/// The calls of reach_error() in Program.
+/// Returns the calls of reach_error() in \p Program.
 std::vector<Finding> Chain::goalsOf(const std::string &Program, unsigned I) {
   const std::string Report = folderOf(I) + "/goals.json";
   std::vector<Finding> Goals;
@@ -319,8 +324,8 @@ std::vector<Finding> Chain::goalsOf(const std::string &Program, unsigned I) {
   return Goals;
 }
 
-/// Asks for all goals in half of the time, and then for those of each line. The other
-/// calls end a run meanwhile: a run that comes to one of them is theirs.
+/// Queries all goals in half of the time, and then the goals of each line. In
+/// those queries, reaching any other goal ends the execution.
 Answer Chain::runPerGoal(const Link &L, unsigned I, Task &T, const Limits &Its,
                          Findings &Found) {
   std::vector<Finding> Goals = goalsOf(T.Program, I);
@@ -366,7 +371,7 @@ Answer Chain::runPerGoal(const Link &L, unsigned I, Task &T, const Limits &Its,
   return Proved && Proved == Found.Goals.size() ? Answer::proof() : Whole;
 }
 
-/// T.Program is the text that the engine got, afterwards.
+/// Runs one link. Afterwards, T.Program is the file that the engine received.
 Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
                   PartialResult &Done) {
   const Engine &E = *L.Who.E;
@@ -381,14 +386,16 @@ Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
       T.Options.IsFollowed && !E.capabilities().HasPartialResults && Reducer != "identity"
           ? runPerGoal(L, I, T, Its, Done.Found)
           : runQuery(AllGoals, E, L.Who.Program, T, folderOf(I), Its, Done);
-  // Its argument is about another text, and perhaps about some runs only.
+  // The invariants refer to a residual program and may not hold in the
+  // original.
   A.Invariants.clear();
   A.Witness.clear();
   A.Notes.clear();
   return A;
 }
 
-/// Asks E, in the folder Own, for the automaton that the word Question names.
+/// Runs \p E in the directory \p Own on the automaton that the plugin option \p
+/// Question selects.
 Answer Chain::runQuery(const std::string &Question, const Engine &E,
                      StringRef Program, Task &T, const std::string &Own,
                      const Limits &Its, PartialResult &Done) {
@@ -403,7 +410,7 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
       return Answer::failed("the program cannot be written in profile " +
                             Profile);
     T.Program = Text;
-    // Its loops stand on other lines than the user's.
+    // Its loops are on different lines than in the original.
     T.Rounds.clear();
     readRounds(readReport(Text + ".json"), T);
   }
@@ -421,7 +428,7 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
   }
   Session S(T, Own, Its);
   const Answer A = unlessSkipped(E.run(Program, S), E, S);
-  // What would be no proof of all runs is none of some.
+  // A partial result is valid only if a full proof would have been accepted.
   if (unlessSkipped(Answer::proof(), E, S).K == Answer::Kind::True)
     Done = std::move(S.Done);
   return A;
@@ -453,7 +460,7 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
       describeAlarm(ProgramOptions(Args), P, *Alarm, parseAlarmDetail(Args), Folder, V);
     if (V.S == IsTrue || V.S == IsFalse)
       break;
-    // Undecided: what is left for the others?
+    // Undecided: pass the remaining paths on.
     std::string Note =
         V.Notes.empty() ? Links[I].Who.Name + ": undecided" : V.Notes.front();
     V.Notes.clear();
@@ -477,7 +484,7 @@ int chain(const Arguments &Args) {
   std::vector<Link> Links;
   InstrumentedProgram P;
   std::vector<std::string> Names;
-  // Without a property the program's own calls of reach_error() are meant.
+  // Without a property, check the program's own calls of reach_error().
   Arguments Given = Args;
   if (whatIsLeftOut(Args).empty())
     llvm::erase_if(Given.Options,
@@ -506,14 +513,13 @@ int chain(const Arguments &Args) {
   const ProgramOptions Source(Given);
   if (int Status = prepare(Source, Asked.MallocMayFail, Folder, P))
     return Status;
-  // What it calls is in its text, whatever the compiler knows of it.
+  // The compiler must not replace the calls of models by its built-ins.
   if (HasModels && P.T.Linked.HasModels)
     P.T.Flags.push_back("-fno-builtin");
-  // Each line of what the engines get is one line of a file, so that places can
-  // be told apart.
+  // Omit line markers, so that each output line has a distinct location.
   InstrumentedProgram Chained = P;
   Chained.T.Program = Folder.file("chained.c");
-  // Of a check in a function of its own all its calls are one goal.
+  // Inline the checks; in a helper function, all uses would be a single goal.
   std::vector<std::string> More = {"line-markers=no", "avoid=helpers"};
   if (P.Proofs.IfLogSuffices)
     More.push_back(FullLogIsError);

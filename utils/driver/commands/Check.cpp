@@ -57,7 +57,7 @@ int checkProgram(const Arguments &Args, std::vector<QueryResult> &All) {
   return Status;
 }
 
-/// Checks a task for each of its properties, or for those that are named.
+/// Checks a task file's properties, or those given on the command line.
 int checkTask(const Arguments &Args, std::vector<QueryResult> &All) {
   TaskFile Task;
   if (!readTaskFile(Args.Files[0], Task))
@@ -72,7 +72,7 @@ int checkTask(const Arguments &Args, std::vector<QueryResult> &All) {
     return checkProgram(Each, All);
   if (Task.Properties.empty())
     return checkAll(Each, All);
-  // The status of the whole: an error, else a violation, else what is open.
+  // Combine exit statuses by severity: error, violation, unknown, true.
   int Worst = IsTrue;
   auto Rank = [](int Status) {
     return Status >= IsError     ? 3

@@ -1,4 +1,4 @@
-//===- CheckAll.cpp - Nobody has named a property -------------------------===//
+//===- CheckAll.cpp - Checking the default properties ---------------------===//
 
 #include "driver/commands/CheckAll.h"
 #include "driver/commands/CheckOptions.h"
@@ -42,7 +42,7 @@ public:
     }
   }
 
-  /// An exit status that is not 0 if there is no answer at all.
+  /// Returns 0, or an exit status after an error.
   int run();
   const std::deque<Item> &items() const { return Items; }
 
@@ -57,22 +57,22 @@ public:
             double Seconds) override;
 
 private:
-  /// What V, the answer about all of Of, says of each.
+  /// Records the joint verdict \p V for each property in \p Of.
   void note(const Group &Of, const InstrumentedProgram &P, Verdict V);
-  /// The part of that about those that hold although not all do.
+  /// Records the properties that were proved although the group was not.
   void noteProved(const Group &Of, const InstrumentedProgram &P,
                   const Verdict &V);
 
   const Arguments &Args;
   CheckOptions W;
-  std::deque<Item> Items;  ///< in the order in which they are told
-  std::vector<Precondition> Preconditions; ///< of the function, for whatever was asked
+  std::deque<Item> Items;  ///< In the order of the summary.
+  std::vector<Precondition> Preconditions; ///< Accumulated over all queries.
   bool IsFirst = true;
 };
 
 void Checker::noteProved(const Group &Of, const InstrumentedProgram &P,
                          const Verdict &V) {
-  // (Whether assumptions let any run through is asked of whole proofs only.)
+  // Partial proofs are not checked for vacuity.
   if (V.S == IsTrue || V.IsAssumed || P.T.Facts.HasAssumptions)
     return;
   const auto &Events = V.Alarm.Events;
@@ -100,7 +100,7 @@ void Checker::note(const Group &Of, const InstrumentedProgram &P, Verdict V) {
   }
   noteProved(Of, P, V);
   if (V.S == IsFalse) {
-    // The run has told which one it is.
+    // The replay identifies the violated property.
     const auto &Events = V.Alarm.Events;
     for (Item *I : Of)
       if (Of.size() == 1 ||
@@ -126,14 +126,14 @@ void Checker::note(const Group &Of, const InstrumentedProgram &P, Verdict V) {
   }
 }
 
-/// Who takes an input, or waits for an event, in each round of a loop does not
-/// hang: behind what the user says of functions stands that inputs go on.
+/// Extends the user's library table to mark input functions as stateful, so
+/// that a loop that reads an input in each iteration is not reported as a hang.
 bool addLibrary(Arguments &Args, const std::string &Path) {
   std::string Text;
   if (Args.has("--library")) {
     auto Own = MemoryBuffer::getFile(Args.get("--library"));
     if (!Own)
-      return true; // the plugin will say so
+      return true; // The plugin reports the error.
     Text = (*Own)->getBuffer().str();
   }
   Args.Options.emplace_back("--library", Path);
@@ -150,7 +150,7 @@ int Checker::check(ArrayRef<size_t> Indices,
     if (!Items[Index].IsDone)
       Open.push_back(&Items[Index]);
   const Clock::time_point End = after(Seconds);
-  // (Without engines there is something to see in the program, once.)
+  // Without engines, still run the plugin's static analyses once.
   while (!Open.empty() && (!Own.Engines.empty() || IsFirst) &&
          Clock::now() < End) {
     Arguments Each = Args;
@@ -158,7 +158,7 @@ int Checker::check(ArrayRef<size_t> Indices,
     std::vector<std::string> Names, Unused;
     for (const Item *I : Open)
       Each.Options.emplace_back("--property", I->Of.Name);
-    // What cannot be woven is no reason not to look at the rest.
+    // Continue past operations that cannot be instrumented.
     if (!Args.has("--skip"))
       Each.Options.emplace_back("--skip", "remark");
     if (!IsFirst)
@@ -182,7 +182,8 @@ int Checker::check(ArrayRef<size_t> Indices,
     if (int Status = checkQuery(ProgramOptions(Each), Own, Within, Folder, P, V))
       return Status;
     IsFirst = false;
-    // It would say the same again, unless a violation has cut it short.
+    // Engines that read the source would repeat their result, unless a
+    // violation interrupted them.
     if (V.S != IsFalse || !V.Proved.empty())
       erase_if(Own.Engines, [](const EngineInstance &C) {
         return C.capabilities().Input == InputKind::Source;

@@ -1,15 +1,12 @@
-//===- CheckAll.h - Nobody has named a property -----------------*- C++ -*-===//
+//===- CheckAll.h - Checking the default properties -------------*- C++ -*-===//
 //
-// `transver check foo.c` looks for what a C programmer cares about. What that
-// is the automata say: DEFAULT 4 "signed overflow" in one means that its
-// property is looked for, told fourth, and by this name; properties with the
-// same name are one line of the answer.
+// Without --property, `transver check foo.c` checks the properties whose
+// automata have a DEFAULT clause. DEFAULT 4 "signed overflow" lists the
+// property fourth, under that label; properties with the same label share a
+// summary line.
 //
-// The time is for all of them. Testers begin, on one program with all the
-// properties woven in: what they find they find soon. Then the engines that
-// prove get what is cheap for them first, all properties that only look at one
-// operation in one program, and the others one by one. Whatever is found is
-// assumed from then on (automaton/Assume.h).
+// All properties share one time limit (portfolio/Phases.h). Once a property is
+// found violated, it is assumed in later queries (automaton/Assume.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,8 +17,8 @@
 
 namespace transver {
 
-/// Checks the program of Args for all that automata look for by default, and
-/// adds what is known to All; the exit status.
+/// Checks the default properties and appends the verdicts to \p All. Returns
+/// the exit status.
 int checkAll(const Arguments &Args, std::vector<QueryResult> &All);
 
 } // namespace transver

@@ -46,7 +46,7 @@ static bool chooseEngines(const Arguments &Args,
     const bool IsNative = Name.consume_back(NativeSuffix);
     if (!chooseEngine(Name, {"auto"}, Named))
       return false;
-    // Its own checks count only together with those that are woven.
+    // Built-in checks count only together with the instrumented program.
     if (none_of(Found,
                 [&](const EngineInstance &C) { return C.Name == Named.Name; }))
       Found.push_back(Named);

@@ -1,4 +1,4 @@
-//===- Completion.cpp - What may stand at the cursor ----------------------===//
+//===- Completion.cpp - Shell completion ----------------------------------===//
 
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/commands/Manual.h"
@@ -11,8 +11,8 @@ using namespace llvm;
 
 namespace transver {
 
-/// The words that an option takes, as far as they are known: those that its help
-/// writes in small letters, and the names of what there is.
+/// Returns the known values of \p Option: the property or engine names, or the
+/// lowercase alternatives in its help.
 static std::vector<std::string> valuesOf(const OptionInfo &Option) {
   const StringRef Name = Option.Name;
   if (Name == "--property")
@@ -30,7 +30,7 @@ static std::vector<std::string> valuesOf(const OptionInfo &Option) {
 }
 
 void complete(ArrayRef<const char *> Words, CommandList Commands) {
-  // Bash takes `--name=value` apart, zsh does not.
+  // Bash splits `--name=value` into words; zsh does not.
   std::vector<StringRef> Before;
   StringRef Begun;
   std::string Prefix;
@@ -49,7 +49,7 @@ void complete(ArrayRef<const char *> Words, CommandList Commands) {
     Prefix = Begun.substr(0, Equals + 1).str();
     Begun = Begun.substr(Equals + 1);
   }
-  // Names may be a list.
+  // Complete the last element of a comma-separated list.
   const size_t Behind = Begun.rfind(',') + 1;
   Prefix += Begun.substr(0, Behind);
   Begun = Begun.substr(Behind);

@@ -1,9 +1,8 @@
 //===- Condition.cpp - transver condition ---------------------------------===//
 //
-// What a verifier has proved, or a test suite executed, as a condition
-// automaton. The tool is run here and what it says is written down as findings;
-// the plugin, which knows the program's control flow, makes the condition of
-// them (plugin/reduce/produce/Produce.h).
+// Builds a condition automaton from what a verifier proved or a test suite
+// executed. This file runs the tool and records its findings; the plugin
+// combines them with the control flow (plugin/reduce/produce/Produce.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,7 +23,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Asks Eva; reports what goes wrong, and returns false.
+/// Runs Frama-C's Eva. Returns false after reporting an error.
 bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
                Limits Within, Findings &Found) {
   std::string Program = framaCEngine().locate();
@@ -62,7 +61,7 @@ bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
   return true;
 }
 
-/// The last options Name of Args, in their order.
+/// Returns all values of the option \p Name, in order.
 std::vector<std::string> valuesOf(const Arguments &Args, StringRef Name) {
   std::vector<std::string> Values;
   for (const auto &[Given, Value] : Args.Options)
@@ -71,7 +70,8 @@ std::vector<std::string> valuesOf(const Arguments &Args, StringRef Name) {
   return Values;
 }
 
-/// The standard output of the command has the condition; a person reads this.
+/// Prints a summary to standard error, as the condition may go to standard
+/// output.
 void reportResult(const Findings &F) {
   errs() << "transver: " << (F.AreExecuted ? "executed " : "verified ")
          << countDone(F) << " of " << F.Goals.size() << " goals";

@@ -23,7 +23,7 @@ constexpr double SecondsPerTest = 10;
 // Tests
 //===----------------------------------------------------------------------===//
 
-/// `&lt;` and the like.
+/// Expands the predefined XML entities, such as `&lt;`.
 std::string unescapeXML(StringRef Text) {
   std::string Plain;
   while (!Text.empty()) {
@@ -46,8 +46,8 @@ std::string unescapeXML(StringRef Text) {
   return Plain;
 }
 
-/// The inputs of a test case of Test-Comp, one a line:
-/// `<input variable="x" type="int">5</input>`.
+/// Returns the inputs of a Test-Comp test case, one per line. They have the
+/// form `<input variable="x" type="int">5</input>`.
 std::string readTestCase(StringRef XML) {
   std::string Lines;
   while (true) {
@@ -68,7 +68,7 @@ std::string readTestCase(StringRef XML) {
   }
 }
 
-/// Whether Text is what a replay reads: `TYPE VALUE` or `VALUE` in each line.
+/// Returns true if each line of \p Text is `TYPE VALUE` or `VALUE`.
 bool isReplay(StringRef Text) {
   SmallVector<StringRef, 0> Lines;
   Text.split(Lines, '\n', -1, false);
@@ -83,8 +83,8 @@ bool isReplay(StringRef Text) {
   });
 }
 
-/// The text for a replay that the test in the file Path means; an empty
-/// optional if it is none. IsOther: it is another file of a test suite.
+/// Converts the test in \p Path to the replay format, or returns nothing if it
+/// is not a test. Sets \p IsOther if the file is a test suite's metadata.
 std::optional<std::string> readTest(StringRef Path, bool &IsOther) {
   IsOther = false;
   auto Buffer = MemoryBuffer::getFile(Path, /*IsText=*/true);
@@ -104,11 +104,11 @@ std::optional<std::string> readTest(StringRef Path, bool &IsOther) {
 // The program
 //===----------------------------------------------------------------------===//
 
-/// A program that notes which goals it reaches.
+/// A program that records which goals it reaches.
 struct GoalProgram {
   Task T;
-  std::vector<Finding> Goals; ///< goal N is Goals[N - 1]
-  std::string Reached;        ///< the file of what was reached
+  std::vector<Finding> Goals; ///< Goal N is Goals[N - 1].
+  std::string Reached;        ///< The file that records reached goals.
 };
 
 /// Reads the goals and program facts from the report in the file \p Path.
@@ -125,8 +125,8 @@ bool readGoals(StringRef Path, GoalProgram &P) {
   return true;
 }
 
-/// Instruments the program and compiles its objects into the folder of S; Why
-/// if that fails, empty if clang has said it.
+/// Instruments and compiles the program in the directory of \p S. On failure,
+/// returns false and sets \p Why, unless Clang already reported the error.
 bool build(const Arguments &Args, StringRef Goals, Session &S, GoalProgram &P,
            ArrayRef<std::string> Flags, std::string &Why) {
   std::string Report = S.file("report.json");
@@ -144,7 +144,7 @@ bool build(const Arguments &Args, StringRef Goals, Session &S, GoalProgram &P,
     Why = ("the program has no goal of '" + Goals + "'").str();
     return false;
   }
-  // The goals' functions do nothing of their own.
+  // Replace the empty goal functions by those of runtime/goals.c.
   std::string Program = (*Text)->getBuffer().str(), List;
   for (size_t N = 1; N <= P.Goals.size(); ++N) {
     std::string Name = "__transver_goal_" + std::to_string(N);
@@ -189,7 +189,7 @@ Task taskFor(const Arguments &Args, StringRef Program) {
   return T;
 }
 
-/// Puts what was reached into Found.
+/// Stores the reached goals in \p Found.
 bool collect(GoalProgram &P, Findings &Found) {
   auto Bytes = MemoryBuffer::getFile(P.Reached, /*IsText=*/false,
                                      /*RequiresNullTerminator=*/false,
@@ -290,7 +290,7 @@ bool findByCorpus(const Arguments &Args, StringRef Goals,
                S.file("program")},
               Failure))
     return false;
-  // The program sees files of its own session only.
+  // The sandbox exposes only the session's own files.
   std::string Inputs = S.file("corpus");
   (void)sys::fs::create_directory(Inputs);
   unsigned Count = 0;
@@ -301,7 +301,7 @@ bool findByCorpus(const Arguments &Args, StringRef Goals,
     for (const std::string &File : Files)
       (void)sys::fs::copy_file(File, Inputs + "/" + std::to_string(++Count));
   }
-  // Without fuzzing: what is there is run once.
+  // Run each corpus file once, without fuzzing.
   std::vector<std::string> Run = {
       S.file("program"), "-runs=0",         "-max_len=4096", "-timeout=1000",
       "-rss_limit_mb=0", "-detect_leaks=0", "-verbosity=0"};

@@ -16,19 +16,17 @@
 
 namespace transver {
 
-/// The tests that Named means: itself, or all files of a folder; sorted.
-/// Reports what cannot be read, and returns false.
+/// Appends the file \p Named, or the sorted files of that directory. Returns
+/// false after reporting an error.
 bool findTestFiles(llvm::StringRef Named, std::vector<std::string> &Found);
 
-/// Runs the one program of Args with each test, and puts into Found which goals
-/// (of the property Goals) were reached. Reports what goes wrong, and returns
-/// false.
+/// Runs the program on each test and records in \p Found which goals of the
+/// property \p Goals were reached. Returns false after reporting an error.
 bool findByTests(const Arguments &Args, llvm::StringRef Goals,
                  llvm::ArrayRef<std::string> Tests,
                  const TemporaryFolder &Folder, Limits Within, Findings &Found);
 
-/// The same for what libFuzzer keeps in the folders Corpora; nothing is
-/// reported.
+/// Like findByTests(), for the libFuzzer corpus directories \p Corpora.
 bool findByCorpus(const Arguments &Args, llvm::StringRef Goals,
                   llvm::ArrayRef<std::string> Corpora,
                   const TemporaryFolder &Folder, Limits Within,

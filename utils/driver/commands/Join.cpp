@@ -11,7 +11,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// The answer for one part.
+/// The verdict for one part of the program.
 struct PartVerdict {
   std::string File, Text;
   json::Object Part;

@@ -52,7 +52,7 @@ int main(int Count, const char **Words) {
               "\n";
     return 0;
   }
-  // For the build and for the shell.
+  // Hidden options for the build and for shell completion.
   if (Name == "--manual" && Count == 3)
     return printManual(Words[2], Commands);
   if (Name == "--complete") {
@@ -69,7 +69,8 @@ int main(int Count, const char **Words) {
       case Parsed::Error:
         return Command->ErrorStatus;
       case Parsed::Arguments:
-        // (`check` may take each file of a build by itself.)
+        // `check` resolves the flags itself, as it may process each file
+        // separately.
         if (Command->Groups & ForProgram && Command != &CheckCommand &&
             (!useCompileCommands(Args) || !namePrograms(Args)))
           return Command->ErrorStatus;

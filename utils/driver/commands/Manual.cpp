@@ -11,7 +11,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Text for mdoc(7), which no macro begins.
+/// Escapes \p Text for mdoc(7), so that no line starts a macro.
 std::string text(StringRef Text) {
   std::string Result;
   for (char C : Text) {

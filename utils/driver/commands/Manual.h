@@ -1,8 +1,7 @@
-//===- Manual.h - What commands say of themselves ---------------*- C++ -*-===//
+//===- Manual.h - The manual page and shell completion ----------*- C++ -*-===//
 //
-// The options of the commands stand in one place, their CommandInfo. `--help`
-// prints them (Arguments.h), the manual page is made of them when TransVer is
-// built, and the shell asks for them when somebody presses Tab.
+// Both are generated from the commands' CommandInfo, as `--help` is
+// (Arguments.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,12 +14,12 @@ namespace transver {
 
 using CommandList = llvm::ArrayRef<const CommandInfo *>;
 
-/// Prints the manual page whose frame is the file Path: `@SYNOPSIS@`,
-/// `@COMMANDS@` and `@CC@` in it stand for what is known here. The exit status.
+/// Prints the manual page template \p Path with `@SYNOPSIS@`, `@COMMANDS@` and
+/// `@CC@` expanded. Returns the exit status.
 int printManual(llvm::StringRef Path, CommandList Commands);
 
-/// Prints what may stand for the last of Words, the words behind `transver`: one
-/// in each line, nothing where files are meant.
+/// Prints the completions of the last of \p Words, the arguments of `transver`,
+/// one per line. Prints nothing where a file name is expected.
 void complete(llvm::ArrayRef<const char *> Words, CommandList Commands);
 
 } // namespace transver

@@ -7,11 +7,11 @@
 
 namespace transver {
 
-/// Writes the files of --witness, or says why V has none; false if one cannot
-/// be written.
+/// Writes the files of --witness, or prints why \p V has no witness. Returns
+/// false if a file cannot be written.
 bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P, const Verdict &V);
 
-/// Prints V, and writes the files that are asked for; the exit status.
+/// Prints \p V and writes the requested files. Returns the exit status.
 int reportResult(const Arguments &Args, const InstrumentedProgram &P,
          const TemporaryFolder &Folder, const Verdict &V);
 

@@ -1,7 +1,7 @@
 //===- Tasks.cpp - transver tasks -----------------------------------------===//
 //
-// Whole sets of verification tasks: each program is transformed for each of its
-// properties, and becomes a task for a verifier of reachability.
+// Transforms sets of verification tasks. Each pair of a program and a property
+// becomes a reachability task.
 //
 //===----------------------------------------------------------------------===//
 
@@ -37,11 +37,11 @@ namespace {
 struct Job {
   TaskFile Task;
   TaskFile::Property Property;
-  std::string Name; ///< of the outputs, without extension, below the folder
+  std::string Name; ///< The outputs' relative path, without extension.
 };
 
-/// The task files that Named means: itself, those of a `.set` file (a pattern
-/// in each line), those in a folder, but for those in Output, which we made.
+/// Collects task files from \p Named: a task file, a `.set` file with one
+/// pattern per line, or a directory. The directory \p Output is skipped.
 bool findTasks(StringRef Named, StringRef Output,
                std::set<std::string> &Found) {
   if (sys::fs::is_directory(Named)) {
@@ -91,7 +91,7 @@ bool findTasks(StringRef Named, StringRef Output,
   return IsGood;
 }
 
-/// Shows how far it is, on a terminal.
+/// A progress bar, shown only on a terminal.
 class Progress {
 public:
   explicit Progress(size_t Total)
@@ -157,14 +157,14 @@ public:
     Made += '\n';
   }
 
-  /// Why: what went wrong.
+  /// Transforms one task. Sets \p Why on failure.
   Outcome run(const Job &J, unsigned Slot, std::string &Why) {
     SmallString<256> Base(Output);
     sys::path::append(Base, J.Name);
     const std::string Program = (Base + ".c").str(),
                       Task = (Base + ".yml").str();
     const std::string &Input = J.Task.Inputs[0];
-    // The task file is written last, so what has one is whole.
+    // The task file is written last, so its presence implies complete output.
     if (isNewer(Task, Input) && isNewer(Task, J.Task.Path) &&
         sys::fs::exists(Program) && wasMadeAlike(Task))
       return Outcome::Kept;
@@ -200,7 +200,7 @@ public:
   }
 
 private:
-  /// Whether a task file was made with the options of now.
+  /// Returns true if \p Task was generated with the current options.
   bool wasMadeAlike(const std::string &Task) const {
     auto Buffer = MemoryBuffer::getFile(Task);
     return Buffer && (*Buffer)->getBuffer().take_front(Made.size()) == Made;
@@ -215,8 +215,8 @@ private:
     return describe(E);
   }
 
-  /// The verdict of the new task is that of the old one where the claim holds
-  /// that this needs; else none is expected.
+  /// Returns the new task file. It keeps the expected verdict only if the
+  /// transformation is guaranteed to preserve it.
   std::string taskText(const Job &J, StringRef Program, const Claim &Alarm,
                        const Claim &Silence) {
     std::string Text =
@@ -243,8 +243,8 @@ private:
   const Arguments &Args;
   std::string Output;
   const TemporaryFolder &Folder;
-  std::vector<std::string> Given; ///< options of `transver transform`
-  std::string Made;               ///< the line that says how a task was made
+  std::vector<std::string> Given; ///< Options for `transver transform`.
+  std::string Made;               ///< The comment that records these options.
 };
 
 int tasks(const Arguments &Args) {
@@ -264,7 +264,7 @@ int tasks(const Arguments &Args) {
   if (Files.empty())
     return IsGood ? fail("there is no task") : 1;
 
-  // What is left out, and why, by reason.
+  // Count the skipped tasks by reason.
   std::vector<Job> Jobs;
   size_t Others = 0, Broken = 0;
   for (const std::string &File : Files) {

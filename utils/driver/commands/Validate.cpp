@@ -1,4 +1,4 @@
-//===- Validate.cpp - What others say of a program is checked -------------===//
+//===- Validate.cpp - Validating witnesses --------------------------------===//
 
 #include "driver/commands/Validate.h"
 #include "driver/commands/CheckOptions.h"
@@ -17,7 +17,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// One question to the engines, and what is needed to tell its answer.
+/// One validation query and its result.
 struct Attempt {
   explicit Attempt(const Arguments &Given) : Args(Given) {
     Args.ClangFlags.push_back("-w");
@@ -35,7 +35,8 @@ struct Attempt {
     for (const Invariant &I : Invariants)
       Args.Options.emplace_back("--invariant", asCandidate(I));
   }
-  /// With this part of the time; an exit status that is not 0 if there is no answer.
+  /// Runs the query for \p Share of the time limit. Returns 0, or an exit
+  /// status after an error.
   int run(double Share = 1) {
     CheckOptions W;
     std::vector<std::string> Names;
@@ -48,7 +49,8 @@ struct Attempt {
     return runPortfolio(ProgramOptions(Args), W, W.Limits.until(after(W.Limits.Seconds * Share)),
                    Folder, P, V);
   }
-  /// Tells the verdict if it is the one that the witness is for, and all of it was followed.
+  /// Reports the result. The witness is confirmed if the verdict is \p Meant
+  /// and \p Left, the list of unsupported entries, is empty.
   int reportValidation(Status Meant, ArrayRef<std::string> Left) {
     for (const std::string &Each : Left)
       V.Notes.push_back("not followed: " + Each);
@@ -70,7 +72,8 @@ struct Attempt {
   Verdict V;
 };
 
-/// The transition that passes W, but for its target; empty if there is none.
+/// Returns the transition that matches \p W, without its target, or an empty
+/// string if \p W is unsupported.
 std::string passing(const Waypoint &W) {
   const std::string Here = " && COVERS_LINES(" + utostr(W.Line) + ") ";
   StringRef Value = W.Value;
@@ -92,7 +95,7 @@ std::string passing(const Waypoint &W) {
          W.Value + "}";
 }
 
-/// An automaton that passes Stem, and then Cycle again and again.
+/// Returns an automaton that passes \p Stem and then repeats \p Cycle.
 std::string guide(StringRef Name, ArrayRef<Waypoint> Stem,
                   ArrayRef<Waypoint> Cycle) {
   std::string Text =
@@ -114,7 +117,8 @@ std::string guide(StringRef Name, ArrayRef<Waypoint> Stem,
          "END AUTOMATON\n";
 }
 
-/// Whether the run C has had the inputs of Stem, and stays at the loop of Cycle.
+/// Returns true if \p C has the inputs of \p Stem and diverges at the loop of
+/// \p Cycle.
 bool keepsTo(const Counterexample &C, ArrayRef<Waypoint> Stem,
              const Waypoint &Cycle) {
   for (const Counterexample::Event &E : C.Events)

@@ -1,9 +1,9 @@
-//===- Validate.h - What others say of a program is checked -----*- C++ -*-===//
+//===- Validate.h - Validating witnesses ------------------------*- C++ -*-===//
 //
-// Nothing that a user or a witness says is believed. Invariants become candidates
-// of a proof by one round (plugin/induction/Candidates.h), which asserts them. The
-// waypoints of a run without end become an automaton that keeps runs to them, and
-// that waits for ever in its cycle (plugin/automaton/Liveness.h).
+// Witnesses are not trusted. Invariants become candidates of an inductive proof
+// (plugin/induction/Candidates.h), which asserts them. The waypoints of a
+// non-termination witness become an automaton that restricts executions to them
+// and accepts by repeating its cycle (plugin/automaton/Liveness.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,14 +14,14 @@
 
 namespace transver {
 
-/// `transver check --validate FILE`; the exit status.
+/// Implements `transver check --validate FILE`. Returns the exit status.
 int validate(const Arguments &Args);
 
-/// What a proof by one round shows of a program that others have proved without a word.
+/// Infers invariants by induction, for a proof whose engine supplied none.
 std::vector<Invariant> inferInvariants(const Arguments &Args);
 
-/// Leaves out of Invariants the transition invariants that cannot be proved of the
-/// program itself.
+/// Removes the transition invariants that cannot be proved for the original
+/// program.
 void keepProved(const Arguments &Args, std::vector<Invariant> &Invariants);
 
 } // namespace transver

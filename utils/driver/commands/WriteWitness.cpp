@@ -31,7 +31,8 @@ std::string WitnessTask::specification() const {
 
 namespace {
 
-/// The formulas of the automata of P that are called Name; of all if it is empty.
+/// Returns the formulas of the automata named \p Name, or of all if it is
+/// empty.
 std::vector<std::string> formulasCalled(StringRef Name, const InstrumentedProgram &P) {
   std::vector<std::string> Formulas;
   for (const reported::Automaton *A : askedOf(P))
@@ -42,7 +43,8 @@ std::vector<std::string> formulasCalled(StringRef Name, const InstrumentedProgra
   return Formulas;
 }
 
-/// Whether Said is Message with something in the places of `$1` and `@name`.
+/// Returns true if \p Said is an instance of the template \p Message, whose
+/// placeholders are `$1` and `@name`.
 bool matchesMessage(StringRef Said, StringRef Message) {
   SmallVector<StringRef, 4> Parts;
   while (Regex("^([^$@]*)[$@][A-Za-z0-9_]*(.*)").match(Message, &Parts)) {
@@ -53,8 +55,9 @@ bool matchesMessage(StringRef Said, StringRef Message) {
   return Said.contains(Message);
 }
 
-/// The automata of one file share its name, which is all that a run tells. Which
-/// of them is violated, and when it looks, shows in what the run has said.
+/// A replay reports only the property's name, which all automata of one file
+/// share. Uses the violation's message to find the automaton and whether it
+/// checks at program exit.
 void findViolatedPart(const Verdict &V, WitnessTask &Task, WitnessRun &Run) {
   const Counterexample::Event &Last = V.Alarm.Events.back();
   SourceText Text;
@@ -92,7 +95,7 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const InstrumentedPro
         readInvariants((*Engines)->getBuffer(), Args.Files, V.Proof.Program);
     keepProved(Args, Invariants);
   }
-  // What comes first is closest to the proof.
+  // Prefer earlier invariants, which are closer to the proof.
   const auto Add = [&](std::vector<Invariant> More) {
     erase_if(More, [&](const Invariant &New) {
       return any_of(Invariants, [&](const Invariant &I) {
@@ -103,14 +106,15 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const InstrumentedPro
     append_range(Invariants, More);
   };
   const bool HasOwn = V.Engine.empty() || !Invariants.empty();
-  // The analysis of shapes proves all by itself; others get what the plugin has left.
+  // The shape analysis does not rely on the plugin's invariants; other engines
+  // do.
   const ArrayRef<reported::Loop> Loops = P.Report.Loops;
   if (!V.isDecidedFrom(InputKind::Source) || P.T.Property.AsksForEnd)
     Add(invariantsIn(Loops, P.T.Property.AsksForEnd));
   erase_if(Invariants, [&](const Invariant &I) {
     return I.isTransition() && !P.T.Property.AsksForEnd;
   });
-  // An engine that unwinds has no argument, and one about memory is no C.
+  // Bounded engines give no invariants, and those about memory are not valid C.
   const bool WasTried = V.isDecidedFrom(InputKind::Sketch) ||
                         Args.has("--engine");
   const size_t Ending =
@@ -119,7 +123,7 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const InstrumentedPro
       (P.T.Property.AsksForEnd ? Ending < Loops.size() : !HasOwn))
     Add(inferInvariants(Args));
   generalizeToAllVisits(Invariants, Loops);
-  // A place without a column is none to validators; units have had names changed.
+  // Validators require a column, and linking may have renamed identifiers.
   const UserText Text(Args.Files);
   erase_if(Invariants, [&](Invariant &I) {
     I.File = Text.inputNamed(I.File).str();
@@ -129,7 +133,7 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const InstrumentedPro
   return Invariants;
 }
 
-/// Why a proof has left no invariants.
+/// Returns why the proof has no invariants.
 std::string whyNone(const InstrumentedProgram &P, const Verdict &V) {
   if (P.Report.Loops.empty())
     return "the program has no loop";
@@ -143,7 +147,7 @@ std::string whyNone(const InstrumentedProgram &P, const Verdict &V) {
                    " refer only to the transformed program";
 }
 
-/// Prints the witness of V; why there is none, or nothing.
+/// Prints the witness of \p V. Returns why there is none, or an empty string.
 std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
                          const Verdict &V, bool IsGraph, raw_ostream &OS) {
   if (V.S != IsTrue && V.S != IsFalse)

@@ -1,4 +1,4 @@
-//===- Confirm.cpp - An alarm counts if a run shows it --------------------===//
+//===- Confirm.cpp - Confirming alarms by replay --------------------------===//
 
 #include "driver/portfolio/Confirm.h"
 #include "driver/portfolio/Models.h"
@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace transver {
 
-/// What a sanitizer calls Fault, in words of the program.
+/// Translates a sanitizer's name for a fault into a message.
 static std::string describeFault(StringRef Fault) {
   const std::pair<StringRef, StringRef> Words[] = {
       {"SEGV", "access to an unmapped address"},
@@ -30,7 +30,8 @@ static std::string describeFault(StringRef Fault) {
   return Fault.str();
 }
 
-/// Says of the last step of R what the run has not said itself.
+/// Sets the explanation of the last step of \p R, for violations that the
+/// instrumentation did not report itself.
 static void explainLast(Replayed &R, const std::string &Text,
                         const std::string &Property) {
   const SourceLine &At = R.Steps.back().Where;
@@ -53,8 +54,8 @@ void acceptFaultAsViolation(const InstrumentedProgram &P, Replayed &R) {
 
 namespace {
 
-/// Whether an input may be an address that a tester saw: no other run has the
-/// same.
+/// Returns true if an input may be an address that a tester observed. Addresses
+/// are not reproducible across executions.
 bool guessesAddress(const Answer &A, const Task &T) {
   return any_of(A.Inputs, [&](const Input &I) {
     uint64_t Value;
@@ -75,7 +76,7 @@ bool dependsOnUnreplayableChoices(const Answer &A, const InstrumentedProgram &P,
   if (!P.T.Facts.HasThreads &&
       (!P.T.Options.MallocMayFail || is_contained(P.Words, FailuresAreInputs)))
     return false;
-  // What the world only guesses for an engine may be the reason as well.
+  // The alarm may also stem from a model that only approximates the library.
   const auto Facts = readReport(ReplayReport).Program;
   return Facts && !Facts->CallsRealLibrary;
 }
@@ -88,27 +89,28 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   Answer &A = F.What;
   if (A.K != Answer::Kind::False || !P.Alarms.WhyNot.empty())
     return;
-  // (A colon ends a name in the options of those who run there.)
+  // Sanitizer and runtime options use ':' as a separator.
   std::string Name = "replay-" + F.Who.Name;
   std::replace(Name.begin(), Name.end(), ':', '-');
   const std::string Own = Folder.file(Name);
   (void)sys::fs::create_directory(Own);
-  // The same program, but for what it says where it fails.
+  // Build a variant of the program that explains its violation.
   Task Telling = P.T;
   const std::string Program = Own + "/program-that-tells.c";
   std::vector<std::string> Words = {"explain=yes", "library=computes"};
   const std::string Report = Program + ".json";
   if (P.T.Facts.HasThreads || P.T.Options.MallocMayFail)
     Words.push_back("report=" + Report);
-  // The run tells what its world does; the text has the words for it.
+  // Instrument the program even if repeating inputs is an assumption; replay
+  // observes what the environment really does.
   if (A.IsEndless)
     Words.push_back("environment=repeats");
-  // Of other engines the choices of what is followed are inputs, too.
+  // Other engines report the instrumentation's choices among the inputs.
   if (F.Who.capabilities().isFuzzer() || F.Who.capabilities().OmitsChoices)
     Words.push_back("choices=none");
   if (transformAgain(Source, asking(P, A.Instead), Words, Program))
     Telling.Program = Program;
-  // What is found at the last moment has a little more time.
+  // Give a late alarm a few extra seconds.
   Session S(
       Telling, Own,
       Limits{std::min(std::clamp(Within.Deadline, after(5), after(20)), Last),
@@ -123,7 +125,7 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
     acceptFaultAsViolation(P, R);
   }
   if (R.Confirmed && A.IsEndless &&
-      R.Explanation.empty()) // nothing is woven there
+      R.Explanation.empty()) // The jump is not instrumented.
     explainLast(R,
                 "infinite loop: the program state repeats at this jump",
                 P.T.Property.TerminationName);
@@ -141,8 +143,8 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   } else if (!R.Confirmed && !P.T.Linked.Stubs.empty()) {
     Caveat = "there is no definition of '" + P.T.Linked.Stubs[0] + "', and " + R.Why;
   } else if (R.Confirmed) {
-    // A run that goes on for ever has to be defined at each step; a violation that
-    // has happened stays one.
+    // A non-terminating execution must be free of undefined behavior. Other
+    // violations stand even after an overflow.
     if (!R.Overflow.empty() && (P.T.Property.OverflowMayNotEnd || A.IsEndless))
       Caveat = "it depends on undefined signed overflow: " +
               R.Overflow;

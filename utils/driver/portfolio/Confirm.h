@@ -1,10 +1,10 @@
-//===- Confirm.h - An alarm counts if a run shows it ------------*- C++ -*-===//
+//===- Confirm.h - Confirming alarms by replay ------------------*- C++ -*-===//
 //
-// Engines err: they know a library function by half, they take what C leaves
-// undefined for something, their inputs are no inputs. So each alarm is run
-// (Replay.h) before it is an answer. What a run refutes is none; the engine's
-// word alone counts only where no run can speak for it: it does not tell the
-// inputs, or turns of threads or failing allocations decide.
+// Engines report false alarms, for example because they approximate a library
+// function or give undefined behavior a meaning. Each alarm is therefore
+// replayed (Replay.h), and dropped if the replay refutes it. An unconfirmed
+// alarm is kept only if replay is inconclusive: the engine reports no inputs,
+// or the violation depends on the thread schedule or on allocation failures.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,15 +15,14 @@
 
 namespace transver {
 
-/// Runs the alarm F.What, if it is one, and puts what is seen into F.Run; an
-/// alarm that does not count becomes an unknown with the reason.
-/// Last: what is not confirmed by then stays open.
+/// If F.What is an alarm, replays it and stores the outcome in F.Run. A
+/// rejected alarm becomes "unknown", with a reason. Replay stops at \p Last.
 void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
              const TemporaryFolder &Folder, const Limits &Within, EngineResult &F,
              Clock::time_point Last = Clock::time_point::max());
 
-/// A fault that ended the run R is the violation, if an automaton of P describes
-/// what the compiler's own check calls so.
+/// Marks \p R as confirmed if it ended in a sanitizer fault that an automaton
+/// of \p P declares to be a violation.
 void acceptFaultAsViolation(const InstrumentedProgram &P, Replayed &R);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- EngineSelection.cpp - Which engines are asked ----------------------===//
+//===- EngineSelection.cpp - Selecting engines by name --------------------===//
 
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/engines/CBMC.h"

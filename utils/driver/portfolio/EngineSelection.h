@@ -1,4 +1,4 @@
-//===- EngineSelection.h - Which engines are asked --------------*- C++ -*-===//
+//===- EngineSelection.h - Selecting engines by name ------------*- C++ -*-===//
 
 #ifndef TRANSVER_DRIVER_PORTFOLIO_ENGINESELECTION_H
 #define TRANSVER_DRIVER_PORTFOLIO_ENGINESELECTION_H
@@ -10,35 +10,35 @@
 
 namespace transver {
 
-/// `--engine cbmc:native`: it looks with checks of its own, too.
+/// As in `--engine cbmc:native`: also run the engine's built-in checks.
 constexpr char NativeSuffix[] = ":native";
 
-/// An engine that is asked.
+/// An engine together with its executable and the mode in which it runs.
 struct EngineInstance {
   const Engine *E = nullptr;
   std::string Program, Name;
-  /// It works on the program in which a log without room is an error, so only
-  /// its proof counts.
+  /// Runs on the variant in which overflow of the memory log is an error, so
+  /// its proofs count but its alarms do not.
   bool IsForProof = false;
-  /// It works on the program as it is, with checks of its own (Prepare.cpp).
+  /// Runs the engine's built-in checks on the uninstrumented program.
   bool IsNative = false;
 
   const Capabilities &capabilities() const { return E->capabilities(); }
 };
 
-/// All engines, also those that are not on this machine.
+/// Returns all engines, including those that are not installed.
 std::vector<const Engine *> allEngines();
 
-/// What `--engine` takes.
+/// Returns the values that `--engine` accepts.
 std::vector<std::string> engineNames();
 
-/// Finds an engine by its name. Reports one that is unknown (Others are names
-/// that would have been right, too), or not there, and returns false.
+/// Looks up an engine. Reports an error and returns false if it is unknown or
+/// unavailable. \p Others are further valid names, for spelling suggestions.
 bool chooseEngine(llvm::StringRef Name, std::vector<std::string> Others,
                   EngineInstance &Found);
 
-/// A line for a verdict that stays open where CBMC would be asked and is not there; else
-/// empty.
+/// Returns a hint to install CBMC if it would be used by default but is
+/// missing, and an empty string otherwise.
 std::string missingProverHint(const Arguments &Args);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Models.cpp - The world outside a program ---------------------------===//
+//===- Models.cpp - Library models and their assumptions ------------------===//
 
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Verdict.h"
@@ -18,7 +18,7 @@ void withRealLibrary(std::vector<std::string> &Words) {
   Words.push_back("other-blocks=some");
 }
 
-/// `64 KiB`
+/// Formats a size, for example as `64 KiB`.
 static std::string sizeText(uint64_t Bytes) {
   const std::pair<unsigned, const char *> Units[] = {
       {30, " GiB"}, {20, " MiB"}, {10, " KiB"}};
@@ -36,8 +36,8 @@ std::string assumptionAbout(ArrayRef<std::string> Names) {
          " only memory reachable from the arguments";
 }
 
-/// Tells what V assumes of functions of which nothing is known; with --strict it is no
-/// proof because of these.
+/// Adds the assumptions about undefined functions to \p V. With --strict, they
+/// turn a proof into "unknown".
 static void addStubAssumptions(const ProgramOptions &Source,
                         const reported::LinkedCode &Linked, Verdict &V) {
   const std::vector<std::string> &Names = Linked.Stubs;
@@ -78,7 +78,7 @@ void addAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
 void rejectIncompleteProof(const reported::LinkedCode &Linked, Verdict &V) {
   if (Linked.HarnessLimits.empty())
     return;
-  V.FoundNoViolation = false; // that is no answer about any of the properties
+  V.FoundNoViolation = false; // No single property is proved either.
   if (V.S != IsTrue)
     return;
   V.S = IsUnknown;

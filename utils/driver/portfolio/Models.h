@@ -1,7 +1,8 @@
-//===- Models.h - The world outside a program -------------------*- C++ -*-===//
+//===- Models.h - Library models and their assumptions ----------*- C++ -*-===//
 //
-// The option --models: whether what a program does not define gets a body from
-// share/transver/models, and which files of the user's come before these.
+// With --models, functions that the program does not define get their bodies
+// from the user's model files or from share/transver/models. A proof is then
+// valid only under the assumptions of those models.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,8 +15,8 @@
 
 namespace transver {
 
-/// Lets functions of the library be without a body in the world of Words: the
-/// program is to run, and then has the real ones.
+/// Adds plugin options that make the program call the real C library, for
+/// programs that will be executed.
 void withRealLibrary(std::vector<std::string> &Words);
 
 /// Adds to \p V the assumptions on which a proof for \p T rests: those of
@@ -29,10 +30,10 @@ void addAssumptions(const ProgramOptions &Source, const struct Task &T,
 /// arguments.
 void rejectIncompleteProof(const reported::LinkedCode &Linked, struct Verdict &V);
 
-/// The word with which each allocation asks whether it fails.
+/// The plugin option that makes the failure of each allocation an input.
 constexpr char FailuresAreInputs[] = "allocations=all-fail";
 
-/// What a verdict says of functions of which nothing is known.
+/// Describes what a proof assumes about the undefined functions \p Names.
 std::string assumptionAbout(llvm::ArrayRef<std::string> Names);
 
 } // namespace transver

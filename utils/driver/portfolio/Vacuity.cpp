@@ -1,4 +1,4 @@
-//===- Vacuity.cpp - Proofs about no run ----------------------------------===//
+//===- Vacuity.cpp - Detecting vacuous proofs -----------------------------===//
 
 #include "driver/portfolio/Vacuity.h"
 #include "driver/engines/CBMC.h"
@@ -13,25 +13,27 @@ using namespace llvm;
 
 namespace transver {
 
-// The program's own property holds, so only this one can be violated.
-// (At the end of the program this kind comes after the others.)
+// Reports every program exit as an error. The checked property is already
+// proved, so no other violation is possible.
 static const char RunEnds[] = "INSTRUMENTATION AUTOMATON RunEnds\n"
                               "INITIAL STATE Run;\n"
                               "STATE USEFIRST Run :\n"
                               "  MATCH EXIT -> ERROR(\"a run ends\");\n"
                               "END AUTOMATON\n";
 
-/// Whether CBMC proves that no run of P, with further words, comes to its end.
+/// Returns true if CBMC proves that no execution of \p P, transformed with the
+/// additional plugin options \p Words, reaches the program's exit.
 static bool provesNoExit(const ProgramOptions &Source, const InstrumentedProgram &P,
                       const TemporaryFolder &Folder,
                       std::vector<std::string> Words, double Seconds = 5) {
-  // It proves that only if it has unwound all loops: then all runs that do not end
-  // stop at an assumption.
+  // CBMC succeeds only after unwinding all loops completely, so an execution
+  // that does not exit must stop at an assumption.
   const std::string Program = cbmcEngine().locate();
   const std::string Own = Folder.file("vacuity"), Automaton = Own + "/ends.spc";
   Task T = P.T;
   T.Program = Own + "/program.c";
-  T.Property.MustEnd = true; // who stays in `while (1);` is stopped by no assumption
+  // An execution that stays in `while (1);` is not blocked by an assumption.
+  T.Property.MustEnd = true;
   Words.insert(Words.end(), {"automaton=" + Automaton, "abort=ignore",
                              std::string("profile=") + cbmcEngine().capabilities().Profile});
   if (Program.empty() || Seconds <= 0 || sys::fs::create_directory(Own) ||
@@ -44,7 +46,7 @@ static bool provesNoExit(const ProgramOptions &Source, const InstrumentedProgram
 
 bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
                     const TemporaryFolder &Folder, double Seconds) {
-  // Others than those that were tried may be good.
+  // Arguments that the harness does not cover may be harmless.
   if (!P.T.Linked.HarnessLimits.empty())
     return false;
   std::vector<std::string> Words = {"entry-returns"};
@@ -65,8 +67,8 @@ bool hasUnsatisfiablePreconditions(const ProgramOptions &Source, const Instrumen
 
 void rejectVacuousProof(const ProgramOptions &Source, const InstrumentedProgram &P,
                   const TemporaryFolder &Folder, Verdict &V) {
-  // (Of one function the needs are looked at: project/Preconditions.cpp.)
-  // (A residual program may well have no run.)
+  // project/Preconditions.cpp handles --entry. A residual program may
+  // legitimately have no executions.
   if (V.S != IsTrue || !P.T.Facts.HasAssumptions ||
       Source.HasEntry || any_of(P.Words, leavesOut) ||
       !provesNoExit(Source, P, Folder, {}))

@@ -1,8 +1,8 @@
-//===- Vacuity.h - Proofs about no run --------------------------*- C++ -*-===//
+//===- Vacuity.h - Detecting vacuous proofs ---------------------*- C++ -*-===//
 //
-// `__VERIFIER_assume(n < 0 && n > 9)` makes every property true. A program that
-// has assumptions, and of which it is proved that no run comes to its end, has
-// not been checked.
+// `__VERIFIER_assume(n < 0 && n > 9)` makes every property true. A proof is
+// considered vacuous if the program has assumptions and provably no execution
+// reaches its exit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,16 +13,18 @@
 
 namespace transver {
 
-/// Takes back the proof V if no execution satisfies the program's assumptions.
+/// Changes the proof \p V to "unknown" if no execution satisfies the program's
+/// assumptions.
 void rejectVacuousProof(const ProgramOptions &Source, const InstrumentedProgram &P,
                   const TemporaryFolder &Folder, Verdict &V);
 
-/// Whether it is proved within Seconds that no call of the function of P (--entry)
-/// returns without a violation, whatever it needs.
+/// Returns true if it can be proved within \p Seconds that no call of the entry
+/// function (--entry) returns without a violation. Preconditions are ignored.
 bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
                     const TemporaryFolder &Folder, double Seconds);
 
-/// Whether it is proved that no call of that function keeps to what P says it needs.
+/// Returns true if it can be proved that no call of the entry function
+/// satisfies the preconditions of \p P.
 bool hasUnsatisfiablePreconditions(const ProgramOptions &Source, const InstrumentedProgram &P,
                const TemporaryFolder &Folder);
 

@@ -1,4 +1,4 @@
-//===- Verdict.cpp - What answers mean for the property -------------------===//
+//===- Verdict.cpp - Combining engine results into a verdict --------------===//
 
 #include "driver/portfolio/Verdict.h"
 #include "automaton/Liveness.h"
@@ -16,7 +16,7 @@ using namespace llvm;
 
 namespace transver {
 
-/// Whether C is a run without end.
+/// Returns true if \p C is a non-terminating execution.
 static bool isEndless(const Counterexample &C, const reported::Report &Report) {
   return any_of(C.Events, [&](const Counterexample::Event &E) {
     return E.K == Counterexample::Event::Kind::Violation &&
@@ -83,8 +83,7 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
                       "; " + True->Who.Name +
                       " finds no violation in the transformed program either");
   }
-  // An engine's own checks that say otherwise are no reason to doubt, but worth
-  // a look.
+  // Mention built-in checks that disagree, but keep the verdict.
   for (const EngineResult &F : Done)
     if (F.Who.IsNative && V.S == IsFalse && F.What.K == Answer::Kind::True)
       V.Notes.push_back(std::string("the checks of ") + F.Who.E->name().str() +
@@ -110,7 +109,7 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
     V.Notes.push_back(
         False->Who.Name +
         " reports a violation that may be a false alarm: " + NoAlarm.str());
-  // Why there is no proof is worth more than that some runs showed nothing.
+  // List the verifiers' reasons first; they are more useful than the testers'.
   for (const int Turn : {0, 1, 2})
     for (const EngineResult &F : Done) {
       if ((F.What.IsAside ? 1 : F.Who.capabilities().IsTester ? 2 : 0) != Turn)
@@ -140,7 +139,7 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
   if (!V.Run.Overflow.empty())
     V.Notes.push_back("before that " + V.Run.Overflow);
   V.Alarm = explain(V.Run, P.Report);
-  // Nobody but a verifier gives the program what it asks for by itself.
+  // A plain compilation cannot supply __VERIFIER_nondet inputs.
   bool HasInputs = any_of(V.Alarm.Events, [](const Counterexample::Event &E) {
     return E.K == Counterexample::Event::Kind::Input && E.Where.Within.empty();
   });
@@ -170,7 +169,7 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
       V.Branches = std::move(Seen.Trace);
   if (!V.ReportFile.empty() || Detail.Steps) {
     Replayed Seen = Trace(Traced::Steps);
-    // What is shown is told by one run: addresses differ from run to run.
+    // Take all details from one execution, because addresses vary.
     if (Seen.Confirmed && Seen.Steps.size() == V.Run.Steps.size()) {
       V.Run = std::move(Seen);
       V.Alarm = explain(V.Run, P.Report);

@@ -1,9 +1,9 @@
-//===- Verdict.h - What answers mean for the property -----------*- C++ -*-===//
+//===- Verdict.h - Combining engine results into a verdict ------*- C++ -*-===//
 //
-// What an engine says of reach_error() is an answer about the property only if
-// the transformation claims so: where an alarm may be none, or
-// silence no proof, the verdict is `unknown` with the transformation's reason.
-// An alarm is replayed, and told in the user's terms.
+// Engines decide whether reach_error() is reachable. That decides the property
+// only if the transformation is sound (for a proof) or free of false alarms
+// (for a violation). Otherwise the verdict is `unknown`, with the
+// transformation's reason.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,54 +21,56 @@
 
 namespace transver {
 
-/// An engine that has answered.
+/// The outcome of running one engine.
 struct EngineResult {
   EngineInstance Who;
   Answer What;
   double Seconds = 0;
-  std::optional<std::string> NoProof; ///< as Task has it
-  Replayed Run;                       ///< of an alarm (Confirm.h)
+  std::optional<std::string> NoProof; ///< Overrides the program's caveat.
+  Replayed Run;                       ///< The replay of an alarm (Confirm.h).
 };
 
 bool isDefinite(const Answer &A);
-/// Whether F's silence is a proof. NoProof says why it is none in the text that
-/// everybody gets; empty if it is.
+/// Returns true if "no violation found" from \p F is a proof. \p NoProof is the
+/// soundness caveat of the shared instrumented program, or empty.
 bool isProof(const EngineResult &F, llvm::StringRef NoProof);
 
-/// What a function needs of its callers (--entry).
+/// A condition that callers of the entry function (--entry) must satisfy.
 struct Precondition {
   std::string Condition;
-  std::string Else;      ///< what is violated otherwise, and where
-  std::string Automaton; ///< whose violation that is
+  std::string Else;      ///< The violation that it prevents, with its location.
+  std::string Automaton; ///< The automaton that reports that violation.
 };
 
 struct Verdict {
   Status S = IsUnknown;
   std::string Property;
-  /// For a person: who decided it, or why nobody did. One line each.
+  /// Lines for the user: which engine decided, or why none did.
   std::vector<std::string> Notes;
-  /// What a proof takes for granted, as `for inputs of up to 1 GiB`.
+  /// The assumptions of a proof, such as `for inputs of up to 1 GiB`.
   std::vector<std::string> Assumes;
-  /// The properties that hold, also if not all that were asked do.
+  /// The properties that were proved, possibly a subset of those checked.
   std::vector<std::string> Proved;
-  const transver::Engine *ProvedBy = nullptr;  ///< The engine behind Proved.
+  const transver::Engine *ProvedBy = nullptr;  ///< The engine that proved them.
   const transver::Engine *DecidedBy = nullptr; ///< Null if no engine decided.
-  std::string Engine;                          ///< that decided; empty if none
-  double Seconds = 0;                          ///< it took
+  /// The name of the deciding engine, or empty.
+  std::string Engine;
+  /// The time that the deciding engine took.
+  double Seconds = 0;
   bool Confirmed = false;
-  /// It rests on what nobody knows, which is no proof with --strict.
+  /// The result relies on stubs, which --strict does not accept.
   bool IsAssumed = false;
-  bool FoundNoViolation = false; ///< some engine finds no violation in the program
-  Counterexample Alarm;  ///< of a violation
-  Replayed Run;          ///< that shows it
-  std::string Branches;      ///< that it takes, as its trace; only for a witness
-  /// Of a violation: a line for the shell that shows it in the program as it is;
-  /// may be empty.
+  bool FoundNoViolation = false; ///< Some engine found no violation.
+  Counterexample Alarm;  ///< The violation, if there is one.
+  Replayed Run;          ///< The replay of the violation.
+  std::string Branches;      ///< Its branch trace; recorded only for a witness.
+  /// A shell command that reproduces the violation without TransVer, or empty.
   std::string Reproducer;
-  std::string ReportFile; ///< where the page goes; empty if nobody wants it
-  Answer Proof;           ///< as the engine gave it
+  std::string ReportFile; ///< The path of the HTML report, or empty.
+  Answer Proof;           ///< The engine's answer, if it is a proof.
 
-  std::vector<Precondition> Preconditions; ///< the verdict is about callers that keep these
+  /// The verdict holds for callers that satisfy these.
+  std::vector<Precondition> Preconditions;
 
   /// Returns true if the deciding engine takes its input in the form \p Kind.
   bool isDecidedFrom(InputKind Kind) const {
@@ -101,13 +103,14 @@ struct AlarmDetail {
   bool Steps = false;    ///< Every step. An HTML report implies this.
 };
 
-/// Puts what the run of an alarm tells into V. Nothing is tried behind End.
+/// Adds the counterexample, notes and reproducer for \p Alarm to \p V. The
+/// search for a reproducer stops at \p End.
 void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                const EngineResult &Alarm, AlarmDetail Detail,
                const TemporaryFolder &Folder, Verdict &V,
                Clock::time_point End = Clock::time_point::max());
 
-/// What a verdict says of so many operations that are left alone.
+/// Returns the note that \p Count operations were suppressed.
 std::string ignoredText(size_t Count);
 
 } // namespace transver

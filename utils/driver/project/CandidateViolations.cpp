@@ -1,4 +1,4 @@
-//===- CandidateViolations.cpp - Runs that confirm what the engine `preconditions` suspects -===//
+//===- CandidateViolations.cpp - Confirming candidate violations ----------===//
 
 #include "driver/project/CandidateViolations.h"
 #include "driver/support/Clang.h"
@@ -20,8 +20,8 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// The compiler with the flags of U, and with sanitizers. (A program's own main is a function
-/// like any other.)
+/// Returns the command that compiles \p U with sanitizers. The program's main
+/// is renamed so that the example can define its own.
 std::vector<std::string> sanitizing(const ListedUnit &U) {
   std::vector<std::string> Command = {clangPath(U.Args.get("--clang"))};
   append_range(Command, U.Args.ClangFlags);
@@ -33,11 +33,11 @@ std::vector<std::string> sanitizing(const ListedUnit &U) {
   return Command;
 }
 
-/// What a test has to be run with to fail as the trial did.
+/// The AddressSanitizer options under which a test reproduces the failure.
 constexpr StringLiteral RunOptions =
     "detect_stack_use_after_return=1:allocator_may_return_null=1";
 
-/// What a test never calls need not be there.
+/// Functions that the test never calls may be undefined.
 const std::array<const char *, 5> LinkFlags = {
     "-lm", "-no-pie", "-Wl,--unresolved-symbols=ignore-all",
     "-Wl,--allow-multiple-definition", "-Wl,-z,lazy"};
@@ -53,7 +53,7 @@ bool compiles(std::vector<std::string> Command, const std::string &Log) {
              .exitedWith(0);
 }
 
-/// The lines, with the names of their files, that are in the stacks of a sanitizer's Report.
+/// Returns the file names and lines in the stack traces of a sanitizer report.
 std::set<std::pair<std::string, unsigned>> linesIn(StringRef Report,
                                                    const std::string &Program) {
   std::set<std::pair<std::string, unsigned>> Lines;
@@ -146,7 +146,7 @@ bool ExampleRunner::fails(const FunctionAnswer &A, const json::Object &Suspect,
            ":detect_leaks=" + (IsLeak ? "1" : "0"),
        "UBSAN_OPTIONS=symbolize=0:print_stacktrace=1"},
       0, /*HasShadow=*/true);
-  // (Behind the first stack is told where the memory came from.)
+  // Use only the first stack trace; later ones describe the allocation.
   const StringRef Report = S.log();
   const auto Lines = linesIn(IsLeak ? Report.split("Direct leak").second
                                     : Report.split("\n\n").first,

@@ -1,4 +1,4 @@
-//===- CandidateViolations.h - Runs that confirm what the engine `preconditions` suspects -*- C++ -*-===//
+//===- CandidateViolations.h - Confirming candidate violations --*- C++ -*-===//
 
 #ifndef TRANSVER_DRIVER_PROJECT_CANDIDATEVIOLATIONS_H
 #define TRANSVER_DRIVER_PROJECT_CANDIDATEVIOLATIONS_H
@@ -9,18 +9,20 @@
 
 namespace transver {
 
-/// The test for the violation of A, as it has to be in the file Path.
+/// Returns a regression test for the violation of \p A, to be stored at \p
+/// Path.
 std::string testOf(const FunctionAnswer &A, llvm::StringRef Path);
 
-/// Compiles examples with the units that they come to, each of these once, and runs them in
-/// the sandbox. Several threads may ask.
+/// Compiles the examples of the `preconditions` engine with sanitizers and runs
+/// them in the sandbox. Each unit is compiled once. Thread-safe.
 class ExampleRunner {
 public:
-  /// Folder is there as long as this; Kept may be empty.
+  /// The directory \p Folder must outlive this object. \p Kept is the cache
+  /// directory, or empty.
   ExampleRunner(llvm::StringRef Folder, llvm::StringRef Kept)
       : Folder(Folder), Kept(Kept) {}
-  /// Whether a sanitizer finds fault with the example of Suspect at its places. The answer is
-  /// kept for Key.
+  /// Returns true if the example of \p Suspect triggers a sanitizer at the
+  /// predicted locations. The result is cached under \p Key.
   bool confirms(const FunctionAnswer &A, const llvm::json::Object &Suspect,
                 llvm::StringRef Key);
 

@@ -61,7 +61,7 @@ bool changedSince(StringRef Commit, StringRef File, Changes &Into) {
       sys::path::append(Path, Row.rtrim());
       Of = &Into[realPath(Path)];
     } else if (Of && Row.consume_front("@@ ")) {
-      // `@@ -12,2 +13,0 @@`: where lines are gone, those around them have changed.
+      // `@@ -12,2 +13,0 @@`: a deletion marks the surrounding lines as changed.
       StringRef New = Row.split('+').second;
       unsigned First = 0, Count = 1;
       (void)New.consumeInteger(10, First);
@@ -89,7 +89,7 @@ std::string SourceLines::of(const std::string &File, Lines Part) {
 void keepWithCallers(std::vector<CheckedFunction> &All,
                      function_ref<bool(const CheckedFunction &)> HaveChanged) {
   SourceLines Sources;
-  // Who names a function that its unit has not.
+  // For each function name, the functions in other units that mention it.
   std::map<std::string, std::vector<const CheckedFunction *>> Callers;
   std::set<std::pair<const ListedUnit *, std::string>> Defined;
   std::set<const CheckedFunction *> Kept;
@@ -137,7 +137,7 @@ void keepChanged(std::vector<CheckedFunction> &All, const Changes &Changed) {
   for (const CheckedFunction &F : All)
     for (const auto &[File, At] : F.Reaches)
       Bodies[Real(File)].push_back(At);
-  std::set<std::string> Around; ///< files that changed outside of functions
+  std::set<std::string> Around; ///< Files that changed outside functions.
   bool IsInHeader = false;
   for (const auto &[File, Parts] : Changed)
     for (const Lines &Part : Parts)

@@ -12,7 +12,7 @@
 
 namespace transver {
 
-/// Lines from the first to the last.
+/// An inclusive range of lines.
 struct Lines {
   unsigned First = 0, Last = 0;
   bool meets(const Lines &Other) const {
@@ -20,40 +20,41 @@ struct Lines {
   }
 };
 
-/// The lines of files, by their absolute paths, that are other ones than in a commit.
+/// The lines that differ from a commit, by absolute path.
 using Changes = std::map<std::string, std::vector<Lines>>;
 
-/// Asks git in the folder of File; false after an error, which has been reported.
+/// Runs `git diff` in the repository of \p File. Returns false after reporting
+/// an error.
 bool changedSince(llvm::StringRef Commit, llvm::StringRef File, Changes &Into);
 
 struct CheckedFunction;
 
-/// Leaves out of All what has not changed. What stands in no function is around all
-/// of them.
+/// Removes the functions that \p Changed does not affect. A change outside any
+/// function affects the whole unit, or all units if it is in a header.
 void keepChanged(std::vector<CheckedFunction> &All, const Changes &Changed);
 
-/// Leaves in All the functions that HaveChanged, and those that can come to one of
-/// them in another unit. The latter are known by the names that stand in their text.
+/// Keeps the functions that satisfy \p HaveChanged and their transitive callers
+/// in other units. Callers are found by the identifiers in their source.
 void keepWithCallers(
     std::vector<CheckedFunction> &All,
     llvm::function_ref<bool(const CheckedFunction &)> HaveChanged);
 
-/// The texts of files, each read once.
+/// A cache of source files, accessed by line range.
 class SourceLines {
 public:
-  /// Empty if there are none such.
+  /// Returns the lines, or an empty string if they do not exist.
   std::string of(const std::string &File, Lines Part);
 
 private:
   std::map<std::string, std::vector<std::string>> Files;
 };
 
-/// Runs git in Folder; false if it fails. Said is what it prints.
+/// Runs git in \p Folder and captures its output. Returns false if it fails.
 bool runGit(llvm::StringRef Folder, const TemporaryFolder &Temporary,
             std::vector<std::string> Words, std::string &Output,
             llvm::ArrayRef<std::string> Environment = {});
 
-/// The real path of a file; Path itself if there is none.
+/// Returns the canonical path, or \p Path if it cannot be resolved.
 std::string realPath(llvm::StringRef Path);
 
 } // namespace transver

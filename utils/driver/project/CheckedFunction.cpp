@@ -1,4 +1,4 @@
-//===- CheckedFunction.cpp - What is known of one function ----------------===//
+//===- CheckedFunction.cpp - The result for one function ------------------===//
 
 #include "driver/project/Functions.h"
 #include "driver/support/StringUtils.h"
@@ -41,7 +41,7 @@ void printFunction(const CheckedFunction &F, StringRef Verdict) {
   outs() << '\n';
 }
 
-/// By Status.
+/// Indexed by Status.
 static const StringRef VerdictWords[] = {"true", "false", "unknown"};
 
 json::Object asJSON(const CheckedFunction &F) {

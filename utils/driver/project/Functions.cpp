@@ -1,4 +1,4 @@
-//===- Functions.cpp - Each function of a project by itself ---------------===//
+//===- Functions.cpp - Checking each function of a project ----------------===//
 
 #include "driver/project/Functions.h"
 #include "driver/portfolio/EngineSelection.h"
@@ -42,25 +42,25 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// The options that are about all functions together, and not for each.
+/// Options that are not passed on to the check of each function.
 const StringRef OfAll[] = {
     "--functions",    "-p",      "-j",       ChangedOption.Name, "--json",
     "--sarif",        "--junit", "--report", "--witness",        "--write-test",
     StagedOption.Name};
 
-/// What the check of each function writes, if it is wanted of all.
+/// The report options, and the file that each function's check writes for them.
 const std::pair<StringRef, StringRef> OwnFiles[] = {{"--sarif", "found.sarif"},
                                                     {"--junit", "tests.xml"},
                                                     {"--report", "page.html"}};
 
-/// Reads `-j`, which is Otherwise if it is not given; false after an error.
+/// Parses `-j`, with the default \p Otherwise. Returns false after an error.
 bool readJobs(const Arguments &Args, unsigned Otherwise, unsigned &Jobs) {
   Jobs = std::max(1u, Otherwise);
   return !Args.has("-j") || (!Args.get("-j").getAsInteger(10, Jobs) && Jobs) ||
          bad("-j is a number of functions, not '" + Args.get("-j") + "'");
 }
 
-/// One property of an answer, which may be all of it.
+/// Merges the JSON result for one property into \p F.
 void readProperty(const json::Object &O, CheckedFunction &F,
                   std::vector<std::string> &Open,
                   std::vector<std::string> &Preconditions) {
@@ -101,7 +101,8 @@ void readProperty(const json::Object &O, CheckedFunction &F,
   F.What = Place + ": " + (Text.empty() ? textOf(*Last, "operation") : Text);
 }
 
-/// Reads what `check --entry` said of F; false if that is no answer.
+/// Reads the JSON output of `check --entry`. Returns false if it has no
+/// verdict.
 bool readAnswer(const json::Object &O, CheckedFunction &F) {
   if (textOf(O, "verdict").empty())
     return false;
@@ -119,7 +120,7 @@ bool readAnswer(const json::Object &O, CheckedFunction &F) {
   return true;
 }
 
-/// Where answers are kept; empty if nowhere.
+/// Returns the cache directory, or an empty string if there is none.
 std::string folderOfAnswers() {
   SmallString<256> Folder;
   if (const char *Cache = getenv("XDG_CACHE_HOME"); Cache && *Cache)
@@ -134,11 +135,11 @@ std::string folderOfAnswers() {
 
 class FunctionChecker {
 public:
-  /// One that only tells.
+  /// Creates a checker that only reports results.
   explicit FunctionChecker(const Arguments &Args) : Args(Args) {}
-  /// First: one of the units.
+  /// \p First is any unit; it locates the project's `.transver` file.
   FunctionChecker(const Arguments &Args, const Arguments &First) : Args(Args) {
-    // Other words, or another TransVer, may have another answer.
+    // The cache key covers the options and the TransVer binaries.
     std::string Of;
     for (const auto &[Name, Value] : withoutPreconditionEngine(Args, HasOthers).Options)
       if (!is_contained(OfAll, Name)) {
@@ -158,7 +159,7 @@ public:
               std::to_string(
                   Status.getLastModificationTime().time_since_epoch().count()) +
               " ";
-    // So may other engines, or a sandbox that was not there.
+    // It also covers the installed engines and the availability of the sandbox.
     Of += whyNoSandbox();
     for (const Engine *E : allEngines())
       Of += E->locate();
@@ -166,14 +167,14 @@ public:
     (void)addProjectOptions(First, Words);
     Same = utohexstr(xxHash64(Of + join(Words, " ")));
     Kept = folderOfAnswers();
-    SmallString<128> Folder; // files are named from there
+    SmallString<128> Folder; // File names are relative to it.
     (void)sys::fs::current_path(Folder);
     Here = utohexstr(xxHash64(Folder));
     for (const auto &Each : OwnFiles)
       if (Args.has(Each.first))
         Wanted.push_back(Each);
   }
-  /// Where the page over all functions goes; false after an error.
+  /// Determines the path of the index page. Returns false after an error.
   bool namePage() {
     const StringRef Stem = Args.Files.size() == 1 && !isWork(Args.Files[0])
                                ? sys::path::stem(Args.Files[0])
@@ -205,18 +206,22 @@ private:
   const Arguments &Args;
   bool HasOthers = true;
   std::vector<std::string> Options;
-  std::string Same; ///< tells these options and this TransVer from others
+  std::string Same; ///< A hash of the options and the installation.
   std::string Kept;
-  std::vector<std::pair<StringRef, StringRef>> Wanted; ///< of OwnFiles
-  std::string Here;                                    ///< tells this folder
+  /// A subset of OwnFiles.
+  std::vector<std::pair<StringRef, StringRef>> Wanted;
+  /// A hash of the current directory.
+  std::string Here;
   TemporaryFolder Temporary;
-  std::string Page;                                    ///< over all functions
+  /// The path of the index page.
+  std::string Page;
 };
 
 void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
-  // (The key knows of one unit only.)
+  // The cache key covers only one unit.
   const bool IsKept = !Kept.empty() && F.Others.empty();
-  // A function that moved has its answer still, but for the lines in it.
+  // A cached result stays valid when a function moves, unless it mentions
+  // lines.
   std::string Places;
   for (const auto &[File, Part] : F.Reaches)
     Places += File + ":" + std::to_string(Part.First) + " ";
@@ -247,7 +252,7 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
   Command.insert(Command.end(), F.Unit->Args.ClangFlags.begin(),
                  F.Unit->Args.ClangFlags.end());
   const std::string Log = (Folder + "/" + F.Name + ".log").str();
-  // It keeps its own time.
+  // The child process enforces its own time limit.
   const ProcessStatus E =
       runProcess(Command, "", Log, Limits{after(3600), 0, nullptr, 0},
                  {std::string(SkipPreconditionEngine) + "=1"});
@@ -267,11 +272,11 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
   if (!IsKept || !Text)
     return;
   (void)writeWholeFile((HasLines ? At : Stem) + ".json", (*Text)->getBuffer());
-  if (!Wanted.empty()) // the others are whole now
+  if (!Wanted.empty()) // Written last, to mark the other files as complete.
     (void)writeWholeFile(F.Files + "/answer.json", (*Text)->getBuffer());
 }
 
-/// What the checks of all functions have written as Name.
+/// Returns the report file \p Name of each function.
 std::vector<Written> FunctionChecker::written(ArrayRef<CheckedFunction> All,
                                               StringRef Name) const {
   std::vector<Written> Result;
@@ -281,8 +286,8 @@ std::vector<Written> FunctionChecker::written(ArrayRef<CheckedFunction> All,
   return Result;
 }
 
-/// Copies the pages of what is wrong with F beside the one over all functions.
-/// Taken: the names that are there.
+/// Copies the HTML reports of the violations of \p F next to the index page. \p
+/// Taken holds the names already in use.
 json::Array FunctionChecker::pagesOf(const CheckedFunction &F,
                                      std::set<std::string> &Taken) const {
   json::Array Pages;
@@ -313,10 +318,10 @@ json::Array FunctionChecker::pagesOf(const CheckedFunction &F,
   return Pages;
 }
 
-/// Writes what was asked for about all functions, the worst first.
+/// Writes the requested reports on all functions.
 bool FunctionChecker::writeFiles(ArrayRef<CheckedFunction> All) const {
   std::vector<Written> Logs = written(All, "found.sarif");
-  if (Logs.empty()) // no function has changed, say
+  if (Logs.empty()) // For example, if no function changed.
     Logs.emplace_back("", asSARIF(Args, {}));
   if (Args.has("--sarif") && !writeFile(Args.get("--sarif"), joinSARIF(Logs)))
     return false;
@@ -421,7 +426,7 @@ void FunctionChecker::checkWithPortfolio(MutableArrayRef<CheckedFunction> All,
       check(F, Own);
     else
       F.What = "no time was left";
-    // The first engine knows better why it is open.
+    // Keep the first engine's reason for "unknown", which is more specific.
     if (F.S != IsUnknown || (Open[I]->S == IsUnknown && Open[I]->What.empty()))
       *Open[I] = std::move(F);
     const std::lock_guard<std::mutex> Held(Lock);
@@ -429,7 +434,7 @@ void FunctionChecker::checkWithPortfolio(MutableArrayRef<CheckedFunction> All,
   });
 }
 
-/// Tells the comments of F, which has been followed to its end, that leave nothing out.
+/// Warns about suppression comments that had no effect in the proved \p F.
 void warnUnusedSuppressions(const CheckedFunction &F) {
   for (const json::Object *Rule : objectsOf(*F.Listed, "ignores"))
     if (const unsigned Line = numberOf(*Rule, "line");
@@ -443,14 +448,14 @@ bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
                              double Seconds) {
   if (!Temporary.createOrTell())
     return false;
-  // Each of the other engines' checks is several processes.
+  // Each portfolio run uses several processes.
   unsigned Jobs;
   if (!readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs) ||
       (canUsePreconditionEngine(Args) && !All.empty() &&
        !checkModularly(Units, All, Temporary)))
     return false;
   checkWithPortfolio(All, Jobs, after(Seconds), Temporary);
-  // Else nothing is ever found in a container, and nobody knows why.
+  // Without this warning, users in containers would silently get no findings.
   if (any_of(All,
              [](const CheckedFunction &F) {
                return F.S == IsUnknown || !F.IsDone;
@@ -461,7 +466,7 @@ bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
 }
 
 int FunctionChecker::reportResult(std::vector<CheckedFunction> &All) const {
-  std::vector<CheckedFunction> Sorted; // the worst first
+  std::vector<CheckedFunction> Sorted; // Violations first.
   for (Status S : {IsFalse, IsUnknown, IsTrue})
     for (CheckedFunction &F : All)
       if (F.S == S)
@@ -501,7 +506,7 @@ bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
 }
 
 bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
-  // Most files that have a main say so; only of others the compiler is asked.
+  // Look for main textually before running the compiler.
   for (StringRef File : Files) {
     auto Buffer = MemoryBuffer::getFile(File);
     StringRef Kind = sys::path::extension(File);

@@ -1,10 +1,9 @@
-//===- Functions.h - Each function of a project by itself -------*- C++ -*-===//
+//===- Functions.h - Checking each function of a project --------*- C++ -*-===//
 //
-// `transver check --functions lib.c`, or `-p build/` for all files of a build:
-// each function is checked as `--entry` does, some of them at the same time, each
-// by a process of its own, so none can harm another. The answers are kept: as long
-// as nothing changes that a function can come to, its answer stays (dump-cfa=functions
-// says what that is).
+// `transver check --functions lib.c`, or `-p build/` for a whole build, checks
+// each function as `--entry` does, in parallel and in separate processes. A
+// result is cached until something changes that the function can reach, as
+// reported by dump-cfa=functions.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,57 +18,58 @@ namespace transver {
 struct CheckedFunction {
   std::string Name, File, Key;
   unsigned Line = 0;
-  /// The functions that it can come to, itself included.
+  /// The locations of the functions that it can reach, including itself.
   std::vector<std::pair<std::string, Lines>> Reaches;
-  const ListedUnit *Unit = nullptr; ///< that defines it
+  const ListedUnit *Unit = nullptr; ///< The unit that defines it.
   const llvm::json::Object *Listed = nullptr;
 
   Status S = IsUnknown;
-  std::string What;  ///< the violation, or what is open
-  std::string Preconditions; ///< of its callers, `;` between them
-  std::string Files; ///< the folder with what OwnFiles are
+  std::string What;  ///< The violation, or why it is undecided.
+  std::string Preconditions; ///< Separated by semicolons.
+  std::string Files; ///< The directory with its report files.
   std::vector<std::string> Assumes;
-  std::vector<unsigned> Ignored; ///< lines of operations
+  std::vector<unsigned> Ignored; ///< Lines of suppressed operations.
   double Seconds = 0;
-  std::vector<const ListedUnit *> Others; ///< that it can come to
-  /// No other engine is asked: it is decided, or they would not see all that it calls.
+  std::vector<const ListedUnit *> Others; ///< Other units that it can reach.
+  /// No further engine runs: the function is decided, or the other engines
+  /// would not see all its callees.
   bool IsDone = false;
 
-  /// No caller keeps what it needs: it is checked as the program that it is.
+  /// No caller establishes preconditions for main, so it is checked as a
+  /// program.
   bool isMain() const { return Name == "main"; }
 };
 
-/// The functions of Units; one of a header only once.
+/// Returns the functions of \p Units, listing those in headers only once.
 std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units);
 
-/// Fills in the answers; false after an error or a signal. The slower engines get
-/// the functions in their order, and none after they have had Seconds.
+/// Checks the functions in \p All. The slower engines process them in order and
+/// start no new one after \p Seconds. Returns false after an error or a signal.
 bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
                      llvm::MutableArrayRef<CheckedFunction> All,
                      double Seconds);
 
-/// The exit status after that has failed.
+/// Returns the exit status after decideFunctions() has failed.
 int statusOfFailure();
 
-/// Prints what is known of F, with Verdict in the place of its usual word.
+/// Prints the result line of \p F. A nonempty \p Verdict replaces its label.
 void printFunction(const CheckedFunction &F, llvm::StringRef Verdict = "");
 
-/// Prints that of All, which it sorts by the worst, and their sum, and writes the files that
-/// Args name; returns the exit status.
+/// Sorts \p All with violations first, prints the results and totals, and
+/// writes the requested files. Returns the exit status.
 int reportFunctions(const Arguments &Args, std::vector<CheckedFunction> &All);
 
-/// F as `--json` has it.
+/// Returns \p F in the format of `--json`.
 llvm::json::Object asJSON(const CheckedFunction &F);
 
-/// Fills in the answer of F from that; false if O is none about F.
+/// The inverse of asJSON(). Returns false if \p O is not a result for \p F.
 bool readJSON(const llvm::json::Object &O, CheckedFunction &F);
 
-/// Whether Files, those that Args mean, are C and have no main, so that nothing can be
-/// run.
+/// Returns true if \p Files are C files that do not define main.
 bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files);
 
-/// Checks all functions of the files of Args, prints what is known of each, and
-/// returns the exit status.
+/// Checks and reports all functions of the input files. Returns the exit
+/// status.
 int checkFunctions(const Arguments &Args);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Modular.cpp - Functions, checked by the engine `preconditions` -------------===//
+//===- Modular.cpp - Running the `preconditions` engine -------------------===//
 
 #include "driver/project/Modular.h"
 #include "driver/report/PrintVerdict.h"
@@ -30,13 +30,14 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// A property, and the words in which its automata describe it to engines.
+/// A property, with the engine checks and sanitizers that its automata declare.
 struct Described {
   std::string Name;
   std::vector<std::string> Checks, Sanitizers;
 };
 
-/// Empty if the engine cannot answer for one of those that Args ask for.
+/// Returns the requested properties, or none if the engine does not support
+/// all.
 std::vector<Described> describedProperties(const Arguments &Args) {
   std::vector<std::string> Names;
   for (const auto &[Option, Value] : Args.Options)
@@ -65,7 +66,7 @@ std::vector<Described> describedProperties(const Arguments &Args) {
       if (D.Checks.size() == Before)
         return {};
     }
-    // These speak of a whole program.
+    // These checks apply only to whole programs.
     if (any_of(D.Checks, [](StringRef Word) {
           return Word == "unfreed" || Word.take_front(6) == "label:";
         }))
@@ -75,8 +76,8 @@ std::vector<Described> describedProperties(const Arguments &Args) {
   return All;
 }
 
-/// The rules of the function F for the engine. A check is left out where all properties are
-/// that have it.
+/// Adds the suppression rules of the function \p F. A check is suppressed only
+/// if all properties that use it are.
 void addIgnored(const json::Object &F, size_t Unit, ArrayRef<Described> Asked,
                 json::Array &Rules) {
   for (const json::Object *Rule : objectsOf(F, "ignores")) {
@@ -100,7 +101,8 @@ void addIgnored(const json::Object &F, size_t Unit, ArrayRef<Described> Asked,
   }
 }
 
-/// Compiles File to the code that the engine reads; what the compiler says is in Log.
+/// Compiles \p File to the bitcode that the engine reads. Diagnostics go to \p
+/// Log.
 bool compileToBitcode(const Arguments &Unit, StringRef File,
                      ArrayRef<std::string> Flags, const std::string &Output,
                      const std::string &Log) {
@@ -108,7 +110,7 @@ bool compileToBitcode(const Arguments &Unit, StringRef File,
   if (!findClang(clangPath(Unit.get("--clang")), Command[0]))
     return false;
   append_range(Command, Flags);
-  // (The tables behind glibc's macros would say less than the functions.)
+  // __NO_CTYPE: the engine models the ctype functions, not glibc's tables.
   for (const char *Flag :
        {"-w", "-O0", "-gdwarf-5", "-gcolumn-info", "-fstandalone-debug",
         "-fno-eliminate-unused-debug-types", "-fdebug-compilation-dir=.",
@@ -123,8 +125,8 @@ bool compileToBitcode(const Arguments &Unit, StringRef File,
       .exitedWith(0);
 }
 
-/// The same for a unit, with the needs that are stated for it, and with code also for the
-/// functions that nobody calls or that are only `inline`.
+/// Compiles a unit together with its declared preconditions, forcing code
+/// generation for unused and inline functions.
 bool compileUnit(const ListedUnit &U, const std::string &Output) {
   const std::string &File = U.Args.Files[0];
   auto Own = MemoryBuffer::getFile(File);
@@ -145,13 +147,13 @@ bool compileUnit(const ListedUnit &U, const std::string &Output) {
   std::vector<std::string> Flags = {"-iquote",
                                     Folder.empty() ? "." : Folder.str()};
   append_range(Flags, U.Args.ClangFlags);
-  // (The code is the same from run to run.)
+  // Keep the temporary path out of the bitcode, so that it can be cached.
   Flags.push_back("-ffile-prefix-map=" + Output + "=unit");
   return !writeWholeFile(Output + ".c", OS.str()) &&
          compileToBitcode(U.Args, Output + ".c", Flags, Output, Output + ".log");
 }
 
-/// A file of share/transver.
+/// Returns the path of a file in share/transver.
 std::string sharedFile(StringRef Name) {
   return (sys::path::parent_path(runtimeFolder()) + "/" + Name).str();
 }
@@ -173,7 +175,7 @@ std::string placeText(const json::Object &At) {
                                  : "");
 }
 
-/// What a need, an open check or a suspect says, at the line of the function itself.
+/// Formats a finding, located at the line in the checked function.
 std::string findingText(const json::Object &Finding, bool HasPlace = true) {
   const std::vector<const json::Object *> At = objectsOf(Finding, "at");
   return (At.empty() || !HasPlace ? "" : placeText(*At[0]) + ": ") +
@@ -183,7 +185,7 @@ std::string findingText(const json::Object &Finding, bool HasPlace = true) {
          textOf(Finding, "what");
 }
 
-/// The places of a finding, without the first From.
+/// Formats the call path of a finding, omitting the first \p From locations.
 std::string callPathText(const json::Object &Finding, size_t From) {
   const std::vector<const json::Object *> At = objectsOf(Finding, "at");
   std::string Text;
@@ -196,7 +198,7 @@ SourceLine lineAt(const json::Object &At) {
   return {textOf(At, "file"), textOf(At, "function"), numberOf(At, "line")};
 }
 
-/// The steps of a suspect that a run has confirmed.
+/// Returns the counterexample of a confirmed candidate violation.
 Counterexample stepsOfSuspect(const json::Object &Suspect,
                               const json::Object &Function,
                               const std::string &Property) {
@@ -238,7 +240,8 @@ const Described *propertyOf(const json::Object &Finding,
   return Best;
 }
 
-/// Fills in A from the engine's Answer and from the suspect that is Confirmed, if any.
+/// Fills in \p A from the engine's \p Answer and the \p Confirmed candidate, if
+/// any.
 void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
                      const json::Object *Confirmed, ArrayRef<Described> Asked,
                      FunctionAnswer &A) {
@@ -287,7 +290,7 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
       V.Notes = {V.Engine + ": " +
                  (Confirmed ? "another property is violated" : A.What)};
     }
-    // What is needed in any case is told with the first.
+    // List preconditions that belong to no property under the first one.
     for (const json::Object *N : objectsOf(Answer, "preconditions"))
       if (const Described *For = propertyOf(*N, Asked);
           (For ? For : Asked.data()) == &D)
@@ -296,7 +299,7 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
   }
 }
 
-/// Changes with the engine.
+/// Returns the modification time of \p Program, for cache keys.
 std::string stampOf(StringRef Program) {
   sys::fs::file_status Status;
   (void)sys::fs::status(Program, Status);
@@ -304,7 +307,8 @@ std::string stampOf(StringRef Program) {
       Status.getLastModificationTime().time_since_epoch().count());
 }
 
-/// Compiles Units and the library into Folder; reports what fails.
+/// Compiles \p Units and the library contracts into \p Folder. Returns false
+/// after reporting an error.
 bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
                 const TemporaryFolder &Folder, json::Array &Files) {
   std::vector<char> IsCompiled(Units.size() + 1);
@@ -328,7 +332,8 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
     if (IsCompiled[I])
       continue;
     const std::string Output = Files[I].getAsString()->str();
-    // What is wrong with a need is for its author to mend. Else the other engines go on.
+    // An invalid declared precondition is the user's error. For other failures,
+    // use an empty module and leave the unit to the other engines.
     if (I < Units.size() && !textOf(Units[I].List, "stated").empty()) {
       auto Log = MemoryBuffer::getFile(Output + ".log");
       errs() << (Log ? (*Log)->getBuffer() : "");
@@ -477,7 +482,7 @@ bool runPreconditionEngine(const Arguments &Args, const std::deque<ListedUnit> &
   if (!writeFile(Folder.file("request"),
                  formatv("{0}", json::Value(std::move(Request))).str()))
     return false;
-  // It keeps its own time.
+  // The engine enforces its own time limit.
   std::future<ProcessStatus> Running = std::async(std::launch::async, [&] {
     return runProcess(
         {Engine, Folder.file("request")}, "", Log,
@@ -508,7 +513,7 @@ bool runPreconditionEngine(const Arguments &Args, const std::deque<ListedUnit> &
           Runs.confirms(A, *Suspect, textOf(Said[I], "key")))
         Confirmed[I].push_back(Suspect);
   });
-  // What a function does wrong by itself is not told again of all that call it.
+  // Do not report a function's own violation again for each of its callers.
   std::set<std::string> Faults;
   for (const auto &Each : Confirmed)
     for (const json::Object *Suspect : Each)
@@ -527,7 +532,7 @@ bool runPreconditionEngine(const Arguments &Args, const std::deque<ListedUnit> &
   return !stopSignal();
 }
 
-/// Writes the page of the violation V, which has no more steps than are printed.
+/// Writes the HTML report for \p V, which has no execution trace.
 static bool writePageOf(const Arguments &Args, Verdict &V) {
   Arguments One = Args;
   One.Options.emplace_back("--property", V.Property);

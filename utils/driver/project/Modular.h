@@ -1,20 +1,24 @@
-//===- Modular.h - Functions, checked by the engine `preconditions` -----*- C++ -*-===//
+//===- Modular.h - Running the `preconditions` engine -----------*- C++ -*-===//
 //
-// The engine (utils/precond) answers for all built-in properties of a function at once, in
-// a fraction of a second, and follows calls into all units of a project. It gets Clang's code
-// for each unit and a request; for each function it writes an answer:
+// The engine (utils/precond) checks all built-in properties of a function at
+// once, following calls across units. Its input is the LLVM IR of each unit and
+// a request. For each function it writes a JSON object:
 //
-//   proved      true if no check is open, given `needs`
-//   needs       [{condition, check, what, at}]: what callers have to keep, and else what fails
-//   open        [{check, what, at}]: why it is not proved
-//   suspects    [{check, what, at, example: {main, inputs}}]: what no caller is to blame for
-//   assumes, unknown, ignored    words; functions without a body; lines that are left alone
-//   guessesCallee  true if one of `assumes` guesses the behavior of a callee
-//   units, key  which units it can come to, and a name that changes with them
+//   proved         true if all checks hold under the preconditions
+//   preconditions  [{condition, check, what, at}]
+//   open           [{check, what, at}]: unproved checks
+//   suspects       [{check, what, at, example: {main, inputs}}]:
+//                  candidate violations that are not the caller's fault
+//   assumes        the assumptions, as text
+//   unknown        functions without a definition
+//   ignored        lines with suppressed checks
+//   guessesCallee  true if an assumption guesses a callee's behavior
+//   units, key     the reachable units, and a hash that changes with them
 //
-// A finding about a null pointer or freed memory also has `fault`: "null" or "freed".
-// `at` lists places {function, file, line, column} from the function down to the operation. A
-// suspect is a violation when its example, compiled with sanitizers, fails at these places.
+// A finding about a null pointer or freed memory also has `fault`: "null" or
+// "freed". `at` lists locations {function, file, line, column} from the
+// function down to the operation. A candidate is confirmed if its example,
+// compiled with sanitizers, fails at these locations.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,56 +32,59 @@ namespace transver {
 
 inline constexpr llvm::StringLiteral PreconditionEngine = "preconditions";
 
-/// A file, and what the plugin says of its functions (plugin/harness/FunctionIndex.h).
+/// A translation unit and its function index (plugin/harness/FunctionIndex.h).
 struct ListedUnit {
   Arguments Args;
   llvm::json::Object List = {};
-  /// Null if it defines none of that name.
+  /// Returns the index entry of the function \p Name, or null.
   const llvm::json::Object *function(llvm::StringRef Name) const;
 };
 
-/// Lists the functions of Files, each with its flags from the build of Args, Jobs at a time.
-/// Of several files one that does not compile is left out. False after an error, which has
-/// been reported.
+/// Indexes \p Files with their flags from the build, \p Jobs at a time. Files
+/// that do not compile are skipped. Returns false after reporting an error, or
+/// if no file compiles.
 bool listUnits(const Arguments &Args, llvm::ArrayRef<std::string> Files,
                unsigned Jobs, std::deque<ListedUnit> &Units);
 
-/// The same for files that have their flags. None of them need compile; the
-/// compiler tells why not if it Complains.
+/// Indexes files whose flags are already known. Compiler errors are shown only
+/// if \p Complains.
 bool listUnits(llvm::ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
                std::deque<ListedUnit> &Units);
 
-/// What the engine, and a run, have found of one function.
+/// The engine's result for one function, after confirming its candidates.
 struct FunctionAnswer {
   const ListedUnit *Unit = nullptr;
   std::string Name;
 
   Status S = IsUnknown;
-  std::string What; ///< the violation or what is open, with its place
-  /// One for each property; the needs are with those that they are for.
+  std::string What; ///< The violation or unproved check, with its location.
+  /// One verdict per property, each with its own preconditions.
   std::vector<QueryResult> Properties = {};
   std::vector<std::string> Preconditions = {}, Assumes = {};
-  std::vector<unsigned> Ignored = {}; ///< lines of operations
-  std::string Main = {};              ///< of a violation: what calls it so
-  std::vector<const ListedUnit *> Others = {}; ///< that it can come to
+  std::vector<unsigned> Ignored = {}; ///< Lines of suppressed operations.
+  std::string Main = {};              ///< A main that triggers the violation.
+  /// Other units that it can reach.
+  std::vector<const ListedUnit *> Others = {};
   double Seconds = 0;
 };
 
-/// Whether the engine can answer what Args ask, and is not left out by them.
+/// Returns true if \p Args select the engine and it supports all their options.
 bool canUsePreconditionEngine(const Arguments &Args);
 
-/// Fills in the answers, Jobs at a time and in Seconds each; Kept is a folder for them, or
-/// empty. Progress is told how many there are. False after an error, which has been reported.
+/// Fills in \p Answers, \p Jobs at a time, with \p Seconds per function. \p
+/// Kept is the cache directory, or empty. \p Progress receives the number of
+/// finished functions. Returns false after reporting an error.
 bool runPreconditionEngine(const Arguments &Args, const std::deque<ListedUnit> &Units,
               llvm::MutableArrayRef<FunctionAnswer> Answers, unsigned Jobs,
               double Seconds, llvm::StringRef Kept,
               llvm::function_ref<void(size_t)> Progress);
 
-/// Writes the files that Args name (--json, --sarif, --report, --write-test …) for A; false
-/// after an error. Prints it for a person, too, if Prints.
+/// Writes the requested output files for \p A, and prints it if \p Prints.
+/// Returns false after an error.
 bool reportAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints);
 
-/// Calls Body for each number below Count, in Jobs threads, until a signal asks to stop.
+/// Calls \p Body for each index below \p Count, in \p Jobs threads. Stops early
+/// on a signal.
 void inParallel(size_t Count, unsigned Jobs,
                 llvm::function_ref<void(size_t)> Body);
 

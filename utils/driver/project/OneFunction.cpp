@@ -1,4 +1,4 @@
-//===- OneFunction.cpp - Who is asked about one function ------------------===//
+//===- OneFunction.cpp - Checking one function ----------------------------===//
 
 #include "driver/project/OneFunction.h"
 #include "driver/support/CompileCommands.h"
@@ -45,7 +45,7 @@ std::optional<int> checkEntry(Arguments &Args) {
   const TidyUp Tidy;
   const Clock::time_point Begin = Clock::now();
   std::vector<std::string> Files = Own.Files;
-  // The other files of a build have what it calls.
+  // Callees may be defined in the other files of the build.
   Arguments Build = Own;
   Build.Files.clear();
   if (std::vector<std::string> All; Own.has("-p") && filesOfBuild(Build, All))

@@ -1,7 +1,8 @@
-//===- OneFunction.h - Who is asked about one function ----------*- C++ -*-===//
+//===- OneFunction.h - Checking one function --------------------*- C++ -*-===//
 //
-// First the engine `preconditions` (Modular.h). What it leaves open goes to the others, in a program
-// that calls the function in all ways (Needs.cpp), unless they would see less of it.
+// The `preconditions` engine (Modular.h) runs first. If it cannot decide, the
+// portfolio checks a harness that calls the function with arbitrary arguments
+// (Preconditions.cpp), provided that the portfolio sees all its callees.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,19 +14,19 @@
 
 namespace transver {
 
-/// A variable of the environment: the check of one function is a part of that of all.
+/// An environment variable, set when the parent process already ran the engine.
 inline constexpr char SkipPreconditionEngine[] = "TRANSVER_HAS_ASKED_NEEDS";
 
-/// Args without the engine that the others know nothing of; none of them are left if that is
-/// the only one.
+/// Removes `preconditions` from `--engine`. Sets \p HasOthers to false if no
+/// engine remains.
 Arguments withoutPreconditionEngine(Arguments Args, bool &HasOthers);
 
-/// Whether the engine `preconditions` is the only one that Args name, and cannot answer; that is
-/// reported.
+/// Reports an error and returns true if `preconditions` is the only selected
+/// engine but does not support the options.
 bool diagnoseUnusableEngine(const Arguments &Args);
 
-/// Asks the engine `preconditions` about the function of --entry. The exit status, if that is the
-/// answer; else Args are those for the other engines.
+/// Runs the `preconditions` engine on the function of --entry. Returns the exit
+/// status if its result is final; otherwise adapts \p Args for the portfolio.
 std::optional<int> checkEntry(Arguments &Args);
 
 } // namespace transver

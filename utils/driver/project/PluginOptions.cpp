@@ -15,7 +15,8 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// `9: n - i` of --ranking-function is `9: ranking-function n - i`.
+/// Builds a `candidate=` option: `9: n - i` becomes `9: ranking-function n -
+/// i`.
 std::string wordFor(StringRef Verb, StringRef Text) {
   SmallVector<StringRef, 4> Parts;
   Regex("^(([^:?]*:)?[0-9]+:)? *").match(Text, &Parts);
@@ -147,7 +148,7 @@ bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
 
 void addModelOptions(const Arguments &Args, bool Otherwise,
                 std::vector<std::string> &Words, bool &IsThere) {
-  // (Bodies do not answer as before: their input has an end.)
+  // The models' input is finite, so it cannot repeat forever.
   IsThere = (Otherwise && Args.get("--environment") != "repeats") ||
             Args.has(EntryOption.Name);
   std::vector<std::string> Models;

@@ -13,13 +13,13 @@
 
 namespace transver {
 
-/// Adds what the file `.transver` of the project says, which is the nearest one at
-/// the first input or above; false after an error, which has been reported.
+/// Adds the rules of the nearest `.transver` file at or above the first input.
+/// Returns false after reporting an error.
 bool addProjectOptions(const Arguments &Args, std::vector<std::string> &Words);
 
-/// The words for the plugin that Args means: properties, automata, their
-/// options, the units of the program besides the first. Names are those of the
-/// automata. Reports what is wrong and returns false.
+/// Translates \p Args into plugin options: properties, automata, their options,
+/// and additional units. \p Names receives the automata's names. Returns false
+/// after reporting an error.
 bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
                     std::vector<std::string> &Names);
 
@@ -30,9 +30,9 @@ std::string asCandidate(const Invariant &I);
 /// an error and returns nothing if it cannot be read.
 std::optional<Witness> witnessIn(llvm::StringRef Path, const Arguments &Args);
 
-/// Adds to Words, for the plugin, what --models, --input-size and --entry say;
-/// Otherwise: whether there is a world if they say nothing.
-/// IsThere says whether there is a world then.
+/// Adds the plugin options for --models, --input-size and --entry. \p Otherwise
+/// is the default for using library models; \p IsThere is set to whether they
+/// are used.
 void addModelOptions(const Arguments &Args, bool Otherwise,
                 std::vector<std::string> &Words, bool &IsThere);
 

@@ -1,13 +1,13 @@
-//===- Preconditions.cpp - What a function needs of its callers -----------===//
+//===- Preconditions.cpp - Preconditions from counterexamples -------------===//
 //
-// `check --entry f` calls f in all the ways that its types allow. Most functions
-// cannot take all that: `average(values, 0)` divides by zero, and is no fault of
-// average's. So an alarm is an example of a bad call first. Its run has said which
-// of many conditions on the arguments did not hold (plugin/harness/Entry.h). Those
-// that keep all bad calls out, and ask the least of callers, are taken for granted,
-// and the engines are asked again, until they are silent.
+// `check --entry f` calls f with all arguments that its types allow. Many of
+// these calls are invalid: `average(values, 0)` divides by zero, but the caller
+// is at fault. An alarm is therefore first treated as a bad call. Its replay
+// reports which candidate conditions on the arguments were false
+// (plugin/harness/Entry.h). The cheapest set of conditions that excludes all
+// bad calls is assumed, and the query is repeated until no violation is found.
 //
-// Only where no call at all returns without a violation it is the function's own.
+// The function itself is at fault only if no call returns without a violation.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,7 +29,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Whether Word stands in Text as a whole word.
+/// Returns true if \p Text contains \p Word as a whole word.
 bool names(StringRef Text, StringRef Word) {
   const auto IsPart = [](char C) { return isAlnum(C) || C == '_'; };
   for (size_t At = 0; (At = Text.find(Word, At)) != StringRef::npos; ++At) {
@@ -41,10 +41,10 @@ bool names(StringRef Text, StringRef Word) {
   return false;
 }
 
-/// A call that ends in a violation, or in something else that C leaves undefined.
+/// A call that ends in a violation or in other undefined behavior.
 struct BadCall {
   std::vector<Replayed::Condition> Broken;
-  std::string What; ///< the violation, and its place
+  std::string What; ///< The violation, with its location.
   std::string Automaton;
   bool IsViolation;
 
@@ -67,7 +67,7 @@ struct BadCall {
     }
     for (const Replayed::Condition &C : V.Run.Conditions)
       if (!C.Holds) {
-        // What the violated operation names is more likely to matter.
+        // Prefer conditions on variables that the violating operation mentions.
         const bool IsAbout =
             names(Operation, StringRef(C.Text).take_while([](char Letter) {
               return isAlnum(Letter) || Letter == '_';
@@ -82,8 +82,9 @@ struct BadCall {
   }
 };
 
-/// Conditions of which each call of Bad breaks one, that ask the least; none if that
-/// is too much. They are not among Refused.
+/// Returns the cheapest set of conditions such that each call in \p Bad
+/// violates one, avoiding supersets of those in \p Refused. Returns none if the
+/// cost would exceed a limit.
 std::vector<Precondition> choosePreconditions(ArrayRef<BadCall> Bad,
                           ArrayRef<std::vector<Precondition>> Refused) {
   constexpr unsigned Most = 20;
@@ -92,7 +93,8 @@ std::vector<Precondition> choosePreconditions(ArrayRef<BadCall> Bad,
     return any_of(Chosen,
                   [&](const Precondition &N) { return N.Condition == Condition; });
   };
-  // Each call that is still let in needs one of its own conditions.
+  // Pick a call that is not yet excluded, and try each condition that it
+  // violates.
   const std::function<bool(unsigned)> Choose = [&](unsigned Left) {
     const auto In = find_if(Bad, [&](const BadCall &Call) {
       return none_of(Call.Broken, [&](const Replayed::Condition &C) {
@@ -120,12 +122,13 @@ std::vector<Precondition> choosePreconditions(ArrayRef<BadCall> Bad,
   return {};
 }
 
-/// Looks for bad calls without a question for each: in a program in which every
-/// condition has a switch, and by one that is compiled once to run them.
+/// Finds bad calls without transforming the program for each query. It searches
+/// a variant in which each condition has a switch, and replays on one that is
+/// compiled once.
 class BadCalls {
 public:
-  /// P: the program without needs, whose properties are called Property together.
-  /// Known: what it needs in any case.
+  /// \p P is the program without preconditions, \p Property the combined name
+  /// of its properties. \p Known are the preconditions that always apply.
   BadCalls(const ProgramOptions &Source, const InstrumentedProgram &P, ArrayRef<Precondition> Known,
            std::string Property, const TemporaryFolder &In, Limits Within)
       : P(P), Property(std::move(Property)), Within(Within),
@@ -147,7 +150,8 @@ public:
       Text = (*Buffer)->getBuffer().str();
   }
 
-  /// A call that keeps to Needs, and some like it; none if none is found soon.
+  /// Returns a bad call that satisfies the preconditions, plus variations of
+  /// it, or none if a short search finds none.
   std::vector<BadCall> find(ArrayRef<Precondition> Preconditions) {
     std::string Program = Text;
     for (size_t I = 0; I < Conditions.size(); ++I)
@@ -165,8 +169,8 @@ public:
     std::vector<BadCall> Found;
     if (A.K != Answer::Kind::False || !run(A, /*IsGuess=*/false, Found))
       return Found;
-    // What plays no part in it was told as 0, and is no reason: something else
-    // would not have kept the call from being bad.
+    // The engine reports irrelevant inputs as 0. Vary them, so that conditions
+    // on them are not mistaken for the cause.
     const auto IsZero = [](const Input &I) {
       return I.Value == "0" && I.Type != "_Bool" && I.Type != "unsigned char";
     };
@@ -189,7 +193,7 @@ public:
   }
 
 private:
-  /// Whether the run with the inputs of A ends badly; then it is added to Found.
+  /// Replays \p A. If it is a bad call, adds it to \p Found and returns true.
   bool run(const Answer &A, bool IsGuess, std::vector<BadCall> &Found) {
     Verdict V;
     V.Property = Property;
@@ -209,7 +213,7 @@ private:
     return true;
   }
 
-  /// Lets condition I hold in Program (NeedChoice in plugin/harness/Entry.h).
+  /// Enables condition \p I in \p Program (see plugin/harness/Entry.h).
   static void turnOn(std::string &Program, size_t I) {
     const std::string Off = "__entry_need_" + std::to_string(I) + " = 0";
     if (size_t At = Program.find(Off + " "); At != std::string::npos)
@@ -222,12 +226,12 @@ private:
   const std::string Folder;
   Task Searched, Running;
   std::string Text;
-  std::vector<std::string> Conditions; ///< of main, in its order
+  std::vector<std::string> Conditions; ///< In the harness's order.
   Session Runs{Running, Folder, Within};
   Replay Again{Runs};
 };
 
-/// The paths of what is in Folder.
+/// Returns the paths of the entries of \p Folder.
 std::vector<std::string> contentOf(const TemporaryFolder &Folder) {
   std::vector<std::string> Paths;
   std::error_code Error;
@@ -237,10 +241,11 @@ std::vector<std::string> contentOf(const TemporaryFolder &Folder) {
   return Paths;
 }
 
-/// One question about a function, asked until its callers can keep to what it needs.
+/// Repeats one query on a function, refining its preconditions.
 class PreconditionSearch {
 public:
-  /// P has the words of the question, V its name and what is known to be needed.
+  /// \p P holds the plugin options, \p V the property name and known
+  /// preconditions.
   PreconditionSearch(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
              const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V)
       : Quiet(Source.withoutWarnings()), W(W), Within(Within), Folder(Folder), P(P), V(V),
@@ -276,21 +281,22 @@ private:
   const std::vector<std::string> Words;
   const std::vector<Precondition> Known;
   const std::string Property;
-  std::vector<std::string> Before; ///< in Folder: what stays there
+  std::vector<std::string> Before; ///< Files in Folder to keep between queries.
 
-  InstrumentedProgram Plain; ///< the program without needs
+  InstrumentedProgram Plain; ///< The program without preconditions.
   std::vector<BadCall> Bad;
-  std::vector<Precondition> Preconditions;                ///< that keep them out
-  std::vector<std::vector<Precondition>> Refused; ///< which no good call keeps
+  /// They exclude all calls in Bad.
+  std::vector<Precondition> Preconditions;
+  std::vector<std::vector<Precondition>> Refused; ///< Unsatisfiable sets.
   std::optional<BadCalls> Search;
-  bool IsOwn = false; ///< no call returns without a violation
+  bool IsOwn = false; ///< No call returns without a violation.
   size_t Searches = 0;
-  /// So many bad calls are seen before it is asked whether there is a good one.
+  /// After this many bad calls, check whether any call is free of violations.
   static constexpr size_t MaxBefore = 3;
 };
 
-/// Finds Needs that keep all bad calls out that are found soon; none, though there
-/// are such calls, if nothing does.
+/// Refines the preconditions until a short search finds no more bad calls.
+/// Leaves them empty if no conditions exclude those found.
 void PreconditionSearch::settle() {
   while (Search && left() > 0) {
     std::vector<BadCall> Next = Search->find(all());
@@ -303,7 +309,7 @@ void PreconditionSearch::settle() {
     }
     const std::vector<Precondition> Last = std::move(Preconditions);
     Preconditions = choosePreconditions(Bad, Refused);
-    // (Else the run was another than the one that was found.)
+    // No progress means that the replay diverged from the counterexample.
     if (Preconditions.empty() ||
         std::equal(Preconditions.begin(), Preconditions.end(), Last.begin(), Last.end(),
                    [](const Precondition &A, const Precondition &B) {
@@ -313,7 +319,7 @@ void PreconditionSearch::settle() {
   }
 }
 
-/// Asks the engines, with Needs.
+/// Runs the portfolio under the current preconditions.
 int PreconditionSearch::runQuery() {
   for (const std::string &Path : contentOf(Folder))
     if (!is_contained(Before, Path) && sys::fs::remove(Path))
@@ -329,7 +335,7 @@ int PreconditionSearch::runQuery() {
   return Status;
 }
 
-/// Nothing that is known here keeps all bad calls out.
+/// Concludes when no candidate conditions exclude all bad calls.
 int PreconditionSearch::giveUp() {
   Preconditions.clear();
   if (violatesOnEveryCall(left() / 2))
@@ -343,7 +349,7 @@ int PreconditionSearch::giveUp() {
   return 0;
 }
 
-/// Makes the program without needs, and what looks for bad calls in it.
+/// Prepares the program without preconditions, and the search for bad calls.
 int PreconditionSearch::open(const ProgramOptions &Source) {
   Plain.Words = Words;
   append_range(Plain.Words, W.PluginOptions);
@@ -359,7 +365,7 @@ int PreconditionSearch::open(const ProgramOptions &Source) {
 
 int PreconditionSearch::run(const ProgramOptions &Source) {
   Before = contentOf(Folder);
-  // Who keeps to what was needed before needs no more most times.
+  // Known preconditions usually suffice, so postpone preparing the search.
   if (Known.empty())
     if (int Status = open(Source))
       return Status;
@@ -381,14 +387,15 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
     } else if (V.S == IsTrue && !Preconditions.empty() && hasUnsatisfiablePreconditions(Quiet, P, Folder)) {
       Refused.push_back(Preconditions);
     } else if (V.S == IsFalse && V.Run.Confirmed && !V.Preconditions.empty()) {
-      // All that callers could keep to is taken for granted already.
+      // All candidate conditions are already assumed.
       Bad.emplace_back(V);
       if (Plain.Words.empty())
         if (int Status = open(Quiet))
           return Status;
       return giveUp();
     } else {
-      // Without the conditions nobody knows whose fault it is.
+      // Without the conditions, the fault may be the caller's or the
+      // function's.
       if (V.S == IsFalse &&
           (!V.Run.Confirmed || P.T.Facts.ReportsPreconditions)) {
         V.S = IsUnknown;

@@ -7,8 +7,9 @@
 
 namespace transver {
 
-/// The same as runPortfolio; about one function it asks again as long as its callers can
-/// keep what was found from happening (Needs.cpp). V.Needs are known already.
+/// Like runPortfolio(), but with --entry it repeats the query while new
+/// preconditions can exclude the violations. V.Preconditions initially holds
+/// those that are already known.
 int checkQuery(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
         const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V);
 

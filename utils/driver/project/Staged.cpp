@@ -1,4 +1,4 @@
-//===- Staged.cpp - The project before and after the next commit ----------===//
+//===- Staged.cpp - Checking the changes staged in git --------------------===//
 
 #include "driver/project/Staged.h"
 #include "driver/project/Changed.h"
@@ -22,13 +22,13 @@ namespace {
 /// A copy of a version of the project.
 struct Snapshot {
   std::string Folder;
-  std::set<std::string> Sources; ///< that git has, named from Folder
-  /// Its C files with their flags; they hold where Folder is the current one.
+  std::set<std::string> Sources; ///< Tracked by git; relative to Folder.
+  /// The C files and their flags, relative to Folder.
   std::vector<Arguments> Units;
 };
 
 struct NextCommit {
-  /// The sources that it adds, changes or deletes. If none, there are no copies.
+  /// The added, changed or deleted sources. If empty, no snapshots are made.
   std::set<std::string> Touched;
   Snapshot Before, After;
 };
@@ -39,7 +39,7 @@ bool isSource(StringRef File) {
          sys::path::filename(File) == ".transver";
 }
 
-/// Of Commands, the one whose file has the longest beginning in common with File.
+/// Returns the command whose file shares the longest prefix with \p File.
 const CompileCommand &nearestCommand(ArrayRef<CompileCommand> Commands,
                                      StringRef File) {
   const auto Common = [&](const CompileCommand &C) {
@@ -51,7 +51,7 @@ const CompileCommand &nearestCommand(ArrayRef<CompileCommand> Commands,
       [&](const auto &A, const auto &B) { return Common(A) < Common(B); });
 }
 
-/// For a project of whose build nothing is known: its headers are found.
+/// Guesses include paths for a project without a compilation database.
 std::vector<std::string> guessedFlags(const std::set<std::string> &Sources) {
   std::set<std::string> Folders = {"."};
   for (StringRef File : Sources)
@@ -72,7 +72,8 @@ public:
                NextCommit &C)
       : Args(Args), Temporary(Temporary), C(C) {}
 
-  /// Asks git in the current folder, and makes the copies; false after an error.
+  /// Creates the snapshots of the current repository. Returns false after an
+  /// error.
   bool read() {
     if (!git({"rev-parse", "--show-toplevel"}))
       return false;
@@ -112,7 +113,7 @@ private:
     return C.Before.Sources.count(File) || C.After.Sources.count(File);
   }
 
-  /// An absolute Path from the top of the project, if it is below that.
+  /// Makes \p Path relative to the project's root, if it is below it.
   std::string fromRoot(StringRef Path) const {
     const std::string Real = realPath(Path);
     StringRef Rest = Real;
@@ -137,12 +138,12 @@ private:
     return true;
   }
 
-  /// Writes the sources of the index that Environment names.
+  /// Checks out the sources of the index that \p Environment selects.
   bool copySources(Snapshot &S, ArrayRef<std::string> Environment) {
     if (!git({"ls-files", "-t", "-z"}, Environment))
       return false;
     for (StringRef File : split(Output, '\0'))
-      if (File.consume_front("H ") && isSource(File)) // not what is sparse
+      if (File.consume_front("H ") && isSource(File)) // Skip sparse entries.
         S.Sources.insert(File.str());
     constexpr size_t MaxWords = 500;
     for (auto Next = S.Sources.begin(); Next != S.Sources.end();) {
@@ -156,7 +157,8 @@ private:
     return true;
   }
 
-  /// Links what the work tree has in Folder (empty, or with a `/`) besides sources.
+  /// Symlinks the work tree's other files in \p Folder, which is empty or ends
+  /// in `/`.
   void linkRest(const Snapshot &S, const std::string &Folder) const {
     std::error_code Error;
     for (sys::fs::directory_iterator I(Root + "/" + Folder, Error, false), End;
@@ -194,7 +196,7 @@ private:
         continue;
       if (Commands.empty())
         Add(File, Guessed);
-      else if (C.Touched.count(File)) // the build may not know of it yet
+      else if (C.Touched.count(File)) // It may not be in the build yet.
         Add(File, nearestCommand(Commands, File).Flags);
     }
   }
@@ -203,7 +205,7 @@ private:
   const TemporaryFolder &Temporary;
   NextCommit &C;
   std::string Root, Output;
-  std::vector<CompileCommand> Commands; ///< with paths from Root
+  std::vector<CompileCommand> Commands; ///< Paths are relative to Root.
 };
 
 /// The functions of one version of the project.
@@ -218,12 +220,12 @@ struct ProjectVersion {
                ? ""
                : Sources.of(F.Reaches[0].first, F.Reaches[0].second);
   }
-  /// The line of F's violation, without blanks.
+  /// Returns the source line of the violation of \p F, without whitespace.
   std::string faultOf(const CheckedFunction &F) {
     const auto [File, Line] = leadingPlace(F.What);
     return withoutBlanks(Sources.of(File, {Line, Line}));
   }
-  /// Makes its folder the current one, from which its files are named.
+  /// Changes to the snapshot's directory, to which its paths are relative.
   bool enter() const {
     return !sys::fs::set_current_path(Copy.Folder) ||
            bad("cannot go to '" + Copy.Folder + "'");
@@ -235,7 +237,8 @@ struct ProjectVersion {
     Functions = functionsOf(Units);
     return !stopSignal();
   }
-  /// Somebody waits: the slower engines have the time of two functions for all.
+  /// The user is waiting, so the slower engines get twice the per-function time
+  /// limit in total.
   bool decide(const Arguments &Args) {
     double Seconds = 0;
     (void)parseSeconds(Args.get("--timelimit"), Seconds);
@@ -244,7 +247,7 @@ struct ProjectVersion {
   }
 };
 
-/// Lets the compiler say why files of the commit are not checked.
+/// Shows the compiler's errors for staged files that could not be checked.
 void warnUncompilableFiles(const NextCommit &Commit, const ProjectVersion &After) {
   for (const Arguments &Unit : Commit.After.Units)
     if (Commit.Touched.count(Unit.Files[0]) &&
@@ -258,7 +261,8 @@ void warnUncompilableFiles(const NextCommit &Commit, const ProjectVersion &After
     }
 }
 
-/// Checks what differs between two versions, and tells what is new.
+/// Checks the functions that differ between the versions and prints new
+/// findings.
 int checkDifference(const Arguments &Args, const NextCommit &Commit) {
   ProjectVersion Before = {Commit.Before}, After = {Commit.After};
   std::set<std::string> Keys, Texts;
@@ -280,7 +284,7 @@ int checkDifference(const Arguments &Args, const NextCommit &Commit) {
   const auto IsEdited = [&](const CheckedFunction &F) {
     return !Texts.count(After.bodyOf(F));
   };
-  // Time may run out before the last.
+  // Check edited functions first, as time may run out.
   std::map<int, std::vector<CheckedFunction>> ByUrgency;
   for (CheckedFunction &F : All)
     ByUrgency[IsEdited(F) ? 0 : F.isMain() ? 1 : 2].push_back(std::move(F));
@@ -290,8 +294,8 @@ int checkDifference(const Arguments &Args, const NextCommit &Commit) {
   if (!After.decide(Args))
     return statusOfFailure();
 
-  // A violation is old if the same function, also under another name, had one in
-  // the same line.
+  // A violation is old if the same function, possibly renamed, had one on an
+  // identical line.
   std::map<const CheckedFunction *, std::string> Faults;
   for (const CheckedFunction &F : All)
     if (F.S == IsFalse)

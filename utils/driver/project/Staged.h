@@ -1,9 +1,9 @@
-//===- Staged.h - The project before and after the next commit --*- C++ -*-===//
+//===- Staged.h - Checking the changes staged in git ------------*- C++ -*-===//
 //
-// `check --staged` judges what git is about to commit, which need not be what is
-// in the work tree. So the sources of the index, and those of HEAD, are written
-// into a folder each. All else of the work tree (generated headers, the build,
-// submodules) is there by links, and the flags of the build lead into the copy.
+// `check --staged` checks git's index, which may differ from the work tree. The
+// sources of the index and of HEAD are each copied to a directory. Everything
+// else (generated headers, the build, submodules) is symlinked, and the build's
+// flags are redirected to the copy.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,8 +14,8 @@
 
 namespace transver {
 
-/// Checks the functions that the next commit changes, prints what is new, and returns
-/// the exit status.
+/// Checks the functions that the staged changes affect and prints new findings.
+/// Returns the exit status.
 int checkStaged(const Arguments &Args);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Work.cpp - A project's functions, for many machines ----------------===//
+//===- Work.cpp - Distributing functions over machines --------------------===//
 
 #include "driver/project/Work.h"
 #include "driver/support/Clang.h"
@@ -22,7 +22,8 @@ namespace {
 constexpr StringLiteral WorkEnd = ".work", AnswerEnd = ".answer",
                         FirstLine = "# Made by transver check --write-work.";
 
-/// The options that the summary takes; that a unit takes; that have picked the functions.
+/// The options allowed for a summary, those allowed for a unit, and those that
+/// select functions.
 const StringRef OfSummary[] = {"--json", "--report"},
                 OfMachine[] = {"--timelimit", "--memlimit", "--clang"},
                 OfChoice[] = {"--write-work", "--functions", "--changed-since",
@@ -32,7 +33,7 @@ std::string answerOf(StringRef Work) {
   return (Work.drop_back(WorkEnd.size()) + AnswerEnd).str();
 }
 
-/// The files of Folder whose names have that End, in order.
+/// Returns the files in \p Folder with the extension \p End, sorted.
 std::vector<std::string> filesIn(StringRef Folder, StringRef End) {
   std::vector<std::string> Files;
   std::error_code Error;
@@ -44,7 +45,8 @@ std::vector<std::string> filesIn(StringRef Folder, StringRef End) {
   return Files;
 }
 
-/// A name for F's file that needs no quotes, and is not Taken.
+/// Returns a file name for \p F that requires no quoting and is not in \p
+/// Taken.
 std::string nameOfWork(const CheckedFunction &F, StringSet<> &Taken) {
   std::string Name = (sys::path::stem(F.File) + "-" + F.Name).str();
   for (char &C : Name)
@@ -52,7 +54,7 @@ std::string nameOfWork(const CheckedFunction &F, StringSet<> &Taken) {
       C = '_';
   Name.resize(std::min<size_t>(Name.size(), 200));
   std::string Own = Name;
-  // (Some file systems tell no capitals apart.)
+  // Some file systems are case-insensitive.
   for (unsigned N = 2; !Taken.insert(StringRef(Own).lower()).second; ++N)
     Own = Name + "-" + std::to_string(N);
   return Own + WorkEnd.str();
@@ -73,7 +75,8 @@ summary: $(patsubst %.work,%.answer,$(wildcard *.work))
       .str();
 }
 
-/// Seconds: what each engine has for a function.
+/// Returns the BenchExec definition. \p Seconds is each engine's time per
+/// function.
 std::string benchmark(double Seconds) {
   return formatv(R"(<?xml version="1.0"?>
 <!DOCTYPE benchmark PUBLIC "+//IDN sosy-lab.org//DTD BenchExec benchmark 2.3//EN" "https://www.sosy-lab.org/benchexec/benchmark-2.3.dtd">
@@ -85,7 +88,7 @@ std::string benchmark(double Seconds) {
                  int64_t(4 * Seconds) + 120);
 }
 
-/// The function of the unit Work; without a name if that is none.
+/// Returns the function of \p Work; its name is empty if \p Work is invalid.
 CheckedFunction functionOf(const json::Object &Work) {
   CheckedFunction F;
   F.Name = textsOf(Work, "files").empty() ? "" : textOf(Work, "function");
@@ -111,7 +114,7 @@ int doWork(const Arguments &Args, const json::Object &Work) {
   std::deque<ListedUnit> Units;
   if (!listUnits(Its, Its.Files, 1, Units))
     return IsError;
-  // Without one of them what it calls would be taken for unknown, and harmless.
+  // The functions of a missing file would be replaced by harmless stubs.
   if (Units.size() < Its.Files.size())
     return wrong("not all files of '" + Args.Files[0] + "' compile");
   std::vector<CheckedFunction> All = functionsOf(Units);
@@ -125,7 +128,7 @@ int doWork(const Arguments &Args, const json::Object &Work) {
   if (!decideFunctions(Its, Units, All, 1e9))
     return statusOfFailure();
   const int Status = reportFunctions(Its, All);
-  // Who runs it may keep no files, and read what is printed.
+  // Only warn: the caller may rely on the standard output alone.
   if (std::error_code Error =
           writeWholeFile(answerOf(Path),
                          formatv("{0:2}\n", json::Value(asJSON(All[0]))).str()))
@@ -160,7 +163,7 @@ int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
   if (!isWork(Folder) && sys::fs::directory_iterator(Folder, Error) !=
                              sys::fs::directory_iterator())
     return wrong("'" + Folder + "' is not empty; specify a new directory");
-  // Without any time the engine tells only which units each can come to.
+  // With a time limit of 0, the engine only reports the reachable units.
   std::vector<FunctionAnswer> Reaches;
   for (const CheckedFunction &F : All)
     Reaches.push_back({F.Unit, F.Name, IsUnknown, ""});
@@ -214,7 +217,7 @@ int checkWork(const Arguments &Args) {
   if (!hasOneInput(Args, "check"))
     return IsError;
   const bool IsAll = sys::fs::is_directory(Args.Files[0]);
-  // All units of a summary have been asked the same.
+  // All units of a summary must be checked with the same options.
   for (const auto &[Name, Value] : Args.Options)
     if (IsAll ? !is_contained(OfSummary, Name) : !is_contained(OfMachine, Name))
       return wrong("'" + Name + "' is not for " +

@@ -1,12 +1,12 @@
-//===- Work.h - A project's functions, for many machines --------*- C++ -*-===//
+//===- Work.h - Distributing functions over machines ------------*- C++ -*-===//
 //
-// `check -p build --write-work DIR` checks nothing. It writes a unit of work for each
-// function, which names the files that the function can come to and needs no other unit:
+// `check -p build --write-work DIR` writes one self-contained unit of work per
+// function, which lists the files that the function can reach:
 //
-//   transver check DIR/NAME.work    checks it, and leaves DIR/NAME.answer
-//   transver check DIR              tells all answers that are there as one summary
+//   transver check DIR/NAME.work  checks it and writes DIR/NAME.answer
+//   transver check DIR            summarizes the available answers
 //
-// DIR also gets a Makefile and a definition for BenchExec that run the units.
+// DIR also receives a Makefile and a BenchExec definition that run the units.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,14 +17,14 @@
 
 namespace transver {
 
-/// Writes the units of work for All, which Args ask about; returns the exit status.
+/// Writes the units of work for \p All. Returns the exit status.
 int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
               llvm::ArrayRef<CheckedFunction> All);
 
-/// Whether Path is a unit of work, or a folder that writeWork has filled.
+/// Returns true if \p Path is a unit of work or a directory from writeWork().
 bool isWork(llvm::StringRef Path);
 
-/// Does or sums up the work that Args name; returns the exit status.
+/// Checks a unit of work or summarizes a directory. Returns the exit status.
 int checkWork(const Arguments &Args);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Counterexample.cpp - What a replayed alarm tells -------------------===//
+//===- Counterexample.cpp - Counterexamples in source terms ---------------===//
 
 #include "driver/replay/Counterexample.h"
 #include "driver/program/InstrumentedProgram.h"
@@ -23,8 +23,8 @@ StringRef Sources::line(const SourceLine &Where) {
 
 namespace {
 
-/// The column of the parenthesis that ends the only call of an input function
-/// on the line; 0 if there is no such call, or more.
+/// Returns the column of the closing parenthesis of the input call on \p Line,
+/// or 0 unless there is exactly one such call.
 unsigned endOfCall(StringRef Line) {
   size_t At = Line.find("__VERIFIER_nondet_");
   if (At == StringRef::npos ||
@@ -34,8 +34,8 @@ unsigned endOfCall(StringRef Line) {
   return End == StringRef::npos ? 0 : End + 1;
 }
 
-/// Puts in the operation of the report that was woven on the line, if it is the
-/// only one.
+/// Fills in \p E from the report if exactly one operation on its line is
+/// instrumented.
 void findOperation(const reported::Report &Report, Counterexample::Event &E) {
   unsigned Count = 0;
   for (const reported::Automaton &A : Report.Automata)
@@ -56,7 +56,7 @@ void findOperation(const reported::Report &Report, Counterexample::Event &E) {
 
 } // namespace
 
-/// Names the function where Text has a place in a body that is none of the user's.
+/// Replaces locations inside library models by the function's name.
 static std::string withoutModels(StringRef Text) {
   std::string Result;
   for (constexpr StringRef Begin = "at <models>/"; Text.contains(Begin);) {
@@ -73,8 +73,8 @@ static std::string withoutModels(StringRef Text) {
   return Result + Text.str();
 }
 
-/// Column, but where the line is shorter: that is one of a macro's text, and the
-/// statement is told instead.
+/// Returns \p Column, or the start of the line's code if macro expansion has
+/// pushed the column past the end of the line.
 static unsigned columnIn(const SourceLine &Where, unsigned Column) {
   auto Buffer = MemoryBuffer::getFile(Where.File);
   StringRef Rest = Buffer ? (*Buffer)->getBuffer() : "";
@@ -86,7 +86,8 @@ static unsigned columnIn(const SourceLine &Where, unsigned Column) {
   return 1 + Text.size() - Text.ltrim().size();
 }
 
-/// Puts in what the run has said of the violation; false if it said nothing.
+/// Fills in \p E from the runtime's explanation. Returns false if there is
+/// none.
 static bool readExplanation(StringRef Text, Counterexample::Event &E) {
   Expected<json::Value> Parsed = json::parse(Text);
   if (!Parsed) {
@@ -107,7 +108,7 @@ static bool readExplanation(StringRef Text, Counterexample::Event &E) {
   E.IsExplained = true;
   E.Operation = withoutModels(TextOf(*Root, "text"));
   E.Automaton = TextOf(*Root, "property");
-  // In a library function's body it is the call that is wrong.
+  // Attribute a violation inside a library model to the call.
   std::string File = TextOf(*Root, "file");
   if (isModelCode(File)) {
     if (!E.Where.Within.empty())
@@ -150,8 +151,8 @@ Counterexample explain(const Replayed &Run, const reported::Report &Report) {
       if (!readExplanation(Run.Explanation, E))
         findOperation(Report, E);
     } else {
-      // The weave asks for truth values and addresses, on lines that ask for
-      // nothing in the user's text.
+      // The instrumentation chooses Booleans and addresses, on lines that have
+      // no input call in the source.
       StringRef Line = S.Where.Line ? Files.line(S.Where) : StringRef();
       if (S.Where.IsShape || S.Where.IsContextSwitch)
         E.K = Counterexample::Event::Kind::Choice;
@@ -171,9 +172,9 @@ Counterexample explain(const Replayed &Run, const reported::Report &Report) {
   return C;
 }
 
-/// What a call of a library function was given, from Events[I] on; I is the last
-/// of it then. Bytes are shown as text, and then nothing else: how much there was,
-/// and where it ended.
+/// Formats the consecutive inputs of one library call, starting at Events[I],
+/// and advances \p I to the last one. If some are bytes, only those are shown,
+/// as a string.
 static std::string givenByCall(ArrayRef<Counterexample::Event> Events,
                                size_t &I) {
   std::string Result;
@@ -210,7 +211,8 @@ static std::string givenByCall(ArrayRef<Counterexample::Event> Events,
   return OS.str();
 }
 
-/// How often the input Events[I] is followed by itself, if it is; I is the last then.
+/// Returns ", N times" if Events[I] repeats, and advances \p I to the last
+/// repetition.
 static std::string oftenSame(ArrayRef<Counterexample::Event> Events,
                              size_t &I) {
   const size_t First = I;
@@ -226,8 +228,8 @@ static std::string oftenSame(ArrayRef<Counterexample::Event> Events,
   return I == First ? "" : ", " + std::to_string(I - First + 1) + " times";
 }
 
-/// The signal that comes with the input Events[I]; 0: none. (utils/models/iso/signal.c asks
-/// for its number first, and then whether it comes.)
+/// Returns the signal that Events[I] delivers, or 0. utils/models/iso/signal.c
+/// reads the signal number first and then whether to deliver it.
 static int signalAt(ArrayRef<Counterexample::Event> Events, size_t I) {
   long long Number = 0;
   if (Events[I].Type != "_Bool" || Events[I].Value == "0" || I == 0 ||
@@ -243,7 +245,7 @@ void printText(const Counterexample &C, raw_ostream &OS) {
     if (E.Where.IsContextSwitch && E.Where.Line && E.Value != "0")
       OS << E.Where.File << ':' << E.Where.Line
          << ": note: context switch to another thread\n";
-    // What is watched is the checker's own affair.
+    // Omit the instrumentation's choices and events that did not happen.
     if (E.K == Kind::Choice || (E.Where.isFailure() && E.Value == "0") ||
         (E.Where.IsSignal && !signalAt(C.Events, I)))
       continue;

@@ -1,10 +1,9 @@
-//===- Counterexample.h - What a replayed alarm tells -----------*- C++ -*-===//
+//===- Counterexample.h - Counterexamples in source terms -------*- C++ -*-===//
 //
-// The steps of a violation in the user's terms: the inputs in their order, each
-// with the place where the program asked for it, and the operation that
-// violates the property. What the instrumentation asks for itself (which state
-// to save, which block to track) is no input of the program: those choices are
-// told only where they were "yes", and a witness has none of them.
+// A counterexample lists the inputs in order, each with the location that read
+// it, followed by the violating operation. Nondeterministic choices of the
+// instrumentation (which state to save, which allocation to track) are kept
+// apart from inputs and do not appear in witnesses.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,10 +19,10 @@
 
 namespace transver {
 
-/// The lines of the user's files.
+/// A cache of source files, accessed by line.
 class Sources {
 public:
-  /// Empty if there is none.
+  /// Returns the line, or an empty string if it does not exist.
   llvm::StringRef line(const SourceLine &Where);
 
 private:
@@ -33,27 +32,28 @@ private:
 struct Counterexample {
   struct Event {
     enum class Kind { Input, Choice, Violation } K = Kind::Input;
-    std::string Type, Value; ///< of an input or a choice
+    std::string Type, Value; ///< Set for inputs and choices.
     SourceLine Where;
-    unsigned Column = 0; ///< of the violated operation; of the parenthesis that
-                         ///< ends an input's call; 0 if it is not known
-    std::string Operation;    ///< of a violation, its text
-    std::string Automaton;    ///< of a violation, whose it is
-    bool IsExplained = false; ///< Operation says what is wrong, not only where
-    /// Of a violation: what belongs to it besides, each with its place.
+    /// The column of the violation, or of the closing parenthesis of an input
+    /// call; 0 if unknown.
+    unsigned Column = 0;
+    std::string Operation;    ///< The violating operation or its description.
+    std::string Automaton;    ///< The automaton that is violated.
+    bool IsExplained = false; ///< Operation is a message, not source code.
+    /// Notes on a violation, each with its location.
     std::vector<std::pair<SourceLine, std::string>> Notes;
   };
   std::vector<Event> Events;
 };
 
-/// The steps of a run, with what it said of the violation or else what the
-/// report of the transformation and the program's own text say of their places.
+/// Builds the counterexample of \p Run. If the execution did not explain its
+/// violation, the operation is looked up in \p Report.
 Counterexample explain(const Replayed &Run, const reported::Report &Report);
 
-/// A line for each event, as compilers write theirs: editors jump to the place.
+/// Prints one line per event, in the format of compiler diagnostics.
 void printText(const Counterexample &C, llvm::raw_ostream &OS);
 
-/// The events as the value of an attribute.
+/// Writes the events as a JSON array.
 void printJSON(const Counterexample &C, llvm::json::OStream &JSON);
 
 } // namespace transver

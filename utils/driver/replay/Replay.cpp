@@ -1,4 +1,4 @@
-//===- Replay.cpp - Alarms, seen to happen --------------------------------===//
+//===- Replay.cpp - Replaying alarms natively -----------------------------===//
 
 #include "driver/replay/Replay.h"
 #include "driver/support/Clang.h"
@@ -19,16 +19,15 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Finds the lines of addresses of one program.
+/// Maps the code addresses of one executable to source locations.
 class Places {
 public:
-  /// Folder: where the program was compiled.
+  /// \p Folder is the directory in which the program was compiled.
   Places(std::string Program, std::string Folder)
       : Program(std::move(Program)), Folder(std::move(Folder)),
         Symbolizer(options()) {}
 
-  /// The innermost of the calls, given by their return addresses, that stands
-  /// in the user's code.
+  /// Returns the innermost call in user code, given the return addresses.
   SourceLine find(ArrayRef<StringRef> Calls) {
     std::string Within;
     std::string Variable;
@@ -37,7 +36,7 @@ public:
       uint64_t Address;
       if (Call.getAsInteger(0, Address) || Address == 0)
         continue;
-      // The call ends where it returns to.
+      // The byte before the return address belongs to the call.
       Expected<DILineInfo> Info = Symbolizer.symbolizeCode(
           Program, {Address - 1, object::SectionedAddress::UndefSection});
       if (!Info) {
@@ -62,7 +61,7 @@ public:
           return At;
         }
         if (Own == Function)
-          continue; // an input of the program's own, by another name
+          continue; // A renamed input function of the program.
         if (Own.consume_front("=")) {
           Variable = Own.str();
           continue;
@@ -75,8 +74,8 @@ public:
         continue;
       }
       if (Function.substr(0, 8) == "__world_")
-        continue; // it stands for a call on this line
-      // Relative names are relative to where the user is.
+        continue; // A wrapper for a call on this line.
+      // Make the path relative to the user's working directory.
       StringRef File = Info->FileName;
       if (File.consume_front(Folder))
         File = File.ltrim('/');
@@ -104,8 +103,8 @@ private:
   symbolize::LLVMSymbolizer Symbolizer;
 };
 
-/// `NAME PLACE BYTES`: what a file has to have. One that is not below the current
-/// folder cannot be given.
+/// Parses `NAME OFFSET BYTES`, the required contents of an input file. Files
+/// outside the current directory are ignored.
 void takeFile(StringRef Line, ProgramInputs &To) {
   auto [HexName, Rest] = Line.split(' ');
   auto [Place, HexBytes] = Rest.split(' ');
@@ -123,7 +122,8 @@ void takeFile(StringRef Line, ProgramInputs &To) {
   Text.replace(At, Bytes.size(), Bytes);
 }
 
-/// Lines `given HOW BYTES`, `need ...`, `TYPE VALUE ADDRESS...` and `reach_error ADDRESS...`.
+/// Parses the runtime's log. Its lines are `given HOW BYTES`, `need ...`, `TYPE
+/// VALUE ADDRESS...` and `reach_error ADDRESS...`.
 void readLog(StringRef Log, Places &Find, Replayed &R) {
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
@@ -150,7 +150,7 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
       if (Line[0] == 'a')
         R.Was->Arguments.push_back(std::move(Text));
       else if (Line[0] ==
-               'v') { // the name, zeros, and what it has if it is set
+               'v') { // The padded name, then the value if it is set.
         constexpr size_t NameSize = 64; // utils/models/iso/stdlib.c
         std::string Variable = Text.c_str();
         if (Text.size() > NameSize)
@@ -164,11 +164,11 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
     SmallVector<StringRef, 32> Words;
     Line.split(Words, ' ', -1, false);
     bool IsViolation = Line.consume_front("reach_error ");
-    size_t First = 0; // of the addresses
+    size_t First = 0; // The index of the first address.
     if (IsViolation) {
       First = 1;
     } else {
-      // A type may be of several words; the value begins like a number.
+      // A type may have several words; the value starts like a number.
       while (First < Words.size() &&
              Words[First].find_first_of("-0123456789in") != 0)
         First += 1;
@@ -188,13 +188,12 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
   }
 }
 
-/// What a run has said of undefined behaviour (compiler-rt's reports, in files
-/// that begin with Prefix).
+/// The undefined behavior that the sanitizers reported for one execution.
 struct Undefined {
-  std::string Fatal; ///< the kind of what ended it; empty if nothing did
+  std::string Fatal; ///< The kind of the fatal fault, or empty.
   SourceLine FatalAt;
-  std::string First;     ///< the first that did not
-  bool Overlaps = false; ///< a function wrote where it read
+  std::string First;     ///< The first non-fatal report.
+  bool Overlaps = false; ///< A function's source and destination overlapped.
 };
 
 Undefined readReports(StringRef Folder, StringRef Prefix, Places &Find,
@@ -221,7 +220,7 @@ Undefined readReports(StringRef Folder, StringRef Prefix, Places &Find,
           Kind = Line.split(Begin).second.split(" on ").first;
       if (Kind == "SEGV" && Line.contains("0000" + utohexstr(NoArgument, true)))
         Kind = "SEGV no-argument";
-      // A text that is written over its own end is told for that first.
+      // Skip the overlap report: it precedes that of the actual overflow.
       if (StringRef(Kind).contains("param-overlap")) {
         U.Overlaps = true;
         Kind.clear();
@@ -245,8 +244,8 @@ Undefined readReports(StringRef Folder, StringRef Prefix, Places &Find,
   return U;
 }
 
-/// What the linker gets of the runtime, compiled with Checks; nothing if it cannot
-/// be. Most programs need no more than what is there since TransVer was built.
+/// Returns the linker inputs for the runtime compiled with \p Checks, or
+/// nothing on failure. Uses the prebuilt library if no flags are needed.
 std::vector<std::string> buildRuntime(Session &S,
                                       ArrayRef<std::string> Checks) {
   std::vector<std::string> Flags = harnessFlags(S.T);
@@ -269,8 +268,8 @@ std::vector<std::string> buildRuntime(Session &S,
   return Objects;
 }
 
-/// Compiles and links the program of S with the Runtime, and with Checks; false,
-/// and Why, if that fails.
+/// Compiles the program of \p S with \p Checks and links it with \p Runtime. On
+/// failure, sets \p Why and returns false.
 bool build(Session &S, ArrayRef<std::string> Checks,
            ArrayRef<std::string> Runtime, StringRef Output, std::string &Why) {
   const Task &T = S.T;
@@ -294,13 +293,14 @@ bool build(Session &S, ArrayRef<std::string> Checks,
   return true;
 }
 
-/// Runs the program Name of S with the inputs, in World if there is one; Seen is
-/// what it told. GoesOn: the first fault does not end it.
+/// Runs the executable \p Name on the inputs, with the arguments and files of
+/// \p World if given, and stores the outcome in \p Seen and \p U. If \p GoesOn,
+/// execution continues after a fault.
 ProcessStatus runIn(Session &S, StringRef Name, const std::optional<ProgramInputs> &World,
             double Seconds, Replayed &Seen, Undefined &U, bool GoesOn = false,
             bool IsEndless = false, bool IsUnread = false) {
   auto File = [&](const char *What) { return S.written((Name + What).str()); };
-  // An earlier run has said what it had to.
+  // Remove the output of earlier executions.
   (void)sys::fs::remove_directories(S.written(""));
   const std::string Checks = "log_path=" + File("-checks") +
                              ":symbolize=0:detect_leaks=0:"
@@ -315,7 +315,7 @@ ProcessStatus runIn(Session &S, StringRef Name, const std::optional<ProgramInput
                         (IsEndless ? ":endless=1" : "") +
                         (IsUnread ? ":unread=1" : "") + ":log=" + File("-log") +
                         ":explain=" + File("-why") + ":steps=" + File("-steps"),
-                    // (Older ones look for it only if they are told to.)
+                    // Older versions do not enable this check by default.
                     "ASAN_OPTIONS=detect_stack_use_after_return=1:" + Checks,
                     "UBSAN_OPTIONS=" + Checks, "MSAN_OPTIONS=" + Checks},
                    Seconds, /*HasShadow=*/true);
@@ -386,11 +386,12 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     R.Why = "the runtime cannot be compiled";
     return R;
   }
-  // What is written outside of an object may be the monitor's own. Where the
-  // checks cannot be had, or tell nothing, the plain program decides.
+  // Try the sanitizers first, since an out-of-bounds write may corrupt the
+  // monitor's state. If they are unavailable or inconclusive, the plain build
+  // decides.
   Undefined U;
   Replayed Seen;
-  // Whether a run ends in a fault, which may be the violation.
+  // Returns true if the execution ends in a fault, which may be the violation.
   const auto Faults = [&](StringRef Name) {
     Seen = {};
     runIn(S, Name, A.World, A.IsEndless ? 1 : std::min(5.0, S.left() / 3), Seen,
@@ -410,7 +411,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     return true;
   };
   if (T.Property.UnsetIsError) {
-    // All that writes memory has to tell it.
+    // MemorySanitizer requires all code that writes memory to be instrumented.
     const std::vector<std::string> Follow = followingValues();
     if (Watching.empty())
       Watching = buildRuntime(S, Follow);
@@ -425,7 +426,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   if (has("checked", Checks, Runtime)) {
     if (Faults("checked"))
       return Seen;
-    // What it writes over may be the least of it.
+    // Continue past the overlap, since a worse fault may follow.
     if (U.Overlaps && !Seen.Confirmed) {
       std::vector<std::string> Lasting = Checks;
       Lasting.push_back("-fsanitize-recover=address");
@@ -439,7 +440,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   }
   if (IsGuess)
     return R;
-  // Memory that AddressSanitizer keeps is never as it was.
+  // AddressSanitizer's quarantine prevents memory states from repeating.
   std::vector<std::string> PlainFlags;
   if (A.IsEndless) {
     PlainFlags = {"-include", T.RuntimeFolder + "/sections.h"};
@@ -468,8 +469,8 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   if (Confirms("plain"))
     return Seen;
   R.IsRefuted = true;
-  // What has no value yet was something else, and may as well be 0.
-  // (The driver of Clang 14 would want to be asked twice.)
+  // The alarm may depend on uninitialized variables being zero. -Xclang avoids
+  // the additional opt-in flag that Clang 14's driver requires.
   PlainFlags.insert(PlainFlags.end(), {"-Xclang", "-ftrivial-auto-var-init=zero"});
   return has("zeros", PlainFlags, Runtime) && Confirms("zeros") ? Seen : R;
 }

@@ -1,10 +1,10 @@
-//===- Replay.h - Alarms, seen to happen ------------------------*- C++ -*-===//
+//===- Replay.h - Replaying alarms natively ---------------------*- C++ -*-===//
 //
-// An engine's alarm is a list of inputs. The instrumented program is compiled,
-// run with them (runtime/transver_rt.c), and the alarm is confirmed if it calls
-// reach_error() before it does anything that C leaves undefined. The run says
-// where each input was asked for: the text of an instrumented program is on the
-// lines of the user's file, and so is its debug information.
+// An alarm is a list of inputs. The instrumented program is compiled and run
+// with them (runtime/transver_rt.c). The alarm is confirmed if the program
+// calls reach_error() before a sanitizer detects undefined behavior. Line
+// markers make the debug information refer to the user's files, which gives the
+// source location of each input.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,86 +17,91 @@
 
 namespace transver {
 
-/// A line of the user's program; Line is 0 if it is not known.
+/// A source location and the kind of event there. Line is 0 if unknown.
 struct SourceLine {
   std::string File, Function;
   unsigned Line = 0;
-  /// The library function that is called there, if it happened in its body.
+  /// The library function called on this line, if the event is inside its
+  /// model.
   std::string Within = {};
-  bool IsAssumed = false; ///< of which nothing is known (World.h)
-  /// It happened in a body that is a guess, also one after the user's words.
+  bool IsAssumed = false; ///< That function is an undefined one's stub.
+  /// The event is inside a generated stub, even one that the user described.
   bool IsGuessed = false;
-  /// That has no value there, and got this; or `f()`, which fails if it is not 0.
+  /// The uninitialized variable that receives the value, or `f()` if a nonzero
+  /// value makes the call of f fail.
   std::string Variable = {};
-  /// What a function is called with (--entry), and got this.
+  /// The argument of the entry function (--entry) that receives the value.
   std::string Argument = {};
-  bool IsShape = false;  ///< no value, but which objects there are
-  bool IsSignal = false; ///< that comes, or 0
-  /// Whether a thread is put off there; or who comes next, if the line is 0.
+  bool IsShape = false;  ///< The value selects which objects exist.
+  bool IsSignal = false; ///< The value selects a signal to deliver.
+  /// The value decides whether to preempt the thread or, if Line is 0, which
+  /// thread runs next.
   bool IsContextSwitch = false;
-  uint64_t Address = 0;  ///< of the call: it tells those of one line apart
+  uint64_t Address = 0;  ///< Distinguishes calls on the same line.
 
   bool isFailure() const { return llvm::StringRef(Variable).contains('('); }
 };
 
-/// What happened in the run, in its order.
+/// An input or the violation of a replayed execution.
 struct Step {
-  Input Given; ///< Type is empty for the violation, which is the last step
+  Input Given; ///< Its Type is empty for the violation, which comes last.
   SourceLine Where;
   bool isViolation() const { return Given.Type.empty(); }
 };
 
 struct Replayed {
   bool Confirmed = false;
-  bool IsRefuted = false;    ///< it was run, and did not violate the property
-  /// It ended where a block from a function of which nothing is known was used after its
-  /// release (runtime/stub-results.h).
+  bool IsRefuted = false;    ///< The replay showed no violation.
+  /// The execution used an allocation returned by a stub after freeing it
+  /// (runtime/stub-results.h).
   bool IsMisused = false;
-  bool IsIncomplete = false; ///< something is missing to make a program of it
-  std::string Why;           ///< not empty: why it is not confirmed
-  std::string Overflow;      ///< the first signed overflow before the violation
-  /// What AddressSanitizer calls the fault that ended the run instead, as in
-  /// `heap-use-after-free`, and where that is; empty if none did.
+  bool IsIncomplete = false; ///< The program could not be built.
+  std::string Why;           ///< Why the alarm is not confirmed.
+  std::string Overflow;      ///< The first signed overflow, if any.
+  /// The sanitizer's name for the fault that ended the execution, such as
+  /// `heap-use-after-free`, or empty.
   std::string Fault;
   SourceLine FaultAt;
-  /// What callers could keep to, and whether it held.
+  /// A candidate precondition, and whether it held in this execution.
   struct Condition {
     std::string Text;
-    unsigned Cost; ///< how much it asks of them
+    unsigned Cost; ///< Higher if it restricts callers more.
     bool Holds;
     /// The expression that must not overflow, if that is the condition.
     std::string Expression;
   };
   std::vector<Condition> Conditions;
-  /// What the program's arguments and input were, as far as they are known.
+  /// The program's arguments and input, as far as known.
   std::optional<ProgramInputs> Was;
-  std::vector<Step> Steps; ///< without places, and no violation, if not
-  /// What runtime/explain.c wrote of the violation, as JSON; may be empty.
+  /// Only the inputs, without locations, if the program was not run.
+  std::vector<Step> Steps;
+  /// The JSON description of the violation from runtime/explain.c, or empty.
   std::string Explanation;
-  /// What it wrote of the run (runtime/steps.h), a JSON object in each line;
-  /// may be empty.
+  /// The trace (runtime/steps.h), one JSON object per line, or empty.
   std::string Trace;
 };
 
-/// Runs the program of a session with the inputs of alarms. It is compiled for the
-/// first one.
+/// Replays alarms on a session's program, which is compiled on first use.
 class Replay {
 public:
   explicit Replay(Session &S) : S(S) {}
-  /// IsGuess: nobody says that it is an alarm, and one look is enough.
+  /// Replays \p A. If \p IsGuess, the inputs are speculative and the fallback
+  /// builds without AddressSanitizer are skipped.
   Replayed run(const Answer &A, bool IsGuess = false);
-  /// Whether the violation At, which run(A) has shown, needs no more of functions of which
-  /// nothing is known than that they give blocks (runtime/stub-results.h).
+  /// Returns true if the violation at \p At, which run(A) confirmed, depends on
+  /// stubs only in that they return allocations (runtime/stub-results.h).
   bool isIndependentOfStubs(const Answer &A, const SourceLine &At);
 
 private:
-  /// Whether the program is there as Name, compiled with Checks.
+  /// Builds the executable \p Name with the flags \p Checks, once. Returns true
+  /// on success.
   bool has(llvm::StringRef Name, llvm::ArrayRef<std::string> Checks,
            llvm::ArrayRef<std::string> Runtime);
 
   Session &S;
-  std::vector<std::string> Runtime, Watching; ///< for the linker
-  std::map<std::string, std::string> Built;   ///< by name: why it is not there
+  std::vector<std::string> Runtime, Watching; ///< Linker inputs.
+  /// Build errors by name; empty on success.
+  std::map<std::string, std::string> Built;
 };
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- Reproducer.cpp - A violation, seen without TransVer ----------------===//
+//===- Reproducer.cpp - Reproducing a violation without TransVer ----------===//
 
 #include "driver/replay/Reproducer.h"
 #include "driver/support/Process.h"
@@ -13,7 +13,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Whether Log names a line of the violation.
+/// Returns true if \p Log names a line of the violation.
 bool mentionsViolation(StringRef Log, const Counterexample &C) {
   auto Names = [&](const SourceLine &Where) {
     if (!Where.Line)
@@ -38,7 +38,7 @@ bool mentionsViolation(StringRef Log, const Counterexample &C) {
   return false;
 }
 
-/// As the user would call it.
+/// Returns "clang" if that resolves to \p Clang, and the full path otherwise.
 std::string nameOf(const std::string &Clang) {
   ErrorOr<std::string> Usual = sys::findProgramByName("clang");
   return Usual && sys::fs::equivalent(*Usual, Clang) ? "clang" : Clang;
@@ -49,7 +49,7 @@ std::string nameOf(const std::string &Clang) {
 std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
                         const Counterexample &C, bool IsLeak, bool IsEndless,
                         Clock::time_point End, Session &S) {
-  std::string Other; // that complains, but of no line of the violation
+  std::string Other; // A command whose report names no line of the violation.
   bool HasWaited = false;
   const std::string Program = S.file("plain");
   const std::string Kept =
@@ -60,9 +60,9 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
       Line += " " + shellWord(Word);
     return Line + " -o " + shellWord(Kept) + " && " + shellLine(G, Kept);
   };
-  // (Without optimisation a pointer that is gone may still lie around, so a block
-  // that it led to is not lost for a sanitizer. None looks whether a text that
-  // is printed has a value; but filled with a pattern it has no end.)
+  // At -O0, a stale pointer can hide a leak from the sanitizer. No sanitizer
+  // checks that a printed string is initialized, but pattern initialization
+  // leaves it without a terminator.
   for (StringRef Sanitizer :
        {"-fsanitize=address,undefined", "-O1 -fsanitize=address,undefined",
         "-fsanitize=memory",
@@ -77,24 +77,25 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     std::vector<std::string> Compile = {S.T.Clang, "-w"};
     Compile.insert(Compile.end(), Words.begin(), Words.end());
     Compile.insert(Compile.end(), {"-o", Program});
-    // Where the user is: names of files are relative to that.
+    // Compile in the user's directory, since file names are relative to it.
     Limits L{std::min(Clock::now() + std::chrono::seconds(20), End), 0, nullptr,
              0};
     if (!runProcess(Compile, "", S.file("log"), L).exitedWith(0)) {
-      // Not each target has each sanitizer; but a program may be for verifiers.
+      // The target may lack this sanitizer. Give up only on undefined symbols,
+      // as in programs written for verifiers.
       auto Log = MemoryBuffer::getFile(S.file("log"));
       if (Log && (*Log)->getBuffer().contains("undefined "))
         return {};
       continue;
     }
-    // Sanitizers look there for what tells them lines.
+    // Sanitizers look for the symbolizer in PATH.
     std::string Path =
         ("PATH=" + sys::path::parent_path(S.T.Clang) + ":/usr/bin:/bin").str();
     ProcessStatus E = S.runProgram({"/bin/sh", "-c", shellLine(G, Program)}, {Path},
                            IsEndless ? 1.5 : 3,
                            /*HasShadow=*/true);
-    // What does not end needs nobody who complains. But another program just waits
-    // for somebody, and will do so again.
+    // A timeout reproduces non-termination. Otherwise the program is probably
+    // waiting for input, and will do so again.
     const bool Waits = E.What == ProcessStatus::How::TimedOut;
     if (Waits && Clock::now() >= End)
       break;

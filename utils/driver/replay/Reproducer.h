@@ -1,4 +1,4 @@
-//===- Reproducer.h - A violation, seen without TransVer --------*- C++ -*-===//
+//===- Reproducer.h - Reproducing a violation without TransVer --*- C++ -*-===//
 
 #ifndef TRANSVER_DRIVER_REPLAY_REPRODUCER_H
 #define TRANSVER_DRIVER_REPLAY_REPRODUCER_H
@@ -10,12 +10,11 @@
 
 namespace transver {
 
-/// A line for the shell that compiles the user's program as it is, and runs it
-/// so that it shows the violation C: a sanitizer or an assertion names a line of
-/// it, or the program does not end, or else a sanitizer complains of something,
-/// as of a block whose loss is the violation. It was tried, in the folder of S;
-/// empty if nothing shows it. IsLeak: a block that is never freed is the violation;
-/// IsEndless: that the program does not end. Nothing is tried behind End.
+/// Returns a tested shell command that compiles and runs the original program
+/// so that it shows the violation \p C, or an empty string. It prefers a
+/// sanitizer or assertion message that names a line of \p C, and falls back on
+/// any sanitizer report. \p IsLeak and \p IsEndless are true if the violation
+/// is a leak or non-termination. The search stops at \p End.
 std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
                         const Counterexample &C, bool IsLeak, bool IsEndless,
                         Clock::time_point End, Session &S);

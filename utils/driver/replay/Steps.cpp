@@ -67,8 +67,8 @@ json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
         Result.push_back(stepOf(E, Run.Explanation));
     return Result;
   }
-  // The inputs of the run are the events, the last of which is the violation;
-  // behind a gap they are counted from the end.
+  // The trace's inputs correspond to the events, which end with the violation.
+  // After a gap in the trace, they are counted from the end.
   size_t Behind = 0, Input = 0;
   for (StringRef Line : Lines) {
     Behind += Line.contains("\"kind\":\"input\"");
@@ -100,7 +100,7 @@ json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
     if (E.K == Kind::Choice)
       continue;
     json::Object Given = stepOf(E, "");
-    // The call is the input; it knows the column.
+    // Merge the input with its call, which has the column.
     json::Object *Last = Result.empty() ? nullptr : Result.back().getAsObject();
     auto AsksForInput = [&] {
       auto Text = Last->getString("text");
@@ -120,10 +120,10 @@ json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
 }
 
 //===----------------------------------------------------------------------===//
-// Words
+// Display text
 //===----------------------------------------------------------------------===//
 
-/// `p -> x` as one writes it.
+/// Removes the spaces around `->` and `.`.
 std::string tidy(StringRef Text) {
   std::string Result;
   while (!Text.empty()) {
@@ -144,7 +144,7 @@ std::string tidy(StringRef Text) {
   return Result;
 }
 
-/// What a person reads of a step: words, the values behind them, an end.
+/// Returns the display text of a step: prefix, values and suffix.
 std::array<std::string, 3> wordsOf(const json::Object &Step) {
   std::string Values, First;
   if (const json::Array *All = Step.getArray("values"))
@@ -194,8 +194,7 @@ json::Array stepsOf(const Counterexample &Alarm, const Replayed &Run) {
     if (!Step)
       continue;
     const std::string Kind = textOf(*Step, "kind");
-    // The choice to save the state is told as that; the automaton's variable
-    // for it says nothing more.
+    // The assignment that follows a "saved" step adds no information.
     const bool IsTold = Kind == "assigned" && Last == "saved";
     Last = Kind;
     if (IsTold)

@@ -1,9 +1,9 @@
-//===- Steps.h - A violation step by step -----------------------*- C++ -*-===//
+//===- Steps.h - The steps of a counterexample ------------------*- C++ -*-===//
 //
-// What a violation's run did, for a page (HtmlReport.h) and for other programs
-// (Results.h). Each step is an object as runtime/steps.h writes it, with the
-// inputs and the violation in their places and, as `words`, what a person reads
-// of it: three strings, the second of which are values.
+// Prepares a trace for the HTML report and for SARIF. Each step is a JSON
+// object as written by runtime/steps.h, merged with the inputs and the
+// violation. The key `words` holds its display text as a prefix, the values,
+// and a suffix.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,8 +14,8 @@
 
 namespace transver {
 
-/// The steps of Run and of its violation, in their order. Where the run has not
-/// told them (traceAlarm() lets it), they are the events of Alarm.
+/// Returns the steps of \p Run in order. Without a trace (see traceAlarm()),
+/// these are just the events of \p Alarm.
 llvm::json::Array stepsOf(const Counterexample &Alarm, const Replayed &Run);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- HtmlReport.cpp - A verdict that a person can look at ---------------===//
+//===- HtmlReport.cpp - The HTML report -----------------------------------===//
 
 #include "driver/report/HtmlReport.h"
 #include "driver/support/Clang.h"
@@ -30,7 +30,7 @@ std::string readFile(StringRef Path) {
   return Buffer ? (*Buffer)->getBuffer().str() : std::string();
 }
 
-/// Runs the plugin with Words and further ones; what it writes.
+/// Runs the plugin with the options \p Words and \p More; returns its output.
 std::string runPlugin(const Arguments &Args, ArrayRef<std::string> Words,
                       ArrayRef<std::string> More, const std::string &Output) {
   std::vector<std::string> All(Words.begin(), Words.end());
@@ -53,7 +53,7 @@ bool writeTemporary(StringRef Path, StringRef Text) {
   return IsGood;
 }
 
-/// The words that say which text is read, but no property.
+/// Returns the plugin options that name additional input files.
 std::vector<std::string> wordsOfInput(ArrayRef<std::string> Words) {
   std::vector<std::string> Result;
   for (StringRef Word : Words)
@@ -73,11 +73,11 @@ json::Array rows(ArrayRef<std::string> Texts) {
   return Result;
 }
 
-/// The user's files with what was woven into them. Mentioned: those that are
-/// shown even if nothing was.
+/// Returns the source files with their instrumentation. Files without any are
+/// included only if they are in \p Mentioned.
 json::Array sources(const ReportedProgram &P, const TemporaryFolder &Folder,
                     const std::set<std::string> &Mentioned) {
-  // The same text without a property. One that sees nothing changes nothing.
+  // Transform with an empty automaton to get a baseline.
   std::string Nothing = Folder.file("nothing.ia");
   std::string Plain;
   if (writeTemporary(Nothing, "INSTRUMENTATION AUTOMATON Nothing\n"
@@ -94,7 +94,7 @@ json::Array sources(const ReportedProgram &P, const TemporaryFolder &Folder,
     std::string Text = readFile(File);
     const FileLines &Lines = PlainFiles[File];
     if (Text.empty()) {
-      // A name that `#line` gave, the standard input: what is left of it.
+      // Reconstruct unreadable files (`#line` names, standard input).
       unsigned At = 1;
       for (const auto &[Line, Rows] : Lines.Lines) {
         for (; At < Line; ++At)
@@ -137,7 +137,8 @@ json::Array sources(const ReportedProgram &P, const TemporaryFolder &Folder,
 
 json::Object automatonJSON(const Automaton &A) {
   json::Array States, Transitions;
-  std::vector<std::string> Ends; // ERROR, STOP …, which are no states
+  // Targets such as ERROR and STOP, which are not states.
+  std::vector<std::string> Ends;
   for (const State &S : A.States) {
     json::Object State{{"name", utf8(S.Name)}};
     if (S.Where != At::True)
@@ -204,7 +205,7 @@ json::Array automata(ArrayRef<std::string> Words) {
   return Result;
 }
 
-/// Of the transformation's report: the claims, and what could not be woven.
+/// Returns each automaton's guarantees and the operations that it skipped.
 json::Array claims(const reported::Report &Report) {
   json::Array Result;
   for (const reported::Automaton &A : Report.Automata) {
@@ -222,7 +223,7 @@ json::Array claims(const reported::Report &Report) {
   return Result;
 }
 
-/// What Steps say behind Key, once each.
+/// Returns the distinct values of \p Key in \p Steps.
 std::set<std::string> mentioned(const json::Array &Steps, StringRef Key) {
   std::set<std::string> Names;
   for (const json::Value &Step : Steps)
@@ -232,9 +233,9 @@ std::set<std::string> mentioned(const json::Array &Steps, StringRef Key) {
   return Names;
 }
 
-/// The control-flow automata of P, as `dump-cfa=json` has them. Of a program
-/// that is too large for a page those that the run has entered come first; a
-/// function that has no picture says how many locations it has.
+/// Returns the control-flow automata in the format of `dump-cfa=json`. If the
+/// program is too large, functions on the counterexample have priority, and the
+/// others report only their number of locations.
 json::Array controlFlow(const ReportedProgram &P, const json::Array &Steps,
                         const TemporaryFolder &Folder) {
   constexpr size_t MaxLocations = 800, MaxInAll = 50000;
@@ -270,16 +271,16 @@ json::Array controlFlow(const ReportedProgram &P, const json::Array &Steps,
   return std::move(*All);
 }
 
-/// Puts Value in for the only Word of the page.
+/// Replaces the placeholder \p Word by \p Value.
 void fill(std::string &Page, StringRef Word, StringRef Value) {
   size_t At = Page.find(Word.str());
   if (At != std::string::npos)
     Page.replace(At, Word.size(), Value.str());
 }
 
-/// The page with Body, what Script makes of it, and Data.
+/// Assembles a page from its body, script and data.
 std::string pageOf(StringRef Body, StringRef Script, json::Value Data) {
-  // In a script element `<` could begin its end, or a comment.
+  // Inside a script element, `<` could start an end tag or a comment.
   std::string Text, Safe;
   raw_string_ostream(Text) << Data;
   for (char C : Text)
@@ -289,7 +290,7 @@ std::string pageOf(StringRef Body, StringRef Script, json::Value Data) {
   fill(Page, "{{body}}", Body);
   fill(Page, "{{common}}", report_common_js);
   fill(Page, "{{script}}", Script);
-  fill(Page, "{{data}}", Safe); // last: it may hold any of these words
+  fill(Page, "{{data}}", Safe); // Last, as it may contain placeholders.
   return Page;
 }
 

@@ -1,13 +1,12 @@
-//===- HtmlReport.h - A verdict that a person can look at -------*- C++ -*-===//
+//===- HtmlReport.h - The HTML report ---------------------------*- C++ -*-===//
 //
-// `check --report html` writes one HTML file that needs nothing else: the
-// verdict and what it rests on, the program with the woven lines between its
-// own, the control-flow automata, the properties' automata, and a violation
-// that can be stepped through.
+// `check --report html` writes a self-contained HTML file with the verdict and
+// its assumptions, the source with the instrumentation inline, the control-flow
+// automata, the property automata, and a counterexample that can be stepped
+// through.
 //
-// The page (report/page.html, .css, .js) is embedded in the driver and is the
-// same for every program; what is to be shown goes in as one JSON object, in
-// which no `<` is left, so that nothing in a program can be markup.
+// The page (report/page.html, .css, .js) is embedded in the driver. Its data is
+// one JSON object in which `<` is escaped, so a program cannot inject markup.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,23 +20,22 @@
 
 namespace transver {
 
-/// The file that `--report VALUE` means: `html` is Stem.html in this folder,
-/// `html=FILE` and `FILE.html` are that file. Reports any other value, and
-/// returns false.
+/// Sets \p File from `--report VALUE`: `html` means Stem.html; `html=FILE` and
+/// `FILE.html` name the file. Reports an error and returns false otherwise.
 bool readReportOption(llvm::StringRef Value, llvm::StringRef Stem,
                       std::string &File);
 
-/// What is to be shown.
+/// The verdict to display.
 struct HtmlReport {
   std::string Verdict, Property, Engine, Seconds;
   std::vector<std::string> Notes;
   bool IsViolation = false, IsConfirmed = false;
   Counterexample Alarm;
-  Replayed Run; ///< that confirmed it, with its steps if they are known
+  Replayed Run; ///< The confirming replay, with its trace if recorded.
 };
 
-/// A transformed program: the command's words, those for the plugin but for
-/// outputs, the task that the engines got, and the transformation's report.
+/// A transformed program: the command line, the plugin options except for
+/// outputs, the engines' task, and the transformation's report.
 struct ReportedProgram {
   const Arguments &Args;
   llvm::ArrayRef<std::string> Words;
@@ -45,13 +43,13 @@ struct ReportedProgram {
   const reported::Report &Report;
 };
 
-/// The text of the page. What cannot be found out is left out of it.
+/// Returns the page. Parts that cannot be computed are omitted.
 std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,
                       const TemporaryFolder &Folder);
 
-/// The text of a page over Functions of Files: an array of objects with
-/// `function`, `file`, `line`, `verdict` and perhaps `what` and `needs`, and with
-/// `pages` of their own (`name`, `href`).
+/// Returns the index page. \p Functions is an array of objects with `function`,
+/// `file`, `line`, `verdict`, `pages` (each with `name` and `href`), and
+/// optionally `what` and `preconditions`.
 std::string writeIndexPage(llvm::json::Value Functions,
                            llvm::ArrayRef<std::string> Files);
 

@@ -1,4 +1,4 @@
-//===- MergeReports.cpp - What the checks of functions have written -------===//
+//===- MergeReports.cpp - Merging per-function reports --------------------===//
 
 #include "driver/report/MergeReports.h"
 #include "llvm/ADT/STLExtras.h"
@@ -16,7 +16,7 @@ json::Array *arrayIn(json::Object *O, StringRef Key) {
   return O ? O->getArray(Key) : nullptr;
 }
 
-/// The run of a log that `check` has written.
+/// Returns the only run of a SARIF log, or null.
 json::Object *runOf(json::Value &Log) {
   json::Array *Runs = arrayIn(Log.getAsObject(), "runs");
   return Runs && !Runs->empty() ? Runs->front().getAsObject() : nullptr;
@@ -42,7 +42,7 @@ std::string printed(const json::Value &V) { return formatv("{0}", V).str(); }
 std::string joinSARIF(ArrayRef<Written> All) {
   json::Value Whole = nullptr;
   json::Object *Into = nullptr;
-  StringMap<int64_t> RuleOf; ///< the places of rules, by their names
+  StringMap<int64_t> RuleOf; ///< Rule indices by name.
   std::set<std::string> Told;
   for (const Written &Each : All) {
     Expected<json::Value> Log = json::parse(Each.second);
@@ -66,7 +66,7 @@ std::string joinSARIF(ArrayRef<Written> All) {
       Into = runOf(Whole);
     }
     std::vector<int64_t>
-        Now; ///< where the rules of this log stand in the whole
+        Now; ///< Maps this log's rule indices to merged ones.
     for (json::Value &Rule : OwnRules) {
       auto Name = Rule.getAsObject()->getString("id");
       auto [Known, IsNew] = RuleOf.try_emplace(Name ? *Name : StringRef(),
@@ -83,7 +83,7 @@ std::string joinSARIF(ArrayRef<Written> All) {
     for (json::Value &Result : Own) {
       json::Object &O = *Result.getAsObject();
       Renumber(O, "ruleIndex");
-      // Its steps begin in another function each time.
+      // Ignore code flows when comparing: they start in different functions.
       const json::Value *Message = O.get("message"),
                         *Where = O.get("locations");
       if (Told.insert(printed(*O.get("ruleId")) + printed(*Message) +

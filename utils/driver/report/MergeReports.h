@@ -1,8 +1,7 @@
-//===- MergeReports.h - What the checks of functions have written -*- C++ -*-===//
+//===- MergeReports.h - Merging per-function reports ------------*- C++ -*-===//
 //
-// Each function is checked by a process of its own, which can write what other
-// programs and people read (--sarif, --junit, --report). Of all these files one
-// becomes one, as if the functions had been asked about together.
+// Each function is checked by its own process, which writes its own SARIF and
+// JUnit files. These functions merge them into one file per format.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,13 +17,13 @@
 
 namespace transver {
 
-/// The name of a function, and the text of the file that its check has written.
+/// A function's name and the contents of its report.
 using Written = std::pair<std::string, std::string>;
 
-/// One SARIF log with one run. What several functions come to is told once.
+/// Returns a SARIF log with one run. Duplicate results are listed once.
 std::string joinSARIF(llvm::ArrayRef<Written> All);
 
-/// One file of JUnit with the test suites of all.
+/// Returns a JUnit file with all test suites.
 std::string joinJUnit(llvm::ArrayRef<Written> All);
 
 } // namespace transver

@@ -8,17 +8,17 @@
 
 namespace transver {
 
-/// The attributes of V in an object of JSON.
+/// Writes \p V as attributes of the current JSON object.
 void printAttributes(const Verdict &V, llvm::json::OStream &JSON);
 
-/// Writes the page V.ReportFile; reports why not, and returns false.
+/// Writes the HTML report V.ReportFile. Returns false after reporting an error.
 bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
                  const TemporaryFolder &Folder, const Verdict &V);
 
-/// Prints V for a person.
+/// Prints \p V as text.
 void printVerdict(const Verdict &V, llvm::raw_ostream &OS);
 
-/// Prints V, and writes it as JSON if that is asked for; false after an error.
+/// Prints \p V and writes `--json`. Returns false after reporting an error.
 bool printResult(const Arguments &Args, const Verdict &V);
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- RegressionTest.cpp - A violation as a test of its own --------------===//
+//===- RegressionTest.cpp - Regression tests from violations --------------===//
 
 #include "driver/report/RegressionTest.h"
 #include "driver/portfolio/Models.h"
@@ -19,14 +19,14 @@ namespace {
 
 using Event = Counterexample::Event;
 
-/// Whether the program asked for E; the rest is chosen by what is woven in.
+/// Returns true if \p E is an input of the program, not an instrumentation
+/// choice.
 bool isInput(const Event &E) {
   return E.K == Event::Kind::Input ||
          (E.K == Event::Kind::Choice && E.Where.IsShape);
 }
 
-/// The main that TransVer has made for the function of --entry; empty if that
-/// cannot be had.
+/// Returns the generated main function for --entry, or an empty string.
 std::string mainForEntry(const Arguments &Args, const InstrumentedProgram &P,
                          const TemporaryFolder &Folder) {
   InstrumentedProgram Plain;
@@ -52,12 +52,12 @@ std::string mainForEntry(const Arguments &Args, const InstrumentedProgram &P,
   return Main;
 }
 
-/// The functions that give the program its inputs, one after the other.
+/// Returns definitions of the input functions that replay the inputs in order.
 std::string inputs(const InstrumentedProgram &P, const Verdict &V, StringRef Program) {
   std::string Integers, Reals, Text;
   raw_string_ostream OS(Text);
   for (const Event &E : V.Alarm.Events) {
-    // What the weave asks for on a line of the program looks like an input.
+    // Skip instrumentation choices that were misclassified as inputs.
     if (!isInput(E) ||
         (E.Type == "_Bool" && !Program.contains("__VERIFIER_nondet_bool")) ||
         (E.Type == "unsigned long" && !Program.contains("__VERIFIER_nondet_")))
@@ -67,7 +67,7 @@ std::string inputs(const InstrumentedProgram &P, const Verdict &V, StringRef Pro
         IsReal ? "0, " : E.Value + (E.Value[0] == '-' ? "ll, " : "ull, ");
     Reals += (IsReal ? E.Value : "0") + ", ";
   }
-  // `0x1p+3` is C as it is; what is no number is not.
+  // Hexadecimal floats are valid C, but NaN and infinity are not.
   for (const auto &[Word, As] : {std::make_pair("-nan", "0.0 / 0.0"),
                                  {"nan", "0.0 / 0.0"},
                                  {"-inf", "-1e999"},
@@ -178,7 +178,7 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
             "reach_error(void) { abort(); }\n";
   Text += Main.empty() ? "" : "\n" + Main;
 
-  // It has to stand where it will, or it does not find what it includes.
+  // Compile in the final directory, because the includes are relative.
   const std::string New = (Path + ".new.c").str();
   if (!writeFile(New, Text))
     return false;

@@ -1,8 +1,9 @@
-//===- RegressionTest.h - A violation as a test of its own ------*- C++ -*-===//
+//===- RegressionTest.h - Regression tests from violations ------*- C++ -*-===//
 //
-// `check --write-test FILE` makes a C file of a violation: it includes the program,
-// gives it the inputs of the run, and so ends with a sanitizer's report, a failed
-// assertion or a time-out as long as the fault is there. It needs a compiler only.
+// `check --write-test FILE` writes a C file that includes the program and
+// supplies the counterexample's inputs. Until the bug is fixed, the test ends
+// in a sanitizer report, a failed assertion or a timeout. It requires only a
+// compiler.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,12 +14,11 @@
 
 namespace transver {
 
-/// File as an `#include` in the folder of Test names it.
+/// Returns the path of \p File relative to the directory of \p Test.
 std::string includeFrom(llvm::StringRef Test, llvm::StringRef File);
 
-/// Writes the test for the violation V of P to the file Path. It was tried: where it
-/// does not fail, nothing is written, and the reason is told. False if that is an
-/// error.
+/// Writes the test for the violation \p V to \p Path. The test is run first; if
+/// it does not fail, only the reason is printed. Returns false on an I/O error.
 bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
                const TemporaryFolder &Folder, llvm::StringRef Path,
                const Verdict &V);

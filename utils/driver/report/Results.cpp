@@ -1,4 +1,4 @@
-//===- Results.cpp - Verdicts for other programs --------------------------===//
+//===- Results.cpp - SARIF and JUnit output -------------------------------===//
 
 #include "driver/report/Results.h"
 #include "llvm/ADT/STLExtras.h"
@@ -12,8 +12,7 @@ using namespace llvm;
 
 namespace transver {
 
-/// Of a violation, the one of the properties that it violates; the name of all
-/// together if the run does not say.
+/// Returns the violated property, or the combined name if it is not known.
 static std::string violated(const QueryResult &A) {
   const auto &Events = A.V.Alarm.Events;
   if (A.Properties.size() > 1 && !Events.empty() &&
@@ -39,7 +38,7 @@ static std::vector<Result> resultsOf(ArrayRef<QueryResult> All) {
   return Results;
 }
 
-/// The numbers behind the name of a file.
+/// Matches the line and column after a file name.
 static const char LineAndColumn[] = ":([0-9]+)(:[0-9]+)?: ";
 
 std::string withoutLocationSyntax(StringRef Text) {
@@ -65,14 +64,14 @@ std::string lineWithPlace(StringRef File, unsigned Line, StringRef Words,
   if (!sys::fs::exists(Named))
     return (File + ":" + Twine(Line) + ": " + Words + withoutLocationSyntax(What)).str();
   const auto [Numbers, Rest] = What.drop_front(Named.size()).split(' ');
-  // Editors look for a place with a column first, wherever it stands.
+  // Editors prefer a location with a column, anywhere in the line.
   const bool HasColumn = Numbers.count(':') == 3;
   return (Named + Numbers + " " + Words +
           (HasColumn ? Rest.str() : withoutLocationSyntax(Rest)))
       .str();
 }
 
-/// Text as XML can have it: a control character is none there.
+/// Escapes \p Text for XML, which does not allow control characters.
 static std::string xml(StringRef Text) {
   std::string Clean = json::fixUTF8(Text), Result;
   for (char &C : Clean)

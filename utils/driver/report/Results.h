@@ -1,8 +1,8 @@
-//===- Results.h - Verdicts for other programs ------------------*- C++ -*-===//
+//===- Results.h - SARIF and JUnit output -----------------------*- C++ -*-===//
 //
-// `check --sarif FILE` is for code scanning and editors, `--junit FILE` for
-// whatever shows tests. One file has the answers about all properties that were
-// asked, and what it says of a property are the first words of its automaton.
+// `check --sarif FILE` serves code scanning and editors, `--junit FILE` serves
+// test dashboards. One file covers all checked properties. Property
+// descriptions come from the leading comments of their automata.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,40 +13,39 @@
 
 namespace transver {
 
-/// Properties that were woven into one program, and the answer.
+/// The verdict for properties that were checked together.
 struct QueryResult {
   std::vector<std::string> Properties;
   Verdict V;
 };
 
-/// What is known of one property.
+/// The result for one property.
 struct Result {
   std::string Property;
   Status S;
   const Verdict *V;
-  std::string Why; ///< for a person: who proved it, or why nobody knows
+  std::string Why; ///< Which engine proved it, or why it is undecided.
 };
 
-/// For a line that does not begin with its place: `a.c:3:9: ` in Text becomes
-/// `a.c, line 3: `. Editors would take all before it for the name of a file.
+/// Rewrites `a.c:3:9: ` as `a.c, line 3: `. In the middle of a line, editors
+/// would take everything before the numbers for a file name.
 std::string withoutLocationSyntax(llvm::StringRef Text);
 
-/// What stands before the first `:LINE: ` or `:LINE:COLUMN: ` of Text, and that line.
+/// Returns the text before the first `:LINE: ` or `:LINE:COLUMN: `, and LINE.
 std::pair<std::string, unsigned> leadingPlace(llvm::StringRef Text);
 
-/// The line of a function for people and editors, `PLACE: Words REST`. The place
-/// is that with which What begins, else the function's own.
+/// Returns `LOCATION: Words REST`. The location is the one that \p What starts
+/// with, if any, and otherwise \p File and \p Line.
 std::string lineWithPlace(llvm::StringRef File, unsigned Line,
                           llvm::StringRef Words, llvm::StringRef What);
 
-/// The results as SARIF 2.1.0; violations with the steps of their runs.
+/// Returns the results as SARIF 2.1.0, with code flows for violations.
 std::string asSARIF(const Arguments &Args, llvm::ArrayRef<Result> Results);
 
-/// The results as JUnit's XML: a test case for each property.
+/// Returns the results as JUnit XML, with one test case per property.
 std::string asJUnit(const Arguments &Args, llvm::ArrayRef<Result> Results);
 
-/// Writes the files that Args ask for; false, and a report, if one cannot be
-/// written.
+/// Writes `--sarif` and `--junit`. Returns false after reporting an error.
 bool writeResults(const Arguments &Args, llvm::ArrayRef<QueryResult> All);
 
 } // namespace transver

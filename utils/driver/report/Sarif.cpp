@@ -22,7 +22,7 @@ namespace {
 
 json::Object message(StringRef Text) {
   std::string Plain = json::fixUTF8(Text);
-  // `[text](1)` would be a link to a place.
+  // SARIF would interpret `[text](1)` as a link.
   for (size_t At = 0; (At = Plain.find("](", At)) != std::string::npos;)
     Plain.insert(At + 1, " ");
   return json::Object{{"text", std::move(Plain)}};
@@ -38,8 +38,8 @@ std::string encoded(StringRef Path) {
   return Result;
 }
 
-/// Where something is, as SARIF says it: files below the current folder are
-/// named from there, and columns count characters.
+/// Builds SARIF locations. Files below the current directory get relative
+/// paths, and columns count characters.
 class Locator {
 public:
   Locator() {
@@ -74,7 +74,7 @@ public:
   }
 
 private:
-  /// Clang counts bytes.
+  /// Converts Clang's byte column to a character column.
   int64_t characters(StringRef File, int64_t Line, int64_t Column) {
     Text &T = Files[File];
     if (!T.Buffer) {
@@ -96,7 +96,7 @@ private:
   StringMap<Text> Files;
 };
 
-/// The rules of a run, which say what their automata say of themselves.
+/// The rules of a SARIF run, described by their automata's leading comments.
 class Rules {
 public:
   explicit Rules(const Arguments &Args) : Args(Args) {}
@@ -147,7 +147,7 @@ json::Object stepLocation(const json::Object &Step, Locator &P) {
   return Location;
 }
 
-/// The steps of the violation's run.
+/// Returns the steps of the counterexample.
 json::Array codeFlows(const Verdict &V, Locator &P) {
   json::Array Locations;
   int64_t Depth = 0;
@@ -190,7 +190,7 @@ json::Object violation(const Arguments &Args, const Result &R, Rules &Known,
   if (!V.Alarm.Events.empty()) {
     const Counterexample::Event &E = V.Alarm.Events.back();
     Text = E.Operation;
-    // A part of the property may have a name of its own.
+    // A subproperty may have its own name.
     if (propertyText(E.Automaton))
       Rule = E.Automaton;
     if (HasPlace) {

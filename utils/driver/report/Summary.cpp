@@ -12,7 +12,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// The properties that have one name.
+/// The properties that share one line of the summary.
 struct Line {
   StringRef Finds;
   std::vector<const Item *> Of;
@@ -30,7 +30,7 @@ struct Line {
   }
 };
 
-/// Why nobody knows, in a few words; which engine gave up is of no interest here.
+/// Returns why \p I is undecided, without the engine's name.
 std::string whyOpen(const Item &I) {
   if (!I.NoProof.empty() && (I.V.FoundNoViolation || I.HasNothingWoven))
     return I.NoProof;
@@ -41,7 +41,7 @@ std::string whyOpen(const Item &I) {
                                                  : Reason.str());
 }
 
-/// The place and the words of the violation; the property if nobody knows them.
+/// Returns the violation's location and message, or else the property's name.
 std::string describeViolation(const Verdict &V) {
   const auto &Events = V.Alarm.Events;
   if (Events.empty() || Events.back().Operation.empty())

@@ -9,25 +9,24 @@
 
 namespace transver {
 
-/// A property, and what is known of it.
+/// A default property and its current verdict.
 struct Item {
   DefaultProperty Of;
   bool IsDone = false;
-  Verdict V;           ///< also the latest reason why it is open
-  std::string NoProof; ///< what silence leaves open in this program
-  /// No operation is left that could violate it: only who runs the program with
-  /// checks of its own may find more.
+  Verdict V;           ///< If undecided, holds the latest reason.
+  std::string NoProof; ///< The soundness caveat for this property, or empty.
+  /// The plugin discharged all its checks; only a sanitizer could find more.
   bool HasNothingWoven = false;
 };
 
 /// Prints the summary of Items and writes `--json`. Returns the exit status.
 int printSummary(const Arguments &Args, const std::deque<Item> &Items);
 
-/// Prints a line for each of All, the verdicts about the default properties, and writes them as
-/// JSON if that is asked for; the exit status.
+/// Like printSummary(), for a list of verdicts on the default properties.
 int printDefaultVerdicts(const Arguments &Args, llvm::ArrayRef<QueryResult> All);
 
-/// The file for the violation of Property, where the user has named one for all.
+/// Derives the output file for \p Property from \p File, by replacing its
+/// extension with `PROPERTY.End`.
 std::string fileOfProperty(llvm::StringRef File, llvm::StringRef Property,
                            llvm::StringRef End);
 

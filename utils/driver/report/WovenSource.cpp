@@ -1,4 +1,4 @@
-//===- WovenSource.cpp - Which lines of an output are woven ---------------===//
+//===- WovenSource.cpp - Finding the instrumented lines -------------------===//
 
 #include "driver/report/WovenSource.h"
 #include "driver/support/StringUtils.h"
@@ -34,7 +34,7 @@ std::vector<WovenLine> wovenLines(const FileLines &Plain,
                                   const FileLines &Woven) {
   std::vector<WovenLine> Result;
   for (const auto &[Line, Rows] : Woven.Lines) {
-    std::string Before; // what the line was
+    std::string Before; // The uninstrumented line.
     auto Found = Plain.Lines.find(Line);
     if (Found != Plain.Lines.end())
       for (StringRef Row : Found->second)
@@ -52,7 +52,7 @@ std::vector<WovenLine> wovenLines(const FileLines &Plain,
       else
         (Stayed ? W.After : W.Before).push_back(Row.trim().str());
     }
-    // Of a line that is not in the text (a comment, a blank one) nothing stays.
+    // For a comment or blank line, show the new code before it.
     if (Before.empty())
       std::swap(W.Before, W.After);
     if (!Stayed)

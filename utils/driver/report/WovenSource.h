@@ -1,8 +1,8 @@
-//===- WovenSource.h - Which lines of an output are woven -------*- C++ -*-===//
+//===- WovenSource.h - Finding the instrumented lines -----------*- C++ -*-===//
 //
-// An instrumented text stands on the lines of the user's files, as its line
-// markers say. What was woven there is what the text has on a line and the
-// same unit without any automaton has not: macros are expanded in both.
+// Line markers map an instrumented program to the user's files. Comparing it
+// line by line with the same program transformed without automata reveals the
+// instrumentation. Macros are expanded in both.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,23 +16,23 @@
 
 namespace transver {
 
-/// The lines of one file of the user's, by their number.
+/// The output lines for one source file, by source line number.
 struct FileLines {
   std::map<unsigned, std::vector<llvm::StringRef>> Lines;
 };
 
-/// The files behind the line markers of Text, by name, without the headers of
-/// the system.
+/// Splits \p Text by its line markers into files, omitting system headers.
 std::map<std::string, FileLines> readMarkedLines(llvm::StringRef Text);
 
-/// What stands on one line of the user's file in the instrumented text.
+/// The instrumentation of one source line.
 struct WovenLine {
   unsigned Line;
-  std::vector<std::string> Before, After; ///< the line itself stayed
-  std::vector<std::string> Instead;       ///< not empty: it became this
+  std::vector<std::string> Before, After; ///< Code around the unchanged line.
+  std::vector<std::string> Instead;       ///< If not empty, replaces the line.
 };
 
-/// The lines that differ in Woven, which is Plain with something woven in.
+/// Returns the lines in which \p Woven differs from the uninstrumented \p
+/// Plain.
 std::vector<WovenLine> wovenLines(const FileLines &Plain,
                                   const FileLines &Woven);
 

@@ -235,7 +235,7 @@ const items = [];
 function listSteps() {
   const list = byId("steps");
   let depth = 0;
-  if (hasLasso && savedAt > 0) list.append(make("li", "mark", `stem, ${violation.saved.stem} round${violation.saved.stem === 1 ? "" : "s"}`));
+  if (hasLasso && savedAt > 0) list.append(make("li", "mark", `stem, ${violation.saved.stem} iteration${violation.saved.stem === 1 ? "" : "s"}`));
   steps.forEach((step, i) => {
     if (step.kind === "exit" && depth) depth--;
     const item = make("li", step.kind === "violation" ? "violation" : step.kind === "left-out" ? "gap" : /^(saved|assigned|entered)$/.test(step.kind) ? "automaton" : "");
@@ -250,7 +250,7 @@ function listSteps() {
     if (step.kind === "entry") depth++;
     if (step.kind === "left-out") depth = 0;
     if (i === savedAt && hasLasso)
-      list.append(make("li", "mark", `loop, ${violation.saved.loop} round${violation.saved.loop === 1 ? "" : "s"}: then the state is the same again`));
+      list.append(make("li", "mark", `loop, ${violation.saved.loop} iteration${violation.saved.loop === 1 ? "" : "s"}: then the state is the same again`));
   });
 }
 

@@ -1,7 +1,8 @@
-//===- Formats.h - How a witness is written ---------------------*- C++ -*-===//
+//===- Formats.h - Writing witnesses ----------------------------*- C++ -*-===//
 //
-// YAML (2.0; of termination 2.1) is what validators prefer. Its target is a
-// statement, though, and some violations have none. GraphML (1.0) needs none.
+// Validators prefer YAML (format 2.0, or 2.1 for termination). It requires a
+// target statement, however, and some violations have none. GraphML (format
+// 1.0) does not.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,58 +13,58 @@
 
 namespace transver {
 
-/// What a witness is about.
+/// The verification task that a witness refers to.
 struct WitnessTask {
   /// The program's files, each with its hash.
   std::vector<std::pair<std::string, std::string>> Inputs;
-  std::vector<std::string> Formulas; ///< as `G ! overflow`
+  std::vector<std::string> Formulas; ///< For example `G ! overflow`.
   bool Is32 = false;
-  std::string Time; ///< at which it is written
+  std::string Time; ///< The creation time.
 
-  /// Whether it asks if the program ends.
+  /// Returns true if the property is termination.
   bool isTermination() const;
-  /// The formulas as a property file has them.
+  /// Returns the formulas in the syntax of a property file.
   std::string specification() const;
 };
 
-/// What a validator is told of a run.
+/// An execution, as described to a validator.
 struct WitnessRun {
-  /// What a call in the user's text has returned.
+  /// The value returned by an input call in the source.
   struct Return {
     SourceLine Where;
-    unsigned Column; ///< of its closing parenthesis
+    unsigned Column; ///< The column of the closing parenthesis.
     std::string Callee, Value;
-    size_t Input;   ///< so many inputs and choices come before it
-    bool IsOfCycle; ///< the state that recurs has been saved before
+    size_t Input;   ///< The number of preceding inputs and choices.
+    bool IsOfCycle; ///< It occurs after the recurring state is saved.
   };
   std::vector<Return> Returns;
-  /// The way that the run has taken at a statement.
+  /// The branch that the execution took at a statement.
   struct Branch {
     SourceLine Where;
     unsigned Column;
-    size_t Input; ///< so many inputs and choices come before it
+    size_t Input; ///< The number of preceding inputs and choices.
     bool Holds, IsOfCycle;
-    /// Into an empty `else`, where validators never arrive: the other way is avoided.
+    /// The branch is an empty `else`, which validators never reach. It is
+    /// expressed by avoiding the other branch.
     bool Idles;
   };
   std::vector<Branch> Branches;
-  SourceLine Where;    ///< of the violation; line 0 if it is not known
-  unsigned Column = 0; ///< 0 if it is not known
-  /// The violation is seen at the program's end, and may have happened at any
-  /// time before.
+  SourceLine Where;    ///< The violation's location; line 0 if unknown.
+  unsigned Column = 0; ///< 0 if unknown.
+  /// The violation is detected at program exit, but may have occurred earlier.
   bool IsLate = false;
 };
 
-/// The run of C, but for inputs of which it is not clear what call gave them.
+/// Converts \p C, omitting inputs that cannot be attributed to a unique call.
 WitnessRun runOf(const Counterexample &C);
 
-/// Adds to a run the ways of its trace (runtime/steps.h), without which a validator goes
-/// round its loops on ways that no run takes.
+/// Adds the branches of \p Trace (runtime/steps.h) to \p Run. They keep a
+/// validator from exploring infeasible paths through loops.
 void addBranches(llvm::StringRef Trace, bool IsEndless, WitnessRun &Run);
 
-/// Writes a violation sequence: the inputs as returns of their functions, the
-/// statement of the violation as the target; of a run without end the waypoints
-/// of its cycle.
+/// Writes a violation sequence. Inputs become function returns, and the
+/// violating statement becomes the target. A non-terminating execution ends
+/// with the waypoints of its cycle instead.
 void printYAML(const WitnessRun &Run, const WitnessTask &Task,
                llvm::raw_ostream &OS);
 
@@ -71,8 +72,8 @@ void printYAML(const WitnessRun &Run, const WitnessTask &Task,
 void printYAML(llvm::ArrayRef<Invariant> Invariants, const WitnessTask &Task,
                llvm::raw_ostream &OS);
 
-/// Writes the automaton of a run that ends in a violation; without one that of
-/// a proof, which has no invariants.
+/// Writes a violation witness or, if \p Run is null, a correctness witness
+/// without invariants.
 void printGraphML(const WitnessRun *Run, const WitnessTask &Task,
                   llvm::raw_ostream &OS);
 

@@ -32,7 +32,7 @@ static void printKeys(raw_ostream &OS) {
   Key("assumption.resultfunction", "edge", "string");
 }
 
-/// A chain of states from the entry on, which is the state 0.
+/// Prints a path of states that starts at the entry state, N0.
 static void printStates(const WitnessRun &Run, raw_ostream &OS) {
   unsigned State = 0;
   const auto Step = [&](bool IsViolation, unsigned Line,
@@ -50,10 +50,10 @@ static void printStates(const WitnessRun &Run, raw_ostream &OS) {
     }
     OS << "</edge>\n";
   };
-  // A validator may see at once what we see at the end, before the last input.
+  // A validator may detect the violation earlier, even before the last input.
   if (Run.IsLate)
     Step(true, 0, nullptr);
-  // An input and the violation may be one step to it: `*p = nondet();`.
+  // A validator may treat input and violation as one step: `*p = nondet();`.
   const bool EndsWithInput =
       !Run.Returns.empty() && Run.Returns.back().Where.Line == Run.Where.Line;
   for (const WitnessRun::Return &R : Run.Returns)

@@ -1,4 +1,4 @@
-//===- Loops.cpp - The invariants of a proof, for a witness ---------------===//
+//===- Loops.cpp - Transition invariants of nested loops ------------------===//
 
 #include "driver/witness/Loops.h"
 #include "driver/witness/UserText.h"
@@ -7,7 +7,7 @@ using namespace llvm;
 
 namespace transver {
 
-/// Whether Relation speaks of no variable but these.
+/// Returns true if \p Relation mentions only the variables \p Names.
 static bool usesOnlyVariables(StringRef Relation, ArrayRef<std::string> Names) {
   bool Does = true;
   forEachWord(Relation, [&](StringRef Word) {
@@ -19,7 +19,7 @@ static bool usesOnlyVariables(StringRef Relation, ArrayRef<std::string> Names) {
 
 void generalizeToAllVisits(std::vector<Invariant> &All,
                      ArrayRef<reported::Loop> Loops) {
-  // (The plugin's own argument holds anywhere in the loop, and comes first.)
+  // Prefer the plugin's invariants, which hold everywhere in the loop.
   std::vector<Invariant> Own = invariantsIn(Loops, /*OfEnd=*/true);
   append_range(Own, All);
   for (const reported::Loop &Loop : Loops) {

@@ -1,14 +1,13 @@
-//===- Loops.h - The invariants of a proof, for a witness -------*- C++ -*-===//
+//===- Loops.h - Transition invariants of nested loops ----------*- C++ -*-===//
 //
-// A proof has up to two parts: what the plugin has seen for itself, and did not weave;
-// and what an engine has shown of the rest. Each says why one entry of a loop ends. But
-// `\at(j, AnyPrev)` is j at *any* earlier visit, so a loop within another one has that
-// one's argument, too:
+// The plugin and the engines argue that a loop terminates each time it is
+// entered. But `\at(j, AnyPrev)` is j at *any* earlier visit, so an inner
+// loop's invariant must include that of the outer loop:
 //
-//     for (i = 0; i < n; i++)          i > \at(i, AnyPrev)
-//       for (j = 0; j < i; j++)        i > \at(i, AnyPrev) || j > \at(j, AnyPrev)
+//     for (i = 0; i < n; i++)    i > \at(i, AnyPrev)
+//       for (j = 0; j < i; j++)  i > \at(i, AnyPrev) || j > \at(j, AnyPrev)
 //
-// What may be false there is left out: a witness that says less is only weaker.
+// Invariants that may not hold are omitted, which only weakens the witness.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,7 +19,8 @@
 
 namespace transver {
 
-/// Makes transition invariants of one entry true of all visits, or removes them.
+/// Extends transition invariants that hold for one entry of a loop to all
+/// visits, or removes them if that is not possible.
 void generalizeToAllVisits(std::vector<Invariant> &All,
                      llvm::ArrayRef<reported::Loop> Loops);
 

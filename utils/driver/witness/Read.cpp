@@ -1,4 +1,4 @@
-//===- Read.cpp - What the witnesses of others say ------------------------===//
+//===- Read.cpp - Reading SV-COMP witnesses -------------------------------===//
 
 #include "driver/support/Files.h"
 #include "driver/support/OriginalLines.h"
@@ -16,7 +16,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// The conjuncts of a C expression, without parentheses around each.
+/// Appends the conjuncts of a C expression, without enclosing parentheses.
 void addConjuncts(StringRef Text, std::vector<StringRef> &Into) {
   Text = Text.trim();
   int Depth = 0;
@@ -25,7 +25,7 @@ void addConjuncts(StringRef Text, std::vector<StringRef> &Into) {
   std::vector<StringRef> Parts;
   for (size_t At = 0; At < Text.size(); ++At) {
     char C = Text[At];
-    if (C == '\'' || C == '"') { // nobody's invariant; take it as it is
+    if (C == '\'' || C == '"') { // Do not split literals.
       Into.push_back(Text);
       return;
     }
@@ -39,7 +39,7 @@ void addConjuncts(StringRef Text, std::vector<StringRef> &Into) {
     if (Two == "||" || C == '?' || C == ',' ||
         (C == '=' && Two != "==" &&
          (!At || !StringRef("=!<>").contains(Text[At - 1])))) {
-      Into.push_back(Text); // binds less than `&&`
+      Into.push_back(Text); // The operator binds weaker than `&&`.
       return;
     }
     if (Two == "&&") {
@@ -67,7 +67,8 @@ Waypoint readWaypoint(const witness::Waypoint &From, const UserText &User) {
   W.Line = From.At.Line;
   const unsigned Column = From.At.Column, Loop = loopAt(W.File, W.Line);
   W.IsAtLoop = Loop && (!Column || Column == Loop);
-  // That a body is entered is all that one can say of a loop that is also left.
+  // A trivial assumption at the start of a loop body means that the loop
+  // condition is true.
   if (const unsigned Head = W.Type == "assumption" && W.Value == "1"
                                 ? loopBefore({W.File, "", W.Line}, Column)
                                 : 0)
@@ -82,7 +83,7 @@ Waypoint readWaypoint(const witness::Waypoint &From, const UserText &User) {
     return W;
   StringRef Rest = StringRef(Code).substr(Column ? Column - 1 : 0).ltrim();
   const std::string Outcome = std::exchange(W.Value, "");
-  // The condition is looked at before all else of its line.
+  // The condition must be the first operation on its line.
   const StringRef Before =
       Line.take_front(Column ? Column - 1 : 0).trim(" \t{}");
   if ((!Before.empty() && Before != "else") || !Rest.consume_front("if"))
@@ -94,7 +95,8 @@ Waypoint readWaypoint(const witness::Waypoint &From, const UserText &User) {
   return W;
 }
 
-/// What an engine says of the innermost saved state, as said of any earlier round; if
+/// Rewrites the copies of the innermost saved state in \p Value as `\at(x,
+/// AnyPrev)`, and the flags that mark the state as saved as 1.
 std::string withoutCopies(StringRef Value, StringRef Whole) {
   unsigned Instance = 0;
   forEachWord(Whole, [&](StringRef Word) {
@@ -178,7 +180,7 @@ std::vector<Invariant> readInvariants(StringRef Text,
   const OriginalLines Lines((*Transformed)->getBuffer(), Program);
   const UserText User(Inputs);
   auto Keep = [&](Invariant I) {
-    // The engine has counted the lines of its text, or believed its markers.
+    // The engine's line numbers may ignore the line markers.
     if (sys::path::filename(I.File) == sys::path::filename(Program)) {
       OriginalLines::Place Place = Lines.at(I.Line);
       I.File = Place.File;
@@ -186,7 +188,7 @@ std::vector<Invariant> readInvariants(StringRef Text,
     }
     I.File = User.inputNamed(I.File).str();
     I.Column = I.File.empty() || !I.Line ? 0 : loopAt(I.File, I.Line);
-    // Between operations of the transformed program the user has no place.
+    // Drop invariants that are not at a loop of the original program.
     if (!I.Column)
       return;
     std::vector<StringRef> Conjuncts;

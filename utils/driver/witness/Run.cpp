@@ -1,8 +1,8 @@
-//===- Run.cpp - The calls that gave a run its inputs ---------------------===//
+//===- Run.cpp - Mapping an execution to waypoints ------------------------===//
 //
-// A validator keeps to a waypoint the first time that it comes to its place. So
-// of one call all returns are told, or none: a witness that says less is weaker,
-// one that names the wrong call is wrong.
+// A validator matches a waypoint the first time it reaches its location, so a
+// witness must list either all returns of a call or none. Omitting a call only
+// weakens the witness; naming the wrong call invalidates it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,16 +20,16 @@ namespace {
 
 struct InputCall {
   std::string Callee;
-  unsigned Column; ///< of its closing parenthesis
+  unsigned Column; ///< The column of the closing parenthesis.
 };
 
-/// The calls of input functions on a line; none if the compiler may have put
-/// them in another order.
+/// Returns the input calls on a line, or none if the compiler may have
+/// reordered them.
 std::vector<InputCall> inputCallsOn(const SourceLine &Where) {
   const std::string Code = codeOf(codeFrom(Where.File, Where.Line));
   const StringRef Line = StringRef(Code).split('\n').first;
   const Regex Call("([A-Za-z0-9_]*nondet[A-Za-z0-9_]*)[ \t]*\\([ \t]*\\)");
-  // The right side of an assignment comes first, the step of a `for` last.
+  // The right side of an assignment is evaluated first, a `for` increment last.
   const Regex Assigns("^[^;,{]*][^;,]*[^=!<>]=[^=]");
   std::vector<InputCall> Calls;
   SmallVector<StringRef, 2> Found;
@@ -50,8 +50,9 @@ std::vector<std::string> wordsOf(StringRef Code) {
   return Words;
 }
 
-/// A way cannot be avoided on the way to it. Drops the places at which a run idles and then
-/// takes the other way, unless a waypoint that is sure to stay lies between.
+/// A segment cannot both avoid a branch and end in it. Drops locations at which
+/// the execution takes the empty branch and then the other one, unless a
+/// waypoint that is certainly kept lies between them.
 void dropContradictions(std::vector<WitnessRun::Branch> &All) {
   using Place = std::pair<unsigned, unsigned>;
   const auto At = [](const WitnessRun::Branch &B) {
@@ -75,7 +76,7 @@ void dropContradictions(std::vector<WitnessRun::Branch> &All) {
            [&](const WitnessRun::Branch &B) { return Dropped.count(At(B)); });
 }
 
-/// Whether C can say Value: not all floating values have a constant.
+/// Returns true if \p Value is a C constant, which NaN and infinity are not.
 bool isConstant(StringRef Value) {
   return !Value.contains_insensitive("nan") &&
          !Value.contains_insensitive("inf");
@@ -134,7 +135,8 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
   std::map<std::pair<unsigned, unsigned>, bool> CanSay;
   std::vector<WitnessRun::Branch> All;
   size_t Inputs = 0;
-  std::optional<std::pair<size_t, size_t>> Stem; // its branches and inputs
+  // The numbers of branches and inputs in the stem.
+  std::optional<std::pair<size_t, size_t>> Stem;
   for (StringRef Text : split(Trace, '\n')) {
     const auto Parsed = expectedToOptional(json::parse(Text));
     const json::Object *Step = Parsed ? Parsed->getAsObject() : nullptr;
@@ -158,7 +160,7 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
     const auto [Known, IsNew] = CanSay.try_emplace({Line, Column});
     if (IsNew) {
       const std::string Written = conditionAt(Code, Line, Column);
-      // `check --validate` reads what is written, and knows no macros.
+      // `check --validate` reads the source and does not expand macros.
       Known->second =
           !Written.empty() &&
           (!IsEndless || wordsOf(Written) == wordsOf(codeOf(TextOf("text"))));
@@ -173,7 +175,8 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
   }
   if (IsEndless && !Stem)
     return;
-  // To a validator the library calls nothing back, and threads take other turns.
+  // Validators do not model library callbacks, and schedule threads
+  // differently.
   StringSet<> Functions;
   for (const WitnessRun::Branch &B : All)
     Functions.insert(B.Where.Function);

@@ -1,4 +1,4 @@
-//===- UserText.cpp - Places in what the user has written -----------------===//
+//===- UserText.cpp - Lexical queries on the user's source ----------------===//
 
 #include "driver/witness/UserText.h"
 #include "llvm/ADT/StringExtras.h"
@@ -45,7 +45,7 @@ std::string codeOf(StringRef Text) {
       size_t End = I + 1;
       while (End < Code.size() && Text[End] != C && Text[End] != '\n')
         End += Text[End] == '\\' ? 2 : 1;
-      // A literal is something that a statement can begin with.
+      // Keep the opening quote, since a statement can start with a literal.
       Blank(I + 1, End + 1);
       I = End + 1;
     } else {
@@ -76,7 +76,7 @@ unsigned loopAt(StringRef File, unsigned Line) {
   return Count == 1 ? Column : 0;
 }
 
-/// The word that Code has last before End, if only blanks follow it.
+/// Returns the word that precedes \p End, ignoring whitespace.
 static StringRef wordBefore(StringRef Code, size_t End) {
   const StringRef Text = Code.take_front(End).rtrim();
   size_t Begin = Text.size();
@@ -85,7 +85,7 @@ static StringRef wordBefore(StringRef Code, size_t End) {
   return Text.drop_front(Begin);
 }
 
-/// The parenthesis that is open at At; npos if none is.
+/// Returns the offset of the innermost unclosed parenthesis at \p At, or npos.
 static size_t openAt(StringRef Code, size_t At) {
   for (size_t Depth = 0; At-- && Code[At] != '{' && Code[At] != '}';)
     if (Code[At] == ')')
@@ -95,13 +95,13 @@ static size_t openAt(StringRef Code, size_t At) {
   return StringRef::npos;
 }
 
-/// Where the innermost statement or full expression begins that has the character
-/// At: validators know no other places.
+/// Returns the start of the innermost statement or full expression that
+/// contains \p At. Validators accept no other locations.
 static size_t beginOfStatement(StringRef Code, size_t At) {
   auto FirstFrom = [&](size_t I) {
     while (I < At && isSpace(Code[I]))
       ++I;
-    // What is wrong is the statement that has the label.
+    // Skip labels: the target is the labeled statement.
     SmallVector<StringRef, 2> Label;
     while (Regex("^(case[^:?]*|[A-Za-z_0-9]+ *):[[:space:]]*")
                .match(Code.slice(I, At), &Label))
@@ -131,7 +131,7 @@ static size_t beginOfStatement(StringRef Code, size_t At) {
   return FirstFrom(0);
 }
 
-/// Without a column it is that of the line's first word.
+/// Converts a location to an offset. Column 0 means the line's first token.
 static size_t offsetOf(StringRef Code, unsigned Line, unsigned Column) {
   size_t At = 0;
   for (; Line > 1; --Line)
@@ -163,7 +163,8 @@ bool isInCondition(const SourceLine &Where, unsigned Column) {
                                         (wordBefore(Code, Open) == "for");
 }
 
-/// The first statement of the body behind the parenthesis Open.
+/// Returns the first statement of the body that follows the parenthesis \p
+/// Open.
 static size_t bodyAfter(StringRef Code, size_t Open) {
   size_t At = Open;
   for (size_t Depth = 0; At < Code.size(); ++At)
@@ -185,10 +186,10 @@ bool moveIntoCycle(SourceLine &Where, unsigned &Column) {
     return IsLoop;
   };
   const StringRef Before = Code.take_front(At);
-  // A loop without any operation is told at its beginning.
+  // A loop without operations is reported at its keyword.
   if (Regex("^for[[:space:]]*\\([^;]*;[[:space:]]*;").match(Code.substr(At)))
     return true;
-  if (Before.count('{') == Before.count('}')) // a function that calls itself
+  if (Before.count('{') == Before.count('}')) // A recursive function.
     return Move(bodyAfter(Code, Code.find('(', At)), false);
   for (size_t Open = At; (Open = openAt(Code, Open)) != StringRef::npos;) {
     const StringRef Word = wordBefore(Code, Open);
@@ -239,7 +240,7 @@ std::string conditionAt(StringRef Code, unsigned Line, unsigned Column) {
       Code.slice(Open + 1, Body).rtrim(" \t\r\n{").drop_back();
   if (Head[1] == "for")
     Condition = Condition.split(';').second.split(';').first;
-  // That is what `check --validate` follows.
+  // Accept only what `check --validate` supports.
   const StringRef Before = Code.slice(Begin + 1 - Column, Begin).trim(" \t{}");
   return (Before.empty() || Before == "else") && !hasEffects(Condition)
              ? Condition.str()
@@ -284,7 +285,7 @@ bool UserText::usesOnlySourceNames(StringRef Expression) const {
                                       "_Bool",    "sizeof", "__int128"};
     Known &= Words.count(Word) || is_contained(CWords, Word) ||
              isOneOf(Word, {"at", "AnyPrev"});
-    // Of the transformation or of an engine.
+    // Reject names introduced by the transformation or by an engine.
     Known &= !Word.contains("__transver") && !Word.contains("__VERIFIER") &&
              !Word.contains("__CPAchecker");
   });

@@ -1,7 +1,7 @@
-//===- UserText.h - Places in what the user has written ---------*- C++ -*-===//
+//===- UserText.h - Lexical queries on the user's source --------*- C++ -*-===//
 //
-// A witness speaks of the user's files as they are, of which the driver has no
-// syntax tree. What it needs of them can be seen in their text.
+// Witnesses refer to the original files, for which the driver has no AST. These
+// functions find what witnesses require by scanning the source.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +14,7 @@
 
 namespace transver {
 
-/// The words of a C text that may be names.
+/// Calls \p On for each identifier or keyword in \p Text.
 void forEachWord(llvm::StringRef Text,
                  llvm::function_ref<void(llvm::StringRef)> On);
 
@@ -22,50 +22,53 @@ void forEachWord(llvm::StringRef Text,
 bool isOneOf(llvm::StringRef Word,
              std::initializer_list<llvm::StringRef> Words);
 
-/// C text with blanks for comments, strings and directives, as long as before.
+/// Returns \p Text with comments, literals and directives replaced by spaces.
+/// Offsets are preserved.
 std::string codeOf(llvm::StringRef Text);
 
-/// The text of File from the beginning of Line on.
+/// Returns the contents of \p File from the start of \p Line.
 std::string codeFrom(llvm::StringRef File, unsigned Line);
 
-/// The column of the only loop that begins on a line; 0 if there is none, or
-/// more.
+/// Returns the column of the loop that starts on \p Line, or 0 unless there is
+/// exactly one.
 unsigned loopAt(llvm::StringRef File, unsigned Line);
 
-/// Moves a place to the beginning of its statement or full expression; without
-/// a column it is that of the line's first word.
+/// Moves a location to the start of its statement or full expression. Column 0
+/// means the first token of the line.
 void moveToStatement(SourceLine &Where, unsigned &Column);
 
-/// Whether the full expression at a place is the condition of a statement.
+/// Returns true if the full expression at a location is a statement's
+/// condition.
 bool isInCondition(const SourceLine &Where, unsigned Column);
 
-/// Moves the place at which a state recurs to one that each round passes. True if
-/// that is a loop whose condition has never failed before; else it is a statement.
+/// Moves the location of a recurring state to one that every iteration passes.
+/// Returns true if that is a loop whose condition was never false before, and
+/// false if it is a statement.
 bool moveIntoCycle(SourceLine &Where, unsigned &Column);
 
-/// The line of the loop whose body begins with the statement at this place; 0 if
-/// there is none.
+/// Returns the line of the loop whose body starts at this location, or 0.
 unsigned loopBefore(const SourceLine &Where, unsigned Column);
 
-/// The condition of the `if`, `while` or `for` that is written at this place of Code;
-/// empty if there is none, or validators cannot follow which way it takes.
+/// Returns the condition of the `if`, `while` or `for` at this location, or an
+/// empty string if there is none that validators support.
 std::string conditionAt(llvm::StringRef Code, unsigned Line, unsigned Column);
 
-/// Whether Code names one of Functions otherwise than to call or declare it.
+/// Returns true if \p Code uses one of \p Functions other than in a call or
+/// declaration.
 bool passesFunction(llvm::StringRef Code, const llvm::StringSet<> &Functions);
 
-/// Whether an expression may call or assign.
+/// Returns true if an expression may contain a call or an assignment.
 bool hasEffects(llvm::StringRef Expression);
 
-/// The names in the files of a program.
+/// The file names and identifiers of a program.
 class UserText {
 public:
   explicit UserText(llvm::ArrayRef<std::string> Inputs);
 
-  /// The input that File means; empty if it is none.
+  /// Returns the input file that \p File refers to, or an empty string.
   llvm::StringRef inputNamed(llvm::StringRef File) const;
 
-  /// Whether an expression names nothing but what the user names.
+  /// Returns true if every identifier in \p Expression occurs in the source.
   bool usesOnlySourceNames(llvm::StringRef Expression) const;
 
 private:

@@ -1,15 +1,13 @@
-//===- Witness.h - SV-COMP's witnesses --------------------------*- C++ -*-===//
+//===- Witness.h - Reading SV-COMP witnesses --------------------*- C++ -*-===//
 //
-// What is exchanged of a verdict (Formats.h). A violation witness is a
-// sequence of places that a run passes. A correctness witness is a set of
-// invariants; it may be empty, and is then a task and the claim that it holds.
+// A violation witness is a sequence of waypoints that an execution passes. A
+// correctness witness is a set of invariants, possibly empty.
 //
-// An engine that proves the transformed program may leave a correctness witness
-// of its own. Of its invariants those are passed on that speak of the user's
-// program: conjuncts of them, to be exact, since what holds there holds of the
-// user's program, too, as long as no ghost is named. They stand where the
-// user's loop stands. What it says of the copies of a saved state it says of any
-// earlier round: that is a transition invariant (T2R, outlook).
+// An engine may emit a correctness witness for the transformed program.
+// Conjuncts of its invariants that mention no ghost variable also hold in the
+// original program, and are moved to the original loop. A conjunct about the
+// copies of a saved state describes any earlier iteration, and becomes a
+// transition invariant (T2R, outlook).
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,31 +26,32 @@ namespace transver {
 
 struct Waypoint {
   std::string Type, Action, File;
-  /// Its constraint; of the branch of an `if` the condition that holds.
+  /// The constraint; for a branch of an `if`, the condition that holds.
   std::string Value;
   unsigned Line = 0;
   bool IsAtLoop = false;
-  std::string Callee; ///< of a return, if the program's text tells
-  /// Transitions, without their target, that keep from what its segment avoids.
+  std::string Callee; ///< For a function return, if the source shows it.
+  /// Transitions, without targets, that exclude what the segment avoids.
   std::vector<std::string> Avoiding = {};
 };
 
-/// What a witness says.
+/// The contents of a witness.
 struct Witness {
   std::vector<Invariant> Invariants;
-  std::vector<std::string> Others; ///< the types of what is not understood
+  std::vector<std::string> Others; ///< The types of unsupported entries.
   std::vector<Waypoint> Waypoints;
   bool IsOfViolation = false;
-  bool IsOfOtherProgram = false; ///< by its hashes
+  bool IsOfOtherProgram = false; ///< The file hashes do not match.
 };
 
-/// Reads one that is about the files Inputs; an error has a line and a caret.
+/// Reads a witness for the files \p Inputs. Syntax errors include the source
+/// line and a caret.
 llvm::Expected<Witness> readWitness(llvm::MemoryBufferRef Text,
                                     llvm::ArrayRef<std::string> Inputs);
 
-/// The invariants of a correctness witness that an engine wrote for the
-/// transformed program, as far as they are in the user's terms. Inputs: the
-/// user's files; Program: the transformed one. What cannot be read has none.
+/// Returns the invariants of an engine's witness for the transformed \p Program
+/// that can be expressed over the original files \p Inputs. Returns none if the
+/// witness cannot be read.
 std::vector<Invariant> readInvariants(llvm::StringRef Text,
                                       llvm::ArrayRef<std::string> Inputs,
                                       llvm::StringRef Program);

@@ -16,7 +16,7 @@ namespace {
 std::string quoted(StringRef Text) {
   std::string Result;
   raw_string_ostream OS(Result);
-  json::OStream(OS).value(Text); // JSON's strings are YAML's
+  json::OStream(OS).value(Text); // JSON strings are valid YAML.
   return OS.str();
 }
 
@@ -26,7 +26,7 @@ StringRef usersName(StringRef Function) {
 
 std::string uuid() {
   uint8_t Bytes[16] = {};
-  // Without a source of randomness it is a valid one still.
+  // The UUID is valid even without a source of randomness.
   std::error_code Ignored = getRandomBytes(Bytes, sizeof Bytes);
   (void)Ignored;
   Bytes[6] = (Bytes[6] & 0x0f) | 0x40;
@@ -37,7 +37,7 @@ std::string uuid() {
   return Text;
 }
 
-/// All that stands before the content.
+/// Prints the entry type and the metadata.
 void printHead(StringRef EntryType, const WitnessTask &Task, raw_ostream &OS) {
   std::string Files, Hashes;
   for (const auto &[Input, Hash] : Task.Inputs) {
