@@ -1,11 +1,11 @@
 //===- Automata.cpp - transver automata -----------------------------------===//
 
-#include "driver/commands/Commands.h"
-#include "driver/support/Defaults.h"
-#include "driver/support/Property.h"
 #include "automaton/Parser.h"
 #include "automaton/print/Print.h"
 #include "automaton/print/ShowDiagnostics.h"
+#include "driver/commands/Commands.h"
+#include "driver/support/Defaults.h"
+#include "driver/support/Property.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Format.h"

@@ -15,8 +15,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/commands/Commands.h"
 #include "driver/commands/CheckOptions.h"
+#include "driver/commands/Commands.h"
 #include "driver/commands/Coverage.h"
 #include "driver/commands/Output.h"
 #include "driver/engines/Skipped.h"
@@ -66,8 +66,10 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
     if (Name != "--first" && Name != "--then")
       continue;
     if ((Name == "--first") != Links.empty()) {
-      fail(Links.empty() ? "a chain begins with --first"
-                         : "--first may be given only once; use --then for later engines");
+      fail(
+          Links.empty()
+              ? "a chain begins with --first"
+              : "--first may be given only once; use --then for later engines");
       return false;
     }
     auto [Engine, Time] = StringRef(Value).split(':');
@@ -81,7 +83,8 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
     // Some engines require the property's automaton, but a chain passes on only
     // the instrumented program.
     if (!L.Who.capabilities().RunsInChain)
-      return bad("'" + Engine + "' cannot be used in a chain; use it with 'check'");
+      return bad("'" + Engine +
+                 "' cannot be used in a chain; use it with 'check'");
     Links.push_back(std::move(L));
   }
   if (Links.empty())
@@ -125,8 +128,8 @@ struct Sizes {
 
 class Chain {
 public:
-  Chain(const Arguments &Args, const InstrumentedProgram &P, const TemporaryFolder &Folder,
-        Limits Within, std::string Reducer)
+  Chain(const Arguments &Args, const InstrumentedProgram &P,
+        const TemporaryFolder &Folder, Limits Within, std::string Reducer)
       : Args(Args), P(P), Folder(Folder), Within(Within),
         Reducer(std::move(Reducer)), ForVerifiers(P.T.Program),
         ForTesters(P.T.Program) {}
@@ -140,10 +143,10 @@ private:
     return Folder.file("link-" + std::to_string(I + 1));
   }
   Answer runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
-             PartialResult &Done);
-  Answer runQuery(const std::string &Question, const Engine &E, StringRef Program,
-                Task &T, const std::string &Own, const Limits &Its,
-                PartialResult &Done);
+                 PartialResult &Done);
+  Answer runQuery(const std::string &Question, const Engine &E,
+                  StringRef Program, Task &T, const std::string &Own,
+                  const Limits &Its, PartialResult &Done);
   Answer runPerGoal(const Link &L, unsigned I, Task &T, const Limits &Its,
                     Findings &Found);
   std::vector<Finding> goalsOf(const std::string &Program, unsigned I);
@@ -261,8 +264,8 @@ std::string Chain::reduceBy(const std::string &Condition,
 
 /// Reduces the program \p Given by the partial result of link \p I, for the
 /// engines in \p Rest. Returns a note.
-std::string Chain::passOn(unsigned I, const std::string &Given, PartialResult &Done,
-                          ArrayRef<Link> Rest) {
+std::string Chain::passOn(unsigned I, const std::string &Given,
+                          PartialResult &Done, ArrayRef<Link> Rest) {
   if (Rest.empty() || Reducer == "identity")
     return {};
   if (!Done.Condition.empty())
@@ -272,7 +275,8 @@ std::string Chain::passOn(unsigned I, const std::string &Given, PartialResult &D
   if (!Found.Bounds.empty())
     Note = "; verified " + summaryOf(Found);
   if ((!Done.Corpora.empty() || !Done.Tests.empty()) &&
-      any_of(Rest, [](const Link &L) { return !L.Who.capabilities().Proves; })) {
+      any_of(Rest,
+             [](const Link &L) { return !L.Who.capabilities().Proves; })) {
     Arguments Its = Args;
     Its.Files = {ForTesters};
     TemporaryFolder Own;
@@ -338,7 +342,8 @@ Answer Chain::runPerGoal(const Link &L, unsigned I, Task &T, const Limits &Its,
     Share.Deadline = Clock::now() + (Its.Deadline - Clock::now()) / Shares;
     Task One = T;
     PartialResult Nothing;
-    return runQuery(Question, *L.Who.E, L.Who.Program, One, Own, Share, Nothing);
+    return runQuery(Question, *L.Who.E, L.Who.Program, One, Own, Share,
+                    Nothing);
   };
   const Answer Whole = Ask(AllGoals, folderOf(I), Lines.size() > 1 ? 2 : 1);
   if (Whole.K != Answer::Kind::Unknown || Lines.size() < 2)
@@ -373,7 +378,7 @@ Answer Chain::runPerGoal(const Link &L, unsigned I, Task &T, const Limits &Its,
 
 /// Runs one link. Afterwards, T.Program is the file that the engine received.
 Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
-                  PartialResult &Done) {
+                      PartialResult &Done) {
   const Engine &E = *L.Who.E;
   (void)sys::fs::create_directory(folderOf(I));
   if (const std::string Unlike = E.checkDataModel(T); !Unlike.empty())
@@ -383,7 +388,8 @@ Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
   if (std::optional<Answer> A = E.analyzeGoals(L.Who.Program, S, Done.Found))
     return *A;
   Answer A =
-      T.Options.IsFollowed && !E.capabilities().HasPartialResults && Reducer != "identity"
+      T.Options.IsFollowed && !E.capabilities().HasPartialResults &&
+              Reducer != "identity"
           ? runPerGoal(L, I, T, Its, Done.Found)
           : runQuery(AllGoals, E, L.Who.Program, T, folderOf(I), Its, Done);
   // The invariants refer to a residual program and may not hold in the
@@ -397,8 +403,8 @@ Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
 /// Runs \p E in the directory \p Own on the automaton that the plugin option \p
 /// Question selects.
 Answer Chain::runQuery(const std::string &Question, const Engine &E,
-                     StringRef Program, Task &T, const std::string &Own,
-                     const Limits &Its, PartialResult &Done) {
+                       StringRef Program, Task &T, const std::string &Own,
+                       const Limits &Its, PartialResult &Done) {
   (void)sys::fs::create_directory(Own);
   const Capabilities &Caps = E.capabilities();
   if (Caps.Profile || (Question != AllGoals && !Caps.SketchOption)) {
@@ -417,8 +423,9 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
   if (Caps.SketchOption) {
     if (!E.supports(T))
       return Answer::unknown("it does not support this property");
-    T.Prepared.Transform = [this, Question, Given = T.Program](
-                      std::vector<std::string> Words, StringRef Output) {
+    T.Prepared.Transform = [this, Question,
+                            Given = T.Program](std::vector<std::string> Words,
+                                               StringRef Output) {
       Words.insert(Words.end(), {Question, ("output=" + Output).str()});
       return runPlugin(Words, Given);
     };
@@ -457,7 +464,8 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     const EngineResult *Alarm = nullptr;
     V = decide(F, P.Alarms.WhyNot, P.Proofs.WhyNot, Alarm);
     if (Alarm)
-      describeAlarm(ProgramOptions(Args), P, *Alarm, parseAlarmDetail(Args), Folder, V);
+      describeAlarm(ProgramOptions(Args), P, *Alarm, parseAlarmDetail(Args),
+                    Folder, V);
     if (V.S == IsTrue || V.S == IsFalse)
       break;
     // Undecided: pass the remaining paths on.

@@ -150,7 +150,8 @@ const CommandInfo CheckCommand = {
     "check",
     "[--property NAME | --automaton FILE]... [OPTION]... FILE... [-- "
     "CLANG-FLAG...]",
-    "Checks whether FILE satisfies the property: true, false(NAME) or unknown.\n"
+    "Checks whether FILE satisfies the property: true, false(NAME) or "
+    "unknown.\n"
     "Without a property, checks the defaults that 'transver automata' lists.\n"
     "The exit status is 0, 1 or 2; 3 and more mean an error.",
     ForCheck | ForWeaving | ForProgram,

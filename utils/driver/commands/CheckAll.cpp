@@ -65,7 +65,7 @@ private:
 
   const Arguments &Args;
   CheckOptions W;
-  std::deque<Item> Items;  ///< In the order of the summary.
+  std::deque<Item> Items;                  ///< In the order of the summary.
   std::vector<Precondition> Preconditions; ///< Accumulated over all queries.
   bool IsFirst = true;
 };
@@ -179,7 +179,8 @@ int Checker::check(ArrayRef<size_t> Indices,
     V.Property = join(Names, "+");
     V.Preconditions = Preconditions;
     const Limits Within = W.Limits.until(End);
-    if (int Status = checkQuery(ProgramOptions(Each), Own, Within, Folder, P, V))
+    if (int Status =
+            checkQuery(ProgramOptions(Each), Own, Within, Folder, P, V))
       return Status;
     IsFirst = false;
     // Engines that read the source would repeat their result, unless a

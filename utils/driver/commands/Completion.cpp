@@ -1,7 +1,7 @@
 //===- Completion.cpp - Shell completion ----------------------------------===//
 
-#include "driver/portfolio/EngineSelection.h"
 #include "driver/commands/Manual.h"
+#include "driver/portfolio/EngineSelection.h"
 #include "driver/support/Property.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"

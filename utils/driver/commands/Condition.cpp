@@ -87,7 +87,8 @@ int condition(const Arguments &Args) {
   StringRef From = Args.get("--from");
   if (From != "frama-c" && From != "coverage")
     return fail(From.empty()
-                    ? Twine("no source of results specified; use --from frama-c or --from coverage")
+                    ? Twine("no source of results specified; use --from "
+                            "frama-c or --from coverage")
                     : "--from is 'frama-c' or 'coverage', not '" + From + "'");
   if (File == "-")
     return fail("the program is read more than once; it cannot be the "

@@ -2,8 +2,8 @@
 
 #include "driver/commands/Coverage.h"
 #include "driver/program/Claims.h"
-#include "driver/support/Clang.h"
 #include "driver/program/Inspect.h"
+#include "driver/support/Clang.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/JSON.h"
@@ -235,7 +235,8 @@ bool findByTests(const Arguments &Args, StringRef Goals,
       AllInputs.push_back(std::move(*Inputs));
     else if (!IsOther)
       return bad("'" + Test +
-                 "' is not a test: expected a list of inputs or a Test-Comp test case");
+                 "' is not a test: expected a list of inputs or a Test-Comp "
+                 "test case");
   }
   GoalProgram P;
   P.T = taskFor(Args, Folder.file("program.c"));
@@ -260,10 +261,11 @@ bool findByTests(const Arguments &Args, StringRef Goals,
     Answer Failure;
     if (!S.write("inputs", Inputs, Failure))
       return bad(Failure.Reason);
-    ProcessStatus E = S.runProgram({S.file("program")},
-                           {"TRANSVER_OPTIONS=replay=" + S.file("inputs"),
-                            "TRANSVER_REACHED=" + P.Reached},
-                           SecondsPerTest);
+    ProcessStatus E =
+        S.runProgram({S.file("program")},
+                     {"TRANSVER_OPTIONS=replay=" + S.file("inputs"),
+                      "TRANSVER_REACHED=" + P.Reached},
+                     SecondsPerTest);
     if (E.What == ProcessStatus::How::NotRun)
       return bad("the instrumented program cannot be run: " + E.Why);
     if (E.What == ProcessStatus::How::Stopped)

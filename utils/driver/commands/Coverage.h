@@ -9,9 +9,9 @@
 #ifndef TRANSVER_DRIVER_COMMANDS_COVERAGE_H
 #define TRANSVER_DRIVER_COMMANDS_COVERAGE_H
 
+#include "driver/engines/Engine.h"
 #include "driver/support/Arguments.h"
 #include "driver/support/Process.h"
-#include "driver/engines/Engine.h"
 #include "shared/Findings.h"
 
 namespace transver {

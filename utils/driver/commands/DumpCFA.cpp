@@ -1,7 +1,7 @@
 //===- DumpCFA.cpp - transver dump-cfa ------------------------------------===//
 
-#include "driver/support/Clang.h"
 #include "driver/commands/Commands.h"
+#include "driver/support/Clang.h"
 
 using namespace llvm;
 

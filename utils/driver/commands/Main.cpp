@@ -6,10 +6,10 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/support/Clang.h"
 #include "driver/commands/Commands.h"
-#include "driver/support/CompileCommands.h"
 #include "driver/commands/Manual.h"
+#include "driver/support/Clang.h"
+#include "driver/support/CompileCommands.h"
 #include "transver/Config.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
@@ -31,7 +31,8 @@ static void showCommands(raw_ostream &OS) {
         "commands:\n";
   for (const CommandInfo *Command : Commands)
     OS << "  " << left_justify(Command->Name, 12) << Command->Help << '\n';
-  OS << "\n'transver COMMAND --help' describes a command; 'transver --version' prints the version.\n";
+  OS << "\n'transver COMMAND --help' describes a command; 'transver --version' "
+        "prints the version.\n";
 }
 
 int main(int Count, const char **Words) {

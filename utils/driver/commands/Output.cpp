@@ -8,7 +8,7 @@ using namespace llvm;
 namespace transver {
 
 int reportResult(const Arguments &Args, const InstrumentedProgram &P,
-         const TemporaryFolder &Folder, const Verdict &V) {
+                 const TemporaryFolder &Folder, const Verdict &V) {
   if (!printResult(Args, V))
     return IsError;
   if (!V.ReportFile.empty()) {

@@ -9,11 +9,12 @@ namespace transver {
 
 /// Writes the files of --witness, or prints why \p V has no witness. Returns
 /// false if a file cannot be written.
-bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P, const Verdict &V);
+bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P,
+                    const Verdict &V);
 
 /// Prints \p V and writes the requested files. Returns the exit status.
 int reportResult(const Arguments &Args, const InstrumentedProgram &P,
-         const TemporaryFolder &Folder, const Verdict &V);
+                 const TemporaryFolder &Folder, const Verdict &V);
 
 } // namespace transver
 

@@ -1,8 +1,8 @@
 //===- Reduce.cpp - transver reduce ---------------------------------------===//
 
-#include "driver/support/Clang.h"
 #include "driver/commands/Commands.h"
 #include "driver/program/LeftOut.h"
+#include "driver/support/Clang.h"
 #include "driver/support/Property.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/Path.h"
@@ -16,8 +16,7 @@ static int reduce(const Arguments &Args) {
     return 1;
   const std::string &File = Args.Files[0];
   if (whatIsLeftOut(Args).empty())
-    return fail(
-        "no condition specified; use --condition, --base or --part");
+    return fail("no condition specified; use --condition, --base or --part");
 
   std::string Output = Args.get("-o").str();
   bool Dumps = Args.has("--dump-condition") || Args.has("--dump-product");

@@ -5,13 +5,13 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/commands/Commands.h"
+#include "driver/portfolio/Models.h"
 #include "driver/program/Claims.h"
 #include "driver/support/Clang.h"
-#include "driver/commands/Commands.h"
 #include "driver/support/Files.h"
 #include "driver/support/Process.h"
 #include "driver/support/TaskFile.h"
-#include "driver/portfolio/Models.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -184,8 +184,9 @@ public:
       Command.push_back("-m32");
     Command.insert(Command.end(), Args.ClangFlags.begin(),
                    Args.ClangFlags.end());
-    ProcessStatus E = runProcess(Command, "", Log,
-                         {Clock::now() + std::chrono::minutes(30), 0, nullptr});
+    ProcessStatus E =
+        runProcess(Command, "", Log,
+                   {Clock::now() + std::chrono::minutes(30), 0, nullptr});
     auto Printed = MemoryBuffer::getFile(Log);
     if (!E.exitedWith(0)) {
       Why = firstError(Printed ? (*Printed)->getBuffer() : "", E);
@@ -295,7 +296,8 @@ int tasks(const Arguments &Args) {
     return 1;
   std::string Why;
   if (std::error_code Error = sys::fs::create_directories(Output))
-    return fail("cannot create the directory '" + Output + "': " + Error.message());
+    return fail("cannot create the directory '" + Output +
+                "': " + Error.message());
   if (!writeText(Output + "/unreach-call.prp",
                  "CHECK( init(main()), LTL(G ! call(reach_error())) )\n", Why))
     return fail(Why);
@@ -342,7 +344,8 @@ const CommandInfo TasksCommand = {
     "-o FOLDER [OPTION]... (FILE.yml | FILE.set | FOLDER)... [-- "
     "CLANG-FLAG...]",
     "Transforms verification tasks into tasks for a verifier of reachability:\n"
-    "a program, its task file, and the expected verdict. Existing output that is\n"
+    "a program, its task file, and the expected verdict. Existing output that "
+    "is\n"
     "newer than its task is kept, if it was made with the same options.",
     ForTasks | ForWeaving,
     /*PassesWordsOn=*/true,

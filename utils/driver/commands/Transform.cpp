@@ -1,9 +1,9 @@
 //===- Transform.cpp - transver transform ---------------------------------===//
 
-#include "driver/support/Clang.h"
-#include "driver/project/PluginOptions.h"
 #include "driver/commands/Commands.h"
 #include "driver/program/LeftOut.h"
+#include "driver/project/PluginOptions.h"
+#include "driver/support/Clang.h"
 #include "driver/support/Property.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/Path.h"
@@ -38,7 +38,8 @@ static int transform(const Arguments &Args) {
     return fail("--emit is 'text' or 'object', not '" + Emit + "'");
   bool Object = Emit == "object";
   if (Args.Files.size() > 1 && Object)
-    return fail("cannot emit an object for several input files; use transver-cc");
+    return fail(
+        "cannot emit an object for several input files; use transver-cc");
   std::string Output = Args.get("-o").str();
   if (Output.empty())
     Output = (File == "-" ? "stdin" : sys::path::stem(File).str()) + Suffix +

@@ -2,11 +2,11 @@
 
 #include "driver/commands/Validate.h"
 #include "driver/commands/CheckOptions.h"
-#include "driver/engines/CBMC.h"
-#include "driver/project/PluginOptions.h"
-#include "driver/commands/Output.h"
 #include "driver/commands/Commands.h"
+#include "driver/commands/Output.h"
+#include "driver/engines/CBMC.h"
 #include "driver/portfolio/Portfolio.h"
+#include "driver/project/PluginOptions.h"
 #include "driver/witness/UserText.h"
 #include "driver/witness/Witness.h"
 #include "llvm/ADT/StringExtras.h"
@@ -40,14 +40,16 @@ struct Attempt {
   int run(double Share = 1) {
     CheckOptions W;
     std::vector<std::string> Names;
-    if (!buildPluginOptions(Args, P.Words, Names) || !parseCheckOptions(Args, W))
+    if (!buildPluginOptions(Args, P.Words, Names) ||
+        !parseCheckOptions(Args, W))
       return IsError;
     if (!Folder.createOrTell())
       return IsError;
     V.Property = join(Names, "+");
     W.RequiresEngine = Args.has(InvariantOption.Name);
-    return runPortfolio(ProgramOptions(Args), W, W.Limits.until(after(W.Limits.Seconds * Share)),
-                   Folder, P, V);
+    return runPortfolio(ProgramOptions(Args), W,
+                        W.Limits.until(after(W.Limits.Seconds * Share)), Folder,
+                        P, V);
   }
   /// Reports the result. The witness is confirmed if the verdict is \p Meant
   /// and \p Left, the list of unsupported entries, is empty.
@@ -143,7 +145,8 @@ int validateNonTermination(const Arguments &Args, const Witness &W) {
       (Each.Action == "cycle" ? Cycle : Stem).push_back(std::move(Each));
     }
   if (Cycle.empty())
-    return wrong("only violation witnesses for termination can be validated, and this witness has no supported cycle");
+    return wrong("only violation witnesses for termination can be validated, "
+                 "and this witness has no supported cycle");
   TemporaryFolder Own;
   InstrumentedProgram Asked;
   if (!Own.createOrTell() || !buildPluginOptions(Args, Asked.Words, Names) ||
@@ -158,9 +161,9 @@ int validateNonTermination(const Arguments &Args, const Witness &W) {
   if (!writeFile(Guide, guide(Asked.T.Property.TerminationName, Stem, Cycle)) ||
       !writeFile(OfStem, guide("Stem", Stem, {})))
     return IsError;
-  const bool MayBeClosed = Cycle.size() == 1 && Cycle[0].IsAtLoop &&
-                           Cycle[0].Value == "true" &&
-                           Cycle[0].Avoiding.empty() && !cbmcEngine().locate().empty();
+  const bool MayBeClosed =
+      Cycle.size() == 1 && Cycle[0].IsAtLoop && Cycle[0].Value == "true" &&
+      Cycle[0].Avoiding.empty() && !cbmcEngine().locate().empty();
   if (Attempt Closed(Args); MayBeClosed) {
     Closed.set("--engine", "recurrent-set");
     Closed.P.T.Options.Guide = OfStem;
@@ -183,8 +186,9 @@ int validate(const Arguments &Args) {
   if (!W)
     return IsError;
   if (W->IsOfOtherProgram)
-    return wrong("'" + Args.get("--validate") +
-                 "' is a witness for a different program: the file hash does not match");
+    return wrong(
+        "'" + Args.get("--validate") +
+        "' is a witness for a different program: the file hash does not match");
   const TidyUp Tidy;
   if (W->IsOfViolation)
     return validateNonTermination(Args, *W);

@@ -1,16 +1,16 @@
 //===- WriteWitness.cpp - The witnesses of a verdict ----------------------===//
 
-#include "driver/support/Files.h"
+#include "automaton/Liveness.h"
+#include "automaton/Parser.h"
 #include "driver/commands/Output.h"
-#include "driver/program/LeftOut.h"
-#include "driver/support/Property.h"
 #include "driver/commands/Validate.h"
+#include "driver/program/LeftOut.h"
+#include "driver/support/Files.h"
+#include "driver/support/Property.h"
 #include "driver/witness/Formats.h"
 #include "driver/witness/Loops.h"
 #include "driver/witness/UserText.h"
 #include "driver/witness/Witness.h"
-#include "automaton/Liveness.h"
-#include "automaton/Parser.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Regex.h"
@@ -33,7 +33,8 @@ namespace {
 
 /// Returns the formulas of the automata named \p Name, or of all if it is
 /// empty.
-std::vector<std::string> formulasCalled(StringRef Name, const InstrumentedProgram &P) {
+std::vector<std::string> formulasCalled(StringRef Name,
+                                        const InstrumentedProgram &P) {
   std::vector<std::string> Formulas;
   for (const reported::Automaton *A : askedOf(P))
     if (const StringRef Formula = StringRef(A->Property).ltrim();
@@ -86,7 +87,8 @@ void findViolatedPart(const Verdict &V, WitnessTask &Task, WitnessRun &Run) {
   }
 }
 
-std::vector<Invariant> invariantsOf(const Arguments &Args, const InstrumentedProgram &P,
+std::vector<Invariant> invariantsOf(const Arguments &Args,
+                                    const InstrumentedProgram &P,
                                     const Verdict &V) {
   std::vector<Invariant> Invariants = V.Proof.Invariants;
   if (auto Engines = MemoryBuffer::getFile(V.Proof.Witness);
@@ -115,8 +117,8 @@ std::vector<Invariant> invariantsOf(const Arguments &Args, const InstrumentedPro
     return I.isTransition() && !P.T.Property.AsksForEnd;
   });
   // Bounded engines give no invariants, and those about memory are not valid C.
-  const bool WasTried = V.isDecidedFrom(InputKind::Sketch) ||
-                        Args.has("--engine");
+  const bool WasTried =
+      V.isDecidedFrom(InputKind::Sketch) || Args.has("--engine");
   const size_t Ending =
       count_if(Invariants, [](const Invariant &I) { return I.isTransition(); });
   if (!Loops.empty() && !WasTried &&
@@ -190,7 +192,8 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
   if (IsGraph && Task.isTermination())
     return "non-termination witnesses require the YAML format";
   if (!IsGraph && Run.IsLate)
-    return "YAML requires a violating statement, but this violation is detected at program exit; use FILE.graphml";
+    return "YAML requires a violating statement, but this violation is "
+           "detected at program exit; use FILE.graphml";
   if (IsGraph) {
     printGraphML(&Run, Task, OS);
     return "";
@@ -198,8 +201,8 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
   addBranches(V.Branches, Task.isTermination(), Run);
   printYAML(Run, Task, OS);
   if (!Task.isTermination() && isInCondition(Run.Where, Run.Column))
-    outs()
-        << "  CPAchecker 4.2 cannot validate a YAML witness whose target is a condition; use FILE.graphml\n";
+    outs() << "  CPAchecker 4.2 cannot validate a YAML witness whose target is "
+              "a condition; use FILE.graphml\n";
   return "";
 }
 

@@ -14,14 +14,14 @@ namespace transver {
 static std::string describeFault(StringRef Fault) {
   const std::pair<StringRef, StringRef> Words[] = {
       {"SEGV", "access to an unmapped address"},
-      {"heap-buffer-overflow", "access outside the bounds of a heap allocation"},
+      {"heap-buffer-overflow",
+       "access outside the bounds of a heap allocation"},
       {"buffer-overflow", "access outside the bounds of a variable"},
       {"negative-size", "size argument is too large"},
       {"use-after-free", "use of memory after it is freed"},
       {"use-after", "use of a variable after its lifetime ended"},
       {"attempting", "free of a pointer that is not a live heap allocation"},
-      {"use-of-uninitialized-value",
-       "use of an uninitialized value"}};
+      {"use-of-uninitialized-value", "use of an uninitialized value"}};
   if (Fault.contains("no-argument"))
     return "the function was called without this argument";
   for (const auto &[Part, Text] : Words)
@@ -69,7 +69,7 @@ bool guessesAddress(const Answer &A, const Task &T) {
 /// thread schedule, or which allocations fail. \p ReplayReport is the path of
 /// the replayed program's report.
 bool dependsOnUnreplayableChoices(const Answer &A, const InstrumentedProgram &P,
-                  StringRef ReplayReport) {
+                                  StringRef ReplayReport) {
   if (!P.Granted.empty() ||
       (A.RanNatively && (P.T.Facts.HasThreads || guessesAddress(A, P.T))))
     return true;
@@ -84,8 +84,8 @@ bool dependsOnUnreplayableChoices(const Answer &A, const InstrumentedProgram &P,
 } // namespace
 
 void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
-             const TemporaryFolder &Folder, const Limits &Within, EngineResult &F,
-             Clock::time_point Last) {
+             const TemporaryFolder &Folder, const Limits &Within,
+             EngineResult &F, Clock::time_point Last) {
   Answer &A = F.What;
   if (A.K != Answer::Kind::False || !P.Alarms.WhyNot.empty())
     return;
@@ -118,16 +118,15 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   Replay Run(S);
   Replayed &R = F.Run = Run.run(A);
   acceptFaultAsViolation(P, R);
-  if (Answer Truer;
-      R.IsRefuted && A.Again && A.Again(S, Truer).What == ProcessStatus::How::Exited) {
+  if (Answer Truer; R.IsRefuted && A.Again &&
+                    A.Again(S, Truer).What == ProcessStatus::How::Exited) {
     A.Inputs = std::move(Truer.Inputs);
     R = Run.run(A);
     acceptFaultAsViolation(P, R);
   }
   if (R.Confirmed && A.IsEndless &&
       R.Explanation.empty()) // The jump is not instrumented.
-    explainLast(R,
-                "infinite loop: the program state repeats at this jump",
+    explainLast(R, "infinite loop: the program state repeats at this jump",
                 P.T.Property.TerminationName);
   std::string Caveat;
   const auto Assumed =
@@ -138,16 +137,17 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
              !(R.Confirmed &&
                is_contained(P.T.Linked.PointerStubs, Assumed->Where.Within) &&
                Run.isIndependentOfStubs(A, R.Steps.back().Where))) {
-    Caveat = "there is no definition of '" + Assumed->Where.Within + "', called at " +
-            Assumed->Where.File + ":" + std::to_string(Assumed->Where.Line);
+    Caveat = "there is no definition of '" + Assumed->Where.Within +
+             "', called at " + Assumed->Where.File + ":" +
+             std::to_string(Assumed->Where.Line);
   } else if (!R.Confirmed && !P.T.Linked.Stubs.empty()) {
-    Caveat = "there is no definition of '" + P.T.Linked.Stubs[0] + "', and " + R.Why;
+    Caveat =
+        "there is no definition of '" + P.T.Linked.Stubs[0] + "', and " + R.Why;
   } else if (R.Confirmed) {
     // A non-terminating execution must be free of undefined behavior. Other
     // violations stand even after an overflow.
     if (!R.Overflow.empty() && (P.T.Property.OverflowMayNotEnd || A.IsEndless))
-      Caveat = "it depends on undefined signed overflow: " +
-              R.Overflow;
+      Caveat = "it depends on undefined signed overflow: " + R.Overflow;
   } else if (!A.Reason.empty()) {
     Caveat = A.Reason + ", and " + R.Why;
   } else if (R.IsIncomplete) {
@@ -156,10 +156,11 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
     Caveat = R.Why;
   } else if (R.IsRefuted && !A.RanNatively && !P.T.Facts.WaitFunction.empty()) {
     Caveat = "it may take '" + P.T.Facts.WaitFunction + "' not to wait, and " +
-            R.Why;
+             R.Why;
   }
   if (!Caveat.empty())
-    A = Answer::unknown("reports a violation that may be a false alarm: " + Caveat);
+    A = Answer::unknown("reports a violation that may be a false alarm: " +
+                        Caveat);
 }
 
 } // namespace transver

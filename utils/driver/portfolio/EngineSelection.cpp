@@ -41,9 +41,8 @@ bool chooseEngine(StringRef Name, std::vector<std::string> Others,
   Found.Name = Found.E->name().str();
   Found.Program = Found.E->locate();
   if (Found.Program.empty())
-    return bad(
-        "the engine '" + Name +
-        "' was not found in PATH; install it or omit --engine");
+    return bad("the engine '" + Name +
+               "' was not found in PATH; install it or omit --engine");
   return !Found.E->capabilities().IsTester || whyNoSandbox().empty() ||
          bad("the engine '" + Name + "' runs the program: " + whyNoSandbox());
 }
@@ -51,7 +50,8 @@ bool chooseEngine(StringRef Name, std::vector<std::string> Others,
 std::string missingProverHint(const Arguments &Args) {
   return !Args.has("--engine") && !Args.has("--engine-command") &&
                  cbmcEngine().locate().empty()
-             ? "cbmc is not installed; it proves more, and utils/get-engines in TransVer's sources installs it"
+             ? "cbmc is not installed; it proves more, and utils/get-engines "
+               "in TransVer's sources installs it"
              : "";
 }
 

@@ -39,14 +39,15 @@ std::string assumptionAbout(ArrayRef<std::string> Names) {
 /// Adds the assumptions about undefined functions to \p V. With --strict, they
 /// turn a proof into "unknown".
 static void addStubAssumptions(const ProgramOptions &Source,
-                        const reported::LinkedCode &Linked, Verdict &V) {
+                               const reported::LinkedCode &Linked, Verdict &V) {
   const std::vector<std::string> &Names = Linked.Stubs;
   if (!Names.empty())
     V.Assumes.push_back(assumptionAbout(Names));
   if (!Linked.PointerStubs.empty())
     V.Assumes.push_back(
         "assuming that each pointer from " + listOf(Linked.PointerStubs) +
-        " is null, an argument, or points to a new object of its type, and likewise for the pointers in that object");
+        " is null, an argument, or points to a new object of its type, and "
+        "likewise for the pointers in that object");
   if (V.S == IsTrue && !V.Assumes.empty())
     V.Notes.insert(V.Notes.begin(), V.Assumes.begin(), V.Assumes.end());
   if (Names.empty() || !Source.IsStrict)
@@ -60,7 +61,7 @@ static void addStubAssumptions(const ProgramOptions &Source,
 }
 
 void addAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
-                     bool HasEngine) {
+                    bool HasEngine) {
   for (const ModelAssumption &Each : ModelAssumptions) {
     if (!is_contained(T.Facts.ModelAssumptions, Each.Name) ||
         (Each.HasContract && V.isDecidedFrom(InputKind::Source)))

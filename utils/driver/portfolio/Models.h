@@ -24,11 +24,12 @@ void withRealLibrary(std::vector<std::string> &Words);
 /// a proof that uses a stub becomes `unknown`. \p HasEngine is true if an engine
 /// explored the executions, which assumes that thread creation succeeds.
 void addAssumptions(const ProgramOptions &Source, const struct Task &T,
-                     struct Verdict &V, bool HasEngine = true);
+                    struct Verdict &V, bool HasEngine = true);
 
 /// Withdraws a proof if the harness (--entry) covers only some of the possible
 /// arguments.
-void rejectIncompleteProof(const reported::LinkedCode &Linked, struct Verdict &V);
+void rejectIncompleteProof(const reported::LinkedCode &Linked,
+                           struct Verdict &V);
 
 /// The plugin option that makes the failure of each allocation an input.
 constexpr char FailuresAreInputs[] = "allocations=all-fail";

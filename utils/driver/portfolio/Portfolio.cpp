@@ -26,7 +26,8 @@ bool isBadCall(const Replayed &R) {
 void weaken(Answer &A, const InstrumentedProgram &P,
             const std::string &NoProof) {
   if (A.K == Answer::Kind::True && !A.JudgesAll && !NoProof.empty())
-    A = Answer::unknown("finds no violation, but that is not a proof: " + NoProof);
+    A = Answer::unknown("finds no violation, but that is not a proof: " +
+                        NoProof);
   else if (A.K == Answer::Kind::False && !P.Alarms.WhyNot.empty())
     A = Answer::unknown("reports a violation that may be a false alarm: " +
                         P.Alarms.WhyNot);
@@ -216,8 +217,8 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
   addAssumptions(Source, P.T, V);
   rejectIncompleteProof(P.T.Linked, V);
   if (Alarm)
-    describeAlarm(Source, programFor(Alarm->Who), *Alarm, Options.Detail, Folder, V,
-              Last);
+    describeAlarm(Source, programFor(Alarm->Who), *Alarm, Options.Detail,
+                  Folder, V, Last);
   if (V.S == IsTrue || V.Run.Confirmed)
     return;
   // A bad call is more informative than an alarm whose replay it interrupted.

@@ -2,10 +2,10 @@
 
 #include "driver/portfolio/Vacuity.h"
 #include "driver/engines/CBMC.h"
-#include "driver/support/Files.h"
-#include "driver/program/LeftOut.h"
-#include "driver/support/Limits.h"
 #include "driver/portfolio/Models.h"
+#include "driver/program/LeftOut.h"
+#include "driver/support/Files.h"
+#include "driver/support/Limits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
 
@@ -23,9 +23,10 @@ static const char RunEnds[] = "INSTRUMENTATION AUTOMATON RunEnds\n"
 
 /// Returns true if CBMC proves that no execution of \p P, transformed with the
 /// additional plugin options \p Words, reaches the program's exit.
-static bool provesNoExit(const ProgramOptions &Source, const InstrumentedProgram &P,
-                      const TemporaryFolder &Folder,
-                      std::vector<std::string> Words, double Seconds = 5) {
+static bool provesNoExit(const ProgramOptions &Source,
+                         const InstrumentedProgram &P,
+                         const TemporaryFolder &Folder,
+                         std::vector<std::string> Words, double Seconds = 5) {
   // CBMC succeeds only after unwinding all loops completely, so an execution
   // that does not exit must stop at an assumption.
   const std::string Program = cbmcEngine().locate();
@@ -34,8 +35,9 @@ static bool provesNoExit(const ProgramOptions &Source, const InstrumentedProgram
   T.Program = Own + "/program.c";
   // An execution that stays in `while (1);` is not blocked by an assumption.
   T.Property.MustEnd = true;
-  Words.insert(Words.end(), {"automaton=" + Automaton, "abort=ignore",
-                             std::string("profile=") + cbmcEngine().capabilities().Profile});
+  Words.insert(Words.end(),
+               {"automaton=" + Automaton, "abort=ignore",
+                std::string("profile=") + cbmcEngine().capabilities().Profile});
   if (Program.empty() || Seconds <= 0 || sys::fs::create_directory(Own) ||
       writeWholeFile(Automaton, RunEnds) ||
       !transformAgain(Source, P, Words, T.Program))
@@ -60,22 +62,24 @@ bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
   return provesNoExit(Source, Any, Folder, std::move(Words), Seconds);
 }
 
-bool hasUnsatisfiablePreconditions(const ProgramOptions &Source, const InstrumentedProgram &P,
-               const TemporaryFolder &Folder) {
+bool hasUnsatisfiablePreconditions(const ProgramOptions &Source,
+                                   const InstrumentedProgram &P,
+                                   const TemporaryFolder &Folder) {
   return provesNoExit(Source, P, Folder, {"entry-called"});
 }
 
-void rejectVacuousProof(const ProgramOptions &Source, const InstrumentedProgram &P,
-                  const TemporaryFolder &Folder, Verdict &V) {
+void rejectVacuousProof(const ProgramOptions &Source,
+                        const InstrumentedProgram &P,
+                        const TemporaryFolder &Folder, Verdict &V) {
   // project/Preconditions.cpp handles --entry. A residual program may
   // legitimately have no executions.
-  if (V.S != IsTrue || !P.T.Facts.HasAssumptions ||
-      Source.HasEntry || any_of(P.Words, leavesOut) ||
-      !provesNoExit(Source, P, Folder, {}))
+  if (V.S != IsTrue || !P.T.Facts.HasAssumptions || Source.HasEntry ||
+      any_of(P.Words, leavesOut) || !provesNoExit(Source, P, Folder, {}))
     return;
   V.S = IsUnknown;
   V.FoundNoViolation = false;
-  V.Notes = {V.Engine + " finds no violation, but that is not a proof: no execution satisfies the program's assumptions"};
+  V.Notes = {V.Engine + " finds no violation, but that is not a proof: no "
+                        "execution satisfies the program's assumptions"};
 }
 
 } // namespace transver

@@ -15,8 +15,9 @@ namespace transver {
 
 /// Changes the proof \p V to "unknown" if no execution satisfies the program's
 /// assumptions.
-void rejectVacuousProof(const ProgramOptions &Source, const InstrumentedProgram &P,
-                  const TemporaryFolder &Folder, Verdict &V);
+void rejectVacuousProof(const ProgramOptions &Source,
+                        const InstrumentedProgram &P,
+                        const TemporaryFolder &Folder, Verdict &V);
 
 /// Returns true if it can be proved within \p Seconds that no call of the entry
 /// function (--entry) returns without a violation. Preconditions are ignored.
@@ -25,8 +26,9 @@ bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
 
 /// Returns true if it can be proved that no call of the entry function
 /// satisfies the preconditions of \p P.
-bool hasUnsatisfiablePreconditions(const ProgramOptions &Source, const InstrumentedProgram &P,
-               const TemporaryFolder &Folder);
+bool hasUnsatisfiablePreconditions(const ProgramOptions &Source,
+                                   const InstrumentedProgram &P,
+                                   const TemporaryFolder &Folder);
 
 } // namespace transver
 

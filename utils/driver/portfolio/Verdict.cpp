@@ -126,9 +126,9 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
 }
 
 void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
-               const EngineResult &Alarm, AlarmDetail Detail,
-               const TemporaryFolder &Folder, Verdict &V,
-               Clock::time_point End) {
+                   const EngineResult &Alarm, AlarmDetail Detail,
+                   const TemporaryFolder &Folder, Verdict &V,
+                   Clock::time_point End) {
   V.Run = Alarm.Run;
   V.Confirmed = V.Run.Confirmed || Alarm.What.RanNatively;
   V.Notes.push_back("found by " + V.Engine + " in " + seconds(V.Seconds) +
@@ -152,7 +152,7 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
     World.NeedsFolder = P.T.NamesFiles;
     V.Reproducer =
         findReproducer(Source, World, V.Alarm, !describes("leaked", P).empty(),
-                    isEndless(V.Alarm, P.Report), End, S);
+                       isEndless(V.Alarm, P.Report), End, S);
     if (V.Reproducer.empty() && V.Run.Was && !V.Run.Was->Arguments.empty()) {
       std::string Words;
       for (const std::string &Each : V.Run.Was->Arguments)

@@ -61,9 +61,9 @@ struct Verdict {
   /// The result relies on stubs, which --strict does not accept.
   bool IsAssumed = false;
   bool FoundNoViolation = false; ///< Some engine found no violation.
-  Counterexample Alarm;  ///< The violation, if there is one.
-  Replayed Run;          ///< The replay of the violation.
-  std::string Branches;      ///< Its branch trace; recorded only for a witness.
+  Counterexample Alarm;          ///< The violation, if there is one.
+  Replayed Run;                  ///< The replay of the violation.
+  std::string Branches; ///< Its branch trace; recorded only for a witness.
   /// A shell command that reproduces the violation without TransVer, or empty.
   std::string Reproducer;
   std::string ReportFile; ///< The path of the HTML report, or empty.
@@ -106,9 +106,9 @@ struct AlarmDetail {
 /// Adds the counterexample, notes and reproducer for \p Alarm to \p V. The
 /// search for a reproducer stops at \p End.
 void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
-               const EngineResult &Alarm, AlarmDetail Detail,
-               const TemporaryFolder &Folder, Verdict &V,
-               Clock::time_point End = Clock::time_point::max());
+                   const EngineResult &Alarm, AlarmDetail Detail,
+                   const TemporaryFolder &Folder, Verdict &V,
+                   Clock::time_point End = Clock::time_point::max());
 
 /// Returns the note that \p Count operations were suppressed.
 std::string ignoredText(size_t Count);

@@ -1,10 +1,10 @@
 //===- CandidateViolations.cpp - Confirming candidate violations ----------===//
 
 #include "driver/project/CandidateViolations.h"
+#include "driver/report/RegressionTest.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
-#include "driver/report/RegressionTest.h"
 #include "driver/support/Sandbox.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"
@@ -103,7 +103,8 @@ std::string testOf(const FunctionAnswer &A, StringRef Path) {
   for (const std::string &Word : Command)
     Text += " " + shellWord(Word);
   return Text +
-         " && ./a.out\n//\n// fails until the violation is fixed.\n#undef main\n"
+         " && ./a.out\n//\n// fails until the violation is fixed.\n#undef "
+         "main\n"
          "#define main main_of_program\n" +
          programWith(*A.Unit, A.Main, Path) +
          "\nconst char *__asan_default_options(void) { return \"" +
@@ -123,7 +124,7 @@ std::string ExampleRunner::objectOf(const ListedUnit &U) {
 }
 
 bool ExampleRunner::fails(const FunctionAnswer &A, const json::Object &Suspect,
-                   const std::string &Own) {
+                          const std::string &Own) {
   const std::string Source = Own + "/test.c", Program = Own + "/test";
   std::vector<std::string> Command = sanitizing(*A.Unit);
   Command.insert(Command.end(), {Source, "-o", Program});
@@ -158,8 +159,8 @@ bool ExampleRunner::fails(const FunctionAnswer &A, const json::Object &Suspect,
          });
 }
 
-bool ExampleRunner::confirms(const FunctionAnswer &A, const json::Object &Suspect,
-                      StringRef Key) {
+bool ExampleRunner::confirms(const FunctionAnswer &A,
+                             const json::Object &Suspect, StringRef Key) {
   if (!whyNoSandbox().empty())
     return false;
   const std::string Name =

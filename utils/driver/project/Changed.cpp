@@ -1,9 +1,9 @@
 //===- Changed.cpp - What changed since a commit --------------------------===//
 
 #include "driver/project/Changed.h"
+#include "driver/engines/Engine.h"
 #include "driver/project/Functions.h"
 #include "driver/support/Limits.h"
-#include "driver/engines/Engine.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -31,8 +31,8 @@ bool runGit(StringRef Folder, const TemporaryFolder &Temporary,
   }
   Words.insert(Words.begin(), {Git, "--no-pager", "-c", "core.quotePath=false",
                                "-c", "diff.relative=false"});
-  const ProcessStatus E = runProcess(Words, Folder, Log,
-                             Limits{after(60), 0, nullptr, 0}, Environment);
+  const ProcessStatus E = runProcess(
+      Words, Folder, Log, Limits{after(60), 0, nullptr, 0}, Environment);
   if (auto Text = MemoryBuffer::getFile(Log))
     Output = (*Text)->getBuffer().str();
   return E.exitedWith(0);

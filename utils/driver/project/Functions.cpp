@@ -141,7 +141,8 @@ public:
   FunctionChecker(const Arguments &Args, const Arguments &First) : Args(Args) {
     // The cache key covers the options and the TransVer binaries.
     std::string Of;
-    for (const auto &[Name, Value] : withoutPreconditionEngine(Args, HasOthers).Options)
+    for (const auto &[Name, Value] :
+         withoutPreconditionEngine(Args, HasOthers).Options)
       if (!is_contained(OfAll, Name)) {
         Options.push_back(Name);
         if (!Value.empty())
@@ -191,10 +192,10 @@ public:
 
 private:
   bool checkModularly(const std::deque<ListedUnit> &Units,
-                     MutableArrayRef<CheckedFunction> All,
-                     const TemporaryFolder &Folder);
+                      MutableArrayRef<CheckedFunction> All,
+                      const TemporaryFolder &Folder);
   void checkWithPortfolio(MutableArrayRef<CheckedFunction> All, unsigned Jobs,
-                 Clock::time_point End, const TemporaryFolder &Folder);
+                          Clock::time_point End, const TemporaryFolder &Folder);
   void check(CheckedFunction &F, StringRef Folder);
   std::vector<Written> written(ArrayRef<CheckedFunction> All,
                                StringRef Name) const;
@@ -351,8 +352,8 @@ void FunctionChecker::showProgress(size_t Done, size_t Of) const {
 }
 
 bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
-                                    MutableArrayRef<CheckedFunction> All,
-                                    const TemporaryFolder &Folder) {
+                                     MutableArrayRef<CheckedFunction> All,
+                                     const TemporaryFolder &Folder) {
   unsigned Jobs;
   double Seconds = 20;
   (void)parseSeconds(Args.get("--timelimit", "20s"), Seconds);
@@ -360,8 +361,9 @@ bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
   for (const CheckedFunction &F : All)
     Answers.push_back({F.Unit, F.Name, IsUnknown, ""});
   if (!readJobs(Args, std::thread::hardware_concurrency(), Jobs) ||
-      !runPreconditionEngine(Args, Units, Answers, Jobs, Seconds, Kept,
-                [&](size_t Done) { showProgress(Done, All.size()); }))
+      !runPreconditionEngine(
+          Args, Units, Answers, Jobs, Seconds, Kept,
+          [&](size_t Done) { showProgress(Done, All.size()); }))
     return false;
   showProgress(All.size(), All.size());
   for (size_t I = 0; I < All.size(); ++I) {
@@ -374,8 +376,8 @@ bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
     F.Ignored = A.Ignored;
     F.Seconds = A.Seconds;
     F.Others = A.Others;
-    const bool IsLeft =
-        A.S == IsUnknown || (F.isMain() && A.S == IsTrue && !A.Preconditions.empty());
+    const bool IsLeft = A.S == IsUnknown || (F.isMain() && A.S == IsTrue &&
+                                             !A.Preconditions.empty());
     const bool IsSeenWhole = all_of(A.Others, [&](const ListedUnit *U) {
       return F.isMain() && U->Args.ClangFlags == F.Unit->Args.ClangFlags;
     });
@@ -407,8 +409,8 @@ bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
 }
 
 void FunctionChecker::checkWithPortfolio(MutableArrayRef<CheckedFunction> All,
-                                unsigned Jobs, Clock::time_point End,
-                                const TemporaryFolder &Folder) {
+                                         unsigned Jobs, Clock::time_point End,
+                                         const TemporaryFolder &Folder) {
   std::vector<CheckedFunction *> Open;
   for (CheckedFunction &F : All)
     if (!F.IsDone)
@@ -440,7 +442,7 @@ void warnUnusedSuppressions(const CheckedFunction &F) {
     if (const unsigned Line = numberOf(*Rule, "line");
         Line && !is_contained(F.Ignored, Line))
       errs() << F.File << ':' << Line
-             << ": warning: this comment suppresses nothing\n";
+             << ": warning: this suppression matches no check\n";
 }
 
 bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
@@ -533,12 +535,14 @@ int checkFunctions(const Arguments &Args) {
   if (Files.empty())
     return wrong("no input file, see 'transver check --help'");
   if (Args.has(BaseOption.Name) || Args.has(PartOption.Name))
-    return wrong("'--base' and '--part' apply to whole programs; use --changed-since for functions");
+    return wrong("'--base' and '--part' apply to whole programs; use "
+                 "--changed-since for functions");
   if (Args.has("--witness"))
-    return wrong(
-        "'--witness' requires a single program; select a function with --entry, or use --json");
+    return wrong("'--witness' requires a single program; select a function "
+                 "with --entry, or use --json");
   if (Args.has(WriteTestOption.Name) && !canUsePreconditionEngine(Args))
-    return wrong("'--write-test' requires a single function here; select it with --entry");
+    return wrong("'--write-test' requires a single function here; select it "
+                 "with --entry");
   if (diagnoseUnusableEngine(Args) ||
       !listUnits(Args, Files, std::thread::hardware_concurrency(), Units))
     return IsError;

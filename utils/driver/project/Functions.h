@@ -24,9 +24,9 @@ struct CheckedFunction {
   const llvm::json::Object *Listed = nullptr;
 
   Status S = IsUnknown;
-  std::string What;  ///< The violation, or why it is undecided.
+  std::string What;          ///< The violation, or why it is undecided.
   std::string Preconditions; ///< Separated by semicolons.
-  std::string Files; ///< The directory with its report files.
+  std::string Files;         ///< The directory with its report files.
   std::vector<std::string> Assumes;
   std::vector<unsigned> Ignored; ///< Lines of suppressed operations.
   double Seconds = 0;

@@ -1,21 +1,21 @@
 //===- Modular.cpp - Running the `preconditions` engine -------------------===//
 
 #include "driver/project/Modular.h"
+#include "automaton/Parser.h"
+#include "driver/portfolio/Models.h"
+#include "driver/project/CandidateViolations.h"
+#include "driver/project/PluginOptions.h"
+#include "driver/report/HtmlReport.h"
 #include "driver/report/PrintVerdict.h"
+#include "driver/report/RegressionTest.h"
 #include "driver/report/Summary.h"
 #include "driver/support/Clang.h"
-#include "driver/project/PluginOptions.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Defaults.h"
 #include "driver/support/Files.h"
-#include "driver/report/HtmlReport.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Property.h"
-#include "driver/report/RegressionTest.h"
-#include "driver/project/CandidateViolations.h"
 #include "driver/support/StringUtils.h"
-#include "driver/portfolio/Models.h"
-#include "automaton/Parser.h"
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -104,8 +104,8 @@ void addIgnored(const json::Object &F, size_t Unit, ArrayRef<Described> Asked,
 /// Compiles \p File to the bitcode that the engine reads. Diagnostics go to \p
 /// Log.
 bool compileToBitcode(const Arguments &Unit, StringRef File,
-                     ArrayRef<std::string> Flags, const std::string &Output,
-                     const std::string &Log) {
+                      ArrayRef<std::string> Flags, const std::string &Output,
+                      const std::string &Log) {
   std::vector<std::string> Command(1);
   if (!findClang(clangPath(Unit.get("--clang")), Command[0]))
     return false;
@@ -150,7 +150,8 @@ bool compileUnit(const ListedUnit &U, const std::string &Output) {
   // Keep the temporary path out of the bitcode, so that it can be cached.
   Flags.push_back("-ffile-prefix-map=" + Output + "=unit");
   return !writeWholeFile(Output + ".c", OS.str()) &&
-         compileToBitcode(U.Args, Output + ".c", Flags, Output, Output + ".log");
+         compileToBitcode(U.Args, Output + ".c", Flags, Output,
+                          Output + ".log");
 }
 
 /// Returns the path of a file in share/transver.
@@ -243,8 +244,8 @@ const Described *propertyOf(const json::Object &Finding,
 /// Fills in \p A from the engine's \p Answer and the \p Confirmed candidate, if
 /// any.
 void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
-                     const json::Object *Confirmed, ArrayRef<Described> Asked,
-                     FunctionAnswer &A) {
+                      const json::Object *Confirmed, ArrayRef<Described> Asked,
+                      FunctionAnswer &A) {
   const auto IsProved = Answer.getBoolean("proved");
   const std::vector<std::string> Unknown = textsOf(Answer, "unknown");
   const std::vector<const json::Object *> Open = objectsOf(Answer, "open");
@@ -259,7 +260,8 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
                           : findingText(*Open[0]);
   if (A.S == IsTrue && IsAssumed && Args.has(StrictOption.Name)) {
     A.S = IsUnknown;
-    A.What = "--strict does not accept a proof with this assumption: " + A.Assumes.back();
+    A.What = "--strict does not accept a proof with this assumption: " +
+             A.Assumes.back();
   }
   if (const auto Seconds = Answer.getNumber("seconds"))
     A.Seconds = *Seconds;
@@ -294,7 +296,8 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
     for (const json::Object *N : objectsOf(Answer, "preconditions"))
       if (const Described *For = propertyOf(*N, Asked);
           (For ? For : Asked.data()) == &D)
-        V.Preconditions.push_back({textOf(*N, "condition"), findingText(*N), D.Name});
+        V.Preconditions.push_back(
+            {textOf(*N, "condition"), findingText(*N), D.Name});
     A.Properties.push_back({{D.Name}, std::move(V)});
   }
 }
@@ -324,9 +327,9 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
               return Flag == "-m32" || Flag.consume_front("--target=") ||
                      Flag.consume_back("signed-char");
             });
-    IsCompiled[I] =
-        compileToBitcode(Units[0].Args, sharedFile("models/contracts/preconditions.c"), Target,
-                        Output, Output + ".log");
+    IsCompiled[I] = compileToBitcode(
+        Units[0].Args, sharedFile("models/contracts/preconditions.c"), Target,
+        Output, Output + ".log");
   });
   for (size_t I = 0; I < Files.size() && !stopSignal(); ++I) {
     if (IsCompiled[I])
@@ -340,8 +343,9 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
       return false;
     }
     if (!compileToBitcode(Units[0].Args, "/dev/null", {"-x", "c"}, Output,
-                         Output + ".log"))
-      return bad("clang failed to generate LLVM IR for the engine '" + PreconditionEngine + "'");
+                          Output + ".log"))
+      return bad("clang failed to generate LLVM IR for the engine '" +
+                 PreconditionEngine + "'");
   }
   return !stopSignal();
 }
@@ -411,14 +415,15 @@ bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
 }
 
 bool canUsePreconditionEngine(const Arguments &Args) {
-  const StringRef Known[] = {"--property",  "--engine",    "--timelimit",
-                             "--memlimit",  "-j",          "-p",
-                             "--entry",     "--functions", "--changed-since",
-                             "--strict",    "--malloc",    "--json",
-                             "--sarif",     "--junit",     "--write-test",
-                             "--report",    "--clang",     "--staged",
-                             "--write-work", "--max-runs", "--max-unwind",
-                             "--max-refinements", "--seed"};
+  const StringRef Known[] = {
+      "--property",        "--engine",    "--timelimit",
+      "--memlimit",        "-j",          "-p",
+      "--entry",           "--functions", "--changed-since",
+      "--strict",          "--malloc",    "--json",
+      "--sarif",           "--junit",     "--write-test",
+      "--report",          "--clang",     "--staged",
+      "--write-work",      "--max-runs",  "--max-unwind",
+      "--max-refinements", "--seed"};
   return all_of(Args.Options,
                 [&](auto &O) { return is_contained(Known, O.first); }) &&
          Args.Words.empty() && !is_contained(Args.Files, "-") &&
@@ -429,10 +434,11 @@ bool canUsePreconditionEngine(const Arguments &Args) {
          !describedProperties(Args).empty();
 }
 
-bool runPreconditionEngine(const Arguments &Args, const std::deque<ListedUnit> &Units,
-              MutableArrayRef<FunctionAnswer> Answers, unsigned Jobs,
-              double Seconds, StringRef Kept,
-              function_ref<void(size_t)> Progress) {
+bool runPreconditionEngine(const Arguments &Args,
+                           const std::deque<ListedUnit> &Units,
+                           MutableArrayRef<FunctionAnswer> Answers,
+                           unsigned Jobs, double Seconds, StringRef Kept,
+                           function_ref<void(size_t)> Progress) {
   TemporaryFolder Folder;
   AskedLimits Limit;
   json::Array Files, Checks, Ignored, Unseen, Functions;
@@ -496,8 +502,8 @@ bool runPreconditionEngine(const Arguments &Args, const std::deque<ListedUnit> &
   if (const ProcessStatus E = Running.get(); !E.exitedWith(0)) {
     auto Said = MemoryBuffer::getFile(Log);
     errs() << (Said ? (*Said)->getBuffer() : "");
-    return !stopSignal() &&
-           bad("the engine '" + PreconditionEngine + "' has failed: " + describe(E));
+    return !stopSignal() && bad("the engine '" + PreconditionEngine +
+                                "' has failed: " + describe(E));
   }
   ExampleRunner Runs(Folder.path(), Kept);
   std::vector<json::Object> Said(Answers.size());
@@ -520,14 +526,15 @@ bool runPreconditionEngine(const Arguments &Args, const std::deque<ListedUnit> &
       Faults.insert(callPathText(*Suspect, 0));
   for (size_t I = 0; I < Answers.size(); ++I) {
     const auto Own = find_if(Confirmed[I], [&](const json::Object *Suspect) {
-      return none_of(
-          seq<size_t>(1, objectsOf(*Suspect, "at").size()),
-          [&](size_t From) { return Faults.count(callPathText(*Suspect, From)); });
+      return none_of(seq<size_t>(1, objectsOf(*Suspect, "at").size()),
+                     [&](size_t From) {
+                       return Faults.count(callPathText(*Suspect, From));
+                     });
     });
     if (Own == Confirmed[I].end() && !Confirmed[I].empty())
       Said[I]["open"] = json::Array{json::Object(*Confirmed[I][0])};
     readEngineAnswer(Args, Said[I], Own == Confirmed[I].end() ? nullptr : *Own,
-                    Asked, Answers[I]);
+                     Asked, Answers[I]);
   }
   return !stopSignal();
 }
@@ -542,7 +549,8 @@ static bool writePageOf(const Arguments &Args, Verdict &V) {
   TemporaryFolder Folder;
   std::vector<std::string> Names;
   return !Folder.create() && buildPluginOptions(One, P.Words, Names) &&
-         !prepare(ProgramOptions(One), false, Folder, P) && writeReport(One, P, Folder, V);
+         !prepare(ProgramOptions(One), false, Folder, P) &&
+         writeReport(One, P, Folder, V);
 }
 
 bool reportAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints) {

@@ -74,10 +74,11 @@ bool canUsePreconditionEngine(const Arguments &Args);
 /// Fills in \p Answers, \p Jobs at a time, with \p Seconds per function. \p
 /// Kept is the cache directory, or empty. \p Progress receives the number of
 /// finished functions. Returns false after reporting an error.
-bool runPreconditionEngine(const Arguments &Args, const std::deque<ListedUnit> &Units,
-              llvm::MutableArrayRef<FunctionAnswer> Answers, unsigned Jobs,
-              double Seconds, llvm::StringRef Kept,
-              llvm::function_ref<void(size_t)> Progress);
+bool runPreconditionEngine(const Arguments &Args,
+                           const std::deque<ListedUnit> &Units,
+                           llvm::MutableArrayRef<FunctionAnswer> Answers,
+                           unsigned Jobs, double Seconds, llvm::StringRef Kept,
+                           llvm::function_ref<void(size_t)> Progress);
 
 /// Writes the requested output files for \p A, and prints it if \p Prints.
 /// Returns false after an error.

@@ -1,11 +1,11 @@
 //===- OneFunction.cpp - Checking one function ----------------------------===//
 
 #include "driver/project/OneFunction.h"
+#include "driver/portfolio/Models.h"
+#include "driver/project/Modular.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
-#include "driver/project/Modular.h"
 #include "driver/support/StringUtils.h"
-#include "driver/portfolio/Models.h"
 #include "llvm/Support/FileSystem.h"
 #include <thread>
 
@@ -19,7 +19,8 @@ Arguments withoutPreconditionEngine(Arguments Args, bool &HasOthers) {
     if (Name == "--engine") {
       SmallVector<StringRef, 4> Names;
       StringRef(Value).split(Names, ',', -1, false);
-      erase_if(Names, [](StringRef Each) { return Each == PreconditionEngine; });
+      erase_if(Names,
+               [](StringRef Each) { return Each == PreconditionEngine; });
       HasOthers = !Names.empty();
       Value = join(Names, ",");
     }
@@ -27,14 +28,17 @@ Arguments withoutPreconditionEngine(Arguments Args, bool &HasOthers) {
 }
 
 bool diagnoseUnusableEngine(const Arguments &Args) {
-  return Args.get("--engine") == PreconditionEngine && !canUsePreconditionEngine(Args) &&
+  return Args.get("--engine") == PreconditionEngine &&
+         !canUsePreconditionEngine(Args) &&
          wrong("the engine '" + PreconditionEngine +
-               "' supports only built-in properties of functions, and no transformation options");
+               "' supports only built-in properties of functions, and no "
+               "transformation options");
 }
 
 std::optional<int> checkEntry(Arguments &Args) {
   bool HasOthers;
-  const Arguments Own = std::exchange(Args, withoutPreconditionEngine(Args, HasOthers));
+  const Arguments Own =
+      std::exchange(Args, withoutPreconditionEngine(Args, HasOthers));
   if (diagnoseUnusableEngine(Own))
     return IsError;
   AskedLimits Limit;
@@ -66,7 +70,8 @@ std::optional<int> checkEntry(Arguments &Args) {
     return std::nullopt;
   FunctionAnswer A = {&*Unit, Name, IsUnknown, ""};
   if (!runPreconditionEngine(Own, Units, A, std::thread::hardware_concurrency(),
-                Limit.Seconds / (HasOthers ? 2 : 1), "", [](size_t) {}))
+                             Limit.Seconds / (HasOthers ? 2 : 1), "",
+                             [](size_t) {}))
     return stopSignal() ? 128 + stopSignal() : IsError;
   const bool IsSeenWhole =
       all_of(A.Others,

@@ -35,7 +35,8 @@ std::unique_ptr<MemoryBuffer> readOrDiagnose(StringRef Path) {
 
 /// Adds the options for --ranking-function, --invariant and --candidates.
 /// Returns false after reporting an error.
-bool addCandidateOptions(const Arguments &Args, std::vector<std::string> &Words) {
+bool addCandidateOptions(const Arguments &Args,
+                         std::vector<std::string> &Words) {
   for (const auto &[Name, Value] : Args.Options) {
     if (Name == "--ranking-function" || Name == "--invariant")
       Words.push_back(wordFor(Name.substr(2), Value));
@@ -112,7 +113,7 @@ bool addProjectOptions(const Arguments &Args, std::vector<std::string> &Words) {
 }
 
 bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
-                    std::vector<std::string> &Names) {
+                        std::vector<std::string> &Names) {
   // The instances of several automata run in the order given.
   for (const auto &[Name, Value] : Args.Options) {
     if (Name == "--property") {
@@ -147,7 +148,7 @@ bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
 }
 
 void addModelOptions(const Arguments &Args, bool Otherwise,
-                std::vector<std::string> &Words, bool &IsThere) {
+                     std::vector<std::string> &Words, bool &IsThere) {
   // The models' input is finite, so it cannot repeat forever.
   IsThere = (Otherwise && Args.get("--environment") != "repeats") ||
             Args.has(EntryOption.Name);

@@ -21,7 +21,7 @@ bool addProjectOptions(const Arguments &Args, std::vector<std::string> &Words);
 /// and additional units. \p Names receives the automata's names. Returns false
 /// after reporting an error.
 bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
-                    std::vector<std::string> &Names);
+                        std::vector<std::string> &Names);
 
 /// Formats I as the value of `--invariant`.
 std::string asCandidate(const Invariant &I);
@@ -34,7 +34,7 @@ std::optional<Witness> witnessIn(llvm::StringRef Path, const Arguments &Args);
 /// is the default for using library models; \p IsThere is set to whether they
 /// are used.
 void addModelOptions(const Arguments &Args, bool Otherwise,
-                std::vector<std::string> &Words, bool &IsThere);
+                     std::vector<std::string> &Words, bool &IsThere);
 
 } // namespace transver
 

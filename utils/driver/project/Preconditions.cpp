@@ -11,13 +11,13 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/portfolio/Confirm.h"
-#include "driver/engines/CBMC.h"
 #include "driver/project/Preconditions.h"
-#include "driver/support/Files.h"
+#include "driver/engines/CBMC.h"
+#include "driver/portfolio/Confirm.h"
+#include "driver/portfolio/Models.h"
 #include "driver/portfolio/Portfolio.h"
 #include "driver/portfolio/Vacuity.h"
-#include "driver/portfolio/Models.h"
+#include "driver/support/Files.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -85,13 +85,15 @@ struct BadCall {
 /// Returns the cheapest set of conditions such that each call in \p Bad
 /// violates one, avoiding supersets of those in \p Refused. Returns none if the
 /// cost would exceed a limit.
-std::vector<Precondition> choosePreconditions(ArrayRef<BadCall> Bad,
-                          ArrayRef<std::vector<Precondition>> Refused) {
+std::vector<Precondition>
+choosePreconditions(ArrayRef<BadCall> Bad,
+                    ArrayRef<std::vector<Precondition>> Refused) {
   constexpr unsigned Most = 20;
   std::vector<Precondition> Chosen;
   const auto IsChosen = [&](StringRef Condition) {
-    return any_of(Chosen,
-                  [&](const Precondition &N) { return N.Condition == Condition; });
+    return any_of(Chosen, [&](const Precondition &N) {
+      return N.Condition == Condition;
+    });
   };
   // Pick a call that is not yet excluded, and try each condition that it
   // violates.
@@ -103,8 +105,8 @@ std::vector<Precondition> choosePreconditions(ArrayRef<BadCall> Bad,
     });
     if (In == Bad.end())
       return none_of(Refused, [&](ArrayRef<Precondition> Set) {
-        return all_of(Set,
-                      [&](const Precondition &N) { return IsChosen(N.Condition); });
+        return all_of(
+            Set, [&](const Precondition &N) { return IsChosen(N.Condition); });
       });
     for (const Replayed::Condition &C : In->Broken) {
       if (C.Cost > Left)
@@ -129,13 +131,15 @@ class BadCalls {
 public:
   /// \p P is the program without preconditions, \p Property the combined name
   /// of its properties. \p Known are the preconditions that always apply.
-  BadCalls(const ProgramOptions &Source, const InstrumentedProgram &P, ArrayRef<Precondition> Known,
-           std::string Property, const TemporaryFolder &In, Limits Within)
+  BadCalls(const ProgramOptions &Source, const InstrumentedProgram &P,
+           ArrayRef<Precondition> Known, std::string Property,
+           const TemporaryFolder &In, Limits Within)
       : P(P), Property(std::move(Property)), Within(Within),
         Folder(In.file("bad-calls")), Searched(P.T), Running(P.T) {
     Running.Program = Folder + "/run.c";
     Searched.Program = Folder + "/program.c";
-    std::vector<std::string> Words = {std::string("profile=") + cbmcEngine().capabilities().Profile,
+    std::vector<std::string> Words = {std::string("profile=") +
+                                          cbmcEngine().capabilities().Profile,
                                       "blocks=1", "precondition=any"};
     for (const Precondition &N : Known)
       Words.push_back("precondition=" + N.Condition);
@@ -155,8 +159,9 @@ public:
   std::vector<BadCall> find(ArrayRef<Precondition> Preconditions) {
     std::string Program = Text;
     for (size_t I = 0; I < Conditions.size(); ++I)
-      if (any_of(Preconditions,
-                 [&](const Precondition &N) { return N.Condition == Conditions[I]; }))
+      if (any_of(Preconditions, [&](const Precondition &N) {
+            return N.Condition == Conditions[I];
+          }))
         turnOn(Program, I);
     const double Left =
         std::chrono::duration<double>(Within.Deadline - Clock::now()).count();
@@ -246,10 +251,12 @@ class PreconditionSearch {
 public:
   /// \p P holds the plugin options, \p V the property name and known
   /// preconditions.
-  PreconditionSearch(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
-             const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V)
-      : Quiet(Source.withoutWarnings()), W(W), Within(Within), Folder(Folder), P(P), V(V),
-        Words(P.Words), Known(V.Preconditions), Property(V.Property) {}
+  PreconditionSearch(const ProgramOptions &Source, const CheckOptions &W,
+                     Limits Within, const TemporaryFolder &Folder,
+                     InstrumentedProgram &P, Verdict &V)
+      : Quiet(Source.withoutWarnings()), W(W), Within(Within), Folder(Folder),
+        P(P), V(V), Words(P.Words), Known(V.Preconditions),
+        Property(V.Property) {}
 
   int run(const ProgramOptions &Source);
 
@@ -311,7 +318,8 @@ void PreconditionSearch::settle() {
     Preconditions = choosePreconditions(Bad, Refused);
     // No progress means that the replay diverged from the counterexample.
     if (Preconditions.empty() ||
-        std::equal(Preconditions.begin(), Preconditions.end(), Last.begin(), Last.end(),
+        std::equal(Preconditions.begin(), Preconditions.end(), Last.begin(),
+                   Last.end(),
                    [](const Precondition &A, const Precondition &B) {
                      return A.Condition == B.Condition;
                    }))
@@ -355,7 +363,8 @@ int PreconditionSearch::open(const ProgramOptions &Source) {
   append_range(Plain.Words, W.PluginOptions);
   if (int Status = prepare(Source, W.Limits.MallocMayFail, Folder, Plain))
     return Status;
-  if (!isInviolable(Plain.Report) && any_of(W.Engines, [](const EngineInstance &C) {
+  if (!isInviolable(Plain.Report) &&
+      any_of(W.Engines, [](const EngineInstance &C) {
         return C.capabilities().EnablesPreconditionSearch;
       }))
     Search.emplace(Quiet, Plain, Known, Property, Folder, Within);
@@ -384,7 +393,8 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
           return Status;
       if (Bad.size() == MaxBefore && violatesOnEveryCall(1))
         return 0;
-    } else if (V.S == IsTrue && !Preconditions.empty() && hasUnsatisfiablePreconditions(Quiet, P, Folder)) {
+    } else if (V.S == IsTrue && !Preconditions.empty() &&
+               hasUnsatisfiablePreconditions(Quiet, P, Folder)) {
       Refused.push_back(Preconditions);
     } else if (V.S == IsFalse && V.Run.Confirmed && !V.Preconditions.empty()) {
       // All candidate conditions are already assumed.
@@ -399,7 +409,8 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
       if (V.S == IsFalse &&
           (!V.Run.Confirmed || P.T.Facts.ReportsPreconditions)) {
         V.S = IsUnknown;
-        V.Notes = {V.Engine + " reports a violation, but replay does not reveal the function's arguments"};
+        V.Notes = {V.Engine + " reports a violation, but replay does not "
+                              "reveal the function's arguments"};
       }
       return 0;
     }
@@ -416,8 +427,9 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
 
 } // namespace
 
-int checkQuery(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
-        const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V) {
+int checkQuery(const ProgramOptions &Source, const CheckOptions &W,
+               Limits Within, const TemporaryFolder &Folder,
+               InstrumentedProgram &P, Verdict &V) {
   return Source.HasEntry
              ? PreconditionSearch(Source, W, Within, Folder, P, V).run(Source)
              : runPortfolio(Source, W, Within, Folder, P, V);

@@ -10,8 +10,9 @@ namespace transver {
 /// Like runPortfolio(), but with --entry it repeats the query while new
 /// preconditions can exclude the violations. V.Preconditions initially holds
 /// those that are already known.
-int checkQuery(const ProgramOptions &Source, const CheckOptions &W, Limits Within,
-        const TemporaryFolder &Folder, InstrumentedProgram &P, Verdict &V);
+int checkQuery(const ProgramOptions &Source, const CheckOptions &W,
+               Limits Within, const TemporaryFolder &Folder,
+               InstrumentedProgram &P, Verdict &V);
 
 } // namespace transver
 

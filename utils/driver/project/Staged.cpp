@@ -2,10 +2,10 @@
 
 #include "driver/project/Staged.h"
 #include "driver/project/Changed.h"
-#include "driver/support/CompileCommands.h"
 #include "driver/project/Functions.h"
-#include "driver/support/Limits.h"
 #include "driver/project/OneFunction.h"
+#include "driver/support/CompileCommands.h"
+#include "driver/support/Limits.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -248,7 +248,8 @@ struct ProjectVersion {
 };
 
 /// Shows the compiler's errors for staged files that could not be checked.
-void warnUncompilableFiles(const NextCommit &Commit, const ProjectVersion &After) {
+void warnUncompilableFiles(const NextCommit &Commit,
+                           const ProjectVersion &After) {
   for (const Arguments &Unit : Commit.After.Units)
     if (Commit.Touched.count(Unit.Files[0]) &&
         none_of(After.Units, [&](const ListedUnit &U) {
@@ -257,7 +258,8 @@ void warnUncompilableFiles(const NextCommit &Commit, const ProjectVersion &After
       std::deque<ListedUnit> None;
       (void)listUnits(Unit, 1, /*Complains=*/true, None);
       errs() << "transver: warning: '" << Unit.Files[0]
-             << "' is not checked; '-p FOLDER' or '-- FLAG...' can supply its compiler flags\n";
+             << "' is not checked; '-p FOLDER' or '-- FLAG...' can supply its "
+                "compiler flags\n";
     }
 }
 
@@ -355,7 +357,8 @@ int checkStaged(const Arguments &Given) {
   Arguments Args = Given;
   if (!Args.has("--timelimit"))
     Args.Options.emplace_back("--timelimit", "10s");
-  if (AskedLimits Limit; !readLimits(Args, Limit) || diagnoseUnusableEngine(Args))
+  if (AskedLimits Limit;
+      !readLimits(Args, Limit) || diagnoseUnusableEngine(Args))
     return IsError;
   const TidyUp Tidy;
   TemporaryFolder Folder;

@@ -3,8 +3,8 @@
 #include "driver/project/Work.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
-#include "driver/support/ProgramInputs.h"
 #include "driver/support/Limits.h"
+#include "driver/support/ProgramInputs.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringSet.h"
@@ -168,8 +168,9 @@ int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
   for (const CheckedFunction &F : All)
     Reaches.push_back({F.Unit, F.Name, IsUnknown, ""});
   if (canUsePreconditionEngine(Args) && !All.empty() &&
-      !runPreconditionEngine(Args, Units, Reaches, std::thread::hardware_concurrency(), 0,
-                "", [](size_t) {}))
+      !runPreconditionEngine(Args, Units, Reaches,
+                             std::thread::hardware_concurrency(), 0, "",
+                             [](size_t) {}))
     return statusOfFailure();
   SmallString<256> Here;
   (void)sys::fs::current_path(Here);

@@ -128,7 +128,8 @@ static bool readExplanation(StringRef Text, Counterexample::Event &E) {
   if (const json::Object *Saved = Root->getObject("saved")) {
     auto Rounds = [&](StringRef Key) {
       int64_t Count = NumberOf(*Saved, Key);
-      return std::to_string(Count) + (Count == 1 ? " iteration" : " iterations");
+      return std::to_string(Count) +
+             (Count == 1 ? " iteration" : " iterations");
     };
     E.Notes.push_back({{TextOf(*Saved, "file"), "",
                         static_cast<unsigned>(NumberOf(*Saved, "line"))},
@@ -267,8 +268,8 @@ void printText(const Counterexample &C, raw_ostream &OS) {
       else if (E.Where.isFailure())
         OS << E.Where.Variable << " fails";
       else if (!E.Where.Variable.empty())
-        OS << '\'' << E.Where.Variable << "' is uninitialized; its value here is "
-           << E.Value;
+        OS << '\'' << E.Where.Variable
+           << "' is uninitialized; its value here is " << E.Value;
       else if (E.Where.Within.empty())
         OS << "input " << E.Type << ' ' << E.Value << oftenSame(C.Events, I);
       else

@@ -1,11 +1,11 @@
 //===- Replay.cpp - Replaying alarms natively -----------------------------===//
 
 #include "driver/replay/Replay.h"
-#include "driver/support/Clang.h"
-#include "driver/support/Sandbox.h"
-#include "driver/program/InstrumentedProgram.h"
 #include "driver/engines/EngineError.h"
 #include "driver/engines/Native.h"
+#include "driver/program/InstrumentedProgram.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Sandbox.h"
 #include "shared/Profile.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -31,7 +31,8 @@ public:
   SourceLine find(ArrayRef<StringRef> Calls) {
     std::string Within;
     std::string Variable;
-    bool IsAssumed = false, IsGuessed = false, IsSignal = false, IsContextSwitch = false;
+    bool IsAssumed = false, IsGuessed = false, IsSignal = false,
+         IsContextSwitch = false;
     for (StringRef Call : Calls) {
       uint64_t Address;
       if (Call.getAsInteger(0, Address) || Address == 0)
@@ -45,7 +46,7 @@ public:
       }
       StringRef Function = Info->FunctionName;
       IsContextSwitch |= Function == "__transver_yields" ||
-                Function == "__transver_takes_turn";
+                         Function == "__transver_takes_turn";
       if (Info->Line == 0 || sys::path::filename(Info->FileName) == "<turns>" ||
           Function.substr(0, 11) == "__transver_" ||
           sys::path::filename(Info->FileName) == "transver_rt.c" ||
@@ -296,9 +297,10 @@ bool build(Session &S, ArrayRef<std::string> Checks,
 /// Runs the executable \p Name on the inputs, with the arguments and files of
 /// \p World if given, and stores the outcome in \p Seen and \p U. If \p GoesOn,
 /// execution continues after a fault.
-ProcessStatus runIn(Session &S, StringRef Name, const std::optional<ProgramInputs> &World,
-            double Seconds, Replayed &Seen, Undefined &U, bool GoesOn = false,
-            bool IsEndless = false, bool IsUnread = false) {
+ProcessStatus runIn(Session &S, StringRef Name,
+                    const std::optional<ProgramInputs> &World, double Seconds,
+                    Replayed &Seen, Undefined &U, bool GoesOn = false,
+                    bool IsEndless = false, bool IsUnread = false) {
   auto File = [&](const char *What) { return S.written((Name + What).str()); };
   // Remove the output of earlier executions.
   (void)sys::fs::remove_directories(S.written(""));
@@ -402,8 +404,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     Seen.Why = "its replay first has undefined behavior: " + U.FatalAt.File +
                ":" + std::to_string(U.FatalAt.Line) + ": " + U.Fatal;
     if (U.FatalAt.IsGuessed) {
-      Seen.Why =
-          "its replay fails in the stub for '" + U.FatalAt.Within + "'";
+      Seen.Why = "its replay fails in the stub for '" + U.FatalAt.Within + "'";
       return true;
     }
     Seen.Fault = std::move(U.Fatal);
@@ -458,12 +459,12 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   }
   const auto Confirms = [&](StringRef Name) {
     Seen = {};
-    const ProcessStatus E = runIn(S, Name, A.World, std::min(10.0, S.left() / 2), Seen,
-                          U, false, A.IsEndless);
+    const ProcessStatus E =
+        runIn(S, Name, A.World, std::min(10.0, S.left() / 2), Seen, U, false,
+              A.IsEndless);
     Seen.Overflow = U.First;
     if (R.Why.empty())
-      R.Why =
-          "replaying its inputs shows no violation (" + describe(E) + ")";
+      R.Why = "replaying its inputs shows no violation (" + describe(E) + ")";
     return Seen.Confirmed;
   };
   if (Confirms("plain"))
@@ -471,7 +472,8 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   R.IsRefuted = true;
   // The alarm may depend on uninitialized variables being zero. -Xclang avoids
   // the additional opt-in flag that Clang 14's driver requires.
-  PlainFlags.insert(PlainFlags.end(), {"-Xclang", "-ftrivial-auto-var-init=zero"});
+  PlainFlags.insert(PlainFlags.end(),
+                    {"-Xclang", "-ftrivial-auto-var-init=zero"});
   return has("zeros", PlainFlags, Runtime) && Confirms("zeros") ? Seen : R;
 }
 

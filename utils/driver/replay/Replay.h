@@ -11,8 +11,8 @@
 #ifndef TRANSVER_DRIVER_REPLAY_REPLAY_H
 #define TRANSVER_DRIVER_REPLAY_REPLAY_H
 
-#include "driver/support/ProgramInputs.h"
 #include "driver/engines/Engine.h"
+#include "driver/support/ProgramInputs.h"
 #include <map>
 
 namespace transver {
@@ -37,7 +37,7 @@ struct SourceLine {
   /// The value decides whether to preempt the thread or, if Line is 0, which
   /// thread runs next.
   bool IsContextSwitch = false;
-  uint64_t Address = 0;  ///< Distinguishes calls on the same line.
+  uint64_t Address = 0; ///< Distinguishes calls on the same line.
 
   bool isFailure() const { return llvm::StringRef(Variable).contains('('); }
 };
@@ -51,7 +51,7 @@ struct Step {
 
 struct Replayed {
   bool Confirmed = false;
-  bool IsRefuted = false;    ///< The replay showed no violation.
+  bool IsRefuted = false; ///< The replay showed no violation.
   /// The execution used an allocation returned by a stub after freeing it
   /// (runtime/stub-results.h).
   bool IsMisused = false;

@@ -47,8 +47,8 @@ std::string nameOf(const std::string &Clang) {
 } // namespace
 
 std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
-                        const Counterexample &C, bool IsLeak, bool IsEndless,
-                        Clock::time_point End, Session &S) {
+                           const Counterexample &C, bool IsLeak, bool IsEndless,
+                           Clock::time_point End, Session &S) {
   std::string Other; // A command whose report names no line of the violation.
   bool HasWaited = false;
   const std::string Program = S.file("plain");
@@ -73,7 +73,8 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     for (StringRef Word : Own)
       Words.push_back(Word.str());
     Words.insert(Words.end(), Source.Files.begin(), Source.Files.end());
-    Words.insert(Words.end(), Source.ClangFlags.begin(), Source.ClangFlags.end());
+    Words.insert(Words.end(), Source.ClangFlags.begin(),
+                 Source.ClangFlags.end());
     std::vector<std::string> Compile = {S.T.Clang, "-w"};
     Compile.insert(Compile.end(), Words.begin(), Words.end());
     Compile.insert(Compile.end(), {"-o", Program});
@@ -91,9 +92,9 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     // Sanitizers look for the symbolizer in PATH.
     std::string Path =
         ("PATH=" + sys::path::parent_path(S.T.Clang) + ":/usr/bin:/bin").str();
-    ProcessStatus E = S.runProgram({"/bin/sh", "-c", shellLine(G, Program)}, {Path},
-                           IsEndless ? 1.5 : 3,
-                           /*HasShadow=*/true);
+    ProcessStatus E = S.runProgram({"/bin/sh", "-c", shellLine(G, Program)},
+                                   {Path}, IsEndless ? 1.5 : 3,
+                                   /*HasShadow=*/true);
     // A timeout reproduces non-termination. Otherwise the program is probably
     // waiting for input, and will do so again.
     const bool Waits = E.What == ProcessStatus::How::TimedOut;

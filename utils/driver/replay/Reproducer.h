@@ -3,10 +3,10 @@
 #ifndef TRANSVER_DRIVER_REPLAY_REPRODUCER_H
 #define TRANSVER_DRIVER_REPLAY_REPRODUCER_H
 
+#include "driver/engines/Engine.h"
 #include "driver/program/ProgramOptions.h"
 #include "driver/replay/Counterexample.h"
 #include "driver/support/ProgramInputs.h"
-#include "driver/engines/Engine.h"
 
 namespace transver {
 
@@ -16,8 +16,8 @@ namespace transver {
 /// any sanitizer report. \p IsLeak and \p IsEndless are true if the violation
 /// is a leak or non-termination. The search stops at \p End.
 std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
-                        const Counterexample &C, bool IsLeak, bool IsEndless,
-                        Clock::time_point End, Session &S);
+                           const Counterexample &C, bool IsLeak, bool IsEndless,
+                           Clock::time_point End, Session &S);
 
 } // namespace transver
 

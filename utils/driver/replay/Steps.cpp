@@ -171,8 +171,8 @@ std::array<std::string, 3> wordsOf(const json::Object &Step) {
     return {"the state is saved here", "", ""};
   if (Kind == "left-out") {
     auto Count = Step.getInteger("count");
-    return {"… " + std::to_string(Count ? *Count : 0) + " steps omitted …",
-            "", ""};
+    return {"… " + std::to_string(Count ? *Count : 0) + " steps omitted …", "",
+            ""};
   }
   if (Kind == "violation")
     return {Text.empty() ? "the property is violated" : Text, "", ""};

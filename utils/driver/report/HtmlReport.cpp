@@ -1,13 +1,13 @@
 //===- HtmlReport.cpp - The HTML report -----------------------------------===//
 
 #include "driver/report/HtmlReport.h"
-#include "driver/support/Clang.h"
-#include "driver/support/Property.h"
-#include "driver/replay/Steps.h"
-#include "driver/support/StringUtils.h"
-#include "driver/report/WovenSource.h"
 #include "automaton/Parser.h"
 #include "automaton/print/PrintParts.h"
+#include "driver/replay/Steps.h"
+#include "driver/report/WovenSource.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Property.h"
+#include "driver/support/StringUtils.h"
 #include "transver/Config.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"

@@ -13,10 +13,10 @@
 #ifndef TRANSVER_DRIVER_REPORT_HTMLREPORT_H
 #define TRANSVER_DRIVER_REPORT_HTMLREPORT_H
 
-#include "driver/support/Arguments.h"
 #include "driver/replay/Counterexample.h"
-#include "driver/support/Process.h"
 #include "driver/replay/Replay.h"
+#include "driver/support/Arguments.h"
+#include "driver/support/Process.h"
 
 namespace transver {
 

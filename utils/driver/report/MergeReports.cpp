@@ -65,8 +65,7 @@ std::string joinSARIF(ArrayRef<Written> All) {
       Whole = std::move(*Log);
       Into = runOf(Whole);
     }
-    std::vector<int64_t>
-        Now; ///< Maps this log's rule indices to merged ones.
+    std::vector<int64_t> Now; ///< Maps this log's rule indices to merged ones.
     for (json::Value &Rule : OwnRules) {
       auto Name = Rule.getAsObject()->getString("id");
       auto [Known, IsNew] = RuleOf.try_emplace(Name ? *Name : StringRef(),

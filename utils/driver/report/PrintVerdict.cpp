@@ -72,8 +72,8 @@ void printVerdict(const Verdict &V, raw_ostream &OS) {
   for (const std::string &Note : V.Notes)
     OS << "  " << Note << '\n';
   for (const Precondition &N : V.Preconditions)
-    OS << "  it needs " << N.Condition << "; else " << withoutLocationSyntax(N.Else)
-       << '\n';
+    OS << "  it needs " << N.Condition << "; else "
+       << withoutLocationSyntax(N.Else) << '\n';
   printText(V.Alarm, OS);
   if (!V.Reproducer.empty())
     OS << "  without TransVer: " << V.Reproducer << '\n';

@@ -53,7 +53,8 @@ std::string mainForEntry(const Arguments &Args, const InstrumentedProgram &P,
 }
 
 /// Returns definitions of the input functions that replay the inputs in order.
-std::string inputs(const InstrumentedProgram &P, const Verdict &V, StringRef Program) {
+std::string inputs(const InstrumentedProgram &P, const Verdict &V,
+                   StringRef Program) {
   std::string Integers, Reals, Text;
   raw_string_ostream OS(Text);
   for (const Event &E : V.Alarm.Events) {
@@ -134,13 +135,14 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
   const bool HasEntry = Args.has(EntryOption.Name);
   if (V.Run.Was && !V.Run.Was->Arguments.empty())
     return None(V.Reproducer.empty() ? "the program needs arguments"
-                                  : "the command below shows it");
+                                     : "the command below shows it");
   for (const Event &E : V.Alarm.Events)
     if (isInput(E) && !HasEntry &&
         (!E.Where.Within.empty() || !E.Where.Variable.empty()))
-      return None(V.Reproducer.empty()
-                      ? "the violation depends on library calls or uninitialized values"
-                      : "the command below shows it");
+      return None(
+          V.Reproducer.empty()
+              ? "the violation depends on library calls or uninitialized values"
+              : "the command below shows it");
   std::string Program;
   for (const std::string &File : Args.Files)
     if (auto Buffer = MemoryBuffer::getFile(File))
@@ -164,8 +166,9 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
   std::string Own;
   for (const std::string &Flag : Args.ClangFlags)
     Own += " " + Flag;
-  Text += ".\n//\n//     clang " + Flags + Own + " " + Name +
-          " && timeout 10 ./a.out\n//\n// fails until the violation is fixed.\n";
+  Text +=
+      ".\n//\n//     clang " + Flags + Own + " " + Name +
+      " && timeout 10 ./a.out\n//\n// fails until the violation is fixed.\n";
   if (HasEntry)
     Text += "#define main main_of_program\n";
   for (const std::string &File : Args.Files)
@@ -199,7 +202,7 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
   Session S(P.T, Folder.path(), Within(10));
   if (S.runProgram({Tried}, {}, 5, /*HasShadow=*/true).exitedWith(0))
     return None(V.Reproducer.empty() ? "no sanitizer detects this violation"
-                                  : "the command below shows it");
+                                     : "the command below shows it");
   if (std::error_code Error = sys::fs::rename(New, Path)) {
     fail("cannot write '" + Path + "': " + Error.message());
     return false;

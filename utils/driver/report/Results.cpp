@@ -62,7 +62,9 @@ std::string lineWithPlace(StringRef File, unsigned Line, StringRef Words,
                           StringRef What) {
   const std::string Named = leadingPlace(What).first;
   if (!sys::fs::exists(Named))
-    return (File + ":" + Twine(Line) + ": " + Words + withoutLocationSyntax(What)).str();
+    return (File + ":" + Twine(Line) + ": " + Words +
+            withoutLocationSyntax(What))
+        .str();
   const auto [Numbers, Rest] = What.drop_front(Named.size()).split(' ');
   // Editors prefer a location with a column, anywhere in the line.
   const bool HasColumn = Numbers.count(':') == 3;

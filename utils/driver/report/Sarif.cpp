@@ -1,10 +1,10 @@
 //===- Sarif.cpp - Verdicts for code scanning and editors -----------------===//
 
-#include "driver/support/Property.h"
-#include "driver/report/Results.h"
-#include "driver/replay/Steps.h"
-#include "driver/support/StringUtils.h"
 #include "driver/portfolio/Models.h"
+#include "driver/replay/Steps.h"
+#include "driver/report/Results.h"
+#include "driver/support/Property.h"
+#include "driver/support/StringUtils.h"
 #include "transver/Config.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"

@@ -93,7 +93,8 @@ int printSummary(const Arguments &Args, const std::deque<Item> &Items) {
     outs() << left_justify(L.Finds, Width + 2);
     if (const Item *I = L.found()) {
       Status = IsFalse;
-      outs() << "FOUND: " << withoutLocationSyntax(describeViolation(I->V)) << '\n';
+      outs() << "FOUND: " << withoutLocationSyntax(describeViolation(I->V))
+             << '\n';
     } else if (const Item *I = L.open()) {
       Status = Status == IsFalse ? IsFalse : IsUnknown;
       outs() << "unknown: " << withoutLocationSyntax(whyOpen(*I)) << '\n';

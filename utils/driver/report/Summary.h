@@ -23,7 +23,8 @@ struct Item {
 int printSummary(const Arguments &Args, const std::deque<Item> &Items);
 
 /// Like printSummary(), for a list of verdicts on the default properties.
-int printDefaultVerdicts(const Arguments &Args, llvm::ArrayRef<QueryResult> All);
+int printDefaultVerdicts(const Arguments &Args,
+                         llvm::ArrayRef<QueryResult> All);
 
 /// Derives the output file for \p Property from \p File, by replacing its
 /// extension with `PROPERTY.End`.

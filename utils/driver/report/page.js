@@ -183,7 +183,7 @@ function showFile(index) {
     const after = change ? wovenRows(change.instead, true).concat(wovenRows(change.after)) : [];
     if (change) {
       row.classList.add("has");
-      row.title = change.instead ? "the line becomes what stands below it" : "woven around this line";
+      row.title = change.instead ? "this line is replaced by the code below" : "woven around this line";
       row.firstChild.addEventListener("click", () => {
         const folded = row.classList.toggle("folded");
         for (const each of before.concat(after)) each.hidden = folded;
@@ -435,7 +435,7 @@ function about() {
     if (i && !(c.woven + c.holds + c.skipped) && data.claims[i - 1].name === c.name) continue;
     const line = make("p", "claim"), claim = (words, what) => what.holds ? words : `not that ${words} (${what.reason}${what.if ? "; if " + what.if : ""})`;
     line.append(make("b", "", c.name), ` ${c.property ? c.property + "  ·  " : ""}${c.woven} operation${c.woven === 1 ? "" : "s"} woven, ${c.holds} hold anyway, ${c.skipped} left out  ·  claimed: `,
-                claim("an alarm is real", c.claims.noFalseAlarms), ", ", claim("silence is a proof", c.claims.sound));
+                claim("no false alarms", c.claims.noFalseAlarms), ", ", claim("sound", c.claims.sound));
     box.append(line);
     if (!c.notWoven.length) continue;
     const more = make("details"), list = make("ul");

@@ -18,7 +18,7 @@ static bool usesOnlyVariables(StringRef Relation, ArrayRef<std::string> Names) {
 }
 
 void generalizeToAllVisits(std::vector<Invariant> &All,
-                     ArrayRef<reported::Loop> Loops) {
+                           ArrayRef<reported::Loop> Loops) {
   // Prefer the plugin's invariants, which hold everywhere in the loop.
   std::vector<Invariant> Own = invariantsIn(Loops, /*OfEnd=*/true);
   append_range(Own, All);
@@ -31,7 +31,8 @@ void generalizeToAllVisits(std::vector<Invariant> &All,
     for (const reported::OuterLoop &Outer : Loop.OuterLoops) {
       const auto Its =
           find_if(Own, [&](const Invariant &I) { return IsAt(I, Outer.Line); });
-      IsSaid &= Its != Own.end() && usesOnlyVariables(Its->Value, Outer.Variables);
+      IsSaid &=
+          Its != Own.end() && usesOnlyVariables(Its->Value, Outer.Variables);
       if (IsSaid)
         Earlier += "(" + Its->Value + ") || ";
     }

@@ -22,7 +22,7 @@ namespace transver {
 /// Extends transition invariants that hold for one entry of a loop to all
 /// visits, or removes them if that is not possible.
 void generalizeToAllVisits(std::vector<Invariant> &All,
-                     llvm::ArrayRef<reported::Loop> Loops);
+                           llvm::ArrayRef<reported::Loop> Loops);
 
 } // namespace transver
 

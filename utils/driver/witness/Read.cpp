@@ -200,7 +200,8 @@ std::vector<Invariant> readInvariants(StringRef Text,
       else if (!Each.contains('\\') && User.usesOnlySourceNames(Each))
         Plain.push_back(Each.str());
       else if (std::string Value = withoutCopies(Each, I.Value);
-               StringRef(Value).contains("\\at") && User.usesOnlySourceNames(Value))
+               StringRef(Value).contains("\\at") &&
+               User.usesOnlySourceNames(Value))
         Earlier.push_back(std::move(Value));
     for (const std::vector<std::string> &Parts : {Plain, Earlier})
       if (!Parts.empty())

@@ -15,9 +15,9 @@
 #define TRANSVER_DRIVER_WITNESS_WITNESS_H
 
 #include "driver/engines/Invariant.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
+#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
 #include <string>
 #include <vector>
