@@ -433,9 +433,9 @@ function about() {
   if (data.violation && !data.traced) box.append(make("p", "claim", "the steps of the run are not known"));
   for (const [i, c] of data.claims.entries()) {
     if (i && !(c.woven + c.holds + c.skipped) && data.claims[i - 1].name === c.name) continue;
-    const line = make("p", "claim"), claim = (words, what) => what.holds ? words : `not that ${words} (${what.reason}${what.if ? "; if " + what.if : ""})`;
+    const line = make("p", "claim"), claim = (words, what) => what.holds ? words : `not ${words} (${what.reason}${what.if ? "; if " + what.if : ""})`;
     line.append(make("b", "", c.name), ` ${c.property ? c.property + "  ·  " : ""}${c.woven} operation${c.woven === 1 ? "" : "s"} woven, ${c.holds} hold anyway, ${c.skipped} left out  ·  claimed: `,
-                claim("no false alarms", c.claims.noFalseAlarms), ", ", claim("sound", c.claims.sound));
+                claim("free of false alarms", c.claims.noFalseAlarms), ", ", claim("sound", c.claims.sound));
     box.append(line);
     if (!c.notWoven.length) continue;
     const more = make("details"), list = make("ul");
