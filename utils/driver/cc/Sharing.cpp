@@ -49,7 +49,7 @@ bool monitorsHeap(ArrayRef<std::string> Words) {
   });
 }
 
-static StringRef behindComments(StringRef Text) {
+static StringRef skipComments(StringRef Text) {
   while (true) {
     Text = Text.ltrim();
     if (Text.consume_front("/*"))
@@ -63,13 +63,13 @@ static StringRef behindComments(StringRef Text) {
 
 /// Returns the version script \p Script with TransVer's symbols made global.
 static std::string amended(StringRef Script) {
-  StringRef Rest = behindComments(Script);
+  StringRef Rest = skipComments(Script);
   // The symbols are unified only if they have the same version in all
   // libraries.
   if (!Rest.consume_front("{"))
     return (Script + "\nTRANSVER { global: " + Symbols + "; };\n").str();
   // An anonymous version node must be the only node.
-  Rest = behindComments(Rest);
+  Rest = skipComments(Rest);
   auto [Label, Behind] = Rest.split(':');
   if (Label.rtrim() == "global")
     Rest = Behind;

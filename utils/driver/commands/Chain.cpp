@@ -418,7 +418,7 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
     T.Program = Text;
     // Its loops are on different lines than in the original.
     T.Rounds.clear();
-    readRounds(readReport(Text + ".json"), T);
+    readTripCounts(readReport(Text + ".json"), T);
   }
   if (Caps.SketchOption) {
     if (!E.supports(T))
@@ -494,7 +494,7 @@ int chain(const Arguments &Args) {
   std::vector<std::string> Names;
   // Without a property, check the program's own calls of reach_error().
   Arguments Given = Args;
-  if (whatIsLeftOut(Args).empty())
+  if (describeLeftOut(Args).empty())
     llvm::erase_if(Given.Options,
                    [](const auto &O) { return O.first == "--reducer"; });
   if (!Args.has("--property") && !Args.has("--automaton"))
@@ -503,16 +503,16 @@ int chain(const Arguments &Args) {
     return IsError;
   bool HasModels = false;
   addModelOptions(Given, /*Otherwise=*/true, P.Words, HasModels);
-  AskedLimits Asked;
+  RequestedLimits Asked;
   if (!readLimits(Args, Asked))
     return IsError;
   if (Args.has("--keep"))
     if (std::error_code Error = sys::fs::create_directories(Args.get("--keep")))
       return wrong("cannot create the directory '" + Args.get("--keep") +
                    "': " + Error.message());
-  const TidyUp Tidy;
+  const CleanupScope Tidy;
   TemporaryFolder Folder;
-  if (!Folder.createOrTell())
+  if (!Folder.createOrReport())
     return IsError;
   Limits Within;
   Within.Memory = Asked.Memory;

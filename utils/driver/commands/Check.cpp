@@ -41,9 +41,9 @@ int checkProgram(const Arguments &Args, std::vector<QueryResult> &All) {
           (sys::path::stem(Args.Files[0]) + "." + join(Names, ".")).str(),
           W.ReportFile))
     return IsError;
-  const TidyUp Tidy;
+  const CleanupScope Tidy;
   TemporaryFolder Folder;
-  if (!Folder.createOrTell())
+  if (!Folder.createOrReport())
     return IsError;
   const Limits Within = W.Limits.until(after(W.Limits.Seconds));
   Verdict V;
@@ -117,7 +117,7 @@ int check(const Arguments &Given) {
     return IsError;
   if (!IsOfOne && !Files.empty() && isLibrary(Args, Files))
     return checkFunctions(Args);
-  if (!useCompileCommands(Args) || !namePrograms(Args))
+  if (!useCompileCommands(Args) || !checkInputFiles(Args))
     return IsError;
   if (Args.Files.empty())
     return wrong("no input file, see 'transver check --help'");

@@ -95,7 +95,7 @@ void Checker::noteProved(const Group &Of, const InstrumentedProgram &P,
 
 void Checker::note(const Group &Of, const InstrumentedProgram &P, Verdict V) {
   for (Item *I : Of) {
-    I->NoProof = silenceClaim(P.Report, I->Of.Name).WhyNot;
+    I->NoProof = soundnessClaim(P.Report, I->Of.Name).WhyNot;
     I->HasNothingWoven = hasNothingWoven(P.Report, I->Of.Name);
   }
   noteProved(Of, P, V);
@@ -119,7 +119,7 @@ void Checker::note(const Group &Of, const InstrumentedProgram &P, Verdict V) {
     I->V.Property = I->Of.Name;
     I->IsDone = V.S == IsTrue || (V.FoundNoViolation && I->NoProof.empty()) ||
                 (!P.T.Facts.HasAssembly && !V.IsAssumed &&
-                 isInviolable(P.Report, I->Of.Name));
+                 holdsTrivially(P.Report, I->Of.Name));
     I->V.S = I->IsDone ? IsTrue : IsUnknown;
     erase_if(I->V.Preconditions,
              [&](const Precondition &N) { return N.Automaton != I->Of.Name; });
@@ -164,7 +164,7 @@ int Checker::check(ArrayRef<size_t> Indices,
     if (!IsFirst)
       Each.ClangFlags.insert(Each.ClangFlags.begin(), "-w");
     TemporaryFolder Folder;
-    if (!Folder.createOrTell())
+    if (!Folder.createOrReport())
       return IsError;
     if (!addLibrary(Each, Folder.file("library.txt")))
       return IsError;
@@ -230,7 +230,7 @@ int checkAll(const Arguments &Args, std::vector<QueryResult> &All) {
       !readReportOption(Args.get("--report"), sys::path::stem(Args.Files[0]),
                         W.ReportFile))
     return IsError;
-  const TidyUp Tidy;
+  const CleanupScope Tidy;
   Checker C(Args, W);
   if (int Status = C.run())
     return Status;

@@ -34,7 +34,7 @@ bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
   Task T;
   T.Program = Folder.file("preprocessed.c");
   T.Clang = clangPath(Args.get("--clang"));
-  T.Flags = flagsForText(Args);
+  T.Flags = flagsForOutput(Args);
   T.Is32 = is_contained(T.Flags, "-m32");
   T.Options.MallocMayFail = Args.get("--malloc") == "may-fail";
   std::vector<std::string> Flags = {"-E", "-o", T.Program};
@@ -93,7 +93,7 @@ int condition(const Arguments &Args) {
   if (File == "-")
     return fail("the program is read more than once; it cannot be the "
                 "standard input");
-  AskedLimits Asked;
+  RequestedLimits Asked;
   if (!readLimits(Args, Asked))
     return 1;
   std::vector<std::string> Tests;
@@ -105,9 +105,9 @@ int condition(const Arguments &Args) {
   if (From != "coverage" && (Args.has("--tests") || Args.has("--goals")))
     return fail("'--tests' and '--goals' are for --from coverage");
 
-  const TidyUp Tidy;
+  const CleanupScope Tidy;
   TemporaryFolder Folder;
-  if (!Folder.createOrTell())
+  if (!Folder.createOrReport())
     return 1;
   Limits Within;
   Within.Deadline = after(Asked.Seconds);

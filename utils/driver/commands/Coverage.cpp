@@ -183,7 +183,7 @@ Task taskFor(const Arguments &Args, StringRef Program) {
   Task T;
   T.Program = Program.str();
   T.Clang = clangPath(Args.get("--clang"));
-  T.Flags = flagsForText(Args);
+  T.Flags = flagsForOutput(Args);
   T.RuntimeFolder = runtimeFolder();
   T.Is32 = is_contained(T.Flags, "-m32");
   return T;
@@ -282,7 +282,7 @@ bool findByCorpus(const Arguments &Args, StringRef Goals,
   Session S(P.T, Folder.path(), Within);
   std::string Why;
   Answer Failure;
-  std::vector<std::string> Flags = underFuzzer();
+  std::vector<std::string> Flags = fuzzedProgramFlags();
   Flags.push_back("-fsanitize=fuzzer-no-link");
   if (!build(Args, Goals, S, P, Flags, Why))
     return false;

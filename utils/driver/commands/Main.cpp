@@ -73,7 +73,7 @@ int main(int Count, const char **Words) {
         // `check` resolves the flags itself, as it may process each file
         // separately.
         if (Command->Groups & ForProgram && Command != &CheckCommand &&
-            (!useCompileCommands(Args) || !namePrograms(Args)))
+            (!useCompileCommands(Args) || !checkInputFiles(Args)))
           return Command->ErrorStatus;
         return Command->Run(Args);
       }

@@ -15,7 +15,7 @@ static int reduce(const Arguments &Args) {
   if (!hasOneInput(Args, "reduce"))
     return 1;
   const std::string &File = Args.Files[0];
-  if (whatIsLeftOut(Args).empty())
+  if (describeLeftOut(Args).empty())
     return fail("no condition specified; use --condition, --base or --part");
 
   std::string Output = Args.get("-o").str();
@@ -26,7 +26,7 @@ static int reduce(const Arguments &Args) {
     Output =
         (File == "-" ? "stdin" : sys::path::stem(File).str()) + ".residual.c";
   std::vector<std::string> PluginWords = {"output=" + Output};
-  addWordsOf(ForReduce, Args, PluginWords);
+  addPluginOptions(ForReduce, Args, PluginWords);
   PluginWords.insert(PluginWords.end(), Args.Words.begin(), Args.Words.end());
 
   return runOnInput(Args, withVerify(PluginWords, true), {"-fsyntax-only"});

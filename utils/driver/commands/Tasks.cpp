@@ -290,9 +290,9 @@ int tasks(const Arguments &Args) {
     }
   }
 
-  const TidyUp Tidy;
+  const CleanupScope Tidy;
   TemporaryFolder Folder;
-  if (!Folder.createOrTell())
+  if (!Folder.createOrReport())
     return 1;
   std::string Why;
   if (std::error_code Error = sys::fs::create_directories(Output))

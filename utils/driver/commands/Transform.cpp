@@ -52,7 +52,7 @@ static int transform(const Arguments &Args) {
     PluginWords.push_back("output=" + Output);
     Flags = {"-fsyntax-only"};
   }
-  addWordsOf(ForTransform, Args, PluginWords);
+  addPluginOptions(ForTransform, Args, PluginWords);
   return runOnInput(Args, withVerify(PluginWords, true), std::move(Flags));
 }
 

@@ -43,7 +43,7 @@ struct Attempt {
     if (!buildPluginOptions(Args, P.Words, Names) ||
         !parseCheckOptions(Args, W))
       return IsError;
-    if (!Folder.createOrTell())
+    if (!Folder.createOrReport())
       return IsError;
     V.Property = join(Names, "+");
     W.RequiresEngine = Args.has(InvariantOption.Name);
@@ -149,10 +149,10 @@ int validateNonTermination(const Arguments &Args, const Witness &W) {
                  "and this witness has no supported cycle");
   TemporaryFolder Own;
   InstrumentedProgram Asked;
-  if (!Own.createOrTell() || !buildPluginOptions(Args, Asked.Words, Names) ||
+  if (!Own.createOrReport() || !buildPluginOptions(Args, Asked.Words, Names) ||
       prepare(ProgramOptions(Args), false, Own, Asked))
     return IsError;
-  if (!Asked.T.Property.AsksOnlyForEnd)
+  if (!Asked.T.Property.ChecksOnlyTermination)
     return wrong(
         "the witness describes non-termination, which does not violate '" +
         join(Names, "+") + "'");
@@ -189,7 +189,7 @@ int validate(const Arguments &Args) {
     return wrong(
         "'" + Args.get("--validate") +
         "' is a witness for a different program: the file hash does not match");
-  const TidyUp Tidy;
+  const CleanupScope Tidy;
   if (W->IsOfViolation)
     return validateNonTermination(Args, *W);
   Attempt Proof(Args);

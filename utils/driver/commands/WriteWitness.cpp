@@ -36,7 +36,7 @@ namespace {
 std::vector<std::string> formulasCalled(StringRef Name,
                                         const InstrumentedProgram &P) {
   std::vector<std::string> Formulas;
-  for (const reported::Automaton *A : askedOf(P))
+  for (const reported::Automaton *A : checkedAutomata(P))
     if (const StringRef Formula = StringRef(A->Property).ltrim();
         !Formula.empty() && (Name.empty() || A->Name == Name) &&
         !is_contained(Formulas, Formula))
@@ -111,10 +111,10 @@ std::vector<Invariant> invariantsOf(const Arguments &Args,
   // The shape analysis does not rely on the plugin's invariants; other engines
   // do.
   const ArrayRef<reported::Loop> Loops = P.Report.Loops;
-  if (!V.isDecidedFrom(InputKind::Source) || P.T.Property.AsksForEnd)
-    Add(invariantsIn(Loops, P.T.Property.AsksForEnd));
+  if (!V.isDecidedFrom(InputKind::Source) || P.T.Property.ChecksTermination)
+    Add(invariantsIn(Loops, P.T.Property.ChecksTermination));
   erase_if(Invariants, [&](const Invariant &I) {
-    return I.isTransition() && !P.T.Property.AsksForEnd;
+    return I.isTransition() && !P.T.Property.ChecksTermination;
   });
   // Bounded engines give no invariants, and those about memory are not valid C.
   const bool WasTried =
@@ -122,7 +122,7 @@ std::vector<Invariant> invariantsOf(const Arguments &Args,
   const size_t Ending =
       count_if(Invariants, [](const Invariant &I) { return I.isTransition(); });
   if (!Loops.empty() && !WasTried &&
-      (P.T.Property.AsksForEnd ? Ending < Loops.size() : !HasOwn))
+      (P.T.Property.ChecksTermination ? Ending < Loops.size() : !HasOwn))
     Add(inferInvariants(Args));
   generalizeToAllVisits(Invariants, Loops);
   // Validators require a column, and linking may have renamed identifiers.
@@ -140,7 +140,7 @@ std::string whyNone(const InstrumentedProgram &P, const Verdict &V) {
   if (P.Report.Loops.empty())
     return "the program has no loop";
   if (V.Engine.empty() || V.isDecidedFrom(InputKind::Source))
-    return V.Engine.empty() && !P.T.Property.AsksForEnd
+    return V.Engine.empty() && !P.T.Property.ChecksTermination
                ? "none was needed"
                : "none was found that is expressible in C";
   return V.Proof.Witness.empty() || !MemoryBuffer::getFile(V.Proof.Witness)
@@ -168,7 +168,7 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
   Task.Time = Time;
 
   if (V.S == IsTrue) {
-    if (const std::string What = whatIsLeftOut(Args); !What.empty())
+    if (const std::string What = describeLeftOut(Args); !What.empty())
       return What + " was not looked at";
     if (IsGraph) {
       printGraphML(nullptr, Task, OS);

@@ -312,7 +312,7 @@ std::vector<std::string> baseCommand(StringRef Program, const Task &T) {
   if (T.Is32)
     Common.push_back("--32");
   if (T.Property
-          .MustEnd) // Otherwise `while (1);` ends the path like an assumption.
+          .MustTerminate) // Otherwise `while (1);` ends the path like an assumption.
     Common.push_back("--no-self-loops-to-assumptions");
   if (is_contained(T.Unlike, CharIsUnsigned))
     Common.push_back("--unsigned-char");
@@ -411,12 +411,12 @@ Answer runCBMC(StringRef Program, Session &S) {
              : T.Facts.HasCleanups
                  ? Answer::unknown(
                        "cbmc does not support the cleanup attribute")
-             : T.Property.OverflowMayNotEnd ? WithoutOverflow()
-                                            : Answer::proof();
+             : T.Property.OverflowMayDiverge ? WithoutOverflow()
+                                             : Answer::proof();
     if (!Log.contains("VERIFICATION FAILED"))
-      return complaint("cbmc", E, Log);
+      return diagnoseFailure("cbmc", E, Log);
     if (T.Options.IsFollowed && !T.Facts.HasCleanups &&
-        !T.Property.OverflowMayNotEnd &&
+        !T.Property.OverflowMayDiverge &&
         unlessSkipped(Answer::proof(), cbmcEngine(), S).K == Answer::Kind::True)
       Loops.note(Log, S.Done);
   } while (Loops.increaseBounds(S.log()));

@@ -79,7 +79,7 @@ Answer readAnswer(StringRef Engine, const Session &S, const ProcessStatus &E,
     if (IsTrue.match(Line))
       return Answer::proof();
   }
-  return complaint(Engine, E, S.log());
+  return diagnoseFailure(Engine, E, S.log());
 }
 
 CommandLineEngine::CommandLineEngine(const CommandLineTool &Tool)

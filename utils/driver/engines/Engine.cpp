@@ -24,23 +24,23 @@ using namespace llvm;
 
 namespace transver {
 
-std::vector<std::string> underHarness() {
+std::vector<std::string> singleProcessFlags() {
   return {"-Dfork=transver_fork", "-Dvfork=transver_fork",
           "-Dkill=transver_kill", "-Dkillpg=transver_killpg",
           // See Reached.h.
           "-ffunction-sections", "-fdata-sections"};
 }
 
-std::vector<std::string> watchingJumps() {
+std::vector<std::string> jumpCheckFlags() {
   return {"-Dlongjmp=transver_longjmp", "-D_longjmp=transver__longjmp",
           "-Dsiglongjmp=transver_siglongjmp"};
 }
 
-std::vector<std::string> keepingBlocks() {
+std::vector<std::string> noReuseFlags() {
   return {"-Dfree=transver_free", "-Drealloc=transver_realloc"};
 }
 
-std::vector<std::string> followingValues() {
+std::vector<std::string> memorySanitizerFlags() {
   std::vector<std::string> Flags = {
       "-fsanitize=memory", "-ftrivial-auto-var-init=uninitialized",
       "-Dscandir=transver_scandir", "-DTRANSVER_SHOWS_PRINTED"};
@@ -173,7 +173,7 @@ double Session::left() const {
 }
 
 Answer Session::ended(StringRef Program, const ProcessStatus &E) const {
-  return complaint(Program, E, Log);
+  return diagnoseFailure(Program, E, Log);
 }
 
 std::string Engine::checkDataModel(const Task &T) const {

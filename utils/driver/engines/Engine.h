@@ -65,14 +65,14 @@ struct Answer {
   bool RanNatively = false; ///< A native execution reached the error.
   /// That execution does not terminate: its relevant state has repeated.
   bool IsEndless = false;
-  bool HasNoSay = false; ///< The engine does not apply to this program.
+  bool IsInapplicable = false; ///< The engine does not apply to this program.
   /// The proof is not subject to the soundness caveats of the instrumentation.
-  bool JudgesAll = false;
+  bool IsUnconditional = false;
   /// The properties that were proved, even if others were not.
   std::vector<std::string> Proved;
   /// Reason is of little interest and is printed after those of other
   /// verifiers.
-  bool IsAside = false;
+  bool IsMinorReason = false;
   /// For a proof: the paths of the engine's own witness and of the program that
   /// it refers to. Empty if the engine writes no witness.
   std::string Witness, Program;
@@ -110,16 +110,16 @@ struct Answer {
 
 /// Returns the compiler flags that confine a program in a harness to one
 /// process (runtime/single-process.h).
-std::vector<std::string> underHarness();
+std::vector<std::string> singleProcessFlags();
 /// Returns the flags that check long jumps for non-termination, like loop
 /// iterations (runtime/jumps.h).
-std::vector<std::string> watchingJumps();
+std::vector<std::string> jumpCheckFlags();
 /// Returns the flags that prevent the reuse of freed memory
 /// (runtime/no-reuse.h).
-std::vector<std::string> keepingBlocks();
+std::vector<std::string> noReuseFlags();
 /// Returns the flags that detect uninitialized values with MemorySanitizer (see
 /// also runtime/printf-msan.h).
-std::vector<std::string> followingValues();
+std::vector<std::string> memorySanitizerFlags();
 
 /// Returns why two executions of the program, compiled to \p Object, may differ
 /// although they get the same nondeterministic values, or an empty string if no
@@ -204,7 +204,7 @@ private:
 };
 
 /// Returns the compiler flags for a program that runtime/fuzz.c drives.
-std::vector<std::string> underFuzzer();
+std::vector<std::string> fuzzedProgramFlags();
 /// Compiles runtime/fuzz.c to harness.o, configured for the existing program.o.
 /// On error, sets \p Failure and returns false.
 bool compileHarness(Session &S, llvm::StringRef Compiler,

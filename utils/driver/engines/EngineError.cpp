@@ -86,7 +86,8 @@ std::string cannotBeLinked(StringRef Log) {
   return Text;
 }
 
-Answer complaint(StringRef Engine, const ProcessStatus &E, StringRef Log) {
+Answer diagnoseFailure(StringRef Engine, const ProcessStatus &E,
+                       StringRef Log) {
   if (E.What == ProcessStatus::How::TimedOut)
     return Answer::unknown("out of time; a larger --timelimit may help");
   if (E.What == ProcessStatus::How::Stopped)

@@ -22,8 +22,8 @@ std::string cannotBeLinked(llvm::StringRef Log);
 /// Returns the answer for an engine that ended with \p E and no verdict:
 /// "unknown" if it ran out of resources, gave up or does not support the
 /// program, and a failure otherwise.
-Answer complaint(llvm::StringRef Engine, const ProcessStatus &E,
-                 llvm::StringRef Log);
+Answer diagnoseFailure(llvm::StringRef Engine, const ProcessStatus &E,
+                       llvm::StringRef Log);
 
 } // namespace transver
 

@@ -63,7 +63,7 @@ std::string findNondeterminism(const Task &T, const std::string &Compiled,
     return "va_arg may read a missing argument";
   if (!HasInput && T.Facts.UsesMainParameters)
     return "main has parameters";
-  Expected<std::set<std::string>> Used = reachedOutside(Compiled);
+  Expected<std::set<std::string>> Used = findReachableExternals(Compiled);
   if (!Used) {
     consumeError(Used.takeError());
     return "its object file cannot be read";
@@ -106,7 +106,7 @@ StringRef verdictOf(const Session &S) {
 /// Compiles and links the program. On error, sets \p Failure and returns false.
 bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
   const Task &T = S.T;
-  std::vector<std::string> Own = underHarness();
+  std::vector<std::string> Own = singleProcessFlags();
   Own.push_back("-g");
   // Updates of the allocation tables must be atomic.
   if (T.Facts.HasThreads &&
@@ -135,7 +135,7 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
     Link.push_back(Flag);
   // States can repeat only if freed memory is reused. `free` is already
   // wrapped.
-  if (T.Property.KnowsBlocks && !T.Property.AsksForEnd)
+  if (T.Property.TracksAllocations && !T.Property.ChecksTermination)
     Link.push_back("-DTRANSVER_KEEPS");
   return S.link(Link, Failure);
 }
@@ -143,9 +143,9 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
 /// Returns the flags that detect uninitialized values and, where termination
 /// depends on it, signed overflow.
 std::vector<std::string> sanitizerFlags(const Task &T) {
-  std::vector<std::string> Flags = followingValues();
+  std::vector<std::string> Flags = memorySanitizerFlags();
   Flags.push_back("-O0");
-  Flags.push_back(T.Property.OverflowMayNotEnd
+  Flags.push_back(T.Property.OverflowMayDiverge
                       ? "-fsanitize=signed-integer-overflow"
                       : "-fwrapv");
   return Flags;
@@ -170,7 +170,8 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
     ProcessStatus E =
         S.runProgram({S.file("program")}, Environment, 0, /*HasShadow=*/true);
     if (!E.exitedWith(0))
-      return complaint("the program", E, ""); // The log is program output.
+      return diagnoseFailure("the program", E,
+                             ""); // The log is program output.
     if (S.T.Property.FaultIsError &&
         StringRef(S.log()).contains("Sanitizer: SEGV")) {
       Answer A = Answer::alarm();
@@ -190,7 +191,7 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
     return Answer::unknown(
         "no violation found, but other executions may exist: " + Why);
   Answer A = Answer::proof();
-  A.JudgesAll = WasThere;
+  A.IsUnconditional = WasThere;
   return A;
 }
 
@@ -198,7 +199,7 @@ Answer runExplore(StringRef, Session &S) {
   const Task &T = S.T;
   Answer Failure;
   const bool Follows =
-      T.Property.UnsetIsError && build(S, sanitizerFlags(T), Failure);
+      T.Property.UninitializedIsError && build(S, sanitizerFlags(T), Failure);
   if (!Follows && !build(S, {"-O1", "-fwrapv"}, Failure))
     return Failure;
 
@@ -238,7 +239,8 @@ Answer runExplore(StringRef, Session &S) {
                     {"EXPLORE_UNSET=error", "MSAN_OPTIONS=symbolize=0"});
     ProcessStatus E = S.runProgram({S.file("program")}, Bounds, 0, Follows);
     if (!E.exitedWith(0))
-      return complaint("the program", E, ""); // The log is program output.
+      return diagnoseFailure("the program", E,
+                             ""); // The log is program output.
     StringRef Verdict = verdictOf(S);
     if (Verdict.consume_front("VERDICT false")) {
       Answer A = Answer::alarm();

@@ -18,8 +18,8 @@ using namespace llvm;
 
 namespace transver {
 
-std::vector<std::string> underFuzzer() {
-  std::vector<std::string> Flags = underHarness();
+std::vector<std::string> fuzzedProgramFlags() {
+  std::vector<std::string> Flags = singleProcessFlags();
   Flags.push_back("-Dmain=transver_fuzzed_main");
   for (StringRef Name : {"fopen", "freopen", "open", "access", "stat", "lstat",
                          "getenv", "sleep", "usleep"})
@@ -43,9 +43,9 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   Harness.insert(Harness.end(), More.begin(), More.end());
   if (T.Property.FaultIsError)
     Harness.push_back("-DTRANSVER_FAULTS");
-  if (T.Property.UnsetIsError)
+  if (T.Property.UninitializedIsError)
     Harness.push_back("-DTRANSVER_UNSET");
-  if (T.Property.AsksForEnd &&
+  if (T.Property.ChecksTermination &&
       findNondeterminism(T, S.file("program.o"), /*HasInput=*/true).empty())
     Harness.push_back("-DTRANSVER_ENDS");
   // Only a program that reads external input needs a dictionary.
@@ -99,12 +99,12 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
                     T.RuntimeFolder + "/sections.h"};
   else
     HarnessFlags = {"-DTRANSVER_AFL"};
-  std::vector<std::string> Own = underFuzzer();
+  std::vector<std::string> Own = fuzzedProgramFlags();
   Own.insert(Own.end(), {"-O1", "-fwrapv"});
-  if (T.Property.AsksForEnd)
-    append_range(Own, watchingJumps());
-  if (T.Property.KnowsBlocks)
-    for (std::string &Flag : keepingBlocks())
+  if (T.Property.ChecksTermination)
+    append_range(Own, jumpCheckFlags());
+  if (T.Property.TracksAllocations)
+    for (std::string &Flag : noReuseFlags())
       Own.push_back(std::move(Flag));
   if (!S.compile(Compiler, Own, ProgramFlags, "program.o", Failure))
     return false;
@@ -165,15 +165,16 @@ bool writeSeeds(Session &S, Answer &Failure) {
 bool buildWatched(Session &S) {
   const Task &T = S.T;
   const std::vector<std::string> Checks =
-      T.Property.UnsetIsError ? followingValues()
-                              : std::vector<std::string>{"-fsanitize=address"};
+      T.Property.UninitializedIsError
+          ? memorySanitizerFlags()
+          : std::vector<std::string>{"-fsanitize=address"};
   std::vector<std::string> Harness = {"-DTRANSVER_AFL", "-DTRANSVER_WATCHED"};
-  if (T.Property.UnsetIsError) // MSan must see every write.
+  if (T.Property.UninitializedIsError) // MSan must see every write.
     append_range(Harness, Checks);
   Answer Ignored;
   if (!compileHarness(S, T.Clang, Harness, Ignored))
     return false;
-  std::vector<std::string> Own = underFuzzer();
+  std::vector<std::string> Own = fuzzedProgramFlags();
   // The optimizer would remove dead stores and writes to literals.
   Own.insert(Own.end(), {"-O0", "-fwrapv"});
   if (!S.compile(T.Clang, Own, Checks, "watched.o", Ignored))
@@ -198,7 +199,7 @@ Answer runLibFuzzer(StringRef, Session &S) {
       "TRANSVER_GIVEN=" + S.written("given")};
   // The harness configuration depends on whether the program reads input.
   const bool IsWatched =
-      (S.T.Property.FaultIsError || S.T.Property.UnsetIsError) &&
+      (S.T.Property.FaultIsError || S.T.Property.UninitializedIsError) &&
       !findNondeterminism(S.T, S.file("program.o")).empty();
   std::vector<std::string> Folders = {S.file("seeds")};
   const WorkLimits &Work = S.workLimits();

@@ -126,7 +126,7 @@ Answer runKLEE(StringRef Program, Session &S) {
       !Log.contains("WARNING") && !Log.contains("HaltTimer"))
     return Answer::proof();
   return IsDone ? Answer::unknown("klee did not explore all paths")
-                : complaint("klee", E, Log);
+                : diagnoseFailure("klee", E, Log);
 }
 
 class KLEEEngine final : public Engine {

@@ -124,7 +124,7 @@ Error Engine::writeInProfile(const Preparation &In, Task &T,
   if (!Report.Version)
     return Error::success();
   T.ProfileFacts = Report.Program;
-  T.Prepared.NoProof = proofCaveat(Caps, T, silenceClaim(Report));
+  T.Prepared.NoProof = proofCaveat(Caps, T, soundnessClaim(Report));
   const Claim Alarm = alarmClaim(Report);
   if (!T.Prepared.FailsAtBounds && P.Alarms.WhyNot.empty() &&
       P.Granted.empty() &&
@@ -143,11 +143,11 @@ Engine::nativeChecks(const InstrumentedProgram &P) const {
     for (StringRef Key : {"assume=", "loops=", "shift=", "goal="})
       if (Word.substr(0, Key.size()) == Key)
         return {};
-  for (const reported::Automaton *A : askedOf(P)) {
+  for (const reported::Automaton *A : checkedAutomata(P)) {
     const auto Own = nativeOf(*A, Name);
     // No built-in check waits for the last thread to end.
     if (!Own || A->NativeChecksUnsound ||
-        (P.T.Facts.HasThreads && P.T.Property.MustEnd))
+        (P.T.Facts.HasThreads && P.T.Property.MustTerminate))
       return {};
     for (StringRef Option : *Own)
       if (!is_contained(Options, Option))

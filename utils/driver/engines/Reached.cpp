@@ -92,7 +92,7 @@ private:
 
 } // namespace
 
-Expected<std::set<std::string>> reachedOutside(StringRef Path) {
+Expected<std::set<std::string>> findReachableExternals(StringRef Path) {
   Expected<OwningBinary<ObjectFile>> Object =
       ObjectFile::createObjectFile(Path);
   if (!Object)

@@ -19,7 +19,8 @@ namespace transver {
 
 /// Returns the undefined symbols of the object file \p Path that are reachable
 /// from a constructor, a destructor, or a function whose name ends in `main`.
-llvm::Expected<std::set<std::string>> reachedOutside(llvm::StringRef Path);
+llvm::Expected<std::set<std::string>>
+findReachableExternals(llvm::StringRef Path);
 
 } // namespace transver
 

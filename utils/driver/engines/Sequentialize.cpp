@@ -54,7 +54,7 @@ Answer runSequentialize(StringRef Program, Session &S) {
   // Use a separate query for that, because its alarms are not violations and
   // would hide real ones.
   if (A.K == Answer::Kind::True && !Soundness.WhyNot.empty() &&
-      S.T.Property.MustEnd) {
+      S.T.Property.MustTerminate) {
     std::vector<std::string> Words = sequentializeOptions();
     Words.push_back("waits=error");
     A = checkSequentialized(Program, S, Words, Soundness);
@@ -69,7 +69,7 @@ Answer runSequentialize(StringRef Program, Session &S) {
     return Answer::unknown("finds no violation, but that is not a proof: " +
                            Soundness.WhyNot);
   if (A.K == Answer::Kind::True) {
-    A.JudgesAll = true;
+    A.IsUnconditional = true;
     A.Notes.push_back(
         "for all thread interleavings under sequential consistency");
   } else if (A.K == Answer::Kind::False) {
@@ -94,7 +94,7 @@ public:
   std::string locate() const override { return cbmcEngine().locate(); }
   bool supports(const Task &T) const override {
     return (T.Facts.HasThreads || T.Facts.SetsMutexType) &&
-           !T.Property.AsksForProgress;
+           !T.Property.ChecksLiveness;
   }
   /// Only computes the plugin's options; run() transforms the program.
   Error prepare(const Preparation &In, Task &T) const override {

@@ -77,7 +77,7 @@ void prepareShapes(const ProgramOptions &Source, const InstrumentedProgram &P,
     Words.push_back("allocations=may-fail");
   // A property may have several automata.
   std::map<std::string, std::optional<std::vector<std::string>>> ByName;
-  for (const reported::Automaton *A : askedOf(P)) {
+  for (const reported::Automaton *A : checkedAutomata(P)) {
     auto &Own = ByName.try_emplace(A->Name, std::in_place).first->second;
     if (const auto Declared = nativeOf(*A, "shapes");
         Declared && Own && IsWhole && !IsOther)
@@ -141,14 +141,15 @@ Answer runShapes(StringRef, Session &S) {
   }
   if (!Proved.empty() && Proved.size() == S.T.Prepared.ForShapes.size()) {
     A = Answer::proof();
-    A.JudgesAll = true;
+    A.IsUnconditional = true;
     A.Notes = std::move(Notes);
     A.Invariants = std::move(Shown);
   }
   A.Proved = std::move(Proved);
-  A.IsAside = true;
-  A.HasNoSay = all_of(S.T.Prepared.ForShapes,
-                      [](const auto &Each) { return Each.Words.empty(); });
+  A.IsMinorReason = true;
+  A.IsInapplicable = all_of(S.T.Prepared.ForShapes, [](const auto &Each) {
+    return Each.Words.empty();
+  });
   return A;
 }
 

@@ -24,7 +24,7 @@ bool isBounded(StringRef Program, Session &S) {
   for (unsigned Bound : {3, 12, 40}) {
     std::vector<std::string> Command = boundedCommand(Program, S.T, Bound);
     Command.insert(Command.end(), {"--no-assertions", S.file("plain.c")});
-    if (S.T.Property.OverflowMayNotEnd)
+    if (S.T.Property.OverflowMayDiverge)
       Command.push_back("--signed-overflow-check");
     // Leave time for the rest of the search.
     if (S.run(Command, {}, std::min(S.left() / 4, 3.0)).What !=
@@ -53,15 +53,15 @@ Answer runInduction(StringRef Program, Session &S) {
   Teacher Cheap(Program, S), Exact(Program, S);
   const bool HasSketch = Cheap.read(S.T.Program);
   // Without loops, this engine has no advantage over the others.
-  if (!S.T.Property.AsksForProgress &&
+  if (!S.T.Property.ChecksLiveness &&
       (!HasSketch || (Cheap.K.Places.empty() && !S.T.Property.HasCandidates))) {
     Answer None =
         HasSketch ? Answer::unknown("the program has no loop") : Cheap.Failure;
-    None.HasNoSay = true;
+    None.IsInapplicable = true;
     return None;
   }
   const bool MayBeBounded =
-      S.T.Property.AsksOnlyForEnd && !S.T.Property.HasCandidates;
+      S.T.Property.ChecksOnlyTermination && !S.T.Property.HasCandidates;
   Search First(Cheap);
   if (HasSketch &&
       First.run(Cheap.K.HasMoreExact || MayBeBounded ? S.left() / 2 : 0))
@@ -94,7 +94,7 @@ public:
   }
 
   bool supports(const Task &T) const override {
-    return T.Property.AsksForProgress;
+    return T.Property.ChecksLiveness;
   }
   Answer run(StringRef Executable, Session &S) const override {
     return runInduction(Executable, S);
@@ -111,7 +111,7 @@ public:
   }
 
   bool supports(const Task &T) const override {
-    return !T.Property.AsksForProgress;
+    return !T.Property.ChecksLiveness;
   }
   Answer run(StringRef Executable, Session &S) const override {
     return runInduction(Executable, S);

@@ -127,7 +127,7 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
                                                 ":" + itostr(P.Line)};
   Task Reached = S.T;
   Reached.Program = S.file("reach.c");
-  Reached.Property.OverflowMayNotEnd = false;
+  Reached.Property.OverflowMayDiverge = false;
   std::vector<std::string> Words = Instead;
   Words.push_back("profile=cbmc");
   if (!S.T.Options.Guide.empty())
@@ -144,8 +144,8 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
 /// Obtains seeds from CBMC for the loops that random inputs did not reach.
 void addSolvedSeeds(Teacher &Oracle, std::vector<Seed> &Seeds) {
   Filling With = Oracle.blank();
-  With.Overflows = Oracle.S.T.Property.OverflowMayNotEnd ? Overflow::EndsPath
-                                                         : Overflow::Wraps;
+  With.Overflows = Oracle.S.T.Property.OverflowMayDiverge ? Overflow::EndsPath
+                                                          : Overflow::Wraps;
   for (unsigned I = 0; I < With.Guesses.size(); ++I) {
     if (!isAloneOnLine(Oracle.K, Oracle.K.Places[I]) ||
         any_of(Seeds, [&](const Seed &Each) { return Each.Place == I; }))
@@ -161,12 +161,12 @@ void addSolvedSeeds(Teacher &Oracle, std::vector<Seed> &Seeds) {
 
 Answer runRecurrentSet(StringRef Program, Session &S) {
   Answer None = Answer::unknown("no recurrent set was found");
-  None.HasNoSay = true;
+  None.IsInapplicable = true;
   Teacher Oracle(Program, S);
   if (!Oracle.read(S.T.Program) || !Oracle.K.Trusted.empty() ||
       S.T.Facts.HasThreads)
     return None;
-  const bool Wraps = !S.T.Property.OverflowMayNotEnd;
+  const bool Wraps = !S.T.Property.OverflowMayDiverge;
   const Overflow UpToOverflow = Wraps ? Overflow::Wraps : Overflow::EndsPath,
                  Always = Wraps ? Overflow::Wraps : Overflow::Havocs;
   std::vector<Seed> Seeds;
@@ -198,7 +198,7 @@ Answer runRecurrentSet(StringRef Program, Session &S) {
       if (Answer A = reach(Program, S, P, Real.whole());
           A.K == Answer::Kind::False)
         return A;
-    } else if (None.HasNoSay) {
+    } else if (None.IsInapplicable) {
       C.widen(Oracle, UpToOverflow);
       if (reach(Program, S, P, C.whole()).K == Answer::Kind::False)
         None = Answer::unknown(
@@ -223,7 +223,7 @@ public:
   }
 
   bool supports(const Task &T) const override {
-    return T.Property.AsksOnlyForEnd;
+    return T.Property.ChecksOnlyTermination;
   }
   Answer run(StringRef Executable, Session &S) const override {
     return runRecurrentSet(Executable, S);

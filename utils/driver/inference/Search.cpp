@@ -126,7 +126,7 @@ void Search::learn(ArrayRef<Path> Paths) {
   if (!std::exchange(With.TracesIterations, true)) {
     if (Oracle.K.ChecksReachability)
       sampleExecutions();
-    else if (Oracle.S.T.Property.MayAssumeFits)
+    else if (Oracle.S.T.Property.MayAssumeNoOverflow)
       With.Overflows = Overflow::EndsPath;
     return;
   }

@@ -34,14 +34,14 @@ static std::vector<std::string> withoutAssumed(ArrayRef<std::string> Options) {
 Error SketchEngine::prepare(const Preparation &In, Task &T) const {
   const InstrumentedProgram &P = In.Program;
   InstrumentedProgram Own;
-  Own.Words = T.Property.AsksForProgress ? withoutAssumed(P.Words) : P.Words;
+  Own.Words = T.Property.ChecksLiveness ? withoutAssumed(P.Words) : P.Words;
   // CBMC's memory model is more precise than the instrumentation's.
   if (!P.Proofs.WhyNot.empty())
     Own.Words.push_back("validity=queried");
   T.Prepared.Transform = [&Source = In.Source,
                           Own](std::vector<std::string> Options,
                                StringRef Output) {
-    return transformAgain(Source, asking(Own, Options), {}, Output);
+    return transformAgain(Source, withOptions(Own, Options), {}, Output);
   };
   T.Program = In.Folder.file(In.Name + "-sketch");
   const std::string Report = T.Program + ".json";

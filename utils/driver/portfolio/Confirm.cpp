@@ -43,7 +43,7 @@ static void explainLast(Replayed &R, const std::string &Text,
 }
 
 void acceptFaultAsViolation(const InstrumentedProgram &P, Replayed &R) {
-  const std::string Name = describes(R.Fault, P);
+  const std::string Name = automatonForFault(R.Fault, P);
   if (Name.empty())
     return;
   R.Confirmed = true;
@@ -108,7 +108,7 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   // Other engines report the instrumentation's choices among the inputs.
   if (F.Who.capabilities().isFuzzer() || F.Who.capabilities().OmitsChoices)
     Words.push_back("choices=none");
-  if (transformAgain(Source, asking(P, A.Instead), Words, Program))
+  if (transformAgain(Source, withOptions(P, A.Instead), Words, Program))
     Telling.Program = Program;
   // Give a late alarm a few extra seconds.
   Session S(
@@ -146,7 +146,7 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   } else if (R.Confirmed) {
     // A non-terminating execution must be free of undefined behavior. Other
     // violations stand even after an overflow.
-    if (!R.Overflow.empty() && (P.T.Property.OverflowMayNotEnd || A.IsEndless))
+    if (!R.Overflow.empty() && (P.T.Property.OverflowMayDiverge || A.IsEndless))
       Caveat = "it depends on undefined signed overflow: " + R.Overflow;
   } else if (!A.Reason.empty()) {
     Caveat = A.Reason + ", and " + R.Why;

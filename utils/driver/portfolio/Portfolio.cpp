@@ -25,7 +25,7 @@ bool isBadCall(const Replayed &R) {
 /// Turns \p A into "unknown" if the transformation \p P does not justify it.
 void weaken(Answer &A, const InstrumentedProgram &P,
             const std::string &NoProof) {
-  if (A.K == Answer::Kind::True && !A.JudgesAll && !NoProof.empty())
+  if (A.K == Answer::Kind::True && !A.IsUnconditional && !NoProof.empty())
     A = Answer::unknown("finds no violation, but that is not a proof: " +
                         NoProof);
   else if (A.K == Answer::Kind::False && !P.Alarms.WhyNot.empty())
@@ -162,7 +162,7 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
     A = E.run(Instance.Program, S);
   Result.Seconds = elapsed();
   Result.NoProof = T.Prepared.NoProof;
-  if (A.JudgesAll)
+  if (A.IsUnconditional)
     Result.NoProof = "";
   if (A.K == Answer::Kind::False && A.Reason.empty())
     A.Reason = T.Prepared.NoAlarm;
@@ -211,7 +211,8 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
     V.Notes.push_back(whyNoSandbox());
   V.ReportFile = Options.ReportFile;
   V.FoundNoViolation = WovenChecksPass;
-  if (V.S == IsTrue && P.T.Property.AsksOnlyForEnd && V.Proof.Notes.empty())
+  if (V.S == IsTrue && P.T.Property.ChecksOnlyTermination &&
+      V.Proof.Notes.empty())
     V.Notes.push_back("terminates: no execution repeats a state");
   rejectVacuousProof(Source, P, Folder, V);
   addAssumptions(Source, P.T, V);
@@ -261,15 +262,15 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
     if (Ignored && V.S != IsFalse)
       V.Notes.push_back(ignoredText(Ignored));
   });
-  if (P.T.Facts.HasAssembly || !isInviolable(P.Report) ||
+  if (P.T.Facts.HasAssembly || !holdsTrivially(P.Report) ||
       Options.RequiresEngine)
     return Query(Source, Options, Within, Folder, P).solve(V);
   V.S = IsTrue;
   V.FoundNoViolation = true;
   V.ReportFile = Options.ReportFile;
   V.Notes = {"proved without an engine: no operation can violate it"};
-  if (P.T.Property.AsksForEnd)
-    append_range(V.Notes, whyLoopsEnd(P.Report));
+  if (P.T.Property.ChecksTermination)
+    append_range(V.Notes, terminationNotes(P.Report));
   addAssumptions(Source, P.T, V, /*HasEngine=*/false);
   return 0;
 }

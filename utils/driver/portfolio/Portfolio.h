@@ -17,7 +17,7 @@ namespace transver {
 /// The options of `check` that control the portfolio.
 struct CheckOptions {
   std::vector<EngineInstance> Engines;
-  AskedLimits Limits;
+  RequestedLimits Limits;
   Clock::time_point End; ///< The deadline for all queries together.
   unsigned AtOnce = 64;  ///< The maximum number of concurrent engines.
   /// Plugin options for every query: library models and static analyses.

@@ -34,7 +34,7 @@ static bool provesNoExit(const ProgramOptions &Source,
   Task T = P.T;
   T.Program = Own + "/program.c";
   // An execution that stays in `while (1);` is not blocked by an assumption.
-  T.Property.MustEnd = true;
+  T.Property.MustTerminate = true;
   Words.insert(Words.end(),
                {"automaton=" + Automaton, "abort=ignore",
                 std::string("profile=") + cbmcEngine().capabilities().Profile});

@@ -55,8 +55,9 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
       True = &F;
     if (F.What.K == Answer::Kind::False && !False)
       False = &F;
-    AllFailed &= F.What.K == Answer::Kind::Failed ||
-                 (F.What.IsAside && Done.size() > 1 && !isDefinite(F.What));
+    AllFailed &=
+        F.What.K == Answer::Kind::Failed ||
+        (F.What.IsMinorReason && Done.size() > 1 && !isDefinite(F.What));
     append_range(V.Proved, F.What.Proved);
   }
   const EngineResult *By = nullptr;
@@ -112,12 +113,14 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
   // List the verifiers' reasons first; they are more useful than the testers'.
   for (const int Turn : {0, 1, 2})
     for (const EngineResult &F : Done) {
-      if ((F.What.IsAside ? 1 : F.Who.capabilities().IsTester ? 2 : 0) != Turn)
+      if ((F.What.IsMinorReason            ? 1
+           : F.Who.capabilities().IsTester ? 2
+                                           : 0) != Turn)
         continue;
       if (F.What.K == Answer::Kind::Failed)
         V.Notes.push_back(F.Who.Name + " failed: " + F.What.Reason);
       else if (F.What.K == Answer::Kind::Unknown &&
-               (Done.size() == 1 || !F.What.HasNoSay))
+               (Done.size() == 1 || !F.What.IsInapplicable))
         V.Notes.push_back(F.Who.Name + ": " + F.What.Reason);
     }
   if (AllFailed)
@@ -150,9 +153,9 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
     ProgramInputs World =
         Alarm.What.World.value_or(V.Run.Was.value_or(ProgramInputs()));
     World.NeedsFolder = P.T.NamesFiles;
-    V.Reproducer =
-        findReproducer(Source, World, V.Alarm, !describes("leaked", P).empty(),
-                       isEndless(V.Alarm, P.Report), End, S);
+    V.Reproducer = findReproducer(Source, World, V.Alarm,
+                                  !automatonForFault("leaked", P).empty(),
+                                  isEndless(V.Alarm, P.Report), End, S);
     if (V.Reproducer.empty() && V.Run.Was && !V.Run.Was->Arguments.empty()) {
       std::string Words;
       for (const std::string &Each : V.Run.Was->Arguments)

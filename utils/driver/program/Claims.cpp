@@ -50,7 +50,7 @@ Claim alarmClaim(const reported::Report &Report, StringRef Of) {
   return claimOfAll(Report, Of, &reported::BothClaims::NoFalseAlarms);
 }
 
-Claim silenceClaim(const reported::Report &Report, StringRef Of) {
+Claim soundnessClaim(const reported::Report &Report, StringRef Of) {
   return claimOfAll(Report, Of, &reported::BothClaims::Sound);
 }
 
@@ -61,12 +61,12 @@ bool hasNothingWoven(const reported::Report &Report, StringRef Name) {
          });
 }
 
-bool isInviolable(const reported::Report &Report, StringRef Name) {
+bool holdsTrivially(const reported::Report &Report, StringRef Name) {
   return hasNothingWoven(Report, Name) && Report.ModelLimit.empty() &&
-         silenceClaim(Report, Name).WhyNot.empty();
+         soundnessClaim(Report, Name).WhyNot.empty();
 }
 
-std::vector<std::string> whyLoopsEnd(const reported::Report &Report) {
+std::vector<std::string> terminationNotes(const reported::Report &Report) {
   std::vector<std::string> Lines;
   for (const reported::TerminatingLoop &Loop : Report.TerminatingLoops)
     Lines.push_back(("terminates: " + Loop.RankingFunction +
@@ -102,7 +102,7 @@ bool readClaims(StringRef Path, Claim &Alarm, Claim &Silence,
                 std::string &Why) {
   const reported::Report Report = readReport(Path, &Why);
   Alarm = alarmClaim(Report);
-  Silence = silenceClaim(Report);
+  Silence = soundnessClaim(Report);
   return Report.Version;
 }
 

@@ -26,7 +26,7 @@ struct Claim {
 /// Return the claims "no false alarms" and "sound", respectively, for the
 /// automata called \p Of, or for all if it is empty.
 Claim alarmClaim(const reported::Report &Report, llvm::StringRef Of = "");
-Claim silenceClaim(const reported::Report &Report, llvm::StringRef Of = "");
+Claim soundnessClaim(const reported::Report &Report, llvm::StringRef Of = "");
 
 /// Returns true if no operation in the instrumented program can violate the
 /// automaton \p Name, or any automaton if \p Name is empty.
@@ -34,7 +34,7 @@ bool hasNothingWoven(const reported::Report &Report, llvm::StringRef Name = "");
 
 /// Returns true if hasNothingWoven() alone proves the property, without an
 /// engine.
-bool isInviolable(const reported::Report &Report, llvm::StringRef Name = "");
+bool holdsTrivially(const reported::Report &Report, llvm::StringRef Name = "");
 
 /// Reads a report. On error, sets \p Why and returns a report with Version 0.
 reported::Report readReport(llvm::StringRef Path, std::string *Why = nullptr);
@@ -46,7 +46,7 @@ bool readClaims(llvm::StringRef Path, Claim &Alarm, Claim &Silence,
 
 /// Returns a note with the ranking function of each loop that the plugin has
 /// proved to terminate.
-std::vector<std::string> whyLoopsEnd(const reported::Report &Report);
+std::vector<std::string> terminationNotes(const reported::Report &Report);
 
 /// Returns the number of operations whose checks the program suppresses.
 unsigned countIgnored(const reported::Report &Report);

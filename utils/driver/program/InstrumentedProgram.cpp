@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace transver {
 
-void readRounds(const reported::Report &Report, Task &T) {
+void readTripCounts(const reported::Report &Report, Task &T) {
   constexpr int64_t Most = 3000;
   for (const reported::TripCount &Loop : Report.TripCounts) {
     if (Loop.TotalIterations > Most)
@@ -29,8 +29,8 @@ void readRounds(const reported::Report &Report, Task &T) {
   }
 }
 
-InstrumentedProgram asking(const InstrumentedProgram &P,
-                           ArrayRef<std::string> Words) {
+InstrumentedProgram withOptions(const InstrumentedProgram &P,
+                                ArrayRef<std::string> Words) {
   const auto Asks = [](StringRef Word) {
     return is_contained(
         ArrayRef<StringRef>({"property", "automaton", "assume"}),
@@ -88,10 +88,10 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
     T.Is32 = Model->Bits == 32;
     append_range(T.Unlike, Model->Differences);
   }
-  readRounds(P.Report, T);
+  readTripCounts(P.Report, T);
   T.NamesFiles = P.Report.UsesFileSystem;
   P.Alarms = alarmClaim(P.Report);
-  P.Proofs = silenceClaim(P.Report);
+  P.Proofs = soundnessClaim(P.Report);
   // This option explicitly accepts the assumption behind such alarms.
   if (Source.AllowsUnfairness)
     P.Granted = P.Alarms.Assumption;
@@ -100,37 +100,39 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
     P.Alarms.WhyNot.clear();
   collectLiterals((*ProgramText)->getBuffer(), T);
   // With several properties, a sanitizer report would be attributed to all.
-  T.Property.UnsetIsError = askedOf(P).size() == 1 &&
-                            !describes("use-of-uninitialized-value", P).empty();
-  T.Property.FaultIsError = !describes("SEGV", P).empty();
-  T.Property.KnowsBlocks =
-      T.Property.FaultIsError || !describes("attempting", P).empty();
+  T.Property.UninitializedIsError =
+      checkedAutomata(P).size() == 1 &&
+      !automatonForFault("use-of-uninitialized-value", P).empty();
+  T.Property.FaultIsError = !automatonForFault("SEGV", P).empty();
+  T.Property.TracksAllocations =
+      T.Property.FaultIsError || !automatonForFault("attempting", P).empty();
   // A property may have several automata, of which only one has the formula.
   StringSet<> Asked, Ending;
-  for (const reported::Automaton *A : askedOf(P)) {
+  for (const reported::Automaton *A : checkedAutomata(P)) {
     const StringRef Name = A->Name;
     Asked.insert(Name);
     if (A->Property == EndFormula && Ending.insert(Name).second)
       T.Property.TerminationName =
           Name.take_while([](char C) { return isAlnum(C) || C == '_'; }).str();
   }
-  T.Property.AsksForEnd = !Ending.empty();
-  T.Property.AsksOnlyForEnd =
-      T.Property.AsksForEnd && Ending.size() == Asked.size();
-  T.Property.AsksForProgress =
-      T.Property.AsksForEnd ||
+  T.Property.ChecksTermination = !Ending.empty();
+  T.Property.ChecksOnlyTermination =
+      T.Property.ChecksTermination && Ending.size() == Asked.size();
+  T.Property.ChecksLiveness =
+      T.Property.ChecksTermination ||
       any_of(P.Report.Automata, [](const reported::Automaton &A) {
         return StringRef(A.Property).ltrim() == ResponseFormula;
       });
-  T.Property.OverflowMayNotEnd =
-      (T.Property.AsksOnlyForEnd ||
-       (T.Property.AsksForProgress && !T.Property.AsksForEnd)) &&
+  T.Property.OverflowMayDiverge =
+      (T.Property.ChecksOnlyTermination ||
+       (T.Property.ChecksLiveness && !T.Property.ChecksTermination)) &&
       !definesOverflow(T.Flags);
-  T.Property.MayAssumeFits = T.Property.OverflowMayNotEnd && !Source.IsStrict;
+  T.Property.MayAssumeNoOverflow =
+      T.Property.OverflowMayDiverge && !Source.IsStrict;
   T.Property.HasCandidates = any_of(
       P.Words, [](StringRef W) { return W.consume_front("candidate="); });
-  T.Property.MustEnd =
-      T.Property.AsksForProgress ||
+  T.Property.MustTerminate =
+      T.Property.ChecksLiveness ||
       any_of(P.Report.Automata, [](const reported::Automaton &A) {
         return A.RequiresTermination;
       });
@@ -150,7 +152,8 @@ std::optional<SmallVector<StringRef, 4>> nativeOf(const reported::Automaton &A,
   return std::nullopt;
 }
 
-std::vector<const reported::Automaton *> askedOf(const InstrumentedProgram &P) {
+std::vector<const reported::Automaton *>
+checkedAutomata(const InstrumentedProgram &P) {
   std::vector<const reported::Automaton *> Asked;
   for (const reported::Automaton &A : P.Report.Automata)
     if (!is_contained(P.Words, "assume=" + A.Name))
@@ -158,8 +161,8 @@ std::vector<const reported::Automaton *> askedOf(const InstrumentedProgram &P) {
   return Asked;
 }
 
-std::string describes(StringRef Fault, const InstrumentedProgram &P) {
-  for (const reported::Automaton *A : askedOf(P))
+std::string automatonForFault(StringRef Fault, const InstrumentedProgram &P) {
+  for (const reported::Automaton *A : checkedAutomata(P))
     if (const auto Own = nativeOf(*A, "clang");
         Own && any_of(*Own, [&](StringRef W) { return Fault.contains(W); }))
       return A->Name;

@@ -30,7 +30,7 @@ struct InstrumentedProgram {
 
 /// Adds to T.Rounds the trip counts that are small enough to unwind in one
 /// step.
-void readRounds(const reported::Report &Report, Task &T);
+void readTripCounts(const reported::Report &Report, Task &T);
 
 /// Instruments \p Source with the options P.Words, writes the result to \p
 /// Folder, and fills in \p P. Returns 0, or an exit status after an error.
@@ -39,8 +39,8 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
 
 /// Returns the options of \p P extended by \p Words. If these name a property
 /// or an automaton, they replace those of \p P.
-InstrumentedProgram asking(const InstrumentedProgram &P,
-                           llvm::ArrayRef<std::string> Words);
+InstrumentedProgram withOptions(const InstrumentedProgram &P,
+                                llvm::ArrayRef<std::string> Words);
 
 /// Transforms the program again into \p Output, with the additional options \p
 /// More. Returns false on error.
@@ -55,12 +55,14 @@ std::vector<std::string> transformParts(const ProgramOptions &Source,
                                         llvm::StringRef Output);
 
 /// Returns the automata that are checked, as opposed to assumed.
-std::vector<const reported::Automaton *> askedOf(const InstrumentedProgram &P);
+std::vector<const reported::Automaton *>
+checkedAutomata(const InstrumentedProgram &P);
 
 /// Returns the name of the automaton that corresponds to the sanitizer error \p
 /// Fault, or an empty string. An automaton declares a substring of the error's
 /// name, as in `NATIVE "clang use-after"`.
-std::string describes(llvm::StringRef Fault, const InstrumentedProgram &P);
+std::string automatonForFault(llvm::StringRef Fault,
+                              const InstrumentedProgram &P);
 
 /// Returns the arguments of A's `NATIVE "Tool ..."` declaration, if it has one.
 std::optional<llvm::SmallVector<llvm::StringRef, 4>>

@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace transver {
 
-std::string whatIsLeftOut(const Arguments &Args) {
+std::string describeLeftOut(const Arguments &Args) {
   if (Args.has(BaseOption.Name))
     return ("the executions shared with " + Args.get(BaseOption.Name)).str();
   if (Args.has(PartOption.Name))
@@ -43,7 +43,7 @@ static std::string questionOf(const Arguments &Args) {
 }
 
 void printLeftOut(const Arguments &Args, json::OStream &JSON) {
-  if (const std::string What = whatIsLeftOut(Args); !What.empty())
+  if (const std::string What = describeLeftOut(Args); !What.empty())
     JSON.attribute("leftOut", utf8(What));
   unsigned Part = 0, Parts = 0;
   const auto [Index, Count] = Args.get(PartOption.Name).split('/');

@@ -16,7 +16,7 @@
 namespace transver {
 
 /// Describes the executions that \p Args excludes; empty if there are none.
-std::string whatIsLeftOut(const Arguments &Args);
+std::string describeLeftOut(const Arguments &Args);
 
 /// Returns true if the plugin option \p Word excludes executions.
 bool leavesOut(llvm::StringRef Word);

@@ -11,7 +11,7 @@ namespace transver {
 
 ProgramOptions::ProgramOptions(const Arguments &Args)
     : Clang(clangPath(Args.get("--clang"))), Files(Args.Files),
-      ClangFlags(Args.ClangFlags), OutputFlags(flagsForText(Args)),
+      ClangFlags(Args.ClangFlags), OutputFlags(flagsForOutput(Args)),
       HasEntry(Args.has(EntryOption.Name)), IsStrict(Args.has("--strict")),
       AllowsUnfairness(Args.get("--environment") == "repeats" ||
                        Args.get("--fairness") == "none"),

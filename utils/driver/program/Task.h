@@ -24,27 +24,27 @@ constexpr char CharIsUnsigned[] = "char is unsigned";
 /// The aspects of the checked properties that calls of reach_error() do not
 /// express.
 struct PropertyTraits {
-  bool AsksForEnd = false;     ///< One of the properties is termination.
-  bool AsksOnlyForEnd = false; ///< All of them are.
+  bool ChecksTermination = false;     ///< One of the properties is termination.
+  bool ChecksOnlyTermination = false; ///< All of them are.
   /// One of them is termination or another liveness property.
-  bool AsksForProgress = false;
+  bool ChecksLiveness = false;
   std::string TerminationName; ///< The name of the termination property.
   /// A proof must show that every execution terminates.
-  bool MustEnd = false;
+  bool MustTerminate = false;
   /// Signed overflow is undefined, so an execution that overflows cannot be
   /// said to terminate.
-  bool OverflowMayNotEnd = false;
+  bool OverflowMayDiverge = false;
   /// A termination proof may assume that nothing overflows, if it reports so.
-  bool MayAssumeFits = false;
+  bool MayAssumeNoOverflow = false;
   /// The user supplied candidate invariants or ranking functions.
   bool HasCandidates = false;
   /// An invalid memory access violates one of the properties.
   bool FaultIsError = false;
   /// An invalid memory access or an invalid deallocation does.
-  bool KnowsBlocks = false;
+  bool TracksAllocations = false;
   /// The only property forbids uses of uninitialized memory, so every report of
   /// MemorySanitizer is a violation.
-  bool UnsetIsError = false;
+  bool UninitializedIsError = false;
 };
 
 /// The choices of the user and of the command, for all engines.

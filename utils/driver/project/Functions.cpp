@@ -448,7 +448,7 @@ void warnUnusedSuppressions(const CheckedFunction &F) {
 bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
                              MutableArrayRef<CheckedFunction> All,
                              double Seconds) {
-  if (!Temporary.createOrTell())
+  if (!Temporary.createOrReport())
     return false;
   // Each portfolio run uses several processes.
   unsigned Jobs;
@@ -553,7 +553,7 @@ int checkFunctions(const Arguments &Args) {
       return IsError;
     keepChanged(All, Changed);
   }
-  const TidyUp Tidy;
+  const CleanupScope Tidy;
   if (Args.has(WriteWorkOption.Name))
     return writeWork(Args, Units, All);
   FunctionChecker Each(Args, Units.front().Args);

@@ -378,7 +378,7 @@ bool listUnits(const Arguments &Args, ArrayRef<std::string> Files,
     if (any_of(Each, [&](const Arguments &A) { return A.Files[0] == File; }))
       continue;
     Arguments &Own = Each.emplace_back(forOneFile(Args, File));
-    if (!useCompileCommands(Own) || !namePrograms(Own))
+    if (!useCompileCommands(Own) || !checkInputFiles(Own))
       return false;
   }
   return listUnits(Each, Jobs, /*Complains=*/true, Units) && !Units.empty();
@@ -387,7 +387,7 @@ bool listUnits(const Arguments &Args, ArrayRef<std::string> Files,
 bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
                std::deque<ListedUnit> &Units) {
   TemporaryFolder Folder;
-  if (!Folder.createOrTell())
+  if (!Folder.createOrReport())
     return false;
   std::vector<std::vector<std::string>> Words;
   for (const Arguments &Own : Each) {
@@ -440,9 +440,9 @@ bool runPreconditionEngine(const Arguments &Args,
                            unsigned Jobs, double Seconds, StringRef Kept,
                            function_ref<void(size_t)> Progress) {
   TemporaryFolder Folder;
-  AskedLimits Limit;
+  RequestedLimits Limit;
   json::Array Files, Checks, Ignored, Unseen, Functions;
-  if (!Folder.createOrTell())
+  if (!Folder.createOrReport())
     return false;
   if (!readLimits(Args, Limit) || !compileAll(Units, Jobs, Folder, Files))
     return false;

@@ -41,12 +41,12 @@ std::optional<int> checkEntry(Arguments &Args) {
       std::exchange(Args, withoutPreconditionEngine(Args, HasOthers));
   if (diagnoseUnusableEngine(Own))
     return IsError;
-  AskedLimits Limit;
+  RequestedLimits Limit;
   std::deque<ListedUnit> Units;
   if (!canUsePreconditionEngine(Own) || (Own.Files.empty() && !Own.has("-p")) ||
       getenv(SkipPreconditionEngine))
     return std::nullopt;
-  const TidyUp Tidy;
+  const CleanupScope Tidy;
   const Clock::time_point Begin = Clock::now();
   std::vector<std::string> Files = Own.Files;
   // Callees may be defined in the other files of the build.

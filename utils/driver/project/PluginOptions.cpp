@@ -142,7 +142,7 @@ bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
     }
     Words.push_back("with=" + Other);
   }
-  addWordsOf(ForWeaving, Args, Words);
+  addPluginOptions(ForWeaving, Args, Words);
   Words.insert(Words.end(), Args.Words.begin(), Args.Words.end());
   return true;
 }

@@ -363,7 +363,7 @@ int PreconditionSearch::open(const ProgramOptions &Source) {
   append_range(Plain.Words, W.PluginOptions);
   if (int Status = prepare(Source, W.Limits.MallocMayFail, Folder, Plain))
     return Status;
-  if (!isInviolable(Plain.Report) &&
+  if (!holdsTrivially(Plain.Report) &&
       any_of(W.Engines, [](const EngineInstance &C) {
         return C.capabilities().EnablesPreconditionSearch;
       }))

@@ -357,12 +357,12 @@ int checkStaged(const Arguments &Given) {
   Arguments Args = Given;
   if (!Args.has("--timelimit"))
     Args.Options.emplace_back("--timelimit", "10s");
-  if (AskedLimits Limit;
+  if (RequestedLimits Limit;
       !readLimits(Args, Limit) || diagnoseUnusableEngine(Args))
     return IsError;
-  const TidyUp Tidy;
+  const CleanupScope Tidy;
   TemporaryFolder Folder;
-  if (!Folder.createOrTell())
+  if (!Folder.createOrReport())
     return IsError;
   NextCommit Commit;
   if (!CommitReader(Args, Folder, Commit).read())

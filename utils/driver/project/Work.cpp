@@ -124,7 +124,7 @@ int doWork(const Arguments &Args, const json::Object &Work) {
   if (All.empty())
     return wrong("'" + Its.Files[0] + "' defines no function '" + Asked.Name +
                  "' any more; rerun --write-work");
-  const TidyUp Tidy;
+  const CleanupScope Tidy;
   if (!decideFunctions(Its, Units, All, 1e9))
     return statusOfFailure();
   const int Status = reportFunctions(Its, All);

@@ -411,9 +411,9 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     Seen.FaultAt = std::move(U.FatalAt);
     return true;
   };
-  if (T.Property.UnsetIsError) {
+  if (T.Property.UninitializedIsError) {
     // MemorySanitizer requires all code that writes memory to be instrumented.
-    const std::vector<std::string> Follow = followingValues();
+    const std::vector<std::string> Follow = memorySanitizerFlags();
     if (Watching.empty())
       Watching = buildRuntime(S, Follow);
     if (has("watched", Follow, Watching) &&
@@ -447,10 +447,10 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     PlainFlags = {"-include", T.RuntimeFolder + "/sections.h"};
     if (!definesOverflow(T.Flags))
       PlainFlags.insert(PlainFlags.end(), Checks.begin() + 1, Checks.end());
-    append_range(PlainFlags, watchingJumps());
+    append_range(PlainFlags, jumpCheckFlags());
     Runtime = buildRuntime(S, {"-DTRANSVER_ENDS"});
-  } else if (T.Property.KnowsBlocks) {
-    PlainFlags = keepingBlocks();
+  } else if (T.Property.TracksAllocations) {
+    PlainFlags = noReuseFlags();
   }
   R.IsIncomplete = !has("plain", PlainFlags, Runtime);
   if (R.IsIncomplete) {

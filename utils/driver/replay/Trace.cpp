@@ -21,7 +21,7 @@ Replayed traceAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
   T.Program = Folder.file("program-that-tells-its-steps.c");
   if (writeWholeFile(Steps, IsAll ? report_steps_ia : report_ways_ia) ||
       !transformAgain(
-          Source, asking(P, A.Instead),
+          Source, withOptions(P, A.Instead),
           {IsAll ? "explain=yes" : "explain=branches", "automaton=" + Steps},
           T.Program))
     return {};

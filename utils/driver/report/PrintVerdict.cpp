@@ -81,7 +81,7 @@ void printVerdict(const Verdict &V, raw_ostream &OS) {
 
 bool printResult(const Arguments &Args, const Verdict &V) {
   printVerdict(V, outs());
-  if (const std::string What = whatIsLeftOut(Args);
+  if (const std::string What = describeLeftOut(Args);
       !What.empty() && V.S == IsTrue)
     outs() << "  not looked at: " << What << '\n';
   return !Args.has("--json") || writeFile(Args.get("--json"), asJSON(Args, V));

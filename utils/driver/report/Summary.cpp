@@ -113,7 +113,7 @@ int printSummary(const Arguments &Args, const std::deque<Item> &Items) {
         Assumes.push_back(Each);
   for (const std::string &Each : Assumes)
     outs() << Each << '\n';
-  if (const std::string What = whatIsLeftOut(Args); !What.empty())
+  if (const std::string What = describeLeftOut(Args); !What.empty())
     outs() << "not looked at: " << What << '\n';
   if (Status == IsUnknown && !missingProverHint(Args).empty())
     outs() << missingProverHint(Args) << '\n';

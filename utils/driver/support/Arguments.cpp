@@ -41,9 +41,9 @@ bool hasOneInput(const Arguments &Args, StringRef Command) {
   return Args.Files.size() == 1;
 }
 
-bool namePrograms(const Arguments &Args) {
+bool checkInputFiles(const Arguments &Args) {
   // `-x c` and `-xc`
-  bool SaysLanguage = llvm::any_of(Args.ClangFlags, [](StringRef Flag) {
+  bool HasLanguageFlag = llvm::any_of(Args.ClangFlags, [](StringRef Flag) {
     return Flag.substr(0, 2) == "-x";
   });
   for (StringRef File : Args.Files) {
@@ -52,7 +52,7 @@ bool namePrograms(const Arguments &Args) {
           "'" + File +
           "' is a directory: specify C files, or the 'compile_commands.json' "
           "of a build");
-    if (!SaysLanguage && File != "-" && sys::fs::exists(File) &&
+    if (!HasLanguageFlag && File != "-" && sys::fs::exists(File) &&
         !StringSwitch<bool>(sys::path::extension(File).lower())
              .Cases(".c", ".i", ".h", ".m", ".s", ".ll", ".bc", true)
              .Cases(".yml", ".yaml", true) // a task of SV-COMP
@@ -123,8 +123,8 @@ std::vector<OptionInfo> optionsOf(unsigned Groups) {
   return All;
 }
 
-void addWordsOf(OptionGroup Group, const Arguments &Args,
-                std::vector<std::string> &Words) {
+void addPluginOptions(OptionGroup Group, const Arguments &Args,
+                      std::vector<std::string> &Words) {
   for (const OptionInfo &O : optionsOf(Group))
     if (O.IsWord && Args.has(O.Name))
       Words.push_back(

@@ -89,8 +89,8 @@ struct Arguments {
 };
 
 /// Appends to \p Words the plugin options of \p Group that \p Args contains.
-void addWordsOf(OptionGroup Group, const Arguments &Args,
-                std::vector<std::string> &Words);
+void addPluginOptions(OptionGroup Group, const Arguments &Args,
+                      std::vector<std::string> &Words);
 
 /// The outcome of parseArguments().
 enum class Parsed { Arguments, HelpShown, Error };
@@ -104,7 +104,7 @@ bool hasOneInput(const Arguments &Args, llvm::StringRef Command);
 
 /// Returns true if Clang will treat all input files as source files. Otherwise
 /// reports the first that Clang would silently pass to the linker.
-bool namePrograms(const Arguments &Args);
+bool checkInputFiles(const Arguments &Args);
 
 /// Prints "transver: error: Message" and returns 1, an exit status.
 int fail(const llvm::Twine &Message);

@@ -104,7 +104,7 @@ int runClang(StringRef Clang, ArrayRef<std::string> Words,
   return Status;
 }
 
-std::vector<std::string> flagsForText(const Arguments &Args) {
+std::vector<std::string> flagsForOutput(const Arguments &Args) {
   std::vector<std::string> Flags;
   for (size_t I = 0; I < Args.ClangFlags.size(); ++I) {
     StringRef Rest = Args.ClangFlags[I];

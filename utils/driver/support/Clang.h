@@ -55,7 +55,7 @@ int runOnInput(const Arguments &Args, llvm::ArrayRef<std::string> Words,
 
 /// Returns the user's flags without forced includes, which the plugin's output
 /// already contains.
-std::vector<std::string> flagsForText(const Arguments &Args);
+std::vector<std::string> flagsForOutput(const Arguments &Args);
 
 /// Returns \p Flags followed by the user's flags and the input file.
 std::vector<std::string> withInput(const Arguments &Args,

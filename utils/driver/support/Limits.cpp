@@ -34,7 +34,7 @@ bool parseBytes(StringRef Text, uint64_t &Bytes) {
   return true;
 }
 
-bool readLimits(const Arguments &Args, AskedLimits &Asked) {
+bool readLimits(const Arguments &Args, RequestedLimits &Asked) {
   auto Bad = [](const Twine &Message) {
     fail(Message);
     return false;

@@ -16,7 +16,7 @@ bool parseSeconds(llvm::StringRef Text, double &Seconds);
 bool parseBytes(llvm::StringRef Text, uint64_t &Bytes);
 
 /// The engine limits given on the command line.
-struct AskedLimits {
+struct RequestedLimits {
   double Seconds = 0;  ///< `--timelimit`, for all engines together.
   uint64_t Memory = 0; ///< `--memlimit`, for each engine; 0 means no limit.
   WorkLimits Work;
@@ -30,7 +30,7 @@ struct AskedLimits {
 
 /// Reads the limit options. Reports an error and returns false if one is
 /// invalid.
-bool readLimits(const Arguments &Args, AskedLimits &Asked);
+bool readLimits(const Arguments &Args, RequestedLimits &Asked);
 
 /// Returns the time \p Seconds from now.
 inline Clock::time_point after(double Seconds) {

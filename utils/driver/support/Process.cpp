@@ -19,11 +19,11 @@ using namespace llvm;
 
 namespace transver {
 
-static volatile std::sig_atomic_t StopAsked = 0;
+static volatile std::sig_atomic_t ReceivedSignal = 0;
 
-static void note(int Signal) { StopAsked = Signal; }
+static void note(int Signal) { ReceivedSignal = Signal; }
 
-int stopSignal() { return StopAsked; }
+int stopSignal() { return ReceivedSignal; }
 
 /// Executes the program in the child process, or writes errno to \p Pipe.
 [[noreturn]] static void become(char *const *Words, char *const *Environment,
@@ -104,7 +104,7 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder,
     if (Done == Child || (Done < 0 && errno != EINTR))
       break;
     bool IsLate = Clock::now() >= Within.Deadline;
-    if (IsLate || StopAsked || (Within.Stop && *Within.Stop)) {
+    if (IsLate || ReceivedSignal || (Within.Stop && *Within.Stop)) {
       Result.What =
           IsLate ? ProcessStatus::How::TimedOut : ProcessStatus::How::Stopped;
       kill(-Child, SIGKILL);
@@ -153,7 +153,7 @@ std::error_code TemporaryFolder::create() {
   return Error;
 }
 
-bool TemporaryFolder::createOrTell() {
+bool TemporaryFolder::createOrReport() {
   const std::error_code Error = create();
   return !Error ||
          bad("cannot create a temporary directory: " + Error.message());
@@ -170,7 +170,7 @@ std::string TemporaryFolder::file(StringRef Name) const {
   return Full.str().str();
 }
 
-TidyUp::TidyUp() {
+CleanupScope::CleanupScope() {
   struct sigaction Action;
   std::memset(&Action, 0, sizeof Action);
   Action.sa_handler = note;

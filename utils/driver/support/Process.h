@@ -82,7 +82,7 @@ public:
   /// Creates the directory.
   std::error_code create();
   /// Like create(), but reports an error and returns false on failure.
-  bool createOrTell();
+  bool createOrReport();
   const std::string &path() const { return Path; }
   /// Returns the path of \p Name in the directory.
   std::string file(llvm::StringRef Name) const;
@@ -95,9 +95,9 @@ private:
 /// stopSignal(), so that destructors run. TMPDIR points to a directory that is
 /// removed with this object, because killed processes leave their temporary
 /// files behind. Must be constructed before any thread starts.
-class TidyUp {
+class CleanupScope {
 public:
-  TidyUp();
+  CleanupScope();
 
 private:
   TemporaryFolder Folder;

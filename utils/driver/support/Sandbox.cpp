@@ -54,10 +54,10 @@ std::string mostTasks() {
   return std::to_string(There + MaxTasks);
 }
 
-std::vector<std::string> shutIn(const Tools &With,
-                                ArrayRef<std::string> Command,
-                                ArrayRef<std::string> Environment,
-                                const Shown &Files) {
+std::vector<std::string> buildSandboxCommand(const Tools &With,
+                                             ArrayRef<std::string> Command,
+                                             ArrayRef<std::string> Environment,
+                                             const Shown &Files) {
   bool IsRoot = geteuid() == 0;
   std::vector<std::string> Line = {With.Bubblewrap};
   add(Line, {"--unshare-ipc", "--unshare-pid", "--unshare-net", "--unshare-uts",
@@ -123,7 +123,7 @@ bool works(const Tools &With, std::string &Why) {
     return false;
   std::string Log = Own.create() ? "/dev/null" : Own.file("log");
   ProcessStatus E =
-      runProcess(shutIn(With, {Program}, {}, {}), "", Log,
+      runProcess(buildSandboxCommand(With, {Program}, {}, {}), "", Log,
                  {Clock::now() + std::chrono::seconds(10), 0, nullptr, 0});
   if (auto Text = MemoryBuffer::getFile(Log))
     Why = (*Text)->getBuffer().split('\n').first.str();
@@ -189,7 +189,7 @@ std::vector<std::string> inSandbox(ArrayRef<std::string> Command,
                                    const Shown &Files) {
   if (geteuid() == 0)
     give(Files.Folder);
-  return shutIn(tools(), Command, Environment, Files);
+  return buildSandboxCommand(tools(), Command, Environment, Files);
 }
 
 } // namespace transver
