@@ -1,14 +1,17 @@
-"""A lit format for cases: C programs with a known verdict.
+"""A lit format for cases, which are C programs with a known verdict.
 
-A case is a C file whose first lines are `// key: value`: `property` or `automaton` (a file
-beside the case) or `condition` (one, too), `verdict` (true|false) and, where it needs them, `model` (LP64|ILP32),
-`flags` (for `transver transform`) and `explore` (environment of utils/runtime/explore.c). It passes
-when its transformed program, built with undefined-behaviour traps and executed for every
-sequence of answers of __VERIFIER_nondet_*, has the verdict. A case with a condition has to have it
-as the residual program of `product` and of `ghost`; as that of `identity` it fails, since in all of
-them the error can be reached.
+A case starts with `// key: value` lines:
+  property, automaton or condition   what to check; the last two name a file next to the case
+  verdict                            true or false
+  model                              LP64 or ILP32 (optional)
+  flags                              options for `transver transform` (optional)
+  explore                            environment variables for utils/runtime/explore.c (optional)
 
-TRANSVER_CASES=K/N in the environment runs each Nth case only, from the Kth on, by a number that its name has.
+The transformed program is built with undefined-behavior traps and executed for every sequence of
+__VERIFIER_nondet_* values. The case passes if that gives the expected verdict. A case with a condition must give it
+with the reducers `product` and `ghost`, and `false` with `identity`, because every such case can reach the error.
+
+TRANSVER_CASES=K/N in the environment runs only the Kth of N shards. A case's name determines its shard.
 """
 
 import os

@@ -1,7 +1,7 @@
-"""Finds in a text what the front end of a profile cannot take.
+"""Finds the constructs in a C file that the front end of a profile's verifier cannot handle.
 
-The table is written down here once more, apart from the one in plugin/shared/Profile.cpp: a test must
-not take from what it tests what is right.
+The table deliberately duplicates the one in plugin/shared/Profile.cpp, so that the tests do not take their
+expectations from the code under test.
 """
 
 import json
@@ -38,7 +38,7 @@ def is_statement_parent(node, child):
 
 
 def find(path, profile, clang, more=(), flags=()):
-    """A list of what is found; empty if there is nothing."""
+    """Returns the list of forbidden constructs that occur."""
     wanted = set(AVOIDED.get(profile, [])) | set(more)
     if not wanted:
         return []

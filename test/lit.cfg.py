@@ -85,7 +85,7 @@ for name in ("HOME", "XDG_CACHE_HOME", "TRANSVER_CACHE"):  # The cache of `utils
 
 
 def runs(flag, condition):
-    """Whether a program that is built with this flag runs here, and evaluates the C condition to zero."""
+    """Returns whether a program built with this flag runs here, and evaluates the C condition to zero."""
     with tempfile.TemporaryDirectory() as folder:
         source, program = os.path.join(folder, "a.c"), os.path.join(folder, "a")
         with open(source, "w") as file:

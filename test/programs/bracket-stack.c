@@ -1,4 +1,4 @@
-// Are the brackets of a text balanced?
+// Checks whether the brackets in its input are balanced.
 #include <stdio.h>
 
 #define DEPTH 50

@@ -1,4 +1,4 @@
-// Sums up one column of a table with commas: csv-sum COLUMN <table.csv
+// Sums one column of a comma-separated table: csv-sum COLUMN <table.csv
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-// A server that sends back what it gets, one client after the other.
+// An echo server that handles one client at a time.
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <stdio.h>

@@ -1,4 +1,4 @@
-// A dictionary: "key=value" stores, "key" asks.
+// A dictionary: "key=value" stores, "key" looks up.
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-// Prints where the settings of a program are kept, and whether they are there.
+// Prints the path of a program's settings, and whether they exist.
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

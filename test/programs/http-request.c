@@ -1,4 +1,4 @@
-// Reads an HTTP request from the standard input and says what is wanted.
+// Reads an HTTP request from standard input and prints what it requests.
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-// Conway's game of life on a small torus, from a random beginning.
+// Conway's Game of Life on a small torus, from a random initial state.
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-// Mean and range of the marks that are read, one a line.
+// Prints the mean and range of the grades that it reads, one per line.
 #include <stdio.h>
 
 int main(void) {

@@ -1,4 +1,4 @@
-// A queue of fixed size: numbers go in, and every third comes with the removal of two.
+// A fixed-size queue: numbers are enqueued, and every third one also dequeues two.
 #include <assert.h>
 #include <stdbool.h>
 #include <stdio.h>

@@ -1,4 +1,4 @@
-// Writes numbers from 1 to 3999 as the Romans did.
+// Prints numbers from 1 to 3999 as Roman numerals.
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-// Prints the fields of lines like those of /etc/passwd, one a line.
+// Prints the fields of lines like those of /etc/passwd, one per line.
 #include <stdio.h>
 #include <string.h>
 

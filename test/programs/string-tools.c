@@ -1,4 +1,4 @@
-// Small helpers for strings, and a try of each with the first argument.
+// Small string helpers, each applied to the first argument.
 #include <assert.h>
 #include <ctype.h>
 #include <stdio.h>

@@ -1,4 +1,4 @@
-// On which day of the week was it? weekday YEAR MONTH DAY
+// Prints the day of the week of a date: weekday YEAR MONTH DAY
 #include <stdio.h>
 #include <stdlib.h>
 

@@ -1,4 +1,4 @@
-// How often does each word occur? A tree of words, printed in their order.
+// Counts how often each word occurs, using a search tree, and prints the words in order.
 #include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>

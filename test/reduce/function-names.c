@@ -1,4 +1,4 @@
-// In a copy of a function, __func__ and its like are the function's name.
+// In a copy of a function, __func__ and its variants still give the original name.
 // RUN: %clang %s -o %t.input && %t.input > %t.expected
 // RUN: %transver reduce --condition %S/Inputs/function-names.txt %s -o %t.c
 // RUN: echo 'void __VERIFIER_assume(int c) { if (!c) __builtin_trap(); }' > %t.assume.c

@@ -1,4 +1,4 @@
-// The report says of each operation what became of it, and which claims hold. It follows
+// The report lists how each operation was instrumented, and which claims hold. It conforms to
 // docs/reference/report.schema.json.
 
 // RUN: rm -rf %t && mkdir %t && cd %t && cp %s forms.c
@@ -13,7 +13,7 @@
 // HEAD: "states": 1,
 // HEAD: "ghostState": false,
 
-// Native execution has the fourth form; no text is written here, so the report names none.
+// Native execution uses the fourth form; no source is written here, so the report names no output file.
 // RUN: %clang %plugin %arg no-overflow %arg report=n.json %arg emit=object -c forms.c
 // RUN: %python %S/Inputs/validate.py %S/../../docs/reference/report.schema.json n.json
 // RUN: %python %S/Inputs/outcomes.py n.json | %FileCheck %s --check-prefix NATIVE

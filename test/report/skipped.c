@@ -1,4 +1,4 @@
-// What is not woven exactly is an error, and with skip=remark a remark that weakens the claims.
+// An operation that cannot be instrumented exactly is an error, or with skip=remark a remark that weakens the claims.
 
 // RUN: rm -rf %t && mkdir %t && cd %t && cp %s skipped.c
 // RUN: %not %clang %plugin %arg no-overflow %arg report=r.json -fsyntax-only skipped.c 2>&1 | %FileCheck %s --check-prefix ERROR --match-full-lines
@@ -12,7 +12,7 @@
 int g(void);
 
 int f(int a) {
-  // Its one value is evaluated once, for four elements.
+  // The initializer is evaluated once for four elements.
   int x[4] = {[0 ... 3] = g() + a};
   // ERROR: skipped.c:[[@LINE-1]]:31: error: transver: 'no-overflow' cannot be checked here: the value of a range designator can only be checked before the statement
   // ERROR: 1 error generated.

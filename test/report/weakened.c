@@ -1,4 +1,4 @@
-// A check that is not one atomic step with its operation weakens both claims.
+// A check that is not atomic with its operation weakens both claims.
 
 // RUN: rm -rf %t && mkdir %t && cd %t && cp %s weakened.c
 // RUN: %clang %plugin %arg no-overflow %arg report=r.json -c weakened.c

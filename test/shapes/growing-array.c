@@ -1,4 +1,4 @@
-// An array of lines that is doubled when it is full, sorted, and closed up.
+// An array of lines that is doubled when it is full, sorted, and compacted.
 // RUN: %judge %s
 // REQUIRES: msan
 // proved: memory-safety memory-cleanup uninitialized termination

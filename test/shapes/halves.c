@@ -1,4 +1,4 @@
-// A recursion on the halves of an array keeps what it knows of the whole.
+// Recursion on the halves of an array preserves the facts about the whole array.
 // RUN: %judge %s
 // REQUIRES: msan
 // proved: memory-safety memory-cleanup uninitialized termination

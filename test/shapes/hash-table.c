@@ -1,4 +1,4 @@
-// Lists in the buckets of a table.
+// A hash table with a list in each bucket.
 // RUN: %judge %s
 // REQUIRES: msan
 // proved: memory-safety memory-cleanup uninitialized no-overflow termination

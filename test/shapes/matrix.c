@@ -1,4 +1,4 @@
-// A matrix in one block is indexed by a product, and a sum grows by no more than a mark in each round.
+// A matrix in one block is indexed by a product, and a sum grows by a bounded amount in each iteration.
 // RUN: %judge %s
 // proved: memory-safety memory-cleanup no-overflow termination
 // flaw 1: valid-deref

@@ -1,4 +1,4 @@
-// Options, any number of arguments, files, and a function that prints by a format.
+// Options, any number of arguments, files, and a printf-like function.
 // RUN: %judge %s
 // REQUIRES: msan
 // proved: memory-safety memory-cleanup uninitialized no-overflow termination division-by-zero

@@ -1,4 +1,4 @@
-// The counter of a queue tells whether it has a node, and its last pointer follows.
+// A queue's counter determines whether it has a node, and its tail pointer stays up to date.
 // RUN: %judge %s
 // REQUIRES: msan
 // proved: memory-safety memory-cleanup uninitialized no-overflow termination assert

@@ -1,4 +1,4 @@
-// A ring with links in both directions and a sentinel, walked backwards.
+// A circular doubly linked list with a sentinel, traversed backward.
 // RUN: %judge %s
 // REQUIRES: msan
 // proved: memory-safety memory-cleanup uninitialized no-overflow termination

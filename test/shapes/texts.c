@@ -1,4 +1,4 @@
-// Texts are trimmed, cut and copied by hand, into blocks that just suffice.
+// Strings are trimmed, split and copied by hand into blocks that are just large enough.
 // RUN: %judge %s
 // REQUIRES: msan
 // proved: memory-safety memory-cleanup uninitialized no-overflow termination

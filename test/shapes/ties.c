@@ -1,4 +1,4 @@
-// Each node of a list knows how long its own arrays are.
+// Each list node stores the lengths of its own arrays.
 // RUN: %judge %s
 // REQUIRES: msan
 // proved: memory-safety memory-cleanup uninitialized termination

@@ -1,4 +1,4 @@
-// A tree of words that is built, pruned and freed by recursion.
+// A tree of words that is built, pruned and freed recursively.
 // RUN: %judge %s
 // REQUIRES: msan
 // proved: memory-safety memory-cleanup uninitialized no-overflow termination

@@ -1,4 +1,4 @@
-// A file included in the middle of a function, one in an expression, and no newline at the end.
+// Handles an #include inside a function, one inside an expression, and a missing final newline.
 // RUN: %python %S/../weave/Inputs/agree.py %clang %build/lib/libtransver.so %s -I%S/Inputs
 int printf(const char *, ...);
 static int g(void) {

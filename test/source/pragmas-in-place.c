@@ -1,4 +1,4 @@
-// A pragma stands before the same declaration or statement as in the input.
+// A pragma precedes the same declaration or statement as in the input.
 // RUN: %transver transform --property no-overflow %s -o %t.c
 // RUN: %FileCheck %s --input-file=%t.c --implicit-check-not='#pragma'
 int next(void);

@@ -1,5 +1,5 @@
-// What the report and the remarks claim of loops over functions with a state of their own, fresh
-// inputs, threads, handlers and volatile objects.
+// Checks the claims in the report and remarks for loops that involve stateful functions, fresh inputs, threads, signal
+// handlers and volatile objects.
 // RUN: %transver transform --property termination --remarks all --report %t.json %s -o %t.c 2>&1 | %FileCheck %s
 // RUN: %FileCheck %s --check-prefix=REPORT < %t.json
 // REPORT: "places": [

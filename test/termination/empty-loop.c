@@ -1,4 +1,4 @@
-// A loop in which nothing is done is told at its own line, not at its function's end.
+// An empty loop is reported at its own line, not at the end of its function.
 // RUN: %transver-cc --property termination %s -o %t && %not --crash %t 2>&1 | %FileCheck %s
 // RUN: %transver-cc --property termination -DJUMPS %s -o %t && %not --crash %t 2>&1 | %FileCheck --check-prefix=JUMPS %s
 int main(void) {

@@ -1,5 +1,5 @@
-// T2R, Figure 6: two loops in a row have a flag and a copy each. (At most one of all states of a
-// run is saved, which the common flag says.)
+// T2R, Figure 6: two consecutive loops each have a flag and a copy. (A common flag ensures that an execution saves at
+// most one state.)
 // RUN: %transver transform --property termination %s -o %t.c
 // RUN: %FileCheck %s < %t.c
 // RUN: %explore --expect true EXPLORE_VALUES=0,2,-2 EXPLORE_DEPTH=20 %t.c

@@ -1,5 +1,5 @@
-// T2R, Figure 7: of two nested loops, the outer one saves x and y, the inner one y only, and its
-// ghosts are new in each round of the outer one.
+// T2R, Figure 7: of two nested loops, the outer one saves x and y, and the inner one only y; the inner ghosts are
+// reset in each outer iteration.
 // RUN: %transver transform --property termination --remarks all %s -o %t.c 2>&1 | %FileCheck %s --check-prefix=REMARK
 // REMARK: figure-7.c:23:3: remark: transver: the state of this loop is x, y; no false alarms; no missed violations
 // REMARK: figure-7.c:25:5: remark: transver: the state of this loop is y; no false alarms; no missed violations

@@ -1,4 +1,4 @@
-// T2R, Figure 8: the condition has a side effect; the check stands behind it.
+// T2R, Figure 8: the condition has a side effect, so the check comes after it.
 // RUN: %transver transform --property termination %s -o %t.c
 // RUN: %FileCheck %s < %t.c
 // RUN: %explore --expect false EXPLORE_VALUES=0,1,2,3 EXPLORE_DEPTH=20 %t.c

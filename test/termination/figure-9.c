@@ -1,4 +1,4 @@
-// T2R, Figure 9: a variable that is declared in the body is no part of the state.
+// T2R, Figure 9: a variable that is declared in the body is not part of the state.
 // RUN: %transver transform --property termination %s -o %t.c
 // RUN: %FileCheck %s < %t.c --implicit-check-not=__transver_y
 // RUN: %explore --expect true EXPLORE_VALUES=0,1,2,3 EXPLORE_DEPTH=20 %t.c

@@ -1,4 +1,4 @@
-// What belongs to the state of a loop: what it can change and what can decide how it goes on.
+// A loop's state consists of the variables that it can modify and that can affect its control flow.
 // RUN: %transver transform --property termination --remarks all %s -o %t.c 2>&1 | %FileCheck %s
 // RUN: %FileCheck %s --check-prefix=TEXT < %t.c
 extern int __VERIFIER_nondet_int(void);

@@ -1,5 +1,5 @@
-// The options of state recording: both forms of saving, one loop only, all that a loop uses, and
-// the automata that differ in what a recurrence does.
+// Checks the options of state recording: both forms of saving, selecting one loop, saving all variables that a loop
+// uses, and automata that react differently to a repeated state.
 // RUN: %transver transform --property termination --save else %s -o - | %FileCheck %s --check-prefix=ELSE
 // ELSE: if (__transver_saved_1) { if (!(i != __transver_i_1)) reach_error(); } else if (!__transver_saving && __VERIFIER_nondet_bool()) { __transver_i_1 = i; __transver_saving = 1; __transver_saved_1 = 1; }
 // RUN: %transver transform --property termination --loops line:39 %s -o - | %FileCheck %s --check-prefix=LINE --implicit-check-not=__transver_saved_2

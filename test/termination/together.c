@@ -1,5 +1,5 @@
-// Variables of file scope that belong to the state of many loops are copied together where the
-// program is to be run, and by the same rules: each change is seen, and nothing else is one.
+// For execution, file-scope variables in the state of many loops are copied together, with the same result: exactly
+// the real changes are detected.
 //
 // RUN: %clang %plugin %arg termination %arg profile=native %arg output=%t.native.c -fsyntax-only %s
 // RUN: %FileCheck --check-prefix NATIVE --input-file %t.native.c %s
@@ -10,12 +10,12 @@
 // NATIVE: struct [[SET]] [[OTHER:[a-z_]+2]];
 // NATIVE: if (!(!__transver_saved_2 || ([[DIFFER]](&[[OTHER]]))))
 //
-// What verifiers get names each variable.
+// The output for verifiers names each variable.
 // RUN: %clang %plugin %arg termination %arg output=- -fsyntax-only %s | %FileCheck --check-prefix VERIFIER %s
 // VERIFIER-NOT: __transver_variables
 // VERIFIER: if (!(!__transver_saved_1 || ({{.*}}!__transver_same_double(zero, __transver_zero_1)
 //
-// The number of a step, and what is said of it.
+// The number of a step, and its description.
 // RUN: for level in 0 2; do \
 // RUN:   %clang -O$level %plugin %arg termination %arg emit=object -c %s -o %t.o && \
 // RUN:   %clang -DHARNESS %s %t.o -o %t && \

@@ -1,4 +1,4 @@
-"""What the scripts here, utils/measure and utils/real share: the build's tools, cases, random programs, the final count."""
+"""Helpers for these scripts, utils/measure and utils/real: build tools, cases, random programs and the summary."""
 
 import argparse
 import concurrent.futures
@@ -18,11 +18,11 @@ PLUGIN_ARG = ["-Xclang", "-plugin-arg-transver", "-Xclang"]
 
 
 class Skip(Exception):
-    """This program tells nothing, say, because it does not end."""
+    """Raised if a program is unusable as a test, for example because it does not terminate."""
 
 
 class Fail(Exception):
-    """The program shows a fault."""
+    """Raised if a program exposes a bug."""
 
 
 class Result:
@@ -31,7 +31,7 @@ class Result:
 
 
 def run(command, timeout=300, text=True, **options):
-    """Runs a command; a Result, or None if it did not end in time."""
+    """Runs a command; returns a Result, or None on timeout."""
     options.setdefault("stdin", subprocess.DEVNULL)
     try:
         done = subprocess.run([str(word) for word in command], stdout=subprocess.PIPE, stderr=subprocess.PIPE,
@@ -43,7 +43,7 @@ def run(command, timeout=300, text=True, **options):
 
 
 def must(command, timeout=300, **options):
-    """Runs a command that has to succeed."""
+    """Runs a command that must succeed."""
     done = run(command, timeout, **options)
     if done is None:
         raise Fail("ran out of time: " + " ".join(map(str, command)))
@@ -53,7 +53,7 @@ def must(command, timeout=300, **options):
 
 
 def header(path):
-    """The `// key: value` lines at the top of a case (test/caseformat.py)."""
+    """Returns the `// key: value` lines at the top of a case (see test/caseformat.py)."""
     keys = {}
     for line in path.read_text(errors="replace").splitlines():
         found = re.match(r"// ([a-z]+): *(.*)", line)
@@ -64,23 +64,23 @@ def header(path):
 
 
 def c_files(paths):
-    """These files, and the C files below these folders."""
+    """Returns the given files, and the C files under the given directories."""
     return [file for path in paths for file in (sorted(path.rglob("*.c")) if path.is_dir() else [path])]
 
 
 def chain(engines):
-    """The words of `transver chain` for ENGINE,ENGINE..."""
+    """Returns the arguments of `transver chain` for ENGINE,ENGINE..."""
     first, *others = engines.split(",")
     return ["chain", "--first", first] + [word for engine in others for word in ("--then", engine)]
 
 
 def verdict(done):
-    """What a run of `transver check` or `chain` has said: true, false, unknown; error or hangs."""
+    """Returns the outcome of `transver check` or `chain`: true, false, unknown, error or hangs."""
     return "hangs" if done is None else "error" if done.status > 2 or not done.out else re.split(r"[(\n]", done.out)[0]
 
 
 def question(case, keys):
-    """What a case asks of `transver check` or `chain`, as the end of a command line."""
+    """Returns the trailing arguments of `transver check` or `chain` for a case."""
     words = ["--automaton", case.parent / keys["automaton"]] if "automaton" in keys else [
         "--property", keys.get("property", case.parent.name)]
     flags = ["--", "-m32"] if keys.get("model") == "ILP32" else []
@@ -88,7 +88,7 @@ def question(case, keys):
 
 
 class Tools:
-    """The plugin and the driver of a build, and the clang that they are for."""
+    """The plugin and driver of a build, and the clang that they were built for."""
 
     def __init__(self, build):
         build = pathlib.Path(build).resolve()
@@ -100,7 +100,7 @@ class Tools:
         self.transver = build / "bin/transver"
 
     def with_plugin(self, *words):
-        """A clang command with the plugin and words for it."""
+        """Returns a clang command that loads the plugin with the given options."""
         command = [self.clang, f"-fplugin={self.plugin}"]
         for word in words:
             command += PLUGIN_ARG + [word]
@@ -108,7 +108,7 @@ class Tools:
 
 
 def load(path):
-    """A script as a module."""
+    """Imports a script as a module."""
     loader = importlib.machinery.SourceFileLoader(path.stem.replace("-", "_"), str(path))
     module = sys.modules[loader.name] = importlib.util.module_from_spec(importlib.util.spec_from_loader(loader.name, loader))
     loader.exec_module(module)
@@ -116,7 +116,7 @@ def load(path):
 
 
 def dispatch(description, folder, commands):
-    """The whole of a tool with sub-commands: runs main() of the file in the folder that the first word names."""
+    """Implements a tool with subcommands: runs main() of the file in the directory that the first argument names."""
     tool, word = pathlib.Path(sys.argv[0]).name, "".join(sys.argv[1:2])
     if word not in commands:
         asks = word in ("-h", "--help")
@@ -131,19 +131,19 @@ def dispatch(description, folder, commands):
 
 
 def real_program(name):
-    """The folder with its sources, which are fetched if need be."""
+    """Returns the program's source directory, downloading the sources if necessary."""
     return pathlib.Path(must([ROOT / "utils/real-programs/get", name]).out.strip())
 
 
 def parser(description):
-    """A parser that has --build."""
+    """Returns an argument parser with --build."""
     made = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
     made.add_argument("--build", default=ROOT / "build", help="the build's folder (build)")
     return made
 
 
 def arguments(description, count):
-    """A parser with the options that all harnesses over random programs have."""
+    """Returns an argument parser with the options common to all random testing scripts."""
     made = parser(description)
     made.add_argument("-n", type=int, default=count, help=f"how many programs ({count})")
     made.add_argument("--seed", type=int, default=1, help="seed of the first program (1)")
@@ -161,7 +161,7 @@ def csmith_include():
 
 
 def csmith(seed, folder, *flags):
-    """A random program in the folder. What it may contain varies with the seed."""
+    """Generates a random program in the directory. The seed also selects its language features."""
     draw = random.Random(seed)
     features = ["bitfields", "packed-struct", "comma-operators", "embedded-assigns", "volatiles", "unions", "jumps",
                 "inline-function", "math64", "unary-plus-operator"]
@@ -173,14 +173,14 @@ def csmith(seed, folder, *flags):
     made = run(["csmith", "--seed", seed, *flags, "-o", path], timeout=30, cwd=folder)
     if made is None or made.status or not path.exists():
         raise Skip("csmith made no program")
-    # It hands floats to this function as characters, which Clang 22 refuses.
+    # Csmith passes floats to this function as characters, which Clang 22 rejects.
     path.write_text(re.sub(r"(transparent_crc_bytes ?\()&", r"\1(char *)&", path.read_text()))
     return path
 
 
 def check_all(items, check, args):
-    """Calls check(item, folder) for each item, each in a folder of its own; prints what fails and
-    the count, and returns an exit status."""
+    """Calls check(item, folder) for each item in a separate directory, prints the failures and a summary, and
+    returns an exit status."""
 
     def one(item):
         with tempfile.TemporaryDirectory() as name:

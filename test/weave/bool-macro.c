@@ -1,4 +1,4 @@
-// `bool` of <stdbool.h> is a macro, and the output has none: where types are written anew, it is _Bool.
+// Types are printed with _Bool, because `bool` of <stdbool.h> is a macro and the output has no macros.
 // RUN: %transver transform --property no-overflow --profile native %s -o %t.c -- -w && %clang -w %t.c -o %t && %t
 // RUN: %transver reduce --part 1/2 %s -o %t.part.c -- -w && %clang -w -fsyntax-only %t.part.c
 #include <stdbool.h>

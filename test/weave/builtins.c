@@ -1,4 +1,4 @@
-// va_arg, asm, asm goto, setjmp, alloca, _Generic, offsetof and what is not evaluated.
+// Instruments code with va_arg, asm, asm goto, setjmp, alloca, _Generic, offsetof and unevaluated operands.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=gnu11
 int printf(const char *, ...);
 void *memcpy(void *, const void *, unsigned long);

@@ -1,4 +1,4 @@
-// In C89 no inserted statement stands before a declaration.
+// In C89, no statement is inserted before a declaration.
 // RUN: %transver transform --automaton %S/Inputs/c89.ia %s -o %t.c -- -std=c89
 // RUN: %clang -std=c89 -Wall -Wextra -Werror -Wdeclaration-after-statement -c %t.c -o %t.o
 // RUN: %FileCheck %s --input-file %t.c

@@ -1,6 +1,6 @@
-// Calls that no expression makes: the handler of a scope's end, what runs before main, and other
-// names of a function may move the automaton, so its state is kept everywhere; and what an
-// automaton cannot see of them is said.
+// Implicit calls (cleanup handlers, constructors, and calls through aliases) may change the
+// automaton's state, so the state is tracked everywhere. Calls that an automaton cannot observe are
+// reported.
 // RUN: %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/cleanup.ia %arg output=%t.c %s
 // RUN: %clang -w %t.c %S/Inputs/reach-error.c -o %t && %not %t
 // RUN: %clang -DCONSTRUCTOR -fsyntax-only %plugin %arg automaton=%S/Inputs/cleanup.ia %arg output=%t.1.c %s

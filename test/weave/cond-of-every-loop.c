@@ -1,4 +1,4 @@
-// `cond` is the beginning of a round, once per round, for each kind of loop; `!cond` its end.
+// For each kind of loop, `cond` matches once at the start of each iteration, and `!cond` matches the exit.
 // RUN: %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/rounds.ia %arg output=%t.c %s
 // RUN: %clang -w %t.c %S/Inputs/reach-error.c -o %t && %t
 // RUN: sed 's/expect(5, 0)/expect(6, 0)/' %s > %t.wrong.c

@@ -1,4 +1,4 @@
-// Of a controlling expression with several conditions `cond` and `!cond` fire once, also where a `break` leaves the loop.
+// `cond` and `!cond` match once for a compound controlling expression, also if a `break` leaves the loop.
 // RUN: %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/rounds.ia %arg output=%t.c %s
 // RUN: %clang -w %t.c %S/Inputs/reach-error.c -o %t && %t
 int rounds, ends;

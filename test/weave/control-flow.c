@@ -1,4 +1,4 @@
-// Every kind of statement around an operation: switch, Duff, dangling else, jumps into blocks, computed goto.
+// Instruments operations in every kind of statement: switch, Duff's device, dangling else, jumps into blocks, computed goto.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=gnu17
 int printf(const char *, ...);
 int puts(const char *);

@@ -1,4 +1,4 @@
-// Declarators, variable-length bounds, designators, compound literals, and results that are structs.
+// Instruments declarators, variable-length bounds, designators, compound literals, and struct results.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=gnu11
 int printf(const char *, ...);
 int puts(const char *);

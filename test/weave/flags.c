@@ -1,4 +1,4 @@
-// Flags that change types and the language.
+// Instrumentation respects flags that change types and the language.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -funsigned-char -fshort-enums -std=gnu11 -ffreestanding -fms-extensions -fblocks
 int printf(const char *, ...);
 static int cnt;

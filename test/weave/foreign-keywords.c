@@ -1,4 +1,4 @@
-// Headers define types that are keywords to GCC, and to verifiers that read as it does: they get other names.
+// Types in headers whose names are keywords to GCC and GCC-compatible verifiers are renamed.
 // RUN: %transver transform --property no-overflow %s -o %t.c
 // RUN: %clang -Wall -Wextra -Werror -fsyntax-only %t.c
 // RUN: %FileCheck %s --input-file %t.c

@@ -1,4 +1,4 @@
-// A fork (USEALL): a verifier chooses, and a monitor follows all branches as a set of states.
+// At a fork (USEALL), a verifier chooses a branch, and a monitor tracks all branches as a set of states.
 // RUN: %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/fork.ia %arg output=%t.c %s
 // RUN: %explore --expect false %t.c
 // RUN: %clang -fsyntax-only -DGOOD %plugin %arg automaton=%S/Inputs/fork.ia %arg output=%t.good.c %s

@@ -1,4 +1,4 @@
-// The system's headers with their macros and inline functions.
+// Instruments programs that use the macros and inline functions of system headers.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=gnu17
 #include <stdio.h>
 #include <stdlib.h>

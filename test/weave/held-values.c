@@ -1,4 +1,4 @@
-// A value that is held for an operation behind it: of a comma the last one, and of a structure with constant members a copy.
+// A temporary for a later operation holds the last operand of a comma, or a copy of a struct with const members.
 //
 // RUN: %split-file %s %t && cd %t
 // RUN: %transver transform --property termination p.c -o t.c && %clang -w t.c run.c -o t && ./t | diff expected -

@@ -1,4 +1,4 @@
-// Inline functions of every linkage, constructors, cleanup and aliases.
+// Instruments inline functions of every linkage, constructors, cleanups and aliases.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=gnu89 -fgnu89-inline
 int printf(const char *, ...);
 extern inline __attribute__((gnu_inline)) int ei(int x) { return x + 1; }

@@ -1,4 +1,4 @@
-// Types that are local or have no tag, in operands with side effects.
+// Instruments operands with side effects whose types are local or have no tag.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=gnu11
 int printf(const char *, ...);
 static int cnt;

@@ -1,4 +1,4 @@
-// Operations that span macro arguments, line splices, '#line', and names of ours that the program uses.
+// Handles operations that span macro arguments, line splices, '#line', and names that collide with generated ones.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s 
 int printf(const char *, ...); int puts(const char *);
 #define ADD(a,b) a+b

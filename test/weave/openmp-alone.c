@@ -1,4 +1,4 @@
-// A directive that is a statement by itself has the checks of its clauses right before it, and none of what follows.
+// The checks for the clauses of a standalone directive come right before it; those of the next statement do not.
 // RUN: %transver transform --property no-overflow %s -o %t.c -- -fopenmp && grep -v '^# \|^ *$' %t.c | %FileCheck %s
 // RUN: %explore --expect true %t.c
 // RUN: %transver transform --property no-overflow %s -o %t.bad.c -- -fopenmp -DSTEP=2147483647 && %explore --expect false %t.bad.c
@@ -26,7 +26,7 @@ int main(void) {
 #pragma omp target update to(a[x + 2])
   for (v = x + 3; v; v = 0)
     ;
-  // What is captured first is nothing that the update reads.
+  // The value captured first is not read by the update.
 #pragma omp atomic capture
   {
     v = x;

@@ -1,5 +1,5 @@
-// The bound of an inner loop that a directive takes together with the outer one is checked for each value of the
-// outer variable, ahead of both: nothing can stand between them.
+// In a collapsed loop nest, the inner loop's bound is checked before both loops for each value of the outer variable,
+// because no statement may appear between them.
 // RUN: %transver transform --property no-overflow %s -o %t.c -- -fopenmp
 // RUN: %clang -w -fsyntax-only -fopenmp %t.c
 // RUN: %explore --expect true %t.c

@@ -1,4 +1,4 @@
-// Calls through tables, conditionals, commas and pointers as operands.
+// Instruments operands that are calls through tables, conditionals, commas and pointers.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=gnu11
 int printf(const char *, ...);
 int puts(const char *);

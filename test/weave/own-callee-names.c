@@ -1,4 +1,4 @@
-// Variables, enumerators and types of the input that are called like what the output calls.
+// Handles variables, enumerators and types named like functions that the instrumentation calls.
 // RUN: %transver transform --property termination %s -o %t.c
 // RUN: %clang -std=c11 -Wall -Wextra -Werror -fsyntax-only %t.c
 // RUN: %FileCheck %s --input-file %t.c

@@ -1,4 +1,4 @@
-// Static functions, types and locals with the names of library functions, and a local reach_error.
+// Handles static functions, types and locals named like library functions, and a local reach_error.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s
 int printf(const char *, ...);
 static __attribute__((noinline)) void reach_error(int x) { printf("%d\n", x); }

@@ -1,4 +1,4 @@
-// Macros of the command line with our words, an enumerator ERROR, and a static abort of another type.
+// Command-line macros named like generated code, an enumerator ERROR, and a static abort of another type.
 // no-run
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=gnu99 -Da=97 -Dline=3 -Dwhere=7 -Dunused=x -Dcold=y -Dweak=z
 enum st { OK, ERROR, WARN };

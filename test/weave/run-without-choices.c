@@ -1,4 +1,4 @@
-// A program that is run follows all blocks anyway: choices=none changes nothing there.
+// An executed program tracks all blocks anyway, so choices=none has no effect.
 // RUN: %transver transform --property valid-deref --profile native --choices=none %s -o %t.c && %clang -w %t.c -o %t
 // RUN: %t && %not --crash %t behind
 #include <stdlib.h>

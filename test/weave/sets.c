@@ -1,5 +1,5 @@
-// A set variable is an array with a flag for each element that the woven operations speak of; what is
-// not known cannot be added, and several units have no common set.
+// A set variable is an array with one flag per element that the operations mention. Unknown elements cannot be added,
+// and units cannot share a set.
 //
 // RUN: %split-file %s %t
 // RUN: %transver transform --automaton %t/set.ia %t/known.c -o %t/known.t.c

@@ -1,4 +1,4 @@
-// Statement expressions: as values, nested, in conditions and headers, with labels, jumped out of.
+// Instruments statement expressions: as values, nested, in conditions and headers, with labels, and left by jumps.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=gnu17
 int printf(const char *, ...);
 int puts(const char *);

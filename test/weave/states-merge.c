@@ -1,16 +1,16 @@
-// Three states meet where two branches do: the state is kept in a ghost, and the verdicts are right.
-// A static weave would have to take one state for all; each of the three gives a wrong verdict.
+// Three automaton states reach a join point, so the state is kept in a ghost variable. Static weaving would have to
+// pick one state, and each of the three gives a wrong verdict.
 //
 // RUN: %transver transform --automaton %S/Inputs/three.ia %s -o %t.good.c
 // RUN: %transver transform --automaton %S/Inputs/three.ia %s -o %t.bad.c -- -DFORGETS
 // RUN: %explore --expect true %t.good.c
 // RUN: %explore --expect false %t.bad.c
 //
-// The site in front of the second use() of the good program is reached in all three.
+// All three states reach the site before the second use() in the correct program.
 // RUN: %FileCheck %s < %t.good.c
 // CHECK: if (__transver_Three_state == 0) { reach_error(); } else if (__transver_Three_state == 1) { __transver_Three_state = 2; }
 //
-// Never opened: a use is an error. Open: a close is. Used: both are right.
+// If never opened, a use is an error; if open, a close is; if used, both are allowed.
 // RUN: sed 's/__transver_Three_state == /0 == /g' %t.good.c > %t.0.c
 // RUN: %explore --expect false %t.0.c
 // RUN: sed 's/__transver_Three_state == /1 == /g' %t.good.c > %t.1.c

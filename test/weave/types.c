@@ -1,4 +1,4 @@
-// Vectors, complex numbers and pointers are left alone; every integer type is checked in the type that it computes in.
+// Vectors, complex numbers and pointers are not checked; each integer operation is checked in its computation type.
 // REQUIRES: since-llvm-19
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=gnu2x
 int printf(const char *, ...);

@@ -1,4 +1,4 @@
-// Bounds of parameters with calls, and pointers to arrays of variable length.
+// Instruments parameter bounds that contain calls, and pointers to variable-length arrays.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=gnu11
 int printf(const char *, ...);
 static int cnt;

@@ -1,4 +1,4 @@
-"""An automaton whose assertion repeats the given text 100000 times before a 1."""
+"""Prints an automaton whose assertion repeats the given text 100000 times before a 1."""
 import sys
 
 print("INSTRUMENTATION AUTOMATON Deep")

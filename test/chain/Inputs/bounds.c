@@ -1,4 +1,4 @@
-// case: array bounds: a ring that wraps for long, an index that is computed from bits.
+// case: array bounds: a ring buffer that wraps many times, and an index computed with bit operations.
 // property: array-bounds
 // verdict: true
 extern int __VERIFIER_nondet_int(void);

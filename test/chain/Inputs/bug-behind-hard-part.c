@@ -1,4 +1,4 @@
-// case: the violation is far down in one part, beside another that is hard to unwind.
+// case: the violation is deep in one part, next to another part that is hard to unwind.
 // property: unreach-call
 // verdict: false
 extern int __VERIFIER_nondet_int(void);

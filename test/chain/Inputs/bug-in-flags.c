@@ -1,4 +1,4 @@
-// case: a wrong case among bits that no fuzzer guesses, beside a long loop with products.
+// case: a bug under a bit pattern that fuzzers do not guess, next to a long loop with multiplications.
 // property: no-overflow
 // verdict: false
 extern int __VERIFIER_nondet_int(void);

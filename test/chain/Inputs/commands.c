@@ -1,4 +1,4 @@
-// case: of three commands two run long loops over a table, the third compares.
+// case: two of three commands run long loops over a table; the third makes a comparison.
 // property: unreach-call
 // verdict: true
 extern int __VERIFIER_nondet_int(void);

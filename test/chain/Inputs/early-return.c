@@ -1,4 +1,4 @@
-// case: a long loop ends in a return; what follows for other inputs is about two variables.
+// case: a long loop ends in a return; the code for other inputs relates two variables.
 // property: unreach-call
 // verdict: true
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: a machine made of gotos; one of its branches turns for long, the other mixes bits.
+// case: a state machine made of gotos; one branch loops for a long time, the other mixes bits.
 // property: unreach-call
 // verdict: true
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: two choices, one within the other; one path of three is not about intervals.
+// case: two nested choices; intervals suffice for only two of the three paths.
 // property: unreach-call
 // verdict: true
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: the work is called through pointers that are chosen by the input.
+// case: functions are called through pointers that the input selects.
 // property: unreach-call
 // verdict: true
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// A block that is used rightly and freed: all parts of memory-safety have to look.
+// A block that is used correctly and freed, which exercises every subproperty of memory-safety.
 extern void *malloc(unsigned long);
 extern void free(void *);
 extern int __VERIFIER_nondet_int(void);

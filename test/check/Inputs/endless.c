@@ -1,5 +1,5 @@
-// Each function runs for ever, for some argument, and nearly looks as if it ended. Each is in a form
-// that a careless proof by one round takes in. WAY says which one runs.
+// Each function runs forever for some argument, but has a form that a careless ranking function
+// argument would accept. WAY selects the function.
 extern int __VERIFIER_nondet_int(void);
 extern unsigned __VERIFIER_nondet_uint(void);
 struct pair { int a, b; };

@@ -1,4 +1,4 @@
-"""Checks harm.c, and prints what harm the runs of it have done.
+"""Checks harm.c, and prints any damage that its executions caused.
 
 usage: harm.py [--as-nobody] COMMAND... [-- CLANG-FLAG...]"""
 import os

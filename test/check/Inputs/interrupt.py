@@ -1,4 +1,4 @@
-"""Runs a command, interrupts it when its engine runs, and sees that it ends as interrupted."""
+"""Runs a command, interrupts it once its engine has started, and checks that it exits as interrupted."""
 import signal
 import subprocess
 import sys

@@ -1,8 +1,8 @@
-"""Reads SARIF and JUnit files as other programs do, and prints a line for each thing that they say.
+"""Parses a SARIF or JUnit file as a consumer would, and prints one line per entry.
 
 usage: results.py FILE.sarif | FILE.xml
 
-Whatever refers to a rule, a folder or a place has to lead there.
+Every reference to a rule, directory or location must resolve.
 """
 import json
 import pathlib
@@ -12,7 +12,7 @@ import xml.etree.ElementTree
 
 
 def place(location, run):
-    """FILE:LINE:COLUMN: WORD, the word that stands there."""
+    """Returns FILE:LINE:COLUMN: TOKEN, with the token at that location."""
     physical = location["physicalLocation"]
     artifact, region = physical["artifactLocation"], physical.get("region")
     folder = run["originalUriBaseIds"][artifact["uriBaseId"]]["uri"] if "uriBaseId" in artifact else ""

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Does what a job of docs/how-to/ci.md says, in the current folder, to a project in which one commit is harmless and the next overflows.
+# Runs a CI job from docs/how-to/ci.md in the current directory, on a project with one harmless commit followed by
+# one that overflows.
 #
 # usage: job.sh JOB.yml [PACKAGE.deb]      (without a package nothing is installed)
 set -eu
@@ -17,5 +18,5 @@ echo 'int week(void) { return ms(7); }' >>time.c && commit
 sh -ec "$script"
 echo 'int month(void) { return ms(30); }' >>time.c && commit
 if sh -ec "$script"; then exit 1; fi
-# What is handed on has it.
+# The uploaded report contains the violation.
 grep 'a signed integer overflows' "$(sed -n -E 's/^ *(sarif_file|junit): //p' "$1")"

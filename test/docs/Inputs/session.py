@@ -1,12 +1,11 @@
-"""Runs what a Markdown file shows: every command of its blocks, in one new folder, and compares what
-they print with what the file says.
+"""Runs the commands in a Markdown file, in one new directory, and compares their output with the file.
 
-usage: session.py FILE.md BIN-FOLDER
+usage: session.py FILE.md BIN-DIRECTORY
 
-A block whose marker is `<!-- file: NAME -->` is the file of that name, up to its first command. In an indented block a line
-`$ COMMAND` is a command, and the lines below it, up to the next one, are what it prints (standard output
-and error); the line `...` stands for any lines, `…` for any part of one, and a time (`0.31 s`) for any other.
-Commands without lines below are run for their effect. A command that fails says so by its own `echo $?`, else it has to succeed.
+A block marked `<!-- file: NAME -->` is written to that file, up to its first command. In an indented block, a line
+`$ COMMAND` is a command, and the lines up to the next command are its standard output and error. The line `...`
+matches any lines, `…` any part of a line, and a duration (`0.31 s`) any other duration. The output of a command
+without such lines is not compared. A command must succeed unless it prints its status with `echo $?`.
 """
 import os
 import pathlib
@@ -23,7 +22,7 @@ exec {bin}/transver "$@"
 
 
 def blocks(lines):
-    """The indented blocks, with the name of the file that each is, or None."""
+    """Returns the indented blocks, each with its file name or None."""
     name, block, found = None, [], []
     for line in lines + ["end"]:
         if line.startswith("    ") or (block and not line.strip()):
@@ -39,7 +38,7 @@ def blocks(lines):
 
 
 def pattern(expected):
-    """A regular expression for the lines that a command prints."""
+    """Returns a regular expression for the expected output of a command."""
     parts = []
     for line in expected.splitlines():
         if line == "...":

@@ -1,4 +1,4 @@
-# Prints what bash would offer for some command lines. usage: complete.sh TRANSVER COMPLETION
+# Prints bash's completions for some command lines. usage: complete.sh TRANSVER COMPLETION
 transver=$1
 source "$2"
 offer() {

@@ -1,12 +1,17 @@
-"""Opens a report of `check --report html` in headless Chromium, clicks, and prints what the page then shows.
+"""Opens a report of `check --report html` in headless Chromium, performs actions, and prints what the page shows.
 
 usage: click.py REPORT.html ACTION...
 
-An action is the id of an element that is clicked (next, previous, first, last, theme …), `key:NAME` for a key
-(key:ArrowRight), `step:N` for the N-th step of the list (from 1), `note:N` for a note of the violation, or
-`fold:N` for the number of line N. Of the page over all functions it prints the table, and `filter:WORD` is typed there. The clicks are those of the page's own elements, by a script that is added
-to a copy of the report; the page works as it does for a reader. After each action, a line for each of what is
-shown: `line` is highlighted in the source, `now` is said of the step, `values` and `edge` belong to it.
+An action is one of:
+  ID           clicks the element with that id (next, previous, first, last, theme …)
+  key:NAME     presses a key (key:ArrowRight)
+  step:N       clicks the Nth step of the list, counting from 1
+  note:N       clicks a note of the violation
+  fold:N       clicks the number of line N
+  filter:WORD  types into the filter of the report for all functions, whose table is printed
+
+A script added to a copy of the report sends the events to the page's own elements. After each action it prints the
+highlighted source line (`line`), the description of the step (`now`), and the step's `values` and `edge`.
 """
 import html
 import os

@@ -1,8 +1,8 @@
-"""Checks the form of a report of `check --report html`, and prints the data in it as JSON, one value a line.
+"""Validates a report of `check --report html`, and prints its embedded JSON data, one value per line.
 
 usage: data.py REPORT.html
 
-The file is UTF-8; its elements are those of the page, whatever the program has; nothing is loaded.
+The file must be UTF-8, contain no elements injected by the program's source, and load no external resources.
 """
 import html.parser
 import json

@@ -1,4 +1,4 @@
-# A program whose text is an attack on the page that shows it: markup, ends of scripts, bytes that are no UTF-8.
+# Writes a program that attacks the page displaying it, with markup, script end tags and invalid UTF-8.
 import sys
 
 sys.stdout.buffer.write(

@@ -1,6 +1,6 @@
-"""hostile.py make FOLDER: writes inputs that are hard on a compiler.
-hostile.py run FOLDER CLANG FLAGS...: each of them must have the same status with FLAGS as without, the same errors,
-and leave a text only if it has no error, which then compiles."""
+"""hostile.py make DIRECTORY: writes inputs that stress a compiler.
+hostile.py run DIRECTORY CLANG FLAGS...: checks that each input gives the same exit status and errors with and
+without FLAGS, and that output is written only if there is no error, and then compiles."""
 
 import glob
 import os
@@ -9,8 +9,8 @@ import subprocess
 import sys
 
 DEEP = 10000
-# By default Clang refuses what is nested more than 256 deep; but the user may ask for more. With code generation it
-# has not enough stack for that on its own.
+# By default Clang rejects nesting deeper than 256, but the user may raise the limit. With code generation, Clang
+# then overflows its stack even without the plugin.
 MODES = (["-c", "-o", "out.o"], ["-fsyntax-only", f"-fbracket-depth={4 * DEEP}"])
 
 INPUTS = {
@@ -51,7 +51,7 @@ INPUTS = {
     "deep-logical": "int f(int a) { return " + "a + 1 && " * 2000 + "a; }\n",
     "deep-braces": "int x[1] = " + "{" * DEEP + "1 + 1" + "}" * DEEP + ";\n",
     "deep-pointers": "int " + "*" * DEEP + "x; int f(int a) { return a + 1; }\n",
-    # As deep as Clang takes it by default, which the text must not exceed.
+    # Clang's default nesting limit, which the output must not exceed.
     "parentheses": "int f(int a) { return " + "(" * 250 + "a + 1" + ")" * 250 + "; }\n",
     "blocks": "int f(int a) { " + "{" * 250 + "a = a + 1;" + "}" * 250 + " return a; }\n",
     "calls": "int f(int a) { return " + "f(" * 250 + "a" + " + 1)" * 250 + "; }\n",
@@ -90,14 +90,14 @@ def compile(clang, flags, path):
 
 
 def check(clang, mode, name, alone, expected, flags):
-    """What is wrong with the run of the input NAME under FLAGS, or None."""
+    """Returns what goes wrong when the input NAME is compiled with FLAGS, or None."""
     path = name + ".c"
     status, text, messages = compile(clang, mode + flags, path)
     if text:
         with open("out.text.c", "w", encoding="utf-8", newline="") as file:
             file.write(text)
     written = {"out.text.c", "out.no-overflow.c", name + ".no-overflow.c"} & set(os.listdir("."))
-    # The plugin may refuse what Clang takes, with an error of its own.
+    # The plugin may reject valid input with an error of its own.
     refused = "error: transver: " in messages
     if refused:
         print(f"{name} {mode[0]}: refused: {messages[:200]}")

@@ -1,4 +1,4 @@
-// A plugin that prints the functions it sees, and watches the tokens if its word is `watch`.
+// A plugin that prints the functions that it sees, and installs a token watcher if given the option `watch`.
 
 #include "clang/AST/AST.h"
 #include "clang/AST/ASTConsumer.h"

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Checks the functions of a file with the engine `preconditions`, and compares each answer with the comment before it:
+"""Checks the functions of a file with the engine `preconditions`, and compares each result with the comment before it:
 
-    // proved[: NEED; NEED]      exactly these needs
-    // found: WORDS              a violation that a run has confirmed, told with these words
-    // open[: WORDS]             neither
-    // wrong                     it has a fault, and must not be proved
+    // proved[: COND; COND]      proved under exactly these preconditions
+    // found: TEXT               a confirmed violation whose message contains TEXT
+    // open[: TEXT]              undecided
+    // wrong                     has a bug, and must not be proved
 
-usage: expect.py TRANSVER FILE.c FOLDER [WORD]...
+usage: expect.py TRANSVER FILE.c DIRECTORY [OPTION]...
 """
 
 import json

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Makes random functions, and calls each that is proved with all of many small arguments that keep its needs as they
-are printed, under the sanitizers. A fault, or a call that does not end, is a wrong proof."""
+"""Generates random functions, and calls each proved one, under the sanitizers, with many small arguments that satisfy
+its printed preconditions. An error or a call that does not terminate indicates a wrong proof."""
 
 import argparse
 import json
@@ -68,7 +68,7 @@ class Writer:
 
 
 def as_c(need):
-    """What the caller below tests; None if it cannot."""
+    """Translates a precondition into C for the generated caller; returns None if that is not possible."""
     if " apart from " in need:
         return "1"
     if " for each " in need:
@@ -82,7 +82,7 @@ def as_c(need):
                         (r"the number of bytes at b\b(?!-)", "(long)sizeof *b"),
                         (r"the number of elements at [\w>-]+", "count"), (r"the number of bytes at [\w>-]+", "(4 * count)")]:
         need = re.sub(words, code, need)
-    # Needs speak of numbers without bounds.
+    # Preconditions refer to mathematical integers.
     return re.sub(r"(?<![\w>*])(n|k|u|b->used)\b(?!\[)", r"((long)\1)", need)
 
 

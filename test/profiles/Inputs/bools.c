@@ -1,4 +1,4 @@
-// Truth values from all that is a scalar; what is more than 1, less than 1, or nothing at all.
+// Converts every kind of scalar to a boolean, including values above 1, between 0 and 1, and zero.
 #include <stdbool.h>
 #include <stdio.h>
 struct flags { bool on : 1, off : 1; _Bool wide; };

@@ -1,5 +1,5 @@
-// Structures of every kind are copied: bits, arrays short and long, unions, members without a name, through pointers
-// that lead into what is written, onto themselves, and in declarations.
+// Copies every kind of struct: with bit-fields, short and long arrays, unions and anonymous members; through pointers
+// into the destination, onto itself, and in declarations.
 #include <stdio.h>
 struct inner { short s; char text[3]; };
 struct all {
@@ -38,7 +38,7 @@ int main(void) {
   struct nameless k = m;
   printf("%d %d %d %d\n", k.kind, k.i, k.x, k.y);
   struct list last = {0, 3}, second = {&last, 2}, first = {&second, 1}, *at = &first;
-  *at->next = *at->next->next; // what it is written to through is written
+  *at->next = *at->next->next; // overwrites the pointer that it writes through
   printf("%d %d\n", first.next->value, first.next->next == 0);
   at = &first;
   *at = last;

@@ -1,5 +1,5 @@
-// Every form in which several operations stand in one statement, each with something that is printed, so that an
-// operation that is lost, done twice, or done in another order shows.
+// Every form of statement that contains several operations. Each operation prints something, so that omitting,
+// repeating or reordering one is visible.
 #include <stdio.h>
 static int n;
 static int say(int value) {

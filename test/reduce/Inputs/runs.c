@@ -1,4 +1,4 @@
-// Runs program_main() on many inputs, and tells how each run ends.
+// Runs program_main() on many inputs, and prints how each execution ends.
 #include <setjmp.h>
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-"""agree.py SCHEMA DEF: the schema and the structures of Reported.def have the same keys, of the same types."""
+"""agree.py SCHEMA DEF: checks that the schema and the structs in Reported.def have the same keys and types."""
 
 import json
 import re
@@ -30,7 +30,7 @@ def type_of(schema):
 
 
 def differences(name, schemas, at):
-    """Between the type of C++ that is called so and what the schemas allow together."""
+    """Compares the named C++ type with the union of the given schemas."""
     schemas = [one for schema in schemas for one in alternatives(schema)]
     name = re.sub(r"^std::optional<(.*)>$", r"\1", name)
     element = re.fullmatch(r"std::vector<(.*)>", name)

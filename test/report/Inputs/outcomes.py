@@ -1,4 +1,4 @@
-"""outcomes.py REPORT: one line for each operation, and one for each claim that does not hold."""
+"""outcomes.py REPORT: prints one line per operation, and one per claim that does not hold."""
 
 import json
 import sys

@@ -1,6 +1,6 @@
 """validate.py SCHEMA REPORT: checks a report against the schema, and its counts against its lists.
 
-Knows the part of JSON Schema that docs/reference/report.schema.json uses, and fails on any other word.
+Supports the subset of JSON Schema that docs/reference/report.schema.json uses, and fails on any other keyword.
 """
 
 import json
@@ -11,7 +11,7 @@ TYPES = {"object": dict, "array": list, "string": str, "boolean": bool, "integer
 
 
 def errors(schema, value, root, at="$"):
-    """The places where value does not match schema, as texts."""
+    """Describes each mismatch between the value and the schema."""
     for word, rule in schema.items():
         if word in ANNOTATIONS or word in ("properties", "items"):
             continue

@@ -1,14 +1,14 @@
-"""usage: judge.py TRANSVER CLANG FILE|FOLDER...
+"""usage: judge.py TRANSVER CLANG FILE|DIRECTORY...
 
-Asks the engine `shapes` about programs whose first lines say what has to come out:
+Runs the engine `shapes` on programs whose first lines state the expected results:
 
-    // proved: PROPERTY...    of the program as it is, with FLAW defined as 0
-    // flaw N: PROPERTY       not proved with FLAW defined as N, and a run shows why
-    // trap: PROPERTY         violated by the program as it is, and not proved
-    // input: TEXT            for the runs, with `\\n` for the end of a line
-    // arguments: WORD...
-    // flags: FLAG...         for the compiler
-    // options: OPTION...     for a trap's `check`
+    // proved: PROPERTY...    proved for the correct program, with FLAW defined as 0
+    // flaw N: PROPERTY       not proved with FLAW defined as N, and violated by an execution
+    // trap: PROPERTY         violated by the program, and not proved
+    // input: TEXT            standard input of the executions, with `\\n` for a newline
+    // arguments: ARG...      their command-line arguments
+    // flags: FLAG...         compiler flags
+    // options: OPTION...     options of `check` for a trap
 """
 import pathlib
 import re
@@ -27,7 +27,7 @@ def ask(file, properties, flags, options=()):
 
 
 def goes_wrong(file, name, flags, keys):
-    """Whether a run fails under a sanitizer, or does not end."""
+    """Returns whether an execution fails under a sanitizer or does not terminate."""
     with tempfile.TemporaryDirectory() as folder:
         checks = "memory" if name == "uninitialized" else "address,undefined"
         subprocess.run([clang, "-w", f"-fsanitize={checks}", "-fno-sanitize-recover=all", *flags, file, "-o", f"{folder}/a"], check=True)

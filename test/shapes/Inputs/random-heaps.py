@@ -1,16 +1,16 @@
 #!/usr/bin/env python3
-"""Compares what the engine 'shapes' claims of random C programs with what their runs show.
+"""Compares the claims of the engine 'shapes' about random C programs with their executions.
 
-A program applies operations to a data structure as its input says, and tears it down. Two in
-three are mutated, so only their runs under AddressSanitizer tell whether they are right. Each is
-  wrong   if a run refutes a claim, or the analyser fails (the program is kept), or else
-  flawed  if a run shows an invalid access or free, a leak, a hang or reach_error(), or else
-  proved  if memory safety is claimed, or else open.
-Termination and unreach-call are asked if a run refutes them, and of one program in eight besides.
-The exit status is 1 if any is wrong or too few are proved. '--seed N -n 1' repeats program N.
+Each program applies operations to a data structure as directed by its input, and then frees it. Two in three
+are mutated, so only executing them under AddressSanitizer shows whether they are correct. A program is
+  wrong   if an execution refutes a claim or the analyzer fails (the program is kept), otherwise
+  flawed  if an execution has an invalid access or free, leaks, hangs or calls reach_error(), otherwise
+  proved  if memory safety is claimed, and otherwise open.
+Termination and unreach-call are checked if an execution refutes them, and for one in eight other programs.
+The exit status is 1 if any program is wrong or too few are proved. '--seed N -n 1' repeats program N.
 
 usage: random-heaps.py --transver PATH --clang PATH [--seed N] [-n COUNT]
-                       [--proved-at-least N] [--keep FOLDER]
+                       [--proved-at-least N] [--keep DIRECTORY]
 """
 import argparse
 import collections
@@ -32,8 +32,8 @@ extern void reach_error(void);
 typedef struct node node;
 """
 
-# A program has every 'top' and 'init', the first 'op' and some others, and one 'end'.
-# `x ...` is there if the feature x is drawn. There are no globals: what main leaves is lost.
+# A program has every 'top' and 'init', the first 'op' and some others, and one 'end'. `x ...` is included if the
+# feature x is selected. There are no globals, so any block that main does not free is leaked.
 TEMPLATES = {
     "list": """
 top: struct node { node *next; int key; `s char *name;` };
@@ -133,7 +133,7 @@ EXCHANGES = [(" < ", " <= "), (" > ", " >= "), (" == ", " != "), (" + 1", " - 1"
 STATEMENT = r"^ +(?![ }]).*;\n"
 MUTATIONS = [(STATEMENT, ""), (f"({STATEMENT})({STATEMENT})", r"\2\1"),
              (r"\b\d+\b", lambda m: str(int(m[0]) + 1)), (r"\b\d+\b", lambda m: str(int(m[0]) - 1))]
-MUTATIONS += 2 * MUTATIONS[:2]  # or the many exchanges would crowd them out
+MUTATIONS += 2 * MUTATIONS[:2]  # weighted, or the many substitutions would crowd them out
 MUTATIONS += [(re.escape(a), b) for pair in EXCHANGES for a, b in (pair, pair[::-1]) if a]
 
 HARNESS = r"""
@@ -180,7 +180,7 @@ int main(int argc, char **argv) {
 
 
 def lay_out(code):
-    """One statement a line, which the mutations rely on."""
+    """Formats one statement per line, which the mutations rely on."""
     lines, depth = [], 0
     for piece in re.findall(r"for \(.*?\) \{|\};?|[^;{} ][^;{}]*[;{]", " ".join(code.split())):
         depth -= piece.startswith("}")
@@ -190,7 +190,7 @@ def lay_out(code):
 
 
 def generate(rng):
-    """The name of a template, and a program made from it."""
+    """Returns the name of a template and a program generated from it."""
     name = rng.choice(list(TEMPLATES))
     features = {feature for feature in "cst" if rng.random() < 0.5}
     text = re.sub(r"`(\S+) ([^`]*)`", lambda m: m[2] if set(m[1].split(",")) <= features else "",
@@ -217,8 +217,8 @@ def run(*command, check=False):
 
 
 def judge(args, source, harness, ask_all):
-    """The class of a program, and what the analyser got wrong about it."""
-    library = source.with_suffix(".so")  # spares linking the sanitizer's runtime each time
+    """Returns the program's classification and the analyzer's wrong claims about it."""
+    library = source.with_suffix(".so")  # avoids linking the sanitizer runtime each time
     if run(args.clang, "-fsanitize=address", "-fsanitize-coverage=trace-pc,no-prune",
            "-ftrivial-auto-var-init=pattern", "-Werror=return-type", "-Werror=division-by-zero",
            "-shared", "-fPIC", source, "-o", library).returncode:

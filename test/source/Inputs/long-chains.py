@@ -1,4 +1,4 @@
-"""long-chains.py CLANG PLUGIN STEM: the woven text of long chains compiles, and its size is linear."""
+"""long-chains.py CLANG PLUGIN STEM: checks that instrumented operator chains compile and have linear size."""
 import os
 import subprocess
 import sys

@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""agree.py CLANG PLUGIN FILE [explain=yes] [clang flags]: all that must hold of a program woven with no-overflow.
+"""agree.py CLANG PLUGIN FILE [explain=yes] [clang flags]: checks a program instrumented with no-overflow.
 
  - The program printed without edits compiles to the same -O0 code.
- - The woven text has no warning that the preprocessed input lacks (-Wall -Wextra -pedantic).
- - It runs with the input's output and exit status, as text in both profiles and as emit=object.
- - The places of its violations are those that UBSan reports when both go on after each,
-   but for lines with `// UBSan does not look` (atomic compound assignments).
+ - The instrumented source has no warning that the preprocessed input lacks (-Wall -Wextra -pedantic).
+ - It has the input's output and exit status, as source in both profiles and with emit=object.
+ - It reports violations at the same locations as UBSan when both continue after each,
+   except on lines with `// UBSan does not look` (atomic compound assignments).
 
-A program whose first lines contain `// no-run` is compiled only.
+A program whose first lines contain `// no-run` is only compiled.
 """
 import os
 import re
@@ -103,7 +103,7 @@ def main():
         must(*build, at("svcomp.o"), at("error.o"), *(["-x", "c", "-std=gnu11", RUNTIME] if EXPLAIN else []),
              "-o", at("svcomp"))
         status, out, _ = run(at("input"))
-        # A program that writes outside its objects agrees with itself by luck only.
+        # A program that writes out of bounds would give the same results only by luck.
         if not any(flag.startswith("-m") for flag in FLAGS):
             must(*build, "-fwrapv", "-fsanitize=address,bounds", FILE, "-o", at("asan"))
             err = run(at("asan"))[2]
