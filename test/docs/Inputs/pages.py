@@ -18,7 +18,7 @@ def anchors(page):
 faults = []
 for page in map(pathlib.Path, sys.argv[1:]):
     text = page.read_text()
-    if page.name != "README.md" and not text.split("\n\n")[1].startswith(("This ", "You get")):
+    if page.name != "README.md" and not text.split("\n\n")[1].startswith("This "):
         faults.append(f"{page}: the first paragraph does not begin with 'This '")
     prose = re.sub(r"^    .*|`[^`\n]*`", "", text, flags=re.M)
     for file, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", prose):
