@@ -1,4 +1,4 @@
-// The automata as JSON: each location and each edge with its place.
+// The JSON dump lists each CFA location and edge with its source position.
 // RUN: cd %S && %transver dump-cfa --json json.c | %python -m json.tool | %FileCheck %s
 // RUN: %not %transver dump-cfa --json --dot %s 2>&1 | %FileCheck --check-prefix=BOTH %s
 // BOTH: error: --dot and --json are mutually exclusive

@@ -1,4 +1,4 @@
-// C89: definitions in the old style, declarations first, and a long that is the widest type.
+// C89: old-style definitions, declarations first, and long as the widest type.
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=c89 -Wno-deprecated-non-prototype
 int printf(const char *, ...);
 static int cnt;

@@ -1,4 +1,4 @@
-// case: The address of an element in a row that is not there.
+// case: The address of an element in a nonexistent row.
 // property: array-bounds
 // verdict: false
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: The address behind the last element, and what nobody evaluates.
+// case: The address one past the last element, and unevaluated accesses.
 // property: array-bounds
 // verdict: true
 int a[4], m[2][3];

@@ -1,4 +1,4 @@
-// case: An address further than that.
+// case: An address more than one past the last element.
 // property: array-bounds
 // verdict: false
 extern int __VERIFIER_nondet_int(void);

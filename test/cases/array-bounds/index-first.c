@@ -1,4 +1,4 @@
-// case: The index stands before the array, a string literal.
+// case: The index is written before the array, a string literal.
 // property: array-bounds
 // verdict: false
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: A macro uses its index twice; it is evaluated as often as the text says.
+// case: A macro uses its index twice, so it is evaluated twice.
 // property: array-bounds
 // verdict: true
 #define SWAP(a, i, j) (t = (a)[i], (a)[i] = (a)[j], (a)[j] = t)

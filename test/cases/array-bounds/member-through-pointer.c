@@ -1,4 +1,4 @@
-// case: A member of a structure behind a pointer.
+// case: A member of a struct accessed through a pointer.
 // property: array-bounds
 // verdict: false
 extern int __VERIFIER_nondet_int(void);

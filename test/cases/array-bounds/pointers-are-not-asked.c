@@ -1,4 +1,4 @@
-// case: What a pointer points to is no array here, nor is a parameter; an unsigned char stays in 256.
+// case: Pointees and parameters are not arrays here; an unsigned char index is below 256.
 // property: array-bounds
 // verdict: true
 static int third(int a[2]) { return a[2]; }

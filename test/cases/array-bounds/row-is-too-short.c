@@ -1,4 +1,4 @@
-// case: The second index leaves its row, and stays in the array.
+// case: The second index is outside its row, but inside the array.
 // property: array-bounds
 // verdict: false
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: A row of variable length is left, where its index is a call.
+// case: An index that is a call is outside a row of variable length.
 // property: array-bounds
 // verdict: false
 static int calls;

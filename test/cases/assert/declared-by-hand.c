@@ -1,4 +1,4 @@
-// case: Preprocessed programs declare what assert calls; here it is not called.
+// case: A preprocessed program declares the assertion failure function, but does not call it.
 // property: assert
 // verdict: true
 extern void __assert_fail(const char *, const char *, unsigned, const char *) __attribute__((noreturn));

@@ -1,4 +1,4 @@
-// case: The program's own reach_error() is no assertion, nor are abort() and exit().
+// case: The program's own reach_error(), abort() and exit() are not assertions.
 // property: assert
 // verdict: true
 #include <stdlib.h>

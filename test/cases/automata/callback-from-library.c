@@ -1,4 +1,4 @@
-// case: The library calls a function of the unit back, which gives the lock back.
+// case: The library invokes a callback, which releases the lock.
 // verdict: true
 // automaton: lock.spc
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: A function that gets lock as its argument calls it; the caller gives it back.
+// case: A function calls lock through its argument; the caller releases the lock.
 // verdict: true
 // automaton: lock.spc
 void lock(void) {}

@@ -1,4 +1,4 @@
-// case: What is captured stands inside an operand, in declarations, conditions and lvalues with effects.
+// case: Captured expressions inside operands, declarations, conditions and lvalues with side effects.
 // verdict: true
 // automaton: captured.ia
 int kept, noted;

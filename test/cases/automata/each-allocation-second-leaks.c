@@ -1,4 +1,4 @@
-// case: Two allocations are followed apart: the second is forgotten.
+// case: Two allocations are tracked separately; the second is leaked.
 // verdict: false
 // automaton: each-allocation.ia
 #include <stdlib.h>

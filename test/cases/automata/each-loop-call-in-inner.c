@@ -1,4 +1,4 @@
-// case: The inner loop calls once per round, so the outer one does twice in its round.
+// case: The inner loop makes one call per iteration, so an outer iteration makes two.
 // verdict: false
 // automaton: each-loop-states.ia
 static int f(int x) { return x + 1; }

@@ -1,4 +1,4 @@
-// case: A call in each round of two loops, nested in a loop with none of its own rounds twice.
+// case: One call per iteration in two loops, nested in another loop.
 // verdict: true
 // automaton: each-loop-states.ia
 static int f(int x) { return x + 1; }

@@ -1,4 +1,4 @@
-// case: Both operands of a sum call f in one round of a goto loop.
+// case: Both operands of a sum call f in one iteration of a goto loop.
 // verdict: false
 // automaton: each-loop-states.ia
 static int f(int x) { return x + 1; }

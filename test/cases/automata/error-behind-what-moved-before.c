@@ -1,4 +1,4 @@
-// case: A store moves the automaton before it into the state that has the error behind it.
+// case: A transition before a store enters the state in which the error follows the store.
 // verdict: false
 // automaton: before-and-behind.ia
 int ended;

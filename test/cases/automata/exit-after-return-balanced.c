@@ -1,4 +1,4 @@
-// case: at the end of the program all that was taken has been given back.
+// case: every acquired resource has been released at program exit.
 // automaton: balance.ia
 // verdict: true
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: with a handler the program ends when it has run.
+// case: the program ends only after its exit handler has run.
 // automaton: balance.ia
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: longjmp comes back to a place that was reached unlocked, now with the lock held.
+// case: longjmp returns, with the lock held, to a location first reached without it.
 // verdict: false
 // automaton: lock.spc
 #include <setjmp.h>

@@ -1,4 +1,4 @@
-// case: A store moves the automaton before it, and back behind it.
+// case: A store triggers one transition before it, and the reverse transition after it.
 // verdict: true
 // automaton: before-and-behind.ia
 int stored, other;

@@ -1,4 +1,4 @@
-// case: Two functions call each other; one locks on the way down, the other gives it back.
+// case: Of two mutually recursive functions, one locks and the other unlocks.
 // verdict: true
 // automaton: lock.spc
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: The calls stand in a statement expression inside an initialiser.
+// case: The calls appear in a statement expression inside an initializer.
 // verdict: true
 // automaton: lock.spc
 int lock(void) { return 4; }

@@ -1,4 +1,4 @@
-// case: The callee uses what its argument opens only afterwards.
+// case: The callee uses a resource that its argument opens only afterward.
 // verdict: false
 // automaton: three.ia
 int open(int n) { return n; }

@@ -1,4 +1,4 @@
-// case: A cast of what is no number.
+// case: A cast of a NaN.
 // property: conversion
 // verdict: false
 // explore: -fno-sanitize=float-cast-overflow

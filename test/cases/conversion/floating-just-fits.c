@@ -1,4 +1,4 @@
-// case: Floating values next to the limits of the types are cut and fit.
+// case: Floating-point values next to the limits of the types are truncated and fit.
 // property: conversion
 // verdict: true
 int main(void) {

@@ -1,4 +1,4 @@
-// case: A cast of an integer is meant, and so is a conversion to _Bool.
+// case: An explicit integer cast is intentional, and so is a conversion to _Bool.
 // property: conversion
 // verdict: true
 extern int __VERIFIER_nondet_int(void);

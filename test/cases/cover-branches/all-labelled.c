@@ -1,4 +1,4 @@
-// case: Without a number no goal is an error.
+// case: Without a goal number, no goal is an error.
 // property: cover-branches
 // verdict: true
 extern int __VERIFIER_nondet_int(void);

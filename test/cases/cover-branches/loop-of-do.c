@@ -1,4 +1,4 @@
-// case: `do` goes round.
+// case: A `do` loop repeats.
 // property: cover-branches
 // verdict: false
 // flags: --goal 1

@@ -1,4 +1,4 @@
-// case: The right operand of && is never asked: neither of its outcomes is covered.
+// case: The right operand of && is never evaluated, so neither of its outcomes is covered.
 // property: cover-branches
 // verdict: true
 // flags: --goal 5

@@ -1,4 +1,4 @@
-// case: What stands behind a call that does not return.
+// case: A statement after a call that does not return.
 // property: cover-statements
 // verdict: true
 // flags: --goal 4

@@ -1,4 +1,4 @@
-// case: The statement of a case that nobody chooses.
+// case: The statement of a case that is never selected.
 // property: cover-statements
 // verdict: true
 // flags: --goal 4

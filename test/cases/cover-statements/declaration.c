@@ -1,4 +1,4 @@
-// case: A declaration with an initialiser that calls.
+// case: A declaration with an initializer that calls.
 // property: cover-statements
 // verdict: false
 // flags: --goal 3

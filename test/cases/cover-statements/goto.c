@@ -1,4 +1,4 @@
-// case: A goto that one way takes.
+// case: A goto that one path takes.
 // property: cover-statements
 // verdict: false
 // flags: --goal 4

@@ -1,4 +1,4 @@
-// case: A statement that all ways jump over.
+// case: A statement that all paths jump over.
 // property: cover-statements
 // verdict: true
 // flags: --goal 2

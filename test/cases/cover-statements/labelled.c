@@ -1,4 +1,4 @@
-// case: A statement behind a label is reached by the jump.
+// case: A statement after a label is reached by the jump.
 // property: cover-statements
 // verdict: false
 // flags: --goal 4

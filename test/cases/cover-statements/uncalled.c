@@ -1,4 +1,4 @@
-// case: A function that nobody calls.
+// case: A function that is never called.
 // property: cover-statements
 // verdict: true
 // flags: --goal 1

@@ -1,4 +1,4 @@
-// case: Without a number no goal is an error.
+// case: Without a goal number, no goal is an error.
 // property: cover-statements
 // verdict: true
 int main(void) {

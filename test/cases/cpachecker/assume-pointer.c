@@ -1,4 +1,4 @@
-// case: What is assumed may be a pointer.
+// case: An assumption may be a pointer.
 // automaton: assume-pointer.spc
 // verdict: false
 int g;

@@ -1,4 +1,4 @@
-// case: An assumption speaks of the variables after the edge, also by a capture; `=` compares there.
+// case: An assumption refers to the values after the edge, also through a capture; `=` means comparison.
 // automaton: capture-later.spc
 // verdict: false
 void seen(int n) {}

@@ -1,4 +1,4 @@
-// case: One way through the program leaves it open.
+// case: One path through the program leaves it open.
 // verdict: false
 // automaton: counter.spc
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: Each that was taken is given back, in another order.
+// case: Every acquired resource is released, in a different order.
 // verdict: true
 // automaton: fork.spc
 static void take(int n) { (void)n; }

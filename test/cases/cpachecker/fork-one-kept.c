@@ -1,4 +1,4 @@
-// case: The one in the middle is not given back.
+// case: The middle resource is not released.
 // verdict: false
 // automaton: fork.spc
 static void take(int n) { (void)n; }

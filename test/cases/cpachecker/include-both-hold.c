@@ -1,4 +1,4 @@
-// case: Started once; what is forbidden is not called.
+// case: Started once; the forbidden function is not called.
 // verdict: true
 // automaton: include.spc
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: What try_lock() gave decides the state.
+// case: The result of try_lock() determines the state.
 // verdict: true
 // automaton: lock.spc
 extern int __VERIFIER_nondet_int(void);

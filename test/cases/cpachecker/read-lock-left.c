@@ -1,4 +1,4 @@
-// case: One release of two is not enough, and that is seen behind the assumptions.
+// case: One release for two locks is not enough, which is detected after the assumptions.
 // automaton: read-lock.spc
 // verdict: false
 static void read_lock(int *l) { (void)l; }

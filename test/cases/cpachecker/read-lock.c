@@ -1,4 +1,4 @@
-// case: What is assumed speaks of the variables as DO leaves them, as in CPAchecker: two nested locks, two releases.
+// case: Assumptions see the variables after DO, as in CPAchecker: two nested locks, two releases.
 // automaton: read-lock.spc
 // verdict: true
 static void read_lock(int *l) { (void)l; }

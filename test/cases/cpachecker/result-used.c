@@ -1,4 +1,4 @@
-// case: A call whose result is used is an assignment, wherever it stands; one whose result is dropped is none.
+// case: A call is an assignment if its result is used anywhere, and not if the result is discarded.
 // automaton: result-used.spc
 // verdict: false
 void seen(int n) {}

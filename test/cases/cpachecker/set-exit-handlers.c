@@ -1,4 +1,4 @@
-// case: Exit handlers give the lock back before the end.
+// case: Exit handlers release the lock before the end.
 // verdict: true
 // automaton: set-test.spc
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: What one function takes of a global another gives back.
+// case: One function acquires a global resource and another releases it.
 // verdict: true
 // automaton: set-test.spc
 struct lock { int n; };

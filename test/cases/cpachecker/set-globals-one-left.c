@@ -1,4 +1,4 @@
-// case: One member of a global is not given back.
+// case: One member of a global is not released.
 // verdict: false
 // automaton: set-test.spc
 struct lock { int n; };

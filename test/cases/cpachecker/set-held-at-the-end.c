@@ -1,4 +1,4 @@
-// case: One way through a loop leaves a lock.
+// case: One path through a loop leaves a lock held.
 // verdict: false
 // automaton: set.spc
 // explore: EXPLORE_VALUES=0,1

@@ -1,4 +1,4 @@
-// case: In each round of a loop both locks are taken and given back.
+// case: Each iteration of a loop acquires and releases both locks.
 // verdict: true
 // automaton: set.spc
 // explore: EXPLORE_VALUES=0,1

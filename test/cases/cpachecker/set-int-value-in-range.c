@@ -1,4 +1,4 @@
-// case: All values that can come are elements.
+// case: All possible values are elements.
 // verdict: true
 // automaton: set-int.spc
 // explore: EXPLORE_VALUES=-1,0,7,8

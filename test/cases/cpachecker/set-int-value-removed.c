@@ -1,4 +1,4 @@
-// case: A value that is not known is removed: then it is no element.
+// case: After an unknown value is removed, it is not an element.
 // verdict: false
 // automaton: set-int.spc
 // explore: EXPLORE_VALUES=0,7

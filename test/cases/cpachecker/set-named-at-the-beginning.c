@@ -1,4 +1,4 @@
-// case: What is in the set at the beginning is not removed.
+// case: An initial element of the set is not removed.
 // verdict: false
 // automaton: set-named.spc
 struct door { int n; };

@@ -1,4 +1,4 @@
-// case: One lock has two texts: it is taken twice, and two elements are in the set.
+// case: One lock is spelled in two ways: it is acquired twice, and the set has two elements.
 // verdict: true
 // automaton: set.spc
 struct lock { int n; };

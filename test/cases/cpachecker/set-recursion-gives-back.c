@@ -1,4 +1,4 @@
-// case: A recursion gives the lock back before it goes on.
+// case: A recursive function releases the lock before it recurses.
 // verdict: true
 // automaton: set-test.spc
 struct lock { int n; };

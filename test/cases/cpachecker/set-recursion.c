@@ -1,4 +1,4 @@
-// case: A recursion takes the lock of its parameter again: the text is the same.
+// case: A recursive function locks its parameter again, with the same spelling.
 // verdict: false
 // automaton: set-test.spc
 struct lock { int n; };

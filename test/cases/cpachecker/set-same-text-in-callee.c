@@ -1,4 +1,4 @@
-// case: Two functions say 'l' of two locks: one element, as the texts are the same.
+// case: Two functions each name their lock 'l': the same spelling gives one element.
 // verdict: false
 // automaton: set.spc
 struct lock { int n; };

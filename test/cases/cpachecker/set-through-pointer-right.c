@@ -1,4 +1,4 @@
-// case: A pointer holds the function that gives back, and then the other one.
+// case: A pointer holds the release function, and then the other one.
 // verdict: true
 // automaton: set-test.spc
 struct lock { int n; };

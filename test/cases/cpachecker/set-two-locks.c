@@ -1,4 +1,4 @@
-// case: Two locks at a time, each given back, however it is written.
+// case: Two locks are held at once, and each is released, however it is spelled.
 // verdict: true
 // automaton: set.spc
 struct lock { int n; };

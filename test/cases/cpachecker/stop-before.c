@@ -1,4 +1,4 @@
-// case: Who fails has given up before.
+// case: Failing is always preceded by giving up.
 // verdict: true
 // automaton: stop.spc
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: Who gives up has failed already.
+// case: Giving up is preceded by a failure.
 // verdict: false
 // automaton: stop.spc
 extern int __VERIFIER_nondet_int(void);

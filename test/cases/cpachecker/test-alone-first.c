@@ -1,4 +1,4 @@
-// case: One ring, on any way.
+// case: One ring on every path.
 // verdict: true
 // automaton: test-alone.spc
 // explore: EXPLORE_VALUES=0,1

@@ -1,4 +1,4 @@
-// case: A call through a pointer takes the right token, and the wrong one is given to another function.
+// case: A call through a pointer takes the right token, and the wrong one is passed to another function.
 // verdict: true
 // automaton: test-argument.spc
 // explore: EXPLORE_VALUES=0,1

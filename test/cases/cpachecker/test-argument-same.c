@@ -1,4 +1,4 @@
-// case: What is given is taken; the argument is evaluated once.
+// case: The issued token is the one taken; the argument is evaluated once.
 // verdict: true
 // automaton: test-argument.spc
 // explore: EXPLORE_VALUES=1,2

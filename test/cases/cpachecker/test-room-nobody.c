@@ -1,4 +1,4 @@
-// case: Somebody leaves an empty room, on one way.
+// case: On one path, a visitor leaves an empty room.
 // verdict: false
 // automaton: test-count.spc
 // explore: EXPLORE_VALUES=0,1

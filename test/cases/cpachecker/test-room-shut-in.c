@@ -1,4 +1,4 @@
-// case: The door is shut while somebody is in.
+// case: The door is shut while a visitor is inside.
 // verdict: false
 // automaton: test-count.spc
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: Armed in one branch, fired behind it.
+// case: Armed in one branch, and fired after it.
 // verdict: false
 // automaton: text.spc
 extern int __VERIFIER_nondet_int(void);

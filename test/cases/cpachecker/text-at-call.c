@@ -1,4 +1,4 @@
-// case: The text of a call is seen before the body runs, and as it is spelled.
+// case: A call is matched by its spelling, before the body runs.
 // automaton: text-at-call.spc
 // verdict: false
 void seen(int n) {}

@@ -1,4 +1,4 @@
-// case: Disarmed before; an assignment of another value is another text.
+// case: Disarmed before; an assignment of another value has a different spelling.
 // verdict: true
 // automaton: text.spc
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: neighbouring bit-fields are one memory location
+// case: neighboring bit-fields are one memory location
 // property: data-race
 // verdict: false
 #include <pthread.h>

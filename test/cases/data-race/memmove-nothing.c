@@ -1,4 +1,4 @@
-// case: memmove of no byte accesses nothing, and what it was given is not left as being written
+// case: a memmove of zero bytes accesses nothing, and does not leave its arguments marked as being written
 // property: data-race
 // verdict: true
 #include <pthread.h>

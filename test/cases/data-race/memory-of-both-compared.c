@@ -1,4 +1,4 @@
-// case: only up to its length memcmp reads
+// case: memcmp reads only up to its length
 // property: data-race
 // verdict: true
 #include <pthread.h>

@@ -1,4 +1,4 @@
-// case: strcpy writes what another thread reads: the end of the text
+// case: strcpy writes the null terminator, which another thread reads
 // property: data-race
 // verdict: false
 #include <pthread.h>

@@ -1,4 +1,4 @@
-// case: a structure is copied while another thread writes its last member
+// case: a struct is copied while another thread writes its last member
 // property: data-race
 // verdict: false
 #include <pthread.h>

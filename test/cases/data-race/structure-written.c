@@ -1,4 +1,4 @@
-// case: a structure is assigned while another thread reads its last member
+// case: a struct is assigned while another thread reads its last member
 // property: data-race
 // verdict: false
 #include <pthread.h>

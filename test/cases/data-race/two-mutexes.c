@@ -1,4 +1,4 @@
-// case: each thread locks another mutex
+// case: each thread locks a different mutex
 // property: data-race
 // verdict: false
 #include <pthread.h>

@@ -1,4 +1,4 @@
-// case: An initialiser of a local array divides by what the one before has made zero.
+// case: An initializer of a local array divides by what the one before has made zero.
 // property: division-by-zero
 // verdict: false
 // explore: EXPLORE_VALUES=0,1

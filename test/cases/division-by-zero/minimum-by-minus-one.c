@@ -1,4 +1,4 @@
-// case: The quotient that overflows is none by zero.
+// case: An overflowing quotient is not a division by zero.
 // property: division-by-zero
 // verdict: true
 // explore: EXPLORE_VALUES=0,1

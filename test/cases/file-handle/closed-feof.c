@@ -1,4 +1,4 @@
-// case: A stream is given to feof, the program's own, after it was closed on one way.
+// case: A stream is passed to feof, the program's own, after it was closed on one path.
 // property: file-handle
 // verdict: false
 // explore: EXPLORE_VALUES=0,1

@@ -1,4 +1,4 @@
-// case: A stream that failed is closed again behind the loop.
+// case: A stream that failed is closed again after the loop.
 // property: file-handle
 // verdict: false
 // explore: EXPLORE_VALUES=0,1

@@ -1,4 +1,4 @@
-// case: The stream of the last round is not closed.
+// case: The stream of the last iteration is not closed.
 // property: file-handle
 // verdict: false
 // explore: EXPLORE_VALUES=0,1

@@ -1,4 +1,4 @@
-// case: A ladder of goto unlocks on each way.
+// case: A goto cleanup ladder unlocks on every path.
 // property: lock
 // verdict: true
 // explore: EXPLORE_VALUES=0,1

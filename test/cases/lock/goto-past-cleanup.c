@@ -1,4 +1,4 @@
-// case: One way jumps past the unlock.
+// case: One path jumps past the unlock.
 // property: lock
 // verdict: false
 // explore: EXPLORE_VALUES=0,1

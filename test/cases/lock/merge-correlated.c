@@ -1,4 +1,4 @@
-// case: Both branches merge with different states, and a variable knows which.
+// case: Two branches merge with different lock states, which a variable records.
 // property: lock
 // verdict: true
 // explore: EXPLORE_VALUES=0,1

@@ -1,4 +1,4 @@
-// case: The variable that knows is asked the wrong way.
+// case: The variable that records the lock state is tested incorrectly.
 // property: lock
 // verdict: false
 // explore: EXPLORE_VALUES=0,1

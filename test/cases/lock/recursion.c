@@ -1,4 +1,4 @@
-// case: A recursion that is entered locked and unlocked in turns.
+// case: A recursion that is entered alternately locked and unlocked.
 // property: lock
 // verdict: true
 // explore: EXPLORE_VALUES=0,1

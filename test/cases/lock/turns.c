@@ -1,4 +1,4 @@
-// case: Lock and unlock in turns, in a loop that is left in the middle.
+// case: Lock and unlock alternate in a loop that is left in the middle.
 // property: lock
 // verdict: true
 // explore: EXPLORE_VALUES=0,1

@@ -1,4 +1,4 @@
-// case: A branch unlocks what nobody has locked.
+// case: A branch unlocks a lock that is not held.
 // property: lock
 // verdict: false
 // explore: EXPLORE_VALUES=0,1

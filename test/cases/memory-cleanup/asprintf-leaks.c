@@ -1,4 +1,4 @@
-// case: the text that asprintf makes is a block, also where it has no body
+// case: the string that asprintf returns is a block, even without a model
 // property: memory-cleanup
 // verdict: false
 #define _GNU_SOURCE

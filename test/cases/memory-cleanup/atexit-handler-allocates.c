@@ -1,4 +1,4 @@
-// case: A handler that atexit registered allocates, and nobody frees.
+// case: A handler registered by atexit allocates a block that is never freed.
 // property: memory-cleanup
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: A block of posix_memalign is kept in a structure and forgotten.
+// case: A block of posix_memalign is kept in a struct and leaked.
 // property: memory-cleanup
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: The old block is kept where realloc fails, and forgotten.
+// case: The old block is kept where realloc fails, and leaked.
 // property: memory-cleanup
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: The result of strndup is an operand, and nobody keeps it.
+// case: The result of strndup is an operand, and is never stored.
 // property: memory-cleanup
 // verdict: false
 #include <string.h>

@@ -1,4 +1,4 @@
-// case: The same shapes, with a free on each way.
+// case: The same forms, with a free on every path.
 // property: memory-cleanup
 // verdict: true
 // explore: EXPLORE_VALUES=0,1

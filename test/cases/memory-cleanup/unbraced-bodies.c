@@ -1,4 +1,4 @@
-// case: Allocations and frees as unbraced bodies, behind labels and in a for header.
+// case: Allocations and frees as unbraced bodies, after labels and in a for header.
 // property: memory-cleanup
 // verdict: false
 // explore: EXPLORE_VALUES=0,1

@@ -1,4 +1,4 @@
-// case: a buffer that grows, with texts that are owned by an array
+// case: a buffer that grows, with strings that are owned by an array
 // property: memory-safety
 // verdict: true
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: a block is lost
+// case: a block is leaked
 // property: memory-safety
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: The mutex is an argument, behind a structure.
+// case: The mutex is an argument, inside a struct.
 // property: mutex
 // verdict: true
 // explore: EXPLORE_VALUES=0,1

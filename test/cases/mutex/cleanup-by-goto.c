@@ -1,4 +1,4 @@
-// case: Every way out leads by the label that unlocks.
+// case: Every exit passes the label that unlocks.
 // property: mutex
 // verdict: true
 // explore: EXPLORE_VALUES=0,1

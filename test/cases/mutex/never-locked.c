@@ -1,4 +1,4 @@
-// case: What nobody has locked is unlocked.
+// case: A mutex that is not locked is unlocked.
 // property: mutex
 // verdict: false
 #include <pthread.h>

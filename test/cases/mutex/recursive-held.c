@@ -1,4 +1,4 @@
-// case: A mutex that its owner may lock again is unlocked too seldom.
+// case: A recursive mutex is unlocked too few times.
 // property: mutex
 // verdict: false
 #define _GNU_SOURCE

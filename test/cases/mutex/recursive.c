@@ -1,4 +1,4 @@
-// case: A mutex that its owner may lock again.
+// case: A recursive mutex is locked again by its owner.
 // property: mutex
 // verdict: true
 #define _GNU_SOURCE

@@ -1,4 +1,4 @@
-// case: The functions are called through pointers, the mutex is a member behind one.
+// case: The functions are called through pointers, and the mutex is a member accessed through one.
 // property: mutex
 // verdict: true
 // explore: EXPLORE_VALUES=0,1

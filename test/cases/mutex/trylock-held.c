@@ -1,4 +1,4 @@
-// case: What could be had is not given back.
+// case: A mutex acquired by a successful trylock is not released.
 // property: mutex
 // verdict: false
 #include <pthread.h>

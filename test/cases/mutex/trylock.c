@@ -1,4 +1,4 @@
-// case: What could be had is given back, and nothing else.
+// case: A mutex is released exactly if trylock succeeded.
 // property: mutex
 // verdict: true
 #include <pthread.h>

@@ -1,4 +1,4 @@
-// case: Two threads take turns with one mutex; none locks what it holds.
+// case: Two threads alternate on one mutex; neither locks it while holding it.
 // property: mutex
 // verdict: true
 #include <pthread.h>

@@ -1,4 +1,4 @@
-// case: a member of an anonymous struct behind a pointer with a side effect.
+// case: a member of an anonymous struct accessed through a pointer with a side effect.
 // property: no-overflow
 // verdict: false
 // model: LP64

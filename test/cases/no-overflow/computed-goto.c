@@ -1,4 +1,4 @@
-// case: a computed goto leads to the label behind which the sum overflows.
+// case: a computed goto jumps to the label after which the sum overflows.
 // property: no-overflow
 // verdict: false
 // model: LP64

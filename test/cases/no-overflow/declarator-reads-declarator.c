@@ -1,4 +1,4 @@
-// case: a declarator reads the variable that the one before it initialises.
+// case: a declarator reads the variable that the one before it initializes.
 // property: no-overflow
 // verdict: false
 int main(void) {

@@ -1,4 +1,4 @@
-// case: the condition of a `do` is evaluated after its body has made room.
+// case: the condition of a `do` is evaluated after its body has made the operand small enough.
 // property: no-overflow
 // verdict: true
 int main(void) {

@@ -1,4 +1,4 @@
-// case: an enumerator called ERROR is no label.
+// case: an enumerator called ERROR is not a label.
 // property: no-overflow
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: each part of a for header has calls; only the last round overflows.
+// case: each part of a for header has calls; only the last iteration overflows.
 // property: no-overflow
 // verdict: false
 // model: LP64

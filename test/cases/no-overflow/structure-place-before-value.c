@@ -1,4 +1,4 @@
-// case: the place of a structure that is assigned is evaluated before its value: p moves only then, x falls first.
+// case: the lvalue of a struct assignment is evaluated first: x decreases before p moves.
 // property: no-overflow
 // verdict: true
 struct S { int v; } s[3], *p = s;

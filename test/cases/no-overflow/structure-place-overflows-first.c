@@ -1,4 +1,4 @@
-// case: x + 1 is evaluated for the place, before f lowers x.
+// case: x + 1 is evaluated for the lvalue, before f decreases x.
 // property: no-overflow
 // verdict: false
 struct S { int v; } s[2];

@@ -1,4 +1,4 @@
-// case: what the declaration itself defines has its meaning in the check, too.
+// case: names that a declaration introduces keep their meaning in the check.
 // property: no-overflow
 // verdict: true
 enum { N = 60 };

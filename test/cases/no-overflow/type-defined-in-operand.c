@@ -1,4 +1,4 @@
-// case: an operand that defines a type stands in the output once.
+// case: an operand that defines a type appears only once in the output.
 // property: no-overflow
 // verdict: true
 int x = 3;

@@ -1,4 +1,4 @@
-// case: temporaries stand before the statement, where the name of their type is hidden or gone.
+// case: temporaries are declared before the statement, where their type's name is hidden or out of scope.
 // property: no-overflow
 // verdict: true
 struct S { int pad; int a; };

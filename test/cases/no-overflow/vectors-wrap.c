@@ -1,4 +1,4 @@
-// case: vectors are no integers.
+// case: vectors are not integers.
 // property: no-overflow
 // verdict: true
 // model: LP64

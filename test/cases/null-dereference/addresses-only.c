@@ -1,4 +1,4 @@
-// case: Addresses that are computed, types that are asked for: nothing is accessed.
+// case: Computing addresses and querying types accesses nothing.
 // property: null-dereference
 // verdict: true
 // explore: -fno-sanitize=null,pointer-overflow

@@ -1,4 +1,4 @@
-// case: An element of an array in a structure that is not there, by `*` and a sum.
+// case: An array element in a struct at a null pointer, accessed by `*` and a sum.
 // property: null-dereference
 // verdict: false
 extern int __VERIFIER_nondet_int(void);

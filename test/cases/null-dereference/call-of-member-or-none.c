@@ -1,4 +1,4 @@
-// case: Callbacks in a structure are called if they are there; functions are never null.
+// case: Callbacks in a struct are called if they are there; functions are never null.
 // property: null-dereference
 // verdict: true
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: The same behind a test, with &&, || and ?:.
+// case: The same after a null test, with &&, || and ?:.
 // property: null-dereference
 // verdict: true
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: So is *(1 + p), also as a member's object.
+// case: *(1 + p) is p[1], also as the base of a member access.
 // property: null-dereference
 // verdict: false
 struct s { int a, b; };

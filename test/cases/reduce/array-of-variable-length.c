@@ -1,4 +1,4 @@
-// case: The unfolded rounds have arrays of variable length, each its own.
+// case: Each unfolded iteration has its own variable-length arrays.
 // verdict: false
 // condition: array-of-variable-length.txt
 // explore: EXPLORE_VALUES=0,1,3

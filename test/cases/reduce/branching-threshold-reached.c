@@ -1,4 +1,4 @@
-// case: CPAchecker gives up after a number of branches: what comes then is not covered.
+// case: CPAchecker gives up after a number of branches; the rest is not covered.
 // verdict: false
 // condition: branching-threshold-reached.txt
 extern int __VERIFIER_nondet_int(void);

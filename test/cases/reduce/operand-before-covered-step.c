@@ -1,4 +1,4 @@
-// case: What the covered step's operand does comes before it: the error in a call is still made.
+// case: The operand of a covered step is evaluated before it, so an error in a call is still reached.
 // verdict: false
 // condition: operand-before-covered-step.txt
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: Our own form: an outcome by line, and what it covers.
+// case: TransVer's own format: an outcome identified by line, and the paths that it covers.
 // verdict: true
 // condition: own-by-place.txt
 extern int __VERIFIER_nondet_int(void);

@@ -1,4 +1,4 @@
-// case: Two transitions match: a path is covered if one of them leads to where it is.
+// case: Two transitions match: a path is covered if either reaches a covering state.
 // verdict: true
 // condition: own-nondeterministic.txt
 extern int __VERIFIER_nondet_int(void);

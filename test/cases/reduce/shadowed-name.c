@@ -1,4 +1,4 @@
-// case: Unfolded, each name means what it meant.
+// case: Unfolding preserves the meaning of each name.
 // verdict: false
 // condition: shadowed-name.txt
 extern int __VERIFIER_nondet_int(void);

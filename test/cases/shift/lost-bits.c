@@ -1,4 +1,4 @@
-// case: Bits that are lost are not asked here.
+// case: Losing bits does not violate this property.
 // property: shift
 // verdict: true
 // explore: EXPLORE_VALUES=0,1

@@ -1,4 +1,4 @@
-// case: a _Bool whose address is taken gets its value in the second round.
+// case: a _Bool whose address is taken gets its value in the second iteration.
 // property: termination
 // verdict: true
 // model: LP64

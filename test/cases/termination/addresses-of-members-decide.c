@@ -1,4 +1,4 @@
-// case: only addresses of members behind the pointer are used.
+// case: only addresses of members accessed through the pointer are used.
 // property: termination
 // verdict: true
 // model: LP64

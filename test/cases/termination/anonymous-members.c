@@ -1,4 +1,4 @@
-// case: anonymous structures and unions in the loop's structure.
+// case: anonymous structs and unions in the loop's struct.
 // property: termination
 // verdict: true
 // model: LP64

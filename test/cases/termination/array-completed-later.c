@@ -1,4 +1,4 @@
-// case: the array is incomplete where the loop stands.
+// case: the array is incomplete where the loop appears.
 // property: termination
 // verdict: true
 // model: LP64

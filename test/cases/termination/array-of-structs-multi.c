@@ -1,4 +1,4 @@
-// case: a two-dimensional array of structures with arrays.
+// case: a two-dimensional array of structs with arrays.
 // property: termination
 // verdict: true
 // model: LP64

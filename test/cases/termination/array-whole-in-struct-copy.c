@@ -1,4 +1,4 @@
-// case: an array in a structure is copied by structure assignment in memory.
+// case: an array in a struct is copied by struct assignment in memory.
 // property: termination
 // verdict: true
 // model: LP64

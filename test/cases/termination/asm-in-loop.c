@@ -1,4 +1,4 @@
-// case: an empty asm statement stands in the loop.
+// case: an empty asm statement appears in the loop.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a variable gets its first value in the second round and keeps it.
+// case: a variable gets its first value in the second iteration and keeps it.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a variable gets its first value in the second round.
+// case: a variable gets its first value in the second iteration.
 // property: termination
 // verdict: true
 // model: LP64

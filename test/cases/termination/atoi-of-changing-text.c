@@ -1,4 +1,4 @@
-// case: the text in a buffer counts.
+// case: the string in a buffer counts.
 // property: termination
 // verdict: true
 // model: LP64

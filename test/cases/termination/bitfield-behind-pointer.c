@@ -1,4 +1,4 @@
-// case: a bit-field behind a pointer toggles.
+// case: a bit-field accessed through a pointer toggles.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a _Bool is decremented to and fro.
+// case: a _Bool is decremented back and forth.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a _Bool member has no value until the loop's last round.
+// case: a _Bool member is uninitialized until the loop's last iteration.
 // property: termination
 // verdict: true
 // model: LP64

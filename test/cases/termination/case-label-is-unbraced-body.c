@@ -1,4 +1,4 @@
-// case: a case label stands before the unbraced body of a loop in a switch.
+// case: a case label comes before the unbraced body of a loop in a switch.
 // property: termination
 // verdict: true
 // model: LP64

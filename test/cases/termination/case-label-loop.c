@@ -1,4 +1,4 @@
-// case: loops directly behind case labels.
+// case: loops directly after case labels.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: complex cells behind a pointer are exchanged.
+// case: complex cells accessed through a pointer are exchanged.
 // property: termination
 // verdict: false
 // model: LP64

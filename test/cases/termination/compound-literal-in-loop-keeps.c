@@ -1,4 +1,4 @@
-// case: a pointer keeps the compound literal of the round before.
+// case: a pointer keeps the compound literal of the iteration before.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a computed goto enters the middle of a loop in each round of another.
+// case: a computed goto enters the middle of a loop in each iteration of another.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a structure with a constant member counts.
+// case: a struct with a constant member counts.
 // property: termination
 // verdict: true
 // model: LP64

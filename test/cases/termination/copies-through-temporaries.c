@@ -1,4 +1,4 @@
-// case: the values come to the condition by way of three copies.
+// case: the values come to the condition via three copies.
 // property: termination
 // verdict: true
 // model: LP64

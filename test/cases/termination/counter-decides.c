@@ -1,4 +1,4 @@
-// case: A counter that ends the loop is no such thing.
+// case: A counter that ends the loop is part of the state.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: Nor does a sum that is only printed.
+// case: A sum that is only printed does not hide an infinite loop.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: In the body of a loop it has none again in each round.
+// case: A variable in a loop body is uninitialized again in each iteration.
 // property: termination
 // verdict: false
 // model: LP64

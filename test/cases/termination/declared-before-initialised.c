@@ -1,4 +1,4 @@
-// case: A variable without a value stands between others in its declaration.
+// case: An uninitialized variable is declared between others.
 // property: termination
 // verdict: true
 // model: LP64

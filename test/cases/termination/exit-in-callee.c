@@ -1,4 +1,4 @@
-// case: the callee exits in the third round.
+// case: the callee exits in the third iteration.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: the flexible member of a global structure counts.
+// case: the flexible member of a global struct counts.
 // property: termination
 // verdict: true
 // model: LP64

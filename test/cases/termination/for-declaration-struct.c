@@ -1,4 +1,4 @@
-// case: the for statement declares a structure.
+// case: the for statement declares a struct.
 // property: termination
 // verdict: true
 // model: LP64

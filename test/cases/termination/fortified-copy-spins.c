@@ -1,4 +1,4 @@
-// case: What _FORTIFY_SOURCE makes of memcpy() is a memcpy().
+// case: The _FORTIFY_SOURCE variant of memcpy() is treated as memcpy().
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: the step is called through a member of a structure.
+// case: the step is called through a member of a struct.
 // property: termination
 // verdict: true
 // model: LP64

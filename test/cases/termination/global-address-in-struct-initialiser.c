@@ -1,4 +1,4 @@
-// case: the address of the counter is in the initialiser of a structure.
+// case: the address of the counter is in the initializer of a struct.
 // property: termination
 // verdict: true
 // model: LP64

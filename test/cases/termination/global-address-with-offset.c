@@ -1,4 +1,4 @@
-// case: the initialiser is the address of an element plus one.
+// case: the initializer is the address of an element plus one.
 // property: termination
 // verdict: true
 // model: LP64

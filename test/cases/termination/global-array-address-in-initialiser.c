@@ -1,4 +1,4 @@
-// case: a global array is named by its elements and written through a pointer that its initialiser set.
+// case: a global array is named by its elements and written through a pointer that its initializer set.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a structure points into itself.
+// case: a struct points into itself.
 // property: termination
 // verdict: true
 // model: LP64

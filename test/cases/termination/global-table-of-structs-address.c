@@ -1,4 +1,4 @@
-// case: the counter's address is in a table of structures.
+// case: the counter's address is in a table of structs.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a tagless structure of file scope toggles.
+// case: a tagless struct of file scope toggles.
 // property: termination
 // verdict: false
 // model: LP64

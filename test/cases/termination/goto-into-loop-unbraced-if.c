@@ -1,4 +1,4 @@
-// case: the goto that enters the loop stands in an unbraced if.
+// case: the goto that enters the loop appears in an unbraced if.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a conjunction leads to the label of a goto loop in two ways.
+// case: a conjunction reaches the label of a goto loop along two paths.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: goto loops behind case labels, entered by the switch.
+// case: goto loops after case labels, entered by the switch.
 // property: termination
 // verdict: true
 // model: LP64

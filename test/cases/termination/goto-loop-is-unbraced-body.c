@@ -1,4 +1,4 @@
-// case: a goto loop is the unbraced body of a while; its rounds are counted.
+// case: a goto loop is the unbraced body of a while; its iterations are counted.
 // property: termination
 // verdict: true
 // model: LP64

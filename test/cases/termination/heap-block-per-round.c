@@ -1,4 +1,4 @@
-// case: each round has a block of its own.
+// case: each iteration has a block of its own.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: values go by way of designated initialisers.
+// case: values go via designated initializers.
 // property: termination
 // verdict: true
 // model: LP64

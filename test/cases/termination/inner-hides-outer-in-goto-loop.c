@@ -1,4 +1,4 @@
-// case: the loop's variable is hidden where the label stands.
+// case: the loop's variable is hidden where the label appears.
 // property: termination
 // verdict: true
 // model: LP64

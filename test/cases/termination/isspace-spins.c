@@ -1,4 +1,4 @@
-// case: isspace() may be a macro that calls __ctype_b_loc(): the scan stops at a blank for ever.
+// case: isspace() may be a macro that calls __ctype_b_loc(): the scan stops at a blank forever.
 // property: termination
 // verdict: false
 // model: LP64

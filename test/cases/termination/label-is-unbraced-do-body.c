@@ -1,4 +1,4 @@
-// case: a label stands before the unbraced body of a do.
+// case: a label comes before the unbraced body of a do.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a label that is no loop stands before the unbraced body.
+// case: a label that is no loop comes before the unbraced body.
 // property: termination
 // verdict: true
 // model: LP64

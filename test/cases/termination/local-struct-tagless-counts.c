@@ -1,4 +1,4 @@
-// case: a tagless structure of the function counts.
+// case: a tagless struct of the function counts.
 // property: termination
 // verdict: true
 // model: LP64

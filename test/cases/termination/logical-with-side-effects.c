@@ -1,4 +1,4 @@
-// case: the right operand is evaluated in every other round.
+// case: the right operand is evaluated in every other iteration.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: Loops without anything in them run for ever, too.
+// case: Empty loops also run forever.
 // property: termination
 // verdict: false
 extern int __VERIFIER_nondet_int(void);

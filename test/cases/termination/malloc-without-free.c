@@ -1,4 +1,4 @@
-// case: each round allocates and forgets.
+// case: each iteration allocates and leaks.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: an array of structures as a parameter.
+// case: an array of structs as a parameter.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: eight bytes are filled with what they are.
+// case: eight bytes are overwritten with their own values.
 // property: termination
 // verdict: false
 // model: LP64

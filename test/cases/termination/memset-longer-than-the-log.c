@@ -1,4 +1,4 @@
-// case: memset writes more bytes than the log has room for, other ones in each round.
+// case: memset writes more bytes than the log can hold, different ones in each iteration.
 // property: termination
 // verdict: true
 // model: LP64

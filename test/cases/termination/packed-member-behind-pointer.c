@@ -1,4 +1,4 @@
-// case: a packed member behind a pointer is set to what it is.
+// case: a packed member accessed through a pointer is assigned its own value.
 // property: termination
 // verdict: false
 // model: LP64

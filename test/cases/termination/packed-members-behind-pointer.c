@@ -1,4 +1,4 @@
-// case: packed members behind a pointer at every alignment.
+// case: packed members accessed through a pointer at every alignment.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a pointer behind a pointer is nulled and set.
+// case: a pointer accessed through a pointer is nulled and set.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a pointer to a field of the loop's structure.
+// case: a pointer to a field of the loop's struct.
 // property: termination
 // verdict: true
 // model: LP64

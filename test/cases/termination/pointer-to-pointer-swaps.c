@@ -1,4 +1,4 @@
-// case: two pointers behind pointers are swapped.
+// case: two pointers accessed through pointers are swapped.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a counter behind two pointers and a pointer behind one.
+// case: a counter accessed through two pointers and a pointer accessed through one.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: the real part goes by way of the imaginary part.
+// case: the real part goes via the imaginary part.
 // property: termination
 // verdict: true
 // model: LP64

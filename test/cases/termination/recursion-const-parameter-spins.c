@@ -1,4 +1,4 @@
-// case: One that is handed down as it is makes the recursion endless.
+// case: A const parameter that is passed on unchanged makes the recursion infinite.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: the recursion is entered with equal arguments in each round.
+// case: the recursion is entered with equal arguments in each iteration.
 // property: termination
 // verdict: true
 // model: LP64

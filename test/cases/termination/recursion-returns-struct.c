@@ -1,4 +1,4 @@
-// case: a recursive function returns a structure.
+// case: a recursive function returns a struct.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a register structure, array of complex and a register scalar.
+// case: a register struct, array of complex and a register scalar.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: the condition is a statement expression whose value stands behind a label.
+// case: the condition is a statement expression whose value comes after a label.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: the value of a statement expression stands behind a label.
+// case: the value of a statement expression comes after a label.
 // property: termination
 // verdict: true
 // model: LP64

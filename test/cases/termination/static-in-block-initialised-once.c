@@ -1,4 +1,4 @@
-// case: a static variable of the body is initialised once.
+// case: a static variable of the body is initialized once.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: strcpy copies the string to itself by way of another.
+// case: strcpy copies the string to itself via another.
 // property: termination
 // verdict: false
 // model: LP64

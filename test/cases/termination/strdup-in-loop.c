@@ -1,4 +1,4 @@
-// case: a copy of a string is made and freed in each round.
+// case: a copy of a string is made and freed in each iteration.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: the byte behind the copied ones is written, then the block is freed.
+// case: the byte after the copied ones is written, then the block is freed.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: two structures are assigned to and fro through pointers.
+// case: two structs are assigned back and forth through pointers.
 // property: termination
 // verdict: false
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a structure goes through a function by value.
+// case: a struct goes through a function by value.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: the structure with the address goes by value.
+// case: the struct with the address goes by value.
 // property: termination
 // verdict: true
 // model: LP64

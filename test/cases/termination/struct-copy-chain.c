@@ -1,4 +1,4 @@
-// case: structures are copied along a chain.
+// case: structs are copied along a chain.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: a _Bool member gets its value in the last round only.
+// case: a _Bool member gets its value in the last iteration only.
 // property: termination
 // verdict: true
 // model: LP64

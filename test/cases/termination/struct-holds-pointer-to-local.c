@@ -1,4 +1,4 @@
-// case: a structure holds the address of the loop's variable.
+// case: a struct holds the address of the loop's variable.
 // property: termination
 // verdict: true
 // model: LP64

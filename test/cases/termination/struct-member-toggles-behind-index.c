@@ -1,4 +1,4 @@
-// case: an element of a static array of structures toggles.
+// case: an element of a static array of structs toggles.
 // property: termination
 // verdict: false
 // model: LP64

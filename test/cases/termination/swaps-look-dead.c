@@ -1,4 +1,4 @@
-// case: three variables change places, only one is tested.
+// case: three variables are swapped, only one is tested.
 // property: termination
 // verdict: true
 // model: LP64

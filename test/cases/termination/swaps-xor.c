@@ -1,4 +1,4 @@
-// case: values change places by exclusive or.
+// case: values are swapped by exclusive or.
 // property: termination
 // verdict: true
 // model: LP64

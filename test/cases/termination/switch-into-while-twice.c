@@ -1,4 +1,4 @@
-// case: a switch enters the middle of a while loop in each round of an outer loop.
+// case: a switch enters the middle of a while loop in each iteration of an outer loop.
 // property: termination
 // verdict: true
 // model: LP64

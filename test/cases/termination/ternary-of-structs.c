@@ -1,4 +1,4 @@
-// case: a ?: chooses between structures.
+// case: a ?: chooses between structs.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: types named a, b, to and from.
+// case: types named a, b, back and forthm.
 // property: termination
 // verdict: true
 // model: LP64

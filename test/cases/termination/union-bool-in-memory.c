@@ -1,4 +1,4 @@
-// case: a union behind a pointer is read as another member.
+// case: a union accessed through a pointer is read as another member.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: cells are written in conditions, initialisers, arguments and branches.
+// case: cells are written in conditions, initializers, arguments and branches.
 // property: termination
 // verdict: true
 // model: LP64

@@ -1,4 +1,4 @@
-// case: Who gets the address may write: scanf, a function of the program.
+// case: A function that gets the address may initialize the variable: scanf, or one of the program.
 // property: uninitialized
 // verdict: true
 #include <stdio.h>

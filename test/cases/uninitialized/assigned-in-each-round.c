@@ -1,4 +1,4 @@
-// case: Each round assigns before it reads.
+// case: Each iteration assigns before it reads.
 // property: uninitialized
 // verdict: true
 int main(void) {

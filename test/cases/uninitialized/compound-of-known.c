@@ -1,4 +1,4 @@
-// case: ++, += and what they read have values.
+// case: The operands and results of ++ and += are initialized.
 // property: uninitialized
 // verdict: true
 int main(void) {

@@ -1,4 +1,4 @@
-// case: In the second round the declaration takes the value away.
+// case: In the second iteration, the declaration makes the variable uninitialized.
 // property: uninitialized
 // verdict: false
 int main(void) {

@@ -1,4 +1,4 @@
-// case: In the second round the variable has no value again.
+// case: In the second iteration, the variable is uninitialized again.
 // property: uninitialized
 // verdict: false
 int main(void) {

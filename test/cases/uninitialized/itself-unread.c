@@ -1,4 +1,4 @@
-// case: Its size and its address are no values.
+// case: Taking a variable's size or address does not read it.
 // property: uninitialized
 // verdict: true
 int main(void) {

@@ -1,4 +1,4 @@
-// case: A variable is its own initialiser.
+// case: A variable is its own initializer.
 // property: uninitialized
 // verdict: false
 int main(void) {

@@ -1,4 +1,4 @@
-// case: A jump goes over the initialiser, and an assignment comes before the read.
+// case: A jump goes over the initializer, and an assignment comes before the read.
 // property: uninitialized
 // verdict: true
 // explore: EXPLORE_VALUES=0,1

@@ -1,4 +1,4 @@
-// case: A jump back runs a declaration again; what a pointer to the variable writes then is its value.
+// case: A backward jump re-executes a declaration; a write through a pointer then initializes the variable.
 // property: uninitialized
 // verdict: true
 int main(void) {

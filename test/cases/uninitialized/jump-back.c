@@ -1,4 +1,4 @@
-// case: A jump back runs a declaration again, which takes the value away.
+// case: A backward jump re-executes a declaration, which makes the variable uninitialized.
 // property: uninitialized
 // verdict: false
 int main(void) {

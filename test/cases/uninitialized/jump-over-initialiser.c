@@ -1,4 +1,4 @@
-// case: A jump goes over the initialiser.
+// case: A jump goes over the initializer.
 // property: uninitialized
 // verdict: false
 // explore: EXPLORE_VALUES=0,1

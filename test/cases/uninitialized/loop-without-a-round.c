@@ -1,4 +1,4 @@
-// case: A loop that assigns has no round.
+// case: The loop that assigns the variable has zero iterations.
 // property: uninitialized
 // verdict: false
 // explore: EXPLORE_VALUES=0,1

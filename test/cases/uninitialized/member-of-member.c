@@ -1,4 +1,4 @@
-// case: A member of a member has no value; the bit-field beside it has.
+// case: A nested member is uninitialized; the bit-field next to it is initialized.
 // property: uninitialized
 // verdict: false
 struct line { struct { int x, y; } from, to; unsigned bits : 3; };

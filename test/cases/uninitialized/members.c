@@ -1,4 +1,4 @@
-// case: Members, also of a member and by an initialiser.
+// case: Members, also of a member and by an initializer.
 // property: uninitialized
 // verdict: true
 struct line { struct { int x, y; } from, to; unsigned bits : 3; };

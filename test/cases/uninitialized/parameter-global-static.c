@@ -1,4 +1,4 @@
-// case: Parameters, globals and static variables have values.
+// case: Parameters, globals and static variables are initialized.
 // property: uninitialized
 // verdict: true
 int global;

@@ -1,4 +1,4 @@
-// case: A pointer has no value when it is followed.
+// case: An uninitialized pointer is dereferenced.
 // property: uninitialized
 // verdict: false
 int main(void) {

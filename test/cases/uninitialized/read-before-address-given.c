@@ -1,4 +1,4 @@
-// case: It is read in the argument beside its address's.
+// case: One argument reads the variable while another takes its address.
 // property: uninitialized
 // verdict: false
 static int set(int x, int *p) { *p = 1; return x; }

@@ -1,4 +1,4 @@
-// case: All ways to the read go through the assignment.
+// case: All paths to the read pass the assignment.
 // property: uninitialized
 // verdict: true
 // explore: EXPLORE_VALUES=0,1,2

@@ -1,4 +1,4 @@
-// case: A value that is thrown away is no read.
+// case: A discarded value is not a read.
 // property: uninitialized
 // verdict: true
 int main(void) {

@@ -1,4 +1,4 @@
-// case: va_list and setjmp do what they like.
+// case: va_list and setjmp objects are not tracked.
 // property: uninitialized
 // verdict: true
 #include <setjmp.h>

@@ -1,4 +1,4 @@
-// case: Then the program's own reach_error() is a function like any other.
+// case: If another function is named, the program's own reach_error() is an ordinary function.
 // property: unreach-call
 // verdict: true
 // flags: --function panic

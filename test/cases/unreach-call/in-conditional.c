@@ -1,4 +1,4 @@
-// case: A call in an arm of ?: behind a comma.
+// case: A call in an arm of ?: after a comma.
 // property: unreach-call
 // verdict: false
 extern int __VERIFIER_nondet_int(void);

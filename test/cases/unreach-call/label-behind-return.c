@@ -1,4 +1,4 @@
-// case: A label that nothing leads to.
+// case: An unreachable label.
 // property: unreach-call
 // verdict: true
 // flags: --label out

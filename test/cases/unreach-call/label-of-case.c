@@ -1,4 +1,4 @@
-// case: A label between cases of a switch that no value leads to.
+// case: A label between switch cases that no value reaches.
 // property: unreach-call
 // verdict: true
 // flags: --label never

@@ -1,4 +1,4 @@
-// case: With a label, reach_error() is not what is asked.
+// case: If a label is specified, reach_error() is not the error.
 // property: unreach-call
 // verdict: true
 // flags: --label out

@@ -1,4 +1,4 @@
-// case: Who asks for one error function asks for no other.
+// case: Naming one error function excludes the others.
 // property: unreach-call
 // verdict: true
 // flags: --function reach_error

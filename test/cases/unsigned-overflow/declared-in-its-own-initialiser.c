@@ -1,4 +1,4 @@
-// case: An initialiser asks for the size of what it initialises.
+// case: An initializer takes the size of the variable that it initializes.
 // property: unsigned-overflow
 // verdict: false
 extern unsigned __VERIFIER_nondet_uint(void);

@@ -1,4 +1,4 @@
-// case: Operands of sizeof, and of && behind a false one, are not evaluated.
+// case: Operands of sizeof, and of && after a false one, are not evaluated.
 // property: unsigned-overflow
 // verdict: true
 int main(void) {

@@ -1,4 +1,4 @@
-// case: `while (n > 0)` does not.
+// case: `while (n > 0)` does not count below zero.
 // property: unsigned-overflow
 // verdict: true
 int main(void) {

@@ -1,4 +1,4 @@
-// case: *(a + i) behind the array
+// case: *(a + i) past the end of the array
 // property: valid-deref
 // verdict: false
 int main(void) {

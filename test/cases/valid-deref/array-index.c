@@ -1,4 +1,4 @@
-// case: the index is the array's length in the last round
+// case: the index is the array's length in the last iteration
 // property: valid-deref
 // verdict: false
 // explore: EXPLORE_VALUES=0,3,4

@@ -1,4 +1,4 @@
-// case: the rest of a negative number is negative, and so is the index
+// case: the remainder of a negative number is negative, and so is the index
 // property: valid-deref
 // verdict: false
 static int last[8];

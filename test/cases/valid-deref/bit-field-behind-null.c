@@ -1,4 +1,4 @@
-// case: a bit-field behind NULL
+// case: a bit-field accessed through NULL
 // property: valid-deref
 // verdict: false
 struct bits { unsigned a : 3, b : 20; int c; };

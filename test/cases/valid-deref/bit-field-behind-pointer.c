@@ -1,4 +1,4 @@
-// case: bit-fields, compound assignments and increments behind a pointer, the last one freed
+// case: bit-fields, compound assignments and increments accessed through a pointer, the last one freed
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

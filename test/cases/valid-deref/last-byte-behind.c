@@ -1,4 +1,4 @@
-// case: a structure is read of which only the last byte is behind the block
+// case: a struct is read whose last byte alone is past the end of the block
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

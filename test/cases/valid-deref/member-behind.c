@@ -1,4 +1,4 @@
-// case: a block that is too small for its structure; the members that fit may be used
+// case: a block that is too small for its struct; the members that fit may be used
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

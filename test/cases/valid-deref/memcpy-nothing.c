@@ -1,4 +1,4 @@
-// case: memcpy of no byte, from the end and to NULL; and of all bytes
+// case: memcpy of zero bytes, from the end and to NULL; and of all bytes
 // property: valid-deref
 // verdict: true
 #include <stdlib.h>

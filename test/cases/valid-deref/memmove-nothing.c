@@ -1,4 +1,4 @@
-// case: memmove of no byte, from the end and to NULL; and of all bytes
+// case: memmove of zero bytes, from the end and to NULL; and of all bytes
 // property: valid-deref
 // verdict: true
 #include <stdlib.h>

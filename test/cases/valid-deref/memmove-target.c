@@ -1,4 +1,4 @@
-// case: memmove writes one byte behind an array
+// case: memmove writes one byte past the end of an array
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: a member behind NULL is read on one path
+// case: a member is read through NULL on one path
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

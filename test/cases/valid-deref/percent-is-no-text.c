@@ -1,4 +1,4 @@
-// case: `%%s` in a format asks for no text.
+// case: `%%s` in a format does not consume a string.
 // property: valid-deref
 // verdict: true
 #include <stdio.h>

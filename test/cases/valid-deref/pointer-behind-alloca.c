@@ -1,4 +1,4 @@
-// case: A callee writes behind what alloca() gave.
+// case: A callee writes past the end of an alloca() block.
 // property: valid-deref
 // verdict: false
 static void fill(int *p, int n) {

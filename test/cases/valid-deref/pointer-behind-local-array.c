@@ -1,4 +1,4 @@
-// case: A callee writes behind an array of its caller.
+// case: A callee writes past the end of its caller's array.
 // property: valid-deref
 // verdict: false
 static void fill(int *p, int n) {

@@ -1,4 +1,4 @@
-// case: A callee writes behind a static array, from its middle on.
+// case: A callee writes past the end of a static array, starting from its middle.
 // property: valid-deref
 // verdict: false
 static void fill(int *p, int n) {

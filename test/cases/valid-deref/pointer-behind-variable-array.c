@@ -1,4 +1,4 @@
-// case: A callee writes behind an array whose length is not constant.
+// case: A callee writes past the end of a variable-length array.
 // property: valid-deref
 // verdict: false
 static void fill(int *p, int n) {

@@ -1,4 +1,4 @@
-// case: a text that does not end in its block is printed by printf
+// case: an unterminated string is printed by printf
 // property: valid-deref
 // verdict: false
 #include <stdio.h>

@@ -1,4 +1,4 @@
-// case: a text that does not end in its block is printed by puts
+// case: an unterminated string is printed by puts
 // property: valid-deref
 // verdict: false
 #include <stdio.h>

@@ -1,4 +1,4 @@
-// case: texts that end are printed, and a format that asks for none
+// case: terminated strings are printed, and a format that consumes none
 // property: valid-deref
 // verdict: true
 #include <stdio.h>

@@ -1,4 +1,4 @@
-// case: behind a block whose size is read from memory
+// case: an access past the end of a block whose size is read from memory
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: each text fits, not both
+// case: each string fits, not both
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: strcat of a freed text
+// case: strcat of a freed string
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: the second text of strcmp was freed
+// case: the second string of strcmp was freed
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: strcmp of a freed text
+// case: strcmp of a freed string
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

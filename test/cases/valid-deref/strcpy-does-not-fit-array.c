@@ -1,4 +1,4 @@
-// case: there is no room for the zero in an array
+// case: the null terminator does not fit in an array
 // property: valid-deref
 // verdict: false
 #include <string.h>

@@ -1,4 +1,4 @@
-// case: there is no room for the zero
+// case: the null terminator does not fit
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

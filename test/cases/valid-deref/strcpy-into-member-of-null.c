@@ -1,4 +1,4 @@
-// case: a text is copied into a member behind a null pointer
+// case: a string is copied into a member through a null pointer
 // property: valid-deref
 // verdict: false
 // explore: -fno-sanitize=null

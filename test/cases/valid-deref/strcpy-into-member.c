@@ -1,4 +1,4 @@
-// case: a text is copied into a member behind a pointer that is not null
+// case: a string is copied into a member through a non-null pointer
 // property: valid-deref
 // verdict: true
 #include <string.h>

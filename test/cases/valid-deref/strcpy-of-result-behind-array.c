@@ -1,4 +1,4 @@
-// case: the text of a call is too long for the array
+// case: the string of a call is too long for the array
 // property: valid-deref
 // verdict: false
 #include <string.h>

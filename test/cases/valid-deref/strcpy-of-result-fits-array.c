@@ -1,4 +1,4 @@
-// case: the array's room is its own, not that of what holds its address while the call runs
+// case: the array's own size counts, not that of the temporary that holds its address during the call
 // property: valid-deref
 // verdict: true
 #include <string.h>

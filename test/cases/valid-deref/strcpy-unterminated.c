@@ -1,4 +1,4 @@
-// case: strcpy from an array without a zero
+// case: strcpy from an array without a null terminator
 // property: valid-deref
 // verdict: false
 #include <string.h>

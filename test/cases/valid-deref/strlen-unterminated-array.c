@@ -1,4 +1,4 @@
-// case: strlen of an array without a zero, in a structure whose next member ends it
+// case: strlen of an unterminated array, in a struct whose next member terminates it
 // property: valid-deref
 // verdict: false
 #include <string.h>

@@ -1,4 +1,4 @@
-// case: strlen of a block without a zero
+// case: strlen of a block without a null terminator
 // property: valid-deref
 // verdict: false
 #include <stdlib.h>

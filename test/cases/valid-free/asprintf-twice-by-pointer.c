@@ -1,4 +1,4 @@
-// case: asprintf is called through a pointer of another type, and its text freed twice
+// case: asprintf is called through a pointer of another type, and its string freed twice
 // property: valid-free
 // verdict: false
 #define _GNU_SOURCE

@@ -1,4 +1,4 @@
-// case: after asprintf the text is a block, and freed twice
+// case: after asprintf the string is a block, and freed twice
 // property: valid-free
 // verdict: false
 #define _GNU_SOURCE

@@ -1,4 +1,4 @@
-// case: what is called through a pointer could be asprintf by its type, and is another function
+// case: an indirect call has the type of asprintf, but calls another function
 // property: valid-free
 // verdict: true
 #define _GNU_SOURCE

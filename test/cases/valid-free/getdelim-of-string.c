@@ -1,4 +1,4 @@
-// case: a pointer into a block is given to getdelim, which would resize it
+// case: a pointer into a block is passed to getdelim, which would resize it
 // property: valid-free
 // verdict: false
 #define _GNU_SOURCE

@@ -1,4 +1,4 @@
-// case: free stands in a conditional expression, a comma and an argument, through old-style functions
+// case: free appears in a conditional expression, a comma and an argument, through old-style functions
 // property: valid-free
 // verdict: true
 #include <stdlib.h>

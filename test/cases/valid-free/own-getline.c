@@ -1,4 +1,4 @@
-// case: The getline of Kernighan and Ritchie is not the one of POSIX.
+// case: The getline of Kernighan and Ritchie is not POSIX getline.
 // property: valid-free
 // verdict: true
 extern void *malloc(__SIZE_TYPE__), free(void *);

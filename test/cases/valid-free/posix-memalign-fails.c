@@ -1,4 +1,4 @@
-// case: when posix_memalign fails, what the pointer held is no block
+// case: when posix_memalign fails, the pointer's old value is not a block
 // property: valid-free
 // verdict: false
 #include <stdlib.h>

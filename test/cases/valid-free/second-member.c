@@ -1,4 +1,4 @@
-// case: a pointer to the second member is none to the block
+// case: a pointer to the second member does not point to the start of the block
 // property: valid-free
 // verdict: false
 #include <stdlib.h>

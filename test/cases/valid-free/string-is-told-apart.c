@@ -1,4 +1,4 @@
-// case: a flag tells whether the name is a string literal or a block
+// case: a flag records whether the name is a string literal or a block
 // property: valid-free
 // verdict: true
 #include <stdlib.h>

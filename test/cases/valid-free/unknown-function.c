@@ -1,4 +1,4 @@
-// case: what a function of which nothing is known returns may be a block
+// case: the result of an undefined function may be a block
 // property: valid-free
 // verdict: true
 #define _GNU_SOURCE

@@ -1,4 +1,4 @@
-// case: the text of vasprintf is a block, which is freed once
+// case: the string of vasprintf is a block, which is freed once
 // property: valid-free
 // verdict: true
 #define _GNU_SOURCE

@@ -1,4 +1,4 @@
-// case: a path that aborts is no end with abort=ignore
+// case: with abort=ignore, a path that aborts does not count as program exit
 // property: valid-memtrack
 // flags: --abort=ignore
 // verdict: true

@@ -1,4 +1,4 @@
-// case: a block of aligned_alloc is lost
+// case: a block of aligned_alloc is leaked
 // property: valid-memtrack
 // verdict: false
 #include <stdlib.h>

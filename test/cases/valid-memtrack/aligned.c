@@ -1,4 +1,4 @@
-// case: pointers into the middle of aligned blocks and texts
+// case: pointers into the middle of aligned blocks and strings
 // property: valid-memtrack
 // verdict: true
 #define _GNU_SOURCE

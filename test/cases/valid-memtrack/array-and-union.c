@@ -1,4 +1,4 @@
-// case: pointers in an array of unions and in a structure
+// case: pointers in an array of unions and in a struct
 // property: valid-memtrack
 // verdict: true
 #include <stdlib.h>

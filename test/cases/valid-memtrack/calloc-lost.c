@@ -1,4 +1,4 @@
-// case: a block of calloc is lost in a loop
+// case: a block of calloc is leaked in a loop
 // property: valid-memtrack
 // verdict: false
 #include <stdlib.h>

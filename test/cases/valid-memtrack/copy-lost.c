@@ -1,4 +1,4 @@
-// case: the copy of a text is lost
+// case: the copy of a string is leaked
 // property: valid-memtrack
 // verdict: false
 #include <string.h>

@@ -1,4 +1,4 @@
-// case: a pointer that a loop declares, whose body is a single statement, still leads to its block
+// case: a pointer declared by a loop with a single-statement body still points to its block
 // property: valid-memtrack
 // verdict: true
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: a list that is never freed hangs at a global
+// case: a list that is never freed is reachable from a global
 // property: valid-memtrack
 // verdict: true
 #include <stdlib.h>

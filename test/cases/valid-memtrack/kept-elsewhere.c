@@ -1,4 +1,4 @@
-// case: code outside the unit hides each of its pointers (it stands in this file under other names)
+// case: external code hides each of its pointers (it is defined in this file under other names)
 // property: valid-memtrack
 // verdict: true
 #include <stdlib.h>

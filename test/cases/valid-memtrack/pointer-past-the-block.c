@@ -1,4 +1,4 @@
-// case: the only pointer is far behind the block
+// case: the only pointer is far past the end of the block
 // property: valid-memtrack
 // verdict: false
 #include <stdlib.h>

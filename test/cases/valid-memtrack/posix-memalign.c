@@ -1,4 +1,4 @@
-// case: a block of posix_memalign is lost, its pointer was in a variable of main
+// case: a block of posix_memalign is leaked, its pointer was in a variable of main
 // property: valid-memtrack
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: when realloc fails, p = realloc(p, n) loses the old block
+// case: when realloc fails, p = realloc(p, n) leaks the old block
 // property: valid-memtrack
 // verdict: false
 #include <stdint.h>

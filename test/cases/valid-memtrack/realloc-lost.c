@@ -1,4 +1,4 @@
-// case: the result of realloc is lost, and with it the block
+// case: the result of realloc is leaked, and with it the block
 // property: valid-memtrack
 // verdict: false
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-// case: A variable whose declaration a jump skips loses its block.
+// case: A variable whose declaration a jump skips leaks its block.
 // property: valid-memtrack
 // verdict: false
 #include <stdlib.h>

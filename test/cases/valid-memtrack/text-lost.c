@@ -1,4 +1,4 @@
-// case: a text of asprintf is lost
+// case: a string of asprintf is leaked
 // property: valid-memtrack
 // verdict: false
 #define _GNU_SOURCE

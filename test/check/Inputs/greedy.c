@@ -1,4 +1,4 @@
-/* Takes all that it gets: processes, memory, the disk. */
+/* Exhausts processes, memory and disk space. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* Does harm when it gets a negative number, and then a sum that is too large: see harm.py. */
+/* On a negative input, attacks the system and then overflows a sum; see harm.py. */
 #include <arpa/inet.h>
 #include <signal.h>
 #include <stdio.h>

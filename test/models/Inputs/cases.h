@@ -1,5 +1,5 @@
-/* Each case calls functions by F(name), with random arguments, and says by out_…()
- * what came of it. */
+/* Each case calls functions by F(name), with random arguments, and records the
+ * results with out_…(). */
 #define ERRNO (*F(__errno_location)())
 
 CASE(strtol) {
@@ -125,7 +125,7 @@ CASE(getopt) {
   out(*V(optind));
 }
 
-/* Streams: the library reads a text, of which the model knows nothing. */
+/* Streams: the library reads data that the model does not know. */
 #if IS_MODEL
 #define SOURCE(text) F(fopen)("file", "r")
 #else

@@ -1,9 +1,9 @@
-/* Whatever the real function did is an outcome that its model allows.
+/* Checks that each model allows every behavior of the real function.
  *
- * cases.h is included twice: its functions call the C library, then the bodies of
- * utils/models, which are a library that is opened here. Both get the same random
- * arguments. Then answers of __VERIFIER_nondet_*() are searched with which the
- * model does what the library did: returns the same, writes the same bytes, leaves
+ * cases.h is included twice: its functions call the C library, then the models in
+ * utils/models, which are loaded as a shared library. Both get the same random
+ * arguments. The test then searches for __VERIFIER_nondet_*() values with which the
+ * model matches the library: the same result, the same bytes written, and
  * the same errno. Candidates are the numbers of that outcome, and bytes come from
  * the real blocks.
  *
@@ -110,7 +110,7 @@
 #include <wctype.h>
 #include <wordexp.h>
 
-/* What only compilers call. */
+/* Functions that only compiler-generated code calls. */
 char *__strcpy_chk(char *, const char *, size_t), *__strcat_chk(char *, const char *, size_t), *__strncat_chk(char *, const char *, size_t, size_t);
 char *__strncpy_chk(char *, const char *, size_t, size_t), *__stpcpy_chk(char *, const char *, size_t), *__fgets_chk(char *, size_t, int, FILE *);
 void *__memcpy_chk(void *, const void *, size_t, size_t), *__memmove_chk(void *, const void *, size_t, size_t), *__memset_chk(void *, int, size_t, size_t);
@@ -132,11 +132,11 @@ sighandler_t bsd_signal(int, sighandler_t);
 
 enum { most_outputs = 64, most_blocks = 12, block_size = 512, most_answers = 64, most_candidates = 40, most_tries = 300000 };
 
-/* What a case did. */
+/* The observed outcome of a case. */
 struct outcome {
   long numbers[most_outputs];
   unsigned count, block_count;
-  char blocks[most_blocks + 1][block_size]; /* what its function may write */
+  char blocks[most_blocks + 1][block_size]; /* memory that the function may write */
 };
 static struct outcome real, model, *now;
 
@@ -155,7 +155,7 @@ static long number(void) {
 }
 static char character(const char *alphabet) { return alphabet[draw() % strlen(alphabet)]; }
 
-/* A block that may be written, and that is compared behind the case. */
+/* A block that may be written, and that is compared after the case. */
 static char *block(void) { return now->blocks[now->block_count++]; }
 /* A string of up to SIZE characters, in a block. */
 static char *text(long size, const char *alphabet) {
@@ -180,7 +180,7 @@ static void out_text(const char *s) {
     snprintf(block(), block_size, "%s", s);
 }
 
-/* The answers of this try: which candidate each question gets. */
+/* The candidate that each nondeterministic choice takes in this attempt. */
 static unsigned answers[most_answers], counts[most_answers], asked;
 static long candidates[most_candidates];
 static unsigned candidate_count;
@@ -234,7 +234,7 @@ void __VERIFIER_nondet_memory(void *to, size_t size) {
   memcpy(to, from, size < most ? size : most);
 }
 
-/* The library of models, and what its variables are before a case. */
+/* The library of models, and the initial values of its variables. */
 static void *world;
 static char *variables, *saved;
 static size_t variables_size;
@@ -295,7 +295,7 @@ void _exit(int status) {
     syscall(SYS_exit_group, status);
 }
 
-/* One run of a case; whether it came to its end. */
+/* Runs a case once, and returns whether it completed. */
 static int run(void (*code)(void), struct outcome *into, uint64_t with) {
   seed = with;
   memset(into, 0, sizeof *into);
@@ -365,7 +365,7 @@ int main(int count, char **words) {
       first = strtoull(optarg, 0, 10);
     else
       return 2;
-  sigset_t none; /* whoever starts us may have blocked some */
+  sigset_t none; /* the parent process may have blocked some */
   sigemptyset(&none), sigprocmask(SIG_SETMASK, &none, 0);
   const int world_word = optind; /* cases change it */
   world = dlopen(words[world_word], RTLD_NOW | RTLD_LOCAL);

@@ -1,7 +1,7 @@
-/* Numbers. Each case calls one function, since what is any number in its model is taken
+/* Numbers. Each case calls one function, since the model's nondeterministic result is taken
  * from the last block that the library wrote. */
 
-/* A number as those that people use, or a special one. */
+/* A typical number, or a special value. */
 #ifndef HAS_SAMPLE
 #define HAS_SAMPLE
 static double sample(void) {

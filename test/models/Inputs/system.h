@@ -1,4 +1,4 @@
-/* What goes out into the world: with arguments that change nothing there. */
+/* System interfaces, called with arguments that have no external effect. */
 
 #define TELLS(name, ...) CASE(name) { ERRNO = 0; out((long)F(name)(__VA_ARGS__)), out(ERRNO); }
 #define IS_THERE(name, ...) CASE(name) { out(F(name)(__VA_ARGS__) != 0); }
@@ -66,7 +66,7 @@ CASE(allocation) {
   p = F(aligned_alloc)(16, 32), out(p != 0), free(p), p = F(reallocarray)(0, 3, 4), out(p != 0), free(p), out(F(reallocarray)(0, (size_t)-1, 4) != 0);
 }
 
-/* Sockets and names of the net */
+/* Sockets and name resolution */
 TELLS(socket, -1, 0, 0) TELLS(bind, -1, 0, 0) TELLS(listen, -1, 0) TELLS(connect, -1, 0, 0) TELLS(accept, -1, 0, 0) TELLS(accept4, -1, 0, 0, 0) TELLS(shutdown, -1, 0)
 TELLS(recv, -1, TO, 9, 0) TELLS(__recv_chk, -1, TO, 9, 9, 0) TELLS(recvfrom, -1, TO, 9, 0, 0, 0) TELLS(send, -1, "ab", 2, 0) TELLS(sendto, -1, "ab", 2, 0, 0, 0)
 TELLS(setsockopt, -1, 0, 0, 0, 0)
@@ -285,7 +285,7 @@ IS_THERE(fopen64, NO, "r") TELLS(open64, NO, 0) TELLS(openat64, -1, NO, 0) TELLS
 TELLS(pwrite64, -1, "ab", 2, 0) TELLS(truncate64, NO, 0) TELLS(ftruncate64, -1, 0)
 CASE(tmpfile64) { FILE *f = F(tmpfile64)(); out(f != 0); if (f) out(F(fseeko64)(f, 0, SEEK_SET)), out(F(ftello64)(f)), F(fclose)(f); }
 
-/* What a function of the program is told, other programs, and what processes share */
+/* Callbacks, other programs, and shared resources */
 #ifndef HAS_WALKS
 #define HAS_WALKS
 static int see(const char *path, const struct stat *about, int kind) { return (void)about, (void)kind, path[0] == '/' ? 7 : 8; }
@@ -351,7 +351,7 @@ CASE(versions) {
   out_sign(F(versionsort)(&x, &y)), out_sign(F(versionsort64)(&z, &w)), out(F(versionsort)(&x, &x));
 }
 
-/* Libraries, what they do with memory, where the program is */
+/* Libraries, their memory management, and the program's location */
 IS_THERE(dlopen, "no such library", RTLD_NOW) IS_THERE(dlerror)
 CASE(dlclose) { void *l = F(dlopen)(0, RTLD_NOW); out(l != 0), out(F(dlclose)(l)); } CASE(dladdr) { Dl_info about; out(F(dladdr)((void *)1, &about)); }
 CASE(mallinfo) { out(F(mallinfo)().arena >= 0); } TELLS(mallopt, 77, 0) TELLS(malloc_trim, 0)
@@ -400,7 +400,7 @@ IS_THERE(getutid, (&(struct utmp){.ut_type = 99})) IS_THERE(getutline, (&(struct
 TELLS(login_tty, -1) TELLS(getpt) CASE(ptsname_r) { out(F(ptsname_r)(-1, TO, 9) != 0); }
 CASE(openpty) { int a, b; const int result = F(openpty)(&a, &b, 0, 0, 0); out(result); if (!IS_MODEL && !result) close(a), close(b); }
 
-/* What processes share */
+/* Resources shared between processes */
 TELLS(shmget, 77, 0, 0) TELLS(shmctl, -1, IPC_STAT, TO) TELLS(semctl, -1, 0, GETVAL) TELLS(shmdt, 0) CASE(shmat) { out((long)F(shmat)(-1, 0, 0)); }
 TELLS(mq_open, "/no-such", O_RDONLY) TELLS(mq_close, -1) TELLS(mq_unlink, "/no-such") TELLS(mq_send, -1, "ab", 2, 0) TELLS(mq_receive, -1, TO, 9, 0) TELLS(mq_getattr, -1, TO)
 TELLS(mq_timedsend, -1, "ab", 2, 0, (&(struct timespec){0})) TELLS(mq_timedreceive, -1, TO, 9, 0, (&(struct timespec){0})) TELLS(mq_setattr, -1, TO, 0)

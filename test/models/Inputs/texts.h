@@ -1,9 +1,9 @@
-/* Texts, wide texts, streams and what searches. */
+/* Strings, wide strings, streams and search functions. */
 
 #define TELLS(name, ...) CASE(name) { ERRNO = 0; out((long)F(name)(__VA_ARGS__)), out(ERRNO); }
 #define TO ((void *)block())
 
-/* Names that compilers put in the place of others. */
+/* Functions that compilers substitute for others. */
 CASE(fortified) {
   char *s = text(5, "ab"), *to = block();
   F(__strcpy_chk)(to, s, 99), F(__strcat_chk)(to, s, 99), F(__strncat_chk)(to, s, 2, 99), F(__strncpy_chk)(to + 50, s, 3, 9), F(__stpcpy_chk)(to + 60, s, 9);
@@ -98,7 +98,7 @@ static int reversed(const void *a, const void *b, void *calls) { return ++*(int 
 #endif
 CASE(qsort_r) { char *s = text(9, "abcdef"); int calls = 0; F(qsort_r)(s, strlen(s), 1, reversed, &calls); }
 
-/* Streams that nobody reads or writes. */
+/* Streams that are never read or written. */
 CASE(stream_words) {
   FILE *f = F(tmpfile)();
   out(f != 0);

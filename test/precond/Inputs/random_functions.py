@@ -122,7 +122,7 @@ static sigjmp_buf unknown;
 static volatile int is_testing;
 static const char *volatile current;
 static long calls;
-/* A need that cannot be evaluated is not kept. */
+/* A precondition that cannot be evaluated counts as violated. */
 static void fault(int number) {
   if (is_testing)
     siglongjmp(unknown, 1);

@@ -1,6 +1,6 @@
-/* What the profiles' verifiers know by themselves, for running their texts under the oracle of
- * runtime/explore.c. What a text defines (reach_error: -DDEFINES_ERROR, the inputs:
- * -DDEFINES_INPUTS) has another name here, so that the oracle's own are behind the verifier's words. */
+/* The builtins of the profiles' verifiers, for executing each profile's output with
+ * runtime/explore.c. Anything that the output defines (reach_error: -DDEFINES_ERROR, the inputs:
+ * -DDEFINES_INPUTS) is renamed here, so that the builtins call the harness's own functions. */
 extern void oracle_error(void) __asm__("reach_error");
 extern void oracle_assume(int) __asm__("__VERIFIER_assume");
 

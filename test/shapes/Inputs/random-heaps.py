@@ -154,7 +154,7 @@ int __VERIFIER_nondet_int(void) { return rand() % 4 ? rand() % 8 : rand() % 48 -
 const char *__asan_default_options(void) { return "symbolize=0:detect_leaks=0"; }
 void __asan_on_error(void) {
   const char *what = __asan_get_report_description();
-  /* The analyser takes memory to be without end, and an overlap is no invalid access. */
+  /* The analyzer assumes unlimited memory, and an overlap is not an invalid access. */
   if (strstr(what, "too-big") || strstr(what, "out-of-memory") || strstr(what, "overlap")) _exit(0);
   refute(strcmp(what, "stack-overflow") ? "memory-safety" : "termination");
 }

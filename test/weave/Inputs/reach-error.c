@@ -1,4 +1,4 @@
-/* What a verifier would do at the error, and the answers of ghosts: "no". */
+/* Stands in for a verifier: defines the error, and makes every ghost choice false. */
 #include <stdio.h>
 #include <stdlib.h>
 void reach_error(void) {
