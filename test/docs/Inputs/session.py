@@ -15,8 +15,9 @@ import sys
 import tempfile
 
 # Replaces the default time limit, which a slow machine could reach, by the limits of the test suite.
+# Job files and their directory accept no limits: they use those given to --write-work.
 WRAPPER = """#!/usr/bin/env bash
-[[ $1 != check ]] || set -- check $TRANSVER_TEST_LIMITS "${{@:2}}"
+[[ $1 != check || $2 == *.work || -d $2 ]] || set -- check $TRANSVER_TEST_LIMITS "${{@:2}}"
 exec {bin}/transver "$@"
 """
 
