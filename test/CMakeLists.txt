@@ -1,7 +1,4 @@
-# may be cut, and all but LEFT of them must be; the others must end as in the original program. Any warning other than
-# REDUCE_WARNING is a failure.
-#
-# usage: CC=clang TRANSVER=transver cuts-covered FILE.c OUTPUT
+# `ninja check` runs all tests in this directory with lit.
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # Search Debian's locations for lit, as well as PATH.

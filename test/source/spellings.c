@@ -1,4 +1,4 @@
-// Handles trigraphs, digraphs, CRLF line endings and a byte order mark.
+// Trigraphs, digraphs, line ends of two characters and a byte order mark.
 // RUN: %python %S/../weave/Inputs/agree.py %clang %build/lib/libtransver.so %s -std=c99 -trigraphs
 int printf(const char *, ...);
 static int x = 2147483647;
