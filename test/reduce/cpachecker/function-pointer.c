@@ -1,5 +1,5 @@
 // A call by pointer compares the pointer with functions: "[f == (&inc)]", "pointer call(inc) y = f(y);".
-// RUN: env CC=%clang REDUCE_WARNING="a call through a pointer" TRANSVER=%transver %S/../Inputs/cuts-covered %s %t
+// RUN: env CC=%clang REDUCE_WARNING="an indirect call" TRANSVER=%transver %S/../Inputs/cuts-covered %s %t
 extern int __VERIFIER_nondet_int(void);
 extern void reach_error(void);
 static int inc(int n) { return n + 1; }
