@@ -543,7 +543,7 @@ private:
     if (!Name)
       return true;
     error(CI.getDiagnostics(),
-          Twine("the input is ") + Name + ", and only C can be transformed");
+          Twine("cannot transform ") + Name + " input; only C is supported");
     return false;
   }
 

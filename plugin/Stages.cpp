@@ -28,11 +28,12 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
       if (!hasPendingStates(A))
         continue;
       if (Then.Woven.ChecksTermination || Opts.Prof == Profile::Native) {
-        error(Diags, "automaton '" + A.Name + "' has pending states, and " +
-                         (Then.Woven.ChecksTermination
-                              ? "another automaton also checks liveness or "
-                                "termination; check them separately"
-                              : "cannot be used with 'profile=native'"));
+        error(Diags,
+              "automaton '" + A.Name + "' has pending states and " +
+                  (Then.Woven.ChecksTermination
+                       ? "cannot be combined with another automaton that "
+                         "checks liveness or termination; check them separately"
+                       : "cannot be used with 'profile=native'"));
         return false;
       }
       Then.Woven.ChecksTermination = true;

@@ -200,10 +200,9 @@ static bool parseDeclaration(CParser &P, CPattern &Pattern) {
   Pattern.Text = joinTokens(Type);
   if (P.L.token().isPunct("[") || P.L.token().isPunct("(") ||
       P.L.token().isPunct(",")) {
-    P.Diags.error(
-        P.L.token().Range,
-        "a declaration in a pattern declares one variable that is neither "
-        "an array nor a function");
+    P.Diags.error(P.L.token().Range,
+                  "a declaration in a pattern must declare a single variable, "
+                  "not an array or a function");
     return false;
   }
   if (!P.L.token().isPunct("="))
@@ -237,7 +236,7 @@ bool parsePattern(CParser &P, CPattern &Pattern) {
   if (P.L.token().is(Token::Kind::Bad))
     return false;
   P.Diags.error(P.L.token().Range,
-                "a pattern matches one operation; unexpected '" +
+                "a pattern can match only one operation; unexpected '" +
                     P.L.token().Text + "' after it");
   return false;
 }

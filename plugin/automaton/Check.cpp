@@ -152,7 +152,7 @@ void checkStatements(const Automaton &A, DiagnosticSink &Diags) {
                                     "and one instance");
         else if (T.Place == Placement::After)
           Diags.error(Found->Range,
-                      "'MATCH STATEMENT' acts before the statement");
+                      "'MATCH STATEMENT' cannot be combined with AFTER");
       }
 }
 
@@ -203,7 +203,7 @@ void warnDeadTransitions(const Automaton &A, DiagnosticSink &Diags) {
         continue;
       Diags.warning(S.Transitions[I].Range, "the transition is never taken");
       Diags.note(S.Transitions[I - 1].When->Range,
-                 "the trigger before it matches everything");
+                 "the preceding trigger always matches");
       break;
     }
   }
@@ -261,7 +261,8 @@ void checkAutomaton(Automaton &A, const PendingNames &Pending,
         "a SHADOW needs an automaton FOR EACH LOOP or FOR EACH FUNCTION");
   if (!A.ElementSets.empty() && PerRun)
     Diags.error(A.ElementSets.front().Range,
-                "a set needs an automaton that has one instance");
+                "a set cannot be declared in an automaton FOR EACH LOOP or FOR "
+                "EACH FUNCTION");
   checkDollars(A, Pending, Diags);
   checkTransitions(A, Pending, Options, Diags);
   checkStatements(A, Diags);

@@ -118,7 +118,7 @@ public:
     if (E.K == CExpr::Kind::Capture)
       checkCapture(E.Number, E.Range);
     if (E.K == CExpr::Kind::Name && !findLocal(E.Text))
-      noVariable(E, "a trigger tests only automaton variables");
+      noVariable(E, "a trigger can test only automaton variables");
     for (const auto &Operand : E.Operands)
       checkTest(*Operand);
   }
@@ -183,8 +183,10 @@ public:
         checkCapture(Number, Range);
       if (IsPlace && !findLocal(Word) &&
           none_of(A.BlockSets, [&](const auto &B) { return B.Name == Word; }))
-        Diags.error(Range, "'@' names a variable or a set of blocks, and '" +
-                               Word + "' is not one");
+        Diags.error(
+            Range,
+            "'@' must be followed by a variable or a set of blocks, and '" +
+                Word + "' is not one");
     }
   }
 
@@ -253,18 +255,20 @@ private:
       Root = Root->Operands[0].get();
     }
     if (Root->K != CExpr::Kind::Name) {
-      Diags.error(E.Range, "operations write only automaton variables");
+      Diags.error(E.Range, "operations can modify only automaton variables");
       return;
     }
     const Local *Variable = findLocal(Root->Text);
     if (!Variable)
-      return noVariable(*Root, "operations write only automaton variables");
+      return noVariable(*Root,
+                        "operations can modify only automaton variables");
     bool IsArray = hasPrefix(Variable->Suffix, "[");
     if (Subscripts > StringRef(Variable->Suffix).count('[') ||
         (Subscripts > 0 && !IsArray)) {
-      Diags.error(E.Range, "operations write only automaton variables, and '" +
-                               Twine(Variable->Name) +
-                               "' may point to a program variable");
+      Diags.error(E.Range,
+                  "operations can modify only automaton variables, and '" +
+                      Twine(Variable->Name) +
+                      "' may point to a program variable");
       Diags.note(Variable->Range,
                  "'" + Twine(Variable->Name) + "' is declared here");
     }
@@ -359,7 +363,8 @@ private:
     StringRef Nearest =
         Set.K == CExpr::Kind::Name ? nearestWord(Set.Text, Names) : StringRef();
     Diags.error(Set.Range,
-                "'" + Word + "' takes the name of a set that BLOCKS declares" +
+                "'" + Word +
+                    "' expects the name of a set declared with BLOCKS" +
                     didYouMean(Nearest),
                 Nearest);
     return false;

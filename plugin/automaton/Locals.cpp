@@ -137,7 +137,7 @@ bool parseLocal(AutomatonReader &In) {
     else if (In.isPunct("=") && Open == 0 && Equals == 0)
       Equals = Tokens.size();
     else if (In.isPunct(",") && Open == 0 && Equals == 0 && !Tokens.empty()) {
-      In.Diags.error(In.token().Range, "a LOCAL declares one variable");
+      In.Diags.error(In.token().Range, "a LOCAL can declare only one variable");
       return false;
     }
     Tokens.push_back(In.token());

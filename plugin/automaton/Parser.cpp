@@ -331,16 +331,15 @@ static bool parseState(AutomatonReader &In) {
     S.IsAccepting = true;
     if (In.Current->K != Automaton::Kind::Condition)
       In.Diags.error(In.token().Range,
-                     "only a CONDITION automaton has accepting states");
+                     "only a CONDITION automaton can have accepting states");
     In.advance();
   } else if (In.isWord("PENDING") || In.isWord("FAIR")) {
     S.IsPending = true;
     S.IsFair = In.isWord("FAIR");
     if (In.Current->K == Automaton::Kind::Condition ||
         In.Current->ForEach != Automaton::Each::Program)
-      In.Diags.error(In.token().Range,
-                     "only an automaton that observes the whole "
-                     "program has pending states");
+      In.Diags.error(In.token().Range, "only an automaton that observes the "
+                                       "whole program can have pending states");
     In.advance();
   }
   // If the header has an error, suppress follow-up errors about this state's

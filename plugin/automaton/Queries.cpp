@@ -14,7 +14,7 @@ using namespace llvm;
 namespace transver {
 
 static constexpr StringLiteral NoAbstractState =
-    ", and a program has no abstract state";
+    ", but an instrumented program has no abstract state";
 
 namespace {
 struct Query {
@@ -74,7 +74,8 @@ static void refuse(AutomatonReader &In, const Query &Q) {
   } else if (Name.consume_front("AutomatonAnalysis_")) {
     In.Diags.error(
         Q.Range, Word + "queries the automaton '" + Name + "' for " + Question +
-                     ", and woven automata see only the " + "program");
+                     ", but a woven automaton can observe only the " +
+                     "program");
   } else {
     In.Diags.error(Q.Range, Word + "queries " +
                                 (Name.empty() ? "all other analyses"
@@ -95,9 +96,9 @@ bool refuseQuery(AutomatonReader &In) {
       !In.isWord("PROGRAM"))
     return false;
   StringRef Name = In.isWord("PROGRAM") ? "PROGRAM-EXIT" : In.token().Text;
-  In.Diags.error(In.token().Range,
-                 "'" + Name +
-                     "' queries another analysis, which a program cannot do");
+  In.Diags.error(In.token().Range, "'" + Name +
+                                       "' queries another analysis, which an "
+                                       "instrumented program cannot do");
   return true;
 }
 

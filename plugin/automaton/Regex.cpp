@@ -120,7 +120,7 @@ std::string posixRegex(StringRef Regex) {
 std::string checkRegex(StringRef Regex) {
   std::string Error;
   if (Regex.empty())
-    return "it is empty";
+    return "the expression is empty";
   if (repetitions(Regex) > MaxRepetitions)
     return "too many repetitions";
   // Reject other letter escapes: POSIX would read Java's `\b` as `b`.

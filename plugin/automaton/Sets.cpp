@@ -50,7 +50,7 @@ static bool parseElements(AutomatonReader &In, ElementSet &Set) {
       Set.Init.push_back(IsText ? unescape(withoutQuotes(Text)) : Text);
     } else if (IsText || StringRef(Text).getAsInteger(0, Value)) {
       In.Diags.error(Tokens.front().Range,
-                     "an element of a set<int> is an integer");
+                     "elements of a set<int> must be integers");
       return false;
     } else {
       Set.Init.push_back(std::to_string(Value));
@@ -82,7 +82,7 @@ bool parseSet(AutomatonReader &In) {
     return false;
   if (!In.isWord("string") && !In.isWord("int")) {
     In.Diags.error(In.token().Range,
-                   "the elements of a set are 'int' or 'string'");
+                   "the element type of a set must be 'int' or 'string'");
     return false;
   }
   Set.HoldsStrings = In.isWord("string");
@@ -193,8 +193,8 @@ private:
       return;
     if (Set.HoldsStrings) {
       if (E.K != CExpr::Kind::String)
-        Diags.error(E.Range, "an element of a set<string> is a string, or the "
-                             "text of a capture, as in '$1'");
+        Diags.error(E.Range, "an element of a set<string> must be a string or "
+                             "the text of a capture, as in '$1'");
       return;
     }
     std::string Decimal;
@@ -207,9 +207,9 @@ private:
     for (const Local &V : A.Locals)
       if (E.K == CExpr::Kind::Name && E.Text == V.Name && isSignedInteger(V))
         return;
-    Diags.error(E.Range, "an element of a set<int> is a constant, the value of "
-                         "a capture, as in '$1', or a variable of the "
-                         "automaton of a signed integer type");
+    Diags.error(E.Range,
+                "an element of a set<int> must be a constant, a capture such "
+                "as '$1', or an automaton variable of signed integer type");
   }
 
   /// `set[e] = true`.
@@ -220,8 +220,9 @@ private:
     bool IsRemove = Value.K == CExpr::Kind::Number && Value.Text == "0";
     if (Place.K != CExpr::Kind::Element || Assignment.Text != "=" ||
         (!IsAdd && !IsRemove))
-      Diags.error(Assignment.Range, "an element of a set is added by '= true' "
-                                    "and removed by '= false'");
+      Diags.error(
+          Assignment.Range,
+          "expected '= true' to add the set element or '= false' to remove it");
     else if (IsAdd && Place.Operands[0]->K == CExpr::Kind::Name)
       Diags.error(
           Place.Operands[0]->Range,

@@ -228,8 +228,8 @@ static std::unique_ptr<Trigger> parseCoversLines(AutomatonReader &In) {
 static std::unique_ptr<Trigger> parsePlace(AutomatonReader &In) {
   TextRange Begin = In.token().Range;
   if (In.Current->K != Automaton::Kind::Condition) {
-    In.Diags.error(Begin,
-                   "'" + In.token().Text + "' is for CONDITION automata");
+    In.Diags.error(Begin, "'" + In.token().Text +
+                              "' can only appear in a CONDITION automaton");
     return nullptr;
   }
   if (!In.isWord("PLACE")) {
@@ -374,8 +374,9 @@ std::unique_ptr<Trigger> TriggerParser::parseTriggerUnary() {
     std::unique_ptr<Trigger> T = parseTest(In);
     if (!T || ++Tests <= MaxTriggerTests)
       return T;
-    In.Diags.error(T->Range, "a trigger has at most " + Twine(MaxTriggerTests) +
-                                 " tests of variables");
+    In.Diags.error(T->Range,
+                   "too many variable tests in this trigger (maximum " +
+                       Twine(MaxTriggerTests) + ")");
     return nullptr;
   }
   if (In.is(Token::Kind::Word) &&

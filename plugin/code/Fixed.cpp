@@ -29,7 +29,7 @@ StringRef from(StringRef File, StringRef Part) {
 llvm::SmallVector<StringRef, 16> linesOfPart(StringRef File, StringRef Part) {
   StringRef Rest = from(File, Part);
   if (Rest.empty())
-    llvm::report_fatal_error("transver: there is no fixed C for " + Part);
+    llvm::report_fatal_error("transver: missing built-in C snippet: " + Part);
   llvm::SmallVector<StringRef, 16> Lines;
   for (Rest = Rest.take_front(Rest.find(PartMark)); !Rest.empty();) {
     if (Rest.ltrim(' ').take_front(2) == "/*")

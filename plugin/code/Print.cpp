@@ -265,7 +265,8 @@ void print(const Code &Tree, std::string &Out,
 std::string Code::str() const {
   std::string Out;
   print(*this, Out, [](const Code &) {
-    llvm::report_fatal_error("transver: tokens outside of an edit");
+    llvm::report_fatal_error(
+        "transver: internal error: source tokens printed outside of an edit");
   });
   return Out;
 }

@@ -146,7 +146,7 @@ public:
               ->getNameAsString() +
           "' is checked");
     if (F.isVariadic())
-      Out.markIncomplete("no variadic arguments are passed");
+      Out.markIncomplete("the harness passes no variadic arguments");
 
     Out.mark("entry");
     emitPreconditions();

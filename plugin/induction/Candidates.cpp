@@ -62,13 +62,13 @@ struct CandidateTranslator {
       if (E.Operands.size() == 3 && E.Operands[0]->Text == "at" &&
           E.Operands[2]->Text == "AnyPrev" && !R.isRecursion())
         return validate(*E.Operands[1]);
-      Problem = "it calls a function";
+      Problem = "the expression calls a function";
     } else if (E.Text == "++" || E.Text == "--" ||
                (E.K == Kind::Binary && isAssignmentOperator(E.Text))) {
-      Problem = "it modifies a variable";
+      Problem = "the expression modifies a variable";
     } else if (E.K == Kind::Capture || E.K == Kind::Any ||
                E.K == Kind::String) {
-      Problem = "it is not a numeric expression";
+      Problem = "the expression is not numeric";
     } else if (E.K == Kind::Name && !named(E)) {
       Problem = "there is no '" + E.Text + "' at " + P.where();
     } else if (const auto *V = dyn_cast_or_null<VarDecl>(named(E));

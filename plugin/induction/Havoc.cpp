@@ -123,7 +123,7 @@ Code HavocRewriter::effectsOf(const Expr *E) {
     } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       Out.push_back(effect(U->getSubExpr()));
     } else if (E->HasSideEffects(Context) || hasCall(E)) {
-      Text.problem("an lvalue whose creation has side effects",
+      Text.problem("an lvalue whose evaluation has side effects",
                    E->getExprLoc());
     }
     return c::list(Out);

@@ -242,7 +242,7 @@ void Writer::writeLabel(unsigned I) {
     return;
   const auto *Body = dyn_cast<CompoundStmt>(loopBody(Outer->Head));
   if (!Body)
-    return refuse("a `goto` loop inside a loop body without braces",
+    return refuse("a 'goto' loop is nested in a loop body without braces",
                   Sub->getBeginLoc());
   Edits.insertAfter(Tokens.indexOf(Body->getLBracLoc()),
                     c::statements(" $0;", hole(I, Hole::Reset)));
@@ -442,11 +442,12 @@ void Writer::configureEmitter(LoopModSet &Known) {
 
 void Writer::run() {
   if (!Unit.HasMain)
-    return refuse("the program does not define main", {});
+    return refuse("the program does not define 'main'", {});
   if (Unit.calls().hasUnknownCallOrder() || Unit.HasExitHandlers)
-    return refuse("functions may run without being called (threads, handlers, "
-                  "constructors or destructors)",
-                  {});
+    return refuse(
+        "functions may run without an explicit call (threads, handlers, "
+        "constructors or destructors)",
+        {});
   PointsTo Pointers(Unit);
   if (!Pointers.Problem.empty())
     return refuse(Pointers.Problem, Pointers.ProblemAt);
@@ -548,7 +549,8 @@ Filling getDefaultFilling(const Sketch &K) {
 std::string reportClaims(const Sketch &K, const Filling &With,
                          StringRef InputName) {
   reported::Report R{reported::ThisVersion, InputName.str()};
-  R.Induction = {"a candidate: the state may be unreachable",
+  R.Induction = {"a possible violation: the counterexample may start in an "
+                 "unreachable state",
                  K.ChecksReachability
                      ? "a proof, subject to the soundness of each automaton"
                      : "a proof: every execution terminates",

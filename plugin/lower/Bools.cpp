@@ -55,7 +55,8 @@ public:
   bool VisitUnaryOperator(UnaryOperator *E) override {
     if (E->isIncrementDecrementOp() &&
         E->getSubExpr()->getType()->isBooleanType())
-      return refuse(E, "'++' and '--' have different semantics for it");
+      return refuse(
+          E, "'++' and '--' on _Bool cannot be emulated with an integer type");
     return true;
   }
 
@@ -116,7 +117,7 @@ private:
   bool wrap(const Expr *E) {
     TokenRange Range = Unit.rangeOf(*E);
     if (Range.empty())
-      return refuse(E, "a conversion to it has no source tokens");
+      return refuse(E, "a conversion to _Bool has no source tokens");
     Edits.push_back({Range, c::quote("(($0) != 0)", c::tokens(Range))});
     return true;
   }

@@ -250,7 +250,7 @@ void Splitter::visit(const Stmt *S, bool InBlock) {
     if (isa<CompoundStmt>(Attributed->getSubStmt()))
       visit(Attributed->getSubStmt());
     else
-      reportUnsplitInside(S, "its statement has an attribute");
+      reportUnsplitInside(S, "the enclosing statement has an attribute");
   } else if (!isa<NullStmt>(S)) {
     reportUnsplitInside(S, "it is inside an unsupported kind of statement");
   }
@@ -427,7 +427,7 @@ void Splitter::visitDo(const DoStmt *S) {
   const Expr *Cond = S->getCond();
   bool Splits = Finder.needsSplit(Cond) && Finder.split(Cond, P, /*Used=*/true);
   if (Splits && !redirect(S->getBody(), Next)) {
-    Finder.Why = "its loop has a statement expression";
+    Finder.Why = "the enclosing loop has a statement expression";
     Splits = false;
   }
   if (!Splits) {

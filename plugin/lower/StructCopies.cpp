@@ -150,7 +150,8 @@ private:
     if (!Target.empty() && !Source.empty() &&
         copyMembers(Type, Target, Source, Steps, Members))
       return true;
-    Unit.keep(Written.getExprLoc(), ACopy, "its members cannot be named");
+    Unit.keep(Written.getExprLoc(), ACopy,
+              "it cannot be expanded into member-wise assignments");
     return false;
   }
 

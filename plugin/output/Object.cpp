@@ -151,7 +151,7 @@ bool runNested(CompilerInstance &Outer, const FrontendInputFile &Input,
     DiagnosticsEngine &Diags = Nested->getDiagnostics();
     Diags.Report(Diags.getCustomDiagID(
         DiagnosticsEngine::Note,
-        "transver: the unit is compiled as it is, without the property"));
+        "transver: compiling this translation unit without instrumentation"));
   }
   return Good && !Nested->getDiagnostics().hasErrorOccurred();
 }

@@ -50,7 +50,7 @@ static reported::Claim claim(bool Holds, std::string WhyNot, const char *If) {
 static reported::Claim alarmClaim(const std::string &Assumption,
                                   bool IsOnlyMemory) {
   reported::Claim Result =
-      claim(Assumption.empty(), "it is real only if " + Assumption,
+      claim(Assumption.empty(), "the violation is real only if " + Assumption,
             IsOnlyMemory ? reported::IfUnboundedMemory : nullptr);
   Result.Assumption = Assumption;
   return Result;

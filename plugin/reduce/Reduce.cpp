@@ -100,9 +100,11 @@ void reportUsedCuts(const ConditionRun &Run, ASTContext &Context) {
     }
   });
   if (C.IsContracted && !Run.Unlisted.empty() && Used < Cuts)
-    report(
-        Context.getDiagnostics(), DiagnosticsEngine::Warning, SourceLocation(),
-        Twine(Used) + " of " + Twine(Cuts) + " cuts of the condition are used");
+    report(Context.getDiagnostics(), DiagnosticsEngine::Warning,
+           SourceLocation(),
+           Twine(Used) + " of " + Twine(Cuts) +
+               " transitions into accepting states of the condition match the "
+               "program; some verified paths may be kept");
 }
 
 /// Warns if the condition has no effect.

@@ -211,7 +211,7 @@ std::string ShadowPlan::findOtherNontermination() const {
     for (unsigned F : Whole.Stateful.set_bits())
       if (has(*Effects.externals()[F], Trait::Waits))
         return "it calls '" + Effects.externals()[F]->getNameAsString() +
-               "', which may wait for ever";
+               "', which may block forever";
   }
   return {};
 }

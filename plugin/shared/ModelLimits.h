@@ -61,12 +61,13 @@ struct ModelAssumption {
 
 constexpr ModelAssumption ModelAssumptions[] = {
     {"__world_input_size", "input-size", "for inputs of up to {}", false},
-    {"__world_one_locale", "c-locale", "for a user's locale that is like \"C\"",
+    {"__world_one_locale", "c-locale", "for locales that behave like \"C\"",
      false},
     {"__world_files_stay", "stable-files",
-     "for files that can be read again, and that others leave as long", true},
+     "for files that can be reread and whose size no other process changes",
+     true},
     {"__world_short_entries", "short-user-entries",
-     "for entries of users and groups whose texts are short", false},
+     "for user and group database entries with short strings", false},
     {"__world_most_seconds", "bounded-cpu-time",
      "for up to 34 years of processor time", true},
     {"__world_ignores_no_signal", "default-signals",

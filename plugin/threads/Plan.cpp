@@ -41,7 +41,8 @@ Plan::Plan(LoweredUnit &Unit) : Unit(Unit), Definitions(Unit.Context) {
     refuse(Unit, SourceLocation(), "OpenMP is not supported");
   if (!Main) {
     if (!Starts.empty())
-      refuse(Unit, Starts[0].E->getBeginLoc(), "the program has no main");
+      refuse(Unit, Starts[0].E->getBeginLoc(),
+             "the program does not define 'main'");
     return;
   }
   numberThreads();

@@ -181,8 +181,8 @@ public:
         functionNamed(ValidMemory, Context)) {
       Unit.keep(V->getLocation(),
                 "the address of this thread-local variable escapes",
-                "the copies of all threads form one object whose lifetime "
-                "never ends");
+                "the per-thread copies are merged into one object whose "
+                "lifetime never ends");
       Unit.Left.back().Kind = Unlowered::Unsound;
     }
     if (const Expr *Init = V->getInit()) {
@@ -216,7 +216,7 @@ private:
               isModelCode(*G->Decl) && (has(Name, Trait::Waits) ||
                                         has(Name, Trait::OrdersThreads))) {
             Unit.keep(C.E->getBeginLoc(),
-                      ("'" + Name + "' may wait for ever").str(),
+                      ("'" + Name + "' may block forever").str(),
                       "executions that block here are not checked");
             Unit.Left.back().Kind = Unlowered::Unsound;
           }

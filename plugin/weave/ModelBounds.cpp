@@ -66,7 +66,7 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
       Unit.Report.addCaveat(I, Why);
     else if (Kind == BoundsKind::Error)
       Unit.Report.addAlarmCaveat(
-          I, "its execution stays within the model limits: " + Why);
+          I, "the execution stays within the model limits: " + Why);
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   if (Kind == BoundsKind::Pass && !Unit.Opts.IsQuiet)
     Diags.Report(Diags.getCustomDiagID(

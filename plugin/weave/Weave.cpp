@@ -570,9 +570,9 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   Weaver.warn(IsUsers);
   DiagnosticsEngine &Diags = Context.getDiagnostics();
   if (Opts.Goal > Unit.AllGoals.Count) {
-    Diags.Report(Diags.getCustomDiagID(
-        DiagnosticsEngine::Error,
-        "transver: there is no goal %0; this unit has %1 of them"))
+    Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                                       "transver: goal %0 does not exist; the "
+                                       "number of goals in this unit is %1"))
         << Opts.Goal << Unit.AllGoals.Count;
     Unit.Failed = true;
   }

@@ -7,7 +7,7 @@
 // LINE: while (i < n) {
 // LINE: if (!(!__transver_saved_1 || (i != __transver_i_1))) reach_error();
 // RUN: %not %transver transform --property termination --loops line:1 %s -o %t.none.c 2>&1 | %FileCheck %s --check-prefix=NONE
-// NONE: error: transver: there is no loop 'loops=line:1'
+// NONE: error: transver: no loop matches 'loops=line:1'
 // RUN: %not test -e %t.none.c
 // RUN: %not %transver transform --property termination --loops lines:1 %s -o - 2>&1 | %FileCheck %s --check-prefix=BAD
 // BAD: error: transver: invalid value 'lines:1' for option 'loops'; expected 'all', 'function:NAME' or 'line:NUMBER'

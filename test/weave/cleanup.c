@@ -39,7 +39,7 @@ int main(void) {
 #else
 int main(void) {
   __attribute__((cleanup(bye))) int x = 1;
-  // CALL: cleanup.c:[[#@LINE-1]]:37: error: transver: the call of 'bye' at the end of the scope of 'x' is not observed
+  // CALL: cleanup.c:[[#@LINE-1]]:37: error: transver: the call of cleanup function 'bye' for 'x' is not instrumented
   // CALL-NOT: error:
   { __attribute__((cleanup(hi))) int y = 1; }
   return 0;

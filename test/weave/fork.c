@@ -8,7 +8,7 @@
 // RUN: %clang -w %t.n.c -o %t.n && env TRANSVER_OPTIONS=halt=0 %t.n 2>&1 | %FileCheck %s
 // RUN: %clang -w -DGOOD %plugin %arg automaton=%S/Inputs/fork.ia %arg emit=object %s -o %t.o.exe && %t.o.exe
 // RUN: %not %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/fork-variable.ia %arg profile=native %arg output=%t.none.c %s 2>&1 | %FileCheck %s --check-prefix=BAD
-// BAD: error: transver: automaton 'ForkVariable' is nondeterministic and cannot be monitored at run time: its branches have variables or assumptions of their own
+// BAD: error: transver: automaton 'ForkVariable' is nondeterministic and cannot be monitored at run time: its nondeterministic transitions have DO or ASSUME actions
 // RUN: %not test -e %t.none.c
 // TEXT: static unsigned long __transver_Fork_state = 1ul;
 // TEXT: { unsigned long next = __transver_Fork_state & ~1ul; if (__transver_Fork_state & 1ul) { next |= 1ul; next |= 2ul; } __transver_Fork_state = next; }

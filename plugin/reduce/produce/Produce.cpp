@@ -588,7 +588,8 @@ std::string Producer::run(const Outline *Base) {
   }
   if (!Why.empty())
     Context.getDiagnostics().Report(Context.getDiagnostics().getCustomDiagID(
-        DiagnosticsEngine::Warning, "transver: nothing is covered: %0"))
+        DiagnosticsEngine::Warning,
+        "transver: no execution can be treated as verified: %0"))
         << Why;
   return text(CoversAll, Why);
 }

@@ -159,8 +159,8 @@ std::string conditionOfPart(unsigned Part, unsigned Parts, ASTContext &Context,
       Why.empty() ? choicesOf(Unit, Steps) : std::vector<Choice>();
   if (Choices.empty() && Parts > 1)
     Context.getDiagnostics().Report(Context.getDiagnostics().getCustomDiagID(
-        DiagnosticsEngine::Warning,
-        "transver: each part is the whole program: %0"))
+        DiagnosticsEngine::Warning, "transver: cannot split the program, so "
+                                    "each part is the whole program: %0"))
         << (Why.empty() ? "no branch depends on the input and has two outcomes "
                           "that lead to further branches"
                         : Why);

@@ -35,8 +35,8 @@ bool Evaluator::addMark(const CFA &C, const Edge &E, Residual::State From,
       return false;
   auto [Before, New] = Result.Marks[Atom].try_emplace(E.Op.Truth, To);
   if (!New && Before->second != To && !Result.Problem)
-    Result.Problem =
-        "a branch condition is evaluated in several automaton states";
+    Result.Problem = "cannot unfold a branch condition that is evaluated in "
+                     "several automaton states";
   return true;
 }
 
@@ -55,24 +55,24 @@ std::set<Residual::State> Evaluator::returnStates(const CallExpr *Call,
     State Entry = Product.entry(Callee, To);
     // The callee may overwrite the state variable.
     if (Entry != 0 && IsVariableSet)
-      Result.reportProblem(
-          "two calls in one expression return in several automaton states");
+      Result.reportProblem("cannot unfold an expression with two calls that "
+                           "may return in several automaton states");
     for (State Exit : Product.exits(Callee, Entry))
       Back.insert(Product.resume(To, Exit));
     if (!Call->getDirectCallee()) {
       if (Entry != 0)
-        Result.reportProblem(
-            "an indirect call would have to enter a specialized function");
+        Result.reportProblem("cannot unfold an indirect call that would have "
+                             "to enter a specialized copy of its callee");
       continue;
     }
     auto [Before, New] = Result.Enters.try_emplace(Call, Callee, Entry);
     if (!New && Before->second.second != Entry)
-      Result.reportProblem(
-          "a call enters its callee in several automaton states");
+      Result.reportProblem("cannot unfold a call that may enter its callee in "
+                           "several automaton states");
   }
   if (Back.size() > 1 && !Call->getDirectCallee())
-    Result.reportProblem(
-        "an indirect call returns in several automaton states");
+    Result.reportProblem("cannot unfold an indirect call that may return in "
+                         "several automaton states");
   return Back;
 }
 
@@ -135,8 +135,8 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
     if (!Which.first)
       continue;
     if (Which.second) {
-      Result.reportProblem(
-          "whether a step is covered depends on the path through a callee");
+      Result.reportProblem("cannot unfold a step that the condition covers "
+                           "only for some paths through a callee");
       continue;
     }
     if (E.Op.K == Operation::Kind::FunctionReturn)
@@ -156,14 +156,15 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
     for (const Known &K : At[L]) {
       auto [Before, New] = States.try_emplace(K.first, K.second);
       if (!New && Before->second != K.second)
-        Result.reportProblem(
-            IsCondition ? "one outcome of a branch condition leads to "
-                          "several automaton states"
-                        : "an expression ends in several automaton states");
+        Result.reportProblem(IsCondition
+                                 ? "cannot unfold a branch whose outcome may "
+                                   "lead to several automaton states"
+                                 : "cannot unfold an expression that may end "
+                                   "in several automaton states");
     }
     if (States.size() > 1 && States.count(Static))
-      Result.reportProblem(
-          "a conditionally evaluated call returns in several automaton states");
+      Result.reportProblem("cannot unfold a conditionally evaluated call that "
+                           "may return in several automaton states");
     // If an outcome is cut on some edges but not on others, cut at the
     // individual atoms.
     if (!CutsEnd[End])

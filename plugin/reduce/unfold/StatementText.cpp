@@ -120,7 +120,8 @@ StatementText::editsOf(const Evaluation &V) {
     if (!Node || E->Op.K == Operation::Kind::Declare)
       continue; // The caller emits this cut as a statement.
     if (!operandsOf(*E, Operands)) {
-      reportProblem("a covered operation has operands with side effects",
+      reportProblem("cannot remove an already verified operation whose "
+                    "operands have side effects",
                     Node->getBeginLoc());
       continue;
     }

@@ -24,7 +24,7 @@ const char *whyNotUnfoldable(const Stmt *S, SourceLocation &Where) {
     if (Asm->isAsmGoto())
       return "an asm goto cannot be unfolded";
   if (isa<MSAsmStmt>(S))
-    return "this asm cannot be unfolded";
+    return "Microsoft-style inline assembly cannot be unfolded";
   if (S->getStmtClass() >= Stmt::firstOMPExecutableDirectiveConstant &&
       S->getStmtClass() <= Stmt::lastOMPExecutableDirectiveConstant)
     return "an OpenMP directive cannot be unfolded";

@@ -176,8 +176,8 @@ bool Unfolder::switchStatement(Copy &In, const SwitchStmt *S, ControlPoint &P,
     return false;
   const Evaluation::End &End = V.Ends[0];
   if (End.isDynamic() || !End.isReached()) {
-    Text.reportProblem("the controlling expression of a switch does not end in "
-                       "a unique automaton state",
+    Text.reportProblem("cannot unfold a switch whose controlling expression "
+                       "does not end in a unique automaton state",
                        S->getBeginLoc());
     return false;
   }

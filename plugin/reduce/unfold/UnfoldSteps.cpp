@@ -95,8 +95,9 @@ Residual::State SimpleSteps::dispatch(const Evaluation::End &End,
     return Only;
   }
   if (!P.S && P.K == ControlPoint::Kind::Before) {
-    Text.reportProblem("an operand ends in several automaton states",
-                       F.getLocation());
+    Text.reportProblem(
+        "cannot unfold an operand that may end in several automaton states",
+        F.getLocation());
     return Residual::Cut;
   }
   // Values that lead to the same state need no separate tests.

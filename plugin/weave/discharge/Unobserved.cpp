@@ -89,11 +89,14 @@ bool reportUnobserved(ASTContext &Context, ArrayRef<const Automaton *> Automata,
   };
   bool Good = true;
   for (const BlockExpr *E : Found.Blocks) {
-    Diags.Report(E->getCaretLocation(),
-                 Diags.getCustomDiagID(
-                     Level, "transver: the body of a block is not observed"));
+    Diags.Report(
+        E->getCaretLocation(),
+        Diags.getCustomDiagID(
+            Level,
+            "transver: the body of a block literal is not instrumented"));
     for (unsigned I = 0; I < Automata.size(); ++I)
-      Skip(I, E->getCaretLocation(), "the body of a block is not observed");
+      Skip(I, E->getCaretLocation(),
+           "the body of a block literal is not instrumented");
     Good = AsRemark;
   }
   for (const VarDecl *V : Found.Cleanups) {
@@ -112,14 +115,15 @@ bool reportUnobserved(ASTContext &Context, ArrayRef<const Automaton *> Automata,
           }))
         continue;
       Matters = true;
-      Skip(I, V->getLocation(), "a call at the end of a scope is not observed");
+      Skip(I, V->getLocation(),
+           "the call of a cleanup function is not instrumented");
     }
     if (!Matters)
       continue;
-    Diags.Report(V->getLocation(),
-                 Diags.getCustomDiagID(Level,
-                                       "transver: the call of %0 at the end "
-                                       "of the scope of %1 is not observed"))
+    Diags.Report(
+        V->getLocation(),
+        Diags.getCustomDiagID(Level, "transver: the call of cleanup function "
+                                     "%0 for %1 is not instrumented"))
         << F << V;
     Good = AsRemark;
   }

@@ -18,7 +18,8 @@ namespace transver {
 namespace {
 
 constexpr const char
-    *MovedPointer = "pointer arithmetic may leave an allocation undetected",
+    *MovedPointer =
+        "pointer arithmetic that moves outside an allocation may go undetected",
     *IntoVariable = "the bounds and lifetime of variables accessed through "
                     "pointers are not tracked",
     *FromElsewhere =
@@ -362,8 +363,8 @@ std::string findUnobservedLifetimeEnd(ASTContext &Context) {
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
       if (const SourceLocation At = findMissedLifetimeEnd(*F); At.isValid())
-        return appendLocation("verifiers miss the end of this object's "
-                              "lifetime, and a pointer may outlive it",
+        return appendLocation("a pointer may outlive this object, and "
+                              "verifiers do not detect the end of its lifetime",
                               At, Context);
   return "";
 }

@@ -210,7 +210,8 @@ void Blocks::declare(Set &S) {
   case Kind::Owned:
     if (IsCBMC)
       Unit.Shared.line(c::statements("extern int $0(void);", CBMCChoice));
-    Unit.Report.addAlarmCaveat(S.Automaton, "nothing else points to the block");
+    Unit.Report.addAlarmCaveat(S.Automaton,
+                               "no other pointer refers to the allocation");
     [[fallthrough]];
   case Kind::OneBlock:
     Unit.Prims.markUsed(c::UsesChoice);

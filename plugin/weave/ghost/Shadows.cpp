@@ -65,7 +65,7 @@ Shadows::Shadows(UnitWeave &Unit, UnitCFAs &CFAs)
   if (!Unit.Opts.Loops.empty() && Plan.Places.empty()) {
     DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
     Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                       "transver: there is no loop 'loops=%0'"))
+                                       "transver: no loop matches 'loops=%0'"))
         << Unit.Opts.Loops;
     Unit.Failed = true;
   }

@@ -118,9 +118,9 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
     return writeBefore(W, Sites, *U.F);
   I.Replaced = true;
   if (!Pointer || U.MustHoist)
-    return W.Outcomes.refuse(Sites,
-                             Pointer ? U.getHoistingFailure()
-                                     : "this kind of lvalue cannot be wrapped");
+    return W.Outcomes.refuse(
+        Sites, Pointer ? U.getHoistingFailure()
+                       : "this kind of lvalue cannot be instrumented");
   const auto Uses = [&](const Expr *Part) {
     return llvm::any_of(Sites, [&](const Site *S) {
       return namesCapture(W.Unit, *S, [&](unsigned, const Expr *X) {

@@ -174,7 +174,8 @@ void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,
       auto Found = Sites->find(Node);
       if (Found != Sites->end())
         for (const Site *At : Found->second)
-          W.Outcomes.holds(*At, "OpenMP computes the variable of the loop");
+          W.Outcomes.holds(
+              *At, "the loop variable is computed by the OpenMP runtime");
     }
 }
 

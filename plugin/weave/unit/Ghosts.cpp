@@ -38,7 +38,7 @@ const char *checkStateSetSupport(const Automaton &A) {
     for (const Transition &T : S.Transitions)
       for (const Action &Act : T.Actions)
         if (Act.K == Action::Kind::Do || Act.K == Action::Kind::Assume)
-          return "its branches have variables or assumptions of their own";
+          return "its nondeterministic transitions have DO or ASSUME actions";
   return "";
 }
 

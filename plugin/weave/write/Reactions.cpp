@@ -24,7 +24,7 @@ Code translateGuard(Firing &F) {
   for (StringRef Name : Alt.Guards) {
     const FunctionDecl *Named = functionNamed(Name, F.Context);
     if (!Named)
-      return F.problem("it may call '" + Name +
+      return F.problem("this indirect call may target '" + Name +
                        "', which is not declared in this unit");
     Named = Named->getFirstDecl();
     Code Pointer = F.operand(Callee), Function = Unit.Fresh.renamed(Name.str());

@@ -132,7 +132,8 @@ Code SiteWriter::goal(Firing &F) {
   if (!Defined.test(Number)) {
     Defined.set(Number);
     if (Unit.Fresh.isUsed(Name))
-      F.problem("the unit uses the name of the goal's function");
+      F.problem(
+          "the name of the function generated for this goal is already in use");
     Unit.Shared.newLine(c::statements("static void $0(void) {}", Name));
   }
   return c::call(Name);

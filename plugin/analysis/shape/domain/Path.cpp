@@ -11,7 +11,7 @@ void Path::explore(ShapeContext &Ctx, const State &From,
   for (unsigned Count = 0; !Ctx.isOver(); ++Count) {
     constexpr unsigned MaxOutcomes = 4000;
     if (Count == MaxOutcomes)
-      return Ctx.giveUp("an operation has too many outcomes");
+      return Ctx.giveUp("an operation requires too many case splits");
     Path One(Ctx, From, Made);
     Operation(One);
     if (!One.isOver() && !One.numbers().isEmpty())

@@ -21,7 +21,7 @@ NodeId vaListCell(Path &Exec, Value List) {
         N = Exec.S[N].K == Node::Struct ? Member : N;
   return Exec.require(List.N == 0 && Exec.S[N].K == Node::Cell &&
                           Exec.S[N].T->isPointerType(),
-                      "unsupported: this use of a va_list")
+                      "unsupported use of a va_list")
              ? N
              : 0;
 }

@@ -438,7 +438,7 @@ Value store(Path &Exec, const Value &Pointer, const Type *T, Value V) {
 Value advance(Path &Exec, Value Pointer, const Type *T,
               const LinearExpr &Count) {
   const int64_t Size = Exec.Ctx.sizeOf(T);
-  if (!Exec.require(Size, "unsupported: this use of a variable-size type") ||
+  if (!Exec.require(Size, "unsupported use of a variable-size type") ||
       Count == 0)
     return Pointer;
   Pointer = focus(

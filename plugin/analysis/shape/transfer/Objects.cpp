@@ -50,7 +50,7 @@ static void initialize(Path &Exec, NodeId N, const Expr *Init) {
       Text && Obj.K == Node::NumericArray)
     return initFromLiteral(Exec, N, *Text);
   if (!List) {
-    if (Exec.require(!Obj.isArray(), "unsupported: this array initializer"))
+    if (Exec.require(!Obj.isArray(), "unsupported form of array initializer"))
       store(Exec, Value::pointer(N), Obj.T, consumeValue(Exec, Init));
     return;
   }
@@ -147,7 +147,7 @@ Value objectOf(Path &Exec, const CompoundLiteralExpr &Literal) {
       Func ? Func->variable(&Literal) : std::nullopt;
   const NodeId New = makeInitialized(Exec, Literal.getType(),
                                      Literal.getInitializer(), nullptr);
-  if (!Exec.require(Slot || !Func, "unsupported: this compound literal"))
+  if (!Exec.require(Slot || !Func, "unsupported form of compound literal"))
     return Value::any();
   if (Exec.isOver())
     return Value::any();
@@ -159,7 +159,7 @@ Value objectOf(Path &Exec, const CompoundLiteralExpr &Literal) {
 void declare(Path &Exec, const VarDecl &V) {
   const std::optional<unsigned> Slot = Exec.S.top().Func->variable(&V);
   if (!Exec.require(Slot && !V.hasAttr<CleanupAttr>() && !V.isConstexpr(),
-                    "unsupported: this variable declaration"))
+                    "unsupported form of variable declaration"))
     return;
   const VariableArrayType *Varies =
       Exec.Ctx.AST.getAsVariableArrayType(V.getType());
@@ -177,7 +177,7 @@ void declare(Path &Exec, const VarDecl &V) {
   // end the array's lifetime. Neither is modeled.
   if (!Exec.require(Size && !V.getInit() && !Exec.S.top().Func->HasLabels &&
                         isa<VariableArrayType>(V.getType().IgnoreParens()),
-                    "unsupported: this use of a variable-size type"))
+                    "unsupported use of a variable-size type"))
     return;
   const Value Length = consumeValue(Exec, Varies->getSizeExpr());
   if (!Exec.require(Exec.numbers().isWithin(Length.N, {0, MaxOnStack / Size}),

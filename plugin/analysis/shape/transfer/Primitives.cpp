@@ -126,7 +126,7 @@ Value anyOption(const PrimitiveCall &C) {
                           Letters.N == 0 &&
                           !compat::startsWith(Literal->getString(), "-") &&
                           !Literal->containsNonAsciiOrNull(),
-                      "unsupported: this getopt option string"))
+                      "unsupported form of getopt option string"))
     return Value::any();
   constexpr int Colon = 256;
   llvm::SmallVector<int, 16> All = {'?'};

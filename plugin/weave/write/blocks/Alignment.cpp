@@ -10,7 +10,7 @@ Code expandALIGNMENT(Firing &F, const CExpr &Call) {
   const CExpr &Of = *Call.Operands[1];
   const Expr *E = Of.K == CExpr::Kind::Capture ? F.bound(Of.Number).E : nullptr;
   if (!E)
-    return F.problem("ALIGNMENT needs the capture of an expression");
+    return F.problem("ALIGNMENT requires a captured expression");
   const QualType Type = E->getType();
   if (Type->isIncompleteType() || Type->isFunctionType())
     return 1;

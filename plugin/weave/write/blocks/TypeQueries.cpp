@@ -86,10 +86,9 @@ Code expandLENGTH(Firing &F, const CExpr &Call) {
     Length = Fixed ? Code(Fixed->getZExtValue())
                    : variableLength(F, Array->IgnoreParenImpCasts());
   }
-  return Length.empty()
-             ? F.problem("LENGTH needs the capture of an array whose "
-                         "length can be read here")
-             : c::primary(Length);
+  return Length.empty() ? F.problem("LENGTH requires a captured array whose "
+                                    "length is available here")
+                        : c::primary(Length);
 }
 
 Code expandMEMBER(Firing &F, const CExpr &Call) {
