@@ -287,7 +287,9 @@ bool finish(const OptionReader &Last, Options &Opts) {
   if (Opts.Emit == EmitKind::Object && !Opts.ProfileGiven)
     Opts.Prof = Profile::Native;
   Opts.Avoids |= getProfileInfo(Opts.Prof).Avoids;
-  if (Opts.Avoids & AvoidThreads) // exit handlers run in the exiting thread
+  // Sequentializing threads requires explicit exit handlers, because they run
+  // in the exiting thread.
+  if (Opts.Avoids & AvoidThreads)
     Opts.Avoids |= AvoidExitHandlers;
   if (Opts.Avoids & AvoidLineMarkers)
     Opts.LineMarkers = false;

@@ -48,9 +48,11 @@ enum class ReducerKind {
 enum class LoopAbstractionKind {
   None,         ///< loops are unchanged
   Induction,    ///< one iteration from an arbitrary state, for any verifier
-  Search,       ///< a sketch of Induction, for invariant inference
+  /// Like Induction, but with placeholders for the driver to fill with inferred
+  /// invariants (sketch/Sketch.h).
+  Search,
   Exact,        ///< like Search, but tracks arrays and keeps short loops
-  RecurrentSet, ///< a sketch for proving non-termination
+  RecurrentSet, ///< Placeholders for a proof of non-termination.
   Plain         ///< loops are unchanged and nothing is woven; CBMC unwinds them
 };
 
@@ -70,10 +72,13 @@ struct Outline;
 /// The executions to omit from the residual program. At most one of File, Base
 /// and Parts is set.
 struct Covered {
-  std::string File; ///< condition=FILE: those that this condition covers
-  std::string Base; ///< base=FILE: those shared with this earlier version
-  std::shared_ptr<const Outline> BaseOutline; ///< set by readBase()
-  /// part=I/N: those that belong to other parts
+  /// condition=FILE: omit the executions that this condition automaton covers.
+  std::string File;
+  /// base=FILE: omit the executions shared with this earlier version.
+  std::string Base;
+  /// The CFAs of Base; set by readBase().
+  std::shared_ptr<const Outline> BaseOutline;
+  /// part=I/N: split the executions into N parts and keep only part I.
   unsigned Part = 0, Parts = 0;
 
   bool empty() const { return File.empty() && Base.empty() && !Parts; }
@@ -115,7 +120,9 @@ struct Options {
   DumpKind DumpProduct = DumpKind::None;
   Profile Prof = Profile::SvComp;
   bool ProfileGiven = false;
-  unsigned Avoids = 0; ///< Avoided bits, from avoid= and from the profile
+  /// The constructs to eliminate (bits of Avoided), from avoid= and from the
+  /// profile.
+  unsigned Avoids = 0;
   /// explain=yes: pass the reason for a violation to the runtime library.
   bool Explain = false;
   /// explain=branches: in addition, TELL on a branch reports the outcome of the
@@ -125,13 +132,14 @@ struct Options {
   std::string Loops; ///< loops=function:NAME|line:N; empty for all loops
   /// Suppressions from ignore= and from comments in the program.
   std::vector<Ignored> IgnoreRules;
-  /// from requires= and from comments
+  /// The preconditions from requires= and from comments.
   std::vector<StatedPrecondition> Preconditions;
   /// if not empty, generate the residual program
   Covered Condition;
 
   // Settings that come from the compiler or from an earlier stage.
-  bool IsQuiet = false; ///< `-w`, which Clang ignores for custom diagnostics
+  /// Set by `-w`, which Clang does not apply to a plugin's diagnostics.
+  bool IsQuiet = false;
   /// The input of the second stage, which transforms the instrumented program
   /// again (Stages.h).
   struct {

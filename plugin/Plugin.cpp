@@ -110,13 +110,15 @@ struct FirstError : DiagnosticConsumer {
   }
 
   DiagnosticConsumer &Others;
-  const char *Builtins; ///< Primitives::Builtins
+  /// The name prefix of the verifier's built-ins, which may be undeclared.
+  const char *Builtins;
   SmallString<128> Message;
   std::string File;
   unsigned Line = 1;
 };
 
-/// Computes the facts of a translation unit, if they are wanted.
+/// Computes the program features for the report (output/ProgramFacts.h), if
+/// requested.
 struct FactsConsumer : ASTConsumer {
   explicit FactsConsumer(std::optional<reported::ProgramFacts> *Facts)
       : Facts(Facts) {}
@@ -126,7 +128,8 @@ struct FactsConsumer : ASTConsumer {
       *Facts = collectProgramFacts(Context);
   }
 
-  std::optional<reported::ProgramFacts> *Facts; ///< May be null.
+  /// Receives the result; null if it is not requested.
+  std::optional<reported::ProgramFacts> *Facts;
 };
 
 /// Records one parse and transforms the result.
@@ -237,7 +240,8 @@ private:
         &Found);
     if (Found.Message.empty())
       return true;
-    OutputFacts.reset(); // The AST is incomplete.
+    // After an error, the AST is too incomplete to describe the output.
+    OutputFacts.reset();
     return !MustCheck;
   }
 
@@ -290,7 +294,7 @@ private:
     Plain.Prof = Profile::Native;
     Plain.LineMarkers = Opts.LineMarkers;
     Plain.Undefinitions = Opts.Undefinitions;
-    // No report and no second stage.
+    // Reset the options, so that there is no report and no second stage.
     Plain.Output = Opts.Output;
     Opts = std::move(Plain);
     Automata = std::make_shared<LoadedAutomata>();
@@ -362,7 +366,8 @@ private:
   std::string *Result;
   ModelOptions ModelOpts;
   std::unique_ptr<TokenBuffer> Tokens;
-  std::optional<reported::ProgramFacts> OutputFacts; ///< Set by verify().
+  /// The features of the output program; set by verify().
+  std::optional<reported::ProgramFacts> OutputFacts;
   AnnotationCommentHandler Comments{Opts.IgnoreRules, Opts.Preconditions};
 };
 

@@ -203,8 +203,9 @@ static const Trigger *findBlankEdge(const Trigger &T) {
   return T.K == Trigger::Kind::Text && T.Text.empty() ? &T : nullptr;
 }
 
-/// Automata that CPAchecker exports match its blank edges. A woven automaton
-/// would wait for such an edge forever and make every program appear safe.
+/// Rejects automata that match CPAchecker's blank (no-op) edges, as those that
+/// it exports do. A woven automaton would wait for such an edge forever and
+/// make every program appear safe.
 static void rejectBlankEdges(ParsedAutomata &Parsed) {
   for (const Automaton &A : Parsed.Automata)
     for (const State &S : A.States)

@@ -51,10 +51,12 @@ bool loadAutomata(const Options &Opts, clang::DiagnosticsEngine &Diags,
 struct Transformed {
   std::string Text;    ///< the output program, or the dumps
   std::string Report;  ///< JSON; empty unless requested
-  unsigned Avoids = 0; ///< Avoided bits that are still to be lowered
+  /// The constructs (bits of Avoided) that lowering still has to eliminate.
+  unsigned Avoids = 0;
   /// nothing was woven: Text is equivalent to the input
   bool Unchanged = false;
-  /// The offset of each token in Text. Filled only if the caller engages it.
+  /// The offset of each token in Text. Filled only if the caller has set it to
+  /// a value beforehand.
   std::optional<std::vector<size_t>> Offsets;
 };
 

@@ -237,7 +237,9 @@ Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
   if (Found.MaxSignals &&
       (!Given.Main.Function.empty() ||
        llvm::any_of(Automata.all(), [&](const WovenAutomaton &Each) {
-         // The built-in checks of engines are not considered here.
+         // A user's automaton may observe that a handler ends the program or
+         // changes the automaton's state. The engines' built-in checks are not
+         // considered.
          return (Each.IsUsers && (Found.MayEnd || hasState(*Each.A))) ||
                 (Found.MayEnd && matchesExit(*Each.A)) ||
                 (Found.Calls && Each.A->States.size() > 1);
@@ -577,8 +579,8 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
                      const std::shared_ptr<LoadedAutomata> &Automata,
                      const std::string &Input) {
   DiagnosticsEngine &Diags = CI.getDiagnostics();
-  // Engines, the real library and automata all handle these exactly, without a
-  // loop.
+  // Use no models for these functions: engines, the real library and automata
+  // all handle them exactly, without a loop.
   llvm::SmallVector<StringRef, 16> Without = {"memcpy", "memmove", "memset"};
   // Loop abstraction only needs to know that these write to their arguments.
   if (Opts.LoopAbstraction != LoopAbstractionKind::None)

@@ -14,7 +14,7 @@ const StringRef ActionWords[] = {"ASSERT", "ASSUME", "DO",   "PRINT", "DOUBT",
 
 } // namespace
 
-/// The condition of ASSERT or ASSUME, with or without braces.
+/// Parses the condition of ASSERT or ASSUME, with or without braces.
 static bool parseCondition(AutomatonReader &In, Action &A) {
   if (!In.isPunct("{")) {
     if (refuseQuery(In))

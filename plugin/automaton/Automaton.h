@@ -118,13 +118,13 @@ struct Action {
   /// Automaton::DefaultMessage is used.
   std::string Message;
   TextRange MessageRange;
-  /// `DOUBT "..." TEXTS`: applies only if an argument may not be a valid
-  /// string.
+  /// `DOUBT "..." TEXTS`: the soundness caveat applies only if an argument of
+  /// the call may not be a valid string.
   bool IfNonString = false;
 };
 
 enum class Placement {
-  Default, ///< unspecified: depends on the kind of automaton
+  Default, ///< Unspecified; the kind of automaton decides.
   Before,
   After
 };
@@ -137,9 +137,10 @@ struct Transition {
     Break,
     Goal ///< a numbered coverage goal; the state does not change
   };
-  TextRange Range; ///< from MATCH to the end of the target
+  TextRange Range; ///< The source range from MATCH to the end of the target.
   std::unique_ptr<Trigger> When;
-  std::unique_ptr<TypeTest> Where; ///< may be null
+  /// The `WHERE` condition on the types of captures, or null.
+  std::unique_ptr<TypeTest> Where;
   Placement Place = Placement::Default;
   std::vector<Action> Actions;
   Target To = Target::State;
@@ -164,7 +165,7 @@ struct State {
   std::string Name;
   TextRange Range;       ///< location of the name
   bool IsTarget = false; ///< `TARGET STATE`: entering it is the error
-  /// `ACCEPTING STATE`: paths that reach it are covered
+  /// `ACCEPTING STATE`: paths that reach it are already verified.
   bool IsAccepting = false;
   /// `PENDING STATE`: no execution may stay in it forever (Liveness.h).
   bool IsPending = false;
@@ -211,8 +212,9 @@ struct ElementSet {
 };
 
 struct Automaton {
-  /// A Condition describes executions that are already verified
-  /// (docs/how-to/reducers.md). The other kinds are woven.
+  /// The kind of automaton. A Condition describes executions that are already
+  /// verified (docs/how-to/reducers.md). The other kinds are inserted into the
+  /// program as instrumentation.
   enum class Kind { Observer, Control, Instrumentation, Condition };
   enum class Each { Program, Loop, Function, Allocation };
   Kind K = Kind::Observer;
@@ -224,14 +226,15 @@ struct Automaton {
   /// empty if the condition is not bound to a file.
   std::string Program;
   TextRange ProgramRange;
-  /// `EXECUTED;`: the covered paths were only tested, not verified.
+  /// `EXECUTED;`: the accepted paths were only tested, not verified.
   bool IsExecuted = false;
   /// `DOUBT "…"`: why "no violation found" is not a proof; empty if it is one
   std::string Doubt;
-  /// `DOUBT "…" ENDLESS`: the caveat concerns only non-terminating executions.
+  /// `DOUBT "…" ENDLESS`: the soundness caveat concerns only non-terminating
+  /// executions.
   bool IfEndless = false;
-  /// `DOUBT "…" LITERALS`: the caveat applies only if a string literal may be
-  /// modified.
+  /// `DOUBT "…" LITERALS`: the soundness caveat applies only if a string
+  /// literal may be modified.
   bool IfLiterals = false;
   /// `SAYS "..."`: the message for assertions that have none of their own.
   std::string DefaultMessage;

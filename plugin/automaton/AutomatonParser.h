@@ -36,8 +36,10 @@ public:
   Lexer L;
   const ParseOptions Options;
   Automaton *Current = nullptr;
-  PendingNames Pending;         ///< unresolved names of Current
-  bool InUnparsedState = false; ///< the last state header failed to parse
+  /// The names in Current that are not resolved yet.
+  PendingNames Pending;
+  /// True if the last state header failed to parse.
+  bool InUnparsedState = false;
 
   const Token &token() const { return L.token(); }
   bool is(Token::Kind K) const { return token().is(K); }
@@ -79,8 +81,8 @@ bool startsTest(const AutomatonReader &In);
 bool isOperandInParentheses(AutomatonReader &In);
 std::unique_ptr<Trigger> parseTest(AutomatonReader &In);
 
-/// If a query to another analysis starts here, reports it as unsupported and
-/// returns true.
+/// If one of CPAchecker's queries to another analysis (CHECK, EVAL, MODIFY)
+/// starts here, reports it as unsupported and returns true.
 bool refuseQuery(AutomatonReader &In);
 std::unique_ptr<Trigger> parseCheck(AutomatonReader &In);
 

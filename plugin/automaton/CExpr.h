@@ -67,8 +67,8 @@ struct CExpr {
   CExpr(Kind K, TextRange Range) : K(K), Range(Range) {}
 };
 
-/// A statement of an operation. Operations may be woven into any expression, so
-/// there are no loops, jumps or declarations.
+/// A statement in a `DO {...}` action. Actions may be inserted into any
+/// expression, so there are no loops, jumps or declarations.
 struct CStmt {
   enum class Kind { Expression, If, Block };
   Kind K;
@@ -92,8 +92,9 @@ struct CPattern {
   };
   Kind K = Kind::Expression;
   TextRange Range;
-  std::string Text; ///< the pattern's whole text between the braces; for a
-                    ///< declaration its type
+  /// For a declaration, its type; otherwise the pattern's whole text between
+  /// the braces.
+  std::string Text;
   std::unique_ptr<CExpr> Expr;
   std::unique_ptr<CExpr> Init;
 };

@@ -166,7 +166,7 @@ std::unique_ptr<CExpr> CParser::makeBinary(StringRef Op, ExprPtr Left,
 std::unique_ptr<CExpr> CParser::unexpected(StringRef Expected) {
   const Token &T = L.token();
   if (T.is(Token::Kind::Bad))
-    return nullptr; // reported by the lexer
+    return nullptr; // The lexer has reported the error.
   if (T.is(Token::Kind::Eof))
     Diags.error(L.endOfPrevious(), "expected " + Expected);
   else

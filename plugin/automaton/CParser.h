@@ -39,11 +39,11 @@ public:
 
   // Each function returns null or false after reporting an error.
 
-  /// An expression that may contain the comma operator.
+  /// Parses an expression that may contain the comma operator.
   std::unique_ptr<CExpr> parseExpression();
-  /// An expression without a comma outside parentheses.
+  /// Parses an expression without a comma outside parentheses.
   std::unique_ptr<CExpr> parseAssignment() { return parseBinary(2); }
-  /// An operand of `&&` and `||` in a trigger, which ends before `->`.
+  /// Parses an operand of `&&` or `||` in a trigger. It ends before `->`.
   std::unique_ptr<CExpr> parseTest();
   /// Parses the rest of the input as one expression.
   std::unique_ptr<CExpr> parseWholeExpression();
@@ -91,7 +91,7 @@ private:
   Mode M;
   unsigned Depth = 0;
   unsigned Nodes = 0;
-  bool ArrowEnds = false; ///< `->` ends the expression
+  bool ArrowEnds = false; ///< If true, `->` ends the expression.
   std::vector<DollarName> DollarNames;
 };
 
@@ -100,7 +100,8 @@ std::unique_ptr<CStmt> parseStatements(CParser &P, TextRange Body);
 /// Parses the rest of P's input as a pattern.
 bool parsePattern(CParser &P, CPattern &Pattern);
 
-/// Keywords that begin a type or continue it (`int`, `const`, `struct`).
+/// Returns true for the keywords that begin or continue a type (`int`, `const`,
+/// `struct`).
 bool isTypeKeyword(llvm::StringRef Word);
 inline bool startsType(const Token &T) {
   return T.is(Token::Kind::Word) && isTypeKeyword(T.Text);
@@ -120,7 +121,8 @@ unsigned binaryPrecedence(llvm::StringRef Op);
 /// Whether Op is `=` or a compound assignment.
 bool isAssignmentOperator(llvm::StringRef Op);
 
-/// What a building block operates on (BuildingBlocks.def).
+/// What a built-in function of the automata language operates on
+/// (BuildingBlocks.def).
 enum class BlockSubject { Set, Place, Object, Type, Other };
 BlockSubject getBlockSubject(llvm::StringRef Word);
 inline bool isBlockSetWord(llvm::StringRef Word) {

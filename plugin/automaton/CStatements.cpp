@@ -30,8 +30,8 @@ StringRef refusal(StringRef Word) {
 
 } // namespace
 
-/// Two words in a row, or a word, stars, a word and `=`, can only be a
-/// declaration.
+/// Returns true if a declaration starts here: two identifiers in a row, or text
+/// of the form `T *x =`.
 static bool startsDeclaration(CParser &P) {
   if (startsType(P.L.token()))
     return true;
@@ -149,7 +149,7 @@ static std::unique_ptr<CStmt> parseStatement(CParser &P) {
       return nullptr;
   }
   S->Range = P.since(Begin);
-  // The last semicolon of an operation may be missing.
+  // The last semicolon in `DO {...}` may be omitted.
   if (P.L.token().is(Token::Kind::Eof))
     return S;
   return P.expectPunct(";") ? std::move(S) : nullptr;
@@ -168,7 +168,8 @@ std::unique_ptr<CStmt> parseStatements(CParser &P, TextRange Body) {
   return Block;
 }
 
-/// `int x = $1`, `struct S *$1`: all words but the last are the type.
+/// Parses a pattern such as `int x = $1` or `struct S *$1`. All words but the
+/// last are the type.
 static bool parseDeclaration(CParser &P, CPattern &Pattern) {
   Pattern.K = CPattern::Kind::Declaration;
   std::vector<Token> Type;

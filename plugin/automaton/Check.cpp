@@ -140,7 +140,8 @@ const Trigger *findStatement(const Trigger &T) {
   return nullptr;
 }
 
-/// The start of a statement is not a CFA edge, so it cannot change the state.
+/// Checks the transitions that match STATEMENT. The start of a statement is not
+/// a CFA edge, so they cannot change the state.
 void checkStatements(const Automaton &A, DiagnosticSink &Diags) {
   for (const State &S : A.States)
     for (const Transition &T : S.Transitions)
@@ -156,8 +157,8 @@ void checkStatements(const Automaton &A, DiagnosticSink &Diags) {
       }
 }
 
-/// A condition has no operations and no errors, and no transition leaves its
-/// accepting states (Reducers, Definition 2.1).
+/// Checks that a condition automaton has no operations and no errors, and that
+/// no transition leaves its accepting states (Reducers, Definition 2.1).
 void checkCondition(const Automaton &A, DiagnosticSink &Diags) {
   for (const Local &Variable : A.Locals)
     Diags.error(Variable.Range, "a condition automaton cannot have variables");
@@ -228,7 +229,8 @@ void warnUnreachableStates(const Automaton &A, DiagnosticSink &Diags) {
   }
   for (size_t I = 0; I != A.States.size(); ++I) {
     const State &S = A.States[I];
-    // CPAchecker writes these two into every condition file.
+    // Do not warn about these two states, which CPAchecker writes into every
+    // condition file.
     if (!Reached[I] && S.Name != "__TRUE" && S.Name != "__FALSE")
       Diags.warning(S.Range, "state '" + Twine(S.Name) + "' is unreachable");
   }

@@ -12,7 +12,7 @@ namespace transver {
 /// Names and expressions that the parser collects for the semantic checks.
 struct PendingNames {
   struct Goto {
-    unsigned State, Transition; ///< identify the transition to resolve
+    unsigned State, Transition; ///< The indices of the transition to resolve.
     TextRange Range;            ///< location of the name
     std::string Name;
   };

@@ -22,7 +22,7 @@ const StringRef BlockWords[] = {
 // Captures
 //===----------------------------------------------------------------------===//
 
-/// The captures that a trigger binds whenever it fires.
+/// Computes the captures (`$1`, ...) that a trigger binds whenever it fires.
 class Captures {
 public:
   explicit Captures(DiagnosticSink &Diags) : Diags(Diags) {}
@@ -130,7 +130,8 @@ public:
       break;
     case CExpr::Kind::Binary: {
       if (isAssignmentOperator(E.Text) &&
-          E.Operands[0]->K != CExpr::Kind::Element) // see Sets.cpp
+          // Sets.cpp checks updates of set elements.
+          E.Operands[0]->K != CExpr::Kind::Element)
         checkWritten(*E.Operands[0]);
       break;
     }
@@ -287,7 +288,7 @@ private:
     if (Wanted < 0) {
       StringRef Name =
           Callee.K == CExpr::Kind::Name ? StringRef(Callee.Text) : StringRef();
-      // Suggest a building block only for upper-case names.
+      // Suggest a built-in function only for upper-case names.
       StringRef Nearest =
           Name == Name.upper() ? nearestWord(Name, BlockWords) : StringRef();
       Diags.error(Callee.Range,
@@ -337,9 +338,10 @@ private:
       check(*Call.Operands[I]);
   }
 
-  /// Block sets may be updated only in DO and queried only in ASSERT, with HAS
-  /// and WITHIN not negated. This makes it sound to track a single
-  /// nondeterministically chosen block.
+  /// Checks an operation on a set of allocations (`BLOCKS`). Such sets may be
+  /// updated only in DO and queried only in ASSERT, with HAS and WITHIN not
+  /// negated. This makes it sound to track a single nondeterministically chosen
+  /// allocation.
   bool checkBlockSet(const CExpr &Call) {
     StringRef Word = Call.Operands[0]->Text;
     const CExpr &Set = *Call.Operands[1];
@@ -414,7 +416,7 @@ private:
   const Trigger *When = nullptr;
   const CExpr *OwnStatement = nullptr; ///< the current expression statement
   bool InAssertion = false;
-  bool Negated = false; ///< under an operator other than `&&` and `||`
+  bool Negated = false; ///< True under an operator other than `&&` and `||`.
   SmallBitVector Bound{CaptureCount};
 };
 
@@ -459,8 +461,8 @@ void checkTransitions(Automaton &A, const PendingNames &Pending,
       if (T.Where)
         Operations.check(*T.Where);
       for (Action &Act : T.Actions) {
-        // Formulas in condition files are not operations, so errors are
-        // discarded.
+        // Assumptions in condition files use the verifier's own syntax and are
+        // never evaluated, so discard errors in them.
         bool Formula = (Options.UndefinedStateIsResidual ||
                         A.K == Automaton::Kind::Condition) &&
                        Act.K == Action::Kind::Assume;

@@ -403,7 +403,8 @@ bool Lexer::scanBraces(TextRange &Body) {
   for (size_t Pos = Open; Pos < Text.size();) {
     size_t After = skipOpaque(Text, Pos);
     bool Quote = Text[Pos] == '"' || Text[Pos] == '\'';
-    // In a formula, an unmatched apostrophe may be part of a name.
+    // In the assumptions of a condition file, an unmatched apostrophe may be
+    // part of a name.
     bool Alone = Quote && (After == Pos + 1 || Text[After - 1] != Text[Pos]);
     if (After != Pos && !Alone) {
       Pos = After;

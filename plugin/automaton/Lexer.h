@@ -34,7 +34,7 @@ struct Token {
   Kind K = Kind::Eof;
   TextRange Range;
   llvm::StringRef Text;
-  unsigned Number = 0;      ///< Capture: n
+  unsigned Number = 0;      ///< For a Capture, the n of `$n`.
   bool SpaceBefore = false; ///< preceded by white space or a comment
   /// Written `$$x`: CPAchecker's name for an automaton variable.
   bool InAutomaton = false;

@@ -10,9 +10,10 @@ using namespace llvm;
 
 namespace transver {
 
-/// The second stage's automata: state recording as for termination, plus the
-/// errors that the first stage wove. $0 is the formula, $1 the assertion, $2
-/// the condition for saving the state and $3 the code that saves it.
+/// The automata that search the instrumented program for a lasso: they record
+/// states as for termination, and also report the errors of the original
+/// automaton. $0 is the formula, $1 the assertion, $2 the condition for saving
+/// the state and $3 the code that saves it.
 constexpr char Lasso[] = R"(INSTRUMENTATION AUTOMATON Waits FOR EACH LOOP
 PROPERTY "$0"
 LOCAL int saved = 0; LOCAL unsigned long long turn = 0; LOCAL unsigned long long lap = 0;
@@ -41,7 +42,8 @@ bool hasPendingStates(const Automaton &A) {
   return any_of(A.States, [](const State &S) { return S.IsPending; });
 }
 
-/// Parses an automaton that has both counters and the single transition Text.
+/// Parses an automaton that declares the two liveness counters and has the
+/// single transition Text.
 static Automaton withTransition(const Code &Text) {
   SourceText Source;
   Source.Buffers.push_back(MemoryBuffer::getMemBufferCopy(

@@ -25,11 +25,16 @@ namespace transver {
 /// The PROPERTY formulas of termination automata and of the second stage.
 constexpr char EndFormula[] = "F end", ResponseFormula[] = "G F !pending";
 
-/// What the first stage passes to the second.
+/// The data that weaving the automaton (the first stage) passes on to the
+/// search for a repeated state (the second).
 struct Liveness {
-  std::string Turns;     ///< name of the counter; empty without pending states
-  std::string Condition; ///< C expression: the automaton is pending
-  std::string Declarations; ///< to be prepended to the instrumented program
+  /// The name of the variable that counts transitions into and out of pending
+  /// states; empty if there are no such states.
+  std::string Turns;
+  /// A C expression that is true while the automaton is in a pending state.
+  std::string Condition;
+  /// Declarations to prepend to the instrumented program.
+  std::string Declarations;
   /// source of the automata that find a repeated state
   std::string Lasso;
 };
@@ -41,7 +46,7 @@ inline bool isLivenessCounter(llvm::StringRef Name) {
 
 bool hasPendingStates(const Automaton &A);
 
-/// Turns A, which must have pending states, into the first stage's automaton.
+/// Adds the counters described above to A, which must have pending states.
 Liveness addLivenessCounters(Automaton &A);
 
 } // namespace transver

@@ -57,7 +57,7 @@ static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
     }
     if (T.Text == "struct" || T.Text == "union" || T.Text == "enum") {
       TypeSeen = true;
-      ++I; // the tag
+      ++I; // Skip the tag name.
       if (I < Tokens.size() &&
           (Tokens[I].isPunct("{") ||
            (I + 1 < Tokens.size() && Tokens[I + 1].isPunct("{")))) {
@@ -78,7 +78,7 @@ static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
         SkipParentheses();
       }
     } else if (!TypeSeen) {
-      TypeSeen = true; // a typedef's name
+      TypeSeen = true; // The word is a typedef name.
     } else {
       break;
     }
@@ -124,7 +124,8 @@ bool parseLocal(AutomatonReader &In) {
   size_t Equals = 0; // the index of the `=` at the outermost level, 0 if none
   unsigned Open = 0;
   while (!In.is(Token::Kind::Eof) && !(In.isPunct(";") && Open == 0)) {
-    // A keyword that starts an item means that the `;` is missing.
+    // A keyword that starts a declaration or a state means that the `;` is
+    // missing.
     if (In.atItemStart() && !Tokens.empty())
       break;
     if (In.is(Token::Kind::Bad))

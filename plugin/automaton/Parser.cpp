@@ -175,7 +175,7 @@ bool AutomatonReader::scanBraces(TextRange &Body) {
 // Declarations
 //===----------------------------------------------------------------------===//
 
-/// `PROPERTY`, `DOUBT` or `SAYS`, and a string.
+/// Parses `PROPERTY`, `DOUBT` or `SAYS`, followed by a string.
 static bool parseText(AutomatonReader &In) {
   const StringRef Word = In.token().Text;
   std::string &Text = Word == "DOUBT"  ? In.Current->Doubt
@@ -205,7 +205,7 @@ static bool parseText(AutomatonReader &In) {
   return true;
 }
 
-/// `DEFAULT 4 "signed overflow"`.
+/// Parses `DEFAULT 4 "signed overflow"`.
 static bool parseDefault(AutomatonReader &In) {
   TextRange Begin = In.token().Range;
   In.advance();
@@ -227,7 +227,7 @@ static bool parseDefault(AutomatonReader &In) {
   return true;
 }
 
-/// `NATIVE "cbmc --signed-overflow-check"`.
+/// Parses `NATIVE "cbmc --signed-overflow-check"`.
 static bool parseNative(AutomatonReader &In) {
   In.advance();
   if (!In.is(Token::Kind::String) ||
@@ -239,7 +239,7 @@ static bool parseNative(AutomatonReader &In) {
   return true;
 }
 
-/// `SOURCE "sha256:..."`.
+/// Parses `SOURCE "sha256:..."`.
 static bool parseProgram(AutomatonReader &In) {
   TextRange Begin = In.token().Range;
   In.advance();
@@ -261,7 +261,7 @@ static bool parseProgram(AutomatonReader &In) {
   return true;
 }
 
-/// `EXECUTED;`
+/// Parses `EXECUTED;`.
 static bool parseExecuted(AutomatonReader &In) {
   if (In.Current->K != Automaton::Kind::Condition)
     In.Diags.error(In.token().Range,
@@ -271,7 +271,7 @@ static bool parseExecuted(AutomatonReader &In) {
   return In.expectPunct(";");
 }
 
-/// `SHADOW name;` or `BLOCKS name;`.
+/// Parses `SHADOW name;` or `BLOCKS name;`.
 template <class Named>
 static bool parseName(AutomatonReader &In, StringRef What,
                       std::vector<Named> &Into) {
@@ -358,7 +358,7 @@ static bool parseState(AutomatonReader &In) {
   S.Range = In.token().Range;
   In.advance();
   if (In.is(Token::Kind::Word) && !In.isWord("AT")) {
-    // `STATE USEFRST Head :`
+    // In `STATE USEFRST Head :`, the apparent name is a misspelled keyword.
     StringRef Nearest = nearestWord(S.Name, {"USEFIRST", "USEALL"});
     if (!Nearest.empty()) {
       In.Diags.error(S.Range,
@@ -432,7 +432,7 @@ static bool parseForEach(AutomatonReader &In, Automaton &A) {
 }
 
 static bool parseHeader(AutomatonReader &In, Automaton &A) {
-  // The bare form is CPAchecker's, where CONTROL is the default.
+  // CPAchecker allows `AUTOMATON` without a kind, which means CONTROL.
   A.K = Automaton::Kind::Control;
   if (!In.isWord("AUTOMATON")) {
     A.K = StringSwitch<Automaton::Kind>(In.token().Text)
@@ -452,7 +452,7 @@ static bool parseHeader(AutomatonReader &In, Automaton &A) {
   return !In.isWord("FOR") || parseForEach(In, A);
 }
 
-/// One declaration, or one state with its transitions.
+/// Parses one declaration, or one state with its transitions.
 static bool parseItem(AutomatonReader &In) {
   if (In.isWord("PROPERTY") || In.isWord("DOUBT") || In.isWord("SAYS"))
     return parseText(In);

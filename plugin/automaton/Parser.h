@@ -41,9 +41,9 @@ struct ParsedAutomata {
 
 /// How strictly a file is read.
 struct ParseOptions {
-  /// Set for condition files (docs/reference/automata.md, "Condition files"). A GOTO to
-  /// an undefined state is then not an error but denotes the reducers' residual
-  /// state, ResidualState.
+  /// Set for condition files (docs/reference/automata.md, "Condition files"). A
+  /// GOTO to an undefined state is then not an error. It leads to
+  /// ResidualState, a sink in which no path counts as verified.
   bool UndefinedStateIsResidual = false;
 };
 

@@ -102,7 +102,8 @@ bool refuseQuery(AutomatonReader &In) {
   return true;
 }
 
-/// `CHECK(location, "functionName==f")` and `CHECK(location, "label==l")`.
+/// Parses `CHECK(location, "functionName==f")` or `CHECK(location,
+/// "label==l")`.
 std::unique_ptr<Trigger> parseCheck(AutomatonReader &In) {
   Query Q;
   if (!parseQuery(In, Q))

@@ -64,11 +64,11 @@ static bool parseElements(AutomatonReader &In, ElementSet &Set) {
   return true;
 }
 
-/// `set<string> held = ["a", "b"];` and CPAchecker's other spelling, `set held
-/// <string> = […];`.
+/// Parses `set<string> held = ["a", "b"];` or CPAchecker's other spelling, `set
+/// held <string> = […];`.
 bool parseSet(AutomatonReader &In) {
   ElementSet Set;
-  In.advance(); // set
+  In.advance(); // Skip `set`.
   auto ParseName = [&] {
     if (!In.is(Token::Kind::Word))
       return In.expected("the set's name");
@@ -104,7 +104,8 @@ bool parseSet(AutomatonReader &In) {
 
 namespace {
 
-/// An integer constant as the automaton writes it: `7`, `-0x7`.
+/// Returns true if E is an integer constant such as `7` or `-0x7`, and stores
+/// its value in Decimal.
 bool isConstant(const CExpr &E, std::string &Decimal) {
   bool IsMinus = E.K == CExpr::Kind::Prefix && E.Text == "-";
   const CExpr &Digits = IsMinus ? *E.Operands[0] : E;
@@ -212,7 +213,7 @@ private:
                 "as '$1', or an automaton variable of signed integer type");
   }
 
-  /// `set[e] = true`.
+  /// Checks an assignment such as `set[e] = true`.
   void checkChange(const CExpr &Assignment) {
     const CExpr &Place = *Assignment.Operands[0];
     const CExpr &Value = *Assignment.Operands[1];

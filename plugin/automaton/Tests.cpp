@@ -43,7 +43,7 @@ bool startsTest(const AutomatonReader &In) {
          hasPrefix(Next, "[") || hasPrefix(Next, ".");
 }
 
-/// `n == 3`, `held[$1]`.
+/// Parses a test of automaton variables, such as `n == 3` or `held[$1]`.
 std::unique_ptr<Trigger> parseTest(AutomatonReader &In) {
   TextRange Begin = In.token().Range;
   CParser P(In.L, In.Diags, CParser::Mode::Operation);

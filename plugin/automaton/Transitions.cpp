@@ -14,7 +14,8 @@ namespace {
 constexpr unsigned MaxTriggerDepth = 256;
 /// Bounds the depth of a chain of `||`, as in the C parser.
 constexpr unsigned MaxTriggerNodes = 4096;
-/// Bounds the number of cases that the product must distinguish.
+/// Limits the run-time tests in one trigger, since the product construction
+/// distinguishes the combinations of their outcomes.
 constexpr unsigned MaxTriggerTests = 12;
 
 const StringRef MatchWords[] = {"LABEL",  "FUNCTIONCALL",   "ENTRY",
@@ -75,7 +76,7 @@ static bool parseRegex(AutomatonReader &In, std::string &Text) {
   return false;
 }
 
-/// `MATCH "text"` and `MATCH [regex]`.
+/// Parses `MATCH "text"` or `MATCH [regex]`.
 static std::unique_ptr<Trigger> parseMatchText(AutomatonReader &In,
                                                TextRange Begin) {
   if (In.isPunct("[")) {
@@ -94,8 +95,8 @@ static std::unique_ptr<Trigger> parseMatchText(AutomatonReader &In,
   return T;
 }
 
-/// `MATCH LABEL name`, `LABEL "name"`, `LABEL [regex]`, `FUNCTIONCALL name`,
-/// `... "name"`.
+/// Parses `MATCH LABEL` or `MATCH FUNCTIONCALL`, followed by a name that may be
+/// quoted. LABEL also takes a `[regex]`.
 static std::unique_ptr<Trigger> parseMatchLabel(AutomatonReader &In,
                                                 TextRange Begin) {
   auto K =
@@ -257,7 +258,8 @@ static std::unique_ptr<Trigger> parsePlace(AutomatonReader &In) {
   return T;
 }
 
-/// `branchingCount == branchingThreshold`.
+/// Parses a comparison of two variables, such as CPAchecker's `branchingCount
+/// == branchingThreshold`.
 static std::unique_ptr<Trigger> parseEqual(AutomatonReader &In) {
   TextRange Begin = In.token().Range;
   auto T = std::make_unique<Trigger>(Trigger::Kind::Equal, Begin);
@@ -276,7 +278,7 @@ static std::unique_ptr<Trigger> parseEqual(AutomatonReader &In) {
   };
   if (!Variable(T->Text))
     return nullptr;
-  In.advance(); // ==
+  In.advance(); // Skip `==`.
   if (!Variable(T->Other))
     return nullptr;
   T->Range = In.since(Begin);
@@ -427,7 +429,7 @@ static std::unique_ptr<TypeTest> parseWidth(AutomatonReader &In) {
   return T;
 }
 
-/// A chain of `&&`, or of `||` over such chains.
+/// Parses a chain of `&&`, or of `||` over such chains.
 std::unique_ptr<TypeTest> TriggerParser::parseTypeTest(bool InAnd) {
   StringRef Op = InAnd ? "&&" : "||";
   auto Operand = [&] {

@@ -20,7 +20,8 @@ Code::Code(StringRef Text) {
 }
 
 void Code::destroy(Node *N) {
-  // Iterate on the first child: a sum of 30,000 terms is that deep on the left.
+  // Loop rather than recurse on the first child: the tree for a sum of 30,000
+  // terms is 30,000 levels deep on the left.
   while (N) {
     Node *First = nullptr;
     if (N->K != Kind::Text && N->Size) {

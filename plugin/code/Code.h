@@ -137,7 +137,8 @@ private:
     unsigned char Uses;
     bool Acts;
     union {
-      const char *Form; ///< a quotation's format, or a list's separator
+      /// The format string of quote(), or the separator of list().
+      const char *Form;
       TokenIndex Range[2];
     };
   };
@@ -155,10 +156,10 @@ Code tokens(TokenRange Range);
 Code endOfLine();
 Code lineOf(TokenIndex At);
 
-// Quotations.
+// C fragments with placeholders.
 
-/// Form, which must be a string literal, with Parts substituted for `$0` to
-/// `$9`. `$$` stands for `$`.
+/// Returns Form, which must be a string literal, with Parts substituted for
+/// `$0` to `$9`. `$$` stands for `$`.
 Code quoteOf(const char *Form, llvm::ArrayRef<Code> Parts,
              Kind K = Kind::Quote);
 template <typename... Ts> Code quote(const char *Form, const Ts &...Parts) {
@@ -205,24 +206,26 @@ Code when(const Code &Condition, const Code &Step);
 Code cases(llvm::ArrayRef<Code> ConditionsAndBodies);
 /// Executes Failure if Condition is false.
 Code check(const Code &Condition, const Code &Failure);
-/// Step as statements on one line; empty unless Step.acts().
+/// Returns Step as statements on one line, or empty code if Step contains no
+/// statement.
 Code statement(const Code &Step);
 /// Like statement(), in braces, which are printed even if Step is empty.
 Code braces(const Code &Step);
 
 // Verifier primitives.
 
-/// E, marked as using What.
+/// Returns E, marked as using the verifier primitive What.
 Code withUse(Use What, const Code &E);
 inline Code error(const Code &Call) { return withUse(UsesError, Call); }
 inline Code choice(const Code &Call) { return withUse(UsesChoice, Call); }
 /// `__VERIFIER_assume(Condition)`
 Code assume(const Code &Condition);
 
-// Templates.
+// Returns a placeholder that fill() replaces with the value at index Number.
 
 Code hole(unsigned Number);
-/// Template with Values substituted for its holes. Holes in Values stay open.
+/// Returns Template with Values substituted for its placeholders. Placeholders
+/// inside Values are not substituted.
 Code fill(const Code &Template, llvm::ArrayRef<Code> Values);
 
 /// Returns true if Part is a subtree of Tree, by identity.

@@ -55,7 +55,8 @@ public:
     case Kind::LineEnd:
     case Kind::LineOf:
       return Layout(*C.Tree);
-    case Kind::Hole: // printed so that templates can be compared
+    // Unfilled placeholders are printed so that templates can be compared.
+    case Kind::Hole:
       write("@");
       return write(llvm::utostr(C.Tree->tokens().Begin));
     case Kind::Filled: {
@@ -252,7 +253,7 @@ private:
 
   std::string &Out;
   llvm::function_ref<void(const Code &)> Layout;
-  bool KeepsApart = false; ///< the next write starts a new token
+  bool KeepsApart = false; ///< True if the next write must start a new token.
 };
 
 } // namespace

@@ -29,10 +29,10 @@ public:
   enum class Content {
     Nothing,
     Numbers,
-    Pointers ///< Through which more memory is reachable.
+    Pointers ///< It has pointers, through which more memory is reachable.
   };
-  /// Returns what else a complete object may contain, besides the \p To that a
-  /// pointer into it points to.
+  /// A pointer to \p To may point into a larger object. Returns what the rest
+  /// of that object may contain.
   Content getEnclosingContent(clang::QualType To) const;
   /// Returns the type of the complete object that all calls pass as parameter
   /// \p I of \p F: the pointee type or an array of it. Returns a null type if

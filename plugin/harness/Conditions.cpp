@@ -9,7 +9,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-constexpr size_t MaxPaired = 4; ///< How many integers are related pairwise.
+/// The maximum number of integer inputs that are compared with each other.
+constexpr size_t MaxPaired = 4;
 
 Code both(const Code &A, const Code &B) {
   return A.str() == B.str() ? A : c::list({A, B}, " && ");

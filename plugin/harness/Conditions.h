@@ -70,13 +70,15 @@ struct Pointer {
 struct Arguments {
   std::vector<Pointer> Pointers;
   std::vector<std::pair<AccessPath, clang::QualType>> Numbers;
-  std::set<uint64_t> Lengths; ///< The lengths of the arrays that it indexes.
+  /// The lengths of the arrays that the function indexes.
+  std::set<uint64_t> Lengths;
   /// Whether pointers may alias, which `__entry_shares` records.
   bool MayAlias = false;
 };
 
 struct Precondition {
-  unsigned Cost; ///< How restrictive it is for callers. Lower is preferred.
+  /// How much the precondition restricts callers. Lower is preferred.
+  unsigned Cost;
   std::string Text;
   Code Holds;
   /// If the condition is that an expression does not overflow, the length of

@@ -375,7 +375,8 @@ private:
     if (!Count.empty())
       chooseCount(Count, !IsBytes ? Code(MaxElements)
                          : E.HasPreconditionSwitches
-                             // Small arrays suffice to find bad calls.
+                             // Small arrays suffice to find calls that cause a
+                             // violation.
                              ? Code(64)
                              : c::quote("(1ul << 30) / $0", Size));
     const Code Block = c::quote("__entry_block_$0", Objects);

@@ -32,19 +32,22 @@ struct Entry {
   std::string Function; ///< The entry function; empty if there is no harness.
   /// The preconditions to assume, by Precondition::Text.
   std::vector<std::string> Preconditions;
-  /// An automaton checks the state at program exit, for example for leaks.
+  /// True if an automaton checks the state at program exit, as for leaks.
   bool ChecksExit = false;
-  /// The harness logs which candidate preconditions hold, for replay.
+  /// Makes the harness log which candidate preconditions hold, for replay.
   bool LogsPreconditions = false;
-  /// Instead of logging, each candidate is assumed if its enumerator
-  /// (PreconditionSwitch) is nonzero. The driver toggles the enumerators in the output.
+  /// Makes the harness assume each candidate precondition whose enumerator
+  /// (PreconditionSwitch) is nonzero, instead of logging it. The driver toggles
+  /// the enumerators in the output.
   bool HasPreconditionSwitches = false;
-  /// The call is omitted, to check that the preconditions are satisfiable.
+  /// Omits the call of the function, to check that the preconditions are
+  /// satisfiable.
   bool OmitsCall = false;
 };
 
-/// The prefix of those enumerators. It is followed by the candidate's index in
-/// the order in which the candidates are logged.
+/// The name prefix of the enumerators that enable candidate preconditions. It
+/// is followed by the candidate's index in the order in which the candidates
+/// are logged.
 constexpr char PreconditionSwitch[] = "__entry_need_";
 
 /// The prefix of the line markers that record why the harness is incomplete.

@@ -186,7 +186,8 @@ public:
 
   ModelDeclarations Before;
   bool CreatesPointers = false;
-  bool Fails = false; ///< A type is unsupported, so there can be no stub.
+  /// True if a type is unsupported, so that there can be no stub.
+  bool Fails = false;
 
 private:
   static constexpr unsigned MaxElements = 64, MaxObjects = 32;
@@ -208,9 +209,10 @@ public:
 
   static constexpr unsigned MaxDepth = 2;
 
-  /// Marks a point at which the function may do more than the stub, as a model
-  /// limit (shared/ModelLimits.h). The code also reads an int input, which
-  /// keeps a tester from exhausting all executions and claiming a proof.
+  /// Returns code that marks a point at which the real function may do more
+  /// than the stub, so that no proof is claimed if it is reachable
+  /// (shared/ModelLimits.h). The code also reads an int input, which keeps a
+  /// test generator from exhausting all executions.
   Code modelLimit(const llvm::Twine &Bound, const Code &Pointer = {}) {
     if (!MayBeLinked)
       return {};
@@ -549,8 +551,10 @@ private:
   const ASTContext &Context;
   const PointerUses &Uses;
   ValueMaker &Any;
-  const bool IsDescribed; ///< The user's library file describes the function.
-  const bool IsGuess;     ///< Nothing is known about the function.
+  /// True if the user's library file describes the function.
+  const bool IsDescribed;
+  /// True if nothing is known about the function, so its behavior is guessed.
+  const bool IsGuess;
   /// The pointer type of the result to create, or null for the declared type.
   const QualType Wanted;
   HavocEmitter Havoc;

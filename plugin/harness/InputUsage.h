@@ -52,7 +52,8 @@ struct InputUsage {
 private:
   llvm::DenseMap<const clang::VarDecl *, clang::QualType> CastPointee;
   llvm::DenseSet<const clang::FieldDecl *> Members;
-  /// Canonical pointee types.
+  /// The canonical pointee types for which isIndexed() and isIndexedBackward()
+  /// hold.
   llvm::DenseSet<const clang::Type *> Indexed, IndexedBackward;
 };
 

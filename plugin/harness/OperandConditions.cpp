@@ -51,7 +51,8 @@ public:
 private:
   const StringRef Prefix;
   const bool IsWide;
-  bool Inner = false; ///< Inside an expression that is already widened.
+  /// True while printing inside an expression that is already widened.
+  bool Inner = false;
 };
 
 /// Collects the safety conditions of a function's operations.

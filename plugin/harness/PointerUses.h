@@ -35,7 +35,9 @@ private:
     clang::QualType Wanted;
     bool Differ = false;
     int OtherUses =
-        0; ///< The number of references that are not such a cast call.
+        /// The number of references to the function other than calls whose
+        /// result is cast.
+        0;
   };
   llvm::DenseMap<const clang::Decl *, Results> Functions;
   llvm::DenseSet<const clang::Decl *> Named;

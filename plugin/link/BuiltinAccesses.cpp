@@ -12,7 +12,7 @@ void exposeBuiltinAccesses(ASTContext &Context, std::string &Functions,
                            PassedValues &Passed) {
   llvm::StringSet<> Written;
   const std::vector<const Expr *> Pointers = hiddenAccesses(Context);
-  // Inner expressions first.
+  // Wrap inner expressions first, because edits must nest.
   for (const Expr *Pointer : llvm::reverse(Pointers)) {
     const QualType T = Pointer->getType();
     if (!isNameable(T) || T->getPointeeType()->isIncompleteType())

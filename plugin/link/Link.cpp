@@ -241,8 +241,11 @@ private:
   }
 
   const std::vector<UnitText> &Units;
-  std::vector<std::vector<std::string>> NameOf; ///< By unit and entity.
-  std::vector<std::vector<std::string>> KeyOf;  ///< By unit and declaration.
+  /// The assigned name of each entity, indexed by unit and entity.
+  std::vector<std::vector<std::string>> NameOf;
+  /// The comparison key of each declaration (see findKeys()), indexed by unit
+  /// and declaration.
+  std::vector<std::vector<std::string>> KeyOf;
   StringSet<> External, Identifiers;
   StringMap<unsigned> Written; ///< Maps a key to the unit that emitted it.
 };

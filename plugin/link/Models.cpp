@@ -195,7 +195,8 @@ UnitText ModelLibrary::select(const File &F, const UnitText &Program) const {
   for (const std::string &Name : Joined)
     Unit.Overridden.insert(Name);
 
-  std::set<std::pair<bool, std::string>> Types; ///< Defined by the program.
+  /// The types that the program defines.
+  std::set<std::pair<bool, std::string>> Types;
   for (const UnitText::Entity &E : Program.Entities)
     if (E.IsDefined && !E.IsStatic)
       Types.emplace(E.IsTag, E.Name);

@@ -32,11 +32,12 @@ class FunctionUsage : public Visitor {
 public:
   llvm::SetVector<const FunctionDecl *> Taken;
   llvm::SmallPtrSet<const FunctionDecl *, 4> Converted;
-  /// Any address-taken function may be called through a pointer of another
-  /// type.
+  /// True if an address-taken function may be called through a pointer of
+  /// another type.
   bool MayBeTypePunned = false;
   bool CallsByPointer = false;
-  bool HasAliases = false; ///< A variable has an alias or an assembler label.
+  /// True if some variable has an alias or an assembler label.
+  bool HasAliases = false;
   bool Handles = false, Sends = false, Holds = false, StartsThreads = false,
        HasExitHandlers = false, UsesErrno = false;
 
@@ -333,7 +334,8 @@ public:
   Uses All;
   bool MayEnd = false, Calls = false, CallsOut = false;
   std::vector<const FunctionDecl *> Entries;
-  llvm::SetVector<const FunctionDecl *> Called; ///< Includes Entries.
+  /// The handlers and all functions that they call.
+  llvm::SetVector<const FunctionDecl *> Called;
 
   /// Adds the handler \p Entry and its transitive callees. Returns false if
   /// they use an unsupported construct.
@@ -457,8 +459,8 @@ Signals instrumentSignals(ASTContext &Context, const TokenBuffer &Tokens,
 
   Result.Handlers = All.Entries;
 
-  // Code that runs only in handlers needs no delivery points, because nested
-  // signals add no behavior (see areIdempotent()).
+  // Signals need not be delivered inside code that runs only in handlers,
+  // because nested signals add no behavior (see areIdempotent()).
   Uses Everywhere;
   UseFinder Find(Everywhere);
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
@@ -470,7 +472,8 @@ Signals instrumentSignals(ASTContext &Context, const TokenBuffer &Tokens,
   for (const auto &[V, ByHandlers] : All.All.Variables) {
     const Uses::Of &Of = Everywhere.Variables[V];
     const bool IsWritten = !ByHandlers.Writes.empty();
-    if (!V->hasDefinition()) { // A variable of the library, such as stderr.
+    // The variable is defined by the library, like stderr.
+    if (!V->hasDefinition()) {
       if (IsWritten || !V->getType()->isPointerType())
         return GiveUp();
       continue;

@@ -231,7 +231,7 @@ private:
       for (EdgeId Id : C->Locations[L].Out) {
         const Edge &E = C->Edges[Id];
         if (E.Op.K == Operation::Kind::Call && E.Op.Node == &Close)
-          return false; // It may be closed twice.
+          return false; // The stream may be closed twice.
         if (E.Op.K == Operation::Kind::Declare && E.Op.Var == V)
           continue;
         const auto *B = dyn_cast_or_null<BinaryOperator>(E.Op.Node);

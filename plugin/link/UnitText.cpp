@@ -42,7 +42,8 @@ bool isInlineDefinitionOnly(const FunctionDecl &F) {
          F.isInlined() && !F.isInlineDefinitionExternallyVisible();
 }
 
-/// Returns a mark in the format described in UnitText.h.
+/// Returns a placeholder to embed in the printed source, in the format
+/// described in UnitText.h.
 Code mark(const char *Kind, unsigned Number, const char *End) {
   return c::paste({StringRef(&Mark, 1), Kind, Number, End});
 }
@@ -383,7 +384,8 @@ void scanMarks(StringRef Text, llvm::function_ref<void(StringRef)> OnText,
   }
 }
 
-/// Reports an error and returns false if \p Tokens cannot be printed with marks.
+/// Reports an error and returns false if \p Tokens cannot be printed with the
+/// embedded placeholders that UnitText.h describes.
 static bool checkPrintable(ASTContext &Context, const TokenBuffer &Tokens) {
   DiagnosticsEngine &Diags = Context.getDiagnostics();
   if (!Tokens.Unsupported.empty()) {
@@ -415,8 +417,9 @@ static unsigned declarationAt(ArrayRef<TokenRange> Ranges, TokenIndex I) {
          Ranges.begin();
 }
 
-/// Records what each external declaration declares, and marks the Parts.
-/// Returns for each of \p Ranges whether it contains a declaration.
+/// Records what each external declaration declares, and marks the source that a
+/// library model would override (UnitText::Part). Returns for each of \p Ranges
+/// whether it contains a declaration.
 static std::vector<bool> describeDeclarations(ASTContext &Context,
                                               const TokenBuffer &Tokens,
                                               ArrayRef<TokenRange> Ranges,

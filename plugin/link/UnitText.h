@@ -73,19 +73,24 @@ struct UnitText {
   };
   /// An external declaration (C11 6.9).
   struct Declaration {
-    /// It can be dropped if another unit has an equivalent one.
+    /// True if the declaration can be dropped when another unit has an
+    /// equivalent one.
     bool IsMergeable = false;
     /// Size and alignment, which distinguish structs with the same spelling.
     std::string Layout;
-    /// The types and enumerators that it declares at top level.
+    /// The types and enumerators that the declaration introduces at top level.
     std::vector<unsigned> Entities;
-    /// The names with external linkage that it declares, defines and mentions.
+    /// The names with external linkage that the declaration declares, defines
+    /// and mentions.
     std::vector<std::string> Declared, Defined, Named;
-    std::vector<unsigned> Used;       ///< The entities that it mentions.
-    std::vector<unsigned> Introduced; ///< The entities declared anywhere in it.
-    bool IsDropped = false;           ///< It is unreachable and is dropped.
-    /// It is kept even if nothing refers to it, like the definition of a
-    /// variable or non-inline function.
+    /// The unit-private names (indices into Entities) that it mentions.
+    std::vector<unsigned> Used;
+    /// The unit-private names declared anywhere inside it.
+    std::vector<unsigned> Introduced;
+    /// True if the declaration is unreachable and is omitted.
+    bool IsDropped = false;
+    /// True if the declaration is kept even if nothing refers to it, like the
+    /// definition of a variable or non-inline function.
     bool IsRoot = false;
     /// The presumed location, according to the line markers.
     std::string File;
@@ -96,7 +101,7 @@ struct UnitText {
   /// an inline definition (C11 6.7.4p7), or an assembler label.
   struct Part {
     std::string Function;
-    const char *Replacement; ///< The replacement in that case.
+    const char *Replacement; ///< The text that replaces the removed source.
   };
 
   std::string File;
@@ -124,8 +129,10 @@ struct UnitText {
   std::vector<Use> Uses;
   std::vector<Declaration> Declarations;
   std::vector<Part> Parts;
-  llvm::StringSet<> Overridden; ///< The functions whose Parts are removed.
-  /// Tokens outside any declaration are dropped.
+  /// The functions that a model defines. Their inline bodies and assembler
+  /// labels (Parts) are removed.
+  llvm::StringSet<> Overridden;
+  /// If true, tokens outside any declaration are dropped.
   bool IsPartial = false;
   llvm::StringSet<> External;    ///< The names with external linkage.
   llvm::StringSet<> Identifiers; ///< All identifiers in the unit.

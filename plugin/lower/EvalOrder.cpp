@@ -32,7 +32,8 @@ struct OrderWriter {
     const QualType T = E->getType();
     if (Range.empty() || isa<InitListExpr>(E) || T->isVoidType())
       return;
-    // Unary `+` promotes a bit-field, and `&a[0]` decays an array.
+    // The statement expression needs an rvalue: unary `+` promotes a bit-field,
+    // and `&a[0]` turns an array into a pointer.
     const bool IsArray = E->IgnoreParenImpCasts()->getType()->isArrayType();
     const char *Form = IsArray                 ? "({ &($0)[0]; })"
                        : T->isArithmeticType() ? "({ +($0); })"

@@ -75,7 +75,8 @@ public:
     int Priority;
   };
   std::vector<InitFunction> Constructors, Destructors;
-  std::vector<const Attr *> Attributes; ///< The attributes that declare them.
+  /// The `constructor` and `destructor` attributes.
+  std::vector<const Attr *> Attributes;
 
 private:
   template <typename T>

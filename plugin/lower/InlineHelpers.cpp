@@ -56,7 +56,8 @@ public:
 
   std::vector<const ReturnStmt *> Returns;
   std::vector<std::pair<SourceLocation, const ParmVarDecl *>> Uses;
-  std::vector<const Expr *> Mentions; ///< Statements `(void)parameter`.
+  /// The `(void)parameter;` statements, which suppress warnings.
+  std::vector<const Expr *> Mentions;
   std::vector<const NamedDecl *> Globals;
   bool IsSimple = true;
 };

@@ -53,15 +53,16 @@ const CompoundLiteralExpr *pointedLiteral(const Stmt &S) {
 struct InnerLiteral {
   const CompoundLiteralExpr *E;
   const Stmt *In; ///< The variable is declared before this statement.
-  bool IsBlock;   ///< The statement is a block without braces.
+  bool IsBlock;   ///< True if In is a block in C's sense but has no braces.
 };
 
 bool isBlockWithoutBraces(const Stmt &S) {
   return isa<IfStmt, SwitchStmt, WhileStmt, DoStmt, ForStmt>(S);
 }
 
-/// Collects the inner literals of \p S. \p Here describes where variables for
-/// literals directly in \p S are declared.
+/// Collects the compound literals in \p S whose lifetime ends before the
+/// function returns. \p Here describes where variables for literals directly in
+/// \p S are declared.
 void findLiterals(const Stmt *S, InnerLiteral Here, const Stmt *Outermost,
                   std::vector<InnerLiteral> &Into) {
   if (!S)
@@ -89,7 +90,8 @@ void findLiterals(const Stmt *S, InnerLiteral Here, const Stmt *Outermost,
   }
 }
 
-/// Returns the inner literals of all functions.
+/// Returns all compound literals whose lifetime ends before their function
+/// returns.
 std::vector<InnerLiteral> innerLiterals(ASTContext &Context) {
   std::vector<InnerLiteral> All;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())

@@ -8,7 +8,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Computes a Locals object.
+/// Collects the declared names and the address-taken variables.
 class LocalFinder : public Visitor {
 public:
   explicit LocalFinder(Locals &Found) : Found(Found) {}

@@ -62,7 +62,7 @@ bool PartFinder::isUnchangedBy(const Expr *E,
   if (const auto *R = dyn_cast<DeclRefExpr>(E)) {
     const auto *V = dyn_cast<VarDecl>(R->getDecl());
     if (!V || V->getType()->isArrayType())
-      return true; // A function, an enumerator or an array's address.
+      return true; // Functions, enumerators and array addresses are constant.
     return V->hasLocalStorage() && !V->getType().isVolatileQualified() &&
            !Own.AddressTaken.count(V) &&
            llvm::none_of(Meanwhile,

@@ -40,7 +40,7 @@ public:
   /// may be null.
   bool needsSplit(const clang::Expr *E);
   /// Splits \p E into \p P. \p Used is false if its value is discarded. Returns
-  /// false and sets Why if no equivalent parts exist.
+  /// false and sets Why if splitting would change the behavior.
   bool split(const clang::Expr *E, Parts &P, bool Used);
   /// Splits \p E, whose value is discarded, into statements appended to \p
   /// Into.

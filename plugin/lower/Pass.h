@@ -30,8 +30,8 @@ struct Unlowered {
   std::string What, Why;
   enum {
     Stays,
-    Unsound, ///< The output may miss violations because of it.
-    Refused  ///< Likewise, and it is an error unless skip=remark is given.
+    Unsound, ///< The construct may cause violations to be missed.
+    Refused  ///< Like Unsound, but also an error unless skip=remark is given.
   } Kind = Stays;
 
   /// Returns the diagnostic text, including the location.
@@ -82,8 +82,8 @@ void expandStructCopies(LoweredUnit &Unit);
 void replaceBools(LoweredUnit &Unit);
 /// Enforces Clang's evaluation order where it matters (EvalOrder.cpp).
 void enforceEvalOrder(LoweredUnit &Unit);
-/// The same transformation, for output that does not go through the other
-/// passes.
+/// The same as enforceEvalOrder() above, for output that does not go through
+/// the other passes.
 void enforceEvalOrder(clang::ASTContext &Context, const TokenBuffer &Tokens,
                       Names &Fresh, EditSet &Edits);
 /// Names used when the program calls its exit handlers itself
@@ -91,7 +91,8 @@ void enforceEvalOrder(clang::ASTContext &Context, const TokenBuffer &Tokens,
 constexpr const char *HandlersStem = "at_exit",
                      *RunHandlersFunction = "__transver_at_exit_run",
                      *AtExitMain =
-                         "__transver_at_exit_main"; ///< The renamed main.
+                         /// The name that the program's own main is given.
+                         "__transver_at_exit_main";
 void runHandlers(LoweredUnit &Unit);
 /// Returns true if the unit defines main and has constructors that a new main
 /// can call.

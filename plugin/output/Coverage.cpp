@@ -23,13 +23,15 @@ struct Origins {
   /// one-based line and byte column
   using Place = std::pair<unsigned, unsigned>;
   struct Token {
-    Place Printed;    ///< in the woven text
-    Place Begin, End; ///< in the function's file; a macro counts as a whole
+    Place Printed;    ///< The position in the instrumented program.
+    /// The range in the original file. For a token from a macro, this is the
+    /// whole macro use.
+    Place Begin, End;
     unsigned File;    ///< index into Files
     /// True if this is the first, or last, token with this original location.
     bool IsFirst, IsLast;
   };
-  std::vector<Token> Tokens; ///< in the order of the woven text
+  std::vector<Token> Tokens; ///< In the order of the instrumented program.
   std::vector<std::string> Files;
 };
 
@@ -98,7 +100,8 @@ void skipEmptyLines(ArrayRef<TokenOrigin> Own, std::vector<Region> &Into) {
   }
 }
 
-/// Maps the regions Woven of a function, whose tokens are Own, to the source.
+/// Maps Woven, a function's coverage regions in the instrumented program, back
+/// to the original source. Own are the function's tokens.
 std::vector<Region> moved(ArrayRef<Region> Woven, ArrayRef<TokenOrigin> Own) {
   std::vector<Region> Kept;
   std::set<std::tuple<Origins::Place, Origins::Place, unsigned>> Taken;
@@ -108,7 +111,8 @@ std::vector<Region> moved(ArrayRef<Region> Woven, ArrayRef<TokenOrigin> Own) {
     if (Taken.emplace(R.startLoc(), R.endLoc(), R.Kind).second)
       Kept.push_back(R);
   };
-  std::map<Origins::Place, Origins::Place> Begins; ///< woven to original
+  /// Maps the start of each region to its position in the original source.
+  std::map<Origins::Place, Origins::Place> Begins;
   for (Region R : Woven) {
     const Origins::Place Was = R.startLoc();
     if (R.Kind == Region::SkippedRegion || R.Kind == Region::GapRegion ||

@@ -35,7 +35,7 @@ public:
   std::vector<File> Files;
 };
 
-/// Makes the consumer of a nested compiler.
+/// Creates the AST consumer for a nested compiler.
 using Consumers =
     llvm::function_ref<std::unique_ptr<ASTConsumer>(CompilerInstance &)>;
 
@@ -101,8 +101,8 @@ std::shared_ptr<CompilerInvocation> nestedInvocation(CompilerInstance &Outer) {
   Front.ProgramAction = frontend::ParseSyntaxOnly;
   Front.OutputFile.clear();
   Front.DisableFree = false;
-  // Outer produces these. Disabling carets also suppresses the diagnostic
-  // count.
+  // Only the outer compiler prints statistics and timings. Disabling carets
+  // also suppresses the diagnostic count.
   Front.ShowStats = false;
   Invocation->getCodeGenOpts().TimePasses = false;
   Invocation->getDependencyOutputOpts() = DependencyOutputOptions();
@@ -229,7 +229,7 @@ continueWith(CompilerInstance &Outer, StringRef Text, StringRef Name,
   // Dependency generators observe entered files, so replay those that the
   // nested compiler entered.
   SourceManager &SM = Outer.getSourceManager();
-  if (Text.empty()) // Outer reads these itself
+  if (Text.empty()) // The outer compiler reads the included files itself.
     Read.Files.clear();
   for (const std::string &File : MoreFiles)
     Read.Files.push_back({File, false});
@@ -332,7 +332,8 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
       Outer, std::move(Invocation),
       new ForwardingDiagnosticConsumer(
           Listener ? *Listener : *Outer.getDiagnostics().getClient()));
-  Nested->getLangOpts().BracketDepth *= 8; // see continueWith()
+  // Instrumented code nests deeper than the original.
+  Nested->getLangOpts().BracketDepth *= 8;
   NestedAction Action(Consumer, Files);
   return Nested->ExecuteAction(Action) &&
          !Nested->getDiagnostics().hasErrorOccurred();

@@ -36,8 +36,9 @@ void ReportBuilder::addGoal(unsigned Automaton, Operation O) {
         {GoalCount, O.File, O.Line, O.Column, O.Function, O.Text});
 }
 
-/// Returns a claim. WhyNot and If, which may be null, apply if it does not
-/// hold.
+/// Returns a report entry that states whether a guarantee, such as soundness,
+/// holds. If it does not, WhyNot is the reason and If, which may be null, the
+/// condition under which it still does.
 static reported::Claim claim(bool Holds, std::string WhyNot, const char *If) {
   if (Holds)
     return {true};

@@ -20,8 +20,8 @@ class ReportBuilder {
 public:
   using Operation = reported::Operation;
 
-  /// An automaton instance at a loop or function, with the caveats from which
-  /// its claims are derived.
+  /// An automaton instance at a loop or function, with the reasons why it may
+  /// miss violations or raise false alarms.
   struct Place : reported::Instance {
     /// if not empty, the condition under which alarms are real
     std::string AlarmCaveat;
@@ -116,11 +116,13 @@ public:
   }
   bool keepsOperations() const { return Keep; }
 
-  /// Derives the claims and returns the report as JSON.
+  /// Determines for each automaton whether it is sound and free of false
+  /// alarms, and returns the report as JSON.
   std::string json(llvm::StringRef Input, llvm::StringRef Output);
 
 private:
-  /// The facts that an automaton's claims are derived from. Not in the report.
+  /// The facts that determine whether an automaton is sound and free of false
+  /// alarms. They are not part of the report.
   struct ClaimEvidence {
     std::string Caveat, NonterminationCaveat, AlarmCaveat;
     bool ChecksAtExit = false;

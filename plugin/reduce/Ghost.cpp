@@ -87,8 +87,8 @@ bool writeGhost(Reduction &R) {
     for (const auto &[Id, ByState] : movesOf(R, Values, I)) {
       Site S;
       S.E = &C.Edges[Id];
-      // Instrument a declaration afterwards, so that the steps of its
-      // initializer come first.
+      // For a declaration, update the state variable after it rather than
+      // before, so that the updates for its initializer run first.
       S.Before = !R.Steps.getSteps(C)[Id].After && !S.E->Op.Var;
       std::map<Residual::State, std::vector<unsigned>> ByTarget;
       bool SomeStay = false;

@@ -53,7 +53,8 @@ bool checkProgramHash(const Condition &C, ASTContext &Context) {
   return false;
 }
 
-/// Warns about the steps at which the program diverges from the condition.
+/// Warns about program operations for which the condition automaton has no
+/// transition. They suggest that it was generated for another program.
 void reportUnlisted(const ConditionRun &Run, ASTContext &Context) {
   constexpr unsigned MaxWarnings = 5;
   unsigned Count = 0;
@@ -78,7 +79,8 @@ void reportUnlisted(const ConditionRun &Run, ASTContext &Context) {
                " more states have no transition for a step");
 }
 
-/// Visits the transitions of the states from which a cut is reachable.
+/// Visits the transitions of those states of the condition automaton from which
+/// the remaining path can still become covered (already verified).
 void forEachRelevantTransition(
     const Condition &C,
     llvm::function_ref<void(const ConditionTransition &)> Visit) {
@@ -88,8 +90,8 @@ void forEachRelevantTransition(
         Visit(T);
 }
 
-/// If the program diverges from the condition, reports how many of its cuts are
-/// still used.
+/// If the condition automaton does not fit the program, reports how many of its
+/// transitions to an accepting state are still taken.
 void reportUsedCuts(const ConditionRun &Run, ASTContext &Context) {
   const Condition &C = Run.condition();
   unsigned Cuts = 0, Used = 0;
@@ -139,9 +141,9 @@ void printStats(Reduction &R, const ConditionRun &Run) {
   const Condition &C = Run.condition();
   Residual::Size Before = programSize(R.Unit), After = R.Product.size();
   if (R.Opts.Reducer == ReducerKind::Identity || R.Product.initial() == 0) {
-    After = Before; // Nothing is cut.
+    After = Before; // The output is the original program.
   } else if (R.KeepsState) {
-    // Each site adds a location.
+    // Each piece of inserted code adds one location and one edge.
     After.Locations = distinctLocations(R.Unit, R.Product) + R.Sites;
     After.Edges = Before.Edges + R.Sites;
   }
@@ -206,8 +208,9 @@ Residual::Options optionsOf(const Options &Opts) {
   return R;
 }
 
-/// Returns a call after which the product R has lost its state because of
-/// callbacks, although Dynamic still cuts there. Returns null if there is none.
+/// Returns a call at which R loses track of the automaton state because
+/// external code may call back, while Dynamic, which keeps the state in a
+/// variable, can still remove paths. Returns null if there is none.
 const Edge *findStateLosingCall(const Reduction &R, const Residual &Dynamic) {
   for (const auto &[I, Id] : R.Product.callsThatResetState()) {
     const Edge &Call = R.Unit.get(I).Edges[Id];
@@ -227,7 +230,8 @@ bool write(Reduction &R, ConditionRun &Run) {
     R.KeepsState = R.Product.initial() != 0;
     return !R.KeepsState || writeGhost(R);
   }
-  // The fallback needs a product of its own, without folding.
+  // The fallback to a state variable needs a separate product, in which no
+  // states are merged.
   std::optional<Residual> Kept;
   const auto Keep = [&]() -> Residual & {
     Residual::Options Opts;
@@ -313,7 +317,7 @@ std::string dumpProduct(Reduction &R, DumpKind Kind) {
   return OS.str();
 }
 
-/// Cuts all paths at the entry of main.
+/// Ends every execution at the entry of main.
 void cutAtMain(Reduction &R) {
   for (const UnitCFAs::Function &F : R.Unit.Functions) {
     if (!F.Decl->isMain())
@@ -395,7 +399,8 @@ ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,
       Result.Good = write(R, Run);
   }
   if (R.UsesCut) {
-    // A cut is not a program exit, so properties must not be checked there.
+    // Ending an already verified path is not a real program exit, so it must
+    // not trigger the checks that run at exit.
     std::string Body;
     if (Opts.Cut == CutKind::Assume) {
       Result.Prologue.push_back(prototype("__VERIFIER_assume", Context.VoidTy,

@@ -46,8 +46,9 @@ struct Reduction {
   Ranges &RangeOf;
   std::string CutFunction; ///< The name of the function that ends a path.
   bool UsesCut = false;
-  unsigned Sites = 0;      ///< The number of edited sites.
-  bool KeepsState = false; ///< The state is kept in a variable.
+  unsigned Sites = 0;      ///< The number of places where code was inserted.
+  /// True if the output tracks the automaton state in a variable.
+  bool KeepsState = false;
 };
 
 /// Reads the condition that Opts selects, and adds the edits that turn the unit

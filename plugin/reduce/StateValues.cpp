@@ -50,8 +50,8 @@ void StateValues::unite(unsigned A, unsigned B) {
   In[B] = {};
 }
 
-/// Returns true if the two classes have nodes at the same place that must be
-/// distinguished.
+/// Returns true if the equivalence classes A and B cannot share a value,
+/// because they contain different states at the same program point.
 bool StateValues::conflict(unsigned A, unsigned B) {
   A = find(A);
   B = find(B);
@@ -69,8 +69,8 @@ bool StateValues::conflict(unsigned A, unsigned B) {
   return Meet(In[A].Live, In[B].All) || Meet(In[A].All, In[B].Live);
 }
 
-/// Unites the nodes that must share a value, and collects the edges with steps
-/// in Moves.
+/// Merges the product nodes that must have the same value of the state
+/// variable. The edges that may change the value are collected in Moves.
 void StateValues::connect(Reduction &R) {
   Residual &Product = R.Product;
   auto Outside = [&](State S) { return node({Place::Outside, 0, 0}, S); };
@@ -87,8 +87,8 @@ void StateValues::connect(Reduction &R) {
     for (const auto &Entered : Product.instances(I)) {
       const State Entry = Entered.first;
       const Residual::Instance &Instance = Entered.second;
-      // A function that external code calls inherits the value that the
-      // variable has outside.
+      // If external code calls the function, the state variable still has the
+      // value that it had while that code ran.
       if (IsEntered(I) || C.Function->isMain())
         unite(At(C.Entry, Entry), Outside(Entry));
       if (returnsToExternalCode(R.Unit, I))
@@ -194,13 +194,14 @@ void StateValues::coalesce() {
   std::swap(OldIn, In);
 }
 
-/// Numbers the classes so that those that share a place differ. Prefers the
-/// number of a class's first state, which matches the dumps of the product.
+/// Assigns a value to each equivalence class, such that classes that occur at
+/// the same program point differ. Prefers the number of a class's first state,
+/// which matches the dumps of the product.
 void StateValues::number() {
   std::vector<State> StateOf(PlaceOf.size());
   for (const auto &[Node, Id] : Nodes)
     StateOf[Id] = Node.second;
-  // For each place, the numbers in use and the least free one.
+  // For each program point, the values in use and the least unused one.
   std::vector<llvm::DenseSet<unsigned>> Taken(Places.size());
   std::vector<unsigned> LeastFree(Places.size());
   constexpr unsigned None = ~0u;

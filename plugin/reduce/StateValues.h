@@ -41,7 +41,7 @@ public:
   unsigned initial() const { return Initial; }
 
 private:
-  /// A point at which the variable has a value.
+  /// A program point at which the state variable has a value.
   struct Place {
     enum Kind { Location, Call, Outside } K;
     unsigned Function, Id;
@@ -60,21 +60,23 @@ private:
   void number();
 
   std::map<Place, unsigned> Places;
-  /// Keyed by place and state.
+  /// The index of the node for each pair of program point and state.
   std::map<std::pair<unsigned, State>, unsigned> Nodes;
-  std::vector<unsigned> PlaceOf; ///< Indexed by node.
+  std::vector<unsigned> PlaceOf; ///< The program point of each node.
   /// Union-find forest of the nodes that share a value.
   std::vector<unsigned> Parent;
-  /// The places of the nodes in a class. Stored at its representative.
+  /// The program points at which an equivalence class has nodes. Stored at the
+  /// representative of the class.
   struct Extent {
-    /// Live has only the nodes that can reach a cut.
+    /// Live omits the nodes from which no path can become covered by the
+    /// condition, since their values do not matter.
     llvm::DenseSet<unsigned> All, Live;
   };
   std::vector<Extent> In;
-  /// For each edge with steps, the pairs of nodes that it connects. A cut is a
-  /// pair of identical nodes.
+  /// For each CFA edge that the automaton observes, the pairs of nodes before
+  /// and after it. If the path ends on the edge, both nodes are the same.
   std::vector<std::vector<std::pair<unsigned, unsigned>>> Moves;
-  std::vector<unsigned> Values; ///< Indexed by node.
+  std::vector<unsigned> Values; ///< The value assigned to each node.
   unsigned Start = 0, Initial = 0;
 };
 

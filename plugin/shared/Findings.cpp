@@ -7,7 +7,8 @@ using namespace llvm;
 
 namespace transver {
 
-// Found by argument-dependent lookup, so not in an anonymous namespace.
+// llvm::json finds this by argument-dependent lookup, so it cannot be in an
+// anonymous namespace.
 static bool fromJSON(const json::Value &V, Finding &F, json::Path P) {
   json::ObjectMapper Map(V, P);
   int64_t Line = 0, Column = 0;

@@ -20,8 +20,9 @@ namespace transver {
 /// The common prefix of these functions' names.
 constexpr llvm::StringLiteral ModelLimitPrefix = "__world_beyond_";
 
-/// The limit that takes a pointer: the whole object it points into may be
-/// modified. An engine that tracks objects havocs that object instead.
+/// A marker function that takes a pointer and means that the whole object it
+/// points into may be modified. An engine that tracks objects havocs that
+/// object instead of giving up.
 constexpr llvm::StringLiteral HavocObjectLimit =
     "__world_beyond_what_an_unknown_function_writes_around_its_argument";
 
@@ -55,7 +56,8 @@ struct ModelAssumption {
   llvm::StringLiteral Name; ///< Identifies the assumption in the report.
   /// The text in a verdict. `{}` stands for the maximum input size.
   llvm::StringLiteral Description;
-  /// Whether shape analysis uses contracts that do not need the assumption.
+  /// True if the shape analysis replaces the model by a function contract that
+  /// does not need the assumption.
   bool HasContract;
 };
 

@@ -57,7 +57,8 @@ enum Avoided : unsigned {
   AvoidParameters = 65536 ///< parameters whose address is taken
 };
 
-/// An address that is never mapped.
+/// The value that `va_arg` yields past the last argument: an address that is
+/// never mapped.
 constexpr unsigned NoArgument = 0xfa49;
 
 /// How a profile spells the verifier primitives. The strings use these
@@ -102,10 +103,10 @@ struct Primitives {
 /// The function that woven code calls to query the verifier about a pointer.
 constexpr const char *ValidMemory = "__transver_valid_memory";
 
-/// Markers for sequentialization, where each reaction of an automaton is one
-/// atomic step. A reaction starts with one of these strings cast to void: it
-/// writes state shared with other threads' reactions, only reads it, or is not
-/// a step of its own.
+/// Markers for thread sequentialization, in which the code that an automaton
+/// runs at one operation is an atomic step. That code starts with one of these
+/// strings cast to void, meaning that it writes automaton state shared between
+/// threads, only reads it, or is not a separate step.
 constexpr const char *StepWrites = "transver changes",
                      *StepReads = "transver looks",
                      *StepInvisible = "transver notes";
@@ -117,7 +118,7 @@ constexpr const char *IsAlone = "__transver_is_alone";
 struct OutputProfile {
   const char *Name;
   const char *Reader; ///< a description of the consuming tool
-  unsigned Avoids;    ///< Avoided bits
+  unsigned Avoids;    ///< The constructs to eliminate, as bits of Avoided.
   Primitives Syntax;  ///< empty for `svcomp` and `native`
 };
 

@@ -20,7 +20,8 @@ namespace transver::reported {
 /// The current value of Report::Version.
 constexpr unsigned ThisVersion = 1;
 
-/// Values of Claim::If, the condition under which a failed claim still holds.
+/// Values of Claim::If: the condition under which the instrumentation is sound,
+/// or free of false alarms, if it is not so in general.
 constexpr char IfUnboundedMemory[] = "unbounded-memory",
                IfLogSuffices[] = "log-suffices", IfRunsEnd[] = "runs-end";
 

@@ -29,9 +29,9 @@ Code typeOf(const Term &T) {
                                   T.Bits > 32 ? "long long" : "int");
 }
 
-/// Fills the holes of one cut point. Its ghost variables are the iteration
-/// number (r) and, for each term, its value now (v), at loop entry (e) and at
-/// the start of the iteration (q).
+/// Generates the proof code for one loop head or recursive function (cut
+/// point). Its ghost variables are the iteration number (r) and, for each term,
+/// its value now (v), at loop entry (e) and at the start of the iteration (q).
 class Filler {
 public:
   Filler(const Sketch &K, const Filling &With, unsigned Index);
@@ -83,8 +83,9 @@ private:
   const CutPoint &P;
   const Guess &G;
   const Code Iteration = ghost('r');
-  const bool HasRecurrentSet; ///< some cut point claims a recurrent set
-  BitVector Used;             ///< the terms that need ghosts
+  /// True if a recurrent set is being checked at any cut point.
+  const bool HasRecurrentSet;
+  BitVector Used;             ///< The terms that need ghost variables.
 };
 
 Filler::Filler(const Sketch &K, const Filling &With, unsigned Index)
@@ -273,7 +274,8 @@ Code Filler::fillLoopHole(Hole Which) const {
     return all(
         {IsOutside, deserializeSteps(P.Forget), c::assign(Iteration, 0)});
   case Hole::Head: {
-    // All paths count alike, so a verifier that unwinds sees a constant.
+    // Update the counter identically on all paths, so that it stays a constant
+    // for a verifier that unwinds the loop.
     Codes First = {enter()};
     if (!G.IsExact)
       First.append({c::assign(Later, AnyBool), onlyIf(Later, havocState())});
@@ -380,7 +382,8 @@ Guess firstGuess(const Sketch &K, const CutPoint &P) {
       G.Facts.push_back(Formula::now(I));
   if (Order.empty() && P.Recurs.empty() && !P.Comparisons.empty()) {
     const Comparison &C = P.Comparisons.front();
-    // `if (n <= 0) return` in a function, `while (n != 0)` in a loop.
+    // The comparison is typically `if (n <= 0) return` in a function, and
+    // `while (n != 0)` in a loop.
     const bool FromLeft =
         P.Terms[C.Right].Is == Term::Role::Constant &&
         (P.Is == Kind::Function || C.Op == Formula::Op::Unequal);

@@ -39,9 +39,10 @@ struct Measure {
   Number in(const Sample &S) const { return std::max(Of.in(S), Floor - 1); }
 };
 
-/// The claims about one cut point.
+/// The candidate invariants and termination argument for one loop head or
+/// recursive function (cut point).
 struct Guess {
-  std::vector<Formula> Facts; ///< invariants
+  std::vector<Formula> Facts; ///< The candidate invariants.
   /// A lexicographic ranking function. If empty, the claim is that there is no
   /// second iteration. If absent, termination is not checked.
   std::optional<std::vector<Measure>> Order;
@@ -49,7 +50,8 @@ struct Guess {
   /// A closed recurrent set: an iteration that starts where all these formulas
   /// hold is followed by another one that does.
   std::optional<std::vector<Formula>> Closed;
-  /// no havoc: explores only the first iterations, proves nothing
+  /// If true, the state is not havocked. Only the first iterations are then
+  /// explored, which proves nothing.
   bool IsExact = false;
 };
 
@@ -70,22 +72,26 @@ struct Filling {
   Reader For = Reader::CBMC;
   std::vector<Guess> Guesses; ///< one per cut point
   Overflow Overflows = Overflow::Wraps;
-  /// Two claims for each of Sketch::Links: the field points to older
-  /// allocations, and it points to younger ones.
+  /// Two candidate invariants for each pointer field in Sketch::Links: that it
+  /// points only to older allocations, and that it points only to younger ones.
   std::vector<bool> Links;
   bool MallocMayFail = false;
-  /// traces include the states of iterations
+  /// Include the states of iterations in counterexample traces.
   bool TracesIterations = false;
-  bool TracesHeads = false; ///< and the states on which invariants are checked
+  /// Include the states on which invariants are checked in those traces.
+  bool TracesHeads = false;
 };
 
 /// Tags for traced states and for assertion names.
 enum class TraceTag : char {
   Checked = 'c', ///< a state in which the invariants are asserted
-  Assumed = 'a', ///< an arbitrary state that satisfies them
-  Pair = 'p',    ///< a state, with that of an earlier iteration as AtEntry
+  Assumed = 'a', ///< An arbitrary state that satisfies the invariants.
+  /// A state, paired with that of an earlier iteration (in Sample::AtEntry).
+  Pair = 'p',
   Inside = 'i',  ///< an iteration starts in the recurrent set
-  Way = 'w',     ///< ... and the execution leaves the loop or ends
+  /// After an iteration that started in the recurrent set, the execution leaves
+  /// the loop or ends.
+  Way = 'w',
   Link = 'l',
   Error = 'e'
 };

@@ -24,7 +24,7 @@ namespace transver {
 using Number = __int128;
 std::string decimal(Number N);
 
-/// The values of all terms of a cut point, by index.
+/// A program state at a loop head: the values of all its terms, by index.
 struct Sample {
   std::vector<Number> Now, AtEntry;
   bool operator==(const Sample &O) const {
@@ -47,7 +47,7 @@ public:
     AtLeast,
     Equal,
     Unequal,
-    Mask, ///< `&`
+    Mask, ///< Bitwise `&`.
     And,
     Or,
     Min,

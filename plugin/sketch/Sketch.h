@@ -24,19 +24,25 @@
 
 namespace transver {
 
-/// A side-effect-free integer expression that is valid at a cut point.
+/// A side-effect-free integer expression that invariants and ranking functions
+/// at a loop head (cut point) may use.
 struct Term {
   enum class Role {
     Variable,  ///< a variable or a memory cell
     Offset,    ///< the offset of a pointer in its object
     Object,    ///< the identity of the object that a pointer points into
-    Constant,  ///< Code holds its digits
+    Constant,  ///< an integer constant; Code holds its digits
     Side,      ///< any other operand of a comparison
     Measure,   ///< a candidate ranking function
     Condition, ///< a candidate invariant
-    AnyIndex,  ///< an arbitrary fixed index, for universal claims
-    Waits,     ///< only iterations that start with this nonzero count ...
-    Turns      ///< ... and only if they preserve this (automaton/Liveness.h)
+    /// an arbitrary fixed index, for invariants about all array elements
+    AnyIndex,
+    /// For liveness: nonzero while the automaton is in a pending state. Only
+    /// iterations that start there must decrease the ranking function.
+    Waits,
+    /// For liveness: the counter of automaton/Liveness.h. Iterations that
+    /// change it need not decrease the ranking function.
+    Turns
   };
   Role Is = Role::Side;
   std::string Code;  ///< the expression in the sketch
@@ -46,11 +52,14 @@ struct Term {
   std::string Source;
   int Bits = 32;
   bool IsUnsigned = false;
-  bool Changes = false;   ///< may change between iterations
+  bool Changes = false;   ///< True if the value may change between iterations.
   bool IsGiven = false;   ///< supplied by the user or a witness
-  bool OfIndex = false;   ///< depends on the AnyIndex term
+  /// True if the term depends on the arbitrary array index (Role::AnyIndex).
+  bool OfIndex = false;
   bool IsIndex = false;   ///< used as an array index in the loop
-  bool OfPointer = false; ///< available to a verifier but not in an execution
+  /// True if the term describes a pointer, so that a verifier can evaluate it
+  /// but an executed program cannot.
+  bool OfPointer = false;
 
   /// Returns Source with each variable printed by Spell.
   std::string
@@ -62,7 +71,8 @@ struct Term {
 struct Comparison {
   int Left = 0, Right = 0;
   Formula::Op Op = Formula::Op::Less; ///< Less, AtMost, Equal or Unequal
-  bool IsOwn = false;                 ///< it occurs inside the loop
+  /// True if the comparison occurs inside the loop.
+  bool IsOwn = false;
 };
 
 /// Appends Steps to Written, the form that a sketch stores: each step is
@@ -80,8 +90,11 @@ struct CutPoint {
   enum class Kind {
     Loop,
     Label,    ///< the target of a backward `goto`
-    Function, ///< the entry of a recursive function; its Result follows it
-    Result    ///< its returns; AtEntry refers to the entry of that call
+    /// The entry of a recursive function. The next cut point is its Result.
+    Function,
+    /// The returns of a recursive function. Values "at entry" are those at the
+    /// start of the same call.
+    Result
   };
   Kind Is = Kind::Loop;
   std::string Function, File;
@@ -92,9 +105,9 @@ struct CutPoint {
   std::string Guard;
   std::vector<Term> Terms;
   std::vector<Comparison> Comparisons;
-  /// For a given transition invariant: the declarations of the copies that it
-  /// refers to, steps that reset them, steps that may save them, and a test
-  /// that they equal the current state.
+  /// Code for checking a user-supplied transition invariant: the declarations
+  /// of the saved copies that it refers to, steps that reset them, steps that
+  /// may save them, and a test that they equal the current state.
   std::string Copies, Forget, MaySave, Recurs;
 
   /// Returns the current value of term I, folding constants.
@@ -113,13 +126,21 @@ struct CutPoint {
 enum class Hole : char {
   Statics = 's', ///< declarations before the function
   Ghosts = 'g',  ///< declarations at the start of the function
-  Reset = 'r',   ///< the loop is entered; recursion: the body is about to run
-  /// before the condition; recursion: decides whether the body runs
+  /// On entry to the loop; in a recursive function, before the body runs.
+  Reset = 'r',
+  /// Before the loop condition; in a recursive function, decides whether the
+  /// body runs.
   Head = 'h',
-  Begin = 'b', ///< the condition was true; recursion: replaces the body
-  Leave = 'l', ///< the condition was false; recursion: the body returns
+  /// After the loop condition was true; in a recursive function, replaces the
+  /// body.
+  Begin = 'b',
+  /// After the loop condition was false; in a recursive function, where the
+  /// body returns.
+  Leave = 'l',
   After = 'x', ///< the loop was left in any way
-  Length = 'n' ///< the size of a large array, given instead of a cut point
+  /// The size of a large array. This hole carries that size in place of the
+  /// index of a cut point.
+  Length = 'n'
 };
 /// Returns the identifier that represents a hole in the program.
 std::string hole(uint64_t Place, Hole Which);
@@ -135,13 +156,16 @@ struct Sketch {
   /// True if `loop-abstraction=exact` yields a more precise, more expensive
   /// sketch.
   bool HasMoreExact = false;
-  int Links = 0;  ///< the number of candidate link fields (induction/Links.h)
+  /// The number of pointer fields that may link a list or tree
+  /// (induction/Links.h).
+  int Links = 0;
   int Rounds = 0; ///< the unwinding bound for loops that are not abstracted
   std::vector<std::string> Constants; ///< the program's constants, in decimal
   std::vector<std::string> Trusted;   ///< functions assumed to return
   /// rejected candidates, each with the reason
   std::vector<std::string> Unused;
-  std::string Refused; ///< if not empty, why there is no program
+  /// If not empty, the reason why no sketch could be generated.
+  std::string Refused;
 
   /// Serializes the sketch as one line of JSON followed by the program.
   std::string write() const;

@@ -40,8 +40,8 @@ public:
 
   /// Inserts a line before token At, or at the end of the unit. Lines for the
   /// same token appear in call order. With BeforePragmas the line also precedes
-  /// the pragmas attached to the token, but still follows the first Events
-  /// layout events of the unit.
+  /// the pragmas attached to the token, except that the unit's first Events
+  /// pragmas and file changes (LayoutEvent) stay before it.
   void insertLine(TokenIndex At, const Code &Text, bool BeforePragmas = false,
                   unsigned Events = 0);
 
@@ -60,7 +60,8 @@ public:
   bool touches(TokenIndex At) const {
     return At < Touched.size() && Touched.test(At);
   }
-  /// Returns the first touched token at or after At, or the largest index.
+  /// Returns the first token at or after At for which touches() holds, or the
+  /// largest index.
   TokenIndex nextTouched(TokenIndex At) const {
     return At < Touched.size() ? Touched.find_first_in(At, Touched.size()) : -1;
   }

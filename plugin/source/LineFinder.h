@@ -96,7 +96,8 @@ private:
     if (isIn(Entry, offsetOf(Loc)))
       return Expansion;
     if (offsetOf(Loc) >= SM.getNextLocalOffset())
-      return SM.getExpansionLoc(Loc); // from a precompiled header
+      // The location is from a precompiled header.
+      return SM.getExpansionLoc(Loc);
     Entry = entryOf(offsetOf(Loc), Entry);
     unsigned At = Entry;
     while (Loc.isMacroID()) {
@@ -160,8 +161,9 @@ private:
   unsigned FileStart =
       0; ///< the raw encoding of the current file's first location
   unsigned LastOffset = 0, LineStart = 0, Line = 1;
-  unsigned Entry = 0;              ///< of the last macro token, or 0
-  clang::SourceLocation Expansion; ///< where that macro is expanded
+  /// The SLocEntry of the last macro token, or 0.
+  unsigned Entry = 0;
+  clang::SourceLocation Expansion; ///< The expansion location of that token.
 };
 
 } // namespace transver

@@ -1,4 +1,4 @@
-//===- LineMarkers.cpp - Line markers around what is left -----------------===//
+//===- LineMarkers.cpp - Removing redundant line markers ------------------===//
 
 #include "source/LineMarkers.h"
 #include "shared/LineMarker.h"
@@ -17,9 +17,11 @@ static std::string plainMarker(LineMarker Marker) {
 }
 
 std::string tidyLineMarkers(StringRef Text) {
-  constexpr unsigned Near = 8; ///< so many line ends are as good as a marker
+  /// Gaps of up to this many lines are printed as newlines, not as a marker.
+  constexpr unsigned Near = 8;
   std::string Out;
-  /// Markers of files with nothing yet, and where they are included.
+  /// The entered files from which no line has been printed yet: the marker that
+  /// enters each, and the position of its #include.
   std::vector<std::pair<LineMarker, LineMarker>> Entered;
   LineMarker Here, Written;
   SmallVector<StringRef, 0> Lines;
@@ -52,7 +54,8 @@ std::string tidyLineMarkers(StringRef Text) {
     }
     Entered.clear();
     if (Here.QuotedFile.empty()) {
-      Out += (Line + Twine("\n")).str(); // before the first marker
+      // Copy the lines before the first marker.
+      Out += (Line + Twine("\n")).str();
       continue;
     }
     if (Here.QuotedFile == Written.QuotedFile &&

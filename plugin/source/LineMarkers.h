@@ -1,4 +1,4 @@
-//===- LineMarkers.h - Line markers around what is left ---------*- C++ -*-===//
+//===- LineMarkers.h - Removing redundant line markers ----------*- C++ -*-===//
 
 #ifndef TRANSVER_SOURCE_LINEMARKERS_H
 #define TRANSVER_SOURCE_LINEMARKERS_H
@@ -8,8 +8,9 @@
 
 namespace transver {
 
-/// Text, which has markers `# N "file" flags`, without blank lines and files in
-/// which nothing stands any more; all else stays on its lines.
+/// Removes blank lines from the preprocessed source Text, and the line markers
+/// of included files that contribute no code. All other lines keep their
+/// presumed file and line number.
 std::string tidyLineMarkers(llvm::StringRef Text);
 
 } // namespace transver

@@ -23,7 +23,7 @@ bool areAdjacent(const Token &Left, const Token &Right) {
 
 /// Gaps of up to this many lines are printed as newlines, not as a line marker.
 constexpr unsigned MaxLineEnds = 8;
-/// Longer runs of white space are not examined for copying.
+/// Longer runs of white space are never copied directly from the source file.
 constexpr unsigned MaxIndented = 200;
 
 /// Returns the number of newlines in Text[Begin, End) if position() would print
@@ -279,7 +279,7 @@ private:
                : I;
   }
   /// Implements copiedFrom(). Token I - 1 must have been printed as written,
-  /// and no event or edit may precede End.
+  /// and no pragma, file change or edit may precede End.
   TokenIndex copyRun(TokenIndex I, TokenIndex End) {
     SourceLocation Begin =
         Tokens[I - 1].getLocation().getLocWithOffset(Tokens[I - 1].getLength());
@@ -414,7 +414,8 @@ private:
     print(Tokens.events()[NextEvent++]);
     NextEventAt = placeOfNextEvent();
   }
-  /// Returns the token that the next event precedes, or the largest index.
+  /// Returns the token after the next pragma or file change, or the largest
+  /// index.
   TokenIndex placeOfNextEvent() const {
     return NextEvent < Tokens.events().size() ? Tokens.events()[NextEvent].At
                                               : ~TokenIndex(0);

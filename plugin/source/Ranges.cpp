@@ -72,7 +72,8 @@ TokenRange Ranges::compute(const Stmt *S) {
     return R;
   }
   if (const auto *E =
-          dyn_cast<OMPExecutableDirective>(S)) // it starts with a pragma
+          // An OpenMP directive starts with a pragma, which has no tokens.
+          dyn_cast<OMPExecutableDirective>(S))
     return E->hasAssociatedStmt() ? of(E->getRawStmt()) : TokenRange();
   return Tokens.rangeOf(S->getSourceRange());
 }

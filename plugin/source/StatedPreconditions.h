@@ -22,7 +22,8 @@ namespace transver {
 
 struct StatedPrecondition {
   std::string Condition;
-  std::string Function;          ///< empty if it comes from a comment
+  /// The function's name; empty if the precondition comes from a comment.
+  std::string Function;
   clang::SourceLocation At = {}; ///< location of the comment
 };
 

@@ -16,9 +16,9 @@ namespace {
 
 /// What happens to a pragma in the output.
 enum class PragmaFate {
-  Drop,   ///< only the preprocessor needs it
-  Keep,   ///< Clang does not expand macros in it
-  Expand, ///< Clang expands macros in it, and the output has none
+  Drop,   ///< Omit it, since only the preprocessor needs it.
+  Keep,   ///< Print it as is; Clang does not expand macros in it.
+  Expand, ///< Print it with macros expanded, since the output defines none.
 };
 
 PragmaFate fateOf(StringRef First, StringRef Second) {
@@ -250,8 +250,8 @@ std::unique_ptr<TokenBuffer> TokenBuffer::attach(Preprocessor &PP) {
         return;
     } else if (!Raw->Tokens.empty() &&
                Raw->Tokens.back().isOneOf(tok::kw_break, tok::kw_continue)) {
-      // C2y named loops: all analyses would assume that the innermost loop is
-      // meant.
+      // Reject C2y's `break name;` and `continue name;`: all analyses would
+      // assume that the innermost loop is meant.
       Raw->UnsupportedAt = Tok.getLocation();
       Raw->Unsupported = "a jump out of a named loop";
     }

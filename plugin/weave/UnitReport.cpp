@@ -72,8 +72,9 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   if (Unit.Opts.Report.empty())
     return;
   ASTContext &Context = Unit.Context;
-  // Why is evaluated at most once, and only if an automaton is affected.
-  // IsUnseen means that the engines' built-in checks have the same gap.
+  // Adds the reason that Why returns as a soundness caveat to each automaton
+  // that satisfies the predicate. Why is called at most once. IsUnseen means
+  // that the caveat also applies to the engines' built-in checks.
   const auto AddCaveat =
       [&](llvm::function_ref<bool(const Automaton &)> Concerns,
           llvm::function_ref<std::string()> Why, bool IsUnseen = false) {

@@ -66,8 +66,9 @@ const FunctionDecl *findSamplingHarness(const UnitCFAs &CFAs) {
   return nullptr;
 }
 
-/// Creates one observation per automaton. An automaton declared FOR EACH
-/// ALLOCATION gets one per allocation call, named after the call's location.
+/// Creates the instances of the automata to run: normally one each, but for an
+/// automaton declared FOR EACH ALLOCATION one per allocation call, named after
+/// the call's location.
 void createObservations(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven,
                         std::vector<Observation> &Observations,
                         std::vector<std::string> &NameOf,
@@ -300,7 +301,7 @@ public:
   void warn(const std::vector<bool> &IsUsers);
 
 private:
-  /// Removes the sites that need no instrumentation.
+  /// Removes the sites (matched operations) that need no instrumentation.
   void dischargeSites(const CFA &C, std::vector<Site> &Sites);
   bool tryDischarge(Site &S, const FunctionDecl &F);
 
@@ -544,8 +545,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   UnitWeaver Weaver(Unit, CFAs, Ghost, KeepsError);
   if (CFAs.CallsMain)
     Unit.End.MainDepth = Fresh.fresh("main_depth");
-  // Reserve the names now; only the product determines which automata need a
-  // state variable.
+  // Reserve names for the state variables in advance; which automata need one
+  // is known only after the product is built.
   std::vector<std::string> StateNames;
   for (const Automaton *A : Automata)
     StateNames.push_back(A->States.size() > 1 ? Fresh.fresh(A->Name + "_state")

@@ -26,7 +26,8 @@ namespace transver {
 struct WovenAutomaton {
   const Automaton *A;
   std::string Name;
-  bool IsUsers = false; ///< True unless it is a built-in property.
+  /// True if the user wrote it, false if it is a built-in property.
+  bool IsUsers = false;
 };
 
 /// What weave() produces in addition to the token edits.

@@ -129,7 +129,7 @@ private:
       return;
     case CExpr::Kind::Member:
       print(*E.Operands[0], PostfixPrecedence);
-      // `1.x` would be a number.
+      // Insert a space, because `1.x` would be lexed as one number.
       if (E.Operands[0]->K == CExpr::Kind::Number)
         OS << ' ';
       OS << E.Text << E.MemberName;
@@ -152,7 +152,8 @@ private:
     }
   }
 
-  /// `(T)-x` would be read back as a subtraction if T is a typedef.
+  /// Returns the minimum precedence for the operand of a cast. `(T)-x` would be
+  /// read back as a subtraction if T is a typedef.
   static unsigned castOperand(const CExpr &Operand) {
     StringRef Op =
         Operand.K == CExpr::Kind::Prefix ? StringRef(Operand.Text) : "";
@@ -194,7 +195,7 @@ private:
     if (Operand.K == CExpr::Kind::Binary &&
         warnsUnder(binaryPrecedence(Operand.Text), Outer))
       return PrimaryPrecedence;
-    // `!a == b` looks like `!(a == b)`.
+    // Parenthesize `!a` in `!a == b`, which Clang warns about.
     bool IsNot = Operand.K == CExpr::Kind::Prefix && Operand.Text == "!";
     return IsNot && (isComparison(Outer) || isBitwise(Outer))
                ? PostfixPrecedence

@@ -10,8 +10,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Normalizes an atom, so that our CFA and this traversal use the same key for
-/// it.
+/// Normalizes an atomic condition, so that our CFA and this traversal use the
+/// same key for it.
 const Expr *keyOf(const Expr *Atom) { return Atom->IgnoreParenCasts(); }
 
 } // namespace
@@ -48,7 +48,8 @@ bool CPAcheckerCFA::getOutcomes(const Expr *Atom, bool Truth,
   Next N = Truth ? Found->second.first : Found->second.second;
   while (N.L) {
     const Leaf &L = *N.L;
-    bool Holds = N.Truth != L.IsNegated; // The outcome of the Root's text.
+    // Account for the negations between the whole condition and this operand.
+    bool Holds = N.Truth != L.IsNegated;
     const Root &R = *L.Parent;
     if (!L.IsConstant)
       Into.push_back(

@@ -34,8 +34,8 @@ namespace transver {
 
 class CPAcheckerCFA {
 public:
-  /// The ids in a condition's TextTable of the spellings of one piece of
-  /// source.
+  /// The possible spellings of one piece of source, as ids of interned strings
+  /// (see TextTable).
   using Ids = llvm::SmallVector<unsigned, 2>;
   /// One outcome of a CPAchecker branch: its possible labels, and those of the
   /// opposite outcome.
@@ -61,7 +61,8 @@ public:
   /// Atom evaluates to Truth. Returns false if they are unknown.
   bool getOutcomes(const clang::Expr *Atom, bool Truth,
                    llvm::SmallVectorImpl<Outcome> &Into) const;
-  /// Returns null if Node was not visited.
+  /// Returns the labels that CPAchecker may give the edge for Node, or null if
+  /// Node was not visited.
   const EnclosingText *enclosingText(const clang::Stmt *Node) const {
     return EnclosingTexts.lookup(Node);
   }
@@ -78,7 +79,7 @@ private:
     const Leaf *L = nullptr;
     bool Truth = false;
   };
-  /// A condition that has its own text.
+  /// A branch condition whose source text CPAchecker uses as an edge label.
   struct Root {
     Ids Holds, Fails;
     Next Then[2];
@@ -87,7 +88,9 @@ private:
   struct Leaf {
     const Root *Parent;
     bool IsNegated;
-    bool Ends[2]; ///< Which outcomes decide the whole condition.
+    /// Indexed by this operand's truth value: whether that value decides the
+    /// whole condition.
+    bool Ends[2];
     bool IsConstant = false;
   };
 
@@ -114,11 +117,13 @@ private:
   std::deque<Root> Roots;
   std::deque<Leaf> Leaves;
   std::deque<EnclosingText> TextStorage;
-  /// For each atom, the first branch outcome if it is true and if it is false.
+  /// For each atomic condition, the first branch that CPAchecker takes if it is
+  /// true and if it is false.
   llvm::DenseMap<const clang::Expr *, std::pair<Next, Next>> Atoms;
   llvm::DenseMap<const clang::Stmt *, const EnclosingText *> EnclosingTexts;
   llvm::DenseSet<const clang::Stmt *> OutOfOrder;
-  /// The number of enclosing operators with a different evaluation order.
+  /// The number of enclosing operators whose operands CPAchecker evaluates in a
+  /// different order than we do.
   unsigned Swapped = 0;
 };
 

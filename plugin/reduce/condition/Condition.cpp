@@ -129,8 +129,8 @@ NamedPlace readPlace(StringRef Place) {
 // CPAchecker's blank edges
 //===----------------------------------------------------------------------===//
 
-/// Returns true for the label of a CPAchecker BlankEdge, which corresponds to
-/// no step. Such a label is empty, a description, or the text of a jump
+/// Returns true for the label of a CPAchecker BlankEdge, which performs no
+/// operation. Such a label is empty, a description, or the text of a jump
 /// statement.
 static bool isBlank(StringRef Canonical) {
   static const StringSet<> Words = {"",
@@ -302,9 +302,9 @@ private:
     S.Transitions.push_back(std::move(New));
   }
 
-  /// Bypasses the states that only match a blank edge, since no step
-  /// corresponds to it. Their catch-all transitions cover nothing, because they
-  /// list no branch.
+  /// Bypasses the states that only match one of CPAchecker's blank (no-op)
+  /// edges, which the program's steps do not include. Their default transitions
+  /// can be ignored, because those apply only to branches.
   void skipBlankEdges() {
     C.Initial = skipBlanks(C.Initial);
     for (ConditionState &S : C.States)
@@ -329,8 +329,8 @@ private:
   }
 
   /// Returns true if state I has a wildcard transition that skips arbitrary
-  /// steps. Its blank edge then marks a position in the path and cannot be
-  /// bypassed.
+  /// operations. A transition for one of CPAchecker's blank (no-op) edges then
+  /// marks a position in the path, so the state cannot be bypassed.
   bool waits(unsigned I) const {
     for (const ConditionTransition &T : C.States[I].Transitions)
       if (T.When->K == Trigger::Kind::True && !T.IsCatchAll &&
@@ -351,8 +351,8 @@ private:
     return I;
   }
 
-  /// Removes the remaining transitions for blank edges, and warns if that
-  /// changes the condition's meaning.
+  /// Removes the remaining transitions for CPAchecker's blank (no-op) edges,
+  /// and warns if that changes the condition's meaning.
   void dropBlanks(unsigned I) {
     std::vector<ConditionTransition> Kept;
     for (ConditionTransition &T : C.States[I].Transitions) {
@@ -380,9 +380,9 @@ std::vector<bool> Condition::reaching(const std::vector<bool> &Goals) const {
   for (unsigned I = 0; I < States.size(); ++I) {
     if (Goals[I])
       Work.push_back(I);
-    // The outcomes that CPAchecker leaves unlisted are infeasible. Cutting them
-    // is worthwhile on the way to another cut, but does not justify unfolding
-    // the program.
+    // The branch outcomes that CPAchecker does not list are infeasible.
+    // Removing them alone does not justify duplicating code, so they do not
+    // count as accepting here.
     for (const ConditionTransition &T : States[I].Transitions)
       if (T.IsTrue && T.To < States.size() && !(IsContracted && T.IsCatchAll))
         From[T.To].push_back(I);

@@ -51,17 +51,20 @@ EdgeLabel readLabel(llvm::StringRef Text);
 struct ConditionTransition {
   const Trigger *When = nullptr;
   TextRange Range;
-  /// The assumption is the constant true. Other transitions cover nothing.
+  /// True if the transition's assumption is the constant true. Otherwise, paths
+  /// that take the transition do not count as verified.
   bool IsTrue = true;
   unsigned To = ResidualState; ///< A state index, or ResidualState.
-  /// CPAchecker's `TRUE -> GOTO __TRUE`, which covers all unlisted edges. Since
-  /// our CFA differs, this is trusted only for a branch whose opposite outcome
-  /// is listed.
+  /// True for CPAchecker's default transition `TRUE -> GOTO __TRUE`, which
+  /// declares all edges without a transition of their own as verified. Since
+  /// our CFA differs, it is trusted only for a branch whose opposite outcome
+  /// has a transition.
   bool IsCatchAll = false;
   enum class Count { Keep, Reset, Increment } Counter = Count::Keep;
-  EdgeLabel Label; ///< Set if the trigger is a single text.
-  /// In a contracted condition: the TextTable id of the label as CPAchecker
-  /// wrote it, including negations.
+  /// The edge text to match, if the trigger consists of just that.
+  EdgeLabel Label;
+  /// The id in Condition::Texts of the label as CPAchecker wrote it, including
+  /// negations. Set only if Condition::IsContracted.
   unsigned Text = 0;
 };
 
@@ -90,7 +93,8 @@ struct ConditionState {
   /// A state named `ARGnMk`, inside a CPAchecker multi-edge. Its catch-all
   /// transition is not a branch.
   bool IsInner = false;
-  /// The state was bypassed by contraction.
+  /// True if the state does not branch and transitions now skip over it (see
+  /// Contraction.cpp).
   bool IsStraight = false;
   std::vector<ConditionTransition> Transitions;
   /// For a state with many transitions: their indices, keyed by the source line
@@ -113,12 +117,13 @@ public:
   unsigned Initial = ResidualState;
   /// The condition follows CPAchecker's conventions.
   bool IsCPAchecker = false;
-  /// CPAchecker generated the condition for a whole program, and it has been
-  /// contracted: every transition leads directly to the next branching state.
+  /// True if CPAchecker generated the automaton for a whole program and its
+  /// straight-line parts were collapsed (Contraction.cpp), so that every
+  /// transition leads directly to the next branching state.
   bool IsContracted = false;
-  TextTable Texts; ///< The labels of a contracted condition.
-  /// Pairs (state, text) for the edges that were contracted on the way to a
-  /// state.
+  TextTable Texts; ///< The edge labels; filled only if IsContracted.
+  /// Pairs of a state and the label id of a non-branching edge that was skipped
+  /// on the way to that state.
   llvm::DenseSet<std::pair<unsigned, unsigned>> Passed;
   /// The covered paths were not verified: the condition comes from a violation
   /// witness or from test executions. Only the verdict false carries over from
@@ -135,8 +140,9 @@ public:
   bool canAccept(unsigned State) const {
     return State < CanAccept.size() && CanAccept[State];
   }
-  /// Returns true if a catch-all transition is reachable from State, so that it
-  /// matters whether every step so far was listed explicitly.
+  /// Returns true if one of CPAchecker's default transitions (IsCatchAll) is
+  /// reachable from State. It then matters whether every step so far had a
+  /// transition of its own.
   bool reachesCatchAll(unsigned State) const { return ReachesCatchAll[State]; }
   /// Computes the derived data. Call this after all transitions have been
   /// added.
@@ -162,9 +168,10 @@ std::string canonicalExpression(llvm::StringRef Text);
 std::unique_ptr<Condition> readCondition(std::unique_ptr<llvm::MemoryBuffer>,
                                          const llvm::StringSet<> &Declared);
 
-/// Contracts C, which CPAchecker generated for a whole program. If C begins
-/// with a declaration that is not in Declared, it belongs to another program:
-/// makes it cover nothing and returns false.
+/// Collapses the straight-line parts of C, which CPAchecker generated for a
+/// whole program, so that only branches remain. If C begins with a declaration
+/// that is not in Declared, it belongs to another program: makes it cover
+/// nothing and returns false.
 bool contract(Condition &C, const llvm::StringSet<> &Declared);
 
 /// Translates a violation witness (SV-COMP format 2.0) into an automaton in

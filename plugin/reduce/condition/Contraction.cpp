@@ -54,8 +54,9 @@ public:
       std::vector<ConditionTransition> &All = C.States[I].Transitions;
       for (ConditionTransition &T : All)
         T.To = endOf(T.To);
-      // A catch-all is trusted only as the opposite outcome of a single listed
-      // branch.
+      // CPAchecker's default transition is trusted only if the state has
+      // exactly one other transition, whose opposite outcome it then stands
+      // for.
       if (llvm::count_if(All, isListed) != 1)
         llvm::erase_if(
             All, [](const ConditionTransition &T) { return T.IsCatchAll; });
@@ -67,8 +68,8 @@ private:
 
   static bool isListed(const ConditionTransition &T) { return T.Text != 0; }
 
-  /// Returns the only transition by which an uncovered path can leave state I.
-  /// Returns null if I branches or its successor is covered.
+  /// Returns the only transition by which a path that is not yet verified can
+  /// leave state I. Returns null if there are several or none.
   const ConditionTransition *onlyTransition(unsigned I) const {
     const ConditionTransition *Only = nullptr;
     for (const ConditionTransition &T : C.States[I].Transitions) {
@@ -76,7 +77,8 @@ private:
         continue;
       if (T.Label.IsBranch || (Only && Only->Text != T.Text))
         return nullptr;
-      // Ignore the failing outcome of an assumption, which is covered.
+      // Ignore the failing outcome of an assumption: that path is already
+      // verified.
       if (!isCovered(T))
         Only = &T;
     }
@@ -97,7 +99,9 @@ private:
         Ends[End] = End;
         break;
       }
-      Ends[End] = ResidualState; // The result for a cycle without an exit.
+      // Provisional result, which remains if the states form a cycle without an
+      // exit.
+      Ends[End] = ResidualState;
       Visited.push_back(End);
       End = T->IsTrue ? T->To : ResidualState;
     }

@@ -229,7 +229,7 @@ EdgeSteps ProgramSteps::make(const CFA &C, const Edge &E) {
   S.Edges.push_back(&E);
   switch (E.Op.K) {
   case Operation::Kind::Blank:
-    // A label is reported on the only edge that leaves it.
+    // Attach a C label to an edge only if no other edge leaves that label.
     if (C.Locations[E.From].Label && C.Locations[E.From].Out.size() == 1) {
       S.IsOptional = true;
       break;
@@ -283,14 +283,14 @@ EdgeSteps ProgramSteps::make(const CFA &C, const Edge &E) {
       auto Store =
           ResultStores.find(dyn_cast<CallExpr>(Value->IgnoreParenImpCasts()));
       if (Store != ResultStores.end() && Store->second == &E)
-        return New; // Part of the call's step.
+        return New; // The assignment belongs to the step of the call.
     }
     addTexts(E, S);
     break;
   }
   case Operation::Kind::FunctionReturn:
     if (!E.Op.Node)
-      return New; // An implicit return.
+      return New; // An implicit return is not a step.
     addTexts(E, S);
     break;
   }
@@ -430,7 +430,7 @@ bool ProgramSteps::holds(const Trigger &T, const Step &S,
   };
   switch (T.K) {
   case Kind::True:
-    // Wildcards do not match optional steps.
+    // Wildcards do not match function entries, labels or returns to the caller.
     return !S.IsOptional;
   case Kind::AnyText:
     return !S.IsOptional;

@@ -41,15 +41,17 @@ struct Step {
   /// result.
   llvm::SmallVector<const Edge *, 2> Edges;
 
-  /// The role of the step for a contracted condition.
+  /// The kind of edge in CPAchecker's CFA that this step corresponds to. Used
+  /// only for automata that CPAchecker generated for a whole program, which are
+  /// matched from branch to branch (Contraction.cpp).
   enum class Move {
     None,
-    Passes,   ///< A non-branching edge with one of the labels of In.
-    Branches, ///< The branch outcome Outcome.
+    Passes,   ///< A non-branching edge; In has its labels.
+    Branches, ///< A branch; Outcome has its labels.
     /// A switch value is compared with Value, with the result IsEqual.
     Equals,
     OutOfRange, ///< A switch value is not in `case Value ... Last`.
-    InRange,    ///< A switch value is in that range.
+    InRange,    ///< A switch value is in `case Value ... Last`.
     Calls,      ///< A call that may enter an address-taken function.
     Enters,     ///< The entry of Callee, whose address is taken.
     /// The return from an indirect call, which may have entered no defined
@@ -73,7 +75,7 @@ struct EdgeSteps {
   llvm::SmallVector<Step, 1> Steps;
   const Edge *E = nullptr;
   const CFA *C = nullptr;
-  /// The steps are observed after the operation, as for a branch outcome,
+  /// True if the automaton moves after the operation, as for a branch outcome,
   /// rather than before it.
   bool After = false;
 };
@@ -82,7 +84,8 @@ struct EdgeSteps {
 /// against them.
 class ProgramSteps {
 public:
-  /// For is the condition whose conventions apply, or null for our own format.
+  /// For is the condition automaton that the steps will be matched against; its
+  /// format determines what counts as a step. Null selects our own format.
   ProgramSteps(UnitCFAs &Unit, const TokenBuffer &Tokens, Ranges &RangeOf,
                const Condition *For)
       : Unit(Unit), Context(Unit.Context), Tokens(Tokens), RangeOf(RangeOf),
@@ -92,7 +95,7 @@ public:
   /// Returns the steps of C, indexed by edge. The result is valid until
   /// forget(C).
   const std::vector<EdgeSteps> &getSteps(const CFA &C);
-  /// Must be called before C is destroyed.
+  /// Drops the cached steps of C. Must be called before C is destroyed.
   void forget(const CFA &C) { Known.erase(&C); }
 
   /// Returns true if the trigger of T matches S, a step of the edge In.
@@ -118,7 +121,7 @@ private:
   /// CPAchecker's view of one function (CPAcheckerSteps.cpp).
   struct CPAcheckerInfo {
     CPAcheckerCFA Model;
-    /// The atoms for which Step::IsIdle holds.
+    /// The atomic conditions whose two outcomes lead to the same location.
     llvm::DenseSet<const clang::Stmt *> WithoutEffect;
   };
   const CPAcheckerInfo &getCPAcheckerInfo(const clang::FunctionDecl &F);
@@ -130,7 +133,8 @@ private:
   const TokenBuffer &Tokens;
   Ranges &RangeOf;
   bool ForCPAchecker;
-  const TextTable *Texts; ///< Null unless the condition is contracted.
+  /// The automaton's edge labels. Null unless Condition::IsContracted.
+  const TextTable *Texts;
   llvm::DenseMap<const clang::FunctionDecl *, std::unique_ptr<CPAcheckerInfo>>
       CPAcheckerInfos;
   llvm::DenseMap<const CFA *, std::unique_ptr<std::vector<EdgeSteps>>> Known;

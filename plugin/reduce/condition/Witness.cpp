@@ -203,7 +203,8 @@ private:
       add(S, leaf(Trigger::Kind::True, *Follow), A.States.size());
       A.States.push_back(std::move(S));
     }
-    // A state without transitions acts as the residual state.
+    // The final state has no transitions, so all paths that reach it stay in
+    // the residual program.
     A.States.emplace_back();
     A.States.back().Name = "rest";
   }

@@ -17,7 +17,8 @@
 namespace transver {
 
 struct BoundedEdges {
-  bool NamesFunction = false;  ///< The bound refers to this function.
+  /// True if the unwinding bound refers to this function.
+  bool NamesFunction = false;
   std::vector<EdgeId> Counted; ///< Edges that start an iteration.
   /// Edges that may be followed by any number of uncounted iterations.
   std::vector<EdgeId> Unknown;

@@ -23,7 +23,8 @@ namespace {
 class VariableScopes {
 public:
   struct Scope {
-    const VarDecl *Last; ///< Null for a compound literal.
+    /// The innermost variable, or null for a compound literal.
+    const VarDecl *Last;
     const Scope *Outer;
   };
 
@@ -68,7 +69,7 @@ private:
       Numbers[&V] = ++Statics[V.getName()];
     if (!V.hasLocalStorage())
       return;
-    Numbers[&V] = 1; // Parameters have the number 0.
+    Numbers[&V] = 1; // Locals are numbered from 1; parameters get 0.
     for (const Scope *S = Current; S; S = S->Outer)
       Numbers[&V] += S->Last && S->Last->getName() == V.getName();
     begin(&V);
@@ -118,10 +119,10 @@ private:
   llvm::DenseSet<const FunctionDecl *> Tangled;
 };
 
-/// Computes fingerprints. Structs and static variables may refer to each other
-/// cyclically. Each therefore has a shallow fingerprint, which only lists the
-/// entities that it refers to, and a deep one over all entities reachable from
-/// it.
+/// Computes structural hashes (fingerprints) of AST nodes. Structs and static
+/// variables may refer to each other cyclically. Each therefore has a shallow
+/// hash, which only lists the entities that it refers to, and a deep one over
+/// all entities reachable from it.
 class Fingerprints {
 public:
   Fingerprints(ASTContext &Context, const VariableScopes &InScope)

@@ -37,7 +37,8 @@ struct Outline {
     std::vector<llvm::SmallVector<Arc, 2>> Out;
   };
   llvm::StringMap<Function> Functions;
-  /// If not empty, the reason why code may run that no edge represents.
+  /// If not empty, explains why the program may execute code that has no CFA
+  /// edge.
   std::string WhyIncomplete;
 };
 

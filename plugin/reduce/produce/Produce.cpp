@@ -17,15 +17,18 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The role of a step in the condition, in order of priority.
+/// How the generated automaton treats a program step, in order of priority: as
+/// a check that the verifier could not prove, as the start of a loop iteration,
+/// as the start of a verified path, or not at all.
 enum class StepClass { Unproved, Iteration, Covered, Plain };
 
-/// A step for which the condition has a transition.
+/// A program step for which the generated automaton has a transition.
 struct NamedStep {
   const EdgeSteps *In = nullptr;
   StepClass Is = StepClass::Plain;
   std::string Trigger;
-  std::string CheckText; ///< For an unproved step: the text of the check.
+  /// The text of the check, if the verifier could not prove this step.
+  std::string CheckText;
 };
 
 bool isCallOf(const Operation &Op, StringRef Name) {
@@ -42,8 +45,8 @@ PresumedLoc presumed(const ASTContext &Context, SourceLocation Loc) {
 /// Indexed by function, then by edge or location.
 using EdgeSet = std::vector<std::vector<bool>>;
 
-/// Maps findings to the edges of the program. A find function that cannot map
-/// all of them stores the reason in Why.
+/// Maps a verifier's results to the CFA edges of the program. If a find...()
+/// method cannot map all of them, it stores the reason in Why.
 class EdgeMarks {
 public:
   EdgeMarks(const Findings &F, UnitCFAs &Unit);
@@ -66,8 +69,8 @@ private:
   UnitCFAs &Unit;
 };
 
-/// Determines what is covered, and generates triggers for the steps that lead
-/// there.
+/// Determines which paths are already verified, and generates the automaton
+/// transitions for the steps at which those paths begin.
 class Producer {
 public:
   Producer(const Findings &F, ASTContext &Context, const TokenBuffer &Tokens)
@@ -109,8 +112,8 @@ private:
 };
 
 /// Marks the goals: every call of reach_error() and, for a test suite, the
-/// listed branch outcomes. Calls that the findings do not mention are open,
-/// unless the findings have unwinding bounds.
+/// listed branch outcomes. A call that the results do not mention counts as
+/// unverified, unless they come from a bounded verifier.
 bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
                           std::string &Why) {
   struct Count {
@@ -154,8 +157,8 @@ bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
       Found.push_back({I, Id, &At->second});
     }
   }
-  // If the findings and the program disagree on the number of goals at a
-  // location, treat all of them as open.
+  // If the results and the program disagree on the number of goals at a
+  // location, treat all of them as unverified.
   for (const auto &[I, Id, C] : Found)
     Done[I][Id] = C->Edges == C->Listed && C->Done == C->Listed;
   for (const Finding &G : F.Goals)
@@ -303,8 +306,8 @@ EdgeMarks::EdgeMarks(const Findings &F, UnitCFAs &Unit) : F(F), Unit(Unit) {
   }
 }
 
-/// A marked edge that is not a step passes its mark on to the next step.
-/// Returns the locations at which such a mark from Met is pending.
+/// The automaton does not observe every edge, so the mark of an unobserved edge
+/// in Met moves on to the next observed one. Returns the locations in between.
 EdgeSet Producer::pendingOf(const EdgeSet &Met) {
   EdgeSet Pending;
   const unsigned Count = Unit.Functions.size();
@@ -350,8 +353,8 @@ void EdgeMarks::dropIrrelevant() {
 void Producer::classify() {
   const EdgeSet PendingUnproved = pendingOf(Marks->Unproved),
                 PendingIteration = pendingOf(Marks->Iteration);
-  // A call of reach_error() that was proved unreachable is dead. A call that
-  // only may reach it is not.
+  // Ignore a call of reach_error() that was proved unreachable, but not a call
+  // that merely may lead to it.
   auto IsDead = [&](unsigned I, EdgeId E) -> bool {
     return !F.AreExecuted && Marks->Goal[I][E] && Marks->Done[I][E] &&
            isCallOf(Unit.get(I).Edges[E].Op, "reach_error");
@@ -379,8 +382,8 @@ void Producer::classify() {
   }
 }
 
-/// Generates a trigger for the first covered step on each path that has a
-/// unique source location.
+/// Generates a trigger for the first step of each path from which the rest is
+/// verified, provided that its source location identifies it.
 void Producer::nameSteps() {
   indexSteps();
   while (!nameOnce())
@@ -420,8 +423,9 @@ void Producer::findOpenLocations() {
   }
 }
 
-/// Returns false if a covered step had no unique trigger and was reclassified,
-/// so that another attempt is needed.
+/// Makes one attempt to generate the triggers. Returns false if the trigger of
+/// a verified step was ambiguous; that step then counts as ordinary, and
+/// another attempt is needed.
 bool Producer::nameOnce() {
   Named.clear();
   findOpenLocations();
@@ -472,10 +476,10 @@ void Producer::indexSteps() {
   }
 }
 
-/// Parses the generated condition, and reclassifies as plain each covered step
-/// whose trigger also matches an uncovered one. If an unproved step or an
-/// iteration has no trigger, nothing is covered. Returns false if a step was
-/// reclassified.
+/// Parses the generated automaton and gives up each verified step whose trigger
+/// also matches an unverified one. If an unproved check or a loop iteration has
+/// no trigger, no path counts as verified. Returns false if a step was given
+/// up.
 bool Producer::dropShared() {
   // Use a trigger that matches nothing for a step without a location.
   for (NamedStep &S : Named)

@@ -34,18 +34,21 @@ public:
   /// considered.
   OpenEdgeReachability(UnitCFAs &Unit, EdgeTest IsOpen, EdgeTest IsDead);
 
-  /// Returns true if an open edge may be reached from location L of function I.
+  /// Returns true if an edge that satisfies IsOpen may be reached from location
+  /// L of function I.
   bool reachesFrom(unsigned I, LocationId L) const;
-  /// Returns true if the edge E is open or an open edge may be reached through
-  /// it.
+  /// Returns true if the edge E satisfies IsOpen or may lead to one that does.
   bool reachesThrough(unsigned I, EdgeId E) const;
 
 private:
   struct PerFunction {
-    /// By location: an open edge is reachable before the function returns.
+    /// For each location, whether one of the edges searched for is reachable
+    /// before the function returns.
     std::vector<bool> Open;
-    std::vector<bool> Ends; ///< By location: the exit is reachable.
-    /// An open edge is reachable after some call of the function.
+    /// For each location, whether the function's exit is reachable.
+    std::vector<bool> Ends;
+    /// True if one of the edges searched for is reachable after some call of
+    /// the function has returned.
     bool IsOpenAfterReturn = false;
     std::vector<unsigned> Callers;
   };

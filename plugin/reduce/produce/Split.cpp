@@ -87,7 +87,8 @@ private:
   llvm::DenseSet<const Decl *> Reached;
 };
 
-/// The triggers of those outcomes of a branch that lead to further branches.
+/// A branch at which the program can be split: the triggers of its outcomes
+/// that lead to further branches.
 using Choice = std::vector<std::string>;
 
 bool isLoopCondition(const Edge &E) {
@@ -131,7 +132,7 @@ std::vector<Choice> choicesOf(UnitCFAs &Unit, ProgramSteps &Steps) {
   return Choices.empty() ? OfLoops : Choices;
 }
 
-/// A half-open range of parts.
+/// A half-open range of indices of the subprograms to be generated.
 using Share = std::pair<unsigned, unsigned>;
 
 /// Returns the nonempty subrange of All for outcome I of Count.

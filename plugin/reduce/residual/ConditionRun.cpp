@@ -6,7 +6,7 @@
 
 namespace transver {
 
-/// Limits the subset construction.
+/// The maximum number of state sets that the subset construction may create.
 static constexpr size_t MaxSets = 200000;
 
 ConditionRun::ConditionRun(const Condition &C, ProgramSteps &Steps)

@@ -66,9 +66,9 @@ ConditionRun::Id ConditionRun::take(const ConditionTransition &T, Member M) {
   return C.canAccept(T.To) ? intern({M}) : Residual;
 }
 
-/// Takes the branch transition of M that satisfies Is. If only the opposite
-/// outcome is listed (Other), takes the catch-all transition. Returns None if
-/// neither outcome is listed.
+/// Takes the branch transition of M that satisfies Is. If there is only one for
+/// the opposite outcome (Other), takes CPAchecker's default transition. Returns
+/// None if neither outcome has a transition.
 ConditionRun::Id ConditionRun::choose(
     const Member &M, llvm::function_ref<bool(const ConditionTransition &)> Is,
     llvm::function_ref<bool(const ConditionTransition &)> Other) {

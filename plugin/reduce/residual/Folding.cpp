@@ -14,7 +14,8 @@ MergedStates::State MergedStates::intern(Members M, Context Around) {
   llvm::sort(M);
   M.erase(std::unique(M.begin(), M.end()), M.end());
   if (M.front() == ConditionRun::Residual)
-    return 0; // The residual state absorbs the others.
+    // State 0 means that nothing is verified, so any merge with it is 0 too.
+    return 0;
   auto [Found, New] =
       Index.try_emplace({std::move(M), std::move(Around)}, Sets.size());
   if (New)

@@ -33,7 +33,8 @@ Residual::State Residual::afterEdge(unsigned I, State Entry, EdgeId Id,
 Residual::State Residual::entry(unsigned I, State S) {
   if (S == 0)
     return 0;
-  S = States.intern(States.members(S)); // Drop the caller's loop context.
+  // Forget in which states the caller entered its loops.
+  S = States.intern(States.members(S));
   const CFA &C = Unit.get(I);
   if (Opts.Folding == Fold::Location)
     S = Folds.folded(I, 0, C.Entry, S);
@@ -87,14 +88,15 @@ class Residual::Explorer {
 public:
   explicit Explorer(Residual &P);
 
-  /// Returns the nodes from which a cut is reachable.
+  /// Returns the nodes from which a path can still become covered (already
+  /// verified), and thus be cut off.
   std::set<Node> live() const;
   unsigned cuts() const { return Cutting.size(); }
 
 private:
   struct Caller {
     Node From;     ///< The call site.
-    State Calling; ///< The state after the call's steps.
+    State Calling; ///< The automaton state in which the call is made.
     EdgeId Call;
     bool operator<(const Caller &O) const {
       return std::tie(From, Calling, Call) <
@@ -302,7 +304,8 @@ Residual::Residual(UnitCFAs &Unit, ProgramSteps &Steps, ConditionRun &Run,
   do
     Walk.emplace(*this);
   while (Folds.hasGrown());
-  // If the order of execution is unknown, every node must keep its state.
+  // If the order of execution is unknown, no node's state can be discarded as
+  // irrelevant.
   if (!Unit.calls().hasUnknownCallOrder()) {
     Live = Walk->live();
     for (unsigned I = 0; I < Unit.Functions.size(); ++I)

@@ -50,17 +50,18 @@ public:
 
   /// The transitions that have matched a step.
   llvm::DenseSet<const ConditionTransition *> Used;
-  /// For each condition state, the first step that it did not list.
+  /// For each automaton state, the first program step for which it had no
+  /// transition.
   std::map<unsigned, const EdgeSteps *> Unlisted;
   /// The limit on the number of sets was reached. Further sets are replaced
   /// with the residual state.
   bool TooMany = false;
 
 private:
-  /// A member of a set is a condition state with the value of CPAchecker's
-  /// branch counter. Matched is true if every step so far was listed
-  /// explicitly. For a contracted condition, Call records a pending call of an
-  /// address-taken function.
+  /// Each element of a state set (Member) is an automaton state with the value
+  /// of CPAchecker's branch counter. Matched is true if every step so far had a
+  /// transition of its own. Call records a pending call of an address-taken
+  /// function (see ContractedRun.cpp).
   enum class Calling : unsigned char { No, ByName, ByPointer };
   struct Member {
     unsigned State;
@@ -82,8 +83,9 @@ private:
   bool step(const Member &M, const Step &S, const EdgeSteps &In, Set &Into);
   Id after(Id From, const EdgeSteps &Edge);
 
-  // For contracted conditions, whose sets have one member (ContractedRun.cpp).
-  static constexpr Id None = ~0u - 1; ///< No transition mentions the step.
+  // The members below run automata that CPAchecker generated for a whole
+  // program (ContractedRun.cpp). Their state sets have only one element.
+  static constexpr Id None = ~0u - 1; ///< No transition matched.
   void runContracted(Id From, const EdgeSteps &Edge,
                      llvm::SmallVectorImpl<Id> &Into);
   void move(const Member &M, const Step &S, const EdgeSteps &In,
@@ -96,7 +98,7 @@ private:
   void range(const Member &M, const Step &S, llvm::SmallVectorImpl<Id> &Into);
   Id resolveIndirectCall(Member M, const clang::FunctionDecl *Callee);
   bool passes(const Member &M, const CPAcheckerCFA::EnclosingText *In) const;
-  Id Moving = Residual; ///< The state being left.
+  Id Moving = Residual; ///< The source state of the current step.
 
   const Condition &C;
   ProgramSteps &Steps;
@@ -151,8 +153,8 @@ public:
   /// Returns S merged with the earlier states at location L of function I,
   /// which was entered in Entry.
   State folded(unsigned I, State Entry, LocationId L, State S);
-  /// Finishes an exploration. Returns true if a merged state has grown, so that
-  /// the product must be explored again.
+  /// Finishes one exploration of the product. Returns true if a merged state
+  /// has gained members, so that the product must be explored again.
   bool hasGrown();
 
 private:
@@ -208,7 +210,7 @@ public:
   Residual(UnitCFAs &Unit, ProgramSteps &Steps, ConditionRun &Run,
            Options Opts);
 
-  /// Returns Cut if the whole program is covered.
+  /// Returns the initial state, or Cut if all paths are already verified.
   State initial() const { return Initial; }
 
   /// The product nodes of one function for one entry state.
@@ -221,14 +223,16 @@ public:
     return Functions[I];
   }
 
-  /// Returns the state after the steps of an edge, before folding.
+  /// Returns the state after the steps of an edge, without merging it with
+  /// other states.
   State after(State From, const EdgeSteps &Edge) {
     return States.after(From, Edge);
   }
   State after(State From, unsigned I, EdgeId E);
   /// Normalizes the state S at location L of function I, which was entered in
-  /// Entry. Between full expressions, S is folded, and becomes the residual
-  /// state if no cut is reachable. Within a full expression it is unchanged.
+  /// Entry. Between full expressions, S is merged with other states as the
+  /// reducer requires, and becomes 0 if no path from there can be cut off.
+  /// Within a full expression it is unchanged.
   State at(unsigned I, State Entry, LocationId L, State S);
   /// Like at(), for the target of edge E. With Options::Dynamic, S is
   /// unchanged.
@@ -249,8 +253,8 @@ public:
   const std::set<std::pair<unsigned, EdgeId>> &callsThatResetState() const {
     return ResettingCalls;
   }
-  /// Returns true if a cut is reachable from the node. Entry is ignored with
-  /// Options::Dynamic.
+  /// Returns true if some path from the node is cut off as already verified.
+  /// Entry is ignored with Options::Dynamic.
   bool isLive(unsigned I, LocationId L, State S, State Entry = 0) const {
     return !Live || Live->count({I, Opts.Dynamic ? 0 : Entry, L, S});
   }
@@ -291,10 +295,10 @@ private:
   std::vector<std::map<State, Instance>> Functions;
   std::set<std::pair<unsigned, EdgeId>> ResettingCalls;
   std::set<State> Outside;
-  /// The nodes from which a cut is reachable, once they are known.
+  /// The nodes for which isLive() holds, once they are known.
   std::optional<std::set<Node>> Live;
   Size Measured;
-  /// By function: the locations between full expressions.
+  /// For each function, the locations between full expressions.
   std::vector<llvm::BitVector> IsPlace;
 };
 

@@ -84,7 +84,8 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
   const std::vector<EdgeSteps> &EdgeStepsOf = Steps.getSteps(C);
   Evaluation Result;
 
-  // The value of the state variable, and the state.
+  // A value of the state variable, paired with the automaton state that it
+  // stands for.
   using Known = std::pair<State, State>;
   std::map<LocationId, std::set<Known>> At;
   std::vector<std::pair<LocationId, Known>> Work;
@@ -92,10 +93,11 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
     if (At[L].insert(K).second)
       Work.push_back({L, K});
   };
-  // Whether each edge is cut in some state, and passed in some state. It must
-  // not be both.
+  // For each edge, whether the path ends there in some state, and whether it
+  // continues in some state. Having both cannot be expressed in C.
   std::map<EdgeId, std::pair<bool, bool>> CutOrNot;
-  // Whether a cut edge leads directly to each of the two ends.
+  // For normal completion (or true) and for false: whether the path is cut off
+  // on an edge that leads directly there.
   bool CutsEnd[2] = {false, false};
   auto EndOf = [&](LocationId L) {
     return L == C.Exit ? 0 : IsCondition && L == Part.IfFalse ? 1 : -1;
@@ -165,8 +167,8 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
     if (States.size() > 1 && States.count(Static))
       Result.reportProblem("cannot unfold a conditionally evaluated call that "
                            "may return in several automaton states");
-    // If an outcome is cut on some edges but not on others, cut at the
-    // individual atoms.
+    // If paths to an outcome are cut off on some edges but not on others, end
+    // them at the individual atomic conditions.
     if (!CutsEnd[End])
       continue;
     if (States.empty()) {

@@ -27,11 +27,11 @@ struct Evaluation {
   /// The key for an end state that does not depend on the state variable.
   static constexpr State Static = ~0u - 1;
 
-  /// One way to finish. Ends[0] is normal completion or the outcome true;
-  /// Ends[1] is the outcome false.
+  /// The automaton states in which the evaluation may finish. Ends[0] is for
+  /// normal completion or the outcome true; Ends[1] is for the outcome false.
   struct End {
-    /// Maps the value of the state variable to the state. The state is Cut if
-    /// this outcome of a condition is covered.
+    /// Maps the value of the state variable to the automaton state. The state
+    /// is Cut if paths with this outcome are already verified.
     std::map<State, State> States;
     bool isDynamic() const {
       return States.size() > 1 ||
@@ -78,8 +78,9 @@ public:
       Steps.forget(*Part.Automaton);
   }
 
-  /// Evaluates a part of the function (see CFA::buildPart) from the state From.
-  /// Uses marks if HasMarks is set.
+  /// Computes how the automaton state changes in a part of the function (see
+  /// CFA::buildPart), starting in From. If HasMarks is set, nested conditions
+  /// may record their outcome in the state variable.
   const Evaluation &get(const clang::Expr *E, const clang::Stmt *Whole,
                         bool IsCondition, Residual::State From,
                         bool HasMarks = false);
@@ -93,9 +94,9 @@ private:
   std::set<Residual::State> returnStates(const clang::CallExpr *Call,
                                          Residual::State To, bool IsVariableSet,
                                          Evaluation &Result);
-  /// Records a mark for the branch outcome E, which leads from From to To.
-  /// Returns false if none is needed, because E is cut or the opposite outcome
-  /// leads to the same state.
+  /// Makes the branch outcome E, which leads from From to To, store a value in
+  /// the state variable. Returns false if that is unnecessary, because the path
+  /// ends at E or the opposite outcome leads to the same state.
   bool addMark(const CFA &C, const Edge &E, Residual::State From,
                Residual::State To, Evaluation &Result);
   UnitCFAs &Unit;

@@ -25,8 +25,8 @@ public:
   ControlPoint breakTarget(const clang::Stmt *S) const;
   ControlPoint continueTarget(const clang::Stmt *S) const;
 
-  /// Returns the declaration that starts the innermost region around P, or null
-  /// if there is none.
+  /// Returns the last declaration whose scope contains P, or null if there is
+  /// none. That scope is the innermost region around P.
   const clang::DeclStmt *regionOf(ControlPoint P) const;
   /// Returns the region that encloses the one started by D.
   const clang::DeclStmt *enclosingRegion(const clang::DeclStmt *D) const {

@@ -42,8 +42,10 @@ struct ResidualCode {
   };
   Kind K = Kind::Text;
   Code Head, Negated;
-  Code Line;          ///< The c::lineOf marker, if the code has a source line.
-  bool IsCut = false; ///< For Kind::Ends: the statement is a cut.
+  /// Attributes the code to its source line (c::lineOf), if it has one.
+  Code Line;
+  /// For Kind::Ends: the statement cuts off an already verified path.
+  bool IsCut = false;
   CodeLabel Target = 0;
   /// For a block: the compound statement that contains its declaration. Blocks
   /// from the same one can share braces.
@@ -56,8 +58,8 @@ struct ResidualCode {
 /// Returns true if List contains a jump to L.
 bool mentions(const CodeList &List, CodeLabel L);
 
-/// Returns true if a compiler, which does not know that cuts never return, may
-/// assume that control reaches the end of List.
+/// Returns true if a compiler may assume that control reaches the end of List.
+/// It does not know that the call that ends a path never returns.
 bool mayFallOff(const CodeList &List);
 
 /// Appends From to To.

@@ -118,7 +118,7 @@ StatementText::editsOf(const Evaluation &V) {
     Codes Operands;
     const auto *Node = dyn_cast_or_null<Expr>(E->Op.Node);
     if (!Node || E->Op.K == Operation::Kind::Declare)
-      continue; // The caller emits this cut as a statement.
+      continue; // The caller ends this path with a separate statement.
     if (!operandsOf(*E, Operands)) {
       reportProblem("cannot remove an already verified operation whose "
                     "operands have side effects",
@@ -140,7 +140,8 @@ StatementText::editsOf(const Evaluation &V) {
   }
   for (const auto &[Atom, States] : V.Marks) {
     Result.UsesState = true;
-    // An outcome without a mark is cut or needs no test.
+    // An outcome stores nothing in the state variable if the path ends there or
+    // the variable is not tested for it.
     auto Mark = [&, &States = States](bool Truth) {
       auto S = States.find(Truth);
       return S == States.end() ? Code(int(Truth))

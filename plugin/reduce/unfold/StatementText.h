@@ -22,7 +22,8 @@ bool isPure(const clang::Stmt *S);
 
 class StatementText {
 public:
-  /// Records problems and the use of cuts in Result.
+  /// Result records any failure, and whether the output calls the function that
+  /// ends a path.
   StatementText(const TokenBuffer &Tokens, Ranges &RangeOf,
                 const UnfoldNames &Names, Unfolded &Result)
       : Tokens(Tokens), RangeOf(RangeOf), Names(Names), Result(Result) {}

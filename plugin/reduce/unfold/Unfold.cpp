@@ -80,8 +80,8 @@ Unfolded Unfolder::run(State Entry, StringRef LabelStem) {
     finish(Root, All);
   }
   All.push_back(StatementText::label(Jumps::EndLabel));
-  // The compiler does not know that a cut never returns, and would warn about a
-  // missing return value.
+  // The compiler does not know that the call that ends a path never returns,
+  // and would warn about a missing return value.
   if (!F.getReturnType()->isVoidType() && !mentions(All, Jumps::EndLabel) &&
       mayFallOff(All))
     All.push_back(StatementText::added("for (;;) ;", ResidualCode::Kind::Ends));
@@ -158,8 +158,8 @@ void Unfolder::finish(Copy &In, CodeList &Out) {
       if (Result.Problem)
         return;
     }
-    // Emit the regions that are entered by a jump. Their declaration is never
-    // executed and only introduces the names.
+    // Emit the scopes that are entered by a jump past their declaration. That
+    // declaration is never executed and only introduces the names.
     for (auto &[D, Copies] : In.Entered) {
       if (Copies.back()->IsFinished)
         continue;

@@ -152,8 +152,7 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
   Block.K = ResidualCode::Kind::Block;
   Block.Compound = Parent;
   ControlPoint Next = Where.successor(D);
-  // A cut declaration is still executed, but the declarators after it are
-  // dropped.
+  // If the path ends at a declarator, keep that one and drop those after it.
   TokenRange R = RangeOf.ofStatement(D);
   for (const Edge *Cut : V.Cuts) {
     if (Cut->Op.K != Operation::Kind::Declare)

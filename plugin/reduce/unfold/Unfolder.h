@@ -21,8 +21,8 @@
 
 namespace transver {
 
-/// One emitted copy of a region. Region is null for the function's outermost
-/// level.
+/// One emitted copy of a region: a declaration and the rest of its block.
+/// Region is null for the function's outermost level.
 struct RegionCopy {
   using State = Residual::State;
   const clang::DeclStmt *Region = nullptr;
@@ -30,16 +30,17 @@ struct RegionCopy {
   std::map<std::pair<ControlPoint, State>, CodeLabel> Labels;
   std::set<std::pair<ControlPoint, State>> Written;
   std::vector<std::pair<ControlPoint, State>> Requested;
-  /// The requested states by control point, except those that takeRequested()
-  /// has consumed.
+  /// For each control point, the states in which a jump targets it and that
+  /// takeRequested() has not returned yet.
   std::map<ControlPoint, std::deque<State>> Waiting;
   /// The nested regions that are entered by a jump past their declaration.
   std::map<const clang::DeclStmt *, std::vector<std::unique_ptr<RegionCopy>>>
       Entered;
-  bool IsFinished = false; ///< No further control point may be requested.
+  /// True if the copy is complete and no jump into it may be added.
+  bool IsFinished = false;
 
-  /// Removes and returns the next state that was requested at P and has not
-  /// been emitted.
+  /// Removes and returns the next state in which a jump targets P and for which
+  /// no code has been emitted.
   std::optional<State> takeRequested(ControlPoint P);
 };
 
@@ -63,8 +64,8 @@ public:
   CodeLabel label(Copy &In, ControlPoint P, State S);
   ResidualCode jump(Copy &In, ControlPoint P, State S);
 
-  /// Sets P and S to continue at Next in a state that was requested there but
-  /// not yet emitted. Returns false if there is none, or if the caller must
+  /// Sets P and S to continue at Next, in a state that is a jump target there
+  /// but has no code yet. Returns false if there is none, or if the caller must
   /// stop at Next.
   bool continueAt(Copy &In, ControlPoint Next, ControlPoint &P, State &S,
                   const Stops &Stop);
@@ -108,8 +109,8 @@ public:
   void leave(const Evaluation::End &End, ControlPoint P, Copy &In,
              CodeList &Out);
 
-  /// Emits an expression statement. If its outermost operation is cut, only the
-  /// operands are evaluated.
+  /// Emits an expression statement. If the path ends before its outermost
+  /// operation, only the operands are evaluated.
   void expression(const clang::Expr *E, const Evaluation &V, CodeList &Out);
 
   void returnStatement(const clang::ReturnStmt *R, State S, CodeList &Out);
@@ -199,7 +200,7 @@ private:
   bool switchStatement(Copy &In, const clang::SwitchStmt *S, ControlPoint &P,
                        State &From, CodeList &Out, const Stops &Stop);
 
-  /// Emits the control points of In that were requested but not yet emitted.
+  /// Emits the code for the jump targets in In that have none yet.
   void finish(Copy &In, CodeList &Out);
 
   const TokenBuffer &Tokens;

@@ -241,7 +241,7 @@ bool onlyChecksFrees(const Automaton &A) {
 
 namespace {
 
-/// The functions whose calls add a block to one of an automaton's sets.
+/// The allocation functions whose results an automaton tracks (with ADD).
 struct Adders {
   std::vector<const CExpr *> Callees;
 
@@ -267,7 +267,7 @@ struct Adders {
   }
 };
 
-/// Searches the reachable code for a use of a function that adds a block.
+/// Searches the reachable code for a use of one of these allocation functions.
 class AdderFinder : public Visitor {
 public:
   AdderFinder(const Adders &Wanted, const KnownValues &Known)

@@ -35,8 +35,8 @@ bool onlyChecksLeaks(const Automaton &A);
 /// allocation functions to its set and remove only blocks that are freed.
 bool onlyChecksFrees(const Automaton &A);
 
-/// Returns true if the program never calls a function whose result \p A adds to
-/// a block set, so that nothing can leak.
+/// Returns true if the program calls none of the allocation functions whose
+/// results \p A tracks, so that nothing can leak.
 bool neverAddsBlocks(const Automaton &A, clang::ASTContext &Context,
                      const KnownValues &Known);
 

@@ -32,7 +32,7 @@ bool isOwnErrorCall(const Site &S, llvm::StringRef Name);
 bool needsNoCode(const Site &S, const Automaton &A, const Ghosts &G,
                  bool Forgets);
 
-/// Returns true if \p S only updates the block sets of \p A.
+/// Returns true if \p S only updates the sets of allocations that \p A tracks.
 bool onlyUpdatesBlockSets(const Site &S, const Automaton &A);
 
 /// Returns true if \p S only checks its operation: it neither runs DO actions

@@ -201,7 +201,8 @@ private:
   }
 
   std::optional<Values> evaluateBinary(const CExpr &E) {
-    // ROOM(p) > STRLEN(p) holds for a null-terminated string.
+    // A null-terminated string fits in its object, so its remaining capacity
+    // ROOM(p) exceeds STRLEN(p).
     if (E.Text == ">" && E.Operands[0]->K == CExpr::Kind::Call &&
         E.Operands[0]->Operands.size() == 2) {
       const unsigned N = E.Operands[0]->Operands[1]->Number;
@@ -410,13 +411,14 @@ private:
     StringRef Block = E.Operands[0]->Text;
     const Values NonZero = {
         {APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)}, true};
-    // WITHIN holds for declared objects, which never overlap a heap block.
+    // WITHIN detects accesses outside a live heap block. It never fails for a
+    // variable, which cannot overlap such a block.
     if (Known && Block == "WITHIN" && E.Operands.size() == 5) {
       const CExpr &By = *E.Operands[2];
       bool Holds = false;
       if (By.K == CExpr::Kind::Capture) {
         const uint64_t Capacity = capacityOfCapture(By.Number);
-        // The size of a declared object is checked separately with ROOM.
+        // The bounds of a variable are checked by a separate assertion (ROOM).
         Holds = Capacity && objectAt(Bound[By.Number].E);
         const CExpr &Size = *E.Operands[4];
         const bool IsAll =

@@ -255,7 +255,7 @@ private:
   ASTContext &Context;
   const Stmt *Body = nullptr; ///< The function body being traversed.
   bool HasJumps = false; ///< Body has jumps that may skip an initialization.
-  /// Function and variable definitions.
+  /// The function and variable definitions found reachable so far.
   llvm::SetVector<const ValueDecl *> Reached;
 };
 
@@ -300,9 +300,9 @@ bool mayMissLifetimeEnd(const VarDecl &V, ArrayRef<const Stmt *> Rest,
           (Taken.count(&V) || AfterLabel.count(&V)));
 }
 
-/// Returns the location of the first such variable in \p F, or of the
-/// initialization of a non-local va_list. The location is invalid if there is
-/// none.
+/// Returns the location of the first variable in \p F whose end of lifetime a
+/// verifier may miss, or of the initialization of a non-local va_list. The
+/// location is invalid if there is none.
 SourceLocation findMissedLifetimeEnd(const FunctionDecl &F) {
   Jumps All;
   All.add(F.getBody());

@@ -80,8 +80,8 @@ void Arrays::find(const Stmt *S, unsigned I, const FunctionDecl &F) {
     if (At < Slots.size() && !llvm::is_contained(OfFunction[I], At))
       OfFunction[I].push_back(At);
   }
-  // Skip arrays that are subscripted directly or passed to the library;
-  // INBOUNDS and ROOM check those.
+  // Skip arrays that are subscripted directly or passed to the library. Their
+  // bounds are known at the access and are checked there (INBOUNDS, ROOM).
   const auto *Element = dyn_cast<ArraySubscriptExpr>(S);
   const auto *Call = dyn_cast<CallExpr>(S);
   const bool IsOfLibrary =

@@ -38,8 +38,8 @@ public:
 
 private:
   void find(const clang::Stmt *S, unsigned I, const clang::FunctionDecl &F);
-  /// Defines the ghosts of all slots on first use, and returns their name
-  /// prefix.
+  /// Defines the ghost variables of all tracked arrays on first use, and
+  /// returns their name prefix.
   const std::string &stem();
 
   UnitWeave &Unit;

@@ -41,7 +41,8 @@ llvm::SmallVector<unsigned, 2> getAssignedCaptures(const Transition &T) {
   return Captures;
 }
 
-/// Returns true if \p S only asserts a building block and stays in its state.
+/// Returns true if all that \p S does is assert the result of one built-in
+/// function, such as ASSIGNED, without changing the automaton's state.
 bool isOnlyAssertion(const Site &S) {
   if (S.Dynamic || S.Reactions.size() != 1 ||
       S.Reactions[0].Alternatives.size() != 1)
@@ -58,7 +59,8 @@ bool isOnlyAssertion(const Site &S) {
 std::string findUntrackedUninitRead(ASTContext &Context,
                                     const KnownValues *Known) {
   const FunctionDecl *Main = nullptr;
-  bool RunsOthers = false; // Constructors or destructors.
+  // Whether the program has constructor or destructor functions.
+  bool RunsOthers = false;
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D)) {
       RunsOthers |=
@@ -133,8 +135,8 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
   Sites = std::move(Kept);
   if (AtEntry.empty())
     return;
-  // Update a flag after the sites that precede its edge and before those that
-  // follow it.
+  // Update a flag after the instrumentation that precedes its edge and before
+  // the instrumentation that follows it.
   std::vector<Site> Upkeep, Last;
   for (const Edge &E : C.Edges) {
     ScalarInit::Effect Done = Cells->effectOf(E);

@@ -45,8 +45,9 @@ private:
   bool mayBeUninitialized(unsigned Cell, const Site &S) const;
 
   UnitWeave &Unit;
-  std::optional<ScalarInit> Cells; ///< For the current function.
-  /// Indexed by cell; empty if the cell needs no flag.
+  /// The initialization analysis of the current function.
+  std::optional<ScalarInit> Cells;
+  /// The flag of each scalar that the analysis tracks; empty if it needs none.
   Codes FlagOf;
   Codes AtEntry;
 };

@@ -60,8 +60,8 @@ bool hasHolders(const UnitWeave &Unit) {
   return functionNamed("__world_hands", Unit.Context);
 }
 
-/// Returns the values of the holes in the runtime files for the set named \p
-/// Stem.
+/// Returns the substitutions for the placeholders in the C templates
+/// (weave/runtime) that implement the set named \p Stem.
 SmallVector<c::Word, 12> holesOfSet(const std::string &Stem,
                                     bool IsSequentialized,
                                     const UnitWeave &Unit) {
@@ -138,8 +138,8 @@ bool usesBuildingBlock(const Automaton &A, StringRef Word) {
 bool checksLeaks(const Automaton &A) { return usesBuildingBlock(A, "LOST"); }
 
 bool Blocks::canDropUpdates(const Automaton &A) const {
-  // Each reaction is a scheduling step, and replay must see the same steps in
-  // every profile.
+  // With threads, each update is a scheduling point. Replaying a counterexample
+  // needs the same scheduling points in every output profile.
   if (Unit.Opts.Avoids & AvoidThreads)
     return false;
   return (isWatched() ||

@@ -30,8 +30,8 @@
 
 namespace transver {
 
-/// Returns true if \p Act, or any action of \p A, uses the building block \p
-/// Word.
+/// Returns true if \p Act, or any action of \p A, calls \p Word, a built-in
+/// function of the automata language.
 bool usesBuildingBlock(const Action &Act, llvm::StringRef Word);
 bool usesBuildingBlock(const Automaton &A, llvm::StringRef Word);
 
@@ -40,7 +40,8 @@ bool checksLeaks(const Automaton &A);
 
 class Arrays;
 
-/// Generates the block sets of all automata in a unit.
+/// Generates the code that tracks sets of allocations (`BLOCKS`) for all
+/// automata in a unit.
 class Blocks {
 public:
   explicit Blocks(UnitWeave &Unit) : Unit(Unit) {}
@@ -93,10 +94,11 @@ public:
     return HasThreads && !isSequentialized() && !tracksOneBlock();
   }
 
-  /// Returns true if the sets of \p A model the program's memory, but WITHIN
-  /// tracks one heap block and so does not cover arrays.
+  /// Returns true if \p A is meant to check all memory accesses, but its bounds
+  /// check (WITHIN) tracks one heap block and so misses array variables.
   bool missesArrays(const Automaton &A) const;
-  /// The arrays that WITHIN also checks in that case. May be null.
+  /// The array variables that the bounds check covers in addition if
+  /// missesArrays() holds. May be null.
   Arrays *TrackedArrays = nullptr;
 
 private:
@@ -117,8 +119,8 @@ private:
   };
   Kind kindOf(const Automaton &A) const;
   Set &get(unsigned Index, llvm::StringRef Name);
-  /// Instantiates \p Part of \p File (in weave/runtime) for set \p S. \p More
-  /// fills additional holes.
+  /// Instantiates the section \p Part of the C template \p File (in
+  /// weave/runtime) for set \p S. \p More fills additional placeholders.
   Codes linesOf(const c::Fixed &File, llvm::StringRef Part, const Set &S,
                 llvm::ArrayRef<c::Word> More = {}) const;
   void declare(Set &S);

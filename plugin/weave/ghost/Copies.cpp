@@ -28,7 +28,7 @@ bool canFollow(const VarDecl *V, const CFA &C) {
   return false;
 }
 
-/// An explanation prints at most this many scalars per variable.
+/// The message for a violation prints at most this many scalars per variable.
 constexpr unsigned MaxShownParts = 8;
 
 /// Appends the named scalar components of a value of type \p T to \p Into,

@@ -61,7 +61,8 @@ private:
   const CopyGroup *takeGroup(const Place &P,
                              llvm::SmallVectorImpl<ShadowVariable> &Variables);
   bool defineGroup(llvm::ArrayRef<ShadowVariable> Variables, CopyGroup &T);
-  /// Returns the next copy of type \p T from the pool shared by all instances.
+  /// Returns the next variable of type \p T from the pool of shadow copies that
+  /// all loops and recursive functions share.
   std::string sharedCopy(clang::QualType T, Instance &Inst);
   /// Returns true if \p D is shadowed at the position of the check for \p P.
   bool isHidden(const clang::NamedDecl *D, const Place &P);

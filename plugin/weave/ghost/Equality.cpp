@@ -42,7 +42,8 @@ Code Equality::differs(const Code &A, const Code &B, QualType T) {
   if (T->isScalarType() && !T->isAnyComplexType())
     return c::quote("$0 != $1", A, B);
   if (!isKnown(T)) {
-    // A helper cannot name a local struct type, so compare its members inline.
+    // A file-scope function cannot name a local struct type, so compare its
+    // members inline.
     const RecordDecl *R = T->getAsRecordDecl();
     const RecordDecl *D = R ? R->getDefinition() : nullptr;
     if (!D || D->isUnion())

@@ -49,7 +49,8 @@ Codes GhostState::epilogue() {
         !Lines.back().empty() || Watch->registersLocals() || Sets.isUsed();
   }
   if (Watches)
-    // The error runtime declares `write`, which the allocator's warning uses.
+    // The allocator prints warnings with `write`, which is declared together
+    // with the error function.
     Unit.Prims.markUsed(c::UsesError);
   return Lines;
 }

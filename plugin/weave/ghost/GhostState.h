@@ -28,7 +28,8 @@ public:
   /// Creates the required ghost state and registers it in \p Unit.
   GhostState(UnitWeave &Unit, UnitCFAs &CFAs);
 
-  /// Returns true if function \p I must update ghosts even if it has no sites.
+  /// Returns true if function \p I must update ghost variables even if no
+  /// automaton matches any of its operations.
   bool concerns(unsigned I) const {
     return Watch || (Shadow && Shadow->concerns(I)) ||
            (RootsOf && RootsOf->concerns(I)) ||

@@ -12,7 +12,8 @@ constexpr c::Fixed MemoryLogC{
 #include "transver/memory-log.inc"
 };
 
-/// The maximum number of cells per type, unless the options request more.
+/// The maximum number of logged memory locations (cells) per type, unless the
+/// options request more.
 constexpr unsigned MaxCells = 64;
 /// The maximum number of live blocks allocated since the last save.
 constexpr unsigned MaxBlocks = 8;
@@ -47,7 +48,8 @@ unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
 QualType cellType(QualType T, const ASTContext &Context) {
   QualType Plain = Context.getCanonicalType(T).getUnqualifiedType();
   if (Plain->isBooleanType())
-    return Context.UnsignedCharTy; // The old byte may not be a valid _Bool.
+    // Log a _Bool as a byte, since its old value may be neither 0 nor 1.
+    return Context.UnsignedCharTy;
   if (Plain->isEnumeralType() && !isVisibleAtFileScope(Plain))
     return cast<EnumDecl>(Plain->getAsTagDecl())->getIntegerType();
   if (Plain->isPointerType() && !isVisibleAtFileScope(Plain))
@@ -281,7 +283,9 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
     return c::call(
         Function,
         {Text(Call),
-         Name.contains("dup") // The block has the size of its string.
+         // strdup() and its variants allocate the size of the string they
+         // return.
+         Name.contains("dup")
              ? c::quote("($0 ? $1 : 0)", Text(Call), StringSize(Text(Call)))
              : Name.contains("calloc")
                    ? c::quote("$0 * $1", Argument(0), Argument(1))

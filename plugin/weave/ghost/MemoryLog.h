@@ -56,9 +56,10 @@ private:
   UnitWeave &Unit;
   clang::ASTContext &Context;
   const ShadowStorage &Storage;
-  unsigned Capacity = 0; ///< The number of cells per type.
+  unsigned Capacity = 0; ///< The number of log entries per type.
   bool IsDeclared = false, HasBlocks = false, Forgets = false;
-  bool HasMixedCells = false; ///< Cells of several types, which may overlap.
+  /// True if writes of several types are logged, so that entries may overlap.
+  bool HasMixedCells = false;
   struct OfType {
     clang::QualType Type;
     /// The declaration of a pointer to a cell, and the prefix of this log's

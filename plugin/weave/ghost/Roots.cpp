@@ -306,8 +306,8 @@ void Roots::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     };
     Own.push_back(std::move(S));
   }
-  // The frame must be popped before an automaton observes the end of the
-  // program.
+  // Unregister the function's locals before the leak check at the end of the
+  // program runs.
   Sites.insert(Sites.begin(), Own.begin(), Own.end());
 }
 

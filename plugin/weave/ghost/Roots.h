@@ -24,7 +24,8 @@ public:
   Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets);
   ~Roots();
 
-  /// True if function I has variables to register.
+  /// Returns true if function I has variables that the leak check must scan for
+  /// pointers.
   bool concerns(unsigned I) const {
     return !Sets.tracksOneBlock() && !Sets.neverReportsLeaks() &&
            (ActiveAtExit[I] || HasStatics[I]);
@@ -33,7 +34,7 @@ public:
   /// Adds the edits and sites that register the variables of function I.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
-  /// Returns the file-scope roots.
+  /// Returns the global variables that the leak check scans for pointers.
   std::vector<Blocks::Global> globals() const;
 
 private:
@@ -51,10 +52,14 @@ private:
 
   UnitWeave &Unit;
   Blocks &Sets;
-  llvm::BitVector ActiveAtExit; ///< By function: it may be active at exit.
-  std::vector<bool> HasStatics; ///< By function.
+  /// For each function, whether it may be on the stack when the program exits.
+  llvm::BitVector ActiveAtExit;
+  /// For each function, whether it has static locals.
+  std::vector<bool> HasStatics;
   std::vector<std::unique_ptr<Body>>
-      Bodies; ///< By function, until prepare() consumes it.
+      /// The declarations and jumps of each function, until prepare() uses
+      /// them.
+      Bodies;
   /// The variables whose address is taken anywhere in the unit.
   llvm::SetVector<const clang::VarDecl *> AddressTaken;
 };

@@ -55,8 +55,9 @@ static uint64_t getFirstSaveIteration(const Place &P,
 void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
   const Place &P = *Inst.P;
   const Code &Word = Unit.AddressType;
-  // With the program-wide log, the `Saving` ghost records every save, so the
-  // schedule's helper can make the nondeterministic choice itself.
+  // If all units share one memory log, the variable `Saving` records every
+  // save. The function that tests whether a save is due can then also make the
+  // nondeterministic choice to save.
   const bool DueChooses = Storage.WholeProgram && P.UsesLog;
   // Once the default __transver_choose has run, it is known to return 0 always,
   // so skip further calls.

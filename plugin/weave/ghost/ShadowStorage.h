@@ -9,8 +9,8 @@ namespace transver {
 
 /// Settings shared by the shadow copies, the memory log and the save schedule.
 struct ShadowStorage {
-  /// The ghost that is nonzero once an instance has saved its state. Empty if
-  /// it is not needed.
+  /// The ghost variable that is nonzero once some loop or recursive function
+  /// has saved its state. Empty if it is not needed.
   Code Saving;
   /// The definition of Saving, unless the program-wide log provides it.
   Code SavingLine;
@@ -24,7 +24,8 @@ struct ShadowStorage {
   }
 };
 
-/// The lines that declare and reset the ghosts of one function's instances.
+/// The lines that declare and reset the ghost variables with which one function
+/// and its loops record their state.
 struct GhostLines {
   Codes AtEntry; ///< Inserted at the start of the function.
   /// Inserted before a loop, before a statement that enters a loop, and at the

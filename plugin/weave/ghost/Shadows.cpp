@@ -257,14 +257,16 @@ Code Shadows::forget(ArrayRef<const VarDecl *> Variables) {
 }
 
 void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
-  // These updates serve all automata with shadows; diagnostics name the last.
+  // These updates serve every automaton that records states. Attribute them to
+  // the last one in diagnostics.
   unsigned Named = 0;
   for (unsigned A = 0; A < Unit.Automata.size(); ++A)
     if (!Unit.Automata[A]->Shadows.empty())
       Named = A;
   std::vector<Site> Entered;
   for (const NoteAt &N : Plan.notes(I)) {
-    // Skip flags and mirrors that no instance of this function uses.
+    // Skip the update if no loop of this function records the variable through
+    // an initialization flag or a mirror variable (Copies.h).
     const VarDecl *V = N.Variable ? N.Variable->getCanonicalDecl() : nullptr;
     if (V && !(N.What == Note::Mirror ? Copies.Mirrors : Copies.Flags).count(V))
       continue;
@@ -301,7 +303,8 @@ Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
   case Note::Mirror: {
     const Code Name = Copies.Mirrors.lookup(N.Variable->getCanonicalDecl()),
                Value = c::assign(Name, Text(N.Subject));
-    // `v++` yields the old value, so repeat the increment on the mirror.
+    // `v++` yields the old value, so repeat the increment on the ghost variable
+    // that mirrors v.
     const auto *U = dyn_cast<UnaryOperator>(N.Subject);
     return U && U->isPostfix()
                ? c::quote("($0, $1$2)", Value, Name,

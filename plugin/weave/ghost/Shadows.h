@@ -36,13 +36,14 @@ public:
   /// sites that update the ghosts.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
-  /// Returns true if function \p I has an instance or must update ghosts for
-  /// the instances of other functions.
+  /// Returns true if function \p I records its own state or that of a loop, or
+  /// must log its effects for other functions that do.
   bool concerns(unsigned I) const {
     return Plan.functionAt(I) || Plan.hasNotes(I);
   }
 
-  GhostLines Lines; ///< For the function last passed to prepare().
+  /// The ghost declarations for the function last passed to prepare().
+  GhostLines Lines;
   /// The local variables in scope at the current position of the traversal.
   const std::vector<const clang::VarDecl *> *Scope = nullptr;
 
@@ -53,8 +54,8 @@ public:
   std::string getSoundnessCaveat() const {
     return Plan.findOtherNontermination();
   }
-  /// Expands NONDET() for an instance. It is false once any state has been
-  /// saved.
+  /// Returns the nondeterministic choice of whether to save the state. It is
+  /// false once any state has been saved.
   Code choice() const;
   /// Return the definitions, if any, for the top and the end of the output.
   Code prologue() const {
@@ -64,7 +65,8 @@ public:
 
 private:
   Instance *make(const Place &P, unsigned Automaton, const CFA &C);
-  /// Sets up the save schedule of \p Inst for the native profile.
+  /// Generates the code that decides in which iterations \p Inst saves its
+  /// state when the program is executed (Schedule.cpp).
   void addSchedule(Instance &Inst, const std::string &Number);
   void placeGhosts(Instance &Inst, const CFA &C);
   void addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites);

@@ -86,11 +86,15 @@ struct Watched::Body {
   std::vector<Declared> Declarations;
   llvm::SmallPtrSet<const VarDecl *, 8> Addressed;
   llvm::SmallPtrSet<const Stmt *, 2> Allocas;
-  std::vector<std::pair<SourceLocation, SourceLocation>> Jumps; ///< From, to.
+  /// The source and target of each jump.
+  std::vector<std::pair<SourceLocation, SourceLocation>> Jumps;
   bool IsOpen = false;
   bool HasVLA = false;
-  bool ScopesTakeGuards = true; ///< No jump prevents guards in inner scopes.
-  /// False with `musttail`, which forbids all guards.
+  /// False if a jump rules out variables with a `cleanup` attribute (guards) in
+  /// inner scopes.
+  bool ScopesTakeGuards = true;
+  /// False if the function uses `musttail`, which rules out all variables with
+  /// a `cleanup` attribute.
   bool TakesGuards = true;
 
   void walk(const Stmt *S);
@@ -133,7 +137,8 @@ void Watched::Body::visit(const Stmt &S) {
     for (const Decl *D : Declaration->decls())
       if (const auto *V = dyn_cast<VarDecl>(D)) {
         HasVLA |= V->getType()->isVariablyModifiedType();
-        // Its cleanup function would run after the guard's.
+        // The variable's own cleanup function would access it after it has been
+        // unregistered.
         IsOpen |= V->hasAttr<CleanupAttr>();
       }
   } else if (const auto *Goto = dyn_cast<GotoStmt>(&S)) {
@@ -172,8 +177,9 @@ void Watched::Body::takeAddress(const Expr *E) {
             !isa<ArraySubscriptExpr, clang::StringLiteral, PredefinedExpr>(E);
 }
 
-/// True if a guard after D covers the whole time during which its variables are
-/// accessed.
+/// Returns true if the variables of D can be registered with the allocator by a
+/// guard variable declared after D, whose lifetime must cover all their
+/// accesses.
 bool Watched::Body::takesGuard(const Declared &D,
                                const TokenBuffer &Tokens) const {
   if (!ScopesTakeGuards || !isa<CompoundStmt>(D.Parent))
@@ -199,8 +205,9 @@ bool Watched::Body::takesGuard(const Declared &D,
   });
 }
 
-/// Removes the objects that cannot be registered from Addressed and Allocas,
-/// and marks the frame as open if there are any.
+/// Removes the objects that cannot be registered with the allocator from
+/// Addressed and Allocas. If there are any, sets IsOpen, which relaxes the
+/// checks for this stack frame.
 void Watched::Body::dropUnguardable(const TokenBuffer &Tokens) {
   for (const Declared &D : Declarations) {
     llvm::SmallVector<const VarDecl *, 2> Own;
@@ -265,8 +272,9 @@ Code Watched::function(StringRef Word) {
   return ("__transver_watched_" + Word).str();
 }
 
-/// Restricts the guards of an indirect call to heap functions and to functions
-/// that the unit refers to. Naming any other would add a link-time dependency.
+/// An indirect call is matched by comparing its target with named functions.
+/// Keeps only heap functions and functions that the unit refers to, since
+/// naming any other would add a link-time dependency.
 static void narrow(Site &S, const ASTContext &Context) {
   auto IsRemote = [&](StringRef Name) {
     const FunctionDecl *F = functionNamed(Name, Context);
@@ -366,7 +374,8 @@ void Watched::registerAtEntry(const FunctionDecl &F, const Body &B,
         "__transver_watched_returns))) = __transver_watched_main(1);",
         ++Count));
   if (UsesWithin && (B.IsOpen || !B.Addressed.empty() || !B.Allocas.empty())) {
-    // A returned struct may be stored in the caller's frame.
+    // A returned struct may be stored in the caller's frame, so the checks for
+    // that frame must be relaxed too.
     const bool OpensCallers = B.IsOpen && F.getReturnType()->isRecordType();
     Text.push_back(guard(B.IsOpen ? "OPEN_FRAME" : "FRAME",
                          OpensCallers ? "0, 1" : "0, 0"));

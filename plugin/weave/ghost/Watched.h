@@ -72,8 +72,9 @@ private:
 
   UnitWeave &Unit;
   bool UsesWithin = false, UsesLost = false;
-  std::vector<Body> Bodies; ///< By function.
-  llvm::BitVector MayEnd;   ///< By function: it may be active at exit.
+  std::vector<Body> Bodies; ///< The stack objects of each function.
+  /// For each function, whether it may be on the stack when the program exits.
+  llvm::BitVector MayEnd;
   unsigned Count = 0;       ///< The number of names generated.
 };
 

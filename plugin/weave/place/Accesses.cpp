@@ -159,8 +159,8 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
   if (F.Steps.empty())
     return;
   F.Value = c::list(Held, " + ");
-  // If an enclosing operation splits this lvalue, it must not repeat the
-  // uninstrumented tokens.
+  // An enclosing operation may evaluate the parts of this lvalue separately. It
+  // must then use the instrumented pointer, not its original tokens.
   ExprInfo &OfPointer = W.Program.InfoOf[Pointer];
   OfPointer.Woven = OfPointer.Replaced = true;
   for (const Expr *Inner :

@@ -18,7 +18,8 @@ namespace {
 
 /// The objects that an operation may modify.
 struct Written {
-  bool Anything = false; ///< It calls a function or writes through a pointer.
+  /// True if the operation calls a function or writes through a pointer.
+  bool Anything = false;
   const VarDecl *Variable = nullptr;
 };
 
@@ -110,8 +111,8 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
         Users.push_back({&Alt, Used});
   if (Users.empty())
     return;
-  // For a site before the operation, the instrumentation form already saves the
-  // direct operands. Captures nested inside them may still change.
+  // If the check precedes the operation, the direct operands are saved anyway
+  // (Forms.h). Captured subexpressions inside them may still change.
   llvm::SmallPtrSet<const Expr *, 4> Own;
   Written Writes;
   bool IsDeclaration = Op.K == Operation::Kind::Declare;

@@ -35,8 +35,9 @@ Code asArgument(const FunctionWeave &W, const Expr *Operand) {
   return c::tokens(W.Unit.RangeOf.of(Operand));
 }
 
-/// Form V in the native profile: an overflow builtin computes the result and
-/// the check together. Returns empty code if no builtin applies.
+/// Returns a call of a compiler overflow builtin that computes the result and
+/// checks it at once, for output that is executed. Returns empty code if no
+/// builtin applies.
 Code buildBuiltinCheck(FunctionWeave &W, const Expr *E, const Site &S,
                        const Arith &A) {
   const bool IsNeg = A.Kind == ArithKind::Neg;
@@ -74,8 +75,8 @@ Code buildBuiltinCheck(FunctionWeave &W, const Expr *E, const Site &S,
       Left, c::call(Name, {W.Program.textOf(A.Left), Right, Place.Argument})));
 }
 
-/// Form V where no temporary can be declared: a helper checks and performs the
-/// operation.
+/// Returns a call of a generated function that checks and performs the
+/// operation. Used where no temporary can be declared.
 Code buildHelperCheck(FunctionWeave &W, const Site &S, const Arith &A) {
   const ASTContext &Context = W.Context;
   const char *const Results[] = {"a + b", "a - b",  "a * b", "a / b",
@@ -117,11 +118,11 @@ public:
   void weave(ExprInfo &I);
 
 private:
-  /// How much a site reads of the object that the operation updates.
+  /// What a check reads of the object that the operation updates.
   enum class Reads { Nothing, ItsValue, NewValue };
   Reads readsOf(const Site *S, bool *IsLocated = nullptr) const;
-  /// Returns true if the only site is an overflow check that form V can handle,
-  /// and sets \p A to the operation.
+  /// Returns true if the only instrumentation is an overflow check that can be
+  /// combined with the operation into one call, and sets \p A to the operation.
   bool plainFits(Arith &A) const;
   bool asStatements(ExprInfo &I);
   bool asWrapper(ExprInfo &I);
@@ -147,7 +148,8 @@ private:
   bool IsVolatile = false; ///< LValue must be read only once.
   bool AllRepeatable = true;
   bool ValueIsUsed = U.ValueUsed && !E->getType()->isVoidType();
-  bool TookForm = false; ///< The first operand's form was merged into this one.
+  /// True if the first operand's comma expression was merged into this one.
+  bool TookForm = false;
   llvm::SmallDenseMap<const Expr *, Code, 4> Held;
   /// The saved LValue, and the temporary for its old value.
   Code Target, OldValue;
@@ -219,8 +221,8 @@ bool CheckedOperation::plainFits(Arith &A) const {
          isPlainFits(*Before[0], W.Unit) && W.Unit.getArithmetic(E, A);
 }
 
-/// Tries form S: statements before the enclosing statement, or after it if this
-/// operation is the whole statement.
+/// Tries to insert the checks as statements before the enclosing statement, or
+/// after it if this operation is the whole statement.
 bool CheckedOperation::asStatements(ExprInfo &I) {
   if (After.empty() && U.isFirst() && AllRepeatable) {
     // Code longer than this many characters moves into a shared helper.
@@ -276,8 +278,8 @@ Code CheckedOperation::textOf(const Expr *X) const {
   return W.Program.textOf(X);
 }
 
-/// Form T: adds steps to \p F that evaluate the operands into temporaries.
-/// Returns false if the sites were refused.
+/// Adds steps to \p F that evaluate the operands into temporaries. Returns
+/// false if that is impossible, after reporting the checks as unsupported.
 bool CheckedOperation::holdOperands(Form &F) {
   constexpr const char *NoName =
       "the type of an operand cannot be spelled here";
@@ -317,7 +319,7 @@ bool CheckedOperation::holdOperands(Form &F) {
          readOnce(F);
 }
 
-/// Reads LValue into OldValue, after the sites that do not use its value.
+/// Reads LValue into OldValue, after the checks that do not use its value.
 bool CheckedOperation::readOnce(Form &F) {
   while (!Before.empty() && readsOf(Before[0]) == Reads::Nothing) {
     F.Steps.append(W.Write.calls(Before[0], "T", Text));
@@ -370,8 +372,9 @@ Code CheckedOperation::rebuilt(Form &F) const {
   return OldValue;
 }
 
-/// Turns the value of \p F into a step and appends the sites that follow the
-/// operation. Returns false if they were refused.
+/// Makes \p F evaluate the operation and then run the instrumentation that
+/// follows it. Returns false if that is impossible, after reporting it as
+/// unsupported.
 bool CheckedOperation::addAfter(Form &F) {
   const bool IsKept = ValueIsUsed || llvm::any_of(After, [&](const Site *S) {
                         return needsResult(W.Unit, *S);
@@ -442,7 +445,8 @@ void CheckedOperation::weave(ExprInfo &I) {
                        declare(Atomic->getValueType(), "", W.Context), F.Value);
   if ((!After.empty() && !addAfter(F)) || (F.Steps.empty() && !Rebuild))
     return;
-  // Merging the first operand's form adds no nesting level.
+  // Merging the first operand's comma expression into this one adds no level of
+  // parentheses.
   I.Depth += !W.FormBuilder.InParens.count(E) && !TookForm;
   I.Woven = true;
   I.Replaced |= Rebuild || !After.empty();

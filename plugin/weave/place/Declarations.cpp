@@ -7,8 +7,8 @@ using namespace clang;
 
 namespace transver {
 
-/// Weaves the sites of \p V into its initializer, because no statement can
-/// follow its declarator.
+/// Inserts the instrumentation for the declaration of \p V into its
+/// initializer, because no statement can follow its declarator.
 static void weaveBetween(FunctionWeave &W, const VarDecl *V,
                          const SiteList &Sites, Frame &Fr) {
   const Expr *Init = V->getInit();
@@ -29,7 +29,7 @@ static void weaveBetween(FunctionWeave &W, const VarDecl *V,
   if (R.empty())
     return W.Outcomes.refuse(Others,
                              "no code can be inserted between two declarators");
-  // `int a = (t = f(), action(t), t), b;`
+  // Produces `int a = (t = f(), action(t), t), b;`.
   const HeldValue K = W.Temps.keep(Init, V->getType(), {&Fr, false, true});
   Form F{{K.store(c::tokens(R))}, K.Value};
   W.Program.Initialized = {V, K.Value};
@@ -87,8 +87,8 @@ void StatementWalk::visitDeclStmt(const DeclStmt *S, Frame &Fr) {
       continue;
     }
     for (const Site *At : Sites->second) {
-      // A site "before" a declaration comes after the side effects of the
-      // initializer.
+      // Even instrumentation that is placed "before" a declaration must run
+      // after the side effects of the initializer.
       const bool IsFirst =
           At->Before && (At->Upkeep || !V->getInit() ||
                          !V->getInit()->HasSideEffects(W.Context));

@@ -117,7 +117,7 @@ void weaveReturn(FunctionWeave &W, const ReturnStmt *S, bool IsPure,
   const SiteList Sites = W.Sites.OnReturn.lookup(S);
   if (IsPure || Sites.empty())
     return Fr.Before.append(W.Write.statements(Sites));
-  // `return (t = value, action(), t);`
+  // Produces `return (t = value, action(), t);`.
   const Expr *Value = S->getRetValue();
   const TokenRange R = W.Unit.RangeOf.of(Value);
   Form F{{c::tokens(R)}, {}};

@@ -270,7 +270,7 @@ ExprInfo ExpressionWalk::visitParts(const Expr *E, Use U, bool &Effect) {
     I = visit(Choose->getChosenSubExpr(), U);
     I.Replaced |= I.Woven;
   } else if (const auto *Statement = dyn_cast<StmtExpr>(E)) {
-    // The inner statements get their own frames. The rest of the full
+    // The inner statements are instrumented on their own. The rest of the full
     // expression must assume that they have side effects.
     Statements.visitCompound(Statement->getSubStmt(),
                              /*IsStatementExpression=*/true);

@@ -12,7 +12,8 @@ Code Forms::hold(const Expr *E, Use U, bool MustHold, Codes &Steps) {
     return Program.textOf(E);
   }
   Code Value = c::tokens(Unit.RangeOf.of(E));
-  // Merging the first operand's form keeps `((a + b) + c) + ...` flat.
+  // Merge the first operand's comma expression into this one, so that the
+  // output for `((a + b) + c) + ...` does not nest deeply.
   if (const auto Found = Placed.find(stripWithoutTokens(E));
       Steps.empty() && Found != Placed.end() &&
       Unit.Edits.take(Unit.RangeOf.of(Found->first), Found->second.Edit)) {
@@ -91,8 +92,8 @@ Code Forms::holdLValue(const Expr *E, Use U, bool MustHold, Codes &Steps) {
     return holdLValue(Generic->getResultExpr(), U, MustHold, Steps);
   if (const auto *Choose = dyn_cast<ChooseExpr>(Bare))
     return holdLValue(Choose->getChosenSubExpr(), U, MustHold, Steps);
-  // For a compound literal or statement expression, hold the address. It stays
-  // valid for the rest of the full expression.
+  // For a compound literal or statement expression, store the address in a
+  // temporary. It stays valid for the rest of the full expression.
   return holdAddress(E, U, Steps);
 }
 

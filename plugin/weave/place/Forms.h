@@ -25,7 +25,8 @@ struct Form {
   Code whole() const { return c::sequence({c::sequence(Steps), Value}); }
 };
 
-/// Builds the forms of one function and merges nested ones.
+/// Rewrites the expressions of one function to comma expressions (Form), and
+/// flattens nested ones.
 class Forms {
 public:
   Forms(Operands &Program, BlockTemporaries &Temps)
@@ -41,8 +42,8 @@ public:
   /// own form.
   void place(const clang::Expr *E, const Form &F);
   bool isPlaced(const clang::Expr *E) const { return Placed.count(E); }
-  /// Prevents the form and the checks of \p E from being hoisted, because other
-  /// code now wraps \p E.
+  /// Prevents the temporaries and checks inside \p E from being moved out into
+  /// the parent expression, because other code now wraps \p E.
   void seal(const clang::Expr *E) {
     Placed.erase(E);
     ChecksIn.erase(E);
@@ -52,8 +53,8 @@ public:
   void passChecks(const clang::Expr *E,
                   llvm::ArrayRef<const clang::Expr *> Parts);
 
-  /// The form C checks inside each expression that is woven but not replaced,
-  /// in evaluation order.
+  /// For each expression that keeps its tokens and only has checks prepended,
+  /// as in `(check(a, b), a + b)`: those checks, in evaluation order.
   llvm::DenseMap<const clang::Expr *, Codes> ChecksIn;
   /// Expressions that are already parenthesized in the source.
   llvm::DenseSet<const clang::Expr *> InParens;

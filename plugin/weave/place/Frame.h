@@ -18,12 +18,15 @@ struct Frame {
   /// The frame that declares the temporaries.
   Frame *TempOwner = nullptr;
   bool CanInsert =
-      false; ///< The current expression runs once per execution of S.
-  bool ImpureSeen = false;  ///< A side effect has already been evaluated.
-  bool IsValue = false;     ///< S gives a statement expression its value.
+      false; ///< True if the current expression runs once per execution of S.
+  /// True if a side effect in S precedes the current expression.
+  bool ImpureSeen = false;
+  /// True if S gives a statement expression its value.
+  bool IsValue = false;
   bool WithPragmas = false; ///< The pragmas directly before S apply to S.
-  /// The number of layout events (source/TokenBuffer.h) that must stay before
-  /// the inserted code. They include pragmas that are statements of their own.
+  /// The number of the unit's pragmas and file changes (LayoutEvent) that must
+  /// stay before the inserted code. They include pragmas that are statements of
+  /// their own.
   unsigned EventsBefore = 0;
   Codes Temps, Before, After; ///< Lines to insert around S.
   /// The spellings of the first NumEmitted lines of Before, for dropping
@@ -35,7 +38,7 @@ struct Frame {
 /// The context in which an expression is evaluated.
 struct Use {
   Frame *F = nullptr;
-  /// Not every evaluation of the full expression evaluates it.
+  /// True if the expression may be skipped, like the right operand of `&&`.
   bool Conditional = false;
   bool ValueUsed = true;
   /// True if no code may be inserted into the expression, so that all checks
@@ -45,7 +48,8 @@ struct Use {
   Use conditional() const { return {F, true, ValueUsed, MustHoist}; }
   Use used(bool B) const { return {F, Conditional, B, MustHoist}; }
   Use mustHoist() const { return {F, Conditional, ValueUsed, true}; }
-  /// Returns the reason for refusing a check that cannot precede the statement.
+  /// Returns the message for a check that is unsupported because it cannot be
+  /// moved before the statement.
   const char *getHoistingFailure() const {
     return F && llvm::isa<clang::OMPExecutableDirective>(F->S)
                ? "an expression that OpenMP evaluates can only be checked "

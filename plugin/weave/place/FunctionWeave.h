@@ -76,10 +76,11 @@ void weaveOperation(FunctionWeave &W, const clang::Expr *E, Use U,
 
 // Accesses, loads and conversions (Accesses.cpp).
 
-/// Form S: inserts \p Sites as statements before the statement of \p F.
+/// Inserts the code of \p Sites as statements before the statement of \p F.
 void writeBefore(FunctionWeave &W, const SiteList &Sites, Frame &F);
-/// Instruments the pointer or index of the lvalue \p E. Uses form S if \p
-/// MayHoist is set and hoisting preserves the behavior.
+/// Instruments the pointer or index of the lvalue \p E. The checks go before
+/// the enclosing statement if \p MayHoist is set and that preserves the
+/// behavior.
 void weaveAccess(FunctionWeave &W, const clang::Expr *E, Use U,
                  const SiteList &Sites, bool MayHoist, ExprInfo &I);
 /// Instruments the load from \p LValue.

@@ -161,7 +161,7 @@ void StatementWalk::visitCanonicalLoop(const ForStmt *S, Frame &Outer,
   if (const auto *B = dyn_cast<BinaryOperator>(Step)) {
     const Expr *Right = B->getRHS()->IgnoreParenImpCasts();
     const auto *Sum = dyn_cast<BinaryOperator>(Right);
-    if (B->getOpcode() == BO_Assign && Sum) { // i = i + step
+    if (B->getOpcode() == BO_Assign && Sum) { // The step is `i = i + n`.
       OfVariable.push_back(Sum);
       Expressions.visit(Sum->getLHS(), Ahead);
       Expressions.visit(Sum->getRHS(), Ahead);

@@ -18,7 +18,7 @@ namespace transver {
 struct HeldValue {
   Code Value;             ///< A primary expression for the stored value.
   Code Store;             ///< The assignment, with a hole for the value.
-  bool IsPointer = false; ///< The temporary points to the value.
+  bool IsPointer = false; ///< True if the temporary is a pointer to the value.
   Code store(const Code &E) const { return c::fill(Store, E); }
 };
 
@@ -35,8 +35,8 @@ public:
   /// Returns true if a temporary of type \p Type can be declared for \p U.
   bool canDeclare(clang::QualType Type, Use U) const;
 
-  /// Returns true if the lvalue \p E can be held, either by saving its pointers
-  /// and indices or by saving its address.
+  /// Returns true if the lvalue \p E can be evaluated once and used repeatedly,
+  /// either by saving its pointers and indices or by saving its address.
   bool canHold(const clang::Expr *E, Use U) const;
   bool canHoldParts(const clang::Expr *E, Use U) const;
   bool hasHoldableAddress(const clang::Expr *E, Use U) const;

@@ -32,8 +32,10 @@ private:
   ExprInfo visitChildren(const clang::Expr *E, Use U);
 
   FunctionWeave &W;
-  StatementWalk &Statements;                ///< For statement expressions.
-  llvm::DenseSet<const clang::Stmt *> Done; ///< Conversions already woven.
+  /// Visits the statements inside statement expressions.
+  StatementWalk &Statements;
+  /// The conversions that are already instrumented.
+  llvm::DenseSet<const clang::Stmt *> Done;
   /// The first operands of `a ?: b`, which are both a condition and a value.
   llvm::DenseSet<const clang::Expr *> IsValueNeeded;
   /// The initializers of range designators, in their syntactic form.

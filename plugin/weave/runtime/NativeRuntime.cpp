@@ -162,7 +162,7 @@ void addNativeRuntime(const RuntimeParts &Used, const ASTContext &Context,
     const FunctionDecl &F = *Last[Name];
     bool IsAssume = Name == Assume;
     if (IsAssume)
-      DefinesAssume = true; // Either by the input or below.
+      DefinesAssume = true; // Either the input or the code below defines it.
     if (F.isDefined() || !takesZero(F.getReturnType()) ||
         (!F.isReferenced() && !(IsAssume && Used.Assume)))
       continue;

@@ -20,8 +20,8 @@ struct Ghosts {
   /// The state variable; empty if none is needed.
   Code State;
   /// True if the state variable is a bit set of states. A run-time monitor
-  /// cannot choose nondeterministically, so it tracks all branches of a fork at
-  /// once.
+  /// cannot choose between transitions nondeterministically, so it takes all of
+  /// them at once.
   bool IsSet = false;
 };
 

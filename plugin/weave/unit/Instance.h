@@ -13,8 +13,10 @@ namespace transver {
 struct Instance {
   const Place *P = nullptr;
   Ghosts G;
-  Codes Save;    ///< The statements that implement SAVE.
-  Codes Differs; ///< DIFFERS is the disjunction of these conditions.
+  Codes Save;    ///< The statements that save the program state (SAVE).
+  /// The program state differs from the saved one (DIFFERS) if any of these
+  /// conditions holds.
+  Codes Differs;
   /// In the native profile, the condition under which the schedule saves the
   /// state (weave/ghost/Schedule.cpp).
   Code Due;
@@ -27,7 +29,8 @@ struct Instance {
   /// The ghosts that are local variables, under their output names. Helper
   /// functions receive them by address.
   std::vector<Local> OfFunction;
-  /// The number of shared copies that this instance uses, by type.
+  /// The number of variables that this loop or function takes from the shared
+  /// pool of shadow copies, by type.
   llvm::StringMap<unsigned> SharedUsed;
   /// A scalar part of the recorded state, printed when a violation is
   /// explained.
@@ -35,7 +38,8 @@ struct Instance {
     std::string Name;
     Code Text;
     clang::QualType Type;
-    Code IfAssigned; ///< The condition under which it may be read.
+    /// The condition under which it is initialized and may be read.
+    Code IfAssigned;
   };
   std::vector<Shown> State;
 };

@@ -16,7 +16,8 @@ namespace transver {
 
 using SiteList = llvm::SmallVector<const Site *, 2>;
 
-/// The outcomes of the sites of one function.
+/// Records for each matched operation (site) of one function whether it was
+/// instrumented, proved safe or found unsupported.
 class Ledger {
 public:
   Ledger(UnitWeave &Unit, const clang::FunctionDecl &F) : Unit(Unit), F(F) {}

@@ -15,8 +15,8 @@ Names::Names(const TokenBuffer &Tokens) : Tokens(Tokens) {}
 bool Names::isUsed(StringRef Name) const {
   if (Generated.contains(Name))
     return true;
-  // Most queried names are not in the identifier table, which avoids the scan
-  // of all tokens.
+  // Look in the identifier table first. Most queried names are not there, which
+  // saves a scan of all tokens.
   const IdentifierTable &Known = Tokens.preprocessor().getIdentifierTable();
   auto Found = Known.find(Name);
   if (Found == Known.end())

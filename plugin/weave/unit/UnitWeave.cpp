@@ -32,7 +32,7 @@ TokenIndex findExternalDeclStart(const TokenBuffer &Tokens, TokenIndex At) {
 std::string declareValue(QualType Type, StringRef Name, UnitWeave &Unit) {
   std::string Text = Unit.Fresh.renamed(declare(Type, Name, Unit.Context));
   if (const TagDecl *Tag = tagless(Type)) {
-    // Clang prints `struct (unnamed) *t`.
+    // Clang prints such a type as `struct (unnamed) *t`; substitute a real tag.
     size_t Open = std::min(Text.find("(unnamed"), Text.find("(anonymous"));
     size_t Close = Text.find(')', Open);
     if (Close != std::string::npos)

@@ -59,7 +59,8 @@ public:
   /// Makes stop() use \p Call instead of `assume(0)`.
   void setStopCall(const Code &Call) { Stop = Call; }
 
-  /// Records that the output uses \p What, a bit set of c::Use values.
+  /// Records that the output uses the primitives in \p Uses, a bit set of
+  /// c::Use values.
   void markUsed(unsigned Uses) { Used |= Uses; }
   bool isUsed(c::Use Uses) const { return Used & Uses; }
 

@@ -17,7 +17,7 @@ static void addCaptures(const CExpr &E, UsedCaptures &Into,
     return;
   }
   if (E.K == CExpr::Kind::Element && E.HoldsStrings)
-    return; // Uses the spelling of the capture, not its value.
+    return; // A set of strings uses the capture's source text, not its value.
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name) {
     StringRef Block = E.Operands[0]->Text;
     Into.Fits |= Block == "FITS";

@@ -14,11 +14,13 @@
 
 namespace transver {
 
-/// The captures that a transition evaluates. FITS uses the operands of the
-/// matched operation. Building blocks that only inspect a type use no capture.
+/// The pattern captures (`$1`, ...) that a transition evaluates. The overflow
+/// test FITS evaluates the operands of the matched operation. Built-in
+/// functions that only inspect a type evaluate no capture.
 struct UsedCaptures {
   llvm::SmallVector<unsigned, 2> Numbers;
-  llvm::SmallVector<unsigned, 2> Assumed; ///< Those used in an ASSUME.
+  /// The captures that occur in an ASSUME action.
+  llvm::SmallVector<unsigned, 2> Assumed;
   /// The captures whose value is read, and those whose location is queried by
   /// ADDRESS or a similar building block.
   llvm::SmallVector<unsigned, 2> Read, Located;

@@ -177,8 +177,8 @@ Code violation(Firing &F, const Action *Assertion) {
 Code translateActions(Firing &F, ArrayRef<unsigned> From) {
   const Transition &T = *F.Alt->T;
   Codes Steps = {emitIterationEvent(F)};
-  // An instance that saves repeatedly has to compare and save in the same
-  // iteration, so the if-else form does not apply.
+  // A loop that saves its state repeatedly has to compare and save in the same
+  // iteration, so the two cannot be branches of one if-else.
   const bool SavesAgain = F.shadowed() && !F.shadowed()->Due.empty();
   Steps.push_back(F.Unit.Opts.SaveElse && !SavesAgain
                       ? translateAsIfElse(F, T.Actions)
@@ -191,7 +191,8 @@ Code translateActions(Firing &F, ArrayRef<unsigned> From) {
     Steps.push_back(violation(F));
     break;
   case Transition::Target::Stop:
-    if (!F.G.IsSet) // In a set of states, the other branches continue.
+    // If a set of states is tracked, the other states must keep running.
+    if (!F.G.IsSet)
       Steps.push_back(F.Unit.Prims.stop());
     break;
   case Transition::Target::Break:

@@ -101,7 +101,7 @@ Code emitLocalValue(Firing &F, const Local &L, const Code &Ghost) {
     IsUnsigned |= Word == "unsigned" || Word == "_Bool";
     IsFloating |= Word == "double" || Word == "float";
     if (!llvm::is_contained(Known, Word))
-      return {}; // Possibly a struct.
+      return {}; // The type may be a struct, which cannot be printed.
   }
   if (IsFloating)
     return As("value_double", "double");

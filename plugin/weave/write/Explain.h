@@ -48,7 +48,7 @@ Code emitIterationEvent(Firing &F);
 /// Records that \p Call adds, removes or looks up a memory block.
 Code emitBlockSetEvent(Firing &F, const CExpr &Call);
 
-// Utilities for building blocks that emit their own trace calls.
+// Utilities for built-in functions of automata that emit their own trace calls.
 
 /// Returns the argument list `"file", line, column` for \p Where.
 Code placeArguments(clang::SourceLocation Where,

@@ -33,7 +33,8 @@ struct Firing {
   UnitWeave &Unit = Program.Unit;
   clang::ASTContext &Context = Unit.Context;
   const Automaton &A = *Unit.Automata[S.Automaton];
-  // Each is non-null only while that kind of code is being generated.
+  // Non-null only while the code for a helper function or for a cached template
+  // (Templates.h), respectively, is being generated.
   HelperCall *Helper = nullptr;
   SiteTemplate *Template = nullptr;
   ShapeHoles *Shape = nullptr;
@@ -61,8 +62,8 @@ struct Firing {
   /// Returns the site's location string in the native profile, and empty code
   /// otherwise.
   Code where();
-  /// Returns the instance that SAVE and DIFFERS refer to, or null if the
-  /// automaton declares no SHADOW.
+  /// Returns the loop or function whose state SAVE records and DIFFERS
+  /// compares, or null if the automaton records no states (has no SHADOW).
   const Instance *shadowed() const {
     return A.Shadows.empty() ? nullptr : S.Inst;
   }
@@ -92,7 +93,8 @@ private:
   llvm::SmallVector<std::pair<std::string, Code>, 4> Passed;
 };
 
-/// Returns true if \p E is a call of the building block \p Word.
+/// Returns true if \p E is a call of \p Word, a built-in function (building
+/// block) of the automata language.
 inline bool isBlock(const CExpr &E, llvm::StringRef Word) {
   return E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
          E.Operands[0]->Text == Word;

@@ -21,12 +21,14 @@ constexpr unsigned MaxRepeatedTokens = 24;
 
 /// The side effects of an expression and the instrumentation inside it.
 struct ExprInfo {
-  /// It has side effects, so it must be evaluated only once.
+  /// The expression has side effects, so it must be evaluated only once.
   bool Writes = false;
-  bool Volatile = false; ///< It reads an object that may change asynchronously.
-  bool Woven = false;    ///< It contains instrumentation.
+  /// The expression reads an object that may change asynchronously.
+  bool Volatile = false;
+  bool Woven = false;    ///< The expression contains instrumentation.
   bool Replaced =
-      false; ///< Its instrumentation cannot be hoisted before its tokens.
+      /// The instrumentation cannot be moved in front of the expression.
+      false;
   unsigned Depth = 0; ///< The nesting depth of parentheses in the output.
   bool isPure() const { return !Writes && !Volatile && !Woven; }
   void join(const ExprInfo &Other) {

@@ -8,8 +8,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Returns the guard of F.Alt: either that its indirect call targets one of the
-/// named functions, or that main is in its outermost activation.
+/// Returns the run-time condition under which the transition F.Alt matches:
+/// that its indirect call targets one of the named functions, or that main is
+/// in its outermost activation.
 Code translateGuard(Firing &F) {
   UnitWeave &Unit = F.Unit;
   const Alternative &Alt = *F.Alt;
@@ -52,7 +53,8 @@ Code translateGuard(Firing &F) {
   return c::list(Tests, " || ");
 }
 
-/// Returns the match condition of each alternative; empty code means true.
+/// Returns the condition under which each transition of \p R matches; empty
+/// code means true.
 Codes translateConditions(Firing &F, const Reaction &R) {
   Codes All;
   for (const Alternative &Alt : R.Alternatives) {
@@ -74,7 +76,7 @@ Codes translateConditions(Firing &F, const Reaction &R) {
   return All;
 }
 
-/// Returns true if two alternatives cannot both match, because they require
+/// Returns true if two transitions cannot both match, because they require
 /// different targets of the same call or have contradictory tests.
 bool excludeEachOther(const Alternative &X, const Alternative &Y) {
   if (!X.Guards.empty() && !Y.Guards.empty() &&
@@ -116,8 +118,9 @@ bool excludeEachOther(const Alternative &X, const Alternative &Y) {
   return false;
 }
 
-/// Returns the condition for taking alternative \p I of a fork, given that no
-/// earlier one was taken. \p May is a nondeterministic choice.
+/// Returns the condition for taking transition \p I of a nondeterministic
+/// state, given that no earlier one was taken. \p May is a nondeterministic
+/// choice.
 Code getForkCondition(const Reaction &R, ArrayRef<Code> When, size_t I,
                       const Code &May) {
   Codes Others;
@@ -167,7 +170,7 @@ Code translateReaction(Firing &F, const Reaction &R) {
     if (Taken[I].empty())
       break;
   }
-  // A run-time monitor takes all branches of a fork.
+  // A run-time monitor cannot choose, so it takes all matching transitions.
   return IsFork && F.G.IsSet ? buildEachOf(When, Bodies)
                              : buildFirstOf(Taken, Bodies, {});
 }

@@ -20,7 +20,7 @@
 
 namespace transver {
 
-/// Returns the code for all reactions of the site F.S.
+/// Returns the code that runs the automaton's matching transitions at F.S.
 Code translateReactions(Firing &F);
 
 /// Returns the actions and the state change of F.Alt, given that the automaton

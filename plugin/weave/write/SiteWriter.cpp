@@ -28,7 +28,8 @@ Code markAtomicStep(const Site &S, const Code &Text, bool IsCall,
           llvm::any_of(Alt.T->Actions, [](const Action &Its) {
             return Its.K == Action::Kind::Do || Its.K == Action::Kind::Assume;
           });
-  // A library model runs atomically, including the updates of block sets in it.
+  // A library model runs atomically, including the updates of the tracked
+  // allocations in it.
   const bool IsInStep = isModelCode(F) && !HasState && A.ElementSets.empty() &&
                         llvm::all_of(A.Locals, isThreadLocal);
   const Code Mark = c::cast("void", c::literal(S.Upkeep || (Changes && IsInStep)
@@ -90,14 +91,15 @@ Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
                           })),
                           IsCall, Program.F, Unit);
   if (Outcomes.isSettled(S))
-    return {}; // Already refused.
+    return {}; // The site has already been reported as unsupported.
   // Declare the error function even if this site does not call it: consumers of
   // the output expect the declaration.
   Unit.Prims.markUsed(c::UsesError);
   Firing F{Program, S, S.Inst ? S.Inst->G : Unit.GhostsOf[S.Automaton], Text};
   F.Goal = goal(F);
   const Alternative *Certain = S.Goal ? certainAlternative(S) : nullptr;
-  // A goal is already a single call, so a helper would save nothing.
+  // The code for a coverage goal is already a single call, so a helper function
+  // would save nothing.
   const bool IsOnlyGoal =
       Certain && Certain->T->Actions.empty() && (IsCall || !Unit.Opts.Explain);
   const Code Tree = IsOnlyGoal ? F.Goal : writeByShape(F, IsCall);

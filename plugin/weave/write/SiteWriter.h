@@ -19,8 +19,8 @@
 
 namespace transver {
 
-/// Returns true if the only action of \p S is `ASSERT {FITS($0)}` on an
-/// arithmetic operation.
+/// Returns true if the only action of \p S is the overflow check `ASSERT
+/// {FITS($0)}` on an arithmetic operation.
 bool isPlainFits(const Site &S, const UnitWeave &Unit);
 
 /// Returns true if \p F is an inline function with external linkage, which must
@@ -43,8 +43,9 @@ public:
   /// operands.
   Code call(const Site &S, const OperandText &Text = nullptr);
 
-  /// Generate the code of several sites, omitting empty results. The others are
-  /// recorded as woven in form S or in \p Form, respectively.
+  /// Generate the code of several sites as statements or as expressions,
+  /// omitting empty results. The report lists the sites as instrumented; \p
+  /// Form is the kind of instrumentation (weave/place/FunctionWeave.h).
   Codes statements(llvm::ArrayRef<const Site *> Sites);
   Codes calls(llvm::ArrayRef<const Site *> Sites, const char *Form,
               const OperandText &Text = nullptr);

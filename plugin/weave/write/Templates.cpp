@@ -89,8 +89,8 @@ enum ShapeHole : unsigned { PlaceHole, OffsetHole, SizeHole, FirstValueHole };
 bool ShapeHoles::take(const Expr *E, const Operands &Program) {
   const ASTContext &Context = Program.Unit.Context;
   const LValuePath Path(E, Context);
-  // The root must be a variable, or a pointer without arithmetic or array
-  // decay.
+  // The lvalue must start from a variable, or from a pointer without arithmetic
+  // or array decay.
   const bool IsPlain = Path.IsPointer
                            ? Path.From->getType()->isPointerType() &&
                                  Path.base() == Path.From->IgnoreParens() &&
@@ -109,7 +109,7 @@ bool ShapeHoles::take(const Expr *E, const Operands &Program) {
     Values.push_back(I.S->getIdx());
   }
   Values.push_back(Path.From);
-  // A zero offset is omitted from the code, so it makes a different shape.
+  // A zero offset is omitted from the code, so it needs its own cache entry.
   Key.append({Path.IsPointer, Path.IsBitField, Offset != 0,
               hasFixedSize() ? Size : 0});
   return llvm::all_of(

@@ -28,13 +28,13 @@ bool isPointeeSize(const CExpr &E);
 /// translated separately for each site.
 bool dependsOnSite(const CExpr &E, const Ghosts &G);
 
-/// Returns the alternative of \p S if it is the only one and is taken
+/// Returns the matching transition of \p S if it is the only one and is taken
 /// unconditionally, and null otherwise.
 const Alternative *certainAlternative(const Site &S);
 
-/// Returns the alternative of \p S if its code can be cached, and null
+/// Returns the matching transition of \p S if its code can be cached, and null
 /// otherwise. It must be unconditional, the automaton must have a single state
-/// and no element sets or instances, and explanations must be off.
+/// and no set variables or per-loop instances, and explain=yes must be off.
 const Alternative *templateOf(const Site &S, const UnitWeave &Unit);
 
 /// The code of one transition, with holes for its site-dependent parts.
@@ -63,8 +63,8 @@ private:
   std::string Problem; ///< A failure that applies to every site.
 };
 
-/// The shape of an lvalue, and the holes for the parts that vary among lvalues
-/// of that shape.
+/// Lets lvalues with the same structure (shape), such as `p->a` and `q->b`,
+/// share generated code. The parts in which they differ become placeholders.
 class ShapeHoles {
 public:
   /// \p IsCall is true if the code goes into a helper function.
@@ -76,7 +76,8 @@ public:
 
   /// The cache key; equal for lvalues of the same shape.
   llvm::SmallVector<uint64_t, 12> Key;
-  /// True if the generated code used something that the shape does not capture.
+  /// True if the generated code depends on more than the lvalue's structure and
+  /// therefore cannot be shared.
   bool Missed = false;
 
   Code value(const clang::Expr *E);
@@ -89,9 +90,9 @@ public:
             const OperandText &Text) const;
 
 private:
-  /// Returns true if the size is part of the shape rather than a hole. It is a
-  /// constant inside a helper, and size 1 is special because BELOW(1) folds to
-  /// 0.
+  /// Returns true if the access size is part of the cache key rather than a
+  /// placeholder. It is a constant inside a helper function, and size 1 is
+  /// special because the nondeterministic offset BELOW(1) folds to 0.
   bool hasFixedSize() const { return IsCall || Size == 1; }
 
   bool IsCall;

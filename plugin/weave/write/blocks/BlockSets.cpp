@@ -7,8 +7,9 @@ using namespace clang;
 
 namespace transver {
 
-/// Expands a building block to a call of the block set's function. Addresses
-/// are passed as integers, except that ADD receives a pointer.
+/// Translates an operation on a set of allocations to a call of the C function
+/// that implements it. Addresses are passed as integers, except that ADD
+/// receives a pointer.
 static Code expandSetOperation(Firing &F, const CExpr &Call) {
   const StringRef Word = Call.Operands[0]->Text, Set = Call.Operands[1]->Text;
   const Code Function = F.Unit.BlockSets->function(F.S.Automaton, Set, Word);

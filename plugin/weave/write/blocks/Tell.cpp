@@ -69,7 +69,7 @@ Code emitStep(Firing &F, SourceLocation Where, StringRef Kind, StringRef Text) {
                                      c::literal(Kind), c::literal(Text)});
 }
 
-/// Expands TELL at a branch, for explain=branches.
+/// Returns the code that traces which way a branch went (explain=branches).
 Code emitBranchOutcome(Firing &F) {
   const Stmt *const At = F.S.E->Statement;
   const Expr *const Whole = getWitnessCondition(At);
