@@ -313,10 +313,9 @@ private:
   const PointerUses &Uses;
   ValueMaker &Any;
   const bool HasBounds, IsDescribed;
-  bool MayBeLinked =
-      /// Whether the program may have set the pointers on the current access
-      /// path.
-      true;
+  /// Whether the program may have set the pointers on the current access
+  /// path.
+  bool MayBeLinked = true;
 };
 
 /// Generates a stub from the function's type and the user's description of it.

@@ -34,10 +34,9 @@ private:
   struct Results {
     clang::QualType Wanted;
     bool Differ = false;
-    int OtherUses =
-        /// The number of references to the function other than calls whose
-        /// result is cast.
-        0;
+    /// The number of references to the function other than calls whose
+    /// result is cast.
+    int OtherUses = 0;
   };
   llvm::DenseMap<const clang::Decl *, Results> Functions;
   llvm::DenseSet<const clang::Decl *> Named;

@@ -450,9 +450,8 @@ private:
   /// twice.
   llvm::BitVector Opened = llvm::BitVector(Tokens.size() + 1);
   llvm::BitVector Closed = llvm::BitVector(Tokens.size() + 1);
-  bool AfterPragma =
-      /// Clang does not flag the next token as starting a line
-      false;
+  /// Clang does not flag the next token as starting a line
+  bool AfterPragma = false;
   TokenRange Untouched; ///< the last range found to have no edits
   TokenIndex Previous = 0;
 };

@@ -56,10 +56,9 @@ private:
   llvm::BitVector ActiveAtExit;
   /// For each function, whether it has static locals.
   std::vector<bool> HasStatics;
-  std::vector<std::unique_ptr<Body>>
-      /// The declarations and jumps of each function, until prepare() uses
-      /// them.
-      Bodies;
+  /// The declarations and jumps of each function, until prepare() uses
+  /// them.
+  std::vector<std::unique_ptr<Body>> Bodies;
   /// The variables whose address is taken anywhere in the unit.
   llvm::SetVector<const clang::VarDecl *> AddressTaken;
 };

@@ -26,9 +26,8 @@ struct ExprInfo {
   /// The expression reads an object that may change asynchronously.
   bool Volatile = false;
   bool Woven = false;    ///< The expression contains instrumentation.
-  bool Replaced =
-      /// The instrumentation cannot be moved in front of the expression.
-      false;
+  /// The instrumentation cannot be moved in front of the expression.
+  bool Replaced = false;
   unsigned Depth = 0; ///< The nesting depth of parentheses in the output.
   bool isPure() const { return !Writes && !Volatile && !Woven; }
   void join(const ExprInfo &Other) {
