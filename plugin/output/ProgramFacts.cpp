@@ -48,6 +48,22 @@ bool runsOutsideMain(const Decl &D) {
                         {".preinit", ".init", ".fini", ".ctors", ".dtors"}));
 }
 
+/// Returns the name of the function that a call of \p F enters, which differs
+/// from the declared name if \p F is an alias or a weak reference.
+StringRef targetNameOf(const FunctionDecl &F) {
+  for (const FunctionDecl *Redeclaration : F.redecls())
+    if (const auto *Alias = Redeclaration->getAttr<AliasAttr>())
+      return Alias->getAliasee();
+  return identifierOf(F);
+}
+
+/// Whether the translation unit defines a function named \p Name.
+bool definesFunction(ASTContext &Context, StringRef Name) {
+  return llvm::any_of(
+      Context.getTranslationUnitDecl()->lookup(&Context.Idents.get(Name)),
+      [](const NamedDecl *D) { return D->hasBody(); });
+}
+
 /// Whether \p D has an assembler label that verifiers would have to understand.
 /// The labels with which glibc selects a variant of a function, such as
 /// `__isoc99_scanf` or `open64`, do not count. They are also recognized by name
@@ -60,6 +76,7 @@ bool hasSignificantAsmLabel(const Decl &D) {
     return false;
   const auto *F = dyn_cast<FunctionDecl>(&D);
   return !F || F->hasBody() ||
+         definesFunction(D.getASTContext(), Label->getLabel()) ||
          !(compat::startsWith(Label->getLabel(), "__") ||
            compat::endsWith(Label->getLabel(), "64"));
 }
@@ -138,7 +155,6 @@ public:
     Facts.HasAssembly |= hasSignificantAsmLabel(*D);
     Facts.HasCleanups |= D->hasAttr<CleanupAttr>();
     Facts.HasConstructors |= runsOutsideMain(*D);
-    noteModelAssumption(*D);
     return true;
   }
 
@@ -170,7 +186,6 @@ public:
 
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     Facts.HasAssembly |= hasSignificantAsmLabel(*E->getDecl());
-    noteModelAssumption(*E->getDecl());
     if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl()))
       noteFunction(*F, *E);
     return true;
@@ -210,20 +225,11 @@ private:
     }
   }
 
-  /// A model states an assumption by declaring or using an enumerator.
-  void noteModelAssumption(const NamedDecl &D) {
-    if (!isa<EnumConstantDecl>(D))
-      return;
-    for (const ModelAssumption &Each : ModelAssumptions)
-      if (D.getName() == Each.Enumerator)
-        appendUnique(Facts.ModelAssumptions, Each.Name);
-  }
-
   void noteFunction(const FunctionDecl &F, const DeclRefExpr &Use) {
-    const StringRef Name = identifierOf(F);
+    const StringRef Name = targetNameOf(F);
     if (compat::startsWith(Name, ModelLimitPrefix))
       return appendUnique(Facts.ModelLimits, Name);
-    Facts.CallsMain |= F.isMain();
+    Facts.CallsMain |= Name == "main";
     Facts.CallsRealLibrary |= compat::startsWith(Name, "__world_real_");
     Facts.ReportsPreconditions |= Name == "__transver_need";
     Facts.UsesTime |= Name == "time" && !Seeds.count(&Use);
@@ -253,15 +259,40 @@ private:
   llvm::DenseSet<const Expr *> Seeds;
 };
 
-/// Collects the names of the input functions that a translation unit uses.
-struct NondetCollector : Visitor {
+/// Records the features that matter even if they occur in unreachable code.
+struct UnitFeatureCollector : Visitor {
+  UnitFeatureCollector(ASTContext &Context, reported::ProgramFacts &Facts)
+      : Context(Context), Facts(Facts) {}
+
+  /// The linker needs a definition of every input function that is referenced.
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     StringRef Name = identifierOf(*E->getDecl());
     if (Name.consume_front("__VERIFIER_nondet_") && !Name.empty())
-      appendUnique(Names, Name);
+      appendUnique(Facts.Nondet, Name);
     return true;
   }
-  std::vector<std::string> Names;
+
+  /// A library model states an assumption by declaring an enumerator. The
+  /// static analyses rely on the assumption wherever that declaration exists.
+  bool VisitNamedDecl(NamedDecl *D) override {
+    if (isa<EnumConstantDecl>(D))
+      for (const ModelAssumption &Each : ModelAssumptions)
+        if (D->getName() == Each.Enumerator)
+          appendUnique(Facts.ModelAssumptions, Each.Name);
+    return true;
+  }
+
+  /// An assembler directive such as `.pushsection .init_array` takes effect
+  /// without being executed. Every directive contains a period.
+  bool VisitAsmStmt(AsmStmt *S) override {
+    Facts.HasAssembly |=
+        !Context.getSourceManager().isInSystemHeader(S->getAsmLoc()) &&
+        StringRef(S->generateAsmString(Context)).contains('.');
+    return true;
+  }
+
+  ASTContext &Context;
+  reported::ProgramFacts &Facts;
 };
 
 /// Reads the line markers with which stubs and the harness annotate statements.
@@ -290,10 +321,8 @@ reported::ProgramFacts collectProgramFacts(ASTContext &Context) {
     Facts.HasAssembly |= isa<FileScopeAsmDecl>(D);
     Features.TraverseDecl(D);
   }
-  // The linker needs definitions even for the calls in unreachable code.
-  NondetCollector Nondet;
-  Nondet.TraverseDecl(Context.getTranslationUnitDecl());
-  Facts.Nondet = std::move(Nondet.Names);
+  UnitFeatureCollector(Context, Facts)
+      .TraverseDecl(Context.getTranslationUnitDecl());
   return Facts;
 }
 

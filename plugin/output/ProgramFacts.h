@@ -11,7 +11,8 @@
 // reachable if reachable code refers to it. The roots are main, and the
 // definitions that can be entered without such a reference: constructors,
 // destructors, targets of aliases, replacements of library functions, and, in a
-// translation unit without main, all external definitions.
+// translation unit without main, all external definitions. Assumptions of
+// library models and assembler directives count even in unreachable code.
 //
 //===----------------------------------------------------------------------===//
 
