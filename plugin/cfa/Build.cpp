@@ -274,8 +274,8 @@ std::unique_ptr<CFA> CFA::build(const FunctionDecl &F, ASTContext &Context,
     Draft.simplify();
   else if (Draft.isEntered(End))
     Draft.connect(End, G.Exit, {Operation::Kind::FunctionReturn});
-  // A flow with several parts cannot be reused, because a later build does not
-  // know where the extra parts start.
+  // Do not cache a Flow that combines several Clang CFGs: a later build would
+  // not know where each of them starts.
   if (Control.Parts > 1)
     Control = Flow();
   return std::move(Draft.G);

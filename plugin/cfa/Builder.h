@@ -54,8 +54,10 @@ public:
   LocationId Cur = 0;
   /// the statement that new edges belong to
   const clang::Stmt *Statement = nullptr;
-  LocationId Other = NoLocation;    ///< the second exit of a CFA::Part
-  LocationId Dispatch = NoLocation; ///< all computed gotos go through it
+  /// The exit of a CFA::Part for a false condition.
+  LocationId Other = NoLocation;
+  /// The location through which all computed gotos pass.
+  LocationId Dispatch = NoLocation;
   LoopForest Forest;
 
   LocationId newLocation();
@@ -109,11 +111,13 @@ public:
   /// Enters S, which has its own CFG, and returns that CFG's exit block.
   BlockId enter(const clang::Stmt *S, clang::ASTContext &Context);
   void startBlock() { Draft.Cur = Begin = Draft.newLocation(); }
-  /// Returns the block whose last step is Step, or NoBlock.
+  /// Returns the basic block that Step, a statement or declaration, ends, or
+  /// NoBlock.
   BlockId endBlock(const void *Step);
   /// Connects the end of Step, a statement or declaration, to its successor.
   void end(const void *Step);
-  /// Calls Walk to build the statements of E in the middle of another step.
+  /// Calls Walk to build the body of the statement expression E, in the middle
+  /// of the enclosing expression.
   void inside(const clang::StmtExpr *E, llvm::function_ref<void()> Walk);
   /// Returns the location at which other blocks enter B.
   LocationId top(BlockId B);
@@ -132,12 +136,14 @@ private:
   Flow &Control;
   struct BlockPlaces {
     LocationId Top = NoLocation;
-    /// Start is where the run of steps that ends this block began. Resume is
-    /// where evaluation continues after a statement expression in it.
+    /// Start is the location of the first statement in the straight-line
+    /// sequence that ends this block. Resume is where evaluation continues
+    /// after a statement expression in the block.
     LocationId Start = NoLocation, Resume = NoLocation;
   };
   std::vector<BlockPlaces> Places;
-  LocationId Begin = 0; ///< where the current run of steps began
+  /// The start of the current straight-line sequence of statements.
+  LocationId Begin = 0;
 };
 
 class StatementEdges;

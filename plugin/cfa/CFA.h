@@ -35,7 +35,7 @@ using EdgeId = unsigned;
 /// What an edge does. One operation, or none.
 struct Operation {
   enum class Kind {
-    Blank,    ///< no operation: a join, a jump, the end of a scope
+    Blank,    ///< No operation: a join, a jump, or the end of a scope.
     Evaluate, ///< Node is an Expr: arithmetic, comparison, dereference (`*`,
               ///< `->`), subscript, assignment, ++, --, address-of, value of a
               ///< conditional or logical expression, va_arg ..., or an AsmStmt.
@@ -85,7 +85,8 @@ struct LocationInfo {
   const clang::Stmt *Loop = nullptr;
   /// the label at this location, if any
   const clang::LabelDecl *Label = nullptr;
-  clang::SourceLocation Where; ///< of the next operation, for line numbers
+  /// The source location of the next operation, used for line numbers.
+  clang::SourceLocation Where;
   bool IsLoopHead = false;
   /// For a loop head, the number of enclosing loops.
   unsigned short LoopDepth = 0;
@@ -115,9 +116,10 @@ struct ControlPoint {
 
 /// Selects the optional parts of a CFA.
 struct CFADetail {
-  bool Places = false;      ///< fill CFA::Places
-  bool Loads = false;       ///< an edge for each read of an object
-  bool Conversions = false; ///< edges for conversions to integer types
+  bool Places = false;      ///< Fill in CFA::Places.
+  bool Loads = false;       ///< Add an edge for each read of an object.
+  /// Add an edge for each conversion to an integer type.
+  bool Conversions = false;
   /// Compute loop heads and their depths.
   bool Loops = true;
   /// Contract blank edges. A client that only enumerates edges saves a third of
@@ -131,11 +133,11 @@ struct Flow;
 class CFA {
 public:
   const clang::FunctionDecl *Function = nullptr;
-  /// unlike std::vector, moves its elements when it grows
+  /// SmallVector moves its elements when it grows; std::vector would copy them.
   llvm::SmallVector<Location, 0> Locations;
   std::vector<Edge> Edges;
-  LocationId Entry = 0; ///< its only out edge is FunctionEntry
-  LocationId Exit = 0;  ///< every FunctionReturn edge leads here
+  LocationId Entry = 0; ///< Its only outgoing edge is FunctionEntry.
+  LocationId Exit = 0;  ///< The target of every FunctionReturn edge.
   /// The location of each control point; only with CFADetail::Places.
   std::map<ControlPoint, LocationId> Places;
   bool HasStatementExpressions = false;

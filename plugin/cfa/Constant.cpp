@@ -25,7 +25,7 @@ bool isRuntimeValue(const Expr *E) {
       if (Cast->getCastKind() == CK_LValueToRValue)
         return holdsRuntimeValue(Cast->getSubExpr());
       if (Cast->getSubExpr()->isLValue())
-        return false; // an address
+        return false; // The cast yields an address, which may be constant.
       E = Cast->getSubExpr();
     } else if (const auto *Binary = dyn_cast<BinaryOperator>(E)) {
       if (Binary->isLogicalOp() || Binary->isAssignmentOp() ||

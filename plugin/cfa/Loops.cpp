@@ -45,7 +45,7 @@ private:
   bool isLive(EdgeId Id);
   void findReachable();
   std::vector<Region> components(const Region &R);
-  bool hasCycle(LocationId L); ///< L has a self-loop
+  bool hasCycle(LocationId L); ///< Returns true if L has an edge to itself.
   Region chooseHeads(const Region &Component);
   Region allHeads(const Region &Component);
   bool hasBackEdge(unsigned Loop, unsigned Tag);
@@ -57,7 +57,8 @@ private:
   ASTContext &Context;
 
   enum : char { Unknown, Live, Dead };
-  std::vector<char> Liveness; ///< per edge, computed on demand
+  /// Whether each edge can be taken; computed on demand.
+  std::vector<char> Liveness;
   std::vector<bool> Reachable;
   /// The tag of the subgraph that each location currently belongs to, or 0.
   std::vector<unsigned> TagOf;
@@ -194,7 +195,7 @@ LocationId LoopFinder::skipJoins(LocationId L, unsigned Tag) {
     if (E.Op.K != Operation::Kind::Blank || TagOf[E.To] != Tag)
       return L;
     L = E.To;
-    if (L == First) // inside a component, any cycle passes First
+    if (L == First) // The blank edges form a cycle back to the start.
       return L;
   }
 }

@@ -142,7 +142,8 @@ void StatementEdges::statement(const Stmt *S) {
     if (const auto *L = dyn_cast<LabelStmt>(S)) {
       Draft.G->Locations[Draft.Cur].Where = L->getIdentLoc();
       Draft.notePlace(S, ControlPoint::Kind::Before, Draft.Cur);
-      // Passing the label is an edge of its own.
+      // Add a blank edge, so that the control points before the label and
+      // before its statement get distinct locations.
       if (Draft.NotesPlaces) {
         Draft.link(Draft.newLocation());
         Draft.moveTo(Draft.G->Locations.size() - 1);

@@ -20,13 +20,16 @@ llvm::Error makeError(const Twine &Text) {
 struct CandidateTranslator {
   const Region &R;
   CutPoint P;
-  const std::string Saved; ///< The flag that is set once the copies are saved.
+  /// The flag that is set once the ghost copies for `\at` have been saved.
+  const std::string Saved;
   LoopModSet &Known;
   SketchEmitter &Emitter;
   const ASTContext &Context;
   std::string Problem = {};
   bool UsesEarlierState = false;
-  Codes Fits = {}; ///< Conditions under which the copies are lossless.
+  /// Conditions under which the ghost copies for `\at` hold their values
+  /// without truncation.
+  Codes Fits = {};
 
   /// Prints \p E. If \p Marked is set, lvalues are delimited as in
   /// Term::Source.
@@ -200,8 +203,8 @@ llvm::Error addCandidate(StringRef Candidate, ArrayRef<const Region *> Regions,
         Known,       Emitter,   Context};
     Try.add(*E, Parts[5] == "ranking-function", Parts[6].str());
     Problem = Try.Problem;
-    // An explicit line must work for every loop on it, since any could be
-    // meant.
+    // A candidate with a line number must be valid for every loop on that line,
+    // since the user could mean any of them.
     if (!Problem.empty() && !Line.empty() && !Regions[I]->isRecursion())
       return makeError(Problem);
     if (!Problem.empty())

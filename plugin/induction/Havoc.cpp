@@ -52,8 +52,8 @@ Code ExprEditor::simple(const Expr *LValue) {
 }
 
 bool ExprEditor::takesInput(const FunctionDecl &F) const {
-  // Library models also use nondeterminism for their results, so they mark
-  // actual input explicitly.
+  // In a library model, a nondeterministic value need not be input, so models
+  // signal input by calling InputTaken.
   return Emitter.HasFiniteInput && F.getIdentifier() &&
          (F.getName() == InputTaken ||
           llvm::is_contained(FormattedInput, F.getName()) ||
@@ -485,7 +485,8 @@ void HavocRewriter::operation(const Expr *E) {
   }
   if (const auto *Call = dyn_cast<CallExpr>(E))
     return call(Call);
-  // Havoc the value: an abstract iteration may belong to a different call.
+  // Havoc the result of va_arg: the abstraction does not track which argument
+  // comes next.
   if (isa<VAArgExpr>(E))
     return Text.replace(
         E, c::quote("({ $0; __transver_v; })",

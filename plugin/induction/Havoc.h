@@ -45,11 +45,12 @@ struct SketchEmitter {
   bool PointersAreNumbers = false;
   /// Search for a recurrent set; assert that no operation ends the execution.
   bool ForRecurrentSet = false;
-  /// One nondeterministic index represents all array indices. An error counts
-  /// only if the element read last has that index, which is true for some
-  /// choice.
+  /// A single nondeterministic index stands for all array indices. An error is
+  /// reported only if the most recently read element has that index. No error
+  /// is missed, since the verifier considers every value of the index.
   bool HasIndex = false;
-  /// The number of allocation-ordered pointer members (induction/Links.h).
+  /// The number of pointer members that are assumed to link nodes in the order
+  /// of their allocation (induction/Links.h).
   unsigned Links = 0;
 
   /// The maximum offset of a pointer within its object, chosen well below the
@@ -97,7 +98,8 @@ public:
   /// of() spells \p E with the edits inside it, and written() as in the source.
   Code of(const clang::Expr *E) { return c::tokens(RangeOf.of(E)); }
   Code written(const clang::Expr *E) { return Tokens.text(RangeOf.of(E)); }
-  /// Returns a spelling of \p LValue that can be repeated, or empty code.
+  /// Returns code for \p LValue that can be evaluated several times without
+  /// side effects, or empty code if there is none.
   Code simple(const clang::Expr *LValue);
   /// Returns true if the lvalue \p E is untracked, so that reading it yields a
   /// nondeterministic value.
@@ -186,8 +188,9 @@ private:
   /// Returns code that evaluates the side effects of the lvalue \p E and yields
   /// a nondeterministic value.
   Code nondetFor(const clang::Expr *E);
-  /// If \p E is an allocation-ordered member, returns a call that reads it or,
-  /// if \p To is given, writes it. Otherwise returns empty code.
+  /// If \p E is a pointer member that links nodes in allocation order
+  /// (Links.h), returns a call that reads it or, if \p To is given, writes it.
+  /// Otherwise returns empty code.
   Code linkOf(const clang::Expr *E, const Code &To = {});
 
   ExprEditor &Text;

@@ -103,7 +103,7 @@ struct HiddenEffects : Visitor {
     if (const auto *P = dyn_cast<ParmVarDecl>(V))
       return lengthsOf(P->getOriginalType());
     QualType T = V->getType();
-    // The rewriter handles these sizes.
+    // Skip the array's own dimensions, which HavocRewriter does visit.
     while (const auto *A = dyn_cast<ArrayType>(T))
       T = A->getElementType();
     return lengthsOf(T);
@@ -184,9 +184,9 @@ void Writer::refuse(const std::string &Why, SourceLocation At) {
   const PresumedLoc P = Context.getSourceManager().getPresumedLoc(At);
   K.Refused =
       Why + (P.isValid() ? " (line " + std::to_string(P.getLine()) + ")" : "");
-  if (Opts.LoopAbstraction !=
-      // Not an error in a search: the driver continues with other engines.
-      LoopAbstractionKind::Induction)
+  // When the driver searches for a proof, this is not an error: it continues
+  // with other engines.
+  if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
     return;
   Result.Good = false;
   DiagnosticsEngine &Diags = Context.getDiagnostics();
@@ -275,8 +275,9 @@ void Writer::writeReturns(const Stmt *S, QualType Type, const Code &Before,
                             HasValue ? "return __transver_v" : "return"})));
 }
 
-/// Inserts the holes of \p F. The ghosts are declared outside the body, because
-/// CBMC havocs the variables of a block that a `goto` leaves.
+/// Inserts into \p F the placeholders for invariants and ranking functions
+/// (sketch/Sketch.h). The ghosts are declared outside the body, because CBMC
+/// havocs the variables of a block that a `goto` leaves.
 void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
   const TokenRange Body = RangeOf.of(F.getBody());
   const TokenIndex Begin = Tokens.indexOf(F.getBeginLoc());
@@ -499,8 +500,8 @@ void Writer::run() {
   K.Trusted = Rewriter.Trusted;
   if (Emitter.ForRecurrentSet && namesAny(Context, Trait::EndsLater))
     return refuse("the program may be terminated asynchronously", {});
-  // Confirming a recurrent set by execution identifies the loop by its line,
-  // which requires a single entry.
+  // A recurrent set is confirmed by running the program, which identifies the
+  // loop by its line. That works only for loops with a single entry.
   if (Emitter.ForRecurrentSet && !Known.UnabstractedLoops.empty())
     return refuse("a loop is entered in the middle",
                   Known.UnabstractedLoops[0]->getBeginLoc());
@@ -513,7 +514,8 @@ void Writer::run() {
                    !Emitter.TestsValidity &&
                    (Collected.ComparesElements ||
                     (!Short.empty() && Short.size() < Known.Regions.size()));
-  std::map<unsigned, std::vector<unsigned>> PlacesIn; // Keyed by function.
+  // The indices of each function's cut points.
+  std::map<unsigned, std::vector<unsigned>> PlacesIn;
   for (const Region &R : Known.Regions) {
     // Memory freed in an earlier iteration would still appear valid.
     if (const CallExpr *Call =

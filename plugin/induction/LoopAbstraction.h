@@ -27,7 +27,8 @@ namespace transver {
 struct LoopAbstractionResult {
   bool Good = true; ///< False if an error was reported.
   std::vector<std::string> Prologue;
-  Sketch Holes; ///< Complete except for the program text.
+  /// The description of the placeholders; the caller adds the program text.
+  Sketch Holes;
 };
 
 /// Abstracts the program and inserts the holes of each loop and recursive
@@ -37,12 +38,12 @@ LoopAbstractionResult abstractLoops(clang::ASTContext &Context,
                                     const TokenBuffer &Tokens,
                                     const Options &Opts, EditSet &Edits);
 
-/// Returns the filling for a generic verifier: the first candidate invariant
-/// and ranking function of each cut point.
+/// Returns the contents of the placeholders in \p K for a generic verifier: the
+/// first candidate invariant and ranking function of each cut point.
 Filling getDefaultFilling(const Sketch &K);
 
-/// Returns a JSON report of the claims in \p With and of what a verifier's
-/// verdict on the filled sketch means.
+/// Returns a JSON report that lists the invariants and ranking functions in \p
+/// With, and explains what a verifier's verdict on the resulting program means.
 std::string reportClaims(const Sketch &K, const Filling &With,
                          llvm::StringRef InputName);
 

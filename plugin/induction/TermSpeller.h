@@ -29,7 +29,7 @@ public:
   const Code TheIndex = c::hole(2);
   /// This variable is spelled as TheIndex.
   const clang::VarDecl *AsIndex = nullptr;
-  // Set by spell() and cleared by the caller.
+  // The following flags are set by spell() and cleared by the caller.
   bool SawChange = false; ///< The term reads something the region modifies.
   /// The term is part of a woven overflow check (`+ 2147483648LL`).
   bool SawLimit = false;

@@ -14,8 +14,8 @@ namespace transver {
 
 using Role = Term::Role;
 
-/// Limits on the terms of a cut point, since the verifier is queried for the
-/// value of each.
+/// Limits on the candidate terms of one cut point. Each term costs time,
+/// because its value is queried from the verifier.
 constexpr unsigned MaxVariables = 16, MaxTerms = 56, MaxConstants = 40,
                    LongestTerm = 160;
 

@@ -51,8 +51,8 @@ private:
   /// holds all other reads.
   llvm::DenseMap<const clang::VarDecl *, std::vector<const clang::VarDecl *>>
       Sources;
-  /// The variables that affect more than other irrelevant variables (strongly
-  /// live ones).
+  /// The strongly live variables: those whose value is used for more than
+  /// computing variables that are themselves irrelevant.
   llvm::SetVector<const clang::VarDecl *> Relevant;
 };
 

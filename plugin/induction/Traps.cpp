@@ -55,7 +55,8 @@ Code TrapChecker::harmlessCall(const CallExpr &Call) {
                : never();
   if (isGeneratedStub(*F->getDefinition()))
     return never();
-  // Skip the model; output does not affect the state.
+  // Output does not affect the program's state, so only evaluate the arguments
+  // instead of calling the library model.
   if (What == External::Output) {
     Codes Instead;
     for (const Expr *Argument : Call.arguments())
@@ -101,7 +102,8 @@ Code TrapChecker::harmless(const Expr *E) {
                ? harmlessAccess(Cast->getSubExpr())
            : Cast->getCastKind() == CK_FloatingToIntegral ? never()
                                                           : Code();
-  // Overflow is detected only if the updated lvalue can be repeated.
+  // Checking an update for overflow evaluates its lvalue twice. If that is not
+  // possible, require the update to be unreachable.
   const auto Updates = [&](const Expr *LValue) {
     return LValue->getType()->isPointerType() ||
                    (!Text.isAny(LValue) && Text.simple(LValue).empty())

@@ -128,13 +128,16 @@ public:
 private:
   const UnitCFAs &Unit;
   UnitListener *Listener;
-  CallTargets::Sites FileScope; ///< Discarded: these are never evaluated.
+  /// Collects the calls at file scope, which are never evaluated and are
+  /// ignored.
+  CallTargets::Sites FileScope;
   CallTargets::Sites *Current = &FileScope;
   llvm::DenseSet<const FunctionDecl *> Seen;
   /// The callee references of visited calls that have not been visited
   /// themselves. Any other reference to a function takes its address.
   llvm::SmallVector<const DeclRefExpr *, 4> Callees;
-  /// The callee of a call such as `signal(SIGINT, SIG_IGN)`.
+  /// The callee of a call that installs no handler, such as `signal(SIGINT,
+  /// SIG_IGN)`.
   const DeclRefExpr *Harmless = nullptr;
 };
 

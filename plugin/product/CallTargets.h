@@ -86,7 +86,8 @@ public:
     return TakenExternals;
   }
 
-  /// The distinct names of those for which isUnknown holds.
+  /// The distinct names of the functions in takenExternals() whose effect is
+  /// unknown; see isUnknown().
   llvm::ArrayRef<llvm::StringRef> takenUnknown() const { return TakenUnknown; }
 
   /// True if R has the attribute `musttail`.
@@ -101,7 +102,8 @@ public:
 
   /// True if the unit may start threads or install signal handlers.
   bool startsThreadsOrHandlers() const { return StartsOthers; }
-  /// Likewise, but stops traversing at the first evidence and builds nothing.
+  /// Like the member function, but stops traversing as soon as the result is
+  /// known and builds no CallTargets.
   static bool startsThreadsOrHandlers(const UnitCFAs &Unit);
 
   /// Returns an expression that depends on the low bits of an address, such as
@@ -132,7 +134,8 @@ private:
   std::vector<const clang::FunctionDecl *> TakenExternals;
   std::vector<llvm::StringRef> TakenUnknown;
   llvm::DenseSet<const clang::Stmt *> TailCalls;
-  /// Alone[I] == I; the storage for the single target of a direct call.
+  /// Alone[I] == I. targets() returns a one-element slice of it for a direct
+  /// call.
   std::vector<unsigned> Alone;
   std::vector<unsigned> CalledBack;
   /// The targets of indirect calls, by argument count.

@@ -24,7 +24,8 @@ enum OperationKind : unsigned {
   Member,
   Convert,
   Load,
-  NoExpr = 0x400, ///< Plus an Operation::Kind; not an expression.
+  /// An edge that is not an expression has this value plus its Operation::Kind.
+  NoExpr = 0x400,
   End = NoExpr + 16
 };
 

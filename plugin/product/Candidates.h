@@ -42,9 +42,9 @@ public:
     bool empty() const { return Before.empty() && After.empty(); }
   };
 
-  /// Which information beyond the operation some transition needs: automaton
-  /// variables, whether a value is used, statement starts, or the program's
-  /// end.
+  /// What the automaton's transitions depend on besides an edge's operation:
+  /// the automaton's variables, whether a value is used, where statements
+  /// start, and where the program ends.
   struct Requirements {
     bool Tests = false, Use = false, Statements = false, End = false;
   };
@@ -74,7 +74,8 @@ private:
   std::vector<char> IsNone;                            ///< Indexed by EdgeKind.
   llvm::DenseMap<const clang::FunctionDecl *, const EdgeCandidates *> OfCallee;
   std::deque<EdgeCandidates> OfCalls;      ///< Storage for OfCallee.
-  const EdgeCandidates *OfOther = nullptr; ///< See isUnmatchedDefinition.
+  /// The candidates shared by all callees that no pattern names.
+  const EdgeCandidates *OfOther = nullptr;
   llvm::StringSet<> CalleeNames;           ///< The callees named in patterns.
 };
 

@@ -17,9 +17,12 @@
 namespace transver {
 
 struct TriggerCase {
-  Alternative Alt; ///< Includes the test outcomes that select this case.
+  /// The match, including the outcomes of the run-time tests that select this
+  /// case.
+  Alternative Alt;
   bool Holds = false;
-  bool Matched = false; ///< An operand other than a test matched.
+  /// A part of the trigger other than a run-time test has matched.
+  bool Matched = false;
 };
 
 /// Appends the cases of T to Into, each extending From, the case of the

@@ -166,7 +166,9 @@ public:
   /// operation of an edge.
   const Stmt *Beginning = nullptr;
 
-  LoopInstance Instance; ///< The loop whose instance is being matched.
+  /// For an automaton FOR EACH LOOP, the loop whose copy of the automaton is
+  /// being matched.
+  LoopInstance Instance;
 
   /// Returns the alternatives of state Q at event At of E. Among lists the
   /// candidate transitions.
@@ -198,8 +200,8 @@ public:
             },
             mayNegate(E), Cases);
         for (TriggerCase &Case : Cases) {
-          // A trigger that consists only of tests applies wherever `TRUE`
-          // matches.
+          // A trigger that only tests automaton variables applies to every edge
+          // that `TRUE` matches.
           if (!Case.Holds || !(Case.Matched || isAnyEdge(E.Op)) ||
               !fires(T, E, At != Event::After, Case.Alt))
             continue;
@@ -314,7 +316,8 @@ private:
       return mayNegate(E) && !matches(*T.Operands[0], E, Unbound);
     }
     case Kind::And:
-      // Combined with another trigger, a line set only restricts the location.
+      // When a set of lines is combined with another trigger, it only restricts
+      // where that trigger matches.
       for (unsigned I : {0, 1})
         if (const Trigger &Lines = *T.Operands[I], &What = *T.Operands[1 - I];
             Lines.K == Kind::CoversLines && What.K != Kind::True)
@@ -382,9 +385,11 @@ private:
     case Kind::Holds:
     case Kind::Fails:
     case Kind::Equal:
-      return false; // Only for condition automata, which are not woven.
+      // These occur only in condition automata, which are not woven into the
+      // program.
+      return false;
     case Kind::Test:
-      return false; // Handled by addCases.
+      return false; // addCases() handles tests of automaton variables.
     }
     return false;
   }
@@ -487,10 +492,12 @@ private:
   EdgeText Text;
   const Candidates::Requirements Required;
   const bool InModel;
-  const bool OnlyCalls;                    ///< See appliesOnlyToUserCode.
+  /// Only calls are matched in this library model, not memory accesses.
+  const bool OnlyCalls;
   std::pair<const Edge *, ProgramEnd> End; ///< Caches endAt.
   Event Now = Event::Before;               ///< The event being matched.
-  std::optional<ObservedEdges> Observed;   ///< Only for CPAchecker's automata.
+  /// CPAchecker's view of the edges; set only for automata in its format.
+  std::optional<ObservedEdges> Observed;
   /// The current transition is matched against Observed. Transitions with
   /// BEFORE or AFTER are matched against operations instead.
   bool SeesEdges = false;

@@ -42,8 +42,8 @@ using EventReactions = llvm::SmallVector<EdgeReactions, 0>;
 
 /// Returns the events of C at which a transition of O fires in some state, in
 /// edge order. For an automaton FOR EACH LOOP, an event is repeated for each
-/// loop that observes it, outermost first. Possible must belong to O's
-/// automaton; Kinds is kindsOf(C).
+/// loop that observes it, outermost first. Possible must have been built for
+/// O's automaton, and Kinds must be kindsOf(C).
 EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
                            Candidates &Possible, const CFA &C,
                            llvm::ArrayRef<EdgeKind> Kinds);

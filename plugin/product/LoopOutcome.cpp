@@ -13,8 +13,8 @@ LoopOutcome negate(LoopOutcome O) {
                                      : O;
 }
 
-/// Returns what it implies for Cond that its atomic condition Atom evaluates to
-/// Truth. Sets Found to whether Atom occurs in Cond.
+/// Returns the outcome of the condition Cond, given that its atomic condition
+/// Atom evaluates to Truth. Sets Found to whether Atom occurs in Cond.
 LoopOutcome decide(const Expr *Cond, const Expr *Atom, bool Truth,
                    bool &Found) {
   Cond = Cond->IgnoreParenCasts();

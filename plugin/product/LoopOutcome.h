@@ -27,7 +27,8 @@ LoopOutcome loopOutcome(const Edge &E);
 /// `cond` matches the entry of the body.
 bool beginsIteration(const Location &L);
 
-/// Returns the body of a `while`, `for` or `do`; null for any other S, or null.
+/// Returns the body of S if it is a `while`, `for` or `do`, and null otherwise.
+/// S may be null.
 const clang::Stmt *loopBody(const clang::Stmt *S);
 
 } // namespace transver

@@ -33,7 +33,7 @@ using Bindings = llvm::SmallVector<Binding, 3>;
 /// True if Callee, the callee of a call pattern, matches the function Name.
 bool namesFunction(const CExpr &Callee, llvm::StringRef Name);
 
-/// Likewise for the callee F of a direct call.
+/// True if Callee matches F, the callee of a direct call.
 bool namesFunction(const CExpr &Callee, const clang::FunctionDecl &F);
 
 /// True if Callee names a class of functions, such as ALLOCATOR.

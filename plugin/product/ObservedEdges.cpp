@@ -129,7 +129,9 @@ bool ObservedEdges::isDropped(const Expr &E) const {
       return true;
     const Stmt *Parent = Parents.getParent(S);
     if (!Parent)
-      return !isa<Expr>(S); // The body, or an array bound of a parameter.
+      // A node without a parent is the function body, or an array bound of a
+      // parameter, whose value is used.
+      return !isa<Expr>(S);
     if (const auto *B = dyn_cast<BinaryOperator>(Parent)) {
       if (!B->isCommaOp() || S == B->getLHS())
         return B->isCommaOp();
@@ -249,7 +251,8 @@ bool ObservedEdges::matchUpdate(const CExpr &P, const Expr &E,
   if (P.Text != "=")
     return StringRef(P.Text).drop_back() == Operator &&
            Matches(*P.Operands[0], Left) && Matches(Value, Right);
-  // The sum has no AST node, but the target holds it after the assignment.
+  // The right-hand side `x + 2` has no AST node, so match it against x, which
+  // holds that value after the assignment.
   if (isOpenOperand(Value))
     return Matches(Value, Written);
   return Value.K == CExpr::Kind::Binary && Value.Text == Operator &&
@@ -326,7 +329,7 @@ struct UnseenCalls : Visitor {
   const Automaton *A = nullptr;
   llvm::StringMap<CallPatterns> Seen;
   const FunctionDecl *Caller = nullptr;
-  std::optional<ObservedEdges> Edges; ///< Of Caller; built on demand.
+  std::optional<ObservedEdges> Edges; ///< The edges of Caller; built on demand.
 };
 
 } // namespace

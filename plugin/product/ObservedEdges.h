@@ -56,7 +56,8 @@ public:
              CallGuard *Guard) const;
 
 private:
-  /// True if Op is the edge of the call at which the matching pattern P fires.
+  /// Given that the pattern P matches a call, returns true if P fires at Op,
+  /// which is one of the call's two edges.
   bool isCallOf(const CExpr &P, const Operation &Op) const;
   std::optional<Operation> assignmentOf(const clang::CallExpr &Call) const;
   bool matchAssignment(const CExpr &P, const Operation &Op, Bindings &Bound,

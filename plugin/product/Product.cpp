@@ -35,7 +35,8 @@ UnitCFAs::UnitCFAs(ASTContext &Context) : Context(Context) {
                                          return Local->hasAttr<CleanupAttr>();
                                        })) ||
           (F->getIdentifier() && F->isReferenced() && !F->hasBody() &&
-           // With these, the program may end at a point that has no edge.
+           // With exit handlers or pthread_exit, the program may end at a point
+           // that has no CFA edge.
            (has(*F, Trait::RegistersExitHandler) ||
             has(*F, Trait::EndsThread)));
     }
@@ -127,8 +128,8 @@ static bool firesAtEnd(const Trigger &T, bool AtExit) {
   case Trigger::Kind::Or:
     return llvm::any_of(T.Operands, Fires);
   case Trigger::Kind::And: {
-    // In `MATCH EXIT && !MATCH {f()}`, the negated pattern has no edge to
-    // match.
+    // A negated pattern, as in `MATCH EXIT && !MATCH {f()}`, holds at the end
+    // of the program, where there is no edge that it could match.
     auto Admits = [&](const std::unique_ptr<Trigger> &Part) {
       return Fires(Part) || (Part->K == Trigger::Kind::Not &&
                              !firesAtEnd(*Part->Operands[0], AtExit));
@@ -253,8 +254,8 @@ void buildProduct(
     KeepCFAs = true;
   }
 
-  // Collect all sites first: one dynamic site requires every site to update the
-  // state variable.
+  // Collect all sites first: if one of them tests the state variable, all of
+  // them must update it.
   std::vector<std::vector<Site>> All(Unit.Functions.size());
   auto Collect = [&](unsigned I) {
     const CFA &C = Unit.get(I);

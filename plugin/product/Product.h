@@ -53,7 +53,8 @@ struct Alternative {
   bool isGuarded() const {
     return !Guards.empty() || OutermostOnly || !Tests.empty();
   }
-  /// A match of `cond` at the head of a loop that has no condition there.
+  /// True if the trigger `cond` matched at the head of a loop that has no
+  /// condition there, such as a `do` loop.
   bool AtLoopEntry = false;
 };
 
@@ -90,9 +91,13 @@ struct Site {
   unsigned Automaton = 0; ///< Index into the list of automata.
   const Edge *E = nullptr;
   bool Before = false;       ///< Before the edge, rather than after it.
-  bool AtLabel = false;      ///< At the label where the edge starts.
-  bool AtLoopEntry = false;  ///< At the loop head where the edge starts.
-  bool AtProgramEnd = false; ///< After all other sites before the edge.
+  /// The code goes at the label where the edge starts.
+  bool AtLabel = false;
+  /// The code goes at the loop head where the edge starts.
+  bool AtLoopEntry = false;
+  /// The program ends at this edge; the code follows all other sites before the
+  /// edge.
+  bool AtProgramEnd = false;
   bool Dynamic = false;      ///< The reaction depends on the state.
   /// For an automaton FOR EACH LOOP, the head of the loop whose instance
   /// reacts.
@@ -110,7 +115,8 @@ struct Site {
   /// Optionally, the same update as a wrapper around the assigned lvalue:
   /// `(*log(&x))`. Returns empty code if this form is not possible.
   std::function<Code(const Code &LValue)> Wrap;
-  unsigned Goal = 0; ///< The number of a GOAL.
+  /// The number of the GOAL (a coverage target) that this site marks, if any.
+  unsigned Goal = 0;
   /// The update uses the value of the edge's expression.
   bool NeedsValue = false;
 };
@@ -125,7 +131,8 @@ public:
     const clang::FunctionDecl *Decl; ///< The definition.
     std::unique_ptr<CFA> Automaton;  ///< Built on demand.
     bool HasNoLoop = false;          ///< Valid once the CFA has been built.
-    Flow Control = Flow();           ///< Likewise.
+    /// The cached summary of Clang's CFG; valid once the CFA has been built.
+    Flow Control = Flow();
   };
   clang::ASTContext &Context;
   std::vector<Function> Functions; ///< In source order.
@@ -145,7 +152,7 @@ public:
   bool HasExitHandlers = false;
   /// True if the unit takes the address of V or of a part of it.
   bool isAddressTaken(const clang::VarDecl *V);
-  /// Returns the accesses that may overlap a pointer.
+  /// Returns the analysis of which non-pointer accesses may overlap a pointer.
   const TypePunning &typePunning();
   const CFA &get(unsigned I);
   /// Returns the index of the definition F in Functions.
@@ -153,8 +160,8 @@ public:
   /// Discards the CFA of function I; get() rebuilds it if needed.
   void release(unsigned I) { Spare = std::move(Functions[I].Automaton); }
 
-  /// Returns the call targets, computed on first use. A Listener observes a
-  /// traversal of the whole unit.
+  /// Returns the call targets, computed on first use. If Listener is not null,
+  /// it is notified of every node of the unit.
   const CallTargets &calls(UnitListener *Listener = nullptr);
   /// True if the indirect Call may invoke the library function Name.
   bool mayHold(const clang::CallExpr *Call, llvm::StringRef Name);
@@ -167,7 +174,8 @@ private:
   std::shared_ptr<const CallGraph> Graph;
   std::unique_ptr<CFA> Spare; ///< A released CFA, to reuse its memory.
   bool KnowsAddresses = false;
-  llvm::SetVector<const clang::VarDecl *> AddressTaken; ///< If KnowsAddresses.
+  /// Valid if KnowsAddresses is set.
+  llvm::SetVector<const clang::VarDecl *> AddressTaken;
   std::unique_ptr<CallTargets> Calls;                   ///< Built on demand.
   std::optional<TypePunning> Punning;                   ///< Built on demand.
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> Index;
@@ -183,11 +191,11 @@ std::vector<const clang::CallExpr *> allocationsOf(UnitCFAs &Unit);
 /// captures.
 std::vector<Reaction> reactionsAtEnd(const Automaton &A);
 
-/// Builds the product. First passes to Known which automata need a state
-/// variable. Then calls Visit with the sites of each function, in edge order;
-/// the CFA that they point into is valid only during that call. If all automata
-/// are FOR EACH LOOP or FUNCTION, a function without loops is skipped unless
-/// MustVisit returns true for it.
+/// Builds the product. First calls Known with the set of automata that need a
+/// state variable. Then calls Visit with the sites of each function, in edge
+/// order; the CFA that they point into is valid only during that call. If all
+/// automata are FOR EACH LOOP or FUNCTION, a function without loops is skipped
+/// unless MustVisit returns true for it.
 void buildProduct(
     UnitCFAs &Unit, llvm::ArrayRef<Observation> Automata,
     llvm::function_ref<void(const std::vector<bool> &NeedsState)> Known,

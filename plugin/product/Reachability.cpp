@@ -88,7 +88,8 @@ void Reachability::findMoves(PerFunction &F) const {
         else if (Alt.T->To == Transition::Target::Error ||
                  Alt.T->To == Transition::Target::Break ||
                  Alt.T->To == Transition::Target::Goal)
-          To.set(Q); // Execution may continue after the error is counted.
+          // Execution may continue in the same state after such a transition.
+          To.set(Q);
       }
       if (!Certain)
         To.set(Q);
@@ -136,7 +137,8 @@ void Reachability::findSteps(unsigned I) {
     if (L == C.Entry || In.size() != 1 || !All[In[0]].isPlain())
       continue;
     LocationId From = Find(C.Edges[In[0]].From);
-    if (From != L) // Do not close an unreachable cycle.
+    // In an unreachable cycle, L may already be the representative.
+    if (From != L)
       Root[L] = From;
   }
   F.PlaceOf.assign(C.Locations.size(), None);

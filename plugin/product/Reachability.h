@@ -41,7 +41,7 @@ public:
 
 private:
   static constexpr unsigned None = ~0u;
-  /// An edge between places.
+  /// An edge between two places, which are groups of merged CFA locations.
   struct Step {
     unsigned From = 0, To = 0;
     /// Indices into Reactions: [Begin, Middle) fire before the operation,
@@ -54,14 +54,21 @@ private:
   };
   struct PerFunction {
     EventReactions Reactions;
-    std::vector<std::vector<Set>> Moves; ///< Successors, by reaction and state.
+    /// The successor states, indexed by reaction and by state.
+    std::vector<std::vector<Set>> Moves;
     std::vector<Step> Steps;             ///< Sorted by From.
-    std::vector<unsigned> FirstStep;     ///< By place, plus an end marker.
-    std::vector<unsigned> PlaceOf;       ///< By location.
-    std::vector<Set> At;                 ///< By place and entry state.
-    std::vector<Set> Summary;            ///< Exit states, by entry state.
+    /// For each place, the index of its first outgoing step, plus an end
+    /// marker.
+    std::vector<unsigned> FirstStep;
+    std::vector<unsigned> PlaceOf;       ///< The place of each CFA location.
+    /// The reachable states, indexed by place and by the state at function
+    /// entry.
+    std::vector<Set> At;
+    /// The states at the function's exit, indexed by the state at its entry.
+    std::vector<Set> Summary;
     Set EntryStates;
-    std::vector<unsigned> Groups; ///< The groups that contain it.
+    /// The groups of call targets that contain this function.
+    std::vector<unsigned> Groups;
   };
   /// The functions that a call can enter.
   struct Group {

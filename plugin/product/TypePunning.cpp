@@ -43,7 +43,8 @@ struct Derivation {
       step(Worklist.pop_back_val()->IgnoreParens());
   }
 
-  bool IsPunned = false; ///< It passes through a punning union or cast.
+  /// The address is derived through a type-punning union or cast.
+  bool IsPunned = false;
   llvm::SmallVector<Holder, 2> From;
 
 private:
@@ -116,7 +117,8 @@ private:
       From.push_back(F ? F->getCanonicalDecl() : holderForType(Call.getType()));
     else if (Call.getNumArgs() && F->getIdentifier() &&
              !has(F->getName(), External::Resizes))
-      Worklist.push_back(Call.getArg(0)); // Like memcpy and strchr.
+      // Assume that the function returns its first argument, like memcpy.
+      Worklist.push_back(Call.getArg(0));
   }
 
   const ASTContext &Context;
@@ -164,8 +166,8 @@ struct AddressFlow : Visitor {
     return true;
   }
   bool VisitCastExpr(CastExpr *Cast) override {
-    // A variable that is cast to reach pointers points to memory that contains
-    // pointers.
+    // If a variable is cast to a pointer to pointers, its pointee may overlap a
+    // pointer.
     const Expr *Operand = Cast->getSubExpr()->IgnoreParenCasts();
     if (Cast->getCastKind() == CK_BitCast && isa<DeclRefExpr>(Operand) &&
         Operand->getType()->isPointerType() && pointsToPointer(Cast, Context) &&
@@ -199,7 +201,8 @@ struct AddressFlow : Visitor {
   }
 
   llvm::DenseMap<Holder, llvm::SmallVector<Holder, 2>> Next;
-  std::vector<Holder> First; ///< Holders assigned a punned address directly.
+  /// The holders that are directly assigned a type-punned address.
+  std::vector<Holder> First;
   std::vector<const Expr *> Written;
 
 private:
@@ -245,7 +248,8 @@ private:
 
   const ASTContext &Context;
   const FunctionDecl *Function = nullptr;
-  const Expr *Callee = nullptr; ///< Of the most recently visited call.
+  /// The callee of the most recently visited call.
+  const Expr *Callee = nullptr;
 };
 
 } // namespace

@@ -104,13 +104,15 @@ Note NotePlan::noteOfWrite(const Expr *LValue) const {
   return Aligned ? Note::Write : Note::WriteBytes;
 }
 
-/// True if external code may call function I. It is assumed not to call main.
+/// True if external code may call function I. External code is assumed never to
+/// call main.
 bool NotePlan::isEntered(unsigned I) const {
   return !Unit.Functions[I].Decl->isMain() &&
          Unit.calls().isEnteredFromOutside(I);
 }
 
-/// Adds the notes that places in other units need.
+/// Adds the log updates at edge E that are needed by instrumented loops and
+/// functions in other units.
 void NotePlan::noteWholeProgram(unsigned I, EdgeId E,
                                 std::vector<NoteAt> &Into) {
   auto Add = [&](bool Before, Note What, const Expr *Subject = nullptr) {
@@ -166,7 +168,9 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   // A state saved before exit must not be compared in an exit handler.
   if (Opts.WholeProgram && Callee && has(*Callee, Trait::RunsExitHandlers))
     return Add(true, Note::Invalidate);
-  // An implicitly declared function cannot be named before its call.
+  // The log update for a call into another unit refers to the callee. That is
+  // impossible before the call if the callee is declared implicitly, so
+  // invalidate the log instead.
   if (Opts.WholeProgram && Effects.callsOut(F.Call))
     return Add(true, Callee && Callee->isImplicit() ? Note::Invalidate
                                                     : Note::CallOut);
@@ -183,7 +187,7 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
     if (!F.Call->getType()->isPointerType() ||
         F.Call->getNumArgs() < (has(*Callee, Trait::SizedByBoth) ? 2u : 1u))
       return Add(true, Note::Invalidate);
-    // A note after a call belongs to the return edge.
+    // A log update after a call is attached to the call's return edge.
     const CFA &C = Unit.get(I);
     for (EdgeId Back : C.Locations[C.Edges[E].To].Out)
       if (C.Edges[Back].Op.K == Operation::Kind::Return)

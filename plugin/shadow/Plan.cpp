@@ -33,8 +33,8 @@ bool hasFlexibleMember(QualType T) {
   return R && R->hasFlexibleArrayMember();
 }
 
-/// True if F is an external inline function, which cannot use the static ghost
-/// variables of an instance.
+/// True if F is an external inline function, which must not refer to the static
+/// ghost variables that instrumentation adds.
 bool mayBeExpandedElsewhere(const FunctionDecl &F) {
   return F.isInlined() && F.isExternallyVisible();
 }
@@ -65,7 +65,7 @@ bool isWithin(const Stmt *Tree, const Stmt *S) {
 bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
   const FunctionDecl *F = Unit.Functions[I].Decl;
   if (isModelCode(*F))
-    return false; // Library models terminate.
+    return false; // Library models are assumed to terminate.
   if (Head && Opts.Ending &&
       Opts.Ending->count(Unit.get(I).Locations[*Head].Loop))
     return false;
@@ -133,13 +133,13 @@ static bool handlesSignals(const ASTContext &Context) {
               .empty();
 }
 
-/// Sets P.Refusal and returns true if the effect Whole makes state recording
-/// meaningless at P.
+/// Sets P.Refusal and returns true if Whole, the effect of the loop or function
+/// P, makes it impossible to detect a recurring state there.
 bool ShadowPlan::refuses(Place &P, const Effect &Whole) {
   P.CallsOtherUnits = Opts.WholeProgram && Whole.CallsOut;
   P.ReadsShared = P.CallsOtherUnits || Whole.Refs.any() || Whole.ReadsMemory;
-  // A place that calls other units cannot exclude these constructs statically.
-  // They invalidate the log at run time instead.
+  // If P calls other units, these constructs cannot be excluded statically
+  // anyway. They invalidate the write log at run time instead.
   if (Whole.HasAsm && !P.CallsOtherUnits)
     P.Refusal = "it runs assembly code";
   else if (Whole.Jumps && !P.CallsOtherUnits)
@@ -242,7 +242,8 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
       }))
     P.Caveats.push_back(
         "addresses of its local variables may be passed to recursive calls");
-  constexpr unsigned MaxListed = 4; // Functions to list by name.
+  // The maximum number of functions that the caveats name.
+  constexpr unsigned MaxListed = 4;
   unsigned Named = 0;
   for (unsigned F : Whole.Stateful.set_bits()) {
     if (Named++ == MaxListed) {
@@ -252,8 +253,8 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
       break;
     }
     std::string Name = Effects.externals()[F]->getNameAsString();
-    // automata/library.txt can declare inputs stateful, meaning that a loop
-    // which consumes one per iteration terminates.
+    // If automata/library.txt declares the input functions stateful, a loop
+    // that consumes an input in each iteration counts as terminating.
     if (compat::startsWith(Name, "__VERIFIER_nondet") &&
         !Effects.externals()[F]->getReturnType()->isVoidType())
       continue;
@@ -316,7 +317,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
   llvm::BitVector Region = loopRegion(C, Head, Unit.Context);
   std::vector<EdgeId> Edges = edgesOf(C, Region);
   if (Edges.empty())
-    return; // Its back edge is never taken.
+    return; // The loop's back edge is never taken.
   Place P;
   P.Function = I;
   P.Head = Head;
@@ -367,8 +368,8 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
 
   llvm::SetVector<const VarDecl *> Live;
   if (Opts.All) {
-    // As in the published tools: every variable that the loop uses but does not
-    // declare.
+    // Save every variable that the loop uses but does not declare, as the
+    // published state-recording tools do.
     for (EdgeId E : Edges) {
       EdgeFacts F = Effects.facts(I).edge(E);
       for (const ReadFact &R : F.Reads)

@@ -42,10 +42,12 @@ struct Place {
   /// The loop statement, if the loop is entered only at its head.
   const clang::Stmt *Loop = nullptr;
   std::vector<ShadowVariable> Shadow;
-  bool UsesLog = false; ///< Memory is a part of the state.
+  /// The state includes memory, which is compared using the write log.
+  bool UsesLog = false;
   /// If not empty, why recurring states cannot be detected here.
   std::string Refusal;
-  /// If not empty, why not even an instance without a shadow is possible.
+  /// If not empty, why the automaton cannot be instantiated here at all, even
+  /// without saving a state.
   std::string NoInstance;
   /// The function can be reentered before it returns.
   bool IsRecursive = false;
@@ -53,26 +55,28 @@ struct Place {
   std::string AlarmCaveat;
   /// The reasons why the absence of alarms does not prove termination.
   std::vector<std::string> Caveats;
-  /// The only assumption for alarms is that memory is unbounded.
+  /// An alarm is genuine under the sole assumption that memory is unbounded.
   bool OnlyUnboundedMemory = false;
-  /// The only condition for soundness is that the log never fills up.
+  /// The only caveat is that the write log must never fill up.
   bool OnlyLog = false;
-  /// The place calls other units, which write to the same log.
+  /// The loop or function calls other units, which write to the same log.
   bool CallsOtherUnits = false;
   /// It reads state that threads or signal handlers of other units may write.
   bool ReadsShared = false;
-  /// If Loop is null, the statements that immediately precede an entry.
+  /// If Loop is null, the statements from which control enters the loop.
   std::vector<const clang::Stmt *> Entries;
-  /// If Loop is null, the bodies of enclosing loops that begin with an entry.
+  /// If Loop is null, the bodies of enclosing loops that begin by entering this
+  /// loop.
   std::vector<const clang::Stmt *> BodyEntries;
 };
 
-/// An update of the log or of a shadow's flags, inserted before or after an
-/// edge.
+/// A kind of bookkeeping code that is inserted before or after an edge. It
+/// updates the write log, or the flags of the saved variables.
 enum class Note {
   None,
   Write,      ///< Subject is about to be written.
-  WriteBytes, ///< Likewise, bytewise; for a bit-field, its struct.
+  /// Like Write, but logs bytes; for a bit-field, those of its struct.
+  WriteBytes,
   Bytes,      ///< The call Subject writes a counted byte range.
   CopyString, ///< The call Subject copies a string.
   Free,       ///< The call Subject frees its first argument.
@@ -84,7 +88,7 @@ enum class Note {
   Mirror,     ///< Variable was assigned the value of Subject.
   // For separately compiled units; see PlanOptions::WholeProgram.
   WriteWide,      ///< Subject, a named global, is about to be written.
-  WriteBytesWide, ///< Likewise, bytewise.
+  WriteBytesWide, ///< Like WriteWide, but logs bytes.
   CallOut,        ///< The call Subject may enter another unit.
   Enter,          ///< The function was entered, maybe from another unit.
   OwnAddresses,   ///< The function computes with its locals' addresses.
@@ -105,24 +109,31 @@ inline bool needsValue(Note N) {
 }
 
 struct PlanOptions {
-  bool Loops = false, Functions = false; ///< The kinds of places to plan.
+  /// Whether to instrument loops, and whether to instrument functions.
+  bool Loops = false, Functions = false;
   /// Include functions that are not recursive.
   bool AllFunctions = false;
-  bool Shadows = false; ///< Compute shadows, not only the places.
+  /// Also compute the variables to save at each loop or function.
+  bool Shadows = false;
   bool All = false;     ///< Save all variables used, not only the live ones.
-  bool Repeats = false; ///< Stateful functions may repeat their results.
-  bool Unfair = false;  ///< Threads and signal handlers may never run.
-  /// The unit is one of several that share one log, so a place also sees the
-  /// writes of other units.
+  /// Assume that stateful library functions may return the same results
+  /// forever.
+  bool Repeats = false;
+  /// Do not assume fairness: other threads and signal handlers may never run.
+  bool Unfair = false;
+  /// The unit is one of several that share one write log, so a loop also sees
+  /// the writes of other units.
   bool WholeProgram = false;
   /// Loops that are known to terminate and need no instance; may be null.
   const llvm::DenseSet<const clang::Stmt *> *Ending = nullptr;
   bool SkipsCounted = false; ///< Also skip loops that have a simple counter.
-  /// `function:NAME` or `line:N`; empty for all places.
+  /// Restricts instrumentation to `function:NAME` or `line:N`, unless it is
+  /// empty.
   std::string Only;
 };
 
-/// Determines the Notes that must execute while a place is active.
+/// Determines the bookkeeping code (see Note) that must execute while an
+/// instrumented loop or function is running.
 class NotePlan {
 public:
   /// The arguments must outlive this object.
@@ -133,17 +144,18 @@ public:
   /// memory are logged.
   llvm::BitVector WholeFunctions;
   llvm::DenseMap<unsigned, llvm::BitVector> Regions;
-  /// Globals that are logged because they are declared after a place that needs
-  /// them.
+  /// Globals that are logged instead of copied, because they are declared after
+  /// a loop or function whose state includes them.
   llvm::DenseSet<const clang::VarDecl *> Hidden;
-  /// By function; see ShadowVariable.
+  /// For each function, the variables that need an initialization flag, and
+  /// those that need a non-volatile mirror; see ShadowVariable.
   llvm::DenseMap<unsigned, llvm::SetVector<const clang::VarDecl *>> Flagged,
       Mirrored;
   /// Logs the writes of all functions that a call at edge E of function I may
   /// run.
   void addCallees(unsigned I, EdgeId E);
 
-  // See ShadowPlan.
+  // These implement the ShadowPlan methods of the same names.
   bool hasNotes(unsigned I) const;
   std::vector<NoteAt> notes(unsigned I);
   bool isLogged(unsigned I, const clang::VarDecl *V) const;
@@ -167,12 +179,12 @@ public:
   ShadowPlan(const ShadowPlan &) = delete;
 
   std::vector<Place> Places; ///< In source order.
-  /// Return null if there is no such place.
+  /// These return null if the loop or function is not instrumented.
   const Place *loopAt(unsigned Function, LocationId Head) const;
   const Place *functionAt(unsigned Function) const;
-  /// True if function I has any notes.
+  /// True if function I needs any bookkeeping code.
   bool hasNotes(unsigned I) const { return Notes.hasNotes(I); }
-  /// Returns the notes of function I.
+  /// Returns the bookkeeping code to insert into function I.
   std::vector<NoteAt> notes(unsigned I) { return Notes.notes(I); }
   bool usesLog() const { return Notes.UsesLog; }
   /// True if the log may refer to V, a local of function I, when its lifetime

@@ -13,8 +13,8 @@ llvm::BitVector recursionPlaces(UnitCFAs &Unit, const UnitEffects &Effects,
     if (Unit.calls().isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
         MayBe(I))
       Places.set(I);
-  // If an entry point cannot be chosen, break its cycles where they leave the
-  // unit.
+  // If a function that other units can call is not eligible, break its cycles
+  // at the functions that call out of the unit instead.
   for (unsigned I = 0; I < N; ++I)
     if (Unit.calls().isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
         !MayBe(I))

@@ -19,7 +19,8 @@
 namespace transver {
 
 struct Conversion {
-  clang::QualType From, To; ///< canonical, unqualified; To is an integer type
+  /// Both types are canonical and unqualified. To is an integer type.
+  clang::QualType From, To;
   /// The converted value, or the operand that a compound assignment, ++ or --
   /// modifies.
   const clang::Expr *Left = nullptr;

@@ -236,7 +236,8 @@ bool getArith(const Expr *E, const ASTContext &Context, Arith &A) {
         Compound ? Compound->getComputationResultType() : B->getType();
     if (!Type->isIntegerType() || !A.Right->getType()->isIntegerType() ||
         !A.Left->getType()->isIntegralOrEnumerationType())
-      // `_Atomic int` is no integer type to Clang; look inside.
+      // Clang does not consider `_Atomic int` an integer type, so strip
+      // `_Atomic`.
       if (!bare(A.Left->getType(), Context)->isIntegerType() ||
           !Type->isIntegerType() || !A.Right->getType()->isIntegerType())
         return false;
@@ -309,7 +310,8 @@ static bool obviouslyMayOverflow(const Arith &A, const ASTContext &Context) {
   if (!readsFullRange(A.Left, A.Type, Context))
     return false;
   if (!A.Right)
-    return true; // ++, --
+    // An increment or decrement overflows at the limit of the type.
+    return true;
   const auto *Number = dyn_cast<IntegerLiteral>(A.Right->IgnoreParenImpCasts());
   return Number ? Number->getValue().ugt(1) ||
                       (A.Kind != ArithKind::Mul && Number->getValue() == 1)
@@ -348,7 +350,8 @@ bool alwaysFits(const Arith &A, const ASTContext &Context,
   case ArithKind::Shl: {
     APInt Width(Bits, Context.getIntWidth(A.Type));
     if (A.ShiftIsValue) {
-      // Out-of-range amounts are not violations, so only the others matter.
+      // A shift by an out-of-range amount is not a violation in this mode, so
+      // consider only amounts below the width.
       APInt Limit = llvm::APIntOps::smin(R.High, Width - 1);
       if (Limit.isNegative() || R.Low.sge(Width))
         return true;

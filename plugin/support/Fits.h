@@ -90,7 +90,7 @@ struct KnownValues {
   llvm::DenseSet<const clang::Expr *> Initialized;
   /// The bounds of pointer arguments, without casts.
   llvm::DenseMap<const clang::Expr *, Extent> ArgumentExtents;
-  /// The canonical tracked globals that a call may change.
+  /// The canonical declarations of the tracked globals that a call may change.
   llvm::DenseSet<const clang::VarDecl *> MutableGlobals;
   /// HasAsyncCode: other code may run between two operations
   /// (analysis/value/Memory.h). MayRereadInput: the input may be infinite or

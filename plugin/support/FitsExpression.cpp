@@ -229,8 +229,8 @@ Code fitsExpression(const Arith &A, const FitsOperands &Operands,
     return Wider.Signed ? Widened("-")
                         : Format("$1 >= 0 ? $0 >= $2 + $1 : $0 <= $3 + $1");
   case ArithKind::Mul: {
-    // Use two comparisons. The biased form takes a bounded model checker about
-    // a hundred times as long.
+    // Compare the product with both limits. Adding an offset to need only one
+    // comparison takes a bounded model checker about a hundred times as long.
     if (Wider.Signed)
       return c::quote("($0)$1 * $2 < $3$4 && ($0)$1 * $2 >= -$3$4",
                       Wider.Signed, L, R, uint64_t(1) << (Width - 1),
@@ -252,7 +252,7 @@ Code fitsExpression(const Arith &A, const FitsOperands &Operands,
   }
   case ArithKind::Div:
   case ArithKind::Rem:
-    // A constant divisor must be -1 here; any other would have been discharged.
+    // If the divisor is constant, it is -1: no other constant needs a check.
     return Format(RPoint   ? "$0 != $2"
                   : LPoint ? "$1 != -1"
                            : "$0 != $2 || $1 != -1");

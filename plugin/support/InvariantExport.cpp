@@ -56,8 +56,8 @@ private:
       Scope.push_back(cast<NamedDecl>(D));
   }
 
-  /// Marks the loops between Label and here as re-entered. A null Label stands
-  /// for any label.
+  /// Handles a backward jump to Label: marks the loops between the label and
+  /// the jump as re-entered. A null Label stands for any label.
   void jumpTo(const LabelDecl *Label) {
     const auto Passed = Labels.find(Label);
     if (Label && Passed == Labels.end())
@@ -214,8 +214,8 @@ std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
   };
   const auto [Condition, Body] = getLoopParts(Outer);
   forEachIn(Condition, Pass);
-  // The head of a `do` is at the end of the iteration, so the first iteration
-  // is not preceded by one.
+  // The head of a `do` loop is at the end of its body, so the first iteration
+  // reaches the inner loop without passing that head.
   if (isa<DoStmt>(Outer))
     Kept.clear();
   else if (Body == UpTo)

@@ -54,7 +54,7 @@ std::string stripSignalPoints(std::string Text) {
       if (!Depth)
         break;
     }
-    if (End < Text.size()) // the text may be truncated
+    if (End < Text.size()) // Truncated text may lack the closing `)`.
       Text.erase(End, 1);
     Text.erase(At, Open + 1 - At);
   }

@@ -29,8 +29,8 @@ constexpr char RenamedMain[] = "main_of_program";
 /// delivered (link/Signals.h).
 constexpr char SignalPointPrefix[] = "__world_then_";
 
-/// Removes the calls of those functions from Text, restoring the user's
-/// spelling.
+/// Removes from Text the calls of functions named with SignalPointPrefix,
+/// restoring the user's spelling.
 std::string stripSignalPoints(std::string Text);
 
 /// Returns true if F is a generated stub, whose own behavior is never a
@@ -46,7 +46,7 @@ bool isModelCode(const clang::FunctionDecl &F);
 /// The files of utils/models/contracts.
 inline const llvm::StringRef ContractFiles[] = {"streams.c", "strings.c",
                                                 "tools.c"};
-/// Whether F is defined in one of them.
+/// Returns true if F is defined in one of ContractFiles.
 bool isContract(const clang::FunctionDecl &F);
 /// Returns true if a library model defines V.
 bool isModelCode(const clang::VarDecl &V);
@@ -63,8 +63,8 @@ inline const llvm::StringRef OpaqueNames[] = {
     "__world_block",   "__world_pages",  "__world_keeps",
     "__world_release", "__world_resize", "__world_reads_text"};
 
-/// Returns true if F is one of those primitives. Automata match calls of it,
-/// but its body is not instrumented.
+/// Returns true if F is one of OpaqueNames. Automata match calls of such a
+/// function, but its body is not instrumented.
 bool isOpaque(const clang::FunctionDecl &F);
 
 } // namespace transver

@@ -257,7 +257,8 @@ private:
   std::vector<TripCount> &Found;
   const FunctionDecl *Function = nullptr;
   llvm::DenseMap<const VarDecl *, int64_t> Known, Everywhere;
-  llvm::DenseMap<const ParmVarDecl *, int64_t> Largest; ///< of all arguments
+  /// The largest known argument of each parameter.
+  llvm::DenseMap<const ParmVarDecl *, int64_t> Largest;
   uint64_t Around = 1;
 };
 

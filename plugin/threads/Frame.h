@@ -40,7 +40,8 @@ public:
     Lines.insert(Lines.begin() + Before, {At, Text});
   }
 
-  /// Emits a possible context switch if one is due.
+  /// Emits a point at which the thread may be suspended, if other threads could
+  /// observe an operation since the last such point.
   void turn() {
     if (std::exchange(IsDue, false))
       add(c::statements(
@@ -91,7 +92,8 @@ public:
   TokenIndex At = 0;
   Code Leave = c::statements("return;");
   bool IsActive = false; ///< Other threads may exist.
-  bool IsDue = false;    ///< A visible step follows the last context switch.
+  /// Other threads could observe an operation since the last context switch.
+  bool IsDue = false;
 
 private:
   std::vector<std::pair<TokenIndex, Code>> Lines;
@@ -116,7 +118,7 @@ protected:
   struct Scope {
     TokenRange Tokens;
     Codes Blocks;
-    size_t Statement; ///< The position in Out of its current statement.
+    size_t Statement; ///< The position in Out of the block's current statement.
   };
 
   StepKind stepKindOf(const clang::Expr *LValue) const {
@@ -170,8 +172,8 @@ protected:
     Code Text = forEach(T, Name, isOnHeap(Object));
     if (isOnHeap(Object) && Lasts)
       Text = c::statements("$0 static $1;", Text, Spelled.declare(T, Itself));
-    // A literal must outlive the braces generated around parts of its
-    // statement.
+    // Declare a compound literal before the whole statement, so that it
+    // outlives the braces generated around parts of that statement.
     Out.insert(IsAhead ? Scopes.back().Statement : Out.size(), Text);
     if (!isOnHeap(Object))
       return;
@@ -200,8 +202,8 @@ protected:
     // No thread runs after main has returned.
     if (!IsMain)
       endScopes(0);
-    // The end of a thread is a release, so it needs no context switch before
-    // it.
+    // Ending a thread, like releasing a lock, needs no context switch before it
+    // (see StepKind).
     Out.IsDue &= F.IsCalled || IsMain;
     Out.control(Return);
   }

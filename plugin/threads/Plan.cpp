@@ -243,7 +243,8 @@ bool Plan::resumes(const CallExpr &E) const {
 
 bool Plan::isAtomic(const CallExpr &E) const {
   const FunctionDecl *F = E.getDirectCallee();
-  // An unknown function may call back at any point, and cannot be suspended.
+  // An unknown function cannot be suspended but may call back into the program,
+  // so context switches are disabled during the call.
   if (F && CallOf.lookup(&E)->Targets.empty() && !F->getBuiltinID() &&
       !isPrimitive(*F) && !isNamed(nameOf(F)) &&
       !compat::startsWith(nameOf(F), "__"))

@@ -28,7 +28,7 @@
 
 namespace transver::threads {
 
-/// Returns the paragraphs of turns.c.
+/// Returns the source of the thread runtime, turns.c.
 llvm::StringRef runtimeText();
 
 /// Returns the name of F; empty if F is null or unnamed.
@@ -72,9 +72,13 @@ public:
   struct Function;
   struct Call {
     const clang::CallExpr *E;
-    unsigned Top;   ///< The index of its top-level statement in the body.
-    unsigned Times; ///< The maximum executions per activation.
-    bool InAction;  ///< It is part of an automaton's action.
+    /// The index of the top-level statement of the caller that contains the
+    /// call.
+    unsigned Top;
+    /// The maximum number of times that one run of the caller executes the
+    /// call.
+    unsigned Times;
+    bool InAction;  ///< The call is part of an automaton's action.
     std::vector<Function *> Targets = {};
   };
   struct Access {
@@ -91,25 +95,30 @@ public:
     /// The first top-level statement at which other threads may exist, and the
     /// first one that contains a label.
     unsigned Begin = Many, FirstLabel = Many;
-    /// It or a callee may call pthread_create or pthread_exit, respectively.
+    /// The function or a callee may call pthread_create (Starts) or
+    /// pthread_exit (Exits).
     bool Starts = false, Exits = false;
-    /// It may be entered while other threads exist.
+    /// The function may be entered while other threads exist.
     bool IsConcurrent = false;
-    /// It may run in a thread other than main.
+    /// The function may run in a thread other than the main thread.
     bool InOtherThreads = false;
-    /// It has operations that others can observe.
+    /// The function has operations that other threads can observe.
     bool IsVisible = false;
-    bool IsAtomic = false; ///< It nevertheless runs without context switches.
-    bool Resumes = false;  ///< It can be suspended and resumed.
-    bool IsCalled = false; ///< It is called, not only used as a start routine.
+    /// The function runs without context switches even if IsVisible is set.
+    bool IsAtomic = false;
+    bool Resumes = false;  ///< The function can be suspended and resumed.
+    /// The function is called, not only used as a thread's start routine.
+    bool IsCalled = false;
     clang::SourceLocation ObstacleAt;
-    const char *Obstacle = nullptr; ///< Why it cannot be made resumable.
+    /// Why the function cannot be made resumable, or null.
+    const char *Obstacle = nullptr;
   };
   /// A call of pthread_create, and the thread numbers reserved for it.
   struct Start {
     const clang::CallExpr *E;
     std::vector<Function *> Targets;
-    bool IsNamed; ///< The start routine is named, not a pointer value.
+    /// The call names the start routine instead of passing a pointer variable.
+    bool IsNamed;
     unsigned First = 0, Count = 0;
   };
 
@@ -118,8 +127,8 @@ public:
   /// True if the address of a canonical variable or a compound literal escapes.
   bool escapes(const void *Object) const { return Escaping.count(Object); }
   StepKind stepKindOf(const clang::CallExpr &E) const;
-  /// resumes is true if the thread may be suspended inside the call, isAtomic
-  /// if that must be prevented.
+  /// resumes() is true if the thread may be suspended inside the call E.
+  /// isAtomic() is true if context switches must be disabled during the call.
   bool resumes(const clang::CallExpr &E) const;
   bool isAtomic(const clang::CallExpr &E) const;
 
@@ -127,7 +136,8 @@ public:
       Functions;
   Function *Main = nullptr;
   std::vector<Start> Starts;
-  unsigned Threads = 1; ///< Including main.
+  /// The maximum number of threads, including the main thread.
+  unsigned Threads = 1;
   std::vector<const clang::CallExpr *> Primitives;
   bool ObservesLocks =
       false; ///< The program can observe whether a lock is held.
@@ -156,7 +166,7 @@ private:
   /// Built once the functions whose address escapes are known.
   std::optional<CallGraph> Graph;
   llvm::DenseSet<const void *> Escaping, Written, InOtherThreads;
-  /// Their address escapes.
+  /// The functions whose address escapes.
   llvm::SetVector<const clang::FunctionDecl *> Taken;
   llvm::DenseMap<const clang::CallExpr *, const Call *> CallOf;
 };

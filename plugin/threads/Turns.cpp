@@ -205,8 +205,8 @@ public:
   }
 
 private:
-  /// Reports library models that block by means of their own assumptions, which
-  /// deadlock detection does not see.
+  /// Reports library models that implement blocking with an assumption of their
+  /// own, which hides the blocking from deadlock detection.
   void reportBlockingModels() {
     for (const auto &[Decl, F] : P.Functions)
       for (const Plan::Call &C : F->Calls)
@@ -385,10 +385,9 @@ private:
   bool HasTurns = false;
   std::string MainName;
   Codes Own; ///< Functions to emit after those of turns.c.
-  std::vector<std::string>
-      /// Names and emitted paragraphs; a function of turns.c is needed if one
-      /// of these mentions it.
-      Used;
+  /// The names and the parts of turns.c emitted so far. A function of turns.c
+  /// is emitted if one of these mentions it.
+  std::vector<std::string> Used;
 };
 
 } // namespace

@@ -132,7 +132,9 @@ bool CallGraph::mayCallBack(const FunctionDecl &F) const {
       }))
     return true;
   switch (externalOf(F)) {
-  case External::Ends: // Inferred from `noreturn` for an unknown function.
+  // An unlisted function gets this class merely by being `noreturn`, so it may
+  // still call back.
+  case External::Ends:
     return !isNamed(F.getName());
   case External::Stateful:
     // A function of the C library that retains no pointers can call only its
@@ -208,7 +210,8 @@ void CallGraph::addFunctions() {
   Callers.resize(size());
 
   for (unsigned I = 0; I < numFunctions(); ++I) {
-    nodeOf(*Unit.Functions[I].Decl); // Registers it for declarationsIn.
+    // Caches the function's node, so that declarationsIn() finds it.
+    nodeOf(*Unit.Functions[I].Decl);
     for (const CallExpr *Call : Targets.sitesIn(I).Calls)
       addEdge(I, nodeOf(*Call));
     for (Node Callee : implicitCallees(I))

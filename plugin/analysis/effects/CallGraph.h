@@ -51,9 +51,10 @@ public:
   /// Returns the call graph of Unit, which builds and owns it.
   static const CallGraph &get(UnitCFAs &Unit);
 
-  /// Builds the graph of the calls that a thread can be suspended in. The
-  /// external node has no callees. Pointers hold only PointerTargets, which may
-  /// be called with surplus arguments.
+  /// Builds a variant for the sequentialization of threads, with only the calls
+  /// inside which a thread can be suspended. The external node has no callees.
+  /// Function pointers may point only to PointerTargets, which may be called
+  /// with surplus arguments.
   CallGraph(UnitCFAs &Unit,
             llvm::ArrayRef<const clang::FunctionDecl *> PointerTargets);
 

@@ -43,8 +43,8 @@ bool isVariableLength(const VarDecl *V) {
   return V->getType()->isVariablyModifiedType() && V->getType()->isArrayType();
 }
 
-/// True if V is treated as memory, because it cannot be saved by name at a
-/// loop.
+/// True if V is treated as anonymous memory rather than tracked as a variable,
+/// because code inserted at a loop head could not copy it by name.
 bool isMemory(const VarDecl *V) {
   return isVariableLength(V) || V->isStaticLocal() || V->hasAttr<AliasAttr>() ||
          V->hasAttr<WeakRefAttr>();
@@ -196,8 +196,8 @@ private:
       return true;
     if (A.Kind == ArithKind::Shl)
       return true;
-    // A counter that would overflow eventually is not treated as ending the
-    // loop, unless overflow traps.
+    // Signed overflow counts only if it traps. Otherwise a loop whose counter
+    // would eventually overflow is treated as running forever.
     return A.Type->isSignedIntegerType() &&
            Context.getLangOpts().getSignedOverflowBehavior() ==
                LangOptions::SOB_Trapping &&
@@ -242,7 +242,8 @@ private:
         const auto *Case = dyn_cast<CaseStmt>(P);
         if (isa<LabelStmt>(P) || isa<AttributedStmt>(P) ||
             isa<DefaultStmt>(P) || (Case && Case->getSubStmt() == Child)) {
-          Child = P; // It may be the value of a statement expression.
+          // The labeled expression may be the value of a statement expression.
+          Child = P;
           continue;
         }
         return Always;
@@ -343,7 +344,9 @@ private:
     forEachOperandVariable(E, [&](const VarDecl *V) {
       if (V->getType().isConstQualified() &&
           !V->getType().isVolatileQualified() && !isa<ParmVarDecl>(V))
-        return;        // Constant; a parameter differs between calls.
+        // A const variable never changes, but a const parameter differs between
+        // calls.
+        return;
       if (isMemory(V)) // Liveness is not tracked for memory.
         readMemory(V->getType());
       else
@@ -424,7 +427,8 @@ private:
     constexpr Sink Always = {Sink::Kind::Always, nullptr};
     switch (Op.K) {
     case Operation::Kind::Blank:
-    case Operation::Kind::Load: // Read at the edge of the enclosing operation.
+    // The read is recorded at the edge of the operation that uses the value.
+    case Operation::Kind::Load:
     case Operation::Kind::Read:
     case Operation::Kind::Convert:
     case Operation::Kind::Return:

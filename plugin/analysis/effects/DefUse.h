@@ -33,13 +33,16 @@ struct Sink {
 };
 
 struct ReadFact {
-  const clang::VarDecl *Var; ///< Null for memory.
+  /// The variable that is read, or null for a read through a pointer.
+  const clang::VarDecl *Var;
   Sink To;
 };
 
 struct WriteFact {
-  const clang::VarDecl *Var; ///< Null for memory.
-  const clang::Expr *LValue; ///< Null for a declaration.
+  /// The variable that is written, or null for a write through a pointer.
+  const clang::VarDecl *Var;
+  /// The assigned lvalue, or null if a declaration initializes the variable.
+  const clang::Expr *LValue;
   bool Whole = false;        ///< The write kills the old value.
 };
 
@@ -48,8 +51,8 @@ struct EdgeFacts {
   llvm::ArrayRef<ReadFact> Reads;
   const WriteFact *Write = nullptr; ///< Null if nothing is written.
   const clang::CallExpr *Call = nullptr;
-  /// For a write to a variable: the Sink::By of its operands, and the consumer
-  /// of the assignment's own value.
+  /// Set if the edge writes a variable. Assignment identifies the write, as in
+  /// Sink::By. OwnValue is the consumer of the assignment expression's value.
   const void *Assignment = nullptr;
   Sink OwnValue = {Sink::Kind::Never, nullptr};
   bool IsAsm = false;
@@ -83,7 +86,9 @@ private:
     Sink OwnValue = {Sink::Kind::Never, nullptr};
   };
   struct Entry {
-    unsigned ReadsEnd = 0; ///< Its reads start at the previous edge's ReadsEnd.
+    /// The end of this edge's reads, which start at the previous edge's
+    /// ReadsEnd.
+    unsigned ReadsEnd = 0;
     bool HasCleanup = false, KeepsLiteral = false, ReadsVolatile = false;
     unsigned Written = 0; ///< 1 + an index into Assignments, or 0.
     llvm::PointerIntPair<const clang::CallExpr *, 1, bool> CallOrAsm;

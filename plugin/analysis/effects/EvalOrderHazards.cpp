@@ -66,7 +66,8 @@ public:
       addExternalEffect(*Call, Into);
       Into.join(ByComponent[Graph.componentOf(Graph.nodeOf(*Call))]);
     }
-    // Both can occur in a statement expression.
+    // Declarations with cleanup functions, and assembly, can occur in a
+    // statement expression.
     if (const auto *Decls = dyn_cast<DeclStmt>(&S))
       for (const Decl *D : Decls->decls())
         if (const auto *Cleanup = D->getAttr<CleanupAttr>())
@@ -163,7 +164,7 @@ private:
 
   const CallGraph &Graph;
   PointsTo *Pointers;
-  WriteSet *Current = nullptr; ///< Of the function being traversed.
+  WriteSet *Current = nullptr; ///< The writes of the function being traversed.
   llvm::DenseMap<const FunctionDecl *, WriteSet> Externals;
   std::vector<WriteSet> ByComponent;
 };

@@ -189,7 +189,7 @@ bool LoopModSet::preservesMemory() {
     case External::CopiesText:
       return Writes;
     case External::Stateful:
-      // It may write through pointers from earlier calls.
+      // The callee may write through pointers that it kept from earlier calls.
       return Writes || !has(*F, Trait::Forgets);
     default:
       return false;
@@ -314,7 +314,7 @@ void LoopModSet::change(Region &R, PointsTo::Object O, bool IsOwn,
   if (Untracked.test(O))
     return;
   const VarDecl *V = Pointers.variable(O);
-  if (!V) // An allocation or a literal.
+  if (!V) // O is an allocation or a literal.
     return changeByPointer(R, O, IsOwn, W);
   if (V->hasLocalStorage()) {
     unsigned Of = functionOf(V, Unit);
@@ -357,7 +357,8 @@ void LoopModSet::plan(Region &R) {
   if (R.Head) {
     if (R.isLabel()) {
       Own = Code.Summaries[R.Function];
-      // Their declarations may be executed again.
+      // A backward goto may execute declarations again, so their initializers
+      // count as writes.
       for (const VarDecl *V : Own.Initialized)
         change(R, Pointers.objectOf(V), true, {}, true);
     } else if (const auto *For = dyn_cast<ForStmt>(R.Head)) {
@@ -409,7 +410,8 @@ void LoopModSet::plan(Region &R) {
       if (Cells == !Pointers.variable(O))
         change(R, O, IsOwn, W, false);
   };
-  // Variables first, since a cell needs a pointer that is not modified.
+  // Handle variables first: `*p` can be havocked only if the region is known
+  // not to modify p.
   for (bool Cells : {false, true}) {
     for (const Write &W : Own.Writes)
       Apply(W, true, Cells);
@@ -436,7 +438,8 @@ const Expr *LoopModSet::variablePassedByAddress(const Expr *Argument) {
 void LoopModSet::untrackExternalWrites(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   const External What = F ? externalEffectOf(*F) : External::Stateful;
-  // Its result is havocked.
+  // The call's result is havocked, so the objects that it may point to cannot
+  // be tracked.
   if (What != External::Allocates || !keepsCall(*F))
     untrackAll(Pointers.targets(&Call));
   if (!writesArguments(What))
@@ -479,7 +482,8 @@ LoopModSet::LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays,
     : Unit(Unit), Pointers(Pointers), Code(Unit), TracksArrays(TracksArrays) {
   Regions = regionsOf(Unit, Code, Unwound, UnabstractedLoops);
 
-  std::vector<const Expr *> Accesses; // Through pointers.
+  // The lvalues that are accessed through pointers.
+  std::vector<const Expr *> Accesses;
   std::function<void(const Stmt *)> FindAccesses = [&](const Stmt *S) {
     if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
       return;
@@ -502,7 +506,7 @@ LoopModSet::LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays,
   for (const VarDecl *V : Pointers.variables())
     if (V && ((!TracksArrays && V->getType()->isVariablyModifiedType() &&
                V->getType()->isArrayType()) ||
-              // Another unit may write it.
+              // V is defined in another unit, which may write it.
               (V->hasExternalStorage() && !V->getDefinition())))
       untrack(Pointers.objectOf(V));
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)

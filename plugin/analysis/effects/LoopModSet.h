@@ -66,7 +66,7 @@ public:
   explicit ProgramWrites(UnitCFAs &Unit);
 
   const CallGraph &Graph;
-  std::vector<Summary> Summaries; ///< By function.
+  std::vector<Summary> Summaries; ///< Indexed by function.
 
   /// True if main can reach function I.
   bool isReached(unsigned I) const { return Reached.test(I); }
@@ -94,8 +94,8 @@ constexpr const char *AnyMemory = "__VERIFIER_nondet_memory";
 
 class LoopModSet {
 public:
-  /// The loops whose keywords are at the locations in Unwound are not
-  /// abstracted.
+  /// Analyzes Unit. Unwound holds the keyword locations of loops that the
+  /// verifier will unwind; these do not become regions.
   LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays = false,
              llvm::ArrayRef<clang::SourceLocation> Unwound = {});
 
@@ -119,7 +119,7 @@ public:
   llvm::BitVector calledIn(const Region &R) {
     return Code.calledBy(Code.summaryOf(R));
   }
-  /// True if an untracked object can be reached from V.
+  /// True if following pointers from V may lead to an untracked object.
   bool reachesUntracked(const clang::VarDecl *V);
   /// True if the allocations of Call are untracked.
   bool allocatesUntracked(const clang::CallExpr *Call) {
@@ -134,11 +134,12 @@ public:
   /// Returns the variable that the lvalue E is a part of, or null if it is
   /// accessed through a pointer.
   static const clang::VarDecl *named(const clang::Expr *E);
-  /// Returns `v` if Argument is `&v`, or null. An external callee havocs such a
-  /// variable.
+  /// Returns `v` if Argument is `&v`, or null. A variable passed in this way to
+  /// an external function is havocked at the call.
   static const clang::Expr *
   variablePassedByAddress(const clang::Expr *Argument);
-  /// True if calls of the allocator F are kept, because verifiers model it.
+  /// True if calls of the allocator F stay in the abstracted program instead of
+  /// being havocked, because verifiers model F.
   static bool keepsCall(const clang::FunctionDecl &F);
   /// Returns p if E is `*p` or `p->m.n` for a variable p, or null.
   static const clang::VarDecl *pointerOfCell(const clang::Expr *E);
@@ -160,7 +161,8 @@ private:
   PointsTo &Pointers;
   const ProgramWrites Code;
   const bool TracksArrays;
-  /// Callers' variables that the current region writes but cannot name.
+  /// The writes of the current region to local variables of its callers, which
+  /// it cannot refer to by name.
   std::vector<std::pair<PointsTo::Object, Write>> Unnamed;
   /// The transitive callers of the function whose region is being planned.
   llvm::BitVector RegionCallers;

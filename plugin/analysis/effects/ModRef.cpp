@@ -14,7 +14,7 @@ namespace transver {
 
 static void unite(llvm::BitVector &Into, const llvm::BitVector &From) {
   if (From.any())
-    Into |= From; // Grows as needed.
+    Into |= From; // BitVector's |= resizes Into if necessary.
 }
 
 static void setBit(llvm::BitVector &Bits, unsigned Bit) {
@@ -172,10 +172,11 @@ UnitEffects::UnitEffects(UnitCFAs &Unit)
     Own[I].UsesOwnAddresses = computesWithOwnAddresses(*C.Function);
     OwnAddresses[I] = Own[I].UsesOwnAddresses;
     if (Unit.Functions[I].HasNoLoop)
-      Unit.release(I); // Unlikely to be needed again.
+      // Free the CFA: without a loop, it is unlikely to be needed again.
+      Unit.release(I);
   }
   HasConcurrency = Targets.startsThreadsOrHandlers();
-  // Addresses in file-scope initializers.
+  // Find aliases, and the addresses taken in file-scope initializers.
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *V = dyn_cast<VarDecl>(D);
     Aliases |= V && (V->hasAttr<AliasAttr>() || V->hasAttr<WeakRefAttr>() ||

@@ -23,7 +23,7 @@ External externalEffectOf(const FunctionDecl &F) {
 //===----------------------------------------------------------------------===//
 
 Inclusions::Inclusions() {
-  newNode(); // Nothing
+  newNode(); // The first node always has an empty points-to set.
   newObject(nullptr);
   Node Escaped = ContentOf[Unknown];
   Sets[Escaped].set(Unknown);
@@ -295,7 +295,8 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
       isa<ImaginaryLiteral>(E) || isa<OffsetOfExpr>(E) ||
       isa<ImplicitValueInitExpr>(E) || isa<GNUNullExpr>(E) ||
       isa<NoInitExpr>(E) || isa<DeclRefExpr>(E) || isa<TypeTraitExpr>(E) ||
-      isa<StringLiteral>(E)) // As an rvalue, it initializes an array.
+      // A string literal is an rvalue only where it initializes an array.
+      isa<StringLiteral>(E))
     return NoObjects;
   problem("unsupported expression", E->getExprLoc());
   return NoObjects;

@@ -37,7 +37,8 @@ class Inclusions {
 public:
   using Object = unsigned;
   using Objects = llvm::SparseBitVector<>;
-  using Node = unsigned; ///< A variable for a points-to set.
+  /// A constraint variable, whose value is a points-to set.
+  using Node = unsigned;
   static constexpr Object Unknown = 0;
   static constexpr Node Nothing = 0;
 
@@ -71,7 +72,7 @@ private:
   }
 
   llvm::DenseMap<const void *, Object> Known;
-  std::deque<Objects> Sets; ///< By node.
+  std::deque<Objects> Sets; ///< The points-to set of each node.
   std::vector<Node> Same;   ///< Union-find parents, by node.
   std::vector<llvm::SmallVector<Node, 2>> Into, LoadsInto, StoresOf;
   /// For the node AddressOf[O], O + 1; otherwise 0.

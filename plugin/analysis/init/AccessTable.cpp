@@ -82,8 +82,9 @@ AccessTable::AccessTable(const FunctionDecl &F, InitSummaries &All,
     : Uses(usesIn(F)), F(F), All(All), Context(All.Context), Result(Result) {
   for (const VarDecl *V : Uses.Others)
     Parts.add(*V, /*IsPointee=*/false);
-  // ScalarInit checks the reads of variables whose declaration a switch
-  // bypasses, but the switch also invalidates the call results that they hold.
+  // Also track the variables whose declaration a switch bypasses. ScalarInit
+  // checks their reads, but this analysis must forget any call result that they
+  // held before the switch.
   for (const auto &Switch : Uses.Skipped)
     for (const VarDecl *V : Switch.second)
       Parts.add(*V, /*IsPointee=*/false);
@@ -131,7 +132,8 @@ void AccessTable::addRead(FlowPlace Access, const void *Node,
   }
   if (Node)
     Reads[Node].push_back({Access, Read});
-  else if (Parts.isPointee(Access.V)) // The time of the read is unknown.
+  // The read belongs to no CFA edge, so assume that it precedes initialization.
+  else if (Parts.isPointee(Access.V))
     reportPointee(*Access.V);
   else
     report(*Access.V);
@@ -245,7 +247,8 @@ void AccessTable::visit(const Stmt *S, const void *Node) {
   }
   if (const auto *E = dyn_cast<Expr>(S)) {
     if (const auto *Cast = dyn_cast<CastExpr>(S)) {
-      // `(void)&x`, `x;`
+      // A discarded value, as in `(void)&x` or `x;`, is neither read nor
+      // leaked.
       if (Cast->getCastKind() == CK_ToVoid)
         if (Parts.pointeeOf(Cast->getSubExpr()) ||
             Parts.placeOf(Cast->getSubExpr()))
@@ -307,7 +310,8 @@ static bool fills(const CallExpr *Call, const FlowPlace &To,
 bool AccessTable::isStringAccess(const CallExpr *Call, unsigned I,
                                  const FlowPlace &To) const {
   const FunctionDecl &F = *Call->getDirectCallee();
-  // The result may point into the array.
+  // If the call returns a pointer that is used, the array may escape through
+  // it.
   if (!All.Known || !To.T->isArrayType() ||
       (Call->getType()->isPointerType() && !Discarded.count(Call) &&
        !has(F, Trait::HandsOutText)))
@@ -319,7 +323,8 @@ bool AccessTable::isStringAccess(const CallExpr *Call, unsigned I,
   const QualType T =
       IsVariadic ? QualType() : F.getParamDecl(I)->getType()->getPointeeType();
   const External Access = externalOf(F);
-  const bool ReadsStrings = // As opposed to a fixed number of bytes.
+  // The callee reads up to the terminator, not a fixed number of bytes.
+  const bool ReadsStrings =
       Access == External::Pure || Access == External::Output ||
       Access == External::CopiesText || Access == External::Allocates ||
       has(F, Trait::Computes) || has(F, Trait::NamesFiles);

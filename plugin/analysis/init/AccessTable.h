@@ -18,7 +18,8 @@
 
 namespace transver {
 
-/// How a function reads and initializes the pointees of its parameters.
+/// A function's summary: how it reads and initializes the objects that its
+/// parameters point to.
 struct InitSummary {
   struct Parameter {
     bool IsTracked = false;
@@ -40,7 +41,7 @@ struct InitSummary {
 
 class InitSummaries {
 public:
-  /// \p Known may be null.
+  /// \p Known, the result of the value analysis, may be null.
   InitSummaries(clang::ASTContext &Context, const KnownValues *Known)
       : Context(Context), Known(Known) {}
   /// Returns the summary of \p Body, computing it if necessary. Returns null

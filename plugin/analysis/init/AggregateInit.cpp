@@ -46,8 +46,8 @@ public:
 
   struct State {
     llvm::BitVector Unwritten;
-    /// For each variable in Numbers, the call result that it certainly holds,
-    /// or null.
+    /// For each variable in Numbers, the call whose result the variable
+    /// definitely holds, or null.
     std::vector<const Expr *> CallResults;
   };
 
@@ -304,8 +304,8 @@ void AggregateInitAnalysis::apply(const Edge &E, State &S) {
   }
 }
 
-/// If \p E assigns to a variable a call result on which initialization depends,
-/// adds the variable to Numbers.
+/// Adds a variable to Numbers if \p E assigns it the result of a call whose
+/// initializing effect depends on that result, as in `ok = parse(s, &out)`.
 void AggregateInitAnalysis::trackCallResult(const Edge &E) {
   const Expr *Value = nullptr;
   const VarDecl *V = nullptr;

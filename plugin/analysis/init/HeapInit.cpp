@@ -174,7 +174,7 @@ public:
   bool VisitAsmStmt(AsmStmt *) override { return Reads = true; }
   bool VisitStmt(Stmt *S) override {
     Reads |= isa<AtomicExpr>(S);
-    if (isa<VAArgExpr>(S)) { // No argument may be left.
+    if (isa<VAArgExpr>(S)) { // va_arg may read past the last argument.
       Block = "the argument read by 'va_arg'";
       Reads = true;
     }

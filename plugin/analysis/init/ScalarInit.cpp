@@ -126,8 +126,8 @@ void ScalarInit::addCells(const VarDecl *V) {
 ScalarInit::ScalarInit(const CFA &C, ASTContext &) {
   ScalarUses Used;
   Used.visit(C.Function->getBody());
-  // The initialization flags, which are locals, are indeterminate after a
-  // longjmp().
+  // Track nothing in a function that calls setjmp(): the generated
+  // initialization flags are locals, which are indeterminate after a longjmp().
   if (!Used.ReturnsAnywhere)
     for (const Edge &E : C.Edges) {
       const VarDecl *V =

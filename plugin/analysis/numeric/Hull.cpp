@@ -111,7 +111,8 @@ public:
 private:
   struct Side {
     const Polyhedron &Poly;
-    Substitution Values; ///< The value of each symbol of the hull on this side.
+    /// Maps each symbol of the hull to its value in this input state.
+    Substitution Values;
     Interval bounds(const LinearExpr &L) const {
       return Poly.bounds(*substitute(Values, L));
     }
@@ -202,8 +203,8 @@ private:
     if (IsDifference || How == Widening::All ||
         magnitude(Above.Constant) > MaxOffset)
       return true;
-    // Drop it if it holds even when an unchanged symbol is replaced with its
-    // bound.
+    // The constraint is also redundant if it still holds after a symbol that is
+    // the same in both states is replaced with its interval bound.
     return llvm::any_of(Above.Terms, [&](const Term &T) {
       const LinearExpr Part({T}, 0);
       return isUnchanged(T.S) &&
@@ -256,8 +257,8 @@ private:
   /// counter, such as `written <= 6 * read`.
   void tryTemplateWithSlope(const LinearExpr &L, Interval Sought = {0, 0}) {
     tryTemplate(L, Sought);
-    // The size limit keeps the next iteration from deriving further candidates
-    // from these.
+    // Try slopes only for short expressions, so that the next iteration does
+    // not derive ever longer templates from the resulting constraints.
     if (!Counter || L.Terms.size() > (Sought == Interval{0, 0} ? 3 : 2) ||
         L.maxCoefficient() > 1 ||
         substitute(Sides[0].Values, L) == substitute(Sides[1].Values, L))
@@ -280,7 +281,7 @@ private:
               Basis.decompose(Own.Values.find(S)->second);
           !Basis.isSpanned(Found))
         Basis.add(Found, LinearExpr::symbol(S));
-      // An equality on this side may hold as an inequality on the other.
+      // An equality of this state may hold as an inequality in the other state.
       else if (Found.Named.Terms.size() <= 3)
         tryTemplateWithSlope(LinearExpr::symbol(S) * Found.Factor -
                              Found.Named);

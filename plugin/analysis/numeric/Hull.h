@@ -25,8 +25,8 @@ namespace transver::linear {
 /// The values of two states at the same position.
 struct ValuePair {
   LinearExpr Old, New;
-  /// Widening thresholds for this position. The outermost ones are the limits
-  /// of its values.
+  /// Widening thresholds for this position. The smallest and the largest
+  /// threshold bound all its possible values.
   llvm::SmallVector<Int, 8> Thresholds;
 };
 

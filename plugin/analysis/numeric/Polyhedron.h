@@ -92,7 +92,8 @@ private:
   void eliminate(Symbol S);
 
   llvm::SmallVector<BoundedSymbol, 0> Symbols; ///< Sorted by symbol.
-  std::vector<Constraint> Constraints; ///< Each has at least two symbols.
+  /// The relational constraints. Each mentions at least two symbols.
+  std::vector<Constraint> Constraints;
   bool IsEmpty = false;
   /// Built on demand for the symbols that occur in Constraints. Copies of the
   /// polyhedron share it until they change.

@@ -73,7 +73,7 @@ private:
   int findEnteringColumn(const Row &R) const;
   void findFeasibleVertex();
 
-  /// Variable I is symbol I minus its lower bound.
+  /// Tableau variable I stands for Symbols[I] minus that symbol's lower bound.
   std::vector<BoundedSymbol> Symbols;
   std::vector<Row> Rows;
   llvm::SmallVector<unsigned, 20> Columns; ///< The nonbasic variables.

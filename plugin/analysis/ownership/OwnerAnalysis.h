@@ -26,8 +26,9 @@ constexpr size_t MaxSources = 64;
 /// live allocation, or any other pointer.
 struct OwnerValue {
   bool IsNull = false, IsBlock = false, IsOther = false;
-  /// A variable's slot, or -1. The allocation is live only if that variable is
-  /// null, as `all` is after `more = realloc(all, size)`.
+  /// If not -1, the allocation is live only if the variable with this index is
+  /// null. For example, after `more = realloc(all, size)`, `all` is valid only
+  /// if `more` is null.
   int ValidIfNull = -1;
   /// The sources of the allocations that this variable may be the only pointer
   /// to.
@@ -53,7 +54,8 @@ struct OwnerValue {
     From |= O.From;
   }
 };
-using State = std::vector<OwnerValue>; ///< Indexed by slot.
+/// The value of each tracked pointer variable, by its index ("slot").
+using State = std::vector<OwnerValue>;
 
 struct Function {
   const clang::FunctionDecl *F = nullptr;
@@ -69,7 +71,7 @@ public:
   bool collect(clang::ASTContext &Context);
 
   std::vector<std::unique_ptr<Function>> Functions;
-  /// These may be called indirectly or by the library.
+  /// The functions that may be called through a pointer or by the library.
   llvm::SetVector<const clang::FunctionDecl *> AddressTakenFunctions;
   llvm::DenseSet<const clang::VarDecl *> Untrackable, Released;
   /// Parameters whose allocation the callee frees.
@@ -89,8 +91,9 @@ private:
 /// The assumptions of the whole-program iteration, and the results of its
 /// current pass.
 struct Findings {
-  /// Functions that may return, and globals that may expose to other functions,
-  /// a pointer that is neither null nor owned.
+  /// The functions and globals for which the optimistic assumption has failed:
+  /// the function may return, or the global may hold during a call, a pointer
+  /// that is neither null nor owned.
   llvm::DenseSet<Source> Refuted;
   /// Maps each destination to the sources that flow into it. The null
   /// destination stands for a leak.

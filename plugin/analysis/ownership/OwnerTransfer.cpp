@@ -24,7 +24,7 @@ void OwnerAnalysis::run(raw_ostream *Dump) {
     Found.FlowsInto[nullptr].insert(Current.F->getCanonicalDecl());
   for (const ParmVarDecl *P : Current.F->parameters())
     if (const VarDecl *V = P->getCanonicalDecl(); slotOf(V) < 0)
-      // An untracked parameter may leak its argument.
+      // An allocation passed to an untracked parameter counts as leaked.
       Found.FlowsInto[nullptr].insert(V);
   State First;
   for (const VarDecl *V : Owners)
@@ -68,7 +68,8 @@ void OwnerAnalysis::print(raw_ostream &OS, const State &S) const {
 }
 
 bool OwnerAnalysis::transfer(const Edge &E, State &S) {
-  // In a library model, "unreachable" may only mean that all calls are safe.
+  // Skip unreachable edges, except in library models: the value analysis also
+  // marks a model as unreachable if all calls of it are proved safe.
   if (E.Op.Node && Known.Unreachable.count(E.Op.Node) &&
       !isModelCode(*Current.F))
     return false;
@@ -108,7 +109,8 @@ bool OwnerAnalysis::assume(const Expr *Condition, bool Truth, State &S) {
       U && U->getOpcode() == UO_LNot)
     return assume(U->getSubExpr(), !Truth, S);
   if (const auto *B = dyn_cast<BinaryOperator>(Condition)) {
-    if (B->getOpcode() == BO_Assign) { // if ((p = malloc(1)))
+    // The condition is an assignment, as in `if ((p = malloc(1)))`.
+    if (B->getOpcode() == BO_Assign) {
       Condition = B->getLHS();
     } else {
       const bool IsLeft = isNull(B->getRHS());
@@ -214,8 +216,8 @@ void OwnerAnalysis::call(const CallExpr &Call, State &S) {
   }
   const FunctionDecl *F = Call.getDirectCallee();
   const StringRef Name = F && F->getIdentifier() ? F->getName() : "";
-  // Automata match allocators by name, regardless of what a user-defined body
-  // does.
+  // Give up if the program defines its own function under an allocator's name:
+  // properties match such calls by name, whatever the body does.
   Found.IsUnknown |= F && (freedArgument(*F) >= 0 ||
                            (isUserSpecified(Name) && hasOwnBody(*F)));
   if (const FunctionDecl *Body = enteredBody(Call))

@@ -23,7 +23,9 @@ HeapEffect heapEffectOf(const CallExpr &Call) {
     return HeapEffect::Frees;
   case External::Resizes:
     return HeapEffect::Resizes;
-  default: // getline() resizes its buffer; asprintf() ignores the previous one.
+  // getline() reallocates the buffer passed to it. asprintf() does not count,
+  // since it overwrites the pointer without freeing it.
+  default:
     return isGetlineCall(&Call) ? HeapEffect::ResizesAt1 : HeapEffect::None;
   }
 }
@@ -53,7 +55,7 @@ const VarDecl *pointerVariable(const Expr *E) {
 
 bool OwnerUses::isInScope(const VarDecl *V, const CallExpr *Call) const {
   const auto It = ScopeOf.find(V);
-  if (It == ScopeOf.end()) // A parameter or a global.
+  if (It == ScopeOf.end()) // Parameters and globals are always in scope.
     return true;
   unsigned At = ScopeOf.lookup(Call);
   while (At && At != It->second)
@@ -137,7 +139,9 @@ public:
         if (const VarDecl *V = pointerVariable(Call->getArg(I)))
           Into.Passed.emplace_back(V,
                                    Body->getParamDecl(I)->getCanonicalDecl());
-    } else if (Call->getBuiltinCallee()) { // __builtin_addressof(p)
+    // A builtin such as __builtin_addressof(p) takes an lvalue and may expose
+    // it.
+    } else if (Call->getBuiltinCallee()) {
       for (const Expr *Argument : Call->arguments())
         if (Argument->isLValue())
           Into.Untrackable.insert(namedVariable(Argument));

@@ -21,7 +21,7 @@ namespace transver::shape {
 /// than joining them. More than ManyStates are folded so that more of them can
 /// be joined.
 constexpr size_t FewStates = 3, ManyStates = 32;
-/// The limit for unrolling a loop.
+/// The maximum number of iterations for which a loop is unrolled.
 constexpr unsigned MaxUnrollings = 12;
 
 /// Creates a variable of type T with the value V.

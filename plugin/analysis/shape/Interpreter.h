@@ -44,7 +44,7 @@ private:
   struct Summaries {
     const FunctionInfo &Func;
     StateSet Entries;
-    /// One set for each entry state.
+    /// The exit states for each state in Entries.
     std::deque<std::optional<StateSet>> Exits;
     bool HasChanged = false;
   };
@@ -59,8 +59,8 @@ private:
   std::vector<State> merge(std::vector<State> All);
   std::vector<State> widenAtHead(const FunctionInfo &Func, LocationId Head,
                                  std::vector<State> All, StateSet &Known);
-  /// Updates the ranking ghosts of the loops that E exits or starts another
-  /// iteration of.
+  /// Updates the saved ranking measures (Ranking.h) of each loop that E leaves
+  /// or whose next iteration E starts.
   void endIterations(const FunctionInfo &Func, const Edge &E,
                      std::vector<State> &After);
 

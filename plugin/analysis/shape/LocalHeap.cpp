@@ -41,8 +41,8 @@ HeapSplit::HeapSplit(State Whole, ShapeContext &Ctx)
                 : !Ctx.Statics.IsLibrary[Slot]);
   for (NodeId N = 1; N < Rest.end(); ++N)
     if (Rest.has(N)) {
-      // The library's static variables are scalars, so checking the node's own
-      // name suffices.
+      // Determine whether this node is a static variable of the library. Those
+      // are scalars, so the node's parents need not be checked.
       const auto *Static = llvm::dyn_cast_or_null<clang::VarDecl>(Rest[N].Name);
       const std::optional<unsigned> Slot =
           Static ? Ctx.Statics.slotOf(*Static) : std::nullopt;

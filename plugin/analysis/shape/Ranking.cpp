@@ -47,7 +47,8 @@ public:
       return;
     const Node &To = S[V.To];
     if (To.isArray()) {
-      // The start of an immortal string is unknown, so measure from the end.
+      // Measure the distance to the array's end, because the start is unknown
+      // for strings such as literals and argv (Storage::Immortal).
       if (S.numbers().isWithin(To.Length - V.N, {-1, Ctx.maxObjectSize() + 1}))
         Found("the number of elements after " + Name, To.Length - V.N);
     } else if (Depth && V.N == 0 && To.K == Node::Struct) {
@@ -97,7 +98,8 @@ private:
       return 0;
     const Node &To = S[V.To];
     const RecordLinks::Links &Links = Ctx.Records.linksOf(T);
-    constexpr unsigned MaxSteps = 24; // Assume a cycle beyond this.
+    // A longer chain of nodes is assumed to be a cycle.
+    constexpr unsigned MaxSteps = 24;
     if (V.K != Value::Pointer || To.T != T || Steps > MaxSteps)
       return std::nullopt;
     if (To.K == Node::ListSegment) {

@@ -35,7 +35,8 @@ public:
   /// Saves the measures at the start of an iteration of At in the innermost
   /// frame of S.
   void begin(State &S, CutPoint At);
-  /// Drops the ghosts in the innermost frame whose loop satisfies IsOver.
+  /// Drops from the innermost frame the saved measures of each loop that
+  /// satisfies IsOver.
   void forget(State &S, llvm::function_ref<bool(CutPoint)> IsOver) const;
   /// Records how the measures changed in an iteration. The old values are in
   /// frame number Begun; the new ones are taken from the innermost frame.
@@ -69,7 +70,8 @@ private:
 
   ShapeContext &Ctx;
   llvm::MapVector<CutPoint, LoopInfo> All;
-  std::vector<CutPoint> Owners; ///< The loop of each ghost slot.
+  /// For each slot that holds a saved measure, the loop that it belongs to.
+  std::vector<CutPoint> Owners;
 };
 
 } // namespace transver::shape

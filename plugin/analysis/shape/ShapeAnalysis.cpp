@@ -63,7 +63,7 @@ static void enterMain(Path &Exec, const FunctionDecl &Main) {
   const ASTContext &Context = Exec.Ctx.AST;
   const QualType ArgvType =
       Context.getPointerType(Context.getPointerType(Context.CharTy));
-  // Each argument needs a pointer, and these take less than 2 GiB in total.
+  // The pointers in argv take less than 2 GiB in total, which bounds argc.
   constexpr Int MaxArguments = 1 << 28;
   const LinearExpr Count = Exec.fresh({1, MaxArguments});
   enter(Exec, Main,
@@ -125,8 +125,10 @@ static ShapeResult combine(const ShapeResult &One, const ShapeResult &Other) {
   return Both;
 }
 
-/// Returns true if a more precise attempt is worthwhile. Alarms about calls
-/// count only for functions that report an error.
+/// Returns true if the analysis should be repeated with more precision, because
+/// it gave up or raised a relevant alarm. An alarm that a function may be
+/// called is relevant only if that callee signals an error, like
+/// `__assert_fail`.
 static bool isWorthRefining(const ShapeResult &Found,
                             const ShapeOptions &Opts) {
   return !Found.FailureReason.empty() ||
@@ -169,8 +171,8 @@ ShapeResult analyzeShapes(ASTContext &Unit, ShapeOptions Opts) {
                                             Spent < 4 * FewSteps &&
                                             Ctx.Constants.enableModes())
     Ctx.Result = combine(SoFar, attempt(Ctx, *Main, 8 * FewSteps));
-  // Linking has rewritten the calls of these functions (link/ScanfCalls.h), so their
-  // absence proves nothing.
+  // The linker pass replaces calls of these functions (link/ScanfCalls.h), so
+  // report that they may be called even though no call was seen.
   for (const StringRef Name : {"scanf", "fscanf", "sscanf"})
     Ctx.Result.Alarms[(MayCall + Name).str()] =
         "unsupported: checking for calls of the scanf family";

@@ -64,9 +64,10 @@ public:
       if (const auto *Cast = dyn_cast<CastExpr>(Argument);
           Cast && F && isCharPointer(Cast->getSubExpr()->getType()) &&
           Cast->getType()->isVoidPointerType())
-        --EscapingCasts; // The loop below checks this use.
+        // This cast is harmless: the argument is checked below.
+        --EscapingCasts;
       const bool IsNamed = F && I < F->getNumParams();
-      // Freeing an argument string is a separate violation.
+      // Ignore free(): freeing a string of argv is reported by another check.
       if ((!IsNamed && ReadsRest) || (F && externalOf(*F) == External::Frees))
         continue;
       const QualType T =
@@ -182,8 +183,8 @@ public:
     if (F && hasOwnBody(*F))
       return true;
     if (F && (externalOf(*F) == External::Frees ||
-              // Freeing is a separate violation, and strtok() only writes
-              // terminators.
+              // Ignore free(), whose misuse another check reports, and
+              // strtok(), which only writes terminators.
               has(*F, Trait::CutsText)))
       return true;
     for (unsigned I = 0; I < E->getNumArgs(); ++I) {
@@ -233,7 +234,8 @@ bool preservesArgumentStrings(ASTContext &Unit) {
   Strings.TraverseDecl(Unit.getTranslationUnitDecl());
   if (!Strings.mayWrite())
     return true;
-  // The syntactic check failed, but the writes may not alias the arguments.
+  // The program writes characters through pointers. Use points-to analysis to
+  // check whether these writes can reach the strings of argv.
   const VarDecl *Argv = findModelArgv(Unit);
   if (!Argv)
     return false;

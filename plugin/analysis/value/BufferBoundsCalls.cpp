@@ -51,7 +51,7 @@ void Transfer::call(const CallExpr &Call) {
   default:
     break;
   }
-  // The rules account for the function's callbacks.
+  // MayFree and MayWrite cover the program's functions that F may call back.
   if (mayRelease(*F) || Vars.Rules.MayFree.count(F->getCanonicalDecl()))
     release();
   if (Vars.Rules.KeepsBuffers ||

@@ -71,7 +71,7 @@ uint8_t Evaluator::signOf(const Expr *E) const {
   const auto *B = dyn_cast<BinaryOperator>(E);
   if (!B || !Vars.isOverflowUndefined(E->getType()))
     return 0;
-  const auto Both = [&] { // The weaker of the two signs.
+  const auto Both = [&] { // Returns the sign facts that both operands have.
     return uint8_t(signOf(B->getLHS()) & signOf(B->getRHS()));
   };
   switch (B->getOpcode()) {
@@ -288,7 +288,8 @@ uint8_t Evaluator::relationAt(const Expr *Pointer, const Expr *Index) const {
                    : Known | S.cell(Zero, Found->second);
   }
   if (const auto *Choice = dyn_cast<ConditionalOperator>(Pointer)) {
-    // Null is checked separately.
+    // A null branch satisfies all relations; null dereferences are checked
+    // separately.
     const auto Of = [&](const Expr *E) -> Bounds {
       return range(E).isNull() ? All : relationAt(E, Index);
     };

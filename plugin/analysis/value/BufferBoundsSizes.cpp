@@ -91,7 +91,8 @@ PointerInfo Evaluator::infoOfCall(const CallExpr &Call) const {
 }
 
 PointerInfo Evaluator::pointerInfo(const Expr *Pointer) const {
-  // The locals that the expression names are alive here.
+  // evaluateArgument() assumes that the locals named in Pointer are alive,
+  // which is true here.
   const AbstractValue Where = Values.evaluateArgument(Pointer, V);
   if (Where.isNull())
     return PointerInfo::null();
@@ -141,7 +142,8 @@ PointerInfo Evaluator::pointerInfo(const Expr *Pointer) const {
       PointerInfo Facts = InfoOf(Sub);
       if (U->isPostfix() && U->isDecrementOp())
         return advanced(Facts, {1, 1}, Size);
-      if (U->isPostfix()) { // Undo the increment.
+      // The state is the one after `p++`, whose value is the old pointer.
+      if (U->isPostfix()) {
         Facts.Capacity =
             Facts.Capacity ? saturatingAdd(Facts.Capacity, Size) : 0;
         if (Facts.isString()) {

@@ -23,7 +23,7 @@ enum : uint8_t {
   AtMostLengthPlusOne = 4 | AtMostSize,               ///< x <= end(p) + 1
   AtMostLength = 8 | AtMostLengthPlusOne | BelowSize, ///< x <= end(p)
   BelowLength = 16 | AtMostLength,                    ///< x < end(p)
-  All = 0xff ///< Holds vacuously for a null pointer.
+  All = 0xff ///< All relations. They hold vacuously for a null pointer.
 };
 /// The flags of a pointer.
 ///   NeverFreed:     the pointee outlives the function.
@@ -149,7 +149,7 @@ public:
   clang::ASTContext &Context;
   const IntervalTransfer &Values;
   const MemoryRules &Rules;
-  /// Includes local character arrays.
+  /// The pointer variables and local character arrays, by column.
   std::vector<const clang::VarDecl *> Pointers;
   llvm::DenseMap<const clang::VarDecl *, unsigned> ColumnOf, RowOf;
   unsigned Rows = FirstNumber;
@@ -159,8 +159,8 @@ public:
   /// The function declares a variable-length array.
   bool HasVariableLength = false;
 
-  /// Returns the variable that the lvalue \p E names, or null if there is none
-  /// or it has been clobbered since it was read.
+  /// Returns the variable that the lvalue \p E names. Returns null if there is
+  /// none, or if a later operand may have modified it (ClobberedOperands.h).
   const clang::VarDecl *variableAt(const clang::Expr *E) const {
     return Values.isClobbered(E) ? nullptr : namedVariable(E);
   }

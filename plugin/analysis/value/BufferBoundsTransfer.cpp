@@ -179,7 +179,7 @@ bool TrackedVars::mayWrap(QualType T, const AbstractValue &Before,
 
 /// Assumes `Less <= More`, or `Less < More` if \p Strictly is true.
 void Transfer::assumeLess(const Expr *Less, const Expr *More, bool Strictly) {
-  Wide Added = 0; ///< Less equals the variable plus Added.
+  Wide Added = 0; ///< The operand Less has the form `variable + Added`.
   int Row = -1;
   for (;;) {
     Less = Less->IgnoreParens();

@@ -116,7 +116,8 @@ ValueState FunctionIntervals::trackVariables(const Scanner &Body) {
     AbstractValue Value =
         I < Caller.Arguments.size() ? Caller.Arguments[I] : Type;
     Value.restrictTo(Type.Low, Type.High);
-    Value.IsBelowArgc = false; // That fact refers to a variable of the caller.
+    // The caller's argc is not visible in this function.
+    Value.IsBelowArgc = false;
     Track(P, Value);
   }
   if (Caller.IsProgramEntry && F.getNumParams() > 1) {

@@ -138,7 +138,8 @@ void UnitIntervals::classifyGlobals() {
                 (isOptind(*V) && Globals.OnlyGetoptWritesOptind)) &&
                !V->hasAttr<AliasAttr>() && !V->hasAttr<SectionAttr>()) {
       MutableGlobal &Global = Globals.Mutable[Canonical];
-      Global.Invariant = Constants.rangeOf(T); // Refined in the second phase.
+      // inferGlobalInvariants() refines this range later.
+      Global.Invariant = Constants.rangeOf(T);
       Global.Initial = InitialValue(*V);
       Global.Writers = Scan.mayWrite(Canonical);
       Global.HasCallbackWriter =
@@ -206,7 +207,7 @@ void UnitIntervals::inferGlobalInvariants() {
   llvm::DenseSet<const FunctionDecl *> WriterSet;
   for (auto &[V, Global] : Globals.Mutable) {
     Global.Invariant = Initial[V] = {Global.Initial.Low, Global.Initial.High};
-    if (isOptind(*V)) { // getopt() keeps it non-negative.
+    if (isOptind(*V)) { // getopt() keeps optind non-negative.
       Global.Invariant =
           Initial[V] = {0, valuesOfType(V->getType(), Context).High};
       continue;
@@ -292,8 +293,9 @@ void UnitIntervals::recordFunctions(ArrayRef<const FunctionDecl *> Order,
         llvm::all_of(callersOf(*F),
                      [&](const FunctionDecl *G) { return G && Done.count(G); });
     const auto Called = Calls.find(Canonical);
-    // This includes a library model all of whose calls are proved safe: its
-    // checks cannot fail.
+    // A function without a recorded call is marked unreachable. That includes a
+    // library model whose calls were all proved safe, since its checks cannot
+    // fail.
     if (SawAllCalls && Called == Calls.end() && F != Sample &&
         !Scan.HasAssembly) {
       const std::unique_ptr<CFA> C = CFA::build(*F, Context);

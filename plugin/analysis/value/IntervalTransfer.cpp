@@ -506,7 +506,8 @@ AbstractValue IntervalTransfer::valueOfUnary(const UnaryOperator *U,
   }
   case UO_PostInc:
   case UO_PostDec: {
-    // Undo the operation. At a limit of the type, it may have wrapped around.
+    // S is the state after the `++` or `--`, so recover the old value. At a
+    // limit of the type, the variable may have wrapped around.
     const int Slot = valueSlotOf(U->getSubExpr());
     if (Slot < 0 || T->isPointerType())
       return All;

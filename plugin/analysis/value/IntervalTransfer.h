@@ -75,8 +75,8 @@ using ValueState = std::vector<AbstractValue>;
 
 /// A global variable that is written, but never through a pointer.
 struct MutableGlobal {
-  /// Contains its value at every entry to and exit from a function of the
-  /// program.
+  /// An interval that contains the variable's value whenever a function of the
+  /// program is entered or returns.
   AbstractValue Invariant;
   AbstractValue Initial; ///< Its value at program start.
   /// One of Writers may be called back by the library at any time.
@@ -115,7 +115,8 @@ struct GlobalValues : llvm::DenseMap<const clang::VarDecl *, AbstractValue> {
 /// so that `argv[i]` is not null for 0 <= i < argc.
 struct CommandLine {
   const clang::VarDecl *Argc = nullptr, *Argv = nullptr;
-  bool StringsIntact = false; ///< No argument loses its terminator.
+  /// No string in argv ever loses its null terminator.
+  bool StringsIntact = false;
 
   /// Returns `i` if the lvalue \p E is `argv[i]`, else null.
   const clang::Expr *indexOf(const clang::Expr *E) const;
@@ -211,8 +212,8 @@ public:
     return Found == Slots.end() ? -1 : int(Found->second);
   }
   int slotOf(const clang::Expr *E) const;
-  /// Like slotOf(), but returns -1 if the variable has been clobbered since \p
-  /// E read it.
+  /// Like slotOf(), but returns -1 if a later operand may have modified the
+  /// variable since \p E read it (ClobberedOperands.h).
   int valueSlotOf(const clang::Expr *E) const {
     return isClobbered(E) ? -1 : slotOf(E);
   }

@@ -65,7 +65,7 @@ private:
     bool IsIncreasing = false;
     Wide Step = 1;
     AbstractValue Initial = {0, 0};
-    Wide Limit = 0; ///< A declared iteration limit, or 0.
+    Wide Limit = 0; ///< The limit from setIterationLimit(), or 0.
 
     bool isBounded() const { return Slot >= 0 || Limit; }
   };

@@ -226,7 +226,8 @@ private:
       Ignored.insert(E->IgnoreParenImpCasts());
   }
   llvm::DenseMap<const VarDecl *, int> Uses;
-  llvm::DenseSet<const Expr *> Ignored; ///< Their values are discarded.
+  /// The expressions whose values are discarded.
+  llvm::DenseSet<const Expr *> Ignored;
   /// The values of statement expressions.
   llvm::DenseSet<const Stmt *> Last;
 };
@@ -244,11 +245,12 @@ public:
     if (K == CK_LValueToRValue || K == CK_NullToPointer ||
         (From->isCharType() && To->isCharType()))
       return true;
-    // A call's result is assumed to be fresh, or to regain its original type.
+    // A `void *` that a call returns is assumed to be a new allocation, or to
+    // be cast back to its original type.
     if (From->isVoidType())
       return isa<CallExpr>(E.getSubExpr()->IgnoreParenCasts()) ||
              To.isConstQualified();
-    // An array member of a union.
+    // An array in a union may overlap a string in another member.
     if (const auto *Decay =
             dyn_cast<ImplicitCastExpr>(E.getSubExpr()->IgnoreParens());
         Decay && Decay->getCastKind() == CK_ArrayToPointerDecay &&

@@ -31,7 +31,8 @@ struct MemoryRules {
   /// memory. For a library function, this covers its callbacks but not its own
   /// effect.
   llvm::DenseSet<const clang::FunctionDecl *> MayFree;
-  /// Likewise, for code that writes more than non-character scalar variables.
+  /// Like MayFree, for code that writes anything other than a non-character
+  /// scalar variable.
   llvm::DenseSet<const clang::FunctionDecl *> MayWrite;
   /// The unit has assembly, atomics, cleanup functions, threads, signal
   /// handlers or longjmp. No fact about memory then survives from one operation

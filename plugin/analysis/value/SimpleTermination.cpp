@@ -381,7 +381,8 @@ private:
   bool takesInput(const Expr *E, const LoopScanner &Loop) const {
     E = E->IgnoreParenImpCasts();
     const auto *B = dyn_cast<BinaryOperator>(E);
-    // Both operands must hold, so one suffices.
+    // The loop continues only if both operands hold, so it suffices that one of
+    // them consumes input.
     if (B && B->getOpcode() == BO_LAnd)
       return takesInput(B->getLHS(), Loop) || takesInput(B->getRHS(), Loop);
     if (!B || !B->isComparisonOp())
@@ -478,7 +479,8 @@ private:
   ASTContext &Context;
   const KnownValues &Known;
   const bool MayRereadInput; ///< The input may be unbounded or read repeatedly.
-  const bool OnlyInput;      ///< Accept only arguments based on input.
+  /// Recognize only loops that terminate because they consume input.
+  const bool OnlyInput;
 };
 
 class TerminatingLoopFinder : public Visitor {

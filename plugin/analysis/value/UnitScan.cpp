@@ -141,7 +141,7 @@ llvm::DenseSet<const FunctionDecl *>
 UnitScan::mayWrite(const VarDecl *V) const {
   std::vector<CallGraph::Node> Nodes;
   for (const FunctionDecl *F : Writers.lookup(V))
-    if (F) // Null for `&V` in a file-scope initializer.
+    if (F) // F is null for `&V` in a file-scope initializer.
       Nodes.push_back(Graph.nodeOf(*F));
   return Graph.declarationsIn(Graph.reaching(Nodes));
 }

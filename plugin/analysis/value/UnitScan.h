@@ -64,7 +64,8 @@ public:
   llvm::DenseSet<const clang::FunctionDecl *> Comparators;
   llvm::StringSet<> Aliased;
   std::vector<const clang::VarDecl *> Defined;
-  /// At least once, and twice.
+  /// The variables that are assigned in at least one place, and in at least
+  /// two.
   llvm::DenseSet<const clang::VarDecl *> Written, WrittenAgain;
   /// Variables that may be written other than by an assignment to their name.
   llvm::SetVector<const clang::VarDecl *> Addressed;

@@ -97,8 +97,8 @@ void Folder::lookForBackLink(NodeId Struct) {
       continue;
     for (unsigned Other : Links.Forward)
       if (One != Other && linkOf(Next.To, Other).isAt(Struct) &&
-          // In a cycle of two nodes every link looks like a back link. Take
-          // only the first.
+          // In a cycle of two nodes every link looks like a back link, so
+          // record only the first candidate.
           !Ctx.Records.linksOf(T).Back) {
         Ctx.Records.recordBackLink(T, One, Other);
         Ctx.NeedsRestart = true;
@@ -124,7 +124,8 @@ bool Folder::foldStruct(NodeId Struct) {
   New.V = Value::null();
   New.Back = Links.Back ? linkOf(Struct, *Links.Back) : Value::null();
   New.Length = 1;
-  bool HasFreeLink = false; // Is a link left to be the outgoing one?
+  // True once a link is found that can serve as the segment's outgoing link.
+  bool HasFreeLink = false;
   for (unsigned Member : Links.Forward) {
     const Value Next = linkOf(Struct, Member);
     const Node &Below = S[Next.To];
@@ -267,8 +268,8 @@ bool Folder::foldElements(NodeId Array) {
     ArraySegment &R = S.edit(Array).Segments[I];
     R.Single = 0;
     R.Each = std::move(*Each);
-    // Folding only removes references, so the counts remain safe for the next
-    // element.
+    // Folding only removes references, so the reference counts remain upper
+    // bounds for the next element.
     foldElements(Array);
     return true;
   }
@@ -298,8 +299,8 @@ bool Folder::forgetDuplicates(NodeId Array) {
   return !Duplicates.empty();
 }
 
-/// Returns true if the program keeps track of Border: a cell holds that index
-/// or the one before it.
+/// Returns true if some variable or member holds the index Border or Border -
+/// 1, so that this segment boundary is worth keeping.
 bool Folder::isTrackedIndex(NodeId Array, const LinearExpr &Border) const {
   for (NodeId N = 1; N < S.end(); ++N)
     if (S.has(N) && mayIndex(Array, S[N]) &&
@@ -322,8 +323,8 @@ void Folder::mergeSegments(NodeId Array) {
   enum MergeReason { Alike, Unmarked, TooMany };
   const auto JoinOne = [&](MergeReason Why) {
     const std::vector<ArraySegment> &Segments = S[Array].Segments;
-    // Two kinds of segments are common and worth keeping, such as used elements
-    // followed by null ones.
+    // Count the kinds of segments. Two kinds, such as used elements followed by
+    // null ones, are common and worth keeping apart.
     size_t Kinds = 0;
     const Pattern *Last = nullptr;
     for (const ArraySegment &R : Segments)

@@ -54,9 +54,9 @@ public:
     return Adds;
   }
 
-  /// Adds as roots the static variables, the definite cutpoints, and the
-  /// function slots that satisfy Counts. The library's static variables are
-  /// never roots.
+  /// Adds as roots the static variables, the pointers that the callers of a
+  /// recursive function definitely hold (LocalHeap.h), and the frame slots that
+  /// satisfy Counts. The library's static variables are never roots.
   void
   addFrames(const ShapeContext &Ctx,
             llvm::function_ref<bool(const Frame &, unsigned Slot)> Counts) {

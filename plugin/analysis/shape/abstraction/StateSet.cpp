@@ -49,7 +49,8 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
     for (const auto &[Slot, V] : F.Slots) {
       Append(Slot);
       AppendValue(V);
-      // The result of a library function is correlated with its side effects.
+      // Keep the constant results of a library function apart, because its side
+      // effects depend on them.
       if (Slot == FunctionInfo::Result && F.Func && F.Func->IsLibrary &&
           V.N.isConstant())
         Append(V.N.Constant);

@@ -23,9 +23,10 @@ public:
   StateSet(ShapeContext &Ctx, bool Widens) : Ctx(Ctx), Widens(Widens) {}
 
   struct Added {
-    size_t Index;    ///< Of the state that now covers the added one.
-    bool HasChanged; ///< That state is new or has been weakened.
-    /// If unchanged: the values of its symbols in terms of the added state.
+    size_t Index;    ///< The index of the state that covers the added one.
+    bool HasChanged; ///< The covering state is new or has been weakened.
+    /// If HasChanged is false, maps the symbols of the covering state to
+    /// expressions of the added state.
     Substitution Values;
   };
   /// Adds New, which must be normalized. States with different tags are not
@@ -44,7 +45,8 @@ private:
   struct Entry {
     State S;
     unsigned Hulls = 0;
-    bool HasWeakened = false; ///< Other than by hull().
+    /// S has been weakened in a part other than its linear constraints.
+    bool HasWeakened = false;
   };
 
   ShapeContext &Ctx;

@@ -49,7 +49,8 @@ References::References(const State &S, ShapeContext &Ctx, bool KeepsViews)
     }
 }
 
-/// For an immortal string, summarizes only the suffix that starts at From.
+/// Returns the pattern of Array. For a string that is never deallocated
+/// (Storage::Immortal), it describes only the suffix that starts at From.
 Pattern References::summarizeNumericArray(const Node &Array,
                                           const LinearExpr &From) const {
   const Polyhedron &Known = S.numbers();
@@ -136,8 +137,8 @@ bool References::summarizePointer(const Value &V, Pattern &Like,
     Owned.push_back(Root);
     return true;
   }
-  // Wait if only one element points to the block: the element will own it once
-  // the variables point elsewhere.
+  // Do not summarize yet if only one element points to the block: that element
+  // can own the block once no variable points to it.
   if (To.K == Node::Untyped || !Known.isAtMost(0, V.N) ||
       !Known.isAtMost(V.N, Ctx.maxObjectSize()) ||
       (IsBlock && (Refs.FromElements == Refs.Within ||

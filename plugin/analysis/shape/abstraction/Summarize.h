@@ -11,15 +11,16 @@ namespace transver::shape {
 /// blocks a pattern can own. Changing the state invalidates the counts.
 class References {
 public:
-  /// If KeepsViews is set, an immortal string is not summarized while a
-  /// variable also points to it.
+  /// If KeepsViews is set, a string that is never deallocated
+  /// (Storage::Immortal) is not summarized while a variable also points to it.
   References(const State &S, ShapeContext &Ctx, bool KeepsViews = false);
 
   struct Count {
     unsigned Within = 0;  ///< Pointers to the node or its subobjects.
     unsigned AtFirst = 0; ///< Pointers to its start.
     unsigned AtLast = 0;  ///< Pointers to the last node of a list segment.
-    /// The part of Within that is stored as data in arrays and linked structs.
+    /// The number of pointers in Within that are stored as data in array
+    /// elements or in list or tree nodes.
     unsigned FromElements = 0;
     bool IsInPattern = false;
   };

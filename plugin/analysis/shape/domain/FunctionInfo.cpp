@@ -12,7 +12,7 @@ static std::unique_ptr<CFA> automatonOf(const FunctionDecl &F,
                                         ASTContext &Context) {
   CFADetail Wanted;
   Wanted.Loads = true;
-  // A jump may be the only edge that marks the end of a scope.
+  // Keep blank edges, since a jump may be the only edge at which a scope ends.
   Wanted.Joins = false;
   return CFA::build(F, Context, Wanted);
 }

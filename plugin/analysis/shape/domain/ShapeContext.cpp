@@ -216,8 +216,8 @@ const RecordLinks::Links &RecordLinks::linksOf(const Type *Record) {
 void RecordLinks::recordBackLink(const Type *Record, unsigned One,
                                  unsigned Other) {
   Links &Own = LinksOf[Record];
-  // Either choice is sound, but only the right one lets a tree be folded. Guess
-  // it from the member names.
+  // Guess from the member names which of the two is the back link. Either guess
+  // is sound, but only the right one lets a tree be folded.
   const auto LooksBack = [&](unsigned Member) {
     const std::string Name =
         std::next(Own.Decl->field_begin(), Member)->getName().lower();
@@ -259,7 +259,7 @@ Interval ShapeContext::rangeOf(const Type *T, const ValueDecl *Name) const {
   unsigned Width = AST.getIntWidth(QualType(T, 0));
   if (Field && Field->isBitField())
     Width = std::min(Width, compat::bitWidth(*Field, AST));
-  // Wider types are rejected elsewhere.
+  // The analysis rejects integer types wider than 64 bits elsewhere.
   const Int Count = Int(1) << std::min(Width, 64u);
   return T->isSignedIntegerOrEnumerationType() && Width
              ? Interval{-Count / 2, Count / 2 - 1}

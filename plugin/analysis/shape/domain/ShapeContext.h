@@ -39,9 +39,11 @@ inline bool isUnion(const Node &N) {
 /// The variables with static storage duration.
 class StaticVariables {
 public:
-  /// Those that `main` may use. A variable's index is its slot in frame 0.
+  /// The static variables that `main` may use. A variable's index is its slot
+  /// in frame 0.
   Variables All;
-  llvm::BitVector IsLibrary; ///< Indexed by slot.
+  /// For each variable in All, whether it belongs to a library model.
+  llvm::BitVector IsLibrary;
   std::optional<unsigned> slotOf(const clang::VarDecl &Static) const;
   /// Returns the variables that F or its transitive callees refer to.
   const Variables &namedBy(const clang::FunctionDecl &F);
@@ -64,8 +66,8 @@ public:
   /// machine. Returns false if the program has none.
   bool enableModes();
   bool isMode(const clang::ValueDecl *Name, Int Value) const;
-  /// Returns true if a temporary with this value may be assigned to a mode
-  /// variable.
+  /// Returns true if Value is assigned to some variable or member that only
+  /// ever holds constants; see enableModes().
   bool mayBeMode(Int Value) const { return ModeValues.count(Value); }
 
 private:
@@ -124,7 +126,8 @@ public:
 
   /// The functions that were found to be recursive.
   llvm::DenseSet<const clang::FunctionDecl *> Recursive;
-  /// Set when a discovery invalidates the states computed so far.
+  /// Set when the analysis discovers a recursive function or a back link, which
+  /// invalidates the states computed so far.
   bool NeedsRestart = false;
   /// 1 or 2. Level 2 keeps more states separate and delays widening.
   unsigned Precision = 1;
@@ -132,13 +135,15 @@ public:
   /// separate. This is precise for loops with few iterations and gives up on
   /// others.
   bool Unrolls = false;
-  size_t StepsLeft = 0; ///< A step is one operation on one state.
+  /// The remaining budget. Applying one operation to one state costs one step.
+  size_t StepsLeft = 0;
   void spend(size_t Steps) {
     if (Steps > StepsLeft)
       giveUp("step limit exceeded");
     StepsLeft -= std::min(StepsLeft, Steps);
   }
-  /// Set once an immortal string has been written to.
+  /// Set once the program has written to a string that is never deallocated,
+  /// such as an argument of main (Storage::Immortal).
   bool WritesImmortalStrings = false;
 
   /// Records that Check may fail at the current location. Only the first alarm

@@ -58,8 +58,8 @@ NodeId State::rootOf(NodeId N) const {
 Value State::resolved(Value V) const {
   while (V.K == Value::Pointer && Nodes[V.To]->K == Node::Forwarding) {
     const Node &Alias = *Nodes[V.To];
-    // Only a replaced list segment has a type and uses Back. Other forwarding
-    // nodes preserve the offset.
+    // A forwarding node with a type replaces a list segment, whose last node
+    // forwards to Back. Other forwarding nodes preserve the pointer's offset.
     if (Alias.T)
       V = V.N == AtLast ? Alias.Back : Alias.V;
     else if (Alias.V.K == Value::Pointer)

@@ -101,20 +101,21 @@ struct Pattern {
     Unknown,
     Number, ///< An integer within Values.
     Null,   ///< The null pointer.
-    Owns,   ///< The only pointer to a block like Parts[0].
-    /// The only pointer to a null-terminated list or tree of nodes like
+    Owns,   ///< The only pointer to a block that matches Parts[0].
+    /// The only pointer to a null-terminated list or tree whose nodes match
     /// Parts[0].
     ListSegment,
-    String, ///< A pointer to an immortal string like Parts[0].
+    /// A pointer to a string with Storage::Immortal that matches Parts[0].
+    String,
     /// A pointer into the node To, at an offset within Values and at most
     /// Bound.
     Into,
     Function, ///< A pointer to one of Functions.
     Link,     ///< A link between the nodes of a list segment.
     // Aggregates.
-    Struct,       ///< A struct or union with members like Parts.
+    Struct,       ///< A struct or union whose members match Parts.
     NumericArray, ///< See Node::NumericArray.
-    Array         ///< An array of elements like Parts[0].
+    Array         ///< An array whose elements match Parts[0].
   };
   Kind K = Uninit;
   bool MayBeNull = false, IsReadOnly = false;
@@ -122,7 +123,8 @@ struct Pattern {
   /// terminator, and whether the characters before the terminator are
   /// initialized.
   bool IsInitialized = false, IsString = false, IsStringInitialized = false;
-  Storage Lifetime = Storage::Heap; ///< Of the owned block.
+  /// The storage of the block that the pointer owns.
+  Storage Lifetime = Storage::Heap;
   const clang::Type *T = nullptr;   ///< See Node::T.
   NodeId To = 0;
   Interval Values = Interval::empty();
@@ -162,8 +164,9 @@ struct Contents {
   LinearExpr FirstNul, KnownNul;
   /// The literal that the array is, if any.
   const clang::StringLiteral *Literal = nullptr;
-  /// Short-lived facts. LastScan is a position and the first null character at
-  /// or after it. LastAccess is a position and the value stored there.
+  /// Cached results of the latest operations. LastScan is a position and the
+  /// first null character at or after it. LastAccess is a position and the
+  /// value stored there.
   std::optional<std::pair<LinearExpr, LinearExpr>> LastScan, LastAccess;
 };
 
@@ -224,9 +227,10 @@ struct Frame {
   std::optional<Value> take(unsigned Slot);
 };
 
-/// Slot numbers of the ghost frame of a local heap (LocalHeap.h): first the
-/// cutpoints that the callers definitely hold, then those that they may hold,
-/// then the entry values of symbols.
+/// The first slot numbers of the groups in the ghost frame of a recursive call
+/// (LocalHeap.h). The frame holds the pointers into the callee's heap that the
+/// callers definitely have, then those that they may have, then the values of
+/// the symbols on entry.
 constexpr unsigned FirstMayHold = 1 << 9, FirstSymbol = 1 << 10;
 
 /// The memoized result of a nonlinear operation.

@@ -156,7 +156,9 @@ static LinearExpr divide(Path &Exec, bool IsRemainder, const LinearExpr &A,
     return memoize(Exec, BO_Rem, Whole, By,
                    [&] {
                      const LinearExpr Rest = Exec.between(0, By - 1);
-                     // Not worthwhile for a full-range dividend, like a hash.
+                     // Relating the remainder to the dividend is not worth a
+                     // constraint if the dividend is unbounded, like a hash
+                     // value.
                      if (Bounds.Hi < All.Hi)
                        Exec.assumeAtMost(Rest, Whole);
                      return Rest;

@@ -114,8 +114,8 @@ Value evaluateCast(Path &Exec, const CastExpr &E) {
     if (!Inner->isLValue())
       return unsupported(Exec, E);
     const auto *Array = cast<ArrayType>(canonicalType(From));
-    // A variable-length array type is known to match its object only for a
-    // variable.
+    // The length in a variable-length array type is known to be that of the
+    // object only if the expression names a variable.
     if (isa<VariableArrayType>(Array) && !isa<DeclRefExpr>(stripParens(Inner)))
       return unsupported(Exec, E);
     return Value::pointer(arrayAt(Exec, consumeValue(Exec, Inner), Array));
@@ -407,7 +407,8 @@ Value convertArgument(Path &Exec, Value V, QualType From, QualType To) {
                                                      canonicalType(To);
   if (Given == Wanted || V.K == Value::Uninit)
     return V;
-  // Widening is unsupported: the upper bits of the register are unspecified.
+  // A conversion to a wider integer is unsupported, because the upper bits of
+  // the register are unspecified.
   if (Exec.require(
           Exec.Ctx.isCompatible(Given, Wanted) ||
               (Given->isIntegerType() && Wanted->isIntegerType() &&

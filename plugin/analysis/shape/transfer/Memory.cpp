@@ -387,7 +387,8 @@ Value load(Path &Exec, const Value &Pointer, const Type *T) {
   if (From.K == Node::Struct)
     return requireCopyable(Exec, T) ? Value::pointer(clone(Exec, At.To))
                                     : Value::any();
-  if (From.K == Node::Cell && From.Lifetime == Storage::Immortal) // errno
+  // A cell with this storage is errno, whose value is arbitrary at each read.
+  if (From.K == Node::Cell && From.Lifetime == Storage::Immortal)
     return anyOf(Exec, T);
   const ValueDecl *const Name = From.K == Node::Cell ? From.Name : nullptr;
   Value V = From.K == Node::Cell ? From.V : readElement(Exec, At.To, At.N);

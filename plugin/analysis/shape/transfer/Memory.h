@@ -110,10 +110,11 @@ LinearExpr stringLength(Path &Exec, Value Pointer,
 /// Initializes a character array with Literal, padded with zeros.
 void initFromLiteral(Path &Exec, NodeId Array,
                      const clang::StringLiteral &Literal);
-/// Creates an immortal string of arbitrary length up to Max.
+/// Creates a string of arbitrary length up to Max that is never deallocated
+/// (Storage::Immortal).
 Value makeImmortalString(Path &Exec, Int Max, bool IsReadOnly);
-/// Forgets the lengths of all immortal strings other than literals and Except,
-/// since they may alias a string that was written to.
+/// Forgets the lengths of all strings with Storage::Immortal, other than
+/// literals and Except, since they may alias a string that was written to.
 void forgetImmortalStrings(Path &Exec, NodeId Except = 0);
 
 //===-- Blocks and bytes (Blocks.cpp) -------------------------------------===//

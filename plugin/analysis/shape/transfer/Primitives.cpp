@@ -97,7 +97,8 @@ Value vaCopy(const PrimitiveCall &C) {
 }
 
 Value assume(const PrimitiveCall &C) {
-  // Library models express blocking as an assumption.
+  // A library model expresses a blocking call as an assumption, so the call may
+  // never return.
   if (const FunctionDecl &In = C.Exec.S.top().Func->Function;
       isModelCode(In) && !compat::startsWith(In.getName(), "__world___"))
     C.Exec.reportAlarm(MayDiverge, "a library call may block forever");
@@ -109,7 +110,8 @@ Value assume(const PrimitiveCall &C) {
 }
 
 Value endProgram(const PrimitiveCall &C) {
-  // Inside a recursive call, the callers' blocks are not in the state.
+  // Inside a recursive call, the callers' allocations are not part of the
+  // state, so they cannot be proved to have been freed.
   if (C.Exec.S.depth() > 1 && !C.Exec.S.frame(1).Func)
     C.Exec.reportAlarm(
         MayLeaveUnfreed, "an allocation may not be freed before the program exits");

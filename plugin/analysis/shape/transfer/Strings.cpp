@@ -121,8 +121,8 @@ void writeElements(Path &Exec, NodeId Array, const LinearExpr &From,
   const Node Old = prepareWrite(Exec, Array);
   if (Exec.isOver() || Exec.numbers().isAtMost(To, From))
     return;
-  // Split off the empty write: shifting zero elements up by one starts past the
-  // initialized prefix.
+  // Treat an empty range as a separate case, since it may start past the
+  // initialized prefix, as when memmove() shifts zero elements up by one.
   if (!Exec.numbers().isAtMost(From, Old.Elements.InitLength) &&
       Exec.decideAtMost(To, From))
     return;
