@@ -4,7 +4,7 @@
 #ifndef TRANSVER_MODELS_FILES_H
 #define TRANSVER_MODELS_FILES_H
 
-/* The stream key of a file descriptor. */
+/* Converts a file descriptor to the key that identifies it in the simulated file system. */
 #define FD_KEY(file) ((const void *)((long)(file) + 1))
 
 #ifdef __WORLD_RUNS
@@ -37,8 +37,8 @@ extern void __transver_asks(size_t size) WEAK;
 #define NATIVE_OR(call, guess) (guess)
 #endif
 
-/* The number of unread bytes, the position, and the number of bytes read to TO.
- * automata/library.txt lists the effects of the underlying functions. */
+/* REST yields the number of unread bytes of STREAM, AT its position, and READS the number of bytes
+ * that it reads to TO. automata/library.txt lists the effects of the underlying functions. */
 #define REST(stream, guess) NATIVE_OR(__transver_rest(stream, guess), guess)
 #define AT(stream, guess) NATIVE_OR(__transver_at(stream), guess)
 #define READS(to, stream, guess) NATIVE_OR(__transver_reads(to, stream, guess), guess)

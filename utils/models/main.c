@@ -48,7 +48,9 @@ int __world_arguments(void) {
   const int any = __VERIFIER_nondet_int();
   int count = any < 1 ? 1 : any > usual_max ? usual_max : any, i = 0;
 #if defined __WORLD_NAMES_FIRST_WORDS || defined __WORLD_IN_ROUNDS
-  if (count == usual_max) /* A separate choice keeps counterexamples small. */
+  /* Counts above usual_max come from a second nondeterministic value. Otherwise an arbitrary large
+   * value of `any` would give counterexamples a huge number of arguments. */
+  if (count == usual_max)
     count = (int)__world_within(usual_max, max);
 #else
   BEYOND_UNWINDING(count > independent, more_than_6_arguments);

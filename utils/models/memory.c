@@ -9,7 +9,8 @@ void *__world_pages(size_t size) { return (calloc)(size, 1); }
 /* Allocates an array of arbitrary length and contents with elements of SIZE bytes. The last
  * element is zero, so that a character array is a string. */
 void *__world_object(size_t size) {
-  enum { max = 1 << 24 }; /* bytes; a native execution must be able to allocate them */
+  /* Limit the size in bytes, so that a native execution can allocate the array. */
+  enum { max = 1 << 24 };
   const size_t rest = (size_t)__world_within(0, max / (long)size - 1) * size;
   char *new = __world_block(rest + size);
   if (!new)
@@ -20,8 +21,9 @@ void *__world_object(size_t size) {
   return new;
 }
 
-/* The stub of an undefined function calls the first before it builds its result, and the second
- * with the result if that is a new allocation, or else with null (utils/runtime/stub-results.h). */
+/* The stub of an undefined function calls __world_makes() before it builds its result. It then
+ * calls __world_hands() with the result if that is a new allocation, or else with null
+ * (utils/runtime/stub-results.h). */
 #ifdef __WORLD_RUNS
 extern void __transver_makes(void) __attribute__((weak));
 extern void __transver_hands(const void *block) __attribute__((weak));

@@ -228,7 +228,7 @@ static __inline__ int __world_status(void) {
 
 /* Records that the program consumed input or waited for an event. Input is finite, so a loop that
  * does this in every iteration is not an endless loop. */
-#if defined __WORLD_COUNTS_INPUT && __SIZEOF_LONG__ == 8 /* shape analysis of termination */
+#if defined __WORLD_COUNTS_INPUT && __SIZEOF_LONG__ == 8 /* for termination proofs by the shape analysis */
 void __world_count_input(void);
 #define __world_took() __world_count_input()
 #else
@@ -287,7 +287,7 @@ static __inline__ long __world_take(void *to, size_t size) {
   const long got = __world_within(-1, (long)(size < max ? size : max));
   if (got < 0)
     return __world_fail(0), -1;
-  if (got) /* not at end of file */
+  if (got) /* A result of 0 means end of file, which consumes no input. */
     __world_took();
   if (got > 0)
     __world_bytes(to, (size_t)got);
@@ -317,7 +317,7 @@ unsigned long long __world_unsigned(const char *s, char **end, int base, unsigne
 
 double __world_floating(const char *s, char **end);
 
-/* fgetc(), ungetc() and feof() */
+/* The models of fgetc(), ungetc() and feof(), for use by other models. */
 int __world_byte(void *file);
 int __world_unread(int c, void *file);
 _Bool __world_has_ended(void *file);
@@ -326,9 +326,9 @@ _Bool __world_has_ended(void *file);
 size_t __world_decode(wchar_t *to, const char *from, size_t size);
 size_t __world_encode(char *to, wchar_t c);
 
-/* fork() */
+/* The model of fork(), for use by other models. */
 int __world_child(void);
-/* fopen() and fclose() */
+/* The models of fopen() and fclose(), for use by other models. */
 void *__world_stream(const char *path, const char *mode);
 int __world_stream_ends(void *file);
 /* Returns true if the program has called getpid() and PROCESS is its result. */

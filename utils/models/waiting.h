@@ -5,7 +5,8 @@
 
 #include <pthread.h>
 
-/* Using a mutex also shows the termination check that the program may block. */
+/* The mutex for atomic sections. Its use also signals to the termination check that the program
+ * may block. */
 static pthread_mutex_t __world_turn __attribute__((unused)) = PTHREAD_MUTEX_INITIALIZER;
 
 #if defined __WORLD_RUNS && !defined __WORLD_TAKES_TURNS

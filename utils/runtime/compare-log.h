@@ -23,7 +23,8 @@ enum compare_kind { WANTS_TEXT, WANTS_MORE, WANTS_NUMBER, WANTS_FORMAT };
 
 /* A hash table of entries; a collision overwrites the older entry. */
 struct compare_log {
-  unsigned count, in_run; /* occupied slots; entries from the last execution */
+  /* The numbers of occupied slots and of entries that the last execution recorded. */
+  unsigned count, in_run;
   unsigned short taken[MAX_ENTRIES], last[RECENT_ENTRIES];
   struct log_entry {
     unsigned char kind, is_taken, seen_size, text_size;
@@ -115,7 +116,8 @@ FINDS_TEXT(strstr, 1)
 FINDS_TEXT(strcasestr, 1)
 FINDS_TEXT(strpbrk, 0)
 
-/* Tokenizers: request a separator if the string has none. */
+/* Wrappers for tokenizers. If the string has no separator, they suggest that the mutator append
+ * one. */
 #define CUTS(name, parameters, arguments, text)                                                    \
   char *__real_##name parameters;                                                                  \
   char *__wrap_##name parameters {                                                                 \
@@ -147,7 +149,7 @@ static void log_number(const char *text) {
     return __real_##name(text, end);                                                               \
   }
 #define READS_NUMBER_OF(name, type)                                                                \
-  type __real_##name(const char *, char **, int) __attribute__((weak)); /* may be absent */           \
+  type __real_##name(const char *, char **, int) __attribute__((weak)); /* libc may lack it */        \
   type __wrap_##name(const char *text, char **end, int base) {                                     \
     log_number(text);                                                                             \
     return __real_##name(text, end, base);                                                         \
@@ -180,7 +182,7 @@ READS_FORMAT(sscanf)
 READS_FORMAT(__isoc99_sscanf)
 READS_FORMAT(__isoc23_sscanf)
 
-/* Request an IPv4 address, whatever the address family. */
+/* Suggests that the mutator replace TEXT with an IPv4 address, whatever the address family. */
 static void log_address(const char *text) {
   if (compare_log)
     log_entry(WANTS_FORMAT, text, begin_of(text, ~0ul), "%u.%u.%u.%u", 11);

@@ -39,7 +39,7 @@ static int outcome(const unsigned char *data, size_t size, long milliseconds) {
   while (child > 0 && waitpid(child, &status, 0) < 0)
     ;
   if (child > 0)
-    kill(-child, SIGKILL); /* kill its descendants */
+    kill(-child, SIGKILL); /* kill any processes that the child started */
   empty(directory);
   return child > 0 && WIFEXITED(status) ? WEXITSTATUS(status) : 0;
 }

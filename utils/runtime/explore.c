@@ -53,11 +53,13 @@ enum { MAX_DEPTH = 200, MAX_VALUES = 64, MAX_GUESSES = 512 };
 /* Shared by all processes. */
 static struct {
   enum { NONE, VIOLATED, BROKEN } found;
-  unsigned runs, cut, length, sampled; /* sampled: only some values of a type were tried */
+  /* `sampled` is set if only some of the values of a type were tried. */
+  unsigned runs, cut, length, sampled;
   long long answers[MAX_DEPTH];
   const char *types[MAX_DEPTH];
   unsigned guess_count;
-  long long guesses[MAX_GUESSES]; /* EXPLORE_VALUES and every freed address */
+  /* The values to try for an address: EXPLORE_VALUES and every freed address. */
+  long long guesses[MAX_GUESSES];
 } *shared;
 
 static unsigned depth, max_depth, max_runs, milliseconds, value_count,
@@ -181,7 +183,7 @@ static long long choose_from(const long long *values,
   if (depth >= max_depth)
     end_run(1);
   for (unsigned i = 0; i < *value_count; i++) {
-    int repeated = 0; /* equal to an earlier value in the low BITS bits */
+    int repeated = 0; /* Skip a value that equals an earlier one in its low BITS bits. */
     for (unsigned j = 0; j < i; j++)
       repeated |=
           (unsigned long long)(values[i] ^ values[j]) << (64 - bits) == 0;

@@ -22,7 +22,8 @@
 /* Contents beyond MAX_TEXT bytes are not recorded; the guess is always used there. */
 enum { MAX_FILES = 64, MAX_OPENED = 256, MAX_NAME = 256, MAX_TEXT = 1 << 16 };
 
-/* States of a known byte: KNOWN still has to be reported as input, REPORTED does not. */
+/* The states of a byte whose value is fixed. A KNOWN byte must still be reported as input of the
+ * program when it is read; a REPORTED byte must not. */
 enum { KNOWN = 1, REPORTED = 2 };
 
 struct file {
@@ -46,7 +47,7 @@ static struct {
   unsigned files_used, opened_used;
 } *all;
 
-/* The key of standard input: NUMBERED(0) in utils/models/files.h. */
+/* The key of standard input: FD_KEY(0) in utils/models/files.h. */
 #define INPUT ((const void *)1)
 
 extern void __transver_given(char how, const void *from, size_t size);
@@ -105,7 +106,8 @@ API void __transver_opens(const void *stream, const char *name, int empties, int
     o->file->value_end = -1;
     o->file->is_own = 1;
   } else if (!appends && !o->file->is_own && o->file->name[0]) {
-    __transver_given_file(o->file->name, 0, "", 0); /* the file must exist */
+    /* Report empty contents, to record that the file must exist. */
+    __transver_given_file(o->file->name, 0, "", 0);
   }
 }
 

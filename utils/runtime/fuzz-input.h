@@ -112,7 +112,8 @@ static struct {
 } requested;
 static int has_files; /* the working directory may need cleaning */
 
-/* Returns part I of the text, or the last part if there are fewer. */
+/* Returns part I of the input's `text` field, whose parts are separated by the byte PART, or the
+ * last part if there are fewer. */
 static const char *part(unsigned i, size_t *size) {
   const char *at = now.text.text, *end = at + now.text.size, *next;
   while ((next = memchr(at, PART, (size_t)(end - at))) && i--)
@@ -303,7 +304,7 @@ static void write_given(void) {
   write_file(path, strings, size);
   const char *text = part(0, &size);
   if (lseek(0, 0, SEEK_CUR) == 0)
-    size = 0; /* never read */
+    size = 0; /* the program never read its standard input */
   snprintf(path, sizeof path, "%s/input", directory);
   write_file(path, text, size);
   for (unsigned i = 0; i < requested.files; i++) {

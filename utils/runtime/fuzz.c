@@ -71,7 +71,7 @@ static unsigned long request_count; /* number of nondeterministic calls */
 #ifndef TRANSVER_CONSTANTS
 #define TRANSVER_CONSTANTS
 #endif
-/* The program's constants and 0 come first. */
+/* The special values that an input byte can select. The program's constants and 0 come first. */
 static const long long special[] = {TRANSVER_CONSTANTS 0, 1, -1, 2, 3, 4, 5, 7, 8, 10, 16, 100,
                                     127, 128, -128, 255, 256, 32767, 32768,
                                     -32768, 65535, 65536, 2147483647,
@@ -94,10 +94,14 @@ static struct {
   struct compare_log compare_log;
   struct short_reads short_reads;
 #endif
-  int wants_variables, wants_choices; /* an execution ran out of them */
+  /* These are set when an execution requests environment variables or nondeterministic values. */
+  int wants_variables, wants_choices;
   int is_running;                     /* the current input has no result yet */
-  int is_endless, is_minimized;       /* properties of the finding */
-  time_t begun, recurrence_checks;        /* budget for recurrence checks */
+  /* Whether the violation found is non-termination, and whether its input has been minimized. */
+  int is_endless, is_minimized;
+  /* The start time and the number of checks for a recurring state, which are limited to about
+   * one per second. */
+  time_t begun, recurrence_checks;
   pid_t worker;                       /* the persistent process, or 0 */
   size_t size;
   unsigned char data[65536], counters[];
@@ -118,7 +122,7 @@ static void wants_variables(void) {
 #include <dirent.h>
 static struct {
   int wants_choices, wants_variables;
-} *shared; /* this mode does not mutate */
+} *shared; /* a dummy, because this mode does not mutate inputs */
 size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t max) {
   return (void)data, (void)max, size;
 }
@@ -130,7 +134,7 @@ size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t max) {
 
 static unsigned next_byte(void) {
 #ifndef TRANSVER_AFL
-  if (shared) /* null before main() */
+  if (shared) /* `shared` is still null in constructors */
     shared->wants_choices = 1;
 #endif
   return at < byte_count ? bytes[at++] : 0;
@@ -246,7 +250,7 @@ static void write_found(void) {
   if (!file)
     return;
   while (given_count && !given[given_count - 1].value)
-    given_count--; /* a replay pads with zeros */
+    given_count--; /* drop trailing zeros, which a replay supplies anyway */
   for (unsigned i = 0; i < given_count; i++) {
     if (strcmp(given[i].type, "double") == 0) {
       double value;
@@ -438,7 +442,8 @@ static cpu_set_t all_processors;
 static int run_one(const char *directory) {
   int status, null = open("/dev/null", O_RDWR | O_CLOEXEC);
 #ifdef TRANSVER_WORDS
-  unpack(&now, shared->data, shared->size); /* in the parent, to avoid page faults in each child */
+  /* Decode the input before forking, to avoid page faults in each child. */
+  unpack(&now, shared->data, shared->size);
 #endif
   pid_t child = fork();
   if (child < 0)
@@ -455,7 +460,7 @@ static int run_one(const char *directory) {
   close(null);
   while (waitpid(child, &status, 0) < 0)
     ;
-  kill(-child, SIGKILL); /* kill its descendants */
+  kill(-child, SIGKILL); /* kill any processes that the child started */
   return WIFEXITED(status) && WEXITSTATUS(status) == FOUND_STATUS;
 }
 
@@ -508,7 +513,7 @@ static void work(int from, int to, const char *directory) {
 
 static void serve(int from, int to) {
   char directory[] = "run-XXXXXX", request;
-  unsigned failures = 0; /* failures of persistent mode */
+  unsigned failures = 0; /* how often persistent mode has failed */
 #ifdef TRANSVER_WORDS
   if (!mkdtemp(directory)) /* each execution starts in an empty directory */
     _exit(2);

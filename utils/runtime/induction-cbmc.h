@@ -1,4 +1,5 @@
-/* The prelude of a sketch (plugin/sketch) that is passed to CBMC. It is not preprocessed. */
+/* The definitions that precede a sketch when it is passed to CBMC. A sketch (plugin/sketch) is the
+ * program with holes for loop invariants. This file is not preprocessed. */
 typedef __int128 __transver_wide;
 
 static _Bool __transver_any_bool(void) { unsigned char v; return v & 1; }

@@ -17,7 +17,7 @@ unsigned __transver_ualarm(unsigned, unsigned) __asm__("ualarm");
 void *__transver_calloc(unsigned long, unsigned long) __asm__("calloc");
 
 static unsigned long long __transver_seed;
-static long __transver_steps;    /* remaining in this execution */
+static long __transver_steps;    /* steps remaining in this execution */
 static unsigned __transver_run;  /* index of this execution */
 static unsigned __transver_room; /* remaining output lines */
 
@@ -116,7 +116,7 @@ __attribute__((constructor)) static void __transver_all_runs(void) {
     }
     __transver_wait(&status);
     cut += status == 1 << 8;
-    slow += status == 14; /* SIGALRM */
+    slow += status == 14; /* the execution timed out (SIGALRM) */
   }
   __transver_exit(0);
 }

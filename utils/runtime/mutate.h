@@ -185,7 +185,7 @@ static void learn_line(const struct field *field) {
   for (unsigned i = 0; i < field->size; i++)
     count += field->text[i] == '\n';
   if (count > 2 && random_below(count) > 1)
-    return; /* a line of a short input more likely caused its coverage */
+    return; /* prefer lines of short inputs, which more likely caused the new coverage */
   choose_range(field, 1, &at, &size);
   size -= size && field->text[at + size - 1] == '\n';
   if (!size || size > sizeof lines->text)
@@ -198,7 +198,8 @@ static void learn_line(const struct field *field) {
   memcpy(into->text, field->text + at, size);
 }
 
-/* Inserts some of these lines: instead of the text, before a line, or at the end. */
+/* Inserts some of the lines collected from the corpus into FIELD: in place of its text, before one
+ * of its lines, or at its end. */
 static void add_lines(struct field *field) {
   const unsigned how = random_below(4);
   unsigned at = how ? field->size : 0, size;
@@ -272,8 +273,9 @@ static void mutate_text(struct field *field, int is_long) {
       field->size = (unsigned)strlen(field->text);
     return;
   case 1:
-  case 2: /* replace it with another word, or with an overlong one */
-    if (size && isdigit((unsigned char)field->text[at]) && random_below(2)) /* a nearby number */
+  case 2: /* replace the chosen word with another, possibly overlong one */
+    /* Replace a number with a nearby one. */
+    if (size && isdigit((unsigned char)field->text[at]) && random_below(2))
       put_value(&out, strtoll(field->text + at, 0, 10) % INT_MAX + random_below(5) - 2);
     else if (random_below(6))
       put_word(&out);
@@ -281,14 +283,14 @@ static void mutate_text(struct field *field, int is_long) {
       put_run(&out, 1 + random_below(random_below(2) ? 40 : 255));
     replace(field, at, size, out.text, out.size);
     return;
-  case 3: /* insert a word before or after it */
+  case 3: /* insert a word before or after the chosen word */
     put_word(&out);
     replace(field, random_below(2) ? at : at + size, 0, out.text, out.size);
     return;
-  case 4: /* delete it */
+  case 4: /* delete the chosen word */
     replace(field, at, size, "", 0);
     return;
-  case 5: /* repeat it */
+  case 5: /* repeat the chosen word */
     for (unsigned times = random_below(4) ? 1 : 1 + random_below(60); size && times; times--)
       replace(field, at, 0, field->text + at, size);
     return;
@@ -308,7 +310,8 @@ static void mutate_text(struct field *field, int is_long) {
   }
 }
 
-/* The byte 1 decodes to true. Usually exactly one choice should be true. */
+/* Mutates the bytes that supply nondeterministic values. The byte 1 decodes to true, and usually
+ * exactly one choice should be true. */
 static void mutate_choices(struct field *choices) {
   unsigned kind = random_below(4);
   if (kind > 1) {

@@ -31,7 +31,8 @@ struct step {
 static struct step steps[FIRST_STEPS + LAST_STEPS];
 static unsigned long long step_count;
 static char steps_lock;
-static signed char steps_wanted; /* 1 or -1 once the option has been read */
+/* 1 if steps=FILE was given, -1 if not, and 0 before the options are read. */
+static signed char steps_wanted;
 
 /* Locks the trace and returns a new step, to be finished with end_step(). Returns null, without
  * locking, if no trace was requested. */

@@ -29,7 +29,7 @@ static void judge_fault(const char *report) {
   const size_t at = (size_t)__asan_get_report_address();
   (void)report;
   if (strcmp(kind, "use-after-poison") == 0 && __asan_get_report_access_type())
-    return; /* writes do not depend on the contents */
+    return; /* a write to a poisoned result does not depend on its contents */
   if (strcmp(kind, "heap-use-after-free") == 0 ||
       strcmp(kind, "double-free") == 0)
     for (unsigned i = 0; i < handed_count; i++)

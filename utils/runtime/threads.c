@@ -21,7 +21,7 @@ static struct thread {
   void *(*start)(void *);
   void *argument, *result;
   int started, done, joined;
-  int (*ready)(void *); /* the condition that it waits for, or null */
+  int (*ready)(void *); /* the condition that the thread waits for, or null */
   void *what;
 } threads[MAX_THREADS];
 static int thread_count = 1, running, atomic_depth, switches_left = 1;

@@ -55,7 +55,8 @@ static struct {
 } runtime;
 
 #ifdef TRANSVER_ENDS
-/* Those belong to explain.c; the instrumented program compares its own. */
+/* Leave thread-local variables out of the compared state. The runtime's belong to explain.c, and
+ * the instrumented program compares its own. */
 #define HAS_OWN_THREAD_VARIABLES 0
 #include "recurrence.h"
 #include <sys/time.h>
@@ -155,7 +156,7 @@ static void read_options(void) {
     } else if (strcmp(option, "halt") == 0) {
       runtime.continues = strcmp(value, "0") == 0;
     } else if (strcmp(option, "explain") != 0 &&
-               strcmp(option, "steps") != 0) { /* read by explain.c */
+               strcmp(option, "steps") != 0) { /* explain.c reads these two options */
       option_error("unknown option", option);
     }
   }
@@ -498,7 +499,7 @@ API void __VERIFIER_atomic_end(void) {}
 API void reach_error(void) {
   read_options();
   if (runtime.is_unread)
-    return; /* continue to the fault itself */
+    return; /* keep running until the sanitizer sees the fault (stub-results.h) */
   if (runtime.log) {
     fprintf(runtime.log, "reach_error");
     log_calls();

@@ -1,2 +1,2 @@
-/* What a property chooses: here, to look at each block. */
+/* Resolves the nondeterministic choices of the property: always track the allocation. */
 int __transver_choose(void) { return 1; }

@@ -23,8 +23,8 @@ struct Invocation {
   /// The output uses the host's C library, so the runtime library can be linked
   /// in.
   bool TakesLibraries = false;
-  /// In addition, the output is an executable, and no sanitizer replaces
-  /// malloc().
+  /// TakesLibraries holds, the output is an executable, and no sanitizer
+  /// replaces malloc(), so TransVer's allocator can be linked in.
   bool TakesAllocator = false;
   /// The output is ELF, and neither static nor relocatable.
   bool MayBeDynamic = false;

@@ -64,7 +64,8 @@ struct Settings {
     if (Name == "--property")
       return addProperties(Value);
     if (Name == "--automaton") {
-      // The build may run the compiler in other directories.
+      // Make the path absolute, since the build may run the compiler in other
+      // directories.
       SmallString<128> Path(Value);
       sys::fs::make_absolute(Path);
       Words.push_back(("automaton=" + Path).str());

@@ -114,7 +114,7 @@ std::string doneOfAll(const Findings &F) {
 
 /// The sizes of a program and its residual program.
 struct Sizes {
-  unsigned Whole = 0, Left = 0; ///< In CFA locations.
+  unsigned Whole = 0, Left = 0; ///< The sizes are numbers of CFA locations.
   uint64_t WholeBytes = 0, LeftBytes = 0;
 
   /// Returns true if the reduction by the reducer \p By is likely to help.
@@ -134,8 +134,9 @@ public:
         Reducer(std::move(Reducer)), ForVerifiers(P.T.Program),
         ForTesters(P.T.Program) {}
 
-  /// Runs the engines in sequence. If \p IsStrict, overflow of the memory log
-  /// is an error in the program, so alarms count only if replay confirms them.
+  /// Runs the engines in sequence. If \p IsStrict, the program also calls
+  /// reach_error() when the instrumentation's log of memory writes overflows,
+  /// so alarms count only if replay confirms them.
   Verdict run(ArrayRef<Link> Links, bool IsStrict);
 
 private:
@@ -165,7 +166,8 @@ private:
   const InstrumentedProgram &P;
   const TemporaryFolder &Folder;
   Limits Within;
-  std::string Reducer; ///< If empty, the first one that helps is used.
+  /// The reducer to use. If empty, the first one that helps is used.
+  std::string Reducer;
   std::string ForVerifiers, ForTesters;
 };
 
@@ -416,7 +418,8 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
       return Answer::failed("the program cannot be written in profile " +
                             Profile);
     T.Program = Text;
-    // Its loops are on different lines than in the original.
+    // Read the trip counts again, because the loops of this program are on
+    // different lines than in the original.
     T.Rounds.clear();
     readTripCounts(readReport(Text + ".json"), T);
   }
@@ -468,7 +471,7 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
                     Folder, V);
     if (V.S == IsTrue || V.S == IsFalse)
       break;
-    // Undecided: pass the remaining paths on.
+    // The engine did not decide, so pass the unverified paths to the next one.
     std::string Note =
         V.Notes.empty() ? Links[I].Who.Name + ": undecided" : V.Notes.front();
     V.Notes.clear();
@@ -527,7 +530,8 @@ int chain(const Arguments &Args) {
   // Omit line markers, so that each output line has a distinct location.
   InstrumentedProgram Chained = P;
   Chained.T.Program = Folder.file("chained.c");
-  // Inline the checks; in a helper function, all uses would be a single goal.
+  // Inline the checks, because a check in a helper function would be a single
+  // goal for all its callers.
   std::vector<std::string> More = {"line-markers=no", "avoid=helpers"};
   if (P.Proofs.IfLogSuffices)
     More.push_back(FullLogIsError);

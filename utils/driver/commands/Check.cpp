@@ -138,7 +138,8 @@ std::vector<std::pair<std::string, std::string>> listEngines() {
   std::vector<std::pair<std::string, std::string>> Rows;
   for (const Engine *E : allEngines())
     Rows.emplace_back(E->name().str(), E->description().str());
-  // This one checks functions modularly, outside the portfolio.
+  // The precondition engine is not in allEngines(), because it checks functions
+  // modularly, outside the portfolio.
   Rows.emplace_back(PreconditionEngine.str(),
                     "precondition inference, for --entry and --functions");
   return Rows;

@@ -65,8 +65,10 @@ private:
 
   const Arguments &Args;
   CheckOptions W;
-  std::deque<Item> Items;                  ///< In the order of the summary.
-  std::vector<Precondition> Preconditions; ///< Accumulated over all queries.
+  /// The properties, in the order of the summary.
+  std::deque<Item> Items;
+  /// The preconditions of the entry function, accumulated over all queries.
+  std::vector<Precondition> Preconditions;
   bool IsFirst = true;
 };
 
@@ -133,7 +135,7 @@ bool addLibrary(Arguments &Args, const std::string &Path) {
   if (Args.has("--library")) {
     auto Own = MemoryBuffer::getFile(Args.get("--library"));
     if (!Own)
-      return true; // The plugin reports the error.
+      return true; // The plugin will report the unreadable file.
     Text = (*Own)->getBuffer().str();
   }
   Args.Options.emplace_back("--library", Path);
@@ -183,8 +185,8 @@ int Checker::check(ArrayRef<size_t> Indices,
             checkQuery(ProgramOptions(Each), Own, Within, Folder, P, V))
       return Status;
     IsFirst = false;
-    // Engines that read the source would repeat their result, unless a
-    // violation interrupted them.
+    // Engines that analyze the uninstrumented source check all properties at
+    // once. Do not run them again, unless a violation interrupted them.
     if (V.S != IsFalse || !V.Proved.empty())
       erase_if(Own.Engines, [](const EngineInstance &C) {
         return C.capabilities().Input == InputKind::Source;

@@ -23,7 +23,8 @@ static bool chooseEngines(const Arguments &Args,
   SmallVector<StringRef, 4> Names;
   Requested.split(Names, ',', -1, false);
   for (StringRef Name : Names) {
-    if (Name == "none") // Only the plugin's own static analyses.
+    // `none` selects no engine, so only the plugin's own static analyses run.
+    if (Name == "none")
       continue;
     if (Name.consume_front("no-")) {
       const std::vector<std::string> Known = engineNames();
@@ -46,7 +47,8 @@ static bool chooseEngines(const Arguments &Args,
     const bool IsNative = Name.consume_back(NativeSuffix);
     if (!chooseEngine(Name, {"auto"}, Named))
       return false;
-    // Built-in checks count only together with the instrumented program.
+    // An engine's built-in checks (`:native`) never decide alone, so also run
+    // the engine on the instrumented program.
     if (none_of(Found,
                 [&](const EngineInstance &C) { return C.Name == Named.Name; }))
       Found.push_back(Named);

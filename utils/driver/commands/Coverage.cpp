@@ -59,7 +59,8 @@ std::string readTestCase(StringRef XML) {
     if (Value == StringRef::npos || End == StringRef::npos || End < Value)
       return Lines;
     StringRef Text = XML.slice(Value + 1, End).trim();
-    // A character, or a number with a suffix.
+    // The value may be a character literal, or a number with a suffix such as
+    // `UL`.
     std::string Plain = unescapeXML(Text);
     if (Plain.size() == 3 && Plain.front() == '\'' && Plain.back() == '\'')
       Plain = std::to_string(static_cast<int>(Plain[1]));

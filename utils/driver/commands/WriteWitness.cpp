@@ -116,7 +116,8 @@ std::vector<Invariant> invariantsOf(const Arguments &Args,
   erase_if(Invariants, [&](const Invariant &I) {
     return I.isTransition() && !P.T.Property.ChecksTermination;
   });
-  // Bounded engines give no invariants, and those about memory are not valid C.
+  // Bounded engines give no invariants, and invariants about memory are not
+  // valid C, so some may have to be inferred separately.
   const bool WasTried =
       V.isDecidedFrom(InputKind::Sketch) || Args.has("--engine");
   const size_t Ending =

@@ -163,7 +163,8 @@ bool readTrace(StringRef Log, StringRef Violated, Answer &A) {
       continue;
     }
     auto [Type, Rest] = Line.split(": ");
-    if (Type == "argc") // CBMC's own input for main.
+    // Skip the input that CBMC itself generates for main's argc.
+    if (Type == "argc")
       continue;
     auto [Value, Bits] = Rest.rsplit(" (");
     A.Inputs.push_back({Type.str(), valueFromBits(Type, Value, Bits)});
@@ -283,7 +284,7 @@ private:
   static constexpr unsigned Bounds[] = {2,   5,    12,   36,   110,
                                         330, 1000, 3000, 10000};
   const Task &T;
-  const unsigned Limit; ///< No bound is larger.
+  const unsigned Limit; ///< The upper limit for all unwinding bounds.
   size_t Most = 0;      ///< Index of the largest bound used so far.
   std::map<std::string, unsigned> Further;
 };

@@ -236,7 +236,8 @@ Answer runCPAchecker(StringRef Program, Session &S) {
     if (A.K != Answer::Kind::True)
       return A;
   }
-  // Each part has a witness, but none covers the whole property.
+  // Each part of the property has its own witness, but none covers the whole
+  // property.
   A.Witness.clear();
   return A;
 }

@@ -56,7 +56,8 @@ Answer runESBMC(StringRef Program, Session &S) {
                      "-Wc,-Wno-everything";
   if (is_contained(S.T.Unlike, CharIsUnsigned))
     Line += " --funsigned-char";
-  // These checks are enabled by default.
+  // ESBMC enables the following checks by default, so disable those that were
+  // not requested.
   std::vector<std::string> Own = S.T.Prepared.OwnChecks;
   for (const std::string Check :
        {"bounds-check", "pointer-check", "div-by-zero-check", "align-check"})

@@ -27,7 +27,7 @@ namespace transver {
 std::vector<std::string> singleProcessFlags() {
   return {"-Dfork=transver_fork", "-Dvfork=transver_fork",
           "-Dkill=transver_kill", "-Dkillpg=transver_killpg",
-          // See Reached.h.
+          // Reached.h needs one section per symbol.
           "-ffunction-sections", "-fdata-sections"};
 }
 
@@ -213,7 +213,8 @@ void PartialResult::setBounds(std::vector<Finding> Bounds, unsigned Unwound) {
   // program. Beyond a few, the extra code outweighs the benefit.
   constexpr unsigned MaxRounds = 3;
   Found.Bounds = std::move(Bounds);
-  // Engines differ on whether the first and last loop tests count.
+  // Subtract 2 to be safe, because engines differ on whether the first and the
+  // last loop test count as unwindings.
   Found.Rounds = std::min(std::max(Unwound, 2u) - 2, MaxRounds);
 }
 

@@ -240,25 +240,32 @@ struct Capabilities {
   DataModelSupport DataModels = DataModelSupport::Default;
   Priority Scheduling = Priority::Normal;
 
-  bool IsDefault = true; ///< `--engine auto` selects it, if it is installed.
-  bool Proves = true;    ///< It can answer Answer::Kind::True.
-  bool IsTester = false; ///< It compiles and executes the program.
-  /// Its proofs also show that every execution terminates.
+  /// `--engine auto` selects the engine if it is installed.
+  bool IsDefault = true;
+  bool Proves = true;    ///< The engine can answer Answer::Kind::True.
+  bool IsTester = false; ///< The engine compiles and executes the program.
+  /// The engine's proofs also show that every execution terminates.
   bool ProvesTermination = false;
-  /// It gives no proof if an execution exceeds a limit of a library model.
+  /// The engine gives no proof if an execution exceeds a limit of a library
+  /// model.
   bool ChecksModelLimits = false;
-  /// It does not silently skip constructors, destructors and cleanup functions.
+  /// The engine does not silently skip constructors, destructors and cleanup
+  /// functions.
   bool HandlesImplicitCalls = false;
-  /// Its counterexamples contain only the program's inputs, and not the
-  /// nondeterministic choices of the instrumentation.
+  /// The engine's counterexamples contain only the program's inputs, and not
+  /// the nondeterministic choices of the instrumentation.
   bool OmitsChoices = false;
-  /// Selecting it enables the bounded search for a function's preconditions.
+  /// Selecting the engine enables the bounded search for a function's
+  /// preconditions.
   bool EnablesPreconditionSearch = false;
-  bool RunsInChain = true; ///< It can work on a residual program.
-  /// It fills Session::Done. Otherwise `chain` queries it for each goal.
+  /// The engine can work on a residual program in `transver chain`.
+  bool RunsInChain = true;
+  /// The engine records partial results in Session::Done. Otherwise `transver
+  /// chain` queries it for each goal separately.
   bool HasPartialResults = false;
 
-  /// A fuzzer cannot guess which allocation to track, so it tracks all.
+  /// Returns true for a tester that cannot prove. Such an engine cannot guess
+  /// which allocation to track, so its program tracks all of them.
   bool isFuzzer() const { return IsTester && !Proves; }
 };
 
@@ -269,7 +276,8 @@ struct Preparation {
   const InstrumentedProgram &Program;
   const TemporaryFolder &Folder; ///< Shared by all engines.
   std::string Name;              ///< A prefix for the engine's files in Folder.
-  /// A full memory log must be an error (EngineInstance::IsForProof).
+  /// Overflow of the instrumentation's log of memory writes must count as a
+  /// violation (EngineInstance::IsForProof).
   bool IsForProof = false;
   /// The engine uses its built-in checks instead of the automata.
   bool IsNative = false;

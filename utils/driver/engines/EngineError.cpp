@@ -25,7 +25,8 @@ const Cause Causes[] = {
      "out of memory", "a larger --memlimit may help", true},
     {"timed ?out|time ?out|time.limit.* elapsed|out of time", "out of time",
      "a larger --timelimit may help", true},
-    // CPAchecker: vectors, complex numbers; realloc(), the result of memset()
+    // CPAchecker prints these for vectors, complex numbers, realloc() and uses
+    // of the result of memset().
     {"parsing failed|unsupported feature|unrecognized c code",
      "the engine cannot parse the program", "try another engine", true},
     {"(unrecogni[sz]ed|unknown|invalid|unsupported) (command.line )?"
@@ -61,7 +62,8 @@ std::string firstError(StringRef Log) {
   Log.split(Lines, '\n', -1, false);
   StringRef Last;
   for (StringRef Line : Lines) {
-    // CPAchecker: "Error path found, starting … (…, INFO)"
+    // Skip informational lines, such as CPAchecker's "Error path found,
+    // starting … (…, INFO)".
     if (Line.trim().take_back(7) == ", INFO)")
       continue;
     if (Error.match(Line))

@@ -31,7 +31,8 @@ bool isDeterministic(StringRef Name, bool HasInput) {
       Name == "_GLOBAL_OFFSET_TABLE_" || Name == "stdout" || Name == "stderr" ||
       Name == "__stack_chk_fail" || Name.substr(0, 11) == "__transver_")
     return true;
-  // A program that starts threads also calls some other pthread function.
+  // Mutexes are deterministic in a single thread. A program that starts threads
+  // is caught by its other pthread calls.
   if (Name.substr(0, 13) == "pthread_mutex")
     return !HasInput && !Name.contains("time") && !Name.contains("clock");
   if (!Name.consume_front("__isoc99_"))
@@ -133,8 +134,8 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
        "-lm", "-o", S.file("program")});
   for (const std::string &Flag : harnessFlags(T))
     Link.push_back(Flag);
-  // States can repeat only if freed memory is reused. `free` is already
-  // wrapped.
+  // Prevent the reuse of freed memory, except when checking termination: states
+  // can repeat only if addresses do. `free` is already wrapped.
   if (T.Property.TracksAllocations && !T.Property.ChecksTermination)
     Link.push_back("-DTRANSVER_KEEPS");
   return S.link(Link, Failure);
@@ -171,11 +172,12 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
         S.runProgram({S.file("program")}, Environment, 0, /*HasShadow=*/true);
     if (!E.exitedWith(0))
       return diagnoseFailure("the program", E,
-                             ""); // The log is program output.
+                             ""); // The log has only program output.
     if (S.T.Property.FaultIsError &&
         StringRef(S.log()).contains("Sanitizer: SEGV")) {
       Answer A = Answer::alarm();
-      A.HasInputs = true; // They rarely matter.
+      // Replay the crash without inputs; it rarely depends on them.
+      A.HasInputs = true;
       A.Reason = "an execution crashes";
       return A;
     }
@@ -240,7 +242,7 @@ Answer runExplore(StringRef, Session &S) {
     ProcessStatus E = S.runProgram({S.file("program")}, Bounds, 0, Follows);
     if (!E.exitedWith(0))
       return diagnoseFailure("the program", E,
-                             ""); // The log is program output.
+                             ""); // The log has only program output.
     StringRef Verdict = verdictOf(S);
     if (Verdict.consume_front("VERDICT false")) {
       Answer A = Answer::alarm();

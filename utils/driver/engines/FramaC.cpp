@@ -176,7 +176,8 @@ std::string readWarnings(StringRef Log, Findings &Found) {
     StringRef Message = Line.split("arning:").second.trim();
     if (Message.empty())
       Message = Rest.split('\n').first.trim();
-    // This accompanies a definite alarm.
+    // Ignore this warning, because it only accompanies an alarm that Eva
+    // reports anyway.
     if (Message.contains("all target addresses were invalid"))
       continue;
     if (!Line.contains("[kernel:annot:missing-spec]") ||
@@ -254,7 +255,7 @@ Answer findWithEva(StringRef Program, Session &S, StringRef Name,
   if (!Analysis.write(Lines.text(), A))
     return A;
   bool HasFound = false;
-  double TimeBudget = 0; // No limit.
+  double TimeBudget = 0; // 0 means no limit.
   for (const char *Precision : Precisions) {
     std::string Table = S.file("table");
     Answer Failure;

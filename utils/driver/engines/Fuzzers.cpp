@@ -169,7 +169,8 @@ bool buildWatched(Session &S) {
           ? memorySanitizerFlags()
           : std::vector<std::string>{"-fsanitize=address"};
   std::vector<std::string> Harness = {"-DTRANSVER_AFL", "-DTRANSVER_WATCHED"};
-  if (T.Property.UninitializedIsError) // MSan must see every write.
+  // MemorySanitizer must see every write, so instrument the harness too.
+  if (T.Property.UninitializedIsError)
     append_range(Harness, Checks);
   Answer Ignored;
   if (!compileHarness(S, T.Clang, Harness, Ignored))
@@ -298,7 +299,7 @@ public:
     Caps.ChecksModelLimits = true;
     Caps.HasPartialResults = true;
     Caps.Proves = false;
-    Caps.IsDefault = false; // It would duplicate libFuzzer's work.
+    Caps.IsDefault = false; // AFL++ would duplicate libFuzzer's work.
   }
 
   std::string locate() const override {

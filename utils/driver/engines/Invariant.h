@@ -10,8 +10,9 @@ namespace transver {
 /// A condition that holds whenever control reaches the head of a loop.
 struct Invariant {
   std::string File;
-  unsigned Line = 0, Column = 0; ///< Of the loop's keyword; 0 if unknown.
-  std::string Function;          ///< Empty if unknown.
+  /// The position of the loop's keyword; 0 if unknown.
+  unsigned Line = 0, Column = 0;
+  std::string Function; ///< The enclosing function; empty if unknown.
   /// A C expression, in which `\at(x, AnyPrev)` is x at any earlier visit.
   std::string Value;
   bool isTransition() const { return llvm::StringRef(Value).contains("\\at"); }

@@ -145,7 +145,8 @@ Engine::nativeChecks(const InstrumentedProgram &P) const {
         return {};
   for (const reported::Automaton *A : checkedAutomata(P)) {
     const auto Own = nativeOf(*A, Name);
-    // No built-in check waits for the last thread to end.
+    // Built-in checks cannot replace a check at the exit of a program with
+    // threads, because none waits for the last thread to end.
     if (!Own || A->NativeChecksUnsound ||
         (P.T.Facts.HasThreads && P.T.Property.MustTerminate))
       return {};

@@ -84,7 +84,8 @@ private:
   }
 
   const ObjectFile &O;
-  DenseMap<uint64_t, std::vector<SymbolRef>> UsedBy; ///< By section index.
+  /// The symbols that each section refers to, by section index.
+  DenseMap<uint64_t, std::vector<SymbolRef>> UsedBy;
   DenseSet<uint64_t> Reached;
   SmallVector<uint64_t, 32> Work;
   std::set<std::string> Outside;

@@ -13,7 +13,8 @@ using Role = Term::Role;
 
 /// The number of variables for which pairwise relations are tried.
 constexpr size_t MaxPaired = 8;
-/// A bound that has failed this often is probably chasing a counter.
+/// The number of constants to try for one bound. A bound that fails this often
+/// probably concerns a counter that keeps growing.
 constexpr size_t MaxTries = 5;
 
 bool Facts::has(const Formula &F, bool Term::*Trait) const {
@@ -24,7 +25,9 @@ bool Facts::has(const Formula &F, bool Term::*Trait) const {
 }
 
 bool Facts::isWanted(const Formula &F) const {
-  if (!ForRecurrentSet) // Unmodified values are not havocked.
+  // An invariant must mention a value that the loop modifies, because the
+  // others are not havocked and need no invariant.
+  if (!ForRecurrentSet)
     return has(F, &Term::Changes);
   bool IsExpressible = true;
   F.forEachTerm([&](const Formula &Leaf) {
@@ -90,7 +93,8 @@ Facts::Facts(const Sketch &K, const CutPoint &P, bool ForRecurrentSet)
   for (StringRef Digits : K.Constants)
     if (int64_t Value = 0; to_integer(Digits, Value))
       Constants.insert({Value, -Value});
-  if (K.ChecksReachability) // `do … while (--n > 0)`
+  // These limits exclude overflow in loops such as `do … while (--n > 0)`.
+  if (K.ChecksReachability)
     Limits.insert({INT32_MIN + 1, INT32_MAX - 1});
   addCompared();
   for (unsigned I = 0; I < P.Terms.size(); ++I) {
@@ -236,7 +240,7 @@ private:
   const Sample &State;
   const bool OfIndex;
   std::vector<const Sample *> Known;
-  /// The length of the prefix of Known with pointer values.
+  /// The number of leading states in Known that include pointer values.
   size_t WithPointers;
 };
 

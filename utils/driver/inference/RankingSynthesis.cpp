@@ -164,7 +164,8 @@ std::optional<Order> greedily(ArrayRef<Measure> From,
 std::optional<Order> findRanking(const CutPoint &P, ArrayRef<Sample> Seen,
                                  Effort Most) {
   std::vector<Iteration> Rounds;
-  for (const Sample &S : reverse(Seen)) // The latest are most useful.
+  // Start with the latest samples, which are the most useful.
+  for (const Sample &S : reverse(Seen))
     Rounds.push_back({{S.AtEntry, {}}, {S.Now, {}}});
   Candidates From{P};
   std::optional<Order> Best;

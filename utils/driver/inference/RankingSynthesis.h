@@ -16,7 +16,8 @@
 
 namespace transver {
 
-/// The size of the candidate set.
+/// How many candidate ranking functions to try. Each level includes the
+/// previous one.
 enum class Effort { Plain, Pairs, All };
 
 /// Returns the simplest ranking function found that decreases from AtEntry to

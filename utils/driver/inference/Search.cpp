@@ -28,7 +28,9 @@ Search::Search(Teacher &Oracle)
 void Search::sampleExecutions() {
   HasRun = true;
   for (const Path &Run : Oracle.run(With.Overflows)) {
-    // A native execution models memory less precisely than CBMC.
+    // If a native execution reaches the error, give up in favor of the more
+    // exact sketch, unless the program queries pointer validity: a native
+    // execution models memory less precisely than CBMC.
     IsOver |= Run.Fails && !Oracle.K.QueriesValidity && Oracle.K.HasMoreExact;
     for (const auto &[What, Index, State] : Run.States) {
       Place &Here = Places[Index];
@@ -122,7 +124,8 @@ void Search::findRanking(Place &Here) {
 }
 
 void Search::learn(ArrayRef<Path> Paths) {
-  // The first guess is usually right, so it was checked without traces.
+  // The first guess is usually right, so it was checked without recording
+  // iterations. It has failed, so record them from now on.
   if (!std::exchange(With.TracesIterations, true)) {
     if (Oracle.K.ChecksReachability)
       sampleExecutions();
@@ -189,7 +192,8 @@ bool Search::run(double Spare) {
     for (size_t I = 0; I < Places.size(); ++I)
       if (Places[I].HasDecreased)
         Now.Guesses[I].Order.reset(), IsAll = false;
-    // An interrupted query is wasted, so it may use some of the spare time.
+    // Let the query use a part of the spare time, because all its work is lost
+    // if it is interrupted.
     const auto Paths = Oracle.check(Now, Oracle.S.left() - Spare * 2 / 3);
     HasAnswered = bool(Paths);
     if (!Paths) {

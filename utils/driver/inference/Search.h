@@ -55,7 +55,8 @@ private:
         Shown = {};
     Stage At = Stage::Plain;
     bool HasDecreased = false; ///< The ranking function passed its last check.
-    bool IsSure = false;       ///< Verified in a query without failures.
+    /// This loop's guess was verified in a query without failed assertions.
+    bool IsSure = false;
   };
 
   void sampleExecutions();

@@ -35,7 +35,8 @@ Error SketchEngine::prepare(const Preparation &In, Task &T) const {
   const InstrumentedProgram &P = In.Program;
   InstrumentedProgram Own;
   Own.Words = T.Property.ChecksLiveness ? withoutAssumed(P.Words) : P.Words;
-  // CBMC's memory model is more precise than the instrumentation's.
+  // If the instrumentation's tracking of memory is unsound, query CBMC's more
+  // precise memory model for pointer validity instead.
   if (!P.Proofs.WhyNot.empty())
     Own.Words.push_back("validity=queried");
   T.Prepared.Transform = [&Source = In.Source,

@@ -65,7 +65,9 @@ void Teacher::add(Path &To, StringRef Name, ArrayRef<Number> Values) const {
   Sample State{Values.take_front(Terms.size()),
                Values.drop_front(Terms.size())};
   for (size_t I = 0; I < Terms.size(); ++I)
-    if (Terms[I].IsUnsigned) // Executions print signed 64-bit values.
+    // Native executions print all values as signed 64-bit integers, so convert
+    // the unsigned ones back.
+    if (Terms[I].IsUnsigned)
       State.Now[I] = uint64_t(State.Now[I]),
       State.AtEntry[I] = uint64_t(State.AtEntry[I]);
   To.States.push_back({TraceTag(Name[0]), Place, std::move(State)});
@@ -102,7 +104,8 @@ std::optional<std::vector<Path>> Teacher::check(const Filling &With,
     return {};
   }
   std::vector<Path> Paths;
-  StringMap<size_t> ByName; // The index in Paths, plus 1.
+  // Maps the name of a failed assertion to its index in Paths, plus 1.
+  StringMap<size_t> ByName;
   size_t Current = 0;
   for (StringRef Line : split(S.log(), '\n')) {
     if (Line.consume_front("Trace for ")) {

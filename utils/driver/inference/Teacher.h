@@ -26,7 +26,9 @@ struct Seen {
 /// an execution, Fails is set only if it reaches the error.
 struct Path {
   std::optional<TraceTag> Fails;
-  unsigned Of = 0;           ///< The assertion's cut point or link.
+  /// The index of the cut point, or of the claim about a link field
+  /// (Filling::Links), that the assertion concerns.
+  unsigned Of = 0;
   bool IsUnfinished = false; ///< The execution was cut off or overflowed.
   std::vector<Seen> States;
 };

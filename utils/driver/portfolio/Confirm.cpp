@@ -105,12 +105,14 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   // observes what the environment really does.
   if (A.IsEndless)
     Words.push_back("environment=repeats");
-  // Other engines report the instrumentation's choices among the inputs.
+  // These engines report only the program's inputs, so the replayed program
+  // must not read the instrumentation's choices from them.
   if (F.Who.capabilities().isFuzzer() || F.Who.capabilities().OmitsChoices)
     Words.push_back("choices=none");
   if (transformAgain(Source, withOptions(P, A.Instead), Words, Program))
     Telling.Program = Program;
-  // Give a late alarm a few extra seconds.
+  // Allow a few extra seconds to replay an alarm that arrives near the
+  // deadline.
   Session S(
       Telling, Own,
       Limits{std::min(std::clamp(Within.Deadline, after(5), after(20)), Last),
@@ -125,7 +127,7 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
     acceptFaultAsViolation(P, R);
   }
   if (R.Confirmed && A.IsEndless &&
-      R.Explanation.empty()) // The jump is not instrumented.
+      R.Explanation.empty()) // A longjmp() loop reports nothing itself.
     explainLast(R, "infinite loop: the program state repeats at this jump",
                 P.T.Property.TerminationName);
   std::string Caveat;

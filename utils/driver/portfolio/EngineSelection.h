@@ -17,8 +17,9 @@ constexpr char NativeSuffix[] = ":native";
 struct EngineInstance {
   const Engine *E = nullptr;
   std::string Program, Name;
-  /// Runs on the variant in which overflow of the memory log is an error, so
-  /// its proofs count but its alarms do not.
+  /// The engine gets the variant of the program in which overflow of the
+  /// instrumentation's log of memory writes is a violation. Its proofs
+  /// therefore count, but its alarms do not.
   bool IsForProof = false;
   /// Runs the engine's built-in checks on the uninstrumented program.
   bool IsNative = false;

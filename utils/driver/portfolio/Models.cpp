@@ -79,7 +79,8 @@ void addAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
 void rejectIncompleteProof(const reported::LinkedCode &Linked, Verdict &V) {
   if (Linked.HarnessLimits.empty())
     return;
-  V.FoundNoViolation = false; // No single property is proved either.
+  // An incomplete harness also invalidates the proofs of individual properties.
+  V.FoundNoViolation = false;
   if (V.S != IsTrue)
     return;
   V.S = IsUnknown;

@@ -12,8 +12,8 @@ namespace {
 /// How a phase partitions the open properties.
 enum class Grouping {
   Together, ///< One group.
-  /// One group for all of cost 0, then one for each other by increasing cost,
-  /// then one for each property without checks.
+  /// One group for all properties of cost 0, then one for each other property
+  /// by increasing cost, then one for each property without checks.
   ByCost,
   Separately ///< One group for each property that has checks.
 };

@@ -73,7 +73,8 @@ private:
   /// The program with the real C library instead of its models.
   std::optional<InstrumentedProgram> ForTesters;
   TemporaryFolder TestersFolder;
-  std::string ProgramForProofs; ///< For EngineInstance::IsForProof.
+  /// The path of the program for the instances with EngineInstance::IsForProof.
+  std::string ProgramForProofs;
   bool HasNative = false;
   /// An engine found no violation with the automata, or with its own checks.
   std::atomic<bool> WovenChecksPass{false}, NativeChecksPass{false};
@@ -96,8 +97,9 @@ bool Query::prepareForTesters() {
                   TestersFolder, *ForTesters);
 }
 
-/// If the transformation is sound only while the memory log has capacity, runs
-/// each unbounded verifier a second time with a full log as an error.
+/// If the transformation is sound only while its log of memory writes does not
+/// overflow, runs each unbounded verifier a second time on a program that
+/// treats that overflow as a violation.
 void Query::addProofInstances() {
   ProgramForProofs = Folder.file("program-for-proofs.c");
   if (!P.Proofs.IfLogSuffices ||
@@ -133,7 +135,8 @@ void Query::addNativeInstances() {
 void Query::replay(EngineResult &Result, const Limits &Own) {
   const InstrumentedProgram &Program = programFor(Result.Who);
   confirm(Source, Program, Folder, Own, Result, Last);
-  // decide() applies the caveats of P only.
+  // decide() knows only the soundness caveats of P, so apply those of any other
+  // variant of the program here.
   if (&Program != &P)
     weaken(Result.What, Program,
            Result.NoProof.value_or(Program.Proofs.WhyNot));
@@ -222,7 +225,8 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
                   Folder, V, Last);
   if (V.S == IsTrue || V.Run.Confirmed)
     return;
-  // A bad call is more informative than an alarm whose replay it interrupted.
+  // Prefer a replay in which the entry function's arguments caused undefined
+  // behavior. It is more informative than an unconfirmed alarm.
   for (const EngineResult &Result : Results)
     if (isBadCall(Result.Run)) {
       V.S = IsUnknown;

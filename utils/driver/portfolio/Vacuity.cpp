@@ -48,7 +48,8 @@ static bool provesNoExit(const ProgramOptions &Source,
 
 bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
                     const TemporaryFolder &Folder, double Seconds) {
-  // Arguments that the harness does not cover may be harmless.
+  // If the harness covers only some arguments, the others may cause no
+  // violation.
   if (!P.T.Linked.HarnessLimits.empty())
     return false;
   std::vector<std::string> Words = {"entry-returns"};

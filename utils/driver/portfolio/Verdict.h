@@ -26,8 +26,10 @@ struct EngineResult {
   EngineInstance Who;
   Answer What;
   double Seconds = 0;
-  std::optional<std::string> NoProof; ///< Overrides the program's caveat.
-  Replayed Run;                       ///< The replay of an alarm (Confirm.h).
+  /// If set, replaces the shared program's reason why "no violation found" is
+  /// not a proof.
+  std::optional<std::string> NoProof;
+  Replayed Run; ///< The replay of an alarm (Confirm.h).
 };
 
 bool isDefinite(const Answer &A);
@@ -63,7 +65,8 @@ struct Verdict {
   bool FoundNoViolation = false; ///< Some engine found no violation.
   Counterexample Alarm;          ///< The violation, if there is one.
   Replayed Run;                  ///< The replay of the violation.
-  std::string Branches; ///< Its branch trace; recorded only for a witness.
+  /// The violation's branch trace; recorded only for a witness.
+  std::string Branches;
   /// A shell command that reproduces the violation without TransVer, or empty.
   std::string Reproducer;
   std::string ReportFile; ///< The path of the HTML report, or empty.

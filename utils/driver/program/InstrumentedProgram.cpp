@@ -92,21 +92,24 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   T.NamesFiles = P.Report.UsesFileSystem;
   P.Alarms = alarmClaim(P.Report);
   P.Proofs = soundnessClaim(P.Report);
-  // This option explicitly accepts the assumption behind such alarms.
+  // A user who allows unfair executions accepts the assumption on which the
+  // alarms rest.
   if (Source.AllowsUnfairness)
     P.Granted = P.Alarms.Assumption;
   if ((P.Alarms.IfUnboundedMemory && !T.Options.MallocMayFail) ||
       !P.Granted.empty())
     P.Alarms.WhyNot.clear();
   collectLiterals((*ProgramText)->getBuffer(), T);
-  // With several properties, a sanitizer report would be attributed to all.
+  // Require a single property, because with several a MemorySanitizer report
+  // would be attributed to all of them.
   T.Property.UninitializedIsError =
       checkedAutomata(P).size() == 1 &&
       !automatonForFault("use-of-uninitialized-value", P).empty();
   T.Property.FaultIsError = !automatonForFault("SEGV", P).empty();
   T.Property.TracksAllocations =
       T.Property.FaultIsError || !automatonForFault("attempting", P).empty();
-  // A property may have several automata, of which only one has the formula.
+  // A property may consist of several automata, of which only one declares the
+  // termination formula, so count properties by name.
   StringSet<> Asked, Ending;
   for (const reported::Automaton *A : checkedAutomata(P)) {
     const StringRef Name = A->Name;

@@ -18,15 +18,15 @@
 
 namespace transver {
 
-/// An element of Task::Unlike.
+/// The entry of Task::Unlike for targets on which plain `char` is unsigned.
 constexpr char CharIsUnsigned[] = "char is unsigned";
 
 /// The aspects of the checked properties that calls of reach_error() do not
 /// express.
 struct PropertyTraits {
   bool ChecksTermination = false;     ///< One of the properties is termination.
-  bool ChecksOnlyTermination = false; ///< All of them are.
-  /// One of them is termination or another liveness property.
+  bool ChecksOnlyTermination = false; ///< Termination is the only property.
+  /// One of the properties is termination or another liveness property.
   bool ChecksLiveness = false;
   std::string TerminationName; ///< The name of the termination property.
   /// A proof must show that every execution terminates.
@@ -40,7 +40,7 @@ struct PropertyTraits {
   bool HasCandidates = false;
   /// An invalid memory access violates one of the properties.
   bool FaultIsError = false;
-  /// An invalid memory access or an invalid deallocation does.
+  /// An invalid memory access or deallocation violates one of the properties.
   bool TracksAllocations = false;
   /// The only property forbids uses of uninitialized memory, so every report of
   /// MemorySanitizer is a violation.
@@ -103,8 +103,9 @@ struct Task {
   /// The facts of this engine's own version of the program, if it has one. They
   /// differ from Facts where its profile lowers a construct.
   std::optional<reported::ProgramFacts> ProfileFacts;
-  reported::LinkedCode Linked; ///< The models, stubs and harness in it.
-  bool Is32 = false;           ///< Pointers have 32 bits.
+  /// The library models, stubs and harness that are linked into the program.
+  reported::LinkedCode Linked;
+  bool Is32 = false; ///< Pointers have 32 bits.
   /// The deviations from the data model that verifiers assume
   /// (plugin/support/DataModel.h).
   std::vector<std::string> Unlike;

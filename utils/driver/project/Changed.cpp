@@ -137,7 +137,8 @@ void keepChanged(std::vector<CheckedFunction> &All, const Changes &Changed) {
   for (const CheckedFunction &F : All)
     for (const auto &[File, At] : F.Reaches)
       Bodies[Real(File)].push_back(At);
-  std::set<std::string> Around; ///< Files that changed outside functions.
+  // The files that have changes outside any function.
+  std::set<std::string> Around;
   bool IsInHeader = false;
   for (const auto &[File, Parts] : Changed)
     for (const Lines &Part : Parts)

@@ -168,7 +168,8 @@ public:
     (void)addProjectOptions(First, Words);
     Same = utohexstr(xxHash64(Of + join(Words, " ")));
     Kept = folderOfAnswers();
-    SmallString<128> Folder; // File names are relative to it.
+    // Cached results contain file names relative to the current directory.
+    SmallString<128> Folder;
     (void)sys::fs::current_path(Folder);
     Here = utohexstr(xxHash64(Folder));
     for (const auto &Each : OwnFiles)
@@ -209,7 +210,7 @@ private:
   std::vector<std::string> Options;
   std::string Same; ///< A hash of the options and the installation.
   std::string Kept;
-  /// A subset of OwnFiles.
+  /// The entries of OwnFiles that the user requested.
   std::vector<std::pair<StringRef, StringRef>> Wanted;
   /// A hash of the current directory.
   std::string Here;
@@ -219,7 +220,8 @@ private:
 };
 
 void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
-  // The cache key covers only one unit.
+  // Do not cache results that depend on other units, because the cache key
+  // covers only one.
   const bool IsKept = !Kept.empty() && F.Others.empty();
   // A cached result stays valid when a function moves, unless it mentions
   // lines.
@@ -322,7 +324,8 @@ json::Array FunctionChecker::pagesOf(const CheckedFunction &F,
 /// Writes the requested reports on all functions.
 bool FunctionChecker::writeFiles(ArrayRef<CheckedFunction> All) const {
   std::vector<Written> Logs = written(All, "found.sarif");
-  if (Logs.empty()) // For example, if no function changed.
+  // Write an empty log if there are none, for example if no function changed.
+  if (Logs.empty())
     Logs.emplace_back("", asSARIF(Args, {}));
   if (Args.has("--sarif") && !writeFile(Args.get("--sarif"), joinSARIF(Logs)))
     return false;
@@ -468,7 +471,8 @@ bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
 }
 
 int FunctionChecker::reportResult(std::vector<CheckedFunction> &All) const {
-  std::vector<CheckedFunction> Sorted; // Violations first.
+  // List the functions with violations first.
+  std::vector<CheckedFunction> Sorted;
   for (Status S : {IsFalse, IsUnknown, IsTrue})
     for (CheckedFunction &F : All)
       if (F.S == S)
@@ -515,7 +519,7 @@ bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
     if (!Buffer || (Kind != ".c" && Kind != ".i"))
       return false;
     const std::string Code = codeOf((*Buffer)->getBuffer());
-    const StringRef Text = Code; // Without comments and string literals.
+    const StringRef Text = Code; // Code has no comments or string literals.
     for (size_t At = 0; (At = Text.find("main", At)) != StringRef::npos; ++At)
       if ((At == 0 || !(isAlnum(Text[At - 1]) || Text[At - 1] == '_')) &&
           Text.substr(At + strlen("main")).ltrim().take_front(1) == "(")

@@ -18,15 +18,16 @@ namespace transver {
 struct CheckedFunction {
   std::string Name, File, Key;
   unsigned Line = 0;
-  /// The locations of the functions that it can reach, including itself.
+  /// The locations of this function and of all functions that it can reach.
   std::vector<std::pair<std::string, Lines>> Reaches;
   const ListedUnit *Unit = nullptr; ///< The unit that defines it.
   const llvm::json::Object *Listed = nullptr;
 
   Status S = IsUnknown;
-  std::string What;          ///< The violation, or why it is undecided.
-  std::string Preconditions; ///< Separated by semicolons.
-  std::string Files;         ///< The directory with its report files.
+  std::string What; ///< The violation, or why it is undecided.
+  /// The inferred preconditions, separated by semicolons.
+  std::string Preconditions;
+  std::string Files; ///< The directory with its report files.
   std::vector<std::string> Assumes;
   std::vector<unsigned> Ignored; ///< Lines of suppressed operations.
   double Seconds = 0;

@@ -66,7 +66,8 @@ std::vector<Described> describedProperties(const Arguments &Args) {
       if (D.Checks.size() == Before)
         return {};
     }
-    // These checks apply only to whole programs.
+    // The engine analyzes single functions, so it cannot perform these
+    // whole-program checks.
     if (any_of(D.Checks, [](StringRef Word) {
           return Word == "unfreed" || Word.take_front(6) == "label:";
         }))

@@ -114,7 +114,7 @@ bool addProjectOptions(const Arguments &Args, std::vector<std::string> &Words) {
 
 bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
                         std::vector<std::string> &Names) {
-  // The instances of several automata run in the order given.
+  // Keep the order of the options, because automata run in the order given.
   for (const auto &[Name, Value] : Args.Options) {
     if (Name == "--property") {
       size_t First = Names.size();
@@ -149,7 +149,8 @@ bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
 
 void addModelOptions(const Arguments &Args, bool Otherwise,
                      std::vector<std::string> &Words, bool &IsThere) {
-  // The models' input is finite, so it cannot repeat forever.
+  // Library models provide only finite input, so they are not the default with
+  // `--environment repeats`.
   IsThere = (Otherwise && Args.get("--environment") != "repeats") ||
             Args.has(EntryOption.Name);
   std::vector<std::string> Models;

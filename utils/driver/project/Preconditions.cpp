@@ -231,7 +231,8 @@ private:
   const std::string Folder;
   Task Searched, Running;
   std::string Text;
-  std::vector<std::string> Conditions; ///< In the harness's order.
+  /// The candidate conditions, in the harness's order.
+  std::vector<std::string> Conditions;
   Session Runs{Running, Folder, Within};
   Replay Again{Runs};
 };
@@ -279,7 +280,9 @@ private:
            alwaysViolates(Quiet, Plain, Folder, std::min(Seconds, left()));
   }
 
-  const ProgramOptions Quiet; ///< Warnings are printed only once.
+  /// The program's options with warnings disabled, so that repeated queries do
+  /// not print them again.
+  const ProgramOptions Quiet;
   const CheckOptions &W;
   const Limits Within;
   const TemporaryFolder &Folder;
@@ -292,9 +295,10 @@ private:
 
   InstrumentedProgram Plain; ///< The program without preconditions.
   std::vector<BadCall> Bad;
-  /// They exclude all calls in Bad.
+  /// The current preconditions. They exclude all calls in Bad.
   std::vector<Precondition> Preconditions;
-  std::vector<std::vector<Precondition>> Refused; ///< Unsatisfiable sets.
+  /// The sets of preconditions that turned out to be unsatisfiable.
+  std::vector<std::vector<Precondition>> Refused;
   std::optional<BadCalls> Search;
   bool IsOwn = false; ///< No call returns without a violation.
   size_t Searches = 0;
@@ -397,15 +401,16 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
                hasUnsatisfiablePreconditions(Quiet, P, Folder)) {
       Refused.push_back(Preconditions);
     } else if (V.S == IsFalse && V.Run.Confirmed && !V.Preconditions.empty()) {
-      // All candidate conditions are already assumed.
+      // The violation occurs although all candidate conditions are already
+      // assumed.
       Bad.emplace_back(V);
       if (Plain.Words.empty())
         if (int Status = open(Quiet))
           return Status;
       return giveUp();
     } else {
-      // Without the conditions, the fault may be the caller's or the
-      // function's.
+      // If the replay does not show which candidate conditions held, the fault
+      // may be either the caller's or the function's.
       if (V.S == IsFalse &&
           (!V.Run.Confirmed || P.T.Facts.ReportsPreconditions)) {
         V.S = IsUnknown;

@@ -196,7 +196,7 @@ private:
         continue;
       if (Commands.empty())
         Add(File, Guessed);
-      else if (C.Touched.count(File)) // It may not be in the build yet.
+      else if (C.Touched.count(File)) // A new file may have no command yet.
         Add(File, nearestCommand(Commands, File).Flags);
     }
   }

@@ -62,7 +62,7 @@ public:
           return At;
         }
         if (Own == Function)
-          continue; // A renamed input function of the program.
+          continue; // Skip the program's own, renamed input function.
         if (Own.consume_front("=")) {
           Variable = Own.str();
           continue;
@@ -75,7 +75,7 @@ public:
         continue;
       }
       if (Function.substr(0, 8) == "__world_")
-        continue; // A wrapper for a call on this line.
+        continue; // Skip a generated wrapper of the call on this line.
       // Make the path relative to the user's working directory.
       StringRef File = Info->FileName;
       if (File.consume_front(Folder))
@@ -131,7 +131,8 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
   for (StringRef Line : Lines) {
     R.IsMisused |= Line == "misused";
     if (Line.consume_front("need ")) {
-      SmallVector<StringRef, 4> Fields; // HOLDS COST EXPRESSION-LENGTH TEXT
+      // The fields are HOLDS COST EXPRESSION-LENGTH TEXT.
+      SmallVector<StringRef, 4> Fields;
       Line.split(Fields, ' ', 3);
       unsigned Cost, Length;
       if (Fields.size() == 4 && to_integer(Fields[1], Cost, 10) &&
@@ -152,7 +153,8 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
         R.Was->Arguments.push_back(std::move(Text));
       else if (Line[0] ==
                'v') { // The padded name, then the value if it is set.
-        constexpr size_t NameSize = 64; // utils/models/iso/stdlib.c
+        // The size of the name field, as in utils/models/iso/stdlib.c.
+        constexpr size_t NameSize = 64;
         std::string Variable = Text.c_str();
         if (Text.size() > NameSize)
           Variable += "=" + std::string(Text.c_str() + NameSize);
@@ -165,7 +167,7 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
     SmallVector<StringRef, 32> Words;
     Line.split(Words, ' ', -1, false);
     bool IsViolation = Line.consume_front("reach_error ");
-    size_t First = 0; // The index of the first address.
+    size_t First = 0; // The index in Words of the first return address.
     if (IsViolation) {
       First = 1;
     } else {

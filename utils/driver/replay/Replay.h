@@ -24,7 +24,8 @@ struct SourceLine {
   /// The library function called on this line, if the event is inside its
   /// model.
   std::string Within = {};
-  bool IsAssumed = false; ///< That function is an undefined one's stub.
+  /// That library function is the stub of an undefined function.
+  bool IsAssumed = false;
   /// The event is inside a generated stub, even one that the user described.
   bool IsGuessed = false;
   /// The uninitialized variable that receives the value, or `f()` if a nonzero
@@ -32,7 +33,8 @@ struct SourceLine {
   std::string Variable = {};
   /// The argument of the entry function (--entry) that receives the value.
   std::string Argument = {};
-  bool IsShape = false;  ///< The value selects which objects exist.
+  /// The value selects which objects the harness allocates for the arguments.
+  bool IsShape = false;
   bool IsSignal = false; ///< The value selects a signal to deliver.
   /// The value decides whether to preempt the thread or, if Line is 0, which
   /// thread runs next.
@@ -99,8 +101,10 @@ private:
            llvm::ArrayRef<std::string> Runtime);
 
   Session &S;
-  std::vector<std::string> Runtime, Watching; ///< Linker inputs.
-  /// Build errors by name; empty on success.
+  /// The linker inputs of the runtime library, without and with
+  /// MemorySanitizer.
+  std::vector<std::string> Runtime, Watching;
+  /// The error from building each executable, by name; empty on success.
   std::map<std::string, std::string> Built;
 };
 

@@ -49,7 +49,8 @@ std::string nameOf(const std::string &Clang) {
 std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
                            const Counterexample &C, bool IsLeak, bool IsEndless,
                            Clock::time_point End, Session &S) {
-  std::string Other; // A command whose report names no line of the violation.
+  // The fallback: a command that fails without naming a line of the violation.
+  std::string Other;
   bool HasWaited = false;
   const std::string Program = S.file("plain");
   const std::string Kept =

@@ -29,7 +29,8 @@ Replayed traceAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
   (void)sys::fs::create_directory(Own);
   Session S(T, Own, Limits{after(20)});
   Answer Again = A;
-  Again.RanNatively = false; // Only this execution counts.
+  // The alarm must be confirmed by this replay, not by the engine's execution.
+  Again.RanNatively = false;
   return Replay(S).run(Again);
 }
 

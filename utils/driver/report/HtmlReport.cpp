@@ -290,7 +290,9 @@ std::string pageOf(StringRef Body, StringRef Script, json::Value Data) {
   fill(Page, "{{body}}", Body);
   fill(Page, "{{common}}", report_common_js);
   fill(Page, "{{script}}", Script);
-  fill(Page, "{{data}}", Safe); // Last, as it may contain placeholders.
+  // Insert the data last, because it may contain text that looks like a
+  // placeholder.
+  fill(Page, "{{data}}", Safe);
   return Page;
 }
 

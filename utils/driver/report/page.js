@@ -1,5 +1,5 @@
 // The report page for one verdict.
-/* ---- drawing: layers from the top, edges as curves through their layers ---- */
+/* ---- Graph drawing: nodes are arranged in layers from the top, and edges are curves through the layers ---- */
 
 const SVG = "http://www.w3.org/2000/svg";
 function svg(name, attributes, text) {
@@ -29,7 +29,8 @@ function backEdges(count, groups, start) {
   return back;
 }
 
-// nodes: {label, width, className, double}; edges: {from, to, text}. Gives the SVG element and the elements of nodes and edges.
+// Draws a graph with nodes {label, width, className, double} and edges {from,
+// to, text}. Returns the SVG element and the elements of the nodes and edges.
 function draw(nodes, edges, start) {
   const lineHeight = 13, charWidth = 6.7, radius = 12;
   const groups = [], known = new Map();
@@ -53,7 +54,8 @@ function draw(nodes, edges, start) {
       layer[f.b] = Math.max(layer[f.b], layer[f.a] + 1);
       if (!--waits[f.b]) ready.push(f.b);
     }
-  // Points: nodes, and a bend in each layer that an edge passes.
+  // The layout has a point for each node, and a bend point in each layer that
+  // an edge passes through.
   const points = nodes.map((n, i) => ({layer: layer[i], node: i, above: [], below: [], left: (n.width || 2 * radius) / 2, right: (n.width || 2 * radius) / 2, labels: 0}));
   const label = (p, g) => {
     g.at = p; g.row = p.labels; p.labels += g.lines.length;
@@ -115,7 +117,7 @@ function draw(nodes, edges, start) {
     links.append(element);
     labels.append(label);
   };
-  // Labels are above all curves, so that none crosses them.
+  // Draw the labels on top of all curves, so that no curve hides one.
   const links = svg("g", {}), labels = svg("g", {});
   picture.append(links, labels);
   const half = p => p.node === undefined ? 0 : radius;
@@ -150,7 +152,7 @@ function draw(nodes, edges, start) {
   return {picture, edgeElements, nodeElements};
 }
 
-/* ---- the program ---- */
+/* ---- The source code view ---- */
 
 const rows = new Map(); // Maps the lines of the displayed file to their elements.
 let shownFile = -1;
@@ -196,13 +198,14 @@ function showFile(index) {
 
 const fileIndex = name => data.sources.findIndex(s => s.file === name);
 
-/* ---- the counterexample ---- */
+/* ---- The counterexample view ---- */
 
 const steps = data.steps;
 const violation = steps.length && steps[steps.length - 1].kind === "violation" ? steps[steps.length - 1] : null;
 const hasLasso = !!(violation && violation.saved);
 const savedAt = hasLasso ? steps.map(s => s.kind).lastIndexOf("saved") : -1;
-// An address that is shown as a number is one that is shown as an address elsewhere.
+// A large number is probably an address, so also show it in hexadecimal, as
+// addresses are shown elsewhere.
 const readable = value => /^\d{11,}$/.test(value) ? `${value} = 0x${BigInt(value).toString(16)}` : value;
 
 // Returns the call stack after step `until`, with the last recorded values.
@@ -254,7 +257,7 @@ function listSteps() {
   });
 }
 
-// The column counts bytes. Highlights the word or operator at that column.
+// Highlights the word or operator at `column`, which counts bytes.
 function markColumn(row, column) {
   const cell = row.lastChild, text = cell.textContent;
   if (!column) return;
@@ -268,7 +271,8 @@ function markColumn(row, column) {
   if (found) cell.replaceChildren(text.slice(0, at), make("mark", "", found[0]), text.slice(at + found[0].length));
 }
 
-// Unlike scrollIntoView, this does not scroll the page itself.
+// Scrolls `box` so that `element` is visible. Unlike scrollIntoView, this does
+// not scroll the page itself.
 function reveal(box, element) {
   if (!element) return;
   const a = box.getBoundingClientRect(), b = element.getBoundingClientRect();
@@ -344,7 +348,7 @@ function go(index) {
   markEdges();
 }
 
-/* ---- control-flow automata ---- */
+/* ---- The view of the control-flow automata ---- */
 
 let shownFunction = -1, drawn = null;
 
@@ -364,7 +368,8 @@ function showFunction(index) {
   cfa.edges.forEach((e, i) => { if (e.line) for (const part of drawn.edgeElements[i]) part.addEventListener("click", () => showPlace(cfa.file, e.line)); });
 }
 
-// The edge of a step: the same operation at the same place.
+// Returns the index of the edge of `cfa` that has the operation and location of
+// `step`, or -1.
 function edgeOf(step, cfa) {
   if (!cfa || step.function !== cfa.function) return -1;
   if (step.kind === "entry") return cfa.edges.findIndex(e => e.from === cfa.entry);
@@ -397,7 +402,7 @@ function markEdges() {
   reveal(byId("cfa"), drawn.edgeElements[edge][0]);
 }
 
-/* ---- automata ---- */
+/* ---- The view of the property automata ---- */
 
 function showAutomaton(index) {
   const a = data.automata[index];
@@ -406,13 +411,13 @@ function showAutomaton(index) {
     const label = s.name + (s.at ? " AT " + s.at : "");
     return {label, width: Math.max(28, label.length * 7 + 18), double: s.target};
   });
-  // An arrow into the initial state.
+  // Add a dummy node from which an arrow points to the initial state.
   nodes.push({label: "", width: 8, className: "start", dot: true});
   const edges = a.transitions.concat([{from: nodes.length - 1, to: a.initial, text: ""}]);
   byId("automaton-drawing").replaceChildren(draw(nodes, edges, nodes.length - 1).picture);
 }
 
-/* ---- the page ---- */
+/* ---- Page setup ---- */
 
 function fillSelect(id, names, chosen) {
   const select = byId(id);

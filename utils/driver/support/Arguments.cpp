@@ -42,7 +42,7 @@ bool hasOneInput(const Arguments &Args, StringRef Command) {
 }
 
 bool checkInputFiles(const Arguments &Args) {
-  // `-x c` and `-xc`
+  // An explicit language (`-x c` or `-xc`) overrides the file extensions.
   bool HasLanguageFlag = llvm::any_of(Args.ClangFlags, [](StringRef Flag) {
     return Flag.substr(0, 2) == "-x";
   });
@@ -55,7 +55,7 @@ bool checkInputFiles(const Arguments &Args) {
     if (!HasLanguageFlag && File != "-" && sys::fs::exists(File) &&
         !StringSwitch<bool>(sys::path::extension(File).lower())
              .Cases(".c", ".i", ".h", ".m", ".s", ".ll", ".bc", true)
-             .Cases(".yml", ".yaml", true) // a task of SV-COMP
+             .Cases(".yml", ".yaml", true) // SV-COMP task definitions
              .Cases(".cc", ".cpp", ".cxx", ".c++", ".ii", ".mm", ".hpp", true)
              .Default(false))
       return !fail(

@@ -20,7 +20,7 @@ namespace transver {
 
 /// The command, or class of commands, that accepts an option.
 enum OptionGroup : unsigned {
-  ForPlugin = 0, ///< Not listed by any command.
+  ForPlugin = 0, ///< A plugin option that no command lists in its help.
   ForTransform = 1 << 0,
   ForCheck = 1 << 1,
   ForTasks = 1 << 2,
@@ -41,7 +41,7 @@ struct OptionInfo {
   const char *Value;
   const char *Help;
   const char *Default = ""; ///< Replaces `{}` in Help.
-  bool IsWord = false;      ///< Passed to the plugin unchanged.
+  bool IsWord = false;      ///< The option is passed to the plugin unchanged.
 
   std::string help() const;
 };

@@ -75,7 +75,7 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Words, StringRef Folder,
     if (Value.empty() && I + 1 < Words.size()) {
       std::string Full = absolute(Words[++I], Folder);
       if (*Path == "-I") {
-        Flags.push_back("-I" + Full); // Normalize the spelling.
+        Flags.push_back("-I" + Full); // Always spell `-I DIR` as `-IDIR`.
         continue;
       }
       Flags.push_back(Path->str());

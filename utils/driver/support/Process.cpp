@@ -92,7 +92,9 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder,
     Result.Why = std::strerror(ForkError);
     return Result;
   }
-  setpgid(Child, Child); // The child does this too, to avoid a race.
+  // Both parent and child set the process group, so that it exists whichever
+  // runs first.
+  setpgid(Child, Child);
   int Error = 0;
   ssize_t Got = read(Pipe[0], &Error, sizeof Error);
   close(Pipe[0]);

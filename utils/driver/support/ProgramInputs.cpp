@@ -96,7 +96,8 @@ std::string shellWord(StringRef Text) { return wordOf(Text, "\n"); }
 
 std::string shellLine(const ProgramInputs &G, StringRef Program) {
   std::string Line;
-  bool Newlines = false; // A word ends in a newline, spelled $n.
+  // Set if a word ends in a newline, which is written as the shell variable $n.
+  bool Newlines = false;
   auto Word = [&](StringRef Text) {
     Newlines |= !Text.empty() && Text.back() == '\n';
     return wordOf(Text, "$n");

@@ -21,7 +21,7 @@ struct TaskFile {
     Verdict Expected = Verdict::Unknown;
   };
   std::string Path;
-  std::vector<std::string> Inputs; ///< Resolved paths.
+  std::vector<std::string> Inputs; ///< The resolved paths of the input files.
   std::vector<Property> Properties;
   bool IsC = true, Is32 = false;
 };

@@ -34,8 +34,9 @@ struct WitnessRun {
     SourceLine Where;
     unsigned Column; ///< The column of the closing parenthesis.
     std::string Callee, Value;
-    size_t Input;   ///< The number of preceding inputs and choices.
-    bool IsOfCycle; ///< It occurs after the recurring state is saved.
+    size_t Input; ///< The number of preceding inputs and choices.
+    /// The call occurs in the cycle, after the recurring state is saved.
+    bool IsOfCycle;
   };
   std::vector<Return> Returns;
   /// The branch that the execution took at a statement.

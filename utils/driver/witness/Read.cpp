@@ -39,7 +39,9 @@ void addConjuncts(StringRef Text, std::vector<StringRef> &Into) {
     if (Two == "||" || C == '?' || C == ',' ||
         (C == '=' && Two != "==" &&
          (!At || !StringRef("=!<>").contains(Text[At - 1])))) {
-      Into.push_back(Text); // The operator binds weaker than `&&`.
+      // This operator has lower precedence than `&&`, so Text is not a
+      // conjunction.
+      Into.push_back(Text);
       return;
     }
     if (Two == "&&") {

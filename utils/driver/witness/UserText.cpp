@@ -189,7 +189,8 @@ bool moveIntoCycle(SourceLine &Where, unsigned &Column) {
   // A loop without operations is reported at its keyword.
   if (Regex("^for[[:space:]]*\\([^;]*;[[:space:]]*;").match(Code.substr(At)))
     return true;
-  if (Before.count('{') == Before.count('}')) // A recursive function.
+  // A location outside all braces denotes a recursive function, not a loop.
+  if (Before.count('{') == Before.count('}'))
     return Move(bodyAfter(Code, Code.find('(', At)), false);
   for (size_t Open = At; (Open = openAt(Code, Open)) != StringRef::npos;) {
     const StringRef Word = wordBefore(Code, Open);
@@ -200,7 +201,8 @@ bool moveIntoCycle(SourceLine &Where, unsigned &Column) {
         return Move(Begin, false);
       continue;
     }
-    // A branch must be taken the first time that its place is reached.
+    // A branch waypoint applies the first time that its location is reached, so
+    // check that no earlier loop may have run.
     bool IsFirst = false;
     forEachWord(Code.take_front(Begin), [&](StringRef Earlier) {
       IsFirst = Earlier == "main" ||

@@ -30,8 +30,10 @@ struct Waypoint {
   std::string Value;
   unsigned Line = 0;
   bool IsAtLoop = false;
-  std::string Callee; ///< For a function return, if the source shows it.
-  /// Transitions, without targets, that exclude what the segment avoids.
+  /// For a function return, the called function if the source shows it.
+  std::string Callee;
+  /// The automaton transitions, without their targets, for the waypoints that
+  /// this segment must avoid.
   std::vector<std::string> Avoiding = {};
 };
 

@@ -9,13 +9,15 @@
 #include <stdlib.h>
 #include <string.h>
 #include "../models.h"
-/* Havocs SIZE bytes; requires SIZE initialized bytes. */
+/* __needs_bytes() havocs the SIZE bytes at TO. __needs_reads() requires the SIZE bytes at FROM to
+ * be initialized. */
 void __needs_bytes(void *to, size_t size);
 void __needs_reads(const void *from, size_t size);
 #define __world_bytes __needs_bytes
 #define __world_reads __needs_reads
 #include "contracts.h"
-/* The shared contracts of these functions depend on earlier calls. */
+/* Hide the shape analysis's contracts of these functions by renaming them. They depend on earlier
+ * calls, which are unknown here. */
 #define strerror __unused_strerror
 #define strsignal __unused_strsignal
 #define getenv __unused_getenv
@@ -34,7 +36,8 @@ void __needs_reads(const void *from, size_t size);
 
 /* Primitives that utils/precond/exec/Primitives.cpp implements, in addition to those of contracts.h. */
 
-/* Returns an uninitialized heap allocation or null; frees one. */
+/* __needs_block() returns an uninitialized heap allocation or null. The function after it frees
+ * such an allocation. */
 void *__needs_block(size_t size);
 void __needs_free(void *block);
 /* Returns memory whose value may differ on every read. */
@@ -50,7 +53,7 @@ size_t __needs_printed_list(const char *format, va_list list);
 /* Havocs the targets of the first COUNT variadic arguments, with the sizes that FORMAT gives. */
 void __needs_scanned(const char *format, int count);
 /* User-written preconditions have further primitives: see plugin/source/StatedPreconditions.cpp. */
-/* Adds an assumption to the verdict. */
+/* Adds the text WORDS to the assumptions that are reported with the verdict. */
 void __needs_assumes(const char *words);
 
 #define SUCCESS_OR_FAILURE() ((int)__shape_between(-1, 0))
@@ -159,7 +162,7 @@ char *fgets(char *to, int size, FILE *f) {
   if (size <= 0)
     return 0;
   __shape_may_write(to, size);
-  if (size == 1) /* succeeds without reading */
+  if (size == 1) /* With room for only the terminator, fgets() succeeds without reading. */
     return *to = 0, to;
   const long count = take(size - 1);
   if (!count)

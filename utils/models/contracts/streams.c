@@ -16,7 +16,7 @@ static source standard_input, standard_output, standard_error;
 FILE *stdin = (FILE *)&standard_input, *stdout = (FILE *)&standard_output,
      *stderr = (FILE *)&standard_error;
 
-#ifdef __WORLD_READS_WITHOUT_END /* the input never runs out */
+#ifdef __WORLD_READS_WITHOUT_END /* the program may read an endless source, so the byte count is reset */
 #define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), ((source *)(f))->__world_taken = 0, (source *)(f))
 #else
 #define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), (source *)(f))
@@ -94,7 +94,7 @@ char *fgets(char *to, int size, FILE *f) {
   if (size <= 0)
     return 0;
   __shape_room(to, size);
-  if (size == 1) /* succeeds without reading */
+  if (size == 1) /* With room for only the terminator, fgets() succeeds without reading. */
     return *to = 0, to;
   if (HAS_ENDED(f)) {
     __shape_may_write(to, size - 1);
@@ -107,7 +107,7 @@ char *fgets(char *to, int size, FILE *f) {
 }
 
 static ssize_t read_line(char **line, size_t *size, FILE *f) {
-  if (*line) /* With a size of 0, glibc would allocate a new buffer. */
+  if (*line) /* Require a nonzero size: with a size of 0, glibc would allocate a new buffer. */
     REQUIRE(*size), __shape_room(*line, *size);
   if (HAS_ENDED(f)) {
     if (!*line && MAYBE())
@@ -148,7 +148,7 @@ void *__world_input(void) { return stdin; }
 long __world_scan_begins(void *f) { return OPEN(f)->__world_taken < __WORLD_INPUT_SIZE; }
 int __world_scan_ends(void *f, long there, int result) {
   source *s = f;
-  if (!there) /* a format may match without input */
+  if (!there) /* Even if no input is left, the format may match and yield 0 instead of EOF. */
     return (int)__shape_between(EOF, 0);
   s->__world_taken = __shape_between(s->__world_taken + (result > 0), __WORLD_INPUT_SIZE);
   return result;

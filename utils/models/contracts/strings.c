@@ -51,7 +51,7 @@ char *strncat(char *to, const char *from, size_t max) {
 char *strdup(const char *text) { NEW_STRING(__shape_length(text)); }
 char *strndup(const char *text, size_t max) { NEW_STRING(__shape_length_up_to(text, max)); }
 
-/* Strings that compare equal have the same length. */
+/* Returns the result of a string comparison. It can be 0 only if the strings have the same length. */
 #define ORDER(length_of_a, length_of_b)                                        \
   const size_t one = length_of_a, other = length_of_b;                         \
   const int order = __VERIFIER_nondet_int();                                   \

@@ -52,7 +52,8 @@ time_t time(time_t *to) {
 clock_t clock(void) { return __shape_between(-1, LONG_MAX); }
 char *getenv(const char *name) { return __shape_length(name), MAYBE() ? __shape_text(131071) : 0; }
 
-/* Unsupported: these can create longer values and change the third argument of main(). */
+/* setenv() and similar functions are unsupported, because they can create longer values and change
+ * the environment array that main() received. */
 int setenv(const char *name, const char *value, int replaces) { return REQUIRE(0), 0; }
 int unsetenv(const char *name) { return REQUIRE(0), 0; }
 int putenv(char *setting) { return REQUIRE(0), 0; }
@@ -107,7 +108,7 @@ int optind = 1, opterr = 1, optopt;
 static char *next_argument(int count, char *const argv[]) {
   static int index_before = 1;
   static unsigned letters_left = UINT_MAX;
-  static char *word_before; /* may have unread option letters */
+  static char *word_before; /* the previous argument, which may have unread option letters */
   char *word = word_before;
   if (word)
     __shape_length(word);
@@ -140,7 +141,8 @@ int getopt(int count, char *const argv[], const char *letters) {
   char *const word = next_argument(count, argv);
   return word ? next_letter(word, letters) : -1;
 }
-/* Unrolled, because a loop invariant cannot express that the table continues at index i. */
+/* Returns the index of any entry in the option table NAMES, or -1. The search is unrolled, because
+ * a loop invariant cannot express that the table continues at index i. */
 static int any_name(const struct option *names) {
   int i = 0;
 #define NEXT_NAME if (!names[i].name) return -1; if (MAYBE()) return i; i++;

@@ -1,7 +1,8 @@
 /* <errno.h> */
 #include "models.h"
 
-_Bool __world_has_gaps; /* defined here because this file is always linked */
+/* This flag (see models.h) is defined here because errno.c is always linked. */
+_Bool __world_has_gaps;
 
 static _Thread_local int number;
 

@@ -5,8 +5,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* __WORLD_SIGNALS is the number of signals to deliver at one such point, or 0 if the program has
- * no handler. With it, the plugin defines a dispatcher that calls the handlers directly. */
+/* __WORLD_SIGNALS is the number of signals that each call of __world_signals() may deliver, or 0
+ * if the program has no handler. If it is defined, the plugin also defines __world_call_handler(),
+ * which calls the handlers directly. */
 #ifdef __WORLD_SIGNALS
 void __world_call_handler(void (*by)(int), int number, void *info);
 #else
@@ -35,7 +36,8 @@ static void handle(int number) {
   __world_call_handler(by, number, &info);
   is_handling = 0;
 }
-/* The driver finds signals in a replay by this name (replay/Replay.cpp). */
+/* May deliver one arbitrary signal. The driver recognizes signals in a replayed counterexample by
+ * the name of this function (replay/Replay.cpp). */
 __attribute__((noinline)) static void may_come(void) {
   const int number = (int)__world_within(1, last_signal);
   if (is_function(number) && __VERIFIER_nondet_bool())
@@ -117,7 +119,9 @@ int sigaction(int number, const struct sigaction *__restrict next, struct sigact
 }
 
 static int send(int number) {
-  enum { __world_ignores_no_signal }; /* reported as an assumption of the verdict */
+  /* This name makes the verdict state the assumption that the program starts with no signal
+   * ignored or blocked. */
+  enum { __world_ignores_no_signal };
   if (number < 0 || number > last_signal) {
     errno = EINVAL;
     return -1;

@@ -32,7 +32,7 @@ struct stream {
   size_t capacity;                  /* fmemopen(): its size */
 };
 
-/* Using this name makes the verdict report the assumed input size. */
+/* A proof for a program that uses this enumerator is reported with the assumed input size. */
 enum { __world_input_size = __WORLD_INPUT_SIZE };
 
 static struct stream standard[3] = {{.is_open = 1, .is_pipe = 1}, {.is_open = 1, .is_pipe = 1, .number = 1}, {.is_open = 1, .is_pipe = 1, .number = 2}};
@@ -52,7 +52,7 @@ static void begin(struct stream *s, const char *name, const char *mode) {
 }
 /* Opens a stream on the file NAME, which is null for an unnamed stream. */
 static FILE *open_stream(const char *name, const char *mode) {
-#ifdef __WORLD_IN_ROUNDS /* the loop abstraction havocs `opened` */
+#ifdef __WORLD_IN_ROUNDS /* loop abstraction havocs `opened`, so allow any number of streams */
   struct stream *s = opened < max_streams ? &files[opened++] : __world_pages(sizeof *s);
   if (!s)
     return __world_nothing();
@@ -81,7 +81,7 @@ static void use_buffer(const struct stream *s) {
 /* Using a closed stream is modeled as an invalid memory access. The `used` attribute keeps the
  * compiler from removing that access. */
 static _Bool has_closed;
-#ifdef __WORLD_CLOSES_LAST /* the program cannot use a closed stream */
+#ifdef __WORLD_CLOSES_LAST /* defined if the program never uses a stream after closing it */
 #define check_open(s) ((void)(s)->is_open, use_buffer(s))
 #else
 static void check_open(const struct stream *s) {
@@ -270,7 +270,7 @@ FILE *fmemopen(void *block, size_t size, const char *mode) {
 static int close_stream(FILE *f) {
   struct stream *s = (struct stream *)f;
 #ifndef __WORLD_CLOSES_LAST
-  if (!s->is_open) /* reported as an invalid free */
+  if (!s->is_open) /* Closing a stream twice is modeled as an invalid free(). */
     free(s);
 #endif
   s->is_open = 0;
@@ -332,7 +332,8 @@ static char *read_line(char *to, int size, struct stream *s) {
   if (size <= 0)
     return 0;
   long count = 0, max = size - 1;
-  if (max && s->pushback_count) { /* rare, so read byte by byte */
+  /* Pushed-back bytes are rare, so a slow byte-by-byte loop suffices for them. */
+  if (max && s->pushback_count) {
     __world_took();
     while (count < max) {
       int c = get(s);
@@ -353,7 +354,8 @@ static char *read_line(char *to, int size, struct stream *s) {
     if (available < max)
       max = available;
     count = __world_within(1, max);
-    if (count < 1 || count > max) /* unreachable; helps intraprocedural analyses */
+    /* This test always fails. It shows the range of `count` to intraprocedural analyses. */
+    if (count < 1 || count > max)
       return 0;
     __world_bytes(to, (size_t)count);
     s->at += count;
@@ -431,7 +433,8 @@ size_t fread_unlocked(void *to, size_t size, size_t count, FILE *f) { return rea
 int feof(FILE *f) { return ((struct stream *)f)->has_ended; }
 int feof_unlocked(FILE *f) { return ((struct stream *)f)->has_ended; }
 static void clear(struct stream *s) {
-  s->has_size &= !s->has_ended; /* a terminal may deliver more input */
+  /* After end of file, choose the size again, because a terminal may deliver more input. */
+  s->has_size &= !s->has_ended;
   s->has_ended = s->has_failed = 0;
 }
 void clearerr(FILE *f) { clear((struct stream *)f); }
@@ -457,7 +460,9 @@ static long position(struct stream *s) {
   return s->at - s->pushback_count;
 }
 static int seek(struct stream *s, long offset, int whence, _Bool may_fail) {
-  enum { __world_files_stay }; /* reported as an assumption of the verdict */
+  /* This name makes the verdict state the assumption that files can be read again and that no
+   * other process changes their length. */
+  enum { __world_files_stay };
   long base = whence == SEEK_SET ? 0 : position(s);
   if (whence == SEEK_END)
     base += s->pushback_count + remaining(s);
@@ -511,8 +516,8 @@ static int written_on(FILE *f, int result) {
   return fails ? __world_fail(EOF) : result;
 }
 #define written(result) written_on(stdout, result)
-/* Like written_on(), and a native execution stores the SIZE bytes in the file. Output to stdout
- * and stderr is discarded. */
+/* Like written_on(), but a native execution also stores the SIZE bytes at FROM in the simulated
+ * file. Output to stdout and stderr is discarded. */
 static int written_to(FILE *f, const void *from, size_t size, int result) {
   check_open((struct stream *)f);
   result = written_on(f, result);
@@ -592,7 +597,7 @@ static int print_into(char *to, size_t size, const char *format, va_list list);
 static int printed(const void *stream, const char *format, va_list list) {
   const int result = __VERIFIER_nondet_int();
   READS_STRING(format), (void)list;
-#ifdef __WORLD_COUNTS_OUTPUT /* perform the stores of `%n` */
+#ifdef __WORLD_COUNTS_OUTPUT /* a format may contain `%n`, so perform its stores */
   va_list counted;
   __builtin_va_copy(counted, list);
   if (result >= 0 || __VERIFIER_nondet_bool())
@@ -604,7 +609,8 @@ static int printed(const void *stream, const char *format, va_list list) {
   if (result < 0)
     __world_fail(0);
 #ifdef __WORLD_RUNS
-  /* Standard output is buffered, so no input can make this particular call fail. */
+  /* A native execution ignores a chosen failure on standard output: it is buffered, so no input
+   * can make this particular call fail. */
   if (result < 0 && stream && stream != stdout)
     return result;
   va_list again;

@@ -6,7 +6,8 @@ struct out {
   size_t capacity, length; /* length keeps counting beyond the capacity */
   size_t disjoint_size; /* bytes at TO that overlap no `%s` argument */
 };
-/* The loop abstraction havocs the format and the output, so these limits do not apply to it. */
+/* The model limits of printing do not apply under the inductive loop abstraction
+ * (__WORLD_IN_ROUNDS), which havocs the format and the output. */
 #ifdef __WORLD_IN_ROUNDS
 #define PRINT_LIMIT(condition, what) ((void)0)
 #define note_string_argument(o, s, size) ((void)0)
@@ -116,10 +117,11 @@ static void put_floating(struct out *o, const struct directive *d, double value)
   const char kind = is_large ? (char)(d->kind - 'A' + 'a') : d->kind;
   const char sign = value < 0 || (value == 0 && 1 / value < 0) || (value != value && __VERIFIER_nondet_bool()) ? '-' : d->sign;
   const long precision = d->has_precision ? d->precision : 6;
-  long before = 1, after = precision, exponent = 0; /* numbers of digits */
+  /* These count the digits before and after the decimal point, and in the exponent. */
+  long before = 1, after = precision, exponent = 0;
   if (kind == 'f' && is_number) {
     before = integer_digits(value < 0 ? -value : value, precision);
-  } else if (kind == 'g') { /* the shorter form, without trailing zeros */
+  } else if (kind == 'g') { /* %g: the shorter of %e and %f, without trailing zeros */
     const long all = precision ? precision : 1;
     exponent = __VERIFIER_nondet_bool() ? __world_within(2, 3) : 0;
     before = exponent ? 1 : __world_within(1, all);
@@ -291,7 +293,8 @@ static int print(struct out *o, const char *f, va_list list) {
 static int print_into(char *to, size_t size, const char *format, va_list list) {
   struct out o = {.to = to, .capacity = size ? size - 1 : 0, .disjoint_size = (size_t)-1};
 #ifdef __WORLD_RUNS
-  /* Copy the real function's output here, so that memory-safety checks see the writes. */
+  /* A native execution calls the real function, and copies its output in this model so that
+   * memory-safety checks see the writes. */
   struct out guess = {0};
   va_list again;
   __builtin_va_copy(again, list);

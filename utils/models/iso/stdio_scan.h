@@ -17,7 +17,7 @@ static void store_integer(void *to, char length, long long value) {
 /* The longest string that a native execution scans. */
 enum { max_scanned_length = 1 << 20 };
 REAL(snprintf)
-/* Appends text to the stream from which the conversion C reads the value at TO. */
+/* Appends to the stream a text from which the conversion C would read the value at TO. */
 static void append_value(const void *to_stream, const struct conversion *c, const void *to) {
   char text[400];
   int size = 0;
@@ -44,7 +44,8 @@ static void append_value(const void *to_stream, const struct conversion *c, cons
 #define NATIVE_ONLY(...)
 #endif
 
-/* The input size does not limit the strings that sscanf() reads. */
+/* The maximum length of a scanned string. It may exceed the input size if the program calls
+ * sscanf(), which reads from memory. */
 #ifdef __WORLD_SCANS_NO_TEXT
 #define MAX_SCANNED __world_input_size
 #else
@@ -86,7 +87,7 @@ static int scan(const void *stream, const char *format, va_list list) {
     struct conversion c;
     NATIVE_ONLY(const char *const begin = format;)
     format = next_conversion(format, &c);
-    NATIVE_ONLY({ /* the literal text before the conversion */
+    NATIVE_ONLY({ /* append the format's literal text before the conversion */
       long size = 0;
       while (begin[size] && begin[size] != '%')
         size++;
@@ -175,7 +176,7 @@ static int scan_text(const char *text, const char *format, va_list list, long *u
       return done;
     char *to = c.is_kept ? va_arg(list, char *) : 0;
     int length = (int)(after - format), read = -1;
-    if (c.kind == 'n') /* replace it with our own `%n` */
+    if (c.kind == 'n') /* Drop the program's `%n`, because one is appended below. */
       for (length = 0; format[length] != '%' || format[length + 1] == '%';)
         length += format[length] == '%' ? 2 : 1;
     for (int i = 0; i < length; i++)

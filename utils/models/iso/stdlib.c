@@ -31,7 +31,8 @@ static _Bool is_named(const struct variable *v, const char *name) {
 static struct variable *variable_of(const char *name) {
   for (unsigned i = 0; i < variable_count; i++)
     if (is_named(&variables[i], name)) {
-      if (variables[i].value) /* a string from putenv() must still be valid */
+      /* Read the value, to check that a string passed to putenv() is still valid. */
+      if (variables[i].value)
         (void)*(volatile char *)variables[i].value;
       return &variables[i];
     }
@@ -71,7 +72,9 @@ char *secure_getenv(const char *name) {
 int setenv(const char *name, const char *value, int overwrites) {
   if (!*name)
     return __world_fail(-1);
-  struct variable *v = variable_of(name); /* before the branch, so that variable_count stays constant for a verifier */
+  /* Look up the variable before the nondeterministic failure, so that variable_count stays a
+   * constant for a verifier. */
+  struct variable *v = variable_of(name);
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
   if (v->value && !overwrites)
@@ -108,7 +111,7 @@ int putenv(char *text) {
 /* Integer parsing. The first 24 steps are unrolled, because a loop over an unknown string would
  * have to be unwound to the size of its object. Almost all numbers end within these steps. */
 struct number {
-  unsigned long long value, max; /* most is the largest valid magnitude */
+  unsigned long long value, max; /* max is the largest valid magnitude */
   size_t length;                  /* characters consumed; 0 if there is no number */
   int base;
   unsigned char skipped;
@@ -193,7 +196,8 @@ long long __world_integer(const char *s, char **end, int base, long long low, lo
 int atoi(const char *s) {
   struct number n = {.max = LONG_MAX, .base = 10, .is_signed = 1};
   STEPS_8(0), STEPS_8(8), STEPS_8(16);
-  if (!n.has_ended) /* overflow (undefined), or long padding */
+  /* A number this long either overflows, which is undefined, or has long padding. */
+  if (!n.has_ended)
     return __VERIFIER_nondet_int();
   if (n.is_large)
     return n.is_negative ? 0 : -1;
@@ -371,7 +375,7 @@ int posix_memalign(void **to, size_t alignment, size_t size) {
   *to = new;
   return 0;
 }
-REAL(malloc_usable_size) /* the result is at least the requested size */
+REAL(malloc_usable_size) /* the real result may exceed the requested size */
 size_t malloc_usable_size(void *block) { return COMPUTED(malloc_usable_size, (block), block ? (size_t)__world_within(8, LONG_MAX) : 0); }
 void *valloc(size_t size) { return malloc(size); }
 void *pvalloc(size_t size) { return malloc(size + 4095 < size ? size : (size + 4095) / 4096 * 4096); }

@@ -1,7 +1,8 @@
 /* <string.h> */
 #include "models.h"
 #include <stdlib.h>
-#define strerror_r __world_another_strerror_r /* the GNU and XSI variants differ */
+/* Hide the header's declaration of strerror_r(), because its GNU and XSI variants differ. */
+#define strerror_r __world_another_strerror_r
 #include <string.h>
 #undef strerror_r
 

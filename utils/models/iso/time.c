@@ -12,7 +12,8 @@ time_t time(time_t *to) {
 /* A 32-bit clock_t wraps around within an hour, so it is not monotonic. */
 clock_t clock(void) {
   static clock_t used;
-  enum { __world_most_seconds = 1 << 30 }; /* reported as an assumption of the verdict */
+  /* This name makes the verdict state the assumed bound on processor time. */
+  enum { __world_most_seconds = 1 << 30 };
   if (sizeof used < 8)
     return __VERIFIER_nondet_long();
   used = __world_within(used, (long)(__world_most_seconds * 1000000LL));
@@ -128,7 +129,7 @@ static time_t seconds(struct tm *from) { return date(from) ? __VERIFIER_nondet_l
 time_t mktime(struct tm *from) { return (void)*from, (void)in_zone(0), find_zone(), COMPUTED(mktime, (from), seconds(GUESS_AT(from))); }
 time_t timegm(struct tm *from) { return (void)*from, COMPUTED(timegm, (from), seconds(GUESS_AT(from))); }
 
-/* "Thu Jan  1 00:00:00 1970\n" */
+/* Writes arbitrary text in the layout of asctime(): "Thu Jan  1 00:00:00 1970\n". */
 static char *print_date(char *to) {
   if (__VERIFIER_nondet_bool())
     return 0;

@@ -17,7 +17,7 @@ CHECKED_AT_CALL static _Bool is_option(const char *arg) { return arg[0] == '-' &
 
 /* find_option() moves the next option to index optind, and returns false if there is none. */
 #ifdef __WORLD_RUNS
-/* The operands that were skipped have the indices [first, behind). */
+/* The operands that were skipped have the indices [first, last). */
 static int first = 1, last = 1;
 /* Moves the options that followed the skipped operands in front of them. */
 CHECKED_AT_CALL static void exchange(char **argv) {

@@ -23,10 +23,11 @@ static int control(int file, int command, va_list list) {
     __world_bytes(to, sizeof *to);
   }
 #ifdef F_GETOWN
-  if (command == F_GETOWN) /* process groups are negative */
+  if (command == F_GETOWN) /* The result may be negative, which denotes a process group. */
     return __VERIFIER_nondet_int();
 #endif
-  __world_has_gaps |= command == F_DUPFD || command == F_DUPFD_CLOEXEC; /* may skip free descriptors */
+  /* Duplication may skip free descriptors, so the next free one is no longer known. */
+  __world_has_gaps |= command == F_DUPFD || command == F_DUPFD_CLOEXEC;
   return command == F_DUPFD || command == F_DUPFD_CLOEXEC ? __world_descriptor() : __world_number();
 }
 #define CONTROLS(name)                                                         \

@@ -28,7 +28,8 @@ int getaddrinfo(const char *__restrict host, const char *__restrict service, con
     a->ai_addrlen = a->ai_family == AF_INET ? 16 : 28;
     __world_bytes(a->ai_addr, sizeof(struct sockaddr_storage));
     a->ai_addr->sa_family = (sa_family_t)a->ai_family;
-    if (hints && hints->ai_flags & AI_CANONNAME) /* kept only for the head of the list */
+    /* Only the head of the list keeps a canonical name. */
+    if (hints && hints->ai_flags & AI_CANONNAME)
       a->ai_canonname = name();
     if (first)
       first->ai_canonname = 0;

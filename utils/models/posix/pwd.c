@@ -8,7 +8,8 @@
 enum { longest = 4096 };
 /* Fills CAPACITY bytes at TO with an arbitrary string, without a loop. */
 static char *text(char *to, size_t capacity) {
-  enum { __world_short_entries }; /* reported as an assumption of the verdict */
+  /* This name makes the verdict state the assumption that user and group entries are short. */
+  enum { __world_short_entries };
   __world_bytes(to, capacity - 1);
   to[capacity - 1] = 0;
   return to;
@@ -70,7 +71,8 @@ void setgrent(void) {}
 void endgrent(void) {}
 static int group_into(struct group *to, char *strings, size_t size, struct group **result) {
   *result = 0;
-  const size_t pointers = 4 * sizeof(char *); /* three members, and padding for alignment */
+  /* Reserve three pointers for the member list, and one for alignment padding. */
+  const size_t pointers = 4 * sizeof(char *);
   if (size < pointers + 4 || __VERIFIER_nondet_bool())
     return size < pointers + 4 ? ERANGE : __world_natural();
   HAS_SHORT_LISTS();

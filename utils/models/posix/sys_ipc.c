@@ -25,7 +25,7 @@ int msgctl(int queue, int command, struct msqid_ds *to) {
     __world_bytes(to, sizeof *to);
   return 0;
 }
-static int semaphores = 1; /* size of the most recent set */
+static int semaphores = 1; /* the number of semaphores in the most recent semget() call */
 int semget(key_t key, int count, int flags) { return semaphores = count > 0 ? count : 1, __world_number(); }
 int semctl(int set, int number, int command, ...) {
   if (__VERIFIER_nondet_bool())

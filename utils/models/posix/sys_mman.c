@@ -45,7 +45,7 @@ void *mremap(void *old, size_t old_size, size_t size, int flags, ...) {
     return new;
   for (size_t i = 0; i < old_size && i < size; i++)
     new[i] = ((const char *)old)[i];
-  if (flags == 1) /* MREMAP_MAYMOVE alone */
+  if (flags == 1) /* MREMAP_MAYMOVE is the only flag */
     unmap(old, old_size);
   return new;
 }

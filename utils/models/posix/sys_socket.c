@@ -77,7 +77,8 @@ static ssize_t receive(struct msghdr *m) {
   }
   if (m->msg_name)
     address(m->msg_name, &m->msg_namelen);
-  if (m->msg_control && m->msg_controllen >= sizeof(struct cmsghdr) && __VERIFIER_nondet_bool()) { /* ancillary data */
+  /* The message may carry arbitrary ancillary data. */
+  if (m->msg_control && m->msg_controllen >= sizeof(struct cmsghdr) && __VERIFIER_nondet_bool()) {
     struct cmsghdr *with = m->msg_control;
     m->msg_controllen = (size_t)__world_within(sizeof *with, (long)m->msg_controllen);
     __world_bytes(with, m->msg_controllen);

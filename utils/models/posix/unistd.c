@@ -17,7 +17,8 @@ int __world_descriptor(void) {
     return __world_fail(-1);
   const int next = (int)__world_within(last_file + 1, max_files);
   GUESSES(1);
-  const int guess = (int)__world_within(0, max_files); /* the descriptor plus 1, or 0 */
+  /* A nonzero guess is the chosen descriptor plus 1, and 0 selects the lowest free one. */
+  const int guess = (int)__world_within(0, max_files);
   GUESSES(0);
 #ifndef __WORLD_RUNS
   if (__world_has_gaps && guess)
@@ -40,7 +41,7 @@ int __world_descriptor(void) {
 int close(int file) {
   if (__world_is_none(file))
     return -1;
-  closed_files |= bit_of_file(file); /* even if close() fails */
+  closed_files |= bit_of_file(file); /* The descriptor is released even if close() fails. */
   if (file >= 32 && file <= last_file) {
     __world_has_gaps |= closed_high != 0;
     closed_high = file;
@@ -222,7 +223,7 @@ static char *directory(char *to, size_t size) {
     __world_fail(0);
     return 0;
   }
-  if (!to) { /* glibc allocates the buffer */
+  if (!to) { /* given a null buffer, glibc allocates one */
     size = size < 2 ? 4096 : size;
     to = malloc(size);
     if (!to)

@@ -99,7 +99,9 @@ size_t blockAmong(ArrayRef<SymValue> Pointers, const Object &Hook) {
       Max |= IsBeside ? isNamed(*T.Of, {"ctx", "context"})
                       : T.Of && T.Of == Hook.Parent;
     }
-    // Code that frees the owner itself passes a copy of it as the context.
+    // An argument with the type of the struct that holds the callback is
+    // probably user data. It may be a copy, because code that frees the struct
+    // itself passes a copy as the user data.
     return takesOwner(Hook, Number) ? 2 : Max;
   };
   const size_t Last = Pointers.size() - 1;
@@ -215,8 +217,8 @@ std::string getReasonNotToInline(Frame &In, const Function &F,
   const SymbolicExecutor &M = In.M;
   const uint64_t Cost = M.Units.costOf(F);
   const int64_t Own = F.getInstructionCount();
-  // Arguments that avoid the recursion are rare, and usually show at a small
-  // depth.
+  // Limit the inlining depth for callees that may recurse. Arguments that avoid
+  // the recursion are rare, and usually do so within a few calls.
   if (M.For == ExecutionMode::Proof && Cost == Project::Endless &&
       Depth > MaxDepth)
     return "may reach a recursive function";
@@ -357,7 +359,7 @@ SymValue anyArgument(SymbolicExecutor &M, const Argument &A) {
   const Body &Code = M.Units.bodyOf(*A.getParent());
   const auto [Name, Type] = parameterOf(A, Code, M.Layout);
   if (A.hasByValAttr() || A.hasStructRetAttr()) {
-    // The argument is unaliased, so model it as a variable.
+    // A byval or sret argument has no aliases, so model it as a variable.
     Object *O = M.Store.make(
         Object::Global, number(M.Layout.getTypeAllocSize(
                             A.hasByValAttr() ? A.getParamByValType()

@@ -59,8 +59,8 @@ const Path *Frame::joinedPath(const BasicBlock *To, ArrayRef<Edge *> In) {
   }
   if (In.size() == 1)
     return Common;
-  // If every path from the fork rejoins here or has ended, the common prefix
-  // suffices.
+  // If every path from the preceding branch rejoins here or has ended, the
+  // common prefix of the paths is the joined path condition.
   const auto [Before, First] = Ended.lookup(Fork);
   if (Before && Common->beginsWith(Before) &&
       none_of(drop_begin(Edges, First), [&](const Edge &E) {
@@ -224,7 +224,8 @@ static void avoid(Frame &In, const CallBase &FailureCall, const Value *Test,
                              ? "the length of an array is not positive"
                              : "an array index is out of bounds")
                : M.check(MayOverflow, IsRight, "a signed integer overflows");
-  // For a signed `<<`, UBSan tests the amount and then the result.
+  // For a signed `<<`, UBSan tests the shift amount and then whether the result
+  // fits.
   const auto *Both = dyn_cast<BinaryOperator>(Test);
   const Ref IsAmount = Both ? In.valueOf(Both->getOperand(0)).Number : IsRight;
   M.check(M.isCheckEnabled(MayShiftTooFar) || !Both ? MayShiftTooFar
@@ -232,7 +233,8 @@ static void avoid(Frame &In, const CallBase &FailureCall, const Value *Test,
           IsAmount, "a shift amount is negative or too large");
   if (!Both)
     return;
-  // UBSan tests the result with a right shift; a product is easier to solve.
+  // UBSan uses a right shift to test whether the result fits. Use a
+  // multiplication instead, which is easier for the solver.
   const Instruction *Shift = &Right.front();
   Ref Fits = In.valueOf(Both->getOperand(1)).Number;
   if (Shift->getOpcode() == Instruction::Shl) {

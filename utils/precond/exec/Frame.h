@@ -52,7 +52,8 @@ public:
   const Body &Code;
   Frame *const Caller;
   const Path *const CalledOn;
-  const std::vector<SymValue> Arguments; ///< Includes variadic arguments.
+  /// The arguments of this call, including variadic ones.
+  const std::vector<SymValue> Arguments;
   std::vector<SymValue> Variables;
   std::vector<Edge> Edges;
   std::vector<Object *> Locals;

@@ -23,13 +23,13 @@ constexpr int64_t MaxOverdraft = 30000;
 /// A loop-carried variable, or a memory location with a loop-invariant address.
 struct Carried {
   unsigned Variable = 0;
-  Object *Of = nullptr; ///< Null for a variable.
+  Object *Of = nullptr; ///< The object in memory; null for a variable.
   Ref Offset = nullptr;
   Scalar Kind = {0};
   CType Type = nullptr;
   std::string Name;
   SymValue Entry, Next;
-  bool IsWritten = true; ///< Written in the latest attempt.
+  bool IsWritten = true; ///< The latest execution of the loop body wrote to it.
   Ref Symbol =
       /// The header value of an integer, or the number of strides that a
       /// pointer has moved.
@@ -39,9 +39,13 @@ struct Carried {
   std::vector<Object *>
       /// The possible objects; null stands for the null pointer.
       Pointees;
-  bool Stays = true; ///< It stays in the object that it pointed to on entry.
-  Int Stride = 0;    ///< It moves by multiples of this from its entry offset.
-  Object *Node = nullptr; ///< If set, it visits arbitrary input objects.
+  /// The pointer stays in the object that it pointed to on loop entry.
+  bool Stays = true;
+  /// The pointer moves by multiples of this from its offset on loop entry.
+  Int Stride = 0;
+  /// If the pointer traverses a linked input structure, the object that stands
+  /// for its current node.
+  Object *Node = nullptr;
   bool IsUntracked = false;
 
   IntType range() const { return rangeOf(Type, Kind.bits()); }
@@ -298,7 +302,8 @@ Ref LoopRunner::endOfList(const Carried &C, size_t Begin) {
     const Ref Test = negate(Literal);
     if (Test->Kind != Op::Zero || partsOf((*Test)[0]).size() != 2)
       continue;
-    // Parts are sorted by age, so the node comes second.
+    // Summands are sorted by creation time, so the current node comes second
+    // and the value that it is compared with first.
     const Ref Other = partsOf((*Test)[0])[0].first;
     Object *Of = Other->Means && Other->IsInput && isOld(Other)
                      ? const_cast<Object *>(Other->Means->Of)
@@ -426,7 +431,8 @@ bool LoopRunner::learn(size_t FirstEvent) {
       C.Next.Uninit = truth(true);
     IsMore |= widen(C) || (WasSet && !isFalse(C.Next.Uninit));
   }
-  // This attempt saw only the first node, so its events do not generalize.
+  // If a pointer has just been found to traverse a list, this execution saw
+  // only the first node, so its memory events do not cover other iterations.
   if (count_if(All, HasNode) > Nodes)
     return true;
   const size_t Count = All.size();
@@ -447,7 +453,8 @@ bool LoopRunner::learn(size_t FirstEvent) {
   IsMore |=
       All.size() > Count || any_of(All, [](auto &C) { return !C.IsWritten; });
   erase_if(All, [](const Carried &C) { return !C.IsWritten; });
-  // Objects that each attempt creates afresh are matched by type.
+  // Each execution of the body creates its non-input objects anew, so match
+  // those by type.
   const auto IsCovered = [&](Event E) {
     return any_of(Earlier, [&](const Event &Old) {
       if (E.Of && Old.Of && !E.Of->IsInput && !Old.Of->IsInput && E.IsEarlier &&

@@ -41,7 +41,8 @@ SymValue moved(SymValue Pointer, Ref By) {
   return Pointer;
 }
 
-/// Returns the signedness in which fewer of \p A and \p B need wrapping.
+/// Returns the signed or unsigned type of \p Bits bits in which fewer of \p A
+/// and \p B need a Wrap operation.
 IntType likelyType(const SymValue &A, const SymValue &B, unsigned Bits) {
   const auto Wraps = [&](IntType Type) {
     return (A.as(Type)->Kind == Op::Wrap) + (B.as(Type)->Kind == Op::Wrap);
@@ -349,7 +350,8 @@ SymValue Frame::element(const GetElementPtrInst &I) {
 /// Returns the innermost scope that contains all uses of the temporary \p A, or
 /// null.
 static const DILocalScope *scopeOf(const AllocaInst &A) {
-  std::vector<const DIScope *> Common; // Innermost first.
+  // The scopes that contain all uses so far, innermost first.
+  std::vector<const DIScope *> Common;
   for (const User *U : A.users()) {
     const DILocation *Place = cast<Instruction>(U)->getDebugLoc().get();
     std::vector<const DIScope *> Own;

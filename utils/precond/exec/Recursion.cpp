@@ -19,7 +19,9 @@ bool summarizeRecursiveCall(SymbolicExecutor &M, const Function &F,
     return false;
   std::vector<Object *> Roots;
   std::vector<std::string> Texts;
-  SetVector<Ref> Varying; // `for each` can quantify over only one.
+  // The loop-dependent indices in the arguments. A printed precondition (`for
+  // each i`) can quantify over only one.
+  SetVector<Ref> Varying;
   for (const Argument &A : F.args()) {
     const SymValue D = narrowed(Arguments[A.getArgNo()], M.Where);
     const CType Type = Types[A.getArgNo() + 1];

@@ -29,8 +29,8 @@ static bool isIgnored(const SymbolicExecutor &M, StringRef CheckId) {
 }
 
 bool SymbolicExecutor::isCheckEnabled(StringRef CheckId) const {
-  // These two are always checked, because execution cannot be modeled after
-  // they fail.
+  // Invalid accesses and divisions by zero are checked even if not requested,
+  // because execution cannot be modeled after them.
   return (CheckId == MayAccessInvalid || CheckId == MayDivideByZero ||
           Q.Checks.count(CheckId)) &&
          !isIgnored(*this, CheckId);

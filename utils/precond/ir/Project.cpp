@@ -64,7 +64,8 @@ Error Project::add(MemoryBufferRef Bitcode) {
     if (!G.hasLocalLinkage())
       ByName[G.getName()].push_back(&G);
   Units.push_back(std::move(*Unit));
-  recordsOf(*Units.back()); // Computed once, before the processes are forked.
+  // Index the struct types now, so that the forked processes share the result.
+  recordsOf(*Units.back());
   return Error::success();
 }
 
@@ -156,7 +157,7 @@ CType Project::completed(CType T) {
   for (const std::unique_ptr<Module> &Unit : Units)
     if (const CType Own = recordsOf(*Unit).lookup(plain(T)->getName())) {
       if (Found && sizeOf(Found) != sizeOf(Own))
-        return T; // The definitions belong to different programs.
+        return T; // Conflicting definitions belong to different programs.
       Found = Own;
     }
   return Found ? Found : T;
@@ -226,7 +227,9 @@ bool Project::neverReturns(const Function &F) {
   };
   SetVector<const BasicBlock *> Reached;
   Reached.insert(&F.getEntryBlock());
-  bool IsEnded = false; // An infinite loop alone does not count.
+  // Set once a path ends in a call that never returns. An infinite loop alone
+  // does not make the function noreturn.
+  bool IsEnded = false;
   for (size_t I = 0; I < Reached.size(); ++I) {
     const BasicBlock *B = Reached[I];
     if (any_of(*B, Ends))

@@ -28,8 +28,9 @@ struct Body {
 
   llvm::DominatorTree Dominators;
   llvm::LoopInfo Loops;
-  std::vector<const llvm::BasicBlock *> Order; ///< Reverse post-order.
-  /// Indices into Order.
+  /// The basic blocks in reverse post-order.
+  std::vector<const llvm::BasicBlock *> Order;
+  /// The index of each block in Order.
   llvm::DenseMap<const llvm::BasicBlock *, unsigned> Places;
   /// Numbers the scalar variables whose address is not taken. Their values are
   /// kept in the Frame instead of in Memory.

@@ -7,7 +7,7 @@ using namespace llvm;
 namespace transver::precond {
 namespace {
 
-/// A read that more events may affect returns an arbitrary value.
+/// If more events than this may affect a read, it returns an arbitrary value.
 constexpr size_t MaxHits = 48;
 
 /// Returns true if \p Size bytes at \p Distance may overlap the first \p Width
@@ -46,8 +46,8 @@ bool mayBeBelow(const Object *O, const Object *Root, const Event &E) {
       return true;
     if (!O->IsNode)
       continue;
-    // A list node may be anywhere except below an object owned by a node of the
-    // same list.
+    // O stands for an arbitrary list node, so it may be reachable from Root,
+    // unless Root is itself reached from that node.
     const Object *Top = Root;
     while (Top->Parent)
       Top = Top->Parent;
@@ -162,7 +162,8 @@ Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size) {
   const bool IsAnother = E.Of == O && E.IsEachAnother;
   if (AreTwins && E.What != Event::Free && !IsAnother)
     return Relation::Twin;
-  // A freed pointer can alias a struct only at its first member.
+  // A freed pointer to a scalar can alias a struct only if it points to the
+  // struct's first member.
   const bool MayBeFirst = E.What != Event::Free || !isRecord(O->Type) ||
                           isRecord(E.Of->Type) || !plain(E.Of->Type) ||
                           memberAt(O->Type, false, number(0),
@@ -239,7 +240,8 @@ void Memory::addHits(size_t I, Object *O, Ref Offset, Scalar S, Int Member,
                     : E.Size->isConstant() ? E.Size->Constant
                                            : Unbounded;
   if (How == Relation::Twin) {
-    // The objects are the same struct, or elements of one array.
+    // The two objects have the same type, so they are either identical or whole
+    // elements apart.
     const Int Each = sizeOf(O->Type);
     // An object that is accessed as a larger struct is not an array element.
     const auto IsElement = [&](const Object *Of) {

@@ -38,9 +38,11 @@ struct Event {
     Note   ///< Has no effect; records that Value was observed at the location.
   } What;
   const Path *Where;
-  Object *Of; ///< Null means all shared and escaped objects.
+  /// The affected object; null means all shared and escaped objects.
+  Object *Of;
   Ref Offset = number(0);
-  Ref Size = nullptr; ///< Null means the whole object.
+  /// The number of affected bytes; null means the whole object.
+  Ref Size = nullptr;
   SymValue Value = {};
   Target From = {};
   Int Member =
@@ -75,6 +77,7 @@ struct Event {
 Int memberSize(const Object &O, Ref Offset, Scalar S);
 
 /// Which potentially aliasing input objects are assumed to be disjoint.
+/// AllButBytes excepts pairs of byte buffers.
 enum class Disjointness { None, AllButBytes, All };
 
 class Memory {

@@ -54,9 +54,10 @@ struct Object {
   /// For a pointer written by an unknown function: the object that holds it in
   /// member Name, and the callback that it overwrote.
   const Object *LeftIn = nullptr, *Replaces = nullptr;
-  unsigned Birth = 0; ///< See Term::Birth.
+  unsigned Birth = 0; ///< The logical creation time (see Term::Birth).
 
-  /// See Meaning::Role. Offsets are relative to Address.
+  /// The symbols that describe the object; Meaning::Role explains each. Offsets
+  /// are relative to Address.
   Ref Address = nullptr, Index = nullptr, Capacity = nullptr, Before = nullptr,
       Length = nullptr;
 
@@ -68,8 +69,9 @@ struct Object {
       /// For a va_list, the frame whose variadic arguments it holds.
       nullptr;
   bool IsVolatile = false; ///< Every read returns an arbitrary value.
-  bool IsReadOnly = false; ///< Only for LibraryOwned objects.
-  bool IsDead = false;     ///< The local variable's lifetime has ended.
+  /// Writes are invalid. Set only for LibraryOwned objects.
+  bool IsReadOnly = false;
+  bool IsDead = false; ///< The local variable's lifetime has ended.
   /// The paths on which the object escapes to a function that is not inlined.
   std::vector<const Path *> EscapePaths;
 

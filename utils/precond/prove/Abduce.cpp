@@ -10,10 +10,14 @@ using namespace llvm;
 namespace transver::precond {
 namespace {
 
-constexpr unsigned MaxCounterexamples = 10; ///< Per check.
-constexpr unsigned MaxBounds = 4;   ///< Successive substitutions of bounds.
-constexpr unsigned MaxSize = 24;    ///< Term size of a precondition.
-constexpr unsigned MaxPremises = 4; ///< Inessential premises per precondition.
+/// The maximum number of counterexamples examined for one check.
+constexpr unsigned MaxCounterexamples = 10;
+/// The maximum number of bounds substituted in succession.
+constexpr unsigned MaxBounds = 4;
+/// The maximum term size of a precondition.
+constexpr unsigned MaxSize = 24;
+/// The maximum number of inessential premises of a precondition.
+constexpr unsigned MaxPremises = 4;
 
 /// Returns terms T for which \p Literal implies `T <= 0`.
 SmallVector<Ref, 2> inequalitiesOf(Ref Literal) {
@@ -123,7 +127,7 @@ Ref Counterexample::plain(Ref C) {
 /// Records the literals that make \p Holds true in the model, as premises or
 /// bounds.
 void Counterexample::note(Ref Holds, Ref Requires, bool IsPremise) {
-  // Separate cases are easier to read than `?:`.
+  // Split `?:` into separate cases, which make a precondition easier to read.
   if (K.IsExact && IsPremise && Holds->IsInput && Holds->Kind < Op::All &&
       Holds->Size <= 4 * MaxSize)
     Holds = rewrite(Holds, [&](Ref T) -> Ref {
@@ -157,7 +161,8 @@ void Counterexample::note(Ref Holds, Ref Requires, bool IsPremise) {
   IsInGoal = WasInGoal;
   for (Ref Each : inequalitiesOf(Plain))
     Bounds.push_back({Each, Requires, IsInLemmas});
-  // `i != n` yields a strict bound on whichever side an invariant bounds.
+  // With an invariant `i <= n` or `i >= n`, `i != n` implies a strict bound, so
+  // record both `i < n` and `i > n` as candidates.
   if (Plain->Kind == Op::Not && (*Plain)[0]->Kind == Op::Zero)
     for (const Int Sign : {1, -1})
       Bounds.push_back({add(times((*(*Plain)[0])[0], Sign), 1), nullptr});
@@ -475,7 +480,8 @@ const Precondition &addPrecondition(const ProofContext &K,
     const auto IsKept = [&](Ref C) { return is_contained(Both, C); };
     if (Old.Holds == New.Holds && all_of(Old.Essential, IsKept) &&
         all_of(New.Essential, IsKept)) {
-      // Keep the disjunction of the remaining premises if it is short.
+      // Of the premises that the two do not share, keep the disjunction if it
+      // is short.
       for (const unsigned Rank : {2, 1, 0}) {
         const auto Rest = [&](std::vector<Ref> All) {
           erase_if(All, [&](Ref C) { return IsKept(C) || rankOf(C) > Rank; });

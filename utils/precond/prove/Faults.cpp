@@ -136,8 +136,8 @@ Ref Search::whenAtFault(const Step &S, bool IsKnown) {
     return nullptr;
   if (findAvoidableBranch(K, M.Done, S))
     return nullptr;
-  // In an unrolled iteration the loop counter is a constant too, but the inputs
-  // may bound it.
+  // A constant size usually indicates a bug, but not if it is the counter of an
+  // unrolled loop that the inputs bound.
   const Instruction &At = *S.At->At;
   const Ref Test = S.At->On ? S.At->On->Last : truth(true);
   const bool IsCounted =
@@ -151,8 +151,9 @@ Ref Search::whenAtFault(const Step &S, bool IsKnown) {
   if ((IsGuess && !S.IsOwn) ||
       K.checkSat({S.Where->Condition, negate(S.Condition)}) != Solver::Sat)
     return nullptr;
-  // Callers are responsible for loops that overrun their objects. Look ahead,
-  // because an index check precedes the bounds check of the object.
+  // A loop that overruns an object of the caller is the caller's fault. To find
+  // out whose object is accessed, look at the next steps too, because an array
+  // index check precedes the bounds check of the object.
   const bool IsInOwn =
       any_of(ArrayRef<Step>(&S, &M.Done.Steps.back() + 1).take_front(3),
              [](const Step &Each) { return Each.Bound; });
@@ -242,7 +243,8 @@ std::optional<Step> findAvoidableBranch(ProofContext &K, const Trace &Whole,
   DenseSet<Ref> Decisive;
   const auto Note = [&](Ref T) { Decisive.insert(T); };
   visit(Fails, Note);
-  // A branch in one iteration affects the variables of the next.
+  // If the failure depends on a loop variable, it also depends on the terms
+  // that compute that variable in the previous iteration.
   for (const Iteration &R : Whole.Iterations)
     for (const LoopVariable &C : R.Numbers)
       if (C.Next && Decisive.count(C.Head))

@@ -315,8 +315,8 @@ void Invariants::solve(size_t Begin) {
     keepInductive(Begin, F.Sometimes);
     K.Switches.pop_back();
   }
-  // This must come last, so that the invariants kept for inner loops do not
-  // depend on Requires.
+  // Check the unconditional invariants last, so that the invariants kept for
+  // inner loops do not depend on Requires.
   keepInductive(Begin, F.Always);
   F.All.clear();
   for (Ref C : F.Always)

@@ -55,7 +55,7 @@ private:
   void dropRedundantBounds();
 
   Deadline Until;
-  bool IsExact = false; ///< See ProofContext::IsExact.
+  bool IsExact = false; ///< New preconditions keep all their premises.
   std::unique_ptr<ProofContext> K;
   std::optional<json::Object> Open; ///< The first unproved step, if any.
   /// The conjunction of the preconditions when the first loop was entered.

@@ -70,9 +70,10 @@ inline constexpr llvm::StringLiteral NullUse = "a null pointer is used",
 struct LoopVariable {
   Ref Head;        ///< Its symbol at the header of the current iteration.
   Ref Entry, Next; ///< Its values in the first and the next iteration.
-  /// It counts the steps of a pointer, so no type bounds it.
+  /// The variable counts the steps of a pointer, so no C type bounds it.
   bool IsOffset = false;
-  /// It is the address of a node; only its nullness is meaningful.
+  /// The variable is the address of a list node; only its nullness is
+  /// meaningful.
   bool IsAddress = false;
   Int Unit = 1; ///< The number of elements per step of an offset.
 };
@@ -91,7 +92,7 @@ struct Iteration {
 struct Step {
   enum Kind {
     Fact,
-    Check, ///< Must hold, and is assumed afterward.
+    Check, ///< Condition must hold, and is assumed afterward.
     /// An unsupported construct, which is executed unless Condition holds.
     Unsupported,
     Begin, ///< Begin and End enclose the steps of Loop.

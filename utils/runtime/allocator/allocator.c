@@ -75,7 +75,8 @@ static void lock(void) {
   while (!try_lock())
     syscall(SYS_sched_yield);
 }
-/* A bounded attempt, for signal handlers that may have interrupted the lock's holder. */
+/* Tries to take the lock a bounded number of times. A signal handler must not wait for it, because
+ * it may have interrupted the lock's holder. */
 static int try_lock_briefly(void) {
   for (int tries = 0; tries < 1000; tries++, syscall(SYS_sched_yield))
     if (try_lock())
@@ -119,8 +120,8 @@ static __attribute__((noinline)) int within_other(word base, word at, word size,
                                               : within_statics(base, at, size);
 }
 
-/* Implements WITHIN (docs/reference/automata.md): returns whether SIZE bytes at AT may be accessed through
- * the pointer BASE. */
+/* Implements the set operation WITHIN of the automata language (docs/reference/automata.md):
+ * returns whether SIZE bytes at AT may be accessed through the pointer BASE. */
 API int __transver_memory_within(word base, word at, word size) {
   const struct block *used = slot_at(at);
   if (__builtin_expect(used && used->state == LIVE, 1)) {
@@ -131,7 +132,7 @@ API int __transver_memory_within(word base, word at, word size) {
   return within_other(base, at, size, used);
 }
 
-/* Implements HAS: returns whether a live allocation starts at AT. */
+/* Implements the automata's set operation HAS: returns whether a live allocation starts at AT. */
 API int __transver_memory_has(word at) {
   const struct block *block = slot_at(at);
   if (block ? block->state == LIVE && start_of(block) == at : !is_active_allocator())
@@ -142,7 +143,7 @@ API int __transver_memory_has(word at) {
 
 __attribute__((constructor(101))) static void begin(void) {
   pthread_atfork(lock, unlock, unlock);
-  /* A linker script may hide this malloc() from the C library. */
+  /* Test whether the C library uses this malloc(), which a linker script may hide from it. */
   char *(*volatile copy)(const char *) = strdup;
   char *block = copy("");
   is_hidden = block && !slot_at((word)block);

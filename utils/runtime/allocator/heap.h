@@ -33,7 +33,8 @@ static inline word start_of(const struct block *block) {
 struct chunk {
   word base;
   size_t length, slot;
-  uint64_t inverse; /* 2^40 / slot, or 0 if the chunk is one allocation */
+  /* The reciprocal 2^40 / slot, for fast division, or 0 if the chunk holds a single allocation. */
+  uint64_t inverse;
   unsigned count, used;
   struct chunk *next, *next_spare;
   struct block blocks[];
@@ -276,7 +277,7 @@ static void *own_calloc(size_t count, size_t each) {
   void *at = allocate(
       __builtin_mul_overflow(count, each, &size) ? SIZE_MAX : size, REDZONE);
   return at && size < LARGEST_SLOT ? memset(at, 0, size)
-                                   : at; /* larger allocations are fresh zero pages */
+                                   : at; /* larger allocations use fresh pages, which are already zero */
 }
 
 static void *own_realloc(void *at, size_t size) {

@@ -9,7 +9,8 @@
 THREAD_LOCAL const char *next_place;
 API void __transver_memory_place(const char *place) { next_place = place; }
 
-/* Implements ADD: instrumented code has made the allocation at AT. */
+/* Implements the automata's set operation ADD: records that instrumented code has made the
+ * allocation at AT. */
 API void __transver_memory_add(word at) {
   struct block *block = slot_at(at);
   if (block && block->state == LIVE && start_of(block) == at)
@@ -218,7 +219,8 @@ static __attribute__((noinline)) int find_leaks(void) {
   return count != 0;
 }
 
-/* Implements LOST: reports the sites of leaked allocations and returns whether there are any. */
+/* Implements the automata's query LOST: reports the sites of leaked allocations and returns
+ * whether there are any. */
 API int __transver_memory_lost(void) {
   __builtin_unwind_init(); /* spill callee-saved registers to the stack */
   const int error = errno, is_leaked = find_leaks();

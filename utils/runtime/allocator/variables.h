@@ -15,7 +15,7 @@ enum kind { FRAME, OPEN_FRAME, VARIABLE, UNTIL_RETURN };
 struct local {
   word at, size;
   word low,
-      high; /* the stack pointer at registration; the top of the frame */
+      high; /* low is the stack pointer at registration, high the top of the frame */
   const void *caller; /* the function's return address */
   enum kind kind;
 };
@@ -64,7 +64,8 @@ API unsigned __transver_memory_push(int kind, word at, word size, word high,
     locals.is_out_of_order = 1;
     return count;
   }
-  /* A signal handler may run at any point here, so the entry is harmless until it is complete. */
+  /* A signal handler may run at any point here, so publish a harmless placeholder before filling
+   * in the entry. */
   const struct local nothing = {0, 0, low, high, caller, OPEN_FRAME};
   struct local *local = &locals.all[count];
   *local = nothing;
@@ -128,7 +129,7 @@ static __attribute__((noinline)) int search_stack(word base, word at,
         is_open |= local->kind == OPEN_FRAME;
       }
       is_open |=
-          local->size != 0; /* a nonzero size opens the callers' frames too */
+          local->size != 0; /* a nonzero size disables checks in the callers' frames too */
     } else if (!is_in(local->at, local->size, at, size)) {
       if (!left && overflows(local->at, local->size, base, at, size))
         left = local;
