@@ -9,19 +9,19 @@ int main(void) {
 #if WAY == 1
   lock(&m);
   lock(&m);
-  // WAY1: states.c:[[#@LINE-1]]:3: lock of a lock that is held [lock]
+  // WAY1: states.c:[[#@LINE-1]]:3: lock() is called while the lock is already held [lock]
   // WAY1: states.c:[[#@LINE-3]]:3: note: the automaton entered state 'Held'
 #elif WAY == 2
   if (on)
     lock(&m);
-  // WAY2: states.c:27:1: the lock is held at the end [lock]
+  // WAY2: states.c:27:1: the lock is still held at program exit [lock]
   // WAY2: states.c:[[#@LINE-2]]:5: note: the automaton entered state 'Held'
 #else
   int *p = &m;
   lock(p);
   unlock(p);
   unlock(p);
-  // WAY3: states.c:[[#@LINE-1]]:3: unlock of a free lock [lock]
+  // WAY3: states.c:[[#@LINE-1]]:3: unlock() is called while the lock is not held [lock]
   // WAY3: states.c:[[#@LINE-3]]:3: note: the automaton entered state 'Free'
 #endif
 }

@@ -123,7 +123,7 @@ int kinds(const int *kind, int n) {
 
 // open: 'depth' is recursive
 int depth(int n) { return n > 0 ? depth(n - 1) : 0; }
-// open: perhaps a signed integer overflows
+// open: possible violation: a signed integer overflows
 int total(const int *a, int n) { int sum = 0; for (int i = 0; i < n; i++) sum += a[i]; return sum; }
 struct stack {
   int *start, *top, *end;

@@ -16,7 +16,7 @@ unsigned zero(struct box *b) { return b && b->count == 7 ? mean(1, b->count - 7)
 void null(struct box *b) { if (b && b->items) put(b, NULL); }
 // found: a write is outside of own
 int too_long(void) { int own[40]; fill(own, 64); return own[0]; }
-// found: a write is outside of its block
+// found: a write is outside of the allocated block
 int *one_more(int n) { if (n < 1 || n > 99) return 0; int *p = malloc(n * sizeof *p); fill(p, n + 1); return p; }
 // found: a write is outside of own
 int sometimes(int is_large) { char own[8]; memset(own, 1, is_large ? 100 : 4); return own[0]; }

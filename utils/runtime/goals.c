@@ -24,7 +24,7 @@ __attribute__((constructor)) static void map_file(void) {
                           : mmap(0, GOALS, PROT_READ | PROT_WRITE, MAP_SHARED,
                                  file, 0);
   if (memory == MAP_FAILED) {
-    fprintf(stderr, "transver: cannot map the file that TRANSVER_REACHED names\n");
+    fprintf(stderr, "transver: cannot map the file specified by TRANSVER_REACHED\n");
     _exit(2);
   }
   reached = memory;

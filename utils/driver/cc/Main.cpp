@@ -72,7 +72,7 @@ struct Settings {
       Weaves = true;
     } else if (Name == "--on-error") {
       if (Value != "fail" && Value != "plain") {
-        fail("--on-error is 'fail' or 'plain', not '" + Value + "'");
+        fail("--on-error must be 'fail' or 'plain', not '" + Value + "'");
         return false;
       }
       FallsBack = Value == "plain";
@@ -202,7 +202,7 @@ int main(int Count, const char **Argv) {
     if (Status == 0)
       for (const std::string &Unit : plainUnits(What.Output))
         WithColor::warning(errs(), "transver-cc")
-            << "compiled without the property: " << Unit << '\n';
+            << "compiled without instrumentation: " << Unit << '\n';
     return Status;
   }
   std::vector<char *> Arguments;

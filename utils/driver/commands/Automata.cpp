@@ -38,12 +38,12 @@ static int list() {
 static int automata(const Arguments &Args) {
   StringRef Dump = Args.get("--dump");
   if (Args.has("--dump") && Dump != "text" && Dump != "dot")
-    return fail("--dump is 'text' or 'dot', not '" + Dump + "'");
+    return fail("--dump must be 'text' or 'dot', not '" + Dump + "'");
   if (!Args.ClangFlags.empty())
-    return fail("'automata' takes no flags for clang");
+    return fail("'automata' does not accept compiler flags");
   if (Args.Files.size() > 1)
-    return fail("one automaton at a time, not '" + Args.Files[0] + "' and '" +
-                Args.Files[1] + "'");
+    return fail("expected one automaton, but got '" + Args.Files[0] +
+                "' and '" + Args.Files[1] + "'");
   if (Args.Files.empty())
     return Args.has("--dump")
                ? fail("--dump needs the name or the file of an automaton")

@@ -68,7 +68,7 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
     if ((Name == "--first") != Links.empty()) {
       fail(
           Links.empty()
-              ? "a chain begins with --first"
+              ? "--then must be preceded by --first"
               : "--first may be given only once; use --then for later engines");
       return false;
     }
@@ -247,11 +247,11 @@ std::string Chain::reduceBy(const std::string &Condition,
     return !Size || Size->pays(Name) || !Reducer.empty();
   });
   if (!Size)
-    return "; no residual program could be made of it" + firstError();
+    return "; cannot generate the residual program" + firstError();
   if (By == Tried.end())
-    return "; its residual program would be too large to help";
+    return "; the residual program is not used because it would be too large";
   if (!runPlugin({"output=" + Output + ".read"}, Output))
-    return "; its residual program cannot be read" + firstError();
+    return "; cannot parse the residual program" + firstError();
   keep(Output, "residual-" + Twine(I + 1) + ".c");
   // If the testers already have their own residual program, keep it.
   if (!IsVerified || ForVerifiers == ForTesters)
@@ -309,7 +309,8 @@ std::string Chain::passOn(unsigned I, const std::string &Given,
   }
   if (!IsWritten ||
       !runPlugin({"findings=" + In, "output=" + Condition}, About))
-    return Note + "; no condition could be made of it" + firstError();
+    return Note + "; cannot generate a condition from this result" +
+           firstError();
   return Note + reduceBy(Condition, About, I, !Found.AreExecuted);
 }
 
@@ -415,7 +416,8 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
     if (!runPlugin({Question, "output=" + Text, "report=" + Text + ".json",
                     "profile=" + Profile},
                    T.Program))
-      return Answer::failed("the program cannot be written in profile " +
+      return Answer::failed("cannot translate the program into the verifier's "
+                            "C dialect, profile " +
                             Profile);
     T.Program = Text;
     // Read the trip counts again, because the loops of this program are on
@@ -425,7 +427,7 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
   }
   if (Caps.SketchOption) {
     if (!E.supports(T))
-      return Answer::unknown("it does not support this property");
+      return Answer::unknown("the engine does not support this property");
     T.Prepared.Transform = [this, Question,
                             Given = T.Program](std::vector<std::string> Words,
                                                StringRef Output) {
@@ -434,7 +436,7 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
     };
     T.Program = Own + "/sketch";
     if (!T.Prepared.Transform({Caps.SketchOption}, T.Program))
-      return Answer::failed("the program cannot be written for it");
+      return Answer::failed("cannot generate the engine's input");
   }
   Session S(T, Own, Its);
   const Answer A = unlessSkipped(E.run(Program, S), E, S);
@@ -462,7 +464,8 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     F.What = runLink(Links[I], I, T, Its, Done);
     F.Seconds = std::chrono::duration<double>(Clock::now() - Begin).count();
     if (IsStrict && F.What.K == Answer::Kind::False && F.What.Reason.empty())
-      F.What.Reason = "the memory log may overflow";
+      F.What.Reason =
+          "the log of memory writes used to compare states may overflow";
     confirm(ProgramOptions(Args), P, Folder, Limits{after(20)}, F);
     const EngineResult *Alarm = nullptr;
     V = decide(F, P.Alarms.WhyNot, P.Proofs.WhyNot, Alarm);
@@ -490,8 +493,8 @@ int chain(const Arguments &Args) {
   if (!hasOneInput(Args, "chain"))
     return IsError;
   if (Args.Files[0] == "-")
-    return wrong("the program is read more than once; it cannot be the "
-                 "standard input");
+    return wrong("cannot read the program from standard input: this command "
+                 "reads it more than once");
   std::vector<Link> Links;
   InstrumentedProgram P;
   std::vector<std::string> Names;

@@ -63,7 +63,8 @@ int checkTask(const Arguments &Args, std::vector<QueryResult> &All) {
   if (!readTaskFile(Args.Files[0], Task))
     return IsError;
   if (!Task.IsC || Task.Inputs.empty())
-    return wrong("'" + Task.Path + "' is not a task for a C program");
+    return wrong("'" + Task.Path +
+                 "' is not a verification task for a C program");
   Arguments Each = Args;
   Each.Files = Task.Inputs;
   if (Task.Is32)

@@ -29,8 +29,7 @@ static bool chooseEngines(const Arguments &Args,
     if (Name.consume_front("no-")) {
       const std::vector<std::string> Known = engineNames();
       if (!is_contained(Known, Name))
-        return bad("there is no engine '" + Name + "'" +
-                   didYouMean(Name, Known));
+        return bad("unknown engine '" + Name + "'" + didYouMean(Name, Known));
       erase_if(Found, [&](const EngineInstance &C) { return C.Name == Name; });
       continue;
     }
@@ -71,7 +70,7 @@ AlarmDetail parseAlarmDetail(const Arguments &Args) {
 bool parseCheckOptions(const Arguments &Args, CheckOptions &Options) {
   if (Args.has("-j") &&
       (Args.get("-j").getAsInteger(10, Options.AtOnce) || !Options.AtOnce))
-    return bad("-j is a number of engines, not '" + Args.get("-j") + "'");
+    return bad("-j must be a positive number, not '" + Args.get("-j") + "'");
   if (!readLimits(Args, Options.Limits))
     return false;
   Options.End = after(Options.Limits.Seconds);

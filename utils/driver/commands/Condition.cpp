@@ -89,10 +89,11 @@ int condition(const Arguments &Args) {
     return fail(From.empty()
                     ? Twine("no source of results specified; use --from "
                             "frama-c or --from coverage")
-                    : "--from is 'frama-c' or 'coverage', not '" + From + "'");
+                    : "--from must be 'frama-c' or 'coverage', not '" + From +
+                          "'");
   if (File == "-")
-    return fail("the program is read more than once; it cannot be the "
-                "standard input");
+    return fail("cannot read the program from standard input: this command "
+                "reads it more than once");
   RequestedLimits Asked;
   if (!readLimits(Args, Asked))
     return 1;
@@ -103,7 +104,7 @@ int condition(const Arguments &Args) {
   if (From == "coverage" && !Args.has("--tests"))
     return fail("no tests specified; use --tests");
   if (From != "coverage" && (Args.has("--tests") || Args.has("--goals")))
-    return fail("'--tests' and '--goals' are for --from coverage");
+    return fail("'--tests' and '--goals' require --from coverage");
 
   const CleanupScope Tidy;
   TemporaryFolder Folder;

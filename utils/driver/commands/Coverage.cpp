@@ -142,7 +142,7 @@ bool build(const Arguments &Args, StringRef Goals, Session &S, GoalProgram &P,
     return false;
   }
   if (P.Goals.empty()) {
-    Why = ("the program has no goal of '" + Goals + "'").str();
+    Why = ("the program has no coverage goals for '" + Goals + "'").str();
     return false;
   }
   // Replace the empty goal functions by those of runtime/goals.c.
@@ -220,7 +220,7 @@ bool findTestFiles(StringRef Named, std::vector<std::string> &Found) {
     if (sys::fs::is_regular_file(It->path()))
       Sorted.insert(It->path());
   if (Error)
-    return bad("cannot read the folder '" + Named + "': " + Error.message());
+    return bad("cannot read the directory '" + Named + "': " + Error.message());
   Found.insert(Found.end(), Sorted.begin(), Sorted.end());
   return true;
 }

@@ -9,7 +9,8 @@ namespace transver {
 
 static int dumpCFA(const Arguments &Args) {
   if (Args.Files.size() != 1)
-    return fail("one input file is needed, see 'transver dump-cfa --help'");
+    return fail(
+        "expected exactly one input file, see 'transver dump-cfa --help'");
   if (Args.has("--dot") && Args.has("--json"))
     return fail("--dot and --json are mutually exclusive");
   return runOnInput(Args,

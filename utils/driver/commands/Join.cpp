@@ -43,8 +43,8 @@ int joinParts(const Arguments &Args) {
       const json::Value *Its = All[I].Part.get(Key),
                         *First = All[0].Part.get(Key);
       if (!Its || !First || *Its != *First)
-        return wrong("'" + All[I].File + "' is about another " + What +
-                     " than '" + All[0].File + "'");
+        return wrong("'" + All[I].File + "' was produced for a different " +
+                     What + " than '" + All[0].File + "'");
     }
     if (All[I].Text == "true" || All[I].isViolation())
       (All[I].isViolation() ? Violated : Proved)

@@ -53,7 +53,7 @@ bool findTasks(StringRef Named, StringRef Output,
       else if (isTaskFile(It->path()))
         Found.insert(It->path());
     if (Error)
-      fail("cannot read the folder '" + Named + "': " + Error.message());
+      fail("cannot read the directory '" + Named + "': " + Error.message());
     return !Error;
   }
   if (sys::path::extension(Named) != ".set") {
@@ -250,20 +250,20 @@ private:
 
 int tasks(const Arguments &Args) {
   if (Args.Files.empty())
-    return fail("no tasks, see 'transver tasks --help'");
+    return fail("no tasks specified, see 'transver tasks --help'");
   std::string Output = Args.get("-o").str();
   if (Output.empty())
     return fail("no output directory specified; use -o");
   unsigned AtOnce = std::max(1u, std::thread::hardware_concurrency());
   if (Args.has("-j") && (Args.get("-j").getAsInteger(10, AtOnce) || !AtOnce))
-    return fail("-j is a number, not '" + Args.get("-j") + "'");
+    return fail("-j must be a positive number, not '" + Args.get("-j") + "'");
 
   std::set<std::string> Files;
   bool IsGood = true;
   for (const std::string &Named : Args.Files)
     IsGood &= findTasks(Named, Output, Files);
   if (Files.empty())
-    return IsGood ? fail("there is no task") : 1;
+    return IsGood ? fail("no verification tasks were found") : 1;
 
   // Count the skipped tasks by reason.
   std::vector<Job> Jobs;

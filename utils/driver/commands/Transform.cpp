@@ -22,7 +22,7 @@ static int transform(const Arguments &Args) {
   if (!Args.has("--loop-abstraction") &&
       (Args.has(RankingFunctionOption.Name) || Args.has(InvariantOption.Name) ||
        Args.has(CandidatesOption.Name)))
-    return fail("candidates are for '--loop-abstraction induction'");
+    return fail("candidates require '--loop-abstraction induction'");
   bool HasModels;
   addModelOptions(Args, /*Otherwise=*/false, PluginWords, HasModels);
   if (HasModels)
@@ -35,7 +35,7 @@ static int transform(const Arguments &Args) {
 
   StringRef Emit = Args.get("--emit", "text");
   if (Emit != "text" && Emit != "object")
-    return fail("--emit is 'text' or 'object', not '" + Emit + "'");
+    return fail("--emit must be 'text' or 'object', not '" + Emit + "'");
   bool Object = Emit == "object";
   if (Args.Files.size() > 1 && Object)
     return fail(

@@ -55,11 +55,12 @@ struct Attempt {
   /// and \p Left, the list of unsupported entries, is empty.
   int reportValidation(Status Meant, ArrayRef<std::string> Left) {
     for (const std::string &Each : Left)
-      V.Notes.push_back("not followed: " + Each);
+      V.Notes.push_back("unsupported witness entry ignored: " + Each);
     const bool IsConfirmed =
         V.S == Meant && Left.empty() && V.Proof.Unproved.empty();
     if (V.S == IsTrue && Meant == IsFalse)
-      V.Notes = {"no non-terminating execution matches its waypoints"};
+      V.Notes = {
+          "no non-terminating execution matches the witness's waypoints"};
     V.Notes.insert(V.Notes.begin(), IsConfirmed
                                         ? "the witness is confirmed"
                                         : "the witness is not confirmed");

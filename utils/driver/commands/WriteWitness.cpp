@@ -142,11 +142,11 @@ std::string whyNone(const InstrumentedProgram &P, const Verdict &V) {
     return "the program has no loop";
   if (V.Engine.empty() || V.isDecidedFrom(InputKind::Source))
     return V.Engine.empty() && !P.T.Property.ChecksTermination
-               ? "none was needed"
-               : "none was found that is expressible in C";
+               ? "the proof needs no invariant"
+               : "no invariant expressible in C was found";
   return V.Proof.Witness.empty() || !MemoryBuffer::getFile(V.Proof.Witness)
-             ? V.Engine + " gives none"
-             : "those of " + V.Engine +
+             ? V.Engine + " did not report any"
+             : "the invariants of " + V.Engine +
                    " refer only to the transformed program";
 }
 
@@ -160,7 +160,7 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
     if (const std::optional<std::string> Hash = hashOfFile(Input))
       Task.Inputs.emplace_back(Input, *Hash);
     else
-      return "an input cannot be read again";
+      return "cannot read an input file to compute its hash";
   Task.Formulas = formulasCalled("", P);
   Task.Is32 = P.T.Is32;
   char Time[32] = "";
@@ -170,10 +170,11 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
 
   if (V.S == IsTrue) {
     if (const std::string What = describeLeftOut(Args); !What.empty())
-      return What + " was not looked at";
+      return What + " were not checked";
     if (IsGraph) {
       printGraphML(nullptr, Task, OS);
-      outs() << "  the witness in GraphML has no invariants: YAML has them\n";
+      outs() << "  invariants are not written to GraphML witnesses; use the "
+                "YAML format\n";
       return "";
     }
     const std::vector<Invariant> Invariants = invariantsOf(Args, P, V);
@@ -185,7 +186,7 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
 
   WitnessRun Run = runOf(V.Alarm);
   if (!Run.Where.Line)
-    return "the place of the violation is not known";
+    return "the location of the violation is unknown";
   if (auto Own = formulasCalled(V.Alarm.Events.back().Automaton, P);
       !Own.empty())
     Task.Formulas = std::move(Own);

@@ -450,7 +450,8 @@ END AUTOMATON
 class CBMCEngine final : public Engine {
 public:
   CBMCEngine()
-      : Engine("cbmc", "bounded model checking; a proof if a bound suffices") {
+      : Engine("cbmc", "bounded model checking; proves programs whose loops "
+                       "unwind completely") {
     Caps.Profile = "cbmc";
     Caps.DataModels = DataModelSupport::UnsignedChar;
     Caps.ProvesTermination = true;

@@ -217,7 +217,8 @@ Answer runForCondition(StringRef Config, StringRef Program, Session &S) {
                      "the engine reports true, but wrote no condition")
                : A;
   if (const std::string Caveat = findUnsoundWarning(S.log()); !Caveat.empty())
-    return Answer::unknown("its condition is not used: " + Caveat);
+    return Answer::unknown("the engine's condition is ignored because " +
+                           Caveat);
   if (Text.contains("\nINITIAL STATE __TRUE;"))
     return A.K == Answer::Kind::True ? A : Answer::proof();
   S.Done.Condition = File;

@@ -93,7 +93,7 @@ std::string CommandLineEngine::locate() const {
 
 Answer CommandLineEngine::run(StringRef Program, Session &S) const {
   if (S.left() < Tool.MinSeconds)
-    return Answer::unknown("not started: it needs " +
+    return Answer::unknown("not started: the engine takes " +
                            std::to_string(Tool.MinSeconds) +
                            " s to start up; increase --timelimit");
   Answer Failure;

@@ -36,7 +36,7 @@ const Cause Causes[] = {
      "the engine rejects its command line", "try another version", false},
     {"(java|python).*(not found|too old)|no suitable java|"
      "error while loading shared libraries",
-     "it cannot be started", "install the missing dependency", false}};
+     "the engine cannot be started", "install the missing dependency", false}};
 
 bool matches(const char *Words, StringRef Line) {
   return Regex(Words, Regex::IgnoreCase).match(Line);

@@ -57,9 +57,9 @@ std::string findNondeterminism(const Task &T, const std::string &Compiled,
                                bool HasInput) {
   if (HasInput &&
       (T.Facts.HasVolatile || T.Facts.HasThreads || T.Facts.HasAssembly))
-    return "it uses volatile objects, threads or inline assembly";
+    return "the program uses volatile objects, threads or inline assembly";
   if (!HasInput && T.Facts.HasVolatile)
-    return "it has a 'volatile'";
+    return "the program uses 'volatile'";
   if (!HasInput && T.Facts.UsesVaArg)
     return "va_arg may read a missing argument";
   if (!HasInput && T.Facts.UsesMainParameters)
@@ -67,13 +67,13 @@ std::string findNondeterminism(const Task &T, const std::string &Compiled,
   Expected<std::set<std::string>> Used = findReachableExternals(Compiled);
   if (!Used) {
     consumeError(Used.takeError());
-    return "its object file cannot be read";
+    return "the program's object file cannot be read";
   }
   for (StringRef Name : *Used) {
     Name.consume_front("transver_"); // The harness renames functions.
     if (!(Name == "time" && !T.Facts.UsesTime) &&
         !isDeterministic(Name, HasInput))
-      return "it uses '" + Name.str() + "'";
+      return "the program uses '" + Name.str() + "'";
   }
   return {};
 }
@@ -159,9 +159,9 @@ std::vector<std::string> sanitizerFlags(const Task &T) {
 Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
   std::string Why = findNondeterminism(S.T, S.file("program.o"));
   if (S.T.Facts.HasThreads)
-    Why = "it has threads";
+    Why = "the program uses threads";
   if (S.T.Facts.HasAssembly)
-    Why = "it has assembly code";
+    Why = "the program contains assembly code";
   if (S.T.Options.MallocMayFail)
     Why = "not every allocation failure was tried";
   Answer Failure;
@@ -184,7 +184,7 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
     if (StringRef(S.log()).contains("MemorySanitizer"))
       Why = "execution depends on an uninitialized variable";
     else if (StringRef(S.log()).contains("signed integer overflow"))
-      Why = "it has a signed overflow, which is undefined";
+      Why = "the program has a signed overflow, which is undefined";
     else if (!verdictOf(S).contains("VERDICT true") ||
              !verdictOf(S).contains(" exhaustive"))
       Why = "repeated executions behave differently";

@@ -148,7 +148,7 @@ Answer runFramaC(StringRef Program, Session &S) {
     if (IsClean)
       return Answer::proof();
   }
-  return Answer::unknown("Eva has alarms or warnings");
+  return Answer::unknown("Eva reported alarms or warnings");
 }
 
 //===----------------------------------------------------------------------===//
@@ -279,7 +279,7 @@ Answer findWithEva(StringRef Program, Session &S, StringRef Name,
     HasFound = true;
     if (!isOpen(Found))
       return Answer::proof();
-    A = Answer::unknown("Eva has alarms");
+    A = Answer::unknown("Eva reported alarms");
   }
   return A;
 }

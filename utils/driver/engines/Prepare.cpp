@@ -118,7 +118,8 @@ Error Engine::writeInProfile(const Preparation &In, Task &T,
   T.Program = programPath(In);
   Options.push_back("report=" + T.Program + ".json");
   if (!transformAgain(In.Source, P, Options, T.Program))
-    return prepareError(Twine("the program cannot be written in profile ") +
+    return prepareError(Twine("cannot translate the program into the "
+                              "verifier's C dialect, profile ") +
                         Caps.Profile);
   const reported::Report Report = readReport(T.Program + ".json");
   if (!Report.Version)

@@ -106,9 +106,10 @@ Answer runShapes(StringRef, Session &S) {
   for (const PreparedInput::Described &Each : S.T.Prepared.ForShapes)
     if (const auto Wrong = find_if_not(Each.Words, isCheck);
         Wrong != Each.Words.end())
-      return Answer::failed("it has no check '" + *Wrong + "'");
+      return Answer::failed("the shape analysis has no check named '" + *Wrong +
+                            "'");
     else if (Each.Words.empty())
-      A.Reason = "it has no check for " + Each.Property;
+      A.Reason = "the shape analysis cannot check " + Each.Property;
   // Termination takes longer, so check the safety properties first.
   for (const bool WithEnd : {false, true}) {
     const auto IsInThisPass = [&](const PreparedInput::Described &Each) {

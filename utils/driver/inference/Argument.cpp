@@ -138,8 +138,9 @@ Answer argumentOf(const Sketch &K, const Filling &Proved) {
     if (isModelCode(P.File))
       continue;
     if (G.Order)
-      A.Notes.push_back((P.find(Term::Role::Waits) < 0 ? "terminates: "
-                                                       : "while it waits: ") +
+      A.Notes.push_back((P.find(Term::Role::Waits) < 0
+                             ? "terminates: "
+                             : "progress in a pending state: ") +
                         describeRanking(P, G) + " (" + P.where() + ")");
     if (!G.Facts.empty())
       A.Notes.push_back(describeInvariants(P, G) + " (" + P.where() + ")");

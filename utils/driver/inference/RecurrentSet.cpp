@@ -109,7 +109,7 @@ struct Candidate {
 Answer reach(StringRef Program, Session &S, const CutPoint &P,
              const Formula &Set) {
   const std::string Why =
-      Set.is(1) ? "no iteration can exit it"
+      Set.is(1) ? "no iteration can exit the loop"
                 : P.words(Set) + " holds, and each iteration preserves it";
   Answer A;
   if (!S.write("closed.ia",
@@ -118,7 +118,7 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
                    "LOCAL int later = 0;\nINITIAL STATE Head;\nSTATE USEFIRST "
                    "Head AT LOOP_HEAD :\n"
                    "  MATCH cond AFTER -> ASSERT {!later || !(" +
-                   sourceOf(P, Set) + ")} \"this loop never ends: " + Why +
+                   sourceOf(P, Set) + ")} \"infinite loop: " + Why +
                    "\" DO {later = 1;} GOTO Head;\nEND AUTOMATON\n",
                A))
     return A;

@@ -30,8 +30,9 @@ bool Teacher::read(StringRef File) {
   auto Buffer = MemoryBuffer::getFile(File);
   Expected<Sketch> Read = Sketch::read(Buffer ? (*Buffer)->getBuffer() : "");
   if (!Read) {
-    Failure = Answer::failed("the sketch cannot be read: " +
-                             toString(Read.takeError()));
+    Failure = Answer::failed(
+        "cannot read the program template for invariant inference: " +
+        toString(Read.takeError()));
     return false;
   }
   K = std::move(*Read);

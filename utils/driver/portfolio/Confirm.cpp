@@ -134,22 +134,24 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   const auto Assumed =
       find_if(R.Steps, [](const Step &S) { return S.Where.IsAssumed; });
   if (!R.Confirmed && Clock::now() >= Last) {
-    Caveat = "no time was left to replay it; a larger --timelimit may help";
+    Caveat = "the time limit was reached before the counterexample was "
+             "replayed; a larger --timelimit may help";
   } else if (Assumed != R.Steps.end() &&
              !(R.Confirmed &&
                is_contained(P.T.Linked.PointerStubs, Assumed->Where.Within) &&
                Run.isIndependentOfStubs(A, R.Steps.back().Where))) {
-    Caveat = "there is no definition of '" + Assumed->Where.Within +
+    Caveat = "no definition is available for '" + Assumed->Where.Within +
              "', called at " + Assumed->Where.File + ":" +
              std::to_string(Assumed->Where.Line);
   } else if (!R.Confirmed && !P.T.Linked.Stubs.empty()) {
-    Caveat =
-        "there is no definition of '" + P.T.Linked.Stubs[0] + "', and " + R.Why;
+    Caveat = "no definition is available for '" + P.T.Linked.Stubs[0] +
+             "', and " + R.Why;
   } else if (R.Confirmed) {
     // A non-terminating execution must be free of undefined behavior. Other
     // violations stand even after an overflow.
     if (!R.Overflow.empty() && (P.T.Property.OverflowMayDiverge || A.IsEndless))
-      Caveat = "it depends on undefined signed overflow: " + R.Overflow;
+      Caveat =
+          "the execution depends on undefined signed overflow: " + R.Overflow;
   } else if (!A.Reason.empty()) {
     Caveat = A.Reason + ", and " + R.Why;
   } else if (R.IsIncomplete) {
@@ -157,8 +159,8 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   } else if (R.IsRefuted && !dependsOnUnreplayableChoices(A, P, Report)) {
     Caveat = R.Why;
   } else if (R.IsRefuted && !A.RanNatively && !P.T.Facts.WaitFunction.empty()) {
-    Caveat = "it may take '" + P.T.Facts.WaitFunction + "' not to wait, and " +
-             R.Why;
+    Caveat = "the engine may assume that '" + P.T.Facts.WaitFunction +
+             "' returns without blocking, and " + R.Why;
   }
   if (!Caveat.empty())
     A = Answer::unknown("reports a violation that may be a false alarm: " +

@@ -44,14 +44,14 @@ bool chooseEngine(StringRef Name, std::vector<std::string> Others,
     return bad("the engine '" + Name +
                "' was not found in PATH; install it or omit --engine");
   return !Found.E->capabilities().IsTester || whyNoSandbox().empty() ||
-         bad("the engine '" + Name + "' runs the program: " + whyNoSandbox());
+         bad("the engine '" + Name + "' is unavailable: " + whyNoSandbox());
 }
 
 std::string missingProverHint(const Arguments &Args) {
   return !Args.has("--engine") && !Args.has("--engine-command") &&
                  cbmcEngine().locate().empty()
-             ? "cbmc is not installed; it proves more, and utils/get-engines "
-               "in TransVer's sources installs it"
+             ? "cbmc is not installed; for more proofs, install it with "
+               "utils/get-engines from TransVer's sources"
              : "";
 }
 

@@ -72,7 +72,7 @@ void addAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
     V.Assumes.push_back(std::move(Text));
   }
   if (HasEngine && T.Facts.HasThreads)
-    V.Assumes.push_back("for threads that can be started");
+    V.Assumes.push_back("for executions in which thread creation succeeds");
   addStubAssumptions(Source, T.Linked, V);
 }
 

@@ -171,7 +171,8 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
     A.Reason = T.Prepared.NoAlarm;
   A = unlessSkipped(std::move(A), E, S);
   if (Instance.IsForProof && A.K == Answer::Kind::False)
-    A = Answer::unknown("the memory log may overflow");
+    A = Answer::unknown(
+        "the log of memory writes used to compare states may overflow");
   replay(Result, Own);
 
   // A memory error that violates no checked property must not hide one that
@@ -272,7 +273,7 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
   V.S = IsTrue;
   V.FoundNoViolation = true;
   V.ReportFile = Options.ReportFile;
-  V.Notes = {"proved without an engine: no operation can violate it"};
+  V.Notes = {"proved without an engine: no operation can violate the property"};
   if (P.T.Property.ChecksTermination)
     append_range(V.Notes, terminationNotes(P.Report));
   addAssumptions(Source, P.T, V, /*HasEngine=*/false);

@@ -79,7 +79,7 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
   } else if (Native && True && !False) {
     By = Native;
     V.S = IsTrue;
-    V.Notes.push_back(std::string("proved by the checks of ") +
+    V.Notes.push_back(std::string("proved by the built-in checks of ") +
                       By->Who.E->name().str() + " in " + seconds(By->Seconds) +
                       "; " + True->Who.Name +
                       " finds no violation in the transformed program either");
@@ -87,10 +87,10 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
   // Mention built-in checks that disagree, but keep the verdict.
   for (const EngineResult &F : Done)
     if (F.Who.IsNative && V.S == IsFalse && F.What.K == Answer::Kind::True)
-      V.Notes.push_back(std::string("the checks of ") + F.Who.E->name().str() +
-                        " find none");
+      V.Notes.push_back(std::string("the built-in checks of ") +
+                        F.Who.E->name().str() + " find no violation");
     else if (F.Who.IsNative && V.S == IsTrue && !F.Run.Why.empty())
-      V.Notes.push_back("the checks of " + F.Who.E->name().str() +
+      V.Notes.push_back("the built-in checks of " + F.Who.E->name().str() +
                         " report a violation that replay does not confirm");
   assert((V.S == IsFalse) == (Alarm != nullptr) && "only false has an alarm");
   assert((V.S != IsFalse || NoAlarm.empty()) && "an uncertain alarm decided");
@@ -140,7 +140,7 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
   if (!P.Granted.empty())
     V.Notes.push_back("assumed: " + P.Granted);
   if (!V.Run.Overflow.empty())
-    V.Notes.push_back("before that " + V.Run.Overflow);
+    V.Notes.push_back("earlier undefined behavior: " + V.Run.Overflow);
   V.Alarm = explain(V.Run, P.Report);
   // A plain compilation cannot supply __VERIFIER_nondet inputs.
   bool HasInputs = any_of(V.Alarm.Events, [](const Counterexample::Event &E) {
@@ -181,7 +181,7 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
 }
 
 std::string ignoredText(size_t Count) {
-  return "suppressed by the program's author: " + std::to_string(Count) +
+  return "suppressed by the user: " + std::to_string(Count) +
          (Count == 1 ? " operation" : " operations");
 }
 

@@ -14,7 +14,8 @@ std::string describeLeftOut(const Arguments &Args) {
     return ("the executions shared with " + Args.get(BaseOption.Name)).str();
   if (Args.has(PartOption.Name))
     return ("the executions outside part " + Args.get(PartOption.Name)).str();
-  return Args.has("--condition") ? "what the condition covers" : "";
+  return Args.has("--condition") ? "the executions that the condition covers"
+                                 : "";
 }
 
 bool leavesOut(StringRef Word) {

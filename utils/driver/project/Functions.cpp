@@ -57,7 +57,7 @@ const std::pair<StringRef, StringRef> OwnFiles[] = {{"--sarif", "found.sarif"},
 bool readJobs(const Arguments &Args, unsigned Otherwise, unsigned &Jobs) {
   Jobs = std::max(1u, Otherwise);
   return !Args.has("-j") || (!Args.get("-j").getAsInteger(10, Jobs) && Jobs) ||
-         bad("-j is a number of functions, not '" + Args.get("-j") + "'");
+         bad("-j must be a positive number, not '" + Args.get("-j") + "'");
 }
 
 /// Merges the JSON result for one property into \p F.
@@ -430,7 +430,7 @@ void FunctionChecker::checkWithPortfolio(MutableArrayRef<CheckedFunction> All,
     if (Clock::now() < End)
       check(F, Own);
     else
-      F.What = "no time was left";
+      F.What = "not checked: the time limit was reached";
     // Keep the first engine's reason for "unknown", which is more specific.
     if (F.S != IsUnknown || (Open[I]->S == IsUnknown && Open[I]->What.empty()))
       *Open[I] = std::move(F);

@@ -65,7 +65,7 @@ std::optional<int> checkEntry(Arguments &Args) {
   const auto Unit =
       find_if(Units, [&](const ListedUnit &U) { return U.function(Name); });
   if (Unit == Units.end() && !HasOthers)
-    return wrong("no function '" + Name + "' is defined here");
+    return wrong("no function '" + Name + "' is defined in the input files");
   if (Unit == Units.end())
     return std::nullopt;
   FunctionAnswer A = {&*Unit, Name, IsUnknown, ""};

@@ -102,7 +102,7 @@ bool addProjectOptions(const Arguments &Args, std::vector<std::string> &Words) {
     }
     if (!Rule.consume_front("ignore ")) {
       fail(Path + ":" + Twine(Line.line_number()) +
-           ": a line is 'ignore PROPERTY... in FILE' or 'ignore PROPERTY... in "
+           ": expected 'ignore PROPERTY... in FILE' or 'ignore PROPERTY... in "
            "function NAME' or 'FUNCTION needs CONDITION', not '" +
            Rule + "'");
       return false;

@@ -424,7 +424,8 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
       return giveUp();
     if (left() <= 0) {
       V.S = IsUnknown;
-      V.Notes = {"out of time; some calls violate it: " + Bad.back().What};
+      V.Notes = {"out of time; some calls violate the property: " +
+                 Bad.back().What};
       return 0;
     }
   }

@@ -228,7 +228,7 @@ struct ProjectVersion {
   /// Changes to the snapshot's directory, to which its paths are relative.
   bool enter() const {
     return !sys::fs::set_current_path(Copy.Folder) ||
-           bad("cannot go to '" + Copy.Folder + "'");
+           bad("cannot change to the directory '" + Copy.Folder + "'");
   }
   bool list() {
     if (!enter() || !listUnits(Copy.Units, std::thread::hardware_concurrency(),
@@ -333,13 +333,13 @@ int checkDifference(const Arguments &Args, const NextCommit &Commit) {
       Count[S] += !IsOld;
       if ((S == IsFalse && !IsOld) ||
           (IsEdited(F) && (S != IsTrue || !F.Preconditions.empty())))
-        printFunction(F, IsOld ? "as before this commit: " : "");
+        printFunction(F, IsOld ? "pre-existing violation: " : "");
     }
-  outs() << "transver: the commit concerns " << All.size()
+  outs() << "transver: the commit affects " << All.size()
          << (All.size() == 1 ? " function: " : " functions: ") << Count[IsTrue]
          << " proved, " << Count[IsFalse] << " with new violations, ";
   if (!Known.empty())
-    outs() << Known.size() << " with old ones, ";
+    outs() << Known.size() << " with pre-existing violations, ";
   outs() << Count[IsUnknown] << " open\n";
   return Count[IsFalse] ? IsFalse : IsTrue;
 }

@@ -103,7 +103,8 @@ int doWork(const Arguments &Args, const json::Object &Work) {
   const CheckedFunction Asked = functionOf(Work);
   const std::string Folder = textOf(Work, "folder");
   if (std::error_code Error = sys::fs::set_current_path(Folder))
-    return wrong("the project's folder '" + Folder + "': " + Error.message());
+    return wrong("cannot change to the project directory '" + Folder +
+                 "': " + Error.message());
   Arguments Its = {{},
                    textsOf(Work, "words"),
                    textsOf(Work, "files"),
@@ -122,8 +123,8 @@ int doWork(const Arguments &Args, const json::Object &Work) {
     return F.Name != Asked.Name || F.Unit != &Units.front();
   });
   if (All.empty())
-    return wrong("'" + Its.Files[0] + "' defines no function '" + Asked.Name +
-                 "' any more; rerun --write-work");
+    return wrong("'" + Its.Files[0] + "' no longer defines the function '" +
+                 Asked.Name + "'; rerun --write-work");
   const CleanupScope Tidy;
   if (!decideFunctions(Its, Units, All, 1e9))
     return statusOfFailure();
@@ -142,9 +143,9 @@ int sumUp(const Arguments &Args) {
   for (const std::string &Work : filesIn(Args.Files[0], WorkEnd)) {
     CheckedFunction &F = All.emplace_back(functionOf(objectIn(Work)));
     if (F.Name.empty())
-      return wrong("'" + Work + "' is not a unit of work");
+      return wrong("'" + Work + "' is not a work unit written by --write-work");
     if (!readJSON(objectIn(answerOf(Work)), F))
-      F.What = "'" + Work + "' has no answer yet";
+      F.What = "'" + Work + "' has not been checked yet";
   }
   return reportFunctions(Args, All);
 }
@@ -156,10 +157,13 @@ int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
   const std::string Folder = Args.get(WriteWorkOption.Name).str();
   for (StringRef Name : {"--json", "--report", "--sarif", "--junit"})
     if (Args.has(Name))
-      return wrong("'--write-work' checks nothing; remove '" + Name + "'");
+      return wrong(
+          "'--write-work' runs no checks and cannot be combined with '" + Name +
+          "'");
   std::error_code Error = sys::fs::create_directories(Folder);
   if (Error)
-    return wrong("'" + Folder + "' cannot be made: " + Error.message());
+    return wrong("cannot create the directory '" + Folder +
+                 "': " + Error.message());
   if (!isWork(Folder) && sys::fs::directory_iterator(Folder, Error) !=
                              sys::fs::directory_iterator())
     return wrong("'" + Folder + "' is not empty; specify a new directory");
@@ -221,16 +225,17 @@ int checkWork(const Arguments &Args) {
   // All units of a summary must be checked with the same options.
   for (const auto &[Name, Value] : Args.Options)
     if (IsAll ? !is_contained(OfSummary, Name) : !is_contained(OfMachine, Name))
-      return wrong("'" + Name + "' is not for " +
-                   (IsAll ? "the summary of work" : "a unit of work") +
+      return wrong("'" + Name + "' cannot be used with " +
+                   (IsAll ? "a directory of work units" : "a work unit") +
                    ", which uses the options given to '--write-work'");
   if (!Args.Words.empty() || !Args.ClangFlags.empty())
-    return wrong("a unit of work takes no plugin options or compiler flags");
+    return wrong("a work unit takes no plugin options or compiler flags");
   if (IsAll)
     return sumUp(Args);
   const json::Object Work = objectIn(Args.Files[0]);
   return functionOf(Work).Name.empty()
-             ? wrong("'" + Args.Files[0] + "' is not a unit of work")
+             ? wrong("'" + Args.Files[0] +
+                     "' is not a work unit written by --write-work")
              : doWork(Args, Work);
 }
 

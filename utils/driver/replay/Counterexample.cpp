@@ -263,7 +263,7 @@ void printText(const Counterexample &C, raw_ostream &OS) {
       if (!E.Where.Argument.empty())
         OS << E.Where.Argument << " is " << givenByCall(C.Events, I);
       else if (E.Where.IsSignal)
-        OS << "signal " << signalAt(C.Events, I) << " comes ("
+        OS << "signal " << signalAt(C.Events, I) << " is delivered ("
            << strsignal(signalAt(C.Events, I)) << ')';
       else if (E.Where.isFailure())
         OS << E.Where.Variable << " fails";

@@ -403,10 +403,11 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     if (Seen.Confirmed || U.Fatal.empty())
       return false;
     Seen.IsRefuted = true;
-    Seen.Why = "its replay first has undefined behavior: " + U.FatalAt.File +
-               ":" + std::to_string(U.FatalAt.Line) + ": " + U.Fatal;
+    Seen.Why = "the replay hits undefined behavior before the violation: " +
+               U.FatalAt.File + ":" + std::to_string(U.FatalAt.Line) + ": " +
+               U.Fatal;
     if (U.FatalAt.IsGuessed) {
-      Seen.Why = "its replay fails in the stub for '" + U.FatalAt.Within + "'";
+      Seen.Why = "the replay fails in the stub for '" + U.FatalAt.Within + "'";
       return true;
     }
     Seen.Fault = std::move(U.Fatal);
@@ -466,7 +467,8 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
               A.IsEndless);
     Seen.Overflow = U.First;
     if (R.Why.empty())
-      R.Why = "replaying its inputs shows no violation (" + describe(E) + ")";
+      R.Why = "replaying the reported inputs shows no violation (" +
+              describe(E) + ")";
     return Seen.Confirmed;
   };
   if (Confirms("plain"))

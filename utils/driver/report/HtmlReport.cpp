@@ -305,7 +305,8 @@ bool readReportOption(StringRef Value, StringRef Stem, std::string &File) {
            sys::path::extension(Value) == ".html")
     File = Value.str();
   if (File.empty())
-    fail("--report is 'html', 'html=FILE' or 'FILE.html', not '" + Value + "'");
+    fail("--report must be 'html', 'html=FILE' or 'FILE.html', not '" + Value +
+         "'");
   return !File.empty();
 }
 

@@ -83,7 +83,7 @@ bool printResult(const Arguments &Args, const Verdict &V) {
   printVerdict(V, outs());
   if (const std::string What = describeLeftOut(Args);
       !What.empty() && V.S == IsTrue)
-    outs() << "  not looked at: " << What << '\n';
+    outs() << "  not checked: " << What << '\n';
   return !Args.has("--json") || writeFile(Args.get("--json"), asJSON(Args, V));
 }
 

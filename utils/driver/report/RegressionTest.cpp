@@ -134,15 +134,16 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
     return None("the violation was not confirmed by replay");
   const bool HasEntry = Args.has(EntryOption.Name);
   if (V.Run.Was && !V.Run.Was->Arguments.empty())
-    return None(V.Reproducer.empty() ? "the program needs arguments"
-                                     : "the command below shows it");
+    return None(V.Reproducer.empty()
+                    ? "the program needs arguments"
+                    : "use the command below to reproduce the violation");
   for (const Event &E : V.Alarm.Events)
     if (isInput(E) && !HasEntry &&
         (!E.Where.Within.empty() || !E.Where.Variable.empty()))
       return None(
           V.Reproducer.empty()
               ? "the violation depends on library calls or uninitialized values"
-              : "the command below shows it");
+              : "use the command below to reproduce the violation");
   std::string Program;
   for (const std::string &File : Args.Files)
     if (auto Buffer = MemoryBuffer::getFile(File))
@@ -151,7 +152,7 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
   if (HasEntry) {
     Main = mainForEntry(Args, P, Folder);
     if (Main.empty())
-      return None("the function cannot be called");
+      return None("cannot generate a call of the entry function");
   }
   Program += Main;
 
@@ -201,8 +202,9 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
     return None("the program cannot be compiled with its inputs in one file");
   Session S(P.T, Folder.path(), Within(10));
   if (S.runProgram({Tried}, {}, 5, /*HasShadow=*/true).exitedWith(0))
-    return None(V.Reproducer.empty() ? "no sanitizer detects this violation"
-                                     : "the command below shows it");
+    return None(V.Reproducer.empty()
+                    ? "no sanitizer detects this violation"
+                    : "use the command below to reproduce the violation");
   if (std::error_code Error = sys::fs::rename(New, Path)) {
     fail("cannot write '" + Path + "': " + Error.message());
     return false;

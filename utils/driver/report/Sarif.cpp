@@ -229,8 +229,8 @@ std::string asSARIF(const Arguments &Args, ArrayRef<Result> Results) {
       Others.push_back(json::Object{
           {"level", "note"},
           {"message",
-           message(R.Property + (R.S == IsTrue ? " holds: " : " is open: ") +
-                   R.Why)},
+           message(R.Property +
+                   (R.S == IsTrue ? " holds: " : " is undecided: ") + R.Why)},
           {"associatedRule",
            json::Object{{"index", Known.indexOf(R.Property)}}}});
   json::Object Driver{{"name", "TransVer"},

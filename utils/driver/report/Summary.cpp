@@ -35,7 +35,7 @@ std::string whyOpen(const Item &I) {
   if (!I.NoProof.empty() && (I.V.FoundNoViolation || I.HasNothingWoven))
     return I.NoProof;
   if (I.V.Notes.empty())
-    return "no time was left";
+    return "not checked: the time limit was reached";
   const auto [Engine, Reason] = StringRef(I.V.Notes.front()).split(": ");
   return (Reason.empty() || Engine.contains(' ') ? I.V.Notes.front()
                                                  : Reason.str());
@@ -114,7 +114,7 @@ int printSummary(const Arguments &Args, const std::deque<Item> &Items) {
   for (const std::string &Each : Assumes)
     outs() << Each << '\n';
   if (const std::string What = describeLeftOut(Args); !What.empty())
-    outs() << "not looked at: " << What << '\n';
+    outs() << "not checked: " << What << '\n';
   if (Status == IsUnknown && !missingProverHint(Args).empty())
     outs() << missingProverHint(Args) << '\n';
   for (const Line &L : Lines)

@@ -185,7 +185,7 @@ function showFile(index) {
     const after = change ? wovenRows(change.instead, true).concat(wovenRows(change.after)) : [];
     if (change) {
       row.classList.add("has");
-      row.title = change.instead ? "this line is replaced by the code below" : "woven around this line";
+      row.title = change.instead ? "this line is replaced by the code below" : "instrumentation is inserted around this line";
       row.firstChild.addEventListener("click", () => {
         const folded = row.classList.toggle("folded");
         for (const each of before.concat(after)) each.hidden = folded;
@@ -253,7 +253,7 @@ function listSteps() {
     if (step.kind === "entry") depth++;
     if (step.kind === "left-out") depth = 0;
     if (i === savedAt && hasLasso)
-      list.append(make("li", "mark", `loop, ${violation.saved.loop} iteration${violation.saved.loop === 1 ? "" : "s"}: then the state is the same again`));
+      list.append(make("li", "mark", `loop, ${violation.saved.loop} iteration${violation.saved.loop === 1 ? "" : "s"}, after which the state repeats`));
   });
 }
 
@@ -435,16 +435,16 @@ function about() {
   document.title = `${data.verdict} – ${data.files.join(" ")}`;
   const box = byId("about");
   for (const note of data.notes) box.append(make("p", "", note));
-  if (data.violation && !data.traced) box.append(make("p", "claim", "the steps of the run are not known"));
+  if (data.violation && !data.traced) box.append(make("p", "claim", "no execution trace is available"));
   for (const [i, c] of data.claims.entries()) {
     if (i && !(c.woven + c.holds + c.skipped) && data.claims[i - 1].name === c.name) continue;
     const line = make("p", "claim"), claim = (words, what) => what.holds ? words : `not ${words} (${what.reason}${what.if ? "; if " + what.if : ""})`;
-    line.append(make("b", "", c.name), ` ${c.property ? c.property + "  ·  " : ""}${c.woven} operation${c.woven === 1 ? "" : "s"} woven, ${c.holds} hold anyway, ${c.skipped} left out  ·  claimed: `,
+    line.append(make("b", "", c.name), ` ${c.property ? c.property + "  ·  " : ""}${c.woven} operation${c.woven === 1 ? "" : "s"} instrumented, ${c.holds} proved statically, ${c.skipped} not instrumented  ·  the transformation is: `,
                 claim("free of false alarms", c.claims.noFalseAlarms), ", ", claim("sound", c.claims.sound));
     box.append(line);
     if (!c.notWoven.length) continue;
     const more = make("details"), list = make("ul");
-    more.append(make("summary", "", "left out"), list);
+    more.append(make("summary", "", "operations not instrumented"), list);
     for (const o of c.notWoven) list.append(make("li", "", `${o.file}:${o.line}:${o.column}: ${o.operation}: ${o.reason}`));
     box.append(more);
   }
@@ -459,7 +459,7 @@ fillSelect("automaton", data.automata.map(a => a.name), showAutomaton);
 showFile(0);
 showAutomaton(0);
 showFunction(Math.max(0, data.cfas.findIndex(c => c.function === "main")));
-if (!data.cfas.length) byId("cfa").append(make("p", "", "no function with a body"));
+if (!data.cfas.length) byId("cfa").append(make("p", "", "the program defines no functions"));
 byId("show-woven").addEventListener("change", e => byId("source").classList.toggle("no-woven", !e.target.checked));
 byId("theme").addEventListener("click", () => {
   const root = document.documentElement, isDark = root.dataset.theme ? root.dataset.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;

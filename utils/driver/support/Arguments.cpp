@@ -36,7 +36,7 @@ bool hasOneInput(const Arguments &Args, StringRef Command) {
   if (Args.Files.empty())
     fail("no input file, see 'transver " + Command + " --help'");
   else if (Args.Files.size() > 1)
-    fail("one input file at a time, not '" + Args.Files[0] + "' and '" +
+    fail("expected one input file, but got '" + Args.Files[0] + "' and '" +
          Args.Files[1] + "' (flags for clang go after '--')");
   return Args.Files.size() == 1;
 }

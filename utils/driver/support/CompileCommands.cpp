@@ -179,7 +179,7 @@ static bool readBuild(const Arguments &Args, SmallVectorImpl<char> &Database,
   Files.clear();
   for (const CompileCommand &U : Units)
     Files.push_back(U.File);
-  return !Files.empty() || bad("'" + Path + "' has no C file");
+  return !Files.empty() || bad("'" + Path + "' lists no C files");
 }
 
 bool filesOfBuild(const Arguments &Args, std::vector<std::string> &Files) {
@@ -206,8 +206,8 @@ bool useCompileCommands(Arguments &Args) {
       return bad("'" + Path + "' has no command for '" + File + "'");
     if (First && First->Flags != Found->Flags)
       return bad("'" + First->File + "' and '" + Found->File +
-                 "' are compiled with different flags; one program needs the "
-                 "same");
+                 "' are compiled with different flags; the files of one "
+                 "program must use the same flags");
     if (!First)
       First = &*Found;
   }

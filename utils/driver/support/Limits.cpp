@@ -60,7 +60,8 @@ bool readLimits(const Arguments &Args, RequestedLimits &Asked) {
   StringRef Malloc = Args.get("--malloc", "never-fails");
   Asked.MallocMayFail = Malloc == "may-fail";
   if (Malloc != "never-fails" && !Asked.MallocMayFail)
-    return Bad("--malloc is 'never-fails' or 'may-fail', not '" + Malloc + "'");
+    return Bad("--malloc must be 'never-fails' or 'may-fail', not '" + Malloc +
+               "'");
   return true;
 }
 

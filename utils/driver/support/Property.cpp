@@ -191,11 +191,13 @@ bool resolveProperty(StringRef Given, std::vector<std::string> &Names,
   std::vector<std::string> Known = allProperties();
   if (!is_contained(Known, Given)) {
     std::string Hint = didYouMean(Given, Known);
-    fail("there is no property '" + Given + "'" +
+    fail("unknown property '" + Given + "'" +
          (!Hint.empty() ? Hint
           : Known.empty()
               ? ""
-              : ", there " + std::string(Known.size() == 1 ? "is " : "are ") +
+              : "; the available " +
+                    std::string(Known.size() == 1 ? "property is "
+                                                  : "properties are ") +
                     listOf(Known)));
     return false;
   }

@@ -159,7 +159,7 @@ const Tools &tools() {
   static const Tools Found = [] {
     Tools Found = findTools();
     if (!Found.Why.empty())
-      Found.Why = "the program is not run, as there is no sandbox for it: " +
+      Found.Why = "cannot run the program because no sandbox is available: " +
                   Found.Why + " (or see TRANSVER_SANDBOX in the manual)";
     return Found;
   }();

@@ -31,7 +31,8 @@ public:
       return IsGood && fail("'" + Task.Path + "' is not a task file") == 0;
     auto *Map = dyn_cast<yaml::MappingNode>(Root);
     if (!Map)
-      return error(Root, "a task file is a mapping");
+      return error(Root,
+                   "expected a YAML mapping at the top level of the task file");
     bool HasVersion = false, HasInput = false;
     for (yaml::KeyValueNode &Entry : *Map) {
       StringRef Key = text(Entry.getKey());
@@ -108,7 +109,7 @@ private:
     for (yaml::Node &Each : *List) {
       auto *Map = dyn_cast<yaml::MappingNode>(&Each);
       if (!Map) {
-        error(&Each, "a property is a mapping");
+        error(&Each, "expected a YAML mapping for the property");
         continue;
       }
       TaskFile::Property P;
@@ -124,7 +125,7 @@ private:
           else if (Verdict == "false")
             P.Expected = TaskFile::Verdict::False;
           else if (Value)
-            error(Value, "an expected verdict is 'true' or 'false'");
+            error(Value, "the expected verdict must be 'true' or 'false'");
         } else if (Value) {
           Value->skip();
         }
@@ -150,7 +151,7 @@ private:
         StringRef Model = text(Value);
         Task.Is32 = Model == "ILP32";
         if (Model != "ILP32" && Model != "LP64")
-          error(Value, "a data model is 'ILP32' or 'LP64'");
+          error(Value, "the data model must be 'ILP32' or 'LP64'");
       } else if (Value) {
         Value->skip();
       }

@@ -324,7 +324,7 @@ Ref LoopRunner::endOfList(const Carried &C, size_t Begin) {
     M.Done.Steps.insert(
         M.Done.Steps.begin() + Begin + 1,
         {{Step::Check, EnteredOn, Ends, M.At, MayAccessInvalid.str(),
-          "a loop passes the end of a list"},
+          "a loop runs past the end of a list"},
          {Step::Fact, EnteredOn, IsNode}});
     return Ends;
   }

@@ -107,8 +107,8 @@ static bool isInScope(const Object &O, const Site *At) {
 
 static std::string called(const Object &O) {
   if (O.What == Object::Block)
-    return "its block";
-  return O.Name.empty() && !O.IsInput ? "its object" : toSource(O);
+    return "the allocated block";
+  return O.Name.empty() && !O.IsInput ? "the accessed object" : toSource(O);
 }
 
 UnsizedCall *SymbolicExecutor::getUnsizedCall() {

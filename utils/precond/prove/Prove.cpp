@@ -116,10 +116,10 @@ void Prover::check(const Step &S) {
     if (S.IsOwn || ((AlwaysFails || findOversizedConstant(*K, S) ||
                      abduce(*K, S) != Abduced::Found) &&
                     !avoid(S, AlwaysFails)))
-      Open = makeFinding(
-          S.At, S.CheckId,
-          (AlwaysFails ? "whenever this is reached, " : "perhaps ") +
-              S.Message);
+      Open = makeFinding(S.At, S.CheckId,
+                         (AlwaysFails ? "whenever this is reached, "
+                                      : "possible violation: ") +
+                             S.Message);
   }
   if (!Open)
     K->assume(S.Where, S.Condition);
@@ -142,7 +142,8 @@ void Prover::checkEnd(const Step &S) {
       Requires && isRanked(*K, R, Requires) && Suffices(Requires))
     return;
   if (none_of(getTerminationConditions(R), Suffices))
-    Open = makeFinding(S.At, MayDiverge, "perhaps a loop does not terminate");
+    Open = makeFinding(S.At, MayDiverge,
+                       "possible violation: a loop does not terminate");
 }
 
 void Prover::pass(std::vector<Precondition> Known) {

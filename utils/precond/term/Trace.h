@@ -60,7 +60,8 @@ struct Site {
 /// distinguish. A finding with one of them has a "fault" field (see
 /// makeFinding() in Faults.h).
 inline constexpr llvm::StringLiteral NullUse = "a null pointer is used",
-                                     NullCall = "a null pointer is called",
+                                     NullCall =
+                                         "a null function pointer is called",
                                      FreedUse = "freed memory is used",
                                      FreedArgument =
                                          "freed memory is passed to a function",

@@ -149,6 +149,6 @@ __attribute__((constructor(101))) static void begin(void) {
   is_hidden = block && !slot_at((word)block);
   free(block);
   if (!is_active_allocator())
-    print_line("transver: warning: the heap is not checked: the program "
-         "has another allocator");
+    print_line("transver: warning: heap checks are disabled: the program "
+               "uses its own allocator");
 }
