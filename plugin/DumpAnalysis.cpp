@@ -13,9 +13,10 @@ namespace {
 
 KnownValues runValueAnalysis(ASTContext &Unit, const ValueDumps &Dumps = {}) {
   UnitCFAs CFAs(Unit);
-  return analyzeValues(
-      CFAs, CFAs.isWholeProgram() ? KnownCallers::All : KnownCallers::StaticOnly,
-      /*Sample=*/nullptr, Dumps);
+  return analyzeValues(CFAs,
+                       CFAs.isWholeProgram() ? KnownCallers::All
+                                             : KnownCallers::StaticOnly,
+                       /*Sample=*/nullptr, Dumps);
 }
 
 /// The analyses that can print their states. Add a row for a new one.

@@ -29,7 +29,9 @@ struct OptionReader {
     return fail("invalid value '" + Value + "' for option '" + Key + "'" +
                 Hint);
   }
-  bool expect(const Twine &What) const { return invalid("; expected " + What); }
+  bool expect(const Twine &Description) const {
+    return invalid("; expected " + Description);
+  }
 
   bool checkUnique() {
     auto [Before, New] = Seen.try_emplace(Key, Value.str());
@@ -113,7 +115,7 @@ bool readAvoid(OptionReader &W, Options &Opts) {
   SmallVector<StringRef, 16> Listed, Names;
   W.Value.split(Listed, ',');
   for (const AvoidableConstruct &A : avoidableConstructs())
-    Names.push_back(A.Word);
+    Names.push_back(A.Keyword);
   for (StringRef Each : Listed) {
     const auto *Found = find(Names, Each);
     if (Found == Names.end())

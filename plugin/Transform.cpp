@@ -138,7 +138,7 @@ static bool writeCondition(const std::string &Path, ASTContext &Context,
 
 /// A placeholder in automata whose value comes from an option.
 struct Placeholder {
-  StringRef Word, Option;
+  StringRef Keyword, Option;
   std::string Value; ///< empty if a required option is missing
 };
 
@@ -177,7 +177,7 @@ static bool substitutePlaceholders(const Options &Opts, StringRef Name,
     End = std::max(End, I + 1);
     StringRef Part = Text.slice(I, End);
     auto Given = llvm::find_if(
-        Placeholders, [&](const Placeholder &W) { return W.Word == Part; });
+        Placeholders, [&](const Placeholder &W) { return W.Keyword == Part; });
     I = End;
     if (Given == Placeholders.end()) {
       New += Part;

@@ -47,11 +47,11 @@ public:
   void embedded(SourceLocation Hash) override { note(Hash, "'#embed'"); }
 
 private:
-  void note(SourceLocation Loc, const char *What) {
+  void note(SourceLocation Loc, const char *Description) {
     if (!Tokens.Unsupported.empty())
       return;
     Tokens.UnsupportedAt = Loc;
-    Tokens.Unsupported = What;
+    Tokens.Unsupported = Description;
   }
   TokenBuffer &Tokens;
 };
@@ -259,7 +259,7 @@ std::string generateHarness(const ModelOptions &Given,
                             const LoadedAutomata &Automata,
                             DiagnosticsEngine &Diags) {
   Entry Main = Given.Main;
-  std::string Nearest, Why;
+  std::string Nearest, Reason;
   const FunctionDecl *F = findEntry(Context, Main.Function, Nearest);
   if (!F) {
     error(Diags, "no function '" + Main.Function + "' is defined here" +
@@ -274,12 +274,12 @@ std::string generateHarness(const ModelOptions &Given,
       llvm::any_of(Automata.all(), [&](const WovenAutomaton &A) {
         return matchesExit(*A.A) && !(Opts.CannotLeak && onlyChecksLeaks(*A.A));
       });
-  std::string Text = emitHarness(*F, Main, Why);
+  std::string Text = emitHarness(*F, Main, Reason);
   if (Text.empty())
     Diags.Report(
         F->getLocation(),
         Diags.getCustomDiagID(DiagnosticsEngine::Error, "transver: '%0': %1"))
-        << Main.Function << Why;
+        << Main.Function << Reason;
   return Text;
 }
 
@@ -297,34 +297,34 @@ std::unique_ptr<ASTConsumer> createUnitTextBuilder(CompilerInstance &CI,
 bool takeModelOptions(std::vector<std::string> &Args, DiagnosticsEngine &Diags,
                       ModelOptions &ModelOpts) {
   std::vector<std::string> Others;
-  for (const std::string &Word : Args) {
-    auto [Key, Value] = StringRef(Word).split('=');
+  for (const std::string &Arg : Args) {
+    auto [Key, Value] = StringRef(Arg).split('=');
     if (Key == "model-dir")
       ModelOpts.Directory = Value.str();
     else if (Key == "model-file")
       ModelOpts.Models.push_back(Value.str());
     else if (Key == "entry")
       ModelOpts.Main.Function = Value.str();
-    else if (Word == "precondition=any")
+    else if (Arg == "precondition=any")
       ModelOpts.Main.HasPreconditionSwitches = true;
     else if (Key == "precondition")
       ModelOpts.Main.Preconditions.push_back(Value.str());
-    else if (Word == "entry-returns")
+    else if (Arg == "entry-returns")
       ModelOpts.ChecksReturn = true;
-    else if (Word == "entry-called")
+    else if (Arg == "entry-called")
       ModelOpts.Main.OmitsCall = ModelOpts.ChecksReturn = true;
-    else if (Word == "allocations=fail")
+    else if (Arg == "allocations=fail")
       ModelOpts.MayFail = true;
-    else if (Word == "allocations=all-fail")
+    else if (Arg == "allocations=all-fail")
       ModelOpts.AllMayFail = true;
-    else if (Word == "library=real")
+    else if (Arg == "library=real")
       ModelOpts.HasLibrary = true;
-    else if (Word == "library=computes")
+    else if (Arg == "library=computes")
       ModelOpts.Macros.push_back(NativeModelsMacro);
     else if (Key == "input-size")
       ModelOpts.Macros.push_back("__WORLD_INPUT_SIZE=" + Value.str() + "L");
     else
-      Others.push_back(Word);
+      Others.push_back(Arg);
   }
   Args = std::move(Others);
   if (!ModelOpts.Directory.empty() ||
@@ -479,11 +479,11 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
   DiagnosticsEngine &Diags = CI.getDiagnostics();
   const bool HasEntry = hasHarness(Given);
   const std::vector<std::string> Undefinitions = Then.Undefinitions;
-  std::string Why;
+  std::string Reason;
   Program.File = Input;
   Program.IsWhole = true;
   if (HasEntry && namesExist(*Automata, Context))
-    Program.EntryFunction = findEntry(Context, Given.Main.Function, Why);
+    Program.EntryFunction = findEntry(Context, Given.Main.Function, Reason);
   const UnitText Closed = Program;
   const auto Open = [&] {
     bool Good = false;
@@ -493,8 +493,8 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
   };
   if (!Open())
     return true;
-  for (const FunctionDecl *Word : Program.VerifierBuiltins)
-    Always.add(*Word, emitVerifierBuiltin(*Word));
+  for (const FunctionDecl *Builtin : Program.VerifierBuiltins)
+    Always.add(*Builtin, emitVerifierBuiltin(*Builtin));
   std::optional<PointerUses> Uses;
   llvm::StringSet<> NotAssumed;
   for (;;) {
@@ -506,24 +506,24 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
                      HasBounds, Done, Around);
     bool NeedsMore = false;
     const std::string Assumed = Around.Before + Around.After;
-    const auto Need = [&](StringRef Name) {
+    const auto Require = [&](StringRef Name) {
       if (llvm::is_contained(Needed, Name) ||
           !StringRef(Assumed).contains(Name))
         return;
       Needed.push_back(Name);
       NeedsMore = true;
     };
-    llvm::for_each(OpaqueNames, Need);
-    llvm::for_each(ScanHelpers, Need);
-    llvm::for_each(StubHelpers, Need);
+    llvm::for_each(OpaqueNames, Require);
+    llvm::for_each(ScanHelpers, Require);
+    llvm::for_each(StubHelpers, Require);
     if (NeedsMore)
       continue;
     if (Own.empty() && Program.Rewritten.empty() && W.joined().empty() &&
         Around.Before.empty() && Around.After.empty())
       return false;
-    if (!mergeUnits(Units, Text, Why)) {
+    if (!mergeUnits(Units, Text, Reason)) {
       if (HasEntry)
-        error(Diags, Why);
+        error(Diags, Reason);
       return HasEntry;
     }
     Text = Around.Before + Text + Around.After;
@@ -616,16 +616,16 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   }
   const bool HasSignals = !Program.Passed.empty();
   Program.ChangesRounding =
-      llvm::any_of(functionsOf(Trait::RoundsOtherwise), IsNamed);
+      llvm::any_of(functionsOf(Trait::ChangesRoundingMode), IsNamed);
   if (Program.ChangesRounding)
     Macros.push_back("__WORLD_ROUNDS");
   ModelLibrary W(Given.Directory, Without, Given.HasLibrary,
                  [&](StringRef Path) {
                    return readModel(CI, Given.Directory, Macros, Path);
                  });
-  std::string Why;
-  if (!W.open(Why)) {
-    error(Diags, Why);
+  std::string Reason;
+  if (!W.open(Reason)) {
+    error(Diags, Reason);
     return true;
   }
   for (const std::string &File : Models)
@@ -644,7 +644,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       return true;
   }
   llvm::SmallVector<StringRef, 4> Needed;
-  if (const FunctionDecl *Main = findEntry(Context, "main", Why);
+  if (const FunctionDecl *Main = findEntry(Context, "main", Reason);
       Main && !HasEntry && !Given.HasLibrary && !IsForShapes &&
       readsArguments(*Main)) {
     Program.RenamedMain = RenamedMain;

@@ -92,17 +92,17 @@ static bool parseDo(AutomatonReader &In, Action &A) {
 /// Parses the tokens up to the next action or target. PRINT has no effect on
 /// the program.
 static bool parsePrint(AutomatonReader &In, Action &A) {
-  std::vector<Token> Words;
+  std::vector<Token> Tokens;
   while (!In.is(Token::Kind::Eof) && !In.isPunct(";") &&
          !(In.is(Token::Kind::Word) && isActionKeyword(In.token().Text))) {
     if (In.is(Token::Kind::Bad))
       return false;
-    Words.push_back(In.token());
+    Tokens.push_back(In.token());
     In.advance();
   }
-  if (Words.empty())
+  if (Tokens.empty())
     return In.expected("text to print");
-  A.Text = joinTokens(Words);
+  A.Text = joinTokens(Tokens);
   return true;
 }
 
@@ -119,7 +119,7 @@ static bool parseActionsAsWritten(AutomatonReader &In, Transition &T) {
             .Case("DO", Action::Kind::Do)
             .Case("PRINT", Action::Kind::Print)
             .Case("PRINTONCE", Action::Kind::Print)
-            .Case("DOUBT", Action::Kind::Doubt)
+            .Case("DOUBT", Action::Kind::Caveat)
             .Default(std::nullopt);
     if (!K)
       return true;
@@ -131,19 +131,19 @@ static bool parseActionsAsWritten(AutomatonReader &In, Transition &T) {
     bool Braces = In.isPunct("{");
     bool Ok = A.K == Action::Kind::Do      ? parseDo(In, A)
               : A.K == Action::Kind::Print ? parsePrint(In, A)
-              : A.K == Action::Kind::Doubt
+              : A.K == Action::Kind::Caveat
                   ? In.is(Token::Kind::String) ||
                         In.expected("the caveat as a string")
                   : parseCondition(In, A);
     if (!Ok && (!Braces || In.isPunct("{")))
       return false;
-    if ((A.K == Action::Kind::Assert || A.K == Action::Kind::Doubt) &&
+    if ((A.K == Action::Kind::Assert || A.K == Action::Kind::Caveat) &&
         In.is(Token::Kind::String)) {
       A.MessageRange = In.token().Range;
       A.Message = unescape(withoutQuotes(In.token().Text));
       In.advance();
     }
-    if (A.K == Action::Kind::Doubt && In.isWord("TEXTS")) {
+    if (A.K == Action::Kind::Caveat && In.isWord("TEXTS")) {
       A.IfNonString = true;
       In.advance();
     }

@@ -107,7 +107,7 @@ struct Action {
     Print,  ///< `PRINT "..."`: no effect on the program
     /// `DOUBT "..."`: this operation is not checked; Message explains what may
     /// be missed
-    Doubt,
+    Caveat,
   };
   Kind K;
   TextRange Range;
@@ -229,7 +229,7 @@ struct Automaton {
   /// `EXECUTED;`: the accepted paths were only tested, not verified.
   bool IsExecuted = false;
   /// `DOUBT "…"`: why "no violation found" is not a proof; empty if it is one
-  std::string Doubt;
+  std::string Caveat;
   /// `DOUBT "…" ENDLESS`: the soundness caveat concerns only non-terminating
   /// executions.
   bool IfEndless = false;

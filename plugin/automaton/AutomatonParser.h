@@ -59,10 +59,10 @@ public:
   /// Error recovery: skips past the next `;` or to the start of the next item.
   void skipToNextItem();
 
-  /// Reports that What was expected at the current token. Returns false.
-  bool expected(const llvm::Twine &What);
+  /// Reports that Description was expected at the current token. Returns false.
+  bool expected(const llvm::Twine &Description);
   /// Reports the current word as unknown. Returns false.
-  bool unknownWord(llvm::StringRef What,
+  bool unknownWord(llvm::StringRef Description,
                    llvm::ArrayRef<llvm::StringRef> Candidates);
   /// Queues the `$$name` references that P has seen for name resolution.
   void noteDollars(const CParser &P) {

@@ -35,8 +35,8 @@ bool isFloatingSuffix(StringRef Suffix) {
       .Default(false);
 }
 
-std::string invalid(StringRef What, StringRef Part) {
-  return ("invalid " + What + " '" + Part + "'").str();
+std::string invalid(StringRef Description, StringRef Part) {
+  return ("invalid " + Description + " '" + Part + "'").str();
 }
 
 std::string checkNumber(StringRef Text) {

@@ -14,10 +14,10 @@ namespace transver {
 
 namespace {
 
-/// Returns the error for a statement that starts with Word, or an empty string
+/// Returns the error for a statement that starts with Keyword, or an empty string
 /// if it is allowed.
-StringRef refusal(StringRef Word) {
-  return StringSwitch<StringRef>(Word)
+StringRef refusal(StringRef Keyword) {
+  return StringSwitch<StringRef>(Keyword)
       .Cases("while", "for", "do", "an operation cannot contain a loop")
       .Cases("goto", "break", "continue", "return",
              "an operation cannot contain a jump")
@@ -53,20 +53,21 @@ static bool startsDeclaration(CParser &P) {
 
 static bool refuseStatement(CParser &P) {
   const Token &T = P.L.token();
-  StringRef Why = T.is(Token::Kind::Word) ? refusal(T.Text) : "";
-  if (Why.empty() && T.is(Token::Kind::Word)) {
+  StringRef Reason = T.is(Token::Kind::Word) ? refusal(T.Text) : "";
+  if (Reason.empty() && T.is(Token::Kind::Word)) {
     // A word followed by a colon can only be a label.
     Lexer Ahead = P.L;
     Ahead.advance();
     if (Ahead.token().isPunct(":"))
-      Why = "an operation cannot contain a label";
+      Reason = "an operation cannot contain a label";
     else if (startsDeclaration(P))
-      Why = "an operation cannot contain a declaration; declare an automaton "
-            "variable with LOCAL";
+      Reason =
+          "an operation cannot contain a declaration; declare an automaton "
+          "variable with LOCAL";
   }
-  if (Why.empty())
+  if (Reason.empty())
     return false;
-  P.Diags.error(T.Range, Why);
+  P.Diags.error(T.Range, Reason);
   return true;
 }
 

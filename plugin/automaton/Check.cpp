@@ -25,7 +25,7 @@ namespace {
 //===----------------------------------------------------------------------===//
 
 template <typename T>
-void checkTwice(const std::vector<T> &Items, StringRef What,
+void checkTwice(const std::vector<T> &Items, StringRef Description,
                 DiagnosticSink &Diags) {
   StringMap<const T *> Seen;
   for (const T &Item : Items) {
@@ -33,7 +33,7 @@ void checkTwice(const std::vector<T> &Items, StringRef What,
     if (Inserted.second)
       continue;
     Diags.error(Item.Range,
-                What + " '" + Twine(Item.Name) + "' is defined twice");
+                Description + " '" + Twine(Item.Name) + "' is defined twice");
     Diags.note(Inserted.first->second->Range, "previous definition is here");
   }
 }

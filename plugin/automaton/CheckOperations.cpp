@@ -176,18 +176,20 @@ public:
   void checkMessage(StringRef Text, TextRange Range) {
     for (size_t At = 0; (At = Text.find_first_of("$@", At)) != Text.npos;) {
       bool IsPlace = Text[At++] == '@';
-      StringRef Word = Text.substr(At).take_while([&](char C) {
+      StringRef Keyword = Text.substr(At).take_while([&](char C) {
         return IsPlace ? isAlnum(C) || C == '_' : isDigit(C);
       });
       unsigned Number;
-      if (!IsPlace && !Word.getAsInteger(10, Number) && Number < CaptureCount)
+      if (!IsPlace && !Keyword.getAsInteger(10, Number) &&
+          Number < CaptureCount)
         checkCapture(Number, Range);
-      if (IsPlace && !findLocal(Word) &&
-          none_of(A.BlockSets, [&](const auto &B) { return B.Name == Word; }))
+      if (IsPlace && !findLocal(Keyword) &&
+          none_of(A.BlockSets,
+                  [&](const auto &B) { return B.Name == Keyword; }))
         Diags.error(
             Range,
             "'@' must be followed by a variable or a set of blocks, and '" +
-                Word + "' is not one");
+                Keyword + "' is not one");
     }
   }
 
@@ -308,7 +310,8 @@ private:
       return;
     }
     if (Callee.Text == "TELL" && &Call != OwnStatement) {
-      Diags.error(Call.Range, "'TELL' has no value; use it as a statement in a DO");
+      Diags.error(Call.Range,
+                  "'TELL' has no value; use it as a statement in a DO");
       return;
     }
     if (Callee.Text == "SAVE" || Callee.Text == "DIFFERS")
@@ -343,17 +346,17 @@ private:
   /// negated. This makes it sound to track a single nondeterministically chosen
   /// allocation.
   bool checkBlockSet(const CExpr &Call) {
-    StringRef Word = Call.Operands[0]->Text;
+    StringRef Keyword = Call.Operands[0]->Text;
     const CExpr &Set = *Call.Operands[1];
-    bool IsQuery = Word == "HAS" || Word == "WITHIN" || Word == "LOST";
-    if (IsQuery && (!InAssertion || (Word != "LOST" && Negated))) {
+    bool IsQuery = Keyword == "HAS" || Keyword == "WITHIN" || Keyword == "LOST";
+    if (IsQuery && (!InAssertion || (Keyword != "LOST" && Negated))) {
       Diags.error(Call.Range,
-                  "'" + Word + "' can only appear in an ASSERT" +
-                      (Word != "LOST" ? " and must not be negated" : ""));
+                  "'" + Keyword + "' can only appear in an ASSERT" +
+                      (Keyword != "LOST" ? " and must not be negated" : ""));
       return false;
     }
     if (!IsQuery && InAssertion) {
-      Diags.error(Call.Range, "'" + Word + "' can only appear in a DO");
+      Diags.error(Call.Range, "'" + Keyword + "' can only appear in a DO");
       return false;
     }
     std::vector<StringRef> Names;
@@ -365,7 +368,7 @@ private:
     StringRef Nearest =
         Set.K == CExpr::Kind::Name ? nearestWord(Set.Text, Names) : StringRef();
     Diags.error(Set.Range,
-                "'" + Word +
+                "'" + Keyword +
                     "' expects the name of a set declared with BLOCKS" +
                     didYouMean(Nearest),
                 Nearest);

@@ -81,15 +81,16 @@ bool ParsedAutomata::hasErrors() const {
 // The reader
 //===----------------------------------------------------------------------===//
 
-bool AutomatonReader::expected(const Twine &What) {
+bool AutomatonReader::expected(const Twine &Description) {
   const Token &T = token();
   if (T.is(Token::Kind::Bad))
     return false;
   if (T.is(Token::Kind::Eof))
     Diags.error(L.endOfPrevious(),
-                "expected " + What + " before the end of the file");
+                "expected " + Description + " before the end of the file");
   else
-    Diags.error(T.Range, "expected " + What + " before '" + T.Text + "'");
+    Diags.error(T.Range,
+                "expected " + Description + " before '" + T.Text + "'");
   return false;
 }
 
@@ -121,11 +122,11 @@ bool AutomatonReader::expectWord(StringRef W) {
   return expected("'" + W + "'");
 }
 
-bool AutomatonReader::unknownWord(StringRef What,
+bool AutomatonReader::unknownWord(StringRef Description,
                                   ArrayRef<StringRef> Candidates) {
   StringRef Nearest = nearestWord(token().Text, Candidates);
   Diags.error(token().Range,
-              "unknown " + What + " '" + token().Text + "'" +
+              "unknown " + Description + " '" + token().Text + "'" +
                   didYouMean(Nearest),
               Nearest);
   return false;
@@ -178,7 +179,7 @@ bool AutomatonReader::scanBraces(TextRange &Body) {
 /// Parses `PROPERTY`, `DOUBT` or `SAYS`, followed by a string.
 static bool parseText(AutomatonReader &In) {
   const StringRef Word = In.token().Text;
-  std::string &Text = Word == "DOUBT"  ? In.Current->Doubt
+  std::string &Text = Word == "DOUBT"  ? In.Current->Caveat
                       : Word == "SAYS" ? In.Current->DefaultMessage
                                        : In.Current->Property;
   In.advance();
@@ -273,11 +274,11 @@ static bool parseExecuted(AutomatonReader &In) {
 
 /// Parses `SHADOW name;` or `BLOCKS name;`.
 template <class Named>
-static bool parseName(AutomatonReader &In, StringRef What,
+static bool parseName(AutomatonReader &In, StringRef Description,
                       std::vector<Named> &Into) {
   In.advance();
   if (!In.is(Token::Kind::Word))
-    return In.expected(What);
+    return In.expected(Description);
   Into.push_back({In.token().Range, In.token().Text.str()});
   In.advance();
   return In.expectPunct(";");
@@ -344,7 +345,7 @@ static bool parseState(AutomatonReader &In) {
   }
   // If the header has an error, suppress follow-up errors about this state's
   // name and transitions.
-  bool SavedLost = In.Pending.HasUnparsedState;
+  bool SavedRecovering = In.Pending.HasUnparsedState;
   In.Pending.HasUnparsedState = In.InUnparsedState = true;
   if (!In.expectWord("STATE"))
     return false;
@@ -372,7 +373,7 @@ static bool parseState(AutomatonReader &In) {
     return false;
   if (!In.expectPunct(":"))
     return false;
-  In.Pending.HasUnparsedState = SavedLost;
+  In.Pending.HasUnparsedState = SavedRecovering;
   In.InUnparsedState = false;
 
   In.Current->States.push_back(std::move(S));
@@ -516,25 +517,25 @@ static bool parseAutomaton(AutomatonReader &In, Automaton &A) {
 }
 
 static void parseFile(AutomatonReader &In, std::vector<Automaton> &Automata) {
-  bool Lost = false;
+  bool IsRecovering = false;
   while (!In.is(Token::Kind::Eof) && !In.Diags.full()) {
     if (!In.is(Token::Kind::Word) ||
         !is_contained(FileWords, In.token().Text)) {
-      if (!Lost && In.isWord("ASSERT"))
+      if (!IsRecovering && In.isWord("ASSERT"))
         In.Diags.error(In.token().Range,
                        "an assertion must appear in an automaton");
-      else if (!Lost && In.is(Token::Kind::Word))
+      else if (!IsRecovering && In.is(Token::Kind::Word))
         In.unknownWord("keyword", FileWords);
-      else if (!Lost)
+      else if (!IsRecovering)
         In.expected("an automaton");
-      Lost = true;
+      IsRecovering = true;
       In.advance();
       continue;
     }
     Automata.emplace_back();
     In.Pending = PendingNames();
     In.Current = &Automata.back();
-    Lost = !parseAutomaton(In, Automata.back());
+    IsRecovering = !parseAutomaton(In, Automata.back());
     checkAutomaton(Automata.back(), In.Pending, In.Options, In.Diags);
   }
   if (Automata.empty() && !In.Diags.mark().Errors)

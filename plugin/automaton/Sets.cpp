@@ -119,10 +119,10 @@ bool isConstant(const CExpr &E, std::string &Decimal) {
 
 /// Whether V is a variable of a signed integer type of C.
 bool isSignedInteger(const Local &V) {
-  SmallVector<StringRef, 4> Words;
-  StringRef(V.Prefix).trim().split(Words, ' ', -1, /*KeepEmpty=*/false);
-  return V.Suffix.empty() && !Words.empty() &&
-         all_of(Words, [](StringRef Word) {
+  SmallVector<StringRef, 4> Specifiers;
+  StringRef(V.Prefix).trim().split(Specifiers, ' ', -1, /*KeepEmpty=*/false);
+  return V.Suffix.empty() && !Specifiers.empty() &&
+         all_of(Specifiers, [](StringRef Word) {
            return Word == "int" || Word == "long" || Word == "short" ||
                   Word == "signed" || Word == "_Bool";
          });

@@ -63,9 +63,9 @@ Code Nodes::leaf(Kind K, TokenRange Range) {
   return Leaf;
 }
 
-Code Nodes::withUse(Use What, const Code &E) {
+Code Nodes::withUse(Use Usage, const Code &E) {
   Code Tree = make(Kind::Using, &E, {});
-  Tree.N->Uses |= What;
+  Tree.N->Uses |= Usage;
   return Tree;
 }
 
@@ -148,7 +148,7 @@ Code braces(const Code &Step) {
                      : statements("{ }");
 }
 
-Code withUse(Use What, const Code &E) { return Nodes::withUse(What, E); }
+Code withUse(Use Usage, const Code &E) { return Nodes::withUse(Usage, E); }
 Code assume(const Code &Condition) {
   return withUse(UsesAssume, call("__VERIFIER_assume", Condition));
 }

@@ -105,7 +105,7 @@ public:
   bool is(Kind K) const { return N && N->K == K; }
   /// Compares identity, not the printed form.
   bool isSame(const Code &Other) const { return N == Other.N; }
-  bool uses(Use What) const { return N && N->Uses & What; }
+  bool uses(Use Usage) const { return N && N->Uses & Usage; }
   unsigned uses() const { return N ? N->Uses : 0; }
   /// Returns false if the tree contains no statement, like a block of empty
   /// blocks.
@@ -214,8 +214,8 @@ Code braces(const Code &Step);
 
 // Verifier primitives.
 
-/// Returns E, marked as using the verifier primitive What.
-Code withUse(Use What, const Code &E);
+/// Returns E, marked as using the verifier primitive Usage.
+Code withUse(Use Usage, const Code &E);
 inline Code error(const Code &Call) { return withUse(UsesError, Call); }
 inline Code choice(const Code &Call) { return withUse(UsesChoice, Call); }
 /// `__VERIFIER_assume(Condition)`

@@ -42,15 +42,17 @@ llvm::SmallVector<StringRef, 16> linesOfPart(StringRef File, StringRef Part) {
   return Lines;
 }
 
-Code filled(StringRef Text, ArrayRef<Word> Words) {
+Code filled(StringRef Text, ArrayRef<Substitution> Substitutions) {
   const auto IsOfName = [](char C) { return llvm::isAlnum(C) || C == '_'; };
   Codes Parts;
   size_t Done = 0;
   for (size_t At = 0; At < Text.size();) {
     const StringRef Name = Text.drop_front(At).take_while(IsOfName);
-    const auto *Found = llvm::find_if(
-        Words, [&](const Word &W) { return W.first == Name.split('_').first; });
-    if (Found == Words.end()) {
+    const auto *Found =
+        llvm::find_if(Substitutions, [&](const Substitution &W) {
+          return W.first == Name.split('_').first;
+        });
+    if (Found == Substitutions.end()) {
       At += std::max<size_t>(1, Name.size());
       continue;
     }
@@ -67,17 +69,17 @@ Code filled(StringRef Text, ArrayRef<Word> Words) {
 
 bool Fixed::has(StringRef Part) const { return !from(Text, Part).empty(); }
 
-Code Fixed::part(StringRef Part, ArrayRef<Word> Words) const {
+Code Fixed::part(StringRef Part, ArrayRef<Substitution> Substitutions) const {
   Codes Lines;
   for (const StringRef Line : linesOfPart(Text, Part))
-    Lines.push_back(filled(Line, Words));
+    Lines.push_back(filled(Line, Substitutions));
   return statements("$0", list(Lines, "\n"));
 }
 
-Codes Fixed::lines(StringRef Part, ArrayRef<Word> Words) const {
+Codes Fixed::lines(StringRef Part, ArrayRef<Substitution> Substitutions) const {
   Codes Definitions;
   for (const StringRef Line : linesOfPart(Text, Part)) {
-    const Code Own = filled(Line.ltrim(' '), Words);
+    const Code Own = filled(Line.ltrim(' '), Substitutions);
     if (Line.front() == ' ' || Line.front() == '}')
       Definitions.back() = list({Definitions.back(), Own}, " ");
     else
@@ -88,11 +90,11 @@ Codes Fixed::lines(StringRef Part, ArrayRef<Word> Words) const {
   return Definitions;
 }
 
-Code Fixed::body(StringRef Part, ArrayRef<Word> Words) const {
+Code Fixed::body(StringRef Part, ArrayRef<Substitution> Substitutions) const {
   const auto All = linesOfPart(Text, Part);
   Codes Lines;
   for (const StringRef Line : llvm::drop_begin(All))
-    Lines.push_back(filled(Line.ltrim(' '), Words));
+    Lines.push_back(filled(Line.ltrim(' '), Substitutions));
   return statements("{ $0", list(Lines, " "));
 }
 

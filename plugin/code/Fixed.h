@@ -26,7 +26,7 @@ namespace transver::c {
 
 /// A placeholder and its replacement. An empty replacement also removes one
 /// space after the placeholder.
-using Word = std::pair<llvm::StringRef, Code>;
+using Substitution = std::pair<llvm::StringRef, Code>;
 
 /// An embedded file:
 ///
@@ -38,13 +38,16 @@ struct Fixed {
 
   bool has(llvm::StringRef Part) const;
   /// Returns Part, which must exist, with its original line breaks.
-  Code part(llvm::StringRef Part, llvm::ArrayRef<Word> Words = {}) const;
+  Code part(llvm::StringRef Part,
+            llvm::ArrayRef<Substitution> Substitutions = {}) const;
   /// Returns Part with each definition on one line, for insertion between the
   /// program's definitions. An indented line or a `}` continues the previous
   /// line.
-  Codes lines(llvm::StringRef Part, llvm::ArrayRef<Word> Words = {}) const;
+  Codes lines(llvm::StringRef Part,
+              llvm::ArrayRef<Substitution> Substitutions = {}) const;
   /// Returns the braced body of the only function in Part, on one line.
-  Code body(llvm::StringRef Part, llvm::ArrayRef<Word> Words = {}) const;
+  Code body(llvm::StringRef Part,
+            llvm::ArrayRef<Substitution> Substitutions = {}) const;
 };
 
 } // namespace transver::c

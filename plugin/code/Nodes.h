@@ -15,7 +15,7 @@ struct Nodes {
   static Code leaf(Kind K, TokenRange Range);
   /// Returns a copy of the inner node Tree with Parts as its children.
   static Code withParts(const Code &Tree, llvm::ArrayRef<Code> Parts);
-  static Code withUse(Use What, const Code &E);
+  static Code withUse(Use Usage, const Code &E);
   static Kind kind(const Code &Tree) { return Tree.N->K; }
   static const char *form(const Code &Tree) { return Tree.N->Form; }
 };

@@ -146,7 +146,7 @@ private:
         const External Does = Callee && !Callee->hasBody() ? externalOf(*Callee)
                                                            : External::Stateful;
         IsPlain &= Does == External::Pure || Does == External::Output ||
-                   Does == External::Ends;
+                   Does == External::NoReturn;
       }
       IsPlain &= !isa<AtomicExpr, AsmStmt>(S);
     });

@@ -74,9 +74,9 @@ public:
     add("$0;", Step);
     attributeInputsTo("");
   }
-  /// Records that the harness omits some inputs here, for the reason \p Why.
-  void markIncomplete(const Twine &Why) {
-    mark("!" + Why);
+  /// Records that the harness omits some inputs here, for the reason \p Reason.
+  void markIncomplete(const Twine &Reason) {
+    mark("!" + Reason);
     line({});
     attributeInputsTo("");
   }

@@ -569,8 +569,8 @@ bool needsStub(const FunctionDecl &F) {
       F.isNoReturn() || compat::startsWith(F.getName(), "__") ||
       F.getName() == "reach_error")
     return false;
-  for (Trait T : {Trait::StartsOthers, Trait::ReturnsAnywhere,
-                  Trait::EndsProgram, Trait::Aborts, Trait::RunsExitHandlers,
+  for (Trait T : {Trait::StartsAsyncCode, Trait::ReturnsTwice, Trait::Exits,
+                  Trait::Aborts, Trait::RunsExitHandlers,
                   Trait::RegistersExitHandler, Trait::StartsThreads})
     if (has(F, T))
       return false;

@@ -91,8 +91,8 @@ llvm::json::Array findHiddenFaults(const FunctionDecl &F) {
   HiddenFaultFinder Finder(F.getASTContext());
   Finder.walk(F.getBody(), false);
   llvm::json::Array All;
-  for (auto [Check, Why] : Finder.Found)
-    All.push_back(llvm::json::Object{{"check", Check}, {"why", Why}});
+  for (auto [Check, Reason] : Finder.Found)
+    All.push_back(llvm::json::Object{{"check", Check}, {"why", Reason}});
   return All;
 }
 

@@ -102,8 +102,8 @@ public:
       return true;
     const External Does = externalOf(*F);
     MayAllocate |= Does == External::Allocates || Does == External::Resizes ||
-                   (Does != External::Frees && !has(*F, Trait::Forgets) &&
-                    !has(*F, Trait::Computes) &&
+                   (Does != External::Frees && !has(*F, Trait::NoCapture) &&
+                    !has(*F, Trait::IsDeterministic) &&
                     (!F->getBuiltinID() || E->getType()->isPointerType()));
     const bool Frees = Does == External::Frees || Does == External::Resizes;
     MayFree |= Frees;

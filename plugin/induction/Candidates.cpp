@@ -86,11 +86,11 @@ struct CandidateTranslator {
     }
   }
 
-  void addCondition(const Code &Condition, const std::string &Words) {
+  void addCondition(const Code &Condition, const std::string &Spelling) {
     Term T;
     T.Is = Term::Role::Condition;
     T.Code = Condition.str();
-    T.Words = Words;
+    T.Spelling = Spelling;
     T.Bits = 1;
     T.Changes = true;
     P.Terms.push_back(std::move(T));
@@ -111,7 +111,7 @@ struct CandidateTranslator {
       Fits.push_back(c::quote("$0(long long)($1) == ($1)", Back, Value));
     const std::string NeverGrows = Value + " never increases";
     if (llvm::any_of(P.Terms,
-                     [&](const Term &T) { return T.Words == NeverGrows; }))
+                     [&](const Term &T) { return T.Spelling == NeverGrows; }))
       return Result;
     if (P.Recurs.empty()) {
       P.Copies = c::statements("_Bool $0 = 0, $1; ", Saved, Saves).str();
@@ -137,7 +137,7 @@ struct CandidateTranslator {
     return Result;
   }
 
-  void add(const CExpr &E, bool IsRanking, const std::string &Words) {
+  void add(const CExpr &E, bool IsRanking, const std::string &Spelling) {
     validate(E);
     if (!Problem.empty())
       return;
@@ -146,7 +146,7 @@ struct CandidateTranslator {
       Problem = "a ranking function cannot refer to an earlier iteration";
     Fits.push_back(
         c::quote(UsesEarlierState ? "(!$0 || ($1))" : "!!($1)", Saved, Value));
-    addCondition(c::list(Fits, " && "), Words);
+    addCondition(c::list(Fits, " && "), Spelling);
     Term &T = P.Terms.back();
     T.IsGiven = true;
     // The quote of a character constant would be mistaken for a delimiter.

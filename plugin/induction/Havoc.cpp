@@ -19,10 +19,10 @@ namespace transver {
 // Individual expressions.
 //===----------------------------------------------------------------------===//
 
-void ExprEditor::problem(const std::string &What, SourceLocation At) {
+void ExprEditor::problem(const std::string &Description, SourceLocation At) {
   if (!Problem.empty())
     return;
-  Problem = What;
+  Problem = Description;
   ProblemAt = At;
 }
 
@@ -290,7 +290,7 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
   StringRef Name = F.getIdentifier() ? F.getName() : "";
   StringRef Plain = Name;
   Plain.consume_front("__builtin_");
-  const External What = externalEffectOf(F);
+  const External Effect = externalEffectOf(F);
   Codes New;
   auto End = [&](const Code &Last) {
     Text.replace(Call, c::parens(c::list({c::list(New), Last})));
@@ -316,14 +316,14 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
       value(Argument);
     return Text.replace(Call->getCallee(), "__transver_any_memory");
   }
-  if (has(F, Trait::StartsOthers) || has(F, Trait::ReturnsAnywhere) ||
-      What == External::Jumps || has(F, Trait::RegistersExitHandler))
+  if (has(F, Trait::StartsAsyncCode) || has(F, Trait::ReturnsTwice) ||
+      Effect == External::Jumps || has(F, Trait::RegistersExitHandler))
     return Text.problem("a call of '" + Name.str() + "'", Call->getExprLoc());
   if (Emitter.ForTermination && has(F, Trait::Waits))
     return Text.problem("a call of '" + Name.str() +
                             "', which may block forever",
                         Call->getExprLoc());
-  if (What == External::Ends || isProgramEnd(Name)) {
+  if (Effect == External::NoReturn || isProgramEnd(Name)) {
     for (const Expr *Argument : Call->arguments())
       New.push_back(effect(Argument));
     New.push_back(Stop);
@@ -345,40 +345,41 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
     return;
   if (Plain == "unreachable" || Plain == "trap")
     return End(Stop);
-  if (Emitter.Links && What == External::Allocates &&
+  if (Emitter.Links && Effect == External::Allocates &&
       Known.allocatesUntracked(Call)) {
     for (const Expr *Argument : Call->arguments())
       New.push_back(effect(Argument));
     return End("__transver_new()");
   }
-  if (Emitter.TestsValidity && What == External::Resizes)
+  if (Emitter.TestsValidity && Effect == External::Resizes)
     return Text.problem("a reallocation", Call->getExprLoc());
-  if (Emitter.TestsValidity && What == External::Frees) {
+  if (Emitter.TestsValidity && Effect == External::Frees) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
     return;
   }
   if (Plain == "abs" || Plain == "labs" || Plain == "llabs" ||
-      (What == External::Allocates && LoopModSet::keepsCall(F))) {
+      (Effect == External::Allocates && LoopModSet::keepsCall(F))) {
     for (const Expr *Argument : Call->arguments())
       value(Argument);
     if (const Expr *Count = Emitter.ForSearch && !Emitter.TestsValidity &&
-                                    What == External::Allocates
+                                    Effect == External::Allocates
                                 ? countOf(*Call)
                                 : nullptr)
       Text.replace(Count, c::call("__transver_some", Text.of(Count)));
     return;
   }
-  if (What == External::Stateful && CallTargets::mayCallBack(F) &&
+  if (Effect == External::Stateful && CallTargets::mayCallBack(F) &&
       !Unit.calls().calledBack().empty())
     return Text.problem("a call of '" + Name.str() + "', which may call back",
                         Call->getExprLoc());
-  if (What == External::Stateful && !has(F, Trait::Forgets) &&
+  if (Effect == External::Stateful && !has(F, Trait::NoCapture) &&
       !compat::startsWith(Name, "__VERIFIER_nondet") &&
       !llvm::is_contained(Trusted, Name.str()))
     Trusted.push_back(Name.str());
-  const bool Writes = What == External::Stateful || What == External::Fills ||
-                      What == External::CopiesText;
+  const bool Writes = Effect == External::Stateful ||
+                      Effect == External::Fills ||
+                      Effect == External::CopiesString;
   for (const Expr *Argument : Call->arguments()) {
     New.push_back(effect(Argument));
     const Expr *Given =

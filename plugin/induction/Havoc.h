@@ -109,7 +109,7 @@ public:
   /// Returns true if a call of \p F consumes input or waits for an event.
   bool takesInput(const clang::FunctionDecl &F) const;
   void replace(const clang::Expr *E, const Code &New);
-  void problem(const std::string &What, clang::SourceLocation At);
+  void problem(const std::string &Description, clang::SourceLocation At);
 
   /// The function being rewritten.
   const clang::FunctionDecl *Current = nullptr;

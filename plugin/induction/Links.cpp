@@ -15,10 +15,10 @@ const RecordDecl *recordOf(QualType T) {
   return R ? R->getDecl()->getDefinition() : nullptr;
 }
 
-bool calls(const Expr *E, External What) {
+bool calls(const Expr *E, External Effect) {
   const auto *Call = dyn_cast<CallExpr>(E->IgnoreParens());
   const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-  return F && !F->hasBody() && externalEffectOf(*F) == What;
+  return F && !F->hasBody() && externalEffectOf(*F) == Effect;
 }
 
 /// Finds the members that point to structs, and excludes those that may be
@@ -109,9 +109,9 @@ void Finder::walk(const Stmt *S) {
       return walk(Call->getArg(0)->IgnoreParenCasts());
     const FunctionDecl *F = Call->getDirectCallee();
     if (F && !F->hasBody()) {
-      External What = externalEffectOf(*F);
-      if (What == External::Stateful || What == External::Fills ||
-          What == External::Resizes || What == External::CopiesText)
+      External Effect = externalEffectOf(*F);
+      if (Effect == External::Stateful || Effect == External::Fills ||
+          Effect == External::Resizes || Effect == External::CopiesString)
         for (const Expr *Argument : Call->arguments()) {
           QualType T = Argument->IgnoreParenImpCasts()->getType();
           // Assume that a character pointer does not point to a struct.

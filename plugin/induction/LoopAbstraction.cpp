@@ -147,7 +147,7 @@ public:
   LoopAbstractionResult Result;
 
 private:
-  void refuse(const std::string &Why, SourceLocation At);
+  void refuse(const std::string &Reason, SourceLocation At);
   void configureEmitter(LoopModSet &Known);
   Code havocOf(const Region &R);
   void addPlaces(const Region &R, const Terms &Collected);
@@ -178,12 +178,13 @@ std::string resultOf(const FunctionDecl &F) {
   return F.getReturnType()->isIntegerType() ? "__transver_result" : "";
 }
 
-void Writer::refuse(const std::string &Why, SourceLocation At) {
+void Writer::refuse(const std::string &Reason, SourceLocation At) {
   if (!K.Refused.empty())
     return;
   const PresumedLoc P = Context.getSourceManager().getPresumedLoc(At);
   K.Refused =
-      Why + (P.isValid() ? " (line " + std::to_string(P.getLine()) + ")" : "");
+      Reason +
+      (P.isValid() ? " (line " + std::to_string(P.getLine()) + ")" : "");
   // When the driver searches for a proof, this is not an error: it continues
   // with other engines.
   if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
@@ -194,7 +195,7 @@ void Writer::refuse(const std::string &Why, SourceLocation At) {
       At, Diags.getCustomDiagID(
               DiagnosticsEngine::Error,
               "transver: loop abstraction does not support this program: %0"))
-      << Why;
+      << Reason;
 }
 
 void Writer::writeLoop(unsigned I) {
@@ -468,7 +469,7 @@ void Writer::run() {
       Short.push_back(Each.Where);
   LoopModSet Known(Unit, Pointers, IsExact,
                    IsExact ? Short : decltype(Short)());
-  K.Rounds = IsExact && !Short.empty() ? MaxUnwoundIterations : 0;
+  K.UnwindBound = IsExact && !Short.empty() ? MaxUnwoundIterations : 0;
   HiddenEffects Odd(Known);
   for (Decl *D : Context.getTranslationUnitDecl()->decls())
     if (isa<VarDecl>(D))
@@ -498,7 +499,8 @@ void Writer::run() {
   if (!Text.Problem.empty())
     return refuse(Text.Problem, Text.ProblemAt);
   K.Trusted = Rewriter.Trusted;
-  if (Emitter.ForRecurrentSet && namesAny(Context, Trait::EndsLater))
+  if (Emitter.ForRecurrentSet &&
+      namesAny(Context, Trait::TerminatesAsynchronously))
     return refuse("the program may be terminated asynchronously", {});
   // A recurrent set is confirmed by running the program, which identifies the
   // loop by its line. That works only for loops with a single entry.
@@ -564,9 +566,9 @@ std::string reportClaims(const Sketch &K, const Filling &With,
                              P.Function, P.File, unsigned(P.Line)};
     for (const Measure &M :
          With.Guesses[I].Order.value_or(std::vector<Measure>()))
-      Point.RankingFunction.push_back(P.words(M.Of));
+      Point.RankingFunction.push_back(P.toSource(M.Of));
     for (const Formula &F : With.Guesses[I].Facts)
-      Point.Invariants.push_back(P.words(F));
+      Point.Invariants.push_back(P.toSource(F));
     if (P.Is != CutPoint::Kind::Result)
       R.Induction->CutPoints.push_back(std::move(Point));
   }

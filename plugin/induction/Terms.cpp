@@ -105,8 +105,8 @@ public:
   /// Which property of a pointer a term inspects.
   enum PointerQuery { Nothing, Address, Place };
   /// Like add(), for a term that uses CBMC's primitives.
-  int addOfPointer(Role Is, const Code &Value, std::string Words, int Bits = 56,
-                   PointerQuery What = Place);
+  int addOfPointer(Role Is, const Code &Value, std::string Spelling,
+                   int Bits = 56, PointerQuery Query = Place);
 
 private:
   int add(Term T);
@@ -139,7 +139,7 @@ int Terms::Finder::add(Term T) {
   const auto IsVariable = [](const Term &Each) {
     return Each.Is == Role::Variable;
   };
-  if (P.Terms.size() >= MaxTerms || T.Words.size() > LongestTerm ||
+  if (P.Terms.size() >= MaxTerms || T.Spelling.size() > LongestTerm ||
       (IsVariable(T) && llvm::count_if(P.Terms, IsVariable) >= MaxVariables))
     return -1;
   P.Terms.push_back(std::move(T));
@@ -158,10 +158,10 @@ int Terms::Finder::add(Role Is, const Code &Source, QualType Type) {
   T.OfIndex = c::contains(Source, Speller.TheIndex);
   T.Code = All.Fresh.renamed(withIndex(Source, "__transver_index"));
   // Display generated names without their prefix.
-  const std::string Words = withIndex(Source, "\\k");
+  const std::string Spelling = withIndex(Source, "\\k");
   SmallVector<StringRef, 2> Between;
-  StringRef(Words).split(Between, "__transver_");
-  T.Words = llvm::join(Between, "");
+  StringRef(Spelling).split(Between, "__transver_");
+  T.Spelling = llvm::join(Between, "");
   if (!T.OfIndex && Between.size() == 1)
     T.Source = asSource(Source);
   if (T.OfIndex && Is != Role::AnyIndex &&
@@ -170,22 +170,23 @@ int Terms::Finder::add(Role Is, const Code &Source, QualType Type) {
   return add(std::move(T));
 }
 
-int Terms::Finder::addOfPointer(Role Is, const Code &Value, std::string Words,
-                                int Bits, PointerQuery What) {
+int Terms::Finder::addOfPointer(Role Is, const Code &Value,
+                                std::string Spelling, int Bits,
+                                PointerQuery Query) {
   Speller.SawChange = false;
   // For a pointer made from an integer, CBMC's object and offset need not match
   // its bits.
   if (!Emitter.ForSearch || c::contains(Value, Speller.TheIndex) ||
-      (Emitter.PointersAreNumbers && What == Place))
+      (Emitter.PointersAreNumbers && Query == Place))
     return -1;
   Term T;
   T.Is = Is;
   T.Code = All.Fresh.renamed(Value.str());
-  T.Words = std::move(Words);
+  T.Spelling = std::move(Spelling);
   T.Bits = Bits;
   T.IsUnsigned = Bits == 64;
   T.Changes = true;
-  T.OfPointer = What != Nothing;
+  T.OfPointer = Query != Nothing;
   return add(std::move(T));
 }
 
@@ -482,7 +483,7 @@ void Terms::addAtReturn(const Region &R, const std::string &Result,
   if (!Result.empty())
     Find.addChanged(Result, F.getReturnType());
   if (!P.Terms.empty())
-    P.Terms.back().Words = "its result";
+    P.Terms.back().Spelling = "its result";
   for (const VarDecl *V : R.Variables) {
     if (!V->getType()->isIntegerType() || !V->getType()->isBuiltinType())
       continue;
@@ -497,7 +498,7 @@ void Terms::addAtReturn(const Region &R, const std::string &Result,
         Find.addChanged(Name, V->getType());
     } else if (const int At = Find.add(Role::Variable, Copy, V->getType());
                At >= 0) {
-      P.Terms[At].Words = Name;
+      P.Terms[At].Spelling = Name;
       Entry.Copies = c::statements("$0$1 $2; ", Entry.Copies,
                                    typeName(V->getType(), Unit.Context), Copy)
                          .str();

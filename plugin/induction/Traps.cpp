@@ -46,10 +46,10 @@ Code TrapChecker::harmlessCall(const CallExpr &Call) {
     return {};
   if (!passesNoMemory(Call) || has(*F, Trait::Assumes))
     return never();
-  const External What = externalEffectOf(*F);
+  const External Effect = externalEffectOf(*F);
   if (!F->hasBody())
-    return (What == External::Pure || What == External::Fresh ||
-            What == External::Output) &&
+    return (Effect == External::Pure || Effect == External::Fresh ||
+            Effect == External::Output) &&
                    !F->getName().contains("assume")
                ? Code()
                : never();
@@ -57,7 +57,7 @@ Code TrapChecker::harmlessCall(const CallExpr &Call) {
     return never();
   // Output does not affect the program's state, so only evaluate the arguments
   // instead of calling the library model.
-  if (What == External::Output) {
+  if (Effect == External::Output) {
     Codes Instead;
     for (const Expr *Argument : Call.arguments())
       Instead.push_back(c::quote("(void)($0)", Text.of(Argument)));

@@ -8,13 +8,14 @@
 
 namespace transver {
 
-/// Instantiates the section \p Part of added.c with the substitutions \p Words.
+/// Instantiates the section \p Part of added.c with \p Substitutions.
 /// Every line of the result ends with a newline.
-inline Code added(llvm::StringRef Part, llvm::ArrayRef<c::Word> Words = {}) {
+inline Code added(llvm::StringRef Part,
+                  llvm::ArrayRef<c::Substitution> Substitutions = {}) {
   static constexpr c::Fixed Text{
 #include "transver/added.inc"
   };
-  return c::statements("$0\n", c::list(Text.lines(Part, Words), "\n"));
+  return c::statements("$0\n", c::list(Text.lines(Part, Substitutions), "\n"));
 }
 
 } // namespace transver

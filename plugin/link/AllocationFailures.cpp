@@ -31,11 +31,11 @@ const CallExpr *matchSelfRealloc(const Stmt *S, const ASTContext &Context) {
   const auto *Call =
       dyn_cast<CallExpr>(Assignment->getRHS()->IgnoreParenCasts());
   const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
-  const Expr *Kept = Assignment->getLHS();
+  const Expr *Target = Assignment->getLHS();
   return Callee && Callee->getBuiltinID() == Builtin::BIrealloc &&
                  !Callee->hasBody() && Call->getNumArgs() == 2 &&
-                 !Kept->HasSideEffects(Context) &&
-                 isSame(Kept, Call->getArg(0), Context)
+                 !Target->HasSideEffects(Context) &&
+                 isSame(Target, Call->getArg(0), Context)
              ? Call
              : nullptr;
 }

@@ -106,9 +106,9 @@ public:
       return true;
     const bool IsHandling = has(*F, Trait::HandlesSignals);
     Handles |= IsHandling;
-    Sends |= IsHandling && !has(*F, Trait::StartsOthers);
-    Holds |= has(*F, Trait::HoldsSignals);
-    StartsThreads |= has(*F, Trait::StartsOthers) && !IsHandling;
+    Sends |= IsHandling && !has(*F, Trait::StartsAsyncCode);
+    Holds |= has(*F, Trait::BlocksSignals);
+    StartsThreads |= has(*F, Trait::StartsAsyncCode) && !IsHandling;
     HasExitHandlers |= has(*F, Trait::RegistersExitHandler);
     UsesErrno |= F->getName() == "__errno_location";
     return true;
@@ -255,10 +255,10 @@ public:
     if (reinstallsItself(*E, *F))
       return true;
     Calls = CallsOut = true;
-    if (externalOf(*F) == External::Ends)
+    if (externalOf(*F) == External::NoReturn)
       return MayEnd = true;
     return ((externalOf(*F) == External::Output ||
-             has(*F, Trait::LeavesAlone)) &&
+             has(*F, Trait::HasNoVisibleWrites)) &&
             llvm::all_of(E->arguments(),
                          [&](const Expr *A) {
                            return !A->getType()->isPointerType() ||
@@ -484,13 +484,14 @@ Signals instrumentSignals(ASTContext &Context, const TokenBuffer &Tokens,
     Written += IsWritten;
     const std::string Name = SignalPointPrefix + typeSuffix(T, Context);
     if (Known.insert(Name).second) {
-      const c::Word Words[] = {{"COME", DeliverSignals},
-                               {"TYPE", typeName(T, Context)},
-                               {"PASS", Name}};
+      const c::Substitution Substitutions[] = {{"COME", DeliverSignals},
+                                               {"TYPE", typeName(T, Context)},
+                                               {"PASS", Name}};
       if (Known.size() == 1)
-        Text += c::paste({modelLineMarker("signals"), added("signals", Words)})
+        Text += c::paste({modelLineMarker("signals"),
+                          added("signals", Substitutions)})
                     .str();
-      Text += added("passes", Words).str();
+      Text += added("passes", Substitutions).str();
     }
     const auto Pass = [&](const llvm::SetVector<const Expr *> &Each) {
       for (const Expr *E : Each) {

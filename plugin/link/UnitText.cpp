@@ -75,7 +75,8 @@ public:
   bool isRenamedExternal(const NamedDecl *D) const {
     const auto *F = dyn_cast<FunctionDecl>(D);
     return Unit.IsWhole && F &&
-           (isVerifierIntrinsic(*F) || (!Unit.RenamedMain.empty() && F->isMain()));
+           (isVerifierIntrinsic(*F) ||
+            (!Unit.RenamedMain.empty() && F->isMain()));
   }
 
   unsigned entityOf(const NamedDecl *D) {

@@ -23,7 +23,7 @@ public:
 
   /// The first unsupported use of _Bool, if any, and the reason.
   SourceLocation At;
-  const char *Why = nullptr;
+  const char *Reason = nullptr;
 
   bool VisitCastExpr(CastExpr *E) override {
     if (!E->getType()->isBooleanType())
@@ -121,15 +121,15 @@ private:
     Edits.push_back({Range, c::quote("(($0) != 0)", c::tokens(Range))});
     return true;
   }
-  bool refuse(const Expr *E, const char *Reason) {
-    refuseAt(E->getExprLoc(), Reason);
+  bool refuse(const Expr *E, const char *Message) {
+    refuseAt(E->getExprLoc(), Message);
     return true;
   }
-  void refuseAt(SourceLocation Loc, const char *Reason) {
-    if (Why)
+  void refuseAt(SourceLocation Loc, const char *Message) {
+    if (Reason)
       return;
     At = Loc;
-    Why = Reason;
+    Reason = Message;
   }
 
   LoweredUnit &Unit;
@@ -141,8 +141,8 @@ private:
 void replaceBools(LoweredUnit &Unit) {
   BoolReplacer Replacer(Unit);
   Replacer.TraverseDecl(Unit.Context.getTranslationUnitDecl());
-  if (Replacer.Why)
-    Unit.keep(Replacer.At, "_Bool", Replacer.Why);
+  if (Replacer.Reason)
+    Unit.keep(Replacer.At, "_Bool", Replacer.Reason);
   else
     Replacer.apply();
 }

@@ -180,22 +180,23 @@ private:
   void spellAsGCC(const AtomicExpr &E) {
     const TokenIndex At = Tokens.indexOf(E.getBuiltinLoc());
     const std::string Name = At < Tokens.size() ? Tokens.spelling(At) : "";
-    StringRef What = Name;
+    StringRef Description = Name;
     // Skip atomic pointers: GCC's builtins do not scale the addend.
-    if (!What.consume_front("__c11_atomic_") ||
+    if (!Description.consume_front("__c11_atomic_") ||
         !E.getValueType()->isIntegerType() ||
         !Seen.insert(E.getBuiltinLoc()).second)
       return;
-    const bool IsWeak = What.consume_back("_weak"), IsFirst = What == "init";
-    if (IsWeak || What.consume_back("_strong"))
+    const bool IsWeak = Description.consume_back("_weak"),
+               IsFirst = Description == "init";
+    if (IsWeak || Description.consume_back("_strong"))
       Edits.insertAfter(Tokens.indexOf(E.getOrder()->getBeginLoc()) - 1,
                         IsWeak ? "1," : "0,");
     if (const TokenIndex End = Tokens.indexOf(E.getRParenLoc()); IsFirst)
       Edits.replace({End, End + 1}, ", 5)");
-    Edits.replace(
-        {At, At + 1},
-        c::quote(What.contains("fetch") ? "__atomic_$0" : "__atomic_$0_n",
-                 IsFirst ? "store" : What));
+    Edits.replace({At, At + 1},
+                  c::quote(Description.contains("fetch") ? "__atomic_$0"
+                                                         : "__atomic_$0_n",
+                           IsFirst ? "store" : Description));
   }
 
   /// Casts \p E to its underlying type if it has an unsigned enum type.

@@ -56,8 +56,8 @@ public:
     HasPlain |= !F->hasBody() &&
                 (F->getName() == "atexit" || F->getName() == "on_exit");
     HasFull |= !F->hasBody() && F->getName() == "on_exit";
-    if (!F->hasBody() && has(*F, Trait::EndsThread))
-      EndsThread = E;
+    if (!F->hasBody() && has(*F, Trait::ExitsThread))
+      ThreadExit = E;
     HasQuick |= !F->hasBody() && F->getName() == "at_quick_exit";
     return true;
   }
@@ -66,7 +66,7 @@ public:
   llvm::SmallVector<const DeclRefExpr *, 2> MainUses;
   llvm::SmallVector<std::pair<const DeclRefExpr *, const FunctionDecl *>, 8>
       LibraryUses;
-  const DeclRefExpr *EndsThread = nullptr;
+  const DeclRefExpr *ThreadExit = nullptr;
   bool HasPlain = false, HasFull = false, HasQuick = false;
 
   /// A constructor or destructor function with its priority.
@@ -123,8 +123,8 @@ public:
       define(Found.HasFull ? "full" : "plain", "exit");
       callMain(Found);
       // The thread sequentializer itself detects when the last thread exits.
-      if (Found.EndsThread && !(Unit.Avoids & AvoidThreads)) {
-        Unit.keep(Found.EndsThread->getLocation(),
+      if (Found.ThreadExit && !(Unit.Avoids & AvoidThreads)) {
+        Unit.keep(Found.ThreadExit->getLocation(),
                   "the last thread may end here",
                   "exit handlers are not run in that case");
         Unit.Left.back().Kind = Unlowered::Unsound;

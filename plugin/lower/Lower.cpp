@@ -14,7 +14,8 @@ using namespace clang;
 
 namespace transver {
 
-void LoweredUnit::keep(SourceLocation Loc, StringRef What, StringRef Why) {
+void LoweredUnit::keep(SourceLocation Loc, StringRef Description,
+                       StringRef Reason) {
   PresumedLoc Place = Context.getSourceManager().getPresumedLoc(
       Context.getSourceManager().getExpansionLoc(Loc));
   Unlowered K;
@@ -23,14 +24,15 @@ void LoweredUnit::keep(SourceLocation Loc, StringRef What, StringRef Why) {
     K.Line = Place.getLine();
     K.Column = Place.getColumn();
   }
-  K.What = What.str();
-  K.Why = Why.str();
+  K.Description = Description.str();
+  K.Reason = Reason.str();
   Left.push_back(std::move(K));
 }
 
 std::string Unlowered::text() const {
   return File + ":" + std::to_string(Line) + ":" + std::to_string(Column) +
-         ": " + What + (Kind == Stays ? " was not lowered: " : ": ") + Why;
+         ": " + Description + (Kind == Stays ? " was not lowered: " : ": ") +
+         Reason;
 }
 
 bool isStatementOf(const Expr *E, const Stmt *Parent) {
@@ -59,7 +61,7 @@ constexpr Step Steps[] = {
     {copyParameters, AvoidParameters},
     {foldOffsetofIdioms, AvoidOffsets},
     {runHandlers, AvoidExitHandlers | AvoidConstructors},
-    {takeTurns, AvoidThreads},
+    {sequentializeThreads, AvoidThreads},
     {dropExtensions, AvoidExtensions},
     {splitSequences, AvoidSequences | AvoidHelpers},
     {dropHelpers, AvoidHelpers},
@@ -212,7 +214,7 @@ void addToReport(std::string &Report, StringRef Profile,
   R.Profile = Profile.str();
   R.Unlowered.emplace();
   for (const Unlowered &K : Left)
-    R.Unlowered->push_back({K.File, K.Line, K.Column, K.What, K.Why});
+    R.Unlowered->push_back({K.File, K.Line, K.Column, K.Description, K.Reason});
   const auto Caveat = llvm::find_if(
       Left, [](const Unlowered &K) { return K.Kind != Unlowered::Stays; });
   if (Caveat != Left.end())

@@ -40,7 +40,7 @@ public:
   /// may be null.
   bool needsSplit(const clang::Expr *E);
   /// Splits \p E into \p P. \p Used is false if its value is discarded. Returns
-  /// false and sets Why if splitting would change the behavior.
+  /// false and sets Reason if splitting would change the behavior.
   bool split(const clang::Expr *E, Parts &P, bool Used);
   /// Splits \p E, whose value is discarded, into statements appended to \p
   /// Into.
@@ -49,7 +49,7 @@ public:
   /// Returns the declarations of the temporaries created since the last call.
   Codes takeDeclarations() { return std::exchange(Declarations, {}); }
   /// The reason why the last split failed.
-  std::string Why;
+  std::string Reason;
 
 private:
   bool splitInOrder(llvm::ArrayRef<const clang::Expr *> InOrder, Codes &Before,
@@ -77,8 +77,8 @@ private:
   bool isUnchangedBy(const clang::Expr *E,
                      llvm::ArrayRef<const clang::Expr *> Meanwhile);
   bool variable(clang::QualType Type, Code &Name);
-  bool fail(const char *Reason) {
-    Why = Reason;
+  bool fail(const char *Message) {
+    Reason = Message;
     return false;
   }
   Code text(const clang::Stmt *S) const {

@@ -27,7 +27,7 @@ namespace transver {
 struct Unlowered {
   std::string File;
   unsigned Line = 0, Column = 0;
-  std::string What, Why;
+  std::string Description, Reason;
   enum {
     Stays,
     Unsound, ///< The construct may cause violations to be missed.
@@ -52,9 +52,9 @@ struct LoweredUnit {
   std::vector<Unlowered> Left;
   bool Again = false; ///< Set by a pass to be run again on its own output.
 
-  /// Records that the construct \p What at \p Loc was not lowered.
-  void keep(clang::SourceLocation Loc, llvm::StringRef What,
-            llvm::StringRef Why);
+  /// Records that the construct \p Description at \p Loc was not lowered.
+  void keep(clang::SourceLocation Loc, llvm::StringRef Description,
+            llvm::StringRef Reason);
   /// Returns the tokens of \p Node; the range is empty if it has none.
   template <typename T> TokenRange rangeOf(const T &Node) const {
     return Tokens.rangeOf(Node.getSourceRange());
@@ -92,7 +92,7 @@ constexpr const char *HandlersStem = "at_exit",
                      *RunHandlersFunction = "__transver_at_exit_run",
                      *AtExitMain =
                          /// The name that the program's own main is given.
-                         "__transver_at_exit_main";
+                     "__transver_at_exit_main";
 void runHandlers(LoweredUnit &Unit);
 /// Returns true if the unit defines main and has constructors that a new main
 /// can call.
@@ -110,7 +110,7 @@ bool hasOffsetofIdioms(clang::ASTContext &Context);
 void guardVAArgs(LoweredUnit &Unit);
 bool usesVAArg(clang::ASTContext &Context);
 /// Sequentializes a multithreaded program (plugin/threads).
-void takeTurns(LoweredUnit &Unit);
+void sequentializeThreads(LoweredUnit &Unit);
 /// Removes language extensions that do not affect behavior (Extensions.cpp).
 void dropExtensions(LoweredUnit &Unit);
 /// Makes implicit conversions in initializers explicit (Initializers.cpp).

@@ -22,7 +22,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-constexpr const char *What = "several operations in one statement";
+constexpr const char *Description = "several operations in one statement";
 
 /// Collects the `continue` statements of one loop body and detects statement
 /// expressions in it.
@@ -79,7 +79,7 @@ private:
   /// Reports that \p E was not split, and visits the statements nested in it.
   void reportUnsplit(const Expr *E);
   /// Reports every expression in the unsupported statement \p S as unsplit.
-  void reportUnsplitInside(const Stmt *S, const char *Why);
+  void reportUnsplitInside(const Stmt *S, const char *Reason);
   void visitInside(const Stmt *S);
   /// Opens a block before the statement of \p F, containing the temporaries and
   /// F.Before.
@@ -149,7 +149,7 @@ void Splitter::visitInside(const Stmt *S) {
         visit(Child, true);
         continue;
       }
-      Finder.Why = "it is the value of a statement expression";
+      Finder.Reason = "it is the value of a statement expression";
       reportUnsplit(Value);
     }
     return;
@@ -159,19 +159,19 @@ void Splitter::visitInside(const Stmt *S) {
       visitInside(Child);
 }
 
-void Splitter::reportUnsplitInside(const Stmt *S, const char *Why) {
+void Splitter::reportUnsplitInside(const Stmt *S, const char *Reason) {
   for (const Stmt *Child : S->children())
     if (const auto *E = dyn_cast_or_null<Expr>(Child)) {
-      Finder.Why = Why;
+      Finder.Reason = Reason;
       reportUnsplit(E);
     } else if (Child) {
-      reportUnsplitInside(Child, Why);
+      reportUnsplitInside(Child, Reason);
     }
 }
 
 void Splitter::reportUnsplit(const Expr *E) {
   if (Finder.needsSplit(E))
-    Unit.keep(E->getExprLoc(), What, Finder.Why);
+    Unit.keep(E->getExprLoc(), Description, Finder.Reason);
   visitInside(E);
 }
 
@@ -340,11 +340,11 @@ void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
       Moved.empty() || (!HasBounds && llvm::all_of(Moved, [](const VarDecl *V) {
         return isAssignable(*V);
       }));
-  auto Stays = [&](const char *Why) {
+  auto Stays = [&](const char *Reason) {
     for (const VarDecl *V : Variables)
       if (V->getInit() && Finder.needsSplit(V->getInit())) {
-        if (Why)
-          Finder.Why = Why;
+        if (Reason)
+          Finder.Reason = Reason;
         reportUnsplit(V->getInit());
       }
   };
@@ -427,7 +427,7 @@ void Splitter::visitDo(const DoStmt *S) {
   const Expr *Cond = S->getCond();
   bool Splits = Finder.needsSplit(Cond) && Finder.split(Cond, P, /*Used=*/true);
   if (Splits && !redirect(S->getBody(), Next)) {
-    Finder.Why = "the enclosing loop has a statement expression";
+    Finder.Reason = "the enclosing loop has a statement expression";
     Splits = false;
   }
   if (!Splits) {
@@ -464,7 +464,7 @@ void Splitter::visitFor(const ForStmt *S) {
             place(V->getInit(), F.Before);
             continue;
           }
-          Finder.Why = "it is in a 'for' clause with several declarators";
+          Finder.Reason = "it is in a 'for' clause with several declarators";
           reportUnsplit(V->getInit());
         }
   }

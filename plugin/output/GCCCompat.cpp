@@ -10,11 +10,11 @@ using namespace clang;
 
 namespace transver {
 
-/// Returns true if Text uses Word without declaring it as a typedef.
-static bool isKeywordIn(StringRef Text, StringRef Word) {
-  const bool IsThere = Text.contains(Word);
-  for (size_t At; (At = Text.find(Word)) != StringRef::npos;) {
-    Text = Text.drop_front(At + Word.size()).ltrim();
+/// Returns true if Text uses Keyword without declaring it as a typedef.
+static bool isKeywordIn(StringRef Text, StringRef Keyword) {
+  const bool IsThere = Text.contains(Keyword);
+  for (size_t At; (At = Text.find(Keyword)) != StringRef::npos;) {
+    Text = Text.drop_front(At + Keyword.size()).ltrim();
     if (Text.consume_front(";") || Text.consume_front("__attribute__"))
       return false;
   }
@@ -38,9 +38,9 @@ void defineGCCCompatMacros(CompilerInstance &CI) {
        CI.getTarget().hasFloat128Type() ? "__float128" : "long double"}};
   Preprocessor &PP = CI.getPreprocessor();
   Codes Lines = {PP.getPredefines()};
-  for (const auto &[Word, Type] : Types)
-    if (isKeywordIn(Text, Word))
-      Lines.push_back(c::quote("#define $0 $1\n", Word, Type));
+  for (const auto &[Keyword, Type] : Types)
+    if (isKeywordIn(Text, Keyword))
+      Lines.push_back(c::quote("#define $0 $1\n", Keyword, Type));
   if (Text.contains("__malloc__ (") || Text.contains("__malloc__("))
     Lines.push_back("#define __malloc__(...)\n");
   if (Lines.size() == 1)

@@ -37,12 +37,12 @@ void ReportBuilder::addGoal(unsigned Automaton, Operation O) {
 }
 
 /// Returns a report entry that states whether a guarantee, such as soundness,
-/// holds. If it does not, WhyNot is the reason and If, which may be null, the
+/// holds. If it does not, Refusal is the reason and If, which may be null, the
 /// condition under which it still does.
-static reported::Claim claim(bool Holds, std::string WhyNot, const char *If) {
+static reported::Claim claim(bool Holds, std::string Refusal, const char *If) {
   if (Holds)
     return {true};
-  return {false, std::move(WhyNot), If ? If : ""};
+  return {false, std::move(Refusal), If ? If : ""};
 }
 
 /// Returns the claim that there are no false alarms, which holds only under
@@ -80,7 +80,7 @@ reported::Claim ReportBuilder::ClaimEvidence::alarm() const {
   return alarmClaim(First ? First->AlarmCaveat : AlarmCaveat, OnlyMemory);
 }
 
-reported::Claim ReportBuilder::ClaimEvidence::silence(bool HasSkipped) const {
+reported::Claim ReportBuilder::ClaimEvidence::soundness(bool HasSkipped) const {
   if (HasSkipped || Weakened)
     return {false, HasSkipped ? "some operations were skipped" : NotAtomic};
   const Place *First = nullptr;
@@ -109,7 +109,7 @@ std::string ReportBuilder::json(StringRef Input, StringRef Output) {
     A.RequiresTermination = !G.NonterminationCaveat.empty();
     A.Matched = A.Woven + A.Holds + A.Skipped;
     A.IsHarmless = A.Woven && A.Woven == G.Notes && !G.ChecksAtExit;
-    A.Claims = {G.alarm(), G.silence(A.Skipped)};
+    A.Claims = {G.alarm(), G.soundness(A.Skipped)};
   }
   return reported::print(Unit);
 }

@@ -63,9 +63,9 @@ public:
   }
   /// Adds a reason why the instrumentation is unsound. Only the first is
   /// reported.
-  void addCaveat(unsigned Automaton, llvm::StringRef Why) {
+  void addCaveat(unsigned Automaton, llvm::StringRef Reason) {
     if (Evidence[Automaton].Caveat.empty())
-      Evidence[Automaton].Caveat = Why.str();
+      Evidence[Automaton].Caveat = Reason.str();
   }
   /// Sets the condition under which a reported violation is real.
   void addAlarmCaveat(unsigned Automaton, llvm::StringRef If) {
@@ -73,8 +73,8 @@ public:
   }
   /// Like addCaveat(), for a caveat that also applies to engines' built-in
   /// checks.
-  void addSharedCaveat(unsigned Automaton, llvm::StringRef Why) {
-    addCaveat(Automaton, Why);
+  void addSharedCaveat(unsigned Automaton, llvm::StringRef Reason) {
+    addCaveat(Automaton, Reason);
     Unit.Automata[Automaton].NativeChecksUnsound = true;
   }
   /// Records that the program's behavior depends on its working directory.
@@ -82,17 +82,19 @@ public:
   /// Records that a write may overwrite part of a pointer (product/Access.h).
   void setHalvesPointers() { Unit.SplitsPointers = true; }
   /// Records that an execution may reach a model limit (shared/ModelLimits.h).
-  void setModelLimit(llvm::StringRef What) { Unit.ModelLimit = What.str(); }
+  void setModelLimit(llvm::StringRef Description) {
+    Unit.ModelLimit = Description.str();
+  }
   /// Records the pointer width and the target's differences from x86
   /// (support/DataModel.h).
   void setDataModel(unsigned Bits, std::vector<std::string> Differences) {
     Unit.DataModel = {Bits, std::move(Differences)};
   }
   /// Records a loop's estimated trip count (support/TripCountEstimate.h).
-  void addTripCount(llvm::StringRef Function, unsigned Line, uint64_t Rounds,
-                    uint64_t Altogether) {
+  void addTripCount(llvm::StringRef Function, unsigned Line,
+                    uint64_t Iterations, uint64_t Altogether) {
     Unit.TripCounts.push_back(
-        {Function.str(), Line, int64_t(Rounds), int64_t(Altogether)});
+        {Function.str(), Line, int64_t(Iterations), int64_t(Altogether)});
   }
   /// A loop with a simple ranking function
   /// (analysis/value/SimpleTermination.h).
@@ -130,7 +132,7 @@ private:
     std::vector<Place> Places;
 
     reported::Claim alarm() const;
-    reported::Claim silence(bool HasSkipped) const;
+    reported::Claim soundness(bool HasSkipped) const;
   };
 
   reported::Report Unit;

@@ -12,20 +12,21 @@ bool isAccessPattern(const CExpr &Pattern) {
   if (Pattern.K != CExpr::Kind::Call || Pattern.Operands.size() != 2 ||
       Pattern.Operands[0]->K != CExpr::Kind::Name)
     return false;
-  StringRef Word = Pattern.Operands[0]->Text;
-  return Word == "READ" || Word == "WRITE" || Word == "UPDATE" ||
-         Word == "ACCESS";
+  StringRef Keyword = Pattern.Operands[0]->Text;
+  return Keyword == "READ" || Keyword == "WRITE" || Keyword == "UPDATE" ||
+         Keyword == "ACCESS";
 }
 
 const Expr *accessedBy(const CExpr &Pattern, const Operation &Op) {
-  StringRef Word = Pattern.Operands[0]->Text;
-  if (Op.K == Operation::Kind::Load && Word != "WRITE" && Word != "UPDATE")
+  StringRef Keyword = Pattern.Operands[0]->Text;
+  if (Op.K == Operation::Kind::Load && Keyword != "WRITE" &&
+      Keyword != "UPDATE")
     return cast<CastExpr>(Op.Node)->getSubExpr()->IgnoreParens();
-  if (Op.K != Operation::Kind::Evaluate || Word == "READ")
+  if (Op.K != Operation::Kind::Evaluate || Keyword == "READ")
     return nullptr;
   if (const auto *B = dyn_cast<BinaryOperator>(Op.Node))
-    return (Word == "UPDATE" ? B->isCompoundAssignmentOp()
-                             : B->isAssignmentOp())
+    return (Keyword == "UPDATE" ? B->isCompoundAssignmentOp()
+                                : B->isAssignmentOp())
                ? B->getLHS()->IgnoreParens()
                : nullptr;
   if (const auto *U = dyn_cast<UnaryOperator>(Op.Node))

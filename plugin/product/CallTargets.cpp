@@ -36,7 +36,7 @@ public:
   std::vector<CallTargets::Sites> SitesOf;
   llvm::SetVector<const FunctionDecl *> AddressTaken;
   llvm::DenseSet<const Stmt *> TailCalls;
-  bool HasUnknownCallOrder = false, StartsOthers = false;
+  bool HasUnknownCallOrder = false, StartsAsyncCode = false;
   const Expr *AddressBits = nullptr;
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
@@ -115,8 +115,8 @@ public:
     // Control may return here from anywhere, or other code may run
     // concurrently.
     if (Ref != Harmless && Seen.insert(F).second) {
-      StartsOthers |= has(*F, Trait::StartsOthers);
-      HasUnknownCallOrder |= StartsOthers || has(*F, Trait::ReturnsAnywhere);
+      StartsAsyncCode |= has(*F, Trait::StartsAsyncCode);
+      HasUnknownCallOrder |= StartsAsyncCode || has(*F, Trait::ReturnsTwice);
     }
     if (!Callees.empty() && Callees.back() == Ref)
       Callees.pop_back();
@@ -152,11 +152,11 @@ bool CallTargets::startsThreadsOrHandlers(const UnitCFAs &Unit) {
   struct First : Collector {
     using Collector::Collector;
     bool VisitDeclRefExpr(DeclRefExpr *Ref) override {
-      return Collector::VisitDeclRefExpr(Ref) && !StartsOthers;
+      return Collector::VisitDeclRefExpr(Ref) && !StartsAsyncCode;
     }
   } Find(Unit, nullptr);
   Find.TraverseDecl(Unit.Context.getTranslationUnitDecl());
-  return Find.StartsOthers;
+  return Find.StartsAsyncCode;
 }
 
 CallTargets::CallTargets(const UnitCFAs &Unit, UnitListener *Listener)
@@ -179,7 +179,7 @@ CallTargets::CallTargets(const UnitCFAs &Unit, UnitListener *Listener)
       TakenUnknown.push_back(F->getName());
   }
   HasUnknownCallOrder = C.HasUnknownCallOrder || Unit.IsPart;
-  StartsOthers = C.StartsOthers;
+  StartsAsyncCode = C.StartsAsyncCode;
   AddressBits = C.AddressBits;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (AddressTaken.count(Unit.Functions[I].Decl->getCanonicalDecl()))

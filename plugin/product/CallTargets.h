@@ -101,7 +101,7 @@ public:
   bool hasUnknownCallOrder() const { return HasUnknownCallOrder; }
 
   /// True if the unit may start threads or install signal handlers.
-  bool startsThreadsOrHandlers() const { return StartsOthers; }
+  bool startsThreadsOrHandlers() const { return StartsAsyncCode; }
   /// Like the member function, but stops traversing as soon as the result is
   /// known and builds no CallTargets.
   static bool startsThreadsOrHandlers(const UnitCFAs &Unit);
@@ -124,7 +124,7 @@ public:
 private:
   const UnitCFAs &Unit;
   const bool HasMain;
-  bool HasUnknownCallOrder = false, StartsOthers = false;
+  bool HasUnknownCallOrder = false, StartsAsyncCode = false;
   const clang::Expr *AddressBits = nullptr;
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> IndexOf;
   std::vector<Sites> SitesOf;

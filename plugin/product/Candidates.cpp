@@ -72,10 +72,10 @@ bool isWrite(unsigned Kind) {
 
 /// True if the access pattern may match an operation of this kind.
 bool mayAccess(const CExpr &Pattern, unsigned Kind) {
-  StringRef Word = Pattern.Operands[0]->Text;
+  StringRef Keyword = Pattern.Operands[0]->Text;
   if (Kind == Load)
-    return Word != "WRITE" && Word != "UPDATE";
-  return Word != "READ" && isWrite(Kind);
+    return Keyword != "WRITE" && Keyword != "UPDATE";
+  return Keyword != "READ" && isWrite(Kind);
 }
 
 /// True if the expression pattern X may match an operation of this kind. Callee

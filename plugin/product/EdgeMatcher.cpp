@@ -319,12 +319,12 @@ private:
       // When a set of lines is combined with another trigger, it only restricts
       // where that trigger matches.
       for (unsigned I : {0, 1})
-        if (const Trigger &Lines = *T.Operands[I], &What = *T.Operands[1 - I];
-            Lines.K == Kind::CoversLines && What.K != Kind::True)
+        if (const Trigger &Lines = *T.Operands[I], &Inner = *T.Operands[1 - I];
+            Lines.K == Kind::CoversLines && Inner.K != Kind::True)
           return llvm::is_contained(Lines.Lines,
-                                    lineOf(E, What.K == Kind::Cond ||
-                                                  What.K == Kind::NotCond)) &&
-                 matches(What, E, Alt);
+                                    lineOf(E, Inner.K == Kind::Cond ||
+                                                  Inner.K == Kind::NotCond)) &&
+                 matches(Inner, E, Alt);
       return matches(*T.Operands[0], E, Alt) && matches(*T.Operands[1], E, Alt);
     case Kind::Or: {
       Alternative Saved = Alt;

@@ -47,8 +47,8 @@ bool sameExpr(const Expr *A, const Expr *B, const ASTContext &Context) {
 }
 
 /// Returns the effect class that a callee such as `ALLOCATOR` denotes.
-std::optional<External> classNamed(StringRef Word) {
-  return llvm::StringSwitch<std::optional<External>>(Word)
+std::optional<External> classNamed(StringRef Keyword) {
+  return llvm::StringSwitch<std::optional<External>>(Keyword)
       .Case("ALLOCATOR", External::Allocates)
       .Case("DEALLOCATOR", External::Frees)
       .Case("REALLOCATOR", External::Resizes)
@@ -260,7 +260,7 @@ QualType typeOfCapture(unsigned Capture, const Bindings &Bound,
 
 bool isUnknown(const FunctionDecl &F) {
   return F.getIdentifier() && !F.hasBody() &&
-         externalOf(F) == External::Stateful && !has(F, Trait::Forgets);
+         externalOf(F) == External::Stateful && !has(F, Trait::NoCapture);
 }
 
 ConversionPattern conversionPattern(const CExpr &Pattern) {

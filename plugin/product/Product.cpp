@@ -38,7 +38,7 @@ UnitCFAs::UnitCFAs(ASTContext &Context) : Context(Context) {
            // With exit handlers or pthread_exit, the program may end at a point
            // that has no CFA edge.
            (has(*F, Trait::RegistersExitHandler) ||
-            has(*F, Trait::EndsThread)));
+            has(*F, Trait::ExitsThread)));
     }
 }
 

@@ -139,8 +139,8 @@ bool writeGhost(Reduction &R) {
     if (Sites[I].empty())
       continue;
     const CFA &C = R.Unit.get(I);
-    Shared.moveTo(
-        findExternalDeclStart(R.Tokens, R.Tokens.indexOf(C.Function->getBeginLoc())));
+    Shared.moveTo(findExternalDeclStart(
+        R.Tokens, R.Tokens.indexOf(C.Function->getBeginLoc())));
     if (NeedsState && !Defined)
       Shared.line(c::statements("static int $0 = $1;", Unit.GhostsOf[0].State,
                                 Values.initial()));

@@ -28,8 +28,9 @@ textOfCondition(const Covered &Runs, ASTContext &Context,
   if (!Runs.File.empty())
     return readInput(Runs.File);
   return llvm::MemoryBuffer::getMemBufferCopy(
-      Runs.BaseOutline ? produceCondition(*Runs.BaseOutline, Context, Tokens)
-                  : conditionOfPart(Runs.Part, Runs.Parts, Context, Tokens),
+      Runs.BaseOutline
+          ? produceCondition(*Runs.BaseOutline, Context, Tokens)
+          : conditionOfPart(Runs.Part, Runs.Parts, Context, Tokens),
       "<condition>");
 }
 
@@ -238,17 +239,18 @@ bool write(Reduction &R, ConditionRun &Run) {
     Opts.Dynamic = true;
     return Kept ? *Kept : Kept.emplace(R.Unit, R.Steps, Run, Opts);
   };
-  std::string Why;
-  SourceLocation WhyAt;
+  std::string Reason;
+  SourceLocation ReasonLoc;
   if (!R.Product.callsThatResetState().empty())
     if (const Edge *Call = findStateLosingCall(R, Keep())) {
-      Why = "this call may enter functions whose address is taken";
-      WhyAt = placeOf(Call->Op);
+      Reason = "this call may enter functions whose address is taken";
+      ReasonLoc = placeOf(Call->Op);
     }
-  if (Why.empty() && (R.Product.initial() == 0 || writeProduct(R, Why, WhyAt)))
+  if (Reason.empty() &&
+      (R.Product.initial() == 0 || writeProduct(R, Reason, ReasonLoc)))
     return true;
-  report(R.Context.getDiagnostics(), DiagnosticsEngine::Warning, WhyAt,
-         Why + "; the state of the condition is kept in a variable instead");
+  report(R.Context.getDiagnostics(), DiagnosticsEngine::Warning, ReasonLoc,
+         Reason + "; the state of the condition is kept in a variable instead");
   Residual &Dynamic = Keep();
   Reduction Other{R.Context, R.Tokens, R.Opts,  R.Edits,   R.Unit,
                   R.Steps,   Dynamic,  R.Fresh, R.RangeOf, R.CutFunction};

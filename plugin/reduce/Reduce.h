@@ -46,7 +46,7 @@ struct Reduction {
   Ranges &RangeOf;
   std::string CutFunction; ///< The name of the function that ends a path.
   bool UsesCut = false;
-  unsigned Sites = 0;      ///< The number of places where code was inserted.
+  unsigned Sites = 0; ///< The number of places where code was inserted.
   /// True if the output tracks the automaton state in a variable.
   bool KeepsState = false;
 };
@@ -60,8 +60,9 @@ ReduceResult reduce(clang::ASTContext &Context, const TokenBuffer &Tokens,
 bool writeGhost(Reduction &R);
 
 /// Emits the unfolded product (unfold/Specialize.cpp). If it cannot be
-/// expressed in C, sets Why and WhyAt and returns false.
-bool writeProduct(Reduction &R, std::string &Why, clang::SourceLocation &WhyAt);
+/// expressed in C, sets Reason and ReasonLoc and returns false.
+bool writeProduct(Reduction &R, std::string &Reason,
+                  clang::SourceLocation &ReasonLoc);
 
 /// Returns the hash of the main file in the form `sha256:…`.
 std::string hashOfInput(const clang::SourceManager &SM);

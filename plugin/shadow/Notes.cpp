@@ -115,8 +115,8 @@ bool NotePlan::isEntered(unsigned I) const {
 /// functions in other units.
 void NotePlan::noteWholeProgram(unsigned I, EdgeId E,
                                 std::vector<NoteAt> &Into) {
-  auto Add = [&](bool Before, Note What, const Expr *Subject = nullptr) {
-    Into.push_back({E, Before, What, Subject, nullptr});
+  auto Add = [&](bool Before, Note NoteKind, const Expr *Subject = nullptr) {
+    Into.push_back({E, Before, NoteKind, Subject, nullptr});
   };
   EdgeFacts F = Effects.facts(I).edge(E);
   if (Unit.get(I).Edges[E].Op.K == Operation::Kind::FunctionEntry) {
@@ -131,11 +131,11 @@ void NotePlan::noteWholeProgram(unsigned I, EdgeId E,
       W && W->LValue && W->Var && !W->Var->hasLocalStorage() &&
       !Hidden.count(W->Var->getCanonicalDecl()) &&
       !Effects.isAddressTaken(W->Var) && Effects.isRead(W->Var)) {
-    Note What = noteOfWrite(W->LValue);
+    Note NoteKind = noteOfWrite(W->LValue);
     Add(true,
-        What == Note::Write        ? Note::WriteWide
-        : What == Note::WriteBytes ? Note::WriteBytesWide
-                                   : What,
+        NoteKind == Note::Write        ? Note::WriteWide
+        : NoteKind == Note::WriteBytes ? Note::WriteBytesWide
+                                       : NoteKind,
         W->LValue);
   }
 }
@@ -160,10 +160,10 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   if (!F.Call)
     return;
   const FunctionDecl *Callee = F.Call->getDirectCallee();
-  auto Add = [&](bool Before, Note What) {
-    Into.push_back({E, Before, What, F.Call, nullptr});
+  auto Add = [&](bool Before, Note NoteKind) {
+    Into.push_back({E, Before, NoteKind, F.Call, nullptr});
   };
-  if (Opts.WholeProgram && Callee && has(*Callee, Trait::StartsOthers))
+  if (Opts.WholeProgram && Callee && has(*Callee, Trait::StartsAsyncCode))
     Add(true, Note::StartsThreads);
   // A state saved before exit must not be compared in an exit handler.
   if (Opts.WholeProgram && Callee && has(*Callee, Trait::RunsExitHandlers))
@@ -178,7 +178,7 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   case External::Pure:
   case External::Output:
   case External::Fresh:
-  case External::Ends:
+  case External::NoReturn:
     return;
   case External::Allocates: {
     if (!Callee)
@@ -199,7 +199,7 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   case External::Fills:
     return Add(true,
                F.Call->getNumArgs() >= 3 ? Note::Bytes : Note::Invalidate);
-  case External::CopiesText:
+  case External::CopiesString:
     return Add(true,
                F.Call->getNumArgs() == 2 ? Note::CopyString : Note::Invalidate);
   case External::Stateful:

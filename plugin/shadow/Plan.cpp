@@ -195,7 +195,7 @@ bool ShadowPlan::passesOwnAddresses() {
 
 bool ShadowPlan::takesAddressOfThreadStarter() const {
   return llvm::any_of(Unit.calls().takenExternals(), [](const FunctionDecl *F) {
-    return has(*F, Trait::StartsOthers);
+    return has(*F, Trait::StartsAsyncCode);
   });
 }
 
@@ -311,6 +311,8 @@ static void findEntries(Place &P, const CFA &C, const llvm::BitVector &Region,
   }
 }
 
+// Longer than 120 lines: the steps share the sets of modified, declared and live
+// variables, and each may refuse the loop.
 void ShadowPlan::planLoop(unsigned I, LocationId Head,
                           const llvm::BitVector &Reached) {
   const CFA &C = Unit.get(I);

@@ -74,7 +74,7 @@ struct Place {
 /// updates the write log, or the flags of the saved variables.
 enum class Note {
   None,
-  Write,      ///< Subject is about to be written.
+  Write, ///< Subject is about to be written.
   /// Like Write, but logs bytes; for a bit-field, those of its struct.
   WriteBytes,
   Bytes,      ///< The call Subject writes a counted byte range.
@@ -98,7 +98,7 @@ enum class Note {
 struct NoteAt {
   EdgeId Edge;
   bool Before = true;
-  Note What = Note::None;
+  Note NoteKind = Note::None;
   const clang::Expr *Subject = nullptr;
   const clang::VarDecl *Variable = nullptr;
 };
@@ -115,7 +115,7 @@ struct PlanOptions {
   bool AllFunctions = false;
   /// Also compute the variables to save at each loop or function.
   bool Shadows = false;
-  bool All = false;     ///< Save all variables used, not only the live ones.
+  bool All = false; ///< Save all variables used, not only the live ones.
   /// Assume that stateful library functions may return the same results
   /// forever.
   bool Repeats = false;

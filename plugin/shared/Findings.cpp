@@ -26,14 +26,15 @@ static bool fromJSON(const json::Value &V, Finding &F, json::Path P) {
 static bool fromJSON(const json::Value &V, Findings &F, json::Path P) {
   json::ObjectMapper Map(V, P);
   std::string Kind;
-  int64_t Rounds = 0;
+  int64_t IterationLimit = 0;
   if (!Map || !Map.map("kind", Kind) || !Map.map("goals", F.Goals) ||
-      !Map.map("unproved", F.Unproved) || !Map.mapOptional("bounds", F.Bounds) ||
+      !Map.map("unproved", F.Unproved) ||
+      !Map.mapOptional("bounds", F.Bounds) ||
       !Map.mapOptional("invariants", F.Invariants) ||
-      !Map.mapOptional("iterations", Rounds))
+      !Map.mapOptional("iterations", IterationLimit))
     return false;
-  constexpr int64_t MaxRounds = 10000;
-  F.Rounds = std::clamp<int64_t>(Rounds, 0, MaxRounds);
+  constexpr int64_t MaxIterationLimit = 10000;
+  F.IterationLimit = std::clamp<int64_t>(IterationLimit, 0, MaxIterationLimit);
   F.AreExecuted = Kind == "executed";
   if (F.AreExecuted || Kind == "verified")
     return true;
@@ -43,7 +44,7 @@ static bool fromJSON(const json::Value &V, Findings &F, json::Path P) {
 
 std::string summaryOf(const Findings &F) {
   if (!F.Bounds.empty())
-    return "the executions with at most " + std::to_string(F.Rounds) +
+    return "the executions with at most " + std::to_string(F.IterationLimit) +
            " iterations";
   return std::to_string(countDone(F)) + " of " +
          std::to_string(F.Goals.size()) + " goals" +
@@ -85,7 +86,7 @@ std::string printFindings(const Findings &F) {
     if (F.Bounds.empty())
       return;
     List("bounds", F.Bounds);
-    J.attribute("iterations", F.Rounds);
+    J.attribute("iterations", F.IterationLimit);
   });
   OS << '\n';
   return OS.str();

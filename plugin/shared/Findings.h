@@ -54,7 +54,7 @@ struct Findings {
   /// True if the goals were only executed by tests, which proves nothing.
   bool AreExecuted = false;
   std::vector<Finding> Goals, Unproved, Bounds, Invariants;
-  unsigned Rounds = 0; ///< the iteration limit for Bounds
+  unsigned IterationLimit = 0; ///< the iteration limit for Bounds
 };
 
 /// How many goals are done.

@@ -9,8 +9,8 @@ using llvm::StringRef;
 namespace transver {
 
 LibraryTable::LibraryTable(StringRef Builtin)
-    : Keywords(std::begin(TraitWords), std::end(TraitWords)),
-      ByEffect(std::size(EffectWords)), ByTrait(Keywords.size()) {
+    : Keywords(std::begin(TraitKeywords), std::end(TraitKeywords)),
+      ByEffect(std::size(EffectKeywords)), ByTrait(Keywords.size()) {
   [[maybe_unused]] const bool HasError =
       parse(Builtin, /*IsBuiltin=*/true).has_value();
   assert(!HasError && "syntax error in automata/library.txt");
@@ -64,9 +64,9 @@ std::optional<LibraryTable::Error> LibraryTable::parse(StringRef File,
       Line = Line.split(':').second;
       Effect.reset();
       CurrentTrait.reset();
-      if (const auto *Found = llvm::find(EffectWords, Class);
-          Found != std::end(EffectWords)) {
-        Effect = External(Found - EffectWords);
+      if (const auto *Found = llvm::find(EffectKeywords, Class);
+          Found != std::end(EffectKeywords)) {
+        Effect = External(Found - EffectKeywords);
       } else {
         const size_t Index = llvm::find(Keywords, Class) - Keywords.begin();
         if (Index == Keywords.size()) {

@@ -38,14 +38,14 @@ inline bool isUnwindingLimit(llvm::StringRef Name) {
 /// Describes the first limit named in Text, as a reason why there is no proof.
 /// Returns an empty string if Text names none.
 inline std::string describeModelLimit(llvm::StringRef Text) {
-  std::string What =
+  std::string Feature =
       Text.split(ModelLimitPrefix)
           .second
           .take_while([](char C) { return llvm::isAlnum(C) || C == '_'; })
           .split(UnwindingSuffix)
           .first.str();
-  std::replace(What.begin(), What.end(), '_', ' ');
-  return What.empty() ? "" : "the library models do not support " + What;
+  std::replace(Feature.begin(), Feature.end(), '_', ' ');
+  return Feature.empty() ? "" : "the library models do not support " + Feature;
 }
 
 /// An assumption about the environment under which a library model is valid.

@@ -135,22 +135,23 @@ constexpr OutputProfile Table[] = {
      ForSvCompOfToday},
 };
 
-constexpr AvoidableConstruct Words[] = {{"line-markers", AvoidLineMarkers},
-                                 {"sequences", AvoidSequences},
-                                 {"helpers", AvoidHelpers},
-                                 {"struct-copies", AvoidStructCopies},
-                                 {"bool", AvoidBool},
-                                 {"extensions", AvoidExtensions},
-                                 {"exit-handlers", AvoidExitHandlers},
-                                 {"late-reads", AvoidLateReads},
-                                 {"layouts", AvoidLayouts},
-                                 {"cbmc-bugs", AvoidCBMCBugs},
-                                 {"conversions", AvoidConversions},
-                                 {"threads", AvoidThreads},
-                                 {"literals", AvoidLiterals},
-                                 {"parameters", AvoidParameters},
-                                 {"offsets", AvoidOffsets},
-                                 {"constructors", AvoidConstructors}};
+constexpr AvoidableConstruct Constructs[] = {
+    {"line-markers", AvoidLineMarkers},
+    {"sequences", AvoidSequences},
+    {"helpers", AvoidHelpers},
+    {"struct-copies", AvoidStructCopies},
+    {"bool", AvoidBool},
+    {"extensions", AvoidExtensions},
+    {"exit-handlers", AvoidExitHandlers},
+    {"late-reads", AvoidLateReads},
+    {"layouts", AvoidLayouts},
+    {"cbmc-bugs", AvoidCBMCBugs},
+    {"conversions", AvoidConversions},
+    {"threads", AvoidThreads},
+    {"literals", AvoidLiterals},
+    {"parameters", AvoidParameters},
+    {"offsets", AvoidOffsets},
+    {"constructors", AvoidConstructors}};
 
 } // namespace
 
@@ -165,7 +166,7 @@ std::vector<llvm::StringRef> profileNames() {
   return Names;
 }
 
-llvm::ArrayRef<AvoidableConstruct> avoidableConstructs() { return Words; }
+llvm::ArrayRef<AvoidableConstruct> avoidableConstructs() { return Constructs; }
 
 bool needsLowering(Profile P, unsigned Avoids) {
   return P > Profile::Native || (Avoids & ~AvoidLineMarkers);

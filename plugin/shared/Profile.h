@@ -129,7 +129,7 @@ std::vector<llvm::StringRef> profileNames();
 
 /// A value of `avoid=` and its bit.
 struct AvoidableConstruct {
-  const char *Word;
+  const char *Keyword;
   unsigned Bit;
 };
 llvm::ArrayRef<AvoidableConstruct> avoidableConstructs();

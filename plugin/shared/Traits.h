@@ -20,19 +20,21 @@ enum class Trait {
 };
 
 /// The keywords in library.txt, indexed by enumerator.
-inline constexpr llvm::StringRef EffectWords[] = {
+inline constexpr llvm::StringRef EffectKeywords[] = {
 #define EFFECT(NAME, WORD) WORD,
 #include "shared/Traits.def"
 };
-inline constexpr llvm::StringRef TraitWords[] = {
+inline constexpr llvm::StringRef TraitKeywords[] = {
 #define TRAIT(NAME, WORD) WORD,
 #include "shared/Traits.def"
 };
 
-constexpr llvm::StringRef wordOf(External E) {
-  return EffectWords[unsigned(E)];
+constexpr llvm::StringRef keywordOf(External E) {
+  return EffectKeywords[unsigned(E)];
 }
-constexpr llvm::StringRef wordOf(Trait T) { return TraitWords[unsigned(T)]; }
+constexpr llvm::StringRef keywordOf(Trait T) {
+  return TraitKeywords[unsigned(T)];
+}
 
 } // namespace transver
 

@@ -49,13 +49,13 @@ private:
           ghost(Leaf.op() == Formula::Op::Now ? Now : 'e', Leaf.number()));
     });
   }
-  Code name(TraceTag What) const {
-    return c::literal(char(What) + utostr(Index));
+  Code name(TraceTag Tag) const {
+    return c::literal(char(Tag) + utostr(Index));
   }
-  Code check(const Code &Condition, TraceTag What) const {
+  Code check(const Code &Condition, TraceTag Tag) const {
     return With.For == Reader::Verifier
                ? c::ifThen(c::quote("!($0)", Condition), "reach_error()")
-               : c::call("__CPROVER_assert", {Condition, name(What)});
+               : c::call("__CPROVER_assert", {Condition, name(Tag)});
   }
   Code assume(const Code &Condition) const {
     return With.For == Reader::Verifier
@@ -65,7 +65,7 @@ private:
   Code declare(StringRef Storage, StringRef Stems) const;
   Code readTerms() const;
   Code copy(char To, char From = 'v') const;
-  Code trace(TraceTag What, char Earlier = 'e') const;
+  Code trace(TraceTag Tag, char Earlier = 'e') const;
   Code checkFacts() const;
   Code havocState() const;
   Formula dropInvariantTerms(const Formula &F, Codes &Unchanged) const;
@@ -85,7 +85,7 @@ private:
   const Code Iteration = ghost('r');
   /// True if a recurrent set is being checked at any cut point.
   const bool HasRecurrentSet;
-  BitVector Used;             ///< The terms that need ghost variables.
+  BitVector Used; ///< The terms that need ghost variables.
 };
 
 Filler::Filler(const Sketch &K, const Filling &With, unsigned Index)
@@ -136,10 +136,10 @@ Code Filler::copy(char To, char From) const {
   return c::sequence(Steps);
 }
 
-Code Filler::trace(TraceTag What, char Earlier) const {
+Code Filler::trace(TraceTag Tag, char Earlier) const {
   if (!With.TracesIterations ||
       (!With.TracesHeads &&
-       (What == TraceTag::Checked || What == TraceTag::Assumed)))
+       (Tag == TraceTag::Checked || Tag == TraceTag::Assumed)))
     return {};
   Codes Values = {0}, Needed = {AnyBool};
   for (char Stem : {'v', Earlier})
@@ -150,12 +150,12 @@ Code Filler::trace(TraceTag What, char Earlier) const {
     }
   if (With.For == Reader::Run)
     return c::quote("__transver_tell('$0', $1, $2, (long long[]){$3} + 1)",
-                    std::string(1, char(What)), Index, 2 * P.Terms.size(),
+                    std::string(1, char(Tag)), Index, 2 * P.Terms.size(),
                     c::list(Values));
   // CBMC slices away values that no assertion or assumption depends on.
   return c::sequence(
       {assume(c::quote("($0) & 1", c::list(Needed, " | "))),
-       c::call("__CPROVER_output", {name(What), c::list(Values)})});
+       c::call("__CPROVER_output", {name(Tag), c::list(Values)})});
 }
 
 Code Filler::checkFacts() const {

@@ -80,7 +80,9 @@ public:
   /// Prints the formula as a C expression.
   Code code(Spelling Leaf) const { return print(Leaf, true, 0); }
   /// Prints the formula for the user.
-  std::string words(Spelling Leaf) const { return print(Leaf, false, 0).str(); }
+  std::string toSource(Spelling Leaf) const {
+    return print(Leaf, false, 0).str();
+  }
 
 private:
   static Formula leaf(Op K, unsigned Term) {

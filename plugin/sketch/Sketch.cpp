@@ -36,15 +36,15 @@ int CutPoint::find(Term::Role Is) const {
   return Found == Terms.end() ? -1 : int(Found - Terms.begin());
 }
 
-std::string CutPoint::words(const Formula &F) const {
-  return F.words([&](const Formula &Leaf, bool IsOperand) {
+std::string CutPoint::toSource(const Formula &F) const {
+  return F.toSource([&](const Formula &Leaf, bool IsOperand) {
     const Term &T = Terms[Leaf.number()];
     if (Leaf.op() == Formula::Op::AtEntry)
-      return "old(" + T.Words + ")";
+      return "old(" + T.Spelling + ")";
     return IsOperand && T.Is != Term::Role::Variable &&
-                   StringRef(T.Words).contains(' ')
-               ? "(" + T.Words + ")"
-               : T.Words;
+                   StringRef(T.Spelling).contains(' ')
+               ? "(" + T.Spelling + ")"
+               : T.Spelling;
   });
 }
 
@@ -62,7 +62,7 @@ namespace {
 template <typename T, typename F> void members(T &V, F Do) {
   using Plain = std::remove_const_t<T>;
   if constexpr (std::is_same_v<Plain, Term>)
-    Do(V.Is, V.Code, V.Words, V.Source, V.Bits, V.IsUnsigned, V.Changes,
+    Do(V.Is, V.Code, V.Spelling, V.Source, V.Bits, V.IsUnsigned, V.Changes,
        V.IsGiven, V.OfIndex, V.IsIndex, V.OfPointer);
   else if constexpr (std::is_same_v<Plain, Comparison>)
     Do(V.Left, V.Right, V.Op, V.IsOwn);
@@ -71,7 +71,7 @@ template <typename T, typename F> void members(T &V, F Do) {
        V.Comparisons, V.Copies, V.Forget, V.MaySave, V.Recurs);
   else
     Do(V.Places, V.ChecksTermination, V.ChecksReachability, V.QueriesValidity,
-       V.HasMoreExact, V.Links, V.Rounds, V.Constants, V.Trusted, V.Unused,
+       V.HasMoreExact, V.Links, V.UnwindBound, V.Constants, V.Trusted, V.Unused,
        V.Refused);
 }
 

@@ -45,18 +45,18 @@ struct Term {
     Turns
   };
   Role Is = Role::Side;
-  std::string Code;  ///< the expression in the sketch
-  std::string Words; ///< the expression as shown to the user
+  std::string Code;     ///< the expression in the sketch
+  std::string Spelling; ///< the expression as shown to the user
   /// The expression in the user's program, with each variable between ` and '.
   /// Empty if it cannot be written there.
   std::string Source;
   int Bits = 32;
   bool IsUnsigned = false;
-  bool Changes = false;   ///< True if the value may change between iterations.
-  bool IsGiven = false;   ///< supplied by the user or a witness
+  bool Changes = false; ///< True if the value may change between iterations.
+  bool IsGiven = false; ///< supplied by the user or a witness
   /// True if the term depends on the arbitrary array index (Role::AnyIndex).
   bool OfIndex = false;
-  bool IsIndex = false;   ///< used as an array index in the loop
+  bool IsIndex = false; ///< used as an array index in the loop
   /// True if the term describes a pointer, so that a verifier can evaluate it
   /// but an executed program cannot.
   bool OfPointer = false;
@@ -89,7 +89,7 @@ inline Code deserializeSteps(llvm::StringRef Written) {
 struct CutPoint {
   enum class Kind {
     Loop,
-    Label,    ///< the target of a backward `goto`
+    Label, ///< the target of a backward `goto`
     /// The entry of a recursive function. The next cut point is its Result.
     Function,
     /// The returns of a recursive function. Values "at entry" are those at the
@@ -118,7 +118,7 @@ struct CutPoint {
   /// Returns the index of the first term with this role, or -1.
   int find(Term::Role Is) const;
   /// Prints F for the user.
-  std::string words(const Formula &F) const;
+  std::string toSource(const Formula &F) const;
   /// Returns the location, such as `list.c:9`.
   std::string where() const;
 };
@@ -159,7 +159,8 @@ struct Sketch {
   /// The number of pointer fields that may link a list or tree
   /// (induction/Links.h).
   int Links = 0;
-  int Rounds = 0; ///< the unwinding bound for loops that are not abstracted
+  int UnwindBound =
+      0; ///< the unwinding bound for loops that are not abstracted
   std::vector<std::string> Constants; ///< the program's constants, in decimal
   std::vector<std::string> Trusted;   ///< functions assumed to return
   /// rejected candidates, each with the reason

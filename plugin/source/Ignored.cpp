@@ -50,17 +50,18 @@ bool readIgnored(StringRef Text, Ignored &Into) {
       !(Text.empty() || isspace(static_cast<unsigned char>(Text[0])) ||
         Text[0] == ','))
     return false;
-  llvm::SmallVector<StringRef, 8> Words;
-  Text.split(',').first.split(Words, ' ', -1, false);
-  for (size_t I = 0; I < Words.size(); ++I) {
-    if (Words[I] != "in") {
-      Into.Properties.push_back(Words[I].str());
+  llvm::SmallVector<StringRef, 8> Tokens;
+  Text.split(',').first.split(Tokens, ' ', -1, false);
+  for (size_t I = 0; I < Tokens.size(); ++I) {
+    if (Tokens[I] != "in") {
+      Into.Properties.push_back(Tokens[I].str());
       continue;
     }
-    const bool IsFunction = I + 2 < Words.size() && Words[I + 1] == "function";
-    if (I + (IsFunction ? 3 : 2) != Words.size())
+    const bool IsFunction =
+        I + 2 < Tokens.size() && Tokens[I + 1] == "function";
+    if (I + (IsFunction ? 3 : 2) != Tokens.size())
       return false;
-    (IsFunction ? Into.Function : Into.File) = Words.back().str();
+    (IsFunction ? Into.Function : Into.File) = Tokens.back().str();
     break;
   }
   return true;
@@ -82,8 +83,9 @@ bool AnnotationCommentHandler::HandleComment(Preprocessor &PP, SourceRange At) {
   Text = Text.trim();
   if (!Text.consume_front("transver:"))
     return false;
-  if (StringRef Need = Text.ltrim(); Need.consume_front("requires "))
-    for (StringRef Each : llvm::split(Need, ';'))
+  if (StringRef Requirement = Text.ltrim();
+      Requirement.consume_front("requires "))
+    for (StringRef Each : llvm::split(Requirement, ';'))
       Preconditions.push_back({Each.trim().str(), "", At.getBegin()});
   Ignored New;
   if (!readIgnored(Text, New) || !New.File.empty() || !New.Function.empty())

@@ -23,7 +23,7 @@ Code translateCondition(StringRef Condition) {
                     translateCondition(Holds));
   const std::string Pointer =
       R"((\*?[[:alnum:]_]+(->[[:alnum:]_]+|\.[[:alnum:]_]+|\[[^]]*\])*))";
-  const std::pair<std::string, const char *> Words[] = {
+  const std::pair<std::string, const char *> Patterns[] = {
       {"([0-9]+) or more (elements|bytes) ", "\\1 <= the number of \\2 "},
       {"the number of elements (at|before) " + Pointer,
        "(__needs_bytes_\\1(\\2) / (long)sizeof *\\2)"},
@@ -33,7 +33,7 @@ Code translateCondition(StringRef Condition) {
       {"(^|[^_])strlen\\(", "\\1__needs_length("},
       {"a block of malloc\\(\\) at " + Pointer, "__needs_is_block(\\1)"}};
   std::string Text = Condition.str();
-  for (const auto &[Pattern, Instead] : Words)
+  for (const auto &[Pattern, Instead] : Patterns)
     for (const llvm::Regex Word(Pattern); Word.match(Text);)
       Text = Word.sub(Instead, Text);
   return Text;

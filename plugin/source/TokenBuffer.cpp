@@ -14,7 +14,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// What happens to a pragma in the output.
+/// The treatment of a pragma in the output.
 enum class PragmaFate {
   Drop,   ///< Omit it, since only the preprocessor needs it.
   Keep,   ///< Print it as is; Clang does not expand macros in it.
@@ -80,7 +80,7 @@ public:
     // Any file location will do, since these raw tokens are never looked up.
     Lexer Raw(SM.getLocForStartOfFile(SM.getMainFileID()), PP.getLangOpts(),
               Whole.begin(), Start, Whole.end());
-    std::vector<Token> Words;
+    std::vector<Token> Lexed;
     std::string Text;
     const char *End = Start;
     for (Token Tok;;) {
@@ -88,7 +88,7 @@ public:
       if (Tok.is(tok::eof) || (Tok.isAtStartOfLine() && End != Start))
         break;
       const char *TokEnd = Raw.getBufferLocation();
-      if (Words.empty() && endsLine(Start, TokEnd - Tok.getLength()))
+      if (Lexed.empty() && endsLine(Start, TokEnd - Tok.getLength()))
         break;
       std::string Spelling = spell(Tok, TokEnd - Tok.getLength());
       if (Spelling.empty())
@@ -98,10 +98,10 @@ public:
           (Tok.hasLeadingSpace() || wouldJoin(Text.back(), Spelling[0])))
         Text += ' ';
       Text += Spelling;
-      Words.push_back(Tok);
+      Lexed.push_back(Tok);
       if (Tok.is(tok::raw_identifier) && !Tok.needsCleaning())
-        PP.LookUpIdentifierInfo(Words.back());
-      Words.back().setLocation(Loc);
+        PP.LookUpIdentifierInfo(Lexed.back());
+      Lexed.back().setLocation(Loc);
     }
 
     PragmaPlace Place;
@@ -118,9 +118,9 @@ public:
     Buffer.Pragmas.push_back(Place);
 
     auto Word = [&](size_t I) -> StringRef {
-      if (I >= Words.size() || !Words[I].getIdentifierInfo())
+      if (I >= Lexed.size() || !Lexed[I].getIdentifierInfo())
         return {};
-      return Words[I].getIdentifierInfo()->getName();
+      return Lexed[I].getIdentifierInfo()->getName();
     };
     PragmaFate Fate = fateOf(Word(0), Word(1));
     if (Fate == PragmaFate::Drop)
@@ -130,8 +130,8 @@ public:
       Buffer.Unsupported = "a module";
       return;
     }
-    if (Fate == PragmaFate::Expand && mentionsMacro(Words))
-      Text = expand(Words, Loc);
+    if (Fate == PragmaFate::Expand && mentionsMacro(Lexed))
+      Text = expand(Lexed, Loc);
     LayoutEvent E;
     E.K = LayoutEvent::Kind::Pragma;
     E.At = Buffer.Tokens.size();
@@ -185,8 +185,8 @@ private:
     return Clean;
   }
 
-  static bool mentionsMacro(ArrayRef<Token> Words) {
-    for (const Token &Tok : Words.drop_front(Words.empty() ? 0 : 1))
+  static bool mentionsMacro(ArrayRef<Token> Lexed) {
+    for (const Token &Tok : Lexed.drop_front(Lexed.empty() ? 0 : 1))
       if (IdentifierInfo *II = Tok.getIdentifierInfo())
         if (II->hasMacroDefinition())
           return true;
@@ -194,16 +194,16 @@ private:
   }
 
   /// Returns the pragma's text with macros expanded, except in its name.
-  std::string expand(std::vector<Token> &Words, SourceLocation Loc) {
+  std::string expand(std::vector<Token> &Lexed, SourceLocation Loc) {
     Preprocessor &PP = Buffer.PP;
     Token End;
     End.startToken();
     End.setKind(tok::eod);
     End.setLocation(Loc);
-    std::string Text = PP.getSpelling(Words.front());
-    if (IdentifierInfo *II = Words.front().getIdentifierInfo())
+    std::string Text = PP.getSpelling(Lexed.front());
+    if (IdentifierInfo *II = Lexed.front().getIdentifierInfo())
       Text = II->getName().str();
-    std::vector<Token> Rest(Words.begin() + 1, Words.end());
+    std::vector<Token> Rest(Lexed.begin() + 1, Lexed.end());
     Rest.push_back(End);
     Buffer.Paused = true;
     PP.EnterTokenStream(Rest, /*DisableMacroExpansion=*/false,
@@ -215,7 +215,7 @@ private:
       std::string Spelling = Tok.getIdentifierInfo()
                                  ? Tok.getIdentifierInfo()->getName().str()
                                  : PP.getSpelling(Tok);
-      if (Tok.hasLeadingSpace() || Text == PP.getSpelling(Words.front()) ||
+      if (Tok.hasLeadingSpace() || Text == PP.getSpelling(Lexed.front()) ||
           wouldJoin(Text.back(), Spelling[0]))
         Text += ' ';
       Text += Spelling;
@@ -242,9 +242,9 @@ std::unique_ptr<TokenBuffer> TokenBuffer::attach(Preprocessor &PP) {
     if (Raw->Paused)
       return;
     if (Tok.isNot(tok::identifier)) { // most tokens are identifiers
-      if (const char *What = compat::describeUnprintableToken(Tok)) {
+      if (const char *Description = compat::describeUnprintableToken(Tok)) {
         Raw->UnsupportedAt = Tok.getLocation();
-        Raw->Unsupported = What;
+        Raw->Unsupported = Description;
       }
       if (Tok.isAnnotation() || Tok.isOneOf(tok::eof, tok::eod))
         return;

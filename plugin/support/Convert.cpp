@@ -36,7 +36,7 @@ Code constant(const APInt &Value, const ASTContext &Context) {
 }
 
 /// Returns the values that the lvalue E can hold, considering bit-field widths.
-Interval keptBy(const Expr *E, const ASTContext &Context) {
+Interval preservedRange(const Expr *E, const ASTContext &Context) {
   const FieldDecl *Field = E->getSourceBitField();
   if (!Field)
     return intervalOfType(E->getType(), Context);
@@ -54,10 +54,10 @@ Code keepsFloating(const Conversion &C, const Code &Value) {
   // The comparisons are false for NaN. Low - 1 may not be representable as a
   // double; then no floating value lies between it and Low, so compare with
   // Low.
-  const bool IsShort = (C.Kept.Low - 1).getSignificantBits() <= 53;
+  const bool IsShort = (C.Preserved.Low - 1).getSignificantBits() <= 53;
   return c::quote(
       IsShort ? "$0 > $1.0 && $0 < $2.0" : "$0 >= $1.0 && $0 < $2.0", Value,
-      decimal(C.Kept.Low - IsShort), decimal(C.Kept.High + 1));
+      decimal(C.Preserved.Low - IsShort), decimal(C.Preserved.High + 1));
 }
 
 } // namespace
@@ -76,7 +76,7 @@ bool getConversion(const Expr *E, const ASTContext &Context, Conversion &C) {
     C.To = bare(Cast->getType(), Context);
     if (!C.To->isIntegerType() || !IsArithmetic(C.From))
       return false;
-    C.Kept = intervalOfType(C.To, Context);
+    C.Preserved = intervalOfType(C.To, Context);
     return !C.To->isBooleanType();
   }
   if (const auto *B = dyn_cast<BinaryOperator>(E)) {
@@ -109,18 +109,18 @@ bool getConversion(const Expr *E, const ASTContext &Context, Conversion &C) {
   C.To = bare(LValue->getType(), Context);
   if (!C.To->isIntegerType() || C.To->isBooleanType() || !IsArithmetic(C.From))
     return false;
-  C.Kept = keptBy(LValue, Context);
+  C.Preserved = preservedRange(LValue, Context);
   return true;
 }
 
 bool isValuePreserving(const Conversion &C, const ASTContext &Context) {
   if (!C.From->isIntegerType())
     return false;
-  if (interval::leq(intervalOfType(C.From, Context), C.Kept))
+  if (interval::leq(intervalOfType(C.From, Context), C.Preserved))
     return true;
   Interval Value;
   return C.Operator.empty() && intervalOf(C.Left, Context, Value) &&
-         interval::leq(Value, C.Kept);
+         interval::leq(Value, C.Preserved);
 }
 
 Code buildConversionCheck(const Conversion &C, const Code &Left,
@@ -135,7 +135,7 @@ Code buildConversionCheck(const Conversion &C, const Code &Left,
   Interval From = intervalOfType(C.From, Context);
   Codes All;
   for (bool IsLow : {true, false}) {
-    const APInt &Limit = IsLow ? C.Kept.Low : C.Kept.High;
+    const APInt &Limit = IsLow ? C.Preserved.Low : C.Preserved.High;
     if (IsLow ? From.Low.sge(Limit) : From.High.sle(Limit))
       continue;
     const Code Number = constant(Limit, Context);

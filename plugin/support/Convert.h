@@ -28,7 +28,7 @@ struct Conversion {
   const clang::Expr *Right = nullptr;
   /// The operator, such as `+`, whose result is converted; otherwise empty.
   std::string Operator;
-  Interval Kept; ///< the values that the conversion preserves
+  Interval Preserved; ///< the values that the conversion preserves
 };
 
 /// If E converts a value to an integer type, describes it in C and returns

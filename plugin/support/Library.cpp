@@ -64,8 +64,8 @@ LibraryError addLibrary(StringRef Text) {
   if (!Error)
     return {};
   if (Error->IsUnknownClass) {
-    std::vector<StringRef> Classes(std::begin(EffectWords),
-                                   std::end(EffectWords));
+    std::vector<StringRef> Classes(std::begin(EffectKeywords),
+                                   std::end(EffectKeywords));
     llvm::append_range(Classes, table().getTraitKeywords());
     Error->Message += didYouMean(nearestWord(Error->Token, Classes));
   }
@@ -84,7 +84,7 @@ External externalOf(const FunctionDecl &F) {
                                                   : External::Fresh);
   return table()
       .getEffect(withoutBuiltin(Name))
-      .value_or(F.isNoReturn() ? External::Ends : External::Stateful);
+      .value_or(F.isNoReturn() ? External::NoReturn : External::Stateful);
 }
 
 llvm::ArrayRef<std::string> functionsOf(External E) {
@@ -105,7 +105,7 @@ bool isKnown(StringRef Name) {
 
 bool isNamed(StringRef Name) {
   return isKnown(Name) || llvm::any_of(traitsOf(Name), [](Trait T) {
-           return unsigned(T) < std::size(TraitWords);
+           return unsigned(T) < std::size(TraitKeywords);
          });
 }
 
@@ -113,20 +113,20 @@ bool isUserSpecified(StringRef Name) { return table().isUserSpecified(Name); }
 
 bool has(StringRef Name, Trait T) {
   return llvm::any_of(traitsOf(Name), [&](Trait Its) {
-    return Its == T || (T == Trait::Forgets && Its == Trait::Computes);
+    return Its == T || (T == Trait::NoCapture && Its == Trait::IsDeterministic);
   });
 }
 
 bool has(const FunctionDecl &F, Trait T) {
-  if (T == Trait::ReturnsAnywhere && F.hasAttr<ReturnsTwiceAttr>())
+  if (T == Trait::ReturnsTwice && F.hasAttr<ReturnsTwiceAttr>())
     return true;
   // The signal models make handler calls explicit; see link/Signals.h.
   if (const FunctionDecl *Body = nullptr;
-      T == Trait::StartsOthers && F.hasBody(Body) && isModelCode(*Body))
+      T == Trait::StartsAsyncCode && F.hasBody(Body) && isModelCode(*Body))
     return false;
   // These traits refer to argument positions, which the `_chk` variants shift.
-  if ((T == Trait::AtMostThird || T == Trait::ReadsLine ||
-       T == Trait::WritesText) &&
+  if ((T == Trait::ReturnsAtMostArg3 || T == Trait::ReadsLine ||
+       T == Trait::WritesString) &&
       F.getIdentifier() && compat::endsWith(F.getName(), "_chk") &&
       has(F.getName(), Trait::ShiftedIfChecked))
     return false;
@@ -158,18 +158,18 @@ bool isVerifierIntrinsic(const FunctionDecl &F) {
 llvm::ArrayRef<std::string> programEnds() {
   std::vector<std::string> &All = cachedProgramEnds();
   if (All.empty())
-    for (Trait T : {Trait::EndsProgram, Trait::Aborts})
+    for (Trait T : {Trait::Exits, Trait::Aborts})
       llvm::append_range(All, table().getFunctions(T));
   return All;
 }
 
-std::optional<Trait> traitNamed(StringRef Word) {
+std::optional<Trait> traitNamed(StringRef Spelled) {
   const auto IsSame = [](char Keyword, char Pattern) {
     return Pattern == (Keyword == '-' ? '_' : llvm::toUpper(Keyword));
   };
-  if (Word.contains('_') && Word[0] >= 'A' && Word[0] <= 'Z')
+  if (Spelled.contains('_') && Spelled[0] >= 'A' && Spelled[0] <= 'Z')
     for (const StringRef &Name : table().getTraitKeywords())
-      if (std::equal(Name.begin(), Name.end(), Word.begin(), Word.end(),
+      if (std::equal(Name.begin(), Name.end(), Spelled.begin(), Spelled.end(),
                      IsSame))
         return Trait(&Name - table().getTraitKeywords().data());
   return std::nullopt;

@@ -51,7 +51,7 @@ bool isUserSpecified(llvm::StringRef Name);
 /// Returns the trait that an automaton pattern names: SIZED_BY_1 stands for
 /// `sized-by-1`. Single-word traits have no pattern name, because it could
 /// collide with a function of the program.
-std::optional<Trait> traitNamed(llvm::StringRef Word);
+std::optional<Trait> traitNamed(llvm::StringRef Spelled);
 /// Returns the zero-based index of the argument that \p F frees, or -1.
 int freedArgument(const clang::FunctionDecl &F);
 
@@ -70,7 +70,7 @@ bool isVerifierIntrinsic(const clang::FunctionDecl &F);
 /// Returns the functions that end the program, normally or abnormally.
 llvm::ArrayRef<std::string> programEnds();
 inline bool isProgramEnd(llvm::StringRef Name) {
-  return has(Name, Trait::EndsProgram) || has(Name, Trait::Aborts);
+  return has(Name, Trait::Exits) || has(Name, Trait::Aborts);
 }
 
 } // namespace transver

@@ -64,12 +64,12 @@ private:
     if (const std::optional<StringRef> Text = literal(Name))
       return ("/" + llvm::sys::path::filename(*Text)).str();
     const auto *Element = dyn_cast_or_null<ArraySubscriptExpr>(Name);
-    const auto *Words =
+    const auto *Literal =
         Element ? dyn_cast<DeclRefExpr>(Element->getBase()->IgnoreImpCasts())
                 : nullptr;
     const auto *Of =
-        Words && isa<ParmVarDecl>(Words->getDecl())
-            ? dyn_cast<FunctionDecl>(Words->getDecl()->getDeclContext())
+        Literal && isa<ParmVarDecl>(Literal->getDecl())
+            ? dyn_cast<FunctionDecl>(Literal->getDecl()->getDeclContext())
             : nullptr;
     llvm::APSInt Index;
     return Of && (Of->isMain() || Of->getName() == RenamedMain) &&

@@ -174,11 +174,11 @@ private:
     if (By.K == Step::Unknown || (By.K == Step::Adds && By.By == 0))
       return {};
     if (By.K != Step::Adds) {
-      uint64_t Rounds = 1;
+      uint64_t Iterations = 1;
       for (uint64_t Value = ~0ull >> (64 - Context.getIntWidth(V.getType()));
            Value; Value /= By.By)
-        ++Rounds;
-      return Rounds;
+        ++Iterations;
+      return Iterations;
     }
     const auto Start = Known.find(&V);
     const int64_t Size = By.By < 0 ? -By.By : By.By;
@@ -231,16 +231,16 @@ private:
 
   bool loop(SourceLocation Where, Expr *Condition, Expr *Increment,
             Stmt *Body) {
-    const auto Rounds = tripCount(Condition, Increment, Body);
+    const auto Iterations = tripCount(Condition, Increment, Body);
     llvm::SaveAndRestore<uint64_t> Saved(
-        Around,
-        Rounds ? Around * std::min<uint64_t>(*Rounds + 1, Many) : Around);
+        Around, Iterations ? Around * std::min<uint64_t>(*Iterations + 1, Many)
+                           : Around);
     Around = std::min(Around, Many);
-    if (Rounds && *Rounds < Many) {
+    if (Iterations && *Iterations < Many) {
       const auto *B =
           dyn_cast<BinaryOperator>(Condition->IgnoreParenImpCasts());
       Found.push_back(
-          {Function, Where, *Rounds, Around,
+          {Function, Where, *Iterations, Around,
            B && (B->getOpcode() == BO_LT || B->getOpcode() == BO_LE) &&
                B->getRHS()->isEvaluatable(Context)});
     }

@@ -13,12 +13,12 @@ using namespace clang;
 
 namespace transver::threads {
 
-void refuse(LoweredUnit &Unit, SourceLocation Loc, const Twine &Why) {
+void refuse(LoweredUnit &Unit, SourceLocation Loc, const Twine &Reason) {
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   Diags.Report(
       Loc, Diags.getCustomDiagID(DiagnosticsEngine::Error,
                                  "transver: cannot sequentialize threads: %0"))
-      << Why.str();
+      << Reason.str();
 }
 
 StringRef nameOf(const FunctionDecl *F) {
@@ -188,9 +188,9 @@ private:
     return true;
   }
 
-  void setObstacle(SourceLocation At, const char *Why) {
+  void setObstacle(SourceLocation At, const char *Reason) {
     if (!F.Obstacle)
-      F.ObstacleAt = At, F.Obstacle = Why;
+      F.ObstacleAt = At, F.Obstacle = Reason;
   }
 
   bool isFixed(QualType T) const {

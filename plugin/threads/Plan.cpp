@@ -66,9 +66,9 @@ std::vector<Plan::Function *> Plan::targetsOf(const Expr *Callee,
                            : Graph->pointerNode(Arguments));
 }
 
-void Plan::report(SourceLocation At, const Twine &What, const Twine &Why,
-                  bool IsRefused) {
-  Unit.keep(At, What.str(), Why.str());
+void Plan::report(SourceLocation At, const Twine &Description,
+                  const Twine &Reason, bool IsRefused) {
+  Unit.keep(At, Description.str(), Reason.str());
   Unit.Left.back().Kind = IsRefused ? Unlowered::Refused : Unlowered::Unsound;
 }
 
@@ -328,7 +328,7 @@ void Plan::findResumableFunctions() {
           G && !G->hasBody() && !isPrimitive(*G) &&
           (!Starts.empty() || has(*G, Trait::StartsThreads)) &&
           (has(*G, Trait::OrdersThreads) || has(*G, Trait::Waits) ||
-           has(*G, Trait::StartsOthers) || nameOf(G) == "__errno_location" ||
+           has(*G, Trait::StartsAsyncCode) || nameOf(G) == "__errno_location" ||
            (compat::startsWith(nameOf(G), "pthread_") &&
             !nameOf(G).contains("attr_"))))
         refuse(Unit, C.E->getBeginLoc(),

@@ -78,7 +78,7 @@ public:
     /// The maximum number of times that one run of the caller executes the
     /// call.
     unsigned Times;
-    bool InAction;  ///< The call is part of an automaton's action.
+    bool InAction; ///< The call is part of an automaton's action.
     std::vector<Function *> Targets = {};
   };
   struct Access {
@@ -106,7 +106,7 @@ public:
     bool IsVisible = false;
     /// The function runs without context switches even if IsVisible is set.
     bool IsAtomic = false;
-    bool Resumes = false;  ///< The function can be suspended and resumed.
+    bool Resumes = false; ///< The function can be suspended and resumed.
     /// The function is called, not only used as a thread's start routine.
     bool IsCalled = false;
     clang::SourceLocation ObstacleAt;
@@ -158,8 +158,8 @@ private:
   void findResumableFunctions();
   unsigned count(Function &F, llvm::DenseMap<Function *, unsigned> &Known);
   void numberThreads();
-  void report(clang::SourceLocation At, const llvm::Twine &What,
-              const llvm::Twine &Why, bool IsRefused);
+  void report(clang::SourceLocation At, const llvm::Twine &Description,
+              const llvm::Twine &Reason, bool IsRefused);
 
   LoweredUnit &Unit;
   UnitCFAs Definitions;
@@ -173,7 +173,7 @@ private:
 
 /// Reports an error at Loc.
 void refuse(LoweredUnit &Unit, clang::SourceLocation Loc,
-            const llvm::Twine &Why);
+            const llvm::Twine &Reason);
 
 } // namespace transver::threads
 

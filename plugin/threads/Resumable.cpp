@@ -398,7 +398,7 @@ private:
     // spares the verifier from unwinding it.
     const bool Waits = Test && !Next && onlySpins(Test) && onlySpins(Body),
                IsDo = isa<DoStmt>(S);
-    const auto Ask = [&](const char *Form) {
+    const auto EmitTest = [&](const char *Form) {
       Out.At = Unit.rangeOf(*Test).Begin;
       Out.control(c::statements(Form, value(Test)));
     };
@@ -406,16 +406,16 @@ private:
     Breaks.push_back({Scopes.size(), "break"});
     Continues.push_back({Scopes.size(), ""});
     if (Test && !IsDo)
-      Ask("if (!($0)) break;");
+      EmitTest("if (!($0)) break;");
     block(Body);
     if (!Continues.back().Label.empty())
       Out.control(c::statements("$0: ;", Continues.back().Label));
     Continues.pop_back();
     statement(Next);
     if (Waits)
-      Ask("__VERIFIER_assume(!($0));");
+      EmitTest("__VERIFIER_assume(!($0));");
     else if (IsDo)
-      Ask("if (!($0)) break;");
+      EmitTest("if (!($0)) break;");
     Breaks.pop_back();
     Out.At = Head;
     Out.control(Waits ? "} while (0);" : "}");

@@ -14,9 +14,9 @@ enum { __transver_threads = THREADS, __transver_kind = KIND, __transver_wary = W
 static void __transver_may_hang(void) {HANG}
 
 /*- paragraphs */
-/* The runtime of a sequentialized program (Turns.cpp). The output contains the
- * paragraphs whose function it uses, and those that define no function. They
- * are preceded by
+/* The runtime of a sequentialized program (Sequentialize.cpp). The output
+ * contains the paragraphs whose function it uses, and those that define no
+ * function. They are preceded by
  *
  *   enum { __transver_threads = the maximum number of threads; main is 0,
  *          __transver_kind = the index of a mutex's kind, or 0 if it has none,

@@ -33,7 +33,7 @@ static llvm::MapVector<StringRef, bool> collectBounds(const UnitWeave &Unit) {
 
 void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
   const BoundsKind Kind = Unit.Opts.Bounds;
-  std::string Why;
+  std::string Reason;
   for (const auto &[Name, IsLive] : collectBounds(Unit)) {
     const bool HasPointer = Name == HavocObjectLimit;
     if (HasPointer && Unit.Opts.Prof == Profile::CBMC) {
@@ -44,9 +44,9 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
               .str());
       continue;
     }
-    if (IsLive && Why.empty() &&
+    if (IsLive && Reason.empty() &&
         (Kind != BoundsKind::Open || !isUnwindingLimit(Name)))
-      Why = describeModelLimit(Name);
+      Reason = describeModelLimit(Name);
     if (Kind == BoundsKind::Open)
       continue;
     const Code Body = c::sequence(
@@ -58,22 +58,22 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
                                      c::braces(Body))
                            .str());
   }
-  if (Why.empty())
+  if (Reason.empty())
     return;
-  Unit.Report.setModelLimit(Why);
+  Unit.Report.setModelLimit(Reason);
   for (unsigned I = 0; I < Unit.Automata.size(); ++I)
     if (Kind == BoundsKind::Pass)
-      Unit.Report.addCaveat(I, Why);
+      Unit.Report.addCaveat(I, Reason);
     else if (Kind == BoundsKind::Error)
       Unit.Report.addAlarmCaveat(
-          I, "the execution stays within the model limits: " + Why);
+          I, "the execution stays within the model limits: " + Reason);
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   if (Kind == BoundsKind::Pass && !Unit.Opts.IsQuiet)
     Diags.Report(Diags.getCustomDiagID(
         DiagnosticsEngine::Remark,
         "transver: violations may be missed: %0 (use 'bounds=error' to report "
         "executions that exceed the limit)"))
-        << Why;
+        << Reason;
 }
 
 } // namespace transver

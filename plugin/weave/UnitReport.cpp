@@ -41,14 +41,14 @@ llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
           ? findTerminatingLoops(Context, Known)
           : TerminatingLoops();
   llvm::DenseSet<const Stmt *> TerminatingLoops;
-  for (const auto &[Loop, Why] : Plain) {
+  for (const auto &[Loop, ComputeReason] : Plain) {
     TerminatingLoops.insert(Loop);
     const PresumedLoc At =
         Context.getSourceManager().getPresumedLoc(Loop->getBeginLoc());
     if (At.isValid() &&
         !Context.getSourceManager().isInSystemHeader(Loop->getBeginLoc()))
       Report.addTerminatingLoop(
-          {At.getFilename(), At.getLine(), Why.RankingFunction});
+          {At.getFilename(), At.getLine(), ComputeReason.RankingFunction});
   }
   if (Opts.ExportsInvariants)
     Report.setLoopInvariants(exportLoopInvariants(Context, Known, Plain));
@@ -56,7 +56,7 @@ llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
   Report.setDataModel(Model.Bits, std::move(Model.Differences));
   if (Opts.Report.empty())
     return TerminatingLoops;
-  if (namesAny(Context, Trait::NamesFiles))
+  if (namesAny(Context, Trait::TakesFileName))
     Report.setNamesFiles();
   if (CFAs.isWholeProgram() && CFAs.typePunning().areWritten())
     Report.setHalvesPointers();
@@ -64,7 +64,7 @@ llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
     Report.addTripCount(
         Each.Function->getName(),
         Context.getSourceManager().getPresumedLoc(Each.Where).getLine(),
-        Each.Rounds, Each.Altogether);
+        Each.Iterations, Each.Altogether);
   return TerminatingLoops;
 }
 
@@ -72,18 +72,19 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   if (Unit.Opts.Report.empty())
     return;
   ASTContext &Context = Unit.Context;
-  // Adds the reason that Why returns as a soundness caveat to each automaton
-  // that satisfies the predicate. Why is called at most once. IsUnseen means
+  // Adds the reason that ComputeReason returns as a soundness caveat to each automaton
+  // that satisfies the predicate. ComputeReason is called at most once. IsUnseen means
   // that the caveat also applies to the engines' built-in checks.
   const auto AddCaveat =
       [&](llvm::function_ref<bool(const Automaton &)> Concerns,
-          llvm::function_ref<std::string()> Why, bool IsUnseen = false) {
+          llvm::function_ref<std::string()> ComputeReason,
+          bool IsUnseen = false) {
         std::optional<std::string> Reason;
         for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
           if (!Concerns(*Unit.Automata[I]))
             continue;
           if (!Reason)
-            Reason = Why();
+            Reason = ComputeReason();
           if (!Reason->empty())
             IsUnseen ? Unit.Report.addSharedCaveat(I, *Reason)
                      : Unit.Report.addCaveat(I, *Reason);

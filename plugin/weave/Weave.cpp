@@ -189,10 +189,10 @@ void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts,
   const bool HasWholeProgramFacts =
       Opts.UsesValueAnalysis && CFAs.isWholeProgram();
   std::optional<Ownership> Owned;
-  const auto Owns = [&](bool Ownership::*What) {
+  const auto Owns = [&](bool Ownership::*Which) {
     if (!Owned)
       Owned = analyzeOwnership(Context, Known, Opts.AllocationsFail);
-    return (*Owned).*What;
+    return (*Owned).*Which;
   };
   for (WovenAutomaton &W : Woven)
     if ((onlyChecksLeaks(*W.A) &&
@@ -234,11 +234,11 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
   for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
     const Automaton *A = Unit.Automata[I];
     const unsigned Number = Report.addAutomaton(
-        Unit.Names[I], A->Property, A->IfLiterals ? std::string() : A->Doubt,
+        Unit.Names[I], A->Property, A->IfLiterals ? std::string() : A->Caveat,
         A->States.size(), A->IfEndless);
     Report.setNative(Number, A->Native);
     if (A->IfLiterals && findWrittenLiteral(CFAs))
-      Report.addSharedCaveat(Number, A->Doubt);
+      Report.addSharedCaveat(Number, A->Caveat);
     Unit.GhostsOf.push_back(makeGhosts(*A, Unit.Fresh));
     if (Opts.IsPart && A->ForEach == Automaton::Each::Allocation) {
       Diags.Report(
@@ -266,16 +266,16 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
     if (!Unit.isNative() || !hasForks(*A))
       continue;
     Unit.GhostsOf.back().IsSet = true;
-    StringRef Why = checkStateSetSupport(*A);
+    StringRef Reason = checkStateSetSupport(*A);
     if (A->isPerLoopOrFunction())
-      Why = "it has an instance for each loop or function";
-    if (Why.empty())
+      Reason = "it has an instance for each loop or function";
+    if (Reason.empty())
       continue;
     Diags.Report(
         Diags.getCustomDiagID(DiagnosticsEngine::Error,
                               "transver: automaton '%0' is nondeterministic "
                               "and cannot be monitored at run time: %1"))
-        << Unit.Names[I] << Why;
+        << Unit.Names[I] << Reason;
     Good = false;
   }
   return Good;
@@ -441,17 +441,17 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
        I < Unit.Automata.size() && !Opts.IsPart && !Opts.IsPruned; ++I) {
     if (!IsUsers[I] || !expectsOperations(*Unit.Automata[I]))
       continue;
-    std::string Why = explainVacuity(*Unit.Automata[I], Unit.Context);
-    if (Of[I].HasMatched && Why.empty())
+    std::string Reason = explainVacuity(*Unit.Automata[I], Unit.Context);
+    if (Of[I].HasMatched && Reason.empty())
       continue;
-    Why = (Of[I].HasMatched ? "no operation can violate it"
-                            : "0 operations matched") +
-          (Why.empty() ? Why : ": " + Why);
+    Reason = (Of[I].HasMatched ? "no operation can violate it"
+                               : "0 operations matched") +
+             (Reason.empty() ? Reason : ": " + Reason);
     if (!Opts.IsQuiet)
       Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Warning,
                                          "transver: automaton '%0': %1"))
-          << Unit.Names[I] << Why;
-    Report.addCaveat(I, Why);
+          << Unit.Names[I] << Reason;
+    Report.addCaveat(I, Reason);
   }
   if (!Opts.IsPruned && !Opts.IsPart && !Opts.IsQuiet)
     Ignores.forEachUnused(Unit.Names, [&](const Ignored &Rule) {

@@ -121,8 +121,8 @@ void Engine::run() {
     json::Object Known;
   };
   std::map<pid_t, Job> Running;
-  const auto Fail = [](Job J, const std::string &Why) {
-    J.Known["open"] = json::Array{json::Object{{"what", Why}}};
+  const auto Fail = [](Job J, const std::string &Reason) {
+    J.Known["open"] = json::Array{json::Object{{"what", Reason}}};
     const json::Value Whole = std::move(J.Known);
     writeAnswer(J.Path, Whole);
     if (!J.CachePath.empty())

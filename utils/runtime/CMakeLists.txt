@@ -6,7 +6,7 @@ set_target_properties(transver_rt PROPERTIES
   ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib C_STANDARD 11 C_EXTENSIONS ON)
 install(TARGETS transver_rt ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 
-# The memory-checking allocator. Programs link it as an object file, because a linker may be told to hide the
+# The memory-checking allocator. Programs link it as an object file, because a linker may be set to hide the
 # symbols of an archive. Uninstrumented programs preload it as a library.
 add_library(transver_memory MODULE allocator/allocator.c)
 add_library(transver_watch OBJECT allocator/allocator.c)

@@ -255,7 +255,7 @@ static int satisfy_comparison(struct fields *f) {
   return 0;
 }
 
-/* Mutates a text field. IS_LONG: the field may have several words and lines. */
+/* Mutates a string. IS_LONG: the string may have several words and lines. */
 static void mutate_text(struct field *field, int is_long) {
   struct words_out out = {"", 0};
   unsigned at, size;

@@ -134,12 +134,12 @@ bool CallGraph::mayCallBack(const FunctionDecl &F) const {
   switch (externalOf(F)) {
   // An unlisted function gets this class merely by being `noreturn`, so it may
   // still call back.
-  case External::Ends:
+  case External::NoReturn:
     return !isNamed(F.getName());
   case External::Stateful:
     // A function of the C library that retains no pointers can call only its
     // arguments, unless another unit replaces it.
-    return !has(F, Trait::Forgets) || !F.hasPrototype() || Targets.isPart() ||
+    return !has(F, Trait::NoCapture) || !F.hasPrototype() || Targets.isPart() ||
            isUserSpecified(F.getName());
   default:
     return false;

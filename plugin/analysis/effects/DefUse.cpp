@@ -219,7 +219,7 @@ private:
         for (const Decl *D : Decls->decls())
           if (const auto *V = dyn_cast<VarDecl>(D))
             if (V->getInit() == Child && V->hasLocalStorage())
-              return {Sink::Kind::Needs, V};
+              return {Sink::Kind::IfLive, V};
         return Always;
       }
       const auto *X = dyn_cast<Expr>(P);
@@ -288,7 +288,7 @@ private:
           if (B->getRHS() != Child || !baseVariable(B->getLHS()) ||
               (B->isCompoundAssignmentOp() && canBeUndefined(B)))
             return Always;
-          return {Sink::Kind::Needs, B};
+          return {Sink::Kind::IfLive, B};
         }
         if (canBeUndefined(B))
           return Always;
@@ -458,7 +458,7 @@ private:
         return;
       keep(Op.Var->getInit());
       if (Op.Var->getInit())
-        read(Op.Var->getInit(), {Sink::Kind::Needs, Op.Var});
+        read(Op.Var->getInit(), {Sink::Kind::IfLive, Op.Var});
       QualType T = Op.Var->getType();
       while (const ArrayType *Array = Context.getAsArrayType(T)) {
         if (const auto *Variable = dyn_cast<VariableArrayType>(Array))
@@ -487,7 +487,7 @@ private:
         write(B->getLHS(), B);
         bool Needed = !Result.Assignments.back().Write.Var ||
                       (B->isCompoundAssignmentOp() && canBeUndefined(B));
-        Sink To = Needed ? Always : Sink{Sink::Kind::Needs, B};
+        Sink To = Needed ? Always : Sink{Sink::Kind::IfLive, B};
         keep(B->getRHS());
         read(B->getRHS(), To);
         if (B->isCompoundAssignmentOp())
@@ -503,7 +503,7 @@ private:
       if (U->isIncrementDecrementOp()) {
         write(U->getSubExpr(), U);
         bool Needed = !Result.Assignments.back().Write.Var || canBeUndefined(U);
-        read(U->getSubExpr(), Needed ? Always : Sink{Sink::Kind::Needs, U});
+        read(U->getSubExpr(), Needed ? Always : Sink{Sink::Kind::IfLive, U});
         return;
       }
       if (U->getOpcode() == UO_AddrOf) {

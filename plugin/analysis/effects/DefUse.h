@@ -8,7 +8,7 @@
 // To support strong liveness (Giegerich, Möncke and Wilhelm, 1981), each read
 // records where its value goes: into a condition, a call, an address or an
 // operation that can be undefined (Always); into a variable, so that it matters
-// only if that variable is live (Needs); or nowhere (Never).
+// only if that variable is live (IfLive); or nowhere (Never).
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,9 +26,9 @@ namespace transver {
 
 /// The consumer of a value.
 struct Sink {
-  enum class Kind { Never, Always, Needs };
+  enum class Kind { Never, Always, IfLive };
   Kind K = Kind::Always;
-  /// For Needs, the assignment (Expr) or initialized variable (VarDecl).
+  /// For IfLive, the assignment (Expr) or initialized variable (VarDecl).
   const void *By = nullptr;
 };
 
@@ -43,7 +43,7 @@ struct WriteFact {
   const clang::VarDecl *Var;
   /// The assigned lvalue, or null if a declaration initializes the variable.
   const clang::Expr *LValue;
-  bool Whole = false;        ///< The write kills the old value.
+  bool Whole = false; ///< The write kills the old value.
 };
 
 /// The reads and writes of one edge.

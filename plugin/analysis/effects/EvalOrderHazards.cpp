@@ -111,7 +111,7 @@ private:
     case External::Pure:
     case External::Output:
     case External::Fresh:
-    case External::Ends:
+    case External::NoReturn:
     case External::Allocates:
       break;
     default:

@@ -60,8 +60,8 @@ public:
          ++I)
       if (const QualType T = F->getParamDecl(I)->getType();
           T->isPointerType() && !T->getPointeeType().isConstQualified() &&
-          (has(*F, Trait::WritesBytes) || has(*F, Trait::WritesText) ||
-           has(*F, Trait::AppendsText) || has(*F, Trait::CutsText)))
+          (has(*F, Trait::WritesBytes) || has(*F, Trait::WritesString) ||
+           has(*F, Trait::AppendsString) || has(*F, Trait::SplitsString)))
         WrittenAt.push_back(Call->getArg(I));
     return true;
   }

@@ -82,7 +82,7 @@ private:
       if (R.Var)
         indexOf(R.Var);
       Memory |= !R.Var;
-      if (R.To.K == Sink::Kind::Needs)
+      if (R.To.K == Sink::Kind::IfLive)
         indexOf(R.To.By, false);
     }
     if (F.Write && F.Write->Var)
@@ -107,7 +107,7 @@ private:
   }
 
   bool holds(const Sink &S, const llvm::BitVector &Live) const {
-    if (S.K != Sink::Kind::Needs)
+    if (S.K != Sink::Kind::IfLive)
       return S.K == Sink::Kind::Always;
     auto Found = Index.find({S.By, 0u});
     return Found == Index.end() || Live.test(Found->second);

@@ -31,9 +31,9 @@ bool countLeaves(QualType T, const ASTContext &Context, unsigned &Left) {
   return true;
 }
 
-bool writesArguments(External What) {
-  return What == External::Fills || What == External::CopiesText ||
-         What == External::Stateful;
+bool writesArguments(External Effect) {
+  return Effect == External::Fills || Effect == External::CopiesString ||
+         Effect == External::Stateful;
 }
 
 } // namespace
@@ -186,11 +186,11 @@ bool LoopModSet::preservesMemory() {
         });
     switch (externalEffectOf(*F)) {
     case External::Fills:
-    case External::CopiesText:
+    case External::CopiesString:
       return Writes;
     case External::Stateful:
       // The callee may write through pointers that it kept from earlier calls.
-      return Writes || !has(*F, Trait::Forgets);
+      return Writes || !has(*F, Trait::NoCapture);
     default:
       return false;
     }
@@ -391,7 +391,7 @@ void LoopModSet::plan(Region &R) {
       if (Cells ||
           !writesArguments(F ? externalEffectOf(*F) : External::Stateful))
         return;
-      const bool Remembers = !F || !has(*F, Trait::Forgets);
+      const bool Remembers = !F || !has(*F, Trait::NoCapture);
       for (const Expr *Argument : W.Call->arguments())
         for (PointsTo::Object O : Pointers.targets(Argument))
           change(R, O, IsOwn, W, false);
@@ -437,12 +437,12 @@ const Expr *LoopModSet::variablePassedByAddress(const Expr *Argument) {
 /// havocked at the call; other objects that it may write become untracked.
 void LoopModSet::untrackExternalWrites(const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
-  const External What = F ? externalEffectOf(*F) : External::Stateful;
+  const External Effect = F ? externalEffectOf(*F) : External::Stateful;
   // The call's result is havocked, so the objects that it may point to cannot
   // be tracked.
-  if (What != External::Allocates || !keepsCall(*F))
+  if (Effect != External::Allocates || !keepsCall(*F))
     untrackAll(Pointers.targets(&Call));
-  if (!writesArguments(What))
+  if (!writesArguments(Effect))
     return;
   for (const Expr *Argument : Call.arguments()) {
     const Expr *LValue = variablePassedByAddress(Argument);

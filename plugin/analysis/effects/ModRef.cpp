@@ -109,11 +109,11 @@ External UnitEffects::externalOfCall(const CallExpr *Call) const {
         return External::Stateful;
     return External::Pure;
   }
-  External What = externalOf(*F);
-  if (What != External::Output)
-    return What;
+  External LibraryEffect = externalOf(*F);
+  if (LibraryEffect != External::Output)
+    return LibraryEffect;
   if (F->isVariadic())
-    return printfMayWrite(*Call) ? External::Stateful : What;
+    return printfMayWrite(*Call) ? External::Stateful : LibraryEffect;
   // vprintf() and vfprintf() take the format before the va_list.
   if (F->getName().contains("printf") && Call->getNumArgs() >= 2)
     if (const auto *Format = dyn_cast<StringLiteral>(
@@ -121,7 +121,7 @@ External UnitEffects::externalOfCall(const CallExpr *Call) const {
         Format && Format->getCharByteWidth() == 1 &&
         printfMayWrite(Format->getString(), F->getASTContext()))
       return External::Stateful;
-  return What;
+  return LibraryEffect;
 }
 
 //===----------------------------------------------------------------------===//
@@ -216,7 +216,7 @@ void UnitEffects::callEffect(const CallExpr *Call, Effect &Into) const {
     Into.ReadsMemory |= HasPointer;
     return;
   case External::Fresh:
-  case External::Ends:
+  case External::NoReturn:
     return;
   case External::Allocates:
     Into.Allocates = true;
@@ -229,7 +229,7 @@ void UnitEffects::callEffect(const CallExpr *Call, Effect &Into) const {
     Into.Allocates = Into.WritesMemory = Into.ReadsMemory = true;
     return;
   case External::Fills:
-  case External::CopiesText:
+  case External::CopiesString:
     Into.WritesMemory = Into.ReadsMemory = true;
     return;
   case External::Jumps:

@@ -129,9 +129,9 @@ bool Inclusions::solve() {
   for (Node N = 0; N < Sets.size(); ++N)
     if (!Sets[N].empty())
       Enqueue(N);
-  auto Flow = [&](const Objects &What, Node To) {
+  auto Flow = [&](const Objects &Pointees, Node To) {
     To = sameAs(To);
-    if ((Sets[To] |= What))
+    if ((Sets[To] |= Pointees))
       Enqueue(To);
   };
   // All escaped objects point to each other, so their contents share one set.
@@ -196,10 +196,10 @@ bool Inclusions::solve() {
 
 static constexpr Inclusions::Node NoObjects = Inclusions::Nothing;
 
-void PointsTo::problem(const char *What, SourceLocation At) {
+void PointsTo::problem(const char *Description, SourceLocation At) {
   if (!Problem.empty())
     return;
-  Problem = What;
+  Problem = Description;
   ProblemAt = At;
 }
 
@@ -400,7 +400,7 @@ PointsTo::Node PointsTo::callOutside(const CallExpr *Call,
   switch (IsInput ? External::Fresh
           : F     ? externalEffectOf(*F)
                   : External::Stateful) {
-  case External::Ends:
+  case External::NoReturn:
   case External::Frees:
   case External::Output:
     return NoObjects;
@@ -414,7 +414,7 @@ PointsTo::Node PointsTo::callOutside(const CallExpr *Call,
     return Sets.join(Sets.AddressOf[O], All);
   }
   case External::Fills:
-  case External::CopiesText:
+  case External::CopiesString:
     if (Arguments.size() > 1)
       Sets.store(Arguments[0], Sets.load(Arguments[1]));
     return Arguments.empty() ? NoObjects : Arguments[0];
@@ -426,7 +426,7 @@ PointsTo::Node PointsTo::callOutside(const CallExpr *Call,
   case External::Stateful:
     break;
   }
-  if (F && has(*F, Trait::Forgets)) {
+  if (F && has(*F, Trait::NoCapture)) {
     Sets.store(All, Sets.load(All));
     return Sets.join(All, Sets.ContentOf[Unknown]);
   }

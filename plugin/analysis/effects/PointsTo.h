@@ -138,7 +138,7 @@ private:
                    llvm::ArrayRef<Node> Arguments);
   void walk(const clang::Stmt *S);
   void declare(const clang::VarDecl *V);
-  void problem(const char *What, clang::SourceLocation At);
+  void problem(const char *Description, clang::SourceLocation At);
 
   const CallTargets &Calls;
   const CallGraph &Graph;

@@ -44,7 +44,7 @@ public:
 private:
   bool isPlain(const VarDecl &V) const {
     const QualType T = V.getType().getCanonicalType();
-    return !Irregular.count(V.getCanonicalDecl()) && !ReturnsAnywhere &&
+    return !Irregular.count(V.getCanonicalDecl()) && !MayReturnTwice &&
            !V.hasAttr<CleanupAttr>() &&
            (T->isIntegralOrEnumerationType() || T->isRealFloatingType() ||
             T->isPointerType());
@@ -70,7 +70,7 @@ private:
         Irregular.insert(V->getCanonicalDecl());
       }
       const auto *F = dyn_cast<FunctionDecl>(Ref->getDecl());
-      ReturnsAnywhere |= F && has(*F, Trait::ReturnsAnywhere);
+      MayReturnTwice |= F && has(*F, Trait::ReturnsTwice);
       return;
     }
     if (const Expr *Written = targetOf(S))
@@ -133,7 +133,7 @@ private:
   /// Canonical variables that are used other than by a load or an assignment.
   llvm::DenseSet<const VarDecl *> Irregular;
   /// The function uses setjmp or the like.
-  bool ReturnsAnywhere = false;
+  bool MayReturnTwice = false;
   Scope Open;
   unsigned Depth = 0;
   /// The enclosing switches, each with the scope at its start.

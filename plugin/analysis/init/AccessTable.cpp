@@ -2,8 +2,8 @@
 
 #include "analysis/init/AccessTable.h"
 #include "Compat.h"
-#include "analysis/value/Memory.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "analysis/value/Memory.h"
 #include "support/Formats.h"
 #include "support/Inputs.h"
 #include "support/Library.h"
@@ -68,7 +68,8 @@ static const CallExpr *allocationOf(const VarDecl &V, const VariableUses &Uses,
   const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
   const QualType To = V.getType()->getPointeeType();
   int64_t Size = 0;
-  return Callee && !Callee->hasBody() && has(*Callee, Trait::GivesUnset) &&
+  return Callee && !Callee->hasBody() &&
+                 has(*Callee, Trait::ReturnsUninitialized) &&
                  Call->getNumArgs() == 1 && !To.isNull() && !To->isVoidType() &&
                  !To->isIncompleteType() && To->isConstantSizeType() &&
                  isConstant(*Call->getArg(0), Context, Size) &&
@@ -314,9 +315,9 @@ bool AccessTable::isStringAccess(const CallExpr *Call, unsigned I,
   // it.
   if (!All.Known || !To.T->isArrayType() ||
       (Call->getType()->isPointerType() && !Discarded.count(Call) &&
-       !has(F, Trait::HandsOutText)))
+       !has(F, Trait::DuplicatesString)))
     return false;
-  if (!I && ((has(F, Trait::WritesText) && !has(F, Trait::AppendsText)) ||
+  if (!I && ((has(F, Trait::WritesString) && !has(F, Trait::AppendsString)) ||
              has(F, Trait::ReadsLine)))
     return true;
   const bool IsVariadic = I >= F.getNumParams();
@@ -326,13 +327,13 @@ bool AccessTable::isStringAccess(const CallExpr *Call, unsigned I,
   // The callee reads up to the terminator, not a fixed number of bytes.
   const bool ReadsStrings =
       Access == External::Pure || Access == External::Output ||
-      Access == External::CopiesText || Access == External::Allocates ||
-      has(F, Trait::Computes) || has(F, Trait::NamesFiles);
+      Access == External::CopiesString || Access == External::Allocates ||
+      has(F, Trait::IsDeterministic) || has(F, Trait::TakesFileName);
   const bool OnlyReads =
-      IsVariadic ? Access == External::Output || has(F, Trait::WritesText)
+      IsVariadic ? Access == External::Output || has(F, Trait::WritesString)
                  : (ReadsStrings && !T.isNull() && T->isCharType() &&
                     T.isConstQualified()) ||
-                       (!I && has(F, Trait::AppendsText));
+                       (!I && has(F, Trait::AppendsString));
   return OnlyReads &&
          All.Known->Initialized.count(
              asPointer(Call->getArg(I), Context)->IgnoreParenImpCasts());
@@ -484,7 +485,7 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
           {INT64_MIN, INT64_MAX, bitsOf(*To, Parts.size())});
     return VisitOthers(0);
   }
-  if (IsKnown && IsLibrary && has(*Callee, Trait::TellsEnd) &&
+  if (IsKnown && IsLibrary && has(*Callee, Trait::StoresEndPointer) &&
       Call->getNumArgs() > 1 && Passed[1]) {
     // strtol() does not set the end pointer if the base is invalid.
     int64_t Base = 10;

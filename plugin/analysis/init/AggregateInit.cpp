@@ -259,7 +259,7 @@ void AggregateInitAnalysis::apply(const Edge &E, State &S) {
   case Operation::Kind::Return: {
     const auto *Call = cast<CallExpr>(Op.Node);
     const FunctionDecl *Callee = Call->getDirectCallee();
-    if (Callee && has(*Callee, Trait::ReturnsAnywhere))
+    if (Callee && has(*Callee, Trait::ReturnsTwice))
       std::fill(S.CallResults.begin(), S.CallResults.end(), nullptr);
     const auto Known = Accesses.Results.find(Call);
     if (Known == Accesses.Results.end())

@@ -25,7 +25,7 @@ bool mayReturnUninitialized(const FunctionDecl &F) {
   if (!F.getIdentifier())
     return false;
   const StringRef Name = F.getName();
-  if (has(F, Trait::GivesUnset))
+  if (has(F, Trait::ReturnsUninitialized))
     return true;
   if (isUserSpecified(Name) &&
       (has(Name, External::Allocates) || has(Name, External::Resizes) ||
@@ -81,7 +81,7 @@ public:
       const QualType From = pointee(*Argument->IgnoreParenCasts());
       if (From.isNull())
         continue;
-      if (I == 1 && has(*F, Trait::CopiesPart)) {
+      if (I == 1 && has(*F, Trait::CopiesPrefix)) {
         // Padding copied to an object of another type may be read as data.
         const QualType To = pointee(*Call->getArg(0)->IgnoreParenCasts());
         if (To.isNull() || !Context.hasSameUnqualifiedType(From, To)) {

@@ -37,7 +37,7 @@ const VarDecl *pathOf(const Expr *LValue,
 class ScalarUses {
 public:
   llvm::DenseSet<const VarDecl *> Untrackable;
-  bool ReturnsAnywhere = false; ///< A call may return twice, like setjmp().
+  bool MayReturnTwice = false; ///< A call may return twice, like setjmp().
   llvm::DenseSet<const VarDecl *> AddressTaken;
   bool Jumps = false; ///< The function contains a goto.
 
@@ -53,8 +53,7 @@ public:
       if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl()))
         Untrackable.insert(V->getCanonicalDecl());
       const auto *F = dyn_cast<FunctionDecl>(Ref->getDecl());
-      ReturnsAnywhere |=
-          F && F->getIdentifier() && has(*F, Trait::ReturnsAnywhere);
+      MayReturnTwice |= F && F->getIdentifier() && has(*F, Trait::ReturnsTwice);
       return;
     }
     Jumps |= isa<GotoStmt, IndirectGotoStmt>(S);
@@ -128,7 +127,7 @@ ScalarInit::ScalarInit(const CFA &C, ASTContext &) {
   Used.visit(C.Function->getBody());
   // Track nothing in a function that calls setjmp(): the generated
   // initialization flags are locals, which are indeterminate after a longjmp().
-  if (!Used.ReturnsAnywhere)
+  if (!Used.MayReturnTwice)
     for (const Edge &E : C.Edges) {
       const VarDecl *V =
           E.Op.K == Operation::Kind::Declare ? E.Op.Var : nullptr;

@@ -75,8 +75,8 @@ static void beginCall(Path &Exec, const CallExpr &Call) {
                     "a function pointer may be invalid"))
     return;
   const FunctionDecl &F = *Callee.F;
-  const std::string Why = whyUnsupported(F, Call, *Exec.S.top().Func);
-  if (!Exec.require(Why.empty(), Why))
+  const std::string Reason = explainUnsupported(F, Call, *Exec.S.top().Func);
+  if (!Exec.require(Reason.empty(), Reason))
     return;
   StringRef Name = nameInUnit(F);
   Name.consume_front("__builtin_");

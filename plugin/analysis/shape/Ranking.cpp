@@ -12,7 +12,7 @@ namespace {
 /// Enumerates the measures that are derived from a variable.
 class Measurer {
 public:
-  using Note = llvm::function_ref<void(const std::string &What,
+  using Note = llvm::function_ref<void(const std::string &Description,
                                        const LinearExpr &Result)>;
   /// Named nodes that may serve as the end of a traversal.
   using Goals = llvm::ArrayRef<std::pair<NodeId, std::string>>;
@@ -144,9 +144,10 @@ private:
 std::map<unsigned, LinearExpr> Ranking::measure(const State &S, CutPoint At) {
   std::map<unsigned, LinearExpr> Values;
   const FunctionInfo &Func = *At.first;
-  const auto Note = [&](const std::string &What, const LinearExpr &Result) {
-    const auto [Known, IsNew] =
-        All[At].Measures.insert({What, FunctionInfo::Ghosts + Owners.size()});
+  const auto Note = [&](const std::string &Description,
+                        const LinearExpr &Result) {
+    const auto [Known, IsNew] = All[At].Measures.insert(
+        {Description, FunctionInfo::Ghosts + Owners.size()});
     if (IsNew)
       Owners.push_back(At);
     Values[Known->second] = Result;
@@ -256,13 +257,13 @@ void Ranking::conclude(LoopHeads *Export) {
                             : Automaton.Function->getLocation();
     std::vector<std::map<unsigned, uint8_t>> Left(Each.Seen.begin(),
                                                   Each.Seen.end());
-    std::string Why;
+    std::string Reason;
     std::vector<std::pair<StringRef, Change>> Order;
     while (!Left.empty()) {
       size_t Max = 0;
       std::pair<unsigned, Change> Best;
       StringRef Name;
-      for (const auto &[What, Slot] : Each.Measures)
+      for (const auto &[Description, Slot] : Each.Measures)
         for (const Change Way : {Decreases, Increases}) {
           size_t Count = 0;
           bool IsOneWay = true;
@@ -276,8 +277,8 @@ void Ranking::conclude(LoopHeads *Export) {
           // termination.
           if (IsOneWay && Count > Max &&
               (Way == Decreases ||
-               What.find("number of nodes") == std::string::npos))
-            Max = Count, Best = {Slot, Way}, Name = What;
+               Description.find("number of nodes") == std::string::npos))
+            Max = Count, Best = {Slot, Way}, Name = Description;
         }
       if (!Max)
         return Ctx.reportAlarm(
@@ -288,20 +289,20 @@ void Ranking::conclude(LoopHeads *Export) {
         return Changes.at(Best.first) == Best.second;
       });
       Order.emplace_back(Name, Best.second);
-      Why += Why.empty() ? "" : ", or else ";
-      Why += Name.contains("__world_taken")
-                 ? "input is consumed"
-                 : Name.str() +
-                       (Best.second == Decreases ? " decreases" : " increases");
+      Reason += Reason.empty() ? "" : ", or else ";
+      Reason += Name.contains("__world_taken")
+                    ? "input is consumed"
+                    : Name.str() + (Best.second == Decreases ? " decreases"
+                                                             : " increases");
     }
     // Invariants are attached to the loop condition, which is not the head of a
     // `do` loop.
     if (const Stmt *Loop = Automaton.Locations[At.second].Loop;
         Export && IsLoop && Loop && !isa<DoStmt>(Loop))
       exportRanking(Each, Order, Loop, *Export);
-    if (!Why.empty() && !isModelCode(*Automaton.Function))
+    if (!Reason.empty() && !isModelCode(*Automaton.Function))
       Ctx.Result.TerminationArguments.push_back(
-          Why + (IsLoop ? " in each iteration" : " in each call") +
+          Reason + (IsLoop ? " in each iteration" : " in each call") +
           Ctx.describeLoc());
   }
 }

@@ -133,11 +133,11 @@ static bool isWorthRefining(const ShapeResult &Found,
                             const ShapeOptions &Opts) {
   return !Found.FailureReason.empty() ||
          llvm::any_of(Found.Alarms, [&](const auto &Alarm) {
-           StringRef Word = Alarm.first;
-           if (Word.consume_front(MayCall))
-             return has(Word, Trait::Aborts) && Word != "abort";
-           return !Word.contains(':') &&
-                  (Opts.CheckTermination || Word != MayDiverge);
+           StringRef CheckName = Alarm.first;
+           if (CheckName.consume_front(MayCall))
+             return has(CheckName, Trait::Aborts) && CheckName != "abort";
+           return !CheckName.contains(':') &&
+                  (Opts.CheckTermination || CheckName != MayDiverge);
          });
 }
 
@@ -189,14 +189,14 @@ std::string ShapeResult::asJSON() const {
     if (!FailureReason.empty())
       return JSON.attribute("stopped", llvm::json::fixUTF8(FailureReason));
     JSON.attributeObject("open", [&] {
-      for (const auto &[Word, Why] : Alarms)
-        JSON.attribute(Word, llvm::json::fixUTF8(Why));
+      for (const auto &[CheckName, Reason] : Alarms)
+        JSON.attribute(CheckName, llvm::json::fixUTF8(Reason));
     });
     if (!Loops.empty())
       JSON.attribute("loops", llvm::json::Array(Loops));
     JSON.attributeArray("ending", [&] {
-      for (const std::string &Why : TerminationArguments)
-        JSON.value(llvm::json::fixUTF8(Why));
+      for (const std::string &Reason : TerminationArguments)
+        JSON.value(llvm::json::fixUTF8(Reason));
     });
   });
   Stream << '\n';

@@ -122,7 +122,7 @@ public:
   }
   bool VisitCallExpr(CallExpr *E) override {
     // getopt() only permutes argv.
-    Read += isCallOf(E, Trait::TakesUnlessEnd) && E->getNumArgs() > 2 &&
+    Read += isCallOf(E, Trait::ConsumesInputUnlessEOF) && E->getNumArgs() > 2 &&
             namedVariable(E->getArg(1)->IgnoreParenImpCasts()) == Argv;
     return true;
   }
@@ -185,7 +185,7 @@ public:
     if (F && (externalOf(*F) == External::Frees ||
               // Ignore free(), whose misuse another check reports, and
               // strtok(), which only writes terminators.
-              has(*F, Trait::CutsText)))
+              has(*F, Trait::SplitsString)))
       return true;
     for (unsigned I = 0; I < E->getNumArgs(); ++I) {
       const QualType T = F && I < F->getNumParams()

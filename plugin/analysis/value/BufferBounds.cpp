@@ -304,7 +304,7 @@ bool BufferBounds::isString(const Expr &Pointer, const Edge &E) const {
   if (!Reached[E.From] || !Pointer.getType()->isPointerType())
     return false;
   const Evaluator N = before(E, /*IsArgument=*/true);
-  if (Vars->isCall(asPointer(&Pointer, Vars->Context), Trait::ReturnsText))
+  if (Vars->isCall(asPointer(&Pointer, Vars->Context), Trait::ReturnsString))
     return true;
   return N.range(&Pointer).Low > 0 &&
          implies(N.relationAt(&Pointer, nullptr), AtMostLength);
@@ -321,7 +321,7 @@ bool BufferBounds::isSafeCall(const CallExpr &Call, const Edge &E) const {
   const Evaluator N = before(E, /*IsArgument=*/true);
   if (!F->isVariadic())
     return N.isSafeCopy(Call);
-  if (!has(*F, Trait::WritesText) || F->getNumParams() != 3 ||
+  if (!has(*F, Trait::WritesString) || F->getNumParams() != 3 ||
       !Call.getArg(1)->getType()->isIntegerType() || printfMayWriteOrFail(Call))
     return false;
   return N.range(Call.getArg(0)).Low > 0 &&

@@ -41,7 +41,7 @@ void Transfer::call(const CallExpr &Call) {
   switch (externalOf(*F)) {
   case External::Pure:
   case External::Fresh:
-  case External::Ends:
+  case External::NoReturn:
   case External::Allocates:
     return;
   case External::Output: // `%n` writes to memory.
@@ -79,12 +79,12 @@ void Transfer::call(const CallExpr &Call) {
     }
     if ((T->getPointeeType()->isScalarType() &&
          !T->getPointeeType()->isCharType() && Vars.Rules.KeepsTypes) ||
-        has(*F, Trait::CutsText))
+        has(*F, Trait::SplitsString))
       continue;
     // An object other than a string may contain pointers through which the
     // callee writes.
     const bool WritesOnlyThere =
-        has(*F, Trait::WritesBytes) || has(*F, Trait::CopiesPart) ||
+        has(*F, Trait::WritesBytes) || has(*F, Trait::CopiesPrefix) ||
         asPointer(Argument, Context)->getType()->getPointeeType()->isCharType();
     overwrite(WritesOnlyThere ? N.pointerInfo(Argument).Base : BaseObject());
   }
@@ -109,12 +109,12 @@ void Transfer::call(const CallExpr &Call) {
                        Call.getArg(1)->getType()->isIntegralOrEnumerationType();
   const uint64_t Length = N.lengthAfter(Call);
   if (Length != Extent::Unbounded ||
-      (has(*F, Trait::WritesText) &&
+      (has(*F, Trait::WritesString) &&
        (!HasSize || N.range(Call.getArg(1)).Low > 0))) {
     addTerminator(Column, Length);
     const bool IsNew =
-        has(*F, Trait::WritesText) && !has(*F, Trait::AppendsText);
-    if (IsNew || (has(*F, Trait::AppendsText) &&
+        has(*F, Trait::WritesString) && !has(*F, Trait::AppendsString);
+    if (IsNew || (has(*F, Trait::AppendsString) &&
                   implies(N.S.cell(Flags, Column), IsInitialized)))
       To.cell(Flags, Column) |= IsInitialized;
     else

@@ -148,10 +148,10 @@ uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
                 .relationOf(Choice->getFalseExpr(), Column));
   }
   if (const auto *Call = dyn_cast<CallExpr>(E)) {
-    if (Vars.isCall(E, Trait::MeasuresText) && Call->getNumArgs() &&
+    if (Vars.isCall(E, Trait::MeasuresString) && Call->getNumArgs() &&
         Vars.columnOf(asPointer(Call->getArg(0), Context)) == int(Column))
       Known |= implies(S.cell(Zero, Column), AtMostLength) ? AtMostLength : 0;
-    if (Vars.isCall(E, Trait::Between) && Call->getNumArgs() == 2)
+    if (Vars.isCall(E, Trait::ReturnsBetweenArgs) && Call->getNumArgs() == 2)
       Known |= relationOf(Call->getArg(0), Column) &
                relationOf(Call->getArg(1), Column);
     if (const Expr *Limit =
@@ -295,7 +295,7 @@ uint8_t Evaluator::relationAt(const Expr *Pointer, const Expr *Index) const {
     };
     return Known | (Of(Choice->getTrueExpr()) & Of(Choice->getFalseExpr()));
   }
-  if (Vars.isCall(Pointer, Trait::FindsInText) && !Index) {
+  if (Vars.isCall(Pointer, Trait::SearchesString) && !Index) {
     const auto *Call = cast<CallExpr>(Pointer);
     if (!implies(relationAt(Call->getArg(0), nullptr), AtMostLength))
       return Known;
@@ -305,7 +305,7 @@ uint8_t Evaluator::relationAt(const Expr *Pointer, const Expr *Index) const {
             : AnyValue;
     // Outside [1, 127] the argument may convert to the null character, and
     // match the terminator.
-    Known |= Found.leq({1, 127}) && !Vars.isCall(Pointer, Trait::ReturnsObject)
+    Known |= Found.leq({1, 127}) && !Vars.isCall(Pointer, Trait::ReturnsNonNull)
                  ? BelowLength
                  : AtMostLength;
   }
@@ -340,7 +340,7 @@ uint8_t Evaluator::flagsOf(const Expr *Pointer) const {
   if (const auto *B = dyn_cast<BinaryOperator>(Pointer); B && B->isAdditiveOp())
     return flagsOf(B->getLHS()->getType()->isPointerType() ? B->getLHS()
                                                            : B->getRHS());
-  if (Vars.isCall(Pointer, Trait::FindsInText))
+  if (Vars.isCall(Pointer, Trait::SearchesString))
     return flagsOf(cast<CallExpr>(Pointer)->getArg(0));
   return Known;
 }

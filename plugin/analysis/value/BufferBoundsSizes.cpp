@@ -79,10 +79,10 @@ PointerInfo Evaluator::infoOfCall(const CallExpr &Call) const {
     IsNew(Bytes(0) * Bytes(1));
     if (Result.Capacity)
       Result.addTerminator(0, 0);
-  } else if (has(*F, Trait::HandsOutText) && Call.getNumArgs()) {
+  } else if (has(*F, Trait::DuplicatesString) && Call.getNumArgs()) {
     IsNew(1);
     Result.addTerminator(0, pointerInfo(Call.getArg(0)).Last);
-  } else if (has(*F, Trait::FindsInText) && Call.getNumArgs()) {
+  } else if (has(*F, Trait::SearchesString) && Call.getNumArgs()) {
     const PointerInfo String = pointerInfo(Call.getArg(0));
     Result.Base = String.Base;
     Result.addTerminator(0, String.Last);
@@ -185,7 +185,7 @@ bool Evaluator::isStrlenPlusOne(const Expr *Size, const Expr *String) const {
     return false;
   const Expr *Length = stripValueCasts(Sum->getLHS());
   const VarDecl *V = Vars.variableAt(String->IgnoreParenImpCasts());
-  return V && Vars.isCall(Length, Trait::MeasuresText) &&
+  return V && Vars.isCall(Length, Trait::MeasuresString) &&
          cast<CallExpr>(Length)->getNumArgs() == 1 &&
          Vars.variableAt(
              cast<CallExpr>(Length)->getArg(0)->IgnoreParenImpCasts()) == V;
@@ -205,7 +205,7 @@ uint64_t Evaluator::lengthAfter(const CallExpr &Call) const {
           : AnyValue;
   if (From->getType()->isIntegerType()) {
     const AbstractValue Value = range(From);
-    if (has(*F, Trait::WritesText)) // `snprintf(to, size, …)`
+    if (has(*F, Trait::WritesString)) // `snprintf(to, size, …)`
       return Value.Low > 0 && Value.High < AnyValue.High
                  ? uint64_t(Value.High) - 1
                  : Unbounded;
@@ -219,14 +219,14 @@ uint64_t Evaluator::lengthAfter(const CallExpr &Call) const {
     return Unbounded;
   uint64_t Length = pointerInfo(From).Last;
   // A bounded copy yields a string only if it includes the terminator.
-  if (has(*F, Trait::CopiesPart) && Call.getNumArgs() > 2 &&
+  if (has(*F, Trait::CopiesPrefix) && Call.getNumArgs() > 2 &&
       isStrlenPlusOne(Call.getArg(2), From))
     return Length;
-  if (has(*F, Trait::CopiesPart))
+  if (has(*F, Trait::CopiesPrefix))
     return Limit.Low >= 0 && Length < uint64_t(Limit.Low) ? Length : Unbounded;
-  if (!has(*F, Trait::WritesText))
+  if (!has(*F, Trait::WritesString))
     return Unbounded;
-  if (!has(*F, Trait::AppendsText))
+  if (!has(*F, Trait::AppendsString))
     return Length;
   if (Limit.Low >= 0 && Limit.High < AnyValue.High)
     Length = std::min(Length, uint64_t(Limit.High));
@@ -241,7 +241,8 @@ Wide Evaluator::upperBound(const Expr *E) const {
   if (const auto *B = dyn_cast<BinaryOperator>(E);
       B && B->getOpcode() == BO_Add)
     return std::min(High, upperBound(B->getLHS()) + upperBound(B->getRHS()));
-  if (!Vars.isCall(E, Trait::MeasuresText) || !cast<CallExpr>(E)->getNumArgs())
+  if (!Vars.isCall(E, Trait::MeasuresString) ||
+      !cast<CallExpr>(E)->getNumArgs())
     return High;
   return std::min<Wide>(High, pointerInfo(cast<CallExpr>(E)->getArg(0)).Last);
 }
@@ -250,8 +251,8 @@ Wide Evaluator::upperBound(const Expr *E) const {
 /// bounds of both, and the two do not overlap.
 bool Evaluator::isSafeCopy(const CallExpr &Call) const {
   const FunctionDecl *F = libraryCallee(Call);
-  const bool IsPart = has(*F, Trait::CopiesPart);
-  if ((!IsPart && !has(*F, Trait::WritesText)) || Call.getNumArgs() < 2 ||
+  const bool IsPart = has(*F, Trait::CopiesPrefix);
+  if ((!IsPart && !has(*F, Trait::WritesString)) || Call.getNumArgs() < 2 ||
       !Call.getArg(0)->getType()->isPointerType() ||
       !Call.getArg(1)->getType()->isPointerType() ||
       range(Call.getArg(0)).Low <= 0 || range(Call.getArg(1)).Low <= 0 ||

@@ -148,7 +148,7 @@ void Transfer::setPointer(unsigned Column, const Expr *Value) {
             allocate(Column, Call->getArg(Argument),
                      Each.Low >= Wide(Size) ? 1 : Size);
         }
-      if (To.Infos[Column].isString() || has(*F, Trait::HandsOutText))
+      if (To.Infos[Column].isString() || has(*F, Trait::DuplicatesString))
         addTerminator(Column, Extent::Unbounded);
       if (!IsNew) // alloca() memory lives until the function returns.
         To.cell(Flags, Column) = NeverFreed;

@@ -1,13 +1,13 @@
 //===- FunctionIntervals.cpp - Interval analysis of one function ----------===//
 
 #include "analysis/value/FunctionIntervals.h"
-#include "product/Access.h"
 #include "analysis/value/Arguments.h"
 #include "analysis/value/ClobberedOperands.h"
 #include "analysis/value/LoopCounters.h"
 #include "analysis/value/RecordValues.h"
 #include "analysis/value/SimpleTermination.h"
 #include "analysis/value/UnitScan.h"
+#include "product/Access.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
@@ -32,9 +32,9 @@ public:
   }
   bool VisitCallExpr(CallExpr *E) override {
     const FunctionDecl *F = E->getDirectCallee();
-    ReadsInput |= isCallOf(E, Trait::TakesUnlessEnd) ||
-                  isCallOf(E, Trait::TakesIfPositive);
-    IsUnsupported |= F && has(*F, Trait::ReturnsAnywhere);
+    ReadsInput |= isCallOf(E, Trait::ConsumesInputUnlessEOF) ||
+                  isCallOf(E, Trait::ConsumesInputIfPositive);
+    IsUnsupported |= F && has(*F, Trait::ReturnsTwice);
     IsUnsupported |= isBuiltinAddressOf(*E);
     if (const VarDecl *V = endPointerVariable(*E))
       --Escapes[V];

@@ -19,7 +19,8 @@ const VarDecl *addressedVariable(const Expr *E) {
 }
 
 bool isGetlineCall(const Expr *E) {
-  return isCallOf(E, Trait::AllocatesAt1) && isCallOf(E, Trait::TakesUnlessEnd);
+  return isCallOf(E, Trait::AllocatesAt1) &&
+         isCallOf(E, Trait::ConsumesInputUnlessEOF);
 }
 
 const VarDecl *getlineBuffer(const Expr *E) {
@@ -54,7 +55,7 @@ static bool takesArgument(const Expr *Call, Wide Letter) {
 
 bool onlyBorrows(const CallExpr &Call) {
   // A returned pointer may alias an argument, and a callback may retain one.
-  return (isCallOf(&Call, Trait::Forgets) || isGetlineCall(&Call)) &&
+  return (isCallOf(&Call, Trait::NoCapture) || isGetlineCall(&Call)) &&
          !Call.getType()->isPointerType() &&
          llvm::none_of(Call.arguments(), [](const Expr *Argument) {
            return Argument->getType()->isFunctionPointerType();
@@ -62,7 +63,7 @@ bool onlyBorrows(const CallExpr &Call) {
 }
 
 const VarDecl *endPointerVariable(const CallExpr &Call) {
-  if (!isCallOf(&Call, Trait::TellsEnd) || Call.getNumArgs() < 2)
+  if (!isCallOf(&Call, Trait::StoresEndPointer) || Call.getNumArgs() < 2)
     return nullptr;
   const VarDecl *V = addressedVariable(Call.getArg(1));
   return V && V->getType()->isPointerType() ? V : nullptr;
@@ -572,7 +573,7 @@ AbstractValue IntervalTransfer::valueOfCall(const CallExpr *Call,
     Value.restrictTo(AnyValue.Low, std::max<Wide>(valueOf(Limit, S).High, 0));
   if (isGetlineCall(Call))
     Value.restrictTo(-1, AnyValue.High);
-  if (isCallOf(Call, Trait::Between) && Call->getNumArgs() == 2) {
+  if (isCallOf(Call, Trait::ReturnsBetweenArgs) && Call->getNumArgs() == 2) {
     const AbstractValue One = valueOf(Call->getArg(0), S),
                         Other = valueOf(Call->getArg(1), S);
     Value = interval::join(One, Other);
@@ -580,7 +581,7 @@ AbstractValue IntervalTransfer::valueOfCall(const CallExpr *Call,
   if (Found != Returned.end() || !T->isPointerType())
     return Value;
   return (Callee && Callee->hasAttr<ReturnsNonNullAttr>()) ||
-                 isCallOf(Call, Trait::ReturnsObject)
+                 isCallOf(Call, Trait::ReturnsNonNull)
              ? AbstractValue{1, AnyValue.High}
              : All;
 }

@@ -47,7 +47,7 @@ bool isCallOf(const Expr *E, Trait T) {
 }
 
 const Expr *resultLimitOf(const CallExpr &Call) {
-  if (!isCallOf(&Call, Trait::AtMostThird) || Call.getNumArgs() < 3)
+  if (!isCallOf(&Call, Trait::ReturnsAtMostArg3) || Call.getNumArgs() < 3)
     return nullptr;
   // With MSG_TRUNC, recv returns the full length of the message.
   const Expr *Flags = Call.getNumArgs() > 3 ? Call.getArg(3) : nullptr;
@@ -109,11 +109,11 @@ const Expr *asPointer(const Expr *E, const ASTContext &Context) {
 }
 
 bool mayRelease(const FunctionDecl &F) {
-  const External What = externalOf(F);
-  return What == External::Frees || What == External::Resizes ||
+  const External Effect = externalOf(F);
+  return Effect == External::Frees || Effect == External::Resizes ||
          has(F, Trait::AllocatesAt1) ||
-         (What == External::Stateful && !has(F, Trait::Forgets) &&
-          !has(F, Trait::Repeats));
+         (Effect == External::Stateful && !has(F, Trait::NoCapture) &&
+          !has(F, Trait::IsReproducible));
 }
 
 namespace {
@@ -175,12 +175,12 @@ public:
     const FunctionDecl *F = libraryCallee(*Call);
     if (!F || (Call->getType()->isPointerType() && !Ignored.count(Call)))
       return true;
-    const External What = externalOf(*F);
-    if (What == External::Output && F->isVariadic() && printfMayWrite(*Call))
+    const External Effect = externalOf(*F);
+    if (Effect == External::Output && F->isVariadic() && printfMayWrite(*Call))
       return true;
-    if (What != External::Pure && What != External::Output &&
-        What != External::Fills && What != External::CopiesText &&
-        !has(*F, Trait::Forgets) && !has(*F, Trait::ReadsLine))
+    if (Effect != External::Pure && Effect != External::Output &&
+        Effect != External::Fills && Effect != External::CopiesString &&
+        !has(*F, Trait::NoCapture) && !has(*F, Trait::ReadsLine))
       return true;
     // A function such as strtol may store a pointer into the array.
     if (llvm::any_of(Call->arguments(), [](const Expr *Argument) {
@@ -188,7 +188,7 @@ public:
           return T->isPointerType() && T->getPointeeType()->isPointerType();
         }))
       return true;
-    if (has(*F, Trait::CutsText)) // strtok retains the pointer.
+    if (has(*F, Trait::SplitsString)) // strtok retains the pointer.
       return true;
     for (const Expr *Argument : Call->arguments())
       if (const VarDecl *V = decayedArray(Argument))
@@ -312,11 +312,12 @@ public:
   }
   static bool mayWrite(const CallExpr &Call) {
     const FunctionDecl &F = *Call.getDirectCallee();
-    const External What = externalOf(F);
-    return What == External::Output
+    const External Effect = externalOf(F);
+    return Effect == External::Output
                ? F.isVariadic() && printfMayWrite(Call)
-               : What != External::Pure && What != External::Fresh &&
-                     What != External::Ends && What != External::Allocates;
+               : Effect != External::Pure && Effect != External::Fresh &&
+                     Effect != External::NoReturn &&
+                     Effect != External::Allocates;
   }
   /// Tracked scalars are never address-taken, so assigning one changes no
   /// string.
@@ -349,14 +350,14 @@ public:
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
     IsOpen |=
-        F && (has(*F, Trait::StartsOthers) || has(*F, Trait::StartsThreads) ||
-              has(*F, Trait::ReturnsAnywhere));
+        F && (has(*F, Trait::StartsAsyncCode) ||
+              has(*F, Trait::StartsThreads) || has(*F, Trait::ReturnsTwice));
     return true;
   }
   /// True if the library function F may retain a pointer and write through it
   /// later.
   static bool mayKeep(const FunctionDecl &F) {
-    return externalOf(F) == External::Stateful && !has(F, Trait::Forgets);
+    return externalOf(F) == External::Stateful && !has(F, Trait::NoCapture);
   }
   static bool mayBeBuffer(const Expr &Argument) {
     const QualType T = Argument.getType();

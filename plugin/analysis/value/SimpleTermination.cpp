@@ -463,9 +463,9 @@ private:
     for (const Expr *Argument : Call->arguments())
       if (mayBeStream(Argument) && !isLoopInvariant(Argument, Loop))
         return false;
-    if (has(Name, Trait::TakesUnlessEnd))
+    if (has(Name, Trait::ConsumesInputUnlessEOF))
       return !Continue(EndOfInput);
-    if (!has(Name, Trait::TakesIfPositive) || Continue(0) ||
+    if (!has(Name, Trait::ConsumesInputIfPositive) || Continue(0) ||
         (F->getReturnType()->isSignedIntegerType() && Continue(EndOfInput)))
       return false;
     // fgets() reads nothing if the buffer only holds the terminator.
@@ -509,7 +509,8 @@ public:
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
-    return !(IsFound |= F && F->getIdentifier() && has(*F, Trait::GoesBack));
+    return !(IsFound |=
+             F && F->getIdentifier() && has(*F, Trait::RewindsInput));
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
     return !E->isAssignmentOp() || noteWrite(E->getLHS());

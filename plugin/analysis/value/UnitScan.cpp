@@ -58,10 +58,10 @@ bool UnitScan::VisitFunctionDecl(FunctionDecl *F) {
 bool UnitScan::VisitCallExpr(CallExpr *E) {
   if (isBuiltinAddressOf(*E) && E->getNumArgs())
     write(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
-  Getopt.Calls += isCallOf(E, Trait::FindsOption);
+  Getopt.Calls += isCallOf(E, Trait::ParsesOption);
   if (const FunctionDecl *F = E->getDirectCallee()) {
     Named.insert(E->getCallee()->IgnoreParenImpCasts());
-    if (has(*F, Trait::SortsBy) && E->getNumArgs() && !hasOwnBody(*F))
+    if (has(*F, Trait::CallsComparator) && E->getNumArgs() && !hasOwnBody(*F))
       if (const auto *By = dyn_cast<DeclRefExpr>(
               E->getArg(E->getNumArgs() - 1)->IgnoreParenCasts()))
         if (const auto *Order = dyn_cast<FunctionDecl>(By->getDecl())) {
@@ -86,7 +86,7 @@ bool UnitScan::VisitBinaryOperator(BinaryOperator *E) {
   if (E->isAssignmentOp())
     write(namedVariable(E->getLHS()));
   if (E->getOpcode() == BO_Assign &&
-      isCallOf(E->getRHS()->IgnoreParenImpCasts(), Trait::FindsOption))
+      isCallOf(E->getRHS()->IgnoreParenImpCasts(), Trait::ParsesOption))
     Getopt.Last = E;
   return true;
 }
@@ -115,9 +115,9 @@ bool UnitScan::VisitImplicitCastExpr(ImplicitCastExpr *E) {
 
 bool UnitScan::VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) {
   if (!E->isArgumentType()) {
-    const Expr *Asked = E->getArgumentExpr();
-    const VarDecl *V = elementOf(Asked);
-    --Uses[V ? V : namedVariable(Asked)];
+    const Expr *Operand = E->getArgumentExpr();
+    const VarDecl *V = elementOf(Operand);
+    --Uses[V ? V : namedVariable(Operand)];
   }
   return true;
 }

@@ -208,11 +208,11 @@ void printTriggerLeaf(raw_ostream &OS, const Trigger &T) {
 }
 
 void printTypeTestLeaf(raw_ostream &OS, const TypeTest &T) {
-  static const char *const Words[] = {
+  static const char *const Keywords[] = {
 #define TEST(WORD, KIND) #WORD,
 #include "automaton/TypeTests.def"
   };
-  OS << Words[static_cast<unsigned>(T.K)] << "($" << T.Capture << ')';
+  OS << Keywords[static_cast<unsigned>(T.K)] << "($" << T.Capture << ')';
   if (T.K == TypeTest::Kind::Width)
     OS << ' ' << T.Op << ' ' << T.Value;
 }
@@ -339,7 +339,7 @@ void printAction(raw_ostream &OS, const Action &A) {
   case Action::Kind::Print:
     OS << "PRINT " << A.Text;
     return;
-  case Action::Kind::Doubt:
+  case Action::Kind::Caveat:
     OS << "DOUBT " << quoted(A.Message) << (A.IfNonString ? " TEXTS" : "");
     return;
   }
@@ -385,8 +385,8 @@ void printAutomaton(raw_ostream &OS, const Automaton &A) {
     OS << "SOURCE " << quoted(A.Program) << ";\n";
   if (A.IsExecuted)
     OS << "EXECUTED;\n";
-  if (!A.Doubt.empty())
-    OS << "DOUBT " << quoted(A.Doubt)
+  if (!A.Caveat.empty())
+    OS << "DOUBT " << quoted(A.Caveat)
        << (A.IfEndless    ? " ENDLESS"
            : A.IfLiterals ? " LITERALS"
                           : "")

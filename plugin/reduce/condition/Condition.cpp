@@ -133,27 +133,27 @@ NamedPlace readPlace(StringRef Place) {
 /// operation. Such a label is empty, a description, or the text of a jump
 /// statement.
 static bool isBlank(StringRef Canonical) {
-  static const StringSet<> Words = {"",
-                                    "INITGLOBALVARS",
-                                    "Functionstartdummyedge",
-                                    "while",
-                                    "do",
-                                    "for",
-                                    "skip",
-                                    "else",
-                                    "break",
-                                    "{",
-                                    "}",
-                                    "continue",
-                                    "enddo",
-                                    "endif",
-                                    "defaultreturn"};
+  static const StringSet<> KnownLabels = {"",
+                                          "INITGLOBALVARS",
+                                          "Functionstartdummyedge",
+                                          "while",
+                                          "do",
+                                          "for",
+                                          "skip",
+                                          "else",
+                                          "break",
+                                          "{",
+                                          "}",
+                                          "continue",
+                                          "enddo",
+                                          "endif",
+                                          "defaultreturn"};
   std::string Squeezed;
   for (char C : Canonical)
     if (C != ' ')
       Squeezed += C;
   StringRef Text = Squeezed;
-  return Words.count(Text) || hasPrefix(Text, "Goto:") ||
+  return KnownLabels.count(Text) || hasPrefix(Text, "Goto:") ||
          hasPrefix(Text, "Label:") || hasPrefix(Canonical, "goto ") ||
          hasPrefix(Text, "switch(") || hasPrefix(Text, "case:") ||
          (!Text.empty() && Text.back() == ':');

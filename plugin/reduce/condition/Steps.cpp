@@ -383,7 +383,7 @@ std::string triggerOf(const EdgeSteps &In) {
   return Text;
 }
 
-std::string whyOrderIsUnknown(UnitCFAs &Unit) {
+std::string explainUnknownOrder(UnitCFAs &Unit) {
   if (Unit.calls().hasUnknownCallOrder() || Unit.HasExitHandlers)
     return "threads, handlers or jumps between functions make the execution "
            "order unknown";

@@ -152,7 +152,7 @@ std::string triggerOf(const EdgeSteps &In);
 
 /// Returns why the CFAs of Unit do not determine the order of steps, or an
 /// empty string if they do.
-std::string whyOrderIsUnknown(UnitCFAs &Unit);
+std::string explainUnknownOrder(UnitCFAs &Unit);
 
 /// Returns true for assignments, increments, decrements and asm statements.
 bool isAssignment(const clang::Stmt *S);

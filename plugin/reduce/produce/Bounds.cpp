@@ -33,7 +33,7 @@ bool mayLoopInModel(UnitCFAs &Unit, const CallExpr &Call) {
   if (F->isDefined() || isVerifierIntrinsic(*F) || has(*F, Trait::Aborts))
     return false;
   const External Does = externalOf(*F);
-  return Does != External::Ends &&
+  return Does != External::NoReturn &&
          (Does != External::Fresh || Call.getNumArgs() > 0);
 }
 

@@ -438,7 +438,7 @@ bool isUsedByLibrary(const NamedDecl &D) {
           V->getName() == "optind" || V->getName() == "opterr");
 }
 
-std::string whyIncomplete(UnitCFAs &Unit) {
+std::string findIncompleteReason(UnitCFAs &Unit) {
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     if (isa<FileScopeAsmDecl>(D) || D->hasAttr<SectionAttr>())
       return "unsupported: file-scope assembly or section attribute";
@@ -454,7 +454,7 @@ std::string whyIncomplete(UnitCFAs &Unit) {
       return "the library may use this program's '" + Named->getNameAsString() +
              "'";
   }
-  return whyOrderIsUnknown(Unit);
+  return explainUnknownOrder(Unit);
 }
 
 } // namespace
@@ -466,8 +466,8 @@ Outline outlineOf(UnitCFAs &Unit) {
     InScope.add(*F.Decl);
   Fingerprints Prints(Unit.Context, InScope);
   Outline All;
-  All.WhyIncomplete = InScope.HasAssembly ? "unsupported: inline assembly"
-                                          : whyIncomplete(Unit);
+  All.IncompleteReason = InScope.HasAssembly ? "unsupported: inline assembly"
+                                             : findIncompleteReason(Unit);
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
     Outline::Function &F = All.Functions[C.Function->getName()];

@@ -39,7 +39,7 @@ struct Outline {
   llvm::StringMap<Function> Functions;
   /// If not empty, explains why the program may execute code that has no CFA
   /// edge.
-  std::string WhyIncomplete;
+  std::string IncompleteReason;
 };
 
 /// Computes the outline of Unit. No CFA of Unit may have been built yet,

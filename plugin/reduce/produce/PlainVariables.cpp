@@ -57,7 +57,7 @@ std::string listPlainVariables(ASTContext &Context) {
       Plain.push_back(Name);
   UnitCFAs Unit(Context);
   const bool HasUnseen =
-      !whyOrderIsUnknown(Unit).empty() ||
+      !explainUnknownOrder(Unit).empty() ||
       !Unit.calls().takenExternals().empty() ||
       (Names.MayCallBack && !Unit.calls().calledBack().empty());
   return llvm::formatv(

@@ -46,16 +46,17 @@ PresumedLoc presumed(const ASTContext &Context, SourceLocation Loc) {
 using EdgeSet = std::vector<std::vector<bool>>;
 
 /// Maps a verifier's results to the CFA edges of the program. If a find...()
-/// method cannot map all of them, it stores the reason in Why.
+/// method cannot map all of them, it stores the reason in Reason.
 class EdgeMarks {
 public:
   EdgeMarks(const Findings &F, UnitCFAs &Unit);
 
-  bool findGoals(const TokenBuffer &Tokens, Ranges &RangeOf, std::string &Why);
-  bool findUnproved(std::string &Why);
-  bool findIterations(std::string &Why);
+  bool findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
+                 std::string &Reason);
+  bool findUnproved(std::string &Reason);
+  bool findIterations(std::string &Reason);
   void findDifferences(const Outline &Base, const Outline &Own,
-                       std::string &Why);
+                       std::string &Reason);
   void dropIrrelevant();
 
   EdgeSet Goal, Done, Unproved, Iteration;
@@ -88,7 +89,7 @@ private:
   void findOpenLocations();
   void indexSteps();
   bool dropShared();
-  std::string text(bool AcceptsAtOnce, llvm::StringRef Why) const;
+  std::string text(bool AcceptsAtOnce, llvm::StringRef Reason) const;
   bool isStep(unsigned I, EdgeId E) {
     const EdgeSteps &S = Steps.getSteps(Unit.get(I))[E];
     return !S.Steps.empty() && !S.Steps.front().IsOptional;
@@ -115,7 +116,7 @@ private:
 /// listed branch outcomes. A call that the results do not mention counts as
 /// unverified, unless they come from a bounded verifier.
 bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
-                          std::string &Why) {
+                          std::string &Reason) {
   struct Count {
     unsigned Listed = 0, Done = 0, Edges = 0;
   };
@@ -141,11 +142,11 @@ bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
       if (!IsError && !(F.AreExecuted && Op.K == Operation::Kind::Assume))
         continue;
       PresumedLoc P = presumed(Unit.Context, placeOf(Op));
-      std::string Name =
-          P.isInvalid()
-              ? std::string()
-              : Key(P.getFilename(), P.getLine(), P.getColumn(),
-                    C.Function->getName(), describeOperation(Op, Tokens, RangeOf));
+      std::string Name = P.isInvalid()
+                             ? std::string()
+                             : Key(P.getFilename(), P.getLine(), P.getColumn(),
+                                   C.Function->getName(),
+                                   describeOperation(Op, Tokens, RangeOf));
       auto At = Known.find(Name);
       if (!IsError && At == Known.end())
         continue;
@@ -164,7 +165,7 @@ bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
   for (const Finding &G : F.Goals)
     if (F.AreExecuted && !G.IsDone &&
         !Known[Key(G.File, G.Line, G.Column, G.Function, G.Text)].Edges) {
-      Why = "the goal '" + G.Text + "' matches no branch outcome";
+      Reason = "the goal '" + G.Text + "' matches no branch outcome";
       return false;
     }
   return true;
@@ -222,7 +223,7 @@ bool EdgeMarks::mayCall(const Operation &Op, StringRef Name) {
 
 /// Marks the edges of the verifier's unproved checks. Returns false if one of
 /// them cannot be located.
-bool EdgeMarks::findUnproved(std::string &Why) {
+bool EdgeMarks::findUnproved(std::string &Reason) {
   std::vector<bool> IsPlaced(F.Unproved.size());
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const CFA &C = Unit.get(I);
@@ -256,8 +257,8 @@ bool EdgeMarks::findUnproved(std::string &Why) {
   }
   for (unsigned D = 0; D < F.Unproved.size(); ++D)
     if (!IsPlaced[D]) {
-      Why = "'" + F.Unproved[D].Text +
-            "' is unproved and cannot be located in any function";
+      Reason = "'" + F.Unproved[D].Text +
+               "' is unproved and cannot be located in any function";
       return false;
     }
   return true;
@@ -265,7 +266,7 @@ bool EdgeMarks::findUnproved(std::string &Why) {
 
 /// Marks the edges that start an iteration counted by the verifier. Returns
 /// false if a bound refers to an undefined function.
-bool EdgeMarks::findIterations(std::string &Why) {
+bool EdgeMarks::findIterations(std::string &Reason) {
   for (const Finding &Bound : F.Bounds) {
     bool IsPlaced = Bound.Function.empty() && Bound.Callee.empty();
     for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
@@ -277,8 +278,8 @@ bool EdgeMarks::findIterations(std::string &Why) {
         Unproved[I][Id] = true;
     }
     if (!IsPlaced) {
-      Why = "the unwinding bound refers to '" + Bound.Function + Bound.Callee +
-            "', which the program does not define";
+      Reason = "the unwinding bound refers to '" + Bound.Function +
+               Bound.Callee + "', which the program does not define";
       return false;
     }
   }
@@ -286,9 +287,10 @@ bool EdgeMarks::findIterations(std::string &Why) {
 }
 
 void EdgeMarks::findDifferences(const Outline &Base, const Outline &Own,
-                                std::string &Why) {
+                                std::string &Reason) {
   static const Finding Differs = {"", "", 0, 0, "", "as in the base"};
-  Why = Own.WhyIncomplete.empty() ? Base.WhyIncomplete : Own.WhyIncomplete;
+  Reason = Own.IncompleteReason.empty() ? Base.IncompleteReason
+                                        : Own.IncompleteReason;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     for (EdgeId Id :
          differingEdges(Base, Own, Unit.Functions[I].Decl->getName())) {
@@ -524,13 +526,13 @@ std::string assumptionText(llvm::StringRef Text) {
   return Text.str();
 }
 
-std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Why) const {
+std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Reason) const {
   std::string Text;
   llvm::raw_string_ostream OS(Text);
   const char *Means = F.AreExecuted ? "Executed" : "Verified";
   OS << "// " << Means << ": " << Summary << ".\n";
-  if (!Why.empty())
-    OS << "// Nothing is covered: " << Why << ".\n";
+  if (!Reason.empty())
+    OS << "// Nothing is covered: " << Reason << ".\n";
   OS << "CONDITION AUTOMATON " << Means << "\n\n";
   OS << "SOURCE " << quoted(hashOfInput(Context.getSourceManager())) << ";\n";
   if (F.AreExecuted)
@@ -543,7 +545,7 @@ std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Why) const {
     return Iterations ? "Round" + std::to_string(Iterations)
                       : std::string("Run");
   };
-  const unsigned Last = Has(StepClass::Iteration) ? F.Rounds : 0;
+  const unsigned Last = Has(StepClass::Iteration) ? F.IterationLimit : 0;
   for (unsigned Iterations = 0; Iterations <= Last && !AcceptsAtOnce;
        ++Iterations) {
     const std::string Here = StateOf(Iterations);
@@ -569,33 +571,33 @@ std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Why) const {
 }
 
 std::string Producer::run(const Outline *Base) {
-  std::string Why;
+  std::string Reason;
   // outlineOf() requests additional edges, so it must run before any CFA is
   // built.
   const Outline Own = Base ? outlineOf(Unit) : Outline();
   Marks.emplace(F, Unit);
   if (Base) {
     Summary = "the executions shared with the base version";
-    Marks->findDifferences(*Base, Own, Why);
+    Marks->findDifferences(*Base, Own, Reason);
   } else {
     Summary = summaryOf(F);
-    if (Marks->findGoals(Tokens, RangeOf, Why) && Marks->findUnproved(Why) &&
-        Marks->findIterations(Why))
+    if (Marks->findGoals(Tokens, RangeOf, Reason) &&
+        Marks->findUnproved(Reason) && Marks->findIterations(Reason))
       Marks->dropIrrelevant();
   }
-  if (const std::string NoOrder = whyOrderIsUnknown(Unit); !NoOrder.empty())
-    Why = NoOrder;
-  if (Why.empty()) {
+  if (const std::string NoOrder = explainUnknownOrder(Unit); !NoOrder.empty())
+    Reason = NoOrder;
+  if (Reason.empty()) {
     classify();
     if (!CoversAll)
       nameSteps();
   }
-  if (!Why.empty())
+  if (!Reason.empty())
     Context.getDiagnostics().Report(Context.getDiagnostics().getCustomDiagID(
         DiagnosticsEngine::Warning,
         "transver: no execution can be treated as verified: %0"))
-        << Why;
-  return text(CoversAll, Why);
+        << Reason;
+  return text(CoversAll, Reason);
 }
 
 } // namespace

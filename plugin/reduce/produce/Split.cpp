@@ -155,16 +155,17 @@ std::string conditionOfPart(unsigned Part, unsigned Parts, ASTContext &Context,
   UnitCFAs Unit(Context);
   Ranges RangeOf(Tokens);
   ProgramSteps Steps(Unit, Tokens, RangeOf, /*For=*/nullptr);
-  std::string Why = whyOrderIsUnknown(Unit);
+  std::string Reason = explainUnknownOrder(Unit);
   const std::vector<Choice> Choices =
-      Why.empty() ? choicesOf(Unit, Steps) : std::vector<Choice>();
+      Reason.empty() ? choicesOf(Unit, Steps) : std::vector<Choice>();
   if (Choices.empty() && Parts > 1)
     Context.getDiagnostics().Report(Context.getDiagnostics().getCustomDiagID(
         DiagnosticsEngine::Warning, "transver: cannot split the program, so "
                                     "each part is the whole program: %0"))
-        << (Why.empty() ? "no branch depends on the input and has two outcomes "
-                          "that lead to further branches"
-                        : Why);
+        << (Reason.empty()
+                ? "no branch depends on the input and has two outcomes "
+                  "that lead to further branches"
+                : Reason);
   std::string Text;
   llvm::raw_string_ostream OS(Text);
   llvm::SetVector<Share> States;

@@ -58,7 +58,7 @@ CallEffects callEffectsOf(UnitCFAs &Unit, const CallExpr *Call) {
       return false;
     return externalOf(*F) == External::Stateful ||
            externalOf(*F) == External::Jumps ||
-           (externalOf(*F) == External::Ends && Unit.HasExitHandlers);
+           (externalOf(*F) == External::NoReturn && Unit.HasExitHandlers);
   };
   if (const FunctionDecl *F = Call->getDirectCallee()) {
     Result.PassesThrough = Unknown;

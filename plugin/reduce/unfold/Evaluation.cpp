@@ -18,7 +18,7 @@ const Evaluation &Evaluator::get(const Expr *E, const Stmt *Whole,
   if (Part == Parts.end())
     Part = Parts
                .emplace(K, CFA::buildPart(*Unit.Functions[I].Decl, E, Whole,
-                                       IsCondition, Unit.Context))
+                                          IsCondition, Unit.Context))
                .first;
   return Known[{K, From, HasMarks}] =
              evaluate(Part->second, IsCondition, From, HasMarks);

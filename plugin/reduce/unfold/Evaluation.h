@@ -59,9 +59,9 @@ struct Evaluation {
   const char *Problem = nullptr;
 
   /// Sets Problem unless there already is one.
-  void reportProblem(const char *Why) {
+  void reportProblem(const char *Reason) {
     if (!Problem)
-      Problem = Why;
+      Problem = Reason;
   }
 };
 

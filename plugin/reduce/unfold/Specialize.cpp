@@ -50,11 +50,12 @@ public:
     Names.Temporary = [this] { return this->R.Fresh.fresh("result"); };
   }
 
-  bool run(std::string &Why, SourceLocation &WhyAt) {
+  bool run(std::string &Reason, SourceLocation &ReasonLoc) {
     if (R.Unit.calls().hasUnknownCallOrder() || R.Unit.CallsMain) {
-      Why = R.Unit.CallsMain
-                ? "the program calls 'main'"
-                : "the execution order of the program's functions is unknown";
+      Reason =
+          R.Unit.CallsMain
+              ? "the program calls 'main'"
+              : "the execution order of the program's functions is unknown";
       return false;
     }
     unsigned N = R.Unit.Functions.size();
@@ -65,16 +66,16 @@ public:
         if (Entry == 0)
           continue;
         if (const char *Problem = cannotCopy(I)) {
-          Why = Problem;
-          WhyAt = R.Unit.Functions[I].Decl->getLocation();
+          Reason = Problem;
+          ReasonLoc = R.Unit.Functions[I].Decl->getLocation();
           return false;
         }
         Texts[I].push_back({Entry, unfold(R.Unit, R.Steps, R.Product, R.Tokens,
                                           R.RangeOf, I, Entry, Names)});
         const Unfolded &New = Texts[I].back().second;
         if (New.Problem) {
-          Why = New.Problem;
-          WhyAt = New.ProblemAt;
+          Reason = New.Problem;
+          ReasonLoc = New.ProblemAt;
           return false;
         }
         R.UsesCut |= New.UsesCut;
@@ -263,8 +264,9 @@ private:
 
 } // namespace
 
-bool writeProduct(Reduction &R, std::string &Why, SourceLocation &WhyAt) {
-  return Specializer(R).run(Why, WhyAt);
+bool writeProduct(Reduction &R, std::string &Reason,
+                  SourceLocation &ReasonLoc) {
+  return Specializer(R).run(Reason, ReasonLoc);
 }
 
 } // namespace transver

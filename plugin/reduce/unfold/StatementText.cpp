@@ -23,10 +23,10 @@ bool isPure(const Stmt *S) {
   return llvm::all_of(S->children(), isPure);
 }
 
-void StatementText::reportProblem(const char *Why, SourceLocation At) {
+void StatementText::reportProblem(const char *Reason, SourceLocation At) {
   if (Result.Problem)
     return;
-  Result.Problem = Why;
+  Result.Problem = Reason;
   Result.ProblemAt = At;
 }
 

@@ -58,7 +58,7 @@ public:
   bool operandsOf(const Edge &E, Codes &Steps);
   /// Records why the function cannot be unfolded. Only the first problem is
   /// kept.
-  void reportProblem(const char *Why, clang::SourceLocation At);
+  void reportProblem(const char *Reason, clang::SourceLocation At);
 
 private:
   struct TokenEdit {

@@ -14,7 +14,7 @@ constexpr unsigned MaxFragments = 100000;
 
 /// Returns why S cannot be rewritten as statements and jumps, and sets Where.
 /// Returns null if it can.
-const char *whyNotUnfoldable(const Stmt *S, SourceLocation &Where) {
+const char *findUnfoldObstacle(const Stmt *S, SourceLocation &Where) {
   if (!S)
     return nullptr;
   Where = S->getBeginLoc();
@@ -52,8 +52,8 @@ const char *whyNotUnfoldable(const Stmt *S, SourceLocation &Where) {
     return nullptr;
   }
   for (const Stmt *Child : S->children())
-    if (const char *Why = whyNotUnfoldable(Child, Where))
-      return Why;
+    if (const char *Reason = findUnfoldObstacle(Child, Where))
+      return Reason;
   return nullptr;
 }
 
@@ -61,8 +61,8 @@ const char *whyNotUnfoldable(const Stmt *S, SourceLocation &Where) {
 
 Unfolded Unfolder::run(State Entry, StringRef LabelStem) {
   SourceLocation At;
-  if (const char *Why = whyNotUnfoldable(F.getBody(), At))
-    Text.reportProblem(Why, At);
+  if (const char *Reason = findUnfoldObstacle(F.getBody(), At))
+    Text.reportProblem(Reason, At);
   for (const ParmVarDecl *P : F.parameters())
     if (P->getOriginalType()->isVariablyModifiedType())
       Text.reportProblem(

@@ -134,9 +134,9 @@ std::string explainVacuity(const Automaton &A, const ASTContext &Context) {
   }
   if (Missing.empty())
     return {};
-  std::string Why = "there is no function '" + Missing.str() + "'";
+  std::string Reason = "there is no function '" + Missing.str() + "'";
   const std::string Near = Names.findClosestName(Missing);
-  return Near.empty() ? Why : Why + "; did you mean '" + Near + "'?";
+  return Near.empty() ? Reason : Reason + "; did you mean '" + Near + "'?";
 }
 
 bool onlyChecksLeaks(const Automaton &A) {
@@ -283,7 +283,7 @@ public:
     if (!F || !F->getIdentifier() || Dead.count(E))
       return true;
     // Skip stack allocators such as alloca.
-    IsFound |= (Wanted.has(*F) && !has(*F, Trait::ReturnsObject)) ||
+    IsFound |= (Wanted.has(*F) && !has(*F, Trait::ReturnsNonNull)) ||
                (!F->hasBody() && mayReturnAllocation(*F));
     return !IsFound;
   }
@@ -300,7 +300,7 @@ private:
         return true;
     return Does == External::Allocates || Does == External::Resizes ||
            (Does == External::Stateful && F.getReturnType()->isPointerType() &&
-            !has(F, Trait::Forgets) && !has(F, Trait::Computes));
+            !has(F, Trait::NoCapture) && !has(F, Trait::IsDeterministic));
   }
 
   const Adders &Wanted;

@@ -76,7 +76,7 @@ bool needsNoCode(const Site &S, const Automaton &A, const Ghosts &G,
     return llvm::all_of(R.Alternatives, [&](const Alternative &Alt) {
       return llvm::all_of(Alt.T->Actions,
                           [&](const Action &Act) {
-                            return Act.K == Action::Kind::Doubt ||
+                            return Act.K == Action::Kind::Caveat ||
                                    (Forgets && Act.K == Action::Kind::Do);
                           }) &&
              Alt.T->To == Transition::Target::State &&
@@ -93,7 +93,7 @@ bool onlyUpdatesBlockSets(const Site &S, const Automaton &A) {
            return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
              return Alt.T->To == Transition::Target::State &&
                     llvm::all_of(Alt.T->Actions, [](const Action &Act) {
-                      return Act.K == Action::Kind::Doubt ||
+                      return Act.K == Action::Kind::Caveat ||
                              (Act.K == Action::Kind::Do &&
                               !StringRef(Act.Text).contains("rror"));
                     });
@@ -107,7 +107,7 @@ bool onlyChecks(const Site &S) {
            return llvm::all_of(R.Alternatives, [](const Alternative &Alt) {
              return Alt.T->To != Transition::Target::Stop &&
                     llvm::all_of(Alt.T->Actions, [](const Action &Act) {
-                      return Act.K == Action::Kind::Doubt ||
+                      return Act.K == Action::Kind::Caveat ||
                              Act.K == Action::Kind::Assert;
                     });
            });
@@ -140,16 +140,16 @@ bool needsMainDepth(llvm::ArrayRef<Site> Sites) {
   });
 }
 
-static const Action *findDoubtAction(const Transition &T) {
+static const Action *findCaveatAction(const Transition &T) {
   const auto Found = llvm::find_if(T.Actions, [](const Action &Act) {
-    return Act.K == Action::Kind::Doubt;
+    return Act.K == Action::Kind::Caveat;
   });
   return Found == T.Actions.end() ? nullptr : &*Found;
 }
 
 bool declaresCaveats(const Automaton &A) {
   return llvm::any_of(A.States, [](const State &S) {
-    return llvm::any_of(S.Transitions, findDoubtAction);
+    return llvm::any_of(S.Transitions, findCaveatAction);
   });
 }
 
@@ -157,7 +157,7 @@ void reportDeclaredCaveats(const Site &S, const UnitWeave &Unit,
                            ReportBuilder &Report) {
   for (const Reaction &R : S.Reactions)
     for (const Alternative &Alt : R.Alternatives)
-      if (const Action *Caveat = findDoubtAction(*Alt.T);
+      if (const Action *Caveat = findCaveatAction(*Alt.T);
           Caveat &&
           !(Caveat->IfNonString && S.E->Op.K == Operation::Kind::Call &&
             printsValidStrings(*cast<CallExpr>(S.E->Op.Node), Unit.Known)))

@@ -177,7 +177,7 @@ private:
                            ? Through->getSubExpr()->IgnoreParenImpCasts()
                            : E;
     const auto *Call = dyn_cast<CallExpr>(From);
-    if (Call && isCallOf(Call, Trait::ReturnsObject))
+    if (Call && isCallOf(Call, Trait::ReturnsNonNull))
       return true;
     // Incrementing or decrementing a pointer keeps it non-null.
     if (const auto *U = dyn_cast<UnaryOperator>(E);
@@ -320,7 +320,7 @@ private:
                           E->getType()->getPointeeType());
     }
     if (const auto *Call = dyn_cast<CallExpr>(E)) {
-      return isCallOf(Call, Trait::ReturnsObject)
+      return isCallOf(Call, Trait::ReturnsNonNull)
                  ? sizeInBytes(E->getType()->getPointeeType(), Context)
                  : 0;
     }

@@ -14,10 +14,10 @@ namespace transver {
 static bool isUnsanitized(const FunctionDecl &F, const Automaton &A) {
   for (const auto *Attribute : F.specific_attrs<NoSanitizeAttr>())
     for (const std::string &Own : A.Native) {
-      StringRef Words = Own;
+      StringRef Remaining = Own;
       llvm::SmallVector<StringRef, 4> Names;
-      if (Words.consume_front("sanitizer "))
-        Words.split(Names, ' ', -1, false);
+      if (Remaining.consume_front("sanitizer "))
+        Remaining.split(Names, ' ', -1, false);
       if (llvm::any_of(Attribute->sanitizers(), [&](StringRef Name) {
             return llvm::is_contained(Names, Name);
           }))

@@ -70,8 +70,8 @@ bool mayMatchCall(const Trigger &T, const FunctionDecl &F) {
 bool reportUnobserved(ASTContext &Context, ArrayRef<const Automaton *> Automata,
                       bool AsRemark, ReportBuilder &Report) {
   // Skip the traversal for most units, which have neither construct.
-  auto IsKnown = [&](StringRef Word) {
-    return Context.Idents.find(Word) != Context.Idents.end();
+  auto IsKnown = [&](StringRef Keyword) {
+    return Context.Idents.find(Keyword) != Context.Idents.end();
   };
   if (!Context.getLangOpts().Blocks && !IsKnown("cleanup") &&
       !IsKnown("__cleanup__"))
@@ -120,10 +120,10 @@ bool reportUnobserved(ASTContext &Context, ArrayRef<const Automaton *> Automata,
     }
     if (!Matters)
       continue;
-    Diags.Report(
-        V->getLocation(),
-        Diags.getCustomDiagID(Level, "transver: the call of cleanup function "
-                                     "%0 for %1 is not instrumented"))
+    Diags.Report(V->getLocation(),
+                 Diags.getCustomDiagID(Level,
+                                       "transver: the call of cleanup function "
+                                       "%0 for %1 is not instrumented"))
         << F << V;
     Good = AsRemark;
   }

@@ -85,20 +85,20 @@ public:
     for (const Decl *D : Context.getTranslationUnitDecl()->decls())
       if (D->hasAttr<ConstructorAttr>() || D->hasAttr<DestructorAttr>())
         reach(*cast<ValueDecl>(D), D->getLocation());
-    for (size_t I = 0; I < Reached.size() && !Why; ++I)
+    for (size_t I = 0; I < Reached.size() && !Reason; ++I)
       if (const auto *V = dyn_cast<VarDecl>(Reached[I]))
         walk(V->getInit());
       else
         walkBody(*cast<FunctionDecl>(Reached[I]));
   }
 
-  const char *Why = nullptr;
+  const char *Reason = nullptr;
   SourceLocation At;
 
 private:
-  void note(SourceLocation Loc, const char *Reason) {
-    if (!Why)
-      Why = Reason, At = Loc;
+  void note(SourceLocation Loc, const char *Message) {
+    if (!Reason)
+      Reason = Message, At = Loc;
   }
 
   void walkBody(const FunctionDecl &F) {
@@ -143,7 +143,7 @@ private:
   static bool isAllocation(const Expr *E) {
     const auto *Call = dyn_cast<CallExpr>(E->IgnoreParenCasts());
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-    return F && !F->hasBody() && !has(*F, Trait::ReturnsObject) &&
+    return F && !F->hasBody() && !has(*F, Trait::ReturnsNonNull) &&
            (has(*F, Trait::SizedBy1) || has(*F, Trait::SizedByBoth));
   }
 
@@ -161,7 +161,7 @@ private:
         walk(Argument);
       else if (!isa<clang::StringLiteral, PredefinedExpr>(
                    Argument->IgnoreParenCasts()) ||
-               !(Does == External::Ends ||
+               !(Does == External::NoReturn ||
                  (Does == External::Output && Argument == Call.getArg(0) &&
                   !has(F, Trait::UsesStream4))))
         note(Argument->getExprLoc(), FromElsewhere);
@@ -199,7 +199,7 @@ private:
   }
 
   void walk(const Stmt *S) {
-    if (!S || Why || isUnevaluated(*S))
+    if (!S || Reason || isUnevaluated(*S))
       return;
     const auto *E = dyn_cast<Expr>(S);
     const auto *U = dyn_cast<UnaryOperator>(S);
@@ -345,15 +345,15 @@ SourceLocation findMissedLifetimeEnd(const FunctionDecl &F) {
   return Found;
 }
 
-/// Appends the file and line of \p Loc to \p Why.
-std::string appendLocation(const char *Why, SourceLocation Loc,
+/// Appends the file and line of \p Loc to \p Reason.
+std::string appendLocation(const char *Reason, SourceLocation Loc,
                            const ASTContext &Context) {
   const SourceManager &SM = Context.getSourceManager();
   const PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Loc));
-  return At.isValid() ? llvm::formatv("{0} ({1}:{2})", Why, At.getFilename(),
+  return At.isValid() ? llvm::formatv("{0} ({1}:{2})", Reason, At.getFilename(),
                                       At.getLine())
                             .str()
-                      : Why;
+                      : Reason;
 }
 
 } // namespace
@@ -375,7 +375,7 @@ std::string findUntrackedPointer(ASTContext &Context) {
     return FromElsewhere;
   UntrackedPointerFinder Finder(Context);
   Finder.run(*Main->getDefinition());
-  return Finder.Why ? appendLocation(Finder.Why, Finder.At, Context) : "";
+  return Finder.Reason ? appendLocation(Finder.Reason, Finder.At, Context) : "";
 }
 
 } // namespace transver

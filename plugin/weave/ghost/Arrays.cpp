@@ -45,8 +45,8 @@ Arrays::Arrays(UnitWeave &Unit, UnitCFAs &CFAs)
     : Unit(Unit), OfFunction(CFAs.Functions.size()) {
   // The ghosts would be wrong if a function could be left without returning or
   // could run concurrently.
-  if (namesAny(Unit.Context, Trait::ReturnsAnywhere) ||
-      namesAny(Unit.Context, Trait::StartsOthers) ||
+  if (namesAny(Unit.Context, Trait::ReturnsTwice) ||
+      namesAny(Unit.Context, Trait::StartsAsyncCode) ||
       Unit.Context.getLangOpts().OpenMP)
     return;
   for (unsigned I = 0; I < OfFunction.size(); ++I)
@@ -69,7 +69,7 @@ void Arrays::find(const Stmt *S, unsigned I, const FunctionDecl &F) {
   } else if (const auto *Call = dyn_cast<CallExpr>(S)) {
     const FunctionDecl *Callee = Call->getDirectCallee();
     if (Callee && Callee->getBuiltinID() && has(*Callee, Trait::SizedBy1) &&
-        has(*Callee, Trait::ReturnsObject) && Call->getNumArgs() &&
+        has(*Callee, Trait::ReturnsNonNull) && Call->getNumArgs() &&
         !Call->getArg(0)->HasSideEffects(Unit.Context))
       New.Call = Call;
   }
@@ -158,7 +158,7 @@ void Arrays::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
 }
 
 Code Arrays::extendWithin(const Code &Within) {
-  const c::Word Word = {"WORD", Unit.AddressType};
+  const c::Substitution Word = {"WORD", Unit.AddressType};
   const Code Has = Unit.Shared.function(
       "array_has", "int",
       c::quote("$0 begin, $0 room, $0 at, $0 size", Word.second),

@@ -62,15 +62,15 @@ bool hasHolders(const UnitWeave &Unit) {
 
 /// Returns the substitutions for the placeholders in the C templates
 /// (weave/runtime) that implement the set named \p Stem.
-SmallVector<c::Word, 12> holesOfSet(const std::string &Stem,
-                                    bool IsSequentialized,
-                                    const UnitWeave &Unit) {
+SmallVector<c::Substitution, 12> holesOfSet(const std::string &Stem,
+                                            bool IsSequentialized,
+                                            const UnitWeave &Unit) {
   const Options &Opts = Unit.Opts;
   const bool IsCBMC = Opts.Prof == Profile::CBMC;
   // Output that is executed to confirm a counterexample can afford a large
   // table.
   constexpr unsigned ReplayTableSize = 1000;
-  SmallVector<c::Word, 12> Words = {
+  SmallVector<c::Substitution, 12> Substitutions = {
       {"SET", Stem},
       {"WORD", Unit.AddressType},
       {"SIZE", typeName(Unit.Context.getSizeType(), Unit.Context)},
@@ -89,16 +89,17 @@ SmallVector<c::Word, 12> holesOfSet(const std::string &Stem,
                            Unit.AddressType, Stem,
                            Unit.isNative() ? "sorted[i]->at" : "block[i].at")
            : Code()}};
-  Words.push_back({"OTHERS", c::list(LateGuessC.lines("others", Words), " ")});
-  return Words;
+  Substitutions.push_back(
+      {"OTHERS", c::list(LateGuessC.lines("others", Substitutions), " ")});
+  return Substitutions;
 }
 
-bool usesBuildingBlock(const CExpr &E, StringRef Word) {
+bool usesBuildingBlock(const CExpr &E, StringRef Keyword) {
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
-      E.Operands[0]->Text == Word)
+      E.Operands[0]->Text == Keyword)
     return true;
   return llvm::any_of(E.Operands, [&](const auto &Part) {
-    return usesBuildingBlock(*Part, Word);
+    return usesBuildingBlock(*Part, Keyword);
   });
 }
 
@@ -111,25 +112,25 @@ bool reads(const CExpr &E, llvm::ArrayRef<Local> Locals) {
                       [&](const auto &Part) { return reads(*Part, Locals); });
 }
 
-bool usesBuildingBlock(const CStmt &S, StringRef Word) {
-  return (S.Expr && usesBuildingBlock(*S.Expr, Word)) ||
+bool usesBuildingBlock(const CStmt &S, StringRef Keyword) {
+  return (S.Expr && usesBuildingBlock(*S.Expr, Keyword)) ||
          llvm::any_of(S.Children, [&](const auto &Part) {
-           return usesBuildingBlock(*Part, Word);
+           return usesBuildingBlock(*Part, Keyword);
          });
 }
 
 } // namespace
 
-bool usesBuildingBlock(const Action &Act, StringRef Word) {
-  return (Act.Expr && usesBuildingBlock(*Act.Expr, Word)) ||
-         (Act.Body && usesBuildingBlock(*Act.Body, Word));
+bool usesBuildingBlock(const Action &Act, StringRef Keyword) {
+  return (Act.Expr && usesBuildingBlock(*Act.Expr, Keyword)) ||
+         (Act.Body && usesBuildingBlock(*Act.Body, Keyword));
 }
 
-bool usesBuildingBlock(const Automaton &A, StringRef Word) {
+bool usesBuildingBlock(const Automaton &A, StringRef Keyword) {
   return llvm::any_of(A.States, [&](const State &S) {
     return llvm::any_of(S.Transitions, [&](const Transition &T) {
       return llvm::any_of(T.Actions, [&](const Action &Act) {
-        return usesBuildingBlock(Act, Word);
+        return usesBuildingBlock(Act, Keyword);
       });
     });
   });
@@ -166,10 +167,10 @@ bool Blocks::anyChecksLeaks() const {
 }
 
 Codes Blocks::linesOf(const c::Fixed &File, StringRef Part, const Set &S,
-                      ArrayRef<c::Word> More) const {
-  auto Words = holesOfSet(S.Stem, isSequentialized(), Unit);
-  llvm::append_range(Words, More);
-  return File.lines(Part, Words);
+                      ArrayRef<c::Substitution> More) const {
+  auto Substitutions = holesOfSet(S.Stem, isSequentialized(), Unit);
+  llvm::append_range(Substitutions, More);
+  return File.lines(Part, Substitutions);
 }
 
 Blocks::Kind Blocks::kindOf(const Automaton &A) const {
@@ -226,31 +227,31 @@ void Blocks::declare(Set &S) {
   }
 }
 
-Code Blocks::function(unsigned Automaton, StringRef Name, StringRef Word) {
+Code Blocks::function(unsigned Automaton, StringRef Name, StringRef Keyword) {
   for (const Known &K : Functions)
-    if (K.Automaton == Automaton && K.Word == Word && K.Set == Name)
+    if (K.Automaton == Automaton && K.Keyword == Keyword && K.Set == Name)
       return K.Function;
   const auto Defined = [&]() -> Code {
     if (isWatched())
-      return Watched::function(Word);
+      return Watched::function(Keyword);
     Set &S = get(Automaton, Name);
-    if (Word != "LOST" || !(neverReportsLeaks() || isSequentialized()))
-      return define(S, Word);
+    if (Keyword != "LOST" || !(neverReportsLeaks() || isSequentialized()))
+      return define(S, Keyword);
     if (!Unit.Opts.WaitsAreErrors || neverReportsLeaks())
       Unit.Report.addCaveat(
           Automaton,
           "pointers in the local variables of threads are not tracked");
     if (!neverReportsLeaks())
-      define(S, Word);
+      define(S, Keyword);
     const char *Instead = neverReportsLeaks() ? "never" : "at_last";
     Unit.Shared.line(linesOf(TableC, Instead, S));
     return S.Stem + "_" + Instead;
   };
-  Functions.push_back({Automaton, Name.str(), Word.str(), Defined()});
+  Functions.push_back({Automaton, Name.str(), Keyword.str(), Defined()});
   return Functions.back().Function;
 }
 
-Code Blocks::define(Set &S, StringRef Word) {
+Code Blocks::define(Set &S, StringRef Keyword) {
   // Indexed by Kind.
   const c::Fixed Files[] = {OneGuessC, OneBlockC, EachBlockC,
                             OwnedC,    TableC,    KnownC};
@@ -268,38 +269,38 @@ Code Blocks::define(Set &S, StringRef Word) {
     if (IsLate)
       Define(LateGuessC, "state");
   }
-  if (Word == "WITHIN" && S.K == Kind::OneBlock)
-    if (const std::string Why = findUntrackedPointer(Unit.Context);
-        !Why.empty())
-      Unit.Report.addCaveat(S.Automaton, Why);
-  const std::string Function = S.Stem + "_" + Word.str();
+  if (Keyword == "WITHIN" && S.K == Kind::OneBlock)
+    if (const std::string Reason = findUntrackedPointer(Unit.Context);
+        !Reason.empty())
+      Unit.Report.addCaveat(S.Automaton, Reason);
+  const std::string Function = S.Stem + "_" + Keyword.str();
   if (Unit.isNative())
     return Function;
-  if (Word == "WITHIN" && S.K == Kind::Known)
+  if (Keyword == "WITHIN" && S.K == Kind::Known)
     return ValidMemory;
-  if (!File.has(Word))
+  if (!File.has(Keyword))
     return {}; // This representation ignores the operation.
-  if (S.K == Kind::Table &&
-      (Word == "LOST" || Word == "ROOT" || Word == "PUSH" || Word == "LEAVE"))
+  if (S.K == Kind::Table && (Keyword == "LOST" || Keyword == "ROOT" ||
+                             Keyword == "PUSH" || Keyword == "LEAVE"))
     Define(File, "roots");
-  Define(IsLate && LateGuessC.has(Word) ? LateGuessC : File, Word);
-  if (HasHolders && Word != "LOST") {
-    Define(File, Word.str() + "_TOO");
+  Define(IsLate && LateGuessC.has(Keyword) ? LateGuessC : File, Keyword);
+  if (HasHolders && Keyword != "LOST") {
+    Define(File, Keyword.str() + "_TOO");
     return Function + "_TOO";
   }
-  return Word == "WITHIN" && TrackedArrays &&
+  return Keyword == "WITHIN" && TrackedArrays &&
                  missesArrays(*Unit.Automata[S.Automaton])
              ? TrackedArrays->extendWithin(Function)
              : Function;
 }
 
-llvm::ArrayRef<Code> Blocks::rootFunctions(StringRef Word) {
-  auto [Found, New] = RootFunctions.try_emplace(Word);
+llvm::ArrayRef<Code> Blocks::rootFunctions(StringRef Keyword) {
+  auto [Found, New] = RootFunctions.try_emplace(Keyword);
   if (New)
     for (unsigned A = 0; A < Unit.Automata.size(); ++A)
       if (checksLeaks(*Unit.Automata[A]))
         for (const BlockSet &B : Unit.Automata[A]->BlockSets)
-          Found->second.push_back(function(A, B.Name, Word));
+          Found->second.push_back(function(A, B.Name, Keyword));
   return Found->second;
 }
 
@@ -323,7 +324,8 @@ Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
       };
       Codes Any = {"0"}, Drops;
       for (const Global &G : Globals)
-        for (uint64_t I = 0; I < std::min(G.Words, MaxScannedWords); ++I)
+        for (uint64_t I = 0; I < std::min(G.SizeInPointers, MaxScannedWords);
+             ++I)
           Any.push_back(PointsThere(
               c::quote("((void *const volatile *)&$0)[$1]", G.Name, I)));
       for (unsigned H = 0; hasHolders(Unit) && H < MaxHolders; ++H) {
@@ -336,10 +338,10 @@ Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
                                  PointsThere(c::quote("$0.at[$1]", Own, I))));
       }
       Texts.append(linesOf(OwnedC, "globals", S,
-                           c::Word{"GLOBALS", c::list(Any, " || ")}));
+                           c::Substitution{"GLOBALS", c::list(Any, " || ")}));
       if (Unit.Shared.hasLine(linesOf(OwnedC, "REMOVE_TOO", S)[0]))
-        Texts.append(
-            linesOf(OwnedC, "drop", S, c::Word{"DROPS", c::list(Drops, " ")}));
+        Texts.append(linesOf(OwnedC, "drop", S,
+                             c::Substitution{"DROPS", c::list(Drops, " ")}));
     }
     if (S.K != Kind::Table || !(Unit.isNative() || Unit.Shared.hasLine(linesOf(
                                                        TableC, "LOST", S)[0])))
@@ -350,8 +352,8 @@ Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
     for (const Global &G : Globals)
       Scans.push_back(
           c::statements("$0_scan(&$1, sizeof $1);", S.Stem, G.Name));
-    Texts.append(
-        linesOf(TableC, "globals", S, c::Word{"GLOBALS", c::list(Scans, " ")}));
+    Texts.append(linesOf(TableC, "globals", S,
+                         c::Substitution{"GLOBALS", c::list(Scans, " ")}));
     if (Unit.isNative())
       Texts.append(linesOf(AllBlocksC, "register", S));
   }

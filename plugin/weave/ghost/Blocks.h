@@ -30,10 +30,10 @@
 
 namespace transver {
 
-/// Returns true if \p Act, or any action of \p A, calls \p Word, a built-in
+/// Returns true if \p Act, or any action of \p A, calls \p Keyword, a built-in
 /// function of the automata language.
-bool usesBuildingBlock(const Action &Act, llvm::StringRef Word);
-bool usesBuildingBlock(const Automaton &A, llvm::StringRef Word);
+bool usesBuildingBlock(const Action &Act, llvm::StringRef Keyword);
+bool usesBuildingBlock(const Automaton &A, llvm::StringRef Keyword);
 
 /// Returns true if \p A checks for leaks with LOST.
 bool checksLeaks(const Automaton &A);
@@ -46,15 +46,16 @@ class Blocks {
 public:
   explicit Blocks(UnitWeave &Unit) : Unit(Unit) {}
 
-  /// Returns the C function that implements the building block \p Word (ADD,
+  /// Returns the C function that implements the building block \p Keyword (ADD,
   /// REMOVE, KEEP, HAS, WITHIN or LOST) for a set, defining it on first use.
   /// Returns empty code if the set's representation ignores that operation.
-  Code function(unsigned Automaton, llvm::StringRef Set, llvm::StringRef Word);
+  Code function(unsigned Automaton, llvm::StringRef Set,
+                llvm::StringRef Keyword);
 
-  /// Returns, for each set that is checked for leaks, the function \p Word that
+  /// Returns, for each set that is checked for leaks, the function \p Keyword that
   /// registers a root of the reachability search (ROOT, PUSH) or pops a stack
   /// frame (LEAVE).
-  llvm::ArrayRef<Code> rootFunctions(llvm::StringRef Word);
+  llvm::ArrayRef<Code> rootFunctions(llvm::StringRef Keyword);
 
   /// Returns true if any automaton checks for leaks.
   bool anyChecksLeaks() const;
@@ -62,7 +63,7 @@ public:
   /// A global variable that is a root of the reachability search.
   struct Global {
     std::string Name;
-    uint64_t Words; ///< Its size, in pointers.
+    uint64_t SizeInPointers; ///< Its size, in pointers.
   };
 
   /// Return the definitions for the top and the end of the output.
@@ -122,16 +123,16 @@ private:
   /// Instantiates the section \p Part of the C template \p File (in
   /// weave/runtime) for set \p S. \p More fills additional placeholders.
   Codes linesOf(const c::Fixed &File, llvm::StringRef Part, const Set &S,
-                llvm::ArrayRef<c::Word> More = {}) const;
+                llvm::ArrayRef<c::Substitution> More = {}) const;
   void declare(Set &S);
-  Code define(Set &S, llvm::StringRef Word);
+  Code define(Set &S, llvm::StringRef Keyword);
 
   UnitWeave &Unit;
   std::vector<Set> Sets;
   /// Caches the results of function(). There are few, so the search is linear.
   struct Known {
     unsigned Automaton;
-    std::string Set, Word;
+    std::string Set, Keyword;
     Code Function;
   };
   std::vector<Known> Functions;

@@ -52,21 +52,21 @@ Code ElementSets::flag(unsigned Automaton, StringRef Name, StringRef Element) {
 }
 
 std::string ElementSets::function(unsigned Automaton, StringRef Name,
-                                  StringRef Word, StringRef Type) {
+                                  StringRef OpName, StringRef Type) {
   Set &S = get(Automaton, Name);
-  std::string &Function = S.Functions[{Word.str(), Type.str()}];
+  std::string &Function = S.Functions[{OpName.str(), Type.str()}];
   if (Function.empty())
     Function = Unit.Fresh.fresh(Unit.Automata[Automaton]->Name + "_" +
-                                Name.str() + "_" + Word.str());
+                                Name.str() + "_" + OpName.str());
   return Function;
 }
 
-Code ElementSets::bodyOf(const Set &S, StringRef Word, StringRef Type) {
+Code ElementSets::bodyOf(const Set &S, StringRef OpName, StringRef Type) {
   const bool IsUnsigned = Type.contains("unsigned");
   Codes Each;
   for (size_t I = 0; I < S.Elements.size(); ++I) {
     const Code Flag = c::quote("$0[$1]", S.Name, I);
-    if (Word == "empty") {
+    if (OpName == "empty") {
       Each.push_back(c::quote("!$0", Flag));
       continue;
     }
@@ -78,15 +78,16 @@ Code ElementSets::bodyOf(const Set &S, StringRef Word, StringRef Type) {
         Element == "-9223372036854775808"
             ? "v == -9223372036854775807LL - 1"
             : c::quote(IsUnsigned ? "v == $0ULL" : "v == $0LL", Element);
-    Each.push_back(Word == "has" ? c::quote("($0 && $1)", Is, Flag)
-                                 : c::when(Is, c::assign(Flag, 0)));
+    Each.push_back(OpName == "has" ? c::quote("($0 && $1)", Is, Flag)
+                                   : c::when(Is, c::assign(Flag, 0)));
   }
   if (Each.empty())
-    return c::statements(Word == "empty" ? "return 1;" : "(void)v; return 0;");
-  return Word == "remove"
+    return c::statements(OpName == "empty" ? "return 1;"
+                                           : "(void)v; return 0;");
+  return OpName == "remove"
              ? c::sequence({c::sequence(Each), "return 0"})
              : c::quote("return $0",
-                        c::list(Each, Word == "has" ? " || " : " && "));
+                        c::list(Each, OpName == "has" ? " || " : " && "));
 }
 
 Codes ElementSets::prologue() const {
@@ -98,10 +99,11 @@ Codes ElementSets::prologue() const {
         Ones.empty() ? "static _Bool $0[$1];" : "static _Bool $0[$1] = {$2};",
         S->Name, std::max<size_t>(1, S->Elements.size()), c::list(Ones)));
     for (const auto &[Key, Function] : S->Functions) {
-      const auto &[Word, Type] = Key;
-      Lines.push_back(c::statements(
-          Word == "empty" ? "static int $0(void) $2" : "static int $0($1 v) $2",
-          Function, Type, c::braces(bodyOf(*S, Word, Type))));
+      const auto &[OpName, Type] = Key;
+      Lines.push_back(
+          c::statements(OpName == "empty" ? "static int $0(void) $2"
+                                          : "static int $0($1 v) $2",
+                        Function, Type, c::braces(bodyOf(*S, OpName, Type))));
     }
   }
   return Lines;

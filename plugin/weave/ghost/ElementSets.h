@@ -31,10 +31,10 @@ public:
   /// Returns the lvalue of the membership flag of \p Element.
   Code flag(unsigned Automaton, llvm::StringRef Set, llvm::StringRef Element);
 
-  /// Returns the name of the function that implements \p Word: `empty`, or
+  /// Returns the name of the function that implements \p OpName: `empty`, or
   /// `has` or `remove` for a run-time integer of type \p Type.
   std::string function(unsigned Automaton, llvm::StringRef Set,
-                       llvm::StringRef Word, llvm::StringRef Type);
+                       llvm::StringRef OpName, llvm::StringRef Type);
 
   /// Returns the definitions for the top of the output.
   Codes prologue() const;
@@ -50,8 +50,9 @@ private:
         Functions; ///< Names, keyed by operation and type.
   };
   Set &get(unsigned Automaton, llvm::StringRef Name);
-  /// Returns the body of the function \p Word for an integer of type \p Type.
-  static Code bodyOf(const Set &S, llvm::StringRef Word, llvm::StringRef Type);
+  /// Returns the body of the function \p OpName for an integer of type \p Type.
+  static Code bodyOf(const Set &S, llvm::StringRef OpName,
+                     llvm::StringRef Type);
   unsigned indexIn(Set &S, llvm::StringRef Element);
 
   UnitWeave &Unit;

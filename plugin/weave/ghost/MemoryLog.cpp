@@ -22,7 +22,7 @@ constexpr unsigned MaxBlocks = 8;
 unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
   constexpr unsigned Max = 16;
   uint64_t Bytes = 0;
-  switch (N.What) {
+  switch (N.NoteKind) {
   case Note::Write:
     return 1;
   case Note::WriteBytes:
@@ -87,7 +87,7 @@ MemoryLog::MemoryLog(UnitWeave &Unit, const ShadowStorage &Storage,
     for (const NoteAt &N : Plan.notes(I))
       if (const unsigned Cells = cellsOf(N, Context)) {
         Writes += Cells;
-        Types.insert(N.What == Note::Write
+        Types.insert(N.NoteKind == Note::Write
                          ? cellType(N.Subject->getType(), Context).getTypePtr()
                          : Context.UnsignedCharTy.getTypePtr());
       }
@@ -95,7 +95,7 @@ MemoryLog::MemoryLog(UnitWeave &Unit, const ShadowStorage &Storage,
   Capacity = std::min(Capacity, Unit.Opts.LogCells * std::max(Writes, 1u));
 }
 
-SmallVector<c::Word, 12> MemoryLog::holes() const {
+SmallVector<c::Substitution, 12> MemoryLog::holes() const {
   // Once the log is full, a repeated state can be missed. That is unsound
   // unless a full log is itself reported as an error.
   const Code WhenFull =
@@ -169,49 +169,50 @@ Code MemoryLog::functionFor(QualType T) {
             : c::statements("{ for (i = 0; i < sizeof *__transver_p; i++) "
                             "$0((unsigned char *)__transver_p + i); return; }",
                             functionFor(Context.UnsignedCharTy)));
-  auto Words = holes();
-  Words.append({{"LOG", Stem},
-                {"IFMET", IfMet},
-                {"UNSAVED", Unit.isNative() ? Code()
-                                            : c::statements("if (!$0) return;",
-                                                            Storage.Saving)}});
+  auto Substitutions = holes();
+  Substitutions.append(
+      {{"LOG", Stem},
+       {"IFMET", IfMet},
+       {"UNSAVED", Unit.isNative()
+                       ? Code()
+                       : c::statements("if (!$0) return;", Storage.Saving)}});
   // This is called at every write; inlining it would dominate the code size.
   Unit.Shared.line(c::statements(
       Unit.isNative() ? "static __attribute__((noinline)) void $0_add($1) $2"
                       : "static void $0($1) $2",
-      Stem, Parameter, MemoryLogC.body("add", Words)));
+      Stem, Parameter, MemoryLogC.body("add", Substitutions)));
   if (Unit.isNative())
     DefineIfSaved(c::quote("$0_add(__transver_p)", Stem));
   return Logs.emplace_back(OfType{T, Parameter, Stem}).Stem;
 }
 
 Code MemoryLog::bytesFunction() {
-  auto Words = holes();
+  auto Substitutions = holes();
   if (!Storage.WholeProgram)
-    Words.push_back({"BYTE", functionFor(Context.UnsignedCharTy)});
+    Substitutions.push_back({"BYTE", functionFor(Context.UnsignedCharTy)});
   return Unit.Shared.function(
       "log_bytes", "void",
       c::quote("void *p, $0 n", typeName(Context.getSizeType(), Context)),
       Storage.WholeProgram ? c::statements("{ if ($0 && !__transver_log_full) "
                                            "__transver_log_add(p, n, 0); }",
                                            Storage.Saving)
-                           : MemoryLogC.body("bytes", Words));
+                           : MemoryLogC.body("bytes", Substitutions));
 }
 
-Code MemoryLog::blockFunction(StringRef What) {
-  const std::string Stem = "log_" + What.str();
+Code MemoryLog::blockFunction(StringRef Operation) {
+  const std::string Stem = "log_" + Operation.str();
   if (Storage.WholeProgram)
     return "__transver_" + Stem;
   use();
   if (!std::exchange(HasBlocks, true))
     Unit.Shared.line(MemoryLogC.lines("blocks", holes()));
-  if (What == "free")
+  if (Operation == "free")
     useForget();
   return Unit.Shared.function(
       Stem, "void",
-      What == "free" ? "void *p"
-                     : c::quote("void *p, $0 size", Unit.AddressType),
-      MemoryLogC.body(What, holes()));
+      Operation == "free" ? "void *p"
+                          : c::quote("void *p, $0 size", Unit.AddressType),
+      MemoryLogC.body(Operation, holes()));
 }
 
 Code MemoryLog::forget(const Code &Name) {
@@ -250,7 +251,7 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
   const auto StringSize = [&](const Code &Pointer) {
     return c::call(lengthFunction(Unit, "log_length", "char", 1), Pointer);
   };
-  switch (N.What) {
+  switch (N.NoteKind) {
   case Note::Write: {
     const QualType T = N.Subject->getType(), Cell = cellType(T, Context);
     const Code Address = c::quote("&$0", Text(N.Subject));
@@ -287,9 +288,9 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
          // return.
          Name.contains("dup")
              ? c::quote("($0 ? $1 : 0)", Text(Call), StringSize(Text(Call)))
-             : Name.contains("calloc")
-                   ? c::quote("$0 * $1", Argument(0), Argument(1))
-                   : Argument(Call->getNumArgs() - 1)});
+         : Name.contains("calloc")
+             ? c::quote("$0 * $1", Argument(0), Argument(1))
+             : Argument(Call->getNumArgs() - 1)});
   }
   case Note::Free:
     return c::call(blockFunction("free"), Argument(0));
@@ -298,10 +299,10 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
   }
 }
 
-Code MemoryLog::prologue(bool StartsOthers) const {
+Code MemoryLog::prologue(bool StartsAsyncCode) const {
   return Storage.WholeProgram
              ? programLog(Context, Capacity, Unit.Opts.FullLogIsError,
-                          StartsOthers)
+                          StartsAsyncCode)
              : Code();
 }
 

@@ -41,7 +41,7 @@ public:
   Code forget(const Code &Name);
 
   /// Return the definitions, if any, for the top and the end of the output.
-  Code prologue(bool StartsOthers) const;
+  Code prologue(bool StartsAsyncCode) const;
   Codes epilogue(Equality &Compare) const;
 
 private:
@@ -49,9 +49,9 @@ private:
   Code functionFor(clang::QualType T);
   Code bytesFunction();
   /// Returns the function that logs an allocation (`born`) or a `free`.
-  Code blockFunction(llvm::StringRef What);
+  Code blockFunction(llvm::StringRef Operation);
   void useForget();
-  llvm::SmallVector<c::Word, 12> holes() const;
+  llvm::SmallVector<c::Substitution, 12> holes() const;
 
   UnitWeave &Unit;
   clang::ASTContext &Context;

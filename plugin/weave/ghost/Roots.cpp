@@ -161,24 +161,24 @@ bool Roots::isRoot(const VarDecl &V) const {
                   V.hasExternalFormalLinkage());
 }
 
-Code Roots::registration(const Code &Word, const VarDecl &V) const {
-  return c::quote("$0(&$1, sizeof $1)", Word,
+Code Roots::registration(const Code &RootFunction, const VarDecl &V) const {
+  return c::quote("$0(&$1, sizeof $1)", RootFunction,
                   Unit.Fresh.renamed(V.getName().str()));
 }
 
-void Roots::report(SourceLocation Loc, const llvm::Twine &Why) {
+void Roots::report(SourceLocation Loc, const llvm::Twine &Reason) {
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   Diags.Report(Loc, Diags.getCustomDiagID(Unit.Opts.SkipIsRemark
                                               ? DiagnosticsEngine::Remark
                                               : DiagnosticsEngine::Error,
                                           "transver: %0"))
-      << Why.str();
+      << Reason.str();
   Unit.Failed |= !Unit.Opts.SkipIsRemark;
 }
 
-void Roots::refuse(const VarDecl &V, StringRef Why) {
+void Roots::refuse(const VarDecl &V, StringRef Reason) {
   report(V.getLocation(), "cannot determine whether '" + V.getName() +
-                              "' points to an allocation: " + Why);
+                              "' points to an allocation: " + Reason);
 }
 
 /// A jump past the declaration S skips the registration of V, so this repeats
@@ -236,9 +236,9 @@ void Roots::registerAfter(const DeclStmt &S, const Stmt *Parent,
     Codes Steps;
     if (Sets.isSequentialized())
       Steps.push_back(c::cast("void", c::literal(StepInvisible)));
-    for (const Code &Word :
+    for (const Code &RootFunction :
          Sets.rootFunctions(V->isStaticLocal() ? "ROOT" : "PUSH"))
-      Steps.push_back(registration(Word, *V));
+      Steps.push_back(registration(RootFunction, *V));
     const Code Own = Sets.isSequentialized() ? c::braces(c::sequence(Steps))
                                              : c::statement(c::sequence(Steps));
     if (!unregister(*V, Unit))
@@ -281,18 +281,18 @@ void Roots::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   if (!ActiveAtExit[I])
     return;
   Codes Enter, Leave;
-  for (const Code &Word : Sets.rootFunctions("PUSH")) {
-    Enter.push_back(c::call(Word, {0, 0}));
+  for (const Code &RootFunction : Sets.rootFunctions("PUSH")) {
+    Enter.push_back(c::call(RootFunction, {0, 0}));
     for (const ParmVarDecl *P : F.parameters())
       if (P->getIdentifier() && isRoot(*P)) {
         if (!unregister(*P, Unit))
           refuse(*P, "it is declared 'register'");
         else
-          Enter.push_back(registration(Word, *P));
+          Enter.push_back(registration(RootFunction, *P));
       }
   }
-  for (const Code &Word : Sets.rootFunctions("LEAVE"))
-    Leave.push_back(c::call(Word));
+  for (const Code &RootFunction : Sets.rootFunctions("LEAVE"))
+    Leave.push_back(c::call(RootFunction));
   std::vector<Site> Own;
   for (const Edge &E : C.Edges) {
     bool IsEntry = E.Op.K == Operation::Kind::FunctionEntry;

@@ -46,9 +46,9 @@ private:
   bool isRoot(const clang::VarDecl &V) const;
   void registerAfter(const clang::DeclStmt &S, const clang::Stmt *Parent,
                      bool WithLocals, const Body &Of);
-  Code registration(const Code &Word, const clang::VarDecl &V) const;
-  void report(clang::SourceLocation Loc, const llvm::Twine &Why);
-  void refuse(const clang::VarDecl &V, llvm::StringRef Why);
+  Code registration(const Code &RootFunction, const clang::VarDecl &V) const;
+  void report(clang::SourceLocation Loc, const llvm::Twine &Reason);
+  void refuse(const clang::VarDecl &V, llvm::StringRef Reason);
 
   UnitWeave &Unit;
   Blocks &Sets;

@@ -65,14 +65,16 @@ void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
       DueChooses ? "0" : c::quote("!__transver_unchosen && $0", choice());
   const auto Helper = [&](StringRef Stem, const char *Parameters,
                           StringRef Part) {
-    SmallVector<c::Word, 4> Words = {{"WORD", Word},
-                                     {"SAVING", Storage.Saving},
-                                     {"CHOSEN", Unit.Prims.choice()}};
-    Words.push_back(
-        {"ASK", DueChooses ? ScheduleC.body("ask", Words) : "return 0;"});
+    SmallVector<c::Substitution, 4> Substitutions = {
+        {"WORD", Word},
+        {"SAVING", Storage.Saving},
+        {"CHOSEN", Unit.Prims.choice()}};
+    Substitutions.push_back({"ASK", DueChooses
+                                        ? ScheduleC.body("ask", Substitutions)
+                                        : "return 0;"});
     return Unit.Shared.function(Stem, "__attribute__((noinline)) int",
                                 c::quote(Parameters, Word),
-                                ScheduleC.body(Part, Words));
+                                ScheduleC.body(Part, Substitutions));
   };
   if (P.UsesLog && !Storage.WholeProgram) {
     Unit.Shared.line(

@@ -113,7 +113,7 @@ static SourceLocation locationOf(const Place &P, const CFA &C) {
 }
 
 void Shadows::refuse(const Place &P, unsigned Automaton, const CFA &C,
-                     StringRef Why) {
+                     StringRef Reason) {
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   SourceLocation Loc = locationOf(P, C);
   ++Refused;
@@ -121,12 +121,12 @@ void Shadows::refuse(const Place &P, unsigned Automaton, const CFA &C,
     Diags.Report(Loc,
                  Diags.getCustomDiagID(DiagnosticsEngine::Remark,
                                        "transver: this %0 is not checked: %1"))
-        << (P.IsLoop ? "loop" : "function") << Why;
+        << (P.IsLoop ? "loop" : "function") << Reason;
   ReportBuilder::Operation O;
   O.Outcome = "skipped";
   setPlace(O, Loc, Unit.Context.getSourceManager());
   O.Function = C.Function->getNameAsString();
-  O.Reason = Why.str();
+  O.Reason = Reason.str();
   Unit.Report.add(Automaton, std::move(O));
 }
 
@@ -268,7 +268,8 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     // Skip the update if no loop of this function records the variable through
     // an initialization flag or a mirror variable (Copies.h).
     const VarDecl *V = N.Variable ? N.Variable->getCanonicalDecl() : nullptr;
-    if (V && !(N.What == Note::Mirror ? Copies.Mirrors : Copies.Flags).count(V))
+    if (V &&
+        !(N.NoteKind == Note::Mirror ? Copies.Mirrors : Copies.Flags).count(V))
       continue;
     Site S;
     S.Automaton = Named;
@@ -276,14 +277,15 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     S.Before = N.Before;
     if (isa_and_nonnull<AsmStmt>(S.E->Op.Node))
       S.Statement = S.E->Op.Node;
-    S.NeedsValue = needsValue(N.What) && S.E->Op.K != Operation::Kind::Declare;
+    S.NeedsValue =
+        needsValue(N.NoteKind) && S.E->Op.K != Operation::Kind::Declare;
     S.Upkeep = [this, N](const OperandText &Text) { return noteText(N, Text); };
-    if (N.What == Note::Write)
+    if (N.NoteKind == Note::Write)
       S.Wrap = [this, N](const Code &Text) {
         return Log.wrap(*N.Subject, Text);
       };
     // Record the function entry before any check at the entry runs.
-    bool First = N.What == Note::Enter || N.What == Note::OwnAddresses;
+    bool First = N.NoteKind == Note::Enter || N.NoteKind == Note::OwnAddresses;
     (First ? Entered : Sites).push_back(std::move(S));
   }
   Sites.insert(Sites.begin(), std::make_move_iterator(Entered.begin()),
@@ -291,11 +293,11 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
 }
 
 Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
-  switch (N.What) {
+  switch (N.NoteKind) {
   case Note::Assigned:
   case Note::ScalarInit:
     return c::assign(Copies.Flags.lookup(N.Variable->getCanonicalDecl()),
-                     int(N.What == Note::Assigned));
+                     int(N.NoteKind == Note::Assigned));
   case Note::Leave: {
     const Code Forget = Scope ? forget(*Scope) : Code();
     return Forget.empty() ? "(void)0" : Forget;

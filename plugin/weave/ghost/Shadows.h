@@ -72,7 +72,7 @@ private:
   void addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites);
   Code noteText(const NoteAt &N, const OperandText &Text);
   void refuse(const Place &P, unsigned Automaton, const CFA &C,
-              llvm::StringRef Why);
+              llvm::StringRef Reason);
   void report(const Place &P, unsigned Automaton, const CFA &C);
 
   UnitWeave &Unit;

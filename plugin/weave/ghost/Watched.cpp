@@ -243,7 +243,7 @@ static llvm::BitVector findEndingFunctions(UnitCFAs &CFAs) {
     const FunctionDecl *F = Call->getDirectCallee();
     return !F || (!F->hasBody() &&
                   (F->isNoReturn() || externalOf(*F) == External::Stateful ||
-                   externalOf(*F) == External::Ends));
+                   externalOf(*F) == External::NoReturn));
   };
   std::vector<CallGraph::Node> Exiting = {Graph.externalNode()};
   for (unsigned I = 0; I < Graph.numFunctions(); ++I)
@@ -258,18 +258,18 @@ Watched::Watched(UnitWeave &Unit, UnitCFAs &CFAs)
     : Unit(Unit), Bodies(CFAs.Functions.size()), MayEnd(Bodies.size()) {
   for (const Automaton *A : Unit.Automata) {
     UsesWithin |= usesBuildingBlock(*A, "WITHIN");
-    UsesLost |= usesBuildingBlock(*A, "LOST");
+    UsesLeakCheck |= usesBuildingBlock(*A, "LOST");
   }
   for (unsigned I = 0; I < Bodies.size(); ++I) {
     Bodies[I].walk(CFAs.Functions[I].Decl->getBody());
     Bodies[I].dropUnguardable(Unit.Tokens);
   }
-  if (UsesLost)
+  if (UsesLeakCheck)
     MayEnd = findEndingFunctions(CFAs);
 }
 
-Code Watched::function(StringRef Word) {
-  return ("__transver_watched_" + Word).str();
+Code Watched::function(StringRef OpName) {
+  return ("__transver_watched_" + OpName).str();
 }
 
 /// An indirect call is matched by comparing its target with named functions.
@@ -368,7 +368,7 @@ bool unregister(const VarDecl &V, UnitWeave &Unit) {
 void Watched::registerAtEntry(const FunctionDecl &F, const Body &B,
                               bool MayEnd) {
   Codes Text;
-  if (UsesLost && F.isMain() && B.TakesGuards)
+  if (UsesLeakCheck && F.isMain() && B.TakesGuards)
     Text.push_back(c::statements(
         "int __transver_guard$0 __attribute__((cleanup("
         "__transver_watched_returns))) = __transver_watched_main(1);",
@@ -455,9 +455,9 @@ void Watched::addSites(const Body &B, const CFA &C, std::vector<Site> &Sites) {
     S.E = &E;
     S.NeedsValue = true;
     S.Upkeep = [Call = cast<CallExpr>(E.Op.Node),
-                Word = Unit.AddressType](const auto &Text) {
+                OpName = Unit.AddressType](const auto &Text) {
       return pushText("UNTIL_RETURN",
-                      c::quote("($0)$1, ($0)($2)", Word, Text(Call),
+                      c::quote("($0)$1, ($0)($2)", OpName, Text(Call),
                                Text(Call->getArg(0))));
     };
     Own.push_back(std::move(S));
@@ -466,7 +466,7 @@ void Watched::addSites(const Body &B, const CFA &C, std::vector<Site> &Sites) {
   // would hide leaks.
   for (const Edge &E : C.Edges) {
     const FunctionDecl *Callee =
-        UsesLost && E.Op.K == Operation::Kind::Call
+        UsesLeakCheck && E.Op.K == Operation::Kind::Call
             ? cast<CallExpr>(E.Op.Node)->getDirectCallee()
             : nullptr;
     if (!Callee || !Callee->getIdentifier() || Callee->getName() != "exit")
@@ -484,7 +484,7 @@ void Watched::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   const FunctionDecl &F = *C.Function;
   if (F.hasAttr<NakedAttr>())
     return;
-  const bool Stays = UsesLost && MayEnd.test(I);
+  const bool Stays = UsesLeakCheck && MayEnd.test(I);
   registerAtEntry(F, Bodies[I], Stays);
   registerDeclarations(Bodies[I], Stays,
                        !F.isInlined() || !F.isExternallyVisible());

@@ -37,8 +37,8 @@ public:
   Watched(UnitWeave &Unit, UnitCFAs &CFAs);
   ~Watched();
 
-  /// Returns the run-time function that implements the set operation Word.
-  static Code function(llvm::StringRef Word);
+  /// Returns the run-time function that implements the set operation OpName.
+  static Code function(llvm::StringRef OpName);
 
   /// True if S only duplicates what the allocator tracks: that an allocation is
   /// retained, or what a pool allocator does within its own memory. May remove
@@ -71,11 +71,11 @@ private:
   Code noteStatic(const clang::VarDecl &V) const;
 
   UnitWeave &Unit;
-  bool UsesWithin = false, UsesLost = false;
+  bool UsesWithin = false, UsesLeakCheck = false;
   std::vector<Body> Bodies; ///< The stack objects of each function.
   /// For each function, whether it may be on the stack when the program exits.
   llvm::BitVector MayEnd;
-  unsigned Count = 0;       ///< The number of names generated.
+  unsigned Count = 0; ///< The number of names generated.
 };
 
 } // namespace transver

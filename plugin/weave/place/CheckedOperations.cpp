@@ -41,12 +41,12 @@ Code asArgument(const FunctionWeave &W, const Expr *Operand) {
 Code buildBuiltinCheck(FunctionWeave &W, const Expr *E, const Site &S,
                        const Arith &A) {
   const bool IsNeg = A.Kind == ArithKind::Neg;
-  const StringRef Word = A.Kind == ArithKind::Add            ? "add"
-                         : A.Kind == ArithKind::Mul          ? "mul"
-                         : A.Kind == ArithKind::Sub || IsNeg ? "sub"
-                                                             : "";
+  const StringRef OpName = A.Kind == ArithKind::Add            ? "add"
+                           : A.Kind == ArithKind::Mul          ? "mul"
+                           : A.Kind == ArithKind::Sub || IsNeg ? "sub"
+                                                               : "";
   // Not every target supports the builtins for 128-bit multiplication.
-  if (Word.empty() || A.Type->isBitIntType() ||
+  if (OpName.empty() || A.Type->isBitIntType() ||
       W.Context.getIntWidth(A.Type) > 64)
     return {};
   const auto *Unary = dyn_cast<UnaryOperator>(E);
@@ -57,13 +57,13 @@ Code buildBuiltinCheck(FunctionWeave &W, const Expr *E, const Site &S,
   const SiteWriter::HelperPlace Place = W.Write.placeForHelper(S, A);
   const Code Type = typeName(A.Type, W.Context);
   const Code Name = W.Unit.Shared.function(
-      ((IsNeg ? "neg" : Word) + "_" + typeSuffix(A.Type, W.Context)).str(),
+      ((IsNeg ? "neg" : OpName) + "_" + typeSuffix(A.Type, W.Context)).str(),
       c::quote("__inline__ __attribute__((always_inline, unused)) $0", Type),
       c::quote(IsNeg ? "$0 a, $1" : "$0 a, $0 b, $1", Type, Place.Parameter),
       c::statements(
           "{ $0 r; if (__builtin_expect(__builtin_$1_overflow($2, &r), 0)) $3; "
           "return r; }",
-          Type, Word, IsNeg ? c::quote("($0)0, a", Type) : "a, b",
+          Type, OpName, IsNeg ? c::quote("($0)0, a", Type) : "a, b",
           Place.Error));
   const Code Left = asArgument(W, A.Left), Right = A.Right
                                                        ? asArgument(W, A.Right)
@@ -131,9 +131,9 @@ private:
   Code rebuilt(Form &F) const;
   bool addAfter(Form &F);
   Code textOf(const Expr *X) const;
-  bool refuse(StringRef Why) {
-    W.Outcomes.refuse(Before, Why);
-    W.Outcomes.refuse(After, Why);
+  bool refuse(StringRef Reason) {
+    W.Outcomes.refuse(Before, Reason);
+    W.Outcomes.refuse(After, Reason);
     return false;
   }
 

@@ -22,26 +22,26 @@ void weavePartEnd(FunctionWeave &W, const Site &S, const Code &End,
                   bool HasQuickExit) {
   UnitWeave &Unit = W.Unit;
   const std::string Stem = Unit.Automata[S.Automaton]->Name;
-  SmallVector<c::Word, 8> Words = {
+  SmallVector<c::Substitution, 8> Substitutions = {
       {"END", End},
       {"UNITS", Unit.Fresh.fresh(Stem + "_units")},
       {"OFMAIN", Unit.Fresh.fresh(Stem + "_end_of_main")}};
-  Unit.Shared.line(EndOfParts.lines("variables", Words));
+  Unit.Shared.line(EndOfParts.lines("variables", Substitutions));
   Codes Steps;
   if (W.F.isMain())
-    Steps.push_back(c::assign(Words[2].second, End));
+    Steps.push_back(c::assign(Substitutions[2].second, End));
   if (HasQuickExit) {
     if (!llvm::is_contained(Unit.End.Registers, "at_quick_exit"))
       Unit.End.Registers.push_back("at_quick_exit");
     Steps.push_back(
         c::call("at_quick_exit",
                 Unit.Shared.function(Stem + "_quick_end", "void", "void",
-                                     EndOfParts.body("quick", Words))));
+                                     EndOfParts.body("quick", Substitutions))));
   }
-  Words.append({{"MORE", c::statement(c::sequence(Steps))},
-                {"FIRST", Unit.Fresh.fresh(Stem + "_begin")},
-                {"LAST", Unit.Fresh.fresh(Stem + "_end")}});
-  Unit.Shared.line(EndOfParts.lines("count", Words));
+  Substitutions.append({{"MORE", c::statement(c::sequence(Steps))},
+                        {"FIRST", Unit.Fresh.fresh(Stem + "_begin")},
+                        {"LAST", Unit.Fresh.fresh(Stem + "_end")}});
+  Unit.Shared.line(EndOfParts.lines("count", Substitutions));
 }
 
 } // namespace

@@ -27,7 +27,7 @@ void reserveProgramLogNames(Names &Fresh) {
 }
 
 Code programLog(const ASTContext &Context, unsigned Cells, bool ErrorIfFull,
-                bool StartsOthers) {
+                bool StartsAsyncCode) {
   const bool HasThreads = Context.getTargetInfo().isTLSSupported();
   const Code Log = ProgramLogC.part(
       "log",
@@ -38,7 +38,7 @@ Code programLog(const ASTContext &Context, unsigned Cells, bool ErrorIfFull,
        {"WORD", typeName(Context.getUIntPtrType(), Context)},
        {"CELLS", Cells},
        {"WHENFULL", ErrorIfFull ? "__transver_reach_error();" : ""}});
-  return c::quote(StartsOthers ? "$0\n\n$1" : "$0\n", Log,
+  return c::quote(StartsAsyncCode ? "$0\n\n$1" : "$0\n", Log,
                   ProgramLogC.part("others"));
 }
 

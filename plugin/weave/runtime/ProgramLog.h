@@ -31,10 +31,10 @@ void reserveProgramLogNames(Names &Fresh);
 ///
 /// \param Cells The capacity of the log.
 /// \param ErrorIfFull Report a violation when the log overflows.
-/// \param StartsOthers The unit may start threads or install signal handlers in
+/// \param StartsAsyncCode The unit may start threads or install signal handlers in
 /// ways that are not instrumented.
 Code programLog(const clang::ASTContext &Context, unsigned Cells,
-                bool ErrorIfFull, bool StartsOthers);
+                bool ErrorIfFull, bool StartsAsyncCode);
 
 } // namespace transver
 

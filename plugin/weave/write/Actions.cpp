@@ -108,7 +108,7 @@ Code translateAction(Firing &F, const Action &Act) {
   case Action::Kind::Do:
     return translateStmt(F, *Act.Body);
   case Action::Kind::Print:
-  case Action::Kind::Doubt:
+  case Action::Kind::Caveat:
     break;
   }
   return c::block({});

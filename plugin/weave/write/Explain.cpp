@@ -95,9 +95,9 @@ Code emitLocalValue(Firing &F, const Local &L, const Code &Ghost) {
                              "short",    "int",   "long",     "signed",
                              "unsigned", "_Bool", "float",    "double"};
   bool IsUnsigned = false, IsFloating = false;
-  llvm::SmallVector<StringRef, 4> Words;
-  StringRef(L.Prefix).split(Words, ' ', -1, /*KeepEmpty=*/false);
-  for (StringRef Word : Words) {
+  llvm::SmallVector<StringRef, 4> Tokens;
+  StringRef(L.Prefix).split(Tokens, ' ', -1, /*KeepEmpty=*/false);
+  for (StringRef Word : Tokens) {
     IsUnsigned |= Word == "unsigned" || Word == "_Bool";
     IsFloating |= Word == "double" || Word == "float";
     if (!llvm::is_contained(Known, Word))
@@ -252,11 +252,12 @@ std::string Explanation::describeTarget() {
     addLocal(L);
   if (!T.ErrorMessage.empty())
     return expandMessage(T.ErrorMessage);
-  const std::string What =
+  const std::string Description =
       Matched ? escaped(sourceOf(Matched, F.Unit)) + ": " : "";
   if (T.To == Transition::Target::State && T.ToState < F.A.States.size())
-    return What + "the state '" + F.A.States[T.ToState].Name + "' is an error";
-  return What + "this is an error";
+    return Description + "the state '" + F.A.States[T.ToState].Name +
+           "' is an error";
+  return Description + "this is an error";
 }
 
 std::string Explanation::describeOverflow(const Arith &A) {
@@ -418,22 +419,23 @@ Code emitExplainedError(Firing &F, Codes Values, StringRef Phrase) {
                                        : "expanded from macro '") +
                                   Macro.str() + "'")}));
   }
-  const Code Why = callRuntime(
+  const Code Reason = callRuntime(
       F, "explain", {placeOfSite(F), nameOfAutomaton(F), c::literal(Phrase)});
   const PrimitiveEmitter &Prims = F.Unit.Prims;
   // Suppress the default message if the runtime has printed the explanation.
   if (F.Unit.isNative())
-    Values.push_back(Prims.error(c::quote("$0 ? \"\" : $1", Why, F.where())));
+    Values.push_back(
+        Prims.error(c::quote("$0 ? \"\" : $1", Reason, F.where())));
   else
-    Values.append({Why, Prims.error({})});
+    Values.append({Reason, Prims.error({})});
   return c::parens(c::list(Values));
 }
 
 Code emitExplainedViolation(Firing &F, const Action *Assertion) {
-  Explanation Why(F);
-  const std::string Phrase =
-      Assertion ? Why.describeAssertion(*Assertion) : Why.describeTarget();
-  return emitExplainedError(F, std::move(Why.Values), Phrase);
+  Explanation Reason(F);
+  const std::string Phrase = Assertion ? Reason.describeAssertion(*Assertion)
+                                       : Reason.describeTarget();
+  return emitExplainedError(F, std::move(Reason.Values), Phrase);
 }
 
 Code emitAssignedEvent(Firing &F, StringRef Variable) {

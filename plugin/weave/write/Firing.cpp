@@ -146,14 +146,14 @@ bool changesElement(const CExpr &E) {
 }
 
 Code blockText(Firing &F, const CExpr &Call) {
-  const StringRef Word = Call.Operands[0]->Text;
+  const StringRef Keyword = Call.Operands[0]->Text;
   const auto Expand =
-      llvm::StringSwitch<Code (*)(Firing &, const CExpr &)>(Word)
+      llvm::StringSwitch<Code (*)(Firing &, const CExpr &)>(Keyword)
 #define BLOCK(WORD, ...) .Case(#WORD, expand##WORD)
 #include "automaton/BuildingBlocks.def"
           .Default(nullptr);
   return Expand ? Expand(F, Call)
-                : F.problem("the building block '" + Word +
+                : F.problem("the building block '" + Keyword +
                             "' cannot be used here");
 }
 
@@ -235,9 +235,9 @@ Code Firing::where() {
                           : c::literal(describeSite(S, Program.F, Unit));
 }
 
-Code Firing::problem(const Twine &Why) {
+Code Firing::problem(const Twine &Reason) {
   if (Problem.empty())
-    Problem = Why.str();
+    Problem = Reason.str();
   return {};
 }
 

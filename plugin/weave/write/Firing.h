@@ -68,7 +68,7 @@ struct Firing {
     return A.Shadows.empty() ? nullptr : S.Inst;
   }
   /// Sets Problem unless it is already set. Returns empty code.
-  Code problem(const llvm::Twine &Why);
+  Code problem(const llvm::Twine &Reason);
 };
 
 /// Collects the parameters and arguments of a helper function while its body is
@@ -93,11 +93,11 @@ private:
   llvm::SmallVector<std::pair<std::string, Code>, 4> Passed;
 };
 
-/// Returns true if \p E is a call of \p Word, a built-in function (building
+/// Returns true if \p E is a call of \p Keyword, a built-in function (building
 /// block) of the automata language.
-inline bool isBlock(const CExpr &E, llvm::StringRef Word) {
+inline bool isBlock(const CExpr &E, llvm::StringRef Keyword) {
   return E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
-         E.Operands[0]->Text == Word;
+         E.Operands[0]->Text == Keyword;
 }
 
 /// Declares the expansion function of each building block in

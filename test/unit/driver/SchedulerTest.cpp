@@ -19,12 +19,12 @@ struct ScriptedRunner : EngineRunner {
 
   EngineResult run(const EngineInstance &E, const Limits &Within) override {
     EngineResult Result;
-    Result.Who = E;
-    Result.What = Scripts.at(E.Name)(Within);
+    Result.Producer = E;
+    Result.Reply = Scripts.at(E.Name)(Within);
     return Result;
   }
   bool isDecisive(const EngineResult &Result) override {
-    return isDefinite(Result.What);
+    return isDefinite(Result.Reply);
   }
 
   /// Returns the names of the engines whose results were kept.
@@ -33,7 +33,7 @@ struct ScriptedRunner : EngineRunner {
     std::vector<std::string> Names;
     for (const EngineResult &R :
          runEngines(Engines, *this, {}, MaxParallel, Time))
-      Names.push_back(R.Who.Name);
+      Names.push_back(R.Producer.Name);
     return llvm::join(Names, " ");
   }
 };

@@ -9,14 +9,14 @@ namespace {
 
 EngineResult result(const FakeEngine &E, Answer A) {
   EngineResult Result;
-  Result.Who = E;
-  Result.What = std::move(A);
+  Result.Producer = E;
+  Result.Reply = std::move(A);
   return Result;
 }
 
 EngineResult nativeProof() {
   EngineResult Result = result(OtherVerifier, Answer::proof());
-  Result.Who.IsNative = true;
+  Result.Producer.IsNative = true;
   return Result;
 }
 
@@ -75,7 +75,7 @@ TEST(Decide, CaveatOfAnEngineOverridesTheCommonOne) {
 
 TEST(Decide, SoundProofIsPreferredToAnEarlierUnsoundOne) {
   EngineResult Sound = result(OtherVerifier, Answer::proof());
-  Sound.Who.IsForProof = true;
+  Sound.Producer.IsForProof = true;
   const Verdict V =
       combine({result(Verifier, Answer::proof()), Sound}, "", "unsound");
   EXPECT_EQ(V.S, IsTrue);

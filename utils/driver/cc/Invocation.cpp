@@ -46,10 +46,10 @@ static bool isThisMachine(const Triple &Target) {
           Target.getEnvironment() == Host.getEnvironment());
 }
 
-Invocation::Invocation(StringRef Clang, ArrayRef<const char *> Words) {
+Invocation::Invocation(StringRef Clang, ArrayRef<const char *> Argv) {
   BumpPtrAllocator Allocator;
   StringSaver Saver(Allocator);
-  SmallVector<const char *, 64> Expanded(Words.begin(), Words.end());
+  SmallVector<const char *, 64> Expanded(Argv.begin(), Argv.end());
   // Clang itself reports unreadable response files.
   cl::ExpandResponseFiles(Saver, cl::TokenizeGNUCommandLine, Expanded);
   opt::InputArgList Args = compat::parseDriverOptions(Expanded);

@@ -30,8 +30,8 @@ struct Invocation {
   bool MayBeDynamic = false;
   std::string Output; ///< The linker's output file.
 
-  /// Parses the arguments \p Words of the compiler \p Clang.
-  Invocation(llvm::StringRef Clang, llvm::ArrayRef<const char *> Words);
+  /// Parses the arguments \p Argv of the compiler \p Clang.
+  Invocation(llvm::StringRef Clang, llvm::ArrayRef<const char *> Argv);
 };
 
 } // namespace transver

@@ -33,8 +33,8 @@ using namespace transver;
 namespace {
 
 struct Settings {
-  std::vector<std::string> Words; ///< Plugin options.
-  std::vector<const char *> Rest; ///< Clang's arguments.
+  std::vector<std::string> PluginArgs; ///< Plugin options.
+  std::vector<const char *> Rest;      ///< Clang's arguments.
   std::string Clang;
   bool Weaves = false;  ///< A property was specified.
   bool IsPlain = false; ///< `none` was specified: behave like Clang.
@@ -50,10 +50,10 @@ struct Settings {
         continue;
       }
       std::vector<std::string> Names;
-      if (!resolveProperty(Part, Names, Words))
+      if (!resolveProperty(Part, Names, PluginArgs))
         return false;
       for (const std::string &Name : Names)
-        Words.push_back("property=" + Name);
+        PluginArgs.push_back("property=" + Name);
       Weaves = true;
     }
     return true;
@@ -68,7 +68,7 @@ struct Settings {
       // directories.
       SmallString<128> Path(Value);
       sys::fs::make_absolute(Path);
-      Words.push_back(("automaton=" + Path).str());
+      PluginArgs.push_back(("automaton=" + Path).str());
       Weaves = true;
     } else if (Name == "--on-error") {
       if (Value != "fail" && Value != "plain") {
@@ -77,7 +77,7 @@ struct Settings {
       }
       FallsBack = Value == "plain";
     } else if (Name == "--plugin-arg") {
-      Words.push_back(Value.str());
+      PluginArgs.push_back(Value.str());
     } else {
       Clang = Value.str();
     }
@@ -87,22 +87,22 @@ struct Settings {
 
 /// Separates transver-cc's options from Clang's, and adds the settings from the
 /// environment.
-bool read(ArrayRef<const char *> Words, Settings &S) {
+bool read(ArrayRef<const char *> CommandArgs, Settings &S) {
   const std::vector<OptionInfo> Ours = optionsOf(ForCC);
-  for (size_t I = 0; I != Words.size(); ++I) {
-    auto [Name, Value] = StringRef(Words[I]).split('=');
+  for (size_t I = 0; I != CommandArgs.size(); ++I) {
+    auto [Name, Value] = StringRef(CommandArgs[I]).split('=');
     if (none_of(Ours, [&, &Name = Name](const OptionInfo &O) {
           return Name == O.Name;
         })) {
-      S.Rest.push_back(Words[I]);
+      S.Rest.push_back(CommandArgs[I]);
       continue;
     }
-    if (Name.size() == strlen(Words[I])) {
-      if (I + 1 == Words.size()) {
+    if (Name.size() == strlen(CommandArgs[I])) {
+      if (I + 1 == CommandArgs.size()) {
         fail("option '" + Name + "' needs a value");
         return false;
       }
-      Value = Words[++I];
+      Value = CommandArgs[++I];
     }
     if (!S.take(Name, Value))
       return false;
@@ -114,37 +114,37 @@ bool read(ArrayRef<const char *> Words, Settings &S) {
     SmallVector<StringRef, 4> Parts;
     StringRef(More).split(Parts, ' ', -1, /*KeepEmpty=*/false);
     for (StringRef Part : Parts)
-      S.Words.push_back(Part.str());
+      S.PluginArgs.push_back(Part.str());
   }
   return true;
 }
 
-/// Appends the Clang flags that pass the option \p Word to the plugin.
-void addWord(std::vector<std::string> &Command, const std::string &Word) {
+/// Appends the Clang flags that pass the option \p Arg to the plugin.
+void addPluginArg(std::vector<std::string> &Command, const std::string &Arg) {
   Command.insert(Command.end(),
-                 {"-Xclang", "-plugin-arg-transver", "-Xclang", Word});
+                 {"-Xclang", "-plugin-arg-transver", "-Xclang", Arg});
 }
 
 /// Declares the plugin, automata and library files as dependencies, in case
 /// Clang is wrapped by ccache.
-void announceFiles(ArrayRef<std::string> Words, StringRef Plugin) {
+void announceFiles(ArrayRef<std::string> PluginArgs, StringRef Plugin) {
   const char *Given = std::getenv("CCACHE_EXTRAFILES");
   std::string Files = Given && *Given ? Given + std::string(":") : "";
   Files += Plugin;
-  for (StringRef Word : Words)
-    if (Word.consume_front("automaton=") || Word.consume_front("library="))
-      Files += (":" + Word).str();
+  for (StringRef Arg : PluginArgs)
+    if (Arg.consume_front("automaton=") || Arg.consume_front("library="))
+      Files += (":" + Arg).str();
   setenv("CCACHE_EXTRAFILES", Files.c_str(), /*overwrite=*/1);
 }
 
 } // namespace
 
 int main(int Count, const char **Argv) {
-  DriverPath =
-      sys::fs::getMainExecutable(Argv[0], reinterpret_cast<void *>(&addWord));
-  ArrayRef<const char *> Words(Argv + 1, Count - 1);
+  DriverPath = sys::fs::getMainExecutable(
+      Argv[0], reinterpret_cast<void *>(&addPluginArg));
+  ArrayRef<const char *> CommandArgs(Argv + 1, Count - 1);
   Settings S;
-  if (!read(Words, S))
+  if (!read(CommandArgs, S))
     return 1;
   std::string Program;
   if (!findClang(clangPath(S.Clang), Program))
@@ -154,8 +154,8 @@ int main(int Count, const char **Argv) {
   bool IsFrontEnd =
       !S.Rest.empty() && StringRef(S.Rest[0]).take_front(4) == "-cc1";
   ArrayRef<const char *> ForDriver = S.Rest;
-  Invocation What(Program, IsFrontEnd ? ForDriver.take_front(0) : ForDriver);
-  bool Weaves = What.HasInput && !S.IsPlain;
+  Invocation Invoked(Program, IsFrontEnd ? ForDriver.take_front(0) : ForDriver);
+  bool Weaves = Invoked.HasInput && !S.IsPlain;
   if (Weaves && !S.Weaves)
     return fail(
         "no property specified; use --property, --automaton or "
@@ -166,33 +166,33 @@ int main(int Count, const char **Argv) {
       return 1;
     Command.insert(Command.end(),
                    {"--start-no-unused-arguments", "-fplugin=" + Plugin});
-    for (const std::string &Word : S.Words)
-      addWord(Command, Word);
-    for (const char *Word :
+    for (const std::string &Arg : S.PluginArgs)
+      addPluginArg(Command, Arg);
+    for (const char *Arg :
          {"emit=object", "program=parts", "other-languages=plain"})
-      addWord(Command, Word);
+      addPluginArg(Command, Arg);
     if (S.FallsBack)
-      addWord(Command, "on-error=plain");
+      addPluginArg(Command, "on-error=plain");
     Command.push_back("--end-no-unused-arguments");
-    announceFiles(S.Words, Plugin);
+    announceFiles(S.PluginArgs, Plugin);
   }
   // Link the whole runtime first, to override the objects' weak definitions.
-  if (Weaves && What.TakesLibraries) {
+  if (Weaves && Invoked.TakesLibraries) {
     std::string Runtime = besideDriver("libtransver_rt.a");
     if (sys::fs::exists(Runtime))
-      for (const std::string &Word : {std::string("--whole-archive"), Runtime,
-                                      std::string("--no-whole-archive")})
-        Command.insert(Command.end(), {"-Xlinker", Word});
+      for (const std::string &Arg : {std::string("--whole-archive"), Runtime,
+                                     std::string("--no-whole-archive")})
+        Command.insert(Command.end(), {"-Xlinker", Arg});
   }
-  if (Weaves && What.TakesAllocator && monitorsHeap(S.Words))
+  if (Weaves && Invoked.TakesAllocator && monitorsHeap(S.PluginArgs))
     Command.insert(Command.end(),
                    {"-Xlinker", besideDriver("transver_memory.o")});
   Command.insert(Command.end(), S.Rest.begin(), S.Rest.end());
-  if (Weaves && What.MayBeDynamic && keepsState(S.Words) &&
+  if (Weaves && Invoked.MayBeDynamic && keepsState(S.PluginArgs) &&
       !shareState(Command))
     return 1;
 
-  if (Weaves && S.FallsBack && What.Links) {
+  if (Weaves && S.FallsBack && Invoked.Links) {
     std::vector<StringRef> Arguments(Command.begin(), Command.end());
     std::string Message;
     int Status =
@@ -200,14 +200,14 @@ int main(int Count, const char **Argv) {
     if (Status < 0)
       return fail("cannot run '" + Program + "': " + Message);
     if (Status == 0)
-      for (const std::string &Unit : plainUnits(What.Output))
+      for (const std::string &Unit : plainUnits(Invoked.Output))
         WithColor::warning(errs(), "transver-cc")
             << "compiled without instrumentation: " << Unit << '\n';
     return Status;
   }
   std::vector<char *> Arguments;
-  for (std::string &Word : Command)
-    Arguments.push_back(Word.data());
+  for (std::string &Arg : Command)
+    Arguments.push_back(Arg.data());
   Arguments.push_back(nullptr);
   execv(Program.c_str(), Arguments.data());
   return fail("cannot run '" + Program + "': " + std::strerror(errno));

@@ -25,26 +25,26 @@ static bool remembers(const Automaton &A) {
          !A.ElementSets.empty();
 }
 
-static bool anyAutomaton(ArrayRef<std::string> Words,
+static bool anyAutomaton(ArrayRef<std::string> PluginArgs,
                          function_ref<bool(const Automaton &)> Is) {
-  return any_of(Words, [&](StringRef Word) {
+  return any_of(PluginArgs, [&](StringRef Arg) {
     SourceText Text;
-    if (Word.consume_front("property="))
-      Text.Buffers.push_back(propertyText(Word));
-    else if (Word.consume_front("automaton="))
-      if (auto File = MemoryBuffer::getFile(Word))
+    if (Arg.consume_front("property="))
+      Text.Buffers.push_back(propertyText(Arg));
+    else if (Arg.consume_front("automaton="))
+      if (auto File = MemoryBuffer::getFile(Arg))
         Text.Buffers.push_back(std::move(*File));
     return !Text.Buffers.empty() && Text.Buffers[0] &&
            any_of(parseAutomata(Text).Automata, Is);
   });
 }
 
-bool keepsState(ArrayRef<std::string> Words) {
-  return anyAutomaton(Words, remembers);
+bool keepsState(ArrayRef<std::string> PluginArgs) {
+  return anyAutomaton(PluginArgs, remembers);
 }
 
-bool monitorsHeap(ArrayRef<std::string> Words) {
-  return anyAutomaton(Words, [](const Automaton &A) {
+bool monitorsHeap(ArrayRef<std::string> PluginArgs) {
+  return anyAutomaton(PluginArgs, [](const Automaton &A) {
     return is_contained(A.Native, MonitorsHeap);
   });
 }
@@ -70,24 +70,24 @@ static std::string amended(StringRef Script) {
     return (Script + "\nTRANSVER { global: " + Symbols + "; };\n").str();
   // An anonymous version node must be the only node.
   Rest = skipComments(Rest);
-  auto [Label, Behind] = Rest.split(':');
+  auto [Label, AfterLabel] = Rest.split(':');
   if (Label.rtrim() == "global")
-    Rest = Behind;
+    Rest = AfterLabel;
   return ("{ global: " + Twine(Symbols) + "; " + Rest).str();
 }
 
-/// Returns the path of the first version script as a substring of Words[At], or
+/// Returns the path of the first version script as a substring of CommandArgs[At], or
 /// an empty string if there is none.
-static StringRef versionScript(ArrayRef<const char *> Words, size_t &At) {
+static StringRef versionScript(ArrayRef<const char *> CommandArgs, size_t &At) {
   bool IsNext = false;
-  for (At = 1; At < Words.size(); ++At) {
-    StringRef Word = Words[At];
+  for (At = 1; At < CommandArgs.size(); ++At) {
+    StringRef Arg = CommandArgs[At];
     SmallVector<StringRef, 4> ForLinker;
-    if (Word.consume_front("-Wl,"))
-      Word.split(ForLinker, ',', -1, /*KeepEmpty=*/false);
-    else if (IsNext ? Word != "-Xlinker"
-                    : StringRef(Words[At - 1]) == "-Xlinker")
-      ForLinker.push_back(Word);
+    if (Arg.consume_front("-Wl,"))
+      Arg.split(ForLinker, ',', -1, /*KeepEmpty=*/false);
+    else if (IsNext ? Arg != "-Xlinker"
+                    : StringRef(CommandArgs[At - 1]) == "-Xlinker")
+      ForLinker.push_back(Arg);
     for (StringRef Part : ForLinker) {
       if (IsNext)
         return Part;
@@ -109,12 +109,12 @@ bool shareState(std::vector<std::string> &Command) {
 
   BumpPtrAllocator Allocator;
   StringSaver Saver(Allocator);
-  SmallVector<const char *, 64> Words;
-  for (const std::string &Word : Command)
-    Words.push_back(Word.c_str());
-  cl::ExpandResponseFiles(Saver, cl::TokenizeGNUCommandLine, Words);
+  SmallVector<const char *, 64> CommandArgs;
+  for (const std::string &Arg : Command)
+    CommandArgs.push_back(Arg.c_str());
+  cl::ExpandResponseFiles(Saver, cl::TokenizeGNUCommandLine, CommandArgs);
   size_t At;
-  StringRef Name = versionScript(Words, At);
+  StringRef Name = versionScript(CommandArgs, At);
   // The linker itself reports an unreadable script.
   auto Script = MemoryBuffer::getFile(Name);
   if (!Script)
@@ -134,8 +134,8 @@ bool shareState(std::vector<std::string> &Command) {
   raw_fd_ostream(File, /*shouldClose=*/false)
       << amended((*Script)->getBuffer());
 
-  std::vector<std::string> Changed(Words.begin(), Words.end());
-  Changed[At].replace(Name.data() - Words[At], Name.size(),
+  std::vector<std::string> Changed(CommandArgs.begin(), CommandArgs.end());
+  Changed[At].replace(Name.data() - CommandArgs[At], Name.size(),
                       "/dev/fd/" + std::to_string(File));
   Command = std::move(Changed);
   return true;

@@ -16,12 +16,12 @@
 
 namespace transver {
 
-/// Returns true if an automaton named in the plugin options \p Words has state.
-bool keepsState(llvm::ArrayRef<std::string> Words);
+/// Returns true if an automaton named in the plugin options \p PluginArgs has state.
+bool keepsState(llvm::ArrayRef<std::string> PluginArgs);
 
 /// Returns true if such an automaton queries the allocator, which must then be
 /// TransVer's.
-bool monitorsHeap(llvm::ArrayRef<std::string> Words);
+bool monitorsHeap(llvm::ArrayRef<std::string> PluginArgs);
 
 /// Modifies the link command \p Command so that the state symbols are exported
 /// and preemptible. Returns false after an error.

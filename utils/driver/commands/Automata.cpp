@@ -95,7 +95,7 @@ const CommandInfo AutomataCommand = {
     "Lists the built-in properties; prints the automaton of one; checks an "
     "automaton file.",
     ForAutomata,
-    /*PassesWordsOn=*/false,
+    /*ForwardsPluginArgs=*/false,
     automata};
 
 } // namespace transver

@@ -24,7 +24,7 @@
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Vacuity.h"
 #include "driver/portfolio/Verdict.h"
-#include "driver/program/LeftOut.h"
+#include "driver/program/ExcludedExecutions.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
@@ -55,7 +55,7 @@ END AUTOMATON
 
 /// An engine of the chain, and its time.
 struct Link {
-  EngineInstance Who;
+  EngineInstance Producer;
   double Seconds = 0; ///< 0 means an equal share of the remaining time.
 };
 
@@ -78,11 +78,11 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
       fail("'" + Time + "' is not a duration such as '10s'");
       return false;
     }
-    if (!chooseEngine(Engine, {}, L.Who))
+    if (!chooseEngine(Engine, {}, L.Producer))
       return false;
     // Some engines require the property's automaton, but a chain passes on only
     // the instrumented program.
-    if (!L.Who.capabilities().RunsInChain)
+    if (!L.Producer.capabilities().RunsInChain)
       return bad("'" + Engine +
                  "' cannot be used in a chain; use it with 'check'");
     Links.push_back(std::move(L));
@@ -129,10 +129,9 @@ struct Sizes {
 class Chain {
 public:
   Chain(const Arguments &Args, const InstrumentedProgram &P,
-        const TemporaryFolder &Folder, Limits Within, std::string Reducer)
-      : Args(Args), P(P), Folder(Folder), Within(Within),
-        Reducer(std::move(Reducer)), ForVerifiers(P.T.Program),
-        ForTesters(P.T.Program) {}
+        const TemporaryDirectory &Dir, Limits Within, std::string Reducer)
+      : Args(Args), P(P), Dir(Dir), Within(Within), Reducer(std::move(Reducer)),
+        ForVerifiers(P.T.Program), ForTesters(P.T.Program) {}
 
   /// Runs the engines in sequence. If \p IsStrict, the program also calls
   /// reach_error() when the instrumentation's log of memory writes overflows,
@@ -140,8 +139,8 @@ public:
   Verdict run(ArrayRef<Link> Links, bool IsStrict);
 
 private:
-  std::string folderOf(unsigned I) const {
-    return Folder.file("link-" + std::to_string(I + 1));
+  std::string directoryOf(unsigned I) const {
+    return Dir.file("link-" + std::to_string(I + 1));
   }
   Answer runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
                  PartialResult &Done);
@@ -158,13 +157,13 @@ private:
   std::optional<Sizes> reduceOne(const std::string &Condition,
                                  const std::string &Program, StringRef By,
                                  const std::string &Output);
-  bool runPlugin(ArrayRef<std::string> Words, const std::string &Input);
+  bool runPlugin(ArrayRef<std::string> PluginArgs, const std::string &Input);
   std::string firstError() const;
   void keep(StringRef Path, const Twine &Name) const;
 
   const Arguments &Args;
   const InstrumentedProgram &P;
-  const TemporaryFolder &Folder;
+  const TemporaryDirectory &Dir;
   Limits Within;
   /// The reducer to use. If empty, the first one that helps is used.
   std::string Reducer;
@@ -172,18 +171,19 @@ private:
 };
 
 /// Runs the plugin within the limits, with its output redirected to the log.
-bool Chain::runPlugin(ArrayRef<std::string> Words, const std::string &Input) {
+bool Chain::runPlugin(ArrayRef<std::string> PluginArgs,
+                      const std::string &Input) {
   std::vector<std::string> Flags = {"-fsyntax-only", "-w"}, Command;
   Flags.insert(Flags.end(), Args.ClangFlags.begin(), Args.ClangFlags.end());
   Flags.insert(Flags.end(), {"-x", "c", Input});
-  return clangCommand(clangPath(Args.get("--clang")), Words, Flags, Command) &&
-         runProcess(Command, "", Folder.file("plugin.log"), Within)
-             .exitedWith(0);
+  return clangCommand(clangPath(Args.get("--clang")), PluginArgs, Flags,
+                      Command) &&
+         runProcess(Command, "", Dir.file("plugin.log"), Within).exitedWith(0);
 }
 
 /// Returns ": " and Clang's first error, or an empty string.
 std::string Chain::firstError() const {
-  auto Log = MemoryBuffer::getFile(Folder.file("plugin.log"));
+  auto Log = MemoryBuffer::getFile(Dir.file("plugin.log"));
   if (!Log)
     return {};
   StringRef Message = (*Log)->getBuffer().split("error: ").second;
@@ -210,7 +210,7 @@ std::optional<Sizes> Chain::reduceOne(const std::string &Condition,
   Sizes Of;
   (void)sys::fs::file_size(Program, Of.WholeBytes);
   (void)sys::fs::file_size(Output, Of.LeftBytes);
-  if (auto Log = MemoryBuffer::getFile(Folder.file("plugin.log"))) {
+  if (auto Log = MemoryBuffer::getFile(Dir.file("plugin.log"))) {
     Of.Whole = numberIn((*Log)->getBuffer(), "locations of the program");
     Of.Left =
         numberIn((*Log)->getBuffer(), "locations of the residual program");
@@ -235,7 +235,7 @@ void Chain::keep(StringRef Path, const Twine &Name) const {
 std::string Chain::reduceBy(const std::string &Condition,
                             const std::string &About, unsigned I,
                             bool IsVerified) {
-  const std::string Output = folderOf(I) + "/residual.c";
+  const std::string Output = directoryOf(I) + "/residual.c";
   keep(Condition, "condition-" + Twine(I + 1) + ".txt");
   keep(About, "program-" + Twine(I + 1) + ".c");
   std::vector<StringRef> Tried = {"product", "ghost", "fold-location"};
@@ -278,10 +278,10 @@ std::string Chain::passOn(unsigned I, const std::string &Given,
     Note = "; verified " + summaryOf(Found);
   if ((!Done.Corpora.empty() || !Done.Tests.empty()) &&
       any_of(Rest,
-             [](const Link &L) { return !L.Who.capabilities().Proves; })) {
+             [](const Link &L) { return !L.Producer.capabilities().Proves; })) {
     Arguments Its = Args;
     Its.Files = {ForTesters};
-    TemporaryFolder Own;
+    TemporaryDirectory Own;
     if (Own.create() ||
         !(Done.Tests.empty() ? findByCorpus(Its, "cover-branches", Done.Corpora,
                                             Own, Within, Found)
@@ -293,9 +293,9 @@ std::string Chain::passOn(unsigned I, const std::string &Given,
   if (Found.Goals.empty() && Found.Bounds.empty())
     return {};
   std::string About = Found.AreExecuted ? ForTesters : ForVerifiers;
-  const std::string In = folderOf(I) + "/findings.json",
-                    Assuming = folderOf(I) + "/assuming.c",
-                    Condition = folderOf(I) + "/condition.txt";
+  const std::string In = directoryOf(I) + "/findings.json",
+                    Assuming = directoryOf(I) + "/assuming.c",
+                    Condition = directoryOf(I) + "/condition.txt";
   const bool IsWritten = !writeWholeFile(In, printFindings(Found));
   // Keep line markers in the first output, so that the goals' locations match.
   if (!Found.Invariants.empty() &&
@@ -316,7 +316,7 @@ std::string Chain::passOn(unsigned I, const std::string &Given,
 
 /// Returns the calls of reach_error() in \p Program.
 std::vector<Finding> Chain::goalsOf(const std::string &Program, unsigned I) {
-  const std::string Report = folderOf(I) + "/goals.json";
+  const std::string Report = directoryOf(I) + "/goals.json";
   std::vector<Finding> Goals;
   if (!runPlugin({AllGoals, "output=" + Report + ".c", "report=" + Report},
                  Program))
@@ -339,25 +339,26 @@ Answer Chain::runPerGoal(const Link &L, unsigned I, Task &T, const Limits &Its,
   std::set<unsigned> Lines;
   for (const Finding &Goal : Goals)
     Lines.insert(Goal.Line);
-  const auto Ask = [&](const std::string &Question, const std::string &Own,
-                       size_t Shares) {
+  const auto RunQuery = [&](const std::string &Question, const std::string &Own,
+                            size_t Shares) {
     Limits Share = Its;
     Share.Deadline = Clock::now() + (Its.Deadline - Clock::now()) / Shares;
     Task One = T;
     PartialResult Nothing;
-    return runQuery(Question, *L.Who.E, L.Who.Program, One, Own, Share,
-                    Nothing);
+    return runQuery(Question, *L.Producer.E, L.Producer.Program, One, Own,
+                    Share, Nothing);
   };
-  const Answer Whole = Ask(AllGoals, folderOf(I), Lines.size() > 1 ? 2 : 1);
+  const Answer Whole =
+      RunQuery(AllGoals, directoryOf(I), Lines.size() > 1 ? 2 : 1);
   if (Whole.K != Answer::Kind::Unknown || Lines.size() < 2)
     return Whole;
   size_t Left = Lines.size();
   for (const unsigned Line : Lines) {
-    const std::string Own = folderOf(I) + "/goal-" + utostr(Line);
+    const std::string Own = directoryOf(I) + "/goal-" + utostr(Line);
     if (Clock::now() >= Its.Deadline || stopSignal() ||
         writeWholeFile(Own + ".ia", formatv(OneGoal, Line).str()))
       break;
-    const Answer A = Ask("automaton=" + Own + ".ia", Own, Left--);
+    const Answer A = RunQuery("automaton=" + Own + ".ia", Own, Left--);
     if (A.K == Answer::Kind::False)
       return A;
     if (A.K != Answer::Kind::True)
@@ -382,19 +383,21 @@ Answer Chain::runPerGoal(const Link &L, unsigned I, Task &T, const Limits &Its,
 /// Runs one link. Afterwards, T.Program is the file that the engine received.
 Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
                       PartialResult &Done) {
-  const Engine &E = *L.Who.E;
-  (void)sys::fs::create_directory(folderOf(I));
-  if (const std::string Unlike = E.checkDataModel(T); !Unlike.empty())
-    return Answer::unknown(Unlike);
+  const Engine &E = *L.Producer.E;
+  (void)sys::fs::create_directory(directoryOf(I));
+  if (const std::string DataModelError = E.checkDataModel(T);
+      !DataModelError.empty())
+    return Answer::unknown(DataModelError);
   T.Program = E.capabilities().Proves ? ForVerifiers : ForTesters;
-  Session S(T, folderOf(I), Its);
-  if (std::optional<Answer> A = E.analyzeGoals(L.Who.Program, S, Done.Found))
+  Session S(T, directoryOf(I), Its);
+  if (std::optional<Answer> A =
+          E.analyzeGoals(L.Producer.Program, S, Done.Found))
     return *A;
-  Answer A =
-      T.Options.IsFollowed && !E.capabilities().HasPartialResults &&
-              Reducer != "identity"
-          ? runPerGoal(L, I, T, Its, Done.Found)
-          : runQuery(AllGoals, E, L.Who.Program, T, folderOf(I), Its, Done);
+  Answer A = T.Options.IsFollowed && !E.capabilities().HasPartialResults &&
+                     Reducer != "identity"
+                 ? runPerGoal(L, I, T, Its, Done.Found)
+                 : runQuery(AllGoals, E, L.Producer.Program, T, directoryOf(I),
+                            Its, Done);
   // The invariants refer to a residual program and may not hold in the
   // original.
   A.Invariants.clear();
@@ -422,18 +425,19 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
     T.Program = Text;
     // Read the trip counts again, because the loops of this program are on
     // different lines than in the original.
-    T.Rounds.clear();
+    T.TripCounts.clear();
     readTripCounts(readReport(Text + ".json"), T);
   }
   if (Caps.SketchOption) {
     if (!E.supports(T))
       return Answer::unknown("the engine does not support this property");
-    T.Prepared.Transform = [this, Question,
-                            Given = T.Program](std::vector<std::string> Words,
-                                               StringRef Output) {
-      Words.insert(Words.end(), {Question, ("output=" + Output).str()});
-      return runPlugin(Words, Given);
-    };
+    T.Prepared.Transform =
+        [this, Question, Given = T.Program](std::vector<std::string> PluginArgs,
+                                            StringRef Output) {
+          PluginArgs.insert(PluginArgs.end(),
+                            {Question, ("output=" + Output).str()});
+          return runPlugin(PluginArgs, Given);
+        };
     T.Program = Own + "/sketch";
     if (!T.Prepared.Transform({Caps.SketchOption}, T.Program))
       return Answer::failed("cannot generate the engine's input");
@@ -459,27 +463,27 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     T.Options.IsFollowed = HasNext;
     PartialResult Done;
     EngineResult F;
-    F.Who = Links[I].Who;
-    F.Who.IsForProof = IsStrict;
-    F.What = runLink(Links[I], I, T, Its, Done);
+    F.Producer = Links[I].Producer;
+    F.Producer.IsForProof = IsStrict;
+    F.Reply = runLink(Links[I], I, T, Its, Done);
     F.Seconds = std::chrono::duration<double>(Clock::now() - Begin).count();
-    if (IsStrict && F.What.K == Answer::Kind::False && F.What.Reason.empty())
-      F.What.Reason =
+    if (IsStrict && F.Reply.K == Answer::Kind::False && F.Reply.Reason.empty())
+      F.Reply.Reason =
           "the log of memory writes used to compare states may overflow";
-    confirm(ProgramOptions(Args), P, Folder, Limits{after(20)}, F);
+    confirm(ProgramOptions(Args), P, Dir, Limits{after(20)}, F);
     const EngineResult *Alarm = nullptr;
-    V = decide(F, P.Alarms.WhyNot, P.Proofs.WhyNot, Alarm);
+    V = decide(F, P.Alarms.Refusal, P.Proofs.Refusal, Alarm);
     if (Alarm)
       describeAlarm(ProgramOptions(Args), P, *Alarm, parseAlarmDetail(Args),
-                    Folder, V);
+                    Dir, V);
     if (V.S == IsTrue || V.S == IsFalse)
       break;
     // The engine did not decide, so pass the unverified paths to the next one.
-    std::string Note =
-        V.Notes.empty() ? Links[I].Who.Name + ": undecided" : V.Notes.front();
+    std::string Note = V.Notes.empty() ? Links[I].Producer.Name + ": undecided"
+                                       : V.Notes.front();
     V.Notes.clear();
     if (!Done.Found.Goals.empty())
-      Note = Links[I].Who.Name + ": verified " + doneOfAll(Done.Found) +
+      Note = Links[I].Producer.Name + ": verified " + doneOfAll(Done.Found) +
              " goals in " + seconds(F.Seconds) + ", unproved checks at " +
              std::to_string(Done.Found.Unproved.size()) + " places";
     Notes.push_back(Note + passOn(I, T.Program, Done, Links.drop_front(I + 1)));
@@ -500,39 +504,40 @@ int chain(const Arguments &Args) {
   std::vector<std::string> Names;
   // Without a property, check the program's own calls of reach_error().
   Arguments Given = Args;
-  if (describeLeftOut(Args).empty())
+  if (describeExcluded(Args).empty())
     llvm::erase_if(Given.Options,
                    [](const auto &O) { return O.first == "--reducer"; });
   if (!Args.has("--property") && !Args.has("--automaton"))
     Given.Options.emplace_back("--property", "unreach-call");
-  if (!readLinks(Args, Links) || !buildPluginOptions(Given, P.Words, Names))
+  if (!readLinks(Args, Links) ||
+      !buildPluginOptions(Given, P.PluginArgs, Names))
     return IsError;
   bool HasModels = false;
-  addModelOptions(Given, /*Otherwise=*/true, P.Words, HasModels);
-  RequestedLimits Asked;
-  if (!readLimits(Args, Asked))
+  addModelOptions(Given, /*Otherwise=*/true, P.PluginArgs, HasModels);
+  RequestedLimits Requested;
+  if (!readLimits(Args, Requested))
     return IsError;
   if (Args.has("--keep"))
     if (std::error_code Error = sys::fs::create_directories(Args.get("--keep")))
       return wrong("cannot create the directory '" + Args.get("--keep") +
                    "': " + Error.message());
   const CleanupScope Tidy;
-  TemporaryFolder Folder;
-  if (!Folder.createOrReport())
+  TemporaryDirectory Dir;
+  if (!Dir.createOrReport())
     return IsError;
   Limits Within;
-  Within.Memory = Asked.Memory;
-  Within.Work = Asked.Work;
-  Within.Deadline = after(Asked.Seconds);
+  Within.Memory = Requested.Memory;
+  Within.Work = Requested.Work;
+  Within.Deadline = after(Requested.Seconds);
   const ProgramOptions Source(Given);
-  if (int Status = prepare(Source, Asked.MallocMayFail, Folder, P))
+  if (int Status = prepare(Source, Requested.MallocMayFail, Dir, P))
     return Status;
   // The compiler must not replace the calls of models by its built-ins.
   if (HasModels && P.T.Linked.HasModels)
     P.T.Flags.push_back("-fno-builtin");
   // Omit line markers, so that each output line has a distinct location.
   InstrumentedProgram Chained = P;
-  Chained.T.Program = Folder.file("chained.c");
+  Chained.T.Program = Dir.file("chained.c");
   // Inline the checks, because a check in a helper function would be a single
   // goal for all its callers.
   std::vector<std::string> More = {"line-markers=no", "avoid=helpers"};
@@ -540,14 +545,14 @@ int chain(const Arguments &Args) {
     More.push_back(FullLogIsError);
   if (!transformAgain(Source, P, More, Chained.T.Program))
     return IsError;
-  Verdict V = Chain(Given, Chained, Folder, Within, Args.get("--reducer").str())
+  Verdict V = Chain(Given, Chained, Dir, Within, Args.get("--reducer").str())
                   .run(Links, P.Proofs.IfLogSuffices);
   if (int Signal = stopSignal())
     return 128 + Signal;
   V.Property = join(Names, "+");
-  rejectVacuousProof(Source, P, Folder, V);
+  rejectVacuousProof(Source, P, Dir, V);
   addAssumptions(Source, P.T, V);
-  return reportResult(Given, P, Folder, V);
+  return reportResult(Given, P, Dir, V);
 }
 
 } // namespace
@@ -558,7 +563,7 @@ const CommandInfo ChainCommand = {
     "Runs engines in sequence, each on the unverified part of FILE.\n"
     "The exit status is as for 'check'.",
     ForChain | ForWeaving | ForProgram,
-    /*PassesWordsOn=*/true,
+    /*ForwardsPluginArgs=*/true,
     chain,
     IsError};
 

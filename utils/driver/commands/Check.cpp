@@ -33,7 +33,8 @@ int checkProgram(const Arguments &Args, std::vector<QueryResult> &All) {
   InstrumentedProgram P;
   CheckOptions W;
   std::vector<std::string> Names;
-  if (!buildPluginOptions(Args, P.Words, Names) || !parseCheckOptions(Args, W))
+  if (!buildPluginOptions(Args, P.PluginArgs, Names) ||
+      !parseCheckOptions(Args, W))
     return IsError;
   if (Args.has("--report") &&
       !readReportOption(
@@ -42,17 +43,17 @@ int checkProgram(const Arguments &Args, std::vector<QueryResult> &All) {
           W.ReportFile))
     return IsError;
   const CleanupScope Tidy;
-  TemporaryFolder Folder;
-  if (!Folder.createOrReport())
+  TemporaryDirectory Dir;
+  if (!Dir.createOrReport())
     return IsError;
   const Limits Within = W.Limits.until(after(W.Limits.Seconds));
   Verdict V;
   V.Property = join(Names, "+");
-  if (int Status = checkQuery(ProgramOptions(Args), W, Within, Folder, P, V))
+  if (int Status = checkQuery(ProgramOptions(Args), W, Within, Dir, P, V))
     return Status;
   if (V.S == IsUnknown && !missingProverHint(Args).empty())
     V.Notes.push_back(missingProverHint(Args));
-  const int Status = reportResult(Args, P, Folder, V);
+  const int Status = reportResult(Args, P, Dir, V);
   All.push_back({std::move(Names), std::move(V)});
   return Status;
 }
@@ -157,7 +158,7 @@ const CommandInfo CheckCommand = {
     "Without a property, checks the defaults that 'transver automata' lists.\n"
     "The exit status is 0, 1 or 2; 3 and more mean an error.",
     ForCheck | ForWeaving | ForProgram,
-    /*PassesWordsOn=*/true,
+    /*ForwardsPluginArgs=*/true,
     check,
     IsError,
     listEngines};

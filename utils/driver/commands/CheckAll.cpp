@@ -6,7 +6,7 @@
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Phases.h"
 #include "driver/portfolio/Portfolio.h"
-#include "driver/program/LeftOut.h"
+#include "driver/program/ExcludedExecutions.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/project/Preconditions.h"
 #include "driver/report/HtmlReport.h"
@@ -97,7 +97,7 @@ void Checker::noteProved(const Group &Of, const InstrumentedProgram &P,
 
 void Checker::note(const Group &Of, const InstrumentedProgram &P, Verdict V) {
   for (Item *I : Of) {
-    I->NoProof = soundnessClaim(P.Report, I->Of.Name).WhyNot;
+    I->NoProof = soundnessClaim(P.Report, I->Of.Name).Refusal;
     I->HasNothingWoven = hasNothingWoven(P.Report, I->Of.Name);
   }
   noteProved(Of, P, V);
@@ -139,7 +139,7 @@ bool addLibrary(Arguments &Args, const std::string &Path) {
     Text = (*Own)->getBuffer().str();
   }
   Args.Options.emplace_back("--library", Path);
-  return writeFile(Path, Text + "\n" + wordOf(External::Stateful).str() +
+  return writeFile(Path, Text + "\n" + keywordOf(External::Stateful).str() +
                              ": __VERIFIER_nondet\n");
 }
 
@@ -165,24 +165,23 @@ int Checker::check(ArrayRef<size_t> Indices,
       Each.Options.emplace_back("--skip", "remark");
     if (!IsFirst)
       Each.ClangFlags.insert(Each.ClangFlags.begin(), "-w");
-    TemporaryFolder Folder;
-    if (!Folder.createOrReport())
+    TemporaryDirectory Dir;
+    if (!Dir.createOrReport())
       return IsError;
-    if (!addLibrary(Each, Folder.file("library.txt")))
+    if (!addLibrary(Each, Dir.file("library.txt")))
       return IsError;
-    if (!buildPluginOptions(Each, P.Words, Names))
+    if (!buildPluginOptions(Each, P.PluginArgs, Names))
       return IsError;
     for (const Item &I : Items)
       if (I.V.S == IsFalse) {
-        P.Words.push_back("property=" + I.Of.Name);
-        P.Words.push_back("assume=" + I.Of.Name);
+        P.PluginArgs.push_back("property=" + I.Of.Name);
+        P.PluginArgs.push_back("assume=" + I.Of.Name);
       }
     Verdict V;
     V.Property = join(Names, "+");
     V.Preconditions = Preconditions;
     const Limits Within = W.Limits.until(End);
-    if (int Status =
-            checkQuery(ProgramOptions(Each), Own, Within, Folder, P, V))
+    if (int Status = checkQuery(ProgramOptions(Each), Own, Within, Dir, P, V))
       return Status;
     IsFirst = false;
     // Engines that analyze the uninstrumented source check all properties at
@@ -196,14 +195,14 @@ int Checker::check(ArrayRef<size_t> Indices,
     for (Item *I : Open)
       if (I->V.S == IsFalse && Args.has(WriteTestOption.Name) &&
           !writeTest(
-              Each, P, Folder,
+              Each, P, Dir,
               fileOfProperty(Args.get(WriteTestOption.Name), I->Of.Name, "c"),
               I->V))
         return IsError;
     for (Item *I : Open)
       if (I->V.S == IsFalse && !W.ReportFile.empty()) {
         I->V.ReportFile = fileOfProperty(W.ReportFile, I->Of.Name, "html");
-        if (!writeReport(Each, P, Folder, I->V))
+        if (!writeReport(Each, P, Dir, I->V))
           return IsError;
       }
     const size_t Before = Open.size();

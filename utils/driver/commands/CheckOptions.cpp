@@ -38,7 +38,7 @@ static bool chooseEngines(const Arguments &Args,
         if (std::string Program =
                 E->capabilities().IsDefault ? E->locate() : "";
             !Program.empty() &&
-            (!E->capabilities().IsTester || whyNoSandbox().empty()))
+            (!E->capabilities().IsTester || getSandboxError().empty()))
           Found.push_back({E, Program, E->name().str()});
       continue;
     }

@@ -23,25 +23,25 @@ static std::vector<std::string> valuesOf(const OptionInfo &Option) {
   SmallVector<StringRef, 8> Parts;
   StringRef(Option.Value).split(Parts, '|');
   for (StringRef Part : Parts)
-    if (StringRef Word = Part.take_until([](char C) { return C == '['; });
-        none_of(Word, [](char C) { return C >= 'A' && C <= 'Z'; }))
-      Values.push_back(Word.str());
+    if (StringRef Arg = Part.take_until([](char C) { return C == '['; });
+        none_of(Arg, [](char C) { return C >= 'A' && C <= 'Z'; }))
+      Values.push_back(Arg.str());
   return Values;
 }
 
-void complete(ArrayRef<const char *> Words, CommandList Commands) {
+void complete(ArrayRef<const char *> Argv, CommandList Commands) {
   // Bash splits `--name=value` into words; zsh does not.
   std::vector<StringRef> Before;
   StringRef Begun;
   std::string Prefix;
-  for (StringRef Word : Words) {
-    if (Word != "=")
-      Before.push_back(Word);
-    Begun = Word == "=" ? "" : Word;
+  for (StringRef Arg : Argv) {
+    if (Arg != "=")
+      Before.push_back(Arg);
+    Begun = Arg == "=" ? "" : Arg;
   }
-  if (Words.empty() || Before.empty())
+  if (Argv.empty() || Before.empty())
     return;
-  if (Words.back() != StringRef("="))
+  if (Argv.back() != StringRef("="))
     Before.pop_back();
   if (const size_t Equals = Begun.find('=');
       Begun.substr(0, 2) == "--" && Equals != StringRef::npos) {
@@ -50,9 +50,9 @@ void complete(ArrayRef<const char *> Words, CommandList Commands) {
     Begun = Begun.substr(Equals + 1);
   }
   // Complete the last element of a comma-separated list.
-  const size_t Behind = Begun.rfind(',') + 1;
-  Prefix += Begun.substr(0, Behind);
-  Begun = Begun.substr(Behind);
+  const size_t AfterComma = Begun.rfind(',') + 1;
+  Prefix += Begun.substr(0, AfterComma);
+  Begun = Begun.substr(AfterComma);
   std::vector<std::string> Candidates;
   if (Before.empty()) {
     Candidates = {"--help", "--version"};

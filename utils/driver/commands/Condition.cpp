@@ -24,7 +24,7 @@ namespace transver {
 namespace {
 
 /// Runs Frama-C's Eva. Returns false after reporting an error.
-bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
+bool findByEva(const Arguments &Args, const TemporaryDirectory &Dir,
                Limits Within, Findings &Found) {
   std::string Program = framaCEngine().locate();
   if (Program.empty()) {
@@ -32,13 +32,13 @@ bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
     return false;
   }
   Task T;
-  T.Program = Folder.file("preprocessed.c");
+  T.Program = Dir.file("preprocessed.c");
   T.Clang = clangPath(Args.get("--clang"));
   T.Flags = flagsForOutput(Args);
   T.Is32 = is_contained(T.Flags, "-m32");
   T.Options.MallocMayFail = Args.get("--malloc") == "may-fail";
   std::vector<std::string> Flags = {"-E", "-o", T.Program};
-  const std::string FactsFile = Folder.file("facts.json");
+  const std::string FactsFile = Dir.file("facts.json");
   if (runOnInput(Args, {}, Flags) ||
       runOnInput(Args, {"dump-cfa=facts", "output=" + FactsFile},
                  {"-fsyntax-only", "-w"}))
@@ -51,7 +51,7 @@ bool findByEva(const Arguments &Args, const TemporaryFolder &Folder,
     return false;
   }
   T.Facts = std::move(*Facts);
-  Session S(T, Folder.path(), Within);
+  Session S(T, Dir.path(), Within);
   Answer A = findWithEva(Program, S, Args.Files[0], Found);
   if (Found.Goals.empty() && Found.Unproved.empty() &&
       A.K != Answer::Kind::True) {
@@ -94,8 +94,8 @@ int condition(const Arguments &Args) {
   if (File == "-")
     return fail("cannot read the program from standard input: this command "
                 "reads it more than once");
-  RequestedLimits Asked;
-  if (!readLimits(Args, Asked))
+  RequestedLimits Requested;
+  if (!readLimits(Args, Requested))
     return 1;
   std::vector<std::string> Tests;
   for (const std::string &Named : valuesOf(Args, "--tests"))
@@ -107,21 +107,21 @@ int condition(const Arguments &Args) {
     return fail("'--tests' and '--goals' require --from coverage");
 
   const CleanupScope Tidy;
-  TemporaryFolder Folder;
-  if (!Folder.createOrReport())
+  TemporaryDirectory Dir;
+  if (!Dir.createOrReport())
     return 1;
   Limits Within;
-  Within.Deadline = after(Asked.Seconds);
+  Within.Deadline = after(Requested.Seconds);
   Findings Found;
   bool Good = From == "frama-c"
-                  ? findByEva(Args, Folder, Within, Found)
+                  ? findByEva(Args, Dir, Within, Found)
                   : findByTests(Args, Args.get("--goals", "cover-branches"),
-                                Tests, Folder, Within, Found);
+                                Tests, Dir, Within, Found);
   if (int Signal = stopSignal())
     return 128 + Signal;
   if (!Good)
     return 1;
-  std::string Path = Folder.file("findings.json");
+  std::string Path = Dir.file("findings.json");
   if (std::error_code Error = writeWholeFile(Path, printFindings(Found)))
     return fail("cannot write '" + Path + "': " + Error.message());
   std::string Output = Args.get("-o").str();
@@ -144,7 +144,7 @@ const CommandInfo ConditionCommand = {
     "--from frama-c|coverage [OPTION]... FILE [-- CLANG-FLAG...]",
     "Writes a condition that covers the verified or tested paths of FILE.",
     ForCondition | ForProgram,
-    /*PassesWordsOn=*/false,
+    /*ForwardsPluginArgs=*/false,
     condition};
 
 } // namespace transver

@@ -127,9 +127,9 @@ bool readGoals(StringRef Path, GoalProgram &P) {
 }
 
 /// Instruments and compiles the program in the directory of \p S. On failure,
-/// returns false and sets \p Why, unless Clang already reported the error.
+/// returns false and sets \p Reason, unless Clang already reported the error.
 bool build(const Arguments &Args, StringRef Goals, Session &S, GoalProgram &P,
-           ArrayRef<std::string> Flags, std::string &Why) {
+           ArrayRef<std::string> Flags, std::string &Reason) {
   std::string Report = S.file("report.json");
   if (runOnInput(Args,
                  {("property=" + Goals).str(), "output=" + P.T.Program,
@@ -138,11 +138,11 @@ bool build(const Arguments &Args, StringRef Goals, Session &S, GoalProgram &P,
     return false;
   auto Text = MemoryBuffer::getFile(P.T.Program);
   if (!Text || !readGoals(Report, P)) {
-    Why = "the instrumented program cannot be read";
+    Reason = "the instrumented program cannot be read";
     return false;
   }
   if (P.Goals.empty()) {
-    Why = ("the program has no coverage goals for '" + Goals + "'").str();
+    Reason = ("the program has no coverage goals for '" + Goals + "'").str();
     return false;
   }
   // Replace the empty goal functions by those of runtime/goals.c.
@@ -161,7 +161,7 @@ bool build(const Arguments &Args, StringRef Goals, Session &S, GoalProgram &P,
   if (!S.write("program.c", Program, Failure) ||
       !S.write("goals.list", List, Failure) ||
       !S.write("written/reached", std::string(P.Goals.size(), '\0'), Failure)) {
-    Why = Failure.Reason;
+    Reason = Failure.Reason;
     return false;
   }
   std::vector<std::string> Before = {"-O1"};
@@ -171,10 +171,10 @@ bool build(const Arguments &Args, StringRef Goals, Session &S, GoalProgram &P,
     Compile.push_back("-m32");
   Compile.insert(Compile.end(),
                  {"-DTRANSVER_GOALS=\"" + S.file("goals.list") + "\"",
-                  P.T.RuntimeFolder + "/goals.c", "-o", S.file("goals.o")});
+                  P.T.RuntimeDir + "/goals.c", "-o", S.file("goals.o")});
   if (!S.compile(P.T.Clang, Before, {}, "program.o", Failure) ||
       !S.run(Compile).exitedWith(0)) {
-    Why = "the instrumented program cannot be compiled";
+    Reason = "the instrumented program cannot be compiled";
     return false;
   }
   return true;
@@ -185,7 +185,7 @@ Task taskFor(const Arguments &Args, StringRef Program) {
   T.Program = Program.str();
   T.Clang = clangPath(Args.get("--clang"));
   T.Flags = flagsForOutput(Args);
-  T.RuntimeFolder = runtimeFolder();
+  T.RuntimeDir = runtimeDirectory();
   T.Is32 = is_contained(T.Flags, "-m32");
   return T;
 }
@@ -226,7 +226,7 @@ bool findTestFiles(StringRef Named, std::vector<std::string> &Found) {
 }
 
 bool findByTests(const Arguments &Args, StringRef Goals,
-                 ArrayRef<std::string> Tests, const TemporaryFolder &Folder,
+                 ArrayRef<std::string> Tests, const TemporaryDirectory &Dir,
                  Limits Within, Findings &Found) {
   std::vector<std::string> AllInputs;
   for (const std::string &Test : Tests) {
@@ -240,18 +240,18 @@ bool findByTests(const Arguments &Args, StringRef Goals,
                  "test case");
   }
   GoalProgram P;
-  P.T = taskFor(Args, Folder.file("program.c"));
-  Session S(P.T, Folder.path(), Within);
-  std::string Why;
-  if (!build(Args, Goals, S, P, {}, Why))
-    return Why.empty() ? false : bad(Why);
+  P.T = taskFor(Args, Dir.file("program.c"));
+  Session S(P.T, Dir.path(), Within);
+  std::string Reason;
+  if (!build(Args, Goals, S, P, {}, Reason))
+    return Reason.empty() ? false : bad(Reason);
   std::vector<std::string> Link = {P.T.Clang, "-w"};
   std::vector<std::string> Compile = {P.T.Clang, "-w", "-O1", "-c"};
   if (P.T.Is32) {
     Link.push_back("-m32");
     Compile.push_back("-m32");
   }
-  Compile.insert(Compile.end(), {P.T.RuntimeFolder + "/transver_rt.c", "-o",
+  Compile.insert(Compile.end(), {P.T.RuntimeDir + "/transver_rt.c", "-o",
                                  S.file("transver_rt.o")});
   Link.insert(Link.end(),
               {S.file("transver_rt.o"), S.file("program.o"), S.file("goals.o"),
@@ -267,25 +267,25 @@ bool findByTests(const Arguments &Args, StringRef Goals,
                      {"TRANSVER_OPTIONS=replay=" + S.file("inputs"),
                       "TRANSVER_REACHED=" + P.Reached},
                      SecondsPerTest);
-    if (E.What == ProcessStatus::How::NotRun)
-      return bad("the instrumented program cannot be run: " + E.Why);
-    if (E.What == ProcessStatus::How::Stopped)
+    if (E.Termination == ProcessStatus::How::NotRun)
+      return bad("the instrumented program cannot be run: " + E.Reason);
+    if (E.Termination == ProcessStatus::How::Stopped)
       return false;
   }
   return collect(P, Found) || bad("cannot read the coverage data");
 }
 
 bool findByCorpus(const Arguments &Args, StringRef Goals,
-                  ArrayRef<std::string> Corpora, const TemporaryFolder &Folder,
+                  ArrayRef<std::string> Corpora, const TemporaryDirectory &Dir,
                   Limits Within, Findings &Found) {
   GoalProgram P;
-  P.T = taskFor(Args, Folder.file("program.c"));
-  Session S(P.T, Folder.path(), Within);
-  std::string Why;
+  P.T = taskFor(Args, Dir.file("program.c"));
+  Session S(P.T, Dir.path(), Within);
+  std::string Reason;
   Answer Failure;
   std::vector<std::string> Flags = fuzzedProgramFlags();
   Flags.push_back("-fsanitize=fuzzer-no-link");
-  if (!build(Args, Goals, S, P, Flags, Why))
+  if (!build(Args, Goals, S, P, Flags, Reason))
     return false;
   if (!compileHarness(S, P.T.Clang, {}, Failure) ||
       !S.link({P.T.Clang, "-w", "-fsanitize=fuzzer", S.file("program.o"),

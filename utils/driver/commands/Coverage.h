@@ -24,12 +24,12 @@ bool findTestFiles(llvm::StringRef Named, std::vector<std::string> &Found);
 /// property \p Goals were reached. Returns false after reporting an error.
 bool findByTests(const Arguments &Args, llvm::StringRef Goals,
                  llvm::ArrayRef<std::string> Tests,
-                 const TemporaryFolder &Folder, Limits Within, Findings &Found);
+                 const TemporaryDirectory &Dir, Limits Within, Findings &Found);
 
 /// Like findByTests(), for the libFuzzer corpus directories \p Corpora.
 bool findByCorpus(const Arguments &Args, llvm::StringRef Goals,
                   llvm::ArrayRef<std::string> Corpora,
-                  const TemporaryFolder &Folder, Limits Within,
+                  const TemporaryDirectory &Dir, Limits Within,
                   Findings &Found);
 
 } // namespace transver

@@ -25,7 +25,7 @@ const CommandInfo DumpCFACommand = {
     "[--dot | --json] FILE [-- CLANG-FLAG...]",
     "Prints the control-flow automata of the functions in FILE.",
     ForDumpCFA | ForProgram,
-    /*PassesWordsOn=*/false,
+    /*ForwardsPluginArgs=*/false,
     dumpCFA};
 
 } // namespace transver

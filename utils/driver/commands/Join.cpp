@@ -37,14 +37,14 @@ int joinParts(const Arguments &Args) {
   for (size_t I = 0; I < All.size(); ++I) {
     if (!readPartVerdict(Args.Files[I], All[I]))
       return IsError;
-    for (const auto &[Key, What] : {std::pair("sha256", "program"),
-                                    {"question", "question"},
-                                    {"of", "number of parts"}}) {
+    for (const auto &[Key, Description] : {std::pair("sha256", "program"),
+                                           {"question", "question"},
+                                           {"of", "number of parts"}}) {
       const json::Value *Its = All[I].Part.get(Key),
                         *First = All[0].Part.get(Key);
       if (!Its || !First || *Its != *First)
         return wrong("'" + All[I].File + "' was produced for a different " +
-                     What + " than '" + All[0].File + "'");
+                     Description + " than '" + All[0].File + "'");
     }
     if (All[I].Text == "true" || All[I].isViolation())
       (All[I].isViolation() ? Violated : Proved)
@@ -67,11 +67,12 @@ int joinParts(const Arguments &Args) {
   }
   outs() << (Proved.size() == Parts ? "true" : "unknown")
          << "\n  proved: " << Proved.size() << " of " << Parts << " parts\n";
-  constexpr unsigned MaxTold = 20;
-  for (unsigned Index = 1, Told = 0; Index <= Parts && Told < MaxTold; ++Index)
+  constexpr unsigned MaxPrinted = 20;
+  for (unsigned Index = 1, Printed = 0; Index <= Parts && Printed < MaxPrinted;
+       ++Index)
     if (!Proved.count(Index)) {
       outs() << "  open: --part " << Index << '/' << Parts << '\n';
-      ++Told;
+      ++Printed;
     }
   return Proved.size() == Parts ? IsTrue : IsUnknown;
 }
@@ -84,7 +85,7 @@ const CommandInfo JoinCommand = {
     "Combines the results of 'check --part I/N --json FILE' into one verdict.\n"
     "The exit status is as for 'check'.",
     /*Groups=*/0,
-    /*PassesWordsOn=*/false,
+    /*ForwardsPluginArgs=*/false,
     joinParts,
     IsError};
 

@@ -35,15 +35,15 @@ static void showCommands(raw_ostream &OS) {
         "prints the version.\n";
 }
 
-int main(int Count, const char **Words) {
+int main(int Count, const char **Argv) {
   DriverPath = sys::fs::getMainExecutable(
-      Words[0], reinterpret_cast<void *>(&showCommands));
-  ArrayRef<const char *> AllWords(Words, Count);
+      Argv[0], reinterpret_cast<void *>(&showCommands));
+  ArrayRef<const char *> AllArgs(Argv, Count);
   if (Count < 2) {
     showCommands(errs());
     return 1;
   }
-  StringRef Name = Words[1];
+  StringRef Name = Argv[1];
   if (Name == "--help" || Name == "-h") {
     showCommands(outs());
     return 0;
@@ -55,16 +55,16 @@ int main(int Count, const char **Words) {
   }
   // Hidden options for the build and for shell completion.
   if (Name == "--manual" && Count == 3)
-    return printManual(Words[2], Commands);
+    return printManual(Argv[2], Commands);
   if (Name == "--complete") {
-    complete(AllWords.drop_front(2), Commands);
+    complete(AllArgs.drop_front(2), Commands);
     return 0;
   }
   std::vector<std::string> Known;
   for (const CommandInfo *Command : Commands) {
     if (Name == Command->Name) {
       Arguments Args;
-      switch (parseArguments(*Command, AllWords.drop_front(2), Args)) {
+      switch (parseArguments(*Command, AllArgs.drop_front(2), Args)) {
       case Parsed::HelpShown:
         return 0;
       case Parsed::Error:

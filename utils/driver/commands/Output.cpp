@@ -8,17 +8,17 @@ using namespace llvm;
 namespace transver {
 
 int reportResult(const Arguments &Args, const InstrumentedProgram &P,
-                 const TemporaryFolder &Folder, const Verdict &V) {
+                 const TemporaryDirectory &Dir, const Verdict &V) {
   if (!printResult(Args, V))
     return IsError;
   if (!V.ReportFile.empty()) {
-    if (!writeReport(Args, P, Folder, V))
+    if (!writeReport(Args, P, Dir, V))
       return IsError;
     if (V.ReportFile != "-")
       outs() << "  report: " << V.ReportFile << '\n';
   }
   if (Args.has(WriteTestOption.Name) &&
-      !writeTest(Args, P, Folder, Args.get(WriteTestOption.Name), V))
+      !writeTest(Args, P, Dir, Args.get(WriteTestOption.Name), V))
     return IsError;
   return writeWitnesses(Args, P, V) ? V.S : IsError;
 }

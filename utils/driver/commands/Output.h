@@ -14,7 +14,7 @@ bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P,
 
 /// Prints \p V and writes the requested files. Returns the exit status.
 int reportResult(const Arguments &Args, const InstrumentedProgram &P,
-                 const TemporaryFolder &Folder, const Verdict &V);
+                 const TemporaryDirectory &Dir, const Verdict &V);
 
 } // namespace transver
 

@@ -1,7 +1,7 @@
 //===- Reduce.cpp - transver reduce ---------------------------------------===//
 
 #include "driver/commands/Commands.h"
-#include "driver/program/LeftOut.h"
+#include "driver/program/ExcludedExecutions.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Property.h"
 #include "llvm/ADT/Twine.h"
@@ -15,7 +15,7 @@ static int reduce(const Arguments &Args) {
   if (!hasOneInput(Args, "reduce"))
     return 1;
   const std::string &File = Args.Files[0];
-  if (describeLeftOut(Args).empty())
+  if (describeExcluded(Args).empty())
     return fail("no condition specified; use --condition, --base or --part");
 
   std::string Output = Args.get("-o").str();
@@ -25,11 +25,12 @@ static int reduce(const Arguments &Args) {
   if (Output.empty())
     Output =
         (File == "-" ? "stdin" : sys::path::stem(File).str()) + ".residual.c";
-  std::vector<std::string> PluginWords = {"output=" + Output};
-  addPluginOptions(ForReduce, Args, PluginWords);
-  PluginWords.insert(PluginWords.end(), Args.Words.begin(), Args.Words.end());
+  std::vector<std::string> PluginArgs = {"output=" + Output};
+  addPluginOptions(ForReduce, Args, PluginArgs);
+  PluginArgs.insert(PluginArgs.end(), Args.PluginArgs.begin(),
+                    Args.PluginArgs.end());
 
-  return runOnInput(Args, withVerify(PluginWords, true), {"-fsyntax-only"});
+  return runOnInput(Args, withVerify(PluginArgs, true), {"-fsyntax-only"});
 }
 
 const CommandInfo ReduceCommand = {
@@ -38,7 +39,7 @@ const CommandInfo ReduceCommand = {
     "CLANG-FLAG...]",
     "Writes the residual program: FILE without the paths that are verified.",
     ForReduce | ForProgram,
-    /*PassesWordsOn=*/true,
+    /*ForwardsPluginArgs=*/true,
     reduce};
 
 } // namespace transver

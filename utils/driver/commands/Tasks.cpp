@@ -120,10 +120,10 @@ bool isNewer(StringRef A, StringRef B) {
          Of[0].getLastModificationTime() >= Of[1].getLastModificationTime();
 }
 
-bool writeText(const std::string &Path, StringRef Text, std::string &Why) {
+bool writeText(const std::string &Path, StringRef Text, std::string &Reason) {
   std::error_code Error = writeWholeFile(Path, Text);
   if (Error)
-    Why = "cannot write '" + Path + "': " + Error.message();
+    Reason = "cannot write '" + Path + "': " + Error.message();
   return !Error;
 }
 
@@ -132,8 +132,8 @@ enum class Outcome { Made, Kept, Failed };
 class Runner {
 public:
   Runner(const Arguments &Args, std::string Output,
-         const TemporaryFolder &Folder)
-      : Args(Args), Output(std::move(Output)), Folder(Folder) {
+         const TemporaryDirectory &Dir)
+      : Args(Args), Output(std::move(Output)), Dir(Dir) {
     auto Give = [&](StringRef Name) {
       if (Args.has(Name))
         Given.insert(Given.end(), {Name.str(), Args.get(Name).str()});
@@ -146,8 +146,8 @@ public:
     for (const auto &[Name, Value] : Args.Options)
       if (Name == ModelsOption.Name)
         Given.insert(Given.end(), {Name, Value});
-    for (const std::string &Word : Args.Words)
-      Given.push_back("--" + Word);
+    for (const std::string &Arg : Args.PluginArgs)
+      Given.push_back("--" + Arg);
     Made = "# Made by: transver tasks";
     if (!Given.empty())
       Made += " " + join(Given, " ");
@@ -157,8 +157,8 @@ public:
     Made += '\n';
   }
 
-  /// Transforms one task. Sets \p Why on failure.
-  Outcome run(const Job &J, unsigned Slot, std::string &Why) {
+  /// Transforms one task. Sets \p Reason on failure.
+  Outcome run(const Job &J, unsigned Slot, std::string &Reason) {
     SmallString<256> Base(Output);
     sys::path::append(Base, J.Name);
     const std::string Program = (Base + ".c").str(),
@@ -170,11 +170,11 @@ public:
       return Outcome::Kept;
     if (std::error_code Error =
             sys::fs::create_directories(sys::path::parent_path(Base))) {
-      Why = "cannot create the directory: " + Error.message();
+      Reason = "cannot create the directory: " + Error.message();
       return Outcome::Failed;
     }
-    std::string Report = Folder.file("report" + std::to_string(Slot));
-    std::string Log = Folder.file("log" + std::to_string(Slot));
+    std::string Report = Dir.file("report" + std::to_string(Slot));
+    std::string Log = Dir.file("log" + std::to_string(Slot));
     std::vector<std::string> Command = {
         DriverPath, "transform", "--property", J.Property.File,
         "-o",       Program,     "--report",   Report};
@@ -189,13 +189,13 @@ public:
                    {Clock::now() + std::chrono::minutes(30), 0, nullptr});
     auto Printed = MemoryBuffer::getFile(Log);
     if (!E.exitedWith(0)) {
-      Why = firstError(Printed ? (*Printed)->getBuffer() : "", E);
+      Reason = firstError(Printed ? (*Printed)->getBuffer() : "", E);
       return Outcome::Failed;
     }
-    Claim Alarm, Silence;
-    if (!readClaims(Report, Alarm, Silence, Why))
+    Claim Alarm, Soundness;
+    if (!readClaims(Report, Alarm, Soundness, Reason))
       return Outcome::Failed;
-    return writeText(Task, taskText(J, Program, Alarm, Silence), Why)
+    return writeText(Task, taskText(J, Program, Alarm, Soundness), Reason)
                ? Outcome::Made
                : Outcome::Failed;
   }
@@ -219,14 +219,14 @@ private:
   /// Returns the new task file. It keeps the expected verdict only if the
   /// transformation is guaranteed to preserve it.
   std::string taskText(const Job &J, StringRef Program, const Claim &Alarm,
-                       const Claim &Silence) {
+                       const Claim &Soundness) {
     std::string Text =
         Made + "format_version: '2.0'\n\ninput_files: '" +
         sys::path::filename(Program).str() +
         "'\n\nproperties:\n  - property_file: " + propertyFile(J) + "\n";
     bool IsFalse = J.Property.Expected == TaskFile::Verdict::False;
     if (J.Property.Expected != TaskFile::Verdict::Unknown &&
-        (IsFalse ? Silence : Alarm).WhyNot.empty())
+        (IsFalse ? Soundness : Alarm).Refusal.empty())
       Text += IsFalse ? "    expected_verdict: false\n"
                       : "    expected_verdict: true\n";
     return Text + "\noptions:\n  language: C\n  data_model: " +
@@ -243,7 +243,7 @@ private:
 
   const Arguments &Args;
   std::string Output;
-  const TemporaryFolder &Folder;
+  const TemporaryDirectory &Dir;
   std::vector<std::string> Given; ///< Options for `transver transform`.
   std::string Made;               ///< The comment that records these options.
 };
@@ -291,18 +291,19 @@ int tasks(const Arguments &Args) {
   }
 
   const CleanupScope Tidy;
-  TemporaryFolder Folder;
-  if (!Folder.createOrReport())
+  TemporaryDirectory Dir;
+  if (!Dir.createOrReport())
     return 1;
-  std::string Why;
+  std::string Reason;
   if (std::error_code Error = sys::fs::create_directories(Output))
     return fail("cannot create the directory '" + Output +
                 "': " + Error.message());
   if (!writeText(Output + "/unreach-call.prp",
-                 "CHECK( init(main()), LTL(G ! call(reach_error())) )\n", Why))
-    return fail(Why);
+                 "CHECK( init(main()), LTL(G ! call(reach_error())) )\n",
+                 Reason))
+    return fail(Reason);
 
-  Runner Run(Args, Output, Folder);
+  Runner Run(Args, Output, Dir);
   Progress Bar(Jobs.size());
   std::mutex Lock;
   std::atomic<size_t> Next(0);
@@ -311,15 +312,15 @@ int tasks(const Arguments &Args) {
   for (unsigned Slot = 0; Slot < std::min<size_t>(AtOnce, Jobs.size()); ++Slot)
     Threads.emplace_back([&, Slot] {
       for (size_t I = Next++; I < Jobs.size() && !stopSignal(); I = Next++) {
-        std::string Why;
-        Outcome O = Run.run(Jobs[I], Slot, Why);
+        std::string Reason;
+        Outcome O = Run.run(Jobs[I], Slot, Reason);
         if (stopSignal())
           return;
         std::lock_guard<std::mutex> Held(Lock);
         ++Count[static_cast<unsigned>(O)];
         if (O == Outcome::Failed) {
           Bar.clear();
-          errs() << Jobs[I].Task.Path << ": " << Why << '\n';
+          errs() << Jobs[I].Task.Path << ": " << Reason << '\n';
         }
         Bar.show(++Done);
       }
@@ -348,7 +349,7 @@ const CommandInfo TasksCommand = {
     "is\n"
     "newer than its task is kept, if it was made with the same options.",
     ForTasks | ForWeaving,
-    /*PassesWordsOn=*/true,
+    /*ForwardsPluginArgs=*/true,
     tasks};
 
 } // namespace transver

@@ -1,7 +1,7 @@
 //===- Transform.cpp - transver transform ---------------------------------===//
 
 #include "driver/commands/Commands.h"
-#include "driver/program/LeftOut.h"
+#include "driver/program/ExcludedExecutions.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Property.h"
@@ -16,17 +16,17 @@ static int transform(const Arguments &Args) {
   if (Args.Files.empty())
     return fail("no input file, see 'transver transform --help'");
   const std::string &File = Args.Files[0];
-  std::vector<std::string> PluginWords, Names;
-  if (!buildPluginOptions(Args, PluginWords, Names))
+  std::vector<std::string> PluginArgs, Names;
+  if (!buildPluginOptions(Args, PluginArgs, Names))
     return 1;
   if (!Args.has("--loop-abstraction") &&
       (Args.has(RankingFunctionOption.Name) || Args.has(InvariantOption.Name) ||
        Args.has(CandidatesOption.Name)))
     return fail("candidates require '--loop-abstraction induction'");
   bool HasModels;
-  addModelOptions(Args, /*Otherwise=*/false, PluginWords, HasModels);
+  addModelOptions(Args, /*Otherwise=*/false, PluginArgs, HasModels);
   if (HasModels)
-    PluginWords.push_back(("bounds=" + Args.get("--bounds", "pass")).str());
+    PluginArgs.push_back(("bounds=" + Args.get("--bounds", "pass")).str());
   else if (Args.has("--bounds"))
     return fail("--bounds requires '--models yes'");
   std::string Suffix;
@@ -49,11 +49,11 @@ static int transform(const Arguments &Args) {
   if (Object) {
     Flags = {"-c", "-o", Output};
   } else {
-    PluginWords.push_back("output=" + Output);
+    PluginArgs.push_back("output=" + Output);
     Flags = {"-fsyntax-only"};
   }
-  addPluginOptions(ForTransform, Args, PluginWords);
-  return runOnInput(Args, withVerify(PluginWords, true), std::move(Flags));
+  addPluginOptions(ForTransform, Args, PluginArgs);
+  return runOnInput(Args, withVerify(PluginArgs, true), std::move(Flags));
 }
 
 const CommandInfo TransformCommand = {
@@ -63,7 +63,7 @@ const CommandInfo TransformCommand = {
     "Writes FILE with calls of reach_error() where it violates the property; "
     "several FILEs are linked into one program.",
     ForTransform | ForWeaving | ForProgram,
-    /*PassesWordsOn=*/true,
+    /*ForwardsPluginArgs=*/true,
     transform};
 
 } // namespace transver

@@ -40,16 +40,16 @@ struct Attempt {
   int run(double Share = 1) {
     CheckOptions W;
     std::vector<std::string> Names;
-    if (!buildPluginOptions(Args, P.Words, Names) ||
+    if (!buildPluginOptions(Args, P.PluginArgs, Names) ||
         !parseCheckOptions(Args, W))
       return IsError;
-    if (!Folder.createOrReport())
+    if (!Dir.createOrReport())
       return IsError;
     V.Property = join(Names, "+");
     W.RequiresEngine = Args.has(InvariantOption.Name);
     return runPortfolio(ProgramOptions(Args), W,
-                        W.Limits.until(after(W.Limits.Seconds * Share)), Folder,
-                        P, V);
+                        W.Limits.until(after(W.Limits.Seconds * Share)), Dir, P,
+                        V);
   }
   /// Reports the result. The witness is confirmed if the verdict is \p Meant
   /// and \p Left, the list of unsupported entries, is empty.
@@ -66,11 +66,11 @@ struct Attempt {
                                         : "the witness is not confirmed");
     if (!IsConfirmed && (V.S == Meant || V.S == IsTrue))
       V.S = IsUnknown;
-    return reportResult(Args, P, Folder, V);
+    return reportResult(Args, P, Dir, V);
   }
 
   Arguments Args;
-  TemporaryFolder Folder;
+  TemporaryDirectory Dir;
   InstrumentedProgram P;
   Verdict V;
 };
@@ -148,18 +148,21 @@ int validateNonTermination(const Arguments &Args, const Witness &W) {
   if (Cycle.empty())
     return wrong("only violation witnesses for termination can be validated, "
                  "and this witness has no supported cycle");
-  TemporaryFolder Own;
-  InstrumentedProgram Asked;
-  if (!Own.createOrReport() || !buildPluginOptions(Args, Asked.Words, Names) ||
-      prepare(ProgramOptions(Args), false, Own, Asked))
+  TemporaryDirectory Own;
+  InstrumentedProgram Requested;
+  if (!Own.createOrReport() ||
+      !buildPluginOptions(Args, Requested.PluginArgs, Names) ||
+      prepare(ProgramOptions(Args), false, Own, Requested))
     return IsError;
-  if (!Asked.T.Property.ChecksOnlyTermination)
+  if (!Requested.T.Property.ChecksOnlyTermination)
     return wrong(
         "the witness describes non-termination, which does not violate '" +
         join(Names, "+") + "'");
-  const std::string Guide = Own.file(Asked.T.Property.TerminationName + ".ia"),
+  const std::string Guide =
+                        Own.file(Requested.T.Property.TerminationName + ".ia"),
                     OfStem = Own.file("stem.ia");
-  if (!writeFile(Guide, guide(Asked.T.Property.TerminationName, Stem, Cycle)) ||
+  if (!writeFile(Guide,
+                 guide(Requested.T.Property.TerminationName, Stem, Cycle)) ||
       !writeFile(OfStem, guide("Stem", Stem, {})))
     return IsError;
   const bool MayBeClosed =

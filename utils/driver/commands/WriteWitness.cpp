@@ -4,7 +4,7 @@
 #include "automaton/Parser.h"
 #include "driver/commands/Output.h"
 #include "driver/commands/Validate.h"
-#include "driver/program/LeftOut.h"
+#include "driver/program/ExcludedExecutions.h"
 #include "driver/support/Files.h"
 #include "driver/support/Property.h"
 #include "driver/witness/Formats.h"
@@ -44,16 +44,16 @@ std::vector<std::string> formulasCalled(StringRef Name,
   return Formulas;
 }
 
-/// Returns true if \p Said is an instance of the template \p Message, whose
+/// Returns true if \p Reported is an instance of the template \p Message, whose
 /// placeholders are `$1` and `@name`.
-bool matchesMessage(StringRef Said, StringRef Message) {
+bool matchesMessage(StringRef Reported, StringRef Message) {
   SmallVector<StringRef, 4> Parts;
   while (Regex("^([^$@]*)[$@][A-Za-z0-9_]*(.*)").match(Message, &Parts)) {
-    if (!Said.contains(Parts[1]))
+    if (!Reported.contains(Parts[1]))
       return false;
     Message = Parts[2];
   }
-  return Said.contains(Message);
+  return Reported.contains(Message);
 }
 
 /// A replay reports only the property's name, which all automata of one file
@@ -137,7 +137,8 @@ std::vector<Invariant> invariantsOf(const Arguments &Args,
 }
 
 /// Returns why the proof has no invariants.
-std::string whyNone(const InstrumentedProgram &P, const Verdict &V) {
+std::string explainMissingInvariants(const InstrumentedProgram &P,
+                                     const Verdict &V) {
   if (P.Report.Loops.empty())
     return "the program has no loop";
   if (V.Engine.empty() || V.isDecidedFrom(InputKind::Source))
@@ -169,8 +170,9 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
   Task.Time = Time;
 
   if (V.S == IsTrue) {
-    if (const std::string What = describeLeftOut(Args); !What.empty())
-      return What + " were not checked";
+    if (const std::string Description = describeExcluded(Args);
+        !Description.empty())
+      return Description + " were not checked";
     if (IsGraph) {
       printGraphML(nullptr, Task, OS);
       outs() << "  invariants are not written to GraphML witnesses; use the "
@@ -180,7 +182,8 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
     const std::vector<Invariant> Invariants = invariantsOf(Args, P, V);
     printYAML(Invariants, Task, OS);
     if (Invariants.empty())
-      outs() << "  the witness has no invariants: " << whyNone(P, V) << '\n';
+      outs() << "  the witness has no invariants: "
+             << explainMissingInvariants(P, V) << '\n';
     return "";
   }
 
@@ -217,10 +220,10 @@ bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P,
       continue;
     std::string Text;
     raw_string_ostream OS(Text);
-    const std::string WhyNot =
+    const std::string Refusal =
         printWitness(Args, P, V, sys::path::extension(File) == ".graphml", OS);
-    if (!WhyNot.empty())
-      outs() << "  no witness: " << WhyNot << '\n';
+    if (!Refusal.empty())
+      outs() << "  no witness: " << Refusal << '\n';
     else if (!writeFile(File, OS.str()))
       return false;
   }

@@ -237,8 +237,9 @@ public:
       if (!F.isAboutBound())
         continue;
       Unwound Loop(F);
-      const auto Known = T.Rounds.find({Loop.Where.Function, Loop.Where.Line});
-      if (Known != T.Rounds.end() && Known->second + 2 <= Limit &&
+      const auto Known =
+          T.TripCounts.find({Loop.Where.Function, Loop.Where.Line});
+      if (Known != T.TripCounts.end() && Known->second + 2 <= Limit &&
           Further.try_emplace(Loop.Name, Known->second + 2).second)
         HasKnown = true;
       else
@@ -315,7 +316,7 @@ std::vector<std::string> baseCommand(StringRef Program, const Task &T) {
   if (T.Property
           .MustTerminate) // Otherwise `while (1);` ends the path like an assumption.
     Common.push_back("--no-self-loops-to-assumptions");
-  if (is_contained(T.Unlike, CharIsUnsigned))
+  if (is_contained(T.DataModelDeviations, CharIsUnsigned))
     Common.push_back("--unsigned-char");
   Common.insert(Common.end(), T.Prepared.OwnChecks.begin(),
                 T.Prepared.OwnChecks.end());
@@ -341,7 +342,7 @@ Answer runCBMC(StringRef Program, Session &S) {
     *llvm::find(Command, T.Program) = S.file("overflows.c");
     Command.push_back("--signed-overflow-check");
     ProcessStatus E = S.run(Command);
-    if (E.What != ProcessStatus::How::Exited)
+    if (E.Termination != ProcessStatus::How::Exited)
       return S.ended("cbmc", E);
     for (const Failure &F : failures(S.log()))
       if (F.Name.contains(".overflow."))
@@ -350,7 +351,7 @@ Answer runCBMC(StringRef Program, Session &S) {
                                F.Text.str());
     return Answer::proof();
   };
-  std::string Beyond;
+  std::string ExceededLimit;
   do {
     // A trace is cheap compared with the search, and there may be no time to
     // repeat the search.
@@ -358,8 +359,9 @@ Answer runCBMC(StringRef Program, Session &S) {
     Options.push_back("--trace");
     ProcessStatus E = S.run(With(Options));
     StringRef Log = S.log();
-    if (E.What != ProcessStatus::How::Exited)
-      return Beyond.empty() ? S.ended("cbmc", E) : Answer::unknown(Beyond);
+    if (E.Termination != ProcessStatus::How::Exited)
+      return ExceededLimit.empty() ? S.ended("cbmc", E)
+                                   : Answer::unknown(ExceededLimit);
     if (StringRef Violated = violated(T, Log); !Violated.empty()) {
       Answer A = Answer::alarm();
       // A second run without slicing yields all inputs.
@@ -375,14 +377,14 @@ Answer runCBMC(StringRef Program, Session &S) {
         const ProcessStatus E = S.run(Whole);
         const StringRef Log = S.log();
         A = Answer::alarm();
-        if (E.What == ProcessStatus::How::Exited)
+        if (E.Termination == ProcessStatus::How::Exited)
           (void)readTrace(Log, violated(T, Log), A);
         return E;
       };
       if (readTrace(Log, Violated, A)) {
         A.Again = Again;
       } else {
-        if (E = Again(S, A); E.What != ProcessStatus::How::Exited)
+        if (E = Again(S, A); E.Termination != ProcessStatus::How::Exited)
           return S.ended("cbmc", E);
         Log = S.log();
       }
@@ -397,10 +399,10 @@ Answer runCBMC(StringRef Program, Session &S) {
       return Answer::unknown("cbmc has no model of the function '" +
                              Missing.str() + "'");
     // A proof is impossible, but a larger bound may still reveal a violation.
-    if (const std::string Why =
+    if (const std::string Reason =
             describeModelLimit(findBodilessCallee(Log, true));
-        !Why.empty()) {
-      Beyond = Why;
+        !Reason.empty()) {
+      ExceededLimit = Reason;
       continue;
     }
     if (Log.contains("VERIFICATION SUCCESSFUL") ||
@@ -421,8 +423,8 @@ Answer runCBMC(StringRef Program, Session &S) {
         unlessSkipped(Answer::proof(), cbmcEngine(), S).K == Answer::Kind::True)
       Loops.note(Log, S.Done);
   } while (Loops.increaseBounds(S.log()));
-  if (!Beyond.empty())
-    return Answer::unknown(Beyond);
+  if (!ExceededLimit.empty())
+    return Answer::unknown(ExceededLimit);
   // The preconditions of CBMC's library functions are assertions too.
   for (const Failure &F : failures(S.log()))
     if (!F.isAboutBound())
@@ -488,7 +490,7 @@ Error addCBMCOptions(const Preparation &In, const Task &T,
                      std::vector<std::string> &Options) {
   // Track one nondeterministically chosen allocation. This is cheaper but can
   // cause false alarms, which replay filters out (Capabilities::OmitsChoices).
-  if (none_of(In.Program.Words,
+  if (none_of(In.Program.PluginArgs,
               [](StringRef Option) { return Option.consume_front("blocks="); }))
     Options.push_back("blocks=1");
   if (!T.Facts.Frees)

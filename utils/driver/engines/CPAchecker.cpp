@@ -40,16 +40,16 @@ const std::pair<const char *, const char *> UnsoundWarnings[] = {
 std::string findUnsoundWarning(StringRef Log) {
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
-  for (const auto &[Words, Why] : UnsoundWarnings)
+  for (const auto &[Pattern, Reason] : UnsoundWarnings)
     for (StringRef Line : Lines) {
       SmallVector<StringRef, 2> Groups;
-      if (!Regex(Words).match(Line, &Groups))
+      if (!Regex(Pattern).match(Line, &Groups))
         continue;
       else if (Groups.size() < 2)
-        return Why;
+        return Reason;
       else if (Groups[1] != "reach_error" &&
                Groups[1].substr(0, 11) != "__VERIFIER_")
-        return Why + (" ('" + Groups[1] + "')").str();
+        return Reason + (" ('" + Groups[1] + "')").str();
     }
   return {};
 }
@@ -75,11 +75,11 @@ void readHarness(StringRef Text, Answer &A) {
   }
 }
 
-/// Returns the file `Counterexample.N<Suffix>` in \p Folder, or an empty
+/// Returns the file `Counterexample.N<Suffix>` in \p Dir, or an empty
 /// string.
-std::string counterexample(StringRef Folder, StringRef Suffix) {
+std::string counterexample(StringRef Dir, StringRef Suffix) {
   std::error_code Error;
-  for (sys::fs::directory_iterator At(Folder, Error), End; At != End && !Error;
+  for (sys::fs::directory_iterator At(Dir, Error), End; At != End && !Error;
        At.increment(Error)) {
     StringRef Name = sys::path::filename(At->path());
     if (Name.consume_front("Counterexample.") && Name.consume_back(Suffix))
@@ -106,10 +106,10 @@ json::Object variablesOf(StringRef File, Session &S) {
 /// Variables. Basic blocks must not be aggregated, because within one the
 /// analysis tracks every variable.
 std::string plainValuesOnly(const json::Object &Variables) {
-  constexpr size_t LongestWord = 100000;
+  constexpr size_t MaxArgLength = 100000;
   std::string Names = "__CPAchecker_TMP_[0-9]+|__retval__";
   for (const std::string &Name : textsOf(Variables, "plain"))
-    if (Names.size() < LongestWord)
+    if (Names.size() < MaxArgLength)
       Names += "|" + Regex::escape(Name);
   return " --option cpa.composite.aggregateBasicBlocks=false --option "
          "precision.variableBlacklist=.* --option "
@@ -156,7 +156,7 @@ Answer runAnalysis(const Twine &How, StringRef Program, Session &S,
 
 /// Runs the default configuration. An exception in one of its analyses aborts
 /// all of them; the predicate analysis then gets the remaining time.
-Answer ask(StringRef Program, Session &S, StringRef File) {
+Answer analyzeFile(StringRef Program, Session &S, StringRef File) {
   const Answer First = runAnalysis("--default --timelimit {seconds}s" +
                                        plainValuesOnly(variablesOf(File, S)),
                                    Program, S, File);
@@ -186,7 +186,7 @@ Answer runForCondition(StringRef Config, StringRef Program, Session &S) {
   const json::Object Variables = variablesOf(S.T.Program, S);
   if (const auto Unseen = Variables.getBoolean("unseenCalls");
       !Unseen || *Unseen)
-    return ask(Program, S, S.T.Program);
+    return analyzeFile(Program, S, S.T.Program);
   // CPAchecker writes the condition after its own time limit, so leave time for
   // that.
   constexpr double ToBegin = 2, Share = 0.7;
@@ -230,10 +230,10 @@ Answer runCPAchecker(StringRef Program, Session &S) {
     if (const std::string Config = conditionalConfig(Program); !Config.empty())
       return runForCondition(Config, Program, S);
   if (S.T.Prepared.Parts.empty())
-    return ask(Program, S, S.T.Program);
+    return analyzeFile(Program, S, S.T.Program);
   Answer A;
   for (const std::string &Part : S.T.Prepared.Parts) {
-    A = ask(Program, S, Part);
+    A = analyzeFile(Program, S, Part);
     if (A.K != Answer::Kind::True)
       return A;
   }

@@ -21,8 +21,8 @@ const char Harness[] =
     "void __VERIFIER_assume(int c) { if (!c) abort(); }\n";
 
 /// Splits \p Command at white space, except within single or double quotes.
-std::vector<std::string> wordsOf(StringRef Command) {
-  std::vector<std::string> Words;
+std::vector<std::string> splitCommandLine(StringRef Command) {
+  std::vector<std::string> Argv;
   bool Inside = false;
   char Quote = 0;
   for (char C : Command) {
@@ -31,14 +31,14 @@ std::vector<std::string> wordsOf(StringRef Command) {
       continue;
     }
     if (!Inside)
-      Words.emplace_back();
+      Argv.emplace_back();
     Inside = true;
     if (Quote ? C == Quote : C == '\'' || C == '"')
       Quote = Quote ? 0 : C;
     else
-      Words.back() += C;
+      Argv.back() += C;
   }
-  return Words;
+  return Argv;
 }
 
 } // namespace
@@ -57,15 +57,15 @@ std::vector<std::string> commandOf(StringRef Line, Session &S,
       {"{bits}", S.T.Is32 ? "32" : "64"},
       {"{model}", S.T.Is32 ? "ILP32" : "LP64"},
       {"{seconds}", std::to_string(std::max(1, static_cast<int>(S.left())))}};
-  std::vector<std::string> Words = wordsOf(Line);
-  for (std::string &Word : Words)
+  std::vector<std::string> Argv = splitCommandLine(Line);
+  for (std::string &Arg : Argv)
     for (const auto &[Name, Value] : Values)
-      for (size_t At = Word.find(Name.str()); At != std::string::npos;
-           At = Word.find(Name.str(), At + Value.size()))
-        Word.replace(At, Name.size(), Value);
-  if (Words.empty())
+      for (size_t At = Arg.find(Name.str()); At != std::string::npos;
+           At = Arg.find(Name.str(), At + Value.size()))
+        Arg.replace(At, Name.size(), Value);
+  if (Argv.empty())
     Failure = Answer::failed("the engine's command is empty");
-  return Words;
+  return Argv;
 }
 
 Answer readAnswer(StringRef Engine, const Session &S, const ProcessStatus &E,

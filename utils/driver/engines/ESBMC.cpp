@@ -16,7 +16,7 @@ namespace transver {
 namespace {
 
 /// The prefix of the variables in which the profile `esbmc` stores each input.
-const StringRef Kept = "__transver_input_";
+const StringRef InputPrefix = "__transver_input_";
 
 /// Reads the inputs from a trace. Each state is a line `State N file F line L
 /// column C function NAME thread T` followed by `VARIABLE = VALUE (BITS)`.
@@ -29,7 +29,7 @@ void readTrace(StringRef Log, Answer &A) {
     if (Line.substr(0, 6) == "State ")
       IsInput = Line.contains(" function __VERIFIER_nondet_");
     auto [Variable, Rest] = Line.trim().split(" = ");
-    if (!IsInput || !Variable.consume_front(Kept))
+    if (!IsInput || !Variable.consume_front(InputPrefix))
       continue;
     StringRef Type = typeOfNondet(Variable);
     auto [Value, Bits] = Rest.split(" (");
@@ -54,15 +54,15 @@ Answer runESBMC(StringRef Program, Session &S) {
   // ESBMC's own Clang would reject legacy C that the user's flags allow.
   std::string Line = "--{bits} --incremental-bmc --unlimited-k-steps --quiet "
                      "-Wc,-Wno-everything";
-  if (is_contained(S.T.Unlike, CharIsUnsigned))
+  if (is_contained(S.T.DataModelDeviations, CharIsUnsigned))
     Line += " --funsigned-char";
   // ESBMC enables the following checks by default, so disable those that were
   // not requested.
   std::vector<std::string> Own = S.T.Prepared.OwnChecks;
   for (const std::string Check :
        {"bounds-check", "pointer-check", "div-by-zero-check", "align-check"})
-    if (const auto Asked = find(Own, "--" + Check); Asked != Own.end())
-      Own.erase(Asked);
+    if (const auto Position = find(Own, "--" + Check); Position != Own.end())
+      Own.erase(Position);
     else
       Line += " --no-" + Check;
   Line += " " + join(Own, " ") + " --timeout {seconds}s {file}";
@@ -71,7 +71,7 @@ Answer runESBMC(StringRef Program, Session &S) {
   // Replay needs every input, including those that slicing would remove.
   for (const std::string &Name : S.T.Facts.Nondet)
     Line += " --no-slice-name c:@" +
-            (Kept + (Name == "memory" ? "uchar" : Name)).str();
+            (InputPrefix + (Name == "memory" ? "uchar" : Name)).str();
   Answer Failure;
   std::vector<std::string> Command = commandOf(Line, S, Failure);
   if (Command.empty())

@@ -50,7 +50,7 @@ std::vector<std::string> memorySanitizerFlags() {
 }
 
 Session::Session(const Task &T, const Session &Outer, double Seconds)
-    : Session(T, Outer.Folder, Outer.Within) {
+    : Session(T, Outer.Dir, Outer.Within) {
   Within.Deadline = std::min(Within.Deadline, after(Seconds));
 }
 
@@ -71,8 +71,8 @@ ProcessStatus Session::runProgram(ArrayRef<std::string> Command,
                                   ArrayRef<std::string> Environment,
                                   double Seconds, bool HasShadow) {
   ProcessStatus E;
-  E.Why = whyNoSandbox();
-  if (!E.Why.empty())
+  E.Reason = getSandboxError();
+  if (!E.Reason.empty())
     return E;
   Limits L = Within;
   if (HasShadow)
@@ -91,11 +91,11 @@ ProcessStatus Session::runProgram(ArrayRef<std::string> Command,
                   " >/proc/self/autogroup; done &) 2>/dev/null; exec \"$@\"",
               "sh"};
   append_range(Inside, Command);
-  E = runWithin(inSandbox(Inside, Environment, {Folder, written("")}), {}, L,
+  E = runWithin(inSandbox(Inside, Environment, {Dir, written("")}), {}, L,
                 Seconds);
   // The sandbox reports a signal as a shell does, as 128 plus its number.
-  if (E.What == ProcessStatus::How::Exited && E.Status > 128) {
-    E.What = ProcessStatus::How::Killed;
+  if (E.Termination == ProcessStatus::How::Exited && E.Status > 128) {
+    E.Termination = ProcessStatus::How::Killed;
     E.Status -= 128;
   }
   return E;
@@ -115,7 +115,7 @@ ProcessStatus Session::runWithin(ArrayRef<std::string> Command,
                                        static_cast<long long>(Seconds * 1000)));
   std::string Printed = file("log");
   ProcessStatus E =
-      runProcess(Command, IsHere ? "" : Folder, Printed, L, Environment);
+      runProcess(Command, IsHere ? "" : Dir, Printed, L, Environment);
   Log.clear();
   if (auto Buffer = MemoryBuffer::getFile(Printed))
     Log = (*Buffer)->getBuffer().str();
@@ -129,7 +129,7 @@ StringRef Session::lastLine() const {
 }
 
 std::string Session::file(StringRef Name) const {
-  SmallString<128> Path(Folder);
+  SmallString<128> Path(Dir);
   sys::path::append(Path, Name);
   return Path.str().str();
 }
@@ -161,7 +161,7 @@ bool Session::compile(StringRef Compiler, ArrayRef<std::string> Before,
 
 bool Session::link(ArrayRef<std::string> Command, Answer &Failure) {
   ProcessStatus E = run(Command);
-  if (E.What == ProcessStatus::How::Exited && E.Status)
+  if (E.Termination == ProcessStatus::How::Exited && E.Status)
     Failure = Answer::unknown(cannotBeLinked(Log));
   else if (!E.exitedWith(0))
     Failure = ended("the compiler", E);
@@ -179,7 +179,7 @@ Answer Session::ended(StringRef Program, const ProcessStatus &E) const {
 std::string Engine::checkDataModel(const Task &T) const {
   if (Caps.IsTester || Caps.DataModels == DataModelSupport::Any)
     return {};
-  for (const std::string &Deviation : T.Unlike)
+  for (const std::string &Deviation : T.DataModelDeviations)
     if (Deviation != CharIsUnsigned ||
         Caps.DataModels != DataModelSupport::UnsignedChar)
       return "not run: on this target " + Deviation +
@@ -211,11 +211,11 @@ StringRef typeOfNondet(StringRef Name) {
 void PartialResult::setBounds(std::vector<Finding> Bounds, unsigned Unwound) {
   // Each verified iteration becomes a copy of the loop body in the residual
   // program. Beyond a few, the extra code outweighs the benefit.
-  constexpr unsigned MaxRounds = 3;
+  constexpr unsigned MaxIterationLimit = 3;
   Found.Bounds = std::move(Bounds);
   // Subtract 2 to be safe, because engines differ on whether the first and the
   // last loop test count as unwindings.
-  Found.Rounds = std::min(std::max(Unwound, 2u) - 2, MaxRounds);
+  Found.IterationLimit = std::min(std::max(Unwound, 2u) - 2, MaxIterationLimit);
 }
 
 Input readInput(StringRef Line) {

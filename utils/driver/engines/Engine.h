@@ -61,7 +61,7 @@ struct Answer {
   std::function<ProcessStatus(class Session &, Answer &)> Again;
   /// The arguments, environment and files, if the program reads more than
   /// Inputs.
-  std::optional<ProgramInputs> World;
+  std::optional<ProgramInputs> EnvironmentInputs;
   bool RanNatively = false; ///< A native execution reached the error.
   /// That execution does not terminate: its relevant state has repeated.
   bool IsEndless = false;
@@ -86,13 +86,13 @@ struct Answer {
   /// it differs from the program that was to be checked.
   std::vector<std::string> Instead;
 
-  static Answer unknown(std::string Why) {
+  static Answer unknown(std::string Reason) {
     Answer A;
-    A.Reason = std::move(Why);
+    A.Reason = std::move(Reason);
     return A;
   }
-  static Answer failed(std::string Why) {
-    Answer A = unknown(std::move(Why));
+  static Answer failed(std::string Reason) {
+    Answer A = unknown(std::move(Reason));
     A.K = Kind::Failed;
     return A;
   }
@@ -145,8 +145,8 @@ struct PartialResult {
 /// One run of one engine, with its working directory and resource limits.
 class Session {
 public:
-  Session(const Task &T, std::string Folder, Limits Within)
-      : T(T), Folder(std::move(Folder)), Within(Within) {}
+  Session(const Task &T, std::string Dir, Limits Within)
+      : T(T), Dir(std::move(Dir)), Within(Within) {}
   /// Creates a session for another task, which shares the directory of \p Outer
   /// and gets at most \p Seconds of its time.
   Session(const Task &T, const Session &Outer, double Seconds);
@@ -198,7 +198,7 @@ private:
                           llvm::ArrayRef<std::string> Environment, Limits L,
                           double Seconds, bool IsHere = false);
 
-  std::string Folder;
+  std::string Dir;
   Limits Within;
   std::string Log;
 };
@@ -274,8 +274,8 @@ struct Capabilities {
 struct Preparation {
   const ProgramOptions &Source;
   const InstrumentedProgram &Program;
-  const TemporaryFolder &Folder; ///< Shared by all engines.
-  std::string Name;              ///< A prefix for the engine's files in Folder.
+  const TemporaryDirectory &Dir; ///< Shared by all engines.
+  std::string Name;              ///< A prefix for the engine's files in Dir.
   /// Overflow of the instrumentation's log of memory writes must count as a
   /// violation (EngineInstance::IsForProof).
   bool IsForProof = false;

@@ -12,8 +12,8 @@ namespace {
 
 /// A known kind of failure, with a description and advice for the user.
 struct Cause {
-  const char *Words; ///< A regular expression for a log line.
-  const char *What, *Help;
+  const char *Pattern; ///< A regular expression for a log line.
+  const char *Description, *Help;
   /// The result is "unknown" rather than a failure: the engine ran out of a
   /// resource or does not support the program.
   bool IsAnswer;
@@ -38,8 +38,8 @@ const Cause Causes[] = {
      "error while loading shared libraries",
      "the engine cannot be started", "install the missing dependency", false}};
 
-bool matches(const char *Words, StringRef Line) {
-  return Regex(Words, Regex::IgnoreCase).match(Line);
+bool matches(const char *Pattern, StringRef Line) {
+  return Regex(Pattern, Regex::IgnoreCase).match(Line);
 }
 
 /// Truncates and quotes \p Line for use in a message.
@@ -77,10 +77,10 @@ std::string firstError(StringRef Log) {
 std::string cannotBeLinked(StringRef Log) {
   const std::string Text = "the program cannot be linked";
   // `ld: x.o: in function ...: x.c:(.text+0x1): undefined reference to `f'`
-  for (StringRef Words :
+  for (StringRef Pattern :
        {"undefined reference to", "undefined symbol", "multiple definition of",
         "duplicate symbol", "cannot find "}) {
-    size_t At = Log.find(Words);
+    size_t At = Log.find(Pattern);
     if (At != StringRef::npos)
       return (Text + ": " + Log.substr(At).split('\n').first.split(';').first)
           .str();
@@ -90,9 +90,9 @@ std::string cannotBeLinked(StringRef Log) {
 
 Answer diagnoseFailure(StringRef Engine, const ProcessStatus &E,
                        StringRef Log) {
-  if (E.What == ProcessStatus::How::TimedOut)
+  if (E.Termination == ProcessStatus::How::TimedOut)
     return Answer::unknown("out of time; a larger --timelimit may help");
-  if (E.What == ProcessStatus::How::Stopped)
+  if (E.Termination == ProcessStatus::How::Stopped)
     return Answer::unknown(describe(E));
   // Errors appear near the start or the end, and a log can be huge.
   constexpr size_t First = 1 << 18, Last = 1 << 12;
@@ -102,25 +102,25 @@ Answer diagnoseFailure(StringRef Engine, const ProcessStatus &E,
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
   for (const Cause &C : Causes) {
-    Regex Words(C.Words, Regex::IgnoreCase);
+    Regex Pattern(C.Pattern, Regex::IgnoreCase);
     for (StringRef Line : Lines)
-      if (Words.match(Line)) {
+      if (Pattern.match(Line)) {
         std::string Text =
-            std::string(C.What) + "; " + C.Help + ": " + quoted(Line);
+            std::string(C.Description) + "; " + C.Help + ": " + quoted(Line);
         return C.IsAnswer ? Answer::unknown(Text)
                           : Answer::failed((Engine + ": " + Text).str());
       }
   }
   // Some engines exit with status 0 after an error.
-  std::string Words = firstError(Log);
-  if (E.exitedWith(0) && !matches("^error|exception in thread", Words))
+  std::string Pattern = firstError(Log);
+  if (E.exitedWith(0) && !matches("^error|exception in thread", Pattern))
     return Answer::unknown((Engine + " gave no verdict").str());
   std::string Text = Engine.str();
   if (!E.exitedWith(0))
     Text += ": " + describe(E);
-  if (E.What == ProcessStatus::How::Killed)
+  if (E.Termination == ProcessStatus::How::Killed)
     Text += "; try another engine";
-  return Answer::failed(Text + (Words.empty() ? "" : ": " + quoted(Words)));
+  return Answer::failed(Text + (Pattern.empty() ? "" : ": " + quoted(Pattern)));
 }
 
 } // namespace transver

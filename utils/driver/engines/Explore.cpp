@@ -40,15 +40,15 @@ bool isDeterministic(StringRef Name, bool HasInput) {
   static const LibraryTable Library(EmbeddedLibrary);
   const std::optional<External> Effect = Library.getEffect(Name);
   const ArrayRef<Trait> Traits = Library.getTraits(Name);
-  for (External E : {External::Pure, External::Output, External::Ends,
+  for (External E : {External::Pure, External::Output, External::NoReturn,
                      External::Allocates, External::Frees, External::Resizes,
-                     External::Fills, External::CopiesText})
+                     External::Fills, External::CopiesString})
     if (Effect == E)
       return true;
-  return is_contained(Traits, Trait::Computes) ||
+  return is_contained(Traits, Trait::IsDeterministic) ||
          is_contained(Traits, Trait::RegistersExitHandler) ||
-         (HasInput &&
-          (Effect == External::Jumps || is_contained(Traits, Trait::Repeats)));
+         (HasInput && (Effect == External::Jumps ||
+                       is_contained(Traits, Trait::IsReproducible)));
 }
 
 } // namespace
@@ -128,7 +128,7 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
   Link.insert(
       Link.end(),
       {S.file("program.o"),
-       T.RuntimeFolder + (T.Facts.HasThreads ? "/threads.c" : "/explore.c"),
+       T.RuntimeDir + (T.Facts.HasThreads ? "/threads.c" : "/explore.c"),
        "-Wl,--wrap=main,--wrap=free,--wrap=realloc,--wrap=getline,--"
        "wrap=getdelim",
        "-lm", "-o", S.file("program")});
@@ -157,17 +157,18 @@ std::vector<std::string> sanitizerFlags(const Task &T) {
 /// uninitialized values, repeats the search under MemorySanitizer, unless \p
 /// WasThere indicates that it was already enabled.
 Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
-  std::string Why = findNondeterminism(S.T, S.file("program.o"));
+  std::string Reason = findNondeterminism(S.T, S.file("program.o"));
   if (S.T.Facts.HasThreads)
-    Why = "the program uses threads";
+    Reason = "the program uses threads";
   if (S.T.Facts.HasAssembly)
-    Why = "the program contains assembly code";
+    Reason = "the program contains assembly code";
   if (S.T.Options.MallocMayFail)
-    Why = "not every allocation failure was tried";
+    Reason = "not every allocation failure was tried";
   Answer Failure;
-  if (Why.empty() && !WasThere && !build(S, sanitizerFlags(S.T), Failure))
-    Why = "MemorySanitizer is not available to detect uninitialized variables";
-  if (Why.empty() && !WasThere) {
+  if (Reason.empty() && !WasThere && !build(S, sanitizerFlags(S.T), Failure))
+    Reason =
+        "MemorySanitizer is not available to detect uninitialized variables";
+  if (Reason.empty() && !WasThere) {
     ProcessStatus E =
         S.runProgram({S.file("program")}, Environment, 0, /*HasShadow=*/true);
     if (!E.exitedWith(0))
@@ -182,16 +183,16 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
       return A;
     }
     if (StringRef(S.log()).contains("MemorySanitizer"))
-      Why = "execution depends on an uninitialized variable";
+      Reason = "execution depends on an uninitialized variable";
     else if (StringRef(S.log()).contains("signed integer overflow"))
-      Why = "the program has a signed overflow, which is undefined";
+      Reason = "the program has a signed overflow, which is undefined";
     else if (!verdictOf(S).contains("VERDICT true") ||
              !verdictOf(S).contains(" exhaustive"))
-      Why = "repeated executions behave differently";
+      Reason = "repeated executions behave differently";
   }
-  if (!Why.empty())
+  if (!Reason.empty())
     return Answer::unknown(
-        "no violation found, but other executions may exist: " + Why);
+        "no violation found, but other executions may exist: " + Reason);
   Answer A = Answer::proof();
   A.IsUnconditional = WasThere;
   return A;

@@ -89,7 +89,7 @@ public:
                                           S.file("harness.c")};
       Command.insert(Command.end(), Then.begin(), Then.end());
       ProcessStatus E = S.run(Command, {}, Seconds);
-      if (E.What != ProcessStatus::How::Exited) {
+      if (E.Termination != ProcessStatus::How::Exited) {
         Failure = S.ended("frama-c", E);
         return false;
       }
@@ -122,8 +122,8 @@ private:
 
 Answer runFramaC(StringRef Program, Session &S) {
   Answer Failure;
-  if (std::string Why = unseen(S.T); !Why.empty())
-    return Answer::unknown(Why);
+  if (std::string Reason = unseen(S.T); !Reason.empty())
+    return Answer::unknown(Reason);
   auto Text = MemoryBuffer::getFile(S.T.Program);
   if (!Text)
     return Answer::failed("cannot read the program");
@@ -244,8 +244,8 @@ bool isOpen(const Findings &F) {
 
 Answer findWithEva(StringRef Program, Session &S, StringRef Name,
                    Findings &Found) {
-  if (std::string Why = unseen(S.T); !Why.empty())
-    return Answer::unknown(Why);
+  if (std::string Reason = unseen(S.T); !Reason.empty())
+    return Answer::unknown(Reason);
   auto Text = MemoryBuffer::getFile(S.T.Program);
   if (!Text)
     return Answer::failed("cannot read the program");

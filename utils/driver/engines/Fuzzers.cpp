@@ -50,17 +50,17 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
     Harness.push_back("-DTRANSVER_ENDS");
   // Only a program that reads external input needs a dictionary.
   if (!findNondeterminism(T, S.file("program.o")).empty()) {
-    std::string Words;
-    for (const std::string &Word : T.Words)
-      Words += Word + ",\n";
-    if (!S.write("words.h", Words, Failure))
+    std::string Dictionary;
+    for (const std::string &Literal : T.Literals)
+      Dictionary += Literal + ",\n";
+    if (!S.write("words.h", Dictionary, Failure))
       return false;
     Harness.push_back("-DTRANSVER_WORDS=\"" + S.file("words.h") + "\"");
   }
   for (const std::string &Flag : harnessFlags(T))
     Harness.push_back(Flag);
-  Harness.insert(Harness.end(), {"-c", T.RuntimeFolder + "/fuzz.c", "-o",
-                                 S.file("harness.o")});
+  Harness.insert(Harness.end(),
+                 {"-c", T.RuntimeDir + "/fuzz.c", "-o", S.file("harness.o")});
   ProcessStatus E = S.run(Harness);
   if (!E.exitedWith(0))
     Failure = S.ended("the compiler", E);
@@ -96,7 +96,7 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
   std::vector<std::string> ProgramFlags, HarnessFlags;
   if (IsLibFuzzer)
     ProgramFlags = {"-fsanitize=fuzzer-no-link", "-include",
-                    T.RuntimeFolder + "/sections.h"};
+                    T.RuntimeDir + "/sections.h"};
   else
     HarnessFlags = {"-DTRANSVER_AFL"};
   std::vector<std::string> Own = fuzzedProgramFlags();
@@ -144,7 +144,7 @@ bool readFound(Session &S, Answer &A) {
     else if (!Line.empty())
       A.Inputs.push_back(readInput(Line));
   }
-  A.World = readProgramInputs(S.written("given"));
+  A.EnvironmentInputs = readProgramInputs(S.written("given"));
   return true;
 }
 
@@ -202,17 +202,17 @@ Answer runLibFuzzer(StringRef, Session &S) {
   const bool IsWatched =
       (S.T.Property.FaultIsError || S.T.Property.UninitializedIsError) &&
       !findNondeterminism(S.T, S.file("program.o")).empty();
-  std::vector<std::string> Folders = {S.file("seeds")};
+  std::vector<std::string> Dirs = {S.file("seeds")};
   const WorkLimits &Work = S.workLimits();
   unsigned RunsLeft = Work.Runs;
   // Fuzz in phases, and rerun each phase's corpus under the sanitizer.
   for (double Part : {0.2, 0.4, 0.75, 1.0}) {
     if (!IsWatched && Part < 1)
       continue;
-    Folders.insert(Folders.begin(),
-                   S.written("corpus" + std::to_string(Folders.size())));
-    (void)sys::fs::create_directory(Folders.front());
-    S.Done.Corpora = Folders;
+    Dirs.insert(Dirs.begin(),
+                S.written("corpus" + std::to_string(Dirs.size())));
+    (void)sys::fs::create_directory(Dirs.front());
+    S.Done.Corpora = Dirs;
     std::vector<std::string> Command = {
         S.file("program"),
         "-max_len=4096",
@@ -230,17 +230,17 @@ Answer runLibFuzzer(StringRef, Session &S) {
       Command.push_back("-runs=" + utostr(std::min<unsigned>(Runs, INT_MAX)));
       RunsLeft -= Runs;
     }
-    Command.insert(Command.end(), Folders.begin(), Folders.end());
+    Command.insert(Command.end(), Dirs.begin(), Dirs.end());
     ProcessStatus E = S.runProgram(Command, Entries);
     if (readFound(S, A))
       return A;
-    if (E.What == ProcessStatus::How::Exited && E.Status)
+    if (E.Termination == ProcessStatus::How::Exited && E.Status)
       return S.ended("libFuzzer", E);
-    if (Part == 1 || (Folders.size() == 2 && !buildWatched(S)))
+    if (Part == 1 || (Dirs.size() == 2 && !buildWatched(S)))
       continue;
     const std::string Checks =
         "_OPTIONS=symbolize=0:detect_leaks=0:allocator_may_return_null=1";
-    S.runProgram({S.file("watched"), Folders.front(), Folders.back()},
+    S.runProgram({S.file("watched"), Dirs.front(), Dirs.back()},
                  {Entries[0], Entries[1], "ASAN" + Checks, "MSAN" + Checks}, 0,
                  /*HasShadow=*/true);
     if (readFound(S, A))
@@ -272,7 +272,7 @@ Answer runAFL(StringRef Program, Session &S) {
        "AFL_NO_AFFINITY=1", "AFL_BENCH_UNTIL_CRASH=1", "AFL_QUIET=1"});
   if (readFound(S, A))
     return A;
-  if (E.What == ProcessStatus::How::Exited && E.Status)
+  if (E.Termination == ProcessStatus::How::Exited && E.Status)
     return S.ended("afl-fuzz", E);
   return Answer::unknown("no violation found by fuzzing");
 }

@@ -54,7 +54,7 @@ bool readTest(StringRef Bytes, std::vector<Input> &Inputs) {
     return IsGood ? support::endian::read32be(Four.data()) : 0;
   };
   IsGood &= Number() >= 2;
-  for (uint32_t Words = Number(); IsGood && Words; --Words)
+  for (uint32_t NumArgs = Number(); IsGood && NumArgs; --NumArgs)
     Take(Number());
   Take(8);
   for (uint32_t Objects = Number(); IsGood && Objects; --Objects) {

@@ -26,7 +26,7 @@ std::vector<std::string> harnessFlags(const Task &T) {
   if (T.Is32)
     Flags.push_back("-m32");
   // The harness must extend char results in the same way as the program.
-  if (is_contained(T.Unlike, CharIsUnsigned))
+  if (is_contained(T.DataModelDeviations, CharIsUnsigned))
     Flags.push_back("-funsigned-char");
   return Flags;
 }

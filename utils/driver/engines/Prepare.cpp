@@ -13,7 +13,7 @@
 
 #include "driver/engines/Engine.h"
 #include "driver/engines/Skipped.h"
-#include "driver/program/LeftOut.h"
+#include "driver/program/ExcludedExecutions.h"
 #include "driver/support/Files.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -28,8 +28,8 @@ Error prepareError(const Twine &Message) {
 
 Error addAutomaton(const Preparation &In, StringRef Name, StringRef Text,
                    std::vector<std::string> &Options) {
-  Options.push_back("automaton=" + In.Folder.file(Name));
-  if (writeWholeFile(In.Folder.file(Name), Text))
+  Options.push_back("automaton=" + In.Dir.file(Name));
+  if (writeWholeFile(In.Dir.file(Name), Text))
     return prepareError("cannot write the engine's input file");
   return Error::success();
 }
@@ -38,7 +38,7 @@ Error addAutomaton(const Preparation &In, StringRef Name, StringRef Text,
 /// so it cannot decide a program that compares a dangling pointer. The
 /// assertions query such pointers, which CBMC reports. The entry transition
 /// avoids the warning that the automaton matches nowhere.
-static const char Unlike[] = R"(INSTRUMENTATION AUTOMATON Unlike
+static const char DeviationAutomaton[] = R"(INSTRUMENTATION AUTOMATON Unlike
 BLOCKS known;
 LOCAL int asked = 1;   // that is all
 INITIAL STATE Run;
@@ -54,7 +54,7 @@ END AUTOMATON
 
 Error addAllocatorChecks(const Preparation &In,
                          std::vector<std::string> &Options) {
-  return addAutomaton(In, "unlike.ia", Unlike, Options);
+  return addAutomaton(In, "unlike.ia", DeviationAutomaton, Options);
 }
 
 /// Returns why "no violation found" is not a proof, or an empty string if it is
@@ -64,7 +64,7 @@ static std::string proofCaveat(const Capabilities &Caps, const Task &T,
                                const Claim &Soundness) {
   const bool IsCovered = Soundness.IfRunsEnd && Caps.ProvesTermination &&
                          !T.Facts.HasThreads && !T.Facts.HasConstructors;
-  return IsCovered ? "" : Soundness.WhyNot;
+  return IsCovered ? "" : Soundness.Refusal;
 }
 
 /// Returns the options that turn the instrumentation's own limits into errors.
@@ -79,8 +79,8 @@ static std::vector<std::string> limitOptions(const Engine &E,
 }
 
 static std::string programPath(const Preparation &In) {
-  return In.Folder.file(
-      In.Name + (In.IsForProof ? "-program-for-proofs.c" : "-program.c"));
+  return In.Dir.file(In.Name +
+                     (In.IsForProof ? "-program-for-proofs.c" : "-program.c"));
 }
 
 Error Engine::prepare(const Preparation &In, Task &T) const {
@@ -127,10 +127,10 @@ Error Engine::writeInProfile(const Preparation &In, Task &T,
   T.ProfileFacts = Report.Program;
   T.Prepared.NoProof = proofCaveat(Caps, T, soundnessClaim(Report));
   const Claim Alarm = alarmClaim(Report);
-  if (!T.Prepared.FailsAtBounds && P.Alarms.WhyNot.empty() &&
+  if (!T.Prepared.FailsAtBounds && P.Alarms.Refusal.empty() &&
       P.Granted.empty() &&
       !(Alarm.IfUnboundedMemory && !T.Options.MallocMayFail))
-    T.Prepared.NoAlarm = Alarm.WhyNot;
+    T.Prepared.NoAlarm = Alarm.Refusal;
   return Error::success();
 }
 
@@ -138,11 +138,11 @@ std::vector<std::string>
 Engine::nativeChecks(const InstrumentedProgram &P) const {
   std::vector<std::string> Options;
   // The built-in checks know nothing of options that change the property.
-  if (!Caps.Profile || any_of(P.Words, leavesOut))
+  if (!Caps.Profile || any_of(P.PluginArgs, excludesExecutions))
     return {};
-  for (StringRef Word : P.Words)
+  for (StringRef Arg : P.PluginArgs)
     for (StringRef Key : {"assume=", "loops=", "shift=", "goal="})
-      if (Word.substr(0, Key.size()) == Key)
+      if (Arg.substr(0, Key.size()) == Key)
         return {};
   for (const reported::Automaton *A : checkedAutomata(P)) {
     const auto Own = nativeOf(*A, Name);
@@ -159,17 +159,19 @@ Engine::nativeChecks(const InstrumentedProgram &P) const {
 }
 
 Error Engine::prepareNative(const Preparation &In, Task &T) const {
-  T.Program = In.Folder.file(In.Name + "-program.c");
+  T.Program = In.Dir.file(In.Name + "-program.c");
   T.Prepared.OwnChecks = nativeChecks(In.Program);
   if (T.Prepared.OwnChecks.empty())
     return prepareError("the engine has no built-in check for this property");
   InstrumentedProgram Plain;
-  copy_if(In.Program.Words, std::back_inserter(Plain.Words), [](StringRef W) {
-    return !W.consume_front("property=") && !W.consume_front("automaton=");
-  });
-  if (Error Failure = addAllocatorChecks(In, Plain.Words))
+  copy_if(In.Program.PluginArgs, std::back_inserter(Plain.PluginArgs),
+          [](StringRef W) {
+            return !W.consume_front("property=") &&
+                   !W.consume_front("automaton=");
+          });
+  if (Error Failure = addAllocatorChecks(In, Plain.PluginArgs))
     return Failure;
-  if (Error Failure = addWorkarounds(In, T, Plain.Words))
+  if (Error Failure = addWorkarounds(In, T, Plain.PluginArgs))
     return Failure;
   const std::string Report = T.Program + ".json";
   if (transformAgain(

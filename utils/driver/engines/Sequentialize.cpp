@@ -22,25 +22,26 @@ std::vector<std::string> sequentializeOptions() {
   return {"avoid=threads", "skip=remark"};
 }
 
-/// Runs CBMC on the program that the plugin options \p Words generate, and
+/// Runs CBMC on the program that the plugin options \p PluginArgs generate, and
 /// stores that transformation's soundness claim in \p Soundness.
 Answer checkSequentialized(StringRef Program, Session &S,
-                           std::vector<std::string> Words, Claim &Soundness) {
+                           std::vector<std::string> PluginArgs,
+                           Claim &Soundness) {
   Task T = S.T;
   T.Program = S.file("program.c");
-  T.Rounds.clear();
-  for (const auto &[Loop, Rounds] : S.T.Rounds)
-    T.Rounds[{Loop.first == "main" ? "main_thread" : Loop.first, Loop.second}] =
-        Rounds;
-  Words.insert(Words.end(),
-               {"output=" + T.Program, "report=" + S.file("report.json")});
-  const ProcessStatus E = S.runHere(T.Prepared.Analyse(Words));
-  if (E.What != ProcessStatus::How::Exited)
+  T.TripCounts.clear();
+  for (const auto &[Loop, Estimate] : S.T.TripCounts)
+    T.TripCounts[{Loop.first == "main" ? "main_thread" : Loop.first,
+                  Loop.second}] = Estimate;
+  PluginArgs.insert(PluginArgs.end(),
+                    {"output=" + T.Program, "report=" + S.file("report.json")});
+  const ProcessStatus E = S.runHere(T.Prepared.Analyse(PluginArgs));
+  if (E.Termination != ProcessStatus::How::Exited)
     return S.ended("clang", E);
   Claim Alarm;
-  std::string Why;
+  std::string Reason;
   if (!E.exitedWith(0) ||
-      !readClaims(S.file("report.json"), Alarm, Soundness, Why))
+      !readClaims(S.file("report.json"), Alarm, Soundness, Reason))
     return Answer::unknown(
         StringRef(S.log()).split("error: ").second.split('\n').first.str());
   Session Own(T, S, S.left());
@@ -53,11 +54,11 @@ Answer runSequentialize(StringRef Program, Session &S) {
   // A check at program exit covers all executions only if none blocks forever.
   // Use a separate query for that, because its alarms are not violations and
   // would hide real ones.
-  if (A.K == Answer::Kind::True && !Soundness.WhyNot.empty() &&
+  if (A.K == Answer::Kind::True && !Soundness.Refusal.empty() &&
       S.T.Property.MustTerminate) {
-    std::vector<std::string> Words = sequentializeOptions();
-    Words.push_back("waits=error");
-    A = checkSequentialized(Program, S, Words, Soundness);
+    std::vector<std::string> PluginArgs = sequentializeOptions();
+    PluginArgs.push_back("waits=error");
+    A = checkSequentialized(Program, S, PluginArgs, Soundness);
     if (A.K == Answer::Kind::False)
       return Answer::unknown(
           "finds no violation, but that is not a proof: threads may deadlock, "
@@ -65,9 +66,9 @@ Answer runSequentialize(StringRef Program, Session &S) {
     if (Soundness.IfRunsEnd)
       Soundness = {};
   }
-  if (A.K == Answer::Kind::True && !Soundness.WhyNot.empty())
+  if (A.K == Answer::Kind::True && !Soundness.Refusal.empty())
     return Answer::unknown("finds no violation, but that is not a proof: " +
-                           Soundness.WhyNot);
+                           Soundness.Refusal);
   if (A.K == Answer::Kind::True) {
     A.IsUnconditional = true;
     A.Notes.push_back(
@@ -98,7 +99,7 @@ public:
   }
   /// Only computes the plugin's options; run() transforms the program.
   Error prepare(const Preparation &In, Task &T) const override {
-    std::vector<std::string> Common = In.Program.Words;
+    std::vector<std::string> Common = In.Program.PluginArgs;
     if (Error Failure = addProfileOptions(In, T, Common))
       return Failure;
     T.Prepared.Analyse = [&Source = In.Source,

@@ -60,9 +60,9 @@ std::optional<json::Object> analyse(Session &S, bool ChecksTermination,
 /// Selects the plugin options and, for each property, the checks that imply it.
 void prepareShapes(const ProgramOptions &Source, const InstrumentedProgram &P,
                    Task &T) {
-  std::vector<std::string> Words;
+  std::vector<std::string> PluginArgs;
   bool IsWhole = false, IsOther = false;
-  for (StringRef Word : P.Words) {
+  for (StringRef Word : P.PluginArgs) {
     const StringRef Key = Word.split('=').first;
     IsWhole |= Key == "model-dir";
     IsOther |= is_contained(
@@ -71,10 +71,10 @@ void prepareShapes(const ProgramOptions &Source, const InstrumentedProgram &P,
                                           "input-size", "allocations",
                                           "library", "with", "invariants"}),
                      Key))
-      Words.push_back(Word.str());
+      PluginArgs.push_back(Word.str());
   }
   if (T.Options.MallocMayFail)
-    Words.push_back("allocations=may-fail");
+    PluginArgs.push_back("allocations=may-fail");
   // A property may have several automata.
   std::map<std::string, std::optional<std::vector<std::string>>> ByName;
   for (const reported::Automaton *A : checkedAutomata(P)) {
@@ -89,8 +89,8 @@ void prepareShapes(const ProgramOptions &Source, const InstrumentedProgram &P,
   for (auto &[Name, Own] : ByName)
     T.Prepared.ForShapes.push_back(
         {Name, Own.value_or(std::vector<std::string>())});
-  T.Prepared.Analyse = [&Source, Words](std::vector<std::string> More) {
-    append_range(More, Words);
+  T.Prepared.Analyse = [&Source, PluginArgs](std::vector<std::string> More) {
+    append_range(More, PluginArgs);
     // The contracts of <ctype.h> are more precise than glibc's lookup tables.
     return Source.pluginCommand(More, {"-w", "-D__NO_CTYPE"});
   };
@@ -101,19 +101,19 @@ Answer runShapes(StringRef, Session &S) {
   std::vector<std::string> Proved, Notes;
   std::vector<Invariant> Shown;
   const auto ChecksTermination = [](const PreparedInput::Described &Each) {
-    return is_contained(Each.Words, MayDiverge);
+    return is_contained(Each.Checks, MayDiverge);
   };
   for (const PreparedInput::Described &Each : S.T.Prepared.ForShapes)
-    if (const auto Wrong = find_if_not(Each.Words, isCheck);
-        Wrong != Each.Words.end())
+    if (const auto Wrong = find_if_not(Each.Checks, isCheck);
+        Wrong != Each.Checks.end())
       return Answer::failed("the shape analysis has no check named '" + *Wrong +
                             "'");
-    else if (Each.Words.empty())
+    else if (Each.Checks.empty())
       A.Reason = "the shape analysis cannot check " + Each.Property;
   // Termination takes longer, so check the safety properties first.
   for (const bool WithEnd : {false, true}) {
     const auto IsInThisPass = [&](const PreparedInput::Described &Each) {
-      return !Each.Words.empty() && ChecksTermination(Each) == WithEnd;
+      return !Each.Checks.empty() && ChecksTermination(Each) == WithEnd;
     };
     if (none_of(S.T.Prepared.ForShapes, IsInThisPass))
       continue;
@@ -124,8 +124,8 @@ Answer runShapes(StringRef, Session &S) {
          make_filter_range(S.T.Prepared.ForShapes, IsInThisPass)) {
       const json::Object &Open = *Found->getObject("open");
       const auto Caveat = find_if(
-          Each.Words, [&](const std::string &Word) { return Open.get(Word); });
-      if (Caveat == Each.Words.end())
+          Each.Checks, [&](const std::string &Word) { return Open.get(Word); });
+      if (Caveat == Each.Checks.end())
         Proved.push_back(Each.Property);
       else if (A.Reason.empty())
         A.Reason = Open.getString(*Caveat)->str();
@@ -135,8 +135,8 @@ Answer runShapes(StringRef, Session &S) {
     if (const json::Value *Entries = Found->get("loops");
         Entries && fromJSON(*Entries, Loops, Root))
       append_range(Shown, invariantsIn(Loops, WithEnd));
-    for (const json::Value &Why : *Found->getArray("ending"))
-      Notes.push_back("terminates: " + Why.getAsString()->str());
+    for (const json::Value &Reason : *Found->getArray("ending"))
+      Notes.push_back("terminates: " + Reason.getAsString()->str());
     if (WithEnd && Notes.empty())
       Notes.push_back("terminates: no loop has a second iteration");
   }
@@ -149,7 +149,7 @@ Answer runShapes(StringRef, Session &S) {
   A.Proved = std::move(Proved);
   A.IsMinorReason = true;
   A.IsInapplicable = all_of(S.T.Prepared.ForShapes, [](const auto &Each) {
-    return Each.Words.empty();
+    return Each.Checks.empty();
   });
   return A;
 }

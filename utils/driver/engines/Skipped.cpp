@@ -10,8 +10,8 @@ namespace transver {
 namespace {
 
 struct Warning {
-  const char *Words; ///< A regular expression for a line of output.
-  const char *What;
+  const char *Pattern; ///< A regular expression for a line of output.
+  const char *Description;
 };
 
 const Warning Warnings[] = {
@@ -66,13 +66,13 @@ static std::string findSkippedCode(const Engine &E, const Task &T,
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
   for (const Warning &W : Warnings) {
-    Regex Words(W.Words, Regex::IgnoreCase);
+    Regex Pattern(W.Pattern, Regex::IgnoreCase);
     for (StringRef Line : Lines) {
       SmallVector<StringRef, 4> Parts;
       // Input functions never have a body.
-      if (Words.match(Line, &Parts) && (Parts.size() < 3 || Parts[1].empty()))
-        return std::string(W.What) + ": '" + Line.trim().substr(0, 200).str() +
-               "'";
+      if (Pattern.match(Line, &Parts) && (Parts.size() < 3 || Parts[1].empty()))
+        return std::string(W.Description) + ": '" +
+               Line.trim().substr(0, 200).str() + "'";
     }
   }
   return {};

@@ -81,13 +81,13 @@ static std::string transitionInvariant(const CutPoint &P, const Guess &G) {
 }
 
 static std::string describeRanking(const CutPoint &P, const Guess &G) {
-  std::vector<std::string> Words;
+  std::vector<std::string> Parts;
   for (const Measure &M : *G.Order)
-    Words.push_back(P.words(M.Of));
-  if (Words.empty())
+    Parts.push_back(P.toSource(M.Of));
+  if (Parts.empty())
     return P.Recurs.empty() ? "the loop has no second iteration"
                             : "no state repeats";
-  return join(Words, ", then ") + " decreases " +
+  return join(Parts, ", then ") + " decreases " +
          (P.Is == CutPoint::Kind::Function
               ? "in each call of '" + P.Function + "'"
           : G.Span > 1 ? "over any two iterations"
@@ -97,22 +97,22 @@ static std::string describeRanking(const CutPoint &P, const Guess &G) {
 static std::string describeInvariants(const CutPoint &P, const Guess &G) {
   // Longer lists are unreadable.
   constexpr size_t Longest = 160;
-  std::vector<std::string> Words;
+  std::vector<std::string> Parts;
   bool HasMore = false;
   for (const Formula &F : G.Facts)
-    if (std::string Text = P.words(F);
-        join(Words, "; ").size() + Text.size() > Longest)
+    if (std::string Text = P.toSource(F);
+        join(Parts, "; ").size() + Text.size() > Longest)
       HasMore = true;
-    else if (!is_contained(Words, Text))
-      Words.push_back(F.is(0) ? "unreachable" : Text);
+    else if (!is_contained(Parts, Text))
+      Parts.push_back(F.is(0) ? "unreachable" : Text);
   if (HasMore)
-    Words.push_back("...");
+    Parts.push_back("...");
   return (P.Is == CutPoint::Kind::Result
               ? "where '" + P.Function + "' returns: "
           : P.Is == CutPoint::Kind::Function
               ? "in each call of '" + P.Function + "': "
               : "in each iteration: ") +
-         join(Words, "; ");
+         join(Parts, "; ");
 }
 
 static void addInvariants(const CutPoint &P, const Guess &G, Answer &A) {
@@ -123,7 +123,7 @@ static void addInvariants(const CutPoint &P, const Guess &G, Answer &A) {
   };
   for (const Formula &F : G.Facts)
     Add(F.op() == Op::Now && P.Terms[F.number()].IsGiven
-            ? P.Terms[F.number()].Words
+            ? P.Terms[F.number()].Spelling
             : sourceOf(P, F));
   if (G.Order && !G.Order->empty())
     Add(transitionInvariant(P, G));
@@ -153,7 +153,8 @@ Answer argumentOf(const Sketch &K, const Filling &Proved) {
       if (P.Terms[T].IsGiven && none_of(G.Facts, IsIt) &&
           !(G.Order &&
             any_of(*G.Order, [&](const Measure &M) { return IsIt(M.Of); })))
-        A.Unproved.push_back("'" + P.Terms[T].Words + "' (" + P.where() + ")");
+        A.Unproved.push_back("'" + P.Terms[T].Spelling + "' (" + P.where() +
+                             ")");
     }
   }
   for (const std::string &Each : A.Unproved)

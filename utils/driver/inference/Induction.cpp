@@ -27,7 +27,7 @@ bool isBounded(StringRef Program, Session &S) {
     if (S.T.Property.OverflowMayDiverge)
       Command.push_back("--signed-overflow-check");
     // Leave time for the rest of the search.
-    if (S.run(Command, {}, std::min(S.left() / 4, 3.0)).What !=
+    if (S.run(Command, {}, std::min(S.left() / 4, 3.0)).Termination !=
         ProcessStatus::How::Exited)
       return false;
     StringRef Log = S.log();
@@ -50,7 +50,7 @@ bool isBounded(StringRef Program, Session &S) {
 }
 
 Answer runInduction(StringRef Program, Session &S) {
-  Teacher Cheap(Program, S), Exact(Program, S);
+  SketchOracle Cheap(Program, S), Exact(Program, S);
   const bool HasSketch = Cheap.read(S.T.Program);
   // Without loops, this engine has no advantage over the others.
   if (!S.T.Property.ChecksLiveness &&

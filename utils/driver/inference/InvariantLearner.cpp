@@ -17,14 +17,14 @@ constexpr size_t MaxPaired = 8;
 /// probably concerns a counter that keeps growing.
 constexpr size_t MaxTries = 5;
 
-bool Facts::has(const Formula &F, bool Term::*Trait) const {
+bool InvariantLearner::has(const Formula &F, bool Term::*Trait) const {
   bool Has = false;
   F.forEachTerm(
       [&](const Formula &Leaf) { Has |= P.Terms[Leaf.number()].*Trait; });
   return Has;
 }
 
-bool Facts::isWanted(const Formula &F) const {
+bool InvariantLearner::isWanted(const Formula &F) const {
   // An invariant must mention a value that the loop modifies, because the
   // others are not havocked and need no invariant.
   if (!ForRecurrentSet)
@@ -37,7 +37,7 @@ bool Facts::isWanted(const Formula &F) const {
   return IsExpressible;
 }
 
-void Facts::addCompared() {
+void InvariantLearner::addCompared() {
   for (unsigned I = 0; I < P.Terms.size(); ++I)
     if (P.Terms[I].Is == Role::Condition)
       Compared.Atoms.insert(Compared.Atoms.end(),
@@ -53,7 +53,7 @@ void Facts::addCompared() {
   }
 }
 
-void Facts::addOfOne(unsigned I) {
+void InvariantLearner::addOfOne(unsigned I) {
   const Formula V = Formula::now(I), Old = Formula::atEntry(I);
   const Term &T = P.Terms[I];
   const bool HasOld = P.Is != CutPoint::Kind::Result || !T.Source.empty();
@@ -75,7 +75,7 @@ void Facts::addOfOne(unsigned I) {
   }
 }
 
-void Facts::addOfTwo(unsigned I, unsigned J) {
+void InvariantLearner::addOfTwo(unsigned I, unsigned J) {
   const Formula V = Formula::now(I), U = Formula::now(J);
   OfTwo.Bounds.insert(OfTwo.Bounds.end(), {{V, U}, {U, V}});
   if (!P.Terms[I].Changes || !P.Terms[J].Changes)
@@ -88,7 +88,8 @@ void Facts::addOfTwo(unsigned I, unsigned J) {
                         {K, V + U, 0}});
 }
 
-Facts::Facts(const Sketch &K, const CutPoint &P, bool ForRecurrentSet)
+InvariantLearner::InvariantLearner(const Sketch &K, const CutPoint &P,
+                                   bool ForRecurrentSet)
     : P(P), ForRecurrentSet(ForRecurrentSet), Limits{-1, 0, 1} {
   for (StringRef Digits : K.Constants)
     if (int64_t Value = 0; to_integer(Digits, Value))
@@ -121,7 +122,7 @@ Facts::Facts(const Sketch &K, const CutPoint &P, bool ForRecurrentSet)
   }
 }
 
-void Facts::addOfRun(const Sample &State) {
+void InvariantLearner::addOfRun(const Sample &State) {
   constexpr size_t Most = 3000;
   if (Run.size() < Most && !is_contained(Run, State))
     Run.push_back(State);
@@ -129,9 +130,9 @@ void Facts::addOfRun(const Sample &State) {
 
 /// Finds formulas that separate a state from the known states that satisfy a
 /// given condition.
-class Facts::Under {
+class InvariantLearner::Under {
 public:
-  Under(Facts &All, const Formula &If, const Sample &State)
+  Under(InvariantLearner &All, const Formula &If, const Sample &State)
       : All(All), State(State), OfIndex(All.has(If, &Term::OfIndex)) {
     for (const Sample &S : All.Shown)
       if (If.in(S))
@@ -236,7 +237,7 @@ private:
                          : Formula(Op::AtMost, B.Right, B.Left - *Best);
   }
 
-  Facts &All;
+  InvariantLearner &All;
   const Sample &State;
   const bool OfIndex;
   std::vector<const Sample *> Known;
@@ -245,7 +246,7 @@ private:
 };
 
 /// Returns the index ranges that a variable has or has not yet traversed.
-std::vector<Formula> Facts::ranges() const {
+std::vector<Formula> InvariantLearner::ranges() const {
   std::vector<Formula> Ranges;
   const int Index = P.find(Role::AnyIndex);
   for (unsigned I : Index < 0 ? std::vector<unsigned>() : Variables) {
@@ -266,7 +267,7 @@ std::vector<Formula> Facts::ranges() const {
   return Ranges;
 }
 
-std::vector<Formula> Facts::conditionsOf(const Sample &State) const {
+std::vector<Formula> InvariantLearner::conditionsOf(const Sample &State) const {
   std::vector<Formula> All = ranges();
   if (const int Waits = P.find(Role::Waits); Waits >= 0)
     All.insert(All.end(), {P.now(Waits), negation(P.now(Waits))});
@@ -288,7 +289,7 @@ std::vector<Formula> Facts::conditionsOf(const Sample &State) const {
 
 /// For a small state machine, returns the disjunction of its known states if
 /// that excludes \p State.
-std::optional<Formula> Facts::oneOfFew(const Sample &State) const {
+std::optional<Formula> InvariantLearner::oneOfFew(const Sample &State) const {
   constexpr size_t MaxValues = 12, MaxStates = 100;
   std::vector<unsigned> Few;
   for (unsigned I : Variables) {
@@ -318,14 +319,14 @@ std::optional<Formula> Facts::oneOfFew(const Sample &State) const {
   return Any.in(State) ? std::optional<Formula>() : Any;
 }
 
-std::vector<Formula> Facts::excluding(const Sample &State) {
+std::vector<Formula> InvariantLearner::excluding(const Sample &State) {
   const size_t Most = ForRecurrentSet ? 1 : 3;
   std::vector<Formula> Found;
   const auto Try = [&](const Formula &If) {
     Under Look(*this, If, State);
     const auto Take = [&](const std::optional<Formula> &F) {
       if (F && Found.size() < Most && none_of(Found, [&](const Formula &Each) {
-            return P.words(Each) == P.words(*F);
+            return P.toSource(Each) == P.toSource(*F);
           }))
         Found.push_back(If.is(1) ? *F : Formula(Op::Implies, If, *F));
     };

@@ -19,12 +19,13 @@
 
 namespace transver {
 
-class Facts {
+class InvariantLearner {
 public:
   /// With \p ForRecurrentSet, learns a recurrent set. Its formulas may mention
   /// unmodified variables, but must be expressible in C and may not refer to
   /// values at loop entry.
-  Facts(const Sketch &K, const CutPoint &P, bool ForRecurrentSet = false);
+  InvariantLearner(const Sketch &K, const CutPoint &P,
+                   bool ForRecurrentSet = false);
 
   /// Adds a state from a native execution, which has no pointer information.
   void addOfRun(const Sample &State);

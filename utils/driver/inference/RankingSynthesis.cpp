@@ -123,10 +123,10 @@ bool decreasesIn(const Order &O, const Iteration &R) {
 }
 
 std::optional<Order> greedily(ArrayRef<Measure> From,
-                              ArrayRef<Iteration> Rounds) {
+                              ArrayRef<Iteration> Iterations) {
   constexpr size_t Longest = 6;
   Order Found;
-  for (std::vector<Iteration> Left = Rounds; !Left.empty();) {
+  for (std::vector<Iteration> Left = Iterations; !Left.empty();) {
     const Measure *Best = nullptr;
     size_t Most = 0;
     for (const Measure &M : From) {
@@ -152,7 +152,7 @@ std::optional<Order> greedily(ArrayRef<Measure> From,
   for (size_t I = Found.size(); I-- > 0;) {
     Order Fewer = Found;
     Fewer.erase(Fewer.begin() + I);
-    if (all_of(Rounds,
+    if (all_of(Iterations,
                [&](const Iteration &R) { return decreasesIn(Fewer, R); }))
       Found = std::move(Fewer);
   }
@@ -163,10 +163,10 @@ std::optional<Order> greedily(ArrayRef<Measure> From,
 
 std::optional<Order> findRanking(const CutPoint &P, ArrayRef<Sample> Seen,
                                  Effort Most) {
-  std::vector<Iteration> Rounds;
+  std::vector<Iteration> Iterations;
   // Start with the latest samples, which are the most useful.
   for (const Sample &S : reverse(Seen))
-    Rounds.push_back({{S.AtEntry, {}}, {S.Now, {}}});
+    Iterations.push_back({{S.AtEntry, {}}, {S.Now, {}}});
   Candidates From{P};
   std::optional<Order> Best;
   for (Effort E : {Effort::Plain, Effort::Pairs, Effort::All}) {
@@ -175,7 +175,7 @@ std::optional<Order> findRanking(const CutPoint &P, ArrayRef<Sample> Seen,
     E == Effort::Plain   ? From.addPlain()
     : E == Effort::Pairs ? From.addPairs()
                          : From.addRest();
-    if (std::optional<Order> Found = greedily(From.All, Rounds);
+    if (std::optional<Order> Found = greedily(From.All, Iterations);
         Found && (!Best || Found->size() < Best->size()))
       Best = std::move(Found);
   }

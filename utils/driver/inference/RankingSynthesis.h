@@ -21,9 +21,9 @@ namespace transver {
 enum class Effort { Plain, Pairs, All };
 
 /// Returns the simplest ranking function found that decreases from AtEntry to
-/// Now in each of \p Rounds, or nothing.
+/// Now in each of \p Iterations, or nothing.
 std::optional<std::vector<Measure>>
-findRanking(const CutPoint &P, llvm::ArrayRef<Sample> Rounds, Effort Most);
+findRanking(const CutPoint &P, llvm::ArrayRef<Sample> Iterations, Effort Most);
 
 } // namespace transver
 

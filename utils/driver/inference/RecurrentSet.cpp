@@ -16,7 +16,7 @@
 #include "driver/inference/Argument.h"
 #include "driver/inference/InvariantLearner.h"
 #include "driver/inference/SketchEngine.h"
-#include "driver/inference/Teacher.h"
+#include "driver/inference/SketchOracle.h"
 #include "llvm/ADT/StringExtras.h"
 #include <deque>
 #include <numeric>
@@ -38,7 +38,7 @@ void addSeeds(const Sketch &K, const Path &P, std::vector<Seed> &Seeds) {
   std::map<unsigned, std::vector<Sample>> Last;
   for (const Seen &Each : reverse(P.States))
     if (std::vector<Sample> &Its = Last[Each.Place];
-        Each.What == TraceTag::Pair && Its.size() < 2 * Most)
+        Each.Tag == TraceTag::Pair && Its.size() < 2 * Most)
       Its.insert(Its.end(), {{Each.State.Now, Each.State.Now},
                              {Each.State.AtEntry, Each.State.AtEntry}});
   for (auto &[Place, States] : Last)
@@ -49,11 +49,11 @@ void addSeeds(const Sketch &K, const Path &P, std::vector<Seed> &Seeds) {
 /// A candidate recurrent set that contains a seed.
 struct Candidate {
   unsigned Place;
-  Facts Known;
+  InvariantLearner Known;
   std::vector<Formula> Set = {};
 
   /// Refines the set until it is closed. Returns false on failure.
-  bool close(Teacher &Oracle, Overflow Overflows) {
+  bool close(SketchOracle &Oracle, Overflow Overflows) {
     Filling With = Oracle.blank();
     With.Overflows = Overflows;
     for (unsigned AttemptsLeft = 10; AttemptsLeft; --AttemptsLeft) {
@@ -69,7 +69,7 @@ struct Candidate {
 
   bool learn(const Path &P) {
     const auto Begin = find_if(P.States, [](const Seen &Each) {
-      return Each.What == TraceTag::Inside;
+      return Each.Tag == TraceTag::Inside;
     });
     if (Begin == P.States.end())
       return false;
@@ -87,7 +87,7 @@ struct Candidate {
 
   /// Drops the conjuncts that closure does not need, so that more executions
   /// reach the set.
-  void widen(Teacher &Oracle, Overflow Overflows) {
+  void widen(SketchOracle &Oracle, Overflow Overflows) {
     Filling With = Oracle.blank();
     With.Overflows = Overflows;
     With.TracesIterations = false;
@@ -108,9 +108,9 @@ struct Candidate {
 /// first iteration is skipped, because a `do` loop enters it unconditionally.
 Answer reach(StringRef Program, Session &S, const CutPoint &P,
              const Formula &Set) {
-  const std::string Why =
+  const std::string Reason =
       Set.is(1) ? "no iteration can exit the loop"
-                : P.words(Set) + " holds, and each iteration preserves it";
+                : P.toSource(Set) + " holds, and each iteration preserves it";
   Answer A;
   if (!S.write("closed.ia",
                "INSTRUMENTATION AUTOMATON " + S.T.Property.TerminationName +
@@ -118,7 +118,7 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
                    "LOCAL int later = 0;\nINITIAL STATE Head;\nSTATE USEFIRST "
                    "Head AT LOOP_HEAD :\n"
                    "  MATCH cond AFTER -> ASSERT {!later || !(" +
-                   sourceOf(P, Set) + ")} \"infinite loop: " + Why +
+                   sourceOf(P, Set) + ")} \"infinite loop: " + Reason +
                    "\" DO {later = 1;} GOTO Head;\nEND AUTOMATON\n",
                A))
     return A;
@@ -128,11 +128,11 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
   Task Reached = S.T;
   Reached.Program = S.file("reach.c");
   Reached.Property.OverflowMayDiverge = false;
-  std::vector<std::string> Words = Instead;
-  Words.push_back("profile=cbmc");
+  std::vector<std::string> PluginArgs = Instead;
+  PluginArgs.push_back("profile=cbmc");
   if (!S.T.Options.Guide.empty())
-    Words.push_back("automaton=" + S.T.Options.Guide);
-  if (!S.T.Prepared.Transform(Words, Reached.Program))
+    PluginArgs.push_back("automaton=" + S.T.Options.Guide);
+  if (!S.T.Prepared.Transform(PluginArgs, Reached.Program))
     return A;
   Session Own(Reached, S, S.left() / 2);
   A = cbmcEngine().run(Program, Own);
@@ -142,7 +142,7 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
 }
 
 /// Obtains seeds from CBMC for the loops that random inputs did not reach.
-void addSolvedSeeds(Teacher &Oracle, std::vector<Seed> &Seeds) {
+void addSolvedSeeds(SketchOracle &Oracle, std::vector<Seed> &Seeds) {
   Filling With = Oracle.blank();
   With.Overflows = Oracle.S.T.Property.OverflowMayDiverge ? Overflow::EndsPath
                                                           : Overflow::Wraps;
@@ -162,7 +162,7 @@ void addSolvedSeeds(Teacher &Oracle, std::vector<Seed> &Seeds) {
 Answer runRecurrentSet(StringRef Program, Session &S) {
   Answer None = Answer::unknown("no recurrent set was found");
   None.IsInapplicable = true;
-  Teacher Oracle(Program, S);
+  SketchOracle Oracle(Program, S);
   if (!Oracle.read(S.T.Program) || !Oracle.K.Trusted.empty() ||
       S.T.Facts.HasThreads)
     return None;
@@ -187,8 +187,8 @@ Answer runRecurrentSet(StringRef Program, Session &S) {
           return C.Place == From.Place && C.whole().in(From.States[0]);
         }))
       continue;
-    Candidate &C = Tried.emplace_back(
-        Candidate{From.Place, Facts(Oracle.K, P, /*ForRecurrentSet=*/true)});
+    Candidate &C = Tried.emplace_back(Candidate{
+        From.Place, InvariantLearner(Oracle.K, P, /*ForRecurrentSet=*/true)});
     for (const Sample &State : From.States)
       C.Known.add(State);
     if (!C.close(Oracle, UpToOverflow))
@@ -204,7 +204,7 @@ Answer runRecurrentSet(StringRef Program, Session &S) {
         None = Answer::unknown(
             "the loop at " + P.where() +
             " does not terminate before a signed overflow" +
-            (C.Set.empty() ? "" : " once " + P.words(C.whole()) + " holds") +
+            (C.Set.empty() ? "" : " once " + P.toSource(C.whole()) + " holds") +
             "; see --property no-overflow, or -fwrapv");
     }
   }

@@ -13,15 +13,15 @@ static unsigned maxAttempts(const Sketch &K) {
   return 30 + 5 * K.Places.size();
 }
 
-Search::Search(Teacher &Oracle)
+Search::Search(SketchOracle &Oracle)
     : Oracle(Oracle), With(Oracle.blank()),
       AttemptsLeft(maxAttempts(Oracle.K)) {
   With.Links.flip();
   With.TracesIterations = false;
   for (size_t I = 0; I < With.Guesses.size(); ++I) {
     const CutPoint &P = Oracle.K.Places[I];
-    Places.push_back(
-        {P, With.Guesses[I] = firstGuess(Oracle.K, P), Facts(Oracle.K, P)});
+    Places.push_back({P, With.Guesses[I] = firstGuess(Oracle.K, P),
+                      InvariantLearner(Oracle.K, P)});
   }
 }
 
@@ -32,10 +32,10 @@ void Search::sampleExecutions() {
     // exact sketch, unless the program queries pointer validity: a native
     // execution models memory less precisely than CBMC.
     IsOver |= Run.Fails && !Oracle.K.QueriesValidity && Oracle.K.HasMoreExact;
-    for (const auto &[What, Index, State] : Run.States) {
+    for (const auto &[Tag, Index, State] : Run.States) {
       Place &Here = Places[Index];
       const int Turns = Here.P.find(Term::Role::Turns);
-      if (What == TraceTag::Checked)
+      if (Tag == TraceTag::Checked)
         Here.Known.addOfRun(State);
       else if (none_of(Here.P.Terms,
                        [](const Term &T) { return T.OfPointer; }) &&
@@ -80,10 +80,10 @@ bool Search::learnFromPath(const Path &P) {
   bool IsReal = true;
   for (const Seen &Each : P.States) {
     Place &Here = Places[Each.Place];
-    if (Each.What == TraceTag::Assumed && exclude(Here, Each.State)) {
+    if (Each.Tag == TraceTag::Assumed && exclude(Here, Each.State)) {
       Here.Excluded.push_back(Each.State);
       IsReal = false;
-    } else if (Each.What == TraceTag::Checked && IsReal) {
+    } else if (Each.Tag == TraceTag::Checked && IsReal) {
       Here.Known.add(Each.State);
       const size_t Before = Here.G.Facts.size();
       erase_if(Here.G.Facts,
@@ -106,15 +106,16 @@ void Search::findRanking(Place &Here) {
     if (Here.Shown.size() > (Here.At <= Stage::Alone ? 2 : 12) ||
         (Here.G.Span > 1 && Here.P.Is != CutPoint::Kind::Loop))
       continue;
-    std::vector<Sample> Rounds;
+    std::vector<Sample> Iterations;
     for (size_t I = Here.G.Span - 1; I < Here.Run.size(); ++I)
       if (Here.G.Span == 1)
-        Rounds.push_back(Here.Run[I]);
+        Iterations.push_back(Here.Run[I]);
       else if (Here.Run[I - 1].Now == Here.Run[I].AtEntry)
-        Rounds.push_back({Here.Run[I].Now, Here.Run[I - 1].AtEntry});
-    append_range(Rounds, Here.Shown);
-    Here.G.Order = transver::findRanking(
-        Here.P, Rounds, Here.At == Stage::Alone ? Effort::Pairs : Effort::All);
+        Iterations.push_back({Here.Run[I].Now, Here.Run[I - 1].AtEntry});
+    append_range(Iterations, Here.Shown);
+    Here.G.Order = transver::findRanking(Here.P, Iterations,
+                                         Here.At == Stage::Alone ? Effort::Pairs
+                                                                 : Effort::All);
     if (Here.G.Order && Here.At == Stage::WithConditions)
       allowConditions();
     if (Here.G.Order)

@@ -17,14 +17,14 @@
 #define TRANSVER_DRIVER_INFERENCE_SEARCH_H
 
 #include "driver/inference/InvariantLearner.h"
-#include "driver/inference/Teacher.h"
+#include "driver/inference/SketchOracle.h"
 #include <deque>
 
 namespace transver {
 
 class Search {
 public:
-  explicit Search(Teacher &Oracle);
+  explicit Search(SketchOracle &Oracle);
 
   /// Searches until it finishes or only \p Spare seconds remain. Returns true
   /// if it has found a proof.
@@ -46,7 +46,7 @@ private:
   struct Place {
     const CutPoint &P;
     Guess &G;
-    Facts Known;
+    InvariantLearner Known;
     /// States that the invariant must exclude.
     std::vector<Sample> Excluded = {};
     std::vector<Sample> Run = {},
@@ -67,7 +67,7 @@ private:
   void learn(llvm::ArrayRef<Path> Paths);
   bool holdsIfWrapping();
 
-  Teacher &Oracle;
+  SketchOracle &Oracle;
   Filling With;
   std::deque<Place> Places;
   bool HasRun = false, HasWrapped = false, HasConditions = false,

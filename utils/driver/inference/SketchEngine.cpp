@@ -34,25 +34,26 @@ static std::vector<std::string> withoutAssumed(ArrayRef<std::string> Options) {
 Error SketchEngine::prepare(const Preparation &In, Task &T) const {
   const InstrumentedProgram &P = In.Program;
   InstrumentedProgram Own;
-  Own.Words = T.Property.ChecksLiveness ? withoutAssumed(P.Words) : P.Words;
+  Own.PluginArgs =
+      T.Property.ChecksLiveness ? withoutAssumed(P.PluginArgs) : P.PluginArgs;
   // If the instrumentation's tracking of memory is unsound, query CBMC's more
   // precise memory model for pointer validity instead.
-  if (!P.Proofs.WhyNot.empty())
-    Own.Words.push_back("validity=queried");
+  if (!P.Proofs.Refusal.empty())
+    Own.PluginArgs.push_back("validity=queried");
   T.Prepared.Transform = [&Source = In.Source,
                           Own](std::vector<std::string> Options,
                                StringRef Output) {
     return transformAgain(Source, withOptions(Own, Options), {}, Output);
   };
-  T.Program = In.Folder.file(In.Name + "-sketch");
+  T.Program = In.Dir.file(In.Name + "-sketch");
   const std::string Report = T.Program + ".json";
   Claim Alarm, Soundness;
-  std::string Why;
+  std::string Reason;
   if (!T.Prepared.Transform({Caps.SketchOption, "report=" + Report},
                             T.Program) ||
-      !readClaims(Report, Alarm, Soundness, Why))
+      !readClaims(Report, Alarm, Soundness, Reason))
     return prepareError("cannot generate the engine's input");
-  T.Prepared.NoProof = Soundness.WhyNot;
+  T.Prepared.NoProof = Soundness.Refusal;
   return Error::success();
 }
 

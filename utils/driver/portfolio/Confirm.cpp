@@ -12,7 +12,7 @@ namespace transver {
 
 /// Translates a sanitizer's name for a fault into a message.
 static std::string describeFault(StringRef Fault) {
-  const std::pair<StringRef, StringRef> Words[] = {
+  const std::pair<StringRef, StringRef> Messages[] = {
       {"SEGV", "access to an unmapped address"},
       {"heap-buffer-overflow",
        "access outside the bounds of a heap allocation"},
@@ -24,7 +24,7 @@ static std::string describeFault(StringRef Fault) {
       {"use-of-uninitialized-value", "use of an uninitialized value"}};
   if (Fault.contains("no-argument"))
     return "the function was called without this argument";
-  for (const auto &[Part, Text] : Words)
+  for (const auto &[Part, Text] : Messages)
     if (Fault.contains(Part))
       return (Text + " (" + Fault + ")").str();
   return Fault.str();
@@ -73,8 +73,8 @@ bool dependsOnUnreplayableChoices(const Answer &A, const InstrumentedProgram &P,
   if (!P.Granted.empty() ||
       (A.RanNatively && (P.T.Facts.HasThreads || guessesAddress(A, P.T))))
     return true;
-  if (!P.T.Facts.HasThreads &&
-      (!P.T.Options.MallocMayFail || is_contained(P.Words, FailuresAreInputs)))
+  if (!P.T.Facts.HasThreads && (!P.T.Options.MallocMayFail ||
+                                is_contained(P.PluginArgs, FailuresAreInputs)))
     return false;
   // The alarm may also stem from a model that only approximates the library.
   const auto Facts = readReport(ReplayReport).Program;
@@ -84,32 +84,33 @@ bool dependsOnUnreplayableChoices(const Answer &A, const InstrumentedProgram &P,
 } // namespace
 
 void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
-             const TemporaryFolder &Folder, const Limits &Within,
+             const TemporaryDirectory &Dir, const Limits &Within,
              EngineResult &F, Clock::time_point Last) {
-  Answer &A = F.What;
-  if (A.K != Answer::Kind::False || !P.Alarms.WhyNot.empty())
+  Answer &A = F.Reply;
+  if (A.K != Answer::Kind::False || !P.Alarms.Refusal.empty())
     return;
   // Sanitizer and runtime options use ':' as a separator.
-  std::string Name = "replay-" + F.Who.Name;
+  std::string Name = "replay-" + F.Producer.Name;
   std::replace(Name.begin(), Name.end(), ':', '-');
-  const std::string Own = Folder.file(Name);
+  const std::string Own = Dir.file(Name);
   (void)sys::fs::create_directory(Own);
   // Build a variant of the program that explains its violation.
   Task Telling = P.T;
   const std::string Program = Own + "/program-that-tells.c";
-  std::vector<std::string> Words = {"explain=yes", "library=computes"};
+  std::vector<std::string> PluginArgs = {"explain=yes", "library=computes"};
   const std::string Report = Program + ".json";
   if (P.T.Facts.HasThreads || P.T.Options.MallocMayFail)
-    Words.push_back("report=" + Report);
+    PluginArgs.push_back("report=" + Report);
   // Instrument the program even if repeating inputs is an assumption; replay
   // observes what the environment really does.
   if (A.IsEndless)
-    Words.push_back("environment=repeats");
+    PluginArgs.push_back("environment=repeats");
   // These engines report only the program's inputs, so the replayed program
   // must not read the instrumentation's choices from them.
-  if (F.Who.capabilities().isFuzzer() || F.Who.capabilities().OmitsChoices)
-    Words.push_back("choices=none");
-  if (transformAgain(Source, withOptions(P, A.Instead), Words, Program))
+  if (F.Producer.capabilities().isFuzzer() ||
+      F.Producer.capabilities().OmitsChoices)
+    PluginArgs.push_back("choices=none");
+  if (transformAgain(Source, withOptions(P, A.Instead), PluginArgs, Program))
     Telling.Program = Program;
   // Allow a few extra seconds to replay an alarm that arrives near the
   // deadline.
@@ -120,8 +121,9 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   Replay Run(S);
   Replayed &R = F.Run = Run.run(A);
   acceptFaultAsViolation(P, R);
-  if (Answer Truer; R.IsRefuted && A.Again &&
-                    A.Again(S, Truer).What == ProcessStatus::How::Exited) {
+  if (Answer Truer;
+      R.IsRefuted && A.Again &&
+      A.Again(S, Truer).Termination == ProcessStatus::How::Exited) {
     A.Inputs = std::move(Truer.Inputs);
     R = Run.run(A);
     acceptFaultAsViolation(P, R);
@@ -145,7 +147,7 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
              std::to_string(Assumed->Where.Line);
   } else if (!R.Confirmed && !P.T.Linked.Stubs.empty()) {
     Caveat = "no definition is available for '" + P.T.Linked.Stubs[0] +
-             "', and " + R.Why;
+             "', and " + R.Reason;
   } else if (R.Confirmed) {
     // A non-terminating execution must be free of undefined behavior. Other
     // violations stand even after an overflow.
@@ -153,14 +155,14 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
       Caveat =
           "the execution depends on undefined signed overflow: " + R.Overflow;
   } else if (!A.Reason.empty()) {
-    Caveat = A.Reason + ", and " + R.Why;
+    Caveat = A.Reason + ", and " + R.Reason;
   } else if (R.IsIncomplete) {
-    Caveat = R.Why;
+    Caveat = R.Reason;
   } else if (R.IsRefuted && !dependsOnUnreplayableChoices(A, P, Report)) {
-    Caveat = R.Why;
+    Caveat = R.Reason;
   } else if (R.IsRefuted && !A.RanNatively && !P.T.Facts.WaitFunction.empty()) {
     Caveat = "the engine may assume that '" + P.T.Facts.WaitFunction +
-             "' returns without blocking, and " + R.Why;
+             "' returns without blocking, and " + R.Reason;
   }
   if (!Caveat.empty())
     A = Answer::unknown("reports a violation that may be a false alarm: " +

@@ -18,7 +18,7 @@ namespace transver {
 /// If F.What is an alarm, replays it and stores the outcome in F.Run. A
 /// rejected alarm becomes "unknown", with a reason. Replay stops at \p Last.
 void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
-             const TemporaryFolder &Folder, const Limits &Within,
+             const TemporaryDirectory &Dir, const Limits &Within,
              EngineResult &F,
              Clock::time_point Last = Clock::time_point::max());
 

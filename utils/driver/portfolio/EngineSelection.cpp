@@ -43,8 +43,8 @@ bool chooseEngine(StringRef Name, std::vector<std::string> Others,
   if (Found.Program.empty())
     return bad("the engine '" + Name +
                "' was not found in PATH; install it or omit --engine");
-  return !Found.E->capabilities().IsTester || whyNoSandbox().empty() ||
-         bad("the engine '" + Name + "' is unavailable: " + whyNoSandbox());
+  return !Found.E->capabilities().IsTester || getSandboxError().empty() ||
+         bad("the engine '" + Name + "' is unavailable: " + getSandboxError());
 }
 
 std::string missingProverHint(const Arguments &Args) {

@@ -13,9 +13,9 @@ using namespace llvm;
 
 namespace transver {
 
-void withRealLibrary(std::vector<std::string> &Words) {
-  Words.push_back("library=real");
-  Words.push_back("other-blocks=some");
+void withRealLibrary(std::vector<std::string> &PluginArgs) {
+  PluginArgs.push_back("library=real");
+  PluginArgs.push_back("other-blocks=some");
 }
 
 /// Formats a size, for example as `64 KiB`.

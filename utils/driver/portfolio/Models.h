@@ -17,7 +17,7 @@ namespace transver {
 
 /// Adds plugin options that make the program call the real C library, for
 /// programs that will be executed.
-void withRealLibrary(std::vector<std::string> &Words);
+void withRealLibrary(std::vector<std::string> &PluginArgs);
 
 /// Adds to \p V the assumptions on which a proof for \p T rests: those of
 /// library models, and those of stubs for undefined functions. With --strict,

@@ -28,17 +28,17 @@ void weaken(Answer &A, const InstrumentedProgram &P,
   if (A.K == Answer::Kind::True && !A.IsUnconditional && !NoProof.empty())
     A = Answer::unknown("finds no violation, but that is not a proof: " +
                         NoProof);
-  else if (A.K == Answer::Kind::False && !P.Alarms.WhyNot.empty())
+  else if (A.K == Answer::Kind::False && !P.Alarms.Refusal.empty())
     A = Answer::unknown("reports a violation that may be a false alarm: " +
-                        P.Alarms.WhyNot);
+                        P.Alarms.Refusal);
 }
 
 /// The state of one query while its engines run.
 class Query final : public EngineRunner {
 public:
   Query(const ProgramOptions &Source, const CheckOptions &Options,
-        Limits Within, const TemporaryFolder &Folder, InstrumentedProgram &P)
-      : Source(Source), Options(Options), Within(Within), Folder(Folder), P(P),
+        Limits Within, const TemporaryDirectory &Dir, InstrumentedProgram &P)
+      : Source(Source), Options(Options), Within(Within), Dir(Dir), P(P),
         Engines(Options.Engines),
         Last(std::max(Within.Deadline, Options.End) + std::chrono::seconds(1)) {
   }
@@ -64,7 +64,7 @@ private:
   const ProgramOptions &Source;
   const CheckOptions &Options;
   const Limits Within;
-  const TemporaryFolder &Folder;
+  const TemporaryDirectory &Dir;
   InstrumentedProgram &P;
   std::vector<EngineInstance> Engines;
   const Clock::time_point Last; ///< The deadline for replaying a late alarm.
@@ -72,7 +72,7 @@ private:
 
   /// The program with the real C library instead of its models.
   std::optional<InstrumentedProgram> ForTesters;
-  TemporaryFolder TestersFolder;
+  TemporaryDirectory TestersDir;
   /// The path of the program for the instances with EngineInstance::IsForProof.
   std::string ProgramForProofs;
   bool HasNative = false;
@@ -88,20 +88,20 @@ bool Query::prepareForTesters() {
         return E.capabilities().IsTester;
       }))
     return true;
-  ForTesters.emplace().Words = P.Words;
-  withRealLibrary(ForTesters->Words);
+  ForTesters.emplace().PluginArgs = P.PluginArgs;
+  withRealLibrary(ForTesters->PluginArgs);
   // The compiler must not replace the calls of models by its built-ins.
   P.T.Flags.push_back("-fno-builtin");
-  return !TestersFolder.create() &&
+  return !TestersDir.create() &&
          !prepare(Source.withoutWarnings(), Options.Limits.MallocMayFail,
-                  TestersFolder, *ForTesters);
+                  TestersDir, *ForTesters);
 }
 
 /// If the transformation is sound only while its log of memory writes does not
 /// overflow, runs each unbounded verifier a second time on a program that
 /// treats that overflow as a violation.
 void Query::addProofInstances() {
-  ProgramForProofs = Folder.file("program-for-proofs.c");
+  ProgramForProofs = Dir.file("program-for-proofs.c");
   if (!P.Proofs.IfLogSuffices ||
       !transformAgain(Source, P, {FullLogIsError}, ProgramForProofs))
     return;
@@ -119,7 +119,7 @@ void Query::addProofInstances() {
 void Query::addNativeInstances() {
   for (size_t I = 0, Count = Engines.size(); I < Count; ++I) {
     EngineInstance Native = Engines[I];
-    if (P.Proofs.WhyNot.empty() || Native.IsForProof || Native.IsNative)
+    if (P.Proofs.Refusal.empty() || Native.IsForProof || Native.IsNative)
       continue;
     Native.Name += NativeSuffix;
     Native.IsNative = true;
@@ -133,29 +133,29 @@ void Query::addNativeInstances() {
 }
 
 void Query::replay(EngineResult &Result, const Limits &Own) {
-  const InstrumentedProgram &Program = programFor(Result.Who);
-  confirm(Source, Program, Folder, Own, Result, Last);
+  const InstrumentedProgram &Program = programFor(Result.Producer);
+  confirm(Source, Program, Dir, Own, Result, Last);
   // decide() knows only the soundness caveats of P, so apply those of any other
   // variant of the program here.
   if (&Program != &P)
-    weaken(Result.What, Program,
-           Result.NoProof.value_or(Program.Proofs.WhyNot));
+    weaken(Result.Reply, Program,
+           Result.NoProof.value_or(Program.Proofs.Refusal));
 }
 
 EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
   const Engine &E = *Instance.E;
   const std::string Directory =
-      Folder.file(Instance.Name + (Instance.IsForProof ? "-proof" : ""));
+      Dir.file(Instance.Name + (Instance.IsForProof ? "-proof" : ""));
   (void)sys::fs::create_directory(Directory);
-  const Preparation In{Source,        programFor(Instance), Folder,
+  const Preparation In{Source,        programFor(Instance), Dir,
                        Instance.Name, Instance.IsForProof,  Instance.IsNative};
   Task T = In.Program.T;
   if (Instance.IsForProof)
     T.Program = ProgramForProofs;
 
   EngineResult Result;
-  Result.Who = Instance;
-  Answer &A = Result.What;
+  Result.Producer = Instance;
+  Answer &A = Result.Reply;
   if (Error Failure = In.IsNative ? E.prepareNative(In, T) : E.prepare(In, T))
     A = Answer::failed(toString(std::move(Failure)));
   Session S(T, Directory, Own);
@@ -184,10 +184,10 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
     (void)sys::fs::create_directory(Directory + "-again");
     Session Again(T, Directory + "-again", Own);
     EngineResult Retry = Result;
-    Retry.What = E.run(Instance.Program, Again);
+    Retry.Reply = E.run(Instance.Program, Again);
     Retry.Seconds = elapsed();
     replay(Retry, Own);
-    if (Retry.What.K == Answer::Kind::False)
+    if (Retry.Reply.K == Answer::Kind::False)
       return Retry;
   }
   return Result;
@@ -196,34 +196,35 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
 bool Query::isDecisive(const EngineResult &Result) {
   if (isBadCall(Result.Run))
     return true;
-  if (Result.What.K == Answer::Kind::False)
-    return P.Alarms.WhyNot.empty();
-  if (Result.What.K != Answer::Kind::True)
+  if (Result.Reply.K == Answer::Kind::False)
+    return P.Alarms.Refusal.empty();
+  if (Result.Reply.K != Answer::Kind::True)
     return false;
-  (Result.Who.IsNative ? NativeChecksPass : WovenChecksPass) = true;
+  (Result.Producer.IsNative ? NativeChecksPass : WovenChecksPass) = true;
   return (WovenChecksPass && NativeChecksPass) ||
-         (!Result.Who.IsNative && (isProof(Result, P.Proofs.WhyNot) ||
-                                   (Options.StopIfNoViolation && !HasNative)));
+         (!Result.Producer.IsNative &&
+          (isProof(Result, P.Proofs.Refusal) ||
+           (Options.StopIfNoViolation && !HasNative)));
 }
 
 void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
   const EngineResult *Alarm = nullptr;
   const std::string Property = V.Property;
-  V = decide(Results, P.Alarms.WhyNot, P.Proofs.WhyNot, Alarm);
+  V = decide(Results, P.Alarms.Refusal, P.Proofs.Refusal, Alarm);
   V.Property = Property;
-  if (V.S == IsUnknown && !whyNoSandbox().empty())
-    V.Notes.push_back(whyNoSandbox());
+  if (V.S == IsUnknown && !getSandboxError().empty())
+    V.Notes.push_back(getSandboxError());
   V.ReportFile = Options.ReportFile;
   V.FoundNoViolation = WovenChecksPass;
   if (V.S == IsTrue && P.T.Property.ChecksOnlyTermination &&
       V.Proof.Notes.empty())
     V.Notes.push_back("terminates: no execution repeats a state");
-  rejectVacuousProof(Source, P, Folder, V);
+  rejectVacuousProof(Source, P, Dir, V);
   addAssumptions(Source, P.T, V);
   rejectIncompleteProof(P.T.Linked, V);
   if (Alarm)
-    describeAlarm(Source, programFor(Alarm->Who), *Alarm, Options.Detail,
-                  Folder, V, Last);
+    describeAlarm(Source, programFor(Alarm->Producer), *Alarm, Options.Detail,
+                  Dir, V, Last);
   if (V.S == IsTrue || V.Run.Confirmed)
     return;
   // Prefer a replay in which the entry function's arguments caused undefined
@@ -255,12 +256,12 @@ int Query::solve(Verdict &V) {
 } // namespace
 
 int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
-                 Limits Within, const TemporaryFolder &Folder,
+                 Limits Within, const TemporaryDirectory &Dir,
                  InstrumentedProgram &P, Verdict &V) {
-  append_range(P.Words, Options.PluginOptions);
+  append_range(P.PluginArgs, Options.PluginOptions);
   if (Options.ExportsInvariants)
-    P.Words.push_back("invariants=yes");
-  if (int Status = prepare(Source, Options.Limits.MallocMayFail, Folder, P))
+    P.PluginArgs.push_back("invariants=yes");
+  if (int Status = prepare(Source, Options.Limits.MallocMayFail, Dir, P))
     return Status;
   const unsigned Ignored = countIgnored(P.Report);
   auto NoteIgnored = make_scope_exit([&] {
@@ -269,7 +270,7 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
   });
   if (P.T.Facts.HasAssembly || !holdsTrivially(P.Report) ||
       Options.RequiresEngine)
-    return Query(Source, Options, Within, Folder, P).solve(V);
+    return Query(Source, Options, Within, Dir, P).solve(V);
   V.S = IsTrue;
   V.FoundNoViolation = true;
   V.ReportFile = Options.ReportFile;

@@ -33,12 +33,12 @@ struct CheckOptions {
   bool RequiresEngine = false;
 };
 
-/// Transforms \p Source with the plugin options P.Words into \p P, runs the
+/// Transforms \p Source with the plugin options P.PluginArgs into \p P, runs the
 /// engines, and stores the verdict in \p V, whose Property must be set.
-/// \p Folder must not be shared with another query. Returns 0, or an exit status
+/// \p Dir must not be shared with another query. Returns 0, or an exit status
 /// if there is no verdict.
 int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
-                 Limits Within, const TemporaryFolder &Folder,
+                 Limits Within, const TemporaryDirectory &Dir,
                  InstrumentedProgram &P, Verdict &V);
 
 } // namespace transver

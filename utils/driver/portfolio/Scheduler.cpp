@@ -67,7 +67,7 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
     Own.Nice = How.Nice;
     EngineResult Result = Runner.run(Instance, Own);
     const bool IsDecisive = Runner.isDecisive(Result);
-    if (!Stop || isDefinite(Result.What)) {
+    if (!Stop || isDefinite(Result.Reply)) {
       std::lock_guard<std::mutex> Held(Lock);
       Results.push_back(std::move(Result));
     }

@@ -17,18 +17,18 @@ namespace transver {
 /// assumptions.
 void rejectVacuousProof(const ProgramOptions &Source,
                         const InstrumentedProgram &P,
-                        const TemporaryFolder &Folder, Verdict &V);
+                        const TemporaryDirectory &Dir, Verdict &V);
 
 /// Returns true if it can be proved within \p Seconds that no call of the entry
 /// function (--entry) returns without a violation. Preconditions are ignored.
 bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
-                    const TemporaryFolder &Folder, double Seconds);
+                    const TemporaryDirectory &Dir, double Seconds);
 
 /// Returns true if it can be proved that no call of the entry function
 /// satisfies the preconditions of \p P.
 bool hasUnsatisfiablePreconditions(const ProgramOptions &Source,
                                    const InstrumentedProgram &P,
-                                   const TemporaryFolder &Folder);
+                                   const TemporaryDirectory &Dir);
 
 } // namespace transver
 

@@ -32,7 +32,8 @@ bool isDefinite(const Answer &A) {
 }
 
 bool isProof(const EngineResult &F, StringRef NoProof) {
-  return F.Who.IsForProof || (F.NoProof ? F.NoProof->empty() : NoProof.empty());
+  return F.Producer.IsForProof ||
+         (F.NoProof ? F.NoProof->empty() : NoProof.empty());
 }
 
 Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
@@ -43,36 +44,39 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
   const EngineResult *True = nullptr, *False = nullptr, *Native = nullptr;
   bool AllFailed = !Done.empty();
   for (const EngineResult &F : Done) {
-    assert(F.Who.E && "a result has no engine");
-    assert((F.What.K != Answer::Kind::True || F.Who.capabilities().Proves) &&
-           "a fuzzer claims a proof");
-    if (!F.What.Proved.empty())
-      V.ProvedBy = F.Who.E;
-    if (F.What.K == Answer::Kind::True && F.Who.IsNative)
+    assert(F.Producer.E && "a result has no engine");
+    assert(
+        (F.Reply.K != Answer::Kind::True || F.Producer.capabilities().Proves) &&
+        "a fuzzer claims a proof");
+    if (!F.Reply.Proved.empty())
+      V.ProvedBy = F.Producer.E;
+    if (F.Reply.K == Answer::Kind::True && F.Producer.IsNative)
       Native = &F;
-    else if (F.What.K == Answer::Kind::True &&
+    else if (F.Reply.K == Answer::Kind::True &&
              (!True || (IsProof(F) && !IsProof(*True))))
       True = &F;
-    if (F.What.K == Answer::Kind::False && !False)
+    if (F.Reply.K == Answer::Kind::False && !False)
       False = &F;
     AllFailed &=
-        F.What.K == Answer::Kind::Failed ||
-        (F.What.IsMinorReason && Done.size() > 1 && !isDefinite(F.What));
-    append_range(V.Proved, F.What.Proved);
+        F.Reply.K == Answer::Kind::Failed ||
+        (F.Reply.IsMinorReason && Done.size() > 1 && !isDefinite(F.Reply));
+    append_range(V.Proved, F.Reply.Proved);
   }
   const EngineResult *By = nullptr;
   if (True && IsProof(*True) && False && NoAlarm.empty()) {
-    V.Notes.push_back("the engines contradict each other: " + True->Who.Name +
-                      " says true, " + False->Who.Name + " says false");
+    V.Notes.push_back(
+        "the engines contradict each other: " + True->Producer.Name +
+        " says true, " + False->Producer.Name + " says false");
     return V;
   }
   if (True && IsProof(*True) && !(False && NoAlarm.empty())) {
     By = True;
     V.S = IsTrue;
-    V.Notes.push_back("proved by " + By->Who.Name + " in " +
+    V.Notes.push_back("proved by " + By->Producer.Name + " in " +
                       seconds(By->Seconds));
-    V.Proof = By->What;
-    V.Notes.insert(V.Notes.end(), By->What.Notes.begin(), By->What.Notes.end());
+    V.Proof = By->Reply;
+    V.Notes.insert(V.Notes.end(), By->Reply.Notes.begin(),
+                   By->Reply.Notes.end());
   } else if (False && NoAlarm.empty()) {
     By = Alarm = False;
     V.S = IsFalse;
@@ -80,48 +84,49 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
     By = Native;
     V.S = IsTrue;
     V.Notes.push_back(std::string("proved by the built-in checks of ") +
-                      By->Who.E->name().str() + " in " + seconds(By->Seconds) +
-                      "; " + True->Who.Name +
+                      By->Producer.E->name().str() + " in " +
+                      seconds(By->Seconds) + "; " + True->Producer.Name +
                       " finds no violation in the transformed program either");
   }
   // Mention built-in checks that disagree, but keep the verdict.
   for (const EngineResult &F : Done)
-    if (F.Who.IsNative && V.S == IsFalse && F.What.K == Answer::Kind::True)
+    if (F.Producer.IsNative && V.S == IsFalse &&
+        F.Reply.K == Answer::Kind::True)
       V.Notes.push_back(std::string("the built-in checks of ") +
-                        F.Who.E->name().str() + " find no violation");
-    else if (F.Who.IsNative && V.S == IsTrue && !F.Run.Why.empty())
-      V.Notes.push_back("the built-in checks of " + F.Who.E->name().str() +
+                        F.Producer.E->name().str() + " find no violation");
+    else if (F.Producer.IsNative && V.S == IsTrue && !F.Run.Reason.empty())
+      V.Notes.push_back("the built-in checks of " + F.Producer.E->name().str() +
                         " report a violation that replay does not confirm");
   assert((V.S == IsFalse) == (Alarm != nullptr) && "only false has an alarm");
   assert((V.S != IsFalse || NoAlarm.empty()) && "an uncertain alarm decided");
   assert((V.S != IsTrue || (True && !(False && NoAlarm.empty()))) &&
          "true needs a passing instrumented program and no real alarm");
   if (By) {
-    V.DecidedBy = By->Who.E;
-    V.Engine = By->Who.Name;
+    V.DecidedBy = By->Producer.E;
+    V.Engine = By->Producer.Name;
     V.Seconds = By->Seconds;
     return V;
   }
   if (True)
-    V.Notes.push_back(True->Who.Name +
+    V.Notes.push_back(True->Producer.Name +
                       " finds no violation, but that is not a proof: " +
                       True->NoProof.value_or(NoProof.str()));
   if (False)
     V.Notes.push_back(
-        False->Who.Name +
+        False->Producer.Name +
         " reports a violation that may be a false alarm: " + NoAlarm.str());
   // List the verifiers' reasons first; they are more useful than the testers'.
   for (const int Turn : {0, 1, 2})
     for (const EngineResult &F : Done) {
-      if ((F.What.IsMinorReason            ? 1
-           : F.Who.capabilities().IsTester ? 2
-                                           : 0) != Turn)
+      if ((F.Reply.IsMinorReason                ? 1
+           : F.Producer.capabilities().IsTester ? 2
+                                                : 0) != Turn)
         continue;
-      if (F.What.K == Answer::Kind::Failed)
-        V.Notes.push_back(F.Who.Name + " failed: " + F.What.Reason);
-      else if (F.What.K == Answer::Kind::Unknown &&
-               (Done.size() == 1 || !F.What.IsInapplicable))
-        V.Notes.push_back(F.Who.Name + ": " + F.What.Reason);
+      if (F.Reply.K == Answer::Kind::Failed)
+        V.Notes.push_back(F.Producer.Name + " failed: " + F.Reply.Reason);
+      else if (F.Reply.K == Answer::Kind::Unknown &&
+               (Done.size() == 1 || !F.Reply.IsInapplicable))
+        V.Notes.push_back(F.Producer.Name + ": " + F.Reply.Reason);
     }
   if (AllFailed)
     V.S = IsError;
@@ -130,13 +135,13 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
 
 void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                    const EngineResult &Alarm, AlarmDetail Detail,
-                   const TemporaryFolder &Folder, Verdict &V,
+                   const TemporaryDirectory &Dir, Verdict &V,
                    Clock::time_point End) {
   V.Run = Alarm.Run;
-  V.Confirmed = V.Run.Confirmed || Alarm.What.RanNatively;
+  V.Confirmed = V.Run.Confirmed || Alarm.Reply.RanNatively;
   V.Notes.push_back("found by " + V.Engine + " in " + seconds(V.Seconds) +
                     (V.Confirmed ? ", confirmed by running it"
-                                 : ", not confirmed: " + V.Run.Why));
+                                 : ", not confirmed: " + V.Run.Reason));
   if (!P.Granted.empty())
     V.Notes.push_back("assumed: " + P.Granted);
   if (!V.Run.Overflow.empty())
@@ -147,24 +152,24 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
     return E.K == Counterexample::Event::Kind::Input && E.Where.Within.empty();
   });
   if (V.Run.Confirmed && !HasInputs && !Source.HasEntry) {
-    (void)sys::fs::create_directory(Folder.file("plainly"));
-    Session S(P.T, Folder.file("plainly"),
+    (void)sys::fs::create_directory(Dir.file("plainly"));
+    Session S(P.T, Dir.file("plainly"),
               Limits{std::min(after(40), End), 0, nullptr, 0});
-    ProgramInputs World =
-        Alarm.What.World.value_or(V.Run.Was.value_or(ProgramInputs()));
-    World.NeedsFolder = P.T.NamesFiles;
-    V.Reproducer = findReproducer(Source, World, V.Alarm,
+    ProgramInputs EnvironmentInputs = Alarm.Reply.EnvironmentInputs.value_or(
+        V.Run.Was.value_or(ProgramInputs()));
+    EnvironmentInputs.NeedsDirectory = P.T.NamesFiles;
+    V.Reproducer = findReproducer(Source, EnvironmentInputs, V.Alarm,
                                   !automatonForFault("leaked", P).empty(),
                                   isEndless(V.Alarm, P.Report), End, S);
     if (V.Reproducer.empty() && V.Run.Was && !V.Run.Was->Arguments.empty()) {
-      std::string Words;
+      std::string Text;
       for (const std::string &Each : V.Run.Was->Arguments)
-        Words += " " + shellWord(Each);
-      V.Notes.push_back("called with" + Words);
+        Text += " " + shellWord(Each);
+      V.Notes.push_back("called with" + Text);
     }
   }
-  const auto Trace = [&](Traced What) {
-    return traceAlarm(Source, P, Alarm.What, Folder, What);
+  const auto Trace = [&](Traced Level) {
+    return traceAlarm(Source, P, Alarm.Reply, Dir, Level);
   };
   if (Detail.Branches)
     if (Replayed Seen = Trace(Traced::Branches);

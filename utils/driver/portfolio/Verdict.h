@@ -23,8 +23,8 @@ namespace transver {
 
 /// The outcome of running one engine.
 struct EngineResult {
-  EngineInstance Who;
-  Answer What;
+  EngineInstance Producer;
+  Answer Reply;
   double Seconds = 0;
   /// If set, replaces the shared program's reason why "no violation found" is
   /// not a proof.
@@ -110,7 +110,7 @@ struct AlarmDetail {
 /// search for a reproducer stops at \p End.
 void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                    const EngineResult &Alarm, AlarmDetail Detail,
-                   const TemporaryFolder &Folder, Verdict &V,
+                   const TemporaryDirectory &Dir, Verdict &V,
                    Clock::time_point End = Clock::time_point::max());
 
 /// Returns the note that \p Count operations were suppressed.

@@ -26,16 +26,17 @@ static Claim claimOfAll(const reported::Report &Report, StringRef Of,
     const reported::Claim &C = A.Claims.*Which;
     if (C.Holds)
       continue;
-    const std::string Why = C.Reason.empty() ? "no reason is given" : C.Reason;
+    const std::string Reason =
+        C.Reason.empty() ? "no reason is given" : C.Reason;
     const bool Unbounded = C.If == reported::IfUnboundedMemory,
                Log = C.If == reported::IfLogSuffices,
                Ends = Log || C.If == reported::IfRunsEnd;
     // Prefer the first reason that applies even if all executions terminate.
-    if (Result.WhyNot.empty()) {
-      Result = {Why, Unbounded, Log, Ends, C.Assumption};
+    if (Result.Refusal.empty()) {
+      Result = {Reason, Unbounded, Log, Ends, C.Assumption};
     } else {
       if (Result.IfRunsEnd && !Ends)
-        Result.WhyNot = Why;
+        Result.Refusal = Reason;
       if (C.Assumption.empty())
         Result.Assumption.clear();
       Result.IfUnboundedMemory &= Unbounded;
@@ -63,7 +64,7 @@ bool hasNothingWoven(const reported::Report &Report, StringRef Name) {
 
 bool holdsTrivially(const reported::Report &Report, StringRef Name) {
   return hasNothingWoven(Report, Name) && Report.ModelLimit.empty() &&
-         soundnessClaim(Report, Name).WhyNot.empty();
+         soundnessClaim(Report, Name).Refusal.empty();
 }
 
 std::vector<std::string> terminationNotes(const reported::Report &Report) {
@@ -84,8 +85,8 @@ unsigned countIgnored(const reported::Report &Report) {
   return Count;
 }
 
-reported::Report readReport(StringRef Path, std::string *Why) {
-  std::string Unheard, &Failure = Why ? *Why : Unheard;
+reported::Report readReport(StringRef Path, std::string *Reason) {
+  std::string Unheard, &Failure = Reason ? *Reason : Unheard;
   auto Buffer = MemoryBuffer::getFile(Path);
   if (!Buffer) {
     Failure = "the report cannot be read: " + Buffer.getError().message();
@@ -98,11 +99,11 @@ reported::Report readReport(StringRef Path, std::string *Why) {
   return {};
 }
 
-bool readClaims(StringRef Path, Claim &Alarm, Claim &Silence,
-                std::string &Why) {
-  const reported::Report Report = readReport(Path, &Why);
+bool readClaims(StringRef Path, Claim &Alarm, Claim &Soundness,
+                std::string &Reason) {
+  const reported::Report Report = readReport(Path, &Reason);
   Alarm = alarmClaim(Report);
-  Silence = soundnessClaim(Report);
+  Soundness = soundnessClaim(Report);
   return Report.Version;
 }
 

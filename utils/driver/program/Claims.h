@@ -16,8 +16,8 @@ namespace transver {
 
 /// Whether a guarantee holds, and under which conditions.
 struct Claim {
-  std::string WhyNot; ///< Empty if the claim holds.
-  /// Conditions under which the claim would hold despite WhyNot.
+  std::string Refusal; ///< Empty if the claim holds.
+  /// Conditions under which the claim would hold despite Refusal.
   bool IfUnboundedMemory = false, IfLogSuffices = false, IfRunsEnd = false;
   /// An assumption about the environment under which the claim holds, or empty.
   std::string Assumption = {};
@@ -36,13 +36,14 @@ bool hasNothingWoven(const reported::Report &Report, llvm::StringRef Name = "");
 /// engine.
 bool holdsTrivially(const reported::Report &Report, llvm::StringRef Name = "");
 
-/// Reads a report. On error, sets \p Why and returns a report with Version 0.
-reported::Report readReport(llvm::StringRef Path, std::string *Why = nullptr);
+/// Reads a report. On error, sets \p Reason and returns a report with Version 0.
+reported::Report readReport(llvm::StringRef Path,
+                            std::string *Reason = nullptr);
 
-/// Reads both claims from a report file. On error, sets \p Why and returns
+/// Reads both claims from a report file. On error, sets \p Reason and returns
 /// false.
-bool readClaims(llvm::StringRef Path, Claim &Alarm, Claim &Silence,
-                std::string &Why);
+bool readClaims(llvm::StringRef Path, Claim &Alarm, Claim &Soundness,
+                std::string &Reason);
 
 /// Returns a note with the ranking function of each loop that the plugin has
 /// proved to terminate.

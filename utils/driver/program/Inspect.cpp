@@ -58,9 +58,9 @@ void findConstants(StringRef Text, bool InWoven, Task &T) {
 }
 
 /// Collects the string and character literals outside system headers.
-void findWords(StringRef Text, Task &T) {
+void findLiterals(StringRef Text, Task &T) {
   forOwnLines(Text, [&](StringRef Line) {
-    for (size_t I = 0; I < Line.size() && T.Words.size() < 200; ++I) {
+    for (size_t I = 0; I < Line.size() && T.Literals.size() < 200; ++I) {
       char Quote = Line[I];
       if (Quote != '"' && Quote != '\'')
         continue;
@@ -73,8 +73,8 @@ void findWords(StringRef Text, Task &T) {
       std::string Word =
           Quote == '"' ? Literal.str() : "(char[]){" + Literal.str() + ", 0}";
       if (Literal.size() > 2 && Literal.size() < 80 &&
-          !Literal.contains("transver") && !is_contained(T.Words, Word))
-        T.Words.push_back(std::move(Word));
+          !Literal.contains("transver") && !is_contained(T.Literals, Word))
+        T.Literals.push_back(std::move(Word));
       I = End;
     }
   });
@@ -83,7 +83,7 @@ void findWords(StringRef Text, Task &T) {
 } // namespace
 
 void collectLiterals(StringRef Text, Task &T) {
-  findWords(Text, T);
+  findLiterals(Text, T);
   // Prefer unmodified lines, but instrumented lines contain user code too.
   findConstants(Text, /*InWoven=*/false, T);
   findConstants(Text, /*InWoven=*/true, T);

@@ -13,7 +13,7 @@
 
 namespace transver {
 
-/// Fills T.Constants and T.Words from the instrumented program \p Text,
+/// Fills T.Constants and T.Literals from the instrumented program \p Text,
 /// skipping system headers.
 void collectLiterals(llvm::StringRef Text, Task &T);
 

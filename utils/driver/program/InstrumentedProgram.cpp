@@ -23,51 +23,51 @@ void readTripCounts(const reported::Report &Report, Task &T) {
     for (const std::string &Name :
          {Loop.Function,
           Loop.Function == "main" ? "main_of_program" : Loop.Function}) {
-      unsigned &Rounds = T.Rounds[{Name, Loop.Line}];
-      Rounds = std::max<unsigned>(Rounds, Loop.Iterations);
+      unsigned &Estimate = T.TripCounts[{Name, Loop.Line}];
+      Estimate = std::max<unsigned>(Estimate, Loop.Iterations);
     }
   }
 }
 
 InstrumentedProgram withOptions(const InstrumentedProgram &P,
-                                ArrayRef<std::string> Words) {
-  const auto Asks = [](StringRef Word) {
+                                ArrayRef<std::string> PluginArgs) {
+  const auto SelectsAutomaton = [](StringRef Arg) {
     return is_contained(
         ArrayRef<StringRef>({"property", "automaton", "assume"}),
-        Word.split('=').first);
+        Arg.split('=').first);
   };
   InstrumentedProgram Other;
-  Other.Words = P.Words;
-  if (any_of(Words, Asks))
-    erase_if(Other.Words, Asks);
-  append_range(Other.Words, Words);
+  Other.PluginArgs = P.PluginArgs;
+  if (any_of(PluginArgs, SelectsAutomaton))
+    erase_if(Other.PluginArgs, SelectsAutomaton);
+  append_range(Other.PluginArgs, PluginArgs);
   return Other;
 }
 
 bool transformAgain(const ProgramOptions &Source, const InstrumentedProgram &P,
                     ArrayRef<std::string> More, StringRef Output) {
-  std::vector<std::string> Words = P.Words;
-  Words.push_back(("output=" + Output).str());
-  Words.insert(Words.end(), More.begin(), More.end());
-  return Source.withoutWarnings().runPlugin(Words) == 0;
+  std::vector<std::string> PluginArgs = P.PluginArgs;
+  PluginArgs.push_back(("output=" + Output).str());
+  PluginArgs.insert(PluginArgs.end(), More.begin(), More.end());
+  return Source.withoutWarnings().runPlugin(PluginArgs) == 0;
 }
 
 int prepare(const ProgramOptions &Source, bool MallocMayFail,
-            const TemporaryFolder &Folder, InstrumentedProgram &P) {
+            const TemporaryDirectory &Dir, InstrumentedProgram &P) {
   Task &T = P.T;
-  T.Program = Folder.file("program.c");
+  T.Program = Dir.file("program.c");
   T.Clang = Source.Clang;
   T.Flags = Source.OutputFlags;
-  T.RuntimeFolder = runtimeFolder();
+  T.RuntimeDir = runtimeDirectory();
   T.Options.MallocMayFail = MallocMayFail;
   T.Options.InputSize = Source.InputSize;
-  std::string Report = Folder.file("report.json");
-  std::vector<std::string> Words = P.Words;
-  Words.push_back("output=" + T.Program);
-  Words.push_back("report=" + Report);
+  std::string Report = Dir.file("report.json");
+  std::vector<std::string> PluginArgs = P.PluginArgs;
+  PluginArgs.push_back("output=" + T.Program);
+  PluginArgs.push_back("report=" + Report);
   if (MallocMayFail)
-    Words.push_back("allocations=may-fail");
-  if (int Status = Source.runPlugin(Words))
+    PluginArgs.push_back("allocations=may-fail");
+  if (int Status = Source.runPlugin(PluginArgs))
     return Status == 128 ? 128 : IsError;
 
   auto ReportText = MemoryBuffer::getFile(Report);
@@ -86,7 +86,7 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   T.Linked = *P.Report.Linked;
   if (const auto &Model = P.Report.DataModel) {
     T.Is32 = Model->Bits == 32;
-    append_range(T.Unlike, Model->Differences);
+    append_range(T.DataModelDeviations, Model->Differences);
   }
   readTripCounts(P.Report, T);
   T.NamesFiles = P.Report.UsesFileSystem;
@@ -98,7 +98,7 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
     P.Granted = P.Alarms.Assumption;
   if ((P.Alarms.IfUnboundedMemory && !T.Options.MallocMayFail) ||
       !P.Granted.empty())
-    P.Alarms.WhyNot.clear();
+    P.Alarms.Refusal.clear();
   collectLiterals((*ProgramText)->getBuffer(), T);
   // Require a single property, because with several a MemorySanitizer report
   // would be attributed to all of them.
@@ -110,17 +110,17 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
       T.Property.FaultIsError || !automatonForFault("attempting", P).empty();
   // A property may consist of several automata, of which only one declares the
   // termination formula, so count properties by name.
-  StringSet<> Asked, Ending;
+  StringSet<> Requested, Ending;
   for (const reported::Automaton *A : checkedAutomata(P)) {
     const StringRef Name = A->Name;
-    Asked.insert(Name);
+    Requested.insert(Name);
     if (A->Property == EndFormula && Ending.insert(Name).second)
       T.Property.TerminationName =
           Name.take_while([](char C) { return isAlnum(C) || C == '_'; }).str();
   }
   T.Property.ChecksTermination = !Ending.empty();
   T.Property.ChecksOnlyTermination =
-      T.Property.ChecksTermination && Ending.size() == Asked.size();
+      T.Property.ChecksTermination && Ending.size() == Requested.size();
   T.Property.ChecksLiveness =
       T.Property.ChecksTermination ||
       any_of(P.Report.Automata, [](const reported::Automaton &A) {
@@ -133,7 +133,7 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   T.Property.MayAssumeNoOverflow =
       T.Property.OverflowMayDiverge && !Source.IsStrict;
   T.Property.HasCandidates = any_of(
-      P.Words, [](StringRef W) { return W.consume_front("candidate="); });
+      P.PluginArgs, [](StringRef W) { return W.consume_front("candidate="); });
   T.Property.MustTerminate =
       T.Property.ChecksLiveness ||
       any_of(P.Report.Automata, [](const reported::Automaton &A) {
@@ -145,11 +145,11 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
 std::optional<SmallVector<StringRef, 4>> nativeOf(const reported::Automaton &A,
                                                   StringRef Tool) {
   for (StringRef Text : A.Native) {
-    SmallVector<StringRef, 4> Words;
-    Text.split(Words, ' ', -1, false);
-    if (!Words.empty() && Words[0] == Tool) {
-      Words.erase(Words.begin());
-      return Words;
+    SmallVector<StringRef, 4> Fields;
+    Text.split(Fields, ' ', -1, false);
+    if (!Fields.empty() && Fields[0] == Tool) {
+      Fields.erase(Fields.begin());
+      return Fields;
     }
   }
   return std::nullopt;
@@ -157,11 +157,11 @@ std::optional<SmallVector<StringRef, 4>> nativeOf(const reported::Automaton &A,
 
 std::vector<const reported::Automaton *>
 checkedAutomata(const InstrumentedProgram &P) {
-  std::vector<const reported::Automaton *> Asked;
+  std::vector<const reported::Automaton *> Requested;
   for (const reported::Automaton &A : P.Report.Automata)
-    if (!is_contained(P.Words, "assume=" + A.Name))
-      Asked.push_back(&A);
-  return Asked;
+    if (!is_contained(P.PluginArgs, "assume=" + A.Name))
+      Requested.push_back(&A);
+  return Requested;
 }
 
 std::string automatonForFault(StringRef Fault, const InstrumentedProgram &P) {

@@ -19,7 +19,7 @@ namespace transver {
 
 /// An instrumented program, and the guarantees of its transformation.
 struct InstrumentedProgram {
-  std::vector<std::string> Words; ///< Plugin options, except output paths.
+  std::vector<std::string> PluginArgs; ///< Plugin options, except output paths.
   Task T;
   reported::Report Report;
   Claim Alarms, Proofs;
@@ -28,19 +28,19 @@ struct InstrumentedProgram {
   std::string Granted;
 };
 
-/// Adds to T.Rounds the trip counts that are small enough to unwind in one
+/// Adds to T.TripCounts the trip counts that are small enough to unwind in one
 /// step.
 void readTripCounts(const reported::Report &Report, Task &T);
 
-/// Instruments \p Source with the options P.Words, writes the result to \p
-/// Folder, and fills in \p P. Returns 0, or an exit status after an error.
+/// Instruments \p Source with the options P.PluginArgs, writes the result to \p
+/// Dir, and fills in \p P. Returns 0, or an exit status after an error.
 int prepare(const ProgramOptions &Source, bool MallocMayFail,
-            const TemporaryFolder &Folder, InstrumentedProgram &P);
+            const TemporaryDirectory &Dir, InstrumentedProgram &P);
 
-/// Returns the options of \p P extended by \p Words. If these name a property
+/// Returns the options of \p P extended by \p PluginArgs. If these name a property
 /// or an automaton, they replace those of \p P.
 InstrumentedProgram withOptions(const InstrumentedProgram &P,
-                                llvm::ArrayRef<std::string> Words);
+                                llvm::ArrayRef<std::string> PluginArgs);
 
 /// Transforms the program again into \p Output, with the additional options \p
 /// More. Returns false on error.

@@ -18,23 +18,23 @@ std::vector<std::string> transformParts(const ProgramOptions &Source,
                                         ArrayRef<std::string> More,
                                         StringRef Output) {
   std::vector<std::string> Parts, Others, Files;
-  for (StringRef Word : P.Words)
-    if (Word.consume_front("property="))
-      for (const std::string &Part : partsOfProperty(Word))
+  for (StringRef Arg : P.PluginArgs)
+    if (Arg.consume_front("property="))
+      for (const std::string &Part : partsOfProperty(Arg))
         Parts.push_back("property=" + Part);
-    else if (Word.substr(0, 10) == "automaton=")
-      Parts.push_back(Word.str());
+    else if (Arg.substr(0, 10) == "automaton=")
+      Parts.push_back(Arg.str());
     else
-      Others.push_back(Word.str());
+      Others.push_back(Arg.str());
   if (Parts.size() < 2)
     return {};
   Others.insert(Others.end(), More.begin(), More.end());
   for (const std::string &Part : Parts) {
     Files.push_back(
         (Output.drop_back(2) + "-" + Twine(Files.size()) + ".c").str());
-    std::vector<std::string> Words = {Part, "output=" + Files.back()};
-    Words.insert(Words.end(), Others.begin(), Others.end());
-    if (Source.withoutWarnings().runPlugin(Words) != 0)
+    std::vector<std::string> PluginArgs = {Part, "output=" + Files.back()};
+    PluginArgs.insert(PluginArgs.end(), Others.begin(), Others.end());
+    if (Source.withoutWarnings().runPlugin(PluginArgs) != 0)
       return {};
   }
   return Files;

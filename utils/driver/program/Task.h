@@ -18,7 +18,7 @@
 
 namespace transver {
 
-/// The entry of Task::Unlike for targets on which plain `char` is unsigned.
+/// The entry of Task::DataModelDeviations for targets on which plain `char` is unsigned.
 constexpr char CharIsUnsigned[] = "char is unsigned";
 
 /// The aspects of the checked properties that calls of reach_error() do not
@@ -74,10 +74,10 @@ struct PreparedInput {
   std::vector<std::string> OwnChecks;
 
   /// A property and the checks of the shape analysis that imply it (`NATIVE
-  /// "shapes ..."`). Words is empty if no checks do.
+  /// "shapes ..."`). Checks is empty if no checks do.
   struct Described {
     std::string Property;
-    std::vector<std::string> Words;
+    std::vector<std::string> Checks;
   };
   std::vector<Described> ForShapes;
 
@@ -96,7 +96,7 @@ struct Task {
   std::string Program;            ///< The path of the program.
   std::string Clang;              ///< The compiler for it.
   std::vector<std::string> Flags; ///< The user's flags for that compiler.
-  std::string RuntimeFolder;      ///< The directory of the harnesses' sources.
+  std::string RuntimeDir;         ///< The directory of the harnesses' sources.
 
   /// Features of the program, as the plugin reports them.
   reported::ProgramFacts Facts;
@@ -108,16 +108,16 @@ struct Task {
   bool Is32 = false; ///< Pointers have 32 bits.
   /// The deviations from the data model that verifiers assume
   /// (plugin/support/DataModel.h).
-  std::vector<std::string> Unlike;
+  std::vector<std::string> DataModelDeviations;
   /// The program's behavior depends on its working directory.
   bool NamesFiles = false;
 
   /// The program's integer literals, which testers try as inputs.
   std::vector<std::string> Constants;
   /// Its string and character literals in C syntax, for a fuzzer's dictionary.
-  std::vector<std::string> Words;
+  std::vector<std::string> Literals;
   /// The estimated trip counts of its loops, by function and line.
-  std::map<std::pair<std::string, unsigned>, unsigned> Rounds;
+  std::map<std::pair<std::string, unsigned>, unsigned> TripCounts;
 
   PropertyTraits Property;
   EngineOptions Options;

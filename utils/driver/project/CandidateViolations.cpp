@@ -93,15 +93,15 @@ bool isOfKind(StringRef Report, const json::Object &Finding) {
 } // namespace
 
 std::string testOf(const FunctionAnswer &A, StringRef Path) {
-  std::string Text = "// " + A.What + ".\n//\n//    ";
+  std::string Text = "// " + A.Description + ".\n//\n//    ";
   std::vector<std::string> Command = sanitizing(*A.Unit);
   Command[0] = "clang";
   Command.push_back(sys::path::filename(Path).str());
   for (const ListedUnit *Other : A.Others)
     Command.push_back(includeFrom(Path, Other->Args.Files[0]));
   append_range(Command, LinkFlags);
-  for (const std::string &Word : Command)
-    Text += " " + shellWord(Word);
+  for (const std::string &Arg : Command)
+    Text += " " + shellWord(Arg);
   return Text +
          " && ./a.out\n//\n// fails until the violation is fixed.\n#undef "
          "main\n"
@@ -114,7 +114,7 @@ std::string testOf(const FunctionAnswer &A, StringRef Path) {
 std::string ExampleRunner::objectOf(const ListedUnit &U) {
   const std::lock_guard<std::mutex> Held(Lock);
   const auto [Known, IsNew] = Objects.try_emplace(
-      &U, Folder + "/unit-" + std::to_string(Objects.size()) + ".o");
+      &U, Dir + "/unit-" + std::to_string(Objects.size()) + ".o");
   if (IsNew) {
     std::vector<std::string> Command = sanitizing(U);
     Command.insert(Command.end(), {"-c", U.Args.Files[0], "-o", Known->second});
@@ -161,19 +161,19 @@ bool ExampleRunner::fails(const FunctionAnswer &A, const json::Object &Suspect,
 
 bool ExampleRunner::confirms(const FunctionAnswer &A,
                              const json::Object &Suspect, StringRef Key) {
-  if (!whyNoSandbox().empty())
+  if (!getSandboxError().empty())
     return false;
   const std::string Name =
       (Key + "-" +
        utohexstr(
            xxHash64(formatv("{0}", json::Value(json::Object(Suspect))).str())))
           .str();
-  if (!Kept.empty())
-    if (auto Before = MemoryBuffer::getFile(Kept + "/" + Name + ".run"))
+  if (!SaveDir.empty())
+    if (auto Before = MemoryBuffer::getFile(SaveDir + "/" + Name + ".run"))
       return (*Before)->getBuffer() == "fails";
-  const bool Fails = fails(A, Suspect, Folder + "/" + Name);
-  if (!Kept.empty() && !stopSignal())
-    (void)writeWholeFile(Kept + "/" + Name + ".run",
+  const bool Fails = fails(A, Suspect, Dir + "/" + Name);
+  if (!SaveDir.empty() && !stopSignal())
+    (void)writeWholeFile(SaveDir + "/" + Name + ".run",
                          Fails ? "fails" : "passes");
   return Fails;
 }

@@ -17,10 +17,10 @@ std::string testOf(const FunctionAnswer &A, llvm::StringRef Path);
 /// them in the sandbox. Each unit is compiled once. Thread-safe.
 class ExampleRunner {
 public:
-  /// The directory \p Folder must outlive this object. \p Kept is the cache
+  /// The directory \p Dir must outlive this object. \p SaveDir is the cache
   /// directory, or empty.
-  ExampleRunner(llvm::StringRef Folder, llvm::StringRef Kept)
-      : Folder(Folder), Kept(Kept) {}
+  ExampleRunner(llvm::StringRef Dir, llvm::StringRef SaveDir)
+      : Dir(Dir), SaveDir(SaveDir) {}
   /// Returns true if the example of \p Suspect triggers a sanitizer at the
   /// predicted locations. The result is cached under \p Key.
   bool confirms(const FunctionAnswer &A, const llvm::json::Object &Suspect,
@@ -31,7 +31,7 @@ private:
   bool fails(const FunctionAnswer &A, const llvm::json::Object &Suspect,
              const std::string &Own);
 
-  const std::string Folder, Kept;
+  const std::string Dir, SaveDir;
   std::mutex Lock;
   std::map<const ListedUnit *, std::string> Objects;
 };

@@ -21,30 +21,31 @@ std::string realPath(StringRef Path) {
   return sys::fs::real_path(Path, Real) ? Path.str() : Real.str().str();
 }
 
-bool runGit(StringRef Folder, const TemporaryFolder &Temporary,
-            std::vector<std::string> Words, std::string &Output,
+bool runGit(StringRef Dir, const TemporaryDirectory &Temporary,
+            std::vector<std::string> PluginArgs, std::string &Output,
             ArrayRef<std::string> Environment) {
   const std::string Git = findProgram({"git"}), Log = Temporary.file("git");
   if (Git.empty()) {
     Output = "git was not found in PATH";
     return false;
   }
-  Words.insert(Words.begin(), {Git, "--no-pager", "-c", "core.quotePath=false",
-                               "-c", "diff.relative=false"});
+  PluginArgs.insert(PluginArgs.begin(),
+                    {Git, "--no-pager", "-c", "core.quotePath=false", "-c",
+                     "diff.relative=false"});
   const ProcessStatus E = runProcess(
-      Words, Folder, Log, Limits{after(60), 0, nullptr, 0}, Environment);
+      PluginArgs, Dir, Log, Limits{after(60), 0, nullptr, 0}, Environment);
   if (auto Text = MemoryBuffer::getFile(Log))
     Output = (*Text)->getBuffer().str();
   return E.exitedWith(0);
 }
 
 bool changedSince(StringRef Commit, StringRef File, Changes &Into) {
-  const std::string Folder = sys::path::parent_path(realPath(File)).str();
-  TemporaryFolder Temporary;
+  const std::string Dir = sys::path::parent_path(realPath(File)).str();
+  TemporaryDirectory Temporary;
   std::string Root, Diff;
   if (Temporary.create() ||
-      !runGit(Folder, Temporary, {"rev-parse", "--show-toplevel"}, Root) ||
-      !runGit(Folder, Temporary,
+      !runGit(Dir, Temporary, {"rev-parse", "--show-toplevel"}, Root) ||
+      !runGit(Dir, Temporary,
               {"diff", "--unified=0", "--no-color", "--no-ext-diff",
                "--no-prefix", Commit.str(), "--"},
               Diff)) {

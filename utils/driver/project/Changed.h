@@ -49,9 +49,9 @@ private:
   std::map<std::string, std::vector<std::string>> Files;
 };
 
-/// Runs git in \p Folder and captures its output. Returns false if it fails.
-bool runGit(llvm::StringRef Folder, const TemporaryFolder &Temporary,
-            std::vector<std::string> Words, std::string &Output,
+/// Runs git in \p Dir and captures its output. Returns false if it fails.
+bool runGit(llvm::StringRef Dir, const TemporaryDirectory &Temporary,
+            std::vector<std::string> PluginArgs, std::string &Output,
             llvm::ArrayRef<std::string> Environment = {});
 
 /// Returns the canonical path, or \p Path if it cannot be resolved.

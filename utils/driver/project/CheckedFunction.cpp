@@ -33,7 +33,7 @@ void printFunction(const CheckedFunction &F, StringRef Verdict) {
   if (Verdict.empty())
     Verdict = F.S == IsTrue ? "proved" : F.S == IsFalse ? "FOUND: " : "open: ";
   outs() << lineWithPlace(F.File, F.Line, F.Name + ": " + Verdict.str(),
-                          F.What);
+                          F.Description);
   if (!F.Preconditions.empty() && F.S == IsTrue)
     outs() << "; it needs " << F.Preconditions;
   if (!F.Assumes.empty() && F.S == IsTrue)
@@ -42,15 +42,15 @@ void printFunction(const CheckedFunction &F, StringRef Verdict) {
 }
 
 /// Indexed by Status.
-static const StringRef VerdictWords[] = {"true", "false", "unknown"};
+static const StringRef VerdictNames[] = {"true", "false", "unknown"};
 
 json::Object asJSON(const CheckedFunction &F) {
   json::Object O{{"function", F.Name},
                  {"file", utf8(F.File)},
                  {"line", int64_t(F.Line)},
-                 {"verdict", VerdictWords[F.S]}};
-  if (!F.What.empty())
-    O["what"] = utf8(F.What);
+                 {"verdict", VerdictNames[F.S]}};
+  if (!F.Description.empty())
+    O["what"] = utf8(F.Description);
   if (!F.Preconditions.empty())
     O["preconditions"] = utf8(F.Preconditions);
   if (!F.Assumes.empty())
@@ -63,12 +63,12 @@ json::Object asJSON(const CheckedFunction &F) {
 }
 
 bool readJSON(const json::Object &O, CheckedFunction &F) {
-  const StringRef *Word = find(VerdictWords, textOf(O, "verdict"));
-  if (Word == std::end(VerdictWords) || textOf(O, "function") != F.Name)
+  const StringRef *Word = find(VerdictNames, textOf(O, "verdict"));
+  if (Word == std::end(VerdictNames) || textOf(O, "function") != F.Name)
     return false;
-  F.S = Status(Word - VerdictWords);
+  F.S = Status(Word - VerdictNames);
   F.Line = numberOf(O, "line");
-  F.What = textOf(O, "what");
+  F.Description = textOf(O, "what");
   F.Preconditions = textOf(O, "preconditions");
   if (O.get("assumes"))
     F.Assumes = {textOf(O, "assumes")};

@@ -4,7 +4,7 @@
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Verdict.h"
-#include "driver/program/LeftOut.h"
+#include "driver/program/ExcludedExecutions.h"
 #include "driver/project/CandidateViolations.h"
 #include "driver/project/Changed.h"
 #include "driver/project/Modular.h"
@@ -91,14 +91,15 @@ void readProperty(const json::Object &O, CheckedFunction &F,
   const json::Array *Events = O.getArray("counterexample");
   const json::Object *Last =
       Events && !Events->empty() ? Events->back().getAsObject() : nullptr;
-  if (!F.What.empty() || !Last)
+  if (!F.Description.empty() || !Last)
     return;
   std::string Place = textOf(*Last, "file");
   for (StringRef Key : {"line", "column"})
     if (auto Number = Last->getInteger(Key))
       Place += ":" + std::to_string(*Number);
   const std::string Text = textOf(*Last, "text");
-  F.What = Place + ": " + (Text.empty() ? textOf(*Last, "operation") : Text);
+  F.Description =
+      Place + ": " + (Text.empty() ? textOf(*Last, "operation") : Text);
 }
 
 /// Reads the JSON output of `check --entry`. Returns false if it has no
@@ -115,22 +116,22 @@ bool readAnswer(const json::Object &O, CheckedFunction &F) {
   F.Preconditions = join(Preconditions, "; ");
   if (F.S == IsTrue && !Open.empty()) {
     F.S = IsUnknown;
-    F.What = join(Open, ", ");
+    F.Description = join(Open, ", ");
   }
   return true;
 }
 
 /// Returns the cache directory, or an empty string if there is none.
-std::string folderOfAnswers() {
-  SmallString<256> Folder;
+std::string answerCacheDirectory() {
+  SmallString<256> Dir;
   if (const char *Cache = getenv("XDG_CACHE_HOME"); Cache && *Cache)
-    Folder = Cache;
-  else if (!sys::path::home_directory(Folder))
+    Dir = Cache;
+  else if (!sys::path::home_directory(Dir))
     return "";
   else
-    sys::path::append(Folder, ".cache");
-  sys::path::append(Folder, "transver", "functions");
-  return sys::fs::create_directories(Folder) ? "" : Folder.str().str();
+    sys::path::append(Dir, ".cache");
+  sys::path::append(Dir, "transver", "functions");
+  return sys::fs::create_directories(Dir) ? "" : Dir.str().str();
 }
 
 class FunctionChecker {
@@ -150,8 +151,8 @@ public:
       }
     if (!Args.has("--timelimit"))
       Options.insert(Options.end(), {"--timelimit", "20s"});
-    for (const std::string &Word : Args.Words)
-      Options.push_back("--" + Word);
+    for (const std::string &Arg : Args.PluginArgs)
+      Options.push_back("--" + Arg);
     std::string Plugin;
     (void)findPlugin(Plugin);
     for (const std::string &Program : {Plugin, DriverPath})
@@ -161,17 +162,17 @@ public:
                   Status.getLastModificationTime().time_since_epoch().count()) +
               " ";
     // It also covers the installed engines and the availability of the sandbox.
-    Of += whyNoSandbox();
+    Of += getSandboxError();
     for (const Engine *E : allEngines())
       Of += E->locate();
-    std::vector<std::string> Words = Options;
-    (void)addProjectOptions(First, Words);
-    Same = utohexstr(xxHash64(Of + join(Words, " ")));
-    Kept = folderOfAnswers();
+    std::vector<std::string> PluginArgs = Options;
+    (void)addProjectOptions(First, PluginArgs);
+    Same = utohexstr(xxHash64(Of + join(PluginArgs, " ")));
+    CacheDir = answerCacheDirectory();
     // Cached results contain file names relative to the current directory.
-    SmallString<128> Folder;
-    (void)sys::fs::current_path(Folder);
-    Here = utohexstr(xxHash64(Folder));
+    SmallString<128> Dir;
+    (void)sys::fs::current_path(Dir);
+    Here = utohexstr(xxHash64(Dir));
     for (const auto &Each : OwnFiles)
       if (Args.has(Each.first))
         Wanted.push_back(Each);
@@ -194,10 +195,10 @@ public:
 private:
   bool checkModularly(const std::deque<ListedUnit> &Units,
                       MutableArrayRef<CheckedFunction> All,
-                      const TemporaryFolder &Folder);
+                      const TemporaryDirectory &Dir);
   void checkWithPortfolio(MutableArrayRef<CheckedFunction> All, unsigned Jobs,
-                          Clock::time_point End, const TemporaryFolder &Folder);
-  void check(CheckedFunction &F, StringRef Folder);
+                          Clock::time_point End, const TemporaryDirectory &Dir);
+  void check(CheckedFunction &F, StringRef Dir);
   std::vector<Written> written(ArrayRef<CheckedFunction> All,
                                StringRef Name) const;
   json::Array pagesOf(const CheckedFunction &F,
@@ -209,36 +210,36 @@ private:
   bool HasOthers = true;
   std::vector<std::string> Options;
   std::string Same; ///< A hash of the options and the installation.
-  std::string Kept;
+  std::string CacheDir;
   /// The entries of OwnFiles that the user requested.
   std::vector<std::pair<StringRef, StringRef>> Wanted;
   /// A hash of the current directory.
   std::string Here;
-  TemporaryFolder Temporary;
+  TemporaryDirectory Temporary;
   /// The path of the index page.
   std::string Page;
 };
 
-void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
+void FunctionChecker::check(CheckedFunction &F, StringRef Dir) {
   // Do not cache results that depend on other units, because the cache key
   // covers only one.
-  const bool IsKept = !Kept.empty() && F.Others.empty();
+  const bool IsKept = !CacheDir.empty() && F.Others.empty();
   // A cached result stays valid when a function moves, unless it mentions
   // lines.
   std::string Places;
   for (const auto &[File, Part] : F.Reaches)
     Places += File + ":" + std::to_string(Part.First) + " ";
-  const std::string Stem = Kept + "/" + F.Key + "-" + Same,
+  const std::string Stem = CacheDir + "/" + F.Key + "-" + Same,
                     At = Stem + "-" + utohexstr(xxHash64(Places));
   std::vector<std::string> Known = {Stem + ".json", At + ".json"};
   if (!Wanted.empty()) {
-    F.Files = IsKept ? At + "-" + Here : (Folder + "/files").str();
+    F.Files = IsKept ? At + "-" + Here : (Dir + "/files").str();
     Known = {F.Files + "/answer.json"};
   }
   for (const std::string &Each : Known)
     if (IsKept && readAnswer(objectIn(Each), F))
       return;
-  const std::string Answer = (Folder + "/" + F.Name + ".json").str();
+  const std::string Answer = (Dir + "/" + F.Name + ".json").str();
   std::vector<std::string> Command = {DriverPath, "check", "--json", Answer};
   if (!F.isMain())
     Command.insert(Command.end(), {"--entry", F.Name});
@@ -254,7 +255,7 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
     Command.push_back("--");
   Command.insert(Command.end(), F.Unit->Args.ClangFlags.begin(),
                  F.Unit->Args.ClangFlags.end());
-  const std::string Log = (Folder + "/" + F.Name + ".log").str();
+  const std::string Log = (Dir + "/" + F.Name + ".log").str();
   // The child process enforces its own time limit.
   const ProcessStatus E =
       runProcess(Command, "", Log, Limits{after(3600), 0, nullptr, 0},
@@ -262,12 +263,12 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Folder) {
   if (!readAnswer(objectIn(Answer), F)) {
     auto Buffer = MemoryBuffer::getFile(Log);
     const StringRef Error = "error: ";
-    F.What =
+    F.Description =
         Buffer
             ? (*Buffer)->getBuffer().split(Error).second.split('\n').first.str()
             : "";
-    if (F.What.empty())
-      F.What = describe(E);
+    if (F.Description.empty())
+      F.Description = describe(E);
     return;
   }
   const bool HasLines = F.S == IsFalse || !F.Preconditions.empty();
@@ -301,7 +302,7 @@ json::Array FunctionChecker::pagesOf(const CheckedFunction &F,
     if (sys::path::extension(I->path()) == ".html")
       Files.push_back(I->path());
   llvm::sort(Files);
-  const std::string Folder = (sys::path::stem(Page) + "-functions").str();
+  const std::string Dir = (sys::path::stem(Page) + "-functions").str();
   for (const std::string &File : Files) {
     // `page.html`, or `page.PROPERTY.html`.
     StringRef Property = sys::path::stem(File);
@@ -310,13 +311,13 @@ json::Array FunctionChecker::pagesOf(const CheckedFunction &F,
     while (!Taken.insert(Name).second)
       Name += "-" + std::to_string(F.Line);
     SmallString<128> To(sys::path::parent_path(Page));
-    sys::path::append(To, Folder);
+    sys::path::append(To, Dir);
     (void)sys::fs::create_directories(To);
     sys::path::append(To, Name + ".html");
     if (!sys::fs::copy_file(File, To))
       Pages.push_back(
           json::Object{{"name", Property.empty() ? "steps" : Property.str()},
-                       {"href", Folder + "/" + Name + ".html"}});
+                       {"href", Dir + "/" + Name + ".html"}});
   }
   return Pages;
 }
@@ -356,7 +357,7 @@ void FunctionChecker::showProgress(size_t Done, size_t Of) const {
 
 bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
                                      MutableArrayRef<CheckedFunction> All,
-                                     const TemporaryFolder &Folder) {
+                                     const TemporaryDirectory &Dir) {
   unsigned Jobs;
   double Seconds = 20;
   (void)parseSeconds(Args.get("--timelimit", "20s"), Seconds);
@@ -365,7 +366,7 @@ bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
     Answers.push_back({F.Unit, F.Name, IsUnknown, ""});
   if (!readJobs(Args, std::thread::hardware_concurrency(), Jobs) ||
       !runPreconditionEngine(
-          Args, Units, Answers, Jobs, Seconds, Kept,
+          Args, Units, Answers, Jobs, Seconds, CacheDir,
           [&](size_t Done) { showProgress(Done, All.size()); }))
     return false;
   showProgress(All.size(), All.size());
@@ -373,7 +374,7 @@ bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
     const FunctionAnswer &A = Answers[I];
     CheckedFunction &F = All[I];
     F.S = A.S;
-    F.What = A.What;
+    F.Description = A.Description;
     F.Preconditions = join(A.Preconditions, "; ");
     F.Assumes = A.Assumes;
     F.Ignored = A.Ignored;
@@ -396,7 +397,7 @@ bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
     }
     if (Wanted.empty())
       continue;
-    F.Files = Folder.file("files-" + std::to_string(I));
+    F.Files = Dir.file("files-" + std::to_string(I));
     (void)sys::fs::create_directory(F.Files);
     Arguments Own = F.Unit->Args;
     erase_if(Own.Options,
@@ -413,7 +414,7 @@ bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
 
 void FunctionChecker::checkWithPortfolio(MutableArrayRef<CheckedFunction> All,
                                          unsigned Jobs, Clock::time_point End,
-                                         const TemporaryFolder &Folder) {
+                                         const TemporaryDirectory &Dir) {
   std::vector<CheckedFunction *> Open;
   for (CheckedFunction &F : All)
     if (!F.IsDone)
@@ -421,18 +422,19 @@ void FunctionChecker::checkWithPortfolio(MutableArrayRef<CheckedFunction> All,
   std::mutex Lock;
   size_t Done = 0;
   inParallel(Open.size(), Jobs, [&](size_t I) {
-    const std::string Own = Folder.file(std::to_string(I));
+    const std::string Own = Dir.file(std::to_string(I));
     (void)sys::fs::create_directory(Own);
     CheckedFunction F = *Open[I];
-    F.What.clear();
+    F.Description.clear();
     F.Assumes.clear();
     F.S = IsUnknown;
     if (Clock::now() < End)
       check(F, Own);
     else
-      F.What = "not checked: the time limit was reached";
+      F.Description = "not checked: the time limit was reached";
     // Keep the first engine's reason for "unknown", which is more specific.
-    if (F.S != IsUnknown || (Open[I]->S == IsUnknown && Open[I]->What.empty()))
+    if (F.S != IsUnknown ||
+        (Open[I]->S == IsUnknown && Open[I]->Description.empty()))
       *Open[I] = std::move(F);
     const std::lock_guard<std::mutex> Held(Lock);
     showProgress(++Done, Open.size());
@@ -465,8 +467,8 @@ bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
              [](const CheckedFunction &F) {
                return F.S == IsUnknown || !F.IsDone;
              }) &&
-      !whyNoSandbox().empty())
-    errs() << "transver: warning: " << whyNoSandbox() << '\n';
+      !getSandboxError().empty())
+    errs() << "transver: warning: " << getSandboxError() << '\n';
   return !stopSignal();
 }
 

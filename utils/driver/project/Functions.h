@@ -24,7 +24,7 @@ struct CheckedFunction {
   const llvm::json::Object *Listed = nullptr;
 
   Status S = IsUnknown;
-  std::string What; ///< The violation, or why it is undecided.
+  std::string Description; ///< The violation, or why it is undecided.
   /// The inferred preconditions, separated by semicolons.
   std::string Preconditions;
   std::string Files; ///< The directory with its report files.

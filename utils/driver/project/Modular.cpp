@@ -55,21 +55,21 @@ std::vector<Described> describedProperties(const Arguments &Args) {
     Described D = {Name, {}, {}};
     for (const Automaton &A : parseAutomata(Text).Automata) {
       const size_t Before = D.Checks.size();
-      for (StringRef Said : A.Native) {
-        SmallVector<StringRef, 8> Words;
-        Said.split(Words, ' ', -1, false);
-        for (StringRef Word : drop_begin(Words))
-          if (Words[0] == "shapes" || Words[0] == "sanitizer")
-            (Words[0] == "shapes" ? D.Checks : D.Sanitizers)
-                .push_back(Word.str());
+      for (StringRef Directive : A.Native) {
+        SmallVector<StringRef, 8> Fields;
+        Directive.split(Fields, ' ', -1, false);
+        for (StringRef CheckName : drop_begin(Fields))
+          if (Fields[0] == "shapes" || Fields[0] == "sanitizer")
+            (Fields[0] == "shapes" ? D.Checks : D.Sanitizers)
+                .push_back(CheckName.str());
       }
       if (D.Checks.size() == Before)
         return {};
     }
     // The engine analyzes single functions, so it cannot perform these
     // whole-program checks.
-    if (any_of(D.Checks, [](StringRef Word) {
-          return Word == "unfreed" || Word.take_front(6) == "label:";
+    if (any_of(D.Checks, [](StringRef CheckName) {
+          return CheckName == "unfreed" || CheckName.take_front(6) == "label:";
         }))
       return {};
     All.push_back(std::move(D));
@@ -79,8 +79,8 @@ std::vector<Described> describedProperties(const Arguments &Args) {
 
 /// Adds the suppression rules of the function \p F. A check is suppressed only
 /// if all properties that use it are.
-void addIgnored(const json::Object &F, size_t Unit, ArrayRef<Described> Asked,
-                json::Array &Rules) {
+void addIgnored(const json::Object &F, size_t Unit,
+                ArrayRef<Described> Requested, json::Array &Rules) {
   for (const json::Object *Rule : objectsOf(F, "ignores")) {
     const std::vector<std::string> Names = textsOf(*Rule, "properties"),
                                    Off = textsOf(*Rule, "sanitizers");
@@ -90,9 +90,9 @@ void addIgnored(const json::Object &F, size_t Unit, ArrayRef<Described> Asked,
                return is_contained(D.Sanitizers, Each);
              });
     };
-    for (const Described &D : Asked)
+    for (const Described &D : Requested)
       for (const std::string &Check : D.Checks)
-        if (all_of(Asked, [&](const Described &Other) {
+        if (all_of(Requested, [&](const Described &Other) {
               return IsCovered(Other) || !is_contained(Other.Checks, Check);
             }))
           Rules.push_back(json::Object{{"unit", int64_t(Unit)},
@@ -144,9 +144,8 @@ bool compileUnit(const ListedUnit &U, const std::string &Output) {
         "#undef {0}\nextern __typeof__({0}) {0};\n__attribute__((used)) static "
         "__typeof__({0}) *const __transver_keeps_{0} = {0};\n",
         textOf(*F, "name"));
-  const StringRef Folder = sys::path::parent_path(File);
-  std::vector<std::string> Flags = {"-iquote",
-                                    Folder.empty() ? "." : Folder.str()};
+  const StringRef Dir = sys::path::parent_path(File);
+  std::vector<std::string> Flags = {"-iquote", Dir.empty() ? "." : Dir.str()};
   append_range(Flags, U.Args.ClangFlags);
   // Keep the temporary path out of the bitcode, so that it can be cached.
   Flags.push_back("-ffile-prefix-map=" + Output + "=unit");
@@ -157,16 +156,16 @@ bool compileUnit(const ListedUnit &U, const std::string &Output) {
 
 /// Returns the path of a file in share/transver.
 std::string sharedFile(StringRef Name) {
-  return (sys::path::parent_path(runtimeFolder()) + "/" + Name).str();
+  return (sys::path::parent_path(runtimeDirectory()) + "/" + Name).str();
 }
 
 json::Array namesOfLibrary() {
   json::Array Names;
   auto Index = MemoryBuffer::getFile(sharedFile("models/index"));
-  SmallVector<StringRef, 0> Words;
-  SplitString(Index ? (*Index)->getBuffer() : "", Words);
-  for (StringRef Word : Words)
-    Names.push_back(Word.str());
+  SmallVector<StringRef, 0> Fields;
+  SplitString(Index ? (*Index)->getBuffer() : "", Fields);
+  for (StringRef CheckName : Fields)
+    Names.push_back(CheckName.str());
   return Names;
 }
 
@@ -228,14 +227,14 @@ Counterexample stepsOfSuspect(const json::Object &Suspect,
   return C;
 }
 
-/// Returns the property that \p Finding violates, or null if none of \p Asked
+/// Returns the property that \p Finding violates, or null if none of \p Requested
 /// has its check. If several have it, one whose name contains the kind of fault
 /// is preferred, as null-dereference is for a null pointer.
 const Described *propertyOf(const json::Object &Finding,
-                            ArrayRef<Described> Asked) {
+                            ArrayRef<Described> Requested) {
   const Described *Best = nullptr;
   const std::string Fault = textOf(Finding, "fault");
-  for (const Described &D : Asked)
+  for (const Described &D : Requested)
     if (is_contained(D.Checks, textOf(Finding, "check")) &&
         (!Best || is_contained(llvm::split(D.Name, '-'), Fault)))
       Best = &D;
@@ -245,8 +244,8 @@ const Described *propertyOf(const json::Object &Finding,
 /// Fills in \p A from the engine's \p Answer and the \p Confirmed candidate, if
 /// any.
 void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
-                      const json::Object *Confirmed, ArrayRef<Described> Asked,
-                      FunctionAnswer &A) {
+                      const json::Object *Confirmed,
+                      ArrayRef<Described> Requested, FunctionAnswer &A) {
   const auto IsProved = Answer.getBoolean("proved");
   const std::vector<std::string> Unknown = textsOf(Answer, "unknown");
   const std::vector<const json::Object *> Open = objectsOf(Answer, "open");
@@ -256,13 +255,13 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
   if (!Unknown.empty())
     A.Assumes.push_back(assumptionAbout(Unknown));
   A.S = Confirmed ? IsFalse : IsProved && *IsProved ? IsTrue : IsUnknown;
-  A.What = Confirmed      ? findingText(*Confirmed)
-           : Open.empty() ? ""
-                          : findingText(*Open[0]);
+  A.Description = Confirmed      ? findingText(*Confirmed)
+                  : Open.empty() ? ""
+                                 : findingText(*Open[0]);
   if (A.S == IsTrue && IsAssumed && Args.has(StrictOption.Name)) {
     A.S = IsUnknown;
-    A.What = "--strict does not accept a proof with this assumption: " +
-             A.Assumes.back();
+    A.Description = "--strict does not accept a proof with this assumption: " +
+                    A.Assumes.back();
   }
   if (const auto Seconds = Answer.getNumber("seconds"))
     A.Seconds = *Seconds;
@@ -271,7 +270,7 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
       A.Ignored.push_back(*Line.getAsInteger());
   for (const json::Object *N : objectsOf(Answer, "preconditions"))
     A.Preconditions.push_back(textOf(*N, "condition"));
-  for (const Described &D : Asked) {
+  for (const Described &D : Requested) {
     Verdict V;
     V.Property = D.Name;
     V.Engine = PreconditionEngine.str();
@@ -282,7 +281,7 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
       V.Notes.push_back("proved by " + V.Engine + " in " + seconds(V.Seconds));
       if (!A.Ignored.empty())
         V.Notes.push_back(ignoredText(A.Ignored.size()));
-    } else if (Confirmed && propertyOf(*Confirmed, Asked) == &D) {
+    } else if (Confirmed && propertyOf(*Confirmed, Requested) == &D) {
       V.S = IsFalse;
       V.Confirmed = true;
       V.Notes = {"found by " + V.Engine + " in " + seconds(V.Seconds) +
@@ -291,12 +290,12 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
       A.Main = textOf(*Confirmed->getObject("example"), "main");
     } else {
       V.Notes = {V.Engine + ": " +
-                 (Confirmed ? "another property is violated" : A.What)};
+                 (Confirmed ? "another property is violated" : A.Description)};
     }
     // List preconditions that belong to no property under the first one.
     for (const json::Object *N : objectsOf(Answer, "preconditions"))
-      if (const Described *For = propertyOf(*N, Asked);
-          (For ? For : Asked.data()) == &D)
+      if (const Described *For = propertyOf(*N, Requested);
+          (For ? For : Requested.data()) == &D)
         V.Preconditions.push_back(
             {textOf(*N, "condition"), findingText(*N), D.Name});
     A.Properties.push_back({{D.Name}, std::move(V)});
@@ -311,13 +310,13 @@ std::string stampOf(StringRef Program) {
       Status.getLastModificationTime().time_since_epoch().count());
 }
 
-/// Compiles \p Units and the library contracts into \p Folder. Returns false
+/// Compiles \p Units and the library contracts into \p Dir. Returns false
 /// after reporting an error.
 bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
-                const TemporaryFolder &Folder, json::Array &Files) {
+                const TemporaryDirectory &Dir, json::Array &Files) {
   std::vector<char> IsCompiled(Units.size() + 1);
   for (size_t I = 0; I <= Units.size(); ++I)
-    Files.push_back(Folder.file(std::to_string(I) + ".bc"));
+    Files.push_back(Dir.file(std::to_string(I) + ".bc"));
   inParallel(Files.size(), Jobs, [&](size_t I) {
     const std::string Output = Files[I].getAsString()->str();
     if (I < Units.size())
@@ -387,24 +386,25 @@ bool listUnits(const Arguments &Args, ArrayRef<std::string> Files,
 
 bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
                std::deque<ListedUnit> &Units) {
-  TemporaryFolder Folder;
-  if (!Folder.createOrReport())
+  TemporaryDirectory Dir;
+  if (!Dir.createOrReport())
     return false;
-  std::vector<std::vector<std::string>> Words;
+  std::vector<std::vector<std::string>> PluginArgs;
   for (const Arguments &Own : Each) {
     Units.push_back({Own});
-    Words.push_back({"dump-cfa=functions",
-                     "output=" + Folder.file(std::to_string(Words.size()))});
-    if (!addProjectOptions(Own, Words.back()))
+    PluginArgs.push_back(
+        {"dump-cfa=functions",
+         "output=" + Dir.file(std::to_string(PluginArgs.size()))});
+    if (!addProjectOptions(Own, PluginArgs.back()))
       return false;
   }
   inParallel(Units.size(), Jobs, [&](size_t I) {
     const Arguments &Own = Units[I].Args;
-    const std::string List = Folder.file(std::to_string(I));
+    const std::string List = Dir.file(std::to_string(I));
     const std::vector<std::string> Flags = {"-fsyntax-only", "-w"};
     std::vector<std::string> Command;
-    if (Complains ? !runOnInput(Own, Words[I], Flags)
-                  : clangCommand(clangPath(Own.get("--clang")), Words[I],
+    if (Complains ? !runOnInput(Own, PluginArgs[I], Flags)
+                  : clangCommand(clangPath(Own.get("--clang")), PluginArgs[I],
                                  withInput(Own, Flags), Command) &&
                         runProcess(Command, "", List + ".log",
                                    Limits{after(600), 0, nullptr, 0})
@@ -427,7 +427,7 @@ bool canUsePreconditionEngine(const Arguments &Args) {
       "--max-refinements", "--seed"};
   return all_of(Args.Options,
                 [&](auto &O) { return is_contained(Known, O.first); }) &&
-         Args.Words.empty() && !is_contained(Args.Files, "-") &&
+         Args.PluginArgs.empty() && !is_contained(Args.Files, "-") &&
          any_of(llvm::split(Args.get("--engine", "auto"), ','),
                 [](StringRef Name) {
                   return Name == "auto" || Name == PreconditionEngine;
@@ -438,22 +438,22 @@ bool canUsePreconditionEngine(const Arguments &Args) {
 bool runPreconditionEngine(const Arguments &Args,
                            const std::deque<ListedUnit> &Units,
                            MutableArrayRef<FunctionAnswer> Answers,
-                           unsigned Jobs, double Seconds, StringRef Kept,
+                           unsigned Jobs, double Seconds, StringRef CacheDir,
                            function_ref<void(size_t)> Progress) {
-  TemporaryFolder Folder;
+  TemporaryDirectory Dir;
   RequestedLimits Limit;
   json::Array Files, Checks, Ignored, Unseen, Functions;
-  if (!Folder.createOrReport())
+  if (!Dir.createOrReport())
     return false;
-  if (!readLimits(Args, Limit) || !compileAll(Units, Jobs, Folder, Files))
+  if (!readLimits(Args, Limit) || !compileAll(Units, Jobs, Dir, Files))
     return false;
-  const std::vector<Described> Asked = describedProperties(Args);
-  for (const Described &D : Asked)
+  const std::vector<Described> Requested = describedProperties(Args);
+  for (const Described &D : Requested)
     append_range(Checks, D.Checks);
   DenseMap<const ListedUnit *, int64_t> Numbers;
   for (const ListedUnit &U : Units) {
     for (const json::Object *F : objectsOf(U.List, "functions")) {
-      addIgnored(*F, Numbers.size(), Asked, Ignored);
+      addIgnored(*F, Numbers.size(), Requested, Ignored);
       for (const json::Object *Each : objectsOf(*F, "unseen")) {
         json::Object Rule = *Each;
         Rule["unit"] = int64_t(Numbers.size());
@@ -464,14 +464,14 @@ bool runPreconditionEngine(const Arguments &Args,
     Numbers.insert({&U, Numbers.size()});
   }
   const auto FileOf = [&](size_t I) {
-    return Folder.file(std::to_string(I) + ".json");
+    return Dir.file(std::to_string(I) + ".json");
   };
   for (const FunctionAnswer &A : Answers)
     Functions.push_back(json::Object{{"unit", Numbers[A.Unit]},
                                      {"name", A.Name},
                                      {"answer", FileOf(Functions.size())}});
   const std::string Engine = besideDriver("transver-precond"),
-                    Log = Folder.file("log");
+                    Log = Dir.file("log");
   json::Object Request{{"checks", std::move(Checks)},
                        {"ignored", std::move(Ignored)},
                        {"unseen", std::move(Unseen)},
@@ -485,14 +485,14 @@ bool runPreconditionEngine(const Arguments &Args,
   Request["library"] = namesOfLibrary();
   Request["functions"] = std::move(Functions);
   Request["jobs"] = Jobs;
-  Request["kept"] = Kept.str();
-  if (!writeFile(Folder.file("request"),
+  Request["kept"] = CacheDir.str();
+  if (!writeFile(Dir.file("request"),
                  formatv("{0}", json::Value(std::move(Request))).str()))
     return false;
   // The engine enforces its own time limit.
   std::future<ProcessStatus> Running = std::async(std::launch::async, [&] {
     return runProcess(
-        {Engine, Folder.file("request")}, "", Log,
+        {Engine, Dir.file("request")}, "", Log,
         Limits{after(60 + Answers.size() * (Seconds + 3)), 0, nullptr, 0});
   });
   for (size_t Done = 0; Running.wait_for(std::chrono::milliseconds(200)) !=
@@ -501,23 +501,23 @@ bool runPreconditionEngine(const Arguments &Args,
     while (Done < Answers.size() && sys::fs::exists(FileOf(Done)))
       ++Done;
   if (const ProcessStatus E = Running.get(); !E.exitedWith(0)) {
-    auto Said = MemoryBuffer::getFile(Log);
-    errs() << (Said ? (*Said)->getBuffer() : "");
+    auto LogBuffer = MemoryBuffer::getFile(Log);
+    errs() << (LogBuffer ? (*LogBuffer)->getBuffer() : "");
     return !stopSignal() && bad("the engine '" + PreconditionEngine +
                                 "' has failed: " + describe(E));
   }
-  ExampleRunner Runs(Folder.path(), Kept);
-  std::vector<json::Object> Said(Answers.size());
+  ExampleRunner Runs(Dir.path(), CacheDir);
+  std::vector<json::Object> Outputs(Answers.size());
   std::vector<std::vector<const json::Object *>> Confirmed(Answers.size());
   inParallel(Answers.size(), Jobs, [&](size_t I) {
     FunctionAnswer &A = Answers[I];
-    Said[I] = objectIn(FileOf(I));
-    if (const json::Array *Reached = Said[I].getArray("units"))
+    Outputs[I] = objectIn(FileOf(I));
+    if (const json::Array *Reached = Outputs[I].getArray("units"))
       for (const json::Value &Number : drop_begin(*Reached))
         A.Others.push_back(&Units[*Number.getAsInteger()]);
-    for (const json::Object *Suspect : objectsOf(Said[I], "suspects"))
-      if (propertyOf(*Suspect, Asked) &&
-          Runs.confirms(A, *Suspect, textOf(Said[I], "key")))
+    for (const json::Object *Suspect : objectsOf(Outputs[I], "suspects"))
+      if (propertyOf(*Suspect, Requested) &&
+          Runs.confirms(A, *Suspect, textOf(Outputs[I], "key")))
         Confirmed[I].push_back(Suspect);
   });
   // Do not report a function's own violation again for each of its callers.
@@ -533,9 +533,10 @@ bool runPreconditionEngine(const Arguments &Args,
                      });
     });
     if (Own == Confirmed[I].end() && !Confirmed[I].empty())
-      Said[I]["open"] = json::Array{json::Object(*Confirmed[I][0])};
-    readEngineAnswer(Args, Said[I], Own == Confirmed[I].end() ? nullptr : *Own,
-                     Asked, Answers[I]);
+      Outputs[I]["open"] = json::Array{json::Object(*Confirmed[I][0])};
+    readEngineAnswer(Args, Outputs[I],
+                     Own == Confirmed[I].end() ? nullptr : *Own, Requested,
+                     Answers[I]);
   }
   return !stopSignal();
 }
@@ -547,11 +548,11 @@ static bool writePageOf(const Arguments &Args, Verdict &V) {
   One.Options.emplace_back("--skip", "remark");
   One.ClangFlags.push_back("-w");
   InstrumentedProgram P;
-  TemporaryFolder Folder;
+  TemporaryDirectory Dir;
   std::vector<std::string> Names;
-  return !Folder.create() && buildPluginOptions(One, P.Words, Names) &&
-         !prepare(ProgramOptions(One), false, Folder, P) &&
-         writeReport(One, P, Folder, V);
+  return !Dir.create() && buildPluginOptions(One, P.PluginArgs, Names) &&
+         !prepare(ProgramOptions(One), false, Dir, P) &&
+         writeReport(One, P, Dir, V);
 }
 
 bool reportAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints) {

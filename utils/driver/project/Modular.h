@@ -57,7 +57,8 @@ struct FunctionAnswer {
   std::string Name;
 
   Status S = IsUnknown;
-  std::string What; ///< The violation or unproved check, with its location.
+  std::string
+      Description; ///< The violation or unproved check, with its location.
   /// One verdict per property, each with its own preconditions.
   std::vector<QueryResult> Properties = {};
   std::vector<std::string> Preconditions = {}, Assumes = {};
@@ -72,12 +73,13 @@ struct FunctionAnswer {
 bool canUsePreconditionEngine(const Arguments &Args);
 
 /// Fills in \p Answers, \p Jobs at a time, with \p Seconds per function. \p
-/// Kept is the cache directory, or empty. \p Progress receives the number of
+/// CacheDir is the cache directory, or empty. \p Progress receives the number of
 /// finished functions. Returns false after reporting an error.
 bool runPreconditionEngine(const Arguments &Args,
                            const std::deque<ListedUnit> &Units,
                            llvm::MutableArrayRef<FunctionAnswer> Answers,
-                           unsigned Jobs, double Seconds, llvm::StringRef Kept,
+                           unsigned Jobs, double Seconds,
+                           llvm::StringRef CacheDir,
                            llvm::function_ref<void(size_t)> Progress);
 
 /// Writes the requested output files for \p A, and prints it if \p Prints.

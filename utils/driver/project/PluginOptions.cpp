@@ -17,7 +17,7 @@ namespace {
 
 /// Builds a `candidate=` option: `9: n - i` becomes `9: ranking-function n -
 /// i`.
-std::string wordFor(StringRef Verb, StringRef Text) {
+std::string makePluginArg(StringRef Verb, StringRef Text) {
   SmallVector<StringRef, 4> Parts;
   Regex("^(([^:?]*:)?[0-9]+:)? *").match(Text, &Parts);
   return ("candidate=" + Parts[0] + Verb + " " +
@@ -36,10 +36,10 @@ std::unique_ptr<MemoryBuffer> readOrDiagnose(StringRef Path) {
 /// Adds the options for --ranking-function, --invariant and --candidates.
 /// Returns false after reporting an error.
 bool addCandidateOptions(const Arguments &Args,
-                         std::vector<std::string> &Words) {
+                         std::vector<std::string> &PluginArgs) {
   for (const auto &[Name, Value] : Args.Options) {
     if (Name == "--ranking-function" || Name == "--invariant")
-      Words.push_back(wordFor(Name.substr(2), Value));
+      PluginArgs.push_back(makePluginArg(Name.substr(2), Value));
     if (Name != "--candidates")
       continue;
     const std::unique_ptr<MemoryBuffer> Text = readOrDiagnose(Value);
@@ -48,10 +48,10 @@ bool addCandidateOptions(const Arguments &Args,
     if (!Text->getBuffer().contains("entry_type")) {
       for (line_iterator Line(*Text, /*SkipBlanks=*/true, '#');
            !Line.is_at_eof(); ++Line)
-        Words.push_back(("candidate=" + Line->trim()).str());
+        PluginArgs.push_back(("candidate=" + Line->trim()).str());
     } else if (const std::optional<Witness> W = witnessIn(Value, Args)) {
       for (const Invariant &I : W->Invariants)
-        Words.push_back(wordFor("invariant", asCandidate(I)));
+        PluginArgs.push_back(makePluginArg("invariant", asCandidate(I)));
     } else {
       return false;
     }
@@ -80,16 +80,17 @@ std::optional<Witness> witnessIn(StringRef Path, const Arguments &Args) {
   return {};
 }
 
-bool addProjectOptions(const Arguments &Args, std::vector<std::string> &Words) {
-  SmallString<256> Folder(Args.Files.empty() ? "." : Args.Files[0]), Path;
-  if (sys::fs::make_absolute(Folder))
+bool addProjectOptions(const Arguments &Args,
+                       std::vector<std::string> &PluginArgs) {
+  SmallString<256> Dir(Args.Files.empty() ? "." : Args.Files[0]), Path;
+  if (sys::fs::make_absolute(Dir))
     return true;
   do {
-    Folder.resize(sys::path::parent_path(Folder).size());
-    Path = Folder;
+    Dir.resize(sys::path::parent_path(Dir).size());
+    Path = Dir;
     sys::path::append(Path, ".transver");
   } while (!sys::fs::is_regular_file(Path) &&
-           sys::path::has_relative_path(Folder));
+           sys::path::has_relative_path(Dir));
   auto Text = MemoryBuffer::getFile(Path);
   if (!Text)
     return true;
@@ -97,7 +98,7 @@ bool addProjectOptions(const Arguments &Args, std::vector<std::string> &Words) {
        ++Line) {
     StringRef Rule = Line->trim();
     if (Rule.split(' ').second.ltrim().take_front(9) == "requires ") {
-      Words.push_back(("requires=" + Rule).str());
+      PluginArgs.push_back(("requires=" + Rule).str());
       continue;
     }
     if (!Rule.consume_front("ignore ")) {
@@ -107,23 +108,24 @@ bool addProjectOptions(const Arguments &Args, std::vector<std::string> &Words) {
            Rule + "'");
       return false;
     }
-    Words.push_back(("ignore=" + Rule).str());
+    PluginArgs.push_back(("ignore=" + Rule).str());
   }
   return true;
 }
 
-bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
+bool buildPluginOptions(const Arguments &Args,
+                        std::vector<std::string> &PluginArgs,
                         std::vector<std::string> &Names) {
   // Keep the order of the options, because automata run in the order given.
   for (const auto &[Name, Value] : Args.Options) {
     if (Name == "--property") {
       size_t First = Names.size();
-      if (!resolveProperty(Value, Names, Words))
+      if (!resolveProperty(Value, Names, PluginArgs))
         return false;
       for (size_t I = First; I < Names.size(); ++I)
-        Words.push_back("property=" + Names[I]);
+        PluginArgs.push_back("property=" + Names[I]);
     } else if (Name == "--automaton") {
-      Words.push_back("automaton=" + Value);
+      PluginArgs.push_back("automaton=" + Value);
       Names.push_back(sys::path::stem(Value).str());
     }
   }
@@ -131,7 +133,8 @@ bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
     fail("no property specified; use --property or --automaton");
     return false;
   }
-  if (!addProjectOptions(Args, Words) || !addCandidateOptions(Args, Words))
+  if (!addProjectOptions(Args, PluginArgs) ||
+      !addCandidateOptions(Args, PluginArgs))
     return false;
   // The first file is clang's input; the plugin reads the others.
   for (const std::string &Other :
@@ -140,15 +143,16 @@ bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
       fail("standard input cannot be combined with other input files");
       return false;
     }
-    Words.push_back("with=" + Other);
+    PluginArgs.push_back("with=" + Other);
   }
-  addPluginOptions(ForWeaving, Args, Words);
-  Words.insert(Words.end(), Args.Words.begin(), Args.Words.end());
+  addPluginOptions(ForWeaving, Args, PluginArgs);
+  PluginArgs.insert(PluginArgs.end(), Args.PluginArgs.begin(),
+                    Args.PluginArgs.end());
   return true;
 }
 
 void addModelOptions(const Arguments &Args, bool Otherwise,
-                     std::vector<std::string> &Words, bool &IsThere) {
+                     std::vector<std::string> &PluginArgs, bool &IsThere) {
   // Library models provide only finite input, so they are not the default with
   // `--environment repeats`.
   IsThere = (Otherwise && Args.get("--environment") != "repeats") ||
@@ -162,19 +166,19 @@ void addModelOptions(const Arguments &Args, bool Otherwise,
       Models.push_back("model-file=" + Value);
   }
   if (Args.has(EntryOption.Name))
-    Words.push_back("entry=" + Args.get(EntryOption.Name).str());
+    PluginArgs.push_back("entry=" + Args.get(EntryOption.Name).str());
   if (!IsThere)
     return;
-  SmallString<256> Folder(sys::path::parent_path(runtimeFolder()));
-  sys::path::append(Folder, "models");
-  Words.push_back(("model-dir=" + Folder).str());
+  SmallString<256> Dir(sys::path::parent_path(runtimeDirectory()));
+  sys::path::append(Dir, "models");
+  PluginArgs.push_back(("model-dir=" + Dir).str());
   if (!Args.has("--malloc"))
-    Words.push_back("allocations=fail");
+    PluginArgs.push_back("allocations=fail");
   else if (Args.get("--malloc") == "may-fail")
-    Words.push_back(FailuresAreInputs);
+    PluginArgs.push_back(FailuresAreInputs);
   if (uint64_t Size = 0; parseBytes(Args.get(InputSizeOption.Name), Size))
-    Words.push_back("input-size=" + std::to_string(Size));
-  Words.insert(Words.end(), Models.begin(), Models.end());
+    PluginArgs.push_back("input-size=" + std::to_string(Size));
+  PluginArgs.insert(PluginArgs.end(), Models.begin(), Models.end());
 }
 
 } // namespace transver

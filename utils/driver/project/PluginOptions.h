@@ -15,12 +15,14 @@ namespace transver {
 
 /// Adds the rules of the nearest `.transver` file at or above the first input.
 /// Returns false after reporting an error.
-bool addProjectOptions(const Arguments &Args, std::vector<std::string> &Words);
+bool addProjectOptions(const Arguments &Args,
+                       std::vector<std::string> &PluginArgs);
 
 /// Translates \p Args into plugin options: properties, automata, their options,
 /// and additional units. \p Names receives the automata's names. Returns false
 /// after reporting an error.
-bool buildPluginOptions(const Arguments &Args, std::vector<std::string> &Words,
+bool buildPluginOptions(const Arguments &Args,
+                        std::vector<std::string> &PluginArgs,
                         std::vector<std::string> &Names);
 
 /// Formats I as the value of `--invariant`.
@@ -34,7 +36,7 @@ std::optional<Witness> witnessIn(llvm::StringRef Path, const Arguments &Args);
 /// is the default for using library models; \p IsThere is set to whether they
 /// are used.
 void addModelOptions(const Arguments &Args, bool Otherwise,
-                     std::vector<std::string> &Words, bool &IsThere);
+                     std::vector<std::string> &PluginArgs, bool &IsThere);
 
 } // namespace transver
 

@@ -44,25 +44,26 @@ bool names(StringRef Text, StringRef Word) {
 /// A call that ends in a violation or in other undefined behavior.
 struct BadCall {
   std::vector<Replayed::Condition> Broken;
-  std::string What; ///< The violation, with its location.
+  std::string Description; ///< The violation, with its location.
   std::string Automaton;
   bool IsViolation;
 
   explicit BadCall(const Verdict &V)
-      : What(V.Property), Automaton(V.Property), IsViolation(V.S == IsFalse) {
+      : Description(V.Property), Automaton(V.Property),
+        IsViolation(V.S == IsFalse) {
     std::string Operation;
     if (V.S == IsUnknown) {
-      What = V.Run.FaultAt.File + ":" + std::to_string(V.Run.FaultAt.Line) +
-             ": " + V.Run.Fault;
+      Description = V.Run.FaultAt.File + ":" +
+                    std::to_string(V.Run.FaultAt.Line) + ": " + V.Run.Fault;
       Operation = Sources().line(V.Run.FaultAt).str();
     } else if (!V.Alarm.Events.empty()) {
       const Counterexample::Event &E = V.Alarm.Events.back();
       Automaton = E.Automaton;
       Operation = E.Operation;
       if (E.Where.Line)
-        What = E.Where.File + ":" + std::to_string(E.Where.Line) + ":" +
-               (E.Column ? std::to_string(E.Column) + ":" : "") + " " +
-               (Operation.empty() ? V.Property : Operation);
+        Description = E.Where.File + ":" + std::to_string(E.Where.Line) + ":" +
+                      (E.Column ? std::to_string(E.Column) + ":" : "") + " " +
+                      (Operation.empty() ? V.Property : Operation);
       Operation += " " + Sources().line(E.Where).str();
     }
     for (const Replayed::Condition &C : V.Run.Conditions)
@@ -111,7 +112,7 @@ choosePreconditions(ArrayRef<BadCall> Bad,
     for (const Replayed::Condition &C : In->Broken) {
       if (C.Cost > Left)
         continue;
-      Chosen.push_back({C.Text, In->What, In->Automaton});
+      Chosen.push_back({C.Text, In->Description, In->Automaton});
       if (Choose(Left - C.Cost))
         return true;
       Chosen.pop_back();
@@ -133,22 +134,22 @@ public:
   /// of its properties. \p Known are the preconditions that always apply.
   BadCalls(const ProgramOptions &Source, const InstrumentedProgram &P,
            ArrayRef<Precondition> Known, std::string Property,
-           const TemporaryFolder &In, Limits Within)
+           const TemporaryDirectory &In, Limits Within)
       : P(P), Property(std::move(Property)), Within(Within),
-        Folder(In.file("bad-calls")), Searched(P.T), Running(P.T) {
-    Running.Program = Folder + "/run.c";
-    Searched.Program = Folder + "/program.c";
-    std::vector<std::string> Words = {std::string("profile=") +
-                                          cbmcEngine().capabilities().Profile,
-                                      "blocks=1", "precondition=any"};
+        Dir(In.file("bad-calls")), Searched(P.T), Running(P.T) {
+    Running.Program = Dir + "/run.c";
+    Searched.Program = Dir + "/program.c";
+    std::vector<std::string> PluginArgs = {
+        std::string("profile=") + cbmcEngine().capabilities().Profile,
+        "blocks=1", "precondition=any"};
     for (const Precondition &N : Known)
-      Words.push_back("precondition=" + N.Condition);
-    const std::string All = Folder + "/switches.c";
-    if (sys::fs::create_directory(Folder) ||
+      PluginArgs.push_back("precondition=" + N.Condition);
+    const std::string All = Dir + "/switches.c";
+    if (sys::fs::create_directory(Dir) ||
         !transformAgain(Source, P,
                         {"explain=yes", "library=computes", "choices=none"},
                         Running.Program) ||
-        !transformAgain(Source, P, Words, All))
+        !transformAgain(Source, P, PluginArgs, All))
       return;
     if (auto Buffer = MemoryBuffer::getFile(All))
       Text = (*Buffer)->getBuffer().str();
@@ -169,7 +170,7 @@ public:
       return {};
     Limits Soon = Within;
     Soon.Deadline = after(std::min(Left, std::max(0.7, Left / 6)));
-    Session S(Searched, Folder, Soon);
+    Session S(Searched, Dir, Soon);
     const Answer A = cbmcEngine().run(cbmcEngine().locate(), S);
     std::vector<BadCall> Found;
     if (A.K != Answer::Kind::False || !run(A, /*IsGuess=*/false, Found))
@@ -228,20 +229,20 @@ private:
   const InstrumentedProgram &P;
   const std::string Property;
   const Limits Within;
-  const std::string Folder;
+  const std::string Dir;
   Task Searched, Running;
   std::string Text;
   /// The candidate conditions, in the harness's order.
   std::vector<std::string> Conditions;
-  Session Runs{Running, Folder, Within};
+  Session Runs{Running, Dir, Within};
   Replay Again{Runs};
 };
 
-/// Returns the paths of the entries of \p Folder.
-std::vector<std::string> contentOf(const TemporaryFolder &Folder) {
+/// Returns the paths of the entries of \p Dir.
+std::vector<std::string> contentOf(const TemporaryDirectory &Dir) {
   std::vector<std::string> Paths;
   std::error_code Error;
-  for (sys::fs::directory_iterator I(Folder.path(), Error), End;
+  for (sys::fs::directory_iterator I(Dir.path(), Error), End;
        !Error && I != End; I.increment(Error))
     Paths.push_back(I->path());
   return Paths;
@@ -253,10 +254,10 @@ public:
   /// \p P holds the plugin options, \p V the property name and known
   /// preconditions.
   PreconditionSearch(const ProgramOptions &Source, const CheckOptions &W,
-                     Limits Within, const TemporaryFolder &Folder,
+                     Limits Within, const TemporaryDirectory &Dir,
                      InstrumentedProgram &P, Verdict &V)
-      : Quiet(Source.withoutWarnings()), W(W), Within(Within), Folder(Folder),
-        P(P), V(V), Words(P.Words), Known(V.Preconditions),
+      : Quiet(Source.withoutWarnings()), W(W), Within(Within), Dir(Dir), P(P),
+        V(V), PluginArgs(P.PluginArgs), Known(V.Preconditions),
         Property(V.Property) {}
 
   int run(const ProgramOptions &Source);
@@ -277,7 +278,7 @@ private:
   int giveUp();
   bool violatesOnEveryCall(double Seconds) {
     return any_of(Bad, [](const BadCall &Call) { return Call.IsViolation; }) &&
-           alwaysViolates(Quiet, Plain, Folder, std::min(Seconds, left()));
+           alwaysViolates(Quiet, Plain, Dir, std::min(Seconds, left()));
   }
 
   /// The program's options with warnings disabled, so that repeated queries do
@@ -285,13 +286,13 @@ private:
   const ProgramOptions Quiet;
   const CheckOptions &W;
   const Limits Within;
-  const TemporaryFolder &Folder;
+  const TemporaryDirectory &Dir;
   InstrumentedProgram &P;
   Verdict &V;
-  const std::vector<std::string> Words;
+  const std::vector<std::string> PluginArgs;
   const std::vector<Precondition> Known;
   const std::string Property;
-  std::vector<std::string> Before; ///< Files in Folder to keep between queries.
+  std::vector<std::string> Before; ///< Files in Dir to keep between queries.
 
   InstrumentedProgram Plain; ///< The program without preconditions.
   std::vector<BadCall> Bad;
@@ -333,16 +334,16 @@ void PreconditionSearch::settle() {
 
 /// Runs the portfolio under the current preconditions.
 int PreconditionSearch::runQuery() {
-  for (const std::string &Path : contentOf(Folder))
+  for (const std::string &Path : contentOf(Dir))
     if (!is_contained(Before, Path) && sys::fs::remove(Path))
       sys::fs::remove_directories(Path);
   P = InstrumentedProgram();
-  P.Words = Words;
+  P.PluginArgs = PluginArgs;
   for (const Precondition &N : all())
-    P.Words.push_back("precondition=" + N.Condition);
+    P.PluginArgs.push_back("precondition=" + N.Condition);
   V = Verdict();
   V.Property = Property;
-  const int Status = runPortfolio(Quiet, W, Within, Folder, P, V);
+  const int Status = runPortfolio(Quiet, W, Within, Dir, P, V);
   V.Preconditions = all();
   return Status;
 }
@@ -357,27 +358,27 @@ int PreconditionSearch::giveUp() {
   V.Property = Property;
   V.Preconditions = Known;
   V.Notes = {"no precondition was found that excludes all violating calls: " +
-             Bad.back().What};
+             Bad.back().Description};
   return 0;
 }
 
 /// Prepares the program without preconditions, and the search for bad calls.
 int PreconditionSearch::open(const ProgramOptions &Source) {
-  Plain.Words = Words;
-  append_range(Plain.Words, W.PluginOptions);
-  if (int Status = prepare(Source, W.Limits.MallocMayFail, Folder, Plain))
+  Plain.PluginArgs = PluginArgs;
+  append_range(Plain.PluginArgs, W.PluginOptions);
+  if (int Status = prepare(Source, W.Limits.MallocMayFail, Dir, Plain))
     return Status;
   if (!holdsTrivially(Plain.Report) &&
       any_of(W.Engines, [](const EngineInstance &C) {
         return C.capabilities().EnablesPreconditionSearch;
       }))
-    Search.emplace(Quiet, Plain, Known, Property, Folder, Within);
-  Before = contentOf(Folder);
+    Search.emplace(Quiet, Plain, Known, Property, Dir, Within);
+  Before = contentOf(Dir);
   return 0;
 }
 
 int PreconditionSearch::run(const ProgramOptions &Source) {
-  Before = contentOf(Folder);
+  Before = contentOf(Dir);
   // Known preconditions usually suffice, so postpone preparing the search.
   if (Known.empty())
     if (int Status = open(Source))
@@ -392,19 +393,19 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
       if (IsOwn)
         return 0;
       Bad.emplace_back(V);
-      if (Plain.Words.empty())
+      if (Plain.PluginArgs.empty())
         if (int Status = open(Quiet))
           return Status;
       if (Bad.size() == MaxBefore && violatesOnEveryCall(1))
         return 0;
     } else if (V.S == IsTrue && !Preconditions.empty() &&
-               hasUnsatisfiablePreconditions(Quiet, P, Folder)) {
+               hasUnsatisfiablePreconditions(Quiet, P, Dir)) {
       Refused.push_back(Preconditions);
     } else if (V.S == IsFalse && V.Run.Confirmed && !V.Preconditions.empty()) {
       // The violation occurs although all candidate conditions are already
       // assumed.
       Bad.emplace_back(V);
-      if (Plain.Words.empty())
+      if (Plain.PluginArgs.empty())
         if (int Status = open(Quiet))
           return Status;
       return giveUp();
@@ -425,7 +426,7 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
     if (left() <= 0) {
       V.S = IsUnknown;
       V.Notes = {"out of time; some calls violate the property: " +
-                 Bad.back().What};
+                 Bad.back().Description};
       return 0;
     }
   }
@@ -434,11 +435,11 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
 } // namespace
 
 int checkQuery(const ProgramOptions &Source, const CheckOptions &W,
-               Limits Within, const TemporaryFolder &Folder,
+               Limits Within, const TemporaryDirectory &Dir,
                InstrumentedProgram &P, Verdict &V) {
   return Source.HasEntry
-             ? PreconditionSearch(Source, W, Within, Folder, P, V).run(Source)
-             : runPortfolio(Source, W, Within, Folder, P, V);
+             ? PreconditionSearch(Source, W, Within, Dir, P, V).run(Source)
+             : runPortfolio(Source, W, Within, Dir, P, V);
 }
 
 } // namespace transver

@@ -11,7 +11,7 @@ namespace transver {
 /// preconditions can exclude the violations. V.Preconditions initially holds
 /// those that are already known.
 int checkQuery(const ProgramOptions &Source, const CheckOptions &W,
-               Limits Within, const TemporaryFolder &Folder,
+               Limits Within, const TemporaryDirectory &Dir,
                InstrumentedProgram &P, Verdict &V);
 
 } // namespace transver

@@ -21,9 +21,9 @@ namespace {
 
 /// A copy of a version of the project.
 struct Snapshot {
-  std::string Folder;
-  std::set<std::string> Sources; ///< Tracked by git; relative to Folder.
-  /// The C files and their flags, relative to Folder.
+  std::string Dir;
+  std::set<std::string> Sources; ///< Tracked by git; relative to Dir.
+  /// The C files and their flags, relative to Dir.
   std::vector<Arguments> Units;
 };
 
@@ -53,22 +53,22 @@ const CompileCommand &nearestCommand(ArrayRef<CompileCommand> Commands,
 
 /// Guesses include paths for a project without a compilation database.
 std::vector<std::string> guessedFlags(const std::set<std::string> &Sources) {
-  std::set<std::string> Folders = {"."};
+  std::set<std::string> Dirs = {"."};
   for (StringRef File : Sources)
     if (sys::path::extension(File) == ".h")
       while (!(File = sys::path::parent_path(File)).empty())
-        Folders.insert(File.str());
+        Dirs.insert(File.str());
   std::vector<std::string> Flags;
-  for (const std::string &Folder : Folders)
+  for (const std::string &Dir : Dirs)
     Flags.insert(
         Flags.end(),
-        {sys::path::filename(Folder) == "include" ? "-I" : "-iquote", Folder});
+        {sys::path::filename(Dir) == "include" ? "-I" : "-iquote", Dir});
   return Flags;
 }
 
 class CommitReader {
 public:
-  CommitReader(const Arguments &Args, const TemporaryFolder &Temporary,
+  CommitReader(const Arguments &Args, const TemporaryDirectory &Temporary,
                NextCommit &C)
       : Args(Args), Temporary(Temporary), C(C) {}
 
@@ -85,8 +85,8 @@ public:
         C.Touched.insert(File.str());
     if (C.Touched.empty())
       return true;
-    C.Before.Folder = Temporary.file("before");
-    C.After.Folder = Temporary.file("after");
+    C.Before.Dir = Temporary.file("before");
+    C.After.Dir = Temporary.file("after");
     const std::string OfHead = "GIT_INDEX_FILE=" + Temporary.file("index");
     const bool HasHead =
         runGit(Root, Temporary, {"rev-parse", "--verify", "HEAD"}, Output);
@@ -95,7 +95,7 @@ public:
                       copySources(C.Before, OfHead))))
       return false;
     for (Snapshot *S : {&C.Before, &C.After}) {
-      (void)sys::fs::create_directory(S->Folder);
+      (void)sys::fs::create_directory(S->Dir);
       linkRest(*S, "");
       addUnits(*S);
     }
@@ -103,9 +103,9 @@ public:
   }
 
 private:
-  bool git(std::vector<std::string> Words,
+  bool git(std::vector<std::string> Argv,
            ArrayRef<std::string> Environment = {}) {
-    return runGit(Root, Temporary, std::move(Words), Output, Environment) ||
+    return runGit(Root, Temporary, std::move(Argv), Output, Environment) ||
            bad("--staged: " + StringRef(Output).trim().split('\n').first);
   }
 
@@ -123,9 +123,9 @@ private:
 
   bool readBuild() {
     std::string Build = Args.get("-p").str();
-    for (const std::string &Folder : {Root, Root + "/build"})
-      if (Build.empty() && sys::fs::exists(Folder + "/compile_commands.json"))
-        Build = Folder;
+    for (const std::string &Dir : {Root, Root + "/build"})
+      if (Build.empty() && sys::fs::exists(Dir + "/compile_commands.json"))
+        Build = Dir;
     if (!Build.empty() && !readCompileCommands(Build, Commands))
       return false;
     for (CompileCommand &Command : Commands) {
@@ -145,26 +145,26 @@ private:
     for (StringRef File : split(Output, '\0'))
       if (File.consume_front("H ") && isSource(File)) // Skip sparse entries.
         S.Sources.insert(File.str());
-    constexpr size_t MaxWords = 500;
+    constexpr size_t MaxArgs = 500;
     for (auto Next = S.Sources.begin(); Next != S.Sources.end();) {
-      std::vector<std::string> Words = {"checkout-index",
-                                        "--prefix=" + S.Folder + "/", "--"};
-      while (Next != S.Sources.end() && Words.size() < MaxWords)
-        Words.push_back(*Next++);
-      if (!git(Words, Environment))
+      std::vector<std::string> Argv = {"checkout-index",
+                                       "--prefix=" + S.Dir + "/", "--"};
+      while (Next != S.Sources.end() && Argv.size() < MaxArgs)
+        Argv.push_back(*Next++);
+      if (!git(Argv, Environment))
         return false;
     }
     return true;
   }
 
-  /// Symlinks the work tree's other files in \p Folder, which is empty or ends
+  /// Symlinks the work tree's other files in \p Dir, which is empty or ends
   /// in `/`.
-  void linkRest(const Snapshot &S, const std::string &Folder) const {
+  void linkRest(const Snapshot &S, const std::string &Dir) const {
     std::error_code Error;
-    for (sys::fs::directory_iterator I(Root + "/" + Folder, Error, false), End;
+    for (sys::fs::directory_iterator I(Root + "/" + Dir, Error, false), End;
          !Error && I != End; I.increment(Error)) {
-      const std::string Name = Folder + sys::path::filename(I->path()).str(),
-                        Copy = S.Folder + "/" + Name;
+      const std::string Name = Dir + sys::path::filename(I->path()).str(),
+                        Copy = S.Dir + "/" + Name;
       if (sys::fs::is_directory(Copy) && !sys::fs::is_symlink_file(Copy))
         linkRest(S, Name + "/");
       else if (Name != ".git" && !isOfGit(Name))
@@ -202,7 +202,7 @@ private:
   }
 
   const Arguments &Args;
-  const TemporaryFolder &Temporary;
+  const TemporaryDirectory &Temporary;
   NextCommit &C;
   std::string Root, Output;
   std::vector<CompileCommand> Commands; ///< Paths are relative to Root.
@@ -222,13 +222,13 @@ struct ProjectVersion {
   }
   /// Returns the source line of the violation of \p F, without whitespace.
   std::string faultOf(const CheckedFunction &F) {
-    const auto [File, Line] = leadingPlace(F.What);
+    const auto [File, Line] = leadingPlace(F.Description);
     return withoutBlanks(Sources.of(File, {Line, Line}));
   }
   /// Changes to the snapshot's directory, to which its paths are relative.
   bool enter() const {
-    return !sys::fs::set_current_path(Copy.Folder) ||
-           bad("cannot change to the directory '" + Copy.Folder + "'");
+    return !sys::fs::set_current_path(Copy.Dir) ||
+           bad("cannot change to the directory '" + Copy.Dir + "'");
   }
   bool list() {
     if (!enter() || !listUnits(Copy.Units, std::thread::hardware_concurrency(),
@@ -361,11 +361,11 @@ int checkStaged(const Arguments &Given) {
       !readLimits(Args, Limit) || diagnoseUnusableEngine(Args))
     return IsError;
   const CleanupScope Tidy;
-  TemporaryFolder Folder;
-  if (!Folder.createOrReport())
+  TemporaryDirectory Dir;
+  if (!Dir.createOrReport())
     return IsError;
   NextCommit Commit;
-  if (!CommitReader(Args, Folder, Commit).read())
+  if (!CommitReader(Args, Dir, Commit).read())
     return statusOfFailure();
   return Commit.Touched.empty() ? IsTrue : checkDifference(Args, Commit);
 }

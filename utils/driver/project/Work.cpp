@@ -33,11 +33,11 @@ std::string answerOf(StringRef Work) {
   return (Work.drop_back(WorkEnd.size()) + AnswerEnd).str();
 }
 
-/// Returns the files in \p Folder with the extension \p End, sorted.
-std::vector<std::string> filesIn(StringRef Folder, StringRef End) {
+/// Returns the files in \p Dir with the extension \p End, sorted.
+std::vector<std::string> filesIn(StringRef Dir, StringRef End) {
   std::vector<std::string> Files;
   std::error_code Error;
-  for (sys::fs::directory_iterator I(Folder, Error), Last; !Error && I != Last;
+  for (sys::fs::directory_iterator I(Dir, Error), Last; !Error && I != Last;
        I.increment(Error))
     if (sys::path::extension(I->path()) == End)
       Files.push_back(I->path());
@@ -100,10 +100,10 @@ CheckedFunction functionOf(const json::Object &Work) {
 int doWork(const Arguments &Args, const json::Object &Work) {
   SmallString<256> Path(Args.Files[0]);
   (void)sys::fs::make_absolute(Path);
-  const CheckedFunction Asked = functionOf(Work);
-  const std::string Folder = textOf(Work, "folder");
-  if (std::error_code Error = sys::fs::set_current_path(Folder))
-    return wrong("cannot change to the project directory '" + Folder +
+  const CheckedFunction Requested = functionOf(Work);
+  const std::string Dir = textOf(Work, "folder");
+  if (std::error_code Error = sys::fs::set_current_path(Dir))
+    return wrong("cannot change to the project directory '" + Dir +
                  "': " + Error.message());
   Arguments Its = {{},
                    textsOf(Work, "words"),
@@ -120,11 +120,11 @@ int doWork(const Arguments &Args, const json::Object &Work) {
     return wrong("not all files of '" + Args.Files[0] + "' compile");
   std::vector<CheckedFunction> All = functionsOf(Units);
   erase_if(All, [&](const CheckedFunction &F) {
-    return F.Name != Asked.Name || F.Unit != &Units.front();
+    return F.Name != Requested.Name || F.Unit != &Units.front();
   });
   if (All.empty())
     return wrong("'" + Its.Files[0] + "' no longer defines the function '" +
-                 Asked.Name + "'; rerun --write-work");
+                 Requested.Name + "'; rerun --write-work");
   const CleanupScope Tidy;
   if (!decideFunctions(Its, Units, All, 1e9))
     return statusOfFailure();
@@ -145,7 +145,7 @@ int sumUp(const Arguments &Args) {
     if (F.Name.empty())
       return wrong("'" + Work + "' is not a work unit written by --write-work");
     if (!readJSON(objectIn(answerOf(Work)), F))
-      F.What = "'" + Work + "' has not been checked yet";
+      F.Description = "'" + Work + "' has not been checked yet";
   }
   return reportFunctions(Args, All);
 }
@@ -154,19 +154,19 @@ int sumUp(const Arguments &Args) {
 
 int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
               ArrayRef<CheckedFunction> All) {
-  const std::string Folder = Args.get(WriteWorkOption.Name).str();
+  const std::string Dir = Args.get(WriteWorkOption.Name).str();
   for (StringRef Name : {"--json", "--report", "--sarif", "--junit"})
     if (Args.has(Name))
       return wrong(
           "'--write-work' runs no checks and cannot be combined with '" + Name +
           "'");
-  std::error_code Error = sys::fs::create_directories(Folder);
+  std::error_code Error = sys::fs::create_directories(Dir);
   if (Error)
-    return wrong("cannot create the directory '" + Folder +
+    return wrong("cannot create the directory '" + Dir +
                  "': " + Error.message());
-  if (!isWork(Folder) && sys::fs::directory_iterator(Folder, Error) !=
-                             sys::fs::directory_iterator())
-    return wrong("'" + Folder + "' is not empty; specify a new directory");
+  if (!isWork(Dir) &&
+      sys::fs::directory_iterator(Dir, Error) != sys::fs::directory_iterator())
+    return wrong("'" + Dir + "' is not empty; specify a new directory");
   // With a time limit of 0, the engine only reports the reachable units.
   std::vector<FunctionAnswer> Reaches;
   for (const CheckedFunction &F : All)
@@ -186,12 +186,12 @@ int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
     return json::Array(map_range(Each, utf8));
   };
   for (StringRef End : {WorkEnd, AnswerEnd})
-    for (const std::string &Old : filesIn(Folder, End))
+    for (const std::string &Old : filesIn(Dir, End))
       (void)sys::fs::remove(Old);
   double Seconds = 20;
   (void)parseSeconds(Args.get("--timelimit", "20s"), Seconds);
-  if (!writeFile(Folder + "/Makefile", makefile()) ||
-      !writeFile(Folder + "/benchmark.xml", benchmark(Seconds)))
+  if (!writeFile(Dir + "/Makefile", makefile()) ||
+      !writeFile(Dir + "/benchmark.xml", benchmark(Seconds)))
     return IsError;
   StringSet<> Taken;
   for (const auto &[F, Reach] : zip(All, Reaches)) {
@@ -199,16 +199,16 @@ int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
     for (const ListedUnit *Other : Reach.Others)
       Files.push_back(Other->Args.Files[0]);
     const json::Value Work = json::Object{
-        {"function", utf8(F.Name)},   {"file", utf8(F.File)},
-        {"line", int64_t(F.Line)},    {"folder", utf8(Here)},
-        {"files", Texts(Files)},      {"options", json::Array(Options)},
-        {"words", Texts(Args.Words)}, {"flags", Texts(Args.ClangFlags)}};
-    if (!writeFile(Folder + "/" + nameOfWork(F, Taken),
+        {"function", utf8(F.Name)},        {"file", utf8(F.File)},
+        {"line", int64_t(F.Line)},         {"folder", utf8(Here)},
+        {"files", Texts(Files)},           {"options", json::Array(Options)},
+        {"words", Texts(Args.PluginArgs)}, {"flags", Texts(Args.ClangFlags)}};
+    if (!writeFile(Dir + "/" + nameOfWork(F, Taken),
                    formatv("{0:2}\n", Work).str()))
       return IsError;
   }
   outs() << All.size() << (All.size() == 1 ? " unit" : " units")
-         << " of work in " << Folder << '\n';
+         << " of work in " << Dir << '\n';
   return 0;
 }
 
@@ -228,7 +228,7 @@ int checkWork(const Arguments &Args) {
       return wrong("'" + Name + "' cannot be used with " +
                    (IsAll ? "a directory of work units" : "a work unit") +
                    ", which uses the options given to '--write-work'");
-  if (!Args.Words.empty() || !Args.ClangFlags.empty())
+  if (!Args.PluginArgs.empty() || !Args.ClangFlags.empty())
     return wrong("a work unit takes no plugin options or compiler flags");
   if (IsAll)
     return sumUp(Args);

@@ -126,15 +126,16 @@ static bool readExplanation(StringRef Text, Counterexample::Event &E) {
                             static_cast<unsigned>(NumberOf(*Note, "line"))},
                            TextOf(*Note, "text")});
   if (const json::Object *Saved = Root->getObject("saved")) {
-    auto Rounds = [&](StringRef Key) {
+    auto IterationCount = [&](StringRef Key) {
       int64_t Count = NumberOf(*Saved, Key);
       return std::to_string(Count) +
              (Count == 1 ? " iteration" : " iterations");
     };
     E.Notes.push_back({{TextOf(*Saved, "file"), "",
                         static_cast<unsigned>(NumberOf(*Saved, "line"))},
-                       "the same state occurred here " + Rounds("loop") +
-                           " earlier, after " + Rounds("stem")});
+                       "the same state occurred here " +
+                           IterationCount("loop") + " earlier, after " +
+                           IterationCount("stem")});
   }
   return true;
 }

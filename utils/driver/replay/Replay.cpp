@@ -22,9 +22,9 @@ namespace {
 /// Maps the code addresses of one executable to source locations.
 class Places {
 public:
-  /// \p Folder is the directory in which the program was compiled.
-  Places(std::string Program, std::string Folder)
-      : Program(std::move(Program)), Folder(std::move(Folder)),
+  /// \p Dir is the directory in which the program was compiled.
+  Places(std::string Program, std::string Dir)
+      : Program(std::move(Program)), Dir(std::move(Dir)),
         Symbolizer(options()) {}
 
   /// Returns the innermost call in user code, given the return addresses.
@@ -78,7 +78,7 @@ public:
         continue; // Skip a generated wrapper of the call on this line.
       // Make the path relative to the user's working directory.
       StringRef File = Info->FileName;
-      if (File.consume_front(Folder))
+      if (File.consume_front(Dir))
         File = File.ltrim('/');
       SourceLine At{File.str(), Info->FunctionName, Info->Line, Within};
       At.IsAssumed = IsAssumed;
@@ -100,7 +100,7 @@ private:
     O.PathStyle = DILineInfoSpecifier::FileLineInfoKind::AbsoluteFilePath;
     return O;
   }
-  std::string Program, Folder;
+  std::string Program, Dir;
   symbolize::LLVMSymbolizer Symbolizer;
 };
 
@@ -164,27 +164,27 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
       continue;
     }
     Step S;
-    SmallVector<StringRef, 32> Words;
-    Line.split(Words, ' ', -1, false);
+    SmallVector<StringRef, 32> Pieces;
+    Line.split(Pieces, ' ', -1, false);
     bool IsViolation = Line.consume_front("reach_error ");
     size_t First = 0; // The index in Words of the first return address.
     if (IsViolation) {
       First = 1;
     } else {
       // A type may have several words; the value starts like a number.
-      while (First < Words.size() &&
-             Words[First].find_first_of("-0123456789in") != 0)
+      while (First < Pieces.size() &&
+             Pieces[First].find_first_of("-0123456789in") != 0)
         First += 1;
-      while (First < Words.size() &&
-             (Words[First] == "int" || Words[First].substr(0, 2) == "__"))
+      while (First < Pieces.size() &&
+             (Pieces[First] == "int" || Pieces[First].substr(0, 2) == "__"))
         ++First;
       for (size_t I = 0; I < First; ++I)
-        S.Given.Type += (I ? " " : "") + Words[I].str();
-      if (First == Words.size())
+        S.Given.Type += (I ? " " : "") + Pieces[I].str();
+      if (First == Pieces.size())
         continue;
-      S.Given.Value = Words[First++].str();
+      S.Given.Value = Pieces[First++].str();
     }
-    S.Where = Find.find(ArrayRef<StringRef>(Words).drop_front(First));
+    S.Where = Find.find(ArrayRef<StringRef>(Pieces).drop_front(First));
     R.Steps.push_back(std::move(S));
     if (IsViolation)
       return;
@@ -199,11 +199,11 @@ struct Undefined {
   bool Overlaps = false; ///< A function's source and destination overlapped.
 };
 
-Undefined readReports(StringRef Folder, StringRef Prefix, Places &Find,
+Undefined readReports(StringRef Dir, StringRef Prefix, Places &Find,
                       bool SkipsPoison) {
   Undefined U;
   std::error_code Error;
-  for (sys::fs::directory_iterator I(Folder, Error), End; !Error && I != End;
+  for (sys::fs::directory_iterator I(Dir, Error), End; !Error && I != End;
        I.increment(Error)) {
     auto Buffer = MemoryBuffer::getFile(I->path());
     if (sys::path::filename(I->path()).substr(0, Prefix.size()) != Prefix ||
@@ -214,8 +214,8 @@ Undefined readReports(StringRef Folder, StringRef Prefix, Places &Find,
     std::string Kind;
     for (StringRef Line : Lines) {
       if (U.First.empty() && Line.contains(": runtime error: ")) {
-        auto [Where, What] = Line.split(": runtime error: ");
-        U.First = (Where + ": " + What).str();
+        auto [Where, Description] = Line.split(": runtime error: ");
+        U.First = (Where + ": " + Description).str();
       }
       for (StringRef Begin :
            {"ERROR: AddressSanitizer: ", "WARNING: MemorySanitizer: "})
@@ -262,7 +262,7 @@ std::vector<std::string> buildRuntime(Session &S,
         S.file((Name + (Checks.empty() ? ".o" : "-checked.o")).str()));
     std::vector<std::string> Compile = {
         S.T.Clang, "-w",
-        "-c",      (S.T.RuntimeFolder + "/" + Name + ".c").str(),
+        "-c",      (S.T.RuntimeDir + "/" + Name + ".c").str(),
         "-o",      Objects.back()};
     Compile.insert(Compile.end(), Flags.begin(), Flags.end());
     if (!S.run(Compile).exitedWith(0))
@@ -272,15 +272,16 @@ std::vector<std::string> buildRuntime(Session &S,
 }
 
 /// Compiles the program of \p S with \p Checks and links it with \p Runtime. On
-/// failure, sets \p Why and returns false.
+/// failure, sets \p Reason and returns false.
 bool build(Session &S, ArrayRef<std::string> Checks,
-           ArrayRef<std::string> Runtime, StringRef Output, std::string &Why) {
+           ArrayRef<std::string> Runtime, StringRef Output,
+           std::string &Reason) {
   const Task &T = S.T;
   Answer Failure;
   const std::string Object = (Output + ".o").str();
   if (!S.compile(T.Clang, {"-g", "-O0", "-fno-omit-frame-pointer"}, Checks,
                  Object, Failure)) {
-    Why = "the program cannot be compiled";
+    Reason = "the program cannot be compiled";
     return false;
   }
   std::vector<std::string> Link = {T.Clang, "-w"};
@@ -290,20 +291,23 @@ bool build(Session &S, ArrayRef<std::string> Checks,
   Link.insert(Link.end(), Runtime.begin(), Runtime.end());
   Link.insert(Link.end(), {"-lm", "-pthread", "-o", S.file(Output)});
   if (!S.run(Link).exitedWith(0)) {
-    Why = cannotBeLinked(S.log());
+    Reason = cannotBeLinked(S.log());
     return false;
   }
   return true;
 }
 
 /// Runs the executable \p Name on the inputs, with the arguments and files of
-/// \p World if given, and stores the outcome in \p Seen and \p U. If \p GoesOn,
+/// \p EnvironmentInputs if given, and stores the outcome in \p Seen and \p U. If \p GoesOn,
 /// execution continues after a fault.
 ProcessStatus runIn(Session &S, StringRef Name,
-                    const std::optional<ProgramInputs> &World, double Seconds,
-                    Replayed &Seen, Undefined &U, bool GoesOn = false,
-                    bool IsEndless = false, bool IsUnread = false) {
-  auto File = [&](const char *What) { return S.written((Name + What).str()); };
+                    const std::optional<ProgramInputs> &EnvironmentInputs,
+                    double Seconds, Replayed &Seen, Undefined &U,
+                    bool GoesOn = false, bool IsEndless = false,
+                    bool IsUnread = false) {
+  auto File = [&](const char *Description) {
+    return S.written((Name + Description).str());
+  };
   // Remove the output of earlier executions.
   (void)sys::fs::remove_directories(S.written(""));
   const std::string Checks = "log_path=" + File("-checks") +
@@ -311,8 +315,8 @@ ProcessStatus runIn(Session &S, StringRef Name,
                              "allocator_may_return_null=1" +
                              (GoesOn ? ":halt_on_error=0" : "");
   std::vector<std::string> Command = {S.file(Name)};
-  if (World)
-    Command = {"/bin/sh", "-c", shellLine(*World, S.file(Name))};
+  if (EnvironmentInputs)
+    Command = {"/bin/sh", "-c", shellLine(*EnvironmentInputs, S.file(Name))};
   ProcessStatus E =
       S.runProgram(Command,
                    {"TRANSVER_OPTIONS=replay=" + S.file("inputs") +
@@ -355,7 +359,7 @@ bool Replay::isIndependentOfStubs(const Answer &A, const SourceLine &At) {
     return false;
   Replayed Seen;
   Undefined U;
-  runIn(S, "unread", A.World, std::min(5.0, S.left() / 2), Seen, U,
+  runIn(S, "unread", A.EnvironmentInputs, std::min(5.0, S.left() / 2), Seen, U,
         /*GoesOn=*/true, /*IsEndless=*/false, /*IsUnread=*/true);
   return Seen.IsMisused && U.FatalAt.File == At.File &&
          U.FatalAt.Line == At.Line &&
@@ -372,22 +376,22 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
          {}});
   }
   if (!A.HasInputs && !T.Facts.Nondet.empty()) {
-    R.Why = "the engine does not report the inputs";
+    R.Reason = "the engine does not report the inputs";
     return R;
   }
-  if (!whyNoSandbox().empty()) {
-    R.Why = whyNoSandbox();
+  if (!getSandboxError().empty()) {
+    R.Reason = getSandboxError();
     return R;
   }
   Answer Failure;
   if (!S.write("inputs", replayText(A.Inputs), Failure)) {
-    R.Why = "the inputs cannot be written";
+    R.Reason = "the inputs cannot be written";
     return R;
   }
   if (Runtime.empty())
     Runtime = buildRuntime(S, {});
   if (Runtime.empty()) {
-    R.Why = "the runtime cannot be compiled";
+    R.Reason = "the runtime cannot be compiled";
     return R;
   }
   // Try the sanitizers first, since an out-of-bounds write may corrupt the
@@ -398,16 +402,18 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   // Returns true if the execution ends in a fault, which may be the violation.
   const auto Faults = [&](StringRef Name) {
     Seen = {};
-    runIn(S, Name, A.World, A.IsEndless ? 1 : std::min(5.0, S.left() / 3), Seen,
-          U, U.Overlaps, A.IsEndless);
+    runIn(S, Name, A.EnvironmentInputs,
+          A.IsEndless ? 1 : std::min(5.0, S.left() / 3), Seen, U, U.Overlaps,
+          A.IsEndless);
     if (Seen.Confirmed || U.Fatal.empty())
       return false;
     Seen.IsRefuted = true;
-    Seen.Why = "the replay hits undefined behavior before the violation: " +
-               U.FatalAt.File + ":" + std::to_string(U.FatalAt.Line) + ": " +
-               U.Fatal;
+    Seen.Reason = "the replay hits undefined behavior before the violation: " +
+                  U.FatalAt.File + ":" + std::to_string(U.FatalAt.Line) + ": " +
+                  U.Fatal;
     if (U.FatalAt.IsGuessed) {
-      Seen.Why = "the replay fails in the stub for '" + U.FatalAt.Within + "'";
+      Seen.Reason =
+          "the replay fails in the stub for '" + U.FatalAt.Within + "'";
       return true;
     }
     Seen.Fault = std::move(U.Fatal);
@@ -447,7 +453,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   // AddressSanitizer's quarantine prevents memory states from repeating.
   std::vector<std::string> PlainFlags;
   if (A.IsEndless) {
-    PlainFlags = {"-include", T.RuntimeFolder + "/sections.h"};
+    PlainFlags = {"-include", T.RuntimeDir + "/sections.h"};
     if (!definesOverflow(T.Flags))
       PlainFlags.insert(PlainFlags.end(), Checks.begin() + 1, Checks.end());
     append_range(PlainFlags, jumpCheckFlags());
@@ -457,18 +463,18 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   }
   R.IsIncomplete = !has("plain", PlainFlags, Runtime);
   if (R.IsIncomplete) {
-    R.Why = Built["plain"];
+    R.Reason = Built["plain"];
     return R;
   }
   const auto Confirms = [&](StringRef Name) {
     Seen = {};
     const ProcessStatus E =
-        runIn(S, Name, A.World, std::min(10.0, S.left() / 2), Seen, U, false,
-              A.IsEndless);
+        runIn(S, Name, A.EnvironmentInputs, std::min(10.0, S.left() / 2), Seen,
+              U, false, A.IsEndless);
     Seen.Overflow = U.First;
-    if (R.Why.empty())
-      R.Why = "replaying the reported inputs shows no violation (" +
-              describe(E) + ")";
+    if (R.Reason.empty())
+      R.Reason = "replaying the reported inputs shows no violation (" +
+                 describe(E) + ")";
     return Seen.Confirmed;
   };
   if (Confirms("plain"))

@@ -58,7 +58,7 @@ struct Replayed {
   /// (runtime/stub-results.h).
   bool IsMisused = false;
   bool IsIncomplete = false; ///< The program could not be built.
-  std::string Why;           ///< Why the alarm is not confirmed.
+  std::string Reason;        ///< Why the alarm is not confirmed.
   std::string Overflow;      ///< The first signed overflow, if any.
   /// The sanitizer's name for the fault that ended the execution, such as
   /// `heap-use-after-free`, or empty.

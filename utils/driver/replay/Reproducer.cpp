@@ -55,10 +55,10 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
   const std::string Program = S.file("plain");
   const std::string Kept =
       ("/tmp/" + sys::path::stem(Source.Files.front())).str();
-  const auto lineWith = [&](ArrayRef<std::string> Words) {
+  const auto lineWith = [&](ArrayRef<std::string> Argv) {
     std::string Line = shellWord(nameOf(S.T.Clang));
-    for (const std::string &Word : Words)
-      Line += " " + shellWord(Word);
+    for (const std::string &Arg : Argv)
+      Line += " " + shellWord(Arg);
     return Line + " -o " + shellWord(Kept) + " && " + shellLine(G, Kept);
   };
   // At -O0, a stale pointer can hide a leak from the sanitizer. No sanitizer
@@ -68,16 +68,15 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
        {"-fsanitize=address,undefined", "-O1 -fsanitize=address,undefined",
         "-fsanitize=memory",
         "-ftrivial-auto-var-init=pattern -fsanitize=address", ""}) {
-    std::vector<std::string> Words = {"-g"};
+    std::vector<std::string> Argv = {"-g"};
     SmallVector<StringRef, 2> Own;
     Sanitizer.split(Own, ' ', -1, /*KeepEmpty=*/false);
-    for (StringRef Word : Own)
-      Words.push_back(Word.str());
-    Words.insert(Words.end(), Source.Files.begin(), Source.Files.end());
-    Words.insert(Words.end(), Source.ClangFlags.begin(),
-                 Source.ClangFlags.end());
+    for (StringRef Arg : Own)
+      Argv.push_back(Arg.str());
+    Argv.insert(Argv.end(), Source.Files.begin(), Source.Files.end());
+    Argv.insert(Argv.end(), Source.ClangFlags.begin(), Source.ClangFlags.end());
     std::vector<std::string> Compile = {S.T.Clang, "-w"};
-    Compile.insert(Compile.end(), Words.begin(), Words.end());
+    Compile.insert(Compile.end(), Argv.begin(), Argv.end());
     Compile.insert(Compile.end(), {"-o", Program});
     // Compile in the user's directory, since file names are relative to it.
     Limits L{std::min(Clock::now() + std::chrono::seconds(20), End), 0, nullptr,
@@ -98,21 +97,21 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
                                    /*HasShadow=*/true);
     // A timeout reproduces non-termination. Otherwise the program is probably
     // waiting for input, and will do so again.
-    const bool Waits = E.What == ProcessStatus::How::TimedOut;
+    const bool Waits = E.Termination == ProcessStatus::How::TimedOut;
     if (Waits && Clock::now() >= End)
       break;
     if (Waits && IsEndless) {
-      Words.erase(Words.begin() + 1, Words.begin() + 1 + Own.size());
-      return lineWith(Words);
+      Argv.erase(Argv.begin() + 1, Argv.begin() + 1 + Own.size());
+      return lineWith(Argv);
     }
     const bool IsIt = mentionsViolation(S.log(), C);
     StringRef Summary = StringRef(S.log()).split("SUMMARY: ").second;
     Summary = Summary.split('\n').first;
     if (IsIt)
-      return lineWith(Words);
+      return lineWith(Argv);
     if (Other.empty() && !Summary.empty() &&
         Summary.contains(" leaked in ") == IsLeak)
-      Other = lineWith(Words);
+      Other = lineWith(Argv);
     if (Waits && HasWaited)
       break;
     HasWaited |= Waits;

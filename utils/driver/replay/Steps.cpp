@@ -46,9 +46,9 @@ json::Object stepOf(const Counterexample::Event &E, StringRef Explanation) {
     consumeError(Parsed.takeError());
     return Step;
   }
-  if (const json::Object *Told = Parsed->getAsObject())
+  if (const json::Object *Object = Parsed->getAsObject())
     for (StringRef Key : {"values", "saved"})
-      if (const json::Value *Value = Told->get(Key))
+      if (const json::Value *Value = Object->get(Key))
         Step[Key] = *Value;
   return Step;
 }
@@ -69,11 +69,11 @@ json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
   }
   // The trace's inputs correspond to the events, which end with the violation.
   // After a gap in the trace, they are counted from the end.
-  size_t Behind = 0, Input = 0;
+  size_t After = 0, Input = 0;
   for (StringRef Line : Lines) {
-    Behind += Line.contains("\"kind\":\"input\"");
+    After += Line.contains("\"kind\":\"input\"");
     if (Line.contains("\"kind\":\"left-out\""))
-      Behind = 0;
+      After = 0;
   }
   for (StringRef Line : Lines) {
     Expected<json::Value> Parsed = json::parse(Line);
@@ -89,7 +89,7 @@ json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
     if (!Step)
       continue;
     if (KindIs(Step, "left-out"))
-      Input = Events.size() - 1 - std::min(Behind, Events.size() - 1);
+      Input = Events.size() - 1 - std::min(After, Events.size() - 1);
     if (!KindIs(Step, "input")) {
       Result.push_back(std::move(*Parsed));
       continue;
@@ -102,11 +102,11 @@ json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
     json::Object Given = stepOf(E, "");
     // Merge the input with its call, which has the column.
     json::Object *Last = Result.empty() ? nullptr : Result.back().getAsObject();
-    auto AsksForInput = [&] {
+    auto RequestsInput = [&] {
       auto Text = Last->getString("text");
       return Text && Text->contains("__VERIFIER_nondet_");
     };
-    if (Last && KindIs(Last, "call") && AsksForInput()) {
+    if (Last && KindIs(Last, "call") && RequestsInput()) {
       for (StringRef Key : {"file", "line", "column", "function", "text"})
         if (const json::Value *Value = Last->get(Key))
           Given[Key] = *Value;
@@ -145,7 +145,7 @@ std::string tidy(StringRef Text) {
 }
 
 /// Returns the display text of a step: prefix, values and suffix.
-std::array<std::string, 3> wordsOf(const json::Object &Step) {
+std::array<std::string, 3> describeStep(const json::Object &Step) {
   std::string Values, First;
   if (const json::Array *All = Step.getArray("values"))
     for (const json::Value &Each : *All)
@@ -178,10 +178,10 @@ std::array<std::string, 3> wordsOf(const json::Object &Step) {
     return {Text.empty() ? "the property is violated" : Text, "", ""};
   if (Kind == "branch")
     return {Text, "", ""};
-  StringRef Words = Text;
-  if (Words.consume_front("declare ") && Words.trim().empty())
-    Words = Text;
-  return {Words.str(), Values.empty() ? "" : "  → " + Values, ""};
+  StringRef Remaining = Text;
+  if (Remaining.consume_front("declare ") && Remaining.trim().empty())
+    Remaining = Text;
+  return {Remaining.str(), Values.empty() ? "" : "  → " + Values, ""};
 }
 
 } // namespace
@@ -195,15 +195,15 @@ json::Array stepsOf(const Counterexample &Alarm, const Replayed &Run) {
       continue;
     const std::string Kind = textOf(*Step, "kind");
     // The assignment that follows a "saved" step adds no information.
-    const bool IsTold = Kind == "assigned" && Last == "saved";
+    const bool IsReported = Kind == "assigned" && Last == "saved";
     Last = Kind;
-    if (IsTold)
+    if (IsReported)
       continue;
     if (json::Array *Values = Step->getArray("values"))
       for (json::Value &V : *Values)
         if (json::Object *O = V.getAsObject())
           (*O)["name"] = tidy(textOf(*O, "name"));
-    (*Step)["words"] = json::Array(wordsOf(*Step));
+    (*Step)["words"] = json::Array(describeStep(*Step));
     Result.push_back(std::move(Each));
   }
   return Result;

@@ -13,19 +13,19 @@ namespace transver {
 extern const char report_steps_ia[], report_ways_ia[];
 
 Replayed traceAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
-                    const Answer &A, const TemporaryFolder &Folder,
-                    Traced What) {
-  const bool IsAll = What == Traced::Steps;
-  const std::string Steps = Folder.file("steps.ia");
+                    const Answer &A, const TemporaryDirectory &Dir,
+                    Traced Detail) {
+  const bool IsAll = Detail == Traced::Steps;
+  const std::string Steps = Dir.file("steps.ia");
   Task T = P.T;
-  T.Program = Folder.file("program-that-tells-its-steps.c");
+  T.Program = Dir.file("program-that-tells-its-steps.c");
   if (writeWholeFile(Steps, IsAll ? report_steps_ia : report_ways_ia) ||
       !transformAgain(
           Source, withOptions(P, A.Instead),
           {IsAll ? "explain=yes" : "explain=branches", "automaton=" + Steps},
           T.Program))
     return {};
-  const std::string Own = Folder.file(IsAll ? "trace" : "ways");
+  const std::string Own = Dir.file(IsAll ? "trace" : "ways");
   (void)sys::fs::create_directory(Own);
   Session S(T, Own, Limits{after(20)});
   Answer Again = A;

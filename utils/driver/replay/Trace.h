@@ -14,8 +14,8 @@ enum class Traced { Steps, Branches };
 /// Replays the alarm A in a variant of P that records a trace. The result is
 /// unconfirmed if that variant cannot be built or does not fail.
 Replayed traceAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
-                    const Answer &A, const TemporaryFolder &Folder,
-                    Traced What);
+                    const Answer &A, const TemporaryDirectory &Dir,
+                    Traced Detail);
 
 } // namespace transver
 

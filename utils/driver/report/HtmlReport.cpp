@@ -30,10 +30,10 @@ std::string readFile(StringRef Path) {
   return Buffer ? (*Buffer)->getBuffer().str() : std::string();
 }
 
-/// Runs the plugin with the options \p Words and \p More; returns its output.
-std::string runPlugin(const Arguments &Args, ArrayRef<std::string> Words,
+/// Runs the plugin with the options \p PluginArgs and \p More; returns its output.
+std::string runPlugin(const Arguments &Args, ArrayRef<std::string> PluginArgs,
                       ArrayRef<std::string> More, const std::string &Output) {
-  std::vector<std::string> All(Words.begin(), Words.end());
+  std::vector<std::string> All(PluginArgs.begin(), PluginArgs.end());
   All.insert(All.end(), More.begin(), More.end());
   All.push_back("output=" + Output);
   if (runOnInput(Args, All, {"-fsyntax-only", "-w"}) != 0)
@@ -54,11 +54,11 @@ bool writeTemporary(StringRef Path, StringRef Text) {
 }
 
 /// Returns the plugin options that name additional input files.
-std::vector<std::string> wordsOfInput(ArrayRef<std::string> Words) {
+std::vector<std::string> inputPluginArgs(ArrayRef<std::string> PluginArgs) {
   std::vector<std::string> Result;
-  for (StringRef Word : Words)
-    if (Word.substr(0, 5) == "with=")
-      Result.push_back(Word.str());
+  for (StringRef Arg : PluginArgs)
+    if (Arg.substr(0, 5) == "with=")
+      Result.push_back(Arg.str());
   return Result;
 }
 
@@ -75,17 +75,17 @@ json::Array rows(ArrayRef<std::string> Texts) {
 
 /// Returns the source files with their instrumentation. Files without any are
 /// included only if they are in \p Mentioned.
-json::Array sources(const ReportedProgram &P, const TemporaryFolder &Folder,
+json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
                     const std::set<std::string> &Mentioned) {
   // Transform with an empty automaton to get a baseline.
-  std::string Nothing = Folder.file("nothing.ia");
+  std::string Nothing = Dir.file("nothing.ia");
   std::string Plain;
   if (writeTemporary(Nothing, "INSTRUMENTATION AUTOMATON Nothing\n"
                               "INITIAL STATE Run;\nSTATE Run :\n"
                               "END AUTOMATON\n")) {
-    std::vector<std::string> Words = wordsOfInput(P.Words);
-    Words.push_back("automaton=" + Nothing);
-    Plain = runPlugin(P.Args, Words, {}, Folder.file("plain.c"));
+    std::vector<std::string> PluginArgs = inputPluginArgs(P.PluginArgs);
+    PluginArgs.push_back("automaton=" + Nothing);
+    Plain = runPlugin(P.Args, PluginArgs, {}, Dir.file("plain.c"));
   }
   std::string Woven = readFile(P.T.Program);
   auto PlainFiles = readMarkedLines(Plain), WovenFiles = readMarkedLines(Woven);
@@ -186,15 +186,15 @@ json::Object automatonJSON(const Automaton &A) {
                       {"transitions", std::move(Transitions)}};
 }
 
-json::Array automata(ArrayRef<std::string> Words) {
+json::Array automata(ArrayRef<std::string> PluginArgs) {
   json::Array Result;
-  for (StringRef Word : Words) {
+  for (StringRef Arg : PluginArgs) {
     SourceText Text;
-    if (Word.consume_front("property=")) {
-      if (auto Buffer = propertyText(Word))
+    if (Arg.consume_front("property=")) {
+      if (auto Buffer = propertyText(Arg))
         Text.Buffers.push_back(std::move(Buffer));
-    } else if (Word.consume_front("automaton=")) {
-      if (auto Buffer = MemoryBuffer::getFile(Word))
+    } else if (Arg.consume_front("automaton=")) {
+      if (auto Buffer = MemoryBuffer::getFile(Arg))
         Text.Buffers.push_back(std::move(*Buffer));
     }
     if (Text.Buffers.empty())
@@ -237,12 +237,12 @@ std::set<std::string> mentioned(const json::Array &Steps, StringRef Key) {
 /// program is too large, functions on the counterexample have priority, and the
 /// others report only their number of locations.
 json::Array controlFlow(const ReportedProgram &P, const json::Array &Steps,
-                        const TemporaryFolder &Folder) {
+                        const TemporaryDirectory &Dir) {
   constexpr size_t MaxLocations = 800, MaxInAll = 50000;
   json::Array Result;
   Expected<json::Value> Parsed =
-      json::parse(runPlugin(P.Args, wordsOfInput(P.Words), {"dump-cfa=json"},
-                            Folder.file("cfa.json")));
+      json::parse(runPlugin(P.Args, inputPluginArgs(P.PluginArgs),
+                            {"dump-cfa=json"}, Dir.file("cfa.json")));
   if (!Parsed) {
     consumeError(Parsed.takeError());
     return Result;
@@ -271,11 +271,11 @@ json::Array controlFlow(const ReportedProgram &P, const json::Array &Steps,
   return std::move(*All);
 }
 
-/// Replaces the placeholder \p Word by \p Value.
-void fill(std::string &Page, StringRef Word, StringRef Value) {
-  size_t At = Page.find(Word.str());
+/// Replaces \p Placeholder by \p Value.
+void fill(std::string &Page, StringRef Placeholder, StringRef Value) {
+  size_t At = Page.find(Placeholder.str());
   if (At != std::string::npos)
-    Page.replace(At, Word.size(), Value.str());
+    Page.replace(At, Placeholder.size(), Value.str());
 }
 
 /// Assembles a page from its body, script and data.
@@ -311,12 +311,12 @@ bool readReportOption(StringRef Value, StringRef Stem, std::string &File) {
 }
 
 std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,
-                      const TemporaryFolder &Folder) {
+                      const TemporaryDirectory &Dir) {
   json::Array Steps = stepsOf(Shown.Alarm, Shown.Run);
   std::set<std::string> Mentioned = mentioned(Steps, "file");
   for (const std::string &File : P.Args.Files)
     Mentioned.insert(File);
-  json::Array CFAs = controlFlow(P, Steps, Folder);
+  json::Array CFAs = controlFlow(P, Steps, Dir);
 
   json::Object Data{
       {"version", TRANSVER_VERSION},
@@ -331,8 +331,8 @@ std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,
       {"claims", claims(P.Report)},
       {"traced", !Shown.Run.Trace.empty()},
       {"steps", std::move(Steps)},
-      {"sources", sources(P, Folder, Mentioned)},
-      {"automata", automata(P.Words)},
+      {"sources", sources(P, Dir, Mentioned)},
+      {"automata", automata(P.PluginArgs)},
       {"cfas", std::move(CFAs)},
   };
   return pageOf(report_page_html, report_page_js, std::move(Data));

@@ -38,14 +38,14 @@ struct HtmlReport {
 /// outputs, the engines' task, and the transformation's report.
 struct ReportedProgram {
   const Arguments &Args;
-  llvm::ArrayRef<std::string> Words;
+  llvm::ArrayRef<std::string> PluginArgs;
   const Task &T;
   const reported::Report &Report;
 };
 
 /// Returns the page. Parts that cannot be computed are omitted.
 std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,
-                      const TemporaryFolder &Folder);
+                      const TemporaryDirectory &Dir);
 
 /// Returns the index page. \p Functions is an array of objects with `function`,
 /// `file`, `line`, `verdict`, `pages` (each with `name` and `href`), and

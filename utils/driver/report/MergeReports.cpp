@@ -43,7 +43,7 @@ std::string joinSARIF(ArrayRef<Written> All) {
   json::Value Whole = nullptr;
   json::Object *Into = nullptr;
   StringMap<int64_t> RuleOf; ///< Rule indices by name.
-  std::set<std::string> Told;
+  std::set<std::string> Reported;
   for (const Written &Each : All) {
     Expected<json::Value> Log = json::parse(Each.second);
     if (!Log) {
@@ -85,7 +85,8 @@ std::string joinSARIF(ArrayRef<Written> All) {
       // Ignore code flows when comparing: they start in different functions.
       const json::Value *Message = O.get("message"),
                         *Where = O.get("locations");
-      if (Told.insert(printed(*O.get("ruleId")) + printed(*Message) +
+      if (Reported
+              .insert(printed(*O.get("ruleId")) + printed(*Message) +
                       printed(*Where))
               .second)
         Into->getArray("results")->push_back(std::move(Result));

@@ -1,7 +1,7 @@
 //===- PrintVerdict.cpp - A verdict as text, JSON or HTML -----------------===//
 
 #include "driver/report/PrintVerdict.h"
-#include "driver/program/LeftOut.h"
+#include "driver/program/ExcludedExecutions.h"
 #include "driver/report/HtmlReport.h"
 #include "driver/report/Results.h"
 #include "driver/support/Limits.h"
@@ -52,7 +52,7 @@ static std::string asJSON(const Arguments &Args, const Verdict &V) {
 }
 
 bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
-                 const TemporaryFolder &Folder, const Verdict &V) {
+                 const TemporaryDirectory &Dir, const Verdict &V) {
   HtmlReport Shown;
   Shown.Verdict = V.text();
   Shown.Property = V.Property;
@@ -64,7 +64,7 @@ bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
   Shown.Alarm = V.Alarm;
   Shown.Run = V.Run;
   return writeFile(V.ReportFile,
-                   writeHtml(Shown, {Args, P.Words, P.T, P.Report}, Folder));
+                   writeHtml(Shown, {Args, P.PluginArgs, P.T, P.Report}, Dir));
 }
 
 void printVerdict(const Verdict &V, raw_ostream &OS) {
@@ -81,9 +81,9 @@ void printVerdict(const Verdict &V, raw_ostream &OS) {
 
 bool printResult(const Arguments &Args, const Verdict &V) {
   printVerdict(V, outs());
-  if (const std::string What = describeLeftOut(Args);
-      !What.empty() && V.S == IsTrue)
-    outs() << "  not checked: " << What << '\n';
+  if (const std::string Description = describeExcluded(Args);
+      !Description.empty() && V.S == IsTrue)
+    outs() << "  not checked: " << Description << '\n';
   return !Args.has("--json") || writeFile(Args.get("--json"), asJSON(Args, V));
 }
 

@@ -13,7 +13,7 @@ void printAttributes(const Verdict &V, llvm::json::OStream &JSON);
 
 /// Writes the HTML report V.ReportFile. Returns false after reporting an error.
 bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
-                 const TemporaryFolder &Folder, const Verdict &V);
+                 const TemporaryDirectory &Dir, const Verdict &V);
 
 /// Prints \p V as text.
 void printVerdict(const Verdict &V, llvm::raw_ostream &OS);

@@ -28,14 +28,15 @@ bool isInput(const Event &E) {
 
 /// Returns the generated main function for --entry, or an empty string.
 std::string mainForEntry(const Arguments &Args, const InstrumentedProgram &P,
-                         const TemporaryFolder &Folder) {
+                         const TemporaryDirectory &Dir) {
   InstrumentedProgram Plain;
-  copy_if(P.Words, std::back_inserter(Plain.Words), [](StringRef Word) {
-    return any_of(
-        ArrayRef<StringRef>{"model-dir=", "model-file=", "entry=", "with="},
-        [&](StringRef Key) { return Word.substr(0, Key.size()) == Key; });
-  });
-  const std::string Program = Folder.file("program-for-test.c");
+  copy_if(
+      P.PluginArgs, std::back_inserter(Plain.PluginArgs), [](StringRef Arg) {
+        return any_of(
+            ArrayRef<StringRef>{"model-dir=", "model-file=", "entry=", "with="},
+            [&](StringRef Key) { return Arg.substr(0, Key.size()) == Key; });
+      });
+  const std::string Program = Dir.file("program-for-test.c");
   if (!transformAgain(ProgramOptions(Args), Plain, {}, Program))
     return "";
   auto Text = MemoryBuffer::getFile(Program);
@@ -69,12 +70,12 @@ std::string inputs(const InstrumentedProgram &P, const Verdict &V,
     Reals += (IsReal ? E.Value : "0") + ", ";
   }
   // Hexadecimal floats are valid C, but NaN and infinity are not.
-  for (const auto &[Word, As] : {std::make_pair("-nan", "0.0 / 0.0"),
-                                 {"nan", "0.0 / 0.0"},
-                                 {"-inf", "-1e999"},
-                                 {"inf", "1e999"}})
-    for (size_t At; (At = Reals.find(Word)) != std::string::npos;)
-      Reals.replace(At, strlen(Word), As);
+  for (const auto &[Arg, As] : {std::make_pair("-nan", "0.0 / 0.0"),
+                                {"nan", "0.0 / 0.0"},
+                                {"-inf", "-1e999"},
+                                {"inf", "1e999"}})
+    for (size_t At; (At = Reals.find(Arg)) != std::string::npos;)
+      Reals.replace(At, strlen(Arg), As);
   OS << "static const unsigned long long integers[] = {" << Integers << "0};\n"
      << "static const double reals[] = {" << Reals << "0};\n"
      << "static unsigned next_input;\n";
@@ -122,10 +123,10 @@ std::string includeFrom(StringRef Test, StringRef File) {
 }
 
 bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
-               const TemporaryFolder &Folder, StringRef Path,
+               const TemporaryDirectory &Dir, StringRef Path,
                const Verdict &V) {
-  const auto None = [&](const Twine &Why) {
-    outs() << "  no test is written: " << Why << '\n';
+  const auto None = [&](const Twine &Reason) {
+    outs() << "  no test is written: " << Reason << '\n';
     return true;
   };
   if (V.S != IsFalse)
@@ -150,7 +151,7 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
       Program += (*Buffer)->getBuffer().str();
   std::string Main;
   if (HasEntry) {
-    Main = mainForEntry(Args, P, Folder);
+    Main = mainForEntry(Args, P, Dir);
     if (Main.empty())
       return None("cannot generate a call of the entry function");
   }
@@ -187,12 +188,12 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
   if (!writeFile(New, Text))
     return false;
   auto Bury = make_scope_exit([&] { (void)sys::fs::remove(New); });
-  const std::string Tried = Folder.file("test"), Log = Folder.file("test.log");
+  const std::string Tried = Dir.file("test"), Log = Dir.file("test.log");
   std::vector<std::string> Compile = {P.T.Clang, "-w"};
-  SmallVector<StringRef, 8> Words;
-  StringRef(Flags).split(Words, ' ');
-  for (StringRef Word : Words)
-    Compile.push_back(Word.str());
+  SmallVector<StringRef, 8> SplitFlags;
+  StringRef(Flags).split(SplitFlags, ' ');
+  for (StringRef Arg : SplitFlags)
+    Compile.push_back(Arg.str());
   Compile.insert(Compile.end(), Args.ClangFlags.begin(), Args.ClangFlags.end());
   Compile.insert(Compile.end(), {New, "-o", Tried});
   const auto Within = [](int Seconds) {
@@ -200,7 +201,7 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
   };
   if (!runProcess(Compile, "", Log, Within(30)).exitedWith(0))
     return None("the program cannot be compiled with its inputs in one file");
-  Session S(P.T, Folder.path(), Within(10));
+  Session S(P.T, Dir.path(), Within(10));
   if (S.runProgram({Tried}, {}, 5, /*HasShadow=*/true).exitedWith(0))
     return None(V.Reproducer.empty()
                     ? "no sanitizer detects this violation"

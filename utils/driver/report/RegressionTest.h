@@ -20,7 +20,7 @@ std::string includeFrom(llvm::StringRef Test, llvm::StringRef File);
 /// Writes the test for the violation \p V to \p Path. The test is run first; if
 /// it does not fail, only the reason is printed. Returns false on an I/O error.
 bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
-               const TemporaryFolder &Folder, llvm::StringRef Path,
+               const TemporaryDirectory &Dir, llvm::StringRef Path,
                const Verdict &V);
 
 } // namespace transver

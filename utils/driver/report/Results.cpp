@@ -58,17 +58,17 @@ std::pair<std::string, unsigned> leadingPlace(StringRef Text) {
   return {Text.take_front(Numbers[0].begin() - Text.begin()).str(), Line};
 }
 
-std::string lineWithPlace(StringRef File, unsigned Line, StringRef Words,
-                          StringRef What) {
-  const std::string Named = leadingPlace(What).first;
+std::string lineWithPlace(StringRef File, unsigned Line, StringRef Message,
+                          StringRef Description) {
+  const std::string Named = leadingPlace(Description).first;
   if (!sys::fs::exists(Named))
-    return (File + ":" + Twine(Line) + ": " + Words +
-            withoutLocationSyntax(What))
+    return (File + ":" + Twine(Line) + ": " + Message +
+            withoutLocationSyntax(Description))
         .str();
-  const auto [Numbers, Rest] = What.drop_front(Named.size()).split(' ');
+  const auto [Numbers, Rest] = Description.drop_front(Named.size()).split(' ');
   // Editors prefer a location with a column, anywhere in the line.
   const bool HasColumn = Numbers.count(':') == 3;
-  return (Named + Numbers + " " + Words +
+  return (Named + Numbers + " " + Message +
           (HasColumn ? Rest.str() : withoutLocationSyntax(Rest)))
       .str();
 }
@@ -105,8 +105,8 @@ std::string asJUnit(const Arguments &Args, ArrayRef<Result> Results) {
     OS << "<testcase classname=\"" << Name << "\" name=\"" << xml(R.Property)
        << "\" time=\"" << format("%.3f", R.V->Seconds) << '"';
     if (R.S == IsFalse) {
-      std::string Told;
-      raw_string_ostream Lines(Told);
+      std::string Details;
+      raw_string_ostream Lines(Details);
       printVerdict(*R.V, Lines);
       const auto &Events = R.V->Alarm.Events;
       OS << ">\n<failure type=\"" << xml(R.Property) << "\" message=\""
@@ -118,7 +118,7 @@ std::string asJUnit(const Arguments &Args, ArrayRef<Result> Results) {
       OS << "/>\n";
     } else {
       const char *Kind = R.S == IsError ? "error" : "skipped";
-      OS << ">\n<" << Kind << " message=\"" << xml(R.Why)
+      OS << ">\n<" << Kind << " message=\"" << xml(R.Reason)
          << "\"/>\n</testcase>\n";
     }
   }

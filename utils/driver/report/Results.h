@@ -24,7 +24,7 @@ struct Result {
   std::string Property;
   Status S;
   const Verdict *V;
-  std::string Why; ///< Which engine proved it, or why it is undecided.
+  std::string Reason; ///< Which engine proved it, or why it is undecided.
 };
 
 /// Rewrites `a.c:3:9: ` as `a.c, line 3: `. In the middle of a line, editors
@@ -34,10 +34,10 @@ std::string withoutLocationSyntax(llvm::StringRef Text);
 /// Returns the text before the first `:LINE: ` or `:LINE:COLUMN: `, and LINE.
 std::pair<std::string, unsigned> leadingPlace(llvm::StringRef Text);
 
-/// Returns `LOCATION: Words REST`. The location is the one that \p What starts
+/// Returns `LOCATION: Message REST`. The location is the one that \p Description starts
 /// with, if any, and otherwise \p File and \p Line.
 std::string lineWithPlace(llvm::StringRef File, unsigned Line,
-                          llvm::StringRef Words, llvm::StringRef What);
+                          llvm::StringRef Message, llvm::StringRef Description);
 
 /// Returns the results as SARIF 2.1.0, with code flows for violations.
 std::string asSARIF(const Arguments &Args, llvm::ArrayRef<Result> Results);

@@ -43,14 +43,14 @@ std::string encoded(StringRef Path) {
 class Locator {
 public:
   Locator() {
-    (void)sys::fs::current_path(Folder);
-    if (Folder.empty() || Folder.back() != '/')
-      Folder += '/';
+    (void)sys::fs::current_path(Dir);
+    if (Dir.empty() || Dir.back() != '/')
+      Dir += '/';
   }
 
-  json::Object folders() const {
+  json::Object directories() const {
     return json::Object{
-        {"SRCROOT", json::Object{{"uri", "file://" + encoded(Folder)}}}};
+        {"SRCROOT", json::Object{{"uri", "file://" + encoded(Dir)}}}};
   }
 
   json::Object at(StringRef File, int64_t Line = 0, int64_t Column = 0) {
@@ -59,7 +59,7 @@ public:
     sys::path::remove_dots(Path, /*remove_dot_dot=*/true);
     StringRef Rest = Path;
     json::Object Artifact;
-    if (Rest.consume_front(Folder))
+    if (Rest.consume_front(Dir))
       Artifact = json::Object{{"uri", encoded(Rest)}, {"uriBaseId", "SRCROOT"}};
     else
       Artifact = json::Object{{"uri", "file://" + encoded(Path)}};
@@ -92,7 +92,7 @@ private:
     std::unique_ptr<MemoryBuffer> Buffer;
     SmallVector<StringRef, 0> Lines;
   };
-  SmallString<128> Folder;
+  SmallString<128> Dir;
   StringMap<Text> Files;
 };
 
@@ -138,12 +138,12 @@ json::Object stepLocation(const json::Object &Step, Locator &P) {
   json::Object Location;
   if (int64_t Line = numberOf(Step, "line"))
     Location = P.at(textOf(Step, "file"), Line, numberOf(Step, "column"));
-  std::string Words;
+  std::string Message;
   if (const json::Array *Parts = Step.getArray("words"))
     for (const json::Value &Part : *Parts)
       if (auto Text = Part.getAsString())
-        Words += Text->str();
-  Location["message"] = message(Words);
+        Message += Text->str();
+  Location["message"] = message(Message);
   return Location;
 }
 
@@ -228,9 +228,9 @@ std::string asSARIF(const Arguments &Args, ArrayRef<Result> Results) {
     else
       Others.push_back(json::Object{
           {"level", "note"},
-          {"message",
-           message(R.Property +
-                   (R.S == IsTrue ? " holds: " : " is undecided: ") + R.Why)},
+          {"message", message(R.Property +
+                              (R.S == IsTrue ? " holds: " : " is undecided: ") +
+                              R.Reason)},
           {"associatedRule",
            json::Object{{"index", Known.indexOf(R.Property)}}}});
   json::Object Driver{{"name", "TransVer"},
@@ -240,7 +240,7 @@ std::string asSARIF(const Arguments &Args, ArrayRef<Result> Results) {
   json::Object Run{
       {"tool", json::Object{{"driver", std::move(Driver)}}},
       {"columnKind", "unicodeCodePoints"},
-      {"originalUriBaseIds", P.folders()},
+      {"originalUriBaseIds", P.directories()},
       {"invocations", json::Array{json::Object{
                           {"executionSuccessful", true},
                           {"toolExecutionNotifications", std::move(Others)}}}},

@@ -1,7 +1,7 @@
 //===- Summary.cpp - One line for each default property -------------------===//
 
 #include "driver/report/Summary.h"
-#include "driver/program/LeftOut.h"
+#include "driver/program/ExcludedExecutions.h"
 #include "driver/report/PrintVerdict.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/Format.h"
@@ -31,7 +31,7 @@ struct Line {
 };
 
 /// Returns why \p I is undecided, without the engine's name.
-std::string whyOpen(const Item &I) {
+std::string explainUnknown(const Item &I) {
   if (!I.NoProof.empty() && (I.V.FoundNoViolation || I.HasNothingWoven))
     return I.NoProof;
   if (I.V.Notes.empty())
@@ -97,7 +97,8 @@ int printSummary(const Arguments &Args, const std::deque<Item> &Items) {
              << '\n';
     } else if (const Item *I = L.open()) {
       Status = Status == IsFalse ? IsFalse : IsUnknown;
-      outs() << "unknown: " << withoutLocationSyntax(whyOpen(*I)) << '\n';
+      outs() << "unknown: " << withoutLocationSyntax(explainUnknown(*I))
+             << '\n';
     } else {
       outs() << "none\n";
     }
@@ -113,8 +114,9 @@ int printSummary(const Arguments &Args, const std::deque<Item> &Items) {
         Assumes.push_back(Each);
   for (const std::string &Each : Assumes)
     outs() << Each << '\n';
-  if (const std::string What = describeLeftOut(Args); !What.empty())
-    outs() << "not checked: " << What << '\n';
+  if (const std::string Description = describeExcluded(Args);
+      !Description.empty())
+    outs() << "not checked: " << Description << '\n';
   if (Status == IsUnknown && !missingProverHint(Args).empty())
     outs() << missingProverHint(Args) << '\n';
   for (const Line &L : Lines)

@@ -66,13 +66,13 @@ bool checkInputFiles(const Arguments &Args) {
 }
 
 /// Returns the candidate with the least edit distance, if that is small
-/// relative to the length of \p Word, or else one that contains \p Word.
-static std::string nearest(StringRef Word, ArrayRef<std::string> Candidates) {
+/// relative to the length of \p Arg, or else one that contains \p Arg.
+static std::string nearest(StringRef Arg, ArrayRef<std::string> Candidates) {
   std::string Best;
-  StringRef Letters = Word.ltrim('-');
+  StringRef Letters = Arg.ltrim('-');
   unsigned Least = Letters.size() / 3;
   for (const std::string &Candidate : Candidates) {
-    unsigned Distance = Word.edit_distance(Candidate, true, Least);
+    unsigned Distance = Arg.edit_distance(Candidate, true, Least);
     if (Distance <= Least && (Best.empty() || Distance < Least)) {
       Best = Candidate;
       Least = Distance;
@@ -85,8 +85,8 @@ static std::string nearest(StringRef Word, ArrayRef<std::string> Candidates) {
   return Best;
 }
 
-std::string didYouMean(StringRef Word, ArrayRef<std::string> Candidates) {
-  std::string Best = nearest(Word, Candidates);
+std::string didYouMean(StringRef Arg, ArrayRef<std::string> Candidates) {
+  std::string Best = nearest(Arg, Candidates);
   return Best.empty() ? "" : ", did you mean '" + Best + "'?";
 }
 
@@ -109,7 +109,7 @@ std::string OptionInfo::help() const {
 std::vector<OptionInfo> optionsOf(unsigned Groups) {
   static constexpr std::pair<unsigned, OptionInfo> Table[] = {
 #define PLUGIN_OPTION(W, VALUES, DEFAULT, FOR, HELP)                           \
-  {FOR, {"--" W, VALUES, HELP, DEFAULT, /*IsWord=*/true}},
+  {FOR, {"--" W, VALUES, HELP, DEFAULT, /*IsPluginArg=*/true}},
 #define FORWARDED(W, VALUES, FOR, HELP) PLUGIN_OPTION(W, VALUES, "", FOR, HELP)
 #define REPEATED(NAME, FOR) {FOR, NAME##Option},
 #define OPTION(NAME, W, VALUES, FOR, HELP) REPEATED(NAME, FOR)
@@ -124,24 +124,24 @@ std::vector<OptionInfo> optionsOf(unsigned Groups) {
 }
 
 void addPluginOptions(OptionGroup Group, const Arguments &Args,
-                      std::vector<std::string> &Words) {
+                      std::vector<std::string> &PluginArgs) {
   for (const OptionInfo &O : optionsOf(Group))
-    if (O.IsWord && Args.has(O.Name))
-      Words.push_back(
+    if (O.IsPluginArg && Args.has(O.Name))
+      PluginArgs.push_back(
           (O.Name + 2 + ("=" + (O.Value ? Args.get(O.Name) : "yes"))).str());
 }
 
 static void showHelp(const CommandInfo &Command) {
   outs() << "usage: transver " << Command.Name << ' ' << Command.Usage << "\n\n"
          << Command.Help << "\n\noptions:\n";
-  auto Show = [](StringRef Words, StringRef Help) {
-    outs() << "  " << left_justify(Words, 24) << ' ' << Help << '\n';
+  auto Show = [](StringRef Usage, StringRef Help) {
+    outs() << "  " << left_justify(Usage, 24) << ' ' << Help << '\n';
   };
   for (const OptionInfo &Option : optionsOf(Command.Groups))
     Show(Option.Value ? (Twine(Option.Name) + " " + Option.Value).str()
                       : Option.Name,
          Option.help());
-  if (Command.PassesWordsOn)
+  if (Command.ForwardsPluginArgs)
     Show("--WORD=VALUE", "any other plugin option");
   Show("-h, --help", "this help");
   if (!Command.ListEngines)
@@ -151,37 +151,37 @@ static void showHelp(const CommandInfo &Command) {
     Show(Name, Description);
 }
 
-Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Words,
+Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Argv,
                       Arguments &Result) {
   const std::vector<OptionInfo> Options = optionsOf(Command.Groups);
   std::vector<std::string> Names = {"--help"};
   for (const OptionInfo &Option : Options)
     Names.push_back(Option.Name);
 
-  for (size_t I = 0; I != Words.size(); ++I) {
-    StringRef Word = Words[I];
-    if (Word == "--") {
-      Result.ClangFlags.assign(Words.begin() + I + 1, Words.end());
+  for (size_t I = 0; I != Argv.size(); ++I) {
+    StringRef Arg = Argv[I];
+    if (Arg == "--") {
+      Result.ClangFlags.assign(Argv.begin() + I + 1, Argv.end());
       break;
     }
-    if (Word == "-h" || Word == "--help") {
+    if (Arg == "-h" || Arg == "--help") {
       showHelp(Command);
       return Parsed::HelpShown;
     }
-    if (Word == "-" || Word.empty() || Word.front() != '-') {
-      Result.Files.push_back(Word.str());
+    if (Arg == "-" || Arg.empty() || Arg.front() != '-') {
+      Result.Files.push_back(Arg.str());
       continue;
     }
 
     // `--name value` and `--name=value`; `-o value`, `-ovalue` and `-o=value`
     // are the same.
-    bool Long = Word.substr(0, 2) == "--";
-    size_t Equals = Word.find('=');
-    StringRef Name = Long ? Word.substr(0, Equals) : Word.substr(0, 2);
-    bool HasValue = Long ? Equals != StringRef::npos : Word.size() > 2;
+    bool Long = Arg.substr(0, 2) == "--";
+    size_t Equals = Arg.find('=');
+    StringRef Name = Long ? Arg.substr(0, Equals) : Arg.substr(0, 2);
+    bool HasValue = Long ? Equals != StringRef::npos : Arg.size() > 2;
     StringRef Value = !HasValue ? ""
-                      : Long    ? Word.substr(Equals + 1)
-                                : Word.substr(2);
+                      : Long    ? Arg.substr(Equals + 1)
+                                : Arg.substr(2);
     const OptionInfo *Known = nullptr;
     for (const OptionInfo &Option : Options)
       if (Name == Option.Name)
@@ -189,13 +189,13 @@ Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Words,
 
     if (!Known) {
       std::string Hint = didYouMean(Name, Names);
-      if (Long && HasValue && Command.PassesWordsOn && Hint.empty() &&
+      if (Long && HasValue && Command.ForwardsPluginArgs && Hint.empty() &&
           Name.size() > 2) {
-        Result.Words.push_back(Word.substr(2).str());
+        Result.PluginArgs.push_back(Arg.substr(2).str());
         continue;
       }
       fail("'" + Twine(Command.Name) + "' has no option '" +
-           (Long ? Name : Word) + "'" +
+           (Long ? Name : Arg) + "'" +
            (Hint.empty() ? ", see 'transver " + Twine(Command.Name) + " --help'"
                          : Twine(Hint)));
       return Parsed::Error;
@@ -205,11 +205,11 @@ Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Words,
       return Parsed::Error;
     }
     if (Known->Value && !HasValue) {
-      if (I + 1 == Words.size() || StringRef(Words[I + 1]) == "--") {
+      if (I + 1 == Argv.size() || StringRef(Argv[I + 1]) == "--") {
         fail("option '" + Name + "' needs a value: " + Known->Value);
         return Parsed::Error;
       }
-      Value = Words[++I];
+      Value = Argv[++I];
     }
     // An undocumented former name, which benchmark scripts still use.
     if (Name == EngineOption.Name && Value == "needs")

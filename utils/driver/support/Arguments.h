@@ -41,7 +41,7 @@ struct OptionInfo {
   const char *Value;
   const char *Help;
   const char *Default = ""; ///< Replaces `{}` in Help.
-  bool IsWord = false;      ///< The option is passed to the plugin unchanged.
+  bool IsPluginArg = false; ///< The option is passed to the plugin unchanged.
 
   std::string help() const;
 };
@@ -65,7 +65,7 @@ struct CommandInfo {
   const char *Help;
   unsigned Groups; ///< A mask of OptionGroup values.
   /// An unknown `--name=value` is passed to the plugin.
-  bool PassesWordsOn;
+  bool ForwardsPluginArgs;
   /// Runs the command and returns its exit status.
   int (*Run)(const Arguments &);
   int ErrorStatus = 1; ///< The exit status for a usage error.
@@ -77,7 +77,7 @@ struct Arguments {
   std::vector<std::pair<std::string, std::string>>
       /// Pairs of OptionInfo::Name and value, which is empty for a flag.
       Options;
-  std::vector<std::string> Words; ///< Plugin options, as `name=value`.
+  std::vector<std::string> PluginArgs; ///< Plugin options, as `name=value`.
   std::vector<std::string> Files;
   std::vector<std::string> ClangFlags;
 
@@ -88,16 +88,16 @@ struct Arguments {
   bool has(llvm::StringRef Name) const;
 };
 
-/// Appends to \p Words the plugin options of \p Group that \p Args contains.
+/// Appends to \p PluginArgs the plugin options of \p Group that \p Args contains.
 void addPluginOptions(OptionGroup Group, const Arguments &Args,
-                      std::vector<std::string> &Words);
+                      std::vector<std::string> &PluginArgs);
 
 /// The outcome of parseArguments().
 enum class Parsed { Arguments, HelpShown, Error };
 
-/// Parses \p Words into \p Result. Prints errors, and the help for `--help`.
+/// Parses \p Argv into \p Result. Prints errors, and the help for `--help`.
 Parsed parseArguments(const CommandInfo &Command,
-                      llvm::ArrayRef<const char *> Words, Arguments &Result);
+                      llvm::ArrayRef<const char *> Argv, Arguments &Result);
 
 /// Returns true if there is exactly one input file; otherwise reports an error.
 bool hasOneInput(const Arguments &Args, llvm::StringRef Command);
@@ -113,7 +113,7 @@ inline bool bad(const llvm::Twine &Message) { return !fail(Message); }
 
 /// Returns ", did you mean 'x'?" for the closest of \p Candidates, or an empty
 /// string if none is close.
-std::string didYouMean(llvm::StringRef Word,
+std::string didYouMean(llvm::StringRef Arg,
                        llvm::ArrayRef<std::string> Candidates);
 
 /// Formats \p Names as `'a', 'b' and 'c'`.

@@ -46,7 +46,7 @@ bool findClang(StringRef Clang, std::string &Path) {
   return !Error;
 }
 
-std::string runtimeFolder() {
+std::string runtimeDirectory() {
   SmallString<256> Path(
       sys::path::parent_path(sys::path::parent_path(DriverPath)));
   sys::path::append(Path, "share", "transver", "runtime");
@@ -61,15 +61,15 @@ bool findPlugin(std::string &Path) {
   return false;
 }
 
-std::vector<std::string> withVerify(std::vector<std::string> Words,
+std::vector<std::string> withVerify(std::vector<std::string> PluginArgs,
                                     bool Verifies) {
-  if (none_of(Words,
-              [](StringRef Word) { return Word.split('=').first == "verify"; }))
-    Words.push_back(Verifies ? "verify=yes" : "verify=no");
-  return Words;
+  if (none_of(PluginArgs,
+              [](StringRef Arg) { return Arg.split('=').first == "verify"; }))
+    PluginArgs.push_back(Verifies ? "verify=yes" : "verify=no");
+  return PluginArgs;
 }
 
-bool clangCommand(StringRef Clang, ArrayRef<std::string> Words,
+bool clangCommand(StringRef Clang, ArrayRef<std::string> PluginArgs,
                   ArrayRef<std::string> Flags,
                   std::vector<std::string> &Command) {
   std::string Program, Plugin;
@@ -77,18 +77,18 @@ bool clangCommand(StringRef Clang, ArrayRef<std::string> Words,
     return false;
   Command = {Program, "-fplugin=" + Plugin};
   // Skip verification of internal outputs, since an engine parses them next.
-  for (const std::string &Word :
-       Words.empty() ? Words.vec() : withVerify(Words, false))
+  for (const std::string &Arg :
+       PluginArgs.empty() ? PluginArgs.vec() : withVerify(PluginArgs, false))
     Command.insert(Command.end(),
-                   {"-Xclang", "-plugin-arg-transver", "-Xclang", Word});
+                   {"-Xclang", "-plugin-arg-transver", "-Xclang", Arg});
   Command.insert(Command.end(), Flags.begin(), Flags.end());
   return true;
 }
 
-int runClang(StringRef Clang, ArrayRef<std::string> Words,
+int runClang(StringRef Clang, ArrayRef<std::string> PluginArgs,
              ArrayRef<std::string> Flags) {
   std::vector<std::string> Command;
-  if (!clangCommand(Clang, Words, Flags, Command))
+  if (!clangCommand(Clang, PluginArgs, Flags, Command))
     return 1;
   const std::string &Program = Command.front();
   outs().flush();
@@ -128,9 +128,9 @@ std::vector<std::string> withInput(const Arguments &Args,
   return Flags;
 }
 
-int runOnInput(const Arguments &Args, ArrayRef<std::string> Words,
+int runOnInput(const Arguments &Args, ArrayRef<std::string> PluginArgs,
                std::vector<std::string> Flags) {
-  return runClang(clangPath(Args.get("--clang")), Words,
+  return runClang(clangPath(Args.get("--clang")), PluginArgs,
                   withInput(Args, std::move(Flags)));
 }
 

@@ -27,30 +27,30 @@ std::string besideDriver(llvm::StringRef Name);
 
 /// Returns the installation's share/transver/runtime, which holds the sources
 /// of the harnesses.
-std::string runtimeFolder();
+std::string runtimeDirectory();
 
 /// Locates the plugin. Reports an error and returns false if it is missing.
 bool findPlugin(std::string &Path);
 
-/// Returns \p Words with a `verify=` option added, unless it has one.
-std::vector<std::string> withVerify(std::vector<std::string> Words,
+/// Returns \p PluginArgs with a `verify=` option added, unless it has one.
+std::vector<std::string> withVerify(std::vector<std::string> PluginArgs,
                                     bool Verifies);
 
-/// Builds the command that runs Clang with the plugin options \p Words and with
+/// Builds the command that runs Clang with the plugin options \p PluginArgs and with
 /// \p Flags. Reports an error and returns false if Clang or the plugin is
 /// missing.
-bool clangCommand(llvm::StringRef Clang, llvm::ArrayRef<std::string> Words,
+bool clangCommand(llvm::StringRef Clang, llvm::ArrayRef<std::string> PluginArgs,
                   llvm::ArrayRef<std::string> Flags,
                   std::vector<std::string> &Command);
 
 /// Runs the command of clangCommand() and returns the exit status for the
 /// driver. Reports an error if Clang cannot be run or crashes.
-int runClang(llvm::StringRef Clang, llvm::ArrayRef<std::string> Words,
+int runClang(llvm::StringRef Clang, llvm::ArrayRef<std::string> PluginArgs,
              llvm::ArrayRef<std::string> Flags);
 
 /// Calls runClang() on the input file, with \p Flags followed by the user's
 /// flags.
-int runOnInput(const Arguments &Args, llvm::ArrayRef<std::string> Words,
+int runOnInput(const Arguments &Args, llvm::ArrayRef<std::string> PluginArgs,
                std::vector<std::string> Flags);
 
 /// Returns the user's flags without forced includes, which the plugin's output

@@ -16,10 +16,10 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-std::string absolute(StringRef Path, StringRef Folder) {
+std::string absolute(StringRef Path, StringRef Dir) {
   SmallString<256> Full(Path);
   if (!sys::path::is_absolute(Path)) {
-    Full = Folder;
+    Full = Dir;
     sys::path::append(Full, Path);
   }
   (void)sys::fs::make_absolute(Full);
@@ -39,41 +39,40 @@ const StringRef PathFlags[] = {"-isystem",  "-iquote",      "-idirafter",
                                "-I",        "--sysroot=",   "-fprofile-use=",
                                "--sysroot", "-resource-dir"};
 
-/// Extracts from the command \p Words the flags that affect how \p File is
+/// Extracts from the command \p Argv the flags that affect how \p File is
 /// parsed, and makes their paths absolute.
-std::vector<std::string> flagsOf(ArrayRef<std::string> Words, StringRef Folder,
+std::vector<std::string> flagsOf(ArrayRef<std::string> Argv, StringRef Dir,
                                  StringRef File) {
   std::vector<std::string> Flags;
   size_t I = 1;
-  if (Words.size() > 1 && !Words[0].empty() && !Words[1].empty() &&
-      Words[1][0] != '-' &&
-      is_contained(Launchers, sys::path::filename(Words[0])))
+  if (Argv.size() > 1 && !Argv[0].empty() && !Argv[1].empty() &&
+      Argv[1][0] != '-' &&
+      is_contained(Launchers, sys::path::filename(Argv[0])))
     I = 2;
-  for (; I < Words.size(); ++I) {
-    StringRef Word = Words[I];
-    if (is_contained(OutputAlone, Word) || Word == "--")
+  for (; I < Argv.size(); ++I) {
+    StringRef Arg = Argv[I];
+    if (is_contained(OutputAlone, Arg) || Arg == "--")
       continue;
-    if (is_contained(OutputWithValue, Word)) {
+    if (is_contained(OutputWithValue, Arg)) {
       ++I;
       continue;
     }
     if (any_of(OutputWithValue, [&](StringRef Name) {
-          return Word.size() > Name.size() &&
-                 Word.substr(0, Name.size()) == Name;
+          return Arg.size() > Name.size() && Arg.substr(0, Name.size()) == Name;
         }))
       continue;
-    if (Word.substr(0, 1) != "-" && absolute(Word, Folder) == File)
+    if (Arg.substr(0, 1) != "-" && absolute(Arg, Dir) == File)
       continue;
     const auto *Path = find_if(PathFlags, [&](StringRef Name) {
-      return Word.substr(0, Name.size()) == Name;
+      return Arg.substr(0, Name.size()) == Name;
     });
     if (Path == std::end(PathFlags)) {
-      Flags.push_back(Word.str());
+      Flags.push_back(Arg.str());
       continue;
     }
-    StringRef Value = Word.substr(Path->size());
-    if (Value.empty() && I + 1 < Words.size()) {
-      std::string Full = absolute(Words[++I], Folder);
+    StringRef Value = Arg.substr(Path->size());
+    if (Value.empty() && I + 1 < Argv.size()) {
+      std::string Full = absolute(Argv[++I], Dir);
       if (*Path == "-I") {
         Flags.push_back("-I" + Full); // Always spell `-I DIR` as `-IDIR`.
         continue;
@@ -81,7 +80,7 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Words, StringRef Folder,
       Flags.push_back(Path->str());
       Flags.push_back(std::move(Full));
     } else {
-      Flags.push_back((*Path + absolute(Value, Folder)).str());
+      Flags.push_back((*Path + absolute(Value, Dir)).str());
     }
   }
   return Flags;
@@ -105,29 +104,29 @@ bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
       return bad("'" + Path +
                  "' is not a compilation database: an entry has no "
                  "'directory' or no 'file'");
-    auto Folder = Object->getString("directory");
+    auto Dir = Object->getString("directory");
     auto File = Object->getString("file");
     if (sys::path::extension(*File) != ".c" &&
         sys::path::extension(*File) != ".i")
       continue;
-    std::vector<std::string> Words;
+    std::vector<std::string> Argv;
     if (const json::Array *List = Object->getArray("arguments")) {
-      for (const json::Value &Word : *List)
-        if (auto Text = Word.getAsString())
-          Words.push_back(Text->str());
+      for (const json::Value &Arg : *List)
+        if (auto Text = Arg.getAsString())
+          Argv.push_back(Text->str());
     } else if (auto Command = Object->getString("command")) {
       BumpPtrAllocator Memory;
       StringSaver Saver(Memory);
       SmallVector<const char *, 64> Split;
       cl::TokenizeGNUCommandLine(*Command, Saver, Split);
-      Words.assign(Split.begin(), Split.end());
+      Argv.assign(Split.begin(), Split.end());
     } else {
       return bad("'" + Path + "' is not a compilation database: '" + *File +
                  "' has neither 'arguments' nor 'command'");
     }
     CompileCommand U;
-    U.File = absolute(*File, *Folder);
-    U.Flags = flagsOf(Words, *Folder, U.File);
+    U.File = absolute(*File, *Dir);
+    U.Flags = flagsOf(Argv, *Dir, U.File);
     Units.push_back(std::move(U));
   }
   return true;

@@ -34,23 +34,23 @@ bool parseBytes(StringRef Text, uint64_t &Bytes) {
   return true;
 }
 
-bool readLimits(const Arguments &Args, RequestedLimits &Asked) {
+bool readLimits(const Arguments &Args, RequestedLimits &Requested) {
   auto Bad = [](const Twine &Message) {
     fail(Message);
     return false;
   };
   StringRef Time = Args.get("--timelimit", "60s");
-  if (!parseSeconds(Time, Asked.Seconds))
+  if (!parseSeconds(Time, Requested.Seconds))
     return Bad("--timelimit takes a duration such as '10s', not '" + Time +
                "'");
   StringRef Memory = Args.get("--memlimit");
-  if (Args.has("--memlimit") && !parseBytes(Memory, Asked.Memory))
+  if (Args.has("--memlimit") && !parseBytes(Memory, Requested.Memory))
     return Bad("--memlimit takes a size such as '2G', not '" + Memory + "'");
   for (auto [Name, Field] :
-       {std::pair{MaxRunsOption.Name, &Asked.Work.Runs},
-        std::pair{MaxUnwindOption.Name, &Asked.Work.Unwind},
-        std::pair{MaxRefinementsOption.Name, &Asked.Work.Refinements},
-        std::pair{SeedOption.Name, &Asked.Work.Seed}})
+       {std::pair{MaxRunsOption.Name, &Requested.Work.Runs},
+        std::pair{MaxUnwindOption.Name, &Requested.Work.Unwind},
+        std::pair{MaxRefinementsOption.Name, &Requested.Work.Refinements},
+        std::pair{SeedOption.Name, &Requested.Work.Seed}})
     if (Args.has(Name) && (Args.get(Name).getAsInteger(10, *Field) || !*Field))
       return Bad(Twine(Name) + " takes a positive number, not '" +
                  Args.get(Name) + "'");
@@ -58,8 +58,8 @@ bool readLimits(const Arguments &Args, RequestedLimits &Asked) {
   if (uint64_t Size = 0; Args.has("--input-size") && !parseBytes(Input, Size))
     return Bad("--input-size takes a size such as '64K', not '" + Input + "'");
   StringRef Malloc = Args.get("--malloc", "never-fails");
-  Asked.MallocMayFail = Malloc == "may-fail";
-  if (Malloc != "never-fails" && !Asked.MallocMayFail)
+  Requested.MallocMayFail = Malloc == "may-fail";
+  if (Malloc != "never-fails" && !Requested.MallocMayFail)
     return Bad("--malloc must be 'never-fails' or 'may-fail', not '" + Malloc +
                "'");
   return true;

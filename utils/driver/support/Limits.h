@@ -30,7 +30,7 @@ struct RequestedLimits {
 
 /// Reads the limit options. Reports an error and returns false if one is
 /// invalid.
-bool readLimits(const Arguments &Args, RequestedLimits &Asked);
+bool readLimits(const Arguments &Args, RequestedLimits &Requested);
 
 /// Returns the time \p Seconds from now.
 inline Clock::time_point after(double Seconds) {

@@ -26,8 +26,8 @@ static void note(int Signal) { ReceivedSignal = Signal; }
 int stopSignal() { return ReceivedSignal; }
 
 /// Executes the program in the child process, or writes errno to \p Pipe.
-[[noreturn]] static void become(char *const *Words, char *const *Environment,
-                                const char *Folder, const char *Log,
+[[noreturn]] static void become(char *const *Argv, char *const *Environment,
+                                const char *Dir, const char *Log,
                                 uint64_t Memory, int Nice, int Pipe) {
   setpgid(0, 0);
   prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -36,7 +36,7 @@ int stopSignal() { return ReceivedSignal; }
   int In = open("/dev/null", O_RDONLY);
   int Out = open(Log, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
   if (In >= 0 && Out >= 0 && dup2(In, 0) >= 0 && dup2(Out, 1) >= 0 &&
-      dup2(Out, 2) >= 0 && (!*Folder || chdir(Folder) == 0)) {
+      dup2(Out, 2) >= 0 && (!*Dir || chdir(Dir) == 0)) {
     setpriority(PRIO_PROCESS, 0, getpriority(PRIO_PROCESS, 0) + Nice);
     struct rlimit NoCore = {0, 0};
     setrlimit(RLIMIT_CORE, &NoCore);
@@ -44,7 +44,7 @@ int stopSignal() { return ReceivedSignal; }
       struct rlimit Most = {Memory, Memory};
       setrlimit(RLIMIT_AS, &Most);
     }
-    execve(Words[0], Words, Environment);
+    execve(Argv[0], Argv, Environment);
   }
   int Error = errno;
   if (write(Pipe, &Error, sizeof Error) < 0)
@@ -52,16 +52,16 @@ int stopSignal() { return ReceivedSignal; }
   _exit(127);
 }
 
-ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder,
+ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
                          StringRef Log, const Limits &Within,
                          ArrayRef<std::string> Environment) {
   ProcessStatus Result;
   // Allocate everything before fork(), since another thread may hold the
   // allocator's lock.
-  std::vector<char *> Words, Variables;
-  for (const std::string &Word : Command)
-    Words.push_back(const_cast<char *>(Word.c_str()));
-  Words.push_back(nullptr);
+  std::vector<char *> Argv, Variables;
+  for (const std::string &Arg : Command)
+    Argv.push_back(const_cast<char *>(Arg.c_str()));
+  Argv.push_back(nullptr);
   auto IsReplaced = [&](StringRef Old) {
     for (const std::string &New : Environment)
       if (Old.split('=').first == StringRef(New).split('=').first)
@@ -74,22 +74,22 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder,
   for (const std::string &New : Environment)
     Variables.push_back(const_cast<char *>(New.c_str()));
   Variables.push_back(nullptr);
-  std::string In = Folder.str(), Out = Log.str();
+  std::string In = Dir.str(), Out = Log.str();
 
   int Pipe[2];
   if (pipe2(Pipe, O_CLOEXEC) < 0) {
-    Result.Why = std::strerror(errno);
+    Result.Reason = std::strerror(errno);
     return Result;
   }
   pid_t Child = fork();
   if (Child == 0)
-    become(Words.data(), Variables.data(), In.c_str(), Out.c_str(),
+    become(Argv.data(), Variables.data(), In.c_str(), Out.c_str(),
            Within.Memory, Within.Nice, Pipe[1]);
   int ForkError = errno;
   close(Pipe[1]);
   if (Child < 0) {
     close(Pipe[0]);
-    Result.Why = std::strerror(ForkError);
+    Result.Reason = std::strerror(ForkError);
     return Result;
   }
   // Both parent and child set the process group, so that it exists whichever
@@ -99,7 +99,7 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder,
   ssize_t Got = read(Pipe[0], &Error, sizeof Error);
   close(Pipe[0]);
 
-  Result.What = ProcessStatus::How::Exited;
+  Result.Termination = ProcessStatus::How::Exited;
   int Status = 0;
   for (unsigned Pause = 500;; Pause = std::min(Pause * 2, 20000u)) {
     pid_t Done = waitpid(Child, &Status, WNOHANG);
@@ -107,7 +107,7 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder,
       break;
     bool IsLate = Clock::now() >= Within.Deadline;
     if (IsLate || ReceivedSignal || (Within.Stop && *Within.Stop)) {
-      Result.What =
+      Result.Termination =
           IsLate ? ProcessStatus::How::TimedOut : ProcessStatus::How::Stopped;
       kill(-Child, SIGKILL);
       while (waitpid(Child, &Status, 0) < 0 && errno == EINTR)
@@ -118,11 +118,11 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder,
   }
   kill(-Child, SIGKILL); // Kill any remaining descendants.
   if (Got == sizeof Error) {
-    Result.What = ProcessStatus::How::NotRun;
-    Result.Why = std::strerror(Error);
-  } else if (Result.What == ProcessStatus::How::Exited) {
+    Result.Termination = ProcessStatus::How::NotRun;
+    Result.Reason = std::strerror(Error);
+  } else if (Result.Termination == ProcessStatus::How::Exited) {
     if (WIFSIGNALED(Status)) {
-      Result.What = ProcessStatus::How::Killed;
+      Result.Termination = ProcessStatus::How::Killed;
       Result.Status = WTERMSIG(Status);
     } else {
       Result.Status = WEXITSTATUS(Status);
@@ -132,7 +132,7 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Folder,
 }
 
 std::string describe(const ProcessStatus &E) {
-  switch (E.What) {
+  switch (E.Termination) {
   case ProcessStatus::How::Exited:
     return "exit status " + std::to_string(E.Status);
   case ProcessStatus::How::Killed:
@@ -142,12 +142,12 @@ std::string describe(const ProcessStatus &E) {
   case ProcessStatus::How::Stopped:
     return "stopped";
   case ProcessStatus::How::NotRun:
-    return "cannot be run: " + E.Why;
+    return "cannot be run: " + E.Reason;
   }
   return {};
 }
 
-std::error_code TemporaryFolder::create() {
+std::error_code TemporaryDirectory::create() {
   SmallString<128> Made;
   std::error_code Error = sys::fs::createUniqueDirectory("transver", Made);
   if (!Error)
@@ -155,18 +155,18 @@ std::error_code TemporaryFolder::create() {
   return Error;
 }
 
-bool TemporaryFolder::createOrReport() {
+bool TemporaryDirectory::createOrReport() {
   const std::error_code Error = create();
   return !Error ||
          bad("cannot create a temporary directory: " + Error.message());
 }
 
-TemporaryFolder::~TemporaryFolder() {
+TemporaryDirectory::~TemporaryDirectory() {
   if (!Path.empty())
     (void)sys::fs::remove_directories(Path);
 }
 
-std::string TemporaryFolder::file(StringRef Name) const {
+std::string TemporaryDirectory::file(StringRef Name) const {
   SmallString<128> Full(Path);
   sys::path::append(Full, Name);
   return Full.str().str();
@@ -178,8 +178,8 @@ CleanupScope::CleanupScope() {
   Action.sa_handler = note;
   for (int Signal : {SIGINT, SIGTERM, SIGHUP})
     sigaction(Signal, &Action, nullptr);
-  if (!Folder.create())
-    setenv("TMPDIR", Folder.path().c_str(), /*overwrite=*/1);
+  if (!Dir.create())
+    setenv("TMPDIR", Dir.path().c_str(), /*overwrite=*/1);
 }
 
 } // namespace transver

@@ -48,21 +48,21 @@ struct ProcessStatus {
     Killed,   ///< Status is the signal number.
     TimedOut, ///< Killed at the deadline.
     Stopped,  ///< Canceled by Limits::Stop or by a signal to the driver.
-    NotRun    ///< It could not be started; see Why.
+    NotRun    ///< It could not be started; see Reason.
   };
-  How What = How::NotRun;
+  How Termination = How::NotRun;
   int Status = 0;
-  std::string Why;
+  std::string Reason;
   bool exitedWith(int Wanted) const {
-    return What == How::Exited && Status == Wanted;
+    return Termination == How::Exited && Status == Wanted;
   }
 };
 
-/// Runs \p Command, whose first element is a path, in \p Folder (the current
+/// Runs \p Command, whose first element is a path, in \p Dir (the current
 /// directory if empty). Standard input is empty, and all output goes to the
 /// file \p Log. \p Environment holds additional `NAME=value` variables.
 ProcessStatus runProcess(llvm::ArrayRef<std::string> Command,
-                         llvm::StringRef Folder, llvm::StringRef Log,
+                         llvm::StringRef Dir, llvm::StringRef Log,
                          const Limits &Within,
                          llvm::ArrayRef<std::string> Environment = {});
 
@@ -73,12 +73,12 @@ std::string describe(const ProcessStatus &E);
 int stopSignal();
 
 /// A temporary directory, which the destructor removes with its contents.
-class TemporaryFolder {
+class TemporaryDirectory {
 public:
-  TemporaryFolder() = default;
-  ~TemporaryFolder();
-  TemporaryFolder(const TemporaryFolder &) = delete;
-  TemporaryFolder &operator=(const TemporaryFolder &) = delete;
+  TemporaryDirectory() = default;
+  ~TemporaryDirectory();
+  TemporaryDirectory(const TemporaryDirectory &) = delete;
+  TemporaryDirectory &operator=(const TemporaryDirectory &) = delete;
   /// Creates the directory.
   std::error_code create();
   /// Like create(), but reports an error and returns false on failure.
@@ -100,7 +100,7 @@ public:
   CleanupScope();
 
 private:
-  TemporaryFolder Folder;
+  TemporaryDirectory Dir;
 };
 
 } // namespace transver

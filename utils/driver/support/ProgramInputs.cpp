@@ -53,15 +53,15 @@ std::string printfFormat(StringRef Text) {
 
 /// Quotes \p Text as one shell word. Since $(...) strips trailing newlines,
 /// each is appended separately as \p Newline, within double quotes.
-std::string wordOf(StringRef Text, StringRef Newline) {
+std::string quoteForShell(StringRef Text, StringRef Newline) {
   if (!Text.empty() && all_of(Text, [](char C) {
         return isAlnum(C) || StringRef("-_./=:,+@%").contains(C);
       }))
     return Text.str();
   if (!all_of(Text, isPrint)) {
-    StringRef Kept = Text.rtrim('\n');
-    std::string Word = "\"$(printf " + printfFormat(Kept) + ")";
-    for (size_t I = Kept.size(); I < Text.size(); ++I)
+    StringRef Trimmed = Text.rtrim('\n');
+    std::string Word = "\"$(printf " + printfFormat(Trimmed) + ")";
+    for (size_t I = Trimmed.size(); I < Text.size(); ++I)
       Word += Newline;
     return Word + "\"";
   }
@@ -73,15 +73,15 @@ std::string wordOf(StringRef Text, StringRef Newline) {
 
 } // namespace
 
-std::optional<ProgramInputs> readProgramInputs(StringRef Folder) {
-  std::optional<std::string> Input = contentOf(Folder + "/input");
+std::optional<ProgramInputs> readProgramInputs(StringRef Dir) {
+  std::optional<std::string> Input = contentOf(Dir + "/input");
   if (!Input)
     return std::nullopt;
   ProgramInputs G;
   G.Input = std::move(*Input);
-  G.Arguments = stringsOf(Folder + "/arguments");
-  G.Variables = stringsOf(Folder + "/variables");
-  std::string Files = (Folder + "/files/").str();
+  G.Arguments = stringsOf(Dir + "/arguments");
+  G.Variables = stringsOf(Dir + "/variables");
+  std::string Files = (Dir + "/files/").str();
   std::error_code Error;
   for (sys::fs::recursive_directory_iterator It(Files, Error, false), End;
        It != End && !Error; It.increment(Error))
@@ -92,7 +92,7 @@ std::optional<ProgramInputs> readProgramInputs(StringRef Folder) {
   return G;
 }
 
-std::string shellWord(StringRef Text) { return wordOf(Text, "\n"); }
+std::string shellWord(StringRef Text) { return quoteForShell(Text, "\n"); }
 
 std::string shellLine(const ProgramInputs &G, StringRef Program) {
   std::string Line;
@@ -100,10 +100,10 @@ std::string shellLine(const ProgramInputs &G, StringRef Program) {
   bool Newlines = false;
   auto Word = [&](StringRef Text) {
     Newlines |= !Text.empty() && Text.back() == '\n';
-    return wordOf(Text, "$n");
+    return quoteForShell(Text, "$n");
   };
-  const bool HasFolder = !G.Files.empty() || G.NeedsFolder;
-  if (HasFolder)
+  const bool HasDirectory = !G.Files.empty() || G.NeedsDirectory;
+  if (HasDirectory)
     Line += "cd \"$(mktemp -d)\" && ";
   for (const auto &[Name, Text] : G.Files) {
     if (auto [Above, Last] = StringRef(Name).rsplit('/'); !Last.empty())
@@ -112,20 +112,21 @@ std::string shellLine(const ProgramInputs &G, StringRef Program) {
   }
   if (!G.Input.empty())
     Line += "printf " + printfFormat(G.Input) + " | ";
-  std::string Unset, Set;
+  std::string UnsetCommands, Set;
   for (const std::string &Variable : G.Variables)
     if (size_t At = Variable.find('='); At == std::string::npos)
-      Unset += " -u " + Variable;
+      UnsetCommands += " -u " + Variable;
     else
       Set += Variable.substr(0, At + 1) + Word(Variable.substr(At + 1)) + " ";
-  Line += Set + (Unset.empty() ? "" : "env" + Unset + " ") + Word(Program);
+  Line += Set + (UnsetCommands.empty() ? "" : "env" + UnsetCommands + " ") +
+          Word(Program);
   for (const std::string &Argument : G.Arguments)
     Line += " " + Word(Argument);
   if (G.Input.empty())
     Line += " </dev/null";
   if (Newlines)
     Line = "n=$(printf '\\n.') && n=${n%.} && " + Line;
-  return !HasFolder && !Newlines ? Line : "(" + Line + ")";
+  return !HasDirectory && !Newlines ? Line : "(" + Line + ")";
 }
 
 } // namespace transver

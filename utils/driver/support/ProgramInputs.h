@@ -25,11 +25,11 @@ struct ProgramInputs {
   /// The relative path and the contents of each file.
   std::vector<std::pair<std::string, std::string>> Files;
   /// The program must run in a fresh directory, even if Files is empty.
-  bool NeedsFolder = false;
+  bool NeedsDirectory = false;
 };
 
-/// Reads the inputs that runtime/fuzz-input.h has written to \p Folder.
-std::optional<ProgramInputs> readProgramInputs(llvm::StringRef Folder);
+/// Reads the inputs that runtime/fuzz-input.h has written to \p Dir.
+std::optional<ProgramInputs> readProgramInputs(llvm::StringRef Dir);
 
 /// Quotes \p Text as one shell word.
 std::string shellWord(llvm::StringRef Text);

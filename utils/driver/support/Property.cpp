@@ -46,16 +46,16 @@ std::string aboutProperty(StringRef Text) {
 /// Options.
 static bool means(StringRef Text, StringRef Formula,
                   std::vector<std::string> &Options) {
-  constexpr StringRef Word = "FUNCTION_NAME";
-  size_t At = Text.find(Word);
+  constexpr StringRef Placeholder = "FUNCTION_NAME";
+  size_t At = Text.find(Placeholder);
   if (At == StringRef::npos)
     return Text == Formula;
-  StringRef Behind = Text.substr(At + Word.size());
-  if (Formula.size() <= At + Behind.size() ||
+  StringRef After = Text.substr(At + Placeholder.size());
+  if (Formula.size() <= At + After.size() ||
       Formula.substr(0, At) != Text.substr(0, At) ||
-      Formula.substr(Formula.size() - Behind.size()) != Behind)
+      Formula.substr(Formula.size() - After.size()) != After)
     return false;
-  StringRef Name = Formula.substr(At, Formula.size() - Behind.size() - At);
+  StringRef Name = Formula.substr(At, Formula.size() - After.size() - At);
   if (!llvm::all_of(Name, [](char C) { return isAlnum(C) || C == '_'; }))
     return false;
   Options.push_back(("function=" + Name).str());

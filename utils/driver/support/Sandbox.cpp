@@ -20,28 +20,28 @@ constexpr uint64_t MaxBytes = 256 << 20;
 /// The limit on processes and threads.
 constexpr unsigned MaxTasks = 256;
 /// The ID of the user `nobody`, used when the driver runs as root.
-const char Nobody[] = "65534";
+const char NobodyId[] = "65534";
 
 /// The programs and features available for building the sandbox.
 struct Tools {
   std::string Bubblewrap, Prlimit, Setpriv;
   bool HasSizes = true; ///< tmpfs size limits (bubblewrap 0.7 and later).
   bool IsOff = false;   ///< Disabled by the user.
-  std::string Why;      ///< If not empty, why no sandbox is available.
+  std::string Reason;   ///< If not empty, why no sandbox is available.
 };
 
-void add(std::vector<std::string> &To, std::initializer_list<StringRef> Words) {
-  for (StringRef Word : Words)
-    To.push_back(Word.str());
+void add(std::vector<std::string> &To, std::initializer_list<StringRef> Items) {
+  for (StringRef Arg : Items)
+    To.push_back(Arg.str());
 }
 
-/// Mounts an empty, world-writable file system at \p Folder.
+/// Mounts an empty, world-writable file system at \p Dir.
 void addTemporary(std::vector<std::string> &To, const Tools &With,
-                  StringRef Folder) {
+                  StringRef Dir) {
   add(To, {"--perms", "1777"});
   if (With.HasSizes)
     add(To, {"--size", std::to_string(MaxBytes)});
-  add(To, {"--tmpfs", Folder});
+  add(To, {"--tmpfs", Dir});
 }
 
 /// Returns the value for RLIMIT_NPROC. Older kernels count all tasks of the
@@ -87,21 +87,21 @@ std::vector<std::string> buildSandboxCommand(const Tools &With,
   addTemporary(Line, With, "/dev/shm");
   addTemporary(Line, With, "/tmp");
   add(Line, {"--perms", "0777", "--dir", "/tmp/home"});
-  if (!Files.Folder.empty()) {
+  if (!Files.Dir.empty()) {
     // Directories that bubblewrap creates implicitly are accessible only to
     // their owner.
     std::vector<StringRef> Above;
-    for (StringRef Path = sys::path::parent_path(Files.Folder);
+    for (StringRef Path = sys::path::parent_path(Files.Dir);
          Path.size() > 1 && Path != "/tmp"; Path = sys::path::parent_path(Path))
       Above.push_back(Path);
     for (StringRef Path : llvm::reverse(Above))
       add(Line, {"--perms", "0755", "--dir", Path});
-    add(Line, {"--ro-bind", Files.Folder, Files.Folder, "--bind",
-               Files.Writable, Files.Writable});
+    add(Line, {"--ro-bind", Files.Dir, Files.Dir, "--bind", Files.Writable,
+               Files.Writable});
   }
   add(Line, {"--chdir", "/tmp/home", "--remount-ro", "/", "--"});
   if (IsRoot)
-    add(Line, {With.Setpriv, "--reuid", Nobody, "--regid", Nobody,
+    add(Line, {With.Setpriv, "--reuid", NobodyId, "--regid", NobodyId,
                "--clear-groups", "--inh-caps=-all", "--"});
   add(Line, {With.Prlimit, "--nproc=" + mostTasks(),
              "--fsize=" + std::to_string(MaxBytes), "--nofile=1024", "--"});
@@ -114,11 +114,11 @@ std::string pathOf(StringRef Program) {
   return Found ? *Found : "";
 }
 
-/// Returns true if a trivial program runs in the sandbox. Otherwise sets \p Why
+/// Returns true if a trivial program runs in the sandbox. Otherwise sets \p Reason
 /// to bubblewrap's error.
-bool works(const Tools &With, std::string &Why) {
+bool works(const Tools &With, std::string &Reason) {
   std::string Program = pathOf("true");
-  TemporaryFolder Own;
+  TemporaryDirectory Own;
   if (Program.empty())
     return false;
   std::string Log = Own.create() ? "/dev/null" : Own.file("log");
@@ -126,7 +126,7 @@ bool works(const Tools &With, std::string &Why) {
       runProcess(buildSandboxCommand(With, {Program}, {}, {}), "", Log,
                  {Clock::now() + std::chrono::seconds(10), 0, nullptr, 0});
   if (auto Text = MemoryBuffer::getFile(Log))
-    Why = (*Text)->getBuffer().split('\n').first.str();
+    Reason = (*Text)->getBuffer().split('\n').first.str();
   return E.exitedWith(0);
 }
 
@@ -140,10 +140,10 @@ Tools findTools() {
   Found.Prlimit = pathOf("prlimit");
   Found.Setpriv = pathOf("setpriv");
   if (Found.Bubblewrap.empty())
-    Found.Why = "install bubblewrap";
+    Found.Reason = "install bubblewrap";
   else if (Found.Prlimit.empty() || Found.Setpriv.empty())
-    Found.Why = "install util-linux (prlimit, setpriv)";
-  if (!Found.Why.empty())
+    Found.Reason = "install util-linux (prlimit, setpriv)";
+  if (!Found.Reason.empty())
     return Found;
   std::string Complaint;
   for (bool HasSizes : {true, false}) {
@@ -151,36 +151,37 @@ Tools findTools() {
     if (works(Found, Complaint))
       return Found;
   }
-  Found.Why = "bubblewrap does not work here (" + Complaint + ")";
+  Found.Reason = "bubblewrap does not work here (" + Complaint + ")";
   return Found;
 }
 
 const Tools &tools() {
   static const Tools Found = [] {
     Tools Found = findTools();
-    if (!Found.Why.empty())
-      Found.Why = "cannot run the program because no sandbox is available: " +
-                  Found.Why + " (or see TRANSVER_SANDBOX in the manual)";
+    if (!Found.Reason.empty())
+      Found.Reason =
+          "cannot run the program because no sandbox is available: " +
+          Found.Reason + " (or see TRANSVER_SANDBOX in the manual)";
     return Found;
   }();
   return Found;
 }
 
-/// Recursively changes the owner of \p Folder to the user `nobody`.
-void give(const std::string &Folder) {
-  uid_t Who = 65534;
-  (void)lchown(Folder.c_str(), Who, Who);
+/// Recursively changes the owner of \p Dir to the user `nobody`.
+void give(const std::string &Dir) {
+  uid_t UserId = 65534;
+  (void)lchown(Dir.c_str(), UserId, UserId);
   std::error_code Error;
-  for (sys::fs::recursive_directory_iterator It(Folder, Error,
+  for (sys::fs::recursive_directory_iterator It(Dir, Error,
                                                 /*follow_symlinks=*/false),
        End;
        It != End && !Error; It.increment(Error))
-    (void)lchown(It->path().c_str(), Who, Who);
+    (void)lchown(It->path().c_str(), UserId, UserId);
 }
 
 } // namespace
 
-const std::string &whyNoSandbox() { return tools().Why; }
+const std::string &getSandboxError() { return tools().Reason; }
 
 bool isSandboxOff() { return tools().IsOff; }
 
@@ -188,7 +189,7 @@ std::vector<std::string> inSandbox(ArrayRef<std::string> Command,
                                    ArrayRef<std::string> Environment,
                                    const Shown &Files) {
   if (geteuid() == 0)
-    give(Files.Folder);
+    give(Files.Dir);
   return buildSandboxCommand(tools(), Command, Environment, Files);
 }
 

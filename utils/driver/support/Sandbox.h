@@ -24,15 +24,15 @@ namespace transver {
 
 /// Returns why the user's program cannot be run and how to fix that, or an
 /// empty string if it can. The result is cached.
-const std::string &whyNoSandbox();
+const std::string &getSandboxError();
 
 /// Returns true if the user has disabled the sandbox.
 bool isSandboxOff();
 
 /// The host directories that are visible in the sandbox.
 struct Shown {
-  std::string Folder;   ///< Read-only; holds the program and its inputs.
-  std::string Writable; ///< A writable subdirectory of Folder.
+  std::string Dir;      ///< Read-only; holds the program and its inputs.
+  std::string Writable; ///< A writable subdirectory of Dir.
 };
 
 /// Returns the command line that runs \p Command in the sandbox, with \p

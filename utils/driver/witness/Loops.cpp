@@ -26,18 +26,19 @@ void generalizeToAllVisits(std::vector<Invariant> &All,
     const auto IsAt = [&](const Invariant &I, unsigned Line) {
       return I.isTransition() && I.Line == Line && I.File == Loop.File;
     };
-    bool IsSaid = !Loop.MayBeReentered;
+    bool IsExpressible = !Loop.MayBeReentered;
     std::string Earlier;
     for (const reported::OuterLoop &Outer : Loop.OuterLoops) {
       const auto Its =
           find_if(Own, [&](const Invariant &I) { return IsAt(I, Outer.Line); });
-      IsSaid &=
+      IsExpressible &=
           Its != Own.end() && usesOnlyVariables(Its->Value, Outer.Variables);
-      if (IsSaid)
+      if (IsExpressible)
         Earlier += "(" + Its->Value + ") || ";
     }
-    erase_if(All,
-             [&](const Invariant &I) { return !IsSaid && IsAt(I, Loop.Line); });
+    erase_if(All, [&](const Invariant &I) {
+      return !IsExpressible && IsAt(I, Loop.Line);
+    });
     for (Invariant &I : All)
       if (IsAt(I, Loop.Line) && !Earlier.empty())
         I.Value = Earlier + "(" + I.Value + ")";

@@ -125,8 +125,8 @@ std::string withoutCopies(StringRef Value, StringRef Whole) {
 
 Expected<Witness> readWitness(MemoryBufferRef Text,
                               ArrayRef<std::string> Inputs) {
-  const auto Bad = [](const Twine &Why) {
-    return createStringError(inconvertibleErrorCode(), Why);
+  const auto Bad = [](const Twine &Reason) {
+    return createStringError(inconvertibleErrorCode(), Reason);
   };
   const witness::File File = witness::parse(Text.getBuffer());
   if (!File.SyntaxErrors.empty()) {

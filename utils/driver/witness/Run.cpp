@@ -132,7 +132,7 @@ WitnessRun runOf(const Counterexample &C) {
 
 void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
   const std::string Code = codeOf(codeFrom(Run.Where.File, 1));
-  std::map<std::pair<unsigned, unsigned>, bool> CanSay;
+  std::map<std::pair<unsigned, unsigned>, bool> IsExpressible;
   std::vector<WitnessRun::Branch> All;
   size_t Inputs = 0;
   // The numbers of branches and inputs in the stem.
@@ -157,7 +157,7 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
       Stem = {All.size(), Inputs};
     if (!isOneOf(Kind, {"holds", "fails", "idles"}))
       continue;
-    const auto [Known, IsNew] = CanSay.try_emplace({Line, Column});
+    const auto [Known, IsNew] = IsExpressible.try_emplace({Line, Column});
     if (IsNew) {
       const std::string Written = conditionAt(Code, Line, Column);
       // `check --validate` reads the source and does not expand macros.

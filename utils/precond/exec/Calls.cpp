@@ -192,7 +192,7 @@ bool fitsCall(const Function &F, const CallBase &Call) {
 bool mayExposeFault(const SymbolicExecutor &M, ArrayRef<SymValue> Arguments) {
   const auto IsOwn = [&](const Target &T) {
     return !T.Of ? !T.IsUnknown
-                 : T.Of->What != Object::Foreign ||
+                 : T.Of->K != Object::Foreign ||
                        M.Where->has(isZero(T.Of->Address));
   };
   return any_of(Arguments,
@@ -200,7 +200,7 @@ bool mayExposeFault(const SymbolicExecutor &M, ArrayRef<SymValue> Arguments) {
                   return D.Number == number(0) || any_of(D.Targets, IsOwn);
                 }) ||
          any_of(M.Store.Events, [&](const Event &E) {
-           return E.What == Event::Free && !isFalse(E.Where->given(M.Where));
+           return E.K == Event::Free && !isFalse(E.Where->given(M.Where));
          });
 }
 
@@ -302,19 +302,19 @@ SymValue callFunction(Frame &In, const CallBase &Call, const Function &Named,
   if (M.For == ExecutionMode::Proof && fitsCall(F, Call) &&
       summarizeRecursiveCall(M, F, Arguments))
     return In.makeNondet(Call.getType());
-  const std::string Why = fitsCall(F, Call)
-                              ? getReasonNotToInline(In, F, Arguments)
-                              : "is called with mismatched types";
-  if (Why.empty())
+  const std::string Reason = fitsCall(F, Call)
+                                 ? getReasonNotToInline(In, F, Arguments)
+                                 : "is called with mismatched types";
+  if (Reason.empty())
     return Frame(M, F, Arguments, &In).run();
   if (M.For == ExecutionMode::Proof || M.For == ExecutionMode::ShortRuns) {
     M.For == ExecutionMode::Proof &&M.isPossible()
-        ? M.abandon("'" + Name + "' " + Why)
+        ? M.abandon("'" + Name + "' " + Reason)
         : M.stop();
     return In.makeNondet(Call.getType());
   }
   M.Done.SkipsCall = true;
-  M.markUnsupported("'" + Name + "' " + Why);
+  M.markUnsupported("'" + Name + "' " + Reason);
   Event Anything = {Event::Havoc, M.Where, nullptr};
   Anything.IsDeep = true;
   M.Store.Events.push_back(Anything);

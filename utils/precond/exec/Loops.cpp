@@ -71,7 +71,7 @@ Ref wayOf(const Carried &C) {
 
 bool isAlike(const Event &A, const Event &B) {
   const auto Of = [](const Event &E) {
-    return std::tie(E.What, E.Of, E.Offset, E.Size, E.Does, E.Stride, E.Width,
+    return std::tie(E.K, E.Of, E.Offset, E.Size, E.Does, E.Stride, E.Width,
                     E.IsDeep, E.IsRecursiveCall, E.IsEarlier, E.IsEachAnother);
   };
   return Of(A) == Of(B);
@@ -178,9 +178,9 @@ bool LoopRunner::widen(Carried &C) {
   const auto IsKnown = [&](const Target &T) {
     if (!T.Of)
       return IsNull(T);
-    const bool IsBehind = any_of(
+    const bool IsChildOfPointee = any_of(
         C.Pointees, [&](const Object *O) { return O && T.Of->Parent == O; });
-    return T.Of->Birth < Birth && !IsBehind;
+    return T.Of->Birth < Birth && !IsChildOfPointee;
   };
   const auto IsAsBefore = [&](const Target &T) {
     return any_of(C.Entry.Targets, [&](const Target &First) {
@@ -205,9 +205,8 @@ bool LoopRunner::widen(Carried &C) {
   }
   const CType Type = pointeeOf(C.Type);
   const auto IsNode = [&](const Target &T) {
-    return IsNull(T) ||
-           (T.Of && T.Of->What == Object::Foreign && T.Of->IsInput &&
-            T.Offset == number(0) && isSame(T.Of->Type, Type));
+    return IsNull(T) || (T.Of && T.Of->K == Object::Foreign && T.Of->IsInput &&
+                         T.Offset == number(0) && isSame(T.Of->Type, Type));
   };
   C.IsUntracked =
       !all_of(C.Entry.Targets, IsNode) || !all_of(C.Next.Targets, IsNode);
@@ -229,7 +228,7 @@ bool LoopRunner::widen(Carried &C) {
 /// If \p E stores to a loop-invariant location, makes that location
 /// loop-carried and returns true.
 bool LoopRunner::carryCell(const Event &E) {
-  if (E.What != Event::Store || !isOld(E.Offset) || E.Of->Birth >= Birth ||
+  if (E.K != Event::Store || !isOld(E.Offset) || E.Of->Birth >= Birth ||
       E.Size->Constant > 8)
     return false;
   const Scalar Kind = {E.Size->Constant, !E.Value.Number};
@@ -312,13 +311,12 @@ Ref LoopRunner::endOfList(const Carried &C, size_t Begin) {
     if (!Of || Test != isZero(distance({nullptr, C.Node, number(0)}, Last)))
       continue;
     const Ref There = add(Of->Address, Last.Offset);
-    const Ref Ends =
-        flag({Meaning::Ends,
-              Last.Offset == number(0) && Of->What == Object::Foreign
-                  ? toSource(*Of)
-                  : toSource(There),
-              C.Node->First, Link},
-             true, std::max(C.Node->First->Birth, Other->Birth));
+    const Ref Ends = flag({Meaning::Ends,
+                           Last.Offset == number(0) && Of->K == Object::Foreign
+                               ? toSource(*Of)
+                               : toSource(There),
+                           C.Node->First, Link},
+                          true, std::max(C.Node->First->Birth, Other->Birth));
     // No node before the final one is null.
     const Ref IsNode = choice(Test, equal(Here, There), negate(isZero(Here)));
     M.Done.Steps.insert(
@@ -333,7 +331,7 @@ Ref LoopRunner::endOfList(const Carried &C, size_t Begin) {
 
 /// Returns an event that over-approximates \p E in all earlier iterations.
 Event LoopRunner::summarize(const Event &E) {
-  Event Sum = {E.What == Event::Free ? Event::Free : Event::Havoc, EnteredOn,
+  Event Sum = {E.K == Event::Free ? Event::Free : Event::Havoc, EnteredOn,
                E.Of};
   Sum.IsDeep = E.IsDeep;
   Sum.IsRecursiveCall = E.IsRecursiveCall;
@@ -388,14 +386,14 @@ Event LoopRunner::summarize(const Event &E) {
     Sum.Stride = magnitude(Step);
     Sum.Width = Width;
     if (Sum.Does == Event::MayInitialize && isTrue(E.Where->given(Back)) &&
-        !E.Stride && (E.What != Event::Havoc || E.Does == Event::Initializes))
+        !E.Stride && (E.K != Event::Havoc || E.Does == Event::Initializes))
       Sum.Does = Event::Initializes;
     return Sum;
   }
   // A write to an array member leaves the other members of the struct
   // unchanged.
   const Member Within = memberAt(*E.Of, E.Offset, Width < 16 ? Width : 1,
-                                 E.What == Event::Store && !E.Value.Number);
+                                 E.K == Event::Store && !E.Value.Number);
   if (Within.IsFound && (isRecord(E.Of->Type) || !E.Of->Views.empty()) &&
       (Within.ArrayBegin || Within.ArrayEnd)) {
     Sum.Offset = number(Within.ArrayBegin);
@@ -440,7 +438,7 @@ bool LoopRunner::learn(size_t FirstEvent) {
   SideConditions.clear();
   for (size_t I = FirstEvent; I < M.Store.Events.size(); ++I) {
     const Event E = M.Store.Events[I];
-    if (E.What == Event::Note || isFalse(E.Where->given(Back)) ||
+    if (E.K == Event::Note || isFalse(E.Where->given(Back)) ||
         (E.Of && !E.Of->isShared() && E.Of->Birth >= Birth))
       continue;
     if (carryCell(E))

@@ -58,20 +58,17 @@ Ref comparePointers(CmpInst::Predicate How, const SymValue &A,
       return less(Distance, number(0));
     // Distinct objects have distinct addresses, unless one may reuse the freed
     // memory of the other.
-    const auto IsOwn = [](const Object *O) {
-      return O->What != Object::Foreign;
-    };
+    const auto IsOwn = [](const Object *O) { return O->K != Object::Foreign; };
     const auto MayReturn = [](const Object *New, const Object *Old) {
-      return (New->What == Object::Block ||
-              New->What == Object::LibraryOwned) &&
-             Old->What != Object::Local && !Old->Symbol;
+      return (New->K == Object::Block || New->K == Object::LibraryOwned) &&
+             Old->K != Object::Local && !Old->Symbol;
     };
     if (X.Of && Y.Of && X.Of != Y.Of && X.Offset == number(0) &&
         Y.Offset == number(0) && !MayReturn(X.Of, Y.Of) &&
         !MayReturn(Y.Of, X.Of) &&
         ((IsOwn(X.Of) && IsOwn(Y.Of)) ||
-         (X.Of->What == Object::Local && Y.Of->IsInput) ||
-         (Y.Of->What == Object::Local && X.Of->IsInput)))
+         (X.Of->K == Object::Local && Y.Of->IsInput) ||
+         (Y.Of->K == Object::Local && X.Of->IsInput)))
       return truth(false);
     return isZero(Distance);
   };
@@ -322,7 +319,7 @@ static void view(const SymValue &Pointer, CType Type) {
   for (const Target &T : Pointer.Targets)
     if (T.Of && sizeOf(Type) > 1 && elementOf(Type) == Type &&
         T.Offset->isConstant() &&
-        (T.Of->What == Object::Foreign || T.Of->What == Object::Block) &&
+        (T.Of->K == Object::Foreign || T.Of->K == Object::Block) &&
         !contains(T.Of->Type, Type) && none_of(T.Of->Views, [&](const auto &V) {
           return contains(V.first, Type);
         }))

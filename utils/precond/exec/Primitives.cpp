@@ -23,7 +23,7 @@ std::optional<StringRef> literalAt(const SymValue &Pointer) {
   if (Pointer.Targets.size() != 1)
     return std::nullopt;
   const auto &[If, Of, Offset, IsUnknown] = Pointer.Targets[0];
-  if (!Of || Of->What != Object::Fixed || !Of->Length || !Offset->isConstant())
+  if (!Of || Of->K != Object::Fixed || !Of->Length || !Offset->isConstant())
     return std::nullopt;
   const auto *Text = dyn_cast<ConstantDataArray>(
       cast<GlobalVariable>(Of->Symbol)->getInitializer());
@@ -263,7 +263,7 @@ std::optional<SymValue> intrinsic(Frame &In, const IntrinsicInst &Call,
       Event Filled = {Event::Havoc, M.Where, T.Of};
       Filled.Does = Event::Initializes;
       M.Store.Events.push_back(Filled);
-      if (T.Of->What == Object::Local)
+      if (T.Of->K == Object::Local)
         T.Of->VarArgFrame = A.size() == 1 ? &In
                             : A[1].Targets[0].Of
                                 ? A[1].Targets[0].Of->VarArgFrame

@@ -39,7 +39,7 @@ bool summarizeRecursiveCall(SymbolicExecutor &M, const Function &F,
     Texts.push_back(O ? toSource(*O) : "NULL");
     if (!O)
       continue;
-    if (O->What != Object::Foreign || !O->IsInput ||
+    if (O->K != Object::Foreign || !O->IsInput ||
         !M.Store.isUnmodified(O, M.Where))
       return false;
     Roots.push_back(O);
@@ -71,8 +71,8 @@ bool summarizeRecursiveCall(SymbolicExecutor &M, const Function &F,
                           ("'" + F.getName() + "' may fail").str()});
   if (M.How.RecursionWrites)
     for (Object *O : Roots)
-      for (const Event::Kind What : {Event::Havoc, Event::Free}) {
-        M.Store.Events.push_back({What, M.Where, O});
+      for (const Event::Kind Category : {Event::Havoc, Event::Free}) {
+        M.Store.Events.push_back({Category, M.Where, O});
         M.Store.Events.back().IsRecursiveCall = true;
       }
   return true;
@@ -80,14 +80,14 @@ bool summarizeRecursiveCall(SymbolicExecutor &M, const Function &F,
 
 bool changesMemory(const SymbolicExecutor &M) {
   return any_of(M.Store.Events, [](const Event &E) {
-    return E.What != Event::Note && !E.IsRecursiveCall &&
+    return E.K != Event::Note && !E.IsRecursiveCall &&
            (!E.Of || E.Of->isShared());
   });
 }
 
 StringRef getReasonNotToSummarize(const SymbolicExecutor &M) {
   if (any_of(M.Store.Events, [](const Event &E) {
-        return E.What != Event::Note && (!E.Of || E.Of->What == Object::Global);
+        return E.K != Event::Note && (!E.Of || E.Of->K == Object::Global);
       }))
     return "modifies a variable with static storage duration";
   // Every recursion level would reach the same memory through the global, which
@@ -95,7 +95,7 @@ StringRef getReasonNotToSummarize(const SymbolicExecutor &M) {
   const auto IsOfGlobal = [](const Object *O) {
     while (O->Parent)
       O = O->Parent;
-    return O->What == Object::Global;
+    return O->K == Object::Global;
   };
   if (M.How.RecursionWrites &&
       any_of(M.Store.Cells, [&](const Memory::Cell &C) {

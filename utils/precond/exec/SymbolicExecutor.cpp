@@ -68,10 +68,10 @@ void SymbolicExecutor::fact(Ref Condition) {
     Done.Steps.push_back({Step::Fact, Where, Condition});
 }
 
-void SymbolicExecutor::markUnsupported(const Twine &Why, Ref When) {
+void SymbolicExecutor::markUnsupported(const Twine &Reason, Ref When) {
   if (Where && !isFalse(When))
     Done.Steps.push_back({Step::Unsupported, Where, negate(When),
-                          ownSite(At, Units), "", Why.str()});
+                          ownSite(At, Units), "", Reason.str()});
 }
 
 void SymbolicExecutor::stop() {
@@ -106,7 +106,7 @@ static bool isInScope(const Object &O, const Site *At) {
 }
 
 static std::string called(const Object &O) {
-  if (O.What == Object::Block)
+  if (O.K == Object::Block)
     return "the allocated block";
   return O.Name.empty() && !O.IsInput ? "the accessed object" : toSource(O);
 }
@@ -119,8 +119,8 @@ UnsizedCall *SymbolicExecutor::getUnsizedCall() {
 
 void SymbolicExecutor::branch(Ref If) {
   if (UnsizedCall *L = Where ? getUnsizedCall() : nullptr)
-    if (const Path *Behind = Where->then(If); Behind && Behind != Where)
-      L->Branches.push_back(Behind);
+    if (const Path *Extended = Where->then(If); Extended && Extended != Where)
+      L->Branches.push_back(Extended);
 }
 
 void SymbolicExecutor::use(const SymValue &Pointer, Ref Size, bool Writes) {
@@ -140,26 +140,26 @@ void SymbolicExecutor::use(const SymValue &Pointer, Ref Size, bool Writes) {
     check(MayAccessInvalid, truth(isInScope(O, At)),
           "a variable is used after its lifetime has ended");
     checkOwn(MayAccessInvalid, Store.isAlive(&O, Where), FreedUse);
-    const Ref Beyond = subtract(add(T.Offset, Size), O.Capacity);
+    const Ref Excess = subtract(add(T.Offset, Size), O.Capacity);
     const Ref IsInside =
-        all({atMost(Beyond, number(0)), atMost(times(O.Before, -1), T.Offset)});
+        all({atMost(Excess, number(0)), atMost(times(O.Before, -1), T.Offset)});
     const size_t First = Done.Steps.size();
     if (UnsizedCall *L =
-            Where && O.What != Object::Foreign ? getUnsizedCall() : nullptr)
+            Where && O.K != Object::Foreign ? getUnsizedCall() : nullptr)
       L->Uses.push_back({&O, Where});
     if (!isTrue(IsInside))
       check(MayAccessInvalid, IsInside,
             Twine(Writes ? "a write" : "a read") + " is outside of " +
                 called(O));
-    if (Done.Steps.size() > First && O.What != Object::Foreign &&
-        Beyond->High > 0) {
-      Done.Steps[First].Bound = Beyond;
+    if (Done.Steps.size() > First && O.K != Object::Foreign &&
+        Excess->High > 0) {
+      Done.Steps[First].Bound = Excess;
       Done.Steps[First].Into = &O;
     }
     for (Step &S : drop_begin(Done.Steps, First))
       S.Whole = ToAll;
     check(MayAccessInvalid,
-          truth(!Writes || (O.What != Object::Fixed && !O.IsReadOnly)),
+          truth(!Writes || (O.K != Object::Fixed && !O.IsReadOnly)),
           "a constant is written to");
   });
 }
@@ -185,7 +185,7 @@ void SymbolicExecutor::write(const SymValue &Pointer, Ref Size, Event E) {
     E.Of = T.Of;
     E.Offset = T.Offset;
     E.Size = Size;
-    if (E.What == Event::Store)
+    if (E.K == Event::Store)
       E.Member = memberSize(*T.Of, T.Offset, {Size->Constant, !E.Value.Number});
     Store.record(E);
   });
@@ -204,7 +204,7 @@ void SymbolicExecutor::copy(const SymValue &To, const SymValue &From,
 
 void SymbolicExecutor::checkInitialized(const SymValue &Pointer, Ref Size) {
   forEachTarget(Pointer, [&](const Target &T) {
-    if (T.Of->What == Object::Fixed || Size->High <= 0 ||
+    if (T.Of->K == Object::Fixed || Size->High <= 0 ||
         (T.Of->isShared() && Store.isUntouched(T.Of)))
       return;
     const Ref Any = symbol(0, Size->High - 1);
@@ -238,7 +238,7 @@ Ref SymbolicExecutor::length(const SymValue &Pointer, Ref Max) {
     for (const auto &[Of, Place] : Store.placesOf(zeroOf))
       if (Of == O && !is_contained(Places, Place))
         Places.push_back(Place);
-    if (O->What == Object::Fixed)
+    if (O->K == Object::Fixed)
       Places.push_back(add(O->Capacity, -1));
     const auto IsZero = [&](Ref Place) {
       const SymValue Byte = Store.read(O, Place, {1}, Where);
@@ -248,7 +248,7 @@ Ref SymbolicExecutor::length(const SymValue &Pointer, Ref Max) {
     };
     const bool IsPlain =
         O->Length && Store.isUntouched(O) &&
-        (O->What != Object::Fixed || T.Offset->High <= O->Length->Low);
+        (O->K != Object::Fixed || T.Offset->High <= O->Length->Low);
     Ref Own =
         IsPlain ? subtract(O->Length, T.Offset) : symbol(0, O->Capacity->High);
     std::vector<Ref> Ends, Facts;
@@ -286,9 +286,9 @@ Ref SymbolicExecutor::length(const SymValue &Pointer, Ref Max) {
   return Result ? Result : symbol(0, Max ? Max->High : powerOfTwo(30));
 }
 
-SymValue SymbolicExecutor::allocate(Object::Kind What, Ref Size) {
-  Object *O = Store.make(What, Size);
-  if (What != Object::Block)
+SymValue SymbolicExecutor::allocate(Object::Kind Category, Ref Size) {
+  Object *O = Store.make(Category, Size);
+  if (Category != Object::Block)
     return SymValue::pointer(O);
   const Ref Fails =
       any({negate(fits(Size, {Layout.getPointerSizeInBits(), true})),
@@ -308,9 +308,8 @@ void SymbolicExecutor::release(const SymValue &Pointer, bool IsBlock) {
   forEachTarget(Pointer, [&](const Target &T) {
     checkOwn(MayAccessInvalid, Store.isAlive(T.Of, Where), DoubleFree);
     check(MayAccessInvalid,
-          IsBlock
-              ? Store.isBlock(T)
-              : truth(T.Of->isShared() || T.Of->What == Object::LibraryOwned),
+          IsBlock ? Store.isBlock(T)
+                  : truth(T.Of->isShared() || T.Of->K == Object::LibraryOwned),
           "an invalid pointer is freed");
     Event Freed = {Event::Free, Where, T.Of};
     Freed.Does = Event::Initializes;
@@ -334,16 +333,16 @@ void SymbolicExecutor::escape(const SymValue &Pointer, bool MayWrite) {
     const size_t Count = Store.Events.size();
     for (size_t Next = 0; Next < Handed.size(); ++Next) {
       Object *O = Handed[Next];
-      if (O->What == Object::Fixed)
+      if (O->K == Object::Fixed)
         continue;
       O->EscapePaths.push_back(Where);
       for (const Event &E : Store.Events)
-        if (E.Of == O && E.What == Event::Store)
+        if (E.Of == O && E.K == Event::Store)
           RejectUnknown(E.Value);
       for (const Event &E : ArrayRef<Event>(Store.Events).take_front(Count))
-        if (E.Of == O && E.What == Event::Copy && !E.From.Of->isShared())
+        if (E.Of == O && E.K == Event::Copy && !E.From.Of->isShared())
           Handed.insert(E.From.Of);
-        else if (E.What == Event::Store &&
+        else if (E.K == Event::Store &&
                  (E.Of == O || (E.Of->isShared() && O->isShared())))
           for (const Target &Inner : E.Value.Targets)
             if (Inner.Of && (E.Of == O ? !Inner.Of->isShared() || !O->isShared()
@@ -363,15 +362,15 @@ bool SymbolicExecutor::isPossible() {
     Pruner.emplace(Until);
   std::vector<Ref> Known = {Where->Condition};
   for (const Step &S : Done.Steps)
-    if (S.What == Step::Fact)
+    if (S.K == Step::Fact)
       Known.push_back(implies(S.Where->Condition, S.Condition));
   return !Pruner->excludes(Known);
 }
 
-void SymbolicExecutor::abandon(const Twine &Why) {
+void SymbolicExecutor::abandon(const Twine &Reason) {
   if (!Done.Abandoned)
     Done.Abandoned = {Step::Unsupported,  Where, truth(false),
-                      ownSite(At, Units), "",    Why.str()};
+                      ownSite(At, Units), "",    Reason.str()};
   Where = nullptr;
 }
 
@@ -396,7 +395,7 @@ Ref SymbolicExecutor::isReachable(Object *Block, const SymValue &Result,
                                   std::vector<const Object *> &Visited) {
   if (Block->isShared())
     return truth(true);
-  if (Block->What != Object::Block || is_contained(Visited, Block) ||
+  if (Block->K != Object::Block || is_contained(Visited, Block) ||
       Visited.size() > 4)
     return truth(false);
   Visited.push_back(Block);

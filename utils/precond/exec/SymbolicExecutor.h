@@ -69,7 +69,7 @@ public:
                 const llvm::Twine &Message);
   void fact(Ref Condition);
   /// Records that an unsupported construct is executed if \p When holds.
-  void markUnsupported(const llvm::Twine &Why, Ref When = truth(true));
+  void markUnsupported(const llvm::Twine &Reason, Ref When = truth(true));
   /// Records a branch on \p If within an UnsizedCall.
   void branch(Ref If);
   /// Ends the current path.
@@ -78,7 +78,7 @@ public:
   /// invariants.
   bool isPossible();
   /// Aborts the whole execution.
-  void abandon(const llvm::Twine &Why);
+  void abandon(const llvm::Twine &Reason);
   /// Calls \p Body for each object that \p Pointer may point to, with the
   /// current path restricted to that case.
   void forEachTarget(const SymValue &Pointer,
@@ -98,7 +98,7 @@ public:
   /// unless that is null.
   Ref length(const SymValue &Pointer, Ref Max);
 
-  SymValue allocate(Object::Kind What, Ref Size);
+  SymValue allocate(Object::Kind Category, Ref Size);
   /// Frees the pointee. \p IsBlock distinguishes free() from library functions
   /// such as fclose().
   void release(const SymValue &Pointer, bool IsBlock);

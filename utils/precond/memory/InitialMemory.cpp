@@ -15,10 +15,10 @@ static Int maxAddress(const DataLayout &Layout) {
 }
 constexpr Int MinAddress = 4096;
 
-Object *Memory::make(Object::Kind What, Ref Capacity) {
+Object *Memory::make(Object::Kind Category, Ref Capacity) {
   Object &O = Objects.emplace_back();
-  O.What = What;
-  const bool IsStatic = What == Object::Fixed || What == Object::Global;
+  O.K = Category;
+  const bool IsStatic = Category == Object::Fixed || Category == Object::Global;
   O.Birth = IsStatic ? 0 : now();
   O.Address = symbol(MinAddress, maxAddress(Layout), {Meaning::Address, "", &O},
                      IsStatic, O.Birth);
@@ -81,7 +81,7 @@ Object *Memory::objectOf(const GlobalValue &Named) {
   if (Hidden.count(O->Name))
     O->Name = "::" + O->Name;
   const Int Max = maxAddress(Layout) / 2;
-  if (O->What == Object::Global) {
+  if (O->K == Object::Global) {
     O->IsInput = !Units.isLibrary(G);
     O->Length = symbol(0, Max, {Meaning::Length, "", O}, O->IsInput);
     if (V->isDeclaration() && !Size)
@@ -194,7 +194,7 @@ SymValue Memory::given(Object *O, Ref Offset, Scalar S) {
 }
 
 SymValue Memory::first(Object *O, Ref Offset, Scalar S) {
-  if (!O->isShared() && O->What != Object::Fixed)
+  if (!O->isShared() && O->K != Object::Fixed)
     return SymValue::uninit();
   if (S.Size == 1 && Offset == O->Length)
     return {number(0)};
@@ -208,7 +208,7 @@ SymValue Memory::first(Object *O, Ref Offset, Scalar S) {
              implies(all({atMost(number(0), Offset), less(Offset, O->Length)}),
                      negate(isZero(D.Number)))});
   // If a constant table ends with a zero byte, all its strings are terminated.
-  if (S.Size == 1 && !O->Length && O->What == Object::Fixed && D.Number->Means)
+  if (S.Size == 1 && !O->Length && O->K == Object::Fixed && D.Number->Means)
     if (const Ref Last = add(O->Capacity, -1);
         fixed(O, Last, S).Number == number(0))
       D.Number->Means->Axiom = implies(equal(Offset, Last), isZero(D.Number));

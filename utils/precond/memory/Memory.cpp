@@ -61,9 +61,9 @@ bool isBytes(CType T) { return sizeOf(elementOf(T)) <= 1; }
 /// Returns true if the types allow \p Inner to lie within \p Outer, of which a
 /// member of \p Size bytes is accessed (0 for any part).
 bool mayPointInto(const Object *Inner, const Object *Outer, Int Size) {
-  if (Inner->What != Object::Foreign)
+  if (Inner->K != Object::Foreign)
     return false;
-  if (!plain(Inner->Type) || (Outer->What == Object::Global && !Outer->Type))
+  if (!plain(Inner->Type) || (Outer->K == Object::Global && !Outer->Type))
     return true;
   if (isRecord(elementOf(Outer->Type)) && !isRecord(Inner->Type) && Size &&
       Size != sizeOf(elementOf(Inner->Type)))
@@ -110,7 +110,7 @@ void Memory::record(const Event &E) {
 
 bool Memory::mayDeinitialize(const Event &E) const {
   return E.Does >= Event::MayDeinitialize || !isFalse(E.Value.Uninit) ||
-         (E.What == Event::Copy && E.From.Of->What != Object::Fixed &&
+         (E.K == Event::Copy && E.From.Of->K != Object::Fixed &&
           mayBeUninit(*E.From.Of));
 }
 
@@ -123,7 +123,7 @@ void Memory::rewind(size_t Count, size_t Pairs) {
 }
 
 Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size) {
-  if (O->What == Object::Fixed)
+  if (O->K == Object::Fixed)
     return Relation::Distinct;
   if (!E.Of)
     return O->isShared() || !O->EscapePaths.empty() ? Relation::MayOverlap
@@ -140,7 +140,7 @@ Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size) {
   if (!O->isShared() || !E.Of->isShared()) {
     const Object *Own = O->isShared() ? E.Of : O,
                  *Other = O->isShared() ? O : E.Of;
-    return !Own->EscapePaths.empty() && Other->What == Object::Foreign &&
+    return !Own->EscapePaths.empty() && Other->K == Object::Foreign &&
                    !Other->IsInput
                ? Relation::MayOverlap
                : Relation::Distinct;
@@ -152,19 +152,18 @@ Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size) {
     for (const Object *Above = O->Parent; Above; Above = Above->Parent)
       if (mayBeSameObject(Above, E.Of, E.IsEarlier))
         return Relation::MayOverlap;
-    if (O->What == Object::Foreign && isRecord(O->Type) &&
+    if (O->K == Object::Foreign && isRecord(O->Type) &&
         contains(E.Of->Type, O->Type, /*Far=*/true))
       return Relation::MayOverlap;
   }
-  const bool AreTwins = O->What == Object::Foreign &&
-                        E.Of->What == Object::Foreign && isRecord(O->Type) &&
-                        isSame(O->Type, E.Of->Type);
+  const bool AreTwins = O->K == Object::Foreign && E.Of->K == Object::Foreign &&
+                        isRecord(O->Type) && isSame(O->Type, E.Of->Type);
   const bool IsAnother = E.Of == O && E.IsEachAnother;
-  if (AreTwins && E.What != Event::Free && !IsAnother)
+  if (AreTwins && E.K != Event::Free && !IsAnother)
     return Relation::Twin;
   // A freed pointer to a scalar can alias a struct only if it points to the
   // struct's first member.
-  const bool MayBeFirst = E.What != Event::Free || !isRecord(O->Type) ||
+  const bool MayBeFirst = E.K != Event::Free || !isRecord(O->Type) ||
                           isRecord(E.Of->Type) || !plain(E.Of->Type) ||
                           memberAt(O->Type, false, number(0),
                                    sizeOf(E.Of->Type), isPointer(E.Of->Type))
@@ -179,8 +178,8 @@ Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size) {
        (Taken == Disjointness::AllButBytes &&
         !(isBytes(O->Type) && isBytes(E.Of->Type))));
   if (!IsDisjoint)
-    return AreTwins && E.What != Event::Free ? Relation::Twin
-                                             : Relation::MayOverlap;
+    return AreTwins && E.K != Event::Free ? Relation::Twin
+                                          : Relation::MayOverlap;
   if (!AssumedDisjoint.count({O, E.Of}))
     AssumedDisjoint.insert({E.Of, O});
   return Relation::Distinct;
@@ -215,7 +214,7 @@ SymValue Memory::left(size_t I, Object *O, Ref Offset, Scalar S) {
 void Memory::addHits(size_t I, Object *O, Ref Offset, Scalar S, Int Member,
                      const Path *Where, std::vector<Hit> &Hits) {
   const Event &E = Events[I];
-  if (E.What >= Event::Free ||
+  if (E.K >= Event::Free ||
       (E.Of && E.Of != O && !O->isShared() && O->EscapePaths.empty()))
     return;
   Ref If = E.Where->given(Where);
@@ -280,7 +279,7 @@ void Memory::addHits(size_t I, Object *O, Ref Offset, Scalar S, Int Member,
     return Unknown(Meets, E.Does == Event::Initializes ? Event::MayInitialize
                                                        : E.Does);
 
-  if (E.What == Event::Store && E.Size == number(S.Size) && IsAligned)
+  if (E.K == Event::Store && E.Size == number(S.Size) && IsAligned)
     return Hits.push_back({all({If, isZero(Distance)}), converted(E.Value, S)});
   if (Distance->isConstant() && E.Size->isConstant() && isFalse(Inside) &&
       S.Size > 1 && S.Size <= 8) {
@@ -297,22 +296,22 @@ void Memory::addHits(size_t I, Object *O, Ref Offset, Scalar S, Int Member,
     return Hits.push_back({truth(true), converted(Both, S)});
   }
   const SymValue Byte =
-      E.What <= Event::Fill ? converted(E.Value, {1}) : SymValue();
+      E.K <= Event::Fill ? converted(E.Value, {1}) : SymValue();
   if (isFalse(Inside)) {
-  } else if (E.What == Event::Copy) {
+  } else if (E.K == Event::Copy) {
     Hits.push_back(
         {Inside, read(E.From.Of, add(E.From.Offset, Distance), S, Where, I)});
-  } else if (E.What == Event::Fill && S.Size <= 8) {
+  } else if (E.K == Event::Fill && S.Size <= 8) {
     Hits.push_back({Inside, converted({times(Byte.as({8, false}),
                                              (powerOfTwo(S.bits()) - 1) / 255)},
                                       S)});
-  } else if (E.What == Event::Store && Distance->isConstant() && Byte.Number &&
+  } else if (E.K == Event::Store && Distance->isConstant() && Byte.Number &&
              E.Size->Constant <= 8 && Layout.isLittleEndian()) {
     SymValue Part = {floorOf(Byte.Number, powerOfTwo(8 * Distance->Constant))};
     Part.Uninit = Byte.Uninit;
     Hits.push_back({Inside, converted(Part, S)});
   } else {
-    Unknown(Inside, E.What == Event::Havoc    ? E.Does
+    Unknown(Inside, E.K == Event::Havoc       ? E.Does
                     : isFalse(E.Value.Uninit) ? Event::Initializes
                                               : Event::MayDeinitialize);
   }
@@ -354,7 +353,7 @@ SymValue Memory::read(Object *O, Ref Offset, Scalar S, const Path *Where,
 Ref Memory::isAlive(Object *O, const Path *Where) {
   std::vector<Ref> Stays;
   for (const Event &E : Events) {
-    if (E.What != Event::Free)
+    if (E.K != Event::Free)
       continue;
     const Ref If = E.Where->given(Where);
     const Relation How = isFalse(If) ? Relation::Distinct : relate(E, O, 0);
@@ -367,8 +366,8 @@ Ref Memory::isAlive(Object *O, const Path *Where) {
 }
 
 Ref Memory::isBlock(const Target &T) {
-  if (T.Of->What != Object::Foreign)
-    return all({truth(T.Of->What == Object::Block), isZero(T.Offset)});
+  if (T.Of->K != Object::Foreign)
+    return all({truth(T.Of->K == Object::Block), isZero(T.Offset)});
   if (T.Offset->Kind == Op::Choice)
     return choice((*T.Offset)[0], isBlock({T.If, T.Of, (*T.Offset)[1]}),
                   isBlock({T.If, T.Of, (*T.Offset)[2]}));
@@ -393,7 +392,7 @@ std::vector<std::pair<Object *, Ref>> Memory::placesOf(Finder Finds) const {
   for (const Event &E : Events) {
     if (Ref At = E.Of ? Finds(E) : nullptr)
       Places.insert({E.Of, At});
-    if (E.What != Event::Copy)
+    if (E.K != Event::Copy)
       continue;
     const auto Moved = [&](Ref At) {
       const Ref Within = subtract(At, E.From.Offset);
@@ -412,10 +411,10 @@ std::vector<std::pair<Object *, Ref>> Memory::placesOf(Finder Finds) const {
 
 bool Memory::isUnmodified(const Object *Root, const Path *Where) const {
   return none_of(Events, [&](const Event &E) {
-    if (E.What == Event::Note || (E.Of && !E.Of->isShared()) ||
+    if (E.K == Event::Note || (E.Of && !E.Of->isShared()) ||
         isFalse(E.Where->given(Where)))
       return false;
-    return !E.Of || E.Of->What == Object::Global || !E.Of->IsInput ||
+    return !E.Of || E.Of->K == Object::Global || !E.Of->IsInput ||
            mayBeBelow(E.Of, Root, E) ||
            ((E.IsDeep || E.IsRecursiveCall) && mayBeBelow(Root, E.Of, E));
   });
@@ -423,7 +422,7 @@ bool Memory::isUnmodified(const Object *Root, const Path *Where) const {
 
 bool Memory::isUntouched(const Object *O) {
   return none_of(Events, [&](const Event &E) {
-    return E.What < Event::Free && relate(E, O, 0) != Relation::Distinct;
+    return E.K < Event::Free && relate(E, O, 0) != Relation::Distinct;
   });
 }
 

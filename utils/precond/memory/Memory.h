@@ -36,7 +36,7 @@ struct Event {
     Havoc, ///< Writes arbitrary values.
     Free,  ///< Definitely frees if Does is Initializes, otherwise possibly.
     Note   ///< Has no effect; records that Value was observed at the location.
-  } What;
+  } K;
   const Path *Where;
   /// The affected object; null means all shared and escaped objects.
   Object *Of;
@@ -86,7 +86,7 @@ public:
       : Units(Units), Layout(Layout), Taken(Taken) {}
 
   /// Creates an object whose size is known.
-  Object *make(Object::Kind What, Ref Capacity);
+  Object *make(Object::Kind Category, Ref Capacity);
   /// Creates the pointee of an external pointer to \p Type.
   Object *foreign(CType Type, bool IsInput, unsigned Birth,
                   bool MayBeNull = true);

@@ -131,7 +131,7 @@ Member memberAt(const Object &O, Ref Offset, Int Size, bool IsPointer,
   for (const auto &[Part, Factor] : partsOf(Offset))
     if (Part->Kind == Op::Wrap && Part->Type.Bits == 64)
       Offset = add(Offset, times(subtract((*Part)[0], Part), Factor));
-  const bool IsArray = O.What == Object::Foreign || O.What == Object::Block;
+  const bool IsArray = O.K == Object::Foreign || O.K == Object::Block;
   const bool IsInFirst = constantOf(Offset) >= 0 &&
                          constantOf(Offset) < sizeOf(O.Type) &&
                          isRecord(O.Type);

@@ -28,7 +28,7 @@ struct Object {
     Fixed,        ///< A function, or a variable that is never modified.
     Global,       ///< Any other variable with static storage duration.
     Foreign,      ///< The pointee of a pointer that comes from outside.
-  } What = Foreign;
+  } K = Foreign;
   /// The type of a variable, or the element type of any other object.
   CType Type = nullptr;
   /// Other types that the object is accessed as, with their offsets.
@@ -76,11 +76,11 @@ struct Object {
   std::vector<const Path *> EscapePaths;
 
   /// Returns true if code outside the function can access the object.
-  bool isShared() const { return What == Global || What == Foreign; }
+  bool isShared() const { return K == Global || K == Foreign; }
   /// For a called object, returns the caller-supplied callback that it is or
   /// replaces, or null.
   const Object *hook() const {
-    return What == Foreign && IsInput ? this : Replaces;
+    return K == Foreign && IsInput ? this : Replaces;
   }
 };
 

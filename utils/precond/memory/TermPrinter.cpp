@@ -89,15 +89,16 @@ std::string printCapacityBound(Ref Needed, Ref Capacity) {
                         : Needed;
   const bool IsCounted = Size && divisorOf(Whole) % Size == 0;
   Needed = IsCounted ? dividedBy(Whole, Size) : Needed;
-  const std::string What = std::string(IsCounted ? "elements" : "bytes") +
-                           (IsBefore ? " before " : " at ") + toSource(O);
+  const std::string Description =
+      std::string(IsCounted ? "elements" : "bytes") +
+      (IsBefore ? " before " : " at ") + toSource(O);
   if (Needed->isConstant())
-    return toSource(Needed) + " or more " + What;
+    return toSource(Needed) + " or more " + Description;
   return constantOf(Needed) > 0
              ? sumOf(partsOf(Needed), constantOf(Needed) - 1) +
-                   " < the number of " + What
+                   " < the number of " + Description
              : sumOf(partsOf(Needed), constantOf(Needed)) +
-                   " <= the number of " + What;
+                   " <= the number of " + Description;
 }
 
 /// Prints `T <= 0`, `T == 0` or `T != 0`.
@@ -144,7 +145,7 @@ std::string comparison(Ref T, StringRef Relation) {
 }
 
 std::string symbolText(const Meaning &M) {
-  switch (M.What) {
+  switch (M.K) {
   case Meaning::Unknown:
     return "i";
   case Meaning::Named:
@@ -153,9 +154,9 @@ std::string symbolText(const Meaning &M) {
   case Meaning::Cell:
     return toSource(*M.Of, M.Offset, M.Size, false);
   case Meaning::Address:
-    return (M.Of->What == Object::Global ? "(char *)&"
-            : M.Of->Index                ? "(char *)"
-                                         : "") +
+    return (M.Of->K == Object::Global ? "(char *)&"
+            : M.Of->Index             ? "(char *)"
+                                      : "") +
            toSource(*M.Of);
   case Meaning::Index:
     return toSource(*M.Of);
@@ -208,7 +209,7 @@ std::string toSource(const Object &O, Ref Offset, Int Size, bool IsPointer) {
   const Member M = memberAt(O, Offset, Size, IsPointer, &View);
   std::string Text = toSource(O);
   const auto Cast = [&](const std::string &Type, Ref By) {
-    if (O.What == Object::Global)
+    if (O.K == Object::Global)
       Text = "&" + Text;
     if (By != number(0))
       Text = "((char *)" + Text + (By->High < 0 ? " - " : " + ") +
@@ -226,7 +227,7 @@ std::string toSource(const Object &O, Ref Offset, Int Size, bool IsPointer) {
     Text = "(" + Cast(nameOf(View.first), number(View.second)) + ")";
   if (Text[0] == '*')
     Text = "(" + Text + ")";
-  const bool IsThrough = O.What != Object::Global || View.first;
+  const bool IsThrough = O.K != Object::Global || View.first;
   for (size_t I = 0; I < M.Way.size(); ++I) {
     const auto &[Name, Index] = M.Way[I];
     if (!Index)

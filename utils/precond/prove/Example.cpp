@@ -14,9 +14,9 @@ constexpr Int MaxBytes =
     1 << 16; ///< Limits object sizes and the distance between compared objects.
 
 const Object *ownerOf(Ref T) {
-  return T->Means && T->Means->Of && T->Means->Of->What == Object::Foreign &&
-                 (T->Means->What == Meaning::Address ||
-                  T->Means->What == Meaning::Index)
+  return T->Means && T->Means->Of && T->Means->Of->K == Object::Foreign &&
+                 (T->Means->K == Meaning::Address ||
+                  T->Means->K == Meaning::Index)
              ? T->Means->Of
              : nullptr;
 }
@@ -39,7 +39,7 @@ std::vector<std::vector<Ref>> getSoftConstraints(const ProofContext &K,
                                                  ArrayRef<Step> Before) {
   std::vector<Ref> Followed;
   for (const Step &S : Before)
-    if (S.What == Step::Unsupported)
+    if (S.K == Step::Unsupported)
       Followed.push_back(implies(S.Where->Condition, S.Condition));
   std::vector<Ref> Small, First, Others, There, Plain;
   for (Ref T : K.S.known()) {
@@ -53,13 +53,13 @@ std::vector<std::vector<Ref>> getSoftConstraints(const ProofContext &K,
     }
     if (T->Kind != Op::Symbol || !T->IsInput)
       continue;
-    if (T->Means->What == Meaning::Address)
+    if (T->Means->K == Meaning::Address)
       There.push_back(negate(isZero(T)));
-    else if (T->Means->What == Meaning::Length)
+    else if (T->Means->K == Meaning::Length)
       Plain.push_back(equal(T, number(3)));
-    if (T->Means->What >= Meaning::Capacity)
+    if (T->Means->K >= Meaning::Capacity)
       Small.push_back(atMost(T, number(MaxBytes)));
-    else if (T->Means->What <= Meaning::Cell)
+    else if (T->Means->K <= Meaning::Cell)
       Plain.push_back(all({atMost(number(0), T), atMost(T, number(255))}));
   }
   return {Followed, Small, First, Others, There, Plain};
@@ -178,7 +178,7 @@ std::string Writer::pointerTo(const Object *O) {
   O = real(O);
   if (const auto At = Made.find(O); At != Made.end())
     return At->second;
-  if (O->What != Object::Foreign) {
+  if (O->K != Object::Foreign) {
     const GlobalValue *G = O->Symbol;
     return G && !G->getName().contains('.') &&
                    (G->getParent() == F.getParent() ||
@@ -212,7 +212,7 @@ std::string Writer::pointerTo(const Object *O) {
 void Writer::fill(const Memory::Cell &C) {
   if (!C.Of->IsInput || (C.Of->IsNode && !C.Of->First) || C.Kind.Size > 8 ||
       !isPowerOf2_32(C.Kind.Size) ||
-      (real(C.Of)->What == Object::Foreign && !Made.count(real(C.Of))) ||
+      (real(C.Of)->K == Object::Foreign && !Made.count(real(C.Of))) ||
       (!C.Kind.IsPointer && !Known.count(C.Value.Number)))
     return;
   const Int Offset = S.valueOf(C.Offset);
@@ -246,7 +246,7 @@ json::Object Writer::write(ArrayRef<SymValue> Arguments) {
     if (const CType Type = Types[Passed.size() + 1]; isRecord(Type)) {
       Passed.push_back("argument_" + std::to_string(Passed.size() + 1));
       Before += "static " + nameOf(Type) + " " + Passed.back() + ";\n";
-      if (!D.Number && D.Targets[0].Of->What == Object::Global)
+      if (!D.Number && D.Targets[0].Of->K == Object::Global)
         Made[D.Targets[0].Of] = "(char *)&" + Passed.back();
       continue;
     }

@@ -40,7 +40,7 @@ bool hasUnknownFlag(Ref C) {
 /// Returns true if a failure of \p S may be the function's own fault, i.e. it
 /// does not depend on the validity of objects provided by callers.
 bool mayBeOwn(const Step &S, const Trace &Whole) {
-  if (S.What != Step::Check || S.CheckId == MayReadUninit)
+  if (S.K != Step::Check || S.CheckId == MayReadUninit)
     return false;
   // After a skipped call, it is unknown which allocations are still referenced
   // and which were freed.
@@ -53,8 +53,8 @@ bool mayBeOwn(const Step &S, const Trace &Whole) {
   if (!IsOfCaller)
     visit(S.Condition, [&](Ref T) {
       IsOfCaller |= T->Means && T->Means->Of &&
-                    T->Means->What >= Meaning::Address &&
-                    T->Means->What != Meaning::Length;
+                    T->Means->K >= Meaning::Address &&
+                    T->Means->K != Meaning::Length;
     });
   return !IsOfCaller;
 }
@@ -174,14 +174,14 @@ void Search::run(std::set<CheckKey> &Candidates,
                      !K.S.isPastDeadline();
        ++I) {
     const Step &S = Steps[I];
-    if (S.What == Step::Fact)
+    if (S.K == Step::Fact)
       K.learn({S.Where, S.Condition});
-    if (S.What == Step::Begin)
+    if (S.K == Step::Begin)
       Loops.enter(I,
                   any_of(Steps.slice(I, S.Loop->Length), [&](const Step &Each) {
                     return Each.Bound && Each.Bound->Birth >= S.Loop->Birth;
                   }));
-    if (S.What != Step::Check)
+    if (S.K != Step::Check)
       continue;
     const CheckKey Way = getCheckKey(S);
     const bool IsKnown =
@@ -210,13 +210,15 @@ void Search::run(std::set<CheckKey> &Candidates,
 
 } // namespace
 
-json::Object makeFinding(const Site *At, StringRef CheckId, StringRef What) {
+json::Object makeFinding(const Site *At, StringRef CheckId,
+                         StringRef Description) {
   json::Object Finding{{"check", CheckId.str()},
-                       {"what", json::fixUTF8(What)},
+                       {"what", json::fixUTF8(Description)},
                        {"at", placesOf(At)}};
-  if (What == NullUse || What == NullCall)
+  if (Description == NullUse || Description == NullCall)
     Finding["fault"] = "null";
-  else if (What == FreedUse || What == FreedArgument || What == DoubleFree)
+  else if (Description == FreedUse || Description == FreedArgument ||
+           Description == DoubleFree)
     Finding["fault"] = "freed";
   return Finding;
 }

@@ -52,7 +52,7 @@ std::optional<Step> findAvoidableBranch(ProofContext &K, const Trace &Whole,
 /// Returns the JSON form of a finding: the check, the message, and the call
 /// stack from the analyzed function down to \p At.
 llvm::json::Object makeFinding(const Site *At, llvm::StringRef CheckId,
-                               llvm::StringRef What);
+                               llvm::StringRef Description);
 
 } // namespace transver::precond
 

@@ -92,7 +92,7 @@ Ref stepOf(const LoopVariable &C) {
 
 /// Returns the header conditions which ensure that the loop has not stepped
 /// past a `!=` exit test.
-std::vector<Ref> notBeyond(const Iteration &R) {
+std::vector<Ref> noOvershootConditions(const Iteration &R) {
   std::vector<Ref> All;
   for (Ref Literal : R.Back->literals()) {
     if (Literal->Kind != Op::Not || (*Literal)[0]->Kind != Op::Zero ||
@@ -133,17 +133,17 @@ void addPaired(const LoopVariable &X, const LoopVariable &Y,
   }
 }
 
-/// Removes the candidates in \p Kept that may fail at \p When on path \p Where.
+/// Removes the candidates in \p Surviving that may fail at \p When on path \p Where.
 /// Returns true if any was removed.
-bool dropBroken(ProofContext &K, const Iteration &R, std::vector<Ref> &Kept,
-                Ref LoopVariable::*When, const Path *Where,
-                function_ref<Ref(Ref)> SwitchOf) {
-  const size_t Before = Kept.size();
-  erase_if(Kept, [&](Ref C) { return !substitute(R, C, When); });
-  for (size_t Count = SIZE_MAX; Kept.size() < Count;) {
-    Count = Kept.size();
+bool dropBroken(ProofContext &K, const Iteration &R,
+                std::vector<Ref> &Surviving, Ref LoopVariable::*When,
+                const Path *Where, function_ref<Ref(Ref)> SwitchOf) {
+  const size_t Before = Surviving.size();
+  erase_if(Surviving, [&](Ref C) { return !substitute(R, C, When); });
+  for (size_t Count = SIZE_MAX; Surviving.size() < Count;) {
+    Count = Surviving.size();
     std::vector<Ref> Query = {Where->Condition}, Claims;
-    for (Ref C : Kept) {
+    for (Ref C : Surviving) {
       Query.push_back(SwitchOf(C));
       Claims.push_back(substitute(R, C, When));
     }
@@ -152,11 +152,12 @@ bool dropBroken(ProofContext &K, const Iteration &R, std::vector<Ref> &Kept,
     if (Answer == Solver::Unsat)
       break;
     if (Answer == Solver::Sat)
-      erase_if(Kept, [&](Ref C) { return !K.S.holds(substitute(R, C, When)); });
-    if (Kept.size() == Count)
-      Kept.clear();
+      erase_if(Surviving,
+               [&](Ref C) { return !K.S.holds(substitute(R, C, When)); });
+    if (Surviving.size() == Count)
+      Surviving.clear();
   }
-  return Kept.size() < Before;
+  return Surviving.size() < Before;
 }
 
 } // namespace
@@ -167,7 +168,7 @@ Invariants::Invariants(ProofContext &K, ArrayRef<Step> Steps)
   DenseMap<Ref, const LoopVariable *> ByHead;
   for (const Step &S : Steps) {
     Left.insert(Left.end(), {S.Where->Condition, S.Condition});
-    if (S.What != Step::Begin || !S.Loop->Back)
+    if (S.K != Step::Begin || !S.Loop->Back)
       continue;
     Left.push_back(S.Loop->Back->Condition);
     for (const LoopVariable &C : S.Loop->Numbers)
@@ -257,36 +258,36 @@ bool Invariants::assumeIteration(size_t Begin) {
   bool HasLoop = false;
   for (size_t I = Begin + 1; I < Begin + Steps[Begin].Loop->Length; ++I) {
     const Step &S = Steps[I];
-    if (S.What == Step::Begin) {
+    if (S.K == Step::Begin) {
       HasLoop = true;
       solve(I);
       for (const Lemma &L : ByBegin[I].All)
         K.assume(L.Where, implies(L.Requires, L.Holds));
-    } else if (S.What == Step::Fact ||
-               (S.What == Step::Check && !isFalse(S.Condition))) {
+    } else if (S.K == Step::Fact ||
+               (S.K == Step::Check && !isFalse(S.Condition))) {
       K.assume(S.Where, S.Condition);
     }
   }
   return HasLoop;
 }
 
-void Invariants::keepInductive(size_t Begin, std::vector<Ref> &Kept) {
+void Invariants::keepInductive(size_t Begin, std::vector<Ref> &Surviving) {
   const Iteration &R = *Steps[Begin].Loop;
   const Path *Where = Steps[Begin].Where;
-  dropBroken(K, R, Kept, &LoopVariable::Entry, Where,
+  dropBroken(K, R, Surviving, &LoopVariable::Entry, Where,
              [](Ref) { return truth(true); });
   for (bool IsAgain = R.Back; IsAgain;) {
     K.S.push();
     DenseMap<Ref, Ref> Switch;
     const size_t Before = K.Switches.size();
-    for (Ref C : Kept) {
+    for (Ref C : Surviving) {
       K.Switches.push_back(Switch[C] = flag());
       K.assume(Where, implies(Switch[C], C));
     }
     const bool HasLoop = assumeIteration(Begin);
     K.Switches.resize(Before);
     // The invariants of an inner loop may have relied on a dropped candidate.
-    IsAgain = dropBroken(K, R, Kept, &LoopVariable::Next, R.Back,
+    IsAgain = dropBroken(K, R, Surviving, &LoopVariable::Next, R.Back,
                          [&](Ref C) { return Switch[C]; }) &&
               HasLoop;
     K.S.pop();
@@ -301,7 +302,7 @@ void Invariants::solve(size_t Begin) {
   if (IsNew) {
     F.Always = candidates(Begin);
     std::vector<Ref> Firsts;
-    for (Ref C : R.Back ? notBeyond(R) : Firsts)
+    for (Ref C : R.Back ? noOvershootConditions(R) : Firsts)
       if (const Ref First = substitute(R, C, &LoopVariable::Entry);
           First && First->IsInput && !isFalse(First))
         Firsts.push_back(First);

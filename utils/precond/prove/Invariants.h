@@ -33,7 +33,7 @@ private:
     std::vector<Lemma> All;
   };
   std::vector<Ref> candidates(size_t Begin) const;
-  void keepInductive(size_t Begin, std::vector<Ref> &Kept);
+  void keepInductive(size_t Begin, std::vector<Ref> &Surviving);
   void solve(size_t Begin);
   /// Assumes the steps of one iteration. Returns true if they contain a loop.
   bool assumeIteration(size_t Begin);

@@ -80,7 +80,7 @@ void Prover::abduceForFirstIteration(const Step &S) {
     abduce(*K, Early);
   // A cyclic index stays in bounds only if the whole ring buffer is allocated.
   for (const Step &Loop : ArrayRef<Step>(M.Done.Steps.data(), &S))
-    if (Loop.What == Step::Begin && &S < &Loop + Loop.Loop->Length)
+    if (Loop.K == Step::Begin && &S < &Loop + Loop.Loop->Length)
       if (const Ref Capacity = instantiateForRingIndex(*Loop.Loop, S.Condition))
         abduce(*K,
                {Step::Check, Loop.Where, Capacity, S.At, S.CheckId, S.Message});
@@ -158,7 +158,7 @@ void Prover::pass(std::vector<Precondition> Known) {
   Invariants Loops(*K, Steps);
   for (size_t I = 0; I < Steps.size() && !Open; ++I) {
     const Step &S = Steps[I];
-    switch (S.What) {
+    switch (S.K) {
     case Step::Fact:
       K->learn({S.Where, S.Condition});
       break;
@@ -182,8 +182,8 @@ void Prover::pass(std::vector<Precondition> Known) {
 }
 
 void Prover::run() {
-  if (const std::optional<Step> &Why = M.Done.Abandoned) {
-    Open = makeFinding(Why->At, "", Why->Message);
+  if (const std::optional<Step> &Reason = M.Done.Abandoned) {
+    Open = makeFinding(Reason->At, "", Reason->Message);
     return;
   }
   pass({});
@@ -297,13 +297,14 @@ void Prover::runWithRecursiveCallees() {
       return;
     if (P != this)
       P->run();
-    const StringRef Why = P->Open             ? "is not proved"
-                          : !P->hasBaseCase() ? "may have no base case"
-                                              : getReasonNotToSummarize(P->M);
-    if (!Why.empty())
+    const StringRef Reason = P->Open ? "is not proved"
+                             : !P->hasBaseCase()
+                                 ? "may have no base case"
+                                 : getReasonNotToSummarize(P->M);
+    if (!Reason.empty())
       Open = makeFinding(
           nullptr, "",
-          ("'" + P->M.Entry.getName() + "' is recursive, and " + Why).str());
+          ("'" + P->M.Entry.getName() + "' is recursive, and " + Reason).str());
     M.Done.Assumes.insert(P->M.Done.Assumes.begin(), P->M.Done.Assumes.end());
     M.Done.GuessesCallee |= P->M.Done.GuessesCallee;
     M.Done.Unknown.insert(P->M.Done.Unknown.begin(), P->M.Done.Unknown.end());

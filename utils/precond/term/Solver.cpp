@@ -56,8 +56,8 @@ Z3_ast Solver::residue(Ref A, Int Period) {
 Z3_ast Solver::masked(Ref A, Int Mask) {
   std::vector<Z3_ast> Runs;
   while (Mask) {
-    const Int Lowest = Mask & -Mask, Behind = (Mask + Lowest) & ~Mask;
-    Runs.push_back(MAKE_OF(sub, residue(A, Behind),
+    const Int Lowest = Mask & -Mask, Carry = (Mask + Lowest) & ~Mask;
+    Runs.push_back(MAKE_OF(sub, residue(A, Carry),
                            Lowest > 1 ? residue(A, Lowest) : constant(0)));
     Mask &= Mask + Lowest;
   }

@@ -81,7 +81,7 @@ struct Meaning {
     /// The list that starts at Of and is linked at Offset reaches the node
     /// Name, or null if Name is empty.
     Ends
-  } What = Unknown;
+  } K = Unknown;
   std::string Name = {};
   const Object *Of = nullptr;
   Ref Offset = nullptr;
@@ -110,7 +110,7 @@ struct Term {
 };
 
 inline bool hasRole(Ref T, Meaning::Role Role) {
-  return T->Means && T->Means->What == Role;
+  return T->Means && T->Means->K == Role;
 }
 
 /// Returns a logical time that is later than the Birth of every existing term.

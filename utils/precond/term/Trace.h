@@ -98,7 +98,7 @@ struct Step {
     Unsupported,
     Begin, ///< Begin and End enclose the steps of Loop.
     End
-  } What;
+  } K;
   const Path *Where;
   Ref Condition = truth(true);
   const Site *At = nullptr;

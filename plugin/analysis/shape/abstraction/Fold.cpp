@@ -321,7 +321,7 @@ bool isSpare(const Pattern &Of) {
 
 void Folder::mergeSegments(NodeId Array) {
   enum MergeReason { Alike, Unmarked, TooMany };
-  const auto JoinOne = [&](MergeReason Why) {
+  const auto JoinOne = [&](MergeReason Reason) {
     const std::vector<ArraySegment> &Segments = S[Array].Segments;
     // Count the kinds of segments. Two kinds, such as used elements followed by
     // null ones, are common and worth keeping apart.
@@ -338,8 +338,8 @@ void Folder::mergeSegments(NodeId Array) {
       if (Left.Single || Right.Single)
         continue;
       const bool AreSpare = isSpare(Left.Each) && isSpare(Right.Each);
-      if (Why == Alike ? !AreSpare && !isSameKind(Left.Each, Right.Each)
-          : Why == Unmarked
+      if (Reason == Alike ? !AreSpare && !isSameKind(Left.Each, Right.Each)
+          : Reason == Unmarked
               ? (Kinds <= 2 && !Left.Each.MayBeNull && !Right.Each.MayBeNull) ||
                     isSpare(Left.Each) || isSpare(Right.Each) ||
                     isTrackedIndex(Array, Left.End)

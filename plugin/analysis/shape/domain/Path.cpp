@@ -109,9 +109,9 @@ void Path::reportAlarm(const llvm::Twine &Check, const llvm::Twine &Message) {
     Ctx.reportAlarm(Check, Message);
 }
 
-void Path::giveUp(const llvm::Twine &Why) {
+void Path::giveUp(const llvm::Twine &Reason) {
   if (!isOver() && !numbers().isEmpty())
-    Ctx.giveUp(Why);
+    Ctx.giveUp(Reason);
   end();
 }
 

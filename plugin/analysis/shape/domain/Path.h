@@ -52,7 +52,7 @@ public:
   /// Marks the path as infeasible.
   void end() { IsOver = true; }
   void reportAlarm(const llvm::Twine &Check, const llvm::Twine &Message);
-  void giveUp(const llvm::Twine &Why);
+  void giveUp(const llvm::Twine &Reason);
   /// Gives up with the message Else unless Holds. Returns true if the path
   /// continues.
   bool require(bool Holds, const llvm::Twine &Else) {

@@ -293,9 +293,9 @@ void ShapeContext::reportAlarm(const llvm::Twine &Check,
     Known->second = Message.str() + describeLoc();
 }
 
-void ShapeContext::giveUp(const llvm::Twine &Why) {
+void ShapeContext::giveUp(const llvm::Twine &Reason) {
   if (Result.FailureReason.empty())
-    Result.FailureReason = Why.str() + describeLoc();
+    Result.FailureReason = Reason.str() + describeLoc();
 }
 
 } // namespace transver::shape

@@ -158,7 +158,7 @@ public:
   }
   /// Abandons the analysis, because the effect of the current operation cannot
   /// be over-approximated.
-  void giveUp(const llvm::Twine &Why);
+  void giveUp(const llvm::Twine &Reason);
   bool isOver() const { return NeedsRestart || !Result.FailureReason.empty(); }
   /// The location of the current operation in the innermost function that is
   /// not a library model.

@@ -26,20 +26,22 @@ void forEachSizeRelation(
       if (Number->getType()->isIntegerType() &&
           !Number->getType()->isBooleanType() &&
           !isPlainChar(canonicalType(Number->getType())))
-        for (const Extent What : {ArrayLength, InitializedLength, StringLength})
-          Visit(Array->getFieldIndex(), Number->getFieldIndex(), What);
+        for (const Extent Which :
+             {ArrayLength, InitializedLength, StringLength})
+          Visit(Array->getFieldIndex(), Number->getFieldIndex(), Which);
   }
 }
 
 /// Keeps only small offsets, which are likely to be intended: `length <
 /// capacity`, but not `length < capacity + 1000`.
-Interval rounded(Interval Off, Extent What) {
+Interval rounded(Interval Off, Extent Which) {
   constexpr Int Near = 2;
   if (Off.isEmpty())
     return Interval::empty();
   return {Off.Lo < -Near ? -Infinite : std::min(Off.Lo, Near),
-          Off.Hi > Near || What == InitializedLength ? Infinite
-                                                     : std::max(Off.Hi, -Near)};
+          Off.Hi > Near || Which == InitializedLength
+              ? Infinite
+              : std::max(Off.Hi, -Near)};
 }
 
 /// Returns the array that Member is or points to, node 0 for a null pointer,
@@ -56,36 +58,36 @@ std::optional<NodeId> arrayOf(const State &S, NodeId Member) {
              : std::nullopt;
 }
 
-std::optional<LinearExpr> extentOf(const Node &Array, Extent What) {
-  if (What == StringLength)
+std::optional<LinearExpr> extentOf(const Node &Array, Extent Which) {
+  if (Which == StringLength)
     return Array.Elements.IsString ? std::optional(Array.Elements.FirstNul)
                                    : std::nullopt;
-  if (What == InitializedLength && Array.K == Node::Array)
+  if (Which == InitializedLength && Array.K == Node::Array)
     return std::nullopt;
-  return What == InitializedLength ? Array.Elements.InitLength : Array.Length;
+  return Which == InitializedLength ? Array.Elements.InitLength : Array.Length;
 }
 
 /// Returns the size relations implied by the intervals of the struct's members.
 std::vector<Interval> impliedSizeRelations(const Pattern &Record) {
   std::vector<Interval> SizeRelations;
   forEachSizeRelation(
-      Record.T, [&](unsigned Array, unsigned Number, Extent What) {
+      Record.T, [&](unsigned Array, unsigned Number, Extent Which) {
         const Pattern &Own = Record.Parts[Array], &Count = Record.Parts[Number];
         Interval Bounds;
         if (Own.K == Pattern::Null)
-          Bounds = What == StringLength ? Interval::empty() : Interval{0, 0};
+          Bounds = Which == StringLength ? Interval::empty() : Interval{0, 0};
         else if (Own.K == Pattern::NumericArray &&
-                 (What != StringLength || Own.IsString))
-          Bounds = What == StringLength                       ? Own.FirstNul
-                   : What == ArrayLength || Own.IsInitialized ? Own.Length
-                                                              : Interval{0, 0};
+                 (Which != StringLength || Own.IsString))
+          Bounds = Which == StringLength                       ? Own.FirstNul
+                   : Which == ArrayLength || Own.IsInitialized ? Own.Length
+                                                               : Interval{0, 0};
         if (Count.K != Pattern::Number)
           Bounds = {};
         SizeRelations.push_back(Bounds.isEmpty() || Bounds == Interval()
                                     ? Bounds
                                     : rounded({Bounds.Lo - Count.Values.Hi,
                                                Bounds.Hi - Count.Values.Lo},
-                                              What));
+                                              Which));
       });
   return SizeRelations;
 }
@@ -96,19 +98,20 @@ std::vector<Interval> sizeRelationsOf(const State &S, NodeId Struct,
                                       llvm::ArrayRef<Pattern> Parts) {
   std::vector<Interval> SizeRelations;
   const Node &Obj = S[Struct];
-  forEachSizeRelation(Obj.T, [&](unsigned Array, unsigned Number, Extent What) {
+  forEachSizeRelation(Obj.T, [&](unsigned Array, unsigned Number,
+                                 Extent Which) {
     const std::optional<NodeId> Of = arrayOf(S, Obj.Members[Array]);
     const Value &Count = S[Obj.Members[Number]].V;
     const std::optional<LinearExpr> Result =
-        Of ? extentOf(S[*Of], What) : std::nullopt;
+        Of ? extentOf(S[*Of], Which) : std::nullopt;
     // The contents of a shared array may change while the struct is folded.
     if (Result && Count.K == Value::Number &&
-        (What == ArrayLength || Parts[Array].K != Pattern::Into))
+        (Which == ArrayLength || Parts[Array].K != Pattern::Into))
       SizeRelations.push_back(
-          rounded(S.numbers().bounds(*Result - Count.N), What));
+          rounded(S.numbers().bounds(*Result - Count.N), Which));
     else
       SizeRelations.push_back(
-          Of == 0u && What == StringLength ? Interval::empty() : Interval());
+          Of == 0u && Which == StringLength ? Interval::empty() : Interval());
   });
   return SizeRelations;
 }
@@ -119,18 +122,18 @@ void assumeSizeRelations(Path &Exec, NodeId Struct,
     return;
   const Interval *Next = SizeRelations.begin();
   forEachSizeRelation(
-      Exec.S[Struct].T, [&](unsigned Array, unsigned Number, Extent What) {
+      Exec.S[Struct].T, [&](unsigned Array, unsigned Number, Extent Which) {
         const Interval Off = *Next++;
         const std::optional<NodeId> Of =
             arrayOf(Exec.S, Exec.S[Struct].Members[Array]);
         const Value Count = Exec.S[Exec.S[Struct].Members[Number]].V;
         std::optional<LinearExpr> Result =
-            Of ? extentOf(Exec.S[*Of], What) : std::nullopt;
+            Of ? extentOf(Exec.S[*Of], Which) : std::nullopt;
         if (!Result || Count.K != Value::Number || Off.isEmpty() ||
             Off == Interval())
           return;
         // The initialized prefix is longer than the array's own pattern shows.
-        if (What == InitializedLength && *Of &&
+        if (Which == InitializedLength && *Of &&
             !Exec.numbers().isAtMost(Count.N + Off.Lo, *Result)) {
           Result = Exec.between(*Result, Exec.S[*Of].Length);
           Exec.S.edit(*Of).Elements.InitLength = *Result;

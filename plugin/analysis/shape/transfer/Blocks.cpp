@@ -255,10 +255,10 @@ bool isInitialized(const Path &Exec, const ElementRange &Span) {
 }
 
 /// Returns the pattern of an object of type T whose bytes have been set to
-/// What.
-Pattern filled(const Type *T, Written What, const ShapeContext &Ctx) {
-  Pattern Like = *blankPattern(T, What.IsSure, Ctx);
-  if (What.IsSure && !(What.Values == Interval{0, 0}))
+/// Data.
+Pattern filled(const Type *T, Written Data, const ShapeContext &Ctx) {
+  Pattern Like = *blankPattern(T, Data.IsSure, Ctx);
+  if (Data.IsSure && !(Data.Values == Interval{0, 0}))
     forEachPattern(Like, [&](Pattern &Part) {
       if (Part.K == Pattern::Null)
         Part.K = Pattern::Unknown;
@@ -269,25 +269,25 @@ Pattern filled(const Type *T, Written What, const ShapeContext &Ctx) {
   return Like;
 }
 
-/// Sets the bytes of a range to What. If HasValue is false, the elements become
+/// Sets the bytes of a range to Data. If HasValue is false, the elements become
 /// uninitialized.
-void fill(Path &Exec, const ElementRange &Span, Written What,
+void fill(Path &Exec, const ElementRange &Span, Written Data,
           bool HasValue = true) {
   const Node &Obj = Exec.S[Span.Obj];
   const Type *const T = Obj.T;
   // A partly written last element keeps some of its old bytes.
-  What.IsSure &= Span.IsExact && HasValue;
+  Data.IsSure &= Span.IsExact && HasValue;
   if (Obj.K == Node::Array)
     return replaceSegments(Exec, Span.Obj, Span.From, Span.To,
-                           {{0, 0, filled(T, What, Exec.Ctx)}});
+                           {{0, 0, filled(T, Data, Exec.Ctx)}});
   if (Obj.K != Node::NumericArray)
-    return assign(Exec, Span.Obj, materialize(Exec, filled(T, What, Exec.Ctx)));
+    return assign(Exec, Span.Obj, materialize(Exec, filled(T, Data, Exec.Ctx)));
   const bool IsSame =
-      What.Values == Interval{0, 0} ||
-      (What.Values == Interval{-1, -1} && T->isSignedIntegerType());
+      Data.Values == Interval{0, 0} ||
+      (Data.Values == Interval{-1, -1} && T->isSignedIntegerType());
   if (!IsSame || !Span.IsExact)
-    What.Values = {};
-  writeElements(Exec, Span.Obj, Span.From, Span.To, What);
+    Data.Values = {};
+  writeElements(Exec, Span.Obj, Span.From, Span.To, Data);
   if (!HasValue && !Exec.isOver()) {
     const LinearExpr Set =
         Exec.lowerBoundOf(Exec.S[Span.Obj].Elements.InitLength, Span.From);
@@ -357,16 +357,16 @@ void requireBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
 }
 
 void fillBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
-               Written What) {
+               Written Data) {
   Pointer = Exec.S.resolved(std::move(Pointer));
   if (Pointer.K == Value::Pointer && Exec.S[Pointer.To].K == Node::Untyped &&
-      What.IsSure && What.Values == Interval{0, 0} &&
+      Data.IsSure && Data.Values == Interval{0, 0} &&
       Exec.numbers().isEqual(Bytes, Exec.S[Pointer.To].Length))
     Exec.S.edit(Pointer.To).V = Value::null();
   else if (const ElementRange Span =
                elementRangeAt(Exec, std::move(Pointer), Bytes);
            Span.Obj)
-    fill(Exec, Span, What);
+    fill(Exec, Span, Data);
 }
 
 void copyBytes(Path &Exec, Value To, Value From, const LinearExpr &Bytes) {

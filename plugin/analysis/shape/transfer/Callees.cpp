@@ -33,7 +33,7 @@ static bool shadowsLibraryFunction(const FunctionDecl &F, const CallExpr &Call,
     return true;
   llvm::APSInt Folded;
   return Name == "malloc" || Name == "calloc" || Name == "realloc" ||
-         Name == "free" || has(Name, Trait::EndsProgram) ||
+         Name == "free" || has(Name, Trait::Exits) ||
          (F.getBuiltinID() &&
           compat::evaluateInt(Call, F.getASTContext(), Folded));
 }
@@ -49,7 +49,7 @@ static bool isVaList(QualType T, const ASTContext &Context) {
 /// may read strings through variadic arguments, or invalidate the assumptions
 /// of the stream contracts.
 static bool isModelIncomplete(const FunctionDecl &F, const CallExpr &Call) {
-  if (isOpaque(F) || has(F, Trait::GoesBack))
+  if (isOpaque(F) || has(F, Trait::RewindsInput))
     return true;
   // The arguments after the condition of an assertion function are only a
   // message.
@@ -77,21 +77,21 @@ static bool mayChangeArgument(const CallExpr &Call, const ASTContext &Context) {
   return false;
 }
 
-std::string whyUnsupported(const FunctionDecl &F, const CallExpr &Call,
-                           const FunctionInfo &Caller) {
+std::string explainUnsupported(const FunctionDecl &F, const CallExpr &Call,
+                               const FunctionInfo &Caller) {
   const StringRef Name = F.getName();
   const bool IsPrimitive = isPrimitive(F);
-  if (std::string Why = describeModelLimit(Name); !Why.empty())
-    return Why;
+  if (std::string Reason = describeModelLimit(Name); !Reason.empty())
+    return Reason;
   if (!F.hasBody() && !IsPrimitive)
     return ("no definition or model of '" + Name + "'").str();
-  const bool IsUnlike =
+  const bool HasMismatch =
       !IsPrimitive &&
       (isUserSpecified(Name) ||
        (hasOwnBody(F) ? shadowsLibraryFunction(F, Call, Caller)
                       : !isContract(*F.getDefinition()) &&
                             isModelIncomplete(*F.getDefinition(), Call)));
-  if (IsUnlike || hasOtherName(F) || has(Name, Trait::StartsOthers))
+  if (HasMismatch || hasOtherName(F) || has(Name, Trait::StartsAsyncCode))
     return ("unsupported: call of '" + Name + "'").str();
   return mayChangeArgument(Call, F.getASTContext())
              ? "unsupported: an argument may modify an earlier struct argument"

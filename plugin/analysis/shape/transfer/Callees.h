@@ -16,9 +16,9 @@ namespace transver::shape {
 
 /// Returns why the call of F in Caller is unsupported, or an empty string if it
 /// is supported.
-std::string whyUnsupported(const clang::FunctionDecl &F,
-                           const clang::CallExpr &Call,
-                           const FunctionInfo &Caller);
+std::string explainUnsupported(const clang::FunctionDecl &F,
+                               const clang::CallExpr &Call,
+                               const FunctionInfo &Caller);
 
 } // namespace transver::shape
 

@@ -149,10 +149,10 @@ private:
 
   LinearExpr converted(const analyze_printf::PrintfSpecifier &Spec,
                        const std::optional<LinearExpr> &Precision) {
-    const Conversion &What = Spec.getConversionSpecifier();
+    const Conversion &Specifier = Spec.getConversionSpecifier();
     const auto Modifier = Spec.getLengthModifier().getKind();
     const Int Digits = Precision ? Exec.numbers().upperBound(*Precision) : 0;
-    switch (What.getKind()) {
+    switch (Specifier.getKind()) {
     case Conversion::PercentArg:
       return 1;
     case Conversion::dArg:
@@ -179,15 +179,15 @@ private:
     }
     const bool IsLong =
         Modifier == analyze_format_string::LengthModifier::AsLongDouble;
-    if (Exec.require(What.isDoubleArg() && !Spec.hasThousandsGrouping(),
+    if (Exec.require(Specifier.isDoubleArg() && !Spec.hasThousandsGrouping(),
                      Unsupported))
       if (const Type *Given = argument(true).T; !Exec.isOver())
         Exec.require(Given->isSpecificBuiltinType(IsLong
                                                       ? BuiltinType::LongDouble
                                                       : BuiltinType::Double),
                      "an argument does not match its conversion specifier");
-    const bool IsFixed = What.getKind() == Conversion::fArg ||
-                         What.getKind() == Conversion::FArg;
+    const bool IsFixed = Specifier.getKind() == Conversion::fArg ||
+                         Specifier.getKind() == Conversion::FArg;
     return Exec.fresh({1, Digits + (!IsFixed ? 48 : IsLong ? 4950 : 325)});
   }
 

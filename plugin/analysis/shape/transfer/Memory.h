@@ -100,7 +100,7 @@ struct Written {
   bool IsSure = true; ///< If false, some elements may stay unchanged.
 };
 void writeElements(Path &Exec, NodeId Array, const LinearExpr &From,
-                   const LinearExpr &To, Written What);
+                   const LinearExpr &To, Written Data);
 /// Writes non-null characters to [From, To) and a null terminator at To.
 void writeString(Path &Exec, NodeId Array, const LinearExpr &From,
                  const LinearExpr &To);
@@ -134,9 +134,9 @@ Value resize(Path &Exec, Value Pointer, const LinearExpr &Bytes);
 /// reports an alarm unless they are initialized.
 void requireBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
                   bool IsRead);
-/// Sets each byte to a value that What describes.
+/// Sets each byte to a value that Data describes.
 void fillBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
-               Written What);
+               Written Data);
 /// Implements memmove().
 void copyBytes(Path &Exec, Value To, Value From, const LinearExpr &Bytes);
 /// Permutes Count elements of Size bytes arbitrarily, as qsort() does.

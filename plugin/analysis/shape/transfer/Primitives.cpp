@@ -114,7 +114,8 @@ Value endProgram(const PrimitiveCall &C) {
   // state, so they cannot be proved to have been freed.
   if (C.Exec.S.depth() > 1 && !C.Exec.S.frame(1).Func)
     C.Exec.reportAlarm(
-        MayLeaveUnfreed, "an allocation may not be freed before the program exits");
+        MayLeaveUnfreed,
+        "an allocation may not be freed before the program exits");
   if (!C.Exec.isOver())
     checkExit(C.Exec.S, C.Exec.Ctx);
   C.Exec.end();

@@ -117,7 +117,7 @@ static void terminateString(Path &Exec, Contents &Elements,
 }
 
 void writeElements(Path &Exec, NodeId Array, const LinearExpr &From,
-                   const LinearExpr &To, Written What) {
+                   const LinearExpr &To, Written Data) {
   const Node Old = prepareWrite(Exec, Array);
   if (Exec.isOver() || Exec.numbers().isAtMost(To, From))
     return;
@@ -127,7 +127,7 @@ void writeElements(Path &Exec, NodeId Array, const LinearExpr &From,
       Exec.decideAtMost(To, From))
     return;
   Contents Elements = Old.Elements;
-  const bool IsZero = What.IsSure && What.Values == Interval{0, 0};
+  const bool IsZero = Data.IsSure && Data.Values == Interval{0, 0};
   if (Old.Lifetime == Storage::Immortal) {
     if (!Exec.require(Exec.numbers().isAtMost(To - IsZero, Elements.KnownNul),
                       "the null terminator of a string may be overwritten"))
@@ -144,18 +144,18 @@ void writeElements(Path &Exec, NodeId Array, const LinearExpr &From,
     if (Exec.decideAtMost(From + 1, To))
       terminateString(Exec, Elements, From, To);
   } else if (Elements.IsString) {
-    overwriteString(Exec, Elements, From, To, What.IsNotZero && What.IsSure);
+    overwriteString(Exec, Elements, From, To, Data.IsNotZero && Data.IsSure);
   }
   if (Old.Lifetime == Storage::Immortal)
     Elements.KnownNul = Old.Elements.KnownNul;
   // Do not track the range of a string's characters, which would take extra
   // iterations to stabilize.
-  const bool IsAll = What.IsSure && From == 0 &&
+  const bool IsAll = Data.IsSure && From == 0 &&
                      Exec.numbers().isAtMost(Elements.InitLength, To);
   Elements.Values = isPlainChar(Old.T) ? Interval()
-                    : IsAll            ? What.Values
-                                       : Elements.Values.join(What.Values);
-  if (What.IsSure && Exec.numbers().isAtMost(From, Elements.InitLength)) {
+                    : IsAll            ? Data.Values
+                                       : Elements.Values.join(Data.Values);
+  if (Data.IsSure && Exec.numbers().isAtMost(From, Elements.InitLength)) {
     Elements.InitLength = Exec.upperBoundOf(Elements.InitLength, To);
     Exec.assumeAtMost(Elements.InitLength, Old.Length);
   }
@@ -164,12 +164,12 @@ void writeElements(Path &Exec, NodeId Array, const LinearExpr &From,
 
 void writeElement(Path &Exec, NodeId Array, const LinearExpr &Index,
                   const Value &V) {
-  Written What;
+  Written Data;
   if (V.K == Value::Number) {
-    What.Values = Exec.numbers().bounds(V.N);
-    What.IsNotZero = Exec.numbers().isNotZero(V.N);
+    Data.Values = Exec.numbers().bounds(V.N);
+    Data.IsNotZero = Exec.numbers().isNotZero(V.N);
   }
-  writeElements(Exec, Array, Index, Index + 1, What);
+  writeElements(Exec, Array, Index, Index + 1, Data);
   if (V.K == Value::Number && !Exec.isOver())
     Exec.S.edit(Array).Elements.LastAccess = {Index, V.N};
 }

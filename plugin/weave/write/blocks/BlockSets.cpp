@@ -11,8 +11,9 @@ namespace transver {
 /// that implements it. Addresses are passed as integers, except that ADD
 /// receives a pointer.
 static Code expandSetOperation(Firing &F, const CExpr &Call) {
-  const StringRef Word = Call.Operands[0]->Text, Set = Call.Operands[1]->Text;
-  const Code Function = F.Unit.BlockSets->function(F.S.Automaton, Set, Word);
+  const StringRef Keyword = Call.Operands[0]->Text,
+                  Set = Call.Operands[1]->Text;
+  const Code Function = F.Unit.BlockSets->function(F.S.Automaton, Set, Keyword);
   if (Function.empty())
     return "(void)0";
   const Code Event = emitBlockSetEvent(F, Call);
@@ -22,7 +23,7 @@ static Code expandSetOperation(Firing &F, const CExpr &Call) {
   for (const auto &Each : llvm::drop_begin(Call.Operands, IsKnown ? 3 : 2))
     Arguments.push_back(c::cast(!Arguments.empty() ? F.Unit.AddressType
                                 : IsKnown          ? "const void *"
-                                : Word == "ADD"    ? "void *"
+                                : Keyword == "ADD" ? "void *"
                                                    : F.Unit.AddressType,
                                 c::primary(F.expression(*Each))));
   const Code Whole = c::call(Function, Arguments);

@@ -15,13 +15,13 @@ Code expandBLUR(Firing &F, const CExpr &Call) {
     return "(void)0";
   // CBMC treats an undefined function named `nondet_*` as nondeterministic. Its
   // results are not extracted from the trace as program inputs.
-  const c::Word Words[] = {{"WORD", Unit.AddressType},
-                           {"VALID", ValidMemory},
-                           {"BYTE", "nondet_transver_byte"}};
-  Unit.Shared.line(BlurC.lines("declarations", Words));
+  const c::Substitution Substitutions[] = {{"WORD", Unit.AddressType},
+                                           {"VALID", ValidMemory},
+                                           {"BYTE", "nondet_transver_byte"}};
+  Unit.Shared.line(BlurC.lines("declarations", Substitutions));
   const Code Function =
       Unit.Shared.function("blur", "void", c::quote("$0 end", Unit.AddressType),
-                           BlurC.body("blur", Words));
+                           BlurC.body("blur", Substitutions));
   return c::call(
       Function,
       c::cast(Unit.AddressType, c::primary(F.expression(*Call.Operands[1]))));

@@ -11,9 +11,10 @@ namespace {
 
 /// Expands FITS in a helper, whose parameters have the operation's types.
 Code fitsInHelper(Firing &F, const Arith &A) {
-  const char *const Words[] = {"add", "sub", "mul", "div", "rem", "shl", "neg"};
-  F.Helper->Stem = std::string(Words[static_cast<unsigned>(A.Kind)]) + "_" +
-                   typeSuffix(A.Type, F.Context);
+  const char *const OperationNames[] = {"add", "sub", "mul", "div",
+                                        "rem", "shl", "neg"};
+  F.Helper->Stem = std::string(OperationNames[static_cast<unsigned>(A.Kind)]) +
+                   "_" + typeSuffix(A.Type, F.Context);
   FitsOperands Texts;
   Texts.Left = F.pass(F.operand(A.Left), A.Type);
   if (A.Kind != ArithKind::Neg)

@@ -1,4 +1,4 @@
-//===- Turns.cpp - Lazy sequentialization of threads ----------------------===//
+//===- Sequentialize.cpp - Lazy sequentialization of threads --------------===//
 //
 // Produces a sequential program whose executions are the interleavings of a
 // multithreaded one under sequential consistency (Inverso et al., "Bounded
@@ -101,7 +101,7 @@ public:
       return;
     for (MainName = "main_thread"; Unit.Fresh.isUsed(MainName);)
       MainName += '_';
-    HasTurns = P.Main && P.Main->IsVisible;
+    IsSequentialized = P.Main && P.Main->IsVisible;
     TraverseDecl(Context.getTranslationUnitDecl());
     for (const CallExpr *Call : P.Primitives)
       Spelled.set(Call->getCallee()->IgnoreParenCasts()->getExprLoc(),
@@ -119,7 +119,7 @@ public:
         UsesHeap |= makeResumable(Unit, P, *F, Spelled);
         Bodies.push_back(Unit.rangeOf(*Decl->getBody()));
       }
-    if (HasTurns)
+    if (IsSequentialized)
       writeMain();
     for (const auto &[At, Text] : Spelled.Tokens)
       if (llvm::none_of(Bodies, [At = At](TokenRange Body) {
@@ -131,14 +131,14 @@ public:
   }
 
   bool VisitFunctionDecl(FunctionDecl *F) override {
-    if (F->isMain() && HasTurns)
+    if (F->isMain() && IsSequentialized)
       Spelled.set(F->getLocation(), MainName);
     if (!F->hasAttrs() && !F->isNoReturn())
       return true;
     // Remove `noreturn`, `pure` and `const`: the function returns when its
     // thread is suspended, and its result depends on the thread.
     const auto Its = P.Functions.find(F->getDefinition());
-    if (Its == P.Functions.end() || !HasTurns)
+    if (Its == P.Functions.end() || !IsSequentialized)
       return true;
     const TokenBuffer &Tokens = Unit.Tokens;
     TokenIndex At = Tokens.indexOf(F->getLocation());
@@ -199,7 +199,7 @@ public:
     if (V && V->getTLSKind())
       Spelled.set(E->getLocation(),
                   c::quote("$0[__transver_self]", V->getName()));
-    if (F && F->isMain() && HasTurns)
+    if (F && F->isMain() && IsSequentialized)
       Spelled.set(E->getLocation(), MainName);
     return true;
   }
@@ -382,7 +382,7 @@ private:
   ASTContext &Context;
   const Plan P;
   Spelling Spelled;
-  bool HasTurns = false;
+  bool IsSequentialized = false;
   std::string MainName;
   Codes Own; ///< Functions to emit after those of turns.c.
   /// The names and the parts of turns.c emitted so far. A function of turns.c
@@ -393,6 +393,6 @@ private:
 } // namespace
 } // namespace threads
 
-void takeTurns(LoweredUnit &Unit) { threads::Sequencer(Unit).run(); }
+void sequentializeThreads(LoweredUnit &Unit) { threads::Sequencer(Unit).run(); }
 
 } // namespace transver

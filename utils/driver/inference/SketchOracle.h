@@ -1,4 +1,4 @@
-//===- Teacher.h - Sampling states and checking guesses ---------*- C++ -*-===//
+//===- SketchOracle.h - Sampling states and checking guesses ----*- C++ -*-===//
 //
 // Proofs are learned from examples (Garg et al., CAV 2014), which have two
 // sources. Executing the sketch on small random inputs quickly yields thousands
@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_INFERENCE_TEACHER_H
-#define TRANSVER_DRIVER_INFERENCE_TEACHER_H
+#ifndef TRANSVER_DRIVER_INFERENCE_SKETCHORACLE_H
+#define TRANSVER_DRIVER_INFERENCE_SKETCHORACLE_H
 
 #include "driver/engines/Engine.h"
 #include "sketch/Fill.h"
@@ -17,7 +17,7 @@ namespace transver {
 
 /// The state of a path at a cut point.
 struct Seen {
-  TraceTag What;
+  TraceTag Tag;
   unsigned Place;
   Sample State;
 };
@@ -34,13 +34,13 @@ struct Path {
 };
 
 /// Returns a CBMC command line without the input file. It disables the built-in
-/// checks and unwinds loops \p Rounds times.
+/// checks and unwinds loops \p UnwindBound times.
 std::vector<std::string> boundedCommand(llvm::StringRef CBMC, const Task &T,
-                                        unsigned Rounds);
+                                        unsigned UnwindBound);
 
-class Teacher {
+class SketchOracle {
 public:
-  Teacher(llvm::StringRef CBMC, Session &S) : S(S), CBMC(CBMC) {}
+  SketchOracle(llvm::StringRef CBMC, Session &S) : S(S), CBMC(CBMC) {}
 
   /// Reads the sketch. On error, sets Failure and returns false.
   bool read(llvm::StringRef File);

@@ -1,4 +1,4 @@
-//===- LeftOut.h - Verdicts about a subset of executions --------*- C++ -*-===//
+//===- ExcludedExecutions.h - Partial verdicts ------------------*- C++ -*-===//
 //
 // With --condition, --base or --part, the engines check a residual program. Its
 // violations are violations of the original, but `true` covers only the
@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_PROGRAM_LEFTOUT_H
-#define TRANSVER_DRIVER_PROGRAM_LEFTOUT_H
+#ifndef TRANSVER_DRIVER_PROGRAM_EXCLUDEDEXECUTIONS_H
+#define TRANSVER_DRIVER_PROGRAM_EXCLUDEDEXECUTIONS_H
 
 #include "driver/support/Arguments.h"
 #include "llvm/Support/JSON.h"
@@ -16,10 +16,10 @@
 namespace transver {
 
 /// Describes the executions that \p Args excludes; empty if there are none.
-std::string describeLeftOut(const Arguments &Args);
+std::string describeExcluded(const Arguments &Args);
 
-/// Returns true if the plugin option \p Word excludes executions.
-bool leavesOut(llvm::StringRef Word);
+/// Returns true if the plugin option \p Arg excludes executions.
+bool excludesExecutions(llvm::StringRef Arg);
 
 /// Prints the JSON attributes that describe the excluded executions and
 /// identify the part for `transver join`.

@@ -1,6 +1,6 @@
-//===- LeftOut.cpp - Verdicts about a subset of executions ----------------===//
+//===- ExcludedExecutions.cpp - Verdicts about a subset of executions -----===//
 
-#include "driver/program/LeftOut.h"
+#include "driver/program/ExcludedExecutions.h"
 #include "driver/support/Files.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/StringExtras.h"
@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace transver {
 
-std::string describeLeftOut(const Arguments &Args) {
+std::string describeExcluded(const Arguments &Args) {
   if (Args.has(BaseOption.Name))
     return ("the executions shared with " + Args.get(BaseOption.Name)).str();
   if (Args.has(PartOption.Name))
@@ -18,9 +18,9 @@ std::string describeLeftOut(const Arguments &Args) {
                                  : "";
 }
 
-bool leavesOut(StringRef Word) {
+bool excludesExecutions(StringRef Arg) {
   return is_contained(ArrayRef<StringRef>({"condition", "base", "part"}),
-                      Word.split('=').first);
+                      Arg.split('=').first);
 }
 
 /// Returns a machine-independent description of the query, without engines,
@@ -33,19 +33,20 @@ static std::string questionOf(const Arguments &Args) {
       "--clang", "--reducer",   "--keep",           "--json",
       "--sarif", "--junit",     "--report",         "--witness",
       "-p",      "--write-test"};
-  std::vector<std::string> Words = Args.Words;
+  std::vector<std::string> PluginArgs = Args.PluginArgs;
   for (const auto &[Name, Value] : Args.Options)
     if (!is_contained(OfMachine, Name))
-      Words.push_back(Name + "=" + hashOfFile(Value).value_or(Value));
+      PluginArgs.push_back(Name + "=" + hashOfFile(Value).value_or(Value));
   for (StringRef Flag : Args.ClangFlags)
     if (Flag.take_front(2) == "-D" || !Flag.contains('/'))
-      Words.push_back(Flag.str());
-  return join(Words, " ");
+      PluginArgs.push_back(Flag.str());
+  return join(PluginArgs, " ");
 }
 
 void printLeftOut(const Arguments &Args, json::OStream &JSON) {
-  if (const std::string What = describeLeftOut(Args); !What.empty())
-    JSON.attribute("leftOut", utf8(What));
+  if (const std::string Description = describeExcluded(Args);
+      !Description.empty())
+    JSON.attribute("leftOut", utf8(Description));
   unsigned Part = 0, Parts = 0;
   const auto [Index, Count] = Args.get(PartOption.Name).split('/');
   if (Index.getAsInteger(10, Part) || Count.getAsInteger(10, Parts))

@@ -1,6 +1,6 @@
-//===- Teacher.cpp - Sampling states and checking guesses -----------------===//
+//===- SketchOracle.cpp - Sampling states and checking guesses ------------===//
 
-#include "driver/inference/Teacher.h"
+#include "driver/inference/SketchOracle.h"
 #include "driver/engines/Native.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
@@ -11,10 +11,10 @@ using namespace llvm;
 namespace transver {
 
 std::vector<std::string> boundedCommand(StringRef CBMC, const Task &T,
-                                        unsigned Rounds) {
+                                        unsigned UnwindBound) {
   std::vector<std::string> Command = {
       CBMC.str(), "--no-standard-checks", "--slice-formula", "--object-bits",
-      "11", "--unwinding-assertions", "--unwind", utostr(Rounds),
+      "11", "--unwinding-assertions", "--unwind", utostr(UnwindBound),
       // Otherwise CBMC treats an empty loop as the end of the execution.
       "--no-self-loops-to-assumptions"};
   if (T.Options.MallocMayFail)
@@ -26,7 +26,7 @@ std::vector<std::string> boundedCommand(StringRef CBMC, const Task &T,
   return Command;
 }
 
-bool Teacher::read(StringRef File) {
+bool SketchOracle::read(StringRef File) {
   auto Buffer = MemoryBuffer::getFile(File);
   Expected<Sketch> Read = Sketch::read(Buffer ? (*Buffer)->getBuffer() : "");
   if (!Read) {
@@ -40,7 +40,7 @@ bool Teacher::read(StringRef File) {
   return K.Refused.empty();
 }
 
-Filling Teacher::blank() const {
+Filling SketchOracle::blank() const {
   Filling With;
   With.Guesses.resize(K.Places.size());
   With.Links.resize(2 * K.Links);
@@ -49,14 +49,15 @@ Filling Teacher::blank() const {
   return With;
 }
 
-std::string Teacher::runtime(StringRef Name) const {
-  auto Buffer = MemoryBuffer::getFile(S.T.RuntimeFolder + "/" + Name);
+std::string SketchOracle::runtime(StringRef Name) const {
+  auto Buffer = MemoryBuffer::getFile(S.T.RuntimeDir + "/" + Name);
   return Buffer
              ? (*Buffer)->getBuffer().str()
              : "_Static_assert(0, \"" + Name.str() + " is not installed\");\n";
 }
 
-void Teacher::add(Path &To, StringRef Name, ArrayRef<Number> Values) const {
+void SketchOracle::add(Path &To, StringRef Name,
+                       ArrayRef<Number> Values) const {
   unsigned Place = 0;
   if (Name.substr(1).getAsInteger(10, Place) || Place >= K.Places.size())
     return;
@@ -84,21 +85,21 @@ static Number fromBits(StringRef Value) {
   return Number(N);
 }
 
-std::optional<std::vector<Path>> Teacher::check(const Filling &With,
-                                                double Seconds) {
+std::optional<std::vector<Path>> SketchOracle::check(const Filling &With,
+                                                     double Seconds) {
   if (!S.write("rounds.i",
                settings(With) + runtime("induction-cbmc.h") + fill(K, With),
                Failure))
     return {};
-  unsigned Rounds = K.Rounds;
+  unsigned UnwindBound = K.UnwindBound;
   for (const Guess &G : With.Guesses)
-    Rounds = std::max(Rounds, G.Span);
-  std::vector<std::string> Command = boundedCommand(CBMC, S.T, Rounds + 3);
+    UnwindBound = std::max(UnwindBound, G.Span);
+  std::vector<std::string> Command = boundedCommand(CBMC, S.T, UnwindBound + 3);
   Command.push_back(S.file("rounds.i"));
   if (With.TracesIterations)
     Command.push_back("--trace");
   const ProcessStatus E = S.run(Command, {}, Seconds);
-  if (E.What != ProcessStatus::How::Exited ||
+  if (E.Termination != ProcessStatus::How::Exited ||
       !StringRef(S.log()).contains("\nVERIFICATION ") ||
       StringRef(S.log()).contains("\nVERIFICATION ERROR")) {
     Failure = S.ended("cbmc", E);
@@ -125,18 +126,18 @@ std::optional<std::vector<Path>> Teacher::check(const Filling &With,
             "a loop that cannot be abstracted exceeds the unwinding bound");
         return {};
       }
-      const StringRef What = Text.substr(Text.rfind(' ') + 1);
-      if (!Name.contains(".assertion.") || What.empty())
+      const StringRef Label = Text.substr(Text.rfind(' ') + 1);
+      if (!Name.contains(".assertion.") || Label.empty())
         continue;
-      Paths.emplace_back().Fails = TraceTag(What[0]);
-      (void)What.drop_front().getAsInteger(10, Paths.back().Of);
+      Paths.emplace_back().Fails = TraceTag(Label[0]);
+      (void)Label.drop_front().getAsInteger(10, Paths.back().Of);
       ByName[Name] = Paths.size();
     }
   }
   return Paths;
 }
 
-std::vector<Path> Teacher::run(Overflow Overflows) {
+std::vector<Path> SketchOracle::run(Overflow Overflows) {
   Filling With = blank();
   With.For = Filling::Reader::Run;
   With.TracesHeads = true;
@@ -160,7 +161,7 @@ std::vector<Path> Teacher::run(Overflow Overflows) {
                    fill(K, With),
                Ignored) ||
       !S.run(Compile).exitedWith(0) ||
-      S.runProgram({S.file("rounds")}, {}, 2).What ==
+      S.runProgram({S.file("rounds")}, {}, 2).Termination ==
           ProcessStatus::How::NotRun)
     return {};
   std::vector<Path> Runs(1);
