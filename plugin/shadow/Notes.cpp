@@ -50,8 +50,8 @@ std::vector<NoteAt> NotePlan::notes(unsigned I) {
     for (EdgeId E = 0; E < C.Edges.size(); ++E)
       if (const WriteFact *W = Effects.facts(I).edge(E).Write; W && W->Var == V)
         Notes.push_back({E, false,
-                         W->LValue ? Note::Assigned : Note::ScalarInit, nullptr,
-                         V});
+                         W->LValue ? Note::Assigned : Note::Uninitialized,
+                         nullptr, V});
   for (const VarDecl *V : Mirrored.lookup(I))
     for (EdgeId E = 0; E < C.Edges.size(); ++E)
       if (const WriteFact *W = Effects.facts(I).edge(E).Write;

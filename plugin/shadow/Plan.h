@@ -77,15 +77,15 @@ enum class Note {
   Write, ///< Subject is about to be written.
   /// Like Write, but logs bytes; for a bit-field, those of its struct.
   WriteBytes,
-  Bytes,      ///< The call Subject writes a counted byte range.
-  CopyString, ///< The call Subject copies a string.
-  Free,       ///< The call Subject frees its first argument.
-  Allocated,  ///< The call Subject returned a new allocation.
-  Leave,      ///< The logged locals go out of scope.
-  Invalidate, ///< The log is incomplete: report no recurrence.
-  Assigned,   ///< Variable becomes initialized.
-  ScalarInit, ///< Variable becomes uninitialized.
-  Mirror,     ///< Variable was assigned the value of Subject.
+  Bytes,         ///< The call Subject writes a counted byte range.
+  CopyString,    ///< The call Subject copies a string.
+  Free,          ///< The call Subject frees its first argument.
+  Allocated,     ///< The call Subject returned a new allocation.
+  Leave,         ///< The logged locals go out of scope.
+  Invalidate,    ///< The log is incomplete: report no recurrence.
+  Assigned,      ///< Variable becomes initialized.
+  Uninitialized, ///< Variable becomes uninitialized.
+  Mirror,        ///< Variable was assigned the value of Subject.
   // For separately compiled units; see PlanOptions::WholeProgram.
   WriteWide,      ///< Subject, a named global, is about to be written.
   WriteBytesWide, ///< Like WriteWide, but logs bytes.

@@ -295,7 +295,7 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
 Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
   switch (N.NoteKind) {
   case Note::Assigned:
-  case Note::ScalarInit:
+  case Note::Uninitialized:
     return c::assign(Copies.Flags.lookup(N.Variable->getCanonicalDecl()),
                      int(N.NoteKind == Note::Assigned));
   case Note::Leave: {
