@@ -31,6 +31,7 @@
 #include "llvm/ADT/StringMap.h"
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -90,7 +91,7 @@ using OperandText = std::function<Code(const clang::Expr *)>;
 struct Site {
   unsigned Automaton = 0; ///< Index into the list of automata.
   const Edge *E = nullptr;
-  bool Before = false;       ///< Before the edge, rather than after it.
+  bool Before = false; ///< Before the edge, rather than after it.
   /// The code goes at the label where the edge starts.
   bool AtLabel = false;
   /// The code goes at the loop head where the edge starts.
@@ -98,7 +99,7 @@ struct Site {
   /// The program ends at this edge; the code follows all other sites before the
   /// edge.
   bool AtProgramEnd = false;
-  bool Dynamic = false;      ///< The reaction depends on the state.
+  bool Dynamic = false; ///< The reaction depends on the state.
   /// For an automaton FOR EACH LOOP, the head of the loop whose instance
   /// reacts.
   LocationId Loop = NoLoop;
@@ -176,8 +177,8 @@ private:
   bool KnowsAddresses = false;
   /// Valid if KnowsAddresses is set.
   llvm::SetVector<const clang::VarDecl *> AddressTaken;
-  std::unique_ptr<CallTargets> Calls;                   ///< Built on demand.
-  std::optional<TypePunning> Punning;                   ///< Built on demand.
+  std::unique_ptr<CallTargets> Calls; ///< Built on demand.
+  std::optional<TypePunning> Punning; ///< Built on demand.
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> Index;
   /// Caches mayHold, by the callee's type and by name.
   llvm::DenseMap<const clang::Type *, llvm::StringMap<bool>> MayHold;

@@ -15,6 +15,7 @@
 #include "analysis/init/Outcomes.h"
 #include "cfa/CFA.h"
 #include "support/Fits.h"
+#include <optional>
 
 namespace transver {
 

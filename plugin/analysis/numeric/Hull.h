@@ -19,6 +19,7 @@
 
 #include "analysis/numeric/Polyhedron.h"
 #include "llvm/ADT/DenseMap.h"
+#include <optional>
 
 namespace transver::linear {
 

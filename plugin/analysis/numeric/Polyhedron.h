@@ -17,6 +17,7 @@
 #include "analysis/numeric/Simplex.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
 #include <memory>
+#include <optional>
 
 namespace transver::linear {
 

@@ -17,6 +17,7 @@
 #include "analysis/shape/abstraction/StateSet.h"
 #include "analysis/shape/domain/Path.h"
 #include <deque>
+#include <optional>
 
 namespace transver::shape {
 

@@ -37,6 +37,7 @@
 #include "cfa/CFA.h"
 #include "support/Fits.h"
 #include <cstdint>
+#include <optional>
 
 namespace transver {
 

@@ -16,6 +16,7 @@
 #include "analysis/value/BufferBounds.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "analysis/value/Widening.h"
+#include <optional>
 
 namespace transver {
 

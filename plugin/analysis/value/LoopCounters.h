@@ -22,6 +22,7 @@
 #include "analysis/value/IntervalTransfer.h"
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/MapVector.h"
+#include <optional>
 
 namespace transver {
 

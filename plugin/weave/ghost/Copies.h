@@ -19,6 +19,7 @@
 #include "weave/unit/Instance.h"
 #include "weave/unit/LocalNames.h"
 #include <map>
+#include <optional>
 
 namespace transver {
 

@@ -19,6 +19,7 @@
 #include "weave/ghost/Roots.h"
 #include "weave/ghost/Shadows.h"
 #include "weave/ghost/Watched.h"
+#include <optional>
 
 namespace transver {
 

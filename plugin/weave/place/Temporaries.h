@@ -11,6 +11,7 @@
 
 #include "weave/place/Frame.h"
 #include "weave/unit/LocalNames.h"
+#include <optional>
 
 namespace transver {
 

@@ -12,6 +12,7 @@
 
 #include "weave/unit/UnitWeave.h"
 #include "llvm/ADT/SetVector.h"
+#include <optional>
 
 namespace transver {
 
@@ -25,7 +26,7 @@ struct ExprInfo {
   bool Writes = false;
   /// The expression reads an object that may change asynchronously.
   bool Volatile = false;
-  bool Woven = false;    ///< The expression contains instrumentation.
+  bool Woven = false; ///< The expression contains instrumentation.
   /// The instrumentation cannot be moved in front of the expression.
   bool Replaced = false;
   unsigned Depth = 0; ///< The nesting depth of parentheses in the output.

@@ -18,6 +18,7 @@
 #include "weave/write/Firing.h"
 #include "weave/write/LValuePath.h"
 #include <map>
+#include <optional>
 
 namespace transver {
 

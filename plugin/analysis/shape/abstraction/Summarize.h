@@ -4,6 +4,7 @@
 #define TRANSVER_ANALYSIS_SHAPE_ABSTRACTION_SUMMARIZE_H
 
 #include "analysis/shape/domain/ShapeContext.h"
+#include <optional>
 
 namespace transver::shape {
 

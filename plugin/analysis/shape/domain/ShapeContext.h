@@ -12,6 +12,7 @@
 #include "analysis/shape/domain/FunctionInfo.h"
 #include "analysis/shape/domain/State.h"
 #include "llvm/ADT/SetVector.h"
+#include <optional>
 #include <set>
 
 namespace transver::shape {

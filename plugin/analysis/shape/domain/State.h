@@ -29,6 +29,7 @@
 #include "analysis/numeric/Polyhedron.h"
 #include "analysis/shape/domain/CopyOnWrite.h"
 #include "cfa/CFA.h"
+#include <optional>
 
 namespace transver::shape {
 
@@ -125,7 +126,7 @@ struct Pattern {
   bool IsInitialized = false, IsString = false, IsStringInitialized = false;
   /// The storage of the block that the pointer owns.
   Storage Lifetime = Storage::Heap;
-  const clang::Type *T = nullptr;   ///< See Node::T.
+  const clang::Type *T = nullptr; ///< See Node::T.
   NodeId To = 0;
   Interval Values = Interval::empty();
   /// For an array: bounds of Node::Length and of the positions in Contents.

@@ -11,6 +11,7 @@
 #define TRANSVER_ANALYSIS_SHAPE_TRANSFER_ARITHMETIC_H
 
 #include "analysis/shape/domain/Path.h"
+#include <optional>
 
 namespace transver::shape {
 

@@ -13,6 +13,7 @@
 #define TRANSVER_ANALYSIS_SHAPE_TRANSFER_MEMORY_H
 
 #include "analysis/shape/domain/Path.h"
+#include <optional>
 
 namespace transver::shape {
 
