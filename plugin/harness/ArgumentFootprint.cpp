@@ -44,7 +44,8 @@ public:
     return true;
   }
   bool VisitCompoundStmt(CompoundStmt *S) override {
-    // The last statement may be the value of a statement expression.
+    // Record the calls whose result is unused. Skip the last statement, which
+    // may be the value of a statement expression.
     for (const Stmt *Each : S->body())
       if (isa<CallExpr>(Each) && Each != S->body_back())
         Statements.insert(Each);
@@ -152,8 +153,9 @@ private:
     });
     return IsPlain;
   }
-  /// Whether \p E returns fresh memory, which has not been used with another
-  /// type.
+  /// Whether \p E is a call that is assumed to return newly allocated memory: a
+  /// call of an undefined function without pointer arguments. Such memory has
+  /// not been used with another type.
   static bool isNew(const Expr &E) {
     const auto *Call = dyn_cast<CallExpr>(E.IgnoreParens());
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
@@ -185,7 +187,7 @@ private:
                : nullptr;
   }
   /// Returns the type of the complete object to which \p Argument points, or
-  /// null if the expression does not reveal it.
+  /// null if that type cannot be determined from the expression.
   const clang::Type *objectOf(const Expr &Argument) const {
     if (!Argument.getType()->isPointerType())
       return nullptr;
@@ -261,7 +263,8 @@ QualType ArgumentFootprint::objectAt(const FunctionDecl &F, unsigned I) const {
   const QualType To = F.getParamDecl(I)->getType()->getPointeeType();
   if (To.isNull() || Its == Functions.end() || Its->second.OtherUses)
     return {};
-  // There is no entry if all calls pass null or a string literal.
+  // The parameter has no entry in Objects if all calls pass null or a string
+  // literal for it.
   const auto Object = Its->second.Objects.find(I);
   if (Object == Its->second.Objects.end() || Object->second == canonical(To))
     return To;

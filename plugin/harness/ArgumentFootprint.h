@@ -29,31 +29,36 @@ public:
   enum class Content {
     Nothing,
     Numbers,
-    Pointers ///< It has pointers, through which more memory is reachable.
+    /// The object contains pointers, through which more memory is reachable.
+    Pointers
   };
-  /// A pointer to \p To may point into a larger object. Returns what the rest
-  /// of that object may contain.
+  /// A pointer to the type \p To may point into a larger object, such as an
+  /// array or an enclosing struct. Returns whether the rest of that object may
+  /// contain numbers or pointers, or Nothing if there is no larger object.
   Content getEnclosingContent(clang::QualType To) const;
   /// Returns the type of the complete object that all calls pass as parameter
   /// \p I of \p F: the pointee type or an array of it. Returns a null type if
   /// it is unknown.
   clang::QualType objectAt(const clang::FunctionDecl &F, unsigned I) const;
-  /// Whether \p F may receive a writable address as a variadic argument or as
-  /// an integer.
+  /// Whether the function \p F may receive the address of writable memory that
+  /// its parameter types do not describe: as a variadic argument, or converted
+  /// to an integer.
   bool hasUntypedAddresses(const clang::FunctionDecl &F) const;
-  /// Whether a callback passed to \p F may have side effects, so that the
-  /// number of its calls matters.
+  /// Whether a callback passed to \p F may have side effects, so that it
+  /// matters how often \p F calls the callback.
   bool hasCallbackWithEffects(const clang::FunctionDecl &F) const;
 
 private:
   class Finder;
   struct Calls {
-    int OtherUses = 0; ///< The number of references that are not direct calls.
+    /// The number of references to the function other than direct calls.
+    int OtherUses = 0;
     bool HasVariadicAddress = false, HasEffects = false, HasWideNumber = false;
     llvm::DenseMap<unsigned, const clang::Type *> Objects;
   };
   llvm::DenseMap<const clang::Decl *, Calls> Functions;
-  /// The results of the analysis, by canonical pointee type.
+  /// For each canonical pointee type, the kind of data in the larger objects
+  /// that a pointer to that type may point into.
   llvm::DenseMap<const clang::Type *, Content> Wider;
   bool HasAddressesAsNumbers = false;
   /// The source and target pointee types of each pointer cast.

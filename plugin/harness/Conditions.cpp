@@ -9,15 +9,16 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// The maximum number of integer inputs that are compared with each other.
+/// The maximum number of integer inputs for which candidate preconditions that
+/// relate two inputs, such as `a < b`, are generated.
 constexpr size_t MaxPaired = 4;
 
 Code both(const Code &A, const Code &B) {
   return A.str() == B.str() ? A : c::list({A, B}, " && ");
 }
 
-/// Returns the condition that the integer \p S of type \p T is negative or in
-/// the relation \p Less to \p Limit.
+/// Returns the C condition that the integer input \p S of type \p T is either
+/// negative or below \p Limit. \p Less is the comparison operator, `<` or `<=`.
 Code fits(const AccessPath &S, QualType T, StringRef Less, const Code &Limit) {
   return c::quote(T->isSignedIntegerType()
                       ? "$0 < 0 || (unsigned long long)$0$1$2"
@@ -30,7 +31,8 @@ Code fits(const AccessPath &S, QualType T, StringRef Less, const Code &Limit) {
 std::vector<Precondition> instantiateTemplates(const Arguments &Made,
                                                const ASTContext &Context) {
   std::vector<Precondition> All;
-  // Adds the condition that appends Relation, such as " != 0", to S.
+  // Adds the candidate precondition that consists of the input S followed by
+  // Relation, such as " != 0".
   const auto Compare = [&](unsigned Cost, const AccessPath &S,
                            const char *Relation) {
     All.emplace_back(Cost, S.Text + Relation, c::paste({S.LValue, Relation}),
@@ -73,7 +75,8 @@ std::vector<Precondition> instantiateTemplates(const Arguments &Made,
           All.emplace_back(
               2, S.Text + Less + "the number of elements at " + P.Text,
               fits(S, T, Less, Count), Where);
-        // For functions that access a few elements past the index.
+        // Also require a few spare elements, for functions that access elements
+        // past the index.
         for (const char *More : {"1", "3", "7"})
           All.emplace_back(
               3,

@@ -18,15 +18,17 @@
 
 namespace transver {
 
-/// An lvalue, spelled both for the harness (LValue) and for the user (Text).
+/// An lvalue that is an input of the function, such as `p->next`. LValue is its
+/// spelling in the generated harness, and Text its spelling for the user.
 struct AccessPath {
   Code LValue;
   std::string Text;
-  /// The condition under which it can be accessed: the conjunction of the
-  /// pointers on its access path. Empty if there are none.
+  /// The C condition under which the lvalue can be accessed: all pointers that
+  /// it dereferences are non-null. Empty if it dereferences no pointer.
   Code If = {};
   unsigned Depth = 0;
-  /// If the lvalue is `*p`, the two spellings of p; otherwise empty.
+  /// If the lvalue is `*p`, the spellings of the pointer `p` in the harness and
+  /// for the user. Both are empty otherwise.
   Code Through = {};
   std::string ThroughText = {};
 
@@ -61,8 +63,8 @@ struct Pointer {
   AccessPath S;
   Code Count;
   clang::QualType To;
-  /// The harness variable with the number of elements before the pointer, or
-  /// empty.
+  /// The harness variable that holds the number of array elements before the
+  /// one pointed to. Empty if the pointer points to the start of its object.
   Code Ahead = {};
 };
 
@@ -72,7 +74,8 @@ struct Arguments {
   std::vector<std::pair<AccessPath, clang::QualType>> Numbers;
   /// The lengths of the arrays that the function indexes.
   std::set<uint64_t> Lengths;
-  /// Whether pointers may alias, which `__entry_shares` records.
+  /// Whether the harness may make two pointer inputs point to the same object.
+  /// Its variable `__entry_shares` records at run time whether it has done so.
   bool MayAlias = false;
 };
 
@@ -81,8 +84,9 @@ struct Precondition {
   unsigned Cost;
   std::string Text;
   Code Holds;
-  /// If the condition is that an expression does not overflow, the length of
-  /// that expression, with which Text begins; otherwise 0.
+  /// For a precondition that an expression does not overflow, Text begins with
+  /// that expression, and this is the expression's length in characters. It is
+  /// 0 for other preconditions.
   unsigned ExpressionLength = 0;
 
   /// Creates the precondition "\p Where implies \p Test", described as \p Description.

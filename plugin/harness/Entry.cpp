@@ -17,10 +17,12 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Limits on the pointer depth, the number of objects, and the number of array
-/// elements that are initialized individually.
+/// Limits on the input data that the harness builds: the length of a chain of
+/// pointers, the number of objects, and the number of array elements that are
+/// initialized individually.
 constexpr unsigned MaxDepth = 3, MaxObjects = 24, MaxElements = 2;
-/// The number of earlier pointers of the same type that a pointer may alias.
+/// The maximum number of previously initialized pointer inputs of the same type
+/// that the harness lets a pointer input alias.
 constexpr unsigned MaxShared = 3;
 
 /// Returns the type of \p P after array-to-pointer decay.
@@ -63,8 +65,9 @@ public:
     Body.append({std::exchange(IsInLine, false) ? "\n" : "",
                  modelLineMarker(Name, At)});
   }
-  /// Attributes the following inputs to the object \p Text, or to the harness's
-  /// own choices if \p Text is empty.
+  /// Emits a line marker so that the nondeterministic values read next are
+  /// reported as values of the object named \p Text. If \p Text is empty, they
+  /// count as internal choices of the harness.
   void attributeInputsTo(StringRef Text) {
     mark(":" + Text + "@" + File, Line);
   }
@@ -113,7 +116,8 @@ public:
       std::string Text = P.getNameAsString();
       if (Text.empty())
         Text = "argument " + std::to_string(I + 1);
-      // A `void *` points to the type that the function casts it to.
+      // Let a `void *` parameter point to an object of the type that the
+      // function casts the parameter to.
       const QualType CastPointee = Usage.getCastPointee(P);
       const QualType Type = CastPointee.isNull()
                                 ? typeOf(P).getUnqualifiedType()
@@ -213,7 +217,7 @@ private:
     return T->isArithmeticType() && !T->isBooleanType();
   }
 
-  /// Havocs the bytes of \p S.
+  /// Emits code that fills the object \p S with arbitrary bytes.
   void bytes(const AccessPath &S, bool IsArray = false) {
     Out.addInitialization(
         S.Text,
@@ -349,8 +353,9 @@ private:
     Out.assume(c::quote("$0 >= 1 && $0 <= $1", Count, Most));
   }
 
-  /// Makes the pointer \p S of type \p T point to a new object, or to a new
-  /// array of \p Count elements if that is not empty.
+  /// Makes the pointer \p S of type \p T point to a new object. If \p Count is
+  /// not empty, the object is an array, and \p Count is the harness variable
+  /// for its number of elements.
   void makeObject(QualType T, const AccessPath &S, const Code &Count) {
     const QualType To = T->getPointeeType();
     ++Objects;
@@ -398,8 +403,8 @@ private:
     const Code All = c::list(
         {Ahead.empty() ? Count : c::quote("($0 + $1)", Ahead, Count), Size},
         " * ");
-    // Zero the memory, because aliases may point to it before it is
-    // initialized.
+    // Zero the allocation, because another pointer input may alias the memory
+    // before the harness has initialized it.
     Out.add("$0 = calloc(1, $1);", Block, All);
     Out.assume(c::quote("$0 != 0", Block));
     Out.add("$0 = $1;", S.LValue, as(T, Block));

@@ -29,19 +29,24 @@ namespace transver {
 
 /// Options for generating a harness.
 struct Entry {
-  std::string Function; ///< The entry function; empty if there is no harness.
-  /// The preconditions to assume, by Precondition::Text.
+  /// The name of the function to call. Empty if no harness is requested.
+  std::string Function;
+  /// The preconditions that the harness assumes, each identified by its
+  /// description (Precondition::Text).
   std::vector<std::string> Preconditions;
-  /// True if an automaton checks the state at program exit, as for leaks.
+  /// True if a property automaton checks the state at program exit, as the
+  /// check for memory leaks does.
   bool ChecksExit = false;
-  /// Makes the harness log which candidate preconditions hold, for replay.
+  /// Makes the harness log which candidate preconditions its inputs satisfy.
+  /// The driver reads this log when it replays a counterexample.
   bool LogsPreconditions = false;
-  /// Makes the harness assume each candidate precondition whose enumerator
-  /// (PreconditionSwitch) is nonzero, instead of logging it. The driver toggles
-  /// the enumerators in the output.
+  /// Makes the harness define an enumerator (see PreconditionSwitch) for each
+  /// candidate precondition, and assume the candidate if the enumerator is
+  /// nonzero. Nothing is logged in this mode. The driver selects candidates by
+  /// editing the enumerators in the generated source.
   bool HasPreconditionSwitches = false;
-  /// Omits the call of the function, to check that the preconditions are
-  /// satisfiable.
+  /// Omits the call of the function from the harness. Such a harness serves to
+  /// check that the assumed preconditions are satisfiable.
   bool OmitsCall = false;
 };
 

@@ -17,9 +17,10 @@ namespace {
 
 constexpr char InputPrefix[] = "__VERIFIER_nondet_";
 
-/// Whether \p F is an input function whose name not all engines recognize, such
-/// as `__VERIFIER_nondet_u32` or `nondet_int`, and whose result is a pointer, a
-/// struct, or of a type that has a standard input function.
+/// Whether \p F returns a nondeterministic input but has a name that not all
+/// verification engines recognize, such as `__VERIFIER_nondet_u32` or
+/// `nondet_int`. Its result must be a pointer, a struct, or of a type for which
+/// a standard `__VERIFIER_nondet_*` function exists.
 bool isNonstandardInput(const FunctionDecl &F) {
   StringRef Name = F.getName();
   const bool IsShort = !Name.consume_front(InputPrefix);
@@ -52,8 +53,8 @@ Code signature(const FunctionDecl &F, StringRef Name, QualType Result) {
   return Head;
 }
 
-/// Whether the pointer \p From converts to \p To: they have the same pointee
-/// type, or one of them is `void *`.
+/// Whether a pointer of type \p From can be passed as type \p To: both types
+/// have the same pointee type, or one of them is `void *`.
 bool isCompatiblePointer(QualType To, QualType From,
                          const ASTContext &Context) {
   if (!To->isPointerType() || !From->isPointerType() ||
@@ -73,16 +74,18 @@ Code objectAs(QualType T, const Code &Pointer, const ASTContext &Context) {
                   converted(Context.getPointerType(T), Pointer, Context));
 }
 
-/// Generates code that creates arbitrary values. Pointers point to new objects
-/// up to the depth Reach. Deeper pointers get arbitrary bytes, so dereferencing
-/// them cannot be proved safe.
+/// Generates C code that creates arbitrary values. Pointers in such a value
+/// point to new objects, up to a chain of Reach pointers. Pointers beyond that
+/// depth are filled with arbitrary bytes, so dereferencing them cannot be
+/// proved safe.
 class ValueMaker {
 public:
   ValueMaker(const ASTContext &Context, const PointerUses &Uses, unsigned Reach)
       : Before(Context), Context(Context), Uses(Uses), Reach(Reach) {}
 
   static constexpr unsigned MaxReach = 3;
-  /// Whether the code needs more objects than engines can handle.
+  /// Whether the generated code allocates more objects than the verification
+  /// engines can handle.
   bool isTooLarge() const { return Objects > MaxObjects; }
 
   /// Havocs the bytes of \p LValue.
@@ -103,9 +106,9 @@ public:
                                                        Context)));
   }
 
-  /// Concatenates the results of \p Each for the elements or members of the
-  /// aggregate \p LValue. Its last argument is whether the program may read the
-  /// part.
+  /// Calls \p Each for every element or member of the aggregate \p LValue of
+  /// type \p T, and concatenates the resulting code. \p Each receives the type
+  /// of the part, its lvalue, and whether the program may read it.
   Code forParts(QualType T, const Code &LValue,
                 llvm::function_ref<Code(QualType, const Code &, bool)> Each) {
     Codes Steps;
@@ -130,8 +133,8 @@ public:
     return c::sequence(Steps);
   }
 
-  /// Initializes the uninitialized \p LValue with an arbitrary value of type \p
-  /// T.
+  /// Initializes the uninitialized \p LValue with an arbitrary value of type
+  /// \p T.
   Code fill(QualType T, const Code &LValue, unsigned Depth) {
     T = T.getUnqualifiedType();
     if (T->isPointerType())
@@ -157,7 +160,8 @@ public:
     const auto Set = [&](const Code &Value) {
       return c::assign(LValue, converted(T, Value, Context));
     };
-    // A pointer to an incomplete type is only a handle.
+    // The program cannot dereference a pointer to an incomplete type, so an
+    // arbitrary address within a static array suffices.
     if (To->isIncompleteType() && !To->isVoidType())
       return c::statements(
           "{ static char names[256]; $0; }",
@@ -178,7 +182,8 @@ public:
                                           : c::quote("(*$0)", LValue),
                                       Depth + 1))});
   }
-  /// Nondeterministically executes make() or leaves \p LValue unchanged.
+  /// Returns code that nondeterministically either runs the code from make() or
+  /// leaves the pointer \p LValue unchanged.
   Code mayMake(QualType T, const Code &LValue, unsigned Depth) {
     const Code Choice = Before.choice();
     return c::ifThen(Choice, make(T, LValue, Depth));
@@ -186,7 +191,8 @@ public:
 
   ModelDeclarations Before;
   bool CreatesPointers = false;
-  /// True if a type is unsupported, so that there can be no stub.
+  /// True if a value of an unsupported type was requested, in which case no
+  /// stub can be generated.
   bool Fails = false;
 
 private:
@@ -210,9 +216,10 @@ public:
   static constexpr unsigned MaxDepth = 2;
 
   /// Returns code that marks a point at which the real function may do more
-  /// than the stub, so that no proof is claimed if it is reachable
-  /// (shared/ModelLimits.h). The code also reads an int input, which keeps a
-  /// test generator from exhausting all executions.
+  /// than the stub. No proof is claimed if that point is reachable
+  /// (shared/ModelLimits.h). The marker is a call of the function named
+  /// \p Bound. The code also reads an int input, so that a test generator
+  /// cannot conclude that it has explored all executions.
   Code modelLimit(const llvm::Twine &Bound, const Code &Pointer = {}) {
     if (!MayBeLinked)
       return {};
@@ -264,8 +271,10 @@ public:
   }
 
 private:
-  /// Handles the rest of the complete object that contains the \p To at \p
-  /// Pointer.
+  /// \p Pointer points to an object of type \p To, which may be part of a
+  /// larger object. Returns code that marks a model limit (see modelLimit()) if
+  /// the real function could modify the rest of the larger object or follow
+  /// pointers in it.
   Code havocEnclosingObject(QualType To, const Code &Pointer) {
     const ArgumentFootprint::Content Is =
         Uses.Footprint.getEnclosingContent(To);
@@ -278,7 +287,7 @@ private:
                : modelLimit(HavocObjectLimit, c::cast("void *", Pointer));
   }
 
-  /// Implements the pointer case of the havoc.
+  /// Implements havoc() for an \p LValue of pointer type.
   Code havocPointer(QualType T, const Code &LValue, unsigned Depth,
                     QualType Whole) {
     const QualType To = T->getPointeeType();
@@ -313,8 +322,9 @@ private:
   const PointerUses &Uses;
   ValueMaker &Any;
   const bool HasBounds, IsDescribed;
-  /// Whether the program may have set the pointers on the current access
-  /// path.
+  /// Whether the program may have stored pointers in the struct members through
+  /// which the current object is reached. This is false inside a member that
+  /// the program never accesses.
   bool MayBeLinked = true;
 };
 
@@ -333,8 +343,8 @@ public:
   /// Whether the stub of an implicitly declared function returns `void *`
   /// instead of `int`.
   bool isRetyped() const { return !Wanted.isNull() && isImplicitlyDeclared(F); }
-  /// Returns the line marker that names the function and indicates whether its
-  /// behavior is guessed.
+  /// Returns the line marker for the stub. It contains the function's name and
+  /// a suffix that indicates whether the behavior is guessed or user-described.
   Code marker() const {
     return modelLineMarker(F.getName() +
                            (IsGuess ? StubSuffix
@@ -343,7 +353,8 @@ public:
                                 : ""));
   }
 
-  /// Returns the definition, or empty code if a type is unsupported.
+  /// Returns the C definition of the stub, or empty code if the function uses
+  /// an unsupported type.
   Code write() {
     const External Effect = externalOf(F);
     const int Freed = freedArgument(F);
@@ -370,8 +381,9 @@ public:
                     allocate(Result, "result", Effect == External::Resizes),
                     "return result"});
     else if (!New.empty() && Result->isIntegerType())
-      // By convention, a result of 0 means that the caller must free the
-      // allocation. After an error, it need not.
+      // By convention, a result of 0 means success, and the caller must then
+      // free the allocation stored through a parameter. After an error result,
+      // the caller need not free it.
       Steps.push_back(c::statements("$0 = 0; if (fails) { $1; } return result;",
                                     declare(Plain, "result", Context),
                                     Any.number(Plain, "result")));
@@ -390,8 +402,9 @@ public:
   }
 
 private:
-  /// A function that takes a size_t and returns `void *` is treated as an
-  /// allocator. Returns the index of that parameter, or -1.
+  /// Returns the index of the size parameter if the function looks like an
+  /// allocator, that is, takes a size_t and returns `void *`. Returns -1
+  /// otherwise.
   int sizeArgument() const {
     for (unsigned I = 0;
          F.getReturnType()->isVoidPointerType() && I < F.getNumParams(); ++I)
@@ -413,8 +426,9 @@ private:
     Codes Given, Steps;
     for (unsigned I = 0; I < F.getNumParams(); ++I) {
       const QualType T = F.getParamDecl(I)->getType();
-      // Read an input, so that a replay records that the stub was passed a
-      // pointer. The inputs for a result are recorded anyway.
+      // Read a nondeterministic input, so that the replay of a counterexample
+      // records that the stub was passed a pointer. A stub that returns a
+      // pointer reads inputs for its result anyway.
       if (T->isPointerType() && !Result->isPointerType())
         Given = {Any.Before.choice()};
       else if (T->isPointerType() && !T->getPointeeType().isConstQualified())
@@ -435,8 +449,10 @@ private:
     return c::sequence({c::sequence(Given), c::sequence(Steps)});
   }
 
-  /// Returns the size of an allocation: the size arguments if there are any,
-  /// and otherwise the size of the pointee of \p T.
+  /// Returns the C expression for the size of the allocation that the stub
+  /// stores in the pointer \p LValue of type \p T. The size is computed from
+  /// the function's size arguments or, if there are none, is the size of the
+  /// pointee.
   Code sizeFor(QualType T, const Code &LValue) const {
     if (has(F, Trait::SizedBy1) || has(F, Trait::SizedBy2))
       return parameter(has(F, Trait::SizedBy2));
@@ -492,7 +508,8 @@ private:
     return c::sequence(Steps);
   }
 
-  /// Calls the function pointer \p Callee of type \p T any number of times.
+  /// Returns code with which the stub calls the callback \p Callee, a function
+  /// pointer of type \p T, any number of times with arbitrary arguments.
   Code callBack(QualType T, const Code &Callee) {
     const auto *Type = T->getPointeeType()->getAs<FunctionProtoType>();
     Any.Fails |= !Type;
@@ -518,7 +535,8 @@ private:
                          c::braces(c::sequence(Steps)));
   }
 
-  /// Returns an arbitrary value of type \p T from the stub.
+  /// Returns the statements with which the stub returns an arbitrary value of
+  /// type \p T.
   Code returnAnyValue(QualType T) {
     if (T->isPointerType() && isNonstandardInput(F))
       return c::quote("return $0", converted(T, Any.Before.count(), Context));
@@ -554,7 +572,9 @@ private:
   const bool IsDescribed;
   /// True if nothing is known about the function, so its behavior is guessed.
   const bool IsGuess;
-  /// The pointer type of the result to create, or null for the declared type.
+  /// The pointer type to which the program casts the function's result; the
+  /// stub creates a value of this type. Null if the declared result type is
+  /// used.
   const QualType Wanted;
   HavocEmitter Havoc;
 };
@@ -587,8 +607,9 @@ void emitStub(const FunctionDecl &F, const PointerUses &Uses, bool HasBounds,
     const Code Text = Attempt.write();
     if (Any.isTooLarge() && Reach > 1)
       continue;
-    // The definition uses the program's types and must follow the unit, so
-    // declare the function first.
+    // The stub's definition uses the program's types and must therefore come
+    // after the translation unit. Declare the function before the unit, so that
+    // calls see the new result type.
     if (Attempt.isRetyped() && !Text.empty())
       Before +=
           c::statements("$0void *$1();\n", Attempt.marker(), F.getName()).str();

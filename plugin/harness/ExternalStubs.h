@@ -26,8 +26,9 @@
 
 namespace transver {
 
-/// Whether \p F needs a stub: it is undefined and unknown, is described by the
-/// user, or is an input function with a nonstandard name.
+/// Whether a stub must be generated for \p F. That is the case for an undefined
+/// function that is unknown to the plugin or is described in the user's library
+/// file, and for an input function with a nonstandard name.
 bool needsStub(const clang::FunctionDecl &F);
 
 /// Generates a stub for \p F, if its types are supported, and appends it to the
@@ -39,18 +40,19 @@ bool needsStub(const clang::FunctionDecl &F);
 void emitStub(const clang::FunctionDecl &F, const PointerUses &Uses,
               bool HasBounds, std::string &Before, std::string &After);
 
-/// The helpers in utils/models/memory.c that stubs may call, besides
-/// OpaqueNames.
+/// The helper functions from utils/models/memory.c that stubs may call, in
+/// addition to those listed in OpaqueNames.
 inline const llvm::StringRef StubHelpers[] = {"__world_object", "__world_makes",
                                               "__world_hands"};
 
-/// Returns a definition of the verifier builtin \p F (support/Library.h) that
-/// matches the program's declaration, under its model name
+/// Returns a C definition of the verifier builtin \p F, an assertion or
+/// assumption function (support/Library.h). The definition matches the
+/// program's declaration of \p F, and has the name that nameInModel() returns
 /// (support/ModelCode.h).
 std::string emitVerifierBuiltin(const clang::FunctionDecl &F);
 
-/// Whether \p F is declared implicitly, so that its definition must precede the
-/// unit.
+/// Whether \p F is called without a prior declaration. Its stub must then
+/// precede the translation unit.
 bool isImplicitlyDeclared(const clang::FunctionDecl &F);
 
 } // namespace transver

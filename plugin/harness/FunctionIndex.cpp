@@ -140,8 +140,8 @@ private:
     return Rules;
   }
 
-  /// Appends the suppression comments in \p D to \p To. They affect the verdict
-  /// but are not among the tokens.
+  /// Appends the comments in \p D that suppress checks to the hash input \p To.
+  /// Such comments affect the verdict but are not among the hashed tokens.
   void addIgnored(const Decl &D, std::string &To) const {
     const SourceManager &SM = Context.getSourceManager();
     const PresumedLoc Begin = SM.getPresumedLoc(D.getBeginLoc()),

@@ -13,7 +13,8 @@ class HiddenFaultFinder {
 public:
   explicit HiddenFaultFinder(const ASTContext &Context) : Context(Context) {}
 
-  /// Pairs of a check (shared/Checks.def) and the reason why it is incomplete.
+  /// The findings so far. Each pairs the name of a check (shared/Checks.def)
+  /// with the reason why that check may miss a fault in the function.
   llvm::SetVector<std::pair<const char *, const char *>> Found;
 
   /// Inspects \p S and returns true if it may be a constant expression.

@@ -16,8 +16,9 @@
 
 namespace transver {
 
-/// Returns an object for each kind of such construct in \p F, with the `check`
-/// that would miss it and the reason `why`.
+/// Returns a JSON object for each kind of construct in \p F that can hide a
+/// fault in LLVM IR. The key `check` names the check that would miss the fault,
+/// and `why` gives the reason.
 llvm::json::Array findHiddenFaults(const clang::FunctionDecl &F);
 
 } // namespace transver

@@ -15,8 +15,9 @@ const Type *plain(QualType T) {
   return T.getCanonicalType().getUnqualifiedType().getTypePtr();
 }
 
-/// Returns the variable that \p E is or is a part of, or null if \p E
-/// dereferences a pointer.
+/// Returns the reference to the variable that the lvalue \p E denotes or lies
+/// within, such as `s` for `s.a[i]`. Returns null if \p E dereferences a
+/// pointer.
 const DeclRefExpr *variableOf(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();
@@ -43,7 +44,8 @@ public:
     return true;
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
-    // An enclosing read is visited before the reference.
+    // If this reference is only read, it is in Reads already, because the
+    // enclosing lvalue-to-rvalue cast is visited first.
     if (const auto *V = dyn_cast<VarDecl>(E->getDecl());
         V && V->hasGlobalStorage() && !Reads.count(E))
       Changed.insert(V->getCanonicalDecl());

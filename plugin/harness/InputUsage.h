@@ -22,9 +22,11 @@ namespace transver {
 struct InputUsage {
   explicit InputUsage(const clang::FunctionDecl &F);
 
-  /// Whether the code does arithmetic on pointers to \p T or reinterprets them.
+  /// Whether the function or its callees do arithmetic on pointers to \p T, or
+  /// cast such pointers to or from another type.
   bool isIndexed(clang::QualType T) const;
-  /// Whether it may access memory before the target of a pointer to \p T.
+  /// Whether the function or its callees may access memory before the target of
+  /// a pointer to \p T, by a negative index or a subtraction.
   bool isIndexedBackward(clang::QualType T) const;
   bool usesMember(const clang::FieldDecl *Member) const {
     return Members.count(Member->getCanonicalDecl());
@@ -36,15 +38,15 @@ struct InputUsage {
     return CastPointee.lookup(&P);
   }
 
-  /// The reachable file-scope variables that may have been modified before the
-  /// call.
+  /// The file-scope variables that the function or its callees refer to and
+  /// that may have been modified before the function is called.
   llvm::SetVector<const clang::VarDecl *> MutableGlobals;
   /// A static local variable that may have been modified, or null. The harness
   /// cannot havoc it.
   const clang::VarDecl *MutableStaticLocal = nullptr;
-  /// The code calls a function that frees or reallocates memory.
+  /// True if the function or its callees may free or reallocate memory.
   bool MayFree = false;
-  /// The code calls a function that may allocate memory.
+  /// True if the function or its callees may allocate memory.
   bool MayAllocate = false;
   /// The lengths of the arrays that the code indexes.
   std::set<uint64_t> Lengths;

@@ -12,7 +12,8 @@ namespace {
 
 constexpr size_t MaxCandidates = 40;
 
-/// Omits the parentheses that macros put around names.
+/// Prints expressions without the parentheses that macros put around variable
+/// names and member accesses.
 class Plain : public PrinterHelper {
 public:
   bool handledStmt(Stmt *S, raw_ostream &OS) override {
@@ -25,8 +26,9 @@ public:
   }
 };
 
-/// Prints parameters with their harness names, optionally widening integers to
-/// `long long` so that the condition itself does not overflow.
+/// Prints expressions with each parameter replaced by the harness variable that
+/// holds its argument. If IsWide is set, integers are cast to `long long`, so
+/// that evaluating the printed expression does not overflow.
 class Renamer : public PrinterHelper {
 public:
   Renamer(StringRef Prefix, bool IsWide) : Prefix(Prefix), IsWide(IsWide) {}
@@ -129,9 +131,10 @@ private:
     return OS.str();
   }
 
-  /// Adds the expression \p Any followed by \p Description as a candidate. \p Description is
-  /// C, unless \p Fits is true, in which case the condition is that the value
-  /// fits into an int.
+  /// Adds a candidate precondition that consists of the expression \p Any
+  /// followed by \p Description, such as " != 0". If \p Fits is true,
+  /// \p Description is only shown to the user, and the precondition is that the
+  /// value of \p Any fits into an int.
   void add(const Expr &Any, const std::string &Description, bool Fits = false) {
     const Expr &E = *Any.IgnoreParenImpCasts();
     std::vector<const Expr *> Guards;

@@ -86,7 +86,8 @@ private:
     const RecordDecl *Record = List.getType()->getAsRecordDecl();
     for (const Expr *Value : List.inits())
       if (const auto *Inner = dyn_cast_or_null<InitListExpr>(Value))
-        // The visitor misses inner lists whose braces are elided.
+        // Recurse explicitly, because the AST visitor misses nested initializer
+        // lists whose braces are elided.
         visitInitializer(*Inner);
     if (Record && llvm::any_of(List.inits(), [&](const Expr *Value) {
           return Value && !Value->getType()->isArithmeticType() &&
@@ -115,7 +116,9 @@ QualType PointerUses::getCastResultType(const FunctionDecl &F) const {
   if (const TagDecl *Tag = Of.Wanted->getPointeeType()->getAsTagDecl();
       Tag && Tag->getParentFunctionOrMethod())
     return {};
-  // If `int` is narrower than a pointer, the call truncates the address.
+  // An implicitly declared function returns `int`. If `int` is narrower than a
+  // pointer, the call truncates the address, so the result type must not be
+  // changed.
   const bool IsLeftOpen =
       F.getReturnType()->isVoidPointerType() ||
       (F.getMostRecentDecl()->isImplicit() && !Of.OtherUses &&

@@ -21,8 +21,9 @@ public:
   /// Analyzes \p Unit.
   explicit PointerUses(clang::ASTContext &Unit);
 
-  /// If \p F returns `void *` or is declared implicitly, and all casts of its
-  /// result agree, returns their pointer type. Otherwise returns a null type.
+  /// Returns the pointer type to which the program casts the result of \p F.
+  /// Returns a null type unless \p F returns `void *` or is declared
+  /// implicitly, and all casts of its result have the same type.
   clang::QualType getCastResultType(const clang::FunctionDecl &F) const;
   /// Whether the program may read \p Member, by name or through type punning.
   bool mayRead(const clang::FieldDecl &Member) const;

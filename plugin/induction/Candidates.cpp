@@ -16,23 +16,25 @@ llvm::Error makeError(const Twine &Text) {
   return llvm::createStringError(llvm::inconvertibleErrorCode(), Text);
 }
 
-/// Translates a candidate into terms of one cut point.
+/// Translates a user-supplied invariant or ranking function into terms
+/// (sketch/Sketch.h) of one loop head or recursive function.
 struct CandidateTranslator {
   const Region &R;
   CutPoint P;
-  /// The flag that is set once the ghost copies for `\at` have been saved.
+  /// The name of the ghost flag that is set once the values of an earlier
+  /// iteration have been saved for `\at(x, AnyPrev)` expressions.
   const std::string Saved;
   LoopModSet &Known;
   SketchEmitter &Emitter;
   const ASTContext &Context;
   std::string Problem = {};
   bool UsesEarlierState = false;
-  /// Conditions under which the ghost copies for `\at` hold their values
-  /// without truncation.
+  /// C conditions that hold if the values saved for `\at(x, AnyPrev)`
+  /// expressions fit into their ghost variables without truncation.
   Codes Fits = {};
 
-  /// Prints \p E. If \p Marked is set, lvalues are delimited as in
-  /// Term::Source.
+  /// Returns \p E as C source. If \p Marked is set, each lvalue is enclosed in
+  /// the delimiters that Term::Source uses.
   std::string spell(const CExpr &E, bool Marked = false) {
     std::string Text;
     llvm::raw_string_ostream OS(Text);
@@ -96,7 +98,9 @@ struct CandidateTranslator {
     P.Terms.push_back(std::move(T));
   }
 
-  /// Returns the ghost copy of `x` that `at(x, AnyPrev)` denotes.
+  /// Translates \p Call, which is `at(x, AnyPrev)`, into a read of a ghost
+  /// variable that holds the value of `x` from an earlier iteration. Creates
+  /// the ghost variable on first use.
   Code earlier(const CExpr &Call) {
     UsesEarlierState = true;
     const CExpr &Of = *Call.Operands[1];
@@ -149,7 +153,8 @@ struct CandidateTranslator {
     addCondition(c::list(Fits, " && "), Spelling);
     Term &T = P.Terms.back();
     T.IsGiven = true;
-    // The quote of a character constant would be mistaken for a delimiter.
+    // Term::Source uses `'` to mark the end of an lvalue, so it cannot
+    // represent an expression with a character constant.
     if (!UsesEarlierState && !StringRef(Value).contains('\''))
       T.Source = spell(E, /*Marked=*/true);
     if (!IsRanking)

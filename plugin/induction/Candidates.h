@@ -23,9 +23,10 @@
 
 namespace transver {
 
-/// Parses \p Candidate and adds it to the matching cut points in \p Places. \p
-/// Regions holds each cut point's region, or null. Returns an error if the
-/// candidate is malformed or applies nowhere.
+/// Parses the invariant or ranking function \p Candidate and adds it to each
+/// matching loop head or recursive function in \p Places. \p Regions has, for
+/// each element of \p Places, the loop or function body that it belongs to, or
+/// null. Returns an error if the candidate is malformed or applies nowhere.
 llvm::Error addCandidate(llvm::StringRef Candidate,
                          llvm::ArrayRef<const Region *> Regions,
                          llvm::MutableArrayRef<CutPoint> Places,

@@ -16,7 +16,7 @@ using namespace clang;
 namespace transver {
 
 //===----------------------------------------------------------------------===//
-// Individual expressions.
+// ExprEditor: editing individual expressions.
 //===----------------------------------------------------------------------===//
 
 void ExprEditor::problem(const std::string &Description, SourceLocation At) {
@@ -80,10 +80,11 @@ Code ExprEditor::nondetLike(const Expr *Like) {
 }
 
 //===----------------------------------------------------------------------===//
-// The traversal.
+// HavocRewriter: traversing function bodies.
 //===----------------------------------------------------------------------===//
 
-/// Calls must be preserved: even a `pure` function may not terminate.
+/// Returns true if \p S contains a call. Calls must be preserved even if they
+/// have no side effects, because a `pure` function may still not terminate.
 static bool hasCall(const Stmt *S) {
   return S && (isa<CallExpr>(S) || llvm::any_of(S->children(), hasCall));
 }
@@ -106,8 +107,9 @@ Code HavocRewriter::effectsOf(const Expr *E) {
       Out.push_back(effect(E));
     } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
       Out.push_back(effect(S->getRHS()));
-      // Objects are finite, and out-of-bounds accesses are a different
-      // property, so assume that the index is bounded.
+      // Assume that the array index is at most the maximum object size. Objects
+      // are finite, and out-of-bounds accesses violate a different property
+      // than the one being proved.
       const auto *Index =
           dyn_cast<DeclRefExpr>(S->getIdx()->IgnoreParenImpCasts());
       if (detectsOverflow() && !Emitter.ForRecurrentSet && Index &&
@@ -226,7 +228,9 @@ void HavocRewriter::assignment(const BinaryOperator *B) {
     if (B->isCompoundAssignmentOp() || Left->refersToBitField())
       New.push_back(
           c::quote("(void)($0), $1", Text.of(Right), Text.nondetLike(Left)));
-    else // Convert the result as if it had been stored.
+    // The store is dropped, but the value of the assignment must still be
+    // converted to the type of the left operand.
+    else
       New.push_back(c::quote(
           Left->getType()->isScalarType() ? "(__typeof__($0))($1)" : "($1)",
           Text.written(Left), Text.of(Right)));
@@ -300,8 +304,10 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
     return End(c::list(
         {Emitter.check(Emitter.HasIndex ? "__transver_other" : "0", "e"),
          Stop}));
-  // Reaching a model limit invalidates a proof. When searching for a
-  // non-terminating execution, such paths can simply be discarded.
+  // A function with this prefix is called when a library model exceeds one of
+  // its bounds. A proof must show that the call is unreachable. When searching
+  // for a non-terminating execution, paths that reach the call can simply be
+  // discarded.
   if (compat::startsWith(Name, ModelLimitPrefix))
     return End(c::list(
         {Emitter.ForRecurrentSet ? Code() : Emitter.check(0, "e"), Stop}));
@@ -390,7 +396,8 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
   }
   if (!Text.takesInput(F))
     return End(Text.nondetLike(Call));
-  // Input that does not match the format is not consumed and could be read
+  // Count input as consumed only if the call converts at least one item. Input
+  // that does not match the format stays in the stream and could be read
   // forever.
   if (llvm::is_contained(FormattedInput, Name))
     return End(c::quote("({ int __transver_v = $0; if (__transver_v > 0) $1--; "

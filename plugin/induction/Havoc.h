@@ -28,7 +28,9 @@ namespace transver {
 /// Settings of the abstraction, and generators for its nondeterministic values,
 /// assumptions and assertions.
 struct SketchEmitter {
-  bool ForSearch = false;      ///< Use CBMC's primitives instead of SV-COMP's.
+  /// If true, the generated code uses CBMC's primitives instead of SV-COMP's
+  /// functions.
+  bool ForSearch = false;
   bool ForSafety = false;      ///< Check that reach_error() is unreachable.
   bool ForTermination = false; ///< Prove termination with ranking functions.
   /// The program uses the verifier's pointer validity test, so deallocations
@@ -43,7 +45,8 @@ struct SketchEmitter {
   bool Is32 = false;
   /// Pointers may hold integers that are not addresses of objects.
   bool PointersAreNumbers = false;
-  /// Search for a recurrent set; assert that no operation ends the execution.
+  /// If true, the goal is to prove non-termination with a recurrent set, so the
+  /// generated code asserts that no operation ends the execution.
   bool ForRecurrentSet = false;
   /// A single nondeterministic index stands for all array indices. An error is
   /// reported only if the most recently read element has that index. No error
@@ -53,9 +56,10 @@ struct SketchEmitter {
   /// of their allocation (induction/Links.h).
   unsigned Links = 0;
 
-  /// The maximum offset of a pointer within its object, chosen well below the
-  /// point where CBMC's offsets wrap around; and a larger bound that also
-  /// covers a pointer advanced by a loop condition.
+  /// maxOffset() returns the maximum assumed offset of a pointer within its
+  /// object, which is well below the point where CBMC's offsets wrap around.
+  /// maxAdvancedOffset() returns a larger bound that still holds after a loop
+  /// condition has advanced the pointer.
   const char *maxOffset() const { return Is32 ? "0xeffff" : "0xffffffffff"; }
   const char *maxAdvancedOffset() const {
     return Is32 ? "0xfffff" : "0x1ffffffffff";
@@ -76,12 +80,14 @@ struct SketchEmitter {
     return ForSearch ? c::call("__CPROVER_assert", {Condition, c::literal(Id)})
                      : c::check(c::parens(Condition), "reach_error()");
   }
-  /// Returns the definitions for the top of the output.
+  /// Returns the declarations and helper functions that must precede the
+  /// abstracted program.
   std::vector<std::string> prologue(const Names &Fresh,
                                     clang::ASTContext &Context) const;
 
 private:
-  /// The input types used, by name suffix.
+  /// The types for which nondeterministic values were generated, keyed by the
+  /// suffix of their `__VERIFIER_nondet_*` function.
   std::map<std::string, clang::QualType> Used;
   bool UsesPointers = false;
 };
@@ -95,14 +101,15 @@ public:
       : Context(Context), Tokens(Tokens), RangeOf(RangeOf), Edits(Edits),
         Known(Known), Emitter(Emitter) {}
 
-  /// of() spells \p E with the edits inside it, and written() as in the source.
+  /// Both return the source code of \p E: of() includes the edits made inside
+  /// \p E, and written() returns the original text.
   Code of(const clang::Expr *E) { return c::tokens(RangeOf.of(E)); }
   Code written(const clang::Expr *E) { return Tokens.text(RangeOf.of(E)); }
   /// Returns code for \p LValue that can be evaluated several times without
   /// side effects, or empty code if there is none.
   Code simple(const clang::Expr *LValue);
-  /// Returns true if the lvalue \p E is untracked, so that reading it yields a
-  /// nondeterministic value.
+  /// Returns true if the abstraction does not track the value of the lvalue
+  /// \p E, so that reading \p E yields a nondeterministic value.
   bool isAny(const clang::Expr *E);
   /// Returns a nondeterministic value of the type of \p Like.
   Code nondetLike(const clang::Expr *Like);
@@ -126,7 +133,8 @@ private:
   SketchEmitter &Emitter;
 };
 
-/// Asserts that operations do not end the execution (Traps.cpp).
+/// For proofs of non-termination, inserts assertions that an operation neither
+/// traps nor exits the program (Traps.cpp).
 class TrapChecker {
 public:
   TrapChecker(UnitCFAs &Unit, ExprEditor &Text)
@@ -134,8 +142,9 @@ public:
   void assertHarmless(const clang::Expr *E);
 
 private:
-  // Each returns a condition under which execution continues after the
-  // operation, or empty code if it always does.
+  // Each of these functions returns a C condition under which execution
+  // continues after the given operation, or empty code if execution always
+  // continues.
   Code harmless(const clang::Expr *E);
   Code harmlessAccess(const clang::Expr *LValue);
   Code harmlessCall(const clang::CallExpr &Call);
@@ -143,8 +152,9 @@ private:
   UnitCFAs &Unit;
   clang::ASTContext &Context;
   ExprEditor &Text;
-  /// Whether CBMC's validity test is reliable for tracked memory. Computed on
-  /// first use.
+  /// Whether CBMC's pointer validity test (`__CPROVER_rw_ok`) is reliable for
+  /// this program, which requires that it never frees memory or writes to a
+  /// literal. Computed on first use.
   std::optional<bool> CanTestValidity;
 };
 
@@ -165,8 +175,9 @@ private:
   void rewrite(const clang::Stmt *S);
   void value(const clang::Expr *E);
   void operation(const clang::Expr *E);
-  /// Returns a signed operation in type \p T that detects overflow with \p
-  /// Builtin.
+  /// Returns code that applies the overflow builtin \p Builtin to \p Left and
+  /// \p Right in the signed type \p T. The code handles an overflow according
+  /// to the semantics chosen when the sketch is filled (sketch/Fill.h).
   Code checked(const char *Builtin, clang::QualType T, const Code &Left,
                const Code &Right);
   bool detectsOverflow() const {
@@ -183,7 +194,8 @@ private:
   /// Returns the subexpressions of the lvalue \p E that have side effects, each
   /// cast to void.
   Code effectsOf(const clang::Expr *E);
-  /// Returns \p E cast to void, or empty code if it has no side effects.
+  /// Returns code that evaluates \p E only for its side effects, by casting it
+  /// to void. Returns empty code if \p E has no side effects.
   Code effect(const clang::Expr *E);
   /// Returns code that evaluates the side effects of the lvalue \p E and yields
   /// a nondeterministic value.

@@ -21,8 +21,9 @@ bool calls(const Expr *E, External Effect) {
   return F && !F->hasBody() && externalEffectOf(*F) == Effect;
 }
 
-/// Finds the members that point to structs, and excludes those that may be
-/// written other than by direct assignment.
+/// Finds the struct members that point to structs and may thus link a list or
+/// tree. Excludes the members that may be written other than by direct
+/// assignment.
 class Finder {
 public:
   llvm::SetVector<const FieldDecl *> Written;

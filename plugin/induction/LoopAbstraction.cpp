@@ -20,8 +20,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// A loop with at most this many iterations, including those of enclosing
-/// loops, is unwound instead of abstracted.
+/// A loop is unwound instead of abstracted if its body runs at most this many
+/// times in total, across all iterations of the enclosing loops.
 constexpr uint64_t MaxUnwoundIterations = 20;
 
 /// Finds large arrays whose declared length the program never inspects.
@@ -56,18 +56,21 @@ struct LongArrays : Visitor {
   }
 };
 
-/// Finds integer-to-pointer conversions, and VLA sizes inside types, which the
-/// rewriter does not visit.
+/// Finds constructs that HavocRewriter does not visit but that affect the
+/// abstraction: integer-to-pointer conversions, and sizes of variable-length
+/// arrays inside types.
 struct HiddenEffects : Visitor {
   explicit HiddenEffects(LoopModSet &Known) : Known(Known) {}
 
   LoopModSet &Known;
   bool PointersAreNumbers = false;
-  /// A VLA size that would have to be rewritten, or null.
+  /// The size expression of a variable-length array type that has side effects
+  /// or reads an untracked object, or null if none was found.
   const Expr *Length = nullptr;
 
-  /// The argument of the current validity test. It is never stored, so its cast
-  /// does not count.
+  /// The argument of the most recently visited call that tests pointer
+  /// validity. The argument is never stored, so a cast from an integer there
+  /// does not set PointersAreNumbers.
   const Expr *ValidityArgument = nullptr;
 
   bool VisitCallExpr(CallExpr *E) override {
@@ -168,12 +171,13 @@ private:
   UnitCFAs Unit;
   SketchEmitter Emitter;
   Sketch &K = Result.Holes;
-  /// The region of each cut point; null for a function's result.
+  /// For each cut point in the sketch, the loop or recursive function that it
+  /// belongs to. Null for the cut point at the returns of a recursive function.
   std::vector<const Region *> RegionOf;
 };
 
-/// Returns the ghost for the result of the recursive function \p F, or an empty
-/// string if the result is not an integer.
+/// Returns the name of the ghost variable that holds the result of the
+/// recursive function \p F, or an empty string if the result is not an integer.
 std::string resultOf(const FunctionDecl &F) {
   return F.getReturnType()->isIntegerType() ? "__transver_result" : "";
 }
@@ -185,8 +189,9 @@ void Writer::refuse(const std::string &Reason, SourceLocation At) {
   K.Refused =
       Reason +
       (P.isValid() ? " (line " + std::to_string(P.getLine()) + ")" : "");
-  // When the driver searches for a proof, this is not an error: it continues
-  // with other engines.
+  // An unsupported program is not an error if the driver requested the
+  // abstraction for its proof search, because the driver continues with other
+  // engines.
   if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
     return;
   Result.Good = false;
@@ -229,8 +234,9 @@ void Writer::writeLoop(unsigned I) {
                                      c::tokens(Whole), hole(I, Hole::After)));
 }
 
-/// Rewrites a label to `L: { HEAD, BEGIN; statement }`. Its ghosts are reset in
-/// each iteration of an enclosing loop.
+/// Inserts the placeholders for cut point \p I, a label that is the target of a
+/// backward `goto`: `L: { HEAD, BEGIN; statement }`. The ghost variables of the
+/// cut point are reset in each iteration of an enclosing loop.
 void Writer::writeLabel(unsigned I) {
   const Stmt *Sub = cast<LabelStmt>(RegionOf[I]->Head)->getSubStmt();
   const TokenRange Whole = RangeOf.ofStatement(Sub);
@@ -277,7 +283,8 @@ void Writer::writeReturns(const Stmt *S, QualType Type, const Code &Before,
 }
 
 /// Inserts into \p F the placeholders for invariants and ranking functions
-/// (sketch/Sketch.h). The ghosts are declared outside the body, because CBMC
+/// (sketch/Sketch.h) at the cut points with the indices \p Places. The ghost
+/// variables are declared in a new block around the original body, because CBMC
 /// havocs the variables of a block that a `goto` leaves.
 void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
   const TokenRange Body = RangeOf.of(F.getBody());
@@ -453,7 +460,9 @@ void Writer::run() {
   PointsTo Pointers(Unit);
   if (!Pointers.Problem.empty())
     return refuse(Pointers.Problem, Pointers.ProblemAt);
-  // For generic verifiers, plugin/lower enforces the evaluation order instead.
+  // Reject programs that depend on the order in which operands are evaluated.
+  // Output for a generic verifier needs no such check, because plugin/lower
+  // makes the order explicit there.
   if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
     if (const std::vector<EvalOrderHazard> Late =
             findEvalOrderHazards(Unit, &Pointers);
@@ -519,7 +528,8 @@ void Writer::run() {
   // The indices of each function's cut points.
   std::map<unsigned, std::vector<unsigned>> PlacesIn;
   for (const Region &R : Known.Regions) {
-    // Memory freed in an earlier iteration would still appear valid.
+    // The havoc at a loop head does not model deallocation, so memory freed in
+    // an earlier iteration would still appear valid.
     if (const CallExpr *Call =
             Emitter.TestsValidity ? Known.releaseIn(R) : nullptr)
       return refuse("a loop iteration frees memory", Call->getExprLoc());

@@ -31,9 +31,10 @@ struct LoopAbstractionResult {
   Sketch Holes;
 };
 
-/// Abstracts the program and inserts the holes of each loop and recursive
-/// function into \p Edits. If the program is unsupported, the sketch records
-/// why.
+/// Adds to \p Edits the edits that abstract the program and insert placeholders
+/// for invariants and ranking functions into each loop and recursive function.
+/// If the program is unsupported, Sketch::Refused in the result gives the
+/// reason.
 LoopAbstractionResult abstractLoops(clang::ASTContext &Context,
                                     const TokenBuffer &Tokens,
                                     const Options &Opts, EditSet &Edits);
@@ -42,8 +43,9 @@ LoopAbstractionResult abstractLoops(clang::ASTContext &Context,
 /// first candidate invariant and ranking function of each cut point.
 Filling getDefaultFilling(const Sketch &K);
 
-/// Returns a JSON report that lists the invariants and ranking functions in \p
-/// With, and explains what a verifier's verdict on the resulting program means.
+/// Returns a JSON report that lists the invariants and ranking functions in
+/// \p With, and explains what a verifier's verdict on the resulting program
+/// means.
 std::string reportClaims(const Sketch &K, const Filling &With,
                          llvm::StringRef InputName);
 

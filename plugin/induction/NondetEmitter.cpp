@@ -72,7 +72,9 @@ std::vector<std::string> SketchEmitter::prologue(const Names &Fresh,
                       I, check(Older, "l" + std::to_string(Down)),
                       check(Younger, "l" + std::to_string(Up))));
   }
-  if (ForSearch) // utils/runtime/induction-*.h defines the rest.
+  // With CBMC's primitives, the remaining helper functions are defined in
+  // utils/runtime/induction-*.h.
+  if (ForSearch)
     return Lines;
   Add(NondetC.part("wide", {{"WIDE", Is32 ? "long long" : "__int128"}}));
   Add(prototype("reach_error", Context.VoidTy, Context.VoidTy, Fresh, Context));

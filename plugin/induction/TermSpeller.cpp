@@ -98,7 +98,8 @@ Code TermSpeller::spell(const Expr *E, bool Marks) {
                                   spell(Cast->getSubExpr(), Marks)})
                : Code();
   if (const auto *U = dyn_cast<UnaryOperator>(E); U && U->isArithmeticOp()) {
-    // Keep the space in `- -x`.
+    // Separate two equal unary operators with a space, so that `- -x` does not
+    // become `--x`.
     const auto *Inner =
         dyn_cast<UnaryOperator>(U->getSubExpr()->IgnoreImpCasts());
     return whole(Inner && Inner->getOpcode() == U->getOpcode() ? "$0 $1"
@@ -107,7 +108,9 @@ Code TermSpeller::spell(const Expr *E, bool Marks) {
                   spell(U->getSubExpr(), Marks)});
   }
   const auto *B = dyn_cast<BinaryOperator>(E);
-  // A non-constant divisor may be zero at the loop head.
+  // Reject expressions that are unsafe to evaluate at the loop head:
+  // assignments, comma operators, and divisions by a non-constant value, which
+  // may be zero there.
   if (!B || B->isAssignmentOp() || B->isCommaOp() ||
       ((B->getOpcode() == BO_Div || B->getOpcode() == BO_Rem) &&
        !B->getRHS()->isEvaluatable(Context)))

@@ -14,24 +14,31 @@
 
 namespace transver {
 
-/// Spells program expressions as terms at the head of one region.
+/// Prints program expressions as terms that can be evaluated at the head of one
+/// loop or at the entry of one recursive function (a Region).
 class TermSpeller {
 public:
   TermSpeller(clang::ASTContext &Context, LoopModSet &Known, const Region &R)
       : Context(Context), Known(Known), R(R) {}
 
-  /// Returns \p E as a template, or empty code if it cannot be evaluated at the
-  /// head of the region. \p Marks adds the delimiters around lvalues.
+  /// Returns the code of \p E, with holes for the lvalue delimiters and the
+  /// quantified array index. Returns empty code if \p E cannot be evaluated at
+  /// the head of the loop or function. Lvalues get delimiter holes only if
+  /// \p Marks is set.
   Code spell(const clang::Expr *E, bool Marks = true);
   /// Like spell(), for an lvalue and without delimiters.
   Code spellPlace(const clang::Expr *E);
 
   const Code TheIndex = c::hole(2);
-  /// This variable is spelled as TheIndex.
+  /// If not null, a variable that spell() replaces with TheIndex, the hole for
+  /// the quantified array index.
   const clang::VarDecl *AsIndex = nullptr;
   // The following flags are set by spell() and cleared by the caller.
-  bool SawChange = false; ///< The term reads something the region modifies.
-  /// The term is part of a woven overflow check (`+ 2147483648LL`).
+  /// True if the printed expression reads an object that the loop or recursive
+  /// function modifies.
+  bool SawChange = false;
+  /// True if the printed expression contains `+ 2147483648LL`, which indicates
+  /// an overflow check that the instrumentation inserted.
   bool SawLimit = false;
 
 private:
@@ -42,10 +49,13 @@ private:
   const Region &R;
 };
 
-/// Returns \p LValue enclosed in the delimiter holes.
+/// Returns \p LValue between the two holes that asSource() fills with the
+/// lvalue delimiters of Term::Source.
 Code marked(const Code &LValue);
-/// Instantiate a template: asSource() with the delimiters of Term::Source, and
-/// withIndex() without delimiters and with \p Index as the array index.
+/// Both functions fill the holes in \p Spelled, a result of
+/// TermSpeller::spell(). asSource() inserts the lvalue delimiters of
+/// Term::Source. withIndex() omits the delimiters and inserts \p Index as the
+/// quantified array index.
 std::string asSource(const Code &Spelled);
 std::string withIndex(const Code &Spelled, const Code &Index);
 

@@ -95,12 +95,13 @@ public:
   /// struct.
   void addChanged(const Code &Name, QualType Type, bool IsPrimary = true);
   /// Adds terms for the comparisons in \p S. \p IsOwn is true if \p S executes
-  /// inside the region.
+  /// inside the loop or recursive function for which terms are collected.
   void addCompared(const Stmt *S, bool IsOwn);
   /// Adds terms for the integer variables that \p S reads.
   void addRead(const Stmt *S);
-  /// Adds the term \p Source, which must be the last one spelled. Returns its
-  /// index, or -1 if it is unsupported or a limit is reached.
+  /// Adds a term with the code \p Source, which must be the most recent result
+  /// of Speller. Returns the index of the term, or -1 if its type is
+  /// unsupported or a limit on the terms is reached.
   int add(Role Is, const Code &Source, QualType Type);
   /// Which property of a pointer a term inspects.
   enum PointerQuery { Nothing, Address, Place };
@@ -242,11 +243,14 @@ int Terms::Finder::addSide(const Expr *E) {
                      Compared)
                : -1;
   E = E->IgnoreParenImpCasts();
-  if (const Expr *Target = targetOf(E)) // `i-- > 0` compares `i`.
+  // If the operand modifies a variable, as in `i-- > 0`, use that variable as
+  // the term.
+  if (const Expr *Target = targetOf(E))
     E = Target->IgnoreParens();
   Speller.SawChange = Speller.SawLimit = false;
   const Code Source = Speller.spell(E, /*Marks=*/!Compared->isPointerType());
-  // Skip woven overflow checks; the type's limits already provide these bounds.
+  // Skip the operands of overflow checks that the instrumentation inserted. The
+  // limits of the variable's type already provide the same bounds.
   if (Source.empty() || Speller.SawLimit)
     return -1;
   if (Compared->isPointerType())
@@ -276,7 +280,8 @@ void Terms::Finder::addComparison(int Left, BinaryOperatorKind K, int Right,
     P.Comparisons.push_back({Left, Right, Is, IsOwn});
 }
 
-/// Returns true if \p S assigns only inputs to \p V.
+/// Returns true if every value that \p S assigns to \p V is a program input,
+/// that is, the result of calling an external function without arguments.
 static bool onlyAssignsInputs(const Stmt *S, const VarDecl *V) {
   if (!S)
     return true;
@@ -295,9 +300,10 @@ static bool onlyAssignsInputs(const Stmt *S, const VarDecl *V) {
   });
 }
 
-/// Adds a ranking function for a comparison like `most < input`. A signed
-/// variable has no upper bound in general, but here it is bounded by the range
-/// of the input's type. `most + 1 <= input` is handled alike.
+/// Adds a candidate ranking function for a comparison \p B like `most < input`,
+/// where the loop assigns only program inputs to `input`. A signed variable has
+/// no upper bound in general, but here `most` is bounded by the range of the
+/// input's type. `most + 1 <= input` is handled in the same way.
 void Terms::Finder::addInputBoundMeasure(const BinaryOperator &B) {
   for (const bool IsLeft : {true, false}) {
     const VarDecl *Input =
@@ -359,7 +365,8 @@ void Terms::Finder::addCondition(const Expr *E, bool IsOwn) {
   if (B && B->isLogicalOp()) {
     addCondition(B->getLHS(), IsOwn);
     addCondition(B->getRHS(), IsOwn);
-    // For safety, an asserted disjunction may itself be an invariant.
+    // When proving a safety property, also add a disjunction as a whole,
+    // because an asserted disjunction may itself be an invariant.
     if (!Emitter.ForSafety || B->getOpcode() != BO_LOr)
       return;
   }
@@ -466,7 +473,8 @@ void Terms::addAtHead(const Region &R, CutPoint &P) const {
                       !isa<UnaryOperator>(Cell->IgnoreParens()));
   Find.addCompared(Own, /*IsOwn=*/true);
   Find.addRead(Own);
-  // Conditions after the loop suggest invariants that it must preserve.
+  // Conditions in the rest of the function, such as assertions after the loop,
+  // suggest invariants that the loop must preserve.
   Find.addCompared(F.getBody(), /*IsOwn=*/false);
   const llvm::BitVector Called = Known.calledIn(R);
   for (unsigned I = 0; I < Unit.Functions.size() && !isModelCode(F); ++I)

@@ -26,17 +26,20 @@ public:
   Terms(UnitCFAs &Unit, LoopModSet &Known, const SketchEmitter &Emitter,
         const Names &Fresh);
 
-  /// Adds the terms for the head of \p R to \p P.
+  /// Adds to the cut point \p P the candidate terms for the head of the loop,
+  /// or the entry of the recursive function, \p R.
   void addAtHead(const Region &R, CutPoint &P) const;
-  /// Adds the terms for the returns of the recursive function \p R to \p P. \p
-  /// Entry is the cut point at its entry, and \p Result, if not empty, is the
-  /// ghost for its return value.
+  /// Adds the terms for the returns of the recursive function \p R to \p P.
+  /// \p Entry is the cut point at its entry, and \p Result, if not empty, is
+  /// the ghost for its return value.
   void addAtReturn(const Region &R, const std::string &Result, CutPoint &Entry,
                    CutPoint &P) const;
 
   /// The integer literals in the user's functions, in decimal.
   std::vector<std::string> Constants;
-  /// A relevant condition reads an array element.
+  /// True if the user's code has a condition on an array element that may
+  /// matter to the proof: any comparison for a safety property, and otherwise
+  /// the condition of a loop or of `?:`.
   bool ComparesElements = false;
 
 private:
@@ -47,12 +50,14 @@ private:
   LoopModSet &Known;
   const SketchEmitter &Emitter;
   const Names &Fresh;
-  /// Maps each variable to the variables it is computed from. The null key
-  /// holds all other reads.
+  /// Maps each variable to the variables that its assigned values are computed
+  /// from. The null key holds the variables that are read for any other
+  /// purpose, such as in a condition or a call.
   llvm::DenseMap<const clang::VarDecl *, std::vector<const clang::VarDecl *>>
       Sources;
-  /// The strongly live variables: those whose value is used for more than
-  /// computing variables that are themselves irrelevant.
+  /// The strongly live variables: those that are read for a purpose other than
+  /// an assignment, and, transitively, those from which such variables are
+  /// computed.
   llvm::SetVector<const clang::VarDecl *> Relevant;
 };
 

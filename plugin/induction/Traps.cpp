@@ -55,8 +55,9 @@ Code TrapChecker::harmlessCall(const CallExpr &Call) {
                : never();
   if (isGeneratedStub(*F->getDefinition()))
     return never();
-  // Output does not affect the program's state, so only evaluate the arguments
-  // instead of calling the library model.
+  // Output does not affect the program's state. In an iteration that starts in
+  // the recurrent set, only evaluate the arguments instead of calling the
+  // library model.
   if (Effect == External::Output) {
     Codes Instead;
     for (const Expr *Argument : Call.arguments())
@@ -102,8 +103,10 @@ Code TrapChecker::harmless(const Expr *E) {
                ? harmlessAccess(Cast->getSubExpr())
            : Cast->getCastKind() == CK_FloatingToIntegral ? never()
                                                           : Code();
-  // Checking an update for overflow evaluates its lvalue twice. If that is not
-  // possible, require the update to be unreachable.
+  // Returns the condition under which an increment or compound assignment of
+  // LValue does not trap. The overflow check for such an update evaluates
+  // LValue twice. If that is not possible, require the update to be
+  // unreachable.
   const auto Updates = [&](const Expr *LValue) {
     return LValue->getType()->isPointerType() ||
                    (!Text.isAny(LValue) && Text.simple(LValue).empty())

@@ -18,7 +18,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// A minimal automaton for the weaver, which uses only the targets of its
+/// A minimal stand-in automaton that lets the weaver generate the updates of
+/// the state variable. The weaver uses only the target states of its
 /// transitions.
 class StateMachine {
 public:
@@ -47,8 +48,8 @@ private:
   std::map<Residual::State, std::unique_ptr<Transition>> Transitions;
 };
 
-/// For each edge of function I, maps the values of the variable before the edge
-/// to those after it.
+/// For each CFA edge of the function with index \p I, maps each value that the
+/// state variable may have before the edge to its value after the edge.
 std::map<EdgeId, std::map<unsigned, unsigned>>
 movesOf(Reduction &R, const StateValues &Values, unsigned I) {
   std::map<EdgeId, std::map<unsigned, unsigned>> Moves;
@@ -68,7 +69,8 @@ movesOf(Reduction &R, const StateValues &Values, unsigned I) {
                 E.Op.K == Operation::Kind::Call
                     ? Values.during(I, Id, To)
                     : Values.at(I, E.To, R.Product.afterEdge(I, Entry, Id, To));
-          // States that share a value are interchangeable, so keep the first.
+          // Automaton states that share a value of the state variable are
+          // interchangeable, so keep only the first entry for each value.
           Moves[Id].try_emplace(Values.at(I, L, S), Value);
         }
       }

@@ -12,8 +12,8 @@ using namespace clang;
 
 namespace transver {
 
-/// Returns the loop that Claim refers to, or null unless exactly one begins on
-/// its line.
+/// Returns the loop that the invariant \p Claim refers to. Returns null unless
+/// exactly one loop or label begins on the line that \p Claim names.
 static const Stmt *loopOf(const Finding &Claim, const ASTContext &Context) {
   const FunctionDecl *F = functionNamed(Claim.Function, Context);
   llvm::SmallVector<const Stmt *, 1> Loops;
@@ -48,6 +48,7 @@ bool assumeInvariants(StringRef File, ASTContext &Context,
     const Stmt *Loop = loopOf(Claim, Context);
     const auto *While = dyn_cast_or_null<WhileStmt>(Loop);
     const auto *For = dyn_cast_or_null<ForStmt>(Loop);
+    // Insert assumptions only into `while` and `for` loops with a condition.
     // Verifiers disagree about where the head of other kinds of loops is.
     const Expr *Guard = While ? While->getCond()
                         : For ? For->getCond()

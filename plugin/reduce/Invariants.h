@@ -19,7 +19,7 @@
 
 namespace transver {
 
-/// Inserts assumptions for the invariants in the findings file File
+/// Inserts assumptions for the invariants in the findings file \p File
 /// (Findings.h). Skips an invariant whose line does not identify a unique loop.
 /// Returns false after reporting an error.
 bool assumeInvariants(llvm::StringRef File, clang::ASTContext &Context,

@@ -34,8 +34,9 @@ textOfCondition(const Covered &Runs, ASTContext &Context,
       "<condition>");
 }
 
-/// Reports an error and returns false if the condition has the hash of another
-/// program.
+/// Checks that the condition automaton \p C was generated for this program, if
+/// \p C records a program hash. Reports an error and returns false on a
+/// mismatch.
 bool checkProgramHash(const Condition &C, ASTContext &Context) {
   if (C.Program.empty())
     return true;
@@ -54,8 +55,9 @@ bool checkProgramHash(const Condition &C, ASTContext &Context) {
   return false;
 }
 
-/// Warns about program operations for which the condition automaton has no
-/// transition. They suggest that it was generated for another program.
+/// Warns about program operations for which a condition automaton from
+/// CPAchecker has no transition. Such operations suggest that the automaton was
+/// generated for another program.
 void reportUnlisted(const ConditionRun &Run, ASTContext &Context) {
   constexpr unsigned MaxWarnings = 5;
   unsigned Count = 0;
@@ -80,8 +82,9 @@ void reportUnlisted(const ConditionRun &Run, ASTContext &Context) {
                " more states have no transition for a step");
 }
 
-/// Visits the transitions of those states of the condition automaton from which
-/// the remaining path can still become covered (already verified).
+/// Calls \p Visit for each transition of the condition automaton \p C that can
+/// help to remove paths: its source state is not accepting and not bypassed,
+/// and can reach an accepting state.
 void forEachRelevantTransition(
     const Condition &C,
     llvm::function_ref<void(const ConditionTransition &)> Visit) {
@@ -91,8 +94,9 @@ void forEachRelevantTransition(
         Visit(T);
 }
 
-/// If the condition automaton does not fit the program, reports how many of its
-/// transitions to an accepting state are still taken.
+/// If some program operations matched no transition of a condition automaton
+/// from CPAchecker, warns how many of the automaton's transitions into an
+/// accepting state were taken nevertheless.
 void reportUsedCuts(const ConditionRun &Run, ASTContext &Context) {
   const Condition &C = Run.condition();
   unsigned Cuts = 0, Used = 0;
@@ -110,7 +114,8 @@ void reportUsedCuts(const ConditionRun &Run, ASTContext &Context) {
                "program; some verified paths may be kept");
 }
 
-/// Warns if the condition has no effect.
+/// Warns if the condition automaton removes no path because none of its
+/// transitions matches the program.
 void reportUnused(const ConditionRun &Run, ASTContext &Context) {
   const Condition &C = Run.condition();
   if (C.Initial == ResidualState || C.States[C.Initial].IsAccepting ||
@@ -209,9 +214,10 @@ Residual::Options optionsOf(const Options &Opts) {
   return R;
 }
 
-/// Returns a call at which R loses track of the automaton state because
-/// external code may call back, while Dynamic, which keeps the state in a
-/// variable, can still remove paths. Returns null if there is none.
+/// Returns a call at which unfolding would lose precision. At such a call,
+/// external code may call back, so the product in \p R forgets the automaton
+/// state, whereas the product \p Dynamic, which keeps the state in a variable,
+/// can still remove paths afterward. Returns null if there is no such call.
 const Edge *findStateLosingCall(const Reduction &R, const Residual &Dynamic) {
   for (const auto &[I, Id] : R.Product.callsThatResetState()) {
     const Edge &Call = R.Unit.get(I).Edges[Id];
@@ -261,8 +267,8 @@ bool write(Reduction &R, ConditionRun &Run) {
   return Good;
 }
 
-/// Prints the product as a graph whose nodes are pairs of a location and a
-/// state.
+/// Prints the product of the program and the condition automaton as a graph
+/// whose nodes are pairs of a program location and an automaton state.
 std::string dumpProduct(Reduction &R, DumpKind Kind) {
   std::string Text;
   llvm::raw_string_ostream OS(Text);

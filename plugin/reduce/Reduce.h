@@ -29,8 +29,10 @@ namespace transver {
 struct ReduceResult {
   /// False if an error was reported.
   bool Good = true;
-  std::vector<std::string> Prologue, Epilogue; ///< Lines to add to the output.
-  std::string Dump; ///< The requested dumps of the condition and the product.
+  /// Lines to add before and after the program in the output.
+  std::vector<std::string> Prologue, Epilogue;
+  /// The printed condition automaton and product, if the options request them.
+  std::string Dump;
 };
 
 /// The inputs and results that all reducers share.
@@ -44,23 +46,27 @@ struct Reduction {
   Residual &Product;
   Names &Fresh;
   Ranges &RangeOf;
-  std::string CutFunction; ///< The name of the function that ends a path.
+  /// The name of the generated function that ends an already verified path.
+  std::string CutFunction;
   bool UsesCut = false;
   unsigned Sites = 0; ///< The number of places where code was inserted.
   /// True if the output tracks the automaton state in a variable.
   bool KeepsState = false;
 };
 
-/// Reads the condition that Opts selects, and adds the edits that turn the unit
-/// into the residual program.
+/// Reads the condition automaton that \p Opts selects, which describes the
+/// already verified paths. Adds to \p Edits the edits that remove these paths
+/// from the translation unit, yielding the residual program.
 ReduceResult reduce(clang::ASTContext &Context, const TokenBuffer &Tokens,
                     const Options &Opts, EditSet &Edits);
 
-/// Emits the residual program with a state variable (Ghost.cpp).
+/// Emits the residual program by inserting code that tracks the state of the
+/// condition automaton in a variable (Ghost.cpp). Returns false on an error.
 bool writeGhost(Reduction &R);
 
-/// Emits the unfolded product (unfold/Specialize.cpp). If it cannot be
-/// expressed in C, sets Reason and ReasonLoc and returns false.
+/// Emits the residual program by duplicating code for each state of the
+/// condition automaton (unfold/Specialize.cpp). If the result cannot be
+/// expressed in C, sets \p Reason and \p ReasonLoc and returns false.
 bool writeProduct(Reduction &R, std::string &Reason,
                   clang::SourceLocation &ReasonLoc);
 

@@ -50,8 +50,9 @@ void StateValues::unite(unsigned A, unsigned B) {
   In[B] = {};
 }
 
-/// Returns true if the equivalence classes A and B cannot share a value,
-/// because they contain different states at the same program point.
+/// Returns true if the equivalence classes of the nodes \p A and \p B cannot
+/// share a value of the state variable, because they contain different
+/// automaton states at the same program point.
 bool StateValues::conflict(unsigned A, unsigned B) {
   A = find(A);
   B = find(B);
@@ -153,15 +154,17 @@ void StateValues::connect(Reduction &R) {
       unite(Id, Outside(Node.second));
 }
 
-/// Coalesces the edges in the given order. Returns how many still need an
-/// assignment.
+/// Goes through the edges in Moves in the given \p Order and, where possible,
+/// gives the nodes before and after each edge the same value. Returns the
+/// number of edges that still need an assignment to the state variable.
 unsigned StateValues::coalesce(llvm::ArrayRef<unsigned> Order) {
   auto Unite = [&](unsigned Edge) {
     for (const auto &[From, To] : Moves[Edge])
       if (!conflict(From, To))
         unite(From, To);
   };
-  // Start with the edges that will then need no code at all.
+  // Start with the edges for which all node pairs can be merged, since those
+  // edges then need no inserted code at all.
   for (unsigned Edge : Order)
     if (llvm::none_of(Moves[Edge], [&](const auto &Pair) {
           return Pair.first == Pair.second || conflict(Pair.first, Pair.second);
@@ -177,8 +180,9 @@ unsigned StateValues::coalesce(llvm::ArrayRef<unsigned> Order) {
   return Writes;
 }
 
-/// Minimizing the number of assignments is as hard as graph coloring. Take the
-/// better of two greedy orders.
+/// Merges nodes so that few edges need an assignment to the state variable.
+/// Finding the minimum is as hard as graph coloring, so this tries two greedy
+/// orders and keeps the better result.
 void StateValues::coalesce() {
   std::vector<unsigned> Order(Moves.size());
   std::iota(Order.begin(), Order.end(), 0);
@@ -194,9 +198,10 @@ void StateValues::coalesce() {
   std::swap(OldIn, In);
 }
 
-/// Assigns a value to each equivalence class, such that classes that occur at
-/// the same program point differ. Prefers the number of a class's first state,
-/// which matches the dumps of the product.
+/// Assigns a value of the state variable to each equivalence class of nodes,
+/// such that classes that occur at the same program point get different values.
+/// Prefers the number of the first automaton state in the class, so that the
+/// values match the dumps of the product.
 void StateValues::number() {
   std::vector<State> StateOf(PlaceOf.size());
   for (const auto &[Node, Id] : Nodes)

@@ -26,18 +26,21 @@ class StateValues {
 public:
   using State = Residual::State;
 
-  /// R.Product must be unfolded and built with Options::Dynamic.
+  /// Computes the values for the product in \p R, which must have been built
+  /// with Residual::Options::Dynamic and without merging states.
   explicit StateValues(Reduction &R);
 
-  /// Returns the value for state S at location L of function I.
+  /// Returns the value of the state variable that represents the automaton
+  /// state \p S at location \p L of the function with index \p I.
   unsigned at(unsigned I, LocationId L, State S) const {
     return value({Place::Location, I, L}, S);
   }
-  /// Returns the value for state S during the call at edge E of function I.
+  /// Returns the value of the state variable that represents the automaton
+  /// state \p S during the call at edge \p E of the function with index \p I.
   unsigned during(unsigned I, EdgeId E, State S) const {
     return value({Place::Call, I, E}, S);
   }
-  /// Returns the value at program start.
+  /// Returns the value of the state variable at program start.
   unsigned initial() const { return Initial; }
 
 private:
@@ -68,13 +71,15 @@ private:
   /// The program points at which an equivalence class has nodes. Stored at the
   /// representative of the class.
   struct Extent {
-    /// Live omits the nodes from which no path can become covered by the
-    /// condition, since their values do not matter.
+    /// All has the program points of all nodes in the class. Live omits the
+    /// nodes from which the condition automaton cannot accept any path, since
+    /// the value of the state variable does not matter at those nodes.
     llvm::DenseSet<unsigned> All, Live;
   };
   std::vector<Extent> In;
-  /// For each CFA edge that the automaton observes, the pairs of nodes before
-  /// and after it. If the path ends on the edge, both nodes are the same.
+  /// For each CFA edge that the condition automaton observes, the pairs of
+  /// product nodes before and after the edge. If the path is cut off on the
+  /// edge, both nodes of the pair are the same.
   std::vector<std::vector<std::pair<unsigned, unsigned>>> Moves;
   std::vector<unsigned> Values; ///< The value assigned to each node.
   unsigned Start = 0, Initial = 0;

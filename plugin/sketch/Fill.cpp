@@ -12,7 +12,7 @@ namespace {
 using Reader = Filling::Reader;
 using Kind = CutPoint::Kind;
 
-/// Returns Steps as one void expression.
+/// Returns \p Steps as one void expression.
 Code all(ArrayRef<Code> Steps) { return c::parens(c::block(Steps)); }
 Code onlyIf(const Code &Condition, ArrayRef<Code> Then,
             ArrayRef<Code> Else = {}) {
@@ -20,8 +20,9 @@ Code onlyIf(const Code &Condition, ArrayRef<Code> Then,
 }
 const char *const AnyBool = "__transver_any_bool()";
 
-/// Returns the narrowest type for T's ghost variables; each bit costs solver
-/// time at every join.
+/// Returns the narrowest C type for the ghost variables that hold values of the
+/// term \p T. Each additional bit costs solver time wherever control flow
+/// joins.
 Code typeOf(const Term &T) {
   return T.Bits == 1   ? "char"
          : T.Bits > 64 ? "__transver_wide"
@@ -83,7 +84,8 @@ private:
   const CutPoint &P;
   const Guess &G;
   const Code Iteration = ghost('r');
-  /// True if a recurrent set is being checked at any cut point.
+  /// True if a recurrent set, which proves non-termination, is being checked at
+  /// any loop of the program.
   const bool HasRecurrentSet;
   BitVector Used; ///< The terms that need ghost variables.
 };
@@ -152,7 +154,9 @@ Code Filler::trace(TraceTag Tag, char Earlier) const {
     return c::quote("__transver_tell('$0', $1, $2, (long long[]){$3} + 1)",
                     std::string(1, char(Tag)), Index, 2 * P.Terms.size(),
                     c::list(Values));
-  // CBMC slices away values that no assertion or assumption depends on.
+  // Add an assumption that depends on all traced values but can always be
+  // satisfied. Otherwise CBMC would slice these values away and omit them from
+  // its trace.
   return c::sequence(
       {assume(c::quote("($0) & 1", c::list(Needed, " | "))),
        c::call("__CPROVER_output", {name(Tag), c::list(Values)})});
@@ -173,9 +177,10 @@ Code Filler::havocState() const {
   return c::sequence(Steps);
 }
 
-/// Returns the sum F without its loop-invariant terms, and adds to Stays the
-/// conditions that those are unchanged. A solver proves that i grows much
-/// faster than that n - i decreases.
+/// Returns the sum \p F without the terms that the loop does not modify. For
+/// each dropped term, appends to \p Unchanged the condition that its value is
+/// the same as at the start of the iteration. A solver proves that `i` grows
+/// much faster than that `n - i` decreases.
 Formula Filler::dropInvariantTerms(const Formula &F, Codes &Unchanged) const {
   if (F.op() == Formula::Op::Plus || F.op() == Formula::Op::Minus) {
     const Formula Left = dropInvariantTerms(F.left(), Unchanged),
@@ -225,9 +230,11 @@ Code Filler::enter() const {
        HasRecurrentSet ? c::assign(ghost('i'), "__transver_inside") : Code()});
 }
 
-/// A path from a recurrent set may be cut off in a later iteration of a loop
-/// that it entered itself, since the havoc covers that iteration. Being cut off
-/// anywhere else means that it left its own loop.
+/// Returns an assertion that must hold where this cut point ends a path, when a
+/// recurrent set is being checked. A path that is in the recurrent set may end
+/// here only if it was already in the set when it entered this loop, since the
+/// havoc then covers the remaining iterations of this inner loop. Otherwise the
+/// path has left the loop that the recurrent set belongs to.
 Code Filler::staysInside() const {
   return HasRecurrentSet
              ? check(c::quote("!__transver_inside || $0", ghost('i')),
@@ -258,8 +265,9 @@ Code Filler::begin() const {
 Code Filler::fillLoopHole(Hole Which) const {
   const Code IsOutside =
       G.Closed ? check(c::quote("!$0", ghost('m')), TraceTag::Way) : Code();
-  // Only the entry state may exit immediately: any other state is the result of
-  // an earlier iteration.
+  // This ghost flag is set if the state at the loop head was havocked. The loop
+  // may then not exit before its first iteration, because only the real entry
+  // state can do so: any other state is the result of an earlier iteration.
   const Code Later = ghost('h');
   switch (Which) {
   case Hole::Ghosts: {
@@ -274,8 +282,8 @@ Code Filler::fillLoopHole(Hole Which) const {
     return all(
         {IsOutside, deserializeSteps(P.Forget), c::assign(Iteration, 0)});
   case Hole::Head: {
-    // Update the counter identically on all paths, so that it stays a constant
-    // for a verifier that unwinds the loop.
+    // Update the iteration counter identically on all paths, so that the
+    // counter stays a constant for a verifier that unwinds the loop.
     Codes First = {enter()};
     if (!G.IsExact)
       First.append({c::assign(Later, AnyBool), onlyIf(Later, havocState())});
@@ -299,8 +307,10 @@ Code Filler::fillLoopHole(Hole Which) const {
   }
 }
 
-/// The outermost call may run the body from an arbitrary state; that path then
-/// ends.
+/// Returns the code for the hole \p Which of a recursive function. The
+/// outermost call may run the function's body from an arbitrary state, and that
+/// path ends when the body returns. All other calls skip the body and return
+/// any result that the claimed postcondition allows.
 Code Filler::fillRecursionHole(Hole Which) const {
   const Filler Result(K, With, Index + 1);
   const Code Called = c::sequence({deserializeSteps(P.MaySave),
@@ -382,8 +392,9 @@ Guess firstGuess(const Sketch &K, const CutPoint &P) {
       G.Facts.push_back(Formula::now(I));
   if (Order.empty() && P.Recurs.empty() && !P.Comparisons.empty()) {
     const Comparison &C = P.Comparisons.front();
-    // The comparison is typically `if (n <= 0) return` in a function, and
-    // `while (n != 0)` in a loop.
+    // Choose the order of subtraction so that the difference is likely to
+    // decrease. The first comparison is typically `if (n <= 0) return` in a
+    // recursive function, and `while (n != 0)` in a loop.
     const bool FromLeft =
         P.Terms[C.Right].Is == Term::Role::Constant &&
         (P.Is == Kind::Function || C.Op == Formula::Op::Unequal);
@@ -415,7 +426,8 @@ std::string fill(const Sketch &K, const Filling &With) {
       continue;
     const auto Which = Hole(Rest.front());
     Rest = Rest.drop_front();
-    // CBMC's traces list every element of an array of known size.
+    // For CBMC, give a large array an unbounded size, because CBMC's traces
+    // list every element of an array of known size.
     if (Which == Hole::Length)
       Parts.push_back(With.For == Reader::CBMC
                           ? "__CPROVER_constant_infinity_uint"

@@ -31,11 +31,13 @@
 
 namespace transver {
 
-/// A ranking function: Of decreases as long as it is at least Floor.
+/// One component of a ranking function. The formula Of is claimed to decrease
+/// in each iteration as long as its value is at least Floor.
 struct Measure {
   Formula Of;
   Number Floor = 0;
-  /// Returns the value in S. All values below Floor count as equal.
+  /// Returns the value of the ranking function in the state \p S. All values
+  /// below Floor are mapped to Floor - 1.
   Number in(const Sample &S) const { return std::max(Of.in(S), Floor - 1); }
 };
 
@@ -43,21 +45,26 @@ struct Measure {
 /// recursive function (cut point).
 struct Guess {
   std::vector<Formula> Facts; ///< The candidate invariants.
-  /// A lexicographic ranking function. If empty, the claim is that there is no
-  /// second iteration. If absent, termination is not checked.
+  /// The components of a lexicographic ranking function. An empty vector claims
+  /// that the loop has no second iteration. If the optional has no value,
+  /// termination is not checked.
   std::optional<std::vector<Measure>> Order;
-  unsigned Span = 1; ///< the number of iterations over which Order decreases
-  /// A closed recurrent set: an iteration that starts where all these formulas
-  /// hold is followed by another one that does.
+  /// The number of iterations after which the ranking function must have
+  /// decreased.
+  unsigned Span = 1;
+  /// The formulas that define a closed recurrent set, which proves
+  /// non-termination: an iteration that starts in a state where all of them
+  /// hold is followed by another iteration that starts in such a state.
   std::optional<std::vector<Formula>> Closed;
-  /// If true, the state is not havocked. Only the first iterations are then
-  /// explored, which proves nothing.
+  /// If true, the state at the loop head is not havocked. The verifier then
+  /// explores only the first iterations, so it cannot prove the claims.
   bool IsExact = false;
 };
 
-/// Returns the initial claims for P: the user's candidates and, if a ranking
-/// function is needed but none was given, the difference of the operands of the
-/// first comparison.
+/// Returns the initial invariants and ranking function for the cut point \p P,
+/// which are the user's candidates. If a ranking function is needed but none
+/// was given, uses the difference of the operands of the first comparison in
+/// \p P.
 Guess firstGuess(const Sketch &K, const CutPoint &P);
 
 /// The semantics of signed overflow.
@@ -65,32 +72,41 @@ enum class Overflow { EndsPath, Wraps, Havocs };
 
 struct Filling {
   enum class Reader {
-    Verifier, ///< any verifier, using SV-COMP's functions
-    CBMC,     ///< each assertion is named by a TraceTag and a cut point
-    Run       ///< execution: loops are unchanged and trace their states
+    Verifier, ///< Any verifier that understands SV-COMP's functions.
+    /// CBMC. Each assertion is named by a TraceTag and the index of its cut
+    /// point.
+    CBMC,
+    /// Native execution. Loops run unchanged and print the values of their
+    /// terms.
+    Run
   };
   Reader For = Reader::CBMC;
-  std::vector<Guess> Guesses; ///< one per cut point
+  /// The claims for each cut point, in the order of Sketch::Places.
+  std::vector<Guess> Guesses;
   Overflow Overflows = Overflow::Wraps;
-  /// Two candidate invariants for each pointer field in Sketch::Links: that it
-  /// points only to older allocations, and that it points only to younger ones.
+  /// Two flags for each pointer field counted by Sketch::Links. The first
+  /// enables the candidate invariant that the field points only to older
+  /// allocations, and the second that it points only to younger ones.
   std::vector<bool> Links;
   bool MallocMayFail = false;
   /// Include the states of iterations in counterexample traces.
   bool TracesIterations = false;
-  /// Include the states on which invariants are checked in those traces.
+  /// Also include the states in which invariants are asserted or assumed in
+  /// counterexample traces. Requires TracesIterations.
   bool TracesHeads = false;
 };
 
-/// Tags for traced states and for assertion names.
+/// The letter that identifies the kind of a state in a trace, or the kind of an
+/// assertion in the generated code.
 enum class TraceTag : char {
-  Checked = 'c', ///< a state in which the invariants are asserted
+  Checked = 'c', ///< A state in which the invariants are asserted.
   Assumed = 'a', ///< An arbitrary state that satisfies the invariants.
-  /// A state, paired with that of an earlier iteration (in Sample::AtEntry).
+  /// A state together with the state of an earlier iteration, which is stored
+  /// in Sample::AtEntry.
   Pair = 'p',
-  Inside = 'i',  ///< an iteration starts in the recurrent set
-  /// After an iteration that started in the recurrent set, the execution leaves
-  /// the loop or ends.
+  Inside = 'i', ///< A state in which an iteration starts in the recurrent set.
+  /// An assertion that fails if, after an iteration that started in the
+  /// recurrent set, the execution leaves the loop or ends.
   Way = 'w',
   Link = 'l',
   Error = 'e'
@@ -98,7 +114,7 @@ enum class TraceTag : char {
 
 /// Returns the constant definitions that must precede a filled sketch.
 std::string settings(const Filling &With);
-/// Returns the program of K with all holes filled.
+/// Returns the program of \p K with all holes filled.
 std::string fill(const Sketch &K, const Filling &With);
 
 } // namespace transver

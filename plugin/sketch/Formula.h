@@ -20,11 +20,14 @@
 
 namespace transver {
 
-/// Wide enough for any value of a term, and for small sums of them.
+/// An integer type that is wide enough for any value of a program expression (a
+/// Term in Sketch.h), and for small sums of such values.
 using Number = __int128;
 std::string decimal(Number N);
 
-/// A program state at a loop head: the values of all its terms, by index.
+/// A program state at a loop head. Now holds the current value of each of the
+/// loop's terms (Sketch.h), and AtEntry the value when the loop was entered.
+/// Both are indexed like CutPoint::Terms.
 struct Sample {
   std::vector<Number> Now, AtEntry;
   bool operator==(const Sample &O) const {
@@ -64,18 +67,19 @@ public:
 
   Op op() const { return K; }
   bool is(Number N) const { return K == Op::Constant && Value == N; }
-  /// Returns the value of a constant, or the term index of another leaf.
+  /// For Op::Constant, returns the constant's value. For Op::Now and
+  /// Op::AtEntry, returns the index of the term in CutPoint::Terms.
   Number number() const { return Value; }
   const Formula &left() const { return Operands->first; }
   const Formula &right() const { return Operands->second; }
 
-  /// Evaluates the formula in S.
+  /// Evaluates the formula in \p S.
   Number in(const Sample &S) const;
-  /// Calls Do for each non-constant leaf.
+  /// Calls \p Do for each non-constant leaf.
   void forEachTerm(llvm::function_ref<void(const Formula &)> Do) const;
 
-  /// Prints a non-constant leaf. If IsOperand is set, the result must be a
-  /// primary expression.
+  /// A callback that prints a reference to a term (Op::Now or Op::AtEntry). If
+  /// IsOperand is set, the result must be a primary expression of C.
   using Spelling = llvm::function_ref<Code(const Formula &, bool IsOperand)>;
   /// Prints the formula as a C expression.
   Code code(Spelling Leaf) const { return print(Leaf, true, 0); }
@@ -97,7 +101,8 @@ private:
   std::shared_ptr<const std::pair<Formula, Formula>> Operands;
 };
 
-/// These simplify neutral elements: `x + 0`, `1 * x`, `1 && c`.
+/// These functions build compound formulas and simplify operations with a
+/// neutral element, such as `x + 0`, `1 * x` and `1 && c`.
 Formula operator+(const Formula &A, const Formula &B);
 Formula operator-(const Formula &A, const Formula &B);
 Formula operator*(const Formula &A, const Formula &B);

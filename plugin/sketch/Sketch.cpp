@@ -58,7 +58,8 @@ std::string hole(uint64_t Place, Hole Which) {
 
 namespace {
 
-/// Calls Do with all serialized members. The reader and writer share this list.
+/// Calls \p Do with all serialized members. The reader and writer share this
+/// list.
 template <typename T, typename F> void members(T &V, F Do) {
   using Plain = std::remove_const_t<T>;
   if constexpr (std::is_same_v<Plain, Term>)

@@ -28,40 +28,45 @@ namespace transver {
 /// at a loop head (cut point) may use.
 struct Term {
   enum class Role {
-    Variable,  ///< a variable or a memory cell
-    Offset,    ///< the offset of a pointer in its object
-    Object,    ///< the identity of the object that a pointer points into
-    Constant,  ///< an integer constant; Code holds its digits
-    Side,      ///< any other operand of a comparison
-    Measure,   ///< a candidate ranking function
-    Condition, ///< a candidate invariant
-    /// an arbitrary fixed index, for invariants about all array elements
+    Variable,  ///< A variable or a memory cell.
+    Offset,    ///< The offset of a pointer in its object.
+    Object,    ///< The identity of the object that a pointer points into.
+    Constant,  ///< An integer constant, whose digits are in Code.
+    Side,      ///< An operand of a comparison that has none of the roles above.
+    Measure,   ///< A candidate ranking function.
+    Condition, ///< A candidate invariant.
+    /// An arbitrary but fixed array index, used to state invariants about all
+    /// elements of an array.
     AnyIndex,
-    /// For liveness: nonzero while the automaton is in a pending state. Only
-    /// iterations that start there must decrease the ranking function.
+    /// For a liveness property: a value that is nonzero while the property
+    /// automaton is in a pending state. Only iterations that start in such a
+    /// state must decrease the ranking function.
     Waits,
-    /// For liveness: the counter of automaton/Liveness.h. Iterations that
-    /// change it need not decrease the ranking function.
+    /// For a liveness property: the ghost counter Liveness::Turns
+    /// (automaton/Liveness.h). Iterations that change the counter need not
+    /// decrease the ranking function.
     Turns
   };
   Role Is = Role::Side;
-  std::string Code;     ///< the expression in the sketch
-  std::string Spelling; ///< the expression as shown to the user
-  /// The expression in the user's program, with each variable between ` and '.
-  /// Empty if it cannot be written there.
+  /// The C expression as it is evaluated in the abstracted program.
+  std::string Code;
+  std::string Spelling; ///< The expression as shown to the user.
+  /// The expression as it would be written in the user's program, with each
+  /// variable enclosed between a backquote and an apostrophe. Empty if the
+  /// expression cannot be written in that program.
   std::string Source;
   int Bits = 32;
   bool IsUnsigned = false;
   bool Changes = false; ///< True if the value may change between iterations.
-  bool IsGiven = false; ///< supplied by the user or a witness
+  bool IsGiven = false; ///< True if the user or a witness supplied the term.
   /// True if the term depends on the arbitrary array index (Role::AnyIndex).
   bool OfIndex = false;
-  bool IsIndex = false; ///< used as an array index in the loop
-  /// True if the term describes a pointer, so that a verifier can evaluate it
-  /// but an executed program cannot.
+  bool IsIndex = false; ///< True if the loop uses the term as an array index.
+  /// True if the term inspects a pointer with CBMC's primitives, so that it
+  /// cannot be evaluated when the program is executed natively.
   bool OfPointer = false;
 
-  /// Returns Source with each variable printed by Spell.
+  /// Returns Source with each variable printed by \p Spell.
   std::string
   source(llvm::function_ref<std::string(llvm::StringRef)> Spell) const;
   std::string source() const;
@@ -75,8 +80,8 @@ struct Comparison {
   bool IsOwn = false;
 };
 
-/// Appends Steps to Written, the form that a sketch stores: each step is
-/// followed by a comma.
+/// Appends the comma-separated C expressions \p Steps to \p Written, followed
+/// by a comma. A sketch stores sequences of side effects in this form.
 inline void serializeSteps(const Code &Steps, std::string &Written) {
   if (!Steps.empty())
     Written += c::quote("$0, ", Steps).str();
@@ -85,12 +90,15 @@ inline Code deserializeSteps(llvm::StringRef Written) {
   return Written.empty() ? Written : Written.drop_back(2);
 }
 
-/// A point at which the proof cuts the program's cycles.
+/// A loop head, backward `goto` target or recursive function at which
+/// invariants are checked. Every cycle in the abstracted control flow passes
+/// through a cut point.
 struct CutPoint {
   enum class Kind {
     Loop,
-    Label, ///< the target of a backward `goto`
-    /// The entry of a recursive function. The next cut point is its Result.
+    Label, ///< The target of a backward `goto`.
+    /// The entry of a recursive function. The next cut point in Sketch::Places
+    /// has the kind Result and belongs to the same function.
     Function,
     /// The returns of a recursive function. Values "at entry" are those at the
     /// start of the same call.
@@ -99,47 +107,54 @@ struct CutPoint {
   Kind Is = Kind::Loop;
   std::string Function, File;
   int Line = 0;
-  /// Serialized steps that havoc everything the loop may modify.
+  /// C expressions that havoc everything the loop may modify, in the format of
+  /// serializeSteps().
   std::string Havoc;
-  /// The loop condition in the format of Term::Source; "1" for a label.
+  /// The loop condition in the format of Term::Source, or "1" if the cut point
+  /// has no condition.
   std::string Guard;
   std::vector<Term> Terms;
   std::vector<Comparison> Comparisons;
-  /// Code for checking a user-supplied transition invariant: the declarations
-  /// of the saved copies that it refers to, steps that reset them, steps that
-  /// may save them, and a test that they equal the current state.
+  /// C code for checking a user-supplied transition invariant, which refers to
+  /// variable values saved in an earlier iteration. Copies declares the ghost
+  /// variables for the saved values, Forget marks them as not saved, MaySave
+  /// nondeterministically saves them, and Recurs tests whether they equal the
+  /// current values.
   std::string Copies, Forget, MaySave, Recurs;
 
-  /// Returns the current value of term I, folding constants.
+  /// Returns a formula for the current value of the term with index \p I. For a
+  /// constant term, the formula is the constant itself.
   Formula now(unsigned I) const;
   Formula formula(const Comparison &C) const {
     return {C.Op, now(C.Left), now(C.Right)};
   }
   /// Returns the index of the first term with this role, or -1.
   int find(Term::Role Is) const;
-  /// Prints F for the user.
+  /// Prints \p F for the user.
   std::string toSource(const Formula &F) const;
   /// Returns the location, such as `list.c:9`.
   std::string where() const;
 };
 
 enum class Hole : char {
-  Statics = 's', ///< declarations before the function
-  Ghosts = 'g',  ///< declarations at the start of the function
-  /// On entry to the loop; in a recursive function, before the body runs.
+  Statics = 's', ///< Declarations before a recursive function.
+  /// Declarations of ghost variables at the start of the function.
+  Ghosts = 'g',
+  /// Code that runs on entry to the loop or, in a recursive function, before
+  /// the function's body.
   Reset = 'r',
-  /// Before the loop condition; in a recursive function, decides whether the
-  /// body runs.
+  /// Code that runs before the loop condition. In a recursive function, an
+  /// expression that decides whether the function's body runs.
   Head = 'h',
-  /// After the loop condition was true; in a recursive function, replaces the
-  /// body.
+  /// Code that runs after the loop condition was true. In a recursive function,
+  /// code that runs instead of the function's body.
   Begin = 'b',
-  /// After the loop condition was false; in a recursive function, where the
-  /// body returns.
+  /// Code that runs after the loop condition was false or, in a recursive
+  /// function, when the function's body returns.
   Leave = 'l',
-  After = 'x', ///< the loop was left in any way
-  /// The size of a large array. This hole carries that size in place of the
-  /// index of a cut point.
+  After = 'x', ///< Code that runs after the loop was left in any way.
+  /// The declared size of a large array. The identifier of this hole contains
+  /// that size where other holes contain the index of a cut point.
   Length = 'n'
 };
 /// Returns the identifier that represents a hole in the program.
@@ -149,9 +164,11 @@ constexpr char HolePrefix[] = "__transver_hole_";
 struct Sketch {
   std::string Text;
   std::vector<CutPoint> Places;
-  bool ChecksTermination = false;  ///< each loop needs a ranking function
-  bool ChecksReachability = false; ///< reach_error() must be unreachable
-  /// the program queries the verifier about pointer validity
+  /// True if each loop needs a ranking function.
+  bool ChecksTermination = false;
+  /// True if reach_error() must be proved unreachable.
+  bool ChecksReachability = false;
+  /// True if the program calls the verifier's pointer validity test.
   bool QueriesValidity = false;
   /// True if `loop-abstraction=exact` yields a more precise, more expensive
   /// sketch.
@@ -159,11 +176,14 @@ struct Sketch {
   /// The number of pointer fields that may link a list or tree
   /// (induction/Links.h).
   int Links = 0;
-  int UnwindBound =
-      0; ///< the unwinding bound for loops that are not abstracted
-  std::vector<std::string> Constants; ///< the program's constants, in decimal
-  std::vector<std::string> Trusted;   ///< functions assumed to return
-  /// rejected candidates, each with the reason
+  /// The unwinding bound for the loops that are not abstracted.
+  int UnwindBound = 0;
+  /// The program's integer literals, in decimal.
+  std::vector<std::string> Constants;
+  /// The names of the unknown external functions that are assumed to return.
+  std::vector<std::string> Trusted;
+  /// The user-supplied invariants and ranking functions that were rejected,
+  /// each followed by the reason.
   std::vector<std::string> Unused;
   /// If not empty, the reason why no sketch could be generated.
   std::string Refused;

@@ -54,7 +54,7 @@ StringRef markOf(const Stmt *S) {
   return {};
 }
 
-/// Returns the array that decays to the pointer E, or null.
+/// Returns the array that decays to the pointer \p E, or null.
 static const Expr *arrayOf(const Expr *E) {
   const auto *Cast = dyn_cast<ImplicitCastExpr>(E->IgnoreParens());
   return Cast && Cast->getCastKind() == CK_ArrayToPointerDecay
@@ -136,8 +136,9 @@ public:
   }
 
 private:
-  /// Records the effect of S itself. Returns true if its children remain to be
-  /// walked.
+  /// Records the call, memory access or declaration that \p S itself performs,
+  /// ignoring its children. Returns true if the caller must still walk the
+  /// children.
   bool visitNode(const Stmt *S) {
     if (const auto *E = dyn_cast<Expr>(S);
         E && !E->isLValue() && isFixed(E->getType()))
@@ -227,8 +228,9 @@ private:
     F.Accesses.push_back({LValue, Top, Writes, InAction});
   }
 
-  /// Marks an object as escaping. An automaton's action neither writes through
-  /// an address nor stores it, so there it counts as a read.
+  /// Records that the address of \p LValue is taken, which makes the object
+  /// escape. Inside code inserted for a property automaton, it counts only as a
+  /// read, because such code neither writes through an address nor stores one.
   void take(const Expr *LValue) {
     if (InAction)
       access(LValue, false);
@@ -275,8 +277,8 @@ private:
     }
   }
 
-  /// Returns the expression S without the automaton actions woven in front of
-  /// it.
+  /// Returns the expression \p S without the automaton actions woven in front
+  /// of it.
   static const Expr *bare(const Stmt *S) {
     const auto *E = dyn_cast_or_null<Expr>(S);
     E = E ? E->IgnoreParenImpCasts() : nullptr;

@@ -16,12 +16,12 @@ namespace transver::threads {
 
 constexpr const char *Nothing = "(void)0";
 
-/// Returns the running thread's copy of Name.
+/// Returns the running thread's copy of \p Name.
 inline Code threadCopyOf(const Code &Name) {
   return c::quote("$0[__transver_self]", Name);
 }
-/// Allocates Times objects, by default one, and assigns them to the pointer
-/// Block.
+/// Returns code that allocates \p Times objects on the heap, or one if \p Times
+/// is empty, and stores their address in the pointer \p Block.
 inline Code allocate(const Code &Block, const Code &Times = {}) {
   return c::statements(
       "{ $0 = (void *)malloc($1); __VERIFIER_assume($0 != 0); }", Block,
@@ -32,10 +32,10 @@ inline Code allocate(const Code &Block, const Code &Times = {}) {
 /// which it can be suspended and resumed.
 class Steps {
 public:
-  /// Appends Text, attributed to the line of the token At.
+  /// Appends \p Text, attributed to the line of the token At.
   void add(const Code &Text) { Lines.emplace_back(At, Text); }
   size_t size() const { return Lines.size(); }
-  /// Inserts Text at the position where size() was Before.
+  /// Inserts \p Text at the position where size() was \p Before.
   void insert(size_t Before, const Code &Text) {
     Lines.insert(Lines.begin() + Before, {At, Text});
   }
@@ -49,7 +49,8 @@ public:
           "__transver_away = 1; $1 __transver_at$0: __transver_away = 0; }",
           ++Places, Leave));
   }
-  /// Appends a branch, or an operation that may not return.
+  /// Appends \p Text, which is a branch or an operation that may not return. If
+  /// a context switch is pending, emits the suspension point first.
   void control(const Code &Text) { turn(), add(Text); }
   void step(const Code &Text, StepKind How) {
     if (How == StepKind::Acquire || How == StepKind::Visible)
@@ -57,8 +58,8 @@ public:
     add(Text);
     IsDue |= IsActive && (How == StepKind::Release || How == StepKind::Visible);
   }
-  /// Appends a Call inside which the thread may be suspended. Ends runs if the
-  /// thread exits there.
+  /// Appends the call \p Call, inside which the thread may be suspended.
+  /// \p Ends is the cleanup code that runs if the thread exits inside the call.
   void resumable(const Code &Call, const Code &Ends, StepKind How) {
     step(c::statements("__transver_at$0: $1; if (__transver_away) { $2 "
                        "__transver_pc[__transver_self] = $0; $3 }",
@@ -91,8 +92,10 @@ public:
 
   TokenIndex At = 0;
   Code Leave = c::statements("return;");
-  bool IsActive = false; ///< Other threads may exist.
-  /// Other threads could observe an operation since the last context switch.
+  /// True if other threads may exist at the statement being translated.
+  bool IsActive = false;
+  /// True if an operation that other threads can observe has been emitted since
+  /// the last point at which the thread may be suspended.
   bool IsDue = false;
 
 private:
@@ -114,7 +117,8 @@ protected:
                F.Decl->getName() == AtExitMain),
         Each(IsMain && !F.InOtherThreads ? "1" : "__transver_threads") {}
 
-  /// A block, and the heap-allocated variables that it has declared so far.
+  /// A compound statement being translated, and the pointers to the
+  /// heap-allocated variables that it has declared so far.
   struct Scope {
     TokenRange Tokens;
     Codes Blocks;
@@ -136,7 +140,9 @@ protected:
     return isOnHeap(Object) ? c::quote("(*$0)", threadCopyOf(Name))
                             : threadCopyOf(Name);
   }
-  /// Declares one Name per thread, of type T or of pointer to T.
+  /// Returns the declaration of a static array \p Name with one element per
+  /// thread. The elements have type \p T, or pointer to \p T if \p IsPointer is
+  /// set.
   Code forEach(clang::QualType T, const Code &Name, bool IsPointer = false) {
     return c::statements(
         "static $0;",
@@ -144,8 +150,9 @@ protected:
             T, c::quote(IsPointer ? "(*$0[$1])" : "$0[$1]", Name, Each)));
   }
 
-  /// Initializes a variable or literal with Init, which may be a braced list.
-  /// An empty Init makes the value indeterminate.
+  /// Emits code that initializes the running thread's copy of a variable or
+  /// compound literal with \p Init, which is a braced list if \p IsList is set.
+  /// If \p Init is empty, the value is indeterminate.
   void initialize(const void *Object, clang::QualType T, llvm::StringRef Name,
                   const Code &Init, bool IsList) {
     const Code To = use(Object, Name);
@@ -185,8 +192,8 @@ protected:
                 : allocate(Block));
     Scopes.back().Blocks.push_back(Block);
   }
-  /// Returns code that frees the variables of all but the outermost Staying
-  /// scopes.
+  /// Returns code that frees the heap-allocated variables of the open scopes,
+  /// except for the outermost \p Staying scopes.
   Code release(size_t Staying) const {
     Codes All;
     for (const Scope &S : llvm::drop_begin(Scopes, Staying))
@@ -199,7 +206,8 @@ protected:
       Out.step(Text, IsLibrary ? StepKind::Invisible : StepKind::Visible);
   }
   void leave(const Code &Return) {
-    // No thread runs after main has returned.
+    // The variables of main need not be freed, because no thread runs after
+    // main has returned.
     if (!IsMain)
       endScopes(0);
     // Ending a thread, like releasing a lock, needs no context switch before it
@@ -208,7 +216,7 @@ protected:
     Out.control(Return);
   }
 
-  /// Declares a temporary for the value of E.
+  /// Declares a temporary for the value of \p E.
   Code temporary(const clang::Expr *E, clang::QualType T = {}) {
     if (T.isNull())
       T = Unit.Context.isPromotableBitField(const_cast<clang::Expr *>(E));
@@ -220,7 +228,8 @@ protected:
     Out.add(forEach(T, Name));
     return threadCopyOf(Name);
   }
-  /// Emits Operation, the translation of E, as one step and returns its value.
+  /// Emits \p Operation, the translation of \p E, as one step and returns its
+  /// value.
   Code perform(const clang::Expr *E, const Code &Operation, StepKind How,
                bool IsUsed) {
     IsUsed &= !E->getType()->isVoidType();
@@ -235,7 +244,9 @@ protected:
   const Plan::Function &F;
   Spelling &Spelled;
   const bool IsLibrary, IsMain;
-  const Code Each; ///< The number of copies of each variable.
+  /// The number of copies of each variable: one per thread, or 1 for a main
+  /// function that only the main thread runs.
+  const Code Each;
   Steps Out;
   std::vector<Scope> Scopes;
   std::map<const clang::VarDecl *, std::string> Names;

@@ -138,7 +138,8 @@ void Plan::findConcurrentCode() {
     F->Exits = MayExit.test(nodeOf(*F));
   }
 
-  // IsConcurrent and Begin depend on the position of each call in its caller, which
+  // Compute Function::IsConcurrent and Function::Begin by a separate fixpoint
+  // iteration. They depend on the position of each call in its caller, which
   // the call graph does not record.
   for (bool Changed = true; std::exchange(Changed, false);)
     for (auto &[Decl, F] : Functions) {
@@ -150,8 +151,8 @@ void Plan::findConcurrentCode() {
       for (const Call &C : F->Calls) {
         bool Starts = primitiveOf(*C.E) == "pthread_create",
              Exits = primitiveOf(*C.E) == "pthread_exit";
-        // The first function that creates a thread is entered before any other
-        // thread exists.
+        // If this call is the one that creates the first thread, its callee is
+        // entered before any other thread exists.
         const bool IsFirst =
             !F->IsConcurrent && C.Top == F->Begin && C.Times == 1 &&
             llvm::none_of(F->Calls, [&](const Call &Other) {
@@ -320,8 +321,8 @@ void Plan::findResumableFunctions() {
                /*IsRefused=*/true);
     }
   }
-  // Reject unmodeled synchronization, which would otherwise be treated as a
-  // no-op.
+  // Reject calls of synchronization functions that have no library model. Such
+  // calls would otherwise be treated as having no effect.
   for (auto &[Decl, F] : Functions)
     for (const Call &C : F->Calls)
       if (const FunctionDecl *G = C.E->getDirectCallee();

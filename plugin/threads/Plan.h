@@ -31,30 +31,35 @@ namespace transver::threads {
 /// Returns the source of the thread runtime, turns.c.
 llvm::StringRef runtimeText();
 
-/// Returns the name of F; empty if F is null or unnamed.
+/// Returns the name of \p F; empty if \p F is null or unnamed.
 llvm::StringRef nameOf(const clang::FunctionDecl *F);
-/// Returns the function that E names, looking through casts and `&`, or null.
+/// Returns the function that \p E names, looking through casts and `&`, or
+/// null.
 const clang::FunctionDecl *functionIn(const clang::Expr *E);
-/// Returns x if E is `&x` or the decayed array x; otherwise null.
+/// Returns x if \p E is `&x` or the decayed array x; otherwise null.
 const clang::Expr *pointeeOf(const clang::Expr *E);
-/// Returns the key of rootOf(LValue) for Plan::escapes.
+/// Returns the variable or literal that contains \p LValue, as an opaque key
+/// for Plan::escapes(). Returns null if \p LValue is accessed through a
+/// pointer.
 const void *objectOf(const clang::Expr *LValue);
 
-/// True if turns.c implements F.
+/// Returns true if \p F is a thread primitive, such as pthread_mutex_lock, that
+/// the thread runtime turns.c implements.
 bool isPrimitive(const clang::FunctionDecl &F);
-/// Returns the name of Call's callee if turns.c implements it, or an empty
+/// Returns the name of \p Call's callee if turns.c implements it, or an empty
 /// string.
 llvm::StringRef primitiveOf(const clang::CallExpr &Call);
 
-/// Returns the marker, such as StepWrites, if S is an automaton's action;
-/// otherwise an empty string.
+/// If \p S is code inserted for a property automaton, returns the marker string
+/// that describes its effect, such as StepWrites. Otherwise returns an empty
+/// string.
 llvm::StringRef markOf(const clang::Stmt *S);
 
-/// Returns the length of V if it is a variable-length array, or null.
+/// Returns the length of \p V if it is a variable-length array, or null.
 const clang::Expr *lengthOf(const clang::VarDecl &V);
 
-/// Returns the variable or literal that the lvalue E is a part of, or null if
-/// it is accessed through a pointer.
+/// Returns the variable or literal that the lvalue \p E is a part of, or null
+/// if it is accessed through a pointer.
 const clang::Expr *rootOf(const clang::Expr *E);
 
 /// How an operation is visible to other threads. By Lipton's reduction (1975),
@@ -64,7 +69,7 @@ enum class StepKind { Invisible, Acquire, Release, Visible };
 
 class Plan {
 public:
-  /// Reports an error for each unsupported construct.
+  /// Analyzes \p Unit, and reports an error for each unsupported construct.
   explicit Plan(LoweredUnit &Unit);
 
   static constexpr unsigned Many = ~0u;
@@ -78,22 +83,28 @@ public:
     /// The maximum number of times that one run of the caller executes the
     /// call.
     unsigned Times;
-    bool InAction; ///< The call is part of an automaton's action.
+    /// True if the call is in code inserted for a property automaton.
+    bool InAction;
     std::vector<Function *> Targets = {};
   };
   struct Access {
-    const clang::Expr *E; ///< Null for an automaton's action or an atomic.
+    /// The accessed lvalue. Null for an atomic builtin, and for a write by code
+    /// inserted for a property automaton.
+    const clang::Expr *E;
     unsigned Top;
     bool Writes, InAction;
   };
   struct Function {
     const clang::FunctionDecl *Decl = nullptr;
     std::vector<Call> Calls;
-    /// The functions that cleanup attributes and assembly call.
+    /// The functions that this function calls through cleanup attributes or
+    /// inline assembly.
     std::vector<Function *> ImplicitCallees;
     std::vector<Access> Accesses;
-    /// The first top-level statement at which other threads may exist, and the
-    /// first one that contains a label.
+    /// Indices into the top-level statements of the function's body. Begin is
+    /// the first statement during which other threads may exist, and FirstLabel
+    /// the first that contains a label. Each is Many if there is no such
+    /// statement.
     unsigned Begin = Many, FirstLabel = Many;
     /// The function or a callee may call pthread_create (Starts) or
     /// pthread_exit (Exits).
@@ -117,17 +128,21 @@ public:
   struct Start {
     const clang::CallExpr *E;
     std::vector<Function *> Targets;
-    /// The call names the start routine instead of passing a pointer variable.
+    /// True if the call of pthread_create names the start routine directly
+    /// instead of passing a function pointer variable.
     bool IsNamed;
     unsigned First = 0, Count = 0;
   };
 
-  /// True if another thread may observe an access to LValue, or modify it.
+  /// Returns true if another thread may observe an access to \p LValue or may
+  /// modify \p LValue.
   bool isShared(const clang::Expr *LValue) const;
-  /// True if the address of a canonical variable or a compound literal escapes.
+  /// Returns true if the address of \p Object escapes. \p Object is the
+  /// canonical declaration of a variable or a compound literal (see
+  /// objectOf()).
   bool escapes(const void *Object) const { return Escaping.count(Object); }
   StepKind stepKindOf(const clang::CallExpr &E) const;
-  /// resumes() is true if the thread may be suspended inside the call E.
+  /// resumes() is true if the thread may be suspended inside the call \p E.
   /// isAtomic() is true if context switches must be disabled during the call.
   bool resumes(const clang::CallExpr &E) const;
   bool isAtomic(const clang::CallExpr &E) const;
@@ -144,13 +159,13 @@ public:
 
 private:
   class Walker;
-  /// Records the calls and accesses of F's body, or of a file-scope
+  /// Records the calls and accesses of \p F's body, or of a file-scope
   /// initializer.
   void walk(Function &F, const clang::Expr *Initializer = nullptr);
   CallGraph::Node nodeOf(const Function &F) const {
     return Graph->nodeOf(*F.Decl);
   }
-  /// Returns the functions that a call of N enters.
+  /// Returns the functions that a call of \p N enters.
   std::vector<Function *> functionsAt(CallGraph::Node N) const;
   std::vector<Function *> targetsOf(const clang::Expr *Callee,
                                     unsigned Arguments) const;
@@ -163,7 +178,8 @@ private:
 
   LoweredUnit &Unit;
   UnitCFAs Definitions;
-  /// Built once the functions whose address escapes are known.
+  /// The call graph. It is built after all function bodies have been walked,
+  /// when the functions whose address escapes are known.
   std::optional<CallGraph> Graph;
   llvm::DenseSet<const void *> Escaping, Written, InOtherThreads;
   /// The functions whose address escapes.
@@ -171,7 +187,8 @@ private:
   llvm::DenseMap<const clang::CallExpr *, const Call *> CallOf;
 };
 
-/// Reports an error at Loc.
+/// Reports an error at \p Loc that the threads cannot be sequentialized, giving
+/// \p Reason.
 void refuse(LoweredUnit &Unit, clang::SourceLocation Loc,
             const llvm::Twine &Reason);
 

@@ -94,10 +94,11 @@ private:
     Scopes.back().Blocks.push_back(Block);
   }
 
-  // Expressions. Each function emits the side effects as statements and returns
-  // a pure expression that no other thread can change.
+  // Translation of expressions. Each of the following functions emits the side
+  // effects of an expression as statements. It returns a side-effect-free
+  // expression for the value, which no other thread can change.
 
-  /// True if S must be split into statements: it has a side effect or a load
+  /// True if \p S must be split into statements: it has a side effect or a load
   /// that may be shared.
   bool needsSplitting(const Stmt *S) {
     if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
@@ -119,8 +120,9 @@ private:
                             }));
     return NeedsSplitting[S] = Has;
   }
-  /// Returns the lvalue that S loads, or null if only the current activation
-  /// can change it.
+  /// If \p S loads from an lvalue that other code could change, returns that
+  /// lvalue. Returns null if \p S is not a load, or if only the current call of
+  /// this function can change the lvalue.
   const Expr *loaded(const Stmt *S) const {
     const auto *Cast = dyn_cast<ImplicitCastExpr>(S);
     if (!Cast || Cast->getCastKind() != CK_LValueToRValue)
@@ -134,7 +136,8 @@ private:
                : nullptr;
   }
 
-  /// Collects the operands of S that must be split, keyed by their first token.
+  /// Adds to \p All the operands of \p S for which needsSplitting() holds,
+  /// keyed by the index of their first token.
   void operandsOf(const Stmt *S, std::map<TokenIndex, const Expr *> &All) {
     if (const auto *List = dyn_cast<InitListExpr>(S);
         List && List->getSemanticForm())
@@ -150,7 +153,7 @@ private:
         All[Unit.rangeOf(*Part).Begin] = cast<Expr>(Part);
     }
   }
-  /// Returns the tokens of E with its operands replaced by their values.
+  /// Returns the tokens of \p E with its operands replaced by their values.
   Code withOperands(const Expr *E) {
     std::map<TokenIndex, const Expr *> Operands;
     operandsOf(E, Operands);
@@ -313,7 +316,8 @@ private:
 
   // Statements.
 
-  /// If Result is not empty, it is assigned the value of the last statement.
+  /// Emits \p S as a block with its own scope. If \p Result is not empty, the
+  /// value of the block's last statement is assigned to \p Result.
   void block(const Stmt *S, const Code &Result = {}) {
     const auto *Block = dyn_cast<CompoundStmt>(S);
     Out.add("{");
@@ -349,7 +353,8 @@ private:
       } else if (const auto *G = dyn_cast<FunctionDecl>(D)) {
         Out.add(c::statement(Spelled.declare(G->getType(), G->getName())));
       } else if (const auto *Tag = dyn_cast<TagDecl>(D)) {
-        // Include trailing attributes.
+        // Extend the range of the struct, union or enum declaration to include
+        // its trailing attributes.
         TokenRange Range = Unit.rangeOf(*Tag);
         for (unsigned Open = 0;
              Open || Unit.Tokens[Range.End].is(tok::kw___attribute) ||
@@ -361,7 +366,8 @@ private:
       }
   }
 
-  /// True if S has no lasting side effect, so that a loop around it only spins.
+  /// Returns true if \p S has no lasting side effect, so that a loop consisting
+  /// of such code is a busy-wait loop.
   bool onlySpins(const Stmt *S) const {
     if (!S || !markOf(S).empty())
       return !S || markOf(S) == StepReads;
@@ -427,8 +433,9 @@ private:
     Out.control(Text);
   }
 
-  /// Emits a label. A jump to it may bypass declarations, so the missing heap
-  /// variables are allocated here.
+  /// Emits the label or case label \p S and its statement \p Inner. A jump to
+  /// the label may bypass the declarations of heap-allocated variables, so
+  /// variables that have no storage yet are allocated after the label.
   void label(const Stmt *S, const Stmt *Inner, const Code &Result) {
     Out.control(c::statements(
         "$0 ;", Spelled.of({Out.At, Unit.rangeOf(*Inner).Begin})));

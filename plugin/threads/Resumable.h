@@ -33,17 +33,18 @@ class Spelling {
 public:
   explicit Spelling(LoweredUnit &Unit) : Unit(Unit) {}
 
-  /// Replaces the token at Loc by Text.
+  /// Replaces the token at \p Loc by \p Text.
   void set(clang::SourceLocation Loc, const Code &Text);
-  /// Replaces all tokens of Range by Text.
+  /// Replaces all tokens of \p Range by \p Text.
   void set(TokenRange Range, const Code &Text);
   std::string of(TokenRange Range) const;
   std::string at(clang::SourceLocation Loc) const {
     return of(Unit.Tokens.rangeOf(Loc));
   }
-  /// Returns a declaration of Name with type T, without top-level qualifiers.
+  /// Returns a declaration of \p Name with type \p T, without top-level
+  /// qualifiers.
   Code declare(clang::QualType T, Code Name);
-  /// Gives D a name if it is an unnamed struct, union or enum.
+  /// Gives \p D a name if it is an unnamed struct, union or enum.
   void name(const clang::Decl *D);
 
   std::map<TokenIndex, std::string> Tokens;
@@ -52,7 +53,7 @@ private:
   LoweredUnit &Unit;
 };
 
-/// Rewrites the body of F. Returns true if the result allocates heap memory.
+/// Rewrites the body of \p F. Returns true if the result allocates heap memory.
 bool makeResumable(LoweredUnit &Unit, const Plan &P, const Plan::Function &F,
                    Spelling &Spelled);
 

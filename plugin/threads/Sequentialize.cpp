@@ -135,8 +135,9 @@ public:
       Spelled.set(F->getLocation(), MainName);
     if (!F->hasAttrs() && !F->isNoReturn())
       return true;
-    // Remove `noreturn`, `pure` and `const`: the function returns when its
-    // thread is suspended, and its result depends on the thread.
+    // Remove the attributes `noreturn`, `pure` and `const`, which no longer
+    // hold: a sequentialized function returns when its thread is suspended, and
+    // its result depends on the running thread.
     const auto Its = P.Functions.find(F->getDefinition());
     if (Its == P.Functions.end() || !IsSequentialized)
       return true;
@@ -205,8 +206,8 @@ public:
   }
 
 private:
-  /// Reports library models that implement blocking with an assumption of their
-  /// own, which hides the blocking from deadlock detection.
+  /// Reports calls of library models that implement blocking by assuming that
+  /// their wait is over. Deadlock detection cannot see that such a call blocks.
   void reportBlockingModels() {
     for (const auto &[Decl, F] : P.Functions)
       for (const Plan::Call &C : F->Calls)
@@ -240,7 +241,7 @@ private:
                       Name, c::list(Any, " || ")));
   }
 
-  /// Returns the call that resumes thread T and yields its result.
+  /// Returns the call that resumes thread \p T and yields its result.
   Code callOf(const Plan::Start &S, unsigned T) {
     const Code Argument = c::quote("__transver_thread[$0].argument", T);
     if (!S.IsNamed)
@@ -286,13 +287,16 @@ private:
       for (unsigned T = S.First; T < S.First + S.Count; ++T) {
         const bool IsAtomic = llvm::any_of(
             S.Targets, [](const Plan::Function *F) { return F->IsAtomic; });
-        // The thread may have ended inside an atomic section.
+        // Reset the atomic-section counter after the thread has run, because
+        // the thread may have ended inside an atomic section.
         Others.push_back(c::statements(
             "    if (__transver_takes_turn($0)) { __transver_begin_turn($0); "
             "$1__transver_end_turn($2); __transver_atomic = 0; }\n",
             T, AsOne(IsAtomic), callOf(S, T)));
       }
-    // The loop is left only if main has called pthread_exit.
+    // The scheduler loop in the generated main is left only if the program's
+    // main has called pthread_exit. The exit handlers must run after the loop
+    // in that case.
     const Code Last =
         P.Main->Exits && functionNamed(RunHandlersFunction, Context)
             ? c::statements("  __transver_self = 0; $0(0);\n",
@@ -385,8 +389,9 @@ private:
   bool IsSequentialized = false;
   std::string MainName;
   Codes Own; ///< Functions to emit after those of turns.c.
-  /// The names and the parts of turns.c emitted so far. A function of turns.c
-  /// is emitted if one of these mentions it.
+  /// The runtime function names that the generated code uses, and the source of
+  /// the parts of turns.c selected so far. A function of turns.c is emitted
+  /// only if one of these strings mentions its name.
   std::vector<std::string> Used;
 };
 

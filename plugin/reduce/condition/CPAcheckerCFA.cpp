@@ -10,8 +10,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Normalizes an atomic condition, so that our CFA and this traversal use the
-/// same key for it.
+/// Strips parentheses and casts from the atomic branch condition \p Atom, so
+/// that TransVer's CFA and this model of CPAchecker's CFA use the same key for
+/// it.
 const Expr *keyOf(const Expr *Atom) { return Atom->IgnoreParenCasts(); }
 
 } // namespace
@@ -111,7 +112,9 @@ void CPAcheckerCFA::visitWholeCondition(const Expr *E, Next IfTrue,
                  true);
 }
 
-/// Visits E, an operand of `&&`, `||` or `!` within the condition R.
+/// Visits \p E, which is the branch condition \p R itself or one of its
+/// operands under `&&`, `||` and `!`. \p TrueEnds and \p FalseEnds state
+/// whether the respective value of \p E decides the whole condition.
 void CPAcheckerCFA::visitCondition(const Expr *E, const Root *R,
                                    const EnclosingText *In, bool IsNegated,
                                    bool TrueEnds, bool FalseEnds) {
@@ -132,8 +135,9 @@ void CPAcheckerCFA::visitCondition(const Expr *E, const Root *R,
   visitTested(E, {L, true}, {L, false}, In);
 }
 
-/// Visits E, whose value is tested by the given branches. Our CFA branches
-/// directly on the atoms of E instead of computing that value.
+/// Visits \p E, whose value CPAchecker computes and then tests, taking the
+/// branch outcome \p IfTrue or \p IfFalse. TransVer's CFA instead branches
+/// directly on the atomic conditions in \p E.
 void CPAcheckerCFA::visitTested(const Expr *E, Next IfTrue, Next IfFalse,
                                 const EnclosingText *In) {
   E = stripConditionCasts(E);

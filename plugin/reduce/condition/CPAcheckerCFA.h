@@ -37,8 +37,8 @@ public:
   /// The possible spellings of one piece of source, as ids of interned strings
   /// (see TextTable).
   using Ids = llvm::SmallVector<unsigned, 2>;
-  /// One outcome of a CPAchecker branch: its possible labels, and those of the
-  /// opposite outcome.
+  /// One outcome of a branch in CPAchecker's CFA. Label holds the possible edge
+  /// labels of this outcome, and Other those of the opposite outcome.
   struct Outcome {
     const Ids *Label, *Other;
   };
@@ -47,10 +47,12 @@ public:
   struct EnclosingText {
     Ids Text;
     const EnclosingText *Outer = nullptr;
-    /// CPAchecker pretty-prints this operation, so its text is unpredictable.
+    /// True if CPAchecker pretty-prints the operation instead of quoting the
+    /// source, so that the edge label cannot be predicted.
     bool IsPrinted = false;
   };
-  /// Appends all canonical spellings of a statement.
+  /// A callback that appends all spellings of a statement, normalized by
+  /// canonicalText(), to a vector.
   using SpellingFn =
       llvm::function_ref<void(const clang::Stmt *, std::vector<std::string> &)>;
 
@@ -58,23 +60,25 @@ public:
                 const TextTable &Texts, SpellingFn GetSpellings);
 
   /// Appends the CPAchecker branches that are taken when the atomic condition
-  /// Atom evaluates to Truth. Returns false if they are unknown.
+  /// \p Atom evaluates to \p Truth. Returns false if they are unknown.
   bool getOutcomes(const clang::Expr *Atom, bool Truth,
                    llvm::SmallVectorImpl<Outcome> &Into) const;
-  /// Returns the labels that CPAchecker may give the edge for Node, or null if
-  /// Node was not visited.
+  /// Returns the labels that CPAchecker may give the edge for \p Node, or null
+  /// if \p Node was not visited.
   const EnclosingText *enclosingText(const clang::Stmt *Node) const {
     return EnclosingTexts.lookup(Node);
   }
-  /// Returns true if CPAchecker evaluates the expression around Node in a
-  /// different order than we do.
+  /// Returns true if \p Node is part of an expression whose operands CPAchecker
+  /// evaluates in a different order than TransVer's CFA does.
   bool isOutOfOrder(const clang::Stmt *Node) const {
     return OutOfOrder.count(Node);
   }
 
 private:
   struct Leaf;
-  /// The next branch outcome, when the value of a condition is tested again.
+  /// The outcome Truth of CPAchecker's branch on the operand L. It is used
+  /// where CPAchecker branches again on a value that an earlier branch has
+  /// determined. L is null if no such branch follows.
   struct Next {
     const Leaf *L = nullptr;
     bool Truth = false;
@@ -84,12 +88,13 @@ private:
     Ids Holds, Fails;
     Next Then[2];
   };
-  /// An operand of a Root that is not itself `&&`, `||` or `!`.
+  /// An operand of a branch condition (Root) that is not itself built with
+  /// `&&`, `||` or `!`.
   struct Leaf {
     const Root *Parent;
     bool IsNegated;
-    /// Indexed by this operand's truth value: whether that value decides the
-    /// whole condition.
+    /// Ends[B] is true if the truth value B of this operand decides the value
+    /// of the whole branch condition.
     bool Ends[2];
     bool IsConstant = false;
   };
@@ -117,22 +122,25 @@ private:
   std::deque<Root> Roots;
   std::deque<Leaf> Leaves;
   std::deque<EnclosingText> TextStorage;
-  /// For each atomic condition, the first branch that CPAchecker takes if it is
-  /// true and if it is false.
+  /// Maps each atomic branch condition to the first branch outcome that
+  /// CPAchecker takes when the condition is true, and the first one when it is
+  /// false.
   llvm::DenseMap<const clang::Expr *, std::pair<Next, Next>> Atoms;
   llvm::DenseMap<const clang::Stmt *, const EnclosingText *> EnclosingTexts;
   llvm::DenseSet<const clang::Stmt *> OutOfOrder;
-  /// The number of enclosing operators whose operands CPAchecker evaluates in a
-  /// different order than we do.
+  /// The number of operators around the current expression whose operands
+  /// CPAchecker evaluates in a different order than TransVer's CFA does.
   unsigned Swapped = 0;
 };
 
-/// Returns true if evaluating S may branch or enter a function, so that the
-/// order of evaluation is observable by a condition.
+/// Returns true if evaluating \p S may branch or enter a function. A condition
+/// automaton can then observe the order in which \p S and other operands are
+/// evaluated.
 bool canBranch(const clang::Stmt *S);
 
-/// Returns the value that CPAchecker's constant folding computes for E, or
-/// nothing if CPAchecker creates a branch for it.
+/// Returns the value that CPAchecker's constant folding computes for \p E.
+/// Returns no value if CPAchecker cannot fold \p E and would therefore branch
+/// on it.
 std::optional<llvm::APSInt> foldedValue(const clang::Expr *E,
                                         const clang::ASTContext &Context);
 

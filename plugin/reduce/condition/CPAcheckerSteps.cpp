@@ -35,7 +35,7 @@ void addSpellings(SourceRange Range, TokenRange Expanded,
 
 namespace {
 
-/// Visits the declarations in S of functions and of variables with static
+/// Visits the declarations in \p S of functions and of variables with static
 /// storage duration.
 void forEachStaticDeclaration(const Stmt *S,
                               llvm::function_ref<void(const DeclStmt *)> Add) {
@@ -108,8 +108,9 @@ llvm::StringSet<> staticDeclarations(ASTContext &Context,
 
 namespace {
 
-/// Skips edges without side effects from L on, and returns the location
-/// reached. In a cycle of such edges, returns some location of the cycle.
+/// Follows the edges without side effects that start at location \p L, and
+/// returns the location reached. If these edges form a cycle, returns some
+/// location on the cycle. \p Budget limits the number of locations visited.
 LocationId skipEffectFreeEdges(const CFA &C, LocationId L, unsigned &Budget) {
   while (Budget) {
     --Budget;
@@ -164,7 +165,9 @@ ProgramSteps::getCPAcheckerInfo(const FunctionDecl &Function) {
 // Steps
 //===----------------------------------------------------------------------===//
 
-/// Adds one comparison for each case label, up to and including the chosen one.
+/// Adds to \p Into the steps that CPAchecker takes for the switch edge \p E:
+/// one comparison of the switch value for each case label, up to and including
+/// the label that \p E selects.
 void ProgramSteps::addCPAcheckerSwitch(const CFA &C, const Edge &E,
                                        EdgeSteps &Into) const {
   const Expr *Switched = cast<SwitchStmt>(E.Op.Node)->getCond();

@@ -56,7 +56,7 @@ std::string canonicalText(StringRef Text) {
   return Out;
 }
 
-/// Returns null if Text is not an expression.
+/// Parses \p Text as a C expression. Returns null on a syntax error.
 static std::unique_ptr<CExpr> parseExpression(StringRef Text) {
   SourceText Source;
   Source.Buffers.push_back(MemoryBuffer::getMemBufferCopy(Text));
@@ -81,7 +81,10 @@ std::string canonicalExpression(StringRef Text) {
   return E ? print(*E) : canonicalText(Text);
 }
 
-/// Splits `[!(x > 0)]`, without its brackets, into `x>0` and false.
+/// Returns the branch label \p Text, given without its brackets, in normalized
+/// form and without leading negations. Sets \p Outcome to false if an odd
+/// number of negations was removed. For example, `!(x > 0)` yields `x>0` and
+/// false.
 static std::string canonicalAtom(StringRef Text, bool &Outcome) {
   Outcome = true;
   std::unique_ptr<CExpr> E = parseExpression(Text);
@@ -188,7 +191,9 @@ public:
   }
 
 private:
-  /// Returns true if A starts as CPAchecker's conditions for whole programs do.
+  /// Returns true if the first labeled transition of the automaton \p A matches
+  /// an empty label or "INIT GLOBAL VARS". That is how the automata begin that
+  /// CPAchecker generates for a whole program.
   static bool beginsWithBlank(const Automaton &A) {
     if (A.Initial >= A.States.size())
       return false;
@@ -230,7 +235,8 @@ private:
     New.UseFirst = S.UseFirst;
     New.IsAccepting = C.IsCPAchecker ? S.Name == "__TRUE" : S.IsAccepting;
     New.IsInner = C.IsCPAchecker && isInnerName(S.Name);
-    // `__FALSE` stands for the unverified paths.
+    // CPAchecker's state `__FALSE` stands for the paths that were not verified,
+    // so its transitions are ignored.
     if (C.IsCPAchecker && S.Name == "__FALSE")
       return;
     if (S.IsTarget || S.Where != At::True)
@@ -292,8 +298,9 @@ private:
           Text.size() >= 2 && Text.front() == '[' && Text.back() == ']';
       if (InBrackets)
         Text = Text.drop_front().drop_back().trim();
-      // A statement in brackets, such as `[__VERIFIER_assume(x > 0);]`, labels
-      // both outcomes of an assumption. One of them ends the path.
+      // CPAchecker labels both outcomes of an assumption with the statement in
+      // brackets, such as `[__VERIFIER_assume(x > 0);]`. Do not treat this as a
+      // branch, since one of the outcomes ends the path.
       New.Label.IsBranch = InBrackets && !Text.empty() && Text.back() != ';';
       New.Text = C.Texts.add(canonicalText(Text));
     } else if (T.When->K == Trigger::Kind::Text) {
@@ -302,9 +309,10 @@ private:
     S.Transitions.push_back(std::move(New));
   }
 
-  /// Bypasses the states that only match one of CPAchecker's blank (no-op)
-  /// edges, which the program's steps do not include. Their default transitions
-  /// can be ignored, because those apply only to branches.
+  /// Bypasses the automaton states that only match one of CPAchecker's blank
+  /// (no-op) edges, since no program step corresponds to such an edge. The
+  /// default transitions of these states can be ignored, because default
+  /// transitions apply only to branches.
   void skipBlankEdges() {
     C.Initial = skipBlanks(C.Initial);
     for (ConditionState &S : C.States)
@@ -314,8 +322,9 @@ private:
       dropBlanks(I);
   }
 
-  /// If state I has exactly one transition with a label, and that is not a
-  /// branch, returns it. Otherwise returns null.
+  /// Returns the transition of the automaton state \p I that matches an edge
+  /// label, if there is exactly one and its label is not a branch outcome.
+  /// Otherwise returns null.
   const ConditionTransition *onlyListed(unsigned I) const {
     const ConditionTransition *Only = nullptr;
     for (const ConditionTransition &T : C.States[I].Transitions) {
@@ -328,7 +337,7 @@ private:
     return Only;
   }
 
-  /// Returns true if state I has a wildcard transition that skips arbitrary
+  /// Returns true if state \p I has a wildcard transition that skips arbitrary
   /// operations. A transition for one of CPAchecker's blank (no-op) edges then
   /// marks a position in the path, so the state cannot be bypassed.
   bool waits(unsigned I) const {
@@ -380,9 +389,10 @@ std::vector<bool> Condition::reaching(const std::vector<bool> &Goals) const {
   for (unsigned I = 0; I < States.size(); ++I) {
     if (Goals[I])
       Work.push_back(I);
-    // The branch outcomes that CPAchecker does not list are infeasible.
-    // Removing them alone does not justify duplicating code, so they do not
-    // count as accepting here.
+    // CPAchecker's default transition accepts the branch outcomes that have no
+    // transition of their own, because those are infeasible. Removing only
+    // infeasible paths does not justify duplicating code, so default
+    // transitions are ignored here.
     for (const ConditionTransition &T : States[I].Transitions)
       if (T.IsTrue && T.To < States.size() && !(IsContracted && T.IsCatchAll))
         From[T.To].push_back(I);
@@ -399,8 +409,8 @@ std::vector<bool> Condition::reaching(const std::vector<bool> &Goals) const {
   return Result;
 }
 
-/// Returns the source line that a step must be on to match T, or 0 if T
-/// requires none.
+/// Returns the source line that a program step must be on to match the trigger
+/// \p T, or 0 if \p T does not require a particular line.
 static unsigned requiredLine(const Trigger &T) {
   if (T.K == Trigger::Kind::And)
     return requiredLine(*T.Operands[0]);

@@ -38,9 +38,9 @@
 
 namespace transver {
 
-/// The canonical edge text that a transition matches. For a branch such as
-/// `[!(x > 0)]`, Text omits the brackets and negations, and Outcome accounts
-/// for the negations.
+/// The normalized text of the CFA edge that a transition matches. For a branch
+/// label such as `[!(x > 0)]`, Text omits the brackets and negations, and
+/// Outcome is the truth value that Text has on the edge.
 struct EdgeLabel {
   std::string Text;
   bool IsBranch = false, Outcome = true;
@@ -57,11 +57,12 @@ struct ConditionTransition {
   unsigned To = ResidualState; ///< A state index, or ResidualState.
   /// True for CPAchecker's default transition `TRUE -> GOTO __TRUE`, which
   /// declares all edges without a transition of their own as verified. Since
-  /// our CFA differs, it is trusted only for a branch whose opposite outcome
-  /// has a transition.
+  /// TransVer's CFA differs from CPAchecker's, the default transition is
+  /// trusted only for a branch outcome whose opposite outcome has a transition.
   bool IsCatchAll = false;
   enum class Count { Keep, Reset, Increment } Counter = Count::Keep;
-  /// The edge text to match, if the trigger consists of just that.
+  /// The text of the CFA edge that the transition matches. Set only if the
+  /// trigger When is a plain text match.
   EdgeLabel Label;
   /// The id in Condition::Texts of the label as CPAchecker wrote it, including
   /// negations. Set only if Condition::IsContracted.
@@ -90,19 +91,22 @@ struct ConditionState {
   TextRange Range;
   bool IsAccepting = false;
   bool UseFirst = false;
-  /// A state named `ARGnMk`, inside a CPAchecker multi-edge. Its catch-all
-  /// transition is not a branch.
+  /// True for a state named `ARGnMk`, which CPAchecker creates inside a
+  /// sequence of non-branching edges (a multi-edge). The default transition of
+  /// such a state does not stand for a branch outcome.
   bool IsInner = false;
-  /// True if the state does not branch and transitions now skip over it (see
-  /// Contraction.cpp).
+  /// True if the state does not branch and has been bypassed, so that no
+  /// transition leads to it (see Contraction.cpp).
   bool IsStraight = false;
   std::vector<ConditionTransition> Transitions;
-  /// For a state with many transitions: their indices, keyed by the source line
-  /// that they require, or 0 if they require none.
+  /// An index for states with many transitions, and null for others. Maps each
+  /// source line to the indices of the transitions that match only on that
+  /// line. The key 0 holds the transitions that require no particular line.
   std::unique_ptr<std::map<unsigned, std::vector<unsigned>>> ByLine;
 };
 
-/// The operand of a `PLACE` trigger. An omitted line or column is 0.
+/// The source location that a `PLACE` trigger names. A line or column that the
+/// trigger omits is 0.
 struct NamedPlace {
   llvm::StringRef File;
   unsigned Line = 0, Column = 0;
@@ -113,43 +117,52 @@ NamedPlace readPlace(llvm::StringRef Text);
 class Condition {
 public:
   std::vector<ConditionState> States;
-  /// If this is ResidualState, nothing is covered.
+  /// The index of the initial state. If it is ResidualState, the automaton
+  /// accepts no path.
   unsigned Initial = ResidualState;
-  /// The condition follows CPAchecker's conventions.
+  /// True if the automaton is in CPAchecker's format, with the special states
+  /// `__TRUE` and `__FALSE`.
   bool IsCPAchecker = false;
   /// True if CPAchecker generated the automaton for a whole program and its
   /// straight-line parts were collapsed (Contraction.cpp), so that every
   /// transition leads directly to the next branching state.
   bool IsContracted = false;
   TextTable Texts; ///< The edge labels; filled only if IsContracted.
-  /// Pairs of a state and the label id of a non-branching edge that was skipped
-  /// on the way to that state.
+  /// Records the non-branching edges that were removed when straight-line parts
+  /// were collapsed. Each pair consists of the branching state that such an
+  /// edge led to and the id of the edge's label in Texts.
   llvm::DenseSet<std::pair<unsigned, unsigned>> Passed;
-  /// The covered paths were not verified: the condition comes from a violation
-  /// witness or from test executions. Only the verdict false carries over from
-  /// the residual program to the original.
+  /// True if the paths that the automaton accepts were not verified, because
+  /// the automaton comes from a violation witness or from test executions. A
+  /// violation in the residual program then carries over to the original, but a
+  /// proof does not.
   bool ProvesNothing = false;
-  /// The number of branches after which CPAchecker gave up, or 0 for no limit.
+  /// The number of branches on a path after which CPAchecker stopped exploring
+  /// the path, or 0 if there was no limit.
   unsigned Threshold = 0;
   std::string Program; ///< The `sha256:…` hash of the program, if given.
 
   SourceText Source;
-  ParsedAutomata Parsed; ///< Owns the triggers.
+  /// The parsed automaton, which owns the triggers that the transitions point
+  /// to.
+  ParsedAutomata Parsed;
 
-  /// Returns true if an accepting state is reachable from State.
+  /// Returns true if an accepting state is reachable from \p State.
   bool canAccept(unsigned State) const {
     return State < CanAccept.size() && CanAccept[State];
   }
   /// Returns true if one of CPAchecker's default transitions (IsCatchAll) is
-  /// reachable from State. It then matters whether every step so far had a
-  /// transition of its own.
+  /// reachable from \p State. Such a transition is trusted only if every
+  /// earlier program step matched an explicit transition, so the caller must
+  /// track that.
   bool reachesCatchAll(unsigned State) const { return ReachesCatchAll[State]; }
-  /// Computes the derived data. Call this after all transitions have been
-  /// added.
+  /// Computes ConditionState::ByLine and the reachability information for
+  /// canAccept() and reachesCatchAll(). Call this after all transitions have
+  /// been added.
   void finish();
 
 private:
-  /// Returns the states from which one of Goals is reachable.
+  /// Returns the states from which one of \p Goals is reachable.
   std::vector<bool> reaching(const std::vector<bool> &Goals) const;
   std::vector<bool> CanAccept, ReachesCatchAll;
 };
@@ -158,20 +171,21 @@ private:
 /// source text.
 std::string canonicalText(llvm::StringRef Text);
 
-/// Like canonicalText(), but also removes redundant parentheses if Text parses
-/// as an expression.
+/// Like canonicalText(), but also removes redundant parentheses if \p Text
+/// parses as an expression.
 std::string canonicalExpression(llvm::StringRef Text);
 
-/// Parses a condition in any of the supported formats. Errors are in
-/// Parsed.Diagnostics of the result. Declared is the program's
-/// staticDeclarations(), which CPAchecker's conditions begin with.
+/// Parses a condition automaton in any of the supported formats. Errors are
+/// stored in Parsed.Diagnostics of the result. \p Declared is the result of
+/// staticDeclarations() for the program; an automaton from CPAchecker begins
+/// with these declarations.
 std::unique_ptr<Condition> readCondition(std::unique_ptr<llvm::MemoryBuffer>,
                                          const llvm::StringSet<> &Declared);
 
-/// Collapses the straight-line parts of C, which CPAchecker generated for a
-/// whole program, so that only branches remain. If C begins with a declaration
-/// that is not in Declared, it belongs to another program: makes it cover
-/// nothing and returns false.
+/// Collapses the straight-line parts of the automaton \p C, which CPAchecker
+/// generated for a whole program, so that only branches remain. If \p C begins
+/// with a declaration that is not in \p Declared, it belongs to another
+/// program. In that case, changes \p C to accept no path and returns false.
 bool contract(Condition &C, const llvm::StringSet<> &Declared);
 
 /// Translates a violation witness (SV-COMP format 2.0) into an automaton in

@@ -54,9 +54,9 @@ public:
       std::vector<ConditionTransition> &All = C.States[I].Transitions;
       for (ConditionTransition &T : All)
         T.To = endOf(T.To);
-      // CPAchecker's default transition is trusted only if the state has
-      // exactly one other transition, whose opposite outcome it then stands
-      // for.
+      // Keep CPAchecker's default transition only if the state has exactly one
+      // labeled transition. The default transition then stands for the opposite
+      // outcome of that branch.
       if (llvm::count_if(All, isListed) != 1)
         llvm::erase_if(
             All, [](const ConditionTransition &T) { return T.IsCatchAll; });
@@ -69,7 +69,8 @@ private:
   static bool isListed(const ConditionTransition &T) { return T.Text != 0; }
 
   /// Returns the only transition by which a path that is not yet verified can
-  /// leave state I. Returns null if there are several or none.
+  /// leave the automaton state \p I. Returns null if the state branches or has
+  /// no such transition.
   const ConditionTransition *onlyTransition(unsigned I) const {
     const ConditionTransition *Only = nullptr;
     for (const ConditionTransition &T : C.States[I].Transitions) {
@@ -88,7 +89,8 @@ private:
     return T.IsTrue && T.To != ResidualState && C.States[T.To].IsAccepting;
   }
 
-  /// Returns the first branching or accepting state reached from I.
+  /// Follows the non-branching transitions from the automaton state \p I, and
+  /// returns the first branching or accepting state reached, or ResidualState.
   unsigned endOf(unsigned I) {
     SmallVector<unsigned, 16> Visited;
     unsigned End = I;
@@ -99,8 +101,8 @@ private:
         Ends[End] = End;
         break;
       }
-      // Provisional result, which remains if the states form a cycle without an
-      // exit.
+      // Store a provisional result, which becomes final if the non-branching
+      // states form a cycle.
       Ends[End] = ResidualState;
       Visited.push_back(End);
       End = T->IsTrue ? T->To : ResidualState;

@@ -86,8 +86,9 @@ std::string ProgramSteps::source(const Stmt *S, bool WithEnd) const {
   return R.empty() ? std::string() : canonicalText(Tokens.text(R));
 }
 
-/// Adds the spellings of the operation and of its whole statement: as Clang
-/// prints it, after macro expansion, and as written.
+/// Adds to the step \p S the texts by which a transition may refer to the edge
+/// \p E: the operation as Clang prints it, and the enclosing statement both
+/// after macro expansion and as written.
 void ProgramSteps::addTexts(const Edge &E, Step &S) const {
   auto Add = [&](std::string Text) {
     Text = canonicalText(Text);
@@ -152,8 +153,10 @@ void ProgramSteps::addBranchTexts(const Expr *Atom, bool Truth, Step &S) const {
     AddAll(Written);
 }
 
-/// Adds the steps of a switch edge: `x != c1`, ..., `x == ck` for CPAchecker's
-/// conditions, and only the case label for ours.
+/// Adds to \p Into the steps of the switch edge \p E. For an automaton in
+/// CPAchecker's format, these are the comparisons `x != c1`, ..., `x == ck`
+/// with successive case labels. In TransVer's format, the selected case label
+/// is the only step.
 void ProgramSteps::addSwitch(const CFA &C, const Edge &E,
                              EdgeSteps &Into) const {
   const auto *Switch = cast<SwitchStmt>(E.Op.Node);
@@ -180,8 +183,8 @@ void ProgramSteps::addSwitch(const CFA &C, const Edge &E,
     };
     if (!Case->getRHS())
       return One(Case->getLHS(), "==", Taken);
-    // A GNU case range. If it is not taken, either comparison may have failed,
-    // so no step is added.
+    // A GNU case range consists of two comparisons. If the case is not
+    // selected, it is unknown which of them failed, so no step is added.
     if (Taken) {
       One(Case->getLHS(), ">=", true);
       One(Case->getRHS(), "<=", true);
@@ -203,7 +206,8 @@ void ProgramSteps::addSwitch(const CFA &C, const Edge &E,
     Into.Steps.push_back(std::move(S));
     return;
   }
-  // The edges are in source order.
+  // Add a comparison for each case label up to the selected one. The outgoing
+  // edges of the switch are in source order.
   for (EdgeId Id : C.Locations[E.From].Out) {
     const Edge &Other = C.Edges[Id];
     const auto *Case = dyn_cast_or_null<CaseStmt>(Other.Op.Case);
@@ -317,7 +321,8 @@ bool ProgramSteps::matches(const ConditionTransition &T, const Step &S,
 
 bool ProgramSteps::hasLabel(const EdgeLabel &L, const Step &S,
                             const EdgeSteps &In) const {
-  // In our format, case labels have no brackets.
+  // In TransVer's automaton format, case labels are written without the
+  // brackets that mark other branches.
   bool IsCase = !ForCPAchecker && S.IsBranch && isa<SwitchStmt>(In.E->Op.Node);
   if (L.IsBranch != S.IsBranch && !IsCase)
     return false;
@@ -419,7 +424,8 @@ bool ProgramSteps::holds(const Trigger &T, const Step &S,
                          const EdgeSteps &In) const {
   using Kind = Trigger::Kind;
   const Edge &E = *In.E;
-  // The return to a caller can be matched only by its text.
+  // The step that returns from a callee to its caller can be matched only by a
+  // trigger on its text.
   if (E.Op.K == Operation::Kind::Return && T.K != Kind::Text &&
       T.K != Kind::Regex && T.K != Kind::And && T.K != Kind::Or)
     return false;

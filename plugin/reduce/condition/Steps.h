@@ -29,13 +29,15 @@
 namespace transver {
 
 struct Step {
-  /// The step is an outcome of a condition.
+  /// True if the step is one outcome of a branch.
   bool IsBranch = false;
-  /// The automaton stutters on this step unless a transition matches it
-  /// explicitly. Applies to function entries, labels and returns to the caller.
+  /// True if the automaton ignores this step, staying in its state, unless a
+  /// transition matches the step explicitly. Set for function entries, labels
+  /// and returns to the caller.
   bool IsOptional = false;
-  /// The canonical spellings of the step. For a branch, each is paired with the
-  /// truth value that it has on this outcome; otherwise with true.
+  /// The normalized texts by which a transition may refer to the step. For a
+  /// branch, each text is paired with the truth value that it has on this
+  /// outcome. For other steps, the flag is always true.
   llvm::SmallVector<std::pair<std::string, bool>, 2> Texts;
   /// The edges of the step. For a call, this includes the assignment of its
   /// result.
@@ -46,31 +48,35 @@ struct Step {
   /// matched from branch to branch (Contraction.cpp).
   enum class Move {
     None,
-    Passes,   ///< A non-branching edge; In has its labels.
-    Branches, ///< A branch; Outcome has its labels.
+    /// A non-branching edge. The member In holds its possible labels.
+    Passes,
+    /// A branch outcome. The member Outcome holds its possible labels.
+    Branches,
     /// A switch value is compared with Value, with the result IsEqual.
     Equals,
     OutOfRange, ///< A switch value is not in `case Value ... Last`.
     InRange,    ///< A switch value is in `case Value ... Last`.
     Calls,      ///< A call that may enter an address-taken function.
-    Enters,     ///< The entry of Callee, whose address is taken.
+    /// The entry of the address-taken function in the member Callee.
+    Enters,
     /// The return from an indirect call, which may have entered no defined
     /// function.
     Returns,
-    Unknown ///< CPAchecker's branches for this edge are unknown.
+    /// An edge for which the corresponding branches of CPAchecker are unknown.
+    Unknown
   };
   Move M = Move::None;
   const CPAcheckerCFA::EnclosingText *In = nullptr;
   CPAcheckerCFA::Outcome Outcome = {nullptr, nullptr};
-  /// Both outcomes lead to the same location, so CPAchecker may have omitted
-  /// the branch.
+  /// True for a branch whose two outcomes lead to the same location, so that
+  /// CPAchecker may have omitted it.
   bool HasNoEffect = false;
   bool IsEqual = false, IsByPointer = false;
   std::string Value, Last;
   const clang::FunctionDecl *Callee = nullptr;
 };
 
-/// The steps of one edge.
+/// The steps that a condition automaton observes when one CFA edge is taken.
 struct EdgeSteps {
   llvm::SmallVector<Step, 1> Steps;
   const Edge *E = nullptr;
@@ -80,32 +86,35 @@ struct EdgeSteps {
   bool After = false;
 };
 
-/// Computes the steps of a translation unit on demand, and matches transitions
-/// against them.
+/// Computes on demand which operations of a translation unit a condition
+/// automaton observes (its steps), and matches automaton transitions against
+/// them.
 class ProgramSteps {
 public:
-  /// For is the condition automaton that the steps will be matched against; its
-  /// format determines what counts as a step. Null selects our own format.
+  /// \p For is the condition automaton that the steps will be matched against;
+  /// its format determines what counts as a step. Null selects our own format.
   ProgramSteps(UnitCFAs &Unit, const TokenBuffer &Tokens, Ranges &RangeOf,
                const Condition *For)
       : Unit(Unit), Context(Unit.Context), Tokens(Tokens), RangeOf(RangeOf),
         ForCPAchecker(For && For->IsCPAchecker),
         Texts(For && For->IsContracted ? &For->Texts : nullptr) {}
 
-  /// Returns the steps of C, indexed by edge. The result is valid until
-  /// forget(C).
+  /// Returns the steps of the CFA \p C, indexed by edge. The result is valid
+  /// until forget() is called for \p C.
   const std::vector<EdgeSteps> &getSteps(const CFA &C);
-  /// Drops the cached steps of C. Must be called before C is destroyed.
+  /// Drops the cached steps of the CFA \p C. Must be called before \p C is
+  /// destroyed.
   void forget(const CFA &C) { Known.erase(&C); }
 
-  /// Returns true if the trigger of T matches S, a step of the edge In.
+  /// Returns true if the trigger of the transition \p T matches the step \p S,
+  /// which is one of the steps in \p In.
   bool matches(const ConditionTransition &T, const Step &S,
                const EdgeSteps &In) const;
   /// Visits each source location by which a `PLACE` trigger may refer to the
-  /// steps of In.
+  /// steps of \p In.
   static void forEachPlace(const EdgeSteps &In,
                            llvm::function_ref<void(clang::SourceLocation)>);
-  /// Returns true if T matches the opposite outcome of the branch S.
+  /// Returns true if \p T matches the opposite outcome of the branch \p S.
   static bool isSibling(const ConditionTransition &T, const Step &S);
 
 private:
@@ -118,7 +127,8 @@ private:
   bool holds(const Trigger &T, const Step &S, const EdgeSteps &In) const;
   bool isAt(llvm::StringRef Place, const EdgeSteps &In) const;
 
-  /// CPAchecker's view of one function (CPAcheckerSteps.cpp).
+  /// Describes how CPAchecker represents one function in its own CFA
+  /// (CPAcheckerSteps.cpp).
   struct CPAcheckerInfo {
     CPAcheckerCFA Model;
     /// The atomic conditions whose two outcomes lead to the same location.
@@ -133,7 +143,9 @@ private:
   const TokenBuffer &Tokens;
   Ranges &RangeOf;
   bool ForCPAchecker;
-  /// The automaton's edge labels. Null unless Condition::IsContracted.
+  /// The edge labels that occur in the condition automaton. Null unless
+  /// CPAchecker generated the automaton for a whole program
+  /// (Condition::IsContracted).
   const TextTable *Texts;
   llvm::DenseMap<const clang::FunctionDecl *, std::unique_ptr<CPAcheckerInfo>>
       CPAcheckerInfos;
@@ -143,15 +155,18 @@ private:
   llvm::DenseMap<const clang::Expr *, const Edge *> ResultStores;
 };
 
-/// Returns the source location that identifies the step of In.
+/// Returns the source location by which generated condition automata identify
+/// the CFA edge of \p In.
 clang::PresumedLoc placeOfStep(const EdgeSteps &In);
 
-/// Returns a trigger that matches the step of In, and possibly others at the
-/// same location. Returns an empty string if the step has no location.
+/// Returns the source text of an automaton trigger that matches the CFA edge of
+/// \p In, and possibly other edges at the same source location. Returns an
+/// empty string if the edge has no location.
 std::string triggerOf(const EdgeSteps &In);
 
-/// Returns why the CFAs of Unit do not determine the order of steps, or an
-/// empty string if they do.
+/// Returns a message that explains why the CFAs of \p Unit do not determine the
+/// order of execution, for example because of threads. Returns an empty string
+/// if the order is known.
 std::string explainUnknownOrder(UnitCFAs &Unit);
 
 /// Returns true for assignments, increments, decrements and asm statements.

@@ -75,8 +75,8 @@ private:
     return {0, Value.Begin, Value.End};
   }
 
-  /// Appends \p From to the last segment, and reports an error if a condition
-  /// cannot express it.
+  /// Appends the waypoint \p From to the last segment of the witness. Reports
+  /// an error if a condition automaton cannot express the waypoint.
   void addWaypoint(const witness::Waypoint &From) {
     Waypoint W{From.Type.Text,
                From.Action.Text,
@@ -165,8 +165,8 @@ private:
           Follow = &W;
       if (!Follow || Follow->Type == "target")
         break; // Keep all paths from here on.
-      // An assumption at the same location as the next waypoint is matched by
-      // that waypoint's step.
+      // Skip an assumption waypoint that has the same location as the next
+      // segment's waypoint, because a single program step matches both.
       bool SameAsNext = Follow->Type == "assumption" &&
                         I + 1 < Segments.size() &&
                         llvm::any_of(Segments[I + 1], [&](const Waypoint &W) {
@@ -196,8 +196,8 @@ private:
           add(S, both(at(*Follow, true), leaf(Trigger::Kind::Holds, *Follow)),
               Covered);
       } else {
-        // Ignore the column of a call: witnesses give that of the closing
-        // parenthesis.
+        // Ignore the column of a call waypoint, because witnesses give the
+        // column of the closing parenthesis.
         add(S, at(*Follow, Follow->Type == "assumption"), Next);
       }
       add(S, leaf(Trigger::Kind::True, *Follow), A.States.size());

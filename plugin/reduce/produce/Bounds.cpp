@@ -25,7 +25,8 @@ bool mayCallItself(UnitCFAs &Unit, unsigned Function) {
   return false;
 }
 
-/// Returns true if the verifier's own model of the callee may contain a loop.
+/// Returns true if \p Call may enter a library function whose model in the
+/// verifier may contain a loop.
 bool mayLoopInModel(UnitCFAs &Unit, const CallExpr &Call) {
   const FunctionDecl *F = Call.getDirectCallee();
   if (!F)
@@ -37,8 +38,8 @@ bool mayLoopInModel(UnitCFAs &Unit, const CallExpr &Call) {
          (Does != External::Fresh || Call.getNumArgs() > 0);
 }
 
-/// Returns loop heads of C such that each iteration of a loop on Line passes
-/// one of them.
+/// Returns a set of loop heads in the CFA \p C such that each iteration of a
+/// loop on the source line \p Line passes one of them.
 std::vector<LocationId> headsOn(unsigned Line, const CFA &C) {
   const SourceManager &SM = C.Function->getASTContext().getSourceManager();
   const auto LineOf = [&](SourceLocation Loc) {
@@ -56,7 +57,8 @@ std::vector<LocationId> headsOn(unsigned Line, const CFA &C) {
                        Line <= LineOf(Here.Loop->getEndLoc())))
       Around.push_back(L);
   }
-  // A backward goto may close any cycle.
+  // Return all loop heads if the line is unknown or the function has a label,
+  // because a backward goto may form a loop anywhere.
   return HasLabel || !Line ? All : Around;
 }
 

@@ -17,14 +17,19 @@
 namespace transver {
 
 struct BoundedEdges {
-  /// True if the unwinding bound refers to this function.
+  /// True if the unwinding bound refers to the function that was passed to
+  /// boundedEdges().
   bool NamesFunction = false;
-  std::vector<EdgeId> Counted; ///< Edges that start an iteration.
-  /// Edges that may be followed by any number of uncounted iterations.
+  /// The edges that start a loop iteration or a recursive call that counts
+  /// toward the bound.
+  std::vector<EdgeId> Counted;
+  /// The edges after which the verifier may have unwound iterations that cannot
+  /// be counted in the CFA, such as those of a loop in a library function.
   std::vector<EdgeId> Unknown;
 };
 
-/// Returns the edges of function I for Bound, an element of Findings::Bounds.
+/// Returns the CFA edges of the function with index \p I that the unwinding
+/// bound \p Bound applies to. \p Bound is an element of Findings::Bounds.
 BoundedEdges boundedEdges(const Finding &Bound, UnitCFAs &Unit, unsigned I);
 
 } // namespace transver

@@ -45,13 +45,14 @@ public:
       Tangled.insert(&F);
   }
   const Scope *at(const Stmt *S) const { return At.lookup(S); }
-  /// Returns a number that distinguishes V from the other variables of that
+  /// Returns a number that distinguishes \p V from the other variables of that
   /// name in its function.
   unsigned numberOf(const VarDecl *V) const { return Numbers.lookup(V); }
-  /// Returns true if the edges of F do not determine the lifetimes of its
-  /// variables, or when the size of a variably modified type is evaluated.
+  /// Returns true if the CFA edges of \p F do not determine the lifetimes of
+  /// its variables, or do not determine when the size of a variably modified
+  /// type is evaluated.
   bool isTangled(const FunctionDecl &F) const { return Tangled.count(&F); }
-  /// Some function contains inline assembly, whose effect is unknown.
+  /// True if some function contains inline assembly, whose effect is unknown.
   bool HasAssembly = false;
 
 private:
@@ -92,7 +93,8 @@ private:
     if (const auto *Goto = dyn_cast<GotoStmt>(S)) {
       const Stmt *To = Goto->getLabel()->getStmt();
       Jumps.push_back({S, To});
-      // A backward jump over a declaration may or may not leave its block.
+      // After a backward jump over a declaration, the CFA does not show whether
+      // the variable's lifetime has ended.
       IsTangled |= At.count(To) && at(To) != Current;
     }
     if (const auto *Address = dyn_cast<AddrLabelExpr>(S))
@@ -143,7 +145,8 @@ public:
     const auto *Switch = dyn_cast_or_null<SwitchStmt>(Op.Node);
     if (!Switch)
       return hash_combine(Hash, hash(Op.Node));
-    // The default edge depends on all case labels, regardless of their order.
+    // The hash of a case edge includes its own label. The hash of the default
+    // edge includes all case labels, regardless of their order.
     const bool IsNamed = Op.Case && isa<CaseStmt>(Op.Case);
     size_t Labels = 0;
     for (const SwitchCase *Label = Switch->getSwitchCaseList(); Label;
@@ -240,7 +243,7 @@ private:
     return llvm::hash_value(QualType(&T, 0).getAsString());
   }
 
-  /// Hashes the declaration of V, except for its name.
+  /// Hashes the declaration of \p V, except for its name.
   hash_code declared(const VarDecl &V) {
     return hash_combine(
         hash(V.getType()), attributes(V), V.getTLSKind(),
@@ -323,7 +326,7 @@ private:
     });
   }
 
-  /// Returns the callee if S calls a function that aborts. Its literal
+  /// Returns the callee if \p S calls a function that aborts. Its literal
   /// arguments, such as the file and line of a failed assertion, change between
   /// versions and do not affect behavior.
   static const FunctionDecl *abortingCallee(const Stmt &S) {
@@ -348,7 +351,7 @@ private:
             F->getDefinition()->isInlineDefinitionExternallyVisible());
   }
 
-  /// Hashes the properties of S other than its class, type and children.
+  /// Hashes the properties of \p S other than its class, type and children.
   hash_code hashDetails(const Stmt &S) {
     if (const auto *Name = dyn_cast<DeclRefExpr>(&S))
       return named(*Name->getDecl());
@@ -399,8 +402,8 @@ private:
 
   ASTContext &Context;
   const VariableScopes &InScope;
-  /// While a shallow fingerprint is computed, collects the entities referred
-  /// to.
+  /// While a shallow hash is being computed, points to the list that collects
+  /// the structs and static variables it refers to. Null at other times.
   std::vector<const Decl *> *Listing = nullptr;
   std::map<const Decl *, Entity> Entities;
   llvm::DenseMap<const Decl *, hash_code> OfEntities;
@@ -409,8 +412,9 @@ private:
   llvm::DenseMap<const VariableScopes::Scope *, hash_code> OfScopes;
 };
 
-/// Skips blank edges from L on, and returns the location reached. In a cycle of
-/// blank edges, returns some location of the cycle.
+/// Follows the no-op edges that start at location \p L, and returns the
+/// location reached. If these edges form a cycle, returns some location on the
+/// cycle.
 LocationId skipBlankEdges(const CFA &C, LocationId L) {
   for (size_t Left = C.Locations.size(); Left; --Left) {
     const auto &Out = C.Locations[L].Out;
@@ -422,7 +426,7 @@ LocationId skipBlankEdges(const CFA &C, LocationId L) {
 }
 
 /// Returns true if the C library or compiler-generated code may use the
-/// definition D.
+/// definition \p D.
 bool isUsedByLibrary(const NamedDecl &D) {
   if (!D.getIdentifier() || !D.isExternallyVisible())
     return false;

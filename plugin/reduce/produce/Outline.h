@@ -23,8 +23,9 @@
 
 namespace transver {
 
-/// The CFAs of a unit, with a fingerprint for each edge. An outline may outlive
-/// the AST. Fingerprints are comparable only within one process.
+/// The CFAs of a translation unit, reduced to their graph structure and a hash
+/// (fingerprint) of each edge's operation. An Outline remains valid after the
+/// AST is destroyed. Hashes are comparable only within one process.
 struct Outline {
   struct Arc {
     llvm::hash_code Hash;
@@ -33,7 +34,8 @@ struct Outline {
   };
   struct Function {
     LocationId Entry = 0;
-    /// The outgoing arcs of each location. Their targets skip blank edges.
+    /// The outgoing edges of each location. The target of each edge is advanced
+    /// past any no-op edges that follow it.
     std::vector<llvm::SmallVector<Arc, 2>> Out;
   };
   llvm::StringMap<Function> Functions;
@@ -42,12 +44,14 @@ struct Outline {
   std::string IncompleteReason;
 };
 
-/// Computes the outline of Unit. No CFA of Unit may have been built yet,
-/// because this requests additional edges.
+/// Computes the hashed CFAs of \p Unit. Must be called before any CFA of
+/// \p Unit is built, because it configures the CFA builder to create additional
+/// edges.
 Outline outlineOf(UnitCFAs &Unit);
 
-/// Returns the edges of the function Name in New at which an execution diverges
-/// from all executions of Old.
+/// Returns the edges of the function \p Name in the program version \p New at
+/// which an execution may first diverge from all executions of the version
+/// \p Old.
 std::vector<EdgeId> differingEdges(const Outline &Old, const Outline &New,
                                    llvm::StringRef Name);
 

@@ -35,7 +35,8 @@ public:
   }
 
   std::map<StringRef, bool> IsPlain;
-  bool MayCallBack = false; ///< A called external function may call back.
+  /// True if the program calls an external function that may call back into it.
+  bool MayCallBack = false;
 
 private:
   void note(const NamedDecl &D, bool Is) {

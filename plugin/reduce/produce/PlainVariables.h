@@ -14,8 +14,9 @@
 
 namespace transver {
 
-/// Returns a JSON object. "plain" lists the names that belong only to plain
-/// variables. "unseenCalls" is true if the library may call back into the
+/// Returns a JSON object with two keys. "plain" lists the names for which every
+/// variable of that name is arithmetic, is not volatile and never has its
+/// address taken. "unseenCalls" is true if the library may call back into the
 /// program, or an indirect call may enter the library.
 std::string listPlainVariables(clang::ASTContext &Context);
 

@@ -42,7 +42,8 @@ PresumedLoc presumed(const ASTContext &Context, SourceLocation Loc) {
   return SM.getPresumedLoc(SM.getExpansionLoc(Loc));
 }
 
-/// Indexed by function, then by edge or location.
+/// A set of CFA edges or locations, stored as flags that are indexed first by
+/// function and then by edge or location.
 using EdgeSet = std::vector<std::vector<bool>>;
 
 /// Maps a verifier's results to the CFA edges of the program. If a find...()
@@ -78,7 +79,9 @@ public:
       : F(F), Context(Context), Tokens(Tokens), Unit(Context), RangeOf(Tokens),
         Steps(Unit, Tokens, RangeOf, /*For=*/nullptr) {}
 
-  /// If Base is not null, the steps that differ from it count as unproved.
+  /// Returns the source of the condition automaton. If \p Base, an earlier
+  /// version of the program, is not null, the steps that differ from it count
+  /// as unproved.
   std::string run(const Outline *Base);
 
 private:
@@ -109,12 +112,15 @@ private:
   llvm::DenseMap<const EdgeSteps *, StepClass *> ClassOf;
   std::map<unsigned, std::vector<const EdgeSteps *>> ByLine;
   bool CoversAll = false;
-  std::string Summary; ///< For the comment at the top of the condition.
+  /// A description of the verified paths, for the comment at the top of the
+  /// generated automaton.
+  std::string Summary;
 };
 
-/// Marks the goals: every call of reach_error() and, for a test suite, the
-/// listed branch outcomes. A call that the results do not mention counts as
-/// unverified, unless they come from a bounded verifier.
+/// Marks the CFA edges that are verification or coverage goals: every call of
+/// reach_error() and, for a test suite, the branch outcomes that its results
+/// list. A call of reach_error() that the results do not mention counts as
+/// unverified, unless the results come from a bounded verifier.
 bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
                           std::string &Reason) {
   struct Count {
@@ -171,8 +177,9 @@ bool EdgeMarks::findGoals(const TokenBuffer &Tokens, Ranges &RangeOf,
   return true;
 }
 
-/// Returns true if the operation of E or its statement spans the line of Where.
-/// Verifiers may name any line of a statement.
+/// Returns true if the operation of the edge \p E, or its statement, extends
+/// over the source line that the finding \p Where names. Verifiers may report
+/// any line of a statement.
 bool EdgeMarks::spans(const Edge &E, const Finding &Where) const {
   unsigned First = 0, Last = 0;
   auto Add = [&](SourceLocation Begin, SourceLocation End) {
@@ -207,8 +214,8 @@ bool EdgeMarks::spans(const Edge &E, const Finding &Where) const {
   return First && First <= Where.Line && Where.Line <= Last;
 }
 
-/// Returns true if Op may call the function Name directly, through a pointer,
-/// or as a callback from external code.
+/// Returns true if \p Op may call the function \p Name directly, through a
+/// pointer, or as a callback from external code.
 bool EdgeMarks::mayCall(const Operation &Op, StringRef Name) {
   if (Op.K != Operation::Kind::Call)
     return false;
@@ -249,7 +256,8 @@ bool EdgeMarks::findUnproved(std::string &Reason) {
           Mark(Id, D);
           Any = true;
         }
-      // Fall back to the function's entry.
+      // If no edge lies on the reported line, treat the entry of the function
+      // as unproved.
       if (!Any)
         for (EdgeId Id : C.Locations[C.Entry].Out)
           Mark(Id, D);
@@ -264,8 +272,9 @@ bool EdgeMarks::findUnproved(std::string &Reason) {
   return true;
 }
 
-/// Marks the edges that start an iteration counted by the verifier. Returns
-/// false if a bound refers to an undefined function.
+/// Marks the edges that start a loop iteration or recursive call that a bounded
+/// verifier counts. Returns false if an unwinding bound refers to an undefined
+/// function.
 bool EdgeMarks::findIterations(std::string &Reason) {
   for (const Finding &Bound : F.Bounds) {
     bool IsPlaced = Bound.Function.empty() && Bound.Callee.empty();
@@ -308,8 +317,10 @@ EdgeMarks::EdgeMarks(const Findings &F, UnitCFAs &Unit) : F(F), Unit(Unit) {
   }
 }
 
-/// The automaton does not observe every edge, so the mark of an unobserved edge
-/// in Met moves on to the next observed one. Returns the locations in between.
+/// The generated automaton does not observe every CFA edge, so an unobserved
+/// edge in the set \p Met must be accounted for at the next observed edge.
+/// Returns the locations that lie between such an edge and the next observed
+/// one.
 EdgeSet Producer::pendingOf(const EdgeSet &Met) {
   EdgeSet Pending;
   const unsigned Count = Unit.Functions.size();
@@ -341,7 +352,8 @@ EdgeSet Producer::pendingOf(const EdgeSet &Met) {
   return Pending;
 }
 
-/// Unmarks the unproved checks and iterations from which no goal is reachable.
+/// Unmarks the unproved checks and loop iterations from which no goal (see
+/// findGoals()) is reachable, since they cannot affect the result.
 void EdgeMarks::dropIrrelevant() {
   auto IsGoal = [&](unsigned I, EdgeId E) -> bool { return Goal[I][E]; };
   auto Never = [](unsigned, EdgeId) { return false; };
@@ -355,8 +367,9 @@ void EdgeMarks::dropIrrelevant() {
 void Producer::classify() {
   const EdgeSet PendingUnproved = pendingOf(Marks->Unproved),
                 PendingIteration = pendingOf(Marks->Iteration);
-  // Ignore a call of reach_error() that was proved unreachable, but not a call
-  // that merely may lead to it.
+  // Treat a direct call of reach_error() that was proved unreachable as never
+  // taken. This does not apply to a call that only may lead to reach_error(),
+  // such as an indirect call.
   auto IsDead = [&](unsigned I, EdgeId E) -> bool {
     return !F.AreExecuted && Marks->Goal[I][E] && Marks->Done[I][E] &&
            isCallOf(Unit.get(I).Edges[E].Op, "reach_error");
@@ -384,15 +397,17 @@ void Producer::classify() {
   }
 }
 
-/// Generates a trigger for the first step of each path from which the rest is
-/// verified, provided that its source location identifies it.
+/// Generates an automaton trigger for each step at which the already verified
+/// part of a path begins, provided that the step's source location identifies
+/// it uniquely.
 void Producer::nameSteps() {
   indexSteps();
   while (!nameOnce())
     ;
 }
 
-/// Finds the locations reachable without passing a covered or unproved step.
+/// Computes IsOpenAt: the locations that an execution can reach without passing
+/// a step that starts a verified path or that the verifier could not prove.
 void Producer::findOpenLocations() {
   const unsigned Count = Unit.Functions.size();
   IsOpenAt.clear();
@@ -478,10 +493,11 @@ void Producer::indexSteps() {
   }
 }
 
-/// Parses the generated automaton and gives up each verified step whose trigger
-/// also matches an unverified one. If an unproved check or a loop iteration has
-/// no trigger, no path counts as verified. Returns false if a step was given
-/// up.
+/// Parses the generated automaton to check that its triggers are unambiguous. A
+/// step that starts a verified path is reclassified as ordinary if its trigger
+/// also matches an unverified step; the function then returns false. If an
+/// unproved check or a loop iteration has no working trigger, all triggers are
+/// dropped, so that no path counts as verified.
 bool Producer::dropShared() {
   // Use a trigger that matches nothing for a step without a location.
   for (NamedStep &S : Named)
@@ -515,8 +531,9 @@ bool Producer::dropShared() {
   return AllNamed;
 }
 
-/// Returns the text of an unproved check if it can be embedded in an
-/// assumption, and a placeholder otherwise.
+/// Returns \p Text, the description of an unproved check, if it can be embedded
+/// in an `ASSUME {...}` clause of the automaton. Otherwise returns a
+/// placeholder.
 std::string assumptionText(llvm::StringRef Text) {
   bool IsPlain = !Text.empty() && llvm::all_of(Text, [](char C) {
     return C >= ' ' && C < 127 && !llvm::StringRef("{}\"'$").contains(C);
@@ -572,8 +589,8 @@ std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Reason) const {
 
 std::string Producer::run(const Outline *Base) {
   std::string Reason;
-  // outlineOf() requests additional edges, so it must run before any CFA is
-  // built.
+  // outlineOf() configures the CFA builder to create additional edges, so it
+  // must run before any CFA is built.
   const Outline Own = Base ? outlineOf(Unit) : Outline();
   Marks.emplace(F, Unit);
   if (Base) {

@@ -32,13 +32,16 @@
 
 namespace transver {
 
-/// Returns the condition for F in our own format. Warns, with the reason, if an
-/// unsupported feature prevents anything from being covered.
+/// Returns the source of a condition automaton, in TransVer's format, that
+/// accepts the paths which the results \p F have verified or executed. Warns,
+/// with the reason, if an unsupported feature prevents it from accepting any
+/// path.
 std::string produceCondition(const Findings &F, clang::ASTContext &Context,
                              const TokenBuffer &Tokens);
 
-/// Returns a condition that covers the executions shared with Base, for any
-/// property.
+/// Returns the source of a condition automaton that accepts the executions
+/// which the program shares with its earlier version \p Base. The automaton
+/// does not depend on the property being checked.
 std::string produceCondition(const Outline &Base, clang::ASTContext &Context,
                              const TokenBuffer &Tokens);
 

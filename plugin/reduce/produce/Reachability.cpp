@@ -52,7 +52,8 @@ OpenEdgeReachability::OpenEdgeReachability(UnitCFAs &Unit, EdgeTest IsOpen,
         Work.push_back(Caller);
       }
   }
-  // Then propagate from the return sites to the callees.
+  // Then determine for each function whether a searched-for edge is reachable
+  // after it returns, by propagating from the return sites to the callees.
   for (unsigned I = 0; I < Count; ++I)
     updateAfterReturn(I);
   for (bool Changed = true; Changed;) {
@@ -80,7 +81,9 @@ bool OpenEdgeReachability::mayReturn(const Edge &E) const {
          });
 }
 
-/// Returns true if the summary of function I has changed.
+/// Recomputes, for each location of the function with index \p I, whether a
+/// searched-for edge and whether the exit are reachable. Returns true if the
+/// result for the function's entry has changed.
 bool OpenEdgeReachability::propagate(unsigned I) {
   const CFA &C = Unit.get(I);
   PerFunction &F = Functions[I];

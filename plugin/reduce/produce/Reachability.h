@@ -16,8 +16,9 @@
 
 namespace transver {
 
-/// The defined functions that an edge may enter. If Unknown is set, external
-/// code may run and enter them any number of times.
+/// The indices of the defined functions that a CFA edge may call. If Unknown is
+/// set, the edge may run external code, which may call these functions any
+/// number of times.
 struct Targets {
   llvm::ArrayRef<unsigned> Defined;
   bool Unknown = false;
@@ -29,15 +30,17 @@ public:
   /// A predicate on the edges of function I.
   using EdgeTest = llvm::function_ref<bool(unsigned I, EdgeId)>;
 
-  /// Edges that satisfy IsDead are never taken. Code that runs other than
-  /// through calls (threads, handlers, constructors and destructors) is not
-  /// considered.
+  /// Computes from which locations an edge that satisfies \p IsOpen is
+  /// reachable. Edges that satisfy \p IsDead are treated as never taken. Code
+  /// that runs without being called (threads, handlers, constructors and
+  /// destructors) is not considered.
   OpenEdgeReachability(UnitCFAs &Unit, EdgeTest IsOpen, EdgeTest IsDead);
 
-  /// Returns true if an edge that satisfies IsOpen may be reached from location
-  /// L of function I.
+  /// Returns true if one of the edges searched for (those that satisfy IsOpen)
+  /// may be reached from location \p L of the function with index \p I.
   bool reachesFrom(unsigned I, LocationId L) const;
-  /// Returns true if the edge E satisfies IsOpen or may lead to one that does.
+  /// Returns true if the edge \p E of the function with index \p I is one of
+  /// the edges searched for, or may lead to one.
   bool reachesThrough(unsigned I, EdgeId E) const;
 
 private:

@@ -42,8 +42,9 @@ public:
   }
 
 private:
-  /// Returns the variable that contains the lvalue E. Null stands for all other
-  /// memory.
+  /// Returns the variable that contains the lvalue \p E, or null if \p E is
+  /// accessed through a pointer. The analysis treats all such memory as one
+  /// object.
   static const Decl *holderOf(const Expr *E) {
     E = E->IgnoreParenCasts();
     if (const auto *Name = dyn_cast<DeclRefExpr>(E))
@@ -87,8 +88,8 @@ private:
   llvm::DenseSet<const Decl *> Reached;
 };
 
-/// A branch at which the program can be split: the triggers of its outcomes
-/// that lead to further branches.
+/// A branch at which the program can be split, represented by the automaton
+/// triggers for those of its outcomes that lead to further branches.
 using Choice = std::vector<std::string>;
 
 bool isLoopCondition(const Edge &E) {
@@ -119,8 +120,9 @@ std::vector<Choice> choicesOf(UnitCFAs &Unit, ProgramSteps &Steps) {
         if (std::string Name = triggerOf(Steps.getSteps(C)[Id]);
             !Name.empty() && Branches.reachesFrom(I, C.Edges[Id].To))
           Outcomes.push_back(std::move(Name));
-      // Loop conditions split unevenly, since few executions leave a loop at
-      // once. Use them only if there is no other choice.
+      // Loop conditions split the executions unevenly, since few executions
+      // leave a loop immediately. Use loop conditions only if no other branch
+      // is suitable.
       if (Outcomes.size() > 1)
         (llvm::any_of(L.Out,
                       [&](EdgeId Id) { return isLoopCondition(C.Edges[Id]); })
@@ -135,7 +137,9 @@ std::vector<Choice> choicesOf(UnitCFAs &Unit, ProgramSteps &Steps) {
 /// A half-open range of indices of the subprograms to be generated.
 using Share = std::pair<unsigned, unsigned>;
 
-/// Returns the nonempty subrange of All for outcome I of Count.
+/// Divides the range of subprograms \p All among the \p Count outcomes of a
+/// branch, and returns the subrange for outcome \p I. The subrange is never
+/// empty.
 Share shareOf(Share All, uint64_t I, uint64_t Count) {
   const uint64_t Size = All.second - All.first;
   const unsigned First = All.first + I * Size / Count;

@@ -21,8 +21,9 @@
 
 namespace transver {
 
-/// Returns the condition whose residual program is part Part of Parts, counting
-/// from 1. Warns if the program cannot be split.
+/// Splits the program's executions into \p Parts parts, and returns the source
+/// of a condition automaton that removes all executions outside the part with
+/// the one-based number \p Part. Warns if the program cannot be split.
 std::string conditionOfPart(unsigned Part, unsigned Parts,
                             clang::ASTContext &Context,
                             const TokenBuffer &Tokens);

@@ -37,8 +37,8 @@ ConditionRun::Id ConditionRun::intern(Set S) {
   return New;
 }
 
-/// Returns the indices, in order, of the transitions of From that may match a
-/// step of In.
+/// Returns the indices, in ascending order, of those transitions of the
+/// automaton state \p From that may match one of the program steps in \p In.
 static llvm::SmallVector<unsigned, 8> candidatesOf(const ConditionState &From,
                                                    const EdgeSteps &In) {
   if (!From.ByLine)
@@ -66,7 +66,9 @@ bool ConditionRun::step(const Member &M, const Step &S, const EdgeSteps &In,
     const ConditionTransition &T = From.Transitions[Candidate];
     bool Everything = T.When->K == Trigger::Kind::True;
     if (T.When->K == Trigger::Kind::Equal) {
-      // CPAchecker gave up after this many branches.
+      // This transition compares CPAchecker's branch counter with its
+      // threshold. Once the threshold is reached, CPAchecker stopped exploring,
+      // so the path is not verified.
       if (S.IsOptional || C.Threshold == 0 || M.Count != C.Threshold)
         continue;
       return false;
@@ -74,8 +76,9 @@ bool ConditionRun::step(const Member &M, const Step &S, const EdgeSteps &In,
     if (T.IsCatchAll) {
       if (S.IsOptional || Listed)
         continue;
-      // CPAchecker has verified the edges that it did not list. We can identify
-      // such an edge only if it is the opposite outcome of a listed branch.
+      // CPAchecker's default transition declares the edges without a transition
+      // of their own as verified. A program step is known to be such an edge
+      // only if the opposite outcome of its branch has a transition.
       bool Known =
           S.IsBranch && M.Matched && !From.IsInner &&
           llvm::any_of(From.Transitions, [&](const ConditionTransition &Other) {

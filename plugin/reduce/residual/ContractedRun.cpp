@@ -20,8 +20,9 @@ namespace {
 
 using Move = Step::Move;
 
-/// Returns true if Label is `Left Operator Right` or, if Holds is false, its
-/// negation `!(...)`. One operand must be null and matches any text, since
+/// Returns true if the edge label \p Label is the comparison `Left Operator
+/// Right` or, if \p Holds is false, its negation `!(...)`. Exactly one of
+/// \p Left and \p Right must be null. That operand matches any text, since
 /// CPAchecker renames the variables in it.
 bool isComparison(llvm::StringRef Label, const std::string *Left,
                   llvm::StringRef Operator, const std::string *Right,
@@ -41,8 +42,8 @@ bool isComparison(llvm::StringRef Label, const std::string *Left,
   return Constant.rtrim("uUlL") == *(Left ? Left : Right);
 }
 
-/// Returns true if Label states that a function pointer equals the function
-/// Name or, if Holds is false, that it does not.
+/// Returns true if \p Label states that a function pointer equals the function
+/// \p Name or, if \p Holds is false, that it does not.
 bool isTarget(llvm::StringRef Label, llvm::StringRef Name, bool Holds) {
   std::string End = ("==(&" + Name + (Holds ? ")" : "))")).str();
   return compat::endsWith(Label, End) &&
@@ -51,7 +52,8 @@ bool isTarget(llvm::StringRef Label, llvm::StringRef Name, bool Holds) {
 
 } // namespace
 
-/// Takes the transition T from M.
+/// Takes the transition \p T from the automaton state \p M, and returns the id
+/// of the resulting state set, or Cut if \p T leads to an accepting state.
 ConditionRun::Id ConditionRun::take(const ConditionTransition &T, Member M) {
   Used.insert(&T);
   if (!T.IsTrue || T.To == ResidualState)
@@ -66,9 +68,10 @@ ConditionRun::Id ConditionRun::take(const ConditionTransition &T, Member M) {
   return C.canAccept(T.To) ? intern({M}) : Residual;
 }
 
-/// Takes the branch transition of M that satisfies Is. If there is only one for
-/// the opposite outcome (Other), takes CPAchecker's default transition. Returns
-/// None if neither outcome has a transition.
+/// Takes the branch transition of the automaton state \p M that satisfies
+/// \p Is. If there is none, but a transition for the opposite outcome satisfies
+/// \p Other, takes CPAchecker's default transition. Returns None if neither
+/// outcome has a transition.
 ConditionRun::Id ConditionRun::choose(
     const Member &M, llvm::function_ref<bool(const ConditionTransition &)> Is,
     llvm::function_ref<bool(const ConditionTransition &)> Other) {
@@ -77,7 +80,8 @@ ConditionRun::Id ConditionRun::choose(
   for (const ConditionTransition &T : C.States[M.State].Transitions) {
     if (T.When->K == Trigger::Kind::Equal && C.Threshold != 0 &&
         M.Count == C.Threshold)
-      return Residual; // CPAchecker gave up after this many branches.
+      // CPAchecker stopped exploring the path after this many branches.
+      return Residual;
     if (T.IsCatchAll)
       CatchAll = &T;
     if (!T.Label.IsBranch)
@@ -109,8 +113,9 @@ ConditionRun::Id ConditionRun::branch(const Member &M, const Step &S) {
                 IsValue(nullptr, "==", &S.Value, !S.IsEqual));
 }
 
-/// Handles a case range, which is two branches in CPAchecker. The second is
-/// reached only if the first holds.
+/// Advances the automaton state \p M over the step \p S for a GNU case range,
+/// and appends the possible results to \p Into. CPAchecker tests a range with
+/// two branches, of which the second is reached only if the first holds.
 void ConditionRun::range(const Member &M, const Step &S,
                          llvm::SmallVectorImpl<Id> &Into) {
   auto Compared = [&](const Member &From, bool IsFirst, bool Holds) {
@@ -132,8 +137,9 @@ void ConditionRun::range(const Member &M, const Step &S,
   Into.push_back(Above);
 }
 
-/// Advances M for an indirect call that entered Callee or, if Callee is null,
-/// no function of the unit.
+/// Advances the automaton state \p M over the branches with which CPAchecker
+/// resolves an indirect call. \p Callee is the function that the call entered,
+/// or null if the call entered no function of the translation unit.
 ConditionRun::Id
 ConditionRun::resolveIndirectCall(Member M, const clang::FunctionDecl *Callee) {
   M.Call = Calling::No;
@@ -218,7 +224,8 @@ void ConditionRun::move(const Member &M, const Step &S, const EdgeSteps &In,
     To.Call = S.IsByPointer ? Calling::ByPointer : Calling::ByName;
     break;
   case Move::Enters:
-    // Without a pending call, this is a callback from external code.
+    // A function entry that no call in the program precedes is a callback from
+    // external code. The rest of the path then counts as unverified.
     if (M.Call == Calling::No)
       return Into.push_back(Residual);
     if (M.Call == Calling::ByPointer)

@@ -14,7 +14,8 @@ MergedStates::State MergedStates::intern(Members M, Context Around) {
   llvm::sort(M);
   M.erase(std::unique(M.begin(), M.end()), M.end());
   if (M.front() == ConditionRun::Residual)
-    // State 0 means that nothing is verified, so any merge with it is 0 too.
+    // A path in the residual state (0) can never count as verified, so a set
+    // that contains this state is equivalent to state 0.
     return 0;
   auto [Found, New] =
       Index.try_emplace({std::move(M), std::move(Around)}, Sets.size());
@@ -128,9 +129,9 @@ Folder::State Folder::folded(unsigned I, State Entry, LocationId L, State S) {
   if (Before == 0 || U.Members.size() == Before)
     return U.Merged;
   Grown = true;
-  // A merged state that gains one member per loop iteration would cause one
-  // exploration of the loop per member. After MaxGrowths, propagate new states
-  // separately instead.
+  // A merged state that gains one member per loop iteration would cause the
+  // loop to be explored once per member. After the merged state has grown
+  // MaxGrowths times, propagate new states separately instead.
   constexpr unsigned MaxGrowths = 32;
   if (++U.Growths > MaxGrowths)
     return S;

@@ -33,7 +33,8 @@ Residual::State Residual::afterEdge(unsigned I, State Entry, EdgeId Id,
 Residual::State Residual::entry(unsigned I, State S) {
   if (S == 0)
     return 0;
-  // Forget in which states the caller entered its loops.
+  // Drop the loop context (MergedStates::Context) from the state. It describes
+  // the caller's loops, which do not matter in the callee.
   S = States.intern(States.members(S));
   const CFA &C = Unit.get(I);
   if (Opts.Folding == Fold::Location)
@@ -83,7 +84,9 @@ bool returnsToExternalCode(UnitCFAs &Unit, unsigned I) {
 // Exploration
 //===----------------------------------------------------------------------===//
 
-/// Explores the product once from its initial node, rebuilding all instances.
+/// Explores the product of the program and the condition automaton once from
+/// its initial node, and rebuilds the nodes of all functions
+/// (Residual::Instance).
 class Residual::Explorer {
 public:
   explicit Explorer(Residual &P);
@@ -109,7 +112,8 @@ private:
   void expand(const Node &N);
   void call(const Node &N, EdgeId Id, State S);
   void returnTo(const Caller &Call, State Exit, const Node &From);
-  /// Returns the node that stands for all external code in state S.
+  /// Returns the single product node that represents the execution of any
+  /// external code in the automaton state \p S.
   static Node outside(State S) { return {~0u, 0, 0, S}; }
   void fromOutside(State S);
 
@@ -134,8 +138,8 @@ void Residual::Explorer::enter(unsigned I, State S) {
   reach(I, S, Unit.get(I).Entry, S);
 }
 
-/// Records that external code may run in state S and call any function
-/// accessible to it.
+/// Records that external code may run in the automaton state \p S, and explores
+/// every function that external code can call.
 void Residual::Explorer::fromOutside(State S) {
   if (!P.Opts.Dynamic)
     S = 0;
@@ -151,7 +155,8 @@ void Residual::Explorer::fromOutside(State S) {
     returnTo(Call, S, outside(S));
 }
 
-/// Continues after Call, which returns from the node From in state Exit.
+/// Continues the exploration after the call site \p Call, whose callee returns
+/// from the product node \p From in the automaton state \p Exit.
 void Residual::Explorer::returnTo(const Caller &Call, State Exit,
                                   const Node &From) {
   const Node &N = Call.From;
@@ -277,7 +282,8 @@ std::set<Residual::Node> Residual::Explorer::live() const {
   }
   std::set<Node> All;
   for (Node N : Found) {
-    // The state variable does not record the function's entry state.
+    // If the automaton state is kept in a variable, nodes cannot be
+    // distinguished by the state in which their function was entered.
     N.Entry = P.Opts.Dynamic ? 0 : N.Entry;
     All.insert(N);
   }
@@ -304,8 +310,9 @@ Residual::Residual(UnitCFAs &Unit, ProgramSteps &Steps, ConditionRun &Run,
   do
     Walk.emplace(*this);
   while (Folds.hasGrown());
-  // If the order of execution is unknown, no node's state can be discarded as
-  // irrelevant.
+  // Find the nodes from which a path can be cut off, so that the automaton
+  // state can be forgotten at all others. This is not possible if the order of
+  // execution is unknown.
   if (!Unit.calls().hasUnknownCallOrder()) {
     Live = Walk->live();
     for (unsigned I = 0; I < Unit.Functions.size(); ++I)
@@ -341,7 +348,8 @@ void Residual::forEachEdge(
     llvm::function_ref<void(unsigned, State, LocationId, State, EdgeId,
                             LocationId, State)>
         Visit) {
-  // Returns the exit states of a call that is made in state S.
+  // Returns the automaton states in which a call may return if it is made in
+  // state S.
   const auto ReturnsOf = [&](const CallExpr *Call, State S) -> std::set<State> {
     const CallEffects To = callEffectsOf(Unit, Call);
     if (To.CallsBack && !Opts.Dynamic)

@@ -40,21 +40,25 @@ public:
   ConditionRun(const Condition &C, ProgramSteps &Steps);
 
   Id initial() const { return Initial; }
-  /// Computes the state after the steps of one edge. Several results mean that
-  /// it is unknown which of them the path is in.
+  /// Sets \p Into to the determinized automaton state that is reached from
+  /// \p From by the steps of \p Edge. If the state cannot be determined
+  /// uniquely, \p Into receives all candidates.
   void after(Id From, const EdgeSteps &Edge, llvm::SmallVectorImpl<Id> &Into);
   unsigned size() const { return Sets.size(); }
-  /// Returns the names of the condition states in State.
+  /// Returns the names of the automaton states that make up the determinized
+  /// state \p State.
   std::string describe(Id State) const;
   const Condition &condition() const { return C; }
 
-  /// The transitions that have matched a step.
+  /// The transitions of the condition automaton that have matched a program
+  /// step.
   llvm::DenseSet<const ConditionTransition *> Used;
   /// For each automaton state, the first program step for which it had no
   /// transition.
   std::map<unsigned, const EdgeSteps *> Unlisted;
-  /// The limit on the number of sets was reached. Further sets are replaced
-  /// with the residual state.
+  /// True if the subset construction reached its limit on the number of state
+  /// sets. Further sets are replaced with the residual state, in which no path
+  /// counts as verified.
   bool TooMany = false;
 
 private:
@@ -78,8 +82,9 @@ private:
   };
   using Set = std::vector<Member>;
   Id intern(Set S);
-  /// Adds the successors of M to Into. Returns true if the path becomes
-  /// covered.
+  /// Adds to \p Into the successors of the automaton state \p M for the program
+  /// step \p S. Returns true if the automaton accepts, which means that the
+  /// path is already verified.
   bool step(const Member &M, const Step &S, const EdgeSteps &In, Set &Into);
   Id after(Id From, const EdgeSteps &Edge);
 
@@ -98,7 +103,8 @@ private:
   void range(const Member &M, const Step &S, llvm::SmallVectorImpl<Id> &Into);
   Id resolveIndirectCall(Member M, const clang::FunctionDecl *Callee);
   bool passes(const Member &M, const CPAcheckerCFA::EnclosingText *In) const;
-  Id Moving = Residual; ///< The source state of the current step.
+  /// The state set from which the current program step is being taken.
+  Id Moving = Residual;
 
   const Condition &C;
   ProgramSteps &Steps;
@@ -107,25 +113,32 @@ private:
   Id Initial = Residual;
 };
 
-/// Selects the states that a folding reducer merges.
+/// Selects which automaton states are merged (folded) to make the residual
+/// program smaller.
 enum class Fold {
   None,
-  Location, ///< All states at the same location.
-  Loops,    ///< All states at the same loop head.
-  Bound,    ///< At a loop head, all states except the first k.
-  /// At a loop head, the states that entered the loop in the same state.
+  Location, ///< Merge all states at the same location.
+  Loops,    ///< Merge all states at the same loop head.
+  /// At each loop head, keep the first Options::Bound states separate and merge
+  /// all others.
+  Bound,
+  /// At each loop head, merge the states of paths that entered the loop in the
+  /// same state.
   Context,
-  ExceptLoops, ///< All states at the same location outside loops.
+  ExceptLoops, ///< Merge all states at the same location, except inside loops.
 };
 
-/// Numbers the states of the residual program, which are sets of determinized
-/// condition states. 0 is the residual state.
+/// Assigns numbers to the states of the residual program. Each such state is a
+/// set of determinized states of the condition automaton. The number 0 is the
+/// residual state, in which no path counts as verified.
 class MergedStates {
 public:
   using State = unsigned;
   static constexpr State Cut = ~0u;
-  using Members = std::vector<ConditionRun::Id>; ///< Sorted.
-  /// For Fold::Context: the state in which each enclosing loop was entered.
+  /// A sorted set of determinized automaton states.
+  using Members = std::vector<ConditionRun::Id>;
+  /// For Fold::Context: the head of each enclosing loop, paired with the state
+  /// in which the path entered that loop.
   using Context = std::vector<std::pair<LocationId, State>>;
 
   explicit MergedStates(ConditionRun &Run);
@@ -133,7 +146,8 @@ public:
   State intern(Members M, Context Around = {});
   const Members &members(State S) const { return Sets[S].first; }
   const Context &context(State S) const { return Sets[S].second; }
-  /// Returns the state after the steps of an edge.
+  /// Returns the state reached from \p From by the steps of \p Edge, or Cut if
+  /// all members of \p From accept the path as already verified.
   State after(State From, const EdgeSteps &Edge);
   std::string describe(State S) const;
 
@@ -150,22 +164,25 @@ public:
 
   Folder(UnitCFAs &Unit, MergedStates &States, Fold Folding, unsigned Bound);
 
-  /// Returns S merged with the earlier states at location L of function I,
-  /// which was entered in Entry.
+  /// Merges the state \p S with the states that reached location \p L earlier,
+  /// if the folding strategy requires it, and returns the result. \p I is the
+  /// index of the function, and \p Entry the state in which the function was
+  /// entered.
   State folded(unsigned I, State Entry, LocationId L, State S);
   /// Finishes one exploration of the product. Returns true if a merged state
   /// has gained members, so that the product must be explored again.
   bool hasGrown();
 
 private:
-  /// The states at one merge point: those kept separate, and the merge of the
-  /// others (0 if there is none yet).
+  /// The states that have reached one location at which states are merged.
+  /// Separate lists those that are kept unmerged, and Merged is the union of
+  /// the others, or 0 if there are none yet.
   struct MergePoint {
     std::vector<State> Separate;
     State Merged = 0;
     unsigned Growths = 0;
-    /// The members of Merged, and those to be added before the next
-    /// exploration.
+    /// The determinized states that Merged consists of, plus those that will be
+    /// added to Merged before the product is explored again.
     std::set<ConditionRun::Id> Members;
   };
   void complete(MergePoint &U);
@@ -189,11 +206,12 @@ struct CallEffects {
   bool PassesThrough = false, CallsBack = false;
 };
 CallEffects callEffectsOf(UnitCFAs &Unit, const clang::CallExpr *Call);
-/// Returns true if external code may run after function I returns.
+/// Returns true if external code may run after function \p I returns.
 bool returnsToExternalCode(UnitCFAs &Unit, unsigned I);
 
-/// The residual program as a graph. States are numbered; 0 is the residual
-/// state.
+/// The residual program as a graph whose nodes pair a program location with a
+/// state of the condition automaton. States are numbered. State 0 is the
+/// residual state, in which no path counts as verified.
 class Residual {
 public:
   using State = MergedStates::State;
@@ -202,8 +220,9 @@ public:
   struct Options {
     Fold Folding = Fold::None;
     unsigned Bound = 2;
-    /// The state is kept in a variable at run time, so it survives callbacks
-    /// from external code. Otherwise callbacks run in the residual state.
+    /// If true, the output keeps the automaton state in a variable at run time,
+    /// so the state survives callbacks from external code. Otherwise callbacks
+    /// run in the residual state, in which no path is removed.
     bool Dynamic = false;
   };
 
@@ -213,12 +232,15 @@ public:
   /// Returns the initial state, or Cut if all paths are already verified.
   State initial() const { return Initial; }
 
-  /// The product nodes of one function for one entry state.
+  /// The part of the product for one function entered in one automaton state:
+  /// the states that reach each location (At), and those in which it returns
+  /// (Exits).
   struct Instance {
     std::map<LocationId, std::set<State>> At;
     std::set<State> Exits;
   };
-  /// Returns the instances of function I, keyed by entry state.
+  /// Returns the parts of the product for the function with index \p I, keyed
+  /// by the automaton state in which the function is entered.
   const std::map<State, Instance> &instances(unsigned I) const {
     return Functions[I];
   }
@@ -229,32 +251,37 @@ public:
     return States.after(From, Edge);
   }
   State after(State From, unsigned I, EdgeId E);
-  /// Normalizes the state S at location L of function I, which was entered in
-  /// Entry. Between full expressions, S is merged with other states as the
-  /// reducer requires, and becomes 0 if no path from there can be cut off.
-  /// Within a full expression it is unchanged.
+  /// Normalizes the automaton state \p S at location \p L of the function with
+  /// index \p I, which was entered in the state \p Entry. Between full
+  /// expressions, \p S is merged with other states as the folding strategy
+  /// requires, and becomes 0 if no path from \p L can be cut off. Within a full
+  /// expression, \p S is unchanged.
   State at(unsigned I, State Entry, LocationId L, State S);
-  /// Like at(), for the target of edge E. With Options::Dynamic, S is
-  /// unchanged.
+  /// Like at(), for the target location of the edge \p E. With
+  /// Options::Dynamic, returns \p S unchanged.
   State afterEdge(unsigned I, State Entry, EdgeId E, State S);
-  /// Returns the entry state of the instance of function I that a call in state
-  /// S enters. The residual state selects the original function.
+  /// Returns the automaton state in which the function with index \p I starts
+  /// if it is called in the state \p S. The result selects the copy of the
+  /// function to call; 0 selects the original function.
   State entry(unsigned I, State S);
-  /// Returns the caller's state after a call that was made in Calling and
-  /// returned in Exit.
+  /// Returns the caller's automaton state after a call that was made in the
+  /// state \p Calling and returned in the state \p Exit.
   State resume(State Calling, State Exit);
-  /// Returns the exit states of function I when it is entered in Entry.
+  /// Returns the automaton states in which the function with index \p I may
+  /// return if it is entered in the state \p Entry.
   const std::set<State> &exits(unsigned I, State Entry) const;
   /// Returns the states in which external code may run.
   const std::set<State> &outside() const { return Outside; }
-  /// Returns the calls, as (function, edge), after which the state is reset to
-  /// the residual state because they may call back and no variable holds the
-  /// state.
+  /// Returns the calls after which the automaton state is lost and reset to 0,
+  /// as pairs of a function index and an edge. The state is lost if external
+  /// code may call back into the program and no variable holds the state.
   const std::set<std::pair<unsigned, EdgeId>> &callsThatResetState() const {
     return ResettingCalls;
   }
-  /// Returns true if some path from the node is cut off as already verified.
-  /// Entry is ignored with Options::Dynamic.
+  /// Returns true if some path from location \p L of the function with index
+  /// \p I, in the automaton state \p S, is cut off as already verified.
+  /// \p Entry is the state in which the function was entered; it is ignored
+  /// with Options::Dynamic.
   bool isLive(unsigned I, LocationId L, State S, State Entry = 0) const {
     return !Live || Live->count({I, Opts.Dynamic ? 0 : Entry, L, S});
   }
@@ -295,7 +322,8 @@ private:
   std::vector<std::map<State, Instance>> Functions;
   std::set<std::pair<unsigned, EdgeId>> ResettingCalls;
   std::set<State> Outside;
-  /// The nodes for which isLive() holds, once they are known.
+  /// The nodes from which some path is cut off as already verified. Has no
+  /// value until they are computed; isLive() is then true for all nodes.
   std::optional<std::set<Node>> Live;
   Size Measured;
   /// For each function, the locations between full expressions.

@@ -93,11 +93,13 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
     if (At[L].insert(K).second)
       Work.push_back({L, K});
   };
-  // For each edge, whether the path ends there in some state, and whether it
-  // continues in some state. Having both cannot be expressed in C.
+  // For each edge, two flags: whether the path is cut off there in some
+  // automaton state, and whether it continues in some state. An edge with both
+  // flags set cannot be translated to C.
   std::map<EdgeId, std::pair<bool, bool>> CutOrNot;
-  // For normal completion (or true) and for false: whether the path is cut off
-  // on an edge that leads directly there.
+  // Whether the path is cut off on an edge that leads directly to the end of
+  // the evaluation. Index 0 is for normal completion or the outcome true, and
+  // index 1 for the outcome false.
   bool CutsEnd[2] = {false, false};
   auto EndOf = [&](LocationId L) {
     return L == C.Exit ? 0 : IsCondition && L == Part.IfFalse ? 1 : -1;
@@ -167,8 +169,9 @@ Evaluation Evaluator::evaluate(const CFA::Part &Part, bool IsCondition,
     if (States.size() > 1 && States.count(Static))
       Result.reportProblem("cannot unfold a conditionally evaluated call that "
                            "may return in several automaton states");
-    // If paths to an outcome are cut off on some edges but not on others, end
-    // them at the individual atomic conditions.
+    // If the whole outcome is already verified, cut it off once, after the
+    // evaluation. If only some of the edges that lead to it are, cut those off
+    // at the individual atomic conditions.
     if (!CutsEnd[End])
       continue;
     if (States.empty()) {

@@ -24,14 +24,16 @@ namespace transver {
 
 struct Evaluation {
   using State = Residual::State;
-  /// The key for an end state that does not depend on the state variable.
+  /// The key in End::States for a final automaton state that is known
+  /// statically and thus does not depend on the state variable.
   static constexpr State Static = ~0u - 1;
 
   /// The automaton states in which the evaluation may finish. Ends[0] is for
   /// normal completion or the outcome true; Ends[1] is for the outcome false.
   struct End {
-    /// Maps the value of the state variable to the automaton state. The state
-    /// is Cut if paths with this outcome are already verified.
+    /// Maps each possible value of the state variable after the evaluation to
+    /// the automaton state that it represents. The state is Cut if paths with
+    /// this outcome are already verified.
     std::map<State, State> States;
     bool isDynamic() const {
       return States.size() > 1 ||
@@ -44,16 +46,20 @@ struct Evaluation {
   };
   End Ends[2];
 
-  /// For each direct call, the callee and its entry state.
+  /// For each direct call, the index of the callee and the automaton state in
+  /// which the callee is entered.
   llvm::DenseMap<const clang::CallExpr *, std::pair<unsigned, State>> Enters;
-  /// The operations before which the path is cut.
+  /// The operations before which the path ends because its remainder is already
+  /// verified.
   llvm::SmallVector<const Edge *, 1> Cuts;
-  /// The outcomes of nested conditions at which the path is cut.
+  /// The outcomes of branches inside the expression after which the path ends
+  /// because its remainder is already verified.
   llvm::SmallVector<const Edge *, 1> CutOutcomes;
-  /// The value that each nested condition stores in the state variable, by
-  /// outcome.
+  /// For each branch condition inside the expression that must record its
+  /// outcome, the value to store in the state variable for each outcome.
   std::map<const clang::Expr *, std::map<bool, State>> Marks;
-  /// For a return statement: the path is cut at the return.
+  /// For a return statement: true if the path ends, as already verified, just
+  /// before the function returns.
   bool CutsReturn = false;
   /// Why the evaluation cannot be expressed in C, or null.
   const char *Problem = nullptr;
@@ -65,7 +71,8 @@ struct Evaluation {
   }
 };
 
-/// Computes and caches the Evaluations within one function.
+/// Computes and caches how the expressions and simple statements of one
+/// function change the state of the condition automaton.
 class Evaluator {
 public:
   Evaluator(UnitCFAs &Unit, ProgramSteps &Steps, Residual &Product, unsigned I)
@@ -79,8 +86,8 @@ public:
   }
 
   /// Computes how the automaton state changes in a part of the function (see
-  /// CFA::buildPart), starting in From. If HasMarks is set, nested conditions
-  /// may record their outcome in the state variable.
+  /// CFA::buildPart), starting in \p From. If \p HasMarks is set, nested
+  /// conditions may record their outcome in the state variable.
   const Evaluation &get(const clang::Expr *E, const clang::Stmt *Whole,
                         bool IsCondition, Residual::State From,
                         bool HasMarks = false);
@@ -88,15 +95,17 @@ public:
 private:
   Evaluation evaluate(const CFA::Part &Part, bool IsCondition,
                       Residual::State From, bool HasMarks);
-  /// Returns the states in which Call returns if it is made in state To, and
-  /// records in Result which instance it enters. IsVariableSet is true if the
-  /// state variable holds a value that is still needed.
+  /// Returns the automaton states in which \p Call may return if it is made in
+  /// the state \p To, and records in \p Result which copy of the callee it
+  /// enters. \p IsVariableSet is true if the state variable holds a value that
+  /// is still needed.
   std::set<Residual::State> returnStates(const clang::CallExpr *Call,
                                          Residual::State To, bool IsVariableSet,
                                          Evaluation &Result);
-  /// Makes the branch outcome E, which leads from From to To, store a value in
-  /// the state variable. Returns false if that is unnecessary, because the path
-  /// ends at E or the opposite outcome leads to the same state.
+  /// Records in \p Result that the branch outcome \p E, which moves the
+  /// automaton from the state \p From to \p To, must store \p To in the state
+  /// variable. Returns false if that is unnecessary, because the path ends at
+  /// \p E or the opposite outcome leads to the same state.
   bool addMark(const CFA &C, const Edge &E, Residual::State From,
                Residual::State To, Evaluation &Result);
   UnitCFAs &Unit;

@@ -32,7 +32,8 @@ ControlPoint Layout::successor(const Stmt *S) const {
     } else if (isa<DoStmt>(Parent)) {
       return {Parent, ControlPoint::Kind::Condition};
     }
-    S = Parent; // The parent completes when S does.
+    // Nothing follows S in its parent, so use the parent's successor.
+    S = Parent;
   }
 }
 
@@ -84,7 +85,9 @@ void Layout::visit(const Stmt *S, const DeclStmt *Region) {
     Parents[Child] = S;
     visit(Child, Region);
     if (const auto *D = dyn_cast<DeclStmt>(Child))
-      Region = D; // The init clause of a `for`.
+      // A declaration here is the init clause of a `for`, whose scope includes
+      // the remaining children.
+      Region = D;
   }
 }
 

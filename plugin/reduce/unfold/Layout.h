@@ -19,20 +19,21 @@ class Layout {
 public:
   explicit Layout(const clang::FunctionDecl &F);
 
-  /// Returns the control point reached when S completes normally.
+  /// Returns the control point reached when \p S completes normally.
   ControlPoint successor(const clang::Stmt *S) const;
-  /// Return the targets of a `break` and a `continue` in S.
+  /// Return the targets of a `break` and a `continue` in \p S.
   ControlPoint breakTarget(const clang::Stmt *S) const;
   ControlPoint continueTarget(const clang::Stmt *S) const;
 
-  /// Returns the last declaration whose scope contains P, or null if there is
-  /// none. That scope is the innermost region around P.
+  /// Returns the last declaration statement whose scope contains the control
+  /// point \p P, or null if there is none.
   const clang::DeclStmt *regionOf(ControlPoint P) const;
-  /// Returns the region that encloses the one started by D.
+  /// Returns the last declaration statement whose scope contains the
+  /// declaration \p D, or null if there is none.
   const clang::DeclStmt *enclosingRegion(const clang::DeclStmt *D) const {
     return RegionOf.lookup(D);
   }
-  /// Returns the statement that directly contains S.
+  /// Returns the statement that directly contains \p S.
   const clang::Stmt *parent(const clang::Stmt *S) const {
     return Parents.lookup(S);
   }

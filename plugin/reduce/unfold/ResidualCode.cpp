@@ -8,7 +8,8 @@ namespace {
 
 using Labels = llvm::DenseSet<CodeLabel>;
 
-/// Prints in two passes. The first only determines which labels are used.
+/// Prints a CodeList as C in two passes. The first pass produces no output and
+/// only determines which labels are used.
 class Writer {
 public:
   explicit Writer(llvm::StringRef Stem) : Stem(Stem) {}
@@ -23,14 +24,16 @@ public:
   }
 
 private:
-  /// The targets of `continue` and `break`.
+  /// The labels that `continue` and `break` would jump to in the innermost
+  /// enclosing loop. Is is false outside loops.
   struct Loop {
     bool Is = false;
     CodeLabel Continue = 0;
     Labels Break;
   };
 
-  /// Prints one line, attributed to the source line Line unless that is empty.
+  /// Prints one line, attributed to the source line \p Line unless that is
+  /// empty.
   void line(const Code &Text, const Code &Line = {}) {
     if (!Counting)
       Out.append({Line, std::string(2 * Depth, ' '), Text, c::endOfLine()});
@@ -39,7 +42,7 @@ private:
     line(c::quote("$0 {", Head), Line);
   }
 
-  /// Returns the labels that directly follow item I of List.
+  /// Returns the labels that directly follow item \p I of \p List.
   static Labels labelsAfter(const CodeList &List, size_t I,
                             const Labels &Follow) {
     Labels Next;
@@ -63,7 +66,7 @@ private:
     line(c::statements("goto $0$1;", Stem, C.Target));
   }
 
-  /// Returns true if List prints nothing.
+  /// Returns true if \p List prints nothing.
   bool isEmpty(const CodeList &List, const Labels &Next) const {
     for (size_t I = 0; I < List.size(); ++I) {
       if (List[I].K == ResidualCode::Kind::Label && !Used.count(List[I].Target))
@@ -135,8 +138,10 @@ private:
         break;
       }
       case ResidualCode::Kind::Block: {
-        // Omit the braces if no other code in the enclosing braces can refer to
-        // another variable of the same name.
+        // Omit the braces around the block's declaration if that cannot hide
+        // another variable of the same name: the block is the last code in the
+        // enclosing braces, and those contain no declarations from a different
+        // source block.
         bool IsLast = true;
         for (size_t J = I + 1; J < List.size(); ++J)
           IsLast &= List[J].K == ResidualCode::Kind::Label &&
@@ -173,7 +178,8 @@ private:
   Labels Used;
   bool Counting = false;
   unsigned Depth = 1;
-  /// The source block whose declarations are in the current braces.
+  /// The compound statement of the original program whose declarations have
+  /// been printed within the current braces, or null.
   const void *Compound = nullptr;
 };
 

@@ -34,38 +34,44 @@ struct ResidualCode {
     If,
     /// Head is `while (...)` and First the body. `continue` jumps to Target.
     While,
-    Do,     ///< Like While, but Head is the trailing `while (...);`.
-    Switch, ///< Head is `switch (...)`; Cases holds the jumps.
-    /// First begins with a declaration, and is put in braces if its scope
-    /// matters.
+    Do, ///< Like While, but Head is the trailing `while (...);`.
+    /// A switch statement. Head is `switch (...)`, and Cases holds the code for
+    /// each case label.
+    Switch,
+    /// The scope of a declaration. First holds the declaration and the code
+    /// after it, and is printed in braces where that is necessary.
     Block,
   };
   Kind K = Kind::Text;
   Code Head, Negated;
   /// Attributes the code to its source line (c::lineOf), if it has one.
   Code Line;
-  /// For Kind::Ends: the statement cuts off an already verified path.
+  /// For Kind::Ends: true if the statement is the call that ends an already
+  /// verified path.
   bool IsCut = false;
   CodeLabel Target = 0;
-  /// For a block: the compound statement that contains its declaration. Blocks
-  /// from the same one can share braces.
+  /// For Kind::Block: the compound statement of the original program that
+  /// contains the block's declaration. Blocks from the same compound statement
+  /// can share one pair of braces.
   const void *Compound = nullptr;
   CodeList First, Second;
-  /// For a switch: the text and the code of each label.
+  /// For Kind::Switch: the text of each case label, paired with the code that
+  /// runs for it.
   std::vector<std::pair<Code, CodeList>> Cases;
 };
 
-/// Returns true if List contains a jump to L.
+/// Returns true if \p List contains a jump to \p L.
 bool mentions(const CodeList &List, CodeLabel L);
 
-/// Returns true if a compiler may assume that control reaches the end of List.
-/// It does not know that the call that ends a path never returns.
+/// Returns true if a compiler may assume that control reaches the end of
+/// \p List. The compiler does not know that the function which ends an already
+/// verified path never returns.
 bool mayFallOff(const CodeList &List);
 
-/// Appends From to To.
+/// Appends \p From to \p To.
 void append(CodeList &To, CodeList From);
 
-/// Prints List as C. Labels are named by LabelStem and a number.
+/// Prints \p List as C. Labels are named by \p LabelStem and a number.
 Code writeCode(const CodeList &List, llvm::StringRef LabelStem);
 
 } // namespace transver

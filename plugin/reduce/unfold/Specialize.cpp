@@ -18,8 +18,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Returns the type of F with typedef'd array parameters undecayed. The type
-/// that `va_list` decays to cannot be spelled.
+/// Returns the type of \p F, but keeps array parameters that are declared
+/// through a typedef as arrays instead of pointers. This is needed for
+/// `va_list`, whose decayed type cannot be spelled in C.
 QualType typeAsWritten(const FunctionDecl &F) {
   const auto *Proto = F.getType()->getAs<FunctionProtoType>();
   if (!Proto)
@@ -108,7 +109,9 @@ private:
             !R.Unit.Functions[I].Decl->isMain());
   }
 
-  /// Returns the entry state of the version that keeps the original's name.
+  /// Returns the automaton state for which the version of function \p I that
+  /// keeps the original name is specialized, or 0 if the original is left
+  /// unchanged.
   Residual::State inPlace(unsigned I) const {
     return keepsOriginal(I) ? 0 : R.Product.instances(I).begin()->first;
   }
@@ -122,8 +125,8 @@ private:
     return Name;
   }
 
-  /// Returns why function I cannot be duplicated, or null if it can be or need
-  /// not be.
+  /// Returns why function \p I cannot be duplicated, or null if it can be or
+  /// need not be.
   const char *cannotCopy(unsigned I) const {
     const FunctionDecl *F = R.Unit.Functions[I].Decl;
     if (R.Product.instances(I).size() == 1 && !keepsOriginal(I))
@@ -147,9 +150,9 @@ private:
     return nullptr;
   }
 
-  /// Declares variables that replace `__func__` and similar names in the copies
-  /// of function I, since those have other names. Returns the variable for each
-  /// such token.
+  /// The copies of function \p I have new names, which would change the value
+  /// of `__func__` and similar identifiers. Declares variables that hold the
+  /// original values, and returns the variable name to use for each such token.
   std::map<TokenIndex, std::string> functionNames(unsigned I) {
     const FunctionDecl *F = R.Unit.Functions[I].Decl;
     std::map<TokenIndex, std::string> Found;
@@ -190,7 +193,7 @@ private:
     return Found;
   }
 
-  /// Returns Tree with the tokens in With replaced.
+  /// Returns \p Tree with the tokens in \p With replaced.
   static Code replaced(const Code &Tree,
                        const std::map<TokenIndex, std::string> &With) {
     return c::replaceTokens(Tree, [&](TokenRange Rest) {
@@ -218,7 +221,8 @@ private:
     Code Here;
     Codes Copies;
     bool KnowsNames = false;
-    std::map<TokenIndex, std::string> Copied; // The result of functionNames().
+    // The variables that replace `__func__` and similar tokens in the copies.
+    std::map<TokenIndex, std::string> Copied;
     for (auto &[Entry, Text] : Texts) {
       ++R.Sites;
       std::string Name = nameOf(I, Entry);

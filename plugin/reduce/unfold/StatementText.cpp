@@ -118,7 +118,9 @@ StatementText::editsOf(const Evaluation &V) {
     Codes Operands;
     const auto *Node = dyn_cast_or_null<Expr>(E->Op.Node);
     if (!Node || E->Op.K == Operation::Kind::Declare)
-      continue; // The caller ends this path with a separate statement.
+      // A path that ends at a declaration or at a non-expression is handled by
+      // the caller, which emits a separate statement.
+      continue;
     if (!operandsOf(*E, Operands)) {
       reportProblem("cannot remove an already verified operation whose "
                     "operands have side effects",
@@ -126,7 +128,8 @@ StatementText::editsOf(const Evaluation &V) {
       continue;
     }
     Result.UsesCut = true;
-    // The comma operator works even if the step is a call of a void function.
+    // Put the call that ends the path before the operation with the comma
+    // operator, which works even if the operation has type void.
     Operands.append({Names.Cut, Inner});
     Edits.push_back({RangeOf.of(Node), c::parens(c::list(Operands))});
   }
@@ -140,8 +143,9 @@ StatementText::editsOf(const Evaluation &V) {
   }
   for (const auto &[Atom, States] : V.Marks) {
     Result.UsesState = true;
-    // An outcome stores nothing in the state variable if the path ends there or
-    // the variable is not tested for it.
+    // Returns the code for one outcome of the condition. It stores the
+    // automaton state in the state variable, unless no value was recorded for
+    // that outcome.
     auto Mark = [&, &States = States](bool Truth) {
       auto S = States.find(Truth);
       return S == States.end() ? Code(int(Truth))

@@ -12,8 +12,9 @@ namespace {
 
 constexpr unsigned MaxFragments = 100000;
 
-/// Returns why S cannot be rewritten as statements and jumps, and sets Where.
-/// Returns null if it can.
+/// Returns the reason why \p S cannot be rewritten as a sequence of simple
+/// statements and jumps, and sets \p Where to the offending construct. Returns
+/// null if \p S can be rewritten.
 const char *findUnfoldObstacle(const Stmt *S, SourceLocation &Where) {
   if (!S)
     return nullptr;
@@ -80,8 +81,9 @@ Unfolded Unfolder::run(State Entry, StringRef LabelStem) {
     finish(Root, All);
   }
   All.push_back(StatementText::label(Jumps::EndLabel));
-  // The compiler does not know that the call that ends a path never returns,
-  // and would warn about a missing return value.
+  // The compiler does not know that the function which ends an already verified
+  // path never returns. Append an infinite loop to avoid a warning about a
+  // missing return value.
   if (!F.getReturnType()->isVoidType() && !mentions(All, Jumps::EndLabel) &&
       mayFallOff(All))
     All.push_back(StatementText::added("for (;;) ;", ResidualCode::Kind::Ends));

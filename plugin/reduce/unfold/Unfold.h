@@ -25,14 +25,19 @@ namespace transver {
 
 /// The names that a specialized function refers to.
 struct UnfoldNames {
-  Code Cut;              ///< The call that ends a path: `__transver_cut()`.
-  Code State;            ///< The variable in which callees return their state.
+  /// The call that ends an already verified path: `__transver_cut()`.
+  Code Cut;
+  /// The variable in which a callee passes its final automaton state to its
+  /// caller.
+  Code State;
   std::string LabelStem; ///< The prefix of label names.
-  /// Returns the name of a function's copy for an entry state, or an empty
-  /// string if it keeps the original name.
+  /// Given a function index and the automaton state in which the function is
+  /// entered, returns the name of the specialized copy, or an empty string if
+  /// that version keeps the original name.
   std::function<std::string(unsigned, Residual::State)> FunctionName;
-  /// Returns true if a function has several exit states for an entry state, and
-  /// therefore sets the state variable.
+  /// Given a function index and the automaton state in which the function is
+  /// entered, returns true if the function may return in several states and
+  /// must therefore set the state variable.
   std::function<bool(unsigned, Residual::State)> ReturnsState;
   /// Returns a fresh name for a temporary.
   std::function<std::string()> Temporary;
@@ -45,7 +50,8 @@ struct Unfolded {
   clang::SourceLocation ProblemAt;
 };
 
-/// Unfolds function I for the entry state Entry.
+/// Generates the body of the function with index \p I, specialized for calls
+/// that enter it in the automaton state \p Entry.
 Unfolded unfold(UnitCFAs &Unit, ProgramSteps &Steps, Residual &Product,
                 const TokenBuffer &Tokens, Ranges &RangeOf, unsigned I,
                 Residual::State Entry, const UnfoldNames &Names);

@@ -56,7 +56,7 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
         emitStableLoop(In, Loop, Cond, First, Inside, Here, Iteration, Own)))
     emitFrom(In, First, Inside, Iteration, Own);
   bool Returns = mentions(Iteration, Again);
-  // Emits the exit through the loop condition.
+  // Emits the code that continues after the loop when its condition is false.
   auto Leave = [&](CodeList &List) {
     if (V)
       Simple.leave(V->Ends[1], Next, In, List);
@@ -66,7 +66,9 @@ bool Unfolder::loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
       append(Out, std::move(Iteration));
       return Places.continueAt(In, Next, P, S, Stop);
     }
-    // Nest the next unrolled iteration inside this one.
+    // No path returns to the loop head in the same automaton state, so this
+    // iteration becomes an `if` statement. Nest the following iterations inside
+    // it.
     Stops After = Stop;
     After.insert(Next);
     if (Nesting < MaxNesting)
@@ -137,7 +139,7 @@ bool Unfolder::doLoop(Copy &In, const DoStmt *Do, ControlPoint &P, State &S,
   const size_t Before = In.Requested.size();
   CodeList Iteration;
   emitFrom(In, {Do->getBody(), ControlPoint::Kind::Before}, S, Iteration, Own);
-  // The states in which this iteration reaches the condition.
+  // The automaton states in which this iteration reaches the loop condition.
   std::set<State> Requested;
   for (const auto &[At, T] : llvm::drop_begin(In.Requested, Before))
     if (At == Test)

@@ -23,7 +23,7 @@ void Unfolder::condition(const Expr *E, const Stmt *Whole, State S, Copy &In,
       condition(B->getRHS(), Whole, T, In, List, True, False, IfTrue, IfFalse);
     };
     ControlPoint Inside = {nullptr,
-                           // An operand has no control point.
+                           // The right operand has no control point of its own.
                            ControlPoint::Kind::Before};
     if (B->getOpcode() == BO_LAnd)
       condition(B->getLHS(), Whole, S, In, Out, Right, False, Inside, IfFalse);
@@ -152,7 +152,8 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
   Block.K = ResidualCode::Kind::Block;
   Block.Compound = Parent;
   ControlPoint Next = Where.successor(D);
-  // If the path ends at a declarator, keep that one and drop those after it.
+  // If the path is cut off at one declarator of the statement, keep that
+  // declarator and drop those after it.
   TokenRange R = RangeOf.ofStatement(D);
   for (const Edge *Cut : V.Cuts) {
     if (Cut->Op.K != Operation::Kind::Declare)
@@ -177,7 +178,8 @@ bool Unfolder::declaration(Copy &In, const DeclStmt *D, ControlPoint &P,
     emitFrom(Inner, Next, T, Block.First, Stop);
   finish(Inner, Block.First);
   Out.push_back(std::move(Block));
-  // Control may continue after the region's block.
+  // Continue after the block that contains the declaration, if a jump leads
+  // there.
   return Places.continueAt(In, Where.successor(Parent), P, S, Stop);
 }
 

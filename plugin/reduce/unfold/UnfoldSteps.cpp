@@ -26,7 +26,8 @@ CodeLabel Jumps::label(Copy &In, ControlPoint P, State S) {
 CodeLabel Jumps::target(Copy &In, ControlPoint P, State S) {
   S = normalize(P, S);
   const DeclStmt *Region = Where.regionOf(P);
-  // Find the innermost enclosing copy whose region contains P.
+  // Walk outward from the current scope copy to the innermost one whose scope
+  // contains the jump target P.
   Copy *At = &In;
   auto Contains = [&](const DeclStmt *Outer) {
     for (const DeclStmt *R = Region;; R = Where.enclosingRegion(R)) {
@@ -38,7 +39,8 @@ CodeLabel Jumps::target(Copy &In, ControlPoint P, State S) {
   };
   while (!Contains(At->Region))
     At = At->Outer;
-  // The jump enters the regions in between, outermost first.
+  // The jump bypasses the declarations between that scope and P. Find or create
+  // a copy of the scope of each, outermost first.
   std::vector<const DeclStmt *> Between;
   for (const DeclStmt *R = Region; R != At->Region;
        R = Where.enclosingRegion(R))
@@ -100,7 +102,8 @@ Residual::State SimpleSteps::dispatch(const Evaluation::End &End,
         F.getLocation());
     return Residual::Cut;
   }
-  // Values that lead to the same state need no separate tests.
+  // Group the values of the state variable by the automaton state that they
+  // lead to, so that each state needs only one test.
   std::map<State, std::vector<State>> ByState;
   for (const auto &[Variable, S] : End.States)
     ByState[S == Residual::Cut ? S : Places.normalize(P, S)].push_back(
@@ -210,7 +213,8 @@ void SimpleSteps::returnStatement(const ReturnStmt *R, State S, CodeList &Out) {
     return;
   }
   const Evaluation::End &End = V.Ends[0];
-  // The state variable may already hold the right value from a callee.
+  // The state variable need not be assigned if a callee in the return
+  // expression has already left the right value in it.
   bool IsSame = End.isDynamic();
   for (const auto &[Variable, To] : End.States)
     IsSame &= Variable == Places.atExit(To);

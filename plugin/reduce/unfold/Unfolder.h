@@ -22,8 +22,9 @@
 
 namespace transver {
 
-/// One emitted copy of a region: a declaration and the rest of its block.
-/// Region is null for the function's outermost level.
+/// One emitted copy of a declaration's scope, that is, of the declaration and
+/// the rest of its block. The member Region is the declaration, or null for the
+/// function's outermost level.
 struct RegionCopy {
   using State = Residual::State;
   const clang::DeclStmt *Region = nullptr;
@@ -31,21 +32,25 @@ struct RegionCopy {
   std::map<std::pair<ControlPoint, State>, CodeLabel> Labels;
   std::set<std::pair<ControlPoint, State>> Written;
   std::vector<std::pair<ControlPoint, State>> Requested;
-  /// For each control point, the states in which a jump targets it and that
-  /// takeRequested() has not returned yet.
+  /// For each control point, the automaton states in which some jump targets
+  /// that point. takeRequested() removes the states from this queue.
   std::map<ControlPoint, std::deque<State>> Waiting;
-  /// The nested regions that are entered by a jump past their declaration.
+  /// The copies of nested scopes that a jump enters without executing their
+  /// declaration, keyed by that declaration.
   std::map<const clang::DeclStmt *, std::vector<std::unique_ptr<RegionCopy>>>
       Entered;
-  /// True if the copy is complete and no jump into it may be added.
+  /// True once all code of this copy has been emitted. Later jumps into the
+  /// same scope need a new copy.
   bool IsFinished = false;
 
-  /// Removes and returns the next state in which a jump targets P and for which
-  /// no code has been emitted.
+  /// Removes and returns the next automaton state in which a jump targets \p P
+  /// and for which no code has been emitted yet. Returns no value if there is
+  /// none.
   std::optional<State> takeRequested(ControlPoint P);
 };
 
-/// Allocates labels and creates jumps for one instance of function I.
+/// Allocates labels and creates jumps within one specialized copy of a
+/// function.
 class Jumps {
 public:
   using State = Residual::State;
@@ -56,23 +61,26 @@ public:
   Jumps(Residual &Product, unsigned I, State Entry, const CFA &C, Layout &Where)
       : Product(Product), I(I), Entry(Entry), C(C), Where(Where) {}
 
-  /// Normalizes the state S at P (see Residual::at).
+  /// Returns the automaton state \p S as merged or simplified at the control
+  /// point \p P (see Residual::at).
   State normalize(ControlPoint P, State S);
-  /// Normalizes the state S at the function's exit.
+  /// Like normalize(), for the exit of the function.
   State atExit(State S) { return Product.at(I, Entry, C.Exit, S); }
   State after(State S, EdgeId E) { return Product.after(S, I, E); }
 
   CodeLabel label(Copy &In, ControlPoint P, State S);
   ResidualCode jump(Copy &In, ControlPoint P, State S);
 
-  /// Sets P and S to continue at Next, in a state that is a jump target there
-  /// but has no code yet. Returns false if there is none, or if the caller must
-  /// stop at Next.
+  /// Looks for an automaton state in which a jump targets \p Next but for which
+  /// no code has been emitted yet. If there is one, sets \p P to \p Next and
+  /// \p S to that state. Returns false if there is none, or if \p Next is in
+  /// \p Stop or outside the scope \p In.
   bool continueAt(Copy &In, ControlPoint Next, ControlPoint &P, State &S,
                   const Stops &Stop);
 
 private:
-  /// Returns the label for a jump from In to P in state S.
+  /// Returns the label for a jump from the scope copy \p In to the control
+  /// point \p P in the automaton state \p S.
   CodeLabel target(Copy &In, ControlPoint P, State S);
 
   Residual &Product;
@@ -83,14 +91,15 @@ private:
   CodeLabel NextLabel = 1;
 };
 
-/// Emits statements that are evaluated as a unit, and the transfer to the next
-/// control point.
+/// Emits statements without substatements, such as expression statements and
+/// returns, and the code that transfers control to what follows them.
 class SimpleSteps {
 public:
   using State = Residual::State;
   using Copy = RegionCopy;
 
-  /// If ReturnsState is set, F stores its exit state in the state variable.
+  /// If \p ReturnsState is set, \p F stores its exit state in the state
+  /// variable.
   SimpleSteps(const clang::FunctionDecl &F, Evaluator &Eval, Jumps &Places,
               Ranges &RangeOf, StatementText &Text, const UnfoldNames &Names,
               Unfolded &Result, bool ReturnsState)
@@ -100,13 +109,15 @@ public:
   const Evaluation &evaluate(const clang::Expr *E, const clang::Stmt *Whole,
                              bool IsCondition, State S);
 
-  /// Emits jumps to P for all but the last of End's states, testing the state
-  /// variable. Returns the last state, in which the caller continues, or Cut if
-  /// there is none.
+  /// \p End lists the automaton states in which an evaluation may finish. For
+  /// all but the last, emits a test of the state variable and a jump to \p P in
+  /// that state. Returns the last state, in which the caller continues emitting
+  /// code, or Cut if no path continues.
   State dispatch(const Evaluation::End &End, ControlPoint P, Copy &In,
                  CodeList &Out);
 
-  /// Like dispatch(), but also jumps to P in the last state.
+  /// Like dispatch(), but also emits a jump to \p P for the last automaton
+  /// state instead of returning that state.
   void leave(const Evaluation::End &End, ControlPoint P, Copy &In,
              CodeList &Out);
 
@@ -117,7 +128,7 @@ public:
   void returnStatement(const clang::ReturnStmt *R, State S, CodeList &Out);
   bool fallOff(State S, CodeList &Out);
 
-  /// Reports a problem if a static variable in D is emitted more than once.
+  /// Reports a problem if a static variable in \p D is emitted more than once.
   void countStatics(const clang::DeclStmt *D);
 
 private:
@@ -155,20 +166,22 @@ private:
   using Copy = RegionCopy;
   using Stops = Jumps::Stops;
 
-  /// Emits the code from P in state S until control reaches a point in Stop,
-  /// leaves the region, or reaches code that was already emitted.
+  /// Emits the code that starts at the control point \p P in the automaton
+  /// state \p S, until control reaches a point in \p Stop, leaves the scope
+  /// \p In, or reaches code that was already emitted.
   void emitFrom(Copy &In, ControlPoint P, State S, CodeList &Out,
                 const Stops &Stop);
 
-  /// Emits the construct at P and advances P and S past it. Returns false if
-  /// control does not fall through.
+  /// Emits the construct at \p P and advances \p P and \p S past it. Returns
+  /// false if control does not fall through.
   bool step(Copy &In, ControlPoint &P, State &S, CodeList &Out,
             const Stops &Stop);
 
   using Continuation = std::function<void(State, CodeList &)>;
 
-  /// Emits a branch on E. If one outcome has several states, emits a separate
-  /// branch for each atom.
+  /// Emits a branch on the condition \p E. If an outcome of \p E may lead to
+  /// several automaton states, emits a separate branch for each operand of `&&`
+  /// and `||`.
   void condition(const clang::Expr *E, const clang::Stmt *Whole, State S,
                  Copy &In, CodeList &Out, const Continuation &True,
                  const Continuation &False, ControlPoint IfTrue,
@@ -183,14 +196,15 @@ private:
   bool ifStatement(Copy &In, const clang::IfStmt *S, ControlPoint &P,
                    State &From, CodeList &Out, const Stops &Stop);
 
-  /// Emits the loop whose head is P: as a `while` loop if some path returns to
-  /// the head in the same state, and otherwise as one unrolled iteration.
+  /// Emits the loop whose head is \p P: as a `while` loop if some path returns
+  /// to the head in the same state, and otherwise as one unrolled iteration.
   bool loop(Copy &In, ControlPoint &P, State &S, CodeList &Out,
             const Stops &Stop);
 
-  /// If all further iterations of Loop are in the state Inside, which differs
-  /// from the state Here at its head, emits them as a `do` loop. Otherwise
-  /// emits nothing and returns false.
+  /// Handles a loop whose first iteration changes the automaton state from
+  /// \p Here to \p Inside. If all further iterations stay in \p Inside, appends
+  /// them to \p Iteration as a `do` loop. Otherwise emits nothing and returns
+  /// false.
   bool emitStableLoop(Copy &In, const clang::Stmt *Loop,
                       const clang::Expr *Cond, ControlPoint First, State Inside,
                       State Here, CodeList &Iteration, const Stops &Own);
@@ -201,7 +215,8 @@ private:
   bool switchStatement(Copy &In, const clang::SwitchStmt *S, ControlPoint &P,
                        State &From, CodeList &Out, const Stops &Stop);
 
-  /// Emits the code for the jump targets in In that have none yet.
+  /// Emits the code for those jump targets in the scope copy \p In for which no
+  /// code has been emitted yet.
   void finish(Copy &In, CodeList &Out);
 
   const TokenBuffer &Tokens;
