@@ -21,7 +21,8 @@ class BoolReplacer : public Visitor {
 public:
   explicit BoolReplacer(LoweredUnit &Unit) : Unit(Unit) {}
 
-  /// The first unsupported use of _Bool, if any, and the reason.
+  /// The location of the first use of _Bool that cannot be replaced, and the
+  /// reason why. Reason is null if all uses can be replaced.
   SourceLocation At;
   const char *Reason = nullptr;
 
@@ -63,8 +64,9 @@ public:
   bool VisitCompoundAssignOperator(CompoundAssignOperator *E) override {
     if (!E->getLHS()->getType()->isBooleanType())
       return true;
-    // `b |= e` yields 0 or 1 if `e` does. Other compound assignments are
-    // expanded, which repeats the left operand.
+    // `b |= e` yields 0 or 1 if `e` is 0 or 1, so it can stay unchanged. Other
+    // compound assignments are expanded to `b = (b op e) != 0`, which repeats
+    // the left operand.
     bool StaysOne = E->getOpcode() == BO_OrAssign ||
                     E->getOpcode() == BO_AndAssign ||
                     E->getOpcode() == BO_XorAssign;

@@ -55,7 +55,9 @@ public:
       : Context(Context), Tokens(Tokens), Edits(Edits) {}
 
   bool VisitDesignatedInitExpr(DesignatedInitExpr *E) override {
-    // The syntactic and the semantic form of a list share their designators.
+    // Clang keeps each initializer list in a syntactic and a semantic form,
+    // which share their designators, so take care to expand each designator
+    // only once.
     if (llvm::any_of(E->designators(), isRange) &&
         Seen.insert(E->getBeginLoc()).second && !expandRangeDesignator(*E))
       Refused = "a range designator";
@@ -89,7 +91,8 @@ public:
       Refused = "a side effect in the second argument of __builtin_expect";
     if (F && has(*F, Trait::Cancels))
       Refused = "thread cancellation";
-    // An external function never reads its variadic arguments.
+    // A function without a body never reads its variadic arguments, so they
+    // need no explicit promotion.
     if (F && !F->hasBody(Body))
       return true;
     const QualType Callee = Call->getCallee()->getType()->getPointeeType();
@@ -181,7 +184,8 @@ private:
     const TokenIndex At = Tokens.indexOf(E.getBuiltinLoc());
     const std::string Name = At < Tokens.size() ? Tokens.spelling(At) : "";
     StringRef Description = Name;
-    // Skip atomic pointers: GCC's builtins do not scale the addend.
+    // Skip operations on atomic pointers: unlike the C11 builtins, GCC's
+    // builtins do not multiply the added value by the size of the pointee.
     if (!Description.consume_front("__c11_atomic_") ||
         !E.getValueType()->isIntegerType() ||
         !Seen.insert(E.getBuiltinLoc()).second)
@@ -241,7 +245,7 @@ private:
                                      : "\"$0\"";
     Codes Literals;
     std::string Text;    // The contents of the current literal.
-    bool IsOpen = false; // The last character was a numeric escape.
+    bool IsOpen = false; // True if Text ends in a numeric escape sequence.
     for (unsigned I = 0; I < E.getLength(); ++I) {
       const uint32_t C = E.getCodeUnit(I);
       const bool IsPlain = C >= ' ' && C < 127 && !strchr("\"\\?", int(C));
@@ -288,7 +292,8 @@ private:
         dyn_cast_or_null<RecordDecl>(E.getType()->getAsTagDecl());
     const TypedefNameDecl *Name =
         Record ? Record->getTypedefNameForAnonDecl() : nullptr;
-    // A sequentialized program has its own mutex implementation.
+    // Skip a program whose threads were sequentialized (translated to
+    // sequential code), because it contains its own mutex implementation.
     return Name && Name->getName() == "pthread_mutex_t" && !isZero(E) &&
            !functionNamed("__transver_pthread_mutex_lock", Context);
   }

@@ -14,7 +14,8 @@ using namespace clang;
 namespace transver {
 
 bool isGeneratedHelper(const FunctionDecl &F) {
-  // `__transver_own_` marks a renamed function of the input.
+  // Names that start with `__transver_own_` belong to functions of the input
+  // program that were renamed, not to generated helpers.
   return F.getIdentifier() && !F.isExternallyVisible() &&
          compat::startsWith(F.getName(), "__transver_") &&
          !compat::startsWith(F.getName(), "__transver_own_");
@@ -37,7 +38,9 @@ void dropHelpers(LoweredUnit &Unit) {
     if (!F->doesThisDeclarationHaveABody())
       ++Range.End; // Include the `;`.
     Unit.Edits.replace(Range, Code());
-    Unit.Again = true; // Its callees may have become unused too.
+    // The callees of the removed helper may now be unused too, so repeat the
+    // pass.
+    Unit.Again = true;
   }
 }
 

@@ -24,8 +24,10 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Returns the name suffix of the replacement for the library function \p Name,
-/// or null if it needs none. `exit` needs none if there are no handlers.
+/// Returns the name suffix of the generated function that replaces the library
+/// function \p Name, or null if \p Name is not replaced. `exit` is replaced
+/// only if the program has ordinary exit handlers (\p HasPlain), and
+/// `quick_exit` only if it has `at_quick_exit` handlers (\p HasQuick).
 const char *getReplacement(StringRef Name, bool HasPlain, bool HasQuick) {
   return llvm::StringSwitch<const char *>(Name)
       .Case("atexit", "atexit")
@@ -103,8 +105,9 @@ public:
   void run() {
     HandlerFinder Found;
     Found.TraverseDecl(Unit.Context.getTranslationUnitDecl());
-    // A verifier without exit handlers may still support constructors that have
-    // no priority.
+    // A verifier that does not model exit handlers may still support
+    // constructor functions without a priority, so those alone do not require
+    // the rewrite.
     const bool HasPriority = llvm::any_of(
         Found.Constructors, [](const HandlerFinder::InitFunction &Each) {
           return Each.Priority != ConstructorAttr::DefaultPriority;
@@ -122,7 +125,9 @@ public:
     if (Found.HasPlain) {
       define(Found.HasFull ? "full" : "plain", "exit");
       callMain(Found);
-      // The thread sequentializer itself detects when the last thread exits.
+      // Exit handlers must also run when the last thread exits. Only the pass
+      // that translates threads to sequential code detects that, so report a
+      // caveat if that pass is disabled.
       if (Found.ThreadExit && !(Unit.Avoids & AvoidThreads)) {
         Unit.keep(Found.ThreadExit->getLocation(),
                   "the last thread may end here",
@@ -144,8 +149,9 @@ private:
       Unit.Edits.replace(Range, Name);
   }
 
-  /// Adds \p Part of handlers.c, and declares the library function \p Called
-  /// unless the program does.
+  /// Appends the section \p Part of the C template handlers.c to the output.
+  /// Also declares \p Called, the library function that the section calls,
+  /// unless the program already declares it.
   void define(StringRef Part, StringRef Called) {
     if (Unit.Context.getTranslationUnitDecl()
             ->lookup(DeclarationName(&Unit.Context.Idents.get(Called)))
@@ -154,7 +160,8 @@ private:
     Unit.Epilogue.append(named(Part));
   }
 
-  /// Renames `main` and defines a new one that calls it and runs the handlers.
+  /// Renames the program's `main`, and defines a new `main` that calls the
+  /// renamed function and then runs the exit handlers.
   void callMain(const HandlerFinder &Found) {
     const FunctionDecl *Main = nullptr;
     const Code Own = Stem + "_main";
@@ -189,14 +196,16 @@ private:
                       c::statement(c::sequence(Steps)), Stem));
   }
 
-  /// Returns the statements that register the destructors and call the
-  /// constructors, and removes the attributes.
+  /// Returns the statements that register the destructor functions as exit
+  /// handlers and call the constructor functions. Also removes the
+  /// `constructor` and `destructor` attributes from the program.
   Codes buildInitCalls(const HandlerFinder &Found) {
     for (const Attr *A : Found.Attributes)
       if (TokenRange Range = Unit.Tokens.rangeOf(A->getRange()); !Range.empty())
         Unit.Edits.replace(Range, "__unused__");
-    // Constructors run in order of increasing priority. Destructors run in the
-    // reverse order, which is the order of handlers.
+    // Constructors run in order of increasing priority, and destructors in the
+    // opposite order. Both lists are sorted the same way, because exit handlers
+    // run in the reverse order of their registration.
     const auto InOrder = [](std::vector<HandlerFinder::InitFunction> All) {
       llvm::sort(All, [](const HandlerFinder::InitFunction &A,
                          const HandlerFinder::InitFunction &B) {

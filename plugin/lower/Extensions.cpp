@@ -68,7 +68,8 @@ public:
     return true;
   }
 
-  /// Only the selected expression is evaluated.
+  /// Replaces a `_Generic` expression by its selected branch, which is the only
+  /// part that is evaluated.
   bool VisitGenericSelectionExpr(GenericSelectionExpr *E) override {
     if (E->isResultDependent())
       return true;
@@ -96,8 +97,9 @@ private:
 };
 
 /// Returns the token after the `__attribute__((...))` that starts at \p At.
-/// Appends the attribute names to \p Names, and sets \p IsEmpty if all can be
-/// dropped.
+/// Appends the names of the listed attributes to \p Names, and sets \p IsEmpty
+/// to whether all of them can be removed without changing the program's
+/// behavior.
 TokenIndex endOfAttribute(const TokenBuffer &Tokens, TokenIndex At,
                           bool &IsEmpty, std::string &Names) {
   IsEmpty = true;

@@ -62,11 +62,13 @@ public:
   bool IsSimple = true;
 };
 
-/// Longer helpers are not inlined, to limit code growth.
+/// Helper functions whose body has more tokens than this are not inlined, to
+/// limit code growth.
 constexpr unsigned MaxTokens = 160;
 
-/// Returns true if \p Helper can be inlined into \p F, which declares \p Names.
-/// Otherwise records the reason in \p Unit.
+/// Returns true if \p Helper can be inlined into the function \p F. \p Names
+/// are the names that \p F declares. If inlining is impossible, records the
+/// reason in \p Unit.
 bool canInline(LoweredUnit &Unit, const FunctionDecl &Helper,
                const FunctionDecl &F, const llvm::StringSet<> &Names) {
   const auto IsDeclaredBefore = [&](const NamedDecl &D) {
@@ -119,9 +121,10 @@ const FunctionDecl *PartFinder::helper(const CallExpr *Call) {
   return Known->second ? Definition : nullptr;
 }
 
-/// Returns true if \p Argument can be substituted for \p Parameter: it has the
-/// same type and is a literal or a variable that the helper cannot modify. \p
-/// Names are the helper's local names, which must not capture it.
+/// Returns true if \p Argument can be substituted for \p Parameter when a
+/// helper is inlined. The argument must have the parameter's type and be a
+/// literal or a variable that the helper cannot modify. The variable must not
+/// be shadowed by one of \p Names, the names that the helper declares.
 bool PartFinder::canBeParameter(const Expr *Argument,
                                 const ParmVarDecl &Parameter,
                                 const llvm::StringSet<> &Names) {

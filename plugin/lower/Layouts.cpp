@@ -56,8 +56,8 @@ private:
   QualType elementOf(const FieldDecl &F) const {
     return Context.getBaseElementType(F.getType()).getCanonicalType();
   }
-  /// Returns true if \p R contains a number whose alignment is less than its
-  /// size.
+  /// Returns true if \p R contains, directly or in a nested struct, an integer
+  /// or floating-point member whose alignment is less than its size.
   bool hasLargeNumber(const RecordDecl &R) const {
     return llvm::any_of(R.fields(), [&](const FieldDecl *F) {
       const QualType T = elementOf(*F);

@@ -52,8 +52,11 @@ const CompoundLiteralExpr *pointedLiteral(const Stmt &S) {
 /// A compound literal whose lifetime ends before its function returns.
 struct InnerLiteral {
   const CompoundLiteralExpr *E;
-  const Stmt *In; ///< The variable is declared before this statement.
-  bool IsBlock;   ///< True if In is a block in C's sense but has no braces.
+  /// The statement before which the variable that replaces E is declared.
+  const Stmt *In;
+  /// True if the statement In counts as a block in the C standard although it
+  /// has no braces.
+  bool IsBlock;
 };
 
 bool isBlockWithoutBraces(const Stmt &S) {
@@ -101,7 +104,8 @@ std::vector<InnerLiteral> innerLiterals(ASTContext &Context) {
   return All;
 }
 
-/// The variable that replaces one literal.
+/// The variable that replaces a compound literal: its declaration, and the
+/// expression that takes the literal's place.
 struct Variable {
   Code Declaration;
   Code Use; ///< Empty if the literal cannot be replaced.
@@ -153,7 +157,8 @@ bool isOffset(const Stmt &S, const ASTContext &Context, int64_t &Offset) {
   return true;
 }
 
-/// Calls \p Do for each offsetof idiom in a function body, with its value.
+/// Calls \p Do for each hand-written offsetof expression, `&((T *)0)->m`, in a
+/// function body. \p Do receives the expression and the offset in bytes.
 void forEachOffset(ASTContext &Context,
                    llvm::function_ref<void(const Expr &, int64_t)> Do) {
   llvm::DenseSet<const Stmt *> Seen;
@@ -221,7 +226,8 @@ bool hasOffsetofIdioms(ASTContext &Context) {
 void foldOffsetofIdioms(LoweredUnit &Unit) {
   forEachOffset(Unit.Context, [&](const Expr &E, int64_t Offset) {
     const TokenRange Range = Unit.rangeOf(E);
-    // Replacing the expression would remove a type definition inside it.
+    // Keep an expression that contains a brace: it may define a type, and
+    // replacing the expression would remove that definition.
     for (TokenIndex At = Range.Begin; At < Range.End; ++At)
       if (Unit.Tokens[At].is(tok::l_brace))
         return;

@@ -51,7 +51,8 @@ private:
   Locals &Found;
 };
 
-/// Returns the variable that \p E is or is a member of, or null.
+/// Returns the variable `v` if \p E has the form `v`, `v.a`, `v.a.b` and so on.
+/// Returns null otherwise.
 const VarDecl *variableOf(const Expr *E) {
   E = E->IgnoreParenCasts();
   for (;;)

@@ -51,7 +51,7 @@ bool isStatementOf(const Expr *E, const Stmt *Parent) {
 
 namespace {
 
-/// A pass, and the `Avoid...` bits that enable it.
+/// A lowering pass, and the `Avoid...` bits of Options::Avoids that enable it.
 struct Step {
   Pass Run;
   unsigned For; ///< 0 if the pass always runs.
@@ -72,8 +72,9 @@ constexpr Step Steps[] = {
     {guardVAArgs, AvoidMissingArguments},
     {writePrimitives, 0},
 };
-/// The limit on repetitions of one pass. Its output may need the same pass
-/// again, for example when helpers call helpers.
+/// The maximum number of times that one pass is run. A pass may have to run
+/// again on its own output, for example when an inlined helper function calls
+/// another helper.
 constexpr unsigned MaxRepetitions = 8;
 
 /// Returns the leading `#undef` lines of \p Text, which reparsing would drop.
@@ -87,8 +88,9 @@ std::vector<std::string> undefinitionsOf(StringRef Text) {
   return Lines;
 }
 
-/// Each pass adds a line marker that enters the main file \p Name. Returns \p
-/// Text with only the first of them entering the file.
+/// Returns \p Text with the "enter file" flag removed from all but the first
+/// line marker for the main file \p Name. The duplicates arise because each
+/// lowering pass adds such a marker.
 std::string dedupEnterMarkers(StringRef Text, StringRef Name) {
   std::string Result, Last;
   bool IsEntered = false;
@@ -109,7 +111,8 @@ std::string dedupEnterMarkers(StringRef Text, StringRef Name) {
   return Result;
 }
 
-/// Records the tokens of one parse and runs one pass on the AST.
+/// Records the tokens of the translation unit while it is parsed, runs one
+/// lowering pass on the AST, and prints the rewritten source.
 class PassConsumer : public ASTConsumer {
 public:
   PassConsumer(CompilerInstance &CI, Pass Run, const Options &Opts,

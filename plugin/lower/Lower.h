@@ -8,20 +8,23 @@
 
 namespace transver {
 
-/// Clears the bits of \p Avoids for rare constructs that the unit does not
-/// contain. This saves one parse per skipped pass.
+/// Returns \p Avoids, the bit set of constructs to lower, without the bits for
+/// rarely used constructs that the translation unit does not contain. Each
+/// lowering pass that is skipped this way saves one parse of the unit.
 unsigned dropAbsentConstructs(unsigned Avoids, clang::ASTContext &Context);
 
-/// Rewrites \p Text, a woven unit with line markers, without the constructs
-/// that \p Opts excludes. \p Name is the name of its main file. Constructs that
-/// could not be lowered are added to \p Left. Returns false if a parse fails;
-/// the diagnostics go to \p Listener.
+/// Rewrites \p Text, the source of an instrumented translation unit with line
+/// markers, so that it no longer uses the constructs listed in Opts.Avoids. \p
+/// Name is the name of the unit's main file. Constructs that could not be
+/// replaced are added to \p Left. Returns false if a parse fails; the
+/// diagnostics go to \p Listener.
 bool lower(clang::CompilerInstance &CI, llvm::StringRef Name,
            const Options &Opts, std::string &Text, std::vector<Unlowered> &Left,
            clang::DiagnosticConsumer &Listener);
 
-/// Adds the profile and the constructs that were not lowered to the JSON \p
-/// Report, and withdraws its soundness claims if one of them requires that.
+/// Adds the name of the output profile \p Profile and the constructs that could
+/// not be lowered, \p Left, to the JSON \p Report. If one of those constructs
+/// may hide a violation, marks every automaton in the report as unsound.
 void addToReport(std::string &Report, llvm::StringRef Profile,
                  const std::vector<Unlowered> &Left);
 

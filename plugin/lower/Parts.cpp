@@ -80,7 +80,9 @@ bool PartFinder::isUnchangedBy(const Expr *E,
   return isa<UnaryExprOrTypeTraitExpr>(E) && !needsSplit(E);
 }
 
-/// Splits operands that are evaluated in the given order.
+/// Splits the operands \p InOrder, which are listed in evaluation order.
+/// Appends the statements that must run first to \p Before, and stores the
+/// remaining expression of each operand in \p Values.
 bool PartFinder::splitInOrder(ArrayRef<const Expr *> InOrder, Codes &Before,
                               MutableArrayRef<Code> Values) {
   size_t Last = 0;
@@ -174,7 +176,8 @@ bool PartFinder::split(const Expr *E, Parts &P, bool Used) {
   return fail("it is inside an unsupported kind of expression");
 }
 
-/// Without designators, Clang evaluates an initializer list in source order.
+/// Splits the elements of an initializer list without designators, which Clang
+/// evaluates in source order.
 bool PartFinder::splitList(const InitListExpr *List, Parts &P) {
   if (const InitListExpr *Written = List->getSyntacticForm())
     List = Written;
@@ -202,7 +205,7 @@ bool PartFinder::splitUnary(const UnaryOperator *U, Parts &P) {
 bool PartFinder::splitMember(const MemberExpr *M, Parts &P) {
   if (!split(M->getBase(), P, /*Used=*/true))
     return false;
-  // Anonymous members are not spelled.
+  // An anonymous struct or union member has no name to print, so skip it.
   if (M->getMemberDecl()->getIdentifier())
     P.Value = c::quote(M->isArrow() ? "$0->$1" : "$0.$1", P.Value,
                        Unit.Fresh.text(Unit.Tokens.rangeOf(
@@ -222,7 +225,8 @@ bool PartFinder::splitBinary(const BinaryOperator *B, Parts &P, bool Used) {
   }
   if (B->isLogicalOp())
     return splitLogical(B, P);
-  // The address of a variable is fixed, so the right side can go first.
+  // If the left side of an assignment has a fixed address, as a variable does,
+  // the right side can be evaluated first.
   const bool Assigns = B->isAssignmentOp(),
              RightFirst =
                  takesRightFirst(*B) || (Assigns && isFixed(B->getLHS()));

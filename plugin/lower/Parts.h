@@ -31,16 +31,19 @@ struct Parts {
   Code Value;   ///< The remaining expression; may be empty.
 };
 
-/// Splits the full expressions of one function.
+/// Splits the full expressions of one function into leading statements and a
+/// remaining value (see Parts).
 class PartFinder {
 public:
   PartFinder(LoweredUnit &Unit, const clang::FunctionDecl &F);
 
-  /// Returns true if \p E contains a construct that the profile excludes. \p E
-  /// may be null.
+  /// Returns true if \p E must be split because it contains a construct that
+  /// the target verifier does not support, such as a comma operator. \p E may
+  /// be null.
   bool needsSplit(const clang::Expr *E);
-  /// Splits \p E into \p P. \p Used is false if its value is discarded. Returns
-  /// false and sets Reason if splitting would change the behavior.
+  /// Splits \p E into leading statements and a value, and stores them in \p P.
+  /// \p Used is false if the value of \p E is discarded. Returns false and sets
+  /// Reason if splitting would change the program's behavior.
   bool split(const clang::Expr *E, Parts &P, bool Used);
   /// Splits \p E, whose value is discarded, into statements appended to \p
   /// Into.
@@ -64,8 +67,8 @@ private:
   bool splitCall(const clang::CallExpr *Call, Parts &P, bool Used);
   bool splitMember(const clang::MemberExpr *M, Parts &P);
 
-  /// Returns the generated helper that \p Call calls if it can be inlined, and
-  /// null otherwise.
+  /// Returns the callee of \p Call if it is a generated helper function that
+  /// should and can be inlined, and null otherwise.
   const clang::FunctionDecl *helper(const clang::CallExpr *Call);
   void inlineCall(const clang::FunctionDecl &Helper,
                   const clang::CallExpr &Call, llvm::ArrayRef<Code> Arguments,

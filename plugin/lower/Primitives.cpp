@@ -57,8 +57,9 @@ Code heading(const FunctionDecl &F, const ASTContext &Context) {
   return Text;
 }
 
-/// Collects the last declaration of each primitive, the assume calls that are
-/// statements, and the uses of the pointer validity test.
+/// Collects the last declaration of each verifier primitive (such as
+/// `reach_error`), the calls of `__VERIFIER_assume` that are whole statements,
+/// and the references to the function that tests whether a pointer is valid.
 class PrimitiveFinder : public Visitor {
 public:
   bool VisitFunctionDecl(FunctionDecl *F) override {
@@ -137,8 +138,8 @@ private:
     }
   }
 
-  /// Declares the verifier's functions that are used, unless the program has a
-  /// conflicting declaration.
+  /// Declares those functions of the target verifier that the generated
+  /// definitions call, unless the program has a conflicting declaration.
   void declare() {
     SmallVector<StringRef, 8> Lines;
     StringRef(Prims.Declarations).split(Lines, '\n', -1, false);
@@ -157,8 +158,9 @@ private:
     }
   }
 
-  /// Returns true if the program has a conflicting declaration of \p Name.
-  /// Reports an error if that is not a function.
+  /// Returns true if the program declares \p Name in a way that conflicts with
+  /// the verifier's function of that name. Also reports an error if the program
+  /// declares \p Name as something other than a function.
   bool isDeclared(StringRef Name) const {
     for (const NamedDecl *D : Unit.Context.getTranslationUnitDecl()->lookup(
              DeclarationName(&Unit.Context.Idents.get(Name)))) {
@@ -178,8 +180,9 @@ private:
     return false;
   }
 
-  /// Instantiates the profile's template \p Form with \p Values, and records
-  /// its use.
+  /// Returns \p Form, a code template from the verifier's profile, with its
+  /// placeholders replaced by \p Values. Records the template as used, so that
+  /// the functions it calls get declared.
   Code instantiate(StringRef Form,
                    ArrayRef<std::pair<char, Code>> Values = {}) {
     UsedTemplates.push_back(Form);
@@ -198,7 +201,9 @@ private:
                            heading(F, Unit.Context), instantiate(Prims.Error)));
       return;
     }
-    // Calling the function is the violation, whatever its body does.
+    // Any call of `reach_error` is a violation, even if the program defines the
+    // function, so insert the verifier's error statement at the start of its
+    // body.
     TokenIndex Brace =
         Unit.Tokens.indexOf(Definition->getBody()->getBeginLoc());
     if (Brace == Unit.Tokens.size())
@@ -280,7 +285,8 @@ private:
          {'F', heading(F, Unit.Context)}}));
   }
 
-  /// Rewrites `__VERIFIER_assume(c);` to `{ if (!(c)) STOP }`.
+  /// Rewrites `__VERIFIER_assume(c);` to `{ if (!(c)) STOP }`, where STOP is
+  /// the verifier's statement for ending a path.
   void guard(const CallExpr &Call) {
     TokenRange All = Unit.rangeOf(Call),
                Argument = Unit.rangeOf(*Call.getArg(0));

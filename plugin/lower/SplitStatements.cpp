@@ -61,8 +61,9 @@ public:
   Splitter(LoweredUnit &Unit, const FunctionDecl &F)
       : Unit(Unit), Finder(Unit, F) {}
 
-  /// \p InBlock is true if \p S is directly in a block, so that statements can
-  /// be inserted before it.
+  /// Splits the expressions in \p S and its substatements. \p InBlock is true
+  /// if \p S is directly in a block, so that statements can be inserted before
+  /// it.
   void visit(const Stmt *S, bool InBlock = false);
 
 private:
@@ -73,16 +74,18 @@ private:
     bool IsBlock = false; ///< A block was opened and must be closed.
   };
 
-  /// Splits \p E, appends its statements to \p Into and replaces it by its
-  /// value. Returns false if nothing changed.
+  /// Splits \p E into leading statements, which are appended to \p Into, and a
+  /// remaining value, which replaces \p E in the output. Returns false if \p E
+  /// is left unchanged.
   bool place(const Expr *E, Codes &Into);
   /// Reports that \p E was not split, and visits the statements nested in it.
   void reportUnsplit(const Expr *E);
   /// Reports every expression in the unsupported statement \p S as unsplit.
   void reportUnsplitInside(const Stmt *S, const char *Reason);
   void visitInside(const Stmt *S);
-  /// Opens a block before the statement of \p F, containing the temporaries and
-  /// F.Before.
+  /// Inserts an opening brace before the statement F.S, followed by the
+  /// declarations of the temporaries and the statements F.Before. Does nothing
+  /// if there are neither.
   void open(Frame &F);
   void close(const Frame &F);
   void visitExpr(const Expr *E, bool InBlock);
@@ -90,8 +93,9 @@ private:
   void visitWhile(const WhileStmt *S);
   void visitDo(const DoStmt *S);
   void visitFor(const ForStmt *S);
-  /// Redirects each `continue` in \p Body to a fresh \p Label, which stays
-  /// empty if there is none. Returns false if that is not possible.
+  /// Replaces each `continue` in the loop body \p Body by a `goto` to a new
+  /// label, and stores the label's name in \p Label. \p Label stays empty if
+  /// there is no `continue`. Returns false if the replacement is not possible.
   bool redirect(const Stmt *Body, Code &Label);
 
   /// Returns the last token of \p S, including its `;`.
@@ -267,7 +271,8 @@ void Splitter::visitExpr(const Expr *E, bool InBlock) {
     reportUnsplit(E);
     return;
   }
-  // The last statement reuses the existing `;` if it needs one.
+  // If the last generated statement needs a semicolon, put it in place of E, so
+  // that it ends with the `;` of the original statement.
   Code Last;
   if (!Statements.empty() && !Statements.back().is(c::Kind::Statements) &&
       !Statements.back().is(c::Kind::If))
@@ -293,13 +298,16 @@ bool isAssignable(const VarDecl &V) {
          V.getInitStyle() == VarDecl::CInit && !isa<InitListExpr>(V.getInit());
 }
 
-/// Rewrites `int a = 1, b = E, c = 2;` to `BEFORE int a = 1, b = V, c = 2;` if
-/// that is equivalent, which is possible only for the first split initializer.
-/// Otherwise produces `int a = 1, b, c; BEFORE b = V; c = 2;`.
+/// Splits the initializers of a declaration. Suppose that E splits into the
+/// statements BEFORE and the value V. Then `int a = 1, b = E, c = 2;` becomes
+/// `BEFORE int a = 1, b = V, c = 2;` if that is equivalent, which is possible
+/// only for the first initializer that is split. Otherwise it becomes `int a =
+/// 1, b, c; BEFORE b = V; c = 2;`.
 void Splitter::visitDecl(const DeclStmt *S, bool InBlock) {
   std::vector<const VarDecl *> Variables;
-  // The first variable whose initializer is split, and the first whose
-  // initializer becomes an assignment.
+  // Indices into Variables: First is the first variable whose initializer must
+  // be split, and Start is the first whose initializer becomes a separate
+  // assignment.
   size_t First = 0, Start = 0;
   bool CanHoist = true, HasBounds = false, NeedsSplit = false;
   for (const Decl *D : S->decls()) {

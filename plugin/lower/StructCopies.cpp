@@ -106,7 +106,8 @@ public:
       InBlock.insert(Child);
     return true;
   }
-  /// The last statement of a statement expression is used as a value.
+  /// Records the last statement of a statement expression, which cannot be
+  /// replaced by a block because its value is used.
   bool VisitStmtExpr(StmtExpr *S) override {
     if (!S->getSubStmt()->body_empty())
       Values.insert(S->getSubStmt()->body_back());
@@ -124,8 +125,9 @@ private:
     return Cast && Cast->getCastKind() == CK_LValueToRValue;
   }
 
-  /// Returns a spelling of the lvalue \p E that can be repeated. Appends the
-  /// computation of its address to \p Before if necessary.
+  /// Returns code for the lvalue \p E that can be evaluated several times. If
+  /// the address of \p E is not fixed, appends a statement to \p Before that
+  /// stores the address in a temporary.
   Code object(const Expr *E, Codes &Before) {
     while (const auto *Cast = dyn_cast<ImplicitCastExpr>(E))
       E = Cast->getSubExpr();
@@ -142,8 +144,9 @@ private:
     return c::quote("(*$0)", Name);
   }
 
-  /// Appends the assignments that copy \p Source to \p Target. On failure,
-  /// records a remark at \p Written and returns false.
+  /// Appends to \p Steps the assignments that copy \p Source to \p Target
+  /// member by member. If that is impossible, reports the copy as not lowered
+  /// at the expression \p Written and returns false.
   bool copy(QualType Type, const Code &Target, const Code &Source,
             const Expr &Written, Codes &Steps) {
     unsigned Members = 0;

@@ -11,8 +11,8 @@ using namespace clang;
 
 namespace transver {
 
-/// Maps each limit function that the library models call to whether one of its
-/// calls may be reachable.
+/// For each function that a library model calls on exceeding a bound, records
+/// whether a call of it may be reachable.
 static llvm::MapVector<StringRef, bool> collectBounds(const UnitWeave &Unit) {
   llvm::MapVector<StringRef, bool> Bounds;
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {

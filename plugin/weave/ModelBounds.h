@@ -17,8 +17,10 @@
 
 namespace transver {
 
-/// Appends to \p Epilogue the marker definitions that the option `bounds`
-/// selects, and adds a caveat to the report if a limit may be reachable.
+/// Appends to \p Epilogue a definition of each function that a library model
+/// calls on exceeding a bound. The option `bounds` selects whether these
+/// functions do nothing or report a violation. Adds a caveat to the report if
+/// one of the calls may be reachable.
 void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue);
 
 } // namespace transver

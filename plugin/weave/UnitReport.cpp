@@ -72,9 +72,10 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   if (Unit.Opts.Report.empty())
     return;
   ASTContext &Context = Unit.Context;
-  // Adds the reason that ComputeReason returns as a soundness caveat to each automaton
-  // that satisfies the predicate. ComputeReason is called at most once. IsUnseen means
-  // that the caveat also applies to the engines' built-in checks.
+  // Adds a soundness caveat to each automaton that satisfies Concerns.
+  // ComputeReason returns the text of the caveat, or an empty string if there
+  // is none, and is called at most once. IsUnseen is true if the caveat also
+  // applies to the checks that are built into the verification engines.
   const auto AddCaveat =
       [&](llvm::function_ref<bool(const Automaton &)> Concerns,
           llvm::function_ref<std::string()> ComputeReason,

@@ -33,7 +33,8 @@ namespace transver {
 
 namespace {
 
-/// Chooses fresh ghost names for the variables of \p A.
+/// Chooses unique names for the ghost variables that represent the variables of
+/// automaton \p A in the output.
 Ghosts makeGhosts(const Automaton &A, Names &Fresh) {
   Ghosts G;
   for (const Local &L : A.Locals)
@@ -41,8 +42,9 @@ Ghosts makeGhosts(const Automaton &A, Names &Fresh) {
   return G;
 }
 
-/// Returns true if \p F is the `main` of a generated function harness. Its own
-/// operations are assumed to be correct and are not checked.
+/// Returns true if \p F is the `main` of a harness that was generated to check
+/// a single function. The operations of that `main` itself are assumed to be
+/// correct and are not checked.
 bool isHarnessMain(const FunctionDecl &F) {
   const PresumedLoc Place =
       F.getASTContext().getSourceManager().getPresumedLoc(F.getLocation());
@@ -50,8 +52,8 @@ bool isHarnessMain(const FunctionDecl &F) {
          compat::startsWith(Place.getFilename(), ModelPrefix);
 }
 
-/// Returns the harness's `main` if it is marked as covering only a sample of
-/// the possible inputs, and null otherwise.
+/// Returns the `main` function of a generated harness if the harness is marked
+/// as covering only a sample of the possible inputs, and null otherwise.
 const FunctionDecl *findSamplingHarness(const UnitCFAs &CFAs) {
   const SourceManager &SM = CFAs.Context.getSourceManager();
   for (const UnitCFAs::Function &F : CFAs.Functions)
@@ -66,9 +68,11 @@ const FunctionDecl *findSamplingHarness(const UnitCFAs &CFAs) {
   return nullptr;
 }
 
-/// Creates the instances of the automata to run: normally one each, but for an
-/// automaton declared FOR EACH ALLOCATION one per allocation call, named after
-/// the call's location.
+/// Appends to \p Observations the instances of the automata in \p Woven.
+/// Normally an automaton has one instance. An automaton declared FOR EACH
+/// ALLOCATION has one per allocation call, named after the location of the
+/// call. For each instance, \p NameOf receives its name and \p IsUsers whether
+/// the user wrote the automaton.
 void createObservations(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven,
                         std::vector<Observation> &Observations,
                         std::vector<std::string> &NameOf,
@@ -91,9 +95,10 @@ void createObservations(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven,
   }
 }
 
-/// Returns the sites for the automata's end-of-program transitions, which must
-/// run after all exit handlers. They have no edge of their own, so they are
-/// attributed to the entry of \p C (`main`, if the unit defines it).
+/// Returns the sites (points to instrument) for the transitions that \p
+/// Automata take at the end of the program, after all exit handlers have run.
+/// No CFA edge represents that point, so the sites are attached to the entry
+/// edge of \p C, which is `main` if the unit defines it.
 std::vector<Site> sitesAtEnd(const UnitCFAs &CFAs, const CFA &C,
                              llvm::ArrayRef<const Automaton *> Automata) {
   std::vector<Site> Sites;
@@ -109,7 +114,9 @@ std::vector<Site> sitesAtEnd(const UnitCFAs &CFAs, const CFA &C,
   return Sites;
 }
 
-/// Adds a site before each return of `main` that decrements the ghost \p Depth.
+/// Adds instrumentation to \p Sites that decrements \p Depth before each return
+/// of `main`. \p Depth is the ghost variable that counts the active calls of
+/// `main`.
 void countReturns(const CFA &C, const Code &Depth, std::vector<Site> &Sites) {
   for (const Edge &E : C.Edges) {
     if (E.Op.K != Operation::Kind::FunctionReturn)
@@ -122,7 +129,8 @@ void countReturns(const CFA &C, const Code &Depth, std::vector<Site> &Sites) {
   }
 }
 
-/// Defines the ghost variables and the state variable of automaton \p I.
+/// Defines the ghost variables that hold the variables and the current state of
+/// the automaton with index \p I.
 void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
   const Automaton &A = *Unit.Automata[I];
   const Ghosts &G = Unit.GhostsOf[I];
@@ -177,8 +185,9 @@ Codes declarePrimitives(const UnitWeave &Unit, bool KeepsError) {
   return Lines;
 }
 
-/// Replaces each automaton that static analysis shows cannot be violated by a
-/// copy without transitions. \p Idle owns the copies.
+/// Replaces each automaton in \p Woven whose property is already proved by
+/// static analysis with a copy that has no transitions, so that it generates no
+/// instrumentation. \p Idle takes ownership of the copies.
 void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts,
                            const KnownValues &Known,
                            std::vector<WovenAutomaton> &Woven,
@@ -214,7 +223,8 @@ void requestEdgeKinds(UnitCFAs &CFAs, const Options &Opts,
   for (const WovenAutomaton &W : Woven) {
     CFADetail Wanted = detailFor(*W.A);
     CFAs.Wanted.Loops |= Wanted.Loops;
-    // The definite-initialization analysis needs the join edges.
+    // The analysis that decides whether variables are initialized needs the CFA
+    // edges at which control flow joins.
     CFAs.Wanted.Joins |= Wanted.Joins || usesAssigned(*W.A);
     CFAs.Wanted.Places |= Wanted.Places;
     CFAs.Wanted.Loads |= Wanted.Loads;
@@ -223,8 +233,9 @@ void requestEdgeKinds(UnitCFAs &CFAs, const Options &Opts,
   CFAs.HasExitHandlers |= Opts.IsPart;
 }
 
-/// Registers each automaton in the report and names its ghosts. Diagnoses
-/// automata that the options cannot support, and returns false in that case.
+/// Adds each automaton to the report and chooses names for its ghost variables.
+/// If an automaton cannot be used with the current options, reports an error
+/// and returns false.
 bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
                       ArrayRef<Observation> Observations) {
   const Options &Opts = Unit.Opts;
@@ -281,12 +292,14 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
   return Good;
 }
 
-/// Weaves the functions one at a time, as the product construction yields their
-/// sites.
+/// Instruments the functions of a translation unit one at a time. For each
+/// function, the product of the program and the automata supplies the sites,
+/// that is, the CFA edges at which an automaton must act.
 class UnitWeaver {
 public:
-  /// \p KeepsError is true if the property is that the input's own error
-  /// function is never called.
+  /// \p KeepsError is true if the checked property is that the input program
+  /// never calls its `reach_error` function, so that those calls can stay
+  /// unchanged.
   UnitWeaver(UnitWeave &Unit, UnitCFAs &CFAs, GhostState &Ghost,
              bool KeepsError)
       : Unit(Unit), CFAs(CFAs), Ghost(Ghost), KeepsError(KeepsError) {
@@ -462,7 +475,8 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
     });
 }
 
-/// Collects the definitions for the beginning and the end of the output.
+/// Adds the declarations and definitions that the instrumentation needs to the
+/// prologue and the epilogue of \p Result.
 void addDefinitions(UnitWeave &Unit, GhostState &Ghost, bool KeepsError,
                     WeaveResult &Result) {
   const auto Add = [](std::vector<std::string> &To, ArrayRef<Code> Lines) {
@@ -545,8 +559,9 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   UnitWeaver Weaver(Unit, CFAs, Ghost, KeepsError);
   if (CFAs.CallsMain)
     Unit.End.MainDepth = Fresh.fresh("main_depth");
-  // Reserve names for the state variables in advance; which automata need one
-  // is known only after the product is built.
+  // Reserve a name for each automaton's state variable in advance. Which
+  // automata need such a variable is known only after the product of the
+  // program and the automata is built.
   std::vector<std::string> StateNames;
   for (const Automaton *A : Automata)
     StateNames.push_back(A->States.size() > 1 ? Fresh.fresh(A->Name + "_state")

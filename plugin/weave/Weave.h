@@ -26,7 +26,7 @@ namespace transver {
 struct WovenAutomaton {
   const Automaton *A;
   std::string Name;
-  /// True if the user wrote it, false if it is a built-in property.
+  /// True if the user wrote the automaton, false if it is a built-in property.
   bool IsUsers = false;
 };
 
@@ -36,8 +36,9 @@ struct WeaveResult {
   std::vector<std::string> Prologue; ///< Lines for the top of the output.
   std::vector<std::string> Epilogue; ///< Lines for the end of the output.
   std::string Report;                ///< The report, as JSON.
-  /// `Avoid...` bits for constructs that must be lowered in every profile,
-  /// because a violation could otherwise be missed.
+  /// The C constructs that must be replaced by lowering passes (plugin/lower)
+  /// whatever the target verifier is, because a violation could otherwise be
+  /// missed. A set of `Avoid...` bits.
   unsigned Avoids = 0;
 };
 

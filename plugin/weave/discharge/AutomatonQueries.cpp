@@ -86,7 +86,9 @@ private:
     return buildFirstOf(E.Operands);
   }
 
-  /// Every called function is declared, in C89 possibly implicitly.
+  /// Returns true if the unit declares \p Name at file scope. That holds for
+  /// every function that the program calls, since even C89 declares such a
+  /// function implicitly.
   bool isKnown(StringRef Name) const {
     auto Found = Context.Idents.find(Name);
     return Found != Context.Idents.end() &&
@@ -158,8 +160,9 @@ bool onlyChecksLeaks(const Automaton &A) {
   return IsOnly && Checks;
 }
 
-/// Returns the function or function class whose calls \p T matches, or an empty
-/// string if \p T is not a call pattern.
+/// Returns the name of the function, or class of functions such as ALLOCATOR,
+/// whose calls the trigger \p T matches. Returns an empty string if \p T is not
+/// a call pattern.
 static StringRef calleeOf(const Trigger &T) {
   const CExpr *E =
       T.K == Trigger::Kind::Pattern ? T.Pattern.Expr.get() : nullptr;
@@ -199,8 +202,10 @@ bool onlyChecksFrees(const Automaton &A) {
     const StringRef Callee = calleeOf(*T.When);
     if (T.To == Transition::Target::Error)
       return false;
-    // The ownership analysis gives up on programs that call these functions,
-    // and it does not treat mapped pages as blocks.
+    // Ignore the transitions for functions that free their second or third
+    // argument, because the ownership analysis gives up on programs that call
+    // them. Also ignore the transition for mapped pages, which that analysis
+    // does not treat as heap blocks.
     if (traitNamed(Callee) == Trait::Frees2 ||
         traitNamed(Callee) == Trait::Frees3 || Callee == "__world_pages")
       continue;
@@ -241,7 +246,8 @@ bool onlyChecksFrees(const Automaton &A) {
 
 namespace {
 
-/// The allocation functions whose results an automaton tracks (with ADD).
+/// The allocation functions whose results an automaton inserts into its set of
+/// memory blocks with ADD.
 struct Adders {
   std::vector<const CExpr *> Callees;
 
@@ -250,8 +256,8 @@ struct Adders {
         Callees, [&](const CExpr *Each) { return namesFunction(*Each, F); });
   }
 
-  /// Adds the callees of \p T. Returns false if \p T may match anything but a
-  /// call.
+  /// Adds the functions whose calls the trigger \p T matches to Callees.
+  /// Returns false if \p T may match an operation other than a call.
   bool collect(const Trigger &T) {
     if (T.K == Trigger::Kind::Or)
       return llvm::all_of(
@@ -267,7 +273,8 @@ struct Adders {
   }
 };
 
-/// Searches the reachable code for a use of one of these allocation functions.
+/// Searches the reachable code for a use of an allocation function that the
+/// automaton tracks, or of an external function that may allocate.
 class AdderFinder : public Visitor {
 public:
   AdderFinder(const Adders &Wanted, const KnownValues &Known)
@@ -312,7 +319,9 @@ private:
 
 bool neverAddsBlocks(const Automaton &A, ASTContext &Context,
                      const KnownValues &Known) {
-  // A block that is marked with KEEP right after ADD can never leak.
+  // A memory block that the automaton marks as retained (KEEP) right after
+  // inserting it into the set (ADD) can never leak, so collect the functions
+  // that allocate such blocks separately.
   Adders All, Keeping;
   for (const State &S : A.States)
     for (const Transition &T : S.Transitions)
@@ -400,7 +409,8 @@ static bool matchesProgramEnd(const Trigger &T) {
                                                          : calleeOf(T));
 }
 
-/// Returns true if \p T only prints and stays in state \p Q.
+/// Returns true if all actions of the transition \p T print a message and its
+/// target is the state \p Q.
 static bool onlyPrints(const Transition &T, unsigned Q) {
   return T.To == Transition::Target::State && T.ToState == Q &&
          !T.Actions.empty() && llvm::all_of(T.Actions, [](const Action &Each) {

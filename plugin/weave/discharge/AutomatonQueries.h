@@ -20,19 +20,22 @@
 
 namespace transver {
 
-/// If \p A cannot reach an error because its patterns name a function that the
-/// program does not declare, returns a message such as "there is no function
-/// 'lokc'; did you mean 'lock'?". Returns an empty string if \p A can reach an
-/// error, or could not in any program.
+/// Explains why automaton \p A can never report a violation in this program, if
+/// the cause is a pattern that names an undeclared function. The result is a
+/// message such as "there is no function 'lokc'; did you mean 'lock'?". Returns
+/// an empty string if \p A can reach an error, or if it cannot for a reason
+/// that is independent of the program.
 std::string explainVacuity(const Automaton &A,
                            const clang::ASTContext &Context);
 
-/// Returns true if the only violations of \p A are leaks (`!LOST(live)`).
+/// Returns true if automaton \p A checks only for memory leaks, that is, all
+/// its assertions have the form `!LOST(set)`.
 bool onlyChecksLeaks(const Automaton &A);
 
-/// Returns true if the only violations of \p A are invalid pointers passed to
-/// deallocation and reallocation functions. \p A must add the results of all
-/// allocation functions to its set and remove only blocks that are freed.
+/// Returns true if automaton \p A checks only that valid pointers are passed to
+/// deallocation and reallocation functions. To qualify, \p A must insert the
+/// results of all allocation functions into its set of live blocks, and remove
+/// only blocks that are freed.
 bool onlyChecksFrees(const Automaton &A);
 
 /// Returns true if the program calls none of the allocation functions whose
@@ -55,8 +58,9 @@ std::string findUnobservedAccess(clang::ASTContext &Context);
 llvm::SetVector<const clang::VAArgExpr *>
 collectVAArgs(clang::ASTContext &Context);
 
-/// Returns true if it is worth a warning when no pattern of \p A matches.
-/// Patterns for functions that end the program, such as `abort`, do not count.
+/// Returns true if the user should be warned when no pattern of automaton \p A
+/// matches any operation of the program. Patterns for functions that end the
+/// program, such as `abort`, are not expected to match.
 bool expectsOperations(const Automaton &A);
 
 /// Returns true if \p A matches accesses to shared memory and the unit uses an

@@ -13,8 +13,8 @@
 
 namespace transver {
 
-/// Returns true if \p S is unreachable, or only has assertions that provably
-/// hold.
+/// Returns true if the site \p S needs no check, because it is unreachable or
+/// its only actions are assertions that provably hold.
 bool holdsAlways(const Site &S, const UnitWeave &Unit);
 
 /// Returns true if one of \p Automata forbids calls of the input's own error
@@ -26,34 +26,38 @@ bool forbidsCallsOf(llvm::ArrayRef<const Automaton *> Automata,
 /// that the call itself already signals the violation.
 bool isOwnErrorCall(const Site &S, llvm::StringRef Name);
 
-/// Returns true if \p S needs no code because it only changes the automaton's
-/// state, and that state is known statically. If \p Forgets is set, DO actions
-/// are ignored.
+/// Returns true if the site \p S needs no instrumentation because it only
+/// changes the state of automaton \p A, and that state is known statically. If
+/// \p Forgets is true, the DO actions of \p A, which update its variables, are
+/// treated as unnecessary.
 bool needsNoCode(const Site &S, const Automaton &A, const Ghosts &G,
                  bool Forgets);
 
 /// Returns true if \p S only updates the sets of allocations that \p A tracks.
 bool onlyUpdatesBlockSets(const Site &S, const Automaton &A);
 
-/// Returns true if \p S only checks its operation: it neither runs DO actions
-/// nor ends the path.
+/// Returns true if the site \p S only checks its operation: it neither updates
+/// variables of the automaton (DO actions) nor ends the execution path.
 bool onlyChecks(const Site &S);
 
 /// Returns true if \p S is a call in a `configure` link test, which declares a
 /// library function with a dummy type (`char strdup();`) and is never executed.
 bool isConfigureProbe(const Site &S);
 
-/// Returns true if a transition of \p S has the target GOAL.
+/// Returns true if the site \p S is a coverage goal, that is, one of its
+/// transitions has the target GOAL.
 bool isGoal(const Site &S);
 
-/// Returns true if one of \p Sites reacts only to the outermost return of main.
+/// Returns true if the active calls of `main` must be counted, because one of
+/// \p Sites applies only when the outermost call of `main` returns.
 bool needsMainDepth(llvm::ArrayRef<Site> Sites);
 
 /// Returns true if a transition of \p A has a DOUBT action, which declares a
 /// soundness caveat.
 bool declaresCaveats(const Automaton &A);
 
-/// Adds the caveats that the DOUBT actions of \p S declare to \p Report.
+/// Adds to \p Report the soundness caveats that the automaton declares, with
+/// DOUBT actions, for the transitions at the site \p S.
 void reportDeclaredCaveats(const Site &S, const UnitWeave &Unit,
                            ReportBuilder &Report);
 

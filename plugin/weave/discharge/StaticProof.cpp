@@ -135,8 +135,8 @@ public:
     case CExpr::Kind::Call:
       return evaluateBuildingBlock(E);
     case CExpr::Kind::Cast: {
-      // Only the casts that automata use for unsigned comparisons are
-      // supported.
+      // Only casts to `unsigned long` and `unsigned long long` are supported,
+      // which automata use for unsigned comparisons.
       std::optional<Values> V = evaluate(*E.Operands[0]);
       unsigned Width =
           llvm::StringSwitch<unsigned>(E.Text)
@@ -170,7 +170,8 @@ private:
     E = withoutCasts(E);
     if (!E)
       return false;
-    // Pointers stored in library objects are valid too, as in
+    // The result of a library function that never returns null is valid, and so
+    // is a pointer that is loaded through that result, as in
     // `(*__ctype_b_loc())[c]`.
     const auto *Through = dyn_cast<UnaryOperator>(E);
     const Expr *From = Through && Through->getOpcode() == UO_Deref
@@ -201,8 +202,9 @@ private:
   }
 
   std::optional<Values> evaluateBinary(const CExpr &E) {
-    // A null-terminated string fits in its object, so its remaining capacity
-    // ROOM(p) exceeds STRLEN(p).
+    // Recognize `ROOM(p) > STRLEN(p)`, which says that more bytes are valid at
+    // `p` than the length of the string there. It holds whenever `p` is known
+    // to point to a null-terminated string.
     if (E.Text == ">" && E.Operands[0]->K == CExpr::Kind::Call &&
         E.Operands[0]->Operands.size() == 2) {
       const unsigned N = E.Operands[0]->Operands[1]->Number;
@@ -261,8 +263,9 @@ private:
     return std::nullopt;
   }
 
-  /// Given \p Capacity valid bytes at the start of an array of \p T, returns a
-  /// lower bound on the valid bytes from element \p Index on.
+  /// Returns a lower bound on the number of valid bytes that start at element
+  /// \p Index of an array with element type \p T. \p Capacity is the number of
+  /// valid bytes at the start of the array.
   uint64_t capacityFrom(uint64_t Capacity, const Expr *Index,
                         QualType T) const {
     Interval By;
@@ -272,9 +275,9 @@ private:
       return 0;
     return Capacity - Size * By.High.getLimitedValue();
   }
-  /// Returns a lower bound on the valid bytes from the lvalue \p E on. It is 0
-  /// unless \p E is in a live variable or string literal and all its indices
-  /// are in bounds.
+  /// Returns a lower bound on the number of valid bytes that start at the
+  /// address of the lvalue \p E. The result is 0 unless \p E is known to lie in
+  /// a live object and all its indices are in bounds.
   uint64_t capacityAt(const Expr *E) const {
     E = E->IgnoreParens();
     if (const auto *Member = dyn_cast<MemberExpr>(E)) {
@@ -304,7 +307,8 @@ private:
                ? sizeInBytes(E->getType(), Context)
                : 0;
   }
-  /// Like capacityAt(), for the object that the pointer \p E points to.
+  /// Returns a lower bound on the number of valid bytes that start at the
+  /// address in the pointer \p E, or 0 if nothing is known.
   uint64_t capacityOf(const Expr *E) const {
     E = E->IgnoreParens();
     if (const Expr *Object = objectAt(E))
@@ -360,8 +364,8 @@ private:
            Known->StringArguments.count(
                asPointer(E, Context)->IgnoreParenImpCasts());
   }
-  /// Returns true if capture \p N is known to point to a null-terminated
-  /// string.
+  /// Returns true if the operand that the pattern captured as `$N` is known to
+  /// point to a null-terminated string.
   bool isString(unsigned N) const {
     const Expr *E = N && N < Bound.size() ? Bound[N].E : nullptr;
     if (E && isBoundedString(E))
@@ -376,7 +380,8 @@ private:
            E.Operands[1]->Number == N;
   }
 
-  /// Returns true if the lvalue of capture \p N lies entirely in valid memory.
+  /// Returns true if the lvalue that the pattern captured as `$N` is known to
+  /// lie entirely in valid memory.
   bool isInside(unsigned N) const {
     const Expr *E = N < Bound.size() ? Bound[N].E : nullptr;
     if (!E || !E->isLValue())
@@ -395,7 +400,8 @@ private:
         E->refersToBitField() ? 1 : sizeInBytes(E->getType(), Context);
     return Size && capacityAt(E) >= Size;
   }
-  /// Returns the buffer-bounds facts for the pointer \p E.
+  /// Returns the bounds that the buffer-bounds analysis found for the pointer
+  /// \p E: the capacity of the buffer and the length of the string in it.
   Extent extentOf(const Expr *E) const {
     return Known->ArgumentExtents.lookup(
         asPointer(E, Context)->IgnoreParenImpCasts());
@@ -411,14 +417,17 @@ private:
     StringRef Block = E.Operands[0]->Text;
     const Values NonZero = {
         {APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)}, true};
-    // WITHIN detects accesses outside a live heap block. It never fails for a
-    // variable, which cannot overlap such a block.
+    // The automaton's built-in function WITHIN detects accesses outside a live
+    // heap block. It never fails for an access to a variable, because a
+    // variable cannot overlap a heap block.
     if (Known && Block == "WITHIN" && E.Operands.size() == 5) {
       const CExpr &By = *E.Operands[2];
       bool Holds = false;
       if (By.K == CExpr::Kind::Capture) {
         const uint64_t Capacity = capacityOfCapture(By.Number);
-        // The bounds of a variable are checked by a separate assertion (ROOM).
+        // An access to a variable satisfies WITHIN whatever its size. A
+        // separate assertion, which uses ROOM, checks the bounds of the
+        // variable.
         Holds = Capacity && objectAt(Bound[By.Number].E);
         const CExpr &Size = *E.Operands[4];
         const bool IsAll =
@@ -533,7 +542,8 @@ std::optional<APInt> lengthOf(const Expr *E, const ASTContext &Context) {
 bool holdsForAll(const CExpr &E, const Bindings &Bound, ASTContext &Context,
                  llvm::function_ref<bool(const Expr *, Arith &)> ArithOf,
                  const KnownValues *Known) {
-  // Try the right operand first; it usually fails sooner.
+  // Try the right operand of `&&` first, because an attempt to prove it usually
+  // fails sooner.
   if (E.K == CExpr::Kind::Binary && E.Text == "&&")
     return holdsForAll(*E.Operands[1], Bound, Context, ArithOf, Known) &&
            holdsForAll(*E.Operands[0], Bound, Context, ArithOf, Known);

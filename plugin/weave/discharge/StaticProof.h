@@ -19,10 +19,11 @@
 
 namespace transver {
 
-/// Returns true if the asserted condition \p E holds for all possible values of
-/// the captures \p Bound. \p ArithOf is getArith() with the current options. \p
-/// Known holds the value analysis results before the operation, and may be
-/// null.
+/// Returns true if \p E, a condition that an automaton asserts, holds for all
+/// possible values of \p Bound, the operands that the pattern captured. \p
+/// ArithOf decomposes an arithmetic operation, as getArith() does with the
+/// current options. \p Known holds the results of the value analysis just
+/// before the operation, and may be null.
 bool holdsForAll(const CExpr &E, const Bindings &Bound,
                  clang::ASTContext &Context,
                  llvm::function_ref<bool(const clang::Expr *, Arith &)> ArithOf,
@@ -32,8 +33,9 @@ bool holdsForAll(const CExpr &E, const Bindings &Bound,
 /// its variadic arguments are known to point to null-terminated strings.
 bool printsValidStrings(const clang::CallExpr &Call, const KnownValues *Known);
 
-/// Returns the number of elements of the array \p E: the maximum of `ptrdiff_t`
-/// if the length is unknown, and nothing for a VLA or a non-array.
+/// Returns the number of elements of the array \p E. If the array type has no
+/// length or length zero, returns the maximum of `ptrdiff_t`. Returns
+/// std::nullopt if \p E is a variable-length array or not an array.
 std::optional<llvm::APInt> lengthOf(const clang::Expr *E,
                                     const clang::ASTContext &Context);
 

@@ -14,7 +14,8 @@
 
 namespace transver {
 
-/// Matches sites against suppressions and tracks which rules were used.
+/// Decides whether the user has suppressed a check, and records which
+/// suppression rules were used.
 class Suppressions {
 public:
   /// \p Rules must outlive this object.
@@ -27,8 +28,8 @@ public:
   bool covers(const Site &S, const clang::FunctionDecl &F, const Automaton &A,
               llvm::StringRef Name);
 
-  /// Calls \p Callback for each line-specific rule that names one of \p Names
-  /// but has suppressed nothing.
+  /// Calls \p Callback for each unused suppression rule that applies to a
+  /// specific source line and mentions one of the properties in \p Names.
   void forEachUnused(llvm::ArrayRef<std::string> Names,
                      llvm::function_ref<void(const Ignored &)> Callback) const;
 

@@ -27,7 +27,8 @@ public:
   std::vector<const VarDecl *> Cleanups;
 };
 
-/// Returns true if \p Test fails whenever `$Capture` names a function.
+/// Returns true if \p Test, a side condition of a pattern, fails whenever the
+/// captured operand with the number \p Capture is the name of a function.
 bool excludesFunctions(const TypeTest &Test, unsigned Capture) {
   if (Test.K == TypeTest::Kind::And)
     return llvm::any_of(Test.Operands,
@@ -69,7 +70,8 @@ bool mayMatchCall(const Trigger &T, const FunctionDecl &F) {
 
 bool reportUnobserved(ASTContext &Context, ArrayRef<const Automaton *> Automata,
                       bool AsRemark, ReportBuilder &Report) {
-  // Skip the traversal for most units, which have neither construct.
+  // Skip the AST traversal if the unit can contain neither block literals nor
+  // `cleanup` attributes, which is the common case.
   auto IsKnown = [&](StringRef Keyword) {
     return Context.Idents.find(Keyword) != Context.Idents.end();
   };

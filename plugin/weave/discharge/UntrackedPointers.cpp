@@ -72,7 +72,8 @@ First firstUse(const Stmt *S, const VarDecl &V) {
   return First::Nothing;
 }
 
-/// Traverses the code reachable from main until it finds an untracked pointer.
+/// Searches the code reachable from `main` for a pointer that may be neither
+/// null nor the unmodified result of a heap allocator.
 class UntrackedPointerFinder {
 public:
   explicit UntrackedPointerFinder(ASTContext &Context) : Context(Context) {}
@@ -147,8 +148,10 @@ private:
            (has(*F, Trait::SizedBy1) || has(*F, Trait::SizedByBoth));
   }
 
-  /// An external function is acceptable if it takes no data pointers, frees its
-  /// argument, or only prints a string literal or exits.
+  /// Visits a call of the external function \p F. A data pointer that is passed
+  /// to \p F is reported as untracked, unless \p F frees it, or it is a string
+  /// literal that \p F only prints or that is passed to a function that does
+  /// not return.
   void walkLibraryCall(const CallExpr &Call, const FunctionDecl &F) {
     const External Does = externalOf(F);
     if (holdsPointer(Call.getType(), Context) && !isAllocation(&Call))
@@ -168,8 +171,9 @@ private:
     }
   }
 
-  /// Subscripting a fixed-size array is fine, since the index is checked
-  /// against its length.
+  /// Visits \p E, the base of a subscript expression. A fixed-size array is not
+  /// reported as an untracked pointer here, since the index is checked against
+  /// the array's length.
   void walkBase(const Expr *E) {
     const auto *Cast = dyn_cast<ImplicitCastExpr>(E->IgnoreParens());
     walk(Cast && Cast->getCastKind() == CK_ArrayToPointerDecay &&
@@ -254,7 +258,8 @@ private:
 
   ASTContext &Context;
   const Stmt *Body = nullptr; ///< The function body being traversed.
-  bool HasJumps = false; ///< Body has jumps that may skip an initialization.
+  /// True if Body has jumps that may skip the initialization of a variable.
+  bool HasJumps = false;
   /// The function and variable definitions found reachable so far.
   llvm::SetVector<const ValueDecl *> Reached;
 };
@@ -282,7 +287,9 @@ struct Jumps {
 };
 
 /// Returns true if a verifier may miss the end of the lifetime of \p V. \p Rest
-/// is the scope of \p V, and \p All are the jumps of its function.
+/// holds the statements in the scope of \p V, and \p All the jumps of the whole
+/// function. \p IsOutermost is true if \p V is declared in the function's
+/// outermost block.
 bool mayMissLifetimeEnd(const VarDecl &V, ArrayRef<const Stmt *> Rest,
                         const Jumps &All, bool IsOutermost) {
   Jumps Own;
@@ -300,9 +307,10 @@ bool mayMissLifetimeEnd(const VarDecl &V, ArrayRef<const Stmt *> Rest,
           (Taken.count(&V) || AfterLabel.count(&V)));
 }
 
-/// Returns the location of the first variable in \p F whose end of lifetime a
-/// verifier may miss, or of the initialization of a non-local va_list. The
-/// location is invalid if there is none.
+/// Returns the location of an object in \p F whose end of lifetime a verifier
+/// may miss. That is either the declaration of a local variable, or a
+/// `va_start` or `va_copy` on a `va_list` that is not a local variable. Returns
+/// an invalid location if there is no such object.
 SourceLocation findMissedLifetimeEnd(const FunctionDecl &F) {
   Jumps All;
   All.add(F.getBody());

@@ -15,7 +15,8 @@ constexpr c::Fixed ArraysC{
 #include "transver/arrays.inc"
 };
 
-/// Kept small, because every access is compared with every tracked array.
+/// The maximum number of arrays whose bounds are tracked. It is small, because
+/// every memory access is compared with every tracked array.
 static constexpr size_t MaxArrays = 8;
 
 /// Returns the declaration of \p V if it is in the outermost block of \p F, or
@@ -43,8 +44,9 @@ static bool isVisibleAtEntry(const DeclRefExpr &Name, const FunctionDecl &F) {
 
 Arrays::Arrays(UnitWeave &Unit, UnitCFAs &CFAs)
     : Unit(Unit), OfFunction(CFAs.Functions.size()) {
-  // The ghosts would be wrong if a function could be left without returning or
-  // could run concurrently.
+  // Track no arrays if a function may be left without returning (by `longjmp`)
+  // or may run concurrently, because the recorded addresses and sizes could
+  // then be wrong.
   if (namesAny(Unit.Context, Trait::ReturnsTwice) ||
       namesAny(Unit.Context, Trait::StartsAsyncCode) ||
       Unit.Context.getLangOpts().OpenMP)
@@ -80,8 +82,9 @@ void Arrays::find(const Stmt *S, unsigned I, const FunctionDecl &F) {
     if (At < Slots.size() && !llvm::is_contained(OfFunction[I], At))
       OfFunction[I].push_back(At);
   }
-  // Skip arrays that are subscripted directly or passed to the library. Their
-  // bounds are known at the access and are checked there (INBOUNDS, ROOM).
+  // Skip arrays that are subscripted directly or passed to a library function.
+  // Their bounds are known at the access, where the automaton checks them with
+  // its built-in functions INBOUNDS and ROOM.
   const auto *Element = dyn_cast<ArraySubscriptExpr>(S);
   const auto *Call = dyn_cast<CallExpr>(S);
   const bool IsOfLibrary =

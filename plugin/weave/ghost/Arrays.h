@@ -21,7 +21,8 @@
 
 namespace transver {
 
-/// Selects the arrays to track and generates their ghosts.
+/// Selects the arrays whose bounds are checked on accesses through pointers,
+/// and generates the ghost variables that record their addresses and sizes.
 class Arrays {
 public:
   Arrays(UnitWeave &Unit, UnitCFAs &CFAs);
@@ -29,11 +30,14 @@ public:
   bool empty() const { return Slots.empty(); }
   /// Returns true if function \p I uses a tracked array.
   bool concerns(unsigned I) const { return !OfFunction[I].empty(); }
-  /// Adds the edits and sites that record the arrays used by function \p I.
+  /// Instruments the function with index \p I, whose CFA is \p C, so that it
+  /// records the address and size of each tracked array that it uses. Adds
+  /// token edits and entries of \p Sites for this.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
-  /// Defines a function that extends the heap check \p Within to the tracked
-  /// arrays, and returns its name.
+  /// Defines a C function that checks an access against the bounds of the
+  /// tracked arrays and then calls \p Within, the function that checks it
+  /// against heap blocks. Returns the name of the new function.
   Code extendWithin(const Code &Within);
 
 private:
@@ -43,7 +47,8 @@ private:
   const std::string &stem();
 
   UnitWeave &Unit;
-  /// A tracked array: a canonical variable or a call of alloca().
+  /// A tracked array: either a variable, identified by its canonical
+  /// declaration, or the result of a call of alloca().
   struct Slot {
     const clang::VarDecl *V;
     const clang::CallExpr *Call;

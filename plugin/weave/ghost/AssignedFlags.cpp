@@ -29,7 +29,8 @@ void collectAssignedCaptures(const CStmt &S,
     collectAssignedCaptures(*Child, Into);
 }
 
-/// Returns the captures to which the actions of \p T apply ASSIGNED.
+/// Returns the numbers of the captured operands that the actions of \p T test
+/// for initialization with ASSIGNED.
 llvm::SmallVector<unsigned, 2> getAssignedCaptures(const Transition &T) {
   llvm::SmallVector<unsigned, 2> Captures;
   for (const Action &Act : T.Actions) {
@@ -135,8 +136,9 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
   Sites = std::move(Kept);
   if (AtEntry.empty())
     return;
-  // Update a flag after the instrumentation that precedes its edge and before
-  // the instrumentation that follows it.
+  // Order the sites of an edge so that an initialization flag is updated after
+  // the checks that precede the edge's operation and before the checks that
+  // follow it.
   std::vector<Site> Upkeep, Last;
   for (const Edge &E : C.Edges) {
     ScalarInit::Effect Done = Cells->effectOf(E);
@@ -153,7 +155,8 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
       continue;
     Site S;
     S.E = &E;
-    // Once the address is taken, the variable may be written at any time.
+    // Set the flag as soon as the variable's address is taken, since the
+    // variable may be written through that pointer at any later time.
     const auto *U = dyn_cast_or_null<UnaryOperator>(E.Op.Node);
     S.Before = U && U->getOpcode() == UO_AddrOf;
     S.Upkeep = [All = c::list(Text)](const auto &) { return All; };

@@ -16,29 +16,35 @@
 
 namespace transver {
 
-/// Returns true if an action of \p A uses ASSIGNED.
+/// Returns true if automaton \p A tests whether a variable is initialized,
+/// using the built-in function ASSIGNED.
 bool usesAssigned(const Automaton &A);
 
-/// ASSIGNED tracks only local scalars and is true of all other objects. Returns
-/// a soundness caveat if the program may read such an object while it is
-/// uninitialized, and an empty string otherwise. \p Known may be null.
+/// Returns a soundness caveat if the program may read an uninitialized object
+/// that is not a local scalar variable, and an empty string otherwise. The
+/// initialization test ASSIGNED tracks only local scalars and treats all other
+/// objects as initialized. \p Known, the result of the value analysis, may be
+/// null.
 std::string findUntrackedUninitRead(clang::ASTContext &Context,
                                     const KnownValues *Known);
 
-/// Generates initialization flags, one function at a time.
+/// Generates the ghost flags that record whether local variables are
+/// initialized, one function at a time.
 class AssignedFlags {
 public:
   explicit AssignedFlags(UnitWeave &Unit) : Unit(Unit) {}
 
-  /// Creates flags for the variables of \p C that \p Sites test, and adds the
-  /// sites that update them. Sites whose assertion holds statically are removed
-  /// and passed to \p Holds.
+  /// Creates an initialization flag for each variable of the function \p C that
+  /// \p Sites test and that may be uninitialized. Adds sites that update the
+  /// flags to \p Sites. Sites whose assertion holds statically are removed from
+  /// \p Sites and passed to \p Holds.
   void prepare(const CFA &C, std::vector<Site> &Sites,
                llvm::function_ref<void(Site &)> Holds);
 
   /// Returns the flag declarations for the function last passed to prepare().
   const Codes &declarations() const { return AtEntry; }
-  /// Returns the flag of \p LValue, or `1` if it has none.
+  /// Returns a C expression that is true if \p LValue is initialized: its flag,
+  /// or `1` if it has no flag.
   Code textOf(const clang::Expr *LValue) const;
 
 private:
@@ -47,7 +53,8 @@ private:
   UnitWeave &Unit;
   /// The initialization analysis of the current function.
   std::optional<ScalarInit> Cells;
-  /// The flag of each scalar that the analysis tracks; empty if it needs none.
+  /// For each scalar that the analysis tracks, the name of its initialization
+  /// flag, or empty code if it needs no flag.
   Codes FlagOf;
   Codes AtEntry;
 };

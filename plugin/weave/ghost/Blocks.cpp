@@ -43,17 +43,19 @@ constexpr c::Fixed SortedC{
 #include "transver/sorted-blocks.inc"
 };
 
-/// CBMC treats an undefined function named `nondet_*` as nondeterministic.
-/// Unlike program inputs, these choices are not extracted from the trace,
-/// because replay does not use them.
+/// The functions with which the instrumentation makes nondeterministic choices
+/// under CBMC, which treats any undefined function named `nondet_*` as
+/// nondeterministic. Unlike program inputs, their results are not extracted
+/// from a counterexample trace, because replaying the counterexample does not
+/// need them.
 constexpr const char *CBMCChoice = "nondet_transver_choice";
 constexpr const char *CBMCAddress = "nondet_transver_address";
 
-/// When a single block is tracked, at most this many library-owned blocks are
-/// searched for pointers to it.
+/// If the leak check tracks only a single allocation, it searches at most this
+/// many memory blocks owned by the C library for pointers to that allocation.
 constexpr unsigned MaxHolders = 8;
-/// At most this many pointers of each global or library-owned block are
-/// searched.
+/// If the leak check tracks only a single allocation, it examines at most this
+/// many pointer-sized words of each global variable or library-owned block.
 constexpr uint64_t MaxScannedWords = 8;
 
 bool hasHolders(const UnitWeave &Unit) {
@@ -252,7 +254,7 @@ Code Blocks::function(unsigned Automaton, StringRef Name, StringRef Keyword) {
 }
 
 Code Blocks::define(Set &S, StringRef Keyword) {
-  // Indexed by Kind.
+  // The C template for each representation of a set, indexed by Blocks::Kind.
   const c::Fixed Files[] = {OneGuessC, OneBlockC, EachBlockC,
                             OwnedC,    TableC,    KnownC};
   const c::Fixed &File = Files[static_cast<unsigned>(S.K)];
@@ -279,7 +281,8 @@ Code Blocks::define(Set &S, StringRef Keyword) {
   if (Keyword == "WITHIN" && S.K == Kind::Known)
     return ValidMemory;
   if (!File.has(Keyword))
-    return {}; // This representation ignores the operation.
+    // The chosen representation of the set needs no code for this operation.
+    return {};
   if (S.K == Kind::Table && (Keyword == "LOST" || Keyword == "ROOT" ||
                              Keyword == "PUSH" || Keyword == "LEAVE"))
     Define(File, "roots");

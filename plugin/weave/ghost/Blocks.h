@@ -35,7 +35,8 @@ namespace transver {
 bool usesBuildingBlock(const Action &Act, llvm::StringRef Keyword);
 bool usesBuildingBlock(const Automaton &A, llvm::StringRef Keyword);
 
-/// Returns true if \p A checks for leaks with LOST.
+/// Returns true if automaton \p A checks for memory leaks, that is, it uses the
+/// built-in function LOST.
 bool checksLeaks(const Automaton &A);
 
 class Arrays;
@@ -46,47 +47,55 @@ class Blocks {
 public:
   explicit Blocks(UnitWeave &Unit) : Unit(Unit) {}
 
-  /// Returns the C function that implements the building block \p Keyword (ADD,
-  /// REMOVE, KEEP, HAS, WITHIN or LOST) for a set, defining it on first use.
-  /// Returns empty code if the set's representation ignores that operation.
+  /// Returns the name of the C function that implements the operation \p
+  /// Keyword (ADD, REMOVE, KEEP, HAS, WITHIN or LOST) on \p Set, a set of
+  /// memory blocks of the given automaton. Defines the function on first use.
+  /// Returns empty code if the set's representation needs no code for that
+  /// operation.
   Code function(unsigned Automaton, llvm::StringRef Set,
                 llvm::StringRef Keyword);
 
-  /// Returns, for each set that is checked for leaks, the function \p Keyword that
-  /// registers a root of the reachability search (ROOT, PUSH) or pops a stack
-  /// frame (LEAVE).
+  /// Returns, for each set of memory blocks that is checked for leaks, the C
+  /// function that implements \p Keyword. ROOT registers a static variable and
+  /// PUSH a local variable as a root, from which the leak check searches for
+  /// reachable blocks. LEAVE unregisters the local variables of a returning
+  /// function.
   llvm::ArrayRef<Code> rootFunctions(llvm::StringRef Keyword);
 
   /// Returns true if any automaton checks for leaks.
   bool anyChecksLeaks() const;
 
-  /// A global variable that is a root of the reachability search.
+  /// A global variable from which the leak check searches for reachable blocks.
   struct Global {
     std::string Name;
-    uint64_t SizeInPointers; ///< Its size, in pointers.
+    /// The size of the variable divided by the size of a pointer.
+    uint64_t SizeInPointers;
   };
 
   /// Return the definitions for the top and the end of the output.
   Codes prologue();
   Codes epilogue(llvm::ArrayRef<Global> Globals);
 
-  /// Returns true if the DO actions of \p A can be dropped, because the
-  /// verifier or the allocator tracks the blocks and no condition reads a
-  /// variable of \p A.
+  /// Returns true if the instrumentation can omit the DO actions of \p A, which
+  /// update its variables and sets. This is the case if the verifier or the
+  /// run-time allocator tracks the memory blocks itself and no condition reads
+  /// a variable of \p A.
   bool canDropUpdates(const Automaton &A) const;
 
   /// Returns true if the run-time allocator implements the sets (Watched.h).
   bool isWatched() const { return Unit.Opts.IsPart; }
 
-  /// Returns true if function() has been called.
+  /// Returns true if the instrumentation uses any operation on a set of blocks,
+  /// that is, function() has been called.
   bool isUsed() const { return !Functions.empty(); }
 
   /// Returns true if leak checking tracks a single block instead of a table.
   bool tracksOneBlock() const;
 
-  /// True if the program starts threads. Their local variables are not roots,
-  /// so a leak can be reported only after they have exited, which is detectable
-  /// only if threads are sequentialized.
+  /// True if the program starts threads. The leak check does not search the
+  /// local variables of threads for pointers, so it can report a leak only
+  /// after all threads have exited. That moment can be detected only if the
+  /// threads are translated to sequential code.
   bool HasThreads = false;
   bool isSequentialized() const {
     return HasThreads && Unit.Opts.Avoids & AvoidThreads;
@@ -98,19 +107,21 @@ public:
   /// Returns true if \p A is meant to check all memory accesses, but its bounds
   /// check (WITHIN) tracks one heap block and so misses array variables.
   bool missesArrays(const Automaton &A) const;
-  /// The array variables that the bounds check covers in addition if
-  /// missesArrays() holds. May be null.
+  /// The array variables whose bounds are checked in addition to heap blocks,
+  /// for automata that satisfy missesArrays(). May be null.
   Arrays *TrackedArrays = nullptr;
 
 private:
-  /// How a set is represented for a verifier.
+  /// How a set of memory blocks is represented in the output for a verifier.
   enum class Kind {
     OneGuess,
     OneBlock,
-    EachBlock, ///< All blocks, including removed ones.
-    Owned,     ///< One block, and whether a global points to it.
+    EachBlock, ///< Tracks all blocks, even removed ones.
+    /// Tracks one block, and whether a global variable points to it.
+    Owned,
     Table,
-    Known ///< No state: the verifier tests validity itself.
+    /// Tracks nothing, because the verifier can test pointer validity itself.
+    Known
   };
   struct Set {
     unsigned Automaton;
@@ -129,7 +140,8 @@ private:
 
   UnitWeave &Unit;
   std::vector<Set> Sets;
-  /// Caches the results of function(). There are few, so the search is linear.
+  /// A cached result of function(). There are few of them, so they are searched
+  /// linearly.
   struct Known {
     unsigned Automaton;
     std::string Set, Keyword;

@@ -32,7 +32,8 @@ bool canFollow(const VarDecl *V, const CFA &C) {
 constexpr unsigned MaxShownParts = 8;
 
 /// Appends the named scalar components of a value of type \p T to \p Into,
-/// until it has \p Most entries.
+/// until \p Into has \p Max entries. \p Name is the name shown to the user, and
+/// \p Text the C expression for the value.
 void addParts(const std::string &Name, const Code &Text, QualType T,
               const Names &Fresh, const ASTContext &Context, size_t Max,
               std::vector<Instance::Shown> &Into) {
@@ -58,7 +59,8 @@ void addParts(const std::string &Name, const Code &Text, QualType T,
   }
 }
 
-/// Returns the token before which the check for \p P is inserted.
+/// Returns the token before which the check for a repeated state of the loop or
+/// recursive function \p P is inserted.
 TokenIndex checkOf(const Place &P, const CFA &C, UnitWeave &Unit) {
   const Stmt *Where = C.Function->getBody();
   if (P.IsLoop) {
@@ -128,7 +130,8 @@ StateCopies::takeGroup(const Place &P,
     (CanGroup(S) ? Grouped : Alone).push_back(S);
   if (Grouped.size() < 2)
     return nullptr;
-  // Sort by source position, so that equal sets share a struct.
+  // Sort the variables by source position, so that loops that record the same
+  // set of variables share one struct type.
   llvm::sort(Grouped, [](const ShadowVariable &A, const ShadowVariable &B) {
     return A.V->getLocation().getRawEncoding() <
            B.V->getLocation().getRawEncoding();
@@ -195,7 +198,8 @@ StateCopies::CopyCode StateCopies::buildCopyCode(const ShadowVariable &S,
   bool ByBytes =
       hasConstMember(T, Context) ||
       (T->isArrayType() && Context.getBaseElementType(T)->isBooleanType());
-  // An uninitialized _Bool whose address is taken may hold any byte.
+  // Compare and copy an uninitialized _Bool as a byte if its address is taken,
+  // because it may hold a value other than 0 or 1.
   if (T->isBooleanType() && V->hasLocalStorage() && !isa<ParmVarDecl>(V) &&
       !V->getInit() && !S.MaybeUninitialized && !S.IsMirrored &&
       Plan.isAddressTaken(V)) {
@@ -266,8 +270,8 @@ bool StateCopies::addVariable(Instance &Inst, const ShadowVariable &S,
   const std::string Copy =
       IsShared ? sharedCopy(T, Inst) : Unit.Fresh.fresh(Name + "_" + Number);
   bool AtLoop = Inst.P->IsLoop && Inst.P->Loop;
-  // For a loop formed by goto, declare the copy after the variable, since its
-  // type may be visible only there.
+  // For a loop formed by goto, declare the copy right after the original
+  // variable, since the variable's type may be visible only there.
   bool AfterVariable = Inst.P->IsLoop && !AtLoop && !isKnown(T);
   if (T->isVariablyModifiedType() || (!Inst.P->IsLoop && !isKnown(T)))
     return false;
@@ -287,9 +291,9 @@ bool StateCopies::addVariable(Instance &Inst, const ShadowVariable &S,
   if (const NamedDecl *Named = namedBy(T))
     if (Named->getIdentifier() && isHidden(Named, *Inst.P))
       return false;
-  // Copies are compared in every iteration but rarely written. Making them
-  // volatile keeps them in memory and saves compile time in functions that have
-  // dozens of them.
+  // The saved copies are compared in every iteration but rarely written.
+  // Declaring them volatile keeps them in memory rather than in registers,
+  // which saves compile time in functions that have dozens of copies.
   bool InMemory = Storage.WholeProgram &&
                   (T->isIntegralOrEnumerationType() || T->isPointerType());
   const Code Declared = c::statement(declareValue(

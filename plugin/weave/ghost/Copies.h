@@ -23,7 +23,9 @@
 
 namespace transver {
 
-/// Generates the shadow copies of variables, one function at a time.
+/// Generates shadow copies, the ghost variables in which a loop or recursive
+/// function saves its state to detect a repetition. Works on one function at a
+/// time.
 class StateCopies {
 public:
   StateCopies(UnitWeave &Unit, const ShadowStorage &Storage,
@@ -33,22 +35,25 @@ public:
 
   /// Starts a new function; the following calls of add() refer to \p C.
   void begin(const CFA &C);
-  /// Creates the shadow copies for \p Inst, using \p Number in their names.
-  /// Returns a variable that cannot be copied, or null on success.
+  /// Creates the shadow copies of the variables in the state of the loop or
+  /// recursive function \p Inst, using \p Number in their names. Returns null
+  /// on success, and otherwise a variable that cannot be copied.
   const clang::VarDecl *add(Instance &Inst, const std::string &Number);
 
-  /// Keyed by canonical variable of the current function. A flag records
-  /// whether the variable is initialized. A mirror holds the last value written
-  /// to a variable that must not be read.
+  /// Ghost variables for the variables of the current function, keyed by
+  /// canonical declaration. An entry of Flags records whether the variable is
+  /// initialized. An entry of Mirrors holds the last value written to a
+  /// variable that the instrumentation must not read directly.
   llvm::DenseMap<const clang::VarDecl *, Code> Flags, Mirrors;
 
 private:
-  /// The code to compare a value with its copy and to save it. Both are empty
-  /// if the value cannot be copied.
+  /// The code that tests whether a value differs from its saved copy, and the
+  /// code that saves the value. Both are empty if the value cannot be copied.
   struct CopyCode {
     Code Differs, Save;
   };
-  /// A struct of copies, and the functions that save and compare it.
+  /// A struct type that holds the saved copies of several global variables, and
+  /// the functions that save the variables in it and compare them with it.
   struct CopyGroup {
     Code Type, Save, Differs;
   };
@@ -57,15 +62,17 @@ private:
                          const Code &Copy);
   bool addVariable(Instance &Inst, const ShadowVariable &S,
                    const std::string &Number);
-  /// Removes the globals that can share a struct from \p Variables and returns
-  /// that struct. Returns null if there are fewer than two.
+  /// Removes from \p Variables the global variables whose copies can be stored
+  /// together in one struct, and returns that struct. Returns null and removes
+  /// nothing if there are fewer than two such variables.
   const CopyGroup *takeGroup(const Place &P,
                              llvm::SmallVectorImpl<ShadowVariable> &Variables);
   bool defineGroup(llvm::ArrayRef<ShadowVariable> Variables, CopyGroup &T);
   /// Returns the next variable of type \p T from the pool of shadow copies that
   /// all loops and recursive functions share.
   std::string sharedCopy(clang::QualType T, Instance &Inst);
-  /// Returns true if \p D is shadowed at the position of the check for \p P.
+  /// Returns true if another declaration hides \p D at the position where the
+  /// loop or recursive function \p P checks for a repeated state.
   bool isHidden(const clang::NamedDecl *D, const Place &P);
 
   UnitWeave &Unit;
@@ -77,8 +84,9 @@ private:
   const CFA *Function = nullptr;
   std::optional<LocalNames> Locals; ///< Computed on first use.
   std::map<std::vector<const clang::VarDecl *>, CopyGroup> Structures;
-  llvm::StringMap<std::vector<std::string>>
-      Shared; ///< The pool of shared copies, by type.
+  /// The names of the shadow copies that all loops and recursive functions
+  /// share, keyed by type.
+  llvm::StringMap<std::vector<std::string>> Shared;
   unsigned SharedCount = 0;
 };
 

@@ -23,16 +23,19 @@ class ElementSets {
 public:
   explicit ElementSets(UnitWeave &Unit) : Unit(Unit), Text(Unit.Context) {}
 
-  /// Returns the element that capture \p B denotes: its spelling if \p HoldsStrings
-  /// is set, and otherwise its value in decimal. The result is empty if the
-  /// value is not a 64-bit integer constant.
+  /// Returns the set element that the captured operand \p B denotes. For a set
+  /// of strings (\p HoldsStrings), this is the operand's source text. For a set
+  /// of integers, it is the operand's value in decimal, or an empty string if
+  /// the operand is not a 64-bit integer constant.
   std::string element(const Binding &B, bool HoldsStrings);
 
-  /// Returns the lvalue of the membership flag of \p Element.
+  /// Returns the C lvalue of the flag that records whether \p Element is in \p
+  /// Set, a set variable of the given automaton.
   Code flag(unsigned Automaton, llvm::StringRef Set, llvm::StringRef Element);
 
-  /// Returns the name of the function that implements \p OpName: `empty`, or
-  /// `has` or `remove` for a run-time integer of type \p Type.
+  /// Returns the name of the C function that implements the operation \p OpName
+  /// on \p Set. The operation is `empty`, `has` or `remove`; the last two take
+  /// an integer of type \p Type that is known only at run time.
   std::string function(unsigned Automaton, llvm::StringRef Set,
                        llvm::StringRef OpName, llvm::StringRef Type);
 
@@ -43,11 +46,14 @@ private:
   struct Set {
     unsigned Automaton;
     const ElementSet *Declared;
-    std::string Name;                  ///< The name of the flag array.
-    std::vector<std::string> Elements; ///< In the order of the flags.
-    llvm::StringMap<unsigned> IndexOf; ///< The inverse of Elements.
-    std::map<std::pair<std::string, std::string>, std::string>
-        Functions; ///< Names, keyed by operation and type.
+    std::string Name; ///< The name of the flag array.
+    /// The possible elements of the set, in the order of their flags.
+    std::vector<std::string> Elements;
+    /// Maps each element to its index in Elements.
+    llvm::StringMap<unsigned> IndexOf;
+    /// The names of the generated C functions, keyed by operation and
+    /// argument type.
+    std::map<std::pair<std::string, std::string>, std::string> Functions;
   };
   Set &get(unsigned Automaton, llvm::StringRef Name);
   /// Returns the body of the function \p OpName for an integer of type \p Type.

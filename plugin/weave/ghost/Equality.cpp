@@ -10,7 +10,8 @@ Code Equality::sameFloat(QualType T) {
   // Compare the bits without padding, so that a NaN equals itself and 0.0
   // differs from -0.0.
   T = Context.getCanonicalType(T).getUnqualifiedType();
-  // Verifiers handle a union of two numbers better than byte accesses.
+  // Read the bits through a union of a floating-point number and an integer,
+  // which verifiers handle better than byte accesses.
   auto Unsigned = [&](unsigned Width) {
     return typeName(Context.getIntTypeForBitwidth(Width, 0), Context);
   };
@@ -72,7 +73,8 @@ Code Equality::differs(const Code &A, const Code &B, QualType T) {
     const QualType Pointer = Context.getPointerType(T);
     Comparer = Unit.Shared.function(
         "differs",
-        // Do not inline: there are many call sites, and few calls are reached.
+        // Keep the comparison function from being inlined: it has many call
+        // sites, and few of them are ever executed.
         Storage.WholeProgram ? "__attribute__((noinline)) int" : "int",
         c::list({declareValue(Pointer, "__transver_x", Unit),
                  declareValue(Pointer, "__transver_y", Unit)}),
@@ -102,7 +104,7 @@ bool Equality::compare(const Code &A, const Code &B, QualType T, unsigned Depth,
   if (const auto *Vector = T->getAs<clang::VectorType>())
     return Elements(Vector->getNumElements(), Vector->getElementType(), true);
   if (T->isIncompleteArrayType())
-    return true; // A flexible array member is not copied.
+    return true; // A flexible array member is not saved, so it is not compared.
   if (const RecordDecl *R = T->getAsRecordDecl()) {
     const RecordDecl *D = R->getDefinition();
     return D && llvm::all_of(D->fields(), [&](const FieldDecl *F) {

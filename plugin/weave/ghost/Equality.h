@@ -18,9 +18,10 @@ public:
   Code differs(const Code &A, const Code &B, clang::QualType T);
 
 private:
-  /// Appends statements to \p Body that return 1 if \p A and \p B differ. \p
-  /// Depth is the number of enclosing loops; \p Deepest is raised to the number
-  /// of loop counters needed. Returns false for an unsupported type.
+  /// Appends statements to \p Body that return 1 if \p A and \p B differ.
+  /// Arrays are compared in generated loops: \p Depth is the number of such
+  /// loops around the new statements, and \p Deepest is raised to the number of
+  /// loop counters needed. Returns false for an unsupported type.
   bool compare(const Code &A, const Code &B, clang::QualType T, unsigned Depth,
                bool IsBitField, Codes &Body, unsigned &Deepest);
   Code sameFloat(clang::QualType T);

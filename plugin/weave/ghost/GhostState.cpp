@@ -49,8 +49,9 @@ Codes GhostState::epilogue() {
         !Lines.back().empty() || Watch->registersLocals() || Sets.isUsed();
   }
   if (Watches)
-    // The allocator prints warnings with `write`, which is declared together
-    // with the error function.
+    // The run-time allocator prints warnings with `write`, and the output
+    // declares `write` only together with the error function, so mark that as
+    // used.
     Unit.Prims.markUsed(c::UsesError);
   return Lines;
 }

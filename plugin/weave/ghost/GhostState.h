@@ -26,7 +26,8 @@ namespace transver {
 /// Owns the generators of all ghost state in a unit.
 class GhostState {
 public:
-  /// Creates the required ghost state and registers it in \p Unit.
+  /// Creates the generators for the kinds of ghost state that the automata
+  /// need, and stores pointers to them in \p Unit.
   GhostState(UnitWeave &Unit, UnitCFAs &CFAs);
 
   /// Returns true if function \p I must update ghost variables even if no
@@ -36,10 +37,13 @@ public:
            (RootsOf && RootsOf->concerns(I)) ||
            (Pointed && Pointed->concerns(I));
   }
-  /// Returns true if \p S is redundant. May remove redundant alternatives from
-  /// \p S.
+  /// Returns true if the site \p S needs no instrumentation because the
+  /// run-time allocator already does its work. May also remove individual
+  /// unnecessary transitions from \p S.
   bool isNeedless(Site &S) const { return Watch && Watch->isNeedless(S); }
-  /// Adds the edits and sites that update the ghosts in function \p I.
+  /// Instruments the function with index \p I, whose CFA is \p C, so that it
+  /// keeps the ghost variables up to date. Adds token edits and entries of \p
+  /// Sites for this.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
   /// Returns the definitions for the end of the output. Call this before

@@ -15,10 +15,12 @@ constexpr c::Fixed MemoryLogC{
 /// The maximum number of logged memory locations (cells) per type, unless the
 /// options request more.
 constexpr unsigned MaxCells = 64;
-/// The maximum number of live blocks allocated since the last save.
+/// The maximum number of heap blocks that the log can record as allocated since
+/// the program state was last saved and not yet freed.
 constexpr unsigned MaxBlocks = 8;
 
-/// Estimates how many log cells one execution of \p N needs.
+/// Estimates how many entries one execution of the operation \p N adds to the
+/// log of memory writes.
 unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
   constexpr unsigned Max = 16;
   uint64_t Bytes = 0;
@@ -44,7 +46,8 @@ unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
   return std::min<uint64_t>(std::max<uint64_t>(Bytes, 4), Max);
 }
 
-/// Returns the type under which a cell of type \p T is logged.
+/// Returns the type with which the log stores the old value of a memory
+/// location of type \p T.
 QualType cellType(QualType T, const ASTContext &Context) {
   QualType Plain = Context.getCanonicalType(T).getUnqualifiedType();
   if (Plain->isBooleanType())
@@ -61,8 +64,9 @@ Code asPointerTo(QualType T, const Code &E, const ASTContext &Context) {
   return c::cast(declare(Context.getPointerType(T), "", Context), E);
 }
 
-/// Returns the address and size of \p E as two arguments. For a bit-field, they
-/// describe the enclosing struct.
+/// Returns the address and the size of the lvalue \p E as two call arguments.
+/// If \p E is a bit-field, they are the address and size of the enclosing
+/// struct.
 Code placeAndSize(const Expr *E, const OperandText &Text) {
   const auto *Bits =
       E->refersToBitField() ? cast<MemberExpr>(E->IgnoreParens()) : nullptr;
@@ -156,9 +160,10 @@ Code MemoryLog::functionFor(QualType T) {
        Storage.declarePersistent(
            declare(T, c::quote("$0_old[$1]", Stem, Capacity).str(), Context)),
        Storage.declarePersistent(c::quote("unsigned $0_n = 0", Stem))});
-  // Log each byte only once. A cell that overlaps a logged cell is logged byte
-  // by byte, skipping the logged bytes, whose current values are no longer
-  // those at the time of the save.
+  // Log each byte only once, because a byte that is already logged no longer
+  // has the value that it had when the state was saved. A write that overlaps
+  // an existing log entry is therefore logged byte by byte, skipping the bytes
+  // that are already logged.
   Code IfMet;
   if (HasMixedCells)
     IfMet = c::statements(
@@ -176,7 +181,8 @@ Code MemoryLog::functionFor(QualType T) {
        {"UNSAVED", Unit.isNative()
                        ? Code()
                        : c::statements("if (!$0) return;", Storage.Saving)}});
-  // This is called at every write; inlining it would dominate the code size.
+  // The logging function is called at every write, so keep the compiler from
+  // inlining it, which would dominate the code size.
   Unit.Shared.line(c::statements(
       Unit.isNative() ? "static __attribute__((noinline)) void $0_add($1) $2"
                       : "static void $0($1) $2",

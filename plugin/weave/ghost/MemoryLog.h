@@ -20,7 +20,8 @@
 
 namespace transver {
 
-/// Generates the undo log of a unit and the calls that write to it.
+/// Generates the log that records the old values of memory written since the
+/// program state was last saved, and the calls that add entries to it.
 class MemoryLog {
 public:
   /// Sizes the log for the writes in \p Plan. \p Functions is the number of
@@ -30,11 +31,14 @@ public:
 
   /// Declares the log, unless it is already declared.
   void use();
-  /// Returns the code that logs \p N: a write, an allocation or a `free`. \p
-  /// Text spells the operands.
+  /// Returns the code that records the operation \p N in the log. The operation
+  /// is a write, an allocation or a `free`. \p Text returns the C code for its
+  /// operands.
   Code note(const NoteAt &N, const OperandText &Text);
-  /// Wraps \p Text, the code of \p LValue, in an lvalue that logs the cell.
-  /// Returns empty code if its type cannot be spelled.
+  /// Returns an lvalue that denotes the same object as \p LValue, but first
+  /// records the object's address and old value in the log. \p Text is the C
+  /// code of \p LValue. Returns empty code if the type of \p LValue cannot be
+  /// named at file scope.
   Code wrap(const clang::Expr &LValue, const Code &Text);
   /// Returns the code that removes the variable \p Name from the log at the end
   /// of its lifetime.
@@ -45,10 +49,12 @@ public:
   Codes epilogue(Equality &Compare) const;
 
 private:
-  /// Returns the function that logs a cell of type \p T.
+  /// Returns the name of the C function that logs the old value of a memory
+  /// location of type \p T, and defines the function on first use.
   Code functionFor(clang::QualType T);
   Code bytesFunction();
-  /// Returns the function that logs an allocation (`born`) or a `free`.
+  /// Returns the name of the C function that logs an allocation, if \p
+  /// Operation is "born", or a deallocation, if it is "free".
   Code blockFunction(llvm::StringRef Operation);
   void useForget();
   llvm::SmallVector<c::Substitution, 12> holes() const;
@@ -62,8 +68,9 @@ private:
   bool HasMixedCells = false;
   struct OfType {
     clang::QualType Type;
-    /// The declaration of a pointer to a cell, and the prefix of this log's
-    /// names.
+    /// Parameter declares the pointer parameter of the logging function for
+    /// this type. Stem is the name of that function and the prefix of the log's
+    /// variables.
     std::string Parameter, Stem;
   };
   std::vector<OfType> Logs;

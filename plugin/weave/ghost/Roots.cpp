@@ -15,7 +15,7 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// True if Call may terminate the program.
+/// Returns true if \p Call may terminate the program.
 bool mayEnd(UnitCFAs &CFAs, const CallExpr *Call) {
   auto IsEnd = [&](StringRef Name) {
     return !(CFAs.AbortIgnored && has(Name, Trait::Aborts));
@@ -36,17 +36,19 @@ struct Roots::Body {
     const Stmt *Parent; ///< The enclosing block or `for`.
   };
   std::vector<Declared> Declarations;
-  /// The source and target of each jump. The source is invalid for a label
-  /// whose address is taken.
+  /// The source and target location of each jump. A label whose address is
+  /// taken counts as the target of a jump with an invalid source location.
   std::vector<std::pair<SourceLocation, SourceLocation>> Jumps;
   /// The labels and cases directly within a block, after which a statement can
   /// be inserted.
   std::vector<const Stmt *> Labels;
-  std::vector<const DeclRefExpr *> Threads; ///< Thread creations.
+  /// The references to functions that start a thread.
+  std::vector<const DeclRefExpr *> Threads;
   bool HasStatics = false;
 };
 
-/// Fills in the Body of each function, and collects address-taken variables.
+/// Collects the declarations and jumps of each function (Roots::Body), and the
+/// variables whose address is taken.
 class Roots::Scan : public UnitListener {
 public:
   Scan(std::vector<std::unique_ptr<Body>> &Bodies,
@@ -106,7 +108,8 @@ private:
 
   std::vector<std::unique_ptr<Body>> &Bodies;
   AddressCollector Taken;
-  Body Outside; ///< For code outside functions; discarded.
+  /// Receives the results for code outside functions, which are not used.
+  Body Outside;
   Body *Current = &Outside;
 };
 
@@ -141,8 +144,9 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
   ActiveAtExit = CallGraph::get(CFAs).reaching(Exiting);
 }
 
-/// True if V may hold a pointer: as a pointer, as an integer of that size, or
-/// copied bytewise.
+/// Returns true if the leak check must search \p V for pointers. A variable may
+/// hold a pointer if its type can contain one, if it is an integer of at least
+/// pointer size, or if a pointer may be copied into it byte by byte.
 bool Roots::isRoot(const VarDecl &V) const {
   ASTContext &Context = Unit.Context;
   QualType T = V.getType();
@@ -181,9 +185,10 @@ void Roots::refuse(const VarDecl &V, StringRef Reason) {
                               "' points to an allocation: " + Reason);
 }
 
-/// A jump past the declaration S skips the registration of V, so this repeats
-/// it, as Text, after each label that such a jump targets. Returns false if
-/// that is impossible.
+/// Inserts \p Text, the code that registers \p V with the leak check, after
+/// each label that a jump can reach without passing \p S, the declaration of \p
+/// V. Such a jump would otherwise skip the registration. Returns false if the
+/// code cannot be inserted.
 bool Roots::registerAtLabels(const VarDecl &V, const DeclStmt &S,
                              const Stmt *Parent, const Body &Of,
                              const Code &Text) {
@@ -323,7 +328,8 @@ std::vector<Blocks::Global> Roots::globals() const {
     const VarDecl *Known = V->getDefinition();
     if (!Known)
       Known = V->getMostRecentDecl();
-    // Referring to an unused external variable could break linking.
+    // Skip variables that the unit declares but neither defines nor uses, since
+    // referring to one could break linking.
     bool IsDefined = V->hasDefinition() != VarDecl::DeclarationOnly;
     if (isRoot(*Known) && (IsDefined || Known->isUsed()))
       All.push_back({Unit.Fresh.renamed(V->getName().str()),

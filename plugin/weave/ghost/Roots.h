@@ -24,14 +24,16 @@ public:
   Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets);
   ~Roots();
 
-  /// Returns true if function I has variables that the leak check must scan for
-  /// pointers.
+  /// Returns true if the function with index \p I has variables that the leak
+  /// check must scan for pointers.
   bool concerns(unsigned I) const {
     return !Sets.tracksOneBlock() && !Sets.neverReportsLeaks() &&
            (ActiveAtExit[I] || HasStatics[I]);
   }
 
-  /// Adds the edits and sites that register the variables of function I.
+  /// Instruments the function with index \p I, whose CFA is \p C, so that it
+  /// registers its variables with the leak check. Adds token edits and entries
+  /// of \p Sites for this.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
   /// Returns the global variables that the leak check scans for pointers.
@@ -56,8 +58,8 @@ private:
   llvm::BitVector ActiveAtExit;
   /// For each function, whether it has static locals.
   std::vector<bool> HasStatics;
-  /// The declarations and jumps of each function, until prepare() uses
-  /// them.
+  /// The declarations and jumps of each function. prepare() releases a
+  /// function's entry after using it.
   std::vector<std::unique_ptr<Body>> Bodies;
   /// The variables whose address is taken anywhere in the unit.
   llvm::SetVector<const clang::VarDecl *> AddressTaken;

@@ -39,7 +39,9 @@ constexpr c::Fixed ScheduleC{
 #include "transver/schedule.inc"
 };
 
-/// Returns the first iteration in which the state of \p P is worth copying.
+/// Returns the iteration in which the loop or recursive function \p P first
+/// saves its state. A larger state is saved later, to amortize the cost of
+/// copying it.
 static uint64_t getFirstSaveIteration(const Place &P,
                                       const ASTContext &Context) {
   // Copying this many bytes costs about as much as one iteration.
@@ -55,12 +57,14 @@ static uint64_t getFirstSaveIteration(const Place &P,
 void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
   const Place &P = *Inst.P;
   const Code &Word = Unit.AddressType;
-  // If all units share one memory log, the variable `Saving` records every
-  // save. The function that tests whether a save is due can then also make the
-  // nondeterministic choice to save.
+  // Normally, the nondeterministic choice to save the state is separate from
+  // the test whether a save is scheduled. If all translation units share one
+  // memory log, the ghost variable Storage.Saving records every save, so one
+  // generated function can do both.
   const bool DueChooses = Storage.WholeProgram && P.UsesLog;
-  // Once the default __transver_choose has run, it is known to return 0 always,
-  // so skip further calls.
+  // The default implementation of __transver_choose always returns 0, and sets
+  // __transver_unchosen. The generated code skips further calls once that flag
+  // is set.
   Inst.Choice =
       DueChooses ? "0" : c::quote("!__transver_unchosen && $0", choice());
   const auto Helper = [&](StringRef Stem, const char *Parameters,
@@ -117,8 +121,8 @@ void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
         c::quote("$0[3] = $1 = ++__transver_saves", Turn, Storage.Saving));
     return;
   }
-  // Keep this code short: it is repeated at every loop and dominates compile
-  // time.
+  // Keep the generated code short, because it is repeated at every loop and
+  // dominates the compile time of the output.
   const int Flags =
       (P.IsLoop ? 0 : 1) + (P.ReadsShared && !Unit.Opts.Unfair ? 2 : 0);
   Inst.Differs.push_back(

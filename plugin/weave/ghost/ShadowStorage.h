@@ -7,16 +7,21 @@
 
 namespace transver {
 
-/// Settings shared by the shadow copies, the memory log and the save schedule.
+/// Describes how the ghost variables that detect a repeated program state are
+/// stored. The copies of variables (Copies.h), the log of memory writes
+/// (MemoryLog.h) and the code that schedules saves (Schedule.cpp) all use these
+/// settings.
 struct ShadowStorage {
   /// The ghost variable that is nonzero once some loop or recursive function
   /// has saved its state. Empty if it is not needed.
   Code Saving;
-  /// The definition of Saving, unless the program-wide log provides it.
+  /// The definition of the ghost variable Saving. Empty if Saving is not
+  /// needed, or is defined by the memory log that all translation units share.
   Code SavingLine;
   /// The storage class of ghosts that outlive a function call.
   Code StorageClass = "static";
-  bool WholeProgram = false; ///< All units of the program share one log.
+  /// True if all translation units share one log of memory writes.
+  bool WholeProgram = false;
 
   /// Returns \p Declaration as a line with the storage class StorageClass.
   Code declarePersistent(const Code &Declaration) const {
@@ -28,8 +33,9 @@ struct ShadowStorage {
 /// and its loops record their state.
 struct GhostLines {
   Codes AtEntry; ///< Inserted at the start of the function.
-  /// Inserted before a loop, before a statement that enters a loop, and at the
-  /// start of a body, respectively.
+  /// Lines to insert, keyed by statement: BeforeLoop before a loop, AtEntries
+  /// before a statement that enters a loop, and AtBody at the start of a
+  /// statement's body.
   llvm::DenseMap<const clang::Stmt *, Codes> BeforeLoop, AtEntries, AtBody;
   llvm::DenseMap<const clang::VarDecl *, Codes> AfterDeclaration;
 };

@@ -9,11 +9,14 @@ using namespace clang;
 
 namespace transver {
 
-/// The ghosts would otherwise dominate the debug information. The attribute is
-/// specific to Clang, which is the only compiler for separately woven units.
+/// The attribute that keeps ghost variables out of the debug information, which
+/// they would otherwise dominate. It is specific to Clang, the only compiler
+/// that builds separately instrumented units.
 static constexpr const char *NoDebug = "__attribute__((nodebug))";
 
-/// Derives the planning options from the plugin options and the automata.
+/// Returns the options for the analysis that selects which state each loop and
+/// recursive function must record (shadow/Plan.h). They follow from the plugin
+/// options and the automata.
 static PlanOptions getPlanOptions(const UnitWeave &Unit) {
   PlanOptions W;
   for (const Automaton *A : Unit.Automata) {
@@ -163,9 +166,10 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
   Unit.Report.addPlace(Automaton, std::move(R));
 }
 
-/// Returns true if a loop's ghosts should be declared at the start of the
-/// function. CBMC 6.6 havocs a block's variables when a `goto` leaves and
-/// reenters the block, which would make a state appear to be saved.
+/// Returns true if the ghost variables of the loop \p Inst should be declared
+/// at the start of the function instead of just before the loop. CBMC 6.6
+/// havocs a block's variables when a `goto` leaves and reenters the block,
+/// which would make a state appear to be saved.
 static bool shouldDeclareAtEntry(const Instance &Inst, const CFA &C,
                                  const UnitWeave &Unit) {
   return Unit.Opts.Prof != Profile::Native &&
@@ -257,8 +261,9 @@ Code Shadows::forget(ArrayRef<const VarDecl *> Variables) {
 }
 
 void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
-  // These updates serve every automaton that records states. Attribute them to
-  // the last one in diagnostics.
+  // The ghost updates added below serve every automaton that records program
+  // states. Diagnostics need a single automaton to name, so use the last such
+  // automaton.
   unsigned Named = 0;
   for (unsigned A = 0; A < Unit.Automata.size(); ++A)
     if (!Unit.Automata[A]->Shadows.empty())
@@ -315,7 +320,9 @@ Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
   }
   case Note::Invalidate:
     Log.use();
-    // The schedule distinguishes an invalidated log (2) from a full one (1).
+    // Mark the memory log as unusable. In output that is executed, the code
+    // that schedules saves distinguishes an invalidated log (value 2) from a
+    // full one (value 1).
     return Unit.isNative() ? "__transver_log_full |= 2"
                            : "__transver_log_full = 1";
   case Note::CallOut:

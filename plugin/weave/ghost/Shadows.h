@@ -26,14 +26,17 @@
 
 namespace transver {
 
-/// Creates the instances of per-loop and per-function automata in a unit.
+/// For automata declared FOR EACH LOOP or FOR EACH FUNCTION, creates a separate
+/// set of ghost variables (an Instance) for each loop or function of a
+/// translation unit.
 class Shadows {
 public:
   Shadows(UnitWeave &Unit, UnitCFAs &CFAs);
 
-  /// Creates the instances of function \p I and assigns them to \p Sites.
-  /// Removes the sites of loops and functions without an instance, and adds the
-  /// sites that update the ghosts.
+  /// Creates the automaton instances for the function with index \p I and for
+  /// its loops, and attaches each of \p Sites to its instance. Removes the
+  /// sites of loops and functions that get no instance, and adds sites that
+  /// update the ghost variables.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
   /// Returns true if function \p I records its own state or that of a loop, or
@@ -50,7 +53,9 @@ public:
   /// Returns an expression that removes \p Variables from the memory log at the
   /// end of their lifetime, or empty code if none can be in the log.
   Code forget(llvm::ArrayRef<const clang::VarDecl *> Variables);
-  /// Returns a unit-wide soundness caveat, or an empty string.
+  /// Returns a soundness caveat if the program may fail to terminate in a way
+  /// that the checks of its loops and recursive functions do not detect, and an
+  /// empty string otherwise.
   std::string getSoundnessCaveat() const {
     return Plan.findOtherNontermination();
   }

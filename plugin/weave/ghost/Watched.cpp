@@ -20,8 +20,9 @@ constexpr c::Fixed WatchedC{
 #include "transver/watched.inc"
 };
 
-/// Returns the call that registers Object, an address and a size, in this
-/// frame.
+/// Returns the call that registers an object of the current stack frame with
+/// the run-time allocator. \p Object is the code for two arguments, the address
+/// and the size, and \p Kind names the kind of object.
 Code pushText(StringRef Kind, const Code &Object) {
   return c::quote("__transver_watched_push(__transver_$0, $1, "
                   "__builtin_frame_address(0), __builtin_return_address(0))",
@@ -50,7 +51,8 @@ bool anyAction(const Site &S, llvm::function_ref<bool(const Action &)> Is) {
 
 bool adds(const Action &Act) { return usesBuildingBlock(Act, "ADD"); }
 
-/// True if a variable of type T may hold a pointer, possibly as an integer.
+/// Returns true if a variable of type \p T may hold a pointer, possibly as an
+/// integer.
 bool mayHoldPointer(QualType T, const ASTContext &Context) {
   T = Context.getBaseElementType(T);
   return !T->isArithmeticType() ||
@@ -58,8 +60,10 @@ bool mayHoldPointer(QualType T, const ASTContext &Context) {
           Context.getTypeSize(T) == Context.getTypeSize(Context.VoidPtrTy));
 }
 
-/// True if the static variable V can be registered: it belongs to this unit,
-/// has the size of its type, and referring to it adds no link-time dependency.
+/// Returns true if the static variable \p V can be registered with the run-time
+/// allocator. The variable must belong to this translation unit and occupy
+/// exactly the size of its type, and referring to it must add no link-time
+/// dependency.
 bool canRegisterStatic(const VarDecl &V) {
   const RecordDecl *Record = V.getType()->getAsRecordDecl();
   return V.getIdentifier() && !V.getType()->isIncompleteType() &&
@@ -90,11 +94,12 @@ struct Watched::Body {
   std::vector<std::pair<SourceLocation, SourceLocation>> Jumps;
   bool IsOpen = false;
   bool HasVLA = false;
-  /// False if a jump rules out variables with a `cleanup` attribute (guards) in
-  /// inner scopes.
+  /// True if variables with a `cleanup` attribute can be added to the
+  /// function's inner scopes. Some jumps, such as a computed goto, rule that
+  /// out.
   bool ScopesTakeGuards = true;
-  /// False if the function uses `musttail`, which rules out all variables with
-  /// a `cleanup` attribute.
+  /// True if variables with a `cleanup` attribute can be added to the function
+  /// at all. A `musttail` call rules that out.
   bool TakesGuards = true;
 
   void walk(const Stmt *S);
@@ -137,8 +142,9 @@ void Watched::Body::visit(const Stmt &S) {
     for (const Decl *D : Declaration->decls())
       if (const auto *V = dyn_cast<VarDecl>(D)) {
         HasVLA |= V->getType()->isVariablyModifiedType();
-        // The variable's own cleanup function would access it after it has been
-        // unregistered.
+        // A variable with a `cleanup` attribute would be accessed by its
+        // cleanup function after it has been unregistered from the allocator,
+        // so relax the checks for this stack frame.
         IsOpen |= V->hasAttr<CleanupAttr>();
       }
   } else if (const auto *Goto = dyn_cast<GotoStmt>(&S)) {
@@ -177,9 +183,10 @@ void Watched::Body::takeAddress(const Expr *E) {
             !isa<ArraySubscriptExpr, clang::StringLiteral, PredefinedExpr>(E);
 }
 
-/// Returns true if the variables of D can be registered with the allocator by a
-/// guard variable declared after D, whose lifetime must cover all their
-/// accesses.
+/// Returns true if the variables that \p D declares can be registered with the
+/// run-time allocator. That is done by declaring a guard variable after \p D,
+/// whose cleanup function unregisters them, so the guard's lifetime must cover
+/// all accesses to the variables.
 bool Watched::Body::takesGuard(const Declared &D,
                                const TokenBuffer &Tokens) const {
   if (!ScopesTakeGuards || !isa<CompoundStmt>(D.Parent))
@@ -220,7 +227,9 @@ void Watched::Body::dropUnguardable(const TokenBuffer &Tokens) {
     for (const VarDecl *V : Own)
       Addressed.erase(V);
   }
-  // Leaving the scope of a variable-length array also frees later allocas.
+  // Do not register the results of alloca() if a size argument has side
+  // effects, or if the function has a variable-length array, because leaving
+  // the array's scope also frees the memory from later alloca() calls.
   if (llvm::any_of(Allocas, [&](const Stmt *Call) {
         return HasVLA ||
                cast<CallExpr>(Call)->getArg(0)->HasSideEffects(
@@ -236,7 +245,8 @@ void Watched::Body::dropUnguardable(const TokenBuffer &Tokens) {
   }
 }
 
-/// Returns the call graph nodes during which the program may exit.
+/// Returns the call graph nodes of the functions that may be on the stack when
+/// the program exits.
 static llvm::BitVector findEndingFunctions(UnitCFAs &CFAs) {
   const CallGraph &Graph = CallGraph::get(CFAs);
   const auto MayExit = [](const CallExpr *Call) {
@@ -272,9 +282,11 @@ Code Watched::function(StringRef OpName) {
   return ("__transver_watched_" + OpName).str();
 }
 
-/// An indirect call is matched by comparing its target with named functions.
-/// Keeps only heap functions and functions that the unit refers to, since
-/// naming any other would add a link-time dependency.
+/// Removes possible callees from the site \p S of an indirect call. The
+/// instrumentation compares the call's target with the address of each function
+/// that the automaton names, and each such reference is a link-time dependency.
+/// Therefore only heap functions and functions that the unit already refers to
+/// are kept.
 static void narrow(Site &S, const ASTContext &Context) {
   auto IsRemote = [&](StringRef Name) {
     const FunctionDecl *F = functionNamed(Name, Context);
@@ -328,13 +340,14 @@ Code Watched::guard(const VarDecl &V) {
                                     Unit.Fresh.renamed(V.getName().str())));
 }
 
-/// Wraps Expression in a declaration, which is allowed where a statement is
-/// not.
+/// Returns a dummy variable declaration that evaluates \p Expression, for
+/// positions where a declaration is allowed but a statement is not.
 Code Watched::evaluated(const Code &Expression) {
   return c::statements("int __transver_told$0 = $1;", ++Count, Expression);
 }
 
-/// Makes the address of V escape, so that the optimizer keeps V in memory.
+/// Returns a call that makes the address of \p V escape, so that the optimizer
+/// keeps \p V in memory.
 Code Watched::keepInMemory(const VarDecl &V) const {
   return c::call(function("stays"), address(V));
 }
@@ -356,7 +369,9 @@ bool unregister(const VarDecl &V, UnitWeave &Unit) {
   const TokenIndex Name = Unit.Tokens.indexOf(V.getLocation());
   while (At < Name && !Unit.Tokens[At].is(tok::kw_register))
     ++At;
-  // Without the keyword, `register *p;` would not be a declaration.
+  // Among other cases, keep `register` in a parameter such as `register *p`,
+  // which has the implicit type int and would not be a declaration without the
+  // keyword.
   if (V.hasAttr<AsmLabelAttr>() || At >= Name || Name == Unit.Tokens.size() ||
       (Parameter && Unit.Tokens[At + 1].is(tok::star)))
     return false;
@@ -462,8 +477,9 @@ void Watched::addSites(const Body &B, const CFA &C, std::vector<Site> &Sites) {
     };
     Own.push_back(std::move(S));
   }
-  // Clear the stack before exit: stale pointers in the padding of its frames
-  // would hide leaks.
+  // Clear the unused stack before a call of `exit`. Stale pointers could
+  // otherwise survive in the padding of the stack frames of `exit` and hide
+  // leaks.
   for (const Edge &E : C.Edges) {
     const FunctionDecl *Callee =
         UsesLeakCheck && E.Op.K == Operation::Kind::Call

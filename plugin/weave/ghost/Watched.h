@@ -28,7 +28,7 @@
 
 namespace transver {
 
-/// Removes the `register` specifier from V so that its address can be taken.
+/// Removes the `register` specifier from \p V so that its address can be taken.
 /// Returns false if that is impossible.
 bool unregister(const clang::VarDecl &V, UnitWeave &Unit);
 
@@ -37,22 +37,28 @@ public:
   Watched(UnitWeave &Unit, UnitCFAs &CFAs);
   ~Watched();
 
-  /// Returns the run-time function that implements the set operation OpName.
+  /// Returns the name of the run-time allocator's function that implements \p
+  /// OpName, an operation on a set of memory blocks such as HAS or WITHIN.
   static Code function(llvm::StringRef OpName);
 
-  /// True if S only duplicates what the allocator tracks: that an allocation is
-  /// retained, or what a pool allocator does within its own memory. May remove
-  /// alternatives from S.
+  /// Returns true if the site \p S needs no instrumentation because the
+  /// run-time allocator makes it unnecessary. That holds if \p S only marks an
+  /// allocation as retained, or tracks the blocks that a user-specified pool
+  /// allocator hands out from its own memory. May also remove unnecessary
+  /// transitions from \p S.
   bool isNeedless(Site &S) const;
 
-  /// Adds the edits and sites that register the variables of function I.
+  /// Instruments the function with index \p I, whose CFA is \p C, so that it
+  /// registers its variables with the run-time allocator. Adds token edits and
+  /// entries of \p Sites for this.
   void prepare(unsigned I, const CFA &C, std::vector<Site> &Sites);
 
-  /// True if any local variable or frame was registered.
+  /// Returns true if the instrumentation registers any local variable or stack
+  /// frame with the run-time allocator.
   bool registersLocals() const { return Count != 0; }
 
-  /// The definitions for the start and the end of the output; the latter may be
-  /// empty.
+  /// Return the definitions for the start and for the end of the output. The
+  /// result of epilogue() may be empty.
   Code prologue() const;
   Code epilogue() const;
 
@@ -63,7 +69,10 @@ private:
   void registerDeclarations(const Body &B, bool MayEnd, bool HasStatics);
   void addSites(const Body &B, const CFA &C, std::vector<Site> &Sites);
   Code address(const clang::VarDecl &V) const;
-  /// Returns a declaration that registers Object, or V, until the scope ends.
+  /// Returns the declaration of a guard variable that keeps an object
+  /// registered with the run-time allocator until the end of the scope. The
+  /// object is given by \p Object, the code for its address and size, or as the
+  /// variable \p V.
   Code guard(llvm::StringRef Kind, const Code &Object);
   Code guard(const clang::VarDecl &V);
   Code evaluated(const Code &Expression);
@@ -75,7 +84,9 @@ private:
   std::vector<Body> Bodies; ///< The stack objects of each function.
   /// For each function, whether it may be on the stack when the program exits.
   llvm::BitVector MayEnd;
-  unsigned Count = 0; ///< The number of names generated.
+  /// The number of helper variables generated so far, used to make their names
+  /// unique.
+  unsigned Count = 0;
 };
 
 } // namespace transver

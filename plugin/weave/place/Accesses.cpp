@@ -40,8 +40,9 @@ const Expr *pointerOrIndex(const Expr *E) {
 void writeBefore(FunctionWeave &W, const SiteList &Sites, Frame &F) {
   for (const Site *S : Sites)
     for (const Code &Line : W.Write.statements(S)) {
-      // Check `p` only once in `p->a + p->b`, unless the automaton has state
-      // and could observe the difference.
+      // Drop duplicate checks, so that `p` is checked only once in `p->a +
+      // p->b`. Keep them if the automaton has variables or a state variable,
+      // because it could then observe how often it runs.
       const bool Counts = !W.Unit.Automata[S->Automaton]->Locals.empty() ||
                           !W.Unit.GhostsOf[S->Automaton].State.empty();
       if (Counts || F.Before.empty()) {
@@ -71,7 +72,8 @@ void weaveConversion(FunctionWeave &W, const Expr *E, const Expr *Operand,
         Sites, "no code can be inserted around the converted value");
   if (!IsRepeatable && !W.Temps.canDeclare(Operand->getType(), U))
     return W.Outcomes.refuse(Sites, getTemporaryFailure(U));
-  // Wrap the operand, so that the conversion applies to the wrapped value.
+  // Insert the checks around the operand rather than around the conversion, so
+  // that the conversion is still applied to the operand's value afterwards.
   Form F;
   F.Value = W.FormBuilder.hold(Operand, U, !IsRepeatable, F.Steps);
   F.Steps.append(
@@ -108,7 +110,8 @@ void weaveElvisConversion(FunctionWeave &W, const BinaryConditionalOperator &E,
 
 void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
                  bool MayHoist, ExprInfo &I) {
-  // Wrap the pointer or the index, so that the result is still an lvalue.
+  // Insert the checks around the pointer or the index rather than around the
+  // whole access, so that the access is still an lvalue.
   const Expr *Pointer = pointerOrIndex(E);
   const auto *Subscript = dyn_cast<ArraySubscriptExpr>(E);
   const Expr *Base = Subscript ? Subscript->getBase() : nullptr;
@@ -128,8 +131,9 @@ void weaveAccess(FunctionWeave &W, const Expr *E, Use U, const SiteList &Sites,
       });
     });
   };
-  // The operands of `p[i]` are unsequenced. If the check uses `p`, wrap `p`; if
-  // `i` is used too or has side effects, wrap the whole access.
+  // The operands of `p[i]` are unsequenced. If the check uses `p`, insert it
+  // around `p`. If the check also uses `i`, or `i` has side effects, insert it
+  // around the whole access.
   bool UsesBase = Base && Uses(Base);
   bool IsWhole =
       UsesBase && (Uses(Pointer) || W.Program.InfoOf.lookup(Pointer).Writes);

@@ -76,8 +76,8 @@ bool reactAlike(const Site &A, const Site &B) {
   return true;
 }
 
-/// Spells `case 1:` or `case 1 ... 3:`, or `default:` for a default or null
-/// label.
+/// Returns the C code for the switch label \p Label, such as `case 1:` or `case
+/// 1 ... 3:`. Returns `default:` if \p Label is the default label or null.
 Code labelOf(const SwitchCase *Label, const ASTContext &Context) {
   const auto Value = [&](const Expr *E) -> Code {
     llvm::APSInt Number;
@@ -180,8 +180,10 @@ void takeConditionLines(FunctionWeave &W, const Expr *Cond, const Stmt *S,
   collectAtoms(Cond, Atoms);
   bool IsAtomic = Atoms.size() == 1 && Atoms[0] == Cond->IgnoreParenImpCasts();
 
-  // Each atomic condition has its own sites. Group them by outcome and
-  // automaton; a group becomes one statement if all its sites react alike.
+  // Each atomic condition (an operand of `&&`, `||` or `!`) has its own sites
+  // to instrument. Group the sites by branch outcome and by automaton. If all
+  // sites of a group take the same transitions, one statement serves for the
+  // whole group.
   std::map<std::pair<bool, unsigned>, SiteList> Groups;
   for (const Expr *Atom : Atoms) {
     auto Found = W.Sites.OnCondition.find(Atom);

@@ -23,8 +23,9 @@ struct Written {
   const VarDecl *Variable = nullptr;
 };
 
-/// Returns true if \p E may read an object in \p W. \p IsPrivate tests whether
-/// a variable can be modified only by name.
+/// Returns true if \p E may read one of the modified objects that \p W
+/// describes. \p IsPrivate returns true for a variable that cannot be modified
+/// through a pointer or by a callee.
 bool reads(const Expr *E, const Written &W,
            llvm::function_ref<bool(const VarDecl *)> IsPrivate) {
   if (!W.Anything && !W.Variable)
@@ -102,7 +103,9 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
     return;
   Whole = Whole->IgnoreParenImpCasts();
   if (isa<ArraySubscriptExpr>(Whole) || Whole->isLValue())
-    return; // The operands of an lvalue are saved along with the lvalue.
+    // The pointer and index inside an lvalue are saved when the lvalue itself
+    // is instrumented.
+    return;
   llvm::SmallVector<std::pair<const Alternative *, UsedCaptures>, 2> Users;
   for (const Reaction &R : S.Reactions)
     for (const Alternative &Alt : R.Alternatives)
@@ -111,8 +114,10 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
         Users.push_back({&Alt, Used});
   if (Users.empty())
     return;
-  // If the check precedes the operation, the direct operands are saved anyway
-  // (Forms.h). Captured subexpressions inside them may still change.
+  // Own holds the direct operands of the operation. If the check precedes the
+  // operation, they are stored in temporaries anyway where necessary (Forms.h).
+  // Captured subexpressions inside them may still change and need their own
+  // temporaries.
   llvm::SmallPtrSet<const Expr *, 4> Own;
   Written Writes;
   bool IsDeclaration = Op.K == Operation::Kind::Declare;
@@ -120,7 +125,8 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
     for (const Stmt *Child : Whole->children())
       if (const auto *Operand = dyn_cast_or_null<Expr>(Child))
         Own.insert(Operand->IgnoreParenImpCasts());
-  // Evaluated lazily, because it traverses all operands.
+  // Tests whether any operand has side effects. This traverses all operands, so
+  // it is done only on demand.
   auto OperandsWrite = [&] {
     return IsDeclaration ? Whole->HasSideEffects(W.Context)
                          : llvm::any_of(Own, [&](const Expr *Operand) {
@@ -165,8 +171,9 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
     C.IsLValue = IsLValue;
     C.Sites.push_back(&S);
   };
-  // CPAchecker substitutes a capture textually into an assumption, which is
-  // then evaluated in the state after the edge.
+  // With CPAchecker's semantics of automata, a captured operand is substituted
+  // textually into an assumption, which is evaluated in the state after the CFA
+  // edge. Such an operand must not be saved beforehand.
   auto IsReadLater = [&](const Alternative &Alt, const UsedCaptures &Used,
                          unsigned N) {
     return W.Unit.Automata[S.Automaton]->usesCPAcheckerSemantics() &&

@@ -35,9 +35,10 @@ Code asArgument(const FunctionWeave &W, const Expr *Operand) {
   return c::tokens(W.Unit.RangeOf.of(Operand));
 }
 
-/// Returns a call of a compiler overflow builtin that computes the result and
-/// checks it at once, for output that is executed. Returns empty code if no
-/// builtin applies.
+/// Returns code that performs the arithmetic operation \p E and checks it for
+/// overflow in one step, using a compiler builtin such as
+/// `__builtin_add_overflow`. This is for output that is executed rather than
+/// verified. Returns empty code if no builtin applies.
 Code buildBuiltinCheck(FunctionWeave &W, const Expr *E, const Site &S,
                        const Arith &A) {
   const bool IsNeg = A.Kind == ArithKind::Neg;
@@ -75,8 +76,9 @@ Code buildBuiltinCheck(FunctionWeave &W, const Expr *E, const Site &S,
       Left, c::call(Name, {W.Program.textOf(A.Left), Right, Place.Argument})));
 }
 
-/// Returns a call of a generated function that checks and performs the
-/// operation. Used where no temporary can be declared.
+/// Returns a call of a generated function that checks the arithmetic operation
+/// \p A for overflow and then performs it. Used where no temporary can be
+/// declared.
 Code buildHelperCheck(FunctionWeave &W, const Site &S, const Arith &A) {
   const ASTContext &Context = W.Context;
   const char *const Results[] = {"a + b", "a - b",  "a * b", "a / b",
@@ -102,15 +104,16 @@ Code buildHelperCheck(FunctionWeave &W, const Site &S, const Arith &A) {
 
 /// Returns true if an action of \p S uses the result of the operation.
 bool needsResult(UnitWeave &Unit, const Site &S) {
-  // When `{$1 = f()}` matches `if (f())`, `$1` also denotes the result.
+  // A numbered capture may denote the result too: when the pattern `{$1 = f()}`
+  // matches `if (f())`, `$1` is bound to the call itself.
   return S.NeedsValue || (S.E->Op.K != Operation::Kind::Declare &&
                           namesCapture(Unit, S, [&](unsigned N, const Expr *E) {
                             return !N || (E && E == S.E->Op.Node);
                           }));
 }
 
-/// Instruments an operation that is not an lvalue with the sites before and
-/// after it.
+/// Instruments one operation whose result is not an lvalue, by inserting the
+/// automata's code that must run before and after the operation.
 class CheckedOperation {
 public:
   CheckedOperation(FunctionWeave &W, const Expr *E, Use U,
@@ -118,7 +121,8 @@ public:
   void weave(ExprInfo &I);
 
 private:
-  /// What a check reads of the object that the operation updates.
+  /// Which value of the object that the operation modifies a check reads: none,
+  /// the old value or the new value.
   enum class Reads { Nothing, ItsValue, NewValue };
   Reads readsOf(const Site *S, bool *IsLocated = nullptr) const;
   /// Returns true if the only instrumentation is an overflow check that can be
@@ -148,10 +152,13 @@ private:
   bool IsVolatile = false; ///< LValue must be read only once.
   bool AllRepeatable = true;
   bool ValueIsUsed = U.ValueUsed && !E->getType()->isVoidType();
-  /// True if the first operand's comma expression was merged into this one.
+  /// True if the comma expression generated for the first operand was merged
+  /// into the comma expression for this operation.
   bool TookForm = false;
   llvm::SmallDenseMap<const Expr *, Code, 4> Held;
-  /// The saved LValue, and the temporary for its old value.
+  /// Target is code for LValue that can be evaluated repeatedly. OldValue is
+  /// the temporary that holds the value of LValue before the operation, if one
+  /// is needed.
   Code Target, OldValue;
   const OperandText Text = [this](const Expr *X) { return textOf(X); };
 };
@@ -176,15 +183,18 @@ CheckedOperation::CheckedOperation(FunctionWeave &W, const Expr *E, Use U,
   } else if (Unary) {
     Values.push_back(Unary->getSubExpr());
   }
-  // Order the sites so that the validity of the updated object is checked
-  // before it is read, and its old value before the new one is computed.
+  // Order the checks of an object that the operation updates. Checks that do
+  // not read the object, such as that of its validity, come first, then checks
+  // of its old value, and last checks of its new value.
   if (LValue && Given.size() > 1) {
     Before.clear();
     for (const Reads Rank : {Reads::Nothing, Reads::ItsValue, Reads::NewValue})
       llvm::copy_if(Given, std::back_inserter(Before),
                     [&](const Site *S) { return readsOf(S) == Rank; });
   }
-  // Never split an atomic update into a read and a write.
+  // An object that may change concurrently is read only once, into a temporary.
+  // Atomic objects are excluded, because an atomic update must never be split
+  // into a read and a write.
   IsVolatile = LValue && !IsAddress &&
                (LValue->getType().isVolatileQualified() ||
                 W.Program.mayChangeConcurrently(LValue)) &&
@@ -225,7 +235,8 @@ bool CheckedOperation::plainFits(Arith &A) const {
 /// after it if this operation is the whole statement.
 bool CheckedOperation::asStatements(ExprInfo &I) {
   if (After.empty() && U.isFirst() && AllRepeatable) {
-    // Code longer than this many characters moves into a shared helper.
+    // A check that is longer than this many characters is moved into a helper
+    // function, which several sites can share.
     constexpr size_t Longest = 180;
     for (const Site *S : Before) {
       Code Line = W.Write.statement(*S);
@@ -249,7 +260,8 @@ bool CheckedOperation::asStatements(ExprInfo &I) {
   return I.Woven = I.Replaced = true;
 }
 
-/// Tries to wrap only the lvalue, which is enough for logging a write:
+/// Tries to instrument only the modified lvalue and leave the rest of the
+/// operation unchanged. That is enough for logging a write, as in
 /// `*log(&a[i++]) = f()`.
 bool CheckedOperation::asWrapper(ExprInfo &I) {
   if (!LValue || !After.empty() || U.MustHoist || Before.size() != 1 ||
@@ -269,7 +281,9 @@ Code CheckedOperation::textOf(const Expr *X) const {
   for (const Expr *Key : {X, X->IgnoreParenImpCasts()})
     if (const auto Found = Held.find(Key); Found != Held.end())
       return Found->second;
-  // An argument captured before its implicit conversion has its own temporary.
+  // Look for a temporary that holds X up to implicit conversions. Exclude a
+  // call argument that was captured before its implicit conversion, because the
+  // unconverted value is stored in a separate temporary.
   for (const auto &[Operand, Value] : Held)
     if (Operand->IgnoreParenImpCasts() == X->IgnoreParenImpCasts() &&
         (!isa<CallExpr>(E) || Operand->getType() == X->getType() ||
@@ -319,7 +333,9 @@ bool CheckedOperation::holdOperands(Form &F) {
          readOnce(F);
 }
 
-/// Reads LValue into OldValue, after the checks that do not use its value.
+/// Adds steps to \p F that run the checks that do not need the value of LValue,
+/// and then read LValue into the temporary OldValue. Returns false if a
+/// remaining check needs the address of LValue.
 bool CheckedOperation::readOnce(Form &F) {
   while (!Before.empty() && readsOf(Before[0]) == Reads::Nothing) {
     F.Steps.append(W.Write.calls(Before[0], "T", Text));
@@ -336,7 +352,8 @@ bool CheckedOperation::readOnce(Form &F) {
   return true;
 }
 
-/// Returns the operation applied to the saved operands.
+/// Returns the code for the original operation, with its operands replaced by
+/// the temporaries that hold them.
 Code CheckedOperation::rebuilt(Form &F) const {
   Codes Of;
   for (const Expr *Operand : Values)
@@ -372,9 +389,9 @@ Code CheckedOperation::rebuilt(Form &F) const {
   return OldValue;
 }
 
-/// Makes \p F evaluate the operation and then run the instrumentation that
-/// follows it. Returns false if that is impossible, after reporting it as
-/// unsupported.
+/// Extends \p F so that it evaluates the operation and then runs the
+/// instrumentation that must follow the operation. If that is impossible,
+/// reports the instrumentation as unsupported and returns false.
 bool CheckedOperation::addAfter(Form &F) {
   const bool IsKept = ValueIsUsed || llvm::any_of(After, [&](const Site *S) {
                         return needsResult(W.Unit, *S);
@@ -401,8 +418,9 @@ void CheckedOperation::weave(ExprInfo &I) {
     W.Outcomes.woven(*Before[0], "V");
     I.Woven = I.Replaced = true;
   };
-  // Nested helper calls nest parentheses, and compilers allow only about 250
-  // levels.
+  // Each nested call of a checking function adds a level of parentheses, and
+  // compilers allow only about 250 levels, so use such calls only up to a
+  // limited depth.
   if (W.Unit.isNative() && !U.MustHoist &&
       (I.Depth < MaxNestedParentheses || !U.hasBlock()) && plainFits(A))
     if (const Code Call = buildBuiltinCheck(W, E, *Before[0], A);
@@ -428,7 +446,8 @@ void CheckedOperation::weave(ExprInfo &I) {
     F.Steps.append(W.Write.calls(Before, "T", Text));
     F.Value = rebuilt(F);
   } else {
-    // Hoist the operands' checks, then repeat the uninstrumented tokens.
+    // Move the checks inside the operands in front of the whole operation, and
+    // follow them with the operation's original, uninstrumented tokens.
     SmallVector<const Expr *, 4> Parts = Values;
     if (LValue)
       Parts.push_back(LValue);
@@ -437,8 +456,9 @@ void CheckedOperation::weave(ExprInfo &I) {
     F.Value = F.Steps.empty() ? c::tokens(R) : W.Unit.Fresh.text(R);
     F.Steps.append(W.Write.calls(Before, "C", Text));
   }
-  // Clang 14 gives an atomic assignment the atomic type and accepts it only as
-  // an arithmetic operand.
+  // Clang 14 gives an assignment to an atomic object the atomic type, and
+  // accepts its value only as an arithmetic operand, so subtract 0 to obtain a
+  // plain value.
   if (const auto *Atomic = E->getType()->getAs<AtomicType>();
       Atomic && ValueIsUsed)
     F.Value = c::quote("(($0)(($1) - 0))",

@@ -7,8 +7,9 @@ using namespace clang;
 
 namespace transver {
 
-/// Inserts the instrumentation for the declaration of \p V into its
-/// initializer, because no statement can follow its declarator.
+/// Inserts the instrumentation for the declaration of \p V into the variable's
+/// initializer. Used where no statement can follow the declarator, as for `a`
+/// in `int a = f(), b;`.
 static void weaveBetween(FunctionWeave &W, const VarDecl *V,
                          const SiteList &Sites, Frame &Fr) {
   const Expr *Init = V->getInit();
@@ -17,8 +18,9 @@ static void weaveBetween(FunctionWeave &W, const VarDecl *V,
                         !V->getType()->isArrayType();
   SiteList Others;
   for (const Site *At : Sites)
-    // The initialization flag can be updated before the statement, since
-    // nothing can test it before the variable is declared.
+    // Ghost state such as the variable's initialization flag can be updated
+    // before the whole statement, since nothing can test it before the variable
+    // is declared.
     if (At->Upkeep && !HasValue)
       Fr.Before.append(W.Write.statements(At));
     else
@@ -51,7 +53,8 @@ void StatementWalk::visitDeclStmt(const DeclStmt *S, Frame &Fr) {
     }
     const auto *V = dyn_cast<VarDecl>(D);
     if (!V) {
-      // A check before the declaration could not refer to this type.
+      // If the statement declares a struct, union or enum, later checks may
+      // refer to that type and so cannot be moved before the statement.
       Fr.CanInsert &= !isa<TagDecl>(D);
       continue;
     }
@@ -65,7 +68,9 @@ void StatementWalk::visitDeclStmt(const DeclStmt *S, Frame &Fr) {
     if (IsLocal || V->getType()->isVariablyModifiedType())
       Expressions.visitType(V->getType(), {&Fr, false, true});
     W.Program.Scope.push_back(V);
-    // In `T *p = f(n + sizeof *p)`, a hoisted check could not refer to `p`.
+    // If the initializer mentions the variable itself, as in `T *p = f(n +
+    // sizeof *p)`, its checks cannot be moved before the declaration, where `p`
+    // is not in scope.
     if (V->getInit() && IsLocal && Fr.CanInsert) {
       TokenRange R = W.Unit.RangeOf.of(V->getInit());
       for (TokenIndex I = R.Begin; I < R.End; ++I)

@@ -15,9 +15,10 @@ constexpr c::Fixed EndOfParts{
 #include "transver/end-of-parts.inc"
 };
 
-/// With separate compilation, arranges for the last unit that is finalized to
-/// call \p End, the handler of site \p S. Shared libraries are finalized after
-/// their users.
+/// In a separately compiled program, arranges for the function \p End, which
+/// performs the end-of-program check of the site \p S, to be called by
+/// whichever translation unit is finalized last. Shared libraries are finalized
+/// after their users.
 void weavePartEnd(FunctionWeave &W, const Site &S, const Code &End,
                   bool HasQuickExit) {
   UnitWeave &Unit = W.Unit;
@@ -78,7 +79,8 @@ Codes weaveProgramEnd(FunctionWeave &W, ArrayRef<Site> AtEnd) {
     Unit.End.Registers.push_back("atexit");
   if (HasQuickExit())
     Unit.End.Registers.push_back("at_quick_exit");
-  // Register at the start of main: the first handler registered runs last.
+  // Register the end-of-program check at the very start of `main`, because the
+  // exit handler that is registered first runs last.
   Codes Lines;
   for (const std::string &Register : Unit.End.Registers) {
     const Code Call = c::call(Register, End);

@@ -35,7 +35,8 @@ static bool isTypedef(QualType T, const ASTContext &Context) {
 
 ExprInfo ExpressionWalk::visitType(QualType T, Use U) {
   ExprInfo I;
-  // Array bounds inside a typedef were evaluated at the typedef.
+  // Stop at a typedef name: the array sizes in a typedef were evaluated where
+  // the typedef is declared.
   for (;;) {
     if (isTypedef(T, W.Context))
       return I;
@@ -67,8 +68,9 @@ ExprInfo ExpressionWalk::visitThrough(const Expr *E, const Expr *Inner, Use U) {
   auto Sites = W.Sites.BeforeNode.find(E);
   bool IsWoven = Sites != W.Sites.BeforeNode.end() && Done.insert(E).second;
   bool IsLoad = IsWoven && Cast && Cast->getCastKind() == CK_LValueToRValue;
-  // Save a captured value outside the check of its load, because that check
-  // replaces the tokens of the lvalue.
+  // If the loaded value must also be saved in a temporary for an automaton's
+  // action, postpone that until the load has been instrumented, because
+  // instrumenting the load replaces the tokens of the lvalue.
   const Expr *Bare = IsLoad ? Inner->IgnoreParenImpCasts() : nullptr;
   std::optional<Operands::Capture> Later;
   if (auto Found =

@@ -12,8 +12,9 @@ Code Forms::hold(const Expr *E, Use U, bool MustHold, Codes &Steps) {
     return Program.textOf(E);
   }
   Code Value = c::tokens(Unit.RangeOf.of(E));
-  // Merge the first operand's comma expression into this one, so that the
-  // output for `((a + b) + c) + ...` does not nest deeply.
+  // If E is the first operand and was itself rewritten to a comma expression,
+  // move the steps of that expression into Steps, so that the output for `((a +
+  // b) + c) + ...` does not nest deeply.
   if (const auto Found = Placed.find(stripWithoutTokens(E));
       Steps.empty() && Found != Placed.end() &&
       Unit.Edits.take(Unit.RangeOf.of(Found->first), Found->second.Edit)) {
@@ -32,8 +33,9 @@ Code Forms::holdLValue(const Expr *E, Use U, bool MustHold, Codes &Steps) {
     return Program.textOf(E);
   }
   const Expr *Bare = E->IgnoreParens();
-  // Splitting an lvalue into its parts would lose instrumentation that wraps
-  // the whole element or array.
+  // If instrumentation already surrounds a whole array element or array, saving
+  // its pointer and index separately would lose that instrumentation. Save the
+  // address of the lvalue instead.
   const auto IsWrapped = [&](const Expr *X) {
     return Unit.Edits.isReplaced(Unit.RangeOf.of(X));
   };
@@ -53,7 +55,8 @@ Code Forms::holdLValue(const Expr *E, Use U, bool MustHold, Codes &Steps) {
   }
   if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(Bare)) {
     const Expr *Base = Subscript->getBase(), *Index = Subscript->getIdx();
-    // `i[a]` is evaluated in source order.
+    // Evaluate the array and the index in source order, which puts the index
+    // first in `i[a]`.
     bool BaseFirst = Subscript->getLHS() == Base;
     Code BaseText, IndexText;
     auto HoldBase = [&] {

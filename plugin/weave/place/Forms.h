@@ -32,14 +32,15 @@ public:
   Forms(Operands &Program, BlockTemporaries &Temps)
       : Program(Program), Unit(Program.Unit), Temps(Temps) {}
 
-  /// Returns a spelling of \p E that can be repeated: its own tokens, or a
-  /// temporary whose assignment is appended to \p Steps. \p MustHold forces a
-  /// temporary unless \p E is a constant.
+  /// Returns code for the value of \p E that can be evaluated several times:
+  /// either the tokens of \p E, or a temporary whose assignment is appended to
+  /// \p Steps. \p MustHold forces a temporary unless \p E is a constant.
   Code hold(const clang::Expr *E, Use U, bool MustHold, Codes &Steps);
   Code holdLValue(const clang::Expr *E, Use U, bool MustHold, Codes &Steps);
 
-  /// Replaces \p E by \p F. The parent expression may later merge \p F into its
-  /// own form.
+  /// Replaces \p E in the output by the comma expression \p F. The parent
+  /// expression may later merge the steps of \p F into its own comma
+  /// expression.
   void place(const clang::Expr *E, const Form &F);
   bool isPlaced(const clang::Expr *E) const { return Placed.count(E); }
   /// Prevents the temporaries and checks inside \p E from being moved out into
@@ -49,12 +50,14 @@ public:
     ChecksIn.erase(E);
   }
 
-  /// Sets the hoistable checks of \p E to those of its subexpressions \p Parts.
+  /// Records in ChecksIn that \p E contains the checks of its subexpressions \p
+  /// Parts, so that the checks can later be moved in front of \p E.
   void passChecks(const clang::Expr *E,
                   llvm::ArrayRef<const clang::Expr *> Parts);
 
-  /// For each expression that keeps its tokens and only has checks prepended,
-  /// as in `(check(a, b), a + b)`: those checks, in evaluation order.
+  /// Maps an instrumented expression to the checks inside it, in evaluation
+  /// order. Contains only expressions whose output consists of checks followed
+  /// by the original tokens, as in `(check(a, b), a + b)`.
   llvm::DenseMap<const clang::Expr *, Codes> ChecksIn;
   /// Expressions that are already parenthesized in the source.
   llvm::DenseSet<const clang::Expr *> InParens;

@@ -15,20 +15,27 @@ struct Frame {
   const clang::Stmt *S = nullptr;
   const clang::Stmt *Parent = nullptr; ///< The statement that contains S.
   const clang::Stmt *Labels = nullptr; ///< The first label of S, or null.
-  /// The frame that declares the temporaries.
+  /// The enclosing statement before which temporaries are declared. Usually
+  /// this is the frame itself; null if no temporaries can be declared.
   Frame *TempOwner = nullptr;
   bool CanInsert =
       false; ///< True if the current expression runs once per execution of S.
   /// True if a side effect in S precedes the current expression.
   bool ImpureSeen = false;
-  /// True if S gives a statement expression its value.
+  /// True if S is the last statement of a GNU statement expression and so
+  /// provides its value.
   bool IsValue = false;
-  bool WithPragmas = false; ///< The pragmas directly before S apply to S.
-  /// The number of the unit's pragmas and file changes (LayoutEvent) that must
-  /// stay before the inserted code. They include pragmas that are statements of
-  /// their own.
+  /// True if the pragmas directly before S apply to S, so that code must be
+  /// inserted before them.
+  bool WithPragmas = false;
+  /// The number of pragmas and file changes (LayoutEvent), counted from the
+  /// start of the translation unit, that must stay in front of any code
+  /// inserted before S. They include pragmas that are statements by themselves,
+  /// such as standalone OpenMP directives.
   unsigned EventsBefore = 0;
-  Codes Temps, Before, After; ///< Lines to insert around S.
+  /// The lines to insert around S: the declarations of temporaries, the
+  /// statements before S, and the statements after S.
+  Codes Temps, Before, After;
   /// The spellings of the first NumEmitted lines of Before, for dropping
   /// duplicate checks.
   llvm::StringSet<> Emitted;
@@ -62,7 +69,8 @@ struct Use {
   /// Returns true if the expression is evaluated exactly once per execution of
   /// its statement, so that it can be checked before or after the statement.
   bool isOnce() const { return F && !Conditional && F->CanInsert; }
-  /// Returns true if isOnce() holds and no side effect precedes the expression.
+  /// Returns true if the expression is evaluated exactly once per execution of
+  /// its statement, and no side effect of that statement precedes it.
   bool isFirst() const { return isOnce() && !F->ImpureSeen; }
 };
 

@@ -20,7 +20,9 @@ bool matchesLabel(const Site &S) {
          (llvm::all_of(S.Reactions, IsLabelTrigger) && !S.Reactions.empty());
 }
 
-/// Returns true if the actions of \p S can run in a helper without arguments.
+/// Returns true if the code for the site \p S refers to nothing that is local
+/// to the instrumented function, so that it can run in a helper function
+/// without arguments.
 bool namesNoLocals(const Site &S) {
   return !S.Inst && !S.Upkeep &&
          llvm::all_of(S.Reactions, [](const Reaction &R) {
@@ -111,8 +113,8 @@ void weaveFunction(UnitWeave &Unit, SiteTemplates &Templates, const CFA &C,
                    ArrayRef<Site> Sites, ArrayRef<Site> AtEnd) {
   const FunctionDecl &F = *C.Function;
   FunctionWeave W{Unit, F, Templates};
-  // Reserve space to avoid rehashing. This many nodes are typically visited per
-  // site.
+  // Reserve space in the maps of AST nodes to avoid rehashing. Nodes is the
+  // typical number of AST nodes visited per instrumented operation.
   constexpr unsigned Nodes = 8;
   W.Program.InfoOf.reserve(Nodes * Sites.size());
   Unit.RangeOf.expect(Nodes * Sites.size());
@@ -127,14 +129,15 @@ void weaveFunction(UnitWeave &Unit, SiteTemplates &Templates, const CFA &C,
   StatementWalk Walk(W);
   for (const ParmVarDecl *Parameter : F.parameters()) {
     W.Program.Scope.push_back(Parameter);
-    // Array bounds of parameters are evaluated where no temporary can be
-    // declared.
+    // Visit the array sizes in the parameter's type without a statement
+    // context, because they are evaluated where no temporary can be declared.
     Walk.Expressions.visitType(Parameter->getOriginalType(), Use());
   }
   if (Unit.Shadow) {
     Unit.Shadow->Scope = &W.Program.Scope;
     for (const auto &[Statement, Lines] : Unit.Shadow->Lines.AtBody) {
-      // Reset the ghosts before any check at the same position.
+      // Put the code that resets a loop's ghost variables before any check that
+      // is inserted at the same position.
       Codes &Own = W.Sites.BodyLines[Statement];
       Own.insert(Own.begin(), Lines.begin(), Lines.end());
     }

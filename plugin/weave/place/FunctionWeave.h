@@ -29,16 +29,18 @@
 
 namespace transver {
 
-/// The sites of a function, indexed by the AST node at which they are placed.
+/// The sites of a function (the operations at which an automaton must act),
+/// indexed by the AST node at which their code is inserted.
 struct SitesByPlace {
   llvm::DenseMap<const clang::Stmt *, SiteList> BeforeNode, AfterNode,
       OnCondition;
   llvm::DenseMap<const clang::Stmt *, SiteList> OnReturn, OnSwitch, OnStatement;
   llvm::DenseMap<const clang::VarDecl *, SiteList> OnDeclaration;
   SiteList OnEntry, OnImplicitReturn;
-  /// Lines already generated for the beginning of a statement.
+  /// For each statement, the lines of instrumentation that have already been
+  /// generated and are to be inserted at its beginning.
   llvm::DenseMap<const clang::Stmt *, Codes> BodyLines;
-  /// The statements that contain sites.
+  /// The statements that contain an operation to instrument.
   llvm::DenseSet<const clang::Stmt *> Interesting;
   bool HasStatementExpressions = false;
 
@@ -62,21 +64,25 @@ struct FunctionWeave {
   Forms FormBuilder{Program, Temps};
 };
 
-/// Weaves \p Sites into the function of \p C. \p AtEnd are the sites that run
-/// after all exit handlers; they are passed for one function of the unit,
-/// normally main.
+/// Inserts the instrumentation for \p Sites into the function whose CFA is \p
+/// C. \p AtEnd are the sites that run at the end of the program, after all exit
+/// handlers; they are passed for only one function of the unit, normally
+/// `main`.
 void weaveFunction(UnitWeave &Unit, SiteTemplates &Templates, const CFA &C,
                    llvm::ArrayRef<Site> Sites, llvm::ArrayRef<Site> AtEnd = {});
 
-/// Instruments the operation \p E after its operands have been visited, and
-/// updates \p I, the summary of \p E. Defined in CheckedOperations.cpp.
+/// Inserts the instrumentation \p Before and \p After around the operation \p
+/// E, whose operands must have been visited already. Updates \p I, which
+/// summarizes the side effects and the instrumentation in \p E. Defined in
+/// CheckedOperations.cpp.
 
 void weaveOperation(FunctionWeave &W, const clang::Expr *E, Use U,
                     const SiteList &Before, const SiteList &After, ExprInfo &I);
 
 // Accesses, loads and conversions (Accesses.cpp).
 
-/// Inserts the code of \p Sites as statements before the statement of \p F.
+/// Generates the instrumentation for \p Sites as statements, to be inserted
+/// before the program statement F.S.
 void writeBefore(FunctionWeave &W, const SiteList &Sites, Frame &F);
 /// Instruments the pointer or index of the lvalue \p E. The checks go before
 /// the enclosing statement if \p MayHoist is set and that preserves the
@@ -98,12 +104,16 @@ void weaveElvisConversion(FunctionWeave &W,
 
 // Captured operands (Captures.cpp).
 
-/// Records which operands must be saved in temporaries for \p S.
+/// Marks the operands that the automaton's actions at the site \p S use and
+/// that cannot simply be evaluated again, so that holdCapture() saves them in
+/// temporaries.
 void requestCaptures(FunctionWeave &W, const Site &S);
 /// Saves the visited expression \p E in a temporary if requestCaptures() marked
 /// it.
 void holdCapture(FunctionWeave &W, const clang::Expr *E, Use U, ExprInfo &I);
-/// Returns true if an action of \p S uses a capture that satisfies \p Is.
+/// Returns true if an action at the site \p S uses a captured operand (`$1`,
+/// `$2`, ...) for which \p Is returns true. \p Is receives the number and the
+/// expression of the capture.
 bool namesCapture(UnitWeave &Unit, const Site &S,
                   llvm::function_ref<bool(unsigned, const clang::Expr *)> Is);
 
@@ -113,25 +123,30 @@ bool namesCapture(UnitWeave &Unit, const Site &S,
 /// true if its value is also used, as in `E ?: b`.
 void weaveCondition(FunctionWeave &W, const clang::Expr *E, Use U,
                     const SiteList &Sites, bool IsValueNeeded);
-/// Turns the sites of \p Cond, the controlling expression of \p S, into
-/// statements at the start of a branch or after a loop where possible, and
-/// removes them from the pending sites.
+/// Where possible, instruments the outcomes of \p Cond, the condition of the
+/// `if` or loop \p S, with statements at the start of a branch or after the
+/// loop. The sites that are handled this way are removed from W.Sites, so that
+/// the condition itself is not instrumented for them.
 void takeConditionLines(FunctionWeave &W, const clang::Expr *Cond,
                         const clang::Stmt *S, Frame &F);
-/// Instruments the selection of a case by passing the controlling value to a
-/// helper.
+/// Instruments the choice of a case in the switch statement \p S. The
+/// controlling value is passed to a generated function that switches over the
+/// same labels and runs the instrumentation for each case.
 void weaveSwitch(FunctionWeave &W, const clang::SwitchStmt *S, Frame &F);
 
 // Function entry, return and program end (EntryExit.cpp).
 
-/// Arranges for \p AtEnd to run after all exit handlers. Returns the lines to
-/// insert at the start of main.
+/// Arranges for the instrumentation of the sites \p AtEnd to run at the end of
+/// the program, after all exit handlers. Returns the lines to insert at the
+/// start of `main`.
 Codes weaveProgramEnd(FunctionWeave &W, llvm::ArrayRef<Site> AtEnd);
-/// Inserts \p First and the entry sites at the start of \p Body. Returns true
-/// if it opened a block that the caller must close.
+/// Inserts the lines \p First, followed by the instrumentation for the
+/// function's entry, at the start of the function body \p Body. Returns true if
+/// this opened a block that the caller must close.
 bool weaveEntry(FunctionWeave &W, const clang::CompoundStmt *Body, Codes First);
-/// Inserts the sites of the return statement \p S after its value has been
-/// visited.
+/// Inserts the instrumentation for the return statement \p S, whose returned
+/// expression must have been visited already. \p IsPure is true if that
+/// expression has neither side effects nor instrumentation.
 void weaveReturn(FunctionWeave &W, const clang::ReturnStmt *S, bool IsPure,
                  Frame &F);
 

@@ -26,8 +26,9 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
     return finishStandaloneDirective(S, Fr);
   const Stmt *Body = S->getRawStmt();
   if (const auto *Loop = dyn_cast<OMPLoopBasedDirective>(S)) {
-    // The associated loops must keep their canonical form and stay perfectly
-    // nested.
+    // OpenMP requires the loops of a loop directive to be in canonical form and
+    // perfectly nested, so no code can be inserted into their headers or
+    // between them.
     const Stmt *Parent = S;
     Codes Around;
     for (unsigned Count = Loop->getLoopsNumber(); Count; --Count) {
@@ -52,15 +53,17 @@ void StatementWalk::visitOpenMP(const OMPExecutableDirective *S, Frame &Fr) {
     return visitStmt(Body, Parent);
   }
   if (isa<OMPAtomicDirective>(S)) {
-    // An atomic update must keep its form, so check it before the directive.
+    // OpenMP allows only certain statement forms after `#pragma omp atomic`, so
+    // insert the checks before the directive.
     Use Ahead = Use{&Fr, false, false}.mustHoist();
     if (const auto *Block = dyn_cast<CompoundStmt>(Body)) {
       for (const Stmt *Child : Block->body())
         if (const auto *E = dyn_cast<Expr>(Child)) {
           const bool Seen = Fr.ImpureSeen;
           Expressions.visit(E, Ahead);
-          // In `v = x; x += e;`, the update must not depend on `v`, so the
-          // write to `v` does not prevent hoisting.
+          // In `v = x; x += e;`, OpenMP forbids the update of `x` to depend on
+          // `v`. The write to `v` therefore does not prevent moving the
+          // update's checks before the directive.
           if (const auto *Read = dyn_cast<BinaryOperator>(E->IgnoreParens());
               Read && Read->getOpcode() == BO_Assign &&
               Read->getLHS()->IgnoreParenImpCasts() ==
@@ -110,9 +113,10 @@ static Code headerText(FunctionWeave &W, const ForStmt &S) {
       "for ($0", c::list({Type, W.Unit.Fresh.text({For + 2, Close + 1})}, " "));
 }
 
-/// Handles the sites on the condition of an OpenMP loop. The condition only
-/// determines the iteration count and is not evaluated per iteration. The loop
-/// therefore terminates, but its branches cannot be instrumented.
+/// Records the outcome for the sites on \p Cond, the condition of an OpenMP
+/// loop, without instrumenting them. OpenMP uses the condition only to compute
+/// the iteration count and does not evaluate it in each iteration. Termination
+/// checks therefore hold, and all other checks are reported as unsupported.
 static void keepCondition(FunctionWeave &W, const Expr *Cond) {
   for (const Site *At : W.Sites.OnCondition.lookup(Cond->IgnoreParenImpCasts()))
     if (W.Unit.Automata[At->Automaton]->Property == EndFormula)

@@ -9,8 +9,10 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Returns the statement, if one is needed, that removes the variables from
-/// index \p First of the current scope from the memory log.
+/// Returns the statement that removes local variables from the log of memory
+/// writes (weave/ghost/MemoryLog.h) when their scope ends. It covers the
+/// variables in W.Program.Scope from index \p First on. Returns no statement if
+/// none of them can be in the log.
 Codes unlogVariablesFrom(FunctionWeave &W, size_t First) {
   const ArrayRef<const VarDecl *> Scope = W.Program.Scope;
   const Code Forget =
@@ -18,8 +20,9 @@ Codes unlogVariablesFrom(FunctionWeave &W, size_t First) {
   return Forget.empty() ? Codes() : Codes{c::statement(Forget)};
 }
 
-/// Inserts the sites at the start of an `else if` into its condition, so that
-/// long chains do not become nested blocks.
+/// Inserts the instrumentation \p Begins, which must run at the start of the
+/// `else if` statement \p S, into the condition of \p S. Inserting it as a
+/// statement would turn a long `else if` chain into deeply nested blocks.
 void beginElseIf(FunctionWeave &W, const IfStmt *S, const SiteList &Begins) {
   const TokenRange R = W.Unit.RangeOf.of(S->getCond());
   const Form F{W.Write.calls(Begins, "C"), c::tokens(R)};
@@ -51,8 +54,9 @@ void finish(FunctionWeave &W, Frame &Fr) {
       !Fr.IsValue)
     Braces = true;
   TokenIndex First = R.Begin, Last = R.End - 1;
-  // Put the opening brace and the temporaries on one line. If the statement is
-  // itself a labeled declaration, another declaration is valid there too.
+  // Put the opening brace, if any, and the declarations of the temporaries on
+  // one line. If the statement is itself a labeled declaration, no brace is
+  // needed, since other declarations are then valid after the label too.
   const Code Opening =
       c::list({Braces ? "{" : "", c::list(Fr.Temps, " ")}, " ");
   const auto *Block = dyn_cast<CompoundStmt>(Fr.Parent);

@@ -27,8 +27,9 @@ Code BlockTemporaries::temporary(QualType Type, Use U) {
   Code Declared;
   if (Named && Named->getIdentifier() &&
       isUnnameableBefore(*Named, Statement)) {
-    // Try the canonical type. If that cannot be spelled either, add a typedef
-    // next to the type's definition.
+    // The type's name cannot be used before the statement, so try the canonical
+    // type. If that cannot be named there either, add a typedef next to the
+    // type's definition.
     QualType Plain = Context.getCanonicalType(Type);
     Named = namedBy(Plain);
     Declared = !Named || !isUnnameableBefore(*Named, Statement)
@@ -131,7 +132,8 @@ bool BlockTemporaries::canDeclare(QualType Type, Use U) const {
   if (!Tag && (StringRef(Text).contains("(unnamed") ||
                StringRef(Text).contains("(anonymous")))
     return false; // For example, an unnamed type in a function's parameters.
-  // Temporaries precede the statement, which may itself define the type.
+  // Temporaries are declared before the statement, so their type must not be
+  // one that the statement itself defines.
   TokenRange Statement = Unit.RangeOf.of(U.F->TempOwner->S);
   if (Tag) {
     if (Tag->getDefinition())
@@ -186,8 +188,10 @@ bool BlockTemporaries::canHold(const Expr *E, Use U) const {
 }
 
 bool BlockTemporaries::hasHoldableAddress(const Expr *E, Use U) const {
-  // A pointer to a VLA has a type that cannot be repeated, but a pointer to an
-  // element does not have that problem. Vector elements have no address.
+  // Saving the address helps for an element of a variable-length array (VLA):
+  // the type of a pointer to the VLA cannot be written again for a temporary,
+  // but the type of a pointer to an element can. Vector elements are excluded,
+  // because they have no address.
   const Expr *Bare = E->IgnoreParens();
   const auto *Unary = dyn_cast<UnaryOperator>(Bare);
   return ((Unary && Unary->getOpcode() == UO_Deref) ||

@@ -17,8 +17,10 @@ namespace transver {
 
 /// A temporary that holds a value.
 struct HeldValue {
-  Code Value;             ///< A primary expression for the stored value.
-  Code Store;             ///< The assignment, with a hole for the value.
+  Code Value; ///< A primary expression for the stored value.
+  /// The assignment to the temporary, with a placeholder for the value to
+  /// store.
+  Code Store;
   bool IsPointer = false; ///< True if the temporary is a pointer to the value.
   Code store(const Code &E) const { return c::fill(Store, E); }
 };
@@ -29,11 +31,13 @@ public:
   explicit BlockTemporaries(const Operands &Program)
       : Program(Program), Unit(Program.Unit), Context(Unit.Context) {}
 
-  /// Declares a temporary before the statement of \p U and returns its name.
+  /// Declares a temporary of type \p Type before the statement that contains
+  /// the expression context \p U, and returns the temporary's name.
   Code temporary(clang::QualType Type, Use U);
   /// Declares a temporary for the value of \p E, which has type \p Type.
   HeldValue keep(const clang::Expr *E, clang::QualType Type, Use U);
-  /// Returns true if a temporary of type \p Type can be declared for \p U.
+  /// Returns true if a temporary of type \p Type can be declared for an
+  /// expression that is evaluated in the context \p U.
   bool canDeclare(clang::QualType Type, Use U) const;
 
   /// Returns true if the lvalue \p E can be evaluated once and used repeatedly,

@@ -10,8 +10,8 @@ namespace transver {
 
 class StatementWalk;
 
-/// Visits the operands of an expression, then weaves the expression's own
-/// sites.
+/// Traverses expressions in evaluation order. Instruments the operands of an
+/// expression first, and then the expression itself.
 class ExpressionWalk {
 public:
   ExpressionWalk(FunctionWeave &W, StatementWalk &Statements)
@@ -42,7 +42,8 @@ private:
   llvm::DenseSet<const clang::Expr *> RangeInits;
 };
 
-/// Creates a Frame for each statement and inserts the code collected in it.
+/// Traverses the statements of a function. For each statement, collects the
+/// code to insert around it in a Frame, and then inserts that code.
 class StatementWalk {
 public:
   explicit StatementWalk(FunctionWeave &W) : W(W) {}
@@ -62,7 +63,8 @@ private:
   void visitDeclStmt(const clang::DeclStmt *S, Frame &F);
   void visitFor(const clang::ForStmt *S, Frame &F);
   void visitOpenMP(const clang::OMPExecutableDirective *S, Frame &F);
-  /// Inserts the collected lines before the standalone directive \p S.
+  /// Inserts the lines in F.Before in front of \p S, an OpenMP directive that
+  /// has no associated statement.
   void finishStandaloneDirective(const clang::OMPExecutableDirective *S,
                                  Frame &F);
   /// Visits the header of an OpenMP loop. \p Around holds the headers of the
@@ -70,10 +72,12 @@ private:
   void visitCanonicalLoop(const clang::ForStmt *S, Frame &F, Codes &Around);
 
   FunctionWeave &W;
-  /// For each enclosing target of `continue` or `break`, the number of locals
-  /// in scope at its start.
+  /// For each enclosing statement that `continue` or `break` can target, the
+  /// number of local variables that are in scope at the start of that
+  /// statement.
   std::vector<size_t> ContinueScopes, BreakScopes;
-  unsigned EventsBefore = 0; ///< Frame::EventsBefore for the next frame.
+  /// The value of Frame::EventsBefore for the next statement to be visited.
+  unsigned EventsBefore = 0;
   /// The first label of the next statement, or null.
   const clang::Stmt *FirstLabel = nullptr;
 

@@ -16,8 +16,9 @@ constexpr c::Fixed NativeC{
 #include "transver/native.inc"
 };
 
-/// Attributes for a runtime function: overridable, and exempt from the
-/// compiler's function instrumentation.
+/// The attributes for a function of the generated runtime. They make it a weak
+/// symbol that can be overridden, and exempt it from the compiler's function
+/// instrumentation.
 constexpr const char *Weak =
     "__attribute__((weak, visibility(\"default\"), noinline, cold, "
     "no_instrument_function))";
@@ -34,9 +35,9 @@ Code nativePart(StringRef Part, const ASTContext &Context) {
                              {"IFABORT", IfBare("if (__transver_rt_abort)")}});
 }
 
-/// The signature of an explanation function (utils/runtime/explain.h). The
-/// parameters are named a, b, ...; `$0` and `$1` stand for the signed and
-/// unsigned integer type.
+/// The signature of a runtime function that helps explain a violation
+/// (utils/runtime/explain.h). The parameters are named a, b, and so on. In
+/// Parameters, `$0` stands for `long long` and `$1` for `unsigned long long`.
 struct ExplainFunction {
   const char *Result, *Name, *Parameters;
 };
@@ -66,8 +67,9 @@ constexpr ExplainFunction ExplainFunctions[] = {
      "const char *f"},
 };
 
-/// Declares the explanation functions. If \p Defined is set, those that the
-/// unit does not define get empty definitions.
+/// Returns declarations of the runtime functions that explain a violation. If
+/// \p Defined is true, the functions that the unit does not define get weak,
+/// empty definitions instead.
 Code explainFunctions(bool Defined, const ASTContext &Context) {
   Codes Lines;
   if (!Context.getLangOpts().C99)

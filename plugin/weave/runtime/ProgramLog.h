@@ -24,7 +24,8 @@
 
 namespace transver {
 
-/// Reserves the log's identifiers, which must be the same in all units.
+/// Reserves the identifiers of the shared memory log in \p Fresh, because they
+/// must be the same in all translation units.
 void reserveProgramLogNames(Names &Fresh);
 
 /// Returns the weak definitions of the log, which every unit contains.

@@ -1,5 +1,6 @@
-/* Default values for the holes (code/Fixed.h) that several files here share.
- * They let the tests compile each file on its own. */
+/* Default values for the placeholders (code/Fixed.h) that several of the C
+ * templates in this directory use. They let the tests compile each template on
+ * its own. */
 #pragma once
 #define WORD __UINTPTR_TYPE__ /* An address as an integer. */
 #define SIZE __SIZE_TYPE__
@@ -8,6 +9,7 @@
 #define ADDRESS any_address /* Returns a nondeterministic address. */
 #define OWN __thread        /* The storage class of per-thread variables. */
 #define WEAK __attribute__((weak))
-/* SET is the name prefix of a block set. */
+/* The placeholder SET stands for the name prefix of a set of memory blocks. It
+ * needs no default value. */
 int any_truth(void);
 WORD any_address(void);

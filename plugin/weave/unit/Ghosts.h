@@ -14,10 +14,14 @@
 
 namespace transver {
 
-/// The C expressions that denote the ghosts of one automaton.
+/// The C expressions for the ghost variables that hold the variables and the
+/// current state of one automaton.
 struct Ghosts {
-  llvm::StringMap<Code> Locals; ///< Keyed by the name in the automaton.
-  /// The state variable; empty if none is needed.
+  /// The ghost variable for each automaton variable, keyed by the name that the
+  /// automaton uses.
+  llvm::StringMap<Code> Locals;
+  /// The variable that holds the automaton's current state. Empty if the state
+  /// is known statically everywhere.
   Code State;
   /// True if the state variable is a bit set of states. A run-time monitor
   /// cannot choose between transitions nondeterministically, so it takes all of
@@ -36,12 +40,14 @@ inline bool isThreadLocal(const Local &L) {
   return !L.Storage.empty() && !isAuto(L);
 }
 
-/// Returns true if \p A is nondeterministic: some state has several transitions
-/// and is not USEFIRST.
+/// Returns true if automaton \p A is nondeterministic: some state has several
+/// transitions and is not declared USEFIRST, which would select the first
+/// matching one.
 bool hasForks(const Automaton &A);
 
-/// Returns why \p A cannot be tracked as a set of states, or an empty string if
-/// it can.
+/// Returns the reason why the nondeterministic automaton \p A cannot be
+/// monitored at run time by keeping a bit set of its possible states. Returns
+/// an empty string if it can be.
 const char *checkStateSetSupport(const Automaton &A);
 
 } // namespace transver

@@ -12,7 +12,8 @@ Code Helpers::function(StringRef Stem, const Code &ResultType,
     return c::statements("static $0 $1($2) $3", ResultType, Name,
                          Parameters.empty() ? "void" : Parameters, Body);
   };
-  // The key uses the stem as a placeholder name; no real definition has it.
+  // Look for an identical function. The lookup key is the whole definition with
+  // Stem in place of the function's name, which no real definition uses.
   Code &Name = Known[Named(Stem).str()];
   if (Name.empty()) {
     Name = Fresh.fresh(Stem);

@@ -8,26 +8,31 @@
 
 namespace transver {
 
-/// The ghosts of a FOR EACH LOOP or FOR EACH FUNCTION automaton at one loop or
-/// function. Created by weave/ghost/Shadows.h.
+/// The ghost variables and generated code that an automaton declared FOR EACH
+/// LOOP or FOR EACH FUNCTION has for one particular loop or function. Created
+/// by weave/ghost/Shadows.h.
 struct Instance {
   const Place *P = nullptr;
   Ghosts G;
-  Codes Save;    ///< The statements that save the program state (SAVE).
+  Codes Save; ///< The statements that save the program state (SAVE).
   /// The program state differs from the saved one (DIFFERS) if any of these
   /// conditions holds.
   Codes Differs;
-  /// In the native profile, the condition under which the schedule saves the
-  /// state (weave/ghost/Schedule.cpp).
+  /// The condition under which the current iteration is scheduled to save the
+  /// program state (weave/ghost/Schedule.cpp). Set only if the output is
+  /// executed rather than verified.
   Code Due;
-  /// Replaces a NONDET() that decides whether to save. If empty, such a
-  /// NONDET() is expanded like any other.
+  /// The code for the automaton's nondeterministic choice, NONDET(), of whether
+  /// to save the program state. If empty, the default code from
+  /// Shadows::choice() is used.
   Code Choice;
   /// Declarations to insert before the loop or at the start of the function.
   Codes Declarations;
-  Codes Resets; ///< Statements that reset the ghosts on entry.
-  /// The ghosts that are local variables, under their output names. Helper
-  /// functions receive them by address.
+  /// The statements that reset the ghost variables when the loop is entered.
+  Codes Resets;
+  /// The ghost variables that are declared as local variables of the
+  /// instrumented function, with the names that they have in the output.
+  /// Generated helper functions receive them by address.
   std::vector<Local> OfFunction;
   /// The number of variables that this loop or function takes from the shared
   /// pool of shadow copies, by type.
@@ -38,7 +43,8 @@ struct Instance {
     std::string Name;
     Code Text;
     clang::QualType Type;
-    /// The condition under which it is initialized and may be read.
+    /// The condition under which the value is initialized and may be read.
+    /// Empty if it can always be read.
     Code IfAssigned;
   };
   std::vector<Shown> State;

@@ -22,13 +22,15 @@ class Ledger {
 public:
   Ledger(UnitWeave &Unit, const clang::FunctionDecl &F) : Unit(Unit), F(F) {}
 
-  /// Records that \p S was woven. \p Form is the letter of the instrumentation
-  /// form (weave/place/FunctionWeave.h).
+  /// Records that the site \p S was instrumented. \p Form is a letter that says
+  /// how the code was inserted, such as "S" for a separate statement (see
+  /// weave/place/FunctionWeave.h).
   void woven(const Site &S, const char *Form);
   /// Records that \p S holds without instrumentation, for the given reason.
   void holds(const Site &S, llvm::StringRef Reason);
-  /// Diagnoses that \p Sites cannot be woven exactly. Sites that already have
-  /// an outcome are skipped.
+  /// Reports that \p Sites cannot be instrumented without changing the
+  /// program's behavior, for the given reason. Sites whose outcome is already
+  /// recorded are skipped.
   void refuse(llvm::ArrayRef<const Site *> Sites, llvm::StringRef Reason);
   /// Marks \p S as handled without reporting it, because it has no effect or
   /// another site covers it.

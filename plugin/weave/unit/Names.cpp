@@ -76,8 +76,9 @@ std::string Names::nameTag(const TagDecl &Tag, EditSet &Edits) {
 
 void Names::rename(TokenIndex At, StringRef To) {
   Renamed[At] = To.str();
-  // Labels have their own name space, so this renaming must not affect printed
-  // types or members.
+  // Record the new name for use in types and members that Clang prints. Exclude
+  // the label `ERROR`: labels have their own name space, so a type or member of
+  // that name must keep it.
   const IdentifierInfo *II = Tokens[At].getIdentifierInfo();
   if (II && II->getName() != "ERROR")
     RenamedIdentifiers[II->getName()] = To.str();
@@ -172,8 +173,8 @@ private:
   }
 };
 
-/// Collects the occurrences of variables, enumerators and typedefs that have
-/// the name of one of CalledFunctions.
+/// Collects the occurrences of variables, enumerators and typedefs whose name
+/// conflicts with a function that the instrumentation calls (CalledFunctions).
 class OtherUseFinder : public Visitor {
 public:
   bool VisitVarDecl(VarDecl *D) override { return add(D, D->getLocation()); }
@@ -295,7 +296,8 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
     for (const char *Name : NamesOfRuntime)
       if (isInternal(Name, Context))
         Consider(Name);
-  // The generated definitions must call the library's abort.
+  // Rename a static `abort` of the input, because the generated stubs for error
+  // functions must call the C library's `abort`.
   if (isInternal("abort", Context))
     Consider("abort");
   bool HasErrorLabel = Fresh.isUsed("ERROR");
@@ -325,7 +327,8 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
     auto Found = NewNames.find(F->getName());
     if (Found == NewNames.end() || !Done.insert(F->getCanonicalDecl()).second)
       continue;
-    // Weak, because another unit may define it under the same new name.
+    // With separate compilation the stub is weak, because another unit may
+    // define the function under the same new name.
     Epilogue.push_back(c::list({IsPart ? "__attribute__((weak))" : "",
                                 defineAbortingStub(*F->getMostRecentDecl(),
                                                    Found->second, Context)},
@@ -352,8 +355,9 @@ bool isUsableAsErrorFunction(StringRef Name, const ASTContext &Context) {
   return Found;
 }
 
-/// In GCC, `__float128` is a typedef name and cannot be combined with
-/// `_Complex`. Use the mode attribute instead, as glibc's headers do.
+/// Replaces `_Complex __float128` by a typedef that uses the `mode` attribute,
+/// as glibc's headers do. In GCC, `__float128` is a typedef name and cannot be
+/// combined with `_Complex`.
 static void replaceComplexFloat128(const TokenBuffer &Tokens, Names &Fresh,
                                    EditSet &Edits) {
   std::string Name;

@@ -53,7 +53,8 @@ SourceLocation locationOf(const Site &S, const FunctionDecl &F) {
   SourceLocation Loc = placeOf(S.E->Op);
   if (Loc.isValid())
     return Loc;
-  if (S.Inst && S.Inst->P->Loop) // The loop has no operation of its own.
+  // The edge has no source location of its own, so use that of its loop.
+  if (S.Inst && S.Inst->P->Loop)
     return S.Inst->P->Loop->getBeginLoc();
   if (S.Inst && S.Inst->P->IsLoop && S.E->Statement)
     return S.E->Statement->getBeginLoc();

@@ -32,7 +32,8 @@ TokenIndex findExternalDeclStart(const TokenBuffer &Tokens, TokenIndex At) {
 std::string declareValue(QualType Type, StringRef Name, UnitWeave &Unit) {
   std::string Text = Unit.Fresh.renamed(declare(Type, Name, Unit.Context));
   if (const TagDecl *Tag = tagless(Type)) {
-    // Clang prints such a type as `struct (unnamed) *t`; substitute a real tag.
+    // Clang prints a type without a tag as `struct (unnamed) *t`, which is not
+    // valid C. Give the type a tag and use that.
     size_t Open = std::min(Text.find("(unnamed"), Text.find("(anonymous"));
     size_t Close = Text.find(')', Open);
     if (Close != std::string::npos)

@@ -40,8 +40,9 @@ class Shadows;
 
 /// The function whose reachability the verifier checks.
 constexpr const char *ReachError = "reach_error";
-/// Implements NONDET() in the native profile. It makes choices for the monitor
-/// and is separate from the program's inputs.
+/// The function that implements an automaton's nondeterministic choice,
+/// NONDET(), in output that is executed rather than verified. These choices are
+/// separate from the program's inputs.
 constexpr const char *ChooseFunction = "__transver_choose";
 
 /// Generates calls of the primitives that report a violation, choose
@@ -51,12 +52,14 @@ class PrimitiveEmitter {
 public:
   explicit PrimitiveEmitter(Profile Prof) : IsNative(Prof == Profile::Native) {}
 
-  /// Reports a violation. Only the native profile uses the location string \p
-  /// Where.
+  /// Returns the call that reports a violation. \p Where, a string with the
+  /// source location, is passed only in output that is executed (the native
+  /// profile).
   Code error(const Code &Where) const;
   Code choice() const;
   Code stop() const;
-  /// Makes stop() use \p Call instead of `assume(0)`.
+  /// Makes stop(), which returns the code that ends an execution path, use \p
+  /// Call instead of `assume(0)`.
   void setStopCall(const Code &Call) { Stop = Call; }
 
   /// Records that the output uses the primitives in \p Uses, a bit set of
@@ -73,12 +76,15 @@ private:
 /// The coverage goals of a unit, numbered from 1.
 struct Goals {
   unsigned Count = 0;
-  llvm::BitVector Defined; ///< Goals whose marker function is defined.
+  /// For each goal, whether the function that marks it as reached is already
+  /// defined.
+  llvm::BitVector Defined;
 };
 
 /// State for detecting the end of the program.
 struct ProgramEnd {
-  Code MainDepth;          ///< The ghost that counts the active calls of main.
+  /// The ghost variable that counts the active calls of `main`.
+  Code MainDepth;
   bool CountsMain = false; ///< True if MainDepth is needed.
   /// The library functions, such as `atexit`, with which the end-of-program
   /// handler is registered.
@@ -102,13 +108,16 @@ struct UnitWeave {
   const Code AddressType = typeName(Context.getUIntPtrType(), Context);
   PrimitiveEmitter Prims{Opts.Prof};
   bool Failed = false; ///< True if an error was reported.
-  // Ghost state (weave/ghost). Each is null if no automaton uses it.
+  // The generators of the different kinds of ghost state (weave/ghost). Each
+  // pointer is null if no automaton needs that kind.
   Shadows *Shadow = nullptr;
   Blocks *BlockSets = nullptr;
   ElementSets *Elements = nullptr;
   AssignedFlags *Flags = nullptr;
-  const KnownValues *Known = nullptr; ///< Null if values are not analyzed.
-  /// Loops proved to terminate. Null if values are not analyzed.
+  /// The results of the value analysis, or null if that analysis is disabled.
+  const KnownValues *Known = nullptr;
+  /// The loops that the value analysis proves to terminate, or null if that
+  /// analysis is disabled.
   const llvm::DenseSet<const clang::Stmt *> *TerminatingLoops = nullptr;
   Goals AllGoals = {};
   ProgramEnd End = {};
@@ -124,7 +133,8 @@ struct UnitWeave {
            getProfileInfo(Opts.Prof).Syntax.Valid != nullptr;
   }
 
-  /// A cached version of transver::capturesOf().
+  /// Returns the captured operands (`$1`, `$2`, ...) that the transition \p T
+  /// uses. The result is cached.
   const UsedCaptures &capturesOf(const Transition &T) {
     auto [Known, IsNew] = Captures.try_emplace(&T);
     if (IsNew)
@@ -132,7 +142,9 @@ struct UnitWeave {
     return Known->second;
   }
 
-  /// Calls getArith() with the shift semantics that the options select.
+  /// If \p E is an integer operation that can overflow, describes it in \p A
+  /// and returns true. Calls getArith() with the semantics of shifts that the
+  /// options select.
   bool getArithmetic(const clang::Expr *E, Arith &A) const {
     A.ShiftIsValue = Opts.ShiftIsValue;
     return getArith(E, Context, A);
@@ -152,8 +164,9 @@ TokenIndex findExternalDeclStart(const TokenBuffer &Tokens, TokenIndex At);
 std::string declareValue(clang::QualType Type, llvm::StringRef Name,
                          UnitWeave &Unit);
 
-/// Defines a helper that returns the length of a null-terminated string of \p
-/// Character elements plus \p Extra, and returns the helper's name.
+/// Defines a helper function that takes a null-terminated string with the
+/// element type \p Character and returns its length plus \p Extra. Returns the
+/// helper's name, which is derived from \p Stem.
 Code lengthFunction(UnitWeave &Unit, llvm::StringRef Stem,
                     const Code &Character, const Code &Extra = {});
 

@@ -21,8 +21,8 @@ struct UsedCaptures {
   llvm::SmallVector<unsigned, 2> Numbers;
   /// The captures that occur in an ASSUME action.
   llvm::SmallVector<unsigned, 2> Assumed;
-  /// The captures whose value is read, and those whose location is queried by
-  /// ADDRESS or a similar building block.
+  /// Read lists the captures whose value is read. Located lists those whose
+  /// memory location is queried by a built-in function such as ADDRESS.
   llvm::SmallVector<unsigned, 2> Read, Located;
   bool Fits = false;
 };

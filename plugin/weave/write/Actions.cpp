@@ -35,9 +35,11 @@ void addConjuncts(const CExpr &E, SmallVectorImpl<const CExpr *> &Into) {
     addConjuncts(*Child, Into);
 }
 
-/// Translates the condition \p E that guards \p Then. If it chooses
-/// nondeterministically whether to SAVE, the native profile also saves whenever
-/// the schedule requires it.
+/// Translates \p E, the condition of an `if` in an automaton's action, to C. \p
+/// Then is the guarded statement. If \p E chooses nondeterministically whether
+/// \p Then saves the program state, the result is extended for output that is
+/// executed, so that it also holds whenever a save is scheduled
+/// (weave/ghost/Schedule.cpp).
 Code conditionOf(Firing &F, const CExpr &E, const CStmt &Then) {
   if (!chooses(E) || !saves(F, Then))
     return F.expression(E);
@@ -90,8 +92,9 @@ Code translateAssertOrAssume(Firing &F, const Action &Act, const CExpr &E) {
   const Code Condition = F.expression(E);
   if (Act.K == Action::Kind::Assert)
     return c::check(Condition, violation(F, &Act));
-  // The parameter of the assume primitive is an int, which would truncate a
-  // pointer or a wider number.
+  // Compare the condition with 0 unless it is already a truth value.
+  // `__VERIFIER_assume` takes an int, which would truncate a pointer or a wider
+  // number.
   return c::assume(isTruthValue(E) ? Condition
                                    : c::quote("($0) != 0", Condition));
 }
@@ -147,7 +150,8 @@ Code translateAsIfElse(Firing &F, ArrayRef<Action> Actions) {
                    translateStmt(F, *Do->Children[0])});
 }
 
-/// Returns the code that moves from one of the states \p From to state \p To.
+/// Returns the code that moves the automaton from one of the states \p From to
+/// the state \p To.
 Code translateStateChange(Firing &F, unsigned To, ArrayRef<unsigned> From) {
   const bool IsState = To < F.A.States.size();
   Codes Steps;
@@ -191,7 +195,8 @@ Code translateActions(Firing &F, ArrayRef<unsigned> From) {
     Steps.push_back(violation(F));
     break;
   case Transition::Target::Stop:
-    // If a set of states is tracked, the other states must keep running.
+    // If the monitor keeps a set of possible automaton states, do not end the
+    // execution, because the other states in the set must keep running.
     if (!F.G.IsSet)
       Steps.push_back(F.Unit.Prims.stop());
     break;

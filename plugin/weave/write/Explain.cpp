@@ -18,7 +18,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Escapes `%` in \p Text, which introduces a value in a message.
+/// Returns \p Text with each `%` doubled. In a message for the runtime, a
+/// single `%` starts a placeholder for a value.
 std::string escaped(StringRef Text) {
   std::string Result;
   for (char C : Text)
@@ -26,8 +27,9 @@ std::string escaped(StringRef Text) {
   return Result;
 }
 
-/// Returns the disjunct of \p E that calls the building block \p Block, or
-/// null. Such a call is false whenever \p E is.
+/// Returns the disjunct of the condition \p E that is a call of the automaton's
+/// built-in function \p Block, or null if there is none. Whenever \p E fails,
+/// that call has returned false.
 const CExpr *failingBlock(const CExpr &E, StringRef Block) {
   if (isBlock(E, Block))
     return &E;
@@ -60,8 +62,9 @@ Code nameOfAutomaton(const Firing &F) {
   return c::literal(F.Unit.Names[F.S.Automaton]);
 }
 
-/// Records an event at the current site. \p Name is the affected variable or
-/// state, and may be empty.
+/// Returns a call of the runtime function \p Function that records an event at
+/// the current source location, or empty code without explain=yes. \p Name is
+/// the affected variable or state of the automaton, and may be empty.
 Code emitEvent(Firing &F, StringRef Function, StringRef Name) {
   if (!F.Unit.Opts.Explain)
     return {};
@@ -81,8 +84,10 @@ Code convertedOperand(const Firing &F, const Expr *E) {
   return c::cast(typeName(T, Context), c::parens(F.operand(E)));
 }
 
-/// Like emitValue(), but for an automaton variable, whose type is only
-/// available as a string.
+/// Returns a call that passes the value of the automaton variable \p L, which
+/// is stored in \p Ghost, to the runtime for printing. The variable's type is
+/// available only as a string. Returns empty code if the type cannot be
+/// printed.
 Code emitLocalValue(Firing &F, const Local &L, const Code &Ghost) {
   if (!L.Suffix.empty() || StringRef(L.Prefix).contains('('))
     return {};
@@ -117,15 +122,16 @@ std::string symbolOf(const Arith &A) {
                    (A.Right ? "%2" : "1");
 }
 
-/// Like sourceOf(), but without enclosing parentheses.
+/// Returns the source text of \p E without enclosing parentheses, truncated if
+/// it is long.
 std::string bareSourceOf(const Expr *E, const UnitWeave &Unit) {
   const std::string Source = sourceOf(E->IgnoreParens(), Unit);
   StringRef Bare = Source;
   return (Bare.consume_front("(") ? Bare.drop_back() : Bare).str();
 }
 
-/// Returns true if \p E can safely be evaluated for the explanation although no
-/// action uses it.
+/// Returns true if the explanation of a violation can safely evaluate the
+/// operand \p E, even though no action of the automaton evaluates it.
 bool isSafeToRead(Firing &F, const Expr *E) {
   // Accept only a variable that the operation reads anyway, and for which a
   // second read is unobservable.
@@ -167,9 +173,10 @@ private:
 
   Firing &F;
   const Expr *Matched;
-  /// Captures that the message mentions.
+  /// For each captured operand, whether the message already mentions it.
   llvm::SmallBitVector Named;
-  llvm::SmallVector<std::string, 4> Labels; ///< The labels of Values.
+  /// The names under which the entries of Values are printed.
+  llvm::SmallVector<std::string, 4> Labels;
 };
 
 void Explanation::add(StringRef Name, const Code &Value) {
@@ -210,7 +217,8 @@ std::string Explanation::expandMessage(StringRef Message) {
     Message = Message.drop_front(Plain);
     if (Message.empty())
       break;
-    // Placeholders of CPAchecker's automata.
+    // Expand `$location`, `$line` and `$rawstatement`, the placeholders that
+    // CPAchecker's automata use.
     if (const bool IsLocation = Message.consume_front_insensitive("$location");
         IsLocation || Message.consume_front_insensitive("$line")) {
       Text += IsLocation ? "line " : "";
@@ -302,7 +310,8 @@ std::string Explanation::describeCondition(const CExpr &E) {
     if (Leaf.K != CExpr::Kind::Call ||
         getBlockSubject(Leaf.Operands[0]->Text) != BlockSubject::Type)
       return false;
-    // Print a type limit as a number if it expands to a literal.
+    // Print a query about a type, such as MAX($1), as a number if it expands to
+    // a literal.
     Firing AtSite = F;
     AtSite.Helper = nullptr;
     const std::string Limit = AtSite.expression(Leaf).str();

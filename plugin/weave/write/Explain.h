@@ -28,8 +28,9 @@
 
 namespace transver {
 
-/// Returns code that explains and reports the failure of \p Assertion or, if
-/// that is null, the error target of F.Alt.
+/// Returns code that explains and reports a violation. The violation is the
+/// failure of \p Assertion or, if \p Assertion is null, that the current
+/// transition F.Alt leads to an error state.
 Code emitExplainedViolation(Firing &F, const Action *Assertion);
 
 /// Returns code that reports a violation with the message \p Phrase. \p Values
@@ -38,14 +39,19 @@ Code emitExplainedError(Firing &F, Codes Values, llvm::StringRef Phrase);
 
 // Calls that record events in the runtime. All are empty without explain=yes.
 
-/// Records an assignment to the automaton's \p Variable, unless that is empty.
+/// Returns a call that tells the runtime about an assignment to the automaton
+/// variable \p Variable. Returns empty code if \p Variable is empty.
 Code emitAssignedEvent(Firing &F, llvm::StringRef Variable);
 Code emitEnteredEvent(Firing &F, llvm::StringRef State);
-/// Records that the program state was saved.
+/// Returns a call that tells the runtime that the program state was saved for
+/// later comparison.
 Code emitSavedEvent(Firing &F);
-/// Records a loop iteration if F.Alt compares the state with the saved copy.
+/// Returns a call that tells the runtime about a new loop iteration. Returns
+/// empty code unless the current transition F.Alt compares the program state
+/// with its saved copy.
 Code emitIterationEvent(Firing &F);
-/// Records that \p Call adds, removes or looks up a memory block.
+/// Returns a call that tells the runtime that \p Call, an operation on an
+/// automaton's set of memory blocks, adds, removes or looks up a block.
 Code emitBlockSetEvent(Firing &F, const CExpr &Call);
 
 // Utilities for built-in functions of automata that emit their own trace calls.

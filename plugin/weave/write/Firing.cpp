@@ -15,10 +15,11 @@ namespace transver {
 
 namespace {
 
-/// For an argument or the result \p E of an indirect call, returns its type in
-/// the declarations of the functions that the automaton names. This can differ
-/// from the type in the function pointer. Returns null if no cast is needed or
-/// the declarations disagree.
+/// Returns the type to cast \p E to, where \p E is a pointer argument or the
+/// result of an indirect call. This is its type in the declarations of the
+/// possible callees that the automaton names, which can differ from its type in
+/// the function pointer. Returns a null type if no cast is needed or the
+/// declarations disagree.
 QualType typeAsCalled(const Alternative &Alt, const Expr *E,
                       ASTContext &Context) {
   const CallExpr *Call = Alt.GuardedCall;
@@ -61,8 +62,10 @@ Code captureText(Firing &F, unsigned Number) {
              : c::parens(c::cast(declare(Type, "", F.Context), Value));
 }
 
-/// Translates a variable name. A helper receives local variables of the program
-/// by address, so that the read is sequenced inside the helper.
+/// Translates \p Name, a variable of the automaton or of the program, to C. A
+/// generated helper function receives a local variable of the program by
+/// address, so that the variable is read inside the helper and not when the
+/// arguments are evaluated.
 Code variableText(Firing &F, StringRef Name) {
   if (const auto Ghost = F.G.Locals.find(Name); Ghost != F.G.Locals.end())
     return Ghost->second;
@@ -80,9 +83,10 @@ Code variableText(Firing &F, StringRef Name) {
                                   F.Context.getPointerType(Type.withConst())));
 }
 
-/// Evaluates `sizeof(*$n)` using the captured type, since the argument itself
-/// may have been converted to `void *`. Returns empty code if \p E has another
-/// form.
+/// If \p E has the form `sizeof(*$n)`, returns its value as a literal, and
+/// otherwise empty code. The size is computed from the type that the captured
+/// operand has as written, since a call argument may have been converted to
+/// `void *`.
 Code pointeeSize(Firing &F, const CExpr &E) {
   if (!isPointeeSize(E))
     return {};
@@ -97,7 +101,9 @@ Code pointeeSize(Firing &F, const CExpr &E) {
          "u";
 }
 
-/// Returns the C type in which a capture is looked up in a set<int>.
+/// Returns the C integer type to which the captured operand \p B is converted
+/// when it is looked up in an automaton's `set<int>`. Returns an empty string
+/// if \p B is not an integer of at most 64 bits.
 StringRef elementType(const Binding &B, const ASTContext &Context) {
   QualType Type = B.Variable ? B.Variable->getType()
                   : B.E      ? B.E->getType()
@@ -110,8 +116,9 @@ StringRef elementType(const Binding &B, const ASTContext &Context) {
                                                     : "long long";
 }
 
-/// Translates `set[e]` or, if \p Put is not null, the assignment `set[e] =
-/// Put`.
+/// Translates \p Place, an element `set[e]` of an automaton's set variable, to
+/// C. The result tests for membership if \p Put is null, and otherwise performs
+/// the assignment `set[e] = Put`.
 Code elementText(Firing &F, const CExpr &Place, const CExpr *Put) {
   ElementSets &Sets = *F.Unit.Elements;
   const CExpr &Which = *Place.Operands[0];
@@ -157,7 +164,9 @@ Code blockText(Firing &F, const CExpr &Call) {
                             "' cannot be used here");
 }
 
-/// Returns the replacement for \p E, or nothing if \p E is already plain C.
+/// Returns the C code for the automaton expression \p E if its top-level node
+/// needs translation, as a capture or a built-in function does. Returns
+/// std::nullopt if that node is already plain C.
 std::optional<Code> substitute(Firing &F, const CExpr &E) {
   if (F.Template && dependsOnSite(E, F.G))
     return F.Template->holeFor(&E);

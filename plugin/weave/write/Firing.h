@@ -22,52 +22,64 @@ class HelperCall;
 class SiteTemplate;
 class ShapeHoles;
 
-/// The context for translating the transitions of one site to C.
+/// The context for translating an automaton's transitions to C at one site,
+/// that is, at one program operation that the automaton matches.
 struct Firing {
   Operands &Program;
   const Site &S;
   const Ghosts &G;
-  /// Overrides the spelling of operands. If empty, Program spells them.
+  /// A callback that returns the C code for an operand of the operation. If it
+  /// is empty, Program.textOf() is used.
   const OperandText &Text;
   const Alternative *Alt = nullptr;
   UnitWeave &Unit = Program.Unit;
   clang::ASTContext &Context = Unit.Context;
   const Automaton &A = *Unit.Automata[S.Automaton];
-  // Non-null only while the code for a helper function or for a cached template
-  // (Templates.h), respectively, is being generated.
+  // Helper is non-null only while the body of a helper function is being
+  // generated. Template and Shape are non-null only while code is being
+  // generated for reuse at other sites (Templates.h).
   HelperCall *Helper = nullptr;
   SiteTemplate *Template = nullptr;
   ShapeHoles *Shape = nullptr;
-  Code Where = {}; ///< In a helper, the parameter that where() returns.
-  /// The code for a GOAL target. Empty if another goal is selected.
+  /// While a helper function is generated, its parameter that holds the source
+  /// location. where() returns it.
+  Code Where = {};
+  /// The code that runs when the site is reached as a coverage goal. Empty if
+  /// the site is not a goal, or if the options select a different goal.
   Code Goal = {};
   /// The first reason why the code cannot be generated; empty on success.
   std::string Problem = {};
-  /// The conjuncts of the condition being translated, if it guards a SAVE.
+  /// The conjuncts of the condition that is being translated, if that condition
+  /// decides whether the program state is saved (SAVE). Empty otherwise.
   llvm::SmallVector<const CExpr *, 4> SaveConditions = {};
 
   /// Translates the automaton expression \p E to C.
   Code expression(const CExpr &E);
-  /// Like expression(), for a full expression whose value is unused.
+  /// Translates the automaton expression \p E to C, where \p E is a whole
+  /// statement and its value is unused.
   Code effect(const CExpr &E);
 
-  /// Returns the binding of `$Number`, which is empty if there is no such
-  /// capture.
+  /// Returns the operand that the pattern captured as `$Number`, or an empty
+  /// binding if there is no such capture.
   Binding bound(unsigned Number) const;
   /// Returns the spelling of the program expression \p E at the site.
   Code operand(const clang::Expr *E) const { return Program.textOf(E, Text); }
-  /// Makes \p Value, computed at the site, available to the generated code: as
-  /// a parameter in a helper, and unchanged otherwise.
+  /// Returns code with which the generated instrumentation can refer to \p
+  /// Value, an expression that is evaluated at the site. Inside a helper
+  /// function, this is a parameter that receives \p Value; otherwise it is \p
+  /// Value itself.
   Code pass(const Code &Value, clang::QualType Type);
-  /// Returns the site's location string in the native profile, and empty code
-  /// otherwise.
+  /// Returns the C string that describes the site's source location in
+  /// violation messages. Returns empty code unless the output is executed (the
+  /// native profile).
   Code where();
   /// Returns the loop or function whose state SAVE records and DIFFERS
   /// compares, or null if the automaton records no states (has no SHADOW).
   const Instance *shadowed() const {
     return A.Shadows.empty() ? nullptr : S.Inst;
   }
-  /// Sets Problem unless it is already set. Returns empty code.
+  /// Records \p Reason as the reason why no code can be generated, unless an
+  /// earlier reason is recorded. Returns empty code.
   Code problem(const llvm::Twine &Reason);
 };
 
@@ -80,12 +92,14 @@ public:
   /// Returns the parameter that receives \p Argument. Arguments with the same
   /// spelling share a parameter.
   Code pass(const Code &Argument, clang::QualType Type, Firing &F);
-  /// Adds a parameter that the caller has declared and named.
+  /// Adds a parameter with the complete declaration \p Parameter to the helper
+  /// function, and passes \p Argument for it.
   void add(const Code &Parameter, const Code &Argument);
   /// Defines the helper unless an identical one exists, and returns the call.
   Code finish(const Code &Body, Helpers &Shared) const;
 
-  std::string Stem; ///< The helper's name is derived from this.
+  /// The string from which the helper function's name is derived.
+  std::string Stem;
 
 private:
   Codes Parameters, Arguments;

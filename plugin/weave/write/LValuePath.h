@@ -33,21 +33,23 @@ struct LValuePath {
     const clang::ArraySubscriptExpr *S;
     /// The element size in bytes, if it is constant.
     std::optional<uint64_t> Stride;
-    /// The array length, if it is a constant that bounds the index. An array at
-    /// the end of a struct may be used as a flexible array member and has no
-    /// length.
+    /// The array length, if it is a constant that bounds the index. Not set for
+    /// an array at the end of a struct, which may be used as a flexible array
+    /// member.
     std::optional<uint64_t> Length;
   };
-  llvm::SmallVector<Index, 2> Indices; ///< In reverse source order.
-  uint64_t Offset = 0;                 ///< Sum of the member offsets, in bytes.
-  /// The size in bytes, if it is constant. For a bit-field, Offset and Size
-  /// cover the whole sequence of adjacent bit-fields.
+  /// The array subscripts in the lvalue, in reverse source order.
+  llvm::SmallVector<Index, 2> Indices;
+  uint64_t Offset = 0; ///< Sum of the member offsets, in bytes.
+  /// The size of the lvalue in bytes, if it is constant. For a bit-field,
+  /// Offset and Size cover the whole sequence of adjacent bit-fields.
   std::optional<uint64_t> Size;
   bool IsBitField = false;
   bool HasVectorElement = false; ///< True if the path subscripts a vector.
 
-  /// Returns the root pointer without pointer arithmetic and casts, or null if
-  /// the root is not a pointer.
+  /// Returns the pointer through which the lvalue is accessed (From), without
+  /// pointer arithmetic and casts. Returns null if the lvalue is not accessed
+  /// through a pointer.
   const clang::Expr *base() const;
   /// Returns the variable that contains the lvalue, or null. Looks through `*(a
   /// + i)` for an array `a`.

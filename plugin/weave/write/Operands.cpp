@@ -7,8 +7,10 @@ using namespace clang;
 
 namespace transver {
 
-/// An operand that contains checks is recomputed in every enclosing check, so
-/// it has a lower size limit than MaxRepeatedTokens.
+/// The maximum number of tokens in an operand that contains checks and is
+/// evaluated again instead of being stored in a temporary. It is lower than
+/// MaxRepeatedTokens, because such an operand is recomputed in every enclosing
+/// check.
 constexpr unsigned MaxRecomputedTokens = 8;
 
 bool isPrimary(const Expr &E) {

@@ -16,8 +16,8 @@
 
 namespace transver {
 
-/// Operands with more tokens are stored in a temporary instead of being
-/// repeated.
+/// The maximum number of tokens in an operand that a check evaluates a second
+/// time. Longer operands are stored in a temporary.
 constexpr unsigned MaxRepeatedTokens = 24;
 
 /// The side effects of an expression and the instrumentation inside it.
@@ -27,7 +27,8 @@ struct ExprInfo {
   /// The expression reads an object that may change asynchronously.
   bool Volatile = false;
   bool Woven = false; ///< The expression contains instrumentation.
-  /// The instrumentation cannot be moved in front of the expression.
+  /// True if the expression contains instrumentation that cannot be moved in
+  /// front of it.
   bool Replaced = false;
   unsigned Depth = 0; ///< The nesting depth of parentheses in the output.
   bool isPure() const { return !Writes && !Volatile && !Woven; }
@@ -48,24 +49,29 @@ struct ExprInfo {
 /// Returns true if \p E needs no parentheses when used as an operand.
 bool isPrimary(const clang::Expr &E);
 
-/// Spells the expressions and variables of one function for use in checks.
+/// Generates the C code with which checks refer to the expressions and
+/// variables of one function.
 class Operands {
 public:
   Operands(UnitWeave &Unit, const clang::FunctionDecl &F) : Unit(Unit), F(F) {}
 
-  /// Returns \p E as a primary expression: the temporary that holds it if it
-  /// was captured, and otherwise its tokens.
+  /// Returns the C code for \p E as a primary expression. If \p E was saved in
+  /// a temporary for an automaton's action, this is the temporary; otherwise it
+  /// is the source text of \p E.
   Code textOf(const clang::Expr *E) const;
-  /// Spells \p E with \p Text if that is given.
+  /// Returns the C code for \p E, using the callback \p Text if it is set and
+  /// the overload above otherwise.
   Code textOf(const clang::Expr *E, const OperandText &Text) const {
     return Text ? Text(E) : textOf(E);
   }
-  /// Spells a subexpression of an lvalue, using its temporary if it has one.
+  /// Returns the C code for \p E, a pointer or index inside an lvalue. This is
+  /// the temporary that holds \p E, if there is one.
   Code partText(const clang::Expr *E, const OperandText &Text) const;
   Code nameOf(const clang::VarDecl *V) const;
-  /// Spells the variable or enumerator \p Name as seen from the current
-  /// position, or returns empty code if there is none. Sets \p Local to its
-  /// declaration if it is a local variable, and to null otherwise.
+  /// Returns the C code for the variable or enumerator that \p Name denotes at
+  /// the current position of the traversal, or empty code if there is none.
+  /// Sets \p Local to the declaration if \p Name denotes a local variable, and
+  /// to null otherwise.
   Code lookupVariable(llvm::StringRef Name, const clang::VarDecl *&Local) const;
 
   /// Returns true if the already visited \p E is short and can be evaluated
@@ -82,17 +88,20 @@ public:
 
   UnitWeave &Unit;
   const clang::FunctionDecl &F;
-  // State of the traversal.
+  // The state of the traversal that instruments the function (weave/place).
   llvm::DenseMap<const clang::Expr *, ExprInfo> InfoOf;
   std::vector<const clang::VarDecl *> Scope; ///< The locals currently in scope.
   /// True inside an OpenMP clause, whose expressions have no tokens.
   bool InClause = false;
-  /// An operand that must be saved, because it may change before an action uses
-  /// it.
+  /// An operand that must be saved in a temporary, because it may change before
+  /// an action of the automaton uses it.
   struct Capture {
-    bool IsLValue = false; ///< The actions use it as an lvalue.
+    /// True if the automaton's actions use the operand as an lvalue.
+    bool IsLValue = false;
     llvm::SmallVector<const Site *, 1> Sites;
-    Code Text; ///< The temporary; set when the operand is visited.
+    /// The code that refers to the saved operand. Empty until the traversal has
+    /// visited the operand.
+    Code Text;
   };
   llvm::DenseMap<const clang::Expr *, Capture> Captured;
   /// Maps operands to the temporaries that hold them.

@@ -8,9 +8,10 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Returns the run-time condition under which the transition F.Alt matches:
-/// that its indirect call targets one of the named functions, or that main is
-/// in its outermost activation.
+/// Returns the run-time condition under which the current transition F.Alt
+/// applies. For an indirect call, the condition is that the callee is one of
+/// the functions that the automaton names. For a return from `main`, it is that
+/// the outermost call of `main` is returning.
 Code translateGuard(Firing &F) {
   UnitWeave &Unit = F.Unit;
   const Alternative &Alt = *F.Alt;
@@ -53,8 +54,8 @@ Code translateGuard(Firing &F) {
   return c::list(Tests, " || ");
 }
 
-/// Returns the condition under which each transition of \p R matches; empty
-/// code means true.
+/// Returns, for each transition in \p R, the run-time condition under which the
+/// transition matches. Empty code stands for a condition that is always true.
 Codes translateConditions(Firing &F, const Reaction &R) {
   Codes All;
   for (const Alternative &Alt : R.Alternatives) {
@@ -102,7 +103,8 @@ bool excludeEachOther(const Alternative &X, const Alternative &Y) {
     OS.flush();
     return std::make_pair(Text, Test.second != IsNot);
   };
-  // The tests are comparable only if the captures are bound identically.
+  // The tests of two transitions can be compared as text only if their captures
+  // (`$1`, `$2`, ...) denote the same operands.
   if (X.Bound.size() != Y.Bound.size())
     return false;
   for (size_t I = 0; I < X.Bound.size(); ++I)
@@ -118,9 +120,10 @@ bool excludeEachOther(const Alternative &X, const Alternative &Y) {
   return false;
 }
 
-/// Returns the condition for taking transition \p I of a nondeterministic
-/// state, given that no earlier one was taken. \p May is a nondeterministic
-/// choice.
+/// Returns the condition for taking transition \p I of \p R in a
+/// nondeterministic automaton state, given that no earlier transition was
+/// taken. \p When holds the condition under which each transition matches, and
+/// \p May is the code for a nondeterministic Boolean choice.
 Code getForkCondition(const Reaction &R, ArrayRef<Code> When, size_t I,
                       const Code &May) {
   Codes Others;
@@ -170,7 +173,8 @@ Code translateReaction(Firing &F, const Reaction &R) {
     if (Taken[I].empty())
       break;
   }
-  // A run-time monitor cannot choose, so it takes all matching transitions.
+  // A monitor that is executed cannot choose nondeterministically, so it takes
+  // all matching transitions.
   return IsFork && F.G.IsSet ? buildEachOf(When, Bodies)
                              : buildFirstOf(Taken, Bodies, {});
 }
@@ -182,9 +186,11 @@ Code maskOf(ArrayRef<unsigned> States) {
   return c::quote("$0ul", Bits);
 }
 
-/// Translates the reactions of an automaton that is tracked as a set of states
-/// (subset construction). Each reaction whose states are in the set runs once,
-/// and the new set is the union of the targets.
+/// Returns the code for the site F.S if the automaton is monitored by keeping
+/// the set of its possible states (subset construction). For each group of
+/// states that intersects the current set, the matching transitions run once.
+/// The new set contains their target states and the states that take no
+/// transition.
 Code translateForStateSet(Firing &F) {
   const Code &State = F.G.State;
   Codes All;

@@ -23,8 +23,8 @@ namespace transver {
 /// Returns the code that runs the automaton's matching transitions at F.S.
 Code translateReactions(Firing &F);
 
-/// Returns the actions and the state change of F.Alt, given that the automaton
-/// is in one of the states \p From.
+/// Returns the code for the actions and the state change of the current
+/// transition F.Alt, given that the automaton is in one of the states \p From.
 Code translateActions(Firing &F, llvm::ArrayRef<unsigned> From);
 
 /// Returns the code that reports the failure of \p Assertion or, if that is

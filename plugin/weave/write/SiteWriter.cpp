@@ -12,8 +12,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// If threads are sequentialized, marks \p Text, the code of \p S, as an atomic
-/// step.
+/// Returns \p Text, the instrumentation for the site \p S, with a marker that
+/// makes it one atomic step when threads are translated to sequential code.
+/// Returns \p Text unchanged if that translation is disabled.
 Code markAtomicStep(const Site &S, const Code &Text, bool IsCall,
                     const FunctionDecl &F, const UnitWeave &Unit) {
   if (!(Unit.Opts.Avoids & AvoidThreads) || Text.empty())
@@ -28,8 +29,9 @@ Code markAtomicStep(const Site &S, const Code &Text, bool IsCall,
           llvm::any_of(Alt.T->Actions, [](const Action &Its) {
             return Its.K == Action::Kind::Do || Its.K == Action::Kind::Assume;
           });
-  // A library model runs atomically, including the updates of the tracked
-  // allocations in it.
+  // A library model runs as one atomic step. Instrumentation inside it that
+  // only updates the tracked allocations or thread-local variables belongs to
+  // that step and needs no context switch of its own.
   const bool IsInStep = isModelCode(F) && !HasState && A.ElementSets.empty() &&
                         llvm::all_of(A.Locals, isThreadLocal);
   const Code Mark = c::cast("void", c::literal(S.Upkeep || (Changes && IsInStep)
@@ -106,7 +108,8 @@ Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
   if (!F.Problem.empty())
     Outcomes.refuse(&S, F.Problem);
   else if (!Tree.acts())
-    // The site only changes the state, and no state variable is kept.
+    // No code is needed: the site only changes the automaton's state, which is
+    // known statically and has no variable.
     Outcomes.settle(S);
   if (Outcomes.isSettled(S))
     return {};
@@ -116,8 +119,9 @@ Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
   return markAtomicStep(S, InRequestedForm(Tree), IsCall, Program.F, Unit);
 }
 
-/// Returns the code for the GOAL at F.S. It is empty if the site is not a goal
-/// or another goal is selected.
+/// Returns the code that runs when the coverage goal at the site F.S is
+/// reached. Returns empty code if the site is not a goal, or if the options
+/// select a different goal.
 Code SiteWriter::goal(Firing &F) {
   const unsigned Number = F.S.Goal;
   if (!Number || (Unit.Opts.Goal && Unit.Opts.Goal != Number))
@@ -185,10 +189,13 @@ Code SiteWriter::writeByShape(Firing &F, bool IsCall) {
 }
 
 Code SiteWriter::writeCall(Firing &F) {
-  // Shadow copies are local variables, which a helper cannot see.
+  // Generate the code inline where a helper function cannot be used. A helper
+  // cannot see the saved copies of the program state, which are local
+  // variables, and an external inline function must not call a static helper.
   if (F.shadowed() || (isExternalInline(Program.F) && isPlainFits(F.S, Unit)))
     return reactions(F);
-  // Pass local ghosts by address.
+  // Pass the ghost variables that are local to the instrumented function to the
+  // helper by address.
   Ghosts G = F.G;
   SmallVector<std::pair<Code, const Local *>, 2> Pointed;
   const auto PointerAt = [](size_t I) {

@@ -36,11 +36,12 @@ public:
       : Unit(Program.Unit), Program(Program), Templates(Templates),
         Outcomes(Outcomes) {}
 
-  /// Returns the code of \p S as a statement. The result is empty if the site
-  /// has no effect or is refused.
+  /// Returns the instrumentation for the site \p S as a statement. The result
+  /// is empty if the site has no effect or cannot be instrumented.
   Code statement(const Site &S);
-  /// Like statement(), but returns an expression. \p Text, if given, spells the
-  /// operands.
+  /// Returns the instrumentation for the site \p S as a void expression. The
+  /// result is empty if the site has no effect or cannot be instrumented. \p
+  /// Text, if given, returns the C code for the operands.
   Code call(const Site &S, const OperandText &Text = nullptr);
 
   /// Generate the code of several sites as statements or as expressions,
@@ -50,15 +51,17 @@ public:
   Codes calls(llvm::ArrayRef<const Site *> Sites, const char *Form,
               const OperandText &Text = nullptr);
 
-  /// How a checking helper receives the source location: its last parameter,
-  /// the matching argument, a statement that marks the parameter as used, and
-  /// the code that reports the violation.
+  /// The code with which a generated checking function receives the source
+  /// location of the check. Parameter is the function's last parameter, and
+  /// Argument is passed for it. Use is a statement that marks the parameter as
+  /// used, and Error is the code that reports the violation.
   struct HelperPlace {
     Code Parameter, Argument, Use, Error;
   };
-  /// Returns the HelperPlace for a helper that checks \p S, which must satisfy
-  /// isPlainFits(). The helper's parameters `a` and `b` are the operands of \p
-  /// A.
+  /// Returns the code that passes the source location to, and reports a
+  /// violation in, a helper function that performs the overflow check of the
+  /// site \p S. \p S must satisfy isPlainFits(). The helper's parameters `a`
+  /// and `b` must be the operands of \p A.
   HelperPlace placeForHelper(const Site &S, const Arith &A);
 
 private:

@@ -89,8 +89,9 @@ enum ShapeHole : unsigned { PlaceHole, OffsetHole, SizeHole, FirstValueHole };
 bool ShapeHoles::take(const Expr *E, const Operands &Program) {
   const ASTContext &Context = Program.Unit.Context;
   const LValuePath Path(E, Context);
-  // The lvalue must start from a variable, or from a pointer without arithmetic
-  // or array decay.
+  // Code can be shared only for an lvalue that is part of a variable, or that
+  // is accessed through a pointer which involves no pointer arithmetic or array
+  // decay.
   const bool IsPlain = Path.IsPointer
                            ? Path.From->getType()->isPointerType() &&
                                  Path.base() == Path.From->IgnoreParens() &&
@@ -109,7 +110,8 @@ bool ShapeHoles::take(const Expr *E, const Operands &Program) {
     Values.push_back(I.S->getIdx());
   }
   Values.push_back(Path.From);
-  // A zero offset is omitted from the code, so it needs its own cache entry.
+  // The generated code omits an offset of zero, so the cache key must
+  // distinguish it from other offsets.
   Key.append({Path.IsPointer, Path.IsBitField, Offset != 0,
               hasFixedSize() ? Size : 0});
   return llvm::all_of(

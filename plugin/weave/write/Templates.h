@@ -38,30 +38,38 @@ const Alternative *certainAlternative(const Site &S);
 /// and no set variables or per-loop instances, and explain=yes must be off.
 const Alternative *templateOf(const Site &S, const UnitWeave &Unit);
 
-/// The code of one transition, with holes for its site-dependent parts.
+/// The generated code of one automaton transition, with placeholders (holes)
+/// for the parts that differ between the operations that the transition
+/// matches.
 class SiteTemplate {
 public:
   /// Builds the template by calling \p Write on \p F.
   SiteTemplate(Firing F, llvm::function_ref<Code(Firing &)> Write);
 
-  /// During construction, returns the hole for \p E, or for Firing::where() if
-  /// \p E is null.
+  /// Returns the placeholder that stands for the automaton expression \p E in
+  /// the template, or for the source location of the site if \p E is null.
+  /// Called only while the template is being built.
   Code holeFor(const CExpr *E);
-  /// Instantiates the template for the site of \p F.
+  /// Returns the code for the site F.S, by filling in the template's
+  /// placeholders.
   Code fill(Firing &F) const;
 
-  /// True if the template depends only on the address and size of at most one
-  /// lvalue. LValue is the number of that capture.
+  /// DependsOnlyOnLValue is true if the template depends on nothing at a site
+  /// but the address and size of at most one captured lvalue. LValue is the
+  /// number of that capture, if there is one.
   bool DependsOnlyOnLValue = true;
   std::optional<unsigned> LValue;
 
 private:
   void noteDependencies(const CExpr &E, const Ghosts &G);
 
-  llvm::SmallVector<std::pair<const CExpr *, std::string>, 4>
-      Holes; ///< Each hole's expression and its spelling.
+  /// For each placeholder, the automaton expression that it stands for and
+  /// the text of that expression.
+  llvm::SmallVector<std::pair<const CExpr *, std::string>, 4> Holes;
   Code Tree;
-  std::string Problem; ///< A failure that applies to every site.
+  /// The reason why the transition cannot be translated at any site, or an
+  /// empty string.
+  std::string Problem;
 };
 
 /// Lets lvalues with the same structure (shape), such as `p->a` and `q->b`,
@@ -71,11 +79,13 @@ public:
   /// \p IsCall is true if the code goes into a helper function.
   explicit ShapeHoles(bool IsCall) : IsCall(IsCall) {}
 
-  /// Computes the shape of \p E. Returns false if the code for \p E cannot be
-  /// cached by shape.
+  /// Analyzes the lvalue \p E and appends a description of its structure to
+  /// Key. Returns false if the code for \p E cannot be shared with other
+  /// lvalues.
   bool take(const clang::Expr *E, const Operands &Program);
 
-  /// The cache key; equal for lvalues of the same shape.
+  /// The cache key for the generated code. It is equal for lvalues with the
+  /// same structure.
   llvm::SmallVector<uint64_t, 12> Key;
   /// True if the generated code depends on more than the lvalue's structure and
   /// therefore cannot be shared.
@@ -86,28 +96,35 @@ public:
   Code size(uint64_t Bytes);
   /// Returns the hole for the site's source location.
   static Code place();
-  /// Instantiates \p Template for this lvalue.
+  /// Returns \p Template with its placeholders replaced by the source location
+  /// \p Place and by the pointer, indices, offset and size of the analyzed
+  /// lvalue.
   Code fill(const Code &Template, const Code &Place, const Operands &Program,
             const OperandText &Text) const;
 
 private:
-  /// Returns true if the access size is part of the cache key rather than a
-  /// placeholder. It is a constant inside a helper function, and size 1 is
-  /// special because the nondeterministic offset BELOW(1) folds to 0.
+  /// Returns true if the size of the access is part of the cache key rather
+  /// than a placeholder. That is necessary inside a helper function, where the
+  /// size is a constant. It is also necessary for size 1, because BELOW(1), a
+  /// nondeterministic offset into the access, is folded to 0.
   bool hasFixedSize() const { return IsCall || Size == 1; }
 
   bool IsCall;
-  /// The indices in reverse order, followed by the root pointer or variable.
+  /// The index expressions of the lvalue in reverse order, followed by the
+  /// pointer or variable from which the access starts.
   llvm::SmallVector<const clang::Expr *, 4> Values;
   uint64_t Offset = 0, Size = 0;
 };
 
-/// The template caches of a unit.
+/// The caches that let similar sites in a translation unit reuse generated
+/// code.
 struct SiteTemplates {
-  /// Keyed by automaton and transition.
+  /// The cached code of each transition, keyed by automaton index and
+  /// transition.
   std::map<std::pair<unsigned, const Transition *>, SiteTemplate> ByTransition;
-  /// Keyed by ShapeHoles::Key. Empty code means that the shape is not
-  /// cacheable.
+  /// The cached code for memory accesses, keyed by the structure of the lvalue
+  /// (ShapeHoles::Key). Empty code means that the code for that structure
+  /// cannot be reused.
   llvm::StringMap<Code> ByShape;
 };
 

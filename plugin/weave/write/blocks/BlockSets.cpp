@@ -17,7 +17,8 @@ static Code expandSetOperation(Firing &F, const CExpr &Call) {
   if (Function.empty())
     return "(void)0";
   const Code Event = emitBlockSetEvent(F, Call);
-  // The verifier's validity test does not take the base pointer.
+  // If the operation is implemented by the verifier's own test of pointer
+  // validity, omit the base pointer argument, which that test does not take.
   const bool IsKnown = Function.text() == ValidMemory;
   Codes Arguments;
   for (const auto &Each : llvm::drop_begin(Call.Operands, IsKnown ? 3 : 2))

@@ -9,7 +9,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Expands FITS in a helper, whose parameters have the operation's types.
+/// Returns the condition that the operation \p A does not overflow, for use
+/// inside a generated helper function. The operands become parameters of the
+/// helper and are thereby converted to the types of the operation.
 Code fitsInHelper(Firing &F, const Arith &A) {
   const char *const OperationNames[] = {"add", "sub", "mul", "div",
                                         "rem", "shl", "neg"};
@@ -24,7 +26,9 @@ Code fitsInHelper(Firing &F, const Arith &A) {
   return fitsExpression(A, Texts, F.Context, nullptr, nullptr);
 }
 
-/// Expands FITS inline, using the operands' ranges to shorten the condition.
+/// Returns the condition that the operation \p A does not overflow, for use
+/// directly at the operation. Known value ranges of the operands are used to
+/// shorten the condition.
 Code fitsAtSite(Firing &F, const Arith &A) {
   const ASTContext &Context = F.Context;
   const auto IsConverted = [&](const Expr *Operand, QualType Type) {
@@ -56,7 +60,8 @@ Code keepsValue(Firing &F, const Conversion &C) {
   const auto *Cast = dyn_cast<ImplicitCastExpr>(C.Left);
   if (F.Helper)
     F.Helper->Stem = "keeps_" + typeSuffix(C.To, F.Context);
-  // The operand's tokens have the type before any implicit conversion.
+  // The operand's source text does not include its implicit integer conversion,
+  // so add an explicit cast.
   else if (C.Operator.empty() && Cast && Cast->getCastKind() == CK_IntegralCast)
     Left = c::cast(typeName(C.From, F.Context), Left);
   return buildConversionCheck(C, Left, C.Right ? Operand(C.Right) : Code(),

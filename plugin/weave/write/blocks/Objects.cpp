@@ -27,9 +27,11 @@ Code addressAsNumber(Firing &F, const Expr *Object) {
   return asNumber(F, c::quote("&$0", partOf(F, Object)));
 }
 
-/// Computes the address with integer arithmetic, because pointer arithmetic on
-/// a null or invalid pointer is undefined. Verifiers that track the object of
-/// each pointer get `char *` arithmetic instead, which preserves the object.
+/// Returns the address of the lvalue \p Path as the sum of its base address,
+/// indices and member offsets. The sum uses integer arithmetic, because pointer
+/// arithmetic on a null or invalid pointer is undefined. Verifiers that track
+/// the object of each pointer get `char *` arithmetic instead, which preserves
+/// the object.
 Code addressAsSum(Firing &F, const LValuePath &Path) {
   if (!F.Program.isValueAvailable(Path.From))
     return {};
@@ -65,15 +67,18 @@ Code sizeOf(Firing &F, const Expr *, const LValuePath &Path) {
   return !Path.Size ? Code() : F.Shape ? F.Shape->size(*Path.Size) : *Path.Size;
 }
 
-/// Returns the base pointer of \p E, or its address if it has no base pointer.
+/// Returns, as an integer, the pointer through which the lvalue \p E is
+/// accessed, without pointer arithmetic. If \p E is not accessed through a
+/// pointer, returns the address of \p E.
 Code baseOf(Firing &F, const Expr *E, const LValuePath &Path) {
   const Expr *Pointer = Path.base();
   if (!Pointer)
     return addressOf(F, E, Path);
   if (F.Program.isValueAvailable(Pointer)) {
-    // An intrusive list is terminated by a pointer computed from the list head
-    // as if the head were a member. The allocator would attribute that pointer
-    // to a neighboring block, so use the member's address.
+    // With separate compilation, use the address of the accessed member instead
+    // of the base pointer. An intrusive list ends in a pointer that is computed
+    // from the list head as if the head were a member of an element. The
+    // run-time allocator would attribute that pointer to a neighboring block.
     if (F.Unit.Opts.IsPart && Path.isDirect())
       return c::parens(
           c::quote("$0 ? $1 : 0", partOf(F, Pointer), addressOf(F, E, Path)));
@@ -137,14 +142,17 @@ Code capacityAt(Firing &F, const Expr *E, const LValuePath &) {
   const auto *Ref = dyn_cast_or_null<DeclRefExpr>(Object);
   if (!Ref || !isa<VarDecl>(Ref->getDecl()) ||
       Ref->getType()->isIncompleteType()) {
-    // A pointer derived from null has no capacity, whatever its offset.
+    // The pointer is not derived from a variable, so return the maximum value.
+    // The exception is a pointer derived from null, at which no bytes are
+    // valid, whatever its offset.
     const Code Any = asNumber(F, "-1");
     return Pointer && Pointer != From && Pointer->getType()->isPointerType() &&
                    F.Program.isValueAvailable(Pointer)
                ? c::parens(c::quote("$0 ? $1 : 0", partOf(F, Pointer), Any))
                : Any;
   }
-  // Name the variable directly; a temporary holding it is a different object.
+  // Refer to the variable by its name, even if its value was saved in a
+  // temporary, because the temporary has a different address.
   Code Variable = F.Program.nameOf(cast<VarDecl>(Ref->getDecl())),
        Size = c::quote("sizeof $0", Variable);
   if (IsBeginning)
@@ -158,8 +166,9 @@ Code isAssigned(Firing &F, const Expr *E, const LValuePath &) {
   return F.Unit.Flags ? F.Unit.Flags->textOf(E) : "1";
 }
 
-/// Applies \p Compute to the capture that is the argument of \p Call. \p
-/// IsTruth is true if the result is a condition rather than an address or size.
+/// Translates \p Call, a built-in function such as ADDRESS($1) or SIZE($1), by
+/// applying \p Compute to the captured operand. \p IsTruth is true if the
+/// result is a condition rather than an address or size.
 Code expandObjectQuery(Firing &F, const CExpr &Call,
                        Code (*Compute)(Firing &, const Expr *,
                                        const LValuePath &),

@@ -8,8 +8,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Returns the value of the condition \p Whole, given the outcome \p Op of one
-/// of its atomic conditions. Returns nothing if \p Op does not decide it.
+/// Returns the truth value of the condition \p Whole, given that \p Op is the
+/// branch taken for one of its atomic conditions. Returns std::nullopt if that
+/// branch does not determine the value.
 std::optional<bool> outcomeOf(const Expr *Whole, const Operation &Op) {
   if (!Whole)
     return {};
@@ -29,8 +30,9 @@ std::optional<bool> outcomeOf(const Expr *Whole, const Operation &Op) {
   return Left == (B->getOpcode() == BO_LOr) ? Left : outcomeOf(B->getRHS(), Op);
 }
 
-/// Returns true if every evaluation of \p Whole ends in an atomic condition
-/// that outcomeOf() can interpret.
+/// Returns true if outcomeOf() can determine the value of the condition \p
+/// Whole on every evaluation. That requires \p Whole to be built with `!`, `&&`
+/// and `||` from simple, non-constant conditions.
 bool endsInAtomicConditions(const Expr *Whole, const ASTContext &Context) {
   Whole = Whole->IgnoreParenImpCasts();
   if (const auto *Not = dyn_cast<UnaryOperator>(Whole);
@@ -49,8 +51,9 @@ bool isEmpty(const Stmt *S) {
          llvm::all_of(S->children(), isEmpty);
 }
 
-/// Returns the condition of \p S, or null if it has none or a witness validator
-/// could not distinguish its branches. CPAchecker identifies a branch by its
+/// Returns the condition of the `if`, `while` or `for` statement \p S. Returns
+/// null if there is none, or if the branches are empty, so that a witness
+/// validator could not tell them apart: CPAchecker identifies a branch by its
 /// first operation.
 const Expr *getWitnessCondition(const Stmt *S) {
   if (const auto *If = dyn_cast_or_null<IfStmt>(S))

@@ -8,7 +8,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Applies \p Of to the integer type of the capture that \p Call takes.
+/// Translates \p Call, a built-in function such as MAX($1) or WIDTH($1), by
+/// applying \p Of to the type of the captured operand, which must be an integer
+/// type.
 Code expandIntegerQuery(
     Firing &F, const CExpr &Call,
     llvm::function_ref<Code(QualType, const ASTContext &)> Of) {
@@ -27,8 +29,9 @@ Code expandIntegerQuery(
 Code variableLength(Firing &F, const Expr *Array) {
   if (!F.Context.getAsVariableArrayType(Array->getType()))
     return {};
-  // sizeof evaluates a VLA operand. All rows have the same length, so replace
-  // subscripts that cannot be repeated by 0.
+  // `sizeof` evaluates an operand that is a variable-length array. All rows of
+  // a multidimensional array have the same length, so replace subscripts that
+  // cannot be evaluated twice by 0.
   unsigned Rows = 0;
   for (; !F.Program.isRepeatable(Array); ++Rows) {
     const auto *Row = dyn_cast<ArraySubscriptExpr>(Array);
