@@ -22,7 +22,7 @@
 # fuzzers after 20,000 executions. A test names its engine. If it expects `unknown`, it also limits the engine's
 # work with --max-runs, --max-unwind or --max-refinements.
 #
-# A test that takes more than five seconds has a line `SLOW: why it is worth that`. `utils/check` skips these
+# A test that takes more than ten seconds has a line `SLOW: why it is worth that`. `utils/check` skips these
 # tests; `utils/check --all` and CI run them.
 
 import os
