@@ -24,14 +24,15 @@ namespace transver {
 /// True if Pattern is READ, WRITE, UPDATE or ACCESS.
 bool isAccessPattern(const CExpr &Pattern);
 
-/// Returns the lvalue that Op accesses in the way that Pattern specifies, or
-/// null.
+/// Returns the lvalue that \p Op accesses if the access is of the kind that \p
+/// Pattern names (READ, WRITE, UPDATE or ACCESS). Otherwise returns null.
 const clang::Expr *accessedBy(const CExpr &Pattern, const Operation &Op);
 
 /// True if the statement Whole discards the value of Read, as in `(void)x;`.
 bool isDiscarded(const clang::Expr *Read, const clang::Stmt *Whole);
 
-/// Adds the statements within S that yield the value of a statement expression.
+/// Adds to \p Into the last statement of each non-void GNU statement expression
+/// within \p S. That statement yields the expression's value.
 void valuesOfStatementExpressions(const clang::Stmt *S,
                                   llvm::DenseSet<const clang::Stmt *> &Into);
 
@@ -53,7 +54,8 @@ public:
   explicit AddressCollector(llvm::SetVector<const clang::VarDecl *> &Into)
       : Into(Into) {}
 
-  /// Must be called for every node, parents before their children.
+  /// Records the variable whose address \p S takes, if any. Must be called for
+  /// every AST node, parents before their children.
   void visit(const clang::Stmt &S);
 
 private:

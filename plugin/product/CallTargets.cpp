@@ -112,7 +112,8 @@ public:
     const auto *F = dyn_cast<FunctionDecl>(Ref->getDecl());
     if (!F)
       return true;
-    // Control may return here from anywhere, or other code may run
+    // After a function like setjmp(), control may return here from anywhere.
+    // After one that starts a thread or installs a handler, other code may run
     // concurrently.
     if (Ref != Harmless && Seen.insert(F).second) {
       StartsAsyncCode |= has(*F, Trait::StartsAsyncCode);
@@ -133,8 +134,9 @@ private:
   CallTargets::Sites FileScope;
   CallTargets::Sites *Current = &FileScope;
   llvm::DenseSet<const FunctionDecl *> Seen;
-  /// The callee references of visited calls that have not been visited
-  /// themselves. Any other reference to a function takes its address.
+  /// The references that name the callee of a direct call and that the
+  /// traversal has yet to visit. Any other reference to a function takes its
+  /// address.
   llvm::SmallVector<const DeclRefExpr *, 4> Callees;
   /// The callee of a call that installs no handler, such as `signal(SIGINT,
   /// SIG_IGN)`.

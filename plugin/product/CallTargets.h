@@ -23,12 +23,14 @@
 
 namespace transver {
 
-/// Observes the traversal that CallTargets performs. The traversal dominates
-/// its cost, so other analyses share it instead of making their own.
+/// Receives callbacks from the AST traversal that CallTargets performs.
+/// Traversing the AST is expensive, so other analyses can use this interface to
+/// share that traversal.
 class UnitListener {
 public:
   virtual ~UnitListener() = default;
-  /// Begins the definition with this index in the unit; leave() ends it.
+  /// Called before the function definition with index \p Function is traversed.
+  /// leave() is called after it.
   virtual void enter(unsigned Function) = 0;
   virtual void leave() = 0;
   /// Called for each node before its children, also outside of functions.
@@ -37,10 +39,12 @@ public:
 
 class CallTargets {
 public:
-  /// Listener may be null.
+  /// Collects the calls of \p Unit. \p Listener, if not null, is notified of
+  /// each AST node visited.
   explicit CallTargets(const UnitCFAs &Unit, UnitListener *Listener);
 
-  /// Performs only the traversal.
+  /// Traverses \p Unit and notifies \p Listener, without computing call
+  /// targets.
   static void traverse(const UnitCFAs &Unit, UnitListener &Listener);
 
   /// The constructs in one function body that can call a function, in source
@@ -63,10 +67,11 @@ public:
     return AddressTaken.getArrayRef();
   }
 
-  /// Returns the indices of the definitions that Call may enter. Sets Unknown
-  /// if it may also run code outside the unit. Calls with the same targets
-  /// share one array: there is one per function, one per argument count, and
-  /// one for callbacks.
+  /// Returns the indices of the defined functions that \p Call may enter. Sets
+  /// \p Unknown if the call may also run code outside the unit. The returned
+  /// arrays are shared: there is one for the direct calls of each function, one
+  /// for the indirect calls with each argument count, and one for external
+  /// calls that may call back.
   llvm::ArrayRef<unsigned> targets(const clang::CallExpr *Call,
                                    bool &Unknown) const;
 
@@ -74,7 +79,8 @@ public:
   /// therefore never calls into the unit.
   static bool mayCallBack(const clang::FunctionDecl &F);
 
-  /// The definitions that external code may call.
+  /// Returns the indices of the defined functions that code outside the unit
+  /// may call.
   llvm::ArrayRef<unsigned> calledBack() const { return CalledBack; }
 
   /// True if function I may be entered other than by a direct call in this
@@ -134,8 +140,8 @@ private:
   std::vector<const clang::FunctionDecl *> TakenExternals;
   std::vector<llvm::StringRef> TakenUnknown;
   llvm::DenseSet<const clang::Stmt *> TailCalls;
-  /// Alone[I] == I. targets() returns a one-element slice of it for a direct
-  /// call.
+  /// The identity array: Alone[I] == I. For a direct call of function I,
+  /// targets() returns the one-element slice at I.
   std::vector<unsigned> Alone;
   std::vector<unsigned> CalledBack;
   /// The targets of indirect calls, by argument count.

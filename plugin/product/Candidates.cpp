@@ -114,7 +114,9 @@ bool mayMatch(const CExpr &X, unsigned Kind, const FunctionDecl *Callee) {
   }
 }
 
-/// Like mayMatch, for assignments as CPAchecker sees them; see ObservedEdges.h.
+/// Returns true if \p X is an assignment pattern that may match an operation of
+/// kind \p Kind under CPAchecker's rules, where `x++` and calls whose result is
+/// used also count as assignments; see ObservedEdges.h.
 bool mayAssign(const CExpr &X, unsigned Kind, const FunctionDecl *Callee) {
   return isAssignmentPattern(X) &&
          (isWrite(Kind) ||

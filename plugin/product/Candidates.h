@@ -23,7 +23,8 @@ namespace transver {
 /// True if a call of F may terminate the program, as exit and abort do.
 bool mayEndProgram(const clang::FunctionDecl &F);
 
-/// Classifies the operation of an edge as finely as patterns distinguish it.
+/// A code for the kind of operation on an edge, such as an addition, a load or
+/// a call. It is used to rule out patterns without matching them.
 using EdgeKind = uint16_t;
 constexpr EdgeKind CallKind = 0x300;
 /// Returns the kind of each edge of C. The result is shared by all automata.
@@ -33,8 +34,8 @@ class Candidates {
 public:
   explicit Candidates(const Automaton &A);
 
-  /// For each state, the indices of its transitions that could match. Empty if
-  /// no state has any.
+  /// For each automaton state, the indices of its transitions that could match
+  /// an edge. The outer vector is empty if no transition of any state could.
   using ByState = std::vector<std::vector<unsigned>>;
   struct EdgeCandidates {
     /// The transitions that could fire before and after the edge.
@@ -42,19 +43,21 @@ public:
     bool empty() const { return Before.empty() && After.empty(); }
   };
 
-  /// What the automaton's transitions depend on besides an edge's operation:
-  /// the automaton's variables, whether a value is used, where statements
-  /// start, and where the program ends.
+  /// Records which extra information the automaton's transitions need besides
+  /// the operation of an edge: the values of the automaton's variables (Tests),
+  /// whether an expression's value is used (Use), where statements start
+  /// (Statements), and where the program ends (End).
   struct Requirements {
     bool Tests = false, Use = false, Statements = false, End = false;
   };
   const Requirements &requirements() const { return Required; }
 
-  /// True if edges of this kind are already known to have no candidates.
+  /// Returns true if an earlier query has shown that no transition can match an
+  /// edge of kind \p Kind.
   bool isNone(EdgeKind Kind) const { return IsNone[Kind]; }
 
-  /// Returns the candidates of E, whose kind is Kind. The result lives as long
-  /// as this object.
+  /// Returns the transitions that could match the edge \p E, whose kind is \p
+  /// Kind. The result lives as long as this object.
   const EdgeCandidates &of(const Edge &E, EdgeKind Kind) {
     // The candidates of a call also depend on the callee.
     const std::unique_ptr<EdgeCandidates> &Found = OfKind[Kind];
@@ -70,13 +73,15 @@ private:
   bool isUnmatchedDefinition(const clang::FunctionDecl &F) const;
   const Automaton &A;
   Requirements Required;
-  std::vector<std::unique_ptr<EdgeCandidates>> OfKind; ///< Indexed by EdgeKind.
-  std::vector<char> IsNone;                            ///< Indexed by EdgeKind.
+  /// The cached results for edges other than direct calls, indexed by EdgeKind.
+  std::vector<std::unique_ptr<EdgeCandidates>> OfKind;
+  /// For each EdgeKind, true if it is known that no transition can match.
+  std::vector<char> IsNone;
   llvm::DenseMap<const clang::FunctionDecl *, const EdgeCandidates *> OfCallee;
-  std::deque<EdgeCandidates> OfCalls;      ///< Storage for OfCallee.
+  std::deque<EdgeCandidates> OfCalls; ///< Storage for OfCallee.
   /// The candidates shared by all callees that no pattern names.
   const EdgeCandidates *OfOther = nullptr;
-  llvm::StringSet<> CalleeNames;           ///< The callees named in patterns.
+  llvm::StringSet<> CalleeNames; ///< The callees named in patterns.
 };
 
 } // namespace transver

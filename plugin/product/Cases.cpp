@@ -39,7 +39,8 @@ void addCases(const Trigger &T, TriggerCase From,
       Case.Alt.Tests = std::move(Tests);
       Case.Holds = Holds;
     } else if (Case.Holds == (T.K == Trigger::Kind::And)) {
-      // No short circuit: the right operand determines the result.
+      // The left operand of `&&` or `||` does not decide the result, so split
+      // further on the right operand.
       if (T.K == Trigger::Kind::Or) {
         auto Tests = std::move(Case.Alt.Tests);
         Case.Alt = From.Alt;

@@ -21,13 +21,16 @@ struct TriggerCase {
   /// case.
   Alternative Alt;
   bool Holds = false;
-  /// A part of the trigger other than a run-time test has matched.
+  /// True if some part of the trigger other than a test of an automaton
+  /// variable has matched, for example a pattern.
   bool Matched = false;
 };
 
-/// Appends the cases of T to Into, each extending From, the case of the
-/// enclosing trigger so far. Matches evaluates a subtrigger that has no tests.
-/// MayNegate is true if a negated pattern can match the current edge.
+/// Splits the trigger \p T into one case per outcome of its tests of automaton
+/// variables, and appends the cases to \p Into. Each case extends \p From,
+/// which holds the captures and test outcomes of the preceding parts of the
+/// trigger. \p Matches evaluates a subtrigger that has no tests. \p MayNegate
+/// is true if a negated pattern can match the current edge.
 void addCases(const Trigger &T, TriggerCase From,
               llvm::function_ref<bool(const Trigger &, Alternative &)> Matches,
               bool MayNegate, llvm::SmallVectorImpl<TriggerCase> &Into);

@@ -28,12 +28,15 @@ namespace {
 /// Whether an edge terminates the program. EXIT fires before such an edge.
 struct ProgramEnd {
   bool Is = false;
-  llvm::SmallVector<StringRef, 1> Guards; ///< See Alternative::Guards.
+  /// For an indirect call, the terminating functions that it may invoke. The
+  /// program ends only if the called pointer equals one of them.
+  llvm::SmallVector<StringRef, 1> Guards;
   const CallExpr *GuardedCall = nullptr;
 };
 
-/// The program ends when main returns or calls a function such as exit. If exit
-/// handlers run afterwards, the edge does not count as the end.
+/// Determines whether the edge \p E ends the program, by returning from main or
+/// by calling a function such as exit(). If exit handlers run afterwards, the
+/// edge does not count as the end.
 ProgramEnd programEndAt(UnitCFAs &Unit, const CFA &C, const Edge &E) {
   ProgramEnd End;
   if (E.Op.K == Operation::Kind::FunctionReturn)
@@ -57,8 +60,9 @@ ProgramEnd programEndAt(UnitCFAs &Unit, const CFA &C, const Edge &E) {
   return End;
 }
 
-/// True if P matches calls or memory accesses. These are the only operations of
-/// a library model that are checked, since it performs them for its caller.
+/// Returns true if the pattern \p P matches calls or memory accesses. Only
+/// these operations are checked inside a library model, because the model
+/// performs them on behalf of its caller.
 bool matchesCallOrAccess(const CPattern &P) {
   if (P.K != CPattern::Kind::Expression)
     return false;
@@ -82,9 +86,9 @@ bool takesNoMemory(const FunctionDecl &F) {
   });
 }
 
-/// True if T applies only to the program's own code and not to library models,
-/// for example because it matches a line, a branch or arithmetic. With
-/// OnlyCalls, memory accesses in the model are exempt too.
+/// Returns true if the trigger \p T must not match inside library models, for
+/// example because it matches a line, a branch or arithmetic. If \p OnlyCalls
+/// is true, this also holds for triggers that match memory accesses.
 bool appliesOnlyToUserCode(const Trigger &T, bool OnlyCalls) {
   switch (T.K) {
   case Trigger::Kind::Pattern:
@@ -145,7 +149,7 @@ public:
 private:
   const FunctionDecl &F;
   bool KnowsValues = false;
-  /// The results of statement expressions.
+  /// The last statements of GNU statement expressions, whose values are used.
   llvm::DenseSet<const Stmt *> Values;
 };
 
@@ -170,8 +174,9 @@ public:
   /// being matched.
   LoopInstance Instance;
 
-  /// Returns the alternatives of state Q at event At of E. Among lists the
-  /// candidate transitions.
+  /// Returns the transitions of automaton state \p Q that match the edge \p E
+  /// at the point \p At, with their captures and guards. Only the transitions
+  /// whose indices are in \p Among are tried.
   std::vector<Alternative> alternatives(unsigned Q,
                                         llvm::ArrayRef<unsigned> Among,
                                         const Edge &E, Event At) {
@@ -224,8 +229,9 @@ public:
   }
 
 private:
-  /// True if T, whose trigger matches, passes its WHERE clause and fires on the
-  /// given side of E.
+  /// Given that the trigger of \p T matches, returns true if its WHERE clause
+  /// holds and its action belongs before \p E (if \p Before is true) or after
+  /// \p E (otherwise).
   bool fires(const Transition &T, const Edge &E, bool Before,
              Alternative &Alt) {
     if (T.Where && !testTypes(*T.Where, Alt.Bound, Unit))
@@ -233,8 +239,9 @@ private:
     return Before == isBefore(T, E, Alt);
   }
 
-  /// Sets the transition of Alt, and adds the guards for the program's start or
-  /// end.
+  /// Stores the transition \p T in \p Alt. If \p T fires at the start or end of
+  /// the program, also adds the run-time conditions for that: main is not
+  /// called recursively, or an indirect call invokes a function like exit().
   void complete(const Transition &T, const State &S, const Edge &E,
                 Alternative &Alt) {
     Alt.T = &T;
@@ -250,7 +257,8 @@ private:
     }
   }
 
-  /// True if `TRUE` matches the edge of Op.
+  /// Returns true if the trigger `TRUE` matches an edge with the operation \p
+  /// Op. It does not match auxiliary edges such as loads and conversions.
   bool isAnyEdge(const Operation &Op) const {
     if (Now == Event::Label || SeesEdges)
       return Now == Event::Label || Observed->has(Op);
@@ -408,7 +416,8 @@ private:
     return Regex.match(Text.of(*Step)) || Regex.match(Text.asWritten(*Step));
   }
 
-  /// Evaluates the state annotation (the paper's alpha) at the source of E.
+  /// Returns true if the annotation \p Where of an automaton state (alpha in
+  /// the TransVer paper), such as "at a loop head", holds at the start of \p E.
   bool annotationHolds(At Where, const Edge &E) {
     switch (Where) {
     case At::True:
@@ -429,8 +438,9 @@ private:
     return false;
   }
 
-  /// True if E terminates the program and the current event is the one at which
-  /// that is observed. CPAchecker's automata have no separate event for it.
+  /// Returns true if \p E terminates the program and the `EXIT` trigger is to
+  /// be matched at the current event. Instrumentation automata match it at
+  /// Event::ProgramEnds; CPAchecker's automata match it at the other events.
   bool isProgramEnd(const Edge &E) {
     return (Now == Event::ProgramEnds) ==
                (A.K == Automaton::Kind::Instrumentation) &&
@@ -443,8 +453,8 @@ private:
     return End.second;
   }
 
-  /// Returns the line of E or, with OfLoop, of the loop that E continues or
-  /// exits.
+  /// Returns the source line of \p E. If \p OfLoop is true, returns instead the
+  /// line of the loop that \p E continues or exits.
   unsigned lineOf(const Edge &E, bool OfLoop = false) const {
     const SourceManager &SM = Context.getSourceManager();
     const Stmt *Node = !OfLoop ? E.Op.Node
@@ -498,8 +508,9 @@ private:
   Event Now = Event::Before;               ///< The event being matched.
   /// CPAchecker's view of the edges; set only for automata in its format.
   std::optional<ObservedEdges> Observed;
-  /// The current transition is matched against Observed. Transitions with
-  /// BEFORE or AFTER are matched against operations instead.
+  /// True if the current transition is matched against CPAchecker's coarser
+  /// edges (Observed). It is false for transitions marked BEFORE or AFTER,
+  /// which are matched against individual operations.
   bool SeesEdges = false;
   Discards Values;
 };
@@ -555,8 +566,8 @@ EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
     }
     if (From.Label && A.usesCPAcheckerSemantics())
       AddReactions(Among.Before, I, Event::Label);
-    // A label or the start of an iteration can be at the source of a blank
-    // edge.
+    // Skip an edge without an operation, unless a trigger could match the label
+    // or the start of a loop iteration at its source.
     if (E.Op.K == Operation::Kind::Blank && !From.Label && !IterationBegins)
       continue;
     if (IsPerLoop)

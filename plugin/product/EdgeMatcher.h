@@ -22,13 +22,17 @@ namespace transver {
 enum class Event {
   /// A label at the edge's source. CPAchecker has a separate edge for it.
   Label,
-  IterationBegins, /// The head of a loop that has no condition at its top.
+  /// The head of a loop that has no condition at its top.
+  IterationBegins,
+  /// Just before the operation of the edge.
   Before,
-  ProgramEnds, /// The return from main, or a call that terminates the program.
+  /// The return from main, or a call that terminates the program.
+  ProgramEnds,
   After
 };
 
-/// The transitions that fire at one event of an edge, by state.
+/// The transitions that fire at one point (Event) of an edge, listed for each
+/// automaton state.
 struct EdgeReactions {
   EdgeId Edge;
   Event At;
@@ -37,13 +41,15 @@ struct EdgeReactions {
   llvm::SmallVector<std::vector<Alternative>, 1> ByState;
 };
 
-/// A SmallVector moves its elements on growth, where std::vector would copy.
+/// A list of EdgeReactions. It is a SmallVector because that moves its elements
+/// on growth, whereas std::vector would copy them.
 using EventReactions = llvm::SmallVector<EdgeReactions, 0>;
 
-/// Returns the events of C at which a transition of O fires in some state, in
-/// edge order. For an automaton FOR EACH LOOP, an event is repeated for each
-/// loop that observes it, outermost first. Possible must have been built for
-/// O's automaton, and Kinds must be kindsOf(C).
+/// Matches the automaton of \p O against all edges of \p C. Returns, in edge
+/// order, the points at which a transition fires in some automaton state. For
+/// an automaton declared `FOR EACH LOOP`, a point is listed once for each loop
+/// whose instance of the automaton sees it, outermost first. \p Possible must
+/// have been built for the same automaton, and \p Kinds must be kindsOf(C).
 EventReactions reactionsOf(UnitCFAs &Unit, const Observation &O,
                            Candidates &Possible, const CFA &C,
                            llvm::ArrayRef<EdgeKind> Kinds);

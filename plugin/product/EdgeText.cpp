@@ -15,7 +15,8 @@ std::string EdgeText::textOf(const Edge &E, bool AsWritten) const {
   std::string Text;
   llvm::raw_string_ostream OS(Text);
   const PrintingPolicy &Policy = Context.getPrintingPolicy();
-  // Empty if S covers only a part of a macro expansion.
+  // Returns the source text of a statement. The result is empty if AsWritten is
+  // false or the statement covers only part of a macro expansion.
   auto Spelling = [&](const Stmt *S) {
     return AsWritten ? clang::Lexer::getSourceText(
                            CharSourceRange::getTokenRange(S->getSourceRange()),

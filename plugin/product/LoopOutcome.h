@@ -17,14 +17,15 @@ namespace transver {
 /// What a branch edge implies for the controlling expression that contains it.
 enum class LoopOutcome { Undecided, Continues, Exits };
 
-/// Returns the outcome of the controlling expression that E determines. For an
-/// `if`, Continues means that the then-branch is taken. `do ... while (0)` has
-/// an outcome but is not a loop, so callers must check for a loop head.
+/// Returns whether taking the branch edge \p E makes the whole controlling
+/// expression of its statement true (Continues), false (Exits), or neither yet.
+/// The statement may also be an `if` or `do ... while (0)`, so callers that
+/// need a real loop must check for a loop head.
 LoopOutcome loopOutcome(const Edge &E);
 
-/// True if L is a loop head at which an iteration begins without a condition:
-/// that of `do`, of `for (;;)`, or of a loop formed by `goto`. For these,
-/// `cond` matches the entry of the body.
+/// Returns true if \p L is the head of a loop whose iterations begin without
+/// testing a condition: a `do` loop, `for (;;)`, or a loop formed by `goto`. In
+/// such loops, the trigger `cond` matches at the start of the body.
 bool beginsIteration(const Location &L);
 
 /// Returns the body of S if it is a `while`, `for` or `do`, and null otherwise.

@@ -12,14 +12,17 @@
 
 namespace transver {
 
-/// For an automaton FOR EACH LOOP, maps an edge to the loops whose instances
-/// observe it: the loop whose head it leaves or whose condition it evaluates
-/// and, if the automaton also matches inside loop bodies, all enclosing loops.
+/// An automaton declared `FOR EACH LOOP` has one instance per loop. This class
+/// finds the loops whose instances must be matched against an edge: the loop
+/// whose head the edge leaves or whose condition it evaluates and, if the
+/// automaton also has triggers for code inside loop bodies, all enclosing
+/// loops.
 class LoopsOfEdges {
 public:
   LoopsOfEdges(clang::ASTContext &Context, const Automaton &A, const CFA &C);
 
-  /// Sets Into to the heads of the loops that observe E, outermost first.
+  /// Sets \p Into to the heads of the loops whose automaton instances must be
+  /// matched against \p E, outermost first.
   void of(const Edge &E, llvm::SmallVectorImpl<LocationId> &Into) const;
 
 private:
@@ -28,17 +31,22 @@ private:
   std::vector<std::pair<LocationId, llvm::BitVector>> Regions;
 };
 
-/// The loops that one instance of an automaton observes: its own, or all of C.
+/// Decides which loops of a function the loop triggers of an automaton refer
+/// to. For an instance of an automaton declared `FOR EACH LOOP`, that is the
+/// one loop that the instance belongs to. For other automata, it is every loop.
 class LoopInstance {
 public:
-  /// HasLoops is true if C was built with CFADetail::Loops.
+  /// \p HasLoops is true if the CFA \p C was built with loop information
+  /// (CFADetail::Loops).
   LoopInstance(const CFA &C, bool HasLoops);
 
-  /// The head of the instance's loop; NoLoop if it observes all loops.
+  /// The head of the loop that the automaton instance belongs to, or NoLoop if
+  /// its triggers refer to every loop.
   LocationId Head = NoLoop;
 
   bool isOwnHead(LocationId L) const { return Head == NoLoop || Head == L; }
-  /// True if E leaves an observed loop head or decides that loop's condition.
+  /// Returns true if \p E leaves the head, or decides the condition, of a loop
+  /// that the automaton's triggers refer to.
   bool isAtHead(const Edge &E) const {
     return (C.Locations[E.From].IsLoopHead && isOwnHead(E.From)) ||
            outcome(E) != LoopOutcome::Undecided;
@@ -47,7 +55,8 @@ public:
 
 private:
   const CFA &C;
-  llvm::DenseSet<const clang::Stmt *> Loops; ///< The loop statements of C.
+  /// The loop statements of the function.
+  llvm::DenseSet<const clang::Stmt *> Loops;
 };
 
 } // namespace transver

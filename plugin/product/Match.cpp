@@ -46,7 +46,8 @@ bool sameExpr(const Expr *A, const Expr *B, const ASTContext &Context) {
   return First == Second;
 }
 
-/// Returns the effect class that a callee such as `ALLOCATOR` denotes.
+/// If \p Keyword names a class of library functions in a call pattern, as
+/// `ALLOCATOR` does, returns the effect that defines that class.
 std::optional<External> classNamed(StringRef Keyword) {
   return llvm::StringSwitch<std::optional<External>>(Keyword)
       .Case("ALLOCATOR", External::Allocates)
@@ -56,7 +57,8 @@ std::optional<External> classNamed(StringRef Keyword) {
       .Default(std::nullopt);
 }
 
-/// True if A and B have the same kind and size, and so are passed alike.
+/// Returns true if values of the types \p A and \p B are passed in the same
+/// way: the types are equal, both pointers, or integers of the same size.
 bool passesAs(QualType A, QualType B, const ASTContext &Context) {
   A = Context.getCanonicalType(A).getUnqualifiedType();
   B = Context.getCanonicalType(B).getUnqualifiedType();
@@ -394,7 +396,8 @@ CFADetail detailFor(const Automaton &A) {
   return Wanted;
 }
 
-/// True if X is a pattern for Op's kind of conversion and matches it.
+/// Returns true if \p Op is a conversion and the pattern \p X matches it:
+/// `CAST(...)` for an explicit cast, `CONVERSION(...)` for an implicit one.
 static bool matchConversion(const CExpr &X, const Operation &Op,
                             ASTContext &Context, Bindings &Bound) {
   Conversion Made;

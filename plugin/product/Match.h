@@ -22,7 +22,9 @@ namespace transver {
 struct Binding {
   const clang::Expr *E = nullptr;
   const clang::VarDecl *Variable = nullptr;
-  bool IsPlaceOnly = false;  ///< See Operation::IsPlaceOnly.
+  /// Only the address of E is computed; the object is not accessed. See
+  /// Operation::IsPlaceOnly.
+  bool IsPlaceOnly = false;
   bool IsConversion = false; ///< E is the conversion, not its operand.
   bool IsDiscarded = false;  ///< The loaded value is unused.
 };
@@ -43,19 +45,22 @@ bool namesClass(const CExpr &Callee);
 /// matches these functions.
 bool isUnknown(const clang::FunctionDecl &F);
 
-/// An indirect call that matches only if the pointer equals one of Names.
+/// The run-time condition under which an indirect call matches a pattern that
+/// names a function: the called pointer must equal one of Names.
 struct CallGuard {
   llvm::SmallVector<llvm::StringRef, 1> Names; ///< See Alternative::Guards.
-  /// The pointer may also equal any unknown function.
+  /// True if the call also matches when the pointer equals any function whose
+  /// effect is unknown; see isUnknown().
   bool MayBeUnknown = false;
   const clang::CallExpr *Call = nullptr;
 };
 
-/// Matches an expression pattern against E and sets Bound. A named callee in
-/// the pattern also matches an indirect call; Guard then lists the functions
-/// that the pointer must equal at run time. A pattern can match at most one
-/// indirect call. If OwnAllocation is set, an allocator pattern matches only
-/// that call.
+/// Returns true if the expression pattern \p Pattern matches \p E, and stores
+/// the captures in \p Bound. A pattern that names a callee also matches an
+/// indirect call; \p Guard then receives the functions that the pointer must
+/// equal at run time. A pattern can match at most one indirect call. If \p
+/// OwnAllocation is not null, it is the only call that an allocator pattern
+/// matches.
 bool matchExpr(const CExpr &Pattern, const clang::Expr *E,
                clang::ASTContext &Context, Bindings &Bound, CallGuard *Guard,
                const clang::CallExpr *OwnAllocation = nullptr);
@@ -76,15 +81,17 @@ bool matchBound(const CExpr &Pattern, const clang::Expr *E,
 /// Matches a subpattern against the variable being declared.
 bool bindVariable(const CExpr &P, const clang::VarDecl *V, Bindings &Bound);
 
-/// True if the callee pointer of Call may hold the function Name, judging by
-/// their types. The function must be declared in the unit. Types need to agree
-/// only in kind and size: such a call is undefined, but works in practice.
+/// Returns true if the type of the function pointer that \p Call goes through
+/// allows it to point to the function \p Name, which must be declared in the
+/// unit. Parameter and return types need to agree only in kind and size,
+/// because such a mismatched call works in practice although it is undefined.
 bool mayHold(const clang::CallExpr *Call, llvm::StringRef Name,
              clang::ASTContext &Context);
 
-/// Returns the type to which a test of `$n` applies, or a null type. For `$0`,
-/// this is the type in which the operation is computed, which differs from the
-/// expression's type for ++, -- and compound assignments.
+/// Returns the type of capture number \p Capture as a WHERE clause tests it, or
+/// a null type if the capture is unbound. For `$0`, this is the type in which
+/// the operation is computed, which may differ from the expression's type for
+/// `++`, `--` and compound assignments.
 clang::QualType typeOfCapture(unsigned Capture, const Bindings &Bound,
                               clang::ASTContext &Context);
 

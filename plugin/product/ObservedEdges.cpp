@@ -13,8 +13,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Returns the call whose result Op assigns within one CPAchecker edge, or
-/// null.
+/// If \p Op has the form `x = f()`, which is a single edge in CPAchecker,
+/// returns the call. Otherwise returns null.
 const CallExpr *assignedCall(const Operation &Op) {
   if (Op.K == Operation::Kind::Declare)
     return Op.Var->getInit()
@@ -53,7 +53,8 @@ bool isCallPattern(const CExpr &P) {
          conversionPattern(P) == ConversionPattern::None;
 }
 
-/// Only `f($?)` matches any number of arguments.
+/// Returns false if \p P is a call pattern whose number of arguments differs
+/// from that of \p Call. Only the pattern `f($?)` matches any number.
 bool hasArityOf(const CExpr &P, const CallExpr &Call) {
   return P.K != CExpr::Kind::Call ||
          P.Operands.size() == Call.getNumArgs() + 1 ||

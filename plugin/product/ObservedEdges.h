@@ -23,12 +23,14 @@
 
 namespace transver {
 
-/// Which of `{f($?)}` and `{$? = f($?)}` an automaton has for a function f.
+/// Records which call patterns an automaton has for a function f: `{f($?)}`
+/// (Alone) and `{$? = f($?)}` (Assigned).
 struct CallPatterns {
   bool Alone = false, Assigned = false;
 };
 
-/// CPAchecker's view of one function, for one automaton.
+/// Matches an automaton in CPAchecker's format against one function, as if the
+/// function had CPAchecker's statement-level edges.
 class ObservedEdges {
 public:
   ObservedEdges(const Automaton &A, const clang::FunctionDecl &F,
@@ -37,17 +39,20 @@ public:
   /// True if the value of E is unused.
   bool isDropped(const clang::Expr &E) const;
 
-  /// True if the call Op is observed before it executes: the callee has no body
-  /// and may not return, and the result is unused.
+  /// Returns true if transitions that match the call \p Op fire before the call
+  /// instead of after it. That is the case if the result is unused and the
+  /// callee has no body, since such a callee might never return.
   bool isBeforeCall(const Operation &Op) const;
 
-  /// True if CPAchecker has an edge for Op. Of the two edges of a call, this
-  /// holds for the one that patterns match.
+  /// Returns true if CPAchecker's CFA has an edge that corresponds to \p Op. A
+  /// call has a call edge and a return edge in our CFA; the result is true only
+  /// for the one at which patterns match.
   bool has(const Operation &Op) const;
 
-  /// Returns the edge whose text and line CPAchecker reports at E, if any. A
-  /// statement that calls a defined function is reported at the call, not at
-  /// the return.
+  /// Returns the edge whose source text and line number triggers are compared
+  /// with when they are matched at \p E, or std::nullopt if they cannot match
+  /// there. A statement that calls a defined function is matched at the call
+  /// edge, not after the return.
   std::optional<Edge> writtenAt(const Edge &E) const;
 
   /// Like matchPattern, but with CPAchecker's normal form of calls and

@@ -114,8 +114,8 @@ std::vector<const CallExpr *> allocationsOf(UnitCFAs &Unit) {
   return {Found.begin(), Found.end()};
 }
 
-/// True if T fires at the end of the program. AtExit is true if its state is
-/// annotated to apply only there.
+/// Returns true if the trigger \p T fires at the end of the program. \p AtExit
+/// is true if the transition's source state is annotated to apply only there.
 static bool firesAtEnd(const Trigger &T, bool AtExit) {
   auto Fires = [&](const std::unique_ptr<Trigger> &Part) {
     return firesAtEnd(*Part, AtExit);
@@ -186,8 +186,9 @@ bool sameAlternatives(const std::vector<Alternative> &A,
   return true;
 }
 
-/// Returns the site of an event that is reached in States. It has no reactions
-/// if no transition fires in these states.
+/// Builds the instrumentation site for the transitions \p R at the edge \p E,
+/// keeping only those of the automaton states \p States that can reach it. The
+/// site has no reactions if no transition fires in these states.
 Site makeSite(unsigned Automaton, const Edge &E, EdgeReactions &R,
               const llvm::SmallBitVector &States) {
   Site S;
@@ -221,9 +222,9 @@ Site makeSite(unsigned Automaton, const Edge &E, EdgeReactions &R,
   return S;
 }
 
-/// True if reachable states need not be computed: A has one state, or it is
-/// instantiated FOR EACH LOOP or FUNCTION and each instance tracks its own
-/// state.
+/// Returns true if there is no need to compute which states of \p A reach each
+/// edge. That is the case if \p A has only one state, or has one instance per
+/// loop or function, each of which tracks its state at run time.
 bool needsNoReachability(const Automaton &A) {
   return A.States.size() == 1 || A.isPerLoopOrFunction();
 }
@@ -241,7 +242,8 @@ void buildProduct(
   for (const Observation &O : Automata)
     Possible.emplace_back(*O.A);
   bool KeepCFAs = false;
-  // Other units and exit handlers may observe the automaton in any state.
+  // A state variable is needed if code in other units, or code that runs after
+  // the exit handlers, must read the automaton's state.
   for (unsigned A = 0; A < Automata.size(); ++A)
     NeedsState[A] = Automata[A].A->States.size() > 1 &&
                     !Automata[A].A->isPerLoopOrFunction() &&
@@ -278,7 +280,8 @@ void buildProduct(
         Site S = makeSite(A, E, R, States);
         if (S.Reactions.empty())
           continue;
-        // An iteration begins once, however many edges leave the loop head.
+        // Instrument the start of an iteration only once, at the first of the
+        // edges that leave the loop head.
         if (S.AtLoopEntry && C.Locations[E.From].Out.front() != R.Edge)
           continue;
         if (S.Dynamic)

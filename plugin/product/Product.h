@@ -46,7 +46,8 @@ struct Alternative {
   /// automaton, the library table or the AST.
   llvm::SmallVector<llvm::StringRef, 1> Guards;
   const clang::CallExpr *GuardedCall = nullptr;
-  /// The match holds only in the outermost activation of main.
+  /// True if the match holds only in the initial call of main, not in a
+  /// recursive one.
   bool OutermostOnly = false;
   /// The match holds only if each of these tests of the automaton's variables
   /// (Trigger::Kind::Test) has this outcome.
@@ -62,8 +63,9 @@ struct Alternative {
 /// What an automaton does at an edge when it is in one of States.
 struct Reaction {
   llvm::SmallVector<unsigned, 2> States;
-  /// In transition order; never empty. If several are unguarded (USEALL), one
-  /// is chosen nondeterministically.
+  /// The matching transitions, in the order of their declaration; never empty.
+  /// If several have no run-time guard, which `USEALL` states allow, one of
+  /// them is chosen nondeterministically.
   std::vector<Alternative> Alternatives;
 };
 
@@ -75,19 +77,21 @@ class UnitListener;
 /// An automaton that observes the program.
 struct Observation {
   const Automaton *A;
-  /// For an automaton FOR EACH ALLOCATION, the call whose allocations it
-  /// tracks.
+  /// An automaton declared `FOR EACH ALLOCATION` has one instance per
+  /// allocating call. This is the call that the instance tracks, or null for
+  /// other automata.
   const clang::CallExpr *OwnAllocation = nullptr;
 };
 
 /// A location ID that denotes no loop.
 constexpr LocationId NoLoop = ~LocationId(0);
 
-/// Returns the code that denotes an operand at the site.
+/// A callback that returns the C code with which instrumentation refers to an
+/// operand of the instrumented operation.
 using OperandText = std::function<Code(const clang::Expr *)>;
 
-/// A point to instrument: the reactions of one automaton at one event of an
-/// edge.
+/// A point in the program at which code is to be inserted, with the transitions
+/// that one automaton may take there.
 struct Site {
   unsigned Automaton = 0; ///< Index into the list of automata.
   const Edge *E = nullptr;
@@ -96,29 +100,33 @@ struct Site {
   bool AtLabel = false;
   /// The code goes at the loop head where the edge starts.
   bool AtLoopEntry = false;
-  /// The program ends at this edge; the code follows all other sites before the
-  /// edge.
+  /// True if the program ends at this edge. The code for this site then runs
+  /// last among the sites that precede the edge.
   bool AtProgramEnd = false;
-  bool Dynamic = false; ///< The reaction depends on the state.
+  /// True if the generated code must test the automaton's state to choose among
+  /// Reactions.
+  bool Dynamic = false;
   /// For an automaton FOR EACH LOOP, the head of the loop whose instance
   /// reacts.
   LocationId Loop = NoLoop;
-  /// For `MATCH STATEMENT`, the statement that begins here. E is then only its
-  /// first edge.
+  /// For a transition triggered by `MATCH STATEMENT`, the statement that begins
+  /// here; E is then the first edge of that statement. Otherwise null.
   const clang::Stmt *Statement = nullptr;
   std::vector<Reaction> Reactions;
   /// For an automaton FOR EACH LOOP or FUNCTION, the instance that owns the
   /// ghost variables; otherwise null.
   Instance *Inst = nullptr;
-  /// If set, the site updates ghost state instead of running a reaction.
-  /// Returns the expression to insert; Text prints the operands.
+  /// If set, the site updates ghost variables instead of taking a transition.
+  /// The callback returns the C expression to insert; its argument \p Text
+  /// returns the code for an operand.
   std::function<Code(const OperandText &Text)> Upkeep;
-  /// Optionally, the same update as a wrapper around the assigned lvalue:
-  /// `(*log(&x))`. Returns empty code if this form is not possible.
+  /// An optional second form of the update in Upkeep, which wraps the assigned
+  /// lvalue, as in `(*log(&x))`. The callback returns empty code if this form
+  /// cannot be used.
   std::function<Code(const Code &LValue)> Wrap;
   /// The number of the GOAL (a coverage target) that this site marks, if any.
   unsigned Goal = 0;
-  /// The update uses the value of the edge's expression.
+  /// True if the update in Upkeep uses the value of the edge's expression.
   bool NeedsValue = false;
 };
 
@@ -144,10 +152,12 @@ public:
   bool isWholeProgram() const { return HasMain && !IsPart; }
   /// main may be entered again before it returns.
   bool CallsMain = false;
-  /// abort, failed assertions and error functions do not count as program ends.
+  /// True if calls of abort(), failed assertions and calls of error functions
+  /// do not count as the end of the program.
   bool AbortIgnored = false;
-  /// The unit is one of several. The others may call its functions and change
-  /// the state of the automata at any time.
+  /// True if the program consists of several separately compiled units. Other
+  /// units may call this unit's functions and change the state of the automata
+  /// at any time.
   bool IsPart = false;
   /// Functions may run after main returns or exit is called.
   bool HasExitHandlers = false;
@@ -180,7 +190,8 @@ private:
   std::unique_ptr<CallTargets> Calls; ///< Built on demand.
   std::optional<TypePunning> Punning; ///< Built on demand.
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> Index;
-  /// Caches mayHold, by the callee's type and by name.
+  /// Caches the results of mayHold(), by function pointer type and function
+  /// name.
   llvm::DenseMap<const clang::Type *, llvm::StringMap<bool>> MayHold;
 };
 
@@ -188,15 +199,17 @@ private:
 /// FOR EACH ALLOCATION has one instance per call.
 std::vector<const clang::CallExpr *> allocationsOf(UnitCFAs &Unit);
 
-/// Returns the reactions of A at the end of the program. Their actions use no
-/// captures.
+/// Returns the transitions that \p A takes at the end of the program, grouped
+/// by automaton state. Their actions use no captures.
 std::vector<Reaction> reactionsAtEnd(const Automaton &A);
 
-/// Builds the product. First calls Known with the set of automata that need a
-/// state variable. Then calls Visit with the sites of each function, in edge
-/// order; the CFA that they point into is valid only during that call. If all
-/// automata are FOR EACH LOOP or FUNCTION, a function without loops is skipped
-/// unless MustVisit returns true for it.
+/// Matches \p Automata against all functions of \p Unit to find the sites to
+/// instrument. First calls \p Known with one flag per automaton, which is true
+/// if the automaton needs a state variable. Then calls \p Visit with the sites
+/// of each function, in edge order; the CFA that the sites point into is valid
+/// only during that call. If all automata are declared `FOR EACH LOOP` or `FOR
+/// EACH FUNCTION`, a function without loops may be skipped unless \p MustVisit
+/// returns true for it.
 void buildProduct(
     UnitCFAs &Unit, llvm::ArrayRef<Observation> Automata,
     llvm::function_ref<void(const std::vector<bool> &NeedsState)> Known,

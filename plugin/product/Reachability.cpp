@@ -29,7 +29,8 @@ static bool add(llvm::SmallBitVector &Into, const llvm::SmallBitVector &From) {
 Reachability::Set Reachability::statesAt(unsigned I, unsigned R) {
   if (Calls.hasUnknownCallOrder())
     return Set(N, true);
-  // The fixpoint is computed lazily: a unit without reactions never needs it.
+  // Compute the fixpoint on first use, because it is not needed if no
+  // transition matches anywhere in the unit.
   if (!IsDone)
     run();
   const PerFunction &F = Functions[I];
@@ -38,8 +39,9 @@ Reachability::Set Reachability::statesAt(unsigned I, unsigned R) {
   for (unsigned Q = 0; Q < N; ++Q)
     if (F.EntryStates.test(Q))
       Before |= F.At[Place * N + Q];
-  // Apply the earlier reactions of the same edge. A call's return is a separate
-  // edge, whose source already reflects the callee.
+  // Apply the transitions that fire earlier at the same edge. Callees need not
+  // be applied: the return from a call is a separate edge, and the states at
+  // its source already include the callee's effect.
   for (unsigned S = F.FirstStep[Place]; S < F.FirstStep[Place + 1]; ++S) {
     Set States = Before;
     for (unsigned K = F.Steps[S].Begin; K < F.Steps[S].End; ++K) {
@@ -124,7 +126,8 @@ void Reachability::findSteps(unsigned I) {
     Groups[S.Group].Callers.insert(I);
   }
 
-  // Merge locations into places with union-find.
+  // Use union-find to merge each location with its only predecessor if the edge
+  // between them cannot change the automaton's state.
   std::vector<LocationId> Root(C.Locations.size());
   std::iota(Root.begin(), Root.end(), 0);
   auto Find = [&](LocationId L) {
@@ -226,7 +229,8 @@ void Reachability::analyze(unsigned I) {
   PerFunction &F = Functions[I];
   if (F.EntryStates.none())
     return;
-  // A callee's summary may have changed, so revisit all places in source order.
+  // A callee's summary may have changed, so revisit all (merged) locations of
+  // the function in source order.
   const unsigned Places = F.FirstStep.size() - 1;
   llvm::BitVector Pending(Places, true);
   for (int P = Pending.find_first(); P >= 0;) {

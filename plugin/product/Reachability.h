@@ -33,10 +33,12 @@ public:
 
   Reachability(UnitCFAs &Unit, const CallTargets &Calls, const Observation &O);
 
-  /// Returns the reactions of the automaton in function I.
+  /// Returns the points in the function with index \p I at which transitions of
+  /// the automaton match.
   EventReactions &reactions(unsigned I) { return Functions[I].Reactions; }
 
-  /// Returns the states in which the R-th of these reactions can be reached.
+  /// Returns the states that the automaton may be in when execution reaches the
+  /// point `reactions(I)[R]`.
   Set statesAt(unsigned I, unsigned R);
 
 private:
@@ -47,22 +49,26 @@ private:
     /// Indices into Reactions: [Begin, Middle) fire before the operation,
     /// [Middle, End) after it.
     unsigned Begin = 0, Middle = 0, End = 0;
-    unsigned Group = None; ///< The callees, if this is a call.
-    bool Passes = true;    ///< The call may enter none of the callees.
-    bool Repeats = false;  ///< External code may call back repeatedly.
+    /// For a call, the index in Groups of its possible callees; otherwise None.
+    unsigned Group = None;
+    /// True if the call may return without entering any function of the unit.
+    bool Passes = true;
+    bool Repeats = false; ///< External code may call back repeatedly.
     bool isPlain() const { return Begin == End && Group == None; }
   };
   struct PerFunction {
     EventReactions Reactions;
-    /// The successor states, indexed by reaction and by state.
+    /// Moves[R][Q] is the set of states that the automaton may be in after
+    /// Reactions[R] if it was in state Q before.
     std::vector<std::vector<Set>> Moves;
-    std::vector<Step> Steps;             ///< Sorted by From.
-    /// For each place, the index of its first outgoing step, plus an end
-    /// marker.
+    std::vector<Step> Steps; ///< Sorted by From.
+    /// For each merged location, the index in Steps of its first outgoing edge.
+    /// An extra last element holds the size of Steps.
     std::vector<unsigned> FirstStep;
-    std::vector<unsigned> PlaceOf;       ///< The place of each CFA location.
-    /// The reachable states, indexed by place and by the state at function
-    /// entry.
+    /// Maps each CFA location to the number of its merged location ("place").
+    std::vector<unsigned> PlaceOf;
+    /// At[P * N + Q] is the set of automaton states that can reach the merged
+    /// location P if the function was entered in state Q.
     std::vector<Set> At;
     /// The states at the function's exit, indexed by the state at its entry.
     std::vector<Set> Summary;
@@ -84,7 +90,9 @@ private:
   unsigned groupOf(llvm::ArrayRef<unsigned> Members);
   void enter(unsigned I, unsigned Q);
   void analyze(unsigned I);
-  /// Transfer functions of the R-th reaction of F, of a call, and of a step.
+  /// Return the automaton states that can follow \p States: after() applies the
+  /// transitions in `F.Reactions[R]`, call() applies the callees of \p S, and
+  /// over() applies both for the whole edge \p S.
   Set after(const PerFunction &F, unsigned R, const Set &States) const;
   Set call(const Step &S, Set States);
   Set over(const PerFunction &F, const Step &S, Set States);
@@ -96,7 +104,8 @@ private:
   bool IsDone = false;
   std::vector<PerFunction> Functions;
   std::vector<Group> Groups;
-  /// Keyed by the shared array that CallTargets::targets returns.
+  /// Maps the address of an array returned by CallTargets::targets() to its
+  /// index in Groups. Calls with the same targets share that array.
   llvm::DenseMap<const unsigned *, unsigned> GroupAt;
   llvm::BitVector Work;
 };

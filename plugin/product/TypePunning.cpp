@@ -11,8 +11,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// An abstract location for addresses: a variable, a function's result, or a
-/// pointee type.
+/// An abstract location that can hold an address: a variable, the result of a
+/// function, or, for all other storage, the type that the address points to.
 using Holder = const void *;
 
 Holder holderForType(QualType Pointer) {
@@ -36,7 +36,8 @@ bool pointsToPointer(const Expr *E, const ASTContext &Context) {
   return !Target.isNull() && holdsPointer(Target, Context);
 }
 
-/// The origins of a pointer value, or of an lvalue's address.
+/// Traces a pointer value, or the address of an lvalue, back to the variables
+/// and function results that it is computed from.
 struct Derivation {
   Derivation(const Expr *E, const ASTContext &Context) : Context(Context) {
     for (Worklist = {E}; !Worklist.empty() && !IsPunned;)
@@ -125,7 +126,8 @@ private:
   llvm::SmallVector<const Expr *, 4> Worklist;
 };
 
-/// Collects the flow of addresses between holders, and all non-pointer writes.
+/// Builds a graph of how addresses flow between abstract locations (Holder),
+/// and collects all writes of non-pointer values.
 struct AddressFlow : Visitor {
   explicit AddressFlow(const ASTContext &Context) : Context(Context) {}
 
@@ -201,14 +203,16 @@ struct AddressFlow : Visitor {
   }
 
   llvm::DenseMap<Holder, llvm::SmallVector<Holder, 2>> Next;
-  /// The holders that are directly assigned a type-punned address.
+  /// The abstract locations that are directly assigned an address obtained
+  /// through a type-punning union or cast.
   std::vector<Holder> First;
   std::vector<const Expr *> Written;
 
 private:
-  /// Records that Value flows into To or, if To is null, into the holder for
-  /// its type. Unless OfAnyType is set, a pointer to a type that contains
-  /// pointers is assumed to have its declared type.
+  /// Records that the pointer \p Value flows into the abstract location \p To
+  /// or, if \p To is null, into the one for its type. If the pointee type
+  /// contains pointers, the flow is ignored unless \p OfAnyType is true: such a
+  /// pointer is assumed not to be type-punned.
   void flow(const Expr *Value, Holder To, bool OfAnyType = false) {
     if (!Value->getType()->isPointerType() ||
         (!OfAnyType && pointsToPointer(Value, Context)))
@@ -229,8 +233,9 @@ private:
         flow(Value, nullptr);
   }
 
-  /// Merges Own, which holds a T, with the holder for that type, because it can
-  /// be accessed indirectly.
+  /// Merges the abstract location \p Own, which holds a pointer of type \p T,
+  /// with the shared location for that type, because \p Own can be accessed
+  /// indirectly.
   void share(Holder Own, QualType T) {
     if (!T->isPointerType() || holdsPointer(T->getPointeeType(), Context))
       return;

@@ -28,8 +28,8 @@ public:
   /// True if the non-pointer lvalue E, or the memory that the pointer value E
   /// points to, may overlap a pointer.
   bool mayOverlapPointer(const clang::Expr *E) const;
-  /// True if the program's own code writes such memory, other than by copying
-  /// whole structs.
+  /// Returns true if code outside the library models may overwrite a pointer
+  /// through an lvalue of another type, other than by copying a whole struct.
   bool areWritten() const { return AreWritten; }
 
 private:

@@ -69,7 +69,7 @@ std::vector<NoteAt> NotePlan::notes(unsigned I) {
   return Notes;
 }
 
-/// Returns how a write to LValue is logged.
+/// Returns the kind of write-log update that must precede a write to \p LValue.
 Note NotePlan::noteOfWrite(const Expr *LValue) const {
   const ASTContext &Context = Unit.Context;
   QualType T = LValue->getType();
@@ -165,7 +165,8 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   };
   if (Opts.WholeProgram && Callee && has(*Callee, Trait::StartsAsyncCode))
     Add(true, Note::StartsThreads);
-  // A state saved before exit must not be compared in an exit handler.
+  // Invalidate the write log before exit(), so that an exit handler does not
+  // compare its state with one that was saved before the call.
   if (Opts.WholeProgram && Callee && has(*Callee, Trait::RunsExitHandlers))
     return Add(true, Note::Invalidate);
   // The log update for a call into another unit refers to the callee. That is

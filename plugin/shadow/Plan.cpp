@@ -61,7 +61,8 @@ bool isWithin(const Stmt *Tree, const Stmt *S) {
 
 } // namespace
 
-/// True if the options select function I or, if Head is given, that loop of it.
+/// Returns true if the options request instrumentation of the function with
+/// index \p I or, if \p Head is not null, of its loop with that head.
 bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
   const FunctionDecl *F = Unit.Functions[I].Decl;
   if (isModelCode(*F))
@@ -133,13 +134,15 @@ static bool handlesSignals(const ASTContext &Context) {
               .empty();
 }
 
-/// Sets P.Refusal and returns true if Whole, the effect of the loop or function
-/// P, makes it impossible to detect a recurring state there.
+/// Checks whether a repeated state can be detected at the loop or function \p
+/// P, whose side effects are \p Whole. If not, stores the reason in `P.Refusal`
+/// and returns true.
 bool ShadowPlan::refuses(Place &P, const Effect &Whole) {
   P.CallsOtherUnits = Opts.WholeProgram && Whole.CallsOut;
   P.ReadsShared = P.CallsOtherUnits || Whole.Refs.any() || Whole.ReadsMemory;
-  // If P calls other units, these constructs cannot be excluded statically
-  // anyway. They invalidate the write log at run time instead.
+  // If the code calls other units, the constructs below may occur there unseen,
+  // so checking for them statically is pointless. Executing one of them
+  // invalidates the write log at run time instead.
   if (Whole.HasAsm && !P.CallsOtherUnits)
     P.Refusal = "it runs assembly code";
   else if (Whole.Jumps && !P.CallsOtherUnits)
@@ -161,7 +164,8 @@ bool ShadowPlan::refuses(Place &P, const Effect &Whole) {
   return !P.Refusal.empty();
 }
 
-/// Saving a volatile object would add an observable read.
+/// Marks \p P as unsupported if \p V, a variable to be saved, is volatile.
+/// Saving it would add an observable read to the program.
 void ShadowPlan::refuseVolatile(Place &P, const VarDecl *V) const {
   if (P.Refusal.empty() && containsVolatile(V->getType(), Unit.Context))
     P.Refusal = ("it changes '" + V->getName() +
@@ -169,8 +173,8 @@ void ShadowPlan::refuseVolatile(Place &P, const VarDecl *V) const {
                     .str();
 }
 
-/// A repeated state proves nothing if the loop polls an object that can change
-/// asynchronously.
+/// Marks \p P as unsupported if it reads a variable \p V that can change
+/// asynchronously. A repeated state would then not prove non-termination.
 void ShadowPlan::refusePolled(Place &P, const VarDecl *V) const {
   if (P.Refusal.empty() && !Opts.Unfair &&
       (!V->hasLocalStorage() || Effects.isAddressTaken(V)) &&
@@ -311,8 +315,10 @@ static void findEntries(Place &P, const CFA &C, const llvm::BitVector &Region,
   }
 }
 
-// Longer than 120 lines: the steps share the sets of modified, declared and live
-// variables, and each may refuse the loop.
+// Decides which variables to save at the loop with head \p Head.
+//
+// This function exceeds 120 lines because its steps share the sets of modified,
+// declared and live variables, and each step may reject the loop.
 void ShadowPlan::planLoop(unsigned I, LocationId Head,
                           const llvm::BitVector &Reached) {
   const CFA &C = Unit.get(I);

@@ -25,16 +25,17 @@ namespace transver {
 
 struct ShadowVariable {
   const clang::VarDecl *V;
-  /// A local variable that may still be uninitialized, and must then not be
-  /// read.
+  /// True if the variable is a local that may be uninitialized when the state
+  /// is saved. The generated code must not read it in that case.
   bool MaybeUninitialized = false;
-  /// A volatile variable that only this function can change. A non-volatile
-  /// mirror holds its last value, so that it need not be read.
+  /// True if the variable is volatile but only this function can change it. A
+  /// non-volatile copy then tracks its value, so that saving the state does not
+  /// read the volatile object.
   bool IsMirrored = false;
 };
 
-/// A loop or function at which an automaton FOR EACH LOOP or FOR EACH FUNCTION
-/// has an instance.
+/// A loop or function that is monitored by its own instance of an automaton
+/// declared `FOR EACH LOOP` or `FOR EACH FUNCTION`.
 struct Place {
   unsigned Function = 0; ///< Index into the unit's functions.
   bool IsLoop = true;
@@ -44,24 +45,29 @@ struct Place {
   std::vector<ShadowVariable> Shadow;
   /// The state includes memory, which is compared using the write log.
   bool UsesLog = false;
-  /// If not empty, why recurring states cannot be detected here.
+  /// The reason why a repeated state cannot be detected at this loop or
+  /// function. Empty if it can.
   std::string Refusal;
-  /// If not empty, why the automaton cannot be instantiated here at all, even
-  /// without saving a state.
+  /// The reason why this loop or function cannot be instrumented at all, even
+  /// by an automaton that saves no state. Empty if it can.
   std::string NoInstance;
   /// The function can be reentered before it returns.
   bool IsRecursive = false;
-  /// If not empty, the assumption under which an alarm is genuine.
+  /// The assumption under which a repeated state implies non-termination, such
+  /// as "memory is unbounded". Empty if no assumption is needed.
   std::string AlarmCaveat;
-  /// The reasons why the absence of alarms does not prove termination.
+  /// The reasons why finding no repeated state would not prove termination.
   std::vector<std::string> Caveats;
-  /// An alarm is genuine under the sole assumption that memory is unbounded.
+  /// True if a repeated state implies non-termination under the sole assumption
+  /// that memory is unbounded.
   bool OnlyUnboundedMemory = false;
-  /// The only caveat is that the write log must never fill up.
+  /// True if the only entry in Caveats is that the write log has limited
+  /// capacity.
   bool OnlyLog = false;
   /// The loop or function calls other units, which write to the same log.
   bool CallsOtherUnits = false;
-  /// It reads state that threads or signal handlers of other units may write.
+  /// True if the loop or function reads state that threads or signal handlers
+  /// started in other units may write.
   bool ReadsShared = false;
   /// If Loop is null, the statements from which control enters the loop.
   std::vector<const clang::Stmt *> Entries;
@@ -86,7 +92,8 @@ enum class Note {
   Assigned,      ///< Variable becomes initialized.
   Uninitialized, ///< Variable becomes uninitialized.
   Mirror,        ///< Variable was assigned the value of Subject.
-  // For separately compiled units; see PlanOptions::WholeProgram.
+  // The remaining kinds are used only if the program consists of separately
+  // compiled units; see PlanOptions::WholeProgram.
   WriteWide,      ///< Subject, a named global, is about to be written.
   WriteBytesWide, ///< Like WriteWide, but logs bytes.
   CallOut,        ///< The call Subject may enter another unit.
@@ -103,7 +110,8 @@ struct NoteAt {
   const clang::VarDecl *Variable = nullptr;
 };
 
-/// True if the code for N uses the value of its subject.
+/// Returns true if the bookkeeping code of kind \p N needs the value of the
+/// expression NoteAt::Subject.
 inline bool needsValue(Note N) {
   return N == Note::Allocated || N == Note::Mirror;
 }
@@ -124,7 +132,8 @@ struct PlanOptions {
   /// The unit is one of several that share one write log, so a loop also sees
   /// the writes of other units.
   bool WholeProgram = false;
-  /// Loops that are known to terminate and need no instance; may be null.
+  /// The loops that are known to terminate and are therefore not instrumented.
+  /// May be null.
   const llvm::DenseSet<const clang::Stmt *> *Ending = nullptr;
   bool SkipsCounted = false; ///< Also skip loops that have a simple counter.
   /// Restricts instrumentation to `function:NAME` or `line:N`, unless it is
@@ -140,19 +149,21 @@ public:
   NotePlan(UnitCFAs &Unit, const UnitEffects &Effects, const PlanOptions &Opts);
 
   bool UsesLog;
-  /// The functions, and the loop regions of other functions, whose writes to
-  /// memory are logged.
+  /// The code whose writes to memory are logged. WholeFunctions is the set of
+  /// functions that are logged entirely. Regions maps the index of a function
+  /// to the CFA locations of its logged loops.
   llvm::BitVector WholeFunctions;
   llvm::DenseMap<unsigned, llvm::BitVector> Regions;
-  /// Globals that are logged instead of copied, because they are declared after
-  /// a loop or function whose state includes them.
+  /// The globals that are part of the state of a loop or function but are
+  /// declared after it. The generated code cannot copy them by name there, so
+  /// their writes are logged instead.
   llvm::DenseSet<const clang::VarDecl *> Hidden;
   /// For each function, the variables that need an initialization flag, and
   /// those that need a non-volatile mirror; see ShadowVariable.
   llvm::DenseMap<unsigned, llvm::SetVector<const clang::VarDecl *>> Flagged,
       Mirrored;
-  /// Logs the writes of all functions that a call at edge E of function I may
-  /// run.
+  /// Adds to WholeFunctions all functions that may run during the call, if any,
+  /// at edge \p E of the function with index \p I.
   void addCallees(unsigned I, EdgeId E);
 
   // These implement the ShadowPlan methods of the same names.
@@ -187,8 +198,8 @@ public:
   /// Returns the bookkeeping code to insert into function I.
   std::vector<NoteAt> notes(unsigned I) { return Notes.notes(I); }
   bool usesLog() const { return Notes.UsesLog; }
-  /// True if the log may refer to V, a local of function I, when its lifetime
-  /// ends.
+  /// Returns true if the write log may contain addresses within \p V, a local
+  /// variable of the function with index \p I, when the lifetime of \p V ends.
   bool isLogged(unsigned I, const clang::VarDecl *V) const {
     return Notes.isLogged(I, V);
   }
@@ -203,7 +214,8 @@ public:
   bool takesAddressOfThreadStarter() const;
 
 private:
-  /// Reached holds the reachable locations of function I.
+  /// Adds the loop with head \p Head in the function with index \p I to Places.
+  /// \p Reached holds the reachable locations of that function.
   void planLoop(unsigned I, LocationId Head, const llvm::BitVector &Reached);
   void planFunction(unsigned I);
   bool refuses(Place &P, const Effect &Whole);

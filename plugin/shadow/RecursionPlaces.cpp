@@ -13,8 +13,8 @@ llvm::BitVector recursionPlaces(UnitCFAs &Unit, const UnitEffects &Effects,
     if (Unit.calls().isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
         MayBe(I))
       Places.set(I);
-  // If a function that other units can call is not eligible, break its cycles
-  // at the functions that call out of the unit instead.
+  // If a function that other units can call cannot be instrumented, cover the
+  // cycles through it by choosing the functions that call other units instead.
   for (unsigned I = 0; I < N; ++I)
     if (Unit.calls().isEnteredFromOutside(I) && Effects.of(I).CallsOut &&
         !MayBe(I))

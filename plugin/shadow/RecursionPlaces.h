@@ -18,8 +18,10 @@
 
 namespace transver {
 
-/// Returns a set of functions with at least one on each call cycle. A function
-/// for which MayBe is false is chosen only if its cycle has no other.
+/// Returns the indices of the functions at which to check for infinite
+/// recursion, chosen so that each call cycle contains at least one. \p MayBe
+/// returns whether a function can be instrumented; a function that cannot is
+/// chosen only if its cycle contains none that can.
 llvm::BitVector recursionPlaces(UnitCFAs &Unit, const UnitEffects &Effects,
                                 llvm::function_ref<bool(unsigned)> MayBe);
 

@@ -55,8 +55,8 @@
 
 namespace transver::dataflow {
 
-/// The state at each location, indexed by LocationId. An unreachable location
-/// has none.
+/// The result of a dataflow analysis: the abstract state at each location,
+/// indexed by LocationId. It is std::nullopt for an unreachable location.
 template <typename State> using Solution = std::vector<std::optional<State>>;
 
 /// The order in which pending locations are processed. It affects the result

@@ -132,8 +132,8 @@ bool CallGraph::mayCallBack(const FunctionDecl &F) const {
       }))
     return true;
   switch (externalOf(F)) {
-  // An unlisted function gets this class merely by being `noreturn`, so it may
-  // still call back.
+  // A function that the library table does not list is classified as NoReturn
+  // merely for having that attribute, so it may still call back.
   case External::NoReturn:
     return !isNamed(F.getName());
   case External::Stateful:
@@ -181,8 +181,8 @@ std::vector<unsigned> CallGraph::definitionsOf(Node N) const {
 // Construction
 //===----------------------------------------------------------------------===//
 
-/// All edges from one node must be added consecutively; that is how duplicates
-/// are recognized.
+/// Adds a call edge unless it exists. All edges from one node must be added
+/// consecutively, because only the last caller of \p To is checked.
 void CallGraph::addEdge(Node From, Node To) {
   if (!Callers[To].empty() && Callers[To].back() == From)
     return;
@@ -216,7 +216,7 @@ void CallGraph::addFunctions() {
       addEdge(I, nodeOf(*Call));
     for (Node Callee : implicitCallees(I))
       addEdge(I, Callee);
-    // The linker may prefer another unit's definition.
+    // The linker may replace a weak definition by one from another unit.
     if (Targets.isPart() && Unit.Functions[I].Decl->isWeak())
       addEdge(I, externalNode());
   }

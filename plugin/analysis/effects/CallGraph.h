@@ -77,8 +77,8 @@ public:
   llvm::ArrayRef<Node> callees(Node N) const { return Callees[N]; }
   llvm::ArrayRef<Node> callers(Node N) const { return Callers[N]; }
 
-  /// Returns the callees of function I that no call expression accounts for:
-  /// those of cleanup attributes and of inline assembly.
+  /// Returns the callees of the function with index \p I that it calls without
+  /// a call expression, through cleanup attributes or inline assembly.
   llvm::SmallVector<Node, 2> implicitCallees(unsigned I) const;
 
   /// Returns the definitions that a call of N enters without passing through
@@ -107,12 +107,13 @@ public:
   /// True if N lies on a cycle.
   bool isRecursive(Node N) const { return Recursive.test(N); }
 
-  /// Propagates summaries from callees to callers in one bottom-up pass. Own
-  /// holds the effect of each function's own body, or of each node. Returns,
-  /// indexed by component, the join over all nodes that the component reaches.
+  /// Propagates summaries from callees to callers in one bottom-up pass. \p Own
+  /// holds, indexed by node, the summary of each node without its callees.
+  /// Returns, for each strongly connected component, the join of the summaries
+  /// of all nodes that it reaches.
   ///
-  /// A default-constructed Summary must be the least element, and
-  /// `A.join(B)` must set A to the least upper bound of A and B.
+  /// A default-constructed Summary must be the least element, and `A.join(B)`
+  /// must set A to the least upper bound of A and B.
   template <typename Summary>
   std::vector<Summary> summarize(const std::vector<Summary> &Own) const {
     assert(Own.size() <= size() && "more summaries than nodes");

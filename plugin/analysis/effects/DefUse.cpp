@@ -66,7 +66,8 @@ const Expr *valueOf(const StmtExpr *E) {
   return dyn_cast_or_null<Expr>(Last);
 }
 
-/// True if E has its own CFA edge, which reads its operands.
+/// Returns true if \p E is evaluated by a CFA edge of its own. The reads of its
+/// operands are then recorded at that edge.
 bool hasEdge(const Expr *E) {
   if (const auto *B = dyn_cast<BinaryOperator>(E))
     return B->getOpcode() != BO_Comma;
@@ -96,7 +97,8 @@ void forEachBoundVariable(QualType T,
   }
 }
 
-/// Calls Found for the variables that E reads without an intervening CFA edge.
+/// Calls \p Found for each variable that \p E reads, except in subexpressions
+/// that are evaluated by a CFA edge of their own.
 void forEachOperandVariable(const Expr *E,
                             llvm::function_ref<void(const VarDecl *)> Found) {
   if (!E)
@@ -173,8 +175,9 @@ private:
     Result.Edges.back().Written = Result.Assignments.size();
   }
 
-  /// True if the operation is undefined for some operands, which makes these
-  /// operands relevant. Cached, because it is queried for each nested operand.
+  /// Returns true if the operation \p E has undefined behavior for some operand
+  /// values, in which case its operands are live. The result is cached, because
+  /// it is queried for each nested operand.
   bool canBeUndefined(const Expr *E) const {
     auto [Known, IsNew] = Undefined.try_emplace(E);
     if (IsNew)
@@ -206,7 +209,8 @@ private:
 
   const Stmt *parentOf(const Stmt *S) const { return Above.of(S); }
 
-  /// Returns the consumer of E's value.
+  /// Returns where the value of \p E ends up: in a variable, in an operation
+  /// that always needs it, or nowhere.
   Sink valueSink(const Expr *E) const {
     constexpr Sink Always = {Sink::Kind::Always, nullptr};
     constexpr Sink Never = {Sink::Kind::Never, nullptr};
@@ -268,8 +272,8 @@ private:
         continue;
       }
       if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(X)) {
-        // In `a[i].f[j]`, only the base flows into the result; an index is
-        // always relevant.
+        // In `a[i].f[j]`, the base is needed only if the result is. An index is
+        // always needed.
         if (Subscript->getBase() != Child || !baseVariable(Subscript))
           return Always;
         Child = P;
@@ -354,8 +358,8 @@ private:
     });
   }
 
-  /// True if the enclosing lvalue of which Node is the base is only assigned,
-  /// or only has its address taken.
+  /// Returns true if \p Node, or the member or element of it that the parent
+  /// expressions select, is not read: it is the target of `=` or `&`.
   bool isOnlyAssigned(const Expr *Node) const {
     const Stmt *Child = Node;
     for (;;) {
@@ -413,7 +417,8 @@ private:
 
   void write(const Expr *LValue, const Expr *Node) {
     const VarDecl *V = baseVariable(LValue);
-    // stripWrappers() would strip `__imag__ z`, which is a partial write.
+    // Only an assignment to the plain variable kills its value. Do not use
+    // stripWrappers(), which would hide the partial write in `__imag__ z`.
     bool Whole =
         V && isa<DeclRefExpr>(LValue->IgnoreParens()) && !isUsedAround(V, Node);
     addWrite({V, LValue, Whole});

@@ -24,11 +24,14 @@
 
 namespace transver {
 
-/// The consumer of a value.
+/// Describes where a value that is read ends up, which decides whether the read
+/// makes a variable live: never, always, or only if the variable that receives
+/// the value is live.
 struct Sink {
   enum class Kind { Never, Always, IfLive };
   Kind K = Kind::Always;
-  /// For IfLive, the assignment (Expr) or initialized variable (VarDecl).
+  /// If K is IfLive, the write that receives the value: an assignment
+  /// expression (Expr) or a variable that is being initialized (VarDecl).
   const void *By = nullptr;
 };
 
@@ -51,8 +54,9 @@ struct EdgeFacts {
   llvm::ArrayRef<ReadFact> Reads;
   const WriteFact *Write = nullptr; ///< Null if nothing is written.
   const clang::CallExpr *Call = nullptr;
-  /// Set if the edge writes a variable. Assignment identifies the write, as in
-  /// Sink::By. OwnValue is the consumer of the assignment expression's value.
+  /// If the edge writes a variable, Assignment is the assignment expression or
+  /// the initialized declaration, as in Sink::By. OwnValue describes where the
+  /// value of that expression goes, as in `f(x = 1)`.
   const void *Assignment = nullptr;
   Sink OwnValue = {Sink::Kind::Never, nullptr};
   bool IsAsm = false;
@@ -79,15 +83,16 @@ public:
 
 private:
   friend class FactCollector;
-  /// Stored out of line, because most edges write nothing.
+  /// The details of an edge's write. They are stored apart from Entry, because
+  /// most edges write nothing.
   struct Assignment {
     WriteFact Write;
     const void *By = nullptr;
     Sink OwnValue = {Sink::Kind::Never, nullptr};
   };
   struct Entry {
-    /// The end of this edge's reads, which start at the previous edge's
-    /// ReadsEnd.
+    /// The index in Reads just past this edge's reads. They start at the
+    /// ReadsEnd of the previous edge.
     unsigned ReadsEnd = 0;
     bool HasCleanup = false, KeepsLiteral = false, ReadsVolatile = false;
     unsigned Written = 0; ///< 1 + an index into Assignments, or 0.
@@ -97,8 +102,9 @@ private:
   std::vector<ReadFact> Reads;
   std::vector<Assignment> Assignments;
 };
-/// Adds the variables whose address is taken in S, except for those that count
-/// as memory; see baseVariable.
+/// Adds to \p Into the variables whose address is taken in \p S, except for
+/// variable-length arrays, static locals and aliases, which are not tracked
+/// individually.
 void namedAddressesTakenIn(const clang::Stmt *S,
                            llvm::SetVector<const clang::VarDecl *> &Into);
 

@@ -21,7 +21,8 @@ bool EvalOrderHazard::isAssignment() const {
 
 namespace {
 
-/// The writes of an evaluation that are visible outside the functions it calls.
+/// The objects that evaluating an expression may write, excluding the local
+/// variables that its callees assign by name.
 struct WriteSet {
   /// Variables with static storage that are written by name.
   llvm::DenseSet<const VarDecl *> Named;
@@ -42,7 +43,8 @@ struct WriteSet {
   }
 };
 
-/// Computes the effect of each call, including that of its transitive callees.
+/// Computes the objects that each call may write, including through its
+/// transitive callees.
 class CallWrites : public Visitor {
 public:
   CallWrites(UnitCFAs &Unit, PointsTo *Pointers)
@@ -60,7 +62,8 @@ public:
     ByComponent = Graph.summarize(Own);
   }
 
-  /// Adds the effect of the calls that S itself makes, without its children.
+  /// Adds to \p Into the objects that may be written by the calls that \p S
+  /// itself makes. Calls in the children of \p S are ignored.
   void addEffect(const Stmt &S, WriteSet &Into) const {
     if (const auto *Call = dyn_cast<CallExpr>(&S)) {
       addExternalEffect(*Call, Into);
@@ -244,7 +247,8 @@ private:
     return &Effects.back();
   }
 
-  /// True if By may change the value of an operand that names V.
+  /// Returns true if the writes in \p By may change the value of an operand
+  /// that names the variable \p V.
   bool changes(const WriteSet &By, const VarDecl *V) const {
     V = V->getCanonicalDecl();
     if (V->getType()->isArrayType() || V->getType().isConstQualified())
@@ -252,7 +256,7 @@ private:
     return V->getType().isVolatileQualified() || writesTo(By, V);
   }
 
-  /// True if By may write to V or to a part of it.
+  /// Returns true if the writes in \p By may modify \p V or a part of it.
   bool writesTo(const WriteSet &By, const VarDecl *V) const {
     V = V->getCanonicalDecl();
     return By.Named.count(V) || (By.AnyGlobal && V->hasGlobalStorage()) ||
@@ -261,7 +265,8 @@ private:
            (Pointers && !By.Objects.empty() &&
             By.Objects.test(Pointers->objectOf(V)));
   }
-  /// True if By may write the lvalue E, which is accessed through a pointer.
+  /// Returns true if the writes in \p By may modify the lvalue \p E, which is
+  /// accessed through a pointer.
   bool changesMemory(const WriteSet &By, const Expr *E) const {
     if (By.ByPointer || !Pointers)
       return By.ByPointer || llvm::any_of(By.Named, [&](const VarDecl *V) {
@@ -274,8 +279,9 @@ private:
            });
   }
 
-  /// True if By may write something that E reads. Calls and assignments within
-  /// E are no hazard, because verifiers evaluate those in order.
+  /// Returns true if the writes in \p By may modify an object that \p E reads.
+  /// Calls and assignments within \p E are ignored, because verifiers evaluate
+  /// them in the right order.
   bool readsModified(const Expr *E, const WriteSet &By) const {
     E = E->IgnoreParenCasts();
     if (const auto *R = dyn_cast<DeclRefExpr>(E)) {
@@ -327,7 +333,8 @@ private:
   const CallWrites Calls;
   PointsTo *Pointers;
   bool IsInFunction = false;
-  /// 1 + an index into Effects, or 0 for no effect.
+  /// Caches effectOf(): maps a statement to 1 + its index in Effects, or to 0
+  /// if it contains no call that writes anything.
   llvm::DenseMap<const Stmt *, unsigned> EffectAt;
   std::deque<WriteSet> Effects;
   llvm::DenseSet<const Expr *> Seen;

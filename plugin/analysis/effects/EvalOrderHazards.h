@@ -22,15 +22,16 @@ namespace transver {
 
 /// An expression whose value depends on the order of evaluation.
 struct EvalOrderHazard {
-  /// An operand that a later operand may modify, or an assignment whose left
-  /// side may modify what its right side reads. Clang evaluates the right side
-  /// first.
+  /// Either an operand whose value a call in a later operand may change, or an
+  /// assignment in which a call on the left side may change the value of the
+  /// right side. (Clang evaluates the right side first.)
   const clang::Expr *E;
   bool isAssignment() const;
 };
 
-/// Returns all hazards of the unit, outer expressions first. Without Pointers,
-/// a write through a pointer is assumed to modify any address-taken object.
+/// Returns the expressions of \p Unit whose value depends on the order of
+/// evaluation, outer expressions first. If \p Pointers is null, a write through
+/// a pointer is assumed to modify any address-taken object.
 std::vector<EvalOrderHazard> findEvalOrderHazards(UnitCFAs &Unit,
                                                   PointsTo *Pointers = nullptr);
 

@@ -22,9 +22,11 @@ public:
 
   /// Literals converted to non-const pointers.
   std::vector<const Expr *> Literals;
-  std::vector<const Expr *> Constant; ///< Other literals, and const globals.
-  std::vector<const Expr *> Opened;   ///< Pointers whose `const` is cast away.
-  /// Assigned lvalues, and pointers through which the library writes.
+  /// String literals converted to const pointers, and const globals.
+  std::vector<const Expr *> Constant;
+  std::vector<const Expr *> Opened; ///< Pointers whose `const` is cast away.
+  /// Written holds the lvalues that are assigned through a pointer. WrittenAt
+  /// holds the pointer arguments through which a library function writes.
   std::vector<const Expr *> Written, WrittenAt;
 
   bool VisitCastExpr(CastExpr *C) override {

@@ -16,9 +16,10 @@
 
 namespace transver {
 
-/// Returns an lvalue that is assigned, or a pointer through which the library
-/// writes, that may refer to one of the program's string literals or to a
-/// constant whose `const` is cast away. Returns null if there is none.
+/// Finds a write that may modify a string literal of the program, or a constant
+/// whose `const` is cast away. Returns the assigned lvalue or the pointer
+/// argument through which a library function writes, or null if there is no
+/// such write.
 const clang::Expr *findWrittenLiteral(UnitCFAs &Unit);
 
 } // namespace transver

@@ -22,8 +22,9 @@
 
 namespace transver {
 
-/// Returns the variables that are live at any of the locations At. Region is
-/// the set of locations of the loop, within the CFA C of function I.
+/// Returns the variables that are live at any of the locations \p At. \p Region
+/// is the set of locations of the loop, and \p C is the CFA of the function
+/// with index \p I.
 llvm::SetVector<const clang::VarDecl *> liveIn(const UnitEffects &Effects,
                                                unsigned I, const CFA &C,
                                                const llvm::BitVector &Region,

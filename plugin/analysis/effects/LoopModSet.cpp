@@ -248,8 +248,8 @@ void LoopModSet::untrackAll(const PointsTo::Objects &Set) {
 static bool isInside(const Region &R, const VarDecl *V) {
   if (!R.Head)
     return false;
-  // A variable that is out of scope at the label is dead there, unless it is
-  // only hidden.
+  // A variable that is out of scope at the label is dead there. A variable that
+  // is merely shadowed by another declaration is not.
   if (R.isLabel())
     return !R.Scope.count(V->getIdentifier());
   std::function<bool(const Stmt *)> Declares = [&](const Stmt *S) {
@@ -266,8 +266,8 @@ static bool isInside(const Region &R, const VarDecl *V) {
   return Declares(R.Head);
 }
 
-/// Returns p if E is an arithmetic element `p[i]` or `p[i][j]` of a pointer
-/// variable.
+/// If \p E has arithmetic type and the form `p[i]` or `p[i][j]` for a pointer
+/// variable p, returns p. Otherwise returns null.
 static const VarDecl *pointerOfElement(const Expr *E) {
   if (!E->getType()->isArithmeticType())
     return nullptr;
@@ -287,8 +287,10 @@ static bool liesInUnion(const Expr *E) {
           liesInUnion(M->getBase()));
 }
 
-/// Records a write to O, which has no name at the head of R. It may still be
-/// havocked through the pointer that the write uses.
+/// Records that the loop or recursive function \p R writes the object \p O,
+/// which no variable names at the head of \p R. If possible, the object is
+/// havocked through the pointer that the write \p W uses; otherwise it becomes
+/// untracked.
 void LoopModSet::changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
                                  const Write &W) {
   if (!IsOwn || !W.LValue || R.isRecursion() || liesInUnion(W.LValue))
@@ -319,14 +321,16 @@ void LoopModSet::change(Region &R, PointsTo::Object O, bool IsOwn,
   if (V->hasLocalStorage()) {
     unsigned Of = functionOf(V, Unit);
     if (IsDirect) {
-      // Each call and each iteration has its own instance.
+      // A local that is created anew in each call or iteration need not be
+      // havocked.
       if (!IsOwn || Of != R.Function || isInside(R, V) ||
           (R.isRecursion() && !isa<ParmVarDecl>(V)))
         return;
     } else {
       if (Of == ~0u)
         return untrack(O);
-      // V matters only if its activation is live while the region runs.
+      // A local of another function matters only if that function may be on the
+      // call stack while the region runs.
       if (Of != R.Function) {
         if (!RegionCallers.test(Of))
           return;
@@ -515,8 +519,8 @@ LoopModSet::LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays,
         if (W.Call)
           untrackExternalWrites(*W.Call);
         else if (W.LValue->getType().isVolatileQualified())
-          // A volatile write is not tracked, even if the object is read as
-          // non-volatile.
+          // The target of a volatile write becomes untracked, even if it is
+          // read through a non-volatile lvalue elsewhere.
           named(W.LValue) ? untrack(Pointers.objectOf(named(W.LValue)))
                           : untrackAll(Pointers.places(W.LValue));
       }

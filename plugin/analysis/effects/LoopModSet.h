@@ -38,8 +38,8 @@ struct Region {
   /// The variables that may be modified and are in scope at the head.
   llvm::SetVector<const clang::VarDecl *> Variables;
   std::vector<const clang::Expr *> Cells;
-  /// Arrays, and pointers into allocations, of which any element may be
-  /// modified.
+  /// The array variables, and the pointers into heap arrays, whose elements the
+  /// region may modify. All their elements are havocked.
   llvm::SetVector<const clang::VarDecl *> Arrays;
 
   bool isRecursion() const { return !Head; }
@@ -52,7 +52,8 @@ struct Region {
 /// The writes and callees of each function, collected syntactically.
 class ProgramWrites {
 public:
-  /// An assignment to LValue, or a Call that may reach an external function.
+  /// One write: either an assignment to LValue, or a Call whose callee may be a
+  /// function without a body. The other member is null.
   struct Write {
     const clang::Expr *LValue = nullptr;
     const clang::CallExpr *Call = nullptr;
@@ -70,11 +71,13 @@ public:
 
   /// True if main can reach function I.
   bool isReached(unsigned I) const { return Reached.test(I); }
-  /// Returns the functions that the calls in Own may run, transitively.
+  /// Returns the indices of the functions that are reachable in the call graph
+  /// from the callees listed in \p Own.
   llvm::BitVector calledBy(const Summary &Own) const;
   void summarize(const clang::Stmt *S, Summary &Into) const;
-  /// Returns the writes and calls in R itself. This may include code before the
-  /// loop.
+  /// Returns the writes and calls that occur in the code of \p R, excluding
+  /// those in its callees. The result may also cover code outside the loop,
+  /// such as the initializer of a `for` statement.
   Summary summaryOf(const Region &R) const;
 
 private:
@@ -82,8 +85,9 @@ private:
   llvm::BitVector Reached;
 };
 
-/// Finds LoopModSet::Regions and LoopModSet::UnabstractedLoops. The mod sets of
-/// the regions are left empty.
+/// Returns the loops and recursive functions to abstract, with empty mod sets
+/// (see LoopModSet::Regions). Adds the loops that are not abstracted to \p
+/// UnabstractedLoops.
 std::deque<Region>
 regionsOf(const UnitCFAs &Unit, const ProgramWrites &Code,
           llvm::ArrayRef<clang::SourceLocation> Unwound,
@@ -99,10 +103,11 @@ public:
   LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays = false,
              llvm::ArrayRef<clang::SourceLocation> Unwound = {});
 
-  /// The reachable loops that are entered only at their head, outer ones first,
-  /// and one function on each call cycle.
+  /// The code to abstract: the reachable loops that are entered only at their
+  /// head, outer loops first, and one function on each cycle of the call graph.
   std::deque<Region> Regions;
-  /// The loops that are entered in the middle or are to be unwound.
+  /// The loops that are not abstracted, because a jump enters them in the
+  /// middle or because the verifier is to unwind them.
   std::vector<const clang::Stmt *> UnabstractedLoops;
 
   /// Returns a call in R or its callees that may free memory, or null.
@@ -115,13 +120,15 @@ public:
 
   /// True if main can reach function I.
   bool isReached(unsigned I) const { return Code.isReached(I); }
-  /// Returns the functions that may run during R.
+  /// Returns the indices of the functions that the loop or recursive function
+  /// \p R may call, directly or indirectly.
   llvm::BitVector calledIn(const Region &R) {
     return Code.calledBy(Code.summaryOf(R));
   }
   /// True if following pointers from V may lead to an untracked object.
   bool reachesUntracked(const clang::VarDecl *V);
-  /// True if the allocations of Call are untracked.
+  /// Returns true if the memory that \p Call allocates is untracked, so that
+  /// reads of it yield nondeterministic values.
   bool allocatesUntracked(const clang::CallExpr *Call) {
     return Pointers.targets(Call).intersects(Untracked);
   }

@@ -40,8 +40,9 @@ void Effect::join(const Effect &Other) {
   UsesOwnAddresses |= Other.UsesOwnAddresses;
 }
 
-/// True if F converts the address of a local to an integer, or compares or
-/// subtracts it. Such values differ between activations.
+/// Returns true if \p F converts the address of a local variable to an integer,
+/// or uses it in a relational comparison or pointer subtraction. The result of
+/// such an operation may differ between calls of \p F.
 static bool computesWithOwnAddresses(const FunctionDecl &F) {
   struct Finder : Visitor {
     bool Found = false;
@@ -93,7 +94,8 @@ bool UnitEffects::callsOut(const CallExpr *Call) const {
   const FunctionDecl *F = Call->getDirectCallee();
   if (!F)
     return !Targets.hasMain() || externalOfCall(Call) != External::Pure;
-  if (F->hasBody()) // The linker may prefer another unit's definition.
+  // The linker may replace a weak definition by one from another unit.
+  if (F->hasBody())
     return Targets.isPart() && F->isWeak();
   return !F->getBuiltinID() && externalOfCall(Call) == External::Stateful;
 }

@@ -22,17 +22,20 @@
 
 namespace transver {
 
-/// A mod/ref summary. UnitEffects::variables() and externals() map its bits to
-/// declarations.
+/// A mod/ref summary: the side effects and reads of a piece of code. The bit
+/// vectors are indexed like UnitEffects::variables() and
+/// UnitEffects::externals().
 struct Effect {
-  llvm::BitVector Mods, Refs; ///< File-scope variables.
-  /// The external functions called that may keep state, block or call back.
+  /// The file-scope variables that may be written (Mods) and read (Refs).
+  llvm::BitVector Mods, Refs;
+  /// The functions without a body that the code calls and that may keep state,
+  /// block, or call back into the program.
   llvm::BitVector Stateful;
   bool ReadsMemory = false, WritesMemory = false;
   bool HasAsm = false, Jumps = false;
   bool ReadsVolatile = false; ///< Reads memory that may change asynchronously.
-  /// Stores the address of a compound literal, which each evaluation
-  /// overwrites.
+  /// The code stores the address of a compound literal. Each evaluation of the
+  /// literal overwrites the object at that address.
   bool KeepsLiteral = false;
   bool HasCleanup = false; ///< Declares a variable with a cleanup attribute.
   bool Allocates = false;
@@ -40,7 +43,8 @@ struct Effect {
   bool CallsUnknown = false;
   /// May run code of other units, which may call back.
   bool CallsOut = false;
-  bool UsesOwnAddresses = false; ///< Computes with the addresses of its locals.
+  /// The code casts, compares or subtracts addresses of its local variables.
+  bool UsesOwnAddresses = false;
 
   void join(const Effect &Other);
 };
@@ -55,25 +59,28 @@ public:
   /// True if Call may run code outside the unit that the library table does
   /// not describe.
   bool callsOut(const clang::CallExpr *Call) const;
-  /// True if function I itself contains such a call.
+  /// Returns true if the body of the function with index \p I contains a call
+  /// for which the overload above returns true.
   bool callsOut(unsigned I) const { return CallsOut.test(I); }
 
-  /// Returns the effect of the external function that Call may reach, or Pure
-  /// if it reaches only definitions.
+  /// Returns the effect class of the function without a body that \p Call may
+  /// invoke, or External::Pure if all possible callees are defined in the unit.
   External externalOfCall(const clang::CallExpr *Call) const;
 
   const FunctionFacts &facts(unsigned I) const { return Facts[I]; }
   /// Returns the effect of function I and its transitive callees.
   const Effect &of(unsigned I) const { return Effects[Graph.componentOf(I)]; }
-  /// Returns the effect of the definitions that Call may run. The effect of an
-  /// external callee is part of ownEffect.
+  /// Returns the combined effect of the functions defined in the unit that \p
+  /// Call may run. For the effect of a callee without a body, see ownEffect().
   const Effect &ofCallees(const clang::CallExpr *Call) const {
     return of(Graph.nodeOf(*Call));
   }
-  /// True if function I itself computes with the addresses of its locals.
+  /// Returns true if the body of the function with index \p I casts, compares
+  /// or subtracts addresses of its local variables.
   bool usesOwnAddresses(unsigned I) const { return OwnAddresses.test(I); }
-  /// Returns the effect of edge E of function I, without named variables and
-  /// without the bodies of callees.
+  /// Returns the effect of edge \p E of the function with index \p I. The
+  /// result omits the variables accessed by name (Mods and Refs are empty) and
+  /// the effects of callees that are defined in the unit.
   Effect ownEffect(unsigned I, EdgeId E) const;
 
   /// Maps the bits of Mods and Refs to variables.

@@ -19,7 +19,7 @@ External externalEffectOf(const FunctionDecl &F) {
 }
 
 //===----------------------------------------------------------------------===//
-// Inclusions
+// Solving the inclusion constraints
 //===----------------------------------------------------------------------===//
 
 Inclusions::Inclusions() {
@@ -27,8 +27,8 @@ Inclusions::Inclusions() {
   newObject(nullptr);
   Node Escaped = ContentOf[Unknown];
   Sets[Escaped].set(Unknown);
-  // An unknown pointer may be used to load any escaped address and to store
-  // any.
+  // Code outside the program may load from and store into every escaped object,
+  // so whatever such an object points to escapes too.
   StoresOf[Escaped].push_back(Escaped);
   LoadsInto[Escaped].push_back(Escaped);
 }
@@ -113,7 +113,7 @@ void Inclusions::store(Node Address, Node Value) {
 }
 
 bool Inclusions::solve() {
-  // The part of each set already propagated.
+  // For each node, the part of its points-to set that has been propagated.
   std::vector<Objects> Done(Sets.size());
   std::deque<Node> Work;
   llvm::BitVector Queued(Sets.size());
@@ -191,7 +191,7 @@ bool Inclusions::solve() {
 }
 
 //===----------------------------------------------------------------------===//
-// The program
+// Generating the constraints of a program
 //===----------------------------------------------------------------------===//
 
 static constexpr Inclusions::Node NoObjects = Inclusions::Nothing;
@@ -367,7 +367,8 @@ PointsTo::Node PointsTo::call(const CallExpr *Call) {
     value(Call->getCallee());
   Node Result = NoObjects;
   const CallGraph::Node Callee = Graph.nodeOf(*Call);
-  // callOutside passes the arguments of callbacks.
+  // The external callee may call back into the program, so mark the callbacks
+  // as reachable. callOutside() adds the constraints for their parameters.
   if (Callee == Graph.externalNode())
     for (unsigned I : Graph.callees(Callee))
       Reached.push(I);

@@ -45,10 +45,12 @@ public:
   Inclusions();
 
   Object objectOf(const clang::VarDecl *V);
-  /// Returns the object that Site allocates or denotes.
+  /// Returns the abstract object for \p Site, which is an allocating call, a
+  /// literal or a temporary.
   Object objectOf(const clang::Stmt *Site);
-  /// Indexed by object: its variable or null, the node that points only to it,
-  /// and the node for its contents.
+  /// Three tables indexed by object. Variables holds the variable that the
+  /// object represents, or null. AddressOf holds a node whose points-to set is
+  /// just that object. ContentOf holds the node for the pointers stored in it.
   std::vector<const clang::VarDecl *> Variables;
   std::vector<Node> AddressOf, ContentOf;
 
@@ -58,7 +60,8 @@ public:
   /// Returns a node for the contents of the objects that Address points to.
   Node load(Node Address);
   void store(Node Address, Node Value);
-  /// Returns false if the step limit is exceeded.
+  /// Computes the least solution of the constraints. Returns false if that
+  /// exceeds a fixed number of steps.
   bool solve();
   const Objects &setOf(Node N) const { return Sets[sameAs(N)]; }
 
@@ -75,7 +78,8 @@ private:
   std::deque<Objects> Sets; ///< The points-to set of each node.
   std::vector<Node> Same;   ///< Union-find parents, by node.
   std::vector<llvm::SmallVector<Node, 2>> Into, LoadsInto, StoresOf;
-  /// For the node AddressOf[O], O + 1; otherwise 0.
+  /// The inverse of AddressOf, indexed by node: O + 1 if the node is
+  /// AddressOf[O], and otherwise 0.
   std::vector<Object> IsAddressOf;
 };
 
@@ -105,8 +109,8 @@ public:
 
   explicit PointsTo(UnitCFAs &Unit);
 
-  /// If not empty, why and where the analysis failed. Its results are then
-  /// invalid.
+  /// The reason why the analysis failed and the source location concerned.
+  /// Problem is empty on success; otherwise all results are invalid.
   std::string Problem;
   clang::SourceLocation ProblemAt;
 

@@ -59,8 +59,9 @@ private:
     }
     HasComputedGoto |= isa<IndirectGotoStmt>(S);
   }
-  /// Collects the labels in S. Own counts the cases that belong to a switch
-  /// outside S, Inside the others.
+  /// Adds the labels in \p S to \p Labels and counts its case labels: \p Own
+  /// counts those whose switch statement is outside \p S, and \p Inside counts
+  /// the others.
   static void count(const Stmt *S,
                     llvm::SmallPtrSetImpl<const LabelDecl *> &Labels,
                     bool InSwitch, unsigned &Own, unsigned &Inside) {

@@ -122,7 +122,8 @@ private:
   }
 
   VariableUses &Uses;
-  /// The value assigned to each canonical variable; null if there are several.
+  /// Maps each assigned variable (its canonical declaration) to the expression
+  /// assigned to it, or to null if it is modified in any other way as well.
   llvm::DenseMap<const VarDecl *, const Expr *> Values;
   void recordAssignment(const VarDecl &V, const Expr *Value) {
     const auto [Old, IsFirst] = Values.try_emplace(V.getCanonicalDecl(), Value);

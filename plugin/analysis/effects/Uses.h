@@ -11,11 +11,12 @@
 namespace transver {
 
 struct VariableUses {
-  /// The automatic variables, without parameters. Plain holds the scalars that
-  /// are only read and assigned by name; Others holds the rest.
+  /// A partition of the function's automatic variables, excluding parameters.
+  /// Plain holds the scalars that are only read and assigned by name; Others
+  /// holds the rest.
   llvm::SetVector<const clang::VarDecl *> Plain, Others;
-  /// The plain pointers that have exactly one assignment, with its right-hand
-  /// side.
+  /// Maps each pointer variable in Plain that is assigned exactly once to the
+  /// assigned expression.
   llvm::DenseMap<const clang::VarDecl *, const clang::Expr *> Once;
   /// The parameters that are never modified and whose address is not taken, as
   /// canonical declarations.
@@ -24,7 +25,8 @@ struct VariableUses {
   /// They are indeterminate there, even if an earlier execution assigned them.
   llvm::DenseMap<const clang::Stmt *, llvm::SetVector<const clang::VarDecl *>>
       Skipped;
-  /// Likewise, the variables of inner blocks whose declaration a goto bypasses.
+  /// The variables of nested blocks whose declaration a goto may bypass, so
+  /// that their value is indeterminate at the label.
   llvm::SetVector<const clang::VarDecl *> JumpedInto;
 };
 

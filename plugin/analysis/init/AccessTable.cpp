@@ -57,8 +57,8 @@ void AccessTable::reportPointee(const VarDecl &V) {
     Unproved.insert(V.getCanonicalDecl());
 }
 
-/// If the only value of \p V is the result of a call that allocates one
-/// uninitialized object, returns that call.
+/// If \p V is assigned only once, with the result of a call that allocates one
+/// uninitialized object, returns that call. Otherwise returns null.
 static const CallExpr *allocationOf(const VarDecl &V, const VariableUses &Uses,
                                     const ASTContext &Context) {
   const auto It = Uses.Once.find(&V);
@@ -140,8 +140,8 @@ void AccessTable::addRead(FlowPlace Access, const void *Node,
     report(*Access.V);
 }
 
-/// Visits the subexpressions, such as indices, that are evaluated to compute
-/// the place that \p E denotes or points to.
+/// Visits the subexpressions, such as array indices, that are evaluated to
+/// compute the address in \p E. The addressed object does not count as read.
 void AccessTable::visitPath(const Expr *E, const void *Node) {
   for (;;) {
     E = E->IgnoreParens();
@@ -305,9 +305,10 @@ static bool fills(const CallExpr *Call, const FlowPlace &To,
          Bytes >= Context.getTypeSizeInChars(To.T).getQuantity();
 }
 
-/// Returns true if the library call \p Call either only writes a string to \p
-/// To, its argument \p I, or only reads a string there that is known to be
-/// initialized.
+/// Returns true if the library call \p Call cannot read uninitialized bytes of
+/// the array \p To, which is passed as argument \p I. That is the case if the
+/// call only writes a string into the array, or only reads a string that is
+/// known to be initialized.
 bool AccessTable::isStringAccess(const CallExpr *Call, unsigned I,
                                  const FlowPlace &To) const {
   const FunctionDecl &F = *Call->getDirectCallee();
@@ -383,8 +384,9 @@ void AccessTable::applySummary(
     const std::vector<std::optional<FlowPlace>> &Passed) {
   const InitSummary *Summary = All.get(Body);
   Outcomes &Out = Results[Call];
-  // The parameters whose leaves correspond one-to-one to those of a place in
-  // the caller.
+  // The parameters whose pointee has the same type as the object that the
+  // caller passes, paired with that object. Only for these do the callee's
+  // writes carry over to the caller.
   std::vector<std::pair<const InitSummary::Parameter *, FlowPlace>> Same;
   for (unsigned I = 0; I < Passed.size(); ++I) {
     if (!Passed[I])

@@ -33,9 +33,11 @@ struct InitSummary {
   };
   std::vector<Parameter> Parameters;
   Outcomes Exits;
-  /// Describes a local that may be read uninitialized.
+  /// A description, for messages, of a local variable that may be read
+  /// uninitialized. Empty if there is none.
   std::string Uninitialized;
-  /// See AggregateInitResult::Allocators.
+  /// The callee expressions of the function's malloc-like calls whose object is
+  /// always written before it is read.
   std::vector<const clang::Expr *> Allocators;
   bool IsDone = false;
 };
@@ -58,11 +60,13 @@ private:
   unsigned Depth = 0;
 };
 
-/// The accesses of one function. An operation is identified by its AST node,
-/// and a declaration by its variable.
+/// Records which parts of variables each operation of a function reads and
+/// writes. The key of an operation is its AST node, or the variable in the case
+/// of a declaration.
 class AccessTable {
 public:
-  /// Numbers the leaves of the tracked variables.
+  /// Selects the variables of \p F to track and numbers their parts (see
+  /// Leaves.h). Findings about \p F are written to \p Result.
   AccessTable(const clang::FunctionDecl &F, InitSummaries &All,
               InitSummary &Result);
   /// Fills the table. \p C is the function's automaton, built with load edges.
@@ -73,7 +77,8 @@ public:
   void reportPointee(const clang::VarDecl &V);
 
   using Place = Leaves::Place;
-  /// A place that must be initialized when an operation executes.
+  /// A part of a variable that an operation reads, and that must therefore be
+  /// initialized before the operation.
   struct RequiredPlace {
     Place Access;
     const clang::Expr *Read; ///< The lvalue, if the access is a plain read.
@@ -84,9 +89,9 @@ public:
   llvm::DenseMap<const clang::Stmt *, std::vector<Place>> Writes;
   llvm::DenseMap<const clang::CallExpr *, Outcomes> Results;
   llvm::DenseSet<const clang::VarDecl *> AddressTaken;
-  /// Blocks maps each pointer whose only value is a new allocation to the
-  /// allocating call. Unproved holds those whose allocation may be read
-  /// uninitialized.
+  /// Blocks maps each pointer variable that is assigned only the result of one
+  /// malloc-like call to that call. Unproved is the set of those pointers whose
+  /// allocation may be read uninitialized.
   llvm::DenseMap<const clang::VarDecl *, const clang::CallExpr *> Blocks;
   llvm::DenseSet<const clang::VarDecl *> Unproved;
 
@@ -116,9 +121,9 @@ private:
   llvm::DenseSet<const void *> HasEdge;
   /// The loads that have been recorded.
   llvm::DenseSet<const clang::Stmt *> Seen;
-  /// The results of statement expressions.
+  /// The last statements of GNU statement expressions, whose values are used.
   llvm::DenseSet<const clang::Stmt *> Kept;
-  /// Values that are unused or only tested.
+  /// The expressions whose value is unused or only tested in a condition.
   llvm::DenseSet<const clang::Expr *> Discarded;
 };
 

@@ -34,8 +34,9 @@ bool initializesUnionPartly(const Expr *Init) {
          });
 }
 
-/// Computes the leaves that may be uninitialized at each location of a
-/// function, and the function's summary.
+/// A dataflow analysis that computes which parts of variables ("leaves", see
+/// Leaves.h) may be uninitialized at each location of a function. It also
+/// computes the function's summary.
 class AggregateInitAnalysis {
 public:
   AggregateInitAnalysis(const FunctionDecl &F, InitSummaries &All,
@@ -77,8 +78,9 @@ private:
   const Leaves &Parts = Accesses.Parts;
   std::unique_ptr<CFA> C;
   std::optional<ScalarInit> Cells; ///< Computed on first use.
-  /// The index of each variable that may hold a call result on which
-  /// initialization depends.
+  /// Numbers the variables that may hold the result of a call that initializes
+  /// memory only for some results, like `ok` in `ok = parse(s, &out)`. The
+  /// numbers index State::CallResults.
   llvm::DenseMap<const VarDecl *, unsigned> Numbers;
 };
 
@@ -106,8 +108,9 @@ static bool isCallResult(const Expr *E, const ASTContext &Context) {
   return isa<CallExpr>(E);
 }
 
-/// Returns the outcomes of \p E in the state \p S. If \p S is null, variables
-/// have unknown values.
+/// Returns the possible values of \p E in the state \p S, each with the parts
+/// of variables that are initialized if \p E has that value. If \p S is null,
+/// variables have unknown values.
 Outcomes AggregateInitAnalysis::outcomesOf(const Expr *E,
                                            const State *S) const {
   E = E->IgnoreParens();
@@ -204,7 +207,8 @@ void AggregateInitAnalysis::check(const void *Node, const State &S) {
     }
     if (!Result.Uninitialized.empty())
       continue;
-    // ScalarInit tracks this read, and the instrumentation checks it.
+    // Do not report a read that ScalarInit tracks, because the instrumentation
+    // checks such reads during execution.
     if (Each.Read && !Accesses.AddressTaken.count(Access.V) &&
         !IsSkipped(Access.V)) {
       if (!Cells)

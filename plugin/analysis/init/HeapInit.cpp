@@ -125,9 +125,11 @@ private:
   }
 
   const ASTContext &Context;
-  /// Arguments whose bytes the callee does not inspect.
+  /// The pointer arguments of library calls that do not branch on or compare
+  /// the bytes pointed to.
   llvm::DenseSet<const Expr *> Passed;
-  /// A padded type whose pointer is cast to a byte or void pointer.
+  /// The first struct type with padding whose address is cast to a pointer to
+  /// void or to an integer type.
   QualType Type;
   bool ReadsBytes = false;
 };

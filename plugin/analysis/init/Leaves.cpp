@@ -8,7 +8,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// A struct with more leaves than this is treated as a single leaf.
+/// A struct with more scalar, array and union members than this, counted
+/// recursively, is tracked as a single unit.
 constexpr unsigned Limit = 64;
 
 const RecordDecl *structureOf(QualType T) {
@@ -17,8 +18,8 @@ const RecordDecl *structureOf(QualType T) {
   return Record ? Record->getDefinition() : nullptr;
 }
 
-/// Returns the number of leaves in the members of \p T, or 0 if \p T is itself
-/// a leaf.
+/// Returns the number of leaves (separately tracked parts) of the struct type
+/// \p T, or 0 if \p T is tracked as a single unit.
 unsigned membersOf(QualType T);
 
 unsigned leavesOf(QualType T) { return std::max(membersOf(T), 1u); }

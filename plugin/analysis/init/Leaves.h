@@ -22,14 +22,15 @@ namespace transver {
 
 class Leaves {
 public:
-  /// The leaves [Begin, End) of the variable V, as the target of an access.
+  /// The part of the variable V that an access touches, given as the range
+  /// [Begin, End) of leaf numbers.
   struct Place {
     const clang::VarDecl *V;
     unsigned Begin, End;
     clang::QualType T; ///< The type of the accessed object.
     bool IsWhole;      ///< The access covers these leaves completely.
-    /// The access may reach memory outside the variable, which matters if it is
-    /// a pointee that is part of a larger object.
+    /// True if the access may reach memory outside V. This matters if V stands
+    /// for a parameter's pointee, which may be part of a larger object.
     bool Escapes = false;
   };
 
@@ -38,16 +39,17 @@ public:
   unsigned size() const { return Count; }
   /// Returns the place that covers all of \p V, if it has been added.
   std::optional<Place> all(const clang::VarDecl *V) const;
-  /// Returns all variables, in the order of their leaves.
+  /// Returns one Place for each added variable, covering all of it, in the
+  /// order in which the variables were added.
   std::vector<Place> variables() const;
   bool isPointee(const clang::VarDecl *V) const {
     const auto It = Layouts.find(V->getCanonicalDecl());
     return It != Layouts.end() && It->second.IsPointee;
   }
 
-  /// Return the place that the lvalue \p E denotes, and the place that the
-  /// pointer \p E points to. The result is empty unless that is certainly in an
-  /// added variable.
+  /// placeOf() returns the part of a variable that the lvalue \p E denotes, and
+  /// pointeeOf() the part that the pointer \p E points to. Both return
+  /// std::nullopt unless the part is certainly in a variable passed to add().
   std::optional<Place> placeOf(const clang::Expr *E) const;
   std::optional<Place> pointeeOf(const clang::Expr *E) const;
 
@@ -57,7 +59,7 @@ private:
     clang::QualType T;
     bool IsPointee;
   };
-  /// Keyed by canonical declaration.
+  /// The leaf range of each added variable, keyed by canonical declaration.
   llvm::DenseMap<const clang::VarDecl *, Layout> Layouts;
   unsigned Count = 0;
 };

@@ -20,8 +20,8 @@
 namespace transver {
 
 struct Outcome {
-  /// A closed interval. For a pointer, 0 is null and any positive value is
-  /// non-null.
+  /// The closed interval of the expression's values in this outcome. For a
+  /// pointer, 0 stands for null and any positive value for non-null.
   int64_t Low = INT64_MIN, High = INT64_MAX;
   llvm::BitVector Written;
   /// If not negative, the value equals the function's parameter with this
@@ -30,9 +30,9 @@ struct Outcome {
 };
 using Outcomes = std::vector<Outcome>;
 
-/// Returns the leaves that are initialized whenever the expression described by
-/// \p All has the truth value \p Truth. If it cannot have that value, returns
-/// all leaves. \p Leaves is their number.
+/// Returns the leaves that are initialized whenever the expression with the
+/// outcomes \p All has the truth value \p Truth. If it cannot have that value,
+/// returns all leaves. \p Leaves is the total number of leaves.
 llvm::BitVector writtenIf(const Outcomes &All, bool Truth, unsigned Leaves);
 
 /// Returns the outcomes of `x Op Number`, given the outcomes \p All of x.

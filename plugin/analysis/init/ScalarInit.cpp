@@ -90,7 +90,8 @@ bool isScalar(QualType T) {
          T->isPointerType();
 }
 
-/// Appends the paths of the scalar members of \p T, excluding those in unions.
+/// Appends to \p Into the access path, such as `.a.b`, of each scalar member of
+/// \p T, prefixed with \p Path. Members of unions are excluded.
 void addPaths(QualType T, llvm::SmallVector<const FieldDecl *, 2> Path,
               std::vector<llvm::SmallVector<const FieldDecl *, 2>> &Into) {
   if (Into.size() > MaxCells)
@@ -146,7 +147,8 @@ ScalarInit::ScalarInit(const CFA &C, ASTContext &) {
 void ScalarInit::propagate(const CFA &C) {
   Words = (Cells.size() + Bits - 1) / Bits;
   Sets.assign(2 * Words * C.Locations.size(), 0);
-  // Most edges have no effect, and share entry 0.
+  // Compute the effect of each edge once. Most edges have no effect, and share
+  // the empty entry Effects[0].
   std::vector<Effect> Effects(1);
   std::vector<unsigned> EffectOf(C.Edges.size(), 0);
   for (EdgeId Id = 0; Id < C.Edges.size(); ++Id) {
@@ -179,8 +181,8 @@ void ScalarInit::propagate(const CFA &C) {
           Move(Cell, 0, Words);
         for (unsigned Cell : Effects[EffectOf[Id]].Clears)
           Move(Cell, Words, 0);
-        // Each cell is in at least one of the sets, so the first visit also
-        // counts as a change.
+        // At a reached location each cell is in at least one of the two sets,
+        // so the first visit of a location is always detected as a change.
         bool Changes = false;
         uint64_t *Target = uninitializedAt(To);
         for (size_t I = 0; I < 2 * Words; ++I) {

@@ -38,7 +38,8 @@ public:
   static constexpr unsigned None = ~0u;
   unsigned cellOf(const clang::Expr *LValue) const;
 
-  /// These describe the state of \p Cell before the edge \p E.
+  /// Return true if the variable or member with index \p Cell may be
+  /// uninitialized, or may be initialized, just before the edge \p E.
   bool mayBeUninitialized(unsigned Cell, const Edge &E) const {
     return isSet(uninitializedAt(E.From), Cell);
   }
@@ -57,9 +58,10 @@ private:
   void addInitialized(const clang::Expr *LValue, Effect &Into) const;
 
   std::vector<Cell> Cells; ///< The cells of a variable are adjacent.
-  /// The half-open range of each variable's cells.
+  /// Maps each tracked variable to the half-open range of its entries in Cells.
   llvm::DenseMap<const clang::VarDecl *, std::pair<unsigned, unsigned>> CellsOf;
-  /// Variables whose declaration does not make them uninitialized.
+  /// The variables that keep their value when their declaration is executed
+  /// again: the address-taken variables of a function that contains a goto.
   llvm::DenseSet<const clang::VarDecl *> KeepsValue;
   /// Two bit sets per location: the cells that may be uninitialized, then those
   /// that may be initialized. They share one array because they are many and

@@ -15,10 +15,13 @@
 
 namespace transver::owners {
 
-/// The origin of an allocation: a call expression, a parameter or global (for
-/// all allocations that it may hold), or a function (for all that it returns).
+/// Identifies where an allocation comes from. It is an allocating call
+/// expression, a parameter or global variable (standing for all allocations
+/// that it may hold), or a function (standing for all allocations that it
+/// returns).
 using Source = const void *;
-/// A bit set over the sources of one function.
+/// A set of the allocation sources of one function, as a bit mask over
+/// OwnerAnalysis::Sources.
 using SourceSet = uint64_t;
 constexpr size_t MaxSources = 64;
 
@@ -74,10 +77,13 @@ public:
   /// The functions that may be called through a pointer or by the library.
   llvm::SetVector<const clang::FunctionDecl *> AddressTakenFunctions;
   llvm::DenseSet<const clang::VarDecl *> Untrackable, Released;
-  /// Parameters whose allocation the callee frees.
+  /// The parameters whose argument the function may free, directly or by
+  /// passing it on to another such parameter.
   llvm::DenseSet<const clang::VarDecl *> ConsumingParams;
   llvm::DenseSet<const clang::VarDecl *>
-      CallbackVariables;     ///< Used by callbacks.
+      /// The pointer variables that address-taken functions or their callees
+      /// use.
+      CallbackVariables;
   bool IsMainCalled = false; ///< The program calls its own `main`.
 
 private:
@@ -95,8 +101,8 @@ struct Findings {
   /// the function may return, or the global may hold during a call, a pointer
   /// that is neither null nor owned.
   llvm::DenseSet<Source> Refuted;
-  /// Maps each destination to the sources that flow into it. The null
-  /// destination stands for a leak.
+  /// Maps each call, variable or function to the sources whose allocations may
+  /// flow into it. The entry for null lists the sources that may leak.
   llvm::DenseMap<Source, llvm::SetVector<Source>> FlowsInto;
   bool HasChanged = false;     ///< An assumption was refuted in this pass.
   bool IsUnknown = false;      ///< A call has unknown effects.
@@ -116,14 +122,14 @@ struct Findings {
 /// iteration.
 class OwnerAnalysis {
 public:
-  /// \p MayFail means that allocations can fail.
+  /// \p MayFail is true if allocation functions may return null.
   OwnerAnalysis(const Program &All, Function &Current, Findings &Found,
                 const KnownValues &Known, bool MayFail)
       : Context(Current.F->getASTContext()), All(All), Current(Current),
         Found(Found), Known(Known), MayFail(MayFail) {}
 
-  /// Numbers the function's owner variables and sources. Returns false if there
-  /// are too many.
+  /// Numbers the pointer variables that may own an allocation and the sources
+  /// of allocations in the function. Returns false if there are too many.
   bool prepare();
   /// Analyzes the function, and prints its states to \p Dump if that is not
   /// null.
@@ -153,8 +159,9 @@ private:
     const auto It = Slots.find(V);
     return It == Slots.end() ? -1 : It->second;
   }
-  /// Returns the slot of the variable that the pointer \p E reads, or -1 if
-  /// there is none or it has been clobbered.
+  /// Returns the index in the state of the variable that the pointer expression
+  /// \p E reads. Returns -1 if \p E reads no tracked variable, or if another
+  /// operand may overwrite the variable before the value is used.
   int ownerIn(const clang::Expr *E) const {
     return Current.Clobbered.count(stripPointerCasts(E))
                ? -1

@@ -47,7 +47,8 @@ bool OwnerAnalysis::join(State &Into, const State &From) const {
   return Changed;
 }
 
-/// Variables that own nothing and may hold any pointer are omitted.
+/// Prints the abstract value of each variable in \p S, omitting the variables
+/// about which nothing is known.
 void OwnerAnalysis::print(raw_ostream &OS, const State &S) const {
   llvm::ListSeparator Separator;
   for (size_t I = 0; I < S.size(); ++I) {
@@ -139,9 +140,10 @@ bool OwnerAnalysis::assume(const Expr *Condition, bool Truth, State &S) {
   return true;
 }
 
-/// Checks, before other functions run, that each global is null or owns its
-/// allocation. Unless \p IsAll is true, only library callbacks can run, so only
-/// their globals are checked.
+/// Prepares for other functions to run: checks the assumption that each global
+/// pointer is null or owns its allocation, and resets the global to that
+/// abstract value. If \p IsAll is false, only callbacks from the library can
+/// run, so only the globals that callbacks use are handled.
 void OwnerAnalysis::publish(State &S, bool IsAll) {
   for (size_t I = 0; I < S.size(); ++I) {
     const VarDecl *V = Owners[I];
@@ -159,8 +161,9 @@ void OwnerAnalysis::publish(State &S, bool IsAll) {
   }
 }
 
-/// Gives up ownership of \p Pointer. It is freed if \p To is null, and
-/// otherwise passed to the consuming parameter \p To.
+/// Gives up ownership of the allocation that \p Pointer points to. If \p To is
+/// null, the allocation is freed. Otherwise it is passed to the parameter \p
+/// To, whose function frees it.
 void OwnerAnalysis::release(const Expr *Pointer, Source To, State &S) {
   if (isNull(Pointer))
     return;
@@ -294,8 +297,8 @@ OwnerValue OwnerAnalysis::valueOf(const Expr *Value, const VarDecl *To,
   return Moved;
 }
 
-/// Returns the result of \p Call. \p To is the slot of the variable that
-/// receives it, or -1.
+/// Returns the abstract value of the result of \p Call. \p To is the index in
+/// \p S of the variable that receives the result, or -1.
 OwnerValue OwnerAnalysis::resultOf(const CallExpr &Call, int To, State &S) {
   switch (heapEffectOf(Call)) {
   case HeapEffect::Allocates:

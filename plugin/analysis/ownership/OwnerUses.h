@@ -23,14 +23,16 @@ namespace transver {
 enum class HeapEffect { None, Allocates, Frees, Resizes, ResizesAt1 };
 HeapEffect heapEffectOf(const clang::CallExpr &Call);
 
-/// Returns the definition of the callee if the analysis must analyze it, else
-/// null.
+/// Returns the definition of the function that \p Call calls directly. Returns
+/// null if there is none, or if the callee is opaque or a heap function of the
+/// library.
 const clang::FunctionDecl *enteredBody(const clang::CallExpr &Call);
 
 /// Returns \p E without parentheses and pointer-to-pointer casts.
 const clang::Expr *stripPointerCasts(const clang::Expr *E);
 
-/// Returns the canonical variable whose value the pointer \p E is, or null.
+/// If the pointer expression \p E is a variable, possibly cast, returns its
+/// canonical declaration. Otherwise returns null.
 const clang::VarDecl *pointerVariable(const clang::Expr *E);
 
 /// How a function uses pointers. All variables are canonical declarations.
@@ -48,8 +50,8 @@ struct OwnerUses {
   llvm::DenseSet<const clang::CallExpr *> Consumed;
   /// The definitions of the direct callees.
   llvm::SetVector<const clang::FunctionDecl *> Calls;
-  llvm::SetVector<const clang::FunctionDecl *>
-      AddressTakenFunctions; ///< Definitions.
+  /// The definitions of the functions whose address is taken.
+  llvm::SetVector<const clang::FunctionDecl *> AddressTakenFunctions;
   bool TakesExternalAddress =
       false; ///< The address of a function without a body is taken.
   void addAddressTaken(const clang::FunctionDecl &F);
@@ -57,7 +59,8 @@ struct OwnerUses {
   /// Returns true if \p V is in scope at \p Call.
   bool isInScope(const clang::VarDecl *V, const clang::CallExpr *Call) const;
   std::vector<unsigned> Outer; ///< The parent of each scope.
-  /// The scope of each local and call.
+  /// Maps each local variable and each call to the number of its innermost
+  /// enclosing scope, which is an index into Outer.
   llvm::DenseMap<const void *, unsigned> ScopeOf;
 };
 

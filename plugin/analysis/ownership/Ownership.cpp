@@ -172,8 +172,9 @@ Ownership analyzeOwnership(ASTContext &Unit, const KnownValues &Known,
 
   Ownership Result;
   Result.HasNoInvalidFree = !Found.MayFreeInvalid;
-  // Find all sources that flow into a leak. Only call sites among them are
-  // actual allocations.
+  // Find all sources of allocations that transitively flow into a leak. Memory
+  // leaks only if one of them is a call; the other sources (variables and
+  // functions) merely pass allocations on.
   std::vector<Source> Work = {nullptr};
   llvm::DenseSet<Source> Seen = {nullptr};
   Result.HasNoLeak = true;

@@ -64,7 +64,8 @@ public:
       if (const auto *Cast = dyn_cast<CastExpr>(Argument);
           Cast && F && isCharPointer(Cast->getSubExpr()->getType()) &&
           Cast->getType()->isVoidPointerType())
-        // This cast is harmless: the argument is checked below.
+        // Undo the count in VisitCastExpr(): this cast to `void *` is harmless,
+        // because the argument is checked below.
         --EscapingCasts;
       const bool IsNamed = F && I < F->getNumParams();
       // Ignore free(): freeing a string of argv is reported by another check.
@@ -99,7 +100,8 @@ private:
   }
   const ASTContext &Context;
   bool Writes = false;
-  /// Casts of character pointers, except in library call arguments.
+  /// The number of casts from a character pointer to another pointer type, not
+  /// counting casts to `void *` in the arguments of library calls.
   int EscapingCasts = 0;
 };
 

@@ -108,8 +108,10 @@ public:
     return joinInfos(Into, From, /*DropUnstable=*/false) || Changed;
   }
 
-  /// The relations have finite height. The numbers do not: a capacity shrinks
-  /// in each iteration of a loop that advances the pointer.
+  /// Joins \p From into \p Into and ensures termination. The relations form a
+  /// finite lattice, but the constant bounds do not: the capacity of a pointer
+  /// shrinks in each iteration of a loop that advances it. Bounds that keep
+  /// changing are therefore dropped.
   bool widen(State &Into, const State &From, const dataflow::MergePoint &At) {
     constexpr unsigned Delay = 4;
     const bool Weakened = joinInfos(Into, From, Weakenings[At.Id] >= Delay);
@@ -145,11 +147,13 @@ private:
 
   const TrackedVars &Vars;
   const ArrayRef<std::optional<ValueState>> Intervals;
-  /// How often the PointerInfos at each location have changed.
+  /// For each location, how often a join has weakened its constant bounds
+  /// (State::Infos).
   std::vector<unsigned> Weakenings;
 };
 
-/// Prints the strongest relation of each pair, and the numeric bounds.
+/// Prints the strongest known relation between each integer and each pointer,
+/// and the constant bounds of each pointer.
 void BoundsProblem::print(raw_ostream &OS, const State &S) const {
   std::vector<StringRef> RowNames(Vars.Rows, "0");
   for (const auto &[V, Row] : Vars.RowOf)

@@ -43,10 +43,13 @@ namespace transver {
 
 /// The facts that hold for a function's parameters at its call sites.
 struct PassedBounds {
-  /// For each parameter, taken as a pointer: its flags, its relations to 0, and
-  /// its relations to each parameter. Empty if nothing is known.
+  /// A matrix with one row per parameter p. If p is a pointer, the row holds
+  /// the flags of p, the relations of 0 to size(p) and end(p), and the same
+  /// relations for each parameter in place of 0. Empty if nothing is known.
   std::vector<uint8_t> Relations;
-  std::vector<Extent> Extents; ///< One per parameter, or empty.
+  /// The constant bounds on the buffer size and string length of each
+  /// parameter. Empty if nothing is known.
+  std::vector<Extent> Extents;
 
   /// Keeps only the facts that also hold in \p O.
   void join(const PassedBounds &O);
@@ -69,8 +72,8 @@ public:
   BufferBounds(const BufferBounds &) = delete;
   ~BufferBounds();
 
-  /// Computes the fixpoint. \p IsStart means that the parameters are argc and
-  /// argv.
+  /// Computes the fixpoint, assuming the facts \p From about the parameters. \p
+  /// IsStart is true if the parameters are the program's argc and argv.
   void run(const PassedBounds &From, bool IsStart);
 
   /// Adds to \p Known the accesses that are in bounds, and the facts about
@@ -83,8 +86,8 @@ public:
   /// Returns true if \p Call, the operation of \p E, is a library call that
   /// copies or formats strings and provably stays within its buffers.
   bool isSafeCall(const clang::CallExpr &Call, const Edge &E) const;
-  /// Returns an upper bound of \p Number, an operand at \p E, using known
-  /// string lengths.
+  /// Returns an upper bound of the integer expression \p Number at the edge \p
+  /// E, taking known string lengths into account.
   Wide upperBound(const clang::Expr &Number, const Edge &E) const;
   /// Returns the facts about the arguments of \p Call, the operation of \p E.
   PassedBounds argumentBounds(const clang::CallExpr &Call, const Edge &E) const;

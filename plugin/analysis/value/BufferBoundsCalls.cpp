@@ -51,7 +51,8 @@ void Transfer::call(const CallExpr &Call) {
   default:
     break;
   }
-  // MayFree and MayWrite cover the program's functions that F may call back.
+  // For a library function, MayFree and MayWrite account for the functions of
+  // the program that it may call back.
   if (mayRelease(*F) || Vars.Rules.MayFree.count(F->getCanonicalDecl()))
     release();
   if (Vars.Rules.KeepsBuffers ||
@@ -88,7 +89,7 @@ void Transfer::call(const CallExpr &Call) {
         asPointer(Argument, Context)->getType()->getPointeeType()->isCharType();
     overwrite(WritesOnlyThere ? N.pointerInfo(Argument).Base : BaseObject());
   }
-  // The end pointer points into the parsed string.
+  // After `strtol(s, &end, ...)`, `end` points into the string `s`.
   if (const VarDecl *End = endPointerVariable(Call);
       End && Values.setsEndPointer(Call, N.V))
     if (const auto Found = Vars.ColumnOf.find(End);

@@ -91,7 +91,8 @@ bool Evaluator::isNonNegative(const Expr *E) const {
   return implies(signOf(E), IsNonNegative);
 }
 
-/// Returns the relations of the integer \p E to the pointer in \p Column.
+/// Returns the known relations, such as `E < size(p)`, between the integer
+/// expression \p E and the pointer p in column \p Column of the state.
 uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
   E = E->IgnoreParens();
   const AbstractValue Value = range(E);
@@ -163,7 +164,8 @@ uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
   return B ? Known | relationOfBinary(B, Column) : Known;
 }
 
-/// Returns the relations of \p B that follow from those of its operands.
+/// Returns the relations between the result of \p B and the pointer in column
+/// \p Column that follow from the relations of the operands of \p B.
 Bounds Evaluator::relationOfBinary(const BinaryOperator *B,
                                    unsigned Column) const {
   Bounds Known = 0;
@@ -221,7 +223,8 @@ Bounds Evaluator::relationOfBinary(const BinaryOperator *B,
   }
 }
 
-/// Returns the relations of \p Index to \p Pointer. A null \p Index stands for
+/// Returns the known relations, such as `Index < size(Pointer)`, between \p
+/// Index and the buffer that \p Pointer points to. A null \p Index stands for
 /// 0.
 uint8_t Evaluator::relationAt(const Expr *Pointer, const Expr *Index) const {
   Pointer = asPointer(Pointer, Context);

@@ -142,7 +142,8 @@ PointerInfo Evaluator::pointerInfo(const Expr *Pointer) const {
       PointerInfo Facts = InfoOf(Sub);
       if (U->isPostfix() && U->isDecrementOp())
         return advanced(Facts, {1, 1}, Size);
-      // The state is the one after `p++`, whose value is the old pointer.
+      // The state describes p after `p++`, but the expression yields the old
+      // pointer, so undo the increment.
       if (U->isPostfix()) {
         Facts.Capacity =
             Facts.Capacity ? saturatingAdd(Facts.Capacity, Size) : 0;
@@ -205,7 +206,8 @@ uint64_t Evaluator::lengthAfter(const CallExpr &Call) const {
           : AnyValue;
   if (From->getType()->isIntegerType()) {
     const AbstractValue Value = range(From);
-    if (has(*F, Trait::WritesString)) // `snprintf(to, size, …)`
+    // After `snprintf(to, size, ...)`, the string is shorter than size.
+    if (has(*F, Trait::WritesString))
       return Value.Low > 0 && Value.High < AnyValue.High
                  ? uint64_t(Value.High) - 1
                  : Unbounded;

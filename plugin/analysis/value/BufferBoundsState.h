@@ -33,21 +33,24 @@ enum : uint8_t {
 enum : uint8_t { NeverFreed = 1, IsStableString = 2, IsInitialized = 4 };
 /// The sign of an integer.
 enum : uint8_t { IsNonNegative = 1, IsPositive = 2 | IsNonNegative };
-/// The first row of a column holds the pointer's flags, the second its
-/// relations to the constant 0. Integer variables follow.
+/// The row indices of the table in State. In the column of a pointer, row Flags
+/// holds its flags and row Zero its relations to the constant 0. The rows for
+/// integer variables start at FirstNumber.
 enum : unsigned { Flags, Zero, FirstNumber };
 
 inline bool implies(uint8_t X, uint8_t Wanted) {
   return (X & Wanted) == Wanted;
 }
 
-/// Given the relations \p X of x, returns those of x + 1.
+/// Given the relations \p X between an integer x and a pointer, returns the
+/// relations that hold between x + 1 and that pointer.
 inline uint8_t plusOne(uint8_t X) {
   return (implies(X, BelowLength) ? AtMostLength : 0) |
          (implies(X, AtMostLength) ? AtMostLengthPlusOne : 0) |
          (implies(X, BelowSize) ? AtMostSize : 0);
 }
-/// Given the relations \p X of x, returns those of any value less than x.
+/// Given the relations \p X between an integer x and a pointer, returns the
+/// relations that hold between any value less than x and that pointer.
 inline uint8_t minusOne(uint8_t X) {
   return (implies(X, AtMostLength) ? BelowLength : 0) |
          (implies(X, AtMostLengthPlusOne) ? AtMostLength : 0) |
@@ -70,9 +73,12 @@ struct BaseObject {
   enum Kind : uint8_t {
     Null, ///< The pointer is null.
     Any,
-    Preexisting, ///< An unidentified object that is older than this call.
-    Static,      ///< A global variable or a string literal.
-    Local        ///< A local variable or an allocation of this call.
+    /// An unidentified object that existed before the current function was
+    /// called.
+    Preexisting,
+    Static, ///< A global variable or a string literal.
+    /// A local variable of the current function, or memory that it allocated.
+    Local
   };
   Kind K = Any;
   const void *Id = nullptr;
@@ -121,10 +127,13 @@ struct PointerInfo {
 
 struct State {
   unsigned Rows;
-  /// The table, column by column. An extra last column holds the signs of the
-  /// integers.
+  /// A table with one row per integer and one column per pointer, stored column
+  /// by column. Each cell holds the relations between the two. An extra last
+  /// column holds the signs of the integers.
   std::vector<Bounds> Relations;
-  std::vector<PointerInfo> Infos; ///< Indexed by column.
+  /// The constant bounds and the base object of each pointer, indexed by
+  /// column.
+  std::vector<PointerInfo> Infos;
 
   Bounds &cell(unsigned Row, unsigned Column) {
     return Relations[Column * Rows + Row];
@@ -139,8 +148,8 @@ struct State {
   }
 };
 
-/// The tracked variables of a function. Pointers are columns; integers are
-/// rows.
+/// Maps the variables that the analysis tracks in a function to positions in
+/// State::Relations: each pointer has a column, and each integer has a row.
 class TrackedVars {
 public:
   TrackedVars(const CFA &C, clang::ASTContext &Context,
@@ -169,7 +178,8 @@ public:
   bool isCall(const clang::Expr *E, Trait T) const {
     return !Values.isClobbered(E) && isCallOf(E, T);
   }
-  // These return -1 for a variable that is not tracked.
+  // Return the column of a pointer or the row of an integer in
+  // State::Relations, or -1 if the variable is not tracked.
   int columnOf(const clang::Expr *Pointer) const;
   int rowOf(const clang::VarDecl *V) const;
   int rowAt(const clang::Expr *E) const { return rowOf(variableAt(E)); }
@@ -186,8 +196,8 @@ public:
 /// location.
 class Evaluator {
 public:
-  /// \p IsArgument means that the values are passed to a call, during which the
-  /// caller's local variables stay alive.
+  /// \p IsArgument is true if the expressions to evaluate are call arguments.
+  /// The caller's local variables then count as alive.
   Evaluator(const TrackedVars &Vars, const State &S, const ValueState &V,
             bool IsArgument = false)
       : Vars(Vars), S(S), V(V), IsArgument(IsArgument) {}
@@ -238,7 +248,8 @@ PointerInfo advanced(const PointerInfo &From, const AbstractValue &By,
 /// The transfer functions (BufferBoundsTransfer.cpp, BufferBoundsCalls.cpp).
 class Transfer {
 public:
-  /// \p To must be a copy of the state of \p N. It becomes the successor state.
+  /// \p N evaluates expressions in the state before the operation. \p To must
+  /// initially be a copy of that state, and is updated to the successor state.
   Transfer(const Evaluator &N, State &To) : N(N), To(To) {}
 
   void apply(const Edge &E);

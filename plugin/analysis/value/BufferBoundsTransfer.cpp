@@ -80,9 +80,9 @@ void Transfer::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
   }
 }
 
-/// Returns true if \p Pointer is a character pointer or array. Terminators are
-/// not tracked for other types, because writes of those types do not invalidate
-/// them.
+/// Returns true if \p Pointer is a character pointer or array. Null terminators
+/// are tracked only for these, because a write of another type would not
+/// invalidate the facts about a terminator.
 static bool mayHoldString(const VarDecl &Pointer) {
   const QualType T = Pointer.getType();
   return !T->isPointerType() || T->getPointeeType()->isCharType();
@@ -132,7 +132,8 @@ void Transfer::setPointer(unsigned Column, const Expr *Value) {
     const bool IsNew = F && (externalOf(*F) == External::Allocates ||
                              externalOf(*F) == External::Resizes);
     if (F && (IsNew || has(*F, Trait::SizedBy1))) {
-      // Leaving the array's scope may free alloca() memory.
+      // Leaving the scope of a variable-length array may also free memory from
+      // alloca().
       if (!IsNew && Vars.HasVariableLength)
         return;
       Vars.setPointerInfo(Column, N.pointerInfo(Call), To);
@@ -142,7 +143,8 @@ void Transfer::setPointer(unsigned Column, const Expr *Value) {
           allocate(Column, Call->getArg(Argument), Size);
       if (has(*F, Trait::SizedByBoth) && Call->getNumArgs() > 1)
         for (unsigned Argument : {0, 1}) {
-          // If the product overflows, the result is null.
+          // If the product of calloc()'s arguments overflows, the result is
+          // null, so the relation holds vacuously.
           const AbstractValue Each = N.range(Call->getArg(1 - Argument));
           if (Each.Low > 0)
             allocate(Column, Call->getArg(Argument),
@@ -215,7 +217,8 @@ void Transfer::assumeLess(const Expr *Less, const Expr *More, bool Strictly) {
       }
       const AbstractValue By = N.range(B->getRHS()),
                           From = N.range(B->getLHS());
-      // `i * i` is not less than i.
+      // Since `i <= i * i` without overflow, a bound on the square also bounds
+      // i.
       if (const VarDecl *V =
               Vars.variableAt(B->getLHS()->IgnoreParenImpCasts());
           B->getOpcode() == BO_Mul && V &&
@@ -302,8 +305,8 @@ void Transfer::assumeNotTerminator(const Expr *Character) {
   if (!Pointer)
     return;
   Pointer = asPointer(Pointer, Context);
-  // If the index or pointer was incremented after the load, the new fact is
-  // weaker by one.
+  // A non-zero character lies before the terminator. If the index or pointer
+  // was incremented after the load, it may now be at the terminator.
   const auto Learn = [](Bounds &Known, bool WasIncremented) {
     if (WasIncremented ? implies(Known, AtMostLengthPlusOne)
                        : implies(Known, AtMostLength))
@@ -402,9 +405,9 @@ void Transfer::assume(const Expr *E, bool Truth) {
     assumeNotTerminator(R);
 }
 
-/// Invalidates the terminator facts of all pointers that may point into \p
-/// Where. \p KeepsTerminator means that the write is known to precede a
-/// terminator.
+/// Applies a write to the object \p Where: forgets the known null terminators
+/// of all pointers that may point into it. \p KeepsTerminator is true if the
+/// write is known to be before a terminator, so that strings stay terminated.
 void Transfer::overwrite(const BaseObject &Where, bool KeepsTerminator) {
   const bool IsPrivate =
       Where.K == BaseObject::Local && Vars.Private.count(Where.Id);
@@ -431,8 +434,8 @@ void Transfer::release() {
       To.clear(Column);
 }
 
-/// Applies a store of \p Value to \p LValue, which is not a tracked variable. A
-/// null \p Value stands for an unknown one.
+/// Applies a store of \p Value to \p LValue, which is not a tracked variable.
+/// \p Value is null if the stored value is unknown.
 void Transfer::store(const Expr *LValue, const Expr *Value) {
   LValue = LValue->IgnoreParens();
   const QualType T = LValue->getType();

@@ -36,9 +36,9 @@ class ClobberFinder {
 public:
   explicit ClobberFinder(const MemoryRules *Rules) : Rules(Rules) {}
 
-  /// Marks the clobbered operands in \p S and returns the side effects of \p S.
-  /// A statement's side effects are collected only inside a statement
-  /// expression.
+  /// Adds to Clobbered the operands in \p S whose inputs a later operand may
+  /// change, and returns the side effects of \p S. If \p S is not an
+  /// expression, they are collected only inside a GNU statement expression.
   Modifications visit(const Stmt *S) {
     Modifications All;
     llvm::SmallVector<std::pair<const Stmt *, Modifications>, 4> Operands;
@@ -90,17 +90,18 @@ private:
                   Kind != External::Fresh && Kind != External::Allocates;
   }
 
-  /// A write to memory, such as a call, may change any global.
+  /// Returns true if the side effects \p By may change the variable \p V. Any
+  /// write to memory, as by a call, is assumed to change every global.
   static bool isChanged(const VarDecl *V, const Modifications &By) {
     return V && (llvm::is_contained(By.Variables, V) ||
                  (By.Memory && V->hasGlobalStorage()));
   }
 
-  /// Marks the subexpressions of \p S that the later side effects \p By
-  /// clobber.
+  /// Adds to Clobbered the subexpressions of \p S whose value may be changed by
+  /// the side effects \p By of later operands.
   void mark(const Stmt *S, const Modifications &By) {
-    // Plain memory writes always mark the same nodes, so visit each node only
-    // once for them.
+    // If the side effects only write memory, the result does not depend on
+    // their details, so each node needs to be visited only once for them.
     if (By.Variables.empty() && !By.Releases &&
         !MarkedForMemory.insert(S).second)
       return;

@@ -20,10 +20,10 @@
 
 namespace transver {
 
-/// Returns the clobbered expressions in \p Body: variable references, memory
-/// accesses and calls. An expression of struct type counts only if its object
-/// may have been freed. If \p Rules is null, every function of the program is
-/// assumed to free memory.
+/// Returns the variable references, memory accesses and calls in \p Body whose
+/// value a later operand of the same operation may invalidate. An expression of
+/// struct type is included only if its object may be freed. If \p Rules is
+/// null, every function of the program is assumed to free memory.
 llvm::DenseSet<const clang::Expr *>
 findClobberedOperands(const clang::Stmt &Body, const MemoryRules *Rules);
 

@@ -94,8 +94,8 @@ FunctionIntervals::FunctionIntervals(const FunctionDecl &F,
   dataflow::narrow(*C, *this, States, /*Passes=*/2);
 }
 
-/// Assigns a slot to each variable that can be tracked, and returns the state
-/// at the function's entry.
+/// Assigns an index in the abstract state to each variable that can be tracked,
+/// and returns the state at the function's entry.
 ValueState FunctionIntervals::trackVariables(const Scanner &Body) {
   llvm::SetVector<const VarDecl *> Escaping;
   addressesTakenIn(F.getBody(), Escaping);
@@ -149,8 +149,9 @@ bool FunctionIntervals::join(State &Into, const State &From) const {
 
 bool FunctionIntervals::widen(State &Into, const State &From,
                               const dataflow::MergePoint &At) const {
-  // Other locations widen too, but late: a cycle may have no loop head if one
-  // of its conditions is constant.
+  // Widen after a few visits at loop heads, and after many visits elsewhere.
+  // The latter ensures termination for a cycle that has no marked loop head,
+  // which can happen if one of its conditions is constant.
   constexpr unsigned LoopHeadDelay = 2, OtherDelay = 60,
                      MaxThresholdVisits = 100;
   if (At.Visits <= (At.IsLoopHead ? LoopHeadDelay : OtherDelay))
@@ -182,7 +183,8 @@ void FunctionIntervals::narrow(State &Into, const State &From) const {
       Into[Slot] = From[Slot];
 }
 
-/// Variables that may have any value of their type are omitted.
+/// Prints the abstract value of each variable in \p S, omitting the variables
+/// that may have any value of their type.
 void FunctionIntervals::print(raw_ostream &OS, const State &S) const {
   llvm::ListSeparator Separator;
   for (unsigned Slot = 0; Slot < S.size(); ++Slot) {
@@ -306,7 +308,8 @@ void FunctionIntervals::record(KnownValues &Known, CallHandler OnCall,
     if (E.Op.Node && !States[E.From])
       Known.Unreachable.insert(E.Op.Node);
   LoopCounters Counters(*C, Values, States, Context);
-  // The additional iteration is the one that detects the end of the input.
+  // A loop that consumes input runs at most once per input byte, plus once to
+  // detect the end of the input.
   if (Globals.InputSize && ReadsInput)
     Counters.setIterationLimit(findInputLoops(), Globals.InputSize + 1);
   for (const Edge &E : C->Edges) {

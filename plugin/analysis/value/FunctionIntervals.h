@@ -20,9 +20,10 @@
 
 namespace transver {
 
-/// The join of the arguments of all calls of a function.
+/// The facts about a function's arguments that hold at all of its call sites.
 struct CallContext {
-  /// One value per parameter. Missing values are unknown.
+  /// The abstract value of each parameter. If the vector is shorter than the
+  /// parameter list, the remaining parameters may have any value.
   std::vector<AbstractValue> Arguments;
   PassedBounds Bounds;
   /// The function is `main`, and its parameters are the real argc and argv.
@@ -41,7 +42,7 @@ public:
                     const ReturnedValues &Returned, const CallContext &Caller,
                     const MemoryRules *Memory);
 
-  /// Returns the possible return values, or nothing if the function never
+  /// Returns the possible return values, or std::nullopt if the function never
   /// returns.
   std::optional<AbstractValue> returnValue() const;
 
@@ -83,7 +84,8 @@ private:
   const MemoryRules *const Memory;
   const std::unique_ptr<CFA> C;
   IntervalTransfer Values;
-  std::vector<const clang::VarDecl *> Variables; ///< Indexed by slot.
+  /// The tracked variables, in the order of their values in a State.
+  std::vector<const clang::VarDecl *> Variables;
   std::optional<WideningThresholds> Thresholds;
   bool ReadsInput = false;
   /// The fixpoint. Empty if the function is not supported.

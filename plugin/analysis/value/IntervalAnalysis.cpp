@@ -69,8 +69,8 @@ private:
   void addExternalCalls(const FunctionDecl &F, CallContext &Caller) const;
   bool hasOnlyDirectCalls(const FunctionDecl &F) const;
 
-  /// Returns the direct callers of \p F. Null stands for a call outside any
-  /// function.
+  /// Returns the functions that call \p F directly. A null entry stands for a
+  /// call outside any function.
   ArrayRef<const FunctionDecl *> callersOf(const FunctionDecl &F) const {
     const auto Found = Scan.DirectCallers.find(F.getCanonicalDecl());
     if (Found == Scan.DirectCallers.end())
@@ -103,8 +103,8 @@ bool UnitIntervals::hasOnlyDirectCalls(const FunctionDecl &F) const {
          (IsWholeProgram || !F.isExternallyVisible());
 }
 
-/// Finds the globals that are never written, those that are written only by
-/// name, and the read-only tables.
+/// Sorts the global variables into those that are never written, those that are
+/// written only by name, and the arrays and structs that are only read.
 void UnitIntervals::classifyGlobals() {
   const GlobalValues NoGlobals;
   const ReturnedValues NoReturns;
@@ -253,8 +253,9 @@ void UnitIntervals::inferGlobalInvariants() {
   }
 }
 
-/// Accounts for the arguments that the system passes to `main`, and that
-/// qsort() and similar functions pass to a comparator.
+/// Updates \p Caller with the arguments that \p F receives from outside the
+/// program: from the system if \p F is `main`, or from qsort() or a similar
+/// function if \p F is a comparator.
 void UnitIntervals::addExternalCalls(const FunctionDecl &F,
                                      CallContext &Caller) const {
   if (Scan.EscapedFunctions.count(F.getCanonicalDecl()))

@@ -30,7 +30,8 @@ namespace transver {
 
 class UnitCFAs;
 
-/// The functions whose callers are all in the translation unit.
+/// Specifies which functions may be assumed to have no callers outside the
+/// translation unit: only the static ones, or all of them.
 enum class KnownCallers { StaticOnly, All };
 
 /// Streams to which the states of the analyses are printed, if not null.
@@ -39,9 +40,9 @@ struct ValueDumps {
   llvm::raw_ostream *Buffers = nullptr; ///< See BufferBounds.h.
 };
 
-/// Runs the interval and buffer bounds analyses on all functions of \p Unit.
-/// \p Sample, if not null, is a harness that passes only some of the possible
-/// arguments; no facts are derived from its calls.
+/// Runs the interval and buffer bounds analyses on all functions of \p Unit. \p
+/// Sample, if not null, is a harness function that passes only some of the
+/// possible arguments, so its callees are analyzed for arbitrary arguments.
 KnownValues analyzeValues(UnitCFAs &Unit, KnownCallers Callers,
                           const clang::FunctionDecl *Sample,
                           const ValueDumps &Dumps = {});

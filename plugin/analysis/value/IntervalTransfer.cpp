@@ -113,8 +113,9 @@ bool GlobalValues::isBoundedOptind(const Expr *E) const {
   return V && isOptind(*V);
 }
 
-/// Joins the integers in the initializer \p Init, or its pointers if \p
-/// WantPointers is true, into \p All. Returns false if some are unknown.
+/// Joins into \p All the values of all integers in the initializer \p Init, or
+/// of all pointers in it if \p WantPointers is true. Returns false if some of
+/// these values are unknown.
 static bool joinInitializer(const IntervalTransfer &Values, const Expr *Init,
                             bool WantPointers,
                             std::optional<AbstractValue> &All) {
@@ -601,7 +602,8 @@ const Expr *IntervalTransfer::matchMidpoint(const BinaryOperator &E,
       !E.getType()->isSignedIntegerOrEnumerationType() ||
       valueOf(Half->getRHS(), S).Low < 2)
     return nullptr;
-  // The pattern holds only if all conversions are to wider signed types.
+  // The result lies between the two operands of the subtraction only if all
+  // conversions are to wider signed types.
   const VarDecl *X = namedVariable(E.getLHS()->IgnoreParenImpCasts());
   return X && X == namedVariable(Offset->getRHS()->IgnoreParenImpCasts()) &&
                  X->getType()->isSignedIntegerOrEnumerationType() &&

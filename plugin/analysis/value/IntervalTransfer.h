@@ -70,7 +70,8 @@ void printWide(llvm::raw_ostream &OS, Wide Value);
 /// An interval that contains every 64-bit value, signed or unsigned.
 constexpr AbstractValue AnyValue = {-((Wide)1 << 64), (Wide)1 << 64};
 
-/// The value of each tracked variable, indexed by its slot.
+/// The abstract state at one location: the value of each tracked variable. A
+/// variable's index is called its slot; see IntervalTransfer::slotOf().
 using ValueState = std::vector<AbstractValue>;
 
 /// A global variable that is written, but never through a pointer.
@@ -79,9 +80,11 @@ struct MutableGlobal {
   /// program is entered or returns.
   AbstractValue Invariant;
   AbstractValue Initial; ///< Its value at program start.
-  /// One of Writers may be called back by the library at any time.
+  /// True if a function that may write the variable has its address taken, so
+  /// that the library may call it at any time.
   bool HasCallbackWriter = false;
-  /// The canonical functions that may write it, directly or through calls.
+  /// The canonical declarations of the functions that may write the variable,
+  /// directly or through their callees.
   llvm::DenseSet<const clang::FunctionDecl *> Writers;
 };
 
@@ -111,8 +114,9 @@ struct GlobalValues : llvm::DenseMap<const clang::VarDecl *, AbstractValue> {
   const clang::VarDecl *tableOf(const clang::Expr *E) const;
 };
 
-/// The parameters of `main`. They are set only if the program modifies neither,
-/// so that `argv[i]` is not null for 0 <= i < argc.
+/// The parameters argc and argv of `main`. Both are null unless the program
+/// modifies neither, which guarantees that `argv[i]` is not null for 0 <= i <
+/// argc.
 struct CommandLine {
   const clang::VarDecl *Argc = nullptr, *Argv = nullptr;
   /// No string in argv ever loses its null terminator.
@@ -172,9 +176,9 @@ AbstractValue evaluateBinary(clang::BinaryOperatorKind K, AbstractValue L,
 
 class IntervalTransfer {
 public:
-  /// \p Globals and \p Returned must outlive this object. \p InModel means that
-  /// the function is a library model, which never advances a pointer past a
-  /// string's terminator.
+  /// \p Globals and \p Returned must outlive this object. \p InModel is true if
+  /// the analyzed function is a library model. Models are trusted never to
+  /// advance a pointer past a string's terminator.
   IntervalTransfer(clang::ASTContext &Context, const GlobalValues &Globals,
                    const ReturnedValues &Returned, bool InModel)
       : Context(Context), Globals(Globals), Returned(Returned),
@@ -183,12 +187,14 @@ public:
   /// Returns true if the type and storage class of \p V allow tracking it. The
   /// caller must check that its address does not escape.
   bool canTrack(const clang::VarDecl &V) const;
-  /// Assigns the next slot to \p V. Returns false if it already has one.
+  /// Starts tracking \p V by giving it the next index in a ValueState. Returns
+  /// false if \p V is tracked already.
   bool track(const clang::VarDecl &V);
 
   CommandLine Arguments;
 
-  /// Sets the operands that the state does not describe (ClobberedOperands.h).
+  /// Sets the operands whose inputs a later operand may change. The analysis
+  /// derives no facts from them; see ClobberedOperands.h.
   void setClobbered(llvm::DenseSet<const clang::Expr *> Operands) {
     Clobbered = std::move(Operands);
   }
@@ -196,7 +202,7 @@ public:
     return !Clobbered.empty() && Clobbered.count(E->IgnoreParens());
   }
 
-  /// Returns the mutable globals that have a slot.
+  /// Returns the mutable globals whose values are part of the abstract state.
   llvm::ArrayRef<const clang::VarDecl *> trackedGlobals() const {
     return TrackedGlobals;
   }
@@ -222,7 +228,8 @@ public:
   }
   AbstractValue rangeOf(unsigned Slot) const { return rangeOf(Types[Slot]); }
 
-  /// Returns true if evaluateLoad() can be more precise for \p E than its type.
+  /// Returns true if the analysis may know more about the value of the lvalue
+  /// \p E than the range of its type.
   bool isTracked(const clang::Expr *E) const {
     return slotOf(E) >= 0 || Globals.count(namedVariable(E)) ||
            Globals.tableOf(E) || Arguments.indexOf(E) ||
@@ -233,8 +240,8 @@ public:
   AbstractValue evaluateLoad(const clang::Expr *E, const ValueState &S) const;
   /// Returns the value of \p E, given the state \p S after its side effects.
   AbstractValue valueOf(const clang::Expr *E, const ValueState &S) const;
-  /// Like valueOf(), for a call argument. The caller's locals outlive the
-  /// callee, so pointers to them have a capacity.
+  /// Like valueOf(), but for a call argument. The caller's locals outlive the
+  /// callee, so a pointer to one gets that variable's size as its Capacity.
   AbstractValue evaluateArgument(const clang::Expr *E,
                                  const ValueState &S) const {
     llvm::SaveAndRestore<bool> Saved(CallerLives, true);

@@ -46,8 +46,8 @@ static bool constrain(const IntervalTransfer &Values, const Expr *E,
         return true;
       if (U->isPrefix())
         return Keep(Slot, Allowed);
-      // The variable has been incremented or decremented since, and may have
-      // wrapped around.
+      // Allowed constrains the value before the `++` or `--`. Shift it to
+      // the new value, unless the variable may have wrapped around.
       const AbstractValue All = Values.rangeOf(U->getType());
       if (U->getType()->isPointerType() ||
           (U->isIncrementOp() ? Allowed.High >= All.High
@@ -59,7 +59,8 @@ static bool constrain(const IntervalTransfer &Values, const Expr *E,
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {
       if (B->isAssignmentOp())
         return Keep(Values.valueSlotOf(B->getLHS()), Allowed);
-      // `i * i <= n`, if the product cannot wrap around.
+      // From `i * i <= n`, derive that |i| is at most the square root of n,
+      // provided that the product cannot wrap around.
       if (B->getOpcode() == BO_Mul) {
         const int Slot = Values.valueSlotOf(B->getLHS()->IgnoreParenImpCasts());
         if (Slot < 0 || Allowed.High < 0 ||
@@ -75,7 +76,7 @@ static bool constrain(const IntervalTransfer &Values, const Expr *E,
             Root += Bit;
         return Keep(Slot, {-Root, Root});
       }
-      // `i + 1 < n`
+      // From a bound on `i + c` or `i - c` with a constant c, derive one on i.
       if (B->getOpcode() != BO_Add && B->getOpcode() != BO_Sub)
         return true;
       const AbstractValue Right = Values.valueOf(B->getRHS(), S),
@@ -147,7 +148,7 @@ bool assume(const IntervalTransfer &Values, const Expr *E, bool Truth,
            OfRight.Low <= C.High && OfRight.High >= C.Low &&
            constrain(Values, L, OfLeft, S) && constrain(Values, R, OfRight, S);
   };
-  // `i < argc`
+  // Record a comparison `i < argc`, which shows that `argv[i]` is not null.
   const Expr *Less = K == BO_LT ? L : K == BO_GT ? R : nullptr;
   const Expr *More = K == BO_LT ? R : L;
   if (const int Slot =

@@ -7,7 +7,8 @@ using namespace clang;
 
 namespace transver {
 
-/// Larger bounds are useless, and the product of two smaller ones fits in Wide.
+/// The largest iteration count or increment that is considered. Larger ones
+/// prove nothing, and the product of two such values still fits in Wide.
 constexpr Wide MaxBound = (Wide)1 << 62;
 
 llvm::SmallVector<LoopCounters::Write, 2>
@@ -123,8 +124,9 @@ void LoopCounters::findLoops() {
     if (!C.Locations[Head].IsLoopHead || !At[Head])
       continue;
     Loop L = {Head, loopRegion(C, Head, Context)};
-    // The values at the head's entry edges are not valid for a loop with other
-    // entries.
+    // Derive no iteration bound for a loop that can be entered other than at
+    // its head, because the initial values at the head would not cover that
+    // entry.
     if (llvm::none_of(C.Edges, [&](const Edge &E) {
           return E.To != Head && L.Region.test(E.To) && !L.Region.test(E.From);
         })) {
@@ -210,7 +212,8 @@ void LoopCounters::narrow(const Edge &E, const Write &Own,
 
 const ValueState &LoopCounters::before(const Edge &E) {
   const ValueState &Known = *At[E.From];
-  // The operation's load has an edge of its own, which needs the same bound.
+  // In `n++` or `n += k`, the read of n is a separate edge, for which n must be
+  // refined in the same way as for the write.
   if (E.Op.K != Operation::Kind::Evaluate && E.Op.K != Operation::Kind::Read)
     return Known;
   Edge Writing = E;

@@ -49,8 +49,9 @@ public:
   const ValueState &before(const Edge &E);
 
 private:
-  /// A write to the variable in Slot. If Adds is true, it adds a value in By;
-  /// otherwise it assigns.
+  /// A write, at the edge At, to the variable with index Slot in the interval
+  /// state. If Adds is true, the write adds a value from the interval By;
+  /// otherwise it assigns a new value.
   struct Write {
     const Edge *At;
     int Slot;
@@ -60,8 +61,9 @@ private:
   struct Loop {
     LocationId Head;
     llvm::BitVector Region;
-    /// The slot of the induction variable, or -1. Each iteration moves the
-    /// variable by at least Step, starting from Initial.
+    /// The index in the interval state of the loop's induction variable, or -1
+    /// if none was found. The variable starts in Initial, and each iteration
+    /// changes it by at least Step.
     int Slot = -1;
     bool IsIncreasing = false;
     Wide Step = 1;
@@ -76,10 +78,11 @@ private:
   /// Initializes Loops and Writes.
   void findLoops();
   void findInductionVariable(Loop &L) const;
-  /// Returns the interval of a variable when \p L is entered.
+  /// Returns the interval of the variable with index \p Slot on entry to the
+  /// loop \p L, or std::nullopt if the loop is never entered.
   std::optional<AbstractValue> atEntry(const Loop &L, int Slot) const;
-  /// Returns how often \p E can be executed per entry of \p L, if that is
-  /// bounded.
+  /// Returns an upper bound on how often the edge \p E is executed during one
+  /// run of the loop \p L, or std::nullopt if no bound is known.
   std::optional<Wide> maxExecutions(const Edge &E, const Loop &L) const;
 
   const CFA &C;
@@ -89,8 +92,9 @@ private:
   llvm::DenseSet<const clang::Stmt *> Bounded;
   Wide MaxIterations = 0;
   ValueState Narrowed;
-  llvm::MapVector<int, llvm::SmallVector<Write, 2>> Writes; ///< Keyed by slot.
-  /// Inner loops come first. Computed on first use.
+  /// All writes in the function, grouped by the index of the written variable.
+  llvm::MapVector<int, llvm::SmallVector<Write, 2>> Writes;
+  /// The loops of the function, inner loops first. Computed on first use.
   std::optional<std::vector<Loop>> Loops;
 };
 

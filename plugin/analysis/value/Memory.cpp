@@ -228,7 +228,7 @@ private:
   llvm::DenseMap<const VarDecl *, int> Uses;
   /// The expressions whose values are discarded.
   llvm::DenseSet<const Expr *> Ignored;
-  /// The values of statement expressions.
+  /// The last statements of GNU statement expressions, whose values are used.
   llvm::DenseSet<const Stmt *> Last;
 };
 
@@ -264,7 +264,8 @@ public:
     };
     return !MayHold(From) && !MayHold(To);
   }
-  /// A returned `void *` may point to something other than characters.
+  /// Notes whether a function returns a pointer to a non-character type as
+  /// `void *`, which a caller might then cast to a string.
   bool VisitReturnStmt(ReturnStmt *S) override {
     const auto *Cast = dyn_cast_or_null<ImplicitCastExpr>(S->getRetValue());
     if (!Cast || !Cast->getType()->isVoidPointerType())
@@ -319,8 +320,8 @@ public:
                      Effect != External::NoReturn &&
                      Effect != External::Allocates;
   }
-  /// Tracked scalars are never address-taken, so assigning one changes no
-  /// string.
+  /// Marks the current function as writing memory, unless \p LValue names a
+  /// non-character scalar variable, whose assignment changes no string.
   void write(const Expr *LValue) {
     const VarDecl *V = namedVariable(LValue);
     if (!V || !V->getType()->isScalarType() || V->getType()->isCharType())
@@ -383,7 +384,8 @@ private:
   /// converts such a result to a character pointer.
   bool ReturnsOther = false, CastsResultToString = false;
   const CallGraph &Graph;
-  /// The function being traversed; not a function node at file scope.
+  /// The call graph node of the function being traversed. Outside any function,
+  /// it is the library node, which mark() ignores.
   CallGraph::Node Caller = Graph.libraryNode();
 };
 } // namespace

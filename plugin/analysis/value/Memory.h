@@ -20,19 +20,21 @@ namespace transver {
 
 class UnitCFAs;
 
-/// The unit-wide facts. The defaults make no guarantees.
+/// Facts about how a whole translation unit uses memory. The default values are
+/// the conservative ones.
 struct MemoryRules {
   /// No character pointer is converted to a pointer to another type, or vice
   /// versa.
   bool KeepsTypes = false;
   /// The library may write to a buffer that was passed in an earlier call.
   bool KeepsBuffers = true;
-  /// The canonical functions that may run code of the program which frees
-  /// memory. For a library function, this covers its callbacks but not its own
-  /// effect.
+  /// The functions (canonical declarations) whose call may run code of the
+  /// program that frees memory. A library function is included if one of its
+  /// callbacks frees memory, but not merely because it does so itself.
   llvm::DenseSet<const clang::FunctionDecl *> MayFree;
-  /// Like MayFree, for code that writes anything other than a non-character
-  /// scalar variable.
+  /// The functions whose call may run code of the program that could modify a
+  /// string, that is, write anything but a non-character scalar variable.
+  /// Library functions are treated as in MayFree.
   llvm::DenseSet<const clang::FunctionDecl *> MayWrite;
   /// The unit has assembly, atomics, cleanup functions, threads, signal
   /// handlers or longjmp. No fact about memory then survives from one operation
@@ -53,8 +55,8 @@ llvm::DenseSet<const clang::VarDecl *> privateArrays(clang::Stmt *Body);
 /// Returns null for the program's own functions and for indirect calls.
 const clang::FunctionDecl *libraryCallee(const clang::CallExpr &Call);
 bool isCallOf(const clang::Expr *E, Trait T);
-/// Returns the argument that bounds the result of Call, as the size does for
-/// `read`, or null.
+/// Returns the argument that is an upper bound on the result of \p Call, such
+/// as n in `read(fd, buf, n)`, or null if there is none.
 const clang::Expr *resultLimitOf(const clang::CallExpr &Call);
 
 /// Returns the array variable that decays to the pointer E, or null.

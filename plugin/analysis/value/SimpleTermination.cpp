@@ -107,8 +107,8 @@ public:
       : Context(Context), Known(Known), MayRereadInput(MayRereadInput),
         OnlyInput(OnlyInput) {}
 
-  /// Returns why \p L terminates. The ranking function is empty if no argument
-  /// is found.
+  /// Returns the reason why the loop \p L terminates. If none is found, the
+  /// RankingFunction of the result is empty.
   TerminationArgument findArgument(const LoopParts &L) const {
     const LoopScanner Read = read(L);
     if (Read.IsUnstructured)
@@ -217,8 +217,9 @@ private:
                : nullptr;
   }
 
-  /// Returns a variable that every iteration of \p L writes, and that all
-  /// writes move in the same direction.
+  /// Returns a variable that every iteration of \p L writes and that all writes
+  /// in the loop change in the same direction, together with that direction.
+  /// The variable is null if there is none.
   std::pair<const VarDecl *, Direction> findMonotonicVariable(
       const LoopParts &L, const LoopScanner &Read,
       llvm::function_ref<Direction(const Expr *)> DirectionOf) const {
@@ -252,9 +253,9 @@ private:
     return {nullptr, Direction::Unknown};
   }
 
-  /// Returns the `i--` in a condition such as `i-- > 0`, which wraps around
-  /// only when the loop exits. The variable must be tracked by the interval
-  /// analysis.
+  /// If the loop condition \p E has a form such as `i-- > 0`, returns the
+  /// `i--`; otherwise returns null. Such a step can wrap around only when the
+  /// loop exits. The variable must be tracked by the interval analysis.
   const UnaryOperator *guardedStep(const Expr *E) const {
     E = E->IgnoreParenImpCasts();
     const auto *B = dyn_cast<BinaryOperator>(E);
@@ -314,7 +315,7 @@ private:
       Target = B->getLHS()->IgnoreParens();
       BinaryOperatorKind K = B->getOpcode();
       By = B->getRHS();
-      if (K == BO_Assign) { // `n = n / 10`
+      if (K == BO_Assign) { // Treat `n = n / 10` like `n /= 10`.
         const auto *R = dyn_cast<BinaryOperator>(By->IgnoreParenImpCasts());
         if (!R || namedVariable(R->getLHS()->IgnoreParenImpCasts()) !=
                       namedVariable(Target))
@@ -438,14 +439,17 @@ private:
                           [&](const auto &Write) { return Write.first == V; }));
   }
 
-  /// Returns true if \p E is the result of a call that consumes input, and \p
-  /// Continue is false for each result that means that none was consumed.
+  /// Returns true if \p E is the result of an input call, and the loop exits
+  /// whenever that call consumes no input. \p Continue returns whether the loop
+  /// continues for a given result of the call.
   bool exitsWithoutInput(const Expr *E, const LoopScanner &Loop,
                          llvm::function_ref<bool(int64_t)> Continue) const {
     E = E->IgnoreParenImpCasts();
     int64_t EndOfInput = -1;
     if (const auto *B = dyn_cast<BinaryOperator>(E);
-        B && B->getOpcode() == BO_Assign) { // `(c = getchar()) != EOF`
+        // In `(c = getchar()) != EOF`, the type of c may change the value of
+        // EOF.
+        B && B->getOpcode() == BO_Assign) {
       const QualType T = B->getLHS()->getType();
       if (B->getLHS()->refersToBitField())
         return false;

@@ -25,9 +25,11 @@ namespace transver {
 
 /// The reason why a loop terminates.
 struct TerminationArgument {
-  std::string RankingFunction; ///< A description for the user.
-  /// The monotonic variable, and a C expression that relates it to any of its
-  /// earlier values. Both are empty if the loop consumes input.
+  /// A description of the ranking function for the user, such as "n - i".
+  std::string RankingFunction;
+  /// The variable that changes monotonically, and a C expression that relates
+  /// its current value to its value in any earlier iteration. They are null and
+  /// empty if the loop terminates because it consumes input.
   const clang::VarDecl *Variable = nullptr;
   std::string TransitionInvariant = {};
 };
@@ -44,10 +46,10 @@ std::vector<reported::Loop>
 exportLoopInvariants(const clang::ASTContext &Unit, const KnownValues &Known,
                      const TerminatingLoops &Terminating);
 
-/// Returns a local variable that the condition of \p Loop compares and that
-/// every iteration increments or decrements, or null. Unless the variable is
-/// also written through a pointer, the loop repeats no state before it
-/// overflows.
+/// Returns the counter of \p Loop, or null if it has none. A counter is a local
+/// variable that the loop condition compares and that every iteration
+/// increments or decrements. The loop cannot repeat a state before the counter
+/// overflows, unless the counter is also written through a pointer.
 const clang::VarDecl *counterOf(const clang::Stmt &Loop,
                                 clang::ASTContext &Context);
 

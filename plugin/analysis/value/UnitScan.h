@@ -29,8 +29,9 @@ struct GetoptUses {
   /// Code outside the library models assigns to optarg or to optind.
   bool WritesOptarg = false, WritesOptind = false;
 
-  /// Returns Last if it is the unit's only call of getopt, and nothing else
-  /// writes its target or optarg. Otherwise returns null.
+  /// Returns the assignment `c = getopt(...)` if it contains the unit's only
+  /// call of getopt(), and nothing else writes `c` or `optarg`. Otherwise
+  /// returns null. \p WrittenAgain holds the variables with several writes.
   const clang::BinaryOperator *
   only(const llvm::DenseSet<const clang::VarDecl *> &WrittenAgain) const;
 };
@@ -64,8 +65,9 @@ public:
   llvm::DenseSet<const clang::FunctionDecl *> Comparators;
   llvm::StringSet<> Aliased;
   std::vector<const clang::VarDecl *> Defined;
-  /// The variables that are assigned in at least one place, and in at least
-  /// two.
+  /// Written holds the variables that are written or have their address taken
+  /// in at least one place, and WrittenAgain those with at least two such
+  /// places.
   llvm::DenseSet<const clang::VarDecl *> Written, WrittenAgain;
   /// Variables that may be written other than by an assignment to their name.
   llvm::SetVector<const clang::VarDecl *> Addressed;
@@ -83,8 +85,8 @@ public:
   bool CallsOutside = false;
   const clang::FunctionDecl *Caller = nullptr; ///< The function being scanned.
 
-  /// Returns the functions, with or without a body, during which V may be
-  /// written.
+  /// Returns the functions, with or without a body, whose call may write the
+  /// global \p V, directly or through callees.
   llvm::DenseSet<const clang::FunctionDecl *>
   mayWrite(const clang::VarDecl *V) const;
 
