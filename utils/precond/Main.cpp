@@ -186,7 +186,8 @@ int main(int Argc, char **Argv) {
               "--functions'\n";
     return 2;
   }
-  // Deeply nested terms are processed recursively.
+  // Raise the stack limit, because terms can be deeply nested and are processed
+  // recursively.
   if (rlimit Stack; !getrlimit(RLIMIT_STACK, &Stack)) {
     Stack.rlim_cur = std::min<rlim_t>(Stack.rlim_max, 120 << 20);
     setrlimit(RLIMIT_STACK, &Stack);

@@ -7,8 +7,8 @@
 namespace transver::linear {
 namespace {
 
-/// Applies the substitution Values to L. Returns nothing if a symbol of L is
-/// unmapped.
+/// Applies the substitution \p Values to \p L. Returns std::nullopt if \p L
+/// contains a symbol that \p Values does not map.
 std::optional<LinearExpr> substitute(const Substitution &Values,
                                      const LinearExpr &L) {
   LinearExpr Sum = L.Constant;
@@ -21,20 +21,22 @@ std::optional<LinearExpr> substitute(const Substitution &Values,
   return Sum;
 }
 
-/// The linear span of a set of named vectors, maintained by Gaussian
-/// elimination. A name is a linear expression, so that a combination of vectors
-/// has a name too.
+/// The linear span of a set of vectors, maintained by Gaussian elimination.
+/// Each vector is labeled with a linear expression, called its name. A linear
+/// combination of vectors is named by the same combination of their names.
 class Span {
 public:
-  /// A vector V, decomposed so that Factor * V = Rest + (the combination of
-  /// vectors that Named stands for).
+  /// The decomposition of a vector V into a part that lies in the span and a
+  /// remainder: Factor * V = Rest + W, where W is the combination of vectors
+  /// whose name is Named.
   struct Decomposition {
     LinearExpr Rest, Named;
     int64_t Factor = 1;
   };
 
-  /// If WithConstants is set, the constant of an expression is one more
-  /// coordinate. Otherwise all constants count as spanned.
+  /// Creates an empty span. If \p WithConstants is set, the constant term of an
+  /// expression is treated as one more coordinate. Otherwise constant terms are
+  /// ignored when testing whether a vector lies in the span.
   explicit Span(bool WithConstants) : WithConstants(WithConstants) {}
 
   Decomposition decompose(const LinearExpr &Vector) const {
@@ -82,7 +84,9 @@ private:
   llvm::SmallVector<std::pair<LinearExpr, LinearExpr>, 16> Rows;
 };
 
-/// Relations that programs rely on have small constants, as in `i + 1 < n`.
+/// The largest constant offset for which a relation between two values is
+/// tried. The relations that programs rely on have small offsets, as in `i + 1
+/// < n`.
 constexpr Int MaxOffset = 2;
 
 class HullBuilder {
@@ -118,8 +122,9 @@ private:
     }
   };
 
-  /// Encodes both expressions as one vector with disjoint coordinates. Equal
-  /// constants cancel.
+  /// Encodes the expressions \p Old and \p New as one vector, in which their
+  /// symbols have separate coordinates. The constant term of the vector is the
+  /// difference of their constant terms.
   static LinearExpr vectorOf(const LinearExpr &Old, const LinearExpr &New) {
     LinearExpr Left(Old.Terms, -Old.Constant), Right = New;
     for (Term &T : Left.Terms)
@@ -129,9 +134,10 @@ private:
     return Left + Right;
   }
 
-  /// Returns an expression over the hull's symbols that equals Old on the old
-  /// side and New on the new side. If the existing symbols cannot express it,
-  /// adds the symbol Name, or a fresh one if Name is 0.
+  /// Returns an expression over the hull's symbols that equals \p Old in the
+  /// old state and \p New in the new state. If the existing symbols cannot
+  /// express such a value, adds the symbol \p Name to the hull, or a fresh
+  /// symbol if \p Name is 0.
   LinearExpr valueOf(const LinearExpr &Old, const LinearExpr &New,
                      Symbol Name = 0) {
     const Span::Decomposition Found = Both.decompose(vectorOf(Old, New));
@@ -235,8 +241,9 @@ private:
     });
   }
 
-  /// Looks for a loop counter: an expression that is greater by 1 on the new
-  /// side. Prefers one that is 0 on the old side.
+  /// Looks for a loop counter: an expression whose value in the new state is
+  /// one more than in the old state. Prefers a counter that is 0 in the old
+  /// state.
   std::optional<LinearExpr> findCounter() const {
     std::optional<LinearExpr> Found;
     for (Symbol S : Names) {
@@ -253,19 +260,21 @@ private:
     return Found;
   }
 
-  /// Tries bounds on L, and also bounds that grow linearly with the loop
-  /// counter, such as `written <= 6 * read`.
+  /// Adds to the hull the bounds on \p L that hold in both states. Also tries
+  /// bounds that grow linearly with the loop counter, such as `written <= 6 *
+  /// read`.
   void tryTemplateWithSlope(const LinearExpr &L, Interval Sought = {0, 0}) {
     tryTemplate(L, Sought);
-    // Try slopes only for short expressions, so that the next iteration does
-    // not derive ever longer templates from the resulting constraints.
+    // Try bounds that grow with the counter only for short expressions.
+    // Otherwise each iteration would derive longer templates from the
+    // constraints that the previous one added.
     if (!Counter || L.Terms.size() > (Sought == Interval{0, 0} ? 3 : 2) ||
         L.maxCoefficient() > 1 ||
         substitute(Sides[0].Values, L) == substitute(Sides[1].Values, L))
       return;
     const Interval Old = Sides[0].bounds(L), New = Sides[1].bounds(L);
-    // An accumulator may grow quickly; a relation between several values rarely
-    // does.
+    // Limit the growth per iteration. A single variable, such as a running sum,
+    // may grow quickly, but a combination of several variables rarely does.
     const Int Steepest = L.Terms.size() == 1 ? 1 << 17 : 8;
     for (const auto &[Moved, Side] :
          {std::pair(New.Lo - Old.Lo, Interval{0, Infinite}),
@@ -293,7 +302,8 @@ private:
                               R.Bounds.Hi < Infinite ? 0 : Infinite});
   }
 
-  /// Tries constraints `a - b <= c` with a small constant c, such as `i < n`.
+  /// Adds to the hull the difference constraints `a - b <= c` that hold in both
+  /// states and have a small constant c, such as `i < n`.
   void tryDifferences() {
     llvm::SmallVector<unsigned, 32> Distinct;
     for (unsigned I = 0; I < Pairs.size(); ++I)
@@ -333,8 +343,9 @@ private:
   Polyhedron Result;
 };
 
-/// If exactly one symbol of P.Old is missing from Values, solves P.Old = P.New
-/// for it. Returns true on success.
+/// If exactly one symbol of P.Old is missing from \p Values, solves the
+/// equation P.Old = P.New for that symbol and adds the solution to \p Values.
+/// Returns true if a solution was added.
 bool solveOne(const ValuePair &P, Substitution &Values) {
   const Term *Open = nullptr;
   LinearExpr Rest = P.New - P.Old.Constant;

@@ -23,22 +23,27 @@
 
 namespace transver::linear {
 
-/// The values of two states at the same position.
+/// The values that the same variable or other numeric field has in the two
+/// abstract states that are joined or compared.
 struct ValuePair {
   LinearExpr Old, New;
-  /// Widening thresholds for this position. The smallest and the largest
-  /// threshold bound all its possible values.
+  /// The widening thresholds for this pair of values. Every value that the
+  /// variable or field can take lies between the smallest and the largest
+  /// threshold.
   llvm::SmallVector<Int, 8> Thresholds;
 };
 
 /// How aggressively hull() enforces convergence.
 enum class Widening {
   None,
-  /// Assume that the new state is one loop iteration after the old one, and try
-  /// bounds that grow with a counter.
+  /// Do not widen yet. Assume that the new state is one loop iteration after
+  /// the old one, and try bounds that grow linearly with a loop counter.
   Slopes,
-  Bounds, ///< Also widen unstable bounds to the next threshold.
-  All     ///< Widen, and take no inequality templates from the new state.
+  /// Like Slopes, but also widen unstable bounds to the next threshold.
+  Bounds,
+  /// Widen unstable bounds, and do not try the inequalities of the new state as
+  /// constraints of the result.
+  All
 };
 
 /// Returns an interval that contains Old and New. Each bound of Old that New
@@ -54,9 +59,9 @@ Polyhedron hull(const Polyhedron &Old, const Polyhedron &New,
 /// Maps symbols to expressions over other symbols.
 using Substitution = llvm::SmallDenseMap<Symbol, LinearExpr, 16>;
 
-/// Checks that every tuple of values that New allows at Pairs is also allowed
-/// by Old. If that is proved, returns the values of Old's symbols in terms of
-/// New's.
+/// Checks that every tuple of values that \p New allows for \p Pairs is also
+/// allowed by \p Old. If the inclusion is proved, returns a substitution that
+/// expresses the symbols of \p Old in terms of those of \p New.
 std::optional<Substitution> includes(const Polyhedron &Old,
                                      const Polyhedron &New,
                                      llvm::ArrayRef<ValuePair> Pairs);

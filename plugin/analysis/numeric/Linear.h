@@ -17,13 +17,13 @@
 
 namespace transver::linear {
 
-/// Wide enough for every 64-bit integer and for sums of small multiples of
-/// them.
+/// The integer type of the numeric domain. It is wide enough for every 64-bit
+/// integer and for sums of small multiples of such integers.
 __extension__ using Int = __int128;
 /// Stands for infinity in the bounds of an interval.
 constexpr Int Infinite = Int(1) << 100;
-/// Constraints with larger coefficients are dropped: they are expensive and
-/// rarely useful.
+/// The largest coefficient allowed in a constraint. Constraints with larger
+/// coefficients are dropped, because they are expensive and rarely useful.
 constexpr int64_t MaxCoefficient = 1 << 20;
 
 inline Int magnitude(Int A) { return A < 0 ? -A : A; }
@@ -64,10 +64,12 @@ struct Term {
   bool operator==(const Term &T) const { return S == T.S && Coeff == T.Coeff; }
 };
 
-/// Sorted by symbol, with distinct symbols and nonzero coefficients.
+/// The terms of a linear expression. They are sorted by symbol, no symbol
+/// occurs twice, and no coefficient is zero.
 using TermList = llvm::SmallVector<Term, 2>;
 
-/// Checks the invariant of TermList.
+/// Returns true if \p Terms is sorted by symbol and has no repeated symbol and
+/// no zero coefficient.
 bool isCanonical(const TermList &Terms);
 
 /// The sum of Terms and Constant.
@@ -95,7 +97,8 @@ struct LinearExpr {
   bool isMultipleOf(int64_t N) const {
     return coefficientGCD() % N == 0 && Constant % N == 0;
   }
-  /// Divides exactly. Requires isMultipleOf(N).
+  /// Returns this expression divided by \p N. All coefficients and the constant
+  /// must be multiples of \p N.
   LinearExpr dividedBy(int64_t N) const;
 
   /// Adds L * Factor to this expression.

@@ -153,8 +153,8 @@ void Polyhedron::assume(const LinearExpr &L, Interval Bounds) {
       (Bounds.Lo > Rough.Lo && isLess(L, Bounds.Lo)) ||
       (Bounds.Hi < Rough.Hi && isLess(Bounds.Hi, L)))
     IsEmpty = true;
-  // If the new bound meets the opposite one, record an equality, which allows a
-  // symbol to be eliminated.
+  // If the constraints already bound L by the same value from the other side,
+  // record an equality, which allows a symbol to be eliminated.
   else if (Bounds.Lo > Rough.Lo && isAtMost(L, Bounds.Lo))
     addConstraint(L, {Bounds.Lo, Bounds.Lo});
   else if (Bounds.Hi < Rough.Hi && isAtMost(Bounds.Hi, L))
@@ -241,7 +241,8 @@ std::pair<Symbol, LinearExpr> Polyhedron::eliminateEquality() {
 
 void Polyhedron::eliminate(Symbol S) {
   const Interval Own = find(S)->Bounds;
-  // The constraints on S in the form `E >= 0`, by the sign of S in E.
+  // The constraints on S, each written as `E >= 0` and grouped by the sign of
+  // the coefficient of S in E.
   llvm::SmallVector<LinearExpr, 8> Positive, Negative;
   const auto Sort = [&](const TermList &Terms, Interval Bounds) {
     for (LinearExpr L :

@@ -21,7 +21,8 @@
 
 namespace transver::linear {
 
-/// Returns a symbol that is greater than all earlier ones of this thread.
+/// Returns a fresh symbol, whose number is greater than that of every symbol
+/// created earlier in this thread.
 Symbol newSymbol();
 
 class Polyhedron {
@@ -29,16 +30,18 @@ public:
   /// Returns a fresh symbol that ranges over the finite interval Bounds, or a
   /// constant if Bounds has a single element.
   LinearExpr fresh(Interval Bounds);
-  /// Adds the symbol S, which must be new here, with the finite interval
-  /// Bounds.
+  /// Adds the symbol \p S, which ranges over the finite interval \p Bounds.
+  /// \p S must not be declared in this polyhedron yet.
   void declare(Symbol S, Interval Bounds);
-  /// Returns null if S has not been declared.
+  /// Returns the symbol \p S with its interval, or null if \p S has not been
+  /// declared.
   const BoundedSymbol *find(Symbol S) const;
 
   /// Restricts the polyhedron to the points at which L lies within Bounds.
   void assume(const LinearExpr &L, Interval Bounds);
-  /// Assumes L != 0. This has an effect only if L is a single symbol or 0 is at
-  /// an end of its range.
+  /// Restricts the polyhedron to the points at which \p L is not 0. This has an
+  /// effect only if \p L is a single symbol, or if \p L is known to be
+  /// nonnegative or nonpositive.
   void assumeNotZero(const LinearExpr &L);
   /// Adds the symbols and constraints of Other.
   void meet(const Polyhedron &Other);
@@ -50,8 +53,9 @@ public:
   bool isEmpty() const;
   /// Evaluates L by interval arithmetic, ignoring the relational constraints.
   Interval evalInterval(const LinearExpr &L) const;
-  /// Returns an upper bound of L. The search for the least bound stops early
-  /// once that is known to exceed Cutoff.
+  /// Returns an upper bound of \p L. The search for the least upper bound stops
+  /// early, with a coarser result, once the least upper bound is known to
+  /// exceed \p Cutoff.
   Int upperBound(const LinearExpr &L, Int Cutoff = Infinite) const;
   Int lowerBound(const LinearExpr &L) const { return -upperBound(-L); }
   Interval bounds(const LinearExpr &L) const {
@@ -71,8 +75,9 @@ public:
   }
   bool isNotZero(const LinearExpr &L) const;
 
-  /// Eliminates the symbol that findEquality() returns, and returns it with its
-  /// value. Such a symbol must exist.
+  /// Eliminates a symbol that is determined by an equality, and returns the
+  /// symbol with its value in terms of the remaining symbols. Requires that
+  /// findEquality() finds such a symbol.
   std::pair<Symbol, LinearExpr> eliminateEquality();
   /// Projects onto the symbols that satisfy IsNeeded, by Fourier-Motzkin
   /// elimination. Derived constraints with many terms or large coefficients are
@@ -96,8 +101,9 @@ private:
   /// The relational constraints. Each mentions at least two symbols.
   std::vector<Constraint> Constraints;
   bool IsEmpty = false;
-  /// Built on demand for the symbols that occur in Constraints. Copies of the
-  /// polyhedron share it until they change.
+  /// The simplex tableau for the symbols that occur in Constraints, built on
+  /// demand. Copies of the polyhedron share the tableau until their constraints
+  /// change.
   mutable std::shared_ptr<Simplex> Tableau;
 };
 

@@ -45,8 +45,8 @@ unsigned Simplex::indexOf(Symbol S) const {
                                            : Symbols.size();
 }
 
-/// Adds the constraint Sign * Terms + Constant >= 0. Must precede the first
-/// pivot.
+/// Adds a tableau row for the constraint `Sign * Terms + Constant >= 0`. Must
+/// be called before the first pivot.
 void Simplex::addRow(const TermList &Terms, int64_t Sign, Int Constant) {
   Row New;
   New.Coeffs.resize(Symbols.size());

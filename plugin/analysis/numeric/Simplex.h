@@ -40,7 +40,8 @@ bool isSorted(llvm::ArrayRef<BoundedSymbol> Symbols);
 /// Maximizes linear objectives over a fixed set of constraints.
 class Simplex {
 public:
-  /// Symbols must be sorted and include every symbol of Constraints.
+  /// Builds the tableau for \p Constraints. \p Symbols must be sorted and
+  /// include every symbol that occurs in \p Constraints.
   Simplex(std::vector<BoundedSymbol> Symbols,
           llvm::ArrayRef<Constraint> Constraints);
 
@@ -73,7 +74,8 @@ private:
   int findEnteringColumn(const Row &R) const;
   void findFeasibleVertex();
 
-  /// Tableau variable I stands for Symbols[I] minus that symbol's lower bound.
+  /// The symbols of the problem. Tableau variable I stands for Symbols[I] minus
+  /// the lower bound of that symbol.
   std::vector<BoundedSymbol> Symbols;
   std::vector<Row> Rows;
   llvm::SmallVector<unsigned, 20> Columns; ///< The nonbasic variables.

@@ -17,9 +17,10 @@ using namespace clang;
 
 namespace transver::shape {
 
-/// Up to FewStates states are kept separate, which is cheaper and more precise
-/// than joining them. More than ManyStates are folded so that more of them can
-/// be joined.
+/// Limits on the number of states at a join point. Up to FewStates states are
+/// kept separate, which is cheaper and more precise than joining them. If more
+/// than ManyStates remain after joining, their heaps are abstracted (see
+/// Fold.h) so that more of them can be joined.
 constexpr size_t FewStates = 3, ManyStates = 32;
 /// The maximum number of iterations for which a loop is unrolled.
 constexpr unsigned MaxUnrollings = 12;
@@ -67,8 +68,9 @@ void enter(Path &Exec, const FunctionDecl &F, llvm::ArrayRef<Value> Arguments,
   Exec.S.push(std::move(New));
 }
 
-/// Evaluates the operands of Call, then executes a primitive or pushes the
-/// callee's frame.
+/// Evaluates the operands of \p Call. Then executes the callee if it is built
+/// into the analysis (see Primitives.h), and otherwise pushes a stack frame for
+/// it.
 static void beginCall(Path &Exec, const CallExpr &Call) {
   const Value Callee = consumeValue(Exec, Call.getCallee());
   if (!Exec.require(Callee.K == Value::Function,
@@ -139,7 +141,8 @@ std::vector<State> Interpreter::call(const CallExpr &Call, bool Returns,
 }
 
 void Interpreter::computeSummaries(Summaries &Known) {
-  // A summary is independent of the current call stack.
+  // A function summary must not depend on the current call stack, so compute it
+  // with an empty stack of running functions.
   const llvm::SaveAndRestore<std::vector<const FunctionInfo *>> Outer(Running,
                                                                       {});
   while (std::exchange(Known.HasChanged, false) && !Ctx.isOver())
@@ -150,8 +153,8 @@ void Interpreter::computeSummaries(Summaries &Known) {
       if (!Known.Exits[I])
         Known.Exits[I].emplace(Ctx, /*Widens=*/true);
       for (State &Exit : run(Known.Func, {std::move(Entry)}))
-        // The exit states have been reset if the entry state changed during
-        // run().
+        // If run() weakened this entry state, it also discarded the set of exit
+        // states, and these results are out of date.
         if (Known.Exits[I] && normalize(Exit, Ctx)) {
           fold(Exit, Ctx, nullptr);
           Known.HasChanged |= Known.Exits[I]->add(std::move(Exit)).HasChanged;
@@ -197,8 +200,9 @@ std::vector<State> Interpreter::recurse(const FunctionInfo &Func,
   return After;
 }
 
-/// Ends the lifetime of the variables that are out of scope within S or, with
-/// IsBefore, at the head of the loop S.
+/// In each state of \p All, ends the lifetime of the variables that are out of
+/// scope inside the statement \p S. If \p IsBefore is set, \p S is a loop, and
+/// the scope at its head is used instead.
 static void leave(ShapeContext &Ctx, const Stmt *S, bool IsBefore,
                   std::vector<State> &All) {
   for (size_t I = 0; S && I < All.size(); ++I) {
@@ -241,9 +245,9 @@ std::vector<State> Interpreter::step(const FunctionInfo &Func, const Edge &E,
   return After;
 }
 
-/// Returns a key for distinctions that joins should preserve: whether a
-/// character variable is the null terminator, and which ranking measures have
-/// changed in this iteration.
+/// Returns a key such that states with different keys are not joined. The key
+/// records which character variables and `int` parameters are zero, and which
+/// candidate ranking functions are unchanged in the current loop iteration.
 std::string Interpreter::tagOf(const State &S) const {
   std::string Tag = Ranks ? Ranks->progressIn(S) : "";
   for (const auto &[Slot, V] : S.top().Slots)

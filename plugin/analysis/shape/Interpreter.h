@@ -29,19 +29,21 @@ void enter(Path &Exec, const clang::FunctionDecl &F,
 
 class Interpreter {
 public:
-  /// Ranks is null unless termination is checked. Seen is null unless
-  /// invariants are exported.
+  /// Creates an interpreter. \p Ranks collects the information for termination
+  /// proofs, and is null if termination is not checked. \p Seen collects the
+  /// states at loop heads, and is null if invariants are not exported.
   Interpreter(ShapeContext &Ctx, Ranking *Ranks, Invariants *Seen)
       : Ctx(Ctx), Ranks(Ranks), Seen(Seen) {}
 
-  /// Analyzes a function from the states Entries, in which its frame is the
-  /// innermost. Returns the exit states, in which that frame holds only the
-  /// return value.
+  /// Analyzes \p Func starting from the states \p Entries, whose innermost
+  /// frame must belong to \p Func. Returns the states at the function's exit,
+  /// in which that frame holds only the return value.
   std::vector<State> run(const FunctionInfo &Func, std::vector<State> Entries);
 
 private:
-  /// The summaries of a recursive function. They are kept until its outermost
-  /// call returns.
+  /// The summaries of a recursive function, each of which maps an entry state
+  /// to its exit states. The summaries are kept until the outermost call of the
+  /// function returns.
   struct Summaries {
     const FunctionInfo &Func;
     StateSet Entries;
@@ -60,8 +62,10 @@ private:
   std::vector<State> merge(std::vector<State> All);
   std::vector<State> widenAtHead(const FunctionInfo &Func, LocationId Head,
                                  std::vector<State> All, StateSet &Known);
-  /// Updates the saved ranking measures (Ranking.h) of each loop that E leaves
-  /// or whose next iteration E starts.
+  /// Updates the termination analysis (Ranking.h) for the states \p After that
+  /// result from the edge \p E. If \p E is a back edge, records how the
+  /// candidate ranking functions changed. Then drops their saved values for
+  /// each iteration that \p E ends.
   void endIterations(const FunctionInfo &Func, const Edge &E,
                      std::vector<State> &After);
 

@@ -10,12 +10,13 @@ using namespace clang;
 
 namespace transver::shape {
 
-/// With more disjuncts than this, only the bounds of each variable are
-/// exported.
+/// The maximum number of disjuncts in an exported invariant. If a loop has
+/// more, only one interval per variable is exported.
 constexpr size_t MaxCases = 16;
 
-/// Prints `Sum Relation Limit` in a type that cannot overflow. Returns an empty
-/// string if C has no such type.
+/// Prints the comparison `Sum Relation Limit` as a C expression, with casts to
+/// a type in which the sum cannot overflow. Returns an empty string if the
+/// target has no such type.
 static std::string
 printComparison(ArrayRef<std::pair<const VarDecl *, int64_t>> Sum,
                 StringRef Relation, Int Limit) {
@@ -104,8 +105,8 @@ Invariants::Case Invariants::caseOf(const Stmt *Loop, const State &S) const {
 }
 
 void Invariants::add(const Stmt *Loop, const State &S) {
-  // Invariants are attached to the loop condition, which is not the head of a
-  // `do` loop.
+  // Skip `do` loops: exported invariants are attached to the loop condition,
+  // and in a `do` loop the condition is not at the loop head.
   if (!Loop || isa<DoStmt>(Loop))
     return;
   const Case New = caseOf(Loop, S);
@@ -127,8 +128,8 @@ void Invariants::exportInvariant(const Stmt *Loop, const LoopCases &Own,
   const auto Matters = [&](const auto &Term) {
     return !IsSupport || Heads.transitionDependsOn(Loop, *Term.first);
   };
-  // Omit variables that are uninitialized in some case: evaluating the
-  // invariant would read them in that case too.
+  // Omit variables that are uninitialized in any disjunct, because evaluating
+  // the invariant could then read an uninitialized value.
   const auto HasValue = [&](const auto &Term) {
     return Own.All.Bounds.count(Term.first) != 0;
   };

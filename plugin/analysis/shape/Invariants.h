@@ -20,8 +20,9 @@ class Invariants {
 public:
   explicit Invariants(ShapeContext &Ctx) : Heads(Ctx.AST), Ctx(Ctx) {}
 
-  /// Records that S reaches the head of Loop in its innermost function. Loop
-  /// may be null.
+  /// Records that the state \p S reaches the head of \p Loop, which belongs to
+  /// the innermost function of \p S. Does nothing if \p Loop is null or a `do`
+  /// loop.
   void add(const clang::Stmt *Loop, const State &S);
   /// Returns the invariants. Call this after all states have been added.
   std::vector<reported::Loop> conclude();
@@ -30,16 +31,18 @@ public:
 
 private:
   using Sum = std::vector<std::pair<const clang::VarDecl *, int64_t>>;
-  /// One disjunct: bounds on the initialized variables and on linear
-  /// combinations of them.
+  /// One disjunct of a loop invariant. It consists of bounds on the initialized
+  /// variables and on linear combinations of them.
   struct Case {
     llvm::MapVector<const clang::VarDecl *, Interval> Bounds;
     std::vector<std::pair<Sum, Interval>> Sums;
     bool implies(const Case &Other) const;
   };
   struct LoopCases {
-    Case All; ///< The join of the variable bounds of all cases.
-    /// No case implies another. Stops growing once it exceeds MaxCases.
+    /// For each variable, an interval that covers its values in all disjuncts.
+    Case All;
+    /// The disjuncts of the invariant, none of which implies another. No more
+    /// are added once their number exceeds MaxCases.
     std::vector<Case> Cases;
   };
 

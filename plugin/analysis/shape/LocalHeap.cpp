@@ -67,7 +67,8 @@ HeapSplit::HeapSplit(State Whole, ShapeContext &Ctx)
   if (Cutpoints.size() > MaxCutpoints)
     Ctx.giveUp("callers hold too many pointers into the memory that a "
                "recursive call can reach");
-  // Reserve the ids of the cutpoints.
+  // Insert placeholder nodes, so that the caller's state does not reuse the ids
+  // of the callee's nodes that it points to.
   for (const Value &Cut : Cutpoints)
     Rest.put(Cut.To, Node());
   collectGarbage(LocalHeap);

@@ -26,16 +26,18 @@ public:
   /// function being entered.
   HeapSplit(State Whole, ShapeContext &Ctx);
 
-  /// The local heap. It has three frames: the static variables that the callee
-  /// may use, a ghost frame, and the callee's frame.
+  /// The part of the state that the callee can reach. It has three frames: one
+  /// for the static variables that the callee may use, a ghost frame for the
+  /// callers' pointers into this part, and the callee's own frame.
   State LocalHeap;
 
-  /// Adds a ghost slot for each symbol of the local heap Entry, so that exit
-  /// states stay related to the entry values.
+  /// Returns the callee's entry state \p Entry with a ghost variable added for
+  /// each numeric symbol. The ghost variables keep the entry values, so that
+  /// the exit states can be related to them.
   static State withEntryGhosts(State Entry);
-  /// Combines the exit state Exit of a summary with the state of Exec, which
-  /// must start as Rest. Values maps the symbols of the summary's entry state
-  /// to the caller's expressions.
+  /// Combines \p Exit, an exit state from the callee's summary, with the state
+  /// of \p Exec, which must initially be a copy of Rest. \p Values maps the
+  /// symbols of the summary's entry state to the caller's expressions.
   void applySummary(Path &Exec, const State &Exit,
                     const Substitution &Values) const;
   /// The part of the caller's state that the callee cannot reach.
@@ -43,7 +45,8 @@ public:
 
 private:
   std::vector<Value> Cutpoints;
-  /// The cutpoints that are list segments, with their types.
+  /// The list segments in LocalHeap that Rest points to, each with its struct
+  /// type.
   std::vector<std::pair<NodeId, const clang::Type *>> ListCutpoints;
 };
 

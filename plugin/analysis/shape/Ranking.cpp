@@ -9,12 +9,15 @@ using namespace clang;
 namespace transver::shape {
 namespace {
 
-/// Enumerates the measures that are derived from a variable.
+/// Enumerates the candidate ranking functions (measures) that can be derived
+/// from one variable, such as its integer value or the length of the list that
+/// it points to.
 class Measurer {
 public:
   using Note = llvm::function_ref<void(const std::string &Description,
                                        const LinearExpr &Result)>;
-  /// Named nodes that may serve as the end of a traversal.
+  /// The heap nodes at which a list traversal may end, each with the name of
+  /// the variable that refers to it.
   using Goals = llvm::ArrayRef<std::pair<NodeId, std::string>>;
   Measurer(const State &S, ShapeContext &Ctx, Goals Marked, Note Found)
       : S(S), Ctx(Ctx), Marked(Marked), Found(Found) {}
@@ -66,8 +69,9 @@ private:
         object(Member, Before + Field->getName().str(), Depth);
   }
 
-  /// Reports the distances from V to each of Marked. If V points to that node,
-  /// the distance is either zero or a full cycle; both variants are reported.
+  /// Reports, for each node in Marked, the number of list nodes from \p V to
+  /// that node. If \p V already points to the node, the distance can be taken
+  /// as either zero or a full cycle, so both variants are reported.
   void measureDistances(const Value &V, const Type *T,
                         const std::string &Name) {
     for (const auto &[Node, Other] : Marked)
@@ -98,13 +102,15 @@ private:
       return 0;
     const Node &To = S[V.To];
     const RecordLinks::Links &Links = Ctx.Records.linksOf(T);
-    // A longer chain of nodes is assumed to be a cycle.
+    // The maximum number of links to follow. A longer chain of nodes is assumed
+    // to be a cycle.
     constexpr unsigned MaxSteps = 24;
     if (V.K != Value::Pointer || To.T != T || Steps > MaxSteps)
       return std::nullopt;
     if (To.K == Node::ListSegment) {
       if (Goal && FirstToGoal && !Steps && !S.numbers().isLess(0, To.Length))
-        return std::nullopt; // V may already point to the goal.
+        // The segment may be empty, so V may already point to Goal.
+        return std::nullopt;
       // The depth of a tree and the size of the subtree of its last node are
       // unknown.
       const bool IsAlong = (V.N == AtLast) == IsBack,
@@ -134,7 +140,8 @@ private:
   ShapeContext &Ctx;
   const Goals Marked;
   const Note Found;
-  /// If not 0, count() stops at this node once it has taken FirstToGoal steps.
+  /// The node at which count() stops, or 0 to count up to a null link. The node
+  /// is ignored until count() has followed FirstToGoal links.
   NodeId Goal = 0;
   unsigned FirstToGoal = 0;
 };
@@ -156,7 +163,8 @@ std::map<unsigned, LinearExpr> Ranking::measure(const State &S, CutPoint At) {
   std::vector<std::pair<NodeId, std::string>> Variables, Marked;
   const auto Add = [&](const VarDecl &Variable, const Value &Where) {
     const NodeId N = S.resolved(Where).To;
-    // Variables that share a name must not share a measure.
+    // Candidate ranking functions are identified by name, so give variables
+    // that share a name distinct suffixes.
     const auto Meant =
         All[At].Names.try_emplace(Variable.getName(), &Variable).first;
     Variables.emplace_back(N,
@@ -273,8 +281,9 @@ void Ranking::conclude(LoopHeads *Export) {
                 Found != Changes.end() && !(Found->second & ~(Way | Stays));
             Count += IsOneWay && Found->second == Way;
           }
-          // A growing list is bounded only by memory, which does not count as
-          // termination.
+          // Do not accept a growing number of nodes as a ranking function. It
+          // is bounded only by the available memory, and running out of memory
+          // does not count as termination.
           if (IsOneWay && Count > Max &&
               (Way == Decreases ||
                Description.find("number of nodes") == std::string::npos))
@@ -295,8 +304,8 @@ void Ranking::conclude(LoopHeads *Export) {
                     : Name.str() + (Best.second == Decreases ? " decreases"
                                                              : " increases");
     }
-    // Invariants are attached to the loop condition, which is not the head of a
-    // `do` loop.
+    // Skip `do` loops: exported invariants are attached to the loop condition,
+    // and in a `do` loop the condition is not at the loop head.
     if (const Stmt *Loop = Automaton.Locations[At.second].Loop;
         Export && IsLoop && Loop && !isa<DoStmt>(Loop))
       exportRanking(Each, Order, Loop, *Export);

@@ -32,18 +32,21 @@ public:
   /// A loop head, or the entry of a recursive function.
   using CutPoint = std::pair<const FunctionInfo *, LocationId>;
 
-  /// Saves the measures at the start of an iteration of At in the innermost
-  /// frame of S.
+  /// Saves the values of the candidate ranking functions (measures) in the
+  /// innermost frame of \p S. Called at the start of an iteration of the loop
+  /// or recursion \p At.
   void begin(State &S, CutPoint At);
-  /// Drops from the innermost frame the saved measures of each loop that
-  /// satisfies IsOver.
+  /// Removes from the innermost frame of \p S the values that begin() saved for
+  /// each loop that satisfies \p IsOver.
   void forget(State &S, llvm::function_ref<bool(CutPoint)> IsOver) const;
-  /// Records how the measures changed in an iteration. The old values are in
-  /// frame number Begun; the new ones are taken from the innermost frame.
+  /// Records how the candidate ranking functions changed in one iteration of
+  /// \p At. Their old values were saved in frame number \p Begun of \p S; their
+  /// new values are computed from the innermost frame.
   void end(const State &S, CutPoint At, size_t Begun);
-  /// Returns a key that shows which measures are unchanged in the current
-  /// iterations. Joining states with different keys would lose the fact that
-  /// one of the measures has changed.
+  /// Returns a key that shows which candidate ranking functions still have the
+  /// value saved at the start of the current iteration. Joining states with
+  /// different keys would lose the fact that at least one of the candidates has
+  /// changed.
   std::string progressIn(const State &S);
 
   /// Records a ranking function for each loop, or reports an alarm. Also
@@ -56,8 +59,10 @@ private:
     llvm::MapVector<std::string, unsigned, std::map<std::string, unsigned>>
         Measures;
     llvm::StringMap<const clang::VarDecl *> Names;
-    /// For each kind of iteration seen, the possible changes of each measure,
-    /// by slot. Missing measures may change arbitrarily.
+    /// The ways in which an iteration was seen to change the candidate ranking
+    /// functions. Each entry maps the frame slot of a candidate to a bit mask
+    /// of Change values. A candidate that is missing from an entry may change
+    /// arbitrarily.
     std::set<std::map<unsigned, uint8_t>> Seen;
   };
 
@@ -65,12 +70,14 @@ private:
   exportRanking(const LoopInfo &Of,
                 llvm::ArrayRef<std::pair<llvm::StringRef, Change>> Order,
                 const clang::Stmt *Loop, LoopHeads &Heads);
-  /// Evaluates the measures in S. The result is keyed by ghost slot.
+  /// Evaluates the candidate ranking functions of \p At in the state \p S. The
+  /// result is keyed by the frame slot in which each value is saved.
   std::map<unsigned, LinearExpr> measure(const State &S, CutPoint At);
 
   ShapeContext &Ctx;
   llvm::MapVector<CutPoint, LoopInfo> All;
-  /// For each slot that holds a saved measure, the loop that it belongs to.
+  /// For each frame slot that saves the value of a candidate ranking function,
+  /// the loop or recursive function that the candidate belongs to.
   std::vector<CutPoint> Owners;
 };
 

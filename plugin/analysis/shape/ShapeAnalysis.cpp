@@ -16,8 +16,9 @@ using namespace clang;
 
 namespace transver::shape {
 
-/// Returns `main`. Gives up and returns null if there is none, or if code may
-/// run outside it.
+/// Returns the definition of `main`. Abandons the analysis and returns null if
+/// there is no definition, or if code that `main` does not call may run, such
+/// as a constructor.
 static const FunctionDecl *findMain(ShapeContext &Ctx) {
   const FunctionDecl *Main = nullptr;
   for (const Decl *D : Ctx.AST.getTranslationUnitDecl()->decls()) {
@@ -72,8 +73,9 @@ static void enterMain(Path &Exec, const FunctionDecl &Main) {
         {Context.IntTy, ArgvType, ArgvType});
 }
 
-/// Runs the analysis with a budget of Steps, restarting whenever it discovers a
-/// recursive function or a back link.
+/// Runs the analysis with a budget of \p Steps steps. Restarts whenever the
+/// analysis discovers that a function is recursive or that a struct member
+/// points back to the previous node of a list or tree.
 static ShapeResult attempt(ShapeContext &Ctx, const FunctionDecl &Main,
                            size_t Steps) {
   Ctx.StepsLeft = Steps;
@@ -107,7 +109,8 @@ static ShapeResult attempt(ShapeContext &Ctx, const FunctionDecl &Main,
   return Ctx.Result;
 }
 
-/// Combines two results. A check is proved if either of them proves it.
+/// Combines the results of two runs of the analysis. A check counts as proved
+/// if either run proves it.
 static ShapeResult combine(const ShapeResult &One, const ShapeResult &Other) {
   if (!One.FailureReason.empty() || !Other.FailureReason.empty())
     return Other.FailureReason.empty() ? Other : One;
@@ -157,8 +160,9 @@ ShapeResult analyzeShapes(ASTContext &Unit, ShapeOptions Opts) {
   if (isWorthRefining(First, Opts) && Spent < FewSteps) {
     Ctx.Precision = 2;
     Ctx.Result = combine(First, attempt(Ctx, *Main, 4 * FewSteps));
-    // A heap that cannot be folded may be small enough to be analyzed without
-    // folding.
+    // If the heap could not be abstracted precisely enough, try unrolling the
+    // loops instead. The heap may be small enough to be analyzed without
+    // abstraction.
     if (const ShapeResult Second = Ctx.Result;
         !Second.FailureReason.empty() || Second.Alarms.count(MayLeak)) {
       Ctx.Unrolls = true;

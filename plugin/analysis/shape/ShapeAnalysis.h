@@ -39,7 +39,8 @@ struct ShapeResult {
   /// The unproved checks, by their names in Checks.def, each with the reason
   /// and location of its first alarm. All other checks are proved.
   std::map<std::string, std::string> Alarms;
-  /// The termination argument of each loop and recursive function.
+  /// For each loop and recursive function that was proved to terminate, a
+  /// description of its ranking function.
   std::vector<std::string> TerminationArguments;
   /// Loop invariants, if requested (support/InvariantExport.h).
   std::vector<reported::Loop> Loops;
@@ -50,8 +51,8 @@ struct ShapeResult {
 struct ShapeOptions {
   /// Also try to prove termination, which takes longer.
   bool CheckTermination = false;
-  /// Any allocation may fail. Otherwise only those fail that exceed the maximum
-  /// object size.
+  /// Assume that any allocation may fail. If false, only allocations that
+  /// exceed the maximum object size fail.
   bool AllocationsFail = false;
   /// Fill in ShapeResult::Loops.
   bool ExportInvariants = false;

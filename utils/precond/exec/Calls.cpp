@@ -11,13 +11,16 @@ using namespace llvm;
 namespace transver::precond {
 namespace {
 
-/// The instruction budget of one execution, including inlined calls.
+/// The number of instructions that one symbolic execution of a function may
+/// execute, including those of inlined callees.
 constexpr int64_t MaxSteps = 30000;
-/// The bug search inlines callees of at most MaxSmall instructions including
-/// their own callees, and shallow callees of at most MaxNear instructions
-/// excluding them.
+/// Size limits, in instructions, for inlining during the search for bugs.
+/// MaxSmall applies at any call depth and counts a callee together with all
+/// functions that it calls. MaxNear applies only near the top of the call stack
+/// and counts the callee's own body.
 constexpr int64_t MaxSmall = 400, MaxNear = 2000;
-/// The maximum size of a noreturn callee that is inlined.
+/// The maximum number of instructions, including those of its callees, for
+/// which a function that never returns is inlined.
 constexpr uint64_t MaxFatal = 300;
 /// The maximum inlining depth for callees that may reach a recursive function.
 constexpr unsigned MaxDepth = 8;
@@ -62,8 +65,8 @@ SymValue unknown(Frame &In, const CallBase &Call, ArrayRef<SymValue> Arguments,
 SymValue callFunction(Frame &In, const CallBase &Call, const Function &Named,
                       ArrayRef<SymValue> Arguments);
 
-/// Returns true if the last component of the access path of \p O contains one
-/// of \p Fragments.
+/// Returns true if the name of the variable or member that points to \p O
+/// contains one of \p Fragments. The name is converted to lowercase first.
 bool isNamed(const Object &O, std::initializer_list<StringRef> Fragments) {
   const std::string Way = toSource(O);
   const std::string Name =
@@ -73,8 +76,9 @@ bool isNamed(const Object &O, std::initializer_list<StringRef> Fragments) {
   });
 }
 
-/// Returns true if the pointer parameter with index \p Number of the callback
-/// \p Hook points to the type of the struct that holds Hook.
+/// Returns true if a pointer parameter of the callback \p Hook points to the
+/// type of the struct in which the callback is stored. \p Number selects the
+/// parameter by its index among the pointer parameters.
 bool takesOwner(const Object &Hook, size_t Number) {
   const auto *Type = dyn_cast_or_null<DISubroutineType>(plain(Hook.Type));
   if (!Type || !Hook.Parent || !isRecord(Hook.Parent->Type))
@@ -86,8 +90,9 @@ bool takesOwner(const Object &Hook, size_t Number) {
   return false;
 }
 
-/// Guesses which of the \p Pointers passed to a deallocation callback is freed:
-/// the last one, unless it looks more like a user-data pointer than the first.
+/// Guesses which of the \p Pointers passed to the deallocation callback \p Hook
+/// is freed, and returns its index. The guess is the last pointer, or the first
+/// one if the last looks more like a user-data argument.
 size_t blockAmong(ArrayRef<SymValue> Pointers, const Object &Hook) {
   const auto Likeness = [&](size_t Number) {
     int Max = 0;
@@ -108,8 +113,9 @@ size_t blockAmong(ArrayRef<SymValue> Pointers, const Object &Hook) {
   return Likeness(Last) > Likeness(0) ? 0 : Last;
 }
 
-/// Models a callback whose name and signature resemble malloc(), calloc(),
-/// realloc() or free() as that function, and records the assumption.
+/// If the name and signature of the callback \p Hook resemble malloc(),
+/// calloc(), realloc() or free(), executes \p Call as a call of that function
+/// and records this assumption for the report. Otherwise returns std::nullopt.
 std::optional<SymValue> allocatorHook(Frame &In, const CallBase &Call,
                                       const Object &Hook,
                                       ArrayRef<SymValue> Arguments) {
@@ -253,8 +259,9 @@ SymValue callFunction(Frame &In, const CallBase &Call, const Function &Named,
   SymbolicExecutor &M = In.M;
   const StringRef Name = Named.getName();
   if (M.Q.Checks.count((MayCall + Name).str())) {
-    // Check the negation of the last branch condition, so that it can become a
-    // precondition.
+    // The property forbids calling this function. Express this as a check that
+    // the branch leading to the call is not taken, because the branch condition
+    // can be turned into a precondition.
     const SaveAndRestore<const Path *> Whole(M.Where);
     Ref IsAvoided = truth(false);
     if (M.Where->Depth > In.CalledOn->Depth) {
@@ -289,7 +296,8 @@ SymValue callFunction(Frame &In, const CallBase &Call, const Function &Named,
       M.Done.Unknown.insert(Name.str());
     return unknown(In, Call, Arguments, nullptr);
   }
-  // Large fatal-error handlers are analyzed on their own, not at each call.
+  // Do not inline a large function that never returns, such as a fatal-error
+  // handler. It is analyzed separately instead of at each call.
   if (M.Units.costOf(F) > MaxFatal && !M.Units.isLibrary(F) &&
       (Call.doesNotReturn() || M.Units.neverReturns(F))) {
     M.Done.GuessesCallee = true;
@@ -329,7 +337,8 @@ std::pair<std::string, CType> parameterOf(const Argument &A, const Body &Code,
   std::vector<const Value *> Copies = {&A};
   for (size_t I = 0; I < Copies.size(); ++I)
     for (const User *U : Copies[I]->users()) {
-      // K&R parameters and booleans are converted before the store.
+      // Look through casts, because K&R-style parameters and booleans are
+      // converted before they are stored in their variables.
       if (isa<CastInst>(U))
         Copies.push_back(U);
       const auto *Store = dyn_cast<StoreInst>(U);

@@ -7,8 +7,9 @@ using namespace llvm;
 
 namespace transver::precond {
 
-/// Returns true if \p D may be a length chosen by the caller: an integer that
-/// is neither a boolean nor a forwarded input.
+/// Returns true if the argument \p D may be a length that the calling function
+/// chose: an integer that is neither a boolean nor one of the calling
+/// function's own inputs passed on unchanged.
 static bool mayBeLength(const SymValue &D) {
   return D.Number && !isCondition(D.Number) && D.Number->High > 1 &&
          !(D.Number->IsInput && withoutWraps(D.Number)->Kind == Op::Symbol);
@@ -49,7 +50,8 @@ void Frame::goTo(const Instruction &I) {
   M.At = &M.Done.Sites.emplace_back(Site{&I, CalledAt, M.Where});
 }
 
-/// Returns the disjunction of the paths of the edges \p In.
+/// Returns the path condition at the block \p To, which is the disjunction of
+/// the path conditions of the incoming edges \p In.
 const Path *Frame::joinedPath(const BasicBlock *To, ArrayRef<Edge *> In) {
   const Path *Common = In[0]->Where;
   const BasicBlock *Fork = In[0]->From;
@@ -202,8 +204,9 @@ static const CallBase *getFailureCall(const BasicBlock &B,
   return nullptr;
 }
 
-/// Turns a branch to \p FailureCall into a check of \p IsRight, the condition
-/// for continuing at \p Right.
+/// Replaces a branch to the error-reporting call \p FailureCall with a check
+/// that \p IsRight holds. \p IsRight is the condition under which execution
+/// avoids the call and continues at the block \p Right.
 static void avoid(Frame &In, const CallBase &FailureCall, const Value *Test,
                   Ref IsRight, const BasicBlock &Right) {
   SymbolicExecutor &M = In.M;
@@ -269,7 +272,8 @@ void Frame::leave(const Instruction &Last) {
       Others.push_back(negate(Is));
     }
     Ways[Switch->getDefaultDest()].push_back(all(Others));
-    // `default: assert(0)` restricts the value to the listed cases.
+    // If the default case fails, as in `default: assert(0)`, check that the
+    // value matches one of the other cases.
     if (const CallBase *FailureCall =
             getFailureCall(*Switch->getDefaultDest(), M);
         FailureCall && FailureCall->doesNotReturn())

@@ -17,13 +17,14 @@ namespace transver::precond {
 
 /// A conversion specification of printf() or scanf().
 struct Conversion {
-  /// The parts before the letter. Precision includes its dot.
+  /// The parts of the specification that precede the conversion letter.
+  /// Precision includes its leading dot, and Size is the length modifier.
   llvm::StringRef Flags, Width, Precision, Size;
   /// The conversion letter, or '?' if the format ends before it.
   char Letter;
 
-  /// Removes a specification from the front of \p Rest, which starts after the
-  /// `%`.
+  /// Parses a conversion specification at the front of \p Rest, which starts
+  /// just after the `%`, and removes the parsed text from \p Rest.
   static Conversion take(llvm::StringRef &Rest) {
     const auto Take = [&](llvm::StringRef Letters) {
       const llvm::StringRef Taken =

@@ -16,7 +16,9 @@ namespace transver::precond {
 
 /// A control-flow edge with the symbolic state that flows along it.
 struct Edge {
-  const llvm::BasicBlock *From, *To; ///< Null `To` denotes a return.
+  /// The source and destination blocks. To is null if the edge returns from the
+  /// function.
+  const llvm::BasicBlock *From, *To;
   const Path *Where;
   std::vector<SymValue> Variables;
   /// The incoming values for the PHI nodes of To, or the return value.
@@ -31,8 +33,9 @@ public:
   /// Executes the function, and returns its result.
   SymValue run();
 
-  /// Merges the pending edges into \p To, starting at index \p First, and makes
-  /// the result the current state. Returns false if there are none.
+  /// Merges the states of the pending edges that lead to the block \p To, and
+  /// makes the result the current state. Only the entries of Edges from index
+  /// \p First on are considered. Returns false if the block is not reached.
   bool arrive(const llvm::BasicBlock *To, size_t First = 0);
   /// Executes the blocks of \p L, or of the whole function if L is null. The
   /// current state must be the one at the first block.
@@ -74,8 +77,8 @@ private:
 
   const Site *const CalledAt;
   llvm::DenseMap<const llvm::Value *, SymValue> Values;
-  /// For each executed block, the path at its terminator and the index of its
-  /// first outgoing edge.
+  /// For each executed block, the path condition at its terminator and the
+  /// index in Edges of its first outgoing edge.
   llvm::DenseMap<const llvm::BasicBlock *, std::pair<const Path *, size_t>>
       Ended;
   SymValue Result;
@@ -109,8 +112,9 @@ public:
 /// Unrolls \p L completely if it has few iterations. Otherwise restores the
 /// state and returns false.
 bool unroll(Frame &In, const llvm::Loop &L);
-/// Executes the first few iterations of \p L, not counting those that leave the
-/// path condition unchanged. Cuts off executions that iterate further.
+/// Executes the first few iterations of \p L, and discards the executions that
+/// iterate further. Iterations that leave the path condition unchanged do not
+/// count toward the limit.
 void runFirstIterations(Frame &In, const llvm::Loop &L);
 /// Executes \p L from its header, by unrolling it or by executing one iteration
 /// from a havocked state.

@@ -17,31 +17,38 @@ namespace transver::precond {
 namespace {
 
 constexpr unsigned MaxTries = 12;
-/// How far the retries of nested loops may exceed the instruction budget.
+/// The number of instructions by which repeated executions of loop bodies may
+/// exceed the instruction budget. Nested loops multiply the repetitions.
 constexpr int64_t MaxOverdraft = 30000;
 
-/// A loop-carried variable, or a memory location with a loop-invariant address.
+/// A location whose value is tracked from one loop iteration to the next:
+/// either a local variable, or a memory location with a loop-invariant address.
 struct Carried {
   unsigned Variable = 0;
-  Object *Of = nullptr; ///< The object in memory; null for a variable.
+  /// The object that contains the memory location; null for a local variable.
+  Object *Of = nullptr;
   Ref Offset = nullptr;
   Scalar Kind = {0};
   CType Type = nullptr;
   std::string Name;
   SymValue Entry, Next;
-  bool IsWritten = true; ///< The latest execution of the loop body wrote to it.
-  Ref Symbol =
-      /// The header value of an integer, or the number of strides that a
-      /// pointer has moved.
-      nullptr;
+  /// True if the latest execution of the loop body wrote to this location.
+  bool IsWritten = true;
+  /// The symbol for the value at the loop header. For a pointer, the symbol
+  /// counts the steps of Stride bytes that the pointer has moved since loop
+  /// entry.
+  Ref Symbol = nullptr;
 
-  // The abstraction of a pointer.
-  std::vector<Object *>
-      /// The possible objects; null stands for the null pointer.
-      Pointees;
+  // The remaining members describe the possible values of a pointer at the loop
+  // header.
+
+  /// The objects that the pointer may point to. A null entry stands for the
+  /// null pointer.
+  std::vector<Object *> Pointees;
   /// The pointer stays in the object that it pointed to on loop entry.
   bool Stays = true;
-  /// The pointer moves by multiples of this from its offset on loop entry.
+  /// The pointer's offset always differs from its offset on loop entry by a
+  /// multiple of this number of bytes.
   Int Stride = 0;
   /// If the pointer traverses a linked input structure, the object that stands
   /// for its current node.
@@ -59,8 +66,8 @@ Ref firstOffset(const Carried &C, const Object *O) {
   return number(0);
 }
 
-/// Returns the distance of the pointer \p C from its entry offset in the next
-/// iteration.
+/// Returns the number of bytes by which the pointer \p C has moved since loop
+/// entry when the next iteration starts.
 Ref wayOf(const Carried &C) {
   return C.Next.Targets.empty()
              ? number(0)
@@ -103,9 +110,11 @@ private:
   const Path *const EnteredOn;
   const unsigned Birth;
   std::vector<Carried> All;
-  /// Summarizes the effect of earlier iterations on memory that is not carried.
+  /// Events that summarize the effect of earlier iterations on the memory that
+  /// is not tracked as a loop-carried location.
   std::vector<Event> Earlier;
-  /// The conditions, with their paths, under which Earlier is sound.
+  /// The conditions that must hold for the events in Earlier to cover all
+  /// earlier iterations, each with the path on which it must hold.
   std::vector<std::pair<const Path *, Ref>> SideConditions;
   const Path *Back = nullptr;
   unsigned Tries = 0;
@@ -216,7 +225,8 @@ bool LoopRunner::widen(Carried &C) {
   C.Node->IsNode = true;
   C.Node->Name = C.Name;
   C.Node->First = C.Entry.Targets.size() == 1 ? C.Entry.Targets[0].Of : nullptr;
-  // The node's nullness is not an input, so no precondition may constrain it.
+  // Whether the current node is null is not an input of the function. Give its
+  // address a non-input symbol, so that no precondition can constrain it.
   C.Node->Address =
       symbol(0, C.Node->Address->High, {Meaning::Address, "", C.Node}, false,
              C.Node->Birth);
@@ -329,7 +339,8 @@ Ref LoopRunner::endOfList(const Carried &C, size_t Begin) {
   return nullptr;
 }
 
-/// Returns an event that over-approximates \p E in all earlier iterations.
+/// Returns a memory event that over-approximates the combined effect that the
+/// event \p E had in all earlier iterations of the loop.
 Event LoopRunner::summarize(const Event &E) {
   Event Sum = {E.K == Event::Free ? Event::Free : Event::Havoc, EnteredOn,
                E.Of};
@@ -341,7 +352,8 @@ Event LoopRunner::summarize(const Event &E) {
   if (!E.Of)
     return Sum;
   Int Step = 0;
-  // Requires that the induction variable does not wrap around.
+  // Records the side condition that the induction variable C does not wrap
+  // around.
   const auto RelyOn = [&](const Carried &C) {
     const Ref Next = changeOf(C)->Next;
     SideConditions.push_back({Back, equal(Next, withoutWraps(Next))});
@@ -411,8 +423,10 @@ Event LoopRunner::summarize(const Event &E) {
   return Sum;
 }
 
-/// Extends the modified set to cover the iteration just executed. Returns true
-/// if the iteration must be executed again.
+/// Extends the set of locations that are havocked at the loop header, so that
+/// it covers everything that the iteration just executed has modified.
+/// \p FirstEvent is the index of the iteration's first memory event. Returns
+/// true if the iteration must be executed again.
 bool LoopRunner::learn(size_t FirstEvent) {
   bool IsMore = false;
   const auto HasNode = [](const Carried &C) { return C.Node; };
@@ -447,12 +461,15 @@ bool LoopRunner::learn(size_t FirstEvent) {
     if (none_of(Now, [&](const Event &Each) { return isAlike(Each, Sum); }))
       Now.push_back(Sum);
   }
-  // `*p` stops being a loop-invariant location once p is found to move.
+  // Stop tracking the locations that this execution of the body did not write.
+  // For example, `*p` is no longer a loop-invariant location once p is found to
+  // move.
   IsMore |=
       All.size() > Count || any_of(All, [](auto &C) { return !C.IsWritten; });
   erase_if(All, [](const Carried &C) { return !C.IsWritten; });
-  // Each execution of the body creates its non-input objects anew, so match
-  // those by type.
+  // Each execution of the loop body creates new Object instances for the
+  // objects that are not function inputs, so compare such objects by type
+  // instead of by identity.
   const auto IsCovered = [&](Event E) {
     return any_of(Earlier, [&](const Event &Old) {
       if (E.Of && Old.Of && !E.Of->IsInput && !Old.Of->IsInput && E.IsEarlier &&
@@ -471,8 +488,8 @@ bool LoopRunner::learn(size_t FirstEvent) {
     copy_if(Earlier, std::back_inserter(Now), [](const Event &Old) {
       return Old.Does != Event::Initializes && !Old.IsEachAnother;
     });
-  // Deinitializing events go last: a later iteration may undo the
-  // initialization by an earlier one.
+  // Put the events that may make memory uninitialized last, because a later
+  // iteration may undo the initialization done by an earlier iteration.
   Earlier.clear();
   for (const bool IsLast : {false, true})
     copy_if(Now, std::back_inserter(Earlier), [&](const Event &E) {

@@ -9,7 +9,9 @@ using namespace llvm;
 namespace transver::precond {
 namespace {
 
-constexpr unsigned MaxMixed = 12; ///< The maximum size of an XOR term.
+/// The maximum number of nodes in an XOR term. A larger term is replaced with a
+/// fresh symbol.
+constexpr unsigned MaxMixed = 12;
 
 /// Returns true if a value of type \p T is accessed as a whole.
 bool isScalar(const Type *T) { return !T->isAggregateType(); }
@@ -41,8 +43,8 @@ SymValue moved(SymValue Pointer, Ref By) {
   return Pointer;
 }
 
-/// Returns the signed or unsigned type of \p Bits bits in which fewer of \p A
-/// and \p B need a Wrap operation.
+/// Returns the signed or the unsigned integer type of \p Bits bits, whichever
+/// represents more of the values \p A and \p B without wrap-around.
 IntType likelyType(const SymValue &A, const SymValue &B, unsigned Bits) {
   const auto Wraps = [&](IntType Type) {
     return (A.as(Type)->Kind == Op::Wrap) + (B.as(Type)->Kind == Op::Wrap);
@@ -112,7 +114,8 @@ void checkOrdered(SymbolicExecutor &M, const SymValue &Pointer) {
   M.forEachTarget(Pointer, [&](const Target &T) {
     if (T.Offset->isConstant())
       return;
-    // A loop may step past the object before its exit test notices.
+    // Allow the pointer to be somewhat out of bounds, because a loop may step
+    // past the object before its exit condition is tested.
     const Ref Slack = T.Offset->IsInput ? number(0)
                                         : choice(isZero(T.Of->Address),
                                                  number(0), number(4096));
@@ -171,7 +174,10 @@ SymValue arithmetic(SymbolicExecutor &M, const BinaryOperator &I,
   const IntType Unsigned = {Bits, false};
   if (Bits == 1)
     return {logic(Operator, A.Number, B.Number)};
-  // No UBSan check precedes the operation if the source disables the sanitizer.
+  // Signed overflow is normally checked at the UBSan test that precedes the
+  // operation, but that test is missing if the source disables the sanitizer.
+  // If the overflow check is suppressed here, this call only records that the
+  // suppression was used.
   if (isa<OverflowingBinaryOperator>(I) && I.hasNoSignedWrap() &&
       !M.isCheckEnabled(MayOverflow))
     M.check(MayOverflow, truth(false), "");

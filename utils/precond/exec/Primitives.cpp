@@ -45,8 +45,8 @@ struct VarArg {
   const Type *Kind;
 };
 
-/// Returns the variadic arguments of \p In, or std::nullopt for the entry
-/// function, where they are unknown.
+/// Returns the variadic arguments of the call \p In. Returns std::nullopt if
+/// \p In is the function under analysis, whose variadic arguments are unknown.
 std::optional<std::vector<VarArg>> getVarArgs(const Frame &In) {
   if (!In.Caller)
     return std::nullopt;
@@ -108,16 +108,17 @@ void rejectOverlap(SymbolicExecutor &M, const SymValue &To, Ref Count,
                  atMost(F.Offset, add(T.Offset, Count))}));
 }
 
-/// Checks the arguments \p All against the printf() format, and returns the
-/// number of characters printed. \p In is the frame of the contract.
+/// Checks the arguments \p All against the printf() format string \p Format,
+/// and returns the number of characters printed. \p In is the frame of the
+/// library model of the printf-like function.
 Ref printed(Frame &In, const SymValue &Format,
             const std::optional<std::vector<VarArg>> &All) {
   SymbolicExecutor &M = In.M;
   M.length(Format, nullptr);
   const std::optional<StringRef> Text = literalAt(Format);
   if (!Text || !All) {
-    // If both the format and the arguments are inputs, their agreement is a
-    // precondition.
+    // If both the format string and its arguments are inputs of the analyzed
+    // function, make it a precondition that they match.
     const Object *Own =
         Format.Targets.size() == 1 ? Format.Targets[0].Of : nullptr;
     if (All || !Own || !Own->IsInput)
@@ -206,8 +207,9 @@ SymValue checked(SymbolicExecutor &M, const WithOverflowInst &I,
   const Ref Exact = I.getBinaryOp() == Instruction::Add   ? add(X, Y)
                     : I.getBinaryOp() == Instruction::Sub ? subtract(X, Y)
                                                           : multiply(X, Y);
-  // A UBSan branch on the flag follows and becomes a check, so the result can
-  // be treated as exact.
+  // If UBSan generated this intrinsic, a branch on the overflow flag follows
+  // and is turned into a check. The result can then be assumed not to wrap
+  // around.
   const bool IsChecked = I.getMetadata("nosanitize") && I.isSigned() &&
                          M.isCheckEnabled(MayOverflow);
   SymValue Both;
@@ -257,8 +259,9 @@ std::optional<SymValue> intrinsic(Frame &In, const IntrinsicInst &Call,
     return A[0];
   case Intrinsic::vastart:
   case Intrinsic::vacopy:
-    // va_arg() yields arbitrary values; only the printf() contracts see the
-    // actual arguments.
+    // Mark the va_list as initialized with arbitrary contents, so that va_arg()
+    // yields arbitrary values. Only the models of the printf() family access
+    // the actual arguments, through VarArgFrame.
     M.forEachTarget(A[0], [&](const Target &T) {
       Event Filled = {Event::Havoc, M.Where, T.Of};
       Filled.Does = Event::Initializes;

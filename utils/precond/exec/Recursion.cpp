@@ -19,8 +19,9 @@ bool summarizeRecursiveCall(SymbolicExecutor &M, const Function &F,
     return false;
   std::vector<Object *> Roots;
   std::vector<std::string> Texts;
-  // The loop-dependent indices in the arguments. A printed precondition (`for
-  // each i`) can quantify over only one.
+  // The array indices and list nodes in the arguments that vary with the loop
+  // iteration. At most one is allowed, because a printed precondition can
+  // quantify over only one (`for each i`).
   SetVector<Ref> Varying;
   for (const Argument &A : F.args()) {
     const SymValue D = narrowed(Arguments[A.getArgNo()], M.Where);
@@ -60,12 +61,14 @@ bool summarizeRecursiveCall(SymbolicExecutor &M, const Function &F,
                                       .str(),
                                   Youngest},
                                  true, Youngest->Birth);
-  // The precondition is vacuous if its access path contains a null pointer.
+  // The callee's precondition is not required if a pointer on the access path
+  // to the argument is null.
   Ref IsRequired = Preconditions;
   for (const Object *O = Youngest->Parent; O; O = O->Parent)
     IsRequired = all({IsRequired, negate(isZero(O->Address))});
   M.Done.RecursiveCalls.push_back({&F, IsRequired});
-  // Bypass check(): a suppression on this line does not cover the callee.
+  // Add the check directly instead of calling check(), because a suppression on
+  // the line of the call must not suppress the checks inside the callee.
   M.Done.Steps.push_back({Step::Check, M.Where, Preconditions, M.At,
                           MayAccessInvalid.str(),
                           ("'" + F.getName() + "' may fail").str()});
@@ -90,8 +93,9 @@ StringRef getReasonNotToSummarize(const SymbolicExecutor &M) {
         return E.K != Event::Note && (!E.Of || E.Of->K == Object::Global);
       }))
     return "modifies a variable with static storage duration";
-  // Every recursion level would reach the same memory through the global, which
-  // violates disjointness.
+  // Reject functions that follow a global pointer. Every level of the recursion
+  // would reach the same memory through it, but the summary assumes that the
+  // levels work on disjoint memory.
   const auto IsOfGlobal = [](const Object *O) {
     while (O->Parent)
       O = O->Parent;

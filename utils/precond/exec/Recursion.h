@@ -32,8 +32,9 @@ bool summarizeRecursiveCall(SymbolicExecutor &M, const llvm::Function &F,
 /// Returns true if the executed function modifies memory visible to its
 /// callers, not counting summarized recursive calls.
 bool changesMemory(const SymbolicExecutor &M);
-/// Returns why calls of the executed function cannot be summarized even though
-/// it is proved, or an empty string if they can.
+/// Returns the reason why recursive calls of the function that \p M executed
+/// cannot be replaced with a check of its precondition, even if the function is
+/// proved. Returns an empty string if they can be replaced.
 llvm::StringRef getReasonNotToSummarize(const SymbolicExecutor &M);
 
 } // namespace transver::precond

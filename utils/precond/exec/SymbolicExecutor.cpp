@@ -8,7 +8,8 @@ using namespace llvm;
 
 namespace transver::precond {
 
-/// Returns the innermost site that is not in a library contract.
+/// Returns the innermost entry of the call stack \p At that is in the program
+/// itself, and not in the model of a library function.
 static const Site *ownSite(const Site *At, const Project &Units) {
   while (At && At->Caller && Units.isLibrary(*At->At->getFunction()))
     At = At->Caller;

@@ -19,34 +19,42 @@ namespace transver::precond {
 struct AnalysisOptions {
   llvm::StringSet<> Checks; ///< The enabled checks (Checks.def).
   bool MallocMayFail = false;
-  /// The names of library functions. One that has no contract is not assumed to
-  /// be safe.
+  /// The names of the library functions. A call of a library function that has
+  /// no contract is not assumed to be safe.
   llvm::StringSet<> Library;
-  /// The suppressions of each function: a line (0 for all lines) and a check.
+  /// For each function, the checks that the user suppressed, as pairs of a line
+  /// number and a check name. Line 0 stands for all lines of the function.
   std::multimap<const llvm::Function *, std::pair<unsigned, std::string>>
       Ignored;
-  /// For each function, the checks that its IR cannot express, with the reason.
+  /// For each function, the checks that cannot be performed on its LLVM IR, as
+  /// pairs of a check name and the reason.
   std::multimap<const llvm::Function *, std::pair<std::string, std::string>>
       BlindSpots;
 };
 
 enum class ExecutionMode {
-  Proof,  ///< Inlines all calls.
-  Faults, ///< Inlines small callees and those with suspicious arguments.
-  /// Like Faults, but cuts off paths at other calls, and executes only the
-  /// first iterations of each loop.
+  Proof, ///< Used for proofs. Inlines all calls.
+  /// Used to search for bugs. Inlines only small callees and those whose
+  /// arguments may expose a bug, such as a null pointer.
+  Faults,
+  /// Inlines the same calls as Faults, but ends a path at any call that is not
+  /// inlined, and executes only the first few iterations of each loop.
   ShortRuns,
-  LongRuns ///< Unrolls like ShortRuns; inlines as many calls as possible.
+  /// Executes only the first few iterations of each loop, like ShortRuns, but
+  /// inlines as many calls as possible.
+  LongRuns
 };
 
 /// The settings that vary between proof attempts for one function.
 struct Strategy {
   Disjointness Taken = Disjointness::All;
-  /// Also unrolls loops whose small bound only the solver can establish, and
-  /// inlines a recursive function until it passes on a pointer loaded from
-  /// memory.
+  /// Whether to spend more effort on the proof. If set, loops are also unrolled
+  /// when only the solver can show that they have few iterations, and a
+  /// recursive function is inlined until it passes a pointer loaded from memory
+  /// to the recursive call.
   bool IsThorough = false;
-  /// Summarized recursive calls may write and free memory.
+  /// Whether a recursive call that is summarized instead of inlined
+  /// (Recursion.h) is assumed to write and free memory.
   bool RecursionWrites = false;
 };
 
@@ -64,13 +72,16 @@ public:
   bool isCheckEnabled(llvm::StringRef CheckId) const;
   void check(llvm::StringRef CheckId, Ref Condition,
              const llvm::Twine &Message);
-  /// Like check(), for failures that cannot be blamed on a caller.
+  /// Records a check of \p Condition like check(), but marks a failure as a bug
+  /// in the analyzed function itself. No precondition is inferred for such a
+  /// check.
   void checkOwn(llvm::StringRef CheckId, Ref Condition,
                 const llvm::Twine &Message);
   void fact(Ref Condition);
   /// Records that an unsupported construct is executed if \p When holds.
   void markUnsupported(const llvm::Twine &Reason, Ref When = truth(true));
-  /// Records a branch on \p If within an UnsizedCall.
+  /// Records that a branch with the condition \p If is taken, if execution is
+  /// inside a call that was passed no length argument (see UnsizedCall).
   void branch(Ref If);
   /// Ends the current path.
   void stop();
@@ -99,15 +110,17 @@ public:
   Ref length(const SymValue &Pointer, Ref Max);
 
   SymValue allocate(Object::Kind Category, Ref Size);
-  /// Frees the pointee. \p IsBlock distinguishes free() from library functions
-  /// such as fclose().
+  /// Frees the object that \p Pointer points to. \p IsBlock is true for free(),
+  /// and false for library functions that release their own objects, such as
+  /// fclose().
   void release(const SymValue &Pointer, bool IsBlock);
   /// Models passing \p Pointer to a function that is not inlined.
   void escape(const SymValue &Pointer, bool MayWrite);
-  /// Checks that the allocations from index \p First on are freed, or reachable
-  /// from shared memory or \p Result. If Result is null, as at the end of a
-  /// loop iteration, an allocation that is neither freed nor escaped is
-  /// unsupported.
+  /// Checks for leaks among the allocations in Blocks from index \p First on.
+  /// Each must be freed, or be reachable from the return value \p Result or
+  /// from memory that callers can access. \p Result is null at the end of a
+  /// loop iteration; an allocation that has neither been freed nor escaped is
+  /// then reported as unsupported.
   void checkLeaks(size_t First, const SymValue *Result);
 
   Project &Units;
@@ -118,11 +131,13 @@ public:
   Memory Store;
   Trace Done;
   std::vector<Object *> Blocks;
-  const Path *Where = Path::start(); ///< Null in unreachable code.
+  /// The current path condition; null in unreachable code.
+  const Path *Where = Path::start();
   const Site *At = nullptr;
-  /// If nonempty, the text of the user-stated precondition being evaluated. It
-  /// is checked at the call StatedFor, or assumed if StatedFor is null, which
-  /// denotes the precondition of Entry itself.
+  /// The text of the user-stated precondition that is being evaluated, or empty
+  /// if there is none. StatedFor is the call at which that precondition is
+  /// checked. If StatedFor is null, the precondition belongs to the analyzed
+  /// function itself and is assumed instead.
   llvm::StringRef Stated;
   const Site *StatedFor = nullptr;
   /// The remaining instruction budget for inlining.
@@ -130,11 +145,13 @@ public:
   const Deadline Until;
   const ExecutionMode For;
   const Strategy How;
-  /// The loops that could not be unrolled, each with its function's call site.
+  /// The loops that could not be unrolled completely, each paired with the
+  /// instruction that called the function containing the loop.
   std::set<std::pair<const llvm::Loop *, const llvm::Instruction *>> LongLoops;
 
 private:
-  /// Returns the UnsizedCall being executed, or null.
+  /// Returns the record of the enclosing call from the analyzed function if
+  /// that call was passed no length argument, and null otherwise.
   UnsizedCall *getUnsizedCall();
   Ref isReachable(Object *Block, const SymValue &Result,
                   std::vector<const Object *> &Visited);

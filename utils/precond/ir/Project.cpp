@@ -85,8 +85,9 @@ const GlobalValue &Project::resolve(const GlobalValue &G) const {
   const GlobalValue *Best =
       *std::max_element(All.begin(), All.end(),
                         [&](auto *A, auto *B) { return Rank(A) < Rank(B); });
-  // With several strong definitions, the build has several programs, and it is
-  // unknown which one this module belongs to.
+  // If the symbol has several strong definitions, the build must contain
+  // several programs. It is unknown which program this module belongs to, so
+  // treat the symbol as undefined.
   if (count_if(All, [&](auto *Each) { return Rank(Each) == 3; }) > 1) {
     const auto Declaration =
         find_if(All, [&](auto *Each) { return !Rank(Each); });
@@ -112,7 +113,8 @@ bool Project::isConstant(const GlobalVariable &V) const {
     return V.hasDefinitiveInitializer();
   if (V.hasLocalLinkage())
     return isOnlyRead(V);
-  // An external variable outside the library may be written by unseen code.
+  // A variable with external linkage may be written by code that is not among
+  // the loaded modules, unless it belongs to the library models.
   return isLibrary(V) &&
          all_of(ByName.find(V.getName())->second,
                 [](const GlobalValue *Each) { return isOnlyRead(*Each); });

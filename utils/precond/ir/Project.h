@@ -32,8 +32,9 @@ struct Body {
   std::vector<const llvm::BasicBlock *> Order;
   /// The index of each block in Order.
   llvm::DenseMap<const llvm::BasicBlock *, unsigned> Places;
-  /// Numbers the scalar variables whose address is not taken. Their values are
-  /// kept in the Frame instead of in Memory.
+  /// Maps each scalar variable whose address is not taken to its index in
+  /// Numbered. The values of these variables are kept in the Frame instead of
+  /// in Memory.
   llvm::DenseMap<const llvm::Value *, unsigned> Variables;
   std::vector<const llvm::AllocaInst *> Numbered;
   llvm::DenseMap<const llvm::Value *, const llvm::DILocalVariable *> Names;
@@ -74,7 +75,8 @@ public:
   /// if there is none or it is ambiguous.
   CType completed(CType T);
 
-  /// Returns the modules that \p F transitively refers to, its own first.
+  /// Returns the modules that define the functions and variables that \p F
+  /// transitively refers to. The module of \p F comes first.
   llvm::SetVector<const llvm::Module *>
   reachedBy(const llvm::Function &F) const;
   /// Returns the instruction count of \p F with all direct calls inlined, or

@@ -20,8 +20,8 @@ std::vector<const DIDerivedType *> membersOf(CType T) {
   return All;
 }
 
-/// Returns the index of the \p Size-byte element at \p Offset, and reduces
-/// Offset to the remainder.
+/// Returns the index of the array element of \p Size bytes that contains the
+/// byte \p Offset, and replaces \p Offset with the offset within that element.
 Ref takeIndex(Ref &Offset, Int Size) {
   Ref Index = number(floorOf(constantOf(Offset), Size));
   for (const auto &[Part, Factor] : partsOf(Offset))
@@ -63,7 +63,9 @@ bool findMember(CType T, Ref Offset, Int Begin, Int Size, bool IsPointer,
       return true;
   } else if (isRecord(Own)) {
     bool IsLikely = false, IsAmbiguous = false;
-    // The constant part of the offset of `a[i - 1]` lies before `a`.
+    // If no member contains the constant part of the offset, also try the
+    // members that start after it. For example, the constant part of the offset
+    // of `a[i - 1]` lies before the member `a`.
     for (const bool MayBeBefore : {false, true}) {
       for (const DIDerivedType *M : membersOf(Own)) {
         const Int At = M->getOffsetInBits() / 8,

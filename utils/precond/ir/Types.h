@@ -46,19 +46,20 @@ bool contains(CType Whole, CType Part, bool Far = false);
 /// A scalar subobject, as found by memberAt().
 struct Member {
   bool IsFound = false, IsInUnion = false;
-  /// Null if unknown, or for a pointer in a union whose members disagree on the
-  /// pointee type.
+  /// The type of the subobject. Null if the type is unknown, or if the
+  /// subobject is a pointer in a union whose members disagree on the pointee
+  /// type.
   CType Type = nullptr;
-  /// The access path. Each element is a member name, or an index if the name is
-  /// empty.
+  /// The access path from the whole object to the subobject. Each step is
+  /// either a member name, or an empty name with an array index.
   std::vector<std::pair<llvm::StringRef, Ref>> Way;
   /// The byte range of the outermost array on the path that has a variable
   /// index; both are 0 if there is none. ArrayEnd is 0 for a flexible array.
   Int ArrayBegin = 0, ArrayEnd = 0;
 };
 /// Finds the scalar of \p Size bytes at \p Offset in an object of type \p T, or
-/// in an array of T if \p IsArray. In a union, prefers members with a \p Likely
-/// type.
+/// in an array of \p T if \p IsArray is set. If several members of a union
+/// match, prefers one whose type is listed in \p Likely.
 Member memberAt(CType T, bool IsArray, Ref Offset, Int Size, bool IsPointer,
                 llvm::ArrayRef<CType> Likely = {});
 

@@ -131,7 +131,8 @@ std::optional<SymValue> Memory::constant(const Constant &C) {
   return D;
 }
 
-/// Reads from an immutable object.
+/// Returns the value at \p Offset in the immutable object \p O, as given by its
+/// initializer.
 SymValue Memory::fixed(Object *O, Ref Offset, Scalar S) {
   const auto *V = dyn_cast<GlobalVariable>(O->Symbol);
   if (!V || S.Size > 8)
@@ -171,7 +172,9 @@ SymValue Memory::fixed(Object *O, Ref Offset, Scalar S) {
   return S.IsPointer ? One : SymValue{symbol(Low, High)};
 }
 
-/// Lazily initializes a location of a shared object.
+/// Creates the symbolic value that the location at \p Offset in \p O has on
+/// function entry (lazy initialization). \p O is a global variable or the
+/// target of a pointer that comes from outside the function.
 SymValue Memory::given(Object *O, Ref Offset, Scalar S) {
   const Member M = memberAt(*O, Offset, S.Size, S.IsPointer);
   const unsigned Birth = std::max(O->Birth, Offset->Birth);

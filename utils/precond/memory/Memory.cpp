@@ -7,11 +7,13 @@ using namespace llvm;
 namespace transver::precond {
 namespace {
 
-/// If more events than this may affect a read, it returns an arbitrary value.
+/// The maximum number of writes that a read takes into account. If more writes
+/// may affect the location, the read returns an arbitrary value.
 constexpr size_t MaxHits = 48;
 
-/// Returns true if \p Size bytes at \p Distance may overlap the first \p Width
-/// bytes of every \p Stride bytes. A stride of 0 denotes a single range.
+/// Returns true if an access of \p Size bytes at the offset \p Distance may
+/// overlap a range of \p Width bytes that starts at offset 0 and repeats every
+/// \p Stride bytes. If \p Stride is 0, the range does not repeat.
 bool mayMeet(Ref Distance, Int Size, Int Width, Int Stride) {
   Stride = gcd(Stride, strideOf(Distance));
   if (!Stride)
@@ -36,8 +38,9 @@ bool mayBeSameObject(const Object *A, const Object *B, bool InOtherIterations) {
                  InOtherIterations ? gcd(strideOf(Own), strideOf(Other)) : 0);
 }
 
-/// Returns true if the access path of \p O may pass through \p Root. One of the
-/// two is the object of \p E, in any iteration that E covers.
+/// Returns true if \p O may be \p Root or be reached by following pointers from
+/// \p Root. One of the two objects is the one that the event \p E affects; if
+/// \p E summarizes several loop iterations, all of them are considered.
 bool mayBeBelow(const Object *O, const Object *Root, const Event &E) {
   for (; O; O = O->Parent) {
     if (O == Root)
@@ -58,8 +61,9 @@ bool mayBeBelow(const Object *O, const Object *Root, const Event &E) {
 
 bool isBytes(CType T) { return sizeOf(elementOf(T)) <= 1; }
 
-/// Returns true if the types allow \p Inner to lie within \p Outer, of which a
-/// member of \p Size bytes is accessed (0 for any part).
+/// Returns true if the types allow the object \p Inner to lie within the object
+/// \p Outer. \p Size is the size in bytes of the accessed member of \p Outer,
+/// or 0 if any part of \p Outer may be accessed.
 bool mayPointInto(const Object *Inner, const Object *Outer, Int Size) {
   if (Inner->K != Object::Foreign)
     return false;
@@ -85,7 +89,9 @@ SymValue converted(SymValue D, Scalar S) {
   return D;
 }
 
-/// Returns the callback that all targets of \p D denote, or null.
+/// Returns the caller-supplied callback that the function pointer \p D refers
+/// to. Returns null unless all possible targets of \p D refer to the same
+/// callback.
 const Object *hookOf(const SymValue &D) {
   const Object *Hook =
       D.Targets.empty() || !D.Targets[0].Of ? nullptr : D.Targets[0].Of->hook();
@@ -185,8 +191,9 @@ Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size) {
   return Relation::Distinct;
 }
 
-/// Returns the arbitrary value that event \p I leaves at a location. Repeated
-/// reads return the same value.
+/// Returns the arbitrary value that the event with index \p I leaves at
+/// \p Offset in \p O. Repeated calls for the same event and location return the
+/// same value.
 SymValue Memory::left(size_t I, Object *O, Ref Offset, Scalar S) {
   auto [At, IsNew] = Known.try_emplace({I + 1, O, Offset, S.Size, S.IsPointer});
   if (!IsNew)
@@ -198,8 +205,10 @@ SymValue Memory::left(size_t I, Object *O, Ref Offset, Scalar S) {
     Object *New = foreign(pointeeOf(M.Type), false, now());
     New->LeftIn = O;
     New->Name = M.Way.empty() ? "" : M.Way.back().first.str();
-    // Remember the old callback only if it was caller-supplied: a function of
-    // the program could still be the target.
+    // An unknown function may have overwritten this function pointer. Treat the
+    // new value like the old one only if the old one was a callback supplied by
+    // the caller. Otherwise the pointer may still refer to a function of the
+    // program, whose effects must not be ignored.
     if (isa_and_nonnull<DISubroutineType>(plain(New->Type)) &&
         !Events[I].IsRecursiveCall)
       New->Replaces = hookOf(read(O, Offset, S, Events[I].Where, I));

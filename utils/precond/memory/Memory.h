@@ -34,11 +34,14 @@ struct Event {
     Fill,  ///< Sets each byte to Value.
     Copy,  ///< Copies the current contents of From.
     Havoc, ///< Writes arbitrary values.
-    Free,  ///< Definitely frees if Does is Initializes, otherwise possibly.
-    Note   ///< Has no effect; records that Value was observed at the location.
+    /// Frees the object: definitely if the member Does is Initializes, and
+    /// otherwise only possibly.
+    Free,
+    Note ///< Has no effect; records that Value was observed at the location.
   } K;
   const Path *Where;
-  /// The affected object; null means all shared and escaped objects.
+  /// The affected object. If null, the event affects all objects that code
+  /// outside the function can access.
   Object *Of;
   Ref Offset = number(0);
   /// The number of affected bytes; null means the whole object.
@@ -59,25 +62,28 @@ struct Event {
   /// If Stride is nonzero, only the first Width bytes of every Stride bytes
   /// from Offset are affected.
   Int Stride = 0, Width = 0;
-  /// Caused by a call that is not inlined. It also affects transitively
-  /// reachable memory, and the pointers that it writes are null or valid.
+  /// Whether the event is caused by a call that is not inlined. Such an event
+  /// also affects the memory that is transitively reachable from Of, and the
+  /// pointers that it writes are assumed to be null or valid.
   bool IsDeep = false;
-  /// Caused by a summarized recursive call (Recursion.h). It affects Of and
-  /// everything reachable from it.
+  /// Whether the event is caused by a summarized recursive call (Recursion.h).
+  /// Such an event affects the object Of and everything reachable from it.
   bool IsRecursiveCall = false;
-  /// Summarizes earlier loop iterations, in which Of may have denoted other
-  /// objects.
+  /// Whether the event summarizes earlier loop iterations. In those iterations,
+  /// the access path of the object Of may have denoted other objects.
   bool IsEarlier = false;
-  bool IsEachAnother =
-      false; ///< Of has a different access path in each of those iterations.
+  /// Whether the object Of had a different access path in each of the earlier
+  /// loop iterations, as `a[i]` has if i increases.
+  bool IsEachAnother = false;
 };
 
-/// Returns the size of \p S if the location is a struct member of a shared
-/// object, otherwise 0.
+/// Returns the size of \p S if the location at \p Offset in \p O is a struct
+/// member and code outside the function can access \p O. Otherwise returns 0.
 Int memberSize(const Object &O, Ref Offset, Scalar S);
 
-/// Which potentially aliasing input objects are assumed to be disjoint.
-/// AllButBytes excepts pairs of byte buffers.
+/// Selects which input objects are assumed to be disjoint although their types
+/// allow them to alias. AllButBytes assumes this for all pairs except those of
+/// two byte buffers.
 enum class Disjointness { None, AllButBytes, All };
 
 class Memory {
@@ -87,7 +93,8 @@ public:
 
   /// Creates an object whose size is known.
   Object *make(Object::Kind Category, Ref Capacity);
-  /// Creates the pointee of an external pointer to \p Type.
+  /// Creates the object that a pointer from outside the function, such as a
+  /// parameter, points to. \p Type is the pointee type.
   Object *foreign(CType Type, bool IsInput, unsigned Birth,
                   bool MayBeNull = true);
   Object *objectOf(const llvm::GlobalValue &G);
@@ -96,19 +103,22 @@ public:
   /// Returns an arbitrary integer, or a pointer with an unknown target.
   SymValue makeNondet(Scalar S) const;
 
-  /// Returns the value at a location on path \p Where after the first \p Count
-  /// events.
+  /// Returns the value at \p Offset in \p O on the path \p Where, taking only
+  /// the first \p Count events into account.
   SymValue read(Object *O, Ref Offset, Scalar S, const Path *Where,
                 size_t Count = SIZE_MAX);
   Ref isAlive(Object *O, const Path *Where);
   /// Returns the condition that a heap allocation starts at \p T.
   Ref isBlock(const Target &T);
-  /// Returns the condition that, at function entry, the list starting at \p
-  /// First and linked at \p Offset is null-terminated.
+  /// Returns the condition that the linked list starting at \p First ends in a
+  /// null pointer at function entry. \p Offset is the offset of the link member
+  /// in each node.
   Ref listEnds(const Object *First, Ref Offset);
-  /// Returns the offset at which an event stores the sought value, or null. An
-  /// event without a size stands for the initial contents. placesOf() returns
-  /// these locations and those that they were copied to.
+  /// A callback for placesOf(). Given an event, it returns the offset at which
+  /// the event stores a value of interest, or null if it stores none. An event
+  /// without a size stands for the initial contents of its object. placesOf()
+  /// returns all locations that the callback finds, and the locations that they
+  /// were copied to.
   using Finder = llvm::function_ref<Ref(const Event &)>;
   std::vector<std::pair<Object *, Ref>> placesOf(Finder Finds) const;
   bool isUntouched(const Object *O);
@@ -125,7 +135,9 @@ public:
   void rewind(size_t Count, size_t Pairs);
 
   std::vector<Event> Events;
-  llvm::StringSet<> Hidden; ///< Parameter names, which shadow globals.
+  /// The parameter names of the analyzed function. A global variable with one
+  /// of these names is printed with a `::` prefix.
+  llvm::StringSet<> Hidden;
   /// Pairs of a written or freed object and an object assumed not to alias it.
   llvm::SetVector<std::pair<const Object *, const Object *>> AssumedDisjoint;
   /// A location whose initial value has been read, and that value.
@@ -160,8 +172,10 @@ private:
   bool HasSharedUninit = false;
   std::deque<Object> Objects;
   llvm::DenseMap<const llvm::GlobalValue *, Object *> Globals;
-  /// Caches values by event index plus one (0 for the initial contents),
-  /// object, offset, size and pointerness.
+  /// Caches the symbolic values created for reads, so that repeated reads
+  /// agree. The key consists of the index of the writing event plus one (0 for
+  /// the initial contents), the object, the offset, the size, and whether a
+  /// pointer is read.
   std::map<std::tuple<size_t, const Object *, Ref, Int, bool>, SymValue> Known;
   std::map<std::tuple<Meaning::Role, const Object *, Ref>, Ref> Claims;
 };

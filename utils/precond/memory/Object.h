@@ -23,11 +23,15 @@ namespace transver::precond {
 struct Object {
   enum Kind {
     Local,
-    Block,        ///< A heap allocation made during the execution.
-    LibraryOwned, ///< Must not be passed to free(), and cannot leak.
-    Fixed,        ///< A function, or a variable that is never modified.
-    Global,       ///< Any other variable with static storage duration.
-    Foreign,      ///< The pointee of a pointer that comes from outside.
+    Block, ///< A heap allocation made during the execution.
+    /// An object that the library allocates, such as a FILE. It must not be
+    /// passed to free(), and never counts as a leak.
+    LibraryOwned,
+    Fixed,  ///< A function, or a variable that is never modified.
+    Global, ///< Any other variable with static storage duration.
+    /// The target of a pointer that comes from outside the function, such as a
+    /// parameter.
+    Foreign,
   } K = Foreign;
   /// The type of a variable, or the element type of any other object.
   CType Type = nullptr;
@@ -36,23 +40,29 @@ struct Object {
   /// The struct and union types that parts of the object are accessed as. They
   /// disambiguate union members.
   std::vector<CType> Used;
-  /// The pointer's declared pointee type is incomplete, so Views take
-  /// precedence over a definition from another translation unit.
+  /// Whether the pointer to this object has an incomplete pointee type. If so,
+  /// the types in Views take precedence over a definition of that type from
+  /// another translation unit.
   bool IsOpaque = false;
 
-  /// The size and initial contents are inputs of the function.
+  /// Whether the size and initial contents of the object are inputs of the
+  /// analyzed function.
   bool IsInput = false;
-  /// Stands for the node that a loop visits in an arbitrary iteration.
+  /// Whether the object stands for the node of a linked structure that a loop
+  /// visits in an arbitrary iteration.
   bool IsNode = false;
-  const Object *First = nullptr; ///< The first such node, if known.
+  /// If IsNode is set, the node that the loop visits in its first iteration, if
+  /// known.
+  const Object *First = nullptr;
   /// The pointer to this object was loaded from Offset in Parent. An object
   /// without a parent is identified by Name.
   const Object *Parent = nullptr;
   Ref Offset = nullptr;
   std::string Name;
   const llvm::GlobalValue *Symbol = nullptr;
-  /// For a pointer written by an unknown function: the object that holds it in
-  /// member Name, and the callback that it overwrote.
+  /// Set if an unknown function wrote the pointer to this object. LeftIn is the
+  /// object that holds the pointer, in the member called Name. Replaces is the
+  /// caller-supplied callback that the pointer overwrote, if any.
   const Object *LeftIn = nullptr, *Replaces = nullptr;
   unsigned Birth = 0; ///< The logical creation time (see Term::Birth).
 
@@ -65,9 +75,8 @@ struct Object {
   const Path *MadeOn = nullptr;
   /// The scope of a local variable, if known.
   const llvm::DILocalScope *Scope = nullptr;
-  const class Frame *VarArgFrame =
-      /// For a va_list, the frame whose variadic arguments it holds.
-      nullptr;
+  /// For a va_list, the frame whose variadic arguments it holds.
+  const class Frame *VarArgFrame = nullptr;
   bool IsVolatile = false; ///< Every read returns an arbitrary value.
   /// Writes are invalid. Set only for LibraryOwned objects.
   bool IsReadOnly = false;
@@ -77,33 +86,38 @@ struct Object {
 
   /// Returns true if code outside the function can access the object.
   bool isShared() const { return K == Global || K == Foreign; }
-  /// For a called object, returns the caller-supplied callback that it is or
-  /// replaces, or null.
+  /// For the target of a function pointer, returns the callback supplied by the
+  /// caller: either this object itself, or the callback that this object
+  /// replaced. Returns null if there is none.
   const Object *hook() const {
     return K == Foreign && IsInput ? this : Replaces;
   }
 };
 
-/// One possible target of a pointer, guarded by If.
+/// One possible target of a pointer. The pointer has this target when the
+/// condition If holds.
 struct Target {
   Ref If;
-  /// Null if there is no known object; Offset is then the absolute address.
+  /// The object pointed to. Null if no object is known; Offset is then the
+  /// absolute address.
   Object *Of;
   Ref Offset;
-  bool IsUnknown =
-      /// There is no object, and the pointer may not be derived from null.
-      false;
+  /// Whether the pointer has no known object and may be something other than a
+  /// null pointer plus a small offset.
+  bool IsUnknown = false;
 };
 
 /// The symbolic value of an integer, pointer or aggregate.
 struct SymValue {
-  /// For an integer, a term congruent to it modulo 2^width; for an i1, a
-  /// condition; otherwise null.
+  /// The value of an integer, as a term that is congruent to it modulo 2^width.
+  /// For an LLVM `i1`, holds a condition instead. Null for pointers and
+  /// aggregates.
   Ref Number = nullptr;
-  /// Number equals the signed value, so it needs no wrapping.
+  /// Whether Number is exactly the value of the integer read as signed, and not
+  /// just congruent to it.
   bool IsExact = false;
-  /// The targets of a pointer, or of an integer cast from one. Exactly one
-  /// guard holds.
+  /// The possible targets of a pointer, or of an integer that was cast from a
+  /// pointer. Exactly one of their conditions (Target::If) holds.
   std::vector<Target> Targets = {};
   std::vector<SymValue> Members = {}; ///< The elements of an aggregate.
   /// The condition under which the value is uninitialized.
@@ -127,7 +141,8 @@ struct SymValue {
 /// Returns `If ? Then : Else`. \p Bits is the width if they are integers.
 SymValue choose(Ref If, const SymValue &Then, const SymValue &Else,
                 unsigned Bits);
-/// Returns \p D without the alternatives that \p Where excludes.
+/// Returns the value \p D without the `?:` alternatives and pointer targets
+/// that the path condition \p Where excludes.
 SymValue narrowed(SymValue D, const Path *Where);
 Ref addressOf(const SymValue &Pointer);
 /// Returns `A - B` in bytes.
@@ -137,12 +152,15 @@ Ref distance(const Target &A, const Target &B);
 Ref forTargets(const SymValue &Pointer,
                llvm::function_ref<Ref(const Target &)> Of);
 
-/// Returns the view of \p O that contains the byte before \p End. Returns null
-/// if there is none, or if several end at different offsets.
+/// Returns the entry of O.Views, a type that \p O is accessed as and its
+/// offset, that covers the byte before the offset \p End. Returns null if there
+/// is none, or if several entries cover that byte and end at different offsets.
 const std::pair<CType, Int> *viewUpTo(const Object &O, Int End);
 
-/// Finds the member at \p Offset in \p O by the object's type or one of its
-/// views. If a view is used, it is stored in \p View.
+/// Finds the scalar member at \p Offset in \p O, using either the object's type
+/// or one of the other types that it is accessed as (Object::Views). In the
+/// latter case, stores that type and its offset in \p View, unless \p View is
+/// null.
 Member memberAt(const Object &O, Ref Offset, Int Size, bool IsPointer,
                 std::pair<CType, Int> *View = nullptr);
 

@@ -67,8 +67,9 @@ std::string typeName(IntType Type) {
   return (Type.IsSigned ? "int" : "uint") + std::to_string(Type.Bits) + "_t";
 }
 
-/// Prints `Needed <= Capacity`, where Capacity is the Capacity or Before symbol
-/// of an object.
+/// Prints the condition `Needed <= Capacity`. \p Capacity is the symbol for the
+/// number of accessible bytes from a pointer on, or for the number of those
+/// before the pointer.
 std::string printCapacityBound(Ref Needed, Ref Capacity) {
   const Object &O = *Capacity->Means->Of;
   const bool IsBefore = hasRole(Capacity, Meaning::Before);

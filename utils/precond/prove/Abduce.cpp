@@ -12,11 +12,13 @@ namespace {
 
 /// The maximum number of counterexamples examined for one check.
 constexpr unsigned MaxCounterexamples = 10;
-/// The maximum number of bounds substituted in succession.
+/// The maximum number of times in succession that a non-input symbol is
+/// replaced with one of its bounds when a precondition is derived.
 constexpr unsigned MaxBounds = 4;
 /// The maximum term size of a precondition.
 constexpr unsigned MaxSize = 24;
-/// The maximum number of inessential premises of a precondition.
+/// The maximum number of optional premises in a precondition `premises ==>
+/// conclusion`. The premises in Precondition::Essential do not count.
 constexpr unsigned MaxPremises = 4;
 
 /// Returns terms T for which \p Literal implies `T <= 0`.
@@ -50,10 +52,11 @@ bool isStringCondition(Ref Holds) {
          Parts[1].first == Parts[0].first->Means->Of->Length;
 }
 
-/// A condition that would exclude the current counterexample.
+/// A candidate precondition, which would exclude the current counterexample.
 struct Candidate {
   Ref Holds;
-  /// The entry conditions of the invariants used to derive it.
+  /// The conditions that must hold on loop entry for the loop invariants from
+  /// which this candidate was derived.
   std::vector<Ref> Requires = {};
 };
 
@@ -65,8 +68,9 @@ public:
   std::vector<Candidate> Candidates;
   /// The conditions on the inputs that hold in the model.
   SetVector<Ref> Premises;
-  /// The fallback if no candidate works: the negation of the last
-  /// input-dependent choice in the model. May be null.
+  /// The precondition to use if no candidate works, or null. It is the negation
+  /// of the last input-dependent `?:` condition that the solver's model
+  /// satisfies in the failing check.
   Ref Otherwise = nullptr;
   bool IsRefuted = false;
 
@@ -86,13 +90,18 @@ private:
   ProofContext &K;
   std::vector<Bound> Bounds;
   DenseSet<Ref> Noted;
-  SetVector<Ref> Unwrapped; ///< The no-wrap conditions that the model violates.
-  Ref Choice = nullptr;     ///< The last input-dependent choice in the goal.
+  /// The conditions that values do not wrap around, as far as the solver's
+  /// model violates them.
+  SetVector<Ref> Unwrapped;
+  /// The last input-dependent `?:` condition that was resolved in the checked
+  /// condition.
+  Ref Choice = nullptr;
   bool IsInGoal = false, IsInLemmas = false;
   unsigned Work = 0;
 };
 
-/// Returns \p T with choices resolved by the model and wrap-around removed.
+/// Returns \p T with each `?:` replaced by the operand that the solver's model
+/// selects, and with wrap-around removed.
 Ref Counterexample::plainNumber(Ref T) {
   Ref Result = number(constantOf(T));
   for (auto [Part, Factor] : partsOf(T)) {
@@ -124,8 +133,10 @@ Ref Counterexample::plain(Ref C) {
   return C->Kind == Op::Not ? negate(plain((*C)[0])) : C;
 }
 
-/// Records the literals that make \p Holds true in the model, as premises or
-/// bounds.
+/// Records the literals that make \p Holds true in the solver's model. If
+/// \p IsPremise is set, literals that depend only on inputs become premises of
+/// the precondition. Literals with other symbols become bounds for eliminating
+/// those symbols.
 void Counterexample::note(Ref Holds, Ref Requires, bool IsPremise) {
   // Split `?:` into separate cases, which make a precondition easier to read.
   if (K.IsExact && IsPremise && Holds->IsInput && Holds->Kind < Op::All &&
@@ -166,7 +177,9 @@ void Counterexample::note(Ref Holds, Ref Requires, bool IsPremise) {
   if (Plain->Kind == Op::Not && (*Plain)[0]->Kind == Op::Zero)
     for (const Int Sign : {1, -1})
       Bounds.push_back({add(times((*(*Plain)[0])[0], Sign), 1), nullptr});
-  // The loop condition also held in the first iteration.
+  // If the literal also holds for the values that the loop variables have on
+  // loop entry, and then depends only on inputs, use that instance as a
+  // premise.
   const Ref First = rewrite(Plain, [&](Ref T) { return K.Entries.lookup(T); });
   if (IsPremise && First->IsInput && K.S.holds(First) && !isTrue(First))
     Premises.insert(First);
@@ -174,7 +187,9 @@ void Counterexample::note(Ref Holds, Ref Requires, bool IsPremise) {
 
 void Counterexample::propose(Ref Holds, std::vector<Ref> Requires,
                              bool IsEliminated) {
-  // User-stated preconditions count elements by dividing the capacity.
+  // User-stated preconditions express an element count as a size in bytes
+  // divided by the element size. Rewrite `n <= bytes / size` to `n * size <=
+  // bytes`.
   if (Holds->Kind == Op::AtMost)
     for (const auto &[Part, Factor] : partsOf((*Holds)[0]))
       if (Factor == -1 && Part->Kind == Op::Quotient &&
@@ -189,8 +204,9 @@ void Counterexample::propose(Ref Holds, std::vector<Ref> Requires,
     for (const auto &[Part, Factor] : T->Parts)
       Steepest = std::max(Steepest, magnitude(Factor));
   });
-  // Reject unnatural conditions: those that relate two capacities, bound one
-  // from above, or require a huge one.
+  // Reject conditions that a programmer would not write: those that relate the
+  // sizes of two objects, bound the size of an object from above, or require a
+  // huge object.
   const bool IsOdd =
       Holds->Kind == Op::AtMost && Capacities &&
       (Capacities > 1 || magnitude(constantOf((*Holds)[0])) > powerOfTwo(24) ||
@@ -198,8 +214,9 @@ void Counterexample::propose(Ref Holds, std::vector<Ref> Requires,
          return hasRole(P.first, Meaning::Capacity) && P.second > 0;
        }));
   Requires.push_back(Holds);
-  // A huge coefficient comes from bounding each addend of a sum by its type,
-  // and would allow almost no iterations.
+  // Also reject a derived condition with a huge coefficient. It results from
+  // bounding each addend of a sum by the maximum of its type, and would allow
+  // almost no loop iterations.
   if (IsOdd || (Steepest > powerOfTwo(24) && IsEliminated) ||
       indicesIn(Holds).size() > 1 || Holds->Size > MaxSize ||
       K.S.holds(all(Requires)))
@@ -225,14 +242,16 @@ void Counterexample::propose(Ref Holds, std::vector<Ref> Requires,
       C = {Holds, std::move(Requires)};
     return;
   }
-  // Prefer null termination, the most natural condition for callers.
+  // Try a condition that a string is null-terminated first, because it is the
+  // most natural precondition for callers.
   Candidates.insert(isStringCondition(Holds) ? Candidates.begin()
                                              : Candidates.end(),
                     {Holds, std::move(Requires)});
 }
 
-/// Proposes input conditions that imply `T <= 0`. \p IsOfLoop is true if only
-/// loop variables have been eliminated so far.
+/// Proposes preconditions that imply `T <= 0`, by replacing the non-input
+/// symbols of \p T with their bounds. \p IsOfLoop is true if only loop
+/// variables have been replaced so far.
 void Counterexample::eliminate(Ref T, std::vector<Ref> Requires, unsigned Depth,
                                bool IsOfLoop) {
   const auto Parts = partsOf(T);
@@ -283,8 +302,9 @@ void Counterexample::eliminate(Ref T, std::vector<Ref> Requires, unsigned Depth,
     const Ref Rest =
         add(subtract(times(T, magnitude(Its)), times(Other, magnitude(Factor))),
             1 - magnitude(Its));
-    // An invariant that limits the overrun to one iteration holds only because
-    // this check is assumed, so it is no evidence of a bug.
+    // A loop invariant may state that the loop overruns the object by at most
+    // one iteration. Such an invariant holds only because this check is assumed
+    // to pass in earlier iterations, so it is no evidence of a bug.
     const bool IsOwn = IsLemma && !Depth && Rest->isConstant() &&
                        Rest->Constant <= 2 * magnitude(Its * Factor);
     eliminate(Rest, std::move(More), Depth + 1,
@@ -304,7 +324,8 @@ void Counterexample::derive(Ref Goal) {
   if (Goal->Kind == Op::Any) {
     if (Goal->IsInput && Goal->Size <= MaxSize && !isFalse(Goal))
       return propose(Goal, {});
-    // Require one disjunct, with the negations of the others as premises.
+    // To make a disjunction true, require one disjunct under the premise that
+    // the other disjuncts are false.
     for (Ref Each : Goal->Operands)
       note(negate(Each), truth(true), true);
     for (Ref Each : reverse(ArrayRef<Ref>(Goal->Operands).take_back(8)))
@@ -364,8 +385,9 @@ bool isOnTheWay(Ref Literal, Ref Holds) {
   return Is;
 }
 
-/// Ranks premises, most restrictive first: equalities, then bounds, then
-/// disequalities and complex conditions.
+/// Returns a rank from 0 to 2 for the premise \p Literal, where lower ranks are
+/// more restrictive: 0 for equalities, 1 for bounds and simple tests for
+/// nonzero, and 2 for other disequalities and complex conditions.
 unsigned rankOf(Ref Literal) {
   if (Literal->Kind == Op::All || Literal->Kind == Op::Any) {
     unsigned Rank = 0;
@@ -384,7 +406,9 @@ unsigned rankOf(Ref Literal) {
                                                             : 2;
 }
 
-/// Builds a precondition from \p Holds and the useful \p Premises.
+/// Builds a precondition for \p Check whose conclusion is \p Holds. Its
+/// premises are those of \p Premises that are relevant and simple enough to
+/// print.
 Precondition makePrecondition(ProofContext &K, const Step &Check, Ref Holds,
                               ArrayRef<Ref> Premises) {
   Precondition N = {
@@ -426,8 +450,9 @@ Precondition makePrecondition(ProofContext &K, const Step &Check, Ref Holds,
   return N;
 }
 
-/// Weakens \p C by up to two elements while it still implies the check.
-/// Substituting bounds loses precision over the integers.
+/// Relaxes the bound in the candidate precondition \p C by up to two array
+/// elements, as long as \p C still implies \p Check. The derived bound may be
+/// too strict, because eliminating symbols loses precision over the integers.
 void weaken(ProofContext &K, const Step &Check, Candidate &C) {
   for (unsigned Count = 0; Count < 2 && C.Holds->Kind == Op::AtMost; ++Count) {
     Int Unit = 1;
@@ -444,8 +469,9 @@ void weaken(ProofContext &K, const Step &Check, Candidate &C) {
   }
 }
 
-/// Rounds the required capacity down if a loop accesses an array with a
-/// power-of-two stride, because the bytes after the last full step are unused.
+/// Rounds down the object size that the candidate precondition \p C requires,
+/// if a loop accesses the object with a power-of-two stride. The loop does not
+/// access the bytes after its last full step.
 void roundDown(ProofContext &K, const Step &Check, Candidate &C) {
   if (C.Holds->Kind != Op::AtMost || Check.Condition->Kind != Op::AtMost)
     return;
@@ -467,8 +493,9 @@ void roundDown(ProofContext &K, const Step &Check, Candidate &C) {
   }
 }
 
-/// Adds \p New, or merges it into a precondition with the same conclusion, and
-/// returns the result. With \p IsRough, merging keeps only the common premises.
+/// Adds \p New to \p Preconditions, or merges it into an existing precondition
+/// with the same conclusion, and returns the added or merged precondition. If
+/// \p IsRough is set, merging keeps only the premises that both have in common.
 const Precondition &addPrecondition(const ProofContext &K,
                                     std::vector<Precondition> &Preconditions,
                                     Precondition New, bool IsRough = false) {
@@ -503,9 +530,9 @@ const Precondition &addPrecondition(const ProofContext &K,
 }
 
 /// Guesses that an integer input in the path or condition of \p Check is the
-/// element count of the accessed object. If that implies the check, adds it as
-/// a precondition and returns true. With \p IsKnown, tries only conclusions of
-/// existing preconditions.
+/// element count of the accessed object. If the guess implies the check, adds
+/// the guess as a precondition and returns true. If \p IsKnown is set, tries
+/// only guesses that are already the conclusion of some precondition.
 bool guessCount(ProofContext &K, const Step &Check, bool IsKnown) {
   const Ref Reached = Check.Where->Condition;
   std::vector<Ref> Capacities, Counts, Premises;

@@ -24,7 +24,9 @@ namespace transver::precond {
 enum class Abduced {
   Found,   ///< Preconditions that imply the check were added.
   Nothing, ///< No sufficient precondition was found.
-  Refuted  ///< The derived condition is false: a loop runs too far.
+  /// No precondition can help: the derived condition is false for all inputs,
+  /// which indicates that a loop runs past the end of an object.
+  Refuted
 };
 Abduced abduce(ProofContext &K, const Step &Check);
 

@@ -10,8 +10,9 @@ using namespace llvm;
 namespace transver::precond {
 namespace {
 
-constexpr Int MaxBytes =
-    1 << 16; ///< Limits object sizes and the distance between compared objects.
+/// The limit, in bytes, on object sizes in a generated test harness, and on the
+/// distance between two objects whose addresses are compared.
+constexpr Int MaxBytes = 1 << 16;
 
 const Object *ownerOf(Ref T) {
   return T->Means && T->Means->Of && T->Means->Of->K == Object::Foreign &&
@@ -65,8 +66,9 @@ std::vector<std::vector<Ref>> getSoftConstraints(const ProofContext &K,
   return {Followed, Small, First, Others, There, Plain};
 }
 
-/// Adds to \p Query as many of \p Soft as remain satisfiable, by bisection,
-/// using at most \p Left queries.
+/// Adds to \p Query as many of the soft constraints \p Soft as possible while
+/// keeping it satisfiable. Finds them by bisection. \p Left is the number of
+/// solver calls still allowed, and is decremented for each call.
 void addSatisfiable(ProofContext &K, std::vector<Ref> &Query,
                     ArrayRef<Ref> Soft, unsigned &Left) {
   if (Soft.empty() || !Left || K.S.isPastDeadline())
@@ -97,8 +99,9 @@ private:
   Int valueOf(Ref T, Int Otherwise = 0) {
     return T && (T->isConstant() || Known.count(T)) ? S.valueOf(T) : Otherwise;
   }
-  /// Maps the node of an arbitrary iteration to the first node of the
-  /// traversal.
+  /// If \p O stands for the list node that a loop visits in an arbitrary
+  /// iteration, returns the node visited in the first iteration. Otherwise
+  /// returns \p O.
   static const Object *real(const Object *O) {
     return O->First ? real(O->First) : O;
   }
@@ -111,8 +114,8 @@ private:
   SymbolicExecutor &M;
   const Function &F;
   const DenseSet<Ref> Known;
-  /// Maps an object to the object whose allocation it shares, and its offset
-  /// there.
+  /// For each object that the harness places inside the allocation of another
+  /// object, that other object and the byte offset within it.
   DenseMap<const Object *, std::pair<const Object *, Int>> Within;
   DenseMap<const Object *, std::string> Made;
   std::string Before, Body;

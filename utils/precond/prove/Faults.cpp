@@ -42,8 +42,9 @@ bool hasUnknownFlag(Ref C) {
 bool mayBeOwn(const Step &S, const Trace &Whole) {
   if (S.K != Step::Check || S.CheckId == MayReadUninit)
     return false;
-  // After a skipped call, it is unknown which allocations are still referenced
-  // and which were freed.
+  // If a call was skipped instead of inlined, it is unknown which allocations
+  // are still referenced and which were freed. Ignore the failures that depend
+  // on this.
   if (S.IsOwn)
     return !Whole.SkipsCall ||
            (S.CheckId != MayLeak && !hasUnknownFlag(S.Condition));
@@ -59,7 +60,8 @@ bool mayBeOwn(const Step &S, const Trace &Whole) {
   return !IsOfCaller;
 }
 
-/// Returns the condition under which \p T selects a positive constant.
+/// Returns the condition under which \p T, a possibly nested `?:` term,
+/// evaluates to one of its positive constant alternatives.
 Ref isLargeConstant(Ref T) {
   const auto Parts = partsOf(T);
   if (Parts.size() != 1 || Parts[0].first->Kind != Op::Choice || T->High <= 0)
@@ -71,8 +73,9 @@ Ref isLargeConstant(Ref T) {
       isLargeConstant(add(times((*Choice)[2], Factor), constantOf(T))));
 }
 
-/// Returns true if \p S depends on input structs or pointers at variable
-/// offsets. Two such offsets may coincide, so an example could be inconsistent.
+/// Returns true if the step \p S depends on struct members or pointers that are
+/// read from the inputs at variable offsets. Two such offsets may coincide, so
+/// the input values chosen for a test harness could contradict each other.
 bool restsOnTable(const Step &S) {
   bool Does = false;
   visit(implies(S.Where->Condition, S.Condition), [&](Ref T) {
@@ -113,8 +116,8 @@ public:
       : M(Units, Q, F, {}, halfWayTo(Until), For), K(Until) {
     execute(M);
   }
-  /// Reports candidates to \p Found and adds them to \p Candidates, which holds
-  /// those of earlier searches.
+  /// Passes each candidate violation to \p Found and adds it to \p Candidates,
+  /// which on entry holds the candidate violations of earlier searches.
   void run(std::set<CheckKey> &Candidates,
            function_ref<void(json::Object)> Found);
   bool isExact() const {
@@ -128,16 +131,19 @@ private:
   ProofContext K;
 };
 
-/// Returns a condition under which \p S fails through the function's own fault,
-/// or null if none is found.
+/// Returns a condition under which the check \p S fails because of a bug in the
+/// analyzed function, and not because a caller violates a precondition. Returns
+/// null if no such condition is found.
 Ref Search::whenAtFault(const Step &S, bool IsKnown) {
   const bool IsGuess = M.For >= ExecutionMode::ShortRuns && !IsKnown;
   if (S.IsOwn && !IsKnown && restsOnTable(S) && !K.alwaysFails(S))
     return nullptr;
   if (findAvoidableBranch(K, M.Done, S))
     return nullptr;
-  // A constant size usually indicates a bug, but not if it is the counter of an
-  // unrolled loop that the inputs bound.
+  // An access whose constant size or offset exceeds the object usually
+  // indicates a bug. This is not so if the constant is the counter of an
+  // unrolled loop whose bound is an input, because a precondition can limit the
+  // bound.
   const Instruction &At = *S.At->At;
   const Ref Test = S.At->On ? S.At->On->Last : truth(true);
   const bool IsCounted =
@@ -147,7 +153,8 @@ Ref Search::whenAtFault(const Step &S, bool IsKnown) {
   if (const Ref TooMuch =
           IsGuess && IsCounted ? nullptr : findOversizedConstant(K, S))
     return TooMuch;
-  // A check that always fails in the first iterations may pass in later ones.
+  // If only the first iterations of loops were executed, a check that always
+  // fails in them may still pass in later iterations, so do not report it.
   if ((IsGuess && !S.IsOwn) ||
       K.checkSat({S.Where->Condition, negate(S.Condition)}) != Solver::Sat)
     return nullptr;
@@ -288,8 +295,9 @@ void findCandidateViolations(Project &Units, const AnalysisOptions &Q,
   std::set<CheckKey> Candidates;
   Search Iterations(Units, Q, F, ExecutionMode::Faults, halfWayTo(Until));
   Iterations.run(Candidates, Found);
-  // A havocked iteration does not show which inputs reach it, so retry with
-  // unrolling.
+  // Executing one iteration from a havocked state does not show which inputs
+  // reach that iteration. Unless the first search was exact, search again with
+  // the first iterations of each loop unrolled.
   if (Iterations.isExact())
     return;
   Search(Units, Q, F, ExecutionMode::ShortRuns, halfWayTo(Until))

@@ -33,14 +33,16 @@ void findCandidateViolations(
     Project &Units, const AnalysisOptions &Q, const llvm::Function &F,
     Deadline Until, llvm::function_ref<void(llvm::json::Object)> Found);
 
-/// Returns the condition under which \p Check accesses an object created by the
-/// function with a constant size, possibly one of several, that is too large.
-/// Returns null if there is no such condition.
+/// Returns the condition under which the access in \p Check exceeds, by a
+/// constant number of bytes, an object whose size the function knows. The
+/// constant may be one of several alternatives. Returns null if this cannot
+/// happen.
 Ref findOversizedConstant(ProofContext &K, const Step &Check);
 
-/// If a callee reaches \p Check on a path where a forwarded input pointer is
-/// null, returns a check that the pointer is not null. Such a failure is the
-/// responsibility of the callers.
+/// Handles a \p Check that a callee reaches only after finding that a pointer
+/// is null, where the pointer is an input that the analyzed function passed on.
+/// Returns a replacement check that the pointer is not null, which can become a
+/// precondition. Returns std::nullopt for any other check.
 std::optional<Step> findForwardedNull(const Step &Check);
 
 /// If a callee overflows one of the function's objects only on a branch that

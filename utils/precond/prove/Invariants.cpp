@@ -14,8 +14,9 @@ const LoopVariable *changedBy(const Iteration &R, Ref Head) {
   return At == R.Numbers.end() ? nullptr : &*At;
 }
 
-/// Replaces the header symbols of \p R in \p C with their entry or next values.
-/// Returns null if one of these is undefined.
+/// Returns \p C with the symbol of each variable of the loop \p R replaced by
+/// the variable's value on loop entry or in the next iteration, as selected by
+/// \p When. Returns null if a needed value is undefined.
 Ref substitute(const Iteration &R, Ref C, Ref LoopVariable::*When) {
   if (isCondition(C) && C->Operands.size() == 1 && C->Kind != Op::Not) {
     const Ref Own = substitute(R, (*C)[0], When);
@@ -53,8 +54,9 @@ bool isOfHead(const Iteration &R, Ref T) {
          });
 }
 
-/// Removes from \p T the Wrap operations born at or after \p Birth. Older ones
-/// are loop-invariant and stay opaque.
+/// Removes from \p T the wrap-around operations whose creation time
+/// (Term::Birth) is \p Birth or later. Older ones are loop-invariant and are
+/// kept.
 Ref unwrapped(Ref T, unsigned Birth) {
   return rewrite(T, [&](Ref Each) {
     return Each->Kind == Op::Wrap && Each->Birth >= Birth ? (*Each)[0]
@@ -62,7 +64,8 @@ Ref unwrapped(Ref T, unsigned Birth) {
   });
 }
 
-/// Collects the terms that \p C compares with 0 and that satisfy isOfHead().
+/// Adds to \p To the terms that the condition \p C compares with 0 and that are
+/// sums of variables of the loop \p R and loop-invariant terms.
 void addCompared(const Iteration &R, Ref C, SetVector<Ref> &To) {
   visit(C, [&](Ref T) {
     if (T->Birth < R.Birth)
@@ -90,8 +93,9 @@ Ref stepOf(const LoopVariable &C) {
               : Step = subtract(unwrapped(C.Next, C.Head->Birth), C.Head);
 }
 
-/// Returns the header conditions which ensure that the loop has not stepped
-/// past a `!=` exit test.
+/// Returns conditions on the variables at the loop header which ensure that the
+/// loop \p R has not stepped past a `!=` exit test, such as `i <= n` for the
+/// test `i != n`.
 std::vector<Ref> noOvershootConditions(const Iteration &R) {
   std::vector<Ref> All;
   for (Ref Literal : R.Back->literals()) {
@@ -111,8 +115,8 @@ std::vector<Ref> noOvershootConditions(const Iteration &R) {
   return All;
 }
 
-/// Adds candidates that relate the distances of \p X and \p Y from their entry
-/// values.
+/// Adds to \p To candidate invariants that relate how far the loop variables
+/// \p X and \p Y have moved from their values on loop entry.
 void addPaired(const LoopVariable &X, const LoopVariable &Y,
                SetVector<Ref> &To) {
   const Ref A = subtract(X.Head, X.Entry), B = subtract(Y.Head, Y.Entry);
@@ -133,8 +137,10 @@ void addPaired(const LoopVariable &X, const LoopVariable &Y,
   }
 }
 
-/// Removes the candidates in \p Surviving that may fail at \p When on path \p Where.
-/// Returns true if any was removed.
+/// Removes from \p Surviving the candidate invariants that may be false on the
+/// path \p Where. \p When selects whether they are evaluated with the values on
+/// loop entry or those of the next iteration. Returns true if any candidate was
+/// removed.
 bool dropBroken(ProofContext &K, const Iteration &R,
                 std::vector<Ref> &Surviving, Ref LoopVariable::*When,
                 const Path *Where, function_ref<Ref(Ref)> SwitchOf) {
@@ -205,8 +211,8 @@ std::vector<Ref> Invariants::candidates(size_t Begin) const {
     if (Paired.size() < MaxPaired && stepOf(C)->Size < 200 &&
         !factorOf(C.Head, stepOf(C)))
       Paired.push_back(&C);
-    // A variable that takes few values, such as a state, stays within their
-    // range.
+    // If a variable is assigned only values from a small range, like the state
+    // of a state machine, propose that it stays within that range.
     if (C.Next->High - C.Next->Low <
         std::min<Int>(65536, (C.Head->High - C.Head->Low) / 2)) {
       All.insert(atMost(C.Head, number(std::max(C.Next->High, C.Entry->High))));
@@ -219,8 +225,8 @@ std::vector<Ref> Invariants::candidates(size_t Begin) const {
         addPaired(*X, *Y, All);
   if (R.Back)
     addCompared(R, R.Back->Condition, Branches);
-  // A test at the end of the body holds at the header in all iterations but the
-  // first.
+  // If the loop condition is tested at the end of the body, it holds at the
+  // header in all iterations but the first.
   for (const LoopVariable &C : R.Numbers)
     if (R.Back && C.Entry && !C.IsAddress && stepOf(C)->isConstant())
       for (Ref Literal : R.Back->literals())
@@ -354,8 +360,9 @@ bool isRanked(ProofContext &K, const Iteration &R, Ref If) {
     All.push_back(More);
     return K.checkSat(All);
   };
-  // A C integer is bounded by its type; an offset needs an explicit lower
-  // bound.
+  // Treat all values below a large negative bound as decreasing. A C integer is
+  // bounded by its type, but a pointer offset is not, so a ranking function
+  // must also be shown to stay above this bound.
   const auto Decreases = [&](Ref T) {
     const Ref Next = substitute(R, T, &LoopVariable::Next);
     return any({less(Next, T), less(Next, number(-powerOfTwo(70)))});
@@ -364,8 +371,9 @@ bool isRanked(ProofContext &K, const Iteration &R, Ref If) {
     const Solver::Answer Answer = With(truth(true));
     if (Answer != Solver::Sat)
       return Answer == Solver::Unsat;
-    // Pick a measure that decreases in this model and never increases. Later
-    // components must rank the iterations that leave it unchanged.
+    // Pick a ranking function that decreases in the solver's model and never
+    // increases. The later components of the lexicographic order must cover the
+    // iterations that leave it unchanged.
     std::vector<Ref> Decreasing;
     copy_if(Candidates, std::back_inserter(Decreasing),
             [&](Ref T) { return K.S.holds(Decreases(T)); });

@@ -20,14 +20,16 @@ namespace transver::precond {
 class Invariants {
 public:
   Invariants(ProofContext &K, llvm::ArrayRef<Step> Steps);
-  /// Adds the entry values of the loop that starts at step \p Begin to the
-  /// context, which must be at that step. Infers invariants only if \p
-  /// AreWanted.
+  /// Adds the loop that starts at step \p Begin to the proof context, which
+  /// must have processed exactly the steps before it. Records the values of the
+  /// loop variables on entry and, if \p AreWanted is set, infers and assumes
+  /// loop invariants.
   void enter(size_t Begin, bool AreWanted = true);
 
 private:
   struct Found {
-    /// The `Sometimes` invariants hold only under Requires.
+    /// The invariants of the loop. Those in Always hold unconditionally. Those
+    /// in Sometimes hold only if the function's inputs satisfy Requires.
     std::vector<Ref> Always, Sometimes;
     Ref Requires = nullptr;
     std::vector<Lemma> All;
@@ -35,7 +37,8 @@ private:
   std::vector<Ref> candidates(size_t Begin) const;
   void keepInductive(size_t Begin, std::vector<Ref> &Surviving);
   void solve(size_t Begin);
-  /// Assumes the steps of one iteration. Returns true if they contain a loop.
+  /// Assumes the facts and checks of one iteration of the loop that starts at
+  /// step \p Begin. Returns true if the iteration contains an inner loop.
   bool assumeIteration(size_t Begin);
 
   ProofContext &K;
@@ -47,12 +50,13 @@ private:
 /// Returns true if a lexicographic ranking function for \p R is found under the
 /// assumption \p If.
 bool isRanked(ProofContext &K, const Iteration &R, Ref If = truth(true));
-/// If \p C bounds an index that \p R advances cyclically (with `%` or `&`),
-/// returns C instantiated for the first and the next iteration. Otherwise
-/// returns null.
+/// If the condition \p C bounds an index that the loop \p R advances cyclically
+/// (with `%` or `&`), returns the conjunction of \p C for the index in the
+/// first iteration and for the index in the next iteration. Otherwise returns
+/// null.
 Ref instantiateForRingIndex(const Iteration &R, Ref C);
-/// Returns conditions, each of which implies termination if it holds in every
-/// iteration.
+/// Returns conditions for the termination of the loop \p R. If any one of them
+/// holds in every iteration, the loop terminates.
 std::vector<Ref> getTerminationConditions(const Iteration &R);
 
 } // namespace transver::precond

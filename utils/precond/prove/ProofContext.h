@@ -13,11 +13,15 @@ namespace transver::precond {
 struct Precondition {
   std::vector<Ref> If; ///< The premises.
   Ref Holds;
-  /// The premises whose removal would make some branch unreachable.
+  /// The premises in If that must not be dropped. Without one of them, the
+  /// precondition would exclude all calls that take some branch of the
+  /// function.
   std::vector<Ref> Essential;
   const Site *At;
-  std::string CheckId, Message; ///< The check that requires it.
-  /// The full input condition under which it was inferred; implies If.
+  /// The name and failure message of the check that requires this precondition.
+  std::string CheckId, Message;
+  /// The complete condition on the inputs under which this precondition was
+  /// inferred. It implies the premises in If, which may be only a part of it.
   Ref Context = truth(true);
 
   Ref condition() const { return implies(all(If), Holds); }
@@ -27,7 +31,8 @@ struct Precondition {
 struct Lemma {
   const Path *Where;
   Ref Holds;
-  /// The input condition under which an invariant holds on loop entry.
+  /// For a loop invariant, the condition on the function's inputs under which
+  /// the invariant holds on loop entry. True for other facts.
   Ref Requires = truth(true);
 };
 
@@ -64,7 +69,8 @@ struct ProofContext {
   /// preconditions.
   std::vector<Ref> Switches = {flag()};
   std::vector<Precondition> Preconditions;
-  /// New preconditions keep all their premises (SimplifyPreconditions.h).
+  /// Whether newly inferred preconditions keep all their premises, instead of
+  /// only a few simple ones (see SimplifyPreconditions.h).
   bool IsExact = false;
   std::vector<Lemma> Lemmas;
   /// Maps each loop-header symbol to its value on loop entry.

@@ -18,7 +18,8 @@ namespace {
 /// The maximum number of passes over the trace. Each starts with the
 /// preconditions of the previous one.
 constexpr unsigned MaxPasses = 8;
-/// The maximum number of callee branches excluded per check.
+/// The maximum number of branches in callees that preconditions may exclude in
+/// order to prove one check.
 constexpr unsigned MaxAvoided = 4;
 
 class Prover {
@@ -31,15 +32,16 @@ public:
 
   /// Proves the function and all callees whose recursive calls were summarized.
   void runWithRecursiveCallees();
-  /// After a successful proof, searches for weaker preconditions until \p
-  /// Latest. Returns true if it found some.
+  /// After a successful proof, searches for weaker preconditions until the
+  /// deadline \p Latest. Returns true if weaker ones were found.
   bool weakenPreconditions(Deadline Latest);
   json::Object answer();
   bool isProved() const { return !Open; }
   size_t countPreconditions() const { return K ? K->Preconditions.size() : 0; }
 
   SymbolicExecutor M;
-  /// A summarized callee modifies memory, so the attempt must be repeated with
+  /// Set if a recursive callee that was summarized as read-only turns out to
+  /// modify memory. The proof attempt must then be repeated with
   /// Strategy::RecursionWrites.
   bool NeedsRecursionWrites = false;
 
@@ -55,7 +57,9 @@ private:
   void dropRedundantBounds();
 
   Deadline Until;
-  bool IsExact = false; ///< New preconditions keep all their premises.
+  /// Whether newly inferred preconditions keep all their premises, instead of
+  /// only a few simple ones.
+  bool IsExact = false;
   std::unique_ptr<ProofContext> K;
   std::optional<json::Object> Open; ///< The first unproved step, if any.
   /// The conjunction of the preconditions when the first loop was entered.
@@ -187,8 +191,8 @@ void Prover::run() {
     return;
   }
   pass({});
-  // Invariants may depend on preconditions that were only found inside the
-  // loop.
+  // Repeat the pass while it finds new preconditions after the first loop was
+  // entered, because the loop invariants may depend on those preconditions.
   for (unsigned Count = 1;
        Count < MaxPasses && Open && PreconditionAtLoop &&
        PreconditionAtLoop != allOf(K->Preconditions) && !K->S.isPastDeadline();
@@ -210,8 +214,9 @@ void Prover::run() {
         "no call that satisfies the inferred preconditions returns");
 }
 
-/// Removes each capacity precondition that the proof does not require, if the
-/// same object has others. One found later may have made it redundant.
+/// If several preconditions bound the size of the same object, removes each one
+/// without which the proof still succeeds. A bound that was inferred later may
+/// have made an earlier one redundant.
 void Prover::dropRedundantBounds() {
   const auto CapacityOf = [](const Precondition &N) {
     Ref Capacity = nullptr;
@@ -240,8 +245,8 @@ void Prover::dropRedundantBounds() {
 }
 
 bool Prover::weakenPreconditions(Deadline Latest) {
-  // The base case of a recursion was established for the current preconditions
-  // only.
+  // Do not weaken the preconditions if recursive calls were summarized, because
+  // the existence of a base case was shown only for the current preconditions.
   if (K->Preconditions.empty() || !M.Done.RecursiveCalls.empty())
     return false;
   const std::unique_ptr<ProofContext> Rough = std::move(K);
@@ -399,7 +404,8 @@ void prove(Project &Units, const AnalysisOptions &Q, const Function &F,
           Report(Answer);
         });
   }
-  // Require disjointness only if it helps the proof.
+  // Retry with fewer assumptions that input objects are disjoint, so that such
+  // preconditions are reported only if the proof needs them.
   for (const Disjointness Fewer :
        {Disjointness::None, Disjointness::AllButBytes}) {
     if (!AssumesDisjoint)

@@ -9,7 +9,8 @@ using namespace llvm;
 
 namespace transver::precond {
 
-/// Premises with a larger term size are too long to read.
+/// The maximum number of term nodes in the premises of a precondition that is
+/// still considered readable.
 constexpr unsigned MaxPrintedSize = 100;
 
 bool shareSymbols(Ref A, Ref B) {
@@ -187,7 +188,9 @@ combinePreconditions(ArrayRef<Precondition> Rough,
   for (Precondition &N : std::exchange(Both, {}))
     InOrder.insert({Like(N), N});
   append_range(Both, make_second_range(InOrder));
-  // A condition on `p->next` applies only if p is not null.
+  // A precondition on `p->next` applies only if p is not null, so compare the
+  // two sets of preconditions only for calls in which such pointers are not
+  // null.
   std::vector<Ref> Forbidden = {allOf(Rough), negate(allOf(Both))};
   visit(allOf(Both), [&](Ref T) {
     if (T->Means && T->Means->Of && !hasRole(T, Meaning::Address))

@@ -16,27 +16,31 @@
 namespace transver::precond {
 
 bool shareSymbols(Ref A, Ref B);
-/// Returns the loop-dependent indices in \p T. A printed `for each i` can
-/// quantify over only one.
+/// Returns the array offsets in \p T that vary with the loop iteration. A
+/// printed precondition can quantify over only one of them (`for each i`).
 llvm::SetVector<Ref> indicesIn(Ref T);
-/// Returns true if \p Premise mentions no loop-dependent element or node beyond
-/// those in \p Holds. Others would be printed with the same name.
+/// Returns true if every array element or list node in \p Premise that varies
+/// with the loop iteration also occurs in the conclusion \p Holds. Any other
+/// such element would be printed with the same index name and be mistaken for
+/// the one in \p Holds.
 bool variesWith(Ref Premise, Ref Holds);
 Ref allOf(llvm::ArrayRef<Precondition> Preconditions);
 
-/// Removes each precondition that the others imply within its Context. Returns
-/// true if the conjunction became weaker; the caller must then repeat the
-/// proof.
+/// Removes each precondition that the other preconditions imply for the inputs
+/// for which it was inferred (Precondition::Context). Returns true if the
+/// conjunction of the preconditions became weaker; the caller must then repeat
+/// the proof.
 bool dropOvergeneralized(std::vector<Precondition> &Preconditions,
                          Deadline Until);
 
 /// Removes redundant preconditions and premises, preserving equivalence.
 void simplify(std::vector<Precondition> &Preconditions, Deadline Until);
 
-/// Returns preconditions that imply \p Exact and admit some call that \p Rough
-/// excludes, or std::nullopt if there are none. Inference for loops is
-/// heuristic, so with \p HasLoops the result must also admit every call that
-/// Rough admits.
+/// Combines the preconditions \p Rough, inferred with few premises, and
+/// \p Exact, inferred with all premises. The result implies \p Exact and admits
+/// some call that \p Rough excludes; returns std::nullopt if no such result is
+/// found. Inference for loops is heuristic, so if \p HasLoops is set, the
+/// result must also admit every call that \p Rough admits.
 std::optional<std::vector<Precondition>>
 combinePreconditions(llvm::ArrayRef<Precondition> Rough,
                      std::vector<Precondition> Exact, bool HasLoops,

@@ -39,7 +39,9 @@ Z3_ast Solver::constant(Int N) {
   return MAKE(numeral, decimal(N).c_str(), Z3_mk_int_sort(Z));
 }
 
-/// Encodes \p A modulo \p Period, by a case split if A spans few periods.
+/// Encodes \p A modulo \p Period as a Z3 term. If the range of \p A covers only
+/// a few multiples of \p Period, uses a case split instead of the modulo
+/// operator.
 Z3_ast Solver::residue(Ref A, Int Period) {
   const Int First = floorOf(A->Low, Period), Last = floorOf(A->High, Period);
   const Z3_ast Whole = translate(A);
@@ -64,7 +66,8 @@ Z3_ast Solver::masked(Ref A, Int Mask) {
   return Runs.size() > 2 ? nullptr : MAKE(add, Runs.size(), Runs.data());
 }
 
-/// Encodes `Of(Power)` by a case split on the exponent.
+/// Encodes a function of the power of two \p Power by a case split on the
+/// exponent. \p Of builds the Z3 term for each possible value of the power.
 Z3_ast Solver::byPower(Ref Power, function_ref<Z3_ast(Int)> Of) {
   Z3_ast Result = Of(Power->High);
   for (unsigned N = 63; N-- > 0;)
@@ -84,7 +87,9 @@ Z3_ast Solver::translate(Ref T) {
   return Translated[T] = New;
 }
 
-/// Returns null if \p T must be represented by a fresh constant.
+/// Translates \p T to a Z3 term without looking it up in the cache. Returns
+/// null if \p T has no encoding in linear arithmetic and must be represented by
+/// a fresh constant.
 Z3_ast Solver::translateAnew(Ref T) {
   std::vector<Z3_ast> O;
   for (Ref Each : T->Operands)

@@ -30,7 +30,8 @@ Int limitedProduct(Int A, Int B) {
   return A * B;
 }
 
-/// Returns the unique node equal to \p T, whose bounds must be set.
+/// Returns the hash-consed term that is structurally equal to \p T, creating it
+/// if necessary. The bounds T.Low and T.High must already be set.
 Ref unique(Term T) {
   if (!isCondition(&T) && T.Kind != Op::Sum && T.Low == T.High)
     return number(T.Low);
@@ -359,7 +360,8 @@ Ref wrap(Ref A, IntType Type) {
   const Int Period = powerOfTwo(Type.Bits);
   if (A->Low >= Type.min() && A->High <= Type.max())
     return A;
-  // Any congruent operand gives the same result, so drop inner wraps.
+  // Wrapping depends only on the operand modulo 2^Bits, so inner wraps to types
+  // that are at least as wide can be dropped.
   Ref Plain = number(modulo(constantOf(A) + Period / 2, Period) - Period / 2);
   for (const auto &[Part, Factor] : partsOf(A))
     Plain =

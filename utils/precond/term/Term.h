@@ -39,7 +39,9 @@ struct IntType {
 };
 
 enum class Op : uint8_t {
-  Sum, ///< Constant plus Parts, none of which is a sum.
+  /// The sum of Term::Constant and the summands Term::Parts, none of which is
+  /// itself a sum.
+  Sum,
   Symbol,
   Choice, ///< The conditional operator `?:`.
   Wrap,   ///< The value of Type that is congruent to the operand.
@@ -68,18 +70,25 @@ using Ref = const Term *;
 struct Meaning {
   enum Role {
     Unknown,
-    Named,    ///< An argument, or a predicate that Name describes.
-    Cell,     ///< The value at Offset in Of at function entry.
-    Address,  ///< The byte address of Of; 0 for a null pointer.
-    Index,    ///< The address in elements, for comparing pointers of one type.
+    /// An argument of the function, or a predicate on its inputs. Name holds
+    /// the text to print.
+    Named,
+    Cell,    ///< The value at Offset in Of at function entry.
+    Address, ///< The byte address of Of; 0 for a null pointer.
+    /// The address of the object Of divided by its element size. Used to
+    /// compare pointers of the same type.
+    Index,
     Capacity, ///< The number of accessible bytes from the address on.
     Before,   ///< The number of accessible bytes before the address.
     Length,   ///< The offset of the first zero byte at function entry.
-    IsBlock,  ///< A heap allocation starts at Offset.
+    /// A flag that holds if a heap allocation starts at Offset in the object
+    /// Of.
+    IsBlock,
     /// The precondition of a recursive call on Of (Recursion.h).
     RecursivePrecondition,
-    /// The list that starts at Of and is linked at Offset reaches the node
-    /// Name, or null if Name is empty.
+    /// A flag that holds if the linked list that starts at the object Of
+    /// reaches the node called Name, or reaches null if Name is empty. Offset
+    /// is the offset of the link member.
     Ends
   } K = Unknown;
   std::string Name = {};
@@ -96,13 +105,16 @@ struct Term {
   std::vector<std::pair<Ref, Int>> Parts; ///< Summands with coefficients.
   std::vector<Ref> Operands;
   IntType Type = {0, false};
-  Int Low = 0, High = 0; ///< Bounds for all values of the symbols.
+  /// Bounds on the value of the term, which hold for all values of its symbols.
+  Int Low = 0, High = 0;
   /// The term depends only on the inputs of the function.
   bool IsInput = true;
   /// The creation time (see now()) of the newest symbol in the term. It shows
   /// whether the term was created before or inside a loop.
   unsigned Birth = 0;
-  unsigned Size = 1; ///< The node count as a tree; saturates at 10000.
+  /// The number of nodes in the term, counting shared subterms once per
+  /// occurrence. Saturates at 10000.
+  unsigned Size = 1;
   Meaning *Means = nullptr;
 
   bool isConstant() const { return Kind == Op::Sum && Parts.empty(); }
@@ -116,8 +128,9 @@ inline bool hasRole(Ref T, Meaning::Role Role) {
 /// Returns a logical time that is later than the Birth of every existing term.
 unsigned now();
 
-/// Creates a symbol with the given bounds. \p Birth is used for inputs and for
-/// symbols that belong to an object; others are born now().
+/// Creates a symbol that ranges from \p Low to \p High. \p Birth is the
+/// creation time (see now()) to use if the symbol is an input or describes an
+/// object. Any other symbol gets the current time.
 Ref symbol(Int Low, Int High, Meaning M = {}, bool IsInput = false,
            unsigned Birth = 0);
 Ref flag(Meaning M = {}, bool IsInput = false, unsigned Birth = 0);
@@ -128,8 +141,9 @@ Ref times(Ref A, Int Factor);
 inline Ref add(Ref A, Int N) { return add(A, number(N)); }
 inline Ref subtract(Ref A, Ref B) { return add(A, times(B, -1)); }
 Ref multiply(Ref A, Ref B);
-/// Builds an operation from Quotient to BitXor. Bitwise operands must be
-/// nonnegative, except for the first operand of a BitAnd with a constant.
+/// Builds the term `A Kind B`, where \p Kind is Quotient, Remainder, BitAnd,
+/// BitOr or BitXor. The operands of a bitwise operation must be nonnegative,
+/// except for the first operand of a BitAnd with a constant.
 Ref operation(Op Kind, Ref A, Ref B);
 Ref floorOf(Ref A, Int By);
 Ref power(Ref Exponent);
@@ -174,8 +188,8 @@ Ref rewrite(Ref T, llvm::function_ref<Ref(Ref)> Instead);
 Ref withoutWraps(Ref T);
 /// Calls \p Visit once for each distinct subterm of \p T, including T.
 void visit(Ref T, llvm::function_ref<void(Ref)> Visit);
-/// Returns the constraint, beyond its bounds, on a symbol or a nonlinear
-/// operation.
+/// Returns a constraint that always holds for the symbol or nonlinear operation
+/// \p T, in addition to its bounds. Returns the constant true if there is none.
 Ref axiomOf(Ref T);
 
 } // namespace transver::precond

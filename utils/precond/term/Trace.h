@@ -49,7 +49,8 @@ struct Site {
   const Site *Caller = nullptr;
   const Path *On = nullptr; ///< The path before the instruction executes.
 
-  /// Returns the enclosing site in the analyzed function.
+  /// Returns the outermost entry of this call stack, which is an instruction of
+  /// the function under analysis.
   const Site *outermost() const { return Caller ? Caller->outermost() : this; }
 };
 
@@ -69,14 +70,18 @@ inline constexpr llvm::StringLiteral NullUse = "a null pointer is used",
 
 /// An integer quantity that a loop modifies.
 struct LoopVariable {
-  Ref Head;        ///< Its symbol at the header of the current iteration.
-  Ref Entry, Next; ///< Its values in the first and the next iteration.
+  /// The symbol for the value at the loop header in the current iteration.
+  Ref Head;
+  /// The value on loop entry, and the value at the start of the next iteration.
+  Ref Entry, Next;
   /// The variable counts the steps of a pointer, so no C type bounds it.
   bool IsOffset = false;
-  /// The variable is the address of a list node; only its nullness is
-  /// meaningful.
+  /// Whether the variable is the address of the current list node. For such a
+  /// variable, the only meaningful fact is whether it is null.
   bool IsAddress = false;
-  Int Unit = 1; ///< The number of elements per step of an offset.
+  /// If IsOffset is set, the number of array elements by which the pointer
+  /// moves in one step.
+  Int Unit = 1;
 };
 
 struct Iteration {
@@ -87,7 +92,8 @@ struct Iteration {
   /// null.
   Ref ListEnds = nullptr;
   bool MustTerminate = true;
-  size_t Length = 0; ///< The number of steps from Begin to End.
+  /// The number of trace steps from the loop's Step::Begin up to its Step::End.
+  size_t Length = 0;
 };
 
 struct Step {
@@ -106,10 +112,12 @@ struct Step {
   /// Describes the failure of a check, or the unsupported construct.
   std::string Message = {};
   const Iteration *Loop = nullptr;
-  /// A failure cannot be blamed on a caller, e.g. a double free.
+  /// Whether a failure of this check is a bug in the analyzed function that no
+  /// precondition can prevent, such as a double free.
   bool IsOwn = false;
-  /// For an access to an object that is not Foreign, the number of bytes by
-  /// which it exceeds the object. Positive values are overflows.
+  /// For the bounds check of an object that does not come from outside the
+  /// function, the number of bytes by which the access exceeds the object. A
+  /// positive value is an overflow. Null for other steps.
   Ref Bound = nullptr;
   const Object *Into = nullptr; ///< The object that Bound refers to.
   /// For a memory access, the path before the case split on the pointer's
@@ -117,12 +125,14 @@ struct Step {
   const Path *Whole = nullptr;
 };
 
-/// A call in the analyzed function that passes no length, so the callee decides
-/// how much memory it accesses.
+/// A call from the analyzed function that passes no length argument, so that
+/// the callee decides how much memory it accesses.
 struct UnsizedCall {
-  /// The paths just after the callee's branches, excluding loop exits.
+  /// For each branch taken inside the callee, other than loop exit tests, the
+  /// path condition just after the branch.
   std::vector<const Path *> Branches;
-  /// The callee's accesses to objects that are not Foreign.
+  /// The callee's accesses to objects that do not come from outside the
+  /// analyzed function, each with its path condition.
   std::vector<std::pair<const Object *, const Path *>> Uses;
 };
 
@@ -140,11 +150,12 @@ struct Trace {
   std::vector<std::pair<const llvm::Function *, Ref>> RecursiveCalls;
   /// The assumptions that the trace relies on, as text for the report.
   std::set<std::string> Assumes;
-  /// Whether one of Assumes guesses the behavior of a callee, as opposed to
-  /// restricting the environment. --strict rejects such proofs.
+  /// Whether one of the assumptions in Assumes is a guess about the behavior of
+  /// a callee, as opposed to a restriction of the environment. The --strict
+  /// option rejects proofs that rely on such a guess.
   bool GuessesCallee = false;
-  /// For each callback modeled as free() or realloc(), the index among its
-  /// pointer arguments of the one that is freed.
+  /// For each callback that is modeled as free() or realloc(), the argument
+  /// that it frees, given as an index among the callback's pointer arguments.
   std::map<const Object *, size_t> BlockOfHook;
   /// The called functions that no module defines.
   std::set<std::string> Unknown;

@@ -11,7 +11,8 @@ using namespace clang;
 namespace transver::shape {
 namespace {
 
-/// Invalidates nodes that a pattern has replaced.
+/// Marks the nodes \p Summarized and their subobjects as invalid. Called after
+/// a summary (a Pattern) has taken their place.
 void retire(State &S, llvm::ArrayRef<NodeId> Summarized) {
   std::vector<NodeId> All;
   for (NodeId N : Summarized)
@@ -39,7 +40,8 @@ public:
         CellsInUse.push_back(V.To);
   }
 
-  /// Tries a folding step on each node. Returns true if the state changed.
+  /// Tries to fold each node into a list segment or an array segment. Returns
+  /// true if the state changed.
   bool sweep() {
     const std::vector<NodeId> All = S.reachableNodes();
     std::optional<References> Now;
@@ -124,7 +126,8 @@ bool Folder::foldStruct(NodeId Struct) {
   New.V = Value::null();
   New.Back = Links.Back ? linkOf(Struct, *Links.Back) : Value::null();
   New.Length = 1;
-  // True once a link is found that can serve as the segment's outgoing link.
+  // Set once a link is found that does not point to an absorbed subtree. Such a
+  // link can serve as the outgoing link of the segment.
   bool HasFreeLink = false;
   for (unsigned Member : Links.Forward) {
     const Value Next = linkOf(Struct, Member);
@@ -182,8 +185,9 @@ bool Folder::concatenate(NodeId List) {
       Refs->to(Next.To).AtFirst != 1 || Refs->to(List).AtLast != LinksBack ||
       (LinksBack && !S.resolved(Successor.Back).isAt(List, AtLast)))
     return false;
-  // If the link of the last node is invalid, the program must recognize that
-  // node by its data. Keep it separate.
+  // If the last node has an invalid link instead of a null one, the program
+  // must recognize the end of the list by that node's data. Keep the node
+  // separate, so that its data is not lost.
   if (const Value End = S.resolved(Successor.V);
       Successor.Length == 1 &&
       (End.K == Value::Unknown || (End.K == Value::Number && !End.isNull())))
@@ -192,7 +196,8 @@ bool Folder::concatenate(NodeId List) {
       Obj.Segments[0].Each, Successor.Segments[0].Each, S.numbers());
   if (!Both)
     return false;
-  // Keep a first node without data separate: it is a sentinel.
+  // If the first node of a list holds a different kind of data than the
+  // following nodes, it is probably a sentinel. Keep it separate.
   if (Obj.Length == 1 && !isSameKind(*Both, Successor.Segments[0].Each)) {
     bool IsFirst = true;
     for (NodeId N = 1; N < S.end(); ++N)
@@ -242,7 +247,9 @@ bool isOptionTable(const Node &Row) {
              Each->getLocation());
 }
 
-/// Folds the materialized elements of an array that are not pointed to.
+/// Replaces an individually represented element of \p Array with a summary (a
+/// Pattern) if no pointer points to it. Repeats this for the other elements,
+/// and returns true if the state changed.
 bool Folder::foldElements(NodeId Array) {
   if (isOptionTable(S[Array]))
     return false;
@@ -252,8 +259,8 @@ bool Folder::foldElements(NodeId Array) {
       continue;
     std::vector<NodeId> Summarized = {Single};
     std::optional<Pattern> Each = Refs->summarize(Single, false, Summarized);
-    // Keep an element in use materialized if its pattern would lose the length
-    // of an array or string.
+    // Do not summarize an element whose index is in use if the summary would
+    // lose the length of an array or string in that element.
     bool HasArrays = false;
     if (Each)
       forEachPattern(*Each, [&](const Pattern &Part) {
@@ -276,8 +283,10 @@ bool Folder::foldElements(NodeId Array) {
   return forgetDuplicates(Array);
 }
 
-/// Forgets duplicate pointers to a heap block among the elements. Shifting
-/// elements down to close a gap leaves a stale copy of the last one.
+/// If several elements of \p Array point to the same heap block, replaces all
+/// but the first pointer with unknown values. Such duplicates arise when a
+/// program shifts elements down to close a gap, which leaves a stale copy of
+/// the last element. Returns true if the state changed.
 bool Folder::forgetDuplicates(NodeId Array) {
   llvm::SmallDenseSet<NodeId, 8> Seen;
   std::vector<NodeId> Duplicates;
@@ -299,8 +308,9 @@ bool Folder::forgetDuplicates(NodeId Array) {
   return !Duplicates.empty();
 }
 
-/// Returns true if some variable or member holds the index Border or Border -
-/// 1, so that this segment boundary is worth keeping.
+/// Returns true if some variable or member holds the index \p Border or the
+/// index before it. In that case the boundary between array segments at
+/// \p Border is worth keeping.
 bool Folder::isTrackedIndex(NodeId Array, const LinearExpr &Border) const {
   for (NodeId N = 1; N < S.end(); ++N)
     if (S.has(N) && mayIndex(Array, S[N]) &&
@@ -323,8 +333,9 @@ void Folder::mergeSegments(NodeId Array) {
   enum MergeReason { Alike, Unmarked, TooMany };
   const auto JoinOne = [&](MergeReason Reason) {
     const std::vector<ArraySegment> &Segments = S[Array].Segments;
-    // Count the kinds of segments. Two kinds, such as used elements followed by
-    // null ones, are common and worth keeping apart.
+    // Count the runs of segments whose elements have the same structure. Arrays
+    // with two runs, such as used elements followed by null pointers, are
+    // common, and the runs are worth keeping apart.
     size_t Kinds = 0;
     const Pattern *Last = nullptr;
     for (const ArraySegment &R : Segments)

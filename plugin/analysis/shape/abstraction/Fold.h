@@ -18,13 +18,16 @@
 
 namespace transver::shape {
 
-/// Folds S, which must be normalized and remains so. InUse holds the slots of
-/// the innermost function's variables that are about to be used; their targets
-/// stay materialized. If InUse is null, everything is folded.
+/// Abstracts the heap of \p S by folding nodes into list and array segments.
+/// \p S must be normalized (see normalize()) and remains so. \p InUse holds the
+/// slots of the innermost function's variables that are about to be used; the
+/// nodes that they point to are not folded. If \p InUse is null, no node is
+/// exempt.
 void fold(State &S, ShapeContext &Ctx, const llvm::BitVector *InUse);
 
-/// Merges the segments [Begin, End) of Array into one, and invalidates the
-/// nodes that it summarizes. Returns false if they have no common pattern.
+/// Merges the segments [Begin, End) of \p Array into one, and invalidates the
+/// nodes that the new segment replaces. Returns false if no single Pattern
+/// describes all the elements.
 bool foldSegments(State &S, ShapeContext &Ctx, NodeId Array, size_t Begin,
                   size_t End);
 

@@ -23,9 +23,10 @@ bool holdsBlocks(const State &S, NodeId N) {
   return Holds;
 }
 
-/// The complete objects that are reachable from given roots in every concrete
-/// state that S represents. Pointers in patterns do not count, since a segment
-/// may be empty.
+/// The set of complete objects that are reachable from given roots in every
+/// concrete state that an abstract state represents. Pointers stored in the
+/// summarized elements of a list or array segment are not followed, since the
+/// segment may be empty.
 class MustReach {
 public:
   explicit MustReach(const State &S) : S(S), Ends(2 * S.end()) {}
@@ -104,7 +105,8 @@ void dropEmpty(State &S, NodeId N) {
   }
 }
 
-/// Removes references to forwarding and invalid nodes.
+/// Redirects pointers to replaced nodes (Node::Forwarding) to their new
+/// targets, and turns pointers to invalid nodes into unknown values.
 void resolve(State &S) {
   const auto IsStale = [&](NodeId N) {
     return S[N].K == Node::Forwarding || S[N].K == Node::Invalid;
@@ -196,8 +198,9 @@ void dropDead(State &S, ShapeContext &Ctx) {
     Ctx.reportLeak();
 }
 
-/// Restores the constraints that hold for all nodes by construction, since a
-/// join may have lost them.
+/// Adds the constraints that hold for every node by construction, such as that
+/// a string terminator lies within its array. A join may have lost these
+/// constraints.
 void restoreNodeInvariants(State &S, const ShapeContext &Ctx) {
   const auto AtMost = [&](const LinearExpr &A, const LinearExpr &B) {
     if (S.numbers().evalInterval(B - A).Lo < 0)

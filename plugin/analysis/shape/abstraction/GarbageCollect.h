@@ -12,14 +12,16 @@
 
 namespace transver::shape {
 
-/// Removes forwarding, invalid and unreachable nodes, and empty segments.
+/// Removes from \p S the nodes that were replaced, freed or are unreachable, as
+/// well as empty list and array segments.
 void collectGarbage(State &S);
 /// Like collectGarbage(S), but also reports possible leaks.
 void collectGarbage(State &S, ShapeContext &Ctx);
 /// Eliminates the symbols that are unused or determined by an equality.
 void simplify(State &S, const ShapeContext &Ctx);
-/// Drops dead variables, collects garbage with leak reports, and simplifies.
-/// Returns false if the state is infeasible.
+/// Normalizes \p S: drops dead variables, removes unreachable nodes and reports
+/// them as possible leaks, and eliminates redundant symbols. Returns false if
+/// the state is infeasible.
 bool normalize(State &S, ShapeContext &Ctx);
 
 /// Reports the blocks that may be leaked or still allocated when the program

@@ -49,8 +49,9 @@ std::string shapeOf(const State &S, llvm::ArrayRef<NodeId> Order,
     for (const auto &[Slot, V] : F.Slots) {
       Append(Slot);
       AppendValue(V);
-      // Keep the constant results of a library function apart, because its side
-      // effects depend on them.
+      // Do not join states in which a library function returns different
+      // constants, because the side effects of the function are correlated with
+      // its result.
       if (Slot == FunctionInfo::Result && F.Func && F.Func->IsLibrary &&
           V.N.isConstant())
         Append(V.N.Constant);
@@ -102,8 +103,9 @@ public:
         Lengths.append({Obj.Length.Constant - 1, Obj.Length.Constant});
   }
 
-  /// Joins everything except the linear expressions of New into Old. Returns
-  /// true if Old changed.
+  /// Weakens the state Old so that it covers the state New in everything except
+  /// the linear expressions, which are joined separately. Returns true if Old
+  /// changed.
   bool weakenDetails(bool Widens) {
     ThresholdList At;
     if (Widens) {
@@ -130,8 +132,9 @@ public:
     return HasChanged;
   }
 
-  /// Returns the corresponding expressions. Those of variables come first, so
-  /// that the hull expresses the others in terms of them.
+  /// Returns the pairs of linear expressions at corresponding positions of the
+  /// two states. The expressions of variables come first, so that hull()
+  /// expresses the other values in terms of the variables.
   std::vector<ValuePair> pairs() const {
     std::vector<ValuePair> All;
     for (size_t I = 0; I < OfOld.size(); ++I) {
@@ -153,7 +156,8 @@ public:
     return All;
   }
 
-  /// Stores Values into Old, in the order of pairs().
+  /// Replaces the linear expressions of the state Old with \p Values, which
+  /// must be in the order that pairs() returns.
   void put(llvm::ArrayRef<LinearExpr> Values) {
     const LinearExpr *Next = Values.begin();
     for (NodeId N : OfOld) {
@@ -212,8 +216,8 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
   constexpr unsigned BeforeWidening = 2, BeforeLast = 10, MaxHulls = 200;
   if (Entries.size() > MaxShapes || Order.size() > MaxNodesInState)
     Ctx.giveUp("too many heap shapes");
-  // Without folding and widening, states grow and each step becomes more
-  // expensive.
+  // When loops are unrolled, states are neither folded nor widened, so they
+  // grow and each step becomes more expensive. Limit their size.
   constexpr size_t FewRelations = 8;
   if (Ctx.Unrolls && New.numbers().constraints().size() > FewRelations)
     Ctx.giveUp("too many linear constraints to unroll loops");
@@ -246,7 +250,7 @@ StateSet::Added StateSet::add(State New, llvm::StringRef Tag) {
                                                    : Widening::All;
   if (++Old.Hulls > MaxHulls && Widens)
     Ctx.giveUp("widening did not converge");
-  // Charge the approximate cost of the hull.
+  // Deduct the approximate cost of computing the hull from the step budget.
   Ctx.spend(Pairs.size() * (4 + Old.S.numbers().constraints().size()) / 8);
   std::vector<LinearExpr> Values;
   Polyhedron Hull = hull(Old.S.numbers(), New.numbers(), Pairs, How, Values);

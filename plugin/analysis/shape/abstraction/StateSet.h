@@ -18,19 +18,24 @@ namespace transver::shape {
 
 class StateSet {
 public:
-  /// Set Widens if added states depend on earlier ones, as in a fixpoint
-  /// iteration.
+  /// Creates an empty set. If \p Widens is set, states of the same shape are
+  /// widened instead of only joined. This is needed if added states are
+  /// computed from earlier ones, as in a fixpoint iteration.
   StateSet(ShapeContext &Ctx, bool Widens) : Ctx(Ctx), Widens(Widens) {}
 
   struct Added {
-    size_t Index;    ///< The index of the state that covers the added one.
-    bool HasChanged; ///< The covering state is new or has been weakened.
+    /// The index of the state in the set that covers the added state.
+    size_t Index;
+    /// True if the state at Index is new, or had to be weakened to cover the
+    /// added state.
+    bool HasChanged;
     /// If HasChanged is false, maps the symbols of the covering state to
     /// expressions of the added state.
     Substitution Values;
   };
-  /// Adds New, which must be normalized. States with different tags are not
-  /// joined.
+  /// Adds the state \p New, which must be normalized (see normalize()). It is
+  /// joined with an existing state only if both have the same shape and were
+  /// added with the same \p Tag.
   Added add(State New, llvm::StringRef Tag = {});
 
   /// Switches from joining to widening. The current bounds of the variables,

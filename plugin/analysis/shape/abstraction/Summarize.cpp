@@ -6,8 +6,8 @@
 
 namespace transver::shape {
 
-/// Returns true if the cell N is data in an array element or in a list or tree
-/// node.
+/// Returns true if the scalar node \p N is part of an array element, or is a
+/// member other than a link in a list or tree node.
 static bool isElementData(const State &S, NodeId N, ShapeContext &Ctx) {
   for (NodeId Part = N; S[Part].Parent; Part = S[Part].Parent) {
     const Node &Whole = S[S[Part].Parent];
@@ -80,8 +80,8 @@ Pattern References::summarizeNumericArray(const Node &Array,
   return Like;
 }
 
-/// Types that are mutually recursive, or recursive through an array, would need
-/// patterns of unbounded depth.
+/// The message for types that are mutually recursive, or recursive through an
+/// array. Summarizing such types would need patterns of unbounded depth.
 constexpr char Nested[] = "unsupported: structs that are mutually recursive or "
                           "linked through an array";
 
@@ -94,7 +94,8 @@ bool References::summarizePointer(const Value &V, Pattern &Like,
   const bool IsInString = To.Elements.IsString && Known.isAtMost(0, V.N) &&
                           Known.isAtMost(V.N, To.Elements.KnownNul);
   if (To.Lifetime == Storage::Immortal && IsInString) {
-    // Preserve the aliasing while a variable also points to the string.
+    // Do not summarize the string while a variable also points to it, because
+    // the summary would lose the fact that the two pointers alias.
     if (!To.Elements.Literal && Refs.FromElements == 1 && Refs.Within > 1 &&
         KeepsViews)
       return false;
@@ -137,8 +138,9 @@ bool References::summarizePointer(const Value &V, Pattern &Like,
     Owned.push_back(Root);
     return true;
   }
-  // Do not summarize yet if only one element points to the block: that element
-  // can own the block once no variable points to it.
+  // Do not summarize yet if only one element points to the block. Once no
+  // variable points to the block, that element can be summarized more precisely
+  // as the block's only owner.
   if (To.K == Node::Untyped || !Known.isAtMost(0, V.N) ||
       !Known.isAtMost(V.N, Ctx.maxObjectSize()) ||
       (IsBlock && (Refs.FromElements == Refs.Within ||

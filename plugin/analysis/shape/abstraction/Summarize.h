@@ -8,8 +8,10 @@
 
 namespace transver::shape {
 
-/// Counts the references to each node of a state, and uses them to decide which
-/// blocks a pattern can own. Changing the state invalidates the counts.
+/// Counts the pointers to each node of a state, and computes summaries
+/// (Pattern) of nodes. The counts determine which heap blocks have a single
+/// owner and can be included in the owner's summary. Changing the state
+/// invalidates the counts.
 class References {
 public:
   /// If KeepsViews is set, a string that is never deallocated
@@ -17,8 +19,9 @@ public:
   References(const State &S, ShapeContext &Ctx, bool KeepsViews = false);
 
   struct Count {
-    unsigned Within = 0;  ///< Pointers to the node or its subobjects.
-    unsigned AtFirst = 0; ///< Pointers to its start.
+    /// The number of pointers to the node or its subobjects.
+    unsigned Within = 0;
+    unsigned AtFirst = 0; ///< The number of pointers to the start of the node.
     unsigned AtLast = 0;  ///< Pointers to the last node of a list segment.
     /// The number of pointers in Within that are stored as data in array
     /// elements or in list or tree nodes.
@@ -27,9 +30,10 @@ public:
   };
   const Count &to(NodeId N) const { return Counts[N]; }
 
-  /// Returns a pattern for N, or nothing if there is none. No pointer may point
-  /// into N. If IsListNode is set, the links of the struct are omitted. Appends
-  /// the blocks that the pattern owns to Owned.
+  /// Returns a pattern that describes the node \p N, or std::nullopt if there
+  /// is none. No pointer may point into \p N. If \p IsListNode is set, the link
+  /// members of the struct are left unspecified. Appends to \p Owned the heap
+  /// blocks that only \p N points to, which become part of the pattern.
   std::optional<Pattern> summarize(NodeId N, bool IsListNode,
                                    std::vector<NodeId> &Owned) const;
 

@@ -67,7 +67,8 @@ bool ValueUses::decidesValue(const Expr *E) const {
   return false;
 }
 
-/// Computes FunctionInfo::Order.
+/// Returns the worklist priority of each location of \p C, as described at
+/// FunctionInfo::Order.
 static std::vector<unsigned>
 orderOf(const CFA &C, const std::map<LocationId, FunctionInfo::Loop> &Loops) {
   const size_t Count = C.Locations.size();
@@ -87,8 +88,8 @@ orderOf(const CFA &C, const std::map<LocationId, FunctionInfo::Loop> &Loops) {
       Stack.emplace_back(To, 0);
     }
   }
-  // Sort by the numbers of the enclosing loop heads, then by the location's own
-  // number.
+  // Sort the locations by the reverse postorder numbers of their enclosing loop
+  // heads, and then by their own numbers.
   std::vector<llvm::SmallVector<unsigned, 4>> Keys(Count);
   for (const auto &[Head, Each] : Loops)
     for (unsigned L : Each.Region.set_bits())
@@ -199,8 +200,8 @@ bool FunctionInfo::isInScope(unsigned Slot, const Stmt *S,
   return Begin <= Here->second.first && Here->second.first <= End;
 }
 
-/// Adds to Used the variables that S mentions, skipping operands that have
-/// their own edge.
+/// Adds to \p Used the variables that \p S mentions. Skips subexpressions that
+/// are evaluated by a separate CFA edge.
 void FunctionInfo::collectUses(const Stmt *S, bool IsOperation,
                                llvm::BitVector &Used) const {
   if (!S || (!IsOperation && Uses.hasEdge(S)))

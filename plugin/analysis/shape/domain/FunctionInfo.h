@@ -16,14 +16,14 @@
 
 namespace transver::shape {
 
-/// Determines which expressions have their own CFA edge, and which values are
-/// used.
+/// Determines which expressions of a function are evaluated by a separate CFA
+/// edge, and whether the value of an expression is used.
 class ValueUses {
 public:
   explicit ValueUses(const CFA &C);
 
-  /// Returns true if an edge evaluates E. Otherwise E is evaluated as part of
-  /// its user.
+  /// Returns true if a CFA edge evaluates \p E. Otherwise \p E is evaluated as
+  /// part of the operation that uses its value.
   bool hasEdge(const clang::Stmt *E) const { return Computed.count(E); }
   bool isUsed(const clang::Expr *E) const;
   /// Returns true if the value of an enclosing expression depends on the
@@ -38,7 +38,7 @@ private:
 
 class FunctionInfo {
 public:
-  /// F must have a body.
+  /// Computes the information for the function \p F, which must have a body.
   FunctionInfo(const clang::FunctionDecl &F, clang::ASTContext &Context);
 
   const clang::FunctionDecl &Function;
@@ -48,9 +48,10 @@ public:
 
   bool HasLabels = false, HasVLAs = false;
 
-  // Frame slots, in increasing order: variables and compound literals, the
-  // return value, variadic arguments, alloca blocks, ghosts for ranking
-  // functions, and values of expressions.
+  // The slot numbers of a stack frame. Variables and compound literals are
+  // numbered from 0. They are followed by the return value, the variadic
+  // arguments, the alloca blocks, the saved values of candidate ranking
+  // functions (Ghosts), and the values of subexpressions.
   static constexpr unsigned Result = 1 << 20, VarArgs = Result + 1,
                             Allocas = Result + 2, Ghosts = 2 << 20,
                             Values = 3 << 20;
@@ -60,8 +61,9 @@ public:
   const clang::VarDecl *variableAt(unsigned Slot) const {
     return Slot < Variables.size() ? Variables[Slot].Decl : nullptr;
   }
-  /// Returns the slot for the value of E or, with AsCondition, for its outcome
-  /// as a branch condition.
+  /// Returns the frame slot that holds the value of \p E. If \p AsCondition is
+  /// set, returns the slot that records which branch was taken on the condition
+  /// \p E.
   unsigned slotOf(const clang::Expr *E, bool AsCondition = false) const {
     return Values + 2 * Extents.lookup(E).first + AsCondition;
   }
@@ -70,8 +72,9 @@ public:
   bool isLive(unsigned Slot, LocationId At) const {
     return Slot >= Variables.size() || Live[At][Slot];
   }
-  /// Returns true if the variable is in scope within S or, with IsBefore, at
-  /// the head of the loop S.
+  /// Returns true if the variable in \p Slot is in scope inside the statement
+  /// \p S. If \p IsBefore is set, \p S is a loop, and the scope at its head is
+  /// tested instead.
   bool isInScope(unsigned Slot, const clang::Stmt *S, bool IsBefore) const;
   /// Returns true if the variable is assigned only constants.
   bool isFlag(unsigned Slot) const {
@@ -82,7 +85,8 @@ public:
     llvm::BitVector Region;    ///< The locations in the loop.
     llvm::BitVector Mentioned; ///< The variables that the loop mentions.
   };
-  std::map<LocationId, Loop> Loops; ///< Keyed by loop head.
+  /// The loops of the function, keyed by loop head.
+  std::map<LocationId, Loop> Loops;
   /// The integer literals used as array subscripts.
   llvm::SmallVector<uint64_t, 2> Indices;
   /// The worklist priority of each location, lowest first: reverse postorder,

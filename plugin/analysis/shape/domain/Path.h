@@ -34,8 +34,9 @@ public:
   /// Returns an arbitrary integer from Lo to Hi. Ends the path if there is
   /// none.
   LinearExpr between(const LinearExpr &Lo, const LinearExpr &Hi);
-  /// Return a lower bound and an upper bound of both operands, respectively.
-  /// The result is the exact minimum or maximum if their order is known.
+  /// These two functions return a value that is at most, or at least, both \p A
+  /// and \p B. If the order of \p A and \p B is known, the result is their
+  /// exact minimum or maximum.
   LinearExpr lowerBoundOf(const LinearExpr &A, const LinearExpr &B);
   LinearExpr upperBoundOf(const LinearExpr &A, const LinearExpr &B);
   /// Returns A / N, rounded down. N must be positive.
@@ -53,8 +54,8 @@ public:
   void end() { IsOver = true; }
   void reportAlarm(const llvm::Twine &Check, const llvm::Twine &Message);
   void giveUp(const llvm::Twine &Reason);
-  /// Gives up with the message Else unless Holds. Returns true if the path
-  /// continues.
+  /// Abandons the analysis with the message \p Else if \p Holds is false.
+  /// Returns true if execution of this path continues.
   bool require(bool Holds, const llvm::Twine &Else) {
     if (!Holds)
       giveUp(Else);

@@ -101,7 +101,9 @@ bool weaken(Interval &Old, Interval New, llvm::ArrayRef<Int> Thresholds) {
   return true;
 }
 
-/// Like weaken(), but ignores the pattern's parts and its bound.
+/// Weakens \p Old so that it also covers \p New, like weaken(), but leaves the
+/// nested patterns (Parts) and the symbolic bound (Bound) unchanged. Returns
+/// true if \p Old changed.
 static bool weakenShallow(Pattern &Old, const Pattern &New,
                           llvm::ArrayRef<Int> Thresholds) {
   bool HasChanged = joinSizeRelations(Old, New);
@@ -121,8 +123,9 @@ static bool weakenShallow(Pattern &Old, const Pattern &New,
   return HasChanged;
 }
 
-/// Returns the symbolic bound of P, or else a constant one if its intervals
-/// imply one.
+/// Returns the array length or maximum pointer offset that \p P specifies (see
+/// Pattern::Bound). If \p P has no symbolic bound, returns the constant that
+/// its intervals imply, if any.
 static std::optional<LinearExpr> boundOf(const Pattern &P) {
   if (!P.Bound && P.K == Pattern::Into)
     return P.Values.Hi;

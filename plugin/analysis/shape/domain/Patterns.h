@@ -12,7 +12,9 @@ namespace transver::shape {
 /// nothing if the type is unsupported.
 std::optional<Pattern> blankPattern(const clang::Type *T, bool IsZero,
                                     const ShapeContext &Ctx);
-/// Like blankPattern(), for an array whose length the caller fills in.
+/// Returns the pattern of an uninitialized or zeroed array of \p Element, or
+/// std::nullopt if the element type is unsupported. The caller must set the
+/// length.
 std::optional<Pattern> blankArrayPattern(const clang::Type *Element,
                                          bool IsZero, const ShapeContext &Ctx);
 
@@ -24,15 +26,17 @@ void appendKind(const Pattern &Of,
                 std::string &Key);
 bool isSameKind(const Pattern &A, const Pattern &B);
 
-/// Joins two patterns of the same state. Returns nothing if they are
-/// incompatible or the join would lose the ownership of a block.
+/// Returns a pattern that covers both \p A and \p B, which belong to the same
+/// state. Returns std::nullopt if they are incompatible, or if the result would
+/// lose track of a heap block that one of them owns.
 std::optional<Pattern> joinPatterns(const Pattern &A, const Pattern &B,
                                     const Polyhedron &Known);
 
-/// Weakens Old so that it also covers New, a pattern of the same kind in
-/// another state. Symbolic bounds are left to the caller: afterwards either
-/// both patterns have one or neither has. Intervals are widened if Thresholds
-/// is not empty. Returns true if Old changed.
+/// Weakens \p Old so that it also covers \p New, a pattern with the same
+/// structure in another state. Intervals are widened if \p Thresholds is not
+/// empty. The symbolic bounds (Pattern::Bound) are not joined; this function
+/// only ensures that either both patterns have a bound or neither has, so that
+/// the caller can join them. Returns true if \p Old changed.
 bool weaken(Pattern &Old, Pattern &New, llvm::ArrayRef<Int> Thresholds);
 /// Joins New into Old, with widening if Thresholds is not empty. Returns true
 /// if Old changed.

@@ -46,7 +46,8 @@ public:
   /// For each variable in All, whether it belongs to a library model.
   llvm::BitVector IsLibrary;
   std::optional<unsigned> slotOf(const clang::VarDecl &Static) const;
-  /// Returns the variables that F or its transitive callees refer to.
+  /// Returns the static variables that \p F or its transitive callees may refer
+  /// to.
   const Variables &namedBy(const clang::FunctionDecl &F);
 
 private:
@@ -84,12 +85,15 @@ public:
   /// The self-referential members of a struct, as field indices.
   struct Links {
     llvm::SmallVector<unsigned, 2> Forward;
-    std::optional<unsigned> Back; ///< Points to the predecessor or parent.
+    /// The member that points to the previous list node or the parent tree
+    /// node, if any.
+    std::optional<unsigned> Back;
     const clang::RecordDecl *Decl = nullptr;
   };
   const Links &linksOf(const clang::Type *Record);
-  /// Records that two nodes point to each other through these members, so that
-  /// one of the members is a back link.
+  /// Records that two structs of type \p Record point to each other through the
+  /// members \p One and \p Other. One of these members is from then on treated
+  /// as the link to the predecessor or parent.
   void recordBackLink(const clang::Type *Record, unsigned One, unsigned Other);
 
 private:
@@ -116,9 +120,9 @@ public:
                    const clang::ValueDecl *Name = nullptr) const;
   /// Returns the maximum size of an object in bytes.
   Int maxObjectSize() const { return Largest; }
-  /// Returns the maximum length of a list segment. For termination the limit
-  /// exceeds the range of every counter, so that memory exhaustion is not
-  /// mistaken for a bound on the iterations.
+  /// Returns the maximum length of a list segment. When termination is checked,
+  /// the maximum exceeds the range of every integer type, so that running out
+  /// of memory is not mistaken for a bound on the number of iterations.
   Int maxListLength() const {
     return Int(1) << (Opts.CheckTermination ? 76 : 57);
   }
@@ -127,16 +131,19 @@ public:
 
   /// The functions that were found to be recursive.
   llvm::DenseSet<const clang::FunctionDecl *> Recursive;
-  /// Set when the analysis discovers a recursive function or a back link, which
-  /// invalidates the states computed so far.
+  /// Set when the analysis must start over, because it has discovered that a
+  /// function is recursive or that a struct member links back to the previous
+  /// node. Either discovery invalidates the states computed so far.
   bool NeedsRestart = false;
-  /// 1 or 2. Level 2 keeps more states separate and delays widening.
+  /// The precision level, 1 or 2. Level 2 keeps more states separate and delays
+  /// widening.
   unsigned Precision = 1;
-  /// Unroll loops: do not fold, and keep states with different constants
-  /// separate. This is precise for loops with few iterations and gives up on
-  /// others.
+  /// Whether loops are unrolled: the heap is not abstracted, and states with
+  /// different constants are kept separate. This is precise for loops with few
+  /// iterations, but the analysis gives up on longer loops.
   bool Unrolls = false;
-  /// The remaining budget. Applying one operation to one state costs one step.
+  /// The number of steps that the analysis may still take. Applying one
+  /// operation to one state costs one step.
   size_t StepsLeft = 0;
   void spend(size_t Steps) {
     if (Steps > StepsLeft)

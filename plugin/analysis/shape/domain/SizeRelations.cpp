@@ -9,8 +9,9 @@ namespace {
 
 enum Extent { ArrayLength, InitializedLength, StringLength };
 
-/// Enumerates the size relations of the struct type T in the order in which
-/// patterns store them.
+/// Calls \p Visit for each combination of an array or pointer member of the
+/// struct type \p T, an integer member, and a kind of array length. The order
+/// is that of Pattern::SizeRelations.
 void forEachSizeRelation(
     const Type *T,
     llvm::function_ref<void(unsigned Array, unsigned Number, Extent)> Visit) {
@@ -32,8 +33,10 @@ void forEachSizeRelation(
   }
 }
 
-/// Keeps only small offsets, which are likely to be intended: `length <
-/// capacity`, but not `length < capacity + 1000`.
+/// Widens \p Off, the difference between an array length and an integer member,
+/// so that only bounds near zero remain. Such bounds are likely to be intended
+/// by the programmer: `length < capacity` is kept, but `length < capacity +
+/// 1000` is not.
 Interval rounded(Interval Off, Extent Which) {
   constexpr Int Near = 2;
   if (Off.isEmpty())
@@ -44,8 +47,9 @@ Interval rounded(Interval Off, Extent Which) {
               : std::max(Off.Hi, -Near)};
 }
 
-/// Returns the array that Member is or points to, node 0 for a null pointer,
-/// and otherwise nothing.
+/// Returns the array that the struct member \p Member is, or the heap array
+/// that it points to. Returns node 0 if the member is a null pointer, and
+/// std::nullopt in all other cases.
 std::optional<NodeId> arrayOf(const State &S, NodeId Member) {
   if (S[Member].isArray())
     return Member;
@@ -67,7 +71,8 @@ std::optional<LinearExpr> extentOf(const Node &Array, Extent Which) {
   return Which == InitializedLength ? Array.Elements.InitLength : Array.Length;
 }
 
-/// Returns the size relations implied by the intervals of the struct's members.
+/// Computes Pattern::SizeRelations for the struct pattern \p Record from the
+/// intervals of its members alone.
 std::vector<Interval> impliedSizeRelations(const Pattern &Record) {
   std::vector<Interval> SizeRelations;
   forEachSizeRelation(
@@ -104,7 +109,9 @@ std::vector<Interval> sizeRelationsOf(const State &S, NodeId Struct,
     const Value &Count = S[Obj.Members[Number]].V;
     const std::optional<LinearExpr> Result =
         Of ? extentOf(S[*Of], Which) : std::nullopt;
-    // The contents of a shared array may change while the struct is folded.
+    // If other pointers also point to the array, its contents may change while
+    // the struct is summarized. Only the relation to the array's length stays
+    // valid then.
     if (Result && Count.K == Value::Number &&
         (Which == ArrayLength || Parts[Array].K != Pattern::Into))
       SizeRelations.push_back(
@@ -132,7 +139,9 @@ void assumeSizeRelations(Path &Exec, NodeId Struct,
         if (!Result || Count.K != Value::Number || Off.isEmpty() ||
             Off == Interval())
           return;
-        // The initialized prefix is longer than the array's own pattern shows.
+        // The relation to the integer member shows that more elements are
+        // initialized than the pattern of the array alone implies. Extend the
+        // initialized prefix.
         if (Which == InitializedLength && *Of &&
             !Exec.numbers().isAtMost(Count.N + Off.Lo, *Result)) {
           Result = Exec.between(*Result, Exec.S[*Of].Length);

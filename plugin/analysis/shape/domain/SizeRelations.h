@@ -21,8 +21,9 @@ namespace transver::shape {
 /// patterns Parts.
 std::vector<Interval> sizeRelationsOf(const State &S, NodeId Struct,
                                       llvm::ArrayRef<Pattern> Parts);
-/// Assumes SizeRelations for Struct, which has just been materialized from a
-/// pattern.
+/// Adds to the path the constraints \p SizeRelations between the integer
+/// members and the array lengths of the node \p Struct, which has just been
+/// created from a pattern.
 void assumeSizeRelations(Path &Exec, NodeId Struct,
                          llvm::ArrayRef<Interval> SizeRelations);
 /// Joins the size relations of New into Old. Must be called before the parts of

@@ -58,8 +58,9 @@ NodeId State::rootOf(NodeId N) const {
 Value State::resolved(Value V) const {
   while (V.K == Value::Pointer && Nodes[V.To]->K == Node::Forwarding) {
     const Node &Alias = *Nodes[V.To];
-    // A forwarding node with a type replaces a list segment, whose last node
-    // forwards to Back. Other forwarding nodes preserve the pointer's offset.
+    // If the forwarding node has a type, it replaces a list segment: pointers
+    // to the first list node are redirected to V, and pointers to the last one
+    // to Back. Other forwarding nodes preserve the pointer's offset.
     if (Alias.T)
       V = V.N == AtLast ? Alias.Back : Alias.V;
     else if (Alias.V.K == Value::Pointer)

@@ -47,9 +47,10 @@ struct Value {
     /// cannot be dereferenced.
     Unknown,
     Number, ///< The integer N. The null pointer is 0.
-    /// If To is an array, points to element N. If it is a list segment, points
-    /// to its first or last node (N is AtFirst or AtLast). Otherwise points N
-    /// objects past To.
+    /// A pointer into the node To. If To is an array, N is the element index.
+    /// If To is a list segment, N is AtFirst or AtLast and selects the first or
+    /// last list node. Otherwise N is the offset from To, in multiples of its
+    /// size.
     Pointer,
     Function
   };
@@ -72,8 +73,8 @@ struct Value {
   }
 };
 
-/// The offsets of pointers into a list segment. The last node is the one that
-/// holds the outgoing link.
+/// The values of Value::N for pointers to the first and to the last node of a
+/// list segment. The last node is the one that holds the outgoing link.
 constexpr Int AtFirst = 0, AtLast = 1;
 /// The largest variable-length array or alloca, in bytes, that is assumed to
 /// fit on the stack.
@@ -115,7 +116,7 @@ struct Pattern {
     Link,     ///< A link between the nodes of a list segment.
     // Aggregates.
     Struct,       ///< A struct or union whose members match Parts.
-    NumericArray, ///< See Node::NumericArray.
+    NumericArray, ///< An array of integers or floating-point numbers.
     Array         ///< An array whose elements match Parts[0].
   };
   Kind K = Uninit;
@@ -126,19 +127,22 @@ struct Pattern {
   bool IsInitialized = false, IsString = false, IsStringInitialized = false;
   /// The storage of the block that the pointer owns.
   Storage Lifetime = Storage::Heap;
-  const clang::Type *T = nullptr; ///< See Node::T.
+  /// The type of the described objects; for an array, the element type.
+  const clang::Type *T = nullptr;
   NodeId To = 0;
   Interval Values = Interval::empty();
-  /// For an array: bounds of Node::Length and of the positions in Contents.
+  /// For an array: the intervals of its length, of the index of its first null
+  /// character, and of the index of a known null character (see Contents).
   Interval Length = Interval::empty(), FirstNul = Interval::empty(),
            KnownNul = Interval::empty();
-  /// For an array, the length if all summarized arrays have the same. For Into,
-  /// an upper bound of the offset.
+  /// For an array, the symbolic length, if all summarized arrays have the same
+  /// length. For a pointer of kind Into, a symbolic upper bound of the offset.
   std::optional<LinearExpr> Bound;
   std::vector<const clang::FunctionDecl *> Functions;
   std::vector<Pattern> Parts;
-  /// For a struct, see SizeRelations.h. If empty, only the relations implied by
-  /// Parts hold.
+  /// For a struct, bounds on the differences between the lengths of its arrays
+  /// and its integer members (see SizeRelations.h). If empty, only the bounds
+  /// implied by Parts hold.
   std::vector<Interval> SizeRelations;
 
   /// Returns true if the pattern owns heap blocks, which leak if it is
@@ -158,12 +162,14 @@ struct ArraySegment {
 /// indices.
 struct Contents {
   LinearExpr InitLength; ///< The length of the initialized prefix.
-  Interval Values = Interval::empty(); ///< Bounds the values in that prefix.
-  /// If set, this character array has its first null character at FirstNul, and
-  /// one at KnownNul >= FirstNul.
+  /// The range of the values in the initialized prefix.
+  Interval Values = Interval::empty();
+  /// Whether this is a character array that is known to contain a null
+  /// character. If so, FirstNul is the index of the first null character, and
+  /// KnownNul >= FirstNul is the index of some null character.
   bool IsString = false;
   LinearExpr FirstNul, KnownNul;
-  /// The literal that the array is, if any.
+  /// If the array is a string literal, that literal; otherwise null.
   const clang::StringLiteral *Literal = nullptr;
   /// Cached results of the latest operations. LastScan is a position and the
   /// first null character at or after it. LastAccess is a position and the
@@ -179,20 +185,27 @@ struct Node {
     Struct,       ///< A struct or union; uses Members.
     NumericArray, ///< An array of numbers; uses Length, Elements.
     Array,        ///< Any other array; uses Length, Segments.
-    Untyped, ///< Length bytes that have no type yet. V is 0 if they are zeroed.
-    /// A possibly empty list or tree of Length structs like Segments[0].Each.
-    /// One outgoing link has the value V; all others are null. If the structs
-    /// have back links, that of the first node has the value Back.
+    /// A block of Length bytes that has not been accessed with any type yet. V
+    /// is 0 if the bytes are zeroed.
+    Untyped,
+    /// A possibly empty list or tree of Length structs, each of which matches
+    /// the pattern Segments[0].Each. One link that leaves the segment has the
+    /// value V; all other such links are null. If the structs have links to
+    /// their predecessors, the predecessor link of the first struct has the
+    /// value Back.
     ListSegment,
-    /// A replaced node. Pointers to it denote V; those to the last node of a
-    /// replaced list segment denote Back.
+    /// A node that has been replaced. Pointers to this node are redirected to
+    /// V. If the node was a list segment, pointers to its last struct are
+    /// redirected to Back.
     Forwarding
   };
   Kind K = Invalid;
-  /// Meaningful only for a node without a parent.
+  /// The kind of storage of the object. Meaningful only for a complete object,
+  /// that is, a node without a parent.
   Storage Lifetime = Storage::Variable;
   bool IsReadOnly = false;
-  /// An Untyped node with this flag becomes an array even if it holds only one
+  /// Set for an Untyped block that is likely to be enlarged by realloc(). When
+  /// the block gets a type, it becomes an array even if it holds only one
   /// element.
   bool WillGrow = false;
   NodeId Parent = 0; ///< The enclosing struct or array, or 0.
@@ -228,10 +241,11 @@ struct Frame {
   std::optional<Value> take(unsigned Slot);
 };
 
-/// The first slot numbers of the groups in the ghost frame of a recursive call
-/// (LocalHeap.h). The frame holds the pointers into the callee's heap that the
-/// callers definitely have, then those that they may have, then the values of
-/// the symbols on entry.
+/// Slot numbers that divide the ghost frame of a recursive call (LocalHeap.h)
+/// into three groups. Slots below FirstMayHold hold the pointers into the
+/// callee's heap that the callers definitely have. Slots from FirstMayHold on
+/// hold the pointers that the callers may have. Slots from FirstSymbol on hold
+/// the values of the numeric symbols on entry.
 constexpr unsigned FirstMayHold = 1 << 9, FirstSymbol = 1 << 10;
 
 /// The memoized result of a nonlinear operation.
@@ -251,9 +265,9 @@ public:
   /// node.
   Node &edit(NodeId N) { return Nodes[N].edit(); }
   NodeId add(Node New);
-  /// Reuses the id N of a removed node.
+  /// Stores \p New under the id \p N, which must belong to a removed node.
   void put(NodeId N, Node New) { Nodes[N] = CopyOnWrite<Node>(std::move(New)); }
-  /// N must no longer be referenced.
+  /// Removes the node \p N, which must no longer be referenced.
   void remove(NodeId N) { Nodes[N] = {}; }
   bool has(NodeId N) const { return N < Nodes.size() && Nodes[N]; }
   NodeId end() const { return Nodes.size(); }
@@ -265,7 +279,8 @@ public:
   const Polyhedron &numbers() const { return *Numbers; }
   Polyhedron &editNumbers() { return Numbers.edit(); }
 
-  /// The latest nonlinear results, or null. Cleared by simplify().
+  /// A cache of the results of the latest nonlinear operations, such as
+  /// products of two variables. May be null. Cleared by simplify().
   CopyOnWrite<std::vector<NonlinearResult>> Recent;
 
   /// Returns the number of frames. Frame 0 holds the variables with static

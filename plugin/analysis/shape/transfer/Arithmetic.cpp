@@ -103,7 +103,8 @@ LinearExpr product(Path &Exec, const LinearExpr &A, const LinearExpr &B) {
         By > 1 && By <= 1024 && Scaled.isMultipleOf(By) && !Rest.isConstant() &&
         Rest.coefficientGCD() == 1)
       return product(Exec, product(Exec, Scaled.dividedBy(By), Rest), By);
-  // Exceeds every C type, but is far from overflowing Int.
+  // A limit for the bounds of the product. It exceeds the range of every
+  // supported integer type, but is far from overflowing Int.
   constexpr Int Huge = Int(1) << 68;
   Interval Bounds = Interval::empty();
   for (Int X : {One.Lo, One.Hi})

@@ -15,8 +15,8 @@
 
 namespace transver::shape {
 
-/// Returns an arbitrary value of the scalar type T, or of the bit-field Name if
-/// it is one.
+/// Returns an arbitrary value of the scalar type \p T. If \p Name is a
+/// bit-field, the value is restricted to the range of the bit-field.
 Value anyOf(Path &Exec, const clang::Type *T,
             const clang::ValueDecl *Name = nullptr);
 
@@ -35,8 +35,8 @@ LinearExpr compute(Path &Exec, clang::BinaryOperatorKind Op,
                    const LinearExpr &A, const LinearExpr &B,
                    const clang::Type *T);
 
-/// Returns the outcome of `Difference Op 0` on this path, splitting it if
-/// necessary.
+/// Returns whether the comparison `Difference Op 0` holds on this path. Splits
+/// the path if both outcomes are possible.
 bool decideComparison(Path &Exec, clang::BinaryOperatorKind Op,
                       const LinearExpr &Difference);
 

@@ -92,8 +92,9 @@ Value assignType(Path &Exec, Value Pointer, const Type *T) {
   return Alias.V = Value::pointer(New);
 }
 
-/// Returns the block with the given storage whose start Pointer points to.
-/// Otherwise gives up and returns 0.
+/// Returns the allocation whose start \p Pointer points to, which must have the
+/// kind of storage \p Lifetime. If there is no such allocation, abandons the
+/// analysis and returns 0.
 static NodeId blockAt(Path &Exec, Value Pointer, Storage Lifetime) {
   Pointer = dereference(Exec, std::move(Pointer));
   NodeId N = Pointer.To;
@@ -186,9 +187,12 @@ Value resize(Path &Exec, Value Pointer, const LinearExpr &Bytes) {
 
 namespace {
 
-/// The elements [From, To) of an array, or the whole of another node.
+/// The memory that a range of bytes covers: either the elements [From, To) of
+/// an array, or a whole object that is not an array.
 struct ElementRange {
-  NodeId Obj = 0; ///< 0 if the range is empty or the path is over.
+  /// The array or object. 0 if the range is empty or execution of the path has
+  /// ended.
+  NodeId Obj = 0;
   LinearExpr From, To;
   /// False if the bytes may cover only part of the last element.
   bool IsExact = true;
@@ -269,8 +273,8 @@ Pattern filled(const Type *T, Written Data, const ShapeContext &Ctx) {
   return Like;
 }
 
-/// Sets the bytes of a range to Data. If HasValue is false, the elements become
-/// uninitialized.
+/// Sets each byte of \p Span to a value that \p Data describes. If \p HasValue
+/// is false, the elements become uninitialized instead.
 void fill(Path &Exec, const ElementRange &Span, Written Data,
           bool HasValue = true) {
   const Node &Obj = Exec.S[Span.Obj];
@@ -303,8 +307,8 @@ void copyElements(Path &Exec, const ElementRange &To,
              KeepsZeros = Elements.IsString && Exec.S[To.Obj].T->isCharType(),
              IsAtFirst =
                  KeepsZeros && Known.isAtMost(From.From, Elements.FirstNul);
-  // The destination index of a copied null character, and whether it is the
-  // first one.
+  // Zero is the index in the destination of a null character that is known to
+  // be copied. IsFirst is true if no earlier copied character is null.
   std::optional<LinearExpr> Zero;
   bool IsFirst = false;
   const auto NoteNul = [&](const LinearExpr &At, bool Begins) {
@@ -343,7 +347,8 @@ void copyElements(Path &Exec, const ElementRange &To,
 void requireBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
                   bool IsRead) {
   Pointer = Exec.S.resolved(std::move(Pointer));
-  // A bounds check alone does not give the block a type.
+  // Only checking the bounds of an untyped block must not assign a type to the
+  // block.
   if (Pointer.K == Value::Pointer && Exec.S[Pointer.To].K == Node::Untyped &&
       !IsRead && Exec.numbers().isAtMost(Bytes, Exec.S[Pointer.To].Length))
     return;
@@ -370,7 +375,8 @@ void fillBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
 }
 
 void copyBytes(Path &Exec, Value To, Value From, const LinearExpr &Bytes) {
-  // Materializing the destination does not invalidate the nodes of the source.
+  // Resolving the destination may unfold list segments, but this does not
+  // invalidate the source nodes that are resolved first.
   const ElementRange Source = elementRangeAt(Exec, std::move(From), Bytes);
   if (!Source.Obj)
     return;

@@ -14,8 +14,8 @@ namespace transver::shape {
 
 static bool hasOtherName(const FunctionDecl &F) {
   return llvm::any_of(F.redecls(), [&](const FunctionDecl *Each) {
-    // Allow labels that contain the name: glibc redirects `scanf` to
-    // `__isoc99_scanf`.
+    // Allow an assembler label that contains the function's name, because glibc
+    // uses such labels to redirect, for example, `scanf` to `__isoc99_scanf`.
     const auto *Label = Each->getAttr<AsmLabelAttr>();
     return Each->hasAttr<AliasAttr>() || Each->isMultiVersion() ||
            (Label &&
@@ -23,8 +23,9 @@ static bool hasOtherName(const FunctionDecl &F) {
   });
 }
 
-/// Returns true if the program defines F, but a library model, an automaton or
-/// the compiler assumes the standard meaning of its name.
+/// Returns true if the program's own definition of \p F has the name of a
+/// library function, and a library model, a property automaton or the compiler
+/// assumes that this name has its standard meaning.
 static bool shadowsLibraryFunction(const FunctionDecl &F, const CallExpr &Call,
                                    const FunctionInfo &Caller) {
   const StringRef Name = F.getName();
@@ -45,9 +46,11 @@ static bool isVaList(QualType T, const ASTContext &Context) {
   return false;
 }
 
-/// Returns true if the model of F, which has no contract, is insufficient: F
-/// may read strings through variadic arguments, or invalidate the assumptions
-/// of the stream contracts.
+/// Returns true if executing the library model of \p F would miss some behavior
+/// of \p Call. Applies only to functions without a contract
+/// (utils/models/contracts). For example, \p F may read strings through
+/// variadic arguments, or invalidate the assumptions that the contracts of the
+/// stream functions make.
 static bool isModelIncomplete(const FunctionDecl &F, const CallExpr &Call) {
   if (isOpaque(F) || has(F, Trait::RewindsInput))
     return true;

@@ -63,8 +63,9 @@ Value read(Path &Exec, const Value &At, QualType T) {
   return anyOf(Exec, canonicalType(T));
 }
 
-/// Returns the outcome of the condition E from the branches taken. Decomposes E
-/// in the same way as the CFA builder.
+/// Returns the truth value of the condition \p E, as determined by the branches
+/// that this path has already taken. Decomposes \p E in the same way as the CFA
+/// builder.
 bool outcomeOf(Path &Exec, const Expr *E) {
   E = stripConditionCasts(E);
   if (const auto *U = dyn_cast<UnaryOperator>(E);
@@ -330,8 +331,9 @@ Value evaluate(Path &Exec, const Expr *E) {
   case Stmt::StmtExprClass: {
     const auto *Last =
         dyn_cast_or_null<Expr>(cast<StmtExpr>(E)->getSubStmt()->body_back());
-    // A result without its own edge would be evaluated after its variables have
-    // gone out of scope.
+    // A statement expression that yields a struct is unsupported. Its result
+    // has no CFA edge of its own, and so would be evaluated after the variables
+    // of the statement expression have gone out of scope.
     return Last && !E->getType()->isRecordType() ? consumeValue(Exec, Last)
                                                  : unsupported(Exec, *E);
   }

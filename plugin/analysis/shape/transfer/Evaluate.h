@@ -17,8 +17,9 @@ namespace transver::shape {
 /// Executes E, an edge of the innermost function that is not a call.
 void execute(Path &Exec, const Edge &E);
 
-/// Returns the value of E, which is an operand of the current operation or a
-/// constant initializer. Consumes the slot of E if it has one.
+/// Returns the value of \p E, which is an operand of the current operation or a
+/// constant initializer. If an earlier CFA edge has stored the value in a frame
+/// slot, removes the value from that slot.
 Value consumeValue(Path &Exec, const clang::Expr *E);
 /// Stores V as the value of E, unless that value is unused.
 void produceValue(Path &Exec, const clang::Expr *E, Value V);

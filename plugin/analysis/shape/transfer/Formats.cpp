@@ -68,7 +68,8 @@ public:
 
   bool addConversion(const analyze_printf::PrintfSpecifier &Spec,
                      StringRef Spelling) {
-    // Clang also accepts the extensions of other C libraries.
+    // Clang's format parser also accepts the extensions of various C libraries,
+    // so check the conversion against the supported syntax.
     static const llvm::Regex OfC(
         "^%(%|[-+ #0']*([0-9]{0,7}|\\*)(\\.([0-9]{0,7}|\\*))?"
         "((hh|h|l|ll|j|z|t)?[diouxX]|[lL]?[aAeEfFgG]|[csp]))$");
@@ -94,8 +95,10 @@ private:
   static constexpr char Unsupported[] =
       "unsupported: conversion specifier in a format string";
 
-  /// Returns the next argument. Gives up unless it has the expected class:
-  /// integers and floating-point values are passed in different registers.
+  /// Returns the next variadic argument. Abandons the analysis unless the
+  /// argument is a floating-point value exactly if \p IsFloating is set,
+  /// because integers and floating-point values are passed in different
+  /// registers.
   Node argument(bool IsFloating) {
     const Node Obj = Exec.S[takeArgument(Exec, Next)];
     Exec.require(Obj.K == Node::Cell &&

@@ -160,7 +160,8 @@ NodeId clone(Path &Exec, NodeId N, NodeId Parent) {
   return Obj;
 }
 
-/// Like assign(), but does not affect the objects that enclose To.
+/// Moves the contents of the object \p From into \p To. Unlike assign(), does
+/// not invalidate the other members of unions that enclose \p To.
 static void moveContents(Path &Exec, NodeId To, NodeId From) {
   const Node New = Exec.S[From];
   if (New.K == Node::Struct) {
@@ -221,8 +222,9 @@ Node &prepareWrite(Path &Exec, NodeId N) {
 // Dereferencing
 //===----------------------------------------------------------------------===//
 
-/// Returns true if it matters which link of the tree segment C is the outgoing
-/// one.
+/// Returns true if the tree segment \p C has a non-null outgoing link, or if
+/// some pointer points to the node that holds that link. Only then does it
+/// matter which subtree contains the outgoing link.
 static bool hasOutgoingLink(const State &S, NodeId C) {
   bool Has = !S.resolved(S[C].V).isNull();
   const auto Look = [&](const Value &V) {
@@ -237,8 +239,9 @@ static bool hasOutgoingLink(const State &S, NodeId C) {
   return Has;
 }
 
-/// Materializes the first or last node of the list segment C, or removes the
-/// segment on the path on which it is empty.
+/// Splits the first node, or the last node if \p IsLast is set, off the list
+/// segment \p C and represents it as a separate struct. On the path on which
+/// the segment is empty, removes the segment instead.
 static void unfold(Path &Exec, NodeId C, bool IsLast) {
   const Node Old = Exec.S[C];
   const auto Become = [&](Value First, Value Last) {
@@ -250,7 +253,8 @@ static void unfold(Path &Exec, NodeId C, bool IsLast) {
   };
   if (Exec.decideAtMost(Old.Length, 0)) {
     const Value Out = Exec.S.resolved(Old.V), Back = Exec.S.resolved(Old.Back);
-    // A cyclic list is not empty.
+    // A segment that links to itself is a cyclic list and cannot be empty, so
+    // this path is infeasible.
     if (Out.isAt(C, AtFirst) || Back.isAt(C, AtLast) ||
         (Out.isAt(C, AtLast) && Back.isAt(C, AtFirst))) {
       Exec.end();
@@ -387,7 +391,8 @@ Value load(Path &Exec, const Value &Pointer, const Type *T) {
   if (From.K == Node::Struct)
     return requireCopyable(Exec, T) ? Value::pointer(clone(Exec, At.To))
                                     : Value::any();
-  // A cell with this storage is errno, whose value is arbitrary at each read.
+  // The only scalar with Storage::Immortal is errno, whose value is arbitrary
+  // at each read.
   if (From.K == Node::Cell && From.Lifetime == Storage::Immortal)
     return anyOf(Exec, T);
   const ValueDecl *const Name = From.K == Node::Cell ? From.Name : nullptr;

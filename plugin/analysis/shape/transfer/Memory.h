@@ -28,22 +28,27 @@ NodeId makeBlank(Path &Exec, const clang::Type *T, bool IsZero,
                  const clang::ValueDecl *Name = nullptr);
 NodeId makeArray(Path &Exec, const clang::Type *Element,
                  const LinearExpr &Length, bool IsZero);
-/// Copies the object N. Ownership of the blocks that N's patterns own moves to
-/// the copy.
+/// Returns a copy of the object \p N. If summarized array elements in \p N own
+/// heap blocks, the ownership moves to the copy, and the pointers in \p N
+/// become unknown.
 NodeId clone(Path &Exec, NodeId N, NodeId Parent = 0);
 /// Moves the contents of From into To, which has the same type, and ends the
 /// lifetime of From.
 void assign(Path &Exec, NodeId To, NodeId From);
 /// Ends the lifetime of N and its subobjects.
 void kill(Path &Exec, NodeId N);
-/// Returns N for writing. Gives up if it is read-only, and makes the other
-/// members of enclosing unions uninitialized.
+/// Returns the node \p N for modification. Abandons the analysis if the object
+/// is read-only. If \p N lies in a union, makes the other members of the union
+/// uninitialized.
 Node &prepareWrite(Path &Exec, NodeId N);
 
-/// Resolves V and unfolds list segments until it no longer points into one.
+/// Returns the value \p V, redirected past replaced nodes. If \p V points into
+/// a list segment, first splits the target off the segment, so that the result
+/// never points to a summary.
 Value focus(Path &Exec, Value V);
-/// Like focus(), but gives up unless the pointer has a live target. The result
-/// points to node 0 if the path is over.
+/// Returns \p Pointer with its target represented as a separate node, like
+/// focus(). Abandons the analysis unless the target is a live object. If
+/// execution of the path has ended, the result points to node 0.
 Value dereference(Path &Exec, Value Pointer);
 /// Returns a pointer to the object of type T at Pointer: a node, or an element
 /// of a NumericArray.
@@ -69,7 +74,8 @@ bool decideSame(Path &Exec, Value A, Value B);
 
 //===-- Array segments (ArraySegments.cpp) --------------------------------===//
 
-/// Materializes the element at Index, which must be in bounds.
+/// Splits the element of \p Array at \p Index off its segment and returns the
+/// element's node. \p Index must be in bounds.
 NodeId focusElement(Path &Exec, NodeId Array, const LinearExpr &Index);
 /// Makes Index a segment boundary and returns the number of segments before it.
 /// Index must be at most the array's length.
@@ -86,7 +92,8 @@ void replaceSegments(Path &Exec, NodeId Array, const LinearExpr &From,
 /// Ends the lifetime of the elements in the segments [Begin, End), and reports
 /// a leak if their patterns own blocks.
 void killSegments(Path &Exec, NodeId Array, size_t Begin, size_t End);
-/// Replaces the owning pointers in P with unknown values.
+/// Replaces each pointer in the pattern \p P that owns a heap block or a list
+/// with an unknown value.
 void disown(Pattern &P);
 
 //===-- Arrays of numbers, and strings (Strings.cpp) ----------------------===//
@@ -114,8 +121,9 @@ void initFromLiteral(Path &Exec, NodeId Array,
 /// Creates a string of arbitrary length up to Max that is never deallocated
 /// (Storage::Immortal).
 Value makeImmortalString(Path &Exec, Int Max, bool IsReadOnly);
-/// Forgets the lengths of all strings with Storage::Immortal, other than
-/// literals and Except, since they may alias a string that was written to.
+/// Forgets the lengths of all strings that are never deallocated
+/// (Storage::Immortal), except for string literals and the node \p Except.
+/// Needed after a write to one such string, since the others may alias it.
 void forgetImmortalStrings(Path &Exec, NodeId Except = 0);
 
 //===-- Blocks and bytes (Blocks.cpp) -------------------------------------===//

@@ -85,8 +85,9 @@ static bool usesMemory(const Stmt *S) {
                llvm::any_of(S->children(), usesMemory));
 }
 
-/// Binds Slot to the object New, which was initialized with Init. If the slot
-/// already has an object, moves the contents there instead.
+/// Makes \p New, which was initialized with \p Init, the object of the variable
+/// in \p Slot, and returns a pointer to the variable. If the variable already
+/// has an object, moves the contents of \p New into that object instead.
 static Value bind(Path &Exec, unsigned Slot, NodeId New,
                   const Expr *Init = nullptr) {
   const Value *Old = Exec.S.top().find(Slot);
@@ -121,7 +122,8 @@ Value objectOf(Path &Exec, const VarDecl &V) {
   if (!Exec.require(Slot && !V.hasGlobalStorage(),
                     "no definition or model of '" + V.getName() + "'"))
     return Value::any();
-  // The variable was dropped as dead, or a jump bypassed its declaration.
+  // The variable has no object, because it was dropped from the state as dead
+  // or a jump bypassed its declaration. Create an uninitialized one.
   return bind(Exec, *Slot, makeInitialized(Exec, V.getType(), nullptr, &V));
 }
 
@@ -173,8 +175,9 @@ void declare(Path &Exec, const VarDecl &V) {
   }
   const Type *const Element = canonicalType(Varies->getElementType());
   const int64_t Size = Exec.Ctx.sizeOf(Element);
-  // The length in a typedef was evaluated earlier, and a backward jump would
-  // end the array's lifetime. Neither is modeled.
+  // Reject two cases that are not modeled: an array type from a typedef, whose
+  // length was evaluated earlier, and a function with labels, in which a
+  // backward jump could end the array's lifetime.
   if (!Exec.require(Size && !V.getInit() && !Exec.S.top().Func->HasLabels &&
                         isa<VariableArrayType>(V.getType().IgnoreParens()),
                     "unsupported use of a variable-size type"))

@@ -25,7 +25,8 @@ struct PrimitiveCall {
 
 Value allocateOnStack(const PrimitiveCall &C) {
   Path &Exec = C.Exec;
-  // Leaving the scope of a variable-length array would also release the block.
+  // In compiled code, leaving the scope of a variable-length array also
+  // releases the alloca blocks created in that scope. This is not modeled.
   if (!Exec.require(
           !Exec.S.top().Func->HasVLAs,
           "unsupported: alloca in a function with a variable-length array") ||

@@ -13,8 +13,8 @@
 
 namespace transver::shape {
 
-/// Returns true if F is a primitive. Other functions are analyzed through their
-/// bodies.
+/// Returns true if \p F is a primitive, that is, a function that the analysis
+/// implements itself. Other functions are analyzed by executing their bodies.
 bool isPrimitive(const clang::FunctionDecl &F);
 /// Executes a call of the primitive F and returns its result.
 Value callPrimitive(Path &Exec, const clang::FunctionDecl &F,
@@ -25,8 +25,8 @@ Value callPrimitive(Path &Exec, const clang::FunctionDecl &F,
 // pointer in a `va_list` points to that node, and its offset is the index of
 // the next argument.
 
-/// Returns the cell that holds that pointer in the `va_list` List, or 0 if the
-/// path is over.
+/// Returns the node of the pointer inside the `va_list` \p List that refers to
+/// the next variadic argument. Returns 0 if execution of the path has ended.
 NodeId vaListCell(Path &Exec, Value List);
 /// Implements `va_arg`.
 Value nextArgument(Path &Exec, Value List, const clang::Type *T);

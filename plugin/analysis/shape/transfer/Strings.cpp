@@ -148,8 +148,8 @@ void writeElements(Path &Exec, NodeId Array, const LinearExpr &From,
   }
   if (Old.Lifetime == Storage::Immortal)
     Elements.KnownNul = Old.Elements.KnownNul;
-  // Do not track the range of a string's characters, which would take extra
-  // iterations to stabilize.
+  // Do not track the range of values in an array of plain `char`, because the
+  // range would take extra fixpoint iterations to stabilize.
   const bool IsAll = Data.IsSure && From == 0 &&
                      Exec.numbers().isAtMost(Elements.InitLength, To);
   Elements.Values = isPlainChar(Old.T) ? Interval()
