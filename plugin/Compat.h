@@ -68,8 +68,9 @@ using Redirection = llvm::Optional<llvm::StringRef>;
 /// struct (see support/Temporaries.h).
 constexpr bool MakesTemporaries = CLANG_VERSION_MAJOR >= 22;
 
-/// Names the construct that Tok introduces if the printer cannot reproduce it
-/// (`#embed`, `_Defer`). Returns null for all other tokens.
+/// If \p Tok introduces a construct that cannot be printed back as C source
+/// (`#embed`, `_Defer`), returns the name of that construct for a diagnostic.
+/// Returns null for all other tokens.
 inline const char *describeUnprintableToken(const clang::Token &Tok) {
 #if CLANG_VERSION_MAJOR >= 22
   if (Tok.is(clang::tok::kw__Defer))
@@ -98,8 +99,9 @@ inline void announceFile(clang::PPCallbacks &Callbacks,
 #endif
 }
 
-/// Observes the directives that cannot be printed as tokens: an inclusion that
-/// imports a module, and `#embed`. The token watcher sees neither.
+/// Preprocessor callbacks for the two directives that cannot be printed as
+/// tokens: an `#include` that imports a module, and `#embed`. The
+/// preprocessor's token watcher is not notified of either.
 class DirectiveCallbacks : public clang::PPCallbacks {
 public:
   virtual void importedModule(clang::SourceLocation Hash) = 0;
@@ -231,7 +233,8 @@ inline clang::QualType typeOf(const clang::TagDecl &Tag,
 #endif
 }
 
-/// Makes PP expand macros in a preprocessed file, too.
+/// Enables macro expansion in \p PP even if the input is already preprocessed.
+/// Clang 22 disables expansion for such input by default.
 template <typename Preprocessor>
 void expandMacros([[maybe_unused]] Preprocessor &PP) {
 #if CLANG_VERSION_MAJOR >= 22
@@ -298,8 +301,10 @@ nestedCompiler(Compiler &Outer,
   return Nested;
 }
 
-/// Registers Add as a pass builder callback. Add must also be the argument of
-/// the library's single use of TRANSVER_OFFER_PASSES.
+/// Registers \p Add as a callback that adds passes to LLVM's pass builder. The
+/// plugin must also invoke the macro TRANSVER_OFFER_PASSES exactly once, with
+/// the same function, because Clang before version 18 accepts passes only from
+/// a pass plugin.
 template <typename Builder>
 void addPasses(clang::CodeGenOptions &Opts, void (*Add)(Builder &)) {
 #if CLANG_VERSION_MAJOR >= 18

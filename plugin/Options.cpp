@@ -40,8 +40,8 @@ struct OptionReader {
                 "' and '" + Value + "'");
   }
 
-  /// Parses one of the Values `a|b|c`, which are in the order of T's
-  /// enumerators.
+  /// Parses the value of an option that has a fixed set of choices. \p Values
+  /// lists the choices as `a|b|c`, in the order of the enumerators of T.
   template <typename T> bool choice(StringRef Values, T &Result) {
     if (const int Place = indexOfChoice(Values, Value); Place >= 0)
       return Result = T(Place), checkUnique();
@@ -83,7 +83,8 @@ struct OptionReader {
 // Parsers for the CUSTOM options of Options.def
 //===----------------------------------------------------------------------===//
 
-/// Ignores duplicates, since build flags often name a property more than once.
+/// Adds a property or an automaton file to \p Opts. Ignores duplicates, since
+/// build flags often name a property more than once.
 bool addAutomaton(bool IsFile, StringRef Name, Options &Opts) {
   if (llvm::none_of(Opts.Automata, [&](const Options::Source &S) {
         return S.IsFile == IsFile &&
@@ -289,8 +290,8 @@ bool finish(const OptionReader &Last, Options &Opts) {
   if (Opts.Emit == EmitKind::Object && !Opts.ProfileGiven)
     Opts.Prof = Profile::Native;
   Opts.Avoids |= getProfileInfo(Opts.Prof).Avoids;
-  // Sequentializing threads requires explicit exit handlers, because they run
-  // in the exiting thread.
+  // When threads are sequentialized, exit handlers must be turned into explicit
+  // calls too, because they run in the thread that calls exit().
   if (Opts.Avoids & AvoidThreads)
     Opts.Avoids |= AvoidExitHandlers;
   if (Opts.Avoids & AvoidLineMarkers)
@@ -315,7 +316,7 @@ std::vector<std::string> propertyDirectories() {
     if (llvm::sys::fs::real_path(Info.dli_fname, Plugin))
       Plugin = Info.dli_fname;
   std::vector<std::string> Directories = automataDirectories(Plugin);
-  // An empty name would be the working directory.
+  // Drop empty directory names, which would denote the working directory.
   llvm::erase_if(Directories, [](const std::string &F) { return F.empty(); });
   return Directories;
 }

@@ -46,14 +46,21 @@ enum class ReducerKind {
 
 /// How loops are abstracted (induction/LoopAbstraction.h).
 enum class LoopAbstractionKind {
-  None,         ///< loops are unchanged
-  Induction,    ///< one iteration from an arbitrary state, for any verifier
+  None, ///< loops are unchanged
+  /// Each loop is replaced by one iteration from an arbitrary state. The output
+  /// is plain C, which any verifier can check.
+  Induction,
   /// Like Induction, but with placeholders for the driver to fill with inferred
   /// invariants (sketch/Sketch.h).
   Search,
-  Exact,        ///< like Search, but tracks arrays and keeps short loops
-  RecurrentSet, ///< Placeholders for a proof of non-termination.
-  Plain         ///< loops are unchanged and nothing is woven; CBMC unwinds them
+  /// Like Search, but also tracks the contents of arrays and leaves loops with
+  /// few iterations unchanged.
+  Exact,
+  /// Each loop gets placeholders for a recurrent set, which proves
+  /// non-termination.
+  RecurrentSet,
+  /// Loops are left for CBMC to unwind, and no automaton is woven.
+  Plain
 };
 
 /// The properties that the shape analysis checks when it runs instead of a
@@ -64,7 +71,8 @@ enum class ShapesKind { None, Safety, All };
 /// (weave/ModelBounds.h).
 enum class BoundsKind { Open, Pass, Error };
 
-/// How the residual program ends a path that the condition covers.
+/// How the residual program ends an execution that the condition automaton
+/// marks as already verified.
 enum class CutKind { Assume, Abort, Exit };
 
 struct Outline;
@@ -76,7 +84,8 @@ struct Covered {
   std::string File;
   /// base=FILE: omit the executions shared with this earlier version.
   std::string Base;
-  /// The CFAs of Base; set by readBase().
+  /// The control-flow automata of the earlier version, as computed by
+  /// readBase().
   std::shared_ptr<const Outline> BaseOutline;
   /// part=I/N: split the executions into N parts and keep only part I.
   unsigned Part = 0, Parts = 0;
@@ -98,7 +107,8 @@ constexpr int indexOfChoice(std::string_view Values, std::string_view Value) {
 }
 
 struct Options {
-  // Options that map directly to one field.
+  // Fields generated from Options.def, one for each option that needs no custom
+  // parser.
 #define CHOICE(TYPE, FIELD, W, VALUES, DEFAULT, FOR, HELP)                     \
   static_assert(indexOfChoice(VALUES, DEFAULT) >= 0);                          \
   TYPE FIELD = TYPE(indexOfChoice(VALUES, DEFAULT));
@@ -110,7 +120,9 @@ struct Options {
 
   // Options with a custom parser.
   struct Source {
-    bool IsFile = false; ///< an automaton file, not a built-in property
+    /// True if Name is the path of an automaton file, false if it is the name
+    /// of a built-in property.
+    bool IsFile = false;
     std::string Name;
   };
   std::vector<Source> Automata;
@@ -120,28 +132,32 @@ struct Options {
   DumpKind DumpProduct = DumpKind::None;
   Profile Prof = Profile::SvComp;
   bool ProfileGiven = false;
-  /// The constructs to eliminate (bits of Avoided), from avoid= and from the
-  /// profile.
+  /// The C constructs to eliminate from the output, as a bit mask of Avoided
+  /// values. Combines the option avoid= with the output profile.
   unsigned Avoids = 0;
   /// explain=yes: pass the reason for a violation to the runtime library.
   bool Explain = false;
-  /// explain=branches: in addition, TELL on a branch reports the outcome of the
-  /// statement's whole condition. Subconditions that do not decide the outcome
+  /// explain=branches: like explain=yes. In addition, when an automaton calls
+  /// the built-in function TELL on a branch, the outcome of the statement's
+  /// whole condition is reported. Subconditions that do not decide the outcome
   /// are not reported.
   bool ExplainBranches = false;
   std::string Loops; ///< loops=function:NAME|line:N; empty for all loops
-  /// Suppressions from ignore= and from comments in the program.
+  /// Rules that suppress the checks of a property in parts of the program. They
+  /// come from the option ignore= and from comments in the program.
   std::vector<Ignored> IgnoreRules;
-  /// The preconditions from requires= and from comments.
+  /// The function preconditions that the user has stated, with the option
+  /// requires= or in comments in the program.
   std::vector<StatedPrecondition> Preconditions;
-  /// if not empty, generate the residual program
+  /// The executions to omit from the program. If this is not empty, the plugin
+  /// generates the residual program, which has only the other executions.
   Covered Condition;
 
   // Settings that come from the compiler or from an earlier stage.
   /// Set by `-w`, which Clang does not apply to a plugin's diagnostics.
   bool IsQuiet = false;
-  /// The input of the second stage, which transforms the instrumented program
-  /// again (Stages.h).
+  /// Information that the first stage, which weaves the automata, passes to the
+  /// second stage, which transforms the instrumented program again (Stages.h).
   struct {
     bool ChecksReachability = false, ChecksTermination = true;
     Liveness Waiting;
@@ -160,7 +176,8 @@ struct Options {
     return DumpCfa != DumpKind::None || DumpAutomaton != DumpKind::None ||
            !DumpAnalysis.empty() || isReducerDump() || !Findings.empty();
   }
-  /// Returns true if a requested dump needs both the condition and the program.
+  /// Returns true if the user asked for a dump of the condition automaton or of
+  /// its product with the program. The reducer produces both dumps.
   bool isReducerDump() const {
     return DumpCondition != DumpKind::None || DumpProduct != DumpKind::None;
   }

@@ -62,8 +62,9 @@ bool isDriversTemporary(StringRef Path, StringRef Stem) {
   return Digits.size() == 6 && llvm::all_of(Digits, llvm::isHexDigit);
 }
 
-/// Returns the default output path: next to the object file, with the names of
-/// the automata before `.c`.
+/// Returns the output path to use if the user gave none. The file is placed
+/// next to the object file, and its name includes the names of the automata, as
+/// in `prog.no-overflow.c`.
 std::string defaultOutput(const CompilerInstance &CI, const Options &Opts,
                           StringRef Input) {
   SmallString<128> Path(CI.getFrontendOpts().OutputFile);
@@ -85,8 +86,9 @@ std::string defaultOutput(const CompilerInstance &CI, const Options &Opts,
   return (Path + ".c").str();
 }
 
-/// Records a compiler's first error and its presumed location. The plugin's own
-/// diagnostics are forwarded to Others.
+/// A diagnostic consumer that records the first compile error and its presumed
+/// location. The plugin's own diagnostics are instead forwarded to the consumer
+/// \c Others.
 struct FirstError : DiagnosticConsumer {
   FirstError(DiagnosticConsumer &Others, const char *Builtins)
       : Others(Others), Builtins(Builtins) {}
@@ -110,7 +112,8 @@ struct FirstError : DiagnosticConsumer {
   }
 
   DiagnosticConsumer &Others;
-  /// The name prefix of the verifier's built-ins, which may be undeclared.
+  /// The name prefix of the verifier's built-in functions, or null. Errors
+  /// about undeclared names with this prefix are ignored.
   const char *Builtins;
   SmallString<128> Message;
   std::string File;
@@ -132,7 +135,8 @@ struct FactsConsumer : ASTConsumer {
   std::optional<reported::ProgramFacts> *Facts;
 };
 
-/// Records one parse and transforms the result.
+/// The AST consumer that records the tokens of a translation unit while it is
+/// parsed, then transforms the unit and writes the output.
 class Consumer : public ASTConsumer {
 public:
   Consumer(CompilerInstance &CI, Options Opts,
@@ -207,9 +211,10 @@ private:
           "the second transformation stage failed on the instrumented program");
   }
 
-  /// Lowers New for its profile and checks that the result parses, unless it is
-  /// about to be parsed anyway. If it does not, either reports an error or
-  /// replaces New with the unchanged unit.
+  /// Lowers the transformed program \p New for the output profile and checks
+  /// that the result compiles, unless a later step parses it anyway. If the
+  /// result does not compile, either reports an error or falls back to the
+  /// untransformed program.
   bool writeChecked(ASTContext &Context, Transformed &New) {
     FirstError Found(*CI.getDiagnostics().getClient(),
                      getProfileInfo(Opts.Prof).Syntax.Builtins);
@@ -219,8 +224,9 @@ private:
            fallBack(Context, New);
   }
 
-  /// Parses the output if it has to be checked or its facts are needed. Returns
-  /// false if it has to be checked and does not compile.
+  /// Parses the output program if it must be checked for compile errors, or if
+  /// the report needs facts about it. Returns false if the check is required
+  /// and the program does not compile.
   bool verify(const Transformed &New, FirstError &Found) {
     const bool IsC = !Opts.isDump() && Opts.Shapes == ShapesKind::None &&
                      (Opts.LoopAbstraction == LoopAbstractionKind::None ||
@@ -245,14 +251,16 @@ private:
     return !MustCheck;
   }
 
-  /// Whether this is the last stage of a transformation with a report.
+  /// Returns true if program facts must be added to the report, which is the
+  /// case if there is a report and no further stage follows.
   bool needsFacts(const Transformed &New) const {
     return !New.Report.empty() && !Automata->Then;
   }
 
-  /// Adds the program facts to \p Report. They describe the output, since
-  /// weaving adds features and lowering removes some. If the output is not C,
-  /// they describe the input \p Context.
+  /// Adds the program facts to \p Report. The facts describe the output
+  /// program, since weaving adds language features and lowering removes some.
+  /// If the output is not valid C, they describe the input program, whose AST
+  /// is \p Context.
   void addFacts(ASTContext &Context, std::string &Report) {
     reported::Report R = cantFail(reported::parse(Report));
     const reported::ProgramFacts InputFacts = collectProgramFacts(Context);
@@ -264,7 +272,9 @@ private:
     Report = R.Unlowered || R.Induction ? printSorted(R) : print(R);
   }
 
-  /// Reports an error in the output. Returns true if it was only a warning.
+  /// Reports that the generated program does not compile. Returns true if this
+  /// was reported only as a warning, in which case the caller writes the
+  /// untransformed program instead.
   bool reportOutputError(const FirstError &Found) {
     // With emit=object, compileTransformed() handles the fallback.
     const bool FallsBack = Opts.FallsBack && !Result;
@@ -284,9 +294,11 @@ private:
     return FallsBack;
   }
 
-  /// Replaces New with the unchanged unit.
+  /// Replaces the transformed program \p New with the untransformed translation
+  /// unit.
   bool fallBack(ASTContext &Context, Transformed &New) {
-    // A stale report would be mistaken for that of this output.
+    // Delete any report from an earlier run, which would otherwise appear to
+    // describe this output.
     if (llvm::sys::fs::is_regular_file(Opts.Report) &&
         !llvm::sys::fs::equivalent(Opts.Report, Input))
       (void)llvm::sys::fs::remove(Opts.Report);
@@ -302,8 +314,9 @@ private:
     return transform(Context, *Tokens, *Automata, Opts, Input, New);
   }
 
-  /// Eliminates the constructs that the profile avoids. Returns false after an
-  /// error, which is either reported or, for a parse error, stored in Found.
+  /// Rewrites \p New to eliminate the C constructs that the output profile does
+  /// not allow. Returns false on error. A parse error is stored in \p Found;
+  /// any other error has been reported.
   bool lowerForProfile(Transformed &New, FirstError &Found) {
     if (Opts.isDump() || !needsLowering(Opts.Prof, New.Avoids))
       return true;
@@ -453,8 +466,9 @@ private:
                                       Name, nullptr, ModelOpts);
   }
 
-  /// Generates the residual program in a nested compiler. CI then parses it and
-  /// weaves the automata.
+  /// Applies a condition and automata together: first generates the residual
+  /// program in a nested compiler, then lets \p CI parse that program and weave
+  /// the automata into it.
   std::unique_ptr<ASTConsumer>
   reduceAndWeave(CompilerInstance &CI, const FrontendInputFile &Input,
                  std::shared_ptr<LoadedAutomata> Automata,
@@ -483,8 +497,9 @@ private:
     return std::make_unique<MultiplexConsumer>(std::move(Both));
   }
 
-  /// Parses all units in nested compilers and links them. CI then parses the
-  /// result and weaves the automata.
+  /// Handles a program of several translation units: parses each unit in a
+  /// nested compiler and links them into one source text, then lets \p CI parse
+  /// that text and weave the automata into it.
   std::unique_ptr<ASTConsumer>
   mergeAndWeave(CompilerInstance &CI, const FrontendInputFile &Input,
                 std::shared_ptr<LoadedAutomata> Automata,
@@ -516,7 +531,9 @@ private:
           error(CI.getDiagnostics(), Reason);
           return false;
         });
-    // CI's token buffer does not record the directives at the top of the text.
+    // Pass the `#undef` lines of the units on through the options, because the
+    // token buffer does not record the directives at the top of the linked
+    // text.
     for (const UnitText &Unit : Units)
       for (const std::string &Line : Unit.Undefinitions)
         if (!llvm::is_contained(Opts.Undefinitions, Line))
@@ -552,8 +569,10 @@ private:
     return false;
   }
 
-  /// Source coverage can be mapped back only after a single weaving stage, and
-  /// not for MC/DC (output/Coverage.h). Reports an error otherwise.
+  /// Reports an error and returns false if the requested source-based coverage
+  /// is unsupported. Coverage can be mapped back to the original source only if
+  /// the transformation is a single weaving stage, and never for MC/DC
+  /// (output/Coverage.h).
   bool checkCoverage(const CompilerInstance &CI,
                      const LoadedAutomata &Automata) const {
     const CodeGenOptions &Code = CI.getCodeGenOpts();

@@ -15,9 +15,9 @@
 
 namespace transver {
 
-/// Splits the work into stages. Opts and Automata keep the first stage; the
-/// second, if any, is stored in Automata.Then. Returns false after reporting an
-/// error.
+/// Decides whether the transformation needs a second stage. If so, restricts \p
+/// Opts and \p Automata to the first stage and stores the options of the second
+/// stage in Automata.Then. Returns false after reporting an error.
 bool planStages(Options &Opts, LoadedAutomata &Automata,
                 clang::DiagnosticsEngine &Diags);
 

@@ -117,7 +117,9 @@ void dumpAutomata(raw_ostream &OS, const LoadedAutomata &Automata,
 
 } // namespace
 
-/// Prints the condition automaton for the findings in the file Path.
+/// Reads the results of a partial verification from the file \p Path
+/// (shared/Findings.h), and prints a condition automaton that accepts the
+/// executions already verified.
 static bool writeCondition(const std::string &Path, ASTContext &Context,
                            const TokenBuffer &Tokens, raw_ostream &OS) {
   DiagnosticsEngine &Diags = Context.getDiagnostics();
@@ -136,14 +138,16 @@ static bool writeCondition(const std::string &Path, ASTContext &Context,
   return true;
 }
 
-/// A placeholder in automata whose value comes from an option.
+/// A keyword in the source of an automaton, such as `RANK`, that is replaced by
+/// the value of a plugin option.
 struct Placeholder {
   StringRef Keyword, Option;
   std::string Value; ///< empty if a required option is missing
 };
 
 static std::vector<Placeholder> getPlaceholders(const Options &Opts) {
-  // Giving only a label disables the default functions, and vice versa.
+  // The default error functions apply only if the user names neither a function
+  // nor a label.
   bool Nothing = Opts.Function.empty() && Opts.Label.empty();
   auto Or = [](const std::string &Name, const char *Default) {
     return Name.empty() ? std::string(Default) : Name;
@@ -203,9 +207,10 @@ static const Trigger *findBlankEdge(const Trigger &T) {
   return T.K == Trigger::Kind::Text && T.Text.empty() ? &T : nullptr;
 }
 
-/// Rejects automata that match CPAchecker's blank (no-op) edges, as those that
-/// it exports do. A woven automaton would wait for such an edge forever and
-/// make every program appear safe.
+/// Reports an error if an automaton matches the blank (no-op) edges of
+/// CPAchecker's CFA, as the automata exported by CPAchecker do. A woven
+/// automaton would wait for such an edge forever and make every program appear
+/// safe.
 static void rejectBlankEdges(ParsedAutomata &Parsed) {
   for (const Automaton &A : Parsed.Automata)
     for (const State &S : A.States)
@@ -218,7 +223,8 @@ static void rejectBlankEdges(ParsedAutomata &Parsed) {
                ""});
 }
 
-/// Loads the function descriptions of `library=FILE`.
+/// Loads the descriptions of library functions from the file given by the
+/// option `library=FILE`, if any.
 static bool loadLibrary(const Options &Opts, DiagnosticsEngine &Diags,
                         SourceManager &SM) {
   if (Opts.Library.empty())
@@ -292,7 +298,9 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
   return Good;
 }
 
-/// Prints the program with abstracted loops, or its sketch.
+/// Abstracts the loops of the program and stores the output in \p Result.
+/// Depending on the kind of abstraction, the output is either C or a sketch,
+/// that is, a program with placeholders for invariants.
 static bool abstractLoops(ASTContext &Context, const TokenBuffer &Tokens,
                           const Options &Opts, StringRef InputName,
                           PrintOptions Print, Transformed &Result) {
@@ -382,7 +390,8 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
   bool AddsLines = false;
   const auto Avoid = [&](unsigned More) {
     Result.Avoids |= dropAbsentConstructs(More, Context);
-    // Lowering needs line markers for its source locations.
+    // Emit line markers whenever a lowering pass follows, because that pass
+    // takes its source locations from them.
     Print.LineMarkers =
         Opts.LineMarkers || needsLowering(Opts.Prof, Result.Avoids);
   };
@@ -412,8 +421,9 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     Print.Epilogue = Woven.Epilogue;
     AddsLines = !Woven.Prologue.empty() || !Woven.Epilogue.empty();
     Result.Report = std::move(Woven.Report);
-    // A second stage needs main unchanged, and may have to prepend declarations
-    // before the text can be parsed.
+    // If a second stage follows, do not lower constructors yet, because that
+    // stage needs main unchanged. Do not lower anything if the text can be
+    // parsed only after the second stage has prepended its declarations.
     if (Automata.Then)
       Woven.Avoids &= Automata.Then->Woven.Waiting.Declarations.empty()
                           ? ~AvoidConstructors

@@ -49,14 +49,15 @@ bool loadAutomata(const Options &Opts, clang::DiagnosticsEngine &Diags,
 
 /// The result of transforming one translation unit.
 struct Transformed {
-  std::string Text;    ///< the output program, or the dumps
-  std::string Report;  ///< JSON; empty unless requested
-  /// The constructs (bits of Avoided) that lowering still has to eliminate.
+  std::string Text;   ///< the output program, or the dumps
+  std::string Report; ///< JSON; empty unless requested
+  /// The C constructs that lowering still has to eliminate from Text, as a bit
+  /// mask of Avoided values.
   unsigned Avoids = 0;
-  /// nothing was woven: Text is equivalent to the input
+  /// True if nothing was instrumented, so that Text is equivalent to the input.
   bool Unchanged = false;
-  /// The offset of each token in Text. Filled only if the caller has set it to
-  /// a value beforehand.
+  /// The offset in Text of each input token. The offsets are computed only if
+  /// the caller requests them by initializing this field to an empty vector.
   std::optional<std::vector<size_t>> Offsets;
 };
 

@@ -35,7 +35,8 @@ namespace transver {
 
 namespace {
 
-/// Defined for the models when they are executed alongside the real library.
+/// The macro that is defined while compiling the library models if the program
+/// will be executed and linked with the real C library.
 constexpr char NativeModelsMacro[] = "__WORLD_RUNS";
 
 class UnprintableDetector : public compat::DirectiveCallbacks {
@@ -79,8 +80,9 @@ private:
   std::unique_ptr<TokenBuffer> Tokens;
 };
 
-/// Forwards the transformation's diagnostics and records the first C error. The
-/// program compiled on its own, so such an error is caused by linked code.
+/// A diagnostic consumer that forwards the transformation's diagnostics and
+/// records the first compile error. The program has already compiled without
+/// the library models, so such an error is caused by the code linked to it.
 class LinkErrorFinder : public DiagnosticConsumer {
 public:
   explicit LinkErrorFinder(DiagnosticConsumer &Target) : Target(Target) {}
@@ -124,9 +126,10 @@ struct AroundProgram {
   }
 };
 
-/// Generates stubs for those of Names that are unknown functions declared in
-/// Scope or a nested scope, possibly implicitly. Done holds the functions to
-/// skip. Uses is computed on first demand.
+/// Generates a stub for each function in \p Names that needs one and is
+/// declared, possibly implicitly, in \p Scope or a nested scope. Functions in
+/// \p Done are skipped, and newly stubbed ones are added to it. The pointer
+/// analysis \p Uses is computed when it is first needed.
 void addAssumedBodies(const DeclContext &Scope,
                       llvm::ArrayRef<std::string> Names,
                       std::optional<PointerUses> &Uses, bool HasBounds,
@@ -167,8 +170,9 @@ findOverriddenLibraryFunctions(const ASTContext &Context,
   return Names;
 }
 
-/// Returns true if Scope declares, possibly implicitly, an undefined entity
-/// that may need a model or a stub.
+/// Returns true if \p Scope declares, possibly implicitly, a function or
+/// variable that the program uses but does not define, and that may need a
+/// library model or a stub.
 bool mayNeedModels(const DeclContext &Scope, const ModelLibrary &W) {
   for (const Decl *D : Scope.decls()) {
     const auto *Named = dyn_cast<NamedDecl>(D);
@@ -197,14 +201,16 @@ bool matchesExit(const Automaton &A) {
   });
 }
 
-/// Returns true if every name that the user's automata refer to exists.
+/// Returns true if the program contains the names that the user's own automata
+/// refer to.
 bool namesExist(const LoadedAutomata &Automata, const ASTContext &Context) {
   return llvm::all_of(Automata.all(), [&](const WovenAutomaton &W) {
     return !W.IsUsers || explainVacuity(*W.A, Context).empty();
   });
 }
 
-/// Returns true if an automaton may match a function whose name contains Part.
+/// Returns true if the source text of some automaton contains \p Part. This
+/// approximates whether an automaton matches a function with such a name.
 bool mentionsText(const LoadedAutomata &Automata, StringRef Part) {
   return llvm::any_of(Automata.Entries, [&](const auto &Each) {
     return llvm::any_of(Each->Text.Buffers, [&](const auto &Text) {
@@ -213,7 +219,8 @@ bool mentionsText(const LoadedAutomata &Automata, StringRef Part) {
   });
 }
 
-/// Returns true if A has state, so that one event can affect later checks.
+/// Returns true if \p A has several states or an action other than an
+/// assertion, so that one event can affect later checks.
 bool hasState(const Automaton &A) {
   return A.States.size() > 1 || llvm::any_of(A.States, [](const State &S) {
            return llvm::any_of(S.Transitions, [](const Transition &T) {
@@ -252,8 +259,8 @@ Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
   return Found;
 }
 
-/// Returns the harness that calls Main.Function, or an empty string after
-/// reporting an error.
+/// Returns the source of a main function that calls the function under check,
+/// Given.Main.Function. Returns an empty string after reporting an error.
 std::string generateHarness(const ModelOptions &Given,
                             const ASTContext &Context, Options &Opts,
                             const LoadedAutomata &Automata,
@@ -341,8 +348,9 @@ static bool hasHarness(const ModelOptions &Given) {
   return !Given.Main.Function.empty() && Given.Main.Function != "main";
 }
 
-/// Returns true if the models mark their limits (shared/ModelLimits.h), which
-/// they do unless the program is to be executed.
+/// Returns true if the library models call a marker function when they exceed
+/// one of their bounds (shared/ModelLimits.h). They do so unless the program is
+/// to be executed natively.
 static bool hasModelLimits(const ModelOptions &Given,
                            llvm::ArrayRef<std::string> Macros) {
   return !Given.HasLibrary && !llvm::is_contained(Macros, NativeModelsMacro);
@@ -388,7 +396,8 @@ static std::unique_ptr<UnitText> readModel(CompilerInstance &CI,
                         return createUnitTextBuilder(Nested, *Unit);
                       }))
     return nullptr;
-  // The models' own headers count as model code too.
+  // Rewrite the paths of headers in the model directory to start with
+  // ModelPrefix, so that their code is also recognized as model code.
   const std::string Own = Directory + "/";
   for (size_t At = 0;
        (At = Unit->Text.find("\"" + Own, At)) != std::string::npos;)
@@ -399,9 +408,10 @@ static std::unique_ptr<UnitText> readModel(CompilerInstance &CI,
   return Unit;
 }
 
-/// Plans the rewrites of Program that turn implicit behavior into code:
-/// uninitialized reads, failing allocations, scanf formats, builtins and
-/// cleanup attributes. The functions that they call are added to Always.
+/// Records in \p Program the rewrites that make implicit behavior explicit in
+/// the code: uninitialized reads, failing allocations, scanf formats, builtins
+/// and cleanup attributes. The helper functions that the rewritten code calls
+/// are added to \p Always.
 static void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
                                 const ModelOptions &Given, const Options &Opts,
                                 const LoadedAutomata &Automata,
@@ -443,9 +453,11 @@ static void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
   });
 }
 
-/// Adds the directives that the linked Units need to Lines. The models and the
-/// overridden library functions Own are renamed, so that the real library does
-/// not bind to them. Command-line macros that clash with a model are undefined.
+/// Appends to \p Lines the preprocessor directives that the linked \p Units
+/// need. The directives rename the symbols of the library models, and of the
+/// library functions \p Own that the program defines itself, so that the real
+/// library does not bind to them. They also undefine command-line macros that
+/// clash with an identifier in a model.
 static void addLinkDirectives(CompilerInstance &CI, const ModelLibrary &W,
                               llvm::ArrayRef<std::string> Own,
                               llvm::ArrayRef<UnitText> Units,
@@ -465,9 +477,10 @@ static void addLinkDirectives(CompilerInstance &CI, const ModelLibrary &W,
       Lines.push_back(c::quote("#undef $0", Name).str());
 }
 
-/// Links Program with its models and transforms the result with the options
-/// Then. If that does not compile, retries without the model or stub at fault.
-/// The result is that of weaveWithModels().
+/// Links \p Program with the library models it needs and transforms the result
+/// with the options \p Then. If the linked program does not compile, retries
+/// without the model or stub that caused the error. The return value has the
+/// same meaning as for weaveWithModels().
 static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
                          const TokenBuffer &Tokens, const ModelOptions &Given,
                          Options Then,
@@ -540,7 +553,9 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
         &LinkError);
     if (!LinkError.Found)
       return true;
-    // `<models>/f()` is the stub for f; `<models>/f` is an input function.
+    // Generated code has a pseudo file name that identifies the function at
+    // fault: `<models>/f()` for the stub of f, and `<models>/f` for an input
+    // function f.
     StringRef File = LinkError.File;
     if (File.consume_front(ModelPrefix)) {
       File.consume_back("()");
@@ -551,8 +566,8 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
     if (W.disableModelAt(LinkError.File, LinkError.Line))
       continue;
     if (Program.EntryFunction) {
-      // Pruning may have removed something necessary; retry with the whole
-      // program.
+      // Removing the code that is unreachable from the entry function may have
+      // removed something necessary, so retry with the whole program.
       Program = Closed;
       Program.EntryFunction = nullptr;
       if (!Open())
@@ -579,10 +594,12 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
                      const std::shared_ptr<LoadedAutomata> &Automata,
                      const std::string &Input) {
   DiagnosticsEngine &Diags = CI.getDiagnostics();
-  // Use no models for these functions: engines, the real library and automata
-  // all handle them exactly, without a loop.
+  // Do not link models of these functions: the verification engines, the real
+  // library and the automata all handle them exactly, without a loop.
   llvm::SmallVector<StringRef, 16> Without = {"memcpy", "memmove", "memset"};
-  // Loop abstraction only needs to know that these write to their arguments.
+  // With loop abstraction, do not link models of the scanf family either. The
+  // abstraction only needs to know that these functions write to their
+  // arguments.
   if (Opts.LoopAbstraction != LoopAbstractionKind::None)
     Without.append(std::begin(FormattedInput), std::end(FormattedInput));
   std::vector<std::string> Macros =

@@ -16,15 +16,15 @@
 
 namespace transver {
 
-/// The stack size for AST traversals. Real programs contain sums of 30,000
-/// terms.
+/// The stack size, in bytes, of the threads that traverse the AST recursively.
+/// It is large because real programs contain sums of 30,000 terms.
 constexpr unsigned StackBytes = 256u << 20;
 
 /// Reports an error without a source location.
 void error(clang::DiagnosticsEngine &Diags, const llvm::Twine &Text);
 
-/// Creates callbacks that record in Tokens the first directive that cannot be
-/// printed.
+/// Creates preprocessor callbacks that record in \p Tokens the first directive
+/// that cannot be reproduced in the output, such as `#embed`.
 std::unique_ptr<clang::PPCallbacks>
 createUnprintableDetector(TokenBuffer &Tokens);
 
@@ -33,8 +33,9 @@ createUnprintableDetector(TokenBuffer &Tokens);
 std::unique_ptr<clang::ASTConsumer>
 createUnitTextBuilder(clang::CompilerInstance &CI, UnitText &Unit);
 
-/// If Runs names an earlier version of the program, parses it with the settings
-/// that CI uses for Input. Returns false after reporting an error.
+/// If \p Runs names an earlier version of the program (option base=), parses
+/// that file with the settings that \p CI uses for \p Input and stores its
+/// control-flow automata in \p Runs. Returns false after reporting an error.
 bool readBase(clang::CompilerInstance &CI,
               const clang::FrontendInputFile &Input, Covered &Runs);
 
@@ -52,16 +53,18 @@ bool readBase(clang::CompilerInstance &CI,
 struct ModelOptions {
   std::string Directory; ///< empty if no models are used
   bool HasLibrary = false;
-  bool MayFail = false;    ///< allocations whose result is tested may fail
+  /// True if an allocation may fail when the program tests its result.
+  bool MayFail = false;
   bool AllMayFail = false; ///< every allocation may fail
-  std::vector<std::string> Macros; ///< defined when the models are compiled
+  /// The macros to define when compiling the library models.
+  std::vector<std::string> Macros;
   std::vector<std::string> Models;
   Entry Main;
   bool ChecksReturn = false;
 };
 
-/// Moves the options above from Args to ModelOpts. Returns false after
-/// reporting an error.
+/// Removes the options for library models and harnesses from \p Args and stores
+/// their values in \p ModelOpts. Returns false after reporting an error.
 bool takeModelOptions(std::vector<std::string> &Args,
                       clang::DiagnosticsEngine &Diags, ModelOptions &ModelOpts);
 

@@ -52,8 +52,9 @@ static bool parseCondition(AutomatonReader &In, Action &A) {
       (In.Current->K != Automaton::Kind::Observer &&
        In.Current->K != Automaton::Kind::Condition))
     return A.Expr != nullptr;
-  // Formulas in condition files use the verifier's own syntax. They are never
-  // evaluated; it only matters that they are not `true`.
+  // In a condition file, an assumption may use the verifier's own syntax
+  // instead of C, so discard the parse errors. Such an assumption is never
+  // evaluated; it only matters that it is not `true`.
   In.Diags.rollback(M);
   if (!In.Options.UndefinedStateIsResidual &&
       In.Current->K != Automaton::Kind::Condition)
@@ -89,8 +90,8 @@ static bool parseDo(AutomatonReader &In, Action &A) {
   return true;
 }
 
-/// Parses the tokens up to the next action or target. PRINT has no effect on
-/// the program.
+/// Parses the argument of a PRINT action, which extends up to the next action
+/// or target. PRINT has no effect on the program.
 static bool parsePrint(AutomatonReader &In, Action &A) {
   std::vector<Token> Tokens;
   while (!In.is(Token::Kind::Eof) && !In.isPunct(";") &&
@@ -127,7 +128,8 @@ static bool parseActionsAsWritten(AutomatonReader &In, Transition &T) {
     A.K = *K;
     A.Range = In.token().Range;
     In.advance();
-    // After an error inside braces, parsing can continue past them.
+    // If the action's argument is in braces, parsing can recover from an error
+    // in it by continuing after the closing brace.
     bool Braces = In.isPunct("{");
     bool Ok = A.K == Action::Kind::Do      ? parseDo(In, A)
               : A.K == Action::Kind::Print ? parsePrint(In, A)

@@ -14,7 +14,8 @@
 
 namespace transver {
 
-/// Turns each assertion of A into an assumption and each error into STOP.
+/// Turns each assertion of \p A into an assumption, and makes each transition
+/// that would report an error end the path instead (STOP).
 void assume(Automaton &A);
 
 } // namespace transver

@@ -25,12 +25,19 @@ namespace transver {
 /// `&&`, `||` and `!`.
 struct Trigger {
   enum class Kind {
-    True,    ///< `TRUE` or the paper's `true`: any edge
-    False,   ///< `FALSE`
-    Text,    ///< `MATCH "text"`: the edge's whole source text (Text)
-    Regex,   ///< `MATCH [regex]`: the edge's whole source text (Text)
-    Pattern, ///< `MATCH {C pattern}` (Pattern)
-    Label,   ///< `MATCH LABEL name` or `MATCH LABEL [regex]` (IsRegex, Text)
+    /// `TRUE` (or `true`, as in the TransVer paper): matches any CFA edge.
+    True,
+    False, ///< `FALSE`
+    /// `MATCH "text"`: the source text of the edge equals the field Text.
+    Text,
+    /// `MATCH [regex]`: the whole source text of the edge matches the regular
+    /// expression in the field Text.
+    Regex,
+    /// `MATCH {C pattern}`: the edge's operation matches the field Pattern.
+    Pattern,
+    /// `MATCH LABEL name` or `MATCH LABEL [regex]`: matches a C label. The
+    /// field Text holds the name or, if IsRegex is set, the regular expression.
+    Label,
     /// `MATCH FUNCTIONCALL "f"`: a call of a defined function, or the entry of
     /// main
     FunctionCall,
@@ -43,19 +50,28 @@ struct Trigger {
     Branch,    ///< `BRANCH`: an outcome of an atomic condition or of a switch
     Statement, ///< `STATEMENT`: the start of a statement
     AnyText,   ///< `.*`: any edge that carries an operation
-    /// `PLACE "file:line:column"` (Text) in a condition automaton; otherwise
-    /// `CHECK(location, "functionName==f")` (Other)
+    /// Matches a program location. In a condition automaton this is written
+    /// `PLACE "file:line:column"`, and the field Text holds the location. In
+    /// other automata it is `CHECK(location, "functionName==f")`, and the field
+    /// Other holds the function name.
     Place,
-    Holds, ///< `HOLDS`: a true branch, in a condition automaton
-    Fails, ///< `FAILS`: a false branch, in a condition automaton
-    /// `x == y` on two automaton variables (Text, Other); CPAchecker's
-    /// condition files use it for their branch counter
+    /// `HOLDS`: the true outcome of a branch. Only in condition automata.
+    Holds,
+    /// `FAILS`: the false outcome of a branch. Only in condition automata.
+    Fails,
+    /// `x == y`: compares the two automaton variables named by the fields Text
+    /// and Other. CPAchecker's condition files use this for their branch
+    /// counter.
     Equal,
-    Test,        ///< `x == 3`, `held[$1]`: a test of automaton variables (Expr)
-    CoversLines, ///< `COVERS_LINES(1 2 3)` (Lines)
+    /// A test of automaton variables, such as `x == 3` or `held[$1]`, stored in
+    /// the field Expr.
+    Test,
+    /// `COVERS_LINES(1 2 3)`: matches edges by the source line numbers in the
+    /// field Lines.
+    CoversLines,
     Not,
     And,
-    Or ///< Not, And and Or use Operands
+    Or ///< Not, And and Or combine the triggers in Operands.
   };
   Kind K;
   TextRange Range;
@@ -76,12 +92,15 @@ struct TypeTest {
 #include "automaton/TypeTests.def"
     Not,
     And,
-    Or ///< Not, And and Or use Operands
+    Or ///< Not, And and Or combine the type tests in Operands.
   };
   Kind K;
   TextRange Range;
-  unsigned Capture = 0; ///< n of `$n`
-  std::string Op;       ///< == != < <= > >=
+  /// The number n of the capture `$n` whose type is tested.
+  unsigned Capture = 0;
+  /// For a WIDTH test, the operator that compares the width with Value: ==, !=,
+  /// <, <=, > or >=.
+  std::string Op;
   unsigned Value = 0;
   std::vector<std::unique_ptr<TypeTest>> Operands;
 
@@ -98,15 +117,16 @@ template <typename Tree> bool mentions(const Tree &Of, typename Tree::Kind K) {
   return false;
 }
 
-/// One action of a transition, run in the order written.
+/// One action of a transition. A transition's actions run in the order in which
+/// they are written.
 struct Action {
   enum class Kind {
     Assert, ///< `ASSERT {e}` or `ASSERT e`: an error unless Expr holds
     Assume, ///< `ASSUME {e}`: the path ends unless Expr holds
-    Do,     ///< `DO {stmts}` or `DO x = e`: Body
+    Do,     ///< `DO {stmts}` or `DO x = e`: executes the statements in Body.
     Print,  ///< `PRINT "..."`: no effect on the program
-    /// `DOUBT "..."`: this operation is not checked; Message explains what may
-    /// be missed
+    /// `DOUBT "..."`: declares that the matched operation is not checked.
+    /// Message explains which violations may be missed.
     Caveat,
   };
   Kind K;
@@ -124,7 +144,9 @@ struct Action {
 };
 
 enum class Placement {
-  Default, ///< Unspecified; the kind of automaton decides.
+  /// Neither BEFORE nor AFTER is given, so the kind of the automaton determines
+  /// the placement.
+  Default,
   Before,
   After
 };
@@ -144,13 +166,15 @@ struct Transition {
   Placement Place = Placement::Default;
   std::vector<Action> Actions;
   Target To = Target::State;
-  unsigned ToState = 0;     ///< index into Automaton::States, for Target::State
-  std::string ErrorMessage; ///< for Target::Error: `ERROR("...")`, empty for a
-                            ///< bare ERROR
+  unsigned ToState = 0; ///< index into Automaton::States, for Target::State
+  /// For Target::Error, the message in `ERROR("...")`. Empty for a plain
+  /// `ERROR`.
+  std::string ErrorMessage;
   TextRange TargetRange;
 };
 
-/// The state annotation alpha: the locations at which a state acts.
+/// The kinds of program location at which a state's transitions can fire. This
+/// is the state annotation alpha of the TransVer paper.
 enum class At {
   True,
   False,
@@ -163,13 +187,16 @@ enum class At {
 
 struct State {
   std::string Name;
-  TextRange Range;       ///< location of the name
-  bool IsTarget = false; ///< `TARGET STATE`: entering it is the error
+  TextRange Range; ///< location of the name
+  /// `TARGET STATE`: entering this state violates the property.
+  bool IsTarget = false;
   /// `ACCEPTING STATE`: paths that reach it are already verified.
   bool IsAccepting = false;
   /// `PENDING STATE`: no execution may stay in it forever (Liveness.h).
   bool IsPending = false;
-  bool IsFair = false; ///< `FAIR STATE`: pending, and entered infinitely often
+  /// `FAIR STATE`: a pending state. Only executions that enter a fair state
+  /// infinitely often count as liveness violations (Liveness.h).
+  bool IsFair = false;
   /// `USEFIRST`: take the first matching transition. Otherwise choose among all
   /// matching transitions nondeterministically.
   bool UseFirst = false;
@@ -177,12 +204,12 @@ struct State {
   std::vector<Transition> Transitions;
 };
 
-/// `LOCAL int spent = 0;`
+/// A variable of the automaton, declared as in `LOCAL int spent = 0;`.
 struct Local {
   TextRange Range;
   std::string Name;
-  /// The storage class: `auto` for one copy per activation, `_Thread_local` or
-  /// `__thread` for one per thread, otherwise empty.
+  /// The storage class: `auto` for one copy per function call, `_Thread_local`
+  /// or `__thread` for one copy per thread, otherwise empty.
   std::string Storage;
   /// The declaration's text before the name ("int ", "int (*").
   std::string Prefix;
@@ -191,7 +218,9 @@ struct Local {
   std::string Init; ///< the initializer's text, empty if none
 };
 
-/// `SHADOW state;`
+/// A snapshot of the program state, declared as in `SHADOW state;`. Actions
+/// take the snapshot with `SAVE(state)` and compare the current state against
+/// it with `DIFFERS(state)`.
 struct Shadow {
   TextRange Range;
   std::string Name;
@@ -222,13 +251,15 @@ struct Automaton {
   std::string Name;
   TextRange NameRange;
   std::string Property; ///< `PROPERTY "F end"`, empty if none
-  /// `SOURCE "sha256:…"`: the hash of the file that a condition refers to;
-  /// empty if the condition is not bound to a file.
+  /// `SOURCE "sha256:…"`: for a condition automaton, the hash of the source
+  /// file that it describes. Empty if the automaton is not tied to a file.
   std::string Program;
   TextRange ProgramRange;
-  /// `EXECUTED;`: the accepted paths were only tested, not verified.
+  /// `EXECUTED;`: the paths that this condition automaton accepts were only
+  /// tested, not verified.
   bool IsExecuted = false;
-  /// `DOUBT "…"`: why "no violation found" is not a proof; empty if it is one
+  /// `DOUBT "…"`: a soundness caveat, which explains why finding no violation
+  /// does not prove the property. Empty if there is no caveat.
   std::string Caveat;
   /// `DOUBT "…" ENDLESS`: the soundness caveat concerns only non-terminating
   /// executions.
@@ -239,9 +270,10 @@ struct Automaton {
   /// `SAYS "..."`: the message for assertions that have none of their own.
   std::string DefaultMessage;
   TextRange DefaultMessageRange;
-  /// `DEFAULT 4 "signed overflow"`: the property is checked when the user names
-  /// none, and is listed fourth under the name in Finds. Rank 0 means that it
-  /// is checked only on request.
+  /// `DEFAULT 4 "signed overflow"`: the property is among those checked when
+  /// the user selects none. Rank (here 4) is its position in that list, and
+  /// Finds is the name of the violation that it detects. Rank is 0 for a
+  /// property that is checked only on request.
   unsigned Rank = 0;
   std::string Finds;
   /// `NATIVE "cbmc --signed-overflow-check"`: engines with a built-in check for
@@ -259,7 +291,8 @@ struct Automaton {
     return K == Kind::Observer || K == Kind::Control;
   }
 
-  /// Returns true if each loop or function has its own instance and state.
+  /// Returns true if a separate instance of the automaton is created for each
+  /// loop or for each function.
   bool isPerLoopOrFunction() const {
     return ForEach == Each::Loop || ForEach == Each::Function;
   }

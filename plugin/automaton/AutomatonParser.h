@@ -61,10 +61,12 @@ public:
 
   /// Reports that Description was expected at the current token. Returns false.
   bool expected(const llvm::Twine &Description);
-  /// Reports the current word as unknown. Returns false.
+  /// Reports the current word as unknown and suggests the closest of \p
+  /// Candidates. Always returns false.
   bool unknownWord(llvm::StringRef Description,
                    llvm::ArrayRef<llvm::StringRef> Candidates);
-  /// Queues the `$$name` references that P has seen for name resolution.
+  /// Records the references to automaton variables (`$$name`) that \p P has
+  /// parsed, to be resolved when the automaton is complete.
   void noteDollars(const CParser &P) {
     llvm::append_range(Pending.Dollars, P.dollarNames());
   }

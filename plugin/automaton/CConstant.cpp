@@ -16,8 +16,8 @@ namespace transver {
 namespace {
 
 bool isIntegerSuffix(StringRef Suffix) {
-  // Any order of one `u` and one of `l`, `ll`, `wb`; the letters of `ll` agree
-  // in case.
+  // A suffix has at most one `u` and at most one of `l`, `ll` and `wb`, in
+  // either order. The two letters of `ll` or `wb` must have the same case.
   std::string Lower = Suffix.lower();
   if (Suffix.contains("lL") || Suffix.contains("Ll") || Suffix.contains("wB") ||
       Suffix.contains("Wb"))

@@ -29,34 +29,37 @@ struct TextRange {
   unsigned Begin = 0, End = 0;
 };
 
-/// One node of a C expression as an automaton writes it.
+/// A node of the syntax tree of a C expression that occurs in an automaton.
 struct CExpr {
   enum class Kind {
-    Capture,     ///< `$n`; Number is n
-    Any,         ///< `$?`
-    Name,        ///< an identifier; Text is its spelling
-    Number,      ///< an integer, floating or character constant; Text is its
-                 ///< spelling
-    String,      ///< a string literal, Text with its quotes
-    Prefix,      ///< Text is one of + - ! ~ * & ++ -- sizeof
-    Postfix,     ///< Text is one of ++ --
-    Binary,      ///< Text is any binary operator, assignment or `,`
-    Conditional, ///< `?:`, three operands (the middle one may be missing: GNU
-                 ///< ?:, then two)
-    Call,        ///< operand 0 is the callee, the others are arguments
-    Subscript,   ///< `a[i]`
-    Member,      ///< `.` or `->` (Text); MemberName is the member, or `$?`
-    Cast,        ///< `(type)e`; Text is the type's spelling
-    SizeofType,  ///< `sizeof(type)`; Text is the type's spelling
-    Element,     ///< `set[e]`: membership test on the set variable Text
-    Empty,       ///< `set.empty` on the set variable Text
+    Capture, ///< A capture `$n`, which binds an operand. Number holds n.
+    Any,     ///< The wildcard `$?`, which matches without binding.
+    Name,    ///< an identifier; Text is its spelling
+    Number,  ///< an integer, floating or character constant; Text is its
+             ///< spelling
+    String,  ///< a string literal, Text with its quotes
+    Prefix,  ///< Text is one of + - ! ~ * & ++ -- sizeof
+    Postfix, ///< Text is one of ++ --
+    Binary,  ///< Text is any binary operator, assignment or `,`
+    /// `c ? a : b`, with three operands, or the GNU form `c ?: b`, with two.
+    Conditional,
+    Call,      ///< operand 0 is the callee, the others are arguments
+    Subscript, ///< `a[i]`
+    /// A member access. Text is `.` or `->`, and MemberName is the name of the
+    /// member or the wildcard `$?`.
+    Member,
+    Cast,       ///< `(type)e`; Text is the type's spelling
+    SizeofType, ///< `sizeof(type)`; Text is the type's spelling
+    Element,    ///< `set[e]`: membership test on the set variable Text
+    Empty,      ///< `set.empty` on the set variable Text
   };
   Kind K;
   TextRange Range;
   std::string Text;
   std::string MemberName;
   unsigned Number = 0;
-  /// For Element: the set holds strings, so e stands for its source text.
+  /// For a membership test `set[e]`: true if the set holds strings. The element
+  /// looked up is then the source text of e, not its value.
   bool HoldsStrings = false;
   /// True if written in parentheses. Used only by patterns and diagnostics:
   /// parentheses never prevent a match, and the printer derives its own from
@@ -73,21 +76,24 @@ struct CStmt {
   enum class Kind { Expression, If, Block };
   Kind K;
   TextRange Range;
-  /// Expression: the expression; If: the condition.
+  /// The expression of an expression statement, or the condition of an `if`.
   std::unique_ptr<CExpr> Expr;
-  /// If: the then branch and optional else branch. Block: the statements.
+  /// For an `if`, the then branch and the optional else branch. For a block,
+  /// its statements.
   std::vector<std::unique_ptr<CStmt>> Children;
 
   CStmt(Kind K, TextRange Range) : K(K), Range(Range) {}
 };
 
-/// What a `{...}` pattern matches: an expression, a `return`, or a declaration.
+/// The C pattern in a `MATCH {...}` trigger. It matches an expression, a
+/// `return` statement or a declaration.
 struct CPattern {
   enum class Kind {
     Expression,
-    Return, ///< `return $1;` (Expr may be null: `return;`)
-    /// `int $1;`, `int x = $2;`: Text is the type, Expr the declared name
-    /// (Name, Capture or Any), Init the initializer or null
+    Return, ///< A pattern such as `return $1;`. Expr is null for `return;`.
+    /// A pattern such as `int $1;` or `int x = $2;`. Text is the type, Expr is
+    /// the declared name (an identifier, a capture or `$?`), and Init is the
+    /// initializer or null.
     Declaration,
   };
   Kind K = Kind::Expression;

@@ -11,7 +11,9 @@ namespace transver {
 namespace {
 
 constexpr unsigned MaxDepth = 256;
-/// Bounds the depth of left-deep trees, which are parsed without recursion.
+/// The maximum number of expression nodes. This also bounds the depth of a long
+/// chain such as `a + b + c + ...`, which is parsed without recursion and so is
+/// not limited by MaxDepth.
 constexpr unsigned MaxNodes = 4096;
 
 /// Returns true if T can start an operand but cannot continue an expression, so
@@ -414,7 +416,8 @@ std::unique_ptr<CExpr> CParser::parsePrimary() {
       return unexpected("an expression");
     if (T.InAutomaton)
       DollarNames.push_back({T.Range, T.Text.str()});
-    // An automaton cannot know whether the program includes <stdbool.h>.
+    // Translate `true` and `false` to 1 and 0, since the program may not
+    // include <stdbool.h>.
     if (M == Mode::Operation && (T.Text == "true" || T.Text == "TRUE"))
       E = make(CExpr::Kind::Number, T.Range, "1");
     else if (M == Mode::Operation && (T.Text == "false" || T.Text == "FALSE"))
@@ -470,8 +473,9 @@ std::unique_ptr<CExpr> CParser::parseParenthesized() {
     Diags.error(L.token().Range, "a statement expression cannot be used here");
     return nullptr;
   }
-  // Recognize `(T *)x`, since only a type ends in a star, and `(T)x` where x
-  // starts an operand.
+  // Without a symbol table, a cast to a typedef name is recognized in two
+  // forms: `(T *)x`, since only a type can end in `*`, and `(T)x` where x can
+  // only start an operand.
   bool IsType = startsType(L.token());
   if (!IsType && L.token().is(Token::Kind::Word)) {
     StringRef Inside =

@@ -24,7 +24,8 @@ struct DollarName {
   std::string Name;
 };
 
-/// Parses expressions. CStatements.cpp builds statements and patterns on it.
+/// Parses the C expressions in an automaton. The parsers for statements and
+/// patterns (CStatements.cpp) are built on this class.
 class CParser {
 public:
   enum class Mode {
@@ -43,7 +44,8 @@ public:
   std::unique_ptr<CExpr> parseExpression();
   /// Parses an expression without a comma outside parentheses.
   std::unique_ptr<CExpr> parseAssignment() { return parseBinary(2); }
-  /// Parses an operand of `&&` or `||` in a trigger. It ends before `->`.
+  /// Parses a test of automaton variables in a trigger. The test ends before
+  /// `&&`, `||` or the transition's arrow `->`.
   std::unique_ptr<CExpr> parseTest();
   /// Parses the rest of the input as one expression.
   std::unique_ptr<CExpr> parseWholeExpression();
@@ -67,8 +69,8 @@ public:
   };
   using ExprPtr = std::unique_ptr<CExpr>;
 
-  /// Creates a node, or reports an error and returns null if there are too
-  /// many.
+  /// Creates an expression node. Reports an error and returns null if the limit
+  /// on the number of nodes is exceeded.
   ExprPtr make(CExpr::Kind K, TextRange Range, llvm::StringRef Text = "");
   /// Reports that Expected was expected at the current token. Returns null.
   ExprPtr unexpected(llvm::StringRef Expected);
@@ -112,7 +114,8 @@ bool isTypeQualifier(llvm::StringRef Word);
 inline bool isPerThread(llvm::StringRef Word) {
   return Word == "_Thread_local" || Word == "__thread";
 }
-/// Returns true for the automaton keywords that end C written without braces.
+/// Returns true for the keywords of the automata language, such as GOTO, that
+/// end a C expression written without braces.
 bool isActionKeyword(llvm::StringRef Word);
 
 /// The precedence of a binary, conditional or assignment operator in C, from 1

@@ -140,8 +140,9 @@ const Trigger *findStatement(const Trigger &T) {
   return nullptr;
 }
 
-/// Checks the transitions that match STATEMENT. The start of a statement is not
-/// a CFA edge, so they cannot change the state.
+/// Checks the uses of `MATCH STATEMENT`. The start of a statement is not a CFA
+/// edge, so such a transition cannot change the automaton's state. The trigger
+/// is therefore allowed only in automata with a single state.
 void checkStatements(const Automaton &A, DiagnosticSink &Diags) {
   for (const State &S : A.States)
     for (const Transition &T : S.Transitions)
@@ -271,7 +272,8 @@ void checkAutomaton(Automaton &A, const PendingNames &Pending,
   if (A.K == Automaton::Kind::Condition)
     checkCondition(A, Diags);
   warnDeadTransitions(A, Diags);
-  // After an error, a dropped transition may be the one that reaches a state.
+  // Warn about unreachable states only if there was no error, since a
+  // transition dropped because of an error may be the one that reaches a state.
   if (Diags.mark().Errors == ErrorsBefore && !Pending.HasUnparsedState &&
       !A.States.empty())
     warnUnreachableStates(A, Diags);

@@ -12,8 +12,10 @@ namespace transver {
 /// Names and expressions that the parser collects for the semantic checks.
 struct PendingNames {
   struct Goto {
-    unsigned State, Transition; ///< The indices of the transition to resolve.
-    TextRange Range;            ///< location of the name
+    /// The index of the state, and of the transition within that state, that
+    /// contains the GOTO.
+    unsigned State, Transition;
+    TextRange Range; ///< location of the name
     std::string Name;
   };
   std::vector<Goto> Gotos;

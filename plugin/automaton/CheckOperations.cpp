@@ -92,7 +92,8 @@ public:
   OperationChecker(const Automaton &A, DiagnosticSink &Diags)
       : A(A), Diags(Diags) {}
 
-  /// Sets the trigger whose captures are in scope. Initializers have none.
+  /// Sets the trigger whose captures the code being checked may use. While the
+  /// initializers of variables are checked, there is no trigger.
   void setTrigger(const Trigger *T, const SmallBitVector &Captures) {
     When = T;
     Bound = Captures;
@@ -249,7 +250,8 @@ private:
       if (Root->K == CExpr::Kind::Subscript) {
         ++Subscripts;
       } else if (Root->K == CExpr::Kind::Member && Root->Text == ".") {
-        // The subscripted member may be a pointer; its type is not known here.
+        // Reject `x.member[i]`: the member's type is not known here, and it may
+        // be a pointer into the program's memory.
         if (Subscripts > 0)
           break;
       } else {
@@ -419,7 +421,9 @@ private:
   const Trigger *When = nullptr;
   const CExpr *OwnStatement = nullptr; ///< the current expression statement
   bool InAssertion = false;
-  bool Negated = false; ///< True under an operator other than `&&` and `||`.
+  /// True if the expression being checked is nested in an operator other than
+  /// `&&` and `||`, which may negate it.
+  bool Negated = false;
   SmallBitVector Bound{CaptureCount};
 };
 
@@ -431,8 +435,9 @@ SmallBitVector quietlyBoundBy(const Trigger &T, DiagnosticSink &Diags) {
   return Bound;
 }
 
-/// Checks the tests in T. A test may use the captures of the patterns conjoined
-/// with it; Outer holds those bound by enclosing conjunctions.
+/// Checks the tests of automaton variables in the trigger \p T. A test may use
+/// the captures of any pattern that it is combined with by `&&`. \p Outer holds
+/// the captures bound by the conjunctions that enclose \p T.
 void checkTests(const Trigger &T, SmallBitVector Outer, const Automaton &A,
                 OperationChecker &Operations, DiagnosticSink &Diags) {
   if (T.K == Trigger::Kind::Test) {

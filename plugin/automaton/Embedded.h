@@ -30,7 +30,8 @@ struct EmbeddedAutomaton {
 
 extern const EmbeddedAutomaton EmbeddedAutomata[];
 extern const unsigned EmbeddedAutomataCount;
-/// automata/library.txt, see support/Library.h.
+/// The embedded contents of automata/library.txt, which describes the functions
+/// of the C library (support/Library.h).
 extern const char EmbeddedLibrary[];
 
 /// Returns the search path for automata: $TRANSVER_AUTOMATA, then

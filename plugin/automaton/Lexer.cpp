@@ -28,7 +28,8 @@ bool isBlank(char C) {
          C == '\v';
 }
 
-/// Longest first, so that the first match is the token.
+/// The punctuators of C, longest first, so that the first one that matches is
+/// the longest match.
 constexpr const char *Punctuators[] = {
     "<<=", ">>=", "...", "->", "++", "--", "<<", ">>", "<=", ">=", "==", "!=",
     "&&",  "||",  "*=",  "/=", "%=", "+=", "-=", "&=", "^=", "|=", "{",  "}",
@@ -65,9 +66,10 @@ bool canFollowTrigger(StringRef Rest) {
   return Word == "WHERE" || Word == "BEFORE" || Word == "AFTER";
 }
 
-/// Returns the position of the `]` that ends a regular expression, or npos.
-/// Text starts after the `[`. Only a `]` that canFollowTrigger() accepts is
-/// considered: the balancing one if possible, otherwise the first.
+/// Returns the position of the `]` that closes a regular expression, or npos.
+/// \p Text starts after the opening `[`. A `]` is a candidate only if the text
+/// after it can follow a trigger. The candidate that balances the opening
+/// bracket is preferred; otherwise the first candidate is used.
 size_t findRegexEnd(StringRef Text) {
   Text = Text.take_until([](char C) { return C == '\n'; });
   size_t Fallback = StringRef::npos;
@@ -192,7 +194,8 @@ void Lexer::include(unsigned Hash) {
     Diags->error(Where, "too many files are included");
     return;
   }
-  // A built-in property includes another one.
+  // When a built-in property includes another one, load the embedded copy
+  // instead of reading a file.
   StringRef BuiltIn = Path;
   if (BuiltIn.consume_front("<built-in>/") && BuiltIn.consume_back(".ia"))
     if (auto Property = loadProperty(BuiltIn, {})) {
@@ -320,7 +323,8 @@ void Lexer::lexQuoted(unsigned Begin) {
   size_t Close = skipOpaque(Text.substr(0, F.End), Open);
   F.Pos = Close;
   bool Closed = Close >= Open + 2u && Text[Close - 1] == Quote;
-  // `"abc\"` ends in a quote that is escaped.
+  // The final quote does not close the literal if it is escaped, as in
+  // `"abc\"`.
   if (Closed) {
     size_t Slashes = 0;
     while (Text[Close - 2 - Slashes] == '\\')

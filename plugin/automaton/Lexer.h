@@ -22,10 +22,12 @@ namespace transver {
 struct Token {
   enum class Kind {
     Eof,
-    Word,   ///< an identifier or a keyword; `$$x` is the word `x` (InAutomaton)
-    Number, ///< an integer or floating constant
-    Char,   ///< a character constant
-    String, ///< a string literal, Text with its prefix and quotes
+    /// An identifier or a keyword. `$$x` is lexed as the word `x` with
+    /// InAutomaton set.
+    Word,
+    Number,  ///< an integer or floating constant
+    Char,    ///< a character constant
+    String,  ///< a string literal, Text with its prefix and quotes
     Capture, ///< `$n`
     Any,     ///< `$?`
     Punct,   ///< a C punctuator
@@ -36,7 +38,8 @@ struct Token {
   llvm::StringRef Text;
   unsigned Number = 0;      ///< For a Capture, the n of `$n`.
   bool SpaceBefore = false; ///< preceded by white space or a comment
-  /// Written `$$x`: CPAchecker's name for an automaton variable.
+  /// True if the word was written `$$x`, which is CPAchecker's syntax for an
+  /// automaton variable.
   bool InAutomaton = false;
 
   bool is(Kind Which) const { return K == Which; }
@@ -46,7 +49,8 @@ struct Token {
   bool isWord(llvm::StringRef W) const { return K == Kind::Word && Text == W; }
 };
 
-/// StringRef's prefix test, whose name differs between LLVM versions.
+/// Returns true if \p Text starts with \p Prefix. StringRef has such a method,
+/// but its name differs between LLVM versions.
 inline bool hasPrefix(llvm::StringRef Text, llvm::StringRef Prefix) {
   return Text.take_front(Prefix.size()) == Prefix;
 }
@@ -118,8 +122,9 @@ std::string unescape(llvm::StringRef Quoted);
 /// Returns Text as a quoted string literal; the inverse of unescape().
 std::string quoted(llvm::StringRef Text);
 
-/// Returns true if `[Regex]` is read back correctly whatever follows it.
-/// Otherwise it must be printed at the end of a line.
+/// Returns true if the lexer finds the closing bracket of `[Regex]` even when
+/// more text follows on the same line. If not, a printer must end the line
+/// after the regular expression.
 bool hasBalancedBrackets(llvm::StringRef Regex);
 
 /// Returns the position just past the comment, string or character constant

@@ -10,10 +10,12 @@ using namespace llvm;
 
 namespace transver {
 
-/// The automata that search the instrumented program for a lasso: they record
-/// states as for termination, and also report the errors of the original
-/// automaton. $0 is the formula, $1 the assertion, $2 the condition for saving
-/// the state and $3 the code that saves it.
+/// A template for the automata that search the instrumented program for a
+/// lasso, that is, a repeated program state. They save and compare states as
+/// the termination check does, and also report the errors of the original
+/// automaton. $0 is the property formula, $1 the assertion that the state does
+/// not repeat, $2 the condition for saving the state and $3 the code that saves
+/// it.
 constexpr char Lasso[] = R"(INSTRUMENTATION AUTOMATON Waits FOR EACH LOOP
 PROPERTY "$0"
 LOCAL int saved = 0; LOCAL unsigned long long turn = 0; LOCAL unsigned long long lap = 0;

@@ -22,11 +22,13 @@
 
 namespace transver {
 
-/// The PROPERTY formulas of termination automata and of the second stage.
+/// The formulas in the PROPERTY clause that identify a termination automaton
+/// (EndFormula) and the automaton generated for the second stage of a liveness
+/// check (ResponseFormula).
 constexpr char EndFormula[] = "F end", ResponseFormula[] = "G F !pending";
 
-/// The data that weaving the automaton (the first stage) passes on to the
-/// search for a repeated state (the second).
+/// The information that the first stage of a liveness check, which weaves the
+/// automaton, passes to the second stage, which searches for a repeated state.
 struct Liveness {
   /// The name of the variable that counts transitions into and out of pending
   /// states; empty if there are no such states.
@@ -35,7 +37,7 @@ struct Liveness {
   std::string Condition;
   /// Declarations to prepend to the instrumented program.
   std::string Declarations;
-  /// source of the automata that find a repeated state
+  /// The source text of the automata that search for a repeated state.
   std::string Lasso;
 };
 
@@ -46,7 +48,9 @@ inline bool isLivenessCounter(llvm::StringRef Name) {
 
 bool hasPendingStates(const Automaton &A);
 
-/// Adds the counters described above to A, which must have pending states.
+/// Extends \p A with two counters: one for its transitions into and out of
+/// pending states, and one for its transitions into fair states. \p A must have
+/// a pending state.
 Liveness addLivenessCounters(Automaton &A);
 
 } // namespace transver

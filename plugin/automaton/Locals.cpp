@@ -7,17 +7,20 @@ using namespace llvm;
 
 namespace transver {
 
-/// Returns true if Storage is allowed for this kind of automaton: `auto` per
-/// function, and thread-local unless it is per loop or per function.
+/// Returns true if an automaton variable may have the storage class \p Storage.
+/// An automaton FOR EACH FUNCTION allows only `auto`, one FOR EACH LOOP allows
+/// none, and all others allow only thread-local storage.
 static bool canHaveOwn(StringRef Storage, Automaton::Each ForEach) {
   return ForEach == Automaton::Each::Function
              ? Storage == "auto"
              : ForEach != Automaton::Each::Loop && isPerThread(Storage);
 }
 
-/// Finds the declared name: the first word that is not a type keyword, a tag,
-/// or a typedef name in type position. On failure, NameIndex is nonzero if an
-/// error has been reported.
+/// Splits the declaration \p Tokens into the variable's name and the text
+/// before and after it, and stores them in \p Variable. The name is the first
+/// word that is not a type keyword, a tag or a typedef name. On failure,
+/// returns false and sets \p NameIndex to a nonzero value if an error has been
+/// reported.
 static bool splitDeclaration(AutomatonReader &In, ArrayRef<Token> Tokens,
                              Local &Variable, size_t &NameIndex) {
   bool TypeSeen = false;
@@ -112,7 +115,8 @@ bool parseLocal(AutomatonReader &In) {
   TextRange Begin = In.token().Range;
   In.advance();
   if (In.isWord("set")) {
-    // `set` may also be a typedef of the program.
+    // Look ahead for the `<` of a set declaration, since `set` may also be a
+    // typedef name in the program.
     Lexer Ahead = In.L;
     Ahead.advance();
     if (Ahead.token().is(Token::Kind::Word))

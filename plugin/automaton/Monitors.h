@@ -10,8 +10,9 @@
 
 namespace transver {
 
-/// A NATIVE string declaring that the automaton's block sets model the heap.
-/// The allocator of the running program can then answer queries about them
+/// The argument of a NATIVE clause by which an automaton declares that its sets
+/// of memory blocks (BLOCKS) model the heap. When the program is executed,
+/// queries on these sets can then be answered by the allocator
 /// (weave/ghost/Watched.h).
 constexpr const char *MonitorsHeap = "monitor heap";
 

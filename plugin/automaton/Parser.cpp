@@ -104,7 +104,7 @@ bool AutomatonReader::skipPunct(StringRef P) {
 bool AutomatonReader::expectPunct(StringRef P) {
   if (skipPunct(P))
     return true;
-  // Report a missing `;` where it belongs.
+  // Report a missing `;` at the end of the previous token, not at the next one.
   if (P == ";" && !is(Token::Kind::Bad)) {
     Diags.error(L.endOfPrevious(), "expected ';'", ";");
     return false;

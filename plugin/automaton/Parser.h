@@ -30,7 +30,8 @@ struct AutomatonDiagnostic {
   Level L = Level::Error;
   TextRange Range;     ///< Begin is where the caret points
   std::string Message; ///< in Clang's style: lower case, no full stop
-  std::string FixIt;   ///< replacement for Range, empty if none (did-you-mean)
+  /// The suggested replacement for Range, or empty if there is none.
+  std::string FixIt;
 };
 
 struct ParsedAutomata {
@@ -47,7 +48,8 @@ struct ParseOptions {
   bool UndefinedStateIsResidual = false;
 };
 
-/// Transition::ToState of a GOTO to an undefined state, see ParseOptions.
+/// The value of Transition::ToState for a GOTO to an undefined state (see
+/// ParseOptions::UndefinedStateIsResidual).
 constexpr unsigned ResidualState = ~0u;
 
 /// Parses Text.Buffers[0]. Included files are resolved relative to the

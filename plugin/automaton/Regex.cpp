@@ -10,11 +10,13 @@ namespace transver {
 
 namespace {
 
-/// LLVM's matcher copies a subexpression for each repetition, also in nested
-/// ones.
+/// The limit on counted repetitions in a regular expression. LLVM's matcher
+/// copies a subexpression once per repetition, so nested repetitions multiply
+/// its memory use.
 constexpr uint64_t MaxRepetitions = 10000;
 
-/// Returns the product of all bounds `{m,n}`, an upper bound on those copies.
+/// Returns the product of all repetition counts `{m,n}` in \p Regex. This is an
+/// upper bound on how often LLVM's matcher copies a subexpression.
 uint64_t repetitions(StringRef Regex) {
   uint64_t Product = 1;
   for (size_t I = Regex.find('{'); I != StringRef::npos;
@@ -34,7 +36,9 @@ uint64_t repetitions(StringRef Regex) {
   return Product;
 }
 
-/// Returns the bracket expression contents for a Java character class escape.
+/// Translates a Java character class escape, such as the `d` of `\d`, to the
+/// contents of a POSIX bracket expression, such as `0-9`. Returns an empty
+/// string for other escapes.
 StringRef classOf(char Escape) {
   switch (Escape) {
   case 'd':
@@ -123,7 +127,8 @@ std::string checkRegex(StringRef Regex) {
     return "the expression is empty";
   if (repetitions(Regex) > MaxRepetitions)
     return "too many repetitions";
-  // Reject other letter escapes: POSIX would read Java's `\b` as `b`.
+  // Reject the escaped letters that are not translated, since POSIX would read,
+  // for example, Java's `\b` as `b`.
   for (size_t I = Regex.find('\\'); I < Regex.size() - 1;
        I = Regex.find('\\', I + 2))
     if (char Escape = Regex[I + 1]; isAlpha(Escape) &&

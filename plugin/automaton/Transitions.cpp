@@ -12,10 +12,12 @@ namespace transver {
 namespace {
 
 constexpr unsigned MaxTriggerDepth = 256;
-/// Bounds the depth of a chain of `||`, as in the C parser.
+/// The maximum number of operators in a trigger. This bounds the depth of the
+/// tree for a long chain of `||` or `&&`.
 constexpr unsigned MaxTriggerNodes = 4096;
-/// Limits the run-time tests in one trigger, since the product construction
-/// distinguishes the combinations of their outcomes.
+/// The maximum number of tests of automaton variables in one trigger. These
+/// tests are evaluated at run time, so the product construction must
+/// distinguish the combinations of their outcomes.
 constexpr unsigned MaxTriggerTests = 12;
 
 const StringRef MatchWords[] = {"LABEL",  "FUNCTIONCALL",   "ENTRY",
@@ -309,7 +311,7 @@ std::unique_ptr<Trigger> TriggerParser::parseTriggerOr() {
   while (Left && In.isPunct("||")) {
     In.advance();
     std::unique_ptr<Trigger> Right = parseTriggerAnd();
-    // CPAchecker gives both operators the same precedence, unlike C. Require
+    // CPAchecker gives `&&` and `||` the same precedence, unlike C. Require
     // parentheses wherever the two readings differ.
     if (Right && SawAnd) {
       In.Diags.error(Right->Range, "'&&' after '||' needs parentheses");
@@ -429,7 +431,8 @@ static std::unique_ptr<TypeTest> parseWidth(AutomatonReader &In) {
   return T;
 }
 
-/// Parses a chain of `&&`, or of `||` over such chains.
+/// Parses a type test: a conjunction (`&&`) if \p InAnd is set, otherwise a
+/// disjunction (`||`) of conjunctions.
 std::unique_ptr<TypeTest> TriggerParser::parseTypeTest(bool InAnd) {
   StringRef Op = InAnd ? "&&" : "||";
   auto Operand = [&] {

@@ -30,8 +30,9 @@ SourceLocation locationOf(const Stmt *S) {
   return S->getBeginLoc();
 }
 
-/// Returns a generous estimate of the number of locations for Body.
-/// Reallocation is expensive, and unused capacity is never touched.
+/// Returns a generous estimate of the number of CFA locations for the function
+/// body \p Body, for reserving memory. Overestimating is cheap because unused
+/// capacity is never touched, whereas reallocation is expensive.
 size_t usualLocations(const Stmt &Body) {
   constexpr size_t Least = 512, Most = 1 << 16, Characters = 4;
   SourceLocation Begin = Body.getBeginLoc(), End = Body.getEndLoc();
@@ -170,7 +171,8 @@ void CFADraft::simplify() {
       L = std::exchange(Target[L], Root);
     return Root;
   };
-  // A cycle of blank edges keeps one location: its head, if that is known.
+  // Contracting a cycle of blank edges leaves one location, which is the loop
+  // head if loop heads have been computed.
   for (LocationId L = 0; L < Old.size(); ++L)
     if (!isKept(Old[L], L))
       Target[L] = Resolve(G->Edges[Old[L].Out[0]].To);
@@ -274,8 +276,8 @@ std::unique_ptr<CFA> CFA::build(const FunctionDecl &F, ASTContext &Context,
     Draft.simplify();
   else if (Draft.isEntered(End))
     Draft.connect(End, G.Exit, {Operation::Kind::FunctionReturn});
-  // Do not cache a Flow that combines several Clang CFGs: a later build would
-  // not know where each of them starts.
+  // Do not cache control-flow information that was combined from several Clang
+  // CFGs, because a later build would not know where each CFG starts.
   if (Control.Parts > 1)
     Control = Flow();
   return std::move(Draft.G);

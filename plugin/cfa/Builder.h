@@ -29,8 +29,9 @@ namespace transver {
 
 constexpr LocationId NoLocation = ~0u;
 
-/// The `while`, `for` and `do` statements of a function as a forest. A loop is
-/// named by its index; NoLoop is the function itself.
+/// The nesting structure of the `while`, `for` and `do` statements of a
+/// function. A loop is identified by its index in Loops; NoLoop stands for the
+/// code outside all loops.
 struct LoopForest {
   static constexpr unsigned NoLoop = ~0u;
   struct Loop {
@@ -54,7 +55,8 @@ public:
   LocationId Cur = 0;
   /// the statement that new edges belong to
   const clang::Stmt *Statement = nullptr;
-  /// The exit of a CFA::Part for a false condition.
+  /// When a CFA::Part is built for a condition, the exit location that is
+  /// reached if the condition is false.
   LocationId Other = NoLocation;
   /// The location through which all computed gotos pass.
   LocationId Dispatch = NoLocation;
@@ -99,8 +101,8 @@ private:
   llvm::DenseMap<const clang::Stmt *, LocationId> Heads, Labels;
 };
 
-/// Marks the loop heads of a complete draft, and clears Location::Loop for loop
-/// statements that cannot iterate.
+/// Marks the loop heads in the completed graph \p Draft, and clears
+/// Location::Loop for loop statements that cannot iterate.
 void findLoopHeads(CFADraft &Draft, clang::ASTContext &Context);
 
 /// Maps the blocks of Clang's CFG to locations of a draft.
@@ -108,11 +110,12 @@ class BlockLinks {
 public:
   BlockLinks(CFADraft &Draft, Flow &Control) : Draft(Draft), Control(Control) {}
 
-  /// Enters S, which has its own CFG, and returns that CFG's exit block.
+  /// Starts building the statement \p S, for which a separate Clang CFG is
+  /// constructed. Returns the exit block of that CFG.
   BlockId enter(const clang::Stmt *S, clang::ASTContext &Context);
   void startBlock() { Draft.Cur = Begin = Draft.newLocation(); }
-  /// Returns the basic block that Step, a statement or declaration, ends, or
-  /// NoBlock.
+  /// Returns the basic block whose last element is the statement or declaration
+  /// \p Step, or NoBlock if \p Step does not end a block.
   BlockId endBlock(const void *Step);
   /// Connects the end of Step, a statement or declaration, to its successor.
   void end(const void *Step);
@@ -121,7 +124,8 @@ public:
   void inside(const clang::StmtExpr *E, llvm::function_ref<void()> Walk);
   /// Returns the location at which other blocks enter B.
   LocationId top(BlockId B);
-  /// Connects the top of each block to its first step. Called once at the end.
+  /// Connects the entry location of each basic block to the block's first
+  /// statement. Called once, after all statements have been built.
   void connectBlocks();
 
 private:
@@ -156,7 +160,8 @@ public:
       : Draft(Draft), Statements(Statements), Context(Context), Wanted(Wanted) {
   }
 
-  /// Evaluates E. IsAccessed means that the object E points to is accessed.
+  /// Adds the edges that evaluate \p E. \p IsAccessed is true if \p E is a
+  /// pointer and the object that it points to is then accessed.
   void value(const clang::Expr *E, bool IsAccessed = false);
   void children(const clang::Stmt *S);
   void condition(const clang::Expr *E, LocationId True, LocationId False);
@@ -184,7 +189,9 @@ private:
   StatementEdges &Statements;
   clang::ASTContext &Context;
   const CFADetail Wanted;
-  /// Declarators can share a type, whose bounds are evaluated only once.
+  /// The array size expressions that already have edges. Several declarators
+  /// can share a variable-length array type, whose sizes are evaluated only
+  /// once.
   ExprSet EvaluatedBounds;
 };
 
@@ -196,8 +203,8 @@ public:
       : Blocks(Draft, Control), Values(Draft, *this, Context, Wanted),
         Draft(Draft), Control(Control), Context(Context) {}
 
-  /// Builds S from its own CFG. S is the function body, or a statement that the
-  /// function's CFG omits.
+  /// Builds the edges of \p S from a separate Clang CFG. \p S is the function
+  /// body, or a statement that the CFG of the function omits.
   void body(const clang::Stmt *S);
   void statement(const clang::Stmt *S);
   void declaration(const clang::DeclStmt *S);
@@ -223,7 +230,8 @@ private:
   CFADraft &Draft;
   const Flow &Control;
   clang::ASTContext &Context;
-  /// Jump targets of the loop whose condition is being built.
+  /// The targets of `break` and `continue` for the loop whose condition is
+  /// being built. A condition can contain such jumps in a statement expression.
   BlockId BreakTo = NoBlock;
   LocationId ContinueTo = NoLocation;
 };

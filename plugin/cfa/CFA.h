@@ -32,7 +32,7 @@ namespace transver {
 using LocationId = unsigned;
 using EdgeId = unsigned;
 
-/// What an edge does. One operation, or none.
+/// The operation that a CFA edge performs. Each edge has at most one.
 struct Operation {
   enum class Kind {
     Blank,    ///< No operation: a join, a jump, or the end of a scope.
@@ -40,24 +40,33 @@ struct Operation {
               ///< `->`), subscript, assignment, ++, --, address-of, value of a
               ///< conditional or logical expression, va_arg ..., or an AsmStmt.
               ///< Casts, `.` and loads of variables have no edges.
-    /// Node is an lvalue-to-rvalue conversion; only with CFADetail::Loads
+    /// An object is read. Node is the lvalue-to-rvalue conversion. Such edges
+    /// are built only if CFADetail::Loads is set.
     Load,
-    Read, ///< Node is a compound assignment, ++ or --: its operand is read
-    /// Node is a cast, or an assignment, ++ or -- whose value is converted
-    /// before it is stored; only with CFADetail::Conversions
+    /// The old value of the operand of a compound assignment, `++` or `--` is
+    /// read. Node is that operator.
+    Read,
+    /// A value is converted to an integer type. Node is a cast, or an
+    /// assignment, `++` or `--` that converts the value before storing it. Such
+    /// edges are built only if CFADetail::Conversions is set.
     Convert,
-    Call,   ///< Node is a CallExpr: the arguments are evaluated, control leaves
-    Return, ///< Node is a CallExpr: control comes back with the result (absent
-            ///< for a callee that is declared not to return)
+    /// Control passes to the callee, after the arguments have been evaluated.
+    /// Node is the CallExpr.
+    Call,
+    /// Control returns from the callee with its result. Node is the CallExpr. A
+    /// call of a noreturn function has no such edge.
+    Return,
     /// Node is the DeclStmt: the lifetime of Var begins. Its array bounds and
     /// initializer were evaluated by earlier edges.
     Declare,
-    /// Node is an atomic condition with the outcome Truth, or a SwitchStmt with
-    /// the selected label Case (null if no label matches)
+    /// A branch is taken. Either Node is an atomic condition and Truth is its
+    /// outcome, or Node is a SwitchStmt and Case is the selected label (null if
+    /// no label matches).
     Assume,
-    FunctionEntry,  ///< the virtual first edge of a function
-    FunctionReturn, ///< Node is a ReturnStmt, or null where control falls off
-                    ///< the end
+    FunctionEntry, ///< the virtual first edge of a function
+    /// The function returns. Node is the ReturnStmt, or null if control falls
+    /// off the end of the body.
+    FunctionReturn,
   };
   Kind K = Kind::Blank;
   const clang::Stmt *Node = nullptr;
@@ -72,16 +81,17 @@ struct Operation {
 struct Edge {
   LocationId From, To;
   Operation Op;
-  /// The innermost statement that contains the operation. Null for virtual
-  /// edges, for array bounds of parameters, and for the edges from the dispatch
-  /// location of computed gotos to their labels.
+  /// The innermost statement that contains the operation. Null for edges with
+  /// no counterpart in the source, such as the function entry, for the array
+  /// bounds of parameters, and for the edges that dispatch computed gotos to
+  /// their labels.
   const clang::Stmt *Statement = nullptr;
 };
 
 /// The attributes of a location, without its edges.
 struct LocationInfo {
-  /// For a loop head of `while`, `for`, `do`: the loop statement. Null for a
-  /// loop that `goto` makes.
+  /// If this location is the head of a `while`, `for` or `do` loop, the loop
+  /// statement. Null for the head of a loop formed by `goto`.
   const clang::Stmt *Loop = nullptr;
   /// the label at this location, if any
   const clang::LabelDecl *Label = nullptr;
@@ -116,8 +126,8 @@ struct ControlPoint {
 
 /// Selects the optional parts of a CFA.
 struct CFADetail {
-  bool Places = false;      ///< Fill in CFA::Places.
-  bool Loads = false;       ///< Add an edge for each read of an object.
+  bool Places = false; ///< Fill in CFA::Places.
+  bool Loads = false;  ///< Add an edge for each read of an object.
   /// Add an edge for each conversion to an integer type.
   bool Conversions = false;
   /// Compute loop heads and their depths.
@@ -133,12 +143,15 @@ struct Flow;
 class CFA {
 public:
   const clang::FunctionDecl *Function = nullptr;
-  /// SmallVector moves its elements when it grows; std::vector would copy them.
+  /// The locations, indexed by LocationId. This is a SmallVector because it
+  /// moves its elements when it grows, whereas std::vector would copy them.
   llvm::SmallVector<Location, 0> Locations;
   std::vector<Edge> Edges;
-  LocationId Entry = 0; ///< Its only outgoing edge is FunctionEntry.
-  LocationId Exit = 0;  ///< The target of every FunctionReturn edge.
-  /// The location of each control point; only with CFADetail::Places.
+  /// The initial location. Its only outgoing edge is FunctionEntry.
+  LocationId Entry = 0;
+  LocationId Exit = 0; ///< The target of every FunctionReturn edge.
+  /// Maps each control point to its location. Filled in only if
+  /// CFADetail::Places is set.
   std::map<ControlPoint, LocationId> Places;
   bool HasStatementExpressions = false;
 
@@ -165,9 +178,10 @@ public:
                         clang::ASTContext &Context);
 };
 
-/// Returns the locations reachable from the entry, assuming that every
-/// condition can go both ways. If Constants is given, constant conditions go
-/// only one way.
+/// Returns the locations of \p C that are reachable from its entry. By default,
+/// both branches of every condition count as feasible. If an AST context is
+/// passed as \p Constants, constant conditions are evaluated and only the
+/// branch taken is followed.
 llvm::BitVector reachableLocations(const CFA &C,
                                    clang::ASTContext *Constants = nullptr);
 
@@ -177,11 +191,12 @@ llvm::BitVector reachableLocations(const CFA &C,
 llvm::BitVector loopRegion(const CFA &C, LocationId Head,
                            clang::ASTContext &Context);
 
-/// Returns true if E assumes a constant condition that is false.
+/// Returns true if \p E is a branch edge that cannot be taken because its
+/// condition is a constant with the opposite value.
 bool isNeverTaken(const Edge &E, clang::ASTContext &Context);
 
-/// The operation as Clang prints it, on one line and shortened: `x < 127`,
-/// `[!(x < 127)]`, `call f(x)`. Empty for a blank one.
+/// Returns the source text of \p Op on one line, truncated if it is long: `x <
+/// 127`, `[!(x < 127)]`, `call f(x)`. Returns an empty string for a blank edge.
 std::string textOf(const Operation &Op, const clang::ASTContext &Context);
 
 /// Returns the source location of Op, which is invalid for virtual edges.

@@ -34,7 +34,7 @@ public:
   }
 };
 
-/// Text on one line and at most MaxWidth characters long.
+/// Returns \p Text collapsed to one line and truncated to MaxWidth characters.
 std::string shorten(StringRef Text) {
   std::string Line;
   for (char C : Text) {

@@ -302,8 +302,9 @@ void ExpressionEdges::choice(const BinaryConditionalOperator *E) {
   Draft.evaluate(E);
 }
 
-/// `[0 ... 9] = a + b` shares one expression among the elements, possibly under
-/// distinct lists and casts. Seen holds the expressions already evaluated.
+/// Adds the edges that evaluate the initializer list \p E. A range designator
+/// such as `[0 ... 9] = a + b` shares one expression among several elements, so
+/// \p Seen records the expressions that have already been evaluated.
 void ExpressionEdges::initializers(const InitListExpr *E, ExprSet &Seen) {
   if (const InitListExpr *Semantic = E->getSemanticForm())
     E = Semantic;
@@ -333,8 +334,9 @@ void ExpressionEdges::pseudoObject(const PseudoObjectExpr *E) {
 }
 
 void ExpressionEdges::atomic(const AtomicExpr *E) {
-  // Stored as pointer, order, value, failure order, desired value, weak; the
-  // desired value is evaluated before the failure order.
+  // Clang stores the operands in the order pointer, memory order, value,
+  // failure order, desired value, weak flag. However, it evaluates the desired
+  // value before the failure order.
   SmallVector<const Expr *, 6> Operands;
   for (const Stmt *Child : E->children())
     Operands.push_back(cast<Expr>(Child));

@@ -46,8 +46,9 @@ static bool breaks(Stmt *S) {
 }
 
 namespace {
-/// For its lifetime, hoists `switch` operands and `for` initializers that
-/// contain a `break` out of their statements in Body.
+/// Temporarily modifies the AST of a function body: each `switch` operand or
+/// `for` initializer that contains a `break` is moved in front of its
+/// statement. The destructor restores the AST.
 class HoistedHeads {
 public:
   HoistedHeads(Stmt *&Body, ASTContext &Context) {
@@ -94,7 +95,8 @@ void Flow::read(const FunctionDecl &F, const Stmt *S, ASTContext &Context) {
   CFG::BuildOptions Options;
   Options.PruneTriviallyFalseEdges = false;
   Options.setAllAlwaysAdd();
-  // Omit the most common node classes: as operands they never end a block.
+  // Do not add CFG elements for the most common expression classes. As
+  // operands, these expressions never end a basic block.
   for (Stmt::StmtClass Operand :
        {Stmt::DeclRefExprClass, Stmt::ImplicitCastExprClass,
         Stmt::IntegerLiteralClass, Stmt::MemberExprClass})

@@ -34,9 +34,11 @@ constexpr BlockId NoBlock = ~0u;
 
 struct Flow {
   struct Block {
-    /// Next is the only successor, or the one for a true condition. Otherwise
-    /// is the one for a false condition, or for a `switch` in which no label
-    /// matches. Within an expression, both stay inside the expression.
+    /// The successors of the block. \c Next is the only successor, or the one
+    /// for a true condition. \c Otherwise is the successor for a false
+    /// condition, or for a `switch` in which no label matches. If the block
+    /// ends in the middle of an expression, both name the successor inside that
+    /// expression.
     BlockId Next = NoBlock, Otherwise = NoBlock;
     /// The loop whose back edge leaves this block, if any.
     const clang::Stmt *BackEdgeOf = nullptr;
@@ -47,7 +49,7 @@ struct Flow {
   void read(const clang::FunctionDecl &F, const clang::Stmt *S,
             clang::ASTContext &Context);
 
-  unsigned Parts = 0; ///< the number of calls of read()
+  unsigned Parts = 0; ///< The number of Clang CFGs that read() has appended.
   std::vector<Block> Blocks;
   /// Maps a statement or declaration to the block that it ends.
   llvm::DenseMap<const void *, BlockId> Ends;

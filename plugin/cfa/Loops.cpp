@@ -203,7 +203,8 @@ LocationId LoopFinder::skipJoins(LocationId L, unsigned Tag) {
 LoopFinder::Region LoopFinder::chooseHeads(const Region &Component) {
   unsigned Tag = TagOf[Component.front()];
 
-  // Unreachable code has no entries; there any location will do.
+  // Collect the locations at which the component is entered from outside.
+  // Unreachable code has none; then any of its locations can serve as an entry.
   Region Entries;
   for (LocationId L : Component)
     for (EdgeId E : G.Locations[L].In) {

@@ -62,7 +62,8 @@ void BlockLinks::inside(const StmtExpr *E, llvm::function_ref<void()> Walk) {
 }
 
 void BlockLinks::fallInto(BlockId B) {
-  // Loop heads keep their own location. So do labels, except at the end of the
+  // Normally the current location becomes the entry of block \p B. A loop head
+  // needs a location of its own, and so does a label unless it ends the
   // function.
   const Location &Here = Draft.G->Locations[Draft.Cur];
   if (Places[B].Top != NoLocation || Here.Loop || (Here.Label && !isExit(B)))
@@ -121,7 +122,8 @@ void StatementEdges::body(const Stmt *S) {
 void StatementEdges::statement(const Stmt *S) {
   SaveAndRestore<const Stmt *> Saved(Draft.Statement);
 
-  // Iterate, since labels can be stacked by the thousand.
+  // Use a loop instead of recursion, since a statement can have thousands of
+  // labels.
   while (S) {
     if (!isa<LabelStmt>(S))
       Draft.notePlace(S, ControlPoint::Kind::Before, Draft.Cur);

@@ -92,7 +92,9 @@ Code literal(StringRef Text) {
   return OS.str();
 }
 
-/// Creates a node for the non-empty Items, unless there are fewer than two.
+/// Creates a node of kind \p K whose children are the non-empty \p Items. If
+/// fewer than two items are non-empty, returns the single item or empty code
+/// instead.
 static Code several(Kind K, ArrayRef<Code> Items, const char *Between) {
   const auto IsSomething = [](const Code &Item) { return !Item.empty(); };
   const Code *First = llvm::find_if(Items, IsSomething);

@@ -62,8 +62,8 @@ enum class Kind : unsigned char {
   Using
 };
 
-/// The verifier primitives and runtime support that code uses, as bits. A tree
-/// uses everything that its subtrees use.
+/// Bit flags for the verifier primitives and runtime support that generated
+/// code uses. A tree uses everything that its subtrees use.
 enum Use : unsigned char {
   UsesError = 1,  ///< reports a violation
   UsesChoice = 2, ///< a nondeterministic Boolean
@@ -73,8 +73,8 @@ enum Use : unsigned char {
   UsesExplain = 32 ///< calls into utils/runtime/explain.h
 };
 
-/// A possibly empty tree. Reference-counted, so copies are cheap, but not
-/// thread-safe.
+/// A fragment of generated C code, represented as a tree that may be empty.
+/// Nodes are reference-counted, so copies are cheap, but not thread-safe.
 class Code {
 public:
   Code() = default;
@@ -103,12 +103,13 @@ public:
 
   bool empty() const { return !N; }
   bool is(Kind K) const { return N && N->K == K; }
-  /// Compares identity, not the printed form.
+  /// Returns true if both trees are the same node. Distinct nodes that print
+  /// the same text are not considered the same.
   bool isSame(const Code &Other) const { return N == Other.N; }
   bool uses(Use Usage) const { return N && N->Uses & Usage; }
   unsigned uses() const { return N ? N->Uses : 0; }
-  /// Returns false if the tree contains no statement, like a block of empty
-  /// blocks.
+  /// Returns true if the tree contains at least one statement. A block that
+  /// consists only of empty blocks contains none.
   bool acts() const { return N && N->Acts; }
   /// Returns the characters of a Text node, or an empty string.
   llvm::StringRef text() const {
@@ -125,12 +126,14 @@ public:
       return {};
     return {reinterpret_cast<Code *>(N + 1), N->Size};
   }
-  /// Prints the tree, which must not contain Tokens; those need an EditSet.
+  /// Returns the tree as C source. The tree must not refer to tokens of the
+  /// program, which can be printed only as part of an edit (source/Edits.h).
   std::string str() const;
 
 private:
   friend struct Nodes;
-  /// The characters or children are allocated directly after the node.
+  /// A node of the tree. Its text or its children are stored in the same
+  /// allocation, directly after this struct.
   struct Node {
     unsigned Owners, Size;
     Kind K;
@@ -150,9 +153,11 @@ using Codes = llvm::SmallVector<Code, 4>;
 
 // References to the program's source.
 
-/// The tokens of Range, printed with their own edits.
+/// Returns code that stands for the program's tokens in \p Range. Edits that
+/// apply to those tokens are also applied when the code is printed.
 Code tokens(TokenRange Range);
-/// endOfLine() starts a new line; lineOf() continues on the line of token At.
+/// endOfLine() starts a new output line. lineOf() makes the output continue on
+/// the source line of the token \p At.
 Code endOfLine();
 Code lineOf(TokenIndex At);
 
@@ -180,22 +185,23 @@ Code paste(llvm::ArrayRef<Code> Items);
 
 // Expressions. None of them adds parentheses to its operands unless it says so.
 
-/// `(E)`
+/// Returns \p E in parentheses.
 Code parens(const Code &E);
 /// `(E)`, or just E if it is an identifier or a number.
 Code primary(const Code &E);
 /// `!(E)`, with redundant parentheses around E removed.
 Code negated(const Code &E);
-/// `(Type)E`
+/// Returns the cast `(Type)E`.
 Code cast(const Code &Type, const Code &E);
 /// `Callee(…)`, with the non-empty Arguments.
 Code call(const Code &Callee, llvm::ArrayRef<Code> Arguments = {});
-/// `Target = Value`
+/// Returns the assignment `Target = Value`.
 Code assign(const Code &Target, const Code &Value);
 
 // Control flow. Each can be printed as a statement or as an expression.
 
-/// Steps in order. As an expression it has the value of the last step.
+/// Returns code that executes \p Steps in order. When printed as an expression,
+/// it has the value of the last step.
 Code sequence(llvm::ArrayRef<Code> Steps);
 /// Like sequence(), but void: as an expression it ends with `(void)0`.
 Code block(llvm::ArrayRef<Code> Steps);
@@ -218,7 +224,7 @@ Code braces(const Code &Step);
 Code withUse(Use Usage, const Code &E);
 inline Code error(const Code &Call) { return withUse(UsesError, Call); }
 inline Code choice(const Code &Call) { return withUse(UsesChoice, Call); }
-/// `__VERIFIER_assume(Condition)`
+/// Returns the call `__VERIFIER_assume(Condition)`.
 Code assume(const Code &Condition);
 
 // Returns a placeholder that fill() replaces with the value at index Number.

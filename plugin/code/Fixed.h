@@ -28,7 +28,8 @@ namespace transver::c {
 /// space after the placeholder.
 using Substitution = std::pair<llvm::StringRef, Code>;
 
-/// An embedded file:
+/// A C file that the build embeds in the plugin, and from which named parts can
+/// be extracted. It is declared as follows:
 ///
 ///   constexpr c::Fixed Log{
 ///   #include "transver/log.inc"

@@ -16,8 +16,9 @@ using llvm::StringRef;
 namespace transver::c {
 namespace {
 
-/// The values of the holes of a template. Outer binds the holes in those
-/// values.
+/// The values that fill() substitutes for the placeholders (holes) of a
+/// template. The values may contain placeholders themselves, which are looked
+/// up in \c Outer.
 struct Bindings {
   ArrayRef<Code> Values;
   const Bindings *Outer;
@@ -203,9 +204,10 @@ private:
       addSteps(C.part(I), Steps);
   }
 
-  /// Thousands of comma operators nest too deeply for a compiler, so long
-  /// sequences are parenthesized in groups. The last step, which gives the
-  /// value, stays outside.
+  /// Prints a sequence of steps as a comma expression. Thousands of comma
+  /// operators nest too deeply for a compiler, so long sequences are
+  /// parenthesized in groups. The last step, which gives the value, stays
+  /// outside the groups.
   void commas(Closure C) {
     constexpr size_t Longest = 1000, GroupSize = 500;
     llvm::SmallVector<Closure, 8> Steps;

@@ -16,8 +16,10 @@
 
 namespace transver {
 
-/// Lets the calls of realloc described above fail. Returns their redirections,
-/// and appends the wrappers to \p Functions, which must precede the unit.
+/// Lets calls of the form `p = realloc(p, n)` fail if the program tests for
+/// that failure and continues. Returns the redirections of these calls to
+/// failing wrappers, and appends the wrappers to \p Functions, which must be
+/// placed before the translation unit.
 CallRedirects injectReallocFailures(clang::ASTContext &Context,
                                     std::string &Functions);
 

@@ -13,8 +13,10 @@
 
 namespace transver {
 
-/// Appends the pointer arguments of such builtins to \p Passed, and the
-/// definitions of the helpers to \p Functions.
+/// Makes the memory accesses of builtins visible to automata. Appends each
+/// pointer argument that a builtin dereferences to \p Passed, to be wrapped in
+/// a helper that reads through it, and appends the helpers' definitions to \p
+/// Functions.
 void exposeBuiltinAccesses(clang::ASTContext &Context, std::string &Functions,
                            PassedValues &Passed);
 

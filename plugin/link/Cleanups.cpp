@@ -141,8 +141,8 @@ void CleanupWriter::walk(const Stmt *S, const Stmt *Scope, const Stmt *Broken,
   if (IsLoop || isa<SwitchStmt>(S))
     for (const Stmt *Child : S->children())
       Body = Body && isa<DoStmt>(S) ? Body : Child;
-  // GCC and Clang disagree on the target of `break` or `continue` in a loop
-  // header, so only the body gets one.
+  // GCC and Clang disagree on the target of a `break` or `continue` in a loop
+  // header, so these jumps are supported only in the body.
   for (const Stmt *Child : S->children())
     walk(Child, IsScope ? S : Scope,
          !Body           ? Broken
@@ -152,8 +152,9 @@ void CleanupWriter::walk(const Stmt *S, const Stmt *Scope, const Stmt *Broken,
          : Child == Body ? Body
                          : nullptr);
   if (Declaration) {
-    // A jump out of one initializer would have to clean up the earlier
-    // declarators.
+    // Give up if a declaration with several declarators contains a statement
+    // expression, since a jump out of one initializer would have to clean up
+    // the earlier variables.
     IsExact &= Declaration->isSingleDecl() || Fixed.size() == Values;
     declare(*Declaration, *Scope);
   } else if (IsScope) {

@@ -63,8 +63,9 @@ private:
     return Name;
   }
 
-  /// Computes the key of each declaration: its source with the current names
-  /// substituted, except for the names that it declares itself.
+  /// Computes the key by which each declaration is compared with those of other
+  /// units. The key is the declaration's source, in which every name that it
+  /// does not declare itself is replaced by the currently assigned name.
   void findKeys() {
     for (unsigned U = 0; U < Units.size(); ++U) {
       const UnitText &Unit = Units[U];

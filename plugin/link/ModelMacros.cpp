@@ -14,8 +14,9 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Each macro is defined if the program uses none of the names, and disables
-/// the corresponding part of the models.
+/// Macros that disable optional parts of the library models. Each macro is
+/// defined if the program refers to none of the functions or variables listed
+/// with it.
 constexpr struct {
   StringRef Macro, Names[3];
 } UnusedFeatures[] = {

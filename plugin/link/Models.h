@@ -67,7 +67,8 @@ private:
     std::string Path;
     std::unique_ptr<UnitText> Unit; ///< Null if the file does not compile.
     llvm::StringMap<std::vector<unsigned>> Defining, Declaring;
-    /// The declarations that declare each entity.
+    /// For each unit-private name (UnitText::Entity), the indices of the
+    /// declarations that declare it.
     std::vector<std::vector<unsigned>> Introducing;
     /// Whether each declaration is selected.
     std::vector<bool> Kept;
@@ -87,7 +88,8 @@ private:
   std::vector<std::unique_ptr<File>> Files;
   llvm::StringSet<> Disabled;
   // The state of the current join().
-  File Whole; ///< The program, without its source.
+  /// The declarations of the user's program, without its source text.
+  File Whole;
   /// Whether unreachable parts of the program are dropped.
   bool IsPruned = false;
   std::vector<std::pair<File *, unsigned>> Work;

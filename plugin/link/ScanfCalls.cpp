@@ -112,7 +112,8 @@ public:
   Code body() const {
     return c::statements("$0  $1\n", c::paste(Body), emitReturn());
   }
-  /// Which model helpers the body calls.
+  /// Whether the generated body calls the model helpers __world_scan_count()
+  /// and __world_scan_letters(), respectively.
   bool UsesCount = false, UsesChars = false;
 
 private:

@@ -312,9 +312,10 @@ private:
   llvm::DenseSet<const DeclRefExpr *> Expected;
 };
 
-/// Returns the type of a helper through which values of \p V can be passed, or
-/// a null type if there is none. Helpers precede the unit, so they can use only
-/// builtin types.
+/// Returns the parameter type of the identity function that wraps accesses to
+/// \p V in order to deliver signals, or a null type if \p V is not supported.
+/// These functions are defined before the translation unit, so they can use
+/// only builtin types.
 QualType passedType(const VarDecl &V, const ASTContext &Context) {
   QualType T = Context.getCanonicalType(V.getType()).getUnqualifiedType();
   if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))

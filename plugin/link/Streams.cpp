@@ -21,8 +21,8 @@ public:
     Function = F;
     return Visitor::TraverseFunctionDecl(F);
   }
-  /// Rejects stream expressions in contexts that the parent has not allowed. A
-  /// parent is visited before its children.
+  /// Gives up if an expression of type `FILE *` occurs in a context that was
+  /// not marked as safe when its parent was visited.
   bool VisitStmt(Stmt *S) override {
     if (const auto *Choice = dyn_cast<ConditionalOperator>(S))
       allow(Choice->getCond());

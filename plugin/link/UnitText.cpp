@@ -64,7 +64,8 @@ bool isKnownRoot(const CallExpr &E, double &Root) {
   return Root > 0 && Root < 1e300;
 }
 
-/// The entities of a unit and the tokens that refer to them.
+/// The file-scope names that are private to a translation unit
+/// (UnitText::Entity), and the tokens that refer to them.
 class EntityTable {
 public:
   EntityTable(const TokenBuffer &Tokens, UnitText &Unit)

@@ -59,12 +59,13 @@ struct UnitText {
     bool IsDefined = false;
     /// The name occurs in a place where it cannot be changed.
     bool IsFixed = false;
-    /// The name refers to an earlier unit's entity, or is unused.
+    /// True if the name refers to a declaration in an earlier unit, or is
+    /// unused. The linker then does not rename it.
     bool IsForeign = false;
     std::string NewName; ///< A required new name, or empty.
   };
-  /// A token that names an entity, or `__func__` in a function that is an
-  /// entity.
+  /// A token whose spelling may change during linking: either a unit-private
+  /// name, or `__func__` inside a function with such a name.
   struct Use {
     unsigned Entity;
     std::string Spelling;
@@ -116,14 +117,14 @@ struct UnitText {
   std::string RenamedMain;
   /// If not null, only this function and the code reachable from it are kept.
   const clang::FunctionDecl *EntryFunction = nullptr;
-  /// Edits to apply. Like the four fields above, they are set before the source
-  /// is printed.
+  /// The edits to apply to the source. The caller must set these, and the four
+  /// fields above, before calling buildUnitText().
   Initializers AddedInitializers;
   CallRedirects Redirects;
   PassedValues Passed;
   Replacements Rewritten;
-  /// The verifier builtins that were renamed. They are valid as long as the
-  /// unit's AST.
+  /// The verifier builtins that were renamed. The pointers are valid only while
+  /// the unit's AST exists.
   std::vector<const clang::FunctionDecl *> VerifierBuiltins;
   std::vector<Entity> Entities;
   std::vector<Use> Uses;
@@ -139,7 +140,7 @@ struct UnitText {
   /// The names of parameters. A typedef of the same name from another unit
   /// would change how `int f(name)` and `int f(int (name))` are parsed.
   llvm::StringSet<> Parameters;
-  /// Directives for the top of the output.
+  /// The `#undef` lines to print at the top of the output.
   std::vector<std::string> Undefinitions;
 };
 

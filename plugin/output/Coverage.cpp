@@ -20,14 +20,14 @@ namespace {
 
 /// The original locations of the tokens of the program's functions.
 struct Origins {
-  /// one-based line and byte column
+  /// A source position: the line and the column in bytes, both counted from 1.
   using Place = std::pair<unsigned, unsigned>;
   struct Token {
-    Place Printed;    ///< The position in the instrumented program.
+    Place Printed; ///< The position in the instrumented program.
     /// The range in the original file. For a token from a macro, this is the
     /// whole macro use.
     Place Begin, End;
-    unsigned File;    ///< index into Files
+    unsigned File; ///< index into Files
     /// True if this is the first, or last, token with this original location.
     bool IsFirst, IsLast;
   };
@@ -66,7 +66,8 @@ ArrayRef<TokenOrigin> printedIn(ArrayRef<TokenOrigin> All, Origins::Place Begin,
 void place(Region &R, Origins::Place Begin, Origins::Place End) {
   std::tie(R.LineStart, R.ColumnStart) = Begin;
   std::tie(R.LineEnd, R.ColumnEnd) = End;
-  // The reader decodes this bit as GapRegion, but the writer does not set it.
+  // LLVM's coverage reader recognizes a gap region by the top bit of the end
+  // column, but LLVM's writer does not set that bit.
   if (R.Kind == Region::GapRegion)
     R.ColumnEnd |= 1u << 31;
 }
@@ -87,7 +88,8 @@ bool placeAt(Region &R, ArrayRef<TokenOrigin> Own) {
   return IsClosed;
 }
 
-/// Adds skipped regions for the lines without any of the function's tokens Own.
+/// Adds to \p Into a skipped coverage region for each run of source lines that
+/// contains none of the function's tokens \p Own.
 void skipEmptyLines(ArrayRef<TokenOrigin> Own, std::vector<Region> &Into) {
   std::set<std::pair<unsigned, unsigned>> Lines;
   for (const TokenOrigin &T : Own)
@@ -243,8 +245,9 @@ private:
   std::vector<std::string> Woven; ///< the files that the records name
 };
 
-/// Holds the origins until the pass pipeline is built. A global, because older
-/// versions of Clang accept only a plain function as the callback.
+/// The original token locations, stored here until the pass pipeline is built.
+/// This is a global because older versions of Clang accept only a plain
+/// function as the pipeline callback.
 std::shared_ptr<Origins> PendingOrigins;
 
 void addMoveRegions(llvm::PassBuilder &Passes) {

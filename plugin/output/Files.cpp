@@ -16,7 +16,8 @@ Error named(StringRef Path, Error E) {
                                "': " + toString(std::move(E)));
 }
 
-/// Destroying a stream with a pending error would abort the compiler.
+/// Returns and clears the pending error of \p OS. Destroying a stream with a
+/// pending error would abort the compiler.
 Error takeError(raw_fd_ostream &OS) {
   std::error_code EC = OS.error();
   OS.clear_error();

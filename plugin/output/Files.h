@@ -22,7 +22,8 @@ public:
   OutputFiles &operator=(const OutputFiles &) = delete;
   ~OutputFiles();
 
-  /// Text must live until commit().
+  /// Schedules \p Text to be written to the file \p Path. \p Text must stay
+  /// valid until commit() is called.
   llvm::Error add(llvm::StringRef Path, llvm::StringRef Text);
   llvm::Error commit();
 

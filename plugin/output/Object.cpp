@@ -89,7 +89,9 @@ public:
   }
 
 private:
-  std::string &Reason; ///< the first such error; empty if the C is invalid
+  /// Receives the transformation's first error, or is cleared if the program is
+  /// not valid C.
+  std::string &Reason;
   bool IsInvalidC = false;
 };
 
@@ -251,8 +253,8 @@ continueWith(CompilerInstance &Outer, StringRef Text, StringRef Name,
     replaceMainFile(Outer, Text, Name);
     remapCoverageRegions(Outer);
   }
-  // Woven code nests deeper than the original, which has already passed this
-  // limit.
+  // Raise the bracket nesting limit. Instrumented code nests deeper than the
+  // original, which has already been checked against the limit.
   Outer.getLangOpts().BracketDepth *= 8;
   // The nested compiler has already shown the front end's warnings.
   bool Ignored = Diags.getIgnoreAllWarnings();
@@ -373,7 +375,8 @@ bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
   Preprocessing.addMacroDef("_GNU_SOURCE");
   for (const std::string &Macro : Macros)
     Preprocessing.addMacroDef(Macro);
-  // Keywords that C89 lacks.
+  // Map the C99 keywords that the models use to their GNU spellings, which are
+  // also available in C89.
   if (!Outer.getLangOpts().C99)
     for (const char *Word : {"inline=__inline", "restrict=__restrict"})
       Preprocessing.addMacroDef(Word);

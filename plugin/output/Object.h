@@ -83,7 +83,8 @@ bool parseModelFile(clang::CompilerInstance &Outer, llvm::StringRef Path,
                         clang::CompilerInstance &)>
                         Consumer);
 
-/// Gives CI, which has not read a token yet, an empty unit.
+/// Makes \p CI compile an empty translation unit. \p CI must not have read a
+/// token yet.
 void compileNothing(clang::CompilerInstance &CI);
 
 } // namespace transver

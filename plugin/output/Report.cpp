@@ -37,8 +37,8 @@ void ReportBuilder::addGoal(unsigned Automaton, Operation O) {
 }
 
 /// Returns a report entry that states whether a guarantee, such as soundness,
-/// holds. If it does not, Refusal is the reason and If, which may be null, the
-/// condition under which it still does.
+/// holds. If it does not hold in general, \p Refusal is the reason, and \p If,
+/// unless null, names a condition under which it does hold.
 static reported::Claim claim(bool Holds, std::string Refusal, const char *If) {
   if (Holds)
     return {true};

@@ -23,12 +23,14 @@ public:
   /// An automaton instance at a loop or function, with the reasons why it may
   /// miss violations or raise false alarms.
   struct Place : reported::Instance {
-    /// if not empty, the condition under which alarms are real
+    /// The condition under which a reported violation is real, or empty if it
+    /// always is.
     std::string AlarmCaveat;
     /// reasons why the instrumentation is unsound
     std::vector<std::string> Caveats;
-    /// True if the only caveat is that memory may be bounded, or that the write
-    /// log may overflow.
+    /// OnlyUnboundedMemory is true if a false alarm is possible only because
+    /// memory is bounded. OnlyLog is true if a violation can be missed only
+    /// because the log of memory writes overflows.
     bool OnlyUnboundedMemory = false, OnlyLog = false;
   };
 
@@ -55,8 +57,8 @@ public:
   void setChecksAtExit(unsigned Automaton) {
     Evidence[Automaton].ChecksAtExit = true;
   }
-  /// Counts a woven operation. A cheaper add() for when operations are not
-  /// kept.
+  /// Counts an instrumented operation. This is a cheaper alternative to add()
+  /// for reports that do not list individual operations.
   void countWoven(unsigned Automaton, bool IsWeakened) {
     ++Unit.Automata[Automaton].Woven;
     Evidence[Automaton].Weakened += IsWeakened;

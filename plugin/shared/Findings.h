@@ -54,10 +54,13 @@ struct Findings {
   /// True if the goals were only executed by tests, which proves nothing.
   bool AreExecuted = false;
   std::vector<Finding> Goals, Unproved, Bounds, Invariants;
-  unsigned IterationLimit = 0; ///< the iteration limit for Bounds
+  /// For a bounded verifier, the total number of iterations of the loops and
+  /// recursive functions in Bounds up to which the result holds.
+  unsigned IterationLimit = 0;
 };
 
-/// How many goals are done.
+/// Returns the number of goals that were proved unreachable or reached by a
+/// test.
 inline size_t countDone(const Findings &F) {
   size_t Count = 0;
   for (const Finding &G : F.Goals)

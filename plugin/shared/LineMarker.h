@@ -23,10 +23,10 @@ struct LineMarker {
   unsigned Line = 0; ///< The number of the line after the marker.
   /// The file name as written, with quotes; empty if the file does not change.
   llvm::StringRef QuotedFile;
-  bool EntersFile = false;     ///< Flag 1
-  bool ReturnsToFile = false;  ///< Flag 2
-  bool IsSystemHeader = false; ///< Flag 3
-  bool IsExternC = false;      ///< Flag 4
+  bool EntersFile = false;     ///< Flag 1: a new file starts.
+  bool ReturnsToFile = false;  ///< Flag 2: an include ends.
+  bool IsSystemHeader = false; ///< Flag 3: a system header follows.
+  bool IsExternC = false;      ///< Flag 4: implicit `extern "C"`.
 
   /// Returns the file name without quotes and with escape sequences decoded.
   std::string file() const;

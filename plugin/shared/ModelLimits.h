@@ -17,7 +17,8 @@
 
 namespace transver {
 
-/// The common prefix of these functions' names.
+/// The name prefix of the undefined functions that a library model calls when
+/// it exceeds one of its limits.
 constexpr llvm::StringLiteral ModelLimitPrefix = "__world_beyond_";
 
 /// A marker function that takes a pointer and means that the whole object it
@@ -26,9 +27,9 @@ constexpr llvm::StringLiteral ModelLimitPrefix = "__world_beyond_";
 constexpr llvm::StringLiteral HavocObjectLimit =
     "__world_beyond_what_an_unknown_function_writes_around_its_argument";
 
-/// The suffix of limits that concern only engines that execute the model on
-/// concrete values. An engine that treats the model's memory as unknown already
-/// covers all behaviors.
+/// The name suffix of the limit functions that matter only to engines that
+/// execute the library model on concrete values. An engine that treats the
+/// model's memory as unknown already covers all behaviors.
 constexpr llvm::StringLiteral UnwindingSuffix = "__unwinding";
 
 inline bool isUnwindingLimit(llvm::StringRef Name) {
@@ -54,7 +55,8 @@ struct ModelAssumption {
   /// A model makes the assumption by declaring or using this enumerator.
   llvm::StringLiteral Enumerator;
   llvm::StringLiteral Name; ///< Identifies the assumption in the report.
-  /// The text in a verdict. `{}` stands for the maximum input size.
+  /// The wording of the assumption in a verdict. `{}` stands for the maximum
+  /// input size.
   llvm::StringLiteral Description;
   /// True if the shape analysis replaces the model by a function contract that
   /// does not need the assumption.

@@ -32,7 +32,8 @@ enum class Profile {
   Ultimate
 };
 
-/// Constructs to eliminate from the output, as bits. `avoid=` selects them.
+/// Bit flags for the C constructs that can be eliminated from the output. The
+/// option `avoid=` and the output profile select them.
 enum Avoided : unsigned {
   AvoidLineMarkers = 1, ///< `# 12 "foo.c"`
   AvoidSequences = 2,   ///< several operations in one statement: `(t = f(), t)`
@@ -41,7 +42,8 @@ enum Avoided : unsigned {
   AvoidBool = 16,         ///< `_Bool`
   AvoidExtensions = 32,   ///< GNU and C11 keywords without run-time meaning
   AvoidExitHandlers = 64, ///< `atexit(f)`
-  /// `g + f()`, where a verifier may read g after the call
+  /// Expressions such as `g + f()`, in which a verifier may read g only after
+  /// the call.
   AvoidLateReads = 128,
   AvoidLayouts = 256, ///< structs with a non-default layout
   AvoidCBMCBugs =
@@ -51,8 +53,8 @@ enum Avoided : unsigned {
   AvoidLiterals = 4096,      ///< compound literals in nested blocks
   AvoidOffsets = 8192,       ///< `&((T *)0)->m`
   AvoidConstructors = 16384, ///< functions that run before main
-  /// `va_arg` past the last argument; in an executed program it yields
-  /// NoArgument.
+  /// Uses of `va_arg` past the last argument. They are rewritten so that they
+  /// yield NoArgument when the program is executed.
   AvoidMissingArguments = 32768,
   AvoidParameters = 65536 ///< parameters whose address is taken
 };
@@ -90,8 +92,8 @@ struct Primitives {
   /// live object, or null if it has none. Woven code calls it through
   /// ValidMemory.
   const char *Valid = nullptr;
-  /// A line for the top of outputs that use Valid, and one for those that do
-  /// not.
+  /// A line to print at the top of the output, depending on whether the output
+  /// uses the built-in \c Valid (WithValid) or not (WithoutValid).
   const char *WithValid = nullptr, *WithoutValid = nullptr;
   /// True if the verifier predeclares `nondet_int`, `__VERIFIER_nondet_int`
   /// etc.
@@ -119,7 +121,9 @@ struct OutputProfile {
   const char *Name;
   const char *Reader; ///< a description of the consuming tool
   unsigned Avoids;    ///< The constructs to eliminate, as bits of Avoided.
-  Primitives Syntax;  ///< empty for `svcomp` and `native`
+  /// How the tool spells the verifier primitives. Empty for `svcomp` and
+  /// `native`.
+  Primitives Syntax;
 };
 
 const OutputProfile &getProfileInfo(Profile P);

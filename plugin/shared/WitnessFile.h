@@ -49,14 +49,14 @@ struct Entry {
   /// The hashes of those input files for which the metadata gives one.
   std::vector<std::string> InputHashes;
   std::vector<std::vector<Waypoint>> Segments;
-  /// All other items of the content. Type is empty for an item that is not an
-  /// invariant either.
+  /// The items of the entry's `content` list that are not segments. If such an
+  /// item is not an invariant either, its Type is empty.
   std::vector<Invariant> Invariants;
 };
 
 struct File {
   std::vector<Entry> Entries;
-  /// Why the input is not YAML. If there are any, Entries is empty.
+  /// YAML syntax errors. If there are any, Entries is empty.
   std::vector<Located> SyntaxErrors;
   /// Deviations from the format. The offending values are treated as absent.
   std::vector<Located> FormatErrors;

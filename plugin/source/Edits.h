@@ -32,7 +32,8 @@ public:
   /// one.
   void replace(TokenRange Range, const Code &New);
 
-  /// Removes Which if it is the outermost replacement of exactly Range.
+  /// Removes the replacement \p Which if it is the outermost replacement of
+  /// exactly the tokens \p Range. Returns true if it was removed.
   bool take(TokenRange Range, const Code &Which);
 
   /// Whether exactly Range is replaced.
@@ -88,7 +89,7 @@ private:
     Touched.set(At);
   }
   llvm::BitVector Touched;
-  /// Indexed by first token.
+  /// The replacements, indexed by the first token that they replace.
   llvm::DenseMap<TokenIndex, Stack> Replacements;
   llvm::DenseMap<TokenIndex, unsigned> LinesOf; ///< indices into Lines
   std::deque<llvm::SmallVector<Line, 1>> Lines;

@@ -24,8 +24,9 @@ namespace transver {
 
 struct Ignored {
   std::vector<std::string> Properties; ///< empty for all properties
-  /// The scope: a presumed file and line, all files that match the pattern File
-  /// if Line is 0, or a function.
+  /// The code to which the rule applies. This is the function \c Function if
+  /// that is not empty. Otherwise it is line \c Line of the presumed file \c
+  /// File or, if \c Line is 0, all files that match the pattern \c File.
   std::string File;
   unsigned Line = 0;
   std::string Function;

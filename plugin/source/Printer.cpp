@@ -414,8 +414,8 @@ private:
     print(Tokens.events()[NextEvent++]);
     NextEventAt = placeOfNextEvent();
   }
-  /// Returns the token after the next pragma or file change, or the largest
-  /// index.
+  /// Returns the index of the token that follows the next pragma or file
+  /// change, or the largest possible index if none is left.
   TokenIndex placeOfNextEvent() const {
     return NextEvent < Tokens.events().size() ? Tokens.events()[NextEvent].At
                                               : ~TokenIndex(0);
@@ -446,11 +446,13 @@ private:
   TokenConcatenation Concat;
   size_t NextEvent = 0;
   TokenIndex NextEventAt = placeOfNextEvent();
-  /// Tokens whose insertions have been printed. An edit may print a token
-  /// twice.
+  /// The tokens for which the text inserted before them (Opened) or after them
+  /// (Closed) has been printed. An edit may print a token twice, but the
+  /// insertions must appear only once.
   llvm::BitVector Opened = llvm::BitVector(Tokens.size() + 1);
   llvm::BitVector Closed = llvm::BitVector(Tokens.size() + 1);
-  /// Clang does not flag the next token as starting a line
+  /// True if a pragma was just printed. The next token then starts a line,
+  /// although Clang does not flag it as such.
   bool AfterPragma = false;
   TokenRange Untouched; ///< the last range found to have no edits
   TokenIndex Previous = 0;

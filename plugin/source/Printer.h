@@ -14,7 +14,8 @@
 
 namespace transver {
 
-/// The offset of a token that the output does not have.
+/// The value in PrintOptions::Offsets for a token that does not appear in the
+/// output.
 constexpr size_t NotPrinted = ~size_t(0);
 
 struct PrintOptions {
@@ -23,7 +24,7 @@ struct PrintOptions {
   bool LineMarkers = true;
   /// Lines for the top of the output, before the first line of the unit.
   std::vector<std::string> Prologue;
-  /// Lines for the end.
+  /// Lines to print at the end of the output.
   std::vector<std::string> Epilogue;
   /// If not null, receives the output offset at which each token was last
   /// printed.

@@ -301,7 +301,8 @@ void TokenBuffer::finish() {
 void TokenBuffer::buildIndex() const {
   const SourceManager &SM = PP.getSourceManager();
   unsigned Last = SM.getNextLocalOffset() / BucketSize;
-  // precompiled headers use the highest offsets
+  // Locations from precompiled headers have the highest offsets, so extend the
+  // index to cover them.
   if (SM.loaded_sloc_entry_size())
     for (const Token &Tok : Tokens)
       Last = std::max(Last, bucketOf(Tok.getLocation()));

@@ -32,7 +32,8 @@ struct LayoutEvent {
   Kind K = Kind::FileChange;
   /// The event precedes this token.
   TokenIndex At = 0;
-  /// FileChange: where lexing continues. Pragma: the pragma's location.
+  /// For a file change, the location at which lexing continues. For a pragma,
+  /// its location.
   clang::SourceLocation Where;
   /// FileChange: the line marker flag, 1 for entering a file, 2 for returning
   /// to one, otherwise 0.
@@ -93,9 +94,9 @@ private:
   clang::Preprocessor &PP;
   std::vector<clang::Token> Tokens;
   std::vector<LayoutEvent> Events;
-  /// The index from locations to tokens is built on first use. It groups tokens
-  /// into buckets of consecutive locations. Lookups come nearly in source
-  /// order, so this has better locality than a hash table.
+  /// The number of consecutive source locations per bucket in the index that
+  /// maps locations to tokens. Lookups come nearly in source order, so buckets
+  /// have better locality than a hash table. The index is built on first use.
   static constexpr unsigned BucketSize = 64;
   /// Returns the bucket of Loc. File and macro locations share one offset
   /// space, so the macro bit can be ignored.

@@ -19,7 +19,8 @@
 namespace transver {
 
 struct Conversion {
-  /// Both types are canonical and unqualified. To is an integer type.
+  /// The source and target types of the conversion, canonical and unqualified.
+  /// The target is an integer type.
   clang::QualType From, To;
   /// The converted value, or the operand that a compound assignment, ++ or --
   /// modifies.
@@ -31,16 +32,18 @@ struct Conversion {
   Interval Preserved; ///< the values that the conversion preserves
 };
 
-/// If E converts a value to an integer type, describes it in C and returns
-/// true.
+/// If \p E converts a value to an integer type, stores a description of the
+/// conversion in \p C and returns true.
 bool getConversion(const clang::Expr *E, const clang::ASTContext &Context,
                    Conversion &C);
 
-/// Returns true if C preserves every possible value of its operand.
+/// Returns true if the conversion \p C preserves every possible value of its
+/// operand.
 bool isValuePreserving(const Conversion &C, const clang::ASTContext &Context);
 
-/// Returns a C expression that tests whether C preserves its value. Left and
-/// Right are the operands, as primary expressions.
+/// Returns an expression that is true if the conversion \p C preserves the
+/// converted value. \p Left and \p Right are the operands, as primary
+/// expressions.
 Code buildConversionCheck(const Conversion &C, const Code &Left,
                           const Code &Right, const clang::ASTContext &Context);
 

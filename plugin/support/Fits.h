@@ -92,9 +92,9 @@ struct KnownValues {
   llvm::DenseMap<const clang::Expr *, Extent> ArgumentExtents;
   /// The canonical declarations of the tracked globals that a call may change.
   llvm::DenseSet<const clang::VarDecl *> MutableGlobals;
-  /// HasAsyncCode: other code may run between two operations
-  /// (analysis/value/Memory.h). MayRereadInput: the input may be infinite or
-  /// read repeatedly (analysis/value/SimpleTermination.h).
+  /// HasAsyncCode is true if other code may run between two operations
+  /// (analysis/value/Memory.h). MayRereadInput is true if the input may be
+  /// infinite or read repeatedly (analysis/value/SimpleTermination.h).
   bool HasAsyncCode = true, MayRereadInput = true;
   /// The operations that no execution reaches, and those of library models
   /// whose calls are all proved safe.

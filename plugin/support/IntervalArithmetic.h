@@ -107,7 +107,8 @@ template <typename I> I mul(const I &L, const I &R) {
   return {smin(smin(A, B), smin(C, D)), smax(smax(A, B), smax(C, D))};
 }
 
-/// Supports positive divisors.
+/// Returns an interval for `L / R`, or std::nullopt unless all divisors are
+/// positive.
 template <typename I> std::optional<I> div(const I &L, const I &R) {
   using namespace detail;
   assert(isValid(L) && isValid(R) && "empty interval");
@@ -128,7 +129,8 @@ template <typename I> std::optional<I> rem(const I &L, const I &R) {
   return I{smin(Zero, smax(L.Low, -Max)), smax(Zero, smin(L.High, Max))};
 }
 
-/// Supports non-negative operands and shift amounts below \p AmountLimit.
+/// Returns an interval for `L << R`, or std::nullopt unless both operands are
+/// non-negative and the shift amount is below \p AmountLimit.
 template <typename I>
 std::optional<I> shl(const I &L, const I &R, unsigned AmountLimit) {
   using namespace detail;
@@ -139,7 +141,8 @@ std::optional<I> shl(const I &L, const I &R, unsigned AmountLimit) {
   return I{shiftLeft(L.Low, R.Low), shiftLeft(L.High, R.High)};
 }
 
-/// Supports non-negative operands and shift amounts below \p AmountLimit.
+/// Returns an interval for `L >> R`, or std::nullopt unless both operands are
+/// non-negative and the shift amount is below \p AmountLimit.
 template <typename I>
 std::optional<I> shr(const I &L, const I &R, unsigned AmountLimit) {
   using namespace detail;
@@ -150,7 +153,8 @@ std::optional<I> shr(const I &L, const I &R, unsigned AmountLimit) {
   return I{shiftRight(L.Low, R.High), shiftRight(L.High, R.Low)};
 }
 
-/// Supports operands of which at least one is non-negative.
+/// Returns an interval for `L & R`, or std::nullopt if both operands may be
+/// negative.
 template <typename I> std::optional<I> bitAnd(const I &L, const I &R) {
   using namespace detail;
   assert(isValid(L) && isValid(R) && "empty interval");
@@ -161,7 +165,8 @@ template <typename I> std::optional<I> bitAnd(const I &L, const I &R) {
                                                    : smin(L.High, R.High)};
 }
 
-/// Supports non-negative operands.
+/// Returns an interval for `L ^ R`, or std::nullopt if an operand may be
+/// negative.
 template <typename I> std::optional<I> bitXor(const I &L, const I &R) {
   using namespace detail;
   assert(isValid(L) && isValid(R) && "empty interval");
@@ -170,7 +175,8 @@ template <typename I> std::optional<I> bitXor(const I &L, const I &R) {
   return I{constant(L.Low, 0), lowBitMask(smax(L.High, R.High))};
 }
 
-/// Supports non-negative operands.
+/// Returns an interval for `L | R`, or std::nullopt if an operand may be
+/// negative.
 template <typename I> std::optional<I> bitOr(const I &L, const I &R) {
   std::optional<I> Result = bitXor(L, R);
   if (Result)

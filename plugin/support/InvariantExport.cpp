@@ -184,8 +184,10 @@ bool LoopHeads::transitionDependsOn(const Stmt *Loop, const VarDecl &V) const {
          llvm::is_contained(Own->second.DependsOn, V.getCanonicalDecl());
 }
 
-/// Returns the integer variables of Outer that are unchanged between its head
-/// and that of Inner, and those that are monotone. UpTo is as in Head::Around.
+/// Returns the names of the integer variables that are unchanged between the
+/// head of the loop \p Outer and the head of the nested loop \p Inner, and of
+/// those that \p Outer changes monotonically. \p UpTo is the statement in the
+/// body of \p Outer that contains \p Inner.
 std::vector<std::string> LoopHeads::kept(const Stmt *Outer, const Stmt *UpTo,
                                          const Stmt *Inner) const {
   const Head &Own = All.find(Outer)->second;

@@ -33,7 +33,7 @@ struct LibraryError {
 LibraryError addLibrary(llvm::StringRef Text);
 
 /// Returns the effect of the external function \p F. An unlisted function is
-/// External::Stateful, or External::Ends if it is declared noreturn.
+/// External::Stateful, or External::NoReturn if it is declared noreturn.
 External externalOf(const clang::FunctionDecl &F);
 
 /// Returns the functions with effect \p E in table order. addLibrary()

@@ -17,9 +17,9 @@ namespace transver {
 /// The prefix of model files in line markers.
 constexpr char ModelPrefix[] = "<models>/";
 
-/// A generated stub for f has the file name `<models>/f` plus one of these
-/// suffixes: the first if its behavior is guessed, the second if the user
-/// declared it.
+/// In line markers, the generated stub for a function f has the file name
+/// `<models>/f` plus a suffix: StubSuffix if the function's behavior is
+/// guessed, DeclaredStubSuffix if the user declared its behavior.
 constexpr char StubSuffix[] = "()", DeclaredStubSuffix[] = "(*)";
 
 /// The new name of the program's main when a generated main calls it.

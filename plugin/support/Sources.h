@@ -13,7 +13,8 @@
 
 namespace transver {
 
-/// What a program may read. Each value includes the previous ones.
+/// The kinds of data that a program may read: only the user's bounded input,
+/// also files that it wrote itself, or also sources that may never end.
 enum class Sources { Input, OwnFiles, Endless };
 
 /// Classifies the reads of the user's code in Unit. Files that the program

@@ -21,7 +21,8 @@ struct TripCount {
   const clang::FunctionDecl *Function;
   clang::SourceLocation Where; ///< the loop's keyword; for a `do`, its `while`
   uint64_t Iterations;
-  /// The total over all iterations of the enclosing loops.
+  /// The estimated total number of iterations, over all iterations of the
+  /// enclosing loops.
   uint64_t Altogether;
   bool HasConstantLimit; ///< the bound is a constant, not an estimated variable
 };

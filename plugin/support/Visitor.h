@@ -18,7 +18,7 @@
 #include "clang/AST/TypeLoc.h"
 
 // clang-format off
-/// The nodes that can be visited, by pointer.
+/// The AST node classes whose Visit… method takes a pointer.
 #define TRANSVER_VISITED_NODES(NODE)                                           \
   NODE(Attr) NODE(EnumConstantDecl) NODE(FunctionDecl) NODE(LabelDecl)         \
   NODE(NamedDecl) NODE(StaticAssertDecl) NODE(TypedefNameDecl) NODE(VarDecl)   \
@@ -30,7 +30,7 @@
   NODE(GotoStmt) NODE(ImplicitCastExpr) NODE(LabelStmt) NODE(MemberExpr)       \
   NODE(OffsetOfExpr) NODE(PredefinedExpr) NODE(ReturnStmt) NODE(Stmt)          \
   NODE(StmtExpr) NODE(UnaryExprOrTypeTraitExpr) NODE(UnaryOperator)
-/// The nodes that can be visited, by value.
+/// The TypeLoc classes, whose Visit… method takes the node by value.
 #define TRANSVER_VISITED_TYPES(NODE)                                           \
   NODE(AtomicTypeLoc) NODE(TagTypeLoc) NODE(TypedefTypeLoc)
 /// The nodes with an overridable Traverse… method. An override can skip the

@@ -55,9 +55,10 @@ template <typename Node> unsigned levelOf(const Node &N) {
   return N.K == Node::Kind::And ? 2 : 3;
 }
 
-/// Prints `!`, `&&` and `||` over atoms printed by Leaf. A right operand of the
-/// same kind is parenthesized, so that the tree round-trips. So is `&&` under
-/// `||`, because CPAchecker's precedence differs from C's.
+/// Prints a trigger or type test built from `!`, `&&` and `||`, calling \p Leaf
+/// to print each atom. A right operand with the same operator is parenthesized,
+/// so that parsing the output yields the same tree. An `&&` under `||` is also
+/// parenthesized, because CPAchecker's precedence differs from C's.
 template <typename Node, typename LeafPrinter>
 void printTree(raw_ostream &OS, const Node &N, LeafPrinter Leaf) {
   auto Operand = [&](const Node &Child, bool Parentheses) {
@@ -110,7 +111,8 @@ void printPattern(raw_ostream &OS, const CPattern &P) {
 
 void printRegex(raw_ostream &OS, StringRef Regex) {
   OS << '[' << Regex << ']';
-  // An unbalanced expression must be followed by a line end to be parsed back.
+  // If the regular expression has unbalanced brackets, the lexer can find its
+  // end only at the end of a line.
   if (!hasBalancedBrackets(Regex))
     OS << "\n   ";
 }

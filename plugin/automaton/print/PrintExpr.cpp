@@ -61,8 +61,9 @@ bool isComparison(unsigned Precedence) {
   return Precedence == EqualPrecedence || Precedence == LessPrecedence;
 }
 
-/// Whether Clang warns about an operand of precedence Inner under a binary
-/// operator of precedence Outer, although C's grammar is clear.
+/// Returns true if Clang warns about missing parentheses when an operator of
+/// precedence \p Inner is an operand of a binary operator of precedence \p
+/// Outer, as in `a && b || c`.
 bool warnsUnder(unsigned Inner, unsigned Outer) {
   if (Outer == OrPrecedence)
     return Inner == AndPrecedence;

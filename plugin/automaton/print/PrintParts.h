@@ -18,9 +18,11 @@ void printHead(llvm::raw_ostream &OS, const Transition &T);
 void printAction(llvm::raw_ostream &OS, const Action &A);
 /// Returns the edge label of T: one line for the trigger and one per action.
 std::string transitionLabel(const Transition &T);
-/// Returns the keyword that follows AT.
+/// Returns the keyword that denotes \p Where in a state's AT clause, such as
+/// `LOOP_HEAD`.
 llvm::StringRef nameOf(At Where);
-/// Returns a name for the residual state that no state of A uses.
+/// Returns a name, distinct from those of the states of \p A, to print as the
+/// target of a GOTO to an undefined state (ResidualState).
 std::string residualName(const Automaton &A);
 
 } // namespace transver
