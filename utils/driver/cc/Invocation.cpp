@@ -14,7 +14,9 @@ namespace options = transver::compat::options;
 
 namespace transver {
 
-/// Headers are not linked: clang precompiles them.
+/// Returns true if Clang treats \p File as a header, which it precompiles
+/// instead of linking. \p Language is the value of the preceding `-x` flag, if
+/// any.
 static bool isHeader(StringRef File, StringRef Language) {
   if (!Language.empty() && Language != "none")
     return compat::endsWith(Language, "-header");
@@ -25,7 +27,7 @@ static bool isHeader(StringRef File, StringRef Language) {
 
 /// Returns the target for which \p Clang compiles with \p Args.
 static Triple targetOf(StringRef Clang, const opt::InputArgList &Args) {
-  // A name such as aarch64-linux-gnu-clang implies the target.
+  // A compiler name such as aarch64-linux-gnu-clang implies the target.
   StringRef Name = sys::path::filename(Clang).split("-clang").first;
   if (Triple(Name).getArch() == Triple::UnknownArch)
     Name = LLVM_DEFAULT_TARGET_TRIPLE;

@@ -36,8 +36,10 @@ struct Settings {
   std::vector<std::string> PluginArgs; ///< Plugin options.
   std::vector<const char *> Rest;      ///< Clang's arguments.
   std::string Clang;
-  bool Weaves = false;  ///< A property was specified.
-  bool IsPlain = false; ///< `none` was specified: behave like Clang.
+  bool Weaves = false; ///< A property was specified.
+  /// The property `none` was specified, so transver-cc behaves like plain
+  /// Clang.
+  bool IsPlain = false;
   bool FallsBack = false;
 
   /// Adds a comma-separated list of properties, or `none`.
@@ -59,7 +61,9 @@ struct Settings {
     return true;
   }
 
-  /// Handles an option of transver-cc. None of these conflicts with Clang's.
+  /// Applies the transver-cc option \p Name with \p Value. Returns false after
+  /// reporting an error. No option of transver-cc conflicts with one of
+  /// Clang's.
   bool take(StringRef Name, StringRef Value) {
     if (Name == "--property")
       return addProperties(Value);
@@ -176,7 +180,8 @@ int main(int Count, const char **Argv) {
     Command.push_back("--end-no-unused-arguments");
     announceFiles(S.PluginArgs, Plugin);
   }
-  // Link the whole runtime first, to override the objects' weak definitions.
+  // Link the whole runtime library before the user's objects, so that its
+  // definitions override the weak definitions in those objects.
   if (Weaves && Invoked.TakesLibraries) {
     std::string Runtime = besideDriver("libtransver_rt.a");
     if (sys::fs::exists(Runtime))

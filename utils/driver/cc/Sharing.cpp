@@ -64,11 +64,12 @@ static StringRef skipComments(StringRef Text) {
 /// Returns the version script \p Script with TransVer's symbols made global.
 static std::string amended(StringRef Script) {
   StringRef Rest = skipComments(Script);
-  // The symbols are unified only if they have the same version in all
-  // libraries.
+  // Give TransVer's symbols a version node of their own. The dynamic linker
+  // unifies them only if they have the same version in all libraries.
   if (!Rest.consume_front("{"))
     return (Script + "\nTRANSVER { global: " + Symbols + "; };\n").str();
-  // An anonymous version node must be the only node.
+  // The script has an anonymous version node, which must be its only node, so
+  // add TransVer's symbols to that node.
   Rest = skipComments(Rest);
   auto [Label, AfterLabel] = Rest.split(':');
   if (Label.rtrim() == "global")
@@ -120,8 +121,9 @@ bool shareState(std::vector<std::string> &Command) {
   if (!Script)
     return true;
 
-  // After exec, this process cannot remove the file, so the linker inherits a
-  // descriptor of an unlinked one.
+  // This process cannot remove the temporary file after it has called exec. So
+  // the file is unlinked at once, and the linker reads it through an inherited
+  // file descriptor.
   int File;
   SmallString<128> Path;
   if (std::error_code Error =

@@ -19,8 +19,9 @@ namespace transver {
 /// Returns true if an automaton named in the plugin options \p PluginArgs has state.
 bool keepsState(llvm::ArrayRef<std::string> PluginArgs);
 
-/// Returns true if such an automaton queries the allocator, which must then be
-/// TransVer's.
+/// Returns true if an automaton named in the plugin options \p PluginArgs
+/// queries the heap allocator. The program must then be linked with TransVer's
+/// allocator.
 bool monitorsHeap(llvm::ArrayRef<std::string> PluginArgs);
 
 /// Modifies the link command \p Command so that the state symbols are exported

@@ -43,8 +43,9 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// The plugin option that targets all calls of reach_error(), and an automaton
-/// template that targets those on one line.
+/// AllGoals is the plugin option that makes every call of reach_error() a
+/// verification goal. OneGoal is the template of an automaton that makes only
+/// the calls on one line a goal.
 constexpr const char *AllGoals = "property=unreach-call", *OneGoal = R"(
 INSTRUMENTATION AUTOMATON Goal
 INITIAL STATE Run;
@@ -53,7 +54,7 @@ STATE USEFIRST Run :
 END AUTOMATON
 )";
 
-/// An engine of the chain, and its time.
+/// One step of the chain: an engine and its time limit.
 struct Link {
   EngineInstance Producer;
   double Seconds = 0; ///< 0 means an equal share of the remaining time.
@@ -92,8 +93,9 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
   return !Links.empty();
 }
 
-/// Returns the time for the first of \p Links: its explicit limit, or an equal
-/// share of the unreserved time. Unused time thus goes to later engines.
+/// Returns the seconds that the first of \p Links may run: its explicit time
+/// limit, or else an equal share of the time that no link has reserved. Time
+/// that one engine does not use thus goes to later engines.
 double shareOf(ArrayRef<Link> Links, const Limits &Within) {
   if (Links[0].Seconds > 0)
     return Links[0].Seconds;
@@ -107,7 +109,7 @@ double shareOf(ArrayRef<Link> Links, const Limits &Within) {
   return Free > 0 ? Free / Sharers : Left / Links.size();
 }
 
-/// Formats the number of finished goals, as in "5 of 6".
+/// Formats how many goals in \p F are proved or executed, as in "5 of 6".
 std::string doneOfAll(const Findings &F) {
   return std::to_string(countDone(F)) + " of " + std::to_string(F.Goals.size());
 }
@@ -117,10 +119,12 @@ struct Sizes {
   unsigned Whole = 0, Left = 0; ///< The sizes are numbers of CFA locations.
   uint64_t WholeBytes = 0, LeftBytes = 0;
 
-  /// Returns true if the reduction by the reducer \p By is likely to help.
-  /// Duplicated loops cost a verifier more than the removed paths save, because
-  /// the counter is no longer constant where the copies join. The ghost reducer
-  /// keeps loops intact and only adds comparisons.
+  /// Returns true if the residual program that the reducer \p By produced is
+  /// likely to be easier to verify than the whole program. Duplicated loops
+  /// cost a verifier more than the removed paths save, because the loop counter
+  /// is no longer constant where the copies join. The ghost reducer may grow
+  /// the program somewhat, because it keeps loops intact and only adds
+  /// comparisons.
   bool pays(StringRef By) const {
     return By == "ghost" ? LeftBytes <= 2 * WholeBytes + 20000 : Left < Whole;
   }
@@ -165,7 +169,8 @@ private:
   const InstrumentedProgram &P;
   const TemporaryDirectory &Dir;
   Limits Within;
-  /// The reducer to use. If empty, the first one that helps is used.
+  /// The name of the reducer that builds residual programs. If empty, several
+  /// are tried, and the first whose output is small enough is used.
   std::string Reducer;
   std::string ForVerifiers, ForTesters;
 };
@@ -181,7 +186,8 @@ bool Chain::runPlugin(ArrayRef<std::string> PluginArgs,
          runProcess(Command, "", Dir.file("plugin.log"), Within).exitedWith(0);
 }
 
-/// Returns ": " and Clang's first error, or an empty string.
+/// Returns the first error message of the last plugin run, prefixed with ": ",
+/// or an empty string if there is none.
 std::string Chain::firstError() const {
   auto Log = MemoryBuffer::getFile(Dir.file("plugin.log"));
   if (!Log)
@@ -229,9 +235,10 @@ void Chain::keep(StringRef Path, const Twine &Name) const {
     fail("cannot write '" + To + "': " + Error.message());
 }
 
-/// Reduces the program \p About by the condition of link \p I. The result is
-/// for verifiers if \p IsVerified, and otherwise only for testers. Returns a
-/// note.
+/// Builds the residual program of the file \p About, without the paths that \p
+/// Condition covers. \p I is the index of the link that produced the condition.
+/// If \p IsVerified, later verifiers get the residual program; otherwise only
+/// testers do. Returns a description of the outcome for the user.
 std::string Chain::reduceBy(const std::string &Condition,
                             const std::string &About, unsigned I,
                             bool IsVerified) {
@@ -264,8 +271,9 @@ std::string Chain::reduceBy(const std::string &Condition,
       By == Tried.begin() ? "" : ", by " + By->str());
 }
 
-/// Reduces the program \p Given by the partial result of link \p I, for the
-/// engines in \p Rest. Returns a note.
+/// Prepares the input of the remaining engines \p Rest, by removing from the
+/// program \p Given the paths that the partial result \p Done of link \p I
+/// covers. Returns a description of the outcome for the user.
 std::string Chain::passOn(unsigned I, const std::string &Given,
                           PartialResult &Done, ArrayRef<Link> Rest) {
   if (Rest.empty() || Reducer == "identity")
@@ -297,7 +305,8 @@ std::string Chain::passOn(unsigned I, const std::string &Given,
                     Assuming = directoryOf(I) + "/assuming.c",
                     Condition = directoryOf(I) + "/condition.txt";
   const bool IsWritten = !writeWholeFile(In, printFindings(Found));
-  // Keep line markers in the first output, so that the goals' locations match.
+  // Insert the proved invariants as assumptions. The first of the two outputs
+  // keeps its line markers, so that the goals' locations still match it.
   if (!Found.Invariants.empty() &&
       runPlugin({"proved=" + In, "output=" + Assuming}, About) &&
       runPlugin({"line-markers=no", "output=" + Assuming + ".c"}, Assuming)) {
@@ -331,8 +340,10 @@ std::vector<Finding> Chain::goalsOf(const std::string &Program, unsigned I) {
   return Goals;
 }
 
-/// Queries all goals in half of the time, and then the goals of each line. In
-/// those queries, reaching any other goal ends the execution.
+/// Runs an engine that gives no partial results. It first gets half of the time
+/// for all goals (calls of reach_error()) at once. If that is inconclusive, it
+/// is run once for each line that has goals; reaching a goal on another line
+/// then ends the execution. \p Found receives the proved goals.
 Answer Chain::runPerGoal(const Link &L, unsigned I, Task &T, const Limits &Its,
                          Findings &Found) {
   std::vector<Finding> Goals = goalsOf(T.Program, I);
@@ -380,7 +391,8 @@ Answer Chain::runPerGoal(const Link &L, unsigned I, Task &T, const Limits &Its,
   return Proved && Proved == Found.Goals.size() ? Answer::proof() : Whole;
 }
 
-/// Runs one link. Afterwards, T.Program is the file that the engine received.
+/// Runs the engine of \p L, which is link number \p I of the chain. Afterwards,
+/// T.Program is the file that the engine received.
 Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
                       PartialResult &Done) {
   const Engine &E = *L.Producer.E;
@@ -406,8 +418,9 @@ Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
   return A;
 }
 
-/// Runs \p E in the directory \p Own on the automaton that the plugin option \p
-/// Question selects.
+/// Runs the engine \p E in the directory \p Own. \p Question is the plugin
+/// option that selects the goals to check. \p Done receives the engine's
+/// partial result.
 Answer Chain::runQuery(const std::string &Question, const Engine &E,
                        StringRef Program, Task &T, const std::string &Own,
                        const Limits &Its, PartialResult &Done) {
@@ -444,7 +457,8 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
   }
   Session S(T, Own, Its);
   const Answer A = unlessSkipped(E.run(Program, S), E, S);
-  // A partial result is valid only if a full proof would have been accepted.
+  // Use the partial result only if the engine skipped no part of the program,
+  // that is, if a complete proof from this run would have been accepted.
   if (unlessSkipped(Answer::proof(), E, S).K == Answer::Kind::True)
     Done = std::move(S.Done);
   return A;
@@ -532,7 +546,8 @@ int chain(const Arguments &Args) {
   const ProgramOptions Source(Given);
   if (int Status = prepare(Source, Requested.MallocMayFail, Dir, P))
     return Status;
-  // The compiler must not replace the calls of models by its built-ins.
+  // The compiler must not replace calls of modeled library functions by its
+  // built-ins.
   if (HasModels && P.T.Linked.HasModels)
     P.T.Flags.push_back("-fno-builtin");
   // Omit line markers, so that each output line has a distinct location.

@@ -42,7 +42,8 @@ public:
     }
   }
 
-  /// Returns 0, or an exit status after an error.
+  /// Checks all default properties. Returns 0, or an exit status after an
+  /// error.
   int run();
   const std::deque<Item> &items() const { return Items; }
 
@@ -52,14 +53,18 @@ public:
       All.push_back({I.Of.Cost, I.IsDone, I.HasNothingWoven});
     return All;
   }
-  /// Repeats the query for the remaining properties while each one decides some.
+  /// Checks the properties \p Indices together, and repeats the query for the
+  /// undecided ones as long as each query decides at least one property.
   int check(ArrayRef<size_t> Indices, std::vector<EngineInstance> Engines,
             double Seconds) override;
 
 private:
-  /// Records the joint verdict \p V for each property in \p Of.
+  /// Derives the verdict of each property in \p Of from the verdict \p V of the
+  /// query that checked them together.
   void note(const Group &Of, const InstrumentedProgram &P, Verdict V);
-  /// Records the properties that were proved although the group was not.
+  /// Marks as true those properties in \p Of that an engine proved
+  /// individually, although the verdict \p V for all of them together is not
+  /// true.
   void noteProved(const Group &Of, const InstrumentedProgram &P,
                   const Verdict &V);
 
@@ -74,7 +79,8 @@ private:
 
 void Checker::noteProved(const Group &Of, const InstrumentedProgram &P,
                          const Verdict &V) {
-  // Partial proofs are not checked for vacuity.
+  // Proofs of individual properties are not checked for vacuity, so ignore them
+  // if the program has assumptions.
   if (V.S == IsTrue || V.IsAssumed || P.T.Facts.HasAssumptions)
     return;
   const auto &Events = V.Alarm.Events;
@@ -152,7 +158,8 @@ int Checker::check(ArrayRef<size_t> Indices,
     if (!Items[Index].IsDone)
       Open.push_back(&Items[Index]);
   const Clock::time_point End = after(Seconds);
-  // Without engines, still run the plugin's static analyses once.
+  // Even if no engine is selected, run the first query, because the plugin's
+  // static analyses may decide some properties.
   while (!Open.empty() && (!Own.Engines.empty() || IsFirst) &&
          Clock::now() < End) {
     Arguments Each = Args;

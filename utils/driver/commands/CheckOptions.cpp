@@ -76,7 +76,8 @@ bool parseCheckOptions(const Arguments &Args, CheckOptions &Options) {
   Options.End = after(Options.Limits.Seconds);
   addModelOptions(Args, /*Otherwise=*/true, Options.PluginOptions,
                   Options.HasModels);
-  // A user who names an engine wants its answer, not the interval analysis's.
+  // Enable the plugin's interval analysis only if no engine is named. A user
+  // who names an engine wants the answer to come from that engine.
   if (Args.get("--engine", "none") == "none" && !Args.has("--engine-command") &&
       !Args.has("--value-analysis"))
     Options.PluginOptions.push_back("value-analysis=yes");

@@ -10,7 +10,8 @@ namespace transver {
 /// Parses the portfolio's options. Returns false after reporting an error.
 bool parseCheckOptions(const Arguments &Args, CheckOptions &Options);
 
-/// Returns the detail that the requested outputs need about a violation.
+/// Returns which traces of a violation must be recorded for the output files
+/// that \p Args requests.
 AlarmDetail parseAlarmDetail(const Arguments &Args);
 
 } // namespace transver

@@ -20,7 +20,7 @@ namespace {
 constexpr double SecondsPerTest = 10;
 
 //===----------------------------------------------------------------------===//
-// Tests
+// Reading test files
 //===----------------------------------------------------------------------===//
 
 /// Expands the predefined XML entities, such as `&lt;`.
@@ -102,7 +102,7 @@ std::optional<std::string> readTest(StringRef Path, bool &IsOther) {
 }
 
 //===----------------------------------------------------------------------===//
-// The program
+// Building the program that records reached goals
 //===----------------------------------------------------------------------===//
 
 /// A program that records which goals it reaches.
@@ -190,7 +190,8 @@ Task taskFor(const Arguments &Args, StringRef Program) {
   return T;
 }
 
-/// Stores the reached goals in \p Found.
+/// Reads which goals the executions of \p P have reached, and stores the goals
+/// in \p Found. Returns false if the coverage data cannot be read.
 bool collect(GoalProgram &P, Findings &Found) {
   auto Bytes = MemoryBuffer::getFile(P.Reached, /*IsText=*/false,
                                      /*RequiresNullTerminator=*/false,
@@ -293,7 +294,8 @@ bool findByCorpus(const Arguments &Args, StringRef Goals,
                S.file("program")},
               Failure))
     return false;
-  // The sandbox exposes only the session's own files.
+  // Copy the corpus into the session's directory, because other files are not
+  // visible in the sandbox.
   std::string Inputs = S.file("corpus");
   (void)sys::fs::create_directory(Inputs);
   unsigned Count = 0;

@@ -16,8 +16,8 @@
 
 namespace transver {
 
-/// Appends the file \p Named, or the sorted files of that directory. Returns
-/// false after reporting an error.
+/// Appends the path \p Named to \p Found or, if it is a directory, the sorted
+/// paths of all files below it. Returns false after reporting an error.
 bool findTestFiles(llvm::StringRef Named, std::vector<std::string> &Found);
 
 /// Runs the program on each test and records in \p Found which goals of the

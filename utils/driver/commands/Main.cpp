@@ -70,8 +70,8 @@ int main(int Count, const char **Argv) {
       case Parsed::Error:
         return Command->ErrorStatus;
       case Parsed::Arguments:
-        // `check` resolves the flags itself, as it may process each file
-        // separately.
+        // `check` reads the compilation database itself, because it may process
+        // each input file separately with that file's flags.
         if (Command->Groups & ForProgram && Command != &CheckCommand &&
             (!useCompileCommands(Args) || !checkInputFiles(Args)))
           return Command->ErrorStatus;

@@ -18,8 +18,9 @@ using CommandList = llvm::ArrayRef<const CommandInfo *>;
 /// `@CC@` expanded. Returns the exit status.
 int printManual(llvm::StringRef Path, CommandList Commands);
 
-/// Prints the completions of the last of \p Argv, the arguments of `transver`,
-/// one per line. Prints nothing where a file name is expected.
+/// Prints the possible completions of the last word in \p Argv, one per line.
+/// \p Argv holds the arguments of `transver` typed so far. Prints nothing where
+/// a file name is expected.
 void complete(llvm::ArrayRef<const char *> Argv, CommandList Commands);
 
 } // namespace transver

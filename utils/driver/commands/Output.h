@@ -12,7 +12,8 @@ namespace transver {
 bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P,
                     const Verdict &V);
 
-/// Prints \p V and writes the requested files. Returns the exit status.
+/// Prints the verdict \p V and writes the output files that \p Args requests.
+/// Returns the exit status.
 int reportResult(const Arguments &Args, const InstrumentedProgram &P,
                  const TemporaryDirectory &Dir, const Verdict &V);
 

@@ -33,7 +33,7 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// One program and one property of it.
+/// The unit of transformation: a verification task and one of its properties.
 struct Job {
   TaskFile Task;
   TaskFile::Property Property;
@@ -201,7 +201,8 @@ public:
   }
 
 private:
-  /// Returns true if \p Task was generated with the current options.
+  /// Returns true if the existing task file \p Task was generated with the same
+  /// options as those of this run.
   bool wasMadeAlike(const std::string &Task) const {
     auto Buffer = MemoryBuffer::getFile(Task);
     return Buffer && (*Buffer)->getBuffer().take_front(Made.size()) == Made;
@@ -245,7 +246,8 @@ private:
   std::string Output;
   const TemporaryDirectory &Dir;
   std::vector<std::string> Given; ///< Options for `transver transform`.
-  std::string Made;               ///< The comment that records these options.
+  /// The comment line that records the options in each generated task file.
+  std::string Made;
 };
 
 int tasks(const Arguments &Args) {

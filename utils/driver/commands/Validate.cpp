@@ -51,8 +51,10 @@ struct Attempt {
                         W.Limits.until(after(W.Limits.Seconds * Share)), Dir, P,
                         V);
   }
-  /// Reports the result. The witness is confirmed if the verdict is \p Meant
-  /// and \p Left, the list of unsupported entries, is empty.
+  /// Prints the result of the validation and returns the exit status. The
+  /// witness is confirmed if the verdict equals \p Meant, the verdict that the
+  /// witness claims, and \p Left, the list of unsupported witness entries, is
+  /// empty.
   int reportValidation(Status Meant, ArrayRef<std::string> Left) {
     for (const std::string &Each : Left)
       V.Notes.push_back("unsupported witness entry ignored: " + Each);
@@ -75,8 +77,8 @@ struct Attempt {
   Verdict V;
 };
 
-/// Returns the transition that matches \p W, without its target, or an empty
-/// string if \p W is unsupported.
+/// Returns the text of an automaton transition that matches the waypoint \p W,
+/// without the target state. Returns an empty string if \p W is unsupported.
 std::string passing(const Waypoint &W) {
   const std::string Here = " && COVERS_LINES(" + utostr(W.Line) + ") ";
   StringRef Value = W.Value;
@@ -98,7 +100,9 @@ std::string passing(const Waypoint &W) {
          W.Value + "}";
 }
 
-/// Returns an automaton that passes \p Stem and then repeats \p Cycle.
+/// Returns the text of an automaton called \p Name that restricts executions to
+/// those that pass the waypoints \p Stem once and then repeat the waypoints \p
+/// Cycle.
 std::string guide(StringRef Name, ArrayRef<Waypoint> Stem,
                   ArrayRef<Waypoint> Cycle) {
   std::string Text =
@@ -120,8 +124,9 @@ std::string guide(StringRef Name, ArrayRef<Waypoint> Stem,
          "END AUTOMATON\n";
 }
 
-/// Returns true if \p C has the inputs of \p Stem and diverges at the loop of
-/// \p Cycle.
+/// Returns true if the counterexample \p C reads the input values that the
+/// waypoints \p Stem prescribe, and diverges in the loop at the waypoint \p
+/// Cycle.
 bool keepsTo(const Counterexample &C, ArrayRef<Waypoint> Stem,
              const Waypoint &Cycle) {
   for (const Counterexample::Event &E : C.Events)

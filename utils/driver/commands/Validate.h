@@ -17,7 +17,9 @@ namespace transver {
 /// Implements `transver check --validate FILE`. Returns the exit status.
 int validate(const Arguments &Args);
 
-/// Infers invariants by induction, for a proof whose engine supplied none.
+/// Infers loop invariants for the program of \p Args by an inductive proof.
+/// They go into the witness if the engine that proved the property supplied
+/// none.
 std::vector<Invariant> inferInvariants(const Arguments &Args);
 
 /// Removes the transition invariants that cannot be proved for the original

@@ -31,8 +31,8 @@ std::string WitnessTask::specification() const {
 
 namespace {
 
-/// Returns the formulas of the automata named \p Name, or of all if it is
-/// empty.
+/// Returns the SV-COMP property formulas that the checked automata named \p
+/// Name declare, or those of all checked automata if \p Name is empty.
 std::vector<std::string> formulasCalled(StringRef Name,
                                         const InstrumentedProgram &P) {
   std::vector<std::string> Formulas;
@@ -56,9 +56,10 @@ bool matchesMessage(StringRef Reported, StringRef Message) {
   return Reported.contains(Message);
 }
 
-/// A replay reports only the property's name, which all automata of one file
-/// share. Uses the violation's message to find the automaton and whether it
-/// checks at program exit.
+/// Narrows Task.Formulas to the formula of the violated automaton, and sets
+/// Run.IsLate if that automaton detects the violation at program exit. A replay
+/// reports only the property's name, which all automata of one file share, so
+/// the automaton is identified by the violation's message.
 void findViolatedPart(const Verdict &V, WitnessTask &Task, WitnessRun &Run) {
   const Counterexample::Event &Last = V.Alarm.Events.back();
   SourceText Text;
@@ -97,7 +98,9 @@ std::vector<Invariant> invariantsOf(const Arguments &Args,
         readInvariants((*Engines)->getBuffer(), Args.Files, V.Proof.Program);
     keepProved(Args, Invariants);
   }
-  // Prefer earlier invariants, which are closer to the proof.
+  // Adds invariants, except duplicates and those at a loop that already has a
+  // transition invariant. Invariants that were added earlier take precedence
+  // because they are closer to the actual proof.
   const auto Add = [&](std::vector<Invariant> More) {
     erase_if(More, [&](const Invariant &New) {
       return any_of(Invariants, [&](const Invariant &I) {
@@ -108,8 +111,9 @@ std::vector<Invariant> invariantsOf(const Arguments &Args,
     append_range(Invariants, More);
   };
   const bool HasOwn = V.Engine.empty() || !Invariants.empty();
-  // The shape analysis does not rely on the plugin's invariants; other engines
-  // do.
+  // Add the invariants that the plugin found, because proofs of the
+  // instrumented program rely on them. The shape analysis reads the original
+  // source and does not.
   const ArrayRef<reported::Loop> Loops = P.Report.Loops;
   if (!V.isDecidedFrom(InputKind::Source) || P.T.Property.ChecksTermination)
     Add(invariantsIn(Loops, P.T.Property.ChecksTermination));
@@ -126,7 +130,9 @@ std::vector<Invariant> invariantsOf(const Arguments &Args,
       (P.T.Property.ChecksTermination ? Ending < Loops.size() : !HasOwn))
     Add(inferInvariants(Args));
   generalizeToAllVisits(Invariants, Loops);
-  // Validators require a column, and linking may have renamed identifiers.
+  // Drop invariants whose loop has no known column, which validators require,
+  // and those that use names absent from the source, as linking may rename
+  // identifiers.
   const UserText Text(Args.Files);
   erase_if(Invariants, [&](Invariant &I) {
     I.File = Text.inputNamed(I.File).str();
@@ -151,7 +157,9 @@ std::string explainMissingInvariants(const InstrumentedProgram &P,
                    " refer only to the transformed program";
 }
 
-/// Prints the witness of \p V. Returns why there is none, or an empty string.
+/// Prints the witness for the verdict \p V to \p OS, in GraphML if \p IsGraph
+/// and otherwise in YAML. Returns an empty string on success, or the reason why
+/// no witness can be written.
 std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
                          const Verdict &V, bool IsGraph, raw_ostream &OS) {
   if (V.S != IsTrue && V.S != IsFalse)

@@ -26,7 +26,8 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Searches PATH, then the directory into which utils/get-engines installs.
+/// Returns the path of CBMC, or an empty string. Searches PATH, and then the
+/// directory into which utils/get-engines installs it.
 std::string findCBMC() {
   std::string Path = findProgram({"cbmc"}, "TRANSVER_CBMC");
   if (!Path.empty())
@@ -59,7 +60,8 @@ void addBytes(StringRef Values, uint64_t Size, Answer &A) {
   for (StringRef Byte : Entries) {
     Byte = Byte.trim();
     if (Byte.consume_front("[")) {
-      // `[sizeof(int) /*4ul*/ ]=0`
+      // An index may be an expression with its value in a comment:
+      // `[sizeof(int) /*4ul*/ ]=0`.
       Byte = Byte.substr(Byte.find("/*") + 1).ltrim('*');
       (void)Byte.consumeInteger(10, At);
       Byte = Byte.split('=').second;
@@ -83,15 +85,17 @@ struct Failure {
   }
 };
 
-/// Returns true if \p Line only reports that a validity query was applied to a
-/// pointer outside every live object. The query's result, "invalid", is correct
-/// then. Freed memory is an exception, because its address may be reused (see
-/// Prepare.cpp).
+/// Returns true if the log line \p Line only reports that a pointer-validity
+/// query (__CPROVER_rw_ok) was applied to a pointer outside every live object.
+/// Such a failure is harmless, because the query correctly answers "invalid".
+/// Pointers to freed memory are an exception, because their address may be
+/// reused (see Prepare.cpp).
 bool isValidityQuery(StringRef Line) {
   return Line.contains(" in RW_OK(") && !Line.contains("deallocated");
 }
 
-/// Returns true if verification failed only because of validity queries.
+/// Returns true if the only failed checks in CBMC's output \p Log are harmless
+/// ones about pointer-validity queries (see isValidityQuery()).
 bool hasOnlyValidityFailures(StringRef Log) {
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
@@ -100,7 +104,8 @@ bool hasOnlyValidityFailures(StringRef Log) {
          });
 }
 
-/// Returns the failed assertions in \p Log, except the program's own.
+/// Returns the failed checks in CBMC's output \p Log. Omits the program's own
+/// assertions, calls of functions without a body, and pointer-validity queries.
 SmallVector<Failure, 8> failures(StringRef Log) {
   SmallVector<Failure, 8> All;
   SmallVector<StringRef, 64> Lines;
@@ -130,7 +135,8 @@ StringRef violated(const Task &T, StringRef Log) {
 /// input bytes that it does not list.
 bool readTrace(StringRef Log, StringRef Violated, Answer &A) {
   bool IsOurs = false, IsWhole = true;
-  // A state consists of a line with its location, followed by assignments.
+  // In the trace, each state consists of a line with its location, followed by
+  // assignments.
   bool GivesBytes = false, UsesBytes = false;
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
@@ -172,9 +178,10 @@ bool readTrace(StringRef Log, StringRef Violated, Answer &A) {
   return IsWhole;
 }
 
-/// Returns a called function that has no body and is not an input function, or
-/// an empty string. \p IsBound selects the functions that mark a limit of a
-/// library model, instead of all others.
+/// Returns the name of a function without a body that CBMC's output \p Log
+/// reports as called, or an empty string. Input functions are ignored. If \p
+/// IsBound, considers only the marker functions that a library model calls on
+/// exceeding one of its bounds; otherwise considers only the other functions.
 StringRef findBodilessCallee(StringRef Log, bool IsBound = false) {
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
@@ -261,8 +268,9 @@ public:
     return true;
   }
 
-  /// Records a partial result if only unwinding assertions failed in \p Log.
-  /// Every unverified execution first exceeds the bound of one of those loops.
+  /// If only unwinding assertions failed in \p Log, records in \p Done the
+  /// loops whose bounds were exceeded. All executions that stay within these
+  /// bounds are verified.
   void note(StringRef Log, PartialResult &Done) const {
     std::vector<Finding> Open;
     unsigned Least = ~0u;
@@ -286,7 +294,8 @@ private:
                                         330, 1000, 3000, 10000};
   const Task &T;
   const unsigned Limit; ///< The upper limit for all unwinding bounds.
-  size_t Most = 0;      ///< Index of the largest bound used so far.
+  /// The index in Bounds of the largest unwinding bound used so far.
+  size_t Most = 0;
   std::map<std::string, unsigned> Further;
 };
 
@@ -313,8 +322,9 @@ std::vector<std::string> baseCommand(StringRef Program, const Task &T) {
     Common.push_back("--no-malloc-may-fail");
   if (T.Is32)
     Common.push_back("--32");
-  if (T.Property
-          .MustTerminate) // Otherwise `while (1);` ends the path like an assumption.
+  // Without the following flag, CBMC treats `while (1);` like a failed
+  // assumption, and so misses the non-termination.
+  if (T.Property.MustTerminate)
     Common.push_back("--no-self-loops-to-assumptions");
   if (is_contained(T.DataModelDeviations, CharIsUnsigned))
     Common.push_back("--unsigned-char");
@@ -333,7 +343,8 @@ Answer runCBMC(StringRef Program, Session &S) {
     return Command;
   };
   Unwinding Loops(T, S.workLimits().Unwind);
-  // Termination is proved only if no execution has a signed overflow.
+  // Reruns CBMC with overflow checks, because termination is proved only if no
+  // execution has a signed overflow.
   auto WithoutOverflow = [&] {
     Answer Unwritten;
     if (!S.write("overflows.c", withOverflows(T.Program), Unwritten))
@@ -353,8 +364,8 @@ Answer runCBMC(StringRef Program, Session &S) {
   };
   std::string ExceededLimit;
   do {
-    // A trace is cheap compared with the search, and there may be no time to
-    // repeat the search.
+    // Always request a trace. It is cheap compared with the search, and there
+    // may be no time to repeat the search after a violation is found.
     std::vector<std::string> Options = Loops.options();
     Options.push_back("--trace");
     ProcessStatus E = S.run(With(Options));
@@ -364,7 +375,7 @@ Answer runCBMC(StringRef Program, Session &S) {
                                    : Answer::unknown(ExceededLimit);
     if (StringRef Violated = violated(T, Log); !Violated.empty()) {
       Answer A = Answer::alarm();
-      // A second run without slicing yields all inputs.
+      // Prepare a second run without slicing, whose trace lists all inputs.
       std::vector<std::string> Whole = With(Options);
       Whole.erase(llvm::find(Whole, Slices));
       // Replay can reproduce allocation failures that are inputs, but not those
@@ -398,7 +409,8 @@ Answer runCBMC(StringRef Program, Session &S) {
     if (!Missing.empty())
       return Answer::unknown("cbmc has no model of the function '" +
                              Missing.str() + "'");
-    // A proof is impossible, but a larger bound may still reveal a violation.
+    // An execution exceeded a bound of a library model. A proof is then
+    // impossible, but a larger unwinding bound may still reveal a violation.
     if (const std::string Reason =
             describeModelLimit(findBodilessCallee(Log, true));
         !Reason.empty()) {
@@ -425,7 +437,8 @@ Answer runCBMC(StringRef Program, Session &S) {
   } while (Loops.increaseBounds(S.log()));
   if (!ExceededLimit.empty())
     return Answer::unknown(ExceededLimit);
-  // The preconditions of CBMC's library functions are assertions too.
+  // A remaining failure need not be an unwinding assertion: CBMC also checks
+  // the preconditions of its own library functions.
   for (const Failure &F : failures(S.log()))
     if (!F.isAboutBound())
       return Answer::unknown(F.Text.contains("deallocated dynamic object")
@@ -437,8 +450,9 @@ Answer runCBMC(StringRef Program, Session &S) {
       "no violation found up to the largest unwinding bound");
 }
 
-/// CBMC represents pointers differently from a machine, so a pointer that is
-/// partly overwritten is havocked (plugin/weave/runtime/blur.c).
+/// An automaton that havocs a pointer when some of its bytes are overwritten
+/// (plugin/weave/runtime/blur.c). This is needed because CBMC represents
+/// pointers differently from a real machine.
 const char Overlays[] = R"(INSTRUMENTATION AUTOMATON Overlays
 INITIAL STATE Run;
 STATE USEFIRST Run :

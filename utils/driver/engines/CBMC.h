@@ -13,7 +13,8 @@ namespace transver {
 
 const Engine &cbmcEngine();
 
-/// Adds the plugin options for every instrumented program that CBMC reads.
+/// Appends to \p Options the plugin options that are needed whenever an
+/// instrumented program is generated for CBMC.
 llvm::Error addCBMCOptions(const Preparation &In, const Task &T,
                            std::vector<std::string> &Options);
 

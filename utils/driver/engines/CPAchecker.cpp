@@ -102,9 +102,10 @@ json::Object variablesOf(StringRef File, Session &S) {
              : json::Object();
 }
 
-/// Returns the options that restrict the value analysis to the plain \p
-/// Variables. Basic blocks must not be aggregated, because within one the
-/// analysis tracks every variable.
+/// Returns the CPAchecker options that restrict its value analysis to the
+/// variables that \p Variables lists as "plain", that is, modified only by
+/// name. The options also disable the aggregation of basic blocks, because
+/// within an aggregated block the analysis tracks every variable.
 std::string plainValuesOnly(const json::Object &Variables) {
   constexpr size_t MaxArgLength = 100000;
   std::string Names = "__CPAchecker_TMP_[0-9]+|__retval__";
@@ -154,8 +155,9 @@ Answer runAnalysis(const Twine &How, StringRef Program, Session &S,
   return A;
 }
 
-/// Runs the default configuration. An exception in one of its analyses aborts
-/// all of them; the predicate analysis then gets the remaining time.
+/// Runs CPAchecker's default configuration on \p File. An exception in one of
+/// its parallel analyses aborts all of them; in that case the predicate
+/// analysis is rerun alone for the remaining time.
 Answer analyzeFile(StringRef Program, Session &S, StringRef File) {
   const Answer First = runAnalysis("--default --timelimit {seconds}s" +
                                        plainValuesOnly(variablesOf(File, S)),
@@ -170,8 +172,9 @@ Answer analyzeFile(StringRef Program, Session &S, StringRef File) {
   return Second;
 }
 
-/// Returns the path of the configuration that writes a condition, or an empty
-/// string if it is not installed.
+/// Returns the path of the CPAchecker configuration that writes the verified
+/// state space as a condition automaton, or an empty string if it is not
+/// installed.
 std::string conditionalConfig(StringRef Program) {
   SmallString<128> Path;
   if (sys::fs::real_path(Program, Path))
@@ -192,7 +195,8 @@ Answer runForCondition(StringRef Config, StringRef Program, Session &S) {
   constexpr double ToBegin = 2, Share = 0.7;
   const std::string Seconds =
       std::to_string(std::max(1, int((S.left() - ToBegin) * Share)));
-  // Omit the function-pointer analysis, which does not model memory either.
+  // Omit CPAchecker's function-pointer analysis because, like its value
+  // analysis, it does not model memory.
   Answer A = runAnalysis(
       "--config '" + Config + "' --option limits.time.cpu=" + Seconds +
           "s --option limits.time.wall=" + Seconds +

@@ -24,8 +24,10 @@ namespace transver {
 std::vector<std::string> commandOf(llvm::StringRef Line, Session &S,
                                    Answer &Failure);
 
-/// Returns the verdict in the last log line that matches the regular expression
-/// \p True or \p False. If none matches, diagnoses the failure using \p E.
+/// Returns the verdict of the engine that ran in \p S: a proof or an alarm,
+/// according to the last log line that matches the regular expression \p True
+/// or \p False. If no line matches, diagnoses the failure from the process
+/// status \p E.
 Answer readAnswer(llvm::StringRef Engine, const Session &S,
                   const ProcessStatus &E, llvm::StringRef True,
                   llvm::StringRef False);
@@ -33,14 +35,22 @@ Answer readAnswer(llvm::StringRef Engine, const Session &S,
 /// A verifier that is described completely by its command line and output.
 struct CommandLineTool {
   const char *Name, *Description;
-  const char *Executable; ///< Its name on PATH.
-  const char *Variable;   ///< An environment variable that overrides its path.
-  const char *Arguments;  ///< With the placeholders described above.
+  /// The name of the executable, which is looked up in PATH.
+  const char *Executable;
+  /// The environment variable that overrides the executable's path.
+  const char *Variable;
+  /// The command-line arguments, with the placeholders listed at the top of
+  /// this file.
+  const char *Arguments;
   /// Regular expressions for the output lines that report a proof and an alarm.
   const char *True, *False;
-  const char *Profile = nullptr; ///< As Capabilities::Profile.
-  const char *Witness = nullptr; ///< Its correctness witness, within {out}.
-  unsigned MinSeconds = 1;       ///< With less time left it is not started.
+  /// The tool's dialect of C; see Capabilities::Profile.
+  const char *Profile = nullptr;
+  /// The name of the correctness witness that the tool writes to the directory
+  /// {out}, or null.
+  const char *Witness = nullptr;
+  /// The tool is not started if fewer seconds than this remain.
+  unsigned MinSeconds = 1;
 };
 
 /// The adapter for a CommandLineTool.

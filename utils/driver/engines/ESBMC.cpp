@@ -15,7 +15,8 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// The prefix of the variables in which the profile `esbmc` stores each input.
+/// When a program is translated for ESBMC, each nondeterministic input is
+/// stored in a variable whose name has this prefix.
 const StringRef InputPrefix = "__transver_input_";
 
 /// Reads the inputs from a trace. Each state is a line `State N file F line L
@@ -41,8 +42,9 @@ void readTrace(StringRef Log, Answer &A) {
     A.Inputs.clear();
 }
 
-/// Returns the greatest k for which the base case holds, or 0. ESBMC checks the
-/// forward condition only after the base case.
+/// Returns the greatest unwinding bound k up to which ESBMC's output \p Log
+/// shows no violation, or 0. ESBMC checks the forward condition for k only
+/// after the base case for k has passed.
 unsigned verifiedSteps(StringRef Log) {
   unsigned Steps = 0;
   (void)Log.rsplit("Checking forward condition, k = ")

@@ -27,7 +27,8 @@ namespace transver {
 std::vector<std::string> singleProcessFlags() {
   return {"-Dfork=transver_fork", "-Dvfork=transver_fork",
           "-Dkill=transver_kill", "-Dkillpg=transver_killpg",
-          // Reached.h needs one section per symbol.
+          // findReachableExternals() needs each function and variable in a
+          // section of its own.
           "-ffunction-sections", "-fdata-sections"};
 }
 
@@ -56,8 +57,8 @@ Session::Session(const Task &T, const Session &Outer, double Seconds)
 
 ProcessStatus Session::run(ArrayRef<std::string> Command,
                            ArrayRef<std::string> Environment, double Seconds) {
-  // At a very low priority, a tester would never finish compiling a large
-  // program.
+  // Cap the nice value: at a very low priority, a testing engine would never
+  // finish compiling a large program.
   Limits L = Within;
   L.Nice = std::min(L.Nice, 3);
   return runWithin(Command, Environment, L, Seconds);
@@ -82,8 +83,9 @@ ProcessStatus Session::runProgram(ArrayRef<std::string> Command,
                static_cast<uint64_t>(sysconf(_SC_PAGESIZE)) / 2;
   if (isSandboxOff())
     return runWithin(Command, Environment, L, Seconds);
-  // The sandbox starts a new session, and Linux divides CPU time among sessions
-  // regardless of their processes' nice values (sched(7), "autogroup").
+  // Also lower the priority of the sandbox's process session. Linux divides CPU
+  // time among sessions regardless of their processes' nice values (sched(7),
+  // "autogroup").
   std::vector<std::string> Inside;
   if (L.Nice)
     Inside = {"/bin/sh", "-c",
@@ -195,7 +197,8 @@ std::string findProgram(ArrayRef<StringRef> Names, const char *Variable) {
     if (Found.empty())
       if (ErrorOr<std::string> Path = sys::findProgramByName(Name))
         Found = *Path;
-  // Engines run in their own working directories.
+  // Make the path absolute, because engines run in their own working
+  // directories.
   if (!Found.empty())
     (void)sys::fs::make_absolute(Found);
   return Found.str().str();

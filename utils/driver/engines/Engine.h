@@ -36,9 +36,10 @@
 
 namespace transver {
 
-/// The result of one call of __VERIFIER_nondet_*(), as in a replay file. Type
-/// may be `@NAME` for __VERIFIER_nondet_NAME. All inputs then have this form,
-/// and only the inputs of the same function are ordered.
+/// The type and value that one call of __VERIFIER_nondet_*() returns, as in one
+/// line of a replay file. Type may also be `@NAME`, which stands for
+/// __VERIFIER_nondet_NAME. In that case all inputs of the execution use this
+/// form, and their order matters only among the inputs of the same function.
 struct Input {
   std::string Type, Value;
 };
@@ -59,14 +60,15 @@ struct Answer {
   /// Reruns the engine to obtain inputs that may be missing from this alarm.
   /// Null if the inputs are complete.
   std::function<ProcessStatus(class Session &, Answer &)> Again;
-  /// The arguments, environment and files, if the program reads more than
-  /// Inputs.
+  /// The command-line arguments, environment variables, files and standard
+  /// input of the failing execution, if it reads anything besides Inputs.
   std::optional<ProgramInputs> EnvironmentInputs;
   bool RanNatively = false; ///< A native execution reached the error.
-  /// That execution does not terminate: its relevant state has repeated.
+  /// The reported execution does not terminate, because the relevant part of
+  /// its state has repeated.
   bool IsEndless = false;
   bool IsInapplicable = false; ///< The engine does not apply to this program.
-  /// The proof is not subject to the soundness caveats of the instrumentation.
+  /// The proof is valid even if the instrumentation may miss violations.
   bool IsUnconditional = false;
   /// The properties that were proved, even if others were not.
   std::vector<std::string> Proved;
@@ -82,8 +84,9 @@ struct Answer {
   /// remain unproved.
   std::vector<Invariant> Invariants;
   std::vector<std::string> Unproved;
-  /// For an alarm: the plugin options that generate the program to replay, if
-  /// it differs from the program that was to be checked.
+  /// For an alarm that the engine found in a different instrumentation than the
+  /// requested one: the plugin options that generate the program to replay.
+  /// Otherwise empty.
   std::vector<std::string> Instead;
 
   static Answer unknown(std::string Reason) {
@@ -111,8 +114,9 @@ struct Answer {
 /// Returns the compiler flags that confine a program in a harness to one
 /// process (runtime/single-process.h).
 std::vector<std::string> singleProcessFlags();
-/// Returns the flags that check long jumps for non-termination, like loop
-/// iterations (runtime/jumps.h).
+/// Returns the compiler flags that make each longjmp() check for a repeated
+/// program state, as loop iterations do, to detect non-termination
+/// (runtime/jumps.h).
 std::vector<std::string> jumpCheckFlags();
 /// Returns the flags that prevent the reuse of freed memory
 /// (runtime/no-reuse.h).
@@ -121,9 +125,10 @@ std::vector<std::string> noReuseFlags();
 /// also runtime/printf-msan.h).
 std::vector<std::string> memorySanitizerFlags();
 
-/// Returns why two executions of the program, compiled to \p Object, may differ
-/// although they get the same nondeterministic values, or an empty string if no
-/// reason is found. \p HasInput means that its external input is fixed as well.
+/// Returns why two executions of the program, compiled to the file \p Object,
+/// may differ although they get the same nondeterministic values, or an empty
+/// string if no reason is found. \p HasInput means that both executions also
+/// get the same external input, such as arguments and files.
 std::string findNondeterminism(const Task &T, const std::string &Object,
                                bool HasInput = false);
 
@@ -132,13 +137,15 @@ std::string findNondeterminism(const Task &T, const std::string &Object,
 /// nonempty.
 struct PartialResult {
   Findings Found;
-  /// A condition file for the engine's input.
+  /// The path of a condition automaton that describes the verified paths of the
+  /// engine's input program.
   std::string Condition;
   std::vector<std::string> Corpora; ///< Directories of fuzzer inputs.
   std::vector<std::string> Tests;   ///< Replay files.
 
-  /// Records that the property holds in all executions that unwind each of \p
-  /// Bounds at most \p Unwound times, as CBMC counts.
+  /// Records that the property holds in all executions that unwind each loop or
+  /// recursion in \p Bounds at most \p Unwound times. Unwindings are counted as
+  /// by CBMC's --unwind.
   void setBounds(std::vector<Finding> Bounds, unsigned Unwound);
 };
 
@@ -156,7 +163,8 @@ public:
   ProcessStatus run(llvm::ArrayRef<std::string> Command,
                     llvm::ArrayRef<std::string> Environment = {},
                     double Seconds = 0);
-  /// Like run(), but in the user's working directory, for relative paths.
+  /// Like run(), but in the user's working directory, so that the user's
+  /// relative paths remain valid.
   ProcessStatus runHere(llvm::ArrayRef<std::string> Command);
   /// Like run(), for a command that executes the user's program. It runs in the
   /// sandbox (Sandbox.h) with only the variables in \p Environment, and can
@@ -165,8 +173,8 @@ public:
   ProcessStatus runProgram(llvm::ArrayRef<std::string> Command,
                            llvm::ArrayRef<std::string> Environment = {},
                            double Seconds = 0, bool HasShadow = false);
-  /// Returns a path that the user's program may write, and creates its
-  /// directory.
+  /// Returns the path of the file \p Name in the only directory that the
+  /// sandboxed program may write to, and creates that directory.
   std::string written(llvm::StringRef Name) const;
   const std::string &log() const { return Log; }
   /// Returns the last nonempty line of the log.
@@ -203,17 +211,20 @@ private:
   std::string Log;
 };
 
-/// Returns the compiler flags for a program that runtime/fuzz.c drives.
+/// Returns the flags for compiling a program that will be linked with the
+/// fuzzing harness, runtime/fuzz.c.
 std::vector<std::string> fuzzedProgramFlags();
-/// Compiles runtime/fuzz.c to harness.o, configured for the existing program.o.
-/// On error, sets \p Failure and returns false.
+/// Compiles the fuzzing harness, runtime/fuzz.c, to the session file harness.o.
+/// The program must already be compiled to program.o, because the harness's
+/// configuration depends on it. On error, sets \p Failure and returns false.
 bool compileHarness(Session &S, llvm::StringRef Compiler,
                     llvm::ArrayRef<std::string> More, Answer &Failure);
 
 /// The form in which an engine takes the program.
 enum class InputKind {
   Instrumented, ///< C in which a violation is a call of reach_error().
-  Sketch,       ///< The same with holes for loop invariants (plugin/sketch).
+  /// Instrumented C with holes for loop invariants (plugin/sketch).
+  Sketch,
   /// The user's source. The engine checks all properties in one run, and uses
   /// contracts instead of the library models.
   Source
@@ -225,8 +236,10 @@ enum class DataModelSupport { Default, UnsignedChar, Any };
 /// When the scheduler runs an engine that does not execute the program.
 enum class Priority {
   Normal,
-  Early,   ///< It finishes quickly, so it runs together with the testers.
-  Fallback ///< Others usually answer sooner, so they get a head start.
+  /// The engine finishes quickly, so it runs together with the testers.
+  Early,
+  /// Other engines usually answer sooner, so this one starts after a delay.
+  Fallback
 };
 
 /// The facts about an engine that the rest of the driver may depend on. The
@@ -246,8 +259,8 @@ struct Capabilities {
   bool IsTester = false; ///< The engine compiles and executes the program.
   /// The engine's proofs also show that every execution terminates.
   bool ProvesTermination = false;
-  /// The engine gives no proof if an execution exceeds a limit of a library
-  /// model.
+  /// The engine itself refuses a proof if an execution exceeds a bound of a
+  /// library model.
   bool ChecksModelLimits = false;
   /// The engine does not silently skip constructors, destructors and cleanup
   /// functions.
@@ -255,8 +268,8 @@ struct Capabilities {
   /// The engine's counterexamples contain only the program's inputs, and not
   /// the nondeterministic choices of the instrumentation.
   bool OmitsChoices = false;
-  /// Selecting the engine enables the bounded search for a function's
-  /// preconditions.
+  /// If this engine is selected, `check --entry` uses bounded model checking to
+  /// search for the preconditions of the function.
   bool EnablesPreconditionSearch = false;
   /// The engine can work on a residual program in `transver chain`.
   bool RunsInChain = true;
@@ -264,8 +277,9 @@ struct Capabilities {
   /// chain` queries it for each goal separately.
   bool HasPartialResults = false;
 
-  /// Returns true for a tester that cannot prove. Such an engine cannot guess
-  /// which allocation to track, so its program tracks all of them.
+  /// Returns true if the engine executes the program and cannot prove
+  /// properties. Such an engine cannot choose nondeterministically which
+  /// allocation to monitor, so its program monitors all allocations.
   bool isFuzzer() const { return IsTester && !Proves; }
 };
 
@@ -274,8 +288,9 @@ struct Capabilities {
 struct Preparation {
   const ProgramOptions &Source;
   const InstrumentedProgram &Program;
-  const TemporaryDirectory &Dir; ///< Shared by all engines.
-  std::string Name;              ///< A prefix for the engine's files in Dir.
+  /// The temporary directory, which all engines share.
+  const TemporaryDirectory &Dir;
+  std::string Name; ///< A prefix for the engine's files in Dir.
   /// Overflow of the instrumentation's log of memory writes must count as a
   /// violation (EngineInstance::IsForProof).
   bool IsForProof = false;
@@ -283,7 +298,8 @@ struct Preparation {
   bool IsNative = false;
 };
 
-/// The plugin option for Preparation::IsForProof.
+/// The plugin option that makes an overflow of the instrumentation's log of
+/// memory writes a violation (see Preparation::IsForProof).
 constexpr char FullLogIsError[] = "full-log=error";
 
 /// The adapter of a verifier or tester. There is one immutable object for each
@@ -306,9 +322,10 @@ public:
   /// property. It is then left out without a note.
   virtual bool supports(const Task &) const { return true; }
 
-  /// Generates the engine's input. \p T starts as a copy of the common task;
-  /// this sets its Program and Prepared. The default writes the instrumented
-  /// program in Capabilities::Profile.
+  /// Generates the engine's input. \p T starts as a copy of the task that all
+  /// engines share, and this method sets T.Program and T.Prepared. The default
+  /// implementation writes the instrumented program in the engine's dialect of
+  /// C (Capabilities::Profile).
   virtual llvm::Error prepare(const Preparation &In, Task &T) const;
 
   /// Decides whether the program of \p S can call reach_error().
@@ -332,7 +349,8 @@ public:
   /// properties of \p P, or none if it cannot (see Prepare.cpp).
   std::vector<std::string> nativeChecks(const InstrumentedProgram &P) const;
 
-  /// Replaces prepare() for Preparation::IsNative.
+  /// Like prepare(), but generates a program without the property automata, on
+  /// which the engine runs its built-in checks (Preparation::IsNative).
   llvm::Error prepareNative(const Preparation &In, Task &T) const;
 
 protected:
@@ -346,8 +364,9 @@ protected:
     return llvm::Error::success();
   }
 
-  /// The two steps of prepare() for an engine with a profile: computing the
-  /// plugin's \p Options, and running the plugin with them.
+  /// The two steps of prepare() for an engine that needs its own dialect of C.
+  /// addProfileOptions() computes the plugin's \p Options, and writeInProfile()
+  /// runs the plugin with them.
   llvm::Error addProfileOptions(const Preparation &In, Task &T,
                                 std::vector<std::string> &Options) const;
   llvm::Error writeInProfile(const Preparation &In, Task &T,
@@ -374,8 +393,9 @@ llvm::Error addAutomaton(const Preparation &In, llvm::StringRef Name,
                          llvm::StringRef Text,
                          std::vector<std::string> &Options);
 
-/// Adds an automaton that fails where a verifier's allocator model differs from
-/// a real allocator.
+/// Adds to the plugin's \p Options an automaton that reports an error wherever
+/// a verifier's model of the allocator could behave differently from a real
+/// allocator.
 llvm::Error addAllocatorChecks(const Preparation &In,
                                std::vector<std::string> &Options);
 
@@ -388,7 +408,8 @@ std::string findProgram(llvm::ArrayRef<llvm::StringRef> Names,
 /// it is unknown.
 llvm::StringRef typeOfNondet(llvm::StringRef Name);
 
-/// Parse a line `TYPE VALUE` of a replay file, and format a whole file.
+/// readInput() parses one line `TYPE VALUE` of a replay file. replayText()
+/// returns the contents of a replay file that lists \p Inputs.
 Input readInput(llvm::StringRef Line);
 std::string replayText(llvm::ArrayRef<Input> Inputs);
 /// Formats a value for a replay file from its binary digits \p Bits, ignoring

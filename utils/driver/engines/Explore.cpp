@@ -27,7 +27,8 @@ namespace {
 bool isDeterministic(StringRef Name, bool HasInput) {
   if (Name.consume_front("__VERIFIER_") || Name == "reach_error" ||
       Name.substr(0, 7) == "__msan_" || Name.substr(0, 12) == "__sanitizer_" ||
-      Name.contains("__sancov_") || Name == "srand" || // but not rand
+      // srand() is deterministic, unlike rand().
+      Name.contains("__sancov_") || Name == "srand" ||
       Name == "_GLOBAL_OFFSET_TABLE_" || Name == "stdout" || Name == "stderr" ||
       Name == "__stack_chk_fail" || Name.substr(0, 11) == "__transver_")
     return true;
@@ -70,7 +71,8 @@ std::string findNondeterminism(const Task &T, const std::string &Compiled,
     return "the program's object file cannot be read";
   }
   for (StringRef Name : *Used) {
-    Name.consume_front("transver_"); // The harness renames functions.
+    // The harness renames some library functions by adding this prefix.
+    Name.consume_front("transver_");
     if (!(Name == "time" && !T.Facts.UsesTime) &&
         !isDeterministic(Name, HasInput))
       return "the program uses '" + Name.str() + "'";
@@ -109,7 +111,9 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
   const Task &T = S.T;
   std::vector<std::string> Own = singleProcessFlags();
   Own.push_back("-g");
-  // Updates of the allocation tables must be atomic.
+  // Exclude the functions that update the instrumentation's allocation tables
+  // from the coverage callbacks, at which threads are switched. The updates
+  // must be atomic.
   if (T.Facts.HasThreads &&
       !S.write("atomic.txt",
                "fun:__transver_*_ADD\nfun:__transver_*_REMOVE\nfun:__transver_*"
@@ -152,10 +156,11 @@ std::vector<std::string> sanitizerFlags(const Task &T) {
   return Flags;
 }
 
-/// Called after an exhaustive search has found no violation. Returns a proof if
-/// the inputs alone determine each execution. To exclude a dependence on
-/// uninitialized values, repeats the search under MemorySanitizer, unless \p
-/// WasThere indicates that it was already enabled.
+/// Decides whether an exhaustive search that found no violation is a proof,
+/// which requires that the inputs alone determine each execution. To exclude a
+/// dependence on uninitialized values, repeats the search under
+/// MemorySanitizer, unless \p WasThere indicates that the first search already
+/// used it.
 Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
   std::string Reason = findNondeterminism(S.T, S.file("program.o"));
   if (S.T.Facts.HasThreads)
@@ -171,9 +176,9 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
   if (Reason.empty() && !WasThere) {
     ProcessStatus E =
         S.runProgram({S.file("program")}, Environment, 0, /*HasShadow=*/true);
+    // The log holds only the program's output; do not search it for errors.
     if (!E.exitedWith(0))
-      return diagnoseFailure("the program", E,
-                             ""); // The log has only program output.
+      return diagnoseFailure("the program", E, "");
     if (S.T.Property.FaultIsError &&
         StringRef(S.log()).contains("Sanitizer: SEGV")) {
       Answer A = Answer::alarm();
@@ -241,9 +246,9 @@ Answer runExplore(StringRef, Session &S) {
       Bounds.insert(Bounds.end(),
                     {"EXPLORE_UNSET=error", "MSAN_OPTIONS=symbolize=0"});
     ProcessStatus E = S.runProgram({S.file("program")}, Bounds, 0, Follows);
+    // The log holds only the program's output; do not search it for errors.
     if (!E.exitedWith(0))
-      return diagnoseFailure("the program", E,
-                             ""); // The log has only program output.
+      return diagnoseFailure("the program", E, "");
     StringRef Verdict = verdictOf(S);
     if (Verdict.consume_front("VERDICT false")) {
       Answer A = Answer::alarm();

@@ -43,7 +43,8 @@ std::string harness(const Task &T) {
   return Text;
 }
 
-/// Functions with callbacks that Frama-C's specifications ignore.
+/// Library functions that call a function pointer. Frama-C's specifications of
+/// these functions ignore that call.
 const char *const CallsBack[] = {"atexit",  "at_quick_exit", "on_exit",
                                  "bsearch", "qsort",         "qsort_r"};
 
@@ -59,8 +60,8 @@ std::string unseen(const Task &T) {
 /// Runs Eva repeatedly on one program.
 class Eva {
 public:
-  /// \p Primitives holds the declarations that the program lacks; see
-  /// harness().
+  /// \p Primitives is C source that declares the verifier functions, such as
+  /// reach_error(), if the program lacks them; see harness().
   Eva(StringRef Program, Session &S, std::string Primitives)
       : Program(Program), S(S), Primitives(std::move(Primitives)) {}
 
@@ -95,7 +96,8 @@ public:
       }
       if (!E.Status && StringRef(S.log()).contains("ANALYSIS SUMMARY"))
         return true;
-      // The headers may conflict with the program's own declarations.
+      // Retry with fewer of Frama-C's headers, because they may conflict with
+      // the program's own declarations.
       if (++Tried == std::size(Headers)) {
         Failure = Answer::unknown("Eva cannot read the program");
         return false;
@@ -106,7 +108,8 @@ public:
   }
 
 private:
-  /// Frama-C's headers provide the specifications of library functions.
+  /// The sets of headers that the harness includes, tried in order. Frama-C's
+  /// headers provide the specifications of library functions.
   static constexpr const char *Headers[] = {
       "#include <stdio.h>\n#include <stdlib.h>\n#include <string.h>\n",
       "#include <stdlib.h>\n#include <string.h>\n", ""};
@@ -127,7 +130,8 @@ Answer runFramaC(StringRef Program, Session &S) {
   auto Text = MemoryBuffer::getFile(S.T.Program);
   if (!Text)
     return Answer::failed("cannot read the program");
-  // The profile `frama-c` already declares the primitives.
+  // A program translated for Frama-C already declares the verifier functions,
+  // such as reach_error().
   Eva Analysis(Program, S, "");
   if (!Analysis.write((*Text)->getBuffer(), Failure))
     return Failure;
@@ -155,9 +159,10 @@ Answer runFramaC(StringRef Program, Session &S) {
 // Per-goal analysis
 //===----------------------------------------------------------------------===//
 
-/// Processes the warnings that are not alarms. A call of an unspecified
-/// function is added to \p Found as an unproved check. Any other warning
-/// invalidates the whole analysis and is returned.
+/// Processes the warnings in Eva's output \p Log that are not alarms. A call of
+/// a function without a specification is added to \p Found as an unproved
+/// check. Any other warning invalidates the whole analysis, and its text is
+/// returned. Returns an empty string if there is no such warning.
 std::string readWarnings(StringRef Log, Findings &Found) {
   auto Caveat = [&](StringRef Callee) {
     Finding F;
@@ -214,7 +219,8 @@ bool readTable(StringRef Table, const OriginalLines &Lines, Findings &Found) {
                      Cells[Status] == "Considered valid" ||
                      Cells[Status] == "Dead";
     bool IsGoal = Cells[Kind] == "precondition of reach_error";
-    // This row summarizes all calls of the function.
+    // Skip the row that summarizes all calls of reach_error(); each call has
+    // its own row.
     if (Cells[Function] == "reach_error" && Cells[Kind] == "precondition")
       continue;
     if (!IsGoal && IsCertain)
@@ -264,7 +270,8 @@ Answer findWithEva(StringRef Program, Session &S, StringRef Name,
                           {"-then", "-no-unicode", "-report-csv", Table},
                           TimeBudget, Failure))
       return HasFound ? A : Failure;
-    // Limit the time for higher precision, since later engines can do the rest.
+    // Limit the time for the next, more precise analysis, because later engines
+    // in the chain can prove the remaining goals.
     TimeBudget =
         1 + 2 * std::chrono::duration<double>(Clock::now() - Begin).count();
     Findings New;

@@ -10,11 +10,12 @@ namespace transver {
 
 const Engine &framaCEngine();
 
-/// Runs Eva on the program of \p S with increasing precision until everything
-/// is proved or time runs out. \p Found receives the results of the last
-/// complete analysis. Its locations follow the program's line markers, or refer
-/// to \p Name if there are none. Returns a proof if nothing remains open, and
-/// otherwise the reason.
+/// Runs Frama-C's Eva on the program of \p S with increasing precision, until
+/// all goals and checks are proved or time runs out. \p Found receives the
+/// results of the last complete analysis. Their locations follow the program's
+/// line markers, or refer to the file \p Name if there are no markers. Returns
+/// a proof if everything was proved, and otherwise an answer that gives the
+/// reason.
 Answer findWithEva(llvm::StringRef Program, Session &S, llvm::StringRef Name,
                    Findings &Found);
 

@@ -125,8 +125,8 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
   return S.link(Link, Failure);
 }
 
-/// Reads the alarm that the harness has written. Returns false if there is
-/// none.
+/// Reads into \p A the failing execution that the fuzzing harness has recorded.
+/// Returns false if it has recorded none.
 bool readFound(Session &S, Answer &A) {
   std::string Path = S.written("found");
   auto Buffer = MemoryBuffer::getFile(Path);
@@ -148,7 +148,8 @@ bool readFound(Session &S, Answer &A) {
   return true;
 }
 
-/// Writes the initial corpus: all zeros, all choices true, and special values.
+/// Writes the initial corpus: one input of zero bytes, one that makes every
+/// Boolean choice true, and one that selects special values.
 bool writeSeeds(Session &S, Answer &Failure) {
   (void)sys::fs::create_directory(S.file("seeds"));
   std::string Zeros(64, '\0'), Yes(64, '\1'), Mixed;
@@ -176,7 +177,8 @@ bool buildWatched(Session &S) {
   if (!compileHarness(S, T.Clang, Harness, Ignored))
     return false;
   std::vector<std::string> Own = fuzzedProgramFlags();
-  // The optimizer would remove dead stores and writes to literals.
+  // Compile at -O0, because the optimizer would remove dead stores and writes
+  // to string literals before the sanitizer sees them.
   Own.insert(Own.end(), {"-O0", "-fwrapv"});
   if (!S.compile(T.Clang, Own, Checks, "watched.o", Ignored))
     return false;
@@ -198,7 +200,8 @@ Answer runLibFuzzer(StringRef, Session &S) {
   const std::vector<std::string> Entries = {
       "TRANSVER_FOUND=" + S.written("found"),
       "TRANSVER_GIVEN=" + S.written("given")};
-  // The harness configuration depends on whether the program reads input.
+  // Rerun the corpus under a sanitizer only if the property concerns memory and
+  // the program reads external input.
   const bool IsWatched =
       (S.T.Property.FaultIsError || S.T.Property.UninitializedIsError) &&
       !findNondeterminism(S.T, S.file("program.o")).empty();

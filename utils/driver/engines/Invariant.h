@@ -13,13 +13,15 @@ struct Invariant {
   /// The position of the loop's keyword; 0 if unknown.
   unsigned Line = 0, Column = 0;
   std::string Function; ///< The enclosing function; empty if unknown.
-  /// A C expression, in which `\at(x, AnyPrev)` is x at any earlier visit.
+  /// The invariant as a C expression. `\at(x, AnyPrev)` denotes the value of x
+  /// at any earlier visit of the loop head.
   std::string Value;
   bool isTransition() const { return llvm::StringRef(Value).contains("\\at"); }
 };
 
-/// Returns the invariants of \p Loops. With \p OfEnd, returns their transition
-/// invariants and the supporting invariants instead.
+/// Returns the state invariants that the plugin reported for \p Loops. If \p
+/// OfEnd, returns the termination arguments instead: the transition invariants
+/// and the invariants that support them.
 std::vector<Invariant> invariantsIn(llvm::ArrayRef<reported::Loop> Loops,
                                     bool OfEnd);
 

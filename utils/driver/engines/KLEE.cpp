@@ -110,7 +110,8 @@ Answer runKLEE(StringRef Program, Session &S) {
   if (!Compiled.exitedWith(0))
     return S.ended("clang", Compiled);
   ProcessStatus E = S.run(
-      // Otherwise KLEE executes undefined functions natively.
+      // Forbid external calls, because KLEE would otherwise execute undefined
+      // functions natively.
       {Program.str(), "--external-calls=none", "--output-dir=" + S.file("out"),
        "--exit-on-error-type=Assert", "--only-output-states-covering-new",
        // Leave time for writing the tests.

@@ -17,7 +17,9 @@
 
 namespace transver {
 
-/// Returns these Clang flags. They must follow the user's, to override them.
+/// Returns the Clang flags for executing a program whose undefined behavior the
+/// compiler must not exploit. They must come after the user's flags, to
+/// override those.
 llvm::ArrayRef<std::string> nativeFlags();
 
 /// Returns the flags that make a harness ABI-compatible with the program of \p

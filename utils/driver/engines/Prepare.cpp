@@ -34,10 +34,12 @@ Error addAutomaton(const Preparation &In, StringRef Name, StringRef Text,
   return Error::success();
 }
 
-/// CBMC's allocator never resizes to zero bytes and never reuses freed memory,
-/// so it cannot decide a program that compares a dangling pointer. The
-/// assertions query such pointers, which CBMC reports. The entry transition
-/// avoids the warning that the automaton matches nowhere.
+/// An automaton that fails where CBMC's model of the allocator differs from a
+/// real one. That model never resizes to zero bytes and never reuses freed
+/// memory, so CBMC cannot decide a program that compares a dangling pointer.
+/// The assertions query the validity of compared pointers, and CBMC reports
+/// such a query on freed memory. The entry transition avoids the warning that
+/// the automaton matches nowhere.
 static const char DeviationAutomaton[] = R"(INSTRUMENTATION AUTOMATON Unlike
 BLOCKS known;
 LOCAL int asked = 1;   // that is all
@@ -67,7 +69,9 @@ static std::string proofCaveat(const Capabilities &Caps, const Task &T,
   return IsCovered ? "" : Soundness.Refusal;
 }
 
-/// Returns the options that turn the instrumentation's own limits into errors.
+/// Returns the plugin options that make the program call reach_error() when it
+/// exceeds a bound of the write log or of a library model, if the engine \p E
+/// needs that.
 static std::vector<std::string> limitOptions(const Engine &E,
                                              const Preparation &In, Task &T) {
   std::vector<std::string> Options;
@@ -137,7 +141,8 @@ Error Engine::writeInProfile(const Preparation &In, Task &T,
 std::vector<std::string>
 Engine::nativeChecks(const InstrumentedProgram &P) const {
   std::vector<std::string> Options;
-  // The built-in checks know nothing of options that change the property.
+  // The engine's built-in checks cannot honor plugin options that change the
+  // property or exclude executions.
   if (!Caps.Profile || any_of(P.PluginArgs, excludesExecutions))
     return {};
   for (StringRef Arg : P.PluginArgs)
@@ -180,7 +185,8 @@ Error Engine::prepareNative(const Preparation &In, Task &T) const {
           T.Program))
     if (auto Buffer = MemoryBuffer::getFile(T.Program)) {
       T.ProfileFacts = readReport(Report).Program;
-      // A profile starts with pragmas that disable the engine's own checks.
+      // Remove the leading pragmas, with which the plugin disables the engine's
+      // built-in checks.
       StringRef Text = (*Buffer)->getBuffer();
       while (Text.substr(0, 8) == "#pragma ")
         Text = Text.split('\n').second;

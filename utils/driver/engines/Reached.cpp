@@ -32,7 +32,8 @@ public:
       Expected<StringRef> Name = Section.getName();
       if (!Name)
         return Name.takeError();
-      // Constructors and destructors are roots too.
+      // Constructors and destructors run without being called from main, so
+      // start from them as well.
       if (Name->contains("_array") || Name->contains("tors"))
         reachSection(Section.getIndex());
     }

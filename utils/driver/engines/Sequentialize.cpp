@@ -51,9 +51,9 @@ Answer checkSequentialized(StringRef Program, Session &S,
 Answer runSequentialize(StringRef Program, Session &S) {
   Claim Soundness;
   Answer A = checkSequentialized(Program, S, sequentializeOptions(), Soundness);
-  // A check at program exit covers all executions only if none blocks forever.
-  // Use a separate query for that, because its alarms are not violations and
-  // would hide real ones.
+  // A property that is checked at program exit is proved only if no execution
+  // blocks forever. Check for blocking in a separate query, because its alarms
+  // are not violations of the property and would hide real ones.
   if (A.K == Answer::Kind::True && !Soundness.Refusal.empty() &&
       S.T.Property.MustTerminate) {
     std::vector<std::string> PluginArgs = sequentializeOptions();

@@ -57,7 +57,8 @@ std::optional<json::Object> analyse(Session &S, bool ChecksTermination,
   return std::nullopt;
 }
 
-/// Selects the plugin options and, for each property, the checks that imply it.
+/// Stores in T.Prepared the command that runs the shape analysis and, for each
+/// property, the checks of that analysis that together imply the property.
 void prepareShapes(const ProgramOptions &Source, const InstrumentedProgram &P,
                    Task &T) {
   std::vector<std::string> PluginArgs;
@@ -91,7 +92,9 @@ void prepareShapes(const ProgramOptions &Source, const InstrumentedProgram &P,
         {Name, Own.value_or(std::vector<std::string>())});
   T.Prepared.Analyse = [&Source, PluginArgs](std::vector<std::string> More) {
     append_range(More, PluginArgs);
-    // The contracts of <ctype.h> are more precise than glibc's lookup tables.
+    // Define __NO_CTYPE so that the <ctype.h> functions remain calls. The
+    // analysis has contracts for them that are more precise than glibc's lookup
+    // tables.
     return Source.pluginCommand(More, {"-w", "-D__NO_CTYPE"});
   };
 }

@@ -19,13 +19,13 @@ const Warning Warnings[] = {
     {"(inline )?assembl(er|y).*(ignor|skip|not supported|unsupported)|"
      "(ignor|skip|unsupported).*(inline )?(assembl(er|y)|asm)",
      "it skipped assembly code"},
-    // CPAchecker
+    // A warning of CPAchecker.
     {"no possible target functions were found",
      "it skipped a call through a function pointer"},
-    // ESBMC, 2LS, CBMC 5
+    // A warning of ESBMC, 2LS and CBMC 5.
     {"no body for function '?(__VERIFIER_nondet_|nondet_)?([A-Za-z0-9_]+)",
      "it has no model of a function"},
-    // KLEE
+    // A warning of KLEE.
     {"undefined reference to (function|variable)",
      "it has no model of a function"},
     // Any engine that admits to being unsound.
@@ -52,8 +52,10 @@ static std::string findSkippedCode(const Engine &E, const Task &T,
   const auto HasImplicitCalls = [](const reported::ProgramFacts &Facts) {
     return Facts.HasConstructors || Facts.HasCleanups;
   };
-  // No engine warns when it skips these calls. CBMC's adapter checks for them,
-  // and engines that compile the program execute them.
+  // No engine warns when it skips constructors, destructors or cleanup
+  // functions, so consult the program facts instead of the log. CBMC's adapter
+  // makes this check itself, and engines that compile the program execute these
+  // functions.
   if (!E.capabilities().HandlesImplicitCalls && HasImplicitCalls(T.Facts) &&
       HasImplicitCalls(Own))
     return "the engine ignores the program's constructor, destructor or "
@@ -69,7 +71,8 @@ static std::string findSkippedCode(const Engine &E, const Task &T,
     Regex Pattern(W.Pattern, Regex::IgnoreCase);
     for (StringRef Line : Lines) {
       SmallVector<StringRef, 4> Parts;
-      // Input functions never have a body.
+      // Ignore warnings about the __VERIFIER_nondet_*() functions, which never
+      // have a body.
       if (Pattern.match(Line, &Parts) && (Parts.size() < 3 || Parts[1].empty()))
         return std::string(W.Description) + ": '" +
                Line.trim().substr(0, 200).str() + "'";

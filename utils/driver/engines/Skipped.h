@@ -16,10 +16,11 @@ namespace transver {
 /// and the engine skipped part of the program.
 Answer unlessSkipped(Answer A, const Engine &E, const Session &S);
 
-/// Returns true if the program of \p T has a limit of a library model
-/// (shared/ModelLimits.h) that \p E would treat as a no-op. The engine must
-/// then get the program with `bounds=error`, and its alarms need confirmation
-/// by replay. Records both facts in \p T.
+/// Returns true if the program of \p T may exceed a bound of a library model
+/// (shared/ModelLimits.h) and the engine \p E would not notice. The program
+/// must then be generated with `bounds=error`, which makes exceeding a bound
+/// call reach_error(), and the engine's alarms need confirmation by replay.
+/// Records both requirements in T.Prepared.
 bool mustFailAtBounds(const Engine &E, Task &T);
 
 } // namespace transver

@@ -73,8 +73,9 @@ static std::string transitionInvariant(const CutPoint &P, const Guess &G) {
     return Decreases.str();
   Term Guard;
   Guard.Source = P.Guard;
-  // Without the first conjunct, a state that exits the loop would be related to
-  // itself, and the relation would not be well-founded.
+  // The first conjunct requires that the loop condition held at the earlier
+  // visit. Without it, a state that exits the loop would be related to itself,
+  // and the relation would not be well-founded.
   return c::quote("($0) && (!($1) || $2)", Guard.source(inEarlierIteration),
                   Guard.source(), Decreases)
       .str();
@@ -95,7 +96,7 @@ static std::string describeRanking(const CutPoint &P, const Guess &G) {
 }
 
 static std::string describeInvariants(const CutPoint &P, const Guess &G) {
-  // Longer lists are unreadable.
+  // The maximum length, in characters, of the printed list of invariants.
   constexpr size_t Longest = 160;
   std::vector<std::string> Parts;
   bool HasMore = false;

@@ -8,7 +8,8 @@
 
 namespace transver {
 
-/// Returns true if \p P is a user loop that its function and line identify.
+/// Returns true if \p P is a loop in the user's code and no other cut point of
+/// \p K has the same function and line.
 bool isAloneOnLine(const Sketch &K, const CutPoint &P);
 
 /// Returns \p F as an overflow-free C expression over the user's variables, or
@@ -16,8 +17,8 @@ bool isAloneOnLine(const Sketch &K, const CutPoint &P);
 /// their values in an earlier iteration.
 std::string sourceOf(const CutPoint &P, const Formula &F, bool Earlier = false);
 
-/// Returns a proof with notes and invariants for the formulas that CBMC has
-/// proved.
+/// Returns the answer for a successful proof of the sketch \p K. Its notes and
+/// invariants describe the formulas in \p Proved, which CBMC has verified.
 Answer argumentOf(const Sketch &K, const Filling &Proved);
 
 } // namespace transver

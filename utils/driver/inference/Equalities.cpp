@@ -25,8 +25,8 @@ uint64_t inverse(uint64_t A) {
   return Result;
 }
 
-/// Subtracts a multiple of \p By, which has 1 in column \p Pivot, so that \p
-/// From has 0 there.
+/// Subtracts a multiple of the row \p By from the row \p From, so that \p From
+/// has 0 in the column \p Pivot. \p By must have 1 in that column.
 void eliminate(Row &From, const Row &By, size_t Pivot) {
   if (const uint64_t Factor = From[Pivot])
     for (size_t I = Pivot; I < From.size(); ++I)
@@ -54,7 +54,9 @@ std::optional<Formula> sumFor(size_t Of, uint64_t Factor,
 
 std::vector<Formula> equalities(ArrayRef<Formula> Columns, size_t First,
                                 ArrayRef<const Sample *> Samples) {
-  std::map<size_t, Row> Basis; // Reduced row echelon form, by pivot.
+  // The rows of the sample matrix in reduced row echelon form, indexed by their
+  // pivot column.
+  std::map<size_t, Row> Basis;
   for (const Sample *S : Samples) {
     Row New;
     for (const Formula &Column : Columns)

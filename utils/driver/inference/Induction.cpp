@@ -52,7 +52,8 @@ bool isBounded(StringRef Program, Session &S) {
 Answer runInduction(StringRef Program, Session &S) {
   SketchOracle Cheap(Program, S), Exact(Program, S);
   const bool HasSketch = Cheap.read(S.T.Program);
-  // Without loops, this engine has no advantage over the others.
+  // If the program has no loops, induction has no advantage over the other
+  // engines.
   if (!S.T.Property.ChecksLiveness &&
       (!HasSketch || (Cheap.K.Places.empty() && !S.T.Property.HasCandidates))) {
     Answer None =

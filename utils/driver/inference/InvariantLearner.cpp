@@ -13,8 +13,9 @@ using Role = Term::Role;
 
 /// The number of variables for which pairwise relations are tried.
 constexpr size_t MaxPaired = 8;
-/// The number of constants to try for one bound. A bound that fails this often
-/// probably concerns a counter that keeps growing.
+/// The maximum number of constants c that are tried for one inequality `Left >=
+/// Right + c`. An inequality that is refuted this often probably concerns a
+/// counter that keeps growing.
 constexpr size_t MaxTries = 5;
 
 bool InvariantLearner::has(const Formula &F, bool Term::*Trait) const {
@@ -94,7 +95,8 @@ InvariantLearner::InvariantLearner(const Sketch &K, const CutPoint &P,
   for (StringRef Digits : K.Constants)
     if (int64_t Value = 0; to_integer(Digits, Value))
       Constants.insert({Value, -Value});
-  // These limits exclude overflow in loops such as `do … while (--n > 0)`.
+  // Also try constants next to the limits of int. Invariants with these bounds
+  // exclude overflow in loops such as `do … while (--n > 0)`.
   if (K.ChecksReachability)
     Limits.insert({INT32_MIN + 1, INT32_MAX - 1});
   addCompared();
@@ -128,8 +130,8 @@ void InvariantLearner::addOfRun(const Sample &State) {
     Run.push_back(State);
 }
 
-/// Finds formulas that separate a state from the known states that satisfy a
-/// given condition.
+/// Finds formulas that are false in one given state but true in all known
+/// reachable states that satisfy a given condition.
 class InvariantLearner::Under {
 public:
   Under(InvariantLearner &All, const Formula &If, const Sample &State)
@@ -191,8 +193,9 @@ private:
     return ArrayRef<const Sample *>(Known).take_front(
         All.has(F, &Term::OfPointer) ? WithPointers : Known.size());
   }
-  /// Formulas about array elements must be guarded by an index range, and other
-  /// formulas must not be.
+  /// Returns true if \p F suits the current condition: a formula about array
+  /// elements must be guarded by a range of indices, and any other formula must
+  /// not be.
   bool fits(const Formula &F) const {
     bool OfElement = false;
     F.forEachTerm([&](const Formula &Leaf) {
@@ -245,7 +248,9 @@ private:
   size_t WithPointers;
 };
 
-/// Returns the index ranges that a variable has or has not yet traversed.
+/// Returns conditions on an arbitrary array index, each stating that the index
+/// lies in a range that a loop variable has already traversed, or has yet to
+/// traverse.
 std::vector<Formula> InvariantLearner::ranges() const {
   std::vector<Formula> Ranges;
   const int Index = P.find(Role::AnyIndex);
@@ -287,8 +292,9 @@ std::vector<Formula> InvariantLearner::conditionsOf(const Sample &State) const {
   return All;
 }
 
-/// For a small state machine, returns the disjunction of its known states if
-/// that excludes \p State.
+/// If the loop behaves like a small state machine, whose variables take only a
+/// few constant values, returns the disjunction of its known states. Returns
+/// nothing for other loops, or if \p State satisfies the disjunction.
 std::optional<Formula> InvariantLearner::oneOfFew(const Sample &State) const {
   constexpr size_t MaxValues = 12, MaxStates = 100;
   std::vector<unsigned> Few;

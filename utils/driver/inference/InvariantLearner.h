@@ -21,18 +21,21 @@ namespace transver {
 
 class InvariantLearner {
 public:
-  /// With \p ForRecurrentSet, learns a recurrent set. Its formulas may mention
-  /// unmodified variables, but must be expressible in C and may not refer to
-  /// values at loop entry.
+  /// Creates a learner for the cut point \p P of the sketch \p K. If \p
+  /// ForRecurrentSet, it learns a recurrent set instead of an invariant. The
+  /// formulas may then mention variables that the loop does not modify, but
+  /// must be expressible in C and must not refer to values at loop entry.
   InvariantLearner(const Sketch &K, const CutPoint &P,
                    bool ForRecurrentSet = false);
 
   /// Adds a state from a native execution, which has no pointer information.
   void addOfRun(const Sample &State);
-  /// Adds a state from a counterexample that no candidate excludes.
+  /// Adds a state from a counterexample to the states that are considered
+  /// reachable, because no candidate invariant excludes it.
   void add(const Sample &State) { Shown.push_back(State); }
-  /// Enables implications. Forgets the counterexample states, since an
-  /// implication might exclude them.
+  /// Allows candidate invariants of the form "condition implies formula".
+  /// Forgets the states taken from counterexamples, because such an implication
+  /// might exclude them.
   void allowConditions() {
     HasConditions = true;
     Shown.clear();
@@ -44,7 +47,8 @@ public:
   std::vector<Formula> excluding(const Sample &State);
 
 private:
-  /// `Left >= Right + c`, for the largest plausible constant c.
+  /// A candidate invariant `Left >= Right + c`. The learner chooses the largest
+  /// plausible constant c.
   struct Bound {
     Formula Left, Right;
   };
@@ -67,7 +71,8 @@ private:
   const CutPoint &P;
   const bool ForRecurrentSet;
   bool HasConditions = false;
-  std::vector<unsigned> Variables; ///< Indices of terms.
+  /// The indices in P.Terms of the terms that are treated as variables.
+  std::vector<unsigned> Variables;
   Family Compared, Monotone, OfOne, OfTwo;
   std::set<Number> Limits, Constants;
   std::map<const Bound *, std::set<Number>> Tried;

@@ -66,7 +66,8 @@ struct Candidates {
                                  {Op::Min, U, V},
                                  {Op::Abs, U - V}})
           add(F);
-      // These types may wrap around without undefined behavior.
+      // Unsigned and narrow types may wrap around without undefined behavior,
+      // so also try distances modulo the size of the type.
       if (const Term &T = P.Terms[V.number()];
           T.Is == Role::Variable && (T.IsUnsigned || T.Bits < 32)) {
         const Number Largest = (Number(1) << T.Bits) - 1;

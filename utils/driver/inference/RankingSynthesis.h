@@ -20,8 +20,10 @@ namespace transver {
 /// previous one.
 enum class Effort { Plain, Pairs, All };
 
-/// Returns the simplest ranking function found that decreases from AtEntry to
-/// Now in each of \p Iterations, or nothing.
+/// Returns the simplest lexicographic ranking function found for the cut point
+/// \p P that decreases in each of \p Iterations, from the state AtEntry to the
+/// state Now. Returns nothing if the candidates up to the level \p Most yield
+/// none.
 std::optional<std::vector<Measure>>
 findRanking(const CutPoint &P, llvm::ArrayRef<Sample> Iterations, Effort Most);
 

@@ -26,13 +26,15 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// States of one execution at one loop.
+/// The starting point for learning a recurrent set: states that one execution
+/// had at one loop.
 struct Seed {
   unsigned Place;
   std::vector<Sample> States;
 };
 
-/// Adds a seed for each loop from its last iterations in \p P.
+/// For each loop on the path \p P, appends to \p Seeds the states of the loop's
+/// last few iterations.
 void addSeeds(const Sketch &K, const Path &P, std::vector<Seed> &Seeds) {
   constexpr size_t Most = 5;
   std::map<unsigned, std::vector<Sample>> Last;
@@ -46,13 +48,15 @@ void addSeeds(const Sketch &K, const Path &P, std::vector<Seed> &Seeds) {
       Seeds.push_back({Place, std::move(States)});
 }
 
-/// A candidate recurrent set that contains a seed.
+/// A candidate recurrent set for one loop, learned from the states of a Seed.
 struct Candidate {
   unsigned Place;
   InvariantLearner Known;
   std::vector<Formula> Set = {};
 
-  /// Refines the set until it is closed. Returns false on failure.
+  /// Refines the set until CBMC proves it closed, that is, every iteration that
+  /// starts in the set is followed by another that does. Returns false on
+  /// failure.
   bool close(SketchOracle &Oracle, Overflow Overflows) {
     Filling With = Oracle.blank();
     With.Overflows = Overflows;
@@ -85,8 +89,8 @@ struct Candidate {
     return true;
   }
 
-  /// Drops the conjuncts that closure does not need, so that more executions
-  /// reach the set.
+  /// Drops each conjunct without which the set is still closed, so that more
+  /// executions reach the set.
   void widen(SketchOracle &Oracle, Overflow Overflows) {
     Filling With = Oracle.blank();
     With.Overflows = Overflows;
@@ -141,7 +145,8 @@ Answer reach(StringRef Program, Session &S, const CutPoint &P,
   return A;
 }
 
-/// Obtains seeds from CBMC for the loops that random inputs did not reach.
+/// For each loop that the executions on random inputs gave no seed for, asks
+/// CBMC for a few iterations and appends their states to \p Seeds.
 void addSolvedSeeds(SketchOracle &Oracle, std::vector<Seed> &Seeds) {
   Filling With = Oracle.blank();
   With.Overflows = Oracle.S.T.Property.OverflowMayDiverge ? Overflow::EndsPath

@@ -75,7 +75,9 @@ bool Search::exclude(Place &Here, const Sample &State) {
   return !New.empty();
 }
 
-/// Refines the invariants using \p P. Returns true if the path may be feasible.
+/// Refines the candidate invariants using the counterexample \p P. Returns true
+/// if no invariant could exclude the counterexample, so that it may be
+/// feasible.
 bool Search::learnFromPath(const Path &P) {
   bool IsReal = true;
   for (const Seen &Each : P.States) {
@@ -125,8 +127,9 @@ void Search::findRanking(Place &Here) {
 }
 
 void Search::learn(ArrayRef<Path> Paths) {
-  // The first guess is usually right, so it was checked without recording
-  // iterations. It has failed, so record them from now on.
+  // The first guess is usually right, so CBMC checked it without recording the
+  // states of loop iterations. The guess has failed, so record these states in
+  // all further queries.
   if (!std::exchange(With.TracesIterations, true)) {
     if (Oracle.K.ChecksReachability)
       sampleExecutions();
@@ -193,8 +196,8 @@ bool Search::run(double Spare) {
     for (size_t I = 0; I < Places.size(); ++I)
       if (Places[I].HasDecreased)
         Now.Guesses[I].Order.reset(), IsAll = false;
-    // Let the query use a part of the spare time, because all its work is lost
-    // if it is interrupted.
+    // Let the query use part of the time reserved by Spare, because all its
+    // work is lost if it is interrupted.
     const auto Paths = Oracle.check(Now, Oracle.S.left() - Spare * 2 / 3);
     HasAnswered = bool(Paths);
     if (!Paths) {

@@ -34,7 +34,9 @@ public:
   Answer answer() const;
 
 private:
-  /// The means allowed for a ranking function, in increasing order of power.
+  /// The stages of the search for a loop's ranking function. Each stage allows
+  /// more expensive techniques than the previous one; Open means that all have
+  /// failed.
   enum class Stage {
     Plain,
     Alone,
@@ -49,10 +51,9 @@ private:
     InvariantLearner Known;
     /// States that the invariant must exclude.
     std::vector<Sample> Excluded = {};
-    std::vector<Sample> Run = {},
-                        /// Iterations from executions, and from this stage's
-        /// counterexamples.
-        Shown = {};
+    /// Run holds the loop iterations seen in native executions, and Shown those
+    /// from the counterexamples of the current stage.
+    std::vector<Sample> Run = {}, Shown = {};
     Stage At = Stage::Plain;
     bool HasDecreased = false; ///< The ranking function passed its last check.
     /// This loop's guess was verified in a query without failed assertions.
@@ -72,10 +73,13 @@ private:
   std::deque<Place> Places;
   bool HasRun = false, HasWrapped = false, HasConditions = false,
        IsOver = false, IsProved = false;
-  bool HasAnswered = true;  ///< CBMC answered the last query.
-  bool HasLearnt = false;   ///< That answer changed a guess.
-  unsigned Refinements = 0; ///< Queries that returned counterexamples.
-  unsigned AttemptsLeft;    ///< Queries left before richer guesses are allowed.
+  bool HasAnswered = true; ///< CBMC answered the last query.
+  /// The last counterexamples changed a guessed invariant or ranking function.
+  bool HasLearnt = false;
+  /// The number of queries that returned counterexamples.
+  unsigned Refinements = 0;
+  /// The number of queries left before more expressive guesses are allowed.
+  unsigned AttemptsLeft;
 };
 
 } // namespace transver

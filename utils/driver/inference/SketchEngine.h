@@ -7,8 +7,9 @@
 
 namespace transver {
 
-/// The base of the engines that guess formulas for the loops of a sketch
-/// (plugin/sketch) and check them with CBMC.
+/// The base class of the engines that guess invariants, ranking functions or
+/// recurrent sets and check them with CBMC. Their input is a sketch
+/// (plugin/sketch): a program with holes for these formulas at each loop.
 class SketchEngine : public Engine {
 public:
   std::string locate() const override;

@@ -75,7 +75,8 @@ void SketchOracle::add(Path &To, StringRef Name,
   To.States.push_back({TraceTag(Name[0]), Place, std::move(State)});
 }
 
-/// Parses a value such as `-3ll (11111111 ... 11111101)`.
+/// Parses a value from a CBMC trace, such as `-3ll (11111111 ... 11111101)`,
+/// using its binary digits.
 static Number fromBits(StringRef Value) {
   const StringRef Bits = Value.rsplit('(').second;
   unsigned __int128 N = Bits.substr(0, 1) == "1" ? -1 : 0;
@@ -119,7 +120,7 @@ std::optional<std::vector<Path>> SketchOracle::check(const Filling &With,
         Values.push_back(fromBits(Value));
       add(Paths[Current - 1], Name, ArrayRef<Number>(Values).drop_front());
     } else if (Line.consume_front("[") && !Line.consume_back(": SUCCESS")) {
-      // `[main.assertion.3] line 12 c0: FAILURE`
+      // A failed check is reported as `[main.assertion.3] line 12 c0: FAILURE`.
       const auto [Name, Text] = Line.rsplit(": ").first.split("] ");
       if (Name.contains(".unwind.") || Name.contains(".recursion")) {
         Failure = Answer::unknown(

@@ -15,7 +15,7 @@
 
 namespace transver {
 
-/// The state of a path at a cut point.
+/// The program state that an execution or counterexample has at one cut point.
 struct Seen {
   TraceTag Tag;
   unsigned Place;
@@ -26,8 +26,9 @@ struct Seen {
 /// an execution, Fails is set only if it reaches the error.
 struct Path {
   std::optional<TraceTag> Fails;
-  /// The index of the cut point, or of the claim about a link field
-  /// (Filling::Links), that the assertion concerns.
+  /// Identifies what the failed assertion checks: the index of a cut point or,
+  /// for an assertion about a pointer field of a linked data structure, an
+  /// index into Filling::Links.
   unsigned Of = 0;
   bool IsUnfinished = false; ///< The execution was cut off or overflowed.
   std::vector<Seen> States;
@@ -44,11 +45,13 @@ public:
 
   /// Reads the sketch. On error, sets Failure and returns false.
   bool read(llvm::StringRef File);
-  /// Returns a filling without any guesses.
+  /// Returns a Filling that leaves all holes of the sketch empty: it has no
+  /// invariants and no ranking functions.
   Filling blank() const;
-  /// Returns a path for each assertion that fails under \p With. If CBMC does
-  /// not answer within \p Seconds (0: by the deadline), sets Failure and
-  /// returns nothing.
+  /// Fills the holes of the sketch with the formulas in \p With, runs CBMC, and
+  /// returns a counterexample for each assertion that fails. If CBMC does not
+  /// answer within \p Seconds (or by the deadline, if \p Seconds is 0), sets
+  /// Failure and returns nothing.
   std::optional<std::vector<Path>> check(const Filling &With,
                                          double Seconds = 0);
   /// Executes the sketch on random inputs. Returns no paths if it cannot be

@@ -65,9 +65,9 @@ bool guessesAddress(const Answer &A, const Task &T) {
   });
 }
 
-/// Whether the alarm may depend on choices that a replay cannot reproduce: the
-/// thread schedule, or which allocations fail. \p ReplayReport is the path of
-/// the replayed program's report.
+/// Returns true if the alarm \p A may depend on choices that a replay cannot
+/// reproduce, such as the thread schedule or which allocations fail. \p
+/// ReplayReport is the path of the plugin's report for the replayed program.
 bool dependsOnUnreplayableChoices(const Answer &A, const InstrumentedProgram &P,
                                   StringRef ReplayReport) {
   if (!P.Granted.empty() ||
@@ -76,7 +76,8 @@ bool dependsOnUnreplayableChoices(const Answer &A, const InstrumentedProgram &P,
   if (!P.T.Facts.HasThreads && (!P.T.Options.MallocMayFail ||
                                 is_contained(P.PluginArgs, FailuresAreInputs)))
     return false;
-  // The alarm may also stem from a model that only approximates the library.
+  // If the program calls the real C library, the alarm may instead stem from a
+  // model that only approximates that library, so the refutation stands.
   const auto Facts = readReport(ReplayReport).Program;
   return Facts && !Facts->CallsRealLibrary;
 }
@@ -89,7 +90,8 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   Answer &A = F.Reply;
   if (A.K != Answer::Kind::False || !P.Alarms.Refusal.empty())
     return;
-  // Sanitizer and runtime options use ':' as a separator.
+  // Avoid ':' in the directory name, because the path appears in sanitizer and
+  // runtime options, which use ':' as a separator.
   std::string Name = "replay-" + F.Producer.Name;
   std::replace(Name.begin(), Name.end(), ':', '-');
   const std::string Own = Dir.file(Name);
@@ -101,8 +103,9 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   const std::string Report = Program + ".json";
   if (P.T.Facts.HasThreads || P.T.Options.MallocMayFail)
     PluginArgs.push_back("report=" + Report);
-  // Instrument the program even if repeating inputs is an assumption; replay
-  // observes what the environment really does.
+  // Instrument loops that read input too, although their non-termination
+  // assumes that the input repeats forever. The replay observes whether the
+  // input really does repeat.
   if (A.IsEndless)
     PluginArgs.push_back("environment=repeats");
   // These engines report only the program's inputs, so the replayed program
@@ -129,7 +132,9 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
     acceptFaultAsViolation(P, R);
   }
   if (R.Confirmed && A.IsEndless &&
-      R.Explanation.empty()) // A longjmp() loop reports nothing itself.
+      // The runtime gives no explanation for an infinite loop formed by
+      // longjmp(), so supply one.
+      R.Explanation.empty())
     explainLast(R, "infinite loop: the program state repeats at this jump",
                 P.T.Property.TerminationName);
   std::string Caveat;

@@ -15,8 +15,9 @@
 
 namespace transver {
 
-/// If F.What is an alarm, replays it and stores the outcome in F.Run. A
-/// rejected alarm becomes "unknown", with a reason. Replay stops at \p Last.
+/// If F.Reply is an alarm, replays it and stores the outcome in F.Run. If the
+/// alarm is rejected, F.Reply becomes "unknown", with a reason. The replay
+/// stops at the time \p Last.
 void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
              const TemporaryDirectory &Dir, const Limits &Within,
              EngineResult &F,

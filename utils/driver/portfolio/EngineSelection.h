@@ -10,7 +10,8 @@
 
 namespace transver {
 
-/// As in `--engine cbmc:native`: also run the engine's built-in checks.
+/// The suffix of an engine's name that requests its built-in checks in addition
+/// to the automata, as in `--engine cbmc:native`.
 constexpr char NativeSuffix[] = ":native";
 
 /// An engine together with its executable and the mode in which it runs.

@@ -11,11 +11,13 @@ namespace {
 
 /// How a phase partitions the open properties.
 enum class Grouping {
-  Together, ///< One group.
-  /// One group for all properties of cost 0, then one for each other property
-  /// by increasing cost, then one for each property without checks.
+  Together, ///< All undecided properties form one group.
+  /// The stateless properties (cost 0) form one group. Each other property
+  /// follows in a group of its own, by increasing cost. Properties for which
+  /// the plugin inserted no checks come last.
   ByCost,
-  Separately ///< One group for each property that has checks.
+  /// Each property for which the plugin inserted checks is a group of its own.
+  Separately
 };
 
 using EngineFilter = bool (*)(const Capabilities &);
@@ -32,8 +34,9 @@ bool isStaticProver(const Capabilities &Caps) {
   return isProver(Caps) && !Caps.IsTester;
 }
 
-/// A group gets Share of the remaining time, divided by the number of waiting
-/// groups or by MaxDivisor, whichever is smaller.
+/// One phase of checking: how the properties are grouped, and which engines
+/// run. Each group gets the fraction Share of the remaining time, divided by
+/// the number of waiting groups or by MaxDivisor, whichever is smaller.
 struct Phase {
   Grouping Groups;
   EngineFilter Engines;
@@ -41,7 +44,9 @@ struct Phase {
   size_t MaxDivisor;
 };
 
-/// Testing finds most bugs of ordinary programs, and most proofs take seconds.
+/// The fraction of the time limit for the testing phase. It is large because
+/// testing finds most bugs of ordinary programs, and most proofs take only
+/// seconds.
 constexpr double TestersShare = 0.55;
 constexpr size_t EqualShares = SIZE_MAX;
 
@@ -50,9 +55,10 @@ constexpr Phase ProgramPhases[] = {
     {Grouping::ByCost, isProver, 1, EqualShares},
     {Grouping::Separately, isProver, 1, EqualShares}};
 
-/// Verifiers decide a single function quickly, so testers come last. The first
-/// phase runs only the plugin. In the second, early groups get more time because
-/// the preconditions found for them are reused for the others.
+/// The phases for checking a single function. Verifiers decide a function
+/// quickly, so testers come last. The first phase runs only the plugin. In the
+/// second phase, early groups get more time, because the preconditions found
+/// for them are reused for later groups.
 constexpr Phase FunctionPhases[] = {
     {Grouping::Together, isNoEngine, 1, EqualShares},
     {Grouping::ByCost, isStaticProver, 1, 2},

@@ -16,13 +16,17 @@ namespace transver {
 
 /// The state of one property, as far as scheduling depends on it.
 struct PropertyStatus {
-  unsigned Cost = 0; ///< As DefaultProperty::Cost.
+  /// The estimated cost of verifying the property; see DefaultProperty::Cost.
+  unsigned Cost = 0;
   bool IsDone = false;
-  /// The plugin discharged all its checks; only a sanitizer could find more.
+  /// The plugin inserted no checks for the property, because it discharged all
+  /// of them statically. Only a run under a sanitizer could still find a
+  /// violation.
   bool HasNothingWoven = false;
 };
 
-/// The properties to decide, which are identified by their indices.
+/// The interface through which runPhases() checks properties, which it
+/// identifies by their indices.
 class PropertyChecker {
 public:
   virtual ~PropertyChecker() = default;

@@ -22,7 +22,9 @@ bool isBadCall(const Replayed &R) {
   return !R.Fault.empty() && !R.Conditions.empty();
 }
 
-/// Turns \p A into "unknown" if the transformation \p P does not justify it.
+/// Changes the answer \p A to "unknown" if the instrumentation of \p P does not
+/// justify it: a proof if \p NoProof gives a reason why violations may be
+/// missed, and an alarm if \p P may have false alarms.
 void weaken(Answer &A, const InstrumentedProgram &P,
             const std::string &NoProof) {
   if (A.K == Answer::Kind::True && !A.IsUnconditional && !NoProof.empty())
@@ -70,18 +72,21 @@ private:
   const Clock::time_point Last; ///< The deadline for replaying a late alarm.
   double Begin = 0;
 
-  /// The program with the real C library instead of its models.
+  /// The variant of the program for engines that execute it, which calls the
+  /// real C library instead of the library models.
   std::optional<InstrumentedProgram> ForTesters;
   TemporaryDirectory TestersDir;
   /// The path of the program for the instances with EngineInstance::IsForProof.
   std::string ProgramForProofs;
   bool HasNative = false;
-  /// An engine found no violation with the automata, or with its own checks.
+  /// Whether some engine found no violation in the instrumented program, and
+  /// whether some engine found none with its built-in checks.
   std::atomic<bool> WovenChecksPass{false}, NativeChecksPass{false};
 };
 
-/// Testers supply arguments, input and files, so they can use the real library.
-/// Returns false if the program cannot be transformed for that.
+/// Generates the variant of the program that calls the real C library, if a
+/// testing engine needs it. Testers need no library models, because they supply
+/// real arguments, input and files. Returns false if the transformation fails.
 bool Query::prepareForTesters() {
   if (!Options.HasModels || !P.T.Linked.HasModels ||
       none_of(Engines, [](const EngineInstance &E) {
@@ -90,7 +95,8 @@ bool Query::prepareForTesters() {
     return true;
   ForTesters.emplace().PluginArgs = P.PluginArgs;
   withRealLibrary(ForTesters->PluginArgs);
-  // The compiler must not replace the calls of models by its built-ins.
+  // The compiler must not replace calls of modeled library functions by its
+  // built-ins.
   P.T.Flags.push_back("-fno-builtin");
   return !TestersDir.create() &&
          !prepare(Source.withoutWarnings(), Options.Limits.MallocMayFail,
@@ -115,7 +121,8 @@ void Query::addProofInstances() {
   }
 }
 
-/// If the transformation is unsound, also runs the engines' built-in checks.
+/// If the instrumentation may miss violations, adds a second instance of each
+/// engine that has built-in checks for the property, to run those checks.
 void Query::addNativeInstances() {
   for (size_t I = 0, Count = Engines.size(); I < Count; ++I) {
     EngineInstance Native = Engines[I];

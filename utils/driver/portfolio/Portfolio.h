@@ -22,8 +22,10 @@ struct CheckOptions {
   unsigned AtOnce = 64;  ///< The maximum number of concurrent engines.
   /// Plugin options for every query: library models and static analyses.
   std::vector<std::string> PluginOptions;
-  bool HasModels = false;         ///< PluginOptions enable the library models.
-  bool ExportsInvariants = false; ///< A proof needs invariants, for a witness.
+  bool HasModels = false; ///< PluginOptions enable the library models.
+  /// Loop invariants must be reported, because a correctness witness is
+  /// requested.
+  bool ExportsInvariants = false;
   AlarmDetail Detail;
   std::string ReportFile; ///< The HTML report; empty if none is requested.
   /// Stop at the first engine that finds no violation, even if that does not

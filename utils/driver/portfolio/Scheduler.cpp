@@ -33,8 +33,9 @@ Launch planLaunch(const EngineInstance &Instance,
     return {/*Nice=*/3, /*Delay=*/1};
   if (!Caps.IsTester)
     return {};
-  // Testers find violations early or not at all, so they yield to verifiers.
-  // Without verifiers they would only yield to unrelated processes.
+  // Testers find violations early or not at all, so they run at a lower
+  // priority than verifiers. If there is no verifier, a low priority would only
+  // benefit unrelated processes.
   const bool HasVerifier = any_of(All, [](const EngineInstance &Other) {
     return !Other.capabilities().IsTester &&
            Other.capabilities().Scheduling != Priority::Early;
@@ -47,7 +48,8 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
                                      unsigned MaxParallel,
                                      SchedulerClock &Time) {
   assert(MaxParallel > 0 && "no engine could start");
-  // An engine that contradicts the decisive result may be about to answer.
+  // After a decisive result, wait this long before stopping the other engines,
+  // in case one of them is about to contradict that result.
   constexpr double GraceSeconds = 0.1;
   std::vector<EngineResult> Results;
   std::mutex Lock; // Guards Results and Running.

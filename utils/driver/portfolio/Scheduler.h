@@ -29,16 +29,19 @@ SchedulerClock &systemClock();
 
 /// How one engine is started.
 struct Launch {
-  int Nice = 0;     ///< The niceness of its processes.
-  double Delay = 0; ///< The seconds by which its start is postponed.
+  /// The increment of the nice value of the engine's processes.
+  int Nice = 0;
+  /// The number of seconds to wait before starting the engine.
+  double Delay = 0;
 };
 
-/// Returns how to start \p Instance, which is one of \p All.
+/// Returns the priority and delay with which to start the engine \p Instance,
+/// given \p All engines that run on the same query.
 Launch planLaunch(const EngineInstance &Instance,
                   llvm::ArrayRef<EngineInstance> All);
 
-/// The work that the scheduler distributes. Its methods are called from several
-/// threads.
+/// The interface through which the scheduler runs an engine and judges its
+/// result. Its methods are called from several threads.
 class EngineRunner {
 public:
   virtual ~EngineRunner() = default;

@@ -13,8 +13,8 @@ using namespace llvm;
 
 namespace transver {
 
-// Reports every program exit as an error. The checked property is already
-// proved, so no other violation is possible.
+// An automaton that reports every program exit as an error. The checked
+// property is already proved, so no other violation is possible.
 static const char RunEnds[] = "INSTRUMENTATION AUTOMATON RunEnds\n"
                               "INITIAL STATE Run;\n"
                               "STATE USEFIRST Run :\n"
@@ -50,8 +50,8 @@ static bool provesNoExit(const ProgramOptions &Source,
 
 bool alwaysViolates(const ProgramOptions &Source, const InstrumentedProgram &P,
                     const TemporaryDirectory &Dir, double Seconds) {
-  // If the harness covers only some arguments, the others may cause no
-  // violation.
+  // Give up if the harness generates only some of the function's possible
+  // arguments, because the remaining arguments may cause no violation.
   if (!P.T.Linked.HarnessLimits.empty())
     return false;
   std::vector<std::string> PluginArgs = {"entry-returns"};
@@ -74,8 +74,9 @@ bool hasUnsatisfiablePreconditions(const ProgramOptions &Source,
 void rejectVacuousProof(const ProgramOptions &Source,
                         const InstrumentedProgram &P,
                         const TemporaryDirectory &Dir, Verdict &V) {
-  // project/Preconditions.cpp handles --entry. A residual program may
-  // legitimately have no executions.
+  // Skip the vacuity check with --entry, because project/Preconditions.cpp
+  // makes its own. Also skip it for a residual program, which may legitimately
+  // have no executions.
   if (V.S != IsTrue || !P.T.Facts.HasAssumptions || Source.HasEntry ||
       any_of(P.PluginArgs, excludesExecutions) ||
       !provesNoExit(Source, P, Dir, {}))

@@ -147,7 +147,8 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
   if (!V.Run.Overflow.empty())
     V.Notes.push_back("earlier undefined behavior: " + V.Run.Overflow);
   V.Alarm = explain(V.Run, P.Report);
-  // A plain compilation cannot supply __VERIFIER_nondet inputs.
+  // Look for a reproducer only if the execution reads no __VERIFIER_nondet
+  // inputs, which a program compiled without TransVer cannot be given.
   bool HasInputs = any_of(V.Alarm.Events, [](const Counterexample::Event &E) {
     return E.K == Counterexample::Event::Kind::Input && E.Where.Within.empty();
   });
@@ -177,7 +178,8 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
       V.Branches = std::move(Seen.Trace);
   if (!V.ReportFile.empty() || Detail.Steps) {
     Replayed Seen = Trace(Traced::Steps);
-    // Take all details from one execution, because addresses vary.
+    // Take all details of the counterexample from the traced execution, because
+    // addresses differ between executions.
     if (Seen.Confirmed && Seen.Steps.size() == V.Run.Steps.size()) {
       V.Run = std::move(Seen);
       V.Alarm = explain(V.Run, P.Report);

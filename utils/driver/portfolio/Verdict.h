@@ -26,8 +26,9 @@ struct EngineResult {
   EngineInstance Producer;
   Answer Reply;
   double Seconds = 0;
-  /// If set, replaces the shared program's reason why "no violation found" is
-  /// not a proof.
+  /// Why "no violation found" from this engine is not a proof, or an empty
+  /// string if it is one. If unset, the reason for the instrumented program
+  /// that all engines share applies.
   std::optional<std::string> NoProof;
   Replayed Run; ///< The replay of an alarm (Confirm.h).
 };
@@ -40,7 +41,8 @@ bool isProof(const EngineResult &F, llvm::StringRef NoProof);
 /// A condition that callers of the entry function (--entry) must satisfy.
 struct Precondition {
   std::string Condition;
-  std::string Else;      ///< The violation that it prevents, with its location.
+  /// The violation that the condition prevents, with its location.
+  std::string Else;
   std::string Automaton; ///< The automaton that reports that violation.
 };
 
@@ -53,26 +55,30 @@ struct Verdict {
   std::vector<std::string> Assumes;
   /// The properties that were proved, possibly a subset of those checked.
   std::vector<std::string> Proved;
-  const transver::Engine *ProvedBy = nullptr;  ///< The engine that proved them.
+  /// The engine that proved the properties in Proved.
+  const transver::Engine *ProvedBy = nullptr;
   const transver::Engine *DecidedBy = nullptr; ///< Null if no engine decided.
   /// The name of the deciding engine, or empty.
   std::string Engine;
   /// The time that the deciding engine took.
   double Seconds = 0;
   bool Confirmed = false;
-  /// The result relies on stubs, which --strict does not accept.
+  /// The result relies on stubs for undefined functions, which --strict does
+  /// not accept.
   bool IsAssumed = false;
   bool FoundNoViolation = false; ///< Some engine found no violation.
   Counterexample Alarm;          ///< The violation, if there is one.
   Replayed Run;                  ///< The replay of the violation.
-  /// The violation's branch trace; recorded only for a witness.
+  /// The branches that the violating execution took. They are recorded only if
+  /// a witness is requested.
   std::string Branches;
   /// A shell command that reproduces the violation without TransVer, or empty.
   std::string Reproducer;
   std::string ReportFile; ///< The path of the HTML report, or empty.
   Answer Proof;           ///< The engine's answer, if it is a proof.
 
-  /// The verdict holds for callers that satisfy these.
+  /// The preconditions of the entry function. The verdict holds for callers
+  /// that satisfy them.
   std::vector<Precondition> Preconditions;
 
   /// Returns true if the deciding engine takes its input in the form \p Kind.
@@ -100,10 +106,12 @@ struct Verdict {
 Verdict decide(llvm::ArrayRef<EngineResult> Done, llvm::StringRef NoAlarm,
                llvm::StringRef NoProof, const EngineResult *&Alarm);
 
-/// The traces that describeAlarm() records, each at the cost of another replay.
+/// Selects the traces of a violating execution that describeAlarm() records.
+/// Each trace costs another replay.
 struct AlarmDetail {
   bool Branches = false; ///< The branches taken, for a witness.
-  bool Steps = false;    ///< Every step. An HTML report implies this.
+  /// Record every step of the execution. An HTML report implies this.
+  bool Steps = false;
 };
 
 /// Adds the counterexample, notes and reproducer for \p Alarm to \p V. The
@@ -113,7 +121,8 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                    const TemporaryDirectory &Dir, Verdict &V,
                    Clock::time_point End = Clock::time_point::max());
 
-/// Returns the note that \p Count operations were suppressed.
+/// Returns a message stating that the user suppressed the checks of \p Count
+/// operations.
 std::string ignoredText(size_t Count);
 
 } // namespace transver

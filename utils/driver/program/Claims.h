@@ -14,17 +14,21 @@
 
 namespace transver {
 
-/// Whether a guarantee holds, and under which conditions.
+/// Whether one guarantee of the transformation (soundness, or absence of false
+/// alarms) holds, and under which conditions.
 struct Claim {
-  std::string Refusal; ///< Empty if the claim holds.
-  /// Conditions under which the claim would hold despite Refusal.
+  std::string Refusal; ///< Why the guarantee does not hold; empty if it holds.
+  /// Conditions under which the guarantee holds despite Refusal: if memory is
+  /// unbounded, if the instrumentation's log of memory writes does not
+  /// overflow, or if all executions terminate.
   bool IfUnboundedMemory = false, IfLogSuffices = false, IfRunsEnd = false;
   /// An assumption about the environment under which the claim holds, or empty.
   std::string Assumption = {};
 };
 
-/// Return the claims "no false alarms" and "sound", respectively, for the
-/// automata called \p Of, or for all if it is empty.
+/// alarmClaim() returns whether the instrumentation has no false alarms, and
+/// soundnessClaim() whether it preserves every violation. Both consider the
+/// automata named \p Of, or all automata if \p Of is empty.
 Claim alarmClaim(const reported::Report &Report, llvm::StringRef Of = "");
 Claim soundnessClaim(const reported::Report &Report, llvm::StringRef Of = "");
 
@@ -32,16 +36,18 @@ Claim soundnessClaim(const reported::Report &Report, llvm::StringRef Of = "");
 /// automaton \p Name, or any automaton if \p Name is empty.
 bool hasNothingWoven(const reported::Report &Report, llvm::StringRef Name = "");
 
-/// Returns true if hasNothingWoven() alone proves the property, without an
-/// engine.
+/// Returns true if the property \p Name (or every property, if \p Name is
+/// empty) is proved without an engine: no operation can violate it, the
+/// instrumentation is sound, and no bound of a library model can be exceeded.
 bool holdsTrivially(const reported::Report &Report, llvm::StringRef Name = "");
 
 /// Reads a report. On error, sets \p Reason and returns a report with Version 0.
 reported::Report readReport(llvm::StringRef Path,
                             std::string *Reason = nullptr);
 
-/// Reads both claims from a report file. On error, sets \p Reason and returns
-/// false.
+/// Reads from the plugin's report in the file \p Path whether the
+/// instrumentation has no false alarms (\p Alarm) and whether it is sound (\p
+/// Soundness). On error, sets \p Reason and returns false.
 bool readClaims(llvm::StringRef Path, Claim &Alarm, Claim &Soundness,
                 std::string &Reason);
 

@@ -24,8 +24,9 @@ void forOwnLines(StringRef Text, function_ref<void(StringRef)> Do) {
   }
 }
 
-/// Collects the integer literals and their neighboring values, either from
-/// instrumented lines or from the others, as \p InWoven selects.
+/// Adds the integer literals in \p Text, and their neighboring values, to
+/// T.Constants. Scans only the lines that contain instrumentation if \p InWoven
+/// is true, and only the other lines otherwise.
 void findConstants(StringRef Text, bool InWoven, Task &T) {
   forOwnLines(Text, [&](StringRef Line) {
     if (Line.contains("__transver_") != InWoven)
@@ -84,7 +85,9 @@ void findLiterals(StringRef Text, Task &T) {
 
 void collectLiterals(StringRef Text, Task &T) {
   findLiterals(Text, T);
-  // Prefer unmodified lines, but instrumented lines contain user code too.
+  // The number of constants is limited, so scan the lines without
+  // instrumentation first. Instrumented lines are scanned too, because they
+  // also contain user code.
   findConstants(Text, /*InWoven=*/false, T);
   findConstants(Text, /*InWoven=*/true, T);
 }

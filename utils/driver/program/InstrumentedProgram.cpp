@@ -92,16 +92,18 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   T.NamesFiles = P.Report.UsesFileSystem;
   P.Alarms = alarmClaim(P.Report);
   P.Proofs = soundnessClaim(P.Report);
-  // A user who allows unfair executions accepts the assumption on which the
-  // alarms rest.
+  // Some alarms are real only under an assumption about the environment, such
+  // as an unfair schedule. A user who allows unfair executions accepts that
+  // assumption.
   if (Source.AllowsUnfairness)
     P.Granted = P.Alarms.Assumption;
   if ((P.Alarms.IfUnboundedMemory && !T.Options.MallocMayFail) ||
       !P.Granted.empty())
     P.Alarms.Refusal.clear();
   collectLiterals((*ProgramText)->getBuffer(), T);
-  // Require a single property, because with several a MemorySanitizer report
-  // would be attributed to all of them.
+  // Treat MemorySanitizer reports as violations only if a single property is
+  // checked. With several properties, a report would be attributed to all of
+  // them.
   T.Property.UninitializedIsError =
       checkedAutomata(P).size() == 1 &&
       !automatonForFault("use-of-uninitialized-value", P).empty();

@@ -23,13 +23,14 @@ struct InstrumentedProgram {
   Task T;
   reported::Report Report;
   Claim Alarms, Proofs;
-  /// An assumption behind alarms that the user has accepted, so that replay
-  /// need not confirm it. May be empty.
+  /// An assumption about the environment on which alarms depend, and which the
+  /// user has accepted, so that replay need not confirm it. Empty if there is
+  /// none.
   std::string Granted;
 };
 
-/// Adds to T.TripCounts the trip counts that are small enough to unwind in one
-/// step.
+/// Copies the estimated trip counts of loops from \p Report to T.TripCounts,
+/// except those too large for a bounded model checker to unwind at once.
 void readTripCounts(const reported::Report &Report, Task &T);
 
 /// Instruments \p Source with the options P.PluginArgs, writes the result to \p
@@ -37,8 +38,9 @@ void readTripCounts(const reported::Report &Report, Task &T);
 int prepare(const ProgramOptions &Source, bool MallocMayFail,
             const TemporaryDirectory &Dir, InstrumentedProgram &P);
 
-/// Returns the options of \p P extended by \p PluginArgs. If these name a property
-/// or an automaton, they replace those of \p P.
+/// Returns an InstrumentedProgram that holds only plugin options: those of \p P
+/// followed by \p PluginArgs. If \p PluginArgs names a property or an
+/// automaton, the properties and automata of \p P are dropped.
 InstrumentedProgram withOptions(const InstrumentedProgram &P,
                                 llvm::ArrayRef<std::string> PluginArgs);
 
@@ -47,8 +49,9 @@ InstrumentedProgram withOptions(const InstrumentedProgram &P,
 bool transformAgain(const ProgramOptions &Source, const InstrumentedProgram &P,
                     llvm::ArrayRef<std::string> More, llvm::StringRef Output);
 
-/// Writes one program for each part of the properties next to \p Output, and
-/// returns their paths. Returns none if there is only one part, or on error.
+/// Writes a separate instrumented program for each subproperty and each
+/// automaton file of \p P, next to the file \p Output, and returns their paths.
+/// Returns an empty list if there would be only one program, or on error.
 std::vector<std::string> transformParts(const ProgramOptions &Source,
                                         const InstrumentedProgram &P,
                                         llvm::ArrayRef<std::string> More,
@@ -64,7 +67,9 @@ checkedAutomata(const InstrumentedProgram &P);
 std::string automatonForFault(llvm::StringRef Fault,
                               const InstrumentedProgram &P);
 
-/// Returns the arguments of A's `NATIVE "Tool ..."` declaration, if it has one.
+/// Returns the words after the tool's name in the `NATIVE "TOOL ..."`
+/// declaration that the automaton \p A has for \p Tool, or nothing if it has no
+/// such declaration.
 std::optional<llvm::SmallVector<llvm::StringRef, 4>>
 nativeOf(const reported::Automaton &A, llvm::StringRef Tool);
 

@@ -37,7 +37,8 @@ struct ProgramOptions {
                 std::vector<std::string> Flags = {}) const;
 
 private:
-  std::vector<std::string> InputFlags; ///< The end of Clang's command line.
+  /// The end of Clang's command line: the user's flags and the input file.
+  std::vector<std::string> InputFlags;
 };
 
 } // namespace transver

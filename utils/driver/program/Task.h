@@ -34,7 +34,8 @@ struct PropertyTraits {
   /// Signed overflow is undefined, so an execution that overflows cannot be
   /// said to terminate.
   bool OverflowMayDiverge = false;
-  /// A termination proof may assume that nothing overflows, if it reports so.
+  /// A termination proof may assume that no signed operation overflows,
+  /// provided that it reports this assumption.
   bool MayAssumeNoOverflow = false;
   /// The user supplied candidate invariants or ranking functions.
   bool HasCandidates = false;
@@ -47,23 +48,27 @@ struct PropertyTraits {
   bool UninitializedIsError = false;
 };
 
-/// The choices of the user and of the command, for all engines.
+/// The settings that apply to every engine, as chosen by the user or by the
+/// driver command.
 struct EngineOptions {
   bool MallocMayFail = false;
   /// The maximum size in bytes of the standard input and of each file.
   uint64_t InputSize = 1 << 30;
   /// Another engine continues with this one's partial result (Session::Done).
   bool IsFollowed = false;
-  /// An automaton file that restricts the executions to a witness, or empty.
+  /// The path of an automaton that restricts executions to those that follow
+  /// the witness being validated, or empty.
   std::string Guide;
 };
 
-/// The results of Engine::prepare(), besides the program.
+/// The data that Engine::prepare() produces for one engine in addition to the
+/// program file.
 struct PreparedInput {
   /// Why "no violation found" is not a proof for this input; empty if it is one.
   /// If unset, InstrumentedProgram::Proofs applies.
   std::optional<std::string> NoProof;
-  /// If not empty, why an alarm may be false unless a replay confirms it.
+  /// Why an alarm for this input may be false unless a replay confirms it;
+  /// empty if there is no such reason.
   std::string NoAlarm;
   /// Exceeding a limit of a library model calls reach_error() (Skipped.h).
   bool FailsAtBounds = false;
@@ -73,16 +78,18 @@ struct PreparedInput {
   /// enable the engine's built-in checks.
   std::vector<std::string> OwnChecks;
 
-  /// A property and the checks of the shape analysis that imply it (`NATIVE
-  /// "shapes ..."`). Checks is empty if no checks do.
+  /// A property, and the checks of the shape analysis that together imply it,
+  /// as its automata declare with `NATIVE "shapes ..."`. Checks is empty if the
+  /// shape analysis cannot prove the property.
   struct Described {
     std::string Property;
     std::vector<std::string> Checks;
   };
   std::vector<Described> ForShapes;
 
-  /// Transforms the program again with additional plugin options. An automaton
-  /// among them replaces the properties. Returns false on failure.
+  /// Transforms the program again into the file \p Output, with the additional
+  /// plugin options \p Options. If \p Options names an automaton, it replaces
+  /// the checked properties. Returns false on failure.
   std::function<bool(std::vector<std::string> Options, llvm::StringRef Output)>
       Transform;
   /// Returns the command line that runs the plugin with additional options, for
@@ -93,15 +100,17 @@ struct PreparedInput {
 
 /// An instrumented program, and everything an engine needs to check it.
 struct Task {
-  std::string Program;            ///< The path of the program.
-  std::string Clang;              ///< The compiler for it.
-  std::vector<std::string> Flags; ///< The user's flags for that compiler.
+  std::string Program; ///< The path of the program.
+  /// The Clang executable that compiles the program.
+  std::string Clang;
+  std::vector<std::string> Flags; ///< The user's compiler flags.
   std::string RuntimeDir;         ///< The directory of the harnesses' sources.
 
   /// Features of the program, as the plugin reports them.
   reported::ProgramFacts Facts;
-  /// The facts of this engine's own version of the program, if it has one. They
-  /// differ from Facts where its profile lowers a construct.
+  /// The features of the program after its translation into this engine's
+  /// dialect of C, if it was translated. They differ from Facts where the
+  /// translation replaces a construct.
   std::optional<reported::ProgramFacts> ProfileFacts;
   /// The library models, stubs and harness that are linked into the program.
   reported::LinkedCode Linked;
@@ -114,9 +123,10 @@ struct Task {
 
   /// The program's integer literals, which testers try as inputs.
   std::vector<std::string> Constants;
-  /// Its string and character literals in C syntax, for a fuzzer's dictionary.
+  /// The program's string and character literals in C syntax, for a fuzzer's
+  /// dictionary.
   std::vector<std::string> Literals;
-  /// The estimated trip counts of its loops, by function and line.
+  /// The estimated trip counts of the program's loops, by function and line.
   std::map<std::pair<std::string, unsigned>, unsigned> TripCounts;
 
   PropertyTraits Property;

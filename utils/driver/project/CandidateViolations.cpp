@@ -20,8 +20,9 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Returns the command that compiles \p U with sanitizers. The program's main
-/// is renamed so that the example can define its own.
+/// Returns the command that compiles the translation unit \p U with sanitizers.
+/// The program's main is renamed, so that a generated test can define its own
+/// main.
 std::vector<std::string> sanitizing(const ListedUnit &U) {
   std::vector<std::string> Command = {clangPath(U.Args.get("--clang"))};
   append_range(Command, U.Args.ClangFlags);
@@ -37,7 +38,8 @@ std::vector<std::string> sanitizing(const ListedUnit &U) {
 constexpr StringLiteral RunOptions =
     "detect_stack_use_after_return=1:allocator_may_return_null=1";
 
-/// Functions that the test never calls may be undefined.
+/// The linker flags for a generated test. They tolerate undefined functions,
+/// which is harmless as long as the test does not call them.
 const std::array<const char *, 5> LinkFlags = {
     "-lm", "-no-pie", "-Wl,--unresolved-symbols=ignore-all",
     "-Wl,--allow-multiple-definition", "-Wl,-z,lazy"};
@@ -75,14 +77,17 @@ std::set<std::pair<std::string, unsigned>> linesIn(StringRef Report,
   return Lines;
 }
 
-/// Whether the sanitizer's \p Report shows the same kind of fault as
-/// \p Finding. One line may have several faults.
+/// Returns true if the sanitizer's \p Report shows the same kind of fault as
+/// the engine's \p Finding. Comparing locations is not enough, because one line
+/// may have several faults.
 bool isOfKind(StringRef Report, const json::Object &Finding) {
   const std::string Fault = textOf(Finding, "fault");
   const bool IsCall = textOf(Finding, "check").rfind("call:", 0) == 0;
   const bool IsNull =
       Report.contains("null pointer") || Report.contains("zero page");
-  // An assertion in a callee may end the run on the same lines.
+  // An abort confirms only a finding about a call. Otherwise it comes from an
+  // unrelated assertion in a callee, whose stack trace may contain the same
+  // lines.
   if (Report.contains("Sanitizer: ABRT") && !IsCall)
     return false;
   return IsNull == (Fault == "null") &&

@@ -9,20 +9,24 @@
 
 namespace transver {
 
-/// Returns a regression test for the violation of \p A, to be stored at \p
-/// Path.
+/// Returns the C source of a regression test that triggers the violation in \p
+/// A. \p Path is where the test will be stored.
 std::string testOf(const FunctionAnswer &A, llvm::StringRef Path);
 
-/// Compiles the examples of the `preconditions` engine with sanitizers and runs
-/// them in the sandbox. Each unit is compiled once. Thread-safe.
+/// Confirms the candidate violations that the `preconditions` engine reports.
+/// Each comes with a main function that should trigger it, which this class
+/// compiles with sanitizers and runs in the sandbox. Each translation unit is
+/// compiled once. Thread-safe.
 class ExampleRunner {
 public:
   /// The directory \p Dir must outlive this object. \p SaveDir is the cache
   /// directory, or empty.
   ExampleRunner(llvm::StringRef Dir, llvm::StringRef SaveDir)
       : Dir(Dir), SaveDir(SaveDir) {}
-  /// Returns true if the example of \p Suspect triggers a sanitizer at the
-  /// predicted locations. The result is cached under \p Key.
+  /// Runs the test program that the engine generated for the candidate
+  /// violation \p Suspect of the function \p A. Returns true if a sanitizer
+  /// reports a fault at the predicted locations. The result is cached under \p
+  /// Key.
   bool confirms(const FunctionAnswer &A, const llvm::json::Object &Suspect,
                 llvm::StringRef Key);
 

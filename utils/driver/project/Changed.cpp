@@ -62,7 +62,8 @@ bool changedSince(StringRef Commit, StringRef File, Changes &Into) {
       sys::path::append(Path, Row.rtrim());
       Of = &Into[realPath(Path)];
     } else if (Of && Row.consume_front("@@ ")) {
-      // `@@ -12,2 +13,0 @@`: a deletion marks the surrounding lines as changed.
+      // Parse a hunk header such as `@@ -12,2 +13,0 @@`. A pure deletion marks
+      // the two surrounding lines as changed.
       StringRef New = Row.split('+').second;
       unsigned First = 0, Count = 1;
       (void)New.consumeInteger(10, First);

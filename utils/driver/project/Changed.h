@@ -23,7 +23,8 @@ struct Lines {
 /// The lines that differ from a commit, by absolute path.
 using Changes = std::map<std::string, std::vector<Lines>>;
 
-/// Runs `git diff` in the repository of \p File. Returns false after reporting
+/// Stores in \p Into the lines that differ from \p Commit, by running `git
+/// diff` in the repository that contains \p File. Returns false after reporting
 /// an error.
 bool changedSince(llvm::StringRef Commit, llvm::StringRef File, Changes &Into);
 
@@ -33,8 +34,9 @@ struct CheckedFunction;
 /// function affects the whole unit, or all units if it is in a header.
 void keepChanged(std::vector<CheckedFunction> &All, const Changes &Changed);
 
-/// Keeps the functions that satisfy \p HaveChanged and their transitive callers
-/// in other units. Callers are found by the identifiers in their source.
+/// Removes from \p All every function except those that satisfy \p HaveChanged
+/// and their transitive callers in other translation units. A function counts
+/// as a caller if its source text mentions the callee's name.
 void keepWithCallers(
     std::vector<CheckedFunction> &All,
     llvm::function_ref<bool(const CheckedFunction &)> HaveChanged);
@@ -42,7 +44,8 @@ void keepWithCallers(
 /// A cache of source files, accessed by line range.
 class SourceLines {
 public:
-  /// Returns the lines, or an empty string if they do not exist.
+  /// Returns the text of the lines \p Part of \p File, or an empty string if
+  /// they do not exist.
   std::string of(const std::string &File, Lines Part);
 
 private:

@@ -41,7 +41,7 @@ void printFunction(const CheckedFunction &F, StringRef Verdict) {
   outs() << '\n';
 }
 
-/// Indexed by Status.
+/// The names of the verdicts in JSON output, indexed by Status.
 static const StringRef VerdictNames[] = {"true", "false", "unknown"};
 
 json::Object asJSON(const CheckedFunction &F) {

@@ -42,18 +42,21 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Options that are not passed on to the check of each function.
+/// The options that concern the whole run, and are not passed on to the process
+/// that checks one function.
 const StringRef OfAll[] = {
     "--functions",    "-p",      "-j",       ChangedOption.Name, "--json",
     "--sarif",        "--junit", "--report", "--witness",        "--write-test",
     StagedOption.Name};
 
-/// The report options, and the file that each function's check writes for them.
+/// Each option that requests a report, with the name of the file to which the
+/// check of a single function writes that report.
 const std::pair<StringRef, StringRef> OwnFiles[] = {{"--sarif", "found.sarif"},
                                                     {"--junit", "tests.xml"},
                                                     {"--report", "page.html"}};
 
-/// Parses `-j`, with the default \p Otherwise. Returns false after an error.
+/// Sets \p Jobs to the value of `-j`, or to \p Otherwise if the option is
+/// absent. Returns false after reporting an error.
 bool readJobs(const Arguments &Args, unsigned Otherwise, unsigned &Jobs) {
   Jobs = std::max(1u, Otherwise);
   return !Args.has("-j") || (!Args.get("-j").getAsInteger(10, Jobs) && Jobs) ||
@@ -138,7 +141,9 @@ class FunctionChecker {
 public:
   /// Creates a checker that only reports results.
   explicit FunctionChecker(const Arguments &Args) : Args(Args) {}
-  /// \p First is any unit; it locates the project's `.transver` file.
+  /// Creates a checker that can check functions. \p First holds the arguments
+  /// of any one translation unit, and is used to locate the project's
+  /// `.transver` file.
   FunctionChecker(const Arguments &Args, const Arguments &First) : Args(Args) {
     // The cache key covers the options and the TransVer binaries.
     std::string Of;
@@ -161,7 +166,8 @@ public:
               std::to_string(
                   Status.getLastModificationTime().time_since_epoch().count()) +
               " ";
-    // It also covers the installed engines and the availability of the sandbox.
+    // The cache key also covers the installed engines and the availability of
+    // the sandbox.
     Of += getSandboxError();
     for (const Engine *E : allEngines())
       Of += E->locate();
@@ -177,7 +183,8 @@ public:
       if (Args.has(Each.first))
         Wanted.push_back(Each);
   }
-  /// Determines the path of the index page. Returns false after an error.
+  /// Determines the path of the HTML page that lists all functions, if --report
+  /// requests one. Returns false after reporting an error.
   bool namePage() {
     const StringRef Stem = Args.Files.size() == 1 && !isWork(Args.Files[0])
                                ? sys::path::stem(Args.Files[0])
@@ -186,10 +193,10 @@ public:
            readReportOption(Args.get("--report"), Stem, Page);
   }
 
-  /// See decideFunctions.
+  /// Checks the functions in \p All; implements decideFunctions().
   bool decide(const std::deque<ListedUnit> &Units,
               MutableArrayRef<CheckedFunction> All, double Seconds = 1e9);
-  /// See reportFunctions.
+  /// Prints and writes the results in \p All; implements reportFunctions().
   int reportResult(std::vector<CheckedFunction> &All) const;
 
 private:
@@ -216,16 +223,17 @@ private:
   /// A hash of the current directory.
   std::string Here;
   TemporaryDirectory Temporary;
-  /// The path of the index page.
+  /// The path of the HTML page that lists all functions, or empty.
   std::string Page;
 };
 
 void FunctionChecker::check(CheckedFunction &F, StringRef Dir) {
-  // Do not cache results that depend on other units, because the cache key
-  // covers only one.
+  // Do not cache results that depend on other translation units, because the
+  // cache key covers only the unit that defines the function.
   const bool IsKept = !CacheDir.empty() && F.Others.empty();
-  // A cached result stays valid when a function moves, unless it mentions
-  // lines.
+  // A cached result stays valid when a function moves within its file, unless
+  // the result mentions line numbers. The key of such a result includes the
+  // positions of all reachable functions.
   std::string Places;
   for (const auto &[File, Part] : F.Reaches)
     Places += File + ":" + std::to_string(Part.First) + " ";
@@ -276,11 +284,14 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Dir) {
   if (!IsKept || !Text)
     return;
   (void)writeWholeFile((HasLines ? At : Stem) + ".json", (*Text)->getBuffer());
-  if (!Wanted.empty()) // Written last, to mark the other files as complete.
+  // Write answer.json last, because its presence marks the other cached files
+  // as complete.
+  if (!Wanted.empty())
     (void)writeWholeFile(F.Files + "/answer.json", (*Text)->getBuffer());
 }
 
-/// Returns the report file \p Name of each function.
+/// Returns the name of each function in \p All whose check wrote the report
+/// file \p Name, together with the contents of that file.
 std::vector<Written> FunctionChecker::written(ArrayRef<CheckedFunction> All,
                                               StringRef Name) const {
   std::vector<Written> Result;
@@ -304,7 +315,7 @@ json::Array FunctionChecker::pagesOf(const CheckedFunction &F,
   llvm::sort(Files);
   const std::string Dir = (sys::path::stem(Page) + "-functions").str();
   for (const std::string &File : Files) {
-    // `page.html`, or `page.PROPERTY.html`.
+    // The file is named `page.html` or `page.PROPERTY.html`.
     StringRef Property = sys::path::stem(File);
     Property = Property.split('.').second;
     std::string Name = F.Name + (Property.empty() ? "" : "." + Property.str());
@@ -325,7 +336,8 @@ json::Array FunctionChecker::pagesOf(const CheckedFunction &F,
 /// Writes the requested reports on all functions.
 bool FunctionChecker::writeFiles(ArrayRef<CheckedFunction> All) const {
   std::vector<Written> Logs = written(All, "found.sarif");
-  // Write an empty log if there are none, for example if no function changed.
+  // Write an empty SARIF log if no function produced one, for example because
+  // no function changed.
   if (Logs.empty())
     Logs.emplace_back("", asSARIF(Args, {}));
   if (Args.has("--sarif") && !writeFile(Args.get("--sarif"), joinSARIF(Logs)))
@@ -432,7 +444,8 @@ void FunctionChecker::checkWithPortfolio(MutableArrayRef<CheckedFunction> All,
       check(F, Own);
     else
       F.Description = "not checked: the time limit was reached";
-    // Keep the first engine's reason for "unknown", which is more specific.
+    // If the portfolio cannot decide either, keep the earlier result of the
+    // `preconditions` engine, whose explanation is more specific.
     if (F.S != IsUnknown ||
         (Open[I]->S == IsUnknown && Open[I]->Description.empty()))
       *Open[I] = std::move(F);
@@ -455,7 +468,8 @@ bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
                              double Seconds) {
   if (!Temporary.createOrReport())
     return false;
-  // Each portfolio run uses several processes.
+  // By default, run half as many jobs as there are cores, because each run of
+  // the portfolio uses several processes.
   unsigned Jobs;
   if (!readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs) ||
       (canUsePreconditionEngine(Args) && !All.empty() &&

@@ -20,32 +20,37 @@ struct CheckedFunction {
   unsigned Line = 0;
   /// The locations of this function and of all functions that it can reach.
   std::vector<std::pair<std::string, Lines>> Reaches;
-  const ListedUnit *Unit = nullptr; ///< The unit that defines it.
+  /// The translation unit that defines the function.
+  const ListedUnit *Unit = nullptr;
   const llvm::json::Object *Listed = nullptr;
 
   Status S = IsUnknown;
-  std::string Description; ///< The violation, or why it is undecided.
+  /// The function's violation, or the reason why the function is undecided.
+  std::string Description;
   /// The inferred preconditions, separated by semicolons.
   std::string Preconditions;
-  std::string Files; ///< The directory with its report files.
+  std::string Files; ///< The directory that holds the function's report files.
   std::vector<std::string> Assumes;
   std::vector<unsigned> Ignored; ///< Lines of suppressed operations.
   double Seconds = 0;
-  std::vector<const ListedUnit *> Others; ///< Other units that it can reach.
+  /// The other translation units that define functions reachable from this one.
+  std::vector<const ListedUnit *> Others;
   /// No further engine runs: the function is decided, or the other engines
   /// would not see all its callees.
   bool IsDone = false;
 
-  /// No caller establishes preconditions for main, so it is checked as a
-  /// program.
+  /// Returns true for main. It is checked as a whole program, because it has no
+  /// caller that could establish preconditions.
   bool isMain() const { return Name == "main"; }
 };
 
-/// Returns the functions of \p Units, listing those in headers only once.
+/// Returns the functions defined in \p Units. A function in a header is listed
+/// only once, even if several units include it.
 std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units);
 
-/// Checks the functions in \p All. The slower engines process them in order and
-/// start no new one after \p Seconds. Returns false after an error or a signal.
+/// Checks the functions in \p All, first with the `preconditions` engine and
+/// then, in order, with the slower portfolio. The portfolio starts on no
+/// further function after \p Seconds. Returns false after an error or a signal.
 bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
                      llvm::MutableArrayRef<CheckedFunction> All,
                      double Seconds);
@@ -53,7 +58,8 @@ bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
 /// Returns the exit status after decideFunctions() has failed.
 int statusOfFailure();
 
-/// Prints the result line of \p F. A nonempty \p Verdict replaces its label.
+/// Prints the one-line result of the function \p F. If \p Verdict is not empty,
+/// it is printed in place of "proved", "FOUND" or "open".
 void printFunction(const CheckedFunction &F, llvm::StringRef Verdict = "");
 
 /// Sorts \p All with violations first, prints the results and totals, and

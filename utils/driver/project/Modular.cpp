@@ -36,8 +36,8 @@ struct Described {
   std::vector<std::string> Checks, Sanitizers;
 };
 
-/// Returns the requested properties, or none if the engine does not support
-/// all.
+/// Returns the properties that \p Args requests. Returns an empty list if the
+/// `preconditions` engine does not support all of them.
 std::vector<Described> describedProperties(const Arguments &Args) {
   std::vector<std::string> Names;
   for (const auto &[Option, Value] : Args.Options)
@@ -77,8 +77,9 @@ std::vector<Described> describedProperties(const Arguments &Args) {
   return All;
 }
 
-/// Adds the suppression rules of the function \p F. A check is suppressed only
-/// if all properties that use it are.
+/// Appends to \p Rules the checks that the user has suppressed in the function
+/// \p F. A check that several of the \p Requested properties share is
+/// suppressed only if all of those properties are.
 void addIgnored(const json::Object &F, size_t Unit,
                 ArrayRef<Described> Requested, json::Array &Rules) {
   for (const json::Object *Rule : objectsOf(F, "ignores")) {
@@ -169,14 +170,16 @@ json::Array namesOfLibrary() {
   return Names;
 }
 
-/// `file:line:column`
+/// Formats the JSON location \p At as `file:line:column`.
 std::string placeText(const json::Object &At) {
   return textOf(At, "file") + ":" + std::to_string(numberOf(At, "line")) +
          (numberOf(At, "column") ? ":" + std::to_string(numberOf(At, "column"))
                                  : "");
 }
 
-/// Formats a finding, located at the line in the checked function.
+/// Formats the message of the engine's \p Finding. If \p HasPlace, the message
+/// starts with the location in the checked function, even if the fault is in a
+/// callee.
 std::string findingText(const json::Object &Finding, bool HasPlace = true) {
   const std::vector<const json::Object *> At = objectsOf(Finding, "at");
   return (At.empty() || !HasPlace ? "" : placeText(*At[0]) + ": ") +
@@ -241,8 +244,8 @@ const Described *propertyOf(const json::Object &Finding,
   return Best;
 }
 
-/// Fills in \p A from the engine's \p Answer and the \p Confirmed candidate, if
-/// any.
+/// Fills in \p A from the engine's JSON result \p Answer. \p Confirmed is the
+/// candidate violation that a test has confirmed, or null.
 void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
                       const json::Object *Confirmed,
                       ArrayRef<Described> Requested, FunctionAnswer &A) {
@@ -292,7 +295,8 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
       V.Notes = {V.Engine + ": " +
                  (Confirmed ? "another property is violated" : A.Description)};
     }
-    // List preconditions that belong to no property under the first one.
+    // A precondition that belongs to none of the requested properties is listed
+    // under the first property.
     for (const json::Object *N : objectsOf(Answer, "preconditions"))
       if (const Described *For = propertyOf(*N, Requested);
           (For ? For : Requested.data()) == &D)

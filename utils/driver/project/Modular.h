@@ -46,12 +46,14 @@ struct ListedUnit {
 bool listUnits(const Arguments &Args, llvm::ArrayRef<std::string> Files,
                unsigned Jobs, std::deque<ListedUnit> &Units);
 
-/// Indexes files whose flags are already known. Compiler errors are shown only
-/// if \p Complains.
+/// Lists the functions of several translation units and appends the units to \p
+/// Units. \p Each holds the file and compiler flags of each unit. Compiler
+/// errors are shown only if \p Complains is true.
 bool listUnits(llvm::ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
                std::deque<ListedUnit> &Units);
 
-/// The engine's result for one function, after confirming its candidates.
+/// The result of the `preconditions` engine for one function, after its
+/// candidate violations have been tested.
 struct FunctionAnswer {
   const ListedUnit *Unit = nullptr;
   std::string Name;
@@ -63,18 +65,22 @@ struct FunctionAnswer {
   std::vector<QueryResult> Properties = {};
   std::vector<std::string> Preconditions = {}, Assumes = {};
   std::vector<unsigned> Ignored = {}; ///< Lines of suppressed operations.
-  std::string Main = {};              ///< A main that triggers the violation.
-  /// Other units that it can reach.
+  /// The C source of a main function that triggers the violation.
+  std::string Main = {};
+  /// The other translation units that define functions reachable from this one.
   std::vector<const ListedUnit *> Others = {};
   double Seconds = 0;
 };
 
-/// Returns true if \p Args select the engine and it supports all their options.
+/// Returns true if \p Args selects the `preconditions` engine, and that engine
+/// supports all options and properties in \p Args.
 bool canUsePreconditionEngine(const Arguments &Args);
 
-/// Fills in \p Answers, \p Jobs at a time, with \p Seconds per function. \p
-/// CacheDir is the cache directory, or empty. \p Progress receives the number of
-/// finished functions. Returns false after reporting an error.
+/// Runs the `preconditions` engine on the functions named in \p Answers and
+/// stores the results there. Checks \p Jobs functions at a time, each for at
+/// most \p Seconds. \p CacheDir is the cache directory, or empty. \p Progress
+/// receives the number of finished functions. Returns false after reporting an
+/// error.
 bool runPreconditionEngine(const Arguments &Args,
                            const std::deque<ListedUnit> &Units,
                            llvm::MutableArrayRef<FunctionAnswer> Answers,

@@ -14,7 +14,8 @@
 
 namespace transver {
 
-/// An environment variable, set when the parent process already ran the engine.
+/// The name of an environment variable that tells a child process to skip the
+/// `preconditions` engine, because the parent process has already run it.
 inline constexpr char SkipPreconditionEngine[] = "TRANSVER_HAS_ASKED_NEEDS";
 
 /// Removes `preconditions` from `--engine`. Sets \p HasOthers to false if no

@@ -15,8 +15,9 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Builds a `candidate=` option: `9: n - i` becomes `9: ranking-function n -
-/// i`.
+/// Builds the plugin's `candidate=` option by inserting \p Verb after the
+/// optional location at the start of \p Text. For example, `9: n - i` becomes
+/// `candidate=9: ranking-function n - i`.
 std::string makePluginArg(StringRef Verb, StringRef Text) {
   SmallVector<StringRef, 4> Parts;
   Regex("^(([^:?]*:)?[0-9]+:)? *").match(Text, &Parts);

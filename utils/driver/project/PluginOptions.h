@@ -13,7 +13,8 @@
 
 namespace transver {
 
-/// Adds the rules of the nearest `.transver` file at or above the first input.
+/// Finds the nearest `.transver` file in or above the directory of the first
+/// input file, and appends its suppressions and preconditions to \p PluginArgs.
 /// Returns false after reporting an error.
 bool addProjectOptions(const Arguments &Args,
                        std::vector<std::string> &PluginArgs);
@@ -25,16 +26,17 @@ bool buildPluginOptions(const Arguments &Args,
                         std::vector<std::string> &PluginArgs,
                         std::vector<std::string> &Names);
 
-/// Formats I as the value of `--invariant`.
+/// Formats the invariant \p I as a value of `--invariant`: `FILE:LINE:
+/// EXPRESSION`.
 std::string asCandidate(const Invariant &I);
 
-/// Reads the witness in Path, which is about the input files of Args. Reports
-/// an error and returns nothing if it cannot be read.
+/// Reads the witness in the file \p Path, which describes the input files of \p
+/// Args. Reports an error and returns nothing if the witness cannot be read.
 std::optional<Witness> witnessIn(llvm::StringRef Path, const Arguments &Args);
 
-/// Adds the plugin options for --models, --input-size and --entry. \p Otherwise
-/// is the default for using library models; \p IsThere is set to whether they
-/// are used.
+/// Appends to \p PluginArgs the plugin options for --models, --input-size and
+/// --entry. \p Otherwise specifies whether library models are used if --models
+/// is absent. Sets \p IsThere to true if library models are used.
 void addModelOptions(const Arguments &Args, bool Otherwise,
                      std::vector<std::string> &PluginArgs, bool &IsThere);
 

@@ -83,9 +83,10 @@ struct BadCall {
   }
 };
 
-/// Returns the cheapest set of conditions such that each call in \p Bad
-/// violates one, avoiding supersets of those in \p Refused. Returns none if the
-/// cost would exceed a limit.
+/// Returns the cheapest set of preconditions that excludes every call in \p
+/// Bad, meaning that each call violates at least one of them. The result
+/// contains no set in \p Refused as a subset. Returns an empty set if the cost
+/// would exceed a limit.
 std::vector<Precondition>
 choosePreconditions(ArrayRef<BadCall> Bad,
                     ArrayRef<std::vector<Precondition>> Refused) {
@@ -125,9 +126,11 @@ choosePreconditions(ArrayRef<BadCall> Bad,
   return {};
 }
 
-/// Finds bad calls without transforming the program for each query. It searches
-/// a variant in which each condition has a switch, and replays on one that is
-/// compiled once.
+/// Finds calls of the entry function that cause a violation or undefined
+/// behavior, without transforming the program again for each set of
+/// preconditions. CBMC searches a variant of the program in which a flag
+/// enables each candidate precondition. Its counterexamples are replayed on a
+/// second variant, which is compiled only once.
 class BadCalls {
 public:
   /// \p P is the program without preconditions, \p Property the combined name
@@ -155,8 +158,9 @@ public:
       Text = (*Buffer)->getBuffer().str();
   }
 
-  /// Returns a bad call that satisfies the preconditions, plus variations of
-  /// it, or none if a short search finds none.
+  /// Returns a failing call that satisfies \p Preconditions, and variations of
+  /// that call that fail too. Returns an empty list if a short search finds no
+  /// such call.
   std::vector<BadCall> find(ArrayRef<Precondition> Preconditions) {
     std::string Program = Text;
     for (size_t I = 0; I < Conditions.size(); ++I)
@@ -199,7 +203,9 @@ public:
   }
 
 private:
-  /// Replays \p A. If it is a bad call, adds it to \p Found and returns true.
+  /// Replays the alarm \p A. If the call of the entry function ends in a
+  /// violation or in undefined behavior, adds the call to \p Found and returns
+  /// true.
   bool run(const Answer &A, bool IsGuess, std::vector<BadCall> &Found) {
     Verdict V;
     V.Property = Property;
@@ -219,7 +225,8 @@ private:
     return true;
   }
 
-  /// Enables condition \p I in \p Program (see plugin/harness/Entry.h).
+  /// Edits the source text \p Program so that it assumes the candidate
+  /// precondition number \p I (see plugin/harness/Entry.h).
   static void turnOn(std::string &Program, size_t I) {
     const std::string Off = "__entry_need_" + std::to_string(I) + " = 0";
     if (size_t At = Program.find(Off + " "); At != std::string::npos)
@@ -251,8 +258,9 @@ std::vector<std::string> contentOf(const TemporaryDirectory &Dir) {
 /// Repeats one query on a function, refining its preconditions.
 class PreconditionSearch {
 public:
-  /// \p P holds the plugin options, \p V the property name and known
-  /// preconditions.
+  /// On entry, \p P holds the plugin options, and \p V holds the property name
+  /// and the preconditions that are already known. Both receive the result of
+  /// the search.
   PreconditionSearch(const ProgramOptions &Source, const CheckOptions &W,
                      Limits Within, const TemporaryDirectory &Dir,
                      InstrumentedProgram &P, Verdict &V)
@@ -301,14 +309,18 @@ private:
   /// The sets of preconditions that turned out to be unsatisfiable.
   std::vector<std::vector<Precondition>> Refused;
   std::optional<BadCalls> Search;
-  bool IsOwn = false; ///< No call returns without a violation.
+  /// The function itself is at fault: no call of it returns without a
+  /// violation.
+  bool IsOwn = false;
   size_t Searches = 0;
-  /// After this many bad calls, check whether any call is free of violations.
+  /// After this many failing calls have been found, check whether every call of
+  /// the function has a violation.
   static constexpr size_t MaxBefore = 3;
 };
 
-/// Refines the preconditions until a short search finds no more bad calls.
-/// Leaves them empty if no conditions exclude those found.
+/// Refines Preconditions until a short search finds no more failing calls that
+/// satisfy them. Leaves Preconditions empty if no set of candidate conditions
+/// excludes the failing calls found so far.
 void PreconditionSearch::settle() {
   while (Search && left() > 0) {
     std::vector<BadCall> Next = Search->find(all());
@@ -321,7 +333,8 @@ void PreconditionSearch::settle() {
     }
     const std::vector<Precondition> Last = std::move(Preconditions);
     Preconditions = choosePreconditions(Bad, Refused);
-    // No progress means that the replay diverged from the counterexample.
+    // Stop if there are no suitable preconditions, or if they did not change.
+    // The latter means that the replay diverged from the counterexample.
     if (Preconditions.empty() ||
         std::equal(Preconditions.begin(), Preconditions.end(), Last.begin(),
                    Last.end(),
@@ -348,7 +361,9 @@ int PreconditionSearch::runQuery() {
   return Status;
 }
 
-/// Concludes when no candidate conditions exclude all bad calls.
+/// Determines the verdict when no set of candidate preconditions excludes all
+/// failing calls. Reruns the query without them if every call has a violation;
+/// otherwise the verdict is "unknown".
 int PreconditionSearch::giveUp() {
   Preconditions.clear();
   if (violatesOnEveryCall(left() / 2))

@@ -7,9 +7,9 @@
 
 namespace transver {
 
-/// Like runPortfolio(), but with --entry it repeats the query while new
-/// preconditions can exclude the violations. V.Preconditions initially holds
-/// those that are already known.
+/// Like runPortfolio(), but with --entry it repeats the query as long as new
+/// preconditions can exclude the violations found. On entry, V.Preconditions
+/// holds the preconditions that are already known.
 int checkQuery(const ProgramOptions &Source, const CheckOptions &W,
                Limits Within, const TemporaryDirectory &Dir,
                InstrumentedProgram &P, Verdict &V);

@@ -22,13 +22,15 @@ namespace {
 /// A copy of a version of the project.
 struct Snapshot {
   std::string Dir;
-  std::set<std::string> Sources; ///< Tracked by git; relative to Dir.
+  /// The source files that git tracks, relative to Dir.
+  std::set<std::string> Sources;
   /// The C files and their flags, relative to Dir.
   std::vector<Arguments> Units;
 };
 
 struct NextCommit {
-  /// The added, changed or deleted sources. If empty, no snapshots are made.
+  /// The source files that the staged commit adds, changes or deletes. If there
+  /// are none, the snapshots are not created.
   std::set<std::string> Touched;
   Snapshot Before, After;
 };
@@ -39,7 +41,8 @@ bool isSource(StringRef File) {
          sys::path::filename(File) == ".transver";
 }
 
-/// Returns the command whose file shares the longest prefix with \p File.
+/// Returns the compile command whose file path shares the longest prefix with
+/// \p File.
 const CompileCommand &nearestCommand(ArrayRef<CompileCommand> Commands,
                                      StringRef File) {
   const auto Common = [&](const CompileCommand &C) {
@@ -138,7 +141,9 @@ private:
     return true;
   }
 
-  /// Checks out the sources of the index that \p Environment selects.
+  /// Copies the source files in a git index into the snapshot \p S. \p
+  /// Environment may select another index than the default one with
+  /// GIT_INDEX_FILE.
   bool copySources(Snapshot &S, ArrayRef<std::string> Environment) {
     if (!git({"ls-files", "-t", "-z"}, Environment))
       return false;
@@ -157,8 +162,9 @@ private:
     return true;
   }
 
-  /// Symlinks the work tree's other files in \p Dir, which is empty or ends
-  /// in `/`.
+  /// Completes the snapshot \p S with symbolic links to the files of the work
+  /// tree that were not copied. \p Dir is the subdirectory to process; it is
+  /// empty or ends in `/`.
   void linkRest(const Snapshot &S, const std::string &Dir) const {
     std::error_code Error;
     for (sys::fs::directory_iterator I(Root + "/" + Dir, Error, false), End;
@@ -196,7 +202,9 @@ private:
         continue;
       if (Commands.empty())
         Add(File, Guessed);
-      else if (C.Touched.count(File)) // A new file may have no command yet.
+      // A new file may not be in the compilation database yet, so use the flags
+      // of a nearby file.
+      else if (C.Touched.count(File))
         Add(File, nearestCommand(Commands, File).Flags);
     }
   }
@@ -237,8 +245,9 @@ struct ProjectVersion {
     Functions = functionsOf(Units);
     return !stopSignal();
   }
-  /// The user is waiting, so the slower engines get twice the per-function time
-  /// limit in total.
+  /// Checks the functions of this version. The user is waiting to commit, so
+  /// all runs of the slower engines together get only twice the time limit of
+  /// one function.
   bool decide(const Arguments &Args) {
     double Seconds = 0;
     (void)parseSeconds(Args.get("--timelimit"), Seconds);
@@ -296,8 +305,8 @@ int checkDifference(const Arguments &Args, const NextCommit &Commit) {
   if (!After.decide(Args))
     return statusOfFailure();
 
-  // A violation is old if the same function, possibly renamed, had one on an
-  // identical line.
+  // A violation is pre-existing if, before the commit, the same function
+  // (possibly renamed) had a violation on a line with identical text.
   std::map<const CheckedFunction *, std::string> Faults;
   for (const CheckedFunction &F : All)
     if (F.S == IsFalse)

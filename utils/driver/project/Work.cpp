@@ -22,8 +22,9 @@ namespace {
 constexpr StringLiteral WorkEnd = ".work", AnswerEnd = ".answer",
                         FirstLine = "# Made by transver check --write-work.";
 
-/// The options allowed for a summary, those allowed for a unit, and those that
-/// select functions.
+/// The options that are allowed when summarizing a directory of work units
+/// (OfSummary) and when checking one work unit (OfMachine), and the options
+/// that are not copied into work units (OfChoice).
 const StringRef OfSummary[] = {"--json", "--report"},
                 OfMachine[] = {"--timelimit", "--memlimit", "--clang"},
                 OfChoice[] = {"--write-work", "--functions", "--changed-since",
@@ -88,7 +89,8 @@ std::string benchmark(double Seconds) {
                  int64_t(4 * Seconds) + 120);
 }
 
-/// Returns the function of \p Work; its name is empty if \p Work is invalid.
+/// Returns the function that the work unit \p Work asks to check. The
+/// function's name is empty if \p Work is invalid.
 CheckedFunction functionOf(const json::Object &Work) {
   CheckedFunction F;
   F.Name = textsOf(Work, "files").empty() ? "" : textOf(Work, "function");
@@ -115,7 +117,8 @@ int doWork(const Arguments &Args, const json::Object &Work) {
   std::deque<ListedUnit> Units;
   if (!listUnits(Its, Its.Files, 1, Units))
     return IsError;
-  // The functions of a missing file would be replaced by harmless stubs.
+  // Fail if a file does not compile. Its functions would be replaced by stubs,
+  // which could hide violations.
   if (Units.size() < Its.Files.size())
     return wrong("not all files of '" + Args.Files[0] + "' compile");
   std::vector<CheckedFunction> All = functionsOf(Units);
@@ -129,7 +132,8 @@ int doWork(const Arguments &Args, const json::Object &Work) {
   if (!decideFunctions(Its, Units, All, 1e9))
     return statusOfFailure();
   const int Status = reportFunctions(Its, All);
-  // Only warn: the caller may rely on the standard output alone.
+  // Failing to write the answer file is only a warning, because the caller may
+  // rely on the standard output alone.
   if (std::error_code Error =
           writeWholeFile(answerOf(Path),
                          formatv("{0:2}\n", json::Value(asJSON(All[0]))).str()))
@@ -222,7 +226,8 @@ int checkWork(const Arguments &Args) {
   if (!hasOneInput(Args, "check"))
     return IsError;
   const bool IsAll = sys::fs::is_directory(Args.Files[0]);
-  // All units of a summary must be checked with the same options.
+  // Reject most options, because all work units that are summarized together
+  // must be checked with the same options.
   for (const auto &[Name, Value] : Args.Options)
     if (IsAll ? !is_contained(OfSummary, Name) : !is_contained(OfMachine, Name))
       return wrong("'" + Name + "' cannot be used with " +

@@ -17,7 +17,8 @@
 
 namespace transver {
 
-/// Writes the units of work for \p All. Returns the exit status.
+/// Writes one work unit for each function in \p All to the directory given by
+/// --write-work. Returns the exit status.
 int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
               llvm::ArrayRef<CheckedFunction> All);
 

@@ -34,7 +34,8 @@ unsigned endOfCall(StringRef Line) {
   return End == StringRef::npos ? 0 : End + 1;
 }
 
-/// Fills in \p E from the report if exactly one operation on its line is
+/// Fills in the column, operation and automaton of the violation \p E from the
+/// plugin's \p Report, if exactly one operation on the violation's line is
 /// instrumented.
 void findOperation(const reported::Report &Report, Counterexample::Event &E) {
   unsigned Count = 0;
@@ -56,7 +57,8 @@ void findOperation(const reported::Report &Report, Counterexample::Event &E) {
 
 } // namespace
 
-/// Replaces locations inside library models by the function's name.
+/// Replaces each source location in the message \p Text that lies inside a
+/// library model by the name of the modeled function.
 static std::string withoutModels(StringRef Text) {
   std::string Result;
   for (constexpr StringRef Begin = "at <models>/"; Text.contains(Begin);) {
@@ -86,8 +88,8 @@ static unsigned columnIn(const SourceLine &Where, unsigned Column) {
   return 1 + Text.size() - Text.ltrim().size();
 }
 
-/// Fills in \p E from the runtime's explanation. Returns false if there is
-/// none.
+/// Fills in the violation \p E from \p Text, the JSON description that the
+/// runtime library wrote. Returns false if \p Text holds no description.
 static bool readExplanation(StringRef Text, Counterexample::Event &E) {
   Expected<json::Value> Parsed = json::parse(Text);
   if (!Parsed) {
@@ -153,8 +155,9 @@ Counterexample explain(const Replayed &Run, const reported::Report &Report) {
       if (!readExplanation(Run.Explanation, E))
         findOperation(Report, E);
     } else {
-      // The instrumentation chooses Booleans and addresses, on lines that have
-      // no input call in the source.
+      // Distinguish the program's inputs from the instrumentation's
+      // nondeterministic choices. A choice is a Boolean or an address, and is
+      // made on a line that has no input call in the source.
       StringRef Line = S.Where.Line ? Files.line(S.Where) : StringRef();
       if (S.Where.IsShape || S.Where.IsContextSwitch)
         E.K = Counterexample::Event::Kind::Choice;
@@ -174,9 +177,9 @@ Counterexample explain(const Replayed &Run, const reported::Report &Report) {
   return C;
 }
 
-/// Formats the consecutive inputs of one library call, starting at Events[I],
-/// and advances \p I to the last one. If some are bytes, only those are shown,
-/// as a string.
+/// Formats the consecutive inputs that one library call reads, starting at
+/// Events[I], and advances \p I to the last of them. If some of the inputs are
+/// bytes, only the bytes are shown, as a string.
 static std::string givenByCall(ArrayRef<Counterexample::Event> Events,
                                size_t &I) {
   std::string Result;

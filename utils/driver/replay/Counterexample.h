@@ -22,7 +22,8 @@ namespace transver {
 /// A cache of source files, accessed by line.
 class Sources {
 public:
-  /// Returns the line, or an empty string if it does not exist.
+  /// Returns the text of the source line at \p Where, or an empty string if the
+  /// line does not exist.
   llvm::StringRef line(const SourceLine &Where);
 
 private:
@@ -32,7 +33,8 @@ private:
 struct Counterexample {
   struct Event {
     enum class Kind { Input, Choice, Violation } K = Kind::Input;
-    std::string Type, Value; ///< Set for inputs and choices.
+    /// The C type and the value of an input or a choice; empty for a violation.
+    std::string Type, Value;
     SourceLine Where;
     /// The column of the violation, or of the closing parenthesis of an input
     /// call; 0 if unknown.

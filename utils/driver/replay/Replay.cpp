@@ -27,7 +27,8 @@ public:
       : Program(std::move(Program)), Dir(std::move(Dir)),
         Symbolizer(options()) {}
 
-  /// Returns the innermost call in user code, given the return addresses.
+  /// Returns the source location of the innermost call in the user's code. \p
+  /// Calls holds the return addresses on the stack, innermost first.
   SourceLine find(ArrayRef<StringRef> Calls) {
     std::string Within;
     std::string Variable;
@@ -104,8 +105,9 @@ private:
   symbolize::LLVMSymbolizer Symbolizer;
 };
 
-/// Parses `NAME OFFSET BYTES`, the required contents of an input file. Files
-/// outside the current directory are ignored.
+/// Parses a log line `NAME OFFSET BYTES`, which gives bytes that an input file
+/// must contain, and stores the bytes in \p To. Files outside the current
+/// directory are ignored.
 void takeFile(StringRef Line, ProgramInputs &To) {
   auto [HexName, Rest] = Line.split(' ');
   auto [Place, HexBytes] = Rest.split(' ');
@@ -123,8 +125,11 @@ void takeFile(StringRef Line, ProgramInputs &To) {
   Text.replace(At, Bytes.size(), Bytes);
 }
 
-/// Parses the runtime's log. Its lines are `given HOW BYTES`, `need ...`, `TYPE
-/// VALUE ADDRESS...` and `reach_error ADDRESS...`.
+/// Parses the log that the runtime library wrote during a replay into \p R. The
+/// lines are `given HOW BYTES` (an argument, environment variable, file or
+/// standard input), `need ...` (a candidate precondition), `TYPE VALUE
+/// ADDRESS...` (a nondeterministic input and its call stack) and `reach_error
+/// ADDRESS...` (the violation).
 void readLog(StringRef Log, Places &Find, Replayed &R) {
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
@@ -151,9 +156,9 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
       std::string Text = fromHex(Line.substr(2));
       if (Line[0] == 'a')
         R.Was->Arguments.push_back(std::move(Text));
-      else if (Line[0] ==
-               'v') { // The padded name, then the value if it is set.
-        // The size of the name field, as in utils/models/iso/stdlib.c.
+      else if (Line[0] == 'v') {
+        // An environment variable: its name, padded to NameSize bytes as in
+        // utils/models/iso/stdlib.c, then its value if it is set.
         constexpr size_t NameSize = 64;
         std::string Variable = Text.c_str();
         if (Text.size() > NameSize)
@@ -167,7 +172,7 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
     SmallVector<StringRef, 32> Pieces;
     Line.split(Pieces, ' ', -1, false);
     bool IsViolation = Line.consume_front("reach_error ");
-    size_t First = 0; // The index in Words of the first return address.
+    size_t First = 0; // The index in Pieces of the first return address.
     if (IsViolation) {
       First = 1;
     } else {
@@ -223,14 +228,16 @@ Undefined readReports(StringRef Dir, StringRef Prefix, Places &Find,
           Kind = Line.split(Begin).second.split(" on ").first;
       if (Kind == "SEGV" && Line.contains("0000" + utohexstr(NoArgument, true)))
         Kind = "SEGV no-argument";
-      // Skip the overlap report: it precedes that of the actual overflow.
+      // Skip a report of overlapping arguments, because the report of the
+      // actual buffer overflow follows it.
       if (StringRef(Kind).contains("param-overlap")) {
         U.Overlaps = true;
         Kind.clear();
       }
       if (Kind == "use-after-poison" && SkipsPoison)
         Kind.clear();
-      // The first stack is that of the access. `#0 0x… (PROGRAM+0x…)`.
+      // The first stack trace is that of the faulting access. Its frames have
+      // the form `#0 0x… (PROGRAM+0x…)`.
       StringRef Address = Line.rsplit("+0x").second.split(')').first;
       uint64_t Offset;
       if (Kind.empty() || !U.Fatal.empty() ||
@@ -297,9 +304,10 @@ bool build(Session &S, ArrayRef<std::string> Checks,
   return true;
 }
 
-/// Runs the executable \p Name on the inputs, with the arguments and files of
-/// \p EnvironmentInputs if given, and stores the outcome in \p Seen and \p U. If \p GoesOn,
-/// execution continues after a fault.
+/// Runs the executable \p Name on the nondeterministic values in the session
+/// file `inputs`, and with the arguments and files of \p EnvironmentInputs, if
+/// given. Stores the steps of the execution in \p Seen and the sanitizers'
+/// reports in \p U. If \p GoesOn, execution continues after a fault.
 ProcessStatus runIn(Session &S, StringRef Name,
                     const std::optional<ProgramInputs> &EnvironmentInputs,
                     double Seconds, Replayed &Seen, Undefined &U,
@@ -323,7 +331,8 @@ ProcessStatus runIn(Session &S, StringRef Name,
                         (IsEndless ? ":endless=1" : "") +
                         (IsUnread ? ":unread=1" : "") + ":log=" + File("-log") +
                         ":explain=" + File("-why") + ":steps=" + File("-steps"),
-                    // Older versions do not enable this check by default.
+                    // Older versions of AddressSanitizer do not detect stack
+                    // use after return by default.
                     "ASAN_OPTIONS=detect_stack_use_after_return=1:" + Checks,
                     "UBSAN_OPTIONS=" + Checks, "MSAN_OPTIONS=" + Checks},
                    Seconds, /*HasShadow=*/true);
@@ -394,9 +403,9 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     R.Reason = "the runtime cannot be compiled";
     return R;
   }
-  // Try the sanitizers first, since an out-of-bounds write may corrupt the
-  // monitor's state. If they are unavailable or inconclusive, the plain build
-  // decides.
+  // Try the builds with sanitizers first, because an out-of-bounds write may
+  // corrupt the state of the automata. If those builds are unavailable or
+  // inconclusive, the build without AddressSanitizer decides.
   Undefined U;
   Replayed Seen;
   // Returns true if the execution ends in a fault, which may be the violation.
@@ -436,7 +445,8 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   if (has("checked", Checks, Runtime)) {
     if (Faults("checked"))
       return Seen;
-    // Continue past the overlap, since a worse fault may follow.
+    // The run stopped at a call with overlapping source and destination. Rerun
+    // and continue past that call, because a more serious fault may follow.
     if (U.Overlaps && !Seen.Confirmed) {
       std::vector<std::string> Lasting = Checks;
       Lasting.push_back("-fsanitize-recover=address");
@@ -450,7 +460,9 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   }
   if (IsGuess)
     return R;
-  // AddressSanitizer's quarantine prevents memory states from repeating.
+  // Replay without AddressSanitizer. Non-termination needs this, because the
+  // sanitizer's quarantine of freed memory prevents program states from
+  // repeating.
   std::vector<std::string> PlainFlags;
   if (A.IsEndless) {
     PlainFlags = {"-include", T.RuntimeDir + "/sections.h"};

@@ -17,36 +17,46 @@
 
 namespace transver {
 
-/// A source location and the kind of event there. Line is 0 if unknown.
+/// The source location of an event in a replayed execution, and the kind of
+/// that event. Line is 0 if the location is unknown.
 struct SourceLine {
   std::string File, Function;
   unsigned Line = 0;
   /// The library function called on this line, if the event is inside its
   /// model.
   std::string Within = {};
-  /// That library function is the stub of an undefined function.
+  /// The function named by Within has no definition, and a generated stub
+  /// stands in for it.
   bool IsAssumed = false;
-  /// The event is inside a generated stub, even one that the user described.
+  /// The event is inside a generated stub. Unlike IsAssumed, this includes
+  /// stubs for functions whose behavior the user has described.
   bool IsGuessed = false;
-  /// The uninitialized variable that receives the value, or `f()` if a nonzero
-  /// value makes the call of f fail.
+  /// The name of the uninitialized variable that receives the nondeterministic
+  /// value. It is `f()` instead if a nonzero value makes a call of the function
+  /// f fail.
   std::string Variable = {};
   /// The argument of the entry function (--entry) that receives the value.
   std::string Argument = {};
-  /// The value selects which objects the harness allocates for the arguments.
+  /// The nondeterministic value selects which objects the harness allocates for
+  /// the arguments of the entry function.
   bool IsShape = false;
   bool IsSignal = false; ///< The value selects a signal to deliver.
-  /// The value decides whether to preempt the thread or, if Line is 0, which
-  /// thread runs next.
+  /// The nondeterministic value decides whether to preempt the current thread
+  /// or, if Line is 0, which thread runs next.
   bool IsContextSwitch = false;
-  uint64_t Address = 0; ///< Distinguishes calls on the same line.
+  /// The return address of the call, which distinguishes calls on the same
+  /// line.
+  uint64_t Address = 0;
 
   bool isFailure() const { return llvm::StringRef(Variable).contains('('); }
 };
 
-/// An input or the violation of a replayed execution.
+/// One event of a replayed execution: the reading of an input, or the
+/// violation.
 struct Step {
-  Input Given; ///< Its Type is empty for the violation, which comes last.
+  /// The input that was read. Its Type is empty if this step is the violation,
+  /// which is always the last step.
+  Input Given;
   SourceLine Where;
   bool isViolation() const { return Given.Type.empty(); }
 };
@@ -67,15 +77,18 @@ struct Replayed {
   /// A candidate precondition, and whether it held in this execution.
   struct Condition {
     std::string Text;
-    unsigned Cost; ///< Higher if it restricts callers more.
+    /// The cost of assuming the condition; higher if it restricts callers more.
+    unsigned Cost;
     bool Holds;
-    /// The expression that must not overflow, if that is the condition.
+    /// If the condition states that an expression does not overflow, that
+    /// expression; otherwise empty.
     std::string Expression;
   };
   std::vector<Condition> Conditions;
   /// The program's arguments and input, as far as known.
   std::optional<ProgramInputs> Was;
-  /// Only the inputs, without locations, if the program was not run.
+  /// The steps of the execution. If the program was not run, holds only the
+  /// inputs, without locations.
   std::vector<Step> Steps;
   /// The JSON description of the violation from runtime/explain.c, or empty.
   std::string Explanation;
@@ -90,8 +103,9 @@ public:
   /// Replays \p A. If \p IsGuess, the inputs are speculative and the fallback
   /// builds without AddressSanitizer are skipped.
   Replayed run(const Answer &A, bool IsGuess = false);
-  /// Returns true if the violation at \p At, which run(A) confirmed, depends on
-  /// stubs only in that they return allocations (runtime/stub-results.h).
+  /// Returns true if the violation at \p At, which run() confirmed for the
+  /// alarm \p A, does not depend on how undefined functions behave, except that
+  /// they return new allocations (runtime/stub-results.h).
   bool isIndependentOfStubs(const Answer &A, const SourceLine &At);
 
 private:

@@ -13,7 +13,8 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Returns true if \p Log names a line of the violation.
+/// Returns true if the program output \p Log mentions the file and line of the
+/// violation in \p C, or of one of the violation's notes.
 bool mentionsViolation(StringRef Log, const Counterexample &C) {
   auto Names = [&](const SourceLine &Where) {
     if (!Where.Line)
@@ -49,7 +50,8 @@ std::string nameOf(const std::string &Clang) {
 std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
                            const Counterexample &C, bool IsLeak, bool IsEndless,
                            Clock::time_point End, Session &S) {
-  // The fallback: a command that fails without naming a line of the violation.
+  // The fallback result: a command that triggers a sanitizer report, although
+  // the report names no line of the violation.
   std::string Other;
   bool HasWaited = false;
   const std::string Program = S.file("plain");
@@ -61,9 +63,10 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
       Line += " " + shellWord(Arg);
     return Line + " -o " + shellWord(Kept) + " && " + shellLine(G, Kept);
   };
-  // At -O0, a stale pointer can hide a leak from the sanitizer. No sanitizer
-  // checks that a printed string is initialized, but pattern initialization
-  // leaves it without a terminator.
+  // Try several builds. -O1 is included because at -O0 a stale pointer can hide
+  // a leak from the sanitizer. Pattern initialization is included because no
+  // sanitizer checks that a printed string is initialized, but the pattern
+  // leaves such a string without a terminator.
   for (StringRef Sanitizer :
        {"-fsanitize=address,undefined", "-O1 -fsanitize=address,undefined",
         "-fsanitize=memory",
@@ -95,8 +98,9 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     ProcessStatus E = S.runProgram({"/bin/sh", "-c", shellLine(G, Program)},
                                    {Path}, IsEndless ? 1.5 : 3,
                                    /*HasShadow=*/true);
-    // A timeout reproduces non-termination. Otherwise the program is probably
-    // waiting for input, and will do so again.
+    // If the violation is non-termination, a timeout reproduces it. Otherwise a
+    // timeout probably means that the program waits for input, as it will in
+    // the other builds too.
     const bool Waits = E.Termination == ProcessStatus::How::TimedOut;
     if (Waits && Clock::now() >= End)
       break;

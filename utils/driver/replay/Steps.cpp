@@ -67,8 +67,9 @@ json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
         Result.push_back(stepOf(E, Run.Explanation));
     return Result;
   }
-  // The trace's inputs correspond to the events, which end with the violation.
-  // After a gap in the trace, they are counted from the end.
+  // The input steps of the trace correspond one-to-one to the counterexample's
+  // events, except for the last event, which is the violation. If the trace
+  // omits steps, the inputs after the gap are matched by counting from the end.
   size_t After = 0, Input = 0;
   for (StringRef Line : Lines) {
     After += Line.contains("\"kind\":\"input\"");
@@ -100,7 +101,8 @@ json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
     if (E.K == Kind::Choice)
       continue;
     json::Object Given = stepOf(E, "");
-    // Merge the input with its call, which has the column.
+    // Merge the input with the preceding step for its __VERIFIER_nondet call,
+    // which has the column.
     json::Object *Last = Result.empty() ? nullptr : Result.back().getAsObject();
     auto RequestsInput = [&] {
       auto Text = Last->getString("text");
@@ -120,7 +122,7 @@ json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
 }
 
 //===----------------------------------------------------------------------===//
-// Display text
+// The text that is displayed for a step
 //===----------------------------------------------------------------------===//
 
 /// Removes the spaces around `->` and `.`.
@@ -194,7 +196,8 @@ json::Array stepsOf(const Counterexample &Alarm, const Replayed &Run) {
     if (!Step)
       continue;
     const std::string Kind = textOf(*Step, "kind");
-    // The assignment that follows a "saved" step adds no information.
+    // Omit the assignment that follows the step in which the automaton saves
+    // the program state, because it adds no information.
     const bool IsReported = Kind == "assigned" && Last == "saved";
     Last = Kind;
     if (IsReported)

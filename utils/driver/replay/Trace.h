@@ -11,8 +11,9 @@ namespace transver {
 /// The detail of a trace: every step, or only the branches taken.
 enum class Traced { Steps, Branches };
 
-/// Replays the alarm A in a variant of P that records a trace. The result is
-/// unconfirmed if that variant cannot be built or does not fail.
+/// Replays the alarm \p A in a variant of the program \p P that records a
+/// trace. The result is unconfirmed if that variant cannot be built or shows no
+/// violation.
 Replayed traceAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                     const Answer &A, const TemporaryDirectory &Dir,
                     Traced Detail);

@@ -63,7 +63,7 @@ std::vector<std::string> inputPluginArgs(ArrayRef<std::string> PluginArgs) {
 }
 
 //===----------------------------------------------------------------------===//
-// Sources
+// Source files shown in the report
 //===----------------------------------------------------------------------===//
 
 json::Array rows(ArrayRef<std::string> Texts) {
@@ -73,11 +73,13 @@ json::Array rows(ArrayRef<std::string> Texts) {
   return Result;
 }
 
-/// Returns the source files with their instrumentation. Files without any are
-/// included only if they are in \p Mentioned.
+/// Returns the text of the source files as JSON, each with the code that the
+/// instrumentation added. A file without instrumentation is included only if it
+/// is in \p Mentioned.
 json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
                     const std::set<std::string> &Mentioned) {
-  // Transform with an empty automaton to get a baseline.
+  // Transform the program with an empty automaton. Comparing that output with
+  // the instrumented program reveals the instrumentation.
   std::string Nothing = Dir.file("nothing.ia");
   std::string Plain;
   if (writeTemporary(Nothing, "INSTRUMENTATION AUTOMATON Nothing\n"
@@ -94,7 +96,8 @@ json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
     std::string Text = readFile(File);
     const FileLines &Lines = PlainFiles[File];
     if (Text.empty()) {
-      // Reconstruct unreadable files (`#line` names, standard input).
+      // If the file cannot be read, as with standard input or a name from
+      // `#line`, reconstruct its text from the preprocessed output.
       unsigned At = 1;
       for (const auto &[Line, Rows] : Lines.Lines) {
         for (; At < Line; ++At)
@@ -132,7 +135,7 @@ json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
 }
 
 //===----------------------------------------------------------------------===//
-// Automata
+// Automata shown in the report
 //===----------------------------------------------------------------------===//
 
 json::Object automatonJSON(const Automaton &A) {
@@ -205,7 +208,8 @@ json::Array automata(ArrayRef<std::string> PluginArgs) {
   return Result;
 }
 
-/// Returns each automaton's guarantees and the operations that it skipped.
+/// Returns, as JSON, whether the instrumentation of each automaton is sound and
+/// free of false alarms, and which operations could not be instrumented.
 json::Array claims(const reported::Report &Report) {
   json::Array Result;
   for (const reported::Automaton &A : Report.Automata) {
@@ -271,7 +275,7 @@ json::Array controlFlow(const ReportedProgram &P, const json::Array &Steps,
   return std::move(*All);
 }
 
-/// Replaces \p Placeholder by \p Value.
+/// Replaces the first occurrence of \p Placeholder in \p Page by \p Value.
 void fill(std::string &Page, StringRef Placeholder, StringRef Value) {
   size_t At = Page.find(Placeholder.str());
   if (At != std::string::npos)

@@ -20,8 +20,10 @@
 
 namespace transver {
 
-/// Sets \p File from `--report VALUE`: `html` means Stem.html; `html=FILE` and
-/// `FILE.html` name the file. Reports an error and returns false otherwise.
+/// Sets \p File to the path of the HTML report, given the \p Value of --report.
+/// The value `html` means \p Stem followed by `.html`; `html=FILE` and
+/// `FILE.html` name the file. For any other value, reports an error and returns
+/// false.
 bool readReportOption(llvm::StringRef Value, llvm::StringRef Stem,
                       std::string &File);
 
@@ -34,8 +36,9 @@ struct HtmlReport {
   Replayed Run; ///< The confirming replay, with its trace if recorded.
 };
 
-/// A transformed program: the command line, the plugin options except for
-/// outputs, the engines' task, and the transformation's report.
+/// The program that a report describes: the driver's command line, the plugin
+/// options without output paths, the task given to the engines, and the
+/// plugin's report on the transformation.
 struct ReportedProgram {
   const Arguments &Args;
   llvm::ArrayRef<std::string> PluginArgs;
@@ -43,7 +46,8 @@ struct ReportedProgram {
   const reported::Report &Report;
 };
 
-/// Returns the page. Parts that cannot be computed are omitted.
+/// Returns the HTML text of the report. Sections that cannot be computed are
+/// omitted.
 std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,
                       const TemporaryDirectory &Dir);
 

@@ -82,7 +82,8 @@ std::string joinSARIF(ArrayRef<Written> All) {
     for (json::Value &Result : Own) {
       json::Object &O = *Result.getAsObject();
       Renumber(O, "ruleIndex");
-      // Ignore code flows when comparing: they start in different functions.
+      // List a violation only once. The comparison ignores code flows, because
+      // the same violation may be reached from different checked functions.
       const json::Value *Message = O.get("message"),
                         *Where = O.get("locations");
       if (Reported

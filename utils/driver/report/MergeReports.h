@@ -20,7 +20,8 @@ namespace transver {
 /// A function's name and the contents of its report.
 using Written = std::pair<std::string, std::string>;
 
-/// Returns a SARIF log with one run. Duplicate results are listed once.
+/// Merges the SARIF logs in \p All into one log with a single run. Duplicate
+/// results are listed once.
 std::string joinSARIF(llvm::ArrayRef<Written> All);
 
 /// Returns a JUnit file with all test suites.

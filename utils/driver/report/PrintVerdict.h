@@ -18,7 +18,8 @@ bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
 /// Prints \p V as text.
 void printVerdict(const Verdict &V, llvm::raw_ostream &OS);
 
-/// Prints \p V and writes `--json`. Returns false after reporting an error.
+/// Prints the verdict \p V and writes it to the file given by `--json`, if any.
+/// Returns false after reporting an error.
 bool printResult(const Arguments &Args, const Verdict &V);
 
 } // namespace transver

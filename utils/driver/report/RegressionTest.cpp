@@ -53,7 +53,8 @@ std::string mainForEntry(const Arguments &Args, const InstrumentedProgram &P,
   return Main;
 }
 
-/// Returns definitions of the input functions that replay the inputs in order.
+/// Returns C definitions of the __VERIFIER_nondet_*() functions that return the
+/// inputs of the counterexample in \p V, in order.
 std::string inputs(const InstrumentedProgram &P, const Verdict &V,
                    StringRef Program) {
   std::string Integers, Reals, Text;
@@ -183,7 +184,8 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
             "reach_error(void) { abort(); }\n";
   Text += Main.empty() ? "" : "\n" + Main;
 
-  // Compile in the final directory, because the includes are relative.
+  // Compile the test in the directory where it will be stored, because its
+  // #include paths are relative to that directory.
   const std::string New = (Path + ".new.c").str();
   if (!writeFile(New, Text))
     return false;

@@ -12,7 +12,8 @@ using namespace llvm;
 
 namespace transver {
 
-/// Returns the violated property, or the combined name if it is not known.
+/// Returns the name of the property that \p A violates. If several were checked
+/// together and the violated one is unknown, returns their combined name.
 static std::string violated(const QueryResult &A) {
   const auto &Events = A.V.Alarm.Events;
   if (A.Properties.size() > 1 && !Events.empty() &&
@@ -66,7 +67,9 @@ std::string lineWithPlace(StringRef File, unsigned Line, StringRef Message,
             withoutLocationSyntax(Description))
         .str();
   const auto [Numbers, Rest] = Description.drop_front(Named.size()).split(' ');
-  // Editors prefer a location with a column, anywhere in the line.
+  // Editors prefer a location that has a column, wherever it is in the line. So
+  // unless the leading location has a column, rewrite the later locations to
+  // keep editors from matching them.
   const bool HasColumn = Numbers.count(':') == 3;
   return (Named + Numbers + " " + Message +
           (HasColumn ? Rest.str() : withoutLocationSyntax(Rest)))

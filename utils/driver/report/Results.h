@@ -27,15 +27,19 @@ struct Result {
   std::string Reason; ///< Which engine proved it, or why it is undecided.
 };
 
-/// Rewrites `a.c:3:9: ` as `a.c, line 3: `. In the middle of a line, editors
-/// would take everything before the numbers for a file name.
+/// Rewrites each location such as `a.c:3:9: ` in \p Text as `a.c, line 3: `.
+/// This is for locations in the middle of an output line, where editors would
+/// take all text before the numbers for a file name.
 std::string withoutLocationSyntax(llvm::StringRef Text);
 
-/// Returns the text before the first `:LINE: ` or `:LINE:COLUMN: `, and LINE.
+/// Returns the file and line of the location `FILE:LINE: ` or
+/// `FILE:LINE:COLUMN: ` at the start of \p Text. Returns an empty name and 0 if
+/// there is no location.
 std::pair<std::string, unsigned> leadingPlace(llvm::StringRef Text);
 
-/// Returns `LOCATION: Message REST`. The location is the one that \p Description starts
-/// with, if any, and otherwise \p File and \p Line.
+/// Formats an output line that consists of a location, \p Message and \p
+/// Description. If \p Description starts with a location, that location is
+/// moved to the front; otherwise \p File and \p Line are used.
 std::string lineWithPlace(llvm::StringRef File, unsigned Line,
                           llvm::StringRef Message, llvm::StringRef Description);
 
@@ -45,7 +49,8 @@ std::string asSARIF(const Arguments &Args, llvm::ArrayRef<Result> Results);
 /// Returns the results as JUnit XML, with one test case per property.
 std::string asJUnit(const Arguments &Args, llvm::ArrayRef<Result> Results);
 
-/// Writes `--sarif` and `--junit`. Returns false after reporting an error.
+/// Writes the results \p All to the files given by `--sarif` and `--junit`, if
+/// any. Returns false after reporting an error.
 bool writeResults(const Arguments &Args, llvm::ArrayRef<QueryResult> All);
 
 } // namespace transver

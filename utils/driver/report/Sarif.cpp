@@ -96,7 +96,8 @@ private:
   StringMap<Text> Files;
 };
 
-/// The rules of a SARIF run, described by their automata's leading comments.
+/// The list of rules in a SARIF run, one for each property. A rule's
+/// description is the leading comment of the property's automaton file.
 class Rules {
 public:
   explicit Rules(const Arguments &Args) : Args(Args) {}
@@ -147,7 +148,8 @@ json::Object stepLocation(const json::Object &Step, Locator &P) {
   return Location;
 }
 
-/// Returns the steps of the counterexample.
+/// Returns the steps of the counterexample in \p V as a SARIF `codeFlows`
+/// array.
 json::Array codeFlows(const Verdict &V, Locator &P) {
   json::Array Locations;
   int64_t Depth = 0;
@@ -190,7 +192,8 @@ json::Object violation(const Arguments &Args, const Result &R, Rules &Known,
   if (!V.Alarm.Events.empty()) {
     const Counterexample::Event &E = V.Alarm.Events.back();
     Text = E.Operation;
-    // A subproperty may have its own name.
+    // If the violated automaton is a property in its own right, report the
+    // violation under that more specific name.
     if (propertyText(E.Automaton))
       Rule = E.Automaton;
     if (HasPlace) {

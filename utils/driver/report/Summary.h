@@ -13,13 +13,20 @@ namespace transver {
 struct Item {
   DefaultProperty Of;
   bool IsDone = false;
-  Verdict V;           ///< If undecided, holds the latest reason.
-  std::string NoProof; ///< The soundness caveat for this property, or empty.
-  /// The plugin discharged all its checks; only a sanitizer could find more.
+  /// The property's verdict. While it is "unknown", its notes give the reason
+  /// from the latest attempt.
+  Verdict V;
+  /// Why the instrumentation may miss violations of this property; empty if it
+  /// is sound.
+  std::string NoProof;
+  /// The plugin inserted no checks for the property, because it discharged all
+  /// of them statically. Only a run under a sanitizer could still find a
+  /// violation.
   bool HasNothingWoven = false;
 };
 
-/// Prints the summary of Items and writes `--json`. Returns the exit status.
+/// Prints a summary of the verdicts in \p Items, and writes them to the file
+/// given by `--json`, if any. Returns the exit status.
 int printSummary(const Arguments &Args, const std::deque<Item> &Items);
 
 /// Like printSummary(), for a list of verdicts on the default properties.

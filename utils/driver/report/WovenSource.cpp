@@ -34,7 +34,8 @@ std::vector<WovenLine> wovenLines(const FileLines &Plain,
                                   const FileLines &Woven) {
   std::vector<WovenLine> Result;
   for (const auto &[Line, Rows] : Woven.Lines) {
-    std::string Before; // The uninstrumented line.
+    // The text of the line without instrumentation, with white space removed.
+    std::string Before;
     auto Found = Plain.Lines.find(Line);
     if (Found != Plain.Lines.end())
       for (StringRef Row : Found->second)
@@ -52,7 +53,8 @@ std::vector<WovenLine> wovenLines(const FileLines &Plain,
       else
         (Stayed ? W.After : W.Before).push_back(Row.trim().str());
     }
-    // For a comment or blank line, show the new code before it.
+    // If the source line is a comment or blank, show the inserted code before
+    // that line.
     if (Before.empty())
       std::swap(W.Before, W.After);
     if (!Stayed)

@@ -27,8 +27,11 @@ std::map<std::string, FileLines> readMarkedLines(llvm::StringRef Text);
 /// The instrumentation of one source line.
 struct WovenLine {
   unsigned Line;
-  std::vector<std::string> Before, After; ///< Code around the unchanged line.
-  std::vector<std::string> Instead;       ///< If not empty, replaces the line.
+  /// The code that was inserted before and after the unchanged source line.
+  std::vector<std::string> Before, After;
+  /// The code that replaces the source line; empty if the line itself is
+  /// unchanged.
+  std::vector<std::string> Instead;
 };
 
 /// Returns the lines in which \p Woven differs from the uninstrumented \p

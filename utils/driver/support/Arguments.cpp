@@ -211,7 +211,8 @@ Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Argv,
       }
       Value = Argv[++I];
     }
-    // An undocumented former name, which benchmark scripts still use.
+    // Accept `needs` as an undocumented alias of the engine `preconditions`,
+    // because benchmark scripts use it.
     if (Name == EngineOption.Name && Value == "needs")
       Value = "preconditions";
     Result.Options.emplace_back(Name.str(), Value.str());

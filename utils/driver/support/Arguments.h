@@ -29,18 +29,18 @@ enum OptionGroup : unsigned {
   ForChain = 1 << 5,
   ForDumpCFA = 1 << 6,
   ForAutomata = 1 << 7,
-  ForCC = 1 << 8,      ///< transver-cc
+  ForCC = 1 << 8,      ///< The compiler wrapper transver-cc.
   ForWeaving = 1 << 9, ///< Commands that transform a program.
   ForProgram = 1 << 10 ///< Commands that read a program and accept `-p`.
 };
 
 /// An option that a command takes: a row of shared/Options.def.
 struct OptionInfo {
-  const char *Name; ///< Including the dashes.
+  const char *Name; ///< The option's name, including the leading dashes.
   /// The value's name in the help, or null if the option takes no value.
   const char *Value;
   const char *Help;
-  const char *Default = ""; ///< Replaces `{}` in Help.
+  const char *Default = ""; ///< The default value, which replaces `{}` in Help.
   bool IsPluginArg = false; ///< The option is passed to the plugin unchanged.
 
   std::string help() const;
@@ -75,7 +75,8 @@ struct CommandInfo {
 
 struct Arguments {
   std::vector<std::pair<std::string, std::string>>
-      /// Pairs of OptionInfo::Name and value, which is empty for a flag.
+      /// The options in command-line order, as pairs of name and value. The
+      /// value is empty for an option that takes none.
       Options;
   std::vector<std::string> PluginArgs; ///< Plugin options, as `name=value`.
   std::vector<std::string> Files;

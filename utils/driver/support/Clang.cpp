@@ -76,7 +76,8 @@ bool clangCommand(StringRef Clang, ArrayRef<std::string> PluginArgs,
   if (!findClang(Clang, Program) || !findPlugin(Plugin))
     return false;
   Command = {Program, "-fplugin=" + Plugin};
-  // Skip verification of internal outputs, since an engine parses them next.
+  // By default, do not let the plugin parse its own output again to verify it,
+  // because an engine will parse that output next.
   for (const std::string &Arg :
        PluginArgs.empty() ? PluginArgs.vec() : withVerify(PluginArgs, false))
     Command.insert(Command.end(),

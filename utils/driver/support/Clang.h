@@ -32,7 +32,8 @@ std::string runtimeDirectory();
 /// Locates the plugin. Reports an error and returns false if it is missing.
 bool findPlugin(std::string &Path);
 
-/// Returns \p PluginArgs with a `verify=` option added, unless it has one.
+/// Returns \p PluginArgs with `verify=yes` or `verify=no` appended, according
+/// to \p Verifies, unless it already has a `verify=` option.
 std::vector<std::string> withVerify(std::vector<std::string> PluginArgs,
                                     bool Verifies);
 

@@ -27,7 +27,8 @@ std::string absolute(StringRef Path, StringRef Dir) {
   return Full.str().str();
 }
 
-/// Flags that control the output, without and with a value.
+/// The compiler flags that only control the output. Those in OutputAlone take
+/// no value, and those in OutputWithValue take one.
 const StringRef OutputAlone[] = {"-c",  "-S",   "-E",  "-M", "-MM",
                                  "-MD", "-MMD", "-MP", "-MG"};
 const StringRef OutputWithValue[] = {"-o", "-MF", "-MT", "-MQ", "-MJ"};
@@ -86,7 +87,8 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Argv, StringRef Dir,
   return Flags;
 }
 
-/// Reads the C files of the database at Path.
+/// Appends to \p Units the commands for the C files in the compilation database
+/// \p Path. Returns false after reporting an error.
 bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
   auto Buffer = MemoryBuffer::getFile(Path);
   if (!Buffer)
@@ -134,7 +136,8 @@ bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
 
 constexpr StringRef DatabaseName = "compile_commands.json";
 
-/// Returns the database path for \p Build, which is that path or its directory.
+/// Returns the path of the compilation database. \p Build is either that path
+/// or the directory that contains compile_commands.json.
 SmallString<256> databaseOf(StringRef Build) {
   SmallString<256> Path(Build);
   if (sys::fs::is_directory(Path))

@@ -19,22 +19,25 @@ struct CompileCommand {
   std::vector<std::string> Flags;
 };
 
-/// Reads the database \p Build, or the one in that directory. Reports an error
-/// and returns false on failure.
+/// Reads the compilation database \p Build into \p Into. \p Build may also be
+/// the directory that contains the database. Reports an error and returns false
+/// on failure.
 bool readCompileCommands(llvm::StringRef Build,
                          std::vector<CompileCommand> &Into);
 
-/// Prepends to the user's flags those that the `-p` database has for the input
-/// files. If there is no input, or the database is the input, selects all its C
-/// files. The files form one program and must have the same flags. Reports an
-/// error and returns false on failure.
+/// Prepends to Args.ClangFlags the flags that the compilation database (`-p`)
+/// records for the input files. If \p Args has no input file, or the database
+/// itself is the input, all C files in the database become the inputs. The
+/// files form one program and must have the same flags. Reports an error and
+/// returns false on failure.
 bool useCompileCommands(Arguments &Args);
 
 /// Sets \p Files to the database's C files if \p Args has no input or the
 /// database is the input. Reports an error and returns false on failure.
 bool filesOfBuild(const Arguments &Args, std::vector<std::string> &Files);
 
-/// Returns \p Args with \p File as the only input, keeping the database.
+/// Returns a copy of \p Args with \p File as the only input. If the input was a
+/// compilation database, the copy names that database with `-p`.
 Arguments forOneFile(Arguments Args, const std::string &File);
 
 } // namespace transver

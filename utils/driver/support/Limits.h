@@ -17,8 +17,11 @@ bool parseBytes(llvm::StringRef Text, uint64_t &Bytes);
 
 /// The engine limits given on the command line.
 struct RequestedLimits {
-  double Seconds = 0;  ///< `--timelimit`, for all engines together.
-  uint64_t Memory = 0; ///< `--memlimit`, for each engine; 0 means no limit.
+  /// The time limit (`--timelimit`) for all engines together.
+  double Seconds = 0;
+  /// The memory limit (`--memlimit`) of each engine, in bytes; 0 means no
+  /// limit.
+  uint64_t Memory = 0;
   WorkLimits Work;
   bool MallocMayFail = false;
 

@@ -35,7 +35,8 @@ public:
 private:
   std::string Text;
   std::vector<std::string> Files;
-  /// For each line, its index in Files and its original line number.
+  /// For each line of Text, the index in Files of the file that the line came
+  /// from, and its line number in that file.
   std::vector<std::pair<unsigned, unsigned>> Lines;
 };
 

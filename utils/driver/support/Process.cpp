@@ -25,7 +25,8 @@ static void note(int Signal) { ReceivedSignal = Signal; }
 
 int stopSignal() { return ReceivedSignal; }
 
-/// Executes the program in the child process, or writes errno to \p Pipe.
+/// Sets up the forked child process and replaces it with the program \p Argv.
+/// On failure, writes errno to \p Pipe and exits.
 [[noreturn]] static void become(char *const *Argv, char *const *Environment,
                                 const char *Dir, const char *Log,
                                 uint64_t Memory, int Nice, int Pipe) {

@@ -27,10 +27,14 @@ using Clock = std::chrono::steady_clock;
 /// result on every machine.
 struct WorkLimits {
   static constexpr unsigned Unlimited = ~0u;
-  unsigned Runs = Unlimited;        ///< Executions of the program.
-  unsigned Unwind = Unlimited;      ///< Unwindings of a loop or a recursion.
-  unsigned Refinements = Unlimited; ///< Counterexamples to candidate proofs.
-  unsigned Seed = 1;                ///< The fuzzers' random seed.
+  /// The maximum number of executions of the program.
+  unsigned Runs = Unlimited;
+  /// The maximum unwinding bound for a loop or a recursion.
+  unsigned Unwind = Unlimited;
+  /// The maximum number of times that a candidate proof is refined by
+  /// counterexamples.
+  unsigned Refinements = Unlimited;
+  unsigned Seed = 1; ///< The fuzzers' random seed.
 };
 
 /// The resource limits of a process.
@@ -38,7 +42,8 @@ struct Limits {
   Clock::time_point Deadline;
   uint64_t Memory = 0; ///< Bytes of address space; 0 means no limit.
   const std::atomic<bool> *Stop = nullptr; ///< Cancels the process when set.
-  int Nice = 0;                            ///< The increment of its nice value.
+  /// The amount by which the process's nice value is increased.
+  int Nice = 0;
   WorkLimits Work = {};
 };
 
@@ -48,7 +53,7 @@ struct ProcessStatus {
     Killed,   ///< Status is the signal number.
     TimedOut, ///< Killed at the deadline.
     Stopped,  ///< Canceled by Limits::Stop or by a signal to the driver.
-    NotRun    ///< It could not be started; see Reason.
+    NotRun    ///< The process could not be started; see Reason.
   };
   How Termination = How::NotRun;
   int Status = 0;
@@ -66,7 +71,8 @@ ProcessStatus runProcess(llvm::ArrayRef<std::string> Command,
                          const Limits &Within,
                          llvm::ArrayRef<std::string> Environment = {});
 
-/// Describes \p E for a message.
+/// Returns a short phrase for messages that states how a process ended, such as
+/// "exit status 1".
 std::string describe(const ProcessStatus &E);
 
 /// Returns the termination signal that the driver has received, or 0.

@@ -32,7 +32,8 @@ std::vector<std::string> stringsOf(const Twine &Path) {
   return Strings;
 }
 
-/// Returns a quoted format with which the shell's printf prints \p Text.
+/// Returns a shell-quoted format string that makes the printf command print
+/// exactly \p Text.
 std::string printfFormat(StringRef Text) {
   std::string Format = "'";
   raw_string_ostream OS(Format);

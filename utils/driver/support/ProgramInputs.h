@@ -20,8 +20,10 @@ namespace transver {
 
 struct ProgramInputs {
   std::vector<std::string> Arguments;
-  std::vector<std::string> Variables; ///< NAME=VALUE, or NAME if unset.
-  std::string Input;                  ///< The standard input.
+  /// The environment variables, each as NAME=VALUE, or as NAME if the variable
+  /// must be unset.
+  std::vector<std::string> Variables;
+  std::string Input; ///< The standard input.
   /// The relative path and the contents of each file.
   std::vector<std::pair<std::string, std::string>> Files;
   /// The program must run in a fresh directory, even if Files is empty.

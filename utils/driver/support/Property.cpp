@@ -62,10 +62,12 @@ static bool means(StringRef Text, StringRef Formula,
   return true;
 }
 
-/// Returns the property that declares PROPERTY "Formula", or an empty string.
+/// Returns the name of the property whose automaton has a PROPERTY declaration
+/// that matches \p Formula, or an empty string if there is none.
 static std::string propertyOfFormula(std::string Formula,
                                      std::vector<std::string> &Options) {
-  // Covering a call is the same as reaching it.
+  // Treat the Test-Comp goal of covering a call as the reachability property
+  // for that call.
   SmallVector<StringRef, 2> Groups;
   if (Regex("^COVEREDGES\\(@CALL\\((.*)\\)\\)$").match(Formula, &Groups))
     Formula = ("G!call(" + Groups[1] + "())").str();

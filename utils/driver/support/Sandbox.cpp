@@ -44,8 +44,9 @@ void addTemporary(std::vector<std::string> &To, const Tools &With,
   add(To, {"--tmpfs", Dir});
 }
 
-/// Returns the value for RLIMIT_NPROC. Older kernels count all tasks of the
-/// user, so the existing ones are added.
+/// Returns the sandbox's limit on processes and threads (RLIMIT_NPROC). Older
+/// kernels count all tasks of the user against this limit, so the number of
+/// existing tasks is added.
 std::string mostTasks() {
   unsigned There = 0;
   if (auto Load = MemoryBuffer::getFileAsStream("/proc/loadavg"))
@@ -63,8 +64,9 @@ std::vector<std::string> buildSandboxCommand(const Tools &With,
   add(Line, {"--unshare-ipc", "--unshare-pid", "--unshare-net", "--unshare-uts",
              "--unshare-cgroup-try", "--hostname", "sandbox",
              "--die-with-parent", "--new-session", "--clearenv"});
-  // Root must switch users inside the sandbox: even without capabilities, it
-  // can access the files it owns and is exempt from some limits.
+  // If the driver runs as root, keep the capabilities needed to switch to
+  // another user inside the sandbox. Even without capabilities, root can access
+  // the files it owns and is exempt from some limits.
   if (IsRoot)
     add(Line, {"--cap-drop", "ALL", "--cap-add", "CAP_SETUID", "--cap-add",
                "CAP_SETGID"});
@@ -88,8 +90,8 @@ std::vector<std::string> buildSandboxCommand(const Tools &With,
   addTemporary(Line, With, "/tmp");
   add(Line, {"--perms", "0777", "--dir", "/tmp/home"});
   if (!Files.Dir.empty()) {
-    // Directories that bubblewrap creates implicitly are accessible only to
-    // their owner.
+    // Create the parent directories explicitly, because those that bubblewrap
+    // creates implicitly are accessible only to their owner.
     std::vector<StringRef> Above;
     for (StringRef Path = sys::path::parent_path(Files.Dir);
          Path.size() > 1 && Path != "/tmp"; Path = sys::path::parent_path(Path))

@@ -31,7 +31,8 @@ bool isSandboxOff();
 
 /// The host directories that are visible in the sandbox.
 struct Shown {
-  std::string Dir;      ///< Read-only; holds the program and its inputs.
+  /// The directory with the program and its inputs, which is mounted read-only.
+  std::string Dir;
   std::string Writable; ///< A writable subdirectory of Dir.
 };
 

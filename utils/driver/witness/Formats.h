@@ -32,10 +32,13 @@ struct WitnessRun {
   /// The value returned by an input call in the source.
   struct Return {
     SourceLine Where;
-    unsigned Column; ///< The column of the closing parenthesis.
+    unsigned Column; ///< The column of the call's closing parenthesis.
     std::string Callee, Value;
-    size_t Input; ///< The number of preceding inputs and choices.
-    /// The call occurs in the cycle, after the recurring state is saved.
+    /// The number of nondeterministic values that the execution read before
+    /// this call.
+    size_t Input;
+    /// In a non-terminating execution, the call belongs to the repeating cycle:
+    /// it occurs after the recurring state is saved.
     bool IsOfCycle;
   };
   std::vector<Return> Returns;
@@ -43,20 +46,25 @@ struct WitnessRun {
   struct Branch {
     SourceLine Where;
     unsigned Column;
-    size_t Input; ///< The number of preceding inputs and choices.
+    /// The number of nondeterministic values that the execution read before
+    /// this branch.
+    size_t Input;
     bool Holds, IsOfCycle;
-    /// The branch is an empty `else`, which validators never reach. It is
-    /// expressed by avoiding the other branch.
+    /// The execution took an empty `else` branch, which validators cannot
+    /// match. The witness expresses this by a waypoint that avoids the `then`
+    /// branch.
     bool Idles;
   };
   std::vector<Branch> Branches;
   SourceLine Where;    ///< The violation's location; line 0 if unknown.
-  unsigned Column = 0; ///< 0 if unknown.
+  unsigned Column = 0; ///< The violation's column; 0 if unknown.
   /// The violation is detected at program exit, but may have occurred earlier.
   bool IsLate = false;
 };
 
-/// Converts \p C, omitting inputs that cannot be attributed to a unique call.
+/// Converts the counterexample \p C into the execution that a witness
+/// describes. Inputs that cannot be attributed to a unique call in the source
+/// are omitted.
 WitnessRun runOf(const Counterexample &C);
 
 /// Adds the branches of \p Trace (runtime/steps.h) to \p Run. They keep a
@@ -69,7 +77,7 @@ void addBranches(llvm::StringRef Trace, bool IsEndless, WitnessRun &Run);
 void printYAML(const WitnessRun &Run, const WitnessTask &Task,
                llvm::raw_ostream &OS);
 
-/// Writes an invariant set.
+/// Writes a YAML correctness witness that lists \p Invariants.
 void printYAML(llvm::ArrayRef<Invariant> Invariants, const WitnessTask &Task,
                llvm::raw_ostream &OS);
 

@@ -50,7 +50,9 @@ static void printStates(const WitnessRun &Run, raw_ostream &OS) {
     }
     OS << "</edge>\n";
   };
-  // A validator may detect the violation earlier, even before the last input.
+  // A violation that TransVer detects at program exit may be detected earlier
+  // by a validator, even before the last input. So every state after the entry
+  // is a violation state.
   if (Run.IsLate)
     Step(true, 0, nullptr);
   // A validator may treat input and violation as one step: `*p = nondet();`.

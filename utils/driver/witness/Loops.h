@@ -19,8 +19,9 @@
 
 namespace transver {
 
-/// Extends transition invariants that hold for one entry of a loop to all
-/// visits, or removes them if that is not possible.
+/// Weakens each transition invariant in \p All, which relates only iterations
+/// within one execution of its loop, so that it holds between any two visits of
+/// the loop head. Removes the invariants for which this is not possible.
 void generalizeToAllVisits(std::vector<Invariant> &All,
                            llvm::ArrayRef<reported::Loop> Loops);
 

@@ -25,7 +25,8 @@ void addConjuncts(StringRef Text, std::vector<StringRef> &Into) {
   std::vector<StringRef> Parts;
   for (size_t At = 0; At < Text.size(); ++At) {
     char C = Text[At];
-    if (C == '\'' || C == '"') { // Do not split literals.
+    // Do not split an expression that contains a string or character literal.
+    if (C == '\'' || C == '"') {
       Into.push_back(Text);
       return;
     }
@@ -97,8 +98,10 @@ Waypoint readWaypoint(const witness::Waypoint &From, const UserText &User) {
   return W;
 }
 
-/// Rewrites the copies of the innermost saved state in \p Value as `\at(x,
-/// AnyPrev)`, and the flags that mark the state as saved as 1.
+/// Translates the conjunct \p Value of the invariant \p Whole from ghost
+/// variables to witness syntax. A variable that holds the saved value of x for
+/// the innermost loop becomes `\at(x, AnyPrev)`, and a flag that records that
+/// the state was saved becomes 1.
 std::string withoutCopies(StringRef Value, StringRef Whole) {
   unsigned Instance = 0;
   forEachWord(Whole, [&](StringRef Word) {

@@ -23,13 +23,16 @@ struct InputCall {
   unsigned Column; ///< The column of the closing parenthesis.
 };
 
-/// Returns the input calls on a line, or none if the compiler may have
-/// reordered them.
+/// Returns the calls of nondeterministic input functions on the source line \p
+/// Where, from left to right. Returns an empty list if the compiled code may
+/// have them in a different order.
 std::vector<InputCall> inputCallsOn(const SourceLine &Where) {
   const std::string Code = codeOf(codeFrom(Where.File, Where.Line));
   const StringRef Line = StringRef(Code).split('\n').first;
   const Regex Call("([A-Za-z0-9_]*nondet[A-Za-z0-9_]*)[ \t]*\\([ \t]*\\)");
-  // The right side of an assignment is evaluated first, a `for` increment last.
+  // Calls may be out of source order in an assignment, whose right side is
+  // evaluated first, and in a `for` statement, whose increment is evaluated
+  // last.
   const Regex Assigns("^[^;,{]*][^;,]*[^=!<>]=[^=]");
   std::vector<InputCall> Calls;
   SmallVector<StringRef, 2> Found;
@@ -50,9 +53,11 @@ std::vector<std::string> wordsOf(StringRef Code) {
   return Words;
 }
 
-/// A segment cannot both avoid a branch and end in it. Drops locations at which
-/// the execution takes the empty branch and then the other one, unless a
-/// waypoint that is certainly kept lies between them.
+/// Removes from \p All the branches that a witness cannot express. One segment
+/// of a witness cannot both avoid a branch and end in it. This would happen
+/// where the execution takes the empty `else` of a statement and later its
+/// `then` branch, unless a waypoint that is certain to be kept lies between the
+/// two.
 void dropContradictions(std::vector<WitnessRun::Branch> &All) {
   using Place = std::pair<unsigned, unsigned>;
   const auto At = [](const WitnessRun::Branch &B) {
@@ -135,7 +140,8 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
   std::map<std::pair<unsigned, unsigned>, bool> IsExpressible;
   std::vector<WitnessRun::Branch> All;
   size_t Inputs = 0;
-  // The numbers of branches and inputs in the stem.
+  // For a non-terminating execution, the numbers of branches and inputs that
+  // precede the repeating cycle.
   std::optional<std::pair<size_t, size_t>> Stem;
   for (StringRef Text : split(Trace, '\n')) {
     const auto Parsed = expectedToOptional(json::parse(Text));
@@ -160,7 +166,8 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
     const auto [Known, IsNew] = IsExpressible.try_emplace({Line, Column});
     if (IsNew) {
       const std::string Written = conditionAt(Code, Line, Column);
-      // `check --validate` reads the source and does not expand macros.
+      // For non-termination, omit conditions that contain macros, because
+      // `check --validate` reads the source text without expanding them.
       Known->second =
           !Written.empty() &&
           (!IsEndless || wordsOf(Written) == wordsOf(codeOf(TextOf("text"))));
@@ -175,7 +182,8 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
   }
   if (IsEndless && !Stem)
     return;
-  // Validators do not model library callbacks, and schedule threads
+  // Omit all branches if one lies in a function whose address is taken.
+  // Validators do not model library callbacks, and they schedule threads
   // differently.
   StringSet<> Functions;
   for (const WitnessRun::Branch &B : All)

@@ -163,8 +163,8 @@ bool isInCondition(const SourceLine &Where, unsigned Column) {
                                         (wordBefore(Code, Open) == "for");
 }
 
-/// Returns the first statement of the body that follows the parenthesis \p
-/// Open.
+/// Returns the offset of the first statement in the body of a loop or function.
+/// \p Open is the offset of the opening parenthesis that precedes the body.
 static size_t bodyAfter(StringRef Code, size_t Open) {
   size_t At = Open;
   for (size_t Depth = 0; At < Code.size(); ++At)
@@ -242,7 +242,8 @@ std::string conditionAt(StringRef Code, unsigned Line, unsigned Column) {
       Code.slice(Open + 1, Body).rtrim(" \t\r\n{").drop_back();
   if (Head[1] == "for")
     Condition = Condition.split(';').second.split(';').first;
-  // Accept only what `check --validate` supports.
+  // Accept only the conditions that `check --validate` supports: those that
+  // come first on their line and have no side effects.
   const StringRef Before = Code.slice(Begin + 1 - Column, Begin).trim(" \t{}");
   return (Before.empty() || Before == "else") && !hasEffects(Condition)
              ? Condition.str()

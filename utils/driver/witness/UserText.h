@@ -18,7 +18,7 @@ namespace transver {
 void forEachWord(llvm::StringRef Text,
                  llvm::function_ref<void(llvm::StringRef)> On);
 
-/// Whether Word is among Words.
+/// Returns true if \p Words contains \p Word.
 bool isOneOf(llvm::StringRef Word,
              std::initializer_list<llvm::StringRef> Words);
 
@@ -41,9 +41,10 @@ void moveToStatement(SourceLine &Where, unsigned &Column);
 /// condition.
 bool isInCondition(const SourceLine &Where, unsigned Column);
 
-/// Moves the location of a recurring state to one that every iteration passes.
-/// Returns true if that is a loop whose condition was never false before, and
-/// false if it is a statement.
+/// Moves the location at which a non-terminating execution repeats a state to a
+/// location that every iteration passes. Returns true if the new location is
+/// the head of a loop whose condition has never been false before, and false if
+/// it is an ordinary statement.
 bool moveIntoCycle(SourceLine &Where, unsigned &Column);
 
 /// Returns the line of the loop whose body starts at this location, or 0.

@@ -26,11 +26,13 @@ namespace transver {
 
 struct Waypoint {
   std::string Type, Action, File;
-  /// The constraint; for a branch of an `if`, the condition that holds.
+  /// The waypoint's constraint. For a branch of an `if` statement, this is the
+  /// C condition that holds in that branch.
   std::string Value;
   unsigned Line = 0;
   bool IsAtLoop = false;
-  /// For a function return, the called function if the source shows it.
+  /// For a `function_return` waypoint, the name of the called function, if it
+  /// can be found in the source.
   std::string Callee;
   /// The automaton transitions, without their targets, for the waypoints that
   /// this segment must avoid.
@@ -43,7 +45,8 @@ struct Witness {
   std::vector<std::string> Others; ///< The types of unsupported entries.
   std::vector<Waypoint> Waypoints;
   bool IsOfViolation = false;
-  bool IsOfOtherProgram = false; ///< The file hashes do not match.
+  /// The hashes in the witness do not match the input files.
+  bool IsOfOtherProgram = false;
 };
 
 /// Reads a witness for the files \p Inputs. Syntax errors include the source
