@@ -15,6 +15,23 @@ using namespace clang;
 
 namespace transver {
 
+/// Evaluates a comparison such as `WIDTH($1) >= 32` for \p Type.
+static bool testWidth(const TypeTest &Test, QualType Type,
+                      const ASTContext &Context) {
+  if (Type->isIncompleteType() || Type->isFunctionType())
+    return false;
+  unsigned Width = Type->isIntegralOrEnumerationType()
+                       ? Context.getIntWidth(Type)
+                       : Context.getTypeSize(Type);
+  StringRef Op = Test.Op;
+  return Op == "=="   ? Width == Test.Value
+         : Op == "!=" ? Width != Test.Value
+         : Op == "<"  ? Width < Test.Value
+         : Op == "<=" ? Width <= Test.Value
+         : Op == ">"  ? Width > Test.Value
+                      : Width >= Test.Value;
+}
+
 bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
   ASTContext &Context = Unit.Context;
   using Kind = TypeTest::Kind;
@@ -118,20 +135,8 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
                : Named->isFunctionType() ||
                      Named->isSpecificPlaceholderType(BuiltinType::BuiltinFn);
   }
-  case Kind::Width: {
-    if (Type->isIncompleteType() || Type->isFunctionType())
-      return false;
-    unsigned Width = Type->isIntegralOrEnumerationType()
-                         ? Context.getIntWidth(Type)
-                         : Context.getTypeSize(Type);
-    StringRef Op = Test.Op;
-    return Op == "=="   ? Width == Test.Value
-           : Op == "!=" ? Width != Test.Value
-           : Op == "<"  ? Width < Test.Value
-           : Op == "<=" ? Width <= Test.Value
-           : Op == ">"  ? Width > Test.Value
-                        : Width >= Test.Value;
-  }
+  case Kind::Width:
+    return testWidth(Test, Type, Context);
   default:
     return false;
   }

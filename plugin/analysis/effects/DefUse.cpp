@@ -480,11 +480,15 @@ private:
     case Operation::Kind::Evaluate:
       break;
     }
-    const auto *E = dyn_cast_or_null<Expr>(Op.Node);
-    if (!E) {
+    if (const auto *E = dyn_cast_or_null<Expr>(Op.Node))
+      collectEvaluation(E);
+    else
       Result.Edges.back().CallOrAsm.setInt(true);
-      return;
-    }
+  }
+
+  /// Records the reads and writes of the outermost operator of \p E.
+  void collectEvaluation(const Expr *E) {
+    constexpr Sink Always = {Sink::Kind::Always, nullptr};
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {
       if (B->isLogicalOp())
         return;

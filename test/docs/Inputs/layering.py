@@ -15,6 +15,7 @@ from pathlib import Path
 
 MAX_LINES = 700
 MAX_FILES = 40
+MAX_FUNCTION_LINES = 120
 sizes_only = sys.argv[1] == "--directory-sizes"
 arguments = sys.argv[2:] if sizes_only else sys.argv[1:]
 top = Path(arguments[0]).resolve()
@@ -30,8 +31,22 @@ def layer(file):
     return next((str(parent) for parent in path.parents if str(parent) in order), None)
 
 
+def long_functions(lines):
+    """Yields the line of each long function whose comment does not say "long because". Relies on clang-format."""
+    for indent in ("", "  "):
+        start = 0
+        for number, line in enumerate(lines):
+            if re.match(indent + r"\w.*[^:]$", line):
+                start = number
+            elif line == indent + "}" and number - start >= MAX_FUNCTION_LINES:
+                if "long because" not in " ".join(lines[max(0, start - 6):start]).lower():
+                    yield start + 1
+
+
 def violations(file):
     text = file.read_text()
+    for line in long_functions(text.splitlines()):
+        yield f"has a function of more than {MAX_FUNCTION_LINES} lines at line {line}"
     if text.count("\n") > MAX_LINES:
         yield f"has more than {MAX_LINES} lines"
     if layer(file) not in order:

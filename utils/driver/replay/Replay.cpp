@@ -350,6 +350,15 @@ ProcessStatus runIn(Session &S, StringRef Name,
   return E;
 }
 
+/// Returns the flags that report signed overflow and continue, unless the
+/// user's flags define its result.
+std::vector<std::string> overflowCheckFlags(const Task &T) {
+  if (definesOverflow(T.Flags))
+    return {};
+  return {"-fsanitize=signed-integer-overflow",
+          "-fsanitize-recover=signed-integer-overflow"};
+}
+
 } // namespace
 
 bool Replay::has(StringRef Name, ArrayRef<std::string> Checks,
@@ -439,9 +448,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
       return Seen;
   }
   std::vector<std::string> Checks = {"-fsanitize=address"};
-  if (!definesOverflow(T.Flags))
-    Checks.insert(Checks.end(), {"-fsanitize=signed-integer-overflow",
-                                 "-fsanitize-recover=signed-integer-overflow"});
+  append_range(Checks, overflowCheckFlags(T));
   if (has("checked", Checks, Runtime)) {
     if (Faults("checked"))
       return Seen;
@@ -458,16 +465,17 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
       return Seen;
     }
   }
-  if (IsGuess)
-    return R;
-  // Replay without AddressSanitizer. Non-termination needs this, because the
-  // sanitizer's quarantine of freed memory prevents program states from
-  // repeating.
+  return IsGuess ? R : runWithoutAddressSanitizer(A, std::move(R));
+}
+
+Replayed Replay::runWithoutAddressSanitizer(const Answer &A, Replayed R) {
+  const Task &T = S.T;
+  Undefined U;
+  Replayed Seen;
   std::vector<std::string> PlainFlags;
   if (A.IsEndless) {
     PlainFlags = {"-include", T.RuntimeDir + "/sections.h"};
-    if (!definesOverflow(T.Flags))
-      PlainFlags.insert(PlainFlags.end(), Checks.begin() + 1, Checks.end());
+    append_range(PlainFlags, overflowCheckFlags(T));
     append_range(PlainFlags, jumpCheckFlags());
     Runtime = buildRuntime(S, {"-DTRANSVER_ENDS"});
   } else if (T.Property.TracksAllocations) {

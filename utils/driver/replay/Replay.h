@@ -109,6 +109,10 @@ public:
   bool isIndependentOfStubs(const Answer &A, const SourceLine &At);
 
 private:
+  /// The last step of run(). Non-termination needs it, because the sanitizer's
+  /// quarantine of freed memory prevents program states from repeating. Returns
+  /// \p R with a reason if the alarm is not confirmed.
+  Replayed runWithoutAddressSanitizer(const Answer &A, Replayed R);
   /// Builds the executable \p Name with the flags \p Checks, once. Returns true
   /// on success.
   bool has(llvm::StringRef Name, llvm::ArrayRef<std::string> Checks,
