@@ -42,60 +42,6 @@ bool returnsPointer(const ASTContext &Context, StringRef Name) {
                       });
 }
 
-/// Whether a printf-like call may write through `%n`: either a string literal
-/// contains that conversion, or some format is not a literal and some variadic
-/// call passes a pointer to a writable integer.
-bool mayUsePercentN(ASTContext &Context) {
-  struct Finder : Visitor {
-    bool VisitCallExpr(CallExpr *Call) override {
-      const FunctionDecl *F = Call->getDirectCallee();
-      const StringRef Name =
-          F && F->getIdentifier() && !F->isDefined() ? F->getName() : "";
-      if (Name.contains("scanf")) {
-        for (const Expr *Argument : Call->arguments())
-          ScanfArguments.insert(Argument->IgnoreParenImpCasts());
-        return true;
-      }
-      const auto IsLiteral = [&](unsigned I) {
-        return I < Call->getNumArgs() &&
-               isa<clang::StringLiteral>(
-                   Call->getArg(I)->IgnoreParenImpCasts());
-      };
-      // In the va_list variants, the format is the second to last parameter.
-      const unsigned Named = F ? F->getNumParams() : 0;
-      const bool IsList = F && !F->isVariadic();
-      if (!F || Name.contains("printf") || Name.contains("syslog") ||
-          Name.contains("warn") || compat::startsWith(Name.ltrim('v'), "err"))
-        HasDynamicFormat |= !IsLiteral(Named - 1 - IsList);
-      for (unsigned I = Named; I < Call->getNumArgs(); ++I) {
-        const QualType To =
-            Call->getArg(I)->IgnoreParenCasts()->getType()->getPointeeType();
-        PassesIntPointer |= !To.isNull() && To->isIntegerType() &&
-                            !To.isConstQualified() &&
-                            !To->isSpecificBuiltinType(BuiltinType::Char_S) &&
-                            !To->isSpecificBuiltinType(BuiltinType::Char_U);
-      }
-      return !HasDynamicFormat || !PassesIntPointer;
-    }
-    bool VisitStmt(Stmt *S) override {
-      const auto *Text = dyn_cast<clang::StringLiteral>(S);
-      if (!Text || ScanfArguments.count(Text))
-        return true;
-      std::string Letters;
-      for (unsigned I = 0; I < Text->getLength(); ++I)
-        Letters += char(std::min<uint32_t>(Text->getCodeUnit(I), 127));
-      // The literal need not be a printf() format: "%Y" may be for strftime().
-      return !StringRef(Letters).contains('n') ||
-             !printfMayWrite(Letters, *Context);
-    }
-    const ASTContext *Context = nullptr;
-    llvm::DenseSet<const Expr *> ScanfArguments;
-    bool HasDynamicFormat = false, PassesIntPointer = false;
-  } Texts;
-  Texts.Context = &Context;
-  return !Texts.TraverseDecl(Context.getTranslationUnitDecl());
-}
-
 /// Whether the program may select a locale other than "" and "C".
 bool selectsOtherLocale(ASTContext &Context) {
   struct Finder : Visitor {

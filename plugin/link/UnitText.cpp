@@ -463,7 +463,9 @@ static std::vector<bool> describeDeclarations(ASTContext &Context,
       if (isInlineDefinitionOnly(*Function))
         AddPart(*Function, ";",
                 Tokens.rangeOf(Function->getBody()->getSourceRange()));
-      if (Function->hasAttr<AsmLabelAttr>())
+      // A label that redirects the call to another function must remain.
+      if (Function->hasAttr<AsmLabelAttr>() &&
+          !hasSignificantAsmLabel(*Function))
         AddPart(*Function, "", findAsmLabel(Ranges[At], Tokens));
     }
     if (const auto *Named = dyn_cast<NamedDecl>(D);

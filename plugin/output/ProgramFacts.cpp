@@ -57,30 +57,6 @@ StringRef targetNameOf(const FunctionDecl &F) {
   return identifierOf(F);
 }
 
-/// Whether the translation unit defines a function named \p Name.
-bool definesFunction(ASTContext &Context, StringRef Name) {
-  return llvm::any_of(
-      Context.getTranslationUnitDecl()->lookup(&Context.Idents.get(Name)),
-      [](const NamedDecl *D) { return D->hasBody(); });
-}
-
-/// Whether \p D has an assembler label that verifiers would have to understand.
-/// The labels with which glibc selects a variant of a function, such as
-/// `__isoc99_scanf` or `open64`, do not count. They are also recognized by name
-/// because preprocessed input may lack the line markers of system headers.
-bool hasSignificantAsmLabel(const Decl &D) {
-  const auto *Label = D.getAttr<AsmLabelAttr>();
-  if (!Label || Label->isImplicit() ||
-      D.getASTContext().getSourceManager().isInSystemHeader(
-          Label->getLocation()))
-    return false;
-  const auto *F = dyn_cast<FunctionDecl>(&D);
-  return !F || F->hasBody() ||
-         definesFunction(D.getASTContext(), Label->getLabel()) ||
-         !(compat::startsWith(Label->getLabel(), "__") ||
-           compat::endsWith(Label->getLabel(), "64"));
-}
-
 /// Whether the library or the C runtime may call the external definition \p F
 /// in place of its own function.
 bool replacesLibraryFunction(const FunctionDecl &F) {

@@ -1,6 +1,10 @@
 //===- Formats.cpp - printf and scanf format strings ----------------------===//
 
 #include "support/Formats.h"
+#include "Compat.h"
+#include "support/ModelCode.h"
+#include "support/PerUnit.h"
+#include "support/Visitor.h"
 #include "clang/AST/Expr.h"
 
 using namespace clang;
@@ -96,7 +100,71 @@ uint64_t getScannedSize(const ScanfSpecifier &S, const ASTContext &Context) {
   return Context.getTypeSizeInChars(Pointer->getPointeeType()).getQuantity();
 }
 
+/// Implements mayUsePercentN().
+struct PercentNFinder final : Visitor {
+  explicit PercentNFinder(ASTContext &Context) : Context(Context) {
+    IsFound = !TraverseDecl(Context.getTranslationUnitDecl());
+  }
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = Call->getDirectCallee();
+    const StringRef Name =
+        F && F->getIdentifier() && !hasOwnBody(*F) ? F->getName() : "";
+    if (Name.contains("scanf")) {
+      for (const Expr *Argument : Call->arguments())
+        ScanfArguments.insert(Argument->IgnoreParenImpCasts());
+      return true;
+    }
+    const auto IsLiteral = [&](unsigned I) {
+      return I < Call->getNumArgs() &&
+             isa<clang::StringLiteral>(Call->getArg(I)->IgnoreParenImpCasts());
+    };
+    // In the va_list variants, the format is the second to last parameter.
+    const unsigned Named = F ? F->getNumParams() : 0;
+    const bool IsList = F && !F->isVariadic();
+    if (!F || Name.contains("printf") || Name.contains("syslog") ||
+        Name.contains("warn") || compat::startsWith(Name.ltrim('v'), "err"))
+      HasDynamicFormat |= !IsLiteral(Named - 1 - IsList);
+    for (unsigned I = Named; I < Call->getNumArgs(); ++I) {
+      const QualType To =
+          Call->getArg(I)->IgnoreParenCasts()->getType()->getPointeeType();
+      PassesIntPointer |= !To.isNull() && To->isIntegerType() &&
+                          !To.isConstQualified() &&
+                          !To->isSpecificBuiltinType(BuiltinType::Char_S) &&
+                          !To->isSpecificBuiltinType(BuiltinType::Char_U);
+    }
+    return !HasDynamicFormat || !PassesIntPointer;
+  }
+  bool VisitStmt(Stmt *S) override {
+    const auto *Text = dyn_cast<clang::StringLiteral>(S);
+    if (!Text || ScanfArguments.count(Text))
+      return true;
+    std::string Letters;
+    for (unsigned I = 0; I < Text->getLength(); ++I)
+      Letters += char(std::min<uint32_t>(Text->getCodeUnit(I), 127));
+    // The literal need not be a printf() format: "%Y" may be for strftime().
+    return !StringRef(Letters).contains('n') ||
+           !printfMayWrite(Letters, Context);
+  }
+  const ASTContext &Context;
+  llvm::DenseSet<const Expr *> ScanfArguments;
+  bool HasDynamicFormat = false, PassesIntPointer = false, IsFound = false;
+};
+
 } // namespace
+
+bool mayUsePercentN(const ASTContext &Context) {
+  return perUnit<PercentNFinder>(Context).IsFound;
+}
+
+bool outputMayWrite(const CallExpr &Call) {
+  const FunctionDecl &F = *Call.getDirectCallee();
+  if (F.isVariadic())
+    return printfMayWrite(Call);
+  return F.getName().contains("printf") && mayUsePercentN(F.getASTContext());
+}
 
 bool parsePrintfFormat(StringRef Format, const ASTContext &Context,
                        SpecifierCallback<PrintfSpecifier> Visit) {

@@ -47,6 +47,16 @@ bool printfMayWrite(llvm::StringRef Format, const clang::ASTContext &Context);
 /// argument is a literal printf() format that does not write.
 bool printfMayWrite(const clang::CallExpr &Call);
 
+/// Returns true if \p Call, a direct call of a library function that produces
+/// output, may write through an argument. This includes the arguments in the
+/// `va_list` of vprintf().
+bool outputMayWrite(const clang::CallExpr &Call);
+
+/// Whether a printf-like call may write through `%n`: either a string literal
+/// contains that conversion, or some format is not a literal and some variadic
+/// call passes a pointer to a writable integer.
+bool mayUsePercentN(const clang::ASTContext &Context);
+
 /// Like printfMayWrite(), but also true for `%C` and `%S`, which fail if a wide
 /// character has no multibyte encoding.
 bool printfMayWriteOrFail(const clang::CallExpr &Call);

@@ -182,4 +182,27 @@ int freedArgument(const FunctionDecl &F) {
                                             : -1;
 }
 
+/// Whether the translation unit defines a function named \p Name.
+static bool definesFunction(ASTContext &Context, StringRef Name) {
+  return llvm::any_of(
+      Context.getTranslationUnitDecl()->lookup(&Context.Idents.get(Name)),
+      [](const NamedDecl *D) { return D->hasBody(); });
+}
+
+bool hasSignificantAsmLabel(const Decl &D) {
+  const auto *Label = D.getAttr<AsmLabelAttr>();
+  if (!Label || Label->isImplicit() ||
+      D.getASTContext().getSourceManager().isInSystemHeader(
+          Label->getLocation()))
+    return false;
+  const auto *F = dyn_cast<FunctionDecl>(&D);
+  // Darwin's labels have the form `_fopen` or `_fopen$VARIANT`.
+  if (F && Label->getLabel().split('$').first == "_" + F->getNameAsString())
+    return definesFunction(D.getASTContext(), Label->getLabel());
+  return !F || F->hasBody() ||
+         definesFunction(D.getASTContext(), Label->getLabel()) ||
+         !(compat::startsWith(Label->getLabel(), "__") ||
+           compat::endsWith(Label->getLabel(), "64"));
+}
+
 } // namespace transver

@@ -67,6 +67,12 @@ bool namesAny(clang::ASTContext &Unit, Trait T);
 /// verifier, such as `__CPROVER_assume`.
 bool isVerifierIntrinsic(const clang::FunctionDecl &F);
 
+/// Whether \p D has an assembler label that verifiers would have to understand.
+/// The labels with which glibc selects a variant of a function, such as
+/// `__isoc99_scanf` or `open64`, do not count. They are also recognized by name
+/// because preprocessed input may lack the line markers of system headers.
+bool hasSignificantAsmLabel(const clang::Decl &D);
+
 /// Returns the functions that end the program, normally or abnormally.
 llvm::ArrayRef<std::string> programEnds();
 inline bool isProgramEnd(llvm::StringRef Name) {

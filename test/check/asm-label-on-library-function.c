@@ -1,7 +1,7 @@
-// Known wrong proof: linking the model of putchar drops the assembler label, so the call of set64 is not seen.
-// XFAIL: *
-// REQUIRES: cbmc
-// RUN: %not %check --engine cbmc --property assert %s
+// An assembler label redirects a library function, so the function's model does not apply.
+// REQUIRES: cbmc, sandbox
+// RUN: for engine in none cbmc shapes invariants; do %check --engine $engine --property assert %s; test $? = 2 || exit 1; done
+// RUN: %check --engine explore --property assert %s; test $? = 1
 #include <assert.h>
 int g;
 int set64(int c) { g = 1; return c; }

@@ -114,16 +114,7 @@ External UnitEffects::externalOfCall(const CallExpr *Call) const {
   External LibraryEffect = externalOf(*F);
   if (LibraryEffect != External::Output)
     return LibraryEffect;
-  if (F->isVariadic())
-    return printfMayWrite(*Call) ? External::Stateful : LibraryEffect;
-  // vprintf() and vfprintf() take the format before the va_list.
-  if (F->getName().contains("printf") && Call->getNumArgs() >= 2)
-    if (const auto *Format = dyn_cast<StringLiteral>(
-            Call->getArg(Call->getNumArgs() - 2)->IgnoreParenCasts());
-        Format && Format->getCharByteWidth() == 1 &&
-        printfMayWrite(Format->getString(), F->getASTContext()))
-      return External::Stateful;
-  return LibraryEffect;
+  return outputMayWrite(*Call) ? External::Stateful : LibraryEffect;
 }
 
 //===----------------------------------------------------------------------===//

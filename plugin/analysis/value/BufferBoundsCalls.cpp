@@ -45,7 +45,7 @@ void Transfer::call(const CallExpr &Call) {
   case External::Allocates:
     return;
   case External::Output: // `%n` writes to memory.
-    if (Vars.Rules.KeepsBuffers || (F->isVariadic() && printfMayWrite(Call)))
+    if (Vars.Rules.KeepsBuffers || outputMayWrite(Call))
       overwrite({});
     return;
   default:

@@ -176,7 +176,7 @@ public:
     if (!F || (Call->getType()->isPointerType() && !Ignored.count(Call)))
       return true;
     const External Effect = externalOf(*F);
-    if (Effect == External::Output && F->isVariadic() && printfMayWrite(*Call))
+    if (Effect == External::Output && outputMayWrite(*Call))
       return true;
     if (Effect != External::Pure && Effect != External::Output &&
         Effect != External::Fills && Effect != External::CopiesString &&
@@ -315,7 +315,7 @@ public:
     const FunctionDecl &F = *Call.getDirectCallee();
     const External Effect = externalOf(F);
     return Effect == External::Output
-               ? F.isVariadic() && printfMayWrite(Call)
+               ? outputMayWrite(Call)
                : Effect != External::Pure && Effect != External::Fresh &&
                      Effect != External::NoReturn &&
                      Effect != External::Allocates;

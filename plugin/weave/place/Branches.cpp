@@ -12,12 +12,16 @@ namespace {
 
 /// Returns true if the loop body \p S contains a `break` that exits that loop.
 bool containsBreak(const Stmt *S) {
-  if (!S || isa<Expr>(S))
-    return false; // Statement expressions are not searched.
+  if (!S)
+    return false;
   if (isa<BreakStmt>(S))
     return true;
-  if (isa<WhileStmt>(S) || isa<ForStmt>(S) || isa<DoStmt>(S) ||
-      isa<SwitchStmt>(S))
+  // A statement expression before a nested loop or switch may break out of ours.
+  if (const auto *For = dyn_cast<ForStmt>(S))
+    return containsBreak(For->getInit());
+  if (const auto *Switch = dyn_cast<SwitchStmt>(S))
+    return containsBreak(Switch->getCond());
+  if (isa<WhileStmt, DoStmt>(S))
     return false;
   for (const Stmt *Child : S->children())
     if (containsBreak(Child))
