@@ -74,10 +74,9 @@ void readProperty(const json::Object &O, CheckedFunction &F,
         if (std::string Text = textOf(*Precondition, "condition");
             !is_contained(Preconditions, Text))
           Preconditions.push_back(std::move(Text));
-  for (const std::string &Note : textsOf(O, "notes"))
-    if (StringRef(Note).take_front(9) == "assuming " &&
-        !is_contained(F.Assumes, Note))
-      F.Assumes.push_back(Note);
+  for (const std::string &Assumption : textsOf(O, "assumptions"))
+    if (!is_contained(F.Assumes, Assumption))
+      F.Assumes.push_back(Assumption);
   if (Verdict == "true")
     return;
   if (Verdict == "unknown") {

@@ -21,6 +21,8 @@ void printAttributes(const Verdict &V, json::OStream &JSON) {
     for (const std::string &Note : V.Notes)
       JSON.value(Note);
   });
+  if (V.S == IsTrue && !V.Assumes.empty())
+    JSON.attribute("assumptions", json::Array(V.Assumes));
   if (!V.Preconditions.empty())
     JSON.attributeArray("preconditions", [&] {
       for (const Precondition &N : V.Preconditions)

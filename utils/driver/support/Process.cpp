@@ -179,8 +179,17 @@ CleanupScope::CleanupScope() {
   Action.sa_handler = note;
   for (int Signal : {SIGINT, SIGTERM, SIGHUP})
     sigaction(Signal, &Action, nullptr);
+  if (const char *Previous = getenv("TMPDIR"))
+    PreviousDir = Previous;
   if (!Dir.create())
     setenv("TMPDIR", Dir.path().c_str(), /*overwrite=*/1);
+}
+
+CleanupScope::~CleanupScope() {
+  if (PreviousDir)
+    setenv("TMPDIR", PreviousDir->c_str(), /*overwrite=*/1);
+  else
+    unsetenv("TMPDIR");
 }
 
 } // namespace transver

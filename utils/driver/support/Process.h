@@ -16,6 +16,7 @@
 #include "llvm/ADT/StringRef.h"
 #include <atomic>
 #include <chrono>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -104,8 +105,10 @@ private:
 class CleanupScope {
 public:
   CleanupScope();
+  ~CleanupScope();
 
 private:
+  std::optional<std::string> PreviousDir; ///< The value of TMPDIR to restore.
   TemporaryDirectory Dir;
 };
 
