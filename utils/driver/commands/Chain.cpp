@@ -484,7 +484,7 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     if (IsStrict && F.Reply.K == Answer::Kind::False && F.Reply.Reason.empty())
       F.Reply.Reason =
           "the log of memory writes used to compare states may overflow";
-    confirm(ProgramOptions(Args), P, Dir, Limits{after(20)}, F);
+    confirm(ProgramOptions(Args), P, Dir, Limits{after(120)}, F);
     const EngineResult *Alarm = nullptr;
     V = decide(F, P.Alarms.Refusal, P.Proofs.Refusal, Alarm);
     if (Alarm)

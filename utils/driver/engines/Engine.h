@@ -194,6 +194,13 @@ public:
   bool link(llvm::ArrayRef<std::string> Command, Answer &Failure);
   /// Seconds until the deadline.
   double left() const;
+  /// Returns the time limit for a step that normally needs far less than
+  /// \p Seconds: that many seconds, but at most the fraction \p Share of the
+  /// remaining time. The limit grows with a time limit of several minutes, so
+  /// that a user can compensate for a slow machine.
+  double timeForStep(double Seconds, double Share) const {
+    return std::min(Seconds * std::max(1.0, left() / 120), left() * Share);
+  }
   const WorkLimits &workLimits() const { return Within.Work; }
   /// Returns the answer for a tool \p Program that ended abnormally with \p E.
   Answer ended(llvm::StringRef Program, const ProcessStatus &E) const;

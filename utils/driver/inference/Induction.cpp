@@ -27,7 +27,7 @@ bool isBounded(StringRef Program, Session &S) {
     if (S.T.Property.OverflowMayDiverge)
       Command.push_back("--signed-overflow-check");
     // Leave time for the rest of the search.
-    if (S.run(Command, {}, std::min(S.left() / 4, 3.0)).Termination !=
+    if (S.run(Command, {}, S.timeForStep(3, 0.25)).Termination !=
         ProcessStatus::How::Exited)
       return false;
     StringRef Log = S.log();

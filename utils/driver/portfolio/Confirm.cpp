@@ -117,10 +117,9 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
     Telling.Program = Program;
   // Allow a few extra seconds to replay an alarm that arrives near the
   // deadline.
-  Session S(
-      Telling, Own,
-      Limits{std::min(std::clamp(Within.Deadline, after(5), after(20)), Last),
-             0, Within.Stop, 0});
+  Session S(Telling, Own,
+            Limits{std::min(std::max(Within.Deadline, after(5)), Last), 0,
+                   Within.Stop, 0});
   Replay Run(S);
   Replayed &R = F.Run = Run.run(A);
   acceptFaultAsViolation(P, R);

@@ -155,7 +155,7 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
   if (V.Run.Confirmed && !HasInputs && !Source.HasEntry) {
     (void)sys::fs::create_directory(Dir.file("plainly"));
     Session S(P.T, Dir.file("plainly"),
-              Limits{std::min(after(40), End), 0, nullptr, 0});
+              Limits{std::min(after(600), End), 0, nullptr, 0});
     ProgramInputs EnvironmentInputs = Alarm.Reply.EnvironmentInputs.value_or(
         V.Run.Was.value_or(ProgramInputs()));
     EnvironmentInputs.NeedsDirectory = P.T.NamesFiles;

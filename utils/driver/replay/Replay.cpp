@@ -377,7 +377,7 @@ bool Replay::isIndependentOfStubs(const Answer &A, const SourceLine &At) {
     return false;
   Replayed Seen;
   Undefined U;
-  runIn(S, "unread", A.EnvironmentInputs, std::min(5.0, S.left() / 2), Seen, U,
+  runIn(S, "unread", A.EnvironmentInputs, S.timeForStep(5, 0.5), Seen, U,
         /*GoesOn=*/true, /*IsEndless=*/false, /*IsUnread=*/true);
   return Seen.IsMisused && U.FatalAt.File == At.File &&
          U.FatalAt.Line == At.Line &&
@@ -421,7 +421,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   const auto Faults = [&](StringRef Name) {
     Seen = {};
     runIn(S, Name, A.EnvironmentInputs,
-          A.IsEndless ? 1 : std::min(5.0, S.left() / 3), Seen, U, U.Overlaps,
+          A.IsEndless ? 1 : S.timeForStep(5, 1.0 / 3), Seen, U, U.Overlaps,
           A.IsEndless);
     if (Seen.Confirmed || U.Fatal.empty())
       return false;
@@ -489,8 +489,8 @@ Replayed Replay::runWithoutAddressSanitizer(const Answer &A, Replayed R) {
   const auto Confirms = [&](StringRef Name) {
     Seen = {};
     const ProcessStatus E =
-        runIn(S, Name, A.EnvironmentInputs, std::min(10.0, S.left() / 2), Seen,
-              U, false, A.IsEndless);
+        runIn(S, Name, A.EnvironmentInputs, S.timeForStep(10, 0.5), Seen, U,
+              false, A.IsEndless);
     Seen.Overflow = U.First;
     if (R.Reason.empty())
       R.Reason = "replaying the reported inputs shows no violation (" +

@@ -1,6 +1,7 @@
 //===- Reproducer.cpp - Reproducing a violation without TransVer ----------===//
 
 #include "driver/replay/Reproducer.h"
+#include "driver/support/Limits.h"
 #include "driver/support/Process.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -82,8 +83,7 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     Compile.insert(Compile.end(), Argv.begin(), Argv.end());
     Compile.insert(Compile.end(), {"-o", Program});
     // Compile in the user's directory, since file names are relative to it.
-    Limits L{std::min(Clock::now() + std::chrono::seconds(20), End), 0, nullptr,
-             0};
+    const Limits L{after(S.left())};
     if (!runProcess(Compile, "", S.file("log"), L).exitedWith(0)) {
       // The target may lack this sanitizer. Give up only on undefined symbols,
       // as in programs written for verifiers.
@@ -95,9 +95,10 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     // Sanitizers look for the symbolizer in PATH.
     std::string Path =
         ("PATH=" + sys::path::parent_path(S.T.Clang) + ":/usr/bin:/bin").str();
-    ProcessStatus E = S.runProgram({"/bin/sh", "-c", shellLine(G, Program)},
-                                   {Path}, IsEndless ? 1.5 : 3,
-                                   /*HasShadow=*/true);
+    ProcessStatus E =
+        S.runProgram({"/bin/sh", "-c", shellLine(G, Program)}, {Path},
+                     IsEndless ? 1.5 : S.timeForStep(3, 1),
+                     /*HasShadow=*/true);
     // If the violation is non-termination, a timeout reproduces it. Otherwise a
     // timeout probably means that the program waits for input, as it will in
     // the other builds too.

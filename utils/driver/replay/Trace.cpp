@@ -27,7 +27,7 @@ Replayed traceAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
     return {};
   const std::string Own = Dir.file(IsAll ? "trace" : "ways");
   (void)sys::fs::create_directory(Own);
-  Session S(T, Own, Limits{after(20)});
+  Session S(T, Own, Limits{after(120)});
   Answer Again = A;
   // The alarm must be confirmed by this replay, not by the engine's execution.
   Again.RanNatively = false;
