@@ -6,7 +6,7 @@
 // those programs. It over-approximates: it only requires a source of
 // uninitialized memory and any read that does not simply name a variable.
 //
-// The sources are functions marked `gives-unset` in automata/library.txt,
+// The sources are functions marked `returns-uninitialized` in automata/library.txt,
 // unknown functions that return a pointer, struct padding, and `va_arg`.
 //
 //===----------------------------------------------------------------------===//
