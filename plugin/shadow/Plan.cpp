@@ -317,7 +317,7 @@ static void findEntries(Place &P, const CFA &C, const llvm::BitVector &Region,
 
 // Decides which variables to save at the loop with head \p Head.
 //
-// This function exceeds 120 lines because its steps share the sets of modified,
+// This function is long because its steps share the sets of modified,
 // declared and live variables, and each step may reject the loop.
 void ShadowPlan::planLoop(unsigned I, LocationId Head,
                           const llvm::BitVector &Reached) {

@@ -17,7 +17,7 @@ static void store_integer(void *to, char length, long long value) {
 /* The longest string that a native execution scans. */
 enum { max_scanned_length = 1 << 20 };
 REAL(snprintf)
-/* Appends to the stream a text from which the conversion C would read the value at TO. */
+/* Appends to the stream characters from which the conversion C would read the value at TO. */
 static void append_value(const void *to_stream, const struct conversion *c, const void *to) {
   char text[400];
   int size = 0;
