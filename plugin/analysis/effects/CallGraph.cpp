@@ -205,7 +205,8 @@ void CallGraph::addFunctions() {
             : F->hasAttr<AliasAttr>() || F->hasAttr<IFuncAttr>())
       Symbols[symbolOf(*F)] = F;
   }
-  // The last pointer node stands for all argument counts above MaxParams.
+  // Calls through function pointers target a synthetic node chosen by their
+  // argument count: one for each of 0..MaxParams, and one for all larger counts.
   Callees.resize(firstPointerNode() + MaxParams + 2);
   Callers.resize(size());
 

@@ -21,10 +21,12 @@
 
 namespace transver {
 
-/// Returns a description of uninitialized memory that the declarations in \p
-/// Code may read, such as "the memory from 'malloc'", or an empty string. \p
-/// Ignored holds the callee expressions of allocations that are known to be
-/// initialized before use.
+/// Checks whether the function bodies and initializers in \p Code may read
+/// uninitialized memory. Returns a description of that memory, such as "the
+/// memory from 'malloc'", or an empty string if there is none.
+///
+/// \p Ignored lists the calls whose memory is known to be written before it is
+/// read. A call is identified by its callee: the `malloc` in `malloc(n)`.
 std::string
 findUninitializedMemory(const Decls &Code,
                         const llvm::DenseSet<const clang::Expr *> &Ignored);

@@ -86,9 +86,9 @@ std::string ProgramSteps::source(const Stmt *S, bool WithEnd) const {
   return R.empty() ? std::string() : canonicalText(Tokens.text(R));
 }
 
-/// Adds to the step \p S the texts by which a transition may refer to the edge
-/// \p E: the operation as Clang prints it, and the enclosing statement both
-/// after macro expansion and as written.
+/// Adds to the step \p S the source spellings that a transition may quote to
+/// match the edge \p E: the operation as Clang prints it, and the enclosing
+/// statement both after macro expansion and as written.
 void ProgramSteps::addTexts(const Edge &E, Step &S) const {
   auto Add = [&](std::string Text) {
     Text = canonicalText(Text);

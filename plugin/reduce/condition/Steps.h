@@ -35,9 +35,10 @@ struct Step {
   /// transition matches the step explicitly. Set for function entries, labels
   /// and returns to the caller.
   bool IsOptional = false;
-  /// The normalized texts by which a transition may refer to the step. For a
-  /// branch, each text is paired with the truth value that it has on this
-  /// outcome. For other steps, the flag is always true.
+  /// The normalized spellings of the step as C source. A transition refers to
+  /// the step by quoting one, as in `MATCH "x = 1;"`. For a branch, each is
+  /// paired with its truth value on this outcome. For other steps, the flag is
+  /// always true.
   llvm::SmallVector<std::pair<std::string, bool>, 2> Texts;
   /// The edges of the step. For a call, this includes the assignment of its
   /// result.

@@ -68,9 +68,8 @@ public:
   std::vector<Candidate> Candidates;
   /// The conditions on the inputs that hold in the model.
   SetVector<Ref> Premises;
-  /// The precondition to use if no candidate works, or null. It is the negation
-  /// of the last input-dependent `?:` condition that the solver's model
-  /// satisfies in the failing check.
+  /// The precondition to use if no candidate works, or null. It negates Choice,
+  /// so that the inputs must take the other branch than in the counterexample.
   Ref Otherwise = nullptr;
   bool IsRefuted = false;
 
