@@ -250,9 +250,12 @@ bool finish(const OptionReader &Last, Options &Opts) {
     return Fail("'condition', 'base' and 'part' are mutually exclusive");
   for (const char *Key : {"reducer", "cut", "bound", "stats"})
     if (Seen.count(Key) && Opts.Condition.empty())
-      return Fail("'" + Twine(Key) + "' needs a condition");
+      return Fail("'" + Twine(Key) +
+                  "' needs a condition; use 'condition=FILE', 'base=FILE' or "
+                  "'part=I/N'");
   if (Opts.isReducerDump() && Opts.Condition.empty())
-    return Fail("'dump-condition' and 'dump-product' need a condition");
+    return Fail("'dump-condition' and 'dump-product' need a condition; use "
+                "'condition=FILE', 'base=FILE' or 'part=I/N'");
   if (Opts.Emit == EmitKind::Object && !Opts.Condition.empty() &&
       !Opts.Automata.empty())
     return Fail("'emit=object' cannot be combined with both a condition and an "

@@ -326,8 +326,9 @@ private:
     std::vector<Unlowered> Left;
     if (!lower(CI, unitName(Input), Opts, New.Text, Left, Found)) {
       if (Found.Message.empty())
-        error(Diags,
-              Twine("cannot lower the program for profile '") + P.Name + "'");
+        error(Diags, Twine("cannot translate the program into the C dialect of "
+                           "profile '") +
+                         P.Name + "'");
       return false;
     }
     for (const Unlowered &K : Left)

@@ -29,7 +29,8 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
         continue;
       if (Then.Woven.ChecksTermination || Opts.Prof == Profile::Native) {
         error(Diags,
-              "automaton '" + A.Name + "' has pending states and " +
+              "automaton '" + A.Name +
+                  "' checks liveness (it has a PENDING or FAIR state), so it " +
                   (Then.Woven.ChecksTermination
                        ? "cannot be combined with another automaton that "
                          "checks liveness or termination; check them separately"

@@ -219,7 +219,7 @@ static void rejectBlankEdges(ParsedAutomata &Parsed) {
           return Parsed.Diagnostics.push_back(
               {AutomatonDiagnostic::Level::Error, Blank->Range,
                "blank edges of CPAchecker's control-flow automaton cannot be "
-               "matched in a program",
+               "matched in a program, because they execute no operation",
                ""});
 }
 

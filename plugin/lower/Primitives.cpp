@@ -218,7 +218,7 @@ private:
         F.getNumParams() == 1 && F.getParamDecl(0)->getType()->isScalarType();
     if (!Fits && F.hasPrototype()) {
       Unit.keep(F.getLocation(), "__VERIFIER_assume",
-                "it is declared with other parameters");
+                "it is not declared with exactly one scalar parameter");
       return;
     }
     const Code Body =

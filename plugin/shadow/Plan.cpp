@@ -239,7 +239,8 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
     P.Caveats.push_back("it calls functions of other units");
   }
   if (P.UsesLog)
-    P.Caveats.push_back("its write log has limited capacity");
+    P.Caveats.push_back(
+        "only a limited number of its memory writes can be recorded");
   if (!P.IsLoop && llvm::any_of(P.Shadow, [&](const ShadowVariable &S) {
         return holdsPointer(S.V->getType(), Unit.Context) &&
                (isa<ParmVarDecl>(S.V) || passesOwnAddresses());

@@ -139,7 +139,7 @@ Expected<Sketch> Sketch::read(StringRef Written) {
   if (!get(*Parsed, K))
     return createStringError(
         inconvertibleErrorCode(),
-        "the sketch was written by a different version of the plugin");
+        "the file was written by a different version of the plugin");
   K.Text = Text.str();
   return K;
 }

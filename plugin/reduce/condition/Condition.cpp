@@ -368,8 +368,10 @@ private:
       bool Blank = T.When->K == Trigger::Kind::Text && !T.Label.IsBranch &&
                    isBlank(T.Label.Text);
       if (Blank && (waits(I) || !onlyListed(I)))
-        warning(T.Range, "this blank edge corresponds to no program step; the "
-                         "transition is never taken");
+        warning(
+            T.Range,
+            "this no-op edge of CPAchecker corresponds to no program step; the "
+            "transition is never taken");
       if (!Blank)
         Kept.push_back(std::move(T));
     }

@@ -47,7 +47,8 @@ bool findByEva(const Arguments &Args, const TemporaryDirectory &Dir,
   Expected<reported::ProgramFacts> Facts =
       json::parse<reported::ProgramFacts>(Text ? (*Text)->getBuffer() : "");
   if (!Facts) {
-    fail("cannot read the program facts: " + toString(Facts.takeError()));
+    fail("cannot read the plugin's description of the program: " +
+         toString(Facts.takeError()));
     return false;
   }
   T.Facts = std::move(*Facts);

@@ -165,7 +165,8 @@ void addSolvedSeeds(SketchOracle &Oracle, std::vector<Seed> &Seeds) {
 }
 
 Answer runRecurrentSet(StringRef Program, Session &S) {
-  Answer None = Answer::unknown("no recurrent set was found");
+  Answer None = Answer::unknown(
+      "no recurrent set was found (a set of states that a loop never leaves)");
   None.IsInapplicable = true;
   SketchOracle Oracle(Program, S);
   if (!Oracle.read(S.T.Program) || !Oracle.K.Trusted.empty() ||

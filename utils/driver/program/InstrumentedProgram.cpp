@@ -81,7 +81,8 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
                  toString(Parsed.takeError()));
   P.Report = std::move(*Parsed);
   if (!P.Report.Program || !P.Report.Linked)
-    return wrong("the report of the transformation lacks the program facts");
+    return wrong("the report of the transformation lacks the description of "
+                 "the program");
   T.Facts = *P.Report.Program;
   T.Linked = *P.Report.Linked;
   if (const auto &Model = P.Report.DataModel) {

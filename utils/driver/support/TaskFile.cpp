@@ -139,7 +139,7 @@ private:
   void readOptions(yaml::Node *N) {
     auto *Map = dyn_cast_or_null<yaml::MappingNode>(N);
     if (!Map) {
-      error(N, "expected options here");
+      error(N, "expected a YAML mapping for 'options'");
       return;
     }
     for (yaml::KeyValueNode &Entry : *Map) {
