@@ -597,6 +597,9 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   // Do not link models of these functions: the verification engines, the real
   // library and the automata all handle them exactly, without a loop.
   llvm::SmallVector<StringRef, 16> Without = {"memcpy", "memmove", "memset"};
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (hasSignificantAsmLabel(*D))
+      Without.push_back(cast<NamedDecl>(D)->getName());
   // With loop abstraction, do not link models of the scanf family either. The
   // abstraction only needs to know that these functions write to their
   // arguments.

@@ -44,7 +44,7 @@ API void __transver_makes(void) {
   runtime.guesses += runtime.is_unread;
 }
 
-/* BLOCK is null if the result is not a new allocation. */
+/* A stub calls this with the new allocation that it returns, or with null if it returns none. */
 API void __transver_hands(const void *block) {
   if (!runtime.is_unread)
     return;

@@ -441,11 +441,11 @@ Answer runCBMC(StringRef Program, Session &S) {
   // the preconditions of its own library functions.
   for (const Failure &F : failures(S.log()))
     if (!F.isAboutBound())
-      return Answer::unknown(F.Text.contains("deallocated dynamic object")
-                                 ? "the program uses a pointer to freed "
-                                   "memory, whose address may have been reused"
-                                 : "a built-in check of cbmc failed: " +
-                                       F.Text.str());
+      return Answer::unknown(
+          F.Text.contains("deallocated dynamic object")
+              ? "the program may compare a pointer to freed memory, whose "
+                "address may have been reused; cbmc does not model that"
+              : "a built-in check of cbmc failed: " + F.Text.str());
   return Answer::unknown(
       "no violation found up to the largest unwinding bound");
 }

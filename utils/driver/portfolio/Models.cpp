@@ -44,10 +44,11 @@ static void addStubAssumptions(const ProgramOptions &Source,
   if (!Names.empty())
     V.Assumes.push_back(assumptionAbout(Names));
   if (!Linked.PointerStubs.empty())
-    V.Assumes.push_back(
-        "assuming that each pointer from " + listOf(Linked.PointerStubs) +
-        " is null, an argument, or points to a new object of its type, and "
-        "likewise for the pointers in that object");
+    V.Assumes.push_back("assuming that each pointer from " +
+                        listOf(Linked.PointerStubs) +
+                        " is null, an argument of that call, or points to a "
+                        "new object of its type, and "
+                        "likewise for the pointers in that object");
   if (V.S == IsTrue && !V.Assumes.empty())
     V.Notes.insert(V.Notes.begin(), V.Assumes.begin(), V.Assumes.end());
   if (Names.empty() || !Source.IsStrict)
