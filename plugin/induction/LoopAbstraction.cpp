@@ -10,6 +10,7 @@
 #include "shared/Reported.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
+#include "support/Sources.h"
 #include "support/TripCountEstimate.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
@@ -445,7 +446,9 @@ void Writer::configureEmitter(LoopModSet &Known) {
   Emitter.HasFiniteInput =
       Emitter.ForSearch && Emitter.ForTermination &&
       has("__VERIFIER_nondet", External::Stateful) &&
-      (Emitter.ForRecurrentSet || llvm::none_of(Unit.Functions, IsUngetc));
+      (Emitter.ForRecurrentSet ||
+       (llvm::none_of(Unit.Functions, IsUngetc) &&
+        classifyInputSources(Unit.Context) != Sources::Endless));
   Emitter.Is32 = Context.getTypeSize(Context.VoidPtrTy) == 32;
 }
 

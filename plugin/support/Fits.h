@@ -92,6 +92,11 @@ struct KnownValues {
   llvm::DenseMap<const clang::Expr *, Extent> ArgumentExtents;
   /// The canonical declarations of the tracked globals that a call may change.
   llvm::DenseSet<const clang::VarDecl *> MutableGlobals;
+  /// Each reachable call, paired with each of those globals that it may change.
+  llvm::DenseSet<std::pair<const clang::CallExpr *, const clang::VarDecl *>>
+      ChangedByCall;
+  /// The library calls whose first two arguments point into different objects.
+  llvm::DenseSet<const clang::Stmt *> DisjointArguments;
   /// HasAsyncCode is true if other code may run between two operations
   /// (analysis/value/Memory.h). MayRereadInput is true if the input may be
   /// infinite or read repeatedly (analysis/value/SimpleTermination.h).

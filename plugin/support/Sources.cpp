@@ -2,7 +2,10 @@
 
 #include "support/Sources.h"
 #include "Compat.h"
+#include "support/Children.h"
+#include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Reached.h"
 #include "support/Visitor.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/Support/Path.h"
@@ -132,12 +135,71 @@ private:
   bool HasPipe = false, NamesDevice = false, Renames = false;
 };
 
+/// Returns true if executing \p S may both read and write files. A call
+/// that is not understood does both.
+bool readsAndWrites(const Stmt &S) {
+  bool Reads = false, Writes = false;
+  llvm::SetVector<const Stmt *> Code;
+  Code.insert(&S);
+  for (size_t I = 0; I < Code.size(); ++I)
+    forEachIn(Code[I], [&](const Stmt *Each) {
+      const auto *Call = dyn_cast<CallExpr>(Each);
+      const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+      if (!F) {
+        Reads |= Call != nullptr;
+        Writes |= Call != nullptr;
+      } else if (hasOwnBody(*F)) {
+        Code.insert(F->getBody());
+      } else if (has(*F, Trait::ConsumesInputUnlessEOF) ||
+                 has(*F, Trait::ConsumesInputIfPositive)) {
+        Reads = true;
+      } else if (externalOf(*F) == External::Output) {
+        Writes |= llvm::any_of(Call->arguments(), [](const Expr *Argument) {
+          const VarDecl *V = namedVariable(Argument->IgnoreParenImpCasts());
+          const QualType To = Argument->getType()->getPointeeType();
+          return !To.isNull() && To->isRecordType() &&
+                 !(V && (V->getName() == "stdout" || V->getName() == "stderr"));
+        });
+      } else if (externalOf(*F) == External::Stateful &&
+                 !has(*F, Trait::IsDeterministic) && F->getName() != "feof" &&
+                 F->getName() != "ferror") {
+        Reads |= !has(*F, Trait::HasNoVisibleWrites);
+        Writes = true;
+      }
+    });
+  return Reads && Writes;
+}
+
+/// Returns true if a loop or a recursion may extend a file while it reads it.
+bool mayFeedItself(ASTContext &Unit) {
+  for (const Decl *D : Unit.getTranslationUnitDecl()->decls()) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || !F->doesThisDeclarationHaveABody() || isModelCode(*F))
+      continue;
+    bool Feeds = false, HasCycle = false;
+    forEachIn(F->getBody(), [&](const Stmt *S) {
+      HasCycle |= isa<LabelStmt>(S);
+      Feeds =
+          Feeds || (isa<WhileStmt, DoStmt, ForStmt>(S) && readsAndWrites(*S));
+    });
+    if (Feeds ||
+        (readsAndWrites(*F->getBody()) &&
+         (HasCycle || llvm::any_of(reachedFrom(*F), [&](const Decl *Callee) {
+            return namedIn(*Callee).count(F);
+          }))))
+      return true;
+  }
+  return false;
+}
+
 } // namespace
 
 Sources classifyInputSources(ASTContext &Unit) {
   SourceFinder Finder(Unit);
   Finder.TraverseDecl(Unit.getTranslationUnitDecl());
-  return Finder.found();
+  const Sources Found = Finder.found();
+  return Found == Sources::OwnFiles && mayFeedItself(Unit) ? Sources::Endless
+                                                           : Found;
 }
 
 } // namespace transver

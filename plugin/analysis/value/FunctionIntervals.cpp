@@ -321,6 +321,9 @@ void FunctionIntervals::record(KnownValues &Known, CallHandler OnCall,
     if (E.Op.K != Operation::Kind::Call)
       continue;
     const auto &Call = *cast<CallExpr>(E.Op.Node);
+    for (const VarDecl *V : Values.trackedGlobals())
+      if (Values.mayChange(Call, *V))
+        Known.ChangedByCall.insert({&Call, V});
     if (Buffers.isSafeCall(Call, E))
       continue;
     std::vector<AbstractValue> Arguments;

@@ -2,8 +2,10 @@
 
 #include "analysis/value/SimpleTermination.h"
 #include "Compat.h"
+#include "analysis/value/BufferBounds.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "code/Code.h"
+#include "support/Children.h"
 #include "support/InvariantExport.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
@@ -42,6 +44,10 @@ public:
     Writes.push_back({V, nullptr});
     return true;
   }
+  bool VisitCallExpr(CallExpr *Call) override {
+    Calls.push_back(Call);
+    return true;
+  }
   bool VisitLabelStmt(LabelStmt *) override { return !(IsUnstructured = true); }
   bool VisitAsmStmt(AsmStmt *) override { return !(IsUnstructured = true); }
   bool VisitStmt(Stmt *S) override {
@@ -77,6 +83,7 @@ public:
   }
 
   std::vector<std::pair<const VarDecl *, const Expr *>> Writes;
+  std::vector<const CallExpr *> Calls;
   bool IsUnstructured = false, Continues = false;
 
 private:
@@ -120,6 +127,14 @@ public:
     const UnaryOperator *Guarded =
         L.Condition ? guardedStep(L.Condition) : nullptr;
     const auto [V, Dir] = findMonotonicVariable(L, Read, [&](const Expr *E) {
+      const VarDecl *Written = writtenBy(E);
+      if (llvm::any_of(Read.Calls,
+                       [&](const CallExpr *Call) {
+                         return Known.ChangedByCall.count({Call, Written});
+                       }) ||
+          (Written->getType()->isPointerType() &&
+           !isBoundedPointer(*Written, directionOf(E), L, Read)))
+        return Direction::Unknown;
       return E != Guarded               ? directionOf(E)
              : Guarded->isIncrementOp() ? Direction::Up
                                         : Direction::Down;
@@ -223,22 +238,8 @@ private:
   std::pair<const VarDecl *, Direction> findMonotonicVariable(
       const LoopParts &L, const LoopScanner &Read,
       llvm::function_ref<Direction(const Expr *)> DirectionOf) const {
-    const auto [Condition, Increment, Body] = L;
-    llvm::SmallVector<const Expr *, 8> Always;
-    if (Condition)
-      collectUnconditionalWrites(Condition, Always);
-    if (Increment)
-      collectUnconditionalWrites(Increment, Always);
-    if (Body && !Read.Continues) {
-      const Stmt *Single = Body;
-      const auto *Block = dyn_cast<CompoundStmt>(Body);
-      for (const Stmt *S : Block ? ArrayRef<const Stmt *>(Block->body_begin(),
-                                                          Block->body_end())
-                                 : ArrayRef<const Stmt *>(Single))
-        if (const auto *E = dyn_cast<Expr>(S))
-          collectUnconditionalWrites(E, Always);
-    }
-    for (const Expr *E : Always) {
+    const Expr *Condition = L.Condition;
+    for (const Expr *E : evaluatedInEachIteration(L, Read)) {
       const VarDecl *V = writtenBy(E);
       const Direction Dir = V ? DirectionOf(E) : Direction::Unknown;
       if (Dir != Direction::Unknown &&
@@ -275,31 +276,118 @@ private:
   }
 
   static const VarDecl *writtenBy(const Expr *E) {
-    if (const auto *U = dyn_cast<UnaryOperator>(E))
-      return namedVariable(U->getSubExpr());
-    return namedVariable(cast<BinaryOperator>(E)->getLHS());
+    const Expr *Target = targetOf(E);
+    return Target ? namedVariable(Target) : nullptr;
   }
 
-  /// Appends the writes that every evaluation of \p E performs.
-  static void
-  collectUnconditionalWrites(const Expr *E,
-                             llvm::SmallVectorImpl<const Expr *> &Into) {
-    E = E->IgnoreParenCasts();
-    if (const auto *U = dyn_cast<UnaryOperator>(E)) {
-      if (U->isIncrementDecrementOp())
-        Into.push_back(U);
-      else if (U->getOpcode() != UO_AddrOf)
-        collectUnconditionalWrites(U->getSubExpr(), Into);
-    } else if (const auto *B = dyn_cast<BinaryOperator>(E)) {
-      if (B->isAssignmentOp())
-        Into.push_back(B);
-      collectUnconditionalWrites(B->getLHS(), Into);
-      if (!B->isLogicalOp())
-        collectUnconditionalWrites(B->getRHS(), Into);
-    } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
-      collectUnconditionalWrites(S->getBase(), Into);
-      collectUnconditionalWrites(S->getIdx(), Into);
+  /// Appends the operations that every evaluation of \p E performs.
+  static void collectUnconditional(const Expr *E,
+                                   llvm::SmallVectorImpl<const Expr *> &Into) {
+    E = E->IgnoreParens();
+    Into.push_back(E);
+    const auto *B = dyn_cast<BinaryOperator>(E);
+    const auto *Call = dyn_cast<CallExpr>(E);
+    if (B && B->isLogicalOp())
+      collectUnconditional(B->getLHS(), Into);
+    else if (B ||
+             isa<UnaryOperator, CastExpr, ArraySubscriptExpr, MemberExpr>(E) ||
+             (Call && !isCompilerBuiltin(*Call)))
+      for (const Stmt *Operand : E->children())
+        collectUnconditional(cast<Expr>(Operand), Into);
+  }
+
+  /// Some builtins do not evaluate their arguments.
+  static bool isCompilerBuiltin(const CallExpr &Call) {
+    return Call.getBuiltinCallee() &&
+           compat::startsWith(Call.getDirectCallee()->getName(), "__");
+  }
+
+  /// Returns operations that every complete iteration of \p L performs.
+  static llvm::SmallVector<const Expr *, 8>
+  evaluatedInEachIteration(const LoopParts &L, const LoopScanner &Read) {
+    llvm::SmallVector<const Expr *, 8> Always;
+    for (const Expr *E : conjunctsOf(L.Condition))
+      collectUnconditional(E, Always);
+    if (L.Increment)
+      collectUnconditional(L.Increment, Always);
+    if (!L.Body || Read.Continues)
+      return Always;
+    const auto *Block = dyn_cast<CompoundStmt>(L.Body);
+    for (const Stmt *S :
+         Block ? ArrayRef<const Stmt *>(Block->body_begin(), Block->body_end())
+               : ArrayRef<const Stmt *>(L.Body))
+      if (const auto *E = dyn_cast<Expr>(S))
+        collectUnconditional(E, Always);
+      else if (const auto *If = dyn_cast<IfStmt>(S))
+        collectUnconditional(If->getCond(), Always);
+    return Always;
+  }
+
+  static llvm::SmallVector<const Expr *, 4> conjunctsOf(const Expr *E) {
+    if (!E)
+      return {};
+    const auto *B = dyn_cast<BinaryOperator>(E->IgnoreParens());
+    if (!B || B->getOpcode() != BO_LAnd)
+      return {E};
+    auto All = conjunctsOf(B->getLHS());
+    All.append(conjunctsOf(B->getRHS()));
+    return All;
+  }
+
+  /// Returns true if the pointer \p V cannot move in the direction \p Dir
+  /// forever. That is so if each iteration dereferences it, since its object is
+  /// finite, or if the condition compares it with a limit that does not recede.
+  bool isBoundedPointer(const VarDecl &V, Direction Dir, const LoopParts &L,
+                        const LoopScanner &Read) const {
+    // GNU C has empty structs; a pointer to one never moves.
+    const QualType Pointee = V.getType()->getPointeeType();
+    if (!Pointee->isVoidType() && !sizeInBytes(Pointee, Context))
+      return false;
+    const auto IsV = [&](const Expr *E) {
+      E = E->IgnoreParenImpCasts();
+      return namedVariable(E) == &V || writtenBy(E) == &V;
+    };
+    for (const Expr *E : evaluatedInEachIteration(L, Read)) {
+      const auto *Load = dyn_cast<CastExpr>(E);
+      const Expr *Object = Load && Load->getCastKind() == CK_LValueToRValue
+                               ? Load->getSubExpr()
+                               : targetOf(E);
+      Object = Object ? Object->IgnoreParens() : nullptr;
+      const auto *Element = dyn_cast_or_null<ArraySubscriptExpr>(Object);
+      if (Element ? IsV(Element->getBase()) &&
+                        isLoopInvariant(Element->getIdx(), Read)
+                  : isa_and_nonnull<UnaryOperator, MemberExpr>(Object) &&
+                        IsV(cast<Expr>(*Object->child_begin())))
+        return true;
     }
+    return llvm::any_of(conjunctsOf(L.Condition), [&](const Expr *E) {
+      const auto *B = dyn_cast<BinaryOperator>(E->IgnoreParens());
+      if (!B || !B->isRelationalOp())
+        return false;
+      const Expr *Moving = B->getLHS(), *Limit = B->getRHS();
+      if ((B->getOpcode() == BO_LT || B->getOpcode() == BO_LE) !=
+          (Dir == Direction::Up))
+        std::swap(Moving, Limit);
+      return IsV(Moving) && neverMoves(Limit, Dir, Read);
+    });
+  }
+
+  /// Returns true if the loop never moves the value of \p E in direction \p Dir.
+  bool neverMoves(const Expr *E, Direction Dir, const LoopScanner &Read) const {
+    E = E->IgnoreParenImpCasts();
+    if (const auto *B = dyn_cast<BinaryOperator>(E); B && B->isAdditiveOp())
+      return neverMoves(B->getLHS(), Dir, Read) &&
+             isLoopInvariant(B->getRHS(), Read);
+    const VarDecl *V = namedVariable(E);
+    const Direction Opposite =
+        Dir == Direction::Up ? Direction::Down : Direction::Up;
+    return V &&
+           (V->getType()->isArrayType() ||
+            (Known.find(E) && !Known.MutableGlobals.count(V) &&
+             llvm::all_of(Read.Writes, [&](const auto &Write) {
+               return Write.first != V ||
+                      (Write.second && directionOf(Write.second) == Opposite);
+             })));
   }
 
   /// Returns the direction in which the write \p E moves its variable, or
@@ -330,11 +418,17 @@ private:
         return Direction::Unknown;
       const Interval *Before = Known.find(Target);
       if (K == BO_Div)
-        return Before && Amount.Low.sgt(1) ? Direction::Shrinks
-                                           : Direction::Unknown;
+        return Before && Amount.Low.sgt(1) &&
+                       (Before->Low.isNonNegative() ||
+                        By->getType()->isSignedIntegerType())
+                   ? Direction::Shrinks
+                   : Direction::Unknown;
       if (K == BO_Shr)
         return Before && Before->Low.isNonNegative() &&
-                       Amount.Low.isStrictlyPositive()
+                       Amount.Low.isStrictlyPositive() &&
+                       Amount.High.slt(
+                           std::max(Context.getIntWidth(Target->getType()),
+                                    Context.getIntWidth(Context.IntTy)))
                    ? Direction::Shrinks
                    : Direction::Unknown;
       if ((K != BO_Add && K != BO_Sub) || !Amount.Low.isStrictlyPositive())
@@ -346,7 +440,7 @@ private:
     if (!Before)
       return Direction::Unknown;
     const Direction Dir = Adds ? Direction::Up : Direction::Down;
-    // A pointer cannot move forever without leaving its object.
+    // For pointers, isBoundedPointer() excludes wrapping around.
     if (T->isPointerType())
       return Dir;
     const APInt One(Interval::IntervalBits, 1);
