@@ -5,6 +5,7 @@
 #include "shared/ModelLimits.h"
 #include "shared/Profile.h"
 #include "support/Children.h"
+#include "support/Convert.h"
 #include "support/Inputs.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
@@ -464,6 +465,13 @@ void HavocRewriter::value(const Expr *E) {
 void HavocRewriter::operation(const Expr *E) {
   if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     const Expr *Sub = Cast->getSubExpr();
+    if (Conversion C; Cast->getCastKind() == CK_FloatingToIntegral &&
+                      !Sub->isEvaluatable(Context) &&
+                      getConversion(Cast, Context, C)) {
+      value(Sub);
+      return Text.replace(
+          Sub, convertOrHavoc(C, Text.of(Sub), Text.nondetLike(Cast), Context));
+    }
     if (Cast->getCastKind() != CK_LValueToRValue)
       return Sub->isLValue() ? place(Sub) : value(Sub);
     if (Text.isAny(Sub)) {

@@ -15,6 +15,8 @@
 //       Treats an unsigned enum as signed. A cast is added.
 //   extern int a[]; ... int a[3];
 //       Has no size before the definition. The size is added.
+//   (int)x with a floating x that is out of range
+//       Has one fixed result. The result becomes nondeterministic.
 //   __c11_atomic_load(p, order)
 //       Is unknown. GCC's __atomic builtin is used instead.
 //
@@ -33,6 +35,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "lower/Pass.h"
+#include "support/Convert.h"
 #include "support/Library.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
@@ -152,6 +155,8 @@ public:
     if (E->getCastKind() == CK_BitCast &&
         (From->isVectorType() || To->isVectorType()))
       Refused = "a cast of a vector";
+    if (E->getCastKind() == CK_FloatingToIntegral)
+      havocIfOutOfRange(*E);
     if (To->isRealFloatingType() ||
         (To->isIntegerType() &&
          Context.getTypeSize(To) > Context.getTypeSize(Context.IntTy)))
@@ -178,6 +183,21 @@ private:
   }
   uint64_t numberOf(const Expr &E) const {
     return E.EvaluateKnownConstInt(Context).getZExtValue();
+  }
+
+  void havocIfOutOfRange(const CastExpr &E) {
+    const Expr *Value = E.getSubExpr();
+    const TokenRange Range = Tokens.rangeOf(Value->getSourceRange());
+    // A constant may stand where no statement expression is allowed.
+    if (Conversion C; !Range.empty() && !Value->isEvaluatable(Context) &&
+                      getConversion(&E, Context, C) &&
+                      Converted.insert(Value).second)
+      Edits.replace(
+          Range,
+          convertOrHavoc(C, c::tokens(Range),
+                         c::quote("({ $0 __transver_any; __transver_any; })",
+                                  typeName(C.To, Context)),
+                         Context));
   }
 
   void spellAsGCC(const AtomicExpr &E) {
@@ -380,7 +400,7 @@ private:
   const TokenBuffer &Tokens;
   EditSet &Edits;
   llvm::DenseSet<SourceLocation> Seen;
-  llvm::DenseSet<const Expr *> Signed;
+  llvm::DenseSet<const Expr *> Signed, Converted;
   uint64_t Written = 0;
 };
 

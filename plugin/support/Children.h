@@ -91,6 +91,17 @@ inline const clang::VarDecl *namedVariable(const clang::Expr *E) {
   return V ? V->getCanonicalDecl() : nullptr;
 }
 
+/// Returns the type of \p E, with the array size that a later declaration adds,
+/// as in `extern int a[]; ... int a[4];`.
+inline clang::QualType completedTypeOf(const clang::Expr *E) {
+  const clang::VarDecl *V = namedVariable(E);
+  if (V && E->getType()->isIncompleteArrayType())
+    for (const clang::VarDecl *Each : V->redecls())
+      if (Each->getType()->isConstantArrayType())
+        return Each->getType();
+  return E->getType();
+}
+
 } // namespace transver
 
 #endif

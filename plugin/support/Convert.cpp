@@ -114,8 +114,15 @@ bool getConversion(const Expr *E, const ASTContext &Context, Conversion &C) {
 }
 
 bool isValuePreserving(const Conversion &C, const ASTContext &Context) {
-  if (!C.From->isIntegerType())
-    return false;
+  if (!C.From->isIntegerType()) {
+    llvm::APFloat Constant(0.0);
+    llvm::APSInt Truncated(Interval::IntervalBits, /*isUnsigned=*/false);
+    bool IsExact;
+    return C.Operator.empty() && C.Left->EvaluateAsFloat(Constant, Context) &&
+           Constant.convertToInteger(Truncated, llvm::APFloat::rmTowardZero,
+                                     &IsExact) != llvm::APFloat::opInvalidOp &&
+           interval::leq(Interval{Truncated, Truncated}, C.Preserved);
+  }
   if (interval::leq(intervalOfType(C.From, Context), C.Preserved))
     return true;
   Interval Value;
@@ -144,6 +151,14 @@ Code buildConversionCheck(const Conversion &C, const Code &Left,
     All.push_back(c::quote(IsLow ? "$0 >= $1" : "$0 <= $1", Value, Number));
   }
   return All.empty() ? "1" : c::list(All, " && ");
+}
+
+Code convertOrHavoc(const Conversion &C, const Code &Value, const Code &Any,
+                    const ASTContext &Context) {
+  const Code Name = "__transver_real";
+  return c::quote("({ $0 $1 = ($2); ($3)($4 ? ($3)$1 : $5); })",
+                  typeName(C.From, Context), Name, Value,
+                  typeName(C.To, Context), keepsFloating(C, Name), Any);
 }
 
 } // namespace transver

@@ -47,6 +47,12 @@ bool isValuePreserving(const Conversion &C, const clang::ASTContext &Context);
 Code buildConversionCheck(const Conversion &C, const Code &Left,
                           const Code &Right, const clang::ASTContext &Context);
 
+/// Returns a GNU statement expression that performs the conversion \p C of the
+/// floating \p Value, and yields \p Any if the value is out of range. A
+/// verifier would otherwise choose one result, which may not be the machine's.
+Code convertOrHavoc(const Conversion &C, const Code &Value, const Code &Any,
+                    const clang::ASTContext &Context);
+
 } // namespace transver
 
 #endif

@@ -121,7 +121,8 @@ std::optional<Leaves::Place> Leaves::placeOf(const Expr *E) const {
                              ? Member->getBase()->getType()->getPointeeType()
                              : Member->getBase()->getType();
   Target = viewAs(Whole, *Target, *this);
-  if (Target->IsWhole && membersOf(Whole)) {
+  // A struct inside a union has no leaves of its own.
+  if (Target->IsWhole && membersOf(Whole) == Target->End - Target->Begin) {
     for (const FieldDecl *Before : Field->getParent()->fields()) {
       if (Before == Field)
         break;

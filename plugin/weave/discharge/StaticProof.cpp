@@ -3,6 +3,7 @@
 #include "weave/discharge/StaticProof.h"
 #include "Compat.h"
 #include "analysis/value/BufferBounds.h"
+#include "support/Children.h"
 #include "support/Convert.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
@@ -529,7 +530,7 @@ bool printsValidStrings(const CallExpr &Call, const KnownValues *Known) {
 
 std::optional<APInt> lengthOf(const Expr *E, const ASTContext &Context) {
   const clang::ArrayType *Array =
-      Context.getAsArrayType(E->IgnoreParenImpCasts()->getType());
+      Context.getAsArrayType(completedTypeOf(E->IgnoreParenImpCasts()));
   if (!Array || isa<VariableArrayType>(Array))
     return std::nullopt;
   const auto *Constant = dyn_cast<ConstantArrayType>(Array);

@@ -2,6 +2,7 @@
 
 #include "weave/write/LValuePath.h"
 #include "Compat.h"
+#include "support/Children.h"
 #include "clang/AST/RecordLayout.h"
 
 using namespace clang;
@@ -100,7 +101,7 @@ LValuePath::LValuePath(const Expr *E, const ASTContext &Context) {
           IsVector ? S->getBase() : getDecayedArray(S->getBase());
       Indices.push_back({S, constantSize(S->getType(), Context), {}});
       if (const auto *Array =
-              Whole ? Context.getAsConstantArrayType(Whole->getType())
+              Whole ? Context.getAsConstantArrayType(completedTypeOf(Whole))
                     : nullptr;
           Array && !isTrailing(Whole))
         Indices.back().Length = Array->getSize().getZExtValue();

@@ -2,6 +2,7 @@
 
 #include "driver/inference/SketchOracle.h"
 #include "driver/engines/Native.h"
+#include "shared/Profile.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -88,8 +89,12 @@ static Number fromBits(StringRef Value) {
 
 std::optional<std::vector<Path>> SketchOracle::check(const Filling &With,
                                                      double Seconds) {
+  // CBMC tracks the lifetimes of variables only if pointer checks are enabled.
+  const std::string Pragma =
+      K.QueriesValidity ? getProfileInfo(Profile::CBMC).Syntax.WithValid : "";
   if (!S.write("rounds.i",
-               settings(With) + runtime("induction-cbmc.h") + fill(K, With),
+               Pragma + "\n" + settings(With) + runtime("induction-cbmc.h") +
+                   fill(K, With),
                Failure))
     return {};
   unsigned UnwindBound = K.UnwindBound;
