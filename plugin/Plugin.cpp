@@ -268,6 +268,7 @@ private:
     // The instrumentation scans memory through volatile pointers, which does
     // not make the program's behavior depend on its environment.
     R.Program->HasVolatile = InputFacts.HasVolatile;
+    R.Program->IsVerificationTask = InputFacts.IsVerificationTask;
     R.Linked = collectLinkedCode(Context);
     Report = R.Unlowered || R.Induction ? printSorted(R) : print(R);
   }

@@ -69,53 +69,6 @@ bool replacesLibraryFunction(const FunctionDecl &F) {
               F.getFirstDecl()->getLocation()));
 }
 
-/// Returns the reachable top-level declarations in source order.
-std::vector<Decl *> findReachableDecls(ASTContext &Context) {
-  const auto All = Context.getTranslationUnitDecl()->decls();
-  bool HasMain = false;
-  llvm::StringSet<> AliasTargets;
-  for (const Decl *D : All) {
-    if (const auto *F = dyn_cast<FunctionDecl>(D))
-      HasMain |= F->isMain() && F->hasBody();
-    if (const auto *Alias = D->getAttr<AliasAttr>())
-      AliasTargets.insert(Alias->getAliasee());
-    if (const auto *IFunc = D->getAttr<IFuncAttr>())
-      AliasTargets.insert(IFunc->getResolver());
-  }
-  const auto IsRoot = [&](const Decl &D) {
-    if (isa<FileScopeAsmDecl>(D) || runsOutsideMain(D) ||
-        D.hasAttr<SectionAttr>() || D.hasAttr<UsedAttr>())
-      return true;
-    const auto *Value = dyn_cast<ValueDecl>(&D);
-    if (!Value)
-      return false;
-    if (AliasTargets.count(identifierOf(*Value)))
-      return true;
-    const auto *F = dyn_cast<FunctionDecl>(Value);
-    if (!F)
-      return !HasMain && Value->isExternallyVisible();
-    if (!F->doesThisDeclarationHaveABody())
-      return false;
-    const bool IsExternal =
-        F->isExternallyVisible() &&
-        (!F->isInlined() || F->isInlineDefinitionExternallyVisible());
-    return F->isMain() || hasSignificantAsmLabel(*F) ||
-           (IsExternal && (!HasMain || replacesLibraryFunction(*F)));
-  };
-  Decls Reachable;
-  for (const Decl *D : All)
-    if (IsRoot(*D))
-      Reachable.insert(D);
-  for (unsigned I = 0; I < Reachable.size(); ++I) {
-    const Decls Next = namedIn(*Reachable[I]);
-    Reachable.insert(Next.begin(), Next.end());
-  }
-  std::vector<Decl *> InOrder;
-  llvm::copy_if(All, std::back_inserter(InOrder),
-                [&](const Decl *D) { return Reachable.count(D); });
-  return InOrder;
-}
-
 /// Records the features of the declarations that it traverses.
 class FeatureCollector : public Visitor {
 public:
@@ -224,6 +177,12 @@ private:
          Name == "reallocarray") &&
         isInProgram(Use))
       Facts.Frees = true;
+    Facts.Allocates |=
+        (has(Name, External::Allocates) || has(Name, External::Resizes) ||
+         has(Name, Trait::AllocatesAt1)) &&
+        !hasOwnBody(F) && isInProgram(Use);
+    Facts.IsVerificationTask |=
+        compat::startsWith(Name, "__VERIFIER_") && isInProgram(Use);
     // Benchmarks define their own helpers, such as assume_abort_if_not().
     if (Name.contains("assume") && isInProgram(Use))
       Facts.HasAssumptions = true;
@@ -289,6 +248,52 @@ struct MarkerCollector : Visitor {
 };
 
 } // namespace
+
+std::vector<Decl *> findReachableDecls(ASTContext &Context) {
+  const auto All = Context.getTranslationUnitDecl()->decls();
+  bool HasMain = false;
+  llvm::StringSet<> AliasTargets;
+  for (const Decl *D : All) {
+    if (const auto *F = dyn_cast<FunctionDecl>(D))
+      HasMain |= F->isMain() && F->hasBody();
+    if (const auto *Alias = D->getAttr<AliasAttr>())
+      AliasTargets.insert(Alias->getAliasee());
+    if (const auto *IFunc = D->getAttr<IFuncAttr>())
+      AliasTargets.insert(IFunc->getResolver());
+  }
+  const auto IsRoot = [&](const Decl &D) {
+    if (isa<FileScopeAsmDecl>(D) || runsOutsideMain(D) ||
+        D.hasAttr<SectionAttr>() || D.hasAttr<UsedAttr>())
+      return true;
+    const auto *Value = dyn_cast<ValueDecl>(&D);
+    if (!Value)
+      return false;
+    if (AliasTargets.count(identifierOf(*Value)))
+      return true;
+    const auto *F = dyn_cast<FunctionDecl>(Value);
+    if (!F)
+      return !HasMain && Value->isExternallyVisible();
+    if (!F->doesThisDeclarationHaveABody())
+      return false;
+    const bool IsExternal =
+        F->isExternallyVisible() &&
+        (!F->isInlined() || F->isInlineDefinitionExternallyVisible());
+    return F->isMain() || hasSignificantAsmLabel(*F) ||
+           (IsExternal && (!HasMain || replacesLibraryFunction(*F)));
+  };
+  Decls Reachable;
+  for (const Decl *D : All)
+    if (IsRoot(*D))
+      Reachable.insert(D);
+  for (unsigned I = 0; I < Reachable.size(); ++I) {
+    const Decls Next = namedIn(*Reachable[I]);
+    Reachable.insert(Next.begin(), Next.end());
+  }
+  std::vector<Decl *> InOrder;
+  llvm::copy_if(All, std::back_inserter(InOrder),
+                [&](const Decl *D) { return Reachable.count(D); });
+  return InOrder;
+}
 
 reported::ProgramFacts collectProgramFacts(ASTContext &Context) {
   reported::ProgramFacts Facts;

@@ -20,6 +20,7 @@
 #define TRANSVER_OUTPUT_PROGRAMFACTS_H
 
 #include "shared/Reported.h"
+#include "clang/AST/DeclBase.h"
 
 namespace clang {
 class ASTContext;
@@ -34,6 +35,9 @@ reported::ProgramFacts collectProgramFacts(clang::ASTContext &Context);
 /// \p Context. These are identified by their line markers (support/ModelCode.h),
 /// so \p Context must have been parsed from source that has them.
 reported::LinkedCode collectLinkedCode(clang::ASTContext &Context);
+
+/// Returns the top-level declarations that an execution may use, in source order.
+std::vector<clang::Decl *> findReachableDecls(clang::ASTContext &Context);
 
 } // namespace transver
 

@@ -79,6 +79,12 @@ public:
     addCaveat(Automaton, Reason);
     Unit.Automata[Automaton].NativeChecksUnsound = true;
   }
+  /// Like addSharedCaveat(), for a caveat that also applies to the engines that
+  /// analyze the uninstrumented program.
+  void addUniversalCaveat(unsigned Automaton, llvm::StringRef Reason) {
+    addSharedCaveat(Automaton, Reason);
+    Unit.Automata[Automaton].Unprovable = Reason.str();
+  }
   /// Records that the program's behavior depends on its working directory.
   void setNamesFiles() { Unit.UsesFileSystem = true; }
   /// Records that a write may overwrite part of a pointer (product/Access.h).

@@ -2,6 +2,7 @@
 
 #include "support/Formats.h"
 #include "Compat.h"
+#include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/PerUnit.h"
 #include "support/Visitor.h"
@@ -100,6 +101,63 @@ uint64_t getScannedSize(const ScanfSpecifier &S, const ASTContext &Context) {
   return Context.getTypeSizeInChars(Pointer->getPointeeType()).getQuantity();
 }
 
+/// Returns true if a variadic argument of type \p Given is where va_arg() looks
+/// for one of type \p Expected.
+bool isPassedAlike(QualType Given, QualType Expected,
+                   const ASTContext &Context) {
+  const auto SlotSize = [&](QualType T) {
+    return std::max(Context.getTypeSize(T),
+                    Context.getTypeSize(Context.VoidPtrTy));
+  };
+  return !Expected.isNull() &&
+         (Given->isRealType() || Given->isPointerType()) &&
+         Given->isRealFloatingType() == Expected->isRealFloatingType() &&
+         SlotSize(Given) == SlotSize(Expected);
+}
+
+FormatMatch checkFormat(const Expr *Format, ArrayRef<const Expr *> Arguments,
+                        ASTContext &Context) {
+  Format = Format->IgnoreParenCasts();
+  if (const auto *Choice = dyn_cast<ConditionalOperator>(Format))
+    return std::max(checkFormat(Choice->getTrueExpr(), Arguments, Context),
+                    checkFormat(Choice->getFalseExpr(), Arguments, Context));
+  const auto *Literal = dyn_cast<StringLiteral>(Format);
+  if (!Literal || Literal->getCharByteWidth() != 1)
+    return FormatMatch::InvalidPointer;
+  bool AllMatch = true;
+  const auto Expect = [&](unsigned Index, QualType T) {
+    AllMatch &= Index < Arguments.size() &&
+                isPassedAlike(Arguments[Index]->getType(), T, Context);
+  };
+  const auto IsSafe = [&](const PrintfSpecifier &S, StringRef) {
+    for (const auto &Amount : {S.getFieldWidth(), S.getPrecision()})
+      if (Amount.hasDataArgument())
+        Expect(Amount.getArgIndex(), Context.IntTy);
+    if (!S.consumesDataArgument())
+      return true;
+    const analyze_format_string::ArgType Type =
+        S.getArgType(Context, /*IsObjCLiteral=*/false);
+    if (!Type.isValid())
+      return false;
+    const QualType Expected = Type.getRepresentativeType(Context);
+    Expect(S.getArgIndex(), Expected);
+    if (!StringRef("sSn").contains(getConversionLetter(S)))
+      return true;
+    // An earlier mismatch shifts this argument.
+    const QualType To =
+        AllMatch ? Arguments[S.getArgIndex()]->getType()->getPointeeType()
+                 : QualType();
+    return !To.isNull() &&
+           (Expected->getPointeeType()->isCharType() ||
+            (To->isIntegerType() &&
+             Context.getTypeSize(To) ==
+                 Context.getTypeSize(Expected->getPointeeType())));
+  };
+  if (!parsePrintfFormat(Literal->getString(), Context, IsSafe))
+    return FormatMatch::InvalidPointer;
+  return AllMatch ? FormatMatch::Matches : FormatMatch::InvalidNumber;
+}
+
 /// Implements mayUsePercentN().
 struct PercentNFinder final : Visitor {
   explicit PercentNFinder(ASTContext &Context) : Context(Context) {
@@ -157,6 +215,17 @@ struct PercentNFinder final : Visitor {
 
 bool mayUsePercentN(const ASTContext &Context) {
   return perUnit<PercentNFinder>(Context).IsFound;
+}
+
+FormatMatch checkFormatArguments(const CallExpr &Call) {
+  const FunctionDecl &F = *Call.getDirectCallee();
+  const unsigned Named = F.getNumParams();
+  if (!has(F, Trait::FormatsLikePrintf) || !F.isVariadic() || !Named ||
+      Call.getNumArgs() < Named)
+    return FormatMatch::Matches;
+  return checkFormat(Call.getArg(Named - 1),
+                     {Call.getArgs() + Named, Call.getNumArgs() - Named},
+                     F.getASTContext());
 }
 
 bool outputMayWrite(const CallExpr &Call) {

@@ -61,6 +61,19 @@ bool mayUsePercentN(const clang::ASTContext &Context);
 /// character has no multibyte encoding.
 bool printfMayWriteOrFail(const clang::CallExpr &Call);
 
+/// How well the variadic arguments of a call match its format, from best to worst.
+enum class FormatMatch {
+  Matches,
+  InvalidNumber, ///< A number may be read from where none was passed.
+  InvalidPointer ///< A conversion may dereference something that is not its pointer.
+};
+
+/// Compares the arguments of \p Call, a direct call of a library function, with
+/// its printf() format. Integers that are passed in the same way are
+/// interchangeable. A format that is not understood gives the worst result, and
+/// a function without a format gives the best.
+FormatMatch checkFormatArguments(const clang::CallExpr &Call);
+
 /// Returns the number of bytes that scanf() writes through each argument after
 /// \p Format, or 0 where that is not a known constant (as for `%s`).
 ///

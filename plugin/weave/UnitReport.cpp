@@ -7,8 +7,10 @@
 #include "product/Access.h"
 #include "support/DataModel.h"
 #include "support/Library.h"
+#include "support/PerUnit.h"
 #include "support/TripCountEstimate.h"
 #include "weave/discharge/AutomatonQueries.h"
+#include "weave/discharge/UncheckedCalls.h"
 #include "weave/discharge/UntrackedPointers.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "weave/ghost/Blocks.h"
@@ -74,12 +76,13 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   ASTContext &Context = Unit.Context;
   // Adds a soundness caveat to each automaton that satisfies Concerns.
   // ComputeReason returns the text of the caveat, or an empty string if there
-  // is none, and is called at most once. IsUnseen is true if the caveat also
-  // applies to the checks that are built into the verification engines.
+  // is none, and is called at most once. Add determines to which engines the
+  // caveat applies.
   const auto AddCaveat =
       [&](llvm::function_ref<bool(const Automaton &)> Concerns,
           llvm::function_ref<std::string()> ComputeReason,
-          bool IsUnseen = false) {
+          void (ReportBuilder::*Add)(unsigned, StringRef) =
+              &ReportBuilder::addCaveat) {
         std::optional<std::string> Reason;
         for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
           if (!Concerns(*Unit.Automata[I]))
@@ -87,8 +90,7 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
           if (!Reason)
             Reason = ComputeReason();
           if (!Reason->empty())
-            IsUnseen ? Unit.Report.addSharedCaveat(I, *Reason)
-                     : Unit.Report.addCaveat(I, *Reason);
+            (Unit.Report.*Add)(I, *Reason);
         }
       };
   AddCaveat(
@@ -102,12 +104,23 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
         return Unit.Opts.Prof != Profile::Native &&
                usesBuildingBlock(A, "WITHIN");
       },
-      [&] { return findUnobservedLifetimeEnd(Context); }, /*IsUnseen=*/true);
+      [&] { return findUnobservedLifetimeEnd(Context); },
+      &ReportBuilder::addSharedCaveat);
   AddCaveat([&](const Automaton &A) { return missesAtomics(A, Context); },
             [] { return "accesses by atomic builtins are not checked"; });
   AddCaveat([&](const Automaton &A) { return missesComplex(A, Context); },
             [] { return "operations on complex integers are not checked"; },
-            /*IsUnseen=*/true);
+            &ReportBuilder::addSharedCaveat);
+  const auto Calls = [&]() -> auto & {
+    return perUnit<UncheckedCalls>(Context);
+  };
+  AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "INBOUNDS"); },
+            [&] { return Calls().findInvalidAccess(); },
+            &ReportBuilder::addSharedCaveat);
+  AddCaveat(usesAssigned, [&] { return Calls().findMissingValue(); });
+  AddCaveat([](const Automaton &A) { return !A.Shadows.empty(); },
+            [&] { return Calls().findBlockingCall(); },
+            &ReportBuilder::addUniversalCaveat);
   AddCaveat([](const Automaton &) { return true; },
             [&] { return findAddressBitsCaveat(CFAs); });
 }

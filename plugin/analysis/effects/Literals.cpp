@@ -29,15 +29,30 @@ public:
   /// holds the pointer arguments through which a library function writes.
   std::vector<const Expr *> Written, WrittenAt;
 
+  /// Calls that return a string of the library, which must not be modified.
+  std::vector<const Expr *> LibraryStrings;
+  /// A pointer to const may be read back from memory as a pointer to non-const.
+  bool PunsConst = false;
+
+  bool VisitMemberExpr(MemberExpr *E) override {
+    if (const auto *Field = dyn_cast<FieldDecl>(E->getMemberDecl());
+        Field && Field->getParent()->isUnion())
+      Opened.push_back(E);
+    return true;
+  }
   bool VisitCastExpr(CastExpr *C) override {
     const Expr *Sub = C->getSubExpr()->IgnoreParenImpCasts();
     const QualType To = C->getType(), From = C->getSubExpr()->getType();
+    if (C->getCastKind() == CK_PointerToIntegral)
+      Opened.push_back(C->getSubExpr());
     if (!To->isPointerType())
       return true;
+    PunsConst |= C->getCastKind() == CK_BitCast && From->isPointerType() &&
+                 pointsToConst(From->getPointeeType());
     const bool IsOpen = !To->getPointeeType().isConstQualified();
     // `const char *p = "x"` has two conversions; the outer one is visited
     // first.
-    if (isa<StringLiteral>(Sub) && Seen.insert(Sub).second)
+    if (isa<StringLiteral, PredefinedExpr>(Sub) && Seen.insert(Sub).second)
       (IsOpen ? Literals : Constant).push_back(Sub);
     else if (IsOpen && From->isPointerType() &&
              From->getPointeeType().isConstant(Context))
@@ -57,18 +72,43 @@ public:
   }
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();
-    for (unsigned I = 0;
-         F && !F->hasBody() && I < F->getNumParams() && I < Call->getNumArgs();
-         ++I)
-      if (const QualType T = F->getParamDecl(I)->getType();
-          T->isPointerType() && !T->getPointeeType().isConstQualified() &&
-          (has(*F, Trait::WritesBytes) || has(*F, Trait::WritesString) ||
-           has(*F, Trait::AppendsString) || has(*F, Trait::SplitsString)))
-        WrittenAt.push_back(Call->getArg(I));
+    const bool IsLibrary = F && !hasOwnBody(*F);
+    const unsigned Named = F ? F->getNumParams() : 0;
+    if (IsLibrary && has(*F, Trait::ReturnsString))
+      LibraryStrings.push_back(Call);
+    // strchr(), strtol() and others hand a const argument back without `const`.
+    if (IsLibrary && Call->getType()->isPointerType())
+      Opened.push_back(Call);
+    for (unsigned I = 0; I < Call->getNumArgs(); ++I) {
+      const Expr *Argument = Call->getArg(I);
+      if (!Argument->getType()->isPointerType())
+        continue;
+      if (!IsLibrary ? I >= Named : I == 0 && has(*F, Trait::StoresEndPointer))
+        Opened.push_back(Argument);
+      if (!IsLibrary || !mayWriteThrough(*Call, *F, I))
+        continue;
+      Opened.push_back(Argument);
+      WrittenAt.push_back(Argument);
+    }
     return true;
   }
 
 private:
+  bool pointsToConst(QualType T) const {
+    return T->isPointerType() && T->getPointeeType().isConstant(Context);
+  }
+  bool mayWriteThrough(const CallExpr &Call, const FunctionDecl &F,
+                       unsigned I) const {
+    if (I >= F.getNumParams())
+      return has(F, Trait::Scans);
+    return !pointsToConst(Call.getArg(I)->getType()) &&
+           llvm::any_of(
+               std::initializer_list<Trait>{
+                   Trait::WritesBytes, Trait::WritesString, Trait::SplitsString,
+                   Trait::CopiesPrefix, Trait::ReadsLine},
+               [&](Trait T) { return I == 0 && has(F, T); });
+  }
+
   const ASTContext &Context;
   llvm::DenseSet<const Expr *> Seen;
 };
@@ -83,20 +123,27 @@ const Expr *findWrittenLiteral(UnitCFAs &Unit) {
   for (Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
     if (const auto *V = dyn_cast<VarDecl>(D); V && !isModelCode(*V))
       Own.TraverseDecl(D);
-  if (Own.Literals.empty() && (Own.Opened.empty() || Own.Constant.empty()))
+  if (Own.Literals.empty() && Own.LibraryStrings.empty() &&
+      ((Own.Opened.empty() && !Own.PunsConst) || Own.Constant.empty()))
     return nullptr;
   PointsTo Pointers(Unit);
   if (!Pointers.Problem.empty())
-    return nullptr;
+    return !Own.Written.empty()     ? Own.Written[0]
+           : !Own.WrittenAt.empty() ? Own.WrittenAt[0]
+                                    : nullptr;
   PointsTo::Objects Constant, Literals;
   for (const Expr *E : Own.Constant)
     Constant |= Pointers.places(E);
   for (const Expr *E : Own.Opened)
     Literals |= Pointers.targets(E);
-  Literals &= Constant;
+  Literals = Own.PunsConst ? Constant : Literals & Constant;
   for (const Expr *E : Own.Literals)
     Literals |= Pointers.places(E);
-  for (const auto *Each : {&Own, &FromModel}) {
+  for (const auto *Each : {&FromModel, &Own}) {
+    // Only the library may write its own strings.
+    if (Each == &Own)
+      for (const Expr *E : Own.LibraryStrings)
+        Literals |= Pointers.targets(E);
     for (const Expr *E : Each->Written)
       if (Pointers.places(E).intersects(Literals))
         return E;

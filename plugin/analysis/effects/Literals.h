@@ -3,8 +3,8 @@
 // Modifying a string literal is undefined although its type allows it: the
 // program crashes or changes a string that is shared. Verifiers treat a literal
 // as an ordinary array and report nothing. This analysis uses points-to sets to
-// find writes that may modify one. It finds nothing if the points-to analysis
-// does not support the program.
+// find writes that may modify one. If the points-to analysis does not support
+// the program, every write through a pointer may.
 //
 //===----------------------------------------------------------------------===//
 

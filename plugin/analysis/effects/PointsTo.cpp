@@ -3,6 +3,7 @@
 #include "analysis/effects/PointsTo.h"
 #include "Compat.h"
 #include "support/Children.h"
+#include "support/ModelCode.h"
 #include "clang/AST/ExprCXX.h"
 
 using namespace clang;
@@ -382,6 +383,10 @@ PointsTo::Node PointsTo::call(const CallExpr *Call) {
                        : Variadic);
     Result = Sets.join(Result, Results[I]);
   }
+  // The model's result would merge the arguments of all its calls.
+  if (Direct && !Arguments.empty() && !hasOwnBody(*Direct) &&
+      has(*Direct, Trait::SearchesString))
+    return Arguments[0];
   // In a whole program, a pointer can hold only functions whose address the
   // program takes.
   if (Direct ? Direct->hasBody()

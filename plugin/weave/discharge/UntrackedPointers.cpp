@@ -4,6 +4,7 @@
 #include "product/Access.h"
 #include "support/Children.h"
 #include "support/Library.h"
+#include "support/Locations.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "clang/AST/Attr.h"
@@ -351,17 +352,6 @@ SourceLocation findMissedLifetimeEnd(const FunctionDecl &F) {
     }
   });
   return Found;
-}
-
-/// Appends the file and line of \p Loc to \p Reason.
-std::string appendLocation(const char *Reason, SourceLocation Loc,
-                           const ASTContext &Context) {
-  const SourceManager &SM = Context.getSourceManager();
-  const PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Loc));
-  return At.isValid() ? llvm::formatv("{0} ({1}:{2})", Reason, At.getFilename(),
-                                      At.getLine())
-                            .str()
-                      : Reason;
 }
 
 } // namespace

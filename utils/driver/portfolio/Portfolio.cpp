@@ -174,6 +174,12 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
   Result.NoProof = T.Prepared.NoProof;
   if (A.IsUnconditional)
     Result.NoProof = "";
+  for (const reported::Automaton *Each : checkedAutomata(P)) {
+    if (Each->Unprovable.empty())
+      continue;
+    Result.NoProof = Each->Unprovable;
+    erase_if(A.Proved, [&](StringRef Name) { return Name == Each->Name; });
+  }
   if (A.K == Answer::Kind::False && A.Reason.empty())
     A.Reason = T.Prepared.NoAlarm;
   A = unlessSkipped(std::move(A), E, S);

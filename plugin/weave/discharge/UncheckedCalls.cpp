@@ -1,0 +1,123 @@
+//===- UncheckedCalls.cpp - Calls whose faults go unnoticed ---------------===//
+
+#include "weave/discharge/UncheckedCalls.h"
+#include "cfa/CFA.h"
+#include "output/ProgramFacts.h"
+#include "product/Access.h"
+#include "support/Children.h"
+#include "support/Formats.h"
+#include "support/Library.h"
+#include "support/Locations.h"
+#include "support/ModelCode.h"
+#include "clang/AST/Attr.h"
+
+using namespace clang;
+
+namespace transver {
+
+/// Adds to \p Callees the callee of each call that \p S executes as a statement
+/// or casts to void. \p Values holds the statements that yield the value of a
+/// statement expression.
+static void collectDiscardedCalls(const Stmt *S,
+                                  const llvm::DenseSet<const Stmt *> &Values,
+                                  llvm::DenseSet<const Stmt *> &Callees) {
+  const auto Discard = [&](const Stmt *Child) {
+    if (const auto *E = dyn_cast_or_null<Expr>(Child); E && !Values.count(E))
+      if (const auto *Call = dyn_cast<CallExpr>(E->IgnoreParenCasts()))
+        Callees.insert(Call->getCallee()->IgnoreParenImpCasts());
+  };
+  if (const auto *If = dyn_cast<IfStmt>(S))
+    Discard(If->getThen()), Discard(If->getElse());
+  else if (const auto *For = dyn_cast<ForStmt>(S))
+    Discard(For->getInit()), Discard(For->getInc()), Discard(For->getBody());
+  else if (const auto *While = dyn_cast<WhileStmt>(S))
+    Discard(While->getBody());
+  else if (isa<CompoundStmt, LabelStmt, SwitchCase>(S) ||
+           (isa<CastExpr>(S) && cast<Expr>(S)->getType()->isVoidType()))
+    llvm::for_each(S->children(), Discard);
+}
+
+UncheckedCalls::UncheckedCalls(ASTContext &Context) : Context(Context) {
+  for (const Decl *D : findReachableDecls(Context)) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    const auto *V = dyn_cast<VarDecl>(D);
+    const Stmt *Body = V                       ? V->getInit()
+                       : F && !isModelCode(*F) ? F->getBody()
+                                               : nullptr;
+    if (!Body)
+      continue;
+    if (F)
+      Functions.push_back(F);
+    llvm::DenseSet<const Stmt *> Values, Discarded;
+    valuesOfStatementExpressions(Body, Values);
+    forEachIn(Body, [&](const Stmt *S) {
+      collectDiscardedCalls(S, Values, Discarded);
+      if (const auto *Name = dyn_cast<DeclRefExpr>(S);
+          Name && isa<FunctionDecl>(Name->getDecl()) && !Discarded.count(S))
+        ResultIsUsed.insert(Name->getDecl()->getCanonicalDecl());
+      const auto *Call = dyn_cast<CallExpr>(S);
+      if (const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+          Callee && Callee->getIdentifier() && !hasOwnBody(*Callee))
+        LibraryCalls.push_back(Call);
+    });
+  }
+}
+
+constexpr char MismatchedFormat[] = "the arguments may not match the format";
+
+std::string UncheckedCalls::findInvalidAccess() const {
+  for (const CallExpr *Call : LibraryCalls) {
+    const FunctionDecl &F = *Call->getDirectCallee();
+    const auto IsNull = [&](const Expr *E) {
+      return E->getType()->isPointerType() &&
+             E->IgnoreParenCasts()->isNullPointerConstant(
+                 Context, Expr::NPC_NeverValueDependent);
+    };
+    const char *Reason = nullptr;
+    if (checkFormatArguments(*Call) == FormatMatch::InvalidPointer)
+      Reason = MismatchedFormat;
+    else if (has(F, Trait::NeedsSentinel) &&
+             llvm::none_of(Call->arguments(), IsNull))
+      Reason = "the arguments may not end with a null pointer";
+    else if (externalOf(F) == External::Jumps && !has(F, Trait::ReturnsTwice))
+      Reason = "whether the target of longjmp() is still active is not checked";
+    if (Reason)
+      return appendLocation(Reason, Call->getExprLoc(), Context);
+  }
+  return "";
+}
+
+static bool mayReturnWithoutValue(const FunctionDecl &F) {
+  if (F.getReturnType()->isVoidType() || F.isMain() ||
+      F.getName() == RenamedMain)
+    return false;
+  const std::unique_ptr<CFA> C = CFA::build(F, F.getASTContext());
+  return llvm::any_of(C->Edges, [](const Edge &E) {
+    const auto *Return = dyn_cast_or_null<ReturnStmt>(E.Op.Node);
+    return E.Op.K == Operation::Kind::FunctionReturn &&
+           !(Return && Return->getRetValue());
+  });
+}
+
+std::string UncheckedCalls::findMissingValue() const {
+  for (const CallExpr *Call : LibraryCalls)
+    if (checkFormatArguments(*Call) != FormatMatch::Matches)
+      return appendLocation(MismatchedFormat, Call->getExprLoc(), Context);
+  for (const FunctionDecl *F : Functions)
+    if (ResultIsUsed.count(F->getCanonicalDecl()) && mayReturnWithoutValue(*F))
+      return appendLocation("'" + F->getName() + "' may return without a value",
+                            F->getEndLoc(), Context);
+  return "";
+}
+
+std::string UncheckedCalls::findBlockingCall() const {
+  for (const CallExpr *Call : LibraryCalls)
+    if (const FunctionDecl &F = *Call->getDirectCallee();
+        has(F, Trait::EnablesSelfDeadlock))
+      return appendLocation("the program calls '" + F.getName() +
+                                "', and may then block forever",
+                            Call->getExprLoc(), Context);
+  return "";
+}
+
+} // namespace transver

@@ -1,0 +1,46 @@
+//===- UncheckedCalls.h - Calls whose faults go unnoticed -------*- C++ -*-===//
+//
+// A call can fail in ways that no assertion observes: printf() reads an argument
+// that is not there, a function returns without a value, read() waits for a pipe
+// that only the program itself could fill. These queries find such calls in the
+// reachable code of the program, so that the affected property is not proved.
+//
+// They are syntactic and over-approximate. Each returns the reason with its
+// location, or an empty string.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_WEAVE_DISCHARGE_UNCHECKEDCALLS_H
+#define TRANSVER_WEAVE_DISCHARGE_UNCHECKEDCALLS_H
+
+#include "clang/AST/Expr.h"
+#include <string>
+#include <vector>
+
+namespace transver {
+
+class UncheckedCalls {
+public:
+  explicit UncheckedCalls(clang::ASTContext &Context);
+
+  /// Finds a call that may access invalid memory through its variadic
+  /// arguments, or jump into a function that has returned.
+  std::string findInvalidAccess() const;
+  /// Finds a call that may read a missing argument, or whose missing result may
+  /// be used.
+  std::string findMissingValue() const;
+  /// Finds a call that may block forever, whatever the environment does.
+  std::string findBlockingCall() const;
+
+private:
+  clang::ASTContext &Context;
+  std::vector<const clang::FunctionDecl *> Functions;
+  /// The direct calls of functions that the program does not define.
+  std::vector<const clang::CallExpr *> LibraryCalls;
+  /// The canonical declarations of the functions whose result may be used.
+  llvm::DenseSet<const clang::Decl *> ResultIsUsed;
+};
+
+} // namespace transver
+
+#endif
