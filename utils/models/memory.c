@@ -40,6 +40,8 @@ void __world_hands(const void *block) { (void)block; }
 void __world_keeps(const void *block) { (void)block; }
 
 void __world_reads_text(const char *s) { (void)s; }
+void __world_invalid_argument(void) {}
+void __world_overlap(void) {}
 
 /* Implementations for functions that the user declares to free or resize. Automata have already
  * matched the call of the user's function. */

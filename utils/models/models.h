@@ -175,6 +175,14 @@ static __inline__ void __world_reads(const void *from, size_t size) {
 void __world_reads_text(const char *s);
 #define READS_STRING(s) ((void)*(s), __world_reads_text(s))
 
+/* Preconditions of the C standard that no single memory access violates. The property valid-deref
+ * forbids the calls of these two functions. Execution continues after them. */
+void __world_invalid_argument(void), __world_overlap(void);
+#define PRECONDITION(condition) ((condition) ? (void)0 : __world_invalid_argument())
+/* Requires that the byte ranges [A, A_END) and [B, B_END) do not overlap. */
+#define REQUIRE_DISJOINT(a, a_end, b, b_end) \
+  ((size_t)(a_end) <= (size_t)(b) || (size_t)(b_end) <= (size_t)(a) ? (void)0 : __world_overlap())
+
 /* Allocates SIZE bytes that the program may free but that do not count as leaked. */
 void *__world_block(size_t size);
 /* Allocates SIZE zero bytes that must not be passed to free(); __world_release() deallocates them. */

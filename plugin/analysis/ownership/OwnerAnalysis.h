@@ -147,6 +147,7 @@ private:
   void call(const clang::CallExpr &Call, State &S);
   void enter(const clang::CallExpr &Call, const clang::FunctionDecl &Body,
              State &S);
+  SourceSet sourcesWithSameSize(const clang::CallExpr &Call) const;
   void release(const clang::Expr *Pointer, Source To, State &S);
   void assign(const clang::VarDecl *To, const clang::Expr *Value, State &S);
   OwnerValue valueOf(const clang::Expr *Value, const clang::VarDecl *To,

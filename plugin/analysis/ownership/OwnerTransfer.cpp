@@ -178,6 +178,36 @@ void OwnerAnalysis::release(const Expr *Pointer, Source To, State &S) {
     S[V] = OwnerValue::other();
 }
 
+/// Returns the calls of getline() whose nonzero result for the size is still in
+/// the size variable of \p Call, another call of getline().
+SourceSet OwnerAnalysis::sourcesWithSameSize(const CallExpr &Call) const {
+  const VarDecl *Buffer = addressedVariable(Call.getArg(0)),
+                *Size = addressedVariable(Call.getArg(1));
+  const auto &Scopes = Current.Uses.ScopeOf;
+  if (!Scopes.count(Size) || Scopes.lookup(Size) != Scopes.lookup(Buffer))
+    return 0;
+  SourceSet Calls = 0;
+  int OtherUses = 0;
+  const SourceManager &SM = Size->getASTContext().getSourceManager();
+  forEachIn(Current.F->getBody(), [&](const Stmt *S) {
+    // A jump to an earlier label would initialize the size again.
+    OtherUses +=
+        isa<LabelStmt>(S) &&
+        SM.isBeforeInTranslationUnit(S->getBeginLoc(), Size->getLocation());
+    OtherUses += isa<DeclRefExpr>(S) && namedVariable(cast<Expr>(S)) == Size;
+    if (const auto *Load = dyn_cast<ImplicitCastExpr>(S))
+      OtherUses -= namedVariable(Load->getSubExpr()) == Size;
+    if (const auto *Other = dyn_cast<CallExpr>(S);
+        Other && isGetlineCall(Other) &&
+        addressedVariable(Other->getArg(0)) == Buffer &&
+        addressedVariable(Other->getArg(1)) == Size) {
+      --OtherUses;
+      Calls |= setOf(Other);
+    }
+  });
+  return OtherUses ? 0 : Calls;
+}
+
 void OwnerAnalysis::call(const CallExpr &Call, State &S) {
   // The program may exit during the call. An allocation whose owner is out of
   // scope is then leaked.
@@ -210,6 +240,8 @@ void OwnerAnalysis::call(const CallExpr &Call, State &S) {
       Found.MayFreeInvalid = true;
       return leak(setOf(&Call));
     }
+    // getline() drops the old buffer if it is told that its size is 0.
+    leak(S[V].From & ~sourcesWithSameSize(Call));
     S[V].IsBlock = true;
     S[V].From |= setOf(&Call);
     return;

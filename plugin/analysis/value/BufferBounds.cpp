@@ -246,7 +246,7 @@ void BufferBounds::print(raw_ostream &OS) const {
 }
 
 void BufferBounds::record(KnownValues &Known) const {
-  llvm::DenseMap<const Expr *, bool> InBounds, Strings, Initialized;
+  llvm::DenseMap<const Expr *, bool> InBounds, Strings, Initialized, Disjoint;
   // Whether Pointer is an array that is initialized up to its terminator.
   const auto IsInitializedAt = [&](const Expr *Pointer, const Edge &E) {
     const auto Facts =
@@ -275,6 +275,14 @@ void BufferBounds::record(KnownValues &Known) const {
               Known.ArgumentExtents.try_emplace(Key, Extents);
           At->second = At->second.join(Extents);
         }
+      if (const auto *Call = cast<CallExpr>(E.Op.Node);
+          isCallOf(Call, Trait::CopiesPrefix) && Call->getNumArgs() > 1)
+        Record(
+            Disjoint, Call,
+            !Call->getArg(0)->HasSideEffects(Vars->Context) &&
+                !Call->getArg(1)->HasSideEffects(Vars->Context) &&
+                N.pointerInfo(Call->getArg(0))
+                    .Base.isDisjointFrom(N.pointerInfo(Call->getArg(1)).Base));
       continue;
     }
     const auto *LValue =
@@ -299,6 +307,9 @@ void BufferBounds::record(KnownValues &Known) const {
   for (const auto &[E, Is] : Initialized)
     if (Is)
       Known.Initialized.insert(E);
+  for (const auto &[E, Is] : Disjoint)
+    if (Is)
+      Known.DisjointArguments.insert(E);
   for (const auto &[E, Is] : Strings)
     if (Is)
       Known.StringArguments.insert(E);

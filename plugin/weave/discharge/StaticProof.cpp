@@ -3,6 +3,7 @@
 #include "weave/discharge/StaticProof.h"
 #include "Compat.h"
 #include "analysis/value/BufferBounds.h"
+#include "product/Access.h"
 #include "support/Children.h"
 #include "support/Convert.h"
 #include "support/Library.h"
@@ -414,6 +415,22 @@ private:
                : 0;
   }
 
+  /// Returns true if \p A and \p B capture pointers into different objects.
+  bool areDisjoint(const CExpr &A, const CExpr &B) const {
+    if (A.K != CExpr::Kind::Capture || B.K != CExpr::Kind::Capture ||
+        !Bound[A.Number].E || !Bound[B.Number].E)
+      return false;
+    const Expr *First = Bound[A.Number].E, *Second = Bound[B.Number].E;
+    if (const Expr *X = objectAt(First), *Y = objectAt(Second);
+        X && Y && isInDeclaredObject(X) && isInDeclaredObject(Y) &&
+        variableOf(X) != variableOf(Y))
+      return true;
+    const auto *Call = dyn_cast_or_null<CallExpr>(Bound[0].E);
+    return Known && Known->DisjointArguments.count(Call) &&
+           Call->getArg(0)->IgnoreParenCasts() == First->IgnoreParenCasts() &&
+           Call->getArg(1)->IgnoreParenCasts() == Second->IgnoreParenCasts();
+  }
+
   std::optional<Values> evaluateBuildingBlock(const CExpr &E) {
     StringRef Block = E.Operands[0]->Text;
     const Values NonZero = {
@@ -445,6 +462,8 @@ private:
       }
       return Holds ? std::optional<Values>(truth(false, true)) : std::nullopt;
     }
+    if (Block == "DISJOINT")
+      return truth(!areDisjoint(*E.Operands[1], *E.Operands[2]), true);
     if (E.Operands.size() != 2 || E.Operands[1]->K != CExpr::Kind::Capture)
       return std::nullopt;
     unsigned N = E.Operands[1]->Number;

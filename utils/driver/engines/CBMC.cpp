@@ -316,10 +316,7 @@ std::vector<std::string> baseCommand(StringRef Program, const Task &T) {
   std::vector<std::string> Common = {
       Program.str(), "--no-standard-checks", "--unwinding-assertions",
       Slices,        "--object-bits",        "11"};
-  if (T.Options.MallocMayFail)
-    Common.insert(Common.end(), {"--malloc-may-fail", "--malloc-fail-null"});
-  else
-    Common.push_back("--no-malloc-may-fail");
+  append_range(Common, allocationFlags(T));
   if (T.Is32)
     Common.push_back("--32");
   // Without the following flag, CBMC treats `while (1);` like a failed
@@ -499,6 +496,17 @@ private:
 };
 
 } // namespace
+
+std::vector<std::string> allocationFlags(const Task &T) {
+  if (T.Options.MallocMayFail)
+    return {"--malloc-may-fail", "--malloc-fail-null"};
+  // In SV-COMP every allocation succeeds. With 32 bits, CBMC's largest object
+  // is far smaller than a machine's.
+  if (T.Facts.IsVerificationTask || T.Is32)
+    return {"--no-malloc-may-fail"};
+  // An allocation that exceeds the address space fails on every machine.
+  return {"--no-malloc-may-fail", "--malloc-fail-null"};
+}
 
 Error addCBMCOptions(const Preparation &In, const Task &T,
                      std::vector<std::string> &Options) {

@@ -18,6 +18,9 @@ const Engine &cbmcEngine();
 llvm::Error addCBMCOptions(const Preparation &In, const Task &T,
                            std::vector<std::string> &Options);
 
+/// Returns CBMC's options that determine which allocations fail.
+std::vector<std::string> allocationFlags(const Task &T);
+
 } // namespace transver
 
 #endif

@@ -1,6 +1,7 @@
 //===- SketchOracle.cpp - Sampling states and checking guesses ------------===//
 
 #include "driver/inference/SketchOracle.h"
+#include "driver/engines/CBMC.h"
 #include "driver/engines/Native.h"
 #include "shared/Profile.h"
 #include "llvm/ADT/StringExtras.h"
@@ -18,10 +19,7 @@ std::vector<std::string> boundedCommand(StringRef CBMC, const Task &T,
       "11", "--unwinding-assertions", "--unwind", utostr(UnwindBound),
       // Otherwise CBMC treats an empty loop as the end of the execution.
       "--no-self-loops-to-assumptions"};
-  if (T.Options.MallocMayFail)
-    Command.insert(Command.end(), {"--malloc-may-fail", "--malloc-fail-null"});
-  else
-    Command.push_back("--no-malloc-may-fail");
+  append_range(Command, allocationFlags(T));
   if (T.Is32)
     Command.push_back("--32");
   return Command;

@@ -6,6 +6,9 @@
 #include <string.h>
 #include <strings.h>
 
+void __world_invalid_argument(void) { __shape_require(0); }
+void __world_overlap(void) { __shape_require(0); }
+
 size_t strlen(const char *text) { return __shape_length(text); }
 size_t strnlen(const char *text, size_t max) { return __shape_length_up_to(text, max); }
 

@@ -10,8 +10,8 @@ enum { _ISupper = 1, _ISlower, _ISalpha, _ISdigit, _ISxdigit, _ISspace, _ISprint
 #endif
 /* Like glibc, these return the bit of the class for true. The locale argument is ignored. */
 #define CLASS(name, bit, ...)                                                  \
-  int name(int c) { return (__VA_ARGS__) ? bit : 0; }                          \
-  int name##_l(int c, locale_t l) { return (__VA_ARGS__) ? bit : 0; }
+  int name(int c) { return PRECONDITION(c >= -128 && c <= 255), (__VA_ARGS__) ? bit : 0; } \
+  int name##_l(int c, locale_t l) { return PRECONDITION(c >= -128 && c <= 255), (__VA_ARGS__) ? bit : 0; }
 
 CLASS(isupper, _ISupper, is(c, 'A', 'Z'))
 CLASS(islower, _ISlower, is(c, 'a', 'z'))

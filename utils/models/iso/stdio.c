@@ -386,13 +386,17 @@ char *__fgets_chk(char *to, size_t capacity, int size, FILE *f) { return read_li
 static ssize_t get_line(char **line, size_t *size, int last, FILE *f) {
   struct stream *s = (struct stream *)f;
   const long available = remaining(s) + s->pushback_count;
-  if (available == 0)
+  /* Like glibc, ignore a buffer of size 0, and allocate one even at the end of the file. */
+  char *to = *line && *size ? *line : 0;
+  if (available == 0) {
+    if (!to)
+      *line = malloc(*size = 1);
     return end(s);
+  }
   const long pushback_count = s->pushback_count;
   IF_NATIVE(__transver_goes(KEY(s), __transver_at(KEY(s)) - pushback_count))
   const long guess = __world_within(1, available), longest = LINE(0, KEY(s), available, guess, last);
   const size_t needed = (size_t)(longest < guess ? guess : longest) + 1;
-  char *to = *line;
   if (!to || *size < needed) {
     to = realloc(to, needed);
     if (!to)

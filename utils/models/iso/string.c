@@ -12,6 +12,7 @@ void *memcpy(void *to, const void *from, size_t size) {
   return to;
 }
 void *mempcpy(void *to, const void *from, size_t size) {
+  REQUIRE_DISJOINT(to, (char *)to + size, from, (const char *)from + size);
   for (size_t i = 0; i < size; i++)
     ((char *)to)[i] = ((const char *)from)[i];
   return (char *)to + size;
@@ -96,9 +97,12 @@ static const char *__world_find(const char *s, char c) {
 }
 /* Copies a string and returns the address of the copied terminator. */
 static char *copy_text(char *to, const char *from) {
+  const char *const to_start = to, *const from_start = from;
   for (;;) {
-    EIGHT_TIMES(if (!(*to = *from)) return to; to++; from++;)
+    EIGHT_TIMES(if (!(*to = *from)) break; to++; from++;)
   }
+  REQUIRE_DISJOINT(to_start, to + 1, from_start, from + 1);
+  return to;
 }
 
 size_t strlen(const char *s) { return length(s); }
@@ -127,6 +131,7 @@ static char *copy_some(char *to, const char *from, size_t size) {
   size_t i = 0;
   for (; i < size && from[i]; i++)
     to[i] = from[i];
+  REQUIRE_DISJOINT(to, to + size, from, from + i + (i < size));
   char *end = to + i;
   for (; i < size; i++)
     to[i] = 0;
@@ -147,8 +152,11 @@ char *strcat(char *to, const char *from) {
 }
 static char *append_some(char *to, const char *from, size_t max) {
   char *end = to + length(to);
+  const char *const from_start = from;
   for (; max > 0 && *from; max--)
     *end++ = *from++;
+  if (from != from_start)
+    REQUIRE_DISJOINT(to, end + 1, from_start, from);
   *end = 0;
   return to;
 }
@@ -224,8 +232,6 @@ void *memmem(const void *s, size_t size, const void *word, size_t length) {
 static char *next_word(char *s, const char *set, char **rest) {
   if (!s)
     s = *rest;
-  if (!s)
-    return 0;
   s += span(s, set, 1);
   if (!*s) {
     *rest = s;

@@ -295,11 +295,16 @@ static void reads_argument(const char *word) {
   if (word)
     READS_STRING(word);
 }
-int execv(const char *path, char *const argv[]) { return READS_STRING(path), replaced(); }
-int execvp(const char *path, char *const argv[]) { return READS_STRING(path), replaced(); }
-int execve(const char *path, char *const argv[], char *const variables[]) { return READS_STRING(path), replaced(); }
-int execvpe(const char *path, char *const argv[], char *const variables[]) { return READS_STRING(path), replaced(); }
-int fexecve(int file, char *const argv[], char *const variables[]) { return replaced(); }
+/* Reads an array of strings up to its null pointer. */
+static void reads_strings(char *const *strings) {
+  for (; strings && *strings; strings++)
+    READS_STRING(*strings);
+}
+int execv(const char *path, char *const argv[]) { return READS_STRING(path), reads_strings(argv), replaced(); }
+int execvp(const char *path, char *const argv[]) { return READS_STRING(path), reads_strings(argv), replaced(); }
+int execve(const char *path, char *const argv[], char *const variables[]) { return READS_STRING(path), reads_strings(argv), reads_strings(variables), replaced(); }
+int execvpe(const char *path, char *const argv[], char *const variables[]) { return READS_STRING(path), reads_strings(argv), reads_strings(variables), replaced(); }
+int fexecve(int file, char *const argv[], char *const variables[]) { return reads_strings(argv), reads_strings(variables), replaced(); }
 int execl(const char *path, const char *word, ...) { return READS_STRING(path), reads_argument(word), replaced(); }
 int execlp(const char *path, const char *word, ...) { return READS_STRING(path), reads_argument(word), replaced(); }
 int execle(const char *path, const char *word, ...) { return READS_STRING(path), reads_argument(word), replaced(); }

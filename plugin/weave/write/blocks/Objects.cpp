@@ -200,6 +200,14 @@ Code expandBASE(Firing &F, const CExpr &Call) {
 Code expandROOM(Firing &F, const CExpr &Call) {
   return expandObjectQuery(F, Call, capacityAt);
 }
+Code expandDISJOINT(Firing &F, const CExpr &Call) {
+  const auto Number = [&](unsigned I) {
+    return asNumber(F, c::parens(F.expression(*Call.Operands[I])));
+  };
+  // Equal pointers are allowed, because compilers copy structs with memcpy().
+  return c::parens(c::quote("!($0 - $1) || ($0 - $1 >= $2 && $1 - $0 >= $2)",
+                            Number(1), Number(2), Number(3)));
+}
 Code expandINBOUNDS(Firing &F, const CExpr &Call) {
   return expandObjectQuery(F, Call, isInBounds, /*IsTruth=*/true);
 }
