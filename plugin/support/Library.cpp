@@ -205,4 +205,19 @@ bool hasSignificantAsmLabel(const Decl &D) {
            compat::endsWith(Label->getLabel(), "64"));
 }
 
+bool hasUnknownMemoryEffects(const FunctionDecl &F) {
+  // The engines implement threads and signals themselves.
+  return !F.hasBody() && F.getIdentifier() && !F.getBuiltinID() &&
+         externalOf(F) == External::Stateful &&
+         F.getASTContext().getSourceManager().isInSystemHeader(
+             F.getFirstDecl()->getLocation()) &&
+         !has(F, Trait::NoCapture) && !has(F, Trait::StartsAsyncCode) &&
+         !has(F, Trait::OrdersThreads) &&
+         !compat::startsWith(F.getName(), "pthread_") &&
+         !compat::startsWith(F.getName(), "__") &&
+         llvm::any_of(F.parameters(), [](const ParmVarDecl *P) {
+           return P->getType()->isObjectPointerType();
+         });
+}
+
 } // namespace transver

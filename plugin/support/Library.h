@@ -73,6 +73,11 @@ bool isVerifierIntrinsic(const clang::FunctionDecl &F);
 /// because preprocessed input may lack the line markers of system headers.
 bool hasSignificantAsmLabel(const clang::Decl &D);
 
+/// Returns true if \p F is a system function without a model that may access or
+/// allocate memory through a pointer parameter in a way that the table does not
+/// describe.
+bool hasUnknownMemoryEffects(const clang::FunctionDecl &F);
+
 /// Returns the functions that end the program, normally or abnormally.
 llvm::ArrayRef<std::string> programEnds();
 inline bool isProgramEnd(llvm::StringRef Name) {

@@ -260,6 +260,7 @@ void OwnerAnalysis::call(const CallExpr &Call, State &S) {
   Found.IsUnknown |= F && !isOpaque(*F) && !F->getBuiltinID() &&
                      !isNamed(Name) &&
                      !compat::startsWith(Name, "__VERIFIER_nondet");
+  Found.IsUnknown |= F && hasUnknownMemoryEffects(*F);
   publish(S, !F);
   // The callee may free its arguments.
   if (!F || (!isProgramEnd(Name) && mayRelease(*F)))

@@ -306,6 +306,7 @@ private:
       if (has(F, T))
         return true;
     return Does == External::Allocates || Does == External::Resizes ||
+           hasUnknownMemoryEffects(F) ||
            (Does == External::Stateful && F.getReturnType()->isPointerType() &&
             !has(F, Trait::NoCapture) && !has(F, Trait::IsDeterministic));
   }

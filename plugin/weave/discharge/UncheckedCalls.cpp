@@ -81,6 +81,9 @@ std::string UncheckedCalls::findInvalidAccess() const {
       Reason = "the arguments may not end with a null pointer";
     else if (externalOf(F) == External::Jumps && !has(F, Trait::ReturnsTwice))
       Reason = "whether the target of longjmp() is still active is not checked";
+    else if (hasUnknownMemoryEffects(F))
+      Reason =
+          "the accesses of a library function without a model are not checked";
     if (Reason)
       return appendLocation(Reason, Call->getExprLoc(), Context);
   }
