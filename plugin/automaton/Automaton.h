@@ -276,6 +276,8 @@ struct Automaton {
   /// property that is checked only on request.
   unsigned Rank = 0;
   std::string Finds;
+  /// `DEFAULT ... PROGRAM`: not a default when single functions are checked.
+  bool IsOnlyForPrograms = false;
   /// `NATIVE "cbmc --signed-overflow-check"`: engines with a built-in check for
   /// this property, each with the options that enable it.
   std::vector<std::string> Native;

@@ -224,6 +224,9 @@ static bool parseDefault(AutomatonReader &In) {
   In.Current->Rank = Rank;
   In.Current->Finds = unescape(withoutQuotes(In.token().Text));
   In.advance();
+  In.Current->IsOnlyForPrograms = In.isWord("PROGRAM");
+  if (In.Current->IsOnlyForPrograms)
+    In.advance();
   In.skipPunct(";");
   return true;
 }

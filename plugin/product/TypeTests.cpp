@@ -101,6 +101,10 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
   case Kind::Integer:
     return Type->isIntegralOrEnumerationType();
   case Kind::Floating:
+    // A conversion is classified by the type that it converts from.
+    if (Conversion C;
+        Bound[Test.Capture].IsConversion && getConversion(Captured, Context, C))
+      Type = C.From;
     return Type->isRealFloatingType();
   case Kind::Pointer:
     return Type->isAnyPointerType();

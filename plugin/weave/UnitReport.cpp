@@ -1,12 +1,14 @@
 //===- UnitReport.cpp - Unit-wide entries of the report -------------------===//
 
 #include "weave/UnitReport.h"
+#include "analysis/effects/PointerAlignment.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "analysis/value/SimpleTermination.h"
 #include "output/Report.h"
 #include "product/Access.h"
 #include "support/DataModel.h"
 #include "support/Library.h"
+#include "support/Locations.h"
 #include "support/PerUnit.h"
 #include "support/TripCountEstimate.h"
 #include "weave/discharge/AutomatonQueries.h"
@@ -111,6 +113,15 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   AddCaveat([&](const Automaton &A) { return missesComplex(A, Context); },
             [] { return "operations on complex integers are not checked"; },
             &ReportBuilder::addSharedCaveat);
+  // Verifiers align every object more strictly than a compiler must.
+  AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "ALIGNED"); },
+            [&] {
+              const Expr *E = findMisalignedPointer(Context);
+              return E ? appendLocation(
+                             "the alignment of this pointer is not known",
+                             E->getExprLoc(), Context)
+                       : "";
+            });
   const auto Calls = [&]() -> auto & {
     return perUnit<UncheckedCalls>(Context);
   };

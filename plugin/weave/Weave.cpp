@@ -3,9 +3,11 @@
 #include "weave/Weave.h"
 #include "Compat.h"
 #include "analysis/effects/Literals.h"
+#include "analysis/effects/PointerAlignment.h"
 #include "analysis/ownership/Ownership.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "analysis/value/SimpleTermination.h"
+#include "analysis/value/StackUsage.h"
 #include "automaton/Monitors.h"
 #include "output/Report.h"
 #include "product/Access.h"
@@ -203,8 +205,15 @@ void disableProvedAutomata(UnitCFAs &CFAs, const Options &Opts,
       Owned = analyzeOwnership(Context, Known, Opts.AllocationsFail);
     return (*Owned).*Which;
   };
+  const auto IsProvedBy = [&](StringRef Native) {
+    if (Native == "static stack")
+      return estimateStack(CFAs, &Known).value_or(UINT64_MAX) <=
+             usableStack(uint64_t(Opts.StackKiB) << 10);
+    return Native == "static alignment" && !findMisalignedPointer(Context);
+  };
   for (WovenAutomaton &W : Woven)
-    if ((onlyChecksLeaks(*W.A) &&
+    if ((CFAs.isWholeProgram() && llvm::any_of(W.A->Native, IsProvedBy)) ||
+        (onlyChecksLeaks(*W.A) &&
          (Opts.CannotLeak ||
           (HasWholeProgramFacts && (neverAddsBlocks(*W.A, Context, Known) ||
                                     Owns(&Ownership::HasNoLeak))))) ||

@@ -1,6 +1,7 @@
 //===- RecordValues.cpp - Recording of operand values ---------------------===//
 
 #include "analysis/value/RecordValues.h"
+#include "support/Children.h"
 
 using namespace clang;
 using llvm::APInt;
@@ -57,6 +58,12 @@ static void recordValue(const Expr *E, const Edge &Where,
 void recordOperands(const Edge &E, const IntervalTransfer &Values,
                     const ValueState &S, const BufferBounds *Buffers,
                     bool InModel, KnownValues &Known) {
+  if (E.Op.K == Operation::Kind::Declare)
+    if (const auto *Array = dyn_cast<VariableArrayType>(E.Op.Var->getType());
+        Array && Array->getSizeExpr() &&
+        !Array->getElementType()->isVariablyModifiedType() &&
+        namedVariable(Array->getSizeExpr()->IgnoreImpCasts()))
+      recordValue(Array->getSizeExpr(), E, Values, S, Buffers, InModel, Known);
   if (E.Op.K == Operation::Kind::Return || !E.Op.Node)
     return;
   if (const auto *Operation = dyn_cast<Expr>(E.Op.Node))

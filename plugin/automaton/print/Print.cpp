@@ -380,7 +380,8 @@ void printAutomaton(raw_ostream &OS, const Automaton &A) {
   if (!A.Property.empty())
     OS << "PROPERTY " << quoted(A.Property) << '\n';
   if (A.Rank)
-    OS << "DEFAULT " << A.Rank << ' ' << quoted(A.Finds) << '\n';
+    OS << "DEFAULT " << A.Rank << ' ' << quoted(A.Finds)
+       << (A.IsOnlyForPrograms ? " PROGRAM\n" : "\n");
   for (const std::string &Native : A.Native)
     OS << "NATIVE " << quoted(Native) << '\n';
   if (!A.Program.empty())

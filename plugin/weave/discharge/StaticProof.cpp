@@ -2,6 +2,7 @@
 
 #include "weave/discharge/StaticProof.h"
 #include "Compat.h"
+#include "analysis/effects/PointerAlignment.h"
 #include "analysis/value/BufferBounds.h"
 #include "product/Access.h"
 #include "support/Children.h"
@@ -506,6 +507,9 @@ private:
         return std::nullopt;
       return truth(false, true);
     }
+    if (Block == "ALIGNED" && Bound[N].E)
+      return truth(getPointeeAlignment(Bound[N].E->getType(), Context) > 1,
+                   true);
     if (Block == "LENGTH") {
       std::optional<APInt> Length =
           Bound[N].E ? lengthOf(Bound[N].E, Context) : std::nullopt;

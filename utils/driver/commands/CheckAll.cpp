@@ -36,7 +36,7 @@ using Group = std::vector<Item *>;
 class Checker final : public PropertyChecker {
 public:
   Checker(const Arguments &Args, CheckOptions W) : Args(Args), W(std::move(W)) {
-    for (DefaultProperty &P : defaultProperties()) {
+    for (DefaultProperty &P : defaultProperties(Args.has(EntryOption.Name))) {
       Items.emplace_back();
       Items.back().Of = std::move(P);
     }

@@ -14,6 +14,7 @@ namespace transver {
 static std::string describeFault(StringRef Fault) {
   const std::pair<StringRef, StringRef> Messages[] = {
       {"SEGV", "access to an unmapped address"},
+      {"stack-overflow", "the stack overflows"},
       {"heap-buffer-overflow",
        "access outside the bounds of a heap allocation"},
       {"buffer-overflow", "access outside the bounds of a variable"},

@@ -44,7 +44,7 @@ std::vector<Described> describedProperties(const Arguments &Args) {
     if (Option == "--property")
       Names.push_back(Value);
   if (Names.empty())
-    for (const DefaultProperty &P : defaultProperties())
+    for (const DefaultProperty &P : defaultProperties(/*ForFunction=*/true))
       Names.push_back(P.Name);
   std::vector<Described> All;
   for (const std::string &Name : Names) {

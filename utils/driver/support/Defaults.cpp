@@ -18,7 +18,7 @@ static unsigned costOf(const Automaton &A) {
          A.States.size() > 1;
 }
 
-std::vector<DefaultProperty> defaultProperties() {
+std::vector<DefaultProperty> defaultProperties(bool ForFunction) {
   std::vector<DefaultProperty> Found;
   for (const std::string &Name : allProperties()) {
     SourceText Text;
@@ -31,7 +31,8 @@ std::vector<DefaultProperty> defaultProperties() {
     for (const Automaton &A : Parsed.Automata) {
       P.Cost = std::max(P.Cost, costOf(A));
       // Ignore the DEFAULT declarations of included files.
-      if (A.Rank && A.NameRange.Buffer == 0)
+      if (A.Rank && A.NameRange.Buffer == 0 &&
+          !(ForFunction && A.IsOnlyForPrograms))
         std::tie(P.Rank, P.Finds) = std::tie(A.Rank, A.Finds);
     }
     if (P.Rank)

@@ -20,8 +20,9 @@ struct DefaultProperty {
 
 constexpr unsigned MaxCost = 2;
 
-/// Returns the default properties, sorted by rank.
-std::vector<DefaultProperty> defaultProperties();
+/// Returns the default properties, sorted by rank. \p ForFunction omits those
+/// that are checked only for whole programs.
+std::vector<DefaultProperty> defaultProperties(bool ForFunction = false);
 
 } // namespace transver
 

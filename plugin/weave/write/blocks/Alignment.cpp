@@ -1,5 +1,6 @@
-//===- Alignment.cpp - ALIGNMENT ------------------------------------------===//
+//===- Alignment.cpp - ALIGNMENT and ALIGNED ------------------------------===//
 
+#include "analysis/effects/PointerAlignment.h"
 #include "weave/write/Firing.h"
 
 using namespace clang;
@@ -15,6 +16,15 @@ Code expandALIGNMENT(Firing &F, const CExpr &Call) {
   if (Type->isIncompleteType() || Type->isFunctionType())
     return 1;
   return F.Context.getTypeAlignInChars(Type).getQuantity();
+}
+
+Code expandALIGNED(Firing &F, const CExpr &Call) {
+  const Expr *E = F.bound(Call.Operands[1]->Number).E;
+  if (!E || !E->getType()->isPointerType())
+    return F.problem("ALIGNED requires a captured pointer");
+  return c::parens(c::quote("(($0)$1 & $2) == 0", F.Unit.AddressType,
+                            F.expression(*Call.Operands[1]),
+                            getPointeeAlignment(E->getType(), F.Context) - 1));
 }
 
 } // namespace transver

@@ -1,0 +1,43 @@
+//===- Stack.cpp - FRAME_SIZE and STACK_LIMIT -----------------------------===//
+//
+// A proof needs an upper bound on the stack, and a report a lower bound. Output
+// for verifiers therefore uses the former, and monitors and replays the latter.
+//
+//===----------------------------------------------------------------------===//
+
+#include "analysis/value/StackUsage.h"
+#include "link/ModelMacros.h"
+#include "support/Library.h"
+#include "support/Locations.h"
+#include "weave/write/Firing.h"
+
+using namespace clang;
+
+namespace transver {
+
+static bool usesLowerBound(const UnitWeave &Unit) {
+  return Unit.isNative() || Unit.Opts.Explain;
+}
+
+Code expandFRAME_SIZE(Firing &F, const CExpr &) {
+  const FrameSize Size = estimateFrame(F.Program.F, F.Unit.Known);
+  if (Size.Unbounded.isValid())
+    F.Unit.Report.addCaveat(
+        F.S.Automaton,
+        appendLocation("no bound is known for this use of the stack",
+                       Size.Unbounded, F.Context));
+  if (!usesLowerBound(F.Unit))
+    return Size.Upper;
+  // longjmp() leaves functions without running their instrumentation.
+  const auto IsUsed = [&](StringRef Name) {
+    return isReferencedIn(F.Context, Name);
+  };
+  return llvm::any_of(functionsOf(External::Jumps), IsUsed) ? 0 : Size.Lower;
+}
+
+Code expandSTACK_LIMIT(Firing &F, const CExpr &) {
+  const uint64_t Limit = uint64_t(F.Unit.Opts.StackKiB) << 10;
+  return usesLowerBound(F.Unit) ? Limit : usableStack(Limit);
+}
+
+} // namespace transver
