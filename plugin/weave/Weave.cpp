@@ -17,6 +17,7 @@
 #include "weave/ModelBounds.h"
 #include "weave/UnitReport.h"
 #include "weave/discharge/AutomatonQueries.h"
+#include "weave/discharge/InferredFacts.h"
 #include "weave/discharge/SiteKinds.h"
 #include "weave/discharge/Suppressions.h"
 #include "weave/discharge/Unobserved.h"
@@ -510,9 +511,20 @@ void addDefinitions(UnitWeave &Unit, GhostState &Ghost, bool KeepsError,
 
 } // namespace
 
+static bool usesInferredFacts(const WovenAutomaton &W) {
+  return usesBuildingBlock(*W.A, "INFERRED") ||
+         usesBuildingBlock(*W.A, "REACHABLE") ||
+         usesBuildingBlock(*W.A, "RANKING");
+}
+
 WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
-                  const std::vector<WovenAutomaton> &Given, const Options &Opts,
-                  StringRef InputName, EditSet &Edits) {
+                  const std::vector<WovenAutomaton> &Given,
+                  const Options &Requested, StringRef InputName,
+                  EditSet &Edits) {
+  // Analyses that are being tested must not discharge checks.
+  const bool IsAudit = llvm::any_of(Given, usesInferredFacts);
+  Options Opts = Requested;
+  Opts.UsesValueAnalysis &= !IsAudit;
   WeaveResult Result;
   if (Opts.IsPart && listsWovenSymbols(Context))
     return Result;
@@ -526,7 +538,11 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                           CFAs.isWholeProgram() ? KnownCallers::All
                                                 : KnownCallers::StaticOnly,
                           findSamplingHarness(CFAs));
-  disableProvedAutomata(CFAs, Opts, Known, Woven, Idle);
+  std::optional<InferredFacts> Inferred;
+  if (IsAudit)
+    Inferred.emplace(CFAs);
+  else
+    disableProvedAutomata(CFAs, Opts, Known, Woven, Idle);
   requestEdgeKinds(CFAs, Opts, Woven);
   std::vector<Observation> Observations;
   std::vector<std::string> NameOf;
@@ -551,6 +567,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     Unit.Known = &Known;
     Unit.TerminatingLoops = &TerminatingLoops;
   }
+  Unit.Inferred = Inferred ? &*Inferred : nullptr;
   const bool IsNative = Unit.isNative();
   Result.Good = registerAutomata(Unit, CFAs, Observations);
   Result.Good &= reportUnobserved(Context, Automata, Opts.SkipIsRemark, Report);

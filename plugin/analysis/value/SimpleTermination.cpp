@@ -20,9 +20,6 @@ using llvm::APInt;
 namespace transver {
 namespace {
 
-/// How a write changes a variable. Shrinks means that its magnitude decreases.
-enum class Direction { Unknown, Up, Down, Shrinks };
-
 /// Collects the writes in a loop and detects unstructured control flow.
 class LoopScanner : public Visitor {
 public:
@@ -134,22 +131,23 @@ public:
                        }) ||
           (Written->getType()->isPointerType() &&
            !isBoundedPointer(*Written, directionOf(E), L, Read)))
-        return Direction::Unknown;
+        return Monotonicity::Unknown;
       return E != Guarded               ? directionOf(E)
-             : Guarded->isIncrementOp() ? Direction::Up
-                                        : Direction::Down;
+             : Guarded->isIncrementOp() ? Monotonicity::Up
+                                        : Monotonicity::Down;
     });
     if (!V)
       return {};
     const std::string Name = V->getNameAsString(), Before = earlier(Name),
                       Less = c::quote("$0 < $1", Name, Before).str(),
                       More = c::quote("$0 > $1", Name, Before).str();
-    if (Dir == Direction::Shrinks && V->getType()->isSignedIntegerType())
+    if (Dir == Monotonicity::Shrinks && V->getType()->isSignedIntegerType())
       return {"|" + Name + "|", V,
               c::quote("($0 >= 0 && $1) || ($0 <= 0 && $2)", Name, Less, More)
-                  .str()};
-    if (Dir != Direction::Up)
-      return {Name, V, Less};
+                  .str(),
+              Dir};
+    if (Dir != Monotonicity::Up)
+      return {Name, V, Less, Dir};
     const BinaryOperator *B = comparisonOf(L.Condition, V);
     const Expr *Limit = B ? B->getRHS()->IgnoreParenImpCasts() : nullptr;
     if (!B || (B->getOpcode() != BO_LT && B->getOpcode() != BO_LE) ||
@@ -157,11 +155,11 @@ public:
       return {(V->getType()->isPointerType() ? "the remaining capacity after "
                                              : "the type's maximum minus ") +
                   Name,
-              V, More};
+              V, More, Dir};
     std::string Text;
     llvm::raw_string_ostream OS(Text);
     Limit->printPretty(OS, nullptr, Context.getPrintingPolicy());
-    return {Text + " - " + Name, V, More};
+    return {Text + " - " + Name, V, More, Dir};
   }
 
   const VarDecl *counterOf(const LoopParts &L) const {
@@ -186,7 +184,7 @@ public:
                        (!U && !(Step && Step->getValue() != 0 &&
                                 Step->getValue().ult(1 << 16) &&
                                 (Adds || By->getOpcode() == BO_SubAssign))))
-                     return Direction::Unknown;
+                     return Monotonicity::Unknown;
                    // A counter that wraps around repeats its values. That is
                    // excluded if the condition stops it first, if overflow is
                    // undefined, or if it has 64 bits and so does not wrap in
@@ -202,9 +200,9 @@ public:
                        Context.getTypeSize(T) >= 32 &&
                        !Context.getLangOpts().isSignedOverflowDefined();
                    return !Stops && !Overflows && Context.getTypeSize(T) < 64
-                              ? Direction::Unknown
-                          : Adds ? Direction::Up
-                                 : Direction::Down;
+                              ? Monotonicity::Unknown
+                          : Adds ? Monotonicity::Up
+                                 : Monotonicity::Down;
                  }).first;
   }
 
@@ -235,15 +233,15 @@ private:
   /// Returns a variable that every iteration of \p L writes and that all writes
   /// in the loop change in the same direction, together with that direction.
   /// The variable is null if there is none.
-  std::pair<const VarDecl *, Direction> findMonotonicVariable(
+  std::pair<const VarDecl *, Monotonicity> findMonotonicVariable(
       const LoopParts &L, const LoopScanner &Read,
-      llvm::function_ref<Direction(const Expr *)> DirectionOf) const {
+      llvm::function_ref<Monotonicity(const Expr *)> DirectionOf) const {
     const Expr *Condition = L.Condition;
     for (const Expr *E : evaluatedInEachIteration(L, Read)) {
       const VarDecl *V = writtenBy(E);
-      const Direction Dir = V ? DirectionOf(E) : Direction::Unknown;
-      if (Dir != Direction::Unknown &&
-          (Dir != Direction::Shrinks ||
+      const Monotonicity Dir = V ? DirectionOf(E) : Monotonicity::Unknown;
+      if (Dir != Monotonicity::Unknown &&
+          (Dir != Monotonicity::Shrinks ||
            (Condition && requiresNonZero(Condition, V))) &&
           llvm::all_of(Read.Writes, [&](const auto &Write) {
             return Write.first != V ||
@@ -251,7 +249,7 @@ private:
           }))
         return {V, Dir};
     }
-    return {nullptr, Direction::Unknown};
+    return {nullptr, Monotonicity::Unknown};
   }
 
   /// If the loop condition \p E has a form such as `i-- > 0`, returns the
@@ -337,7 +335,7 @@ private:
   /// Returns true if the pointer \p V cannot move in the direction \p Dir
   /// forever. That is so if each iteration dereferences it, since its object is
   /// finite, or if the condition compares it with a limit that does not recede.
-  bool isBoundedPointer(const VarDecl &V, Direction Dir, const LoopParts &L,
+  bool isBoundedPointer(const VarDecl &V, Monotonicity Dir, const LoopParts &L,
                         const LoopScanner &Read) const {
     // GNU C has empty structs; a pointer to one never moves.
     const QualType Pointee = V.getType()->getPointeeType();
@@ -366,21 +364,22 @@ private:
         return false;
       const Expr *Moving = B->getLHS(), *Limit = B->getRHS();
       if ((B->getOpcode() == BO_LT || B->getOpcode() == BO_LE) !=
-          (Dir == Direction::Up))
+          (Dir == Monotonicity::Up))
         std::swap(Moving, Limit);
       return IsV(Moving) && neverMoves(Limit, Dir, Read);
     });
   }
 
   /// Returns true if the loop never moves the value of \p E in direction \p Dir.
-  bool neverMoves(const Expr *E, Direction Dir, const LoopScanner &Read) const {
+  bool neverMoves(const Expr *E, Monotonicity Dir,
+                  const LoopScanner &Read) const {
     E = E->IgnoreParenImpCasts();
     if (const auto *B = dyn_cast<BinaryOperator>(E); B && B->isAdditiveOp())
       return neverMoves(B->getLHS(), Dir, Read) &&
              isLoopInvariant(B->getRHS(), Read);
     const VarDecl *V = namedVariable(E);
-    const Direction Opposite =
-        Dir == Direction::Up ? Direction::Down : Direction::Up;
+    const Monotonicity Opposite =
+        Dir == Monotonicity::Up ? Monotonicity::Down : Monotonicity::Up;
     return V &&
            (V->getType()->isArrayType() ||
             (Known.find(E) && !Known.MutableGlobals.count(V) &&
@@ -392,7 +391,7 @@ private:
 
   /// Returns the direction in which the write \p E moves its variable, or
   /// Unknown if it may wrap around.
-  Direction directionOf(const Expr *E) const {
+  Monotonicity directionOf(const Expr *E) const {
     const Expr *Target, *By = nullptr;
     bool Adds = true;
     if (const auto *U = dyn_cast<UnaryOperator>(E)) {
@@ -407,7 +406,7 @@ private:
         const auto *R = dyn_cast<BinaryOperator>(By->IgnoreParenImpCasts());
         if (!R || namedVariable(R->getLHS()->IgnoreParenImpCasts()) !=
                       namedVariable(Target))
-          return Direction::Unknown;
+          return Monotonicity::Unknown;
         K = R->getOpcode();
         By = R->getRHS();
       } else {
@@ -415,42 +414,42 @@ private:
       }
       Interval Amount;
       if (!intervalOf(By, Context, Amount, &Known))
-        return Direction::Unknown;
+        return Monotonicity::Unknown;
       const Interval *Before = Known.find(Target);
       if (K == BO_Div)
         return Before && Amount.Low.sgt(1) &&
                        (Before->Low.isNonNegative() ||
                         By->getType()->isSignedIntegerType())
-                   ? Direction::Shrinks
-                   : Direction::Unknown;
+                   ? Monotonicity::Shrinks
+                   : Monotonicity::Unknown;
       if (K == BO_Shr)
         return Before && Before->Low.isNonNegative() &&
                        Amount.Low.isStrictlyPositive() &&
                        Amount.High.slt(
                            std::max(Context.getIntWidth(Target->getType()),
                                     Context.getIntWidth(Context.IntTy)))
-                   ? Direction::Shrinks
-                   : Direction::Unknown;
+                   ? Monotonicity::Shrinks
+                   : Monotonicity::Unknown;
       if ((K != BO_Add && K != BO_Sub) || !Amount.Low.isStrictlyPositive())
-        return Direction::Unknown;
+        return Monotonicity::Unknown;
       Adds = K == BO_Add;
     }
     const Interval *Before = Known.find(Target);
     const QualType T = Target->getType();
     if (!Before)
-      return Direction::Unknown;
-    const Direction Dir = Adds ? Direction::Up : Direction::Down;
+      return Monotonicity::Unknown;
+    const Monotonicity Dir = Adds ? Monotonicity::Up : Monotonicity::Down;
     // For pointers, isBoundedPointer() excludes wrapping around.
     if (T->isPointerType())
       return Dir;
     const APInt One(Interval::IntervalBits, 1);
     Interval Amount = {One, One};
     if (By && !intervalOf(By, Context, Amount, &Known))
-      return Direction::Unknown;
+      return Monotonicity::Unknown;
     const Interval All = intervalOfType(T, Context);
     const bool Fits = Adds ? (Before->High + Amount.High).sle(All.High)
                            : (Before->Low - Amount.High).sge(All.Low);
-    return Fits ? Dir : Direction::Unknown;
+    return Fits ? Dir : Monotonicity::Unknown;
   }
 
   /// Returns true if the condition \p E implies that \p V is not zero.

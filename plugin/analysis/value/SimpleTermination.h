@@ -23,6 +23,9 @@
 
 namespace transver {
 
+/// How a write changes a variable. Shrinks means that its magnitude decreases.
+enum class Monotonicity { Unknown, Up, Down, Shrinks };
+
 /// The reason why a loop terminates.
 struct TerminationArgument {
   /// A description of the ranking function for the user, such as "n - i".
@@ -32,6 +35,8 @@ struct TerminationArgument {
   /// empty if the loop terminates because it consumes input.
   const clang::VarDecl *Variable = nullptr;
   std::string TransitionInvariant = {};
+  Monotonicity Moves =
+      Monotonicity::Unknown; ///< How each iteration changes Variable.
 };
 
 /// The loops that terminate if their bodies do, in source order.

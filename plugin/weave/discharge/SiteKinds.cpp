@@ -4,6 +4,7 @@
 #include "output/Report.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "weave/discharge/InferredFacts.h"
 #include "weave/discharge/StaticProof.h"
 
 using namespace clang;
@@ -26,7 +27,10 @@ bool holdsAlways(const Site &S, const UnitWeave &Unit) {
       Alt.T->ToState != S.Reactions[0].States[0])
     return false;
   return llvm::all_of(Alt.T->Actions, [&](const Action &Act) {
-    return Act.K == Action::Kind::Assert && Act.Expr &&
+    if (Act.K != Action::Kind::Assert || !Act.Expr)
+      return false;
+    return (Unit.Inferred &&
+            Unit.Inferred->isVacuous(*Act.Expr, Alt.Bound, S)) ||
            holdsForAll(
                *Act.Expr, Alt.Bound, Unit.Context,
                [&](const Expr *Operation, Arith &A) {

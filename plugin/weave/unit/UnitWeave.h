@@ -37,6 +37,7 @@ class AssignedFlags;
 class Blocks;
 class ElementSets;
 class Shadows;
+struct InferredFacts;
 
 /// The function whose reachability the verifier checks.
 constexpr const char *ReachError = "reach_error";
@@ -119,6 +120,8 @@ struct UnitWeave {
   /// The loops that the value analysis proves to terminate, or null if that
   /// analysis is disabled.
   const llvm::DenseSet<const clang::Stmt *> *TerminatingLoops = nullptr;
+  /// Null unless an automaton refers to the results of the analyses.
+  const InferredFacts *Inferred = nullptr;
   Goals AllGoals = {};
   ProgramEnd End = {};
   llvm::DenseMap<const Transition *, UsedCaptures> Captures{};

@@ -1,0 +1,51 @@
+//===- InferredFacts.h - Facts for the audit --------------------*- C++ -*-===//
+//
+// A check that an analysis discharges is trusted by every engine. The building
+// blocks INFERRED, REACHABLE and RANKING therefore expose the analyses' results to
+// automata, so that executions can test them (automata/audit.ia).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_WEAVE_DISCHARGE_INFERREDFACTS_H
+#define TRANSVER_WEAVE_DISCHARGE_INFERREDFACTS_H
+
+#include "analysis/value/SimpleTermination.h"
+#include "product/Product.h"
+
+namespace transver {
+
+/// What is inferred about the value of one expression.
+struct ValueFacts {
+  std::optional<Interval> Range; ///< Unset unless narrower than the type's.
+  bool IsNonNull = false;
+  /// The following hold for a pointer unless it is null.
+  bool IsString = false;
+  Extent Buffer;
+
+  bool empty() const {
+    return !Range && !IsNonNull && !IsString && !Buffer.Capacity;
+  }
+};
+
+struct InferredFacts {
+  /// Runs the analyses on \p Unit.
+  explicit InferredFacts(UnitCFAs &Unit);
+
+  /// Returns the facts about \p E, an operand of the operation at \p S.
+  ValueFacts about(const clang::Expr *E, const Site &S) const;
+  bool isReachable(const Site &S) const {
+    return !Known.Unreachable.count(S.E->Op.Node);
+  }
+  /// Returns true if \p Condition is a use of INFERRED or REACHABLE at \p S for
+  /// which there is nothing to test.
+  bool isVacuous(const CExpr &Condition, const Bindings &Bound,
+                 const Site &S) const;
+
+  clang::ASTContext &Context;
+  const KnownValues Known;
+  const TerminatingLoops Loops;
+};
+
+} // namespace transver
+
+#endif

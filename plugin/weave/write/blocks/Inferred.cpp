@@ -1,0 +1,61 @@
+//===- Inferred.cpp - INFERRED, REACHABLE and RANKING ---------------------===//
+
+#include "support/Convert.h"
+#include "weave/discharge/InferredFacts.h"
+#include "weave/unit/Instance.h"
+#include "weave/write/Firing.h"
+
+using namespace clang;
+
+namespace transver {
+
+Code expandINFERRED(Firing &F, const CExpr &Call) {
+  const Expr *E = F.bound(Call.Operands[1]->Number).E;
+  const ValueFacts Facts = F.Unit.Inferred->about(E, F.S);
+  if (Facts.empty())
+    return "1";
+  const Code Value = F.expression(*Call.Operands[1]);
+  if (Facts.Range) {
+    Conversion ToRange;
+    ToRange.From = bare(E->getType(), F.Context);
+    ToRange.Preserved = *Facts.Range;
+    const Code Check = buildConversionCheck(ToRange, Value, {}, F.Context);
+    return Check.empty() ? "1" : c::parens(Check);
+  }
+  Codes All = {"1"};
+  if (const uint64_t Size = Facts.Buffer.Capacity)
+    All.push_back(
+        c::quote("(((const volatile char *)$0)[$1], 1)", Value, Size - 1));
+  if (Facts.IsString)
+    All.push_back(c::quote("$0((const char *)$1) <= $2ULL",
+                           lengthFunction(F.Unit, "strlen", "char"), Value,
+                           std::min<uint64_t>(Facts.Buffer.Length, INT64_MAX)));
+  return c::parens(c::quote("$0 ? $1 : $2", Value, c::list(All, " && "),
+                            Facts.IsNonNull ? "0" : "1"));
+}
+
+Code expandREACHABLE(Firing &F, const CExpr &) {
+  return F.Unit.Inferred->isReachable(F.S) ? "1" : "0";
+}
+
+Code expandRANKING(Firing &F, const CExpr &Call) {
+  const TerminationArgument Argument =
+      F.Unit.Inferred->Loops.lookup(F.S.Inst ? F.S.Inst->P->Loop : nullptr);
+  const VarDecl *V = Argument.Variable;
+  if (!V || F.Context.getTypeSize(V->getType()) > 64)
+    return c::parens(F.expression(*Call.Operands[1]));
+  const Code Name = F.Program.nameOf(V);
+  Code Rank = c::cast(
+      "unsigned long long",
+      V->getType()->isPointerType() ? c::cast(F.Unit.AddressType, Name) : Name);
+  // Map signed values to unsigned ones in the same order, or to their magnitude.
+  if (V->getType()->isSignedIntegerOrEnumerationType())
+    Rank = Argument.Moves == Monotonicity::Shrinks
+               ? c::quote("($0 < 0 ? -$1 : $1)", Name, Rank)
+               : c::quote("($0 ^ 1ULL << 63)", Rank);
+  if (Argument.Moves == Monotonicity::Up)
+    Rank = c::quote("~$0", Rank);
+  return F.pass(c::parens(Rank), F.Context.UnsignedLongLongTy);
+}
+
+} // namespace transver
