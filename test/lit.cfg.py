@@ -20,7 +20,7 @@
 #
 # No test may depend on the speed of the machine. %check has a time limit that only a hang reaches, and stops
 # fuzzers after 20,000 executions. A test names its engine. If it expects `unknown`, it also limits the engine's
-# work with --max-runs, --max-unwind or --max-refinements.
+# work with --max-runs, --max-unwind or --max-refinements. The cross-check is off, so that it hides no wrong proof.
 #
 # A test that takes more than ten seconds has a line `SLOW: why it is worth that`. `utils/check` skips these
 # tests; `utils/check --all` and CI run them.
@@ -62,7 +62,7 @@ config.substitutions += [
     ("%plugin", plugin),
     ("%arg", arg),
     ("%clang", clang),
-    ("%check", f"{config.transver} check {limits}"),
+    ("%check", f"{config.transver} check {limits} --cross-check=no"),
     ("%chain", f"{config.transver} chain {limits}"),
     ("%transver-cc", config.transver + "-cc"),
     ("%transver", config.transver),

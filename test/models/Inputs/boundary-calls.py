@@ -51,7 +51,7 @@ def write(name, *lines):
 
 
 def check(file, *options):
-    return run(tool, "check", "--engine", engine, "--timelimit", "10m", *LIMITS.get(engine, []), *options, file,
+    return run(tool, "check", "--cross-check=no", "--engine", engine, "--timelimit", "10m", *LIMITS.get(engine, []), *options, file,
                "--", "-w").stdout
 
 

@@ -226,7 +226,7 @@ def judge(args, source, harness, ask_all):
     refuted = set(run(harness, library, check=True).stdout.split())
     claimed, faults = set(), []
     for name in PROPERTIES if ask_all else sorted(refuted | {"memory-safety"}):
-        status = run(args.transver, "check", "--engine", "shapes", "--timelimit", "10m",
+        status = run(args.transver, "check", "--cross-check=no", "--engine", "shapes", "--timelimit", "10m",
                      "--property", name, source).returncode
         if status == 0:
             claimed.add(name)

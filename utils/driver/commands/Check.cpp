@@ -10,6 +10,7 @@
 #include "driver/commands/Commands.h"
 #include "driver/commands/Output.h"
 #include "driver/commands/Validate.h"
+#include "driver/portfolio/CrossCheck.h"
 #include "driver/project/Changed.h"
 #include "driver/project/Functions.h"
 #include "driver/project/Modular.h"
@@ -51,6 +52,12 @@ int checkProgram(const Arguments &Args, std::vector<QueryResult> &All) {
   V.Property = join(Names, "+");
   if (int Status = checkQuery(ProgramOptions(Args), W, Within, Dir, P, V))
     return Status;
+  if (V.S == IsTrue && W.CrossChecks)
+    if (std::optional<Verdict> Found =
+            crossCheck(ProgramOptions(Args), P, Names, W.End)) {
+      Found->ReportFile = V.ReportFile;
+      V = std::move(*Found);
+    }
   if (V.S == IsUnknown && !missingProverHint(Args).empty())
     V.Notes.push_back(missingProverHint(Args));
   const int Status = reportResult(Args, P, Dir, V);

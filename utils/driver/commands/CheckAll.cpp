@@ -3,6 +3,7 @@
 #include "driver/commands/CheckAll.h"
 #include "driver/commands/CheckOptions.h"
 #include "driver/commands/Commands.h"
+#include "driver/portfolio/CrossCheck.h"
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Phases.h"
 #include "driver/portfolio/Portfolio.h"
@@ -75,6 +76,8 @@ private:
   /// The preconditions of the entry function, accumulated over all queries.
   std::vector<Precondition> Preconditions;
   bool IsFirst = true;
+  /// The program of the first query, which has all properties.
+  InstrumentedProgram First;
 };
 
 void Checker::noteProved(const Group &Of, const InstrumentedProgram &P,
@@ -190,7 +193,8 @@ int Checker::check(ArrayRef<size_t> Indices,
     const Limits Within = W.Limits.until(End);
     if (int Status = checkQuery(ProgramOptions(Each), Own, Within, Dir, P, V))
       return Status;
-    IsFirst = false;
+    if (std::exchange(IsFirst, false))
+      First = P;
     // Engines that analyze the uninstrumented source check all properties at
     // once. Do not run them again, unless a violation interrupted them.
     if (V.S != IsFalse || !V.Proved.empty())
@@ -221,8 +225,23 @@ int Checker::check(ArrayRef<size_t> Indices,
 }
 
 int Checker::run() {
-  return runPhases(*this, W.Engines, W.Limits.Seconds,
-                   Args.has(EntryOption.Name), systemClock());
+  if (int Status = runPhases(*this, W.Engines, W.Limits.Seconds,
+                             Args.has(EntryOption.Name), systemClock()))
+    return Status;
+  // After a violation, the proofs cover only the executions that avoid it.
+  if (!W.CrossChecks ||
+      any_of(Items, [](const Item &I) { return I.V.S == IsFalse; }))
+    return 0;
+  std::vector<std::string> Proved;
+  for (const Item &I : Items)
+    if (I.V.S == IsTrue)
+      Proved.push_back(I.Of.Name);
+  if (std::optional<Verdict> Found =
+          crossCheck(ProgramOptions(Args), First, Proved, W.End))
+    find_if(Items, [&](const Item &I) {
+      return I.Of.Name == Found->Property;
+    })->V = *Found;
+  return 0;
 }
 
 } // namespace

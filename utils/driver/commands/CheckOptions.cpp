@@ -73,6 +73,10 @@ bool parseCheckOptions(const Arguments &Args, CheckOptions &Options) {
     return bad("-j must be a positive number, not '" + Args.get("-j") + "'");
   if (!readLimits(Args, Options.Limits))
     return false;
+  const StringRef CrossCheck = Args.get(CrossCheckOption.Name, "yes");
+  Options.CrossChecks = CrossCheck == "yes";
+  if (!Options.CrossChecks && CrossCheck != "no")
+    return bad("--cross-check must be 'yes' or 'no', not '" + CrossCheck + "'");
   Options.End = after(Options.Limits.Seconds);
   addModelOptions(Args, /*Otherwise=*/true, Options.PluginOptions,
                   Options.HasModels);

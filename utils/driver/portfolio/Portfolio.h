@@ -26,6 +26,7 @@ struct CheckOptions {
   /// Loop invariants must be reported, because a correctness witness is
   /// requested.
   bool ExportsInvariants = false;
+  bool CrossChecks = true; ///< Proofs are tested by execution (CrossCheck.h).
   AlarmDetail Detail;
   std::string ReportFile; ///< The HTML report; empty if none is requested.
   /// Stop at the first engine that finds no violation, even if that does not

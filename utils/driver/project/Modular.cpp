@@ -428,7 +428,7 @@ bool canUsePreconditionEngine(const Arguments &Args) {
       "--sarif",           "--junit",     "--write-test",
       "--report",          "--clang",     "--staged",
       "--write-work",      "--max-runs",  "--max-unwind",
-      "--max-refinements", "--seed"};
+      "--max-refinements", "--seed",      "--cross-check"};
   return all_of(Args.Options,
                 [&](auto &O) { return is_contained(Known, O.first); }) &&
          Args.PluginArgs.empty() && !is_contained(Args.Files, "-") &&

@@ -48,6 +48,20 @@ std::string nameOf(const std::string &Clang) {
 
 } // namespace
 
+std::string reproducerCommand(const ProgramOptions &Source,
+                              std::vector<std::string> Flags,
+                              const ProgramInputs &Inputs) {
+  const std::string Program =
+      ("/tmp/" + sys::path::stem(Source.Files.front())).str();
+  append_range(Flags, Source.Files);
+  append_range(Flags, Source.ClangFlags);
+  std::string Line = shellWord(nameOf(Source.Clang));
+  for (const std::string &Arg : Flags)
+    Line += " " + shellWord(Arg);
+  return Line + " -o " + shellWord(Program) + " && " +
+         shellLine(Inputs, Program);
+}
+
 std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
                            const Counterexample &C, bool IsLeak, bool IsEndless,
                            Clock::time_point End, Session &S) {
@@ -56,14 +70,6 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
   std::string Other;
   bool HasWaited = false;
   const std::string Program = S.file("plain");
-  const std::string Kept =
-      ("/tmp/" + sys::path::stem(Source.Files.front())).str();
-  const auto lineWith = [&](ArrayRef<std::string> Argv) {
-    std::string Line = shellWord(nameOf(S.T.Clang));
-    for (const std::string &Arg : Argv)
-      Line += " " + shellWord(Arg);
-    return Line + " -o " + shellWord(Kept) + " && " + shellLine(G, Kept);
-  };
   // Try several builds. -O1 is included because at -O0 a stale pointer can hide
   // a leak from the sanitizer. Pattern initialization is included because no
   // sanitizer checks that a printed string is initialized, but the pattern
@@ -77,10 +83,10 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     Sanitizer.split(Own, ' ', -1, /*KeepEmpty=*/false);
     for (StringRef Arg : Own)
       Argv.push_back(Arg.str());
-    Argv.insert(Argv.end(), Source.Files.begin(), Source.Files.end());
-    Argv.insert(Argv.end(), Source.ClangFlags.begin(), Source.ClangFlags.end());
     std::vector<std::string> Compile = {S.T.Clang, "-w"};
-    Compile.insert(Compile.end(), Argv.begin(), Argv.end());
+    append_range(Compile, Argv);
+    append_range(Compile, Source.Files);
+    append_range(Compile, Source.ClangFlags);
     Compile.insert(Compile.end(), {"-o", Program});
     // Compile in the user's directory, since file names are relative to it.
     const Limits L{after(S.left())};
@@ -105,18 +111,16 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     const bool Waits = E.Termination == ProcessStatus::How::TimedOut;
     if (Waits && Clock::now() >= End)
       break;
-    if (Waits && IsEndless) {
-      Argv.erase(Argv.begin() + 1, Argv.begin() + 1 + Own.size());
-      return lineWith(Argv);
-    }
+    if (Waits && IsEndless)
+      return reproducerCommand(Source, {"-g"}, G);
     const bool IsIt = mentionsViolation(S.log(), C);
     StringRef Summary = StringRef(S.log()).split("SUMMARY: ").second;
     Summary = Summary.split('\n').first;
     if (IsIt)
-      return lineWith(Argv);
+      return reproducerCommand(Source, Argv, G);
     if (Other.empty() && !Summary.empty() &&
         Summary.contains(" leaked in ") == IsLeak)
-      Other = lineWith(Argv);
+      Other = reproducerCommand(Source, Argv, G);
     if (Waits && HasWaited)
       break;
     HasWaited |= Waits;

@@ -19,6 +19,12 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
                            const Counterexample &C, bool IsLeak, bool IsEndless,
                            Clock::time_point End, Session &S);
 
+/// Returns a shell command that compiles the original program with the
+/// additional \p Flags, and runs it on \p Inputs.
+std::string reproducerCommand(const ProgramOptions &Source,
+                              std::vector<std::string> Flags,
+                              const ProgramInputs &Inputs);
+
 } // namespace transver
 
 #endif
