@@ -17,7 +17,7 @@ namespace {
 /// Returns true if the proof is about all executions of the program as it is.
 bool coversUnmodifiedProgram(const ProgramOptions &Source,
                              const InstrumentedProgram &P) {
-  const StringRef Restrictions[] = {"model-file", "function", "stack-limit"};
+  const StringRef Restrictions[] = {"model-file", "function"};
   return !Source.HasEntry && !P.T.Facts.IsVerificationTask &&
          P.T.Linked.Stubs.empty() && !countIgnored(P.Report) &&
          !is_contained(Source.Files, "-") &&

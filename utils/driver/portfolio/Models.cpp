@@ -74,6 +74,8 @@ void addAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
   }
   if (HasEngine && T.Facts.HasThreads)
     V.Assumes.push_back("for executions in which thread creation succeeds");
+  if (T.Facts.Allocates && !T.Options.MallocMayFail)
+    V.Assumes.push_back("for executions in which allocations succeed");
   addStubAssumptions(Source, T.Linked, V);
 }
 

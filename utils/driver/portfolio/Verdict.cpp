@@ -7,6 +7,7 @@
 #include "driver/replay/Trace.h"
 #include "driver/support/Limits.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -133,12 +134,40 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
   return V;
 }
 
+/// Qualifies the violation \p V, which no run of the unmodified program shows.
+/// \p FoundNote is the index of the note that says how it was confirmed.
+static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
+                                Verdict &V) {
+  SetVector<StringRef> Chosen;
+  for (const Step &S : V.Run.Steps)
+    if (!S.isViolation() && !S.Where.Within.empty())
+      Chosen.insert(S.Where.Within);
+  const char *Caveat = nullptr;
+  if (isEndless(V.Alarm, P.Report) &&
+      any_of(Chosen, [](StringRef Name) { return Name.contains("rand"); }))
+    Caveat =
+        "the random number generator may have to repeat its results forever";
+  else if (V.Run.Fault == "stack-overflow")
+    Caveat = "only the instrumented program overflows the stack";
+  if (Caveat) {
+    V.S = IsUnknown;
+    V.Notes = {V.Engine +
+               " reports a violation that may be a false alarm: " + Caveat};
+    V.Alarm = {};
+    V.Run = {};
+  } else if (!Chosen.empty()) {
+    V.Notes[FoundNote] +=
+        " with library models (not reproduced with the real C library)";
+  }
+}
+
 void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                    const EngineResult &Alarm, AlarmDetail Detail,
                    const TemporaryDirectory &Dir, Verdict &V,
                    Clock::time_point End) {
   V.Run = Alarm.Run;
   V.Confirmed = V.Run.Confirmed || Alarm.Reply.RanNatively;
+  const size_t FoundNote = V.Notes.size();
   V.Notes.push_back("found by " + V.Engine + " in " + seconds(V.Seconds) +
                     (V.Confirmed ? ", confirmed by running it"
                                  : ", not confirmed: " + V.Run.Reason));
@@ -162,6 +191,10 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
     V.Reproducer = findReproducer(Source, EnvironmentInputs, V.Alarm,
                                   !automatonForFault("leaked", P).empty(),
                                   isEndless(V.Alarm, P.Report), End, S);
+    if (V.Reproducer.empty())
+      qualifyUnreproduced(P, FoundNote, V);
+    if (V.S != IsFalse)
+      return;
     if (V.Reproducer.empty() && V.Run.Was && !V.Run.Was->Arguments.empty()) {
       std::string Text;
       for (const std::string &Each : V.Run.Was->Arguments)

@@ -168,6 +168,11 @@ checkedAutomata(const InstrumentedProgram &P) {
 }
 
 std::string automatonForFault(StringRef Fault, const InstrumentedProgram &P) {
+  // Programs run with the usual stack, whatever size the user asks about.
+  if (Fault == "stack-overflow" && any_of(P.PluginArgs, [](StringRef Option) {
+        return Option.consume_front("stack-limit=");
+      }))
+    return {};
   for (const reported::Automaton *A : checkedAutomata(P))
     if (const auto Own = nativeOf(*A, "clang");
         Own && any_of(*Own, [&](StringRef W) { return Fault.contains(W); }))
