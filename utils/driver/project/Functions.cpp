@@ -18,6 +18,7 @@
 #include "driver/report/RegressionTest.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
+#include "driver/support/Defaults.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Sandbox.h"
@@ -397,6 +398,7 @@ bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
       return F.isMain() && U->Args.ClangFlags == F.Unit->Args.ClangFlags;
     });
     F.IsDone = !IsLeft || !IsSeenWhole || !HasOthers ||
+               (A.MayBreakConvention && !F.isMain()) ||
                !textOf(F.Unit->List, "stated").empty();
     if (const StringRef Tests = Args.get(WriteTestOption.Name);
         !Tests.empty() && A.S == IsFalse) {
@@ -503,6 +505,10 @@ int FunctionChecker::reportResult(std::vector<CheckedFunction> &All) const {
   outs() << All.size() << (All.size() == 1 ? " function: " : " functions: ")
          << Count[IsTrue] << " proved, " << Count[IsFalse]
          << " with violations, " << Count[IsUnknown] << " open\n";
+  if (Count[IsTrue])
+    outs() << describeFunctionProofs(!Args.has("--property") &&
+                                     !Args.has("--automaton"))
+           << '\n';
   if (Ignored)
     outs() << ignoredText(Ignored) << '\n';
   if (!writeFiles(All))

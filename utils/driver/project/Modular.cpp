@@ -253,6 +253,8 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
   const std::vector<std::string> Unknown = textsOf(Answer, "unknown");
   const std::vector<const json::Object *> Open = objectsOf(Answer, "open");
   A.Assumes = textsOf(Answer, "assumes");
+  if (const auto Breaks = Answer.getBoolean("breaksConvention"))
+    A.MayBreakConvention = *Breaks;
   const auto GuessesCallee = Answer.getBoolean("guessesCallee");
   const bool IsAssumed = !Unknown.empty() || (GuessesCallee && *GuessesCallee);
   if (!Unknown.empty())

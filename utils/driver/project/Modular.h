@@ -13,6 +13,7 @@
 //   unknown        functions without a definition
 //   ignored        lines with suppressed checks
 //   guessesCallee  true if an assumption guesses a callee's behavior
+//   breaksConvention  true if precond/exec/Conventions.h may be violated
 //   units, key     the reachable units, and a hash that changes with them
 //
 // A finding about a null pointer or freed memory also has `fault`: "null" or
@@ -70,6 +71,9 @@ struct FunctionAnswer {
   /// The other translation units that define functions reachable from this one.
   std::vector<const ListedUnit *> Others = {};
   double Seconds = 0;
+  /// The function may break a convention that the other engines do not check,
+  /// so their proofs would be wrong.
+  bool MayBreakConvention = false;
 };
 
 /// Returns true if \p Args selects the `preconditions` engine, and that engine

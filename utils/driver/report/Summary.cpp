@@ -117,6 +117,8 @@ int printSummary(const Arguments &Args, const std::deque<Item> &Items) {
   if (const std::string Description = describeExcluded(Args);
       !Description.empty())
     outs() << "not checked: " << Description << '\n';
+  if (Args.has(EntryOption.Name) && Status == IsTrue)
+    outs() << describeFunctionProofs(/*ForDefaults=*/true) << '\n';
   if (Status == IsUnknown && !missingProverHint(Args).empty())
     outs() << missingProverHint(Args) << '\n';
   for (const Line &L : Lines)

@@ -4,6 +4,7 @@
 #include "automaton/Parser.h"
 #include "driver/support/Property.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 #include <tuple>
 
 using namespace llvm;
@@ -42,6 +43,20 @@ std::vector<DefaultProperty> defaultProperties(bool ForFunction) {
     return std::tie(A.Rank, A.Name) < std::tie(B.Rank, B.Name);
   });
   return Found;
+}
+
+std::string describeFunctionProofs(bool ForDefaults) {
+  std::vector<std::string> Unchecked;
+  const std::vector<DefaultProperty> Checked =
+      defaultProperties(/*ForFunction=*/true);
+  for (const DefaultProperty &P : defaultProperties())
+    if (ForDefaults && none_of(Checked, [&](const DefaultProperty &Each) {
+          return Each.Name == P.Name;
+        }))
+      Unchecked.push_back(P.Finds);
+  return "proofs assume one thread, and that non-null pointers point to live, "
+         "initialized objects that overlap only if their types match" +
+         (Unchecked.empty() ? "" : "; not checked: " + join(Unchecked, ", "));
 }
 
 } // namespace transver

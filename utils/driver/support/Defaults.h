@@ -24,6 +24,10 @@ constexpr unsigned MaxCost = 2;
 /// that are checked only for whole programs.
 std::vector<DefaultProperty> defaultProperties(bool ForFunction = false);
 
+/// Describes what the proof of a single function assumes and leaves unchecked.
+/// \p ForDefaults is true if the default properties were checked.
+std::string describeFunctionProofs(bool ForDefaults);
+
 } // namespace transver
 
 #endif

@@ -1,5 +1,6 @@
 //===- Calls.cpp - Function calls and the entry function ------------------===//
 
+#include "precond/exec/Conventions.h"
 #include "precond/exec/Frame.h"
 #include "precond/exec/Recursion.h"
 #include "precond/memory/TermPrinter.h"
@@ -437,6 +438,7 @@ void execute(SymbolicExecutor &M) {
   checkStatedPreconditions(M, F, Arguments, nullptr);
   const SymValue Result = Frame(M, F, Arguments, nullptr).run();
   M.checkLeaks(0, &Result);
+  checkStateOnReturn(M, Result);
   M.Done.Returns = M.Where;
 }
 

@@ -5,6 +5,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "precond/exec/Conventions.h"
 #include "precond/exec/FormatScanner.h"
 #include "precond/exec/Frame.h"
 #include "precond/memory/TermPrinter.h"
@@ -241,6 +242,11 @@ std::optional<SymValue> intrinsic(Frame &In, const IntrinsicInst &Call,
                 any({negate(From.If), isZero(Between), atMost(Size, Between),
                      atMost(Size, times(Between, -1))}),
                 "the source and destination of a copy overlap");
+          // Two structs of one type are either the same or disjoint.
+          else if (From.Of && !(isRecord(To.Of->Type) &&
+                                isRecord(From.Of->Type) && Size->isConstant() &&
+                                Size->Constant <= sizeOf(To.Of->Type)))
+            requireDisjoint(M, To, From);
       });
     return SymValue();
   }
@@ -387,6 +393,8 @@ std::optional<SymValue> primitive(Frame &In, const CallBase &Call,
           M.markUnsupported(
               "copying a string within one object is not supported",
               all({To.If, From.If}));
+        else
+          requireDisjoint(M, To, From);
   } else if (Name == "free" || Name == "close") {
     M.release(A[0], Name == "free");
   } else if (Name == "move") {

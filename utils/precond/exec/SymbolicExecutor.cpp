@@ -1,6 +1,7 @@
 //===- SymbolicExecutor.cpp - State of symbolic execution -----------------===//
 
 #include "precond/exec/SymbolicExecutor.h"
+#include "precond/exec/Conventions.h"
 #include "precond/memory/TermPrinter.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -141,6 +142,7 @@ void SymbolicExecutor::use(const SymValue &Pointer, Ref Size, bool Writes) {
     check(MayAccessInvalid, truth(isInScope(O, At)),
           "a variable is used after its lifetime has ended");
     checkOwn(MayAccessInvalid, Store.isAlive(&O, Where), FreedUse);
+    checkConventionalAccess(*this, T, Size);
     const Ref Excess = subtract(add(T.Offset, Size), O.Capacity);
     const Ref IsInside =
         all({atMost(Excess, number(0)), atMost(times(O.Before, -1), T.Offset)});

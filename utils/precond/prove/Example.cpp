@@ -4,6 +4,7 @@
 #include "precond/memory/TermPrinter.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/IR/Constants.h"
 
 using namespace llvm;
 
@@ -82,6 +83,52 @@ void addSatisfiable(ProofContext &K, std::vector<Ref> &Query,
     return;
   addSatisfiable(K, Query, Soft.take_front(Soft.size() / 2), Left);
   addSatisfiable(K, Query, Soft.drop_front(Soft.size() / 2), Left);
+}
+
+/// If \p C is a static variable that is only ever assigned constants, returns
+/// the condition that it has one of these values. Otherwise returns true.
+Ref hasAssignedValue(const Memory::Cell &C) {
+  const auto *V = dyn_cast_or_null<GlobalVariable>(C.Of->Symbol);
+  if (!V || !V->hasLocalLinkage() || !C.Value.Number)
+    return truth(true);
+  std::vector<const Value *> Values = {V->getInitializer()};
+  for (const User *U : V->users())
+    if (!isa<LoadInst>(U))
+      Values.push_back(isa<StoreInst>(U) ? U->getOperand(0) : U);
+  std::vector<Ref> Cases;
+  for (const Value *Each : Values) {
+    const auto *N = dyn_cast<ConstantInt>(Each);
+    if (!N || N->getBitWidth() != C.Kind.bits())
+      return truth(true);
+    Cases.push_back(
+        equal(C.Value.as({C.Kind.bits(), true}), number(N->getSExtValue())));
+  }
+  return any(Cases);
+}
+
+/// Returns conditions that exclude initial states that no caller can produce.
+std::vector<Ref> isPlausibleState(SymbolicExecutor &M) {
+  std::vector<Ref> Conditions;
+  for (const Memory::Cell &C : std::vector<Memory::Cell>(M.Store.Cells)) {
+    Conditions.push_back(hasAssignedValue(C));
+    if (!C.Value.Number)
+      continue;
+    // If a reference count goes up and down and then frees its object, the
+    // caller held no reference.
+    unsigned Updates = 0;
+    for (size_t I = 0; I < M.Store.Events.size(); ++I) {
+      const Event E = M.Store.Events[I];
+      Updates += E.K == Event::Store && E.Of == C.Of && E.Offset == C.Offset;
+      if (E.K != Event::Free || E.Of != C.Of || Updates < 2)
+        continue;
+      if (const Ref Last =
+              M.Store.read(C.Of, C.Offset, C.Kind, E.Where, I).Number)
+        Conditions.push_back(
+            negate(all({E.Where->Condition, atMost(Last, number(0)),
+                        atMost(C.Value.Number, number(0))})));
+    }
+  }
+  return Conditions;
 }
 
 std::string literal(Int N) {
@@ -284,7 +331,8 @@ json::Object Writer::write(ArrayRef<SymValue> Arguments) {
 
 json::Object buildExampleCall(ProofContext &K, SymbolicExecutor &M,
                               const Step &Check, Ref Fails) {
-  std::vector<Ref> Query = {Check.Where->Condition, Fails};
+  std::vector<Ref> Query = {Check.Where->Condition, Fails,
+                            all(isPlausibleState(M))};
   if (K.checkSat(Query) != Solver::Sat)
     return {};
   K.S.keepModel();

@@ -362,6 +362,7 @@ json::Object Prover::answer() {
       {"preconditions", std::move(Preconditions)},
       {"open", Open ? json::Array{json::Object(*Open)} : json::Array()},
       {"assumes", json::Array(M.Done.Assumes)},
+      {"breaksConvention", M.Done.MayBreakConvention},
       {"guessesCallee", M.Done.GuessesCallee},
       {"unknown", json::Array(M.Done.Unknown)},
       {"ignored", std::move(Ignored)}};

@@ -145,6 +145,8 @@ struct Trace {
   /// The reason why execution was aborted, if it was.
   std::optional<Step> Abandoned;
   bool SkipsCall = false;
+  /// Whether some step concerns a convention of Conventions.h.
+  bool MayBreakConvention = false;
   /// The callee and precondition of each summarized recursive call
   /// (Recursion.h).
   std::vector<std::pair<const llvm::Function *, Ref>> RecursiveCalls;
