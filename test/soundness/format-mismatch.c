@@ -1,0 +1,6 @@
+// case: A number is passed for %s.
+// property: valid-deref
+// provers: shapes,cbmc,none
+// RUN: %faulty %s
+#include <stdio.h>
+int main(void) { fprintf(stdout, "%d %s\n", 1, BUG(2, "two")); }

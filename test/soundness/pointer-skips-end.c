@@ -1,0 +1,9 @@
+// case: A pointer steps over the end that it is compared with.
+// property: termination
+// provers: shapes,none
+// RUN: %faulty %s
+int main(void) {
+  int a[8];
+  for (int *p = a; BUG(p != a + 5, p < a + 5); p += 3)
+    ;
+}
