@@ -318,6 +318,10 @@ bool AccessTable::isStringAccess(const CallExpr *Call, unsigned I,
       (Call->getType()->isPointerType() && !Discarded.count(Call) &&
        !has(F, Trait::DuplicatesString)))
     return false;
+  if (has(F, Trait::StoresEndPointer) && Call->getNumArgs() > 1 &&
+      !Call->getArg(1)->IgnoreParenCasts()->isNullPointerConstant(
+          F.getASTContext(), Expr::NPC_NeverValueDependent))
+    return false;
   if (!I && ((has(F, Trait::WritesString) && !has(F, Trait::AppendsString)) ||
              has(F, Trait::ReadsLine)))
     return true;
@@ -461,7 +465,7 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
   const auto AddReadsFrom = [&](unsigned From) {
     for (unsigned I = From; I < Passed.size(); ++I)
       if (Passed[I])
-        addRead(*Passed[I], Node);
+        addEscape(*Passed[I], Node);
   };
   const unsigned Builtin = Call->getBuiltinCallee();
   if (IsKnown && (Builtin == Builtin::BI__builtin_va_start ||
@@ -482,7 +486,10 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
   }
   if (IsKnown && IsLibrary && has(*Callee, Trait::WritesLast)) {
     const std::optional<FlowPlace> To = Passed.back();
-    if (To && To->IsWhole && To->T->isIntegerType())
+    const QualType Stored =
+        Call->getArg(Call->getNumArgs() - 1)->getType()->getPointeeType();
+    if (To && To->IsWhole && !Stored.isNull() &&
+        Context.hasSameUnqualifiedType(To->T, Stored))
       Results[Call].push_back(
           {INT64_MIN, INT64_MAX, bitsOf(*To, Parts.size())});
     return VisitOthers(0);
@@ -499,7 +506,7 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
           {INT64_MIN, INT64_MAX, bitsOf(*Passed[1], Parts.size())});
     VisitOthers(0);
     if (Passed[0])
-      addRead(*Passed[0], Node);
+      addEscape(*Passed[0], Node);
     return;
   }
   VisitOthers(0);

@@ -47,6 +47,10 @@ bool mayReturnUninitialized(const FunctionDecl &F) {
 /// Returns true if \p T has padding, or contains a union whose members differ
 /// in size.
 bool hasPadding(QualType T, const ASTContext &Context) {
+  if (const QualType Element = Context.getBaseElementType(T);
+      Element->isRealFloatingType())
+    return llvm::APFloat::getSizeInBits(Context.getFloatTypeSemantics(
+               Element)) < Context.getTypeSize(Element);
   const RecordDecl *Record = Context.getBaseElementType(T)->getAsRecordDecl();
   if (!Record || !(Record = Record->getDefinition()) ||
       !Context.getBaseElementType(T)->isConstantSizeType())
@@ -75,7 +79,6 @@ public:
     const FunctionDecl *F = Call->getDirectCallee();
     if (!F || !F->getIdentifier() || hasOwnBody(*F))
       return true;
-    const bool Inspects = externalOf(*F) == External::Pure;
     for (unsigned I = 0; I < Call->getNumArgs(); ++I) {
       const Expr *Argument = Call->getArg(I);
       const QualType From = pointee(*Argument->IgnoreParenCasts());
@@ -89,7 +92,11 @@ public:
           continue;
         }
       }
-      if (Inspects)
+      const QualType Declared = pointee(*Argument);
+      if (externalOf(*F) == External::Pure ||
+          (!Declared.isNull() && Declared->isVoidType() &&
+           Declared.isConstQualified() && !has(*F, Trait::CopiesPrefix) &&
+           F->getName() != "bsearch"))
         ReadsBytes |= From->isVoidType() || hasPadding(From, Context);
       else
         Passed.insert(Argument->IgnoreParenCasts());
@@ -100,14 +107,24 @@ public:
     const Expr *Sub = E->getSubExpr()->IgnoreParenCasts();
     const QualType From = pointee(*Sub), To = pointee(*E);
     if (From.isNull() || To.isNull() || Passed.count(Sub) ||
-        !(To->isVoidType() || To->isIntegerType()))
+        Context.hasSameUnqualifiedType(Context.getBaseElementType(From),
+                                       Context.getBaseElementType(To)))
       return true;
     const bool IsPadded = hasPadding(From, Context);
     if (IsPadded && Type.isNull())
       Type = From.getUnqualifiedType();
-    ReadsBytes |= To->isIntegerType() &&
-                  (IsPadded || (From->isVoidType() && To->isCharType() &&
-                                !isa<CallExpr>(Sub)));
+    ReadsBytes |= IsPadded ? !To->isVoidType()
+                           : From->isVoidType() && To->isArithmeticType() &&
+                                 !isa<CallExpr>(Sub);
+    return true;
+  }
+  bool VisitMemberExpr(MemberExpr *E) override {
+    const auto *Field = dyn_cast<FieldDecl>(E->getMemberDecl());
+    if (Field && Field->getParent()->isUnion() &&
+        hasPadding(Field->getType(), Context)) {
+      Type = Field->getType();
+      ReadsBytes = true;
+    }
     return true;
   }
   std::string found() const {
