@@ -2,6 +2,7 @@
 
 #include "Compat.h"
 #include "analysis/value/BufferBoundsState.h"
+#include "product/Access.h"
 
 using namespace clang;
 
@@ -14,20 +15,12 @@ bool TrackedVars::mentionsInnerScope(const Stmt *E) const {
     return V && V->hasLocalStorage() && !Outermost.count(V) &&
            !isa<ParmVarDecl>(V);
   };
-  const auto *Name = dyn_cast<DeclRefExpr>(E);
-  if (Name && Name->getType()->isArrayType() && IsInner(namedVariable(Name)))
+  if (const auto *Array = dyn_cast<Expr>(E);
+      Array && Array->getType()->isArrayType() && IsInner(variableOf(Array)))
     return true;
   if (const auto *U = dyn_cast<UnaryOperator>(E);
-      U && U->getOpcode() == UO_AddrOf) {
-    const Expr *Object = U->getSubExpr()->IgnoreParens();
-    while (const auto *Member = dyn_cast<MemberExpr>(Object)) {
-      if (Member->isArrow())
-        break;
-      Object = Member->getBase()->IgnoreParens();
-    }
-    if (IsInner(namedVariable(Object)))
-      return true;
-  }
+      U && U->getOpcode() == UO_AddrOf && IsInner(variableOf(U->getSubExpr())))
+    return true;
   return isa<CompoundLiteralExpr>(E) ||
          llvm::any_of(E->children(), [&](const Stmt *Child) {
            return Child && mentionsInnerScope(Child);

@@ -47,7 +47,7 @@ static bool takesArgument(const Expr *Call, Wide Letter) {
                                   ->getArg(2)
                                   ->IgnoreParenCasts());
   if (!Letters || Letters->getCharByteWidth() != 1 || Letter <= ' ' ||
-      Letter > '~' || Letter == ':')
+      Letter > '~' || Letter == ':' || Letter == '?')
     return false;
   const StringRef Rest = Letters->getString().split(char(Letter)).second;
   return compat::startsWith(Rest, ":") && !compat::startsWith(Rest, "::");

@@ -5,6 +5,7 @@
 #include "analysis/effects/CallGraph.h"
 #include "analysis/value/Arguments.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "support/Children.h"
 #include "support/Formats.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
@@ -232,6 +233,32 @@ private:
   llvm::DenseSet<const Stmt *> Last;
 };
 
+/// Returns true if \p E calls an allocator, or a wrapper like xmalloc() that obtains a `void *` in no other way.
+bool isNewAllocation(const Expr *E, bool AllowsWrapper = true) {
+  const auto *Call = dyn_cast<CallExpr>(E->IgnoreParenCasts());
+  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+  if (!F)
+    return false;
+  if (!hasOwnBody(*F))
+    return has(*F, Trait::SizedBy1) || has(*F, Trait::SizedBy2) ||
+           has(*F, Trait::SizedByBoth);
+  bool IsWrapper = AllowsWrapper;
+  forEachIn(F->getBody(), [&](const Stmt *S) {
+    const auto *Value = dyn_cast<Expr>(S);
+    if (!IsWrapper || !Value || !Value->getType()->isVoidPointerType())
+      return;
+    Value = Value->IgnoreParenCasts();
+    const VarDecl *V = namedVariable(Value);
+    IsWrapper =
+        V ? V->hasLocalStorage() && !isa<ParmVarDecl>(V) &&
+                V->getType()->isVoidPointerType()
+          : isa<IntegerLiteral>(Value) ||
+                (targetOf(Value) && Value->getType()->isVoidPointerType()) ||
+                isNewAllocation(Value, false);
+  });
+  return IsWrapper;
+}
+
 /// Finds the functions whose bodies free or write memory, and whether
 /// characters may be accessed as another type.
 class MemoryReader : public Visitor {
@@ -245,11 +272,8 @@ public:
     if (K == CK_LValueToRValue || K == CK_NullToPointer ||
         (From->isCharType() && To->isCharType()))
       return true;
-    // A `void *` that a call returns is assumed to be a new allocation, or to
-    // be cast back to its original type.
     if (From->isVoidType())
-      return isa<CallExpr>(E.getSubExpr()->IgnoreParenCasts()) ||
-             To.isConstQualified();
+      return isNewAllocation(E.getSubExpr()) || To.isConstQualified();
     // An array in a union may overlap a string in another member.
     if (const auto *Decay =
             dyn_cast<ImplicitCastExpr>(E.getSubExpr()->IgnoreParens());
@@ -264,27 +288,16 @@ public:
     };
     return !MayHold(From) && !MayHold(To);
   }
-  /// Notes whether a function returns a pointer to a non-character type as
-  /// `void *`, which a caller might then cast to a string.
-  bool VisitReturnStmt(ReturnStmt *S) override {
-    const auto *Cast = dyn_cast_or_null<ImplicitCastExpr>(S->getRetValue());
-    if (!Cast || !Cast->getType()->isVoidPointerType())
-      return true;
-    const QualType From = Cast->getSubExpr()->getType();
-    ReturnsOther |= From->isPointerType() && !From->isVoidPointerType() &&
-                    !From->getPointeeType()->isCharType();
-    return true;
-  }
   bool VisitCastExpr(CastExpr *E) override {
     const QualType From = E->getSubExpr()->getType(), To = E->getType();
-    if (!From->isPointerType() || !To->isPointerType() ||
-        To->isVoidPointerType())
+    if (!To->isPointerType() || To->isVoidPointerType())
       return true;
-    if (const auto *Call =
-            dyn_cast<CallExpr>(E->getSubExpr()->IgnoreParenCasts());
-        Call && !libraryCallee(*Call))
-      CastsResultToString |=
-          From->isVoidPointerType() && To->getPointeeType()->isCharType();
+    KeepsTypes &= To->isFunctionPointerType() ||
+                  (E->getCastKind() != CK_IntegralToPointer &&
+                   !(E->getCastKind() == CK_LValueToRValue &&
+                     isInUnion(E->getSubExpr())));
+    if (!From->isPointerType())
+      return true;
     KeepsTypes &= keepsType(*E, From->getPointeeType(), To->getPointeeType());
     return true;
   }
@@ -366,9 +379,6 @@ public:
            (T->isVoidPointerType() || T->getPointeeType()->isCharType()) &&
            !isa<IntegerLiteral>(Argument.IgnoreParenCasts());
   }
-  bool preservesTypes() const {
-    return KeepsTypes && !(ReturnsOther && CastsResultToString);
-  }
 
   /// The functions whose own bodies may free or write memory.
   std::vector<CallGraph::Node> Releases, Writes;
@@ -382,7 +392,6 @@ private:
 
   /// Some function returns a non-character pointer as `void *`, and some call
   /// converts such a result to a character pointer.
-  bool ReturnsOther = false, CastsResultToString = false;
   const CallGraph &Graph;
   /// The call graph node of the function being traversed. Outside any function,
   /// it is the library node, which mark() ignores.
@@ -401,7 +410,7 @@ MemoryRules memoryRulesOf(UnitCFAs &Unit) {
   MemoryReader Read(Graph);
   Read.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   MemoryRules Rules;
-  Rules.KeepsTypes = Read.preservesTypes();
+  Rules.KeepsTypes = Read.KeepsTypes;
   Rules.KeepsBuffers = Read.KeepsBuffers;
   Rules.MayFree = Graph.declarationsIn(Graph.reaching(Read.Releases));
   Rules.MayWrite = Graph.declarationsIn(Graph.reaching(Read.Writes));

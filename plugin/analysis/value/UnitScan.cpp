@@ -58,8 +58,10 @@ bool UnitScan::VisitFunctionDecl(FunctionDecl *F) {
 bool UnitScan::VisitCallExpr(CallExpr *E) {
   if (isBuiltinAddressOf(*E) && E->getNumArgs())
     write(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
-  Getopt.Calls += isCallOf(E, Trait::ParsesOption);
   if (const FunctionDecl *F = E->getDirectCallee()) {
+    Getopt.Calls +=
+        isCallOf(E, Trait::ParsesOption) ||
+        (F->getIdentifier() && compat::startsWith(F->getName(), "getopt_long"));
     Named.insert(E->getCallee()->IgnoreParenImpCasts());
     if (has(*F, Trait::CallsComparator) && E->getNumArgs() && !hasOwnBody(*F))
       if (const auto *By = dyn_cast<DeclRefExpr>(

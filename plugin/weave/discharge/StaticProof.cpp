@@ -399,8 +399,7 @@ private:
     }
     if (Known->InBounds.count(Access) || isa<CompoundLiteralExpr>(Access))
       return true;
-    const uint64_t Size =
-        E->refersToBitField() ? 1 : sizeInBytes(E->getType(), Context);
+    const uint64_t Size = sizeInBytes(E->getType(), Context);
     return Size && capacityAt(E) >= Size;
   }
   /// Returns the bounds that the buffer-bounds analysis found for the pointer
