@@ -4,8 +4,10 @@
 #include "analysis/effects/PointsTo.h"
 #include "product/Access.h"
 #include "support/Children.h"
+#include "support/Formats.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Types.h"
 #include "support/Visitor.h"
 #include "llvm/ADT/DenseSet.h"
 
@@ -29,7 +31,7 @@ public:
   /// holds the pointer arguments through which a library function writes.
   std::vector<const Expr *> Written, WrittenAt;
 
-  /// Calls that return a string of the library, which must not be modified.
+  /// Strings of the library, which must not be modified.
   std::vector<const Expr *> LibraryStrings;
   /// A pointer to const may be read back from memory as a pointer to non-const.
   bool PunsConst = false;
@@ -38,6 +40,8 @@ public:
     if (const auto *Field = dyn_cast<FieldDecl>(E->getMemberDecl());
         Field && Field->getParent()->isUnion())
       Opened.push_back(E);
+    else if (Field && Field->getParent()->getName() == "lconv")
+      LibraryStrings.push_back(E);
     return true;
   }
   bool VisitCastExpr(CastExpr *C) override {
@@ -48,7 +52,10 @@ public:
     if (!To->isPointerType())
       return true;
     PunsConst |= C->getCastKind() == CK_BitCast && From->isPointerType() &&
-                 pointsToConst(From->getPointeeType());
+                 (From->isFunctionPointerType() ||
+                  (!To->isVoidPointerType() &&
+                   holdsPointer(From->getPointeeType(), Context)) ||
+                  pointsToConst(From->getPointeeType()));
     const bool IsOpen = !To->getPointeeType().isConstQualified();
     // `const char *p = "x"` has two conversions; the outer one is visited
     // first.
@@ -68,6 +75,11 @@ public:
   bool VisitStmt(Stmt *S) override {
     if (const Expr *Target = targetOf(S); Target && !variableOf(Target))
       Written.push_back(Target);
+    if (const auto *Atomic = dyn_cast<AtomicExpr>(S))
+      WrittenAt.push_back(Atomic->getPtr());
+    if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(S);
+        Literal && Literal->getType().isConstant(Context))
+      Constant.push_back(Literal);
     return true;
   }
   bool VisitCallExpr(CallExpr *Call) override {
@@ -100,13 +112,22 @@ private:
   bool mayWriteThrough(const CallExpr &Call, const FunctionDecl &F,
                        unsigned I) const {
     if (I >= F.getNumParams())
-      return has(F, Trait::Scans);
-    return !pointsToConst(Call.getArg(I)->getType()) &&
-           llvm::any_of(
-               std::initializer_list<Trait>{
-                   Trait::WritesBytes, Trait::WritesString, Trait::SplitsString,
-                   Trait::CopiesPrefix, Trait::ReadsLine},
-               [&](Trait T) { return I == 0 && has(F, T); });
+      return has(F, Trait::Scans) || has(F, Trait::WritesLast) ||
+             (externalOf(F) == External::Output && outputMayWrite(Call));
+    // The writes of a model are in its body, unless a primitive performs them.
+    const QualType To = Call.getArg(I)->getType()->getPointeeType();
+    return !To.isConstant(Context) && !To->isFunctionType() &&
+           !To->isRecordType() && externalOf(F) != External::Pure &&
+           externalOf(F) != External::Frees &&
+           (F.hasBody()
+                ? !I && llvm::any_of(
+                            std::initializer_list<Trait>{
+                                Trait::WritesBytes, Trait::WritesString,
+                                Trait::SplitsString, Trait::CopiesPrefix,
+                                Trait::ReadsLine},
+                            [&](Trait T) { return has(F, T); })
+                : F.getBuiltinID() || has(F, Trait::WritesBytes) ||
+                      has(F, Trait::SplitsString) || has(F, Trait::ReadsLine));
   }
 
   const ASTContext &Context;

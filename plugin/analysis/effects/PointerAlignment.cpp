@@ -1,11 +1,13 @@
 //===- PointerAlignment.cpp - Sources of misaligned pointers --------------===//
 
 #include "analysis/effects/PointerAlignment.h"
+#include "Compat.h"
 #include "output/ProgramFacts.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
+#include "clang/Basic/Builtins.h"
 
 using namespace clang;
 
@@ -13,7 +15,8 @@ namespace transver {
 
 uint64_t getPointeeAlignment(QualType Pointer, const ASTContext &Context) {
   const QualType T = Pointer->getPointeeType();
-  return T.isNull() || T->isIncompleteType() || T->isFunctionType()
+  return T.isNull() || Context.getBaseElementType(T)->isIncompleteType() ||
+                 T->isFunctionType()
              ? 1
              : Context.getTypeAlignInChars(T).getQuantity();
 }
@@ -33,6 +36,10 @@ public:
           (MayBePunned && holdsPointer(To, Context)))
         return E;
     }
+    if (UntypedWrite && llvm::any_of(VoidTypes, [&](const Type *T) {
+          return holdsPointer(QualType(T, 0), Context);
+        }))
+      return UntypedWrite;
     return Found;
   }
 
@@ -52,21 +59,35 @@ public:
         Found = Call;
       return true;
     }
+    if (F->getBuiltinID() == Builtin::BI__builtin_assume_aligned)
+      Found = Call;
     const External Effect = externalOf(*F);
     const bool Copies = has(*F, Trait::CopiesPrefix);
     if (Call->getType()->isVoidPointerType() && !isAllocation(Call) &&
         !Statements.count(Call))
       VoidAlignment = 1;
-    if (has(*F, Trait::CallsComparator))
+    if (has(*F, Trait::CallsComparator) && Call->getNumArgs() > 2) {
+      llvm::APSInt Size;
+      VoidAlignment =
+          compat::evaluateInt(*Call->getArg(2), Context, Size)
+              ? llvm::MinAlign(VoidAlignment, Size.getLimitedValue())
+              : 1;
       return true;
+    }
     for (unsigned I = 0; I < Call->getNumArgs(); ++I) {
       const Expr *Argument = Call->getArg(I);
       // Bytes that come from elsewhere may be read as a pointer.
-      if (Argument->getType()->isVoidPointerType() &&
-          !Argument->getType()->getPointeeType().isConstQualified() &&
-          holdsPointer(pointeeOf(Argument), Context) &&
-          (Copies ? pointeeOf(Argument) != pointeeOf(Call->getArg(1))
-                  : has(*F, Trait::ConsumesInputIfPositive)))
+      const bool IsUntyped =
+          I >= F->getNumParams()
+              ? has(*F, Trait::Scans)
+              : Argument->getType()->isVoidPointerType() &&
+                    !Argument->getType()->getPointeeType().isConstQualified() &&
+                    (Copies || (Effect == External::Stateful &&
+                                !has(*F, Trait::WritesBytes)));
+      if (IsUntyped && pointeeOf(Argument)->isVoidType())
+        UntypedWrite = Call;
+      else if (IsUntyped && holdsPointer(pointeeOf(Argument), Context) &&
+               !(Copies && pointeeOf(Argument) == pointeeOf(Call->getArg(1))))
         Found = Call;
       if (Effect != External::Stateful || has(*F, Trait::NoCapture))
         Consumed.insert(Argument->IgnoreParens());
@@ -108,6 +129,11 @@ public:
       Statements.insert(S->child_begin(), S->child_end());
     if (!E)
       return true;
+    // A typedef can change the alignment, and is added or dropped without a cast.
+    if (E->getType()->isPointerType() &&
+        alignmentOf(E) !=
+            getPointeeAlignment(E->getType().getCanonicalType(), Context))
+      Found = E;
     const auto *U = dyn_cast<UnaryOperator>(E);
     const auto *B = dyn_cast<BinaryOperator>(E);
     const auto *Member = dyn_cast<MemberExpr>(E);
@@ -174,6 +200,8 @@ private:
   /// Arguments that a library function does not hand back, and expressions whose
   /// value is at most tested.
   llvm::DenseSet<const Stmt *> Consumed, Statements;
+  /// A library call that writes arbitrary bytes through a `void *`.
+  const Expr *UntypedWrite = nullptr;
   const Expr *Found = nullptr;
 };
 
