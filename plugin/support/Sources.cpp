@@ -24,8 +24,9 @@ public:
   }
   bool VisitStmt(Stmt *S) override {
     if (std::optional<StringRef> Text = literal(S);
-        Text && Text->consume_front("/dev/"))
-      NamesDevice |= !isOneOf(*Text, {"null", "stdin", "stdout", "stderr"});
+        Text && Text->contains("/dev"))
+      NamesDevice |= !isOneOf(
+          *Text, {"/dev/null", "/dev/stdin", "/dev/stdout", "/dev/stderr"});
     return true;
   }
   bool VisitCallExpr(CallExpr *Call) override {

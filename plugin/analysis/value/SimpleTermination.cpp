@@ -9,6 +9,7 @@
 #include "support/InvariantExport.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Reached.h"
 #include "support/Sources.h"
 #include "support/Visitor.h"
 #include "llvm/ADT/STLExtras.h"
@@ -48,6 +49,10 @@ public:
   bool VisitLabelStmt(LabelStmt *) override { return !(IsUnstructured = true); }
   bool VisitAsmStmt(AsmStmt *) override { return !(IsUnstructured = true); }
   bool VisitStmt(Stmt *S) override {
+    // In the header of a nested loop, `continue` may belong to this loop.
+    if (isa<StmtExpr>(S))
+      forEachIn(
+          S, [&](const Stmt *Each) { Continues |= isa<ContinueStmt>(Each); });
     return !(IsUnstructured |= isa<IndirectGotoStmt>(S));
   }
   /// A backward jump may re-enter the loop.
@@ -516,6 +521,16 @@ private:
     });
   }
 
+  static bool mayOpenFile(const CallExpr *Call) {
+    const auto Opens = [](const Decl *D) {
+      return isa<FunctionDecl>(D) &&
+             has(*cast<FunctionDecl>(D), Trait::TakesFileName);
+    };
+    const FunctionDecl *F = Call->getDirectCallee();
+    return !F || Opens(F) ||
+           (hasOwnBody(*F) &&
+            llvm::any_of(reachedFrom(*F->getDefinition()), Opens));
+  }
   static bool mayBeStream(const Expr *E) {
     const QualType T = E->getType();
     return T->isSpecificBuiltinType(BuiltinType::Int) ||
@@ -560,6 +575,11 @@ private:
     for (const Expr *Argument : Call->arguments())
       if (mayBeStream(Argument) && !isLoopInvariant(Argument, Loop))
         return false;
+    // A descriptor that is closed and opened again gets the same number.
+    if (Call->getNumArgs() && Call->getArg(0)->getType()->isIntegerType() &&
+        has(Name, Trait::ConsumesInputIfPositive) &&
+        llvm::any_of(Loop.Calls, mayOpenFile))
+      return false;
     if (has(Name, Trait::ConsumesInputUnlessEOF))
       return !Continue(EndOfInput);
     if (!has(Name, Trait::ConsumesInputIfPositive) || Continue(0) ||

@@ -62,6 +62,12 @@ private:
   }
 
   void declare(const VarDecl &V) {
+    // A length of 0 is undefined behavior.
+    if (const auto *Array = Context.getAsVariableArrayType(V.getType()))
+      if (Interval Length;
+          !intervalOf(Array->getSizeExpr(), Context, Length, Known) ||
+          !Length.Low.isStrictlyPositive())
+        Size.Unbounded = V.getLocation();
     if (V.getType()->isVariableArrayType())
       return addDynamic(sizeOf(V.getType()), V.getLocation());
     const uint64_t Bytes = sizeOf(V.getType()),
