@@ -128,6 +128,11 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "INBOUNDS"); },
             [&] { return Calls().findInvalidAccess(); },
             &ReportBuilder::addSharedCaveat);
+  AddCaveat(
+      [](const Automaton &A) {
+        return llvm::is_contained(A.Native, "static attributes");
+      },
+      [&] { return Calls().findUncheckedAttribute(); });
   AddCaveat(usesAssigned, [&] { return Calls().findMissingValue(); });
   AddCaveat([](const Automaton &A) { return !A.Shadows.empty(); },
             [&] { return Calls().findBlockingCall(); },

@@ -32,7 +32,7 @@ static void collectDiscardedCalls(const Stmt *S,
     Discard(For->getInit()), Discard(For->getInc()), Discard(For->getBody());
   else if (const auto *While = dyn_cast<WhileStmt>(S))
     Discard(While->getBody());
-  else if (isa<CompoundStmt, LabelStmt, SwitchCase>(S) ||
+  else if (isa<CompoundStmt, SwitchCase>(S) ||
            (isa<CastExpr>(S) && cast<Expr>(S)->getType()->isVoidType()))
     llvm::for_each(S->children(), Discard);
 }
@@ -110,6 +110,27 @@ std::string UncheckedCalls::findMissingValue() const {
     if (ResultIsUsed.count(F->getCanonicalDecl()) && mayReturnWithoutValue(*F))
       return appendLocation("'" + F->getName() + "' may return without a value",
                             F->getEndLoc(), Context);
+  return "";
+}
+
+std::string UncheckedCalls::findUncheckedAttribute() const {
+  const auto Returns = [](const Edge &E) {
+    return E.Op.K == Operation::Kind::FunctionReturn;
+  };
+  for (const FunctionDecl *F : Functions) {
+    if (F->isNoReturn() &&
+        llvm::any_of(CFA::build(*F, Context)->Edges, Returns))
+      return appendLocation("'" + F->getName() +
+                                "' is declared noreturn, but may return",
+                            F->getEndLoc(), Context);
+    if (!Context.getSourceManager().isInSystemHeader(F->getLocation()) &&
+        (F->hasAttr<NonNullAttr>() || F->hasAttr<ReturnsNonNullAttr>() ||
+         llvm::any_of(F->parameters(),
+                      [](const Decl *P) { return P->hasAttr<NonNullAttr>(); })))
+      return appendLocation("the nonnull attribute of '" + F->getName() +
+                                "' is not checked",
+                            F->getLocation(), Context);
+  }
   return "";
 }
 

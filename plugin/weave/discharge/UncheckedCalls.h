@@ -29,6 +29,8 @@ public:
   /// Finds a call that may read a missing argument, or whose missing result may
   /// be used.
   std::string findMissingValue() const;
+  /// Finds a function that may break the promise of a noreturn or nonnull attribute.
+  std::string findUncheckedAttribute() const;
   /// Finds a call that may block forever, whatever the environment does.
   std::string findBlockingCall() const;
 
