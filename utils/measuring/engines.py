@@ -41,7 +41,9 @@ def record(transver, arguments, log):
     if winner:
         without = ["--value-analysis=no"] if winner == STATIC else [
             "--value-analysis=yes", "--engine", f"auto,no-{winner}"]
-        _, entry["substitute"], entry["secondsWithout"] = check(transver, without, arguments)
+        again, entry["substitute"], entry["secondsWithout"] = check(transver, without, arguments)
+        if again.returncode not in (0, 1, 2):
+            raise harness.Fail(again.stderr.decode(errors="replace"))
     with log.open("a") as file:
         print(json.dumps(entry), file=file)
     sys.stdout.buffer.write(done.stdout)

@@ -83,7 +83,9 @@ bool parseCheckOptions(const Arguments &Args, CheckOptions &Options) {
   // Enable the plugin's interval analysis only if no engine is named. A user
   // who names an engine wants the answer to come from that engine.
   if (Args.get("--engine", "none") == "none" && !Args.has("--engine-command") &&
-      !Args.has("--value-analysis"))
+      none_of(Args.PluginArgs, [](StringRef Option) {
+        return Option.split('=').first == "value-analysis";
+      }))
     Options.PluginOptions.push_back("value-analysis=yes");
   Options.ExportsInvariants = Args.has("--witness");
   Options.Detail = parseAlarmDetail(Args);
