@@ -505,7 +505,8 @@ std::vector<std::string> allocationFlags(const Task &T) {
   if (T.Facts.IsVerificationTask || T.Is32)
     return {"--no-malloc-may-fail"};
   // An allocation that exceeds the address space fails on every machine.
-  return {"--no-malloc-may-fail", "--malloc-fail-null"};
+  // (--no-malloc-may-fail is implied, and would override this flag.)
+  return {"--malloc-fail-null"};
 }
 
 Error addCBMCOptions(const Preparation &In, const Task &T,

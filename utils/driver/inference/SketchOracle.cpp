@@ -89,7 +89,9 @@ std::optional<std::vector<Path>> SketchOracle::check(const Filling &With,
                                                      double Seconds) {
   // CBMC tracks the lifetimes of variables only if pointer checks are enabled.
   const std::string Pragma =
-      K.QueriesValidity ? getProfileInfo(Profile::CBMC).Syntax.WithValid : "";
+      K.QueriesValidity ? std::string("#pragma CPROVER check push\n") +
+                              getProfileInfo(Profile::CBMC).Syntax.WithValid
+                        : "";
   if (!S.write("rounds.i",
                Pragma + "\n" + settings(With) + runtime("induction-cbmc.h") +
                    fill(K, With),
