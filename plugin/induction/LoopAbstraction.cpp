@@ -65,6 +65,8 @@ struct HiddenEffects : Visitor {
 
   LoopModSet &Known;
   bool PointersAreNumbers = false;
+  /// A loop advances a pointer that it neither dereferences nor compares with a limit, so nothing stops the pointer at the end of its object.
+  bool HasRunawayPointer = false;
   /// The size expression of a variable-length array type that has side effects
   /// or reads an untracked object, or null if none was found.
   const Expr *Length = nullptr;
@@ -85,6 +87,29 @@ struct HiddenEffects : Visitor {
     PointersAreNumbers |=
         E->getCastKind() == CK_IntegralToPointer && E != ValidityArgument;
     return !isa<ExplicitCastExpr>(E) || lengthsOf(E->getType());
+  }
+  bool VisitStmt(Stmt *Loop) override {
+    if (!isa<WhileStmt, DoStmt, ForStmt>(Loop))
+      return true;
+    llvm::DenseSet<const VarDecl *> Advanced, Bounded;
+    forEachIn(Loop, [&](const Stmt *S) {
+      const auto *B = dyn_cast<BinaryOperator>(S);
+      const auto *U = dyn_cast<UnaryOperator>(S);
+      if (isa<ArraySubscriptExpr, MemberExpr, CallExpr>(S) ||
+          (U && U->getOpcode() == UO_Deref) || (B && B->isRelationalOp()))
+        forEachIn(S, [&](const Stmt *Operand) {
+          if (const auto *Name = dyn_cast<DeclRefExpr>(Operand))
+            Bounded.insert(namedVariable(Name));
+        });
+      const Expr *Target = targetOf(S);
+      if (Target && Target->getType()->isPointerType() &&
+          (U || B->isCompoundAssignmentOp() ||
+           isa<BinaryOperator>(B->getRHS()->IgnoreParenCasts())))
+        Advanced.insert(namedVariable(Target));
+    });
+    HasRunawayPointer |= llvm::any_of(
+        Advanced, [&](const VarDecl *V) { return V && !Bounded.count(V); });
+    return true;
   }
   bool VisitMemberExpr(MemberExpr *E) override {
     const auto *F = dyn_cast<FieldDecl>(E->getMemberDecl());
@@ -495,6 +520,7 @@ void Writer::run() {
         Odd.Length->getExprLoc());
   Emitter.PointersAreNumbers = Odd.PointersAreNumbers;
   configureEmitter(Known);
+  Emitter.PointersAreNumbers |= Emitter.ForTermination && Odd.HasRunawayPointer;
   renameForeignKeywords(Context, Tokens, Fresh, Edits);
 
   const Links Order(Unit, Known);

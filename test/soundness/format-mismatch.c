@@ -3,4 +3,4 @@
 // provers: shapes,cbmc,none
 // RUN: %faulty %s
 #include <stdio.h>
-int main(void) { fprintf(stdout, "%d %s\n", 1, BUG(2, "two")); }
+int main(void) { printf("%d %s\n", 1, BUG(2, "two")); }

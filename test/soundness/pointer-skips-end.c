@@ -1,6 +1,6 @@
 // case: A pointer steps over the end that it is compared with.
 // property: termination
-// provers: shapes,none
+// provers: ranking,shapes,none
 // RUN: %faulty %s
 int main(void) {
   int a[8];
