@@ -33,6 +33,8 @@ public:
 
   /// Strings of the library, which must not be modified.
   std::vector<const Expr *> LibraryStrings;
+  /// The arguments of library functions for pointers to non-const.
+  std::vector<const Expr *> PassedAsMutable;
   /// A pointer to const may be read back from memory as a pointer to non-const.
   bool PunsConst = false;
 
@@ -97,6 +99,8 @@ public:
         continue;
       if (!IsLibrary ? I >= Named : I == 0 && has(*F, Trait::StoresEndPointer))
         Opened.push_back(Argument);
+      if (IsLibrary && I < Named && !pointsToConst(Argument->getType()))
+        PassedAsMutable.push_back(Argument);
       if (!IsLibrary || !mayWriteThrough(*Call, *F, I))
         continue;
       Opened.push_back(Argument);
@@ -160,11 +164,16 @@ const Expr *findWrittenLiteral(UnitCFAs &Unit) {
   Literals = Own.PunsConst ? Constant : Literals & Constant;
   for (const Expr *E : Own.Literals)
     Literals |= Pointers.places(E);
+  PointsTo::Objects OfLibrary;
+  for (const Expr *E : Own.LibraryStrings)
+    OfLibrary |= Pointers.targets(E);
+  for (const Expr *E : Own.PassedAsMutable)
+    if (Pointers.targets(E).intersects(OfLibrary))
+      return E;
   for (const auto *Each : {&FromModel, &Own}) {
     // Only the library may write its own strings.
     if (Each == &Own)
-      for (const Expr *E : Own.LibraryStrings)
-        Literals |= Pointers.targets(E);
+      Literals |= OfLibrary;
     for (const Expr *E : Each->Written)
       if (Pointers.places(E).intersects(Literals))
         return E;

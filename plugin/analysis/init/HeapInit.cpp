@@ -228,7 +228,8 @@ findUninitializedMemory(const Decls &Code,
     return Finder.found();
   PaddingFinder Padding(Code.front()->getASTContext());
   for (const Decl *D : Code)
-    Padding.TraverseDecl(const_cast<Decl *>(D));
+    if (!isa<VarDecl>(D) || !isModelCode(*cast<VarDecl>(D)))
+      Padding.TraverseDecl(const_cast<Decl *>(D));
   return Padding.found();
 }
 

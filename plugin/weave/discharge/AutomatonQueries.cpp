@@ -453,10 +453,14 @@ bool missesComplex(const Automaton &A, ASTContext &Context) {
       return E->getOpcode() == UO_Deref ||
              !E->getType()->isComplexIntegerType();
     }
+    bool VisitCastExpr(CastExpr *E) override {
+      return E->getCastKind() != CK_FloatingComplexToIntegralComplex;
+    }
   };
   const auto MatchesIntegers = [](const Transition &T) {
     return T.Where &&
            (mentions(*T.Where, TypeTest::Kind::Signed) ||
+            mentions(*T.Where, TypeTest::Kind::Floating) ||
             mentions(*T.Where, TypeTest::Kind::Integer)) &&
            calleeOf(*T.When).empty() && T.When->K == Trigger::Kind::Pattern;
   };

@@ -87,7 +87,18 @@ std::string UncheckedCalls::findInvalidAccess() const {
     if (Reason)
       return appendLocation(Reason, Call->getExprLoc(), Context);
   }
-  return "";
+  const Expr *Data = nullptr;
+  for (const FunctionDecl *F : Functions)
+    forEachIn(F->getBody(), [&](const Stmt *S) {
+      const auto *Cast = dyn_cast<CastExpr>(S);
+      if (Cast && Cast->getType()->isFunctionPointerType())
+        if (const QualType From = Cast->IgnoreParenCasts()->getType();
+            From->isObjectPointerType() || From->isArrayType())
+          Data = Cast;
+    });
+  return Data ? appendLocation("a pointer to data may be called",
+                               Data->getExprLoc(), Context)
+              : "";
 }
 
 static bool mayReturnWithoutValue(const FunctionDecl &F) {

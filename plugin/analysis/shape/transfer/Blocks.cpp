@@ -355,7 +355,9 @@ void requireBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
   const ElementRange Span = elementRangeAt(Exec, std::move(Pointer), Bytes);
   const Type *const T = Exec.S[Span.Obj].T;
   const bool HasPadding =
-      Span.Obj && !isNumeric(T) &&
+      Span.Obj &&
+      (!isNumeric(T) ||
+       T->isSpecificBuiltinType(clang::BuiltinType::LongDouble)) &&
       !Exec.Ctx.AST.hasUniqueObjectRepresentations(QualType(T, 0));
   if (Span.Obj && IsRead && (HasPadding || !isInitialized(Exec, Span)))
     Exec.reportAlarm(MayReadUninit, "uninitialized bytes may be read");
