@@ -464,16 +464,10 @@ void Writer::configureEmitter(LoopModSet &Known) {
   Emitter.HasIndex =
       Emitter.ForSafety && Opts.LoopAbstraction == LoopAbstractionKind::Exact;
   // With ungetc, a finite input can be read forever.
-  const auto IsUngetc = [&](const UnitCFAs::Function &F) {
-    return F.Decl->getIdentifier() &&
-           (F.Decl->getName() == "ungetc" || F.Decl->getName() == "ungetwc");
-  };
   Emitter.HasFiniteInput =
       Emitter.ForSearch && Emitter.ForTermination &&
       has("__VERIFIER_nondet", External::Stateful) &&
-      (Emitter.ForRecurrentSet ||
-       (llvm::none_of(Unit.Functions, IsUngetc) &&
-        classifyInputSources(Unit.Context) != Sources::Endless));
+      (Emitter.ForRecurrentSet || !mayRepeatInput(Context));
   Emitter.Is32 = Context.getTypeSize(Context.VoidPtrTy) == 32;
 }
 

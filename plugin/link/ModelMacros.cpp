@@ -3,6 +3,7 @@
 #include "link/ModelMacros.h"
 #include "Compat.h"
 #include "link/Streams.h"
+#include "support/Children.h"
 #include "support/Formats.h"
 #include "support/Library.h"
 #include "support/Sources.h"
@@ -29,6 +30,7 @@ constexpr struct {
     {"__WORLD_HAS_NO_VARIABLES", {"setenv", "putenv", "getenv"}},
     {"__WORLD_HAS_NO_ZONE", {"tzname", "__tzname"}},
     {"__WORLD_ASKS_FOR_NO_ERROR", {"ferror", "ferror_unlocked"}},
+    {"__WORLD_IGNORES_ERRNO", {"__errno_location", "errno"}},
     {"__WORLD_HAS_ONE_ORDER", {"setlocale", "uselocale"}}};
 
 /// Whether the program declares \p Name to return a pointer. This distinguishes
@@ -137,6 +139,87 @@ bool readsLists(ASTContext &Context) {
          Reads(0, {"h_aliases", "s_aliases", "p_aliases", "n_aliases"});
 }
 
+/// Counts the statements and expressions in \p Code that satisfy \p Is.
+unsigned countIn(const Stmt *Code, llvm::function_ref<bool(const Stmt *)> Is) {
+  unsigned Count = 0;
+  forEachIn(Code, [&](const Stmt *S) { Count += Is(S); });
+  return Count;
+}
+unsigned countIn(const ASTContext &Context,
+                 llvm::function_ref<bool(const Stmt *)> Is) {
+  unsigned Count = 0;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *V = dyn_cast<VarDecl>(D))
+      Count += countIn(V->getInit(), Is);
+    else if (const auto *F = dyn_cast<FunctionDecl>(D);
+             F && F->doesThisDeclarationHaveABody())
+      Count += countIn(F->getBody(), Is);
+  return Count;
+}
+
+/// Returns a predicate for the uses of names that start with \p Prefix.
+auto usesOfPrefix(StringRef Prefix) {
+  return [=](const Stmt *S) {
+    const auto *Use = dyn_cast<DeclRefExpr>(S);
+    return Use && Use->getDecl()->getIdentifier() &&
+           compat::startsWith(Use->getDecl()->getName(), Prefix);
+  };
+}
+
+/// Whether the program may read `optind` while getopt() permutes the arguments.
+bool observesPermutation(const ASTContext &Context) {
+  const auto IsPlainLoop = [](const Stmt *S) {
+    const auto *Loop = dyn_cast<WhileStmt>(S);
+    return Loop && countIn(Loop->getCond(), usesOfPrefix("getopt")) &&
+           !countIn(Loop, usesOfPrefix("optind"));
+  };
+  return isReferencedIn(Context, "optind") &&
+         countIn(Context, usesOfPrefix("getopt")) >
+             countIn(Context, IsPlainLoop);
+}
+
+/// Whether \p S calls strftime() with a buffer that suffices for any date whose fields are in range.
+bool formatsFittingDate(const Stmt *S, const ASTContext &Context) {
+  const auto *Call = dyn_cast<CallExpr>(S);
+  if (!Call || Call->getNumArgs() < 4 ||
+      !usesOfPrefix("strftime")(Call->getCallee()->IgnoreParenImpCasts()))
+    return false;
+  const auto *Literal =
+      dyn_cast<clang::StringLiteral>(Call->getArg(2)->IgnoreParenImpCasts());
+  llvm::APSInt Size;
+  if (!Literal || !compat::evaluateInt(*Call->getArg(1), Context, Size))
+    return false;
+  uint64_t Length = 0;
+  for (StringRef Format = Literal->getBytes(); !Format.empty();
+       Format = Format.drop_front()) {
+    if (!Format.consume_front("%")) {
+      ++Length;
+      continue;
+    }
+    // The widths in the "C" locale. A year may have eleven characters.
+    static constexpr std::pair<llvm::StringLiteral, unsigned> Widths[] = {
+        {"deHImMSyp%ntuwUVW", 2},
+        {"abhj", 3},
+        {"ABCDGRrTxXYz", 11},
+        {"F", 17},
+        {"cs", 31}};
+    const auto *Width = llvm::find_if(Widths, [&](const auto &Each) {
+      return !Format.empty() && Each.first.contains(Format.front());
+    });
+    if (Width == std::end(Widths))
+      return false;
+    Length += Width->second;
+  }
+  return Length < Size.getLimitedValue();
+}
+
+bool startsWithCount(const Stmt *S) {
+  const auto *Literal = dyn_cast<clang::StringLiteral>(S);
+  StringRef Format = Literal ? Literal->getBytes().ltrim() : "";
+  return Format.consume_front("%") &&
+         compat::startsWith(Format.ltrim("hljzt"), "n");
+}
+
 } // namespace
 
 bool isReferencedIn(const ASTContext &Context, StringRef Name) {
@@ -165,6 +248,16 @@ std::vector<std::string> macrosForModels(ASTContext &Context) {
     Macros.push_back("__WORLD_NAMES_LOCALES");
   if (readsLists(Context))
     Macros.push_back("__WORLD_READS_LISTS");
+  if (observesPermutation(Context))
+    Macros.push_back("__WORLD_OBSERVES_PERMUTATION");
+  if (countIn(Context, startsWithCount))
+    Macros.push_back("__WORLD_SCANS_COUNT_FIRST");
+  if (countIn(Context, usesOfPrefix("strftime")) ==
+      countIn(Context,
+              [&](const Stmt *S) { return formatsFittingDate(S, Context); }))
+    Macros.push_back("__WORLD_DATES_FIT");
+  if (mayRepeatInput(Context))
+    Macros.push_back("__WORLD_REPEATS_INPUT");
   const Sources Read = classifyInputSources(Context);
   if (Read != Sources::Input)
     Macros.push_back("__WORLD_READS_ANY_SIZE");

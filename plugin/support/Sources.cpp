@@ -193,7 +193,71 @@ bool mayFeedItself(ASTContext &Unit) {
   return false;
 }
 
+/// Detects calls that rewind the input, and writes to `stdin` or `optind`.
+class RewindFinder : public Visitor {
+public:
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
+    return !(IsFound |=
+             F && F->getIdentifier() && has(*F, Trait::RewindsInput));
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    return !E->isAssignmentOp() || noteWrite(E->getLHS());
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    return !(E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf) ||
+           noteWrite(E->getSubExpr());
+  }
+  bool IsFound = false;
+
+private:
+  static bool isInput(const VarDecl &V) {
+    return V.hasExternalFormalLinkage() && V.getIdentifier() &&
+           (V.getName() == "stdin" || V.getName() == "optind");
+  }
+  bool noteWrite(const Expr *LValue) {
+    const VarDecl *V = namedVariable(LValue);
+    return !(IsFound |= V && isInput(*V));
+  }
+};
+
 } // namespace
+
+bool mayRereadInput(ASTContext &Unit) {
+  RewindFinder Read;
+  Read.TraverseDecl(Unit.getTranslationUnitDecl());
+  return Read.IsFound || classifyInputSources(Unit) == Sources::Endless;
+}
+
+bool mayOpenFile(const CallExpr *Call) {
+  const auto Opens = [](const Decl *D) {
+    return isa<FunctionDecl>(D) &&
+           has(*cast<FunctionDecl>(D), Trait::TakesFileName);
+  };
+  const FunctionDecl *F = Call->getDirectCallee();
+  return !F || Opens(F) ||
+         (hasOwnBody(*F) &&
+          llvm::any_of(reachedFrom(*F->getDefinition()), Opens));
+}
+
+bool mayRepeatInput(ASTContext &Unit) {
+  bool Repeats = mayRereadInput(Unit) || namesAny(Unit, Trait::ConsumesNoInput);
+  for (const Decl *D : Unit.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
+      forEachIn(F->getBody(), [&](const Stmt *S) {
+        if (!Repeats && isa<WhileStmt, DoStmt, ForStmt, LabelStmt>(S))
+          forEachIn(isa<LabelStmt>(S) ? F->getBody() : S,
+                    [&](const Stmt *Each) {
+                      Repeats = Repeats || (isa<CallExpr>(Each) &&
+                                            mayOpenFile(cast<CallExpr>(Each)));
+                    });
+      });
+  return Repeats;
+}
 
 Sources classifyInputSources(ASTContext &Unit) {
   SourceFinder Finder(Unit);

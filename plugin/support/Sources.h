@@ -10,6 +10,7 @@
 #define TRANSVER_SUPPORT_SOURCES_H
 
 #include "clang/AST/ASTContext.h"
+#include "clang/AST/Expr.h"
 
 namespace transver {
 
@@ -20,6 +21,17 @@ enum class Sources { Input, OwnFiles, Endless };
 /// Classifies the reads of the user's code in Unit. Files that the program
 /// never writes count as input.
 Sources classifyInputSources(clang::ASTContext &Unit);
+
+/// Returns true if the program may read its input or its command-line options
+/// repeatedly, or if its input may be infinite.
+bool mayRereadInput(clang::ASTContext &Unit);
+
+/// Returns true if the total number of input operations may be unbounded even for finite input: the program
+/// rereads input, opens files in a loop, or calls a function that waits without consuming anything.
+bool mayRepeatInput(clang::ASTContext &Unit);
+
+/// Returns true if \p Call, or a function that it reaches, may open a file.
+bool mayOpenFile(const clang::CallExpr *Call);
 
 } // namespace transver
 

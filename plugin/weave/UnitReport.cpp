@@ -1,6 +1,7 @@
 //===- UnitReport.cpp - Unit-wide entries of the report -------------------===//
 
 #include "weave/UnitReport.h"
+#include "analysis/effects/Literals.h"
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "analysis/value/SimpleTermination.h"
@@ -133,6 +134,18 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
         return llvm::is_contained(A.Native, "static attributes");
       },
       [&] { return Calls().findUncheckedAttribute(); });
+  AddCaveat(
+      [](const Automaton &A) {
+        return llvm::is_contained(A.Native, "shapes memory");
+      },
+      [&] { return Calls().findIgnoredPointer(); },
+      &ReportBuilder::addUniversalCaveat);
+  AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "INBOUNDS"); },
+            [&] {
+              return Calls().findKeptLibraryString(
+                  [&] { return findWrittenLiteral(CFAs) != nullptr; });
+            },
+            &ReportBuilder::addUniversalCaveat);
   AddCaveat(usesAssigned, [&] { return Calls().findMissingValue(); });
   AddCaveat([](const Automaton &A) { return !A.Shadows.empty(); },
             [&] { return Calls().findBlockingCall(); },

@@ -86,6 +86,12 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 #else
 #define STORES_NO_COUNT() ((void)0)
 #endif
+/* Marks a model that does not set errno if a number is out of range. */
+#ifdef __WORLD_IGNORES_ERRNO
+#define SETS_NO_ERRNO() ((void)0)
+#else
+#define SETS_NO_ERRNO() BEYOND_UNWINDING(1, errno_after_this_conversion)
+#endif
 /* Marks a model whose result has a list of names or addresses of bounded length. */
 #ifdef __WORLD_READS_LISTS
 #define HAS_SHORT_LISTS() BEYOND(1, long_lists_of_members_aliases_and_addresses)
@@ -185,6 +191,15 @@ void __world_invalid_argument(void), __world_overlap(void);
 
 /* Allocates SIZE bytes that the program may free but that do not count as leaked. */
 void *__world_block(size_t size);
+/* Returns null or an arbitrary nonempty path in a heap block that has exactly its size. */
+#define NEW_PATH()                                                             \
+  ({                                                                           \
+    const size_t __world_length = (size_t)__world_within(1, 4095);             \
+    char *const __world_path = malloc(__world_length + 1);                     \
+    if (__world_path)                                                          \
+      __world_bytes(__world_path, __world_length), __world_path[__world_length] = 0; \
+    __world_path;                                                              \
+  })
 /* Allocates SIZE zero bytes that must not be passed to free(); __world_release() deallocates them. */
 void *__world_pages(size_t size);
 void __world_release(void *block);
@@ -236,7 +251,7 @@ static __inline__ int __world_status(void) {
 
 /* Records that the program consumed input or waited for an event. Input is finite, so a loop that
  * does this in every iteration is not an endless loop. */
-#if defined __WORLD_COUNTS_INPUT && __SIZEOF_LONG__ == 8 /* for termination proofs by the shape analysis */
+#if defined __WORLD_COUNTS_INPUT && !defined __WORLD_REPEATS_INPUT && __SIZEOF_LONG__ == 8 /* for termination proofs by the shape analysis */
 void __world_count_input(void);
 #define __world_took() __world_count_input()
 #else

@@ -88,7 +88,8 @@ public:
     const FunctionDecl *F = Call->getDirectCallee();
     const bool IsLibrary = F && !hasOwnBody(*F);
     const unsigned Named = F ? F->getNumParams() : 0;
-    if (IsLibrary && has(*F, Trait::ReturnsString))
+    if (IsLibrary &&
+        (has(*F, Trait::ReturnsString) || F->getNameAsString() == "setlocale"))
       LibraryStrings.push_back(Call);
     // strchr(), strtol() and others hand a const argument back without `const`.
     if (IsLibrary && Call->getType()->isPointerType())

@@ -17,6 +17,7 @@
 #include "analysis/value/UnitScan.h"
 #include "product/Product.h"
 #include "support/ModelCode.h"
+#include "support/Sources.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/STLExtras.h"
 

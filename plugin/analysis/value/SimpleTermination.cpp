@@ -9,7 +9,6 @@
 #include "support/InvariantExport.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "support/Reached.h"
 #include "support/Sources.h"
 #include "support/Visitor.h"
 #include "llvm/ADT/STLExtras.h"
@@ -521,16 +520,6 @@ private:
     });
   }
 
-  static bool mayOpenFile(const CallExpr *Call) {
-    const auto Opens = [](const Decl *D) {
-      return isa<FunctionDecl>(D) &&
-             has(*cast<FunctionDecl>(D), Trait::TakesFileName);
-    };
-    const FunctionDecl *F = Call->getDirectCallee();
-    return !F || Opens(F) ||
-           (hasOwnBody(*F) &&
-            llvm::any_of(reachedFrom(*F->getDefinition()), Opens));
-  }
   static bool mayBeStream(const Expr *E) {
     const QualType T = E->getType();
     return T->isSpecificBuiltinType(BuiltinType::Int) ||
@@ -618,44 +607,7 @@ private:
   const TerminationChecker Checker;
 };
 
-/// Detects calls that rewind the input, and writes to `stdin` or `optind`.
-class RewindFinder : public Visitor {
-public:
-  bool TraverseFunctionDecl(FunctionDecl *F) override {
-    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
-  }
-  bool VisitDeclRefExpr(DeclRefExpr *E) override {
-    const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
-    return !(IsFound |=
-             F && F->getIdentifier() && has(*F, Trait::RewindsInput));
-  }
-  bool VisitBinaryOperator(BinaryOperator *E) override {
-    return !E->isAssignmentOp() || noteWrite(E->getLHS());
-  }
-  bool VisitUnaryOperator(UnaryOperator *E) override {
-    return !(E->isIncrementDecrementOp() || E->getOpcode() == UO_AddrOf) ||
-           noteWrite(E->getSubExpr());
-  }
-  bool IsFound = false;
-
-private:
-  static bool isInput(const VarDecl &V) {
-    return V.hasExternalFormalLinkage() && V.getIdentifier() &&
-           V.getName() == "stdin";
-  }
-  bool noteWrite(const Expr *LValue) {
-    const VarDecl *V = namedVariable(LValue);
-    return !(IsFound |= V && (isOptind(*V) || isInput(*V)));
-  }
-};
-
 } // namespace
-
-bool mayRereadInput(ASTContext &Unit) {
-  RewindFinder Read;
-  Read.TraverseDecl(Unit.getTranslationUnitDecl());
-  return Read.IsFound || classifyInputSources(Unit) == Sources::Endless;
-}
 
 const VarDecl *counterOf(const Stmt &Loop, ASTContext &Context) {
   const std::optional<LoopParts> Parts = partsOf(Loop);

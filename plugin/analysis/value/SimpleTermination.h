@@ -58,10 +58,6 @@ exportLoopInvariants(const clang::ASTContext &Unit, const KnownValues &Known,
 const clang::VarDecl *counterOf(const clang::Stmt &Loop,
                                 clang::ASTContext &Context);
 
-/// Returns true if the program may read its input or its command-line options
-/// repeatedly, or if its input may be infinite.
-bool mayRereadInput(clang::ASTContext &Unit);
-
 /// Returns the loops in \p Body that consume input in every iteration but the
 /// last. \p Known holds the intervals of the variables in \p Body.
 llvm::DenseSet<const clang::Stmt *> loopsTakingInput(const clang::Stmt &Body,

@@ -415,6 +415,22 @@ private:
                : 0;
   }
 
+  /// Returns true if \p Call copies at most one element of an array variable to another element, or to itself.
+  bool copiesBetweenElements(const CallExpr &Call) const {
+    const auto ArrayOf = [&](unsigned I) -> const VarDecl * {
+      const Expr *Object = objectAt(Call.getArg(I));
+      const auto *Element =
+          Object ? dyn_cast<ArraySubscriptExpr>(Object->IgnoreParens())
+                 : nullptr;
+      Interval Size;
+      return Element && intervalOf(Call.getArg(2), Context, Size, Known) &&
+                     Size.High.ule(sizeInBytes(Element->getType(), Context))
+                 ? namedVariable(Element->getBase()->IgnoreParenImpCasts())
+                 : nullptr;
+    };
+    const VarDecl *Array = ArrayOf(0);
+    return Array && Array->getType()->isArrayType() && Array == ArrayOf(1);
+  }
   /// Returns true if \p A and \p B capture pointers into different objects.
   bool areDisjoint(const CExpr &A, const CExpr &B) const {
     if (A.K != CExpr::Kind::Capture || B.K != CExpr::Kind::Capture ||
@@ -426,7 +442,9 @@ private:
         variableOf(X) != variableOf(Y))
       return true;
     const auto *Call = dyn_cast_or_null<CallExpr>(Bound[0].E);
-    return Known && Known->DisjointArguments.count(Call) &&
+    return Call && Call->getNumArgs() > 2 && Known &&
+           (Known->DisjointArguments.count(Call) ||
+            copiesBetweenElements(*Call)) &&
            Call->getArg(0)->IgnoreParenCasts() == First->IgnoreParenCasts() &&
            Call->getArg(1)->IgnoreParenCasts() == Second->IgnoreParenCasts();
   }

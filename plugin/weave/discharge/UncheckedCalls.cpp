@@ -101,6 +101,66 @@ std::string UncheckedCalls::findInvalidAccess() const {
               : "";
 }
 
+/// Returns true if the pointer \p E is null, a literal, a standard stream or the address of a variable.
+static bool isEvidentPointer(const Expr *E, ASTContext &Context) {
+  E = E->IgnoreParenCasts();
+  if (const auto *Address = dyn_cast<UnaryOperator>(E);
+      Address && Address->getOpcode() == UO_AddrOf)
+    return variableOf(Address->getSubExpr());
+  const VarDecl *V = namedVariable(E);
+  return isa<clang::StringLiteral>(E) ||
+         E->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent) ||
+         (V &&
+          llvm::is_contained(
+              std::initializer_list<StringRef>{"stdin", "stdout", "stderr"},
+              V->getName()));
+}
+
+std::string UncheckedCalls::findIgnoredPointer() const {
+  for (const CallExpr *Call : LibraryCalls) {
+    const FunctionDecl *Model = Call->getDirectCallee()->getDefinition();
+    if (!Model || !isModelCode(*Model) || isGeneratedStub(*Model) ||
+        isContract(*Model) || has(*Model, Trait::Scans))
+      continue;
+    // A plain `void *` is an address for the kernel, or user data.
+    for (const auto &[P, Argument] :
+         llvm::zip(Model->parameters(), Call->arguments()))
+      if (P->getType()->isObjectPointerType() &&
+          !Context.hasSameUnqualifiedType(P->getType(), Context.VoidPtrTy) &&
+          !P->isReferenced() && !isEvidentPointer(Argument, Context))
+        return appendLocation("the model of '" + Model->getName() +
+                                  "' does not check this argument",
+                              Argument->getExprLoc(), Context);
+  }
+  return "";
+}
+
+std::string UncheckedCalls::findKeptLibraryString(
+    llvm::function_ref<bool()> MayWrite) const {
+  llvm::DenseSet<const Expr *> OnlyPrinted;
+  llvm::DenseMap<const Decl *, unsigned> NumCalls;
+  for (const CallExpr *Call : LibraryCalls) {
+    const FunctionDecl &F = *Call->getDirectCallee();
+    ++NumCalls[F.getCanonicalDecl()];
+    if (!Call->getType()->isPointerType() || has(F, Trait::DuplicatesString) ||
+        has(F, Trait::WritesString))
+      for (unsigned I = 0; I < Call->getNumArgs(); ++I)
+        if (const QualType To = Call->getArg(I)->getType()->getPointeeType();
+            I >= F.getNumParams() || (!To.isNull() && To.isConstQualified()))
+          OnlyPrinted.insert(Call->getArg(I)->IgnoreParenImpCasts());
+  }
+  for (const CallExpr *Call : LibraryCalls)
+    if (const FunctionDecl &F = *Call->getDirectCallee();
+        (has(F, Trait::ReturnsString) || F.getName() == "setlocale") &&
+        ResultIsUsed.count(F.getCanonicalDecl()) && !OnlyPrinted.count(Call) &&
+        (NumCalls[F.getCanonicalDecl()] > 1 || MayWrite()))
+      return appendLocation(
+          "the result of '" + F.getName() +
+              "' may be modified, or used after the next call",
+          Call->getExprLoc(), Context);
+  return "";
+}
+
 static bool mayReturnWithoutValue(const FunctionDecl &F) {
   if (F.getReturnType()->isVoidType() || F.isMain() ||
       F.getName() == RenamedMain)

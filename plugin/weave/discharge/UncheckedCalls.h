@@ -26,6 +26,10 @@ public:
   /// Finds a call that may access invalid memory through its variadic
   /// arguments, or jump into a function that has returned.
   std::string findInvalidAccess() const;
+  /// Finds a pointer argument that the callee's library model does not use.
+  std::string findIgnoredPointer() const;
+  /// Finds a string of the library that the program keeps, and may misuse. \p MayWrite returns whether any read-only string may be written.
+  std::string findKeptLibraryString(llvm::function_ref<bool()> MayWrite) const;
   /// Finds a call that may read a missing argument, or whose missing result may
   /// be used.
   std::string findMissingValue() const;

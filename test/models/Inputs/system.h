@@ -119,8 +119,8 @@ TELLS(getpid) TELLS(getppid) TELLS(gettid) TELLS(getuid) TELLS(geteuid) TELLS(ge
 TELLS(setpgid, -1, -1) TELLS(setpgrp) TELLS(tcsetpgrp, -1, 1) TELLS(setuid, getuid()) TELLS(setgid, getgid()) TELLS(seteuid, geteuid()) TELLS(setegid, getegid())
 TELLS(setreuid, (uid_t)-1, (uid_t)-1) TELLS(setregid, (gid_t)-1, (gid_t)-1) TELLS(setresuid, (uid_t)-1, (uid_t)-1, (uid_t)-1) TELLS(setresgid, (gid_t)-1, (gid_t)-1, (gid_t)-1)
 CASE(ids) { uid_t a, b, c; out(F(getresuid)(&a, &b, &c)), out(a), out(F(getresgid)(&a, &b, &c)), out(a); }
-TELLS(getgroups, 0, 0) TELLS(nice, 0) TELLS(alarm, 0) TELLS(ualarm, 0, 0) TELLS(execv, NO, 0) TELLS(execvp, NO, (char *[]){0}) TELLS(execve, NO, 0, 0) TELLS(execvpe, NO, (char *[]){0}, 0)
-TELLS(fexecve, -1, 0, 0) TELLS(execl, NO, "a", (char *)0) TELLS(execlp, NO, "a", (char *)0) TELLS(execle, NO, "a", (char *)0, (char **)0) TELLS(system, 0)
+TELLS(getgroups, 0, 0) TELLS(nice, 0) TELLS(alarm, 0) TELLS(ualarm, 0, 0) TELLS(execv, NO, (char *[]){0}) TELLS(execvp, NO, (char *[]){0}) TELLS(execve, NO, (char *[]){0}, 0) TELLS(execvpe, NO, (char *[]){0}, 0)
+TELLS(fexecve, -1, (char *[]){0}, 0) TELLS(execl, NO, "a", (char *)0) TELLS(execlp, NO, "a", (char *)0) TELLS(execle, NO, "a", (char *)0, (char **)0) TELLS(system, 0)
 TELLS(wait, 0) TELLS(waitpid, -1, 0, 0) TELLS(wait3, 0, 0, 0) TELLS(wait4, -1, 0, 0, 0) TELLS(waitid, P_ALL, 0, TO, WEXITED) TELLS(kill, getpid(), 0) TELLS(killpg, getpgrp(), 0)
 TELLS(sigqueue, -1, 0, (union sigval){0}) TELLS(siginterrupt, SIGUSR1, 0) TELLS(sigaltstack, 0, 0) TELLS(sigpending, TO) TELLS(__libc_current_sigrtmin) TELLS(__libc_current_sigrtmax)
 TELLS(sigprocmask, SIG_BLOCK, 0, TO)

@@ -502,13 +502,13 @@ int FunctionChecker::reportResult(std::vector<CheckedFunction> &All) const {
     printFunction(F);
     Ignored += F.Ignored.size();
   }
-  outs() << All.size() << (All.size() == 1 ? " function: " : " functions: ")
-         << Count[IsTrue] << " proved, " << Count[IsFalse]
-         << " with violations, " << Count[IsUnknown] << " open\n";
   if (Count[IsTrue])
     outs() << describeFunctionProofs(!Args.has("--property") &&
                                      !Args.has("--automaton"))
            << '\n';
+  outs() << All.size() << (All.size() == 1 ? " function: " : " functions: ")
+         << Count[IsTrue] << " proved, " << Count[IsFalse]
+         << " with violations, " << Count[IsUnknown] << " open\n";
   if (Ignored)
     outs() << ignoredText(Ignored) << '\n';
   if (!writeFiles(All))

@@ -21,7 +21,8 @@ struct lconv *localeconv(void) {
   static struct lconv c = {.decimal_point = ".", .thousands_sep = "", .grouping = "", .int_curr_symbol = "", .currency_symbol = "",
                            .mon_decimal_point = "", .mon_thousands_sep = "", .mon_grouping = "", .positive_sign = "", .negative_sign = "",
                            .int_frac_digits = CHAR_MAX, .frac_digits = CHAR_MAX, .p_cs_precedes = CHAR_MAX, .p_sep_by_space = CHAR_MAX,
-                           .n_cs_precedes = CHAR_MAX, .n_sep_by_space = CHAR_MAX, .p_sign_posn = CHAR_MAX, .n_sign_posn = CHAR_MAX};
+                           .n_cs_precedes = CHAR_MAX, .n_sep_by_space = CHAR_MAX, .p_sign_posn = CHAR_MAX, .n_sign_posn = CHAR_MAX,
+                           CHAR_MAX, CHAR_MAX, CHAR_MAX, CHAR_MAX, CHAR_MAX, CHAR_MAX}; /* the six international variants */
   return &c;
 }
 #ifdef __GLIBC__
@@ -44,7 +45,7 @@ locale_t newlocale(int mask, const char *name, locale_t base) {
   return new && base ? base : new;
 }
 locale_t duplocale(locale_t l) { return make(); }
-void freelocale(locale_t l) { free(l); }
+void freelocale(locale_t l) { (void)*(char *)l, free(l); }
 locale_t uselocale(locale_t next) {
   static locale_t now = LC_GLOBAL_LOCALE;
   const locale_t before = now;

@@ -245,6 +245,7 @@ static int flush_memstream(struct stream *s) {
 }
 #endif
 FILE *open_memstream(char **text, size_t *length) {
+  BEYOND(1, the_buffering_of_memory_streams);
   FILE *f = open_stream(0, "w");
   if (f) {
     *text = 0;
@@ -254,6 +255,7 @@ FILE *open_memstream(char **text, size_t *length) {
   return f;
 }
 FILE *fmemopen(void *block, size_t size, const char *mode) {
+  BEYOND(1, the_buffering_of_memory_streams);
   FILE *f = (READS_STRING(mode), open_stream(0, mode));
   IF_NATIVE(if (f && block && mode[0] != 'w') {
     __transver_opens(f, 0, 1, 0);
@@ -295,12 +297,15 @@ static FILE *open_again(const char *path, const char *mode, FILE *f) {
   if (path)
     READS_STRING(path);
   struct stream *s = (struct stream *)f;
+  const int number = s->number; /* glibc keeps the descriptor */
+  const _Bool has_number = s->has_number;
   *s = (struct stream){0};
   if (__VERIFIER_nondet_bool()) {
     __world_fail(0);
     return 0;
   }
   begin(s, path, mode);
+  s->number = number, s->has_number = has_number;
   return f;
 }
 
@@ -382,6 +387,13 @@ char *gets(char *to) {
 char *fgets_unlocked(char *to, int size, FILE *f) { return read_line(to, size, (struct stream *)f); }
 char *__fgets_chk(char *to, size_t capacity, int size, FILE *f) { return read_line(to, size, (struct stream *)f); }
 
+/* Returns the size of a new buffer for a line of NEEDED bytes. glibc starts with 120 and at least doubles it. */
+static size_t line_capacity(size_t needed) {
+  GUESSES(1);
+  const size_t spare = (size_t)__world_within(0, (long)(needed < 120 ? 120 : needed));
+  GUESSES(0);
+  return needed + spare;
+}
 /* Reads up to the delimiter LAST into the caller's buffer, growing it as needed. */
 static ssize_t get_line(char **line, size_t *size, int last, FILE *f) {
   struct stream *s = (struct stream *)f;
@@ -390,19 +402,20 @@ static ssize_t get_line(char **line, size_t *size, int last, FILE *f) {
   char *to = *line && *size ? *line : 0;
   if (available == 0) {
     if (!to)
-      *line = malloc(*size = 1);
+      *line = malloc(*size = line_capacity(1));
     return end(s);
   }
   const long pushback_count = s->pushback_count;
   IF_NATIVE(__transver_goes(KEY(s), __transver_at(KEY(s)) - pushback_count))
   const long guess = __world_within(1, available), longest = LINE(0, KEY(s), available, guess, last);
   const size_t needed = (size_t)(longest < guess ? guess : longest) + 1;
+  const size_t capacity = line_capacity(needed);
   if (!to || *size < needed) {
-    to = realloc(to, needed);
+    to = realloc(to, capacity);
     if (!to)
       return __world_fail(-1);
     *line = to;
-    *size = needed;
+    *size = capacity;
   }
   if (guess == available && fails(s))
     return -1;
@@ -475,6 +488,9 @@ static int seek(struct stream *s, long offset, int whence, _Bool may_fail) {
   s->at = base + offset;
   s->pushback_count = s->has_ended = 0;
   s->has_size &= !s->is_output;
+#ifdef __WORLD_READS_ANY_SIZE /* the program may have written the file through another stream */
+  s->has_size = 0;
+#endif
   IF_NATIVE(__transver_goes(KEY(s), s->at))
   return 0;
 }
@@ -487,6 +503,7 @@ void rewind(FILE *f) {
   ((struct stream *)f)->has_failed = 0;
 }
 static long position_or_error(struct stream *s) {
+  BEYOND_UNWINDING(s->is_pipe, the_position_of_an_inherited_descriptor);
   return __VERIFIER_nondet_bool() ? __world_fail(-1) : position(s);
 }
 long ftell(FILE *f) { return position_or_error((struct stream *)f); }
@@ -580,7 +597,7 @@ static int buffer_at(FILE *f, char *to, size_t size) {
 }
 int setvbuf(FILE *f, char *buffer, int mode, size_t size) { return buffer_at(f, mode == _IONBF || !size ? 0 : buffer, size); }
 void setbuf(FILE *f, char *buffer) { buffer_at(f, buffer, BUFSIZ); }
-void setlinebuf(FILE *f) { (void)f; }
+void setlinebuf(FILE *f) { check_open((struct stream *)f); }
 int remove(const char *path) {
   const int result = (READS_STRING(path), __world_status());
   IF_NATIVE(if (result == 0) __transver_renames(path, 0))
@@ -670,7 +687,7 @@ int vsscanf(const char *s, const char *format, va_list list) { return __world_sc
 int vscanf(const char *format, va_list list) { return __world_scan(stdin, format, list); }
 
 int fgetpos(FILE *__restrict f, fpos_t *__restrict to) {
-  (void)f;
+  check_open((struct stream *)f);
   __world_bytes(to, sizeof *to);
   return __world_status();
 }
@@ -682,8 +699,8 @@ int fsetpos64(FILE *f, const fpos64_t *from) { return (void)*from, go_back((stru
 #endif
 int putc_unlocked(int c, FILE *f) { return put_character(c, f); }
 int putchar_unlocked(int c) { return written((unsigned char)c); }
-void flockfile(FILE *f) { (void)f; }
-void funlockfile(FILE *f) { (void)f; }
+void flockfile(FILE *f) { check_open((struct stream *)f); }
+void funlockfile(FILE *f) { check_open((struct stream *)f); }
 
 static char *temporary_name(char *to) {
   static char name[L_tmpnam];
@@ -696,10 +713,7 @@ static char *temporary_name(char *to) {
 char *tmpnam(char *to) { return temporary_name(to); }
 char *tmpnam_r(char *to) { return to ? temporary_name(to) : 0; }
 char *tempnam(const char *directory, const char *begin) {
-  char *name = malloc(4096);
-  if (name)
-    __world_text(name, 4096);
-  return name;
+  return NEW_PATH();
 }
 char *ctermid(char *to) {
   static char name[L_ctermid];
@@ -720,7 +734,9 @@ int __fwriting(FILE *f) { return __VERIFIER_nondet_bool(); }
 int __freadable(FILE *f) { return __VERIFIER_nondet_bool(); }
 int __fwritable(FILE *f) { return __VERIFIER_nondet_bool(); }
 int __flbf(FILE *f) { return __VERIFIER_nondet_bool(); }
-void __fpurge(FILE *f) {}
+void __fpurge(FILE *f) {
+  BEYOND(1, discarding_buffered_input);
+}
 int __fsetlocking(FILE *f, int kind) { return (int)__world_within(1, 2); }
 
 /* Variants for -D_FORTIFY_SOURCE. */

@@ -163,6 +163,7 @@ static void put_floating(struct out *o, const struct directive *d, double value)
 
 /* A wide character takes at most four bytes in the supported locales. */
 static void put_wide(struct out *o, wint_t c) {
+  BEYOND_UNWINDING(c >= 128, printing_wide_characters_outside_of_ASCII);
   if (c < 128) {
     put(o, (char)c);
     return;

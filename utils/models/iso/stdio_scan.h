@@ -264,6 +264,7 @@ static int scan_file(struct stream *s, long available, const char *format, va_li
 }
 #else
 int __world_scan_text(const char *text, const char *format, va_list list) {
+  SETS_NO_ERRNO();
   return READS_STRING(text), scan(0, format, list);
 }
 #endif
@@ -278,6 +279,10 @@ long __world_scan_begins(void *file) {
  * least one byte, and a call that consumes all input may set the end-of-file indicator. */
 int __world_scan_ends(void *file, long available, int result) {
   struct stream *s = file;
+  SETS_NO_ERRNO();
+#ifdef __WORLD_SCANS_COUNT_FIRST
+  BEYOND_UNWINDING(available == 0, a_leading_count_at_the_end_of_a_file);
+#endif
   if (!s)
     return result;
   if (available == 0)

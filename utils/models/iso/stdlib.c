@@ -17,6 +17,7 @@ enum { max_value_length = 131071 }; /* Linux's limit */
 static struct variable {
   char name[64];
   char *value; /* null if the variable is not set */
+  const char *entry; /* the string that putenv() got, if any */
 } variables[16], other;
 static unsigned variable_count;
 static _Bool is_empty; /* clearenv() has been called */
@@ -28,12 +29,18 @@ static _Bool is_named(const struct variable *v, const char *name) {
   }
   return 0;
 }
-static struct variable *variable_of(const char *name) {
+static _Bool is_assignment(const char *name) {
+  for (;;) {
+    EIGHT_TIMES(if (!*name || *name == '=') return *name; name++;)
+  }
+}
+static struct variable *entry_of(const char *name) {
   for (unsigned i = 0; i < variable_count; i++)
     if (is_named(&variables[i], name)) {
       /* Read the value, to check that a string passed to putenv() is still valid. */
       if (variables[i].value)
         (void)*(volatile char *)variables[i].value;
+      BEYOND_UNWINDING(variables[i].entry && !is_named(&variables[i], variables[i].entry), changing_a_name_after_putenv);
       return &variables[i];
     }
   struct variable *v = &other;
@@ -64,6 +71,11 @@ static struct variable *variable_of(const char *name) {
 #endif
   return v;
 }
+static struct variable *variable_of(const char *name) {
+  const _Bool is_invalid __attribute__((unused)) = is_assignment(name);
+  BEYOND_UNWINDING(is_invalid, an_equals_sign_in_the_name_of_a_variable);
+  return entry_of(name);
+}
 char *getenv(const char *name) { return variable_of(name)->value; }
 char *secure_getenv(const char *name) {
   char *const value = variable_of(name)->value;
@@ -88,12 +100,14 @@ int setenv(const char *name, const char *value, int overwrites) {
   for (size_t i = 0; i < length; i++)
     text[i] = value[i];
   v->value = text;
+  v->entry = 0;
   return 0;
 }
 int unsetenv(const char *name) {
   if (!*name)
     return __world_fail(-1);
-  variable_of(name)->value = 0;
+  struct variable *v = variable_of(name);
+  v->entry = v->value = 0;
   return 0;
 }
 /* The caller's string becomes part of the environment. */
@@ -101,9 +115,10 @@ int putenv(char *text) {
   char *value = text;
   while (*value && *value != '=')
     value++;
-  struct variable *v = variable_of(text);
+  struct variable *v = entry_of(text);
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
+  v->entry = *value ? text : 0;
   v->value = *value ? value + 1 : 0;
   return 0;
 }
@@ -197,10 +212,12 @@ int atoi(const char *s) {
   struct number n = {.max = LONG_MAX, .base = 10, .is_signed = 1};
   STEPS_8(0), STEPS_8(8), STEPS_8(16);
   /* A number this long either overflows, which is undefined, or has long padding. */
-  if (!n.has_ended)
+  if (!n.has_ended) {
+    SETS_NO_ERRNO();
     return __VERIFIER_nondet_int();
+  }
   if (n.is_large)
-    return n.is_negative ? 0 : -1;
+    return errno = ERANGE, n.is_negative ? 0 : -1;
   return (int)(n.is_negative ? 0 - n.value : n.value);
 }
 long atol(const char *s) { return (long)__world_integer(s, 0, 10, LONG_MIN, LONG_MAX); }
@@ -255,6 +272,7 @@ static double floating(const char *text, char **end) {
     const _Bool is_infinite = (*s | 32) == 'i';
     value = is_infinite ? __builtin_inf() : __builtin_nan("");
     s += is_infinite && begins(s, "infinity") ? 8 : 3;
+    BEYOND_UNWINDING(!is_infinite && *s == '(', the_payload_of_a_NaN);
   } else if (*s == '0' && (s[1] | 32) == 'x' && (digit(s[2]) < 16 || (s[2] == '.' && digit(s[3]) < 16))) {
     for (s += 2; digit(*s) < 16 || *s == '.'; s++)
       ;
@@ -262,6 +280,7 @@ static double floating(const char *text, char **end) {
       s += 2 + digits(s + 2, &ignored);
     value = __VERIFIER_nondet_double();
     value = value >= 0 ? value : 0;
+    SETS_NO_ERRNO();
   } else {
     const size_t before = digits(s, &value);
     size_t after = 0;
@@ -275,13 +294,14 @@ static double floating(const char *text, char **end) {
         *end = (char *)text;
       return 0;
     }
+    BEYOND_UNWINDING(before > 15 || after > 30, the_rounding_of_numbers_with_many_digits);
     const double any = after ? __VERIFIER_nondet_double() : value;
     value = any >= value && any <= value + 1 ? any : value;
     if ((*s | 32) == 'e' && (digit(s[1]) < 10 || ((s[1] == '-' || s[1] == '+') && digit(s[2]) < 10))) {
       s += 2 + digits(s + 2, &ignored);
       const double scaled = __VERIFIER_nondet_double();
       value = scaled >= 0 && value > 0 ? scaled : 0;
-      if (value == 0 || value > 1e308)
+      if (value < 2e-38 || value > 3e38) /* may be out of range for float */
         errno = __VERIFIER_nondet_bool() ? ERANGE : errno;
     }
   }
@@ -332,18 +352,28 @@ unsigned short *seed48(unsigned short state[3]) {
 
 /* qsort() is not stable, so equal elements may end up in any order. */
 static _Bool goes_before(int order) { return order > 0 || (order == 0 && __VERIFIER_nondet_bool()); }
-#define SORT(is_greater)                                                       \
-  char *all = base;                                                            \
+/* An insertion sort by ORDER, an expression in the pointers `a` and `b`. Other algorithms compare other pairs of
+ * elements, so one arbitrary pair is compared first. */
+#define SORT(order)                                                            \
+  char *all = base, *a, *b;                                                    \
   if (count && size)                                                           \
     (void)*(volatile char *)all;                                               \
+  if (count > 2) {                                                             \
+    GUESSES(1);                                                                \
+    a = all + size * (size_t)__world_within(0, (long)count - 1);               \
+    b = all + size * (size_t)__world_within(0, (long)count - 1);               \
+    GUESSES(0);                                                                \
+    if (a < b)                                                                 \
+      (void)(order);                                                           \
+  }                                                                            \
   for (size_t i = 1; i < count; i++)                                           \
-    for (char *p = all + i * size; p > all && goes_before(is_greater); p -= size) \
+    for (b = all + i * size; b > all && (a = b - size, goes_before(order)); b = a) \
       for (size_t j = 0; j < size;) {                                          \
-        EIGHT_TIMES(if (j == size) break; { const char c = p[j]; p[j] = p[j - size]; p[j - size] = c; j++; }) \
+        EIGHT_TIMES(if (j == size) break; { const char c = b[j]; b[j] = a[j]; a[j] = c; j++; }) \
       }
-void qsort(void *base, size_t count, size_t size, int (*compare)(const void *, const void *)) { SORT(compare(p - size, p)) }
+void qsort(void *base, size_t count, size_t size, int (*compare)(const void *, const void *)) { SORT(compare(a, b)) }
 void qsort_r(void *base, size_t count, size_t size, int (*compare)(const void *, const void *, void *), void *more) {
-  SORT(compare(p - size, p, more))
+  SORT(compare(a, b, more))
 }
 void *bsearch(const void *key, const void *base, size_t count, size_t size, int (*compare)(const void *, const void *)) {
   size_t low = 0;
@@ -425,9 +455,10 @@ char *mktemp(char *name) {
 static char *absolute_path(const char *path, char *to) {
   if (!path || (READS_STRING(path), !*path) || __VERIFIER_nondet_bool())
     return __world_nothing();
-  if (!to && !(to = malloc(4096)))
+  if (to)
+    __world_text(to, 4096);
+  else if (!(to = NEW_PATH()))
     return 0;
-  __world_text(to, 4096);
   to[0] = '/';
   return to;
 }
@@ -449,6 +480,7 @@ static char *keep_state(char *at) {
   return before;
 }
 char *initstate(unsigned seed, char *state, size_t size) {
+  BEYOND(1, a_random_state_in_the_memory_of_the_program);
   if (size < 8)
     return __world_nothing();
   __world_uses(state, size);

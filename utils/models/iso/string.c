@@ -198,6 +198,7 @@ char *strrchr(const char *s, int c) {
 }
 static size_t span(const char *s, const char *set, _Bool inside) {
   size_t n = 0;
+  (void)length(set);
   while (s[n] && (*__world_find(set, s[n]) != 0) == inside)
     n++;
   return n;
@@ -209,6 +210,7 @@ char *strpbrk(const char *s, const char *set) {
   return *s ? (char *)s : 0;
 }
 char *strstr(const char *s, const char *word) {
+  (void)length(word);
   for (;; s++) {
     size_t i = 0;
     while (word[i] && s[i] == word[i])
@@ -220,6 +222,7 @@ char *strstr(const char *s, const char *word) {
   }
 }
 void *memmem(const void *s, size_t size, const void *word, size_t length) {
+  __world_reads(s, size), __world_reads(word, length);
   for (size_t i = 0; i + length <= size; i++) {
     size_t j = 0;
     while (j < length && ((const char *)s)[i + j] == ((const char *)word)[j])
@@ -307,6 +310,7 @@ void explicit_bzero(void *to, size_t size) {
     ((char *)to)[i] = 0;
 }
 char *strcasestr(const char *s, const char *word) {
+  (void)length(word);
   for (;; s++) {
     size_t i = 0;
     while (word[i] && (s[i] == word[i] || ((s[i] ^ word[i]) == 32 && (s[i] | 32) >= 'a' && (s[i] | 32) <= 'z')))

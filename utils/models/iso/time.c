@@ -125,17 +125,21 @@ struct tm *localtime(const time_t *from) {
   return (void)*from, find_zone(), COMPUTED(localtime, (from), date_of(*from, east, &shared));
 }
 struct tm *gmtime(const time_t *from) { return (void)*from, COMPUTED(gmtime, (from), date_of(*from, 0, &shared)); }
+#define READS_DATE(of)                                                         \
+  ((void)*(of), (void)(of)->tm_year, (void)(of)->tm_mon, (void)(of)->tm_mday,  \
+   (void)(of)->tm_hour, (void)(of)->tm_min, (void)(of)->tm_sec)
 static time_t seconds(struct tm *from) { return date(from) ? __VERIFIER_nondet_long() : -1; }
-time_t mktime(struct tm *from) { return (void)*from, (void)in_zone(0), find_zone(), COMPUTED(mktime, (from), seconds(GUESS_AT(from))); }
-time_t timegm(struct tm *from) { return (void)*from, COMPUTED(timegm, (from), seconds(GUESS_AT(from))); }
+time_t mktime(struct tm *from) { return READS_DATE(from), (void)from->tm_isdst, (void)in_zone(0), find_zone(), COMPUTED(mktime, (from), seconds(GUESS_AT(from))); }
+time_t timegm(struct tm *from) { return READS_DATE(from), COMPUTED(timegm, (from), seconds(GUESS_AT(from))); }
 
 /* Writes arbitrary text in the layout of asctime(): "Thu Jan  1 00:00:00 1970\n". */
 static char *print_date(char *to) {
   if (__VERIFIER_nondet_bool())
     return 0;
-  __world_bytes(to, 25);
-  to[24] = '\n';
-  to[25] = 0;
+  const long length = __world_within(22, 25); /* the year has up to four digits */
+  __world_bytes(to, 26);
+  to[length - 1] = '\n';
+  to[length] = 0;
   return to;
 }
 /* The static buffer is large enough for any year. */
@@ -162,6 +166,10 @@ char *ctime_r(const time_t *__restrict from, char *__restrict to) {
   return (void)*from, (void)in_zone(0), COMPUTED(ctime_r, (from, to), print_date(to));
 }
 static size_t print_any(char *to, size_t size) {
+#ifndef __WORLD_DATES_FIT /* a date that does not fit leaves the buffer without a terminator */
+  if (__VERIFIER_nondet_bool())
+    return __world_bytes(to, size), 0;
+#endif
   if (size == 0)
     return 0;
   const size_t length = (size_t)__world_within(0, size > 1 << 20 ? 1 << 20 : (long)size - 1);
@@ -169,15 +177,17 @@ static size_t print_any(char *to, size_t size) {
   to[length] = 0;
   return length;
 }
-#define READS_DATE(of)                                                         \
-  ((void)*(of), (void)(of)->tm_year, (void)(of)->tm_mon, (void)(of)->tm_mday,  \
-   (void)(of)->tm_hour, (void)(of)->tm_min, (void)(of)->tm_sec)
+#if defined __WORLD_DATES_FIT || defined __WORLD_RUNS /* the former excludes `%Z` */
+#define READS_ZONE(of) ((void)0)
+#else
+#define READS_ZONE(of) ((of)->tm_zone ? (void)*(of)->tm_zone : (void)0)
+#endif
 size_t strftime(char *__restrict to, size_t size, const char *__restrict format, const struct tm *__restrict from) {
-  return READS_STRING(format), READS_DATE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
+  return READS_STRING(format), READS_DATE(from), READS_ZONE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
 }
 
 size_t strftime_l(char *__restrict to, size_t size, const char *__restrict format, const struct tm *__restrict from, locale_t l) {
-  return READS_STRING(format), READS_DATE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
+  return READS_STRING(format), READS_DATE(from), READS_ZONE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
 }
 
 /* Reads a monotonic clock whose previous value is *LAST. */
@@ -198,6 +208,7 @@ static int read_clock(struct timespec *to) {
 int clock_gettime(clockid_t id, struct timespec *to) {
   static struct timespec steady, of_process, raw, coarse, since_boot;
   static _Thread_local struct timespec of_thread;
+  (void)*to;
   switch (id) {
   case CLOCK_MONOTONIC: return read_steady(&steady, to);
   case CLOCK_PROCESS_CPUTIME_ID: return read_steady(&of_process, to);
@@ -259,6 +270,7 @@ static char *scan_date(const char *text, struct tm *to) {
   return (char *)text + __world_within(0, length);
 }
 char *strptime(const char *__restrict text, const char *__restrict format, struct tm *__restrict to) {
+  BEYOND(1, which_fields_strptime_sets);
   return READS_STRING(format), COMPUTED(strptime, (text, format, to), scan_date(text, GUESS_AT(to)));
 }
 #endif

@@ -16,7 +16,7 @@ CHECKED_AT_CALL static const char *find(const char *letters, char letter) {
 CHECKED_AT_CALL static _Bool is_option(const char *arg) { return arg[0] == '-' && arg[1]; }
 
 /* find_option() moves the next option to index optind, and returns false if there is none. */
-#ifdef __WORLD_RUNS
+#if defined __WORLD_RUNS || defined __WORLD_OBSERVES_PERMUTATION
 /* The operands that were skipped have the indices [first, last). */
 static int first = 1, last = 1;
 /* Moves the options that followed the skipped operands in front of them. */
@@ -100,8 +100,7 @@ CHECKED_AT_CALL static int one_letter(int count, char *const *argv, const char *
     rest = argv[optind] + 1;
   }
   const char letter = *rest++, *found = letter == ':' ? "" : find(letters, letter);
-  optopt = letter;
-  optarg = 0;
+  optopt = *found ? optopt : letter;
   if (*found && found[1] == ':') {
     if (*rest || found[2] == ':') {
       optarg = *rest ? (char *)rest : 0;
@@ -109,6 +108,7 @@ CHECKED_AT_CALL static int one_letter(int count, char *const *argv, const char *
       optarg = argv[optind];
     } else {
       rest = 0;
+      optopt = letter;
       return *letters == ':' ? ':' : '?';
     }
     rest = 0;
@@ -144,6 +144,9 @@ CHECKED_AT_CALL static int option_of(const char *arg, const struct option *names
 }
 
 CHECKED_AT_CALL static int any(int count, char *const *argv, const char *letters, const struct option *names, int *which) {
+  optarg = 0;
+  if (optind == 0)
+    rest = 0;
   const int found = rest && *rest ? 0 : next_argument(count, (char **)argv, letters);
   if (found)
     return found;
@@ -152,7 +155,6 @@ CHECKED_AT_CALL static int any(int count, char *const *argv, const char *letters
   if ((rest && *rest) || !names || argv[optind][1] != '-' || !argv[optind][2])
     return one_letter(count, argv, letters);
   const char *arg = argv[optind++] + 2;
-  optarg = 0;
   const int i = option_of(arg, names);
   optopt = i < 0 ? 0 : optopt;
   if (i < 0)

@@ -27,7 +27,7 @@ static struct dirent *next(DIR *d) {
   struct directory *f = (struct directory *)d;
   (void)*(char *)f;
   if (__VERIFIER_nondet_bool())
-    return 0;
+    return __VERIFIER_nondet_bool() ? __world_nothing() : 0;
   __world_took();
   fill(&f->entry);
   return &f->entry;
@@ -52,10 +52,11 @@ int dirfd(DIR *d) {
     f->file = __world_descriptor();
   return f->file;
 }
-long telldir(DIR *d) { return __world_natural(); }
-void seekdir(DIR *d, long at) {}
+long telldir(DIR *d) { return (void)*(char *)d, __world_natural(); }
+void seekdir(DIR *d, long at) { (void)*(char *)d; }
 /* The caller must free the entries and the array. */
 static int scan(const char *path, struct dirent ***to, int (*is_kept)(const struct dirent *), int (*compare)(const struct dirent **, const struct dirent **)) {
+  BEYOND(1, the_size_of_the_entries_from_scandir);
   READS_STRING(path);
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
@@ -101,7 +102,7 @@ int scandir64(const char *__restrict path, struct dirent64 ***__restrict to, int
 int alphasort64(const struct dirent64 **a, const struct dirent64 **b) { return compare_names((*a)->d_name, (*b)->d_name); }
 int versionsort64(const struct dirent64 **a, const struct dirent64 **b) { return compare_versions((*a)->d_name, (*b)->d_name); }
 #endif
-void rewinddir(DIR *d) { (void)d; }
+void rewinddir(DIR *d) { (void)*(char *)d; }
 int closedir(DIR *d) {
   free(d);
   return __world_status();

@@ -4,6 +4,7 @@
 
 static char library;
 void *dlopen(const char *path, int flags) {
+  BEYOND(1, dynamically_loaded_libraries);
   if (path)
     READS_STRING(path);
   return __VERIFIER_nondet_bool() ? __world_nothing() : &library;

@@ -6,6 +6,7 @@ static char name[4096];
 static struct stat status;
 /* Havocs `name` (nonempty) and `status`, and returns the length of the name. */
 static long find_file(void) {
+  BEYOND(1, the_lifetime_of_the_names_that_ftw_passes);
   const long length = __world_within(1, sizeof name - 1);
   __world_bytes(name, (size_t)length);
   name[length] = 0;

@@ -13,7 +13,7 @@ static int find(const char *pattern, int flags, glob_t *to) {
   if (__VERIFIER_nondet_bool())
     return (int)__world_within(GLOB_NOSPACE, GLOB_NOMATCH);
   do {
-    char **all = realloc(to->gl_pathv, (to->gl_offs + to->gl_pathc + 2) * sizeof *all), *path = malloc(4096);
+    char **all = realloc(to->gl_pathv, (to->gl_offs + to->gl_pathc + 2) * sizeof *all), *path = NEW_PATH();
     if (all)
       to->gl_pathv = all;
     if (!all || !path) {
@@ -22,13 +22,15 @@ static int find(const char *pattern, int flags, glob_t *to) {
     }
     for (size_t i = 0; to->gl_pathc == 0 && i < to->gl_offs; i++)
       all[i] = 0;
-    __world_text(path, 4096);
     all[to->gl_offs + to->gl_pathc++] = path;
     all[to->gl_offs + to->gl_pathc] = 0;
   } while (__VERIFIER_nondet_bool());
   return 0;
 }
-int glob(const char *__restrict pattern, int flags, int (*failed)(const char *, int), glob_t *__restrict to) { return find(pattern, flags, to); }
+int glob(const char *__restrict pattern, int flags, int (*failed)(const char *, int), glob_t *__restrict to) {
+  BEYOND(failed, the_error_callback_of_glob);
+  return find(pattern, flags, to);
+}
 static void release(glob_t *g) {
   for (size_t i = 0; i < g->gl_pathc; i++)
     free(g->gl_pathv[g->gl_offs + i]);
@@ -38,6 +40,9 @@ static void release(glob_t *g) {
 }
 void globfree(glob_t *g) { release(g); }
 #ifdef __WORLD_LARGE
-int glob64(const char *__restrict pattern, int flags, int (*failed)(const char *, int), glob64_t *__restrict to) { return find(pattern, flags, (glob_t *)to); }
+int glob64(const char *__restrict pattern, int flags, int (*failed)(const char *, int), glob64_t *__restrict to) {
+  BEYOND(failed, the_error_callback_of_glob);
+  return find(pattern, flags, (glob_t *)to);
+}
 void globfree64(glob64_t *g) { release((glob_t *)g); }
 #endif

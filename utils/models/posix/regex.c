@@ -6,8 +6,8 @@
 #include <regex.h>
 #include <stdlib.h>
 
-/* A compiled pattern owns an allocation until regfree(). In a native execution, that allocation
- * holds the real library's pointer. */
+/* A compiled pattern owns an allocation until regfree(). In a native execution, its first element
+ * holds the real library's pointer. The second is null if the pattern reports no ranges. */
 #define BLOCK(r) (*(void ***)(r))
 REAL(regcomp) REAL(regexec) REAL(regerror) REAL(regfree) REAL(fnmatch)
 static int failed(int least) { return (int)__world_within(least, 17); }
@@ -18,7 +18,7 @@ static int compile(regex_t *to) {
 }
 int regcomp(regex_t *__restrict to, const char *__restrict pattern, int flags) {
   READS_STRING(pattern);
-  void **block = malloc(sizeof *block);
+  void **block = malloc(2 * sizeof *block);
   const int error = block ? COMPUTED(regcomp, (to, pattern, flags), compile(GUESS_AT(to))) : REG_ESPACE;
   if (error)
     free(block), block = 0;
@@ -26,6 +26,8 @@ int regcomp(regex_t *__restrict to, const char *__restrict pattern, int flags) {
   else
     *block = BLOCK(to);
 #endif
+  if (block)
+    block[1] = flags & REG_NOSUB ? 0 : "";
   BLOCK(to) = block;
   return error;
 }
@@ -42,16 +44,16 @@ static int match(const char *text, size_t count, regmatch_t *to) {
   if (__VERIFIER_nondet_bool())
     return failed(1);
   long length = 0;
-  while (to && count && text[length])
+  while (count && text[length])
     length++;
-  for (size_t i = 0; to && i < count; i++) {
+  for (size_t i = 0; i < count; i++) {
     to[i].rm_so = (regoff_t)__world_within(i ? -1 : 0, length);
     to[i].rm_eo = to[i].rm_so < 0 ? -1 : (regoff_t)__world_within(to[i].rm_so, length);
   }
   return 0;
 }
 int regexec(const regex_t *__restrict with, const char *__restrict text, size_t count, regmatch_t *__restrict to, int flags) {
-  return READS_STRING(text), COMPUTED(regexec, (REAL_PATTERN(with), text, count, to, flags), match(text, flags & REG_NOSUB ? 0 : count, to));
+  return READS_STRING(text), COMPUTED(regexec, (REAL_PATTERN(with), text, count, to, flags), match(text, BLOCK(with)[1] ? count : 0, to));
 }
 static size_t print(char *to, size_t size) {
   if (size)

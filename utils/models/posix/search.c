@@ -67,6 +67,7 @@ void *tsearch(const void *key, void **root, int (*compare)(const void *, const v
     return 0;
   struct node **at = place(key, (struct node **)root, compare);
   if (!*at) {
+    BEYOND(*root && (((struct node *)*root)->low || ((struct node *)*root)->high), the_balancing_of_search_trees);
     struct node *new = malloc(sizeof *new);
     if (!new)
       return 0;
@@ -148,14 +149,16 @@ void hdestroy(void) {
   entries = 0;
 }
 ENTRY *hsearch(ENTRY item, ACTION action) {
-  for (size_t i = 0; entries && i < used; i++) {
+  (void)*entries, READS_STRING(item.key);
+  BEYOND(action == ENTER && used == capacity, more_hash_table_entries_than_requested);
+  for (size_t i = 0; i < used; i++) {
     const char *a = entries[i].key, *b = item.key;
     while (*a && *a == *b)
       a++, b++;
     if (*a == *b)
       return &entries[i];
   }
-  if (action == FIND || !entries || used == capacity) {
+  if (action == FIND || used == capacity) {
     errno = action == FIND ? ESRCH : ENOMEM;
     return 0;
   }

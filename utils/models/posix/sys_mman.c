@@ -13,7 +13,7 @@ static unsigned mapping_count;
 
 static void *mapped(size_t size, int flags) {
   BEYOND(flags & MAP_FIXED, mappings_at_a_fixed_address);
-  BEYOND(flags & MAP_SHARED && flags & MAP_ANONYMOUS, memory_shared_between_processes);
+  BEYOND(flags & MAP_SHARED, memory_shared_between_processes);
   char *new = WHOLE_PAGES(size) && !(flags & MAP_FIXED) && !__VERIFIER_nondet_bool() ? __world_pages(WHOLE_PAGES(size)) : 0;
   if (!new)
     return (void *)(long)__world_fail(-1);
@@ -40,6 +40,7 @@ void *mmap(void *wish, size_t size, int protection, int flags, int file, off_t o
 void *mmap64(void *wish, size_t size, int protection, int flags, int file, __off64_t offset) { return mapped(size, flags); }
 /* Keeps the old contents. Added bytes are arbitrary. */
 void *mremap(void *old, size_t old_size, size_t size, int flags, ...) {
+  BEYOND(flags != 1, resizing_a_mapping_in_place);
   char *new = mapped(size, 0);
   if (new == MAP_FAILED)
     return new;

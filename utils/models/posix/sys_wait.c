@@ -18,9 +18,10 @@ static pid_t ended(int *status, int options) {
 pid_t wait(int *status) { return ended(status, 0); }
 pid_t waitpid(pid_t process, int *status, int options) { return ended(status, options); }
 static pid_t ended_with(int *status, int options, struct rusage *usage) {
-  if (usage)
+  const pid_t child = ended(status, options);
+  if (usage && child > 0)
     __world_bytes(usage, sizeof *usage);
-  return ended(status, options);
+  return child;
 }
 pid_t wait3(int *status, int options, struct rusage *usage) { return ended_with(status, options, usage); }
 pid_t wait4(pid_t process, int *status, int options, struct rusage *usage) { return ended_with(status, options, usage); }

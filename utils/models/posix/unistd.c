@@ -211,8 +211,8 @@ pid_t vfork(void) { return fork_process(); } /* the child may only exec or exit 
 int __world_child(void) { return fork_process(); }
 unsigned alarm(unsigned seconds) { return (void)seconds, __VERIFIER_nondet_uint(); }
 int gethostname(char *to, size_t size) {
-  if (size == 0 || __VERIFIER_nondet_bool())
-    return __world_fail(-1);
+  if (size == 0 || __VERIFIER_nondet_bool()) /* a name that does not fit is truncated, without a terminator */
+    return __world_bytes(to, size > 64 ? 0 : size), __world_fail(-1);
   const size_t length = (size_t)__world_within(0, size > 64 ? 64 : (long)size - 1);
   __world_bytes(to, length);
   to[length] = 0;
@@ -223,13 +223,9 @@ static char *directory(char *to, size_t size) {
     __world_fail(0);
     return 0;
   }
-  if (!to) { /* given a null buffer, glibc allocates one */
-    size = size < 2 ? 4096 : size;
-    to = malloc(size);
-    if (!to)
-      return 0;
-  }
-  const size_t length = (size_t)__world_within(1, size > 4096 ? 4095 : (long)size - 1);
+  const size_t length = (size_t)__world_within(1, size < 2 || size > 4096 ? 4095 : (long)size - 1);
+  if (!to && !(to = malloc(size < 2 ? length + 1 : size))) /* given a null buffer, glibc allocates one */
+    return 0;
   __world_bytes(to, length);
   to[0] = '/';
   to[length] = 0;

@@ -4,6 +4,7 @@
 #include <wordexp.h>
 
 int wordexp(const char *__restrict text, wordexp_t *__restrict to, int flags) {
+  BEYOND(1, the_number_and_size_of_expanded_words);
   READS_STRING(text);
   if (!(flags & WRDE_APPEND)) {
     to->we_wordc = 0;
