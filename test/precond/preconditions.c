@@ -18,7 +18,7 @@ int bit(int n) { return 1 << n; }
 // proved: flag >= 0; out != NULL if flag != 0
 void optional(int *out, int flag) { assert(flag >= 0); if (flag) *out = 1; }
 // proved: s != NULL if len != 0; len <= the number of elements at s; buf != NULL if len != 0; len <= the number of elements at buf
-void copy(char *buf, const char *s, size_t len) { memcpy(buf, s, len); }
+void copy(char *restrict buf, const char *s, size_t len) { memcpy(buf, s, len); }
 
 // proved: values != NULL if n > 0; n <= the number of elements at values; n != 0
 unsigned average(const unsigned *values, int n) { unsigned sum = 0; for (int i = 0; i < n; i++) sum += values[i]; return sum / n; }

@@ -458,9 +458,11 @@ bool missesComplex(const Automaton &A, ASTContext &Context) {
     }
   };
   const auto MatchesIntegers = [](const Transition &T) {
+    if (T.Where && mentions(*T.Where, TypeTest::Kind::Floating))
+      return true;
     return T.Where &&
            (mentions(*T.Where, TypeTest::Kind::Signed) ||
-            mentions(*T.Where, TypeTest::Kind::Floating) ||
+
             mentions(*T.Where, TypeTest::Kind::Integer)) &&
            calleeOf(*T.When).empty() && T.When->K == Trigger::Kind::Pattern;
   };

@@ -1,6 +1,6 @@
 // case: A number is passed for %s.
 // property: valid-deref
-// provers: shapes,cbmc,none
+// provers: cbmc,shapes
 // RUN: %faulty %s
 #include <stdio.h>
 int main(void) { printf("%d %s\n", 1, BUG(2, "two")); }

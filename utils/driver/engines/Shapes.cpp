@@ -8,6 +8,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "driver/engines/Engine.h"
+#include "driver/program/Claims.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -88,8 +89,9 @@ void prepareShapes(const ProgramOptions &Source, const InstrumentedProgram &P,
       Own.reset();
   }
   for (auto &[Name, Own] : ByName)
-    T.Prepared.ForShapes.push_back(
-        {Name, Own.value_or(std::vector<std::string>())});
+    if (Own || ByName.size() == 1 || !holdsTrivially(P.Report, Name))
+      T.Prepared.ForShapes.push_back(
+          {Name, Own.value_or(std::vector<std::string>())});
   T.Prepared.Analyse = [&Source, PluginArgs](std::vector<std::string> More) {
     append_range(More, PluginArgs);
     // Define __NO_CTYPE so that the <ctype.h> functions remain calls. The
@@ -111,8 +113,6 @@ Answer runShapes(StringRef, Session &S) {
         Wrong != Each.Checks.end())
       return Answer::failed("the shape analysis has no check named '" + *Wrong +
                             "'");
-    else if (Each.Checks.empty())
-      A.Reason = "the shape analysis cannot check " + Each.Property;
   // Termination takes longer, so check the safety properties first.
   for (const bool WithEnd : {false, true}) {
     const auto IsInThisPass = [&](const PreparedInput::Described &Each) {
@@ -143,6 +143,9 @@ Answer runShapes(StringRef, Session &S) {
     if (WithEnd && Notes.empty())
       Notes.push_back("terminates: no loop has a second iteration");
   }
+  for (const PreparedInput::Described &Each : S.T.Prepared.ForShapes)
+    if (Each.Checks.empty() && A.Reason.empty())
+      A.Reason = "the shape analysis cannot check " + Each.Property;
   if (!Proved.empty() && Proved.size() == S.T.Prepared.ForShapes.size()) {
     A = Answer::proof();
     A.IsUnconditional = true;
