@@ -203,7 +203,8 @@ private:
     if (Count == 0)
       Before = {modelLineMarker("stdio.c"), added("scans")};
     if (IsString)
-      Before.push_back("extern void __world_reads_text(const char *);\n");
+      Before.push_back("extern void __world_reads_text(const char *), "
+                       "__world_scans(void);\n");
     else if (!std::exchange(ReadsFiles, true))
       Before.push_back(added("scans_files"));
     if (Statements.UsesCount)
@@ -221,9 +222,10 @@ private:
     const Code Read = c::call(Function + "_reads", Arguments);
     const Code Around =
         IsString
-            ? c::statements("  (void)*from, __world_reads_text(from);\n"
-                            "  return $0;\n",
-                            Read)
+            ? c::statements(
+                  "  (void)*from, __world_reads_text(from), __world_scans();\n"
+                  "  return $0;\n",
+                  Read)
             : c::statements(
                   "  $0;\n"
                   "  const long there = __world_scan_begins(from);\n"

@@ -35,7 +35,8 @@ void specializeScans(clang::ASTContext &Context, std::string &Functions,
 /// The model helpers that the generated functions may call.
 inline const llvm::StringRef ScanHelpers[] = {
     "__world_input",        "__world_scan_begins", "__world_scan_ends",
-    "__world_scan_letters", "__world_scan_count",  "__world_reads_text"};
+    "__world_scan_letters", "__world_scan_count",  "__world_reads_text",
+    "__world_scans"};
 
 } // namespace transver
 

@@ -40,6 +40,8 @@ void __world_hands(const void *block) { (void)block; }
 void __world_keeps(const void *block) { (void)block; }
 
 void __world_reads_text(const char *s) { (void)s; }
+/* Called by the code that replaces sscanf() with a constant format. */
+void __world_scans(void) { SETS_NO_ERRNO(); }
 void __world_invalid_argument(void) {}
 void __world_overlap(void) {}
 

@@ -428,7 +428,7 @@ private:
                  ? namedVariable(Element->getBase()->IgnoreParenImpCasts())
                  : nullptr;
     };
-    const VarDecl *Array = ArrayOf(0);
+    const VarDecl *Array = Call.getNumArgs() > 2 ? ArrayOf(0) : nullptr;
     return Array && Array->getType()->isArrayType() && Array == ArrayOf(1);
   }
   /// Returns true if \p A and \p B capture pointers into different objects.
@@ -437,12 +437,14 @@ private:
         !Bound[A.Number].E || !Bound[B.Number].E)
       return false;
     const Expr *First = Bound[A.Number].E, *Second = Bound[B.Number].E;
+    if (isa<clang::StringLiteral>(Second->IgnoreParenCasts()))
+      return true;
     if (const Expr *X = objectAt(First), *Y = objectAt(Second);
         X && Y && isInDeclaredObject(X) && isInDeclaredObject(Y) &&
         variableOf(X) != variableOf(Y))
       return true;
     const auto *Call = dyn_cast_or_null<CallExpr>(Bound[0].E);
-    return Call && Call->getNumArgs() > 2 && Known &&
+    return Call && Call->getNumArgs() > 1 && Known &&
            (Known->DisjointArguments.count(Call) ||
             copiesBetweenElements(*Call)) &&
            Call->getArg(0)->IgnoreParenCasts() == First->IgnoreParenCasts() &&
