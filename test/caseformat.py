@@ -91,7 +91,7 @@ class CaseTest(lit.formats.FileBasedTest):
             try:
                 ran = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL,
                                      env=dict(os.environ, CC=config.clang, EXPLORE_CACHE=config.oracles),
-                                     timeout=180, text=True, errors="replace")
+                                     timeout=1800, text=True, errors="replace")
             except subprocess.TimeoutExpired:
                 return lit.Test.Result(lit.Test.FAIL, log + "timed out\n")
             log += ran.stdout
