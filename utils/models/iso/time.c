@@ -197,8 +197,7 @@ static int read_steady(struct timespec *last, struct timespec *to) {
   const long seconds = __world_within(last->tv_sec, LAST_SECOND);
   last->tv_nsec = __world_within(seconds == last->tv_sec ? last->tv_nsec : 0, 999999999);
   last->tv_sec = seconds;
-  if (to)
-    to->tv_sec = seconds, to->tv_nsec = last->tv_nsec;
+  to->tv_sec = seconds, to->tv_nsec = last->tv_nsec;
   return 0;
 }
 static int read_clock(struct timespec *to) {
@@ -208,7 +207,6 @@ static int read_clock(struct timespec *to) {
 int clock_gettime(clockid_t id, struct timespec *to) {
   static struct timespec steady, of_process, raw, coarse, since_boot;
   static _Thread_local struct timespec of_thread;
-  (void)*to;
   switch (id) {
   case CLOCK_MONOTONIC: return read_steady(&steady, to);
   case CLOCK_PROCESS_CPUTIME_ID: return read_steady(&of_process, to);
