@@ -227,6 +227,9 @@ static bool parseDefault(AutomatonReader &In) {
   In.Current->IsOnlyForPrograms = In.isWord("PROGRAM");
   if (In.Current->IsOnlyForPrograms)
     In.advance();
+  In.Current->Recovers = In.isWord("RECOVERS");
+  if (In.Current->Recovers)
+    In.advance();
   In.skipPunct(";");
   return true;
 }

@@ -111,6 +111,18 @@ const VarDecl *variableOf(const Expr *LValue) {
   }
 }
 
+bool isTrailing(const Expr *Array) {
+  const auto *Member = dyn_cast<MemberExpr>(Array);
+  const auto *Field =
+      Member ? dyn_cast<FieldDecl>(Member->getMemberDecl()) : nullptr;
+  if (!Field)
+    return false;
+  unsigned Count = 0;
+  for ([[maybe_unused]] const FieldDecl *F : Field->getParent()->fields())
+    ++Count;
+  return Field->getParent()->isUnion() || Field->getFieldIndex() + 1 == Count;
+}
+
 bool isIndirect(const Expr *LValue) {
   for (;;) {
     LValue = LValue->IgnoreParens();

@@ -68,6 +68,10 @@ private:
 void addressesTakenIn(const clang::Stmt *S,
                       llvm::SetVector<const clang::VarDecl *> &Into);
 
+/// Returns true if \p Array is the last member of a struct or any member of a
+/// union, and so may extend past its declared length.
+bool isTrailing(const clang::Expr *Array);
+
 } // namespace transver
 
 #endif

@@ -32,6 +32,12 @@ static bool testWidth(const TypeTest &Test, QualType Type,
                       : Width >= Test.Value;
 }
 
+static bool isInLibraryModel(const Expr &E, const ASTContext &Context) {
+  const PresumedLoc At =
+      Context.getSourceManager().getPresumedLoc(E.getExprLoc());
+  return At.isValid() && compat::startsWith(At.getFilename(), ModelPrefix);
+}
+
 bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
   ASTContext &Context = Unit.Context;
   using Kind = TypeTest::Kind;
@@ -62,6 +68,12 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
     return Captured && Captured->isLValue() && isIndirect(Captured);
   case Kind::Overlays:
     return Captured && Unit.typePunning().mayOverlapPointer(Captured);
+  case Kind::Trailing:
+    return Captured && isTrailing(stripForMatching(Captured));
+  case Kind::Constant:
+    return Captured && isa<IntegerLiteral>(Captured->IgnoreParenCasts());
+  case Kind::Model:
+    return Captured && isInLibraryModel(*Captured, Context);
   case Kind::Defined: {
     const auto *Call = Captured
                            ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
@@ -76,11 +88,8 @@ bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
     const auto *Call = Captured
                            ? dyn_cast<CallExpr>(Captured->IgnoreParenImpCasts())
                            : nullptr;
-    if (Captured && !Call) {
-      const PresumedLoc At =
-          Context.getSourceManager().getPresumedLoc(Captured->getExprLoc());
-      return At.isValid() && compat::startsWith(At.getFilename(), ModelPrefix);
-    }
+    if (Captured && !Call)
+      return isInLibraryModel(*Captured, Context);
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
     const FunctionDecl *Body = nullptr;
     return Call &&

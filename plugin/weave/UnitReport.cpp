@@ -3,6 +3,7 @@
 #include "weave/UnitReport.h"
 #include "analysis/effects/Literals.h"
 #include "analysis/effects/PointerAlignment.h"
+#include "analysis/init/HeapInit.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "analysis/value/SimpleTermination.h"
 #include "output/Report.h"
@@ -14,6 +15,7 @@
 #include "support/TripCountEstimate.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/UncheckedCalls.h"
+#include "weave/discharge/UnsafeConversions.h"
 #include "weave/discharge/UntrackedPointers.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "weave/ghost/Blocks.h"
@@ -129,16 +131,19 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "INBOUNDS"); },
             [&] { return Calls().findInvalidAccess(); },
             &ReportBuilder::addSharedCaveat);
+  const auto Declares = [](StringRef Native) {
+    return [=](const Automaton &A) {
+      return llvm::is_contained(A.Native, Native);
+    };
+  };
   AddCaveat(
-      [](const Automaton &A) {
-        return llvm::is_contained(A.Native, "static attributes");
-      },
-      [&] { return Calls().findUncheckedAttribute(); });
+      Declares("static conversions"),
+      [&] { return findUnsafeConversion(Context); },
+      &ReportBuilder::addUniversalCaveat);
+  AddCaveat(Declares("static attributes"),
+            [&] { return Calls().findUncheckedAttribute(); });
   AddCaveat(
-      [](const Automaton &A) {
-        return llvm::is_contained(A.Native, "shapes memory");
-      },
-      [&] { return Calls().findIgnoredPointer(); },
+      Declares("shapes memory"), [&] { return Calls().findIgnoredPointer(); },
       &ReportBuilder::addUniversalCaveat);
   AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "INBOUNDS"); },
             [&] {

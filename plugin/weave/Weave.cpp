@@ -511,18 +511,13 @@ void addDefinitions(UnitWeave &Unit, GhostState &Ghost, bool KeepsError,
 
 } // namespace
 
-static bool usesInferredFacts(const WovenAutomaton &W) {
-  return usesBuildingBlock(*W.A, "INFERRED") ||
-         usesBuildingBlock(*W.A, "REACHABLE") ||
-         usesBuildingBlock(*W.A, "RANKING");
-}
-
 WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                   const std::vector<WovenAutomaton> &Given,
                   const Options &Requested, StringRef InputName,
                   EditSet &Edits) {
   // Analyses that are being tested must not discharge checks.
-  const bool IsAudit = llvm::any_of(Given, usesInferredFacts);
+  const bool IsAudit = llvm::any_of(
+      Given, [](const WovenAutomaton &W) { return usesInferredFacts(*W.A); });
   Options Opts = Requested;
   Opts.UsesValueAnalysis &= !IsAudit;
   WeaveResult Result;

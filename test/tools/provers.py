@@ -1,7 +1,9 @@
 """Compares provers with sanitizers: a property that an execution violates must not be proved."""
 
+import functools
 import os
 import re
+import shutil
 
 import harness
 
@@ -37,11 +39,20 @@ def run_sandboxed(program, seconds, text=""):
                        seconds, env=environment, stdin=None, input=text.encode())
 
 
+@functools.cache
+def link_flags(clang):
+    """Returns flags that link AddressSanitizer quickly. Its static runtime takes longer to link than a program to compile."""
+    runtime = harness.must([clang, f"-print-file-name=libclang_rt.asan-{os.uname().machine}.so"]).out.strip()
+    if not os.path.exists(runtime) or not shutil.which("ld.gold"):
+        return []
+    return ["-shared-libasan", "-fuse-ld=gold", f"-Wl,-rpath,{os.path.dirname(runtime)}"]
+
+
 def observe(tools, source, sanitizer, folder, seconds, text="", flags=()):
     """Runs a program under a sanitizer. Returns the violated property, "crash", "timeout", or None for a clean run."""
     program = folder / "sanitized"
     built = harness.run([tools.clang, "-w", f"-fsanitize={sanitizer}", "-fno-sanitize-recover=all", *flags, source,
-                         "-lm", "-o", program])
+                         *(link_flags(tools.clang) if sanitizer == ADDRESS else []), "-lm", "-o", program])
     if built is None or built.status:
         raise harness.Skip("does not compile")
     done = run_sandboxed(program, seconds, text)

@@ -1,6 +1,7 @@
 //===- HeapInit.cpp - Sources of uninitialized memory ---------------------===//
 
 #include "analysis/init/HeapInit.h"
+#include "analysis/init/AggregateInit.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
@@ -231,6 +232,32 @@ findUninitializedMemory(const Decls &Code,
     if (!isa<VarDecl>(D) || !isModelCode(*cast<VarDecl>(D)))
       Padding.TraverseDecl(const_cast<Decl *>(D));
   return Padding.found();
+}
+
+std::string findUntrackedUninitRead(ASTContext &Context,
+                                    const KnownValues *Known) {
+  const FunctionDecl *Main = nullptr;
+  // Whether the program has constructor or destructor functions.
+  bool RunsOthers = false;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D)) {
+      RunsOthers |=
+          F->hasAttr<ConstructorAttr>() || F->hasAttr<DestructorAttr>();
+      if (F->isMain() && F->doesThisDeclarationHaveABody())
+        Main = F;
+    }
+  Decls Code;
+  if (Main && !RunsOthers)
+    Code = reachedFrom(*Main);
+  else
+    for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+      Code.insert(D);
+  const AggregateInitResult Reads = analyzeAggregateInit(Code, Context, Known);
+  std::string Found = Reads.Variable;
+  if (Found.empty())
+    Found = findUninitializedMemory(Code, Reads.Allocators);
+  return Found.empty() ? ""
+                       : "whether " + Found + " is initialized is not checked";
 }
 
 } // namespace transver

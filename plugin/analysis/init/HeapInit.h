@@ -14,6 +14,7 @@
 #ifndef TRANSVER_ANALYSIS_INIT_HEAPINIT_H
 #define TRANSVER_ANALYSIS_INIT_HEAPINIT_H
 
+#include "support/Fits.h"
 #include "support/Reached.h"
 #include "clang/AST/Expr.h"
 #include "llvm/ADT/DenseSet.h"
@@ -30,6 +31,14 @@ namespace transver {
 std::string
 findUninitializedMemory(const Decls &Code,
                         const llvm::DenseSet<const clang::Expr *> &Ignored);
+
+/// Returns a soundness caveat if the program may read an uninitialized object
+/// that is not a local scalar variable, and an empty string otherwise. The
+/// initialization test ASSIGNED tracks only local scalars and treats all other
+/// objects as initialized. \p Known, the result of the value analysis, may be
+/// null.
+std::string findUntrackedUninitRead(clang::ASTContext &Context,
+                                    const KnownValues *Known);
 
 } // namespace transver
 

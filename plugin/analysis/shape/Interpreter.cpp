@@ -9,6 +9,7 @@
 #include "analysis/shape/transfer/Memory.h"
 #include "analysis/shape/transfer/Objects.h"
 #include "analysis/shape/transfer/Primitives.h"
+#include "support/Library.h"
 #include "support/ModelCode.h"
 #include "llvm/ADT/ScopeExit.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -90,6 +91,12 @@ static void beginCall(Path &Exec, const CallExpr &Call) {
     Arguments.push_back(consumeValue(Exec, Argument));
     Types.push_back(Argument->getType());
   }
+  if (!Exec.S.top().Func->IsLibrary && has(F, Trait::RejectsNull))
+    for (size_t I = 0; I < 2 && I < Types.size(); ++I)
+      if (Types[I]->isPointerType() &&
+          focus(Exec, Arguments[I]).K != Value::Pointer)
+        Exec.reportAlarm(MayHaveInvalidOperand,
+                         "an argument of " + Name + "() may be null");
   if (Exec.isOver())
     return;
   if (isPrimitive(F))

@@ -1,8 +1,11 @@
 //===- InferredFacts.cpp - Facts for the audit ----------------------------===//
 
 #include "weave/discharge/InferredFacts.h"
+#include "analysis/init/HeapInit.h"
 #include "analysis/value/BufferBounds.h"
 #include "analysis/value/IntervalAnalysis.h"
+#include "support/Types.h"
+#include "weave/discharge/AutomatonQueries.h"
 
 using namespace clang;
 
@@ -14,11 +17,24 @@ InferredFacts::InferredFacts(UnitCFAs &Unit)
                           Unit.isWholeProgram() ? KnownCallers::All
                                                 : KnownCallers::StaticOnly,
                           nullptr)),
-      Loops(findTerminatingLoops(Context, Known)) {}
+      Loops(findTerminatingLoops(Context, Known)) {
+  const SanitizerSet Enabled = Context.getLangOpts().Sanitize;
+  if (Unit.HasMain && Enabled.has(SanitizerKind::Address))
+    Owned = analyzeOwnership(Context, Known, /*MayFail=*/false);
+  IsMemoryInitialized = Unit.HasMain && Enabled.has(SanitizerKind::Memory) &&
+                        findUntrackedUninitRead(Context, &Known).empty();
+}
+
+bool usesInferredFacts(const Automaton &A) {
+  const StringRef Blocks[] = {"INFERRED",    "REACHABLE", "RANKING",
+                              "INITIALIZED", "OWNED",     "LEAK_FREE"};
+  return llvm::any_of(
+      Blocks, [&](StringRef Block) { return usesBuildingBlock(A, Block); });
+}
 
 ValueFacts InferredFacts::about(const Expr *E, const Site &S) const {
   ValueFacts Facts;
-  if (!E)
+  if (!E || !isVisibleAtFileScope(E->getType()))
     return Facts;
   const QualType T = E->getType();
   if (S.E->Op.K == Operation::Kind::Call && T->isObjectPointerType()) {
@@ -48,6 +64,8 @@ bool InferredFacts::isVacuous(const CExpr &Condition, const Bindings &Bound,
     return false;
   const StringRef Block = Condition.Operands[0]->Text;
   return (Block == "REACHABLE" && isReachable(S)) ||
+         (Block == "OWNED" && !Owned.HasNoInvalidFree) ||
+         (Block == "LEAK_FREE" && !Owned.HasNoLeak) ||
          (Block == "INFERRED" &&
           about(Bound[Condition.Operands[1]->Number].E, S).empty());
 }

@@ -1,7 +1,7 @@
 //===- InferredFacts.h - Facts for the audit --------------------*- C++ -*-===//
 //
 // A check that an analysis discharges is trusted by every engine. The building
-// blocks INFERRED, REACHABLE and RANKING therefore expose the analyses' results to
+// blocks of weave/write/blocks/Inferred.cpp therefore expose the analyses' results to
 // automata, so that executions can test them (automata/audit.ia).
 //
 //===----------------------------------------------------------------------===//
@@ -9,6 +9,7 @@
 #ifndef TRANSVER_WEAVE_DISCHARGE_INFERREDFACTS_H
 #define TRANSVER_WEAVE_DISCHARGE_INFERREDFACTS_H
 
+#include "analysis/ownership/Ownership.h"
 #include "analysis/value/SimpleTermination.h"
 #include "product/Product.h"
 
@@ -36,7 +37,7 @@ struct InferredFacts {
   bool isReachable(const Site &S) const {
     return !Known.Unreachable.count(S.E->Op.Node);
   }
-  /// Returns true if \p Condition is a use of INFERRED or REACHABLE at \p S for
+  /// Returns true if \p Condition is a use of such a building block at \p S for
   /// which there is nothing to test.
   bool isVacuous(const CExpr &Condition, const Bindings &Bound,
                  const Site &S) const;
@@ -44,7 +45,14 @@ struct InferredFacts {
   clang::ASTContext &Context;
   const KnownValues Known;
   const TerminatingLoops Loops;
+  /// The facts about ownership, if AddressSanitizer is there to test them.
+  Ownership Owned;
+  /// No aggregate or allocation is read uninitialized, and MemorySanitizer is there to test that.
+  bool IsMemoryInitialized = false;
 };
+
+/// Returns true if \p A asserts inferred facts.
+bool usesInferredFacts(const Automaton &A);
 
 } // namespace transver
 

@@ -1,11 +1,9 @@
 //===- AssignedFlags.cpp - Initialization flags for ASSIGNED --------------===//
 
 #include "weave/ghost/AssignedFlags.h"
-#include "analysis/init/AggregateInit.h"
-#include "analysis/init/HeapInit.h"
-#include "support/ModelCode.h"
-#include "support/Reached.h"
-#include "support/Visitor.h"
+#include "support/Types.h"
+#include "weave/discharge/AutomatonQueries.h"
+#include "weave/discharge/InferredFacts.h"
 
 using namespace clang;
 
@@ -15,7 +13,8 @@ namespace {
 void collectAssignedCaptures(const CExpr &E,
                              llvm::SmallVectorImpl<unsigned> &Into) {
   if (E.K == CExpr::Kind::Call && E.Operands[0]->K == CExpr::Kind::Name &&
-      E.Operands[0]->Text == "ASSIGNED")
+      (E.Operands[0]->Text == "ASSIGNED" ||
+       E.Operands[0]->Text == "INITIALIZED"))
     Into.push_back(E.Operands[1]->Number);
   for (const auto &Operand : E.Operands)
     collectAssignedCaptures(*Operand, Into);
@@ -57,32 +56,6 @@ bool isOnlyAssertion(const Site &S) {
 
 } // namespace
 
-std::string findUntrackedUninitRead(ASTContext &Context,
-                                    const KnownValues *Known) {
-  const FunctionDecl *Main = nullptr;
-  // Whether the program has constructor or destructor functions.
-  bool RunsOthers = false;
-  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-    if (const auto *F = dyn_cast<FunctionDecl>(D)) {
-      RunsOthers |=
-          F->hasAttr<ConstructorAttr>() || F->hasAttr<DestructorAttr>();
-      if (F->isMain() && F->doesThisDeclarationHaveABody())
-        Main = F;
-    }
-  Decls Code;
-  if (Main && !RunsOthers)
-    Code = reachedFrom(*Main);
-  else
-    for (const Decl *D : Context.getTranslationUnitDecl()->decls())
-      Code.insert(D);
-  const AggregateInitResult Reads = analyzeAggregateInit(Code, Context, Known);
-  std::string Found = Reads.Variable;
-  if (Found.empty())
-    Found = findUninitializedMemory(Code, Reads.Allocators);
-  return Found.empty() ? ""
-                       : "whether " + Found + " is initialized is not checked";
-}
-
 bool usesAssigned(const Automaton &A) {
   return llvm::any_of(A.States, [](const State &S) {
     return llvm::any_of(S.Transitions, [](const Transition &T) {
@@ -100,6 +73,19 @@ bool AssignedFlags::mayBeUninitialized(unsigned Cell, const Site &S) const {
           !llvm::is_contained(Done.Initializes, Cell));
 }
 
+bool AssignedFlags::needsTest(const Expr &E, unsigned Cell,
+                              const Site &S) const {
+  const bool IsTracked = Cell != ScalarInit::None;
+  if (!Unit.Inferred)
+    return IsTracked && mayBeUninitialized(Cell, S);
+  if (!usesBuildingBlock(*Unit.Automata[S.Automaton], "INITIALIZED"))
+    return IsTracked;
+  // The audit tests exactly the reads that would otherwise be discharged.
+  return isVisibleAtFileScope(E.getType()) &&
+         (IsTracked ? !mayBeUninitialized(Cell, S)
+                    : Unit.Inferred->IsMemoryInitialized);
+}
+
 void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
                             llvm::function_ref<void(Site &)> Holds) {
   AtEntry.clear();
@@ -115,10 +101,10 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
           UsesBlock = true;
           const Expr *E = N < Alt.Bound.size() ? Alt.Bound[N].E : nullptr;
           unsigned Cell = E ? Cells->cellOf(E) : ScalarInit::None;
-          if (Cell == ScalarInit::None || !mayBeUninitialized(Cell, S))
+          if (!E || !needsTest(*E, Cell, S))
             continue;
           IsKnown = false;
-          if (!FlagOf[Cell].empty())
+          if (Cell == ScalarInit::None || !FlagOf[Cell].empty())
             continue;
           const ScalarInit::Cell &Tested = Cells->cells()[Cell];
           std::string Name = Tested.V->getNameAsString();
@@ -144,7 +130,7 @@ void AssignedFlags::prepare(const CFA &C, std::vector<Site> &Sites,
     ScalarInit::Effect Done = Cells->effectOf(E);
     Codes Text;
     auto Add = [&](unsigned Cell, int Value, bool Changes) {
-      if (Changes && !FlagOf[Cell].empty())
+      if ((Changes || Unit.Inferred) && !FlagOf[Cell].empty())
         Text.push_back(c::assign(FlagOf[Cell], Value));
     };
     for (unsigned Cell : Done.Initializes)

@@ -20,14 +20,6 @@ namespace transver {
 /// using the built-in function ASSIGNED.
 bool usesAssigned(const Automaton &A);
 
-/// Returns a soundness caveat if the program may read an uninitialized object
-/// that is not a local scalar variable, and an empty string otherwise. The
-/// initialization test ASSIGNED tracks only local scalars and treats all other
-/// objects as initialized. \p Known, the result of the value analysis, may be
-/// null.
-std::string findUntrackedUninitRead(clang::ASTContext &Context,
-                                    const KnownValues *Known);
-
 /// Generates the ghost flags that record whether local variables are
 /// initialized, one function at a time.
 class AssignedFlags {
@@ -49,6 +41,8 @@ public:
 
 private:
   bool mayBeUninitialized(unsigned Cell, const Site &S) const;
+  /// Returns true if the initialization of \p E, which denotes \p Cell, is tested at run time.
+  bool needsTest(const clang::Expr &E, unsigned Cell, const Site &S) const;
 
   UnitWeave &Unit;
   /// The initialization analysis of the current function.

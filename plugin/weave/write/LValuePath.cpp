@@ -2,6 +2,7 @@
 
 #include "weave/write/LValuePath.h"
 #include "Compat.h"
+#include "product/Access.h"
 #include "support/Children.h"
 #include "clang/AST/RecordLayout.h"
 
@@ -32,20 +33,6 @@ std::pair<uint64_t, uint64_t> bytesOf(const FieldDecl &F,
     Found |= Field == &F;
   }
   return {First / 8, (End + 7) / 8 - First / 8};
-}
-
-/// Returns true if \p Array is the last member of a struct or any member of a
-/// union, and so may extend past its declared length.
-bool isTrailing(const Expr *Array) {
-  const auto *Member = dyn_cast<MemberExpr>(Array);
-  const auto *Field =
-      Member ? dyn_cast<FieldDecl>(Member->getMemberDecl()) : nullptr;
-  if (!Field)
-    return false;
-  unsigned Count = 0;
-  for ([[maybe_unused]] const FieldDecl *F : Field->getParent()->fields())
-    ++Count;
-  return Field->getParent()->isUnion() || Field->getFieldIndex() + 1 == Count;
 }
 
 std::optional<uint64_t> constantSize(QualType T, const ASTContext &Context) {

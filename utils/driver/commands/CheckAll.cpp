@@ -183,7 +183,7 @@ int Checker::check(ArrayRef<size_t> Indices,
     if (!buildPluginOptions(Each, P.PluginArgs, Names))
       return IsError;
     for (const Item &I : Items)
-      if (I.V.S == IsFalse) {
+      if (I.V.S == IsFalse && !I.Of.Recovers) {
         P.PluginArgs.push_back("property=" + I.Of.Name);
         P.PluginArgs.push_back("assume=" + I.Of.Name);
       }

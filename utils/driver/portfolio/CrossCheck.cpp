@@ -116,6 +116,8 @@ std::optional<Verdict> crossCheck(const ProgramOptions &Source,
       "float-cast-overflow,unreachable,builtin"};
   if (!definesOverflow(P.T.Flags))
     Sanitizers[0] += ",signed-integer-overflow";
+  if (is_contained(Proved, automatonForFault("pointer-overflow", P)))
+    Sanitizers[0] += ",pointer-overflow,bool,function";
   // MemorySanitizer misses the writes of unusual library functions.
   if (is_contained(Proved,
                    automatonForFault("use-of-uninitialized-value", P)) &&

@@ -34,7 +34,8 @@ std::vector<DefaultProperty> defaultProperties(bool ForFunction) {
       // Ignore the DEFAULT declarations of included files.
       if (A.Rank && A.NameRange.Buffer == 0 &&
           !(ForFunction && A.IsOnlyForPrograms))
-        std::tie(P.Rank, P.Finds) = std::tie(A.Rank, A.Finds);
+        std::tie(P.Rank, P.Finds, P.Recovers) =
+            std::tie(A.Rank, A.Finds, A.Recovers);
     }
     if (P.Rank)
       Found.push_back(std::move(P));
@@ -50,7 +51,8 @@ std::string describeFunctionProofs(bool ForDefaults) {
   const std::vector<DefaultProperty> Checked =
       defaultProperties(/*ForFunction=*/true);
   for (const DefaultProperty &P : defaultProperties())
-    if (ForDefaults && none_of(Checked, [&](const DefaultProperty &Each) {
+    if (ForDefaults && !is_contained(Unchecked, P.Finds) &&
+        none_of(Checked, [&](const DefaultProperty &Each) {
           return Each.Name == P.Name;
         }))
       Unchecked.push_back(P.Finds);

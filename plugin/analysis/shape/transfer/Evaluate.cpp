@@ -34,6 +34,10 @@ const Type *pointee(const Expr *E) {
   return canonicalType(E->getType()->getPointeeType());
 }
 
+bool isDecayedArray(const Expr *E) {
+  return E->IgnoreParenImpCasts()->getType()->isArrayType();
+}
+
 bool decideTrue(Path &Exec, const Value &V, QualType T) {
   if (T->isPointerType())
     return !decideSame(Exec, V, Value::null());
@@ -169,6 +173,8 @@ std::pair<Value, Value> update(Path &Exec, const Expr *Target,
   if (Exec.isOver())
     return {};
   const Value New = operate(Exec, Op, convert(Exec, Old, T, In), In, By, OfBy);
+  if (T->isPointerType())
+    checkComputedPointer(Exec, New, /*IsFromArray=*/false);
   return {Old, store(Exec, At, canonicalType(T), convert(Exec, New, In, T))};
 }
 
@@ -195,9 +201,14 @@ Value evaluateBinary(Path &Exec, const BinaryOperator &E) {
   }
   if (E.isComparisonOp())
     return Value::number(decideOrder(Exec, E.getOpcode(), A, B, Left));
-  if (!Left->getType()->isPointerType() || !Right->getType()->isPointerType())
-    return operate(Exec, E.getOpcode(), A, Left->getType(), B,
-                   Right->getType());
+  if (!Left->getType()->isPointerType() || !Right->getType()->isPointerType()) {
+    Value Result =
+        operate(Exec, E.getOpcode(), A, Left->getType(), B, Right->getType());
+    if (E.getType()->isPointerType())
+      checkComputedPointer(Exec, Result,
+                           isDecayedArray(Left) || isDecayedArray(Right));
+    return Result;
+  }
   const std::optional<LinearExpr> Apart = distance(Exec, A, B, pointee(Left));
   return Apart
              ? Value::number(wrap(Exec, *Apart,
@@ -224,6 +235,9 @@ Value evaluateUnary(Path &Exec, const UnaryOperator &E) {
   Value V = consumeValue(Exec, Inner);
   switch (E.getOpcode()) {
   case UO_AddrOf:
+    if (const auto *Element = dyn_cast<ArraySubscriptExpr>(stripParens(Inner)))
+      checkComputedPointer(Exec, V, isDecayedArray(Element->getBase()));
+    return V;
   case UO_Deref:
   case UO_Plus:
     return V;

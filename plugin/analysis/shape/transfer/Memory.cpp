@@ -477,6 +477,20 @@ static bool isNear(const Path &Exec, const Value &Pointer) {
            Exec.numbers().isAtMost(Pointer.N, Far / Size)));
 }
 
+void checkComputedPointer(Path &Exec, const Value &Result, bool IsFromArray) {
+  if (const FunctionInfo *In = Exec.S.top().Func;
+      Exec.isOver() || !In || In->IsLibrary)
+    return;
+  const Value Pointer = focus(Exec, Result);
+  if (Pointer.K != Value::Pointer || !isNear(Exec, Pointer) ||
+      (IsFromArray &&
+       !(Exec.numbers().isAtMost(0, Pointer.N) &&
+         Exec.numbers().isAtMost(Pointer.N, Exec.S[Pointer.To].Length))))
+    Exec.reportAlarm(
+        MayHaveInvalidOperand,
+        "pointer arithmetic may start from null or leave its object");
+}
+
 std::optional<LinearExpr> distance(Path &Exec, Value A, Value B,
                                    const Type *T) {
   A = focus(Exec, std::move(A));

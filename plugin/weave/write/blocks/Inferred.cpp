@@ -1,7 +1,8 @@
-//===- Inferred.cpp - INFERRED, REACHABLE and RANKING ---------------------===//
+//===- Inferred.cpp - Assertions of inferred facts ------------------------===//
 
 #include "support/Convert.h"
 #include "weave/discharge/InferredFacts.h"
+#include "weave/ghost/AssignedFlags.h"
 #include "weave/unit/Instance.h"
 #include "weave/write/Firing.h"
 
@@ -32,6 +33,34 @@ Code expandINFERRED(Firing &F, const CExpr &Call) {
                            std::min<uint64_t>(Facts.Buffer.Length, INT64_MAX)));
   return c::parens(c::quote("$0 ? $1 : $2", Value, c::list(All, " && "),
                             Facts.IsNonNull ? "0" : "1"));
+}
+
+Code expandINITIALIZED(Firing &F, const CExpr &Call) {
+  const Code Flag = expandASSIGNED(F, Call);
+  if (!F.Unit.Inferred->IsMemoryInitialized)
+    return Flag;
+  F.Unit.Shared.line(c::statements(
+      "extern long __msan_test_shadow(const volatile void *, unsigned long);"));
+  return c::parens(
+      c::quote("$0 && __msan_test_shadow(&(long){(long)$1}, sizeof(long)) < 0",
+               Flag, F.expression(*Call.Operands[1])));
+}
+
+Code expandOWNED(Firing &F, const CExpr &Call) {
+  if (!F.Unit.Inferred->Owned.HasNoInvalidFree)
+    return "1";
+  F.Unit.Shared.line(c::statements(
+      "extern int __sanitizer_get_ownership(const volatile void *);"));
+  return c::parens(c::quote("!$0 || __sanitizer_get_ownership($0)",
+                            F.expression(*Call.Operands[1])));
+}
+
+Code expandLEAK_FREE(Firing &F, const CExpr &) {
+  if (!F.Unit.Inferred->Owned.HasNoLeak)
+    return "1";
+  F.Unit.Shared.line(
+      c::statements("extern int __lsan_do_recoverable_leak_check(void);"));
+  return c::parens("!__lsan_do_recoverable_leak_check()");
 }
 
 Code expandREACHABLE(Firing &F, const CExpr &) {
