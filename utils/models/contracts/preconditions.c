@@ -16,6 +16,8 @@ void __needs_reads(const void *from, size_t size);
 #define __world_bytes __needs_bytes
 #define __world_reads __needs_reads
 #include "contracts.h"
+static char *read_only_string(size_t max_length);
+#define __shape_text read_only_string
 /* Hide the shape analysis's contracts of these functions by renaming them. They depend on earlier
  * calls, which are unknown here. */
 #define strerror __unused_strerror
@@ -57,11 +59,13 @@ void __needs_scanned(const char *format, int count);
 void __needs_assumes(const char *words);
 
 #define SUCCESS_OR_FAILURE() ((int)__shape_between(-1, 0))
-#define ANY_STRING(max_length)                                              \
-  const size_t length = UP_TO(max_length);                                \
-  char *const text = __shape_open(length + 1);                                 \
-  __shape_write_text(text, length);                                            \
-  return text
+
+static char *read_only_string(size_t max_length) {
+  const size_t length = UP_TO(max_length);
+  char *const text = __shape_open(length + 1);
+  __shape_write_text(text, length);
+  return __needs_read_only(text);
+}
 
 void *malloc(size_t size) { return __needs_block(size); }
 void *aligned_alloc(size_t alignment, size_t size) { return __needs_block(size); }
@@ -91,13 +95,13 @@ void *memset(void *to, int byte, size_t size) { return __builtin_memset(to, byte
 void bzero(void *to, size_t size) { __builtin_memset(to, 0, size); }
 void explicit_bzero(void *to, size_t size) { __builtin_memset(to, 0, size); }
 
-static char *any_message(void) { ANY_STRING(1023); }
-char *strerror(int number) { return __needs_read_only(any_message()); }
-char *strsignal(int number) { return __needs_read_only(any_message()); }
+char *strerror(int number) { return read_only_string(1023); }
+char *strsignal(int number) { return read_only_string(1023); }
+/* The result is read-only, because a write would also change the results of other calls. */
 char *getenv(const char *name) {
   if (__shape_length(name), MAYBE())
     return 0;
-  ANY_STRING(131071);
+  return read_only_string(131071);
 }
 /* Any call may have changed errno. */
 int *__errno_location(void) { return __needs_changing(sizeof(int)); }
@@ -105,7 +109,9 @@ struct lconv *localeconv(void) {
   struct lconv *all = __shape_open(sizeof *all);
   const size_t length = (size_t)__shape_between(1, 8);
   __world_bytes(all, sizeof *all);
-  __shape_write_text(all->decimal_point = __shape_open(length + 1), length);
+  char *const point = __shape_open(length + 1);
+  __shape_write_text(point, length);
+  all->decimal_point = __needs_read_only(point);
   return all;
 }
 #define WRITES_SECOND(type, name, second)                                      \
@@ -116,7 +122,11 @@ int clock_gettime(clockid_t clock, struct timespec *now) {
   __shape_may_write(now, sizeof *now);
   return MAYBE() ? -1 : (__world_bytes(now, sizeof *now), 0);
 }
-int gettimeofday(struct timeval *now, void *zone) { return __world_bytes(now, sizeof *now), 0; }
+int gettimeofday(struct timeval *now, void *zone) {
+  if (zone)
+    __world_bytes(zone, sizeof(struct timezone));
+  return __world_bytes(now, sizeof *now), 0;
+}
 
 /* Input is finite. This counter is the ranking function of loops that read. */
 static unsigned remaining_input;
@@ -191,7 +201,9 @@ void perror(const char *text) {
 size_t fwrite(const void *from, size_t size, size_t count, FILE *f) {
   OPEN(f);
   __world_reads(from, size * count);
-  return UP_TO(count);
+  /* UP_TO() would make the path infeasible for a count above LONG_MAX. */
+  const size_t written = __VERIFIER_nondet_ulong();
+  return written < count ? written : count;
 }
 int printf(const char *format, ...) { return __needs_printed_here(format), __VERIFIER_nondet_int(); }
 int fprintf(FILE *f, const char *format, ...) { return OPEN(f), __needs_printed_here(format), __VERIFIER_nondet_int(); }

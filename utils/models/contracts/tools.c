@@ -101,7 +101,7 @@ void *bsearch(const void *key, const void *base, size_t count, size_t size,
 }
 
 char *optarg;
-int optind = 1, opterr = 1, optopt;
+int optind = 1, opterr = 1, optopt = '?';
 
 /* Returns any argument as the next one to parse, possibly the previous one again, or null at the
  * end of the options. */

@@ -25,10 +25,16 @@ CLASS(isprint, _ISprint, is(c, ' ', '~'))
 CLASS(isgraph, _ISgraph, is(c, '!', '~'))
 CLASS(iscntrl, _IScntrl, is(c, 0, 31) || c == 127)
 CLASS(ispunct, _ISpunct, is(c, '!', '/') || is(c, ':', '@') || is(c, '[', '`') || is(c, '{', '~'))
-int tolower(int c) { return is(c, 'A', 'Z') ? c - 'A' + 'a' : c; }
-int toupper(int c) { return is(c, 'a', 'z') ? c - 'a' + 'A' : c; }
-int tolower_l(int c, locale_t l) { return is(c, 'A', 'Z') ? c - 'A' + 'a' : c; }
-int toupper_l(int c, locale_t l) { return is(c, 'a', 'z') ? c - 'a' + 'A' : c; }
+/* glibc maps a negative character other than EOF to its unsigned value. */
+#ifdef __GLIBC__
+#define same_letter(c) (c >= -128 && c < -1 ? c + 256 : c)
+#else
+#define same_letter(c) c
+#endif
+int tolower(int c) { return is(c, 'A', 'Z') ? c - 'A' + 'a' : same_letter(c); }
+int toupper(int c) { return is(c, 'a', 'z') ? c - 'a' + 'A' : same_letter(c); }
+int tolower_l(int c, locale_t l) { return is(c, 'A', 'Z') ? c - 'A' + 'a' : same_letter(c); }
+int toupper_l(int c, locale_t l) { return is(c, 'a', 'z') ? c - 'a' + 'A' : same_letter(c); }
 int isascii(int c) { return is(c, 0, 127); }
 int toascii(int c) { return c & 127; }
 

@@ -82,16 +82,16 @@ static void use_buffer(const struct stream *s) {
  * compiler from removing that access. */
 static _Bool has_closed;
 #ifdef __WORLD_CLOSES_LAST /* defined if the program never uses a stream after closing it */
-#define check_open(s) ((void)(s)->is_open, use_buffer(s))
+#define check_not_closed(s) ((void)(s)->is_open)
 #else
-static void check_open(const struct stream *s) {
+static void check_not_closed(const struct stream *s) {
   (void)s->is_open;
-  use_buffer(s);
   static char closed_stream[1] __attribute__((used));
   if (has_closed && !s->is_open)
     errno = closed_stream[1 + s->is_open];
 }
 #endif
+#define check_open(s) (check_not_closed(s), use_buffer(s))
 
 /* The key of S in the simulated file system. */
 #define KEY(s) ((s) == &standard[0] ? FD_KEY(0) : (const void *)(s))
@@ -321,6 +321,7 @@ int getc_unlocked(FILE *f) { return get((struct stream *)f); }
 int fgetc_unlocked(FILE *f) { return get((struct stream *)f); }
 int getchar_unlocked(void) { return get((struct stream *)stdin); }
 static int unget(int c, struct stream *s) {
+  check_not_closed(s);
   /* The standard guarantees only one byte of pushback. */
   if (c == EOF || s->pushback_count == INT_MAX || (s->pushback_count >= (long)sizeof s->pushback && __VERIFIER_nondet_bool()))
     return EOF;
@@ -447,9 +448,10 @@ static size_t read_all(void *to, size_t size, size_t count, FILE *f) {
 size_t fread(void *to, size_t size, size_t count, FILE *f) { return read_all(to, size, count, f); }
 size_t fread_unlocked(void *to, size_t size, size_t count, FILE *f) { return read_all(to, size, count, f); }
 
-int feof(FILE *f) { return ((struct stream *)f)->has_ended; }
-int feof_unlocked(FILE *f) { return ((struct stream *)f)->has_ended; }
+int feof(FILE *f) { return check_not_closed((struct stream *)f), ((struct stream *)f)->has_ended; }
+int feof_unlocked(FILE *f) { return check_not_closed((struct stream *)f), ((struct stream *)f)->has_ended; }
 static void clear(struct stream *s) {
+  check_not_closed(s);
   /* After end of file, choose the size again, because a terminal may deliver more input. */
   s->has_size &= !s->has_ended;
   s->has_ended = s->has_failed = 0;
@@ -458,6 +460,7 @@ void clearerr(FILE *f) { clear((struct stream *)f); }
 void clearerr_unlocked(FILE *f) { clear((struct stream *)f); }
 static int number_of(FILE *f) {
   struct stream *s = (struct stream *)f;
+  check_not_closed(s);
   if (!s->has_number && s != &standard[0] && s != &standard[1] && s != &standard[2]) {
     s->has_number = 1;
     const int number = __world_descriptor();
@@ -480,6 +483,7 @@ static int seek(struct stream *s, long offset, int whence, _Bool may_fail) {
   /* This name makes the verdict state the assumption that files can be read again and that no
    * other process changes their length. */
   enum { __world_files_stay };
+  check_not_closed(s);
   long base = whence == SEEK_SET ? 0 : position(s);
   if (whence == SEEK_END)
     base += s->pushback_count + remaining(s);
@@ -503,6 +507,7 @@ void rewind(FILE *f) {
   ((struct stream *)f)->has_failed = 0;
 }
 static long position_or_error(struct stream *s) {
+  check_not_closed(s);
   BEYOND_UNWINDING(s->is_pipe, the_position_of_an_inherited_descriptor);
   return __VERIFIER_nondet_bool() ? __world_fail(-1) : position(s);
 }
@@ -524,6 +529,7 @@ static void note_failure(void *f, _Bool condition) {
 }
 #endif
 static int has_failed(struct stream *s) {
+  check_not_closed(s);
   if (has_any_failed && (s->is_output || s == &standard[1] || s == &standard[2]) && __VERIFIER_nondet_bool())
     s->has_failed = 1;
   return s->has_failed;
@@ -574,8 +580,13 @@ static size_t write_all(const void *from, size_t size, size_t count, FILE *f) {
 }
 size_t fwrite(const void *from, size_t size, size_t count, FILE *f) { return write_all(from, size, count, f); }
 size_t fwrite_unlocked(const void *from, size_t size, size_t count, FILE *f) { return write_all(from, size, count, f); }
-int fflush(FILE *f) { return f && flush_memstream((struct stream *)f) ? EOF : written_on(f, 0); }
-int fflush_unlocked(FILE *f) { return f && flush_memstream((struct stream *)f) ? EOF : written_on(f, 0); }
+static int flush_stream(FILE *f) {
+  if (f)
+    check_not_closed((struct stream *)f);
+  return f && flush_memstream((struct stream *)f) ? EOF : written_on(f, 0);
+}
+int fflush(FILE *f) { return flush_stream(f); }
+int fflush_unlocked(FILE *f) { return flush_stream(f); }
 int putw(int word, FILE *f) { return written_to(f, &word, sizeof word, 0); }
 int getw(FILE *f) {
   int word = 0;
@@ -588,12 +599,13 @@ void perror(const char *s) {
 
 /* The contents of a buffer are indeterminate while the stream uses it. */
 static int buffer_at(FILE *f, char *to, size_t size) {
+  check_not_closed((struct stream *)f);
   if (to)
     __world_uses(to, size);
   const _Bool fails = __VERIFIER_nondet_bool();
   if (!fails)
     ((struct stream *)f)->buffer = to;
-  return fails;
+  return fails ? EOF : 0;
 }
 int setvbuf(FILE *f, char *buffer, int mode, size_t size) { return buffer_at(f, mode == _IONBF || !size ? 0 : buffer, size); }
 void setbuf(FILE *f, char *buffer) { buffer_at(f, buffer, BUFSIZ); }

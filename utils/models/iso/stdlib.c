@@ -130,7 +130,7 @@ struct number {
   size_t length;                  /* characters consumed; 0 if there is no number */
   int base;
   unsigned char skipped;
-  _Bool is_signed, has_begun, has_digits, is_negative, is_large, has_ended;
+  _Bool is_signed, has_begun, has_prefix, has_digits, is_negative, is_large, has_ended;
 };
 
 static _Bool is_blank(char c) { return c == ' ' || (c >= '\t' && c <= '\r'); }
@@ -158,9 +158,10 @@ static void step(struct number *n, const char *s, size_t i) {
     return;
   }
   n->has_begun = 1;
-  if (!n->has_digits && (n->base == 0 || n->base == 16)) {
+  if (!n->has_digits && !n->has_prefix && (n->base == 0 || n->base == 16)) {
     if (s[i] == '0' && (s[i + 1] == 'x' || s[i + 1] == 'X') && digit(s[i + 2]) < 16) {
       n->base = 16;
+      n->has_prefix = 1;
       n->skipped = 1;
       return;
     }
@@ -274,8 +275,9 @@ static double floating(const char *text, char **end) {
     s += is_infinite && begins(s, "infinity") ? 8 : 3;
     BEYOND_UNWINDING(!is_infinite && *s == '(', the_payload_of_a_NaN);
   } else if (*s == '0' && (s[1] | 32) == 'x' && (digit(s[2]) < 16 || (s[2] == '.' && digit(s[3]) < 16))) {
-    for (s += 2; digit(*s) < 16 || *s == '.'; s++)
-      ;
+    _Bool has_point = 0;
+    for (s += 2; digit(*s) < 16 || (*s == '.' && !has_point); s++)
+      has_point |= *s == '.';
     if ((*s | 32) == 'p' && (digit(s[1]) < 10 || ((s[1] == '-' || s[1] == '+') && digit(s[2]) < 10)))
       s += 2 + digits(s + 2, &ignored);
     value = __VERIFIER_nondet_double();
@@ -406,7 +408,13 @@ int posix_memalign(void **to, size_t alignment, size_t size) {
   return 0;
 }
 REAL(malloc_usable_size) /* the real result may exceed the requested size */
-size_t malloc_usable_size(void *block) { return COMPUTED(malloc_usable_size, (block), block ? (size_t)__world_within(8, LONG_MAX) : 0); }
+size_t malloc_usable_size(void *block) {
+#ifndef __WORLD_RUNS /* The block may be empty, so this read must not confirm a violation. */
+  if (block)
+    (void)*(char *)block;
+#endif
+  return COMPUTED(malloc_usable_size, (block), block ? (size_t)__world_within(8, LONG_MAX) : 0);
+}
 void *valloc(size_t size) { return malloc(size); }
 void *pvalloc(size_t size) { return malloc(size + 4095 < size ? size : (size + 4095) / 4096 * 4096); }
 void *memalign(size_t alignment, size_t size) { return malloc(size); }

@@ -32,6 +32,7 @@ void *memmove(void *to, const void *from, size_t size) { return move(to, from, s
 void *__memmove_chk(void *to, const void *from, size_t size, size_t capacity) { return move(to, from, size); }
 void *memccpy(void *to, const void *from, int c, size_t size) {
   for (size_t i = 0; i < size; i++) {
+    REQUIRE_DISJOINT(to, (char *)to + i + 1, from, (const char *)from + i + 1);
     ((char *)to)[i] = ((const char *)from)[i];
     if (((char *)to)[i] == (char)c)
       return (char *)to + i + 1;
@@ -284,11 +285,12 @@ char *strerror(int error) { return (void)error, COMPUTED(strerror, (error), mess
 char *strsignal(int number) { return (void)number, COMPUTED(strsignal, (number), message()); }
 char *strerror_l(int error, locale_t l) { return message(); }
 static int write_message(char *to, size_t size) {
+  const int failure = __VERIFIER_nondet_bool() ? EINVAL : ERANGE;
   if (size == 0)
-    return ERANGE;
+    return failure;
   __world_bytes(to, size - 1);
   to[size - 1] = 0;
-  return __VERIFIER_nondet_bool() ? ERANGE : 0;
+  return __VERIFIER_nondet_bool() ? failure : 0;
 }
 int __xpg_strerror_r(int error, char *to, size_t size) {
   return (void)error, COMPUTED(__xpg_strerror_r, (error, to, size), write_message(to, size));

@@ -142,10 +142,14 @@ static char *print_date(char *to) {
   to[length] = 0;
   return to;
 }
-/* The static buffer is large enough for any year. */
-static char *print_any_date(void) {
-  static char text[48];
-  const long length = __world_within(22, 32);
+/* True if the month, the day and the time of day each print as at most two characters. */
+#define HAS_SHORT_FIELDS(of)                                                   \
+  ((unsigned)(of)->tm_mon < 99 && (unsigned)(of)->tm_mday < 100 &&             \
+   (unsigned)(of)->tm_hour < 100 && (unsigned)(of)->tm_min < 100 && (unsigned)(of)->tm_sec < 100)
+/* The static buffer is large enough for any values of the fields. */
+static char *print_any_date(_Bool has_short_fields) {
+  static char text[68];
+  const long length = __world_within(22, has_short_fields ? 32 : 67);
   if (__VERIFIER_nondet_bool())
     return 0;
   __world_bytes(text, (size_t)length);
@@ -154,10 +158,10 @@ static char *print_any_date(void) {
   return text;
 }
 REAL(asctime) REAL(ctime) REAL(asctime_r) REAL(ctime_r) REAL(strftime)
-char *asctime(const struct tm *from) { return (void)*from, COMPUTED(asctime, (from), print_any_date()); }
+char *asctime(const struct tm *from) { return (void)*from, COMPUTED(asctime, (from), print_any_date(HAS_SHORT_FIELDS(from))); }
 char *ctime(const time_t *from) {
   const long east = ANY_ZONE();
-  return (void)*from, find_zone(), COMPUTED(ctime, (from), date_of(*from, east, &shared) ? print_any_date() : 0);
+  return (void)*from, find_zone(), COMPUTED(ctime, (from), date_of(*from, east, &shared) ? print_any_date(1) : 0);
 }
 char *asctime_r(const struct tm *__restrict from, char *__restrict to) {
   return (void)*from, COMPUTED(asctime_r, (from, to), print_date(to));
@@ -165,11 +169,15 @@ char *asctime_r(const struct tm *__restrict from, char *__restrict to) {
 char *ctime_r(const time_t *__restrict from, char *__restrict to) {
   return (void)*from, (void)in_zone(0), COMPUTED(ctime_r, (from, to), print_date(to));
 }
-static size_t print_any(char *to, size_t size) {
-#ifndef __WORLD_DATES_FIT /* a date that does not fit leaves the buffer without a terminator */
-  if (__VERIFIER_nondet_bool())
-    return __world_bytes(to, size), 0;
+#ifdef __WORLD_DATES_FIT
+#define FITS(of) HAS_SHORT_FIELDS(of)
+#else
+#define FITS(of) 0
 #endif
+static size_t print_any(char *to, size_t size, const struct tm *from) {
+  /* A date that does not fit leaves the buffer without a terminator. */
+  if (__VERIFIER_nondet_bool() && !FITS(from))
+    return __world_bytes(to, size), 0;
   if (size == 0)
     return 0;
   const size_t length = (size_t)__world_within(0, size > 1 << 20 ? 1 << 20 : (long)size - 1);
@@ -183,11 +191,11 @@ static size_t print_any(char *to, size_t size) {
 #define READS_ZONE(of) ((of)->tm_zone ? (void)*(of)->tm_zone : (void)0)
 #endif
 size_t strftime(char *__restrict to, size_t size, const char *__restrict format, const struct tm *__restrict from) {
-  return READS_STRING(format), READS_DATE(from), READS_ZONE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
+  return READS_STRING(format), READS_DATE(from), READS_ZONE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size, from));
 }
 
 size_t strftime_l(char *__restrict to, size_t size, const char *__restrict format, const struct tm *__restrict from, locale_t l) {
-  return READS_STRING(format), READS_DATE(from), READS_ZONE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size));
+  return READS_STRING(format), READS_DATE(from), READS_ZONE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size, from));
 }
 
 /* Reads a monotonic clock whose previous value is *LAST. */

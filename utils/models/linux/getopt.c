@@ -4,7 +4,8 @@
 #include <getopt.h>
 
 char *optarg;
-int optind = 1, opterr = 1, optopt;
+int optind = 1, opterr = 1, optopt = '?';
+static int last_invalid; /* every call copies this to optopt */
 static const char *rest; /* unread letters of a group such as `-abc` */
 
 CHECKED_AT_CALL static const char *find(const char *letters, char letter) {
@@ -100,7 +101,7 @@ CHECKED_AT_CALL static int one_letter(int count, char *const *argv, const char *
     rest = argv[optind] + 1;
   }
   const char letter = *rest++, *found = letter == ':' ? "" : find(letters, letter);
-  optopt = *found ? optopt : letter;
+  last_invalid = optopt = *found ? optopt : letter;
   if (*found && found[1] == ':') {
     if (*rest || found[2] == ':') {
       optarg = *rest ? (char *)rest : 0;
@@ -108,7 +109,7 @@ CHECKED_AT_CALL static int one_letter(int count, char *const *argv, const char *
       optarg = argv[optind];
     } else {
       rest = 0;
-      optopt = letter;
+      last_invalid = optopt = letter;
       return *letters == ':' ? ':' : '?';
     }
     rest = 0;
@@ -145,6 +146,7 @@ CHECKED_AT_CALL static int option_of(const char *arg, const struct option *names
 
 CHECKED_AT_CALL static int any(int count, char *const *argv, const char *letters, const struct option *names, int *which) {
   optarg = 0;
+  optopt = last_invalid;
   if (optind == 0)
     rest = 0;
   const int found = rest && *rest ? 0 : next_argument(count, (char **)argv, letters);
@@ -156,13 +158,13 @@ CHECKED_AT_CALL static int any(int count, char *const *argv, const char *letters
     return one_letter(count, argv, letters);
   const char *arg = argv[optind++] + 2;
   const int i = option_of(arg, names);
-  optopt = i < 0 ? 0 : optopt;
+  last_invalid = optopt = i < 0 ? 0 : optopt;
   if (i < 0)
     return '?';
   while (*arg && *arg != '=')
     arg++;
   if (*arg ? names[i].has_arg == no_argument : names[i].has_arg == required_argument && optind >= count) {
-    optopt = names[i].val;
+    last_invalid = optopt = names[i].val;
     return !*arg && *letters == ':' ? ':' : '?';
   }
   if (*arg)

@@ -12,6 +12,11 @@ static int find(const char *pattern, int flags, glob_t *to) {
   }
   if (__VERIFIER_nondet_bool())
     return (int)__world_within(GLOB_NOSPACE, GLOB_NOMATCH);
+#ifdef __GLIBC__
+  GUESSES(1);
+  to->gl_flags = __VERIFIER_nondet_bool() ? flags | GLOB_MAGCHAR : flags;
+  GUESSES(0);
+#endif
   do {
     char **all = realloc(to->gl_pathv, (to->gl_offs + to->gl_pathc + 2) * sizeof *all), *path = NEW_PATH();
     if (all)
@@ -32,11 +37,10 @@ int glob(const char *__restrict pattern, int flags, int (*failed)(const char *, 
   return find(pattern, flags, to);
 }
 static void release(glob_t *g) {
-  for (size_t i = 0; i < g->gl_pathc; i++)
+  for (size_t i = 0; g->gl_pathv && i < g->gl_pathc; i++)
     free(g->gl_pathv[g->gl_offs + i]);
   free(g->gl_pathv);
-  g->gl_pathc = 0;
-  g->gl_pathv = 0;
+  g->gl_pathv = 0; /* glibc leaves gl_pathc unchanged */
 }
 void globfree(glob_t *g) { release(g); }
 #ifdef __WORLD_LARGE
