@@ -18,9 +18,9 @@ void sat_shl(unsigned char c){ uint64_t x=c+1u; x<<=50; x<<=50; x<<=50; assert(x
 // wrong
 int sat_const(void){ uint64_t h=0x5851f42d4c957f2dULL; h*=h; return 10/(int)(h-0x685f98a2018fade9ULL); }
 union UF{float f; int i;};
-// proved: u != NULL; *(int *)u < 4
+// proved: u != NULL; (unsigned)*(int *)u < 4
 int un_float(union UF*u){ return T[u->i]; }
-// proved: f != NULL; *(int *)f < 4
+// proved: f != NULL; (unsigned)*(int *)f < 4
 int cp_float(float*f){ int i; memcpy(&i,f,4); return T[i]; }
 // proved: static_local::k >= 0; static_local::k < 4
 int static_local(void){ static int k; return T[k++]; }

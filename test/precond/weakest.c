@@ -28,7 +28,7 @@ typedef struct { long width, height; } image, *image_pointer;
 // proved: p != NULL; a image at p
 long height(void *p) { image_pointer i = p; return i->height; }
 
-// proved: t != NULL if n > 0; at < the number of elements at t; size != 0; size <= the number of elements at t
+// proved: t != NULL if n > 0; at < the number of elements at t; size <= the number of elements at t; size != 0
 int probes(int *t, unsigned size, unsigned at, int n) { for (int d = 0; d < n; d++, at = (at + 1) & (size - 1)) if (t[at]) return 1; return 0; }
 // wrong
 int probes_too_far(int n) { int t[8] = {0}; unsigned at = 0; for (int d = 0; d < n; d++, at = (at + 1) & 15) if (t[at]) return 1; return 0; }

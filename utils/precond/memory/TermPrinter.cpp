@@ -145,6 +145,18 @@ std::string comparison(Ref T, StringRef Relation) {
   return sumOf(Left, 0) + " <= " + sumOf(Right, -Constant);
 }
 
+/// Returns the cast that gives the printed lvalue of \p Cell the signedness of
+/// the symbol. They differ if the memory is accessed as several types.
+std::string castOfCell(Ref Cell) {
+  const Meaning &M = *Cell->Means;
+  const CType Type = memberAt(*M.Of, M.Offset, M.Size, false).Type;
+  const IntType Own = {8 * M.Size, Cell->Low < 0};
+  return rangeOf(isFloating(Type) ? nullptr : Type, Own.Bits).IsSigned ==
+                 Own.IsSigned
+             ? ""
+             : "(" + typeName(Own) + ")";
+}
+
 std::string symbolText(const Meaning &M) {
   switch (M.K) {
   case Meaning::Unknown:
@@ -260,7 +272,8 @@ std::string toSource(Ref T) {
     return sumOf(T->Parts, T->Constant);
   case Op::Symbol:
   case Op::Flag:
-    return symbolText(*T->Means);
+    return (hasRole(T, Meaning::Cell) ? castOfCell(T) : "") +
+           symbolText(*T->Means);
   case Op::Choice:
     return toSource((*T)[0]) + " ? " + toSource((*T)[1]) + " : " +
            operand((*T)[2]);

@@ -405,6 +405,31 @@ unsigned rankOf(Ref Literal) {
                                                             : 2;
 }
 
+/// Computes Precondition::Exists for \p N, which is inferred for \p Check.
+Ref getUnspokenPremise(ProofContext &K, const Step &Check,
+                       const Precondition &N) {
+  // A flag says nothing about other inputs.
+  if (N.Holds->Kind == Op::Flag)
+    return truth(true);
+  SetVector<Ref> NonNull;
+  bool HasInvariantPart = false;
+  visit(N.Holds, [&](Ref T) {
+    HasInvariantPart |= T->Means && !T->Birth;
+    for (const Object *O = T->Means ? T->Means->Of : nullptr; O; O = O->Parent)
+      if (T != O->Address && T != O->Index)
+        NonNull.insert(negate(isZero(O->Address)));
+  });
+  // "For each" covers only the elements that the function uses.
+  if (N.Holds->Birth && HasInvariantPart)
+    return Check.Where->Condition;
+  // A check that does not dereference the pointer applies to null as well.
+  NonNull.remove_if([&](Ref C) {
+    return !Check.Where->has(C) &&
+           !K.excludes({Check.Where->Condition, N.Context, negate(C)});
+  });
+  return all(NonNull.getArrayRef());
+}
+
 /// Builds a precondition for \p Check whose conclusion is \p Holds. Its
 /// premises are those of \p Premises that are relevant and simple enough to
 /// print.
@@ -412,6 +437,7 @@ Precondition makePrecondition(ProofContext &K, const Step &Check, Ref Holds,
                               ArrayRef<Ref> Premises) {
   Precondition N = {
       {}, Holds, {}, Check.At, Check.CheckId, Check.Message, all(Premises)};
+  N.Exists = getUnspokenPremise(K, Check, N);
   unsigned NumQueries = 0;
   std::vector<Ref> Best;
   for (unsigned Rank = 0; Rank <= 2; ++Rank)
@@ -434,7 +460,7 @@ Precondition makePrecondition(ProofContext &K, const Step &Check, Ref Holds,
         (IsRelated || (N.If.size() - N.Essential.size() < MaxPremises &&
                        NumQueries++ < 2 * MaxPremises));
     if ((!IsRelated && !IsWelcome) ||
-        K.excludes({negate(Literal), negate(Holds)}))
+        K.excludes({N.Exists, negate(Literal), negate(Holds)}))
       continue;
     const bool IsEssential = IsRelated && Literal->Size <= 2 * MaxSize &&
                              K.excludes({negate(Literal), Holds});
@@ -521,6 +547,7 @@ const Precondition &addPrecondition(const ProofContext &K,
         break;
       }
       Old.If = std::move(Both);
+      Old.Exists = any({Old.Exists, New.Exists});
       Old.Context = any({Old.Context, New.Context});
       return Old;
     }

@@ -23,8 +23,12 @@ struct Precondition {
   /// The complete condition on the inputs under which this precondition was
   /// inferred. It implies the premises in If, which may be only a part of it.
   Ref Context = truth(true);
+  /// The premise that goes without saying in print: the objects and elements
+  /// that Holds mentions exist. Without it, `k + p->n < 8` would bound k even
+  /// if p is null.
+  Ref Exists = truth(true);
 
-  Ref condition() const { return implies(all(If), Holds); }
+  Ref condition() const { return implies(all({Exists, all(If)}), Holds); }
 };
 
 /// A fact or invariant that abduction may use to derive a precondition.

@@ -328,7 +328,7 @@ json::Object Prover::answer() {
     json::Object Each = makeFinding(N.At, N.CheckId, N.Message);
     Each["condition"] = json::fixUTF8(
         toSource(N.Holds) + (N.If.empty() ? "" : " if " + toSource(all(N.If))) +
-        printQuantifier(N.condition()));
+        printQuantifier(implies(all(N.If), N.Holds)));
     Preconditions.push_back(std::move(Each));
   }
   MapVector<const Object *, SetVector<StringRef>> Disjointness;

@@ -68,8 +68,9 @@ bool dropOvergeneralized(std::vector<Precondition> &Preconditions,
   Solver S(Until);
   bool IsWeaker = false;
   for (size_t I = 0; I < Preconditions.size();) {
-    std::vector<Ref> Against = {negate(Preconditions[I].Holds),
-                                all(Preconditions[I].If)};
+    std::vector<Ref> Against = {
+        negate(Preconditions[I].Holds),
+        all({Preconditions[I].Exists, all(Preconditions[I].If)})};
     for (const Precondition &N : Preconditions)
       if (&N != &Preconditions[I] &&
           shareSymbols(N.Holds, Preconditions[I].Holds))
@@ -123,7 +124,7 @@ void simplify(std::vector<Precondition> &Preconditions, Deadline Until) {
     for (size_t J = 0; J < N.If.size();) {
       std::vector<Ref> Against = N.If;
       Against[J] = negate(Against[J]);
-      Against.push_back(negate(N.Holds));
+      Against.push_back(all({N.Exists, negate(N.Holds)}));
       Follows(&N, Against) ? void(N.If.erase(N.If.begin() + J)) : void(++J);
     }
     for (size_t J = 0; J < N.If.size(); ++J) {
@@ -151,6 +152,7 @@ static void mergeAlternatives(std::vector<Precondition> &Preconditions) {
     for (Precondition &N : make_filter_range(Preconditions, IsAlike)) {
       erase_if(N.If, [&](Ref C) { return is_contained(Common, C); });
       Cases.push_back(all(N.If));
+      Preconditions[I].Exists = any({Preconditions[I].Exists, N.Exists});
     }
     append_range(Common, conjuncts(any(Cases)));
     Preconditions[I].If = std::move(Common);
