@@ -135,8 +135,8 @@ void checkConventionalAccess(SymbolicExecutor &M, const Target &T, Ref Size) {
                  toSource(*End));
 }
 
-void requireDisjoint(SymbolicExecutor &M, const Target &To,
-                     const Target &From) {
+void requireDisjoint(SymbolicExecutor &M, const Target &To, const Target &From,
+                     bool NeedsRestrict) {
   if (!To.Of || !From.Of || To.Of == From.Of || !To.Of->IsInput ||
       !From.Of->IsInput ||
       (To.Of->K != Object::Foreign && From.Of->K != Object::Foreign))
@@ -149,7 +149,12 @@ void requireDisjoint(SymbolicExecutor &M, const Target &To,
           return;
         Parameters += !isRecord(T.Of->Type);
       }
-  if (Parameters == 2)
+  // No precondition can tell two elements apart that are both printed as a[i].
+  if (toSource(*To.Of) == toSource(*From.Of))
+    forbid(M, all({To.If, From.If}),
+           "the source and destination of a copy may be the same " +
+               toSource(*To.Of));
+  else if (Parameters == 2 && NeedsRestrict)
     forbid(M, all({To.If, From.If}),
            "the source and destination of a copy may overlap; declare '" +
                To.Of->Name + "' restrict if they must not");

@@ -26,8 +26,10 @@ void checkStateOnReturn(SymbolicExecutor &M, const SymValue &Result);
 void checkConventionalAccess(SymbolicExecutor &M, const Target &T, Ref Size);
 
 /// Requires that the distinct objects \p To and \p From of a copy do not overlap.
-/// For two parameters, the author must have declared this with `restrict`.
-void requireDisjoint(SymbolicExecutor &M, const Target &To, const Target &From);
+/// For two parameters, the author must have declared this with `restrict` if
+/// \p NeedsRestrict is set.
+void requireDisjoint(SymbolicExecutor &M, const Target &To, const Target &From,
+                     bool NeedsRestrict = true);
 
 } // namespace transver::precond
 

@@ -126,6 +126,12 @@ void checkOrdered(SymbolicExecutor &M, const SymValue &Pointer) {
                  MayPassTop ? atMost(T.Offset, add(T.Of->Capacity, Slack))
                             : truth(true)}),
             "an out-of-bounds pointer is compared");
+    // A scaled index can wrap even a 64-bit address. The offset of a pointer
+    // that a loop advances has no bounds, and is not such an index.
+    if (T.Offset->High >= powerOfTwo(64) - T.Of->Address->High &&
+        T.Offset->High < Unbounded / 2)
+      M.check(MayAccessInvalid, less(T.Offset, number(powerOfTwo(63))),
+              "an out-of-bounds pointer is compared");
   });
 }
 

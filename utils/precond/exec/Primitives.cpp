@@ -107,6 +107,8 @@ void rejectOverlap(SymbolicExecutor &M, const SymValue &To, Ref Count,
             "a printed string may overlap the output buffer",
             all({T.If, F.If, atMost(T.Offset, add(F.Offset, Length)),
                  atMost(F.Offset, add(T.Offset, Count))}));
+      else
+        requireDisjoint(M, T, F, /*NeedsRestrict=*/false);
 }
 
 /// Checks the arguments \p All against the printf() format string \p Format,
@@ -218,6 +220,24 @@ SymValue checked(SymbolicExecutor &M, const WithOverflowInst &I,
   return Both;
 }
 
+/// Returns true if the types show that the \p Size bytes at \p To and at \p From
+/// are either the same or disjoint, as in an assignment of structs.
+bool isSameOrDisjoint(const Target &To, const Target &From, Ref Size) {
+  const CType A = To.Of->Type, B = From.Of->Type;
+  const Int Bytes = Size->Constant;
+  if (!isRecord(A) || !isRecord(B) || !Size->isConstant() || Bytes > sizeOf(A))
+    return false;
+  if (!isSame(A, B))
+    return (!contains(A, B) && !contains(B, A)) ||
+           Bytes == std::min(sizeOf(A), sizeOf(B));
+  const Ref Between = subtract(To.Offset, From.Offset);
+  if (!Bytes || divisorOf(Between) % Bytes == 0)
+    return true;
+  const Int Period = gcd(sizeOf(A), strideOf(Between)),
+            Rest = modulo(constantOf(Between), Period);
+  return (!Rest || Rest >= Bytes) && Rest + Bytes <= Period;
+}
+
 std::optional<SymValue> intrinsic(Frame &In, const IntrinsicInst &Call,
                                   ArrayRef<SymValue> A) {
   SymbolicExecutor &M = In.M;
@@ -242,10 +262,7 @@ std::optional<SymValue> intrinsic(Frame &In, const IntrinsicInst &Call,
                 any({negate(From.If), isZero(Between), atMost(Size, Between),
                      atMost(Size, times(Between, -1))}),
                 "the source and destination of a copy overlap");
-          // Two structs of one type are either the same or disjoint.
-          else if (From.Of && !(isRecord(To.Of->Type) &&
-                                isRecord(From.Of->Type) && Size->isConstant() &&
-                                Size->Constant <= sizeOf(To.Of->Type)))
+          else if (From.Of && !isSameOrDisjoint(To, From, Size))
             requireDisjoint(M, To, From);
       });
     return SymValue();

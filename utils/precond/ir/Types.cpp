@@ -208,6 +208,14 @@ bool contains(CType Whole, CType Part, bool Far) {
   return contains(Whole, Part, Far, Seen);
 }
 
+bool isFlexible(CType T) {
+  if (!isStructure(T) || membersOf(T).empty())
+    return false;
+  const CType Last = membersOf(T).back()->getBaseType();
+  return elementOf(Last) == Last ? isFlexible(Last)
+                                 : sizeOf(Last) <= sizeOf(elementOf(Last));
+}
+
 Member memberAt(CType T, bool IsArray, Ref Offset, Int Size, bool IsPointer,
                 ArrayRef<CType> Likely) {
   Member Found;

@@ -43,6 +43,10 @@ bool isSame(CType A, CType B);
 /// also searches through pointer members.
 bool contains(CType Whole, CType Part, bool Far = false);
 
+/// Returns true if the struct \p T ends in an array of at most one element,
+/// which may extend past the struct.
+bool isFlexible(CType T);
+
 /// A scalar subobject, as found by memberAt().
 struct Member {
   bool IsFound = false, IsInUnion = false;

@@ -69,13 +69,26 @@ bool mayPointInto(const Object *Inner, const Object *Outer, Int Size) {
     return false;
   if (!plain(Inner->Type) || (Outer->K == Object::Global && !Outer->Type))
     return true;
-  if (isRecord(elementOf(Outer->Type)) && !isRecord(Inner->Type) && Size &&
-      Size != sizeOf(elementOf(Inner->Type)))
+  const auto HasPart = [&](CType Part) {
+    return contains(Outer->Type, Part) ||
+           any_of(Outer->Views,
+                  [&](const auto &View) { return contains(View.first, Part); });
+  };
+  if (any_of(Inner->Views, [&](const auto &View) {
+        return isRecord(View.first) && HasPart(View.first);
+      }))
+    return true;
+  const CType Element = elementOf(Inner->Type);
+  if (isRecord(elementOf(Outer->Type)) && !isRecord(Element) && Size &&
+      Size != sizeOf(Element))
     return false;
-  return contains(Outer->Type, elementOf(Inner->Type)) ||
-         any_of(Outer->Views, [&](const auto &View) {
-           return contains(View.first, elementOf(Inner->Type));
-         });
+  return HasPart(Element);
+}
+
+/// Returns true if the byte at \p Offset may lie in the flexible array of \p O.
+/// Another struct of the same type may start anywhere in that array.
+bool mayBeInTail(const Object &O, Ref Offset) {
+  return Offset && Offset->High >= sizeOf(O.Type) && isFlexible(O.Type);
 }
 
 SymValue converted(SymValue D, Scalar S) {
@@ -128,7 +141,8 @@ void Memory::rewind(size_t Count, size_t Pairs) {
               Known.end());
 }
 
-Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size) {
+Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size,
+                                Ref Offset) {
   if (O->K == Object::Fixed)
     return Relation::Distinct;
   if (!E.Of)
@@ -162,8 +176,11 @@ Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size) {
         contains(E.Of->Type, O->Type, /*Far=*/true))
       return Relation::MayOverlap;
   }
-  const bool AreTwins = O->K == Object::Foreign && E.Of->K == Object::Foreign &&
-                        isRecord(O->Type) && isSame(O->Type, E.Of->Type);
+  const bool AreTwins =
+      O->K == Object::Foreign && E.Of->K == Object::Foreign &&
+      isRecord(O->Type) && isSame(O->Type, E.Of->Type) &&
+      !mayBeInTail(*O, Offset) &&
+      !(E.Size && mayBeInTail(*E.Of, add(add(E.Offset, E.Size), -1)));
   const bool IsAnother = E.Of == O && E.IsEachAnother;
   if (AreTwins && E.K != Event::Free && !IsAnother)
     return Relation::Twin;
@@ -227,7 +244,8 @@ void Memory::addHits(size_t I, Object *O, Ref Offset, Scalar S, Int Member,
       (E.Of && E.Of != O && !O->isShared() && O->EscapePaths.empty()))
     return;
   Ref If = E.Where->given(Where);
-  const Relation How = isFalse(If) ? Relation::Distinct : relate(E, O, Member);
+  const Relation How =
+      isFalse(If) ? Relation::Distinct : relate(E, O, Member, Offset);
   if (How == Relation::Distinct)
     return;
   const auto Unknown = [&](Ref When, Event::Effect Does) {

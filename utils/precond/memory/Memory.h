@@ -151,7 +151,8 @@ public:
 
 private:
   enum class Relation { Distinct, Same, Twin, MayOverlap };
-  Relation relate(const Event &E, const Object *O, Int Size);
+  Relation relate(const Event &E, const Object *O, Int Size,
+                  Ref Offset = nullptr);
   /// A value that a read may return, and the condition under which it does.
   struct Hit {
     Ref If;
