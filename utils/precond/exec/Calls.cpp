@@ -439,6 +439,7 @@ void execute(SymbolicExecutor &M) {
   const SymValue Result = Frame(M, F, Arguments, nullptr).run();
   M.checkLeaks(0, &Result);
   checkStateOnReturn(M, Result);
+  resolveCursors(M);
   M.Done.Returns = M.Where;
 }
 

@@ -123,16 +123,50 @@ void checkConventionalAccess(SymbolicExecutor &M, const Target &T, Ref Size) {
              toSource(O) + " may point into " + toSource(*O.Parent) +
                  ", which has been freed");
   // Only the first element is assumed to exist; others need a precondition.
-  if (T.Offset != number(0) || !Size->isConstant())
+  if (!T.Offset->isConstant() || !Size->isConstant() ||
+      T.Offset->Constant < 0 || T.Offset->Constant >= O.Capacity->Low)
     return;
+  // The comparison with a limit may come later; see resolveCursors().
+  M.Done.Steps.push_back({Step::Assumption, M.Where});
+  M.Done.Steps.back().Into = &O;
   for (Ref Literal : M.Where->literals())
     if (const Object *End = upperLimitOf(Literal, O);
         End && End->K == Object::Foreign)
-      forbid(M,
-             isZero(distance(
-                 T, {truth(true), const_cast<Object *>(End), number(0)})),
-             toSource(O) + " is accessed although it may equal its limit " +
-                 toSource(*End));
+      forbid(
+          M,
+          isZero(distance({T.If, T.Of, number(0)},
+                          {truth(true), const_cast<Object *>(End), number(0)})),
+          toSource(O) + " is accessed although it may equal its limit " +
+              toSource(*End));
+}
+
+void noteComparison(SymbolicExecutor &M, const SymValue &A, const SymValue &B,
+                    bool IsRelational) {
+  // Structs are tested for equality to identify them, not to bound them.
+  const auto MayBeCursor = [&](const Object *O) {
+    return O && O->K == Object::Foreign && O->IsInput &&
+           (IsRelational || !isRecord(O->Type));
+  };
+  for (const Target &X : A.Targets)
+    for (const Target &Y : B.Targets)
+      if (X.Of != Y.Of && MayBeCursor(X.Of) && MayBeCursor(Y.Of)) {
+        M.Limits.insert({X.Of, Y.Of});
+        M.Limits.insert({Y.Of, X.Of});
+      }
+}
+
+void resolveCursors(SymbolicExecutor &M) {
+  for (const auto &[Cursor, Limit] : M.Limits)
+    for (Step &S : M.Done.Steps) {
+      if (S.K != Step::Assumption || S.Into != Cursor)
+        continue;
+      const Ref Left =
+          distance({nullptr, Cursor, number(0)}, {nullptr, Limit, number(0)});
+      S.Condition = all({S.Condition, negate(isZero(Left))});
+      S.Message =
+          toSource(*Cursor) + " points to an element even if it equals ";
+      S.Subject += (S.Subject.empty() ? "" : ", ") + toSource(*Limit);
+    }
 }
 
 void requireDisjoint(SymbolicExecutor &M, const Target &To, const Target &From,

@@ -25,6 +25,12 @@ void checkStateOnReturn(SymbolicExecutor &M, const SymValue &Result);
 /// Checks that an access of \p Size bytes at \p T may rely on the convention.
 void checkConventionalAccess(SymbolicExecutor &M, const Target &T, Ref Size);
 
+/// Records that one of the compared pointers may be the limit of the other.
+void noteComparison(SymbolicExecutor &M, const SymValue &A, const SymValue &B,
+                    bool IsRelational);
+/// Completes the assumptions about accessed cursors, once all limits are known.
+void resolveCursors(SymbolicExecutor &M);
+
 /// Requires that the distinct objects \p To and \p From of a copy do not overlap.
 /// For two parameters, the author must have declared this with `restrict` if
 /// \p NeedsRestrict is set.

@@ -1,5 +1,6 @@
 //===- Operations.cpp - Semantics of non-branching instructions -----------===//
 
+#include "precond/exec/Conventions.h"
 #include "precond/exec/Frame.h"
 #include "llvm/IR/GetElementPtrTypeIterator.h"
 #include "llvm/IR/Operator.h"
@@ -448,6 +449,7 @@ SymValue Frame::evaluate(const Instruction &I) {
     if (Compare->isRelational() && I.getOperand(0)->getType()->isPointerTy())
       for (const unsigned N : {0, 1})
         checkOrdered(M, Operand(N));
+    noteComparison(M, Operand(0), Operand(1), Compare->isRelational());
     return {compare(Compare->getPredicate(), Operand(0), Operand(1),
                     bitsOf(I.getOperand(0)->getType()))};
   }

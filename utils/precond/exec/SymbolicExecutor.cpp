@@ -76,6 +76,15 @@ void SymbolicExecutor::markUnsupported(const Twine &Reason, Ref When) {
                           ownSite(At, Units), "", Reason.str()});
 }
 
+void SymbolicExecutor::assume(Ref When, const Twine &Message,
+                              const Twine &Subject) {
+  if (For != ExecutionMode::Proof || !Where || !Where->then(When))
+    return;
+  Done.Steps.push_back(
+      {Step::Assumption, Where, negate(When), At, "", Message.str()});
+  Done.Steps.back().Subject = Subject.str();
+}
+
 void SymbolicExecutor::stop() {
   fact(truth(false));
   Where = nullptr;
@@ -164,6 +173,8 @@ void SymbolicExecutor::use(const SymValue &Pointer, Ref Size, bool Writes) {
     check(MayAccessInvalid,
           truth(!Writes || (O.K != Object::Fixed && !O.IsReadOnly)),
           "a constant is written to");
+    if (Writes && O.K == Object::Foreign && isConst(O.Type))
+      assume(truth(true), "there is writable memory at ", toSource(O));
   });
 }
 

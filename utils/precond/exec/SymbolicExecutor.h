@@ -80,6 +80,11 @@ public:
   void fact(Ref Condition);
   /// Records that an unsupported construct is executed if \p When holds.
   void markUnsupported(const llvm::Twine &Reason, Ref When = truth(true));
+  /// Records that the proof relies on \p Message, which \p Subject completes, if
+  /// \p When may hold. This is for what neither the function determines nor a
+  /// precondition can express.
+  void assume(Ref When, const llvm::Twine &Message,
+              const llvm::Twine &Subject = "");
   /// Records that a branch with the condition \p If is taken, if execution is
   /// inside a call that was passed no length argument (see UnsizedCall).
   void branch(Ref If);
@@ -131,6 +136,8 @@ public:
   Memory Store;
   Trace Done;
   std::vector<Object *> Blocks;
+  /// The pairs of a possible cursor and the limit that it is compared with.
+  llvm::SetVector<std::pair<Object *, Object *>> Limits;
   /// The current path condition; null in unreachable code.
   const Path *Where = Path::start();
   const Site *At = nullptr;

@@ -77,6 +77,8 @@ struct ProofContext {
   /// only a few simple ones (see SimplifyPreconditions.h).
   bool IsExact = false;
   std::vector<Lemma> Lemmas;
+  /// The subjects for each message of the Assumption steps that are needed.
+  std::map<std::string, std::set<std::string>> Assumed;
   /// Maps each loop-header symbol to its value on loop entry.
   llvm::DenseMap<Ref, Ref> Entries;
 };

@@ -55,6 +55,7 @@ private:
   void abduceForFirstIteration(const Step &S);
   bool hasBaseCase();
   void dropRedundantBounds();
+  std::vector<std::string> getNeededAssumptions() const;
 
   Deadline Until;
   /// Whether newly inferred preconditions keep all their premises, instead of
@@ -173,6 +174,11 @@ void Prover::pass(std::vector<Precondition> Known) {
       if (!K->excludes({S.Where->Condition, negate(S.Condition)}))
         Open = makeFinding(S.At, "", S.Message);
       break;
+    case Step::Assumption:
+      if (!isTrue(S.Condition) &&
+          !K->excludes({S.Where->Condition, negate(S.Condition)}))
+        K->Assumed[S.Message].insert(S.Subject);
+      break;
     case Step::Begin:
       if (!PreconditionAtLoop)
         PreconditionAtLoop = allOf(K->Preconditions);
@@ -277,6 +283,15 @@ bool Prover::hasBaseCase() {
   return K->checkSat(None) == Solver::Sat;
 }
 
+std::vector<std::string> Prover::getNeededAssumptions() const {
+  std::vector<std::string> Texts;
+  if (!Open)
+    for (const auto &[Message, Subjects] : K->Assumed)
+      Texts.push_back(
+          json::fixUTF8("assuming that " + Message + join(Subjects, ", ")));
+  return Texts;
+}
+
 void Prover::runWithRecursiveCallees() {
   std::deque<Prover> Others;
   SetVector<Prover *> Called;
@@ -311,6 +326,10 @@ void Prover::runWithRecursiveCallees() {
           nullptr, "",
           ("'" + P->M.Entry.getName() + "' is recursive, and " + Reason).str());
     M.Done.Assumes.insert(P->M.Done.Assumes.begin(), P->M.Done.Assumes.end());
+    if (P != this)
+      for (const std::string &Text : P->getNeededAssumptions())
+        M.Done.Assumes.insert(Text + " (in " + P->M.Entry.getName().str() +
+                              "())");
     M.Done.GuessesCallee |= P->M.Done.GuessesCallee;
     M.Done.Unknown.insert(P->M.Done.Unknown.begin(), P->M.Done.Unknown.end());
   }
@@ -353,6 +372,8 @@ json::Object Prover::answer() {
         Preconditions.push_back(std::move(Each));
       }
   }
+  std::vector<std::string> Assumes = getNeededAssumptions();
+  append_range(Assumes, M.Done.Assumes);
   json::Array Ignored;
   for (const Instruction *I : M.Done.Ignored)
     if (I->getFunction() == &M.Entry && I->getDebugLoc())
@@ -361,7 +382,7 @@ json::Object Prover::answer() {
       {"proved", isProved()},
       {"preconditions", std::move(Preconditions)},
       {"open", Open ? json::Array{json::Object(*Open)} : json::Array()},
-      {"assumes", json::Array(M.Done.Assumes)},
+      {"assumes", json::Array(Assumes)},
       {"breaksConvention", M.Done.MayBreakConvention},
       {"guessesCallee", M.Done.GuessesCallee},
       {"unknown", json::Array(M.Done.Unknown)},

@@ -102,6 +102,9 @@ struct Step {
     Check, ///< Condition must hold, and is assumed afterward.
     /// An unsupported construct, which is executed unless Condition holds.
     Unsupported,
+    /// Unless Condition is shown to hold, the proof reports that it assumes
+    /// Message, followed by Subject.
+    Assumption,
     Begin, ///< Begin and End enclose the steps of Loop.
     End
   } K;
@@ -119,10 +122,14 @@ struct Step {
   /// function, the number of bytes by which the access exceeds the object. A
   /// positive value is an overflow. Null for other steps.
   Ref Bound = nullptr;
-  const Object *Into = nullptr; ///< The object that Bound refers to.
+  /// The object that Bound, or an Assumption about a cursor, refers to.
+  const Object *Into = nullptr;
   /// For a memory access, the path before the case split on the pointer's
   /// targets; otherwise null.
   const Path *Whole = nullptr;
+  /// For an Assumption, the name that completes Message. The names for one
+  /// message are printed as a list.
+  std::string Subject = {};
 };
 
 /// A call from the analyzed function that passes no length argument, so that
