@@ -44,7 +44,7 @@ void *__needs_block(size_t size);
 void __needs_free(void *block);
 /* Returns memory whose value may differ on every read. */
 void *__needs_changing(size_t size);
-/* Marks a string as read-only and returns it. */
+/* Marks a string as read-only and valid until the contract is called again, and returns it. */
 char *__needs_read_only(char *text);
 /* Copies the whole contents of FROM to the allocation TO. */
 void __needs_move(void *to, const void *from);
@@ -68,7 +68,7 @@ static char *read_only_string(size_t max_length) {
 }
 
 void *malloc(size_t size) { return __needs_block(size); }
-void *aligned_alloc(size_t alignment, size_t size) { return __needs_block(size); }
+void *aligned_alloc(size_t alignment, size_t size) { return !alignment || alignment & (alignment - 1) ? 0 : __needs_block(size); }
 void free(void *block) { __needs_free(block); }
 void *calloc(size_t count, size_t size) {
   size_t all;
@@ -184,6 +184,7 @@ char *fgets(char *to, int size, FILE *f) {
 size_t fread(void *to, size_t size, size_t count, FILE *f) {
   OPEN(f);
   __shape_may_write(to, size * count);
+  REQUIRE(!size || count <= LONG_MAX);
   const size_t got = size ? (size_t)take((long)count) : 0;
   __world_bytes(to, size * got);
   return got;

@@ -111,6 +111,37 @@ void rejectOverlap(SymbolicExecutor &M, const SymValue &To, Ref Count,
         requireDisjoint(M, T, F, /*NeedsRestrict=*/false);
 }
 
+/// Returns true if the function may have written to \p O on the current path.
+bool isWrittenTo(const SymbolicExecutor &M, const Object &O) {
+  return M.Where && any_of(M.Store.Events, [&](const Event &E) {
+           return E.Of == &O && E.K < Event::Free &&
+                  !isFalse(E.Where->given(M.Where));
+         });
+}
+
+/// Uses up the caller's va_list \p List. Recording this as a write makes it
+/// visible to later iterations of a loop too.
+void consume(SymbolicExecutor &M, Object &List) {
+  for (const Event &E : M.Store.Events)
+    if (E.Of == &List)
+      M.markUnsupported("a va_list may be used twice", E.Where->given(M.Where));
+  M.Store.Events.push_back(
+      {Event::Havoc, M.Where, &List, number(0), number(0)});
+}
+
+/// Makes \p Text read-only, and ends the lifetime of the texts that the same
+/// library function has returned before.
+void replaceMessage(SymbolicExecutor &M, Object &Text) {
+  SetVector<Object *> Earlier;
+  for (const Event &E : M.Store.Events)
+    if (E.Of && E.Of->IsReadOnly && E.Of->Made->At == M.At->At)
+      Earlier.insert(E.Of);
+  for (Object *O : Earlier)
+    M.Store.Events.push_back({Event::Free, M.Where, O});
+  Text.IsReadOnly = true;
+  Text.Made = M.At;
+}
+
 /// Checks the arguments \p All against the printf() format string \p Format,
 /// and returns the number of characters printed. \p In is the frame of the
 /// library model of the printf-like function.
@@ -124,13 +155,19 @@ Ref printed(Frame &In, const SymValue &Format,
     // function, make it a precondition that they match.
     const Object *Own =
         Format.Targets.size() == 1 ? Format.Targets[0].Of : nullptr;
-    if (All || !Own || !Own->IsInput)
+    if (All || !Own || !Own->IsInput || Format.Targets[0].Offset != number(0) ||
+        isWrittenTo(M, *Own))
       M.markUnsupported("the format string is not a constant");
     else
       M.check(
           MayAccessInvalid,
           flag({Meaning::Named, "arguments that fit " + toSource(*Own)}, true),
           "a format string does not match its arguments");
+    for (const Event &E : M.Store.Events)
+      if (M.Where && E.K == Event::Free && E.Of->isShared())
+        M.assume(E.Where->given(M.Where),
+                 "no variadic argument points into the freed ",
+                 toSource(*E.Of));
     return symbol(0, powerOfTwo(31) - 1);
   }
   ArrayRef<VarArg> Left = *All;
@@ -345,6 +382,8 @@ std::optional<SymValue> primitive(Frame &In, const CallBase &Call,
     Object *List = A[1].Targets.size() == 1 ? A[1].Targets[0].Of : nullptr;
     if (!List || (!List->VarArgFrame && !List->IsInput))
       M.markUnsupported("the contents of a va_list are unknown");
+    else if (List->IsInput)
+      consume(M, *List);
     return SymValue{
         printed(In, A[0],
                 List && List->VarArgFrame
@@ -362,7 +401,7 @@ std::optional<SymValue> primitive(Frame &In, const CallBase &Call,
   if (Name == "read_only") {
     for (const Target &T : A[0].Targets)
       if (T.Of)
-        T.Of->IsReadOnly = true;
+        replaceMessage(M, *T.Of);
     return A[0];
   }
   if (Name == "bytes_at" || Name == "bytes_before")

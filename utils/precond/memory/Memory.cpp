@@ -150,6 +150,8 @@ Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size,
                                                     : Relation::Distinct;
   if (E.Of == O && !E.IsEarlier)
     return Relation::Same;
+  if (E.Size == number(0) && !E.IsDeep)
+    return Relation::Distinct;
   // The program has no pointers to the library's internal state.
   const auto IsOfLibrary = [](const Object *Each) {
     return Each->Symbol && !Each->IsInput;

@@ -71,7 +71,8 @@ struct Object {
   Ref Address = nullptr, Index = nullptr, Capacity = nullptr, Before = nullptr,
       Length = nullptr;
 
-  const Site *Made = nullptr; ///< The allocation site of a Block.
+  /// The allocation site of a Block or of a read-only text.
+  const Site *Made = nullptr;
   const Path *MadeOn = nullptr;
   /// The scope of a local variable, if known.
   const llvm::DILocalScope *Scope = nullptr;
