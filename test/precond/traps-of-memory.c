@@ -65,4 +65,4 @@ int rounded(void) { _Alignas(16) int x[8] = {1}; hand_on((void *)((unsigned long
 // wrong
 int rounded_within(void) { _Alignas(16) int x[8] = {1}; int *at = (int *)((unsigned long)&x[1] & ~15ul); hand_on(&at); return 1 / x[0]; }
 // proved: p != NULL; s != NULL; p apart from s
-int unset_member(struct P *s, int *p) { int none[1]; struct P z = {0, 0}; memcpy(p, none, sizeof none); if (memcmp(s, &z, sizeof z)) return 1; return 0; }
+int unset_member(struct P *s, int *p) { int none[1]; struct P z = {0, 0}; memcpy(p, none, sizeof none); if (memcmp(s, &z, sizeof z)) return *p = 1; return *p = 0; }

@@ -10,6 +10,8 @@ void drop(struct T *t) { if (t) { drop(t->left); drop(t->right); free(t); } }
 // proved: t->name != NULL; a string at t->name; name != NULL if t != NULL; a string at name if t != NULL; the precondition of has(t->left, name) on disjoint memory; the precondition of has(t->right, name) on disjoint memory
 int has(struct T *t, const char *name) { return t && (!strcmp(t->name, name) || has(t->left, name) || has(t->right, name)); }
 // proved: t != NULL; t->kids != NULL if t->count > 0; t->count <= the number of elements at t->kids; the precondition of drop(t->kids[i]) on disjoint memory if t->count > 0 for each i
+void clear_kids(struct T *t) { for (int i = 0; i < t->count; i++) drop(t->kids[i]); t->count = 0; }
+// open: t->kids[i] may point to freed memory
 void drop_kids(struct T *t) { for (int i = 0; i < t->count; i++) drop(t->kids[i]); }
 // proved: t != NULL; the precondition of drop(t->left) on disjoint memory
 void prune(struct T *t) { drop(t->left); t->left = 0; }

@@ -7,93 +7,69 @@ using namespace llvm;
 
 namespace transver::precond {
 
-static void forbid(SymbolicExecutor &M, Ref When, const Twine &Reason) {
+void forbid(SymbolicExecutor &M, Ref When, const Twine &Reason) {
   if (M.For != ExecutionMode::Proof || !M.Where || !M.Where->then(When))
     return;
   M.Done.MayBreakConvention = true;
   M.markUnsupported(Reason, When);
 }
 
-/// Returns the condition that the function has ended the lifetime of \p O.
-/// Possible aliases of freed objects do not count.
-static Ref hasEnded(const SymbolicExecutor &M, const Object &O) {
-  std::vector<Ref> Ways = {truth(O.K == Object::Local)};
+bool freesItsObject(const SymbolicExecutor &M, const Event &E) {
+  return E.K == Event::Free &&
+         (!E.IsRecursiveCall || M.How.RecursionFreesArguments);
+}
+
+Ref isFreed(const SymbolicExecutor &M, const Object &O) {
+  std::vector<Ref> Ways;
   for (const Event &E : M.Store.Events)
-    if (E.K == Event::Free && E.Of == &O)
+    if (E.Of == &O && freesItsObject(M, E) && !E.IsEachAnother)
       Ways.push_back(E.Where->given(M.Where));
   return any(Ways);
 }
 
-/// Checks the scalar members of the struct \p Type at \p Offset in \p Block.
-static void checkMembers(SymbolicExecutor &M, Object &Block, CType Type,
-                         Int Offset, Ref When) {
-  if (!isStructure(Type))
-    return;
-  for (const DINode *Element :
-       cast<DICompositeType>(plain(Type))->getElements()) {
-    const auto *Field = dyn_cast<DIDerivedType>(Element);
-    if (!Field || Field->isBitField())
-      continue;
-    const CType Own = plain(Field->getBaseType());
-    const Int At = Offset + Field->getOffsetInBits() / 8;
-    if (isRecord(Own))
-      checkMembers(M, Block, Own, At, When);
-    else if (plain(elementOf(Own)) == Own && sizeOf(Own) && sizeOf(Own) <= 8)
-      forbid(M,
-             all({When, M.Store
-                            .read(&Block, number(At),
-                                  {sizeOf(Own), isPointer(Own)}, M.Where)
-                            .Uninit}),
-             "the member '" + Field->getName() +
-                 "' of a new object may be left uninitialized");
-  }
-}
-
-/// Checks a \p Pointer that the caller can reach through \p Name if \p When holds.
-static void checkVisible(SymbolicExecutor &M, const SymValue &Pointer, Ref When,
-                         const Twine &Name) {
-  for (const SymValue &Member : Pointer.Members)
-    checkVisible(M, Member, When, Name);
-  for (const Target &T : Pointer.Targets) {
-    if (!T.Of || Pointer.Number)
-      continue;
-    if (M.Q.Checks.count(MayAccessInvalid))
-      forbid(
-          M, all({When, T.If, hasEnded(M, *T.Of)}),
-          Name + " may point to " +
-              (T.Of->K == Object::Local ? "a local variable" : "freed memory") +
-              " after the return");
-    if (T.Of->K == Object::Block && M.Q.Checks.count(MayReadUninit))
-      for (const auto &[Type, Offset] : T.Of->Views)
-        checkMembers(M, *T.Of, Type, Offset, all({When, T.If}));
-  }
-}
-
-void checkStateOnReturn(SymbolicExecutor &M, const SymValue &Result) {
-  if (!M.Where || M.For != ExecutionMode::Proof || M.Entry.getName() == "main")
-    return;
-  auto Places = M.Store.placesOf([&](const Event &E) {
-    const auto IsSuspect = [&](const Target &T) {
-      return T.Of && (T.Of->K == Object::Block || !isFalse(hasEnded(M, *T.Of)));
-    };
-    return any_of(E.Value.Targets, IsSuspect) ? E.Offset : nullptr;
+static bool mayStartAt(const Object &Node, const Object &O) {
+  return any_of(Node.Starts, [&](const Object *Start) {
+    return Start == &O || mayStartAt(*Start, O);
   });
+}
+
+Ref mayBeFreed(const SymbolicExecutor &M, const Object &O) {
+  std::vector<Ref> Ways = {isFreed(M, O)};
+  const Target Own = {nullptr, const_cast<Object *>(&O), number(0)};
   for (const Event &E : M.Store.Events)
-    if (E.K == Event::Free && E.Of && E.Of->Parent && !E.Of->Birth &&
-        !E.IsRecursiveCall)
-      Places.emplace_back(const_cast<Object *>(E.Of->Parent), E.Of->Offset);
-  // These reads must not add preconditions.
-  const auto Disjoint = M.Store.AssumedDisjoint;
-  checkVisible(M, Result, truth(true), "the result");
-  const Int Size = M.Layout.getPointerSize();
-  for (const auto &[Holder, Offset] : Places)
-    if (Holder->K == Object::Block ||
-        (Holder->isShared() && Holder->IsInput && !Holder->Birth))
-      checkVisible(M, M.Store.read(Holder, Offset, {Size, true}, M.Where),
-                   negate(hasEnded(M, *Holder)),
-                   Holder->IsInput ? toSource(*Holder, Offset, Size, true)
-                                   : "a member of a new object");
-  M.Store.AssumedDisjoint = Disjoint;
+    if (O.K == Object::Foreign && E.Of != &O && freesItsObject(M, E) &&
+        (mayStartAt(*E.Of, O) ||
+         E.Where->has(isZero(distance(Own, {nullptr, E.Of, number(0)})))))
+      Ways.push_back(E.Where->given(M.Where));
+  return all({any(Ways), negate(isZero(O.Address))});
+}
+
+SetVector<std::pair<Object *, Ref>> getPointerSlots(SymbolicExecutor &M) {
+  // Copies of copies can double the number of locations again and again.
+  constexpr size_t MaxSlots = 1024;
+  SetVector<std::pair<Object *, Ref>> Slots;
+  for (const Memory::Cell &C : M.Store.Cells)
+    if (C.Kind.IsPointer && !isFalse(mayBeFreed(M, *C.Value.Targets[0].Of)))
+      Slots.insert({C.Of, C.Offset});
+  for (const Event &E : M.Store.Events)
+    if (E.K == Event::Free && E.Of->LeftIn)
+      Slots.insert({const_cast<Object *>(E.Of->LeftIn), E.Of->LeftAt});
+  for (const Event &E : M.Store.Events) {
+    if (E.K == Event::Store && !E.Value.Targets.empty())
+      Slots.insert({E.Of, E.Offset});
+    if (E.K != Event::Copy)
+      continue;
+    if (Slots.size() > MaxSlots) {
+      forbid(M, truth(true), "too many pointers are copied");
+      return {};
+    }
+    for (size_t I = 0, Count = Slots.size(); I < Count; ++I)
+      if (const Ref Within = subtract(Slots[I].second, E.From.Offset);
+          Slots[I].first == E.From.Of && Within->High >= 0 &&
+          !isTrue(atMost(E.Size, Within)))
+        Slots.insert({E.Of, add(E.Offset, Within)});
+  }
+  return Slots;
 }
 
 /// If \p Literal bounds the address of \p O from above by that of another
@@ -117,7 +93,7 @@ void checkConventionalAccess(SymbolicExecutor &M, const Target &T, Ref Size) {
     return;
   // A struct and its buffer are often parts of one allocation.
   if (O.Parent && O.Parent->K == Object::Foreign)
-    if (const Ref IsFreed = hasEnded(M, *O.Parent);
+    if (const Ref IsFreed = isFreed(M, *O.Parent);
         !isFalse(IsFreed) && !isRecord(O.Type))
       forbid(M, IsFreed,
              toSource(O) + " may point into " + toSource(*O.Parent) +

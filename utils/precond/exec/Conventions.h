@@ -8,6 +8,8 @@
 //
 // These are not violations: no execution of the function alone goes wrong. They
 // are also not turned into preconditions, which would blame the caller.
+// Where correct code does the same, as in handing out an end pointer or a buffer
+// that is yet to be filled, the proof prints an assumption instead.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,8 +20,41 @@
 
 namespace transver::precond {
 
-/// Checks the pointers that the entry function hands to its caller, in
-/// \p Result or in memory. Arrays and lists that a loop frees are not examined.
+/// Leaves the function open for \p Reason if \p When may hold.
+void forbid(SymbolicExecutor &M, Ref When, const llvm::Twine &Reason);
+
+/// Returns true if \p E may free its object itself, not just memory below it.
+bool freesItsObject(const SymbolicExecutor &M, const Event &E);
+/// Returns the condition that the function has freed \p O by that name.
+Ref isFreed(const SymbolicExecutor &M, const Object &O);
+/// Like isFreed(), but also covers the other names that the function is known
+/// to have for \p O: the node of a loop, or a pointer that compared equal.
+Ref mayBeFreed(const SymbolicExecutor &M, const Object &O);
+
+/// Returns the locations to which the function has written or copied a pointer,
+/// and those from which it has loaded a pointer that it may have freed.
+llvm::SetVector<std::pair<Object *, Ref>> getPointerSlots(SymbolicExecutor &M);
+
+/// While this object lives, reads only inspect the memory: they add no
+/// preconditions.
+class Inspection {
+public:
+  Inspection(Memory &Store, Memory::Sight Sees)
+      : Store(Store), Saw(std::exchange(Store.Sees, Sees)),
+        Pairs(Store.AssumedDisjoint.size()) {}
+  ~Inspection() {
+    Store.Sees = Saw;
+    Store.rewind(Store.Events.size(), Pairs);
+  }
+
+private:
+  Memory &Store;
+  const Memory::Sight Saw;
+  const size_t Pairs;
+};
+
+/// Checks everything that the entry function hands to its caller, in \p Result
+/// or in memory.
 void checkStateOnReturn(SymbolicExecutor &M, const SymValue &Result);
 
 /// Checks that an access of \p Size bytes at \p T may rely on the convention.

@@ -102,6 +102,7 @@ private:
   std::optional<LoopVariable> changeOf(const Carried &C) const;
   Event summarize(const Event &E);
   bool learn(size_t FirstEvent);
+  void markRepeated();
   bool isOld(Ref T) const { return T->Birth < Birth; }
 
   Frame &In;
@@ -225,6 +226,9 @@ bool LoopRunner::widen(Carried &C) {
   C.Node->IsNode = true;
   C.Node->Name = C.Name;
   C.Node->First = C.Entry.Targets.size() == 1 ? C.Entry.Targets[0].Of : nullptr;
+  for (const Target &T : C.Entry.Targets)
+    if (T.Of)
+      C.Node->Starts.push_back(T.Of);
   // Whether the current node is null is not an input of the function. Give its
   // address a non-input symbol, so that no precondition can constrain it.
   C.Node->Address =
@@ -498,6 +502,17 @@ bool LoopRunner::learn(size_t FirstEvent) {
   return true;
 }
 
+/// Sets Event::RepeatedOn for the events of the iteration just executed.
+void LoopRunner::markRepeated() {
+  for (Event &E : drop_begin(M.Store.Events, FirstOfLoop + Earlier.size())) {
+    const bool IsCarried =
+        E.K == Event::Store && isOld(E.Offset) && E.Of->Birth < Birth;
+    if (!IsCarried && !E.IsEarlier &&
+        !isFalse((E.RepeatedOn ? E.RepeatedOn : E.Where)->given(Back)))
+      E.RepeatedOn = EnteredOn;
+  }
+}
+
 void LoopRunner::run() {
   carryVariables();
   Checkpoint One(In);
@@ -543,6 +558,7 @@ void LoopRunner::run() {
       M.check(MayAccessInvalid, Holds, "an array index is out of bounds");
     }
     M.checkLeaks(One.FirstBlock, nullptr);
+    markRepeated();
   }
   R.Back = Back;
   for (const Carried &C : All) {

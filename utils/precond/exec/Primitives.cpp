@@ -37,6 +37,7 @@ void havoc(SymbolicExecutor &M, const SymValue &To, Ref Size,
   Event E = {Event::Havoc, nullptr, nullptr};
   E.Does = Does;
   E.HasNoZero = HasNoZero;
+  E.IsRaw = true;
   M.write(To, Size, E);
 }
 

@@ -88,6 +88,13 @@ bool changesMemory(const SymbolicExecutor &M) {
   });
 }
 
+bool freesInput(const SymbolicExecutor &M, bool OnlyArguments) {
+  return any_of(M.Store.Events, [&](const Event &E) {
+    return E.K == Event::Free && !E.IsRecursiveCall && E.Of->isShared() &&
+           !(OnlyArguments && E.Of->Parent);
+  });
+}
+
 StringRef getReasonNotToSummarize(const SymbolicExecutor &M) {
   if (any_of(M.Store.Events, [](const Event &E) {
         return E.K != Event::Note && (!E.Of || E.Of->K == Object::Global);

@@ -32,6 +32,9 @@ bool summarizeRecursiveCall(SymbolicExecutor &M, const llvm::Function &F,
 /// Returns true if the executed function modifies memory visible to its
 /// callers, not counting summarized recursive calls.
 bool changesMemory(const SymbolicExecutor &M);
+/// Returns true if the executed function itself frees memory of its callers.
+/// With \p OnlyArguments, the objects that members point to do not count.
+bool freesInput(const SymbolicExecutor &M, bool OnlyArguments);
 /// Returns the reason why recursive calls of the function that \p M executed
 /// cannot be replaced with a check of its precondition, even if the function is
 /// proved. Returns an empty string if they can be replaced.

@@ -407,13 +407,18 @@ static Ref hasEscaped(const Object &O, const Path *Where) {
 
 Ref SymbolicExecutor::isReachable(Object *Block, const SymValue &Result,
                                   std::vector<const Object *> &Visited) {
-  if (Block->isShared())
-    return truth(true);
-  if (Block->K != Object::Block || is_contained(Visited, Block) ||
-      Visited.size() > 4)
+  if (Block->Symbol && Units.isLibrary(*Block->Symbol))
     return truth(false);
+  // The caller reaches its own objects unless the way to them has been freed.
+  Ref IsRoot = truth(Block->isShared());
+  for (const Object *Above = Block->Parent; Above; Above = Above->Parent)
+    IsRoot = all({IsRoot, negate(isFreed(*this, *Above))});
+  if (isTrue(IsRoot) || (Block->K != Object::Block && !Block->isShared()) ||
+      is_contained(Visited, Block) || Visited.size() > 4)
+    return IsRoot;
   Visited.push_back(Block);
-  std::vector<Ref> Ways = {pointsTo(Result, Block), hasEscaped(*Block, Where)};
+  std::vector<Ref> Ways = {IsRoot, pointsTo(Result, Block),
+                           hasEscaped(*Block, Where)};
   for (const auto &[Holder, Place] : Store.placesOf([&](const Event &E) {
          return isFalse(pointsTo(E.Value, Block)) ? nullptr : E.Offset;
        }))

@@ -56,6 +56,8 @@ struct Strategy {
   /// Whether a recursive call that is summarized instead of inlined
   /// (Recursion.h) is assumed to write and free memory.
   bool RecursionWrites = false;
+  /// Whether such a call may also free the very objects that it is passed.
+  bool RecursionFreesArguments = false;
 };
 
 class SymbolicExecutor {

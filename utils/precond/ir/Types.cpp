@@ -216,6 +216,41 @@ bool isFlexible(CType T) {
                                  : sizeOf(Last) <= sizeOf(elementOf(Last));
 }
 
+static void addLeaves(const Leaf &Whole, std::vector<Leaf> &All) {
+  const Int Size = sizeOf(Whole.Type);
+  const auto AnyElement = [&](Int Each) {
+    return add(
+        Whole.Offset,
+        times(symbol(0, Size > Each ? Size / Each - 1 : powerOfTwo(40)), Each));
+  };
+  if (const CType Element = elementOf(Whole.Type); Element != Whole.Type) {
+    if (sizeOf(Element))
+      addLeaves(
+          {Whole.Name, Element,
+           Size == sizeOf(Element) ? Whole.Offset : AnyElement(sizeOf(Element)),
+           true},
+          All);
+  } else if (isStructure(Whole.Type)) {
+    for (const DIDerivedType *M : membersOf(Whole.Type)) {
+      const Ref At = add(Whole.Offset, M->getOffsetInBits() / 8);
+      if (!M->isBitField())
+        addLeaves({M->getName(), M->getBaseType(), At, Whole.IsOptional}, All);
+      else if (!M->getName().empty())
+        All.push_back({M->getName(), nullptr, At, Whole.IsOptional});
+    }
+  } else if (isRecord(Whole.Type) && Size > 1) {
+    All.push_back({Whole.Name, nullptr, AnyElement(1), true});
+  } else if (Size) {
+    All.push_back(Whole);
+  }
+}
+
+std::vector<Leaf> leavesOf(CType T, Ref Offset) {
+  std::vector<Leaf> All;
+  addLeaves({"", T, Offset}, All);
+  return All;
+}
+
 Member memberAt(CType T, bool IsArray, Ref Offset, Int Size, bool IsPointer,
                 ArrayRef<CType> Likely) {
   Member Found;

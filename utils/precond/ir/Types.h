@@ -47,6 +47,18 @@ bool contains(CType Whole, CType Part, bool Far = false);
 /// which may extend past the struct.
 bool isFlexible(CType T);
 
+/// A scalar, a byte of a union or the first byte of a bit-field.
+struct Leaf {
+  llvm::StringRef Name; ///< The innermost member name, if any.
+  CType Type;           ///< Null for a byte.
+  /// Contains a fresh symbol for each array, so that it covers all elements.
+  Ref Offset;
+  /// Whether the leaf is in an array or union, which is often used only in part.
+  bool IsOptional = false;
+};
+/// Returns the leaves of an object of type \p T that starts at \p Offset.
+std::vector<Leaf> leavesOf(CType T, Ref Offset);
+
 /// A scalar subobject, as found by memberAt().
 struct Member {
   bool IsFound = false, IsInUnion = false;

@@ -223,6 +223,7 @@ SymValue Memory::left(size_t I, Object *O, Ref Offset, Scalar S) {
   if (S.IsPointer) {
     Object *New = foreign(pointeeOf(M.Type), false, now());
     New->LeftIn = O;
+    New->LeftAt = Offset;
     New->Name = M.Way.empty() ? "" : M.Way.back().first.str();
     // An unknown function may have overwritten this function pointer. Treat the
     // new value like the old one only if the old one was a callback supplied by
@@ -249,6 +250,11 @@ void Memory::addHits(size_t I, Object *O, Ref Offset, Scalar S, Int Member,
   const Relation How =
       isFalse(If) ? Relation::Distinct : relate(E, O, Member, Offset);
   if (How == Relation::Distinct)
+    return;
+  if (Sees != Sight::All && How == Relation::MayOverlap && !E.IsDeep)
+    return;
+  if (Sees == Sight::Certain && E.K == Event::Havoc &&
+      (E.IsDeep || E.Does != Event::Initializes))
     return;
   const auto Unknown = [&](Ref When, Event::Effect Does) {
     if (isFalse(When))

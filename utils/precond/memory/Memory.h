@@ -59,6 +59,8 @@ struct Event {
     Deinitializes
   } Does = MayInitialize;
   bool HasNoZero = false;
+  /// Whether a library function writes plain data, such as text or input.
+  bool IsRaw = false;
   /// If Stride is nonzero, only the first Width bytes of every Stride bytes
   /// from Offset are affected.
   Int Stride = 0, Width = 0;
@@ -75,6 +77,9 @@ struct Event {
   /// Whether the object Of had a different access path in each of the earlier
   /// loop iterations, as `a[i]` has if i increases.
   bool IsEachAnother = false;
+  /// If a loop repeats the event and its summary loses the details, the path on
+  /// which the outermost such loop is entered.
+  const Path *RepeatedOn = nullptr;
 };
 
 /// Returns the size of \p S if the location at \p Offset in \p O is a struct
@@ -135,6 +140,13 @@ public:
   void rewind(size_t Count, size_t Pairs);
 
   std::vector<Event> Events;
+  /// Selects the events that reads take into account. An event that only may
+  /// overwrite a dangling pointer must not hide it from Conventions.h.
+  enum class Sight {
+    All,
+    Direct, ///< Ignores writes through possible aliases.
+    Certain ///< Also ignores calls and loops that may leave the value as it is.
+  } Sees = Sight::All;
   /// The parameter names of the analyzed function. A global variable with one
   /// of these names is printed with a `::` prefix.
   llvm::StringSet<> Hidden;

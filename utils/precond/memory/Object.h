@@ -54,6 +54,8 @@ struct Object {
   /// If IsNode is set, the node that the loop visits in its first iteration, if
   /// known.
   const Object *First = nullptr;
+  /// If IsNode is set, all objects at which the loop may start.
+  std::vector<const Object *> Starts;
   /// The pointer to this object was loaded from Offset in Parent. An object
   /// without a parent is identified by Name.
   const Object *Parent = nullptr;
@@ -64,7 +66,8 @@ struct Object {
   /// object that holds the pointer, in the member called Name. Replaces is the
   /// caller-supplied callback that the pointer overwrote, if any.
   const Object *LeftIn = nullptr, *Replaces = nullptr;
-  unsigned Birth = 0; ///< The logical creation time (see Term::Birth).
+  Ref LeftAt = nullptr; ///< The offset of the pointer in LeftIn.
+  unsigned Birth = 0;   ///< The logical creation time (see Term::Birth).
 
   /// The symbols that describe the object; Meaning::Role explains each. Offsets
   /// are relative to Address.

@@ -44,6 +44,8 @@ public:
   /// modify memory. The proof attempt must then be repeated with
   /// Strategy::RecursionWrites.
   bool NeedsRecursionWrites = false;
+  /// The value of Strategy::RecursionFreesArguments for that attempt.
+  bool CalleeFreesArguments = false;
 
 private:
   void run();
@@ -309,6 +311,9 @@ void Prover::runWithRecursiveCallees() {
   NeedsRecursionWrites =
       !M.How.RecursionWrites &&
       any_of(Called, [](Prover *P) { return changesMemory(P->M); });
+  CalleeFreesArguments = any_of(Called, [](Prover *P) {
+    return freesInput(P->M, /*OnlyArguments=*/true);
+  });
   if (NeedsRecursionWrites)
     return;
   run();
@@ -321,6 +326,15 @@ void Prover::runWithRecursiveCallees() {
                              : !P->hasBaseCase()
                                  ? "may have no base case"
                                  : getReasonNotToSummarize(P->M);
+    // The summary does not say where the callee stores its allocations.
+    if (!P->M.Blocks.empty() && changesMemory(P->M) &&
+        M.Q.Checks.count(MayLeak) &&
+        (CalleeFreesArguments ||
+         (P != this && freesInput(M, /*OnlyArguments=*/false))))
+      Open = makeFinding(nullptr, "",
+                         ("the blocks that '" + P->M.Entry.getName() +
+                          "' allocates may be reachable only from freed memory")
+                             .str());
     if (!Reason.empty())
       Open = makeFinding(
           nullptr, "",
@@ -399,6 +413,7 @@ std::unique_ptr<Prover> attempt(Project &Units, const AnalysisOptions &Q,
   if (!P->NeedsRecursionWrites)
     return P;
   How.RecursionWrites = true;
+  How.RecursionFreesArguments = P->CalleeFreesArguments;
   return attempt(Units, Q, F, How, Until);
 }
 
