@@ -49,11 +49,18 @@ SymValue unknown(Frame &In, const CallBase &Call, ArrayRef<SymValue> Arguments,
   for (unsigned I = 0; I < Arguments.size(); ++I) {
     // The callee may dereference any pointer argument.
     In.M.forEachTarget(Arguments[I], [&](const Target &T) {
-      if (isa_and_nonnull<Function>(T.Of->Symbol))
-        In.M.markUnsupported("'" + T.Of->Name + "' may be called back");
+      forbid(In.M, truth(!isInScope(*T.Of, In.M.At)),
+             "a variable is passed on after its lifetime has ended");
       In.M.checkOwn(MayAccessInvalid, In.M.Store.isAlive(T.Of, In.M.Where),
                     FreedArgument);
     });
+    // The IR does not show whether a declaration has the attribute `nonnull`.
+    for (const Target &T : Arguments[I].Targets)
+      if (!T.Of && !T.IsUnknown && calleeOf(Call))
+        In.M.assume(T.If,
+                    "'" + calleeOf(Call)->getName() +
+                        "' accepts NULL as argument ",
+                    Twine(I + 1));
     const CType To = pointeeOf(TypeOf(I + 1));
     In.M.escape(Arguments[I], !isConst(To) || isRecord(To));
   }
@@ -441,6 +448,12 @@ void execute(SymbolicExecutor &M) {
   checkStateOnReturn(M, Result);
   resolveCursors(M);
   M.Done.Returns = M.Where;
+  const SaveAndRestore<const Path *> Everywhere(M.Where, Path::start());
+  for (const auto &[Passed, Other] : M.Store.AssumedUnreachable)
+    M.assume(truth(true),
+             "undefined functions do not use " + describe(*Passed) +
+                 " to change ",
+             describe(*Other));
 }
 
 } // namespace transver::precond

@@ -196,6 +196,7 @@ void ReturnWalk::visitPointer(const SymValue &Value, const Handover &H) {
     checkAlive(O, Own);
     checkExtent(T, Own);
     noteAliases(T, Own);
+    M.assumeNotIntoDead(O, Own.When);
     if (O.K != Object::Block)
       continue;
     bool IsSingle =

@@ -99,8 +99,7 @@ void SymbolicExecutor::forEachTarget(const SymValue &Pointer,
       Body(T);
 }
 
-/// Returns true if the local variable \p O is alive at \p At.
-static bool isInScope(const Object &O, const Site *At) {
+bool isInScope(const Object &O, const Site *At) {
   if (O.IsDead || !isa_and_nonnull<DILexicalBlock>(O.Scope))
     return !O.IsDead;
   for (; At; At = At->Caller) {
@@ -152,6 +151,7 @@ void SymbolicExecutor::use(const SymValue &Pointer, Ref Size, bool Writes) {
           "a variable is used after its lifetime has ended");
     checkOwn(MayAccessInvalid, Store.isAlive(&O, Where), FreedUse);
     checkConventionalAccess(*this, T, Size);
+    assumeNotIntoDead(O, truth(true));
     const Ref Excess = subtract(add(T.Offset, Size), O.Capacity);
     const Ref IsInside =
         all({atMost(Excess, number(0)), atMost(times(O.Before, -1), T.Offset)});
@@ -331,46 +331,6 @@ void SymbolicExecutor::release(const SymValue &Pointer, bool IsBlock) {
   });
 }
 
-void SymbolicExecutor::escape(const SymValue &Pointer, bool MayWrite) {
-  // A pointer cast from an integer may be used to write anywhere.
-  const auto RejectUnknown = [&](const SymValue &D) {
-    for (const Target &T : D.Targets)
-      if (MayWrite && !T.Of && T.IsUnknown)
-        markUnsupported(
-            "a pointer with an unknown target is passed to a function", T.If);
-  };
-  RejectUnknown(Pointer);
-  forEachTarget(Pointer, [&](const Target &T) {
-    // Objects whose addresses were stored in an escaping object escape too.
-    SetVector<Object *> Handed;
-    Handed.insert(T.Of);
-    const size_t Count = Store.Events.size();
-    for (size_t Next = 0; Next < Handed.size(); ++Next) {
-      Object *O = Handed[Next];
-      if (O->K == Object::Fixed)
-        continue;
-      O->EscapePaths.push_back(Where);
-      for (const Event &E : Store.Events)
-        if (E.Of == O && E.K == Event::Store)
-          RejectUnknown(E.Value);
-      for (const Event &E : ArrayRef<Event>(Store.Events).take_front(Count))
-        if (E.Of == O && E.K == Event::Copy && !E.From.Of->isShared())
-          Handed.insert(E.From.Of);
-        else if (E.K == Event::Store &&
-                 (E.Of == O || (E.Of->isShared() && O->isShared())))
-          for (const Target &Inner : E.Value.Targets)
-            if (Inner.Of && (E.Of == O ? !Inner.Of->isShared() || !O->isShared()
-                                       : !Inner.Of->isShared()))
-              Handed.insert(Inner.Of);
-      Event Written = {Event::Havoc, Where, O};
-      Written.IsDeep = true;
-      Written.Does = Event::Initializes;
-      if (MayWrite)
-        Store.Events.push_back(Written);
-    }
-  });
-}
-
 bool SymbolicExecutor::isPossible() {
   if (!Pruner)
     Pruner.emplace(Until);
@@ -418,7 +378,9 @@ Ref SymbolicExecutor::isReachable(Object *Block, const SymValue &Result,
     return IsRoot;
   Visited.push_back(Block);
   std::vector<Ref> Ways = {IsRoot, pointsTo(Result, Block),
-                           hasEscaped(*Block, Where)};
+                           Store.Sees == Memory::Sight::All
+                               ? hasEscaped(*Block, Where)
+                               : truth(false)};
   for (const auto &[Holder, Place] : Store.placesOf([&](const Event &E) {
          return isFalse(pointsTo(E.Value, Block)) ? nullptr : E.Offset;
        }))
@@ -446,6 +408,14 @@ void SymbolicExecutor::checkLeaks(size_t First, const SymValue *Result) {
     else
       markUnsupported("an allocation outlives the loop iteration that made it",
                       negate(any({IsFreed, hasEscaped(*Block, Where)})));
+    if (Escaped.empty() || For != ExecutionMode::Proof)
+      continue;
+    // Find out whether the block is reachable without help from a callee.
+    const Inspection Certain(Store, Memory::Sight::Certain);
+    const Ref IsKept =
+        Result ? isReachable(Block, *Result, Visited) : truth(false);
+    assume(negate(any({IsFreed, IsKept})),
+           "an undefined function takes ownership of ", describe(*Block));
   }
 }
 

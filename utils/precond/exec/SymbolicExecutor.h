@@ -123,6 +123,9 @@ public:
   void release(const SymValue &Pointer, bool IsBlock);
   /// Models passing \p Pointer to a function that is not inlined.
   void escape(const SymValue &Pointer, bool MayWrite);
+  /// If an unknown function produced the pointer to \p O, which is relied on if
+  /// \p When holds, assumes that it leads into no escaped object that has died.
+  void assumeNotIntoDead(const Object &O, Ref When);
   /// Checks for leaks among the allocations in Blocks from index \p First on.
   /// Each must be freed, or be reachable from the return value \p Result or
   /// from memory that callers can access. \p Result is null at the end of a
@@ -165,7 +168,12 @@ private:
   Ref isReachable(Object *Block, const SymValue &Result,
                   std::vector<const Object *> &Visited);
   std::optional<Solver> Pruner;
+  /// The objects that have been passed to unknown functions.
+  llvm::SetVector<Object *> Escaped;
 };
+
+/// Returns false if \p O is a local variable that is not alive at \p At.
+bool isInScope(const Object &O, const Site *At);
 
 /// Executes M.Entry on symbolic arguments and records the trace in M.Done.
 void execute(SymbolicExecutor &M);

@@ -208,6 +208,16 @@ bool contains(CType Whole, CType Part, bool Far) {
   return contains(Whole, Part, Far, Seen);
 }
 
+bool mayHoldPointer(CType T) {
+  T = plain(elementOf(T));
+  if (isPointer(T))
+    return !isa_and_nonnull<DISubroutineType>(plain(pointeeOf(T)));
+  return !T || (isRecord(T) && !sizeOf(T)) ||
+         any_of(membersOf(T), [](const DIDerivedType *M) {
+           return mayHoldPointer(M->getBaseType());
+         });
+}
+
 bool isFlexible(CType T) {
   if (!isStructure(T) || membersOf(T).empty())
     return false;

@@ -43,6 +43,8 @@ bool isSame(CType A, CType B);
 /// also searches through pointer members.
 bool contains(CType Whole, CType Part, bool Far = false);
 
+/// Returns true if \p T is unknown or incomplete, or contains a data pointer.
+bool mayHoldPointer(CType T);
 /// Returns true if the struct \p T ends in an array of at most one element,
 /// which may extend past the struct.
 bool isFlexible(CType T);

@@ -91,6 +91,17 @@ bool mayBeInTail(const Object &O, Ref Offset) {
   return Offset && Offset->High >= sizeOf(O.Type) && isFlexible(O.Type);
 }
 
+/// Returns false for a static variable whose address is never taken.
+bool mayBePointedTo(const Object &O) {
+  if (!O.Symbol)
+    return O.K == Object::Foreign;
+  return !O.Symbol->hasLocalLinkage() ||
+         any_of(O.Symbol->users(), [&](const User *U) {
+           return !isa<LoadInst>(U) &&
+                  !(isa<StoreInst>(U) && U->getOperand(0) != O.Symbol);
+         });
+}
+
 SymValue converted(SymValue D, Scalar S) {
   if (S.IsPointer && D.Number) {
     if (D.Targets.empty())
@@ -177,6 +188,9 @@ Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size,
     if (O->K == Object::Foreign && isRecord(O->Type) &&
         contains(E.Of->Type, O->Type, /*Far=*/true))
       return Relation::MayOverlap;
+    if (Sees == Sight::All && O != E.Of && mayBePointedTo(*O) &&
+        mayHoldPointer(E.Of->Type))
+      AssumedUnreachable.insert({E.Of, O});
   }
   const bool AreTwins =
       O->K == Object::Foreign && E.Of->K == Object::Foreign &&

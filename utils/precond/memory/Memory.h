@@ -152,6 +152,9 @@ public:
   llvm::StringSet<> Hidden;
   /// Pairs of a written or freed object and an object assumed not to alias it.
   llvm::SetVector<std::pair<const Object *, const Object *>> AssumedDisjoint;
+  /// Pairs of an object that is passed to an unknown function and an object
+  /// that is assumed not to be reachable from it.
+  llvm::SetVector<std::pair<const Object *, const Object *>> AssumedUnreachable;
   /// A location whose initial value has been read, and that value.
   struct Cell {
     Object *Of;

@@ -3,6 +3,7 @@
 #include "precond/memory/TermPrinter.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/IR/Instruction.h"
 
 using namespace llvm;
 
@@ -261,6 +262,13 @@ std::string toSource(const Object &O) {
   if (!O.Parent)
     return O.Name.empty() ? "a pointer" : O.Name;
   return toSource(*O.Parent, O.Offset, pointerSize(O), true);
+}
+
+std::string describe(const Object &O) {
+  if (O.K == Object::Block && O.Made->At->getDebugLoc())
+    return "the block from line " +
+           std::to_string(O.Made->At->getDebugLoc().getLine());
+  return O.Name.empty() && !O.Parent ? "an unnamed object" : toSource(O);
 }
 
 std::string toSource(Ref T) {

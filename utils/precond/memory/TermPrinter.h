@@ -12,6 +12,8 @@ namespace transver::precond {
 std::string toSource(Ref T);
 /// Prints the access path of the pointer to \p O, or the name of a variable.
 std::string toSource(const Object &O);
+/// Like toSource(), but also names the allocations of the function.
+std::string describe(const Object &O);
 /// Prints an lvalue for the \p Size bytes at \p Offset in \p O.
 std::string toSource(const Object &O, Ref Offset, Int Size, bool IsPointer);
 /// Returns a suffix such as ` for each i` if \p T mentions a loop-dependent

@@ -178,7 +178,8 @@ void Prover::pass(std::vector<Precondition> Known) {
       break;
     case Step::Assumption:
       if (!isTrue(S.Condition) &&
-          !K->excludes({S.Where->Condition, negate(S.Condition)}))
+          ((isFalse(S.Condition) && !S.Where->Depth) ||
+           !K->excludes({S.Where->Condition, negate(S.Condition)})))
         K->Assumed[S.Message].insert(S.Subject);
       break;
     case Step::Begin:
