@@ -2,6 +2,8 @@
 """Checks the functions of a file with the engine `preconditions`, and compares each result with the comment before it:
 
     // proved[: COND; COND]      proved under exactly these preconditions
+    // assuming: TEXT            proved under an assumption that contains TEXT
+    // correct                   proved, assuming at most what is assumed of every undefined function
     // found: TEXT               a confirmed violation whose message contains TEXT
     // open[: TEXT]              undecided
     // wrong                     has a bug, and must not be proved
@@ -25,12 +27,15 @@ subprocess.run([transver, "check", "--functions", "--engine", "preconditions", "
 answers = {answer["line"]: answer for answer in json.loads(pathlib.Path(folder, "all.json").read_text())}
 compared = failed = 0
 for number, line in enumerate(pathlib.Path(file).read_text().splitlines(), 1):
-    if not (wanted := re.fullmatch(r"// (proved|found|open|wrong)(?:: (.*))?", line)):
+    if not (wanted := re.fullmatch(r"// (proved|assuming|correct|found|open|wrong)(?:: (.*))?", line)):
         continue
     answer = answers[min(at for at in answers if at > number)]
     verdict, what, text = answer["verdict"], answer.get("what", ""), wanted[2] or ""
+    assumed = re.findall(r"assuming that (?![^;]* nothing that is still used)[^;]*", answer.get("assumes", ""))
     compared += 1
     if "has failed" in what or not {"proved": verdict == "true" and answer.get("preconditions", "") == text,
+                                    "assuming": verdict == "true" and any(text in each for each in assumed),
+                                    "correct": verdict == "true" and not assumed,
                                     "found": verdict == "false" and text in what,
                                     "open": verdict == "unknown" and text in what,
                                     "wrong": verdict != "true"}[wanted[1]]:
