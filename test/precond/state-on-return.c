@@ -15,6 +15,11 @@ struct R { char *start, *at; };
 void free_list(struct L *l) { for (struct N *p = l->head, *q; p; p = q) q = p->next, free(p->name), free(p); }
 // correct
 void clear_list(struct L *l) { free_list(l); l->head = 0; }
+// assuming: into the freed p
+void unlinks(struct L *l) {
+  for (struct N *p = l->head, *q = 0; p; q = p, p = p->next)
+    if (!p->name) { if (q) q->next = p->next; else l->head = p->next; free(p); return; }
+}
 // open: v->a[i] may point to freed
 void free_all(struct V *v) { for (int i = 0; i < v->n; i++) free(v->a[i]); }
 // correct

@@ -33,12 +33,24 @@ static bool mayStartAt(const Object &Node, const Object &O) {
   });
 }
 
+/// Returns true if the function stores the successor of \p Node, as it does to
+/// unlink the node. The first node then counts only as a possible alias.
+static bool isUnlinked(const SymbolicExecutor &M, const Object &Node) {
+  return any_of(M.Store.Events, [&](const Event &E) {
+    return E.K == Event::Store && E.Of->isShared() &&
+           any_of(E.Value.Targets, [&](const Target &T) {
+             return T.Of && T.Of->Parent == &Node &&
+                    isSame(T.Of->Type, Node.Type);
+           });
+  });
+}
+
 Ref mayBeFreed(const SymbolicExecutor &M, const Object &O) {
   std::vector<Ref> Ways = {isFreed(M, O)};
   const Target Own = {nullptr, const_cast<Object *>(&O), number(0)};
   for (const Event &E : M.Store.Events)
     if (O.K == Object::Foreign && E.Of != &O && freesItsObject(M, E) &&
-        (mayStartAt(*E.Of, O) ||
+        ((mayStartAt(*E.Of, O) && !isUnlinked(M, *E.Of)) ||
          E.Where->has(isZero(distance(Own, {nullptr, E.Of, number(0)})))))
       Ways.push_back(E.Where->given(M.Where));
   return all({any(Ways), negate(isZero(O.Address))});
