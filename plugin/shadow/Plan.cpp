@@ -205,7 +205,9 @@ bool ShadowPlan::takesAddressOfThreadStarter() const {
 
 std::string ShadowPlan::findOtherNontermination() const {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
-    if (!Unit.Functions[I].Decl->isMain())
+    if (const FunctionDecl &F = *Unit.Functions[I].Decl;
+        !F.isMain() && !F.hasAttr<ConstructorAttr>() &&
+        !F.hasAttr<DestructorAttr>())
       continue;
     const Effect &Whole = Effects.of(I);
     if (Whole.Jumps)

@@ -480,6 +480,9 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
     return AddReadsFrom(1);
   }
   if (IsKnown && IsLibrary && Passed[0] && fills(Call, *Passed[0], Context)) {
+    // The result gives access to the rest of the object.
+    if (Call->getType()->isPointerType() && !Discarded.count(Call))
+      addEscape(*Passed[0], Node);
     Results[Call].push_back({1, INT64_MAX, bitsOf(*Passed[0], Parts.size())});
     VisitOthers(1);
     return AddReadsFrom(1);

@@ -5,6 +5,7 @@
 #include "analysis/init/AccessTable.h"
 #include "analysis/init/ScalarInit.h"
 #include "analysis/value/IntervalTransfer.h"
+#include "support/Children.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "clang/AST/Attr.h"
@@ -164,11 +165,16 @@ Outcomes AggregateInitAnalysis::outcomesOf(const Expr *E,
   const auto *B = dyn_cast<BinaryOperator>(E);
   if (!B)
     return Any;
-  if (B->getOpcode() == BO_Comma || B->getOpcode() == BO_Assign)
+  if (B->getOpcode() == BO_Comma ||
+      (B->getOpcode() == BO_Assign && !B->getLHS()->refersToBitField()))
     return outcomesOf(B->getRHS(), S);
   if (B->getOpcode() == BO_LAnd) {
-    llvm::BitVector Both =
-        writtenIf(outcomesOf(B->getLHS(), S), true, Parts.size());
+    // The right operand may have overwritten a variable that the left one read.
+    bool Assigns = false;
+    forEachIn(B->getRHS(),
+              [&](const Stmt *Part) { Assigns |= targetOf(Part) != nullptr; });
+    llvm::BitVector Both = writtenIf(
+        outcomesOf(B->getLHS(), Assigns ? nullptr : S), true, Parts.size());
     Both |= writtenIf(outcomesOf(B->getRHS(), S), true, Parts.size());
     return {{1, 1, Both}, {0, 0, None}};
   }
@@ -430,6 +436,13 @@ AggregateInitResult analyzeAggregateInit(const Decls &Code, ASTContext &Context,
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->doesThisDeclarationHaveABody() || isModelCode(*F))
       continue;
+    forEachIn(F->getBody(), [&](const Stmt *S) {
+      if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(S);
+          Literal && initializesUnionPartly(Literal->getInitializer()))
+        Found.Variable = "the rest of a union in a compound literal";
+    });
+    if (!Found.Variable.empty())
+      break;
     const VariableUses Uses = usesIn(*F);
     if (Uses.Others.empty() && Uses.Skipped.empty() &&
         Uses.JumpedInto.empty() && Uses.Once.empty())

@@ -106,6 +106,15 @@ public:
   }
   bool VisitCastExpr(CastExpr *E) override {
     const Expr *Sub = E->getSubExpr()->IgnoreParenCasts();
+    if (const auto *Call = dyn_cast<CallExpr>(Sub);
+        Call && Call->getDirectCallee()) {
+      const FunctionDecl &F = *Call->getDirectCallee();
+      if (externalOf(F) == External::Allocates ||
+          externalOf(F) == External::Resizes || has(F, Trait::OnStack))
+        return true;
+      if (has(F, Trait::WritesBytes) && Call->getNumArgs())
+        Sub = Call->getArg(0)->IgnoreParenCasts();
+    }
     const QualType From = pointee(*Sub), To = pointee(*E);
     if (From.isNull() || To.isNull() || Passed.count(Sub) ||
         Context.hasSameUnqualifiedType(Context.getBaseElementType(From),
@@ -114,27 +123,45 @@ public:
     const bool IsPadded = hasPadding(From, Context);
     if (IsPadded && Type.isNull())
       Type = From.getUnqualifiedType();
-    ReadsBytes |= IsPadded ? !To->isVoidType()
-                           : From->isVoidType() && To->isArithmeticType() &&
-                                 !isa<CallExpr>(Sub);
+    ReadsBytes |= IsPadded && !To->isVoidType();
+    if (IsPadded || From->isVoidType())
+      Erased.insert((IsPadded ? From : To).getCanonicalType().getTypePtr());
+    return true;
+  }
+  /// A pointer to a character member can step into the padding after it.
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    const auto *Member = dyn_cast<MemberExpr>(E->getSubExpr()->IgnoreParens());
+    if (E->getOpcode() == UO_AddrOf && Member &&
+        Member->getType()->isCharType() && !Passed.count(E))
+      expose(Member->isArrow() ? pointee(*Member->getBase())
+                               : Member->getBase()->getType());
     return true;
   }
   bool VisitMemberExpr(MemberExpr *E) override {
     const auto *Field = dyn_cast<FieldDecl>(E->getMemberDecl());
-    if (Field && Field->getParent()->isUnion() &&
-        hasPadding(Field->getType(), Context)) {
-      Type = Field->getType();
-      ReadsBytes = true;
-    }
+    if (!Field || !Field->getParent()->isUnion())
+      return true;
+    expose(Field->getType());
+    for (const FieldDecl *Other : Field->getParent()->fields())
+      if (Other != Field && Other->getType()->isPointerType() &&
+          Field->getType()->isPointerType())
+        expose(Other->getType()->getPointeeType());
     return true;
   }
   std::string found() const {
-    return ReadsBytes && !Type.isNull()
+    return (ReadsBytes || Erased.size() > 1) && !Type.isNull()
                ? "the padding of '" + Type.getAsString() + "'"
                : "";
   }
 
 private:
+  /// Records that an object of type \p T may be read with another type.
+  void expose(QualType T) {
+    if (!hasPadding(T, Context))
+      return;
+    Type = T;
+    ReadsBytes = true;
+  }
   /// Returns the pointee or element type of \p E, or null if it has neither.
   QualType pointee(const Expr &E) const {
     const QualType T = E.getType();
@@ -149,6 +176,8 @@ private:
   /// The first struct type with padding whose address is cast to a pointer to
   /// void or to an integer type.
   QualType Type;
+  /// The padded types that are converted to `void`, and all types that are converted from it.
+  llvm::DenseSet<const clang::Type *> Erased;
   bool ReadsBytes = false;
 };
 
@@ -194,6 +223,11 @@ public:
   bool VisitAsmStmt(AsmStmt *) override { return Reads = true; }
   bool VisitStmt(Stmt *S) override {
     Reads |= isa<AtomicExpr>(S);
+    // Writing a whole struct does not write its flexible array member.
+    if (const auto *Member = dyn_cast<MemberExpr>(S);
+        Member && !Ignored.empty() &&
+        Member->getType()->isIncompleteArrayType())
+      Block = "a flexible array member";
     if (isa<VAArgExpr>(S)) { // va_arg may read past the last argument.
       Block = "the argument read by 'va_arg'";
       Reads = true;

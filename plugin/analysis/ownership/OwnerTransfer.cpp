@@ -187,7 +187,7 @@ SourceSet OwnerAnalysis::sourcesWithSameSize(const CallExpr &Call) const {
   if (!Scopes.count(Size) || Scopes.lookup(Size) != Scopes.lookup(Buffer))
     return 0;
   SourceSet Calls = 0;
-  int OtherUses = 0;
+  int OtherUses = Buffer->getInit() && !isNull(Buffer->getInit());
   const SourceManager &SM = Size->getASTContext().getSourceManager();
   forEachIn(Current.F->getBody(), [&](const Stmt *S) {
     // A jump to an earlier label would initialize the size again.
@@ -195,6 +195,8 @@ SourceSet OwnerAnalysis::sourcesWithSameSize(const CallExpr &Call) const {
         isa<LabelStmt>(S) &&
         SM.isBeforeInTranslationUnit(S->getBeginLoc(), Size->getLocation());
     OtherUses += isa<DeclRefExpr>(S) && namedVariable(cast<Expr>(S)) == Size;
+    if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isAssignmentOp())
+      OtherUses += namedVariable(B->getLHS()) == Buffer && !isNull(B->getRHS());
     if (const auto *Load = dyn_cast<ImplicitCastExpr>(S))
       OtherUses -= namedVariable(Load->getSubExpr()) == Size;
     if (const auto *Other = dyn_cast<CallExpr>(S);

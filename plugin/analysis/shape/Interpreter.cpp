@@ -92,9 +92,9 @@ static void beginCall(Path &Exec, const CallExpr &Call) {
     Types.push_back(Argument->getType());
   }
   if (!Exec.S.top().Func->IsLibrary && has(F, Trait::RejectsNull))
-    for (size_t I = 0; I < 2 && I < Types.size(); ++I)
+    for (size_t I = 0; I < Types.size(); ++I)
       if (Types[I]->isPointerType() &&
-          focus(Exec, Arguments[I]).K != Value::Pointer)
+          focus(Exec, Arguments[I]).K < Value::Pointer)
         Exec.reportAlarm(MayHaveInvalidOperand,
                          "an argument of " + Name + "() may be null");
   if (Exec.isOver())

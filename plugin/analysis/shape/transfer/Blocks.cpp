@@ -258,6 +258,16 @@ bool isInitialized(const Path &Exec, const ElementRange &Span) {
          llvm::all_of(Obj.Members, IsWhole);
 }
 
+/// Like isInitialized(), but includes padding, which never counts as initialized.
+bool areBytesInitialized(const Path &Exec, const ElementRange &Span) {
+  const Type *const T = Exec.S[Span.Obj].T;
+  const bool HasPadding =
+      (!isNumeric(T) ||
+       T->isSpecificBuiltinType(clang::BuiltinType::LongDouble)) &&
+      !Exec.Ctx.AST.hasUniqueObjectRepresentations(QualType(T, 0));
+  return !HasPadding && isInitialized(Exec, Span);
+}
+
 /// Returns the pattern of an object of type T whose bytes have been set to
 /// Data.
 Pattern filled(const Type *T, Written Data, const ShapeContext &Ctx) {
@@ -353,13 +363,7 @@ void requireBytes(Path &Exec, Value Pointer, const LinearExpr &Bytes,
       !IsRead && Exec.numbers().isAtMost(Bytes, Exec.S[Pointer.To].Length))
     return;
   const ElementRange Span = elementRangeAt(Exec, std::move(Pointer), Bytes);
-  const Type *const T = Exec.S[Span.Obj].T;
-  const bool HasPadding =
-      Span.Obj &&
-      (!isNumeric(T) ||
-       T->isSpecificBuiltinType(clang::BuiltinType::LongDouble)) &&
-      !Exec.Ctx.AST.hasUniqueObjectRepresentations(QualType(T, 0));
-  if (Span.Obj && IsRead && (HasPadding || !isInitialized(Exec, Span)))
+  if (Span.Obj && IsRead && !areBytesInitialized(Exec, Span))
     Exec.reportAlarm(MayReadUninit, "uninitialized bytes may be read");
 }
 
@@ -389,7 +393,7 @@ void copyBytes(Path &Exec, Value To, Value From, const LinearExpr &Bytes) {
     return;
   const Node::Kind Is = Exec.S[Dest.Obj].K, Was = Exec.S[Source.Obj].K;
   if (!Dest.IsExact || !Exec.Ctx.isCompatible(T, Exec.S[Dest.Obj].T))
-    return fill(Exec, Dest, {}, isInitialized(Exec, Source));
+    return fill(Exec, Dest, {}, areBytesInitialized(Exec, Source));
   if (Is == Node::NumericArray && Was == Is)
     return copyElements(Exec, Dest, Source);
   if (Is == Node::Array && Was == Is && T == Exec.S[Dest.Obj].T)
@@ -429,8 +433,11 @@ void permute(Path &Exec, Value Pointer, const LinearExpr &Count,
   if (Obj.K == Node::NumericArray) {
     if (!isInitialized(Exec, Span))
       return fill(Exec, Span, {}, /*HasValue=*/false);
+    // The value range omits a terminator that follows the initialized prefix.
+    const bool IsInPrefix =
+        Exec.numbers().isAtMost(Span.To, Obj.Elements.InitLength);
     return writeElements(Exec, Span.Obj, Span.From, Span.To,
-                         {Obj.Elements.Values});
+                         {IsInPrefix ? Obj.Elements.Values : Interval()});
   }
   prepareWrite(Exec, Span.Obj);
   if (Exec.S[Span.Obj].K != Node::Array)

@@ -79,6 +79,8 @@ public:
     std::optional<LinearExpr> Precision = amount(Spec.getPrecision());
     if (Precision && !Exec.decideAtMost(0, *Precision))
       Precision.reset();
+    else if (!Precision && Spelling.contains('.'))
+      Precision = 0;
     LinearExpr Own = converted(Spec, Precision);
     if (Width) {
       const LinearExpr Least = Exec.decideAtMost(0, *Width) ? *Width : -*Width;
@@ -118,7 +120,7 @@ private:
   }
 
   LinearExpr number(const analyze_printf::PrintfSpecifier &Spec, Int Base,
-                    Int Precision) {
+                    const std::optional<LinearExpr> &Precision) {
     const Node Given = argument(false);
     const QualType Wanted = Spec.getArgType(Exec.Ctx.AST, false)
                                 .getRepresentativeType(Exec.Ctx.AST);
@@ -142,10 +144,10 @@ private:
     for (Int Rest = std::max(-Bounds.Lo, Bounds.Hi); Rest >= Base; Rest /= Base)
       ++Digits;
     // In some locales the thousands separator takes three bytes.
-    Digits =
-        std::max(Spec.hasThousandsGrouping() ? 4 * Digits : Digits, Precision);
+    Digits = std::max(Spec.hasThousandsGrouping() ? 4 * Digits : Digits,
+                      Precision ? Exec.numbers().upperBound(*Precision) : 0);
     return Exec.fresh(
-        {Spec.getPrecision().getHowSpecified() == OptionalAmount::NotSpecified,
+        {!Precision,
          Digits + (Spec.hasAlternativeForm() ? 2 : 0) +
              (Bounds.Lo < 0 || Spec.hasPlusPrefix() || Spec.hasSpacePrefix())});
   }
@@ -161,12 +163,12 @@ private:
     case Conversion::dArg:
     case Conversion::iArg:
     case Conversion::uArg:
-      return number(Spec, 10, Digits);
+      return number(Spec, 10, Precision);
     case Conversion::xArg:
     case Conversion::XArg:
-      return number(Spec, 16, Digits);
+      return number(Spec, 16, Precision);
     case Conversion::oArg:
-      return number(Spec, 8, Digits);
+      return number(Spec, 8, Precision);
     case Conversion::pArg:
       return argument(false), Exec.fresh({1, 20 + Digits});
     case Conversion::cArg:

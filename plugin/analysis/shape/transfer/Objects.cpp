@@ -186,6 +186,8 @@ void declare(Path &Exec, const VarDecl &V) {
   if (!Exec.require(Exec.numbers().isWithin(Length.N, {0, MaxOnStack / Size}),
                     "an array may be too large for the stack"))
     return;
+  if (!Exec.S.top().Func->IsLibrary && !Exec.numbers().isNotZero(Length.N))
+    Exec.reportAlarm(MayHaveInvalidOperand, "the length of an array may be 0");
   leaveScopes(Exec, [&](unsigned Each) { return Each == *Slot; });
   bind(Exec, *Slot, makeArray(Exec, Element, Length.N, false));
 }
@@ -209,6 +211,11 @@ void makeStatics(Path &Exec) {
                      V);
     Exec.S.editFrame(0).set(Slot, Value::pointer(All.back().first));
   }
+  // An initializer may read the constants that are defined before it.
+  llvm::sort(All, [&](const auto &A, const auto &B) {
+    return Exec.Ctx.AST.getSourceManager().isBeforeInTranslationUnit(
+        A.second->getLocation(), B.second->getLocation());
+  });
   for (const auto &[N, V] : All) {
     Exec.Ctx.CurrentLoc = V->getLocation();
     initialize(Exec, N, V->getInit());
