@@ -17,6 +17,14 @@
 //       Has no size before the definition. The size is added.
 //   (int)x with a floating x that is out of range
 //       Has one fixed result. The result becomes nondeterministic.
+//   long double arithmetic; the sign of a NaN
+//       Differ from the machine's. They become nondeterministic.
+//   a - 1 < a
+//       Is false, since offsets are unsigned. The difference is compared with 0.
+//   s.bits /= n
+//       Computes in the wrong type. The assignment is spelled out.
+//   _Generic, sizeof(a ? b : c), __builtin_constant_p
+//       Follow other typing rules. Clang's result is substituted.
 //   __c11_atomic_load(p, order)
 //       Is unknown. GCC's __atomic builtin is used instead.
 //
@@ -24,6 +32,7 @@
 //
 //   (long long)v         converts the elements of a vector, not its bits
 //   z == 0               distinguishes 0 and -0 in complex numbers
+//   z / w                overflows where the compiler's runtime does not
 //   pthread_cancel(t)    does not stop t
 //   a recursive mutex    deadlocks when it is locked twice
 //
@@ -34,14 +43,18 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "Compat.h"
 #include "lower/Pass.h"
+#include "support/Children.h"
 #include "support/Convert.h"
 #include "support/Library.h"
+#include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
 #include "clang/Basic/Builtins.h"
 #include "clang/Basic/CharInfo.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace clang;
 
@@ -51,11 +64,74 @@ namespace {
 /// The limit on the total number of elements expanded from range designators.
 constexpr uint64_t MaxElements = 1 << 17;
 
+/// Determines which of the costly workarounds the program needs.
+struct FeatureFinder : Visitor {
+  bool ReadsFloatBits = false; ///< The sign of a NaN may be read.
+  bool MovesBackward = false;  ///< A pointer may come before its object.
+
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    MovesBackward |= E->getType()->isPointerType() && E->isDecrementOp();
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->getType()->isPointerType() &&
+        (E->isAdditiveOp() || E->isCompoundAssignmentOp()))
+      MovesBackward |= E->getOpcode() == BO_Sub ||
+                       E->getOpcode() == BO_SubAssign ||
+                       mayBeNegative(E->getRHS());
+    return true;
+  }
+  bool VisitStmt(Stmt *S) override {
+    if (const auto *U = dyn_cast<UnaryOperator>(S);
+        U && U->getOpcode() == UO_AddrOf)
+      if (const auto *Element =
+              dyn_cast<ArraySubscriptExpr>(U->getSubExpr()->IgnoreParens()))
+        MovesBackward |= mayBeNegative(Element->getIdx());
+    return true;
+  }
+  /// An unsigned offset is negative in effect if it wraps around, as in `n - 1`.
+  static bool mayBeNegative(const Expr *E) {
+    E = E->IgnoreParenImpCasts();
+    return !isa<IntegerLiteral>(E) &&
+           (E->getType()->isSignedIntegerType() || isa<BinaryOperator>(E));
+  }
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitMemberExpr(MemberExpr *E) override {
+    if (const auto *Record =
+            dyn_cast<RecordDecl>(E->getMemberDecl()->getDeclContext());
+        Record && Record->isUnion())
+      for (const FieldDecl *F : Record->fields())
+        ReadsFloatBits |= F->getType()->isRealFloatingType();
+    return true;
+  }
+  bool VisitCastExpr(CastExpr *E) override {
+    const QualType From = E->getSubExpr()->getType()->getPointeeType();
+    ReadsFloatBits |= E->getCastKind() == CK_BitCast && !From.isNull() &&
+                      From->isRealFloatingType();
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    const IdentifierInfo *Name = E->getDecl()->getIdentifier();
+    ReadsFloatBits |= Name && (Name->getName().contains("signbit") ||
+                               Name->getName().contains("copysign"));
+    return true;
+  }
+};
+
 class WorkaroundWriter : public Visitor {
 public:
   WorkaroundWriter(ASTContext &Context, const TokenBuffer &Tokens,
                    EditSet &Edits)
-      : Context(Context), Tokens(Tokens), Edits(Edits) {}
+      : Context(Context), Tokens(Tokens), Edits(Edits) {
+    Features.TraverseDecl(Context.getTranslationUnitDecl());
+  }
+
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    const llvm::SaveAndRestore<bool> Outer(IsInModel, isModelCode(*F));
+    return Visitor::TraverseFunctionDecl(F);
+  }
 
   bool VisitDesignatedInitExpr(DesignatedInitExpr *E) override {
     // Clang keeps each initializer list in a syntactic and a semantic form,
@@ -70,20 +146,71 @@ public:
   bool VisitBinaryOperator(BinaryOperator *B) override {
     if (B->isEqualityOp() && B->getLHS()->getType()->isAnyComplexType())
       Refused = "a comparison of complex numbers";
-    if (B->isRelationalOp() || B->isMultiplicativeOp() || B->isShiftOp())
-      for (const Expr *Operand : {B->getLHS(), B->getRHS()})
-        castUnsignedEnum(*Operand);
-    if (B->getOpcode() != BO_Assign || !B->getType()->isRecordType())
-      return true;
-    const Expr *E = B->getRHS()->IgnoreParenImpCasts();
-    while (const auto *Comma = dyn_cast<BinaryOperator>(E)) {
-      if (Comma->getOpcode() != BO_Comma)
-        break;
-      E = Comma->getRHS()->IgnoreParenImpCasts();
-    }
-    if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(E);
-        Literal && readsObjects(Literal) && !copyToTemporary(*Literal))
+    if (B->getRHS()->getType()->isComplexType() && !IsInModel &&
+        (B->getOpcode() == BO_Div || B->getOpcode() == BO_DivAssign))
+      Refused = "a division of complex numbers";
+    if (B->isRelationalOp() && Features.MovesBackward && !IsInModel &&
+        B->getLHS()->getType()->isObjectPointerType() &&
+        !B->isEvaluatable(Context))
+      rewrite(*B, c::quote("((const char *)($0) - (const char *)($1) $2 0)",
+                           tokensOf(*B->getLHS()), tokensOf(*B->getRHS()),
+                           B->getOpcodeStr()));
+    if (B->isAdditiveOp() || B->isMultiplicativeOp())
+      approximateResult(*B);
+    if (B->getOpcode() == BO_Assign && B->getType()->isRecordType() &&
+        hasDependentLiteral(B->getRHS()) && !copyToTemporary(*B->getRHS()))
       Refused = "a struct compound literal";
+    return true;
+  }
+
+  bool VisitCompoundAssignOperator(CompoundAssignOperator *B) override {
+    const Expr *Left = B->getLHS();
+    const QualType In = B->getComputationResultType();
+    const BinaryOperatorKind Op =
+        BinaryOperator::getOpForCompoundAssignment(B->getOpcode());
+    Conversion C;
+    const bool Truncates =
+        In->isRealFloatingType() && !IsInModel && getConversion(B, Context, C);
+    const bool HasOtherSign =
+        (Left->refersToBitField() || Left->getType()->isEnumeralType()) &&
+        (Op == BO_Div || Op == BO_Rem || Op == BO_Shr);
+    if (!Truncates && !HasOtherSign && !isInexact(In))
+      return true;
+    if (Left->HasSideEffects(Context)) {
+      Refused = "a compound assignment to an operand with side effects";
+      return true;
+    }
+    Code Value = approximated(c::quote("($0)($1) $2 __transver_by",
+                                       typeName(In, Context), tokensOf(*Left),
+                                       BinaryOperator::getOpcodeStr(Op)),
+                              In);
+    if (Truncates)
+      Value = convertOrHavoc(C, Value, anyValue(C.To), Context);
+    rewrite(*B, c::quote("({ $0 __transver_by = ($1); $2 = $3; +($2); })",
+                         typeName(In, Context), tokensOf(*B->getRHS()),
+                         tokensOf(*Left), Value));
+    return true;
+  }
+
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    if (E->isIncrementDecrementOp() && !IsInModel && isExtended(E->getType()))
+      Refused = "an increment of a long double";
+    return true;
+  }
+
+  bool VisitGenericSelectionExpr(GenericSelectionExpr *E) override {
+    rewrite(*E, c::parens(tokensOf(*E->getResultExpr())));
+    return true;
+  }
+
+  bool VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) override {
+    const Expr *Operand =
+        E->isArgumentType() ? nullptr : E->getArgumentExpr()->IgnoreParens();
+    if (Operand && Operand->getType()->isVariableArrayType() &&
+        Operand->HasSideEffects(Context))
+      Refused = "a side effect in the operand of sizeof";
+    if (Operand && !Operand->isLValue())
+      foldInteger(*E);
     return true;
   }
 
@@ -92,6 +219,8 @@ public:
     if (F && F->getBuiltinID() == Builtin::BI__builtin_expect &&
         Call->getArg(1)->HasSideEffects(Context))
       Refused = "a side effect in the second argument of __builtin_expect";
+    if (F && F->getBuiltinID() == Builtin::BI__builtin_constant_p)
+      foldInteger(*Call);
     if (F && has(*F, Trait::Cancels))
       Refused = "thread cancellation";
     // A function without a body never reads its variadic arguments, so they
@@ -112,9 +241,9 @@ public:
            !Argument->IgnoreParenImpCasts()->refersToBitField() &&
            !mayBeBoolean(Argument)))
         continue;
-      Edits.replace(Range,
-                    c::quote("($0)($1)", typeName(Argument->getType(), Context),
-                             c::tokens(Range)));
+      replace(Range,
+              c::quote("($0)($1)", typeName(Argument->getType(), Context),
+                       c::tokens(Range)));
     }
     return true;
   }
@@ -130,6 +259,8 @@ public:
   }
 
   bool VisitStmt(Stmt *S) override {
+    if (isa<TypeTraitExpr>(S))
+      foldInteger(*cast<Expr>(S));
     if (const auto *Atomic = dyn_cast<AtomicExpr>(S))
       spellAsGCC(*Atomic);
     if (const auto *List = dyn_cast<InitListExpr>(S)) {
@@ -140,13 +271,16 @@ public:
     if (!isa<StringLiteral, CharacterLiteral>(S))
       return true;
     const TokenRange Range = Tokens.rangeOf(S->getSourceRange());
-    if (Range.empty() || !hasMisparsedEscape(Tokens.text(Range)))
+    const auto *Text = dyn_cast<StringLiteral>(S);
+    if (Range.empty() || !(hasMisparsedEscape(Tokens.text(Range)) ||
+                           (Text && Text->getCharByteWidth() > 1 &&
+                            Text->getNumConcatenated() > 1)))
       return true;
-    if (const auto *Text = dyn_cast<StringLiteral>(S))
-      Edits.replace(Range, spelled(*Text));
+    if (Text)
+      replace(Range, spelled(*Text));
     else if (const auto *C = dyn_cast<CharacterLiteral>(S))
-      Edits.replace(Range, c::quote("(($0)$1)", typeName(C->getType(), Context),
-                                    int(C->getValue())));
+      replace(Range, c::quote("(($0)$1)", typeName(C->getType(), Context),
+                              int(C->getValue())));
     return true;
   }
 
@@ -157,10 +291,8 @@ public:
       Refused = "a cast of a vector";
     if (E->getCastKind() == CK_FloatingToIntegral)
       havocIfOutOfRange(*E);
-    if (To->isRealFloatingType() ||
-        (To->isIntegerType() &&
-         Context.getTypeSize(To) > Context.getTypeSize(Context.IntTy)))
-      castUnsignedEnum(*E->getSubExpr());
+    if (From->isEnumeralType() && To->isRealType() && !To->isEnumeralType())
+      castUnsignedEnum(*E->getSubExpr(), To);
     return true;
   }
 
@@ -174,6 +306,12 @@ public:
     return true;
   }
 
+  /// Applies the scheduled replacements, innermost first.
+  void finish() {
+    for (const auto &[Range, New] : llvm::reverse(Pending))
+      Edits.replace(Range, New);
+  }
+
   /// Describes a construct that could not be rewritten, or is null.
   const char *Refused = nullptr;
 
@@ -185,6 +323,67 @@ private:
     return E.EvaluateKnownConstInt(Context).getZExtValue();
   }
 
+  Code tokensOf(const Expr &E) const {
+    return c::tokens(Tokens.rangeOf(E.getSourceRange()));
+  }
+  /// Schedules the replacement of \p E by \p New, inside any replacement of the same tokens for a node around \p E.
+  void replace(const Expr &E, Code New) {
+    replace(Tokens.rangeOf(E.getSourceRange()), std::move(New));
+  }
+  void replace(TokenRange Range, Code New) {
+    if (!Range.empty())
+      Pending.emplace_back(Range, std::move(New));
+  }
+  /// Like replace(), but at most once. Initializers are traversed twice.
+  void rewrite(const Expr &E, Code New) {
+    if (Rewritten.insert(&E).second)
+      replace(E, std::move(New));
+  }
+  void foldInteger(const Expr &E) {
+    if (Expr::EvalResult Value; E.EvaluateAsInt(Value, Context))
+      rewrite(E, c::quote("(($0)$1)",
+                          typeName(bare(E.getType(), Context), Context),
+                          Value.Val.getInt().getZExtValue()));
+  }
+  Code anyValue(QualType T) const {
+    return c::quote("({ $0 __transver_any; __transver_any; })",
+                    typeName(T, Context));
+  }
+
+  bool isExtended(QualType T) const {
+    return T->isRealFloatingType() && &Context.getFloatTypeSemantics(T) ==
+                                          &llvm::APFloat::x87DoubleExtended();
+  }
+  /// Returns true if CBMC's arithmetic in the type \p T may visibly differ from the machine's.
+  bool isInexact(QualType T) const {
+    return !IsInModel && T->isRealFloatingType() &&
+           (Features.ReadsFloatBits || isExtended(T));
+  }
+  /// Extends \p Value, which CBMC computes in the type \p T, to everything that the machine may compute.
+  Code approximated(const Code &Value, QualType T) const {
+    if (!isInexact(T))
+      return Value;
+    if (isExtended(T))
+      return c::quote("((void)($0), $1)", Value, anyValue(T));
+    return c::quote("({ $0 $1 = ($2); $1 != $1 && $3 ? -$1 : $1; })",
+                    typeName(T, Context), "__transver_float", Value,
+                    anyValue(Context.IntTy));
+  }
+  void approximateResult(const BinaryOperator &E) {
+    if (!isInexact(E.getType()))
+      return;
+    // A constant may stand where no statement expression is allowed.
+    llvm::APFloat Value(0.0);
+    if (!E.EvaluateAsFloat(Value, Context, Expr::SE_AllowUndefinedBehavior))
+      return rewrite(E, approximated(tokensOf(E), E.getType()));
+    if (!isExtended(E.getType()) || !Value.isFinite())
+      return;
+    char Digits[64];
+    Value.convertToHexString(Digits, 0, false,
+                             llvm::APFloat::rmNearestTiesToEven);
+    rewrite(E, c::parens(std::string(Digits) + "L"));
+  }
+
   void havocIfOutOfRange(const CastExpr &E) {
     const Expr *Value = E.getSubExpr();
     const TokenRange Range = Tokens.rangeOf(Value->getSourceRange());
@@ -192,12 +391,8 @@ private:
     if (Conversion C; !Range.empty() && !Value->isEvaluatable(Context) &&
                       getConversion(&E, Context, C) &&
                       Converted.insert(Value).second)
-      Edits.replace(
-          Range,
-          convertOrHavoc(C, c::tokens(Range),
-                         c::quote("({ $0 __transver_any; __transver_any; })",
-                                  typeName(C.To, Context)),
-                         Context));
+      replace(Range,
+              convertOrHavoc(C, c::tokens(Range), anyValue(C.To), Context));
   }
 
   void spellAsGCC(const AtomicExpr &E) {
@@ -216,25 +411,23 @@ private:
       Edits.insertAfter(Tokens.indexOf(E.getOrder()->getBeginLoc()) - 1,
                         IsWeak ? "1," : "0,");
     if (const TokenIndex End = Tokens.indexOf(E.getRParenLoc()); IsFirst)
-      Edits.replace({End, End + 1}, ", 5)");
-    Edits.replace({At, At + 1},
-                  c::quote(Description.contains("fetch") ? "__atomic_$0"
-                                                         : "__atomic_$0_n",
-                           IsFirst ? "store" : Description));
+      replace({End, End + 1}, ", 5)");
+    replace({At, At + 1},
+            c::quote(Description.contains("fetch") ? "__atomic_$0"
+                                                   : "__atomic_$0_n",
+                     IsFirst ? "store" : Description));
   }
 
-  /// Casts \p E to its underlying type if it has an unsigned enum type.
-  void castUnsignedEnum(const Expr &E) {
-    const Expr *Value = E.IgnoreParenImpCasts();
-    const auto *Type =
-        dyn_cast_or_null<EnumDecl>(Value->getType()->getAsTagDecl());
-    const QualType Number = Type ? Type->getIntegerType() : QualType();
-    const TokenRange Range = Tokens.rangeOf(Value->getSourceRange());
-    if (Number.isNull() || !Number->isUnsignedIntegerType() || Range.empty() ||
-        !Signed.insert(Value).second)
+  /// Converts the enum value \p E to \p To explicitly, if its type is unsigned.
+  void castUnsignedEnum(const Expr &E, QualType To) {
+    const QualType Number = bare(E.getType(), Context);
+    if (Number.isNull() || !Number->isUnsignedIntegerType())
       return;
-    Edits.replace(Range, c::quote("(($0)($1))", typeName(Number, Context),
-                                  c::tokens(Range)));
+    Code Value = c::quote("($0)($1)", typeName(Number, Context), tokensOf(E));
+    if (Number != bare(To, Context))
+      Value = c::quote("($0)$1", typeName(bare(To, Context), Context), Value);
+    if (Signed.insert(&E).second)
+      replace(E, c::parens(Value));
   }
 
   /// Expands a string literal that initializes a flexible array member, as in
@@ -254,7 +447,7 @@ private:
     for (unsigned I = 0; I < Text->getLength(); ++I)
       Each.push_back(Text->getCodeUnit(I));
     Each.push_back(0);
-    Edits.replace(Range, c::quote("{$0}", c::list(Each)));
+    replace(Range, c::quote("{$0}", c::list(Each)));
   }
 
   /// Respells \p E using only plain characters and numeric escapes.
@@ -368,7 +561,7 @@ private:
     Written += Each.size();
     for (Code &One : Each)
       One = c::assign(One, c::tokens(Value));
-    Edits.replace(All, c::list(Each));
+    replace(All, c::list(Each));
     return true;
   }
 
@@ -384,15 +577,22 @@ private:
     });
   }
 
-  bool copyToTemporary(const CompoundLiteralExpr &E) {
+  static bool hasDependentLiteral(const Stmt *S) {
+    if (!S || isa<CallExpr>(S))
+      return false;
+    return isa<CompoundLiteralExpr>(S)
+               ? readsObjects(S)
+               : llvm::any_of(S->children(), hasDependentLiteral);
+  }
+
+  bool copyToTemporary(const Expr &E) {
     const TokenRange Range = Tokens.rangeOf(E.getSourceRange());
     const QualType T = E.getType().getUnqualifiedType();
     if (Range.empty() || !isNameable(T))
       return false;
     constexpr const char *Name = "__transver_whole";
-    Edits.replace(Range,
-                  c::quote("({ $0 = $1; $2; })", declare(T, Name, Context),
-                           c::tokens(Range), Name));
+    replace(Range, c::quote("({ $0 = $1; $2; })", declare(T, Name, Context),
+                            c::tokens(Range), Name));
     return true;
   }
 
@@ -400,7 +600,10 @@ private:
   const TokenBuffer &Tokens;
   EditSet &Edits;
   llvm::DenseSet<SourceLocation> Seen;
-  llvm::DenseSet<const Expr *> Signed, Converted;
+  llvm::DenseSet<const Expr *> Signed, Converted, Rewritten;
+  std::vector<std::pair<TokenRange, Code>> Pending;
+  FeatureFinder Features;
+  bool IsInModel = false;
   uint64_t Written = 0;
 };
 
@@ -410,11 +613,15 @@ std::string applyCBMCWorkarounds(ASTContext &Context, const TokenBuffer &Tokens,
                                  EditSet &Edits) {
   WorkaroundWriter S(Context, Tokens, Edits);
   S.TraverseDecl(Context.getTranslationUnitDecl());
-  return S.Refused ? c::statements("_Static_assert(0, \"$0 would be "
-                                   "misinterpreted by this verifier\");",
-                                   S.Refused)
-                         .str()
-                   : std::string();
+  S.finish();
+  return S.Refused ? refusalOf(S.Refused) : std::string();
+}
+
+std::string refusalOf(StringRef Construct) {
+  return c::statements("_Static_assert(0, \"$0 would be misinterpreted by this "
+                       "verifier\");",
+                       Construct)
+      .str();
 }
 
 } // namespace transver

@@ -128,6 +128,8 @@ void pinLayouts(LoweredUnit &Unit);
 /// CBMC reject the program. Otherwise returns an empty string.
 std::string applyCBMCWorkarounds(clang::ASTContext &Context,
                                  const TokenBuffer &Tokens, EditSet &Edits);
+/// Returns a line that makes a verifier reject the program because of \p Construct.
+std::string refusalOf(llvm::StringRef Construct);
 /// Removes call arguments that have no parameter (Arguments.cpp).
 void dropSurplusArguments(LoweredUnit &Unit);
 /// Defines the error, assume and input functions in terms of the verifier's own
