@@ -3,6 +3,7 @@
 #include "Transform.h"
 #include "Compat.h"
 #include "DumpAnalysis.h"
+#include "analysis/effects/AddressDependence.h"
 #include "analysis/shape/ShapeAnalysis.h"
 #include "automaton/Assume.h"
 #include "automaton/Embedded.h"
@@ -308,6 +309,8 @@ static bool abstractLoops(ASTContext &Context, const TokenBuffer &Tokens,
   if (Opts.LoopAbstraction == LoopAbstractionKind::Plain) {
     Names Fresh(Tokens);
     enforceEvalOrder(Context, Tokens, Fresh, Edits);
+    if (findAddressDependence(Context))
+      Print.Epilogue.push_back(refusalOf("the value of an address"));
   }
   if (std::string Refusal = applyCBMCWorkarounds(Context, Tokens, Edits);
       !Refusal.empty())

@@ -98,39 +98,33 @@ Code HavocRewriter::effect(const Expr *E) {
 }
 
 Code HavocRewriter::effectsOf(const Expr *E) {
-  Codes Out;
-  for (;;) {
-    E = E->IgnoreParens();
-    if (const auto *M = dyn_cast<MemberExpr>(E)) {
-      E = M->getBase();
-      if (!M->isArrow() && E->isLValue())
-        continue;
-      Out.push_back(effect(E));
-    } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
-      Out.push_back(effect(S->getRHS()));
-      // Assume that the array index is at most the maximum object size. Objects
-      // are finite, and out-of-bounds accesses violate a different property
-      // than the one being proved.
-      const auto *Index =
-          dyn_cast<DeclRefExpr>(S->getIdx()->IgnoreParenImpCasts());
-      if (detectsOverflow() && !Emitter.ForRecurrentSet && Index &&
-          !Text.isAny(Index))
-        Out.push_back(Emitter.assume(
-            c::quote("$0 <= $1", Text.written(Index), Emitter.maxOffset())));
-      const auto *Decay = dyn_cast<ImplicitCastExpr>(S->getLHS());
-      if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay) {
-        E = Decay->getSubExpr();
-        continue;
-      }
-      Out.push_back(effect(S->getLHS()));
-    } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
-      Out.push_back(effect(U->getSubExpr()));
-    } else if (E->HasSideEffects(Context) || hasCall(E)) {
+  E = E->IgnoreParens();
+  if (const auto *M = dyn_cast<MemberExpr>(E))
+    return !M->isArrow() && M->getBase()->isLValue() ? effectsOf(M->getBase())
+                                                     : effect(M->getBase());
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    return effect(U->getSubExpr());
+  const auto *S = dyn_cast<ArraySubscriptExpr>(E);
+  if (!S) {
+    if (E->HasSideEffects(Context) || hasCall(E))
       Text.problem("an lvalue whose evaluation has side effects",
                    E->getExprLoc());
-    }
-    return c::list(Out);
+    return {};
   }
+  const auto *Decay = dyn_cast<ImplicitCastExpr>(S->getLHS());
+  Codes Out = {Decay && Decay->getCastKind() == CK_ArrayToPointerDecay
+                   ? effectsOf(Decay->getSubExpr())
+                   : effect(S->getLHS()),
+               effect(S->getRHS())};
+  // Assume that the array index is at most the maximum object size. Objects
+  // are finite, and out-of-bounds accesses violate a different property
+  // than the one being proved.
+  const auto *Index = dyn_cast<DeclRefExpr>(S->getIdx()->IgnoreParenImpCasts());
+  if (detectsOverflow() && !Emitter.ForRecurrentSet && Index &&
+      !Text.isAny(Index))
+    Out.push_back(Emitter.assume(
+        c::quote("$0 <= $1", Text.written(Index), Emitter.maxOffset())));
+  return c::list(Out);
 }
 
 Code HavocRewriter::linkOf(const Expr *E, const Code &To) {
@@ -225,17 +219,23 @@ void HavocRewriter::assignment(const BinaryOperator *B) {
     value(Right);
     if (const Code Link = linkOf(Left, Text.of(Right)); !Link.empty())
       return Text.replace(B, Link);
-    Codes New = {effectsOf(Left)};
+    // Clang evaluates the right operand first.
+    const Code Effects = effectsOf(Left);
     if (B->isCompoundAssignmentOp() || Left->refersToBitField())
-      New.push_back(
-          c::quote("(void)($0), $1", Text.of(Right), Text.nondetLike(Left)));
+      return Text.replace(
+          B, c::parens(c::list({c::quote("(void)($0)", Text.of(Right)), Effects,
+                                Text.nondetLike(Left)})));
     // The store is dropped, but the value of the assignment must still be
     // converted to the type of the left operand.
-    else
-      New.push_back(c::quote(
-          Left->getType()->isScalarType() ? "(__typeof__($0))($1)" : "($1)",
-          Text.written(Left), Text.of(Right)));
-    return Text.replace(B, c::parens(c::list(New)));
+    if (!Effects.empty() && (Right->HasSideEffects(Context) || hasCall(Right)))
+      return Text.replace(
+          B, c::quote(
+                 "({ __typeof__($0) __transver_r = ($1); $2; __transver_r; })",
+                 Text.written(Left), Text.of(Right), Effects));
+    const Code Value = c::quote(
+        Left->getType()->isScalarType() ? "(__typeof__($0))($1)" : "($1)",
+        Text.written(Left), Text.of(Right));
+    return Text.replace(B, c::parens(c::list({Effects, Value})));
   }
   place(Left);
   value(Right);
@@ -324,7 +324,8 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
     return Text.replace(Call->getCallee(), "__transver_any_memory");
   }
   if (has(F, Trait::StartsAsyncCode) || has(F, Trait::ReturnsTwice) ||
-      Effect == External::Jumps || has(F, Trait::RegistersExitHandler))
+      Effect == External::Jumps || has(F, Trait::RegistersExitHandler) ||
+      has(F, Trait::ChangesRoundingMode))
     return Text.problem("a call of '" + Name.str() + "'", Call->getExprLoc());
   if (Emitter.ForTermination && has(F, Trait::Waits))
     return Text.problem("a call of '" + Name.str() +
@@ -426,6 +427,13 @@ void HavocRewriter::rewriteIndirectCall(const CallExpr *Call) {
             Context.getCanonicalType(F->getReturnType()).getUnqualifiedType(),
             Context.getCanonicalType(Call->getType()).getUnqualifiedType()))
       continue;
+    // Without a declaration, the verifier takes the result for an int.
+    if (!IsVoid && !Call->getType()->isSpecificBuiltinType(BuiltinType::Int) &&
+        Context.getSourceManager().isBeforeInTranslationUnit(
+            Call->getExprLoc(), F->getFirstDecl()->getLocation()))
+      return Text.problem(
+          "an indirect call of a function that is declared later",
+          Call->getExprLoc());
     for (const Decl *D : Text.Current->decls())
       if (isa<VarDecl>(D) &&
           cast<VarDecl>(D)->getDeclName() == F->getDeclName())

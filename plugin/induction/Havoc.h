@@ -17,6 +17,7 @@
 
 #include "analysis/effects/LoopModSet.h"
 #include "induction/Links.h"
+#include "induction/PointerBounds.h"
 #include "source/Edits.h"
 #include "source/Ranges.h"
 #include "weave/unit/Names.h"
@@ -72,9 +73,10 @@ struct SketchEmitter {
   /// Returns a nondeterministic value of the scalar type \p T, or empty code if
   /// there is no input function for that type.
   Code any(clang::QualType T, const clang::ASTContext &Context);
-  /// Returns code that havocs \p LValue, which has type \p T.
+  /// Returns code that havocs \p LValue, which has type \p T. At the head of a region, \p Bounds tells which pointers stay near their objects.
   Code havoc(const Code &LValue, clang::QualType T,
-             const clang::ASTContext &Context);
+             const clang::ASTContext &Context,
+             const PointerBounds *Bounds = nullptr);
   /// Returns an expression that asserts \p Condition under the name \p Id.
   Code check(const Code &Condition, llvm::StringRef Id) const {
     return ForSearch ? c::call("__CPROVER_assert", {Condition, c::literal(Id)})

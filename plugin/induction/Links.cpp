@@ -2,6 +2,7 @@
 
 #include "induction/Links.h"
 #include "support/Children.h"
+#include "support/ModelCode.h"
 #include "clang/AST/ExprCXX.h"
 #include "llvm/ADT/DenseSet.h"
 
@@ -32,7 +33,7 @@ public:
   bool AllExcluded = false;
   /// The pointee types that are converted to or from `void *`.
   llvm::SetVector<const Type *> VoidPointees;
-  bool CastsFromVoid = false;
+  bool CastsFromVoid = false, IsInModel = false;
 
   void walk(const Stmt *S);
   void exclude(QualType T);
@@ -59,6 +60,22 @@ void Finder::walk(const Stmt *S) {
           recordOf(F->getType()->getPointeeType()) &&
           !F->getParent()->isUnion())
         Written.insert(F);
+  if (const auto *M = dyn_cast<MemberExpr>(S))
+    if (const auto *Of =
+            dyn_cast<RecordDecl>(M->getMemberDecl()->getDeclContext());
+        Of && Of->isUnion())
+      for (const FieldDecl *F : Of->fields())
+        exclude(F->getType());
+  // The program must not see the order of addresses, nor get a pointer without a visible conversion.
+  if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isRelationalOp())
+    AllExcluded |= B->getLHS()->getType()->isPointerType() &&
+                   !B->getLHS()
+                        ->IgnoreParenCasts()
+                        ->getType()
+                        ->getPointeeOrArrayElementType()
+                        ->isArithmeticType();
+  AllExcluded |= isa<VAArgExpr>(S) &&
+                 cast<Expr>(S)->getType()->isPointerType() && !IsInModel;
   if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isAssignmentOp())
     exclude(B->getType());
   if (const auto *Step = dyn_cast<UnaryOperator>(S);
@@ -114,11 +131,14 @@ void Finder::walk(const Stmt *S) {
       if (Effect == External::Stateful || Effect == External::Fills ||
           Effect == External::Resizes || Effect == External::CopiesString)
         for (const Expr *Argument : Call->arguments()) {
-          QualType T = Argument->IgnoreParenImpCasts()->getType();
-          // Assume that a character pointer does not point to a struct.
-          if (T->isPointerType() && !T->getPointeeType()->isAnyCharacterType())
-            T->getPointeeType()->isVoidType() ? void(AllExcluded = true)
-                                              : exclude(T->getPointeeType());
+          if (!Argument->getType()->isPointerType())
+            continue;
+          const Type *To = Argument->IgnoreParenImpCasts()
+                               ->getType()
+                               ->getPointeeOrArrayElementType();
+          AllExcluded |= To->isVoidType() ||
+                         (To->isPointerType() && Effect == External::Fills);
+          exclude(QualType(To, 0));
         }
     }
   }
@@ -133,8 +153,10 @@ void Finder::walk(const Stmt *S) {
 Links::Links(UnitCFAs &Unit, const LoopModSet &Known) {
   Finder Found;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
-    if (Known.isReached(I))
+    if (Known.isReached(I)) {
+      Found.IsInModel = isModelCode(*Unit.Functions[I].Decl);
       Found.walk(Unit.Functions[I].Decl->getBody());
+    }
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
     if (const auto *V = dyn_cast<VarDecl>(D); V && V->getInit())
       Found.walk(V->getInit());

@@ -1,9 +1,11 @@
 //===- LoopAbstraction.cpp - Loop abstraction for induction ---------------===//
 
 #include "induction/LoopAbstraction.h"
+#include "analysis/effects/AddressDependence.h"
 #include "analysis/effects/EvalOrderHazards.h"
 #include "automaton/Liveness.h"
 #include "induction/Candidates.h"
+#include "induction/PointerBounds.h"
 #include "induction/Terms.h"
 #include "product/LoopOutcome.h"
 #include "shared/Profile.h"
@@ -65,8 +67,6 @@ struct HiddenEffects : Visitor {
 
   LoopModSet &Known;
   bool PointersAreNumbers = false;
-  /// A loop advances a pointer that it neither dereferences nor compares with a limit, so nothing stops the pointer at the end of its object.
-  bool HasRunawayPointer = false;
   /// The size expression of a variable-length array type that has side effects
   /// or reads an untracked object, or null if none was found.
   const Expr *Length = nullptr;
@@ -87,29 +87,6 @@ struct HiddenEffects : Visitor {
     PointersAreNumbers |=
         E->getCastKind() == CK_IntegralToPointer && E != ValidityArgument;
     return !isa<ExplicitCastExpr>(E) || lengthsOf(E->getType());
-  }
-  bool VisitStmt(Stmt *Loop) override {
-    if (!isa<WhileStmt, DoStmt, ForStmt>(Loop))
-      return true;
-    llvm::DenseSet<const VarDecl *> Advanced, Bounded;
-    forEachIn(Loop, [&](const Stmt *S) {
-      const auto *B = dyn_cast<BinaryOperator>(S);
-      const auto *U = dyn_cast<UnaryOperator>(S);
-      if (isa<ArraySubscriptExpr, MemberExpr, CallExpr>(S) ||
-          (U && U->getOpcode() == UO_Deref) || (B && B->isRelationalOp()))
-        forEachIn(S, [&](const Stmt *Operand) {
-          if (const auto *Name = dyn_cast<DeclRefExpr>(Operand))
-            Bounded.insert(namedVariable(Name));
-        });
-      const Expr *Target = targetOf(S);
-      if (Target && Target->getType()->isPointerType() &&
-          (U || B->isCompoundAssignmentOp() ||
-           isa<BinaryOperator>(B->getRHS()->IgnoreParenCasts())))
-        Advanced.insert(namedVariable(Target));
-    });
-    HasRunawayPointer |= llvm::any_of(
-        Advanced, [&](const VarDecl *V) { return V && !Bounded.count(V); });
-    return true;
   }
   bool VisitMemberExpr(MemberExpr *E) override {
     const auto *F = dyn_cast<FieldDecl>(E->getMemberDecl());
@@ -178,8 +155,8 @@ public:
 private:
   void refuse(const std::string &Reason, SourceLocation At);
   void configureEmitter(LoopModSet &Known);
-  Code havocOf(const Region &R);
-  void addPlaces(const Region &R, const Terms &Collected);
+  Code havocOf(const Region &R, LoopModSet &Known);
+  void addPlaces(const Region &R, const Terms &Collected, LoopModSet &Known);
   void addCandidates(LoopModSet &Known);
   void hideLengths();
   void writeLoop(unsigned I);
@@ -359,7 +336,8 @@ void Writer::writeFunction(const FunctionDecl &F, ArrayRef<unsigned> Places) {
                                        c::sequence(Leaves), AtEnd})));
 }
 
-Code Writer::havocOf(const Region &R) {
+Code Writer::havocOf(const Region &R, LoopModSet &Known) {
+  const PointerBounds Bounds(R, Unit, Known);
   Codes Steps = {Emitter.Links ? "__transver_later()" : "",
                  Emitter.HasFiniteInput ? "__transver_read_on()" : "",
                  Emitter.HasIndex ? "__transver_other = 0" : ""};
@@ -376,18 +354,19 @@ Code Writer::havocOf(const Region &R) {
             ? c::quote(
                   "$0 = __transver_from((char *)$0, __transver_any_pointer())",
                   Name)
-            : Emitter.havoc(Name, V->getType(), Context));
+            : Emitter.havoc(Name, V->getType(), Context, &Bounds));
   }
   for (const Expr *Cell : R.Cells)
     Steps.push_back(Emitter.havoc(c::parens(Fresh.text(RangeOf.of(Cell))),
-                                  Cell->getType(), Context));
+                                  Cell->getType(), Context, &Bounds));
   for (const VarDecl *V : R.Arrays)
     Steps.push_back(c::quote("__CPROVER_havoc_object($0)",
                              Fresh.renamed(V->getNameAsString())));
   return c::list(Steps);
 }
 
-void Writer::addPlaces(const Region &R, const Terms &Collected) {
+void Writer::addPlaces(const Region &R, const Terms &Collected,
+                       LoopModSet &Known) {
   const FunctionDecl &F = *Unit.Functions[R.Function].Decl;
   const PresumedLoc At = Context.getSourceManager().getPresumedLoc(
       R.Head ? R.Head->getBeginLoc() : F.getLocation());
@@ -398,7 +377,7 @@ void Writer::addPlaces(const Region &R, const Terms &Collected) {
   P.Function = F.getNameAsString();
   P.File = At.isValid() ? At.getFilename() : "";
   P.Line = At.isValid() ? At.getLine() : 0;
-  serializeSteps(havocOf(R), P.Havoc);
+  serializeSteps(havocOf(R, Known), P.Havoc);
   CutPoint Returns = P;
   if (const Liveness &Waiting = Opts.Woven.Waiting; !Waiting.Turns.empty()) {
     P.Terms.push_back(
@@ -512,9 +491,20 @@ void Writer::run() {
     return refuse(
         "an array size in a type has side effects or reads an untracked object",
         Odd.Length->getExprLoc());
+  // An instrumented program has this caveat in its report.
+  if (const Expr *E = Opts.Woven.ChecksReachability
+                          ? nullptr
+                          : findAddressDependence(Context))
+    return refuse("the program depends on the value of an address",
+                  E->getExprLoc());
   Emitter.PointersAreNumbers = Odd.PointersAreNumbers;
+  // A havocked pointer otherwise has no negative offset.
+  for (const Region &R : Known.Regions)
+    if (const FunctionDecl &F = *Unit.Functions[R.Function].Decl;
+        !isModelCode(F))
+      Emitter.PointersAreNumbers |= mayStepBeforeStart(
+          R.isRecursion() || R.isLabel() ? F.getBody() : R.Head);
   configureEmitter(Known);
-  Emitter.PointersAreNumbers |= Emitter.ForTermination && Odd.HasRunawayPointer;
   renameForeignKeywords(Context, Tokens, Fresh, Edits);
 
   const Links Order(Unit, Known);
@@ -557,7 +547,7 @@ void Writer::run() {
             Emitter.TestsValidity ? Known.releaseIn(R) : nullptr)
       return refuse("a loop iteration frees memory", Call->getExprLoc());
     PlacesIn[R.Function].push_back(K.Places.size());
-    addPlaces(R, Collected);
+    addPlaces(R, Collected, Known);
   }
   addCandidates(Known);
   for (const auto &[Function, Places] : PlacesIn)

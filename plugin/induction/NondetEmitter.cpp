@@ -35,14 +35,18 @@ Code SketchEmitter::any(QualType T, const ASTContext &Context) {
 }
 
 Code SketchEmitter::havoc(const Code &LValue, QualType T,
-                          const ASTContext &Context) {
+                          const ASTContext &Context,
+                          const PointerBounds *Bounds) {
+  if (ForSearch && ForTermination && !ForRecurrentSet && T->isPointerType() &&
+      Bounds && !Bounds->isBounded(LValue.str()))
+    return c::assign(LValue, "__transver_any_address()");
   if (const auto *Record = T->getAs<RecordType>()) {
     Codes All;
     // An anonymous struct adds no component to the member's path.
     for (const FieldDecl *F : Record->getDecl()->getDefinition()->fields())
       if (!F->isBitField() || F->getDeclName())
-        All.push_back(
-            havoc(c::list({LValue, F->getName()}, "."), F->getType(), Context));
+        All.push_back(havoc(c::list({LValue, F->getName()}, "."), F->getType(),
+                            Context, Bounds));
     return c::list(All);
   }
   const Code Any = any(T, Context);

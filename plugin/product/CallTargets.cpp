@@ -13,19 +13,6 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// True if E is a pointer converted to an integer.
-bool isAddressAsNumber(const Expr *E) {
-  for (;;) {
-    E = E->IgnoreParens();
-    const auto *Cast = dyn_cast<CastExpr>(E);
-    if (!Cast)
-      return false;
-    if (Cast->getCastKind() == CK_PointerToIntegral)
-      return true;
-    E = Cast->getSubExpr();
-  }
-}
-
 /// Collects the call sites, the address-taken functions, and the constructs
 /// that make the order of calls unknown.
 class Collector : public Visitor {
@@ -37,7 +24,6 @@ public:
   llvm::SetVector<const FunctionDecl *> AddressTaken;
   llvm::DenseSet<const Stmt *> TailCalls;
   bool HasUnknownCallOrder = false, StartsAsyncCode = false;
-  const Expr *AddressBits = nullptr;
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     if (!F->doesThisDeclarationHaveABody())
@@ -67,14 +53,6 @@ public:
     for (const Attr *A : S->getAttrs())
       if (A->getKind() == attr::MustTail)
         TailCalls.insert(S->getSubStmt());
-    return true;
-  }
-
-  bool VisitBinaryOperator(BinaryOperator *E) override {
-    if ((E->getOpcode() == BO_Rem || E->getOpcode() == BO_And) &&
-        !AddressBits &&
-        (isAddressAsNumber(E->getLHS()) || isAddressAsNumber(E->getRHS())))
-      AddressBits = E;
     return true;
   }
 
@@ -182,7 +160,6 @@ CallTargets::CallTargets(const UnitCFAs &Unit, UnitListener *Listener)
   }
   HasUnknownCallOrder = C.HasUnknownCallOrder || Unit.IsPart;
   StartsAsyncCode = C.StartsAsyncCode;
-  AddressBits = C.AddressBits;
   for (unsigned I = 0; I < Unit.Functions.size(); ++I)
     if (AddressTaken.count(Unit.Functions[I].Decl->getCanonicalDecl()))
       Taken.push_back(I);

@@ -112,10 +112,6 @@ public:
   /// known and builds no CallTargets.
   static bool startsThreadsOrHandlers(const UnitCFAs &Unit);
 
-  /// Returns an expression that depends on the low bits of an address, such as
-  /// `(long)p % 16`, or null. These bits are unknown until run time.
-  const clang::Expr *addressBits() const { return AddressBits; }
-
   /// True if the unit is one of several that are compiled separately.
   bool isPart() const { return Unit.IsPart; }
 
@@ -131,7 +127,6 @@ private:
   const UnitCFAs &Unit;
   const bool HasMain;
   bool HasUnknownCallOrder = false, StartsAsyncCode = false;
-  const clang::Expr *AddressBits = nullptr;
   llvm::DenseMap<const clang::FunctionDecl *, unsigned> IndexOf;
   std::vector<Sites> SitesOf;
   llvm::SetVector<const clang::FunctionDecl *> AddressTaken;

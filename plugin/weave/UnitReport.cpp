@@ -1,6 +1,7 @@
 //===- UnitReport.cpp - Unit-wide entries of the report -------------------===//
 
 #include "weave/UnitReport.h"
+#include "analysis/effects/AddressDependence.h"
 #include "analysis/effects/Literals.h"
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/init/HeapInit.h"
@@ -26,14 +27,14 @@ using namespace clang;
 namespace transver {
 
 static std::string findAddressBitsCaveat(UnitCFAs &CFAs) {
-  const Expr *Bits = CFAs.calls().addressBits();
+  const Expr *Bits = findAddressDependence(CFAs.Context);
   const SourceManager &SM = CFAs.Context.getSourceManager();
   const PresumedLoc At =
       Bits ? SM.getPresumedLoc(SM.getExpansionLoc(Bits->getExprLoc()))
            : PresumedLoc();
   return At.isInvalid()
              ? ""
-             : std::string("the program depends on the low bits of an address, "
+             : std::string("the program depends on the value of an address, "
                            "which no engine models: ") +
                    At.getFilename() + ":" + std::to_string(At.getLine());
 }
@@ -137,9 +138,17 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
     };
   };
   AddCaveat(
-      Declares("static conversions"),
-      [&] { return findUnsafeConversion(Context); },
+      Declares("static types"), [&] { return findUnsafeConversion(Context); },
       &ReportBuilder::addUniversalCaveat);
+  AddCaveat(Declares("static types"), [&] {
+    return Calls().findEmptyArray(Unit.Known, /*InTypes=*/false);
+  });
+  AddCaveat(
+      Declares("static types"),
+      [&] { return Calls().findEmptyArray(Unit.Known, /*InTypes=*/true); },
+      &ReportBuilder::addUniversalCaveat);
+  AddCaveat(Declares("static types"),
+            [&] { return Calls().findUncheckedExtent(); });
   AddCaveat(Declares("static attributes"),
             [&] { return Calls().findUncheckedAttribute(); });
   AddCaveat(
@@ -154,6 +163,9 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   AddCaveat(usesAssigned, [&] { return Calls().findMissingValue(); });
   AddCaveat([](const Automaton &A) { return !A.Shadows.empty(); },
             [&] { return Calls().findBlockingCall(); },
+            &ReportBuilder::addUniversalCaveat);
+  AddCaveat([](const Automaton &) { return true; },
+            [&] { return Calls().findCallInParameter(); },
             &ReportBuilder::addUniversalCaveat);
   AddCaveat([](const Automaton &) { return true; },
             [&] { return findAddressBitsCaveat(CFAs); });

@@ -2,6 +2,7 @@
 
 #include "analysis/effects/LoopModSet.h"
 #include "Compat.h"
+#include "product/TypePunning.h"
 #include "support/Children.h"
 #include "clang/AST/ExprCXX.h"
 #include "llvm/ADT/SmallPtrSet.h"
@@ -209,13 +210,16 @@ bool LoopModSet::preservesMemory() {
   for (const Region &R : Regions) {
     const Summary Own = Code.summaryOf(R);
     const llvm::BitVector Called = Code.calledBy(Own);
-    if (llvm::any_of(Own.Writes, Writes))
+    if (llvm::any_of(Own.Writes, Writes) ||
+        (R.isRecursion() &&
+         llvm::any_of(Unit.Functions[R.Function].Decl->parameters(),
+                      [&](const VarDecl *P) { return isUntracked(P); })))
       return false;
     for (unsigned I : Called.set_bits())
       if (llvm::any_of(Code.Summaries[I].Writes, Writes))
         return false;
   }
-  return true;
+  return !Unit.typePunning().areWritten();
 }
 
 static unsigned functionOf(const VarDecl *V, const UnitCFAs &Unit) {
@@ -345,7 +349,13 @@ void LoopModSet::change(Region &R, PointsTo::Object O, bool IsOwn,
   const QualType Element = Unit.Context.getBaseElementType(V->getType());
   const bool IsArray = TracksArrays && V->getType()->isArrayType() &&
                        Element->isArithmeticType();
-  if (!R.sees(V) ||
+  // Havocking the members of a struct would miss its padding.
+  const bool MayWritePadding =
+      !IsDirect && W.LValue && W.LValue->getType()->isArithmeticType() &&
+      !isa<MemberExpr>(W.LValue->IgnoreParens()) && Element->isRecordType() &&
+      !Element->isIncompleteType() &&
+      !Unit.Context.hasUniqueObjectRepresentations(Element);
+  if (!R.sees(V) || MayWritePadding ||
       !canBeHavocked(IsArray ? Element : V->getType(), Unit.Context))
     return untrack(O);
   (IsArray ? R.Arrays : R.Variables).insert(V);
@@ -497,6 +507,11 @@ LoopModSet::LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays,
          isa<ArraySubscriptExpr>(E)) &&
         !named(E))
       Accesses.push_back(E);
+    // A volatile read yields an arbitrary pointer.
+    if (const auto *Load = dyn_cast<ImplicitCastExpr>(S);
+        Load && Load->getCastKind() == CK_LValueToRValue &&
+        Load->getSubExpr()->getType().isVolatileQualified())
+      untrackAll(Pointers.targets(Load));
     forEachChild(S, [&](const Stmt *Child) {
       FindAccesses(Child);
       return true;
@@ -518,9 +533,11 @@ LoopModSet::LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays,
       for (const Write &W : Code.Summaries[I].Writes) {
         if (W.Call)
           untrackExternalWrites(*W.Call);
-        else if (W.LValue->getType().isVolatileQualified())
+        else if (W.LValue->getType().isVolatileQualified() ||
+                 (W.LValue->getType()->isArithmeticType() &&
+                  Unit.typePunning().mayOverlapPointer(W.LValue)))
           // The target of a volatile write becomes untracked, even if it is
-          // read through a non-volatile lvalue elsewhere.
+          // read through a non-volatile lvalue elsewhere. So does a pointer whose bytes are written, which a verifier represents differently.
           named(W.LValue) ? untrack(Pointers.objectOf(named(W.LValue)))
                           : untrackAll(Pointers.places(W.LValue));
       }

@@ -1,6 +1,7 @@
 //===- UncheckedCalls.cpp - Calls whose faults go unnoticed ---------------===//
 
 #include "weave/discharge/UncheckedCalls.h"
+#include "analysis/value/BufferBounds.h"
 #include "cfa/CFA.h"
 #include "output/ProgramFacts.h"
 #include "product/Access.h"
@@ -98,7 +99,31 @@ std::string UncheckedCalls::findInvalidAccess() const {
     });
   return Data ? appendLocation("a pointer to data may be called",
                                Data->getExprLoc(), Context)
-              : "";
+              : findOverlappingCopy();
+}
+
+std::string UncheckedCalls::findOverlappingCopy() const {
+  // Two structs of one type overlap partly only if one is placed at a computed offset.
+  llvm::DenseSet<const Decl *> Placed;
+  std::vector<const Expr *> Copies;
+  for (const FunctionDecl *F : Functions)
+    forEachIn(F->getBody(), [&](const Stmt *S) {
+      if (const auto *Cast = dyn_cast<CastExpr>(S);
+          Cast && Cast->getCastKind() == CK_BitCast &&
+          Cast->getType()->isPointerType() &&
+          !Cast->IgnoreParenCasts()->getType()->isVoidPointerType())
+        Placed.insert(Cast->getType()->getPointeeType()->getAsRecordDecl());
+      if (const auto *B = dyn_cast<BinaryOperator>(S);
+          B && B->isAssignmentOp() && B->getType()->isRecordType() &&
+          isIndirect(B->getLHS()) &&
+          isIndirect(B->getRHS()->IgnoreParenImpCasts()))
+        Copies.push_back(B);
+    });
+  for (const Expr *Copy : Copies)
+    if (Placed.count(Copy->getType()->getAsRecordDecl()))
+      return appendLocation("the structs of this assignment may overlap",
+                            Copy->getExprLoc(), Context);
+  return "";
 }
 
 /// Returns true if the pointer \p E is null, a literal, a standard stream or the address of a variable.
@@ -189,6 +214,17 @@ std::string UncheckedCalls::findUncheckedAttribute() const {
     return E.Op.K == Operation::Kind::FunctionReturn;
   };
   for (const FunctionDecl *F : Functions) {
+    if (F->getBuiltinID() &&
+        !Context.getSourceManager().isInSystemHeader(F->getLocation()) &&
+        (has(F->getName(), External::Fills) ||
+         F->getName().ltrim('l') == "abs"))
+      return appendLocation("the compiler may use its own '" + F->getName() +
+                                "' instead of this definition",
+                            F->getLocation(), Context);
+    if (F->hasAttr<AssumeAlignedAttr>() && !F->getBuiltinID())
+      return appendLocation("the alignment that '" + F->getName() +
+                                "' promises is not checked",
+                            F->getLocation(), Context);
     if (F->isNoReturn() &&
         llvm::any_of(CFA::build(*F, Context)->Edges, Returns))
       return appendLocation("'" + F->getName() +
@@ -205,10 +241,122 @@ std::string UncheckedCalls::findUncheckedAttribute() const {
   return "";
 }
 
+static void forEachArraySize(QualType T, const ASTContext &Context,
+                             llvm::function_ref<void(const Expr *)> Visit) {
+  while (!T.isNull() && T->isVariablyModifiedType()) {
+    const ArrayType *Array = Context.getAsArrayType(T);
+    if (const auto *Varying = dyn_cast_or_null<VariableArrayType>(Array);
+        Varying && Varying->getSizeExpr())
+      Visit(Varying->getSizeExpr());
+    T = Array ? Array->getElementType() : T->getPointeeType();
+  }
+}
+
+std::string UncheckedCalls::findCallInParameter() const {
+  const Stmt *Found = nullptr;
+  for (const FunctionDecl *F : Functions)
+    for (const ParmVarDecl *P : F->parameters())
+      forEachArraySize(P->getOriginalType(), Context, [&](const Expr *Size) {
+        forEachIn(Size,
+                  [&](const Stmt *S) { Found = isa<CallExpr>(S) ? S : Found; });
+      });
+  return Found ? appendLocation(
+                     "a call in the type of a parameter is not analyzed",
+                     Found->getBeginLoc(), Context)
+               : "";
+}
+
+std::string UncheckedCalls::findEmptyArray(const KnownValues *Known,
+                                           bool InTypes) const {
+  const Expr *Found = nullptr;
+  const auto Check = [&](const Expr *Size) {
+    if (Interval Range; !intervalOf(Size, Context, Range, Known) ||
+                        !Range.Low.isStrictlyPositive())
+      Found = Size;
+  };
+  for (const FunctionDecl *F : Functions) {
+    for (const Decl *D : F->decls()) {
+      const auto *V = dyn_cast<VarDecl>(D);
+      const auto *P = dyn_cast<ParmVarDecl>(D);
+      if (V && V->getType()->isArrayType() != InTypes)
+        forEachArraySize(P ? P->getOriginalType() : V->getType(), Context,
+                         Check);
+      if (const auto *Alias = dyn_cast<TypedefNameDecl>(D); Alias && InTypes)
+        forEachArraySize(Alias->getUnderlyingType(), Context, Check);
+    }
+    forEachIn(InTypes ? F->getBody() : nullptr, [&](const Stmt *S) {
+      if (const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(S);
+          Size && Size->isArgumentType())
+        forEachArraySize(Size->getArgumentType(), Context, Check);
+      if (const auto *Cast = dyn_cast<ExplicitCastExpr>(S))
+        forEachArraySize(Cast->getType(), Context, Check);
+    });
+  }
+  return Found ? appendLocation("the length of an array may not be positive",
+                                Found->getExprLoc(), Context)
+               : "";
+}
+
+std::string UncheckedCalls::findUncheckedExtent() const {
+  for (const CallExpr *Call : LibraryCalls)
+    for (const Expr *Argument : Call->arguments()) {
+      const auto *Member = dyn_cast<MemberExpr>(Argument->IgnoreParenCasts());
+      if (!Member || !Member->getType()->isArrayType() || isTrailing(Member) ||
+          !Argument->getType()->isPointerType() ||
+          Argument->getType()->getPointeeType().isConstQualified() ||
+          externalOf(*Call->getDirectCallee()) == External::Output)
+        continue;
+      Expr::EvalResult Size;
+      const bool Overruns =
+          has(*Call->getDirectCallee(), Trait::WritesBytes) &&
+          Call->getArg(Call->getNumArgs() - 1)->EvaluateAsInt(Size, Context) &&
+          Size.Val.getInt().ugt(sizeInBytes(Member->getType(), Context));
+      if (Overruns ||
+          llvm::any_of(
+              cast<RecordDecl>(Member->getMemberDecl()->getDeclContext())
+                  ->fields(),
+              [](const FieldDecl *F) { return F->getType()->isBooleanType(); }))
+        return appendLocation(
+            "a write past this member may leave an invalid value in the next",
+            Member->getExprLoc(), Context);
+    }
+  // With larger elements, even a 32-bit offset can exceed the address space.
+  constexpr uint64_t MaxElementSize = 1 << 14;
+  const Expr *Found = nullptr;
+  for (const FunctionDecl *F : Functions)
+    forEachIn(F->getBody(), [&](const Stmt *S) {
+      const auto *B = dyn_cast<BinaryOperator>(S);
+      if (B && (B->isAdditiveOp() || B->isCompoundAssignmentOp()) &&
+          B->getType()->isPointerType() &&
+          sizeInBytes(B->getType()->getPointeeType(), Context) > MaxElementSize)
+        Found = B;
+    });
+  return Found ? appendLocation(
+                     "the offset of a very large element is not checked",
+                     Found->getExprLoc(), Context)
+               : "";
+}
+
+/// Returns true if \p Call may stop the process or wait for a file lock. The numbers are Linux's.
+static bool maySuspend(const CallExpr &Call, const ASTContext &Context) {
+  const auto MayBe = [&](unsigned I, std::initializer_list<int64_t> Values) {
+    Expr::EvalResult Value;
+    return I < Call.getNumArgs() &&
+           (!Call.getArg(I)->EvaluateAsInt(Value, Context) ||
+            llvm::is_contained(Values, Value.Val.getInt().getExtValue()));
+  };
+  const StringRef Name = Call.getDirectCallee()->getName();
+  if (Name == "fcntl")
+    return MayBe(1, {/*F_SETLKW*/ 7, /*F_SETLKW64*/ 14, /*F_OFD_SETLKW*/ 38});
+  return (Name == "kill" || Name == "killpg" || Name == "raise") &&
+         MayBe(Name != "raise", {/*SIGSTOP*/ 19, /*SIGTSTP*/ 20, /*SIGTTIN*/ 21,
+                                 /*SIGTTOU*/ 22});
+}
+
 std::string UncheckedCalls::findBlockingCall() const {
   for (const CallExpr *Call : LibraryCalls)
     if (const FunctionDecl &F = *Call->getDirectCallee();
-        has(F, Trait::EnablesSelfDeadlock))
+        has(F, Trait::EnablesSelfDeadlock) || maySuspend(*Call, Context))
       return appendLocation("the program calls '" + F.getName() +
                                 "', and may then block forever",
                             Call->getExprLoc(), Context);

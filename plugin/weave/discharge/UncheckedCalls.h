@@ -13,6 +13,7 @@
 #ifndef TRANSVER_WEAVE_DISCHARGE_UNCHECKEDCALLS_H
 #define TRANSVER_WEAVE_DISCHARGE_UNCHECKEDCALLS_H
 
+#include "support/Fits.h"
 #include "clang/AST/Expr.h"
 #include <string>
 #include <vector>
@@ -35,10 +36,19 @@ public:
   std::string findMissingValue() const;
   /// Finds a function that may break the promise of a noreturn or nonnull attribute.
   std::string findUncheckedAttribute() const;
+  /// Finds a call in an array size of a parameter, which is outside of any function body.
+  std::string findCallInParameter() const;
+  /// Finds a variable-length array whose length may not be positive. \p Known may be null.
+  /// Looks at array variables, or with \p InTypes at all other uses of such types.
+  std::string findEmptyArray(const KnownValues *Known, bool InTypes) const;
+  /// Finds a write or an offset whose extent the assertions do not limit enough.
+  std::string findUncheckedExtent() const;
   /// Finds a call that may block forever, whatever the environment does.
   std::string findBlockingCall() const;
 
 private:
+  std::string findOverlappingCopy() const;
+
   clang::ASTContext &Context;
   std::vector<const clang::FunctionDecl *> Functions;
   /// The direct calls of functions that the program does not define.

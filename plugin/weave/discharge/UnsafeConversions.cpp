@@ -31,6 +31,8 @@ private:
   void convert(const Expr *E, const Type *A, const Type *B);
   bool contains(const Type *T) const;
   bool areCompatible(const Type *A, const Type *B) const {
+    if (A->isFunctionProtoType() && B->isFunctionProtoType())
+      return A == B;
     return Context.typesAreCompatible(QualType(A, 0), QualType(B, 0));
   }
 
@@ -123,6 +125,8 @@ void TypeConfusion::visit(const Stmt *S) {
         !Context.getSourceManager().isInSystemHeader(F->getLocation()) &&
         contains(F->getType()->getBaseElementTypeUnsafe()))
       Direct = Member;
+  if (const auto *Argument = dyn_cast<VAArgExpr>(S))
+    convert(Argument, addressedType(Argument), nullptr);
   const auto *Cast = dyn_cast<CastExpr>(S);
   if (!Cast || Arguments.count(Cast) ||
       (Cast->getCastKind() != CK_BitCast &&
@@ -132,9 +136,12 @@ void TypeConfusion::visit(const Stmt *S) {
   const Expr *From = Cast->IgnoreParenCasts();
   const auto *Call = dyn_cast<CallExpr>(From);
   const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-  const bool IsFresh = F && (externalOf(*F) == External::Allocates ||
-                             externalOf(*F) == External::Resizes);
-  if (!IsFresh && !From->isIntegerConstantExpr(Context))
+  const bool IsFresh = F && externalOf(*F) == External::Allocates &&
+                       !has(*F, Trait::DuplicatesString);
+  if (F && externalOf(*F) == External::Resizes && Call->getNumArgs())
+    convert(Cast, addressedType(Cast),
+            addressedType(Call->getArg(0)->IgnoreParenCasts()));
+  else if (!IsFresh && !From->isIntegerConstantExpr(Context))
     convert(Cast, addressedType(Cast), addressedType(Cast->getSubExpr()));
 }
 

@@ -151,7 +151,8 @@ bool Roots::isRoot(const VarDecl &V) const {
   ASTContext &Context = Unit.Context;
   QualType T = V.getType();
   if (T->isIncompleteType() || T->isReferenceType() ||
-      (T.isConstQualified() && V.hasGlobalStorage()))
+      (T.isConstQualified() && V.hasGlobalStorage()) ||
+      (V.isFileVarDecl() && V.getStorageClass() == SC_Register))
     return false;
   QualType Element = Context.getBaseElementType(T);
   if (!Element->isArithmeticType() && !Element->isEnumeralType())

@@ -1,0 +1,179 @@
+//===- AddressDependence.cpp - Uses of numeric addresses ------------------===//
+
+#include "analysis/effects/AddressDependence.h"
+#include "support/ModelCode.h"
+#include "support/Visitor.h"
+#include "clang/AST/ASTContext.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// Returns the pointer that \p E converts to an integer, or null.
+const Expr *convertedPointer(const Expr *E) {
+  for (; const auto *Cast = dyn_cast<CastExpr>(E->IgnoreParens());
+       E = Cast->getSubExpr())
+    if (Cast->getCastKind() == CK_PointerToIntegral)
+      return Cast->getSubExpr();
+  return nullptr;
+}
+
+/// Returns the declaration that holds the value of \p E, or null for other storage.
+const Decl *addressHolder(const Expr *E) {
+  E = E->IgnoreParens();
+  const Decl *D = nullptr;
+  if (const auto *Name = dyn_cast<DeclRefExpr>(E))
+    D = Name->getDecl();
+  else if (const auto *Member = dyn_cast<MemberExpr>(E))
+    D = Member->getMemberDecl();
+  else if (const auto *Call = dyn_cast<CallExpr>(E))
+    D = Call->getDirectCallee();
+  return D ? D->getCanonicalDecl() : nullptr;
+}
+
+/// Returns the variable from whose address or value the address \p E is computed, or null.
+const Decl *addressRoot(const Expr *E) {
+  for (;;) {
+    E = E->IgnoreParenImpCasts();
+    if (const auto *Name = dyn_cast<DeclRefExpr>(E))
+      return Name->getDecl();
+    const auto *B = dyn_cast<BinaryOperator>(E);
+    const bool LoadsPointer = E->isLValue() && E->getType()->isPointerType();
+    if (B ? !B->isAdditiveOp()
+          : LoadsPointer ||
+                !isa<CastExpr, UnaryOperator, MemberExpr, ArraySubscriptExpr>(
+                    E))
+      return nullptr;
+    E = cast<Expr>(*E->child_begin());
+  }
+}
+
+/// Returns true if \p E subtracts or compares two addresses within one object.
+bool isWithinOneObject(const BinaryOperator &E) {
+  const Expr *Left = convertedPointer(E.getLHS()),
+             *Right = convertedPointer(E.getRHS());
+  return (E.getOpcode() == BO_Sub || E.isRelationalOp()) && Left && Right &&
+         addressRoot(Left) && addressRoot(Left) == addressRoot(Right);
+}
+
+class AddressTaint : public Visitor {
+public:
+  explicit AddressTaint(ASTContext &Context) : Context(Context) {}
+
+  const Expr *solve() {
+    for (bool Grows = HasSource && !Masked; std::exchange(Grows, false);)
+      for (const auto &[Holder, Value] : Flows)
+        if (!Tainted.count(Holder) && isAddress(Value))
+          Grows = Tainted.insert(Holder).second;
+    if (Masked || !HasSource)
+      return Masked;
+    const auto Found =
+        llvm::find_if(Inspected, [&](const Expr *E) { return isAddress(E); });
+    return Found == Inspected.end() ? nullptr : *Found;
+  }
+
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    if (F->doesThisDeclarationHaveABody())
+      Current = F;
+    return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
+  }
+  bool VisitVarDecl(VarDecl *V) override {
+    return flow(V->getCanonicalDecl(), V->getInit());
+  }
+  bool VisitReturnStmt(ReturnStmt *S) override {
+    return flow(Current ? Current->getCanonicalDecl() : nullptr,
+                S->getRetValue());
+  }
+  bool VisitCallExpr(CallExpr *Call) override {
+    if (const FunctionDecl *F = Call->getDirectCallee(); F && F->hasBody(F))
+      for (const auto &[P, Argument] :
+           llvm::zip(F->parameters(), Call->arguments()))
+        flow(P, Argument);
+    return true;
+  }
+  bool VisitCastExpr(CastExpr *E) override {
+    const CastKind Kind = E->getCastKind();
+    HasSource |= Kind == CK_PointerToIntegral;
+    HasNumbersInPointers |= Kind == CK_IntegralToPointer;
+    if (Kind == CK_IntegralToFloating ||
+        ((Kind == CK_IntegralCast || Kind == CK_PointerToIntegral) &&
+         Context.getTypeSize(E->getType()) <
+             Context.getTypeSize(Context.VoidPtrTy)))
+      Inspected.push_back(E);
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    const BinaryOperatorKind Op =
+        E->isCompoundAssignmentOp()
+            ? BinaryOperator::getOpForCompoundAssignment(E->getOpcode())
+            : E->getOpcode();
+    const Expr *Left = E->getLHS(), *Right = E->getRHS();
+    if (isWithinOneObject(*E))
+      return true;
+    if (E->isAssignmentOp())
+      flow(addressHolder(Left), Right);
+    if (!Masked && (Op == BO_Rem || Op == BO_And) &&
+        (convertedPointer(Left) || convertedPointer(Right)))
+      Masked = E;
+    if (E->isEqualityOp() ? isNonZeroConstant(Left) || isNonZeroConstant(Right)
+                          : E->isRelationalOp() || Op == BO_And ||
+                                BinaryOperator::isShiftOp(Op) ||
+                                BinaryOperator::isMultiplicativeOp(Op))
+      Inspected.insert(Inspected.end(), {Left, Right});
+    return true;
+  }
+
+private:
+  bool flow(const Decl *Holder, const Expr *Value) {
+    if (Value && Value->getType()->isIntegerType())
+      Flows.emplace_back(Holder, Value);
+    return true;
+  }
+  bool isNonZeroConstant(const Expr *E) const {
+    Expr::EvalResult Value;
+    return E->EvaluateAsInt(Value, Context) && Value.Val.getInt() != 0;
+  }
+  bool isAddress(const Expr *E) const {
+    if (!E->getType()->isArithmeticType() || E->getType()->isBooleanType())
+      return false;
+    if (const Expr *Pointer = convertedPointer(E)) {
+      Expr::EvalResult Offset; // As in `(size_t)&((T *)0)->m`.
+      return !E->EvaluateAsInt(Offset, Context) &&
+             !(HasNumbersInPointers && Pointer->getType()->isVoidPointerType());
+    }
+    E = E->IgnoreParenCasts();
+    if (const auto *B = dyn_cast<BinaryOperator>(E))
+      return !isWithinOneObject(*B) && !B->isComparisonOp() &&
+             !B->isLogicalOp() &&
+             (isAddress(B->getRHS()) || isAddress(B->getLHS()));
+    if (const auto *Choice = dyn_cast<ConditionalOperator>(E))
+      return isAddress(Choice->getTrueExpr()) ||
+             isAddress(Choice->getFalseExpr());
+    if (E->isLValue() || isa<CallExpr>(E))
+      return Tainted.count(addressHolder(E)) &&
+             Context.getTypeSize(E->getType()) >=
+                 Context.getTypeSize(Context.VoidPtrTy);
+    const auto *U = dyn_cast<UnaryOperator>(E);
+    return U && U->getOpcode() != UO_LNot && isAddress(U->getSubExpr());
+  }
+
+  ASTContext &Context;
+  const FunctionDecl *Current = nullptr;
+  std::vector<std::pair<const Decl *, const Expr *>> Flows;
+  /// The operands whose numeric value matters.
+  std::vector<const Expr *> Inspected;
+  llvm::DenseSet<const Decl *> Tainted;
+  const Expr *Masked = nullptr;
+  bool HasSource = false, HasNumbersInPointers = false;
+};
+
+} // namespace
+
+const Expr *findAddressDependence(ASTContext &Context) {
+  AddressTaint Taint(Context);
+  Taint.TraverseDecl(Context.getTranslationUnitDecl());
+  return Taint.solve();
+}
+
+} // namespace transver
