@@ -198,9 +198,9 @@ bool formatsFittingDate(const Stmt *S, const ASTContext &Context) {
     }
     // The widths in the "C" locale. A year may have eleven characters.
     static constexpr std::pair<llvm::StringLiteral, unsigned> Widths[] = {
-        {"deHImMSyp%ntuwUVW", 2},
-        {"abhj", 3},
-        {"ABCDGRrTxXYz", 11},
+        {"deHImMSyp%nt", 2},
+        {"abh", 3},
+        {"ABCDGRrTxXYzjuwUVW", 11},
         {"F", 17},
         {"cs", 31}};
     const auto *Width = llvm::find_if(Widths, [&](const auto &Each) {

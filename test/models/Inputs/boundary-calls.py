@@ -28,7 +28,7 @@ def read_table():
         elif line and not line.startswith("#"):
             name, statements, fact, *rest = map(str.strip, line.split(" | "))
             tags = " ".join(rest).split()
-            if tags != ["core"] and not all(re.fullmatch("(open|wrong):(none|shapes|preconditions|explore|cbmc)", t) for t in tags):
+            if tags != ["core"] and not all(re.fullmatch("open:(none|shapes|preconditions|explore|cbmc)", t) for t in tags):
                 sys.exit(f"{name}: invalid tags")
             # Without the prefix, the plugin would mistake a row such as strftime_long_day for a variant of strftime().
             yield Row(header, "row_" + name, statements, fact, tags)
@@ -95,7 +95,7 @@ def is_tagged(row, outcome):
 
 
 def judge(row, outcome, detail=""):
-    allowed = [WRONG] if row is CONTROL or is_tagged(row, WRONG) else [AGREES, OPEN] if is_tagged(row, OPEN) else [AGREES]
+    allowed = [WRONG] if row is CONTROL else [AGREES, OPEN] if is_tagged(row, OPEN) else [AGREES]
     if outcome not in allowed:
         failures.append(f"{engine}, {row.name}: expected '{allowed[-1]}', got '{outcome}' {detail}".strip())
 
@@ -312,7 +312,7 @@ def check_explorer():
     """Each row takes a second, so apart from the core rows only those with a tag for this engine are checked."""
     check_bug_finder()
     for row in ROWS:
-        if is_tagged(row, OPEN) or is_tagged(row, WRONG):
+        if is_tagged(row, OPEN):
             judge_output(row, check_alone(row), wrong="^true", agrees="^false", open="^unknown")
 
 

@@ -156,6 +156,34 @@ std::vector<std::string> sanitizerFlags(const Task &T) {
   return Flags;
 }
 
+/// Returns true if the program calls a library function whose memory accesses the instrumentation checks only in part.
+bool hasUncheckedLibraryCall(const Session &S) {
+  static const LibraryTable Library(EmbeddedLibrary);
+  Expected<std::set<std::string>> Used =
+      findReachableExternals(S.file("program.o"));
+  if (!Used)
+    return consumeError(Used.takeError()), true;
+  return any_of(*Used, [](StringRef Name) {
+    return Name.contains("scanf") ||
+           is_contained(Library.getTraits(Name), Trait::DuplicatesString) ||
+           is_contained(Library.getTraits(Name), Trait::IsDeterministic) ||
+           (Library.getEffect(Name) == External::Pure && Name.front() != '_' &&
+            Name != "strlen");
+  });
+}
+
+/// Repeats the search under AddressSanitizer, which checks the accesses of the library.
+bool passesAddressSanitizer(Session &S, std::vector<std::string> Environment) {
+  Environment.push_back(
+      "ASAN_OPTIONS=symbolize=0:detect_leaks=0:allocator_may_return_null=1");
+  Answer Failure;
+  return build(S, {"-fsanitize=address", "-O0", "-fwrapv"}, Failure) &&
+         S.runProgram({S.file("program")}, Environment, 0, /*HasShadow=*/true)
+             .exitedWith(0) &&
+         !StringRef(S.log()).contains("ERROR: AddressSanitizer") &&
+         verdictOf(S).contains(" exhaustive");
+}
+
 /// Decides whether an exhaustive search that found no violation is a proof,
 /// which requires that the inputs alone determine each execution. To exclude a
 /// dependence on uninitialized values, repeats the search under
@@ -195,6 +223,9 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
              !verdictOf(S).contains(" exhaustive"))
       Reason = "repeated executions behave differently";
   }
+  if (Reason.empty() && S.T.Property.FaultIsError &&
+      hasUncheckedLibraryCall(S) && !passesAddressSanitizer(S, Environment))
+    return Answer::unknown("a library call may access invalid memory");
   if (!Reason.empty())
     return Answer::unknown(
         "no violation found, but other executions may exist: " + Reason);

@@ -69,7 +69,10 @@ char *setlocale(int category, const char *name) {
 }
 
 size_t malloc_usable_size(void *block) {
-  return block ? __shape_room(block, 1), (size_t)__shape_between(1, LONG_MAX) : 0;
+  /* The precondition is that of free(). The empty range then ends the path. */
+  if (MAYBE())
+    return free(block), (size_t)__shape_between(1, 0);
+  return block ? (size_t)__shape_between(1, LONG_MAX) : 0;
 }
 void *reallocarray(void *block, size_t count, size_t size) {
   return size && count > LONG_MAX / size ? 0 : realloc(block, count * size);

@@ -412,6 +412,7 @@ size_t malloc_usable_size(void *block) {
 #ifndef __WORLD_RUNS /* The block may be empty, so this read must not confirm a violation. */
   if (block)
     (void)*(char *)block;
+  BEYOND(block, testing_that_a_pointer_starts_an_allocation);
 #endif
   return COMPUTED(malloc_usable_size, (block), block ? (size_t)__world_within(8, LONG_MAX) : 0);
 }

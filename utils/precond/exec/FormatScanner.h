@@ -52,7 +52,7 @@ struct Conversion {
   /// supported conversion writes through its argument.
   bool isSupportedByPrintf() const {
     return hasValidSize() &&
-           (isOf("diuoxXcpgGeEaAfF") || (Letter == 's' && Size.empty()));
+           (isOf("diuoxXpgGeEaAfF") || (isOf("cs") && Size.empty()));
   }
 
   /// Returns the width of the integer type that the length modifier selects.
