@@ -67,7 +67,6 @@ public:
         TRANSVER_LEAF(CharacterLiteral)
         TRANSVER_LEAF(DeclRefExpr)
         TRANSVER_LEAF(IntegerLiteral)
-        TRANSVER_LEAF(StringLiteral)
         TRANSVER_ONE(ImplicitCastExpr, getSubExpr)
         TRANSVER_ONE(MemberExpr, getBase)
         TRANSVER_ONE(ParenExpr, getSubExpr)
@@ -91,6 +90,10 @@ public:
 #undef TRANSVER_TWO
 #undef TRANSVER_ONE
 #undef TRANSVER_LEAF
+      // The message of a static assertion is not a value and has no type.
+      case Stmt::StringLiteralClass:
+        return cast<Expr>(S)->getType().isNull() ||
+               WalkUpFromStringLiteral(cast<StringLiteral>(S));
       default:
         return Base::TraverseStmt(S);
       }
