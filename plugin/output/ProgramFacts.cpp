@@ -2,6 +2,7 @@
 
 #include "output/ProgramFacts.h"
 #include "Compat.h"
+#include "output/ApproximateChecks.h"
 #include "shared/ModelLimits.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
@@ -301,6 +302,8 @@ reported::ProgramFacts collectProgramFacts(ASTContext &Context) {
   for (Decl *D : findReachableDecls(Context)) {
     Facts.HasAssembly |= isa<FileScopeAsmDecl>(D);
     Features.TraverseDecl(D);
+    if (Facts.ImpreciselyChecked.empty())
+      Facts.ImpreciselyChecked = findImpreciselyChecked(*D).str();
   }
   UnitFeatureCollector(Context, Facts)
       .TraverseDecl(Context.getTranslationUnitDecl());

@@ -142,14 +142,26 @@ static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
   for (const Step &S : V.Run.Steps)
     if (!S.isViolation() && !S.Where.Within.empty())
       Chosen.insert(S.Where.Within);
-  const char *Caveat = nullptr;
+  const auto Violates = [&](StringRef Fault) {
+    const std::string Name = automatonForFault(Fault, P);
+    return !Name.empty() && !V.Alarm.Events.empty() &&
+           V.Alarm.Events.back().Automaton == Name;
+  };
+  // A verification task cannot be linked on its own.
+  const bool IsSanitizable = !P.T.Facts.IsVerificationTask &&
+                             (Violates("SEGV") || Violates("leaked") ||
+                              Violates("use-of-uninitialized-value"));
+  std::string Caveat;
   if (isEndless(V.Alarm, P.Report) &&
       any_of(Chosen, [](StringRef Name) { return Name.contains("rand"); }))
     Caveat =
         "the random number generator may have to repeat its results forever";
-  else if (V.Run.Fault == "stack-overflow")
+  else if (V.Run.Fault == "stack-overflow" || Violates("stack-overflow"))
     Caveat = "only the instrumented program overflows the stack";
-  if (Caveat) {
+  else if (IsSanitizable && !P.T.Facts.ImpreciselyChecked.empty())
+    Caveat = "no sanitizer confirms it, and the program has " +
+             P.T.Facts.ImpreciselyChecked;
+  if (!Caveat.empty()) {
     V.S = IsUnknown;
     V.Notes = {V.Engine +
                " reports a violation that may be a false alarm: " + Caveat};
@@ -158,6 +170,9 @@ static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
   } else if (!Chosen.empty()) {
     V.Notes[FoundNote] +=
         " with library models (not reproduced with the real C library)";
+  } else if (IsSanitizable) {
+    V.Notes.push_back(
+        "not reproduced with a sanitizer on the unmodified program");
   }
 }
 
