@@ -234,6 +234,9 @@ std::string asSARIF(const Arguments &Args, ArrayRef<Result> Results) {
           {"message", message(R.Property +
                               (R.S == IsTrue ? " holds: " : " is undecided: ") +
                               R.Reason)},
+          {"properties", json::Object{{"assumptions",
+                                       R.S == IsTrue ? json::Array(R.V->Assumes)
+                                                     : json::Array()}}},
           {"associatedRule",
            json::Object{{"index", Known.indexOf(R.Property)}}}});
   json::Object Driver{{"name", "TransVer"},
