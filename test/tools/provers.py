@@ -11,6 +11,7 @@ import harness
 PROVERS = ["none", "shapes", "cbmc", "invariants"]
 ADDRESS = ("address,signed-integer-overflow,integer-divide-by-zero,shift-exponent,array-bounds,alignment,"
            "float-cast-overflow,unreachable,builtin")
+OPERANDS = "pointer-overflow,array-bounds,nonnull-attribute,null,bool,function,vla-bound"
 MEMORY = "memory"
 # What a sanitizer reports, and the property that this violates. The first match counts.
 REPORTS = [

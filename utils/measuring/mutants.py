@@ -37,6 +37,9 @@ OPERATORS = {
     "no-free": (FREE, ""),
     "free-twice": (FREE, "{0}, {0}"),
 }
+# A sanitizer's report may be the consequence of another fault: an invalid free() can crash, and an uninitialized pointer
+# is misaligned. The proof of the reported property is wrong only if those are excluded too.
+CAUSES = {"valid-deref": ["valid-free", "valid-operands"], "alignment": ["valid-deref"], "no-overflow": ["shift"]}
 SANITIZERS = {"no-initializer": [provers.MEMORY], "no-statement": [provers.ADDRESS, provers.MEMORY]}
 
 
@@ -92,6 +95,11 @@ def main():
             faults.append(name)
             for prover in provers_of(source, name):
                 verdict = provers.ask(tools, mutant, name, prover, args.timelimit)
+                causes = [cause for cause in CAUSES.get(name, []) if verdict == "true" and prover in provers_of(source, cause)
+                          and provers.ask(tools, mutant, cause, prover, args.timelimit) != "true"]
+                if causes:
+                    verdict = "other"
+                    print(f"review: {source}:{line}: '{operator}': {prover} proves {name}, but not {causes[0]}", flush=True)
                 verdicts.append((prover, verdict))
                 if verdict == "true":
                     raise harness.Fail(f"{prover} proves {name} for the mutant '{operator}' in line {line}")

@@ -1,0 +1,16 @@
+// case: A compound literal initializes part of a union.
+// property: uninitialized
+// provers: none
+// RUN: %faulty %s
+#include <stdio.h>
+#include <stdlib.h>
+union V {
+  char c;
+  long l;
+};
+int main(void) {
+  union V u;
+  u = (union V){BUG(.c =, .l =) rand()};
+  if (u.l > 1000)
+    puts("x");
+}
