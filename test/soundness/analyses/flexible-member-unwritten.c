@@ -1,6 +1,8 @@
 // case: Assigning a struct does not write its flexible array member.
 // property: uninitialized
 // provers: shapes
+// Newer versions of Clang zero the remaining bytes, so no execution shows the fault.
+// REQUIRES: llvm-14 || llvm-16 || llvm-19
 // RUN: %faulty %s
 #include <stdio.h>
 #include <stdlib.h>

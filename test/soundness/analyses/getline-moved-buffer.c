@@ -7,7 +7,7 @@
 #include <stdlib.h>
 int main(void) {
   char *keep = NULL;
-  for (int i = 0; i < 2; i++) {
+  for (int i = 0; i < 9; i++) {
     char *line = keep;
     size_t n = 0;
     getline(&line, &n, stdin);

@@ -1,6 +1,8 @@
 // case: A compound literal initializes part of a union.
 // property: uninitialized
 // provers: none
+// Newer versions of Clang zero the remaining bytes, so no execution shows the fault.
+// REQUIRES: llvm-14 || llvm-16 || llvm-19
 // RUN: %faulty %s
 #include <stdio.h>
 #include <stdlib.h>
