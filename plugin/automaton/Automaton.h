@@ -278,7 +278,8 @@ struct Automaton {
   std::string Finds;
   /// `DEFAULT ... PROGRAM`: not a default when single functions are checked.
   bool IsOnlyForPrograms = false;
-  /// `DEFAULT ... RECOVERS`: the other properties are still checked after a violation.
+  /// `DEFAULT ... RECOVERS`: the other properties are still checked after a
+  /// violation.
   bool Recovers = false;
   /// `NATIVE "cbmc --signed-overflow-check"`: engines with a built-in check for
   /// this property, each with the options that enable it.

@@ -73,7 +73,8 @@ struct SketchEmitter {
   /// Returns a nondeterministic value of the scalar type \p T, or empty code if
   /// there is no input function for that type.
   Code any(clang::QualType T, const clang::ASTContext &Context);
-  /// Returns code that havocs \p LValue, which has type \p T. At the head of a region, \p Bounds tells which pointers stay near their objects.
+  /// Returns code that havocs \p LValue, which has type \p T. At the head of a
+  /// region, \p Bounds tells which pointers stay near their objects.
   Code havoc(const Code &LValue, clang::QualType T,
              const clang::ASTContext &Context,
              const PointerBounds *Bounds = nullptr);

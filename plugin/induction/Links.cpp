@@ -66,7 +66,8 @@ void Finder::walk(const Stmt *S) {
         Of && Of->isUnion())
       for (const FieldDecl *F : Of->fields())
         exclude(F->getType());
-  // The program must not see the order of addresses, nor get a pointer without a visible conversion.
+  // The program must not see the order of addresses, nor get a pointer without
+  // a visible conversion.
   if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isRelationalOp())
     AllExcluded |= B->getLHS()->getType()->isPointerType() &&
                    !B->getLHS()

@@ -29,7 +29,8 @@ std::string pointerName(const Expr *E) {
 
 /// Collects the pointers that are dereferenced before control can skip ahead.
 struct CertainAccesses {
-  /// The number of calls around the code. In a callee, `return` skips ahead; in the loop itself, it ends the loop.
+  /// The number of calls around the code. In a callee, `return` skips ahead; in
+  /// the loop itself, it ends the loop.
   unsigned Depth = 0;
   llvm::StringSet<> Found = {};
   bool MayHaveSkipped = false;
@@ -104,7 +105,8 @@ void CertainAccesses::visit(const Stmt *S) {
     });
 }
 
-/// Returns true if \p Code modifies the variable \p Name only by steps in the given direction.
+/// Returns true if \p Code modifies the variable \p Name only by steps in the
+/// given direction.
 bool movesOnly(ArrayRef<const Stmt *> Code, StringRef Name, bool IsUp,
                const ASTContext &Context) {
   bool Holds = true;
@@ -129,7 +131,8 @@ bool movesOnly(ArrayRef<const Stmt *> Code, StringRef Name, bool IsUp,
   return Holds;
 }
 
-/// Adds the pairs of pointers that \p Guard keeps in order while \p Code moves them toward each other.
+/// Adds the pairs of pointers that \p Guard keeps in order while \p Code moves
+/// them toward each other.
 void addConverging(const Expr *Guard, ArrayRef<const Stmt *> Code,
                    const ASTContext &Context, llvm::StringSet<> &Into) {
   const auto *B =
@@ -197,7 +200,8 @@ bool PointerBounds::isBounded(StringRef LValue) const {
 }
 
 bool mayStepBeforeStart(const Stmt *Loop) {
-  // The pointers that move backward; those that may move by more than one element; those that are compared, and not just with `>` or `!=`.
+  // The pointers that move backward; those that may move by more than one
+  // element; those that are compared, and not just with `>` or `!=`.
   llvm::StringSet<> Backward, Leaping, Compared, Passing;
   forEachIn(Loop, [&](const Stmt *S) {
     const auto *B = dyn_cast<BinaryOperator>(S);

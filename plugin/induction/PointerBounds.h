@@ -24,7 +24,8 @@ class PointerBounds {
 public:
   PointerBounds(const Region &R, const UnitCFAs &Unit, LoopModSet &Known);
 
-  /// Returns true if the pointer that is spelled \p LValue at the head of the region cannot move arbitrarily far.
+  /// Returns true if the pointer that is spelled \p LValue at the head of the
+  /// region cannot move arbitrarily far.
   bool isBounded(llvm::StringRef LValue) const;
 
 private:
@@ -32,7 +33,8 @@ private:
   bool HasArithmetic = false;
 };
 
-/// Returns true if \p Loop may end by moving a pointer before the start of its object, as `for (p = end; p >= a; p--)` does.
+/// Returns true if \p Loop may end by moving a pointer before the start of its
+/// object, as `for (p = end; p >= a; p--)` does.
 bool mayStepBeforeStart(const clang::Stmt *Loop);
 
 } // namespace transver

@@ -326,7 +326,8 @@ private:
   Code tokensOf(const Expr &E) const {
     return c::tokens(Tokens.rangeOf(E.getSourceRange()));
   }
-  /// Schedules the replacement of \p E by \p New, inside any replacement of the same tokens for a node around \p E.
+  /// Schedules the replacement of \p E by \p New, inside any replacement of the
+  /// same tokens for a node around \p E.
   void replace(const Expr &E, Code New) {
     replace(Tokens.rangeOf(E.getSourceRange()), std::move(New));
   }
@@ -354,12 +355,14 @@ private:
     return T->isRealFloatingType() && &Context.getFloatTypeSemantics(T) ==
                                           &llvm::APFloat::x87DoubleExtended();
   }
-  /// Returns true if CBMC's arithmetic in the type \p T may visibly differ from the machine's.
+  /// Returns true if CBMC's arithmetic in the type \p T may visibly differ from
+  /// the machine's.
   bool isInexact(QualType T) const {
     return !IsInModel && T->isRealFloatingType() &&
            (Features.ReadsFloatBits || isExtended(T));
   }
-  /// Extends \p Value, which CBMC computes in the type \p T, to everything that the machine may compute.
+  /// Extends \p Value, which CBMC computes in the type \p T, to everything that
+  /// the machine may compute.
   Code approximated(const Code &Value, QualType T) const {
     if (!isInexact(T))
       return Value;

@@ -39,7 +39,8 @@ StringRef describeImpreciseVariable(const VarDecl &V) {
              : "";
 }
 
-/// Returns true if the program may exit after \p S has initialized a pointer, but before the end of its declaration or the first iteration of its loop.
+/// Returns true if the program may exit after \p S has initialized a pointer,
+/// but before the end of its declaration or the first iteration of its loop.
 bool exitsBeforeRegistration(const Stmt &S) {
   const auto *For = dyn_cast<ForStmt>(&S);
   const auto *Declaration =

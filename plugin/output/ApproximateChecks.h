@@ -16,7 +16,8 @@
 
 namespace transver {
 
-/// Describes such a construct in the function or variable \p D, or returns an empty string.
+/// Describes such a construct in the function or variable \p D, or returns an
+/// empty string.
 llvm::StringRef findImpreciselyChecked(const clang::Decl &D);
 
 } // namespace transver

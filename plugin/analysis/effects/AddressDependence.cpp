@@ -32,7 +32,8 @@ const Decl *addressHolder(const Expr *E) {
   return D ? D->getCanonicalDecl() : nullptr;
 }
 
-/// Returns the variable from whose address or value the address \p E is computed, or null.
+/// Returns the variable from whose address or value the address \p E is
+/// computed, or null.
 const Decl *addressRoot(const Expr *E) {
   for (;;) {
     E = E->IgnoreParenImpCasts();

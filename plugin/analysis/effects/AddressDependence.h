@@ -19,7 +19,8 @@
 
 namespace transver {
 
-/// Returns an expression outside the library models whose value may depend on where objects are placed, or null.
+/// Returns an expression outside the library models whose value may depend on
+/// where objects are placed, or null.
 const clang::Expr *findAddressDependence(clang::ASTContext &Context);
 
 } // namespace transver

@@ -537,7 +537,8 @@ LoopModSet::LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays,
                  (W.LValue->getType()->isArithmeticType() &&
                   Unit.typePunning().mayOverlapPointer(W.LValue)))
           // The target of a volatile write becomes untracked, even if it is
-          // read through a non-volatile lvalue elsewhere. So does a pointer whose bytes are written, which a verifier represents differently.
+          // read through a non-volatile lvalue elsewhere. So does a pointer
+          // whose bytes are written, which a verifier represents differently.
           named(W.LValue) ? untrack(Pointers.objectOf(named(W.LValue)))
                           : untrackAll(Pointers.places(W.LValue));
       }

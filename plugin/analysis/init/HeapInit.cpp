@@ -176,7 +176,8 @@ private:
   /// The first struct type with padding whose address is cast to a pointer to
   /// void or to an integer type.
   QualType Type;
-  /// The padded types that are converted to `void`, and all types that are converted from it.
+  /// The padded types that are converted to `void`, and all types that are
+  /// converted from it.
   llvm::DenseSet<const clang::Type *> Erased;
   bool ReadsBytes = false;
 };

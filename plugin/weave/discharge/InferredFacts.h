@@ -1,7 +1,8 @@
 //===- InferredFacts.h - Facts for the audit --------------------*- C++ -*-===//
 //
 // A check that an analysis discharges is trusted by every engine. The building
-// blocks of weave/write/blocks/Inferred.cpp therefore expose the analyses' results to
+// blocks of weave/write/blocks/Inferred.cpp therefore expose the analyses'
+// results to
 // automata, so that executions can test them (automata/audit.ia).
 //
 //===----------------------------------------------------------------------===//
@@ -47,7 +48,8 @@ struct InferredFacts {
   const TerminatingLoops Loops;
   /// The facts about ownership, if AddressSanitizer is there to test them.
   Ownership Owned;
-  /// No aggregate or allocation is read uninitialized, and MemorySanitizer is there to test that.
+  /// No aggregate or allocation is read uninitialized, and MemorySanitizer is
+  /// there to test that.
   bool IsMemoryInitialized = false;
 };
 

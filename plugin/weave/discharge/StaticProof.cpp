@@ -190,7 +190,8 @@ private:
     const Interval *Value = Known->find(E);
     return Value && Value->Low.isStrictlyPositive();
   }
-  /// Returns true if the matched operation is `p[E]` or `p + E`, and is known to stay within the object at p.
+  /// Returns true if the matched operation is `p[E]` or `p + E`, and is known
+  /// to stay within the object at p.
   bool isOffsetInBounds(const Expr *E) const {
     const Expr *Whole = Known ? Bound[0].E : nullptr;
     if (const auto *Element = dyn_cast_or_null<ArraySubscriptExpr>(Whole))
@@ -211,7 +212,8 @@ private:
     if (!intervalOf(E, Context, V.Range, Known))
       return std::nullopt;
     V.IsUnsigned = E->getType()->isUnsignedIntegerOrEnumerationType();
-    // An unsigned offset that stays within its object is smaller than the address space.
+    // An unsigned offset that stays within its object is smaller than the
+    // address space.
     if (const APInt Limit = APInt::getLowBitsSet(Bits, 47);
         V.IsUnsigned && V.Range.Low.sle(Limit) && V.Range.High.sgt(Limit) &&
         isOffsetInBounds(E))

@@ -103,7 +103,8 @@ std::string UncheckedCalls::findInvalidAccess() const {
 }
 
 std::string UncheckedCalls::findOverlappingCopy() const {
-  // Two structs of one type overlap partly only if one is placed at a computed offset.
+  // Two structs of one type overlap partly only if one is placed at a computed
+  // offset.
   llvm::DenseSet<const Decl *> Placed;
   std::vector<const Expr *> Copies;
   for (const FunctionDecl *F : Functions)
@@ -337,7 +338,8 @@ std::string UncheckedCalls::findUncheckedExtent() const {
                : "";
 }
 
-/// Returns true if \p Call may stop the process or wait for a file lock. The numbers are Linux's.
+/// Returns true if \p Call may stop the process or wait for a file lock. The
+/// numbers are Linux's.
 static bool maySuspend(const CallExpr &Call, const ASTContext &Context) {
   const auto MayBe = [&](unsigned I, std::initializer_list<int64_t> Values) {
     Expr::EvalResult Value;

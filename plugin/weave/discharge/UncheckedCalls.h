@@ -36,9 +36,11 @@ public:
   std::string findMissingValue() const;
   /// Finds a function that may break the promise of a noreturn or nonnull attribute.
   std::string findUncheckedAttribute() const;
-  /// Finds a call in an array size of a parameter, which is outside of any function body.
+  /// Finds a call in an array size of a parameter, which is outside of any
+  /// function body.
   std::string findCallInParameter() const;
-  /// Finds a variable-length array whose length may not be positive. \p Known may be null.
+  /// Finds a variable-length array whose length may not be positive. \p Known
+  /// may be null.
   /// Looks at array variables, or with \p InTypes at all other uses of such types.
   std::string findEmptyArray(const KnownValues *Known, bool InTypes) const;
   /// Finds a write or an offset whose extent the assertions do not limit enough.

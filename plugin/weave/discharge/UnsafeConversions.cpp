@@ -12,7 +12,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Finds the conversions that let a value be read with one kind of type, although it was created with another.
+/// Finds the conversions that let a value be read with one kind of type,
+/// although it was created with another.
 class TypeConfusion {
 public:
   /// \p IsSensitive selects the types that do not tolerate this.
@@ -27,7 +28,8 @@ public:
 
 private:
   void visitLibraryCall(const CallExpr &Call, const FunctionDecl &F);
-  /// Records that \p E converts between pointers to \p A and \p B. Null stands for an unknown type.
+  /// Records that \p E converts between pointers to \p A and \p B. Null stands
+  /// for an unknown type.
   void convert(const Expr *E, const Type *A, const Type *B);
   bool contains(const Type *T) const;
   bool areCompatible(const Type *A, const Type *B) const {
@@ -46,7 +48,8 @@ private:
   bool HasSeveralErased = false;
 };
 
-/// Returns the element type of the memory at the address \p E, or null if its type does not tell.
+/// Returns the element type of the memory at the address \p E, or null if its
+/// type does not tell.
 const Type *addressedType(const Expr *E) {
   const QualType T = E->getType(), To = T->isArrayType() || T->isFunctionType()
                                             ? T

@@ -16,7 +16,8 @@
 
 namespace transver {
 
-/// Returns the reason with its location, or an empty string if the reachable code has no such conversion.
+/// Returns the reason with its location, or an empty string if the reachable
+/// code has no such conversion.
 std::string findUnsafeConversion(clang::ASTContext &Context);
 
 } // namespace transver

@@ -41,7 +41,8 @@ public:
 
 private:
   bool mayBeUninitialized(unsigned Cell, const Site &S) const;
-  /// Returns true if the initialization of \p E, which denotes \p Cell, is tested at run time.
+  /// Returns true if the initialization of \p E, which denotes \p Cell, is
+  /// tested at run time.
   bool needsTest(const clang::Expr &E, unsigned Cell, const Site &S) const;
 
   UnitWeave &Unit;

@@ -156,7 +156,8 @@ std::vector<std::string> sanitizerFlags(const Task &T) {
   return Flags;
 }
 
-/// Returns true if the program calls a library function whose memory accesses the instrumentation checks only in part.
+/// Returns true if the program calls a library function whose memory accesses
+/// the instrumentation checks only in part.
 bool hasUncheckedLibraryCall(const Session &S) {
   static const LibraryTable Library(EmbeddedLibrary);
   Expected<std::set<std::string>> Used =
@@ -172,7 +173,8 @@ bool hasUncheckedLibraryCall(const Session &S) {
   });
 }
 
-/// Repeats the search under AddressSanitizer, which checks the accesses of the library.
+/// Repeats the search under AddressSanitizer, which checks the accesses of the
+/// library.
 bool passesAddressSanitizer(Session &S, std::vector<std::string> Environment) {
   Environment.push_back(
       "ASAN_OPTIONS=symbolize=0:detect_leaks=0:allocator_may_return_null=1");

@@ -16,7 +16,8 @@ struct DefaultProperty {
   /// The verification cost, from 0 to MaxCost. Properties of cost 0 are
   /// stateless, so checking many of them costs about as much as checking one.
   unsigned Cost = 0;
-  /// Execution continues normally after a violation, which therefore must not hide later ones.
+  /// Execution continues normally after a violation, which therefore must not
+  /// hide later ones.
   bool Recovers = false;
 };
 

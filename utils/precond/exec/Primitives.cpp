@@ -130,7 +130,7 @@ void consume(SymbolicExecutor &M, Object &List) {
       {Event::Havoc, M.Where, &List, number(0), number(0)});
 }
 
-/// Makes \p Text read-only, and ends the lifetime of the texts that the same
+/// Makes \p Text read-only, and ends the lifetime of the strings that the same
 /// library function has returned before.
 void replaceMessage(SymbolicExecutor &M, Object &Text) {
   SetVector<Object *> Earlier;

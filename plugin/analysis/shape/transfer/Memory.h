@@ -64,7 +64,9 @@ Value store(Path &Exec, const Value &Pointer, const clang::Type *T, Value V);
 /// Returns `(T *)Pointer + Count`.
 Value advance(Path &Exec, Value Pointer, const clang::Type *T,
               const LinearExpr &Count);
-/// Raises an alarm if \p Result, the result of pointer arithmetic, may be null or have wrapped around. If the operand had an array type, the result must be within that array or at its end.
+/// Raises an alarm if \p Result, the result of pointer arithmetic, may be null
+/// or have wrapped around. If the operand had an array type, the result must be
+/// within that array or at its end.
 void checkComputedPointer(Path &Exec, const Value &Result, bool IsFromArray);
 /// Returns A - B in units of T, or of the target's element type if T is null.
 /// Returns nothing if the difference is unknown.
