@@ -39,17 +39,17 @@ llvm::SetVector<std::pair<Object *, Ref>> getPointerSlots(SymbolicExecutor &M);
 /// preconditions.
 class Inspection {
 public:
-  Inspection(Memory &Store, Memory::Sight Sees)
-      : Store(Store), Saw(std::exchange(Store.Sees, Sees)),
+  Inspection(Memory &Store, Memory::EventFilter Filter)
+      : Store(Store), SavedFilter(std::exchange(Store.Filter, Filter)),
         Pairs(Store.AssumedDisjoint.size()) {}
   ~Inspection() {
-    Store.Sees = Saw;
+    Store.Filter = SavedFilter;
     Store.rewind(Store.Events.size(), Pairs);
   }
 
 private:
   Memory &Store;
-  const Memory::Sight Saw;
+  const Memory::EventFilter SavedFilter;
   const size_t Pairs;
 };
 

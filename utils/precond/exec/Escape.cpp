@@ -67,12 +67,12 @@ SetVector<Reached> reachedFrom(SymbolicExecutor &M, Object *Root) {
 
 /// Reports the ways in which \p O is not yet, or no longer, fit for use.
 void inspectPassed(SymbolicExecutor &M, Object &O, bool IsWritten) {
-  const Inspection Direct(M.Store, Memory::Sight::Direct);
+  const Inspection Direct(M.Store, Memory::EventFilter::Direct);
   const Scalar Pointer = {M.Layout.getPointerSize(), true};
   for (const auto &[Holder, Offset] : getPointerSlots(M)) {
     if (!isAtOrBelow(Holder, &O))
       continue;
-    const Inspection Certain(M.Store, Memory::Sight::Certain);
+    const Inspection Certain(M.Store, Memory::EventFilter::Certain);
     for (const Target &T :
          M.Store.read(Holder, Offset, Pointer, M.Where).Targets)
       if (T.Of)

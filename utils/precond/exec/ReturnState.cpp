@@ -18,7 +18,7 @@ namespace {
 constexpr size_t MaxAliases = 6;
 
 /// A place in which the caller finds a pointer or an object if When holds.
-struct Handover {
+struct OutputLocation {
   std::string Name;
   CType Type; ///< The type of the object, if known.
   Ref When;
@@ -33,16 +33,17 @@ public:
 
 private:
   void visitObject(Object &O, CType Type, const std::string &Name);
-  void visitSlot(Object &O, Ref Offset, const Handover &H);
-  void visitPointer(const SymValue &Value, const Handover &H);
-  void checkAlive(const Object &O, const Handover &H);
-  void checkUnknown(const SymValue &Value, const Handover &H);
-  void checkExtent(const Target &T, const Handover &H);
-  void checkLeaves(Object &O, Ref Offset, const Handover &H, bool IsRequired);
-  void checkContents(Object &O, const Handover &H, bool IsRequired);
-  void checkRepeatedWrite(size_t Index, Ref Offset, Handover H);
+  void visitSlot(Object &O, Ref Offset, const OutputLocation &H);
+  void visitPointer(const SymValue &Value, const OutputLocation &H);
+  void checkAlive(const Object &O, const OutputLocation &H);
+  void checkUnknown(const SymValue &Value, const OutputLocation &H);
+  void checkExtent(const Target &T, const OutputLocation &H);
+  void checkLeaves(Object &O, Ref Offset, const OutputLocation &H,
+                   bool IsRequired);
+  void checkContents(Object &O, const OutputLocation &H, bool IsRequired);
+  void checkRepeatedWrite(size_t Index, Ref Offset, OutputLocation H);
   void checkRepeatedFree(const Event &Free);
-  void noteAliases(const Target &T, const Handover &H);
+  void noteAliases(const Target &T, const OutputLocation &H);
   void reportAliases();
 
   Ref happened(const Event &E) const {
@@ -67,7 +68,7 @@ private:
   MapVector<Object *, FreedObject> Freed;
 };
 
-void ReturnWalk::checkAlive(const Object &O, const Handover &H) {
+void ReturnWalk::checkAlive(const Object &O, const OutputLocation &H) {
   if (!ChecksAccess)
     return;
   if (O.K == Object::Local)
@@ -78,7 +79,7 @@ void ReturnWalk::checkAlive(const Object &O, const Handover &H) {
 }
 
 /// Checks a \p Value that the function has computed, if its target is unknown.
-void ReturnWalk::checkUnknown(const SymValue &Value, const Handover &H) {
+void ReturnWalk::checkUnknown(const SymValue &Value, const OutputLocation &H) {
   for (const Target &T : Value.Targets) {
     if (T.Of || !T.IsUnknown || Value.Number || !ChecksAccess)
       continue;
@@ -91,7 +92,7 @@ void ReturnWalk::checkUnknown(const SymValue &Value, const Handover &H) {
   }
 }
 
-void ReturnWalk::checkExtent(const Target &T, const Handover &H) {
+void ReturnWalk::checkExtent(const Target &T, const OutputLocation &H) {
   const Object &O = *T.Of;
   const bool IsAtStart = T.Offset == number(0);
   if (!ChecksAccess || isa_and_nonnull<Function>(O.Symbol))
@@ -117,7 +118,7 @@ void ReturnWalk::checkExtent(const Target &T, const Handover &H) {
 
 /// Checks that the element at \p Offset in \p O is initialized. Unless that
 /// \p IsRequired, the element may be spare room.
-void ReturnWalk::checkLeaves(Object &O, Ref Offset, const Handover &H,
+void ReturnWalk::checkLeaves(Object &O, Ref Offset, const OutputLocation &H,
                              bool IsRequired) {
   if (!M.Q.Checks.count(MayReadUninit))
     return;
@@ -145,7 +146,8 @@ void ReturnWalk::checkLeaves(Object &O, Ref Offset, const Handover &H,
 
 /// Checks that all elements of \p O are initialized. \p IsRequired applies to
 /// the first one.
-void ReturnWalk::checkContents(Object &O, const Handover &H, bool IsRequired) {
+void ReturnWalk::checkContents(Object &O, const OutputLocation &H,
+                               bool IsRequired) {
   checkLeaves(O, number(0), H, IsRequired);
   const Int Size = sizeOf(H.Type);
   if (Size && O.Capacity->High >= 2 * Size && !isFlexible(H.Type))
@@ -153,7 +155,7 @@ void ReturnWalk::checkContents(Object &O, const Handover &H, bool IsRequired) {
 }
 
 /// Records the freed objects into which the types allow \p T to point.
-void ReturnWalk::noteAliases(const Target &T, const Handover &H) {
+void ReturnWalk::noteAliases(const Target &T, const OutputLocation &H) {
   const CType Type = elementOf(T.Of->Type ? T.Of->Type : H.Type);
   if (T.Of->K != Object::Foreign ||
       isa_and_nonnull<DISubroutineType>(plain(Type)))
@@ -186,10 +188,10 @@ void ReturnWalk::reportAliases() {
   }
 }
 
-void ReturnWalk::visitPointer(const SymValue &Value, const Handover &H) {
+void ReturnWalk::visitPointer(const SymValue &Value, const OutputLocation &H) {
   for (const Target &T : Value.Targets) {
-    const Handover Own = {H.Name, M.Units.completed(H.Type),
-                          all({H.When, T.If, negate(Value.Uninit)})};
+    const OutputLocation Own = {H.Name, M.Units.completed(H.Type),
+                                all({H.When, T.If, negate(Value.Uninit)})};
     if (!T.Of || Value.Number || !M.Where->then(Own.When))
       continue;
     Object &O = *T.Of;
@@ -218,7 +220,8 @@ void ReturnWalk::visitPointer(const SymValue &Value, const Handover &H) {
 
 /// Checks the pointer that earlier iterations wrote to \p Offset by the event
 /// \p Index. The conditions within those iterations are unknown.
-void ReturnWalk::checkRepeatedWrite(size_t Index, Ref Offset, Handover H) {
+void ReturnWalk::checkRepeatedWrite(size_t Index, Ref Offset,
+                                    OutputLocation H) {
   const Event &E = M.Store.Events[Index];
   H.When = all({H.When, happened(E)});
   SymValue Value = narrowed(
@@ -273,7 +276,7 @@ void ReturnWalk::checkRepeatedFree(const Event &Free) {
            toSource(O) + " may point to freed memory after the return");
 }
 
-void ReturnWalk::visitSlot(Object &O, Ref Offset, const Handover &H) {
+void ReturnWalk::visitSlot(Object &O, Ref Offset, const OutputLocation &H) {
   const SymValue Value = M.Store.read(&O, Offset, Pointer, M.Where);
   visitPointer(Value, H);
   Ref IsUnknown = truth(false);
@@ -292,7 +295,7 @@ void ReturnWalk::visitSlot(Object &O, Ref Offset, const Handover &H) {
                   less(Offset, add(E.Offset, E.Size))}),
              H.Name + " may be overwritten with bytes that are no pointer");
   }
-  const Inspection Certain(M.Store, Memory::Sight::Certain);
+  const Inspection Certain(M.Store, Memory::EventFilter::Certain);
   const SymValue Kept = M.Store.read(&O, Offset, Pointer, M.Where);
   if (!hasEvent(O, [](const Event &E) {
         return E.RepeatedOn && !E.Value.Targets.empty();
@@ -383,7 +386,7 @@ void ReturnWalk::run(const SymValue &Result) {
   for (const SymValue &Part : Result.Members.empty()
                                   ? ArrayRef<SymValue>(Result)
                                   : ArrayRef<SymValue>(Result.Members)) {
-    const Handover H = {
+    const OutputLocation H = {
         "the result",
         pointeeOf(
             memberAt(Type, false, number(Offset), Pointer.Size, true).Type),
@@ -411,7 +414,7 @@ void ReturnWalk::run(const SymValue &Result) {
 void checkStateOnReturn(SymbolicExecutor &M, const SymValue &Result) {
   if (!M.Where || M.For != ExecutionMode::Proof || M.Entry.getName() == "main")
     return;
-  const Inspection Direct(M.Store, Memory::Sight::Direct);
+  const Inspection Direct(M.Store, Memory::EventFilter::Direct);
   // The function does not depend on the inputs that only the walk reads.
   const size_t Inputs = M.Store.Cells.size();
   ReturnWalk(M).run(Result);

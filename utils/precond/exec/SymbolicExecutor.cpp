@@ -378,7 +378,7 @@ Ref SymbolicExecutor::isReachable(Object *Block, const SymValue &Result,
     return IsRoot;
   Visited.push_back(Block);
   std::vector<Ref> Ways = {IsRoot, pointsTo(Result, Block),
-                           Store.Sees == Memory::Sight::All
+                           Store.Filter == Memory::EventFilter::All
                                ? hasEscaped(*Block, Where)
                                : truth(false)};
   for (const auto &[Holder, Place] : Store.placesOf([&](const Event &E) {
@@ -411,7 +411,7 @@ void SymbolicExecutor::checkLeaks(size_t First, const SymValue *Result) {
     if (Escaped.empty() || For != ExecutionMode::Proof)
       continue;
     // Find out whether the block is reachable without help from a callee.
-    const Inspection Certain(Store, Memory::Sight::Certain);
+    const Inspection Certain(Store, Memory::EventFilter::Certain);
     const Ref IsKept =
         Result ? isReachable(Block, *Result, Visited) : truth(false);
     assume(negate(any({IsFreed, IsKept})),

@@ -188,7 +188,7 @@ Memory::Relation Memory::relate(const Event &E, const Object *O, Int Size,
     if (O->K == Object::Foreign && isRecord(O->Type) &&
         contains(E.Of->Type, O->Type, /*Far=*/true))
       return Relation::MayOverlap;
-    if (Sees == Sight::All && O != E.Of && mayBePointedTo(*O) &&
+    if (Filter == EventFilter::All && O != E.Of && mayBePointedTo(*O) &&
         mayHoldPointer(E.Of->Type))
       AssumedUnreachable.insert({E.Of, O});
   }
@@ -265,9 +265,9 @@ void Memory::addHits(size_t I, Object *O, Ref Offset, Scalar S, Int Member,
       isFalse(If) ? Relation::Distinct : relate(E, O, Member, Offset);
   if (How == Relation::Distinct)
     return;
-  if (Sees != Sight::All && How == Relation::MayOverlap && !E.IsDeep)
+  if (Filter != EventFilter::All && How == Relation::MayOverlap && !E.IsDeep)
     return;
-  if (Sees == Sight::Certain && E.K == Event::Havoc &&
+  if (Filter == EventFilter::Certain && E.K == Event::Havoc &&
       (E.IsDeep || E.Does != Event::Initializes))
     return;
   const auto Unknown = [&](Ref When, Event::Effect Does) {

@@ -142,11 +142,11 @@ public:
   std::vector<Event> Events;
   /// Selects the events that reads take into account. An event that only may
   /// overwrite a dangling pointer must not hide it from Conventions.h.
-  enum class Sight {
+  enum class EventFilter {
     All,
     Direct, ///< Ignores writes through possible aliases.
     Certain ///< Also ignores calls and loops that may leave the value as it is.
-  } Sees = Sight::All;
+  } Filter = EventFilter::All;
   /// The parameter names of the analyzed function. A global variable with one
   /// of these names is printed with a `::` prefix.
   llvm::StringSet<> Hidden;
