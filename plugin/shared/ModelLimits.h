@@ -74,6 +74,8 @@ constexpr ModelAssumption ModelAssumptions[] = {
      "for user and group database entries with short strings", false},
     {"__world_most_seconds", "bounded-cpu-time",
      "for up to 34 years of processor time", true},
+    {"__world_peers_respond", "responsive-peers",
+     "for network peers that eventually respond", false},
     {"__world_ignores_no_signal", "default-signals",
      "for a program that is started with no signal ignored or blocked", false}};
 

@@ -4,6 +4,8 @@
 #include <sys/socket.h>
 
 int socket(int domain, int type, int protocol) {
+  /* This name makes the verdict state the assumption that no operation on a socket blocks forever. */
+  enum { __world_peers_respond };
   return (void)domain, (void)type, (void)protocol, __world_descriptor();
 }
 int bind(int s, const struct sockaddr *address, socklen_t size) {
