@@ -111,8 +111,8 @@ add_custom_command(OUTPUT ${EMBEDDED}
   COMMENT "Embedding the automata" VERBATIM)
 
 # Code that does not depend on Clang, shared by the plugin and the driver.
-file(GLOB_RECURSE AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/automaton/*.cpp plugin/code/*.cpp plugin/shared/*.cpp
-  plugin/sketch/*.cpp)
+file(GLOB_RECURSE AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/api/*.cpp plugin/automaton/*.cpp plugin/code/*.cpp
+  plugin/shared/*.cpp plugin/sketch/*.cpp)
 add_library(automaton OBJECT ${AUTOMATON_SOURCES} ${EMBEDDED})
 precompile(automaton ${LLVM_HEADERS})
 by_folder(automaton ${AUTOMATON_SOURCES})
@@ -121,7 +121,7 @@ by_folder(automaton ${AUTOMATON_SOURCES})
 # again would register their command-line options twice. `-z now` turns a missing symbol into a load-time error.
 # The plugin's own functions are bound at link time.
 file(GLOB_RECURSE PLUGIN_SOURCES CONFIGURE_DEPENDS plugin/*.cpp)
-list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(automaton|code|shared|sketch)/")
+list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(api|automaton|code|shared|sketch)/")
 add_library(transver-plugin MODULE ${PLUGIN_SOURCES} $<TARGET_OBJECTS:automaton>)
 set_target_properties(transver-plugin PROPERTIES OUTPUT_NAME transver)
 target_link_options(transver-plugin PRIVATE -Wl,-z,now -Wl,-Bsymbolic-functions)

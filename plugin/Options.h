@@ -32,6 +32,9 @@ enum class DumpKind {
   Facts      ///< the program facts (output/ProgramFacts.h)
 };
 
+/// What is printed about the unit's public functions (api/Interface.h).
+enum class HarnessKind { None, Source, Interface };
+
 /// The reducer that generates the residual program (docs/how-to/reducers.md).
 enum class ReducerKind {
   Identity,
@@ -174,7 +177,8 @@ struct Options {
 
   bool isDump() const {
     return DumpCfa != DumpKind::None || DumpAutomaton != DumpKind::None ||
-           !DumpAnalysis.empty() || isReducerDump() || !Findings.empty();
+           !DumpAnalysis.empty() || isReducerDump() || !Findings.empty() ||
+           Harness != HarnessKind::None;
   }
   /// Returns true if the user asked for a dump of the condition automaton or of
   /// its product with the program. The reducer produces both dumps.

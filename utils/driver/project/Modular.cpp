@@ -430,7 +430,9 @@ bool canUsePreconditionEngine(const Arguments &Args) {
       "--sarif",           "--junit",     "--write-test",
       "--report",          "--clang",     "--staged",
       "--write-work",      "--max-runs",  "--max-unwind",
-      "--max-refinements", "--seed",      "--cross-check"};
+      "--max-refinements", "--seed",      "--cross-check",
+      "--preconditions",   "--budget",    "--corpus",
+      "--assist"};
   return all_of(Args.Options,
                 [&](auto &O) { return is_contained(Known, O.first); }) &&
          Args.PluginArgs.empty() && !is_contained(Args.Files, "-") &&

@@ -29,9 +29,10 @@ enum OptionGroup : unsigned {
   ForChain = 1 << 5,
   ForDumpCFA = 1 << 6,
   ForAutomata = 1 << 7,
-  ForCC = 1 << 8,      ///< The compiler wrapper transver-cc.
-  ForWeaving = 1 << 9, ///< Commands that transform a program.
-  ForProgram = 1 << 10 ///< Commands that read a program and accept `-p`.
+  ForCC = 1 << 8, ///< The compiler wrapper transver-cc.
+  ForHarness = 1 << 9,
+  ForWeaving = 1 << 10, ///< Commands that transform a program.
+  ForProgram = 1 << 11  ///< Commands that read a program and accept `-p`.
 };
 
 /// An option that a command takes: a row of shared/Options.def.
