@@ -61,7 +61,7 @@ include_directories(SYSTEM ${CLANG_INCLUDE_DIRS} ${LLVM_INCLUDE_DIRS})
 
 configure_file(utils/cmake/Config.h.in include/transver/Config.h)
 # Embed the C support code of instrumented programs as string literals (plugin/code/Fixed.h).
-file(GLOB_RECURSE FIXED_C CONFIGURE_DEPENDS plugin/*.c)
+file(GLOB_RECURSE FIXED_C CONFIGURE_DEPENDS plugin/*.c plugin/api/runtime/*.h)
 foreach(TEXT ${FIXED_C})
   cmake_path(GET TEXT STEM NAME)
   file(READ ${TEXT} CONTENT)

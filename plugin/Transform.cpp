@@ -5,10 +5,12 @@
 #include "DumpAnalysis.h"
 #include "analysis/effects/AddressDependence.h"
 #include "analysis/shape/ShapeAnalysis.h"
+#include "api/Harness.h"
 #include "automaton/Assume.h"
 #include "automaton/Embedded.h"
 #include "automaton/print/Print.h"
 #include "cfa/CFA.h"
+#include "harness/DescribeInterface.h"
 #include "harness/FunctionIndex.h"
 #include "induction/LoopAbstraction.h"
 #include "lower/Lower.h"
@@ -334,6 +336,26 @@ static bool abstractLoops(ASTContext &Context, const TokenBuffer &Tokens,
   return true;
 }
 
+/// Implements the option `harness=`. Returns false after reporting an error.
+static bool generateHarness(ASTContext &Context, const TokenBuffer &Tokens,
+                            const Options &Opts, std::string &Text) {
+  api::Interface Unit = describeInterface(Context, Tokens, Opts.Preconditions);
+  Unit.Conventions = Opts.Conventions;
+  if (Opts.Harness == HarnessKind::Interface) {
+    llvm::raw_string_ostream(Text) << toJSON(Unit) << '\n';
+    return true;
+  }
+  llvm::Expected<api::Harness> Plan =
+      api::planHarness(api::link({std::move(Unit)}));
+  if (!Plan || Plan->Steps.empty()) {
+    error(Context.getDiagnostics(),
+          Plan ? api::explainEmptyHarness(*Plan) : toString(Plan.takeError()));
+    return false;
+  }
+  Text = api::printHarness(*Plan);
+  return true;
+}
+
 bool transform(ASTContext &Context, const TokenBuffer &Tokens,
                const LoadedAutomata &Automata, const Options &Opts,
                llvm::StringRef InputName, Transformed &Result) {
@@ -353,6 +375,8 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
                       .asJSON();
     return true;
   }
+  if (Opts.Harness != HarnessKind::None)
+    return generateHarness(Context, Tokens, Opts, Result.Text);
   if (Opts.isDump()) {
     llvm::raw_string_ostream OS(Result.Text);
     if (Opts.DumpAutomaton != DumpKind::None)

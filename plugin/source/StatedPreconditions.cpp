@@ -46,7 +46,8 @@ bool isUpTo(SourceLocation At, const Decl &D, const SourceManager &SM) {
          SM.getExpansionLineNumber(End) >= SM.getExpansionLineNumber(At);
 }
 
-/// Returns the declaration whose parameter names N uses, or null.
+} // namespace
+
 const FunctionDecl *declarationFor(const StatedPrecondition &N,
                                    ASTContext &Context) {
   const FunctionDecl *Found = nullptr;
@@ -61,8 +62,6 @@ const FunctionDecl *declarationFor(const StatedPrecondition &N,
   }
   return Found;
 }
-
-} // namespace
 
 std::string
 emitPreconditionFunctions(ASTContext &Context,

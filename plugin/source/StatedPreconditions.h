@@ -27,6 +27,10 @@ struct StatedPrecondition {
   clang::SourceLocation At = {}; ///< location of the comment
 };
 
+/// Returns the declaration whose parameter names \p N uses, or null.
+const clang::FunctionDecl *declarationFor(const StatedPrecondition &N,
+                                          clang::ASTContext &Context);
+
 /// Returns C code to append to the unit. For each function f with preconditions
 /// it defines `__transver_needs_f`, which takes f's parameters and requires
 /// them (utils/models/contracts/preconditions.c). Reports an error for a comment that belongs

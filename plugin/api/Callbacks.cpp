@@ -1,0 +1,131 @@
+//===- Callbacks.cpp - Functions that a harness passes to a library -------===//
+
+#include "api/Callbacks.h"
+#include "api/Names.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace transver::api {
+
+namespace {
+
+bool isAllocatorCallback(const Variable &V) {
+  return pointsTo(V.Ty, TypeKind::Function) &&
+         pointee(V.Ty).Parts[0].Kind == TypeKind::Pointer &&
+         mentions(V.Name + " " + V.Ty.Name, "*alloc*");
+}
+
+/// Returns true if the allocator among \p Siblings takes a context first.
+bool hasLeadingContext(ArrayRef<Variable> Siblings) {
+  return any_of(Siblings, [](const Variable &V) {
+    const std::vector<Type> &Parts = pointee(V.Ty).Parts;
+    const size_t Position =
+        mentions(V.Name + " " + V.Ty.Name, "*realloc*") ? 2 : 1;
+    return isAllocatorCallback(V) && Parts.size() > Position &&
+           Parts[Position].Kind == TypeKind::Pointer;
+  });
+}
+
+/// Returns the purpose of \p Callback and an expression that implements it. The
+/// parameters are named p1, p2 and so on.
+std::pair<StringRef, std::string>
+implementCallback(const Variable &Callback, ArrayRef<Variable> Siblings) {
+  const std::vector<Type> &Parts = pointee(Callback.Ty).Parts;
+  const auto IsNamed = [&](StringRef Patterns) {
+    return mentions(Callback.Name + " " + Callback.Ty.Name, Patterns);
+  };
+  std::vector<std::string> Pointers, Constants, Integers;
+  for (size_t I = 1; I < Parts.size(); ++I) {
+    if (Parts[I].Kind == TypeKind::Pointer ||
+        Parts[I].Kind == TypeKind::Integer)
+      (Parts[I].Kind == TypeKind::Pointer ? Pointers : Integers)
+          .push_back("p" + utostr(I));
+    if (pointee(Parts[I]).IsConst)
+      Constants.push_back("p" + utostr(I));
+  }
+  const size_t Block = hasLeadingContext(Siblings);
+  if (isAllocatorCallback(Callback) && !Integers.empty()) {
+    if (Block < Pointers.size() &&
+        (IsNamed("*realloc*") || Pointers.size() > 1))
+      return {"realloc",
+              "realloc(" + Pointers[Block] + ", " + Integers.back() + ")"};
+    const bool IsProduct = Integers.size() == 2 &&
+                           Parts[1 + Block].Bytes == Parts[2 + Block].Bytes;
+    return {"alloc", "calloc(" + Integers[0] + ", " +
+                         (IsProduct ? Integers[1] : "1") + ")"};
+  }
+  if (IsNamed("*free* dealloc*") && !IsNamed("el* item* key* val*") &&
+      Block < Pointers.size() && any_of(Siblings, isAllocatorCallback))
+    return {"free", "free(" + Pointers[Block] + ")"};
+  if (Parts[0].Kind == TypeKind::Void)
+    return {"visit", ""};
+  if (Parts[0].Kind == TypeKind::Record)
+    return {"zero", "(" + declare(Parts[0].Spelling, "") + "){0}"};
+  const std::vector<std::string> &Elements =
+      Constants.empty() ? Pointers : Constants;
+  const auto Key = [&](size_t I) {
+    const std::string IsValid =
+        Elements[I] +
+        (Integers.empty()
+             ? ""
+             : " && " + Integers[std::min(I, Integers.size() - 1)]);
+    return "(" + IsValid + " ? *(const unsigned char *)" + Elements[I] +
+           " : 0)";
+  };
+  if (Parts[0].Kind == TypeKind::Pointer)
+    return {"copy", IsNamed("cp *copy* *dup* clone") && !Elements.empty()
+                        ? "(void *)" + Elements.back()
+                        : "NULL"};
+  if (Elements.size() >= 2 && IsNamed("*cmp* *comp* eq* *equal* match less lt"))
+    return {"compare", Key(0) +
+                           (IsNamed("less lt") ? " < "
+                            : IsNamed("eq* *equal* match") ||
+                                    Parts[0].Kind == TypeKind::Bool
+                                ? " == "
+                                : " - ") +
+                           Key(1)};
+  if (!Elements.empty() && IsNamed("*hash*"))
+    return {"hash", Key(0)};
+  if (!Elements.empty() && IsNamed("pred* filter"))
+    return {"predicate", Key(0) + " % 2"};
+  if (!Integers.empty() && !Constants.empty() &&
+      matches(Parts[0].Name, "*size_t"))
+    return {"write", Integers.back()};
+  if (Parts.size() > 1 && Parts[0].Spelling == Parts[1].Spelling &&
+      !Parts[0].Name.empty())
+    return {"identity", "p1"};
+  return {"succeed", Parts[0].Kind == TypeKind::Bool ? "1" : "0"};
+}
+
+} // namespace
+
+std::string defineCallback(const Variable &Callback,
+                           ArrayRef<Variable> Siblings, Harness &H) {
+  const Type &Signature = pointee(Callback.Ty);
+  std::vector<std::string> Parameters;
+  for (const Type &T : drop_begin(Signature.Parts))
+    Parameters.push_back(
+        declare(T.Spelling, "p" + utostr(Parameters.size() + 1)));
+  if (Parameters.empty() || Signature.IsVariadic)
+    Parameters.push_back(Parameters.empty() ? "void" : "...");
+  const auto [Purpose, Expression] = implementCallback(Callback, Siblings);
+  const std::string Body =
+      Expression.empty()
+          ? ""
+          : (Signature.Parts[0].Kind == TypeKind::Void ? " " : " return ") +
+                Expression + "; ";
+  for (unsigned Number = 1;; ++Number) {
+    std::string Name =
+        "callback_" + Purpose.str() + (Number > 1 ? utostr(Number) : "");
+    const std::string Definition =
+        "static " +
+        declare(Signature.Parts[0].Spelling,
+                Name + "(" + join(Parameters, ", ") + ")") +
+        " {" + Body + "}\n";
+    if (H.Callbacks.insert({Name, Definition}).first->second == Definition)
+      return Name;
+  }
+}
+
+} // namespace transver::api

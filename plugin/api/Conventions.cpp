@@ -1,0 +1,318 @@
+//===- Conventions.cpp - What a function expects of its arguments ---------===//
+
+#include "api/Conventions.h"
+#include "api/Names.h"
+
+using namespace llvm;
+
+namespace transver::api {
+
+void Convention::set(StringRef Flag, bool Value) {
+  erase_if(Flags, [&](StringRef Each) { return Each == Flag; });
+  if (Value)
+    Flags.push_back(Flag);
+}
+
+bool isIndex(const Variable &V) {
+  return mentions(V.Name, "*index *idx i j pos position *offset off ofs start "
+                          "begin end from to at which row col");
+}
+
+bool isSize(const Variable &V) {
+  const Type &T = V.Ty.Kind == TypeKind::Pointer ? pointee(V.Ty) : V.Ty;
+  return T.Kind == TypeKind::Integer && !T.IsPlainChar &&
+         (T.Bytes > 1 || &T == &V.Ty) && !isIndex(V) &&
+         (mentions(V.Name, "*len *length *size *siz *sz *count *cnt n l nb nr "
+                           "num nmemb nelem* nitems *bytes cap capacity max "
+                           "argc avail* width height") ||
+          matches(T.Name, "*size_t"));
+}
+
+namespace {
+
+constexpr StringLiteral OutputNames =
+    "out* *out dst* dest* result res ret err* to";
+constexpr StringLiteral ContextNames =
+    "user* udata ud ctx context opaque arg cookie closure priv* custom "
+    "callback cb";
+
+bool isScalar(const Type &T) {
+  return T.Kind == TypeKind::Integer || T.Kind == TypeKind::Real ||
+         T.Kind == TypeKind::Bool || T.Kind == TypeKind::Enum;
+}
+
+class ConventionGuesser {
+public:
+  ConventionGuesser(const Function &F, const PublicInterface &API)
+      : F(F), API(API) {}
+
+  CallConvention run() {
+    for (const Variable &P : F.Parameters)
+      All.push_back({&P});
+    pairExtents();
+    for (Convention &C : All) {
+      if (C.R == Role::Extent)
+        continue;
+      C.R = roleOf(C);
+      C.set("TV_NULLABLE", C.Var->Summary & NullTested);
+    }
+    relateObjects();
+    Result.Success = F.Success;
+    // A lazily created singleton looks like any other new object.
+    Result.IsResultBorrowed =
+        F.Effects & StoresGlobalPointers && !isConstructorName(F.Name) &&
+        mentions(F.Name, "get* instance global shared current find lookup");
+    if (F.IsVariadic && (All.empty() || All.back().R != Role::String ||
+                         !mentions(F.Name, "*printf *fmt format")))
+      Result.SkipReason = "its variadic arguments are unknown";
+    if (F.Effects & WritesGlobals && mentions(F.Name, "hook* *alloc* mem*") &&
+        any_of(All,
+               [](const Convention &C) {
+                 return C.R == Role::Callback || C.R == Role::Object;
+               }) &&
+        F.Result.Kind != TypeKind::Pointer)
+      Result.SkipReason = "it replaces the allocator of existing objects";
+    if (F.Effects & WritesGlobals && All.empty() && isDestructorName(F.Name))
+      Result.SkipReason = "it shuts the library down";
+    return std::move(Result);
+  }
+
+private:
+  /// Returns true if \p P may point to several elements.
+  bool mayBeArray(const Variable &P) const {
+    const Type &Element = pointee(P.Ty);
+    if (Element.Kind == TypeKind::Record)
+      return API.findRecord(Element.Name) &&
+             !API.hasConstructor(Element.Name) &&
+             !API.hasInitializer(Element.Name) && P.Summary & Indexed &&
+             API.initializedBy(F) != &P &&
+             (&P != F.Parameters.data() || matches(P.Name, "*s") ||
+              Element.IsConst);
+    if (!API.objectName(P.Ty).empty() || P.Summary & UsedAsPath)
+      return false;
+    if (Element.Kind == TypeKind::Pointer)
+      return P.Summary & Indexed;
+    if (Element.Kind == TypeKind::Void)
+      return !mentions(P.Name, ContextNames);
+    return isScalar(Element) &&
+           (Element.Bytes == 1 || Element.IsConst ||
+            P.Summary & (Indexed | Stored) || F.Name.empty());
+  }
+
+  bool isExtentOf(const Variable &Extent, const Variable &Array) const {
+    if (Extent.Ty.Kind != TypeKind::Pointer)
+      return isSize(Extent);
+    if (isSize(Extent))
+      return Extent.Summary & Read &&
+             !(Extent.Summary & (WrittenFirst | Indexed));
+    return pointee(Extent.Ty).Spelling == pointee(Array.Ty).Spelling &&
+           mentions(Extent.Name, "*end e limit last stop");
+  }
+
+  void pairExtents() {
+    const auto Pair = [&](size_t Array, size_t Extent) {
+      if (Extent >= All.size() || Extent == Array || All[Array].Extent ||
+          All[Array].R == Role::Extent || All[Extent].R == Role::Extent ||
+          All[Extent].Extent || !mayBeArray(*All[Array].Var) ||
+          !isExtentOf(*All[Extent].Var, *All[Array].Var))
+        return;
+      All[Array].Extent = Extent;
+      All[Extent].R = Role::Extent;
+    };
+    for (size_t I = 0; I < All.size(); ++I)
+      for (size_t J = 0; J < All.size(); ++J)
+        if (const std::string &Name = All[I].Var->Name;
+            Name.size() > 1 && matches(All[J].Var->Name, Name + "* *_" + Name))
+          Pair(I, J);
+    for (const int Distance : {1, -1})
+      for (size_t I = 0; I < All.size(); ++I)
+        if (Distance > 0 || !(All[I].Var->Summary & Scanned))
+          Pair(I, I + Distance);
+  }
+
+  /// Returns true if a parameter other than its extent may bound the array \p C.
+  bool hasOtherSize(const Convention &C) const {
+    return any_of(All, [&](const Convention &Other) {
+      if (Other.Var->Ty.Kind != TypeKind::Integer)
+        return false;
+      if (C.Extent)
+        return Other.R != Role::Extent && isSize(*Other.Var) &&
+               (&Other == &All[*C.Extent] + 1 ||
+                mentions(Other.Var->Name, "width height"));
+      return Other.R == Role::Extent
+                 ? &Other == &C + 2
+                 : isSize(*Other.Var) || Other.Var->Summary & Subscript;
+    });
+  }
+
+  Role roleOf(Convention &C) const {
+    const Variable &P = *C.Var;
+    const Type &Element = pointee(P.Ty);
+    if (isScalar(P.Ty))
+      return mentions(P.Name, "fd fildes") ? Role::Descriptor : Role::Number;
+    if (!API.objectName(P.Ty).empty() && !C.Extent)
+      return isConstructed(P) ? Role::NewObject : Role::Object;
+    switch (Element.Kind) {
+    case TypeKind::Other:
+      return Role::Unsupported;
+    case TypeKind::Function:
+      return Role::Callback;
+    case TypeKind::Stream:
+      C.set("TV_FREED", P.Summary & (Freed | Stored));
+      return Role::Stream;
+    case TypeKind::Pointer:
+      return roleOfIndirect(C);
+    case TypeKind::Record:
+      if (P.Summary & Written)
+        return Role::Output;
+      return all_of(API.findRecord(Element.Name)->Members,
+                    [](const Variable &M) { return isScalar(M.Ty); })
+                 ? Role::Input
+                 : Role::Unsupported;
+    default:
+      return roleOfBuffer(C);
+    }
+  }
+
+  bool isConstructed(const Variable &P) const {
+    const std::string Name = API.objectName(P.Ty);
+    if (API.initializedBy(F) == &P)
+      return true;
+    if (!API.findRecord(Name) || !(P.Summary & WrittenFirst) ||
+        P.Summary & Freed || isDestructorName(F.Name))
+      return false;
+    return (!API.hasConstructor(Name) && !API.hasInitializer(Name) &&
+            !mentions(F.Name, "set*")) ||
+           (P.Summary & Cleared && !mentions(F.Name, "*reset *clear"));
+  }
+
+  Role roleOfIndirect(Convention &C) const {
+    const Variable &P = *C.Var;
+    const Type &Element = pointee(P.Ty);
+    const bool IsInput =
+        Element.IsConst || (P.Summary & Read && !(P.Summary & WrittenFirst));
+    if (P.Summary & Freed)
+      return Role::Unsupported;
+    if (C.Extent && !IsInput)
+      return Role::Output;
+    if (!API.objectName(Element).empty()) {
+      if (P.Summary & Indexed)
+        return Role::Unsupported;
+      return IsInput && !isConstructorName(F.Name) ? Role::ObjectInOut
+                                                   : Role::ObjectOut;
+    }
+    if (!IsInput || mentions(P.Name, OutputNames))
+      return C.Extent ? Role::Output : Role::Scratch;
+    // A cursor with a separate limit cannot be built from one string.
+    const bool HasLimit =
+        !C.Extent && any_of(F.Parameters, [](const Variable &V) {
+          return isSize(V) || mentions(V.Name, "*end limit");
+        });
+    return pointee(Element).IsPlainChar && !HasLimit ? Role::Strings
+                                                     : Role::Unsupported;
+  }
+
+  Role roleOfBuffer(Convention &C) const {
+    const Variable &P = *C.Var;
+    const Type &Element = pointee(P.Ty);
+    const bool IsVoid = Element.Kind == TypeKind::Void;
+    if (IsVoid && !C.Extent && P.Summary & Structured)
+      return Role::Object;
+    if (P.Summary & Freed && !(P.Summary & Stored))
+      return Role::Unsupported;
+    if (P.Summary & UsedAsPath)
+      return Role::Path;
+    const bool IsOutput =
+        !Element.IsConst &&
+        (P.Summary & WrittenFirst || mentions(P.Name, OutputNames) ||
+         (P.Summary & Written && !(P.Summary & Read)));
+    if (C.Extent) {
+      const Variable &Extent = *All[*C.Extent].Var;
+      C.set(
+          "TV_GUESSED",
+          hasOtherSize(C) || mentions(Extent.Name, "bit* nbits") ||
+              (IsVoid && mentions(Extent.Name, "count n nmemb nelem* nitems")));
+      C.set("TV_TERMINATED",
+            P.Summary & UsedAsString ||
+                (mentions(Extent.Name, "max*") && P.Summary & Scanned));
+      if (IsOutput)
+        return Role::Output;
+      return Role::Input;
+    }
+    if (mentions(P.Name, "*end limit") && Element.IsConst)
+      return Role::Unsupported;
+    if (IsVoid && !IsOutput && !(P.Summary & Scanned))
+      return Role::Element;
+    const bool IsText =
+        Element.Bytes <= 1 && !P.Ty.Length &&
+        (P.Summary & Scanned ||
+         (Element.IsPlainChar &&
+          (Element.IsConst || !mentions(P.Name, "*buf buffer"))));
+    if (IsText && !IsOutput) {
+      C.set("TV_GUESSED",
+            !(P.Summary & Scanned) && (hasOtherSize(C) || P.Summary & Written));
+      return Role::String;
+    }
+    C.set("TV_GUESSED");
+    return Element.IsConst ? Role::Input : Role::Scratch;
+  }
+
+  /// Returns true if the function is a destructor of its only object, rather
+  /// than one that deletes a part of it.
+  bool destroys(const Convention &C) const {
+    if (!isDestructorName(F.Name) || mentions(F.Name, "is get has remove"))
+      return false;
+    if (C.Var->Summary & Freed || C.R == Role::ObjectInOut)
+      return API.objectName(F.Result).empty();
+    return all_of(All, [&](const Convention &Other) {
+      return &Other == &C || Other.R == Role::Callback;
+    });
+  }
+
+  void relateObjects() {
+    Convention *Subject = nullptr;
+    for (Convention &C : All) {
+      if (C.R != Role::Object && C.R != Role::ObjectInOut)
+        continue;
+      const int64_t Uses = C.Var->Summary;
+      const bool IsConst = pointee(C.Var->Ty).IsConst;
+      C.set("TV_MODIFIED",
+            !IsConst && (F.Effects & ModifiesObjects || Uses & Written));
+      C.set("TV_FREED", Uses & Freed || C.R == Role::ObjectInOut);
+      C.set("TV_DESTROYED", destroys(C));
+      C.set("TV_ESCAPES", Uses & StoredGlobally && !C.has("TV_DESTROYED"));
+      if (C.has("TV_DESTROYED") || C.R == Role::ObjectInOut)
+        C.set("TV_NULLABLE", false);
+      if (!Subject) {
+        Subject = &C;
+        C.set("TV_FINISHED",
+              !IsConst && mentions(F.Name, "final finalize finish"));
+        continue;
+      }
+      const bool IsPart =
+          !IsConst && !C.has("TV_DESTROYED") && &C == Subject + 1 &&
+          (mentions(F.Name, "remove del delete detach erase unlink") ||
+           (All.size() > 2 && All.back().R == Role::Object &&
+            mentions(F.Name, "replace")) ||
+           mentions(F.Name, "before after"));
+      // A callee may link two objects through members that no summary tracks.
+      C.set(IsPart ? "TV_PART" : "TV_STORED",
+            IsPart || Uses & Stored ||
+                mentions(F.Name,
+                         "add* append* insert* push* put set attach link"));
+    }
+  }
+
+  const Function &F;
+  const PublicInterface &API;
+  CallConvention Result;
+  std::vector<Convention> &All = Result.Parameters;
+};
+
+} // namespace
+
+CallConvention guessConvention(const Function &F, const PublicInterface &API) {
+  return ConventionGuesser(F, API).run();
+}
+
+} // namespace transver::api

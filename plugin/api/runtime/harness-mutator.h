@@ -1,0 +1,240 @@
+/* A structure-aware mutator for libFuzzer. It edits the sequence of calls, as Hopper does (Chen et al., CCS 2023), and
+ * leaves the contents of each argument to libFuzzer's own mutations and comparison tracing. */
+#include "harness-objects.h"
+
+__attribute__((weak)) size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t capacity);
+
+enum { TV_MANY_COPIES = 300000, TV_MODERATE_COPIES = 5000 };
+
+static uint64_t tv_random_state;
+
+static unsigned tv_random(size_t bound) {
+  tv_random_state = tv_random_state * 6364136223846793005u + 1442695040888963407u;
+  return (tv_random_state >> 33) % bound;
+}
+
+static uint64_t tv_mutate_number(uint64_t number) {
+  switch (tv_random(10)) {
+  case 0:
+    return 0;
+  case 1:
+    return -(uint64_t)(1 + tv_random(2) * tv_random(20));
+  case 2:
+    return ((uint64_t)1 << (tv_random(2) ? tv_random(64) : (8u << tv_random(4)) - 1)) + tv_random(3) - 1;
+  case 3:
+    return number + tv_random(5) - 2;
+  case 4:
+  case 5:
+    return number ^ 1u << tv_random(16);
+  case 6:
+  case 7: {
+    const size_t size = 4 << tv_random(2);
+    LLVMFuzzerMutate((uint8_t *)&number, size, size);
+    return number;
+  }
+  default:
+    return tv_random(4 << tv_random(5));
+  }
+}
+
+static void tv_mutate_pump(struct tv_field *field) {
+  if (TV_PUMP_COPIES(field->number) && tv_random(2)) {
+    const size_t copies = TV_MAY_BE_SLOW() ? TV_MANY_COPIES : TV_PUMP_COPIES(field->number) + tv_random(3) - 1;
+    field->number = TV_WITH_COPIES(field->number, copies);
+    return;
+  }
+  const size_t start = tv_random(field->size), rest = field->size - start, most = 1u << tv_random(5);
+  const size_t copies = tv_random(8) || !TV_MAY_BE_SLOW() ? tv_random(10u << tv_random(6))
+                        : tv_random(4)                    ? tv_random(TV_MODERATE_COPIES)
+                                                          : TV_MANY_COPIES;
+  field->number = TV_PUMP(start, 1 + tv_random(rest < most ? rest : most), copies);
+}
+
+/* Returns a random field of one of the KINDS, or NULL. */
+static struct tv_field *tv_pick_field(struct tv_sequence *sequence, const char kinds[2]) {
+  struct tv_field *field = NULL;
+  unsigned count = 0;
+  for (struct tv_call *call = sequence->calls; call < sequence->calls + sequence->count; call++)
+    for (unsigned i = 0; call->step->fields[i]; i++)
+      if ((call->step->fields[i] == kinds[0] || call->step->fields[i] == kinds[1]) && !tv_random(++count))
+        field = &call->fields[i];
+  return field;
+}
+
+static int tv_mutate_data(struct tv_sequence *sequence) {
+  static uint8_t data[TV_MAX_DATA];
+  struct tv_field *field = tv_pick_field(sequence, "d");
+  const unsigned choice = tv_random(48);
+  if (!field)
+    return 0;
+  if (choice == 0) {
+    field->number = tv_random(2) ? TV_USE_NULL : TV_USE_ALIAS;
+  } else if (choice == 1) {
+    *field = *tv_pick_field(sequence, "d");
+    field->number = 0;
+  } else if (choice < 4 && field->size) {
+    field->size = tv_random(field->size);
+  } else if (choice < 7 && field->size) {
+    tv_mutate_pump(field);
+  } else {
+    const size_t capacity = field->size + field->size / 8 + (tv_random(8) ? 12 : 80);
+    data[0] = 'a';
+    if (field->size)
+      memcpy(data, field->data, field->size);
+    field->size = LLVMFuzzerMutate(data, field->size + !field->size, capacity < sizeof data ? capacity : sizeof data);
+    field->data = data;
+    field->number &= ~(uint64_t)0xff;
+  }
+  return 1;
+}
+
+static int tv_insert_call(struct tv_sequence *sequence, unsigned at, struct tv_call call) {
+  if (sequence->count == TV_MAX_CALLS)
+    return 0;
+  memmove(&sequence->calls[at + 1], &sequence->calls[at], (sequence->count++ - at) * sizeof call);
+  sequence->calls[at] = call;
+  return 1;
+}
+
+static void tv_remove_call(struct tv_sequence *sequence, unsigned at) {
+  memmove(&sequence->calls[at], &sequence->calls[at + 1], (--sequence->count - at) * sizeof *sequence->calls);
+}
+
+static unsigned tv_count_needs(const struct tv_step *step, int type) {
+  unsigned count = 0;
+  for (unsigned i = 0; i < TV_MAX_OBJECT_ARGUMENTS; i++)
+    count += step->needs[i] == type;
+  return count;
+}
+
+/* Returns a random step that needs TYPE, or one that produces it without needing it. May return NULL. */
+static const struct tv_step *tv_pick_step(int type, int is_producer) {
+  const struct tv_step *picked = NULL;
+  unsigned count = 0;
+  for (const struct tv_step *step = tv_steps; step < tv_steps + tv_step_count; step++)
+    if ((is_producer ? step->produces == type && !tv_count_needs(step, type) : tv_count_needs(step, type) > 0) &&
+        !tv_random(++count))
+      picked = step;
+  return picked;
+}
+
+/* Inserts a call of STEP at position AT, after calls that produce the objects it lacks. SAMPLE is data for their
+ * arguments. Returns the position after the call. */
+static unsigned tv_insert_step(struct tv_sequence *sequence, unsigned at, const struct tv_step *step,
+                               struct tv_field sample, unsigned depth) {
+  if (!step || depth > 3)
+    return at;
+  for (unsigned i = 0; i < TV_MAX_OBJECT_ARGUMENTS && step->needs[i]; i++) {
+    unsigned available = 0;
+    for (unsigned j = 0; j < at; j++)
+      available += sequence->calls[j].step->produces == step->needs[i];
+    if (available < tv_count_needs(step, step->needs[i]) || (i && !tv_random(4)))
+      at = tv_insert_step(sequence, at, tv_pick_step(step->needs[i], 1), sample, depth + 1);
+  }
+  struct tv_call call = {.step = step};
+  for (unsigned i = 0; step->fields[i]; i++)
+    if (step->fields[i] == 'd')
+      call.fields[i] = tv_random(4) ? sample : (struct tv_field){0, (const uint8_t *)"ab", 1 + tv_random(2)};
+    else if (!tv_random(3))
+      call.fields[i].number = tv_random(8);
+  return at + tv_insert_call(sequence, at, call);
+}
+
+static int tv_is_isolated(const struct tv_step *step) {
+  return !step->needs[0] && !step->produces && !(step->flags & TV_STATEFUL);
+}
+
+/* Adds a call that uses the result of an earlier one or, if RESTARTS, replaces the whole sequence. */
+static int tv_add_step(struct tv_sequence *sequence, int restarts) {
+  const struct tv_field *data = tv_pick_field(sequence, "d");
+  const struct tv_field sample = data ? *data : (struct tv_field){0, NULL, 0};
+  const struct tv_step *step = &tv_steps[tv_random(tv_step_count)];
+  if (restarts) {
+    sequence->count = 0;
+    return tv_insert_step(sequence, 0, step, sample, 0) != 0;
+  }
+  const unsigned after = tv_random(sequence->count);
+  const struct tv_step *earlier = sequence->calls[after].step;
+  const int type = earlier->produces ? earlier->produces : earlier->needs[0];
+  if (tv_is_isolated(earlier))
+    return 0;
+  const unsigned at = tv_random(2) ? sequence->count : after + 1;
+  return tv_insert_step(sequence, at, type ? tv_pick_step(type, 0) : step, sample, 0) != at;
+}
+
+/* Returns 0 if the chosen mutation does not apply. */
+static int tv_mutate_once(struct tv_sequence *sequence) {
+  const unsigned choice = tv_random(100);
+  if (!sequence->count || (choice < 2 && tv_step_count > 1))
+    return tv_add_step(sequence, 1);
+  if (choice < 52)
+    return tv_mutate_data(sequence);
+  if (choice < 68)
+    return tv_add_step(sequence, 0);
+  if (choice < 82) {
+    struct tv_field *field = tv_pick_field(sequence, choice < 78 ? "i" : "o");
+    if (field)
+      field->number = choice < 78 ? tv_mutate_number(field->number) : (uint8_t)(tv_random(6) - 1);
+    return field != NULL;
+  }
+  const unsigned at = tv_random(sequence->count);
+  struct tv_call *call = &sequence->calls[at];
+  if (choice < 86)
+    return tv_allocations_fail && (call->failing_allocation = 1 + tv_random(2 << tv_random(6)));
+  if (tv_is_isolated(call->step))
+    return 0;
+  if (choice < 90)
+    call->repetitions = tv_random(tv_random(16) ? 8 << tv_random(3) : 256);
+  else if (choice < 92 || sequence->count == 1)
+    tv_insert_call(sequence, at + tv_random(sequence->count - at + 1), *call);
+  else
+    tv_remove_call(sequence, at);
+  return 1;
+}
+
+static struct tv_sequence *tv_begin_mutation(const uint8_t *data, size_t size, unsigned seed) {
+  static struct tv_sequence sequence;
+  tv_random_state = tv_random_state * 31 + seed;
+  tv_decode(data, size, &sequence);
+  /* Keep the descendants of an expensive input cheap, and let them get past a failed allocation. */
+  for (struct tv_call *call = sequence.calls; call < sequence.calls + sequence.count; call++) {
+    if (call->failing_allocation && !tv_random(4))
+      call->failing_allocation = 0;
+    if (call->repetitions > 8 + tv_random(64))
+      call->repetitions /= 4;
+    for (unsigned i = 0; call->step->fields[i]; i++)
+      if (call->step->fields[i] == 'd' && TV_PUMP_COPIES(call->fields[i].number) > 16 + tv_random(400))
+        call->fields[i].number = TV_WITH_COPIES(call->fields[i].number, 1 + tv_random(8));
+  }
+  return &sequence;
+}
+
+size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t capacity, unsigned seed) {
+  static uint8_t encoded[2 * TV_MAX_DATA];
+  struct tv_sequence *sequence = tv_begin_mutation(data, size, seed);
+  for (int attempts = 100; attempts && !tv_mutate_once(sequence);)
+    attempts--;
+  size = tv_encode(sequence, encoded, capacity < sizeof encoded ? capacity : sizeof encoded);
+  memcpy(data, encoded, size);
+  return size;
+}
+
+size_t LLVMFuzzerCustomCrossOver(const uint8_t *data, size_t size, const uint8_t *other_data, size_t other_size,
+                                 uint8_t *out, size_t capacity, unsigned seed) {
+  static struct tv_sequence other;
+  /* libFuzzer would use this function for every second mutation. */
+  if (seed % 16 || tv_step_count == 1)
+    return 0;
+  struct tv_sequence *sequence = tv_begin_mutation(data, size, seed);
+  tv_decode(other_data, other_size, &other);
+  struct tv_field *to = tv_pick_field(sequence, "d"), *from = tv_pick_field(&other, "d");
+  if (to && from && tv_random(3))
+    *to = (struct tv_field){0, from->data, from->size};
+  else if (sequence->count && other.count && other.calls[0].step->produces &&
+           other.calls[0].step->produces == sequence->calls[0].step->produces)
+    for (unsigned i = tv_random(other.count); i < other.count; i++)
+      tv_insert_call(sequence, sequence->count, other.calls[i]);
+  else
+    return 0;
+  return tv_encode(sequence, out, capacity);
+}
