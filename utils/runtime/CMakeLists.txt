@@ -20,6 +20,15 @@ add_custom_target(watch ALL DEPENDS ${WATCH})
 install(TARGETS transver_memory LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
 install(FILES ${WATCH} DESTINATION ${CMAKE_INSTALL_LIBDIR})
 
+# Runs generated harnesses under libFuzzer. It replaces malloc(), so it is linked as a whole. It reads the registers of
+# a faulting thread, which depends on the processor.
+if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|aarch64")
+  add_library(transver_supervisor STATIC supervisor/supervisor.c)
+  target_compile_options(transver_supervisor PRIVATE -O2 -fno-builtin -fno-omit-frame-pointer -U_FORTIFY_SOURCE)
+  set_target_properties(transver_supervisor PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
+  install(TARGETS transver_supervisor ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
+endif()
+
 # The harnesses are compiled with the program that they run.
 file(GLOB RUNTIME_SOURCES CONFIGURE_DEPENDS *.[ch])
 foreach(source ${RUNTIME_SOURCES})

@@ -365,18 +365,6 @@ const json::Object *ListedUnit::function(StringRef Name) const {
   return nullptr;
 }
 
-void inParallel(size_t Count, unsigned Jobs, function_ref<void(size_t)> Body) {
-  std::atomic<size_t> Next(0);
-  std::vector<std::thread> Threads;
-  while (Threads.size() < std::min<size_t>(Jobs, Count))
-    Threads.emplace_back([&] {
-      for (size_t Mine; !stopSignal() && (Mine = Next++) < Count;)
-        Body(Mine);
-    });
-  for (std::thread &Thread : Threads)
-    Thread.join();
-}
-
 bool listUnits(const Arguments &Args, ArrayRef<std::string> Files,
                unsigned Jobs, std::deque<ListedUnit> &Units) {
   std::vector<Arguments> Each;

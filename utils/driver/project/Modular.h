@@ -96,11 +96,6 @@ bool runPreconditionEngine(const Arguments &Args,
 /// Returns false after an error.
 bool reportAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints);
 
-/// Calls \p Body for each index below \p Count, in \p Jobs threads. Stops early
-/// on a signal.
-void inParallel(size_t Count, unsigned Jobs,
-                llvm::function_ref<void(size_t)> Body);
-
 } // namespace transver
 
 #endif

@@ -102,6 +102,10 @@ bool addProjectOptions(const Arguments &Args,
       PluginArgs.push_back(("requires=" + Rule).str());
       continue;
     }
+    if (Rule.consume_front("harness ")) {
+      PluginArgs.push_back(("convention=" + Rule).str());
+      continue;
+    }
     if (!Rule.consume_front("ignore ")) {
       fail(Path + ":" + Twine(Line.line_number()) +
            ": expected 'ignore PROPERTY... in FILE' or 'ignore PROPERTY... in "

@@ -30,6 +30,12 @@ private:
   llvm::StringMap<std::unique_ptr<llvm::MemoryBuffer>> Files;
 };
 
+struct CallStack {
+  std::string
+      Title; ///< What happened here, such as "freed"; empty for a fault.
+  std::vector<SourceLine> Frames; ///< Innermost first.
+};
+
 struct Counterexample {
   struct Event {
     enum class Kind { Input, Choice, Violation } K = Kind::Input;
@@ -46,6 +52,9 @@ struct Counterexample {
     std::vector<std::pair<SourceLine, std::string>> Notes;
   };
   std::vector<Event> Events;
+  /// For a bug in a library: its stacks, and the public calls that cause it.
+  std::vector<CallStack> Stacks;
+  std::vector<std::string> Calls;
 };
 
 /// Builds the counterexample of \p Run. If the execution did not explain its

@@ -180,6 +180,30 @@ json::Array codeFlows(const Verdict &V, Locator &P) {
        json::Array{json::Object{{"locations", std::move(Locations)}}}}}};
 }
 
+json::Array logicalLocations(const SourceLine &Where) {
+  return json::Array{json::Object{{"name", json::fixUTF8(Where.Function)},
+                                  {"kind", "function"}}};
+}
+
+/// Adds the stacks and the public calls of a library's bug to the result \p To.
+void addStacks(const Verdict &V, Locator &P, json::Object &To) {
+  json::Array Stacks;
+  for (const CallStack &Stack : V.Alarm.Stacks) {
+    json::Array Frames;
+    for (const SourceLine &Frame : Stack.Frames) {
+      json::Object Location = P.at(Frame.File, Frame.Line);
+      Location["logicalLocations"] = logicalLocations(Frame);
+      Frames.push_back(json::Object{{"location", std::move(Location)}});
+    }
+    Stacks.push_back(json::Object{
+        {"message", message(Stack.Title.empty() ? "violation" : Stack.Title)},
+        {"frames", std::move(Frames)}});
+  }
+  To["stacks"] = std::move(Stacks);
+  To["properties"] = json::Object{{"calls", V.Alarm.Calls},
+                                  {"reproducer", utf8(V.Reproducer)}};
+}
+
 json::Object violation(const Arguments &Args, const Result &R, Rules &Known,
                        Locator &P) {
   const Verdict &V = *R.V;
@@ -199,15 +223,17 @@ json::Object violation(const Arguments &Args, const Result &R, Rules &Known,
     if (HasPlace) {
       Where = P.at(E.Where.File, E.Where.Line, E.Column);
       if (!E.Where.Function.empty())
-        Where["logicalLocations"] = json::Array{json::Object{
-            {"name", json::fixUTF8(E.Where.Function)}, {"kind", "function"}}};
+        Where["logicalLocations"] = logicalLocations(E.Where);
     }
     for (const auto &[Place, Note] : E.Notes) {
       json::Object Location = P.at(Place.File, Place.Line);
       Location["message"] = message(Note);
       Related.push_back(std::move(Location));
     }
-    Found["codeFlows"] = codeFlows(V, P);
+    if (V.Alarm.Stacks.empty())
+      Found["codeFlows"] = codeFlows(V, P);
+    else
+      addStacks(V, P, Found);
   }
   Found["message"] =
       message(Text.empty() ? "the property " + Rule + " is violated" : Text);

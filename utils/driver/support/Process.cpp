@@ -13,6 +13,7 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
+#include <thread>
 #include <unistd.h>
 
 using namespace llvm;
@@ -190,6 +191,18 @@ CleanupScope::~CleanupScope() {
     setenv("TMPDIR", PreviousDir->c_str(), /*overwrite=*/1);
   else
     unsetenv("TMPDIR");
+}
+
+void inParallel(size_t Count, unsigned Jobs, function_ref<void(size_t)> Body) {
+  std::atomic<size_t> Next(0);
+  std::vector<std::thread> Threads;
+  while (Threads.size() < std::min<size_t>(Jobs, Count))
+    Threads.emplace_back([&] {
+      for (size_t Mine; !stopSignal() && (Mine = Next++) < Count;)
+        Body(Mine);
+    });
+  for (std::thread &Thread : Threads)
+    Thread.join();
 }
 
 } // namespace transver

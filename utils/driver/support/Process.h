@@ -79,6 +79,11 @@ std::string describe(const ProcessStatus &E);
 /// Returns the termination signal that the driver has received, or 0.
 int stopSignal();
 
+/// Calls \p Body for each index below \p Count, in \p Jobs threads. Stops early
+/// on a signal.
+void inParallel(size_t Count, unsigned Jobs,
+                llvm::function_ref<void(size_t)> Body);
+
 /// A temporary directory, which the destructor removes with its contents.
 class TemporaryDirectory {
 public:

@@ -1,0 +1,239 @@
+//===- Campaign.cpp - Fuzzing a library through its harness ---------------===//
+
+#include "driver/fuzzing/Campaign.h"
+#include "driver/fuzzing/BranchSolver.h"
+#include "driver/fuzzing/Seeds.h"
+#include "driver/support/Files.h"
+#include "driver/support/Limits.h"
+#include "driver/support/Sandbox.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+#include <thread>
+
+using namespace llvm;
+
+namespace transver {
+
+namespace {
+
+double secondsSince(Clock::time_point Start) {
+  return std::chrono::duration<double>(Clock::now() - Start).count();
+}
+
+class Campaign {
+public:
+  Campaign(Library &L, const CampaignOptions &Options,
+           const TemporaryDirectory &Dir)
+      : L(L), Options(Options), Dir(Dir),
+        Build(L, Dir, Options.Automata, Options.Jobs),
+        Faults(L, Build, Options.IsAssisted), Solver(L, Build.harnessSource()),
+        HasTargets(Options.IsAssisted) {}
+
+  Expected<CampaignResult> run(const Arguments &Args) {
+    if (Error E = Build.buildFuzzer())
+      return E;
+    if (const std::error_code Failure = prepareFiles(Args))
+      return errorCodeToError(Failure);
+    Start = Clock::now();
+    // Leave time to confirm the last candidates.
+    End = std::max(after(1), Options.Within.Deadline - std::chrono::seconds(1));
+    std::vector<std::string> Logs(Options.Jobs);
+    std::atomic<bool> HasEnded = false;
+    std::thread Workers([&] {
+      inParallel(Options.Jobs, Options.Jobs,
+                 [&](size_t I) { Logs[I] = work(I); });
+      HasEnded = true;
+    });
+    while (!stopSignal() && Clock::now() < End) {
+      examineCandidates(End, /*IsFinal=*/false);
+      if ((HasEnded || isStalled()) && !solveOnce() &&
+          (HasEnded || Options.StopsWhenStalled))
+        break;
+      std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    }
+    Stop = true;
+    Workers.join();
+    Result.Seconds = secondsSince(Start);
+    Result.Executions = readState().Executions;
+    if (!Result.Executions && !stopSignal())
+      return createStringError(inconvertibleErrorCode(),
+                               Twine("the fuzzer does not start: ") + Logs[0]);
+    examineCandidates(std::max(End, after(15)), /*IsFinal=*/true);
+    keepCorpus();
+    Result.Bugs = Faults.bugs();
+    Result.Problems = Faults.problems();
+    Result.Coverage = coverage();
+    return std::move(Result);
+  }
+
+private:
+  std::error_code prepareFiles(const Arguments &Args) {
+    for (const std::string &Path :
+         {Build.writable("corpus"), Build.writable("candidates"),
+          Dir.file("seeds"), Dir.file("solved")})
+      if (const std::error_code Failure = sys::fs::create_directories(Path))
+        return Failure;
+    writeLibrarySeeds(Args, L, Dir.file("seeds"));
+    if (!Options.CorpusDir.empty())
+      for (const std::string &File : listDirectory(Options.CorpusDir))
+        writeCorpusFile(Dir.file("seeds"), readRegularFile(File));
+    if (const std::error_code Failure =
+            writeWholeFile(Dir.file("dictionary"), makeDictionary(L)))
+      return Failure;
+    return writeWholeFile(Build.writable("state"),
+                          std::string(sizeof(CampaignState), 0));
+  }
+
+  void keepCorpus() const {
+    if (!Options.CorpusDir.empty() &&
+        !sys::fs::create_directories(Options.CorpusDir))
+      for (const std::string &From :
+           {Build.writable("corpus"), Build.writable("candidates")})
+        for (const std::string &File : listDirectory(From))
+          if (!sys::path::has_extension(File))
+            writeCorpusFile(Options.CorpusDir, readRegularFile(File));
+  }
+
+  /// Copies the first \p Bytes of the shared state. It is not mapped, because the
+  /// sandbox could truncate the file.
+  void readState(void *Into, size_t Bytes) const {
+    if (auto File = expectedToOptional(
+            sys::fs::openNativeFileForRead(Build.writable("state")))) {
+      consumeError(
+          sys::fs::readNativeFile(*File, {static_cast<char *>(Into), Bytes})
+              .takeError());
+      (void)sys::fs::closeFile(*File);
+    }
+  }
+
+  CampaignProgress readState() const {
+    CampaignProgress Progress = {};
+    readState(&Progress, sizeof Progress);
+    return Progress;
+  }
+
+  StringMap<LineCounts> coverage() const {
+    const auto State = std::make_unique<CampaignState>();
+    readState(State.get(), sizeof *State);
+    return measureLineCoverage(Build.fuzzer(), *State);
+  }
+
+  std::string runFuzzer(std::vector<std::string> Command,
+                        StringRef LogName) const {
+    // The supervisor handles timeouts, signals and leaks itself.
+    Command.insert(Command.begin(),
+                   {Build.fuzzer(), "-timeout=0", "-detect_leaks=0",
+                    "-close_fd_mask=3", "-verbosity=0", "-print_funcs=0",
+                    "-max_len=70000"});
+    return Build
+        .run(Command,
+             {"TRANSVER_CAMPAIGN=" + Build.writable(""),
+              "ASAN_OPTIONS=halt_on_error=0:suppress_equal_pcs=0:symbolize=0:"
+              "detect_leaks=0:malloc_context_size=0:quarantine_size_mb=8:"
+              "allocator_may_return_null=1:print_legend=0:print_summary=0:fast_"
+              "unwind_on_fatal=1"},
+             {End, 0, &Stop}, LogName)
+        .second;
+  }
+
+  /// Runs one fuzzer, and restarts it when it dies. Returns its last output.
+  std::string work(size_t Index) const {
+    const WorkLimits &Work = Options.Within.Work;
+    const bool IsLimited = Work.Runs != WorkLimits::Unlimited;
+    for (unsigned Seed = Work.Seed * Options.Jobs + Index;;
+         Seed += Options.Jobs) {
+      std::string Log = runFuzzer(
+          {"-seed=" + utostr(Seed),
+           "-runs=" + (IsLimited ? utostr(Work.Runs / Options.Jobs + 1) : "-1"),
+           "-dict=" + Dir.file("dictionary"), "-reload=4",
+           "-entropic_scale_per_exec_time=1", Build.writable("corpus"),
+           Dir.file("seeds")},
+          "worker" + utostr(Index));
+      const uint64_t Executions = readState().Executions;
+      if (Stop || stopSignal() || Clock::now() >= End || !Executions ||
+          (IsLimited && Executions >= Work.Runs))
+        return Log;
+    }
+  }
+
+  bool isStalled() const {
+    const CampaignProgress Progress = readState();
+    return Progress.Executions > 3 * Progress.LastDiscovery + 100000;
+  }
+
+  /// Lets the model checker try one step. Returns false if there is none, or if
+  /// the model checker has had its share of the time.
+  bool solveOnce() {
+    if (!HasTargets || SolverSeconds > 2 + secondsSince(Start) / 5)
+      return false;
+    const api::Step *Target = Solver.nextTarget(coverage());
+    HasTargets = Target;
+    if (!Target)
+      return false;
+    const Clock::time_point Begin = Clock::now();
+    const Limits Within = {
+        std::min(End, std::max(after(3), Begin + (End - Start) / 30)),
+        uint64_t(4) << 30};
+    const std::vector<std::string> Inputs = Solver.solve(*Target, Within);
+    for (const std::string &Input : Inputs) {
+      writeCorpusFile(Dir.file("solved"), Input);
+      if (!sys::fs::is_symlink_file(Build.writable("corpus")))
+        writeCorpusFile(Build.writable("corpus"), Input);
+    }
+    if (const uint64_t Before = readState().CoveredBlocks; !Inputs.empty()) {
+      runFuzzer({"-runs=0", Dir.file("solved")}, "solved.out");
+      Result.SolvedBlocks += readState().CoveredBlocks - Before;
+    }
+    SolverSeconds += secondsSince(Begin);
+    return true;
+  }
+
+  /// Confirms the new candidates. Unless \p IsFinal, waits for their minimization.
+  void examineCandidates(Clock::time_point Deadline, bool IsFinal) {
+    IsExamined.resize(
+        std::min<uint64_t>(readState().CandidateCount, CampaignMaxKeys));
+    for (const StringRef Suffix : {".minimal", ".original"})
+      for (size_t I = 0;
+           I < IsExamined.size() && Clock::now() < Deadline && !stopSignal();
+           ++I) {
+        if (IsExamined[I] || (!IsFinal && Suffix == ".original"))
+          continue;
+        if (const auto Candidate =
+                readCandidate(readRegularFile(Build.writable("candidates/") +
+                                              Twine(I) + Suffix),
+                              L.Harness)) {
+          IsExamined[I] = true;
+          Faults.examine(*Candidate);
+        }
+      }
+  }
+
+  Library &L;
+  const CampaignOptions &Options;
+  const TemporaryDirectory &Dir;
+  FuzzBuild Build;
+  Triage Faults;
+  BranchSolver Solver;
+  bool HasTargets;
+  double SolverSeconds = 0;
+  Clock::time_point Start, End;
+  std::atomic<bool> Stop = false;
+  std::vector<bool> IsExamined;
+  CampaignResult Result;
+};
+
+} // namespace
+
+Expected<CampaignResult> runCampaign(const Arguments &Args, Library &L,
+                                     const CampaignOptions &Options) {
+  if (!getSandboxError().empty())
+    return createStringError(inconvertibleErrorCode(),
+                             Twine(getSandboxError()));
+  TemporaryDirectory Dir;
+  if (const std::error_code Failure = Dir.create())
+    return errorCodeToError(Failure);
+  return Campaign(L, Options, Dir).run(Args);
+}
+
+} // namespace transver

@@ -1,0 +1,43 @@
+//===- Campaign.h - Fuzzing a library through its harness -------*- C++ -*-===//
+//
+// Several libFuzzer processes share a corpus and run until they are stopped; a
+// fault does not end them (utils/runtime/supervisor). Meanwhile the driver
+// confirms their candidates (Triage.h) and, when coverage stalls, asks a model
+// checker for seeds (BranchSolver.h). The corpus is kept in the cache.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_FUZZING_CAMPAIGN_H
+#define TRANSVER_DRIVER_FUZZING_CAMPAIGN_H
+
+#include "driver/fuzzing/LineCoverage.h"
+#include "driver/fuzzing/Triage.h"
+
+namespace transver {
+
+struct CampaignOptions {
+  Limits Within;
+  unsigned Jobs = 1;
+  bool StopsWhenStalled = true;
+  bool IsAssisted = true; ///< Automata and a model checker help the fuzzer.
+  std::vector<std::string> Automata; ///< Plugin options for further oracles.
+  std::string CorpusDir; ///< Where the corpus is kept between runs, or empty.
+};
+
+struct CampaignResult {
+  std::vector<LibraryBug> Bugs;
+  llvm::StringMap<LineCounts> Coverage;
+  uint64_t Executions = 0;
+  double Seconds = 0;
+  unsigned SolvedBlocks = 0; ///< The new basic blocks from the model checker.
+  std::set<std::string> Problems; ///< Failures of the harness itself.
+};
+
+/// Fuzzes \p L. Removes the steps that cannot be built from its harness. Fails
+/// if the fuzzer cannot be built or started.
+llvm::Expected<CampaignResult> runCampaign(const Arguments &Args, Library &L,
+                                           const CampaignOptions &Options);
+
+} // namespace transver
+
+#endif

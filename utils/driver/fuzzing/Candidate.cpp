@@ -1,0 +1,308 @@
+//===- Candidate.cpp - From a failing execution to a reproducer -----------===//
+
+#include "driver/fuzzing/Candidate.h"
+#include "api/Names.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace transver {
+
+namespace {
+
+/// The functions and variables that a reproducer may use, by name.
+const std::pair<StringRef, StringRef> ReproducerHelpers[] = {
+    {"exact_block", R"(
+/* Returns a block of exactly SIZE bytes that starts with DATA. */
+static void *exact_block(size_t size, const char *data, size_t length) { return memcpy(calloc(1, size), data, length); }
+)"},
+    {"empty_block", R"(
+static void *empty_block(void) { return (char *)malloc(16) + 16; }
+)"},
+    {"repeated_block", R"(
+/* Returns a block of SIZE bytes that starts with HEAD, COUNT times PART, and TAIL. */
+#define repeated_block(size, head, count, part, tail) ({ \
+  char *block = calloc(1, size), *at = (char *)memcpy(block, head, sizeof head - 1) + sizeof head - 1; \
+  for (size_t i = 0; i < count; i++, at += sizeof part - 1) \
+    memcpy(at, part, sizeof part - 1); \
+  memcpy(at, tail, sizeof tail - 1); \
+  (void *)block; })
+)"},
+    {"file_with", R"(
+static FILE *file_with(void *data, size_t size) {
+  FILE *file = tmpfile();
+  fwrite(data, 1, size, file);
+  rewind(file);
+  free(data);
+  return file;
+}
+)"},
+    {"path_of", R"(
+static char *path_of(FILE *file) {
+  char *path = malloc(32);
+  snprintf(path, 32, "/proc/self/fd/%d", fileno(file));
+  return path;
+}
+)"},
+    {"failing_allocation", R"(
+/* If this is N, then the N-th next allocation fails, not counting those inside the C library. */
+static int failing_allocation;
+extern char __executable_start[], __etext[];
+#define REPLACE(type, name, parameters, arguments, size) \
+  type __interceptor_##name parameters; \
+  __attribute__((no_sanitize("address"))) type name parameters { \
+    char *caller = __builtin_return_address(0); \
+    if (failing_allocation && size && __executable_start <= caller && caller < __etext && !--failing_allocation) \
+      return NULL; \
+    return __interceptor_##name arguments; \
+  }
+REPLACE(void *, malloc, (size_t size), (size), size)
+REPLACE(void *, calloc, (size_t count, size_t size), (count, size), count && size)
+REPLACE(void *, realloc, (void *old, size_t size), (old, size), size)
+REPLACE(void *, aligned_alloc, (size_t alignment, size_t size), (alignment, size), size)
+REPLACE(char *, strdup, (const char *text), (text), 1)
+REPLACE(char *, strndup, (const char *text, size_t size), (text, size), 1)
+)"}};
+
+std::string stringLiteral(StringRef Bytes) {
+  std::string Text;
+  raw_string_ostream OS(Text);
+  (OS << '"').write_escaped(Bytes) << '"';
+  return OS.str();
+}
+
+class TraceReader {
+public:
+  TraceReader(StringRef Trace, const api::Harness &H) : Rest(Trace), H(H) {}
+
+  std::optional<FaultCandidate> run() {
+    if (!take("fault", 3))
+      return std::nullopt;
+    Result.Kind = Words[1].str();
+    Result.Site = Words[2].str();
+    const int64_t Choice = number(3);
+    while (take("step", 1)) {
+      const api::Step *S = H.findStep(Words[1]);
+      if (!S)
+        return std::nullopt;
+      readStep(*S);
+    }
+    if (!take("end", 0))
+      return std::nullopt;
+    if (Result.Doubt.empty())
+      Result.Doubt = DoubtOfLastCall;
+    Result.Source = printSource(Choice);
+    return Result;
+  }
+
+private:
+  /// The C expression for a value, and a shorter form for messages.
+  struct Spelled {
+    std::string Code, Brief;
+  };
+
+  /// Consumes the next line if it has \p Keyword and \p Count more words.
+  bool take(StringRef Keyword, size_t Count) {
+    const auto [Line, Next] = Rest.split('\n');
+    Words.clear();
+    Line.split(Words, ' ');
+    if (Words[0] != Keyword || Words.size() != Count + 1)
+      return false;
+    Rest = Next;
+    return true;
+  }
+
+  int64_t number(size_t Index) const {
+    int64_t Value = 0;
+    return Words[Index].getAsInteger(10, Value) ? 0 : Value;
+  }
+
+  std::string substitute(StringRef Text,
+                         std::string Spelled::*Form = &Spelled::Code) {
+    return api::replaceIdentifiers(Text, [&](StringRef Name) {
+      return Name.consume_front("$") ? Values[Name].*Form : Name.str();
+    });
+  }
+
+  /// Emits a variable and returns its name.
+  std::string define(StringRef Spelling, StringRef Stem,
+                     const std::string &Value) {
+    std::string Name =
+        Stem.rtrim('_').str() + "_" + utostr(++Counters[Stem.rtrim('_')]);
+    // What the caller still holds is not leaked.
+    if (Result.Kind == "leak")
+      Globals += "static " + api::declare(Spelling, "volatile " + Name) + ";\n";
+    Body += "  " +
+            (Result.Kind == "leak" ? Name : api::declare(Spelling, Name)) +
+            " = " + Value + ";\n";
+    return Name;
+  }
+
+  Spelled readBuffer(const api::Draw &D) {
+    const int64_t Size = number(1);
+    std::string Value = Size ? formatv("calloc(1, {0})", Size).str()
+                             : "empty_block()",
+                Brief = D.Field == 'd' ? "\"\"" : "";
+    if (std::string Data; take("data", 4) && tryGetFromHex(Words[4], Data)) {
+      const StringRef Bytes = Data;
+      const std::string Head = stringLiteral(Bytes.take_front(number(1))),
+                        Tail = stringLiteral(Bytes.substr(number(1))),
+                        Part =
+                            stringLiteral(Bytes.substr(number(1), number(2)));
+      Brief = number(3) ? formatv("{0} + {1} * {2} + {3}", Head, number(3),
+                                  Part, Tail)
+                              .str()
+                        : stringLiteral(Bytes);
+      Value = number(3) ? formatv("repeated_block({0}, {1}, {2}, {3}, {4})",
+                                  Size, Head, number(3), Part, Tail)
+                              .str()
+                        : formatv("exact_block({0}, {1}, {2})", Size, Brief,
+                                  Bytes.size())
+                              .str();
+      Result.HasData |= D.Field == 'd';
+    }
+    if (D.K != api::Draw::Kind::Buffer)
+      Value =
+          formatv(D.K == api::Draw::Kind::Path ? "path_of(file_with({0}, {1}))"
+                                               : "file_with({0}, {1})",
+                  Value, Size - 1);
+    const std::string Name = define(D.Spelling, D.Name, Value);
+    return {Name, Brief.empty()       ? Name
+                  : Brief.size() > 64 ? Brief.substr(0, 60) + "..."
+                                      : Brief};
+  }
+
+  std::string readInteger(const api::Step &S, const api::Draw &D) {
+    const int64_t Value = number(1);
+    Result.HasLargeNumber |= D.Field && (Value < 0 || Value > 1 << 16);
+    if (D.IsDoubtful == api::Draw::Doubt::Always ||
+        (D.IsDoubtful == api::Draw::Doubt::IfNonzero && Value))
+      (Value ? Result.Doubt : DoubtOfLastCall) = formatv(
+          "{0} may require a valid '{1}'",
+          S.Function.empty() ? "the library" : S.Function + "()", D.Name);
+    return D.Choices.empty() ? Value == INT64_MIN ? "INT64_MIN" : itostr(Value)
+                             : D.Choices[size_t(Value) % D.Choices.size()];
+  }
+
+  Spelled readDraw(const api::Step &S, const api::Draw &D) {
+    if (take("buffer", 1))
+      return readBuffer(D);
+    std::string Text = "NULL";
+    if (take("integer", 1))
+      Text = readInteger(S, D);
+    else if (take("real", 1))
+      Text = Words[1]
+                 .take_while([](char C) {
+                   return isDigit(C) || StringRef("+-.e").contains(C);
+                 })
+                 .str();
+    else if (take("object", 1))
+      Text = Handles[number(1)];
+    else if (take("alias", 0))
+      Text = substitute(D.Alias);
+    else
+      take("null", 0);
+    return {Text, Text};
+  }
+
+  void readStep(const api::Step &S) {
+    if (!Rest.split("step ").first.contains("call ")) {
+      while (!Rest.empty() && !api::matches(Rest.take_front(4), "step end*"))
+        Rest = Rest.split('\n').second;
+      return;
+    }
+    DoubtOfLastCall.clear();
+    for (const api::Draw &D : S.Draws) {
+      Spelled Value = readDraw(S, D);
+      Values[D.Name] = std::move(Value);
+    }
+    if (!S.Doubt.empty())
+      Result.Doubt = S.Doubt;
+    for (const std::string &Statement : S.Setup) {
+      Body += "  " + substitute(Statement) + ";\n";
+      if (S.Call.empty())
+        Result.Calls.push_back(substitute(Statement, &Spelled::Brief));
+    }
+    const int64_t Countdown = take("call", 1) ? number(1) : 0;
+    if (!S.Call.empty())
+      emitCall(S, take("failed", 0) ? Countdown : 0);
+    while (take("free", 1))
+      Body += "  free(" + Handles[number(1)] + ");\n";
+    for (const api::Product &P : S.Products)
+      if (take("result", 1))
+        Handles[number(1)] = P.Expression[0] == '*'
+                                 ? "(" + substitute(P.Expression) + ")"
+                                 : substitute(P.Expression);
+  }
+
+  void emitCall(const api::Step &S, int64_t FailingAllocation) {
+    std::string Brief = substitute(S.Call, &Spelled::Brief);
+    if (FailingAllocation) {
+      Result.FailsAllocation = true;
+      Body += "  failing_allocation = " + itostr(FailingAllocation) + ";\n";
+      Brief += ", whose allocation " + itostr(FailingAllocation) + " fails";
+    }
+    const bool IsObject =
+        !S.Products.empty() && S.Products[0].Expression == "$result";
+    if (IsObject || S.KeepsResult) {
+      const std::string Name =
+          define(S.ResultSpelling, "result", substitute(S.Call));
+      Values["result"] = {Name, Name};
+      Brief = IsObject ? Name + " = " + Brief : Brief;
+    } else {
+      Body += "  " + substitute(S.Call) + ";\n";
+    }
+    Result.Calls.push_back(std::move(Brief));
+  }
+
+  std::string printSource(int64_t Choice) const {
+    std::string Text = "#include <stdint.h>\n#include <stdio.h>\n#include "
+                       "<stdlib.h>\n#include <string.h>\n" +
+                       api::printLibraryDeclarations(H);
+    for (const auto &[Name, Definition] : H.Callbacks)
+      if (StringRef(Body).contains(Name))
+        Text += Definition;
+    for (const auto &[Name, Definition] : ReproducerHelpers)
+      if (StringRef(Body).contains(Name))
+        Text += Definition;
+    std::string Prologue;
+    if (Result.Kind == "memory")
+      Text += H.Interceptors;
+    if (Result.Kind == "automaton")
+      Text += "\nint __transver_choose(void) { static int count; return "
+              "++count == " +
+              itostr(Choice) + "; }\n";
+    if (Result.Kind == "hang")
+      Prologue = "  unsigned alarm(unsigned);\n  alarm(10);\n";
+    if (H.WrapsFuzzTarget)
+      Prologue += "  __attribute__((weak)) int LLVMFuzzerInitialize(int *, "
+                  "char ***);\n  if (LLVMFuzzerInitialize)\n"
+                  "    LLVMFuzzerInitialize(&(int){1}, &(char **){(char "
+                  "*[]){\"test\", NULL}});\n";
+    Text += formatv(
+        "\nconst char *__lsan_default_options(void) {{ return \"{0}\"; }\n",
+        Result.Kind == "leak" ? "use_stacks=0:use_registers=0"
+                              : "detect_leaks=0");
+    return Text + Globals + "\nint main(void) {\n" + Prologue + Body +
+           "  return 0;\n}\n";
+  }
+
+  StringRef Rest;
+  const api::Harness &H;
+  SmallVector<StringRef> Words;
+  FaultCandidate Result;
+  std::string Globals, Body, DoubtOfLastCall;
+  StringMap<Spelled> Values;
+  StringMap<unsigned> Counters;
+  std::map<int64_t, std::string> Handles;
+};
+
+} // namespace
+
+std::optional<FaultCandidate> readCandidate(StringRef Trace,
+                                            const api::Harness &H) {
+  return TraceReader(Trace, H).run();
+}
+
+} // namespace transver

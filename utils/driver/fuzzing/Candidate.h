@@ -1,0 +1,46 @@
+//===- Candidate.h - From a failing execution to a reproducer ---*- C++ -*-===//
+//
+// The supervisor (utils/runtime/supervisor) writes a trace of each new fault:
+//
+//   fault KIND SITE CHOICE
+//   step NAME                     begins a step; then for each draw one of
+//     integer N | real X | null | alias | object HANDLE
+//     buffer SIZE                 optionally followed by
+//     data START LENGTH COPIES HEX
+//   call COUNTDOWN                the step makes its call
+//   failed                        an allocation of that call fails
+//   free HANDLE | result HANDLE
+//   end
+//
+// Substituting these values into the steps gives a straight-line C program that
+// needs no runtime. Traces come from the sandbox and are not trusted.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_FUZZING_CANDIDATE_H
+#define TRANSVER_DRIVER_FUZZING_CANDIDATE_H
+
+#include "api/Harness.h"
+#include <optional>
+
+namespace transver {
+
+struct FaultCandidate {
+  std::string Kind;   ///< One of `fault_names` in supervisor/faults.h.
+  std::string Site;   ///< Equal for faults at the same code address.
+  std::string Source; ///< The reproducer.
+  std::vector<std::string> Calls; ///< Its public calls, abbreviated.
+  bool FailsAllocation = false;
+  bool HasData = false; ///< It passes a nonempty input.
+  bool HasLargeNumber = false;
+  /// If not empty, why the fault may be the harness's and not the library's.
+  std::string Doubt;
+};
+
+/// Returns nothing if \p Trace is incomplete or does not fit \p H.
+std::optional<FaultCandidate> readCandidate(llvm::StringRef Trace,
+                                            const api::Harness &H);
+
+} // namespace transver
+
+#endif

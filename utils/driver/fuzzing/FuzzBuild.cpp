@@ -1,0 +1,210 @@
+//===- FuzzBuild.cpp - Building a library for fuzzing ---------------------===//
+
+#include "driver/fuzzing/FuzzBuild.h"
+#include "api/Names.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Files.h"
+#include "driver/support/Limits.h"
+#include "driver/support/Sandbox.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Program.h"
+
+using namespace llvm;
+
+namespace transver {
+
+FuzzBuild::FuzzBuild(Library &L, const TemporaryDirectory &Dir,
+                     std::vector<std::string> Automata, unsigned Jobs)
+    : L(L), Dir(Dir), Automata(std::move(Automata)), Jobs(Jobs) {}
+
+static Error buildError(const Twine &Text) {
+  return createStringError(inconvertibleErrorCode(), Text);
+}
+
+Error FuzzBuild::runCompiler(std::vector<std::string> Flags,
+                             const std::string &Output,
+                             ArrayRef<std::string> PluginOptions) const {
+  Flags.insert(Flags.end(), {"-w", "-Qunused-arguments", "-o", Output});
+  std::vector<std::string> Command;
+  if (clangCommand(clangPath(L.Units[0].Args.get(ClangOption.Name)),
+                   PluginOptions, Flags, Command) &&
+      runProcess(Command, "", Output + ".log", {after(600)}, {"LC_ALL=C"})
+          .exitedWith(0))
+    return Error::success();
+  return buildError(readRegularFile(Output + ".log"));
+}
+
+std::vector<std::string> FuzzBuild::instrumentationFlags() const {
+  // A project's own fuzz target is built as libFuzzer's users build it.
+  // Assertions stay, since they state what callers must not do.
+  return {L.Harness.WrapsFuzzTarget ? "-O1" : "-O0",
+          "-gline-tables-only",
+          "-gdwarf-4",
+          "-fno-omit-frame-pointer",
+          "-fno-optimize-sibling-calls",
+          "-fno-lto",
+          "-fno-finite-loops",
+          "-fno-stack-protector",
+          "-fno-common",
+          "-UNDEBUG",
+          "-U_FORTIFY_SOURCE",
+          "-fno-sanitize=all",
+          "-fsanitize=address,array-bounds,integer-divide-by-zero,shift",
+          "-fsanitize=float-cast-overflow,unreachable",
+          definesOverflow(L.Units[0].Args.ClangFlags)
+              ? "-fwrapv"
+              : "-fsanitize=signed-integer-overflow",
+          "-fsanitize-address-use-after-return=never",
+          "-fno-sanitize-recover=array-bounds,integer-divide-by-zero",
+          "-DLLVMFuzzerTestOneInput=transver_fuzz_target",
+          "-include",
+          runtimeDirectory() + "/sections.h"};
+}
+
+static const char *const FuzzCoverageFlags[] = {
+    "-c", "-fsanitize=fuzzer-no-link", "-fsanitize-coverage=no-prune"};
+
+std::vector<std::string> FuzzBuild::linkFlags() const {
+  std::vector<std::string> Flags = {"-no-pie",
+                                    "-Wl,--allow-multiple-definition", "-lm"};
+  // The default linker takes several times as long for the sanitizers' runtime.
+  if (sys::findProgramByName("ld.gold"))
+    Flags.push_back("-fuse-ld=gold");
+  if (HasUndefinedSymbols)
+    Flags.push_back("-Wl,--unresolved-symbols=ignore-all");
+  copy_if(L.Units[0].Args.ClangFlags, std::back_inserter(Flags),
+          [](StringRef Flag) { return api::matches(Flag, "-l* -L*"); });
+  return Flags;
+}
+
+Error FuzzBuild::compileUnits(ArrayRef<std::string> Woven,
+                              std::vector<std::string> &Into) const {
+  std::vector<std::string> Errors(L.Units.size());
+  Into.resize(L.Units.size());
+  inParallel(Into.size(), Jobs, [&](size_t I) {
+    const LibraryUnit &U = L.Units[I];
+    std::vector<std::string> Flags = U.Args.ClangFlags, Options = Woven;
+    if (!Woven.empty()) {
+      Options.insert(Options.end(),
+                     {"emit=object", "program=parts", "skip=remark"});
+      append_range(Options, U.ProjectOptions);
+    }
+    append_range(Flags, instrumentationFlags());
+    append_range(Flags, FuzzCoverageFlags);
+    Flags.push_back(realPath(U.Args.Files[0]));
+    Into[I] =
+        Dir.file((&Into == &Objects ? "unit" : "monitored") + utostr(I) + ".o");
+    Errors[I] = toString(runCompiler(std::move(Flags), Into[I], Options));
+  });
+  const std::string All = join(Errors, "");
+  return All.empty() ? Error::success() : buildError(All);
+}
+
+Error FuzzBuild::compileHarness() {
+  std::vector<std::string> Flags = L.clientFlags();
+  append_range(Flags, instrumentationFlags());
+  append_range(Flags, FuzzCoverageFlags);
+  Flags.insert(Flags.end(),
+               {"-DTV_EXTERNAL_RUNTIME", "-ferror-limit=0", harnessSource()});
+  while (!L.Harness.Steps.empty()) {
+    const std::string Source = api::printHarness(L.Harness);
+    if (const std::error_code Failure = writeWholeFile(harnessSource(), Source))
+      return errorCodeToError(Failure);
+    const std::string Log = toString(runCompiler(Flags, Dir.file("harness.o")));
+    if (Log.empty())
+      return Error::success();
+    SmallVector<StringRef, 0> Lines;
+    StringRef(Source).split(Lines, '\n');
+    StringMap<std::string> Broken;
+    for (StringRef Line : split(Log, "\n"))
+      if (size_t Number; Line.consume_front(harnessSource() + ":") &&
+                         !Line.consumeInteger(10, Number) &&
+                         Number < Lines.size() && Line.contains("error: "))
+        Broken.insert({StringRef(Source)
+                           .take_front(Lines[Number].data() - Source.data())
+                           .rsplit("static void step_")
+                           .second.split('(')
+                           .first,
+                       "its call does not compile: " +
+                           Line.split("error: ").second.str()});
+    const size_t Before = L.Harness.Steps.size();
+    L.Harness.removeSteps(
+        [&](const api::Step &S) { return Broken.lookup(S.Name); });
+    if (L.Harness.Steps.size() == Before)
+      return buildError(Log);
+  }
+  return buildError(api::explainEmptyHarness(L.Harness));
+}
+
+Error FuzzBuild::linkFuzzer() const {
+  std::vector<std::string> Flags = {
+#define CHECKED(NAME) "-Wl,--wrap=" #NAME,
+#define ON_ACCESS(NAME) CHECKED(__asan_report_##NAME)
+#define ON_ARITHMETIC(NAME) CHECKED(__ubsan_handle_##NAME)
+#define ON_FATAL(NAME, KIND) CHECKED(NAME)
+#define ON_EXIT(NAME) CHECKED(NAME)
+#include "runtime/supervisor/wrapped.def"
+      "-fsanitize=fuzzer,address", "-Wl,--whole-archive",
+      besideDriver("libtransver_supervisor.a"), "-Wl,--no-whole-archive"};
+  append_range(Flags, Objects);
+  Flags.push_back(Dir.file("harness.o"));
+  append_range(Flags, linkFlags());
+  return runCompiler(std::move(Flags), fuzzer());
+}
+
+Error FuzzBuild::buildFuzzer() {
+  if (any_of(L.Units[0].Args.ClangFlags, [](StringRef Flag) {
+        return api::matches(Flag, "-m32 -target --target*");
+      }))
+    return buildError("it is compiled for another target");
+  if (Error E = compileUnits(Automata, Objects))
+    return E;
+  if (Error E = compileHarness())
+    return E;
+  const std::string Log = toString(linkFuzzer());
+  if (Log.empty())
+    return Error::success();
+  const api::CallGraph Graph(L.Interface);
+  L.Harness.removeSteps([&](const api::Step &S) -> std::string {
+    const StringSet<> Reached = Graph.reachableFrom(S.Function);
+    for (const StringRef Line : split(Log, "\n"))
+      if (const StringRef Name =
+              Line.split("undefined reference to ").second.trim("`'");
+          !Name.empty() && Reached.count(Name))
+        return "it needs '" + Name.str() + "', which is not defined";
+    return "";
+  });
+  HasUndefinedSymbols = true;
+  if (Error E = compileHarness())
+    return E;
+  return linkFuzzer();
+}
+
+bool FuzzBuild::buildReproducer(StringRef Source, bool MonitorsTermination) {
+  if (MonitorsTermination && MonitoredObjects.empty() &&
+      errorToBool(compileUnits({"property=termination"}, MonitoredObjects)))
+    MonitoredObjects = Objects;
+  std::vector<std::string> Flags = L.clientFlags();
+  append_range(Flags, instrumentationFlags());
+  Flags.insert(Flags.end(), {"-O0", reproducer() + ".c"});
+  append_range(Flags, MonitorsTermination ? MonitoredObjects : Objects);
+  append_range(Flags, linkFlags());
+  return !writeWholeFile(reproducer() + ".c", Source) &&
+         !errorToBool(runCompiler(std::move(Flags), reproducer()));
+}
+
+std::pair<ProcessStatus, std::string>
+FuzzBuild::run(ArrayRef<std::string> Command, ArrayRef<std::string> Environment,
+               const Limits &Within, StringRef LogName) const {
+  const std::string Log = Dir.file(LogName);
+  const ProcessStatus Ended =
+      isSandboxOff()
+          ? runProcess(Command, writable(""), Log, Within, Environment)
+          : runProcess(
+                inSandbox(Command, Environment, {Dir.path(), writable("")}), "",
+                Log, Within);
+  return {Ended, readRegularFile(Log)};
+}
+
+} // namespace transver

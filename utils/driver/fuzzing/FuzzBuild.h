@@ -1,0 +1,71 @@
+//===- FuzzBuild.h - Building a library for fuzzing -------------*- C++ -*-===//
+//
+// The library is compiled once, with sanitizers and coverage. Both the fuzzer and
+// the reproducers link these objects. They are not optimized, because the
+// optimizer deletes invalid reads, leaks and infinite loops.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_FUZZING_FUZZBUILD_H
+#define TRANSVER_DRIVER_FUZZING_FUZZBUILD_H
+
+#include "driver/fuzzing/Library.h"
+#include "driver/support/Process.h"
+
+namespace transver {
+
+/// The flags with which a user builds a reproducer.
+inline constexpr llvm::StringLiteral ReproducerFlags =
+    "-g -fsanitize=address,undefined -fno-sanitize-recover=all";
+
+class FuzzBuild {
+public:
+  /// \p Automata are the plugin options for the properties to weave in. \p L and
+  /// \p Dir must outlive this object.
+  FuzzBuild(Library &L, const TemporaryDirectory &Dir,
+            std::vector<std::string> Automata, unsigned Jobs);
+
+  /// Builds fuzzer(). Removes from the harness the steps that do not compile or
+  /// link.
+  llvm::Error buildFuzzer();
+  /// Builds reproducer() from \p Source. With \p MonitorsTermination, it aborts
+  /// when a loop repeats its state. Returns false if it does not compile.
+  bool buildReproducer(llvm::StringRef Source, bool MonitorsTermination);
+  /// Runs \p Command in the sandbox, and returns what it printed. Thread-safe for
+  /// different \p LogName.
+  std::pair<ProcessStatus, std::string>
+  run(llvm::ArrayRef<std::string> Command,
+      llvm::ArrayRef<std::string> Environment, const Limits &Within,
+      llvm::StringRef LogName) const;
+
+  std::string fuzzer() const { return Dir.file("fuzzer"); }
+  std::string reproducer() const { return Dir.file("reproducer"); }
+  std::string harnessSource() const { return Dir.file("harness.c"); }
+  /// Returns a path in the directory to which the sandbox may write.
+  std::string writable(llvm::StringRef Name) const {
+    return Dir.file("out/" + Name.str());
+  }
+
+private:
+  /// Runs Clang to produce \p Output. Returns its diagnostics as an error.
+  llvm::Error runCompiler(std::vector<std::string> Flags,
+                          const std::string &Output,
+                          llvm::ArrayRef<std::string> PluginOptions = {}) const;
+  llvm::Error compileUnits(llvm::ArrayRef<std::string> Woven,
+                           std::vector<std::string> &Into) const;
+  llvm::Error compileHarness();
+  llvm::Error linkFuzzer() const;
+  std::vector<std::string> instrumentationFlags() const;
+  std::vector<std::string> linkFlags() const;
+
+  Library &L;
+  const TemporaryDirectory &Dir;
+  const std::vector<std::string> Automata;
+  const unsigned Jobs;
+  std::vector<std::string> Objects, MonitoredObjects;
+  bool HasUndefinedSymbols = false;
+};
+
+} // namespace transver
+
+#endif

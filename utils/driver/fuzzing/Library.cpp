@@ -1,0 +1,135 @@
+//===- Library.cpp - The sources of a library under test ------------------===//
+
+#include "driver/fuzzing/Library.h"
+#include "api/Names.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Files.h"
+#include "driver/support/Process.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
+
+using namespace llvm;
+
+namespace transver {
+
+std::string readRegularFile(const Twine &Path) {
+  if (sys::fs::get_file_type(Path, /*Follow=*/false) !=
+      sys::fs::file_type::regular_file)
+    return "";
+  auto Buffer = MemoryBuffer::getFileAsStream(Path);
+  return Buffer ? (*Buffer)->getBuffer().str() : "";
+}
+
+std::vector<std::string> listDirectory(const Twine &Dir) {
+  std::vector<std::string> Paths;
+  std::error_code Error;
+  if (!sys::fs::is_symlink_file(Dir))
+    for (sys::fs::directory_iterator I(Dir, Error), End; !Error && I != End;
+         I.increment(Error))
+      Paths.push_back(I->path());
+  llvm::sort(Paths);
+  return Paths;
+}
+
+std::string relativeTo(StringRef Dir, StringRef Path) {
+  Path.consume_front(Dir.rtrim('/').str() + "/");
+  return Path.str();
+}
+
+std::string realPath(const Twine &Path) {
+  SmallString<128> Real;
+  return sys::fs::real_path(Path, Real) ? Path.str() : Real.str().str();
+}
+
+bool isTestName(StringRef Name) {
+  return api::mentions(Name, "test* *test *tests example* sample* demo* bench* "
+                             "fuzz* corpus seeds fixtures");
+}
+
+void enableImplementation(Arguments &Args) {
+  for (const std::string &File : Args.Files) {
+    if (sys::path::extension(File) != ".h")
+      continue;
+    Args.ClangFlags.push_back("-xc");
+    const std::string Text = readRegularFile(realPath(File));
+    if (SmallVector<StringRef> Groups;
+        Regex("# *if(def| +defined)[ (]*([A-Z0-9_]+_IMPL(EMENTATION)?)[^A-Z_]")
+            .match(Text, &Groups))
+      Args.ClangFlags.push_back("-D" + Groups[2].str());
+  }
+}
+
+std::vector<std::string> Library::clientFlags() const {
+  std::vector<std::string> Flags;
+  StringSet<> Seen;
+  for (const LibraryUnit &U : Units)
+    for (auto It = U.Args.ClangFlags.begin(), End = U.Args.ClangFlags.end();
+         It != End; ++It) {
+      std::string Flag = *It;
+      if (api::matches(Flag, "-I -D -U -isystem -iquote -idirafter -include") &&
+          It + 1 != End)
+        Flag += *++It;
+      if (api::matches(
+              Flag, "-I* -D* -U* -i* -m* -f*-char -fshort-* -fpack* -fms-*") &&
+          !api::matches(Flag, "-D*_IMPL* -DNDEBUG*") &&
+          Seen.insert(Flag).second)
+        Flags.push_back(Flag);
+    }
+  return Flags;
+}
+
+static std::string projectRoot(ArrayRef<LibraryUnit> Units) {
+  std::string Root = realPath(Units.front().Args.Files[0]);
+  const auto IsOutside = [&](const LibraryUnit &U) {
+    return sys::path::is_absolute(relativeTo(Root, realPath(U.Args.Files[0])));
+  };
+  while (sys::path::has_parent_path(Root) &&
+         (any_of(Units, IsOutside) ||
+          api::matches(sys::path::filename(Root), "src source lib include")))
+    Root = sys::path::parent_path(Root).str();
+  return Root;
+}
+
+std::optional<Library> loadLibrary(const Arguments &Args,
+                                   std::vector<LibraryUnit> Units) {
+  TemporaryDirectory Dir;
+  if (!Dir.createOrReport())
+    return std::nullopt;
+  Library L;
+  L.Root = projectRoot(Units);
+  std::vector<api::Interface> Descriptions;
+  for (LibraryUnit &U : Units) {
+    const bool IsNamed = is_contained(Args.Files, U.Args.Files[0]);
+    if (!IsNamed && isTestName(relativeTo(L.Root, realPath(U.Args.Files[0]))))
+      continue;
+    std::vector<std::string> Options = U.ProjectOptions;
+    Options.insert(Options.end(),
+                   {"harness=interface", "output=" + Dir.file("unit")});
+    api::Interface Unit;
+    json::Path::Root Ignored;
+    if (runOnInput(U.Args, Options, {"-fsyntax-only", "-w"}) ||
+        !fromJSON(objectIn(Dir.file("unit")), Unit, Ignored))
+      continue;
+    if (any_of(Unit.Functions, [&](const api::Function &F) {
+          return F.Name == "main" || F.Name == "tv_enter" ||
+                 (!IsNamed && F.Name == "LLVMFuzzerTestOneInput");
+        }))
+      continue;
+    Descriptions.push_back(std::move(Unit));
+    L.Units.push_back(std::move(U));
+  }
+  L.Interface = api::link(std::move(Descriptions));
+  Expected<api::Harness> Plan = api::planHarness(L.Interface);
+  if (!Plan) {
+    fail(toString(Plan.takeError()));
+    return std::nullopt;
+  }
+  L.Harness = std::move(*Plan);
+  if (Args.has(MallocOption.Name))
+    L.Harness.FailsAllocations = Args.get(MallocOption.Name) == "may-fail";
+  return L;
+}
+
+} // namespace transver

@@ -1,0 +1,30 @@
+//===- SanitizerLog.h - Parsing the output of a reproducer ------*- C++ -*-===//
+//
+// Reads the unsymbolized reports of AddressSanitizer, LeakSanitizer,
+// UndefinedBehaviorSanitizer, assert() and woven automata.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_FUZZING_SANITIZERLOG_H
+#define TRANSVER_DRIVER_FUZZING_SANITIZERLOG_H
+
+#include "llvm/ADT/StringRef.h"
+#include <string>
+#include <vector>
+
+namespace transver {
+
+struct LoggedFault {
+  std::string Property; ///< The name of the property that it violates.
+  std::string Message;
+  /// Code addresses, innermost first, each list with a title. The first is the
+  /// stack of the fault, or of the allocation that has leaked.
+  std::vector<std::pair<std::string, std::vector<uint64_t>>> Stacks = {{}};
+};
+
+/// Returns the faults in \p Log in the order in which they occurred.
+std::vector<LoggedFault> parseSanitizerLog(llvm::StringRef Log);
+
+} // namespace transver
+
+#endif

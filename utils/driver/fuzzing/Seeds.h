@@ -1,0 +1,43 @@
+//===- Seeds.h - The initial corpus and dictionary --------------*- C++ -*-===//
+//
+// Samples come from the data files and string literals of the project's tests.
+// Each is wrapped in a call of the functions that reach the most code.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_FUZZING_SEEDS_H
+#define TRANSVER_DRIVER_FUZZING_SEEDS_H
+
+#include "driver/fuzzing/Library.h"
+
+namespace transver {
+
+/// The value of one draw in the fuzzer's input.
+struct InputField {
+  uint64_t Number = 0;
+  std::string Data = {};
+};
+
+/// Encodes \p Calls as plugin/api/runtime/harness-input.h specifies. \p FieldOf
+/// is called in order for each draw that has a field.
+std::string
+encodeCalls(llvm::ArrayRef<const api::Step *> Calls,
+            llvm::function_ref<InputField(const api::Draw &)> FieldOf);
+
+/// Writes \p Input into \p Dir, named by its hash.
+void writeCorpusFile(llvm::StringRef Dir, llvm::StringRef Input);
+
+/// Writes seeds for the harness of \p L into the existing directory \p Dir.
+void writeLibrarySeeds(const Arguments &Args, const Library &L,
+                       llvm::StringRef Dir);
+
+/// Returns the keywords of the library's sources, in libFuzzer's syntax.
+std::string makeDictionary(const Library &L);
+
+/// Returns the values of the string and character literals in C source code.
+/// Adjacent strings are concatenated.
+std::vector<std::string> literalsIn(llvm::StringRef Source);
+
+} // namespace transver
+
+#endif

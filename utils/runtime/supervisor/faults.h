@@ -1,0 +1,243 @@
+/* Detects faults, and abandons the execution instead of ending the process.
+ *
+ * A shallow bug makes a large share of all inputs fail, so a failure must cost microseconds. The driver links with
+ * --wrap for each __wrap_ function below. A fault is identified by its kind and code address only; the sanitizers
+ * describe it later, when the driver runs its reproducer. */
+
+enum fault_kind { MEMORY, ARITHMETIC, STACK, LEAK, HANG, ASSERTION, AUTOMATON };
+static const char *const fault_names[] = {"memory", "arithmetic", "stack", "leak", "hang", "assertion", "automaton"};
+
+struct fault {
+  enum fault_kind kind;
+  uint64_t site;
+  const struct tv_step *step;
+};
+
+enum { MAX_FAULTS = 16, MAX_FRAMES = 48 };
+static struct outcome {
+  struct fault faults[MAX_FAULTS];
+  unsigned count;
+  int is_abandoned, is_slow, is_huge;
+} outcome;
+
+static jmp_buf recovery;
+static void (*uninstrumented_longjmp)(jmp_buf, int);
+static uintptr_t abandoned_stack;
+static volatile unsigned ticks, start_tick, tick_limit, in_report;
+
+void *__asan_region_is_poisoned(const void *, size_t);
+void *__asan_get_report_address(void);
+void __asan_set_error_report_callback(void (*)(const char *));
+void __asan_unpoison_memory_region(const void *, size_t);
+int __sanitizer_get_ownership(const void *);
+void __sanitizer_set_report_fd(void *);
+
+/* SanitizerCoverage's table of basic blocks. The harness is linked last and so ends the library's code. */
+extern const struct basic_block {
+  uintptr_t address, is_entry;
+} __start___sancov_pcs[], __stop___sancov_pcs[];
+static uintptr_t library_begin = UINTPTR_MAX, library_end;
+
+static int is_in_library(const void *code) { return library_begin <= (uintptr_t)code && (uintptr_t)code < library_end; }
+
+static uint64_t mix(uint64_t a, uint64_t b) { return ((a ^ a >> 29) + b) * 0x9e3779b97f4a7c15u; }
+
+/* Hashes the COUNT innermost return addresses. Only the library is known to have frame pointers. */
+static uintptr_t call_site(void **frame, int count) {
+  uintptr_t hash = 0;
+  for (; count-- && is_in_library(frame[1]); frame = frame[0])
+    hash = mix(hash, (uintptr_t)frame[1]);
+  return hash;
+}
+
+/* Returns the library's innermost code address on the stack or, for a recursion, the lowest one of its cycle. */
+static uintptr_t unwind(int is_recursion) {
+  void *frames[MAX_FRAMES];
+  uintptr_t result = 0;
+  in_report = 1;
+  const int count = backtrace(frames, is_recursion ? MAX_FRAMES : MAX_FRAMES / 3);
+  for (int i = is_recursion ? MAX_FRAMES / 2 : 0; i < count; i++)
+    if (is_in_library(frames[i]) && (!result || (is_recursion && (uintptr_t)frames[i] < result)))
+      result = (uintptr_t)frames[i];
+  in_report = 0;
+  return result;
+}
+
+static uintptr_t function_at(uintptr_t code) {
+  uintptr_t entry = 0;
+  for (const struct basic_block *b = __start___sancov_pcs; b < __stop___sancov_pcs; b++)
+    if (b->is_entry && entry < b->address && b->address <= code)
+      entry = b->address;
+  return entry;
+}
+
+static int has_fault(uint64_t site) {
+  for (unsigned i = 0; i < outcome.count; i++)
+    if (outcome.faults[i].site == site)
+      return 1;
+  return 0;
+}
+
+static void add_fault(enum fault_kind kind, uintptr_t code) {
+  const uint64_t site = mix(mix(0, code), kind);
+  if (outcome.is_abandoned || has_fault(site))
+    return;
+  outcome.count -= outcome.count == MAX_FAULTS;
+  outcome.faults[outcome.count++] = (struct fault){kind, site, tv_current->step};
+}
+
+static _Noreturn void abandon_at(uintptr_t stack) {
+  if (!tv_in_execution)
+    _exit(EXIT_FAILURE);
+  tv_in_call = tv_in_allocator = in_report = 0;
+  outcome.is_abandoned = 1;
+  abandoned_stack = stack;
+  uninstrumented_longjmp(recovery, 1);
+  __builtin_unreachable();
+}
+
+static _Noreturn void abandon(void) { abandon_at((uintptr_t)__builtin_frame_address(0)); }
+
+/* Returns true if an invalid access to ADDRESS may be the harness's fault: it is next to a buffer whose size was
+ * guessed, or in a buffer of which the library was not expected to take ownership. */
+static int is_misuse(uintptr_t address) {
+  const struct tv_block *nearest = NULL;
+  uintptr_t least = 1024;
+  for (const struct tv_block *b = tv_blocks + 1; b <= tv_blocks + tv_block_count; b++) {
+    const uintptr_t end = b->begin + b->size;
+    const uintptr_t distance = address < b->begin ? b->begin - address : address > end ? address - end : 0;
+    if (distance <= least)
+      least = distance, nearest = b;
+  }
+  return nearest && nearest->origin == TV_BY_HARNESS && (nearest->is_guessed || !nearest->is_live);
+}
+
+static _Noreturn void invalid_access(uintptr_t address, uintptr_t site) {
+  if (!is_misuse(address))
+    add_fault(MEMORY, site);
+  abandon();
+}
+
+#define ON_ACCESS(name)                                                                                                \
+  void __wrap___asan_report_##name(uintptr_t address) { invalid_access(address, call_site(__builtin_frame_address(0), 2)); }
+#define ON_ARITHMETIC(name)                                                                                            \
+  void __wrap___ubsan_handle_##name(void) {                                                                            \
+    if (tv_in_call)                                                                                                    \
+      add_fault(ARITHMETIC, (uintptr_t)__builtin_return_address(0));                                                   \
+  }
+#define ON_FATAL(name, kind)                                                                                           \
+  void __wrap_##name(void) {                                                                                           \
+    add_fault(kind, (uintptr_t)__builtin_return_address(0));                                                           \
+    abandon();                                                                                                         \
+  }
+#define ON_EXIT(name)                                                                                                  \
+  void __real_##name(int);                                                                                             \
+  void __wrap_##name(int status) { tv_in_call ? abandon() : __real_##name(status); }
+#define CHECKED(name)
+#include "wrapped.def"
+
+static void check_range(const void *begin, size_t size, const void *code) {
+  const void *invalid = size > TV_MAX_HEAP_SIZE ? begin : __asan_region_is_poisoned(begin, size);
+  if (invalid)
+    invalid_access((uintptr_t)invalid, (uintptr_t)code);
+}
+
+/* After its own report, AddressSanitizer would perform these writes and corrupt the process. */
+#define CHECK_WRITE(name, source_type)                                                                                 \
+  void *__real_##name(void *, source_type, size_t);                                                                    \
+  void *__wrap_##name(void *to, source_type from, size_t size) {                                                       \
+    if (tv_in_call)                                                                                                    \
+      check_range(to, size, __builtin_return_address(0));                                                              \
+    return __real_##name(to, from, size);                                                                              \
+  }
+CHECK_WRITE(__asan_memcpy, const void *)
+CHECK_WRITE(__asan_memmove, const void *)
+CHECK_WRITE(__asan_memset, int)
+
+void __asan_on_error(void) { in_report = 1; }
+
+/* Handles an error in a function of the C library. AddressSanitizer holds locks here, so the execution continues
+ * until the next tick or the end of the call. */
+static void on_sanitizer_report(const char *report) {
+  (void)report;
+  if (tv_in_call && !is_misuse((uintptr_t)__asan_get_report_address()))
+    add_fault(MEMORY, unwind(0));
+  outcome.is_abandoned = in_report = 1;
+}
+
+static void on_leave(void) {
+  if (outcome.is_abandoned)
+    abandon();
+}
+
+static void on_unknown_free(void *pointer) {
+  if (!__sanitizer_get_ownership(pointer))
+    tv_blocks[tv_block_at((uintptr_t)pointer)].origin == TV_BY_HARNESS
+        ? abandon()
+        : invalid_access((uintptr_t)pointer, unwind(0));
+}
+
+static void on_limit(int is_one_block) {
+  outcome.is_slow = !is_one_block;
+  if (outcome.is_slow && tv_pumped_size < TV_PADDING)
+    add_fault(HANG, function_at(unwind(0)));
+  abandon();
+}
+
+/* Woven automata call these two functions. */
+void __transver_violation(const char *where) {
+  add_fault(AUTOMATON, (uintptr_t)where);
+  abandon();
+}
+static unsigned choices_until_yes;
+int __transver_choose(void) { return choices_until_yes && !--choices_until_yes; }
+
+static void on_signal(int number, siginfo_t *info, void *context) {
+  const mcontext_t *registers = &((ucontext_t *)context)->uc_mcontext;
+#if defined(__x86_64__)
+  const uintptr_t stack = registers->gregs[REG_RSP], code = registers->gregs[REG_RIP];
+#elif defined(__aarch64__)
+  const uintptr_t stack = registers->sp, code = registers->pc;
+#endif
+  const uintptr_t address = (uintptr_t)info->si_addr;
+  if (number == SIGALRM) {
+    const unsigned elapsed = ++ticks - start_tick;
+    if (tv_in_execution && elapsed > 5000)
+      _exit(EXIT_FAILURE);
+    if (!tv_in_call || tv_in_allocator || (in_report && !is_in_library((void *)code)) ||
+        (elapsed <= tick_limit + tv_pumped_size / 2048 && !outcome.is_abandoned))
+      return;
+    tv_in_call = 0;
+    outcome.is_slow = 1;
+    if (tv_pumped_size < TV_PADDING)
+      add_fault(HANG, function_at(unwind(0)));
+  } else if (tv_in_call) {
+    tv_in_call = 0;
+    if (number == SIGSEGV && address + 4096 - stack < 1 << 20)
+      add_fault(STACK, unwind(1));
+    else if (number != SIGABRT)
+      add_fault(MEMORY, code == address || is_in_library((void *)code) ? code : unwind(0));
+  }
+  abandon_at(stack);
+}
+
+static void install_handlers(void) {
+  static char handler_stack[1 << 18];
+  for (const struct basic_block *b = __start___sancov_pcs; b < __stop___sancov_pcs; b++) {
+    library_begin = b->address < library_begin ? b->address : library_begin;
+    library_end = b->address > library_end ? b->address : library_end;
+  }
+  /* The sanitizer's longjmp() clears the shadow of the whole stack when a signal handler calls it. */
+  uninstrumented_longjmp = (void (*)(jmp_buf, int))dlsym(RTLD_NEXT, "_longjmp");
+  unwind(0); /* Loads the unwinder. */
+  __asan_set_error_report_callback(on_sanitizer_report);
+  __sanitizer_set_report_fd((void *)(intptr_t)open("/dev/null", O_WRONLY));
+  sigaltstack(&(stack_t){.ss_sp = handler_stack, .ss_size = sizeof handler_stack}, NULL);
+  const struct sigaction action = {.sa_sigaction = on_signal,
+                                   .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER | SA_RESTART};
+  const int signals[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT, SIGALRM};
+  for (size_t i = 0; i < sizeof signals / sizeof *signals; i++)
+    sigaction(signals[i], &action, NULL);
+  /* Pending signals coalesce, so time in which the process is not scheduled counts as one tick. */
+  setitimer(ITIMER_REAL, &(struct itimerval){{0, 2000}, {0, 2000}}, NULL);
+}

@@ -1,0 +1,86 @@
+/* Shrinks a failing sequence by delta debugging (Zeller and Hildebrandt, 2002). The driver relies on the result: an
+ * unusual argument or a failed allocation that remains is taken to be necessary for the fault. */
+
+struct minimizer {
+  struct tv_sequence *sequence;
+  struct fault fault;
+  unsigned deadline; /* A value of `ticks`. */
+};
+
+static int still_fails(const struct minimizer *m) {
+  if (ticks > m->deadline)
+    return 0;
+  execute(m->sequence, m->fault.kind == HANG ? SHORT_LIMIT : NORMAL_LIMIT);
+  return m->fault.kind == HANG ? outcome.is_slow : has_fault(m->fault.site);
+}
+
+/* Assigns VALUE to PLACE, unless the fault then disappears. Yields true if PLACE has changed. */
+#define TRY(m, place, value)                                                                                           \
+  ({                                                                                                                   \
+    const __typeof__(place) before = (place);                                                                          \
+    (place) = (value);                                                                                                 \
+    if ((place) != before && !still_fails(m))                                                                          \
+      (place) = before;                                                                                                \
+    (place) != before;                                                                                                 \
+  })
+
+static void minimize_calls(const struct minimizer *m) {
+  for (unsigned at = m->sequence->count; at--;) {
+    const struct tv_call removed = m->sequence->calls[at];
+    tv_remove_call(m->sequence, at);
+    if (still_fails(m))
+      continue;
+    tv_insert_call(m->sequence, at, removed);
+    struct tv_call *call = &m->sequence->calls[at];
+    (void)TRY(m, call->failing_allocation, 0);
+    (void)TRY(m, call->repetitions, 0);
+    for (unsigned less = 128; less; less /= 2)
+      if (call->repetitions >= less)
+        (void)TRY(m, call->repetitions, call->repetitions - less);
+    for (unsigned i = 0; call->step->fields[i]; i++) {
+      (void)TRY(m, call->fields[i].number, 0);
+      (void)TRY(m, call->fields[i].size, 0);
+    }
+  }
+}
+
+static void minimize_number(const struct minimizer *m, struct tv_field *field) {
+  if (field->number > 1 && !TRY(m, field->number, 1) && !TRY(m, field->number, field->number % 64))
+    (void)TRY(m, field->number, field->number % 4096);
+  for (uint64_t bit = 1 << 15; bit && field->number >> 16 == 0; bit /= 2)
+    (void)TRY(m, field->number, field->number & ~bit);
+}
+
+/* The data of FIELD must be writable. */
+static void minimize_data(const struct minimizer *m, struct tv_field *field) {
+  static uint8_t shorter[TV_MAX_DATA];
+  for (size_t chunk = (field->size + 1) / 2; chunk; chunk = chunk > 4 ? chunk / 2 : chunk - 1)
+    for (size_t at = 0; at + chunk <= field->size && ticks <= m->deadline;) {
+      const struct tv_field before = *field;
+      memcpy(shorter, before.data, at);
+      memcpy(shorter + at, before.data + at + chunk, before.size - at - chunk);
+      *field = (struct tv_field){before.number, shorter, before.size - chunk};
+      if (at + chunk <= TV_PUMP_START(before.number))
+        field->number -= TV_PUMP(chunk, 0, 0);
+      if (still_fails(m)) {
+        field->data = memcpy((uint8_t *)before.data, shorter, field->size);
+      } else {
+        *field = before;
+        at += chunk;
+      }
+    }
+  /* A recursion keeps its depth, so that it also overflows the smaller frames of other builds. */
+  while (m->fault.kind != STACK &&
+         TRY(m, field->number, TV_WITH_COPIES(field->number, TV_PUMP_COPIES(field->number) * 3 / 4)))
+    continue;
+}
+
+static void minimize(struct tv_sequence *sequence, struct fault fault) {
+  const struct minimizer m = {sequence, fault, ticks + LONG_LIMIT};
+  for (int round = 0; round < 2; round++) {
+    minimize_calls(&m);
+    for (struct tv_call *call = sequence->calls; call < sequence->calls + sequence->count; call++)
+      for (unsigned i = 0; call->step->fields[i]; i++)
+        (call->step->fields[i] == 'd' ? minimize_data : minimize_number)(&m, &call->fields[i]);
+  }
+}
