@@ -25,6 +25,7 @@
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/xxhash.h"
 #include <sys/resource.h>
+#include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -40,7 +41,11 @@ void writeAnswer(StringRef Path, const json::Value &Answer) {
 
 class Engine {
 public:
-  explicit Engine(const json::Object &Request) : Request(Request) {}
+  explicit Engine(const json::Object &Request) : Request(Request) {
+    if (const auto Total = Request.getInteger("totalMilliseconds"))
+      End =
+          std::chrono::steady_clock::now() + std::chrono::milliseconds(*Total);
+  }
   Error load();
   void run();
 
@@ -51,9 +56,15 @@ private:
     return F && !F->isDeclaration() && F->getSubprogram() ? F : nullptr;
   }
   [[noreturn]] void answer(const Function &F, const std::string &Path,
-                           const std::string &CachePath,
-                           const json::Object &Known);
 
+                           const json::Object &Known);
+  /// Returns the requested functions, those with the least reachable code first.
+  std::vector<const json::Object *> schedule();
+  bool isPastDeadline() const {
+    return std::chrono::steady_clock::now() >= End;
+  }
+
+  Deadline End = Deadline::max(); ///< The deadline for all functions together.
   const json::Object &Request;
   Project Units;
   AnalysisOptions Q;
@@ -93,9 +104,17 @@ Error Engine::load() {
 }
 
 void Engine::answer(const Function &F, const std::string &Path,
-                    const std::string &CachePath, const json::Object &Known) {
+                    const json::Object &Known) {
   const std::chrono::milliseconds Time(integerOf(Request, "milliseconds"));
-  alarm(Time.count() / 1000 + 2);
+  const auto Left = std::chrono::ceil<std::chrono::milliseconds>(
+      std::min<Deadline::duration>(Time + std::chrono::seconds(2),
+                                   End - std::chrono::steady_clock::now()));
+  // A timer of zero would never expire.
+  const int64_t Milliseconds = std::max<int64_t>(Left.count(), 1);
+  itimerval Timer = {};
+  Timer.it_value.tv_sec = Milliseconds / 1000;
+  Timer.it_value.tv_usec = Milliseconds % 1000 * 1000;
+  setitimer(ITIMER_REAL, &Timer, nullptr);
   if (const rlim_t Max = integerOf(Request, "memory")) {
     const rlimit Limit = {Max, Max};
     setrlimit(RLIMIT_AS, &Limit);
@@ -107,12 +126,20 @@ void Engine::answer(const Function &F, const std::string &Path,
     Answer["seconds"] =
         std::chrono::duration<double>(std::chrono::steady_clock::now() - Begin)
             .count();
-    const json::Value Whole = std::move(Answer);
-    writeAnswer(Path, Whole);
-    if (!CachePath.empty())
-      writeAnswer(CachePath, Whole);
+    writeAnswer(Path, std::move(Answer));
   });
   _exit(0);
+}
+
+std::vector<const json::Object *> Engine::schedule() {
+  std::multimap<uint64_t, const json::Object *> ByCost;
+  for (const json::Object *Entry : objectsOf(Request, "functions")) {
+    const Function *F = functionOf(*Entry);
+    ByCost.insert({F ? Units.costOf(*F) : 0, Entry});
+  }
+  std::vector<const json::Object *> Order;
+  append_range(Order, make_second_range(ByCost));
+  return Order;
 }
 
 void Engine::run() {
@@ -123,22 +150,30 @@ void Engine::run() {
   std::map<pid_t, Job> Running;
   const auto Fail = [](Job J, const std::string &Reason) {
     J.Known["open"] = json::Array{json::Object{{"what", Reason}}};
-    const json::Value Whole = std::move(J.Known);
-    writeAnswer(J.Path, Whole);
-    if (!J.CachePath.empty())
-      writeAnswer(J.CachePath, Whole);
+    writeAnswer(J.Path, std::move(J.Known));
+  };
+  const auto Skip = [&](Job J) {
+    // No other engine checks the conventions.
+    J.Known["breaksConvention"] = true;
+    Fail(std::move(J), "not checked: the time limit was reached");
   };
   const auto Wait = [&] {
     int Status = 0;
     const auto Ended = Running.extract(wait(&Status));
     if (!Ended)
       return Running.clear();
-    if (!sys::fs::exists(Ended.mapped().Path))
-      Fail(Ended.mapped(), WIFSIGNALED(Status) && WTERMSIG(Status) == SIGALRM
-                               ? "out of time"
-                               : "the engine 'preconditions' has failed");
+    const Job &J = Ended.mapped();
+    const bool IsLate = WIFSIGNALED(Status) && WTERMSIG(Status) == SIGALRM;
+    // Do not cache the result of a function that did not get its full time.
+    if (IsLate && isPastDeadline())
+      return sys::fs::exists(J.Path) ? void() : Skip(J);
+    if (!sys::fs::exists(J.Path))
+      Fail(J, IsLate ? "out of time" : "the engine 'preconditions' has failed");
+    if (!J.CachePath.empty())
+      if (auto Answer = MemoryBuffer::getFile(J.Path))
+        (void)writeWholeFile(J.CachePath, (*Answer)->getBuffer());
   };
-  for (const json::Object *Each : objectsOf(Request, "functions")) {
+  for (const json::Object *Each : schedule()) {
     const json::Object &Entry = *Each;
     Job J = {textOf(Entry, "answer"), "", {}};
     const Function *F = functionOf(Entry);
@@ -165,11 +200,15 @@ void Engine::run() {
     while (int64_t(Running.size()) >=
            std::max<int64_t>(integerOf(Request, "jobs"), 1))
       Wait();
+    if (isPastDeadline()) {
+      Skip(J);
+      continue;
+    }
     const pid_t Child = fork();
     if (Child == 0)
-      answer(*F, J.Path, J.CachePath, J.Known);
+      answer(*F, J.Path, J.Known);
     Child > 0 ? void(Running[Child] = std::move(J))
-              : Fail({J.Path, "", J.Known}, "cannot start a process");
+              : Fail(J, "cannot start a process");
   }
   while (!Running.empty())
     Wait();

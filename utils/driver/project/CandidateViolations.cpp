@@ -176,6 +176,8 @@ bool ExampleRunner::confirms(const FunctionAnswer &A,
   if (!SaveDir.empty())
     if (auto Before = MemoryBuffer::getFile(SaveDir + "/" + Name + ".run"))
       return (*Before)->getBuffer() == "fails";
+  if (Clock::now() >= Deadline)
+    return false;
   const bool Fails = fails(A, Suspect, Dir + "/" + Name);
   if (!SaveDir.empty() && !stopSignal())
     (void)writeWholeFile(SaveDir + "/" + Name + ".run",

@@ -20,9 +20,10 @@ std::string testOf(const FunctionAnswer &A, llvm::StringRef Path);
 class ExampleRunner {
 public:
   /// The directory \p Dir must outlive this object. \p SaveDir is the cache
-  /// directory, or empty.
-  ExampleRunner(llvm::StringRef Dir, llvm::StringRef SaveDir)
-      : Dir(Dir), SaveDir(SaveDir) {}
+  /// directory, or empty. No test is started after \p Deadline.
+  ExampleRunner(llvm::StringRef Dir, llvm::StringRef SaveDir,
+                Clock::time_point Deadline)
+      : Dir(Dir), SaveDir(SaveDir), Deadline(Deadline) {}
   /// Runs the test program that the engine generated for the candidate
   /// violation \p Suspect of the function \p A. Returns true if a sanitizer
   /// reports a fault at the predicted locations. The result is cached under \p
@@ -36,6 +37,7 @@ private:
              const std::string &Own);
 
   const std::string Dir, SaveDir;
+  const Clock::time_point Deadline;
   std::mutex Lock;
   std::map<const ListedUnit *, std::string> Objects;
 };

@@ -7,7 +7,7 @@
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/project/CandidateViolations.h"
 #include "driver/project/Changed.h"
-#include "driver/project/Modular.h"
+#include "driver/project/FunctionChecker.h"
 #include "driver/project/OneFunction.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/project/Staged.h"
@@ -137,97 +137,79 @@ std::string answerCacheDirectory() {
   return sys::fs::create_directories(Dir) ? "" : Dir.str().str();
 }
 
-class FunctionChecker {
-public:
-  /// Creates a checker that only reports results.
-  explicit FunctionChecker(const Arguments &Args) : Args(Args) {}
-  /// Creates a checker that can check functions. \p First holds the arguments
-  /// of any one translation unit, and is used to locate the project's
-  /// `.transver` file.
-  FunctionChecker(const Arguments &Args, const Arguments &First) : Args(Args) {
-    // The cache key covers the options and the TransVer binaries.
-    std::string Of;
-    for (const auto &[Name, Value] :
-         withoutPreconditionEngine(Args, HasOthers).Options)
-      if (!is_contained(OfAll, Name)) {
-        Options.push_back(Name);
-        if (!Value.empty())
-          Options.push_back(Value);
-      }
-    if (!Args.has("--timelimit"))
-      Options.insert(Options.end(), {"--timelimit", "20s"});
-    for (const std::string &Arg : Args.PluginArgs)
-      Options.push_back("--" + Arg);
-    std::string Plugin;
-    (void)findPlugin(Plugin);
-    for (const std::string &Program : {Plugin, DriverPath})
-      if (sys::fs::file_status Status; !sys::fs::status(Program, Status))
-        Of += std::to_string(Status.getSize()) + " " +
-              std::to_string(
-                  Status.getLastModificationTime().time_since_epoch().count()) +
-              " ";
-    // The cache key also covers the installed engines and the availability of
-    // the sandbox.
-    Of += getSandboxError();
-    for (const Engine *E : allEngines())
-      Of += E->locate();
-    std::vector<std::string> PluginArgs = Options;
-    (void)addProjectOptions(First, PluginArgs);
-    Same = utohexstr(xxHash64(Of + join(PluginArgs, " ")));
-    CacheDir = answerCacheDirectory();
-    // Cached results contain file names relative to the current directory.
-    SmallString<128> Dir;
-    (void)sys::fs::current_path(Dir);
-    Here = utohexstr(xxHash64(Dir));
-    for (const auto &Each : OwnFiles)
-      if (Args.has(Each.first))
-        Wanted.push_back(Each);
-  }
-  /// Determines the path of the HTML page that lists all functions, if --report
-  /// requests one. Returns false after reporting an error.
-  bool namePage() {
-    const StringRef Stem = Args.Files.size() == 1 && !isWork(Args.Files[0])
-                               ? sys::path::stem(Args.Files[0])
-                               : "functions";
-    return !Args.has("--report") ||
-           readReportOption(Args.get("--report"), Stem, Page);
-  }
+/// Warns about suppression comments that had no effect in the proved \p F.
+void warnUnusedSuppressions(const CheckedFunction &F) {
+  for (const json::Object *Rule : objectsOf(*F.Listed, "ignores"))
+    if (const unsigned Line = numberOf(*Rule, "line");
+        Line && !is_contained(F.Ignored, Line))
+      errs() << F.File << ':' << Line
+             << ": warning: this suppression matches no check\n";
+}
 
-  /// Checks the functions in \p All; implements decideFunctions().
-  bool decide(const std::deque<ListedUnit> &Units,
-              MutableArrayRef<CheckedFunction> All, double Seconds = 1e9);
-  /// Prints and writes the results in \p All; implements reportFunctions().
-  int reportResult(std::vector<CheckedFunction> &All) const;
+} // namespace
 
-private:
-  bool checkModularly(const std::deque<ListedUnit> &Units,
-                      MutableArrayRef<CheckedFunction> All,
-                      const TemporaryDirectory &Dir);
-  void checkWithPortfolio(MutableArrayRef<CheckedFunction> All, unsigned Jobs,
-                          Clock::time_point End, const TemporaryDirectory &Dir);
-  void check(CheckedFunction &F, StringRef Dir);
-  std::vector<Written> written(ArrayRef<CheckedFunction> All,
-                               StringRef Name) const;
-  json::Array pagesOf(const CheckedFunction &F,
-                      std::set<std::string> &Taken) const;
-  bool writeFiles(ArrayRef<CheckedFunction> All) const;
-  void showProgress(size_t Done, size_t Of) const;
+FunctionChecker::FunctionChecker(const Arguments &Args, const Arguments &First)
+    : Args(Args) {
+  // The cache key covers the options and the TransVer binaries.
+  std::string Of;
+  for (const auto &[Name, Value] :
+       withoutPreconditionEngine(Args, HasOthers).Options)
+    if (!is_contained(OfAll, Name)) {
+      Options.push_back(Name);
+      if (!Value.empty())
+        Options.push_back(Value);
+    }
+  if (!Args.has("--timelimit"))
+    Options.insert(Options.end(), {"--timelimit", "20s"});
+  for (const std::string &Arg : Args.PluginArgs)
+    Options.push_back("--" + Arg);
+  std::string Plugin;
+  (void)findPlugin(Plugin);
+  for (const std::string &Program : {Plugin, DriverPath})
+    if (sys::fs::file_status Status; !sys::fs::status(Program, Status))
+      Of += std::to_string(Status.getSize()) + " " +
+            std::to_string(
+                Status.getLastModificationTime().time_since_epoch().count()) +
+            " ";
+  // The cache key also covers the installed engines and the availability of
+  // the sandbox.
+  Of += getSandboxError();
+  for (const Engine *E : allEngines())
+    Of += E->locate();
+  std::vector<std::string> PluginArgs = Options;
+  (void)addProjectOptions(First, PluginArgs);
+  Same = utohexstr(xxHash64(Of + join(PluginArgs, " ")));
+  CacheDir = answerCacheDirectory();
+  // Cached results contain file names relative to the current directory.
+  SmallString<128> Dir;
+  (void)sys::fs::current_path(Dir);
+  Here = utohexstr(xxHash64(Dir));
+  for (const auto &Each : OwnFiles)
+    if (Args.has(Each.first))
+      Wanted.push_back(Each);
+}
 
-  const Arguments &Args;
-  bool HasOthers = true;
-  std::vector<std::string> Options;
-  std::string Same; ///< A hash of the options and the installation.
-  std::string CacheDir;
-  /// The entries of OwnFiles that the user requested.
-  std::vector<std::pair<StringRef, StringRef>> Wanted;
-  /// A hash of the current directory.
-  std::string Here;
-  TemporaryDirectory Temporary;
-  /// The path of the HTML page that lists all functions, or empty.
-  std::string Page;
-};
+bool FunctionChecker::namePage() {
+  const StringRef Stem = Args.Files.size() == 1 && !isWork(Args.Files[0])
+                             ? sys::path::stem(Args.Files[0])
+                             : "functions";
+  return !Args.has("--report") ||
+         readReportOption(Args.get("--report"), Stem, Page);
+}
 
-void FunctionChecker::check(CheckedFunction &F, StringRef Dir) {
+const TemporaryDirectory *FunctionChecker::createDirectory() {
+  TemporaryDirectory &Dir = Directories.emplace_back();
+  return Dir.createOrReport() ? &Dir : nullptr;
+}
+
+double FunctionChecker::secondsPerFunction() const {
+  double Seconds = 20;
+  (void)parseSeconds(Args.get("--timelimit", "20s"), Seconds);
+  return Seconds;
+}
+
+void FunctionChecker::check(CheckedFunction &F, StringRef Dir,
+                            Clock::time_point Deadline) {
   // Do not cache results that depend on other translation units, because the
   // cache key covers only the unit that defines the function.
   const bool IsKept = !CacheDir.empty() && F.Others.empty();
@@ -247,11 +229,20 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Dir) {
   for (const std::string &Each : Known)
     if (IsKept && readAnswer(objectIn(Each), F))
       return;
+  const double Left =
+      std::chrono::duration<double>(Deadline - Clock::now()).count();
+  if (Left < 0.1) {
+    F.Description = "not checked: the time limit was reached";
+    return;
+  }
   const std::string Answer = (Dir + "/" + F.Name + ".json").str();
   std::vector<std::string> Command = {DriverPath, "check", "--json", Answer};
   if (!F.isMain())
     Command.insert(Command.end(), {"--entry", F.Name});
   Command.insert(Command.end(), Options.begin(), Options.end());
+  const bool IsShortened = Left < secondsPerFunction();
+  if (IsShortened)
+    Command.insert(Command.end(), {"--timelimit", std::to_string(Left)});
   if (!Wanted.empty())
     (void)sys::fs::create_directories(F.Files);
   for (const auto &[Option, Name] : Wanted)
@@ -264,9 +255,10 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Dir) {
   Command.insert(Command.end(), F.Unit->Args.ClangFlags.begin(),
                  F.Unit->Args.ClangFlags.end());
   const std::string Log = (Dir + "/" + F.Name + ".log").str();
-  // The child process enforces its own time limit.
+  // The child process enforces its own time limit, and needs a moment to report.
   const ProcessStatus E =
-      runProcess(Command, "", Log, Limits{after(3600), 0, nullptr, 0},
+      runProcess(Command, "", Log,
+                 Limits{after(std::min(3600.0, Left + 2)), 0, nullptr, 0},
                  {std::string(SkipPreconditionEngine) + "=1"});
   if (!readAnswer(objectIn(Answer), F)) {
     auto Buffer = MemoryBuffer::getFile(Log);
@@ -281,7 +273,7 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Dir) {
   }
   const bool HasLines = F.S == IsFalse || !F.Preconditions.empty();
   auto Text = MemoryBuffer::getFile(Answer);
-  if (!IsKept || !Text)
+  if (!IsKept || !Text || (IsShortened && F.S == IsUnknown))
     return;
   (void)writeWholeFile((HasLines ? At : Stem) + ".json", (*Text)->getBuffer());
   // Write answer.json last, because its presence marks the other cached files
@@ -367,19 +359,22 @@ void FunctionChecker::showProgress(size_t Done, size_t Of) const {
            << (Done == Of ? "\r                              \r" : "");
 }
 
-bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
-                                     MutableArrayRef<CheckedFunction> All,
-                                     const TemporaryDirectory &Dir) {
+bool FunctionChecker::prove(const std::deque<ListedUnit> &Units,
+                            MutableArrayRef<CheckedFunction> All,
+                            Clock::time_point Deadline) {
+  if (!canUsePreconditionEngine(Args) || All.empty())
+    return true;
+  const TemporaryDirectory *Dir = createDirectory();
+  if (!Dir)
+    return false;
   unsigned Jobs;
-  double Seconds = 20;
-  (void)parseSeconds(Args.get("--timelimit", "20s"), Seconds);
   std::vector<FunctionAnswer> Answers;
   for (const CheckedFunction &F : All)
     Answers.push_back({F.Unit, F.Name, IsUnknown, ""});
   if (!readJobs(Args, std::thread::hardware_concurrency(), Jobs) ||
       !runPreconditionEngine(
-          Args, Units, Answers, Jobs, Seconds, CacheDir,
-          [&](size_t Done) { showProgress(Done, All.size()); }))
+          Args, Units, Answers, Jobs, secondsPerFunction(), CacheDir,
+          [&](size_t Done) { showProgress(Done, All.size()); }, Deadline))
     return false;
   showProgress(All.size(), All.size());
   for (size_t I = 0; I < All.size(); ++I) {
@@ -410,7 +405,7 @@ bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
     }
     if (Wanted.empty())
       continue;
-    F.Files = Dir.file("files-" + std::to_string(I));
+    F.Files = Dir->file("files-" + std::to_string(I));
     (void)sys::fs::create_directory(F.Files);
     Arguments Own = F.Unit->Args;
     erase_if(Own.Options,
@@ -425,9 +420,14 @@ bool FunctionChecker::checkModularly(const std::deque<ListedUnit> &Units,
   return true;
 }
 
-void FunctionChecker::checkWithPortfolio(MutableArrayRef<CheckedFunction> All,
-                                         unsigned Jobs, Clock::time_point End,
-                                         const TemporaryDirectory &Dir) {
+bool FunctionChecker::runPortfolio(MutableArrayRef<CheckedFunction> All,
+                                   Clock::time_point Deadline) {
+  const TemporaryDirectory *Dir = createDirectory();
+  // By default, run half as many jobs as there are cores, because each run of
+  // the portfolio uses several processes.
+  unsigned Jobs;
+  if (!Dir || !readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs))
+    return false;
   std::vector<CheckedFunction *> Open;
   for (CheckedFunction &F : All)
     if (!F.IsDone)
@@ -435,16 +435,13 @@ void FunctionChecker::checkWithPortfolio(MutableArrayRef<CheckedFunction> All,
   std::mutex Lock;
   size_t Done = 0;
   inParallel(Open.size(), Jobs, [&](size_t I) {
-    const std::string Own = Dir.file(std::to_string(I));
+    const std::string Own = Dir->file(std::to_string(I));
     (void)sys::fs::create_directory(Own);
     CheckedFunction F = *Open[I];
     F.Description.clear();
     F.Assumes.clear();
     F.S = IsUnknown;
-    if (Clock::now() < End)
-      check(F, Own);
-    else
-      F.Description = "not checked: the time limit was reached";
+    check(F, Own, Deadline);
     // If the portfolio cannot decide either, keep the earlier result of the
     // `preconditions` engine, whose explanation is more specific.
     if (F.S != IsUnknown ||
@@ -453,30 +450,6 @@ void FunctionChecker::checkWithPortfolio(MutableArrayRef<CheckedFunction> All,
     const std::lock_guard<std::mutex> Held(Lock);
     showProgress(++Done, Open.size());
   });
-}
-
-/// Warns about suppression comments that had no effect in the proved \p F.
-void warnUnusedSuppressions(const CheckedFunction &F) {
-  for (const json::Object *Rule : objectsOf(*F.Listed, "ignores"))
-    if (const unsigned Line = numberOf(*Rule, "line");
-        Line && !is_contained(F.Ignored, Line))
-      errs() << F.File << ':' << Line
-             << ": warning: this suppression matches no check\n";
-}
-
-bool FunctionChecker::decide(const std::deque<ListedUnit> &Units,
-                             MutableArrayRef<CheckedFunction> All,
-                             double Seconds) {
-  if (!Temporary.createOrReport())
-    return false;
-  // By default, run half as many jobs as there are cores, because each run of
-  // the portfolio uses several processes.
-  unsigned Jobs;
-  if (!readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs) ||
-      (canUsePreconditionEngine(Args) && !All.empty() &&
-       !checkModularly(Units, All, Temporary)))
-    return false;
-  checkWithPortfolio(All, Jobs, after(Seconds), Temporary);
   // Without this warning, users in containers would silently get no findings.
   if (any_of(All,
              [](const CheckedFunction &F) {
@@ -518,8 +491,6 @@ int FunctionChecker::reportResult(std::vector<CheckedFunction> &All) const {
   return Count[IsFalse] ? IsFalse : Count[IsUnknown] ? IsUnknown : IsTrue;
 }
 
-} // namespace
-
 int reportFunctions(const Arguments &Args, std::vector<CheckedFunction> &All) {
   FunctionChecker Each(Args);
   return Each.namePage() ? Each.reportResult(All) : IsError;
@@ -528,8 +499,10 @@ int reportFunctions(const Arguments &Args, std::vector<CheckedFunction> &All) {
 int statusOfFailure() { return stopSignal() ? 128 + stopSignal() : IsError; }
 
 bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
-                     MutableArrayRef<CheckedFunction> All, double Seconds) {
-  return FunctionChecker(Args, Units.front().Args).decide(Units, All, Seconds);
+                     MutableArrayRef<CheckedFunction> All,
+                     Clock::time_point Deadline) {
+  FunctionChecker Each(Args, Units.front().Args);
+  return Each.prove(Units, All, Deadline) && Each.runPortfolio(All, Deadline);
 }
 
 bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
@@ -584,7 +557,7 @@ int checkFunctions(const Arguments &Args) {
   FunctionChecker Each(Args, Units.front().Args);
   if (!Each.namePage())
     return IsError;
-  if (!Each.decide(Units, All))
+  if (!Each.prove(Units, All) || !Each.runPortfolio(All))
     return statusOfFailure();
   for (const CheckedFunction &F : All)
     if (F.S == IsTrue && F.IsDone && !Args.has("--property"))

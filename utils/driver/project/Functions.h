@@ -38,6 +38,8 @@ struct CheckedFunction {
   /// No further engine runs: the function is decided, or the other engines
   /// would not see all its callees.
   bool IsDone = false;
+  /// See FunctionAnswer::IsCandidateBug.
+  bool IsCandidateBug = false;
 
   /// Returns true for main. It is checked as a whole program, because it has no
   /// caller that could establish preconditions.
@@ -49,11 +51,11 @@ struct CheckedFunction {
 std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units);
 
 /// Checks the functions in \p All, first with the `preconditions` engine and
-/// then, in order, with the slower portfolio. The portfolio starts on no
-/// further function after \p Seconds. Returns false after an error or a signal.
+/// then, in order, with the slower portfolio. Both end at \p Deadline.
+/// Returns false after an error or a signal.
 bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
                      llvm::MutableArrayRef<CheckedFunction> All,
-                     double Seconds);
+                     Clock::time_point Deadline = NoDeadline);
 
 /// Returns the exit status after decideFunctions() has failed.
 int statusOfFailure();

@@ -435,7 +435,8 @@ bool runPreconditionEngine(const Arguments &Args,
                            const std::deque<ListedUnit> &Units,
                            MutableArrayRef<FunctionAnswer> Answers,
                            unsigned Jobs, double Seconds, StringRef CacheDir,
-                           function_ref<void(size_t)> Progress) {
+                           function_ref<void(size_t)> Progress,
+                           Clock::time_point Deadline) {
   TemporaryDirectory Dir;
   RequestedLimits Limit;
   json::Array Files, Checks, Ignored, Unseen, Functions;
@@ -482,6 +483,12 @@ bool runPreconditionEngine(const Arguments &Args,
   Request["functions"] = std::move(Functions);
   Request["jobs"] = Jobs;
   Request["kept"] = CacheDir.str();
+  // Leave some of the time for confirming candidate violations.
+  if (Deadline != NoDeadline)
+    Request["totalMilliseconds"] =
+        int64_t(0.85 * std::chrono::duration<double, std::milli>(Deadline -
+                                                                 Clock::now())
+                           .count());
   if (!writeFile(Dir.file("request"),
                  formatv("{0}", json::Value(std::move(Request))).str()))
     return false;
@@ -491,18 +498,17 @@ bool runPreconditionEngine(const Arguments &Args,
         {Engine, Dir.file("request")}, "", Log,
         Limits{after(60 + Answers.size() * (Seconds + 3)), 0, nullptr, 0});
   });
-  for (size_t Done = 0; Running.wait_for(std::chrono::milliseconds(200)) !=
-                        std::future_status::ready;
-       Progress(Done))
-    while (Done < Answers.size() && sys::fs::exists(FileOf(Done)))
-      ++Done;
+  while (Running.wait_for(std::chrono::milliseconds(200)) !=
+         std::future_status::ready)
+    Progress(count_if(seq<size_t>(0, Answers.size()),
+                      [&](size_t I) { return sys::fs::exists(FileOf(I)); }));
   if (const ProcessStatus E = Running.get(); !E.exitedWith(0)) {
     auto LogBuffer = MemoryBuffer::getFile(Log);
     errs() << (LogBuffer ? (*LogBuffer)->getBuffer() : "");
     return !stopSignal() && bad("the engine '" + PreconditionEngine +
                                 "' has failed: " + describe(E));
   }
-  ExampleRunner Runs(Dir.path(), CacheDir);
+  ExampleRunner Runs(Dir.path(), CacheDir, Deadline);
   std::vector<json::Object> Outputs(Answers.size());
   std::vector<std::vector<const json::Object *>> Confirmed(Answers.size());
   inParallel(Answers.size(), Jobs, [&](size_t I) {

@@ -27,11 +27,15 @@
 #define TRANSVER_DRIVER_PROJECT_MODULAR_H
 
 #include "driver/report/Results.h"
+#include "driver/support/Process.h"
 #include <deque>
 
 namespace transver {
 
 inline constexpr llvm::StringLiteral PreconditionEngine = "preconditions";
+
+/// A deadline that is never reached.
+inline constexpr Clock::time_point NoDeadline = Clock::time_point::max();
 
 /// A translation unit and its function index (plugin/harness/FunctionIndex.h).
 struct ListedUnit {
@@ -74,6 +78,8 @@ struct FunctionAnswer {
   /// The function may break a convention that the other engines do not check,
   /// so their proofs would be wrong.
   bool MayBreakConvention = false;
+  /// The function is open because it is public and needs a precondition that is not admissible.
+  bool IsCandidateBug = false;
 };
 
 /// Returns true if \p Args selects the `preconditions` engine, and that engine
@@ -85,12 +91,15 @@ bool canUsePreconditionEngine(const Arguments &Args);
 /// most \p Seconds. \p CacheDir is the cache directory, or empty. \p Progress
 /// receives the number of finished functions. Returns false after reporting an
 /// error.
+///
+/// Small functions are checked first. Those that have no result by \p Deadline are open. The deadline does not interrupt the compiler.
 bool runPreconditionEngine(const Arguments &Args,
                            const std::deque<ListedUnit> &Units,
                            llvm::MutableArrayRef<FunctionAnswer> Answers,
                            unsigned Jobs, double Seconds,
                            llvm::StringRef CacheDir,
-                           llvm::function_ref<void(size_t)> Progress);
+                           llvm::function_ref<void(size_t)> Progress,
+                           Clock::time_point Deadline = NoDeadline);
 
 /// Writes the requested output files for \p A, and prints it if \p Prints.
 /// Returns false after an error.

@@ -2,7 +2,7 @@
 
 #include "driver/project/Staged.h"
 #include "driver/project/Changed.h"
-#include "driver/project/Functions.h"
+#include "driver/project/FunctionChecker.h"
 #include "driver/project/OneFunction.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
@@ -251,8 +251,13 @@ struct ProjectVersion {
   bool decide(const Arguments &Args) {
     double Seconds = 0;
     (void)parseSeconds(Args.get("--timelimit"), Seconds);
-    return Functions.empty() ||
-           (enter() && decideFunctions(Args, Units, Functions, 2 * Seconds));
+    if (Functions.empty())
+      return true;
+    if (!enter())
+      return false;
+    FunctionChecker Each(Args, Units.front().Args);
+    return Each.prove(Units, Functions) &&
+           Each.runPortfolio(Functions, after(2 * Seconds));
   }
 };
 

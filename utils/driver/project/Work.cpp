@@ -129,7 +129,7 @@ int doWork(const Arguments &Args, const json::Object &Work) {
     return wrong("'" + Its.Files[0] + "' no longer defines the function '" +
                  Requested.Name + "'; rerun --write-work");
   const CleanupScope Tidy;
-  if (!decideFunctions(Its, Units, All, 1e9))
+  if (!decideFunctions(Its, Units, All))
     return statusOfFailure();
   const int Status = reportFunctions(Its, All);
   // Failing to write the answer file is only a warning, because the caller may
