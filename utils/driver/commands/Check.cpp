@@ -13,6 +13,7 @@
 #include "driver/portfolio/CrossCheck.h"
 #include "driver/project/Changed.h"
 #include "driver/project/Functions.h"
+#include "driver/project/LibraryCheck.h"
 #include "driver/project/Modular.h"
 #include "driver/project/OneFunction.h"
 #include "driver/project/PluginOptions.h"
@@ -109,6 +110,7 @@ int checkTask(const Arguments &Args, std::vector<QueryResult> &All) {
 
 int check(const Arguments &Given) {
   Arguments Args = Given;
+  enableImplementation(Args);
   const bool IsOfOne = Args.has(EntryOption.Name);
   if (Args.has(StagedOption.Name))
     return checkStaged(Args);

@@ -20,9 +20,9 @@ using namespace llvm;
 using namespace transver;
 
 static const CommandInfo *const Commands[] = {
-    &TransformCommand, &CheckCommand,     &TasksCommand,
-    &ReduceCommand,    &ConditionCommand, &ChainCommand,
-    &JoinCommand,      &DumpCFACommand,   &AutomataCommand};
+    &TransformCommand, &CheckCommand,     &HarnessCommand, &TasksCommand,
+    &ReduceCommand,    &ConditionCommand, &ChainCommand,   &JoinCommand,
+    &DumpCFACommand,   &AutomataCommand};
 
 static void showCommands(raw_ostream &OS) {
   OS << "usage: transver COMMAND [OPTION]... FILE [-- CLANG-FLAG...]\n\n"
@@ -70,9 +70,10 @@ int main(int Count, const char **Argv) {
       case Parsed::Error:
         return Command->ErrorStatus;
       case Parsed::Arguments:
-        // `check` reads the compilation database itself, because it may process
-        // each input file separately with that file's flags.
+        // `check` and `harness` read the compilation database themselves, to
+        // process each input file with that file's flags.
         if (Command->Groups & ForProgram && Command != &CheckCommand &&
+            Command != &HarnessCommand &&
             (!useCompileCommands(Args) || !checkInputFiles(Args)))
           return Command->ErrorStatus;
         return Command->Run(Args);

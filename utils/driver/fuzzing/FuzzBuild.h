@@ -14,10 +14,6 @@
 
 namespace transver {
 
-/// The flags with which a user builds a reproducer.
-inline constexpr llvm::StringLiteral ReproducerFlags =
-    "-g -fsanitize=address,undefined -fno-sanitize-recover=all";
-
 class FuzzBuild {
 public:
   /// \p Automata are the plugin options for the properties to weave in. \p L and

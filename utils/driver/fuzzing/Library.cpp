@@ -14,35 +14,6 @@ using namespace llvm;
 
 namespace transver {
 
-std::string readRegularFile(const Twine &Path) {
-  if (sys::fs::get_file_type(Path, /*Follow=*/false) !=
-      sys::fs::file_type::regular_file)
-    return "";
-  auto Buffer = MemoryBuffer::getFileAsStream(Path);
-  return Buffer ? (*Buffer)->getBuffer().str() : "";
-}
-
-std::vector<std::string> listDirectory(const Twine &Dir) {
-  std::vector<std::string> Paths;
-  std::error_code Error;
-  if (!sys::fs::is_symlink_file(Dir))
-    for (sys::fs::directory_iterator I(Dir, Error), End; !Error && I != End;
-         I.increment(Error))
-      Paths.push_back(I->path());
-  llvm::sort(Paths);
-  return Paths;
-}
-
-std::string relativeTo(StringRef Dir, StringRef Path) {
-  Path.consume_front(Dir.rtrim('/').str() + "/");
-  return Path.str();
-}
-
-std::string realPath(const Twine &Path) {
-  SmallString<128> Real;
-  return sys::fs::real_path(Path, Real) ? Path.str() : Real.str().str();
-}
-
 bool isTestName(StringRef Name) {
   return api::mentions(Name, "test* *test *tests example* sample* demo* bench* "
                              "fuzz* corpus seeds fixtures");
@@ -78,6 +49,19 @@ std::vector<std::string> Library::clientFlags() const {
         Flags.push_back(Flag);
     }
   return Flags;
+}
+
+std::vector<std::string> Library::sourceArguments() const {
+  std::vector<std::string> Words;
+  // The client of a header-only library includes its implementation.
+  for (const LibraryUnit &U : Units)
+    if (sys::path::extension(U.Args.Files[0]) != ".h")
+      Words.push_back(realPath(U.Args.Files[0]));
+  copy_if(
+      Units[0].Args.ClangFlags, std::back_inserter(Words),
+      [](StringRef Flag) { return api::matches(Flag, "-l* -L* -D*_IMPL*"); });
+  Words.push_back("-lm");
+  return Words;
 }
 
 static std::string projectRoot(ArrayRef<LibraryUnit> Units) {

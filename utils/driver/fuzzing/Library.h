@@ -10,6 +10,7 @@
 
 #include "api/Harness.h"
 #include "driver/support/Arguments.h"
+#include "driver/support/Paths.h"
 #include <optional>
 
 namespace transver {
@@ -27,6 +28,8 @@ struct Library {
 
   /// Returns the flags with which a client of the library is compiled.
   std::vector<std::string> clientFlags() const;
+  /// Returns the further arguments that build the library into that client.
+  std::vector<std::string> sourceArguments() const;
 };
 
 /// Selects the library among \p Units and plans its harness, which may have no
@@ -40,19 +43,6 @@ bool isTestName(llvm::StringRef Name);
 /// If the input is a header-only library, adds the flags that compile its
 /// implementation.
 void enableImplementation(Arguments &Args);
-
-/// Returns the contents of a regular file, or an empty string. Does not follow a
-/// symbolic link, which a program in the sandbox may have planted.
-std::string readRegularFile(const llvm::Twine &Path);
-
-/// Returns the paths of the entries of \p Dir, sorted.
-std::vector<std::string> listDirectory(const llvm::Twine &Dir);
-
-/// Returns the absolute \p Path relative to \p Dir if it lies below \p Dir.
-std::string relativeTo(llvm::StringRef Dir, llvm::StringRef Path);
-
-/// Returns \p Path as an absolute path without symbolic links.
-std::string realPath(const llvm::Twine &Path);
 
 } // namespace transver
 

@@ -150,8 +150,12 @@ void Triage::examine(const FaultCandidate &Candidate) {
 }
 
 std::vector<LibraryBug> Triage::bugs() const {
-  const auto All = make_second_range(Bugs);
-  return {All.begin(), All.end()};
+  std::vector<LibraryBug> All;
+  for (const bool IsCertain : {true, false})
+    copy_if(
+        make_second_range(Bugs), std::back_inserter(All),
+        [&](const LibraryBug &Bug) { return Bug.isCertain() == IsCertain; });
+  return All;
 }
 
 } // namespace transver

@@ -38,7 +38,7 @@ public:
   /// at least as convincing a trigger.
   void examine(const FaultCandidate &Candidate);
 
-  /// Returns the bugs, ordered by location.
+  /// Returns the bugs, the certain ones first, ordered by location.
   std::vector<LibraryBug> bugs() const;
   /// Returns descriptions of the failures of the harness itself.
   const std::set<std::string> &problems() const { return Problems; }

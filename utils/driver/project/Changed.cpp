@@ -16,11 +16,6 @@ using namespace llvm;
 
 namespace transver {
 
-std::string realPath(StringRef Path) {
-  SmallString<256> Real;
-  return sys::fs::real_path(Path, Real) ? Path.str() : Real.str().str();
-}
-
 bool runGit(StringRef Dir, const TemporaryDirectory &Temporary,
             std::vector<std::string> PluginArgs, std::string &Output,
             ArrayRef<std::string> Environment) {

@@ -4,6 +4,7 @@
 #define TRANSVER_DRIVER_PROJECT_CHANGED_H
 
 #include "driver/support/Arguments.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Process.h"
 #include "llvm/ADT/STLExtras.h"
 #include <map>
@@ -56,9 +57,6 @@ private:
 bool runGit(llvm::StringRef Dir, const TemporaryDirectory &Temporary,
             std::vector<std::string> PluginArgs, std::string &Output,
             llvm::ArrayRef<std::string> Environment = {});
-
-/// Returns the canonical path, or \p Path if it cannot be resolved.
-std::string realPath(llvm::StringRef Path);
 
 } // namespace transver
 

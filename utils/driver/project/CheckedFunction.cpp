@@ -30,8 +30,16 @@ std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
 }
 
 void printFunction(const CheckedFunction &F, StringRef Verdict) {
+  std::string Open = "open: ";
+  if (F.CoveredPercent)
+    Open = (*F.CoveredPercent
+                ? "tested, " + utostr(*F.CoveredPercent) + " % of lines"
+                : "never reached") +
+           (F.Description.empty() ? "" : ": ");
   if (Verdict.empty())
-    Verdict = F.S == IsTrue ? "proved" : F.S == IsFalse ? "FOUND: " : "open: ";
+    Verdict = F.S == IsTrue    ? "proved"
+              : F.S == IsFalse ? "FOUND: "
+                               : Open.c_str();
   outs() << lineWithPlace(F.File, F.Line, F.Name + ": " + Verdict.str(),
                           F.Description);
   if (!F.Preconditions.empty() && F.S == IsTrue)
@@ -57,6 +65,8 @@ json::Object asJSON(const CheckedFunction &F) {
     O["assumes"] = utf8(join(F.Assumes, "; "));
   if (!F.Ignored.empty())
     O["ignored"] = json::Array(F.Ignored);
+  if (F.CoveredPercent)
+    O["coveredPercent"] = *F.CoveredPercent;
   if (F.Seconds > 0)
     O["seconds"] = F.Seconds;
   return O;

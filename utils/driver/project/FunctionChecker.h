@@ -32,6 +32,9 @@ public:
   /// Running checks also end at \p Deadline. Returns false after an error or a signal.
   bool runPortfolio(llvm::MutableArrayRef<CheckedFunction> All,
                     Clock::time_point Deadline = NoDeadline);
+  /// Adds to the report files a violation that was found outside these phases.
+  void addFinding(const Arguments &Unit, llvm::StringRef Function,
+                  const Result &Finding);
   /// Prints and writes the results in \p All; implements reportFunctions().
   int reportResult(std::vector<CheckedFunction> &All) const;
 
@@ -58,6 +61,8 @@ private:
   /// A hash of the current directory.
   std::string Here;
   std::deque<TemporaryDirectory> Directories;
+  /// The reports of addFinding(), by the name of their file for one function.
+  llvm::StringMap<std::vector<Written>> Findings;
   /// The path of the HTML page that lists all functions, or empty.
   std::string Page;
 };

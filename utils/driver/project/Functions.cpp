@@ -8,6 +8,7 @@
 #include "driver/project/CandidateViolations.h"
 #include "driver/project/Changed.h"
 #include "driver/project/FunctionChecker.h"
+#include "driver/project/LibraryCheck.h"
 #include "driver/project/OneFunction.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/project/Staged.h"
@@ -286,7 +287,7 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Dir,
 /// file \p Name, together with the contents of that file.
 std::vector<Written> FunctionChecker::written(ArrayRef<CheckedFunction> All,
                                               StringRef Name) const {
-  std::vector<Written> Result;
+  std::vector<Written> Result = Findings.lookup(Name);
   for (const CheckedFunction &F : All)
     if (auto Buffer = MemoryBuffer::getFile(F.Files + "/" + Name))
       Result.emplace_back(F.Name, (*Buffer)->getBuffer().str());
@@ -460,6 +461,13 @@ bool FunctionChecker::runPortfolio(MutableArrayRef<CheckedFunction> All,
   return !stopSignal();
 }
 
+void FunctionChecker::addFinding(const Arguments &Unit, StringRef Function,
+                                 const Result &Finding) {
+  Findings["found.sarif"].emplace_back(Function, asSARIF(Unit, Finding));
+  if (Finding.V->Confirmed)
+    Findings["tests.xml"].emplace_back(Function, asJUnit(Unit, Finding));
+}
+
 int FunctionChecker::reportResult(std::vector<CheckedFunction> &All) const {
   // List the functions with violations first.
   std::vector<CheckedFunction> Sorted;
@@ -481,7 +489,15 @@ int FunctionChecker::reportResult(std::vector<CheckedFunction> &All) const {
            << '\n';
   outs() << All.size() << (All.size() == 1 ? " function: " : " functions: ")
          << Count[IsTrue] << " proved, " << Count[IsFalse]
-         << " with violations, " << Count[IsUnknown] << " open\n";
+         << " with violations, ";
+  const size_t Tested = count_if(All, [](const CheckedFunction &F) {
+    return F.S == IsUnknown && F.CoveredPercent > 0u;
+  });
+  if (All.empty() || !All[0].CoveredPercent)
+    outs() << Count[IsUnknown] << " open\n";
+  else
+    outs() << Tested << " only tested, " << Count[IsUnknown] - Tested
+           << " never reached\n";
   if (Ignored)
     outs() << ignoredText(Ignored) << '\n';
   if (!writeFiles(All))
@@ -510,7 +526,7 @@ bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
   for (StringRef File : Files) {
     auto Buffer = MemoryBuffer::getFile(File);
     StringRef Kind = sys::path::extension(File);
-    if (!Buffer || (Kind != ".c" && Kind != ".i"))
+    if (!Buffer || (Kind != ".c" && Kind != ".i" && Kind != ".h"))
       return false;
     const std::string Code = codeOf((*Buffer)->getBuffer());
     const StringRef Text = Code; // Code has no comments or string literals.
@@ -526,6 +542,7 @@ bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
 }
 
 int checkFunctions(const Arguments &Args) {
+  const Clock::time_point Start = Clock::now();
   std::deque<ListedUnit> Units;
   std::vector<std::string> Files = Args.Files;
   if (!filesOfBuild(Args, Files))
@@ -538,7 +555,8 @@ int checkFunctions(const Arguments &Args) {
   if (Args.has("--witness"))
     return wrong("'--witness' requires a single program; select a function "
                  "with --entry, or use --json");
-  if (Args.has(WriteTestOption.Name) && !canUsePreconditionEngine(Args))
+  if (Args.has(WriteTestOption.Name) && !canUsePreconditionEngine(Args) &&
+      !fuzzesLibraries(Args))
     return wrong("'--write-test' requires a single function here; select it "
                  "with --entry");
   if (diagnoseUnusableEngine(Args) ||
@@ -557,7 +575,9 @@ int checkFunctions(const Arguments &Args) {
   FunctionChecker Each(Args, Units.front().Args);
   if (!Each.namePage())
     return IsError;
-  if (!Each.prove(Units, All) || !Each.runPortfolio(All))
+  if (fuzzesLibraries(Args)
+          ? !checkLibrary(Args, Units, All, Each, Start)
+          : !Each.prove(Units, All) || !Each.runPortfolio(All))
     return statusOfFailure();
   for (const CheckedFunction &F : All)
     if (F.S == IsTrue && F.IsDone && !Args.has("--property"))

@@ -33,6 +33,8 @@ struct CheckedFunction {
   std::vector<std::string> Assumes;
   std::vector<unsigned> Ignored; ///< Lines of suppressed operations.
   double Seconds = 0;
+  /// The share of its lines that were executed, if its library was fuzzed.
+  std::optional<unsigned> CoveredPercent;
   /// The other translation units that define functions reachable from this one.
   std::vector<const ListedUnit *> Others;
   /// No further engine runs: the function is decided, or the other engines

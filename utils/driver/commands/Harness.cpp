@@ -1,0 +1,123 @@
+//===- Harness.cpp - transver harness -------------------------------------===//
+
+#include "driver/commands/Commands.h"
+#include "driver/fuzzing/Seeds.h"
+#include "driver/project/LibraryCheck.h"
+#include "driver/support/CompileCommands.h"
+#include "driver/support/Limits.h"
+#include "driver/support/ProgramInputs.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace transver {
+
+/// Returns the relative path from the directory \p From to \p To. Both are
+/// absolute.
+static std::string pathBetween(StringRef From, StringRef To) {
+  std::string Up;
+  for (; sys::path::is_absolute(relativeTo(From, To));
+       From = sys::path::parent_path(From))
+    Up += "../";
+  return Up + relativeTo(From, To);
+}
+
+/// Writes the harness to \p Path, with includes that survive moving the project.
+static bool writeHarness(api::Harness H, StringRef Path) {
+  SmallString<128> Absolute(Path);
+  (void)sys::fs::make_absolute(Absolute);
+  if (Path != "-")
+    for (std::string &Header : H.Headers)
+      Header = pathBetween(realPath(sys::path::parent_path(Absolute)), Header);
+  return writeFile(Path, api::printHarness(H));
+}
+
+static std::string ossFuzzBuildScript(const Library &L, StringRef Dir) {
+  std::string Flags, Sources, Libraries;
+  std::vector<std::string> Words = L.clientFlags();
+  append_range(Words, L.sourceArguments());
+  for (std::string &Word : Words) {
+    if (StringRef Path = Word; Path.consume_front("-I"))
+      Word = "-I" + realPath(Path);
+    if (const size_t At = Word.find(L.Root); At != std::string::npos)
+      Word.replace(At, L.Root.size(), ".");
+    (Word[0] != '-'            ? Sources
+     : toLower(Word[1]) == 'l' ? Libraries
+                               : Flags) += " " + shellWord(Word);
+  }
+  return formatv(R"(#!/bin/bash -eu
+# Runs in the project's top directory. OSS-Fuzz and ClusterFuzzLite set the variables.
+here={0}
+objects=()
+for source in "$here/harness.c"{1}; do
+  objects+=("$WORK/${{#objects[@]}.o")
+  $CC $CFLAGS{2} -c "$source" -o "${{objects[-1]}"
+done
+$CXX $CXXFLAGS "${{objects[@]}" $LIB_FUZZING_ENGINE{3} -o "$OUT/harness"
+cp "$here/harness.dict" "$OUT"
+python3 -m zipfile -c "$OUT/harness_seed_corpus.zip" "$here"/seeds/*
+)",
+                 shellWord(Dir), Sources, Flags, Libraries);
+}
+
+static bool writeOSSFuzzProject(const Arguments &Args, const Library &L,
+                                const std::string &Dir) {
+  if (const std::error_code Failure =
+          sys::fs::create_directories(Dir + "/seeds"))
+    return bad("cannot create '" + Dir + "': " + Failure.message());
+  writeLibrarySeeds(Args, L, Dir + "/seeds");
+  const std::string Inside = pathBetween(L.Root, realPath(Dir));
+  return writeHarness(L.Harness, Dir + "/harness.c") &&
+         writeFile(Dir + "/harness.dict", makeDictionary(L)) &&
+         writeFile(Dir + "/project.yaml", "language: c\n") &&
+         writeFile(Dir + "/build.sh", ossFuzzBuildScript(L, Inside)) &&
+         writeFile(Dir + "/Dockerfile",
+                   "FROM gcr.io/oss-fuzz-base/base-builder\nCOPY . "
+                   "$SRC/project\nWORKDIR $SRC/project\nCOPY " +
+                       Inside + "/build.sh $SRC/\n");
+}
+
+static int generateHarness(const Arguments &Given) {
+  Arguments Args = Given;
+  enableImplementation(Args);
+  std::vector<std::string> Files = Args.Files;
+  std::deque<ListedUnit> Units;
+  RequestedLimits Validated;
+  if (!readLimits(Args, Validated) || !filesOfBuild(Args, Files))
+    return 1;
+  if (Files.empty())
+    return fail("no input file, see 'transver harness --help'");
+  const StringRef Output = Args.get("-o", "-");
+  if (any_of(Files, [&](const std::string &File) {
+        return sys::fs::equivalent(File, Output);
+      }))
+    return fail("'" + Output + "' is both input and output");
+  if (!listUnits(Args, Files, /*Jobs=*/1, Units))
+    return 1;
+  const std::optional<Library> L = libraryOf(Args, Units);
+  if (!L)
+    return 1;
+  if (L->Harness.WrapsFuzzTarget)
+    return fail("the input already defines LLVMFuzzerTestOneInput");
+  if (L->Harness.Steps.empty())
+    return fail(api::explainEmptyHarness(L->Harness));
+  for (const auto &[Name, Reason] : L->Harness.Skipped)
+    errs() << "transver: note: " << Name << " is not called: " << Reason
+           << '\n';
+  return Args.has(OSSFuzzOption.Name)
+             ? !writeOSSFuzzProject(Args, *L,
+                                    Args.get(OSSFuzzOption.Name).str())
+             : !writeHarness(L->Harness, Output);
+}
+
+const CommandInfo HarnessCommand = {
+    "harness",
+    "[OPTION]... FILE... [-- CLANG-FLAG...]",
+    "Writes a C harness that calls a library, for fuzzers and verifiers.",
+    ForHarness | ForProgram,
+    /*ForwardsPluginArgs=*/false,
+    generateHarness};
+
+} // namespace transver

@@ -1,0 +1,33 @@
+//===- LibraryCheck.h - Checking a library within a budget ------*- C++ -*-===//
+//
+// Proofs come first and get a fifth of the budget. The rest goes to fuzzing what
+// they leave open (fuzzing/Campaign.h). If coverage stalls early, the portfolio
+// gets the remainder.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_PROJECT_LIBRARYCHECK_H
+#define TRANSVER_DRIVER_PROJECT_LIBRARYCHECK_H
+
+#include "driver/fuzzing/Library.h"
+#include "driver/project/FunctionChecker.h"
+
+namespace transver {
+
+/// Returns true if \p Args allows fuzzing a library through a generated harness.
+bool fuzzesLibraries(const Arguments &Args);
+
+/// Calls loadLibrary() with the rules of the project's `.transver` file.
+std::optional<Library> libraryOf(const Arguments &Args,
+                                 const std::deque<ListedUnit> &Units);
+
+/// Proves and fuzzes the functions in \p All, and prints each bug. Leaves the
+/// other results in \p All for \p Checker to report. The budget counts from \p
+/// Start. Returns false after an error or a signal.
+bool checkLibrary(const Arguments &Args, const std::deque<ListedUnit> &Units,
+                  llvm::MutableArrayRef<CheckedFunction> All,
+                  FunctionChecker &Checker, Clock::time_point Start);
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,31 @@
+//===- Paths.h - Paths and directories --------------------------*- C++ -*-===//
+//
+// These functions treat an error like a missing file.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_SUPPORT_PATHS_H
+#define TRANSVER_DRIVER_SUPPORT_PATHS_H
+
+#include "llvm/ADT/Twine.h"
+#include <string>
+#include <vector>
+
+namespace transver {
+
+/// Returns the contents of a regular file, or an empty string. Does not follow a
+/// symbolic link, which a program in the sandbox may have planted.
+std::string readRegularFile(const llvm::Twine &Path);
+
+/// Returns the paths of the entries of \p Dir, sorted.
+std::vector<std::string> listDirectory(const llvm::Twine &Dir);
+
+/// Returns the absolute \p Path relative to \p Dir if it lies below \p Dir.
+std::string relativeTo(llvm::StringRef Dir, llvm::StringRef Path);
+
+/// Returns the canonical path, or \p Path if it cannot be resolved.
+std::string realPath(llvm::StringRef Path);
+
+} // namespace transver
+
+#endif
