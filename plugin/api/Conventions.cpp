@@ -106,7 +106,8 @@ private:
       return Extent.Summary & Read &&
              !(Extent.Summary & (WrittenFirst | Indexed));
     return pointee(Extent.Ty).Spelling == pointee(Array.Ty).Spelling &&
-           mentions(Extent.Name, "*end e limit last stop");
+           (mentions(Extent.Name, "*end limit last stop") ||
+            Extent.Name == "e");
   }
 
   void pairExtents() {
@@ -233,8 +234,9 @@ private:
           hasOtherSize(C) || mentions(Extent.Name, "bit* nbits") ||
               (IsVoid && mentions(Extent.Name, "count n nmemb nelem* nitems")));
       C.set("TV_TERMINATED",
-            P.Summary & UsedAsString ||
-                (mentions(Extent.Name, "max*") && P.Summary & Scanned));
+            F.Name.empty() || P.Summary & UsedAsString ||
+                ((mentions(Extent.Name, "max*") || Extent.Uses.empty()) &&
+                 P.Summary & Scanned));
       if (IsOutput)
         return Role::Output;
       return Role::Input;

@@ -150,9 +150,14 @@ void printTables(raw_ostream &OS, const Harness &H) {
     for (const Draw &D : S.Draws)
       if (D.Field)
         OS << D.Field;
-    OS << "\", " << (S.IsSetup ? "TV_SETUP | " : "")
-       << (S.StoresGlobalPointers ? "TV_GLOBAL | " : "")
-       << (S.IsStateful ? "TV_STATEFUL, " : "0, ")
+    std::vector<StringRef> Flags;
+    for (const auto &[IsSet, Name] : {std::pair(S.IsSetup, "TV_SETUP"),
+                                      {S.StoresGlobalPointers, "TV_GLOBAL"},
+                                      {S.IsStateful, "TV_STATEFUL"},
+                                      {S.IsParser, "TV_PARSER"}})
+      if (IsSet)
+        Flags.push_back(Name);
+    OS << "\", " << (Flags.empty() ? "0" : join(Flags, " | ")) << ", "
        << TypeName(S.Products.empty() ? 0 : S.Products[0].Type) << ", {";
     interleaveComma(map_range(S.Needs, TypeName), OS);
     OS << (S.Needs.empty() ? "0" : "") << "}},\n";

@@ -66,6 +66,9 @@ struct Step {
   std::vector<unsigned> Needs; ///< The types of the objects that it draws.
   bool IsSetup = false, IsStateful = false, StoresGlobalPointers = false;
   bool ModifiesObjects = false;
+  bool IsParser = false; ///< It takes data and reaches much of the library.
+  /// It uses the current element of an iterator, which may have none yet.
+  bool NeedsPosition = false;
   /// If not empty, why the step may break a rule that the library relies on.
   std::string Doubt;
 };

@@ -82,6 +82,7 @@ public:
     for (unsigned Type = 1; Type < H.Types.size(); ++Type)
       if (const Record *R = API.findRecord(H.Types[Type].Name))
         addAssignments(*R, Type);
+    markParsers();
     llvm::sort(H.Steps,
                [](const Step &A, const Step &B) { return A.Name < B.Name; });
     H.removeSteps([](const Step &S) {
@@ -106,6 +107,20 @@ private:
     H.Steps.push_back(StepBuilder(F, Call, API, H).buildCall());
     H.WrapsFuzzTarget = true;
     return std::move(H);
+  }
+
+  void markParsers() {
+    const auto Reach = [&](const Step &S) {
+      const bool TakesData = any_of(S.Draws, [](const Draw &D) {
+        return D.Field == 'd' && D.K == Draw::Kind::Buffer;
+      });
+      return TakesData ? Graph.reachableFrom(S.Function).size() : 0;
+    };
+    size_t Most = 0;
+    for (const Step &S : H.Steps)
+      Most = std::max<size_t>(Most, Reach(S));
+    for (Step &S : H.Steps)
+      S.IsParser = Reach(S) > Most / 2;
   }
 
   Error addCall(const Function &F) {

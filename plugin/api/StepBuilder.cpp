@@ -200,7 +200,8 @@ std::string StepBuilder::drawNumber(const Convention &C) {
   if (!C.Text.empty())
     return Number("tv_integer(" + C.Text + ")");
   if (T.Kind == TypeKind::Real)
-    return Number("tv_real()");
+    return F.Name.empty() ? drawChoice(V, {"1", "0.5", "2", "0"})
+                          : Number("tv_real()");
   if (T.Kind == TypeKind::Bool || mentions(T.Name, "bool*"))
     return Number("tv_integer(0, 1)");
   if (std::vector<std::string> Names = T.Enumerators; !Names.empty()) {
@@ -232,6 +233,11 @@ std::string StepBuilder::drawNumber(const Convention &C) {
   else
     Name = Number(T.Bytes == 1 ? "tv_integer(0, " + Limit + "_MAX)"
                                : "tv_integer(0, 1024)");
+  // A function that overwrites a length can break the object's invariant.
+  if (isSize(V) && !IsValidated && !(V.Summary & AllocationSize) &&
+      S.ModifiesObjects && F.Parameters.size() == 2 &&
+      mentions(F.Name, "*set*") && V.Summary & Stored)
+    S.Doubt = F.Name + "() may require a valid '" + V.Name + "'";
   // A size that is passed to an allocator describes no existing memory.
   if (isIndex(V) && !IsValidated)
     S.Draws.back().IsDoubtful = Draw::Doubt::Always;
@@ -299,6 +305,10 @@ std::string StepBuilder::drawArgument(const Convention &C) {
 Step StepBuilder::buildCall() && {
   S.Name = S.Function = F.Name;
   S.Comment = F.Prototype;
+  S.NeedsPosition =
+      !S.Needs.empty() &&
+      mentions(H.Types[S.Needs[0]].Name, "*iter *iterator cursor") &&
+      !mentions(F.Name, "next prev* advance init");
   S.IsStateful = F.Effects & WritesGlobals;
   S.StoresGlobalPointers =
       F.Effects & StoresGlobalPointers ||

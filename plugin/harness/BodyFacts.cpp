@@ -182,8 +182,11 @@ private:
   void followValue(const Expr &E, Derived D) {
     const Stmt *Parent = Tree.getParent(&E);
     const bool IsPointer = D.Parameter->Ty.Kind == api::TypeKind::Pointer;
-    if (!Parent)
+    if (!Parent ||
+        (isa<CastExpr>(Parent) && cast<Expr>(Parent)->getType()->isVoidType()))
       return;
+    if (!IsPointer && !isa<ParenExpr, CastExpr>(Parent))
+      add(D, api::Read);
     if (isComparedWithZero(E))
       return add(D, IsPointer ? api::NullTested : int64_t(0));
     if (isa<ParenExpr, CastExpr, ConditionalOperator>(Parent))
@@ -245,7 +248,9 @@ private:
       return;
     const VarDecl *Target = enclosingVariable(Binary.getLHS());
     if (!Target)
-      add(D, api::Stored);
+      add(D, IsPointer || isa<MemberExpr>(Binary.getLHS()->IgnoreParens())
+                 ? api::Stored
+                 : api::Read);
     else if (Target->hasGlobalStorage())
       add(D, api::StoredGlobally);
     else if (Target->getType()->isScalarType())

@@ -53,9 +53,10 @@ void tv_keep(const void *result);                            /* The result is no
 
 enum { TV_MAX_OBJECT_ARGUMENTS = 4 };
 enum {
-  TV_SETUP = 1,   /* The step runs once, before all others. */
-  TV_GLOBAL = 2,  /* It stores pointers in global variables. */
-  TV_STATEFUL = 4 /* It affects later steps through global variables. */
+  TV_SETUP = 1,    /* The step runs once, before all others. */
+  TV_GLOBAL = 2,   /* It stores pointers in global variables. */
+  TV_STATEFUL = 4, /* It affects later steps through global variables. */
+  TV_PARSER = 8    /* It takes data and reaches much of the library. */
 };
 struct tv_step {
   const char *name;

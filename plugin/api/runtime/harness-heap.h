@@ -11,6 +11,7 @@
 #define TV_ON_UNKNOWN_FREE(pointer) ((void)0)
 #define TV_ON_LEAVE() ((void)0)
 #define TV_MAY_RUN(step) 1
+#define TV_NEXT_VARIANT(sequence) 0
 #define TV_MAY_BE_SLOW() (tv_random(32) == 0)
 #endif
 
@@ -163,11 +164,12 @@ static enum tv_origin tv_origin_of(const char *caller) {
   return __executable_start <= caller && caller < __etext ? TV_BY_LIBRARY : TV_BY_SYSTEM;
 }
 
-static int tv_refuses(size_t size, enum tv_origin origin) {
+static int tv_refuses(size_t size, enum tv_origin origin, uintptr_t site) {
+  (void)site;
   if (size > TV_MAX_BLOCK_SIZE || tv_heap_size > TV_MAX_HEAP_SIZE || tv_block_count > TV_MAX_BLOCKS - 1024)
     TV_ON_LIMIT(size > TV_MAX_BLOCK_SIZE);
   else if (origin == TV_BY_LIBRARY && size && tv_allocations_until_failure && !--tv_allocations_until_failure)
-    TV_TRACE("failed");
+    TV_TRACE("failed %llx", (unsigned long long)site);
   else
     return 0;
   errno = ENOMEM;
@@ -180,7 +182,7 @@ static int tv_refuses(size_t size, enum tv_origin origin) {
     if (!tv_in_call)                                                                                                   \
       return allocation;                                                                                               \
     const enum tv_origin origin = tv_origin_of(__builtin_return_address(0));                                           \
-    if (tv_refuses(size, origin))                                                                                      \
+    if (tv_refuses(size, origin, TV_ALLOCATION_SITE()))                                                                \
       return NULL;                                                                                                     \
     tv_in_allocator = 1;                                                                                               \
     void *result = tv_track(allocation, size, origin, TV_ALLOCATION_SITE());                                           \

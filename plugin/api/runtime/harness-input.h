@@ -1,6 +1,6 @@
 /* The fuzzer's input, and the values that steps draw from it. Any bytes decode to a sequence of calls:
  *
- *   call   = name of the step, 0, repetitions (1 byte), allocation that fails (1 byte), one field for each draw
+ *   call   = name of the step, 0, the three bytes of tv_call, one field for each draw
  *   field  = number (8 bytes), and for data also its size (2 bytes) and its bytes
  *
  * Integers are little-endian. The number 0 always selects the most ordinary value. */
@@ -15,7 +15,9 @@ struct tv_field {
 };
 struct tv_call {
   const struct tv_step *step;
-  uint8_t repetitions, failing_allocation;
+  uint8_t repetitions;
+  uint8_t stride; /* Is added to the values in each repetition, so that keys differ. */
+  uint8_t failing_allocation;
   struct tv_field fields[TV_MAX_FIELDS];
 };
 struct tv_sequence {
@@ -67,6 +69,7 @@ static void tv_decode(const uint8_t *at, size_t size, struct tv_sequence *sequen
       return;
     call->step = tv_step_named(name);
     call->repetitions = tv_read_number(&at, end, 1);
+    call->stride = tv_read_number(&at, end, 1);
     call->failing_allocation = tv_read_number(&at, end, 1);
     for (unsigned i = 0; call->step->fields[i]; i++) {
       struct tv_field *field = &call->fields[i];
@@ -90,7 +93,7 @@ static uint8_t *tv_write_number(uint8_t *at, uint64_t number, unsigned bytes) {
 static size_t tv_encode(const struct tv_sequence *sequence, uint8_t *out, size_t capacity) {
   uint8_t *at = out;
   for (const struct tv_call *call = sequence->calls; call < sequence->calls + sequence->count; call++) {
-    size_t size = strlen(call->step->name) + 3;
+    size_t size = strlen(call->step->name) + 4;
     for (unsigned i = 0; call->step->fields[i]; i++)
       size += 10 + call->fields[i].size;
     if (size > capacity - (at - out))
@@ -98,6 +101,7 @@ static size_t tv_encode(const struct tv_sequence *sequence, uint8_t *out, size_t
     for (const char *name = call->step->name; (*at++ = *name); name++)
       continue;
     *at++ = call->repetitions;
+    *at++ = call->stride;
     *at++ = call->failing_allocation;
     for (unsigned i = 0; call->step->fields[i]; i++) {
       const struct tv_field *field = &call->fields[i];
@@ -113,7 +117,6 @@ static size_t tv_encode(const struct tv_sequence *sequence, uint8_t *out, size_t
 
 static const struct tv_call *tv_current;
 static unsigned tv_fields_drawn;
-/* With an odd number of repetitions, this counts them and is added to the values, so that keys differ. */
 static unsigned tv_variation;
 static size_t tv_latest_count, tv_pumped_size;
 static FILE *tv_files[64];

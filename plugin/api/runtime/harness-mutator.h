@@ -67,6 +67,9 @@ static int tv_mutate_data(struct tv_sequence *sequence) {
   const unsigned choice = tv_random(48);
   if (!field)
     return 0;
+  /* A parser is explored fastest without the calls that use its result. */
+  if (field < sequence->calls[1].fields && field->size > 3 && tv_random(2))
+    sequence->count = 1;
   if (choice == 0) {
     field->number = tv_random(2) ? TV_USE_NULL : TV_USE_ALIAS;
   } else if (choice == 1) {
@@ -144,6 +147,37 @@ static int tv_is_isolated(const struct tv_step *step) {
   return !step->needs[0] && !step->produces && !(step->flags & TV_STATEFUL);
 }
 
+/* Returns the index of the first data field of STEP, or -1. */
+static int tv_data_index(const struct tv_step *step) {
+  for (int i = 0; step->fields[i]; i++)
+    if (step->fields[i] == 'd')
+      return i;
+  return -1;
+}
+
+/* Passes the data of CALL to a random step with the same kind of result. Wrappers of one parser share their coverage,
+ * but only one of them may accept unterminated input. */
+static int tv_switch_reader(struct tv_call *call) {
+  const struct tv_step *picked = call->step;
+  unsigned count = 0;
+  if (tv_data_index(call->step) < 0)
+    return 0;
+  for (const struct tv_step *step = tv_steps; step < tv_steps + tv_step_count; step++)
+    if (step->flags & TV_PARSER && step->produces == call->step->produces && step->needs[0] == call->step->needs[0] &&
+        !tv_random(++count))
+      picked = step;
+  if (picked == call->step)
+    return 0;
+  const struct tv_field data = call->fields[tv_data_index(call->step)];
+  *call = (struct tv_call){.step = picked};
+  call->fields[tv_data_index(picked)] = data;
+  return 1;
+}
+
+static int tv_is_repeatable(const struct tv_step *step) {
+  return step->needs[0] || (step->flags & TV_STATEFUL && !(step->flags & TV_PARSER));
+}
+
 /* Adds a call that uses the result of an earlier one or, if RESTARTS, replaces the whole sequence. */
 static int tv_add_step(struct tv_sequence *sequence, int restarts) {
   const struct tv_field *data = tv_pick_field(sequence, "d");
@@ -167,6 +201,8 @@ static int tv_mutate_once(struct tv_sequence *sequence) {
   const unsigned choice = tv_random(100);
   if (!sequence->count || (choice < 2 && tv_step_count > 1))
     return tv_add_step(sequence, 1);
+  if (choice < 6)
+    return tv_switch_reader(&sequence->calls[tv_random(sequence->count)]);
   if (choice < 52)
     return tv_mutate_data(sequence);
   if (choice < 68)
@@ -183,12 +219,15 @@ static int tv_mutate_once(struct tv_sequence *sequence) {
     return tv_allocations_fail && (call->failing_allocation = 1 + tv_random(2 << tv_random(6)));
   if (tv_is_isolated(call->step))
     return 0;
-  if (choice < 90)
-    call->repetitions = tv_random(tv_random(16) ? 8 << tv_random(3) : 256);
-  else if (choice < 92 || sequence->count == 1)
-    tv_insert_call(sequence, at + tv_random(sequence->count - at + 1), *call);
-  else
-    tv_remove_call(sequence, at);
+  if (choice < 90) {
+    call->stride = tv_random(3) ? tv_random(2) : tv_random(256);
+    return tv_is_repeatable(call->step) && (call->repetitions = tv_random(tv_random(16) ? 8 << tv_random(3) : 256));
+  }
+  if (choice < 92)
+    return tv_insert_call(sequence, at + tv_random(sequence->count - at + 1), *call);
+  if (sequence->count == 1)
+    return 0;
+  tv_remove_call(sequence, at);
   return 1;
 }
 
@@ -212,7 +251,7 @@ static struct tv_sequence *tv_begin_mutation(const uint8_t *data, size_t size, u
 size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t capacity, unsigned seed) {
   static uint8_t encoded[2 * TV_MAX_DATA];
   struct tv_sequence *sequence = tv_begin_mutation(data, size, seed);
-  for (int attempts = 100; attempts && !tv_mutate_once(sequence);)
+  for (int attempts = TV_NEXT_VARIANT(sequence) ? 0 : 100; attempts && !tv_mutate_once(sequence);)
     attempts--;
   size = tv_encode(sequence, encoded, capacity < sizeof encoded ? capacity : sizeof encoded);
   memcpy(data, encoded, size);

@@ -50,7 +50,8 @@ static int tv_is_argument(const struct tv_handle *h) {
 static int tv_may_pass(struct tv_handle *h, int flags) {
   const int takes = flags & (TV_STORED | TV_FREED | TV_DESTROYED | TV_ESCAPES);
   if (!tv_is_alive(h) || tv_is_argument(h) || (h->flags & TV_FINISHED && !(flags & TV_DESTROYED)) ||
-      (h->flags & TV_READ_ONLY && flags & TV_MODIFIED) || (flags & TV_FREED && tv_is_in_place(h)))
+      (h->flags & TV_READ_ONLY && (flags & (TV_MODIFIED | TV_DESTROYED)) == TV_MODIFIED) ||
+      (flags & TV_FREED && tv_is_in_place(h)))
     return 0;
   if (flags & TV_PART)
     return tv_arguments_end != tv_arguments && h->parent == tv_arguments[0].handle;
@@ -58,7 +59,7 @@ static int tv_may_pass(struct tv_handle *h, int flags) {
     return 0;
   TV_FOR_ARGUMENTS(a) {
     const int is_related = tv_group(a->handle) == tv_group(h), both = flags | a->flags;
-    if (is_related && (both & TV_STORED || (a->handle->type == h->type && both & TV_MODIFIED)))
+    if (is_related && (both & TV_STORED || a->handle->type == h->type))
       return 0;
     /* A part of one object is not passed together with another object of that kind. */
     if (!is_related && a->handle->type != h->type &&
@@ -139,6 +140,8 @@ static void tv_relate_result(struct tv_handle *h) {
       return;
     }
     owner->holder = h;
+    if (h->type == a->handle->type && !(a->flags & TV_MODIFIED))
+      h->flags |= TV_READ_ONLY; /* A reference to a constant. */
   }
 }
 
@@ -199,7 +202,7 @@ static void tv_run_call(const struct tv_call *call) {
   tv_has_global_pointers |= call->step->flags & TV_GLOBAL;
   tv_is_unavailable = 0;
   for (unsigned i = 0; i <= call->repetitions && !tv_is_unavailable; i++) {
-    tv_variation = call->repetitions % 2 ? i : 0;
+    tv_variation = (uint8_t)(i * call->stride);
     tv_fields_drawn = 0;
     tv_arguments_end = tv_arguments;
     TV_TRACE("step %s", call->step->name);

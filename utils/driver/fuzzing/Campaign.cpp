@@ -37,7 +37,8 @@ public:
       return errorCodeToError(Failure);
     Start = Clock::now();
     // Leave time to confirm the last candidates.
-    End = std::max(after(1), Options.Within.Deadline - std::chrono::seconds(1));
+    End = std::max(after(1), Options.Within.Deadline - std::chrono::seconds(1) -
+                                 (Options.Within.Deadline - Start) / 100);
     std::vector<std::string> Logs(Options.Jobs);
     std::atomic<bool> HasEnded = false;
     std::thread Workers([&] {
@@ -59,9 +60,10 @@ public:
     if (!Result.Executions && !stopSignal())
       return createStringError(inconvertibleErrorCode(),
                                Twine("the fuzzer does not start: ") + Logs[0]);
-    examineCandidates(std::max(End, after(15)), /*IsFinal=*/true);
+    examineCandidates(std::max(Options.Within.Deadline, after(3)),
+                      /*IsFinal=*/true);
     keepCorpus();
-    Result.Bugs = Faults.bugs();
+    Result.Bugs = Faults.bugs(Options.IsWanted);
     Result.Problems = Faults.problems();
     Result.Coverage = coverage();
     return std::move(Result);
@@ -157,9 +159,13 @@ private:
     }
   }
 
-  bool isStalled() const {
+  bool isStalled() {
     const CampaignProgress Progress = readState();
-    return Progress.Executions > 3 * Progress.LastDiscovery + 100000;
+    if (std::exchange(LastDiscovery, Progress.LastDiscovery) !=
+        Progress.LastDiscovery)
+      LastDiscoverySeconds = secondsSince(Start);
+    return Progress.Executions > 3 * LastDiscovery + 100000 ||
+           secondsSince(Start) > 3 * LastDiscoverySeconds + 10;
   }
 
   /// Lets the model checker try one step. Returns false if there is none, or if
@@ -216,7 +222,8 @@ private:
   Triage Faults;
   BranchSolver Solver;
   bool HasTargets;
-  double SolverSeconds = 0;
+  uint64_t LastDiscovery = 0;
+  double LastDiscoverySeconds = 0, SolverSeconds = 0;
   Clock::time_point Start, End;
   std::atomic<bool> Stop = false;
   std::vector<bool> IsExamined;

@@ -21,6 +21,7 @@ struct CampaignOptions {
   bool StopsWhenStalled = true;
   bool IsAssisted = true; ///< Automata and a model checker help the fuzzer.
   std::vector<std::string> Automata; ///< Plugin options for further oracles.
+  std::function<bool(const LibraryBug &)> IsWanted; ///< Filters the faults.
   std::string CorpusDir; ///< Where the corpus is kept between runs, or empty.
 };
 

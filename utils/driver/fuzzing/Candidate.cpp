@@ -176,8 +176,9 @@ private:
   std::string readInteger(const api::Step &S, const api::Draw &D) {
     const int64_t Value = number(1);
     Result.HasLargeNumber |= D.Field && (Value < 0 || Value > 1 << 16);
-    if (D.IsDoubtful == api::Draw::Doubt::Always ||
-        (D.IsDoubtful == api::Draw::Doubt::IfNonzero && Value))
+    if (Result.Kind != "leak" &&
+        (D.IsDoubtful == api::Draw::Doubt::Always ||
+         (D.IsDoubtful == api::Draw::Doubt::IfNonzero && Value)))
       (Value ? Result.Doubt : DoubtOfLastCall) = formatv(
           "{0} may require a valid '{1}'",
           S.Function.empty() ? "the library" : S.Function + "()", D.Name);
@@ -217,6 +218,10 @@ private:
       Spelled Value = readDraw(S, D);
       Values[D.Name] = std::move(Value);
     }
+    if (S.NeedsPosition && !HasAdvanced)
+      Result.Doubt = "the iterator may have to be advanced first";
+    HasAdvanced |=
+        api::mentions(S.Function, "next prev* advance first find seek");
     if (!S.Doubt.empty())
       Result.Doubt = S.Doubt;
     for (const std::string &Statement : S.Setup) {
@@ -226,7 +231,7 @@ private:
     }
     const int64_t Countdown = take("call", 1) ? number(1) : 0;
     if (!S.Call.empty())
-      emitCall(S, take("failed", 0) ? Countdown : 0);
+      emitCall(S, take("failed", 1) ? Countdown : 0);
     while (take("free", 1))
       Body += "  free(" + Handles[number(1)] + ");\n";
     for (const api::Product &P : S.Products)
@@ -239,7 +244,7 @@ private:
   void emitCall(const api::Step &S, int64_t FailingAllocation) {
     std::string Brief = substitute(S.Call, &Spelled::Brief);
     if (FailingAllocation) {
-      Result.FailsAllocation = true;
+      Result.FailedAllocation = Words[1].str();
       Body += "  failing_allocation = " + itostr(FailingAllocation) + ";\n";
       Brief += ", whose allocation " + itostr(FailingAllocation) + " fails";
     }
@@ -293,6 +298,7 @@ private:
   SmallVector<StringRef> Words;
   FaultCandidate Result;
   std::string Globals, Body, DoubtOfLastCall;
+  bool HasAdvanced = false;
   StringMap<Spelled> Values;
   StringMap<unsigned> Counters;
   std::map<int64_t, std::string> Handles;

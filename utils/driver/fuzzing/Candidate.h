@@ -8,7 +8,7 @@
 //     buffer SIZE                 optionally followed by
 //     data START LENGTH COPIES HEX
 //   call COUNTDOWN                the step makes its call
-//   failed                        an allocation of that call fails
+//   failed SITE                   an allocation of that call fails
 //   free HANDLE | result HANDLE
 //   end
 //
@@ -30,7 +30,8 @@ struct FaultCandidate {
   std::string Site;   ///< Equal for faults at the same code address.
   std::string Source; ///< The reproducer.
   std::vector<std::string> Calls; ///< Its public calls, abbreviated.
-  bool FailsAllocation = false;
+  /// Identifies the code whose allocation fails; empty if none does.
+  std::string FailedAllocation;
   bool HasData = false; ///< It passes a nonempty input.
   bool HasLargeNumber = false;
   /// If not empty, why the fault may be the harness's and not the library's.

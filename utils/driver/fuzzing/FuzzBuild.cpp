@@ -181,7 +181,7 @@ Error FuzzBuild::buildFuzzer() {
   return linkFuzzer();
 }
 
-bool FuzzBuild::buildReproducer(StringRef Source, bool MonitorsTermination) {
+Error FuzzBuild::buildReproducer(StringRef Source, bool MonitorsTermination) {
   if (MonitorsTermination && MonitoredObjects.empty() &&
       errorToBool(compileUnits({"property=termination"}, MonitoredObjects)))
     MonitoredObjects = Objects;
@@ -190,8 +190,10 @@ bool FuzzBuild::buildReproducer(StringRef Source, bool MonitorsTermination) {
   Flags.insert(Flags.end(), {"-O0", reproducer() + ".c"});
   append_range(Flags, MonitorsTermination ? MonitoredObjects : Objects);
   append_range(Flags, linkFlags());
-  return !writeWholeFile(reproducer() + ".c", Source) &&
-         !errorToBool(runCompiler(std::move(Flags), reproducer()));
+  if (const std::error_code Failure =
+          writeWholeFile(reproducer() + ".c", Source))
+    return errorCodeToError(Failure);
+  return runCompiler(std::move(Flags), reproducer());
 }
 
 std::pair<ProcessStatus, std::string>

@@ -25,8 +25,8 @@ public:
   /// link.
   llvm::Error buildFuzzer();
   /// Builds reproducer() from \p Source. With \p MonitorsTermination, it aborts
-  /// when a loop repeats its state. Returns false if it does not compile.
-  bool buildReproducer(llvm::StringRef Source, bool MonitorsTermination);
+  /// when a loop repeats its state.
+  llvm::Error buildReproducer(llvm::StringRef Source, bool MonitorsTermination);
   /// Runs \p Command in the sandbox, and returns what it printed. Thread-safe for
   /// different \p LogName.
   std::pair<ProcessStatus, std::string>

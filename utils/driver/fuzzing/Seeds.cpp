@@ -107,7 +107,7 @@ std::string encodeCalls(ArrayRef<const api::Step *> Calls,
   };
   for (const api::Step *S : Calls) {
     Input += S->Name;
-    Append(0, 3);
+    Append(0, 4);
     for (const api::Draw &D : S->Draws) {
       if (!D.Field)
         continue;

@@ -12,17 +12,27 @@ namespace transver {
 
 /// Orders the triggers of a fault by how convincing they are.
 static int rankOf(const FaultCandidate &C) {
-  return 4 * C.Doubt.empty() + 2 * !C.FailsAllocation + !C.HasLargeNumber;
+  return 4 * C.Doubt.empty() + 2 * C.FailedAllocation.empty() +
+         !C.HasLargeNumber;
 }
 
-/// Returns the location that identifies \p Bug.
+/// Returns the frame at which \p Bug is reported.
 static const SourceLine &identifyingFrame(const LibraryBug &Bug) {
   const ArrayRef<SourceLine> Frames = Bug.Stacks[0].Frames;
-  if (Bug.Trigger.Kind == "stack")
-    return *std::max_element(Frames.begin() + Frames.size() / 2, Frames.end(),
-                             [](const SourceLine &A, const SourceLine &B) {
-                               return A.Line < B.Line;
+  if (Bug.Trigger.Kind == "stack") {
+    // Several cycles of a recursive parser pass through one dispatcher.
+    const auto Weight = [&](const SourceLine &A) {
+      return std::pair(count_if(Frames,
+                                [&](const SourceLine &B) {
+                                  return A.Function == B.Function;
+                                }) > 2,
+                       A.Line);
+    };
+    return *std::max_element(Frames.begin(), Frames.end(),
+                             [&](const SourceLine &A, const SourceLine &B) {
+                               return Weight(A) < Weight(B);
                              });
+  }
   // Unrelated bugs share the wrappers that allocate, copy and free.
   const StringRef Wrappers =
       Bug.Trigger.Kind == "leak" ? "*alloc *dup new create" : "*dup *cpy xfree";
@@ -32,12 +42,41 @@ static const SourceLine &identifyingFrame(const LibraryBug &Bug) {
   return Found == Frames.end() ? Frames.front() : *Found;
 }
 
+/// Returns true if \p A and \p B probably have one cause.
+static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
+  if (!A.isCertain() && A.Trigger.Doubt == B.Trigger.Doubt)
+    return true;
+  if (A.Property != B.Property)
+    return false;
+  const auto FreedAt = [](const LibraryBug &Bug) {
+    std::string Path;
+    if (Bug.Stacks.size() > 1 && Bug.Stacks[1].Title == "freed")
+      for (const SourceLine &Frame :
+           ArrayRef<SourceLine>(Bug.Stacks[1].Frames).take_front(3))
+        Path += Frame.Function + std::to_string(Frame.Line);
+    return Path;
+  };
+  const auto Kind = [](StringRef Message) { return Message.split(' ').first; };
+  return (A.Where.File == B.Where.File &&
+          A.Where.Function == B.Where.Function &&
+          (A.Property != "valid-deref" ||
+           Kind(A.Message) == Kind(B.Message))) ||
+         (!FreedAt(A).empty() && FreedAt(A) == FreedAt(B)) ||
+         (!A.Trigger.FailedAllocation.empty() &&
+          A.Trigger.FailedAllocation == B.Trigger.FailedAllocation);
+}
+
 std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
   const bool IsHang = Candidate.Kind == "hang";
   const std::string LastCall =
       Candidate.Calls.empty() ? "the harness" : Candidate.Calls.back();
-  if (!Build.buildReproducer(Candidate.Source, IsHang && ProvesHangs)) {
-    Problems.insert("the reproducer for " + LastCall + " does not compile");
+  if (Error E =
+          Build.buildReproducer(Candidate.Source, IsHang && ProvesHangs)) {
+    Problems.insert("the reproducer for " + LastCall + " does not compile: " +
+                    StringRef(toString(std::move(E)))
+                        .split("error: ")
+                        .second.split('\n')
+                        .first.str());
     return {};
   }
   // The signal makes the sanitizer print the stack of a hang.
@@ -50,21 +89,21 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
                 "UBSAN_OPTIONS=print_stacktrace=1"},
                {after(30)}, "reproducer.out")
           .second;
-  std::vector<LoggedFault> Faults = parseSanitizerLog(Log);
+  std::vector<LoggedFault> Logged = parseSanitizerLog(Log);
   const bool IsTimeout =
-      IsHang && (Faults.empty() || Faults.back().Property != "termination");
+      IsHang && (Logged.empty() || Logged.back().Property != "termination");
   if (IsTimeout)
-    Faults =
+    Logged =
         parseSanitizerLog("-:0:0: termination\n" +
                           StringRef(Log).split("Sanitizer: ABRT").second.str());
 
   symbolize::LLVMSymbolizer Symbolizer;
   const api::CallGraph Graph(L.Interface);
   std::vector<LibraryBug> Found;
-  for (const LoggedFault &Fault : Faults) {
+  for (const LoggedFault &Fault : Logged) {
     // The candidate is minimal only for its own kind of fault.
     if (api::matches(Fault.Property, "no-overflow shift float-conversion")
-            ? Candidate.Kind != "arithmetic" && &Fault != &Faults.back()
+            ? Candidate.Kind != "arithmetic" && &Fault != &Logged.back()
             : Candidate.Kind == "arithmetic")
       continue;
     LibraryBug Bug = {Fault.Property,
@@ -113,7 +152,7 @@ bool Triage::classify(LibraryBug &Bug) const {
     return true;
   // An assertion in the called function states its precondition, and one on an
   // allocation states that the library does not handle failure.
-  if (Trigger.FailsAllocation || !Bug.isCertain() ||
+  if (!Trigger.FailedAllocation.empty() || !Bug.isCertain() ||
       (Bug.Stacks[0].Frames.size() == 1 && !L.Harness.WrapsFuzzTarget))
     return false;
   if (!Trigger.HasData || Trigger.HasLargeNumber)
@@ -124,7 +163,10 @@ bool Triage::classify(LibraryBug &Bug) const {
 void Triage::examine(const FaultCandidate &Candidate) {
   constexpr unsigned MaxFailures = 2;
   Site &Known = Sites[Candidate.Site];
-  if (Known.Failures == MaxFailures || rankOf(Candidate) <= Known.BestRank)
+  if (Known.Failures == MaxFailures || rankOf(Candidate) <= Known.BestRank ||
+      any_of(Faults, [&](const LibraryBug &Bug) {
+        return !Bug.isCertain() && Bug.Trigger.Doubt == Candidate.Doubt;
+      }))
     return;
   std::vector<LibraryBug> Found = reproduce(Candidate);
   if (Found.empty())
@@ -134,28 +176,41 @@ void Triage::examine(const FaultCandidate &Candidate) {
   for (LibraryBug &Bug : Found) {
     if (!classify(Bug))
       continue;
-    const SourceLine Where = identifyingFrame(Bug);
-    std::vector<SourceLine> &Frames = Bug.Stacks[0].Frames;
-    if (Candidate.Kind == "stack")
-      Frames.erase(Frames.begin(),
-                   find_if(Frames, [&](const SourceLine &Frame) {
-                     return Frame.Line == Where.Line;
-                   }));
-    LibraryBug &Best =
-        Bugs.insert({{Where.File, Where.Line, Bug.Property}, Bug})
-            .first->second;
-    if (rankOf(Bug.Trigger) > rankOf(Best.Trigger))
-      Best = std::move(Bug);
+    Bug.Where = identifyingFrame(Bug);
+    Faults.push_back(std::move(Bug));
   }
 }
 
-std::vector<LibraryBug> Triage::bugs() const {
-  std::vector<LibraryBug> All;
-  for (const bool IsCertain : {true, false})
-    copy_if(
-        make_second_range(Bugs), std::back_inserter(All),
-        [&](const LibraryBug &Bug) { return Bug.isCertain() == IsCertain; });
-  return All;
+std::vector<LibraryBug>
+Triage::bugs(function_ref<bool(const LibraryBug &)> IsWanted) const {
+  std::vector<LibraryBug> BestFirst, Bugs;
+  copy_if(Faults, std::back_inserter(BestFirst), IsWanted);
+  llvm::sort(BestFirst, [](const LibraryBug &A, const LibraryBug &B) {
+    return std::pair(-rankOf(A.Trigger), A.Trigger.Source.size()) <
+           std::pair(-rankOf(B.Trigger), B.Trigger.Source.size());
+  });
+  for (LibraryBug &Fault : BestFirst) {
+    const auto Same = find_if(
+        Bugs, [&](const LibraryBug &Bug) { return haveSameCause(Bug, Fault); });
+    if (Same == Bugs.end()) {
+      Bugs.push_back(std::move(Fault));
+      continue;
+    }
+    // The grouping is a guess, so keep the stacks that show something new.
+    const ArrayRef<SourceLine> Top =
+        ArrayRef<SourceLine>(Fault.Stacks[0].Frames).take_front(2);
+    if (Fault.isCertain() && none_of(Same->Stacks, [&](const CallStack &Known) {
+          return Known.Frames[0].Line == Top[0].Line &&
+                 (Top.size() < 2 || Known.Frames.size() < 2 ||
+                  Known.Frames[1].Function == Top[1].Function);
+        }))
+      Same->Stacks.push_back({SimilarFaultTitle.str(), Fault.Stacks[0].Frames});
+  }
+  llvm::sort(Bugs, [](const LibraryBug &A, const LibraryBug &B) {
+    return std::tuple(!A.isCertain(), A.Where.File, A.Where.Line) <
+           std::tuple(!B.isCertain(), B.Where.File, B.Where.Line);
+  });
+  return Bugs;
 }
 
 } // namespace transver

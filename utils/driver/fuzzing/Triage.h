@@ -1,7 +1,8 @@
 //===- Triage.h - Confirming and deduplicating faults -----------*- C++ -*-===//
 //
 // A candidate counts only if its reproducer fails in a fresh process, in the
-// library's code. Faults with the same property at the same line are one bug.
+// library's code. Faults of one kind are one bug if they are in the same
+// function, or follow the same free() or the same failed allocation.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,14 +16,17 @@
 
 namespace transver {
 
+/// The title of the stack of a fault that was merged into another.
+inline constexpr llvm::StringLiteral SimilarFaultTitle = "similar fault";
+
 /// A violation that a sequence of public calls causes.
 struct LibraryBug {
   std::string Property, Message;
   /// The library's frames. The first stack is that of the fault and is not empty.
   std::vector<CallStack> Stacks;
   FaultCandidate Trigger;
+  SourceLine Where = {}; ///< The frame at which it is reported.
 
-  const SourceLine &location() const { return Stacks[0].Frames[0]; }
   /// Returns false if the harness may have broken an unstated precondition.
   bool isCertain() const { return Trigger.Doubt.empty(); }
 };
@@ -39,7 +43,8 @@ public:
   void examine(const FaultCandidate &Candidate);
 
   /// Returns the bugs, the certain ones first, ordered by location.
-  std::vector<LibraryBug> bugs() const;
+  std::vector<LibraryBug>
+  bugs(llvm::function_ref<bool(const LibraryBug &)> IsWanted) const;
   /// Returns descriptions of the failures of the harness itself.
   const std::set<std::string> &problems() const { return Problems; }
 
@@ -55,7 +60,7 @@ private:
   FuzzBuild &Build;
   const bool ProvesHangs;
   llvm::StringMap<Site> Sites;
-  std::map<std::tuple<std::string, unsigned, std::string>, LibraryBug> Bugs;
+  std::vector<LibraryBug> Faults;
   std::set<std::string> Problems;
 };
 

@@ -47,7 +47,13 @@ void printLibraryBug(const Verdict &V) {
   outs() << Fault.Where.File << ':' << Fault.Where.Line
          << (V.Confirmed ? ": error: " : ": warning: ") << Fault.Operation
          << " [" << V.Property << "]\n";
+  std::set<std::string> Similar;
   for (const CallStack &Stack : V.Alarm.Stacks) {
+    if (Stack.Title == SimilarFaultTitle) {
+      Similar.insert(Stack.Frames[0].Function + " line " +
+                     utostr(Stack.Frames[0].Line));
+      continue;
+    }
     outs() << "  " << (!Stack.Title.empty() ? Stack.Title : "stack") << ":\n";
     for (const SourceLine &Frame :
          ArrayRef<SourceLine>(Stack.Frames).take_front(MaxFrames))
@@ -58,6 +64,8 @@ void printLibraryBug(const Verdict &V) {
   }
   outs() << "  calls:\n";
   printCalls(V.Alarm.Calls);
+  if (!Similar.empty())
+    outs() << "  similar faults: " << join(Similar, ", ") << '\n';
   if (!V.Reproducer.empty())
     outs() << "  reproducer: " << V.Reproducer << '\n';
 }
@@ -131,6 +139,7 @@ public:
       return isUnnecessary(S) ? "it needs no test" : "";
     });
     Options.Within.Deadline = std::min(At(1), after(FuzzingSeconds));
+    Options.IsWanted = [&](const LibraryBug &Bug) { return isWanted(Bug); };
     CampaignResult Tested;
     if (!L.Harness.Steps.empty()) {
       Expected<CampaignResult> Outcome = runCampaign(Args, L, Options);
@@ -177,7 +186,7 @@ private:
   }
 
   bool isWanted(const LibraryBug &Bug) const {
-    const SourceLine &Where = Bug.location();
+    const SourceLine &Where = Bug.Where;
     if (const CheckedFunction *F = find(Where.Function))
       for (const json::Object *Rule : objectsOf(*F->Listed, "ignores")) {
         const std::vector<std::string> Names = textsOf(*Rule, "properties");
@@ -202,9 +211,8 @@ private:
     const std::string Dir = Args.get(WriteTestOption.Name, CacheDir).str();
     if (sys::fs::create_directories(Dir) && !Args.has(WriteTestOption.Name))
       return true;
-    const std::string Stem =
-        formatv("{0}/{1}-{2}", Dir, Bug.location().Function,
-                sys::path::filename(Bug.Property));
+    const std::string Stem = formatv("{0}/{1}-{2}", Dir, Bug.Where.Function,
+                                     sys::path::filename(Bug.Property));
     const unsigned Number = ++ReproducerCounts[Stem];
     V.Reproducer = Stem + (Number > 1 ? "-" + utostr(Number) : "") + ".c";
     std::string Command = shellWord(clangPath(Args.get(ClangOption.Name)));
@@ -223,7 +231,7 @@ private:
       Command += " " + shellWord(Word);
     return writeFile(V.Reproducer,
                      formatv("// {0}:{1}: {2}\n// Run: {3} && ./a.out\n{4}",
-                             Bug.location().File, Bug.location().Line,
+                             Bug.Where.File, Bug.Where.Line,
                              V.Alarm.Events[0].Operation, Command,
                              Bug.Trigger.Source)
                          .str());
@@ -232,18 +240,21 @@ private:
   /// Updates the results of the functions on the stack of \p Bug.
   void blame(const LibraryBug &Bug, StringRef Message) {
     const std::string Place =
-        formatv("{0}:{1}:", Bug.location().File, Bug.location().Line);
-    bool IsInnermost = true;
+        formatv("{0}:{1}:", Bug.Where.File, Bug.Where.Line);
+    bool IsInnermost = true, IsInWrapper = find(Bug.Where.Function);
     for (const SourceLine &Frame : Bug.Stacks[0].Frames) {
       CheckedFunction *F = find(Frame.Function);
-      if (!F)
+      IsInWrapper &= Frame.Function != Bug.Where.Function;
+      if (!F || IsInWrapper)
         continue;
       // A proof may not cover this property or a failing allocation, and the
       // prover may have found the same bug.
       if (F->S != IsFalse ||
           (!F->Files.empty() && StringRef(F->Description).contains(Place))) {
         F->S = IsInnermost ? IsFalse : IsUnknown;
-        F->Description = Place + " " + Message.str();
+        F->Description =
+            IsInnermost ? Place + " " + Message.str()
+                        : "it reaches the bug in " + Bug.Where.Function + "()";
         F->Files.clear();
       }
       F->IsDone = true;
@@ -251,9 +262,7 @@ private:
     }
   }
 
-  bool reportBugs(CampaignResult &Tested) {
-    erase_if(Tested.Bugs,
-             [&](const LibraryBug &Bug) { return !isWanted(Bug); });
+  bool reportBugs(const CampaignResult &Tested) {
     for (const LibraryBug &Bug : Tested.Bugs) {
       Verdict V;
       V.S = IsFalse;
@@ -263,11 +272,12 @@ private:
       V.Alarm.Calls = Bug.Trigger.Calls;
       Counterexample::Event &Fault = V.Alarm.Events.emplace_back();
       Fault.K = Counterexample::Event::Kind::Violation;
-      Fault.Where = Bug.location();
+      Fault.Where = Bug.Where;
       Fault.Automaton = Bug.Property;
       Fault.Operation =
           Bug.Message +
-          (Bug.Trigger.FailsAllocation ? " after a failed allocation" : "") +
+          (!Bug.Trigger.FailedAllocation.empty() ? " after a failed allocation"
+                                                 : "") +
           (Bug.isCertain() ? "" : ", but " + Bug.Trigger.Doubt);
       if (!writeReproducer(Bug, V))
         return false;

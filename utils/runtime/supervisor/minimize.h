@@ -24,6 +24,16 @@ static int still_fails(const struct minimizer *m) {
     (place) != before;                                                                                                 \
   })
 
+/* Tries the first allocations of one call in place of a late allocation of a repeated call. */
+static void minimize_failure(const struct minimizer *m, struct tv_call *call) {
+  const struct tv_call before = *call;
+  call->repetitions = 0;
+  for (call->failing_allocation = 1; call->failing_allocation < before.failing_allocation; call->failing_allocation++)
+    if (still_fails(m))
+      return;
+  *call = before;
+}
+
 static void minimize_calls(const struct minimizer *m) {
   for (unsigned at = m->sequence->count; at--;) {
     const struct tv_call removed = m->sequence->calls[at];
@@ -33,7 +43,10 @@ static void minimize_calls(const struct minimizer *m) {
     tv_insert_call(m->sequence, at, removed);
     struct tv_call *call = &m->sequence->calls[at];
     (void)TRY(m, call->failing_allocation, 0);
+    minimize_failure(m, call);
     (void)TRY(m, call->repetitions, 0);
+    if (!TRY(m, call->stride, 0) && call->stride)
+      (void)TRY(m, call->stride, 1);
     for (unsigned less = 128; less; less /= 2)
       if (call->repetitions >= less)
         (void)TRY(m, call->repetitions, call->repetitions - less);

@@ -16,11 +16,12 @@
 #include <unistd.h>
 
 struct tv_step;
+struct tv_sequence;
 static FILE *trace;
 static const char *hex(const uint8_t *data, size_t size);
 static uintptr_t call_site(void **frame, int count);
 static void on_limit(int is_one_block), on_unknown_free(void *pointer), on_leave(void);
-static int may_run(const struct tv_step *step), may_be_slow(void);
+static int may_run(const struct tv_step *step), may_be_slow(void), next_variant(struct tv_sequence *sequence);
 
 #define TV_SUPERVISED
 #define TV_TRACE(...) (trace ? (void)(fprintf(trace, __VA_ARGS__), fputc('\n', trace)) : (void)0)
@@ -29,10 +30,12 @@ static int may_run(const struct tv_step *step), may_be_slow(void);
 #define TV_ON_UNKNOWN_FREE on_unknown_free
 #define TV_ON_LEAVE on_leave
 #define TV_MAY_RUN may_run
+#define TV_NEXT_VARIANT next_variant
 #define TV_MAY_BE_SLOW may_be_slow
 #include "api/runtime/harness-mutator.h"
 
 #include "faults.h"
+#include "sweep.h"
 
 /* Time limits for one execution, in ticks. */
 enum { SHORT_LIMIT = 1, NORMAL_LIMIT = 8, LONG_LIMIT = 150 };
@@ -195,7 +198,7 @@ static int is_hang(const struct tv_sequence *sequence, struct fault fault) {
 
 /*--- Dividing the time ---*/
 
-static unsigned *suspended_until, huge_ticks;
+static unsigned *suspended_until, huge_ticks, slow_ticks;
 static int is_searching;
 
 /* A step that keeps timing out is suspended, so that the other steps get their share. */
@@ -204,22 +207,34 @@ static int may_run(const struct tv_step *step) { return !is_searching || suspend
 /* Huge inputs get a tenth of the time. */
 static int may_be_slow(void) { return huge_ticks * 10 <= ticks; }
 
+static void account_for_time(void) {
+  const unsigned spent = ticks - start_tick;
+  if (outcome.is_huge) {
+    huge_ticks += spent;
+  } else if (outcome.is_slow) {
+    slow_ticks += spent;
+    suspended_until[tv_current->step - tv_steps] = ticks + spent * (tv_step_count < 40 ? tv_step_count / 2 : 20);
+  }
+}
+
 extern uint8_t __start___sancov_cntrs[], __stop___sancov_cntrs[];
 extern __thread uintptr_t __sancov_lowest_stack;
 
-static void record_coverage(void) {
+/* Returns true if the execution has reached a new basic block. */
+static int record_coverage(void) {
   const size_t count = campaign->BlockCount;
   uint8_t unseen = 0;
   for (size_t i = 0; i < count; i++)
     unseen |= __start___sancov_cntrs[i] & ~campaign->IsCovered[i];
   if (!unseen)
-    return;
+    return 0;
   campaign->Progress.LastDiscovery = campaign->Progress.Executions;
   for (size_t i = 0; i < count; i++)
     if (__start___sancov_cntrs[i] && !campaign->IsCovered[i]) {
       campaign->IsCovered[i] = 0xff;
       campaign->Progress.CoveredBlocks++;
     }
+  return 1;
 }
 
 static void initialize(void) {
@@ -251,13 +266,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   tv_decode(data, size, &sequence);
   chosen = 1 + tv_random(1u << tv_random(5));
   is_searching = 1;
-  execute(&sequence, NORMAL_LIMIT);
+  execute(&sequence, slow_ticks * 4 > ticks ? SHORT_LIMIT : NORMAL_LIMIT);
   is_searching = 0;
-  record_coverage();
-  if (outcome.is_huge)
-    huge_ticks += ticks - start_tick;
-  else if (outcome.is_slow)
-    suspended_until[tv_current->step - tv_steps] = ticks + NORMAL_LIMIT * (tv_step_count < 40 ? tv_step_count / 2 : 20);
+  if (record_coverage() && !outcome.is_slow && !outcome.is_huge)
+    enqueue_sweep(data, size);
+  account_for_time();
   int is_rejected = outcome.is_abandoned || outcome.is_huge;
   if (outcome.count) {
     const struct outcome first = outcome;

@@ -1,0 +1,74 @@
+/* Systematic variants of each input that has reached a new basic block, like AFL's deterministic stage. The faults
+ * that they aim at take no branch of their own, so coverage gives the fuzzer no hint: a truncated input, a container
+ * that is exactly full, an unchecked allocation. */
+
+enum { SWEEP_CAPACITY = 4096, SWEPT_CALLS = 4, SWEPT_PREFIXES = 128, SWEPT_ALLOCATIONS = 10 };
+
+static struct tv_field sweep_queue[SWEEP_CAPACITY]; /* `number` counts the variants that have been tried. */
+static unsigned sweep_count;
+
+static void enqueue_sweep(const uint8_t *data, size_t size) {
+  if (sweep_count < SWEEP_CAPACITY)
+    sweep_queue[sweep_count++] = (struct tv_field){0, memcpy(malloc(size), data, size), size};
+}
+
+/* Returns true if *INDEX selects one of the next COUNT variants, and otherwise skips them. */
+static int selects(size_t *index, size_t count) {
+  if (*index < count)
+    return 1;
+  *index -= count;
+  return 0;
+}
+
+static int vary_field(struct tv_call *call, unsigned position, size_t *index) {
+  static const int64_t edges[] = {0, 1, 2, 3, -1, INT32_MAX, INT32_MIN, INT64_MIN};
+  struct tv_field *field = &call->fields[position];
+  const size_t prefixes = field->size < SWEPT_PREFIXES ? field->size : SWEPT_PREFIXES;
+  if (call->step->fields[position] == 'i') {
+    if (!selects(index, sizeof edges / sizeof *edges))
+      return 0;
+    field->number = edges[*index];
+  } else if (selects(index, 3)) {
+    field->number = *index ? TV_USE_NULL : TV_USE_ALIAS;
+    call->failing_allocation = *index == 2;
+  } else if (call->step->flags & TV_PARSER && selects(index, 2 * prefixes)) {
+    field->size = *index * field->size / (2 * prefixes);
+    if (*index % 2)
+      tv_switch_reader(call);
+  } else {
+    return 0;
+  }
+  return 1;
+}
+
+static int vary_call(struct tv_call *call, size_t *index) {
+  static const uint8_t repetitions[] = {1, 2, 3, 4, 5, 6, 7, 8, 9, 14, 15, 16, 31, 32, 64};
+  for (unsigned i = 0; call->step->fields[i]; i++)
+    if (vary_field(call, i, index))
+      return 1;
+  if (tv_allocations_fail && selects(index, SWEPT_ALLOCATIONS))
+    return call->failing_allocation = 1 + *index;
+  if (!tv_is_repeatable(call->step) || !selects(index, sizeof repetitions))
+    return 0;
+  call->repetitions = repetitions[*index];
+  return call->stride = 1;
+}
+
+/* In a third of the calls, replaces SEQUENCE by a pending variant and returns true. */
+static int next_variant(struct tv_sequence *sequence) {
+  static struct tv_sequence variant;
+  if (!sweep_count || tv_random(3))
+    return 0;
+  struct tv_field *input = &sweep_queue[tv_random(sweep_count)];
+  size_t index = input->number++;
+  tv_decode(input->data, input->size, &variant);
+  for (unsigned back = 1; back <= SWEPT_CALLS && back <= variant.count; back++)
+    if (vary_call(&variant.calls[variant.count - back], &index)) {
+      sequence->count = variant.count;
+      memcpy(sequence->calls, variant.calls, variant.count * sizeof *variant.calls);
+      return 1;
+    }
+  free((void *)input->data);
+  *input = sweep_queue[--sweep_count];
+  return 0;
+}
