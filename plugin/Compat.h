@@ -256,6 +256,16 @@ inline int priorityOf(const Attribute &A, const clang::ASTContext &Context) {
 #endif
 }
 
+/// Returns the member that the field designator D names.
+inline const clang::FieldDecl *
+designatedField(const clang::DesignatedInitExpr::Designator &D) {
+#if CLANG_VERSION_MAJOR >= 17
+  return D.getFieldDecl();
+#else
+  return D.getField();
+#endif
+}
+
 /// Parses Args as options of Clang's driver.
 inline llvm::opt::InputArgList
 parseDriverOptions(llvm::ArrayRef<const char *> Args) {

@@ -24,6 +24,8 @@ public:
         External.insert(Name.getKey());
       for (const auto &Name : Unit.Identifiers)
         Identifiers.insert(Name.getKey());
+      for (const UnitText::Member &M : Unit.Members)
+        MemberNames.try_emplace(M.Key, M.Spelling);
     }
   }
 
@@ -32,6 +34,7 @@ public:
     do
       findKeys();
     while (assignNames());
+    findConflicts();
     for (unsigned U = 0; U < Units.size(); ++U)
       for (unsigned E = 0; E < Units[U].Entities.size(); ++E)
         if (Units[U].Entities[E].IsFixed &&
@@ -63,6 +66,36 @@ private:
     return Name;
   }
 
+  /// Replaces the member \p Number of \p Unit, with which \p Text ends, by its common spelling.
+  void respellMember(const UnitText &Unit, unsigned Number,
+                     std::string &Text) const {
+    // A model uses the program's types instead of its own.
+    if (Unit.IsPartial)
+      return;
+    const UnitText::Member &M = Unit.Members[Number];
+    Text.resize(Text.size() - M.Spelling.size());
+    Text += MemberNames.lookup(M.Key);
+  }
+
+  /// Collects the external names whose first declarations differ between units.
+  void findConflicts() {
+    StringMap<StringRef> First;
+    for (unsigned U = 0; U < Units.size() && !Units[U].IsPartial; ++U) {
+      StringSet<> Seen;
+      for (const auto &[D, Key] : zip(Units[U].Declarations, KeyOf[U]))
+        for (const std::string &Name : D.Declared)
+          if (Seen.insert(Name).second &&
+              First.try_emplace(Name, Key).first->second != Key)
+            Conflicting.insert(Name);
+    }
+  }
+
+  bool isDropped(const UnitText::Declaration &D) const {
+    return D.IsDropped ||
+           (D.IsUnusedPrototype && D.Introduced.empty() &&
+            D.Declared.size() == 1 && Conflicting.count(D.Declared[0]));
+  }
+
   /// Computes the key by which each declaration is compared with those of other
   /// units. The key is the declaration's source, in which every name that it
   /// does not declare itself is replaced by the currently assigned name.
@@ -84,6 +117,8 @@ private:
             } else if (Kind == 'e') {
               KeyOf[U][At] = normalize(Key);
               At = NoDeclaration;
+            } else if (Kind == 'm' && At != NoDeclaration) {
+              respellMember(Unit, Number, Key);
             } else if (Kind == 'n' && At != NoDeclaration) {
               const UnitText::Use &Use = Unit.Uses[Number];
               if (is_contained(Unit.Declarations[At].Entities, Use.Entity))
@@ -200,11 +235,15 @@ private:
             Out += spelling(U, Use);
             return;
           }
+          case 'm':
+            if (!Leaves())
+              respellMember(Unit, Number, Out);
+            return;
           case 'b':
             KeepLines();
             InDeclaration = true;
             LeavesDeclaration =
-                Unit.Declarations[Number].IsDropped || isKnown(U, Number);
+                isDropped(Unit.Declarations[Number]) || isKnown(U, Number);
             return;
           case 'e':
             KeepLines();
@@ -247,7 +286,8 @@ private:
   /// The comparison key of each declaration (see findKeys()), indexed by unit
   /// and declaration.
   std::vector<std::vector<std::string>> KeyOf;
-  StringSet<> External, Identifiers;
+  StringSet<> External, Identifiers, Conflicting;
+  StringMap<std::string> MemberNames; ///< By UnitText::Member::Key.
   StringMap<unsigned> Written; ///< Maps a key to the unit that emitted it.
 };
 

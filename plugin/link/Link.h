@@ -10,6 +10,10 @@
 // spelling start out equivalent, and are separated if they refer to types that
 // have been separated.
 //
+// Units with different feature-test macros see different system headers. A
+// member of a system struct is therefore spelled as in the first unit, and an
+// unused system prototype is dropped if the units disagree on it.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_LINK_LINK_H

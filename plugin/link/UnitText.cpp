@@ -135,6 +135,7 @@ public:
     if (TokenIndex I = Tokens.indexOf(D->getLocation());
         isUnitPrivate(D) && I < Tokens.size())
       Introduced.emplace_back(I, Table.entityOf(D));
+    noteMember(D, D->getLocation());
     return noteReference(D, D->getLocation());
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
@@ -163,6 +164,7 @@ public:
     return noteReference(T.getType()->getAsTagDecl(), T.getNameLoc());
   }
   bool VisitMemberExpr(MemberExpr *E) override {
+    noteMember(E->getMemberDecl(), E->getMemberLoc());
     return known(E->getMemberLoc());
   }
   bool VisitGotoStmt(GotoStmt *S) override { return known(S->getLabelLoc()); }
@@ -172,13 +174,19 @@ public:
   }
   bool VisitDesignatedInitExpr(DesignatedInitExpr *E) override {
     for (const DesignatedInitExpr::Designator &D : E->designators())
-      if (D.isFieldDesignator())
+      if (D.isFieldDesignator()) {
+        noteMember(compat::designatedField(D), D.getFieldLoc());
         known(D.getFieldLoc());
+      }
     return true;
   }
   bool VisitOffsetOfExpr(OffsetOfExpr *E) override {
-    for (unsigned I = 0; I < E->getNumComponents(); ++I)
-      known(E->getComponent(I).getSourceRange().getEnd());
+    for (unsigned I = 0; I < E->getNumComponents(); ++I) {
+      const OffsetOfNode &Node = E->getComponent(I);
+      if (Node.getKind() == OffsetOfNode::Field)
+        noteMember(Node.getField(), Node.getSourceRange().getEnd());
+      known(Node.getSourceRange().getEnd());
+    }
     return true;
   }
   bool VisitAttr(Attr *A) override {
@@ -231,8 +239,28 @@ public:
   std::vector<std::pair<TokenRange, std::string>> Constants;
   /// The tokens that declare an entity.
   std::vector<std::pair<TokenIndex, unsigned>> Introduced;
+  /// Maps a token to an index into Unit.Members.
+  std::map<TokenIndex, unsigned> Members;
 
 private:
+  void noteMember(const NamedDecl *D, SourceLocation Loc) {
+    const auto *Field = dyn_cast_or_null<FieldDecl>(D);
+    if (Unit.IsWhole || !Field || !Field->getIdentifier())
+      return;
+    const SourceManager &SM = Field->getASTContext().getSourceManager();
+    const SourceLocation Record = Field->getParent()->getLocation();
+    const TokenIndex I = Tokens.indexOf(Loc);
+    if (I >= Tokens.size() || Record.isInvalid() ||
+        !SM.isInSystemHeader(Record) ||
+        !Members.try_emplace(I, Unit.Members.size()).second)
+      return;
+    const PresumedLoc Place = SM.getPresumedLoc(Record);
+    Unit.Members.push_back(
+        {llvm::formatv("{0}:{1} {2} {3}", Place.getFilename(), Place.getLine(),
+                       Field->getFieldIndex(), Field->getName().ltrim('_'))
+             .str(),
+         Tokens.spelling(I)});
+  }
   bool known(SourceLocation Loc) {
     Known.insert(Tokens.indexOf(Loc));
     return true;
@@ -477,6 +505,10 @@ static std::vector<bool> describeDeclarations(ASTContext &Context,
     bool Fits = Ranges[At].Begin <= Tokens.indexOf(D->getBeginLoc()) &&
                 End < Ranges[At].End;
     Own.IsMergeable = (!Seen[At] || Own.IsMergeable) && Fits && isMergeable(D);
+    Own.IsUnusedPrototype =
+        !Seen[At] && isa<FunctionDecl>(D) && Own.IsMergeable && !D->hasBody() &&
+        !D->isReferenced() &&
+        Context.getSourceManager().isInSystemHeader(D->getLocation());
     Seen[At] = true;
     Own.Layout += layoutOf(D, Context);
     if (const auto *Tag = dyn_cast<TagDecl>(D)) {
@@ -555,6 +587,9 @@ bool buildUnitText(ASTContext &Context, const TokenBuffer &Tokens,
   for (const auto &[I, Use] : F.Table.Uses)
     Edits.replace({I, I + 1},
                   c::paste({Unit.Uses[Use].Spelling, mark("n", Use, "_")}));
+  for (const auto &[I, Member] : F.Members)
+    Edits.replace({I, I + 1}, c::paste({Unit.Members[Member].Spelling,
+                                        mark("m", Member, "_")}));
   for (const auto &[E, Through] : Unit.Passed)
     if (const TokenRange Range = Tokens.rangeOf(E->getSourceRange());
         !Range.empty())

@@ -7,6 +7,7 @@
 // of relocations:
 //
 //   NAME \1 n NUMBER _     NAME is Uses[NUMBER]
+//   NAME \1 m NUMBER _     NAME is Members[NUMBER]
 //   \1 b NUMBER (          begins Declarations[NUMBER]
 //   \1 e NUMBER ;          ends it
 //   \1 p NUMBER (          begins Parts[NUMBER]
@@ -72,11 +73,20 @@ struct UnitText {
     /// The token is `__func__`, so it is replaced by a string literal.
     bool IsQuoted = false;
   };
+  /// A token that names a member of a struct in a system header. Depending on
+  /// feature-test macros, the C library hides a member behind underscores, as
+  /// in `__tm_zone`.
+  struct Member {
+    std::string Key; ///< Identifies the member in all units.
+    std::string Spelling;
+  };
   /// An external declaration (C11 6.9).
   struct Declaration {
     /// True if the declaration can be dropped when another unit has an
     /// equivalent one.
     bool IsMergeable = false;
+    /// True for the prototype of an unreferenced function in a system header.
+    bool IsUnusedPrototype = false;
     /// Size and alignment, which distinguish structs with the same spelling.
     std::string Layout;
     /// The types and enumerators that the declaration introduces at top level.
@@ -128,6 +138,7 @@ struct UnitText {
   std::vector<const clang::FunctionDecl *> VerifierBuiltins;
   std::vector<Entity> Entities;
   std::vector<Use> Uses;
+  std::vector<Member> Members; ///< Empty if IsWhole is set.
   std::vector<Declaration> Declarations;
   std::vector<Part> Parts;
   /// The functions that a model defines. Their inline bodies and assembler
