@@ -71,7 +71,8 @@ bool findMember(CType T, Ref Offset, Int Begin, Int Size, bool IsPointer,
         const Int At = M->getOffsetInBits() / 8,
                   Within = constantOf(Offset) - At,
                   Length = sizeOf(M->getBaseType());
-        const bool IsLast = At + Length + 8 > sizeOf(Own);
+        const bool IsLast = At + Length + 8 > sizeOf(Own) &&
+                            (!isStructure(Own) || M == membersOf(Own).back());
         if (M->isBitField() || (Within >= Length && !IsLast) ||
             (Within < 0 && (!MayBeBefore || Offset->isConstant())))
           continue;
