@@ -138,6 +138,16 @@ std::string answerCacheDirectory() {
   return sys::fs::create_directories(Dir) ? "" : Dir.str().str();
 }
 
+/// Returns true if the end of the source \p Text is inside an `#if`.
+bool endsInConditional(StringRef Text) {
+  int Depth = 0;
+  for (StringRef Line : split(Text, '\n'))
+    if (Line = Line.ltrim(); Line.consume_front("#"))
+      Depth += Line.ltrim().consume_front("if") -
+               Line.ltrim().consume_front("endif");
+  return Depth > 0;
+}
+
 /// Warns about suppression comments that had no effect in the proved \p F.
 void warnUnusedSuppressions(const CheckedFunction &F) {
   for (const json::Object *Rule : objectsOf(*F.Listed, "ignores"))
@@ -532,7 +542,8 @@ bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
     const StringRef Text = Code; // Code has no comments or string literals.
     for (size_t At = 0; (At = Text.find("main", At)) != StringRef::npos; ++At)
       if ((At == 0 || !(isAlnum(Text[At - 1]) || Text[At - 1] == '_')) &&
-          Text.substr(At + strlen("main")).ltrim().take_front(1) == "(")
+          Text.substr(At + strlen("main")).ltrim().take_front(1) == "(" &&
+          !endsInConditional((*Buffer)->getBuffer().take_front(At)))
         return false;
   }
   std::deque<ListedUnit> Units;
