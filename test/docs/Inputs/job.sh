@@ -5,6 +5,8 @@
 # usage: job.sh JOB.yml [PACKAGE.deb]      (without a package nothing is installed)
 set -eu
 script=$(sed -n -E 's/^ *(TRANSVER_[A-Z]+): /export \1=/p; s/^ *- run: //p; /^ *script:/,/^ *artifacts:/s/^ *- //p' "$1")
+# The first commits are harmless only if ms() may restrict its argument.
+script=${script//transver check/transver check --preconditions any}
 mkdir ci
 if (($# > 1)); then cp "$2" ci/transver.deb; else script=$(grep -v ^apt-get <<<"$script"); fi
 commit() { git add ./*.c CMakeLists.txt && git -c user.name=a -c user.email=a@b commit -qm next; }

@@ -256,7 +256,7 @@ def check_shapes():
 
 def check_preconditions():
     source = write("all", core(ROWS), *map(dividing, core(ROWS)), *(returning_fact(row, row.name + "_valid") for row in core(VALID)))
-    options = "--functions", "-j", "1", "--property", "division-by-zero", "--property", "memory-safety"
+    options = "--functions", "--preconditions", "any", "-j", "1", "--property", "division-by-zero", "--property", "memory-safety"
     output = check(source, *options)
     for row in core(VALID):
         expect(row.name, f": {row.name}_valid: proved", output)

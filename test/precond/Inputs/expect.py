@@ -22,7 +22,8 @@ import sys
 transver, file, folder, *words = sys.argv[1:]
 shutil.rmtree(folder, ignore_errors=True)
 os.makedirs(folder)
-subprocess.run([transver, "check", "--functions", "--engine", "preconditions", "--timelimit", "10m", "-j", "1",
+subprocess.run([transver, "check", "--functions", "--engine", "preconditions", "--preconditions", "any",
+                "--timelimit", "10m", "-j", "1",
                 "--json", f"{folder}/all.json", file, *words], env={**os.environ, "XDG_CACHE_HOME": folder})
 answers = {answer["line"]: answer for answer in json.loads(pathlib.Path(folder, "all.json").read_text())}
 compared = failed = 0

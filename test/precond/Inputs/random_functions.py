@@ -152,7 +152,8 @@ def main():
     pathlib.Path("functions.c").write_text(
         "#include <stdlib.h>\n#include <string.h>\nstruct box { int *items; int used; int few[2]; };\n"
         "static int at(const int *all, long i) { return all[i]; }\n" + "".join(functions.values()))
-    subprocess.run([args.transver, "check", "--engine", "preconditions", "--timelimit", "10m", "-j", "1", "--json", "all.json",
+    subprocess.run([args.transver, "check", "--engine", "preconditions", "--preconditions", "any",
+                    "--timelimit", "10m", "-j", "1", "--json", "all.json",
                     "functions.c"], stdout=subprocess.DEVNULL, env={**os.environ, "XDG_CACHE_HOME": os.path.abspath("cache")})
     answers = {a["function"]: a for a in json.loads(pathlib.Path("all.json").read_text()) if a["function"] in functions}
     failed = [name for name, a in answers.items() if "has failed" in a.get("what", "")]
