@@ -39,7 +39,7 @@ std::vector<Precondition> instantiateTemplates(const Arguments &Made,
                      S.If);
   };
   for (const auto &[S, Count, To, Ahead] : Made.Pointers)
-    All.emplace_back(1, S.Text + " != NULL", c::quote("$0 != 0", S.LValue),
+    All.emplace_back(1, nonNullCondition(S.Text), c::quote("$0 != 0", S.LValue),
                      S.If);
   for (const Pointer &P : Made.Pointers)
     if (!P.Ahead.empty())
@@ -72,15 +72,13 @@ std::vector<Precondition> instantiateTemplates(const Arguments &Made,
       if (!Count.empty()) {
         const Code Where = both(S.If, P.isNonNull());
         for (const char *Less : {" <= ", " < "})
-          All.emplace_back(
-              2, S.Text + Less + "the number of elements at " + P.Text,
-              fits(S, T, Less, Count), Where);
+          All.emplace_back(2, capacityCondition(S.Text + Less, P.Text),
+                           fits(S, T, Less, Count), Where);
         // Also require a few spare elements, for functions that access elements
         // past the index.
         for (const char *More : {"1", "3", "7"})
           All.emplace_back(
-              3,
-              S.Text + " + " + More + " < the number of elements at " + P.Text,
+              3, capacityCondition(S.Text + " + " + More + " < ", P.Text),
               c::quote("$0 > $1 && ($2)", Count, More,
                        fits(S, T, " < ", c::quote("$0 - $1", Count, More))),
               Where);
@@ -120,18 +118,17 @@ std::vector<Precondition> instantiateTemplates(const Arguments &Made,
     }
   for (const auto &[S, T] : Made.Numbers)
     if (T->isSignedIntegerType())
-      Compare(2, S, " >= 0");
+      Compare(2, S, NonNegativeRelation);
   for (const auto &[S, T] : Made.Numbers)
     if (T->isSignedIntegerType())
       Compare(3, S, " > 0");
   for (const auto &[P, Count, To, Ahead] : Made.Pointers)
     if (!Count.empty() && To->isCharType())
-      All.emplace_back(2, "a string at " + P.Text,
+      All.emplace_back(2, stringCondition(P.Text),
                        c::quote("$0[$1 - 1] == 0", P.LValue, Count),
                        P.isNonNull());
   if (Made.MayAlias)
-    All.emplace_back(3, "no two pointers to the same object", "!__entry_shares",
-                     Code());
+    All.emplace_back(3, NoAliasCondition, "!__entry_shares", Code());
   return All;
 }
 

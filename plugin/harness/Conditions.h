@@ -97,6 +97,22 @@ struct Precondition {
                             : c::quote("(!($0) || ($1))", Where, Test)) {}
 };
 
+/// The descriptions that identify the candidates that may be admissible (ParameterConventions.h).
+/// @{
+constexpr char NoAliasCondition[] = "no two pointers to the same object";
+constexpr char NonNegativeRelation[] = " >= 0";
+inline std::string nonNullCondition(const std::string &Path) {
+  return Path + " != NULL";
+}
+inline std::string stringCondition(const std::string &Path) {
+  return "a string at " + Path;
+}
+inline std::string capacityCondition(const llvm::Twine &Comparison,
+                                     const std::string &Path) {
+  return (Comparison + "the number of elements at " + Path).str();
+}
+/// @}
+
 std::vector<Precondition>
 instantiateTemplates(const Arguments &Made, const clang::ASTContext &Context);
 

@@ -2,6 +2,7 @@
 
 #include "harness/FunctionIndex.h"
 #include "harness/HiddenFaults.h"
+#include "harness/ParameterConventions.h"
 #include "support/Reached.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
@@ -19,7 +20,14 @@ public:
          llvm::ArrayRef<Ignored> Suppressions)
       : Context(Context), Tokens(Tokens), Suppressions(Suppressions) {}
 
-  std::string run(const std::string &Stated) {
+  std::string run(llvm::ArrayRef<StatedPrecondition> Preconditions) {
+    const std::string Stated =
+        emitPreconditionFunctions(Context, Preconditions);
+    llvm::DenseMap<const Decl *, llvm::json::Array> Required;
+    for (const StatedPrecondition &N : Preconditions)
+      if (const FunctionDecl *F = declarationFor(N, Context))
+        Required[F->getCanonicalDecl()].push_back(
+            llvm::json::fixUTF8(N.Condition));
     std::vector<const FunctionDecl *> Functions;
     std::string Around;
     TokenIndex At = 0;
@@ -59,6 +67,10 @@ public:
           JSON.attribute("key", keyOf(*F, llvm::xxHash64(Around)));
           JSON.attribute("ignores", ignoresOf(*F));
           JSON.attribute("unseen", findHiddenFaults(*F));
+          if (hasUnknownCallers(*F))
+            JSON.attribute("conventions", describeParameterConventions(*F));
+          JSON.attribute("requires",
+                         std::move(Required[F->getCanonicalDecl()]));
           // Incremental checking compares these ranges with the changed lines.
           JSON.attributeArray("reaches", [&] {
             for (const Decl *D : reachedBy(*F))
@@ -167,8 +179,7 @@ private:
 std::string listFunctions(ASTContext &Context, const TokenBuffer &Tokens,
                           llvm::ArrayRef<Ignored> Suppressions,
                           llvm::ArrayRef<StatedPrecondition> Preconditions) {
-  return Lister(Context, Tokens, Suppressions)
-      .run(emitPreconditionFunctions(Context, Preconditions));
+  return Lister(Context, Tokens, Suppressions).run(Preconditions);
 }
 
 } // namespace transver

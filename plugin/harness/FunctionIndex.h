@@ -17,6 +17,8 @@ namespace transver {
 ///   key                a hash of its reachable code and of all declarations
 ///   ignores            its suppressions
 ///   unseen             the faults that its LLVM IR hides (HiddenFaults.h)
+///   conventions        only if it is public: see ParameterConventions.h
+///   requires           the preconditions that the user has stated for it
 ///   reaches            the line ranges of the reachable functions
 ///
 /// The string `stated` is emitPreconditionFunctions() applied to \p Preconditions.

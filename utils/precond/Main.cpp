@@ -58,6 +58,8 @@ private:
   [[noreturn]] void answer(const Function &F, const std::string &Path,
 
                            const json::Object &Known);
+  /// Sets the options that say whether and how \p F is public.
+  void readConventions(const Function &F, const json::Object *Conventions);
   /// Returns the requested functions, those with the least reachable code first.
   std::vector<const json::Object *> schedule();
   bool isPastDeadline() const {
@@ -101,6 +103,18 @@ Error Engine::load() {
     Q.BlindSpots.insert(
         {functionOf(*Each), {textOf(*Each, "check"), textOf(*Each, "why")}});
   return Error::success();
+}
+
+void Engine::readConventions(const Function &F,
+                             const json::Object *Conventions) {
+  if (!Conventions)
+    return;
+  Q.Public = &F;
+  for (const std::string &Name : textsOf(*Conventions, "lengths"))
+    Q.Lengths.insert(Name);
+  if (const json::Object *Bounds = Conventions->getObject("bounds"))
+    for (const auto &Each : *Bounds)
+      Q.Bounds[Each.first] = textOf(*Bounds, Each.first);
 }
 
 void Engine::answer(const Function &F, const std::string &Path,
@@ -184,6 +198,8 @@ void Engine::run() {
     // A cached result is valid while the modules reachable from F are
     // unchanged.
     std::string Key = (textOf(Request, "salt") + F->getName()).str();
+    if (const json::Value *Conventions = Entry.get("conventions"))
+      Key += formatv("{0}", *Conventions).str();
     json::Array Reached;
     for (const Module *Unit : Units.reachedBy(*F)) {
       Key += utohexstr(Numbers[Unit].second) + " " +
@@ -205,8 +221,10 @@ void Engine::run() {
       continue;
     }
     const pid_t Child = fork();
-    if (Child == 0)
+    if (Child == 0) {
+      readConventions(*F, Entry.getObject("conventions"));
       answer(*F, J.Path, J.Known);
+    }
     Child > 0 ? void(Running[Child] = std::move(J))
               : Fail(J, "cannot start a process");
   }

@@ -11,6 +11,7 @@
 #include "driver/commands/Output.h"
 #include "driver/commands/Validate.h"
 #include "driver/portfolio/CrossCheck.h"
+#include "driver/project/CandidateBugs.h"
 #include "driver/project/Changed.h"
 #include "driver/project/Functions.h"
 #include "driver/project/LibraryCheck.h"
@@ -51,7 +52,7 @@ int checkProgram(const Arguments &Args, std::vector<QueryResult> &All) {
   const Limits Within = W.Limits.until(after(W.Limits.Seconds));
   Verdict V;
   V.Property = join(Names, "+");
-  if (int Status = checkQuery(ProgramOptions(Args), W, Within, Dir, P, V))
+  if (int Status = checkQuery(Args, W, Within, Dir, P, V))
     return Status;
   if (V.S == IsTrue && W.CrossChecks)
     if (std::optional<Verdict> Found =
@@ -109,6 +110,8 @@ int checkTask(const Arguments &Args, std::vector<QueryResult> &All) {
 }
 
 int check(const Arguments &Given) {
+  if (!checkPreconditionsOption(Given))
+    return IsError;
   Arguments Args = Given;
   enableImplementation(Args);
   const bool IsOfOne = Args.has(EntryOption.Name);

@@ -8,6 +8,7 @@
 #include "driver/portfolio/Phases.h"
 #include "driver/portfolio/Portfolio.h"
 #include "driver/program/ExcludedExecutions.h"
+#include "driver/project/CandidateBugs.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/project/Preconditions.h"
 #include "driver/report/HtmlReport.h"
@@ -158,7 +159,7 @@ int Checker::check(ArrayRef<size_t> Indices,
   Own.Engines = std::move(Engines);
   Group Open;
   for (size_t Index : Indices)
-    if (!Items[Index].IsDone)
+    if (!Items[Index].IsDone && findCandidateBug(Items[Index].V.Notes).empty())
       Open.push_back(&Items[Index]);
   const Clock::time_point End = after(Seconds);
   // Even if no engine is selected, run the first query, because the plugin's
@@ -191,7 +192,7 @@ int Checker::check(ArrayRef<size_t> Indices,
     V.Property = join(Names, "+");
     V.Preconditions = Preconditions;
     const Limits Within = W.Limits.until(End);
-    if (int Status = checkQuery(ProgramOptions(Each), Own, Within, Dir, P, V))
+    if (int Status = checkQuery(Each, Own, Within, Dir, P, V))
       return Status;
     if (std::exchange(IsFirst, false))
       First = P;

@@ -67,6 +67,8 @@ json::Object asJSON(const CheckedFunction &F) {
     O["ignored"] = json::Array(F.Ignored);
   if (F.CoveredPercent)
     O["coveredPercent"] = *F.CoveredPercent;
+  if (F.IsCandidateBug)
+    O["candidateBug"] = true;
   if (F.Seconds > 0)
     O["seconds"] = F.Seconds;
   return O;
@@ -80,6 +82,7 @@ bool readJSON(const json::Object &O, CheckedFunction &F) {
   F.Line = numberOf(O, "line");
   F.Description = textOf(O, "what");
   F.Preconditions = textOf(O, "preconditions");
+  F.IsCandidateBug = O.get("candidateBug");
   if (O.get("assumes"))
     F.Assumes = {textOf(O, "assumes")};
   if (const json::Array *Lines = O.getArray("ignored"))

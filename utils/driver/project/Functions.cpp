@@ -5,6 +5,7 @@
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Verdict.h"
 #include "driver/program/ExcludedExecutions.h"
+#include "driver/project/CandidateBugs.h"
 #include "driver/project/CandidateViolations.h"
 #include "driver/project/Changed.h"
 #include "driver/project/FunctionChecker.h"
@@ -82,6 +83,9 @@ void readProperty(const json::Object &O, CheckedFunction &F,
   if (Verdict == "true")
     return;
   if (Verdict == "unknown") {
+    if (const std::string Bug = findCandidateBug(textsOf(O, "notes"));
+        !Bug.empty() && !std::exchange(F.IsCandidateBug, true))
+      Open.insert(Open.begin(), Bug);
     std::string Name = textOf(O, "finds");
     const json::Array *Notes = O.getArray("notes");
     if (Name.empty() && Notes && !Notes->empty())
@@ -120,8 +124,9 @@ bool readAnswer(const json::Object &O, CheckedFunction &F) {
   F.Preconditions = join(Preconditions, "; ");
   if (F.S == IsTrue && !Open.empty()) {
     F.S = IsUnknown;
-    F.Description = join(Open, ", ");
+    F.Description = F.IsCandidateBug ? Open[0] : join(Open, ", ");
   }
+  F.IsCandidateBug &= F.S == IsUnknown;
   return true;
 }
 
@@ -230,7 +235,11 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Dir,
   std::string Places;
   for (const auto &[File, Part] : F.Reaches)
     Places += File + ":" + std::to_string(Part.First) + " ";
-  const std::string Stem = CacheDir + "/" + F.Key + "-" + Same,
+  // F.Key covers neither whether F is public nor its stated preconditions.
+  const std::string Contract = (F.Listed->get("conventions") ? "public;" : "") +
+                               join(textsOf(*F.Listed, "requires"), ";");
+  const std::string Stem = CacheDir + "/" + F.Key + "-" +
+                           utohexstr(xxHash64(Same + Contract)),
                     At = Stem + "-" + utohexstr(xxHash64(Places));
   std::vector<std::string> Known = {Stem + ".json", At + ".json"};
   if (!Wanted.empty()) {
@@ -282,7 +291,8 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Dir,
       F.Description = describe(E);
     return;
   }
-  const bool HasLines = F.S == IsFalse || !F.Preconditions.empty();
+  const bool HasLines =
+      F.S == IsFalse || F.IsCandidateBug || !F.Preconditions.empty();
   auto Text = MemoryBuffer::getFile(Answer);
   if (!IsKept || !Text || (IsShortened && F.S == IsUnknown))
     return;
@@ -398,12 +408,13 @@ bool FunctionChecker::prove(const std::deque<ListedUnit> &Units,
     F.Ignored = A.Ignored;
     F.Seconds = A.Seconds;
     F.Others = A.Others;
+    F.IsCandidateBug = A.IsCandidateBug;
     const bool IsLeft = A.S == IsUnknown || (F.isMain() && A.S == IsTrue &&
                                              !A.Preconditions.empty());
     const bool IsSeenWhole = all_of(A.Others, [&](const ListedUnit *U) {
       return F.isMain() && U->Args.ClangFlags == F.Unit->Args.ClangFlags;
     });
-    F.IsDone = !IsLeft || !IsSeenWhole || !HasOthers ||
+    F.IsDone = !IsLeft || A.IsCandidateBug || !IsSeenWhole || !HasOthers ||
                (A.MayBreakConvention && !F.isMain()) ||
                !textOf(F.Unit->List, "stated").empty();
     if (const StringRef Tests = Args.get(WriteTestOption.Name);
@@ -455,7 +466,7 @@ bool FunctionChecker::runPortfolio(MutableArrayRef<CheckedFunction> All,
     check(F, Own, Deadline);
     // If the portfolio cannot decide either, keep the earlier result of the
     // `preconditions` engine, whose explanation is more specific.
-    if (F.S != IsUnknown ||
+    if (F.S != IsUnknown || F.IsCandidateBug ||
         (Open[I]->S == IsUnknown && Open[I]->Description.empty()))
       *Open[I] = std::move(F);
     const std::lock_guard<std::mutex> Held(Lock);

@@ -3,6 +3,7 @@
 #include "driver/project/Modular.h"
 #include "automaton/Parser.h"
 #include "driver/portfolio/Models.h"
+#include "driver/project/CandidateBugs.h"
 #include "driver/project/CandidateViolations.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/report/HtmlReport.h"
@@ -244,6 +245,17 @@ const Described *propertyOf(const json::Object &Finding,
   return Best;
 }
 
+/// Returns an inadmissible precondition in \p Answer, or null. A non-null member
+/// is usually an invariant of the library, so other conditions are preferred.
+const json::Object *selectCandidateBug(const json::Object &Answer) {
+  for (const bool AllowsNull : {false, true})
+    for (const json::Object *N : objectsOf(Answer, "preconditions"))
+      if (N->get("inadmissible") &&
+          (AllowsNull || textOf(*N, "fault") != "null"))
+        return N;
+  return nullptr;
+}
+
 /// Fills in \p A from the engine's JSON result \p Answer. \p Confirmed is the
 /// candidate violation that a test has confirmed, or null.
 void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
@@ -263,6 +275,12 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
   A.Description = Confirmed      ? findingText(*Confirmed)
                   : Open.empty() ? ""
                                  : findingText(*Open[0]);
+  if (const json::Object *N = selectCandidateBug(Answer); N && A.S == IsTrue) {
+    A.S = IsUnknown;
+    A.IsCandidateBug = true;
+    A.Description =
+        describeCandidateBug(textOf(*N, "condition"), findingText(*N));
+  }
   if (A.S == IsTrue && IsAssumed && Args.has(StrictOption.Name)) {
     A.S = IsUnknown;
     A.Description = "--strict does not accept a proof with this assumption: " +
@@ -463,10 +481,16 @@ bool runPreconditionEngine(const Arguments &Args,
   const auto FileOf = [&](size_t I) {
     return Dir.file(std::to_string(I) + ".json");
   };
-  for (const FunctionAnswer &A : Answers)
-    Functions.push_back(json::Object{{"unit", Numbers[A.Unit]},
-                                     {"name", A.Name},
-                                     {"answer", FileOf(Functions.size())}});
+  for (const FunctionAnswer &A : Answers) {
+    json::Object Entry{{"unit", Numbers[A.Unit]},
+                       {"name", A.Name},
+                       {"answer", FileOf(Functions.size())}};
+    if (const json::Value *Conventions =
+            A.Unit->function(A.Name)->get("conventions");
+        Conventions && !allowsAnyPrecondition(Args))
+      Entry["conventions"] = *Conventions;
+    Functions.push_back(std::move(Entry));
+  }
   const std::string Engine = besideDriver("transver-precond"),
                     Log = Dir.file("log");
   json::Object Request{{"checks", std::move(Checks)},

@@ -5,7 +5,8 @@
 // a request. For each function it writes a JSON object:
 //
 //   proved         true if all checks hold under the preconditions
-//   preconditions  [{condition, check, what, at}]
+//   preconditions  [{condition, check, what, at, inadmissible}]; the last is
+//                  set only if the request has the function's `conventions`
 //   open           [{check, what, at}]: unproved checks
 //   suspects       [{check, what, at, example: {main, inputs}}]:
 //                  candidate violations that are not the caller's fault

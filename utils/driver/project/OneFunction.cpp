@@ -79,7 +79,8 @@ std::optional<int> checkEntry(Arguments &Args) {
                return is_contained(Own.Files, U->Args.Files[0]);
              }) &&
       textOf(A.Unit->List, "stated").empty();
-  if (A.S == IsUnknown && HasOthers && IsSeenWhole && !A.MayBreakConvention) {
+  if (A.S == IsUnknown && HasOthers && IsSeenWhole && !A.MayBreakConvention &&
+      !A.IsCandidateBug) {
     const double Used =
         std::chrono::duration<double>(Clock::now() - Begin).count();
     Args.Options.emplace_back(

@@ -17,6 +17,7 @@
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Portfolio.h"
 #include "driver/portfolio/Vacuity.h"
+#include "driver/project/CandidateBugs.h"
 #include "driver/support/Files.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -263,10 +264,11 @@ public:
   /// the search.
   PreconditionSearch(const ProgramOptions &Source, const CheckOptions &W,
                      Limits Within, const TemporaryDirectory &Dir,
-                     InstrumentedProgram &P, Verdict &V)
+                     InstrumentedProgram &P, Verdict &V,
+                     std::optional<std::vector<std::string>> Admissible)
       : Quiet(Source.withoutWarnings()), W(W), Within(Within), Dir(Dir), P(P),
         V(V), PluginArgs(P.PluginArgs), Known(V.Preconditions),
-        Property(V.Property) {}
+        Property(V.Property), Admissible(std::move(Admissible)) {}
 
   int run(const ProgramOptions &Source);
 
@@ -281,6 +283,17 @@ private:
     return All;
   }
   int open(const ProgramOptions &Source);
+  bool admits(const std::string &Condition) const {
+    return !Admissible || is_contained(*Admissible, Condition);
+  }
+  /// Returns the first current precondition that is not admissible, or null.
+  const Precondition *findInadmissible() const {
+    const auto Found = find_if(Preconditions, [&](const Precondition &N) {
+      return !admits(N.Condition);
+    });
+    return Found == Preconditions.end() ? nullptr : &*Found;
+  }
+  void choose();
   void settle();
   int runQuery();
   int giveUp();
@@ -300,6 +313,8 @@ private:
   const std::vector<std::string> PluginArgs;
   const std::vector<Precondition> Known;
   const std::string Property;
+  /// The conditions that a proof may assume; std::nullopt stands for all.
+  const std::optional<std::vector<std::string>> Admissible;
   std::vector<std::string> Before; ///< Files in Dir to keep between queries.
 
   InstrumentedProgram Plain; ///< The program without preconditions.
@@ -318,6 +333,17 @@ private:
   static constexpr size_t MaxBefore = 3;
 };
 
+/// Selects preconditions that exclude all bad calls, admissible ones if possible.
+void PreconditionSearch::choose() {
+  std::vector<BadCall> Restricted = Bad;
+  for (BadCall &Call : Restricted)
+    erase_if(Call.Broken,
+             [&](const Replayed::Condition &C) { return !admits(C.Text); });
+  Preconditions = choosePreconditions(Restricted, Refused);
+  if (Preconditions.empty() && Admissible)
+    Preconditions = choosePreconditions(Bad, Refused);
+}
+
 /// Refines Preconditions until a short search finds no more failing calls that
 /// satisfy them. Leaves Preconditions empty if no set of candidate conditions
 /// excludes the failing calls found so far.
@@ -332,7 +358,7 @@ void PreconditionSearch::settle() {
       return;
     }
     const std::vector<Precondition> Last = std::move(Preconditions);
-    Preconditions = choosePreconditions(Bad, Refused);
+    choose();
     // Stop if there are no suitable preconditions, or if they did not change.
     // The latter means that the replay diverged from the counterexample.
     if (Preconditions.empty() ||
@@ -361,10 +387,16 @@ int PreconditionSearch::runQuery() {
   return Status;
 }
 
-/// Determines the verdict when no set of candidate preconditions excludes all
+/// Determines the verdict when no set of admissible preconditions excludes all
 /// failing calls. Reruns the query without them if every call has a violation;
 /// otherwise the verdict is "unknown".
 int PreconditionSearch::giveUp() {
+  const Precondition *Needed = findInadmissible();
+  const std::string Note =
+      Needed ? makeCandidateBugNote(
+                   describeCandidateBug(Needed->Condition, Needed->Else))
+             : "no precondition was found that excludes all violating calls: " +
+                   Bad.back().Description;
   Preconditions.clear();
   if (violatesOnEveryCall(left() / 2))
     return runQuery();
@@ -372,8 +404,7 @@ int PreconditionSearch::giveUp() {
   V = Verdict();
   V.Property = Property;
   V.Preconditions = Known;
-  V.Notes = {"no precondition was found that excludes all violating calls: " +
-             Bad.back().Description};
+  V.Notes = {Note};
   return 0;
 }
 
@@ -400,7 +431,9 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
       return Status;
   for (;;) {
     settle();
-    if (!Bad.empty() && Preconditions.empty() && !IsOwn)
+    if (findInadmissible() && IsOwn)
+      Preconditions.clear();
+    if (!Bad.empty() && (Preconditions.empty() || findInadmissible()) && !IsOwn)
       return giveUp();
     if (int Status = runQuery())
       return Status;
@@ -435,7 +468,7 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
       }
       return 0;
     }
-    Preconditions = choosePreconditions(Bad, Refused);
+    choose();
     if (Preconditions.empty())
       return giveUp();
     if (left() <= 0) {
@@ -449,12 +482,15 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
 
 } // namespace
 
-int checkQuery(const ProgramOptions &Source, const CheckOptions &W,
-               Limits Within, const TemporaryDirectory &Dir,
-               InstrumentedProgram &P, Verdict &V) {
-  return Source.HasEntry
-             ? PreconditionSearch(Source, W, Within, Dir, P, V).run(Source)
-             : runPortfolio(Source, W, Within, Dir, P, V);
+int checkQuery(const Arguments &Args, const CheckOptions &W, Limits Within,
+               const TemporaryDirectory &Dir, InstrumentedProgram &P,
+               Verdict &V) {
+  const ProgramOptions Source(Args);
+  if (!Source.HasEntry)
+    return runPortfolio(Source, W, Within, Dir, P, V);
+  return PreconditionSearch(Source, W, Within, Dir, P, V,
+                            findAdmissibleCandidates(Args))
+      .run(Source);
 }
 
 } // namespace transver

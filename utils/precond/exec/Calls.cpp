@@ -394,6 +394,11 @@ SymValue anyArgument(SymbolicExecutor &M, const Argument &A) {
     Object *O = M.Store.foreign(pointeeOf(Type), !Name.empty(), 0,
                                 !A.hasAttribute(Attribute::NonNull));
     O->Name = Name;
+    // A buffer that comes with a length or an end may be empty.
+    if (&M.Entry == M.Q.Public && M.For == ExecutionMode::Proof &&
+        !isRecord(O->Type) && M.Q.Bounds.count(Name))
+      O->Capacity =
+          symbol(0, O->Capacity->High, *O->Capacity->Means, O->IsInput);
     return SymValue::pointer(O);
   }
   const unsigned Bits = bitsOf(A.getType());
@@ -443,6 +448,7 @@ void execute(SymbolicExecutor &M) {
     Arguments.push_back(anyArgument(M, A));
   M.Left = MaxSteps;
   checkStatedPreconditions(M, F, Arguments, nullptr);
+  M.NumStatedSteps = M.Done.Steps.size();
   const SymValue Result = Frame(M, F, Arguments, nullptr).run();
   M.checkLeaks(0, &Result);
   checkStateOnReturn(M, Result);

@@ -15,7 +15,7 @@
 
 namespace transver::precond {
 
-/// The options that apply to all analyzed functions.
+/// The options of the analysis.
 struct AnalysisOptions {
   llvm::StringSet<> Checks; ///< The enabled checks (Checks.def).
   bool MallocMayFail = false;
@@ -30,6 +30,12 @@ struct AnalysisOptions {
   /// pairs of a check name and the reason.
   std::multimap<const llvm::Function *, std::pair<std::string, std::string>>
       BlindSpots;
+  /// The analyzed function if its preconditions must be admissible (prove/Admissibility.h); otherwise null.
+  const llvm::Function *Public = nullptr;
+  /// The parameters of Public that look like a length or a pointer to one.
+  llvm::StringSet<> Lengths;
+  /// Maps a pointer parameter of Public to its length or end parameter.
+  llvm::StringMap<std::string> Bounds;
 };
 
 enum class ExecutionMode {
@@ -152,6 +158,8 @@ public:
   /// function itself and is assumed instead.
   llvm::StringRef Stated;
   const Site *StatedFor = nullptr;
+  /// The number of steps at the start of the trace that assume the stated preconditions of Entry.
+  size_t NumStatedSteps = 0;
   /// The remaining instruction budget for inlining.
   int64_t Left = 0;
   const Deadline Until;

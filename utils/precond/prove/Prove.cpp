@@ -4,6 +4,7 @@
 #include "precond/exec/Recursion.h"
 #include "precond/memory/TermPrinter.h"
 #include "precond/prove/Abduce.h"
+#include "precond/prove/Admissibility.h"
 #include "precond/prove/Faults.h"
 #include "precond/prove/Invariants.h"
 #include "precond/prove/SimplifyPreconditions.h"
@@ -35,6 +36,9 @@ public:
   /// After a successful proof, searches for weaker preconditions until the
   /// deadline \p Latest. Returns true if weaker ones were found.
   bool weakenPreconditions(Deadline Latest);
+  /// Repeats the last successful proof, starting from the conventions. Abduction
+  /// may have chosen an inadmissible precondition although they suffice. Returns true if the proof succeeds.
+  bool retryWithConventions(Deadline Latest);
   json::Object answer();
   bool isProved() const { return !Open; }
   size_t countPreconditions() const { return K ? K->Preconditions.size() : 0; }
@@ -48,7 +52,7 @@ public:
   bool CalleeFreesArguments = false;
 
 private:
-  void run();
+  void run(std::vector<Precondition> Known = {});
   /// Processes the trace once, starting with the preconditions \p Known.
   void pass(std::vector<Precondition> Known);
   void check(const Step &S);
@@ -65,6 +69,8 @@ private:
   bool IsExact = false;
   std::unique_ptr<ProofContext> K;
   std::optional<json::Object> Open; ///< The first unproved step, if any.
+  /// The conventions that bear on the last answer, if it has inadmissible preconditions.
+  std::vector<Precondition> Conventions;
   /// The conjunction of the preconditions when the first loop was entered.
   Ref PreconditionAtLoop = nullptr;
   /// For each condition, the paths on which it has been checked.
@@ -194,12 +200,12 @@ void Prover::pass(std::vector<Precondition> Known) {
   }
 }
 
-void Prover::run() {
+void Prover::run(std::vector<Precondition> Known) {
   if (const std::optional<Step> &Reason = M.Done.Abandoned) {
     Open = makeFinding(Reason->At, "", Reason->Message);
     return;
   }
-  pass({});
+  pass(std::move(Known));
   // Repeat the pass while it finds new preconditions after the first loop was
   // entered, because the loop invariants may depend on those preconditions.
   for (unsigned Count = 1;
@@ -274,6 +280,16 @@ bool Prover::weakenPreconditions(Deadline Latest) {
   if (Weaker)
     K->Preconditions = std::move(*Weaker);
   return bool(Weaker);
+}
+
+bool Prover::retryWithConventions(Deadline Latest) {
+  if (Conventions.empty() || !M.Done.RecursiveCalls.empty())
+    return false;
+  Until = halfWayTo(Latest);
+  IsExact = true;
+  run(Conventions);
+  Until = Latest;
+  return isProved();
 }
 
 /// Returns true if some returning call satisfies the preconditions without
@@ -357,12 +373,23 @@ json::Object Prover::answer() {
   else
     Own = K->Preconditions;
   simplify(Own, Until);
+  std::optional<Admissibility> Rules;
+  // A proof that used up its time must still be classified.
+  if (M.Q.Public)
+    Rules.emplace(M, Own,
+                  std::max(Until, std::chrono::steady_clock::now() +
+                                      std::chrono::seconds(1)));
+  Conventions.clear();
   json::Array Preconditions;
   for (const Precondition &N : Own) {
     json::Object Each = makeFinding(N.At, N.CheckId, N.Message);
     Each["condition"] = json::fixUTF8(
         toSource(N.Holds) + (N.If.empty() ? "" : " if " + toSource(all(N.If))) +
         printQuantifier(implies(all(N.If), N.Holds)));
+    if (Rules && !Rules->admits(N)) {
+      Each["inadmissible"] = true;
+      Conventions = Rules->conventions();
+    }
     Preconditions.push_back(std::move(Each));
   }
   MapVector<const Object *, SetVector<StringRef>> Disjointness;
@@ -370,7 +397,10 @@ json::Object Prover::answer() {
   for (const auto &[Written, Other] : M.Store.AssumedDisjoint)
     Disjointness[Written].insert(
         Names.insert(toSource(*Other)).first->getKey());
-  StringSet<> Printed;
+  StringSet<> Printed, Inadmissible;
+  for (const auto &[Written, Other] : M.Store.AssumedDisjoint)
+    if (Rules && !Rules->admitsDisjoint(*Written, *Other))
+      Inadmissible.insert(toSource(*Written));
   for (auto &[Written, Others] : Disjointness) {
     const std::string Name = toSource(*Written);
     std::vector<std::string> Texts;
@@ -384,6 +414,8 @@ json::Object Prover::answer() {
             makeFinding(nullptr, MayAccessInvalid,
                         "a write through one pointer changes the other object");
         Each["condition"] = json::fixUTF8(Text);
+        if (Inadmissible.count(Name))
+          Each["inadmissible"] = true;
         Preconditions.push_back(std::move(Each));
       }
   }
@@ -459,6 +491,14 @@ void prove(Project &Units, const AnalysisOptions &Q, const Function &F,
   }
   if (First->weakenPreconditions(halfWayTo(Until)))
     Report(First->answer());
+  if (!First->retryWithConventions(Until))
+    return;
+  // Otherwise keep the earlier preconditions, which are easier to read.
+  if (json::Object Retried = First->answer();
+      none_of(*Retried.getArray("preconditions"), [](const json::Value &N) {
+        return N.getAsObject()->get("inadmissible");
+      }))
+    Report(std::move(Retried));
 }
 
 } // namespace transver::precond
