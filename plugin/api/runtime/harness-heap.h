@@ -6,7 +6,7 @@
 /* Hooks for the supervisor of `transver check`. */
 #ifndef TV_SUPERVISED
 #define TV_TRACE(...) ((void)0)
-#define TV_ALLOCATION_SITE() 0
+#define TV_ALLOCATION_SITE() (uintptr_t)__builtin_frame_address(0) /* Sanitizers need the frame pointer. */
 #define TV_ON_LIMIT(is_one_block) ((void)0)
 #define TV_ON_UNKNOWN_FREE(pointer) ((void)0)
 #define TV_ON_LEAVE() ((void)0)

@@ -258,6 +258,15 @@ size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t capacity, unsi
   return size;
 }
 
+/* Replaces the end of the data of TO, or all of it, by the data of FROM. */
+static void tv_splice(struct tv_field *to, struct tv_field from) {
+  static uint8_t data[TV_MAX_DATA];
+  const size_t kept = tv_random(2) && to->size + from.size <= sizeof data ? tv_random(to->size + 1) : 0;
+  memcpy(data, to->data, kept);
+  memcpy(data + kept, from.data, from.size);
+  *to = (struct tv_field){0, data, kept + from.size};
+}
+
 size_t LLVMFuzzerCustomCrossOver(const uint8_t *data, size_t size, const uint8_t *other_data, size_t other_size,
                                  uint8_t *out, size_t capacity, unsigned seed) {
   static struct tv_sequence other;
@@ -268,7 +277,7 @@ size_t LLVMFuzzerCustomCrossOver(const uint8_t *data, size_t size, const uint8_t
   tv_decode(other_data, other_size, &other);
   struct tv_field *to = tv_pick_field(sequence, "d"), *from = tv_pick_field(&other, "d");
   if (to && from && tv_random(3))
-    *to = (struct tv_field){0, from->data, from->size};
+    tv_splice(to, *from);
   else if (sequence->count && other.count && other.calls[0].step->produces &&
            other.calls[0].step->produces == sequence->calls[0].step->produces)
     for (unsigned i = tv_random(other.count); i < other.count; i++)

@@ -35,6 +35,8 @@ char takeEscape(StringRef &Text) {
 struct SampleCollector {
   std::set<std::string> Files, Literals;
   size_t Scanned = 0;
+  /// The names of the library's files. A library called `xmlparse` reads `*.xml`.
+  std::string LibraryNames;
 
   void visit(const std::string &Path, bool IsTest, unsigned Depth) {
     const StringRef Name = sys::path::filename(Path);
@@ -44,11 +46,14 @@ struct SampleCollector {
       return;
     IsTest |= Depth && isTestName(Name);
     if (sys::fs::is_directory(Path)) {
-      if (IsTest || !Depth || Name == "src")
+      if (IsTest || Depth < 2)
         for (const std::string &Entry : listDirectory(Path))
           visit(Entry, IsTest, Depth + 1);
       return;
     }
+    const StringRef Extension = Name.rsplit('.').second;
+    IsTest |= Extension.size() > 1 && Name != "compile_commands.json" &&
+              StringRef(LibraryNames).contains_insensitive(Extension);
     if (uint64_t Size;
         !IsTest || sys::fs::file_size(Path, Size) || Size > (1 << 20))
       return;
@@ -138,6 +143,8 @@ void writeCorpusFile(StringRef Dir, StringRef Input) {
 
 void writeLibrarySeeds(const Arguments &Args, const Library &L, StringRef Dir) {
   SampleCollector Collected;
+  for (const std::string &Header : L.Harness.Headers)
+    Collected.LibraryNames += sys::path::stem(Header).str() + " ";
   Collected.visit(L.Root, /*IsTest=*/false, 0);
   std::vector<std::string> Samples;
   appendSelection(Samples, Collected.Files);

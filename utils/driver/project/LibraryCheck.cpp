@@ -3,6 +3,7 @@
 #include "driver/project/LibraryCheck.h"
 #include "api/Names.h"
 #include "driver/fuzzing/Campaign.h"
+#include "driver/project/CandidateBugs.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Defaults.h"
@@ -73,9 +74,8 @@ void printLibraryBug(const Verdict &V) {
 class LibraryChecker {
 public:
   LibraryChecker(const Arguments &Args, MutableArrayRef<CheckedFunction> All,
-                 FunctionChecker &Checker, Library L)
-      : Args(Args), All(All), Checker(Checker), L(std::move(L)),
-        Graph(this->L.Interface) {}
+                 Library L)
+      : Args(Args), All(All), L(std::move(L)), Graph(this->L.Interface) {}
 
   /// Returns false after reporting an invalid option.
   bool parseOptions() {
@@ -126,7 +126,8 @@ public:
     return true;
   }
 
-  bool run(const std::deque<ListedUnit> &Units, Clock::time_point Start) {
+  bool run(const std::deque<ListedUnit> &Units, FunctionChecker &Checker,
+           Clock::time_point Start) {
     const auto At = [&](double Share) {
       return Start + std::chrono::milliseconds(int64_t(1000 * Share * Budget));
     };
@@ -135,12 +136,29 @@ public:
     if (Proves &&
         !Checker.prove(Units, All, At(L.Harness.Steps.empty() ? 1 : 0.2)))
       return false;
+    std::vector<Verdict> Bugs;
+    if (!fuzz(std::min(At(1), after(FuzzingSeconds)), Bugs))
+      return false;
+    for (const Verdict &V : Bugs) {
+      printLibraryBug(V);
+      Checker.addFinding(L.Units[0].Args, V.Alarm.Events[0].Where.Function,
+                         {V.Property, IsFalse, &V, ""});
+    }
+    outs().flush();
+    if (Proves && (Options.StopsWhenStalled || !Tested.Executions) &&
+        !Checker.runPortfolio(All, At(1)))
+      return false;
+    reportCoverage();
+    return true;
+  }
+
+  /// Fuzzes until \p Deadline. Returns false after an error or a signal.
+  bool fuzz(Clock::time_point Deadline, std::vector<Verdict> &Bugs) {
     L.Harness.removeSteps([&](const api::Step &S) {
       return isUnnecessary(S) ? "it needs no test" : "";
     });
-    Options.Within.Deadline = std::min(At(1), after(FuzzingSeconds));
+    Options.Within.Deadline = Deadline;
     Options.IsWanted = [&](const LibraryBug &Bug) { return isWanted(Bug); };
-    CampaignResult Tested;
     if (!L.Harness.Steps.empty()) {
       Expected<CampaignResult> Outcome = runCampaign(Args, L, Options);
       if (Outcome)
@@ -150,13 +168,7 @@ public:
             "the library is not fuzzed: " +
             StringRef(toString(Outcome.takeError())).rtrim().str());
     }
-    if (stopSignal() || !reportBugs(Tested))
-      return false;
-    if (Proves && (Options.StopsWhenStalled || !Tested.Executions) &&
-        !Checker.runPortfolio(All, At(1)))
-      return false;
-    reportCoverage(Tested);
-    return true;
+    return !stopSignal() && recordBugs(Bugs);
   }
 
 private:
@@ -262,9 +274,10 @@ private:
     }
   }
 
-  bool reportBugs(const CampaignResult &Tested) {
+  bool recordBugs(std::vector<Verdict> &Bugs) {
     for (const LibraryBug &Bug : Tested.Bugs) {
-      Verdict V;
+      Verdict &V = Bugs.emplace_back();
+      V.Engine = "libfuzzer";
       V.S = IsFalse;
       V.Property = Bug.Property;
       V.Confirmed = Bug.isCertain();
@@ -281,19 +294,15 @@ private:
           (Bug.isCertain() ? "" : ", but " + Bug.Trigger.Doubt);
       if (!writeReproducer(Bug, V))
         return false;
-      printLibraryBug(V);
       if (Bug.isCertain())
         blame(Bug, Fault.Operation);
-      Checker.addFinding(L.Units[0].Args, Fault.Where.Function,
-                         {V.Property, IsFalse, &V, ""});
     }
-    outs().flush();
     for (const std::string &Problem : Tested.Problems)
       errs() << "transver: warning: " << Problem << '\n';
     return true;
   }
 
-  void reportCoverage(const CampaignResult &Tested) {
+  void reportCoverage() {
     LineCounts Lines;
     for (CheckedFunction &F : All) {
       const LineCounts Own = Tested.Coverage.lookup(F.Name);
@@ -318,7 +327,7 @@ private:
 
   const Arguments &Args;
   const MutableArrayRef<CheckedFunction> All;
-  FunctionChecker &Checker;
+  CampaignResult Tested;
   Library L;
   const api::CallGraph Graph;
   CampaignOptions Options;
@@ -331,8 +340,7 @@ private:
 } // namespace
 
 bool fuzzesLibraries(const Arguments &Args) {
-  return Args.get(PreconditionsOption.Name) != "any" &&
-         !Args.has(EngineCommandOption.Name) &&
+  return !allowsAnyPrecondition(Args) && !Args.has(EngineCommandOption.Name) &&
          api::matches(Args.get(EngineOption.Name, "auto"), "auto libfuzzer");
 }
 
@@ -342,8 +350,39 @@ bool checkLibrary(const Arguments &Args, const std::deque<ListedUnit> &Units,
   std::optional<Library> L = libraryOf(Args, Units);
   if (!L)
     return false;
-  LibraryChecker Whole(Args, All, Checker, std::move(*L));
-  return Whole.parseOptions() && (All.empty() || Whole.run(Units, Start));
+  LibraryChecker Whole(Args, All, std::move(*L));
+  return Whole.parseOptions() &&
+         (All.empty() || Whole.run(Units, Checker, Start));
+}
+
+bool fuzzFunction(Arguments Args, const std::deque<ListedUnit> &Units,
+                  FunctionAnswer &Answer, Clock::time_point Deadline) {
+  // For one function, this option names a file that reportAnswer() writes.
+  erase_if(Args.Options, [](const auto &Option) {
+    return Option.first == WriteTestOption.Name;
+  });
+  std::vector<CheckedFunction> One = functionsOf(Units);
+  erase_if(One,
+           [&](const CheckedFunction &F) { return F.Name != Answer.Name; });
+  std::optional<Library> L = libraryOf(Args, Units);
+  if (!L)
+    return false;
+  LibraryChecker Search(Args, One, std::move(*L));
+  std::vector<Verdict> Bugs;
+  if (!Search.parseOptions() || !Search.fuzz(Deadline, Bugs))
+    return false;
+  for (const Verdict &Bug : Bugs)
+    for (QueryResult &Each : Answer.Properties) {
+      if (!Bug.Confirmed || Each.V.S == IsFalse ||
+          (Each.V.Property != Bug.Property && Answer.Properties.size() > 1))
+        continue;
+      Answer.S = IsFalse;
+      Each.V = Bug;
+      Each.V.Alarm.Events[0].IsExplained = true;
+      Each.V.Notes = {"found by libfuzzer, confirmed by running it",
+                      "calls: " + join(Bug.Alarm.Calls, "; ")};
+    }
+  return true;
 }
 
 std::optional<Library> libraryOf(const Arguments &Args,

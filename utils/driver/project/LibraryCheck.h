@@ -28,6 +28,12 @@ bool checkLibrary(const Arguments &Args, const std::deque<ListedUnit> &Units,
                   llvm::MutableArrayRef<CheckedFunction> All,
                   FunctionChecker &Checker, Clock::time_point Start);
 
+/// Searches until \p Deadline for public calls that fail in the function of \p
+/// Answer, and records them there. Verdict::Reproducer is then the path of a C
+/// file. Returns false after an error or a signal.
+bool fuzzFunction(Arguments Args, const std::deque<ListedUnit> &Units,
+                  FunctionAnswer &Answer, Clock::time_point Deadline);
+
 } // namespace transver
 
 #endif

@@ -15,6 +15,7 @@
 #include "driver/support/Defaults.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/Sequence.h"
@@ -617,7 +618,8 @@ bool reportAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints) {
       !Test.empty() && V.S == IsFalse) {
     const std::string Path =
         IsOne ? Test.str() : fileOfProperty(Test, V.Property, "c");
-    if (!writeFile(Path, testOf(A, Path)))
+    if (!writeFile(Path, A.Main.empty() ? readRegularFile(V.Reproducer)
+                                        : testOf(A, Path)))
       return false;
     outs() << "  test: " << Path << '\n';
   }

@@ -2,6 +2,7 @@
 
 #include "driver/project/OneFunction.h"
 #include "driver/portfolio/Models.h"
+#include "driver/project/LibraryCheck.h"
 #include "driver/project/Modular.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
@@ -73,6 +74,10 @@ std::optional<int> checkEntry(Arguments &Args) {
                              Limit.Seconds / (HasOthers ? 2 : 1), "",
                              [](size_t) {}))
     return stopSignal() ? 128 + stopSignal() : IsError;
+  if (A.S == IsUnknown && fuzzesLibraries(Own) &&
+      !fuzzFunction(Own, Units, A,
+                    after(Limit.Seconds / (A.IsCandidateBug ? 2 : 4))))
+    return statusOfFailure();
   const bool IsSeenWhole =
       all_of(A.Others,
              [&](const ListedUnit *U) {
