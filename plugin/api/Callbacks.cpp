@@ -27,6 +27,46 @@ bool hasLeadingContext(ArrayRef<Variable> Siblings) {
   });
 }
 
+const char CallbackInput[] =
+    R"(static const char *callback_input, *callback_input_end;
+static void callback_feed(const char *data, size_t size) { callback_input_end = (callback_input = data) + size; }
+static size_t callback_consume(void *to, size_t size) {
+  if (size > (size_t)(callback_input_end - callback_input))
+    size = callback_input_end - callback_input;
+  memcpy(to, callback_input, size);
+  callback_input += size;
+  return size;
+}
+)";
+
+/// Returns the body of a callback like read() or getc(), or an empty string.
+std::string implementReader(ArrayRef<Type> Parts) {
+  if (Parts.size() <= 2 && Parts[0].Kind == TypeKind::Integer)
+    return "({ unsigned char c; callback_consume(&c, 1) ? c : -1; })";
+  for (size_t I = 1; I + 1 < Parts.size(); ++I) {
+    if (Parts[I].Kind != TypeKind::Pointer || pointee(Parts[I]).IsConst ||
+        pointee(Parts[I]).Bytes > 1 || Parts[I + 1].Kind != TypeKind::Integer ||
+        pointsTo(Parts[I], TypeKind::Record))
+      continue;
+    const Type Last = I + 2 < Parts.size() ? Parts[I + 2] : Type();
+    const char *Body = Last.Kind == TypeKind::Integer
+                           ? "$1 ? callback_consume($0, $1 * $2) / $1 : 0"
+                       : pointsTo(Last, TypeKind::Integer)
+                           ? "*$2 = callback_consume($0, $1), callback_status"
+                       : Parts[0].Kind == TypeKind::Bool
+                           ? "callback_consume($0, $1) == $1"
+                           : "callback_consume($0, $1)";
+    // With a second buffer, it is unclear which one to fill.
+    if (I > 1 || !pointsTo(Last, TypeKind::Void) ||
+        !pointsTo(Parts[I], TypeKind::Void))
+      return replaceIdentifiers(Body, [&](StringRef Name) {
+        return Name.consume_front("$") ? "p" + utostr(I + Name[0] - '0')
+                                       : Name.str();
+      });
+  }
+  return "";
+}
+
 /// Returns the purpose of \p Callback and an expression that implements it. The
 /// parameters are named p1, p2 and so on.
 std::pair<StringRef, std::string>
@@ -77,6 +117,9 @@ implementCallback(const Variable &Callback, ArrayRef<Variable> Siblings) {
     return {"copy", IsNamed("cp *copy* *dup* clone") && !Elements.empty()
                         ? "(void *)" + Elements.back()
                         : "NULL"};
+  if (IsNamed("*read reader *getc getchar recv") &&
+      !implementReader(Parts).empty())
+    return {"take", implementReader(Parts)};
   if (Elements.size() >= 2 && IsNamed("*cmp* *comp* eq* *equal* match less lt"))
     return {"compare", Key(0) +
                            (IsNamed("less lt") ? " < "
@@ -95,7 +138,8 @@ implementCallback(const Variable &Callback, ArrayRef<Variable> Siblings) {
   if (Parts.size() > 1 && Parts[0].Spelling == Parts[1].Spelling &&
       !Parts[0].Name.empty())
     return {"identity", "p1"};
-  return {"succeed", Parts[0].Kind == TypeKind::Bool ? "1" : "0"};
+  return {"succeed", Parts[0].Kind == TypeKind::Bool ? "!callback_status"
+                                                     : "callback_status"};
 }
 
 } // namespace
@@ -110,6 +154,11 @@ std::string defineCallback(const Variable &Callback,
   if (Parameters.empty() || Signature.IsVariadic)
     Parameters.push_back(Parameters.empty() ? "void" : "...");
   const auto [Purpose, Expression] = implementCallback(Callback, Siblings);
+  // The callbacks that use these definitions have names that sort after them.
+  if (StringRef(Expression).contains("callback_consume"))
+    H.Callbacks["callback_feed"] = CallbackInput;
+  if (StringRef(Expression).contains("callback_status"))
+    H.Callbacks["callback_status"] = "static int callback_status;\n";
   const std::string Body =
       Expression.empty()
           ? ""

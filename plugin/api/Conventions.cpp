@@ -54,6 +54,9 @@ public:
       if (C.R == Role::Extent)
         continue;
       C.R = roleOf(C);
+      if (C.R == Role::Unsupported && C.Extent && !(C.Var->Summary & Freed) &&
+          All[*C.Extent].Var->Ty.Kind == TypeKind::Integer)
+        C.R = Role::Empty;
       C.set("TV_NULLABLE", C.Var->Summary & NullTested);
     }
     relateObjects();
@@ -65,10 +68,13 @@ public:
     if (F.IsVariadic && (All.empty() || All.back().R != Role::String ||
                          !mentions(F.Name, "*printf *fmt format")))
       Result.SkipReason = "its variadic arguments are unknown";
-    if (F.Effects & WritesGlobals && mentions(F.Name, "hook* *alloc* mem*") &&
+    if (mentions(F.Name, "set* init* use register") &&
+        (F.Effects & WritesGlobals || !isConstructorName(F.Name)) &&
+        mentions(F.Name, "hook* *alloc* mem memory memutil free") &&
         any_of(All,
-               [](const Convention &C) {
-                 return C.R == Role::Callback || C.R == Role::Object;
+               [&](const Convention &C) {
+                 return C.R == Role::Callback ||
+                        (C.R == Role::Object && F.Effects & WritesGlobals);
                }) &&
         F.Result.Kind != TypeKind::Pointer)
       Result.SkipReason = "it replaces the allocator of existing objects";
@@ -127,7 +133,8 @@ private:
           Pair(I, J);
     for (const int Distance : {1, -1})
       for (size_t I = 0; I < All.size(); ++I)
-        if (Distance > 0 || !(All[I].Var->Summary & Scanned))
+        if (Distance > 0 || I == 1 || F.Name.empty() ||
+            !pointee(All[I].Var->Ty).IsPlainChar)
           Pair(I, I + Distance);
   }
 
@@ -205,10 +212,10 @@ private:
     if (!IsInput || mentions(P.Name, OutputNames))
       return C.Extent ? Role::Output : Role::Scratch;
     // A cursor with a separate limit cannot be built from one string.
-    const bool HasLimit =
-        !C.Extent && any_of(F.Parameters, [](const Variable &V) {
-          return isSize(V) || mentions(V.Name, "*end limit");
-        });
+    const bool HasLimit = !C.Extent && any_of(All, [](const Convention &Other) {
+      return Other.R != Role::Extent &&
+             (isSize(*Other.Var) || mentions(Other.Var->Name, "*end limit"));
+    });
     return pointee(Element).IsPlainChar && !HasLimit ? Role::Strings
                                                      : Role::Unsupported;
   }
@@ -221,7 +228,10 @@ private:
       return Role::Object;
     if (P.Summary & Freed && !(P.Summary & Stored))
       return Role::Unsupported;
-    if (P.Summary & UsedAsPath)
+    if (P.Summary & UsedAsPath ||
+        (!C.Extent && mentions(F.Name, "file") &&
+         mentions(F.Name, "parse load read open write save") &&
+         mentions(P.Name, "*path filename fname")))
       return Role::Path;
     const bool IsOutput =
         !Element.IsConst &&
@@ -234,7 +244,7 @@ private:
           hasOtherSize(C) || mentions(Extent.Name, "bit* nbits") ||
               (IsVoid && mentions(Extent.Name, "count n nmemb nelem* nitems")));
       C.set("TV_TERMINATED",
-            F.Name.empty() || P.Summary & UsedAsString ||
+            P.Summary & UsedAsString ||
                 ((mentions(Extent.Name, "max*") || Extent.Uses.empty()) &&
                  P.Summary & Scanned));
       if (IsOutput)
@@ -262,7 +272,7 @@ private:
   /// Returns true if the function is a destructor of its only object, rather
   /// than one that deletes a part of it.
   bool destroys(const Convention &C) const {
-    if (!isDestructorName(F.Name) || mentions(F.Name, "is get has remove"))
+    if (!isDestructorName(F.Name) || mentions(F.Name, "is get set has remove"))
       return false;
     if (C.Var->Summary & Freed || C.R == Role::ObjectInOut)
       return API.objectName(F.Result).empty();
@@ -281,14 +291,17 @@ private:
       C.set("TV_MODIFIED",
             !IsConst && (F.Effects & ModifiesObjects || Uses & Written));
       C.set("TV_FREED", Uses & Freed || C.R == Role::ObjectInOut);
-      C.set("TV_DESTROYED", destroys(C));
+      // A function that frees nothing may leave that to the real destructor.
+      C.set(F.Effects & Deallocates || C.has("TV_FREED") ? "TV_DESTROYED"
+                                                         : "TV_FINISHED",
+            destroys(C));
       C.set("TV_ESCAPES", Uses & StoredGlobally && !C.has("TV_DESTROYED"));
       if (C.has("TV_DESTROYED") || C.R == Role::ObjectInOut)
         C.set("TV_NULLABLE", false);
       if (!Subject) {
         Subject = &C;
-        C.set("TV_FINISHED",
-              !IsConst && mentions(F.Name, "final finalize finish"));
+        if (!IsConst && mentions(F.Name, "final finalize finish"))
+          C.set("TV_FINISHED");
         continue;
       }
       const bool IsPart =

@@ -23,6 +23,7 @@ enum class Role {
   ObjectInOut, ///< Points to a pointer to an object, which may be replaced.
   Input,       ///< An array of arbitrary data.
   Output,      ///< An array for the function to fill.
+  Empty,       ///< An array whose elements the harness cannot make.
   Scratch,     ///< Zeroed memory for a result.
   String,
   Strings, ///< An array of strings, or a cursor into one.

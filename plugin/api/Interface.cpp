@@ -141,6 +141,14 @@ Interface link(std::vector<Interface> Units) {
     AddNew(All.Declarations, Unit.Declarations);
     AddNew(All.Conventions, Unit.Conventions);
   }
+  StringSet<> Tested;
+  for (const Function &F : All.Functions)
+    for (const std::string &Member : F.NullTestedMembers)
+      Tested.insert(Member);
+  for (Record &R : All.Records)
+    for (Variable &Member : R.Members)
+      if (Tested.count(R.Name + "." + Member.Name))
+        Member.Summary = NullTested;
   // The second pass completes the summaries of mutually recursive functions.
   for (int Pass = 0; Pass < 2; ++Pass) {
     Summarizer Summaries(All);

@@ -61,7 +61,8 @@ enum UseKind : int64_t {
 enum Effect : int64_t {
   ModifiesObjects = 1 << 0,
   WritesGlobals = 1 << 1,
-  StoresGlobalPointers = 1 << 2
+  StoresGlobalPointers = 1 << 2,
+  Deallocates = 1 << 3
 };
 
 // clang-format off

@@ -202,15 +202,25 @@ private:
       return;
     for (const Variable &Member : R.Members) {
       Function Setter;
-      Setter.Parameters = {Member};
+      Setter.Parameters = {{Member.Name, Member.Ty}};
       const CallConvention Call = guessConvention(Setter, API);
-      if (Call.Parameters[0].R == Role::Number && isSetByCaller(R, Member))
+      if ((Call.Parameters[0].R == Role::Number ||
+           (Call.Parameters[0].R == Role::Callback &&
+            mentions(Member.Name, "on cb callback *cmp compar*"))) &&
+          isSetByCaller(R, Member))
         H.Steps.push_back(StepBuilder(Setter, Call, API, H)
                               .buildAssignment(R, /*IsNew=*/false));
     }
   }
 
   bool isSetByCaller(const Record &R, const Variable &Member) const {
+    // A nested struct matters only if it has callbacks or data to provide.
+    if (const Record *Nested = API.findRecord(Member.Ty.Name);
+        Member.Ty.Kind == TypeKind::Record && Nested &&
+        all_of(Nested->Members, [](const Variable &M) {
+          return M.Ty.Kind != TypeKind::Pointer;
+        }))
+      return false;
     return !R.IsUnion && !Member.Name.empty() && !Member.Ty.IsConst &&
            !API.isState(R, Member) && Member.Name[0] != '_' &&
            !mentions(Member.Name, "version reserved magic");
@@ -227,6 +237,12 @@ private:
                      return M.Ty.Kind == TypeKind::Pointer && API.isState(R, M);
                    });
     for (Convention &C : Call.Parameters) {
+      // The library's default is better than a guess at an optional member.
+      if (C.Var->Summary & NullTested &&
+          (C.R == Role::Scratch || C.R == Role::Unsupported ||
+           (C.R == Role::Callback &&
+            mentions(C.Var->Name, "*alloc* *free* read release"))))
+        C = {C.Var, Role::Constant, {}, {}, "0"};
       const bool IsLink =
           C.R == Role::Object && API.objectName(C.Var->Ty) == R.Name;
       IsGuess |=
@@ -236,9 +252,11 @@ private:
           (IsLink && !mentions(C.Var->Name, "next"));
       if (C.R == Role::Unsupported || C.R == Role::ObjectOut)
         C = {C.Var, Role::Constant, {}, {}, "0"};
+      const bool IsOptional =
+          IsLink || (C.R == Role::Object && C.Var->Summary & NullTested);
       if (C.R == Role::Object)
         C.Flags = {"TV_STORED"};
-      C.set("TV_NULLABLE", IsLink);
+      C.set("TV_NULLABLE", IsOptional);
     }
     H.Steps.push_back(
         StepBuilder(Builder, Call, API, H).buildAssignment(R, /*IsNew=*/true));

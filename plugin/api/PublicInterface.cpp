@@ -114,6 +114,10 @@ std::string PublicInterface::objectName(const Type &T) const {
 const Variable *PublicInterface::initializedBy(const Function &F) const {
   if (!isConstructorName(F.Name))
     return nullptr;
+  const bool HasOneObject =
+      count_if(F.Parameters, [](const Variable &P) {
+        return pointsTo(P.Ty, TypeKind::Record) && !pointee(P.Ty).IsConst;
+      }) == 1;
   for (const Variable &P : F.Parameters) {
     const std::string Name = objectName(P.Ty), Result = objectName(F.Result);
     if (!pointsTo(P.Ty, TypeKind::Record) || pointee(P.Ty).IsConst ||
@@ -122,8 +126,8 @@ const Variable *PublicInterface::initializedBy(const Function &F) const {
     if (P.Summary & Cleared ||
         (P.Summary & WrittenFirst &&
          (!hasConstructor(Name) || mentions(F.Name, "*init*"))) ||
-        (P.Summary & Written && F.Parameters.size() == 1 &&
-         !hasConstructor(Name) && mentions(F.Name, "*init")))
+        (P.Summary & Written && HasOneObject && !hasConstructor(Name) &&
+         matches(wordsOf(F.Name).back(), "*init initiali*e")))
       return &P;
   }
   return nullptr;

@@ -217,6 +217,12 @@ std::string StepBuilder::drawNumber(const Convention &C) {
     return Number("tv_flags(" + (Names.empty() ? "0" : join(Names, " | ")) +
                   ")");
   }
+  if (isSize(V) && isConstructorName(F.Name) &&
+      (mentions(
+           V.Name,
+           "el elsize elem* elt item itemsize memb* obj* type key value val") &&
+       mentions(V.Name, "*size *sz")))
+    return drawChoice(V, {"8", "1", "4", "24"});
   const std::string Limit =
       (T.IsSigned ? "INT" : "UINT") + itostr(8 * std::min<int64_t>(T.Bytes, 8));
   const bool IsQuantity = isSize(V) || isIndex(V) || V.Summary & AllocationSize;
@@ -247,6 +253,27 @@ std::string StepBuilder::drawNumber(const Convention &C) {
   return Name;
 }
 
+std::string StepBuilder::drawCallback(const Convention &C) {
+  std::string Name = defineCallback(*C.Var, F.Parameters, H);
+  const auto IsFirstUserOf = [&](StringRef Global) {
+    return StringRef(H.Callbacks[Name]).contains(Global) &&
+           Taken.insert(Global).second;
+  };
+  if (IsFirstUserOf("callback_status"))
+    S.Setup.push_back("callback_status = " + draw(Draw::Kind::Number, "status",
+                                                  "int @", "tv_integer(0, 1)",
+                                                  'i'));
+  if (IsFirstUserOf("callback_consume")) {
+    const std::string Data =
+        draw(Draw::Kind::Buffer, "stream", "char *@", "tv_input(1, 0)", 'd');
+    S.Setup.push_back(
+        "callback_feed(" + Data + ", " +
+        draw(Draw::Kind::Number, "stream_size", "size_t @", "tv_count()") +
+        ")");
+  }
+  return C.has("TV_NULLABLE") ? drawChoice(*C.Var, {Name, "NULL"}) : Name;
+}
+
 std::string StepBuilder::drawArgument(const Convention &C) {
   const Variable &V = *C.Var;
   const std::string Success =
@@ -266,6 +293,9 @@ std::string StepBuilder::drawArgument(const Convention &C) {
   case Role::Input:
   case Role::Output:
     return drawArray(C);
+  case Role::Empty:
+    Arguments[*C.Extent] = "0";
+    return drawZeroed(V, 0);
   case Role::Scratch:
     return drawZeroed(V,
                       V.Summary & Indexed || pointee(V.Ty).Bytes <= 1
@@ -287,10 +317,8 @@ std::string StepBuilder::drawArgument(const Convention &C) {
            ")";
   case Role::Path:
     return draw(Draw::Kind::Path, V.Name, "char *@", "tv_path()", 'd');
-  case Role::Callback: {
-    std::string Name = defineCallback(V, F.Parameters, H);
-    return C.has("TV_NULLABLE") ? drawChoice(V, {Name, "NULL"}) : Name;
-  }
+  case Role::Callback:
+    return drawCallback(C);
   case Role::Number:
     return drawNumber(C);
   case Role::Constant:

@@ -37,6 +37,7 @@ private:
   std::string drawArray(const Convention &C);
   std::string drawString(const Convention &C);
   std::string drawStrings(const Convention &C);
+  std::string drawCallback(const Convention &C);
   std::string drawNumber(const Convention &C);
   unsigned typeIndex(const Type &T);
   void addProduct(const Type &T, std::string Expression, std::string Condition,

@@ -90,6 +90,8 @@ private:
     } else if (const auto *Call = dyn_cast<CallExpr>(&E)) {
       if (api::mentions(calledName(*Call), "*free *realloc* dealloc* memmove"))
         Facts.Effects |= api::ModifiesObjects;
+      if (api::mentions(calledName(*Call), "*free dealloc* release *close"))
+        Facts.Effects |= api::Deallocates;
       if (E.getType()->isPointerType() &&
           api::mentions(calledName(*Call), "*alloc *allocate *strdup") &&
           !isa_and_nonnull<ReturnStmt>(Tree.getParentIgnoreParenCasts(&E)))
@@ -100,7 +102,12 @@ private:
     } else if (const auto *Unary = dyn_cast<UnaryOperator>(&E);
                Unary && Unary->isIncrementDecrementOp()) {
       noteWrite(*Unary->getSubExpr());
+    } else if (Unary && Unary->getOpcode() == UO_AddrOf &&
+               Unary->getSubExpr()->getType()->isScalarType()) {
+      addMember(Facts.WrittenMembers, *Unary->getSubExpr());
     }
+    if (E.getType()->isPointerType() && isComparedWithZero(E))
+      addMember(Facts.NullTestedMembers, E);
     if (Facts.UncheckedAllocations && E.getType()->isPointerType() &&
         isComparedWithZero(E)) {
       --Facts.UncheckedAllocations;
@@ -121,13 +128,17 @@ private:
       if (!Pointee.isNull() && !Pointee.isConstQualified())
         Facts.Effects |= api::StoresGlobalPointers;
     }
-    const auto *Member = dyn_cast<MemberExpr>(Target.IgnoreParens());
-    if (Variable || !Member)
+    if (Variable || !isa<MemberExpr>(Target.IgnoreParens()))
       return;
     Facts.Effects |= api::ModifiesObjects;
-    if (const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl()))
-      addOnce(Facts.WrittenMembers,
-              recordName(*Field->getParent()) + "." + Field->getNameAsString());
+    addMember(Facts.WrittenMembers, Target);
+  }
+
+  static void addMember(std::vector<std::string> &To, const Expr &E) {
+    if (const auto *Member = dyn_cast<MemberExpr>(E.IgnoreParenImpCasts()))
+      if (const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl()))
+        addOnce(To, recordName(*Field->getParent()) + "." +
+                        Field->getNameAsString());
   }
 
   bool isInAssertion(const Expr &E) const {

@@ -175,7 +175,9 @@ private:
 
   std::string readInteger(const api::Step &S, const api::Draw &D) {
     const int64_t Value = number(1);
-    Result.HasLargeNumber |= D.Field && (Value < 0 || Value > 1 << 16);
+    if (Result.ExtremeArgument.empty() && D.Field &&
+        (Value < 0 || Value > 1 << 16))
+      Result.ExtremeArgument = S.Name + " " + D.Name;
     if (Result.Kind != "leak" &&
         (D.IsDoubtful == api::Draw::Doubt::Always ||
          (D.IsDoubtful == api::Draw::Doubt::IfNonzero && Value)))
@@ -226,7 +228,7 @@ private:
       Result.Doubt = S.Doubt;
     for (const std::string &Statement : S.Setup) {
       Body += "  " + substitute(Statement) + ";\n";
-      if (S.Call.empty())
+      if (S.Call.empty() || api::matches(Statement, "callback_feed*"))
         Result.Calls.push_back(substitute(Statement, &Spelled::Brief));
     }
     const int64_t Countdown = take("call", 1) ? number(1) : 0;

@@ -33,7 +33,8 @@ struct FaultCandidate {
   /// Identifies the code whose allocation fails; empty if none does.
   std::string FailedAllocation;
   bool HasData = false; ///< It passes a nonempty input.
-  bool HasLargeNumber = false;
+  /// Identifies the first parameter that gets a huge or negative number, if any.
+  std::string ExtremeArgument;
   /// If not empty, why the fault may be the harness's and not the library's.
   std::string Doubt;
 };

@@ -13,7 +13,7 @@ namespace transver {
 /// Orders the triggers of a fault by how convincing they are.
 static int rankOf(const FaultCandidate &C) {
   return 4 * C.Doubt.empty() + 2 * C.FailedAllocation.empty() +
-         !C.HasLargeNumber;
+         C.ExtremeArgument.empty();
 }
 
 /// Returns the frame at which \p Bug is reported.
@@ -61,6 +61,8 @@ static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
           A.Where.Function == B.Where.Function &&
           (A.Property != "valid-deref" ||
            Kind(A.Message) == Kind(B.Message))) ||
+         (!A.Trigger.ExtremeArgument.empty() &&
+          A.Trigger.ExtremeArgument == B.Trigger.ExtremeArgument) ||
          (!FreedAt(A).empty() && FreedAt(A) == FreedAt(B)) ||
          (!A.Trigger.FailedAllocation.empty() &&
           A.Trigger.FailedAllocation == B.Trigger.FailedAllocation);
@@ -136,7 +138,7 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
       if (Candidate.Kind == "memory")
         Problems.insert("the harness fails in its own code at " + LastCall +
                         ": " + Bug.Message);
-    } else if (!IsTimeout || !Candidate.HasLargeNumber) {
+    } else if (!IsTimeout || Candidate.ExtremeArgument.empty()) {
       erase_if(Bug.Stacks,
                [](const CallStack &Stack) { return Stack.Frames.empty(); });
       Found.push_back(std::move(Bug));
@@ -155,7 +157,7 @@ bool Triage::classify(LibraryBug &Bug) const {
   if (!Trigger.FailedAllocation.empty() || !Bug.isCertain() ||
       (Bug.Stacks[0].Frames.size() == 1 && !L.Harness.WrapsFuzzTarget))
     return false;
-  if (!Trigger.HasData || Trigger.HasLargeNumber)
+  if (!Trigger.HasData || !Trigger.ExtremeArgument.empty())
     Trigger.Doubt = "the assertion may state a precondition";
   return true;
 }

@@ -2,7 +2,7 @@
 //
 // A candidate counts only if its reproducer fails in a fresh process, in the
 // library's code. Faults of one kind are one bug if they are in the same
-// function, or follow the same free() or the same failed allocation.
+// function, or follow the same free(), failed allocation or extreme argument.
 //
 //===----------------------------------------------------------------------===//
 
