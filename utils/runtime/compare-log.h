@@ -1,14 +1,16 @@
-/* Logs string comparisons so that the mutator can satisfy them (input-to-state correspondence, as
+/* Logs comparisons so that the mutator can satisfy them (input-to-state correspondence, as
  * in Redqueen).
  *
  * If a program compares the input word "dep" with "deposit", substituting "deposit" probably
  * reaches new code. The driver (engines/Fuzzers.cpp) links the functions that compare, search and
  * parse strings with --wrap. Each wrapper records the string that it saw and what would have
- * matched. The mutator (mutate.h) finds the former in the input and substitutes the latter. */
+ * matched. The mutator (mutate.h) finds the former in the input and substitutes the latter.
+ *
+ * Bytes that the wrapped function may not read are read in plain loops, which no sanitizer checks. */
 #ifndef TRANSVER_COMPARE_LOG_H
 #define TRANSVER_COMPARE_LOG_H
 
-#include "short-reads.h"
+#include <ctype.h>
 #include <stdarg.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -16,6 +18,7 @@
 #include <strings.h>
 
 enum { MAX_ENTRIES = 1024, MAX_ENTRY_TEXT = 40, MAX_ENTRIES_PER_RUN = 300, RECENT_ENTRIES = 64 };
+enum { INTEGER_SITES = 251 };
 
 /* How to change the string that was seen: replace it with the text, append the text, replace it
  * with a number, or replace it with input that matches the text as a format. */
@@ -30,6 +33,8 @@ struct compare_log {
     unsigned char kind, is_taken, seen_size, text_size;
     char seen[MAX_ENTRY_TEXT], text[MAX_ENTRY_TEXT];
   } all[MAX_ENTRIES];
+  /* The operands of the last execution's integer comparisons, by a hash of their location. */
+  uint64_t integers[INTEGER_SITES][2];
 };
 
 /* Where the current execution records entries, or null. */
@@ -51,8 +56,10 @@ static void log_entry(enum compare_kind kind, const char *seen, size_t seen_size
   if (!into->is_taken && compare_log->count < MAX_ENTRIES)
     compare_log->taken[compare_log->count++] = (unsigned short)place;
   *into = (struct log_entry){kind, 1, (unsigned char)seen_size, (unsigned char)text_size, "", ""};
-  memcpy(into->seen, seen, seen_size);
-  memcpy(into->text, text, text_size);
+  while (seen_size--)
+    into->seen[seen_size] = seen[seen_size];
+  while (text_size--)
+    into->text[text_size] = text[text_size];
 }
 
 /* Records a mismatch in both directions, since either string may come from the input. */
@@ -61,7 +68,10 @@ static void differ(const char *a, size_t a_size, const char *b, size_t b_size) {
   log_entry(WANTS_TEXT, b, b_size, a, a_size);
 }
 static size_t begin_of(const char *text, size_t max) {
-  return strnlen(text, max < MAX_ENTRY_TEXT + 1 ? max : MAX_ENTRY_TEXT + 1);
+  size_t size = 0;
+  while (size < max && size <= MAX_ENTRY_TEXT && text[size])
+    size++;
+  return size;
 }
 
 /* Wrappers for --wrap. */
@@ -87,6 +97,26 @@ COMPARES_PART(strncmp, char)
 COMPARES_PART(strncasecmp, char)
 COMPARES_PART(memcmp, void)
 COMPARES_PART(bcmp, void)
+
+/* libFuzzer's own table mixes the operands of many executions, and the checks of the
+ * instrumentation crowd out those that come from the input. */
+#define TRACES(name, type)                                                                         \
+  void __real___sanitizer_cov_trace_##name(type, type);                                            \
+  void __wrap___sanitizer_cov_trace_##name(type a, type b) {                                       \
+    if (compare_log) {                                                                             \
+      uint64_t *operands =                                                                         \
+          compare_log->integers[(unsigned)((char *)__builtin_return_address(0) - (char *)differ) % \
+                                INTEGER_SITES];                                                    \
+      operands[0] = a;                                                                             \
+      operands[1] = b;                                                                             \
+    }                                                                                              \
+    __real___sanitizer_cov_trace_##name(a, b);                                                     \
+  }
+TRACES(const_cmp1, uint8_t)
+TRACES(const_cmp4, uint32_t)
+TRACES(const_cmp8, uint64_t)
+TRACES(cmp4, uint32_t)
+TRACES(cmp8, uint64_t)
 
 /* Records that OTHER should be appended to the first line of TEXT. */
 static void log_missing_suffix(const char *text, const char *other, size_t size) {
@@ -132,8 +162,11 @@ CUTS(strsep, (char **from, const char *separators), (from, separators), *from)
 static void log_number(const char *text) {
   if (!compare_log)
     return;
-  text += strspn(text, " \t\n");
-  size_t size = text[0] ? 1 + strspn(text + 1, "0123456789.xabcdefABCDEF") : 0;
+  while (*text == ' ' || *text == '\t' || *text == '\n')
+    text++;
+  size_t size = text[0] != 0;
+  while (isxdigit((unsigned char)text[size]) || text[size] == '.' || text[size] == 'x')
+    size++;
   log_entry(WANTS_NUMBER, text, size, "", 0);
 }
 #define READS_NUMBER(name, type)                                                                   \
@@ -176,7 +209,7 @@ READS_NUMBER_OF(__isoc23_strtoull, unsigned long long)
       log_entry(WANTS_FORMAT, text, begin_of(text, ~0ul), format, begin_of(format, ~0ul));              \
     const int count = vsscanf(text, format, into);                                                 \
     va_end(into);                                                                                  \
-    return scanned(__builtin_return_address(0), format, count);                                    \
+    return count;                                                                                  \
   }
 READS_FORMAT(sscanf)
 READS_FORMAT(__isoc99_sscanf)

@@ -257,6 +257,7 @@ static char **take(int *count) {
   for (unsigned i = 0; i < now.arguments; i++)
     words[i + 1] = now.strings[i].text;
   *count = (int)now.arguments + 1;
+  words[*count] = 0;
   int input = memfd_create("input", 0);
   const char *text = part(0, &size);
   if (input >= 0 && write(input, text, size) == (ssize_t)size) {

@@ -1,11 +1,10 @@
 /* The fuzzing harness. The program's main() is renamed to transver_fuzzed_main, and its
  * nondeterministic values are decoded from the fuzzer's bytes.
  *
- * Every execution starts from the initial memory. Most run in one persistent process
- * (persistent.h); one that finds a violation is repeated in a new process. Coverage counters are
- * copied to the parent, where libFuzzer reads them. exit(), abort(), a crash or a false assumption
- * ends an execution without a finding. reach_error() writes the values to the file that
- * TRANSVER_FOUND names, one `TYPE VALUE` per line.
+ * Every execution starts from the initial memory. Executions run in libFuzzer's process
+ * (persistent.h) or, if its state cannot be reset, in a new process each. exit(), abort(), a crash
+ * or a false assumption ends an execution without a finding. reach_error() writes the values to the
+ * file that TRANSVER_FOUND names, one `TYPE VALUE` per line.
  *
  * The first byte of a value either selects a special value (a small number, a limit, or one of the
  * program's TRANSVER_CONSTANTS) or announces raw bytes. A Boolean is true for one byte value in
@@ -15,25 +14,36 @@
  *
  *   TRANSVER_WORDS    The program also reads arguments, environment variables, standard
  *                     input or files (fuzz-input.h).
- *   TRANSVER_UNSET    Uninitialized reads are violations, so short reads count as new
- *                     coverage (short-reads.h).
  *   TRANSVER_FAULTS   An invalid access is a candidate violation. The last line of the
  *                     file is `crash`.
  *   TRANSVER_ENDS     A recurring state is a candidate violation (recurrence.h). The last
  *                     line of the file is `endless`.
  *   TRANSVER_AFL      The bytes come from standard input, and AFL++ does the forking.
- *   TRANSVER_WATCHED  With TRANSVER_AFL: replay a corpus under a sanitizer, which also sees
- *                     the accesses of library functions (corpus-replay.h). */
+ *   TRANSVER_SIGNALS  The program may replace signal handlers.
+ *   TRANSVER_FORKS    The program's state cannot be reset.
+ *   TRANSVER_ASAN,    The program is built with that sanitizer, whose reports count as
+ *   TRANSVER_MSAN     crashes. */
 #define _GNU_SOURCE
 #ifdef TRANSVER_AFL
 #undef TRANSVER_ENDS /* AFL++ imposes its own time limit */
 #endif
+#if defined TRANSVER_ASAN || defined TRANSVER_MSAN
+#define HAS_SANITIZER
+#undef TRANSVER_ENDS /* a sanitizer's heap cannot be compared */
+#endif
+#ifdef TRANSVER_MSAN
+/* What the harness writes is initialized, and what it reads from libFuzzer is not checked. */
+#pragma clang attribute push(__attribute__((no_sanitize("memory"))), apply_to = function)
+#endif
+
+static volatile int is_executing; /* the program is running, not the fuzzer */
+#define CHECKS_PRINTED is_executing
+
 #include "single-process.h"
 #include "no-reuse.h"
 #include "printf-msan.h"
 #include <fcntl.h>
 #include <limits.h>
-#include <sched.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdio.h>
@@ -54,6 +64,8 @@ extern char **environ;
 /* Each nonzero value consumes a byte, and a fuzzer input has at most MAX_INPUTS bytes. Values
  * beyond that are therefore zero, which is also what a replay uses after the end of its file. */
 enum { MAX_INPUTS = 65536, MILLISECONDS = 40, FOUND_STATUS = 77, RETRY_STATUS = 78 };
+/* A program that corrupts memory can make the harness or the fuzzer hang. */
+enum { WATCHDOG_MILLISECONDS = 5000 };
 
 /* The kind of candidate violation, or null if the program itself calls reach_error(). */
 static const char *candidate_kind;
@@ -84,7 +96,6 @@ enum {
 };
 
 #if defined TRANSVER_WORDS && !defined TRANSVER_AFL
-#include "short-reads.h"
 #include "compare-log.h"
 #endif
 #ifndef TRANSVER_AFL
@@ -92,17 +103,15 @@ enum {
 static struct {
 #ifdef TRANSVER_WORDS
   struct compare_log compare_log;
-  struct short_reads short_reads;
 #endif
   /* These are set when an execution requests environment variables or nondeterministic values. */
   int wants_variables, wants_choices;
-  int is_running;                     /* the current input has no result yet */
-  /* Whether the violation found is non-termination, and whether its input has been minimized. */
-  int is_endless, is_minimized;
+  int is_running;                     /* an execution in libFuzzer's process has no result yet */
+  int is_endless;                     /* the violation found is non-termination */
   /* The start time and the number of checks for a recurring state, which are limited to about
    * one per second. */
   time_t begun, recurrence_checks;
-  pid_t worker;                       /* the persistent process, or 0 */
+  long runs, timeouts;
   size_t size;
   unsigned char data[65536], counters[];
 } *shared;
@@ -118,16 +127,7 @@ static void wants_variables(void) {
     shared->wants_variables = 1;
 #endif
 }
-#ifdef TRANSVER_WATCHED
-#include <dirent.h>
-static struct {
-  int wants_choices, wants_variables;
-} *shared; /* a dummy, because this mode does not mutate inputs */
-size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t max) {
-  return (void)data, (void)max, size;
-}
-#endif
-#if !defined TRANSVER_AFL || defined TRANSVER_WATCHED
+#ifndef TRANSVER_AFL
 #include "mutate.h"
 #endif
 #endif
@@ -169,15 +169,25 @@ extern unsigned char __stop___sancov_cntrs[]
 static size_t counter_count(void) {
   return (size_t)(__stop___sancov_cntrs - __start___sancov_cntrs);
 }
-#endif
 
-#ifndef TRANSVER_AFL
 #include "persistent.h"
+#ifdef HAS_SANITIZER
+#include "sanitizer-heap.h"
+#else
+#include "fuzzer-heap.h"
+#endif
 static sigjmp_buf after_run;
 static int is_persistent;
 #endif
 
-static long run_milliseconds = MILLISECONDS;
+static long run_milliseconds(void) {
+#ifdef HAS_SANITIZER
+  /* A sanitizer needs more time, unless that is wasted on executions that never end. */
+  if (shared->timeouts < 3 || (shared->is_running && !is_persistent))
+    return 5 * MILLISECONDS;
+#endif
+  return MILLISECONDS;
+}
 static void set_timer(int which, long milliseconds) {
   const struct itimerval limit = {{0, 0}, {milliseconds / 1000, milliseconds % 1000 * 1000}};
   setitimer(which, &limit, 0);
@@ -211,10 +221,10 @@ static int is_endless(const void *place, char *frame) {
 
 static void end_run(int status) {
 #ifndef TRANSVER_AFL
+  if (is_persistent && is_executing)
+    siglongjmp(after_run, 1);
   if (shared)
     memcpy(shared->counters, __start___sancov_cntrs, counter_count());
-  if (is_persistent)
-    siglongjmp(after_run, status + 1);
 #endif
   _exit(status);
 }
@@ -222,15 +232,23 @@ static sigjmp_buf before_crash;
 static char *stack_begin;
 static void end_by_signal(int signal, siginfo_t *info, void *none) {
   (void)none, (void)info;
+  if (!is_executing)
+    _exit(RETRY_STATUS);
 #ifdef TRANSVER_ENDS
   if (signal == SIGPROF && should_check_recurrence()) {
     start_recurrence_check();
     return;
   }
 #endif
-#ifdef TRANSVER_WATCHED
-  if (signal == SIGPROF || signal == SIGALRM)
-    end_run(RETRY_STATUS);
+#ifdef HAS_SANITIZER
+  /* A jump out of the allocator could leave it locked. */
+  if (signal == SIGPROF && block_count && !is_overdue) {
+    shared->timeouts++;
+    is_overdue = 1;
+    set_timer(ITIMER_PROF, 4);
+    return;
+  }
+  shared->timeouts += !is_overdue && (signal == SIGPROF || signal == SIGALRM);
 #endif
 #ifdef TRANSVER_FAULTS
   /* Ignore stack overflows and signals sent by kill(). */
@@ -270,25 +288,62 @@ static void write_found(void) {
 void reach_error(void) {
 #ifndef TRANSVER_AFL
   if (is_persistent)
-    end_run(FOUND_STATUS);
+    _exit(RETRY_STATUS);
 #endif
+  set_timer(ITIMER_PROF, 0);
+  set_timer(ITIMER_REAL, WATCHDOG_MILLISECONDS);
   write_found();
 #ifdef TRANSVER_WORDS
   write_given();
 #endif
-#if defined TRANSVER_AFL && !defined TRANSVER_WATCHED
+#ifdef TRANSVER_AFL
   signal(SIGTRAP, SIG_DFL);
   raise(SIGTRAP);
 #endif
   end_run(FOUND_STATUS);
 }
+#ifdef HAS_SANITIZER
+/* Ends the execution at the first line of a report, because the rest is slow. Overlapping arguments
+ * violate no property. */
+void __sanitizer_on_print(const char *text) {
+#ifdef TRANSVER_MSAN
+  void __msan_unpoison_string(const volatile char *text);
+  __msan_unpoison_string(text);
+#endif
+  if (is_executing && !candidate_kind && strstr(text, "Sanitizer: ") && !strstr(text, "param-overlap")) {
+    candidate_kind = "crash";
+    reach_error();
+  }
+}
+#endif
 API void __VERIFIER_assume(int holds) {
   if (!holds)
     end_run(0);
 }
 
+static void handle_signals(void) {
+#ifndef TRANSVER_SIGNALS
+  static int are_handled;
+  if (are_handled)
+    return;
+  are_handled = 1;
+#endif
+  /* The handler needs its own stack in case of a stack overflow. */
+  static char stack[1 << 16];
+  sigaltstack(&(stack_t){.ss_sp = stack, .ss_size = sizeof stack}, 0);
+  struct sigaction by = {.sa_sigaction = end_by_signal, .sa_flags = SA_ONSTACK | SA_SIGINFO};
+  /* Only the common fatal signals, because this may run for every execution. */
+  static const int ends[] = {SIGHUP,  SIGINT,  SIGQUIT, SIGILL,  SIGABRT, SIGBUS,  SIGFPE,  SIGUSR1,
+                             SIGSEGV, SIGUSR2, SIGPIPE, SIGALRM, SIGTERM, SIGVTALRM, SIGPROF};
+  for (unsigned i = 0; i < sizeof ends / sizeof *ends; i++)
+    sigaction(ends[i], &by, 0);
+}
+
 static void run_once(const unsigned char *data, size_t size) {
-  int count = 1;
+  /* Separates the fuzzer's stack frames from buffers that the program overruns. */
+  volatile char gap[1 << 13];
+  int count = gap[0] = 1;
+  is_executing = 1;
 #ifdef TRANSVER_WORDS
   (void)data, (void)size;
   char **words = take(&count);
@@ -300,17 +355,9 @@ static void run_once(const unsigned char *data, size_t size) {
   bytes = data;
   byte_count = size;
 #endif
-  /* The handler needs its own stack in case of a stack overflow. */
-  static char stack[1 << 14];
-  sigaltstack(&(stack_t){.ss_sp = stack, .ss_size = sizeof stack}, 0);
-  struct sigaction by = {.sa_sigaction = end_by_signal, .sa_flags = SA_ONSTACK | SA_SIGINFO};
-  /* Only the common fatal signals, because this runs for every execution. */
-  static const int ends[] = {SIGHUP,  SIGINT,  SIGQUIT, SIGILL,  SIGABRT, SIGBUS,  SIGFPE,  SIGUSR1,
-                             SIGSEGV, SIGUSR2, SIGPIPE, SIGALRM, SIGTERM, SIGVTALRM, SIGPROF};
-  for (unsigned i = 0; i < sizeof ends / sizeof *ends; i++)
-    sigaction(ends[i], &by, 0);
-  set_timer(ITIMER_PROF, run_milliseconds);
-  set_timer(ITIMER_REAL, 10 * run_milliseconds);
+  handle_signals();
+  set_timer(ITIMER_PROF, run_milliseconds());
+  set_timer(ITIMER_REAL, 10 * run_milliseconds());
   atexit(end_by_exit);
   stack_begin = __builtin_frame_address(0);
 #ifdef TRANSVER_ENDS
@@ -415,9 +462,7 @@ void __VERIFIER_atomic_end(void) {}
 
 /*===-- Fuzzer entry points ------------------------------------------------===*/
 
-#ifdef TRANSVER_WATCHED
-#include "corpus-replay.h"
-#elif defined TRANSVER_AFL
+#ifdef TRANSVER_AFL
 int main(void) {
   static unsigned char input[65536];
   size_t all = 0;
@@ -434,201 +479,184 @@ int main(void) {
   run_once(input, all);
 }
 #else
-/* Forking a large process is slow, so executions are forked from a server that was started while
- * the fuzzer was still small. */
-static int to_server, from_server;
-static cpu_set_t all_processors;
+/* The initial process never runs the program, and supervises a child that runs libFuzzer. If an
+ * execution ends that child, as a violation does, the supervisor repeats it in a new process. Unless
+ * this confirms a violation, libFuzzer restarts from its corpus. After MAX_RESTARTS, the supervisor
+ * forks every execution; libFuzzer's process is too large to fork quickly. */
+enum { MAX_RESTARTS = 5 };
+static int to_supervisor, from_supervisor, null_file;
+static char directory[PATH_MAX]; /* each execution starts in this empty directory */
 
-static int run_one(const char *directory) {
-  int status, null = open("/dev/null", O_RDWR | O_CLOEXEC);
+static void set_input(const unsigned char *data, size_t size) {
+  shared->size = size < sizeof shared->data ? size : sizeof shared->data;
+  memmove(shared->data, data, shared->size);
 #ifdef TRANSVER_WORDS
-  /* Decode the input before forking, to avoid page faults in each child. */
   unpack(&now, shared->data, shared->size);
+  shared->compare_log.in_run = 0;
+  memset(shared->compare_log.integers, 0, sizeof shared->compare_log.integers);
 #endif
-  pid_t child = fork();
+}
+
+static void run_input(void) {
+  for (int file = 0; file < 3; file++)
+    dup2(null_file, file);
+#ifdef TRANSVER_WORDS
+  if (chdir(directory))
+    _exit(2);
+  compare_log = &shared->compare_log;
+#endif
+  run_once(shared->data, shared->size);
+}
+
+static int wait_for(pid_t child) {
+  int status = 0;
+  while (waitpid(child, &status, 0) < 0 && errno == EINTR)
+    ;
+  return WIFEXITED(status) ? WEXITSTATUS(status) : 2;
+}
+
+/* Returns whether this input causes a violation in a new process. */
+static int fails(const unsigned char *data, size_t size) {
+  set_input(data, size);
+#ifdef TRANSVER_WORDS
+  empty(directory);
+#endif
+  const pid_t child = fork();
   if (child < 0)
     return 0;
   if (child == 0) {
     setpgid(0, 0);
-    if (*directory && chdir(directory))
-      _exit(2);
-    dup2(null, 0);
-    dup2(null, 1);
-    dup2(null, 2);
-    run_once(shared->data, shared->size);
+    run_input();
   }
-  close(null);
-  while (waitpid(child, &status, 0) < 0)
-    ;
+  const int status = wait_for(child);
   kill(-child, SIGKILL); /* kill any processes that the child started */
-  return WIFEXITED(status) && WEXITSTATUS(status) == FOUND_STATUS;
+  return status == FOUND_STATUS;
 }
 
-/* Runs executions in this process until one finds a violation or cannot be undone. */
-static void work(int from, int to, const char *directory) {
-  const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
-  const int last = null > from && null > to ? null : from > to ? from : to;
-  char request = 0, *whole = *directory ? realpath(directory, 0) : 0;
-  if (!save_snapshot())
-    _exit(RETRY_STATUS);
-  is_persistent = 1;
-  while (read(from, &request, 1) == 1) {
-    shared->is_running = 1;
+static void exit_if_input_fails(void) {
+  const int is_found = fails(shared->data, shared->size);
+  shared->is_running = 0;
+  shared->is_endless &= is_found;
+  if (!is_found)
+    return;
 #ifdef TRANSVER_WORDS
-    unpack(&now, shared->data, shared->size);
-    memset(&requested, 0, sizeof requested);
+  minimize(shared->data, shared->size, fails);
 #endif
-    at = 0;
-    given_count = 0;
-    candidate_kind = 0;
+  _exit(FOUND_STATUS);
+}
+
+static void run_in_process(void) {
+  shared->is_running = 1;
+  if (!sigsetjmp(after_run, 1))
+    run_input();
+  /* A timer that expires up to here only repeats the jump. */
+  set_timer(ITIMER_PROF, 0);
+  set_timer(ITIMER_REAL, WATCHDOG_MILLISECONDS);
+  is_executing = 0;
+  restore_snapshot();
+  close_range((unsigned)null_file + 1, ~0u, 0);
+  at = given_count = 0;
+#ifdef HAS_SANITIZER
+  free_blocks();
+#endif
 #ifdef TRANSVER_ENDS
-    checks_recurrence = are_released = 0;
+  checks_recurrence = are_released = 0;
 #endif
-    memset(__start___sancov_cntrs, 0, counter_count());
-    const int end = sigsetjmp(after_run, 1);
-    if (end == 0) {
-      for (int file = 0; file < 3; file++)
-        dup2(null, file);
-      if (whole && chdir(whole))
-        _exit(2);
-      run_once(shared->data, shared->size);
-    }
-    set_timer(ITIMER_PROF, 0);
-    set_timer(ITIMER_REAL, 0);
-    restore_snapshot();
-    close_range((unsigned)last + 1, ~0u, 0);
-    if (end == FOUND_STATUS + 1)
-      _exit(RETRY_STATUS);
 #ifdef TRANSVER_WORDS
-    if (has_files)
-      empty(whole);
-    has_files = 0;
-#endif
-    shared->is_running = 0;
-    if (write(to, "", 1) != 1)
-      break;
-  }
-  _exit(0);
-}
-
-static void serve(int from, int to) {
-  char directory[] = "run-XXXXXX", request;
-  unsigned failures = 0; /* how often persistent mode has failed */
-#ifdef TRANSVER_WORDS
-  if (!mkdtemp(directory)) /* each execution starts in an empty directory */
-    _exit(2);
-  compare_log = &shared->compare_log;
-#ifdef TRANSVER_UNSET
-  short_reads = &shared->short_reads;
-#endif
-#else
-  *directory = 0;
-#endif
-  for (;;) {
-    int status = 0;
-    if (failures < 5) {
-      const pid_t worker = fork();
-      if (worker == 0)
-        work(from, to, directory);
-      shared->worker = worker > 0 ? worker : 0;
-      while (worker > 0 && waitpid(worker, &status, 0) < 0)
-        ;
-      shared->worker = 0;
-      if (worker > 0 && !shared->is_running && WIFEXITED(status) && WEXITSTATUS(status) == 0)
-        _exit(0);
-      failures += worker < 0 ? 5 : !shared->is_running;
-    }
-    if (!shared->is_running && read(from, &request, 1) != 1)
-      _exit(0);
-#ifdef TRANSVER_WORDS
+  compare_log = 0;
+  memset(&requested, 0, sizeof requested);
+  if (has_files)
     empty(directory);
+  has_files = 0;
 #endif
-    const char found = (char)run_one(directory);
-    shared->is_endless &= found || shared->is_minimized;
-    failures += shared->is_running && !found;
-    shared->is_running = 0;
-    if (write(to, &found, 1) != 1)
-      _exit(0);
+  shared->is_running = 0;
+}
+
+/* Adds CHANGE to the value of libFuzzer's option NAME, which stays positive. */
+static void adjust_option(char **options, const char *name, long change) {
+  for (; change && *options; options++)
+    if (strncmp(*options, name, strlen(name)) == 0) {
+      const long long value = atoll(*options + strlen(name)) + change;
+      asprintf(options, "%s%lld", name, value > 0 ? value : 1);
+    }
+}
+
+static void require(int succeeded) {
+  if (succeeded)
+    return;
+  perror("transver: cannot start the fuzzer");
+  _exit(2);
+}
+
+/* Returns only in a new child, with the number of earlier ones. */
+static int supervise(void) {
+  for (int restarts = 0;; restarts++) {
+    int requests[2], answers[2];
+    require(!pipe2(requests, O_CLOEXEC) && !pipe2(answers, O_CLOEXEC));
+    const pid_t fuzzer = fork();
+    require(fuzzer >= 0);
+    close(requests[fuzzer != 0]);
+    close(answers[fuzzer == 0]);
+    if (fuzzer == 0) {
+      to_supervisor = requests[1];
+      from_supervisor = answers[0];
+      return restarts;
+    }
+    for (char request; read(requests[0], &request, 1) == 1; write(answers[1], "", 1))
+      exit_if_input_fails();
+    close(requests[0]);
+    close(answers[1]);
+    const int status = wait_for(fuzzer);
+    if (shared->is_running)
+      exit_if_input_fails();
+    else if (status == 0 || restarts >= MAX_RESTARTS)
+      _exit(status);
   }
 }
 
-int LLVMFuzzerInitialize(int *count, char ***words) {
-  (void)count, (void)words;
-  int requests[2], answers[2];
-  sched_getaffinity(0, sizeof all_processors, &all_processors);
+int LLVMFuzzerInitialize(int *count, char ***options) {
+  (void)count;
   shared = mmap(0, sizeof *shared + counter_count(), PROT_READ | PROT_WRITE,
                 MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-  if (shared != MAP_FAILED)
-    shared->begun = time(0);
-  pid_t server = shared == MAP_FAILED || pipe2(requests, O_CLOEXEC) ||
-                         pipe2(answers, O_CLOEXEC)
-                     ? -1
-                     : fork();
-  if (server < 0) {
-    perror("transver: cannot start the fork server");
-    _exit(2);
-  }
-  if (server == 0) {
-    close(requests[1]);
-    close(answers[0]);
-    serve(requests[0], answers[1]);
-  }
-  close(requests[0]);
-  close(answers[1]);
-  to_server = requests[1];
-  from_server = answers[0];
-  return 0;
-}
-
-/* Pins the fuzzer and the worker to one CPU. They strictly alternate, and waking a process on
- * another CPU is slower. The CPU is chosen again periodically. */
-static void share_processor(void) {
-  static unsigned runs;
-  static pid_t last;
-  const pid_t worker = shared->worker;
-  if (runs++ % 4096 && worker == last)
-    return;
-  last = worker;
-  sched_setaffinity(0, sizeof all_processors, &all_processors);
-  sched_yield();
-  cpu_set_t one;
-  CPU_ZERO(&one);
-  CPU_SET(sched_getcpu(), &one);
-  sched_setaffinity(0, sizeof one, &one);
-  if (worker)
-    sched_setaffinity(worker, sizeof one, &one);
-}
-
-/* Returns whether this input causes a violation. */
-static int fails(const unsigned char *data, size_t size) {
-  char found;
-  share_processor();
-  shared->size = size < sizeof shared->data ? size : sizeof shared->data;
-  memcpy(shared->data, data, shared->size);
-  memset(shared->counters, 0, counter_count());
+  null_file = open("/dev/null", O_RDWR | O_CLOEXEC);
+  require(shared != MAP_FAILED && null_file >= 0);
+  shared->begun = time(0);
 #ifdef TRANSVER_WORDS
-  shared->compare_log.in_run = shared->short_reads.count = 0;
+  char name[] = "run-XXXXXX";
+  require(mkdtemp(name) && realpath(name, directory));
 #endif
-  if (write(to_server, "", 1) != 1 || read(from_server, &found, 1) != 1) {
-    fprintf(stderr, "transver: the fork server has exited\n");
-    _exit(2);
-  }
-  return found;
+  const int restarts = supervise();
+#ifdef TRANSVER_WORDS
+  empty(directory);
+#endif
+  adjust_option(*options, "-seed=", restarts);
+  adjust_option(*options, "-runs=", -shared->runs);
+  adjust_option(*options, "-max_total_time=", restarts ? shared->begun - time(0) : 0);
+#ifndef TRANSVER_FORKS
+  is_persistent = restarts < MAX_RESTARTS && separate_heaps();
+#endif
+  return 0;
 }
 
 int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {
-  if (fails(data, size)) {
-#ifdef TRANSVER_WORDS
-    shared->is_minimized = 1;
-    minimize(data, size, fails);
-#endif
-    fprintf(stderr, "transver: found\n");
-    _exit(FOUND_STATUS);
+  /* Not earlier, because the snapshot includes libFuzzer's thread-local variables. */
+  if (is_persistent && !before_runs.copy)
+    is_persistent = save_snapshot();
+  shared->runs++;
+  set_input(data, size);
+  if (is_persistent) {
+    run_in_process();
+    return 0;
   }
+  char answer;
+  memset(shared->counters, 0, counter_count());
+  if (write(to_supervisor, "", 1) != 1 || read(from_supervisor, &answer, 1) != 1)
+    _exit(2);
   memcpy(__start___sancov_cntrs, shared->counters, counter_count());
-#if defined TRANSVER_WORDS && defined TRANSVER_UNSET
-  add_short_read_coverage(&shared->short_reads, shared->counters, counter_count());
-#endif
   return 0;
 }
+#endif
+
+#ifdef TRANSVER_MSAN
+#pragma clang attribute pop
 #endif

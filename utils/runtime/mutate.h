@@ -219,7 +219,6 @@ static void add_lines(struct field *field) {
 /* Replaces a string that the program compared with the value that it expected (compare-log.h).
  * Returns whether anything changed. */
 static int satisfy_comparison(struct fields *f) {
-#ifndef TRANSVER_WATCHED
   const struct compare_log *all = &shared->compare_log;
   const unsigned strings = f->arguments + f->variables;
   for (unsigned tries = all->count ? 20 : 0; tries; tries--) {
@@ -251,7 +250,26 @@ static int satisfy_comparison(struct fields *f) {
     replace(field, (unsigned)(at - field->text), log_entry->seen_size, out.text, out.size);
     return 1;
   }
-#endif
+  return 0;
+}
+
+/* Replaces the bytes of one operand of an integer comparison with those of the other. Returns
+ * whether FIELD contains such an operand. */
+static int satisfy_integer_comparison(struct field *field) {
+  for (unsigned tries = INTEGER_SITES; tries; tries--) {
+    const uint64_t *operands = shared->compare_log.integers[random_below(INTEGER_SITES)];
+    if (operands[0] == operands[1])
+      continue;
+    const unsigned seen = random_below(2), from = random_below(2) ? 0 : random_below(field->size + 1);
+    unsigned size = 1;
+    while (size < 8 && (operands[0] | operands[1]) >> 8 * size)
+      size *= 2;
+    char *at = memmem(field->text + from, field->size - from, &operands[seen], size);
+    if (at) {
+      memcpy(at, &operands[!seen], size);
+      return 1;
+    }
+  }
   return 0;
 }
 
@@ -413,8 +431,10 @@ size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t max,
   state = seed * 0x9e3779b97f4a7c15u + 1;
   unpack(&changed, data, size);
   learn_line(&changed.text);
-  for (unsigned times = 1 + random_below(3); times; times--)
-    mutate(&changed);
+  /* A further mutation would invalidate a checksum. */
+  if (random_below(8) || !satisfy_integer_comparison(&changed.text))
+    for (unsigned times = 1 + random_below(3); times; times--)
+      mutate(&changed);
   size_t packed = pack(&changed, data, max);
   return packed ? packed : size;
 }

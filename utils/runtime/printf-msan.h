@@ -11,11 +11,15 @@
 
 void __msan_check_mem_is_initialized(const volatile void *at, size_t size);
 
+#ifndef CHECKS_PRINTED
+#define CHECKS_PRINTED 1
+#endif
+
 /* Checks the arguments up to the first conversion of unknown type. */
 __attribute__((no_sanitize("memory"))) static void check_string_arguments(const char *format, va_list given) {
   va_list list;
   va_copy(list, given);
-  for (const char *f = format; (f = strchr(f, '%')); f++) {
+  for (const char *f = format; CHECKS_PRINTED && (f = strchr(f, '%')); f++) {
     long precision = -1;
     f += 1 + strspn(f + 1, "-+ #'0123456789");
     if (*f == '*')

@@ -91,6 +91,8 @@ static void find_memory(struct memory *m, char *frame) {
   add_region(m, heap, sbrk(0));
 }
 
+static void *(*copy_region)(void *, const void *, size_t) = memcpy;
+
 /* Copies the regions. Returns 0 if they are too large. */
 static int copy_memory(struct memory *m) {
   if (m->size > MAX_KEPT)
@@ -104,7 +106,7 @@ static int copy_memory(struct memory *m) {
   }
   char *copy = m->copy;
   for (unsigned i = 0; i < m->count; copy += m->regions[i++].size)
-    memcpy(copy, m->regions[i].at, m->regions[i].size);
+    copy_region(copy, m->regions[i].at, m->regions[i].size);
   return 1;
 }
 

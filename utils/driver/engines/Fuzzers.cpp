@@ -8,10 +8,12 @@
 
 #include "driver/engines/Engine.h"
 #include "driver/engines/Native.h"
+#include "driver/engines/Reached.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
+#include "llvm/Support/Program.h"
 #include <climits>
 
 using namespace llvm;
@@ -30,6 +32,13 @@ std::vector<std::string> fuzzedProgramFlags() {
   return Flags;
 }
 
+static bool mayHandleSignals(StringRef Object) {
+  Expected<std::set<std::string>> Used = findReachableExternals(Object);
+  if (!Used)
+    return consumeError(Used.takeError()), true;
+  return any_of(*Used, [](StringRef Name) { return Name.contains("sig"); });
+}
+
 bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
                     Answer &Failure) {
   const Task &T = S.T;
@@ -43,8 +52,10 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   Harness.insert(Harness.end(), More.begin(), More.end());
   if (T.Property.FaultIsError)
     Harness.push_back("-DTRANSVER_FAULTS");
-  if (T.Property.UninitializedIsError)
-    Harness.push_back("-DTRANSVER_UNSET");
+  if (mayHandleSignals(S.file("program.o")))
+    Harness.push_back("-DTRANSVER_SIGNALS");
+  if (T.Facts.HasThreads)
+    Harness.push_back("-DTRANSVER_FORKS");
   if (T.Property.ChecksTermination &&
       findNondeterminism(T, S.file("program.o"), /*HasInput=*/true).empty())
     Harness.push_back("-DTRANSVER_ENDS");
@@ -69,9 +80,8 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
 
 namespace {
 
-/// Returns the linker flags that redirect string comparison and parsing
-/// functions (runtime/compare-log.h) and input functions
-/// (runtime/short-reads.h) to the harness.
+/// Returns the linker flags that redirect comparison and parsing
+/// functions (runtime/compare-log.h) to the harness.
 std::vector<std::string> watchCalls() {
   constexpr StringRef Names =
       "strcmp strcasecmp strncmp strncasecmp memcmp bcmp strchr strrchr strstr "
@@ -79,8 +89,9 @@ std::vector<std::string> watchCalls() {
       "strtol strtoll strtoul strtoull __isoc23_strtol __isoc23_strtoll "
       "__isoc23_strtoul __isoc23_strtoull sscanf __isoc99_sscanf "
       "__isoc23_sscanf inet_pton inet_aton strptime "
-      "scanf __isoc99_scanf __isoc23_scanf fscanf __isoc99_fscanf "
-      "__isoc23_fscanf fgets fread read";
+      "__sanitizer_cov_trace_cmp4 __sanitizer_cov_trace_cmp8 "
+      "__sanitizer_cov_trace_const_cmp1 __sanitizer_cov_trace_const_cmp4 "
+      "__sanitizer_cov_trace_const_cmp8";
   std::vector<std::string> Flags;
   for (StringRef Rest = Names, Name; !Rest.empty();) {
     std::tie(Name, Rest) = Rest.split(' ');
@@ -89,9 +100,12 @@ std::vector<std::string> watchCalls() {
   return Flags;
 }
 
+enum class FuzzSanitizer { None, Address, Memory };
+
 /// Compiles and links the program and the harness. On error, sets \p Failure
 /// and returns false.
-bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
+bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
+           FuzzSanitizer Sanitizer, Answer &Failure) {
   const Task &T = S.T;
   std::vector<std::string> ProgramFlags, HarnessFlags;
   if (IsLibFuzzer)
@@ -99,11 +113,24 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
                     T.RuntimeDir + "/sections.h"};
   else
     HarnessFlags = {"-DTRANSVER_AFL"};
+  std::vector<std::string> Checks;
+  if (Sanitizer == FuzzSanitizer::Address) {
+    Checks = {"-fsanitize=address"};
+    HarnessFlags = {"-DTRANSVER_ASAN"};
+  } else if (Sanitizer == FuzzSanitizer::Memory) {
+    // MemorySanitizer must see every write, so instrument the harness too.
+    HarnessFlags = Checks = memorySanitizerFlags();
+    HarnessFlags.push_back("-DTRANSVER_MSAN");
+  }
+  append_range(ProgramFlags, Checks);
   std::vector<std::string> Own = fuzzedProgramFlags();
-  Own.insert(Own.end(), {"-O1", "-fwrapv"});
+  // The optimizer would remove dead stores and writes to string literals before
+  // a sanitizer sees them.
+  Own.insert(Own.end(), {Checks.empty() ? "-O1" : "-O0", "-fwrapv"});
   if (T.Property.ChecksTermination)
     append_range(Own, jumpCheckFlags());
-  if (T.Property.TracksAllocations)
+  // AddressSanitizer must see deallocations, and delays reuse itself.
+  if (T.Property.TracksAllocations && Sanitizer != FuzzSanitizer::Address)
     for (std::string &Flag : noReuseFlags())
       Own.push_back(std::move(Flag));
   if (!S.compile(Compiler, Own, ProgramFlags, "program.o", Failure))
@@ -114,6 +141,14 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer, Answer &Failure) {
   std::vector<std::string> Link = {Compiler.str(), "-w", "-Wl,-z,now"};
   for (const std::string &Flag : harnessFlags(T))
     Link.push_back(Flag);
+  if (!Checks.empty()) {
+    append_range(Link, Checks);
+    Link.push_back(
+        "-Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=free");
+    // gold links the large runtime of a sanitizer faster.
+    if (sys::findProgramByName("ld.gold"))
+      Link.push_back("-fuse-ld=gold");
+  }
   if (IsLibFuzzer) {
     Link.push_back("-fsanitize=fuzzer");
     if (!findNondeterminism(T, S.file("program.o")).empty())
@@ -160,96 +195,69 @@ bool writeSeeds(Session &S, Answer &Failure) {
          S.write("seeds/mixed", Mixed, Failure);
 }
 
-/// Builds the executable that reruns the corpus under AddressSanitizer, or
-/// under MemorySanitizer if the property concerns uninitialized memory. Returns
-/// false on error.
-bool buildWatched(Session &S) {
-  const Task &T = S.T;
-  const std::vector<std::string> Checks =
-      T.Property.UninitializedIsError
-          ? memorySanitizerFlags()
-          : std::vector<std::string>{"-fsanitize=address"};
-  std::vector<std::string> Harness = {"-DTRANSVER_AFL", "-DTRANSVER_WATCHED"};
-  // MemorySanitizer must see every write, so instrument the harness too.
-  if (T.Property.UninitializedIsError)
-    append_range(Harness, Checks);
-  Answer Ignored;
-  if (!compileHarness(S, T.Clang, Harness, Ignored))
+/// Builds the program and fuzzes it for the fraction \p Share of the remaining
+/// time. Returns false if either step fails.
+bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A) {
+  if (!build(S, S.T.Clang, /*IsLibFuzzer=*/true, Sanitizer, A))
     return false;
-  std::vector<std::string> Own = fuzzedProgramFlags();
-  // Compile at -O0, because the optimizer would remove dead stores and writes
-  // to string literals before the sanitizer sees them.
-  Own.insert(Own.end(), {"-O0", "-fwrapv"});
-  if (!S.compile(T.Clang, Own, Checks, "watched.o", Ignored))
+  S.Done.Corpora = {S.written("corpus"), S.file("seeds")};
+  (void)sys::fs::create_directory(S.Done.Corpora.front());
+  const WorkLimits &Work = S.workLimits();
+  std::vector<std::string> Command = {
+      S.file("program"),
+      "-max_len=4096",
+      "-len_control=20",
+      "-timeout=1000",
+      "-rss_limit_mb=0",
+      "-detect_leaks=0",
+      "-purge_allocator_interval=-1",
+      "-verbosity=0",
+      "-reload=0",
+      "-seed=" + utostr(Work.Seed),
+      "-max_total_time=" +
+          std::to_string(std::max(1, static_cast<int>(S.left() * Share)))};
+  if (Work.Runs != WorkLimits::Unlimited)
+    Command.push_back("-runs=" +
+                      utostr(std::min<unsigned>(Work.Runs, INT_MAX)));
+  append_range(Command, S.Done.Corpora);
+  const std::string Options =
+      "_OPTIONS=symbolize=0:detect_leaks=0:allocator_may_return_null=1:"
+      "malloc_context_size=0";
+  ProcessStatus E = S.runProgram(
+      Command,
+      {"TRANSVER_FOUND=" + S.written("found"),
+       "TRANSVER_GIVEN=" + S.written("given"), "MSAN" + Options,
+       // The harness decides which reports end an execution. The sizes limit
+       // page faults, and the frames to collect after each execution.
+       "ASAN" + Options +
+           ":halt_on_error=0:quarantine_size_mb=16:max_uar_stack_size_log=16"},
+      0, /*HasShadow=*/Sanitizer != FuzzSanitizer::None);
+  if (readFound(S, A))
+    return true;
+  if (E.Termination == ProcessStatus::How::Exited && E.Status) {
+    A = S.ended("libFuzzer", E);
     return false;
-  std::vector<std::string> Link = {T.Clang, "-w"};
-  append_range(Link, Checks);
-  for (const std::string &Flag : harnessFlags(T))
-    Link.push_back(Flag);
-  Link.insert(Link.end(), {S.file("watched.o"), S.file("harness.o"), "-lm",
-                           "-pthread", "-o", S.file("watched")});
-  return S.link(Link, Ignored);
+  }
+  A = Answer::unknown("no violation found by fuzzing");
+  return E.Termination != ProcessStatus::How::Killed;
 }
 
 Answer runLibFuzzer(StringRef, Session &S) {
   Answer A;
-  if (!build(S, S.T.Clang, /*IsLibFuzzer=*/true, A))
-    return A;
   if (!writeSeeds(S, A))
     return A;
-  const std::vector<std::string> Entries = {
-      "TRANSVER_FOUND=" + S.written("found"),
-      "TRANSVER_GIVEN=" + S.written("given")};
-  // Rerun the corpus under a sanitizer only if the property concerns memory and
-  // the program reads external input.
-  const bool IsWatched =
-      (S.T.Property.FaultIsError || S.T.Property.UninitializedIsError) &&
-      !findNondeterminism(S.T, S.file("program.o")).empty();
-  std::vector<std::string> Dirs = {S.file("seeds")};
-  const WorkLimits &Work = S.workLimits();
-  unsigned RunsLeft = Work.Runs;
-  // Fuzz in phases, and rerun each phase's corpus under the sanitizer.
-  for (double Part : {0.2, 0.4, 0.75, 1.0}) {
-    if (!IsWatched && Part < 1)
-      continue;
-    Dirs.insert(Dirs.begin(),
-                S.written("corpus" + std::to_string(Dirs.size())));
-    (void)sys::fs::create_directory(Dirs.front());
-    S.Done.Corpora = Dirs;
-    std::vector<std::string> Command = {
-        S.file("program"),
-        "-max_len=4096",
-        "-len_control=20",
-        "-timeout=1000",
-        "-rss_limit_mb=0",
-        "-detect_leaks=0",
-        "-verbosity=0",
-        "-reload=0",
-        "-seed=" + utostr(Work.Seed),
-        "-max_total_time=" +
-            std::to_string(std::max(1, static_cast<int>(S.left() * Part)))};
-    if (Work.Runs != WorkLimits::Unlimited) {
-      const auto Runs = static_cast<unsigned>(RunsLeft * Part);
-      Command.push_back("-runs=" + utostr(std::min<unsigned>(Runs, INT_MAX)));
-      RunsLeft -= Runs;
-    }
-    Command.insert(Command.end(), Dirs.begin(), Dirs.end());
-    ProcessStatus E = S.runProgram(Command, Entries);
-    if (readFound(S, A))
-      return A;
-    if (E.Termination == ProcessStatus::How::Exited && E.Status)
-      return S.ended("libFuzzer", E);
-    if (Part == 1 || (Dirs.size() == 2 && !buildWatched(S)))
-      continue;
-    const std::string Checks =
-        "_OPTIONS=symbolize=0:detect_leaks=0:allocator_may_return_null=1";
-    S.runProgram({S.file("watched"), Dirs.front(), Dirs.back()},
-                 {Entries[0], Entries[1], "ASAN" + Checks, "MSAN" + Checks}, 0,
-                 /*HasShadow=*/true);
-    if (readFound(S, A))
+  const PropertyTraits &P = S.T.Property;
+  if (P.UninitializedIsError || P.FaultIsError) {
+    const bool HasRun = fuzzWith(
+        S,
+        P.UninitializedIsError ? FuzzSanitizer::Memory : FuzzSanitizer::Address,
+        P.ChecksTermination ? 0.5 : 1, A);
+    // A sanitizer is not available everywhere, and hides recurring states.
+    if (A.K == Answer::Kind::False || (HasRun && !P.ChecksTermination))
       return A;
   }
-  return Answer::unknown("no violation found by fuzzing");
+  fuzzWith(S, FuzzSanitizer::None, 1, A);
+  return A;
 }
 
 Answer runAFL(StringRef Program, Session &S) {
@@ -259,7 +267,7 @@ Answer runAFL(StringRef Program, Session &S) {
     return Answer::failed(
         "cannot find afl-clang-fast in the directory of afl-fuzz");
   Answer A;
-  if (!build(S, Compiler, /*IsLibFuzzer=*/false, A))
+  if (!build(S, Compiler, /*IsLibFuzzer=*/false, FuzzSanitizer::None, A))
     return A;
   if (!writeSeeds(S, A))
     return A;

@@ -1,0 +1,105 @@
+/* Resets a sanitizer's heap, which no snapshot can restore, by freeing what an execution has
+ * allocated. Part of fuzz.c. */
+#ifndef TRANSVER_SANITIZER_HEAP_H
+#define TRANSVER_SANITIZER_HEAP_H
+
+int __sanitizer_get_ownership(const volatile void *block);
+int __sanitizer_install_malloc_and_free_hooks(void (*)(const volatile void *, size_t),
+                                              void (*)(const volatile void *));
+void *__real_malloc(size_t size);
+void *__real_calloc(size_t count, size_t size);
+void *__real_realloc(void *block, size_t size);
+void __real_free(void *block);
+
+enum { MAX_BLOCKS = 1 << 20, MAX_LARGE_BLOCKS = 256, LARGE_SIZE = 8 << 20 };
+
+static void *blocks[MAX_BLOCKS];
+static unsigned block_count;
+static volatile int is_overdue; /* the execution ends after its next allocation */
+
+static void on_malloc(const volatile void *block, size_t size) {
+  (void)size;
+  if (!is_executing)
+    return;
+  blocks[block_count++] = (void *)block;
+  if (block_count == MAX_BLOCKS || is_overdue)
+    give_up();
+}
+static void on_free(const volatile void *block) { (void)block; }
+
+/* A sanitizer takes time and memory in proportion to the size of a block, which the input often
+ * determines. Large blocks therefore bypass it (-Wl,--wrap); the instrumentation still checks
+ * them. */
+static struct {
+  void *at;
+  size_t size;
+} large_blocks[MAX_LARGE_BLOCKS];
+static unsigned large_count;
+
+static size_t size_if_large(const void *block) {
+  for (unsigned i = 0; i < large_count; i++)
+    if (large_blocks[i].at == block)
+      return large_blocks[i].size;
+  return 0;
+}
+static int is_large(size_t size) { return is_executing && size >= LARGE_SIZE; }
+
+API void *__wrap_malloc(size_t size) {
+  if (!is_large(size))
+    return __real_malloc(size);
+  if (large_count == MAX_LARGE_BLOCKS)
+    give_up();
+  void *block = mmap(0, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (block == MAP_FAILED)
+    return 0;
+  large_blocks[large_count].size = size;
+  return large_blocks[large_count++].at = block;
+}
+API void *__wrap_calloc(size_t count, size_t size) {
+  size_t total;
+  return !__builtin_mul_overflow(count, size, &total) && is_large(total)
+             ? __wrap_malloc(total)
+             : __real_calloc(count, size);
+}
+API void __wrap_free(void *block) {
+  if (!size_if_large(block))
+    __real_free(block);
+}
+API void *__wrap_realloc(void *block, size_t size) {
+  size_t old_size = size_if_large(block);
+  if (!old_size && !is_large(size))
+    return __real_realloc(block, size);
+  if (!old_size && __sanitizer_get_ownership(block))
+    old_size = malloc_usable_size(block);
+  void *moved = __wrap_malloc(size);
+  if (moved) {
+    memcpy(moved, block, old_size < size ? old_size : size);
+    __wrap_free(block);
+  }
+  return moved;
+}
+
+static void free_blocks(void) {
+  for (; block_count; block_count--)
+    if (__sanitizer_get_ownership(blocks[block_count - 1]))
+      __real_free(blocks[block_count - 1]);
+  for (; large_count; large_count--)
+    munmap(large_blocks[large_count - 1].at, large_blocks[large_count - 1].size);
+  is_overdue = 0;
+}
+
+static int points_to_heap(const char *begin, const char *end) {
+  for (void *const *word = (void *const *)begin; begin && (const char *)(word + 1) <= end; word++)
+    if (*word && __sanitizer_get_ownership(*word))
+      return 1;
+  return 0;
+}
+
+/* Returns whether the program's heap can be reset, which excludes the blocks of constructors. */
+static int separate_heaps(void) {
+  return !points_to_heap(__start_transver_data, __stop_transver_data) &&
+         !points_to_heap(__start_transver_bss, __stop_transver_bss) &&
+         __sanitizer_install_malloc_and_free_hooks(on_malloc, on_free);
+}
+
+#endif
