@@ -17,7 +17,8 @@
  *   TRANSVER_FAULTS   An invalid access is a candidate violation. The last line of the
  *                     file is `crash`.
  *   TRANSVER_ENDS     A recurring state is a candidate violation (recurrence.h). The last
- *                     line of the file is `endless`.
+ *                     line of the file is `endless`. With a sanitizer, the first input that times
+ *                     out is instead written to the file that TRANSVER_SLOW names, if any.
  *   TRANSVER_AFL      The bytes come from standard input, and AFL++ does the forking.
  *   TRANSVER_SIGNALS  The program may replace signal handlers.
  *   TRANSVER_FORKS    The program's state cannot be reset.
@@ -29,7 +30,10 @@
 #endif
 #if defined TRANSVER_ASAN || defined TRANSVER_MSAN
 #define HAS_SANITIZER
+#ifdef TRANSVER_ENDS
 #undef TRANSVER_ENDS /* a sanitizer's heap cannot be compared */
+#define REPORTS_TIMEOUT
+#endif
 #endif
 #ifdef TRANSVER_MSAN
 /* What the harness writes is initialized, and what it reads from libFuzzer is not checked. */
@@ -64,8 +68,6 @@ extern char **environ;
 /* Each nonzero value consumes a byte, and a fuzzer input has at most MAX_INPUTS bytes. Values
  * beyond that are therefore zero, which is also what a replay uses after the end of its file. */
 enum { MAX_INPUTS = 65536, MILLISECONDS = 40, FOUND_STATUS = 77, RETRY_STATUS = 78 };
-/* A program that corrupts memory can make the harness or the fuzzer hang. */
-enum { WATCHDOG_MILLISECONDS = 5000 };
 
 /* The kind of candidate violation, or null if the program itself calls reach_error(). */
 static const char *candidate_kind;
@@ -192,6 +194,12 @@ static void set_timer(int which, long milliseconds) {
   const struct itimerval limit = {{0, 0}, {milliseconds / 1000, milliseconds % 1000 * 1000}};
   setitimer(which, &limit, 0);
 }
+/* A program that corrupts memory can make the harness or the fuzzer hang. */
+static void start_watchdog(void) {
+  enum { WATCHDOG_MILLISECONDS = 5000 };
+  set_timer(ITIMER_PROF, 0);
+  set_timer(ITIMER_REAL, WATCHDOG_MILLISECONDS);
+}
 
 /* Slow executions are checked for a recurring state: only some of them, to leave time for fuzzing,
  * but always when a finding is repeated. */
@@ -221,8 +229,13 @@ static int is_endless(const void *place, char *frame) {
 
 static void end_run(int status) {
 #ifndef TRANSVER_AFL
-  if (is_persistent && is_executing)
-    siglongjmp(after_run, 1);
+  if (is_executing) {
+    /* Before the jump, during which a sanitizer allocates memory and takes locks. */
+    start_watchdog();
+    is_executing = 0;
+    if (is_persistent)
+      siglongjmp(after_run, 1);
+  }
   if (shared)
     memcpy(shared->counters, __start___sancov_cntrs, counter_count());
 #endif
@@ -290,8 +303,7 @@ void reach_error(void) {
   if (is_persistent)
     _exit(RETRY_STATUS);
 #endif
-  set_timer(ITIMER_PROF, 0);
-  set_timer(ITIMER_REAL, WATCHDOG_MILLISECONDS);
+  start_watchdog();
   write_found();
 #ifdef TRANSVER_WORDS
   write_given();
@@ -331,7 +343,7 @@ static void handle_signals(void) {
   /* The handler needs its own stack in case of a stack overflow. */
   static char stack[1 << 16];
   sigaltstack(&(stack_t){.ss_sp = stack, .ss_size = sizeof stack}, 0);
-  struct sigaction by = {.sa_sigaction = end_by_signal, .sa_flags = SA_ONSTACK | SA_SIGINFO};
+  struct sigaction by = {.sa_sigaction = end_by_signal, .sa_flags = SA_ONSTACK | SA_SIGINFO | SA_NODEFER};
   /* Only the common fatal signals, because this may run for every execution. */
   static const int ends[] = {SIGHUP,  SIGINT,  SIGQUIT, SIGILL,  SIGABRT, SIGBUS,  SIGFPE,  SIGUSR1,
                              SIGSEGV, SIGUSR2, SIGPIPE, SIGALRM, SIGTERM, SIGVTALRM, SIGPROF};
@@ -549,10 +561,6 @@ static void run_in_process(void) {
   shared->is_running = 1;
   if (!sigsetjmp(after_run, 1))
     run_input();
-  /* A timer that expires up to here only repeats the jump. */
-  set_timer(ITIMER_PROF, 0);
-  set_timer(ITIMER_REAL, WATCHDOG_MILLISECONDS);
-  is_executing = 0;
   restore_snapshot();
   close_range((unsigned)null_file + 1, ~0u, 0);
   at = given_count = 0;
@@ -570,6 +578,14 @@ static void run_in_process(void) {
   has_files = 0;
 #endif
   shared->is_running = 0;
+}
+
+static void run_in_new_process(void) {
+  char answer;
+  memset(shared->counters, 0, counter_count());
+  if (write(to_supervisor, "", 1) != 1 || read(from_supervisor, &answer, 1) != 1)
+    _exit(2);
+  memcpy(__start___sancov_cntrs, shared->counters, counter_count());
 }
 
 /* Adds CHANGE to the value of libFuzzer's option NAME, which stays positive. */
@@ -644,15 +660,16 @@ int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {
     is_persistent = save_snapshot();
   shared->runs++;
   set_input(data, size);
-  if (is_persistent) {
+  if (is_persistent)
     run_in_process();
-    return 0;
+  else
+    run_in_new_process();
+#ifdef REPORTS_TIMEOUT
+  if (shared->timeouts && getenv("TRANSVER_SLOW")) {
+    write(creat(getenv("TRANSVER_SLOW"), 0644), data, size);
+    _exit(0);
   }
-  char answer;
-  memset(shared->counters, 0, counter_count());
-  if (write(to_supervisor, "", 1) != 1 || read(from_supervisor, &answer, 1) != 1)
-    _exit(2);
-  memcpy(__start___sancov_cntrs, shared->counters, counter_count());
+#endif
   return 0;
 }
 #endif

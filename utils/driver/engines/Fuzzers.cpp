@@ -196,8 +196,9 @@ bool writeSeeds(Session &S, Answer &Failure) {
 }
 
 /// Builds the program and fuzzes it for the fraction \p Share of the remaining
-/// time. Returns false if either step fails.
-bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A) {
+/// time and of the executions. Returns false if either step fails.
+bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
+              std::vector<std::string> Environment = {}) {
   if (!build(S, S.T.Clang, /*IsLibFuzzer=*/true, Sanitizer, A))
     return false;
   S.Done.Corpora = {S.written("corpus"), S.file("seeds")};
@@ -218,20 +219,22 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A) {
           std::to_string(std::max(1, static_cast<int>(S.left() * Share)))};
   if (Work.Runs != WorkLimits::Unlimited)
     Command.push_back("-runs=" +
-                      utostr(std::min<unsigned>(Work.Runs, INT_MAX)));
+                      utostr(std::min<unsigned>(
+                          static_cast<unsigned>(Work.Runs * Share), INT_MAX)));
   append_range(Command, S.Done.Corpora);
   const std::string Options =
       "_OPTIONS=symbolize=0:detect_leaks=0:allocator_may_return_null=1:"
       "malloc_context_size=0";
-  ProcessStatus E = S.runProgram(
-      Command,
+  Environment.insert(
+      Environment.end(),
       {"TRANSVER_FOUND=" + S.written("found"),
        "TRANSVER_GIVEN=" + S.written("given"), "MSAN" + Options,
        // The harness decides which reports end an execution. The sizes limit
        // page faults, and the frames to collect after each execution.
        "ASAN" + Options +
-           ":halt_on_error=0:quarantine_size_mb=16:max_uar_stack_size_log=16"},
-      0, /*HasShadow=*/Sanitizer != FuzzSanitizer::None);
+           ":halt_on_error=0:quarantine_size_mb=16:max_uar_stack_size_log=16"});
+  ProcessStatus E = S.runProgram(
+      Command, Environment, 0, /*HasShadow=*/Sanitizer != FuzzSanitizer::None);
   if (readFound(S, A))
     return true;
   if (E.Termination == ProcessStatus::How::Exited && E.Status) {
@@ -247,16 +250,21 @@ Answer runLibFuzzer(StringRef, Session &S) {
   if (!writeSeeds(S, A))
     return A;
   const PropertyTraits &P = S.T.Property;
-  if (P.UninitializedIsError || P.FaultIsError) {
-    const bool HasRun = fuzzWith(
-        S,
-        P.UninitializedIsError ? FuzzSanitizer::Memory : FuzzSanitizer::Address,
-        P.ChecksTermination ? 0.5 : 1, A);
-    // A sanitizer is not available everywhere, and hides recurring states.
-    if (A.K == Answer::Kind::False || (HasRun && !P.ChecksTermination))
-      return A;
+  const FuzzSanitizer Sanitizer = P.UninitializedIsError ? FuzzSanitizer::Memory
+                                  : P.FaultIsError ? FuzzSanitizer::Address
+                                                   : FuzzSanitizer::None;
+  const std::string Slow = S.written("corpus/slow");
+  // A sanitizer is not available everywhere.
+  if (Sanitizer == FuzzSanitizer::None ||
+      !fuzzWith(S, Sanitizer, 1, A, {"TRANSVER_SLOW=" + Slow})) {
+    fuzzWith(S, FuzzSanitizer::None, 1, A);
+    return A;
   }
-  fuzzWith(S, FuzzSanitizer::None, 1, A);
+  if (A.K == Answer::Kind::False || !sys::fs::exists(Slow))
+    return A;
+  // An execution may be endless, but a sanitizer hides recurring states.
+  if (fuzzWith(S, FuzzSanitizer::None, 0.5, A) && A.K != Answer::Kind::False)
+    fuzzWith(S, Sanitizer, 1, A);
   return A;
 }
 
