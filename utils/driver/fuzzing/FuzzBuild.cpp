@@ -158,6 +158,9 @@ Error FuzzBuild::buildFuzzer() {
         return api::matches(Flag, "-m32 -target --target*");
       }))
     return buildError("it is compiled for another target");
+  // The state of an automaton connects calls that are otherwise independent.
+  for (api::Step &S : L.Harness.Steps)
+    S.IsStateful |= !Automata.empty();
   if (Error E = compileUnits(Automata, Objects))
     return E;
   if (Error E = compileHarness())

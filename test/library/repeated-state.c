@@ -1,0 +1,7 @@
+// A hang is reported at its loop, as a repeated state.
+// RUN: rm -rf %t.bugs && %not %fuzz --max-runs 1500 %s | %FileCheck %s
+// CHECK: repeated-state.c:[[#@LINE+2]]: error: infinite loop: the state repeats [termination]
+void skip_letters(const char *text) {
+  while (*text)
+    text += *text != '#';
+}

@@ -1,0 +1,59 @@
+//===- FuzzingTest.cpp - Tests of the parsers in driver/fuzzing -----------===//
+
+#include "api/Names.h"
+#include "driver/fuzzing/Candidate.h"
+#include "driver/fuzzing/SanitizerLog.h"
+#include "driver/fuzzing/Seeds.h"
+#include "gtest/gtest.h"
+
+namespace transver {
+namespace {
+
+using Strings = std::vector<std::string>;
+
+TEST(Names, SplitsAtUnderscoresDigitsAndCase) {
+  EXPECT_EQ(api::wordsOf("XMLParser_new2d"),
+            (Strings{"xml", "parser", "new", "d"}));
+}
+
+TEST(Names, MatchesWholeWords) {
+  EXPECT_TRUE(api::mentions("bufLen", "size *len"));
+  EXPECT_FALSE(api::mentions("silent", "size *len"));
+}
+
+TEST(Seeds, JoinsAndUnescapesLiteralsOutsideComments) {
+  EXPECT_EQ(literalsIn(R"(f("a\n" /* "no" */ "\x41\101", '"'); // "no")"),
+            (Strings{"a\nAA", "\""}));
+}
+
+TEST(Seeds, SurvivesAnUnfinishedLiteral) {
+  EXPECT_EQ(literalsIn("\"a\\"), Strings{"a\\"});
+}
+
+TEST(SanitizerLog, SeparatesTheStacksOfAFault) {
+  const std::vector<LoggedFault> Faults = parseSanitizerLog(
+      "==1==ERROR: AddressSanitizer: heap-use-after-free on address 0x10\n"
+      "READ of size 4 at 0x10 thread T0\n  #0 0x20 (a+0x20)\n"
+      "freed by thread T0 here:\n  #0 0x30 (a+0x30)\n");
+  ASSERT_EQ(Faults.size(), 1u);
+  EXPECT_EQ(Faults[0].Message, "heap-use-after-free in a read of size 4");
+  EXPECT_EQ(Faults[0].Stacks,
+            (decltype(LoggedFault::Stacks){{"", {0x20}}, {"freed", {0x30}}}));
+}
+
+TEST(Candidate, RejectsEveryTruncatedTrace) {
+  api::Harness H;
+  api::Step &S = H.Steps.emplace_back();
+  S.Name = "f";
+  S.Call = "f($n)";
+  S.Draws.push_back({api::Draw::Kind::Number, "n", "int @", ""});
+  const llvm::StringRef Trace =
+      "fault memory 1 0\nstep f\ninteger 7\ncall 0\nend";
+  ASSERT_TRUE(readCandidate(Trace, H));
+  EXPECT_EQ(readCandidate(Trace, H)->Calls, Strings{"f(7)"});
+  for (size_t Size = 0; Size < Trace.size(); ++Size)
+    EXPECT_FALSE(readCandidate(Trace.take_front(Size), H)) << Size;
+}
+
+} // namespace
+} // namespace transver
