@@ -154,7 +154,8 @@ void printTables(raw_ostream &OS, const Harness &H) {
     for (const auto &[IsSet, Name] : {std::pair(S.IsSetup, "TV_SETUP"),
                                       {S.StoresGlobalPointers, "TV_GLOBAL"},
                                       {S.IsStateful, "TV_STATEFUL"},
-                                      {S.IsParser, "TV_PARSER"}})
+                                      {S.IsParser, "TV_PARSER"},
+                                      {S.ModifiesObjects, "TV_UPDATES"}})
       if (IsSet)
         Flags.push_back(Name);
     OS << "\", " << (Flags.empty() ? "0" : join(Flags, " | ")) << ", "

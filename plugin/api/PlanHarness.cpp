@@ -105,7 +105,7 @@ private:
     F.Effects = 0;
     H.Declarations = {F.Prototype + ";"};
     H.Steps.push_back(StepBuilder(F, Call, API, H).buildCall());
-    H.WrapsFuzzTarget = true;
+    H.WrapsFuzzTarget = H.Steps[0].IsParser = true;
     return std::move(H);
   }
 
@@ -120,7 +120,7 @@ private:
     for (const Step &S : H.Steps)
       Most = std::max<size_t>(Most, Reach(S));
     for (Step &S : H.Steps)
-      S.IsParser = Reach(S) > Most / 2;
+      S.IsParser = Reach(S) > std::max(Most / 2, Library.Functions.size() / 16);
   }
 
   Error addCall(const Function &F) {

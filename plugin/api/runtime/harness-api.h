@@ -56,7 +56,8 @@ enum {
   TV_SETUP = 1,    /* The step runs once, before all others. */
   TV_GLOBAL = 2,   /* It stores pointers in global variables. */
   TV_STATEFUL = 4, /* It affects later steps through global variables. */
-  TV_PARSER = 8    /* It takes data and reaches much of the library. */
+  TV_PARSER = 8,   /* It takes data and reaches much of the library. */
+  TV_UPDATES = 16  /* It modifies an object. */
 };
 struct tv_step {
   const char *name;

@@ -7,6 +7,7 @@ __attribute__((weak)) size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t
 enum { TV_MANY_COPIES = 300000, TV_MODERATE_COPIES = 5000 };
 
 static uint64_t tv_random_state;
+static int tv_keeps_calls; /* Only the arguments are mutated. */
 
 static unsigned tv_random(size_t bound) {
   tv_random_state = tv_random_state * 6364136223846793005u + 1442695040888963407u;
@@ -68,7 +69,7 @@ static int tv_mutate_data(struct tv_sequence *sequence) {
   if (!field)
     return 0;
   /* A parser is explored fastest without the calls that use its result. */
-  if (field < sequence->calls[1].fields && field->size > 3 && tv_random(2))
+  if (field < sequence->calls[1].fields && sequence->calls[0].step->flags & TV_PARSER && tv_random(2))
     sequence->count = 1;
   if (choice == 0) {
     field->number = tv_random(2) ? TV_USE_NULL : TV_USE_ALIAS;
@@ -175,7 +176,7 @@ static int tv_switch_reader(struct tv_call *call) {
 }
 
 static int tv_is_repeatable(const struct tv_step *step) {
-  return step->needs[0] || (step->flags & TV_STATEFUL && !(step->flags & TV_PARSER));
+  return step->flags & TV_UPDATES || (step->flags & TV_STATEFUL && !step->produces);
 }
 
 /* Adds a call that uses the result of an earlier one or, if RESTARTS, replaces the whole sequence. */
@@ -199,14 +200,14 @@ static int tv_add_step(struct tv_sequence *sequence, int restarts) {
 /* Returns 0 if the chosen mutation does not apply. */
 static int tv_mutate_once(struct tv_sequence *sequence) {
   const unsigned choice = tv_random(100);
-  if (!sequence->count || (choice < 2 && tv_step_count > 1))
+  if (!sequence->count || (choice < 2 && tv_step_count > 1 && !tv_keeps_calls))
     return tv_add_step(sequence, 1);
   if (choice < 6)
     return tv_switch_reader(&sequence->calls[tv_random(sequence->count)]);
   if (choice < 52)
     return tv_mutate_data(sequence);
   if (choice < 68)
-    return tv_add_step(sequence, 0);
+    return tv_keeps_calls ? tv_mutate_data(sequence) : tv_add_step(sequence, 0);
   if (choice < 82) {
     struct tv_field *field = tv_pick_field(sequence, choice < 78 ? "i" : "o");
     if (field)
@@ -217,7 +218,7 @@ static int tv_mutate_once(struct tv_sequence *sequence) {
   struct tv_call *call = &sequence->calls[at];
   if (choice < 86)
     return tv_allocations_fail && (call->failing_allocation = 1 + tv_random(2 << tv_random(6)));
-  if (tv_is_isolated(call->step))
+  if (tv_is_isolated(call->step) || tv_keeps_calls)
     return 0;
   if (choice < 90) {
     call->stride = tv_random(3) ? tv_random(2) : tv_random(256);

@@ -65,6 +65,9 @@ public:
     keepCorpus();
     Result.Bugs = Faults.bugs(Options.IsWanted);
     Result.Problems = Faults.problems();
+    if (const size_t Count = Faults.countPendingSites())
+      Result.Problems.insert("the budget ended before " + utostr(Count) +
+                             " more faults were confirmed");
     Result.Coverage = coverage();
     return std::move(Result);
   }
@@ -121,8 +124,14 @@ private:
     return measureLineCoverage(Build.fuzzer(), *State);
   }
 
-  std::string runFuzzer(std::vector<std::string> Command,
-                        StringRef LogName) const {
+  /// Until then, every second worker fuzzes only the parsers. Otherwise their
+  /// inputs would be a small part of a corpus of call sequences.
+  Clock::time_point endOfParsing() const {
+    return Start + (End - Start) * 2 / 3;
+  }
+
+  std::string runFuzzer(std::vector<std::string> Command, StringRef LogName,
+                        bool OnlyParses = false) const {
     // The supervisor handles timeouts, signals and leaks itself.
     Command.insert(Command.begin(),
                    {Build.fuzzer(), "-timeout=0", "-detect_leaks=0",
@@ -131,11 +140,12 @@ private:
     return Build
         .run(Command,
              {"TRANSVER_CAMPAIGN=" + Build.writable(""),
+              "TRANSVER_PARSERS_ONLY=" + utostr(OnlyParses),
               "ASAN_OPTIONS=halt_on_error=0:suppress_equal_pcs=0:symbolize=0:"
               "detect_leaks=0:malloc_context_size=0:quarantine_size_mb=8:"
               "allocator_may_return_null=1:print_legend=0:print_summary=0:fast_"
               "unwind_on_fatal=1"},
-             {End, 0, &Stop}, LogName)
+             {OnlyParses ? endOfParsing() : End, 0, &Stop}, LogName)
         .second;
   }
 
@@ -143,6 +153,8 @@ private:
   std::string work(size_t Index) const {
     const WorkLimits &Work = Options.Within.Work;
     const bool IsLimited = Work.Runs != WorkLimits::Unlimited;
+    const bool HasParser =
+        any_of(L.Harness.Steps, [](const api::Step &S) { return S.IsParser; });
     for (unsigned Seed = Work.Seed * Options.Jobs + Index;;
          Seed += Options.Jobs) {
       std::string Log = runFuzzer(
@@ -151,7 +163,9 @@ private:
            "-dict=" + Dir.file("dictionary"), "-reload=4",
            "-entropic_scale_per_exec_time=1", Build.writable("corpus"),
            Dir.file("seeds")},
-          "worker" + utostr(Index));
+          "worker" + utostr(Index),
+          Index % 2 && !IsLimited && HasParser &&
+              Clock::now() < endOfParsing());
       const uint64_t Executions = readState().Executions;
       if (Stop || stopSignal() || Clock::now() >= End || !Executions ||
           (IsLimited && Executions >= Work.Runs))
@@ -195,24 +209,28 @@ private:
     return true;
   }
 
-  /// Confirms the new candidates. Unless \p IsFinal, waits for their minimization.
-  void examineCandidates(Clock::time_point Deadline, bool IsFinal) {
-    IsExamined.resize(
+  /// Queues the new candidates. Unless \p IsFinal, waits for their minimization.
+  void collectCandidates(bool IsFinal) {
+    IsQueued.resize(
         std::min<uint64_t>(readState().CandidateCount, CampaignMaxKeys));
     for (const StringRef Suffix : {".minimal", ".original"})
-      for (size_t I = 0;
-           I < IsExamined.size() && Clock::now() < Deadline && !stopSignal();
-           ++I) {
-        if (IsExamined[I] || (!IsFinal && Suffix == ".original"))
+      for (size_t I = 0; I < IsQueued.size(); ++I) {
+        if (IsQueued[I] || (!IsFinal && Suffix == ".original"))
           continue;
-        if (const auto Candidate =
+        if (auto Candidate =
                 readCandidate(readRegularFile(Build.writable("candidates/") +
                                               Twine(I) + Suffix),
                               L.Harness)) {
-          IsExamined[I] = true;
-          Faults.examine(*Candidate);
+          IsQueued[I] = true;
+          Faults.enqueue(std::move(*Candidate));
         }
       }
+  }
+
+  void examineCandidates(Clock::time_point Deadline, bool IsFinal) {
+    do
+      collectCandidates(IsFinal);
+    while (Clock::now() < Deadline && !stopSignal() && Faults.examineNext());
   }
 
   Library &L;
@@ -226,7 +244,7 @@ private:
   double LastDiscoverySeconds = 0, SolverSeconds = 0;
   Clock::time_point Start, End;
   std::atomic<bool> Stop = false;
-  std::vector<bool> IsExamined;
+  std::vector<bool> IsQueued;
   CampaignResult Result;
 };
 

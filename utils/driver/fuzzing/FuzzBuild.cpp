@@ -190,8 +190,11 @@ Error FuzzBuild::buildReproducer(StringRef Source, bool MonitorsTermination) {
     MonitoredObjects = Objects;
   std::vector<std::string> Flags = L.clientFlags();
   append_range(Flags, instrumentationFlags());
-  Flags.insert(Flags.end(), {"-O0", reproducer() + ".c"});
+  // The library comes first, so that its definitions win over tentative ones in
+  // its headers. The automaton takes the addresses of inline functions.
   append_range(Flags, MonitorsTermination ? MonitoredObjects : Objects);
+  Flags.insert(Flags.end(), {"-O0", reproducer() + ".c",
+                             "-Wl,--unresolved-symbols=ignore-all"});
   append_range(Flags, linkFlags());
   if (const std::error_code Failure =
           writeWholeFile(reproducer() + ".c", Source))

@@ -58,12 +58,16 @@ std::vector<LoggedFault> parseSanitizerLog(StringRef Log) {
     const auto *Found = find_if(Headings, [&](const Heading &H) {
       return Line.contains(':') && H.Pattern.match(Line);
     });
-    if (Found != std::end(Headings))
+    if (Found != std::end(Headings)) {
       Faults.push_back({Found->Pattern.sub(Found->Property, Line),
                         Found->Pattern.sub(Found->Message, Line)});
-    else if (Faults.empty())
+      if (Found->Property == "termination")
+        Line.split(':').second.consumeInteger(10, Faults.back().Line);
       continue;
-    else if (Line.contains(" of size ") && Line.contains(" thread T"))
+    }
+    if (Faults.empty())
+      continue;
+    if (Line.contains(" of size ") && Line.contains(" thread T"))
       Faults.back().Message += " in a " + Line.split(" at ").first.lower();
     else if (!Faults.back().Stacks[0].second.empty() &&
              (Line.contains(" by thread ") || Line.contains(" in frame") ||

@@ -48,6 +48,13 @@ static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
     return true;
   if (A.Property != B.Property)
     return false;
+  if (A.Trigger.Kind == "stack" &&
+      count_if(B.Stacks[0].Frames, [&](const SourceLine &Frame) {
+        return any_of(A.Stacks[0].Frames, [&](const SourceLine &Other) {
+          return Other.Function == Frame.Function;
+        });
+      }) > 8)
+    return true;
   const auto FreedAt = [](const LibraryBug &Bug) {
     std::string Path;
     if (Bug.Stacks.size() > 1 && Bug.Stacks[1].Title == "freed")
@@ -141,6 +148,8 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
     } else if (!IsTimeout || Candidate.ExtremeArgument.empty()) {
       erase_if(Bug.Stacks,
                [](const CallStack &Stack) { return Stack.Frames.empty(); });
+      if (Fault.Line)
+        Bug.Stacks[0].Frames[0].Line = Fault.Line;
       Found.push_back(std::move(Bug));
     }
   }
@@ -162,14 +171,41 @@ bool Triage::classify(LibraryBug &Bug) const {
   return true;
 }
 
-void Triage::examine(const FaultCandidate &Candidate) {
+bool Triage::isRedundant(const FaultCandidate &Candidate) const {
   constexpr unsigned MaxFailures = 2;
+  const Site Known = Sites.lookup(Candidate.Site);
+  return Known.Failures == MaxFailures || rankOf(Candidate) <= Known.BestRank ||
+         any_of(Faults, [&](const LibraryBug &Bug) {
+           return !Bug.isCertain() && Bug.Trigger.Doubt == Candidate.Doubt;
+         });
+}
+
+size_t Triage::countPendingSites() const {
+  StringSet<> Unseen;
+  for (const FaultCandidate &Candidate : Pending)
+    if (!Sites.count(Candidate.Site) && !isRedundant(Candidate))
+      Unseen.insert(Candidate.Site);
+  return Unseen.size();
+}
+
+bool Triage::examineNext() {
+  erase_if(Pending, [&](const FaultCandidate &Candidate) {
+    return isRedundant(Candidate);
+  });
+  // Confirming a hang needs a second build of the library, so it may wait.
+  const auto Priority = [](const FaultCandidate &C) {
+    return std::tuple(rankOf(C), C.Kind != "hang", -int(C.Calls.size()));
+  };
+  const auto Next =
+      std::max_element(Pending.begin(), Pending.end(),
+                       [&](const FaultCandidate &A, const FaultCandidate &B) {
+                         return Priority(A) < Priority(B);
+                       });
+  if (Next == Pending.end())
+    return false;
+  const FaultCandidate Candidate = std::move(*Next);
+  Pending.erase(Next);
   Site &Known = Sites[Candidate.Site];
-  if (Known.Failures == MaxFailures || rankOf(Candidate) <= Known.BestRank ||
-      any_of(Faults, [&](const LibraryBug &Bug) {
-        return !Bug.isCertain() && Bug.Trigger.Doubt == Candidate.Doubt;
-      }))
-    return;
   std::vector<LibraryBug> Found = reproduce(Candidate);
   if (Found.empty())
     ++Known.Failures;
@@ -181,6 +217,7 @@ void Triage::examine(const FaultCandidate &Candidate) {
     Bug.Where = identifyingFrame(Bug);
     Faults.push_back(std::move(Bug));
   }
+  return true;
 }
 
 std::vector<LibraryBug>

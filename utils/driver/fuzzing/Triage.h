@@ -38,9 +38,14 @@ public:
   Triage(const Library &L, FuzzBuild &Build, bool ProvesHangs)
       : L(L), Build(Build), ProvesHangs(ProvesHangs) {}
 
-  /// Runs the reproducer of \p Candidate, unless its fault is already known with
-  /// at least as convincing a trigger.
-  void examine(const FaultCandidate &Candidate);
+  void enqueue(FaultCandidate Candidate) {
+    Pending.push_back(std::move(Candidate));
+  }
+  /// Runs the reproducer of the most promising candidate. Returns false if all
+  /// their faults are known, with triggers that are at least as convincing.
+  bool examineNext();
+  /// Returns the number of code addresses of which no fault has been examined.
+  size_t countPendingSites() const;
 
   /// Returns the bugs, the certain ones first, ordered by location.
   std::vector<LibraryBug>
@@ -50,6 +55,7 @@ public:
 
 private:
   std::vector<LibraryBug> reproduce(const FaultCandidate &Candidate);
+  bool isRedundant(const FaultCandidate &Candidate) const;
   bool classify(LibraryBug &Bug) const;
 
   struct Site {
@@ -60,6 +66,7 @@ private:
   FuzzBuild &Build;
   const bool ProvesHangs;
   llvm::StringMap<Site> Sites;
+  std::vector<FaultCandidate> Pending;
   std::vector<LibraryBug> Faults;
   std::set<std::string> Problems;
 };

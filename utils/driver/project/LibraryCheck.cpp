@@ -234,10 +234,11 @@ private:
         Command += " " + shellWord("--" + Option);
     }
     std::vector<std::string> Words = L.clientFlags();
-    Words.push_back(V.Reproducer);
     append_range(Words, L.sourceArguments());
+    Words.push_back(V.Reproducer);
     // Other undefined behavior on the way must not end the run early.
-    Command += " -g -fsanitize=address,undefined -fno-sanitize-recover=";
+    Command +=
+        " -g -Wl,-zmuldefs -fsanitize=address,undefined -fno-sanitize-recover=";
     Command += Bug.Trigger.Kind == "arithmetic" ? "all" : "bounds";
     for (const std::string &Word : Words)
       Command += " " + shellWord(Word);

@@ -254,7 +254,24 @@ static void initialize(void) {
   FOR_SECTIONS(s)
     s->initial = uninstrumented_memcpy(malloc(s->end - s->begin), s->begin, s->end - s->begin);
   suspended_until = calloc(tv_step_count, sizeof *suspended_until);
+  tv_keeps_calls = atoi(getenv("TRANSVER_PARSERS_ONLY"));
   install_handlers();
+}
+
+/* Returns true if SEQUENCE only constructs the arguments of a parser and calls it. */
+static int only_parses(const struct tv_sequence *sequence) {
+  for (unsigned i = 0; i < sequence->count; i++)
+    if (sequence->calls[i].step->flags & TV_PARSER)
+      return i + 1 == sequence->count && i <= (sequence->calls[i].step->needs[0] ? TV_MAX_OBJECT_ARGUMENTS : 0);
+  return 0;
+}
+
+/* libFuzzer rewards higher execution counts, which any long sequence achieves. */
+static int is_long(const struct tv_sequence *sequence) {
+  unsigned length = 0;
+  for (unsigned i = 0; i < sequence->count; i++)
+    length += 3 + sequence->calls[i].repetitions;
+  return length > 32;
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
@@ -262,16 +279,19 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   if (!campaign)
     initialize();
   const uintptr_t lowest_stack = __sancov_lowest_stack;
-  __sync_fetch_and_add(&campaign->Progress.Executions, 1);
   tv_decode(data, size, &sequence);
+  if (tv_keeps_calls && !only_parses(&sequence))
+    return 0;
+  __sync_fetch_and_add(&campaign->Progress.Executions, 1);
   chosen = 1 + tv_random(1u << tv_random(5));
   is_searching = 1;
   execute(&sequence, slow_ticks * 4 > ticks ? SHORT_LIMIT : NORMAL_LIMIT);
   is_searching = 0;
-  if (record_coverage() && !outcome.is_slow && !outcome.is_huge)
+  const int has_new_block = record_coverage();
+  if (has_new_block && !outcome.is_slow && !outcome.is_huge)
     enqueue_sweep(data, size);
   account_for_time();
-  int is_rejected = outcome.is_abandoned || outcome.is_huge;
+  int is_rejected = outcome.is_abandoned || outcome.is_huge || (is_long(&sequence) && !has_new_block);
   if (outcome.count) {
     const struct outcome first = outcome;
     for (const struct fault *fault = first.faults; fault < first.faults + first.count; fault++)
