@@ -245,7 +245,8 @@ private:
               (IsVoid && mentions(Extent.Name, "count n nmemb nelem* nitems")));
       C.set("TV_TERMINATED",
             P.Summary & UsedAsString ||
-                ((mentions(Extent.Name, "max*") || Extent.Uses.empty()) &&
+                ((mentions(Extent.Name, "max*") || Extent.Uses.empty() ||
+                  (IsVoid && mentions(F.Name, "str string"))) &&
                  P.Summary & Scanned));
       if (IsOutput)
         return Role::Output;

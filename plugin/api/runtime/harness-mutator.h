@@ -71,7 +71,7 @@ static int tv_mutate_data(struct tv_sequence *sequence) {
   /* A parser is explored fastest without the calls that use its result. */
   if (field < sequence->calls[1].fields && sequence->calls[0].step->flags & TV_PARSER && tv_random(2))
     sequence->count = 1;
-  if (choice == 0) {
+  if (choice == 0 || (choice > 44 && sequence->count > 1)) {
     field->number = tv_random(2) ? TV_USE_NULL : TV_USE_ALIAS;
   } else if (choice == 1) {
     *field = *tv_pick_field(sequence, "d");
@@ -138,7 +138,7 @@ static unsigned tv_insert_step(struct tv_sequence *sequence, unsigned at, const 
   struct tv_call call = {.step = step};
   for (unsigned i = 0; step->fields[i]; i++)
     if (step->fields[i] == 'd')
-      call.fields[i] = tv_random(4) ? sample : (struct tv_field){0, (const uint8_t *)"ab", 1 + tv_random(2)};
+      call.fields[i] = tv_random(4) ? sample : (struct tv_field){TV_USE_ALIAS, (const uint8_t *)"ab", 1 + tv_random(2)};
     else if (!tv_random(3))
       call.fields[i].number = tv_random(8);
   return at + tv_insert_call(sequence, at, call);

@@ -2,6 +2,7 @@
 
 #include "driver/fuzzing/Candidate.h"
 #include "api/Names.h"
+#include "api/PublicInterface.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
 
@@ -216,12 +217,19 @@ private:
       return;
     }
     DoubtOfLastCall.clear();
+    if (Previous && !Previous->Needs.empty() &&
+        (Previous->Function.empty() ||
+         (!Previous->Products.empty() &&
+          !api::isConstructorName(Previous->Function))))
+      Result.Derivation = Previous->Name;
+    Previous = &S;
     for (const api::Draw &D : S.Draws) {
       Spelled Value = readDraw(S, D);
       Values[D.Name] = std::move(Value);
     }
     if (S.NeedsPosition && !HasAdvanced)
       Result.Doubt = "the iterator may have to be advanced first";
+    HasAdvanced &= !S.NeedsPosition || !S.ModifiesObjects;
     HasAdvanced |=
         api::mentions(S.Function, "next prev* advance first find seek");
     if (!S.Doubt.empty())
@@ -300,6 +308,7 @@ private:
   SmallVector<StringRef> Words;
   FaultCandidate Result;
   std::string Globals, Body, DoubtOfLastCall;
+  const api::Step *Previous = nullptr;
   bool HasAdvanced = false;
   StringMap<Spelled> Values;
   StringMap<unsigned> Counters;

@@ -32,6 +32,9 @@ struct FaultCandidate {
   std::vector<std::string> Calls; ///< Its public calls, abbreviated.
   /// Identifies the code whose allocation fails; empty if none does.
   std::string FailedAllocation;
+  /// The latest earlier step that derived an object from another, or changed a
+  /// default. If that object is corrupt, most functions fail on it.
+  std::string Derivation;
   bool HasData = false; ///< It passes a nonempty input.
   /// Identifies the first parameter that gets a huge or negative number, if any.
   std::string ExtremeArgument;

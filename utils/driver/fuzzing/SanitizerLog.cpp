@@ -21,6 +21,8 @@ std::vector<LoggedFault> parseSanitizerLog(StringRef Log) {
       {Regex(".*runtime error: (index .*)"), "valid-deref", "\\1"},
       {Regex(".*runtime error: (.*unreachable.*)"), "builtins", "\\1"},
       {Regex(".*runtime error: ([^;]*).*"), "no-overflow", "\\1"},
+      {Regex(".*ERROR: .*SEGV .*pc 0x0{12}.*"), "null-dereference",
+       NullCallMessage},
       {Regex(".*ERROR: .*SEGV on unknown address 0x(0{9}|f{13}).*"),
        "null-dereference", "null pointer dereference"},
       {Regex(".*ERROR: AddressSanitizer: (SEGV|BUS).*"), "valid-deref",

@@ -14,6 +14,9 @@
 
 namespace transver {
 
+inline constexpr llvm::StringLiteral NullCallMessage =
+    "call of a null function pointer";
+
 struct LoggedFault {
   std::string Property; ///< The name of the property that it violates.
   std::string Message;

@@ -63,16 +63,19 @@ static bool haveSameCause(const LibraryBug &A, const LibraryBug &B) {
         Path += Frame.Function + std::to_string(Frame.Line);
     return Path;
   };
+  const auto Agree = [](StringRef X, StringRef Y) {
+    return !X.empty() && X == Y;
+  };
   const auto Kind = [](StringRef Message) { return Message.split(' ').first; };
   return (A.Where.File == B.Where.File &&
           A.Where.Function == B.Where.Function &&
           (A.Property != "valid-deref" ||
            Kind(A.Message) == Kind(B.Message))) ||
-         (!A.Trigger.ExtremeArgument.empty() &&
-          A.Trigger.ExtremeArgument == B.Trigger.ExtremeArgument) ||
-         (!FreedAt(A).empty() && FreedAt(A) == FreedAt(B)) ||
-         (!A.Trigger.FailedAllocation.empty() &&
-          A.Trigger.FailedAllocation == B.Trigger.FailedAllocation);
+         Agree(FreedAt(A), FreedAt(B)) ||
+         Agree(A.Trigger.ExtremeArgument, B.Trigger.ExtremeArgument) ||
+         Agree(A.Trigger.FailedAllocation, B.Trigger.FailedAllocation) ||
+         (A.Trigger.Kind == "memory" &&
+          Agree(A.Trigger.Derivation, B.Trigger.Derivation));
 }
 
 std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
@@ -122,6 +125,8 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
                       Candidate};
     if (IsTimeout)
       Bug.Trigger.Doubt = "no repeated state was found";
+    if (Fault.Message == NullCallMessage && Candidate.FailedAllocation.empty())
+      Bug.Trigger.Doubt = "the caller may have to provide this callback";
     for (const auto &[Title, Addresses] : Fault.Stacks) {
       CallStack &Stack = Bug.Stacks.emplace_back(CallStack{Title, {}});
       for (const uint64_t Address :
@@ -194,7 +199,8 @@ bool Triage::examineNext() {
   });
   // Confirming a hang needs a second build of the library, so it may wait.
   const auto Priority = [](const FaultCandidate &C) {
-    return std::tuple(rankOf(C), C.Kind != "hang", -int(C.Calls.size()));
+    return std::tuple(C.Doubt.empty(), C.Derivation.empty(), rankOf(C),
+                      C.Kind != "hang", -int(C.Calls.size()));
   };
   const auto Next =
       std::max_element(Pending.begin(), Pending.end(),

@@ -2,7 +2,8 @@
 //
 // A candidate counts only if its reproducer fails in a fresh process, in the
 // library's code. Faults of one kind are one bug if they are in the same
-// function, or follow the same free(), failed allocation or extreme argument.
+// function, or follow the same free(), failed allocation, extreme argument or
+// derived object.
 //
 //===----------------------------------------------------------------------===//
 
