@@ -4,7 +4,7 @@
 
 __attribute__((weak)) size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t capacity);
 
-enum { TV_MANY_COPIES = 300000, TV_MODERATE_COPIES = 5000 };
+enum { TV_MANY_COPIES = 300000, TV_MODERATE_COPIES = 5000, TV_SHORT_PUMP = 128 };
 
 static uint64_t tv_random_state;
 static int tv_keeps_calls; /* Only the arguments are mutated. */
@@ -62,6 +62,23 @@ static struct tv_field *tv_pick_field(struct tv_sequence *sequence, const char k
   return field;
 }
 
+static int tv_has_short_pump(struct tv_field field) {
+  return TV_PUMP_LENGTH(field.number) * TV_PUMP_COPIES(field.number) <= TV_SHORT_PUMP;
+}
+
+/* Copies the data of FIELD to OUT. Expands a short pump, so that each of its bytes can be mutated. */
+static void tv_unpack(struct tv_field *field, uint8_t out[TV_MAX_DATA]) {
+  const size_t start = TV_PUMP_START(field->number), length = TV_PUMP_LENGTH(field->number);
+  size_t extra = 0;
+  if (tv_has_short_pump(*field) && start + length <= field->size && field->size + TV_SHORT_PUMP <= TV_MAX_DATA) {
+    extra = length * TV_PUMP_COPIES(field->number);
+    field->number = 0;
+  }
+  field->size += extra;
+  for (size_t i = 0; i < field->size; i++)
+    out[i] = field->data[i < start ? i : i < start + extra ? start + (i - start) % length : i - extra];
+}
+
 static int tv_mutate_data(struct tv_sequence *sequence) {
   static uint8_t data[TV_MAX_DATA];
   struct tv_field *field = tv_pick_field(sequence, "d");
@@ -81,10 +98,9 @@ static int tv_mutate_data(struct tv_sequence *sequence) {
   } else if (choice < 7 && field->size) {
     tv_mutate_pump(field);
   } else {
-    const size_t capacity = field->size + field->size / 8 + (tv_random(8) ? 12 : 80);
     data[0] = 'a';
-    if (field->size)
-      memcpy(data, field->data, field->size);
+    tv_unpack(field, data);
+    const size_t capacity = field->size + field->size / 8 + (tv_random(8) ? 12 : 80);
     field->size = LLVMFuzzerMutate(data, field->size + !field->size, capacity < sizeof data ? capacity : sizeof data);
     field->data = data;
     field->number &= ~(uint64_t)0xff;
@@ -243,7 +259,8 @@ static struct tv_sequence *tv_begin_mutation(const uint8_t *data, size_t size, u
     if (call->repetitions > 8 + tv_random(64))
       call->repetitions /= 4;
     for (unsigned i = 0; call->step->fields[i]; i++)
-      if (call->step->fields[i] == 'd' && TV_PUMP_COPIES(call->fields[i].number) > 16 + tv_random(400))
+      if (call->step->fields[i] == 'd' && !tv_has_short_pump(call->fields[i]) &&
+          TV_PUMP_COPIES(call->fields[i].number) > 16 + tv_random(400))
         call->fields[i].number = TV_WITH_COPIES(call->fields[i].number, 1 + tv_random(8));
   }
   return &sequence;

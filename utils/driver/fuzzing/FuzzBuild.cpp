@@ -9,6 +9,7 @@
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Program.h"
+#include <array>
 
 using namespace llvm;
 
@@ -62,7 +63,7 @@ std::vector<std::string> FuzzBuild::instrumentationFlags() const {
           runtimeDirectory() + "/sections.h"};
 }
 
-static const char *const FuzzCoverageFlags[] = {
+static constexpr std::array FuzzCoverageFlags = {
     "-c", "-fsanitize=fuzzer-no-link", "-fsanitize-coverage=no-prune"};
 
 std::vector<std::string> FuzzBuild::linkFlags() const {
