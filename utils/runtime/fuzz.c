@@ -664,6 +664,9 @@ int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {
     run_in_process();
   else
     run_in_new_process();
+  /* libFuzzer 14 gives up if no seed has any coverage. */
+  __attribute__((section("__libfuzzer_extra_counters"), used)) static volatile unsigned long has_run;
+  has_run = 1;
 #ifdef REPORTS_TIMEOUT
   if (shared->timeouts && getenv("TRANSVER_SLOW")) {
     write(creat(getenv("TRANSVER_SLOW"), 0644), data, size);

@@ -263,6 +263,9 @@ static void tv_end_execution(void) {
   tv_forget_blocks();
 }
 
+/* libFuzzer 14 gives up if no seed has any coverage. */
+__attribute__((section("__libfuzzer_extra_counters"), used)) static volatile uint64_t tv_has_run;
+
 #ifndef TV_SUPERVISED
 __attribute__((weak)) void __lsan_ignore_object(const void *);
 
@@ -273,7 +276,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   tv_in_execution = 1;
   if (!is_set_up)
     tv_run_setup();
-  is_set_up = 1;
+  is_set_up = tv_has_run = 1;
   tv_run_sequence(&sequence);
   /* What remains after this loop has leaked. */
   tv_mark_roots();

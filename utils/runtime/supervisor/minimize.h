@@ -57,6 +57,20 @@ static void minimize_calls(const struct minimizer *m) {
   }
 }
 
+/* Removes two calls that cancel each other, such as a constructor and a destructor. */
+static int remove_pair(const struct minimizer *m) {
+  const struct tv_sequence before = *m->sequence;
+  for (unsigned second = 1; second < before.count; second++)
+    for (unsigned first = 0; first < second; first++) {
+      tv_remove_call(m->sequence, second);
+      tv_remove_call(m->sequence, first);
+      if (still_fails(m))
+        return 1;
+      *m->sequence = before;
+    }
+  return 0;
+}
+
 static void minimize_number(const struct minimizer *m, struct tv_field *field) {
   if (field->number > 1 && !TRY(m, field->number, 1) && !TRY(m, field->number, field->number % 64))
     (void)TRY(m, field->number, field->number % 4096);
@@ -91,7 +105,9 @@ static void minimize_data(const struct minimizer *m, struct tv_field *field) {
 static void minimize(struct tv_sequence *sequence, struct fault fault) {
   const struct minimizer m = {sequence, fault, ticks + LONG_LIMIT};
   for (int round = 0; round < 2; round++) {
-    minimize_calls(&m);
+    do
+      minimize_calls(&m);
+    while (remove_pair(&m));
     for (struct tv_call *call = sequence->calls; call < sequence->calls + sequence->count; call++)
       for (unsigned i = 0; call->step->fields[i]; i++)
         (call->step->fields[i] == 'd' ? minimize_data : minimize_number)(&m, &call->fields[i]);

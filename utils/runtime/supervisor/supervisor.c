@@ -280,6 +280,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     initialize();
   const uintptr_t lowest_stack = __sancov_lowest_stack;
   tv_decode(data, size, &sequence);
+  tv_has_run = 1;
   if (tv_keeps_calls && !only_parses(&sequence))
     return 0;
   __sync_fetch_and_add(&campaign->Progress.Executions, 1);
