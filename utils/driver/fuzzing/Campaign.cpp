@@ -17,6 +17,8 @@ namespace transver {
 
 namespace {
 
+constexpr size_t MaxInputBytes = 70000, MaxKeptInputs = 20000;
+
 double secondsSince(Clock::time_point Start) {
   return std::chrono::duration<double>(Clock::now() - Start).count();
 }
@@ -91,13 +93,17 @@ private:
   }
 
   void keepCorpus() const {
-    if (!Options.CorpusDir.empty() &&
-        !sys::fs::create_directories(Options.CorpusDir))
-      for (const std::string &From :
-           {Build.writable("corpus"), Build.writable("candidates")})
-        for (const std::string &File : listDirectory(From))
-          if (!sys::path::has_extension(File))
-            writeCorpusFile(Options.CorpusDir, readRegularFile(File));
+    if (Options.CorpusDir.empty() ||
+        sys::fs::create_directories(Options.CorpusDir))
+      return;
+    size_t Count = listDirectory(Options.CorpusDir).size();
+    for (const std::string &From :
+         {Build.writable("candidates"), Build.writable("corpus")})
+      for (const std::string &File : listDirectory(From))
+        if (uint64_t Size; !sys::path::has_extension(File) &&
+                           !sys::fs::file_size(File, Size) &&
+                           Size <= MaxInputBytes && ++Count <= MaxKeptInputs)
+          writeCorpusFile(Options.CorpusDir, readRegularFile(File));
   }
 
   /// Copies the first \p Bytes of the shared state. It is not mapped, because the
@@ -136,7 +142,7 @@ private:
     Command.insert(Command.begin(),
                    {Build.fuzzer(), "-timeout=0", "-detect_leaks=0",
                     "-close_fd_mask=3", "-verbosity=0", "-print_funcs=0",
-                    "-max_len=70000"});
+                    "-max_len=" + utostr(MaxInputBytes)});
     return Build
         .run(Command,
              {"TRANSVER_CAMPAIGN=" + Build.writable(""),
@@ -198,8 +204,8 @@ private:
     const std::vector<std::string> Inputs = Solver.solve(*Target, Within);
     for (const std::string &Input : Inputs) {
       writeCorpusFile(Dir.file("solved"), Input);
-      if (!sys::fs::is_symlink_file(Build.writable("corpus")))
-        writeCorpusFile(Build.writable("corpus"), Input);
+
+      writeCorpusFile(Build.writable("corpus"), Input);
     }
     if (const uint64_t Before = readState().CoveredBlocks; !Inputs.empty()) {
       runFuzzer({"-runs=0", Dir.file("solved")}, "solved.out");

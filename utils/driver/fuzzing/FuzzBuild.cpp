@@ -210,9 +210,12 @@ FuzzBuild::run(ArrayRef<std::string> Command, ArrayRef<std::string> Environment,
   const ProcessStatus Ended =
       isSandboxOff()
           ? runProcess(Command, writable(""), Log, Within, Environment)
-          : runProcess(
-                inSandbox(Command, Environment, {Dir.path(), writable("")}), "",
-                Log, Within);
+          : runProcess(inSandbox(Command, Environment,
+                                 {Dir.path(),
+                                  "",
+                                  {writable("corpus"), writable("candidates"),
+                                   writable("state")}}),
+                       "", Log, Within);
   return {Ended, readRegularFile(Log)};
 }
 

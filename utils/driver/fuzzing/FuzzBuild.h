@@ -37,7 +37,7 @@ public:
   std::string fuzzer() const { return Dir.file("fuzzer"); }
   std::string reproducer() const { return Dir.file("reproducer"); }
   std::string harnessSource() const { return Dir.file("harness.c"); }
-  /// Returns a path in the directory to which the sandbox may write.
+  /// The sandbox may write to "corpus", "candidates" and "state".
   std::string writable(llvm::StringRef Name) const {
     return Dir.file("out/" + Name.str());
   }

@@ -2,19 +2,28 @@
 
 #include "driver/support/Paths.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 using namespace llvm;
 
 namespace transver {
 
 std::string readRegularFile(const Twine &Path) {
-  if (sys::fs::get_file_type(Path, /*Follow=*/false) !=
-      sys::fs::file_type::regular_file)
+  constexpr off_t MaxBytes = 64 << 20;
+  const int File =
+      open(Path.str().c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+  if (File < 0)
     return "";
-  auto Buffer = MemoryBuffer::getFileAsStream(Path);
-  return Buffer ? (*Buffer)->getBuffer().str() : "";
+  std::string Text;
+  if (struct stat Status; !fstat(File, &Status) && S_ISREG(Status.st_mode)) {
+    Text.resize(std::min(Status.st_size, MaxBytes));
+    Text.resize(std::max<ssize_t>(0, read(File, Text.data(), Text.size())));
+  }
+  close(File);
+  return Text;
 }
 
 std::vector<std::string> listDirectory(const Twine &Dir) {

@@ -13,7 +13,7 @@
 
 namespace transver {
 
-/// Returns the contents of a regular file, or an empty string. Does not follow a
+/// Returns up to 64 MiB of a regular file, or an empty string. Does not follow a
 /// symbolic link, which a program in the sandbox may have planted.
 std::string readRegularFile(const llvm::Twine &Path);
 

@@ -98,8 +98,11 @@ std::vector<std::string> buildSandboxCommand(const Tools &With,
       Above.push_back(Path);
     for (StringRef Path : llvm::reverse(Above))
       add(Line, {"--perms", "0755", "--dir", Path});
-    add(Line, {"--ro-bind", Files.Dir, Files.Dir, "--bind", Files.Writable,
-               Files.Writable});
+    add(Line, {"--ro-bind", Files.Dir, Files.Dir});
+    if (!Files.Writable.empty())
+      add(Line, {"--bind", Files.Writable, Files.Writable});
+    for (const std::string &Path : Files.Shared)
+      add(Line, {"--bind", Path, Path});
   }
   add(Line, {"--chdir", "/tmp/home", "--remount-ro", "/", "--"});
   if (IsRoot)
@@ -169,16 +172,20 @@ const Tools &tools() {
   return Found;
 }
 
-/// Recursively changes the owner of \p Dir to the user `nobody`.
-void give(const std::string &Dir) {
+/// Recursively changes the owner of Files.Dir to the user `nobody`.
+void give(const Shown &Files) {
   uid_t UserId = 65534;
-  (void)lchown(Dir.c_str(), UserId, UserId);
+  (void)lchown(Files.Dir.c_str(), UserId, UserId);
   std::error_code Error;
-  for (sys::fs::recursive_directory_iterator It(Dir, Error,
-                                                /*follow_symlinks=*/false),
+  for (sys::fs::recursive_directory_iterator
+           It(Files.Dir, Error, /*follow_symlinks=*/false),
        End;
-       It != End && !Error; It.increment(Error))
+       It != End && !Error; It.increment(Error)) {
     (void)lchown(It->path().c_str(), UserId, UserId);
+    // A running program could swap a subdirectory for a link to any other.
+    if (is_contained(Files.Shared, It->path()))
+      It.no_push();
+  }
 }
 
 } // namespace
@@ -191,7 +198,7 @@ std::vector<std::string> inSandbox(ArrayRef<std::string> Command,
                                    ArrayRef<std::string> Environment,
                                    const Shown &Files) {
   if (geteuid() == 0)
-    give(Files.Dir);
+    give(Files);
   return buildSandboxCommand(tools(), Command, Environment, Files);
 }
 
