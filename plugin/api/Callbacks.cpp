@@ -3,6 +3,7 @@
 #include "api/Callbacks.h"
 #include "api/Names.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
@@ -142,6 +143,20 @@ implementCallback(const Variable &Callback, ArrayRef<Variable> Siblings) {
                                                      : "callback_status"};
 }
 
+/// Returns statements that read the end of each buffer that a callback gets, so
+/// that a sanitizer checks its length.
+std::string touchBuffers(ArrayRef<Type> Parts) {
+  std::string Code;
+  for (size_t I = 1; I + 1 < Parts.size(); ++I)
+    if (pointee(Parts[I]).IsConst && pointee(Parts[I]).Bytes == 1 &&
+        Parts[I + 1].Kind == TypeKind::Integer &&
+        mentions(Parts[I + 1].Name, "size"))
+      Code += formatv(
+          " if (p{0} && p{1}) (void)((const volatile char *)p{0})[p{1} - 1];",
+          I, I + 1);
+  return Code;
+}
+
 } // namespace
 
 std::string defineCallback(const Variable &Callback,
@@ -160,10 +175,11 @@ std::string defineCallback(const Variable &Callback,
   if (StringRef(Expression).contains("callback_status"))
     H.Callbacks["callback_status"] = "static int callback_status;\n";
   const std::string Body =
-      Expression.empty()
-          ? ""
-          : (Signature.Parts[0].Kind == TypeKind::Void ? " " : " return ") +
-                Expression + "; ";
+      touchBuffers(Signature.Parts) +
+      (Expression.empty()
+           ? ""
+           : (Signature.Parts[0].Kind == TypeKind::Void ? " " : " return ") +
+                 Expression + "; ");
   for (unsigned Number = 1;; ++Number) {
     std::string Name =
         "callback_" + Purpose.str() + (Number > 1 ? utostr(Number) : "");

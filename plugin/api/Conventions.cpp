@@ -41,6 +41,14 @@ bool isScalar(const Type &T) {
          T.Kind == TypeKind::Bool || T.Kind == TypeKind::Enum;
 }
 
+/// Returns true if \p P points to a position in the input, which is advanced.
+bool isCursor(const Variable &P) {
+  const Type &Byte = pointee(pointee(P.Ty));
+  return Byte.IsConst && Byte.Bytes == 1 &&
+         (P.Summary & (Read | Written | WrittenFirst | Indexed)) ==
+             (Read | Written);
+}
+
 class ConventionGuesser {
 public:
   ConventionGuesser(const Function &F, const PublicInterface &API)
@@ -97,7 +105,7 @@ private:
     if (!API.objectName(P.Ty).empty() || P.Summary & UsedAsPath)
       return false;
     if (Element.Kind == TypeKind::Pointer)
-      return P.Summary & Indexed;
+      return P.Summary & Indexed || isCursor(P);
     if (Element.Kind == TypeKind::Void)
       return !mentions(P.Name, ContextNames);
     return isScalar(Element) &&
@@ -111,7 +119,10 @@ private:
     if (isSize(Extent))
       return Extent.Summary & Read &&
              !(Extent.Summary & (WrittenFirst | Indexed));
-    return pointee(Extent.Ty).Spelling == pointee(Array.Ty).Spelling &&
+    return !(Extent.Summary & UsedAsString) &&
+           pointee(Extent.Ty).Spelling ==
+               pointee(isCursor(Array) ? pointee(Array.Ty) : Array.Ty)
+                   .Spelling &&
            (mentions(Extent.Name, "*end limit last stop") ||
             Extent.Name == "e");
   }
@@ -131,6 +142,14 @@ private:
         if (const std::string &Name = All[I].Var->Name;
             Name.size() > 1 && matches(All[J].Var->Name, Name + "* *_" + Name))
           Pair(I, J);
+    // In `encode(in, out, length)`, the length is that of the input.
+    for (size_t I = 0; I + 2 < All.size(); ++I)
+      if (const Variable &In = *All[I].Var;
+          pointee(In.Ty).IsConst && !(In.Summary & Scanned) &&
+          In.Summary & Indexed && All[I + 1].Var->Summary & Written &&
+          !isSize(*All[I + 1].Var) &&
+          matches(All[I + 2].Var->Name, "n len length count"))
+        Pair(I, I + 2);
     for (const int Distance : {1, -1})
       for (size_t I = 0; I < All.size(); ++I)
         if (Distance > 0 || I == 1 || F.Name.empty() ||
@@ -201,6 +220,8 @@ private:
         Element.IsConst || (P.Summary & Read && !(P.Summary & WrittenFirst));
     if (P.Summary & Freed)
       return Role::Unsupported;
+    if (C.Extent && isCursor(P))
+      return Role::Cursor;
     if (C.Extent && !IsInput)
       return Role::Output;
     if (!API.objectName(Element).empty()) {
@@ -252,8 +273,12 @@ private:
         return Role::Output;
       return Role::Input;
     }
-    if (mentions(P.Name, "*end limit") && Element.IsConst)
+    if (mentions(P.Name, "*end limit") && Element.IsConst &&
+        !(P.Summary & UsedAsString))
       return Role::Unsupported;
+    if (Element.IsConst && Element.Bytes <= 1 && !P.Ty.Length &&
+        mentions(P.Name, "str string text") && !hasOtherSize(C))
+      return Role::String;
     if (IsVoid && !IsOutput && !(P.Summary & Scanned))
       return Role::Element;
     const bool IsText =
@@ -262,8 +287,11 @@ private:
          (Element.IsPlainChar &&
           (Element.IsConst || !mentions(P.Name, "*buf buffer"))));
     if (IsText && !IsOutput) {
+      const bool MayGrow = P.Summary & Written &&
+                           mentions(F.Name, "*cat append insert prepend pad");
       C.set("TV_GUESSED",
-            !(P.Summary & Scanned) && (hasOtherSize(C) || P.Summary & Written));
+            MayGrow || (!(P.Summary & Scanned) &&
+                        (hasOtherSize(C) || P.Summary & Written)));
       return Role::String;
     }
     C.set("TV_GUESSED");
@@ -273,13 +301,17 @@ private:
   /// Returns true if the function is a destructor of its only object, rather
   /// than one that deletes a part of it.
   bool destroys(const Convention &C) const {
+    if (All.size() == 1 && F.Effects & Deallocates &&
+        matches(F.Name, "*_end *End *_drop *_exit *_unload"))
+      return true;
     if (!isDestructorName(F.Name) || mentions(F.Name, "is get set has remove"))
       return false;
     if (C.Var->Summary & Freed || C.R == Role::ObjectInOut)
       return API.objectName(F.Result).empty();
-    return all_of(All, [&](const Convention &Other) {
-      return &Other == &C || Other.R == Role::Callback;
-    });
+    return !mentions(F.Name, "first last front back head tail min max top") &&
+           all_of(All, [&](const Convention &Other) {
+             return &Other == &C || Other.R == Role::Callback;
+           });
   }
 
   void relateObjects() {
@@ -296,7 +328,12 @@ private:
       C.set(F.Effects & Deallocates || C.has("TV_FREED") ? "TV_DESTROYED"
                                                          : "TV_FINISHED",
             destroys(C));
-      C.set("TV_ESCAPES", Uses & StoredGlobally && !C.has("TV_DESTROYED"));
+      // In `s = grow(s)`, the result takes over the memory of the argument.
+      const bool IsMoved = C.Var->Ty.Kind == TypeKind::Record &&
+                           C.Var->Ty.Name == F.Result.Name &&
+                           F.Effects & ModifiesObjects;
+      C.set("TV_ESCAPES",
+            (IsMoved || Uses & StoredGlobally) && !C.has("TV_DESTROYED"));
       if (C.has("TV_DESTROYED") || C.R == Role::ObjectInOut)
         C.set("TV_NULLABLE", false);
       if (!Subject) {

@@ -22,6 +22,7 @@ enum class Role {
   ObjectOut,   ///< Receives a pointer to an object.
   ObjectInOut, ///< Points to a pointer to an object, which may be replaced.
   Input,       ///< An array of arbitrary data.
+  Cursor,      ///< Points to a pointer to an Input.
   Output,      ///< An array for the function to fill.
   Empty,       ///< An array whose elements the harness cannot make.
   Scratch,     ///< Zeroed memory for a result.

@@ -62,7 +62,8 @@ enum Effect : int64_t {
   ModifiesObjects = 1 << 0,
   WritesGlobals = 1 << 1,
   StoresGlobalPointers = 1 << 2,
-  Deallocates = 1 << 3
+  Deallocates = 1 << 3,
+  CreatesFiles = 1 << 4
 };
 
 // clang-format off

@@ -153,17 +153,13 @@ private:
       if (C.R == Role::Unsupported)
         return "no convention fits '" +
                declare(C.Var->Ty.Spelling, C.Var->Name) + "'";
-    const bool HasPath = any_of(
-        Call.Parameters, [](const Convention &C) { return C.R == Role::Path; });
-    const bool HasString = any_of(Call.Parameters, [](const Convention &C) {
-      return C.R == Role::String;
-    });
+    if (F.Effects & CreatesFiles &&
+        none_of(Call.Parameters,
+                [](const Convention &C) { return C.R == Role::Path; }))
+      return "it writes to a file whose name the harness cannot choose";
     for (const auto &Callee : Graph.reachableFrom(F.Name))
       if (const StringRef Name = Callee.getKey();
-          !Graph.isDefined(Name) &&
-          (matches(Name, UnsafeToFuzz) ||
-           (HasString && !HasPath && matches(Name, "fopen open creat") &&
-            mentions(F.Name, "*file* write save open"))))
+          !Graph.isDefined(Name) && matches(Name, UnsafeToFuzz))
         return "it may call " + Name.str() + "()";
     return "";
   }

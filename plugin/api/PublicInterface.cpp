@@ -48,7 +48,7 @@ void PublicInterface::selectFunctions(const Interface &Library,
   StringSet<> Seen;
   for (const Function &F : Library.Functions) {
     if (F.IsHidden || matches(F.Name, "_* *__* main") ||
-        mentions(F.Name, "internal private priv unsafe unchecked") ||
+        mentions(F.Name, "internal unsafe unchecked") ||
         (HasExports && !F.IsExported && !F.IsStatic) ||
         (HasHeaders ? F.Headers.empty() || !IsPublic(F.Headers[0])
                     : F.IsStatic))

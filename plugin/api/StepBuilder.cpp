@@ -154,6 +154,11 @@ std::string StepBuilder::drawArray(const Convention &C) {
 std::string StepBuilder::drawString(const Convention &C) {
   std::string Name = draw(Draw::Kind::Buffer, C.Var->Name, C.Var->Ty.Spelling,
                           "tv_string(" + flagsOf(C) + ")", 'd');
+  if (!F.IsVariadic && mentions(C.Var->Name, "fmt format") &&
+      any_of(F.Callees, [](StringRef Callee) {
+        return matches(Callee, "*printf *scanf");
+      }))
+    S.Doubt = F.Name + "() may require a valid '" + C.Var->Name + "'";
   if (API.Headers.empty() || !pointee(C.Var->Ty).IsConst || C.has("TV_GUESSED"))
     return Name;
   // Callers pass a public member back to the library, as in `put(map,
@@ -293,6 +298,13 @@ std::string StepBuilder::drawArgument(const Convention &C) {
   case Role::Input:
   case Role::Output:
     return drawArray(C);
+  case Role::Cursor: {
+    const Variable Data = {"data", pointee(V.Ty)};
+    const std::string Begin = drawArray({&Data, Role::Input, {}, C.Extent});
+    std::string Cell = drawZeroed(V, 0);
+    S.Setup.push_back("*" + Cell + " = " + Begin);
+    return Cell;
+  }
   case Role::Empty:
     Arguments[*C.Extent] = "0";
     return drawZeroed(V, 0);

@@ -92,6 +92,8 @@ private:
     } else if (const auto *Call = dyn_cast<CallExpr>(&E)) {
       if (api::mentions(calledName(*Call), "*free *realloc* dealloc* memmove"))
         Facts.Effects |= api::ModifiesObjects;
+      if (mayCreateFile(*Call))
+        Facts.Effects |= api::CreatesFiles;
       if (api::mentions(calledName(*Call), "*free dealloc* release *close"))
         Facts.Effects |= api::Deallocates;
       if (E.getType()->isPointerType() &&
@@ -115,6 +117,17 @@ private:
       --Facts.UncheckedAllocations;
       ++Facts.CheckedAllocations;
     }
+  }
+
+  bool mayCreateFile(const CallExpr &Call) const {
+    if (!Call.getDirectCallee() || Call.getNumArgs() < 2 ||
+        !api::matches(calledName(Call),
+                      "fopen fopen64 freopen open open64 openat creat"))
+      return false;
+    const auto *Mode =
+        dyn_cast<StringLiteral>(Call.getArg(1)->IgnoreParenImpCasts());
+    return Mode ? !api::matches(Mode->getBytes(), "r rb rt re")
+                : signOf(*Call.getArg(1)) != 0;
   }
 
   static void addOnce(std::vector<std::string> &To, std::string Text) {
@@ -307,7 +320,8 @@ private:
 /// Guesses which results of \p F mean success, from its first unconditional
 /// return statement. Error paths usually return early or from a later label.
 std::string successCondition(const FunctionDecl &F, unsigned Depth = 0) {
-  if (F.getReturnType()->isBooleanType() || F.getReturnType()->isPointerType())
+  if (api::mentions(F.getReturnType().getAsString(), "bool*") ||
+      F.getReturnType()->isPointerType())
     return "!= 0";
   for (const Stmt *S : F.getBody()->children()) {
     const auto *Return = dyn_cast<ReturnStmt>(S);
@@ -315,7 +329,11 @@ std::string successCondition(const FunctionDecl &F, unsigned Depth = 0) {
       continue;
     if (Expr::EvalResult Value;
         Return->getRetValue()->EvaluateAsInt(Value, F.getASTContext()))
-      return Value.Val.getInt() == 1 ? "== 1" : "== 0";
+      return "== " + std::to_string(std::max<int64_t>(
+                         0, Value.Val.getInt().extOrTrunc(64).getSExtValue()));
+    if (const VarDecl *V = enclosingVariable(Return->getRetValue());
+        V && api::mentions(V->getName(), "ok success valid found"))
+      return "!= 0";
     const auto *Call =
         dyn_cast<CallExpr>(Return->getRetValue()->IgnoreParenCasts());
     if (const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;

@@ -153,6 +153,8 @@ private:
     Result.Spelling = "@";
     T.getUnqualifiedType().getAsStringInternal(Result.Spelling,
                                                Context.getPrintingPolicy());
+    if (Result.Spelling == "struct __va_list_tag *@")
+      Result.Spelling = "__builtin_va_list @";
     if (api::matches(Result.Spelling, "*(unnamed* *(anonymous* *va_list*") ||
         T->isVariablyModifiedType())
       return Result;

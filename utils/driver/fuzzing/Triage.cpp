@@ -95,7 +95,7 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
   const std::string Log =
       Build
           .run({"/usr/bin/env", "timeout", "--foreground", "-sABRT",
-                IsHang ? "2" : "20", Build.reproducer()},
+                IsHang ? "2" : "8", Build.reproducer()},
                {"ASAN_OPTIONS=symbolize=0:handle_abort=1:allocator_may_return_"
                 "null=1:hard_rss_limit_mb=2048",
                 "UBSAN_OPTIONS=print_stacktrace=1"},

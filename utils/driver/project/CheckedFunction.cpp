@@ -30,7 +30,7 @@ std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
 }
 
 void printFunction(const CheckedFunction &F, StringRef Verdict) {
-  std::string Open = "open: ";
+  std::string Open = F.Description.empty() ? "open" : "open: ";
   if (F.CoveredPercent)
     Open = (*F.CoveredPercent
                 ? "tested, " + utostr(*F.CoveredPercent) + " % of lines"
