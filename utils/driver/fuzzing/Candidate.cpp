@@ -204,7 +204,7 @@ private:
     else if (take("object", 1))
       Text = Handles[number(1)];
     else if (take("alias", 0))
-      Text = substitute(D.Alias);
+      Text = PassedMember = substitute(D.Alias);
     else
       take("null", 0);
     return {Text, Text};
@@ -223,6 +223,9 @@ private:
           !api::isConstructorName(Previous->Function))))
       Result.Derivation = Previous->Name;
     Previous = &S;
+    if (!PassedMember.empty())
+      Result.Doubt =
+          "a member that is passed back may have to outlive the call";
     for (const api::Draw &D : S.Draws) {
       Spelled Value = readDraw(S, D);
       Values[D.Name] = std::move(Value);
@@ -307,7 +310,7 @@ private:
   const api::Harness &H;
   SmallVector<StringRef> Words;
   FaultCandidate Result;
-  std::string Globals, Body, DoubtOfLastCall;
+  std::string Globals, Body, DoubtOfLastCall, PassedMember;
   const api::Step *Previous = nullptr;
   bool HasAdvanced = false;
   StringMap<Spelled> Values;

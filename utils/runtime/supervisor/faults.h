@@ -50,16 +50,27 @@ static uintptr_t call_site(void **frame, int count) {
   return hash;
 }
 
-/* Returns the library's innermost code address on the stack or, for a recursion, the lowest one of its cycle. */
-static uintptr_t unwind(int is_recursion) {
+enum stack_summary {
+  INNERMOST,   /* The library's innermost code address. */
+  WITH_CALLER, /* A hash of that and the next one, since unrelated bugs fail in one helper. */
+  CYCLE        /* The lowest code address of a recursion. */
+};
+
+static uintptr_t unwind(enum stack_summary summary) {
   void *frames[MAX_FRAMES];
   uintptr_t result = 0;
   in_report = 1;
-  const int count = backtrace(frames, is_recursion ? MAX_FRAMES : MAX_FRAMES / 3);
-  for (int i = is_recursion ? MAX_FRAMES / 2 : 0; i < count; i++)
-    if (is_in_library(frames[i]) && (!result || (is_recursion && (uintptr_t)frames[i] < result)))
-      result = (uintptr_t)frames[i];
+  const int count = backtrace(frames, summary == CYCLE ? MAX_FRAMES : MAX_FRAMES / 3);
   in_report = 0;
+  for (int i = summary == CYCLE ? MAX_FRAMES / 2 : 0; i < count; i++) {
+    const uintptr_t code = (uintptr_t)frames[i];
+    if (!is_in_library(frames[i]))
+      continue;
+    if (result && summary != CYCLE)
+      return summary == INNERMOST ? result : mix(mix(0, result), code);
+    if (!result || code < result)
+      result = code;
+  }
   return result;
 }
 
@@ -127,7 +138,7 @@ static _Noreturn void invalid_access(uintptr_t address, uintptr_t site) {
   }
 #define ON_FATAL(name, kind)                                                                                           \
   void __wrap_##name(void) {                                                                                           \
-    add_fault(kind, (uintptr_t)__builtin_return_address(0));                                                           \
+    add_fault(kind, call_site(__builtin_frame_address(0), 2));                                                         \
     abandon();                                                                                                         \
   }
 #define ON_EXIT(name)                                                                                                  \
@@ -161,7 +172,7 @@ void __asan_on_error(void) { in_report = 1; }
 static void on_sanitizer_report(const char *report) {
   (void)report;
   if (tv_in_call && !is_misuse((uintptr_t)__asan_get_report_address()))
-    add_fault(MEMORY, unwind(0));
+    add_fault(MEMORY, unwind(WITH_CALLER));
   outcome.is_abandoned = in_report = 1;
 }
 
@@ -174,13 +185,13 @@ static void on_unknown_free(void *pointer) {
   if (!__sanitizer_get_ownership(pointer))
     tv_blocks[tv_block_at((uintptr_t)pointer)].origin == TV_BY_HARNESS
         ? abandon()
-        : invalid_access((uintptr_t)pointer, unwind(0));
+        : invalid_access((uintptr_t)pointer, unwind(WITH_CALLER));
 }
 
 static void on_limit(int is_one_block) {
   outcome.is_slow = !is_one_block;
   if (outcome.is_slow && tv_pumped_size < TV_PADDING)
-    add_fault(HANG, function_at(unwind(0)));
+    add_fault(HANG, function_at(unwind(INNERMOST)));
   abandon();
 }
 
@@ -210,13 +221,13 @@ static void on_signal(int number, siginfo_t *info, void *context) {
     tv_in_call = 0;
     outcome.is_slow = 1;
     if (tv_pumped_size < TV_PADDING)
-      add_fault(HANG, function_at(unwind(0)));
+      add_fault(HANG, function_at(unwind(INNERMOST)));
   } else if (tv_in_call) {
     tv_in_call = 0;
     if (number == SIGSEGV && address + 4096 - stack < 1 << 20)
-      add_fault(STACK, unwind(1));
+      add_fault(STACK, unwind(CYCLE));
     else if (number != SIGABRT)
-      add_fault(MEMORY, code == address || is_in_library((void *)code) ? code : unwind(0));
+      add_fault(MEMORY, code == address || is_in_library((void *)code) ? code : unwind(WITH_CALLER));
   }
   abandon_at(stack);
 }
@@ -229,7 +240,7 @@ static void install_handlers(void) {
   }
   /* The sanitizer's longjmp() clears the shadow of the whole stack when a signal handler calls it. */
   uninstrumented_longjmp = (void (*)(jmp_buf, int))dlsym(RTLD_NEXT, "_longjmp");
-  unwind(0); /* Loads the unwinder. */
+  unwind(INNERMOST); /* Loads the unwinder. */
   __asan_set_error_report_callback(on_sanitizer_report);
   __sanitizer_set_report_fd((void *)(intptr_t)open("/dev/null", O_WRONLY));
   sigaltstack(&(stack_t){.ss_sp = handler_stack, .ss_size = sizeof handler_stack}, NULL);
