@@ -136,6 +136,7 @@ public:
     if (Proves &&
         !Checker.prove(Units, All, At(L.Harness.Steps.empty() ? 1 : 0.2)))
       return false;
+    demoteUnconfirmed();
     std::vector<Verdict> Bugs;
     if (!fuzz(std::min(At(1), after(FuzzingSeconds)), Bugs))
       return false;
@@ -176,6 +177,20 @@ private:
     auto *It =
         find_if(All, [&](const CheckedFunction &F) { return F.Name == Name; });
     return It == All.end() ? nullptr : It;
+  }
+
+  /// The prover makes up the arguments of private functions and the contents of
+  /// objects, so its violations there are only candidates for the fuzzer.
+  void demoteUnconfirmed() {
+    for (CheckedFunction &F : All) {
+      const api::Step *S = L.Harness.findStep(F.Name);
+      if (F.S != IsFalse || !Graph.isDefined(F.Name) || (S && S->Needs.empty()))
+        continue;
+      F.S = IsUnknown;
+      F.IsDone = F.IsCandidateBug = true;
+      F.Description += ", but no public calls were found that cause it";
+      F.Files.clear();
+    }
   }
 
   /// Returns true if \p S can show no violation, and no other step depends on it.

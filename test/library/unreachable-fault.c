@@ -1,0 +1,11 @@
+// A fault of a private function is a violation only if public calls can cause it.
+// RUN: %open %check --max-runs 2000 %s | %FileCheck %s
+// CHECK: lookup: tested{{.*}}, but no public calls were found that cause it
+struct table { int mode; };
+
+static int lookup(int mode) {
+  int *missing = 0;
+  return mode == 7 ? *missing : 0;
+}
+void table_init(struct table *t) { t->mode = 1; }
+int table_get(const struct table *t) { return lookup(t->mode); }
