@@ -1,7 +1,7 @@
 //===- Callbacks.h - Functions that a harness passes to a library -*- C++ -*-===//
 //
-// A callback must be consistent, or the library is not to blame: comparisons are
-// a total order, equal elements have equal hashes, and allocators allocate.
+// A callback must be consistent, or the library is not to blame: comparisons
+// are a total order, equal elements have equal hashes, and allocators allocate.
 // Elements are identified by their first byte, since their size is unknown.
 //
 //===----------------------------------------------------------------------===//

@@ -157,7 +157,8 @@ private:
           Pair(I, I + Distance);
   }
 
-  /// Returns true if a parameter other than its extent may bound the array \p C.
+  /// Returns true if a parameter other than its extent may bound the array \p
+  /// C.
   bool hasOtherSize(const Convention &C) const {
     return any_of(All, [&](const Convention &Other) {
       if (Other.Var->Ty.Kind != TypeKind::Integer)

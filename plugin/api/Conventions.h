@@ -1,9 +1,9 @@
 //===- Conventions.h - What a function expects of its arguments -*- C++ -*-===//
 //
-// Guesses the role of each parameter from its type, its name and its uses. These
-// roles are the only preconditions that a harness keeps, besides stated ones.
-// Where the evidence is weak, the guess is the one that cannot cause a false
-// alarm, such as a padded buffer.
+// Guesses the role of each parameter from its type, its name and its uses.
+// These roles are the only preconditions that a harness keeps, besides stated
+// ones. Where the evidence is weak, the guess is the one that cannot cause a
+// false alarm, such as a padded buffer.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,8 @@
 //===- Harness.h - A test harness for a library -----------------*- C++ -*-===//
 //
 // A harness calls a library as its users do: it constructs objects, operates on
-// them and destroys them. It consists of steps, usually one per public function:
+// them and destroys them. It consists of steps, usually one per public
+// function:
 //
 //   static void step_queue_put(void) {
 //     struct queue *q = tv_object(TYPE_queue, TV_MODIFIED);   // a Draw
@@ -10,13 +11,15 @@
 //     int result = queue_put(q, job);                         // the Call
 //   }
 //
-// A fuzzer or verifier chooses the order of the steps and the value of each draw
-// (runtime/harness-api.h). The steps are kept as data, so that substituting the
-// values of a failing execution for the draws yields a stand-alone reproducer.
-// In all code fragments, `$name` refers to a draw or to `$result`.
+// A fuzzer or verifier chooses the order of the steps and the value of each
+// draw (runtime/harness-api.h). The steps are kept as data, so that
+// substituting the values of a failing execution for the draws yields a
+// stand-alone reproducer. In all code fragments, `$name` refers to a draw or to
+// `$result`.
 //
-// The approach follows Hopper (Chen et al., CCS 2023), but generates C instead of
-// interpreting, and reads conventions from the source instead of from crashes.
+// The approach follows Hopper (Chen et al., CCS 2023), but generates C instead
+// of interpreting, and reads conventions from the source instead of from
+// crashes.
 //
 //===----------------------------------------------------------------------===//
 

@@ -26,8 +26,8 @@ bool matches(llvm::StringRef Text, llvm::StringRef Patterns);
 /// Returns true if a word of \p Name matches one of \p Patterns.
 bool mentions(llvm::StringRef Name, llvm::StringRef Patterns);
 
-/// Applies \p Replace to the identifiers of the C code \p Text, except to member
-/// names. `$` counts as a letter.
+/// Applies \p Replace to the identifiers of the C code \p Text, except to
+/// member names. `$` counts as a letter.
 std::string
 replaceIdentifiers(llvm::StringRef Text,
                    llvm::function_ref<std::string(llvm::StringRef)> Replace);

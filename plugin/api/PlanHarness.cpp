@@ -164,7 +164,8 @@ private:
     return "";
   }
 
-  /// Makes \p F the destructor of the type of \p C, unless it has a simpler one.
+  /// Makes \p F the destructor of the type of \p C, unless it has a simpler
+  /// one.
   void considerDestructor(const Function &F, const Convention &C) {
     const std::string Name =
         API.objectName(C.R == Role::Object ? C.Var->Ty : pointee(C.Var->Ty));
@@ -222,8 +223,9 @@ private:
            !mentions(Member.Name, "version reserved magic");
   }
 
-  /// Adds a step that builds an \p R. The members are treated like the parameters
-  /// of a function, except that those that the library maintains start as zero.
+  /// Adds a step that builds an \p R. The members are treated like the
+  /// parameters of a function, except that those that the library maintains
+  /// start as zero.
   void addBuilder(const Record &R) {
     Function Builder;
     copy_if(R.Members, std::back_inserter(Builder.Parameters),

@@ -1,8 +1,8 @@
 //===- PublicInterface.h - What a library's users can see -------*- C++ -*-===//
 //
 // A function is public if a public header declares it. Headers are judged by
-// their paths: those under `include/` if there are any, and otherwise those that
-// are not named like `*_internal.h`. Without a header, every function with
+// their paths: those under `include/` if there are any, and otherwise those
+// that are not named like `*_internal.h`. Without a header, every function with
 // external linkage is public.
 //
 //===----------------------------------------------------------------------===//

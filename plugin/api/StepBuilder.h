@@ -21,8 +21,9 @@ public:
 
   /// Returns a step that calls the function.
   Step buildCall() &&;
-  /// Returns a step that assigns each argument to the member of \p R of the same
-  /// name, in a zeroed object if \p IsNew and otherwise in an existing one.
+  /// Returns a step that assigns each argument to the member of \p R of the
+  /// same name, in a zeroed object if \p IsNew and otherwise in an existing
+  /// one.
   Step buildAssignment(const Record &R, bool IsNew) &&;
 
 private:

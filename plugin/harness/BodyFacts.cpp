@@ -71,8 +71,8 @@ public:
   }
 
 private:
-  /// A value that is derived from a parameter. \c Mask has the uses of the value
-  /// that also count as uses of the parameter.
+  /// A value that is derived from a parameter. \c Mask has the uses of the
+  /// value that also count as uses of the parameter.
   struct Derived {
     api::Variable *Parameter;
     int64_t Mask;

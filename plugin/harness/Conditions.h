@@ -89,7 +89,8 @@ struct Precondition {
   /// 0 for other preconditions.
   unsigned ExpressionLength = 0;
 
-  /// Creates the precondition "\p Where implies \p Test", described as \p Description.
+  /// Creates the precondition "\p Where implies \p Test", described as \p
+  /// Description.
   Precondition(unsigned Cost, const llvm::Twine &Description, const Code &Test,
                const Code &Where)
       : Cost(Cost), Text(Description.str()),
@@ -97,8 +98,8 @@ struct Precondition {
                             : c::quote("(!($0) || ($1))", Where, Test)) {}
 };
 
-/// The descriptions that identify the candidates that may be admissible (ParameterConventions.h).
-/// @{
+/// The descriptions that identify the candidates that may be admissible
+/// (ParameterConventions.h). @{
 constexpr char NoAliasCondition[] = "no two pointers to the same object";
 constexpr char NonNegativeRelation[] = " >= 0";
 inline std::string nonNullCondition(const std::string &Path) {

@@ -218,7 +218,8 @@ private:
 
   ASTContext &Context;
   const SourceManager &SM;
-  /// For a header that also holds the implementation, its last public prototype.
+  /// For a header that also holds the implementation, its last public
+  /// prototype.
   llvm::DenseMap<FileID, SourceLocation> EndOfInterface;
   llvm::SetVector<const RecordDecl *> Records;
 };

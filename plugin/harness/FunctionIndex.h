@@ -21,7 +21,8 @@ namespace transver {
 ///   requires           the preconditions that the user has stated for it
 ///   reaches            the line ranges of the reachable functions
 ///
-/// The string `stated` is emitPreconditionFunctions() applied to \p Preconditions.
+/// The string `stated` is emitPreconditionFunctions() applied to \p
+/// Preconditions.
 std::string listFunctions(clang::ASTContext &Context, const TokenBuffer &Tokens,
                           llvm::ArrayRef<Ignored> Suppressions,
                           llvm::ArrayRef<StatedPrecondition> Preconditions);

@@ -32,7 +32,8 @@ bool suggestsLength(const ParmVarDecl &P) {
              P, "^([ijk]|at|from)$|index|idx|pos|off|start|begin");
 }
 
-/// Returns the length or end parameter next to the pointer parameter \p I of \p F, or null.
+/// Returns the length or end parameter next to the pointer parameter \p I of \p
+/// F, or null.
 const ParmVarDecl *findBoundParameter(const FunctionDecl &F, unsigned I) {
   const auto IsLength = [&](unsigned J) {
     return F.getParamDecl(J)->getType()->isIntegerType() &&

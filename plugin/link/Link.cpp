@@ -66,7 +66,8 @@ private:
     return Name;
   }
 
-  /// Replaces the member \p Number of \p Unit, with which \p Text ends, by its common spelling.
+  /// Replaces the member \p Number of \p Unit, with which \p Text ends, by its
+  /// common spelling.
   void respellMember(const UnitText &Unit, unsigned Number,
                      std::string &Text) const {
     // A model uses the program's types instead of its own.

@@ -333,8 +333,8 @@ std::vector<TokenRange> externalDeclarations(const ASTContext &Context,
   return Ranges;
 }
 
-/// Whether \p D must be kept even if nothing refers to it. If \p EntryFunction is not
-/// null, only that entry function is being checked.
+/// Whether \p D must be kept even if nothing refers to it. If \p EntryFunction
+/// is not null, only that entry function is being checked.
 bool isRoot(const Decl *D, const FunctionDecl *EntryFunction) {
   if (EntryFunction)
     return D == EntryFunction || isa<FileScopeAsmDecl>(D) ||

@@ -33,8 +33,8 @@ const clang::FunctionDecl *declarationFor(const StatedPrecondition &N,
 
 /// Returns C code to append to the unit. For each function f with preconditions
 /// it defines `__transver_needs_f`, which takes f's parameters and requires
-/// them (utils/models/contracts/preconditions.c). Reports an error for a comment that belongs
-/// to no function.
+/// them (utils/models/contracts/preconditions.c). Reports an error for a
+/// comment that belongs to no function.
 std::string
 emitPreconditionFunctions(clang::ASTContext &Context,
                           llvm::ArrayRef<StatedPrecondition> Preconditions);

@@ -60,7 +60,8 @@ private:
                            const json::Object &Known);
   /// Sets the options that say whether and how \p F is public.
   void readConventions(const Function &F, const json::Object *Conventions);
-  /// Returns the requested functions, those with the least reachable code first.
+  /// Returns the requested functions, those with the least reachable code
+  /// first.
   std::vector<const json::Object *> schedule();
   bool isPastDeadline() const {
     return std::chrono::steady_clock::now() >= End;

@@ -24,7 +24,8 @@ static std::string pathBetween(StringRef From, StringRef To) {
   return Up + relativeTo(From, To);
 }
 
-/// Writes the harness to \p Path, with includes that survive moving the project.
+/// Writes the harness to \p Path, with includes that survive moving the
+/// project.
 static bool writeHarness(api::Harness H, StringRef Path) {
   SmallString<128> Absolute(Path);
   (void)sys::fs::make_absolute(Absolute);

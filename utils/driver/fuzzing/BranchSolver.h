@@ -1,10 +1,10 @@
 //===- BranchSolver.h - Seeds from a model checker --------------*- C++ -*-===//
 //
 // When coverage stalls, CBMC generates a test for each branch that one short
-// sequence of steps can take, as in Driller (Stephens et al., NDSS 2016). It runs
-// on the same harness, whose verifier runtime records the fields that the fuzzer
-// needs to repeat the execution. This pays for small functions that compute on
-// their input before they compare it.
+// sequence of steps can take, as in Driller (Stephens et al., NDSS 2016). It
+// runs on the same harness, whose verifier runtime records the fields that the
+// fuzzer needs to repeat the execution. This pays for small functions that
+// compute on their input before they compare it.
 //
 //===----------------------------------------------------------------------===//
 

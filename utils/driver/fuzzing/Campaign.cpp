@@ -106,8 +106,8 @@ private:
           writeCorpusFile(Options.CorpusDir, readRegularFile(File));
   }
 
-  /// Copies the first \p Bytes of the shared state. It is not mapped, because the
-  /// sandbox could truncate the file.
+  /// Copies the first \p Bytes of the shared state. It is not mapped, because
+  /// the sandbox could truncate the file.
   void readState(void *Into, size_t Bytes) const {
     if (auto File = expectedToOptional(
             sys::fs::openNativeFileForRead(Build.writable("state")))) {
@@ -215,7 +215,8 @@ private:
     return true;
   }
 
-  /// Queues the new candidates. Unless \p IsFinal, waits for their minimization.
+  /// Queues the new candidates. Unless \p IsFinal, waits for their
+  /// minimization.
   void collectCandidates(bool IsFinal) {
     IsQueued.resize(
         std::min<uint64_t>(readState().CandidateCount, CampaignMaxKeys));

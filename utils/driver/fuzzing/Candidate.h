@@ -36,7 +36,8 @@ struct FaultCandidate {
   /// default. If that object is corrupt, most functions fail on it.
   std::string Derivation;
   bool HasData = false; ///< It passes a nonempty input.
-  /// Identifies the first parameter that gets a huge or negative number, if any.
+  /// Identifies the first parameter that gets a huge or negative number, if
+  /// any.
   std::string ExtremeArgument;
   /// If not empty, why the fault may be the harness's and not the library's.
   std::string Doubt;

@@ -1,7 +1,7 @@
 //===- FuzzBuild.h - Building a library for fuzzing -------------*- C++ -*-===//
 //
-// The library is compiled once, with sanitizers and coverage. Both the fuzzer and
-// the reproducers link these objects. They are not optimized, because the
+// The library is compiled once, with sanitizers and coverage. Both the fuzzer
+// and the reproducers link these objects. They are not optimized, because the
 // optimizer deletes invalid reads, leaks and infinite loops.
 //
 //===----------------------------------------------------------------------===//
@@ -16,8 +16,8 @@ namespace transver {
 
 class FuzzBuild {
 public:
-  /// \p Automata are the plugin options for the properties to weave in. \p L and
-  /// \p Dir must outlive this object.
+  /// \p Automata are the plugin options for the properties to weave in. \p L
+  /// and \p Dir must outlive this object.
   FuzzBuild(Library &L, const TemporaryDirectory &Dir,
             std::vector<std::string> Automata, unsigned Jobs);
 
@@ -27,8 +27,8 @@ public:
   /// Builds reproducer() from \p Source. With \p MonitorsTermination, it aborts
   /// when a loop repeats its state.
   llvm::Error buildReproducer(llvm::StringRef Source, bool MonitorsTermination);
-  /// Runs \p Command in the sandbox, and returns what it printed. Thread-safe for
-  /// different \p LogName.
+  /// Runs \p Command in the sandbox, and returns what it printed. Thread-safe
+  /// for different \p LogName.
   std::pair<ProcessStatus, std::string>
   run(llvm::ArrayRef<std::string> Command,
       llvm::ArrayRef<std::string> Environment, const Limits &Within,

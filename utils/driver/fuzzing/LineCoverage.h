@@ -2,8 +2,8 @@
 //
 // Maps the fuzzer's own basic-block counters to lines through the DWARF line
 // table, so coverage needs no second build. A line is covered if one of its
-// instructions is in a block that was entered. That is approximate for optimized
-// code, whose blocks are not contiguous.
+// instructions is in a block that was entered. That is approximate for
+// optimized code, whose blocks are not contiguous.
 //
 //===----------------------------------------------------------------------===//
 

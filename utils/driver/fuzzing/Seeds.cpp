@@ -35,7 +35,8 @@ char takeEscape(StringRef &Text) {
 struct SampleCollector {
   std::set<std::string> Files, Literals;
   size_t Scanned = 0;
-  /// The names of the library's files. A library called `xmlparse` reads `*.xml`.
+  /// The names of the library's files. A library called `xmlparse` reads
+  /// `*.xml`.
   std::string LibraryNames;
 
   void visit(const std::string &Path, bool IsTest, unsigned Depth) {

@@ -23,7 +23,8 @@ inline constexpr llvm::StringLiteral SimilarFaultTitle = "similar fault";
 /// A violation that a sequence of public calls causes.
 struct LibraryBug {
   std::string Property, Message;
-  /// The library's frames. The first stack is that of the fault and is not empty.
+  /// The library's frames. The first stack is that of the fault and is not
+  /// empty.
   std::vector<CallStack> Stacks;
   FaultCandidate Trigger;
   SourceLine Where = {}; ///< The frame at which it is reported.
@@ -34,8 +35,8 @@ struct LibraryBug {
 
 class Triage {
 public:
-  /// With \p ProvesHangs, the termination automaton decides whether a timeout is
-  /// an infinite loop.
+  /// With \p ProvesHangs, the termination automaton decides whether a timeout
+  /// is an infinite loop.
   Triage(const Library &L, FuzzBuild &Build, bool ProvesHangs)
       : L(L), Build(Build), ProvesHangs(ProvesHangs) {}
 

@@ -29,10 +29,12 @@ findAdmissibleCandidates(const Arguments &Args);
 std::string describeCandidateBug(llvm::StringRef Condition,
                                  llvm::StringRef Failure);
 
-/// Returns the note of a portfolio verdict for describeCandidateBug()'s \p Message.
+/// Returns the note of a portfolio verdict for describeCandidateBug()'s \p
+/// Message.
 std::string makeCandidateBugNote(llvm::StringRef Message);
 
-/// The inverse of makeCandidateBugNote(). Returns an empty string if \p Notes report no candidate bug.
+/// The inverse of makeCandidateBugNote(). Returns an empty string if \p Notes
+/// report no candidate bug.
 std::string findCandidateBug(llvm::ArrayRef<std::string> Notes);
 
 } // namespace transver

@@ -23,13 +23,14 @@ public:
   /// requests one. Returns false after reporting an error.
   bool namePage();
 
-  /// Runs the `preconditions` engine on \p All until \p Deadline, if the options
-  /// allow that engine. Returns false after an error or a signal.
+  /// Runs the `preconditions` engine on \p All until \p Deadline, if the
+  /// options allow that engine. Returns false after an error or a signal.
   bool prove(const std::deque<ListedUnit> &Units,
              llvm::MutableArrayRef<CheckedFunction> All,
              Clock::time_point Deadline = NoDeadline);
-  /// Runs the portfolio, in order, on the functions in \p All that are not done.
-  /// Running checks also end at \p Deadline. Returns false after an error or a signal.
+  /// Runs the portfolio, in order, on the functions in \p All that are not
+  /// done. Running checks also end at \p Deadline. Returns false after an error
+  /// or a signal.
   bool runPortfolio(llvm::MutableArrayRef<CheckedFunction> All,
                     Clock::time_point Deadline = NoDeadline);
   /// Adds to the report files a violation that was found outside these phases.
@@ -39,7 +40,8 @@ public:
   int reportResult(std::vector<CheckedFunction> &All) const;
 
 private:
-  /// Returns a new directory that lives as long as this object, or null after reporting an error.
+  /// Returns a new directory that lives as long as this object, or null after
+  /// reporting an error.
   const TemporaryDirectory *createDirectory();
   double secondsPerFunction() const;
   void check(CheckedFunction &F, llvm::StringRef Dir,

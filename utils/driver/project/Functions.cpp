@@ -275,7 +275,8 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Dir,
   Command.insert(Command.end(), F.Unit->Args.ClangFlags.begin(),
                  F.Unit->Args.ClangFlags.end());
   const std::string Log = (Dir + "/" + F.Name + ".log").str();
-  // The child process enforces its own time limit, and needs a moment to report.
+  // The child process enforces its own time limit, and needs a moment to
+  // report.
   const ProcessStatus E =
       runProcess(Command, "", Log,
                  Limits{after(std::min(3600.0, Left + 2)), 0, nullptr, 0},

@@ -193,7 +193,8 @@ private:
     }
   }
 
-  /// Returns true if \p S can show no violation, and no other step depends on it.
+  /// Returns true if \p S can show no violation, and no other step depends on
+  /// it.
   bool isUnnecessary(const api::Step &S) const {
     if (!S.Products.empty() || S.ModifiesObjects || S.IsStateful ||
         S.Function.empty())

@@ -1,8 +1,8 @@
 //===- LibraryCheck.h - Checking a library within a budget ------*- C++ -*-===//
 //
-// Proofs come first and get a fifth of the budget. The rest goes to fuzzing what
-// they leave open (fuzzing/Campaign.h). If coverage stalls early, the portfolio
-// gets the remainder.
+// Proofs come first and get a fifth of the budget. The rest goes to fuzzing
+// what they leave open (fuzzing/Campaign.h). If coverage stalls early, the
+// portfolio gets the remainder.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +14,8 @@
 
 namespace transver {
 
-/// Returns true if \p Args allows fuzzing a library through a generated harness.
+/// Returns true if \p Args allows fuzzing a library through a generated
+/// harness.
 bool fuzzesLibraries(const Arguments &Args);
 
 /// Calls loadLibrary() with the rules of the project's `.transver` file.

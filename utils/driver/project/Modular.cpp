@@ -232,9 +232,9 @@ Counterexample stepsOfSuspect(const json::Object &Suspect,
   return C;
 }
 
-/// Returns the property that \p Finding violates, or null if none of \p Requested
-/// has its check. If several have it, one whose name contains the kind of fault
-/// is preferred, as null-dereference is for a null pointer.
+/// Returns the property that \p Finding violates, or null if none of \p
+/// Requested has its check. If several have it, one whose name contains the
+/// kind of fault is preferred, as null-dereference is for a null pointer.
 const Described *propertyOf(const json::Object &Finding,
                             ArrayRef<Described> Requested) {
   const Described *Best = nullptr;
@@ -246,8 +246,9 @@ const Described *propertyOf(const json::Object &Finding,
   return Best;
 }
 
-/// Returns an inadmissible precondition in \p Answer, or null. A non-null member
-/// is usually an invariant of the library, so other conditions are preferred.
+/// Returns an inadmissible precondition in \p Answer, or null. A non-null
+/// member is usually an invariant of the library, so other conditions are
+/// preferred.
 const json::Object *selectCandidateBug(const json::Object &Answer) {
   for (const bool AllowsNull : {false, true})
     for (const json::Object *N : objectsOf(Answer, "preconditions"))

@@ -79,7 +79,8 @@ struct FunctionAnswer {
   /// The function may break a convention that the other engines do not check,
   /// so their proofs would be wrong.
   bool MayBreakConvention = false;
-  /// The function is open because it is public and needs a precondition that is not admissible.
+  /// The function is open because it is public and needs a precondition that is
+  /// not admissible.
   bool IsCandidateBug = false;
 };
 
@@ -93,7 +94,8 @@ bool canUsePreconditionEngine(const Arguments &Args);
 /// receives the number of finished functions. Returns false after reporting an
 /// error.
 ///
-/// Small functions are checked first. Those that have no result by \p Deadline are open. The deadline does not interrupt the compiler.
+/// Small functions are checked first. Those that have no result by \p Deadline
+/// are open. The deadline does not interrupt the compiler.
 bool runPreconditionEngine(const Arguments &Args,
                            const std::deque<ListedUnit> &Units,
                            llvm::MutableArrayRef<FunctionAnswer> Answers,

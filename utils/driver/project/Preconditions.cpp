@@ -333,7 +333,8 @@ private:
   static constexpr size_t MaxBefore = 3;
 };
 
-/// Selects preconditions that exclude all bad calls, admissible ones if possible.
+/// Selects preconditions that exclude all bad calls, admissible ones if
+/// possible.
 void PreconditionSearch::choose() {
   std::vector<BadCall> Restricted = Bad;
   for (BadCall &Call : Restricted)

@@ -9,7 +9,8 @@ namespace transver {
 
 /// Like runPortfolio(), but with --entry it repeats the query as long as new
 /// preconditions can exclude the violations found. On entry, V.Preconditions
-/// holds the preconditions that are already known. The verdict is "unknown" if only inadmissible preconditions help (CandidateBugs.h).
+/// holds the preconditions that are already known. The verdict is "unknown" if
+/// only inadmissible preconditions help (CandidateBugs.h).
 int checkQuery(const Arguments &Args, const CheckOptions &W, Limits Within,
                const TemporaryDirectory &Dir, InstrumentedProgram &P,
                Verdict &V);

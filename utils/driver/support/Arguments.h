@@ -70,7 +70,8 @@ struct CommandInfo {
   /// Runs the command and returns its exit status.
   int (*Run)(const Arguments &);
   int ErrorStatus = 1; ///< The exit status for a usage error.
-  /// Returns the names and descriptions of the engines for the help; may be null.
+  /// Returns the names and descriptions of the engines for the help; may be
+  /// null.
   std::vector<std::pair<std::string, std::string>> (*ListEngines)() = nullptr;
 };
 
@@ -90,7 +91,8 @@ struct Arguments {
   bool has(llvm::StringRef Name) const;
 };
 
-/// Appends to \p PluginArgs the plugin options of \p Group that \p Args contains.
+/// Appends to \p PluginArgs the plugin options of \p Group that \p Args
+/// contains.
 void addPluginOptions(OptionGroup Group, const Arguments &Args,
                       std::vector<std::string> &PluginArgs);
 

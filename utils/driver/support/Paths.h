@@ -13,8 +13,8 @@
 
 namespace transver {
 
-/// Returns up to 64 MiB of a regular file, or an empty string. Does not follow a
-/// symbolic link, which a program in the sandbox may have planted.
+/// Returns up to 64 MiB of a regular file, or an empty string. Does not follow
+/// a symbolic link, which a program in the sandbox may have planted.
 std::string readRegularFile(const llvm::Twine &Path);
 
 /// Returns the paths of the entries of \p Dir, sorted.

@@ -119,8 +119,8 @@ std::string pathOf(StringRef Program) {
   return Found ? *Found : "";
 }
 
-/// Returns true if a trivial program runs in the sandbox. Otherwise sets \p Reason
-/// to bubblewrap's error.
+/// Returns true if a trivial program runs in the sandbox. Otherwise sets \p
+/// Reason to bubblewrap's error.
 bool works(const Tools &With, std::string &Reason) {
   std::string Program = pathOf("true");
   TemporaryDirectory Own;

@@ -34,8 +34,8 @@ struct Shown {
   /// The directory with the program and its inputs, which is mounted read-only.
   std::string Dir;
   std::string Writable; ///< A writable subdirectory of Dir, or empty.
-  /// Writable files and directories that the driver uses while the sandbox runs.
-  /// Each is a mount point, so the program cannot replace it by a link.
+  /// Writable files and directories that the driver uses while the sandbox
+  /// runs. Each is a mount point, so the program cannot replace it by a link.
   std::vector<std::string> Shared = {};
 };
 

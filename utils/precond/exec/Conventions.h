@@ -7,9 +7,9 @@
 // known to fail, such as for a cursor that has reached its end.
 //
 // These are not violations: no execution of the function alone goes wrong. They
-// are also not turned into preconditions, which would blame the caller.
-// Where correct code does the same, as in handing out an end pointer or a buffer
-// that is yet to be filled, the proof prints an assumption instead.
+// are also not turned into preconditions, which would blame the caller. Where
+// correct code does the same, as in handing out an end pointer or a buffer that
+// is yet to be filled, the proof prints an assumption instead.
 //
 //===----------------------------------------------------------------------===//
 
@@ -66,9 +66,9 @@ void noteComparison(SymbolicExecutor &M, const SymValue &A, const SymValue &B,
 /// Completes the assumptions about accessed cursors, once all limits are known.
 void resolveCursors(SymbolicExecutor &M);
 
-/// Requires that the distinct objects \p To and \p From of a copy do not overlap.
-/// For two parameters, the author must have declared this with `restrict` if
-/// \p NeedsRestrict is set.
+/// Requires that the distinct objects \p To and \p From of a copy do not
+/// overlap. For two parameters, the author must have declared this with
+/// `restrict` if \p NeedsRestrict is set.
 void requireDisjoint(SymbolicExecutor &M, const Target &To, const Target &From,
                      bool NeedsRestrict = true);
 

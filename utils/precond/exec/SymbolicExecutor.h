@@ -30,7 +30,8 @@ struct AnalysisOptions {
   /// pairs of a check name and the reason.
   std::multimap<const llvm::Function *, std::pair<std::string, std::string>>
       BlindSpots;
-  /// The analyzed function if its preconditions must be admissible (prove/Admissibility.h); otherwise null.
+  /// The analyzed function if its preconditions must be admissible
+  /// (prove/Admissibility.h); otherwise null.
   const llvm::Function *Public = nullptr;
   /// The parameters of Public that look like a length or a pointer to one.
   llvm::StringSet<> Lengths;
@@ -88,9 +89,9 @@ public:
   void fact(Ref Condition);
   /// Records that an unsupported construct is executed if \p When holds.
   void markUnsupported(const llvm::Twine &Reason, Ref When = truth(true));
-  /// Records that the proof relies on \p Message, which \p Subject completes, if
-  /// \p When may hold. This is for what neither the function determines nor a
-  /// precondition can express.
+  /// Records that the proof relies on \p Message, which \p Subject completes,
+  /// if \p When may hold. This is for what neither the function determines nor
+  /// a precondition can express.
   void assume(Ref When, const llvm::Twine &Message,
               const llvm::Twine &Subject = "");
   /// Records that a branch with the condition \p If is taken, if execution is
@@ -158,7 +159,8 @@ public:
   /// function itself and is assumed instead.
   llvm::StringRef Stated;
   const Site *StatedFor = nullptr;
-  /// The number of steps at the start of the trace that assume the stated preconditions of Entry.
+  /// The number of steps at the start of the trace that assume the stated
+  /// preconditions of Entry.
   size_t NumStatedSteps = 0;
   /// The remaining instruction budget for inlining.
   int64_t Left = 0;

@@ -5,7 +5,7 @@
 //
 //   - a pointer argument is not null, or is the start of a heap allocation;
 //   - a pointer agrees with its length or end, and the length is not negative;
-//   - any other pointer leads to a string or to a fixed number of elements;
+//   - any other pointer points to a string or to a fixed number of elements;
 //   - arguments do not overlap.
 //
 // A precondition is admissible if these imply it. Any other precondition may
@@ -24,7 +24,8 @@ namespace transver::precond {
 /// Decides which preconditions of a public function are admissible.
 class Admissibility {
 public:
-  /// Selects the conventions that bear on the preconditions \p Inferred of the function that \p M has executed.
+  /// Selects the conventions that bear on the preconditions \p Inferred of the
+  /// function that \p M has executed.
   Admissibility(const SymbolicExecutor &M,
                 llvm::ArrayRef<Precondition> Inferred, Deadline Until);
 
@@ -42,7 +43,8 @@ private:
   void addSizeConventions(const Object &O,
                           llvm::ArrayRef<Precondition> Inferred);
   void addUnsized(const Object &O, llvm::ArrayRef<Precondition> Demands);
-  /// Adds the convention that \p Holds if \p Exists, for the check that needs \p Cause.
+  /// Adds the convention that \p Holds if \p Exists, for the check that needs
+  /// \p Cause.
   void addConvention(Ref Holds, Ref Exists, const Precondition &Cause);
 
   const SymbolicExecutor &M;

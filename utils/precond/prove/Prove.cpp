@@ -36,8 +36,9 @@ public:
   /// After a successful proof, searches for weaker preconditions until the
   /// deadline \p Latest. Returns true if weaker ones were found.
   bool weakenPreconditions(Deadline Latest);
-  /// Repeats the last successful proof, starting from the conventions. Abduction
-  /// may have chosen an inadmissible precondition although they suffice. Returns true if the proof succeeds.
+  /// Repeats the last successful proof, starting from the conventions.
+  /// Abduction may have chosen an inadmissible precondition although they
+  /// suffice. Returns true if the proof succeeds.
   bool retryWithConventions(Deadline Latest);
   json::Object answer();
   bool isProved() const { return !Open; }
@@ -69,7 +70,8 @@ private:
   bool IsExact = false;
   std::unique_ptr<ProofContext> K;
   std::optional<json::Object> Open; ///< The first unproved step, if any.
-  /// The conventions that bear on the last answer, if it has inadmissible preconditions.
+  /// The conventions that bear on the last answer, if it has inadmissible
+  /// preconditions.
   std::vector<Precondition> Conventions;
   /// The conjunction of the preconditions when the first loop was entered.
   Ref PreconditionAtLoop = nullptr;
