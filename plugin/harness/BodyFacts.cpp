@@ -2,6 +2,7 @@
 
 #include "harness/BodyFacts.h"
 #include "api/Names.h"
+#include "support/Children.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/AST/Expr.h"
 #include "clang/AST/ParentMap.h"
@@ -34,19 +35,6 @@ const VarDecl *enclosingVariable(const Expr *E) {
                : nullptr;
   const auto *Ref = dyn_cast<DeclRefExpr>(E);
   return Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
-}
-
-const Expr *controllingExpression(const Stmt *S) {
-  if (const auto *If = dyn_cast<IfStmt>(S))
-    return If->getCond();
-  if (const auto *While = dyn_cast<WhileStmt>(S))
-    return While->getCond();
-  if (const auto *Do = dyn_cast<DoStmt>(S))
-    return Do->getCond();
-  if (const auto *For = dyn_cast<ForStmt>(S))
-    return For->getCond();
-  const auto *Choice = dyn_cast<ConditionalOperator>(S);
-  return Choice ? Choice->getCond() : nullptr;
 }
 
 class BodyScanner {
@@ -100,13 +88,10 @@ private:
           api::mentions(calledName(*Call), "*alloc *allocate *strdup") &&
           !isa_and_nonnull<ReturnStmt>(Tree.getParentIgnoreParenCasts(&E)))
         ++Facts.UncheckedAllocations;
-    } else if (const auto *Binary = dyn_cast<BinaryOperator>(&E);
-               Binary && Binary->isAssignmentOp()) {
-      noteWrite(*Binary->getLHS());
+    } else if (const Expr *Target = targetOf(&E)) {
+      noteWrite(*Target);
     } else if (const auto *Unary = dyn_cast<UnaryOperator>(&E);
-               Unary && Unary->isIncrementDecrementOp()) {
-      noteWrite(*Unary->getSubExpr());
-    } else if (Unary && Unary->getOpcode() == UO_AddrOf &&
+               Unary && Unary->getOpcode() == UO_AddrOf &&
                Unary->getSubExpr()->getType()->isScalarType()) {
       addMember(Facts.WrittenMembers, *Unary->getSubExpr());
     }

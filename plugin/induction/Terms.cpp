@@ -28,28 +28,16 @@ static const ArraySubscriptExpr *elementIn(const Stmt *S) {
   return Found;
 }
 
-static const Expr *conditionOf(const Stmt *S) {
-  if (const auto *If = dyn_cast<IfStmt>(S))
-    return If->getCond();
-  if (const auto *While = dyn_cast<WhileStmt>(S))
-    return While->getCond();
-  if (const auto *Do = dyn_cast<DoStmt>(S))
-    return Do->getCond();
-  if (const auto *For = dyn_cast<ForStmt>(S))
-    return For->getCond();
-  const auto *C = dyn_cast<ConditionalOperator>(S);
-  return C ? C->getCond() : nullptr;
-}
-
 void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
   if (!S)
     return;
   if (const VarDecl *V = variableIn(S))
     Sources[For].push_back(V);
   if (const auto *B = dyn_cast<BinaryOperator>(S); IsUsers)
-    ComparesElements |= Emitter.ForSafety
-                            ? B && B->isComparisonOp() && elementIn(B)
-                            : !isa<IfStmt>(S) && elementIn(conditionOf(S));
+    ComparesElements |=
+        Emitter.ForSafety
+            ? B && B->isComparisonOp() && elementIn(B)
+            : !isa<IfStmt>(S) && elementIn(controllingExpression(S));
   if (Expr::EvalResult Value;
       IsUsers && Constants.size() < MaxConstants &&
       isa<IntegerLiteral, CharacterLiteral>(S) &&
@@ -60,9 +48,10 @@ void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
       Constants.push_back(std::move(Digits));
   forEachChild(S, [&](const Stmt *Child) {
     const VarDecl *Fed = isa<CallExpr>(S) ? nullptr : For;
-    if (const Expr *Target = Child && !isa<Expr>(S) && Child != conditionOf(S)
-                                 ? targetOf(Child)
-                                 : nullptr) {
+    if (const Expr *Target =
+            Child && !isa<Expr>(S) && Child != controllingExpression(S)
+                ? targetOf(Child)
+                : nullptr) {
       const VarDecl *Cell = LoopModSet::pointerOfCell(Target);
       Fed = Cell && !isa<ParmVarDecl>(Cell) ? Cell : LoopModSet::named(Target);
     }
@@ -413,8 +402,9 @@ void Terms::Finder::addCompared(const Stmt *S, bool IsOwn) {
   if (!S || isa<UnaryExprOrTypeTraitExpr>(S) || P.Terms.size() >= MaxTerms)
     return;
   const auto *B = dyn_cast<BinaryOperator>(S);
-  if (const Expr *Condition =
-          B && (B->isComparisonOp() || B->isLogicalOp()) ? B : conditionOf(S))
+  if (const Expr *Condition = B && (B->isComparisonOp() || B->isLogicalOp())
+                                  ? B
+                                  : controllingExpression(S))
     addCondition(Condition, IsOwn);
   if (const auto *Element = dyn_cast<ArraySubscriptExpr>(S); Element && IsOwn)
     addElement(*Element);
@@ -456,7 +446,7 @@ void Terms::addAtHead(const Region &R, CutPoint &P) const {
   const FunctionDecl &F = *Unit.Functions[R.Function].Decl;
   const bool IsLoop = R.Head && !R.isLabel();
   const Stmt *Own = IsLoop ? R.Head : F.getBody();
-  const Expr *Guard = IsLoop ? conditionOf(Own) : nullptr;
+  const Expr *Guard = IsLoop ? controllingExpression(Own) : nullptr;
   P.Guard = Guard ? asSource(Find.Speller.spell(Guard)) : "1";
   if (Emitter.HasFiniteInput)
     Find.addOfPointer(Role::Measure, InputsLeft, "the remaining input", 56,

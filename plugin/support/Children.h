@@ -75,6 +75,20 @@ inline const clang::Stmt *labeledStmt(const clang::Stmt *S) {
                : llvm::cast<clang::SwitchCase>(S)->getSubStmt();
 }
 
+/// Returns the condition of an `if`, a loop or a `?:`, or null.
+inline const clang::Expr *controllingExpression(const clang::Stmt *S) {
+  if (const auto *If = llvm::dyn_cast<clang::IfStmt>(S))
+    return If->getCond();
+  if (const auto *While = llvm::dyn_cast<clang::WhileStmt>(S))
+    return While->getCond();
+  if (const auto *Do = llvm::dyn_cast<clang::DoStmt>(S))
+    return Do->getCond();
+  if (const auto *For = llvm::dyn_cast<clang::ForStmt>(S))
+    return For->getCond();
+  const auto *Choice = llvm::dyn_cast<clang::ConditionalOperator>(S);
+  return Choice ? Choice->getCond() : nullptr;
+}
+
 /// Returns the lvalue that S assigns, increments or decrements, or null.
 inline const clang::Expr *targetOf(const clang::Stmt *S) {
   if (const auto *U = llvm::dyn_cast<clang::UnaryOperator>(S))
