@@ -286,7 +286,6 @@ private:
                         : "it reaches the bug in " + Bug.Where.Function + "()";
         F->Files.clear();
       }
-      F->IsDone = true;
       IsInnermost = false;
     }
   }
@@ -313,6 +312,12 @@ private:
         return false;
       if (Bug.isCertain())
         blame(Bug, Fault.Operation);
+      // The portfolio's harness passes fewer arguments, such as no empty
+      // buffer, and so might prove a function that has just failed.
+      for (const CallStack &Stack : Bug.Stacks)
+        for (const SourceLine &Frame : Stack.Frames)
+          if (CheckedFunction *F = find(Frame.Function))
+            F->IsDone = true;
     }
     for (const std::string &Problem : Tested.Problems)
       errs() << "transver: warning: " << Problem << '\n';
