@@ -25,7 +25,8 @@ bool isSize(const Variable &V) {
          (mentions(V.Name, "*len *length *size *siz *sz *count *cnt n l nb nr "
                            "num nmemb nelem* nitems *bytes cap capacity max "
                            "argc avail* width height") ||
-          matches(T.Name, "*size_t"));
+          (matches(T.Name, "*size_t *sz_t *len_t") &&
+           !mentions(V.Name, "flag* opt* mode seed hash indent depth")));
 }
 
 namespace {
@@ -65,9 +66,19 @@ public:
       if (C.R == Role::Unsupported && C.Extent && !(C.Var->Summary & Freed) &&
           All[*C.Extent].Var->Ty.Kind == TypeKind::Integer)
         C.R = Role::Empty;
+      // Of an array of objects, the harness has only one element.
+      if (const Convention *Array = &C == All.data() ? nullptr : &C - 1;
+          Array && Array->R == Role::Object &&
+          pointsTo(Array->Var->Ty, TypeKind::Record) &&
+          Array->Var->Summary & Indexed && Array != All.data() &&
+          C.R == Role::Number && isSize(*C.Var))
+        C.Text = "0, 1";
       C.set("TV_NULLABLE", C.Var->Summary & NullTested);
     }
     relateObjects();
+    inheritKindTests();
+    copy_if(F.Assertions, std::back_inserter(Result.Guards),
+            [&](StringRef Condition) { return isPublicPredicate(Condition); });
     Result.Success = F.Success;
     // A lazily created singleton looks like any other new object.
     Result.IsResultBorrowed =
@@ -92,6 +103,44 @@ public:
   }
 
 private:
+  /// Returns true if a caller can evaluate \p Condition, and it calls a public
+  /// function, as `is_array(item)` does.
+  bool isPublicPredicate(StringRef Condition) const {
+    bool HasCall = false,
+         IsVisible = Condition.find_first_of(".,\"") == StringRef::npos &&
+                     !Condition.contains("->");
+    replaceIdentifiers(Condition, [&](StringRef Name) {
+      const bool IsCall = any_of(
+          API.Functions, [&](const Function *G) { return G->Name == Name; });
+      HasCall |= IsCall;
+      IsVisible &= IsCall || Name == Name.upper() ||
+                   any_of(F.Parameters,
+                          [&](const Variable &P) { return P.Name == Name; });
+      return "";
+    });
+    return HasCall && IsVisible;
+  }
+
+  /// If `array_size(a)` asserts `is_array(a)`, requires the same for the other
+  /// functions named `array_*`.
+  void inheritKindTests() {
+    if (All.empty() || All[0].R != Role::Object || !F.Assertions.empty())
+      return;
+    for (const Function *G : API.Functions) {
+      if (G->Assertions.empty() || G->Parameters.empty() ||
+          API.objectName(G->Parameters[0].Ty) != API.objectName(All[0].Var->Ty))
+        continue;
+      StringRef Test = G->Assertions[0];
+      if (!Test.consume_back("(" + G->Parameters[0].Name + ")"))
+        continue;
+      const StringRef Family = StringRef(G->Name).rsplit('_').first;
+      const std::string Guard = (Test + "(" + All[0].Var->Name + ")").str();
+      if (matches(F.Name, Family.str() + "_*") &&
+          mentions(Family, Test.rsplit('_').second) && isPublicPredicate(Guard))
+        return Result.Guards.push_back(Guard);
+    }
+  }
+
   /// Returns true if \p P may point to several elements.
   bool mayBeArray(const Variable &P) const {
     const Type &Element = pointee(P.Ty);
@@ -109,7 +158,7 @@ private:
     if (Element.Kind == TypeKind::Void)
       return !mentions(P.Name, ContextNames);
     return isScalar(Element) &&
-           (Element.Bytes == 1 || Element.IsConst ||
+           (Element.Bytes == 1 || (Element.IsConst && !(P.Summary & Read)) ||
             P.Summary & (Indexed | Stored) || F.Name.empty());
   }
 
@@ -177,7 +226,11 @@ private:
     const Variable &P = *C.Var;
     const Type &Element = pointee(P.Ty);
     if (isScalar(P.Ty))
-      return mentions(P.Name, "fd fildes") ? Role::Descriptor : Role::Number;
+      return mentions(P.Name, "fd fildes") ||
+                     (mentions(F.Name, "*fd") &&
+                      matches(P.Name, "in out input output"))
+                 ? Role::Descriptor
+                 : Role::Number;
     if (!API.objectName(P.Ty).empty() && !C.Extent)
       return isConstructed(P) ? Role::NewObject : Role::Object;
     switch (Element.Kind) {
@@ -202,9 +255,32 @@ private:
     }
   }
 
+  /// Returns true if \p P receives the result of a parser. The writes may be
+  /// invisible, because they go through the parser's own state.
+  bool isParseResult(const Variable &P, const Record &R) const {
+    return mentions(F.Name, "parse") && pointsTo(P.Ty, TypeKind::Record) &&
+           !pointee(P.Ty).IsConst && !API.hasConstructor(R.Name) &&
+           !API.hasInitializer(R.Name) &&
+           !mentions(
+               R.Name,
+               "*parser lexer reader state ctx context conf* opt* setting*") &&
+           any_of(F.Parameters,
+                  [](const Variable &Other) {
+                    return pointsTo(Other.Ty, TypeKind::Integer) &&
+                           pointee(Other.Ty).IsConst;
+                  }) &&
+           any_of(R.Members,
+                  [&](const Variable &M) { return API.isState(R, M); }) &&
+           none_of(R.Members, [](const Variable &M) {
+             return pointsTo(M.Ty, TypeKind::Function);
+           });
+  }
+
   bool isConstructed(const Variable &P) const {
     const std::string Name = API.objectName(P.Ty);
     if (API.initializedBy(F) == &P)
+      return true;
+    if (const Record *R = API.findRecord(Name); R && isParseResult(P, *R))
       return true;
     if (!API.findRecord(Name) || !(P.Summary & WrittenFirst) ||
         P.Summary & Freed || isDestructorName(F.Name))
@@ -267,6 +343,8 @@ private:
               (IsVoid && mentions(Extent.Name, "count n nmemb nelem* nitems")));
       C.set("TV_TERMINATED",
             P.Summary & UsedAsString ||
+                (P.Summary & Stored && !Element.IsConst &&
+                 mentions(P.Name, "str string")) ||
                 ((mentions(Extent.Name, "max*") || Extent.Uses.empty() ||
                   (IsVoid && mentions(F.Name, "str string"))) &&
                  P.Summary & Scanned));
@@ -296,14 +374,15 @@ private:
       return Role::String;
     }
     C.set("TV_GUESSED");
-    return Element.IsConst ? Role::Input : Role::Scratch;
+    // An array of lengths describes other arguments, so it stays zero.
+    return Element.IsConst && !isSize(P) ? Role::Input : Role::Scratch;
   }
 
   /// Returns true if the function is a destructor of its only object, rather
   /// than one that deletes a part of it.
   bool destroys(const Convention &C) const {
     if (All.size() == 1 && F.Effects & Deallocates &&
-        matches(F.Name, "*_end *End *_drop *_exit *_unload"))
+        matches(F.Name, "*_end *End *_stop *Stop *_drop *_exit *_unload"))
       return true;
     if (!isDestructorName(F.Name) || mentions(F.Name, "is get set has remove"))
       return false;
@@ -313,6 +392,12 @@ private:
            all_of(All, [&](const Convention &Other) {
              return &Other == &C || Other.R == Role::Callback;
            });
+  }
+
+  bool isLinkedList(const Type &T) const {
+    const std::string Name = API.objectName(T);
+    return !API.hasConstructor(Name) && !API.hasInitializer(Name) &&
+           mentions(Name, "*list node entry link");
   }
 
   void relateObjects() {
@@ -326,8 +411,10 @@ private:
             !IsConst && (F.Effects & ModifiesObjects || Uses & Written));
       C.set("TV_FREED", Uses & Freed || C.R == Role::ObjectInOut);
       // A function that frees nothing may leave that to the real destructor.
-      C.set(F.Effects & Deallocates || C.has("TV_FREED") ? "TV_DESTROYED"
-                                                         : "TV_FINISHED",
+      const bool IsLast = F.Effects & Deallocates &&
+                          (isDefiniteDestructorName(F.Name) ||
+                           !API.hasDestructor(API.objectName(C.Var->Ty)));
+      C.set(IsLast || C.has("TV_FREED") ? "TV_DESTROYED" : "TV_FINISHED",
             destroys(C));
       // In `s = grow(s)`, the result takes over the memory of the argument.
       const bool IsMoved = C.Var->Ty.Kind == TypeKind::Record &&
@@ -337,6 +424,13 @@ private:
             (IsMoved || Uses & StoredGlobally) && !C.has("TV_DESTROYED"));
       if (C.has("TV_DESTROYED") || C.R == Role::ObjectInOut)
         C.set("TV_NULLABLE", false);
+      // A list without a constructor starts as a null pointer.
+      if (C.R == Role::ObjectInOut && Uses & Written &&
+          isLinkedList(pointee(C.Var->Ty))) {
+        C.set("TV_NULLABLE",
+              mentions(F.Name, "add append prepend insert push"));
+        C.set("TV_ESCAPES", !C.has("TV_DESTROYED"));
+      }
       if (!Subject) {
         Subject = &C;
         if (!IsConst && mentions(F.Name, "final finalize finish"))

@@ -195,6 +195,7 @@ private:
         });
     if (!IsProduced)
       return addBuilder(R);
+    addStreamBuffers(R);
     if (!mentions(R.Name, "conf config* cfg opt opts option* setting* param*"))
       return;
     for (const Variable &Member : R.Members) {
@@ -208,6 +209,25 @@ private:
         H.Steps.push_back(StepBuilder(Setter, Call, API, H)
                               .buildAssignment(R, /*IsNew=*/false));
     }
+  }
+
+  /// Adds a step that gives new buffers to a stream like that of zlib.
+  void addStreamBuffers(const Record &R) {
+    Function Setter;
+    for (const StringRef Name :
+         {"next_in", "avail_in", "next_out", "avail_out"})
+      copy_if(R.Members, std::back_inserter(Setter.Parameters),
+              [&](const Variable &M) { return M.Name == Name; });
+    if (Setter.Parameters.size() != 4)
+      return;
+    const Variable *Members = Setter.Parameters.data();
+    CallConvention Call;
+    Call.Parameters = {{Members, Role::Input, {}, 1},
+                       {Members + 1, Role::Extent},
+                       {Members + 2, Role::Output, {}, 3},
+                       {Members + 3, Role::Extent}};
+    H.Steps.push_back(
+        StepBuilder(Setter, Call, API, H).buildAssignment(R, /*IsNew=*/false));
   }
 
   bool isSetByCaller(const Record &R, const Variable &Member) const {

@@ -15,6 +15,11 @@ bool isDestructorName(StringRef Name) {
       "cleanup dispose unref decref dealloc* term terminate shutdown done");
 }
 
+bool isDefiniteDestructorName(StringRef Name) {
+  return isDestructorName(Name) &&
+         !mentions(Name, "*close shutdown done term*");
+}
+
 bool isConstructorName(StringRef Name) {
   return !isDestructorName(Name) && !mentions(Name, "reinit*") &&
          mentions(Name, "*init initiali*e *new *create *open setup make "
@@ -27,8 +32,9 @@ void PublicInterface::selectFunctions(const Interface &Library,
     return any_of(Library.Functions,
                   [&](const Function &F) { return !F.IsStatic && Holds(F); });
   };
-  const auto IsInstalled = [](StringRef Path) {
-    return matches(Path, "*/include/*") && !matches(Path, "/usr/*");
+  const auto IsInstalled = [&](StringRef Path) {
+    return matches(Path, Library.InstalledHeaders) ||
+           (matches(Path, "*/include/*") && !matches(Path, "/usr/*"));
   };
   const bool HasInstalled = AnyExternal(
       [&](const Function &F) { return any_of(F.Headers, IsInstalled); });
@@ -48,7 +54,7 @@ void PublicInterface::selectFunctions(const Interface &Library,
   StringSet<> Seen;
   for (const Function &F : Library.Functions) {
     if (F.IsHidden || matches(F.Name, "_* *__* main") ||
-        mentions(F.Name, "internal unsafe unchecked") ||
+        mentions(F.Name, "internal impl unsafe unchecked") ||
         (HasExports && !F.IsExported && !F.IsStatic) ||
         (HasHeaders ? F.Headers.empty() || !IsPublic(F.Headers[0])
                     : F.IsStatic))
@@ -87,18 +93,24 @@ PublicInterface::PublicInterface(const Interface &Library,
   for (const Function *F : Functions) {
     const auto NoteResult = [&](const Type &T) {
       const std::string Name = objectName(T);
-      if (none_of(F->Parameters,
-                  [&](const Variable &P) { return objectName(P.Ty) == Name; }))
+      if (none_of(F->Parameters, [&](const Variable &P) {
+            return objectName(P.Ty) == Name ||
+                   (objectName(pointee(P.Ty)) == Name && P.Summary & Read &&
+                    !(P.Summary & WrittenFirst));
+          }))
         Constructed.insert(Name);
     };
     NoteResult(F->Result);
+    if (F->Parameters.size() == 1 && isDefiniteDestructorName(F->Name) &&
+        F->Effects & Deallocates && !(F->Parameters[0].Summary & Freed))
+      Destroyed.insert(objectName(F->Parameters[0].Ty));
     for (const Variable &P : F->Parameters)
       if (pointsTo(P.Ty, TypeKind::Pointer) && P.Summary & WrittenFirst)
         NoteResult(pointee(P.Ty));
   }
   for (const Function *F : Functions)
     if (const Variable *P = initializedBy(*F))
-      Initialized.insert(objectName(P->Ty));
+      Initialized[objectName(P->Ty)] |= isConstructorName(F->Name);
   for (const Function &F : Library.Functions)
     if (!isConstructorName(F.Name))
       for (const std::string &Member : F.WrittenMembers)
@@ -112,8 +124,24 @@ std::string PublicInterface::objectName(const Type &T) const {
 }
 
 const Variable *PublicInterface::initializedBy(const Function &F) const {
-  if (!isConstructorName(F.Name))
-    return nullptr;
+  if (!isConstructorName(F.Name)) {
+    // Whatever its name, a function may assign most members without reading any.
+    if (F.Parameters.empty() || isDestructorName(F.Name) ||
+        mentions(F.Name, "*reset *clear set*"))
+      return nullptr;
+    const Variable &P = F.Parameters[0];
+    const Record *R = findRecord(pointee(P.Ty).Name);
+    const size_t Assigned = count_if(F.WrittenMembers, [&](StringRef Member) {
+      return R && Member.split('.').first == R->Name;
+    });
+    return Assigned > 2 && 2 * Assigned > R->Members.size() &&
+                   !hasConstructor(R->Name) && P.Summary & WrittenFirst &&
+                   (!(P.Summary & Read) ||
+                    mentions(F.Name, "start begin iterate")) &&
+                   !Initialized.lookup(R->Name)
+               ? &P
+               : nullptr;
+  }
   const bool HasOneObject =
       count_if(F.Parameters, [](const Variable &P) {
         return pointsTo(P.Ty, TypeKind::Record) && !pointee(P.Ty).IsConst;

@@ -1,9 +1,9 @@
 //===- PublicInterface.h - What a library's users can see -------*- C++ -*-===//
 //
 // A function is public if a public header declares it. Headers are judged by
-// their paths: those under `include/` if there are any, and otherwise those
-// that are not named like `*_internal.h`. Without a header, every function with
-// external linkage is public.
+// their paths: those that the build installs or that are under `include/` if
+// there are any, and never those that are named like `*_internal.h`. Without a
+// header, every function with external linkage is public.
 //
 //===----------------------------------------------------------------------===//
 
@@ -39,6 +39,10 @@ public:
   bool hasInitializer(llvm::StringRef Object) const {
     return Initialized.count(Object);
   }
+  /// Returns true if a public function destroys such an object in place.
+  bool hasDestructor(llvm::StringRef Object) const {
+    return Destroyed.count(Object);
+  }
   /// Returns the parameter that \p F prepares in place, or null.
   const Variable *initializedBy(const Function &F) const;
   /// Returns true if a function other than an initializer assigns the member.
@@ -51,11 +55,15 @@ private:
                        llvm::StringRef HeaderPatterns);
 
   llvm::StringMap<const Record *> Records;
-  llvm::StringSet<> Handles, Constructed, Initialized, State;
+  llvm::StringSet<> Handles, Constructed, Destroyed, State;
+  /// The value tells whether one of the initializers is named like one.
+  llvm::StringMap<bool> Initialized;
 };
 
 bool isConstructorName(llvm::StringRef Name);
 bool isDestructorName(llvm::StringRef Name);
+/// Excludes names like `close`, which may only precede the destructor.
+bool isDefiniteDestructorName(llvm::StringRef Name);
 
 } // namespace transver::api
 

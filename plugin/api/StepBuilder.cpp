@@ -105,7 +105,8 @@ std::string StepBuilder::drawObject(const Convention &C) {
   // An optional object is still requested if the library can make one.
   if (const std::string &Name = H.Types[Index].Name;
       !C.has("TV_NULLABLE") ||
-      (!F.Name.empty() && (API.hasConstructor(Name) || API.findRecord(Name))))
+      (!F.Name.empty() && C.R == Role::Object &&
+       (API.hasConstructor(Name) || API.findRecord(Name))))
     S.Needs.push_back(Index);
   S.ModifiesObjects |= C.has("TV_MODIFIED") || C.has("TV_DESTROYED");
   std::string Object = draw(
@@ -372,6 +373,11 @@ Step StepBuilder::buildCall() && {
     const std::string Result = drawZeroed({"value", F.Result}, 0);
     S.Call = "*" + Result + " = " + S.Call;
     addProduct(F.Result, Result, "", /*IsInPlace=*/true);
+  } else if (any_of(Call.Parameters, [](const Convention &C) {
+               return C.R == Role::ObjectInOut && C.has("TV_ESCAPES");
+             })) {
+    // The result may be a node of the list that has just been replaced.
+    S.KeepsResult = IsPointer;
   } else if (!API.objectName(F.Result).empty() ||
              (pointsTo(F.Result, TypeKind::Void) &&
               mentions(F.Name, "new create open init"))) {
@@ -383,6 +389,9 @@ Step StepBuilder::buildCall() && {
   if (IsPointer ||
       any_of(S.Products, [](const Product &P) { return !P.Condition.empty(); }))
     S.ResultSpelling = F.Result.Spelling;
+  if (!S.Products.empty() && isConstructorName(F.Name) &&
+      mentions(F.Name, "reference"))
+    S.Doubt = "a reference may not support every operation";
   S.IsSetup = S.IsStateful && S.Needs.empty() && S.Products.empty() &&
               mentions(F.Name, "init initiali*e setup startup");
   return std::move(S);
@@ -403,8 +412,7 @@ Step StepBuilder::buildAssignment(const Record &R, bool IsNew) && {
     addProduct(Struct, Object, "", /*IsInPlace=*/true);
   S.Name =
       IsNew ? "make__" + R.Name : "set__" + R.Name + "_" + F.Parameters[0].Name;
-  S.Comment =
-      (IsNew ? "Fills in a " : "Changes a default of a ") + R.Spelling + ".";
+  S.Comment = (IsNew ? "Fills in a " : "Assigns to a ") + R.Spelling + ".";
   return std::move(S);
 }
 

@@ -8,6 +8,7 @@
 #include "clang/AST/ParentMap.h"
 #include "clang/Basic/SourceManager.h"
 #include "clang/Lex/Lexer.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
 
@@ -74,9 +75,11 @@ private:
       if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
           isa<FunctionDecl>(Ref->getDecl()) || (V && V->hasExternalStorage()))
         addOnce(Facts.Callees, Ref->getDecl()->getNameAsString());
-      if (const auto It = Aliases.find(Ref->getDecl());
-          It != Aliases.end() && !isInAssertion(E))
+      const auto It = Aliases.find(Ref->getDecl());
+      if (It != Aliases.end() && !isInAssertion(E))
         followValue(E, It->second);
+      else if (It != Aliases.end() && E.getType()->isPointerType())
+        It->second.Parameter->Uses.emplace_back(); // Null is not allowed.
     } else if (const auto *Call = dyn_cast<CallExpr>(&E)) {
       if (api::mentions(calledName(*Call), "*free *realloc* dealloc* memmove"))
         Facts.Effects |= api::ModifiesObjects;
@@ -330,6 +333,24 @@ std::string successCondition(const FunctionDecl &F, unsigned Depth = 0) {
   return "== 0";
 }
 
+/// Returns the value of api::Function::Assertions. Reads the source text, since
+/// a disabled assertion leaves nothing in the AST.
+std::vector<std::string> leadingAssertions(const FunctionDecl &F) {
+  const ASTContext &Context = F.getASTContext();
+  const StringRef Body = Lexer::getSourceText(
+      CharSourceRange::getTokenRange(F.getBody()->getSourceRange()),
+      Context.getSourceManager(), Context.getLangOpts());
+  std::vector<std::string> Conditions;
+  for (const StringRef Statement : llvm::split(Body.substr(1), ";")) {
+    auto [Macro, Condition] = Statement.trim().split('(');
+    if (!Macro.contains_insensitive("assert") || Macro.rtrim().contains(' ') ||
+        !Condition.consume_back(")"))
+      break;
+    Conditions.push_back(llvm::json::fixUTF8(Condition));
+  }
+  return Conditions;
+}
+
 } // namespace
 
 std::string recordName(const RecordDecl &Record) {
@@ -339,6 +360,7 @@ std::string recordName(const RecordDecl &Record) {
 
 void collectBodyFacts(const FunctionDecl &Definition, api::Function &Facts) {
   BodyScanner(Definition, Facts).scan(Definition.getBody());
+  Facts.Assertions = leadingAssertions(Definition);
   if (Definition.getReturnType()->isScalarType())
     Facts.Success = successCondition(Definition);
 }

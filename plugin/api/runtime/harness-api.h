@@ -15,7 +15,7 @@ enum {
   TV_FREED = 1 << 4,       /* The call may free or reallocate the object. */
   TV_FINISHED = 1 << 5,    /* Afterwards, the object may only be destroyed. */
   TV_DESTROYED = 1 << 6,   /* The call ends the object's lifetime. */
-  TV_ESCAPES = 1 << 7,     /* The library keeps the object in a global variable. */
+  TV_ESCAPES = 1 << 7,     /* The library takes the object over. */
   TV_READ_ONLY = 1 << 8,   /* The result must not be modified. */
   TV_BORROWED = 1 << 9,    /* The result must not be destroyed. */
   TV_VIEW = 1 << 10,       /* The result is borrowed if it shares memory with an argument. */

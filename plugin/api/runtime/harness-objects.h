@@ -59,7 +59,7 @@ static int tv_may_pass(struct tv_handle *h, int flags) {
     return 0;
   TV_FOR_ARGUMENTS(a) {
     const int is_related = tv_group(a->handle) == tv_group(h), both = flags | a->flags;
-    if (is_related && (both & TV_STORED || a->handle->type == h->type))
+    if (is_related && (both & TV_STORED || (h->holder == a->handle && tv_is_in_place(h) && flags & TV_MODIFIED) || a->handle->type == h->type))
       return 0;
     /* A part of one object is not passed together with another object of that kind. */
     if (!is_related && a->handle->type != h->type &&
@@ -177,11 +177,29 @@ static void tv_relate(struct tv_handle *a, struct tv_handle *b) {
   tv_group(held)->holder = is_reversed ? b : a;
 }
 
+/* Returns true if the caller's struct H points to memory that the library has freed. A function that has copied the
+ * struct has then taken over its contents. */
+static int tv_is_moved(const struct tv_handle *h) {
+  const struct tv_block *own = &tv_blocks[h->block];
+  if (!tv_is_alive(h) || !tv_is_in_place(h) || own->size > 256)
+    return 0;
+  for (const struct tv_block *b = own + 1; b <= tv_blocks + tv_block_count; b++)
+    for (size_t i = 0; !b->is_live && i < own->size / sizeof b->begin; i++)
+      if (((const uintptr_t *)own->begin)[i] == b->begin)
+        return 1;
+  return 0;
+}
+
 static void tv_update_holders(void) {
+  TV_FOR_ARGUMENTS(a)
+    if (a != tv_arguments && tv_is_moved(a->handle))
+      a->handle->flags |= TV_ESCAPES;
   TV_FOR_ARGUMENTS(a)
     for (struct tv_argument *b = a + 1; b != tv_arguments_end; b++)
       tv_relate(tv_owner(a->handle), tv_owner(b->handle));
   TV_FOR_HANDLES(h) {
+    if (h->holder && tv_is_argument(h->holder) && !tv_is_argument(h) && tv_is_moved(h))
+      h->flags |= TV_ESCAPES;
     if (!h->holder || tv_is_alive(h->holder))
       continue;
     /* A holder that is out of the harness's hands but still in memory keeps the object for good. */

@@ -73,6 +73,25 @@ std::string stringLiteral(StringRef Bytes) {
   return OS.str();
 }
 
+/// Returns true if \p Constructor prepares an object for the opposite of what
+/// \p Function does.
+bool areOpposite(StringRef Constructor, StringRef Function) {
+  const std::pair<StringRef, StringRef> Opposites[] = {
+      {"inflate", "deflate"},
+      {"reader", "writer"},
+      {"decode*", "encode*"},
+      {"decompress*", "compress*"}};
+  const auto Differ = [&](StringRef A, StringRef B) {
+    return api::mentions(Constructor, A) && !api::mentions(Function, A) &&
+           api::mentions(Function, B);
+  };
+  return api::isConstructorName(Constructor) &&
+         any_of(Opposites, [&](const auto &Pair) {
+           return Differ(Pair.first, Pair.second) ||
+                  Differ(Pair.second, Pair.first);
+         });
+}
+
 class TraceReader {
 public:
   TraceReader(StringRef Trace, const api::Harness &H) : Rest(Trace), H(H) {}
@@ -189,6 +208,13 @@ private:
                              : D.Choices[size_t(Value) % D.Choices.size()];
   }
 
+  std::string readObject(const api::Step &S) {
+    const Handle &Object = Handles[number(1)];
+    if (areOpposite(Object.Producer, S.Function))
+      Result.Doubt = "the object may only work in the other direction";
+    return Object.Code;
+  }
+
   Spelled readDraw(const api::Step &S, const api::Draw &D) {
     if (take("buffer", 1))
       return readBuffer(D);
@@ -202,7 +228,7 @@ private:
                  })
                  .str();
     else if (take("object", 1))
-      Text = Handles[number(1)];
+      Text = readObject(S);
     else if (take("alias", 0))
       Text = PassedMember = substitute(D.Alias);
     else
@@ -246,12 +272,13 @@ private:
     if (!S.Call.empty())
       emitCall(S, take("failed", 1) ? Countdown : 0);
     while (take("free", 1))
-      Body += "  free(" + Handles[number(1)] + ");\n";
+      Body += "  free(" + Handles[number(1)].Code + ");\n";
     for (const api::Product &P : S.Products)
       if (take("result", 1))
-        Handles[number(1)] = P.Expression[0] == '*'
-                                 ? "(" + substitute(P.Expression) + ")"
-                                 : substitute(P.Expression);
+        Handles[number(1)] = {P.Expression[0] == '*'
+                                  ? "(" + substitute(P.Expression) + ")"
+                                  : substitute(P.Expression),
+                              S.Function};
   }
 
   void emitCall(const api::Step &S, int64_t FailingAllocation) {
@@ -298,10 +325,12 @@ private:
                   "char ***);\n  if (LLVMFuzzerInitialize)\n"
                   "    LLVMFuzzerInitialize(&(int){1}, &(char **){(char "
                   "*[]){\"test\", NULL}});\n";
-    Text += formatv(
-        "\nconst char *__lsan_default_options(void) {{ return \"{0}\"; }\n",
-        Result.Kind == "leak" ? "use_stacks=0:use_registers=0"
-                              : "detect_leaks=0");
+    // This function runs too early to be instrumented by the monitor for hangs.
+    if (Result.Kind != "hang")
+      Text += formatv(
+          "\nconst char *__lsan_default_options(void) {{ return \"{0}\"; }\n",
+          Result.Kind == "leak" ? "use_stacks=0:use_registers=0"
+                                : "detect_leaks=0");
     return Text + Globals + "\nint main(void) {\n" + Prologue + Body +
            "  return 0;\n}\n";
   }
@@ -315,7 +344,10 @@ private:
   bool HasAdvanced = false;
   StringMap<Spelled> Values;
   StringMap<unsigned> Counters;
-  std::map<int64_t, std::string> Handles;
+  struct Handle {
+    std::string Code, Producer;
+  };
+  std::map<int64_t, Handle> Handles;
 };
 
 } // namespace

@@ -79,16 +79,23 @@ std::vector<std::string> FuzzBuild::linkFlags() const {
   return Flags;
 }
 
+/// Returns the plugin options that compile one unit with \p Automata.
+static std::vector<std::string>
+monitorOptions(std::vector<std::string> Automata) {
+  Automata.insert(Automata.end(),
+                  {"emit=object", "program=parts", "skip=remark"});
+  return Automata;
+}
+
 Error FuzzBuild::compileUnits(ArrayRef<std::string> Woven,
                               std::vector<std::string> &Into) const {
   std::vector<std::string> Errors(L.Units.size());
   Into.resize(L.Units.size());
   inParallel(Into.size(), Jobs, [&](size_t I) {
     const LibraryUnit &U = L.Units[I];
-    std::vector<std::string> Flags = U.Args.ClangFlags, Options = Woven;
+    std::vector<std::string> Flags = U.Args.ClangFlags, Options;
     if (!Woven.empty()) {
-      Options.insert(Options.end(),
-                     {"emit=object", "program=parts", "skip=remark"});
+      Options = monitorOptions(Woven);
       append_range(Options, U.ProjectOptions);
     }
     append_range(Flags, instrumentationFlags());
@@ -191,15 +198,23 @@ Error FuzzBuild::buildReproducer(StringRef Source, bool MonitorsTermination) {
     MonitoredObjects = Objects;
   std::vector<std::string> Flags = L.clientFlags();
   append_range(Flags, instrumentationFlags());
+  std::string Client = reproducer() + ".c";
+  if (const std::error_code Failure = writeWholeFile(Client, Source))
+    return errorCodeToError(Failure);
+  Flags.push_back("-O0");
+  // The monitor assumes that an uninstrumented callback changes the state.
+  if (MonitorsTermination && Source.contains("callback_")) {
+    std::vector<std::string> Compile = Flags;
+    Compile.insert(Compile.end(), {"-c", Client});
+    if (!errorToBool(runCompiler(std::move(Compile), reproducer() + ".o",
+                                 monitorOptions({"property=termination"}))))
+      Client = reproducer() + ".o";
+  }
   // The library comes first, so that its definitions win over tentative ones in
   // its headers. The automaton takes the addresses of inline functions.
   append_range(Flags, MonitorsTermination ? MonitoredObjects : Objects);
-  Flags.insert(Flags.end(), {"-O0", reproducer() + ".c",
-                             "-Wl,--unresolved-symbols=ignore-all"});
+  Flags.insert(Flags.end(), {Client, "-Wl,--unresolved-symbols=ignore-all"});
   append_range(Flags, linkFlags());
-  if (const std::error_code Failure =
-          writeWholeFile(reproducer() + ".c", Source))
-    return errorCodeToError(Failure);
   return runCompiler(std::move(Flags), reproducer());
 }
 

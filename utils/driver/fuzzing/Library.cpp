@@ -5,6 +5,7 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Process.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
@@ -76,6 +77,27 @@ static std::string projectRoot(ArrayRef<LibraryUnit> Units) {
   return Root;
 }
 
+/// Returns patterns for the headers that CMake's install script in \p Dir and
+/// those in its subdirectories install.
+static std::string installedHeaders(const std::string &Dir) {
+  const std::string Script = readRegularFile(Dir + "/cmake_install.cmake");
+  std::string Patterns;
+  for (const StringRef Command : drop_begin(split(Script, "file(INSTALL "))) {
+    const auto [Options, Files] = Command.split(')').first.split(" FILES");
+    if (Options.contains("/include"))
+      for (const StringRef Path : split(Files, "\""))
+        if (sys::path::is_absolute(Path))
+          Patterns += sys::fs::is_directory(Path)
+                          ? realPath(Path) + "/* "
+                          : "*/" + sys::path::filename(Path).str() + " ";
+  }
+  if (!Script.empty())
+    for (const std::string &Entry : listDirectory(Dir))
+      if (!sys::fs::is_symlink_file(Entry))
+        Patterns += installedHeaders(Entry);
+  return Patterns;
+}
+
 std::optional<Library> loadLibrary(const Arguments &Args,
                                    std::vector<LibraryUnit> Units) {
   TemporaryDirectory Dir;
@@ -93,7 +115,7 @@ std::optional<Library> loadLibrary(const Arguments &Args,
                    {"harness=interface", "output=" + Dir.file("unit")});
     api::Interface Unit;
     json::Path::Root Ignored;
-    if (runOnInput(U.Args, Options, {"-fsyntax-only", "-w"}) ||
+    if (runOnInput(U.Args, Options, {"-fsyntax-only", "-w", "-UNDEBUG"}) ||
         !fromJSON(objectIn(Dir.file("unit")), Unit, Ignored))
       continue;
     if (any_of(Unit.Functions, [&](const api::Function &F) {
@@ -105,6 +127,12 @@ std::optional<Library> loadLibrary(const Arguments &Args,
     L.Units.push_back(std::move(U));
   }
   L.Interface = api::link(std::move(Descriptions));
+  if (const std::string Build = Args.get("-p").str(); !Build.empty())
+    L.Interface.InstalledHeaders = installedHeaders(
+        sys::path::parent_path(realPath(sys::fs::is_directory(Build)
+                                            ? Build + "/compile_commands.json"
+                                            : Build))
+            .str());
   Expected<api::Harness> Plan = api::planHarness(L.Interface);
   if (!Plan) {
     fail(toString(Plan.takeError()));

@@ -171,7 +171,10 @@ bool Triage::classify(LibraryBug &Bug) const {
   if (!Trigger.FailedAllocation.empty() || !Bug.isCertain() ||
       (Bug.Stacks[0].Frames.size() == 1 && !L.Harness.WrapsFuzzTarget))
     return false;
-  if (!Trigger.HasData || !Trigger.ExtremeArgument.empty())
+  // Parsing takes up to three calls. A longer sequence may break a protocol.
+  if (!Trigger.HasData || !Trigger.ExtremeArgument.empty() ||
+      count_if(Trigger.Calls,
+               [](StringRef Call) { return Call.contains('('); }) > 3)
     Trigger.Doubt = "the assertion may state a precondition";
   return true;
 }

@@ -241,11 +241,13 @@ static void initialize(void) {
   char path[PATH_MAX];
   directory = getenv("TRANSVER_CAMPAIGN");
   snprintf(path, sizeof path, "%s/state", directory);
-  campaign = mmap(NULL, sizeof *campaign, PROT_READ | PROT_WRITE, MAP_SHARED, open(path, O_RDWR), 0);
+  const int file = open(path, O_RDWR);
+  campaign = mmap(NULL, sizeof *campaign, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
   if (campaign == MAP_FAILED) {
     perror(path);
     _exit(EXIT_FAILURE);
   }
+  close(file); /* The library may take any integer argument for a descriptor. */
   const size_t blocks = __stop___sancov_pcs - __start___sancov_pcs;
   campaign->BlockCount = blocks < CampaignMaxBlocks ? blocks : CampaignMaxBlocks;
   for (size_t i = 0; i < campaign->BlockCount; i++)
