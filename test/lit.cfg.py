@@ -79,9 +79,8 @@ config.substitutions += [
 ]
 
 config.environment["LC_ALL"] = "C"
-for name in ("HOME", "XDG_CACHE_HOME", "TRANSVER_CACHE"):  # The cache of `utils/real get`.
-    if name in os.environ:
-        config.environment[name] = os.environ[name]
+if "HOME" in os.environ:
+    config.environment["HOME"] = os.environ["HOME"]
 
 
 def runs(flag, condition):
@@ -116,6 +115,7 @@ for tool in ("gcc", "ccache", "distcc", "meson", "cmake", "ninja", "autoreconf")
 # The installed engines. utils/get-engines may have put CBMC into the cache.
 cache = os.environ.get("TRANSVER_CACHE") or os.path.join(
     os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache"), "transver")
+config.environment["TRANSVER_CACHE"] = cache  # Only downloads; slowformat.py sets XDG_CACHE_HOME.
 cbmc = shutil.which("cbmc") or os.path.join(cache, "cbmc", "cbmc")
 if os.access(cbmc, os.X_OK):
     config.available_features.add("cbmc")

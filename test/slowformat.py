@@ -1,7 +1,11 @@
-"""lit's ShTest format, which skips the tests that have a line `SLOW: why` if TRANSVER_QUICK is set."""
+"""lit's ShTest format, which skips the tests that have a line `SLOW: why` if TRANSVER_QUICK is set.
+
+Each test starts with an empty cache directory of its own.
+"""
 
 import os
 import re
+import tempfile
 
 import lit.formats
 import lit.Test
@@ -13,4 +17,6 @@ class ShTest(lit.formats.ShTest):
             with open(test.getSourcePath(), errors="replace") as file:
                 if re.search(r"^(# |// )?SLOW: \S", file.read(), re.M):
                     return lit.Test.Result(lit.Test.EXCLUDED, "slow\n")
-        return super().execute(test, litConfig)
+        with tempfile.TemporaryDirectory() as cache:
+            test.config.environment["XDG_CACHE_HOME"] = cache
+            return super().execute(test, litConfig)

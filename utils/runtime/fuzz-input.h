@@ -3,8 +3,8 @@
  *
  * An input consists of these fields:
  *
- *   header   number of arguments; number of variables and whether files are missing;
- *            length of the choices
+ *   header   number of arguments; number of variables, whether files are missing, and whether
+ *            the text is a single part that may contain the byte PART; length of the choices
  *   choices  the bytes from which __VERIFIER_nondet_*() take their values
  *   strings  the arguments and variable values, each null-terminated
  *   text     standard input, then the contents of each file that the program opens
@@ -48,7 +48,7 @@ struct field {
   char text[MAX_TEXT];
 };
 static struct fields {
-  unsigned arguments, variables, are_missing;
+  unsigned arguments, variables, are_missing, is_single_part;
   struct field choices, strings[MAX_STRINGS + MAX_VARIABLES], text;
 } now;
 
@@ -63,6 +63,7 @@ static void unpack(struct fields *f, const unsigned char *data, size_t size) {
   f->arguments = size > 0 ? data[0] % (MAX_STRINGS + 1) : 0;
   f->variables = size > 1 ? data[1] % (MAX_VARIABLES + 1) : 0;
   f->are_missing = size > 1 && data[1] >= 128;
+  f->is_single_part = size > 1 && (data[1] & 64);
   size_t choices = size > 2 ? data[2] : 0;
   data += size < HEADER ? size : HEADER;
   if (choices > (size_t)(end - data))
@@ -86,7 +87,7 @@ static size_t pack(const struct fields *f, unsigned char *data, size_t capacity)
   if (size > capacity)
     return 0;
   *data++ = (unsigned char)f->arguments;
-  *data++ = (unsigned char)(f->variables + (f->are_missing ? 128 : 0));
+  *data++ = (unsigned char)(f->variables + (f->are_missing ? 128 : 0) + (f->is_single_part ? 64 : 0));
   *data++ = (unsigned char)f->choices.size;
   memcpy(data, f->choices.text, f->choices.size);
   data += f->choices.size;
@@ -115,8 +116,8 @@ static int has_files; /* the working directory may need cleaning */
 /* Returns part I of the input's `text` field, whose parts are separated by the byte PART, or the
  * last part if there are fewer. */
 static const char *part(unsigned i, size_t *size) {
-  const char *at = now.text.text, *end = at + now.text.size, *next;
-  while ((next = memchr(at, PART, (size_t)(end - at))) && i--)
+  const char *at = now.text.text, *end = at + now.text.size, *next = 0;
+  while (!now.is_single_part && (next = memchr(at, PART, (size_t)(end - at))) && i--)
     at = next + 1;
   *size = (size_t)((next ? next : end) - at);
 #ifdef TRANSVER_INPUT_SIZE

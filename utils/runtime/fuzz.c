@@ -22,6 +22,7 @@
  *   TRANSVER_AFL      The bytes come from standard input, and AFL++ does the forking.
  *   TRANSVER_SIGNALS  The program may replace signal handlers.
  *   TRANSVER_FORKS    The program's state cannot be reset.
+ *   TRANSVER_UBSAN    A report of that sanitizer is a candidate violation, marked `undefined`.
  *   TRANSVER_ASAN,    The program is built with that sanitizer, whose reports count as
  *   TRANSVER_MSAN     crashes. */
 #define _GNU_SOURCE
@@ -328,6 +329,14 @@ void __sanitizer_on_print(const char *text) {
   }
 }
 #endif
+#ifdef TRANSVER_UBSAN
+void __ubsan_on_report(void) {
+  if (is_executing && !candidate_kind) {
+    candidate_kind = "undefined";
+    reach_error();
+  }
+}
+#endif
 API void __VERIFIER_assume(int holds) {
   if (!holds)
     end_run(0);
@@ -551,6 +560,8 @@ static void exit_if_input_fails(void) {
   shared->is_endless &= is_found;
   if (!is_found)
     return;
+  if (getenv("TRANSVER_FAILING")) /* libFuzzer does not add this input to its corpus */
+    write(open(getenv("TRANSVER_FAILING"), O_WRONLY | O_CREAT | O_TRUNC, 0644), shared->data, shared->size);
 #ifdef TRANSVER_WORDS
   minimize(shared->data, shared->size, fails);
 #endif

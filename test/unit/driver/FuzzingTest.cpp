@@ -4,6 +4,7 @@
 #include "driver/fuzzing/Candidate.h"
 #include "driver/fuzzing/SanitizerLog.h"
 #include "driver/fuzzing/Seeds.h"
+#include "driver/support/Samples.h"
 #include "gtest/gtest.h"
 
 namespace transver {

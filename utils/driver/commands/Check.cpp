@@ -23,8 +23,10 @@
 #include "driver/project/Work.h"
 #include "driver/report/HtmlReport.h"
 #include "driver/support/CompileCommands.h"
+#include "driver/support/Samples.h"
 #include "driver/support/TaskFile.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 
 using namespace llvm;
@@ -112,6 +114,9 @@ int checkTask(const Arguments &Args, std::vector<QueryResult> &All) {
 int check(const Arguments &Given) {
   if (!checkPreconditionsOption(Given))
     return IsError;
+  for (const std::string &Dir : corpusOptions(Given))
+    if (!sys::fs::is_directory(Dir))
+      return wrong("'" + Dir + "' is not a directory");
   Arguments Args = Given;
   enableImplementation(Args);
   const bool IsOfOne = Args.has(EntryOption.Name);

@@ -67,6 +67,8 @@ struct Answer {
   /// The reported execution does not terminate, because the relevant part of
   /// its state has repeated.
   bool IsEndless = false;
+  /// The alarm is a report of one of PropertyTraits::UndefinedChecks.
+  bool IsUndefined = false;
   bool IsInapplicable = false; ///< The engine does not apply to this program.
   /// The proof is valid even if the instrumentation may miss violations.
   bool IsUnconditional = false;

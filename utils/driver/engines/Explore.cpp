@@ -27,7 +27,7 @@ namespace {
 bool isDeterministic(StringRef Name, bool HasInput) {
   if (Name.consume_front("__VERIFIER_") || Name == "reach_error" ||
       Name.substr(0, 7) == "__msan_" || Name.substr(0, 12) == "__sanitizer_" ||
-      Name.contains("_asan_") ||
+      Name.contains("_asan_") || Name.contains("__ubsan_") ||
       // srand() is deterministic, unlike rand().
       Name.contains("__sancov_") || Name == "srand" ||
       Name == "_GLOBAL_OFFSET_TABLE_" || Name == "stdout" || Name == "stderr" ||

@@ -8,6 +8,7 @@
 
 #include "driver/engines/Engine.h"
 #include "driver/engines/Native.h"
+#include "driver/engines/ProgramCorpus.h"
 #include "driver/engines/Reached.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -123,10 +124,20 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
     HarnessFlags.push_back("-DTRANSVER_MSAN");
   }
   append_range(ProgramFlags, Checks);
+  // libFuzzer always links the runtime of UndefinedBehaviorSanitizer.
+  const StringRef Undefined =
+      IsLibFuzzer ? StringRef(T.Property.UndefinedChecks) : StringRef();
+  if (!Undefined.empty()) {
+    ProgramFlags.push_back(("-fsanitize=" + Undefined).str());
+    HarnessFlags.push_back("-DTRANSVER_UBSAN");
+  }
   std::vector<std::string> Own = fuzzedProgramFlags();
   // The optimizer would remove dead stores and writes to string literals before
-  // a sanitizer sees them.
-  Own.insert(Own.end(), {Checks.empty() ? "-O1" : "-O0", "-fwrapv"});
+  // a sanitizer sees them. -fwrapv would disable the checks for overflow.
+  if (Undefined.contains("overflow"))
+    Own.push_back("-O0");
+  else
+    Own.insert(Own.end(), {Checks.empty() ? "-O1" : "-O0", "-fwrapv"});
   if (T.Property.ChecksTermination)
     append_range(Own, jumpCheckFlags());
   // AddressSanitizer must see deallocations, and delays reuse itself.
@@ -174,39 +185,32 @@ bool readFound(Session &S, Answer &A) {
   for (StringRef Line : Lines) {
     if (Line == "crash")
       A.Reason = "an execution crashes";
+    else if (Line == "undefined")
+      A.IsUndefined = true;
     else if (Line == "endless")
       A.IsEndless = true;
     else if (!Line.empty())
       A.Inputs.push_back(readInput(Line));
   }
+  if (A.IsUndefined)
+    A.Reason = "a sanitizer reports undefined behavior";
   A.EnvironmentInputs = readProgramInputs(S.written("given"));
   return true;
-}
-
-/// Writes the initial corpus: one input of zero bytes, one that makes every
-/// Boolean choice true, and one that selects special values.
-bool writeSeeds(Session &S, Answer &Failure) {
-  (void)sys::fs::create_directory(S.file("seeds"));
-  std::string Zeros(64, '\0'), Yes(64, '\1'), Mixed;
-  for (char C = 0; C < 64; ++C)
-    Mixed += C;
-  return S.write("seeds/zeros", Zeros, Failure) &&
-         S.write("seeds/yes", Yes, Failure) &&
-         S.write("seeds/mixed", Mixed, Failure);
 }
 
 /// Builds the program and fuzzes it for the fraction \p Share of the remaining
 /// time and of the executions. Returns false if either step fails.
 bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
               std::vector<std::string> Environment = {}) {
-  if (!build(S, S.T.Clang, /*IsLibFuzzer=*/true, Sanitizer, A))
+  if (!build(S, S.T.Clang, /*IsLibFuzzer=*/true, Sanitizer, A) ||
+      !writeProgramSeeds(S, A))
     return false;
   S.Done.Corpora = {S.written("corpus"), S.file("seeds")};
   (void)sys::fs::create_directory(S.Done.Corpora.front());
   const WorkLimits &Work = S.workLimits();
   std::vector<std::string> Command = {
       S.file("program"),
-      "-max_len=4096",
+      "-max_len=" + utostr(MaxProgramInputBytes),
       "-len_control=20",
       "-timeout=1000",
       "-rss_limit_mb=0",
@@ -228,13 +232,16 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
   Environment.insert(
       Environment.end(),
       {"TRANSVER_FOUND=" + S.written("found"),
-       "TRANSVER_GIVEN=" + S.written("given"), "MSAN" + Options,
+       "TRANSVER_GIVEN=" + S.written("given"),
+       "TRANSVER_FAILING=" + S.written("corpus/failing"), "MSAN" + Options,
+       "UBSAN_OPTIONS=symbolize=0",
        // The harness decides which reports end an execution. The sizes limit
        // page faults, and the frames to collect after each execution.
        "ASAN" + Options +
            ":halt_on_error=0:quarantine_size_mb=16:max_uar_stack_size_log=16"});
   ProcessStatus E = S.runProgram(
       Command, Environment, 0, /*HasShadow=*/Sanitizer != FuzzSanitizer::None);
+  keepProgramCorpus(S, S.Done.Corpora.front());
   if (readFound(S, A))
     return true;
   if (E.Termination == ProcessStatus::How::Exited && E.Status) {
@@ -247,8 +254,6 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
 
 Answer runLibFuzzer(StringRef, Session &S) {
   Answer A;
-  if (!writeSeeds(S, A))
-    return A;
   const PropertyTraits &P = S.T.Property;
   const FuzzSanitizer Sanitizer = P.UninitializedIsError ? FuzzSanitizer::Memory
                                   : P.FaultIsError ? FuzzSanitizer::Address
@@ -277,7 +282,7 @@ Answer runAFL(StringRef Program, Session &S) {
   Answer A;
   if (!build(S, Compiler, /*IsLibFuzzer=*/false, FuzzSanitizer::None, A))
     return A;
-  if (!writeSeeds(S, A))
+  if (!writeProgramSeeds(S, A))
     return A;
   S.Done.Corpora = {S.written("out") + "/default/queue"};
   ProcessStatus E = S.runProgram(

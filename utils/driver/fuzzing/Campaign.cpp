@@ -3,6 +3,7 @@
 #include "driver/fuzzing/Campaign.h"
 #include "driver/fuzzing/BranchSolver.h"
 #include "driver/fuzzing/Seeds.h"
+#include "driver/support/Corpus.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Sandbox.h"
@@ -83,8 +84,7 @@ private:
         return Failure;
     writeLibrarySeeds(Args, L, Dir.file("seeds"));
     if (!Options.CorpusDir.empty())
-      for (const std::string &File : listDirectory(Options.CorpusDir))
-        writeCorpusFile(Dir.file("seeds"), readRegularFile(File));
+      copyCorpus(Options.CorpusDir, Dir.file("seeds"), MaxInputBytes);
     if (const std::error_code Failure =
             writeWholeFile(Dir.file("dictionary"), makeDictionary(L)))
       return Failure;
@@ -93,17 +93,11 @@ private:
   }
 
   void keepCorpus() const {
-    if (Options.CorpusDir.empty() ||
-        sys::fs::create_directories(Options.CorpusDir))
+    if (Options.CorpusDir.empty())
       return;
-    size_t Count = listDirectory(Options.CorpusDir).size();
-    for (const std::string &From :
-         {Build.writable("candidates"), Build.writable("corpus")})
-      for (const std::string &File : listDirectory(From))
-        if (uint64_t Size; !sys::path::has_extension(File) &&
-                           !sys::fs::file_size(File, Size) &&
-                           Size <= MaxInputBytes && ++Count <= MaxKeptInputs)
-          writeCorpusFile(Options.CorpusDir, readRegularFile(File));
+    for (const char *From : {"corpus", "candidates"})
+      copyCorpus(Build.writable(From), Options.CorpusDir, MaxInputBytes);
+    keepNewestEntries(Options.CorpusDir, MaxKeptInputs);
   }
 
   /// Copies the first \p Bytes of the shared state. It is not mapped, because

@@ -5,6 +5,7 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Process.h"
+#include "driver/support/Samples.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -14,11 +15,6 @@
 using namespace llvm;
 
 namespace transver {
-
-bool isTestName(StringRef Name) {
-  return api::mentions(Name, "test* *test *tests example* sample* demo* bench* "
-                             "fuzz* corpus seeds fixtures");
-}
 
 void enableImplementation(Arguments &Args) {
   for (const std::string &File : Args.Files) {
@@ -65,18 +61,6 @@ std::vector<std::string> Library::sourceArguments() const {
   return Words;
 }
 
-static std::string projectRoot(ArrayRef<LibraryUnit> Units) {
-  std::string Root = realPath(Units.front().Args.Files[0]);
-  const auto IsOutside = [&](const LibraryUnit &U) {
-    return sys::path::is_absolute(relativeTo(Root, realPath(U.Args.Files[0])));
-  };
-  while (sys::path::has_parent_path(Root) &&
-         (any_of(Units, IsOutside) ||
-          api::matches(sys::path::filename(Root), "src source lib include")))
-    Root = sys::path::parent_path(Root).str();
-  return Root;
-}
-
 /// Returns patterns for the headers that CMake's install script in \p Dir and
 /// those in its subdirectories install.
 static std::string installedHeaders(const std::string &Dir) {
@@ -104,7 +88,10 @@ std::optional<Library> loadLibrary(const Arguments &Args,
   if (!Dir.createOrReport())
     return std::nullopt;
   Library L;
-  L.Root = projectRoot(Units);
+  std::vector<std::string> Files;
+  for (const LibraryUnit &U : Units)
+    Files.push_back(U.Args.Files[0]);
+  L.Root = projectRoot(Files);
   std::vector<api::Interface> Descriptions;
   for (LibraryUnit &U : Units) {
     const bool IsNamed = is_contained(Args.Files, U.Args.Files[0]);

@@ -37,9 +37,6 @@ struct Library {
 std::optional<Library> loadLibrary(const Arguments &Args,
                                    std::vector<LibraryUnit> Units);
 
-/// Returns true if a file or directory called \p Name holds tests or examples.
-bool isTestName(llvm::StringRef Name);
-
 /// If the input is a header-only library, adds the flags that compile its
 /// implementation.
 void enableImplementation(Arguments &Args);

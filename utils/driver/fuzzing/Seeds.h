@@ -24,19 +24,12 @@ std::string
 encodeCalls(llvm::ArrayRef<const api::Step *> Calls,
             llvm::function_ref<InputField(const api::Draw &)> FieldOf);
 
-/// Writes \p Input into \p Dir, named by its hash.
-void writeCorpusFile(llvm::StringRef Dir, llvm::StringRef Input);
-
 /// Writes seeds for the harness of \p L into the existing directory \p Dir.
 void writeLibrarySeeds(const Arguments &Args, const Library &L,
                        llvm::StringRef Dir);
 
 /// Returns the keywords of the library's sources, in libFuzzer's syntax.
 std::string makeDictionary(const Library &L);
-
-/// Returns the values of the string and character literals in C source code.
-/// Adjacent strings are concatenated.
-std::vector<std::string> literalsIn(llvm::StringRef Source);
 
 } // namespace transver
 

@@ -1,6 +1,7 @@
 //===- Confirm.cpp - Confirming alarms by replay --------------------------===//
 
 #include "driver/portfolio/Confirm.h"
+#include "driver/portfolio/CrossCheck.h"
 #include "driver/portfolio/Models.h"
 #include "driver/support/Limits.h"
 #include "llvm/ADT/STLExtras.h"
@@ -22,6 +23,9 @@ static std::string describeFault(StringRef Fault) {
       {"use-after-free", "use of memory after it is freed"},
       {"use-after", "use of a variable after its lifetime ended"},
       {"attempting", "free of a pointer that is not a live heap allocation"},
+      {"invalid-bool-load", "load of a _Bool that is neither 0 nor 1"},
+      {"function-type-mismatch", "call through an incompatible function type"},
+      {"misaligned", "use of a pointer that is not aligned for its type"},
       {"use-of-uninitialized-value", "use of an uninitialized value"}};
   if (Fault.contains("no-argument"))
     return "the function was called without this argument";
@@ -122,8 +126,13 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
             Limits{std::min(std::max(Within.Deadline, after(5)), Last), 0,
                    Within.Stop, 0});
   Replay Run(S);
-  Replayed &R = F.Run = Run.run(A);
+  Replayed &R = F.Run = Run.run(A, /*IsGuess=*/A.IsUndefined);
   acceptFaultAsViolation(P, R);
+  if (A.IsUndefined && !R.Confirmed) {
+    R = replayUnmodified(Source, P,
+                         A.EnvironmentInputs.value_or(ProgramInputs()), S);
+    acceptFaultAsViolation(P, R);
+  }
   if (Answer Truer;
       R.IsRefuted && A.Again &&
       A.Again(S, Truer).Termination == ProcessStatus::How::Exited) {

@@ -5,6 +5,7 @@
 #include "driver/replay/Reproducer.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Sandbox.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Path.h"
@@ -14,13 +15,12 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Returns true if the proof is about all executions of the program as it is.
+/// Returns true if \p P has all executions of the program as it is.
 bool coversUnmodifiedProgram(const ProgramOptions &Source,
                              const InstrumentedProgram &P) {
   const StringRef Restrictions[] = {"model-file", "function"};
   return !Source.HasEntry && !P.T.Facts.IsVerificationTask &&
-         P.T.Linked.Stubs.empty() && !countIgnored(P.Report) &&
-         !is_contained(Source.Files, "-") &&
+         P.T.Linked.Stubs.empty() && !is_contained(Source.Files, "-") &&
          none_of(P.PluginArgs, [&](StringRef Option) {
            return excludesExecutions(Option) ||
                   is_contained(Restrictions, Option.split('=').first);
@@ -51,6 +51,9 @@ StringRef faultIn(StringRef Log) {
   if (Summary.contains(" leaked in "))
     return "leaked";
   const StringRef Kind = Summary.split(' ').first;
+  // The sanitizer takes a _Bool for an enumeration unless it is spelled `bool`.
+  if (Kind == "invalid-enum-load")
+    return "invalid-bool-load";
   return Kind == "ABRT" && Log.contains("Assertion ") ? "assertion" : Kind;
 }
 
@@ -88,7 +91,111 @@ Verdict contradiction(const std::string &Property, StringRef Fault,
   return V;
 }
 
+/// Returns true if an option, or a comment anywhere in \p File, suppresses \p
+/// Property. The report counts only suppressed operations that an automaton
+/// matches, and a sanitizer checks others too.
+bool mayBeSuppressed(StringRef Property, StringRef File,
+                     const InstrumentedProgram &P) {
+  const auto Suppresses = [&](StringRef Rule) {
+    if (!Rule.consume_front("ignore"))
+      return false;
+    SmallVector<StringRef> Words;
+    SplitString(Rule.take_front(Rule.find_first_of(",*\n")), Words, "= \t\r");
+    return Words.empty() || Words[0] == "in" || is_contained(Words, Property);
+  };
+  const std::string Text = readRegularFile(realPath(File));
+  for (StringRef Rest = Text; !Rest.empty();)
+    if (Suppresses(Rest = Rest.split("transver:").second.ltrim()))
+      return true;
+  return any_of(P.PluginArgs, Suppresses);
+}
+
+bool compileUnmodified(const ProgramOptions &Source, Session &S,
+                       std::vector<std::string> Command) {
+  Command.insert(Command.begin(), {S.T.Clang, "-w"});
+  append_range(Command, Source.Files);
+  append_range(Command, Source.ClangFlags);
+  Command.push_back("-lm");
+  return S.runHere(Command).exitedWith(0);
+}
+
+/// Builds the unmodified program for runSanitized(), with the flag \p Sanitizer.
+bool buildSanitized(const ProgramOptions &Source, Session &S,
+                    const std::string &Sanitizer) {
+  return compileUnmodified(
+      Source, S,
+      {"-g", Sanitizer, "-fno-sanitize-recover=all", "-o", S.file("program")});
+}
+
+ProcessStatus runSanitized(Session &S, const ProgramInputs &Inputs,
+                           double Seconds) {
+  const std::string Options =
+      "_OPTIONS=report_error_type=1:allocator_may_return_null=1:detect_stack_"
+      "use_after_return=1:handle_abort=1";
+  const std::vector<std::string> Environment = {
+      "ASAN" + Options, "UBSAN" + Options, "MSAN" + Options,
+      ("PATH=" + sys::path::parent_path(S.T.Clang) + ":/usr/bin:/bin").str()};
+  return S.runProgram(
+      {"/bin/sh", "-c",
+       "exec >/dev/null; " + shellLine(Inputs, S.file("program"))},
+      Environment, Seconds, /*HasShadow=*/true);
+}
+
 } // namespace
+
+std::string confirmableChecks(const ProgramOptions &Source,
+                              const InstrumentedProgram &P) {
+  // Each check, and the name of its fault as in `NATIVE "clang ..."`.
+  const std::pair<StringRef, StringRef> Known[] = {
+      {"alignment", "misaligned-pointer-use"},
+      {"bool", "invalid-bool-load"},
+      {"builtin", "invalid-builtin-use"},
+      {"float-cast-overflow", "float-cast-overflow"},
+      {"function", "function-type-mismatch"},
+      {"integer-divide-by-zero", "integer-divide-by-zero"},
+      {"pointer-overflow", "pointer-overflow"},
+      {"shift-exponent", "invalid-shift-exponent"},
+      {"signed-integer-overflow", "signed-integer-overflow"},
+      {"unreachable", "unreachable-call"}};
+  if (!coversUnmodifiedProgram(Source, P))
+    return "";
+  std::vector<StringRef> Checks;
+  for (const auto &[Check, Fault] : Known) {
+    const std::string Property = automatonForFault(Fault, P);
+    const auto IsSuppressed = [&](const reported::Automaton &A) {
+      return A.Name == Property && A.Ignored;
+    };
+    if (!Property.empty() && none_of(P.Report.Automata, IsSuppressed) &&
+        !(Check == "signed-integer-overflow" && definesOverflow(P.T.Flags)))
+      Checks.push_back(Check);
+  }
+  return join(Checks, ",");
+}
+
+Replayed replayUnmodified(const ProgramOptions &Source,
+                          const InstrumentedProgram &P, ProgramInputs Inputs,
+                          Session &S) {
+  Replayed R;
+  R.Reason = "the unmodified program does not show it";
+  Inputs.NeedsDirectory = P.T.NamesFiles;
+  // After an invalid access, no later report would be meaningful.
+  if (!buildSanitized(Source, S,
+                      "-fsanitize=address," + confirmableChecks(Source, P)) ||
+      runSanitized(S, Inputs, S.timeForStep(5, 0.5)).exitedWith(0))
+    return R;
+  // The line continues with `FAULT FILE:LINE:COLUMN`.
+  const StringRef Summary =
+      StringRef(S.log()).rsplit("SUMMARY: UndefinedBehaviorSanitizer: ").second;
+  const StringRef Fault = faultIn(S.log());
+  auto [File, Position] = Summary.split(' ').second.split(':');
+  if (!Fault.empty() && mayBeSuppressed(automatonForFault(Fault, P), File, P)) {
+    R.Reason = "a suppression may apply to it";
+  } else if (unsigned Line; !Position.consumeInteger(10, Line)) {
+    R.Fault = Fault.str();
+    R.FaultAt = {File.str(), "", Line};
+  }
+  return R;
+}
 
 std::optional<Verdict> crossCheck(const ProgramOptions &Source,
                                   const InstrumentedProgram &P,
@@ -98,19 +205,12 @@ std::optional<Verdict> crossCheck(const ProgramOptions &Source,
     return is_contained(Proved, A->Name) && nativeOf(*A, "clang");
   };
   TemporaryDirectory Dir;
-  if (!coversUnmodifiedProgram(Source, P) ||
+  if (!coversUnmodifiedProgram(Source, P) || countIgnored(P.Report) ||
       none_of(checkedAutomata(P), IsObservable) || !getSandboxError().empty() ||
       Dir.create())
     return std::nullopt;
   Session S(P.T, Dir.path(), Limits{std::max(End, after(2))});
-  const std::string Program = S.file("program"), Object = S.file("program.o");
-  const auto Compiles = [&](std::vector<std::string> Command) {
-    Command.insert(Command.begin(), {P.T.Clang, "-w"});
-    append_range(Command, Source.Files);
-    append_range(Command, Source.ClangFlags);
-    Command.push_back("-lm");
-    return S.runHere(Command).exitedWith(0);
-  };
+  const std::string Object = S.file("program.o");
   std::vector<std::string> Sanitizers = {
       "-fsanitize=address,integer-divide-by-zero,shift-exponent,alignment,"
       "float-cast-overflow,unreachable,builtin"};
@@ -121,23 +221,14 @@ std::optional<Verdict> crossCheck(const ProgramOptions &Source,
   // MemorySanitizer misses the writes of unusual library functions.
   if (is_contained(Proved,
                    automatonForFault("use-of-uninitialized-value", P)) &&
-      Compiles({"-c", "-o", Object}) &&
+      compileUnmodified(Source, S, {"-c", "-o", Object}) &&
       findNondeterminism(P.T, Object, /*HasInput=*/true).empty())
     Sanitizers.push_back("-fsanitize=memory");
-  const std::string Options =
-      "_OPTIONS=report_error_type=1:allocator_may_return_null=1:detect_stack_"
-      "use_after_return=1:handle_abort=1";
-  const std::vector<std::string> Environment = {
-      "ASAN" + Options, "UBSAN" + Options, "MSAN" + Options,
-      ("PATH=" + sys::path::parent_path(P.T.Clang) + ":/usr/bin:/bin").str()};
   for (const std::string &Sanitizer : Sanitizers) {
-    if (!Compiles(
-            {"-g", Sanitizer, "-fno-sanitize-recover=all", "-o", Program}))
+    if (!buildSanitized(Source, S, Sanitizer))
       break;
     for (const ProgramInputs &Inputs : sampleInputs(P.T)) {
-      const ProcessStatus E = S.runProgram(
-          {"/bin/sh", "-c", "exec >/dev/null; " + shellLine(Inputs, Program)},
-          Environment, S.timeForStep(1, 1), /*HasShadow=*/true);
+      const ProcessStatus E = runSanitized(S, Inputs, S.timeForStep(1, 1));
       if (E.Termination == ProcessStatus::How::TimedOut)
         return std::nullopt;
       const StringRef Fault = E.exitedWith(0) ? "" : faultIn(S.log());

@@ -8,6 +8,9 @@
 // Nothing is run if the program does not link on its own, as with undefined or
 // __VERIFIER_ functions, or if options restrict the proof to some executions.
 //
+// The same kind of run confirms what UndefinedBehaviorSanitizer reports during
+// fuzzing, where the fault might be in the instrumentation.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_PORTFOLIO_CROSSCHECK_H
@@ -23,6 +26,17 @@ std::optional<Verdict> crossCheck(const ProgramOptions &Source,
                                   const InstrumentedProgram &P,
                                   llvm::ArrayRef<std::string> Proved,
                                   Clock::time_point End);
+
+/// Returns the value of PropertyTraits::UndefinedChecks for \p P: the checks
+/// that imply a violation and that replayUnmodified() can confirm.
+std::string confirmableChecks(const ProgramOptions &Source,
+                              const InstrumentedProgram &P);
+
+/// Runs the unmodified program on \p Inputs with confirmableChecks(). The result
+/// has the fault that they report, if any.
+Replayed replayUnmodified(const ProgramOptions &Source,
+                          const InstrumentedProgram &P, ProgramInputs Inputs,
+                          Session &S);
 
 } // namespace transver
 

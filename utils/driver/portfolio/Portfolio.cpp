@@ -3,6 +3,7 @@
 #include "driver/portfolio/Portfolio.h"
 #include "driver/engines/Skipped.h"
 #include "driver/portfolio/Confirm.h"
+#include "driver/portfolio/CrossCheck.h"
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Scheduler.h"
 #include "driver/portfolio/Vacuity.h"
@@ -159,6 +160,8 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
   Task T = In.Program.T;
   if (Instance.IsForProof)
     T.Program = ProgramForProofs;
+  if (E.capabilities().isFuzzer())
+    T.Property.UndefinedChecks = confirmableChecks(Source, In.Program);
 
   EngineResult Result;
   Result.Producer = Instance;
@@ -186,19 +189,28 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
   if (Instance.IsForProof && A.K == Answer::Kind::False)
     A = Answer::unknown(
         "the log of memory writes used to compare states may overflow");
+  bool IsUndefined = A.IsUndefined;
   replay(Result, Own);
 
-  // A memory error that violates no checked property must not hide one that
-  // does, so the tester tries again and ignores crashes.
-  if (E.capabilities().IsTester && T.Property.FaultIsError && !isDefinite(A) &&
-      !Result.Run.Fault.empty() && !isBadCall(Result.Run) && S.left() > 1 &&
-      !*Own.Stop) {
-    T.Property.FaultIsError = false;
-    (void)sys::fs::create_directory(Directory + "-again");
-    Session Again(T, Directory + "-again", Own);
-    EngineResult Retry = Result;
+  // A fault that violates no checked property must not hide one that does, so
+  // the tester tries again and ignores that kind of fault.
+  EngineResult Retry = Result;
+  std::string RetryDirectory = Directory;
+  while (E.capabilities().IsTester && !isDefinite(Retry.Reply) &&
+         !isBadCall(Retry.Run) && S.left() > 1 && !*Own.Stop) {
+    if (IsUndefined && !T.Property.UndefinedChecks.empty())
+      T.Property.UndefinedChecks.clear();
+    else if (T.Property.FaultIsError && !Retry.Run.Fault.empty())
+      T.Property.FaultIsError = false;
+    else
+      break;
+    RetryDirectory += "-again";
+    (void)sys::fs::create_directory(RetryDirectory);
+    Session Again(T, RetryDirectory, Own);
+    Retry.Run = {};
     Retry.Reply = E.run(Instance.Program, Again);
     Retry.Seconds = elapsed();
+    IsUndefined = Retry.Reply.IsUndefined;
     replay(Retry, Own);
     if (Retry.Reply.K == Answer::Kind::False)
       return Retry;

@@ -61,6 +61,9 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   T.RuntimeDir = runtimeDirectory();
   T.Options.MallocMayFail = MallocMayFail;
   T.Options.InputSize = Source.InputSize;
+  T.Options.CorpusDirs = Source.CorpusDirs;
+  if (!Source.HasEntry && !is_contained(Source.Files, "-"))
+    T.Options.SourceFiles = Source.Files;
   std::string Report = Dir.file("report.json");
   std::vector<std::string> PluginArgs = P.PluginArgs;
   PluginArgs.push_back("output=" + T.Program);

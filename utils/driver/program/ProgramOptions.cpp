@@ -3,6 +3,7 @@
 #include "driver/program/ProgramOptions.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Samples.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -12,7 +13,8 @@ namespace transver {
 ProgramOptions::ProgramOptions(const Arguments &Args)
     : Clang(clangPath(Args.get("--clang"))), Files(Args.Files),
       ClangFlags(Args.ClangFlags), OutputFlags(flagsForOutput(Args)),
-      HasEntry(Args.has(EntryOption.Name)), IsStrict(Args.has("--strict")),
+      CorpusDirs(corpusOptions(Args)), HasEntry(Args.has(EntryOption.Name)),
+      IsStrict(Args.has("--strict")),
       AllowsUnfairness(Args.get("--environment") == "repeats" ||
                        Args.get("--fairness") == "none"),
       InputFlags(withInput(Args, {"-fsyntax-only"})) {

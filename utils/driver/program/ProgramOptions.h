@@ -19,6 +19,7 @@ struct ProgramOptions {
   std::vector<std::string> ClangFlags;
   /// ClangFlags without forced includes, for compiling the plugin's output.
   std::vector<std::string> OutputFlags;
+  std::vector<std::string> CorpusDirs; ///< Directories of sample inputs.
   /// The maximum size in bytes of the standard input and of each file.
   uint64_t InputSize = 1 << 30;
   bool HasEntry = false; ///< Execution starts at a function other than main.

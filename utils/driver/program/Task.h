@@ -46,6 +46,9 @@ struct PropertyTraits {
   /// The only property forbids uses of uninitialized memory, so every report of
   /// MemorySanitizer is a violation.
   bool UninitializedIsError = false;
+  /// The checks of UndefinedBehaviorSanitizer whose reports are candidate
+  /// violations, separated by commas.
+  std::string UndefinedChecks;
 };
 
 /// The settings that apply to every engine, as chosen by the user or by the
@@ -59,6 +62,10 @@ struct EngineOptions {
   /// The path of an automaton that restricts executions to those that follow
   /// the witness being validated, or empty.
   std::string Guide;
+  /// The user's source files, which locate a fuzzer's samples and saved corpus.
+  /// Empty if they have no names, or if execution does not start at main.
+  std::vector<std::string> SourceFiles;
+  std::vector<std::string> CorpusDirs; ///< Directories of sample inputs.
 };
 
 /// The data that Engine::prepare() produces for one engine in addition to the

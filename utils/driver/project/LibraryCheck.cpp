@@ -6,6 +6,7 @@
 #include "driver/project/CandidateBugs.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/support/Clang.h"
+#include "driver/support/Corpus.h"
 #include "driver/support/Defaults.h"
 #include "driver/support/Limits.h"
 #include "driver/support/ProgramInputs.h"
@@ -14,7 +15,6 @@
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
-#include "llvm/Support/xxhash.h"
 #include <thread>
 
 using namespace llvm;
@@ -98,8 +98,6 @@ public:
                          ? Requested.Seconds
                          : Budget;
     for (const auto &[Option, Value] : Args.Options) {
-      if (Option == CorpusOption.Name && !sys::fs::is_directory(Value))
-        return bad("'" + Value + "' is not a directory");
       if (Option == AutomatonOption.Name)
         Options.Automata.push_back("automaton=" + Value);
       std::vector<std::string> Names, Implied;
@@ -114,12 +112,10 @@ public:
       if (none_of(defaultProperties(),
                   [&](const DefaultProperty &P) { return P.Name == Name; }))
         Options.Automata.push_back("property=" + Name);
-    std::string Identity;
+    std::vector<std::string> Files;
     for (const LibraryUnit &U : L.Units)
-      Identity += realPath(U.Args.Files[0]);
-    if (sys::path::cache_directory(CacheDir))
-      sys::path::append(CacheDir, "transver", "libraries",
-                        utohexstr(xxHash64(Identity)));
+      Files.push_back(U.Args.Files[0]);
+    CacheDir = cacheDirectoryFor("libraries", Files);
     // A run with a work limit should not depend on earlier runs.
     if (!CacheDir.empty() && !Args.has(MaxRunsOption.Name))
       Options.CorpusDir = (CacheDir + "/corpus").str();

@@ -1,0 +1,49 @@
+//===- Samples.h - Sample inputs in a project -------------------*- C++ -*-===//
+//
+// The data files and string literals of a project's tests and examples make
+// good seeds for a fuzzer.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_SUPPORT_SAMPLES_H
+#define TRANSVER_DRIVER_SUPPORT_SAMPLES_H
+
+#include "driver/support/Arguments.h"
+
+namespace transver {
+
+/// Returns true if a file or directory called \p Name holds tests or examples.
+bool isTestName(llvm::StringRef Name);
+
+/// Returns the values of the string and character literals in C source code.
+/// Adjacent strings are concatenated.
+std::vector<std::string> literalsIn(llvm::StringRef Source);
+
+/// Returns the absolute path of the top directory of the project that has the
+/// source files \p Files, of which there must be at least one.
+std::string projectRoot(llvm::ArrayRef<std::string> Files);
+
+/// Returns the directories that `--corpus` names.
+std::vector<std::string> corpusOptions(const Arguments &Args);
+
+/// Where to look for samples.
+struct SampleSearch {
+  std::string Root; ///< The project's top directory, or empty.
+  /// Further directories, all of whose files are samples.
+  std::vector<std::string> CorpusDirs;
+  /// The names of the library's files. A library called `xmlparse` reads
+  /// `*.xml`.
+  std::string LibraryNames;
+  /// Outside of test directories, skip every name with an extension. This is
+  /// for a source file that may lie among thousands of unrelated ones.
+  bool OnlyDirectories = false;
+  /// The search of Root ends after reading about this many bytes.
+  uint64_t MaxBytesRead = UINT64_MAX;
+};
+
+/// Returns a selection of the project's samples, followed by the user's.
+std::vector<std::string> collectSamples(const SampleSearch &Search);
+
+} // namespace transver
+
+#endif
