@@ -24,7 +24,7 @@ bool isSize(const Variable &V) {
          (T.Bytes > 1 || &T == &V.Ty) && !isIndex(V) &&
          (mentions(V.Name, "*len *length *size *siz *sz *count *cnt n l nb nr "
                            "num nmemb nelem* nitems *bytes cap capacity max "
-                           "argc avail* width height") ||
+                           "qty argc avail* width height") ||
           (matches(T.Name, "*size_t *sz_t *len_t") &&
            !mentions(V.Name, "flag* opt* mode seed hash indent depth")));
 }
@@ -70,8 +70,8 @@ public:
       if (const Convention *Array = &C == All.data() ? nullptr : &C - 1;
           Array && Array->R == Role::Object &&
           pointsTo(Array->Var->Ty, TypeKind::Record) &&
-          Array->Var->Summary & Indexed && Array != All.data() &&
-          C.R == Role::Number && isSize(*C.Var))
+          (Array->Var->Summary & Indexed || matches(Array->Var->Name, "*s")) &&
+          Array != All.data() && C.R == Role::Number && isSize(*C.Var))
         C.Text = "0, 1";
       C.set("TV_NULLABLE", C.Var->Summary & NullTested);
     }
@@ -144,6 +144,9 @@ private:
   /// Returns true if \p P may point to several elements.
   bool mayBeArray(const Variable &P) const {
     const Type &Element = pointee(P.Ty);
+    if (P.Name == "argv" || (P.IsDeclaredAsArray && !Element.IsConst &&
+                             API.findRecord(Element.Name)))
+      return true;
     if (Element.Kind == TypeKind::Record)
       return API.findRecord(Element.Name) &&
              !API.hasConstructor(Element.Name) &&
@@ -244,7 +247,7 @@ private:
     case TypeKind::Pointer:
       return roleOfIndirect(C);
     case TypeKind::Record:
-      if (P.Summary & Written)
+      if (P.Summary & Written || (P.IsDeclaredAsArray && !Element.IsConst))
         return Role::Output;
       return all_of(API.findRecord(Element.Name)->Members,
                     [](const Variable &M) { return isScalar(M.Ty); })
@@ -294,7 +297,8 @@ private:
     const Variable &P = *C.Var;
     const Type &Element = pointee(P.Ty);
     const bool IsInput =
-        Element.IsConst || (P.Summary & Read && !(P.Summary & WrittenFirst));
+        Element.IsConst ||
+        ((P.Summary & Read || P.Name == "argv") && !(P.Summary & WrittenFirst));
     if (P.Summary & Freed)
       return Role::Unsupported;
     if (C.Extent && isCursor(P))

@@ -267,7 +267,9 @@ private:
           (C.R == Role::Number && isSize(*C.Var)) || C.R == Role::Scratch ||
           C.R == Role::ObjectOut ||
           (C.R == Role::Unsupported && C.Var->Ty.Kind != TypeKind::Array) ||
-          (IsLink && !mentions(C.Var->Name, "next"));
+          (IsLink && !mentions(C.Var->Name, "next")) ||
+          (C.R == Role::Callback &&
+           pointsTo(pointee(C.Var->Ty).Parts[0], TypeKind::Record));
       if (C.R == Role::Unsupported || C.R == Role::ObjectOut)
         C = {C.Var, Role::Constant, {}, {}, "0"};
       const bool IsOptional =

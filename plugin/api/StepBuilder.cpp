@@ -94,7 +94,8 @@ void StepBuilder::addProduct(const Type &T, std::string Expression,
   Result.set("TV_IN_PLACE", IsInPlace);
   Result.set("TV_VIEW", IsInPlace && !F.Name.empty() &&
                             !isConstructorName(F.Name) &&
-                            !mentions(F.Name, "iter* begin"));
+                            !mentions(F.Name + " " + API.objectName(T),
+                                      "iter* begin start"));
   S.Products.push_back({typeIndex(T), std::move(Expression),
                         std::move(Condition), flagsOf(Result)});
 }

@@ -55,6 +55,8 @@ public:
       P.Name = Definition.getParamDecl(I)->getNameAsString();
       P.Ty = describe(Public->getParamDecl(I)->getType());
       P.Ty.Length = describe(Public->getParamDecl(I)->getOriginalType()).Length;
+      P.IsDeclaredAsArray =
+          Public->getParamDecl(I)->getOriginalType()->isArrayType();
       if (llvm::any_of(Definition.specific_attrs<NonNullAttr>(),
                        [&](const NonNullAttr *A) { return A->isNonNull(I); }))
         P.Uses.emplace_back(); // A later test for null then does not count.

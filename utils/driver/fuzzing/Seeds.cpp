@@ -55,10 +55,13 @@ void writeLibrarySeeds(const Arguments &Args, const Library &L, StringRef Dir) {
   std::multimap<size_t, const api::Step *, std::greater<>> Readers;
   for (const api::Step &S : L.Harness.Steps) {
     Write(S, {"a"});
-    if (any_of(S.Draws, [](const api::Draw &D) {
-          return D.Field == 'd' && D.K == api::Draw::Kind::Buffer;
-        }))
-      Readers.insert({Graph.reachableFrom(S.Function).size(), &S});
+    // Prefer a parser to its wrapper that reads a file, which is slower.
+    if (const auto Data =
+            find_if(S.Draws, [](const api::Draw &D) { return D.Field == 'd'; });
+        Data != S.Draws.end())
+      Readers.insert({Graph.reachableFrom(S.Function).size() /
+                          (Data->K == api::Draw::Kind::Buffer ? 1 : 2),
+                      &S});
   }
   size_t Written = 0;
   for (auto It = Readers.begin(); It != Readers.end() && Written < MaxSeeds;

@@ -11,6 +11,9 @@ static int still_fails(const struct minimizer *m) {
   if (ticks > m->deadline)
     return 0;
   execute(m->sequence, m->fault.kind == HANG ? SHORT_LIMIT : NORMAL_LIMIT);
+  /* On a busy machine, any execution may exceed the short limit once. */
+  if (m->fault.kind == HANG && outcome.is_slow)
+    execute(m->sequence, SHORT_LIMIT);
   return m->fault.kind == HANG ? outcome.is_slow : has_fault(m->fault.site);
 }
 
