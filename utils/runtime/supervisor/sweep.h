@@ -35,6 +35,12 @@ static int vary_field(struct tv_call *call, unsigned position, size_t *index) {
     field->size = *index * field->size / (2 * prefixes);
     if (*index % 2)
       tv_switch_reader(call);
+  } else if (call->step->flags & TV_PARSER && field->size && field->size < SWEPT_PREFIXES && selects(index, 2 * 128)) {
+    /* Replace the last byte, or append one. libFuzzer learns nothing from comparisons of single bytes. */
+    static uint8_t extended[SWEPT_PREFIXES];
+    field->data = memcpy(extended, field->data, field->size);
+    field->size += *index % 2;
+    extended[field->size - 1] = *index / 2;
   } else {
     return 0;
   }
