@@ -130,7 +130,7 @@ implementCallback(const Variable &Callback, ArrayRef<Variable> Siblings) {
                                 : " - ") +
                            Key(1)};
   if (!Elements.empty() && IsNamed("*hash*"))
-    return {"hash", Key(0)};
+    return {"hash", Key(0) + " / 2"}; // Neighboring keys collide.
   if (!Elements.empty() && IsNamed("pred* filter"))
     return {"predicate", Key(0) + " % 2"};
   if (!Integers.empty() && !Constants.empty() &&

@@ -350,7 +350,7 @@ Step StepBuilder::buildCall() && {
   S.NeedsPosition =
       !S.Needs.empty() &&
       mentions(H.Types[S.Needs[0]].Name, "*iter *iterator cursor") &&
-      !mentions(F.Name, "next prev* advance init");
+      !mentions(F.Name, "next prev* advance seek walk init");
   S.IsStateful = F.Effects & WritesGlobals;
   S.StoresGlobalPointers =
       F.Effects & StoresGlobalPointers ||
