@@ -292,6 +292,11 @@ bool finish(const OptionReader &Last, Options &Opts) {
     return Fail("'output' and 'report' both name '" + Opts.Output + "'");
   if (Opts.Emit == EmitKind::Object && !Opts.ProfileGiven)
     Opts.Prof = Profile::Native;
+  if (Opts.Form == OutputForm::Auto &&
+      ((Opts.ProfileGiven && Opts.Prof != Profile::Native) || Opts.Avoids ||
+       Seen.count("line-markers") ||
+       StringRef(Opts.Output).take_back(2) == ".i"))
+    Opts.Form = OutputForm::Preprocessed;
   Opts.Avoids |= getProfileInfo(Opts.Prof).Avoids;
   // When threads are sequentialized, exit handlers must be turned into explicit
   // calls too, because they run in the thread that calls exit().

@@ -78,6 +78,9 @@ enum class BoundsKind { Open, Pass, Error };
 /// marks as already verified.
 enum class CutKind { Assume, Abort, Exit };
 
+/// Whether the output keeps the user's source text (readable/Readable.h).
+enum class OutputForm { Auto, Readable, Preprocessed };
+
 struct Outline;
 
 /// The executions to omit from the residual program. At most one of File, Base
@@ -159,6 +162,8 @@ struct Options {
   // Settings that come from the compiler or from an earlier stage.
   /// Set by `-w`, which Clang does not apply to a plugin's diagnostics.
   bool IsQuiet = false;
+  /// True if this stage writes the readable form.
+  bool IsReadable = false;
   /// Information that the first stage, which weaves the automata, passes to the
   /// second stage, which transforms the instrumented program again (Stages.h).
   struct {

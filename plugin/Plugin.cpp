@@ -17,12 +17,14 @@
 #include "output/GCCCompat.h"
 #include "output/Object.h"
 #include "output/ProgramFacts.h"
+#include "readable/Readable.h"
 #include "support/Temporaries.h"
 #include "clang/Frontend/FrontendPluginRegistry.h"
 #include "clang/Frontend/MultiplexConsumer.h"
 #include "clang/Lex/Preprocessor.h"
 #include "clang/Lex/PreprocessorOptions.h"
 #include "llvm/ADT/ScopeExit.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
@@ -148,6 +150,8 @@ public:
         Tokens(TokenBuffer::attach(CI.getPreprocessor())) {
     CI.getPreprocessor().addPPCallbacks(createUnprintableDetector(*Tokens));
     CI.getPreprocessor().addCommentHandler(&Comments);
+    if (this->Opts.IsReadable)
+      Source.attach(CI.getPreprocessor());
   }
 
   void HandleTranslationUnit(ASTContext &Context) override {
@@ -174,12 +178,14 @@ public:
         weaveWithModels(CI, Context, *Tokens, ModelOpts, Opts, Automata, Input))
       return;
     Transformed New;
-    if (Opts.Emit == EmitKind::Object && CI.getCodeGenOpts().CoverageMapping)
+    if (Opts.IsReadable ||
+        (Opts.Emit == EmitKind::Object && CI.getCodeGenOpts().CoverageMapping))
       New.Offsets.emplace();
     bool Good = false;
     compat::runOnThread(StackBytes, [&] {
       Good = transform(Context, *Tokens, *Automata, Opts, Input, New) &&
-             writeChecked(Context, New);
+             writeChecked(Context, New) &&
+             (!Opts.IsReadable || restoreSource(Context, New));
       if (Good && needsFacts(New))
         addFacts(Context, New.Report);
     });
@@ -195,6 +201,44 @@ public:
   }
 
 private:
+  /// Converts \p New to the readable form. If that fails and the user has not
+  /// asked for it, transforms the unit again for the preprocessed form.
+  bool restoreSource(ASTContext &Context, Transformed &New) {
+    const bool IsStream =
+        Opts.Output == "-" || compat::startsWith(Opts.Output, "/dev/");
+    llvm::SetVector<std::string, std::vector<std::string>,
+                    std::set<std::string>>
+        Names;
+    for (const WovenAutomaton &Each : Automata->all())
+      Names.insert(Each.Name);
+    llvm::Expected<std::string> Text = makeReadable(
+        CI, *Tokens, Source, New.Text, *New.Offsets,
+        {IsStream ? unitName(Input) : StringRef(Opts.Output),
+         Names.empty() ? "" : "/* " + llvm::join(Names, ", ") + " */"});
+    if (Text) {
+      New.Text = std::move(*Text);
+      return true;
+    }
+    DiagnosticsEngine &Diags = CI.getDiagnostics();
+    const std::string Reason =
+        "cannot keep the source text, because " + toString(Text.takeError());
+    if (Opts.Form == OutputForm::Readable) {
+      error(Diags, Reason);
+      return false;
+    }
+    if (!Opts.IsQuiet)
+      Diags.Report(
+          Diags.getCustomDiagID(DiagnosticsEngine::Remark,
+                                "transver: %0; writing the preprocessed form"))
+          << Reason;
+    Opts.IsReadable = false;
+    Opts.IsQuiet = true;
+    Opts.Avoids = 0;
+    New = {};
+    return transform(Context, *Tokens, *Automata, Opts, Input, New) &&
+           writeChecked(Context, New);
+  }
+
   void runSecondStage(const Transformed &First) {
     Options Then = *Automata->Then;
     Then.Output = Opts.Output;
@@ -325,7 +369,8 @@ private:
     DiagnosticsEngine &Diags = CI.getDiagnostics();
     const OutputProfile &P = getProfileInfo(Opts.Prof);
     std::vector<Unlowered> Left;
-    if (!lower(CI, unitName(Input), Opts, New.Text, Left, Found)) {
+    if (!lower(CI, unitName(Input), Opts, New.Text, Left, Found,
+               Opts.IsReadable ? &*New.Offsets : nullptr)) {
       if (Found.Message.empty())
         error(Diags, Twine("cannot translate the program into the C dialect of "
                            "profile '") +
@@ -381,6 +426,7 @@ private:
   std::string *Result;
   ModelOptions ModelOpts;
   std::unique_ptr<TokenBuffer> Tokens;
+  SourceRecord Source;
   /// The features of the output program; set by verify().
   std::optional<reported::ProgramFacts> OutputFacts;
   AnnotationCommentHandler Comments{Opts.IgnoreRules, Opts.Preconditions};
@@ -432,7 +478,7 @@ public:
         !loadAutomata(Opts, CI.getDiagnostics(), CI.getSourceManager(),
                       *Automata) ||
         !planStages(Opts, *Automata, CI.getDiagnostics()) ||
-        !checkCoverage(CI, *Automata)) {
+        !checkCoverage(CI, *Automata) || !chooseForm(CI, Input, *Automata)) {
       // A precompiled AST cannot be replaced by an empty unit.
       if (Input.getKind().getFormat() != InputKind::Precompiled)
         compileNothing(CI);
@@ -459,6 +505,32 @@ public:
   }
 
 private:
+  /// Sets Opts.IsReadable. The readable form needs a single stage that turns one
+  /// source file into C.
+  bool chooseForm(const CompilerInstance &CI, const FrontendInputFile &Input,
+                  const LoadedAutomata &Automata) {
+    const char *Obstacle =
+        Opts.isDump() || Opts.Shapes != ShapesKind::None ||
+                Opts.Emit == EmitKind::Object
+            ? "output other than C"
+        : Input.isPreprocessed() ? "preprocessed input"
+        : !Opts.With.empty() || !ModelOpts.Directory.empty()
+            ? "several units or library models"
+        : Automata.Then || Opts.LoopAbstraction != LoopAbstractionKind::None
+            ? "loop abstraction or liveness automata"
+        : !Opts.Condition.empty() && !Opts.Automata.empty()
+            ? "a condition together with a property"
+            : nullptr;
+    Opts.IsReadable = !Obstacle && Opts.Form != OutputForm::Preprocessed;
+    // The markers tell to which line an insertion belongs.
+    Opts.LineMarkers |= Opts.IsReadable;
+    if (!Obstacle || Opts.Form != OutputForm::Readable)
+      return true;
+    error(CI.getDiagnostics(),
+          Twine("'form=readable' does not support ") + Obstacle);
+    return false;
+  }
+
   /// Creates the consumer that writes the final output.
   std::unique_ptr<ASTConsumer>
   createFinalConsumer(CompilerInstance &CI, Options Last,

@@ -148,7 +148,16 @@ public:
     Left = std::move(Unit.Left);
     Again = Unit.Again;
     Text.clear();
+    if (!Print.Offsets)
+      return printUnit(Text, *Tokens, Unit.Edits, Print);
+    std::vector<size_t> Own, &Earlier = *std::exchange(Print.Offsets, &Own);
     printUnit(Text, *Tokens, Unit.Edits, Print);
+    Own.push_back(NotPrinted);
+    const SourceManager &SM = Context.getSourceManager();
+    for (size_t &Offset : Earlier)
+      if (Offset != NotPrinted)
+        Offset =
+            Own[Tokens->indexOf(SM.getComposedLoc(SM.getMainFileID(), Offset))];
   }
 
 private:
@@ -179,7 +188,7 @@ unsigned dropAbsentConstructs(unsigned Avoids, ASTContext &Context) {
 
 bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
            std::string &Text, std::vector<Unlowered> &Left,
-           DiagnosticConsumer &Listener) {
+           DiagnosticConsumer &Listener, std::vector<size_t> *Offsets) {
   for (const Step &S : Steps) {
     if (S.For && !(S.For & Opts.Avoids))
       continue;
@@ -190,6 +199,7 @@ bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
       PrintOptions Print;
       Print.Prologue = undefinitionsOf(Text);
       Print.LineMarkers = Opts.LineMarkers || S.Run != writePrimitives;
+      Print.Offsets = Offsets;
       std::string New;
       Here.clear();
       Again = false;
@@ -206,7 +216,7 @@ bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
     Left.insert(Left.end(), std::make_move_iterator(Here.begin()),
                 std::make_move_iterator(Here.end()));
   }
-  if (Opts.LineMarkers)
+  if (Opts.LineMarkers && !Offsets)
     Text = dedupEnterMarkers(tidyLineMarkers(Text), Name);
   return true;
 }

@@ -17,10 +17,12 @@ unsigned dropAbsentConstructs(unsigned Avoids, clang::ASTContext &Context);
 /// markers, so that it no longer uses the constructs listed in Opts.Avoids. \p
 /// Name is the name of the unit's main file. Constructs that could not be
 /// replaced are added to \p Left. Returns false if a parse fails; the
-/// diagnostics go to \p Listener.
+/// diagnostics go to \p Listener. If \p Offsets holds offsets of tokens in \p
+/// Text (PrintOptions::Offsets), they are updated.
 bool lower(clang::CompilerInstance &CI, llvm::StringRef Name,
            const Options &Opts, std::string &Text, std::vector<Unlowered> &Left,
-           clang::DiagnosticConsumer &Listener);
+           clang::DiagnosticConsumer &Listener,
+           std::vector<size_t> *Offsets = nullptr);
 
 /// Adds the name of the output profile \p Profile and the constructs that could
 /// not be lowered, \p Left, to the JSON \p Report. If one of those constructs

@@ -341,6 +341,27 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
          !Nested->getDiagnostics().hasErrorOccurred();
 }
 
+bool preprocessText(CompilerInstance &Outer, StringRef Text, StringRef Name,
+                    llvm::function_ref<void(Preprocessor &)> Run) {
+  struct RunAction : PreprocessorFrontendAction {
+    llvm::function_ref<void(Preprocessor &)> Run;
+    void ExecuteAction() override {
+      Run(getCompilerInstance().getPreprocessor());
+    }
+  } Action;
+  Action.Run = Run;
+  std::shared_ptr<CompilerInvocation> Invocation = nestedInvocation(Outer);
+  Invocation->getPreprocessorOpts().addRemappedFile(
+      Name, llvm::MemoryBuffer::getMemBufferCopy(Text, Name).release());
+  Invocation->getFrontendOpts().Inputs.emplace_back(Name,
+                                                    InputKind(Language::C));
+  Invocation->getDiagnosticOpts().IgnoreWarnings = true;
+  std::unique_ptr<CompilerInstance> Nested = compat::nestedCompiler(
+      Outer, std::move(Invocation), new IgnoringDiagConsumer);
+  return Nested->ExecuteAction(Action) &&
+         !Nested->getDiagnostics().hasErrorOccurred();
+}
+
 /// Returns the default include paths of Clang's driver for Outer's target.
 static std::vector<HeaderSearchOptions::Entry>
 defaultIncludePaths(const CompilerInstance &Outer) {

@@ -72,6 +72,12 @@ bool parseText(clang::CompilerInstance &Outer, llvm::StringRef Text,
                    Consumer,
                clang::DiagnosticConsumer *Listener = nullptr);
 
+/// Sets up a preprocessor with Outer's options for the source code Text, as the
+/// file Name, and calls Run. Returns false, without a diagnostic, after an error.
+bool preprocessText(clang::CompilerInstance &Outer, llvm::StringRef Text,
+                    llvm::StringRef Name,
+                    llvm::function_ref<void(clang::Preprocessor &)> Run);
+
 /// Parses the library model Path in a nested compiler, for Outer's target and
 /// system headers. Line markers present it as the system header ShownAs. It is
 /// compiled with Macros and with the command line's reserved macros, which

@@ -568,7 +568,16 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   Result.Good &= reportUnobserved(Context, Automata, Opts.SkipIsRemark, Report);
   if (!Result.Good)
     return Result;
-  if (!IsNative || (Opts.Emit == EmitKind::Text && !Opts.IsPart))
+  // System headers that stay includes adapt to each front end themselves.
+  const bool IncludesSystemHeaders =
+      Opts.IsReadable &&
+      llvm::any_of(Tokens.events(), [&](const LayoutEvent &E) {
+        const SourceManager &SM = Context.getSourceManager();
+        return E.FileKind != SrcMgr::C_User &&
+               SM.getIncludeLoc(SM.getFileID(E.Where)).isValid();
+      });
+  if (!IncludesSystemHeaders &&
+      (!IsNative || (Opts.Emit == EmitKind::Text && !Opts.IsPart)))
     renameForeignKeywords(Context, Tokens, Fresh, Edits);
   bool KeepsError = !IsNative && forbidsCallsOf(Automata, ReachError) &&
                     isUsableAsErrorFunction(ReachError, Context);

@@ -268,7 +268,9 @@ bool StateCopies::addVariable(Instance &Inst, const ShadowVariable &S,
   const bool IsShared = Unit.Opts.SharedShadow && isVisibleAtFileScope(T) &&
                         !T->isVariablyModifiedType();
   const std::string Copy =
-      IsShared ? sharedCopy(T, Inst) : Unit.Fresh.fresh(Name + "_" + Number);
+      IsShared ? sharedCopy(T, Inst)
+               : Unit.Fresh.fresh((Unit.Opts.IsReadable ? "old_" : "") + Name +
+                                  "_" + Number);
   bool AtLoop = Inst.P->IsLoop && Inst.P->Loop;
   // For a loop formed by goto, declare the copy right after the original
   // variable, since the variable's type may be visible only there.

@@ -115,10 +115,10 @@ void weaveCondition(FunctionWeave &W, const Expr *E, Use U,
     return;
   const TokenRange R = W.Unit.RangeOf.of(E);
   if (IsValueNeeded)
-    return W.Unit.Edits.replace(R, c::quote("($0 = $1, $0 ? ($2) : ($3), $0)",
-                                            W.Temps.temporary(Type, U),
-                                            c::tokens(R), c::block(WhenTrue),
-                                            c::block(WhenFalse)));
+    return W.Unit.Edits.replace(
+        R, c::quote("($0 = $1, $0 ? ($2) : ($3), $0)",
+                    W.Temps.temporary(Type, U, "condition"), c::tokens(R),
+                    c::block(WhenTrue), c::block(WhenFalse)));
   const bool IsPrimary =
       !W.FormBuilder.isPlaced(E) &&
       isa<DeclRefExpr, CallExpr, MemberExpr, ArraySubscriptExpr>(E);

@@ -242,7 +242,7 @@ void holdCapture(FunctionWeave &W, const Expr *E, Use U, ExprInfo &I) {
   if (!Problem.empty())
     return W.Outcomes.refuse(C.Sites, Problem);
   if (C.IsLValue) {
-    const Code Name = W.Temps.temporary(Type, U);
+    const Code Name = W.Temps.temporary(Type, U, "operand");
     W.Unit.Edits.replace(R, c::quote("(*($0 = &$1))", Name, c::tokens(R)));
     C.Text = c::quote("(*$0)", Name);
   } else {

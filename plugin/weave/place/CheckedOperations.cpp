@@ -347,7 +347,8 @@ bool CheckedOperation::readOnce(Form &F) {
   if (IsLocated)
     return refuse("the object may be read only once, but both its value and "
                   "its address are needed");
-  Held[LValue] = OldValue = W.Temps.temporary(valueType(LValue, W.Context), U);
+  Held[LValue] = OldValue =
+      W.Temps.temporary(valueType(LValue, W.Context), U, "old_value");
   F.Steps.push_back(c::assign(OldValue, Target));
   return true;
 }

@@ -102,7 +102,7 @@ Code Forms::holdLValue(const Expr *E, Use U, bool MustHold, Codes &Steps) {
 
 Code Forms::holdAddress(const Expr *E, Use U, Codes &Steps) {
   const Code Name =
-      Temps.temporary(Unit.Context.getPointerType(E->getType()), U);
+      Temps.temporary(Unit.Context.getPointerType(E->getType()), U, "address");
   Steps.push_back(
       c::assign(Name, c::quote("&$0", c::tokens(Unit.RangeOf.of(E)))));
   return c::quote("(*$0)", Name);

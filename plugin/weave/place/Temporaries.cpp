@@ -18,8 +18,20 @@ bool isLiteralConstant(const Expr *E) {
          isa<FloatingLiteral>(E) || isa<clang::StringLiteral>(E);
 }
 
-Code BlockTemporaries::temporary(QualType Type, Use U) {
-  const std::string Name = Unit.Fresh.local("t" + std::to_string(++Count));
+/// Returns a word for the value of \p E, to be used in a variable's name.
+static std::string describeHeldValue(const Expr *E) {
+  E = E->IgnoreParenCasts();
+  const auto *Call = dyn_cast<CallExpr>(E);
+  const auto *Named = dyn_cast_or_null<NamedDecl>(
+      Call ? Call->getCalleeDecl() : E->getReferencedDeclOfCallee());
+  if (!Named || !Named->getIdentifier())
+    return Call ? "result" : "operand";
+  return Named->getName().str() + (Call ? "_result" : "_value");
+}
+
+Code BlockTemporaries::temporary(QualType Type, Use U, StringRef Purpose) {
+  const std::string Name = Unit.Fresh.local(
+      (Unit.Opts.IsReadable ? Purpose.str() : "t") + std::to_string(++Count));
   if (!U.hasBlock())
     return Name;
   const TypeDecl *Named = namedBy(Type);
@@ -108,13 +120,13 @@ HeldValue BlockTemporaries::keep(const Expr *E, QualType Type, Use U) {
   const auto *Record = Type->getAs<RecordType>();
   if (Record && Record->hasConstFields() && !tagless(Type)) {
     const QualType Plain = Type.getUnqualifiedType();
-    const Code Name = temporary(Context.getPointerType(Plain), U);
+    const Code Name = temporary(Context.getPointerType(Plain), U, "address");
     return {c::quote("(*$0)", Name),
             c::assign(Name, c::quote("($0[1]){($1)}", typeName(Plain, Context),
                                      c::hole(0))),
             /*IsPointer=*/true};
   }
-  const Code Name = temporary(Type, U);
+  const Code Name = temporary(Type, U, describeHeldValue(E));
   // Without parentheses, `t = a, b` would store `a`.
   return {Name,
           c::assign(Name, isComma(*E) ? c::parens(c::hole(0)) : c::hole(0))};

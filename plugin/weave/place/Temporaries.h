@@ -33,7 +33,8 @@ public:
 
   /// Declares a temporary of type \p Type before the statement that contains
   /// the expression context \p U, and returns the temporary's name.
-  Code temporary(clang::QualType Type, Use U);
+  /// In the readable form, it is named after \p Purpose.
+  Code temporary(clang::QualType Type, Use U, llvm::StringRef Purpose);
   /// Declares a temporary for the value of \p E, which has type \p Type.
   HeldValue keep(const clang::Expr *E, clang::QualType Type, Use U);
   /// Returns true if a temporary of type \p Type can be declared for an

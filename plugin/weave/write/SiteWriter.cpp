@@ -56,7 +56,14 @@ bool isPlainFits(const Site &S, const UnitWeave &Unit) {
          !Unit.Automata[S.Automaton]->States[T.ToState].IsTarget;
 }
 
-Code SiteWriter::statement(const Site &S) { return write(S, nullptr, false); }
+Code SiteWriter::statement(const Site &S) {
+  const Code Text = write(S, nullptr, false);
+  // With one property, the readable form knows which one to name.
+  if (Text.empty() || !Unit.Opts.IsReadable ||
+      Unit.Names.front() == Unit.Names.back())
+    return Text;
+  return c::statements("/* $0 */ $1", Unit.Names[S.Automaton], Text);
+}
 
 Code SiteWriter::call(const Site &S, const OperandText &Text) {
   return write(S, Text, true);

@@ -30,7 +30,8 @@ static int reduce(const Arguments &Args) {
   PluginArgs.insert(PluginArgs.end(), Args.PluginArgs.begin(),
                     Args.PluginArgs.end());
 
-  return runOnInput(Args, withVerify(PluginArgs, true), {"-fsyntax-only"});
+  return runOnInput(Args, withDefaults(PluginArgs, OutputReader::User),
+                    {"-fsyntax-only"});
 }
 
 const CommandInfo ReduceCommand = {

@@ -53,7 +53,8 @@ static int transform(const Arguments &Args) {
     Flags = {"-fsyntax-only"};
   }
   addPluginOptions(ForTransform, Args, PluginArgs);
-  return runOnInput(Args, withVerify(PluginArgs, true), std::move(Flags));
+  return runOnInput(Args, withDefaults(PluginArgs, OutputReader::User),
+                    std::move(Flags));
 }
 
 const CommandInfo TransformCommand = {

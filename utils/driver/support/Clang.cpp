@@ -61,11 +61,15 @@ bool findPlugin(std::string &Path) {
   return false;
 }
 
-std::vector<std::string> withVerify(std::vector<std::string> PluginArgs,
-                                    bool Verifies) {
-  if (none_of(PluginArgs,
-              [](StringRef Arg) { return Arg.split('=').first == "verify"; }))
-    PluginArgs.push_back(Verifies ? "verify=yes" : "verify=no");
+std::vector<std::string> withDefaults(std::vector<std::string> PluginArgs,
+                                      OutputReader Reader) {
+  const bool IsUser = Reader == OutputReader::User;
+  for (const StringRef Default : {IsUser ? "verify=yes" : "verify=no",
+                                  IsUser ? "form=auto" : "form=preprocessed"})
+    if (none_of(PluginArgs, [&](StringRef Arg) {
+          return Arg.split('=').first == Default.split('=').first;
+        }))
+      PluginArgs.push_back(Default.str());
   return PluginArgs;
 }
 
@@ -76,10 +80,9 @@ bool clangCommand(StringRef Clang, ArrayRef<std::string> PluginArgs,
   if (!findClang(Clang, Program) || !findPlugin(Plugin))
     return false;
   Command = {Program, "-fplugin=" + Plugin};
-  // By default, do not let the plugin parse its own output again to verify it,
-  // because an engine will parse that output next.
   for (const std::string &Arg :
-       PluginArgs.empty() ? PluginArgs.vec() : withVerify(PluginArgs, false))
+       PluginArgs.empty() ? PluginArgs.vec()
+                          : withDefaults(PluginArgs, OutputReader::Engine))
     Command.insert(Command.end(),
                    {"-Xclang", "-plugin-arg-transver", "-Xclang", Arg});
   Command.insert(Command.end(), Flags.begin(), Flags.end());

@@ -32,10 +32,12 @@ std::string runtimeDirectory();
 /// Locates the plugin. Reports an error and returns false if it is missing.
 bool findPlugin(std::string &Path);
 
-/// Returns \p PluginArgs with `verify=yes` or `verify=no` appended, according
-/// to \p Verifies, unless it already has a `verify=` option.
-std::vector<std::string> withVerify(std::vector<std::string> PluginArgs,
-                                    bool Verifies);
+enum class OutputReader { User, Engine };
+
+/// Adds the options `verify=` and `form=` to \p PluginArgs, unless it has them.
+/// An engine gets the preprocessed form, and finds compile errors itself.
+std::vector<std::string> withDefaults(std::vector<std::string> PluginArgs,
+                                      OutputReader Reader);
 
 /// Builds the command that runs Clang with the plugin options \p PluginArgs and with
 /// \p Flags. Reports an error and returns false if Clang or the plugin is

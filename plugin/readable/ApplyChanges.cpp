@@ -1,0 +1,216 @@
+//===- ApplyChanges.cpp - Printing source files with their changes --------===//
+
+#include "readable/ApplyChanges.h"
+#include "Compat.h"
+#include "code/Code.h"
+#include "llvm/ADT/SetVector.h"
+
+using namespace clang;
+
+namespace transver {
+
+namespace {
+
+class ChangeWriter {
+public:
+  ChangeWriter(Preprocessor &PP, const SourceChanges &Changes,
+               const PrintedUnit &Output, StringRef Comment)
+      : PP(PP), SM(PP.getSourceManager()), Changes(Changes), Output(Output),
+        Tokens(Output.Tokens), DefaultComment(Comment),
+        Newline(
+            compat::endsWith(
+                SM.getBufferData(SM.getMainFileID()).split('\n').first, "\r")
+                ? "\r\n"
+                : "\n") {}
+
+  std::string run() {
+    writeFile(SM.getMainFileID());
+    return std::move(Out);
+  }
+
+private:
+  void writeFile(FileID File) {
+    const StringRef Text = SM.getBufferData(File);
+    size_t At =
+        !Out.empty() && compat::startsWith(Text, "\xEF\xBB\xBF") ? 3 : 0;
+    HasLineDirectives |= SM.getSLocEntry(File).getFile().hasLineDirectives();
+    for (const SourceChange &Change : Changes.ByFile.at(File)) {
+      Out += Text.slice(At, Change.Begin);
+      At = std::max<size_t>(At, Change.End);
+      const SourceLocation Loc =
+          SM.getLocForStartOfFile(File).getLocWithOffset(Change.Begin);
+      switch (Change.K) {
+      case SourceChange::Kind::Inline:
+        writeTokens(Change.New, Loc, /*IsInline=*/true);
+        At += resume(Text.substr(At), Change.New);
+        break;
+      case SourceChange::Kind::Lines:
+        writeTokens(Change.New, Loc, /*IsInline=*/false);
+        startLine();
+        if (Tokens[Change.New.Begin].IsAtFileScope && At < Text.size())
+          Out += Newline;
+        break;
+      case SourceChange::Kind::LineNumber:
+        restoreLineNumber(SM.getPresumedLoc(Loc));
+        break;
+      case SourceChange::Kind::Text:
+        Out += Change.Text;
+        break;
+      case SourceChange::Kind::Header:
+        writeLine("/* begin of " + Change.Text + " */");
+        writeFile(Change.Header);
+        startLine();
+        Out += "/* end of " + Change.Text + " */";
+        break;
+      }
+    }
+    Out += Text.substr(At);
+  }
+
+  StringRef trimmed() const { return StringRef(Out).rtrim(" \t"); }
+  bool isLineBlank() const {
+    return trimmed().empty() || trimmed().back() == '\n';
+  }
+
+  void startLine(StringRef Indent = "") {
+    Out.resize(trimmed().size());
+    if (!isLineBlank() || compat::endsWith(Out, ("\\" + Newline).str()))
+      Out += Newline;
+    Out += Indent;
+  }
+
+  void writeLine(const Twine &Text) {
+    startLine();
+    Out += (Text + Newline).str();
+  }
+
+  /// Leaves at most one space before a token that starts with \p First.
+  void separate(bool HasSpace, char First) {
+    if (isLineBlank())
+      return;
+    Out.resize(trimmed().size());
+    if (HasSpace || wouldJoin(Out.back(), First))
+      Out += ' ';
+  }
+
+  /// Prepares for the source text \p Rest, which follows the tokens \p New.
+  /// Returns the number of its bytes to skip.
+  size_t resume(StringRef Rest, TokenRange New) {
+    const StringRef Code = Rest.ltrim(" \t\r");
+    const size_t Spaces = Rest.size() - Code.size();
+    if (compat::startsWith(Code, "\n") && isLineBlank()) {
+      Out.resize(trimmed().size());
+      return Spaces + 1;
+    }
+    if (Code.empty() || lengthOfLineEnd(Rest))
+      return 0;
+    if (Tokens[New.End].Breaks)
+      startLine(Output.indentOf(New.End));
+    else
+      separate(Tokens[New.End].HasSpace, Code[0]);
+    return Spaces;
+  }
+
+  /// Returns true if the preprocessor would replace token \p I at \p Loc.
+  bool wouldExpand(unsigned I, SourceLocation Loc) const {
+    if (Tokens[I].Kind != tok::raw_identifier)
+      return false;
+    const auto Entry = PP.getIdentifierTable().find(Output.spelling(I));
+    if (Entry == PP.getIdentifierTable().end())
+      return false;
+    const MacroInfo *Macro =
+        PP.getMacroDefinitionAtLoc(Entry->second, Loc).getMacroInfo();
+    if (!Macro || Macro->isFunctionLike())
+      return Macro && Tokens[I + 1].Kind == tok::l_paren;
+    return Macro->getNumTokens() != 1 ||
+           Macro->getReplacementToken(0).getIdentifierInfo() != Entry->second;
+  }
+
+  void writeTokens(TokenRange New, SourceLocation Loc, bool IsInline) {
+    llvm::SmallSetVector<StringRef, 2> Macros;
+    for (unsigned I = New.Begin; I < New.End; ++I)
+      if (wouldExpand(I, Loc))
+        Macros.insert(Output.spelling(I));
+    for (const StringRef Name : Macros) {
+      writeLine("#pragma push_macro(\"" + Name + "\")");
+      writeLine("#undef " + Name);
+    }
+    StringRef Comment = DefaultComment;
+    unsigned Depth = 0; // Of the blocks within a commented statement.
+    for (unsigned Begin = New.Begin, End; Begin < New.End; Begin = End) {
+      const PrintedToken &First = Tokens[Begin];
+      const bool Continues =
+          IsInline && Begin == New.Begin &&
+          (!First.Breaks ||
+           (First.Kind == tok::l_brace && compat::endsWith(trimmed(), ")") &&
+            (!Begin || Tokens[Begin - 1].Kind != tok::hash)));
+      if (Continues)
+        separate(First.HasSpace, Output.spelling(Begin)[0]);
+      else
+        startLine(First.Kind == tok::hash ? "" : Output.indentOf(Begin));
+      bool IsInserted = !Continues && !Depth && !First.IsBlockBrace &&
+                        First.Kind != tok::hash;
+      for (End = Begin; End == Begin || (End < New.End && !Tokens[End].Breaks);
+           ++End) {
+        const PrintedToken &T = Tokens[End];
+        if (End != Begin && T.HasSpace)
+          Out += ' ';
+        Out += Output.spelling(End);
+        IsInserted &= !T.IsOriginal;
+        if (T.IsBlockBrace && (Depth || IsInserted))
+          Depth += T.Kind == tok::l_brace ? 1 : -1;
+      }
+      if (const StringRef Own = Output.commentBefore(Begin);
+          !Own.empty() || First.StartsLine)
+        Comment = Own.empty() ? DefaultComment : Own;
+      if (IsInserted && Tokens[End].Breaks && !Comment.empty())
+        (Out += ' ') += Comment;
+    }
+    for (const StringRef Name : Macros)
+      writeLine("#pragma pop_macro(\"" + Name + "\")");
+  }
+
+  /// Makes \p Place the presumed location of the current line.
+  void restoreLineNumber(PresumedLoc Place) {
+    const StringRef Since = StringRef(Out).substr(Known.Offset);
+    const bool IsSameFile =
+        !HasLineDirectives && Known.File == Place.getFilename();
+    if (!IsSameFile || Known.Line + Since.count('\n') != Place.getLine()) {
+      // A directive cannot precede a line that continues a comment or a line.
+      const auto [Above, Line] = Since.rsplit('\n');
+      if (!Since.contains('\n') || Line.contains("*/") ||
+          compat::endsWith(Above.rtrim(), "\\"))
+        startLine();
+      Out.insert(
+          Out.rfind('\n') + 1,
+          "#line " + std::to_string(Place.getLine()) +
+              (IsSameFile ? "" : " " + c::literal(Place.getFilename()).str()) +
+              Newline.str());
+    }
+    Known = {trimmed().size(), Place.getLine(), Place.getFilename()};
+  }
+
+  Preprocessor &PP;
+  const SourceManager &SM;
+  const SourceChanges &Changes;
+  const PrintedUnit &Output;
+  const ArrayRef<PrintedToken> Tokens;
+  const StringRef DefaultComment, Newline;
+  std::string Out;
+  bool HasLineDirectives = false;
+  /// The latest offset in \c Out whose presumed location is known.
+  struct {
+    size_t Offset = 0;
+    unsigned Line = 0;
+    StringRef File;
+  } Known;
+};
+
+} // namespace
+
+std::string applyChanges(Preprocessor &PP, const SourceChanges &Changes,
+                         const PrintedUnit &Output, StringRef Comment) {
+  return ChangeWriter(PP, Changes, Output, Comment).run();
+}
+
+} // namespace transver
