@@ -214,7 +214,8 @@ private:
     llvm::Expected<std::string> Text = makeReadable(
         CI, *Tokens, Source, New.Text, *New.Offsets,
         {IsStream ? unitName(Input) : StringRef(Opts.Output),
-         Names.empty() ? "" : "/* " + llvm::join(Names, ", ") + " */"});
+         Names.empty() ? "" : "/* " + llvm::join(Names, ", ") + " */",
+         !Opts.Condition.empty()});
     if (Text) {
       New.Text = std::move(*Text);
       return true;

@@ -3,6 +3,8 @@
 # RUN lines are executed by bash. Substitutions, in addition to lit's own:
 #   %clang        the clang that the plugin was built for
 #   %plugin       the flag that loads the plugin
+#   %plugin-text, %transform, %reduce
+#                 write the preprocessed form, in which a test's own CHECK comments cannot match
 #   %arg          the flags that precede one plugin option:  %arg no-overflow %arg output=-
 #   %plugin-cfa   the plugin, dumping the CFA
 #   %transver     the driver;  %transver-cc  the compiler wrapper
@@ -59,7 +61,10 @@ config.environment["TRANSVER_TEST_LIMITS"] = limits  # For scripts that run `tra
 # Longer names first: each is replaced wherever it occurs.
 config.substitutions += [
     ("%plugin-cfa", f"{plugin} {arg} dump-cfa"),
+    ("%plugin-text", f"{plugin} {arg} form=preprocessed"),
     ("%plugin", plugin),
+    ("%transform", f"{config.transver} transform --form preprocessed"),
+    ("%reduce", f"{config.transver} reduce --form preprocessed"),
     ("%arg", arg),
     ("%clang", clang),
     ("%check", f"{config.transver} check {limits} --cross-check=no"),

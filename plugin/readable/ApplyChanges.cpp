@@ -54,7 +54,7 @@ private:
         restoreLineNumber(SM.getPresumedLoc(Loc));
         break;
       case SourceChange::Kind::Text:
-        Out += Change.Text;
+        Out += llvm::join(llvm::split(Change.Text, "\n"), Newline);
         break;
       case SourceChange::Kind::Header:
         writeLine("/* begin of " + Change.Text + " */");
@@ -144,6 +144,10 @@ private:
           (!First.Breaks ||
            (First.Kind == tok::l_brace && compat::endsWith(trimmed(), ")") &&
             (!Begin || Tokens[Begin - 1].Kind != tok::hash)));
+      for (const StringRef Moved : Changes.Comments.lookup(Begin)) {
+        startLine(Output.indentOf(Begin));
+        (Out += Moved) += Newline;
+      }
       if (Continues)
         separate(First.HasSpace, Output.spelling(Begin)[0]);
       else
@@ -155,6 +159,12 @@ private:
         const PrintedToken &T = Tokens[End];
         if (End != Begin && T.HasSpace)
           Out += ' ';
+        if (const auto Use = Changes.MacroUses.find(End);
+            Use != Changes.MacroUses.end() && Macros.empty()) {
+          Out += Use->second.Text;
+          End = Use->second.End - 1;
+          continue;
+        }
         Out += Output.spelling(End);
         IsInserted &= !T.IsOriginal;
         if (T.IsBlockBrace && (Depth || IsInserted))

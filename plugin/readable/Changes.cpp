@@ -82,7 +82,7 @@ public:
       : Input(Input), PP(Input.preprocessor()), SM(PP.getSourceManager()),
         Record(Record), Output(Output), LineUses(Record.LineUses) {}
 
-  SourceChanges run(ArrayRef<size_t> Offsets) {
+  SourceChanges run(ArrayRef<size_t> Offsets, bool IsResidual) {
     matchTokens(Offsets);
     matchRenamings();
     const FileID Main = SM.getMainFileID();
@@ -90,6 +90,8 @@ public:
     Result.Top = endOfIntroduction(Text);
     collectSpans();
     keepIncreasingSpans();
+    if (IsResidual)
+      mergeRebuiltBodies();
     keepRespelledMacros();
     copyIndents();
     Spans.push_back({Main,
@@ -266,16 +268,87 @@ private:
         Spans[I].Printed = {};
   }
 
+  bool isPrintedAt(TokenRange Expansion, unsigned At) const {
+    for (TokenIndex I = Expansion.Begin; I < Expansion.End; ++I, ++At)
+      if (Input.spelling(I) != Output.spelling(At))
+        return false;
+    return true;
+  }
+
+  /// Finds the places for the macro uses and comments of \p Body in \p Copies,
+  /// the output tokens of all versions of its function.
+  void relocate(ArrayRef<SourceSpan> Body, TokenRange Copies) {
+    std::map<unsigned, std::vector<unsigned>> OnLine;
+    for (unsigned At = Copies.Begin; At < Copies.End; ++At)
+      OnLine[Output.Tokens[At].Line].push_back(At);
+    const auto TokensNear = [&](const SourceSpan &S) -> ArrayRef<unsigned> {
+      const auto Line = OnLine.find(
+          SM.getPresumedLineNumber(SM.getComposedLoc(S.File, S.Begin)));
+      return Line == OnLine.end() ? ArrayRef<unsigned>()
+                                  : ArrayRef<unsigned>(Line->second);
+    };
+    const auto AddComment = [&](StringRef Text, const SourceSpan &S) {
+      if (!Text.contains('/') || TokensNear(S).empty())
+        return;
+      unsigned At = TokensNear(S)[0];
+      while (!Output.Tokens[At].Breaks)
+        --At;
+      Result.Comments[At].push_back(Text.trim());
+    };
+    const StringRef Text = SM.getBufferData(Body[0].File);
+    for (const SourceSpan &S : Body.drop_front()) {
+      const StringRef Gap = Text.slice((&S)[-1].End, S.Begin);
+      AddComment(Gap.take_front(lengthOfLineEnd(Gap)), (&S)[-1]);
+      AddComment(Gap.substr(lengthOfLineEnd(Gap)), S);
+      if (S.Expansion.empty() || contains(S, LineUses) ||
+          contains(S, Record.VaryingUses))
+        continue;
+      for (const unsigned At : TokensNear(S))
+        if (isPrintedAt(S.Expansion, At))
+          Result.MacroUses[At] = {Text.slice(S.Begin, S.End),
+                                  At + S.Expansion.size()};
+    }
+  }
+
+  /// Turns each function body whose closing brace or control statements are not
+  /// kept into one removed span. Its statements have moved to other blocks, so
+  /// their old layout would mislead.
+  void mergeRebuiltBodies() {
+    std::vector<SourceSpan> Merged;
+    size_t Open = 0;
+    bool IsRebuilt = false;
+    for (unsigned I = 0, Depth = 0, Begin = 0; I < Spans.size(); ++I) {
+      const SourceSpan &S = Spans[I];
+      const StringRef File = SM.getBufferData(S.File),
+                      Text = File.slice(S.Begin, S.End);
+      Merged.push_back(S);
+      if (Text == "{" && !Depth++)
+        Open = Merged.size() - 1, IsRebuilt = false;
+      if (!Depth && !S.Printed.empty())
+        Begin = S.Printed.End;
+      IsRebuilt |= S.Printed.empty() && (Text == "}" || isControlKeyword(Text));
+      if (Text != "}" || !Depth || --Depth || !IsRebuilt ||
+          Merged[Open].File != S.File ||
+          llvm::any_of(
+              llvm::split(File.slice(Merged[Open].Begin, S.End), "\n"),
+              [](StringRef Line) { return Line.ltrim().take_front() == "#"; }))
+        continue;
+      const auto Next = std::find_if(
+          Spans.begin() + I + 1, Spans.end(),
+          [](const SourceSpan &Later) { return !Later.Printed.empty(); });
+      relocate(
+          ArrayRef<SourceSpan>(Merged).drop_front(Open),
+          {Begin, Next == Spans.end() ? Output.size() : Next->Printed.Begin});
+      Merged[Open] = {S.File, Merged[Open].Begin, S.End, {}};
+      Merged.resize(Open + 1);
+    }
+    Spans = std::move(Merged);
+  }
+
   /// An edit may print an operand as text. Keeps the macro uses whose expansion
   /// thus reappears near their place.
   void keepRespelledMacros() {
     constexpr unsigned MaxDistance = 32;
-    const auto IsAt = [&](TokenRange Expansion, unsigned At) {
-      for (TokenIndex I = Expansion.Begin; I < Expansion.End; ++I, ++At)
-        if (Input.spelling(I) != Output.spelling(At))
-          return false;
-      return true;
-    };
     std::vector<SourceSpan *> Removed;
     unsigned Begin = 0;
     for (SourceSpan &Next : Spans) {
@@ -292,7 +365,7 @@ private:
              End >= Begin + Length && End + MaxDistance > Limit &&
              Use.Printed.empty();
              --End)
-          if (IsAt(Use.Expansion, End - Length))
+          if (isPrintedAt(Use.Expansion, End - Length))
             Use.Printed = {Limit = End - Length, End};
       }
       Begin = Next.Printed.End;
@@ -409,8 +482,9 @@ private:
 } // namespace
 
 SourceChanges findChanges(const TokenBuffer &Input, const SourceRecord &Record,
-                          ArrayRef<size_t> Offsets, PrintedUnit &Output) {
-  return ChangeFinder(Input, Record, Output).run(Offsets);
+                          ArrayRef<size_t> Offsets, PrintedUnit &Output,
+                          bool IsResidual) {
+  return ChangeFinder(Input, Record, Output).run(Offsets, IsResidual);
 }
 
 } // namespace transver

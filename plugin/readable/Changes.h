@@ -41,14 +41,26 @@ struct SourceChanges {
   std::map<clang::FileID, std::list<SourceChange>> ByFile;
   /// Identifiers that a `#define` renames, because macros or headers use them.
   std::map<llvm::StringRef, llvm::StringRef> Renamings;
+  /// For functions that a reducer has rebuilt: the source text that stands for
+  /// the output tokens from the key up to \c End.
+  struct MacroUse {
+    llvm::StringRef Text;
+    unsigned End;
+  };
+  llvm::DenseMap<unsigned, MacroUse> MacroUses;
+  /// Likewise, the comments above the statement that starts at the key.
+  llvm::DenseMap<unsigned, std::vector<llvm::StringRef>> Comments;
   /// The offset in the main file after its introductory comment.
   unsigned Top = 0;
 };
 
 /// Computes the changes that turn the source of \p Input into \p Output, and
 /// completes the indentation of the latter. \p Offsets is as in PrintOptions.
+/// In a residual program, a function whose control flow has changed is laid out
+/// anew.
 SourceChanges findChanges(const TokenBuffer &Input, const SourceRecord &Record,
-                          llvm::ArrayRef<size_t> Offsets, PrintedUnit &Output);
+                          llvm::ArrayRef<size_t> Offsets, PrintedUnit &Output,
+                          bool IsResidual);
 
 /// Returns the length of the white space and comments that end the first line
 /// of \p Text, with the newline. Returns 0 if that line has anything else.

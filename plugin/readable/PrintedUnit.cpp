@@ -54,8 +54,7 @@ void PrintedUnit::lex(const LangOptions &Language) {
   }
 }
 
-/// Returns true if a substatement follows \p Word and its condition, if any.
-static bool isControlKeyword(StringRef Word) {
+bool isControlKeyword(StringRef Word) {
   return Word == "if" || Word == "else" || Word == "for" || Word == "while" ||
          Word == "do" || Word == "switch";
 }

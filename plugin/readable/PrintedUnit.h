@@ -33,6 +33,9 @@ struct PrintedToken {
   bool Breaks : 1; ///< It should start a line of the readable form.
 };
 
+/// Returns true if a substatement follows \p Word and its condition, if any.
+bool isControlKeyword(llvm::StringRef Word);
+
 class PrintedUnit {
 public:
   /// Lexes \p Text, which must outlive this object. Omits line markers,

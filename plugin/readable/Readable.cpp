@@ -52,7 +52,8 @@ makeReadable(CompilerInstance &CI, const TokenBuffer &Input,
              const SourceRecord &Record, const std::string &Preprocessed,
              ArrayRef<size_t> Offsets, const ReadableOptions &Options) {
   PrintedUnit Output(Preprocessed, CI.getLangOpts());
-  SourceChanges Changes = findChanges(Input, Record, Offsets, Output);
+  SourceChanges Changes =
+      findChanges(Input, Record, Offsets, Output, Options.IsResidual);
   const StringRef Directory = llvm::sys::path::parent_path(Options.Path);
   changeDirectives(CI, Record, Directory.empty() ? "." : Directory, Changes);
   std::string Text =

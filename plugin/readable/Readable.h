@@ -33,6 +33,7 @@ struct ReadableOptions {
   llvm::StringRef Path;
   /// The comment for inserted statements; may be empty.
   std::string Comment;
+  bool IsResidual; ///< The program comes from a reducer.
 };
 
 /// Returns the readable form of \p Preprocessed, which has line markers and was

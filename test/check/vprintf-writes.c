@@ -1,5 +1,5 @@
 // vprintf() writes through `%n` even if its format is not a literal, so the loop's state does not repeat.
-// RUN: %transver transform --property termination %s -o %t.c && %explore --expect true %t.c
+// RUN: %transform --property termination %s -o %t.c && %explore --expect true %t.c
 #include <stdarg.h>
 #include <stdio.h>
 static int count;

@@ -6,7 +6,7 @@
 // RUN: cd %S && %clang %plugin %arg no-overflow %arg emit=object %arg explain=yes overflow.c -o %t && (env TRANSVER_OPTIONS=halt=0 %t 2>&1 || true) | %FileCheck %s --check-prefix ALONE
 // ALONE: {{^}}overflow.c:30:15: no-overflow: a + 1{{$}}
 // The message is also printed by the driver's output for a verifier.
-// RUN: cd %S && %transver transform --explain --property no-overflow overflow.c -o %t.c
+// RUN: cd %S && %transform --explain --property no-overflow overflow.c -o %t.c
 // RUN: printf 'void reach_error(void) {}\n' > %t.re.c && %clang -w %t.c %t.re.c %t.rt.o -o %t && (%t 2>&1 || true) | %FileCheck %s
 #define MIDDLE(x, y) (((x) + (y)) / 2)
 #define TWICE(x) MIDDLE(x, x)

@@ -1,16 +1,16 @@
 // Steps are printed in execution order, each with its location and values.
 // RUN: %clang -c %utils/runtime/explain.c -o %t.e.o && %clang -c %utils/runtime/transver_rt.c -o %t.r.o
-// RUN: cd %S && %transver transform --explain --property assert --automaton %utils/driver/report/steps.ia steps.c -o %t.c
+// RUN: cd %S && %transform --explain --property assert --automaton %utils/driver/report/steps.ia steps.c -o %t.c
 // RUN: %clang -w %t.c %t.r.o %t.e.o -o %t && printf 'int 7\n' > %t.in
 // RUN: env TRANSVER_OPTIONS=replay=%t.in:steps=%t.steps %not --crash %t > %t.out 2> %t.err
 // RUN: %FileCheck %s < %t.steps
 // Printing steps does not otherwise change the behavior.
 // RUN: %clang -w -DNDEBUG steps.c %t.r.o -o %t.plain && env TRANSVER_OPTIONS=replay=%t.in %t.plain > %t.plain.out && diff %t.plain.out %t.out
 // Without explain=yes no steps are printed.
-// RUN: %transver transform --property assert --automaton %utils/driver/report/steps.ia steps.c -o %t.silent.c && %not grep -E 'transver_(step|value)' %t.silent.c
+// RUN: %transform --property assert --automaton %utils/driver/report/steps.ia steps.c -o %t.silent.c && %not grep -E 'transver_(step|value)' %t.silent.c
 // C before C99.
 // RUN: printf 'int f(n) int n; { n += 2; return n; }\nint main() { return f(1); }\n' > %t.89.c
-// RUN: %transver transform --explain --property no-overflow --automaton %utils/driver/report/steps.ia %t.89.c -o %t.89.t.c -- -std=c89 -w && %clang -std=c89 -w -pedantic-errors -fsyntax-only %t.89.t.c
+// RUN: %transform --explain --property no-overflow --automaton %utils/driver/report/steps.ia %t.89.c -o %t.89.t.c -- -std=c89 -w && %clang -std=c89 -w -pedantic-errors -fsyntax-only %t.89.t.c
 #include <assert.h>
 #include <stdio.h>
 extern int __VERIFIER_nondet_int(void);

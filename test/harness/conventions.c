@@ -1,5 +1,5 @@
 // The plugin guesses the role of each parameter, and the harness compiles.
-// RUN: %clang %plugin %arg harness=yes %arg output=%t.c -w -fsyntax-only %s
+// RUN: %clang %plugin-text %arg harness=yes %arg output=%t.c -w -fsyntax-only %s
 // RUN: %FileCheck %s < %t.c
 // RUN: %clang -DTV_EXTERNAL_RUNTIME -Werror=incompatible-pointer-types -fsyntax-only %t.c
 #include <stdio.h>

@@ -1,13 +1,13 @@
 // A user-supplied function list extends the library description.
-// RUN: %transver transform --property memory-cleanup --library %S/Inputs/pool.txt %s -o %t.c
+// RUN: %transform --property memory-cleanup --library %S/Inputs/pool.txt %s -o %t.c
 // RUN: %FileCheck %s --input-file %t.c
 // RUN: %explore --expect false %t.c
-// RUN: %transver transform --property memory-cleanup %s -o %t.without.c
+// RUN: %transform --property memory-cleanup %s -o %t.without.c
 // RUN: %explore --expect true %t.without.c
-// RUN: %not %transver transform --property memory-cleanup --library %S/Inputs/bad-class.txt %s -o %t.no.c 2>&1 | %FileCheck %s --check-prefix=UNKNOWN
-// RUN: %not %transver transform --property memory-cleanup --library %S/Inputs/bad-name.txt %s -o %t.no.c 2>&1 | %FileCheck %s --check-prefix=BADNAME
-// RUN: %not %transver transform --property memory-cleanup --library %S/Inputs/no-class.txt %s -o %t.no.c 2>&1 | %FileCheck %s --check-prefix=NONE
-// RUN: %not %transver transform --property memory-cleanup --library %t.missing %s -o %t.no.c 2>&1 | %FileCheck %s --check-prefix=MISSING
+// RUN: %not %transform --property memory-cleanup --library %S/Inputs/bad-class.txt %s -o %t.no.c 2>&1 | %FileCheck %s --check-prefix=UNKNOWN
+// RUN: %not %transform --property memory-cleanup --library %S/Inputs/bad-name.txt %s -o %t.no.c 2>&1 | %FileCheck %s --check-prefix=BADNAME
+// RUN: %not %transform --property memory-cleanup --library %S/Inputs/no-class.txt %s -o %t.no.c 2>&1 | %FileCheck %s --check-prefix=NONE
+// RUN: %not %transform --property memory-cleanup --library %t.missing %s -o %t.no.c 2>&1 | %FileCheck %s --check-prefix=MISSING
 // RUN: %not test -e %t.no.c
 // UNKNOWN: bad-class.txt:2:1: error: unknown class 'alocates'; did you mean 'allocates'?
 // UNKNOWN-NEXT: {{.*}}alocates: pool_get

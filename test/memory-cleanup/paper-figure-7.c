@@ -1,6 +1,6 @@
 // Figure 7 of the TransVer paper: one block is chosen for tracking when it is allocated, and untracked when it is
 // freed; none may be tracked at exit.
-// RUN: %transver transform --property memory-cleanup %s -o %t.c
+// RUN: %transform --property memory-cleanup %s -o %t.c
 // RUN: %clang -Wall -Wextra -Werror -fsyntax-only %t.c
 // RUN: %FileCheck %s --input-file %t.c
 // RUN: %explore --expect false %t.c

@@ -1,6 +1,6 @@
 // Cleanups lowered to calls run at the same points and in the same order as with the compiler.
 // RUN: %clang %s -o %t.plain && %t.plain > %t.expected
-// RUN: %transver transform --models yes --property unreach-call %s -o %t.c
+// RUN: %transform --models yes --property unreach-call %s -o %t.c
 // RUN: %clang -w %t.c -o %t && %t | diff %t.expected -
 // The attribute remains only where a name is shadowed.
 // RUN: test $(grep -c 'cleanup *(' %t.c) = 1

@@ -1,6 +1,6 @@
 // Each check is inserted in the first form that is exact.
-// RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg line-markers=no %arg output=- %s | %FileCheck %s
-// RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg profile=native %arg output=- %s | %FileCheck --check-prefix=NATIVE %s
+// RUN: %clang -fsyntax-only %plugin-text %arg no-overflow %arg line-markers=no %arg output=- %s | %FileCheck %s
+// RUN: %clang -fsyntax-only %plugin-text %arg no-overflow %arg profile=native %arg output=- %s | %FileCheck --check-prefix=NATIVE %s
 int f(void);
 int g(int);
 

@@ -1,6 +1,6 @@
 // Arithmetic in an OpenMP clause or loop header is checked before the pragma, or rejected.
-// RUN: %clang -fsyntax-only -fopenmp %plugin %arg no-overflow %arg line-markers=no %arg output=- %s | %FileCheck %s
-// RUN: %not %clang -fsyntax-only -fopenmp -DWITH_CALL %plugin %arg no-overflow %arg output=- %s 2>&1 | %FileCheck --check-prefix=REFUSED %s
+// RUN: %clang -fsyntax-only -fopenmp %plugin-text %arg no-overflow %arg line-markers=no %arg output=- %s | %FileCheck %s
+// RUN: %not %clang -fsyntax-only -fopenmp -DWITH_CALL %plugin-text %arg no-overflow %arg output=- %s 2>&1 | %FileCheck --check-prefix=REFUSED %s
 int f(void);
 
 // CHECK-LABEL: void loops(int n, int *a)

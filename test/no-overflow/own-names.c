@@ -1,5 +1,5 @@
 // The program's own error functions are renamed, also in copies of operands.
-// RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg output=- %s | %FileCheck %s
+// RUN: %clang -fsyntax-only %plugin-text %arg no-overflow %arg output=- %s | %FileCheck %s
 // CHECK: extern void reach_error(void);
 // CHECK: extern void __transver_own_reach_error(void);
 extern void reach_error(void);

@@ -1,15 +1,15 @@
 // With shift=value only lost bits of a signed << are a violation: a negative left operand and an
 // amount outside the width are not.
-// RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg shift=value %arg profile=native %arg output=%t.c %s
+// RUN: %clang -fsyntax-only %plugin-text %arg no-overflow %arg shift=value %arg profile=native %arg output=%t.c %s
 // RUN: %FileCheck --check-prefix=TEXT %s < %t.c
 // RUN: %clang -w -fwrapv %t.c -o %t
 // RUN: env TRANSVER_OPTIONS=halt=0 %t 2>&1 | %FileCheck %s --implicit-check-not=': no-overflow'
 // RUN: %clang -w -fwrapv %plugin %arg no-overflow %arg shift=value %arg emit=object %s -o %t.o.exe
 // RUN: env TRANSVER_OPTIONS=halt=0 %t.o.exe 2>&1 | %FileCheck %s --implicit-check-not=': no-overflow'
-// RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg profile=native %arg output=- %s > %t.strict.c
+// RUN: %clang -fsyntax-only %plugin-text %arg no-overflow %arg profile=native %arg output=- %s > %t.strict.c
 // RUN: %clang -w -fwrapv %t.strict.c -o %t.strict
 // RUN: env TRANSVER_OPTIONS=halt=0 %t.strict 2>&1 | %FileCheck --check-prefix=STRICT %s --implicit-check-not=': no-overflow'
-// RUN: %not %clang -fsyntax-only %plugin %arg no-overflow %arg shift=values %s 2>&1 | %FileCheck --check-prefix=BAD %s
+// RUN: %not %clang -fsyntax-only %plugin-text %arg no-overflow %arg shift=values %s 2>&1 | %FileCheck --check-prefix=BAD %s
 // BAD: error: transver: invalid value 'values' for option 'shift'; expected 'strict' or 'value'
 int main(void) {
   volatile int minus = -1, one = 1, big = 33, below = -2, most = 31;

@@ -1,5 +1,5 @@
 // A struct without a tag gets one if a temporary needs it.
-// RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg output=- %s | %FileCheck %s
+// RUN: %clang -fsyntax-only %plugin-text %arg no-overflow %arg output=- %s | %FileCheck %s
 int f(void);
 // CHECK: static struct __transver_tag1 { int v; } *p;
 static struct { int v; } *p;

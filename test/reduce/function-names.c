@@ -1,11 +1,11 @@
 // In a copy of a function, __func__ and its variants still give the original name.
 // RUN: %clang %s -o %t.input && %t.input > %t.expected
-// RUN: %transver reduce --condition %S/Inputs/function-names.txt %s -o %t.c
+// RUN: %reduce --condition %S/Inputs/function-names.txt %s -o %t.c
 // RUN: echo 'void __VERIFIER_assume(int c) { if (!c) __builtin_trap(); }' > %t.assume.c
 // RUN: grep -q '__transver_say(' %t.c
 // RUN: %clang -Wall -Werror %t.c %t.assume.c -o %t && %t | diff %t.expected -
 // RUN: %FileCheck %s < %t.expected
-// RUN: %transver reduce --condition %S/Inputs/function-names.txt --reducer ghost %s -o %t.g.c && %clang %t.g.c %t.assume.c -o %t && %t | diff %t.expected -
+// RUN: %reduce --condition %S/Inputs/function-names.txt --reducer ghost %s -o %t.g.c && %clang %t.g.c %t.assume.c -o %t && %t | diff %t.expected -
 // CHECK: say say 4 4 int say(int) say
 // CHECK: say say 4 4 int say(int) say
 int printf(const char *, ...);

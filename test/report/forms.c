@@ -2,7 +2,7 @@
 // docs/reference/report.schema.json.
 
 // RUN: rm -rf %t && mkdir %t && cd %t && cp %s forms.c
-// RUN: %clang %plugin %arg no-overflow %arg report=r.json -c forms.c
+// RUN: %clang %plugin-text %arg no-overflow %arg report=r.json -c forms.c
 // RUN: %python %S/Inputs/validate.py %S/../../docs/reference/report.schema.json r.json
 // RUN: %python %S/Inputs/outcomes.py r.json | %FileCheck %s --match-full-lines
 // RUN: %FileCheck %s --check-prefix HEAD < r.json

@@ -1,10 +1,10 @@
 // An operation that cannot be instrumented exactly is an error, or with skip=remark a remark that weakens the claims.
 
 // RUN: rm -rf %t && mkdir %t && cd %t && cp %s skipped.c
-// RUN: %not %clang %plugin %arg no-overflow %arg report=r.json -fsyntax-only skipped.c 2>&1 | %FileCheck %s --check-prefix ERROR --match-full-lines
+// RUN: %not %clang %plugin-text %arg no-overflow %arg report=r.json -fsyntax-only skipped.c 2>&1 | %FileCheck %s --check-prefix ERROR --match-full-lines
 // RUN: test ! -e r.json -a ! -e skipped.no-overflow.c
 
-// RUN: %clang %plugin %arg no-overflow %arg skip=remark %arg report=r.json -fsyntax-only skipped.c 2>&1 | %FileCheck %s --check-prefix REMARK --match-full-lines
+// RUN: %clang %plugin-text %arg no-overflow %arg skip=remark %arg report=r.json -fsyntax-only skipped.c 2>&1 | %FileCheck %s --check-prefix REMARK --match-full-lines
 // RUN: %clang -fsyntax-only skipped.no-overflow.c
 // RUN: %python %S/Inputs/validate.py %S/../../docs/reference/report.schema.json r.json
 // RUN: %python %S/Inputs/outcomes.py r.json | %FileCheck %s --match-full-lines

@@ -1,7 +1,7 @@
 // A check that is not atomic with its operation weakens both claims.
 
 // RUN: rm -rf %t && mkdir %t && cd %t && cp %s weakened.c
-// RUN: %clang %plugin %arg no-overflow %arg report=r.json -c weakened.c
+// RUN: %clang %plugin-text %arg no-overflow %arg report=r.json -c weakened.c
 // RUN: %python %S/Inputs/validate.py %S/../../docs/reference/report.schema.json r.json
 // RUN: %python %S/Inputs/outcomes.py r.json | %FileCheck %s --match-full-lines
 

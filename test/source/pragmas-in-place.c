@@ -1,5 +1,5 @@
 // A pragma precedes the same declaration or statement as in the input.
-// RUN: %transver transform --property no-overflow %s -o %t.c
+// RUN: %transform --property no-overflow %s -o %t.c
 // RUN: %FileCheck %s --input-file=%t.c --implicit-check-not='#pragma'
 int next(void);
 // CHECK: {{^}}#pragma pack(push, 1)

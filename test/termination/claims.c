@@ -1,6 +1,6 @@
 // Checks the claims in the report and remarks for loops that involve stateful functions, fresh inputs, threads, signal
 // handlers and volatile objects.
-// RUN: %transver transform --property termination --remarks all --report %t.json %s -o %t.c 2>&1 | %FileCheck %s
+// RUN: %transform --property termination --remarks all --report %t.json %s -o %t.c 2>&1 | %FileCheck %s
 // RUN: %FileCheck %s --check-prefix=REPORT < %t.json
 // REPORT: "places": [
 // REPORT: "function": "input",
@@ -12,10 +12,10 @@
 // REPORT: "sound": {
 // REPORT-NEXT: "holds": false,
 // REPORT-NEXT: "reason": "it calls 'getchar', which may have internal state"
-// RUN: %transver transform --property termination --remarks all --environment repeats %s -o %t.repeats.c 2>&1 | %FileCheck %s --check-prefix=REPEATS
-// RUN: %transver transform --property termination --remarks all %s -o %t.h.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=HANDLER
-// RUN: %transver transform --property termination --remarks all --fairness none %s -o %t.u.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=UNFAIR
-// RUN: %transver transform --property termination %s -o %t.s.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=SUMMARY
+// RUN: %transform --property termination --remarks all --environment repeats %s -o %t.repeats.c 2>&1 | %FileCheck %s --check-prefix=REPEATS
+// RUN: %transform --property termination --remarks all %s -o %t.h.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=HANDLER
+// RUN: %transform --property termination --remarks all --fairness none %s -o %t.u.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=UNFAIR
+// RUN: %transform --property termination %s -o %t.s.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=SUMMARY
 // SUMMARY: remark: transver: 2 loops or functions not checked; use 'remarks=all' to list them
 extern int getchar(void);
 extern int rand(void);

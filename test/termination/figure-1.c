@@ -1,10 +1,10 @@
 // T2R, Figure 1: a saved flag and a copy of x before the loop, the assertion and the save at the
 // beginning of its body.
-// RUN: %transver transform --property termination %s -o %t.c
+// RUN: %transform --property termination %s -o %t.c
 // RUN: %FileCheck %s < %t.c
 // RUN: %explore --expect true EXPLORE_VALUES=0,1,2,3 EXPLORE_DEPTH=20 %t.c
 // RUN: sed 's/x - 1/x - 0/' %s > %t.spins.c
-// RUN: %transver transform --property termination %t.spins.c -o %t.2.c
+// RUN: %transform --property termination %t.spins.c -o %t.2.c
 // RUN: %explore --expect false EXPLORE_VALUES=0,1,2,3 EXPLORE_DEPTH=20 %t.2.c
 // CHECK: int main() {
 // CHECK-NEXT: int x = __VERIFIER_nondet_int();

@@ -1,10 +1,10 @@
 // T2R, Figure 6: two consecutive loops each have a flag and a copy. (A common flag ensures that an execution saves at
 // most one state.)
-// RUN: %transver transform --property termination %s -o %t.c
+// RUN: %transform --property termination %s -o %t.c
 // RUN: %FileCheck %s < %t.c
 // RUN: %explore --expect true EXPLORE_VALUES=0,2,-2 EXPLORE_DEPTH=20 %t.c
 // RUN: sed 's/y + 1/y/' %s > %t.spins.c
-// RUN: %transver transform --property termination %t.spins.c -o %t.2.c
+// RUN: %transform --property termination %t.spins.c -o %t.2.c
 // RUN: %explore --expect false EXPLORE_VALUES=0,2,-2 EXPLORE_DEPTH=20 %t.2.c
 // CHECK: int __transver_saved_1 = 0; int __transver_x_1;
 // CHECK: while (x > 0) {

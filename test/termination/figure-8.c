@@ -1,9 +1,9 @@
 // T2R, Figure 8: the condition has a side effect, so the check comes after it.
-// RUN: %transver transform --property termination %s -o %t.c
+// RUN: %transform --property termination %s -o %t.c
 // RUN: %FileCheck %s < %t.c
 // RUN: %explore --expect false EXPLORE_VALUES=0,1,2,3 EXPLORE_DEPTH=20 %t.c
 // RUN: sed 's/x - 1/x - 2/' %s > %t.ends.c
-// RUN: %transver transform --property termination %t.ends.c -o %t.2.c
+// RUN: %transform --property termination %t.ends.c -o %t.2.c
 // RUN: %explore --expect true EXPLORE_VALUES=0,1,2,3 EXPLORE_DEPTH=20 %t.2.c
 // CHECK: while (x++ > 0) {
 // CHECK-NEXT: # {{[0-9]+}} "{{.*}}"

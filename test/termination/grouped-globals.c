@@ -1,7 +1,7 @@
 // For execution, file-scope variables in the state of many loops are copied together, with the same result: exactly
 // the real changes are detected.
 //
-// RUN: %clang %plugin %arg termination %arg profile=native %arg output=%t.native.c -fsyntax-only %s
+// RUN: %clang %plugin-text %arg termination %arg profile=native %arg output=%t.native.c -fsyntax-only %s
 // RUN: %FileCheck --check-prefix NATIVE --input-file %t.native.c %s
 // NATIVE: struct [[SET:__transver_variables]] {
 // NATIVE: static __attribute__((noinline, cold)) int [[DIFFER:[a-z_]+]](struct [[SET]] *
@@ -11,7 +11,7 @@
 // NATIVE: if (!(!__transver_saved_2 || ([[DIFFER]](&[[OTHER]]))))
 //
 // The output for verifiers names each variable.
-// RUN: %clang %plugin %arg termination %arg output=- -fsyntax-only %s | %FileCheck --check-prefix VERIFIER %s
+// RUN: %clang %plugin-text %arg termination %arg output=- -fsyntax-only %s | %FileCheck --check-prefix VERIFIER %s
 // VERIFIER-NOT: __transver_variables
 // VERIFIER: if (!(!__transver_saved_1 || ({{.*}}!__transver_same_double(zero, __transver_zero_1)
 //

@@ -1,5 +1,5 @@
 // A loop's state consists of the variables that it can modify and that can affect its control flow.
-// RUN: %transver transform --property termination --remarks all %s -o %t.c 2>&1 | %FileCheck %s
+// RUN: %transform --property termination --remarks all %s -o %t.c 2>&1 | %FileCheck %s
 // RUN: %FileCheck %s --check-prefix=TEXT < %t.c
 extern int __VERIFIER_nondet_int(void);
 unsigned step(unsigned);

@@ -1,6 +1,6 @@
 // Types are printed with _Bool, because `bool` of <stdbool.h> is a macro and the output has no macros.
-// RUN: %transver transform --property no-overflow --profile native %s -o %t.c -- -w && %clang -w %t.c -o %t && %t
-// RUN: %transver reduce --part 1/2 %s -o %t.part.c -- -w && %clang -w -fsyntax-only %t.part.c
+// RUN: %transform --property no-overflow --profile native %s -o %t.c -- -w && %clang -w %t.c -o %t && %t
+// RUN: %reduce --part 1/2 %s -o %t.part.c -- -w && %clang -w -fsyntax-only %t.part.c
 #include <stdbool.h>
 extern bool __VERIFIER_nondet_bool(void);
 static bool flip(bool b) { return !b; }

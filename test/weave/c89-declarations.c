@@ -1,5 +1,5 @@
 // In C89, no statement is inserted before a declaration.
-// RUN: %transver transform --automaton %S/Inputs/c89.ia %s -o %t.c -- -std=c89
+// RUN: %transform --automaton %S/Inputs/c89.ia %s -o %t.c -- -std=c89
 // RUN: %clang -std=c89 -Wall -Wextra -Werror -Wdeclaration-after-statement -c %t.c -o %t.o
 // RUN: %FileCheck %s --input-file %t.c
 int f(int x);

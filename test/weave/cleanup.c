@@ -1,17 +1,17 @@
 // Implicit calls (cleanup handlers, constructors, and calls through aliases) may change the
 // automaton's state, so the state is tracked everywhere. Calls that an automaton cannot observe are
 // reported.
-// RUN: %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/cleanup.ia %arg output=%t.c %s
+// RUN: %clang -fsyntax-only %plugin-text %arg automaton=%S/Inputs/cleanup.ia %arg output=%t.c %s
 // RUN: %clang -w %t.c %S/Inputs/reach-error.c -o %t && %not %t
-// RUN: %clang -DCONSTRUCTOR -fsyntax-only %plugin %arg automaton=%S/Inputs/cleanup.ia %arg output=%t.1.c %s
+// RUN: %clang -DCONSTRUCTOR -fsyntax-only %plugin-text %arg automaton=%S/Inputs/cleanup.ia %arg output=%t.1.c %s
 // RUN: %clang -w %t.1.c %S/Inputs/reach-error.c -o %t.1 && %not %t.1
-// RUN: %clang -DALIAS -fsyntax-only %plugin %arg automaton=%S/Inputs/cleanup.ia %arg output=%t.3.c %s
+// RUN: %clang -DALIAS -fsyntax-only %plugin-text %arg automaton=%S/Inputs/cleanup.ia %arg output=%t.3.c %s
 // RUN: %clang -w %t.3.c %S/Inputs/reach-error.c -o %t.3 && %not %t.3
-// RUN: %clang -DNOTHING -fsyntax-only %plugin %arg automaton=%S/Inputs/cleanup.ia %arg output=%t.4.c %s
+// RUN: %clang -DNOTHING -fsyntax-only %plugin-text %arg automaton=%S/Inputs/cleanup.ia %arg output=%t.4.c %s
 // RUN: %clang -w %t.4.c %S/Inputs/reach-error.c -o %t.4 && %t.4
-// RUN: %not %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/cleanup-call.ia %arg output=%t.none.c %s 2>&1 | %FileCheck %s --check-prefix=CALL
+// RUN: %not %clang -fsyntax-only %plugin-text %arg automaton=%S/Inputs/cleanup-call.ia %arg output=%t.none.c %s 2>&1 | %FileCheck %s --check-prefix=CALL
 // RUN: %not test -e %t.none.c
-// RUN: %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/cleanup-call.ia %arg skip=remark %arg report=%t.json %arg output=%t.2.c %s
+// RUN: %clang -fsyntax-only %plugin-text %arg automaton=%S/Inputs/cleanup-call.ia %arg skip=remark %arg report=%t.json %arg output=%t.2.c %s
 // RUN: %FileCheck %s --check-prefix=REPORT < %t.json
 // REPORT: "skipped": 1
 // REPORT: "holds": false

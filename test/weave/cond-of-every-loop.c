@@ -1,8 +1,8 @@
 // For each kind of loop, `cond` matches once at the start of each iteration, and `!cond` matches the exit.
-// RUN: %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/rounds.ia %arg output=%t.c %s
+// RUN: %clang -fsyntax-only %plugin-text %arg automaton=%S/Inputs/rounds.ia %arg output=%t.c %s
 // RUN: %clang -w %t.c %S/Inputs/reach-error.c -o %t && %t
 // RUN: sed 's/expect(5, 0)/expect(6, 0)/' %s > %t.wrong.c
-// RUN: %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/rounds.ia %arg output=%t.2.c %t.wrong.c
+// RUN: %clang -fsyntax-only %plugin-text %arg automaton=%S/Inputs/rounds.ia %arg output=%t.2.c %t.wrong.c
 // RUN: %clang -w %t.2.c %S/Inputs/reach-error.c -o %t.2 && %not %t.2
 int rounds, ends;
 static void expect(int r, int e) { rounds += r; ends += e; }

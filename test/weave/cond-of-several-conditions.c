@@ -1,5 +1,5 @@
 // `cond` and `!cond` match once for a compound controlling expression, also if a `break` leaves the loop.
-// RUN: %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/rounds.ia %arg output=%t.c %s
+// RUN: %clang -fsyntax-only %plugin-text %arg automaton=%S/Inputs/rounds.ia %arg output=%t.c %s
 // RUN: %clang -w %t.c %S/Inputs/reach-error.c -o %t && %t
 int rounds, ends;
 static void expect(int r, int e) { rounds += r; ends += e; }

@@ -1,8 +1,8 @@
 // Types in headers whose names are keywords to GCC and GCC-compatible verifiers are renamed.
-// RUN: %transver transform --property no-overflow %s -o %t.c
+// RUN: %transform --property no-overflow %s -o %t.c
 // RUN: %clang -Wall -Wextra -Werror -fsyntax-only %t.c
 // RUN: %FileCheck %s --input-file %t.c
-// RUN: %transver transform --property no-overflow --profile native %s -o %t.native.c
+// RUN: %transform --property no-overflow --profile native %s -o %t.native.c
 // RUN: %FileCheck %s --input-file %t.native.c
 // CHECK: typedef float __transver__Float32;
 typedef float _Float32;

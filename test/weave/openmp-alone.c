@@ -1,8 +1,8 @@
 // The checks for the clauses of a standalone directive come right before it; those of the next statement do not.
-// RUN: %transver transform --property no-overflow %s -o %t.c -- -fopenmp && grep -v '^# \|^ *$' %t.c | %FileCheck %s
+// RUN: %transform --property no-overflow %s -o %t.c -- -fopenmp && grep -v '^# \|^ *$' %t.c | %FileCheck %s
 // RUN: %explore --expect true %t.c
-// RUN: %transver transform --property no-overflow %s -o %t.bad.c -- -fopenmp -DSTEP=2147483647 && %explore --expect false %t.bad.c
-// RUN: %transver transform --property cover-statements %s -o %t.goals.c --skip remark -- -fopenmp
+// RUN: %transform --property no-overflow %s -o %t.bad.c -- -fopenmp -DSTEP=2147483647 && %explore --expect false %t.bad.c
+// RUN: %transform --property cover-statements %s -o %t.goals.c --skip remark -- -fopenmp
 #ifndef STEP
 #define STEP 1
 #endif

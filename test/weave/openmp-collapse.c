@@ -1,9 +1,9 @@
 // In a collapsed loop nest, the inner loop's bound is checked before both loops for each value of the outer variable,
 // because no statement may appear between them.
-// RUN: %transver transform --property no-overflow %s -o %t.c -- -fopenmp
+// RUN: %transform --property no-overflow %s -o %t.c -- -fopenmp
 // RUN: %clang -w -fsyntax-only -fopenmp %t.c
 // RUN: %explore --expect true %t.c
-// RUN: %transver transform --property no-overflow %s -o %t.bad.c -- -fopenmp -DBAD
+// RUN: %transform --property no-overflow %s -o %t.bad.c -- -fopenmp -DBAD
 // RUN: %explore --expect false %t.bad.c
 #ifdef BAD
 #define MOST 2147483646

@@ -1,7 +1,7 @@
 // The condition of an OpenMP loop keeps its form: the loop terminates, and its outcomes cannot be matched.
-// RUN: %transver transform --property termination %s -o %t.c -- -fopenmp && %explore --expect true %t.c
-// RUN: %transver transform --property termination %s -o %t.bad.c -- -fopenmp -DSTEP=0 && %explore --expect false %t.bad.c
-// RUN: %not %transver transform --property cover-branches %s -o %t.goals.c -- -fopenmp 2>&1 | %FileCheck %s
+// RUN: %transform --property termination %s -o %t.c -- -fopenmp && %explore --expect true %t.c
+// RUN: %transform --property termination %s -o %t.bad.c -- -fopenmp -DSTEP=0 && %explore --expect false %t.bad.c
+// RUN: %not %transform --property cover-branches %s -o %t.goals.c -- -fopenmp 2>&1 | %FileCheck %s
 #ifndef STEP
 #define STEP 1
 #endif

@@ -1,8 +1,8 @@
 // Handles variables, enumerators and types named like functions that the instrumentation calls.
-// RUN: %transver transform --property termination %s -o %t.c
+// RUN: %transform --property termination %s -o %t.c
 // RUN: %clang -std=c11 -Wall -Wextra -Werror -fsyntax-only %t.c
 // RUN: %FileCheck %s --input-file %t.c
-// RUN: %transver transform --property termination --save else %s -o %t.else.c
+// RUN: %transform --property termination --save else %s -o %t.else.c
 // RUN: %clang -std=c11 -Wall -Wextra -Werror -fsyntax-only %t.else.c
 int __VERIFIER_nondet_int(void);
 // CHECK: static int f(int __transver_own_reach_error) {

@@ -1,9 +1,9 @@
 // The paper's Figures 1, 3 and 4: the same three insertions, and the verdict by execution.
-// RUN: %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/at-most-136.ia %arg output=%t.c %s
+// RUN: %clang -fsyntax-only %plugin-text %arg automaton=%S/Inputs/at-most-136.ia %arg output=%t.c %s
 // RUN: %FileCheck %s < %t.c
 // RUN: %clang -w %t.c %S/Inputs/reach-error.c -o %t && %t
 // RUN: sed 's/x < 127/x < 137/' %s > %t.wrong.c
-// RUN: %clang -fsyntax-only %plugin %arg automaton=%S/Inputs/at-most-136.ia %arg output=%t.2.c %t.wrong.c
+// RUN: %clang -fsyntax-only %plugin-text %arg automaton=%S/Inputs/at-most-136.ia %arg output=%t.2.c %t.wrong.c
 // RUN: %clang -w %t.2.c %S/Inputs/reach-error.c -o %t.2 && %not %t.2 2>&1 | %FileCheck --check-prefix=ALARM %s
 // ALARM: reach_error
 extern void assert(int);

@@ -1,5 +1,5 @@
 // The paper's Figure 5, no-overflow: one assertion before each addition, and only there.
-// RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg output=- %s | %FileCheck %s
+// RUN: %clang -fsyntax-only %plugin-text %arg no-overflow %arg output=- %s | %FileCheck %s
 // CHECK: int main(void) {
 // CHECK-NEXT: unsigned int x = 0;
 // CHECK-NEXT: int y = 1;

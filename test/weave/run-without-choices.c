@@ -1,5 +1,5 @@
 // An executed program tracks all blocks anyway, so choices=none has no effect.
-// RUN: %transver transform --property valid-deref --profile native --choices=none %s -o %t.c && %clang -w %t.c -o %t
+// RUN: %transform --property valid-deref --profile native --choices=none %s -o %t.c && %clang -w %t.c -o %t
 // RUN: %t && %not --crash %t behind
 #include <stdlib.h>
 int main(int argc, char **argv) {

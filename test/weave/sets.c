@@ -2,14 +2,14 @@
 // and units cannot share a set.
 //
 // RUN: %split-file %s %t
-// RUN: %transver transform --automaton %t/set.ia %t/known.c -o %t/known.t.c
+// RUN: %transform --automaton %t/set.ia %t/known.c -o %t/known.t.c
 // RUN: %FileCheck %t/known.c < %t/known.t.c
 // RUN: %clang -Wall -Wextra -Werror -Wno-unused-function -c %t/known.t.c -o %t/known.o
 // RUN: %clang %plugin %arg automaton=%t/set.ia %arg emit=object %t/known.c -o %t/known
 // RUN: %t/known
 // RUN: %not --crash %t/known again again 2>&1 | %FileCheck %s --check-prefix RUNS
 // RUNS: known.c:18:5: Sets: lock(&a)
-// RUN: %not %transver transform --automaton %t/set.ia %t/unknown.c -o %t/unknown.t.c 2>&1 | %FileCheck %s --check-prefix UNKNOWN
+// RUN: %not %transform --automaton %t/set.ia %t/unknown.c -o %t/unknown.t.c 2>&1 | %FileCheck %s --check-prefix UNKNOWN
 // UNKNOWN: unknown.c:4:3: error: transver: 'Sets' cannot be checked here: the element added to the set 'ids' is not a compile-time constant
 // RUN: %not %clang %plugin %arg automaton=%t/set.ia %arg emit=object %arg program=parts -c %t/known.c -o %t/part.o 2>&1 | %FileCheck %s --check-prefix PART
 // PART: error: transver: automaton 'Sets' tracks a set of the whole program, but this unit is compiled separately

@@ -1,8 +1,8 @@
 // Three automaton states reach a join point, so the state is kept in a ghost variable. Static weaving would have to
 // pick one state, and each of the three gives a wrong verdict.
 //
-// RUN: %transver transform --automaton %S/Inputs/three.ia %s -o %t.good.c
-// RUN: %transver transform --automaton %S/Inputs/three.ia %s -o %t.bad.c -- -DFORGETS
+// RUN: %transform --automaton %S/Inputs/three.ia %s -o %t.good.c
+// RUN: %transform --automaton %S/Inputs/three.ia %s -o %t.bad.c -- -DFORGETS
 // RUN: %explore --expect true %t.good.c
 // RUN: %explore --expect false %t.bad.c
 //

@@ -1,10 +1,10 @@
 // A temporary for a later operation holds the last operand of a comma, or a copy of a struct with const members.
 //
 // RUN: %split-file %s %t && cd %t
-// RUN: %transver transform --property termination p.c -o t.c && %clang -w t.c run.c -o t && ./t | diff expected -
-// RUN: %transver transform --property termination p.c -o n.c --profile native && %clang -w n.c run.c -o n && ./n | diff expected -
-// RUN: %transver transform --automaton seen.ia p.c -o s.c && %clang -w s.c run.c -o s && ./s | diff expected -
-// RUN: %transver transform --property array-bounds p.c -o a.c && %clang -w a.c run.c -o a && ./a | diff expected -
+// RUN: %transform --property termination p.c -o t.c && %clang -w t.c run.c -o t && ./t | diff expected -
+// RUN: %transform --property termination p.c -o n.c --profile native && %clang -w n.c run.c -o n && ./n | diff expected -
+// RUN: %transform --automaton seen.ia p.c -o s.c && %clang -w s.c run.c -o s && ./s | diff expected -
+// RUN: %transform --property array-bounds p.c -o a.c && %clang -w a.c run.c -o a && ./a | diff expected -
 
 //--- p.c
 extern int next(void);

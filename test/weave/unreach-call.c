@@ -1,6 +1,6 @@
 // For unreach-call, the program's own reach_error is an ordinary function whose call is the violation; the harness or
 // verifier supplies a separate reach_error.
-// RUN: %transver transform --property unreach-call %s -o %t.c
+// RUN: %transform --property unreach-call %s -o %t.c
 // RUN: %FileCheck %s < %t.c
 // RUN: %clang -Wall -Wextra -Werror -fsyntax-only %t.c
 // RUN: %clang %t.c %S/Inputs/reach-error.c -o %t && %not %t 2> %t.err && %FileCheck %s --check-prefix RAN < %t.err
@@ -8,12 +8,12 @@
 
 // If it is only declared, the declaration and its call are unchanged.
 // RUN: printf 'extern void reach_error(void);\nint main(void) { reach_error(); }\n' > %t.declared.c
-// RUN: %transver transform --property unreach-call %t.declared.c -o %t.same.c
+// RUN: %transform --property unreach-call %t.declared.c -o %t.same.c
 // RUN: %FileCheck %s --check-prefix SAME < %t.same.c
 // SAME: {{^}}int main(void) { reach_error(); }{{$}}
 
 // A function that takes arguments cannot be the error function, and is treated as an ordinary one.
-// RUN: %transver transform --property unreach-call %s -o %t.args.c -- -DPARAMETERS='const char *why' -DARGUMENTS='"why"'
+// RUN: %transform --property unreach-call %s -o %t.args.c -- -DPARAMETERS='const char *why' -DARGUMENTS='"why"'
 // RUN: %FileCheck %s --check-prefix ARGS < %t.args.c
 // ARGS: {{^}}extern void reach_error(void);
 // ARGS: __transver_own_reach_error("why")

@@ -1,9 +1,9 @@
 // A volatile operand is read, and a volatile variable written, as often as in the input.
 // RUN: %clang -S -emit-llvm -O0 %s -o - | grep -Eo '(load|store) volatile' | sort > %t.expected
-// RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg output=%t.c %s
+// RUN: %clang -fsyntax-only %plugin-text %arg no-overflow %arg output=%t.c %s
 // RUN: %clang -w -S -emit-llvm -O0 %t.c -o - | grep -Eo '(load|store) volatile' | sort > %t.found
 // RUN: diff %t.expected %t.found
-// RUN: %clang -fsyntax-only %plugin %arg no-overflow %arg profile=native %arg output=%t.native.c %s
+// RUN: %clang -fsyntax-only %plugin-text %arg no-overflow %arg profile=native %arg output=%t.native.c %s
 // RUN: %clang -w -S -emit-llvm -O0 %t.native.c -o - | grep -Eo '(load|store) volatile' | sort > %t.native
 // RUN: diff %t.expected %t.native
 // RUN: %FileCheck %s --input-file=%t.expected

@@ -121,7 +121,7 @@ def programs(name, source):
 def compile_one(tools, way, words, file, output, flags):
     if way == "text":
         text = output.with_suffix(".c")
-        harness.must([*tools.with_plugin(*words, "profile=native", f"output={text}"), "-w", "-fsyntax-only", *flags, file], 600)
+        harness.must([*tools.with_plugin(*words, "profile=native", "form=preprocessed", f"output={text}"), "-w", "-fsyntax-only", *flags, file], 600)
         flags, file = [flag for flag in flags if not flag.startswith(("-D", "-I"))], text
     clang = tools.with_plugin(*words, "emit=object") if way == "object" else [tools.clang]
     harness.must([*clang, "-w", "-fwrapv", *flags, "-c", file, "-o", output], 900)
@@ -142,7 +142,7 @@ def build_whole(tools, program, folder, args):
     choice, built = compile_choice(tools, folder, args.answer), {}
     for main, file in program.mains.items():
         text, built[main] = folder / f"{main}.c", folder / main
-        harness.must([tools.transver, "transform", "--property", args.property, "--profile", "native", *program.library,
+        harness.must([tools.transver, "transform", "--property", args.property, "--profile", "native", "--form=preprocessed", *program.library,
                       file, "-o", text, "--", "-w", *program.flags], 600)
         harness.must([tools.clang, "-w", "-fwrapv", args.level, *(f for f in program.flags if f.startswith("-std")), text,
                       choice, "-lm", "-o", built[main]], 900)
