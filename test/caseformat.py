@@ -95,6 +95,6 @@ class CaseTest(lit.formats.FileBasedTest):
             except subprocess.TimeoutExpired:
                 return lit.Test.Result(lit.Test.FAIL, log + "timed out\n")
             log += ran.stdout
-            if ran.returncode:
+            if ran.returncode or "cannot keep the source text" in ran.stdout:
                 return lit.Test.Result(lit.Test.FAIL, log + "exit status %d\n" % ran.returncode)
         return lit.Test.Result(lit.Test.PASS, log)
