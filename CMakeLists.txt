@@ -141,6 +141,7 @@ add_subdirectory(utils/runtime)
 add_subdirectory(utils/models)
 add_subdirectory(utils/precond)
 add_subdirectory(utils/driver)
+add_subdirectory(utils/sandbox)
 add_subdirectory(test)
 include(utils/cmake/Package.cmake)
 

@@ -17,6 +17,8 @@
 #   llvm-14, llvm-16, llvm-19, llvm-22, since-llvm-19   the version in use
 #   m32, x86-64, msan, lto      programs built with -m32, -fsanitize=memory or -flto run on this machine
 #   sandbox             bubblewrap works
+#   landlock            the kernel has Landlock, and the sandbox that uses it is built
+#   sqlite3, zlib       the library is installed, with its header
 #   cbmc, frama-c, afl  the engine is installed
 #   csmith, gcc, ccache, distcc, meson, cmake, ninja, autoreconf, npm, chromium   the program is installed
 #
@@ -27,6 +29,7 @@
 # A test that takes more than ten seconds has a line `SLOW: why it is worth that`. `utils/check` skips these
 # tests; `utils/check --all` and CI run them.
 
+import ctypes
 import os
 import platform
 import shutil
@@ -133,6 +136,14 @@ if shutil.which("bwrap") and subprocess.run(
         ["bwrap", "--unshare-pid", "--unshare-net", "--ro-bind", "/", "/", "--proc", "/proc", "true"],
         stderr=subprocess.DEVNULL).returncode == 0:
     config.available_features.add("sandbox")
+# System call 444 with these arguments returns the version of Landlock.
+if ctypes.CDLL(None).syscall(444, None, None, 1) > 0 and os.path.exists(os.path.join(config.build_dir, "lib", "transver-sandbox")):
+    config.available_features.add("landlock")
+if os.environ.get("TRANSVER_SANDBOX") == "landlock":
+    config.environment["TRANSVER_SANDBOX"] = "landlock"
+for library in "sqlite3", "zlib":
+    if subprocess.run([clang, "-E", "-include", library + ".h", "-xc", os.devnull], capture_output=True).returncode == 0:
+        config.available_features.add(library)
 if any(map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))):
     config.available_features.add("chromium")
 if shutil.which("npm"):

@@ -1,6 +1,7 @@
 //===- Sandbox.cpp - Isolating the user's program -------------------------===//
 
 #include "driver/support/Sandbox.h"
+#include "driver/support/Clang.h"
 #include "driver/support/Process.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/FileSystem.h"
@@ -21,10 +22,32 @@ constexpr uint64_t MaxBytes = 256 << 20;
 constexpr unsigned MaxTasks = 256;
 /// The ID of the user `nobody`, used when the driver runs as root.
 const char NobodyId[] = "65534";
+/// The parts of the system that the program may read.
+const StringRef SystemPaths[] = {"/usr",
+                                 "/bin",
+                                 "/sbin",
+                                 "/lib",
+                                 "/lib32",
+                                 "/lib64",
+                                 "/libx32",
+                                 "/nix/store",
+                                 "/gnu/store",
+                                 "/etc/alternatives",
+                                 "/etc/group",
+                                 "/etc/hosts",
+                                 "/etc/ld.so.cache",
+                                 "/etc/localtime",
+                                 "/etc/nsswitch.conf",
+                                 "/etc/passwd",
+                                 "/etc/protocols",
+                                 "/etc/services"};
+const char SearchPath[] = "PATH=/usr/local/bin:/usr/bin:/bin";
 
 /// The programs and features available for building the sandbox.
 struct Tools {
   std::string Bubblewrap, Prlimit, Setpriv;
+  /// The path of transver-sandbox, if it is used instead of bubblewrap.
+  std::string Landlock;
   bool HasSizes = true; ///< tmpfs size limits (bubblewrap 0.7 and later).
   bool IsOff = false;   ///< Disabled by the user.
   std::string Reason;   ///< If not empty, why no sandbox is available.
@@ -55,10 +78,36 @@ std::string mostTasks() {
   return std::to_string(There + MaxTasks);
 }
 
+/// Returns the command line for transver-sandbox (utils/sandbox).
+std::vector<std::string> buildLandlockCommand(const Tools &With,
+                                              ArrayRef<std::string> Command,
+                                              ArrayRef<std::string> Environment,
+                                              const Shown &Files) {
+  std::vector<std::string> Line = {With.Landlock};
+  add(Line, {"--max-bytes", std::to_string(MaxBytes), "--max-tasks",
+             mostTasks(), "--env", SearchPath, "--env", "LC_ALL=C"});
+  for (StringRef Variable : Environment)
+    add(Line, {"--env", Variable});
+  for (StringRef System : SystemPaths)
+    add(Line, {"--read", System});
+  for (StringRef Device :
+       {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"})
+    add(Line, {"--write", Device});
+  add(Line,
+      {"--read", "/proc", "--read", Files.Dir, "--write", Files.Writable});
+  for (StringRef Path : Files.Shared)
+    add(Line, {"--write", Path});
+  Line.push_back("--");
+  append_range(Line, Command);
+  return Line;
+}
+
 std::vector<std::string> buildSandboxCommand(const Tools &With,
                                              ArrayRef<std::string> Command,
                                              ArrayRef<std::string> Environment,
                                              const Shown &Files) {
+  if (!With.Landlock.empty())
+    return buildLandlockCommand(With, Command, Environment, Files);
   bool IsRoot = geteuid() == 0;
   std::vector<std::string> Line = {With.Bubblewrap};
   add(Line, {"--unshare-ipc", "--unshare-pid", "--unshare-net", "--unshare-uts",
@@ -72,18 +121,14 @@ std::vector<std::string> buildSandboxCommand(const Tools &With,
                "CAP_SETGID"});
   else
     add(Line, {"--unshare-user"});
-  for (StringRef Variable : {"PATH=/usr/local/bin:/usr/bin:/bin", "LC_ALL=C",
-                             "HOME=/tmp/home", "TMPDIR=/tmp"})
+  for (StringRef Variable :
+       {SearchPath, "LC_ALL=C", "HOME=/tmp/home", "TMPDIR=/tmp"})
     add(Line,
         {"--setenv", Variable.split('=').first, Variable.split('=').second});
   for (StringRef Variable : Environment)
     add(Line,
         {"--setenv", Variable.split('=').first, Variable.split('=').second});
-  for (StringRef System :
-       {"/usr", "/bin", "/sbin", "/lib", "/lib32", "/lib64", "/libx32",
-        "/nix/store", "/gnu/store", "/etc/alternatives", "/etc/group",
-        "/etc/hosts", "/etc/ld.so.cache", "/etc/localtime",
-        "/etc/nsswitch.conf", "/etc/passwd", "/etc/protocols", "/etc/services"})
+  for (StringRef System : SystemPaths)
     add(Line, {"--ro-bind-try", System, System});
   add(Line, {"--proc", "/proc", "--dev", "/dev"});
   addTemporary(Line, With, "/dev/shm");
@@ -120,27 +165,22 @@ std::string pathOf(StringRef Program) {
 }
 
 /// Returns true if a trivial program runs in the sandbox. Otherwise sets \p
-/// Reason to bubblewrap's error.
+/// Reason to the sandbox's error.
 bool works(const Tools &With, std::string &Reason) {
-  std::string Program = pathOf("true");
   TemporaryDirectory Own;
-  if (Program.empty())
-    return false;
   std::string Log = Own.create() ? "/dev/null" : Own.file("log");
   ProcessStatus E =
-      runProcess(buildSandboxCommand(With, {Program}, {}, {}), "", Log,
-                 {Clock::now() + std::chrono::seconds(10), 0, nullptr, 0});
+      runProcess(buildSandboxCommand(With, {"/bin/sh", "-c", ":"}, {}, {}), "",
+                 Log, {Clock::now() + std::chrono::seconds(10), 0, nullptr, 0});
   if (auto Text = MemoryBuffer::getFile(Log))
     Reason = (*Text)->getBuffer().split('\n').first.str();
+  if (Reason.empty())
+    Reason = describe(E);
   return E.exitedWith(0);
 }
 
-Tools findTools() {
+Tools findBubblewrap() {
   Tools Found;
-  const char *Wanted = std::getenv("TRANSVER_SANDBOX");
-  Found.IsOff = Wanted && StringRef(Wanted) == "none";
-  if (Found.IsOff)
-    return Found;
   Found.Bubblewrap = pathOf("bwrap");
   Found.Prlimit = pathOf("prlimit");
   Found.Setpriv = pathOf("setpriv");
@@ -158,6 +198,40 @@ Tools findTools() {
   }
   Found.Reason = "bubblewrap does not work here (" + Complaint + ")";
   return Found;
+}
+
+Tools findLandlock() {
+  Tools Found;
+  Found.Landlock = besideDriver("transver-sandbox");
+  if (!sys::fs::can_execute(Found.Landlock))
+    Found.Reason = "Landlock needs a build of TransVer with libseccomp";
+  else if (std::string Complaint; !works(Found, Complaint))
+    Found.Reason = "Landlock does not work here (" + Complaint + ")";
+  return Found;
+}
+
+Tools findTools() {
+  const char *Variable = std::getenv("TRANSVER_SANDBOX");
+  const StringRef Wanted = Variable ? Variable : "";
+  if (Wanted == "bubblewrap")
+    return findBubblewrap();
+  if (Wanted == "landlock")
+    return findLandlock();
+  if (!Wanted.empty()) {
+    Tools Neither;
+    Neither.IsOff = Wanted == "none";
+    if (!Neither.IsOff)
+      Neither.Reason =
+          "'" + Wanted.str() + "' is not 'bubblewrap', 'landlock' or 'none'";
+    return Neither;
+  }
+  Tools Preferred = findBubblewrap();
+  if (Preferred.Reason.empty())
+    return Preferred;
+  Tools Fallback = findLandlock();
+  if (!Fallback.Reason.empty())
+    Fallback.Reason = Preferred.Reason + "; " + Fallback.Reason;
+  return Fallback;
 }
 
 const Tools &tools() {
@@ -197,7 +271,7 @@ bool isSandboxOff() { return tools().IsOff; }
 std::vector<std::string> inSandbox(ArrayRef<std::string> Command,
                                    ArrayRef<std::string> Environment,
                                    const Shown &Files) {
-  if (geteuid() == 0)
+  if (geteuid() == 0 && tools().Landlock.empty())
     give(Files);
   return buildSandboxCommand(tools(), Command, Environment, Files);
 }
