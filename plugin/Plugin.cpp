@@ -7,6 +7,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Plugin.h"
+#include "Binding.h"
 #include "Compat.h"
 #include "Stages.h"
 #include "Units.h"
@@ -174,6 +175,8 @@ public:
             "another plugin has replaced the preprocessor's token watcher");
       return;
     }
+    if (!bindAutomata(CI, *Automata, Opts))
+      return;
     if (!ModelOpts.Directory.empty() && !Opts.isDump() &&
         weaveWithModels(CI, Context, *Tokens, ModelOpts, Opts, Automata, Input))
       return;
@@ -564,8 +567,11 @@ private:
     Both.push_back(compileTransformed(
         CI, Input, Automata->files(),
         [&](CompilerInstance &Nested, std::string &Text) {
-          return createTransformer(
-              Nested, First, std::make_shared<LoadedAutomata>(), Name, &Text);
+          return recordingNames(
+              Nested, *Automata,
+              createTransformer(Nested, First,
+                                std::make_shared<LoadedAutomata>(), Name,
+                                &Text));
         }));
     Both.push_back(
         createFinalConsumer(CI, std::move(Then), std::move(Automata), Name));
@@ -597,7 +603,8 @@ private:
         CI, Inputs, Automata->files(),
         [&](CompilerInstance &Nested, unsigned I) {
           Units[I].File = nameOf(Inputs[I]).str();
-          return createUnitTextBuilder(Nested, Units[I]);
+          return recordingNames(Nested, *Automata,
+                                createUnitTextBuilder(Nested, Units[I]));
         },
         [&](std::string &Text) {
           std::string Reason;

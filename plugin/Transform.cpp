@@ -282,6 +282,11 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
       continue;
     }
     E->Parsed = parseAutomata(E->Text);
+    // A built-in property means the same in every program, apart from RANK.
+    E->IsUnbound =
+        !Opts.Rank.empty() ||
+        !compat::startsWith(E->Text.Buffers[0]->getBufferIdentifier(),
+                            "<built-in>/");
     if (!Opts.isDump())
       rejectBlankEdges(E->Parsed);
     showMessages(E->Text, E->Parsed.Diagnostics, Diags, SM);

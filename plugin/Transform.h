@@ -12,6 +12,7 @@
 
 #include "Options.h"
 #include "automaton/Parser.h"
+#include "bind/ProgramNames.h"
 #include "source/TokenBuffer.h"
 #include "weave/Weave.h"
 #include "clang/AST/ASTContext.h"
@@ -28,8 +29,12 @@ struct LoadedAutomata {
     std::string Property; ///< name of the built-in property; empty for a file
     SourceText Text;
     ParsedAutomata Parsed;
+    /// Parsed may still mention the program's macros (Binding.h).
+    bool IsUnbound = false;
   };
   std::vector<std::unique_ptr<Entry>> Entries;
+  /// The names of the original translation units (Binding.h).
+  ProgramNames Names;
 
   /// The options of the second stage, if there is one (Stages.h).
   std::optional<Options> Then;

@@ -28,6 +28,8 @@ struct PendingNames {
   /// True if a state header failed to parse. Errors about undefined states are
   /// then suppressed, since that state's name is unknown.
   bool HasUnparsedState = false;
+  /// True if the file includes a C header, so that any name may be a macro.
+  bool HasHeaders = false;
 };
 
 /// Resolves the state names in A and reports its semantic errors.
@@ -40,6 +42,17 @@ void checkFile(const std::vector<Automaton> &Automata, DiagnosticSink &Diags);
 /// The part of checkAutomaton() that checks captures and operations.
 void checkTransitions(Automaton &A, const PendingNames &Pending,
                       ParseOptions Options, DiagnosticSink &Diags);
+
+/// Where in a transition an expression stands.
+enum class ExprRole { Pattern, Test, Assertion, Action };
+
+/// Checks a test or operation \p E of \p A again after its macros have been
+/// expanded. checkTransitions() tolerates names that may be macros.
+void checkExpanded(const Automaton &A, const CExpr &E, ExprRole Role,
+                   DiagnosticSink &Diags);
+
+/// Returns the names of the building blocks.
+llvm::ArrayRef<llvm::StringRef> buildingBlockNames();
 
 } // namespace transver
 

@@ -1,6 +1,7 @@
 //===- CheckOperations.cpp - Semantic checks of operations ----------------===//
 
 #include "automaton/Check.h"
+#include "automaton/Headers.h"
 #include "automaton/Sets.h"
 #include "llvm/ADT/SmallBitVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -89,8 +90,12 @@ private:
 
 class OperationChecker {
 public:
-  OperationChecker(const Automaton &A, DiagnosticSink &Diags)
-      : A(A), Diags(Diags) {}
+  /// The names that the program may still define as macros, enumerators or
+  /// types.
+  enum class Deferred { None, ByLooks, All };
+
+  OperationChecker(const Automaton &A, Deferred Names, DiagnosticSink &Diags)
+      : A(A), DeferredNames(Names), Diags(Diags) {}
 
   /// Sets the trigger whose captures the code being checked may use. While the
   /// initializers of variables are checked, there is no trigger.
@@ -107,7 +112,7 @@ public:
   /// Checks a test in a trigger: it may read only automaton variables and
   /// captures, and must have no side effects.
   void checkTest(const CExpr &E) {
-    if (E.K == CExpr::Kind::Call ||
+    if ((E.K == CExpr::Kind::Call && !mayCallMacro(E)) ||
         (E.K == CExpr::Kind::Binary && isAssignmentOperator(E.Text)) ||
         E.K == CExpr::Kind::Postfix ||
         (E.K == CExpr::Kind::Prefix && (E.Text == "++" || E.Text == "--"))) {
@@ -118,7 +123,7 @@ public:
     }
     if (E.K == CExpr::Kind::Capture)
       checkCapture(E.Number, E.Range);
-    if (E.K == CExpr::Kind::Name && !findLocal(E.Text))
+    if (E.K == CExpr::Kind::Name && !findLocal(E.Text) && !isDeferred(E))
       noVariable(E, "a trigger can test only automaton variables");
     for (const auto &Operand : E.Operands)
       checkTest(*Operand);
@@ -144,7 +149,9 @@ public:
       checkWritten(*E.Operands[0]);
       break;
     case CExpr::Kind::Call:
-      return checkCall(E);
+      if (!mayCallMacro(E))
+        return checkCall(E);
+      break;
     default:
       break;
     }
@@ -160,6 +167,11 @@ public:
     InAssertion = true;
     check(E);
     InAssertion = false;
+  }
+
+  void checkStatement(const CExpr &E) {
+    OwnStatement = &E;
+    check(E);
   }
 
   void check(const CStmt &S) {
@@ -202,6 +214,24 @@ public:
   }
 
 private:
+  bool isDeferred(const CExpr &E) const {
+    // A name in parentheses may be the type of a cast.
+    return E.K == CExpr::Kind::Name && DeferredNames != Deferred::None &&
+           (DeferredNames == Deferred::All || looksLikeMacro(E.Text) ||
+            E.Parenthesized) &&
+           !findLocal(E.Text) && !is_contained(BlockWords, E.Text);
+  }
+
+  bool mayCallMacro(const CExpr &Call) const {
+    // Only building blocks take a shadow or a set of blocks.
+    const auto IsArgument = [&](const auto &Declared) {
+      return Call.Operands.size() > 1 &&
+             Call.Operands[1]->Text == Declared.Name;
+    };
+    return isDeferred(*Call.Operands[0]) && none_of(A.Shadows, IsArgument) &&
+           none_of(A.BlockSets, IsArgument);
+  }
+
   void checkCapture(unsigned Number, TextRange Range) {
     if (Bound.test(Number))
       return;
@@ -417,6 +447,7 @@ private:
   }
 
   const Automaton &A;
+  const Deferred DeferredNames;
   DiagnosticSink &Diags;
   const Trigger *When = nullptr;
   const CExpr *OwnStatement = nullptr; ///< the current expression statement
@@ -455,10 +486,31 @@ void checkTests(const Trigger &T, SmallBitVector Outer, const Automaton &A,
 
 } // namespace
 
+ArrayRef<StringRef> buildingBlockNames() { return BlockWords; }
+
+void checkExpanded(const Automaton &A, const CExpr &E, ExprRole Role,
+                   DiagnosticSink &Diags) {
+  OperationChecker Operations(A, OperationChecker::Deferred::None, Diags);
+  Operations.setBound(SmallBitVector(CaptureCount, true));
+  if (Role == ExprRole::Test)
+    Operations.checkTest(E);
+  else if (Role == ExprRole::Assertion)
+    Operations.checkAssertion(E);
+  else
+    Operations.checkStatement(E);
+}
+
 void checkTransitions(Automaton &A, const PendingNames &Pending,
                       ParseOptions Options, DiagnosticSink &Diags) {
   resolveSets(A, Diags);
-  OperationChecker Operations(A, Diags);
+  using Deferred = OperationChecker::Deferred;
+  const bool IsCondition =
+      Options.UndefinedStateIsResidual || A.K == Automaton::Kind::Condition;
+  OperationChecker Operations(A,
+                              IsCondition          ? Deferred::None
+                              : Pending.HasHeaders ? Deferred::All
+                                                   : Deferred::ByLooks,
+                              Diags);
   for (const auto &Value : Pending.Initializers)
     Operations.check(*Value);
   Captures Captures(Diags);
@@ -471,9 +523,7 @@ void checkTransitions(Automaton &A, const PendingNames &Pending,
       for (Action &Act : T.Actions) {
         // Assumptions in condition files use the verifier's own syntax and are
         // never evaluated, so discard errors in them.
-        bool Formula = (Options.UndefinedStateIsResidual ||
-                        A.K == Automaton::Kind::Condition) &&
-                       Act.K == Action::Kind::Assume;
+        bool Formula = IsCondition && Act.K == Action::Kind::Assume;
         DiagnosticSink::Mark M = Diags.mark();
         if (Act.Expr && Act.K == Action::Kind::Assert)
           Operations.checkAssertion(*Act.Expr);

@@ -2,6 +2,7 @@
 
 #include "automaton/Lexer.h"
 #include "automaton/Embedded.h"
+#include "automaton/Headers.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/ConvertUTF.h"
 #include "llvm/Support/FileSystem.h"
@@ -95,7 +96,31 @@ size_t findRegexEnd(StringRef Text) {
   return Fallback;
 }
 
+/// Returns the length of the `#include <header>` at the start of \p Text, or 0.
+size_t headerDirectiveLength(StringRef Text) {
+  StringRef Rest = Text;
+  for (StringRef Part : {"#", "include", "<"}) {
+    if (!Rest.consume_front(Part))
+      return 0;
+    Rest = Rest.ltrim(" \t");
+  }
+  Rest = Rest.substr(Rest.find_first_of(">\n"));
+  return Rest.consume_front(">") ? Text.size() - Rest.size() : 0;
+}
+
 } // namespace
+
+std::vector<TextRange> findHeaderDirectives(const SourceText &Source) {
+  std::vector<TextRange> Found;
+  for (unsigned I = 0; I < Source.Buffers.size(); ++I) {
+    const StringRef Text = Source.Buffers[I]->getBuffer();
+    for (unsigned Pos = 0; Pos < Text.size();
+         Pos = std::max<size_t>(Pos + 1, skipOpaque(Text, Pos)))
+      if (const unsigned Length = headerDirectiveLength(Text.substr(Pos)))
+        Found.push_back({I, Pos, Pos + Length});
+  }
+  return Found;
+}
 
 Lexer::Lexer(SourceText &Text, DiagnosticSink &Diags)
     : Source(&Text), Diags(&Diags), Includes(true) {
@@ -243,7 +268,10 @@ bool Lexer::skipTrivia() {
         Diags->error(range(F.Pos, F.Pos + 2), "unterminated comment");
       F.Pos = Close == StringRef::npos ? F.End : F.Pos + Close + 2;
     } else if (C == '#' && Includes) {
-      include(F.Pos);
+      if (const size_t Length = headerDirectiveLength(Rest))
+        F.Pos += Length;
+      else
+        include(F.Pos);
     } else {
       return true;
     }

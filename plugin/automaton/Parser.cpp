@@ -1,6 +1,7 @@
 //===- Parser.cpp - Parsing files, automata and states --------------------===//
 
 #include "automaton/AutomatonParser.h"
+#include "automaton/Headers.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSwitch.h"
@@ -542,6 +543,7 @@ static void parseFile(AutomatonReader &In, std::vector<Automaton> &Automata) {
     In.Pending = PendingNames();
     In.Current = &Automata.back();
     IsRecovering = !parseAutomaton(In, Automata.back());
+    In.Pending.HasHeaders = !findHeaderDirectives(In.L.source()).empty();
     checkAutomaton(Automata.back(), In.Pending, In.Options, In.Diags);
   }
   if (Automata.empty() && !In.Diags.mark().Errors)

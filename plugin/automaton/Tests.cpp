@@ -1,6 +1,7 @@
 //===- Tests.cpp - Tests of variables in triggers -------------------------===//
 
 #include "automaton/AutomatonParser.h"
+#include "automaton/Headers.h"
 
 using namespace llvm;
 
@@ -37,6 +38,13 @@ bool startsTest(const AutomatonReader &In) {
     return false;
   auto IsNamed = [&](const auto &Variable) { return Variable.Name == T.Text; };
   StringRef Next = In.L.lookahead().ltrim();
+  // A macro that is applied to a capture or a variable, as in `S_ISDIR($1)`.
+  if (looksLikeMacro(T.Text) && Next.consume_front("(")) {
+    const StringRef Argument = Next.substr(0, Next.find_first_of(",)")).trim();
+    return hasPrefix(Argument, "$") ||
+           llvm::any_of(In.Current->Locals,
+                        [&](const Local &V) { return V.Name == Argument; });
+  }
   return T.InAutomaton || llvm::any_of(In.Current->Locals, IsNamed) ||
          llvm::any_of(In.Current->ElementSets, IsNamed) ||
          hasPrefix(Next, "==") || hasPrefix(Next, "!=") ||

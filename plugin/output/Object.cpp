@@ -377,6 +377,29 @@ defaultIncludePaths(const CompilerInstance &Outer) {
                : std::vector<HeaderSearchOptions::Entry>();
 }
 
+void parseSource(CompilerInstance &Outer, StringRef Text, StringRef Name,
+                 Consumers Consumer, DiagnosticConsumer &Listener) {
+  std::shared_ptr<CompilerInvocation> Invocation = nestedInvocation(Outer);
+  PreprocessorOptions &Preprocessing = Invocation->getPreprocessorOpts();
+  Preprocessing.addRemappedFile(
+      Name, llvm::MemoryBuffer::getMemBufferCopy(Text, Name).release());
+  Preprocessing.ImplicitPCHInclude.clear();
+  if (auto &Paths = Invocation->getHeaderSearchOpts().UserEntries;
+      Paths.empty())
+    Paths = defaultIncludePaths(Outer);
+  Invocation->getFrontendOpts().Inputs.emplace_back(Name,
+                                                    InputKind(Language::C));
+  Invocation->getDiagnosticOpts().IgnoreWarnings = true;
+  Invocation->getDiagnosticOpts().Pedantic = false;
+  Invocation->getDiagnosticOpts().PedanticErrors = false;
+
+  ReadFiles Files;
+  NestedAction Action(Consumer, Files);
+  compat::nestedCompiler(Outer, std::move(Invocation),
+                         new ForwardingDiagnosticConsumer(Listener))
+      ->ExecuteAction(Action);
+}
+
 bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
                     llvm::ArrayRef<std::string> Macros, Consumers Consumer) {
   auto Buffer = llvm::MemoryBuffer::getFile(Path, /*IsText=*/true);

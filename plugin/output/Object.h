@@ -78,6 +78,15 @@ bool preprocessText(clang::CompilerInstance &Outer, llvm::StringRef Text,
                     llvm::StringRef Name,
                     llvm::function_ref<void(clang::Preprocessor &)> Run);
 
+/// Like parseText(), for source that needs Outer's predefined macros and
+/// include paths.
+void parseSource(clang::CompilerInstance &Outer, llvm::StringRef Text,
+                 llvm::StringRef Name,
+                 llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
+                     clang::CompilerInstance &)>
+                     Consumer,
+                 clang::DiagnosticConsumer &Listener);
+
 /// Parses the library model Path in a nested compiler, for Outer's target and
 /// system headers. Line markers present it as the system header ShownAs. It is
 /// compiled with Macros and with the command line's reserved macros, which

@@ -9,7 +9,9 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "clang/Basic/Builtins.h"
+#include "clang/Lex/Lexer.h"
 #include "llvm/ADT/FoldingSet.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSwitch.h"
 #include <optional>
 
@@ -37,6 +39,20 @@ std::string withoutSpace(StringRef S) {
     if (!isspace(static_cast<unsigned char>(C)))
       Out += C;
   return Out;
+}
+
+/// Normalizes the spelling of a type, so that `long unsigned int` equals
+/// `unsigned long`, and `char const *` equals `const char *`.
+std::string normalizeType(StringRef Text) {
+  const StringRef Specifiers = Text.substr(0, Text.find_first_of("*(["));
+  SmallVector<StringRef> Words;
+  Specifiers.split(Words, ' ', -1, /*KeepEmpty=*/false);
+  const bool IsChar = llvm::is_contained(Words, "char");
+  llvm::erase_if(Words, [&](StringRef Word) {
+    return Word == "int" || (Word == "signed" && !IsChar);
+  });
+  llvm::sort(Words);
+  return llvm::join(Words, " ") + withoutSpace(Text.substr(Specifiers.size()));
 }
 
 bool sameExpr(const Expr *A, const Expr *B, const ASTContext &Context) {
@@ -90,6 +106,9 @@ public:
     case CExpr::Kind::Number: {
       llvm::APSInt Value;
       uint64_t Wanted;
+      if (isa<CharacterLiteral, FloatingLiteral>(stripForMatching(E)) &&
+          spelling(stripForMatching(E)->getExprLoc()) == P.Text)
+        return true;
       if (!isa<IntegerLiteral>(stripForMatching(E)) &&
           !isa<CharacterLiteral>(stripForMatching(E)))
         return false;
@@ -100,8 +119,11 @@ public:
     }
     case CExpr::Kind::String: {
       const auto *Literal = dyn_cast<StringLiteral>(stripForMatching(E));
-      return Literal && Literal->getCharByteWidth() == 1 &&
-             ("\"" + Literal->getString() + "\"").str() == P.Text;
+      return Literal &&
+             ((Literal->getCharByteWidth() == 1 &&
+               ("\"" + Literal->getString() + "\"").str() == P.Text) ||
+              spelling({Literal->tokloc_begin(), Literal->tokloc_end()}) ==
+                  P.Text);
     }
     case CExpr::Kind::Prefix:
       return matchPrefix(P, stripForMatching(E));
@@ -125,6 +147,11 @@ public:
              match(*P.Operands[1], B->getRHS());
     }
     case CExpr::Kind::Conditional: {
+      if (const auto *C =
+              dyn_cast<BinaryConditionalOperator>(stripForMatching(E)))
+        return P.Operands.size() == 2 &&
+               match(*P.Operands[0], C->getCommon()) &&
+               match(*P.Operands[1], C->getFalseExpr());
       const auto *C = dyn_cast<ConditionalOperator>(stripForMatching(E));
       return C && P.Operands.size() == 3 &&
              match(*P.Operands[0], C->getCond()) &&
@@ -146,6 +173,12 @@ public:
              match(*P.Operands[0], M->getBase());
     }
     case CExpr::Kind::Cast: {
+      // NULL also matches a 0 that is converted to a pointer.
+      if (P.Operands[0]->Text == "0" && withoutSpace(P.Text) == "void*" &&
+          E->getType()->isPointerType() &&
+          E->IgnoreParenCasts()->isNullPointerConstant(
+              Context, Expr::NPC_NeverValueDependent))
+        return true;
       const auto *C = dyn_cast<CStyleCastExpr>(stripForMatching(E));
       return C && sameType(P.Text, C->getTypeAsWritten()) &&
              match(*P.Operands[0], C->getSubExpr());
@@ -163,6 +196,19 @@ public:
   }
 
 private:
+  /// Returns the tokens at \p Locations, separated by spaces.
+  std::string spelling(ArrayRef<SourceLocation> Locations) const {
+    const SourceManager &SM = Context.getSourceManager();
+    std::string Text;
+    SmallString<32> Buffer;
+    for (const SourceLocation Loc : Locations) {
+      Text += Text.empty() ? "" : " ";
+      Text += clang::Lexer::getSpelling(SM.getSpellingLoc(Loc), Buffer, SM,
+                                        Context.getLangOpts());
+    }
+    return Text;
+  }
+
   bool bind(unsigned Number, const Expr *E) {
     if (Bound.size() <= Number)
       Bound.resize(Number + 1);
@@ -225,11 +271,10 @@ private:
   }
 
   bool sameType(StringRef Text, QualType Type) {
-    return withoutSpace(Text) ==
-               withoutSpace(Type.getAsString(Context.getPrintingPolicy())) ||
-           withoutSpace(Text) ==
-               withoutSpace(Type.getCanonicalType().getAsString(
-                   Context.getPrintingPolicy()));
+    const PrintingPolicy &Policy = Context.getPrintingPolicy();
+    const std::string Wanted = normalizeType(Text);
+    return Wanted == normalizeType(Type.getAsString(Policy)) ||
+           Wanted == normalizeType(Type.getCanonicalType().getAsString(Policy));
   }
 
   ASTContext &Context;
@@ -445,10 +490,11 @@ bool matchPattern(const CPattern &P, const Operation &Op, ASTContext &Context,
       return false;
     QualType Type = Op.Var->getType();
     const PrintingPolicy &Policy = Context.getPrintingPolicy();
-    if (!equalIgnoringSpace(P.Text, Type.getAsString(Policy)) &&
-        !equalIgnoringSpace(
-            P.Text,
-            Type.getUnqualifiedType().getCanonicalType().getAsString(Policy)))
+    const std::string Wanted = normalizeType(P.Text);
+    if (Wanted != normalizeType(Type.getAsString(Policy)) &&
+        Wanted != normalizeType(
+                      Type.getUnqualifiedType().getCanonicalType().getAsString(
+                          Policy)))
       return false;
     if (P.Init &&
         (!Op.Var->getInit() || !Matches(*P.Init, Op.Var->getInit(), nullptr)))

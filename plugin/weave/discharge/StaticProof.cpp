@@ -121,6 +121,12 @@ public:
         return std::nullopt;
       Values V = number(Value);
       V.IsUnsigned = StringRef(E.Text).contains_insensitive('u');
+      // A constant such as 0xffffffff is unsigned even without a suffix, if its
+      // highest bit is the sign bit of a type.
+      if (!V.IsUnsigned && Digits[0] == '0' &&
+          (Value >> (Context.getTargetInfo().getIntWidth() - 1) == 1 ||
+           Value >> 31 == 1 || Value >> 63))
+        return std::nullopt;
       return V;
     }
     case CExpr::Kind::Capture:

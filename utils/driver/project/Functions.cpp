@@ -227,8 +227,10 @@ double FunctionChecker::secondsPerFunction() const {
 void FunctionChecker::check(CheckedFunction &F, StringRef Dir,
                             Clock::time_point Deadline) {
   // Do not cache results that depend on other translation units, because the
-  // cache key covers only the unit that defines the function.
-  const bool IsKept = !CacheDir.empty() && F.Others.empty();
+  // cache key covers only the unit that defines the function. Nor does it cover
+  // the user's automata, or the macros and headers that they refer to.
+  const bool IsKept =
+      !CacheDir.empty() && F.Others.empty() && !Args.has("--automaton");
   // A cached result stays valid when a function moves within its file, unless
   // the result mentions line numbers. The key of such a result includes the
   // positions of all reachable functions.
