@@ -10,6 +10,7 @@
 #include "product/Access.h"
 #include "product/Match.h"
 #include "clang/Frontend/TextDiagnosticBuffer.h"
+#include <optional>
 
 using namespace llvm;
 
