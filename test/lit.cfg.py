@@ -16,6 +16,7 @@
 # Features for REQUIRES:
 #   llvm-14, llvm-16, llvm-19, llvm-22, since-llvm-19   the version in use
 #   m32, x86-64, msan, lto      programs built with -m32, -fsanitize=memory or -flto run on this machine
+#   tsan                        likewise for -fsanitize=thread
 #   sandbox             bubblewrap works
 #   landlock            the kernel has Landlock, and the sandbox that uses it is built
 #   sqlite3, zlib       the library is installed, with its header
@@ -115,6 +116,8 @@ if runs("-flto", "0"):
     config.available_features.add("lto")
 if runs("-fsanitize=memory", "0"):
     config.available_features.add("msan")
+if runs("-fsanitize=thread", "0"):
+    config.available_features.add("tsan")
 if shutil.which("csmith") and any(map(os.path.exists, ("/usr/include/csmith/csmith.h", "/usr/include/csmith.h"))):
     config.available_features.add("csmith")
 for tool in ("gcc", "ccache", "distcc", "meson", "cmake", "ninja", "autoreconf"):

@@ -147,8 +147,7 @@ void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
             ? c::statements("$0 unsigned long $1 = $2ul;", Linkage, G.State,
                             1ull << A.Initial)
             : c::statements("$0 int $1 = $2;", Linkage, G.State, A.Initial));
-  for (Local L : A.Locals) {
-    const Code Name = G.Locals.lookup(L.Name);
+  const auto Define = [&](Local L, const Code &Name) {
     // Some verifiers do not support thread-local variables, so use them only if
     // the program may have several threads.
     const bool IsOwn = isThreadLocal(L) &&
@@ -160,7 +159,13 @@ void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
       L.Suffix = c::quote("$0 __asm__(\"$1.thread\")", L.Suffix, Name).str();
     Unit.Shared.line(
         c::list({Linkage, IsOwn ? "__thread" : "", defineLocal(L, Name)}, " "));
-  }
+  };
+  for (const Local &L : A.Locals)
+    Define(L, G.Locals.lookup(L.Name));
+  if (G.Monitor)
+    Define(
+        {{}, "", G.Monitor->IsPerThread ? "__thread" : "", "void *", "", "0"},
+        G.Configurations);
 }
 
 /// Returns declarations of the verifier primitives that the instrumentation
@@ -283,6 +288,13 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
           "'transver transform' to link the units first"))
           << A->Name << !KeepsBlocks;
       return false;
+    }
+    if (MonitorPlan Plan = Unit.isMonitor() ? planMonitor(*A) : MonitorPlan();
+        Plan.KeepsConfigurations) {
+      Ghosts &G = Unit.GhostsOf.back();
+      G.Monitor = std::make_shared<MonitorPlan>(std::move(Plan));
+      G.Configurations = Unit.Fresh.fresh(A->Name + "_configurations");
+      continue;
     }
     if (!Unit.isNative() || !hasForks(*A))
       continue;
@@ -500,10 +512,11 @@ void addDefinitions(UnitWeave &Unit, GhostState &Ghost, bool KeepsError,
   Add(Result.Prologue, Ghost.prologue());
   const PrimitiveEmitter &Prims = Unit.Prims;
   if (Unit.isNative())
-    addNativeRuntime(
-        {Prims.isUsed(c::UsesError), Prims.isUsed(c::UsesChoice),
-         Prims.isUsed(c::UsesAssume), Prims.isUsed(c::UsesExplain)},
-        Unit.Context, Unit.Fresh, Result.Prologue, Result.Epilogue);
+    addNativeRuntime({Prims.isUsed(c::UsesError), Prims.isUsed(c::UsesChoice),
+                      Prims.isUsed(c::UsesAssume), Prims.isUsed(c::UsesExplain),
+                      Unit.isMonitor(), Unit.HasConfigurations},
+                     Unit.Context, Unit.Fresh, Result.Prologue,
+                     Result.Epilogue);
   else if (Prims.isUsed(c::UsesExplain))
     Add(Result.Prologue, explainDeclarations(Unit.Context));
   Add(Result.Prologue, Ghost.afterRuntime());

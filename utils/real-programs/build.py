@@ -4,8 +4,7 @@ The programs are listed in utils/real-programs/packages.txt. Each is first built
 cached until its entry, the flags or Clang change. For each property, the script then checks that configuration gives
 the same results, the build succeeds without new warnings, the binaries contain monitors, and the tests behave as in
 the baseline. It also compares the CPU time of the builds. Violations, including those in programs that the build
-runs, are listed but do not count as differences (TRANSVER_OPTIONS=halt=0). Memory monitors track the allocation that
-utils/real-programs/choose.c selects.
+runs, are listed but do not count as differences (TRANSVER_OPTIONS=halt=0).
 
 With --sanitize, builds with plain Clang and the given sanitizer instead and lists its reports, as a cross-check of
 the monitors.
@@ -130,7 +129,7 @@ def once(entry, source, kept, compiler, env, args):
     found = step("configure", entry, folder, env, args)[0]
     found += "".join(path.read_text(errors="replace") for path in files(folder, "*.h") if path not in headers)
     # Collect reports only from here on, since configure tests overflow on purpose. Use a file, since tests may hide output.
-    env["TRANSVER_OPTIONS"] += f":report={told}/monitors"
+    env["TRANSVER_OPTIONS"] += f":brief=1:origin_frames=0:report={told}/monitors"
     for name in ("ASAN_OPTIONS", "UBSAN_OPTIONS"):
         env[name] = f"log_path={told}/sanitizer:" + env.get(name, "")
     built, seconds = step("build", entry, folder, env, args)
@@ -200,16 +199,6 @@ def differences(plain, woven, varies, limit):
         yield f"the build takes more than {limit} times as long"
 
 
-def chooser(tools, work):
-    """Returns the flags that link choose.c into a program and are ignored when compiling.
-
-    It is linked as an archive, because libtool passes the flags twice.
-    """
-    harness.must([tools.clang, "-O2", "-fPIC", "-c", HERE / "choose.c", "-o", work / "choose.o"])
-    harness.must(["ar", "rc", work / "libchoose.a", work / "choose.o"])
-    return f"--start-no-unused-arguments -Wl,-u,__transver_choose,{work}/libchoose.a --end-no-unused-arguments"
-
-
 def main():
     table = read_table()
     parser = harness.parser(__doc__)
@@ -253,8 +242,6 @@ def main():
                   f"their exit status is {plain.status}", flush=True)
             for prop in args.property or ["no-overflow", "memory-cleanup", "termination"]:
                 command = f"{compiler} --property {prop}"
-                if prop == "memory-cleanup":  # termination monitors work better with their built-in schedule
-                    command += " " + chooser(tools, work)
                 try:
                     woven = once(entry, source, work / prop, command, env, args)
                 except harness.Fail as why:

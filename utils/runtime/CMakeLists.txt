@@ -1,7 +1,8 @@
 # libtransver_rt supplies the inputs of an instrumented program and reports violations. Instrumented objects
 # have weak fallbacks, so they also link without it.
 
-add_library(transver_rt STATIC transver_rt.c explain.c files.c linked.c)
+add_library(transver_rt STATIC monitor/monitor.c explain.c files.c)
+target_compile_definitions(transver_rt PRIVATE TRANSVER_SYMBOLIZER="${LLVM_TOOLS_BINARY_DIR}/llvm-symbolizer")
 set_target_properties(transver_rt PROPERTIES
   ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib C_STANDARD 11 C_EXTENSIONS ON)
 install(TARGETS transver_rt ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})

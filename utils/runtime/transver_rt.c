@@ -17,8 +17,8 @@
  *   endless=1     After the last input, make the program save its state once the process
  *                 state recurs (recurrence.h), and discard output. Needs TRANSVER_ENDS.
  *
- * Without replay or seed, every input is zero. The choices of a monitor are not inputs: they are
- * false unless the program is linked with its own `__transver_choose`. */
+ * Without replay or seed, every input is zero. The choices of a monitor are not inputs: see
+ * monitor/configurations.h. */
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif
@@ -28,6 +28,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/uio.h>
 #include <unistd.h>
 #if defined(__GLIBC__)
 #include <execinfo.h>
@@ -63,6 +64,11 @@ static struct {
 #include <sys/wait.h>
 #endif
 
+#ifndef TRANSVER_MONITOR /* monitor/monitor.c adds options and longer reports */
+#define set_monitor_option(name, value) 0
+#define print_monitor_report() 0
+#endif
+
 static void option_error(const char *what, const char *name) {
   fprintf(stderr, "transver: TRANSVER_OPTIONS: %s '%s'%s%s\n", what, name,
           errno ? ": " : "", errno ? strerror(errno) : "");
@@ -85,7 +91,8 @@ API const char *__transver_where;
 static void report(const char *where) {
   const int error = errno;
   const int file = open(runtime.report, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0666);
-  if (file < 0 || dprintf(file, "%s\n", where) < 0)
+  const struct iovec parts[] = {{(void *)where, strlen(where)}, {"\n", 1}};
+  if (file < 0 || writev(file, parts, 2) < 0)
     fprintf(stderr, "transver: TRANSVER_OPTIONS: cannot write '%s': %s\n", runtime.report,
             strerror(errno));
   if (file >= 0)
@@ -108,7 +115,7 @@ static void report_violation(void) {
   const char *where = __transver_where;
   if (!where)
     where = "transver: the property is violated";
-  if (*where)
+  if (*where && !print_monitor_report())
     __transver_tell(where);
 }
 
@@ -155,7 +162,7 @@ static void read_options(void) {
       runtime.is_unread = 1;
     } else if (strcmp(option, "halt") == 0) {
       runtime.continues = strcmp(value, "0") == 0;
-    } else if (strcmp(option, "explain") != 0 &&
+    } else if (!set_monitor_option(option, value) && strcmp(option, "explain") != 0 &&
                strcmp(option, "steps") != 0) { /* explain.c reads these two options */
       option_error("unknown option", option);
     }

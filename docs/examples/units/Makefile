@@ -1,3 +1,3 @@
-words: main.o words.o choose.o
+words: main.o words.o
 	$(CC) $(LDFLAGS) $^ -o $@
 main.o words.o: words.h

@@ -140,6 +140,10 @@ void addNativeRuntime(const RuntimeParts &Used, const ASTContext &Context,
                            ? "extern int __transver_choose(void);"
                            : nativePart("choose", Context).str());
   }
+  if (Used.Error && Used.Monitor)
+    Prologue.push_back(nativePart("monitor", Context).str());
+  if (Used.Error && Used.Choose && Used.Configurations)
+    Prologue.push_back(nativePart("configurations", Context).str());
   constexpr const char *Assume = "__VERIFIER_assume";
   bool DefinesAssume = false, NeedsExit = false;
   llvm::StringMap<const FunctionDecl *> Last;

@@ -33,6 +33,9 @@ constexpr const char *WeakVariable =
 /// The parts of the runtime that the output uses.
 struct RuntimeParts {
   bool Error = false, Choose = false, Assume = false, Explain = false;
+  /// The fallbacks for utils/runtime/monitor: its reports, and its sets of
+  /// configurations.
+  bool Monitor = false, Configurations = false;
 };
 
 /// Reserves the names of the runtime functions that explain a violation

@@ -50,6 +50,38 @@ SHARED int __transver_unchosen;
 /*- choose */
 WEAK int __transver_choose(void) { __transver_unchosen = 1; return 0; }
 
+/*- monitor: fallbacks for utils/runtime/monitor. A tail call would remove
+ * the faulty function from the reported stack. */
+WEAK __attribute__((not_tail_called)) void __transver_fails(const char *where, const char *message) {
+  (void)message;
+  __transver_violation(where);
+}
+WEAK int __transver_stack_exceeds(unsigned long limit, void *frame, const char *where) {
+  (void)limit, (void)frame, (void)where;
+  return 1;
+}
+
+/*- configurations: without the runtime library there is one configuration,
+ * which __transver_choose selects. */
+WEAK int __transver_step_begin(void **set, const char *where, ...) { (void)set, (void)where; return 1; }
+WEAK int __transver_step_next(void) { return 0; }
+WEAK int __transver_step_discard(void) { return 0; }
+WEAK void __transver_step_uses_key(void) {}
+WEAK void __transver_step_compares_key(unsigned long value) { (void)value; }
+WEAK int __transver_step_fails(const char *where, const char *message, const char *key) {
+  (void)key;
+  __transver_fails(where, message);
+  return 0;
+}
+WEAK int __transver_step_choose(void) {
+  static const char text[] = "transver: warning: no object is tracked: link the program for the host with transver-cc, or define __transver_choose\n";
+  static long warned;
+  const int choice = __transver_choose();
+  IFWRITE if (__transver_unchosen && !warned)
+    warned = __transver_rt_write(2, text, sizeof text - 1);
+  return choice;
+}
+
 /*- exit */
 extern OPTIONAL void __transver_rt__exit(int) __asm__("_exit");
 

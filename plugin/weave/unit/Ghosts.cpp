@@ -24,22 +24,4 @@ Code definePointer(const Local &L, const Code &Name) {
   return declared(L, c::quote(L.Suffix.empty() ? "*$0" : "(*$0)", Name));
 }
 
-bool hasForks(const Automaton &A) {
-  return llvm::any_of(A.States, [](const State &S) {
-    return !S.UseFirst && S.Transitions.size() > 1;
-  });
-}
-
-const char *checkStateSetSupport(const Automaton &A) {
-  constexpr size_t Bits = 32;
-  if (A.States.size() > Bits)
-    return "it has more than 32 states";
-  for (const State &S : A.States)
-    for (const Transition &T : S.Transitions)
-      for (const Action &Act : T.Actions)
-        if (Act.K == Action::Kind::Do || Act.K == Action::Kind::Assume)
-          return "its nondeterministic transitions have DO or ASSUME actions";
-  return "";
-}
-
 } // namespace transver

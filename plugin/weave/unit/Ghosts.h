@@ -8,7 +8,7 @@
 #ifndef TRANSVER_WEAVE_UNIT_GHOSTS_H
 #define TRANSVER_WEAVE_UNIT_GHOSTS_H
 
-#include "automaton/Automaton.h"
+#include "automaton/Monitors.h"
 #include "code/Code.h"
 #include "llvm/ADT/StringMap.h"
 
@@ -27,28 +27,16 @@ struct Ghosts {
   /// cannot choose between transitions nondeterministically, so it takes all of
   /// them at once.
   bool IsSet = false;
+  /// Non-null if a monitor keeps a set of configurations, which it loads into
+  /// the ghost variables one at a time.
+  std::shared_ptr<const MonitorPlan> Monitor = {};
+  Code Configurations = {}; ///< The variable that points to that set.
 };
 
 /// Returns the definition of automaton variable \p L, without a storage class.
 Code defineLocal(const Local &L, const Code &Name);
 /// Returns the declaration of \p Name as a pointer to the type of \p L.
 Code definePointer(const Local &L, const Code &Name);
-/// Returns true if each function activation has its own copy of \p L.
-inline bool isAuto(const Local &L) { return L.Storage == "auto"; }
-/// Returns true if each thread has its own copy of \p L.
-inline bool isThreadLocal(const Local &L) {
-  return !L.Storage.empty() && !isAuto(L);
-}
-
-/// Returns true if automaton \p A is nondeterministic: some state has several
-/// transitions and is not declared USEFIRST, which would select the first
-/// matching one.
-bool hasForks(const Automaton &A);
-
-/// Returns the reason why the nondeterministic automaton \p A cannot be
-/// monitored at run time by keeping a bit set of its possible states. Returns
-/// an empty string if it can be.
-const char *checkStateSetSupport(const Automaton &A);
 
 } // namespace transver
 

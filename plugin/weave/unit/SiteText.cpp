@@ -1,6 +1,7 @@
 //===- SiteText.cpp - Describing sites to the user ------------------------===//
 
 #include "weave/unit/SiteText.h"
+#include "automaton/print/Print.h"
 #include "shadow/Plan.h"
 #include "weave/unit/Instance.h"
 #include "weave/unit/Places.h"
@@ -75,6 +76,53 @@ ReportBuilder::Operation UnitWeave::describe(const Site &S,
   return O;
 }
 
+std::string monitorMessage(const Automaton &A, const Transition &T,
+                           const Action *Assertion) {
+  if (!Assertion)
+    return T.ErrorMessage.empty() ? "the automaton reaches an error state"
+                                  : T.ErrorMessage;
+  if (!Assertion->Message.empty())
+    return Assertion->Message;
+  if (!A.DefaultMessage.empty())
+    return A.DefaultMessage;
+  if (!A.Shadows.empty())
+    return "the state of the program repeats";
+  const CExpr &E = *Assertion->Expr;
+  if (E.K == CExpr::Kind::Call && E.Operands[0]->Text == "FITS")
+    return "the result does not fit its type";
+  std::string Condition;
+  llvm::raw_string_ostream OS(Condition);
+  printExpr(OS, E, nullptr);
+  return OS.str() + " does not hold";
+}
+
+/// Returns the source text of the captures that the messages of \p S mention,
+/// as "\0$1=text\0$2=text\0". Appending this to the description of the site
+/// lets different sites share their messages and helper functions.
+static std::string describeCaptures(const Site &S, const UnitWeave &Unit) {
+  const Automaton &A = *Unit.Automata[S.Automaton];
+  std::string Text;
+  bool HasPlaceholder = false;
+  for (const Reaction &R : S.Reactions)
+    for (const Alternative &Alt : R.Alternatives) {
+      std::string Messages = Alt.T->ErrorMessage;
+      for (const Action &Act : Alt.T->Actions)
+        if (Act.K == Action::Kind::Assert && Act.Expr)
+          Messages += monitorMessage(A, *Alt.T, &Act);
+      HasPlaceholder |= StringRef(Messages).contains('$');
+      for (unsigned N = 0; N < Alt.Bound.size(); ++N) {
+        const Binding &B = Alt.Bound[N];
+        const std::string Name = "$" + std::to_string(N);
+        if ((B.E || B.Variable) && StringRef(Messages).contains(Name))
+          Text +=
+              '\0' + Name + "=" +
+              (B.E ? firstTokens(B.E->IgnoreParens(), Unit.Tokens, Unit.RangeOf)
+                   : B.Variable->getNameAsString());
+      }
+    }
+  return HasPlaceholder ? Text + '\0' : Text;
+}
+
 std::string describeSite(const Site &S, const FunctionDecl &F,
                          const UnitWeave &Unit) {
   const ASTContext &Context = Unit.Context;
@@ -94,7 +142,7 @@ std::string describeSite(const Site &S, const FunctionDecl &F,
     if (!R.empty())
       Text += ": " + Unit.Tokens.text(R) + (Short ? "" : " ...");
   }
-  return Text;
+  return Unit.isMonitor() ? Text + describeCaptures(S, Unit) : Text;
 }
 
 } // namespace transver

@@ -32,6 +32,12 @@ inline const clang::Expr *matchedExpr(const Alternative &Alt) {
   return Alt.Bound.empty() ? nullptr : Alt.Bound[0].E;
 }
 
+/// Returns the message that a monitor prints if \p Assertion of the transition
+/// \p T fails or, if that is null, if \p T leads to an error. The runtime
+/// library expands its placeholders.
+std::string monitorMessage(const Automaton &A, const Transition &T,
+                           const Action *Assertion);
+
 } // namespace transver
 
 #endif

@@ -122,12 +122,16 @@ struct UnitWeave {
   const llvm::DenseSet<const clang::Stmt *> *TerminatingLoops = nullptr;
   /// Null unless an automaton refers to the results of the analyses.
   const InferredFacts *Inferred = nullptr;
+  /// True if some site iterates over a set of configurations.
+  bool HasConfigurations = false;
   Goals AllGoals = {};
   ProgramEnd End = {};
   llvm::DenseMap<const Transition *, UsedCaptures> Captures{};
 
   /// Returns true if the output is compiled and executed rather than verified.
   bool isNative() const { return Opts.Prof == Profile::Native; }
+  /// Returns true if the output calls the monitors' runtime library.
+  bool isMonitor() const { return isNative() && Opts.IsPart; }
 
   /// Returns true if the verifier can test pointer validity itself, so that the
   /// instrumentation need not track allocations.

@@ -3,6 +3,7 @@
 #include "automaton/CParser.h"
 #include "weave/unit/Instance.h"
 #include "weave/write/Explain.h"
+#include "weave/write/Monitor.h"
 #include "weave/write/Reactions.h"
 
 using namespace clang;
@@ -92,6 +93,8 @@ Code translateAssertOrAssume(Firing &F, const Action &Act, const CExpr &E) {
   const Code Condition = F.expression(E);
   if (Act.K == Action::Kind::Assert)
     return c::check(Condition, violation(F, &Act));
+  if (F.G.Monitor)
+    return c::ifThen(c::negated(Condition), emitStop(F));
   // Compare the condition with 0 unless it is already a truth value.
   // `__VERIFIER_assume` takes an int, which would truncate a pointer or a wider
   // number.
@@ -174,6 +177,9 @@ Code translateStateChange(Firing &F, unsigned To, ArrayRef<unsigned> From) {
 } // namespace
 
 Code violation(Firing &F, const Action *Assertion) {
+  // An explanation would mix the histories of different configurations.
+  if (F.G.Monitor || (F.Unit.isMonitor() && !F.Unit.Opts.Explain))
+    return emitMonitorViolation(F, Assertion);
   return F.Unit.Opts.Explain ? emitExplainedViolation(F, Assertion)
                              : F.Unit.Prims.error(F.where());
 }
@@ -198,7 +204,7 @@ Code translateActions(Firing &F, ArrayRef<unsigned> From) {
     // If the monitor keeps a set of possible automaton states, do not end the
     // execution, because the other states in the set must keep running.
     if (!F.G.IsSet)
-      Steps.push_back(F.Unit.Prims.stop());
+      Steps.push_back(emitStop(F));
     break;
   case Transition::Target::Break:
     break;

@@ -6,6 +6,7 @@
 #include "automaton/print/Print.h"
 #include "weave/ghost/ElementSets.h"
 #include "weave/unit/SiteText.h"
+#include "weave/write/Monitor.h"
 #include "weave/write/Templates.h"
 #include "llvm/ADT/StringSwitch.h"
 
@@ -170,6 +171,9 @@ Code blockText(Firing &F, const CExpr &Call) {
 std::optional<Code> substitute(Firing &F, const CExpr &E) {
   if (F.Template && dependsOnSite(E, F.G))
     return F.Template->holeFor(&E);
+  if (const Local *Key = F.G.Monitor ? F.G.Monitor->Key : nullptr;
+      Key && E.K == CExpr::Kind::Name && E.Text == Key->Name)
+    return emitKeyUse(F, E);
   switch (E.K) {
   case CExpr::Kind::Binary:
     if (changesElement(E))

@@ -2,6 +2,7 @@
 
 #include "weave/write/Reactions.h"
 #include "automaton/print/Print.h"
+#include "weave/write/Monitor.h"
 
 using namespace clang;
 
@@ -169,7 +170,7 @@ Code translateReaction(Firing &F, const Reaction &R) {
     if (IsFork && F.G.IsSet)
       continue;
     if (IsFork)
-      Taken[I] = getForkCondition(R, When, I, F.Unit.Prims.choice());
+      Taken[I] = getForkCondition(R, When, I, emitChoice(F));
     if (Taken[I].empty())
       break;
   }
@@ -227,6 +228,20 @@ Code translateForStateSet(Firing &F) {
        c::sequence(All), c::assign(State, "next")}));
 }
 
+/// Returns the condition under which the indirect call at F.S has a target that
+/// the automaton names, or empty code if some transition needs no such target.
+Code translateAnyGuard(Firing &F) {
+  Codes Guards;
+  for (const Reaction &R : F.S.Reactions)
+    for (const Alternative &Alt : R.Alternatives) {
+      if (Alt.Guards.empty())
+        return {};
+      F.Alt = &Alt;
+      Guards.push_back(F.pass(translateGuard(F), F.Context.IntTy));
+    }
+  return c::list(Guards, " || ");
+}
+
 } // namespace
 
 Code translateReactions(Firing &F) {
@@ -242,7 +257,11 @@ Code translateReactions(Firing &F) {
     }
     All.push_back(translateReaction(F, R));
   }
-  return F.S.Dynamic ? c::cases(All) : c::sequence(All);
+  const Code Body = F.S.Dynamic ? c::cases(All) : c::sequence(All);
+  if (!F.G.Monitor || !Body.acts())
+    return Body;
+  const Code Guard = translateAnyGuard(F);
+  return buildEachOf(Guard, emitForEachConfiguration(F, Body));
 }
 
 } // namespace transver

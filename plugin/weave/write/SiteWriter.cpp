@@ -46,7 +46,8 @@ Code markAtomicStep(const Site &S, const Code &Text, bool IsCall,
 
 bool isPlainFits(const Site &S, const UnitWeave &Unit) {
   const Alternative *Alt = certainAlternative(S);
-  if (!Alt || Alt->Bound.empty() || Alt->Bound[0].IsConversion)
+  if (!Alt || Alt->Bound.empty() || Alt->Bound[0].IsConversion ||
+      Unit.GhostsOf[S.Automaton].Monitor)
     return false;
   const Transition &T = *Alt->T;
   return T.Actions.size() == 1 && T.Actions[0].K == Action::Kind::Assert &&
@@ -262,7 +263,7 @@ SiteWriter::HelperPlace SiteWriter::placeForHelper(const Site &S,
                                                    const Arith &A) {
   Unit.Prims.markUsed(c::UsesError);
   HelperPlace Place = helperPlace(placeArgument(S));
-  if (!Unit.Opts.Explain)
+  if (!Unit.Opts.Explain && !Unit.isMonitor())
     return Place;
   const OperandText Parameters = [&](const Expr *E) {
     return E == A.Left ? "a" : "b";

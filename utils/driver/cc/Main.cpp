@@ -10,6 +10,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "driver/cc/Invocation.h"
+#include "driver/cc/MonitorNeeds.h"
 #include "driver/cc/PlainUnits.h"
 #include "driver/cc/Sharing.h"
 #include "driver/support/Arguments.h"
@@ -141,6 +142,35 @@ void announceFiles(ArrayRef<std::string> PluginArgs, StringRef Plugin) {
   setenv("CCACHE_EXTRAFILES", Files.c_str(), /*overwrite=*/1);
 }
 
+void printUsage() {
+  outs()
+      << R"(usage: transver-cc --property NAME [OPTION]... [CLANG ARGUMENT]...
+
+TransVer's C compiler. It runs Clang, and adds monitors that check properties
+while the program runs:
+
+  make CC="transver-cc --property memory-safety,file-handle"
+
+options:
+)";
+  for (const OptionInfo &O : optionsOf(ForCC))
+    outs() << "  " << O.Name << ' ' << O.Value << "\n      " << O.help()
+           << '\n';
+  outs() << R"(
+The program reads TRANSVER_OPTIONS, a colon-separated list of:
+  halt=0             continue after a violation, and report each location once
+  suppressions=FILE  ignore the violations that match a line PROPERTY:PATTERN
+  report=FILE        append reports to FILE instead of printing them
+  brief=1            print only the first line of each report
+  origin_frames=N    the depth of the stack kept for each object (default: 8)
+  symbolizer=PATH    the llvm-symbolizer to run; empty to print only addresses
+
+'transver automata' lists the properties. With a property, --help also prints
+Clang's options.
+)";
+  outs().flush();
+}
+
 } // namespace
 
 int main(int Count, const char **Argv) {
@@ -150,6 +180,12 @@ int main(int Count, const char **Argv) {
   Settings S;
   if (!read(CommandArgs, S))
     return 1;
+  // Build systems search the help of $CC for Clang's flags.
+  if (is_contained(S.Rest, StringRef("--help"))) {
+    printUsage();
+    if (CommandArgs.size() == 1 && !S.Weaves && !S.IsPlain)
+      return 0;
+  }
   std::string Program;
   if (!findClang(clangPath(S.Clang), Program))
     return 1;
@@ -164,13 +200,21 @@ int main(int Count, const char **Argv) {
     return fail(
         "no property specified; use --property, --automaton or "
         "TRANSVER_PROPERTY (TRANSVER_PROPERTY=none disables instrumentation)");
+  MonitorNeeds Needs;
+  if (Weaves && !findMonitorNeeds(S.PluginArgs, Needs))
+    return 1;
+  if (!Needs.Sanitizer.empty())
+    Command.insert(Command.end(), {"--start-no-unused-arguments",
+                                   "-fsanitize=" + Needs.Sanitizer,
+                                   "--end-no-unused-arguments"});
+  Weaves = Needs.Plugin;
   if (Weaves) {
     std::string Plugin;
     if (!findPlugin(Plugin))
       return 1;
     Command.insert(Command.end(),
                    {"--start-no-unused-arguments", "-fplugin=" + Plugin});
-    for (const std::string &Arg : S.PluginArgs)
+    for (const std::string &Arg : Needs.PluginArgs)
       addPluginArg(Command, Arg);
     for (const char *Arg :
          {"emit=object", "program=parts", "other-languages=plain"})
@@ -189,11 +233,11 @@ int main(int Count, const char **Argv) {
                                      std::string("--no-whole-archive")})
         Command.insert(Command.end(), {"-Xlinker", Arg});
   }
-  if (Weaves && Invoked.TakesAllocator && monitorsHeap(S.PluginArgs))
+  if (Weaves && Invoked.TakesAllocator && Needs.Allocator)
     Command.insert(Command.end(),
                    {"-Xlinker", besideDriver("transver_memory.o")});
   Command.insert(Command.end(), S.Rest.begin(), S.Rest.end());
-  if (Weaves && Invoked.MayBeDynamic && keepsState(S.PluginArgs) &&
+  if (Weaves && Invoked.MayBeDynamic && Needs.SharedState &&
       !shareState(Command))
     return 1;
 

@@ -1,14 +1,12 @@
 //===- Sharing.cpp - Sharing state between shared libraries ---------------===//
 
 #include "driver/cc/Sharing.h"
-#include "automaton/Monitors.h"
-#include "automaton/Parser.h"
 #include "driver/support/Arguments.h"
-#include "driver/support/Property.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/CommandLine.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/StringSaver.h"
 #include "llvm/Support/raw_ostream.h"
 #include <fcntl.h>
@@ -18,36 +16,6 @@ using namespace llvm;
 namespace transver {
 
 static constexpr const char *Symbols = "__transver*";
-
-static bool remembers(const Automaton &A) {
-  return A.States.size() > 1 || A.ForEach != Automaton::Each::Program ||
-         !A.Locals.empty() || !A.Shadows.empty() || !A.BlockSets.empty() ||
-         !A.ElementSets.empty();
-}
-
-static bool anyAutomaton(ArrayRef<std::string> PluginArgs,
-                         function_ref<bool(const Automaton &)> Is) {
-  return any_of(PluginArgs, [&](StringRef Arg) {
-    SourceText Text;
-    if (Arg.consume_front("property="))
-      Text.Buffers.push_back(propertyText(Arg));
-    else if (Arg.consume_front("automaton="))
-      if (auto File = MemoryBuffer::getFile(Arg))
-        Text.Buffers.push_back(std::move(*File));
-    return !Text.Buffers.empty() && Text.Buffers[0] &&
-           any_of(parseAutomata(Text).Automata, Is);
-  });
-}
-
-bool keepsState(ArrayRef<std::string> PluginArgs) {
-  return anyAutomaton(PluginArgs, remembers);
-}
-
-bool monitorsHeap(ArrayRef<std::string> PluginArgs) {
-  return anyAutomaton(PluginArgs, [](const Automaton &A) {
-    return is_contained(A.Native, MonitorsHeap);
-  });
-}
 
 static StringRef skipComments(StringRef Text) {
   while (true) {

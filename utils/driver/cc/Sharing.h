@@ -10,19 +10,10 @@
 #ifndef TRANSVER_DRIVER_CC_SHARING_H
 #define TRANSVER_DRIVER_CC_SHARING_H
 
-#include "llvm/ADT/ArrayRef.h"
 #include <string>
 #include <vector>
 
 namespace transver {
-
-/// Returns true if an automaton named in the plugin options \p PluginArgs has state.
-bool keepsState(llvm::ArrayRef<std::string> PluginArgs);
-
-/// Returns true if an automaton named in the plugin options \p PluginArgs
-/// queries the heap allocator. The program must then be linked with TransVer's
-/// allocator.
-bool monitorsHeap(llvm::ArrayRef<std::string> PluginArgs);
 
 /// Modifies the link command \p Command so that the state symbols are exported
 /// and preemptible. Returns false after an error.

@@ -185,6 +185,9 @@ static void search_on(void) {
   }
 }
 
+/* Defined by monitor/reports.h: returns 0 if the leaks from WHERE are suppressed. */
+__attribute__((weak)) int __transver_leaks(const char *where);
+
 static __attribute__((noinline)) int find_leaks(void) {
   const word top = (word)__builtin_frame_address(0);
   if (has_threads() || !try_lock())
@@ -205,18 +208,22 @@ static __attribute__((noinline)) int find_leaks(void) {
   if (!is_known)
     print_line("transver: warning: leak detection is disabled: /proc cannot be "
          "read");
+  int is_reported = 0;
   for (unsigned i = 0; i < count; i++) {
     char line[1024];
     const int is_gone =
         syscall(SYS_faccessat, AT_FDCWD, leaks[i].place, F_OK) != 0 &&
         errno == EFAULT;
+    if (!is_gone && __transver_leaks && !__transver_leaks(leaks[i].place))
+      continue;
+    is_reported = 1;
     snprintf(line, sizeof line, "%.900s: %zu byte%s in %zu block%s leaked",
              is_gone ? "transver: an unloaded library" : leaks[i].place,
              leaks[i].bytes, leaks[i].bytes == 1 ? "" : "s", leaks[i].blocks,
              leaks[i].blocks == 1 ? "" : "s");
     print_line(line);
   }
-  return count != 0;
+  return is_reported;
 }
 
 /* Implements the automata's query LOST: reports the sites of leaked allocations and returns

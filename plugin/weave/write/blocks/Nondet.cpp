@@ -1,7 +1,7 @@
 //===- Nondet.cpp - NONDET and BELOW --------------------------------------===//
 
 #include "weave/ghost/Shadows.h"
-#include "weave/write/Firing.h"
+#include "weave/write/Monitor.h"
 
 using namespace clang;
 
@@ -10,7 +10,7 @@ namespace transver {
 Code expandNONDET(Firing &F, const CExpr &Call) {
   const Instance *Inst = F.shadowed();
   if (!Inst)
-    return F.Unit.Prims.choice();
+    return emitChoice(F);
   if (!llvm::is_contained(F.SaveConditions, &Call))
     return c::parens(F.Unit.Shadow->choice());
   return c::choice(Inst->Choice.empty() ? F.Unit.Shadow->choice()

@@ -37,6 +37,12 @@ Code expandFRAME_SIZE(Firing &F, const CExpr &) {
 
 Code expandSTACK_LIMIT(Firing &F, const CExpr &) {
   const uint64_t Limit = uint64_t(F.Unit.Opts.StackKiB) << 10;
+  // The real stack may overflow before the lower bound reaches the limit, and a
+  // longjmp() in another unit makes the bound too large.
+  if (F.Unit.isMonitor())
+    return c::error(c::quote("(__transver_stack_exceeds($0, "
+                             "__builtin_frame_address(0), $1) ? $0 : ~0ul)",
+                             Limit, F.where()));
   return usesLowerBound(F.Unit) ? Limit : usableStack(Limit);
 }
 

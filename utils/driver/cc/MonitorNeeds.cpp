@@ -1,0 +1,92 @@
+//===- MonitorNeeds.cpp - What the selected monitors require --------------===//
+
+#include "driver/cc/MonitorNeeds.h"
+#include "automaton/Monitors.h"
+#include "automaton/Parser.h"
+#include "driver/support/Arguments.h"
+#include "driver/support/Property.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace transver {
+
+static bool remembers(const Automaton &A) {
+  return A.States.size() > 1 || A.ForEach != Automaton::Each::Program ||
+         !A.Locals.empty() || !A.Shadows.empty() || !A.BlockSets.empty() ||
+         !A.ElementSets.empty();
+}
+
+static bool marksGoals(const Automaton &A) {
+  return any_of(A.States, [](const State &S) {
+    return any_of(S.Transitions, [](const Transition &T) {
+      return T.To == Transition::Target::Goal;
+    });
+  });
+}
+
+/// Returns the automata of a property or file. The plugin reports any errors.
+static std::vector<Automaton> readAutomata(StringRef Name, bool IsFile) {
+  SourceText Text;
+  if (!IsFile)
+    Text.Buffers.push_back(propertyText(Name));
+  else if (auto File = MemoryBuffer::getFile(Name))
+    Text.Buffers.push_back(std::move(*File));
+  if (Text.Buffers.empty() || !Text.Buffers[0])
+    return {};
+  ParsedAutomata Result = parseAutomata(Text);
+  if (Result.hasErrors())
+    return {};
+  return std::move(Result.Automata);
+}
+
+static StringRef replacingSanitizer(ArrayRef<Automaton> Automata) {
+  if (Automata.size() == 1)
+    for (StringRef Native : Automata[0].Native)
+      if (Native.consume_front(MonitoredBySanitizer))
+        return Native;
+  return {};
+}
+
+bool findMonitorNeeds(ArrayRef<std::string> PluginArgs, MonitorNeeds &Needs) {
+  const bool SelectsGoal = any_of(
+      PluginArgs, [](StringRef Arg) { return Arg.consume_front("goal="); });
+  StringRef Replaced, Stateful;
+  for (const std::string &Arg : PluginArgs) {
+    const auto [Option, Name] = StringRef(Arg).split('=');
+    Needs.PluginArgs.push_back(Arg);
+    if (Option != "property" && Option != "automaton")
+      continue;
+    const std::vector<Automaton> All =
+        readAutomata(Name, Option == "automaton");
+    if (const StringRef Sanitizer = replacingSanitizer(All);
+        !Sanitizer.empty()) {
+      Needs.Sanitizer = Sanitizer.str();
+      Replaced = Name;
+      Needs.PluginArgs.pop_back();
+      continue;
+    }
+    Needs.Plugin = true;
+    for (const Automaton &A : All) {
+      MonitorPlan Plan = planMonitor(A);
+      if (marksGoals(A) && !SelectsGoal)
+        Plan.Refusal = "it marks coverage goals, which are not violations; use "
+                       "--coverage to measure coverage";
+      if (!Plan.Refusal.empty())
+        return bad("automaton '" + A.Name +
+                   "' cannot be monitored at run time: " + Plan.Refusal);
+      if (remembers(A) || Plan.KeepsConfigurations)
+        Stateful = Name;
+      Needs.Allocator |= is_contained(A.Native, MonitorsHeap);
+    }
+  }
+  Needs.SharedState = !Stateful.empty();
+  // The sanitizer would also check the variables of the other monitors.
+  if (!Replaced.empty() && Needs.SharedState)
+    return bad("'" + Replaced +
+               "' is monitored by -fsanitize=" + Needs.Sanitizer +
+               " and cannot be combined with '" + Stateful + "'");
+  return true;
+}
+
+} // namespace transver

@@ -1,0 +1,29 @@
+//===- MonitorNeeds.h - What the selected monitors require ------*- C++ -*-===//
+
+#ifndef TRANSVER_DRIVER_CC_MONITORNEEDS_H
+#define TRANSVER_DRIVER_CC_MONITORNEEDS_H
+
+#include "llvm/ADT/ArrayRef.h"
+#include <string>
+#include <vector>
+
+namespace transver {
+
+/// What transver-cc must add to Clang's command line.
+struct MonitorNeeds {
+  /// The plugin options, without the property that a sanitizer replaces.
+  std::vector<std::string> PluginArgs;
+  bool Plugin = false;      ///< Some automaton is woven.
+  bool SharedState = false; ///< Some automaton has state (Sharing.h).
+  bool Allocator = false;   ///< Some automaton queries TransVer's allocator.
+  std::string Sanitizer;    ///< The sanitizer that replaces a property, if any.
+};
+
+/// Computes \p Needs for the automata that the plugin options \p PluginArgs
+/// name. Reports an error and returns false if one cannot be monitored.
+bool findMonitorNeeds(llvm::ArrayRef<std::string> PluginArgs,
+                      MonitorNeeds &Needs);
+
+} // namespace transver
+
+#endif
