@@ -34,6 +34,8 @@ struct group {
 struct configurations {
   struct group *groups;
   unsigned long initial_key;
+  unsigned char *initial_values;
+  uint64_t layout;        /* a hash of the roles and sizes of the variables */
   unsigned char common[]; /* the common variables at the start of the step */
 };
 
@@ -183,9 +185,11 @@ static void add_individual_result(void) {
   struct member *old = step.group->members, *member = group->members;
   const int has_new_key = member->key != old->key;
   const int has_changed = has_new_key || memcmp(group->values, step.group->values, step.values_size) != 0;
-  if ((has_changed && step.choices_made) || (has_new_key && member->key != step.set->initial_key)) {
+  const int has_object = member->key != step.set->initial_key ||
+                         memcmp(group->values, step.set->initial_values, step.values_size) != 0;
+  if (has_object && (has_new_key || (has_changed && step.choices_made))) {
     member->origin = record_stack(step.violation.where, step.violation.caller, settings.origin_frames);
-  } else if (!has_new_key && old->origin) {
+  } else if (has_object && old->origin) {
     member->origin = old->origin;
     member->change = has_changed ? record_stack(step.violation.where, 0, 0) : old->change;
   }
@@ -268,6 +272,7 @@ API int __transver_step_begin(void **set, const char *where, ...) {
   step.key = (struct variable){KEY, &step, 0};
   step.variable_count = step.values_size = step.result_count = 0;
   size_t common_size = 0;
+  uint64_t layout = 0;
   va_list arguments;
   va_start(arguments, where);
   for (struct variable v; (v.role = va_arg(arguments, int));) {
@@ -280,12 +285,21 @@ API int __transver_step_begin(void **set, const char *where, ...) {
     else
       v.role = DEPENDENT, step.values_size += v.size;
     step.variables[step.variable_count++] = v;
+    layout = mix(layout, v.size << 8 | v.role);
   }
   va_end(arguments);
   if (!(step.set = *set)) {
     *set = step.set = allocate(sizeof *step.set + common_size);
     step.set->groups = save_configuration();
     step.set->initial_key = key_at(step.key.address);
+    save_variables(DEPENDENT, step.set->initial_values = allocate(step.values_size + 1));
+    step.set->layout = layout;
+  }
+  if (step.set->layout != layout) {
+    is_abandoned = 1;
+    unlock();
+    warn_untracked(where, "the units have different versions of the automaton");
+    return 0;
   }
   save_variables(COMMON, step.set->common);
   step.pending = step.set->groups;

@@ -142,8 +142,10 @@ static const char *append_stack(const struct stack *stack) {
         innermost = frame->function;
       append("    #%u 0x%lx%s%s ", number++, (unsigned long)symbol->address, *frame->function ? " in " : "",
              frame->function);
-      if (*frame->location && !strstr(frame->location, ":0:0"))
-        append("%s\n", frame->location);
+      /* Instrumentation preserves lines, but shifts columns. */
+      const char *column = strrchr(frame->location, ':');
+      if (column && !strstr(frame->location, ":0:0"))
+        append("%.*s\n", (int)(column - frame->location), frame->location);
       else
         append("(%s+0x%lx)\n", symbol->module, (unsigned long)symbol->offset);
       if (strcmp(frame->function, "main") == 0)
