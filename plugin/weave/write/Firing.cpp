@@ -40,6 +40,13 @@ QualType typeAsCalled(const Alternative &Alt, const Expr *E,
       return {};
     QualType Type =
         IsResult ? F->getReturnType() : F->getParamDecl(Index)->getType();
+    // The typedef names of a later declaration may not exist at the call.
+    if (F->getLocation().isValid() &&
+        Context.getSourceManager().isBeforeInTranslationUnit(Call->getExprLoc(),
+                                                             F->getLocation()))
+      Type = Type.getCanonicalType();
+    if (tagless(Type))
+      return {};
     if (!Expected.isNull() && !Context.hasSameUnqualifiedType(Expected, Type))
       return {};
     Expected = Type.getUnqualifiedType();
