@@ -200,9 +200,14 @@ private:
     End.startToken();
     End.setKind(tok::eod);
     End.setLocation(Loc);
-    std::string Text = PP.getSpelling(Lexed.front());
-    if (IdentifierInfo *II = Lexed.front().getIdentifierInfo())
-      Text = II->getName().str();
+    // The location of the pragma's own tokens does not give their spelling.
+    const auto Spell = [&](const Token &Tok) -> std::string {
+      if (const char *Punctuator = tok::getPunctuatorSpelling(Tok.getKind()))
+        return Punctuator;
+      return Tok.getIdentifierInfo() ? Tok.getIdentifierInfo()->getName().str()
+                                     : PP.getSpelling(Tok);
+    };
+    std::string Text = Spell(Lexed.front());
     std::vector<Token> Rest(Lexed.begin() + 1, Lexed.end());
     Rest.push_back(End);
     Buffer.Paused = true;
@@ -212,11 +217,8 @@ private:
       PP.Lex(Tok);
       if (Tok.isOneOf(tok::eod, tok::eof))
         break;
-      std::string Spelling = Tok.getIdentifierInfo()
-                                 ? Tok.getIdentifierInfo()->getName().str()
-                                 : PP.getSpelling(Tok);
-      if (Tok.hasLeadingSpace() || Text == PP.getSpelling(Lexed.front()) ||
-          wouldJoin(Text.back(), Spelling[0]))
+      const std::string Spelling = Spell(Tok);
+      if (Tok.hasLeadingSpace() || wouldJoin(Text.back(), Spelling[0]))
         Text += ' ';
       Text += Spelling;
     }
