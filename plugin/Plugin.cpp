@@ -216,7 +216,7 @@ private:
       Names.insert(Each.Name);
     llvm::Expected<std::string> Text = makeReadable(
         CI, *Tokens, Source, New.Text, *New.Offsets,
-        {IsStream ? unitName(Input) : StringRef(Opts.Output),
+        {IsStream ? "<stdout>" : StringRef(Opts.Output),
          Names.empty() ? "" : "/* " + llvm::join(Names, ", ") + " */",
          !Opts.Condition.empty()});
     if (Text) {

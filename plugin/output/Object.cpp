@@ -351,6 +351,9 @@ bool preprocessText(CompilerInstance &Outer, StringRef Text, StringRef Name,
   } Action;
   Action.Run = Run;
   std::shared_ptr<CompilerInvocation> Invocation = nestedInvocation(Outer);
+  Invocation->getPreprocessorOpts().Macros.clear();
+  Invocation->getPreprocessorOpts().Includes.clear();
+  Invocation->getPreprocessorOpts().MacroIncludes.clear();
   Invocation->getPreprocessorOpts().addRemappedFile(
       Name, llvm::MemoryBuffer::getMemBufferCopy(Text, Name).release());
   Invocation->getFrontendOpts().Inputs.emplace_back(Name,

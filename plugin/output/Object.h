@@ -73,7 +73,8 @@ bool parseText(clang::CompilerInstance &Outer, llvm::StringRef Text,
                clang::DiagnosticConsumer *Listener = nullptr);
 
 /// Sets up a preprocessor with Outer's options for the source code Text, as the
-/// file Name, and calls Run. Returns false, without a diagnostic, after an error.
+/// file Name, and calls Run. `-D`, `-U` and `-include` do not apply. Returns
+/// false, without a diagnostic, after an error.
 bool preprocessText(clang::CompilerInstance &Outer, llvm::StringRef Text,
                     llvm::StringRef Name,
                     llvm::function_ref<void(clang::Preprocessor &)> Run);

@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "code/Code.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/Support/Path.h"
 
 using namespace clang;
 
@@ -45,6 +46,8 @@ private:
         At += resume(Text.substr(At), Change.New);
         break;
       case SourceChange::Kind::Lines:
+        if (At == Text.size() && At)
+          Out += Newline;
         writeTokens(Change.New, Loc, /*IsInline=*/false);
         startLine();
         if (Tokens[Change.New.Begin].IsAtFileScope && At < Text.size())
@@ -57,14 +60,25 @@ private:
         Out += llvm::join(llvm::split(Change.Text, "\n"), Newline);
         break;
       case SourceChange::Kind::Header:
-        writeLine("/* begin of " + Change.Text + " */");
-        writeFile(Change.Header);
-        startLine();
-        Out += "/* end of " + Change.Text + " */";
+        writeHeader(Change.Header);
         break;
       }
     }
     Out += Text.substr(At);
+  }
+
+  /// Also disables the warnings that Clang omits for headers.
+  void writeHeader(FileID Header) {
+    const SourceLocation Start = SM.getLocForStartOfFile(Header);
+    const StringRef Name = llvm::sys::path::filename(SM.getFilename(Start));
+    writeLine("/* begin of " + Name + " */");
+    writeLine("#pragma clang diagnostic push");
+    writeLine(
+        Twine("#pragma clang diagnostic ignored ") +
+        (SM.isInSystemHeader(Start) ? "\"-Weverything\"" : "\"-Wunused\""));
+    writeFile(Header);
+    writeLine("#pragma clang diagnostic pop");
+    Out += ("/* end of " + Name + " */").str();
   }
 
   StringRef trimmed() const { return StringRef(Out).rtrim(" \t"); }
@@ -141,9 +155,10 @@ private:
       const PrintedToken &First = Tokens[Begin];
       const bool Continues =
           IsInline && Begin == New.Begin &&
-          (!First.Breaks ||
-           (First.Kind == tok::l_brace && compat::endsWith(trimmed(), ")") &&
-            (!Begin || Tokens[Begin - 1].Kind != tok::hash)));
+          (!First.Breaks || (First.Kind == tok::l_brace && Begin &&
+                             (Tokens[Begin - 1].Kind == tok::r_paren ||
+                              isControlKeyword(Output.spelling(Begin - 1))) &&
+                             !isLineBlank()));
       for (const StringRef Moved : Changes.Comments.lookup(Begin)) {
         startLine(Output.indentOf(Begin));
         (Out += Moved) += Newline;

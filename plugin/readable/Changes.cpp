@@ -228,7 +228,8 @@ private:
         ++Expansion.End;
       if (Matches[I] != Unmatched)
         From = Matches[I] + 1;
-      if (Tok.isOneOf(tok::kw___builtin_LINE, tok::kw___builtin_FILE))
+      if (Tok.isOneOf(tok::kw___builtin_LINE, tok::kw___builtin_FILE) ||
+          (nameOf(Tok) && nameOf(Tok)->isStr("__builtin_FILE_NAME")))
         LineUses.insert(SM.getExpansionLoc(Tok.getLocation()));
     }
   }
@@ -275,6 +276,29 @@ private:
     return true;
   }
 
+  /// Returns true if no other tokens on the line of \p Expansion are spelled
+  /// like it. Gives up on long lines.
+  bool isUniqueOnLine(TokenRange Expansion) const {
+    constexpr unsigned MaxDistance = 200;
+    const auto LineOf = [&](TokenIndex I) {
+      return SM.getExpansionLineNumber(Input[I].getLocation());
+    };
+    for (const int Step : {-1, 1})
+      for (TokenIndex At = Step < 0 ? Expansion.Begin - 1 : Expansion.End,
+                      Distance = 0;
+           At < Input.size() && LineOf(At) == LineOf(Expansion.Begin);
+           At += Step) {
+        unsigned Same = 0;
+        while (Same < Expansion.size() && At + Same < Input.size() &&
+               Input.spelling(At + Same) ==
+                   Input.spelling(Expansion.Begin + Same))
+          ++Same;
+        if (Same == Expansion.size() || ++Distance > MaxDistance)
+          return false;
+      }
+    return true;
+  }
+
   /// Finds the places for the macro uses and comments of \p Body in \p Copies,
   /// the output tokens of all versions of its function.
   void relocate(ArrayRef<SourceSpan> Body, TokenRange Copies) {
@@ -288,9 +312,14 @@ private:
                                   : ArrayRef<unsigned>(Line->second);
     };
     const auto AddComment = [&](StringRef Text, const SourceSpan &S) {
-      if (!Text.contains('/') || TokensNear(S).empty())
+      const ArrayRef<unsigned> Near =
+          TokensNear(S).drop_while([&](unsigned At) {
+            return Output.Tokens[At].IsBlockBrace ||
+                   Output.spelling(At) == "else";
+          });
+      if (Near.empty() || (!Text.contains("/*") && !Text.contains("//")))
         return;
-      unsigned At = TokensNear(S)[0];
+      unsigned At = Near[0];
       while (!Output.Tokens[At].Breaks)
         --At;
       Result.Comments[At].push_back(Text.trim());
@@ -301,7 +330,7 @@ private:
       AddComment(Gap.take_front(lengthOfLineEnd(Gap)), (&S)[-1]);
       AddComment(Gap.substr(lengthOfLineEnd(Gap)), S);
       if (S.Expansion.empty() || contains(S, LineUses) ||
-          contains(S, Record.VaryingUses))
+          contains(S, Record.VaryingUses) || !isUniqueOnLine(S.Expansion))
         continue;
       for (const unsigned At : TokensNear(S))
         if (isPrintedAt(S.Expansion, At))
@@ -328,7 +357,9 @@ private:
         Begin = S.Printed.End;
       IsRebuilt |= S.Printed.empty() && (Text == "}" || isControlKeyword(Text));
       if (Text != "}" || !Depth || --Depth || !IsRebuilt ||
-          Merged[Open].File != S.File ||
+          llvm::any_of(
+              llvm::drop_begin(Merged, Open),
+              [&](const SourceSpan &Each) { return Each.File != S.File; }) ||
           llvm::any_of(
               llvm::split(File.slice(Merged[Open].Begin, S.End), "\n"),
               [](StringRef Line) { return Line.ltrim().take_front() == "#"; }))

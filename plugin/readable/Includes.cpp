@@ -39,6 +39,11 @@ public:
 
   void run() {
     findCopiedFiles();
+    std::list<SourceChange> &Main = Changes.ByFile[SM.getMainFileID()];
+    const bool HasPrologue = !Main.empty() &&
+                             Main.front().K == SourceChange::Kind::Lines &&
+                             Main.front().New.Begin == 0;
+    const auto AfterPrologue = std::next(Main.begin(), HasPrologue);
     std::string Top = commandLineMacros();
     for (const auto &[Old, New] : Changes.Renamings)
       Top += ("#define " + Old + " " + New + "\n").str();
@@ -47,10 +52,13 @@ public:
     for (const SourceRecord::Inclusion &Each : Record.Inclusions)
       if (const FileID Includer = SM.getFileID(Each.Name);
           Includer == PP.getPredefinesFileID())
-        Top += includeFrom(Directory, Each.File.getName()) + "\n";
+        Main.insert(
+            AfterPrologue,
+            {forcedInclusion(Each),
+             {SourceChange::Kind::Text, Changes.Top, Changes.Top, {}, "\n"}});
       else if (Copied.count(Includer))
         changeInclusion(Each);
-    Changes.ByFile[SM.getMainFileID()].push_front(
+    Main.push_front(
         {SourceChange::Kind::Text, Changes.Top, Changes.Top, {}, Top});
     for (auto &File : Changes.ByFile)
       File.second.sort([](const SourceChange &A, const SourceChange &B) {
@@ -59,6 +67,16 @@ public:
   }
 
 private:
+  SourceChange forcedInclusion(const SourceRecord::Inclusion &Each) const {
+    const bool IsCopied = Copied.count(Each.Entered);
+    return {IsCopied ? SourceChange::Kind::Header : SourceChange::Kind::Text,
+            Changes.Top,
+            Changes.Top,
+            {},
+            IsCopied ? "" : includeFrom(Directory, Each.File.getName()),
+            Each.Entered};
+  }
+
   void copyWithIncluders(FileID File) {
     while (File.isValid() && Copied.insert(File).second)
       File = SM.getFileID(SM.getExpansionLoc(SM.getIncludeLoc(File)));
@@ -138,7 +156,6 @@ private:
       SourceChange &Change = replaceDirective(Hash);
       Change.K = SourceChange::Kind::Header;
       Change.Header = Each.Entered;
-      Change.Text = llvm::sys::path::filename(Path).str();
     } else if (wouldBeRepeated(Each)) {
       replaceDirective(Hash);
     } else if (Text.contains("include_next") ||

@@ -1,6 +1,7 @@
 //===- Readable.cpp - The output as the user's own file -------------------===//
 
 #include "readable/Readable.h"
+#include "Compat.h"
 #include "output/Object.h"
 #include "readable/ApplyChanges.h"
 #include "readable/Includes.h"
@@ -33,10 +34,14 @@ static std::optional<unsigned> firstDifference(Preprocessor &PP,
   ArrayRef<LayoutEvent> Events = Actual->events();
   SmallString<64> Storage;
   for (unsigned I = 0, At = 0;; ++I, ++At) {
-    for (; !Events.empty() && Events[0].At <= I; Events = Events.drop_front())
-      if (Events[0].K == LayoutEvent::Kind::Pragma &&
-          Expected.spelling(At++) != "#pragma " + Events[0].Text)
-        return At - 1;
+    for (; !Events.empty() && Events[0].At <= I; Events = Events.drop_front()) {
+      if (Events[0].K != LayoutEvent::Kind::Pragma)
+        continue;
+      if (Expected.spelling(At) == "#pragma " + Events[0].Text)
+        ++At;
+      else if (!compat::startsWith(Events[0].Text, "clang diagnostic "))
+        return At;
+    }
     if (I == Actual->size() && At == Expected.size())
       return std::nullopt;
     if (I == Actual->size() ||
@@ -66,8 +71,6 @@ makeReadable(CompilerInstance &CI, const TokenBuffer &Input,
                      }) &&
       !Difference)
     return Text;
-  if (getenv("TVDEBUG"))
-    llvm::errs() << Text;
   return llvm::createStringError(
       llvm::inconvertibleErrorCode(),
       Difference

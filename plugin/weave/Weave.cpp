@@ -424,6 +424,12 @@ void UnitWeaver::dischargeSites(const CFA &C, std::vector<Site> &Sites) {
 }
 
 void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
+  // Do not copy a system header for the sake of a function that never runs.
+  if (Opts.IsReadable && !C.Function->isReferenced() &&
+      !Unit.Context.DeclMustBeEmitted(C.Function) &&
+      Unit.Context.getSourceManager().isInSystemHeader(
+          C.Function->getLocation()))
+    return;
   dischargeSites(C, Sites);
   const unsigned Index = CFAs.indexOf(*C.Function);
   if (Sites.empty() && !Unit.Shadow && !Ghost.concerns(Index) &&
