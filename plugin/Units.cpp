@@ -9,6 +9,7 @@
 #include "link/BuiltinAccesses.h"
 #include "link/BuiltinAliases.h"
 #include "link/Cleanups.h"
+#include "link/Hardware.h"
 #include "link/Link.h"
 #include "link/ModelMacros.h"
 #include "link/Models.h"
@@ -444,7 +445,10 @@ static void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
     });
   compat::runOnThread(StackBytes, [&] {
     redirectBuiltinAliases(Context, Always.Before, Program.Redirects);
-    Program.Rewritten = lowerCleanups(Context, Tokens);
+    spellOutDataModel(Context, Tokens, Program.Rewritten);
+    modelHardware(Context, Tokens, hasModelLimits(Given, Given.Macros),
+                  Always.Before, Program.Rewritten);
+    llvm::append_range(Program.Rewritten, lowerCleanups(Context, Tokens));
     if (!HasSignals &&
         llvm::any_of(Automata.all(), [](const WovenAutomaton &Each) {
           return matchesAccesses(*Each.A);
@@ -616,11 +620,6 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   // The shape analysis uses contracts for some functions, handles the arguments
   // of main and uninitialized variables itself, and does not support signals.
   const bool IsForShapes = Opts.Shapes != ShapesKind::None;
-  std::vector<std::string> Models;
-  if (IsForShapes)
-    for (StringRef File : ContractFiles)
-      Models.push_back(Given.Directory + "/contracts/" + File.str());
-  llvm::append_range(Models, Given.Models);
   if (!Given.HasLibrary) {
     Signals Come;
     Come.AreModeled = false;
@@ -648,7 +647,12 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     error(Diags, Reason);
     return true;
   }
-  for (const std::string &File : Models)
+  // Like a model, a contract is unavailable if the target's C library lacks its
+  // headers.
+  if (IsForShapes)
+    for (StringRef File : ContractFiles)
+      (void)W.addModels(Given.Directory + "/contracts/" + File.str());
+  for (const std::string &File : Given.Models)
     if (!W.addModels(File)) {
       error(Diags, "the models in '" + File + "' do not compile");
       return true;

@@ -14,6 +14,8 @@
 # Features for REQUIRES:
 #   llvm-14, llvm-16, llvm-19, llvm-22, since-llvm-19   the version in use
 #   m32, x86-64, msan, lto      programs built with -m32, -fsanitize=memory or -flto run on this machine
+#   qemu-arm, qemu-aarch64, qemu-riscv64   the emulator, and the linker and C library for that target, are installed
+#   arm-none-eabi-gcc, bear   the program is installed
 #   sandbox             bubblewrap works
 #   cbmc, frama-c, afl  the engine is installed
 #   csmith, gcc, ccache, distcc, meson, cmake, ninja, autoreconf, npm, chromium   the program is installed
@@ -109,9 +111,13 @@ if runs("-fsanitize=memory", "0"):
     config.available_features.add("msan")
 if shutil.which("csmith") and any(map(os.path.exists, ("/usr/include/csmith/csmith.h", "/usr/include/csmith.h"))):
     config.available_features.add("csmith")
-for tool in ("gcc", "ccache", "distcc", "meson", "cmake", "ninja", "autoreconf"):
+for tool in ("gcc", "ccache", "distcc", "meson", "cmake", "ninja", "autoreconf", "arm-none-eabi-gcc", "bear"):
     if shutil.which(tool):
         config.available_features.add(tool)
+for triple in ("arm-linux-gnueabihf", "aarch64-linux-gnu", "riscv64-linux-gnu"):
+    qemu = "qemu-" + triple.split("-")[0]
+    if shutil.which(qemu) and shutil.which(triple + "-ld") and os.path.exists(f"/usr/{triple}/lib/libc.a"):
+        config.available_features.add(qemu)
 # The installed engines. utils/get-engines may have put CBMC into the cache.
 cache = os.environ.get("TRANSVER_CACHE") or os.path.join(
     os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache"), "transver")

@@ -76,13 +76,22 @@ const CFGBlock *findNullSuccessor(const CFGBlock &Block,
 }
 
 /// Whether a path from \p From returns from \p F, other than by returning a
-/// nonzero constant from main.
+/// nonzero constant from main. Follows calls up to \p Depth levels deep.
 bool continuesNormally(const CFGBlock *From, const FunctionDecl &F,
-                       const CFG &Graph, const ASTContext &Context) {
+                       const CFG &Graph, ASTContext &Context,
+                       unsigned Depth = 3) {
   llvm::SmallVector<const CFGBlock *, 16> Work = {From};
   llvm::SmallPtrSet<const CFGBlock *, 16> Seen;
   const auto IsFailure = [&](const CFGElement &E) {
     const auto S = E.getAs<CFGStmt>();
+    const auto *Call = S ? dyn_cast<CallExpr>(S->getStmt()) : nullptr;
+    if (const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+        Depth && Callee && Callee->hasBody()) {
+      const std::unique_ptr<CFG> Inner = CFG::buildCFG(
+          Callee, Callee->getBody(), &Context, CFG::BuildOptions());
+      return Inner && !continuesNormally(&Inner->getEntry(), *Callee, *Inner,
+                                         Context, Depth - 1);
+    }
     const auto *Return = S ? dyn_cast<ReturnStmt>(S->getStmt()) : nullptr;
     Expr::EvalResult Status;
     return Return && F.isMain() && Return->getRetValue() &&

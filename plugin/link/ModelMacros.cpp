@@ -30,7 +30,7 @@ constexpr struct {
     {"__WORLD_HAS_NO_VARIABLES", {"setenv", "putenv", "getenv"}},
     {"__WORLD_HAS_NO_ZONE", {"tzname", "__tzname"}},
     {"__WORLD_ASKS_FOR_NO_ERROR", {"ferror", "ferror_unlocked"}},
-    {"__WORLD_IGNORES_ERRNO", {"__errno_location", "errno"}},
+    {"__WORLD_IGNORES_ERRNO", {"__errno_location", "__errno", "errno"}},
     {"__WORLD_HAS_ONE_ORDER", {"setlocale", "uselocale"}}};
 
 /// Whether the program declares \p Name to return a pointer. This distinguishes
@@ -166,6 +166,65 @@ auto usesOfPrefix(StringRef Prefix) {
   };
 }
 
+/// Whether the program uses the function \p Name, and only in calls whose
+/// second argument satisfies \p Accepts.
+bool isOnlyCalledWith(const ASTContext &Context, StringRef Name,
+                      llvm::function_ref<bool(const Expr &)> Accepts) {
+  const auto IsUse = [&](const Stmt *S) {
+    return usesOfPrefix(Name)(S) &&
+           cast<DeclRefExpr>(S)->getDecl()->getName() == Name;
+  };
+  const auto IsAccepted = [&](const Stmt *S) {
+    const auto *Call = dyn_cast<CallExpr>(S);
+    return Call && Call->getNumArgs() > 1 &&
+           IsUse(Call->getCallee()->IgnoreParenImpCasts()) &&
+           Accepts(*Call->getArg(1));
+  };
+  return isReferencedIn(Context, Name) &&
+         countIn(Context, IsUse) == countIn(Context, IsAccepted);
+}
+
+/// Whether \p Handler names a function that only assigns literals or its
+/// parameter to volatile integer variables.
+bool onlySetsFlags(const Expr &Handler) {
+  const auto Named = [](const Expr *E) {
+    const auto *Ref = dyn_cast<DeclRefExpr>(E->IgnoreParenCasts());
+    return Ref ? Ref->getDecl() : nullptr;
+  };
+  const auto IsHarmless = [&](const Stmt *S) {
+    if (const auto *Set = dyn_cast<BinaryOperator>(S)) {
+      const auto *Flag = dyn_cast_or_null<VarDecl>(Named(Set->getLHS()));
+      if (Set->getOpcode() != BO_Assign || !Flag ||
+          !Flag->getType().isVolatileQualified() ||
+          !Flag->getType()->isIntegerType())
+        return false;
+      S = Set->getRHS();
+    }
+    const auto *E = dyn_cast<Expr>(S);
+    return E && (isa<IntegerLiteral>(E->IgnoreParenImpCasts()) ||
+                 isa_and_nonnull<ParmVarDecl>(Named(E)));
+  };
+  const auto *F = dyn_cast_or_null<FunctionDecl>(Named(&Handler));
+  return F && F->hasBody() &&
+         llvm::all_of(F->getBody()->children(), IsHarmless);
+}
+
+/// Adds the macros that describe the arguments of signal() and ioctl().
+void describeSystemCalls(const ASTContext &Context,
+                         std::vector<std::string> &Macros) {
+  if (isOnlyCalledWith(Context, "signal", onlySetsFlags))
+    Macros.push_back("__WORLD_HANDLERS_SET_FLAGS");
+  std::string Requests = "__WORLD_SOME_REQUEST(is)=0";
+  if (isOnlyCalledWith(Context, "ioctl", [&](const Expr &Request) {
+        llvm::APSInt Value;
+        if (!compat::evaluateInt(Request, Context, Value))
+          return false;
+        Requests += " || is(" + std::to_string(Value.getZExtValue()) + "u)";
+        return true;
+      }))
+    Macros.push_back(Requests);
+}
+
 /// Whether the program may read `optind` while getopt() permutes the arguments.
 bool observesPermutation(const ASTContext &Context) {
   const auto IsPlainLoop = [](const Stmt *S) {
@@ -263,6 +322,7 @@ std::vector<std::string> macrosForModels(ASTContext &Context) {
     Macros.push_back("__WORLD_READS_ANY_SIZE");
   if (Read == Sources::Endless)
     Macros.push_back("__WORLD_READS_WITHOUT_END");
+  describeSystemCalls(Context, Macros);
   return Macros;
 }
 

@@ -5,6 +5,9 @@
 #define LAST 3
 #define COME signals_come
 #define ERRNO
+#define COUNT 1
+#define ALIGNMENT 4
+#define IS_DEVICE 0
 
 /*- unset: the value of an uninitialized variable (UninitializedInputs.cpp). */
 extern TYPE INPUT(void);
@@ -38,3 +41,33 @@ extern double __VERIFIER_nondet_double(void);
 extern void *__world_input(void);
 extern long __world_scan_begins(void *);
 extern int __world_scan_ends(void *, long, int);
+
+/*- read: replaces the value of a volatile object by an input (Hardware.cpp). */
+extern TYPE INPUT(void);
+static TYPE READ(TYPE stored) { (void)stored; return INPUT(); }
+
+/*- refresh: stores an input in a volatile object that is about to be updated. */
+extern TYPE INPUT(void);
+static volatile TYPE *REFRESH(volatile void *p) { *(volatile TYPE *)p = INPUT(); return (volatile TYPE *)p; }
+
+/*- register: the scratch object for a numeric address. */
+static TYPE *REGISTER(unsigned long address) {
+  static TYPE scratch[COUNT] __attribute__((__aligned__(ALIGNMENT)));
+  (void)address;
+  return scratch;
+}
+
+/*- offset: all elements at a numeric address share one scratch object. */
+static int OFFSET(long offset) { (void)offset; return 0; }
+
+/*- device: the scratch object if a pointer holds a numeric address. */
+static void *DEVICE(const volatile void *p) {
+  static TYPE scratch[COUNT] __attribute__((__aligned__(ALIGNMENT)));
+  return IS_DEVICE ? (void *)scratch : (void *)p;
+}
+
+/*- unmodeled: a volatile read that is not an input prevents proofs. */
+static void UNMODELED(void) {
+  extern void __world_beyond_volatile_pointers_and_structs(void) __attribute__((weak));
+  __world_beyond_volatile_pointers_and_structs();
+}

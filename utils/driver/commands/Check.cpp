@@ -128,8 +128,9 @@ int check(const Arguments &Given) {
       Args.has(WriteWorkOption.Name) ||
       (!IsOfOne && Args.has("-p") && Args.Files.empty()))
     return checkFunctions(Args);
+  TemporaryDirectory Preprocessed;
   if (IsOfOne && !Args.has("--validate"))
-    if (const std::optional<int> Status = checkEntry(Args))
+    if (const std::optional<int> Status = checkEntry(Args, Preprocessed))
       return *Status;
   std::vector<std::string> Files = Args.Files;
   if (!filesOfBuild(Args, Files))

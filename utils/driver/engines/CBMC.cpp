@@ -466,7 +466,7 @@ public:
       : Engine("cbmc", "bounded model checking; proves programs whose loops "
                        "unwind completely") {
     Caps.Profile = "cbmc";
-    Caps.DataModels = DataModelSupport::UnsignedChar;
+    Caps.DataModels = DataModelSupport::Embedded;
     Caps.ProvesTermination = true;
     Caps.ChecksModelLimits = true;
     Caps.HandlesImplicitCalls = true;

@@ -6,6 +6,7 @@
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Sandbox.h"
+#include "driver/support/Target.h"
 #include "llvm/ADT/APFloat.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -81,6 +82,14 @@ ProcessStatus Session::runProgram(ArrayRef<std::string> Command,
   else if (!L.Memory)
     L.Memory = static_cast<uint64_t>(sysconf(_SC_PHYS_PAGES)) *
                static_cast<uint64_t>(sysconf(_SC_PAGESIZE)) / 2;
+  std::vector<std::string> Emulated = {findEmulator(T)};
+  if (!Emulated[0].empty() && Command[0] != "/bin/sh") {
+    append_range(Emulated, Command);
+    Command = Emulated;
+    // QEMU reserves the address space of a 32-bit target.
+    if (L.Memory)
+      L.Memory += uint64_t(5) << 30;
+  }
   if (isSandboxOff())
     return runWithin(Command, Environment, L, Seconds);
   // Also lower the priority of the sandbox's process session. Linux divides CPU
@@ -147,9 +156,17 @@ bool Session::write(StringRef Name, StringRef Text, Answer &Failure) {
 bool Session::compile(StringRef Compiler, ArrayRef<std::string> Before,
                       ArrayRef<std::string> After, StringRef Output,
                       Answer &Failure) {
+  const bool IsOnHost = isCrossCompiled(T.Flags) && findEmulator(T).empty();
+  const auto Refuse = [&](const std::string &Reason) {
+    Failure =
+        Answer::unknown("the program needs its own target to run: " + Reason);
+    return false;
+  };
+  if (IsOnHost && !findTargetDependence(T).empty())
+    return Refuse(findTargetDependence(T));
   std::vector<std::string> Command = {Compiler.str(), "-w"};
   Command.insert(Command.end(), Before.begin(), Before.end());
-  Command.insert(Command.end(), T.Flags.begin(), T.Flags.end());
+  append_range(Command, programFlags(T));
   const ArrayRef<std::string> Native = nativeFlags();
   Command.insert(Command.end(), Native.begin(), Native.end());
   Command.insert(Command.end(), After.begin(), After.end());
@@ -158,11 +175,17 @@ bool Session::compile(StringRef Compiler, ArrayRef<std::string> Before,
   ProcessStatus E = run(Command);
   if (!E.exitedWith(0))
     Failure = ended("the compiler", E);
+  else if (IsOnHost)
+    if (const std::string Name = findUnportableExternal(file(Output));
+        !Name.empty())
+      return Refuse("it uses '" + Name + "'");
   return E.exitedWith(0);
 }
 
 bool Session::link(ArrayRef<std::string> Command, Answer &Failure) {
-  ProcessStatus E = run(Command);
+  std::vector<std::string> Whole = Command;
+  append_range(Whole, libraryFlags(T));
+  ProcessStatus E = run(Whole);
   if (E.Termination == ProcessStatus::How::Exited && E.Status)
     Failure = Answer::unknown(cannotBeLinked(Log));
   else if (!E.exitedWith(0))
@@ -181,9 +204,14 @@ Answer Session::ended(StringRef Program, const ProcessStatus &E) const {
 std::string Engine::checkDataModel(const Task &T) const {
   if (Caps.IsTester || Caps.DataModels == DataModelSupport::Any)
     return {};
+  if (isBareMetal(targetOfFlags(T.Flags)) && T.Facts.HasVolatile &&
+      !T.Linked.HasModels)
+    return "not run: without models, volatile objects are not inputs";
   for (const std::string &Deviation : T.DataModelDeviations)
-    if (Deviation != CharIsUnsigned ||
-        Caps.DataModels != DataModelSupport::UnsignedChar)
+    if (!(Deviation == CharIsUnsigned &&
+          Caps.DataModels >= DataModelSupport::UnsignedChar) &&
+        !(Deviation == AlignedToEight &&
+          Caps.DataModels >= DataModelSupport::Embedded))
       return "not run: on this target " + Deviation +
              ", which the engine does not support";
   return {};

@@ -134,6 +134,10 @@ std::vector<std::string> memorySanitizerFlags();
 std::string findNondeterminism(const Task &T, const std::string &Object,
                                bool HasInput = false);
 
+/// Returns a function or variable that the object file \p Object uses and that
+/// may differ between C libraries, or an empty string.
+std::string findUnportableExternal(const std::string &Object);
+
 /// The progress of an engine that has not reached a verdict. Engines update it
 /// continually, since time may run out at any moment. At most one member is
 /// nonempty.
@@ -240,7 +244,12 @@ enum class InputKind {
 };
 
 /// The deviations from the default data model that an engine can represent.
-enum class DataModelSupport { Default, UnsignedChar, Any };
+enum class DataModelSupport {
+  Default,
+  UnsignedChar,
+  Embedded, ///< Unsigned char, and the alignments of 32-bit Arm and RISC-V.
+  Any
+};
 
 /// When the scheduler runs an engine that does not execute the program.
 enum class Priority {

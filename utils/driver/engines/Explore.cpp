@@ -8,11 +8,13 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "api/Names.h"
 #include "automaton/Embedded.h"
 #include "driver/engines/Engine.h"
 #include "driver/engines/EngineError.h"
 #include "driver/engines/Native.h"
 #include "driver/engines/Reached.h"
+#include "driver/support/Target.h"
 #include "shared/LibraryTable.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSwitch.h"
@@ -54,6 +56,24 @@ bool isDeterministic(StringRef Name, bool HasInput) {
 }
 
 } // namespace
+
+std::string findUnportableExternal(const std::string &Object) {
+  Expected<std::set<std::string>> Used = findReachableExternals(Object);
+  if (!Used)
+    return toString(Used.takeError());
+  for (StringRef Name : *Used) {
+    Name.consume_front("transver_");
+    // Types such as jmp_buf and pthread_mutex_t differ in size.
+    if (api::matches(Name, "pthread_* *jmp*") ||
+        (!isDeterministic(Name, /*HasInput=*/false) &&
+         !api::matches(
+             Name,
+             "_ctype_ __world_* __start_* __stop_* __*di3 "
+             "__executable_start __stack_chk_* _end _etext __data_start")))
+      return Name.str();
+  }
+  return "";
+}
 
 std::string findNondeterminism(const Task &T, const std::string &Compiled,
                                bool HasInput) {
@@ -198,6 +218,8 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
     Reason = "the program uses threads";
   if (S.T.Facts.HasAssembly)
     Reason = "the program contains assembly code";
+  if (isCrossCompiled(S.T.Flags))
+    Reason = "it did not run on its own target";
   if (S.T.Options.MallocMayFail)
     Reason = "not every allocation failure was tried";
   Answer Failure;

@@ -108,6 +108,10 @@ enum class FuzzSanitizer { None, Address, Memory };
 bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
            FuzzSanitizer Sanitizer, Answer &Failure) {
   const Task &T = S.T;
+  if (!findEmulator(T).empty()) {
+    Failure = Answer::unknown("fuzzers do not run under qemu-user");
+    return false;
+  }
   std::vector<std::string> ProgramFlags, HarnessFlags;
   if (IsLibFuzzer)
     ProgramFlags = {"-fsanitize=fuzzer-no-link", "-include",

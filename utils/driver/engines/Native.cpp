@@ -1,7 +1,10 @@
 //===- Native.cpp - Compiler flags for native execution -------------------===//
 
 #include "driver/engines/Native.h"
+#include "driver/support/Limits.h"
+#include "driver/support/Target.h"
 #include "llvm/ADT/STLExtras.h"
+#include <mutex>
 
 using namespace llvm;
 
@@ -21,7 +24,80 @@ ArrayRef<std::string> nativeFlags() {
   return Flags;
 }
 
+/// Returns the flags that build an executable for qemu-user.
+static std::vector<std::string> emulationFlags(const Task &T) {
+  std::vector<std::string> Flags = toolchainFlags(T.Flags);
+  // Replays need backtraces.
+  Flags.insert(Flags.end(), {"-static", "-funwind-tables"});
+  return Flags;
+}
+
+std::string findEmulator(const Task &T) {
+  const Triple Target = targetOfFlags(T.Flags);
+  if (!isCrossCompiled(T.Flags) || !Target.isOSLinux())
+    return "";
+  static std::mutex Lock;
+  static std::map<std::vector<std::string>, std::string> Known;
+  const std::lock_guard<std::mutex> Held(Lock);
+  std::vector<std::string> Link = emulationFlags(T);
+  const auto [Entry, IsNew] = Known.try_emplace(Link);
+  if (!IsNew)
+    return Entry->second;
+  const Triple::ArchType Arch = Target.getArch();
+  const std::string Name =
+      "qemu-" +
+      Triple::getArchTypeName(Arch == Triple::thumb ? Triple::arm : Arch).str();
+  const std::string Path = findProgram({Name, Name + "-static"});
+  // The target's linker and C library must be installed too.
+  TemporaryDirectory Dir;
+  if (Path.empty() || Dir.create())
+    return "";
+  Link.insert(Link.begin(), {findProgram({T.Clang}), "-Wl,--defsym=main=exit",
+                             "-xc", "/dev/null"});
+  if (runProcess(Link, Dir.path(), Dir.file("log"), Limits{after(60)})
+          .exitedWith(0))
+    Entry->second = Path;
+  return Entry->second;
+}
+
+std::string findTargetDependence(const Task &T) {
+  if (!targetOfFlags({}).isX86())
+    return "the host is not an x86 machine";
+  if (T.Facts.HasAssembly)
+    return "it contains assembly code";
+  const StringRef Imitated[] = {CharIsUnsigned, AlignedToEight, EnumsAreShort,
+                                StructsArePacked, ConstantsAreFloat};
+  for (const std::string &Deviation : T.DataModelDeviations)
+    if (!is_contained(Imitated, Deviation))
+      return Deviation;
+  return "";
+}
+
+std::vector<std::string> programFlags(const Task &T) {
+  if (!isCrossCompiled(T.Flags))
+    return T.Flags;
+  std::vector<std::string> Flags =
+      selectFlags(T.Flags, "-std=* -ansi -f* -cl-* -Wno-* -Q*");
+  append_range(Flags, harnessFlags(T));
+  if (!findEmulator(T).empty())
+    return Flags;
+  // The x87 unit would compute with excess precision.
+  Flags.insert(Flags.end(),
+               {"-msse2", "-ffunction-sections", "-fdata-sections"});
+  if (is_contained(T.DataModelDeviations, AlignedToEight))
+    Flags.push_back("-malign-double");
+  return Flags;
+}
+
+std::vector<std::string> libraryFlags(const Task &T) {
+  if (!isCrossCompiled(T.Flags) || !findEmulator(T).empty())
+    return linkerFlags(T.Flags);
+  return {T.RuntimeDir + "/newlib.c", "-Wl,--gc-sections"};
+}
+
 std::vector<std::string> harnessFlags(const Task &T) {
+  if (!findEmulator(T).empty())
+    return emulationFlags(T);
   std::vector<std::string> Flags;
   if (T.Is32)
     Flags.push_back("-m32");

@@ -6,6 +6,10 @@
 // obtain a verdict are therefore compiled so that undefined operations behave
 // as on the machine, and so that control traps instead of leaving a function.
 //
+// A program for Linux on another processor runs under qemu-user if possible.
+// Other cross-compiled programs are preprocessed with the target's headers, and
+// compiled for the host with the target's data model.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_ENGINES_NATIVE_H
@@ -25,6 +29,20 @@ llvm::ArrayRef<std::string> nativeFlags();
 /// Returns the flags that make a harness ABI-compatible with the program of \p
 /// T.
 std::vector<std::string> harnessFlags(const Task &T);
+
+/// Returns the user's flags, adapted to the machine that runs the program.
+std::vector<std::string> programFlags(const Task &T);
+
+/// Returns the flags that follow the object files in a link command.
+std::vector<std::string> libraryFlags(const Task &T);
+
+/// Returns the path of the emulator for the program of \p T, or an empty string
+/// if it runs on the host.
+std::string findEmulator(const Task &T);
+
+/// Returns why the host cannot stand in for the target of \p T, or an empty
+/// string.
+std::string findTargetDependence(const Task &T);
 
 } // namespace transver
 

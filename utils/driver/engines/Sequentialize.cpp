@@ -87,7 +87,7 @@ public:
       : Engine("sequentialize",
                "CBMC on a sequential encoding of the threads") {
     Caps.Profile = cbmcEngine().capabilities().Profile;
-    Caps.DataModels = DataModelSupport::UnsignedChar;
+    Caps.DataModels = DataModelSupport::Embedded;
     Caps.ChecksModelLimits = true;
     Caps.OmitsChoices = true;
   }

@@ -6,6 +6,7 @@
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Sandbox.h"
+#include "driver/support/Target.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Program.h"
@@ -29,7 +30,7 @@ Error FuzzBuild::runCompiler(std::vector<std::string> Flags,
   Flags.insert(Flags.end(), {"-w", "-Qunused-arguments", "-o", Output});
   std::vector<std::string> Command;
   if (clangCommand(clangPath(L.Units[0].Args.get(ClangOption.Name)),
-                   PluginOptions, Flags, Command) &&
+                   PluginOptions, lenientFlags(Flags), Command) &&
       runProcess(Command, "", Output + ".log", {after(600)}, {"LC_ALL=C"})
           .exitedWith(0))
     return Error::success();
@@ -74,8 +75,7 @@ std::vector<std::string> FuzzBuild::linkFlags() const {
     Flags.push_back("-fuse-ld=gold");
   if (HasUndefinedSymbols)
     Flags.push_back("-Wl,--unresolved-symbols=ignore-all");
-  copy_if(L.Units[0].Args.ClangFlags, std::back_inserter(Flags),
-          [](StringRef Flag) { return api::matches(Flag, "-l* -L*"); });
+  append_range(Flags, linkerFlags(L.Units[0].Args.ClangFlags));
   return Flags;
 }
 

@@ -22,6 +22,8 @@ std::vector<std::string> boundedCommand(StringRef CBMC, const Task &T,
   append_range(Command, allocationFlags(T));
   if (T.Is32)
     Command.push_back("--32");
+  if (is_contained(T.DataModelDeviations, CharIsUnsigned))
+    Command.push_back("--unsigned-char");
   return Command;
 }
 

@@ -7,6 +7,7 @@
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Sandbox.h"
+#include "driver/support/Target.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Path.h"
 
@@ -19,8 +20,9 @@ namespace {
 bool coversUnmodifiedProgram(const ProgramOptions &Source,
                              const InstrumentedProgram &P) {
   const StringRef Restrictions[] = {"model-file", "function"};
-  return !Source.HasEntry && !P.T.Facts.IsVerificationTask &&
-         P.T.Linked.Stubs.empty() && !is_contained(Source.Files, "-") &&
+  return !Source.HasEntry && !isCrossCompiled(Source.ClangFlags) &&
+         !P.T.Facts.IsVerificationTask && P.T.Linked.Stubs.empty() &&
+         !is_contained(Source.Files, "-") &&
          none_of(P.PluginArgs, [&](StringRef Option) {
            return excludesExecutions(Option) ||
                   is_contained(Restrictions, Option.split('=').first);
@@ -114,7 +116,7 @@ bool compileUnmodified(const ProgramOptions &Source, Session &S,
                        std::vector<std::string> Command) {
   Command.insert(Command.begin(), {S.T.Clang, "-w"});
   append_range(Command, Source.Files);
-  append_range(Command, Source.ClangFlags);
+  append_range(Command, lenientFlags(Source.ClangFlags));
   Command.push_back("-lm");
   return S.runHere(Command).exitedWith(0);
 }

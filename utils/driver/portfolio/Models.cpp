@@ -4,6 +4,7 @@
 #include "driver/portfolio/Verdict.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Target.h"
 #include "shared/ModelLimits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -72,6 +73,8 @@ void addAssumptions(const ProgramOptions &Source, const Task &T, Verdict &V,
       Text.replace(At, 2, sizeText(T.Options.InputSize));
     V.Assumes.push_back(std::move(Text));
   }
+  if (isBareMetal(targetOfFlags(T.Flags)))
+    V.Assumes.push_back(BareMetalAssumption);
   if (HasEngine && T.Facts.HasThreads)
     V.Assumes.push_back("for executions in which thread creation succeeds");
   if (T.Facts.Allocates && !T.Options.MallocMayFail)

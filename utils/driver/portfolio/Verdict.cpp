@@ -2,10 +2,12 @@
 
 #include "driver/portfolio/Verdict.h"
 #include "automaton/Liveness.h"
+#include "driver/engines/Native.h"
 #include "driver/portfolio/Models.h"
 #include "driver/replay/Reproducer.h"
 #include "driver/replay/Trace.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Target.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -182,9 +184,13 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
                    Clock::time_point End) {
   V.Run = Alarm.Run;
   V.Confirmed = V.Run.Confirmed || Alarm.Reply.RanNatively;
+  const std::string Machine = !isCrossCompiled(P.T.Flags) ? ""
+                              : findEmulator(P.T).empty()
+                                  ? " on the host with the target's data model"
+                                  : " under qemu-user";
   const size_t FoundNote = V.Notes.size();
   V.Notes.push_back("found by " + V.Engine + " in " + seconds(V.Seconds) +
-                    (V.Confirmed ? ", confirmed by running it"
+                    (V.Confirmed ? ", confirmed by running it" + Machine
                                  : ", not confirmed: " + V.Run.Reason));
   if (!P.Granted.empty())
     V.Notes.push_back("assumed: " + P.Granted);

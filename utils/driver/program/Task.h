@@ -9,6 +9,7 @@
 #define TRANSVER_DRIVER_PROGRAM_TASK_H
 
 #include "shared/Reported.h"
+#include "shared/Targets.h"
 #include "llvm/ADT/StringRef.h"
 #include <functional>
 #include <map>
@@ -17,9 +18,6 @@
 #include <vector>
 
 namespace transver {
-
-/// The entry of Task::DataModelDeviations for targets on which plain `char` is unsigned.
-constexpr char CharIsUnsigned[] = "char is unsigned";
 
 /// The aspects of the checked properties that calls of reach_error() do not
 /// express.

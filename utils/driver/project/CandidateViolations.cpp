@@ -7,6 +7,7 @@
 #include "driver/support/Limits.h"
 #include "driver/support/Sandbox.h"
 #include "driver/support/StringUtils.h"
+#include "driver/support/Target.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -50,6 +51,8 @@ std::string programWith(const ListedUnit &U, StringRef Main, StringRef Path) {
 }
 
 bool compiles(std::vector<std::string> Command, const std::string &Log) {
+  const std::vector<std::string> Lenient = lenientFlags({});
+  Command.insert(Command.begin() + 1, Lenient.begin(), Lenient.end());
   return findClang(std::string(Command[0]), Command[0]) &&
          runProcess(Command, "", Log, Limits{after(120), 0, nullptr, 0})
              .exitedWith(0);
@@ -104,6 +107,7 @@ std::string testOf(const FunctionAnswer &A, StringRef Path) {
   Command.push_back(sys::path::filename(Path).str());
   for (const ListedUnit *Other : A.Others)
     Command.push_back(includeFrom(Path, Other->Args.Files[0]));
+  append_range(Command, linkerFlags(A.Unit->Args.ClangFlags));
   append_range(Command, LinkFlags);
   for (const std::string &Arg : Command)
     Text += " " + shellWord(Arg);
@@ -135,6 +139,7 @@ bool ExampleRunner::fails(const FunctionAnswer &A, const json::Object &Suspect,
   Command.insert(Command.end(), {Source, "-o", Program});
   for (const ListedUnit *Other : A.Others)
     Command.push_back(objectOf(*Other));
+  append_range(Command, linkerFlags(A.Unit->Args.ClangFlags));
   append_range(Command, LinkFlags);
   if (sys::fs::create_directory(Own) ||
       writeWholeFile(Source,
@@ -166,7 +171,7 @@ bool ExampleRunner::fails(const FunctionAnswer &A, const json::Object &Suspect,
 
 bool ExampleRunner::confirms(const FunctionAnswer &A,
                              const json::Object &Suspect, StringRef Key) {
-  if (!getSandboxError().empty())
+  if (!getSandboxError().empty() || isCrossCompiled(A.Unit->Args.ClangFlags))
     return false;
   const std::string Name =
       (Key + "-" +

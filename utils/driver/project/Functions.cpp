@@ -25,6 +25,7 @@
 #include "driver/support/Limits.h"
 #include "driver/support/Sandbox.h"
 #include "driver/support/StringUtils.h"
+#include "driver/support/Target.h"
 #include "driver/witness/UserText.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -78,7 +79,8 @@ void readProperty(const json::Object &O, CheckedFunction &F,
             !is_contained(Preconditions, Text))
           Preconditions.push_back(std::move(Text));
   for (const std::string &Assumption : textsOf(O, "assumptions"))
-    if (!is_contained(F.Assumes, Assumption))
+    if (!is_contained(F.Assumes, Assumption) &&
+        Assumption != BareMetalAssumption)
       F.Assumes.push_back(Assumption);
   if (Verdict == "true")
     return;
@@ -238,8 +240,11 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Dir,
   // F.Key covers neither whether F is public nor its stated preconditions.
   const std::string Contract = (F.Listed->get("conventions") ? "public;" : "") +
                                join(textsOf(*F.Listed, "requires"), ";");
-  const std::string Stem = CacheDir + "/" + F.Key + "-" +
-                           utohexstr(xxHash64(Same + Contract)),
+  const std::string Stem =
+                        CacheDir + "/" + F.Key + "-" +
+                        utohexstr(xxHash64(
+                            Same + Contract +
+                            join(semanticFlags(F.Unit->Args.ClangFlags), " "))),
                     At = Stem + "-" + utohexstr(xxHash64(Places));
   std::vector<std::string> Known = {Stem + ".json", At + ".json"};
   if (!Wanted.empty()) {
@@ -267,9 +272,10 @@ void FunctionChecker::check(CheckedFunction &F, StringRef Dir,
     (void)sys::fs::create_directories(F.Files);
   for (const auto &[Option, Name] : Wanted)
     Command.insert(Command.end(), {Option.str(), F.Files + "/" + Name.str()});
-  Command.push_back(F.Unit->Args.Files[0]);
-  for (const ListedUnit *Other : F.Others)
-    Command.push_back(Other->Args.Files[0]);
+  const std::vector<std::string> Files = filesOfProgram(*F.Unit, F.Others, Dir);
+  if (Files.empty())
+    return;
+  append_range(Command, Files);
   if (!F.Unit->Args.ClangFlags.empty())
     Command.push_back("--");
   Command.insert(Command.end(), F.Unit->Args.ClangFlags.begin(),
@@ -415,7 +421,10 @@ bool FunctionChecker::prove(const std::deque<ListedUnit> &Units,
     const bool IsSeenWhole = all_of(A.Others, [&](const ListedUnit *U) {
       return F.isMain() && U->Args.ClangFlags == F.Unit->Args.ClangFlags;
     });
-    F.IsDone = !IsLeft || A.IsCandidateBug || !IsSeenWhole || !HasOthers ||
+    // Only the portfolio can execute code for another target.
+    const bool IsForPortfolio = (IsSeenWhole && !A.IsCandidateBug) ||
+                                isCrossCompiled(F.Unit->Args.ClangFlags);
+    F.IsDone = !IsLeft || !IsForPortfolio || !HasOthers ||
                (A.MayBreakConvention && !F.isMain()) ||
                !textOf(F.Unit->List, "stated").empty();
     if (const StringRef Tests = Args.get(WriteTestOption.Name);
@@ -509,6 +518,9 @@ int FunctionChecker::reportResult(std::vector<CheckedFunction> &All) const {
     outs() << describeFunctionProofs(!Args.has("--property") &&
                                      !Args.has("--automaton"))
            << '\n';
+  if (Count[IsTrue] && All[0].Unit &&
+      isBareMetal(targetOfFlags(All[0].Unit->Args.ClangFlags)))
+    outs() << BareMetalAssumption << '\n';
   outs() << All.size() << (All.size() == 1 ? " function: " : " functions: ")
          << Count[IsTrue] << " proved, " << Count[IsFalse]
          << " with violations, ";
@@ -598,7 +610,7 @@ int checkFunctions(const Arguments &Args) {
   FunctionChecker Each(Args, Units.front().Args);
   if (!Each.namePage())
     return IsError;
-  if (fuzzesLibraries(Args)
+  if (fuzzesLibraries(Args) && !isCrossCompiled(Units[0].Args.ClangFlags)
           ? !checkLibrary(Args, Units, All, Each, Start)
           : !Each.prove(Units, All) || !Each.runPortfolio(All))
     return statusOfFailure();

@@ -18,6 +18,7 @@
 #include "driver/support/Paths.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
+#include "driver/support/Target.h"
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -113,7 +114,7 @@ bool compileToBitcode(const Arguments &Unit, StringRef File,
   std::vector<std::string> Command(1);
   if (!findClang(clangPath(Unit.get("--clang")), Command[0]))
     return false;
-  append_range(Command, Flags);
+  append_range(Command, lenientFlags(Flags));
   // __NO_CTYPE: the engine models the ctype functions, not glibc's tables.
   for (const char *Flag :
        {"-w", "-O0", "-gdwarf-5", "-gcolumn-info", "-fstandalone-debug",
@@ -302,7 +303,10 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
     V.Seconds = A.Seconds;
     V.S = A.S == IsTrue ? IsTrue : IsUnknown;
     if (V.S == IsTrue) {
-      V.Notes = V.Assumes = A.Assumes;
+      V.Assumes = A.Assumes;
+      if (isBareMetal(targetOfFlags(A.Unit->Args.ClangFlags)))
+        V.Assumes.push_back(BareMetalAssumption);
+      V.Notes = V.Assumes;
       V.Notes.push_back("proved by " + V.Engine + " in " + seconds(V.Seconds));
       if (!A.Ignored.empty())
         V.Notes.push_back(ignoredText(A.Ignored.size()));
@@ -348,11 +352,7 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
     if (I < Units.size())
       return void(IsCompiled[I] = compileUnit(Units[I], Output));
     std::vector<std::string> Target = {"-std=gnu17"};
-    copy_if(Units[0].Args.ClangFlags, std::back_inserter(Target),
-            [](StringRef Flag) {
-              return Flag == "-m32" || Flag.consume_front("--target=") ||
-                     Flag.consume_back("signed-char");
-            });
+    append_range(Target, toolchainFlags(Units[0].Args.ClangFlags));
     IsCompiled[I] = compileToBitcode(
         Units[0].Args, sharedFile("models/contracts/preconditions.c"), Target,
         Output, Output + ".log");
@@ -368,7 +368,9 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
       errs() << (Log ? (*Log)->getBuffer() : "");
       return false;
     }
-    if (!compileToBitcode(Units[0].Args, "/dev/null", {"-x", "c"}, Output,
+    std::vector<std::string> Flags = toolchainFlags(Units[0].Args.ClangFlags);
+    Flags.push_back("-xc");
+    if (!compileToBitcode(Units[0].Args, "/dev/null", Flags, Output,
                           Output + ".log"))
       return bad("clang failed to generate LLVM IR for the engine '" +
                  PreconditionEngine + "'");
@@ -405,6 +407,10 @@ bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
     return false;
   std::vector<std::vector<std::string>> PluginArgs;
   for (const Arguments &Own : Each) {
+    if (targetOfFlags(Own.ClangFlags) != targetOfFlags(Each[0].ClangFlags))
+      return bad("'" + Each[0].Files[0] + "' and '" + Own.Files[0] +
+                 "' are compiled for different targets; name the files of one "
+                 "target with --functions");
     Units.push_back({Own});
     PluginArgs.push_back(
         {"dump-cfa=functions",
@@ -427,6 +433,23 @@ bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
   });
   erase_if(Units, [](const ListedUnit &U) { return U.List.empty(); });
   return true;
+}
+
+std::vector<std::string> filesOfProgram(const ListedUnit &First,
+                                        ArrayRef<const ListedUnit *> Others,
+                                        StringRef Dir) {
+  std::vector<std::string> Files = {First.Args.Files[0]};
+  for (const ListedUnit *U : Others) {
+    Files.push_back(U->Args.Files[0]);
+    if (U->Args.ClangFlags == First.Args.ClangFlags)
+      continue;
+    Files.back() = (Dir + "/unit-" + Twine(Files.size()) + ".i").str();
+    if (semanticFlags(U->Args.ClangFlags) !=
+            semanticFlags(First.Args.ClangFlags) ||
+        runOnInput(U->Args, {}, {"-w", "-E", "-o", Files.back()}))
+      return {};
+  }
+  return Files;
 }
 
 bool canUsePreconditionEngine(const Arguments &Args) {

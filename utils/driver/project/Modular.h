@@ -108,6 +108,13 @@ bool runPreconditionEngine(const Arguments &Args,
 /// Returns false after an error.
 bool reportAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints);
 
+/// Returns the files of \p First and \p Others, all to be compiled with the
+/// flags of \p First. Units with other flags are preprocessed into \p Dir.
+/// Returns nothing if that does not preserve their meaning.
+std::vector<std::string>
+filesOfProgram(const ListedUnit &First,
+               llvm::ArrayRef<const ListedUnit *> Others, llvm::StringRef Dir);
+
 } // namespace transver
 
 #endif

@@ -7,6 +7,7 @@
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
 #include "driver/support/StringUtils.h"
+#include "driver/support/Target.h"
 #include "llvm/Support/FileSystem.h"
 #include <thread>
 
@@ -36,7 +37,7 @@ bool diagnoseUnusableEngine(const Arguments &Args) {
                "transformation options");
 }
 
-std::optional<int> checkEntry(Arguments &Args) {
+std::optional<int> checkEntry(Arguments &Args, TemporaryDirectory &Dir) {
   bool HasOthers;
   const Arguments Own =
       std::exchange(Args, withoutPreconditionEngine(Args, HasOthers));
@@ -47,6 +48,8 @@ std::optional<int> checkEntry(Arguments &Args) {
   if (!canUsePreconditionEngine(Own) || (Own.Files.empty() && !Own.has("-p")) ||
       getenv(SkipPreconditionEngine))
     return std::nullopt;
+  if (!Dir.createOrReport())
+    return IsError;
   const CleanupScope Tidy;
   const Clock::time_point Begin = Clock::now();
   std::vector<std::string> Files = Own.Files;
@@ -74,18 +77,24 @@ std::optional<int> checkEntry(Arguments &Args) {
                              Limit.Seconds / (HasOthers ? 2 : 1), "",
                              [](size_t) {}))
     return stopSignal() ? 128 + stopSignal() : IsError;
-  if (A.S == IsUnknown && fuzzesLibraries(Own) &&
+  const bool IsCross = isCrossCompiled(Unit->Args.ClangFlags);
+  if (A.S == IsUnknown && !IsCross && fuzzesLibraries(Own) &&
       !fuzzFunction(Own, Units, A,
                     after(Limit.Seconds / (A.IsCandidateBug ? 2 : 4))))
     return statusOfFailure();
-  const bool IsSeenWhole =
-      all_of(A.Others,
-             [&](const ListedUnit *U) {
-               return is_contained(Own.Files, U->Args.Files[0]);
-             }) &&
-      textOf(A.Unit->List, "stated").empty();
-  if (A.S == IsUnknown && HasOthers && IsSeenWhole && !A.MayBreakConvention &&
-      !A.IsCandidateBug) {
+  bool IsForPortfolio =
+      !A.IsCandidateBug && all_of(A.Others, [&](const ListedUnit *U) {
+        return is_contained(Own.Files, U->Args.Files[0]);
+      });
+  // Only the portfolio can execute code for another target.
+  if (A.S == IsUnknown && IsCross) {
+    erase_if(Args.Options, [](const auto &O) { return O.first == "-p"; });
+    Args.ClangFlags = Unit->Args.ClangFlags;
+    Args.Files = filesOfProgram(*Unit, A.Others, Dir.path());
+    IsForPortfolio = !Args.Files.empty();
+  }
+  if (A.S == IsUnknown && HasOthers && IsForPortfolio &&
+      !A.MayBreakConvention && textOf(A.Unit->List, "stated").empty()) {
     const double Used =
         std::chrono::duration<double>(Clock::now() - Begin).count();
     Args.Options.emplace_back(

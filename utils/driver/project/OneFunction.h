@@ -10,6 +10,7 @@
 #define TRANSVER_DRIVER_PROJECT_ONEFUNCTION_H
 
 #include "driver/support/Arguments.h"
+#include "driver/support/Process.h"
 #include <optional>
 
 namespace transver {
@@ -28,7 +29,8 @@ bool diagnoseUnusableEngine(const Arguments &Args);
 
 /// Runs the `preconditions` engine on the function of --entry. Returns the exit
 /// status if its result is final; otherwise adapts \p Args for the portfolio.
-std::optional<int> checkEntry(Arguments &Args);
+/// The input files of \p Args may then be in \p Dir, which this function creates.
+std::optional<int> checkEntry(Arguments &Args, TemporaryDirectory &Dir);
 
 } // namespace transver
 

@@ -4,9 +4,11 @@
 #include "driver/project/Changed.h"
 #include "driver/project/FunctionChecker.h"
 #include "driver/project/OneFunction.h"
+#include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
 #include "driver/support/StringUtils.h"
+#include "driver/support/Toolchain.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -132,6 +134,8 @@ private:
     if (!Build.empty() && !readCompileCommands(Build, Commands))
       return false;
     for (CompileCommand &Command : Commands) {
+      if (!translateForClang(clangPath(Args.get("--clang")), Command))
+        return false;
       Command.File = fromRoot(Command.File);
       for (std::string &Flag : Command.Flags)
         if (const size_t At = Flag.find('/');

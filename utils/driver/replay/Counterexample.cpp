@@ -269,6 +269,8 @@ void printText(const Counterexample &C, raw_ostream &OS) {
       else if (E.Where.IsSignal)
         OS << "signal " << signalAt(C.Events, I) << " is delivered ("
            << strsignal(signalAt(C.Events, I)) << ')';
+      else if (E.Where.isVolatile())
+        OS << E.Where.Variable << " reads as " << E.Value;
       else if (E.Where.isFailure())
         OS << E.Where.Variable << " fails";
       else if (!E.Where.Variable.empty())

@@ -6,6 +6,7 @@
 #include "driver/program/InstrumentedProgram.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Sandbox.h"
+#include "driver/support/Target.h"
 #include "shared/Profile.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -288,14 +289,18 @@ bool build(Session &S, ArrayRef<std::string> Checks,
   const std::string Object = (Output + ".o").str();
   if (!S.compile(T.Clang, {"-g", "-O0", "-fno-omit-frame-pointer"}, Checks,
                  Object, Failure)) {
-    Reason = "the program cannot be compiled";
+    Reason = isCrossCompiled(T.Flags) ? Failure.Reason
+                                      : "the program cannot be compiled";
     return false;
   }
   std::vector<std::string> Link = {T.Clang, "-w"};
-  Link.insert(Link.end(), T.Flags.begin(), T.Flags.end());
+  append_range(Link, selectFlags(programFlags(T),
+                                 "-l* -Wl,* -Xlinker *.a *.o *.so *.so.*",
+                                 /*Matching=*/false));
   Link.insert(Link.end(), Checks.begin(), Checks.end());
   Link.push_back(S.file(Object));
   Link.insert(Link.end(), Runtime.begin(), Runtime.end());
+  append_range(Link, libraryFlags(T));
   Link.insert(Link.end(), {"-lm", "-pthread", "-o", S.file(Output)});
   if (!S.run(Link).exitedWith(0)) {
     Reason = cannotBeLinked(S.log());
@@ -434,6 +439,13 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
           "the replay fails in the stub for '" + U.FatalAt.Within + "'";
       return true;
     }
+    // The target may have memory or a device at that address.
+    if (isBareMetal(targetOfFlags(T.Flags)) &&
+        (U.Fatal == "SEGV" || U.Fatal == "unknown-crash")) {
+      Seen.Reason = "the replay accesses an address that the host lacks, at " +
+                    U.FatalAt.File + ":" + std::to_string(U.FatalAt.Line);
+      return true;
+    }
     Seen.Fault = std::move(U.Fatal);
     Seen.FaultAt = std::move(U.FatalAt);
     return true;
@@ -449,7 +461,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   }
   std::vector<std::string> Checks = {"-fsanitize=address"};
   append_range(Checks, overflowCheckFlags(T));
-  if (has("checked", Checks, Runtime)) {
+  if (findEmulator(T).empty() && has("checked", Checks, Runtime)) {
     if (Faults("checked"))
       return Seen;
     // The run stopped at a call with overlapping source and destination. Rerun
@@ -481,6 +493,9 @@ Replayed Replay::runWithoutAddressSanitizer(const Answer &A, Replayed R) {
   } else if (T.Property.TracksAllocations) {
     PlainFlags = noReuseFlags();
   }
+  // The sanitizers' runtimes are not available for an emulated target.
+  if (T.Property.OverflowMayDiverge && !findEmulator(T).empty())
+    PlainFlags.push_back("-ftrapv");
   R.IsIncomplete = !has("plain", PlainFlags, Runtime);
   if (R.IsIncomplete) {
     R.Reason = Built["plain"];

@@ -48,7 +48,11 @@ struct SourceLine {
   /// line.
   uint64_t Address = 0;
 
-  bool isFailure() const { return llvm::StringRef(Variable).contains('('); }
+  /// The value is read from the volatile object that Variable names.
+  bool isVolatile() const { return Variable.rfind("volatile ", 0) == 0; }
+  bool isFailure() const {
+    return !isVolatile() && llvm::StringRef(Variable).contains('(');
+  }
 };
 
 /// One event of a replayed execution: the reading of an input, or the

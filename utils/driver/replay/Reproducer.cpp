@@ -3,6 +3,7 @@
 #include "driver/replay/Reproducer.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Process.h"
+#include "driver/support/Target.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -65,6 +66,8 @@ std::string reproducerCommand(const ProgramOptions &Source,
 std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
                            const Counterexample &C, bool IsLeak, bool IsEndless,
                            Clock::time_point End, Session &S) {
+  if (isCrossCompiled(Source.ClangFlags))
+    return {};
   // The fallback result: a command that triggers a sanitizer report, although
   // the report names no line of the violation.
   std::string Other;

@@ -105,8 +105,18 @@ int runClang(StringRef Clang, ArrayRef<std::string> PluginArgs,
   return Status;
 }
 
+std::vector<std::string> lenientFlags(ArrayRef<std::string> UserFlags) {
+  std::vector<std::string> Flags = {"-Qunused-arguments"};
+  for (const std::string Warning :
+       {"implicit-function-declaration", "implicit-int", "int-conversion",
+        "incompatible-pointer-types", "return-type"})
+    Flags.push_back("-Wno-error=" + Warning);
+  append_range(Flags, UserFlags);
+  return Flags;
+}
+
 std::vector<std::string> flagsForOutput(const Arguments &Args) {
-  std::vector<std::string> Flags;
+  std::vector<std::string> Flags = lenientFlags({});
   for (size_t I = 0; I < Args.ClangFlags.size(); ++I) {
     StringRef Rest = Args.ClangFlags[I];
     if (Rest.substr(0, 2) == "--")
@@ -122,7 +132,7 @@ std::vector<std::string> flagsForOutput(const Arguments &Args) {
 
 std::vector<std::string> withInput(const Arguments &Args,
                                    std::vector<std::string> Flags) {
-  Flags.insert(Flags.end(), Args.ClangFlags.begin(), Args.ClangFlags.end());
+  append_range(Flags, lenientFlags(Args.ClangFlags));
   if (Args.Files[0] == "-")
     Flags.insert(Flags.end(), {"-x", "c"});
   Flags.push_back(Args.Files[0]);

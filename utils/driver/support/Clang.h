@@ -54,6 +54,10 @@ int runClang(llvm::StringRef Clang, llvm::ArrayRef<std::string> PluginArgs,
 int runOnInput(const Arguments &Args, llvm::ArrayRef<std::string> PluginArgs,
                std::vector<std::string> Flags);
 
+/// Returns the user's flags, after flags with which Clang accepts the C that GCC
+/// 12 accepts with a warning, and ignores linker flags when it does not link.
+std::vector<std::string> lenientFlags(llvm::ArrayRef<std::string> UserFlags);
+
 /// Returns the user's flags without forced includes, which the plugin's output
 /// already contains.
 std::vector<std::string> flagsForOutput(const Arguments &Args);

@@ -1,6 +1,10 @@
 //===- CompileCommands.cpp - Compilation databases ------------------------===//
 
 #include "driver/support/CompileCommands.h"
+#include "api/Names.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Target.h"
+#include "driver/support/Toolchain.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/Allocator.h"
@@ -35,22 +39,65 @@ const StringRef OutputWithValue[] = {"-o", "-MF", "-MT", "-MQ", "-MJ"};
 /// Wrappers that may precede the compiler in a command.
 const StringRef Launchers[] = {"ccache", "distcc", "icecc", "sccache"};
 /// Flags whose value is a path.
-const StringRef PathFlags[] = {"-isystem",  "-iquote",      "-idirafter",
-                               "-include",  "-imacros",     "-isysroot",
-                               "-I",        "--sysroot=",   "-fprofile-use=",
-                               "--sysroot", "-resource-dir"};
+const StringRef PathFlags[] = {
+    "-isystem",      "-iquote", "-idirafter", "-include",       "-imacros",
+    "-isysroot",     "-I",      "--sysroot=", "-fprofile-use=", "--sysroot",
+    "-resource-dir", "-L"};
 
-/// Extracts from the command \p Argv the flags that affect how \p File is
-/// parsed, and makes their paths absolute.
-std::vector<std::string> flagsOf(ArrayRef<std::string> Argv, StringRef Dir,
-                                 StringRef File) {
+constexpr char InputFiles[] = "*.c *.i *.s *.S *.o *.cc *.cpp";
+
+/// Appends the words of \p Line to \p Argv.
+void appendWords(StringRef Line, std::vector<std::string> &Argv) {
+  BumpPtrAllocator Memory;
+  StringSaver Saver(Memory);
+  SmallVector<const char *, 64> Split;
+  cl::TokenizeGNUCommandLine(Line, Saver, Split);
+  Argv.insert(Argv.end(), Split.begin(), Split.end());
+}
+
+/// Replaces each readable `@FILE` in \p Argv by its words.
+std::vector<std::string> expandResponseFiles(ArrayRef<std::string> Argv,
+                                             StringRef Dir,
+                                             unsigned Depth = 8) {
+  std::vector<std::string> All;
+  for (const std::string &Arg : Argv) {
+    All.push_back(Arg);
+    if (!Depth || Arg[0] != '@')
+      continue;
+    if (auto Text = MemoryBuffer::getFile(absolute(Arg.substr(1), Dir))) {
+      std::vector<std::string> Words;
+      appendWords((*Text)->getBuffer(), Words);
+      All.pop_back();
+      append_range(All, expandResponseFiles(Words, Dir, Depth - 1));
+    }
+  }
+  return All;
+}
+
+/// Removes from \p Argv the words that run the compiler, such as `zig cc`, and
+/// returns them without known launchers.
+std::vector<std::string> takeCompiler(ArrayRef<std::string> &Argv,
+                                      StringRef Dir) {
+  std::vector<std::string> Words;
+  for (; !Argv.empty() && !api::matches(Argv[0], "-* @*") &&
+         !api::matches(Argv[0], InputFiles);
+       Argv = Argv.drop_front())
+    if (!is_contained(Launchers, sys::path::filename(Argv[0])))
+      Words.push_back(Argv[0]);
+  if (Words.empty())
+    Words = {"cc"}; // The default of distcc and icecc.
+  else if (StringRef(Words[0]).contains('='))
+    Words.insert(Words.begin(), "env");
+  else if (StringRef(Words[0]).contains('/'))
+    Words[0] = absolute(Words[0], Dir);
+  return Words;
+}
+
+/// Extracts from the compiler's arguments \p Argv the flags that affect how a
+/// file is parsed or linked, and makes their paths absolute.
+std::vector<std::string> flagsOf(ArrayRef<std::string> Argv, StringRef Dir) {
   std::vector<std::string> Flags;
-  size_t I = 1;
-  if (Argv.size() > 1 && !Argv[0].empty() && !Argv[1].empty() &&
-      Argv[1][0] != '-' &&
-      is_contained(Launchers, sys::path::filename(Argv[0])))
-    I = 2;
-  for (; I < Argv.size(); ++I) {
+  for (size_t I = 0; I < Argv.size(); ++I) {
     StringRef Arg = Argv[I];
     if (is_contained(OutputAlone, Arg) || Arg == "--")
       continue;
@@ -62,13 +109,19 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Argv, StringRef Dir,
           return Arg.size() > Name.size() && Arg.substr(0, Name.size()) == Name;
         }))
       continue;
-    if (Arg.substr(0, 1) != "-" && absolute(Arg, Dir) == File)
+    if (!api::matches(Arg, "-* @*")) {
+      if (!api::matches(Arg, InputFiles))
+        Flags.push_back(api::matches(Arg, "*.a *.so") ? absolute(Arg, Dir)
+                                                      : Arg.str());
       continue;
+    }
     const auto *Path = find_if(PathFlags, [&](StringRef Name) {
       return Arg.substr(0, Name.size()) == Name;
     });
     if (Path == std::end(PathFlags)) {
       Flags.push_back(Arg.str());
+      if (takesSeparateValue(Arg) && I + 1 < Argv.size())
+        Flags.push_back(Argv[++I]);
       continue;
     }
     StringRef Value = Arg.substr(Path->size());
@@ -117,18 +170,17 @@ bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
         if (auto Text = Arg.getAsString())
           Argv.push_back(Text->str());
     } else if (auto Command = Object->getString("command")) {
-      BumpPtrAllocator Memory;
-      StringSaver Saver(Memory);
-      SmallVector<const char *, 64> Split;
-      cl::TokenizeGNUCommandLine(*Command, Saver, Split);
-      Argv.assign(Split.begin(), Split.end());
+      appendWords(*Command, Argv);
     } else {
       return bad("'" + Path + "' is not a compilation database: '" + *File +
                  "' has neither 'arguments' nor 'command'");
     }
     CompileCommand U;
     U.File = absolute(*File, *Dir);
-    U.Flags = flagsOf(Argv, *Dir, U.File);
+    U.Directory = absolute(*Dir, "");
+    ArrayRef<std::string> Rest = Argv;
+    U.Compiler = takeCompiler(Rest, *Dir);
+    U.Flags = flagsOf(expandResponseFiles(Rest, *Dir), *Dir);
     Units.push_back(std::move(U));
   }
   return true;
@@ -199,19 +251,30 @@ bool useCompileCommands(Arguments &Args) {
   if (Units.empty())
     return true;
   Args.Files = std::move(Files);
-  const CompileCommand *First = nullptr;
+  std::optional<CompileCommand> First;
   for (const std::string &File : Args.Files) {
-    std::string Full = absolute(File, "");
-    const auto Found =
-        find_if(Units, [&](const CompileCommand &U) { return U.File == Full; });
-    if (Found == Units.end())
+    const std::string Full = absolute(File, "");
+    std::optional<CompileCommand> Found;
+    for (const CompileCommand &Listed : Units) {
+      if (Listed.File != Full)
+        continue;
+      CompileCommand U = Listed;
+      if (!translateForClang(clangPath(Args.get("--clang")), U))
+        return false;
+      if (!Found)
+        Found = std::move(U);
+      else if (targetOfFlags(U.Flags) != targetOfFlags(Found->Flags))
+        return bad("'" + Path + "' compiles '" + File +
+                   "' for several targets; use a database for one of them");
+    }
+    if (!Found)
       return bad("'" + Path + "' has no command for '" + File + "'");
     if (First && First->Flags != Found->Flags)
       return bad("'" + First->File + "' and '" + Found->File +
                  "' are compiled with different flags; the files of one "
                  "program must use the same flags");
     if (!First)
-      First = &*Found;
+      First = std::move(Found);
   }
   Args.ClangFlags.insert(Args.ClangFlags.begin(), First->Flags.begin(),
                          First->Flags.end());

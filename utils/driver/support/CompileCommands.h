@@ -16,7 +16,9 @@ namespace transver {
 /// One C file of a build. Its name, and the paths in its flags, are absolute.
 struct CompileCommand {
   std::string File;
-  std::vector<std::string> Flags;
+  std::vector<std::string> Flags;    ///< See translateForClang().
+  std::vector<std::string> Compiler; ///< The words that precede the flags.
+  std::string Directory;
 };
 
 /// Reads the compilation database \p Build into \p Into. \p Build may also be

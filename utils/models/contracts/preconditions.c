@@ -105,6 +105,7 @@ char *getenv(const char *name) {
 }
 /* Any call may have changed errno. */
 int *__errno_location(void) { return __needs_changing(sizeof(int)); }
+int *__errno(void) { return __errno_location(); } /* newlib */
 struct lconv *localeconv(void) {
   struct lconv *all = __shape_open(sizeof *all);
   const size_t length = (size_t)__shape_between(1, 8);
@@ -139,6 +140,15 @@ static long take(long max) {
 }
 #define RESET_INPUT() (remaining_input = (unsigned)UP_TO(INT_MAX))
 
+#ifdef __NEWLIB__ /* its macros would expand in the definitions below */
+#undef stdin
+#undef stdout
+#undef stderr
+#undef feof
+#undef ferror
+#undef clearerr
+#define off64_t _off64_t
+#endif
 static FILE standard[3];
 FILE *stdin = standard, *stdout = standard + 1, *stderr = standard + 2;
 #define OPEN(f) __shape_room(f, sizeof(FILE))
@@ -250,3 +260,4 @@ ssize_t write(int file, const void *from, size_t size) {
 
 /* If assertions are not checked, a failed one ends the execution. */
 void __assert_fail(const char *text, const char *file, unsigned line, const char *function) { abort(); }
+void __assert_func(const char *file, int line, const char *function, const char *text) { abort(); }

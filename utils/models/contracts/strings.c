@@ -136,7 +136,7 @@ char *strsignal(int number) { TRANSIENT_STRING(1023); }
 
 /* Character classes are those of ASCII, as in a UTF-8 locale. glibc's tables cover -128 to 255. */
 #define CLASS(name, ...)                                                       \
-  int name(int c) {                                                            \
+  int (name)(int c) {                                                            \
     REQUIRE(c >= -128 && c <= 255);                                            \
     switch (c) {                                                               \
       __VA_ARGS__ return (int)__shape_between(1, 65535);                       \
@@ -161,5 +161,5 @@ CLASS(iscntrl, case 0 ... 31: case 127:)
 CLASS(ispunct, case '!' ... '/': case ':' ... '@': case '[' ... '`': case '{' ... '~':)
 /* glibc maps a negative character to its unsigned value. */
 #define SAME_LETTER(c) (c < -1 && c >= -128 && MAYBE() ? c + 256 : c)
-int tolower(int c) { return c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : SAME_LETTER(c); }
-int toupper(int c) { return c >= 'a' && c <= 'z' ? c - ('a' - 'A') : SAME_LETTER(c); }
+int (tolower)(int c) { return c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : SAME_LETTER(c); }
+int (toupper)(int c) { return c >= 'a' && c <= 'z' ? c - ('a' - 'A') : SAME_LETTER(c); }

@@ -169,3 +169,14 @@ int getopt_long(int count, char *const argv[], const char *letters, const struct
   *names[i].flag = names[i].val;
   return 0;
 }
+
+#ifdef __WORLD_HANDLERS_SET_FLAGS
+/* The analysis takes every read of a volatile flag as arbitrary, so one call covers all signals. */
+void (*signal(int number, void (*handler)(int)))(int) {
+  void (*old)(int);
+  if (MAYBE())
+    handler(number);
+  __world_bytes(&old, sizeof old);
+  return old;
+}
+#endif

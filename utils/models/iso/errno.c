@@ -7,3 +7,4 @@ _Bool __world_has_gaps;
 static _Thread_local int number;
 
 int *__errno_location(void) { return &number; }
+int *__errno(void) { return &number; } /* newlib */

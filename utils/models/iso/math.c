@@ -5,6 +5,7 @@
 #include <float.h>
 #include <limits.h>
 #include <math.h>
+#undef log2 /* a macro in newlib */
 
 int signgam;
 

@@ -2,23 +2,24 @@
 #include "models.h"
 #include <sys/ioctl.h>
 
-static size_t size_of(unsigned long request) {
-  switch (request) {
-  case TIOCGWINSZ:
-    return sizeof(struct winsize);
-  case 0x5401: /* TCGETS */
-    return 36;
-  case FIONREAD: case TIOCOUTQ: case TIOCGPGRP: case TIOCGSID: case TIOCMGET: case TIOCGETD:
-    return sizeof(int);
-  default: /* network requests (0x89xx) write a struct ifreq */
-    return request >= 0x8900 && request < 0x8a00 ? 40 : request >> 31 & 1 ? request >> 16 & 0x3fff : 0;
-  }
-}
+/* 0x5401 is TCGETS. Network requests (0x89xx) write a struct ifreq. */
+#define SIZE_OF(r)                                                                                                          \
+  (r == TIOCGWINSZ ? sizeof(struct winsize)                                                                                 \
+   : r == 0x5401   ? 36                                                                                                     \
+   : r == FIONREAD || r == TIOCOUTQ || r == TIOCGPGRP || r == TIOCGSID || r == TIOCMGET || r == TIOCGETD ? sizeof(int)      \
+   : r >= 0x8900 && r < 0x8a00 ? 40                                                                                         \
+   : r >> 31 & 1 ? r >> 16 & 0x3fff : 0)
+#define IS_UNKNOWN(r) (!SIZE_OF(r) && r < 0x10000 && r != FIONBIO && r != TIOCSWINSZ)
+#ifndef __WORLD_SOME_REQUEST
+#define __WORLD_SOME_REQUEST(is) 1
+#endif
+
 int ioctl(int file, unsigned long request, ...) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
-  const size_t size = size_of(request);
-  BEYOND(!size && request < 0x10000 && request != FIONBIO && request != TIOCSWINSZ, this_ioctl_request);
+  const size_t size = SIZE_OF(request);
+  enum { may_be_unknown = __WORLD_SOME_REQUEST(IS_UNKNOWN) };
+  BEYOND(may_be_unknown && IS_UNKNOWN(request), this_ioctl_request);
   if (size) {
     va_list list;
     va_start(list, request);

@@ -4,6 +4,7 @@
 #include "precond/exec/Frame.h"
 #include "precond/exec/Recursion.h"
 #include "precond/memory/TermPrinter.h"
+#include "shared/Targets.h"
 #include "llvm/IR/InlineAsm.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -416,7 +417,10 @@ SymValue Frame::call(const CallBase &Call) {
   for (const Value *Each : Call.args())
     Passed.push_back(valueOf(Each));
   if (const auto *Assembly = dyn_cast<InlineAsm>(Call.getCalledOperand())) {
-    if (!StringRef(Assembly->getAsmString()).empty() || !Passed.empty())
+    if (!onlyWritesOutputs(Assembly->getAsmString()) ||
+        any_of(Call.args(), [](const Value *Each) {
+          return !Each->getType()->isIntegerTy();
+        }))
       M.markUnsupported("inline assembly is not supported");
     return unknown(*this, Call, Passed, nullptr);
   }

@@ -2,8 +2,10 @@
 
 #include "precond/exec/Conventions.h"
 #include "precond/exec/Frame.h"
+#include "shared/Targets.h"
 #include "llvm/IR/GetElementPtrTypeIterator.h"
 #include "llvm/IR/Operator.h"
+#include "llvm/Object/Binary.h"
 
 using namespace llvm;
 
@@ -235,6 +237,23 @@ SymValue arithmetic(SymbolicExecutor &M, const BinaryOperator &I,
   }
 }
 
+/// Returns true if \p Access, a load or store through \p Pointer, refers to a
+/// memory-mapped register: a numeric address in a bare-metal program.
+bool accessesRegister(const Instruction &Access, const SymValue &Pointer) {
+  if (!Access.isVolatile() ||
+      !isBareMetal(Triple(Access.getModule()->getTargetTriple())))
+    return false;
+  const bool IsCast =
+      Operator::getOpcode(getLoadStorePointerOperand(&Access)
+                              ->stripInBoundsConstantOffsets()) ==
+      Instruction::IntToPtr;
+  return !Pointer.Targets.empty() &&
+         all_of(Pointer.Targets, [&](const Target &T) {
+           return !T.Of && T.IsUnknown &&
+                  (IsCast || T.Offset->Low == T.Offset->High);
+         });
+}
+
 /// Evaluates a cast. Returns std::nullopt for floating-point conversions.
 std::optional<SymValue> convert(const CastInst &I, SymValue D,
                                 unsigned PointerBits) {
@@ -411,6 +430,8 @@ SymValue Frame::evaluate(const Instruction &I) {
   if (const auto *Load = dyn_cast<LoadInst>(&I)) {
     const auto Number = Code.Variables.find(Load->getPointerOperand());
     if (Number == Code.Variables.end()) {
+      if (accessesRegister(I, Operand(0)))
+        return makeNondet(I.getType());
       const SymValue D = load(Operand(0), I.getType());
       return Load->isSimple() ? D : makeNondet(I.getType());
     }
@@ -427,10 +448,10 @@ SymValue Frame::evaluate(const Instruction &I) {
   }
   if (const auto *Store = dyn_cast<StoreInst>(&I)) {
     const auto Number = Code.Variables.find(Store->getPointerOperand());
-    if (Number == Code.Variables.end())
-      store(Operand(1), Store->getValueOperand()->getType(), Operand(0));
-    else
+    if (Number != Code.Variables.end())
       Variables[Number->second] = Operand(0);
+    else if (!accessesRegister(I, Operand(1)))
+      store(Operand(1), Store->getValueOperand()->getType(), Operand(0));
     if (!M.Units.isLibrary(F))
       view(Operand(0),
            M.Units.named(pointeeOf(Code.typeOf(Store->getPointerOperand())),

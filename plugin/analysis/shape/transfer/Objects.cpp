@@ -23,7 +23,7 @@ static void initializeArray(Path &Exec, NodeId N, const InitListExpr &List) {
       Length > List.getNumInits() ? Interval{0, 0} : Interval::empty();
   for (unsigned I = 0; I < List.getNumInits() && !Exec.isOver(); ++I) {
     const Expr *Init = List.getInit(I);
-    if (!Init || isa<ImplicitValueInitExpr>(Init)) {
+    if (!Init || isa<ImplicitValueInitExpr>(stripParens(Init))) {
       Given = Given.join({0, 0});
     } else if (IsNumericArray) {
       const Value V = store(Exec, Value::pointer(N, I), Exec.S[N].T,
@@ -40,7 +40,7 @@ static void initializeArray(Path &Exec, NodeId N, const InitListExpr &List) {
 
 /// Applies the initializer Init to N, which must be zeroed.
 static void initialize(Path &Exec, NodeId N, const Expr *Init) {
-  if (!Init || isa<ImplicitValueInitExpr>(Init) || Exec.isOver())
+  if (!Init || isa<ImplicitValueInitExpr>(stripParens(Init)) || Exec.isOver())
     return;
   const auto *List = dyn_cast<InitListExpr>(stripParens(Init));
   if (List && List->getSemanticForm())
