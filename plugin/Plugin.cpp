@@ -17,6 +17,7 @@
 #include "output/GCCCompat.h"
 #include "output/Object.h"
 #include "output/ProgramFacts.h"
+#include "support/HostedScope.h"
 #include "support/Temporaries.h"
 #include "clang/Frontend/FrontendPluginRegistry.h"
 #include "clang/Frontend/MultiplexConsumer.h"
@@ -127,6 +128,7 @@ struct FactsConsumer : ASTConsumer {
       : Facts(Facts) {}
 
   void HandleTranslationUnit(ASTContext &Context) override {
+    const HostedScope Hosted(Context);
     if (Facts)
       *Facts = collectProgramFacts(Context);
   }
@@ -157,6 +159,7 @@ public:
       return;
     Tokens->finish();
     dropTemporaries(Context);
+    const HostedScope Hosted(Context, Opts.Prof != Profile::Native);
     // Clang prints `bool` once it has seen that macro, but the output has no
     // macros.
     const PrintingPolicy Theirs = Context.getPrintingPolicy();

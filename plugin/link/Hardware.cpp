@@ -260,7 +260,7 @@ private:
       Codes Tests;
       for (const uint64_t Address : Uses.Devices)
         Tests.push_back("p == (void *)" + std::to_string(Address) + "ull");
-      With.push_back({"IS_DEVICE", c::list(Tests, " || ")});
+      With.push_back({"NUMERIC", c::list(Tests, " || ")});
       replace(*Pointer,
               c::quote("(($0)$1($2))", declare(Pointer->getType(), "", Context),
                        helper("device", With), text(*Pointer)));

@@ -7,7 +7,7 @@
 #define ERRNO
 #define COUNT 1
 #define ALIGNMENT 4
-#define IS_DEVICE 0
+#define NUMERIC 0
 
 /*- unset: the value of an uninitialized variable (UninitializedInputs.cpp). */
 extern TYPE INPUT(void);
@@ -63,7 +63,7 @@ static int OFFSET(long offset) { (void)offset; return 0; }
 /*- device: the scratch object if a pointer holds a numeric address. */
 static void *DEVICE(const volatile void *p) {
   static TYPE scratch[COUNT] __attribute__((__aligned__(ALIGNMENT)));
-  return IS_DEVICE ? (void *)scratch : (void *)p;
+  return NUMERIC ? (void *)scratch : (void *)p;
 }
 
 /*- unmodeled: a volatile read that is not an input prevents proofs. */

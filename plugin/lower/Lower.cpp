@@ -7,6 +7,7 @@
 #include "shared/Reported.h"
 #include "source/LineMarkers.h"
 #include "source/Printer.h"
+#include "support/HostedScope.h"
 #include "support/Temporaries.h"
 #include "clang/AST/ASTConsumer.h"
 
@@ -128,6 +129,7 @@ public:
       return;
     Tokens->finish();
     dropTemporaries(Context);
+    const HostedScope Hosted(Context);
     LoweredUnit Unit{Context,
                      *Tokens,
                      Opts.Avoids,

@@ -95,6 +95,20 @@ private:
   bool IsInvalidC = false;
 };
 
+/// Creates a compiler with the language options that Outer had while parsing,
+/// before any HostedScope.
+std::unique_ptr<CompilerInstance>
+createNested(CompilerInstance &Outer,
+             std::shared_ptr<CompilerInvocation> Invocation,
+             DiagnosticConsumer *Client) {
+  auto Nested = compat::nestedCompiler(Outer, std::move(Invocation), Client);
+  if (Outer.hasPreprocessor() &&
+      StringRef(Outer.getPreprocessor().getPredefines())
+          .contains("#define __STDC_HOSTED__ 0"))
+    Nested->getLangOpts().Freestanding = true;
+  return Nested;
+}
+
 /// Returns Outer's invocation with all outputs disabled.
 std::shared_ptr<CompilerInvocation> nestedInvocation(CompilerInstance &Outer) {
   auto Invocation = std::make_shared<CompilerInvocation>(Outer.getInvocation());
@@ -144,9 +158,9 @@ bool runNested(CompilerInstance &Outer, const FrontendInputFile &Input,
 
   DiagnosticConsumer &Client = *Outer.getDiagnostics().getClient();
   std::unique_ptr<CompilerInstance> Nested =
-      compat::nestedCompiler(Outer, std::move(Invocation),
-                             Reason ? new Downgrade(Client, *Reason)
-                                    : new ForwardingDiagnosticConsumer(Client));
+      createNested(Outer, std::move(Invocation),
+                   Reason ? new Downgrade(Client, *Reason)
+                          : new ForwardingDiagnosticConsumer(Client));
   NestedAction Action(Transformer, Files);
   bool Good = Nested->ExecuteAction(Action);
   if (Reason && !Reason->empty()) {
@@ -330,7 +344,7 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
     Invocation->getDiagnosticOpts().ErrorLimit = 0;
 
   ReadFiles Files;
-  std::unique_ptr<CompilerInstance> Nested = compat::nestedCompiler(
+  std::unique_ptr<CompilerInstance> Nested = createNested(
       Outer, std::move(Invocation),
       new ForwardingDiagnosticConsumer(
           Listener ? *Listener : *Outer.getDiagnostics().getClient()));
@@ -399,8 +413,8 @@ bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
   Invocation->getDiagnosticOpts().IgnoreWarnings = true;
 
   ReadFiles Files;
-  std::unique_ptr<CompilerInstance> Nested = compat::nestedCompiler(
-      Outer, std::move(Invocation), new IgnoringDiagConsumer);
+  std::unique_ptr<CompilerInstance> Nested =
+      createNested(Outer, std::move(Invocation), new IgnoringDiagConsumer);
   NestedAction Action(Consumer, Files);
   return Nested->ExecuteAction(Action) &&
          !Nested->getDiagnostics().hasErrorOccurred();

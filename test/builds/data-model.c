@@ -12,5 +12,7 @@ int main(void) {
   char c = p->n;
   if ((s == 255 && c == '\xff' && c > 0 && (char *)&wide.l - &wide.c == 8 && sizeof(long) == 4) == IS)
     reach_error();
+  for (int i = 0; i < 2; i++)
+    ;
   return 0;
 }

@@ -128,7 +128,7 @@ private:
     for (unsigned Member : IsBack ? llvm::ArrayRef<unsigned>(*Links.Back)
                                   : llvm::ArrayRef<unsigned>(Links.Forward)) {
       const std::optional<LinearExpr> Below =
-          count(S[To.Members[Member]].V, T, IsBack, Steps + 1);
+          count(S[Links.cellOf(S, V.To, Member)].V, T, IsBack, Steps + 1);
       if (!Below)
         return std::nullopt;
       Sum.add(*Below);

@@ -48,6 +48,7 @@ public:
     bool HasChanged = false;
     for (NodeId N : llvm::reverse(All)) {
       const Node &Obj = S[N];
+      lookForUnionLink(N);
       const bool IsLinked = Obj.K == Node::Struct && !Obj.Parent &&
                             Obj.Lifetime == Storage::Heap &&
                             !Ctx.Records.linksOf(Obj.T).Forward.empty();
@@ -69,8 +70,10 @@ public:
 
 private:
   Value linkOf(NodeId Struct, unsigned Member) const {
-    return S.resolved(S[S[Struct].Members[Member]].V);
+    return S.resolved(
+        S[Ctx.Records.linksOf(S[Struct].T).cellOf(S, Struct, Member)].V);
   }
+  void lookForUnionLink(NodeId Struct);
   void lookForBackLink(NodeId Struct);
   bool foldStruct(NodeId Struct);
   bool concatenate(NodeId List);
@@ -86,6 +89,34 @@ private:
       CellsInUse; ///< The cells of the variables in InUse.
   const References *Refs = nullptr;
 };
+
+/// A pointer in a union often is not a link, so it counts as one only once it
+/// connects three heap blocks of the same type.
+void Folder::lookForUnionLink(NodeId Struct) {
+  const clang::Type *const T = S[Struct].T;
+  const auto IsBlock = [&](NodeId N) {
+    return N && S[N].K == Node::Struct && S[N].T == T && !S[N].Parent &&
+           S[N].Lifetime == Storage::Heap;
+  };
+  if (!IsBlock(Struct) || isUnion(S[Struct]) ||
+      !Ctx.Records.linksOf(T).Forward.empty())
+    return;
+  for (unsigned I = 0; I < S[Struct].Members.size(); ++I) {
+    const Node &Union = S[S[Struct].Members[I]];
+    for (unsigned J = 0; isUnion(Union) && J < Union.Members.size(); ++J) {
+      const auto Next = [&](NodeId N) -> NodeId {
+        const Node &Cell = S[S[S[N].Members[I]].Members[J]];
+        return Cell.K == Node::Cell && Cell.V.K == Value::Pointer ? Cell.V.To
+                                                                  : 0;
+      };
+      if (IsBlock(Next(Struct)) && IsBlock(Next(Next(Struct)))) {
+        Ctx.Records.recordUnionLink(T, I, J);
+        Ctx.NeedsRestart = true;
+        return;
+      }
+    }
+  }
+}
 
 void Folder::lookForBackLink(NodeId Struct) {
   const clang::Type *const T = S[Struct].T;

@@ -176,6 +176,10 @@ std::optional<Pattern> References::summarize(NodeId N, bool IsListNode,
       if (!IsListNode ||
           (I != Links.Back && !llvm::is_contained(Links.Forward, I)))
         Member = summarize(Obj.Members[I], false, Owned);
+      else if (Links.InUnion)
+        // Writing the link has invalidated the other members of its union.
+        if ((Member = blankPattern(Member->T, false, Ctx)))
+          Member->Parts[*Links.InUnion].K = Pattern::Link;
       if (!Member)
         return std::nullopt;
       Like.Parts.push_back(std::move(*Member));

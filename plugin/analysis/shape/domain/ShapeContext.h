@@ -89,12 +89,27 @@ public:
     /// node, if any.
     std::optional<unsigned> Back;
     const clang::RecordDecl *Decl = nullptr;
+    /// If set, the only link is this member of the union at Forward[0].
+    std::optional<unsigned> InUnion;
+
+    /// Returns the cell of the link \p Member of \p Struct.
+    NodeId cellOf(const State &S, NodeId Struct, unsigned Member) const {
+      const NodeId Own = S[Struct].Members[Member];
+      return InUnion ? S[Own].Members[*InUnion] : Own;
+    }
   };
   const Links &linksOf(const clang::Type *Record);
   /// Records that two structs of type \p Record point to each other through the
   /// members \p One and \p Other. One of these members is from then on treated
   /// as the link to the predecessor or parent.
   void recordBackLink(const clang::Type *Record, unsigned One, unsigned Other);
+  /// Records that structs of type \p Record, which has no other links, form a
+  /// list through the member \p Inner of their union member \p Union.
+  void recordUnionLink(const clang::Type *Record, unsigned Union,
+                       unsigned Inner) {
+    LinksOf[Record].Forward = {Union};
+    LinksOf[Record].InUnion = Inner;
+  }
 
 private:
   std::map<const clang::Type *, Links> LinksOf;

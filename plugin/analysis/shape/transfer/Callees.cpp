@@ -94,7 +94,9 @@ std::string explainUnsupported(const FunctionDecl &F, const CallExpr &Call,
        (hasOwnBody(F) ? shadowsLibraryFunction(F, Call, Caller)
                       : !isContract(*F.getDefinition()) &&
                             isModelIncomplete(*F.getDefinition(), Call)));
-  if (HasMismatch || hasOtherName(F) || has(Name, Trait::StartsAsyncCode))
+  if (HasMismatch || hasOtherName(F) ||
+      (has(Name, Trait::StartsAsyncCode) &&
+       !(F.hasBody() && isContract(*F.getDefinition()))))
     return ("unsupported: call of '" + Name + "'").str();
   return mayChangeArgument(Call, F.getASTContext())
              ? "unsupported: an argument may modify an earlier struct argument"

@@ -273,7 +273,7 @@ static void unfold(Path &Exec, NodeId C, bool IsLast) {
   const Value Here = Value::pointer(Obj),
               BackLink = Links.Back ? Here : Value::null();
   const auto Link = [&](unsigned Member, Value To) {
-    Exec.S.edit(Exec.S[Obj].Members[Member]).V = std::move(To);
+    Exec.S.edit(Links.cellOf(Exec.S, Obj, Member)).V = std::move(To);
   };
   LinearExpr Left = Old.Length - 1;
   for (unsigned Member : Links.Forward)
