@@ -167,12 +167,12 @@ private:
   }
 
   /// Returns the helper \p Part that reads an input for \p LValue.
-  std::string inputHelper(StringRef Part, const Expr &LValue) {
+  std::string inputHelper(StringRef Part, const Expr &LValue,
+                          std::vector<c::Substitution> With = {}) {
     const QualType T = plainType(LValue.getType());
-    return helper(Part,
-                  {{"TYPE", typeName(T, Context)},
-                   {"INPUT", ("__VERIFIER_nondet_" + inputName(T)).str()}},
-                  shownName(LValue));
+    With.push_back({"TYPE", typeName(T, Context)});
+    With.push_back({"INPUT", ("__VERIFIER_nondet_" + inputName(T)).str()});
+    return helper(Part, std::move(With), shownName(LValue));
   }
 
   void rewriteAccess(const Stmt &Operation, const Expr &LValue) {
@@ -206,18 +206,24 @@ private:
 
   /// Returns code that reads \p LValue, and yields any value that it can hold.
   Code inputFor(const Expr &LValue) {
-    const Code Input = c::call(inputHelper("read", LValue), text(LValue));
+    const QualType T = plainType(LValue.getType());
     const FieldDecl *Field = LValue.getSourceBitField();
-    if (!Field)
-      return Input;
-    const QualType T = plainType(LValue.getType()),
-                   Promoted = Context.isPromotableBitField(
-                       const_cast<Expr *>(&LValue));
-    const uint64_t Width =
-        Field->getBitWidth()->EvaluateKnownConstInt(Context).getZExtValue();
-    return c::quote("(($0)($1 >> $2))",
-                    typeName(Promoted.isNull() ? T : Promoted, Context), Input,
-                    unsigned(Context.getIntWidth(T) - Width));
+    const uint64_t Width = Field ? Field->getBitWidth()
+                                       ->EvaluateKnownConstInt(Context)
+                                       .getZExtValue()
+                                 : 0;
+    if (!Field || Width >= Context.getIntWidth(T))
+      return c::call(inputHelper("read", LValue), text(LValue));
+    const QualType Promoted =
+        Context.isPromotableBitField(const_cast<Expr *>(&LValue));
+    const bool IsSigned = T->isSignedIntegerType();
+    return c::call(
+        inputHelper(
+            "bits", LValue,
+            {{"PROMOTED", typeName(Promoted.isNull() ? T : Promoted, Context)},
+             {"WIDTH", std::to_string(Width - IsSigned)},
+             {"SIGN", IsSigned ? "-1" : "0"}}),
+        text(LValue));
   }
 
   /// Returns the substitutions that declare a scratch object for a \p T.

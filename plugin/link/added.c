@@ -5,6 +5,9 @@
 #define LAST 3
 #define COME signals_come
 #define ERRNO
+#define PROMOTED int
+#define WIDTH 2
+#define SIGN -1
 #define COUNT 1
 #define ALIGNMENT 4
 #define NUMERIC 0
@@ -45,6 +48,10 @@ extern int __world_scan_ends(void *, long, int);
 /*- read: replaces the value of a volatile object by an input (Hardware.cpp). */
 extern TYPE INPUT(void);
 static TYPE READ(TYPE stored) { (void)stored; return INPUT(); }
+
+/*- bits: the same for a bit-field, whose type is promoted. */
+extern TYPE INPUT(void);
+static PROMOTED BITS(TYPE stored) { stored = INPUT(); return stored >> WIDTH == 0 || stored >> WIDTH == SIGN ? stored : 0; }
 
 /*- refresh: stores an input in a volatile object that is about to be updated. */
 extern TYPE INPUT(void);

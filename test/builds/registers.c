@@ -4,7 +4,8 @@
 // RUN: %check --engine cbmc --property valid-deref %s -- --target=thumbv7m-none-eabi -ffreestanding -DSIZE=8 | grep 'change only volatile objects'
 // CHECK: confirmed by running it on the host
 // CHECK: volatile REG(base + 4) reads as 11
-// CHECK: error: frame[UART->mode]
+// CHECK: volatile UART->mode reads as 7
+// CHECK: error: frame[
 #define REG(address) (*(volatile unsigned *)(address))
 typedef struct { volatile unsigned data, fifo[4], mode : 3; } uart;
 #define UART ((uart *)0xe0001000)

@@ -1,5 +1,6 @@
 // A handler that only sets a volatile flag, and a known ioctl() request, do not prevent proofs.
-// RUN: %check --engine shapes %s
+// RUN: %check --engine shapes --property valid-deref %s
+// RUN: %check --engine none --property division-by-zero %s
 // RUN: sed 's/^static volatile/static/' %s > %t.c; %check --engine shapes --property valid-deref %t.c; test $? = 2
 // RUN: sed 's/(1, TIOCGWINSZ/(1, 0x1234/' %s > %t.c; %check --engine shapes --property valid-deref %t.c; test $? = 2
 #include <signal.h>

@@ -180,3 +180,19 @@ void (*signal(int number, void (*handler)(int)))(int) {
   return old;
 }
 #endif
+
+#ifdef __WORLD_SOME_REQUEST
+#include <sys/ioctl.h>
+/* Only the requests that store a size. */
+int ioctl(int file, unsigned long request, ...) {
+  REQUIRE(request == TIOCGWINSZ || request == FIONREAD);
+  va_list list;
+  va_start(list, request);
+  void *const to = va_arg(list, void *);
+  va_end(list);
+  if (MAYBE())
+    return -1;
+  __world_bytes(to, request == FIONREAD ? sizeof(int) : sizeof(struct winsize));
+  return 0;
+}
+#endif
