@@ -8,6 +8,7 @@
 int main(void) {
   char c = getchar();
   // CHECK: confirmed by running it under qemu-user
+  // CHECK: qemu.c:[[@LINE-2]]: note: input of getchar()
   // CHECK: qemu.c:[[@LINE+1]]:{{.*}}error
   return 1 / (c != BAD);
 }

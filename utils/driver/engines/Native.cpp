@@ -83,7 +83,7 @@ std::vector<std::string> programFlags(const Task &T) {
     return Flags;
   // The x87 unit would compute with excess precision.
   Flags.insert(Flags.end(),
-               {"-msse2", "-ffunction-sections", "-fdata-sections"});
+               {"-msse2", "-fPIE", "-ffunction-sections", "-fdata-sections"});
   if (is_contained(T.DataModelDeviations, AlignedToEight))
     Flags.push_back("-malign-double");
   return Flags;

@@ -172,7 +172,7 @@ static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
   } else if (!Chosen.empty()) {
     V.Notes[FoundNote] +=
         " with library models (not reproduced with the real C library)";
-  } else if (IsSanitizable) {
+  } else if (IsSanitizable && !isCrossCompiled(P.T.Flags)) {
     V.Notes.push_back(
         "not reproduced with a sanitizer on the unmodified program");
   }

@@ -11,6 +11,7 @@
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"
+#include "llvm/Object/ELFObjectFile.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
@@ -20,12 +21,24 @@ using namespace llvm;
 namespace transver {
 namespace {
 
+/// Returns the address at which the executable \p Path begins in memory.
+uint64_t imageBaseOf(StringRef Path) {
+  auto Object = object::ObjectFile::createObjectFile(Path);
+  if (!Object)
+    return consumeError(Object.takeError()), 0;
+  for (const object::SectionRef &Section : Object->getBinary()->sections())
+    if (Section.isText())
+      return Section.getAddress() - object::ELFSectionRef(Section).getOffset();
+  return 0;
+}
+
 /// Maps the code addresses of one executable to source locations.
 class Places {
 public:
-  /// \p Dir is the directory in which the program was compiled.
-  Places(std::string Program, std::string Dir)
-      : Program(std::move(Program)), Dir(std::move(Dir)),
+  /// \p Dir is the directory in which the program was compiled. Addresses are
+  /// relative to \p Base.
+  Places(std::string Program, std::string Dir, uint64_t Base)
+      : Program(std::move(Program)), Dir(std::move(Dir)), Base(Base),
         Symbolizer(options()) {}
 
   /// Returns the source location of the innermost call in the user's code. \p
@@ -41,7 +54,8 @@ public:
         continue;
       // The byte before the return address belongs to the call.
       Expected<DILineInfo> Info = Symbolizer.symbolizeCode(
-          Program, {Address - 1, object::SectionedAddress::UndefSection});
+          Program,
+          {Base + Address - 1, object::SectionedAddress::UndefSection});
       if (!Info) {
         consumeError(Info.takeError());
         continue;
@@ -103,6 +117,7 @@ private:
     return O;
   }
   std::string Program, Dir;
+  uint64_t Base;
   symbolize::LLVMSymbolizer Symbolizer;
 };
 
@@ -341,7 +356,9 @@ ProcessStatus runIn(Session &S, StringRef Name,
                     "ASAN_OPTIONS=detect_stack_use_after_return=1:" + Checks,
                     "UBSAN_OPTIONS=" + Checks, "MSAN_OPTIONS=" + Checks},
                    Seconds, /*HasShadow=*/true);
-  Places Find(S.file(Name), S.file(""));
+  // An emulated program is not position-independent.
+  Places Find(S.file(Name), S.file(""),
+              findEmulator(S.T).empty() ? 0 : imageBaseOf(S.file(Name)));
   if (auto Buffer = MemoryBuffer::getFile(File("-log")))
     readLog((*Buffer)->getBuffer(), Find, Seen);
   U = readReports(S.written(""), (Name + "-checks").str(), Find, IsUnread);
