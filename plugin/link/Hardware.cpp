@@ -10,6 +10,7 @@
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Lex/Lexer.h"
 #include "llvm/ADT/SetVector.h"
+#include <optional>
 #include <set>
 
 using namespace clang;
