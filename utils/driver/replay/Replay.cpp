@@ -6,10 +6,12 @@
 #include "driver/program/InstrumentedProgram.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Sandbox.h"
+#include "driver/support/Target.h"
 #include "shared/Profile.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"
+#include "llvm/Object/ELFObjectFile.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
@@ -19,12 +21,24 @@ using namespace llvm;
 namespace transver {
 namespace {
 
+/// Returns the address at which the executable \p Path begins in memory.
+uint64_t imageBaseOf(StringRef Path) {
+  auto Object = object::ObjectFile::createObjectFile(Path);
+  if (!Object)
+    return consumeError(Object.takeError()), 0;
+  for (const object::SectionRef &Section : Object->getBinary()->sections())
+    if (Section.isText())
+      return Section.getAddress() - object::ELFSectionRef(Section).getOffset();
+  return 0;
+}
+
 /// Maps the code addresses of one executable to source locations.
 class Places {
 public:
-  /// \p Dir is the directory in which the program was compiled.
-  Places(std::string Program, std::string Dir)
-      : Program(std::move(Program)), Dir(std::move(Dir)),
+  /// \p Dir is the directory in which the program was compiled. Addresses are
+  /// relative to \p Base.
+  Places(std::string Program, std::string Dir, uint64_t Base)
+      : Program(std::move(Program)), Dir(std::move(Dir)), Base(Base),
         Symbolizer(options()) {}
 
   /// Returns the source location of the innermost call in the user's code. \p
@@ -40,7 +54,8 @@ public:
         continue;
       // The byte before the return address belongs to the call.
       Expected<DILineInfo> Info = Symbolizer.symbolizeCode(
-          Program, {Address - 1, object::SectionedAddress::UndefSection});
+          Program,
+          {Base + Address - 1, object::SectionedAddress::UndefSection});
       if (!Info) {
         consumeError(Info.takeError());
         continue;
@@ -102,6 +117,7 @@ private:
     return O;
   }
   std::string Program, Dir;
+  uint64_t Base;
   symbolize::LLVMSymbolizer Symbolizer;
 };
 
@@ -288,14 +304,18 @@ bool build(Session &S, ArrayRef<std::string> Checks,
   const std::string Object = (Output + ".o").str();
   if (!S.compile(T.Clang, {"-g", "-O0", "-fno-omit-frame-pointer"}, Checks,
                  Object, Failure)) {
-    Reason = "the program cannot be compiled";
+    Reason = isCrossCompiled(T.Flags) ? Failure.Reason
+                                      : "the program cannot be compiled";
     return false;
   }
   std::vector<std::string> Link = {T.Clang, "-w"};
-  Link.insert(Link.end(), T.Flags.begin(), T.Flags.end());
+  append_range(Link, selectFlags(programFlags(T),
+                                 "-l* -Wl,* -Xlinker *.a *.o *.so *.so.*",
+                                 /*Matching=*/false));
   Link.insert(Link.end(), Checks.begin(), Checks.end());
   Link.push_back(S.file(Object));
   Link.insert(Link.end(), Runtime.begin(), Runtime.end());
+  append_range(Link, libraryFlags(T));
   Link.insert(Link.end(), {"-lm", "-pthread", "-o", S.file(Output)});
   if (!S.run(Link).exitedWith(0)) {
     Reason = cannotBeLinked(S.log());
@@ -336,7 +356,9 @@ ProcessStatus runIn(Session &S, StringRef Name,
                     "ASAN_OPTIONS=detect_stack_use_after_return=1:" + Checks,
                     "UBSAN_OPTIONS=" + Checks, "MSAN_OPTIONS=" + Checks},
                    Seconds, /*HasShadow=*/true);
-  Places Find(S.file(Name), S.file(""));
+  // An emulated program is not position-independent.
+  Places Find(S.file(Name), S.file(""),
+              findEmulator(S.T).empty() ? 0 : imageBaseOf(S.file(Name)));
   if (auto Buffer = MemoryBuffer::getFile(File("-log")))
     readLog((*Buffer)->getBuffer(), Find, Seen);
   U = readReports(S.written(""), (Name + "-checks").str(), Find, IsUnread);
@@ -434,6 +456,13 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
           "the replay fails in the stub for '" + U.FatalAt.Within + "'";
       return true;
     }
+    // The target may have memory or a device at that address.
+    if (isBareMetal(targetOfFlags(T.Flags)) &&
+        (U.Fatal == "SEGV" || U.Fatal == "unknown-crash")) {
+      Seen.Reason = "the replay accesses an address that the host lacks, at " +
+                    U.FatalAt.File + ":" + std::to_string(U.FatalAt.Line);
+      return true;
+    }
     Seen.Fault = std::move(U.Fatal);
     Seen.FaultAt = std::move(U.FatalAt);
     return true;
@@ -449,7 +478,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
   }
   std::vector<std::string> Checks = {"-fsanitize=address"};
   append_range(Checks, overflowCheckFlags(T));
-  if (has("checked", Checks, Runtime)) {
+  if (findEmulator(T).empty() && has("checked", Checks, Runtime)) {
     if (Faults("checked"))
       return Seen;
     // The run stopped at a call with overlapping source and destination. Rerun
@@ -481,6 +510,9 @@ Replayed Replay::runWithoutAddressSanitizer(const Answer &A, Replayed R) {
   } else if (T.Property.TracksAllocations) {
     PlainFlags = noReuseFlags();
   }
+  // The sanitizers' runtimes are not available for an emulated target.
+  if (T.Property.OverflowMayDiverge && !findEmulator(T).empty())
+    PlainFlags.push_back("-ftrapv");
   R.IsIncomplete = !has("plain", PlainFlags, Runtime);
   if (R.IsIncomplete) {
     R.Reason = Built["plain"];

@@ -169,3 +169,30 @@ int getopt_long(int count, char *const argv[], const char *letters, const struct
   *names[i].flag = names[i].val;
   return 0;
 }
+
+#ifdef __WORLD_HANDLERS_SET_FLAGS
+/* The analysis takes every read of a volatile flag as arbitrary, so one call covers all signals. */
+void (*signal(int number, void (*handler)(int)))(int) {
+  void (*old)(int);
+  if (MAYBE())
+    handler(number);
+  __world_bytes(&old, sizeof old);
+  return old;
+}
+#endif
+
+#ifdef __WORLD_SOME_REQUEST
+#include <sys/ioctl.h>
+/* Only the requests that store a size. */
+int ioctl(int file, unsigned long request, ...) {
+  REQUIRE(request == TIOCGWINSZ || request == FIONREAD);
+  va_list list;
+  va_start(list, request);
+  void *const to = va_arg(list, void *);
+  va_end(list);
+  if (MAYBE())
+    return -1;
+  __world_bytes(to, request == FIONREAD ? sizeof(int) : sizeof(struct winsize));
+  return 0;
+}
+#endif
