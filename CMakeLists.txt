@@ -1,12 +1,18 @@
 # Builds the TransVer Clang plugin, the driver `transver`, and their tests.
 #
-#   cmake -G Ninja -B build [-DTRANSVER_LLVM=14|16|19|22 | -DClang_DIR=...] && ninja -C build [check]
+#   cmake -G Ninja -B build [-DTRANSVER_LLVM=14..22 | -DTRANSVER_LLVM_PREFIX=... | -DClang_DIR=...] && ninja -C build [check]
 
 cmake_minimum_required(VERSION 3.20)
 set(TRANSVER_LLVM 19 CACHE STRING "Major version of the LLVM to build against")
+set(TRANSVER_LLVM_PREFIX "" CACHE PATH "Prefix of LLVM and the other dependencies, such as a conda environment")
+if(TRANSVER_LLVM_PREFIX)
+  list(PREPEND CMAKE_PREFIX_PATH "${TRANSVER_LLVM_PREFIX}")
+else()
+  set(TRANSVER_LLVM_PREFIX /usr/lib/llvm-${TRANSVER_LLVM})
+endif()
 
 # Prefer Clang as the compiler: it is installed anyway, and compiles its own headers twice as fast as GCC.
-find_program(TRANSVER_CLANG clang PATHS "/usr/lib/llvm-${TRANSVER_LLVM}/bin" NO_DEFAULT_PATH)
+find_program(TRANSVER_CLANG clang PATHS "${TRANSVER_LLVM_PREFIX}/bin" NO_DEFAULT_PATH)
 if(TRANSVER_CLANG AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT DEFINED ENV{CC})
   set(CMAKE_C_COMPILER "${TRANSVER_CLANG}")
   set(CMAKE_CXX_COMPILER "${TRANSVER_CLANG}++")
@@ -17,14 +23,20 @@ if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, RelWithDebInfo or Debug" FORCE)
 endif()
 
-# Select the Clang to build against: Clang_DIR if set, otherwise the Debian package for TRANSVER_LLVM.
+# Select the Clang to build against: Clang_DIR if set, otherwise the one in TRANSVER_LLVM_PREFIX.
 if(NOT Clang_DIR)
-  set(Clang_DIR "/usr/lib/llvm-${TRANSVER_LLVM}/lib/cmake/clang" CACHE PATH "" FORCE)
+  set(Clang_DIR "${TRANSVER_LLVM_PREFIX}/lib/cmake/clang" CACHE PATH "" FORCE)
 endif()
 if(NOT LLVM_DIR)
   set(LLVM_DIR "${Clang_DIR}/../llvm")
 endif()
 find_package(Clang REQUIRED CONFIG)
+# find_package falls back to any installed version. That is welcome only in place of the default.
+if(NOT TRANSVER_LLVM EQUAL 19 AND NOT TRANSVER_LLVM EQUAL LLVM_VERSION_MAJOR)
+  unset(Clang_DIR CACHE)
+  unset(LLVM_DIR CACHE)
+  message(FATAL_ERROR "Found Clang ${LLVM_VERSION_MAJOR}, not ${TRANSVER_LLVM}; run utils/install-deps ${TRANSVER_LLVM}")
+endif()
 message(STATUS "Clang ${LLVM_PACKAGE_VERSION} in ${LLVM_TOOLS_BINARY_DIR}")
 
 set(CMAKE_INSTALL_LIBDIR lib CACHE PATH "where the driver looks for the plugin: beside its own folder")
@@ -119,11 +131,11 @@ by_folder(automaton ${AUTOMATON_SOURCES})
 
 # The plugin leaves LLVM's and Clang's symbols undefined and uses those of the clang that loads it; linking them
 # again would register their command-line options twice. `-z now` turns a missing symbol into a load-time error.
-# The plugin's own functions are bound at link time.
+# The plugin's own functions are bound at link time. Clang loads it through utils/loader.
 file(GLOB_RECURSE PLUGIN_SOURCES CONFIGURE_DEPENDS plugin/*.cpp)
 list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(api|automaton|code|shared|sketch)/")
 add_library(transver-plugin MODULE ${PLUGIN_SOURCES} $<TARGET_OBJECTS:automaton>)
-set_target_properties(transver-plugin PROPERTIES OUTPUT_NAME transver)
+set_target_properties(transver-plugin PROPERTIES OUTPUT_NAME transver-core)
 target_link_options(transver-plugin PRIVATE -Wl,-z,now -Wl,-Bsymbolic-functions)
 precompile(transver-plugin clang/AST/ASTContext.h clang/AST/Attr.h clang/AST/RecursiveASTVisitor.h
   clang/Lex/Preprocessor.h llvm/ADT/BitVector.h llvm/ADT/SetVector.h llvm/ADT/StringExtras.h llvm/ADT/StringSet.h
@@ -137,6 +149,7 @@ install(PROGRAMS utils/hooks/pre-commit utils/get-engines DESTINATION ${CMAKE_IN
 install(DIRECTORY utils/benchexec DESTINATION ${CMAKE_INSTALL_DATADIR}/transver PATTERN __pycache__ EXCLUDE)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 
+add_subdirectory(utils/loader)
 add_subdirectory(utils/runtime)
 add_subdirectory(utils/models)
 add_subdirectory(utils/precond)

@@ -1,4 +1,4 @@
-//===- Compat.h - Support for Clang 14, 16, 19 and 22 -----------*- C++ -*-===//
+//===- Compat.h - Support for Clang 14 to 22 --------------------*- C++ -*-===//
 //
 // This is the only file that may test the version of Clang. Everything else
 // compiles unchanged against each supported version.
@@ -66,7 +66,7 @@ using Redirection = llvm::Optional<llvm::StringRef>;
 
 /// True if Clang materializes a temporary for a member access on a returned
 /// struct (see support/Temporaries.h).
-constexpr bool MakesTemporaries = CLANG_VERSION_MAJOR >= 22;
+constexpr bool MakesTemporaries = CLANG_VERSION_MAJOR >= 21;
 
 /// If \p Tok introduces a construct that cannot be printed back as C source
 /// (`#embed`, `_Defer`), returns the name of that construct for a diagnostic.
@@ -89,7 +89,7 @@ inline const char *describeUnprintableToken(const clang::Token &Tok) {
 inline void announceFile(clang::PPCallbacks &Callbacks,
                          const clang::SourceManager &SM, clang::FileID File,
                          clang::SrcMgr::CharacteristicKind Kind) {
-#if CLANG_VERSION_MAJOR >= 16
+#if CLANG_VERSION_MAJOR >= 15
   Callbacks.LexedFileChanged(
       File, clang::PPCallbacks::LexedFileChangeReason::EnterFile, Kind,
       clang::FileID(), SM.getLocForStartOfFile(File));
@@ -125,6 +125,8 @@ public:
 #else
 #if CLANG_VERSION_MAJOR >= 16
   using IncludedFile = clang::OptionalFileEntryRef;
+#elif CLANG_VERSION_MAJOR == 15
+  using IncludedFile = llvm::Optional<clang::FileEntryRef>;
 #else
   using IncludedFile = const clang::FileEntry *;
 #endif
@@ -179,7 +181,7 @@ inline bool evaluatesOperand(const clang::UnaryExprOrTypeTraitExpr &E,
       Context.getAsVariableArrayType(E.getTypeOfArgument());
   if (!Array)
     return false;
-#if CLANG_VERSION_MAJOR >= 22
+#if CLANG_VERSION_MAJOR >= 21
   if (E.getKind() == clang::UETT_CountOf)
     return !Array->getElementType()->isArrayType() ||
            !Array->getSizeExpr()->isIntegerConstantExpr(Context);
@@ -270,7 +272,7 @@ designatedField(const clang::DesignatedInitExpr::Designator &D) {
 inline llvm::opt::InputArgList
 parseDriverOptions(llvm::ArrayRef<const char *> Args) {
   unsigned Index, Missing;
-#if CLANG_VERSION_MAJOR >= 17
+#if CLANG_VERSION_MAJOR >= 18
   return getDriverOptTable().ParseArgs(
       Args, Index, Missing, llvm::opt::Visibility(options::ClangOption));
 #else
@@ -283,7 +285,7 @@ parseDriverOptions(llvm::ArrayRef<const char *> Args) {
 /// null if there is none.
 inline std::unique_ptr<clang::CompilerInvocation>
 invocationOf(llvm::ArrayRef<const char *> CommandLine) {
-#if CLANG_VERSION_MAJOR >= 16
+#if CLANG_VERSION_MAJOR >= 15
   return clang::createInvocation(CommandLine);
 #else
   return clang::createInvocationFromCommandLine(CommandLine);
@@ -298,15 +300,22 @@ std::unique_ptr<Compiler>
 nestedCompiler(Compiler &Outer,
                std::shared_ptr<clang::CompilerInvocation> Invocation,
                clang::DiagnosticConsumer *Client) {
-#if CLANG_VERSION_MAJOR >= 22
+#if CLANG_VERSION_MAJOR >= 21
   auto Nested = std::make_unique<Compiler>(std::move(Invocation),
                                            Outer.getPCHContainerOperations());
-  Nested->setVirtualFileSystem(Outer.getVirtualFileSystemPtr());
 #else
   auto Nested = std::make_unique<Compiler>(Outer.getPCHContainerOperations());
   Nested->setInvocation(std::move(Invocation));
 #endif
+#if CLANG_VERSION_MAJOR >= 22
+  Nested->setVirtualFileSystem(Outer.getVirtualFileSystemPtr());
+#endif
+#if CLANG_VERSION_MAJOR == 20 || CLANG_VERSION_MAJOR == 21
+  Nested->createDiagnostics(Outer.getVirtualFileSystem(), Client,
+                            /*ShouldOwnClient=*/true);
+#else
   Nested->createDiagnostics(Client, /*ShouldOwnClient=*/true);
+#endif
   Nested->setFileManager(&Outer.getFileManager());
   return Nested;
 }

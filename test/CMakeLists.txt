@@ -8,6 +8,8 @@ if(NOT TRANSVER_LIT)
   message(WARNING "lit was not found (Debian: llvm-${LLVM_VERSION_MAJOR}-tools): no tests")
   return()
 endif()
+# conda-forge keeps FileCheck and the other test utilities apart from the tools.
+find_path(TRANSVER_TEST_TOOLS FileCheck HINTS ${LLVM_TOOLS_BINARY_DIR} ${LLVM_TOOLS_BINARY_DIR}/../libexec/llvm)
 add_subdirectory(unit)
 configure_file(lit.site.cfg.py.in lit.site.cfg.py @ONLY)
 add_custom_target(check

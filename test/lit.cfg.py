@@ -12,7 +12,8 @@
 #   %cases, %utils, %tools, %automata, %build   directories
 #
 # Features for REQUIRES:
-#   llvm-14, llvm-16, llvm-19, llvm-22, since-llvm-19   the version in use
+#   llvm-N, since-llvm-N   the version in use
+#   other-clangs        other versions of Clang are installed;  %other-clangs  lists them
 #   m32, x86-64, msan, lto      programs built with -m32, -fsanitize=memory or -flto run on this machine
 #   sandbox             bubblewrap works
 #   cbmc, frama-c, afl  the engine is installed
@@ -25,6 +26,7 @@
 # A test that takes more than ten seconds has a line `SLOW: why it is worth that`. `utils/check` skips these
 # tests; `utils/check --all` and CI run them.
 
+import glob
 import os
 import platform
 import shutil
@@ -67,9 +69,9 @@ config.substitutions += [
     ("%transver-cc", config.transver + "-cc"),
     ("%transver", config.transver),
     ("%explore", f"env CC={clang} EXPLORE_CACHE={oracles} {config.test_source_root}/Inputs/explore"),
-    ("%FileCheck", os.path.join(tools, "FileCheck")),
-    ("%split-file", os.path.join(tools, "split-file")),
-    ("%not", os.path.join(tools, "not")),
+    ("%FileCheck", os.path.join(config.test_tools_dir, "FileCheck")),
+    ("%split-file", os.path.join(config.test_tools_dir, "split-file")),
+    ("%not", os.path.join(config.test_tools_dir, "not")),
     ("%python", sys.executable),
     ("%cases", os.path.join(config.test_source_root, "cases")),
     ("%utils", os.path.join(root, "utils")),
@@ -97,8 +99,11 @@ def runs(flag, condition):
 
 
 config.available_features.add("llvm-" + config.llvm_major)
-if int(config.llvm_major) >= 19:
-    config.available_features.add("since-llvm-19")
+config.available_features.update(f"since-llvm-{major}" for major in range(14, int(config.llvm_major) + 1))
+other_clangs = [path for path in sorted(glob.glob("/usr/lib/llvm-*/bin/clang")) if f"-{config.llvm_major}/" not in path]
+if other_clangs:
+    config.available_features.add("other-clangs")
+    config.substitutions.append(("%other-clangs", " ".join(other_clangs)))
 if runs("-m32", "sizeof(long) != 4"):
     config.available_features.add("m32")
 if platform.machine() == "x86_64":

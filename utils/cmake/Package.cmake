@@ -3,8 +3,12 @@
 include(CMakePackageConfigHelpers)
 set(TRANSVER_CONFIG ${CMAKE_INSTALL_LIBDIR}/cmake/TransVer)
 write_basic_package_version_file(${CMAKE_BINARY_DIR}/TransVerConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+file(CONFIGURE OUTPUT TransVerClang.cmake CONTENT [[
+set(TRANSVER_CLANG "@LLVM_TOOLS_BINARY_DIR@/clang")
+set(TRANSVER_CLANG_MAJOR @LLVM_VERSION_MAJOR@)
+]] @ONLY)
 install(FILES utils/cmake/TransVerConfig.cmake ${CMAKE_BINARY_DIR}/TransVerConfigVersion.cmake
-  DESTINATION ${TRANSVER_CONFIG})
+  ${CMAKE_BINARY_DIR}/TransVerClang.cmake DESTINATION ${TRANSVER_CONFIG})
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME transver)

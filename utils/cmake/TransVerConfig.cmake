@@ -1,17 +1,19 @@
-# Checks the programs of a CMake project as part of its tests:
+# Checks the programs of a CMake project as part of its tests, or builds them with run-time monitors:
 #
 #   find_package(TransVer REQUIRED)
 #   enable_testing()
 #   transver_check(app)                                         # the default properties
 #   transver_check(app --property no-overflow --timelimit 30s)  # options for `transver check`
+#   transver_instrument(app --property no-overflow)             # options for `transver-cc`
 #
-# Each call adds a test that runs `transver check` on the C files of the target and of the project libraries that it
-# links, with the project's compile flags. The test fails on a violation and is skipped if the verdict is unknown.
-# Call it after all sources and libraries have been added to the target.
+# Both functions apply to the C files of the target and of the project libraries that it links.
 
 get_filename_component(TRANSVER_PREFIX ${CMAKE_CURRENT_LIST_DIR}/../../.. ABSOLUTE)
 set(TRANSVER_EXECUTABLE ${TRANSVER_PREFIX}/bin/transver)
 set(TRANSVER_CC ${TRANSVER_PREFIX}/bin/transver-cc)
+include(${CMAKE_CURRENT_LIST_DIR}/TransVerClang.cmake)
+
+cmake_policy(VERSION 3.20)
 
 # Appends TARGET and its transitive link dependencies to the list FOUND.
 function(_transver_targets TARGET FOUND)
@@ -27,7 +29,7 @@ function(_transver_targets TARGET FOUND)
   foreach(property LINK_LIBRARIES INTERFACE_LINK_LIBRARIES SOURCES)
     get_target_property(others ${name} ${property})
     foreach(other ${others})
-      string(REGEX REPLACE "^\\$<(LINK_ONLY|TARGET_OBJECTS):(.*)>$" "\\2" other "${other}")
+      string(REGEX REPLACE "^\\$<(BUILD_INTERFACE|LINK_ONLY|TARGET_OBJECTS):(.*)>$" "\\2" other "${other}")
       if(TARGET "${other}")
         _transver_targets(${other} ${FOUND})
       endif()
@@ -36,6 +38,8 @@ function(_transver_targets TARGET FOUND)
   set(${FOUND} ${${FOUND}} PARENT_SCOPE)
 endfunction()
 
+# Adds a test that runs `transver check` with the project's compile flags. The test fails on a violation and is skipped
+# if the verdict is unknown. Call it after all sources and libraries have been added to the target.
 function(transver_check TARGET)
   set(targets)
   _transver_targets(${TARGET} targets)
@@ -55,4 +59,59 @@ function(transver_check TARGET)
   add_test(NAME transver-${TARGET}${words}
     COMMAND ${TRANSVER_EXECUTABLE} check ${ARGN} -p ${CMAKE_BINARY_DIR} ${files})
   set_property(TEST transver-${TARGET}${words} PROPERTY SKIP_RETURN_CODE 2)
+endfunction()
+
+# Compiles and links with transver-cc. A relative path of an automaton refers to the current source directory.
+function(transver_instrument TARGET)
+  if(CMAKE_VERSION VERSION_LESS 3.21 OR NOT CMAKE_GENERATOR MATCHES "Ninja|Makefiles")
+    message(FATAL_ERROR "transver_instrument needs CMake 3.21 and a Ninja or Makefile generator")
+  endif()
+  if(NOT "${CMAKE_C_COMPILER_ID} ${CMAKE_C_COMPILER_VERSION}" MATCHES "^Clang ${TRANSVER_CLANG_MAJOR}\\.")
+    message(FATAL_ERROR "transver_instrument needs Clang ${TRANSVER_CLANG_MAJOR}, not ${CMAKE_C_COMPILER_ID} "
+      "${CMAKE_C_COMPILER_VERSION}. Configure with -DCMAKE_C_COMPILER=${TRANSVER_CLANG}")
+  endif()
+  get_target_property(is_imported ${TARGET} IMPORTED)
+  if(is_imported)
+    message(FATAL_ERROR "transver_instrument: this project does not build ${TARGET}")
+  endif()
+  set(launcher ${TRANSVER_CC})
+  set(previous "")
+  string(REPLACE "--automaton=" "--automaton;" options "${ARGN}")
+  foreach(option ${options})
+    if(previous STREQUAL "--automaton")
+      get_filename_component(option ${option} ABSOLUTE)
+    endif()
+    list(APPEND launcher ${option})
+    set(previous ${option})
+  endforeach()
+  # Wait until all libraries are defined. A deferred call would expand its arguments too late without EVAL.
+  cmake_language(EVAL CODE "cmake_language(DEFER DIRECTORY [==[${CMAKE_SOURCE_DIR}]==]
+    CALL _transver_set_launcher ${TARGET} [==[${launcher}]==] [==[${TRANSVER_CLANG}]==])")
+endfunction()
+
+# Makes the command LAUNCHER run the compiler and the linker for TARGET and its libraries.
+function(_transver_set_launcher TARGET LAUNCHER CLANG)
+  set(targets)
+  _transver_targets(${TARGET} targets)
+  string(MD5 digest "${LAUNCHER}")
+  foreach(target ${targets})
+    get_target_property(type ${target} TYPE)
+    if(type STREQUAL "INTERFACE_LIBRARY")
+      continue()
+    endif()
+    get_target_property(earlier ${target} TRANSVER_LAUNCHER)
+    if(earlier AND NOT earlier STREQUAL LAUNCHER)
+      message(FATAL_ERROR "transver_instrument(${TARGET}): ${target} is already instrumented with other options")
+    endif()
+    set_property(TARGET ${target} PROPERTY TRANSVER_LAUNCHER ${LAUNCHER})
+    # CMake appends the compiler, which becomes the value of --clang.
+    foreach(step C_COMPILER C_LINKER CXX_LINKER)
+      set_property(TARGET ${target} PROPERTY ${step}_LAUNCHER ${LAUNCHER} --clang)
+    endforeach()
+    # Makefiles recompile when the flags change, but not when the launcher does.
+    target_compile_definitions(${target} PRIVATE TRANSVER_BUILD_ID=${digest})
+  endforeach()
+  if(CMAKE_CXX_COMPILER_ID AND NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    message(STATUS "transver_instrument: if ${TARGET} contains C++, configure with -DCMAKE_CXX_COMPILER=${CLANG}++")
+  endif()
 endfunction()

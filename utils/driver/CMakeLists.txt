@@ -50,7 +50,7 @@ set_target_properties(transver PROPERTIES
 precompile(driver ${LLVM_HEADERS})
 by_folder(driver ${DRIVER_SOURCES})
 # The driver needs the plugin and the precondition engine at run time.
-add_dependencies(transver transver-plugin transver-precond)
+add_dependencies(transver transver-loader transver-precond)
 
 # transver-cc, a drop-in C compiler. It uses Clang's driver library to parse the command line.
 file(GLOB CC_SOURCES CONFIGURE_DEPENDS cc/*.cpp)
@@ -65,7 +65,7 @@ endif()
 set_target_properties(transver-cc PROPERTIES
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
 by_folder(transver-cc ${CC_SOURCES})
-add_dependencies(transver-cc transver-plugin)
+add_dependencies(transver-cc transver-loader)
 # CMake looks for these tools next to the compiler, with the same name prefix. Otherwise it may find those of another
 # LLVM version, which cannot read our -flto objects.
 foreach(tool llvm-ar llvm-ranlib)

@@ -2,7 +2,7 @@
 // property: uninitialized
 // provers: none
 // Newer versions of Clang zero the remaining bytes, so no execution shows the fault.
-// REQUIRES: llvm-14 || llvm-16 || llvm-19
+// UNSUPPORTED: since-llvm-20
 // RUN: %faulty %s
 #include <stdio.h>
 #include <stdlib.h>

@@ -20,7 +20,10 @@ std::string clangPath(StringRef Named) {
   if (!Named.empty())
     return Named.str();
   const char *Environment = std::getenv("TRANSVER_CLANG");
-  return Environment && *Environment ? Environment : TRANSVER_CLANG_PATH;
+  // conda shortens this string when it installs the package, so its length must
+  // not be computed at compile time.
+  const char *volatile Default = TRANSVER_CLANG_PATH;
+  return Environment && *Environment ? Environment : Default;
 }
 
 std::string besideDriver(StringRef Name) {
