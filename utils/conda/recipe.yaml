@@ -19,6 +19,8 @@ build:
   string: clang${{ llvm }}_0
   skip: not linux
   script:
+    # GNU ld stores a string such as "clang" in the tail of a path, which conda overwrites when it installs the package.
+    - export LDFLAGS=-fuse-ld=lld
     - >-
       cmake -G Ninja -B build-package -DCMAKE_INSTALL_PREFIX="$PREFIX" -DTRANSVER_LLVM_PREFIX="$PREFIX"
       -DTRANSVER_CCACHE=OFF ${{ env.get("TRANSVER_CMAKE_FLAGS", default="") }}
@@ -28,6 +30,7 @@ build:
 requirements:
   build:
     - cmake >=3.20
+    - lld
     - ninja
     - python
   # The Clang that will load the plugin also compiles it.
@@ -44,14 +47,12 @@ requirements:
     - zlib
     - zstd
   run:
-    - __glibc >=2.34
     - bubblewrap
     # libFuzzer is linked with the C++ library.
     - clangxx ${{ llvm }}.*
     - compiler-rt ${{ llvm }}.*
     - llvm-tools ${{ llvm }}.*
     - ${{ pin_compatible("libstdcxx", upper_bound=None) }}
-    - ${{ pin_compatible("libz3", upper_bound="x.x") }}
 
 tests:
   - script:

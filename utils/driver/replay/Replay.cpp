@@ -53,6 +53,9 @@ public:
           sys::path::filename(Info->FileName) == "transver_rt.c" ||
           (Function.contains("transver_") && Function.contains("longjmp")))
         continue;
+      // Some distributions build the sanitizers with debug information.
+      if (StringRef(Info->FileName).contains("compiler-rt/lib/"))
+        continue;
       if (isModelCode(Info->FileName)) {
         StringRef Own = StringRef(Info->FileName).split("<models>/").second;
         if (Own.consume_front(":")) {

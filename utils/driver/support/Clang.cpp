@@ -16,14 +16,18 @@ namespace transver {
 
 std::string DriverPath;
 
+std::string builtForClang() {
+  // conda shortens this string when it installs the package, so its length must
+  // not be computed at compile time.
+  const char *volatile Path = TRANSVER_CLANG_PATH;
+  return Path;
+}
+
 std::string clangPath(StringRef Named) {
   if (!Named.empty())
     return Named.str();
   const char *Environment = std::getenv("TRANSVER_CLANG");
-  // conda shortens this string when it installs the package, so its length must
-  // not be computed at compile time.
-  const char *volatile Default = TRANSVER_CLANG_PATH;
-  return Environment && *Environment ? Environment : Default;
+  return Environment && *Environment ? Environment : builtForClang();
 }
 
 std::string besideDriver(StringRef Name) {

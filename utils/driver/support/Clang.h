@@ -14,6 +14,9 @@ namespace transver {
 /// The path of this program, found once in main().
 extern std::string DriverPath;
 
+/// Returns the path of the Clang that TransVer was built for.
+std::string builtForClang();
+
 /// Returns \p Named if not empty, else $TRANSVER_CLANG, else the Clang that
 /// TransVer was built with.
 std::string clangPath(llvm::StringRef Named);

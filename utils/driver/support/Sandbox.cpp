@@ -1,6 +1,7 @@
 //===- Sandbox.cpp - Isolating the user's program -------------------------===//
 
 #include "driver/support/Sandbox.h"
+#include "driver/support/Clang.h"
 #include "driver/support/Process.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/FileSystem.h"
@@ -42,6 +43,33 @@ void addTemporary(std::vector<std::string> &To, const Tools &With,
   if (With.HasSizes)
     add(To, {"--size", std::to_string(MaxBytes)});
   add(To, {"--tmpfs", Dir});
+}
+
+/// Makes the file or directory \p Path readable.
+void addReadOnly(std::vector<std::string> &To, StringRef Path) {
+  // Create the parent directories explicitly, because those that bubblewrap
+  // creates implicitly are accessible only to their owner.
+  std::vector<StringRef> Above;
+  for (StringRef Dir = sys::path::parent_path(Path);
+       Dir.size() > 1 && Dir != "/tmp"; Dir = sys::path::parent_path(Dir))
+    Above.push_back(Dir);
+  for (StringRef Dir : llvm::reverse(Above))
+    add(To, {"--perms", "0755", "--dir", Dir});
+  add(To, {"--ro-bind", Path, Path});
+}
+
+/// Returns the libraries and the symbolizer of a Clang that is not part of the
+/// system, such as conda's. The programs that it builds need them.
+std::vector<std::string> toolchainPaths() {
+  const std::string Clang = builtForClang();
+  StringRef Prefix = sys::path::parent_path(sys::path::parent_path(Clang));
+  std::vector<std::string> Paths;
+  if (!is_contained(ArrayRef<StringRef>({"", "usr", "nix", "gnu"}),
+                    Prefix.ltrim('/').split('/').first))
+    for (const char *Part : {"/lib", "/bin/llvm-symbolizer"})
+      if (sys::fs::exists(Prefix + Part))
+        Paths.push_back((Prefix + Part).str());
+  return Paths;
 }
 
 /// Returns the sandbox's limit on processes and threads (RLIMIT_NPROC). Older
@@ -89,16 +117,10 @@ std::vector<std::string> buildSandboxCommand(const Tools &With,
   addTemporary(Line, With, "/dev/shm");
   addTemporary(Line, With, "/tmp");
   add(Line, {"--perms", "0777", "--dir", "/tmp/home"});
+  for (const std::string &Path : toolchainPaths())
+    addReadOnly(Line, Path);
   if (!Files.Dir.empty()) {
-    // Create the parent directories explicitly, because those that bubblewrap
-    // creates implicitly are accessible only to their owner.
-    std::vector<StringRef> Above;
-    for (StringRef Path = sys::path::parent_path(Files.Dir);
-         Path.size() > 1 && Path != "/tmp"; Path = sys::path::parent_path(Path))
-      Above.push_back(Path);
-    for (StringRef Path : llvm::reverse(Above))
-      add(Line, {"--perms", "0755", "--dir", Path});
-    add(Line, {"--ro-bind", Files.Dir, Files.Dir});
+    addReadOnly(Line, Files.Dir);
     if (!Files.Writable.empty())
       add(Line, {"--bind", Files.Writable, Files.Writable});
     for (const std::string &Path : Files.Shared)
