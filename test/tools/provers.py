@@ -44,7 +44,8 @@ def run_sandboxed(program, seconds, text=""):
 def link_flags(clang):
     """Returns flags that link AddressSanitizer quickly. Its static runtime takes longer to link than a program to compile."""
     runtime = harness.must([clang, f"-print-file-name=libclang_rt.asan-{os.uname().machine}.so"]).out.strip()
-    if not os.path.exists(runtime) or not shutil.which("ld.gold"):
+    # run_sandboxed hides /tmp.
+    if not os.path.exists(runtime) or runtime.startswith("/tmp/") or not shutil.which("ld.gold"):
         return []
     return ["-shared-libasan", "-fuse-ld=gold", f"-Wl,-rpath,{os.path.dirname(runtime)}"]
 
