@@ -1,6 +1,8 @@
 /* Each case calls functions by F(name), with random arguments, and records the
  * results with out_…(). */
 #define ERRNO (*F(__errno_location)())
+/* newlib's name for __errno_location(). */
+CASE(__errno) { out(!IS_MODEL || ((int *(*)(void))model_of("__errno"))() == &ERRNO); }
 
 CASE(strtol) {
   static const int bases[] = {10, 10, 0, 16, 8, 2, 36};
