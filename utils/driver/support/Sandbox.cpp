@@ -117,6 +117,8 @@ std::vector<std::string> buildLandlockCommand(const Tools &With,
     add(Line, {"--env", Variable});
   for (StringRef System : SystemPaths)
     add(Line, {"--read", System});
+  for (const std::string &Path : toolchainPaths())
+    add(Line, {"--read", Path});
   for (StringRef Device :
        {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"})
     add(Line, {"--write", Device});
