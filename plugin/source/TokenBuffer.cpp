@@ -140,7 +140,8 @@ public:
     Buffer.Events.push_back(std::move(E));
   }
 
-  void moduleImport(SourceLocation Loc, ModuleIdPath, const Module *) override {
+  void moduleImport(SourceLocation Loc, ModuleIdPath,
+                    const clang::Module *) override {
     Buffer.UnsupportedAt = Loc;
     Buffer.Unsupported = "a module import";
   }

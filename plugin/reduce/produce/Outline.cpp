@@ -216,7 +216,7 @@ private:
     return Hash;
   }
 
-  hash_code parts(const Type &T) {
+  hash_code parts(const clang::Type &T) {
     if (const auto *P = dyn_cast<PointerType>(&T))
       return hash(P->getPointeeType());
     if (const auto *A = dyn_cast<AtomicType>(&T))
