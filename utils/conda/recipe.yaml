@@ -42,6 +42,7 @@ requirements:
     - libgcc-devel_${{ target_platform }} 12.*
     - libstdcxx-devel_${{ target_platform }} 12.*
     - libstdcxx
+    - libseccomp
     - libz3
     - sysroot_${{ target_platform }} 2.34.*
     - zlib
