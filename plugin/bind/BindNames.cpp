@@ -20,6 +20,9 @@ namespace {
 /// The prefix that hides a name or a capture's number from the preprocessor. On
 /// its own, it stands for `$?`.
 const char Hidden[] = "__transver_hidden_";
+/// Suffixes for a capture that is an argument of a macro, and for the `$?` that
+/// stands for its variadic arguments.
+const char AsArgument[] = "__argument", AsRest[] = "__rest";
 /// Precedes a typedef name, so that CParser recognizes it as a type.
 const char TypeMarker[] = "__extension__ ";
 
@@ -220,20 +223,28 @@ private:
       noteSubject(*calledName(Call), F);
     else if (const auto Macro = Names.Macros.lookup(Name);
              Macro.IsUsed && !isBuiltIn(Call, F.isPattern()) &&
-             !StringRef(Macro.Text).contains(Name))
-      Diags.warning(calledName(Call)->Range,
-                    "the pattern matches the function '" + Name +
-                        "', but the program uses a macro of that name");
+             !is_contained(wordsOf(Macro.Text), Name))
+      Diags.error(calledName(Call)->Range,
+                  "the pattern matches the function '" + Name +
+                      "', but the program uses a macro of that name");
     OS << (IsHidden ? Hidden : "") << Name << '(';
     interleaveComma(drop_begin(Call.Operands), OS, [&](const auto &Argument) {
       print(OS << (Argument->Parenthesized ? "(" : ""), *Argument, F);
+      if (F.isPattern() && (Argument->K == CExpr::Kind::Any ||
+                            Argument->K == CExpr::Kind::Capture))
+        OS << AsArgument;
       OS << (Argument->Parenthesized ? ")" : "");
     });
     // A final `$?` stands for all remaining arguments.
-    if (!IsHidden && Call.Operands.back()->K == CExpr::Kind::Any)
+    if (!IsHidden && Call.Operands.back()->K == CExpr::Kind::Any) {
       for (size_t I = Call.Operands.size();
            I <= Names.Macros.lookup(Name).NumParameters; ++I)
-        OS << ", " << Hidden;
+        OS << ", " << Hidden << AsArgument;
+      if (StringRef(Names.Macros.lookup(Name).Text)
+              .split(')')
+              .first.contains("..."))
+        OS << AsRest;
+    }
     OS << ')';
   }
 
@@ -269,6 +280,13 @@ private:
                                 : "";
     if (Word.back() == '"' && Word.contains(Hidden))
       Word = Hidden;
+    // In these places, the form of the expansion depends on the arguments.
+    if (Word.contains(Hidden) && Word.consume_back(AsRest) && After != ")")
+      In.Error = "the macro passes further arguments after its variadic ones";
+    if (Word.contains(Hidden) && Word.consume_back(AsArgument) &&
+        !(StringRef("( [ , =").contains(Before) &&
+          StringRef(") ] , ; =").contains(After)))
+      In.Error = "the macro uses a parameter as an operand without parentheses";
     if (Word == Hidden && !F.isPattern())
       In.Error = "the macro depends on the location or the text of its use";
     if (Word.consume_front(Hidden))

@@ -47,6 +47,41 @@ const Expr *outermostObject(const Expr *E) {
   }
 }
 
+/// Returns true for addresses like that in a hand-written offsetof().
+bool isBasedOnNull(const Stmt *S) {
+  const auto *Cast = dyn_cast_or_null<CastExpr>(S);
+  if (Cast && Cast->getCastKind() == CK_IntegralToPointer)
+    return false;
+  return (Cast && Cast->getCastKind() == CK_NullToPointer) ||
+         (S && llvm::any_of(S->children(), isBasedOnNull));
+}
+
+/// Returns true if the lvalue \p E lies in a union with a volatile member.
+bool overlapsVolatile(const Expr *E) {
+  E = E->IgnoreParens();
+  if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E))
+    return outermostObject(E) != E &&
+           overlapsVolatile(Element->getBase()->IgnoreParenImpCasts());
+  const auto *Member = dyn_cast<MemberExpr>(E);
+  if (!Member)
+    return false;
+  const auto *Record =
+      cast<RecordDecl>(Member->getMemberDecl()->getDeclContext());
+  return (Record->isUnion() && Record->hasVolatileMember()) ||
+         (!Member->isArrow() && overlapsVolatile(Member->getBase()));
+}
+
+/// If \p S is an atomic builtin, returns the address that it accesses.
+const Expr *atomicOperand(const Stmt &S) {
+  if (const auto *Atomic = dyn_cast<AtomicExpr>(&S))
+    return Atomic->getPtr();
+  const auto *Call = dyn_cast<CallExpr>(&S);
+  return Call && Call->getBuiltinCallee() && Call->getNumArgs() &&
+                 Call->getDirectCallee()->getName().contains("__sync_")
+             ? Call->getArg(0)
+             : nullptr;
+}
+
 /// Finds the volatile accesses of a unit, and the addresses that it uses.
 struct HardwareUses : Visitor {
   explicit HardwareUses(const ASTContext &Context) : Context(Context) {}
@@ -59,6 +94,17 @@ struct HardwareUses : Visitor {
   bool VisitStmt(Stmt *S) override {
     if (isa<GCCAsmStmt>(S))
       Accesses.insert({S, nullptr});
+    // The operand is a pointer, so the access counts as not modeled.
+    if (const Expr *Pointer = atomicOperand(*S);
+        Pointer && Pointer->getType()->isPointerType() &&
+        Pointer->getType()->getPointeeType().isVolatileQualified())
+      Accesses.insert({S, Pointer});
+    if (const auto *Member = dyn_cast<MemberExpr>(S))
+      if (const auto *Union =
+              dyn_cast<RecordDecl>(Member->getMemberDecl()->getDeclContext());
+          Union && Union->isUnion())
+        for (const FieldDecl *Field : Union->fields())
+          ExposesAddresses |= Field->getType()->isPointerType();
     if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isAssignmentOp())
       noteAccess(*B, *B->getLHS());
     if (const auto *U = dyn_cast<UnaryOperator>(S)) {
@@ -78,18 +124,23 @@ struct HardwareUses : Visitor {
       noteAddress(*E, *E->getSubExpr());
     else if (Kind == CK_PointerToIntegral)
       ExposesAddresses |= !numericAddress(*E->getSubExpr(), Context);
+    else if (Kind == CK_BitCast && E->getType()->isPointerType())
+      ExposesAddresses |=
+          E->getType()->getPointeeType()->isPointerType() !=
+          E->getSubExpr()->getType()->getPointeeType()->isPointerType();
     return true;
   }
 
   void noteAccess(const Expr &Operation, const Expr &LValue) {
     const RecordDecl *Record = LValue.getType()->getAsRecordDecl();
-    if (LValue.getType().isVolatileQualified() ||
+    if (LValue.getType().isVolatileQualified() || overlapsVolatile(&LValue) ||
         (Record && Record->hasVolatileMember()))
       Accesses.insert({&Operation, &LValue});
   }
 
   void noteAddress(const Expr &Pointer, const Expr &Operand) {
-    if (const uint64_t Address = numericAddress(Pointer, Context).value_or(0))
+    if (const uint64_t Address = numericAddress(Pointer, Context).value_or(0);
+        Address && !isBasedOnNull(&Pointer))
       Devices.insert(Address);
     if (const auto *Ref = dyn_cast<DeclRefExpr>(outermostObject(&Operand)))
       AddressTaken.insert(Ref->getDecl());

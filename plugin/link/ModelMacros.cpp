@@ -212,7 +212,14 @@ bool onlySetsFlags(const Expr &Handler) {
 /// Adds the macros that describe the arguments of signal() and ioctl().
 void describeSystemCalls(const ASTContext &Context,
                          std::vector<std::string> &Macros) {
-  if (isOnlyCalledWith(Context, "signal", onlySetsFlags))
+  // Through its address, a flag could be read as an ordinary variable.
+  const auto IsAddressOfFlag = [](const Stmt *S) {
+    const auto *U = dyn_cast<UnaryOperator>(S);
+    return U && U->getOpcode() == UO_AddrOf &&
+           U->getSubExpr()->getType().isVolatileQualified();
+  };
+  if (isOnlyCalledWith(Context, "signal", onlySetsFlags) &&
+      !countIn(Context, IsAddressOfFlag))
     Macros.push_back("__WORLD_HANDLERS_SET_FLAGS");
   std::string Requests = "__WORLD_SOME_REQUEST(is)=0";
   if (isOnlyCalledWith(Context, "ioctl", [&](const Expr &Request) {

@@ -60,7 +60,7 @@ static volatile TYPE *REFRESH(volatile void *p) { *(volatile TYPE *)p = INPUT();
 /*- register: the scratch object for a numeric address. */
 static TYPE *REGISTER(unsigned long address) {
   static TYPE scratch[COUNT] __attribute__((__aligned__(ALIGNMENT)));
-  (void)address;
+  if (!address) return 0;
   return scratch;
 }
 

@@ -23,7 +23,7 @@
 //       Is false, since offsets are unsigned. The difference is compared with 0.
 //   s.bits /= n
 //       Computes in the wrong type. The assignment is spelled out.
-//   _Generic, sizeof(a ? b : c), __builtin_constant_p
+//   _Generic, sizeof(a ? b : c), sizeof(va_list), __builtin_constant_p
 //       Follow other typing rules. Clang's result is substituted.
 //   __c11_atomic_load(p, order)
 //       Is unknown. GCC's __atomic builtin is used instead.
@@ -209,7 +209,8 @@ public:
     if (Operand && Operand->getType()->isVariableArrayType() &&
         Operand->HasSideEffects(Context))
       Refused = "a side effect in the operand of sizeof";
-    if (Operand && !Operand->isLValue())
+    if ((Operand && !Operand->isLValue()) ||
+        containsVAList(E->getTypeOfArgument()))
       foldInteger(*E);
     return true;
   }
@@ -318,6 +319,15 @@ public:
 private:
   static bool isRange(const DesignatedInitExpr::Designator &D) {
     return D.isArrayRangeDesignator();
+  }
+  bool containsVAList(QualType T) const {
+    const RecordDecl *Record = T->getBaseElementTypeUnsafe()->getAsRecordDecl();
+    return Record && (Record == Context.getBuiltinVaListType()
+                                    ->getBaseElementTypeUnsafe()
+                                    ->getAsRecordDecl() ||
+                      llvm::any_of(Record->fields(), [&](const FieldDecl *F) {
+                        return containsVAList(F->getType());
+                      }));
   }
   uint64_t numberOf(const Expr &E) const {
     return E.EvaluateKnownConstInt(Context).getZExtValue();

@@ -125,6 +125,10 @@ public:
     PragmaFate Fate = fateOf(Word(0), Word(1));
     if (Fate == PragmaFate::Drop)
       return;
+    if (Word(0) == "scalar_storage_order") {
+      Buffer.UnsupportedAt = Loc;
+      Buffer.Unsupported = "GCC's scalar_storage_order";
+    }
     if (Word(0) == "clang" && Word(1) == "module") {
       Buffer.UnsupportedAt = Loc;
       Buffer.Unsupported = "a module";
@@ -299,6 +303,16 @@ void TokenBuffer::finish() {
   for (; NextEvent < Events.size(); ++NextEvent)
     Events[NextEvent].At = To;
   Tokens.resize(To);
+  // Clang ignores this attribute, which changes the byte order of members.
+  for (const StringRef Name :
+       {"scalar_storage_order", "__scalar_storage_order__"})
+    if (const auto Entry = PP.getIdentifierTable().find(Name);
+        Entry != PP.getIdentifierTable().end())
+      for (const Token &Tok : Tokens)
+        if (nameOf(Tok) == Entry->second) {
+          UnsupportedAt = Tok.getLocation();
+          Unsupported = "GCC's scalar_storage_order";
+        }
 }
 
 void TokenBuffer::buildIndex() const {

@@ -3,7 +3,7 @@
 
  - The program printed without edits compiles to the same -O0 code.
  - The instrumented source has no warning that the preprocessed input lacks (-Wall -Wextra -pedantic).
- - It has the input's output and exit status, as source in both profiles and with emit=object.
+ - It has the input's output and exit status, as source in both profiles, in the readable form and with emit=object.
  - It reports violations at the same locations as UBSan when both continue after each,
    except on lines with `// UBSan does not look` (atomic compound assignments).
 
@@ -36,9 +36,9 @@ def must(*command):
     return out
 
 
-def weave(*words):
+def weave(*words, form="preprocessed"):
     flags = [f"-fplugin={PLUGIN}"]
-    for word in words:
+    for word in *words, "form=" + form:
         flags += ["-Xclang", "-plugin-arg-transver", "-Xclang", word]
     return flags
 
@@ -94,6 +94,9 @@ def main():
         must(*build, "-fwrapv", FILE, "-o", at("input"))
         must(*build, "-fsanitize=signed-integer-overflow,shift", FILE, "-o", at("ubsan"))
         must(*build, "-fwrapv", at("native.c"), "-o", at("native"))
+        must(*build, *weave("no-overflow", *EXPLAIN, "profile=native", "output=" + at("readable.c"), form="readable"),
+             "-fsyntax-only", FILE)
+        must(*build, "-fwrapv", at("readable.c"), "-o", at("readable"))
         must(*build, *weave("no-overflow", *EXPLAIN, "emit=object"), "-fwrapv", "-c", FILE, "-o", at("object.o"))
         must(*build, at("object.o"), "-o", at("object"))
         with open(at("error.c"), "w") as file:
@@ -111,7 +114,7 @@ def main():
                 failures.append("the test itself is wrong:\n" + err)
         places = ubsan_places(run(at("ubsan"))[2])
         counts = {}
-        for way in "native", "object", "svcomp":
+        for way in "native", "readable", "object", "svcomp":
             got, text, err = run(at(way), env={"TRANSVER_OPTIONS": "halt=0 explain=/dev/null"})
             if (got, text) != (status, out):
                 failures.append(f"{way}: exit status {got} and output {text!r} instead of {status} and {out!r}")

@@ -612,9 +612,19 @@ int checkFunctions(const Arguments &Args) {
   FunctionChecker Each(Args, Units.front().Args);
   if (!Each.namePage())
     return IsError;
+  // Without fuzzing, the two kinds of provers share the budget.
+  double Budget = 0;
+  if (Args.has(BudgetOption.Name) &&
+      !parseSeconds(Args.get(BudgetOption.Name), Budget))
+    return wrong("--budget must be a time such as 30s or 5m, not '" +
+                 Args.get(BudgetOption.Name) + "'");
+  const Clock::time_point End =
+      Budget ? Start + std::chrono::milliseconds(int64_t(1000 * Budget))
+             : NoDeadline;
   if (fuzzesLibraries(Args) && !isCrossCompiled(Units[0].Args.ClangFlags)
           ? !checkLibrary(Args, Units, All, Each, Start)
-          : !Each.prove(Units, All) || !Each.runPortfolio(All))
+          : !Each.prove(Units, All, Budget ? Start + (End - Start) / 2 : End) ||
+                !Each.runPortfolio(All, End))
     return statusOfFailure();
   for (const CheckedFunction &F : All)
     if (F.S == IsTrue && F.IsDone && !Args.has("--property"))

@@ -340,11 +340,33 @@ private:
   std::string Macros, ClangMacros, Model, ClangModel;
 };
 
+/// Removes the options for dependency files from each `-Wp,` list.
+FlagList withoutDependencyOutput(const FlagList &Flags) {
+  FlagList Kept;
+  for (StringRef Flag : Flags) {
+    if (!Flag.consume_front("-Wp,")) {
+      Kept.push_back(Flag.str());
+      continue;
+    }
+    std::string Rest;
+    StringRef Previous;
+    for (const StringRef Option : split(Flag, ","))
+      if (!api::matches(std::exchange(Previous, Option),
+                        "-MD -MMD -MF -MT -MQ") &&
+          !api::matches(Option, "-M*"))
+        Rest += "," + Option.str();
+    if (!Rest.empty())
+      Kept.push_back("-Wp" + Rest);
+  }
+  return Kept;
+}
+
 } // namespace
 
 bool translateForClang(StringRef Clang, CompileCommand &Command) {
   static std::map<std::pair<FlagList, FlagList>, std::optional<FlagList>> Known;
-  const FlagList Flags = selectFlags(Command.Flags, "-Wp,-M* -fplugin*", false);
+  const FlagList Flags =
+      selectFlags(withoutDependencyOutput(Command.Flags), "-fplugin*", false);
   const FlagList Given = selectFlags(selectFlags(Flags, PortableFlags, false),
                                      DiagnosticFlags, false);
   const auto [Entry, IsNew] = Known.try_emplace({Command.Compiler, Given});

@@ -239,7 +239,8 @@ SymValue arithmetic(SymbolicExecutor &M, const BinaryOperator &I,
 
 /// Returns true if \p Access, a load or store through \p Pointer, refers to a
 /// memory-mapped register: a numeric address in a bare-metal program.
-bool accessesRegister(const Instruction &Access, const SymValue &Pointer) {
+bool accessesRegister(const Instruction &Access, const SymValue &Pointer,
+                      Project &Units) {
   if (!Access.isVolatile() ||
       !isBareMetal(Triple(Access.getModule()->getTargetTriple())))
     return false;
@@ -250,7 +251,9 @@ bool accessesRegister(const Instruction &Access, const SymValue &Pointer) {
   return !Pointer.Targets.empty() &&
          all_of(Pointer.Targets, [&](const Target &T) {
            return !T.Of && T.IsUnknown &&
-                  (IsCast || T.Offset->Low == T.Offset->High);
+                  (T.Offset->Low == T.Offset->High
+                       ? T.Offset->Low != 0
+                       : IsCast && !Units.exposesAddresses());
          });
 }
 
@@ -430,7 +433,7 @@ SymValue Frame::evaluate(const Instruction &I) {
   if (const auto *Load = dyn_cast<LoadInst>(&I)) {
     const auto Number = Code.Variables.find(Load->getPointerOperand());
     if (Number == Code.Variables.end()) {
-      if (accessesRegister(I, Operand(0)))
+      if (accessesRegister(I, Operand(0), M.Units))
         return makeNondet(I.getType());
       const SymValue D = load(Operand(0), I.getType());
       return Load->isSimple() ? D : makeNondet(I.getType());
@@ -450,7 +453,7 @@ SymValue Frame::evaluate(const Instruction &I) {
     const auto Number = Code.Variables.find(Store->getPointerOperand());
     if (Number != Code.Variables.end())
       Variables[Number->second] = Operand(0);
-    else if (!accessesRegister(I, Operand(1)))
+    else if (!accessesRegister(I, Operand(1), M.Units))
       store(Operand(1), Store->getValueOperand()->getType(), Operand(0));
     if (!M.Units.isLibrary(F))
       view(Operand(0),

@@ -218,6 +218,30 @@ bool Project::callsTransitively(const Function &From, const Function &To) {
   return Called.count(&To);
 }
 
+static bool convertsPointer(const User &U) {
+  const auto IsConversion = [](const Value *V) {
+    return isa<PtrToIntOperator>(V);
+  };
+  if (Operator::getOpcode(&U) == Instruction::Sub &&
+      all_of(U.operand_values(), IsConversion))
+    return false;
+  return any_of(U.operand_values(), [&](const Value *V) {
+    return IsConversion(V) || (isa<ConstantExpr, ConstantAggregate>(V) &&
+                               convertsPointer(*cast<User>(V)));
+  });
+}
+
+bool Project::exposesAddresses() {
+  if (!ExposesAddresses)
+    ExposesAddresses = any_of(units().drop_back(), [](const auto &Unit) {
+      return any_of(Unit->globals(), convertsPointer) ||
+             any_of(*Unit, [](const Function &F) {
+               return any_of(instructions(F), convertsPointer);
+             });
+    });
+  return *ExposesAddresses;
+}
+
 bool Project::neverReturns(const Function &F) {
   if (F.doesNotReturn() || F.isDeclaration())
     return F.doesNotReturn();

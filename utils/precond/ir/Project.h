@@ -19,6 +19,7 @@
 #include "llvm/IR/Module.h"
 #include "llvm/Support/MemoryBufferRef.h"
 #include <map>
+#include <optional>
 
 namespace transver::precond {
 
@@ -88,12 +89,16 @@ public:
   /// Returns true if \p F is declared noreturn, or cannot return because its
   /// paths end in calls that never return.
   bool neverReturns(const llvm::Function &F);
+  /// Returns true if the project converts a pointer to an integer, other than
+  /// to subtract two pointers.
+  bool exposesAddresses();
 
 private:
   /// Returns the resolved direct callee of \p I, or null.
   const llvm::Function *calledBy(const llvm::Instruction &I) const;
   const llvm::StringMap<CType> &recordsOf(const llvm::Module &In);
 
+  std::optional<bool> ExposesAddresses;
   llvm::LLVMContext Context;
   std::vector<std::unique_ptr<llvm::Module>> Units;
   llvm::StringMap<std::vector<const llvm::GlobalValue *>> ByName;
