@@ -84,7 +84,7 @@ void readProperty(const json::Object &O, CheckedFunction &F,
       F.Assumes.push_back(Assumption);
   if (Verdict == "true")
     return;
-  if (Verdict == "unknown") {
+  if (StringRef(Verdict).split('(').first != "false") {
     if (const std::string Bug = findCandidateBug(textsOf(O, "notes"));
         !Bug.empty() && !std::exchange(F.IsCandidateBug, true))
       Open.insert(Open.begin(), Bug);
