@@ -1,10 +1,10 @@
 """Builds real programs with their own build systems and CC=transver-cc, and runs their own tests.
 
-The programs are listed in utils/real-programs/packages.txt. Each is first built with plain Clang; this baseline is
-cached until its entry, the flags or Clang change. For each property, the script then checks that configuration gives
-the same results, the build succeeds without new warnings, the binaries contain monitors, and the tests behave as in
-the baseline. It also compares the CPU time of the builds. Violations, including those in programs that the build
-runs, are listed but do not count as differences (TRANSVER_OPTIONS=halt=0).
+The programs are listed in utils/real-programs/packages.txt and drawn.txt. Each is first built with plain Clang; this
+baseline is cached until its entry, the flags or Clang change. For each property, the script then checks that
+configuration gives the same results, the build succeeds without new warnings, the binaries contain monitors, and the
+tests behave as in the baseline. It also compares the CPU time of the builds. Violations, including those in programs
+that the build runs, are listed but do not count as differences (TRANSVER_OPTIONS=halt=0).
 
 With --sanitize, builds with plain Clang and the given sanitizer instead and lists its reports, as a cross-check of
 the monitors.
@@ -31,6 +31,10 @@ HERE = harness.ROOT / "utils/real-programs"
 SYSTEMS = {
     "autotools": dict(prepare="autoreconf -fi", configure="./configure --disable-dependency-tracking $OPTIONS",
                       build="make -s -j$JOBS && make -s -j$JOBS check TESTS=", test="make -s check"),
+    # Equal time stamps keep make from regenerating the files of a release.
+    "autoconf": dict(prepare="if [ -x configure ]; then find . -exec touch -h -d 2020-01-01 {} +; else autoreconf -fi; fi",
+                     configure="enable_static=no enable_dependency_tracking=no ./configure $OPTIONS",
+                     build="make -s -j$JOBS", test="make -s check"),
     "configure": dict(configure="./configure $OPTIONS", build="make -s -j$JOBS", test="make -s check"),
     "cmake": dict(configure="cmake -G Ninja -S . -B _build $OPTIONS", build="ninja -C _build -j$JOBS",
                   test="cd _build && ctest -V"),
@@ -47,9 +51,13 @@ Run = collections.namedtuple("Run", "seconds status found warnings printed monit
 SIGN = r"^(\S+?:\d+:\d+: (?!warning: |note: |error: |fatal error: )[\w-]+.*|SUMMARY: \w+Sanitizer.*)$"
 
 
-def read_table():
+def read_table(name):
+    return parse_table((HERE / name).read_text(), HERE / name)
+
+
+def parse_table(text, origin):
     table = {}
-    for number, line in enumerate((HERE / "packages.txt").read_text().splitlines(), 1):
+    for number, line in enumerate(text.splitlines(), 1):
         if not line.strip() or line.lstrip().startswith("#"):
             continue
         first = re.fullmatch(r"(\S+) +(\w+) *(.*)", line)
@@ -59,7 +67,7 @@ def read_table():
         elif more and more[1] in KEYS and table:
             entry[more[1]] = more[2]
         else:
-            sys.exit(f"{HERE}/packages.txt:{number}: neither 'NAME {'|'.join(SYSTEMS)}' nor '  {'|'.join(KEYS)}: TEXT'")
+            sys.exit(f"{origin}:{number}: neither 'NAME {'|'.join(SYSTEMS)}' nor '  {'|'.join(KEYS)}: TEXT'")
     return table
 
 
@@ -199,8 +207,17 @@ def differences(plain, woven, varies, limit):
         yield f"the build takes more than {limit} times as long"
 
 
+def environment(tools, args):
+    env = dict(os.environ, LC_ALL="C", TZ="UTC", TRANSVER_CLANG=str(tools.clang), TRANSVER_OPTIONS=args.options,
+               CXX=f"{tools.clang} --driver-mode=g++", JOBS=str(args.j), REAL=str(HERE))
+    env.pop("TRANSVER_PROPERTY", None)
+    env.setdefault("LSAN_OPTIONS", "exitcode=0")
+    env.setdefault("CFLAGS", "-g -O2")
+    return env
+
+
 def main():
-    table = read_table()
+    table = {**read_table("packages.txt"), **read_table("drawn.txt")}
     parser = harness.parser(__doc__)
     parser.add_argument("-j", type=int, default=1, help="jobs of make (1)")
     parser.add_argument("--property", action="append", help="default: no-overflow, memory-cleanup and termination")
@@ -211,21 +228,17 @@ def main():
     parser.add_argument("--keep", type=pathlib.Path, help="build in this directory and keep the results")
     parser.add_argument("--again", action="store_true", help="rebuild the baseline even if it is cached")
     parser.add_argument("--needs", action="store_true", help="only print the Debian packages that the programs need")
-    parser.add_argument("programs", nargs="*", help="default: all of " + ", ".join(table))
+    parser.add_argument("programs", nargs="*", help="default: all in packages.txt and drawn.txt")
     args = parser.parse_args()
     for name in args.programs:
         if name not in table:
-            parser.error(f"'{name}' is not in {HERE}/packages.txt")
+            parser.error(f"'{name}' is in neither packages.txt nor drawn.txt in {HERE}")
     if args.needs:
         print(*sorted({need for name in args.programs or table for need in table[name]["needs"].split()}))
         return 0
     tools = harness.Tools(args.build)
     compiler = tools.transver.parent / "transver-cc"
-    env = dict(os.environ, LC_ALL="C", TZ="UTC", TRANSVER_CLANG=str(tools.clang), TRANSVER_OPTIONS=args.options,
-               CXX=f"{tools.clang} --driver-mode=g++", JOBS=str(args.j), REAL=str(HERE))
-    env.pop("TRANSVER_PROPERTY", None)
-    env.setdefault("LSAN_OPTIONS", "exitcode=0")
-    env.setdefault("CFLAGS", "-g -O2")
+    env = environment(tools, args)
     failed = 0
     for name in args.programs or table:
         entry = table[name]
