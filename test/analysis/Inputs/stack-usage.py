@@ -8,7 +8,7 @@ import harness
 
 tools = harness.Tools(sys.argv[1])
 for source in harness.c_files([pathlib.Path(sys.argv[2])])[::2]:
-    harness.must([*tools.with_plugin("stack-overflow", "output=out.c"), "-w", "-Dmain=entry", "-fstack-usage", "-c", source, "-o", "out.o"])
+    harness.must([*tools.with_plugin("stack-overflow", "form=preprocessed", "output=out.c"), "-w", "-Dmain=entry", "-fstack-usage", "-c", source, "-o", "out.o"])
     output = pathlib.Path("out.c").read_text()
     for line in pathlib.Path("out.su").read_text().splitlines():
         place, real, _ = line.split("\t")
