@@ -105,7 +105,6 @@ char *getenv(const char *name) {
 }
 /* Any call may have changed errno. */
 int *__errno_location(void) { return __needs_changing(sizeof(int)); }
-int *__errno(void) { return __errno_location(); } /* newlib */
 struct lconv *localeconv(void) {
   struct lconv *all = __shape_open(sizeof *all);
   const size_t length = (size_t)__shape_between(1, 8);
@@ -260,4 +259,8 @@ ssize_t write(int file, const void *from, size_t size) {
 
 /* If assertions are not checked, a failed one ends the execution. */
 void __assert_fail(const char *text, const char *file, unsigned line, const char *function) { abort(); }
+
+#ifdef __NEWLIB__
+int *__errno(void) { return __errno_location(); }
 void __assert_func(const char *file, int line, const char *function, const char *text) { abort(); }
+#endif
