@@ -28,7 +28,7 @@ public:
   bool prove(const std::deque<ListedUnit> &Units,
              llvm::MutableArrayRef<CheckedFunction> All,
              Clock::time_point Deadline = NoDeadline);
-  /// Runs the portfolio, in order, on the functions in \p All that are not
+  /// Runs the portfolio on the functions in \p All that are not
   /// done. Running checks also end at \p Deadline. Returns false after an error
   /// or a signal.
   bool runPortfolio(llvm::MutableArrayRef<CheckedFunction> All,

@@ -466,6 +466,14 @@ bool FunctionChecker::runPortfolio(MutableArrayRef<CheckedFunction> All,
   for (CheckedFunction &F : All)
     if (!F.IsDone)
       Open.push_back(&F);
+  // The deadline may cut the list short. Start with the application rather than
+  // its libraries, and with the functions that have a suspected violation.
+  const auto Rank = [](const CheckedFunction *F) {
+    return std::tuple(!F->Unit->function("main"),
+                      !StringRef(F->Description).contains("possible violation"),
+                      F);
+  };
+  llvm::sort(Open, [&](auto *A, auto *B) { return Rank(A) < Rank(B); });
   std::mutex Lock;
   size_t Done = 0;
   inParallel(Open.size(), Jobs, [&](size_t I) {

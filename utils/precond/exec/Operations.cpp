@@ -240,7 +240,7 @@ SymValue arithmetic(SymbolicExecutor &M, const BinaryOperator &I,
 /// Returns true if \p Access, a load or store through \p Pointer, refers to a
 /// memory-mapped register: a numeric address in a bare-metal program.
 bool accessesRegister(const Instruction &Access, const SymValue &Pointer,
-                      Project &Units) {
+                      SymbolicExecutor &M) {
   if (!Access.isVolatile() ||
       !isBareMetal(Triple(Access.getModule()->getTargetTriple())))
     return false;
@@ -253,7 +253,7 @@ bool accessesRegister(const Instruction &Access, const SymValue &Pointer,
            return !T.Of && T.IsUnknown &&
                   (T.Offset->Low == T.Offset->High
                        ? T.Offset->Low != 0
-                       : IsCast && !Units.exposesAddresses());
+                       : IsCast && !M.Units.exposesAddresses(M.Entry));
          });
 }
 
@@ -433,7 +433,7 @@ SymValue Frame::evaluate(const Instruction &I) {
   if (const auto *Load = dyn_cast<LoadInst>(&I)) {
     const auto Number = Code.Variables.find(Load->getPointerOperand());
     if (Number == Code.Variables.end()) {
-      if (accessesRegister(I, Operand(0), M.Units))
+      if (accessesRegister(I, Operand(0), M))
         return makeNondet(I.getType());
       const SymValue D = load(Operand(0), I.getType());
       return Load->isSimple() ? D : makeNondet(I.getType());
@@ -453,7 +453,7 @@ SymValue Frame::evaluate(const Instruction &I) {
     const auto Number = Code.Variables.find(Store->getPointerOperand());
     if (Number != Code.Variables.end())
       Variables[Number->second] = Operand(0);
-    else if (!accessesRegister(I, Operand(1), M.Units))
+    else if (!accessesRegister(I, Operand(1), M))
       store(Operand(1), Store->getValueOperand()->getType(), Operand(0));
     if (!M.Units.isLibrary(F))
       view(Operand(0),

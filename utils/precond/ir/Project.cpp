@@ -231,15 +231,17 @@ static bool convertsPointer(const User &U) {
   });
 }
 
-bool Project::exposesAddresses() {
-  if (!ExposesAddresses)
-    ExposesAddresses = any_of(units().drop_back(), [](const auto &Unit) {
-      return any_of(Unit->globals(), convertsPointer) ||
-             any_of(*Unit, [](const Function &F) {
-               return any_of(instructions(F), convertsPointer);
-             });
+bool Project::exposesAddresses(const Function &F) {
+  const auto [Known, IsNew] = Exposing.try_emplace(&F);
+  if (IsNew)
+    Known->second = any_of(reachedBy(F), [&](const Module *Unit) {
+      return Unit != Units.back().get() &&
+             (any_of(Unit->globals(), convertsPointer) ||
+              any_of(*Unit, [](const Function &Each) {
+                return any_of(instructions(Each), convertsPointer);
+              }));
     });
-  return *ExposesAddresses;
+  return Known->second;
 }
 
 bool Project::neverReturns(const Function &F) {

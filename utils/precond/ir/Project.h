@@ -89,22 +89,21 @@ public:
   /// Returns true if \p F is declared noreturn, or cannot return because its
   /// paths end in calls that never return.
   bool neverReturns(const llvm::Function &F);
-  /// Returns true if the project converts a pointer to an integer, other than
-  /// to subtract two pointers.
-  bool exposesAddresses();
+  /// Returns true if a module that \p F reaches converts a pointer to an
+  /// integer, other than to subtract two pointers.
+  bool exposesAddresses(const llvm::Function &F);
 
 private:
   /// Returns the resolved direct callee of \p I, or null.
   const llvm::Function *calledBy(const llvm::Instruction &I) const;
   const llvm::StringMap<CType> &recordsOf(const llvm::Module &In);
 
-  std::optional<bool> ExposesAddresses;
   llvm::LLVMContext Context;
   std::vector<std::unique_ptr<llvm::Module>> Units;
   llvm::StringMap<std::vector<const llvm::GlobalValue *>> ByName;
   std::map<const llvm::Function *, Body> Bodies;
   llvm::DenseMap<const llvm::Function *, uint64_t> Costs;
-  llvm::DenseMap<const llvm::Function *, bool> Fatal;
+  llvm::DenseMap<const llvm::Function *, bool> Fatal, Exposing;
   std::map<const llvm::Module *, llvm::StringMap<CType>> Records;
 };
 
