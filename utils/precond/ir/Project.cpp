@@ -3,6 +3,7 @@
 #include "precond/ir/Project.h"
 #include "llvm/ADT/PostOrderIterator.h"
 #include "llvm/Bitcode/BitcodeReader.h"
+#include "llvm/Config/llvm-config.h"
 #include "llvm/IR/CFG.h"
 #include "llvm/IR/DebugInfo.h"
 #include "llvm/IR/InstIterator.h"
@@ -41,7 +42,7 @@ Body::Body(const Function &F)
       Declared.insert(
           Declarations.emplace_back(&I, D.getVariableLocationOp(0)));
     };
-#if __has_include("llvm/IR/DebugProgramInstruction.h")
+#if LLVM_VERSION_MAJOR >= 19
     for (const DbgVariableRecord &D : filterDbgVars(I.getDbgRecordRange()))
       Declare(D);
 #endif
