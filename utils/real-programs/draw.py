@@ -3,12 +3,13 @@
 The candidates are selected from apt's indexes, without downloading them. A candidate
 
 - is not in packages.txt, is built for any architecture, and has at most 1 MB of compressed sources;
-- has 1 to 40 C files and none in another compiled language;
+- has 1 to 120 C files and none in another compiled language;
 - has a file for Meson, CMake, Autoconf or make in its top directory, and files that are named like tests;
 - needs no -dev package except those of a few common libraries, and is no extension of another language.
 
-They are tried in the order of the SHA-256 of "SEED NAME", those that need Autoconf last. One is accepted if its build
-files declare tests, and the default commands of its build system build it and pass the tests with plain Clang.
+They are tried in the order of the SHA-256 of "SEED NAME": first those with at most 40 C files, then the others, and in
+each group those that need Autoconf last. One is accepted if its build files declare tests, and the default commands of
+its build system build it and pass the tests with plain Clang.
 TransVer has no part in the choice. Rejections are printed to standard error.
 
 This runs the build scripts of arbitrary packages; use a container.
@@ -24,7 +25,7 @@ import tempfile
 import build
 import harness
 
-MAX_BYTES, MAX_C_FILES = 1_000_000, 40
+MAX_BYTES, FEW_C_FILES, MAX_C_FILES = 1_000_000, 40, 120
 COMMON = r"(autotools|dpkg|zlib1g|uuid|linux-libc|lib(c6?|bz2|lzma|ssl|gmp|ncursesw?5?|readline|expat1|png|jpeg|x11|xml2))-dev"
 EXTENSION = r"dh-(python|lua|ocaml|r|php|octave|elpa|dkms|golang|sequence-.*)|gem2deb|python3-(all|setuptools)|default-jdk|postgresql.*"
 OTHER_LANGUAGES = (".cc", ".cpp", ".cxx", ".C", ".f", ".f90", ".go", ".rs", ".ml", ".hs", ".vala", ".xs")
@@ -49,7 +50,7 @@ def index(name):
 
 
 def candidates():
-    """Maps the name of each candidate to whether it has only Autoconf, which is several times slower."""
+    """Maps the name of each candidate to a rank of its cost: whether it has many files, and whether it needs Autoconf."""
     small = set()
     for stanza in "".join(index("Sources")).strip().split("\n\n"):
         fields = dict(re.findall(r"^(\S+): ?(.*(?:\n .*)*)", stanza, re.M))
@@ -65,9 +66,9 @@ def candidates():
         for name in names.split(","):
             if name in small and not path.startswith(("debian/", ".")):
                 contents[name].append(path)
-    return {name: next(system for top, system, *_ in RECIPES if top in paths) == "autoconf"
+    return {name: (count > FEW_C_FILES, next(system for top, system, *_ in RECIPES if top in paths) == "autoconf")
             for name, paths in contents.items()
-            if 1 <= sum(path.endswith(".c") for path in paths) <= MAX_C_FILES
+            if 1 <= (count := sum(path.endswith(".c") for path in paths)) <= MAX_C_FILES
             and not any(path.endswith(OTHER_LANGUAGES) for path in paths)
             and any(recipe[0] in paths for recipe in RECIPES)
             and any(re.search(TEST_PATH, path) for path in paths)}
@@ -106,9 +107,9 @@ def main():
     args = parser.parse_args()
     tools = harness.Tools(args.build)
     env = build.environment(tools, args)
-    slow = candidates()
-    names = sorted(slow.keys() - build.read_table("packages.txt").keys(),
-                   key=lambda name: (slow[name], hashlib.sha256(f"{args.seed} {name}".encode()).digest()))
+    cost = candidates()
+    names = sorted(cost.keys() - build.read_table("packages.txt").keys(),
+                   key=lambda name: (cost[name], hashlib.sha256(f"{args.seed} {name}".encode()).digest()))
     accepted = 0
     for number, name in enumerate(names[args.skip:], args.skip + 1):
         if accepted == args.n:
