@@ -96,13 +96,13 @@ if "HOME" in os.environ:
     config.environment["HOME"] = os.environ["HOME"]
 
 
-def runs(flag, condition):
-    """Returns whether a program built with this flag runs here, and evaluates the C condition to zero."""
+def runs(flags, condition):
+    """Returns whether a program built with these flags runs here, and evaluates the C condition to zero."""
     with tempfile.TemporaryDirectory() as folder:
         source, program = os.path.join(folder, "a.c"), os.path.join(folder, "a")
         with open(source, "w") as file:
             file.write("#include <stdlib.h>\nint main(void) { exit(%s); }\n" % condition)
-        built = subprocess.run([clang, flag, source, "-o", program], stderr=subprocess.DEVNULL)
+        built = subprocess.run([clang, *flags.split(), source, "-o", program], stderr=subprocess.DEVNULL)
         try:
             return built.returncode == 0 and subprocess.run([program]).returncode == 0
         except OSError:
@@ -117,6 +117,8 @@ if other_clangs:
     config.substitutions.append(("%other-clangs", " ".join(other_clangs)))
 if runs("-m32", "sizeof(long) != 4"):
     config.available_features.add("m32")
+if runs("-m32 -fsanitize=undefined", "0"):  # conda-forge has no 32-bit sanitizer runtimes
+    config.available_features.add("m32-sanitizers")
 if platform.machine() == "x86_64":
     config.available_features.add("x86-64")
 if runs("-flto", "0"):

@@ -1,5 +1,5 @@
 // 32-bit C89: there is no type wider than long.
-// REQUIRES: m32
+// REQUIRES: m32-sanitizers
 // RUN: %python %S/Inputs/agree.py %clang %build/lib/libtransver.so %s -m32 -std=c89 -Wno-deprecated-non-prototype
 int printf(const char *, ...);
 static long lid(x)
