@@ -62,6 +62,15 @@ struct OptionReader {
     return checkUnique();
   }
 
+  bool fraction(unsigned &Part, unsigned &Parts) {
+    constexpr unsigned Max = 1000000;
+    const auto [Left, Right] = Value.split('/');
+    if (Left.getAsInteger(10, Part) || Right.getAsInteger(10, Parts) ||
+        Part == 0 || Part > Parts || Parts > Max)
+      return expect("'I/N', from '1/N' to 'N/N'");
+    return checkUnique();
+  }
+
   bool text(std::string &Result, bool IsName = false) {
     if (IsName && !all_of(Value, [](char C) {
           return llvm::isAlnum(C) || C == '_' || C == '$';
@@ -165,13 +174,10 @@ bool readBase(OptionReader &W, Options &Opts) {
 }
 
 bool readPart(OptionReader &W, Options &Opts) {
-  constexpr unsigned Max = 1000000;
-  Covered &C = Opts.Condition;
-  const auto [Part, Parts] = W.Value.split('/');
-  if (Part.getAsInteger(10, C.Part) || Parts.getAsInteger(10, C.Parts) ||
-      C.Part == 0 || C.Part > C.Parts || C.Parts > Max)
-    return W.expect("'I/N', from '1/N' to 'N/N'");
-  return W.checkUnique();
+  return W.fraction(Opts.Condition.Part, Opts.Condition.Parts);
+}
+bool readSlicePart(OptionReader &W, Options &Opts) {
+  return W.fraction(Opts.SlicePart, Opts.SliceParts);
 }
 
 bool readDumpCfa(OptionReader &W, Options &Opts) {
@@ -248,8 +254,18 @@ bool finish(const OptionReader &Last, Options &Opts) {
     return Fail("a dump cannot be combined with 'report'");
   if (Seen.count("condition") + Seen.count("base") + Seen.count("part") > 1)
     return Fail("'condition', 'base' and 'part' are mutually exclusive");
-  for (const char *Key : {"reducer", "cut", "bound", "stats"})
-    if (Seen.count(Key) && Opts.Condition.empty())
+  const bool Slices = Opts.Slice != SliceKind::None;
+  for (const char *Key : {"slice-depth", "slice-part", "slice-loops"})
+    if (Seen.count(Key) && !Slices)
+      return Fail("'" + Twine(Key) + "' needs 'slice=yes'");
+  if (Slices && (Opts.Emit == EmitKind::Object || Opts.IsPart ||
+                 Opts.Prof == Profile::Native ||
+                 Opts.LoopAbstraction != LoopAbstractionKind::None))
+    return Fail("'slice' cannot be combined with 'emit=object', "
+                "'program=parts', 'profile=native' or 'loop-abstraction'");
+  for (const StringRef Key : {"reducer", "cut", "bound", "stats"})
+    if (Seen.count(Key) && Opts.Condition.empty() &&
+        !(Slices && Key == "stats"))
       return Fail("'" + Twine(Key) +
                   "' needs a condition; use 'condition=FILE', 'base=FILE' or "
                   "'part=I/N'");
@@ -297,6 +313,8 @@ bool finish(const OptionReader &Last, Options &Opts) {
        Seen.count("line-markers") ||
        StringRef(Opts.Output).take_back(2) == ".i"))
     Opts.Form = OutputForm::Preprocessed;
+  if (Slices)
+    Opts.Avoids |= AvoidIrrelevantCode;
   Opts.Avoids |= getProfileInfo(Opts.Prof).Avoids;
   // When threads are sequentialized, exit handlers must be turned into explicit
   // calls too, because they run in the thread that calls exit().

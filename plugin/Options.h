@@ -81,6 +81,9 @@ enum class CutKind { Assume, Abort, Exit };
 /// Whether the output keeps the user's source text (readable/Readable.h).
 enum class OutputForm { Auto, Readable, Preprocessed };
 
+/// What the slicer prints (slice/Rewrite.h).
+enum class SliceKind { None, Slice, Guide };
+
 struct Outline;
 
 /// The executions to omit from the residual program. At most one of File, Base
@@ -158,6 +161,8 @@ struct Options {
   /// The executions to omit from the program. If this is not empty, the plugin
   /// generates the residual program, which has only the other executions.
   Covered Condition;
+  /// slice-part=I/N: the slice has group I of N groups of checks.
+  unsigned SlicePart = 1, SliceParts = 1;
 
   // Settings that come from the compiler or from an earlier stage.
   /// Set by `-w`, which Clang does not apply to a plugin's diagnostics.

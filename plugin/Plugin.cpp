@@ -240,7 +240,7 @@ private:
           << Reason;
     Opts.IsReadable = false;
     Opts.IsQuiet = true;
-    Opts.Avoids = 0;
+    Opts.Avoids &= AvoidIrrelevantCode;
     New = {};
     return transform(Context, *Tokens, *Automata, Opts, Input, New) &&
            writeChecked(Context, New);
@@ -373,6 +373,8 @@ private:
     if (Opts.isDump() || !needsLowering(Opts.Prof, New.Avoids))
       return true;
     Opts.Avoids = New.Avoids;
+    if (Opts.Slice != SliceKind::None)
+      Opts.SliceKeepsLoops |= dependsOnTermination(New.Report);
     DiagnosticsEngine &Diags = CI.getDiagnostics();
     const OutputProfile &P = getProfileInfo(Opts.Prof);
     std::vector<Unlowered> Left;
@@ -392,7 +394,7 @@ private:
             Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))
             << K.text();
     if (!New.Report.empty())
-      addToReport(New.Report, P.Name, Left);
+      addToReport(New.Report, Opts, Left);
     return !Diags.hasErrorOccurred();
   }
 

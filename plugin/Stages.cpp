@@ -72,6 +72,14 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
   return true;
 }
 
+bool dependsOnTermination(StringRef Report) {
+  return !Report.empty() && any_of(cantFail(reported::parse(Report)).Automata,
+                                   [](const reported::Automaton &A) {
+                                     return A.RequiresTermination ||
+                                            A.Property == EndFormula;
+                                   });
+}
+
 std::string joinReports(StringRef First, StringRef Second) {
   reported::Report All = cantFail(reported::parse(First)),
                    More = cantFail(reported::parse(Second));

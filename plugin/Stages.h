@@ -21,6 +21,10 @@ namespace transver {
 bool planStages(Options &Opts, LoadedAutomata &Automata,
                 clang::DiagnosticsEngine &Diags);
 
+/// Returns true if it matters to a property in the JSON \p Report, which may be
+/// empty, whether executions terminate.
+bool dependsOnTermination(llvm::StringRef Report);
+
 /// Merges the JSON reports of the two stages.
 std::string joinReports(llvm::StringRef First, llvm::StringRef Second);
 

@@ -472,7 +472,8 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
                           Reduced.Prologue.end());
     Print.Epilogue = Reduced.Epilogue;
   }
-  Result.Unchanged = Edits.empty() && !AddsLines && Opts.Condition.empty();
+  Result.Unchanged = Edits.empty() && !AddsLines &&
+                     Opts.Slice == SliceKind::None && Opts.Condition.empty();
   Print.Offsets = Result.Offsets ? &*Result.Offsets : nullptr;
   printUnit(Result.Text, Tokens, Edits, Print);
   return true;

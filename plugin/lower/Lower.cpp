@@ -31,9 +31,10 @@ void LoweredUnit::keep(SourceLocation Loc, StringRef Description,
 }
 
 std::string Unlowered::text() const {
-  return File + ":" + std::to_string(Line) + ":" + std::to_string(Column) +
-         ": " + Description + (Kind == Stays ? " was not lowered: " : ": ") +
-         Reason;
+  const std::string Place =
+      File + ":" + std::to_string(Line) + ":" + std::to_string(Column) + ": ";
+  return (File.empty() ? "" : Place) + Description +
+         (Kind == Stays ? " was not lowered: " : ": ") + Reason;
 }
 
 bool isStatementOf(const Expr *E, const Stmt *Parent) {
@@ -63,6 +64,7 @@ constexpr Step Steps[] = {
     {foldOffsetofIdioms, AvoidOffsets},
     {runHandlers, AvoidExitHandlers | AvoidConstructors},
     {sequentializeThreads, AvoidThreads},
+    {sliceProgram, AvoidIrrelevantCode},
     {dropExtensions, AvoidExtensions},
     {splitSequences, AvoidSequences | AvoidHelpers},
     {dropHelpers, AvoidHelpers},
@@ -116,11 +118,11 @@ std::string dedupEnterMarkers(StringRef Text, StringRef Name) {
 /// lowering pass on the AST, and prints the rewritten source.
 class PassConsumer : public ASTConsumer {
 public:
-  PassConsumer(CompilerInstance &CI, Pass Run, const Options &Opts,
-               PrintOptions Print, std::string &Text,
+  PassConsumer(CompilerInstance &CI, Pass Run, unsigned Repetition,
+               const Options &Opts, PrintOptions Print, std::string &Text,
                std::vector<Unlowered> &Left, bool &Again)
-      : CI(CI), Run(Run), Opts(Opts), Print(std::move(Print)), Text(Text),
-        Left(Left), Again(Again),
+      : CI(CI), Run(Run), Repetition(Repetition), Opts(Opts),
+        Print(std::move(Print)), Text(Text), Left(Left), Again(Again),
         Tokens(TokenBuffer::attach(CI.getPreprocessor())) {}
 
   void HandleTranslationUnit(ASTContext &Context) override {
@@ -132,6 +134,8 @@ public:
     const HostedScope Hosted(Context);
     LoweredUnit Unit{Context,
                      *Tokens,
+                     Opts,
+                     Repetition,
                      Opts.Avoids,
                      Opts.Threads,
                      Opts.WaitsAreErrors,
@@ -165,6 +169,7 @@ public:
 private:
   CompilerInstance &CI;
   Pass Run;
+  unsigned Repetition;
   const Options &Opts;
   PrintOptions Print;
   std::string &Text;
@@ -208,8 +213,9 @@ bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
       if (!parseText(
               CI, Text, Name,
               [&](CompilerInstance &Nested) {
-                return std::make_unique<PassConsumer>(
-                    Nested, S.Run, Opts, std::move(Print), New, Here, Again);
+                return std::make_unique<PassConsumer>(Nested, S.Run, Repetition,
+                                                      Opts, std::move(Print),
+                                                      New, Here, Again);
               },
               &Listener))
         return false;
@@ -223,15 +229,22 @@ bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
   return true;
 }
 
-void addToReport(std::string &Report, StringRef Profile,
+void addToReport(std::string &Report, const Options &Opts,
                  const std::vector<Unlowered> &Left) {
   reported::Report R = cantFail(reported::parse(Report));
-  R.Profile = Profile.str();
+  R.Profile = getProfileInfo(Opts.Prof).Name;
+  if (Opts.Slice == SliceKind::Slice)
+    for (reported::Automaton &A : R.Automata) {
+      A.NativeChecksUnsound = true;
+      A.Claims.NoFalseAlarms = {false, "a slice may have more executions"};
+      if (Opts.SliceParts > 1)
+        A.Claims.Sound = {false, "the slice has only some of the checks"};
+    }
   R.Unlowered.emplace();
   for (const Unlowered &K : Left)
     R.Unlowered->push_back({K.File, K.Line, K.Column, K.Description, K.Reason});
   const auto Caveat = llvm::find_if(
-      Left, [](const Unlowered &K) { return K.Kind != Unlowered::Stays; });
+      Left, [](const Unlowered &K) { return K.Kind >= Unlowered::Unsound; });
   if (Caveat != Left.end())
     for (reported::Automaton &A : R.Automata) {
       A.NativeChecksUnsound = true;

@@ -24,10 +24,10 @@ bool lower(clang::CompilerInstance &CI, llvm::StringRef Name,
            clang::DiagnosticConsumer &Listener,
            std::vector<size_t> *Offsets = nullptr);
 
-/// Adds the name of the output profile \p Profile and the constructs that could
+/// Adds the name of the output profile in \p Opts and the constructs that could
 /// not be lowered, \p Left, to the JSON \p Report. If one of those constructs
 /// may hide a violation, marks every automaton in the report as unsound.
-void addToReport(std::string &Report, llvm::StringRef Profile,
+void addToReport(std::string &Report, const Options &Opts,
                  const std::vector<Unlowered> &Left);
 
 } // namespace transver

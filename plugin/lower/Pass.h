@@ -13,6 +13,7 @@
 #ifndef TRANSVER_LOWER_PASS_H
 #define TRANSVER_LOWER_PASS_H
 
+#include "Options.h"
 #include "shared/Profile.h"
 #include "source/Edits.h"
 #include "source/TokenBuffer.h"
@@ -30,6 +31,7 @@ struct Unlowered {
   std::string Description, Reason;
   enum {
     Stays,
+    Note,    ///< A remark that is not about one construct.
     Unsound, ///< The construct may cause violations to be missed.
     /// The construct may cause violations to be missed, and is reported as an
     /// error unless the option skip=remark is given.
@@ -44,6 +46,8 @@ struct Unlowered {
 struct LoweredUnit {
   clang::ASTContext &Context;
   const TokenBuffer &Tokens;
+  const Options &Opts;
+  unsigned Repetition; ///< How often the pass has already run; see Again.
   unsigned Avoids;
   unsigned Threads;    ///< A copy of Options::Threads.
   bool WaitsAreErrors; ///< A copy of Options::WaitsAreErrors.
@@ -117,6 +121,8 @@ bool usesVAArg(clang::ASTContext &Context);
 /// Translates a multithreaded program into a sequential one that simulates the
 /// threads (plugin/threads).
 void sequentializeThreads(LoweredUnit &Unit);
+/// Removes the code on which no check depends (plugin/slice).
+void sliceProgram(LoweredUnit &Unit);
 /// Removes language extensions that do not affect behavior (Extensions.cpp).
 void dropExtensions(LoweredUnit &Unit);
 /// Makes implicit conversions in initializers explicit (Initializers.cpp).

@@ -39,16 +39,6 @@ StringRef modelMarkerAt(const ASTContext &Context, SourceLocation Loc) {
   return File.consume_front(ModelPrefix) ? File : StringRef();
 }
 
-/// Whether the loader or the C runtime executes \p D before or after main.
-bool runsOutsideMain(const Decl &D) {
-  const auto *Section = D.getAttr<SectionAttr>();
-  return D.hasAttr<ConstructorAttr>() || D.hasAttr<DestructorAttr>() ||
-         D.hasAttr<IFuncAttr>() ||
-         (Section &&
-          startsWithAny(Section->getName(),
-                        {".preinit", ".init", ".fini", ".ctors", ".dtors"}));
-}
-
 /// Returns the name of the function that a call of \p F enters, which differs
 /// from the declared name if \p F is an alias or a weak reference.
 StringRef targetNameOf(const FunctionDecl &F) {
@@ -249,6 +239,16 @@ struct MarkerCollector : Visitor {
 };
 
 } // namespace
+
+bool runsOutsideMain(const Decl &D) {
+  const auto *Section = D.getAttr<SectionAttr>();
+  // The sections .init.* are Linux's, and unknown to the loader.
+  return D.hasAttr<ConstructorAttr>() || D.hasAttr<DestructorAttr>() ||
+         D.hasAttr<IFuncAttr>() ||
+         (Section && !compat::startsWith(Section->getName(), ".init.") &&
+          startsWithAny(Section->getName(),
+                        {".preinit", ".init", ".fini", ".ctors", ".dtors"}));
+}
 
 std::vector<Decl *> findReachableDecls(ASTContext &Context) {
   const auto All = Context.getTranslationUnitDecl()->decls();

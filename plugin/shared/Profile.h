@@ -48,11 +48,12 @@ enum Avoided : unsigned {
   AvoidLayouts = 256, ///< structs with a non-default layout
   AvoidCBMCBugs =
       512, ///< constructs that CBMC mistranslates (lower/CBMCWorkarounds.cpp)
-  AvoidConversions = 1024,   ///< implicit conversions, as in `char *s = "abc";`
-  AvoidThreads = 2048,       ///< threads are sequentialized (plugin/threads)
-  AvoidLiterals = 4096,      ///< compound literals in nested blocks
-  AvoidOffsets = 8192,       ///< `&((T *)0)->m`
-  AvoidConstructors = 16384, ///< functions that run before main
+  AvoidConversions = 1024, ///< implicit conversions, as in `char *s = "abc";`
+  AvoidThreads = 2048,     ///< threads are sequentialized (plugin/threads)
+  AvoidLiterals = 4096,    ///< compound literals in nested blocks
+  AvoidOffsets = 8192,     ///< `&((T *)0)->m`
+  AvoidIrrelevantCode = 1 << 24, ///< what no check depends on (plugin/slice)
+  AvoidConstructors = 16384,     ///< functions that run before main
   /// Uses of `va_arg` past the last argument. They are rewritten so that they
   /// yield NoArgument when the program is executed.
   AvoidMissingArguments = 32768,

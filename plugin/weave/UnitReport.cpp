@@ -26,7 +26,10 @@ using namespace clang;
 
 namespace transver {
 
-static std::string findAddressBitsCaveat(UnitCFAs &CFAs) {
+static std::string findAddressBitsCaveat(UnitCFAs &CFAs, const Options &Opts) {
+  // An abstract slice replaces every address by an arbitrary value.
+  if (Opts.SliceDepth)
+    return "";
   const Expr *Bits = findAddressDependence(CFAs.Context);
   const SourceManager &SM = CFAs.Context.getSourceManager();
   const PresumedLoc At =
@@ -168,7 +171,7 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
             [&] { return Calls().findCallInParameter(); },
             &ReportBuilder::addUniversalCaveat);
   AddCaveat([](const Automaton &) { return true; },
-            [&] { return findAddressBitsCaveat(CFAs); });
+            [&] { return findAddressBitsCaveat(CFAs, Unit.Opts); });
 }
 
 } // namespace transver

@@ -572,7 +572,9 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     reserveProgramLogNames(Fresh);
   Helpers Shared(Fresh, Edits);
   Ranges RangeOf(Tokens);
-  ReportBuilder Report(!Opts.Report.empty());
+  const bool NeedsReport =
+      !Opts.Report.empty() || Opts.Slice != SliceKind::None;
+  ReportBuilder Report(NeedsReport);
   UnitWeave Unit{Context, Tokens, Edits,  Opts,    Automata, NameOf,
                  {},      Fresh,  Shared, RangeOf, Report};
   const llvm::DenseSet<const Stmt *> TerminatingLoops =
@@ -643,7 +645,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   }
   Result.Good = !Unit.Failed;
   addDefinitions(Unit, Ghost, KeepsError, Result);
-  if (!Opts.Report.empty())
+  if (NeedsReport)
     Result.Report = Report.json(InputName, Opts.Output);
   return Result;
 }

@@ -51,6 +51,7 @@ static struct {
   char report[1024];
   unsigned long violations;
   int guesses; /* while positive, inputs are not logged */
+  int skips;   /* while positive, inputs are zero and do not advance the replay file */
   const void *places[MAX_PLACES]; /* violations already reported */
   unsigned place_count;
 } runtime;
@@ -208,6 +209,9 @@ static void log_place(void) {
  * which the library models replace with real results. */
 API void __transver_guesses(int begins) { runtime.guesses += begins ? 1 : -1; }
 
+/* Brackets the calls that a slice lacks, to replay its inputs (plugin/slice/Rewrite.h). */
+API void __transver_skip_inputs(int change) { runtime.skips += change; }
+
 #include "stub-results.h"
 
 /* splitmix64 */
@@ -239,7 +243,7 @@ struct input_source {
 static int next_text(struct input_source *by, char *text, size_t size) {
   char line[256];
   size_t length = strlen(by->name);
-  if (!runtime.replay)
+  if (!runtime.replay || runtime.skips > 0)
     return 0;
   if (runtime.is_by_name)
     fseek(runtime.replay, by->at, SEEK_SET);

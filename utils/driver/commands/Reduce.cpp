@@ -15,8 +15,9 @@ static int reduce(const Arguments &Args) {
   if (!hasOneInput(Args, "reduce"))
     return 1;
   const std::string &File = Args.Files[0];
-  if (describeExcluded(Args).empty())
-    return fail("no condition specified; use --condition, --base or --part");
+  if (describeExcluded(Args).empty() && !Args.has("--slice"))
+    return fail(
+        "no condition specified; use --condition, --base, --part or --slice");
 
   std::string Output = Args.get("-o").str();
   bool Dumps = Args.has("--dump-condition") || Args.has("--dump-product");
@@ -36,9 +37,11 @@ static int reduce(const Arguments &Args) {
 
 const CommandInfo ReduceCommand = {
     "reduce",
-    "(--condition FILE | --base FILE | --part I/N) [OPTION]... FILE [-- "
+    "(--condition FILE | --base FILE | --part I/N | --slice) [OPTION]... FILE "
+    "[-- "
     "CLANG-FLAG...]",
-    "Writes the residual program: FILE without the paths that are verified.",
+    "Writes the residual program: FILE without the paths that are verified, or "
+    "without irrelevant code.",
     ForReduce | ForProgram,
     /*ForwardsPluginArgs=*/true,
     reduce};

@@ -473,6 +473,7 @@ public:
     Caps.OmitsChoices = true;
     Caps.EnablesPreconditionSearch = true;
     Caps.HasPartialResults = true;
+    Caps.VerifiesSlices = true;
   }
 
   std::string locate() const override { return findCBMC(); }

@@ -207,6 +207,7 @@ public:
   double timeForStep(double Seconds, double Share) const {
     return std::min(Seconds * std::max(1.0, left() / 120), left() * Share);
   }
+  const Limits &limits() const { return Within; }
   const WorkLimits &workLimits() const { return Within.Work; }
   /// Returns the answer for a tool \p Program that ended abnormally with \p E.
   Answer ended(llvm::StringRef Program, const ProcessStatus &E) const;
@@ -283,12 +284,18 @@ struct Capabilities {
   /// The engine does not silently skip constructors, destructors and cleanup
   /// functions.
   bool HandlesImplicitCalls = false;
+  /// The engine's proofs state what they assume about inline assembly.
+  bool HandlesAssembly = false;
   /// The engine's counterexamples contain only the program's inputs, and not
   /// the nondeterministic choices of the instrumentation.
   bool OmitsChoices = false;
   /// If this engine is selected, `check --entry` uses bounded model checking to
   /// search for the preconditions of the function.
   bool EnablesPreconditionSearch = false;
+  /// The `slice` engine runs this engine on its slices.
+  bool VerifiesSlices = false;
+  /// For smaller source files, the engine runs only if no other is selected.
+  unsigned MinSourceBytes = 0;
   /// The engine can work on a residual program in `transver chain`.
   bool RunsInChain = true;
   /// The engine records partial results in Session::Done. Otherwise `transver

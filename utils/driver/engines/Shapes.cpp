@@ -171,6 +171,7 @@ public:
     Caps.ProvesTermination = true;
     Caps.ChecksModelLimits = true;
     Caps.RunsInChain = false;
+    Caps.VerifiesSlices = true;
   }
 
   Error prepare(const Preparation &In, Task &T) const override {

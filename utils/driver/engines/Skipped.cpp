@@ -63,7 +63,7 @@ static std::string findSkippedCode(const Engine &E, const Task &T,
   if (!E.capabilities().ChecksModelLimits && !T.Prepared.FailsAtBounds &&
       !Own.ModelLimits.empty())
     return describeModelLimit(Own.ModelLimits.front());
-  if (T.Facts.HasAssembly)
+  if (T.Facts.HasAssembly && !E.capabilities().HandlesAssembly)
     return "the engine ignores the program's inline assembly";
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);

@@ -108,6 +108,7 @@ public:
       : SketchEngine("invariants",
                      "proofs by inductive invariants (needs CBMC)",
                      "loop-abstraction=search") {
+    Caps.VerifiesSlices = true;
     Caps.EnablesPreconditionSearch = true;
   }
 

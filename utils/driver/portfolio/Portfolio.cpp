@@ -10,6 +10,7 @@
 #include "driver/support/Sandbox.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/ScopeExit.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 
 using namespace llvm;
@@ -48,6 +49,8 @@ public:
 
   /// Runs the engines. Returns 0, or an exit status if there is no verdict.
   int solve(Verdict &V);
+  /// Runs the engines without replaying their alarms.
+  Answer solveSubquery();
 
   EngineResult run(const EngineInstance &Instance, const Limits &Own) override;
   bool isDecisive(const EngineResult &Result) override;
@@ -79,6 +82,7 @@ private:
   TemporaryDirectory TestersDir;
   /// The path of the program for the instances with EngineInstance::IsForProof.
   std::string ProgramForProofs;
+  bool IsSubquery = false;
   bool HasNative = false;
   /// Whether some engine found no violation in the instrumented program, and
   /// whether some engine found none with its built-in checks.
@@ -141,6 +145,8 @@ void Query::addNativeInstances() {
 }
 
 void Query::replay(EngineResult &Result, const Limits &Own) {
+  if (IsSubquery)
+    return;
   const InstrumentedProgram &Program = programFor(Result.Producer);
   confirm(Source, Program, Dir, Own, Result, Last);
   // decide() knows only the soundness caveats of P, so apply those of any other
@@ -267,6 +273,14 @@ int Query::solve(Verdict &V) {
     return wrong("cannot transform the program without library models");
   erase_if(Engines,
            [&](const EngineInstance &E) { return !E.E->supports(P.T); });
+  uint64_t SourceBytes = 0;
+  for (const std::string &File : Source.Files)
+    if (uint64_t Size; !sys::fs::file_size(File, Size))
+      SourceBytes += Size;
+  if (Options.Engines.size() > 1)
+    erase_if(Engines, [&](const EngineInstance &E) {
+      return SourceBytes < E.capabilities().MinSourceBytes;
+    });
   addProofInstances();
   addNativeInstances();
   Begin = systemClock().now();
@@ -278,7 +292,32 @@ int Query::solve(Verdict &V) {
   return 0;
 }
 
+Answer Query::solveSubquery() {
+  IsSubquery = true;
+  erase_if(Engines,
+           [&](const EngineInstance &E) { return !E.E->supports(P.T); });
+  const std::vector<EngineResult> Results =
+      runEngines(Engines, *this, Within, Options.AtOnce, systemClock());
+  const EngineResult *Alarm = nullptr;
+  const Verdict V = decide(Results, P.Alarms.Refusal, P.Proofs.Refusal, Alarm);
+  if (Alarm)
+    return Alarm->Reply;
+  return V.S == IsTrue ? Answer::proof() : Answer::unknown(join(V.Notes, "; "));
+}
+
 } // namespace
+
+Answer runSubquery(const ProgramOptions &Source, const CheckOptions &Options,
+                   Limits Within) {
+  TemporaryDirectory Dir;
+  InstrumentedProgram P;
+  P.PluginArgs = Options.PluginOptions;
+  if (Dir.create() || prepare(Source, Options.Limits.MallocMayFail, Dir, P))
+    return Answer::failed("cannot transform the derived program");
+  if (!P.T.Facts.HasAssembly && holdsTrivially(P.Report))
+    return Answer::proof();
+  return Query(Source, Options, Within, Dir, P).solveSubquery();
+}
 
 int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
                  Limits Within, const TemporaryDirectory &Dir,

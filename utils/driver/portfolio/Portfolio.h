@@ -44,6 +44,11 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
                  Limits Within, const TemporaryDirectory &Dir,
                  InstrumentedProgram &P, Verdict &V);
 
+/// Like runPortfolio(), for a program that an engine has derived from the
+/// user's. Returns the combined answer, without replaying an alarm.
+Answer runSubquery(const ProgramOptions &Source, const CheckOptions &Options,
+                   Limits Within);
+
 } // namespace transver
 
 #endif

@@ -56,7 +56,7 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
   std::condition_variable Finished;
   unsigned Running = 0;
   std::atomic<bool> Stop(false);
-  Within.Stop = &Stop;
+  const std::atomic<bool> *const OuterStop = std::exchange(Within.Stop, &Stop);
 
   const auto RunOne = [&](const EngineInstance &Instance) {
     const Launch How = planLaunch(Instance, Engines);
@@ -92,6 +92,13 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
       --Running;
       Finished.notify_all();
     });
+  }
+  if (OuterStop) {
+    std::unique_lock<std::mutex> Held(Lock);
+    while (!Finished.wait_for(Held, std::chrono::milliseconds(10),
+                              [&] { return Running == 0; }))
+      if (*OuterStop)
+        Stop = true;
   }
   for (std::thread &Thread : Threads)
     Thread.join();
