@@ -114,7 +114,7 @@ static bool mayCarryFunction(const Expr *Argument) {
   QualType T = Argument->IgnoreParenCasts()->getType();
   while (T->isPointerType() || T->isArrayType())
     T = QualType(T->getPointeeOrArrayElementType(), 0);
-  return !T->isArithmeticType();
+  return !T->isArithmeticType() || Argument->getType()->isFunctionPointerType();
 }
 
 /// Returns true if the C library may access a global named \p Name, even if the
@@ -153,10 +153,16 @@ Program::Program(ASTContext &Context, bool IsAbstract)
     }
     scan(F ? F->getBody() : cast<VarDecl>(D)->getInit());
   }
+  for (const FunctionDecl *F : Definitions)
+    for (const Decl *D : F->decls())
+      if (const auto *Tag = dyn_cast<TagDecl>(D);
+          Tag && Tag->isThisDeclarationADefinition() &&
+          (Tag->getIdentifier() || Tag->isEnum()) && !DeclaredTags.count(D))
+        refuse("a type definition outside of a declaration", D->getLocation());
   for (const FunctionDecl *F : TakenFunctions)
     if (F->hasBody(F))
       Callbacks.push_back(F);
-  LeaksCallbacks = llvm::any_of(Calls, [&](const CallExpr *Call) {
+  LeaksCallbacks |= llvm::any_of(Calls, [&](const CallExpr *Call) {
     return llvm::any_of(Call->arguments(), mayCarryFunction) &&
            calleesOf(*Call).MayBeUnknown;
   });
@@ -194,17 +200,12 @@ void Program::scan(const Stmt *S) {
   if (const Expr *Target = targetOf(E)) {
     Harmless.insert(rootOf(Target).Name);
   } else if (const auto *Cast = dyn_cast<CastExpr>(E)) {
-    const Expr *Operand = Cast->getSubExpr();
-    if (Cast->getCastKind() == CK_LValueToRValue)
-      Harmless.insert(rootOf(Operand).Name);
-    else if (!Harmless.erase(Cast) &&
-             is_contained(ArrayRef<CastKind>{CK_BitCast, CK_IntegralToPointer,
-                                             CK_PointerToIntegral},
-                          Cast->getCastKind()))
-      for (QualType T : {Cast->getType(), Operand->getType()})
-        if (T->isFunctionPointerType())
-          CastFunctionTypes.insert(
-              T->getPointeeType().getCanonicalType().getTypePtr());
+    scanCast(*Cast);
+  } else if (const auto *Member = dyn_cast<MemberExpr>(E)) {
+    const QualType Base = Member->getBase()->getType();
+    if (const QualType T = Member->isArrow() ? Base->getPointeeType() : Base;
+        T->isUnionType())
+      markPunned(T);
   } else if (const auto *B = dyn_cast<BinaryOperator>(E)) {
     if (B->isEqualityOp())
       for (const Expr *Operand : {B->getLHS(), B->getRHS()})
@@ -212,6 +213,13 @@ void Program::scan(const Stmt *S) {
           Harmless.insert(Operand);
   } else if (const auto *Call = dyn_cast<CallExpr>(E)) {
     Calls.push_back(Call);
+    // Slicing changes what the compiler knows about a constant variable.
+    if (!IsAbstract && Call->isUnevaluatedBuiltinCall(Context))
+      forEachIn(Call, [&](const Stmt *Each) {
+        if (const auto *Ref = dyn_cast<DeclRefExpr>(Each);
+            Ref && Ref->getType().isConstQualified())
+          refuse("a compile-time test of a variable", Ref->getLocation());
+      });
     if (Call->getDirectCallee())
       Harmless.insert(Call->getCallee()->IgnoreParenImpCasts());
   } else if (const auto *Ref = dyn_cast<DeclRefExpr>(E)) {
@@ -225,7 +233,36 @@ void Program::scan(const Stmt *S) {
     scan(Operand);
 }
 
+void Program::scanCast(const CastExpr &Cast) {
+  const CastKind Kind = Cast.getCastKind();
+  if (Kind == CK_LValueToRValue)
+    Harmless.insert(rootOf(Cast.getSubExpr()).Name);
+  if (Harmless.erase(&Cast) ||
+      (Kind != CK_BitCast && Kind != CK_IntegralToPointer &&
+       Kind != CK_PointerToIntegral))
+    return;
+  ForgesPointers |= Kind == CK_IntegralToPointer;
+  for (QualType T : {Cast.getType(), Cast.getSubExpr()->getType()}) {
+    if (T->isFunctionPointerType())
+      CastFunctionTypes.insert(
+          T->getPointeeType().getCanonicalType().getTypePtr());
+    if (T->isPointerType())
+      markPunned(T->getPointeeType());
+  }
+}
+
+void Program::markPunned(QualType T) {
+  T = Context.getBaseElementType(T).getCanonicalType();
+  if (T->isFunctionPointerType())
+    T = T->getPointeeType();
+  if (PunnedTypes.insert(T.getTypePtr()).second && T->isRecordType())
+    for (const FieldDecl *Field : T->getAsRecordDecl()->fields())
+      markPunned(Field->getType());
+}
+
 void Program::scanDeclaration(const Decl &D) {
+  if (isa<TagDecl>(D))
+    DeclaredTags.insert(&D);
   if (D.hasAttr<CleanupAttr>())
     refuse("a cleanup function", D.getLocation());
   QualType T;
@@ -253,6 +290,12 @@ void Program::scanReference(const DeclRefExpr &Ref) {
     if (Each->hasAttr<AliasAttr>())
       refuse("an alias", Ref.getLocation());
   if (const auto *V = dyn_cast<VarDecl>(D)) {
+    if (!V->hasDefinition() && (compat::startsWith(V->getName(), "__start_") ||
+                                compat::startsWith(V->getName(), "__stop_")))
+      refuse("a table in a linker section", Ref.getLocation());
+    LeaksCallbacks |= V->hasGlobalStorage() &&
+                      V->getType()->isFunctionPointerType() &&
+                      (!V->hasDefinition() || isLibraryVariable(V->getName()));
     if (Escapes || V->hasAttr<AsmLabelAttr>())
       AddressTaken.insert(V->getCanonicalDecl());
     if (V->getMostRecentDecl()->hasAttr<AsmLabelAttr>() &&
@@ -264,6 +307,12 @@ void Program::scanReference(const DeclRefExpr &Ref) {
     return;
   if (Escapes)
     TakenFunctions.insert(F->getCanonicalDecl());
+  if (Escapes && IsAbstract &&
+      llvm::any_of(F->parameters(), [](const ParmVarDecl *P) {
+        return P->getType()->isRecordType() &&
+               !isVisibleAtFileScope(P->getType());
+      }))
+    refuse("a parameter of an unnamed type", Ref.getLocation());
   if (Escapes && isErrorFunction(*F))
     refuse("a pointer to the error function", Ref.getLocation());
   if (F->hasBody() || isErrorFunction(*F))
@@ -281,14 +330,22 @@ void Program::scanReference(const DeclRefExpr &Ref) {
                              Trait::ReturnsTwice, Trait::RegistersExitHandler,
                              Trait::ChangesRoundingMode};
   const StringRef Name = F->getName();
+  if (StringRef Plain = Name; Plain.consume_front("__builtin_"))
+    if (const FunctionDecl *Own = functionNamed(Plain, Context);
+        Own && hasOwnBody(*Own) && Own->isExternallyVisible() &&
+        !Own->isInlined())
+      refuse("its own definition of a builtin", Ref.getLocation());
+  // These observe floating-point operations, or make output run callbacks.
+  static const llvm::Regex Others(
+      "^(fetest|feget|fopencookie|funopen|register_printf_)");
   if (externalOf(*F) == External::Jumps || F->hasAttr<ReturnsTwiceAttr>() ||
-      compat::startsWith(Name, "fetest") || compat::startsWith(Name, "feget") ||
+      Others.match(Name) ||
       llvm::any_of(Irregular, [&](Trait T) { return has(*F, T); }))
     refuse(("a call of '" + Name + "'").str(), Ref.getLocation());
 }
 
 void Program::scanAssembly(const GCCAsmStmt &Asm) {
-  HasAssembly = true;
+  ForgesPointers = true;
   const auto IsPart = [](char C) { return llvm::isAlnum(C) || C == '_'; };
   const std::string Text = Asm.generateAsmString(Context);
   for (StringRef Rest = Text; !(Rest = Rest.drop_until(IsPart)).empty();
@@ -331,11 +388,16 @@ Program::Callees Program::calleesOf(const CallExpr &Call) {
     return T->isFunctionNoProtoType() ||
            CastFunctionTypes.count(T.getCanonicalType().getTypePtr());
   };
+  const auto IsPunned = [&](QualType T) {
+    return PunnedTypes.count(T.getCanonicalType().getTypePtr());
+  };
   Result.MayBeExternal = CallsUnknownCode;
   Result.MayBeUnknown = ImportsFunctions;
   Result.MayCallBack = ImportsFunctions && LeaksCallbacks;
   for (const FunctionDecl *F : TakenFunctions)
     if ((IsCast(Type) && IsCast(F->getType())) ||
+        (IsPunned(Type) && IsPunned(F->getType()) &&
+         CallTargets::acceptsArguments(*F, Call.getNumArgs())) ||
         Context.typesAreCompatible(Type, F->getType()))
       Add(F);
   return Result;

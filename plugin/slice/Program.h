@@ -74,7 +74,8 @@ public:
   Functions Callbacks;
   llvm::DenseSet<const clang::LabelDecl *> AddressTakenLabels;
   const bool IsAbstract;
-  bool HasAssembly = false;
+  /// A pointer may come from assembly code or from an integer.
+  bool ForgesPointers = false;
 
   const StatementGraph &graphOf(const clang::FunctionDecl &Definition);
 
@@ -85,7 +86,7 @@ public:
     bool MayCallBack = false;  ///< The external code may call any of Callbacks.
   };
   /// A pointer may hold the address-taken functions of its type. If that type
-  /// occurs in a cast, it may also hold those of other types that do.
+  /// may be reinterpreted, it may also hold those of other such types.
   Callees calleesOf(const clang::CallExpr &Call);
 
   Role roleOf(const clang::CallExpr &Call);
@@ -109,6 +110,8 @@ private:
   void refuse(llvm::StringRef Construct, clang::SourceLocation At);
   void scan(const clang::Stmt *S);
   void scanDeclaration(const clang::Decl &D);
+  void scanCast(const clang::CastExpr &Cast);
+  void markPunned(clang::QualType T);
   void scanReference(const clang::DeclRefExpr &Ref);
   void scanAssembly(const clang::GCCAsmStmt &Asm);
   Role classifyGuard(const clang::FunctionDecl &Definition);
@@ -117,7 +120,10 @@ private:
   llvm::DenseSet<const clang::Expr *> Harmless;
   llvm::DenseSet<const clang::VarDecl *> AddressTaken;
   llvm::SetVector<const clang::FunctionDecl *> TakenFunctions;
-  llvm::DenseSet<const clang::Type *> CastFunctionTypes;
+  /// The function types whose pointers are cast, and the types whose pointers
+  /// lie in a union or in memory whose address is cast.
+  llvm::DenseSet<const clang::Type *> CastFunctionTypes, PunnedTypes;
+  llvm::DenseSet<const clang::Decl *> DeclaredTags;
   std::vector<const clang::CallExpr *> Calls;
   bool CallsUnknownCode = false;
   /// Unknown code may obtain the address of one of Callbacks, or return that of

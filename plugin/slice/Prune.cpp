@@ -2,6 +2,7 @@
 
 #include "slice/Prune.h"
 #include "source/Ranges.h"
+#include "support/Children.h"
 #include "support/Visitor.h"
 #include "llvm/ADT/SetVector.h"
 
@@ -68,7 +69,7 @@ private:
   llvm::DenseMap<const Decl *, Chunk *> ChunkOf;
   llvm::DenseMap<const IdentifierInfo *, SmallVector<Chunk *, 1>> TypeNames;
   llvm::SetVector<Chunk *> Live;
-  llvm::DenseSet<const IdentifierInfo *> ForwardDeclared;
+  llvm::DenseSet<const IdentifierInfo *> UndeclaredStructs;
 };
 
 } // namespace
@@ -95,6 +96,8 @@ void Pruner::split() {
 void Pruner::addTypeNames(const Decl &D, Chunk *In) {
   if (isa<TypeDecl, EnumConstantDecl>(D) && cast<NamedDecl>(D).getIdentifier())
     TypeNames[cast<NamedDecl>(D).getIdentifier()].push_back(In);
+  if (const auto *Tag = dyn_cast<TagDecl>(&D); Tag && Tag->isStruct())
+    UndeclaredStructs.insert(Tag->getIdentifier());
   if (const auto *Tag = dyn_cast<TagDecl>(&D))
     for (const Decl *Member : Tag->decls())
       addTypeNames(*Member, In);
@@ -112,14 +115,18 @@ void Pruner::useSpelling(TokenIndex At) {
     return useName(Name);
   // Declaring a pointer does not need the definition, which in system code
   // would drag in most other types.
-  if (TypeNames.count(Name) && ForwardDeclared.insert(Name).second)
+  if (UndeclaredStructs.erase(Name))
     Unit.Prologue.push_back(c::statements("struct $0;", Name->getName()));
 }
 
 bool Pruner::VisitCompoundStmt(CompoundStmt *Block) {
   const auto IsUnused = [&](const Decl *D) {
     const auto *V = dyn_cast<VarDecl>(D);
-    return V && !V->isReferenced() && !V->hasAttrs() &&
+    // Clang does not count jumps, or calls of pure functions, as side effects.
+    bool RunsCode = false;
+    forEachIn(V ? V->getInit() : nullptr,
+              [&](const Stmt *S) { RunsCode |= isa<CallExpr, StmtExpr>(S); });
+    return V && !RunsCode && !V->isReferenced() && !V->hasAttrs() &&
            !V->getType()->isVariablyModifiedType() &&
            !(V->hasInit() && V->getInit()->HasSideEffects(Unit.Context));
   };

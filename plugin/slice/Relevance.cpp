@@ -455,7 +455,7 @@ void RuleBuilder::addFunction(const FunctionDecl &F) {
 }
 
 llvm::BitVector RuleBuilder::solve() {
-  if (!IsAbstract && !P.HasAssembly)
+  if (!IsAbstract && !P.ForgesPointers)
     if (!Pointers.emplace(P.Unit).Problem.empty())
       Pointers.reset();
   Rules.add(AllMemory, AnyMemory);

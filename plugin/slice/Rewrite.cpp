@@ -119,8 +119,11 @@ Code SliceWriter::zeroOf(QualType T, const Expr *Like) {
     return "(void *)0";
   if (T->isScalarType() || T->isVoidType())
     return c::cast(T->isVoidType() ? "void" : typeName(T, P.Context), "0");
-  if (Like && !isNameable(T))
-    return c::quote("(__typeof__($0)){}", tokensOf(Like));
+  // A variable may hide the name of a typedef, but not a tag.
+  if (T->isRecordType() && T->getAsRecordDecl()->getIdentifier())
+    T = T.getCanonicalType();
+  else if (Like && (!isNameable(T) || !T->isUnionType()))
+    return c::quote("(__typeof__($0)){}", Unit.Fresh.text(Range.of(Like)));
   return c::quote("($0){}", declare(T, "", P.Context));
 }
 
@@ -184,13 +187,14 @@ void SliceWriter::keepArguments(const CallExpr &Call) {
   const bool IsNonNull = !F || llvm::any_of(F->redecls(), [](const auto *Each) {
     return Each->template hasAttr<NonNullAttr>();
   });
-  for (const Expr *Argument : Call.arguments()) {
+  for (unsigned I = 0; I < Call.getNumArgs(); ++I) {
+    const Expr *Argument = Call.getArg(I);
     if (!Slice.keepsArgument(Argument))
       discard(Argument, IsNonNull);
     else if (!P.IsAbstract || !P.inputFor(Argument->getType()).empty())
       keepValue(Argument);
-    else if (F->hasBody())
-      substitute(Argument, anyValue(P.Context.IntTy));
+    else if (const FunctionDecl * Definition; F->hasBody(Definition))
+      substitute(Argument, anyValue(Definition->getParamDecl(I)->getType()));
     else // The argument of an assumption must not become false.
       discard(Argument, /*IsNonNull=*/true);
   }
@@ -297,7 +301,6 @@ void SliceWriter::discard(const Expr *E, bool IsNonNull) {
       discard(Element);
     return;
   }
-  // A constant may be needed at compile time, as in `const int Size = 4`.
   if (isa<ImplicitValueInitExpr, StringLiteral, PredefinedExpr>(
           E->IgnoreParenCasts()) ||
       (E->getType()->isArithmeticType() && !containsKept(E) &&
@@ -318,10 +321,16 @@ void SliceWriter::rewriteVariable(const VarDecl &V) {
   const Expr *Init = V.getInit();
   if (!Init || !V.hasLocalStorage())
     return;
+  // The compiler may fold such a variable into other constants.
+  if (!Slice.keepsInitializer(&V) && V.getType().isConstant(P.Context) &&
+      !containsKept(Init) &&
+      Init->isConstantInitializer(P.Context, /*ForRef=*/false))
+    return;
   if (Slice.keepsInitializer(&V))
     keepValue(Init);
   else if (V.getType()->getContainedAutoType() && V.getType()->isPointerType())
-    substitute(Init, c::quote("(__typeof__(&*($0)))0", tokensOf(Init)));
+    substitute(Init, c::quote("(__typeof__(&*($0)))0",
+                              Unit.Fresh.text(Range.of(Init))));
   else
     discard(Init);
 }
@@ -332,7 +341,8 @@ bool SliceWriter::rewriteChild(const Stmt *S, const Code &IfDeleted) {
   const Stmt *Inner = S;
   while (isa<LabelStmt, SwitchCase>(Inner))
     Inner = labeledStmt(Inner);
-  if (!isa<DeclStmt>(Inner))
+  // The empty statement of a label at the end of a block has no token.
+  if (!isa<DeclStmt>(Inner) && !isa<NullStmt>(S))
     Unit.Edits.replace(Range.ofStatement(S), IfDeleted);
   return false;
 }

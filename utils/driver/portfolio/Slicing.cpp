@@ -159,10 +159,6 @@ Answer SliceSearch::decide(Criterion C) {
       continue;
     if (*Size <= UsefulShare * ProgramSize) {
       A = verify(C);
-      if (getenv("DBG"))
-        errs() << formatv("{0}/{1} L{2} {3}/{4} left {5:f1} K{6} {7}\n", C.Part,
-                          C.Parts, C.Level, *Size, ProgramSize, S.left(),
-                          int(A.K), A.Reason);
       if (A.K == Answer::Kind::True) {
         ++Proofs;
         LargestProved = std::max(LargestProved, *Size);
@@ -217,6 +213,16 @@ Answer SliceSearch::run(bool IsExact) {
   return A;
 }
 
+/// Returns true if the checks of \p P are the same without the library models.
+bool isIndependentOfModels(const InstrumentedProgram &P) {
+  return all_of(P.Report.Automata, [](const reported::Automaton &A) {
+    return (A.Name == "unreach-call" || A.Name == "no-overflow") &&
+           none_of(A.Operations, [](const reported::Operation &Each) {
+             return isModelCode(Each.File);
+           });
+  });
+}
+
 class SliceEngine final : public Engine {
 public:
   SliceEngine()
@@ -249,7 +255,7 @@ public:
       // An abstract slice ignores what the library models compute, and each of
       // their limits would be another check.
       if (any_of(Options, Sets("slice-depth")) && !Source.HasEntry &&
-          none_of(Options, Sets("model-file")))
+          isIndependentOfModels(P) && none_of(Options, Sets("model-file")))
         erase_if(Options, Sets("model-dir"));
       return Source.pluginCommand(Options, {"-w"});
     };
