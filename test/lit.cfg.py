@@ -24,6 +24,7 @@
 #   landlock            the kernel has Landlock, and the sandbox that uses it is built
 #   sqlite3, zlib       the library is installed, with its header
 #   cbmc, frama-c, afl  the engine is installed
+#   benchexec           the Python package is installed
 #   csmith, gcc, ccache, distcc, meson, cmake, ninja, autoreconf, npm, chromium   the program is installed
 #
 # No test may depend on the speed of the machine. %check has a time limit that only a hang reaches, and stops
@@ -35,6 +36,7 @@
 
 import ctypes
 import glob
+import importlib.util
 import os
 import platform
 import shutil
@@ -162,5 +164,7 @@ for library in "sqlite3", "zlib":
         config.available_features.add(library)
 if any(map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))):
     config.available_features.add("chromium")
+if importlib.util.find_spec("benchexec"):
+    config.available_features.add("benchexec")
 if shutil.which("npm"):
     config.available_features.add("npm")

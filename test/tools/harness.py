@@ -130,6 +130,12 @@ def dispatch(description, folder, commands):
         sys.exit(f"{sys.argv[0]}: {why}")
 
 
+def cache():
+    """Returns the directory of downloads."""
+    usual = pathlib.Path(os.getenv("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache", "transver")
+    return pathlib.Path(os.getenv("TRANSVER_CACHE") or usual).resolve()
+
+
 def real_program(name):
     """Returns the program's source directory, downloading the sources if necessary."""
     return pathlib.Path(must([ROOT / "utils/real-programs/get", name]).out.strip())

@@ -1,19 +1,34 @@
 <?xml version="1.0"?>
 <!DOCTYPE benchmark PUBLIC "+//IDN sosy-lab.org//DTD BenchExec benchmark 2.3//EN" "https://www.sosy-lab.org/benchexec/benchmark-2.3.dtd">
-<!-- Runs transver check on SV-COMP tasks. Put the task sets next to this file, or adjust their paths. -->
-<benchmark tool="toolinfo.transver" timelimit="300 s" hardtimelimit="330 s" memlimit="8 GB" cpuCores="2">
-  <rundefinition name="auto">
-    <option name="--engine">auto</option>
-  </rundefinition>
-  <rundefinition name="cbmc">
-    <option name="--engine">cbmc</option>
-  </rundefinition>
-  <tasks name="termination">
-    <includesfile>sets/Termination-MainControlFlow.set</includesfile>
-    <propertyfile>properties/termination.prp</propertyfile>
+<!-- Runs transver check with SV-COMP's limits. Put the directory sv-benchmarks next to this file, or adjust the paths. -->
+<benchmark tool="toolinfo.transver" timelimit="15 min" hardtimelimit="16 min" memlimit="15 GB" cpuCores="4">
+  <resultfiles>**/witness.*</resultfiles>
+  <rundefinition name="auto"/>
+  <tasks name="unreach-call">
+    <include>sv-benchmarks/c/*/*.yml</include>
+    <propertyfile>sv-benchmarks/c/properties/unreach-call.prp</propertyfile>
   </tasks>
   <tasks name="no-overflow">
-    <includesfile>sets/NoOverflows-Main.set</includesfile>
-    <propertyfile>properties/no-overflow.prp</propertyfile>
+    <include>sv-benchmarks/c/*/*.yml</include>
+    <propertyfile>sv-benchmarks/c/properties/no-overflow.prp</propertyfile>
   </tasks>
+  <tasks name="termination">
+    <include>sv-benchmarks/c/*/*.yml</include>
+    <propertyfile>sv-benchmarks/c/properties/termination.prp</propertyfile>
+  </tasks>
+  <tasks name="valid-memsafety">
+    <include>sv-benchmarks/c/*/*.yml</include>
+    <propertyfile>sv-benchmarks/c/properties/valid-memsafety.prp</propertyfile>
+  </tasks>
+  <tasks name="valid-memcleanup">
+    <include>sv-benchmarks/c/*/*.yml</include>
+    <propertyfile>sv-benchmarks/c/properties/valid-memcleanup.prp</propertyfile>
+  </tasks>
+  <tasks name="no-data-race">
+    <include>sv-benchmarks/c/*/*.yml</include>
+    <propertyfile>sv-benchmarks/c/properties/no-data-race.prp</propertyfile>
+  </tasks>
+  <columns>
+    <column title="engine">engine</column>
+  </columns>
 </benchmark>

@@ -113,22 +113,24 @@ def transformed(engine):
     return check
 
 
-def plot(title, x_label, y_label, marks, lines, largest_x):
-    """Returns an SVG plot with a logarithmic time axis. Points are (x, y, color), in fractions of the plot area."""
+def plot(title, x_label, y_label, marks, lines, largest_x, top=2, legend=()):
+    """Returns an SVG plot with a logarithmic time axis up to 10**top. Points are (x, y, color), in fractions of the plot area."""
     width, height, left, low = 480, 360, 60, 40
     def at(x, y):
         return f"{left + x * (width - left - 20):.1f}", f"{height - low - y * (height - low - 30):.1f}"
     out = [f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" font-family="sans-serif" font-size="11">',
            f'<rect width="{width}" height="{height}" fill="white"/>',
            f'<text x="{width / 2}" y="16" text-anchor="middle" font-size="13">{title}</text>']
-    for power in range(-2, 3):
-        x, y = at(0, (power + 2) / 4)
+    for power in range(-2, top + 1):
+        x, y = at(0, (power + 2) / (top + 2))
         end, _ = at(1, 0)
         out.append(f'<line x1="{x}" y1="{y}" x2="{end}" y2="{y}" stroke="#ddd"/>')
         out.append(f'<text x="{float(x) - 4}" y="{float(y) + 4}" text-anchor="end">{10 ** power:g} s</text>')
     for points, color in lines:
         out.append('<polyline fill="none" stroke="%s" stroke-width="1.5" points="%s"/>'
                    % (color, " ".join(",".join(at(x, y)) for x, y in points)))
+    for row, (name, color) in enumerate(legend):
+        out.append(f'<text x="{left + 8}" y="{44 + 14 * row}" fill="{color}">{name}</text>')
     for x, y, color in marks:
         px, py = at(x, y)
         out.append(f'<circle cx="{px}" cy="{py}" r="3" fill="none" stroke="{color}"/>')
@@ -137,8 +139,8 @@ def plot(title, x_label, y_label, marks, lines, largest_x):
     return "\n".join(out) + "\n</svg>\n"
 
 
-def height_of(seconds):
-    return (min(max(math.log10(max(seconds, 0.01)), -2), 2) + 2) / 4
+def height_of(seconds, top=2):
+    return (min(max(math.log10(max(seconds, 0.01)), -2), top) + 2) / (top + 2)
 
 
 def quantiles(name, results, tasks):

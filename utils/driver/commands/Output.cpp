@@ -2,6 +2,7 @@
 
 #include "driver/commands/Output.h"
 #include "driver/report/RegressionTest.h"
+#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -9,7 +10,11 @@ namespace transver {
 
 int reportResult(const Arguments &Args, const InstrumentedProgram &P,
                  const TemporaryDirectory &Dir, const Verdict &V) {
-  if (!printResult(Args, V))
+  Verdict Printed = V;
+  if (sys::path::extension(Args.get("--property")) == ".prp")
+    if (const std::string Formula = violatedFormula(P, V); !Formula.empty())
+      Printed.Notes.push_back("violated formula: " + Formula);
+  if (!printResult(Args, Printed))
     return IsError;
   if (!V.ReportFile.empty()) {
     if (!writeReport(Args, P, Dir, V))

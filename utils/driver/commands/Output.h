@@ -7,6 +7,10 @@
 
 namespace transver {
 
+/// Returns which of several checked SV-COMP formulas \p V violates. Returns an
+/// empty string if that is unknown, or if there is only one formula.
+std::string violatedFormula(const InstrumentedProgram &P, const Verdict &V);
+
 /// Writes the files of --witness, or prints why \p V has no witness. Returns
 /// false if a file cannot be written.
 bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P,

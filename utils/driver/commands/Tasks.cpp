@@ -18,6 +18,7 @@
 #include "llvm/Support/Format.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
 #include "llvm/Support/raw_ostream.h"
 #include <algorithm>
 #include <atomic>
@@ -89,6 +90,14 @@ bool findTasks(StringRef Named, StringRef Output,
     globfree(&Matches);
   }
   return IsGood;
+}
+
+/// Returns true if the property file \p Path states a goal of test generation,
+/// which has no verdict.
+bool isCoverageProperty(StringRef Path) {
+  auto Buffer = MemoryBuffer::getFile(Path);
+  return Buffer && Regex("^[ \t]*COVER[ \t]*\\(", Regex::Newline)
+                       .match((*Buffer)->getBuffer());
 }
 
 /// A progress bar, shown only on a terminal.
@@ -280,7 +289,8 @@ int tasks(const Arguments &Args) {
     for (const TaskFile::Property &P : Task.Properties) {
       StringRef Property = sys::path::stem(P.File);
       if (!Task.IsC || Task.Inputs.size() != 1 ||
-          (Args.has("--property") && Args.get("--property") != Property)) {
+          (Args.has("--property") ? Args.get("--property") != Property
+                                  : isCoverageProperty(P.File))) {
         ++Others;
         continue;
       }

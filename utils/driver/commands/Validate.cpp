@@ -35,9 +35,9 @@ struct Attempt {
     for (const Invariant &I : Invariants)
       Args.Options.emplace_back("--invariant", asCandidate(I));
   }
-  /// Runs the query for \p Share of the time limit. Returns 0, or an exit
-  /// status after an error.
-  int run(double Share = 1) {
+  /// Runs the query for \p Share of the time limit, of which \p Spent seconds
+  /// are used up. Returns 0, or an exit status after an error.
+  int run(double Share = 1, double Spent = 0) {
     CheckOptions W;
     std::vector<std::string> Names;
     if (!buildPluginOptions(Args, P.PluginArgs, Names) ||
@@ -47,9 +47,9 @@ struct Attempt {
       return IsError;
     V.Property = join(Names, "+");
     W.RequiresEngine = Args.has(InvariantOption.Name);
-    return runPortfolio(ProgramOptions(Args), W,
-                        W.Limits.until(after(W.Limits.Seconds * Share)), Dir, P,
-                        V);
+    return runPortfolio(
+        ProgramOptions(Args), W,
+        W.Limits.until(after((W.Limits.Seconds - Spent) * Share)), Dir, P, V);
   }
   /// Prints the result of the validation and returns the exit status. The
   /// witness is confirmed if the verdict equals \p Meant, the verdict that the
@@ -208,11 +208,11 @@ int validate(const Arguments &Args) {
   return Status ? Status : Proof.reportValidation(IsTrue, W->Others);
 }
 
-std::vector<Invariant> inferInvariants(const Arguments &Args) {
+std::vector<Invariant> inferInvariants(const Arguments &Args, double Spent) {
   Attempt Proof(Args);
   Proof.prove({});
   if (!cbmcEngine().locate().empty())
-    (void)Proof.run(0.25);
+    (void)Proof.run(0.25, Spent);
   return Proof.V.Proof.Invariants;
 }
 

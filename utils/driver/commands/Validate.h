@@ -20,7 +20,8 @@ int validate(const Arguments &Args);
 /// Infers loop invariants for the program of \p Args by an inductive proof.
 /// They go into the witness if the engine that proved the property supplied
 /// none.
-std::vector<Invariant> inferInvariants(const Arguments &Args);
+/// The proof has already taken \p Spent seconds of the time limit.
+std::vector<Invariant> inferInvariants(const Arguments &Args, double Spent);
 
 /// Removes the transition invariants that cannot be proved for the original
 /// program.

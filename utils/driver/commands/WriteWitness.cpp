@@ -60,8 +60,11 @@ bool matchesMessage(StringRef Reported, StringRef Message) {
 /// Run.IsLate if that automaton detects the violation at program exit. A replay
 /// reports only the property's name, which all automata of one file share, so
 /// the automaton is identified by the violation's message.
-void findViolatedPart(const Verdict &V, WitnessTask &Task, WitnessRun &Run) {
+void findViolatedPart(const InstrumentedProgram &P, const Verdict &V,
+                      WitnessTask &Task, WitnessRun &Run) {
   const Counterexample::Event &Last = V.Alarm.Events.back();
+  if (auto Own = formulasCalled(Last.Automaton, P); !Own.empty())
+    Task.Formulas = std::move(Own);
   SourceText Text;
   Text.Buffers.push_back(propertyText(Last.Automaton));
   if (!Text.Buffers.back())
@@ -128,7 +131,7 @@ std::vector<Invariant> invariantsOf(const Arguments &Args,
       count_if(Invariants, [](const Invariant &I) { return I.isTransition(); });
   if (!Loops.empty() && !WasTried &&
       (P.T.Property.ChecksTermination ? Ending < Loops.size() : !HasOwn))
-    Add(inferInvariants(Args));
+    Add(inferInvariants(Args, V.Seconds));
   generalizeToAllVisits(Invariants, Loops);
   // Drop invariants whose loop has no known column, which validators require,
   // and those that use names absent from the source, as linking may rename
@@ -198,10 +201,7 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
   WitnessRun Run = runOf(V.Alarm);
   if (!Run.Where.Line)
     return "the location of the violation is unknown";
-  if (auto Own = formulasCalled(V.Alarm.Events.back().Automaton, P);
-      !Own.empty())
-    Task.Formulas = std::move(Own);
-  findViolatedPart(V, Task, Run);
+  findViolatedPart(P, V, Task, Run);
   if (IsGraph && Task.isTermination())
     return "non-termination witnesses require the YAML format";
   if (!IsGraph && Run.IsLate)
@@ -220,6 +220,16 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
 }
 
 } // namespace
+
+std::string violatedFormula(const InstrumentedProgram &P, const Verdict &V) {
+  WitnessTask Task;
+  Task.Formulas = formulasCalled("", P);
+  if (V.S != IsFalse || V.Alarm.Events.empty() || Task.Formulas.size() < 2)
+    return "";
+  WitnessRun Run;
+  findViolatedPart(P, V, Task, Run);
+  return Task.Formulas.size() == 1 ? Task.Formulas.front() : "";
+}
 
 bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P,
                     const Verdict &V) {
