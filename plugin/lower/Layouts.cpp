@@ -77,15 +77,27 @@ private:
            });
   }
 
-  /// Limits the alignment of the members of \p R to 4. The pragma is popped one
-  /// token late, because a parser may look ahead before it completes the
-  /// struct.
+  /// Limits the alignment of the members of \p R to 4. The pragma is popped
+  /// late, because a parser may look ahead before it completes the struct.
   void pack(const RecordDecl &R) {
     const TokenRange All = Unit.rangeOf(R);
     if (All.empty() || All.End >= Unit.Tokens.size())
       return;
     Unit.Edits.insertLine(All.Begin, "#pragma pack(push, 4)");
-    Unit.Edits.insertLineAfter(All.End, "#pragma pack(pop)");
+    Unit.Edits.insertLineAfter(endOfDeclarators(All.End), "#pragma pack(pop)");
+  }
+
+  /// Returns the semicolon after the declarators that start at \p First, since
+  /// Clang rejects a pragma among them. Returns \p First if another struct may
+  /// be defined before that.
+  TokenIndex endOfDeclarators(TokenIndex First) const {
+    for (TokenIndex I = First; I < Unit.Tokens.size(); ++I) {
+      if (Unit.Tokens[I].is(tok::semi))
+        return I;
+      if (Unit.Tokens[I].isOneOf(tok::kw_struct, tok::kw_union))
+        break;
+    }
+    return First;
   }
 
   void assertLayout(const RecordDecl &R) {
