@@ -15,6 +15,8 @@
 #include "link/Models.h"
 #include "link/ScanfCalls.h"
 #include "link/Signals.h"
+#include "link/StrengthReduction.h"
+#include "link/TaskIdioms.h"
 #include "link/UninitializedInputs.h"
 #include "output/Object.h"
 #include "reduce/produce/Outline.h"
@@ -22,7 +24,6 @@
 #include "support/Inputs.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "support/Temporaries.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "clang/AST/Attr.h"
@@ -39,47 +40,6 @@ namespace {
 /// The macro that is defined while compiling the library models if the program
 /// will be executed and linked with the real C library.
 constexpr char NativeModelsMacro[] = "__WORLD_RUNS";
-
-class UnprintableDetector : public compat::DirectiveCallbacks {
-public:
-  explicit UnprintableDetector(TokenBuffer &Tokens) : Tokens(Tokens) {}
-  void importedModule(SourceLocation Hash) override {
-    note(Hash, "a module import");
-  }
-  void embedded(SourceLocation Hash) override { note(Hash, "'#embed'"); }
-
-private:
-  void note(SourceLocation Loc, const char *Description) {
-    if (!Tokens.Unsupported.empty())
-      return;
-    Tokens.UnsupportedAt = Loc;
-    Tokens.Unsupported = Description;
-  }
-  TokenBuffer &Tokens;
-};
-
-class UnitTextBuilder : public ASTConsumer {
-public:
-  UnitTextBuilder(CompilerInstance &CI, UnitText &Unit)
-      : CI(CI), Unit(Unit), Tokens(TokenBuffer::attach(CI.getPreprocessor())) {
-    CI.getPreprocessor().addPPCallbacks(createUnprintableDetector(*Tokens));
-  }
-
-  void HandleTranslationUnit(ASTContext &Context) override {
-    DiagnosticsEngine &Diags = CI.getDiagnostics();
-    if (Diags.hasErrorOccurred() || Diags.hasUncompilableErrorOccurred())
-      return;
-    Tokens->finish();
-    dropTemporaries(Context);
-    compat::runOnThread(StackBytes,
-                        [&] { buildUnitText(Context, *Tokens, Unit); });
-  }
-
-private:
-  CompilerInstance &CI;
-  UnitText &Unit;
-  std::unique_ptr<TokenBuffer> Tokens;
-};
 
 /// A diagnostic consumer that forwards the transformation's diagnostics and
 /// records the first compile error. The program has already compiled without
@@ -130,22 +90,26 @@ struct AroundProgram {
 /// Generates a stub for each function in \p Names that needs one and is
 /// declared, possibly implicitly, in \p Scope or a nested scope. Functions in
 /// \p Done are skipped, and newly stubbed ones are added to it. The pointer
-/// analysis \p Uses is computed when it is first needed.
+/// analysis \p Uses is computed when it is first needed, from the reachable
+/// code alone if execution \p StartsAtMain.
 void addAssumedBodies(const DeclContext &Scope,
                       llvm::ArrayRef<std::string> Names,
                       std::optional<PointerUses> &Uses, bool HasBounds,
-                      llvm::StringSet<> &Done, AroundProgram &Text) {
+                      bool StartsAtMain, llvm::StringSet<> &Done,
+                      AroundProgram &Text) {
   for (const Decl *D : Scope.decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || !F->getIdentifier())
       continue;
     if (F->doesThisDeclarationHaveABody()) {
-      addAssumedBodies(*F, Names, Uses, HasBounds, Done, Text);
+      addAssumedBodies(*F, Names, Uses, HasBounds, StartsAtMain, Done, Text);
     } else if (std::binary_search(Names.begin(), Names.end(), F->getName()) &&
                needsStub(*F) && Done.insert(F->getName()).second) {
       if (!Uses)
-        compat::runOnThread(StackBytes,
-                            [&] { Uses.emplace(F->getASTContext()); });
+        compat::runOnThread(StackBytes, [&] {
+          const ReachableScope Reachable(F->getASTContext(), StartsAtMain);
+          Uses.emplace(F->getASTContext());
+        });
       emitStub(*F, *Uses, HasBounds, Text.Before, Text.After);
     }
   }
@@ -158,13 +122,14 @@ findOverriddenLibraryFunctions(const ASTContext &Context,
                                const ModelLibrary &W) {
   std::vector<std::string> Names;
   llvm::StringSet<> Aliased;
+  const bool IsTask = isWrittenForVerifiers(Context);
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     if (const auto *Alias = D->getAttr<AliasAttr>())
       Aliased.insert(Alias->getAliasee());
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (F && F->doesThisDeclarationHaveABody() && F->isExternallyVisible() &&
         F->getIdentifier() && !F->hasAttr<AsmLabelAttr>() &&
-        W.mayHave(F->getName()))
+        (W.mayHave(F->getName()) || (IsTask && isInHostLibrary(F->getName()))))
       Names.push_back(F->getNameAsString());
   }
   llvm::erase_if(Names, [&](const auto &Name) { return Aliased.count(Name); });
@@ -200,6 +165,19 @@ bool matchesExit(const Automaton &A) {
       return mentions(*T.When, Trigger::Kind::Exit);
     });
   });
+}
+
+/// Returns true if leaks are checked, and no other automaton can tell an idle
+/// loop from an exit.
+bool mayExitWhenIdle(const LoadedAutomata &Automata) {
+  bool ChecksLeaks = false;
+  for (const WovenAutomaton &W : Automata.all())
+    if (onlyChecksLeaks(*W.A))
+      ChecksLeaks = true;
+    else if (matchesExit(*W.A) || W.A->isPerLoopOrFunction() ||
+             W.A->States.size() > 1 || (W.IsUsers && W.A->BlockSets.empty()))
+      return false;
+  return ChecksLeaks;
 }
 
 /// Returns true if the program contains the names that the user's own automata
@@ -292,15 +270,6 @@ std::string generateHarness(const ModelOptions &Given,
 }
 
 } // namespace
-
-std::unique_ptr<PPCallbacks> createUnprintableDetector(TokenBuffer &Tokens) {
-  return std::make_unique<UnprintableDetector>(Tokens);
-}
-
-std::unique_ptr<ASTConsumer> createUnitTextBuilder(CompilerInstance &CI,
-                                                   UnitText &Unit) {
-  return std::make_unique<UnitTextBuilder>(CI, Unit);
-}
 
 bool takeModelOptions(std::vector<std::string> &Args, DiagnosticsEngine &Diags,
                       ModelOptions &ModelOpts) {
@@ -454,6 +423,21 @@ static void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
           return matchesAccesses(*Each.A);
         }))
       exposeBuiltinAccesses(Context, Always.Before, Program.Passed);
+    if (Opts.LoopAbstraction == LoopAbstractionKind::Search && !HasSignals &&
+        Program.Rewritten.empty())
+      reduceStrength(Context, Tokens, Program.Rewritten);
+    if (hasHarness(Given) || !Opts.Condition.empty())
+      return;
+    std::string Reason;
+    if (!Opts.IsReadable && isWorthPruning(Context) &&
+        namesExist(Automata, Context))
+      Program.EntryFunction = findEntry(Context, "main", Reason);
+    const ReachableScope Reachable(Context);
+    normalizeDialect(Context, Tokens, Always.Before, Program.Rewritten);
+    if (Opts.Shapes == ShapesKind::None && mayExitWhenIdle(Automata))
+      exitAtIdleLoops(Context, Tokens, Always.Before, Program.Rewritten);
+    Always.After +=
+        emitFallbacks(Context, !hasModelLimits(Given, Given.Macros));
   });
 }
 
@@ -520,7 +504,7 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
     AroundProgram Around = Always;
     llvm::StringSet<> Done = NotAssumed;
     addAssumedBodies(*Context.getTranslationUnitDecl(), W.missing(), Uses,
-                     HasBounds, Done, Around);
+                     HasBounds, !HasEntry, Done, Around);
     bool NeedsMore = false;
     const std::string Assumed = Around.Before + Around.After;
     const auto Require = [&](StringRef Name) {
@@ -536,7 +520,7 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
     if (NeedsMore)
       continue;
     if (Own.empty() && Program.Rewritten.empty() && W.joined().empty() &&
-        Around.Before.empty() && Around.After.empty())
+        Around.Before.empty() && Around.After.empty() && !Program.EntryFunction)
       return false;
     if (!mergeUnits(Units, Text, Reason)) {
       if (HasEntry)
@@ -684,6 +668,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   if (!HasEntry && Needed.empty() && Own.empty() &&
       Program.AddedInitializers.empty() && Program.Redirects.empty() &&
       Program.Passed.empty() && Program.Rewritten.empty() &&
+      !Program.EntryFunction && Always.Before.empty() && Always.After.empty() &&
       !mayNeedModels(*Context.getTranslationUnitDecl(), W))
     return false;
 

@@ -27,6 +27,14 @@ bool isNonstandardInput(const FunctionDecl &F) {
   if ((IsShort && !Name.consume_front("nondet_")) || F.getNumParams() ||
       F.hasBody())
     return false;
+  // normalizeDialect() declares these with their conventional types.
+  const StringRef Conventional[] = {
+#define NONDET(NAME, TYPE) NAME,
+#include "shared/Nondet.def"
+  };
+  if (!IsShort && F.getMostRecentDecl()->isImplicit() &&
+      llvm::is_contained(Conventional, Name))
+    return false;
   if (F.getReturnType()->isPointerType() || F.getReturnType()->isRecordType())
     return true;
   StringRef Usual = inputName(F.getReturnType());
@@ -87,6 +95,8 @@ public:
   /// Whether the generated code allocates more objects than the verification
   /// engines can handle.
   bool isTooLarge() const { return Objects > MaxObjects; }
+  /// Whether the generated code is incomplete because it grew too long.
+  bool isTruncated() const { return Parts > MaxParts; }
 
   /// Havocs the bytes of \p LValue.
   Code bytesOf(const Code &LValue) {
@@ -111,6 +121,8 @@ public:
   /// of the part, its lvalue, and whether the program may read it.
   Code forParts(QualType T, const Code &LValue,
                 llvm::function_ref<Code(QualType, const Code &, bool)> Each) {
+    if (isTruncated())
+      return {};
     Codes Steps;
     if (const ConstantArrayType *Array = Context.getAsConstantArrayType(T)) {
       const uint64_t Size = Array->getSize().getLimitedValue();
@@ -130,6 +142,7 @@ public:
           Steps.push_back(forParts(Part, LValue, Each));
       }
     }
+    Parts += Steps.size();
     return c::sequence(Steps);
   }
 
@@ -196,11 +209,11 @@ public:
   bool Fails = false;
 
 private:
-  static constexpr unsigned MaxElements = 64, MaxObjects = 32;
+  static constexpr unsigned MaxElements = 64, MaxObjects = 32, MaxParts = 1500;
   const ASTContext &Context;
   const PointerUses &Uses;
   const unsigned Reach;
-  unsigned Objects = 0;
+  unsigned Objects = 0, Parts = 0;
 };
 
 /// Generates code that havocs the memory reachable from a function's arguments,
@@ -354,14 +367,19 @@ public:
   }
 
   /// Returns the C definition of the stub, or empty code if the function uses
-  /// an unsupported type.
-  Code write() {
+  /// an unsupported type. If \p IsBrief, a model limit replaces the effects on
+  /// the arguments.
+  Code write(bool IsBrief) {
     const External Effect = externalOf(F);
     const int Freed = freedArgument(F);
     const QualType Result = isRetyped() ? Context.VoidPtrTy : F.getReturnType();
     Codes Steps, New;
     if (!IsDescribed || (Effect == External::Stateful && Freed < 0))
-      Steps.push_back(havocArguments(Result));
+      Steps.push_back(
+          IsBrief ? Havoc.modelLimit(
+                        ModelLimitPrefix +
+                        "large_structures_that_an_unknown_function_may_change")
+                  : havocArguments(Result));
     for (unsigned I = 0; I < F.getNumParams(); ++I)
       if (allocatesThrough(I))
         New.push_back(
@@ -389,7 +407,7 @@ public:
                                     Any.number(Plain, "result")));
     else if (!Result->isVoidType())
       Steps.push_back(returnAnyValue(Plain));
-    if (Any.Fails)
+    if (Any.Fails || Any.isTruncated())
       return {};
     const Code Guesses =
         IsGuess && Any.CreatesPointers
@@ -604,8 +622,8 @@ void emitStub(const FunctionDecl &F, const PointerUses &Uses, bool HasBounds,
   for (unsigned Reach = ValueMaker::MaxReach;; --Reach) {
     ValueMaker Any(F.getASTContext(), Uses, Reach);
     Body Attempt(F, Uses, Any, HasBounds);
-    const Code Text = Attempt.write();
-    if (Any.isTooLarge() && Reach > 1)
+    const Code Text = Attempt.write(/*IsBrief=*/Reach == 0);
+    if ((Any.isTooLarge() && Reach > 1) || (Any.isTruncated() && Reach > 0))
       continue;
     // The stub's definition uses the program's types and must therefore come
     // after the translation unit. Declare the function before the unit, so that

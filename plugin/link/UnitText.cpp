@@ -2,6 +2,7 @@
 
 #include "link/UnitText.h"
 #include "Compat.h"
+#include "output/ProgramFacts.h"
 #include "shared/LineMarker.h"
 #include "source/Edits.h"
 #include "source/Printer.h"
@@ -476,6 +477,11 @@ static std::vector<bool> describeDeclarations(ASTContext &Context,
     Edits.replace(Range, c::paste({mark("p", Number, "("), c::tokens(Range),
                                    mark("q", Number, ")")}));
   };
+  // A whole program also has entries that only the C runtime knows.
+  llvm::DenseSet<const Decl *> Reachable;
+  if (Unit.EntryFunction && Unit.EntryFunction->isMain())
+    for (const Decl *D : findReachableDecls(Context))
+      Reachable.insert(D);
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     TokenIndex Begin = Tokens.indexOf(D->getLocation());
     unsigned At =
@@ -483,7 +489,7 @@ static std::vector<bool> describeDeclarations(ASTContext &Context,
     if (At == Ranges.size())
       continue;
     UnitText::Declaration &Own = Unit.Declarations[At];
-    Own.IsRoot |= isRoot(D, Unit.EntryFunction);
+    Own.IsRoot |= isRoot(D, Unit.EntryFunction) || Reachable.count(D);
     if (const auto *Alias = D->getAttr<AliasAttr>())
       Own.Named.push_back(Alias->getAliasee().str());
     if (const auto *Function = dyn_cast<FunctionDecl>(D);

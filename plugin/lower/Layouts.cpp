@@ -39,12 +39,22 @@ public:
     const bool BeginsEarly = !IsPacked && !Is64 && hasLargeNumber(*R);
     if (BeginsEarly)
       pack(*R);
-    if (BeginsEarly || IsPacked || hasUnusualMember(*R))
+    if ((BeginsEarly || IsPacked || hasUnusualMember(*R)) && !isUnused(*R))
       assertLayout(*R);
     return true;
   }
 
 private:
+  /// Returns true if \p R is known only by a typedef that nothing refers to.
+  static bool isUnused(const RecordDecl &R) {
+    const TypedefNameDecl *Alias = R.getTypedefNameForAnonDecl();
+    const Decl *Next = Alias ? Alias->getNextDeclInContext() : nullptr;
+    return Alias && !Alias->isReferenced() &&
+           R.getNextDeclInContext() == Alias &&
+           !(Next && Next->getBeginLoc() == Alias->getBeginLoc()) &&
+           llvm::none_of(R.decls(),
+                         [](const Decl *D) { return isa<RecordDecl>(D); });
+  }
   /// Returns true if an attribute or pragma affects the layout of \p R.
   static bool isSpecial(const RecordDecl &R) {
     return R.hasAttr<PackedAttr>() || R.hasAttr<AlignedAttr>() ||

@@ -45,8 +45,10 @@ bool runsOutsideMain(const Decl &D) {
   return D.hasAttr<ConstructorAttr>() || D.hasAttr<DestructorAttr>() ||
          D.hasAttr<IFuncAttr>() ||
          (Section &&
-          startsWithAny(Section->getName(),
-                        {".preinit", ".init", ".fini", ".ctors", ".dtors"}));
+          (Section->getName() == ".init" || Section->getName() == ".fini" ||
+           startsWithAny(Section->getName(),
+                         {".preinit_array", ".init_array", ".fini_array",
+                          ".ctors", ".dtors"})));
 }
 
 /// Returns the name of the function that a call of \p F enters, which differs
@@ -184,8 +186,8 @@ private:
         !hasOwnBody(F) && isInProgram(Use);
     Facts.IsVerificationTask |=
         compat::startsWith(Name, "__VERIFIER_") && isInProgram(Use);
-    // Benchmarks define their own helpers, such as assume_abort_if_not().
-    if (Name.contains("assume") && isInProgram(Use))
+    // A helper of the program that calls abort() excludes no execution.
+    if (Name.contains("assume") && isInProgram(Use) && !hasOwnBody(F))
       Facts.HasAssumptions = true;
   }
 

@@ -7,6 +7,17 @@ set_target_properties(transver_rt PROPERTIES
   ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib C_STANDARD 11 C_EXTENSIONS ON)
 install(TARGETS transver_rt ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 
+# Most verification tasks are 32-bit programs. Without this library, each replay compiles its sources.
+include(CheckIncludeFile)
+check_include_file(errno.h TRANSVER_HAS_M32 -m32)
+if(TRANSVER_HAS_M32)
+  add_library(transver_rt32 STATIC transver_rt.c explain.c files.c)
+  target_compile_options(transver_rt32 PRIVATE -m32 -O0 -w)
+  set_target_properties(transver_rt32 PROPERTIES
+    ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib C_STANDARD 11 C_EXTENSIONS ON)
+  install(TARGETS transver_rt32 ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
+endif()
+
 # The memory-checking allocator. Programs link it as an object file, because a linker may be set to hide the
 # symbols of an archive. Uninstrumented programs preload it as a library.
 add_library(transver_memory MODULE allocator/allocator.c)

@@ -21,6 +21,7 @@
  *                     out is instead written to the file that TRANSVER_SLOW names, if any.
  *   TRANSVER_AFL      The bytes come from standard input, and AFL++ does the forking.
  *   TRANSVER_SIGNALS  The program may replace signal handlers.
+ *   TRANSVER_TASK     The program itself calls __VERIFIER_nondet_*().
  *   TRANSVER_FORKS    The program's state cannot be reset.
  *   TRANSVER_UBSAN    A report of that sanitizer is a candidate violation, marked `undefined`.
  *   TRANSVER_ASAN,    The program is built with that sanitizer, whose reports count as
@@ -118,6 +119,10 @@ static struct {
   size_t size;
   unsigned char data[65536], counters[];
 } *shared;
+#endif
+
+#if defined TRANSVER_TASK && !defined TRANSVER_AFL
+#include "mutate-values.h"
 #endif
 
 static int writes_files; /* the program may modify files */

@@ -388,6 +388,12 @@ static void remove_argument(struct fields *f, unsigned at) {
 }
 
 static void mutate(struct fields *f) {
+#ifdef TRANSVER_TASK
+  if (random_below(4)) {
+    f->choices.size = (unsigned)mutate_values((unsigned char *)f->choices.text, f->choices.size, MAX_CHOICES);
+    return;
+  }
+#endif
   if (shared->wants_choices && random_below(3) == 0) {
     mutate_choices(&f->choices);
     return;

@@ -45,17 +45,23 @@ public:
     Calls.push_back(Call);
     return true;
   }
-  bool VisitLabelStmt(LabelStmt *) override { return !(IsUnstructured = true); }
+  bool VisitLabelStmt(LabelStmt *S) override {
+    Labels.insert(S->getDecl());
+    return true;
+  }
   bool VisitAsmStmt(AsmStmt *) override { return !(IsUnstructured = true); }
   bool VisitStmt(Stmt *S) override {
     // In the header of a nested loop, `continue` may belong to this loop.
     if (isa<StmtExpr>(S))
-      forEachIn(
-          S, [&](const Stmt *Each) { Continues |= isa<ContinueStmt>(Each); });
+      forEachIn(S, [&](const Stmt *Each) {
+        Continues |= isa<ContinueStmt>(Each);
+        JumpsInExpression |= isa<GotoStmt, LabelStmt>(Each);
+      });
     return !(IsUnstructured |= isa<IndirectGotoStmt>(S));
   }
   /// A backward jump may re-enter the loop.
   bool VisitGotoStmt(GotoStmt *S) override {
+    Jumps.insert(S);
     const LabelStmt *To = S->getLabel()->getStmt();
     return !(IsUnstructured |=
              !To || !SM.isBeforeInTranslationUnit(
@@ -83,6 +89,23 @@ public:
     return --Depth, Continue;
   }
 
+  /// Whether only the loop's own `goto` statements lead to its labels.
+  bool hasOnlyInnerJumps() const {
+    if (Labels.empty())
+      return true;
+    bool AreInner = !JumpsInExpression;
+    forEachIn(cast<Decl>((*Labels.begin())->getDeclContext())->getBody(),
+              [&](const Stmt *S) {
+                if (const auto *Goto = dyn_cast<GotoStmt>(S))
+                  AreInner &=
+                      Jumps.count(Goto) || !Labels.count(Goto->getLabel());
+                else if (const auto *Address = dyn_cast<AddrLabelExpr>(S))
+                  AreInner &= !Labels.count(Address->getLabel());
+              });
+    return AreInner;
+  }
+
+  llvm::DenseSet<const LabelDecl *> Labels;
   std::vector<std::pair<const VarDecl *, const Expr *>> Writes;
   std::vector<const CallExpr *> Calls;
   bool IsUnstructured = false, Continues = false;
@@ -90,6 +113,8 @@ public:
 private:
   const SourceManager &SM;
   unsigned Depth = 0;
+  llvm::DenseSet<const GotoStmt *> Jumps;
+  bool JumpsInExpression = false;
 };
 
 struct LoopParts {
@@ -217,6 +242,7 @@ private:
                              static_cast<const Stmt *>(L.Increment), L.Body})
       if (Part)
         Read.TraverseStmt(const_cast<Stmt *>(Part));
+    Read.IsUnstructured = Read.IsUnstructured || !Read.hasOnlyInnerJumps();
     return Read;
   }
 
@@ -314,15 +340,34 @@ private:
       collectUnconditional(L.Increment, Always);
     if (!L.Body || Read.Continues)
       return Always;
-    const auto *Block = dyn_cast<CompoundStmt>(L.Body);
-    for (const Stmt *S :
-         Block ? ArrayRef<const Stmt *>(Block->body_begin(), Block->body_end())
-               : ArrayRef<const Stmt *>(L.Body))
-      if (const auto *E = dyn_cast<Expr>(S))
-        collectUnconditional(E, Always);
-      else if (const auto *If = dyn_cast<IfStmt>(S))
-        collectUnconditional(If->getCond(), Always);
+    llvm::DenseSet<const LabelDecl *> Ahead;
+    collectUnskipped(L.Body, Read, Ahead, Always);
     return Always;
+  }
+
+  /// Appends the unconditional operations of \p S that no `goto` skips. \p Ahead
+  /// holds the loop's labels to which an earlier statement jumps.
+  static void collectUnskipped(const Stmt *S, const LoopScanner &Read,
+                               llvm::DenseSet<const LabelDecl *> &Ahead,
+                               llvm::SmallVectorImpl<const Expr *> &Into) {
+    if (const auto *Label = dyn_cast<LabelStmt>(S))
+      Ahead.erase(Label->getDecl());
+    if (isa<CompoundStmt, LabelStmt>(S)) {
+      for (const Stmt *Child : S->children())
+        collectUnskipped(Child, Read, Ahead, Into);
+      return;
+    }
+    const auto *If = dyn_cast<IfStmt>(S);
+    if (const Expr *E = If ? If->getCond() : dyn_cast<Expr>(S);
+        E && Ahead.empty())
+      collectUnconditional(E, Into);
+    forEachIn(Read.Labels.empty() ? nullptr : S, [&](const Stmt *Each) {
+      if (const auto *Label = dyn_cast<LabelStmt>(Each))
+        Ahead.erase(Label->getDecl());
+      else if (const auto *Goto = dyn_cast<GotoStmt>(Each);
+               Goto && Read.Labels.count(Goto->getLabel()))
+        Ahead.insert(Goto->getLabel());
+    });
   }
 
   static llvm::SmallVector<const Expr *, 4> conjunctsOf(const Expr *E) {

@@ -19,6 +19,7 @@
 #include "llvm/Support/Program.h"
 #include "llvm/Support/raw_ostream.h"
 #include <cstdlib>
+#include <set>
 #include <unistd.h>
 
 using namespace llvm;
@@ -182,10 +183,31 @@ bool Session::compile(StringRef Compiler, ArrayRef<std::string> Before,
   return E.exitedWith(0);
 }
 
+/// Returns the flags that bind the symbols that the linker's \p Log misses to
+/// their substitutes in the program (plugin/link/TaskIdioms.h).
+static std::set<std::string> fallbackFlags(const Task &T, StringRef Log) {
+  std::set<std::string> Flags;
+  const auto Program = MemoryBuffer::getFile(T.Program);
+  for (StringRef Line : split(Log, '\n'))
+    for (StringRef Phrase : {"undefined reference to ", "undefined symbol: "}) {
+      const std::string Name = Line.split(Phrase).second.trim("`'").str();
+      const std::string Fallback = "__world_fallback_" + Name;
+      if (Program && !Name.empty() &&
+          (*Program)->getBuffer().contains(Fallback))
+        Flags.insert("-Wl,--defsym=" + Name + "=" + Fallback);
+    }
+  return Flags;
+}
+
 bool Session::link(ArrayRef<std::string> Command, Answer &Failure) {
   std::vector<std::string> Whole = Command;
   append_range(Whole, libraryFlags(T));
   ProcessStatus E = run(Whole);
+  if (const std::set<std::string> Flags = fallbackFlags(T, Log);
+      !E.exitedWith(0) && !Flags.empty()) {
+    append_range(Whole, Flags);
+    E = run(Whole);
+  }
   if (E.Termination == ProcessStatus::How::Exited && E.Status)
     Failure = Answer::unknown(cannotBeLinked(Log));
   else if (!E.exitedWith(0))

@@ -69,6 +69,9 @@ struct Answer {
   bool IsEndless = false;
   /// The alarm is a report of one of PropertyTraits::UndefinedChecks.
   bool IsUndefined = false;
+  /// If not empty, the alarm is no violation, but an execution for which the
+  /// property is undefined for this reason.
+  std::string Undefined;
   bool IsInapplicable = false; ///< The engine does not apply to this program.
   /// The proof is valid even if the instrumentation may miss violations.
   bool IsUnconditional = false;

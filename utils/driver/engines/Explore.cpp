@@ -128,7 +128,9 @@ StringRef verdictOf(const Session &S) {
 }
 
 /// Compiles and links the program. On error, sets \p Failure and returns false.
-bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
+/// If given, \p HarnessFlags replace \p Flags for the harness and the linker.
+bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure,
+           ArrayRef<std::string> HarnessFlags = {}) {
   const Task &T = S.T;
   std::vector<std::string> Own = singleProcessFlags();
   Own.push_back("-g");
@@ -149,7 +151,7 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure) {
   if (!S.compile(T.Clang, Own, Flags, "program.o", Failure))
     return false;
   std::vector<std::string> Link = {T.Clang, "-w"};
-  Link.insert(Link.end(), Flags.begin(), Flags.end());
+  append_range(Link, HarnessFlags.empty() ? Flags : HarnessFlags);
   Link.insert(
       Link.end(),
       {S.file("program.o"),
@@ -175,6 +177,37 @@ std::vector<std::string> sanitizerFlags(const Task &T) {
                       ? "-fsanitize=signed-integer-overflow"
                       : "-fwrapv");
   return Flags;
+}
+
+/// Builds the program with MemorySanitizer, and returns true on success. For 32
+/// bits, its runtime is runtime/msan32.c, which knows few library functions.
+bool buildWithMemorySanitizer(Session &S) {
+  Answer Failure;
+  if (!S.T.Is32)
+    return build(S, sanitizerFlags(S.T), Failure);
+  std::vector<std::string> Flags = {
+      "-O0", "-Xclang", "-fsanitize=memory",
+      "-ftrivial-auto-var-init=uninitialized",
+      S.T.Property.OverflowMayDiverge ? "-ftrapv" : "-fwrapv"};
+  for (const std::string Option :
+       {"shadow-base=0", "xor-mask=0x80000000", "eager-checks",
+        "instrumentation-with-call-threshold=-1"})
+    Flags.insert(Flags.end(), {"-mllvm", "-msan-" + Option});
+  for (const std::string Name : {"malloc", "calloc", "free", "memcpy",
+                                 "memmove", "memset", "memcmp", "strlen"})
+    Flags.push_back("-D" + Name + "=__msan_checked_" + Name);
+  if (!build(S, Flags, Failure, {"-no-pie", S.T.RuntimeDir + "/msan32.c"}))
+    return false;
+  Expected<std::set<std::string>> Used =
+      findReachableExternals(S.file("program.o"));
+  if (!Used)
+    return consumeError(Used.takeError()), false;
+  return all_of(*Used, [](StringRef Name) {
+    return Name == "_GLOBAL_OFFSET_TABLE_" || Name == "__VERIFIER_assume" ||
+           Name == "__VERIFIER_nondet_bool" ||
+           api::matches(Name, "__msan_* reach_error exit abort __assert_fail "
+                              "__stack_chk_* __*di3");
+  });
 }
 
 /// Returns true if the program calls a library function whose memory accesses
@@ -222,8 +255,9 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
     Reason = "it did not run on its own target";
   if (S.T.Options.MallocMayFail)
     Reason = "not every allocation failure was tried";
-  Answer Failure;
-  if (Reason.empty() && !WasThere && !build(S, sanitizerFlags(S.T), Failure))
+  // With 32 bits, the sanitized program does not show its library calls.
+  const bool HasUncheckedCall = S.T.Is32 && hasUncheckedLibraryCall(S);
+  if (Reason.empty() && !WasThere && !buildWithMemorySanitizer(S))
     Reason =
         "MemorySanitizer is not available to detect uninitialized variables";
   if (Reason.empty() && !WasThere) {
@@ -249,7 +283,8 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
       Reason = "repeated executions behave differently";
   }
   if (Reason.empty() && S.T.Property.FaultIsError &&
-      hasUncheckedLibraryCall(S) && !passesAddressSanitizer(S, Environment))
+      (HasUncheckedCall || hasUncheckedLibraryCall(S)) &&
+      !passesAddressSanitizer(S, Environment))
     return Answer::unknown("a library call may access invalid memory");
   if (!Reason.empty())
     return Answer::unknown(
@@ -264,7 +299,7 @@ Answer runExplore(StringRef, Session &S) {
   Answer Failure;
   const bool Follows =
       T.Property.UninitializedIsError && build(S, sanitizerFlags(T), Failure);
-  if (!Follows && !build(S, {"-O1", "-fwrapv"}, Failure))
+  if (!Follows && !build(S, {optimizationFlag(T), "-fwrapv"}, Failure, {"-O0"}))
     return Failure;
 
   std::string Few = "0,1,-1,2", Many = Few + ",2147483647,-2147483648,3";
@@ -291,9 +326,9 @@ Answer runExplore(StringRef, Session &S) {
     const unsigned Runs = std::min(R.Runs, RunsLeft);
     RunsLeft -= Runs;
     std::string Depth = T.Facts.HasThreads ? "200" : R.Depth;
+    const std::string TimeBound = std::string("EXPLORE_MS=") + R.Milliseconds;
     std::vector<std::string> Bounds = {
-        "EXPLORE_DEPTH=" + Depth, "EXPLORE_RUNS=" + utostr(Runs),
-        std::string("EXPLORE_MS=") + R.Milliseconds,
+        "EXPLORE_DEPTH=" + Depth, "EXPLORE_RUNS=" + utostr(Runs), TimeBound,
         "EXPLORE_VALUES=" + (T.Facts.HasThreads ? "0,2"
                              : R.HasMany        ? Many
                                                 : Few),
@@ -313,8 +348,11 @@ Answer runExplore(StringRef, Session &S) {
       return A;
     }
     if (Verdict.consume_front("VERDICT true")) {
-      if (Verdict.consume_back(" exhaustive"))
+      if (Verdict.consume_back(" exhaustive")) {
+        // A sanitizer slows the executions down.
+        *find(Bounds, TimeBound) = "EXPLORE_MS=20000";
         return proveBy(S, Bounds, Follows);
+      }
       if (R.HasMany)
         return Answer::unknown(
             "no violation found; the search was not exhaustive");

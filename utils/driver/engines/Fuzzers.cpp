@@ -53,6 +53,8 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   Harness.insert(Harness.end(), More.begin(), More.end());
   if (T.Property.FaultIsError)
     Harness.push_back("-DTRANSVER_FAULTS");
+  if (T.Facts.IsVerificationTask)
+    Harness.push_back("-DTRANSVER_TASK");
   if (mayHandleSignals(S.file("program.o")))
     Harness.push_back("-DTRANSVER_SIGNALS");
   if (T.Facts.HasThreads)
@@ -141,7 +143,8 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
   if (Undefined.contains("overflow"))
     Own.push_back("-O0");
   else
-    Own.insert(Own.end(), {Checks.empty() ? "-O1" : "-O0", "-fwrapv"});
+    Own.insert(Own.end(),
+               {Checks.empty() ? optimizationFlag(T) : "-O0", "-fwrapv"});
   if (T.Property.ChecksTermination)
     append_range(Own, jumpCheckFlags());
   // AddressSanitizer must see deallocations, and delays reuse itself.
@@ -215,7 +218,7 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
   std::vector<std::string> Command = {
       S.file("program"),
       "-max_len=" + utostr(MaxProgramInputBytes),
-      "-len_control=20",
+      S.T.Facts.IsVerificationTask ? "-len_control=0" : "-len_control=20",
       "-timeout=1000",
       "-rss_limit_mb=0",
       "-detect_leaks=0",

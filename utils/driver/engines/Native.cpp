@@ -4,6 +4,7 @@
 #include "driver/support/Limits.h"
 #include "driver/support/Target.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/FileSystem.h"
 #include <mutex>
 
 using namespace llvm;
@@ -105,6 +106,13 @@ std::vector<std::string> harnessFlags(const Task &T) {
   if (is_contained(T.DataModelDeviations, CharIsUnsigned))
     Flags.push_back("-funsigned-char");
   return Flags;
+}
+
+const char *optimizationFlag(const Task &T) {
+  const uint64_t MaxBytes = T.Facts.IsVerificationTask ? 64 << 10 : 1 << 20;
+  uint64_t Bytes = 0;
+  (void)sys::fs::file_size(T.Program, Bytes);
+  return Bytes > MaxBytes ? "-O0" : "-O1";
 }
 
 } // namespace transver

@@ -44,6 +44,10 @@ std::string findEmulator(const Task &T);
 /// string.
 std::string findTargetDependence(const Task &T);
 
+/// Returns the optimization level for a tester. Optimizing a large program would
+/// take longer than testing it.
+const char *optimizationFlag(const Task &T);
+
 } // namespace transver
 
 #endif

@@ -110,19 +110,23 @@ struct Candidate {
 
 /// Searches for an execution that starts an iteration of \p P in \p Set. The
 /// first iteration is skipped, because a `do` loop enters it unconditionally.
+/// If \p Overflows, the set is closed only until a signed overflow.
 Answer reach(StringRef Program, Session &S, const CutPoint &P,
-             const Formula &Set) {
+             const Formula &Set, bool Overflows) {
   const std::string Reason =
-      Set.is(1) ? "no iteration can exit the loop"
-                : P.toSource(Set) + " holds, and each iteration preserves it";
+      (Overflows ? "only a signed overflow can end this loop: "
+                 : "infinite loop: ") +
+      (Set.is(1) ? "no iteration can exit the loop"
+                 : P.toSource(Set) + " holds, and each iteration preserves it");
   Answer A;
   if (!S.write("closed.ia",
-               "INSTRUMENTATION AUTOMATON " + S.T.Property.TerminationName +
+               "INSTRUMENTATION AUTOMATON " +
+                   (Overflows ? "overflow" : S.T.Property.TerminationName) +
                    " FOR EACH LOOP\n"
                    "LOCAL int later = 0;\nINITIAL STATE Head;\nSTATE USEFIRST "
                    "Head AT LOOP_HEAD :\n"
                    "  MATCH cond AFTER -> ASSERT {!later || !(" +
-                   sourceOf(P, Set) + ")} \"infinite loop: " + Reason +
+                   sourceOf(P, Set) + ")} \"" + Reason +
                    "\" DO {later = 1;} GOTO Head;\nEND AUTOMATON\n",
                A))
     return A;
@@ -182,7 +186,8 @@ Answer runRecurrentSet(StringRef Program, Session &S) {
   std::deque<Candidate> Tried;
   constexpr size_t Most = 8;
   bool HasSolved = false;
-  for (size_t I = 0; Tried.size() < Most && S.left() > 0; ++I) {
+  double Spare = 0; // The seconds that are kept for replaying an overflow.
+  for (size_t I = 0; Tried.size() < Most && S.left() > Spare; ++I) {
     if (I == Seeds.size() && !std::exchange(HasSolved, true))
       addSolvedSeeds(Oracle, Seeds);
     if (I == Seeds.size())
@@ -201,17 +206,19 @@ Answer runRecurrentSet(StringRef Program, Session &S) {
       continue;
     if (Candidate Real = C; Wraps || Real.close(Oracle, Always)) {
       Real.widen(Oracle, Always);
-      if (Answer A = reach(Program, S, P, Real.whole());
+      if (Answer A = reach(Program, S, P, Real.whole(), /*Overflows=*/false);
           A.K == Answer::Kind::False)
         return A;
     } else if (None.IsInapplicable) {
       C.widen(Oracle, UpToOverflow);
-      if (reach(Program, S, P, C.whole()).K == Answer::Kind::False)
-        None = Answer::unknown(
-            "the loop at " + P.where() +
-            " does not terminate before a signed overflow" +
-            (C.Set.empty() ? "" : " once " + P.toSource(C.whole()) + " holds") +
-            "; see --property no-overflow, or -fwrapv");
+      Answer A = reach(Program, S, P, C.whole(), /*Overflows=*/true);
+      if (A.K != Answer::Kind::False)
+        continue;
+      None = std::move(A);
+      None.Undefined =
+          "termination is undefined: the loop at " + P.where() +
+          " does not terminate before a signed overflow; -fwrapv defines it";
+      Spare = S.left() * 3 / 4;
     }
   }
   return None;

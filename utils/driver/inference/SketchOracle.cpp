@@ -158,8 +158,11 @@ std::vector<Path> SketchOracle::run(Overflow Overflows) {
       ", __transver_most = " + utostr(Most) +
       " };\nstatic const long long __transver_constants[] = {0, " +
       join(K.Constants, ", ") + "};\n";
-  std::vector<std::string> Compile = {S.T.Clang, "-w", "-Wno-everything",
+  std::vector<std::string> Compile = {S.T.Clang,
+                                      "-w",
+                                      "-Wno-everything",
                                       "-no-pie",
+                                      "-fbracket-depth=2048",
                                       "-Wl,--unresolved-symbols=ignore-all"};
   append_range(Compile, harnessFlags(S.T));
   Compile.insert(Compile.end(), {S.file("rounds.c"), "-o", S.file("rounds")});

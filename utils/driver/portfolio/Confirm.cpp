@@ -118,7 +118,8 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   if (F.Producer.capabilities().isFuzzer() ||
       F.Producer.capabilities().OmitsChoices)
     PluginArgs.push_back("choices=none");
-  if (transformAgain(Source, withOptions(P, A.Instead), PluginArgs, Program))
+  if (transformAgain(Source.within({Last}), withOptions(P, A.Instead),
+                     PluginArgs, Program))
     Telling.Program = Program;
   // Allow a few extra seconds to replay an alarm that arrives near the
   // deadline.
@@ -146,10 +147,15 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
       R.Explanation.empty())
     explainLast(R, "infinite loop: the program state repeats at this jump",
                 P.T.Property.TerminationName);
+  if (!A.Undefined.empty()) {
+    A.K = Answer::Kind::Unknown;
+    A.Reason = A.Undefined;
+    return;
+  }
   std::string Caveat;
   const auto Assumed =
       find_if(R.Steps, [](const Step &S) { return S.Where.IsAssumed; });
-  if (!R.Confirmed && Clock::now() >= Last) {
+  if (!R.Confirmed && S.left() <= 0) {
     Caveat = "the time limit was reached before the counterexample was "
              "replayed; a larger --timelimit may help";
   } else if (Assumed != R.Steps.end() &&

@@ -155,7 +155,8 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
   const std::string Directory =
       Dir.file(Instance.Name + (Instance.IsForProof ? "-proof" : ""));
   (void)sys::fs::create_directory(Directory);
-  const Preparation In{Source,        programFor(Instance), Dir,
+  const ProgramOptions Limited = Source.within(Own);
+  const Preparation In{Limited,       programFor(Instance), Dir,
                        Instance.Name, Instance.IsForProof,  Instance.IsNative};
   Task T = In.Program.T;
   if (Instance.IsForProof)
@@ -173,6 +174,8 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
     A = Answer::unknown(Mismatch);
   else if (A.K != Answer::Kind::Failed)
     A = E.run(Instance.Program, S);
+  else if (S.left() <= 0)
+    A = S.ended(Instance.Name, {ProcessStatus::How::TimedOut, 0, {}});
   Result.Seconds = elapsed();
   Result.NoProof = T.Prepared.NoProof;
   if (A.IsUnconditional)
@@ -252,6 +255,12 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
                   Dir, V, Last);
   if (V.S == IsTrue || V.Run.Confirmed)
     return;
+  for (const EngineResult &Result : Results)
+    if (V.S == IsUnknown && !Result.Reply.Undefined.empty() &&
+        Result.Run.Confirmed) {
+      V.Notes = {Result.Reply.Undefined};
+      V.Alarm = explain(Result.Run, P.Report);
+    }
   // Prefer a replay in which the entry function's arguments caused undefined
   // behavior. It is more informative than an unconfirmed alarm.
   for (const EngineResult &Result : Results)

@@ -5,6 +5,8 @@
 #include "driver/support/Limits.h"
 #include "driver/support/Samples.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/raw_ostream.h"
 
 using namespace llvm;
 
@@ -28,8 +30,23 @@ ProgramOptions ProgramOptions::withoutWarnings() const {
   return Quiet;
 }
 
+ProgramOptions ProgramOptions::within(const Limits &L) const {
+  ProgramOptions Limited = *this;
+  Limited.Within = Limits{L.Deadline, /*Memory=*/0, L.Stop};
+  return Limited;
+}
+
 int ProgramOptions::runPlugin(ArrayRef<std::string> Options) const {
-  return runClang(Clang, Options, InputFlags);
+  TemporaryDirectory Dir;
+  if (!Within || is_contained(Files, "-") || Dir.create())
+    return runClang(Clang, Options, InputFlags);
+  const std::vector<std::string> Command = pluginCommand(Options);
+  if (Command.empty())
+    return 1;
+  const ProcessStatus E = runProcess(Command, "", Dir.file("log"), *Within);
+  if (const auto Log = MemoryBuffer::getFile(Dir.file("log")))
+    errs() << (*Log)->getBuffer();
+  return E.Termination == ProcessStatus::How::Exited ? E.Status : 1;
 }
 
 std::vector<std::string>

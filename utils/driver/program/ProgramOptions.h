@@ -4,6 +4,7 @@
 #define TRANSVER_DRIVER_PROGRAM_PROGRAMOPTIONS_H
 
 #include "driver/support/Arguments.h"
+#include "driver/support/Process.h"
 #include <optional>
 
 namespace transver {
@@ -29,6 +30,9 @@ struct ProgramOptions {
 
   /// Returns a copy with which Clang prints no warnings.
   ProgramOptions withoutWarnings() const;
+  /// Returns a copy whose runPlugin() fails at the deadline of \p L, or when
+  /// \p L is canceled.
+  ProgramOptions within(const Limits &L) const;
   /// Runs the plugin with \p Options on the program. Returns its exit status.
   int runPlugin(llvm::ArrayRef<std::string> Options) const;
   /// Returns the command line that runs the plugin with \p Options and the
@@ -40,6 +44,7 @@ struct ProgramOptions {
 private:
   /// The end of Clang's command line: the user's flags and the input file.
   std::vector<std::string> InputFlags;
+  std::optional<Limits> Within;
 };
 
 } // namespace transver

@@ -274,13 +274,15 @@ Undefined readReports(StringRef Dir, StringRef Prefix, Places &Find,
 }
 
 /// Returns the linker inputs for the runtime compiled with \p Checks, or
-/// nothing on failure. Uses the prebuilt library if no flags are needed.
+/// nothing on failure. Uses the prebuilt library if there is one for the flags.
 std::vector<std::string> buildRuntime(Session &S,
                                       ArrayRef<std::string> Checks) {
   std::vector<std::string> Flags = harnessFlags(S.T);
   Flags.insert(Flags.end(), Checks.begin(), Checks.end());
-  if (const std::string Built = besideDriver("libtransver_rt.a");
-      Flags.empty() && sys::fs::exists(Built))
+  const bool IsPlain32 = Flags.size() == 1 && Flags[0] == "-m32";
+  if (const std::string Built =
+          besideDriver(IsPlain32 ? "libtransver_rt32.a" : "libtransver_rt.a");
+      (Flags.empty() || IsPlain32) && sys::fs::exists(Built))
     return {"-Wl,--whole-archive", Built, "-Wl,--no-whole-archive"};
   std::vector<std::string> Objects;
   for (StringRef Name : {"transver_rt", "explain", "files"}) {
@@ -318,9 +320,8 @@ bool build(Session &S, ArrayRef<std::string> Checks,
   Link.insert(Link.end(), Checks.begin(), Checks.end());
   Link.push_back(S.file(Object));
   Link.insert(Link.end(), Runtime.begin(), Runtime.end());
-  append_range(Link, libraryFlags(T));
   Link.insert(Link.end(), {"-lm", "-pthread", "-o", S.file(Output)});
-  if (!S.run(Link).exitedWith(0)) {
+  if (!S.link(Link, Failure)) {
     Reason = cannotBeLinked(S.log());
     return false;
   }

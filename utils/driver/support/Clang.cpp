@@ -116,7 +116,8 @@ int runClang(StringRef Clang, ArrayRef<std::string> PluginArgs,
 }
 
 std::vector<std::string> lenientFlags(ArrayRef<std::string> UserFlags) {
-  std::vector<std::string> Flags = {"-Qunused-arguments"};
+  std::vector<std::string> Flags = {"-Qunused-arguments",
+                                    "-fbracket-depth=2048"};
   for (const std::string Warning :
        {"implicit-function-declaration", "implicit-int", "int-conversion",
         "incompatible-pointer-types", "return-type"})
