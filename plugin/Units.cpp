@@ -167,9 +167,9 @@ bool matchesExit(const Automaton &A) {
   });
 }
 
-/// Returns true if leaks are checked, and no other automaton can tell an idle
-/// loop from an exit.
-bool mayExitWhenIdle(const LoadedAutomata &Automata) {
+/// Returns true if an idle loop should become an exit: leaks are checked or the
+/// program \p IsTested, and no other automaton can tell the difference.
+bool mayExitWhenIdle(const LoadedAutomata &Automata, bool IsTested) {
   bool ChecksLeaks = false;
   for (const WovenAutomaton &W : Automata.all())
     if (onlyChecksLeaks(*W.A))
@@ -177,7 +177,7 @@ bool mayExitWhenIdle(const LoadedAutomata &Automata) {
     else if (matchesExit(*W.A) || W.A->isPerLoopOrFunction() ||
              W.A->States.size() > 1 || (W.IsUsers && W.A->BlockSets.empty()))
       return false;
-  return ChecksLeaks;
+  return ChecksLeaks || IsTested;
 }
 
 /// Returns true if the program contains the names that the user's own automata
@@ -423,8 +423,8 @@ static void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
           return matchesAccesses(*Each.A);
         }))
       exposeBuiltinAccesses(Context, Always.Before, Program.Passed);
-    if (Opts.LoopAbstraction == LoopAbstractionKind::Search && !HasSignals &&
-        Program.Rewritten.empty())
+    if (Opts.LoopAbstraction == LoopAbstractionKind::Search && !Automata.Then &&
+        Opts.Candidates.empty() && !HasSignals && Program.Rewritten.empty())
       reduceStrength(Context, Tokens, Program.Rewritten);
     if (hasHarness(Given) || !Opts.Condition.empty())
       return;
@@ -434,10 +434,14 @@ static void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
       Program.EntryFunction = findEntry(Context, "main", Reason);
     const ReachableScope Reachable(Context);
     normalizeDialect(Context, Tokens, Always.Before, Program.Rewritten);
-    if (Opts.Shapes == ShapesKind::None && mayExitWhenIdle(Automata))
+    if (Opts.Shapes == ShapesKind::None &&
+        mayExitWhenIdle(Automata,
+                        Given.HasLibrary && isWrittenForVerifiers(Context)))
       exitAtIdleLoops(Context, Tokens, Always.Before, Program.Rewritten);
-    Always.After +=
-        emitFallbacks(Context, !hasModelLimits(Given, Given.Macros));
+    const bool IsExecuted = !hasModelLimits(Given, Given.Macros);
+    if (IsExecuted)
+      trapKernelAssembly(Context, Tokens, Program.Rewritten);
+    Always.After += emitFallbacks(Context, IsExecuted);
   });
 }
 

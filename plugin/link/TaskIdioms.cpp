@@ -79,6 +79,37 @@ public:
     return true;
   }
 
+  /// No library defines alloca(), which is a builtin only with the right type.
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (F && F->getName() == "alloca" && !F->hasBody() &&
+        Call->getNumArgs() == 1 && F->getReturnType()->isVoidPointerType() &&
+        (!F->getBuiltinID() || isWrittenForVerifiers(Context)))
+      Edits.emplace_back(Tokens.rangeOf(Call->getCallee()->getSourceRange()),
+                         "__builtin_alloca");
+    return true;
+  }
+
+  /// Adds the parameter that a callback such as `void *run() {}` is called with.
+  bool VisitImplicitCastExpr(ImplicitCastExpr *E) override {
+    const auto *Name = dyn_cast<DeclRefExpr>(E->IgnoreParenImpCasts());
+    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    if (!F || !E->getType()->isFunctionPointerType() || F->hasPrototype() ||
+        !F->doesThisDeclarationHaveABody() || !F->param_empty() ||
+        !F->getFunctionTypeLoc())
+      return true;
+    const auto *Wanted =
+        E->getType()->getPointeeType()->getAs<FunctionProtoType>();
+    if (Wanted && Wanted->getNumParams() == 1 &&
+        Context.hasSameType(Wanted->getParamType(0), Context.VoidPtrTy) &&
+        Declared.insert(F->getName()).second &&
+        isOnlyConvertedTo(*F, E->getType()))
+      Edits.emplace_back(
+          Tokens.rangeOf(SourceRange(F->getFunctionTypeLoc().getRParenLoc())),
+          "void *__world_unused)");
+    return true;
+  }
+
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
     StringRef Name = F ? F->getName() : "";
@@ -100,6 +131,24 @@ public:
   }
 
 private:
+  /// Whether each use of \p F converts it to \p T, and \p F has no prototype.
+  bool isOnlyConvertedTo(const FunctionDecl &F, QualType T) const {
+    const auto NamesF = [&](const Stmt *S) {
+      const auto *Name = dyn_cast<DeclRefExpr>(S);
+      return Name && declaresSameEntity(Name->getDecl(), &F);
+    };
+    int OtherUses = 0;
+    for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+      forEachIn(isa<VarDecl>(D) ? cast<VarDecl>(D)->getInit() : D->getBody(),
+                [&](const Stmt *S) {
+                  OtherUses += NamesF(S);
+                  if (const auto *Cast = dyn_cast<ImplicitCastExpr>(S))
+                    OtherUses -= Context.hasSameType(Cast->getType(), T) &&
+                                 NamesF(Cast->IgnoreParenImpCasts());
+                });
+    return !OtherUses && !F.getMostRecentDecl()->hasPrototype();
+  }
+
   ASTContext &Context;
   const TokenBuffer &Tokens;
   std::string &Before;
@@ -115,7 +164,24 @@ struct IdleLoopFinder : Visitor {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
     return !F ||
            !(has(*F, Trait::StartsThreads) || has(*F, Trait::StartsAsyncCode) ||
-             has(*F, Trait::HandlesSignals) || F->getName() == "_Exit");
+             has(*F, Trait::HandlesSignals) ||
+             has(*F, Trait::RegistersExitHandler));
+  }
+  bool VisitNamedDecl(NamedDecl *D) override {
+    return !D->hasAttr<DestructorAttr>() &&
+           !(isa<VarDecl>(D) && D->getIdentifier() && D->getName() == "exit");
+  }
+  /// Finds `l: ; goto l;`.
+  bool VisitCompoundStmt(CompoundStmt *S) override {
+    const Stmt *Previous = nullptr;
+    for (const Stmt *Each : S->body()) {
+      if (const auto *Goto = dyn_cast<GotoStmt>(Each);
+          Goto && Previous && Goto->getLabel()->getStmt() == Previous &&
+          isa<NullStmt>(labeledStmt(Previous)))
+        Bodies.push_back(Goto);
+      Previous = Each;
+    }
+    return true;
   }
   bool VisitGotoStmt(GotoStmt *S) override {
     const LabelStmt *Label = S->getLabel()->getStmt();
@@ -202,7 +268,9 @@ bool isWorthPruning(ASTContext &Context) {
 }
 
 bool isInHostLibrary(StringRef Name) {
-  return Name != "main" && dlsym(RTLD_DEFAULT, Name.str().c_str());
+  // The search includes libc, on which libm depends.
+  static void *const Library = dlopen("libm.so.6", RTLD_LAZY);
+  return Library && dlsym(Library, Name.str().c_str());
 }
 
 void normalizeDialect(ASTContext &Context, const TokenBuffer &Tokens,
@@ -213,19 +281,57 @@ void normalizeDialect(ASTContext &Context, const TokenBuffer &Tokens,
 
 void exitAtIdleLoops(ASTContext &Context, const TokenBuffer &Tokens,
                      std::string &Before, Replacements &Edits) {
+  for (const NamedDecl *D :
+       Context.getTranslationUnitDecl()->lookup(&Context.Idents.get("exit")))
+    if (!isa<FunctionDecl>(D) || D->hasBody() ||
+        !cast<FunctionDecl>(D)->getBuiltinID())
+      return;
   IdleLoopFinder Finder(Context);
   if (isBareMetal(Context.getTargetInfo().getTriple()) ||
       !Finder.TraverseDecl(Context.getTranslationUnitDecl()) ||
       Finder.Bodies.empty())
     return;
   Before +=
-      c::statements("extern void _Exit(int) __attribute__((__noreturn__));\n")
+      c::statements("extern void exit(int) __attribute__((__noreturn__));\n")
           .str();
   // The range of a `goto` does not include its semicolon.
   for (const Stmt *Body : Finder.Bodies)
     Edits.emplace_back(Tokens.rangeOf(Body->getSourceRange()),
-                       isa<GotoStmt>(Body) ? Code("_Exit(0)")
-                                           : c::statements("_Exit(0);"));
+                       isa<GotoStmt>(Body) ? Code("exit(0)")
+                                           : c::statements("exit(0);"));
+}
+
+void trapKernelAssembly(ASTContext &Context, const TokenBuffer &Tokens,
+                        Replacements &Edits) {
+  if (!isWrittenForVerifiers(Context) ||
+      !Context.getTargetInfo().getTriple().isX86())
+    return;
+  const StringRef Privileged[] = {"%gs:",  "%fs:",  "%cr",   "msr",  "cli",
+                                  "sti",   "hlt",   "inb ",  "inw ", "inl ",
+                                  "outb ", "outw ", "outl ", "call "};
+  for (const Decl *D : findReachableDecls(Context))
+    forEachIn(isa<FunctionDecl>(D) &&
+                      cast<FunctionDecl>(D)->doesThisDeclarationHaveABody()
+                  ? D->getBody()
+                  : nullptr,
+              [&](const Stmt *Each) {
+                const auto *S = dyn_cast<GCCAsmStmt>(Each);
+                const std::string Text = S ? S->generateAsmString(Context) : "";
+                if (StringRef(Text).trim().empty())
+                  return;
+                bool NeedsKernel =
+                    llvm::any_of(Privileged, [&](StringRef Part) {
+                      return StringRef(Text).contains(Part);
+                    });
+                // Such an operand is a constant only after inlining, or without PIE.
+                for (unsigned I = 0; I < S->getNumInputs(); ++I)
+                  NeedsKernel |=
+                      S->getInputConstraint(I) == "i" &&
+                      !S->getInputExpr(I)->isIntegerConstantExpr(Context);
+                if (NeedsKernel)
+                  Edits.emplace_back(Tokens.rangeOf(S->getSourceRange()),
+                                     "__asm__ volatile(\"ud2\")");
+              });
 }
 
 std::string emitFallbacks(ASTContext &Context, bool IsExecuted) {

@@ -38,16 +38,22 @@ bool isWorthPruning(clang::ASTContext &Context);
 bool isInHostLibrary(llvm::StringRef Name);
 
 /// Replaces assembly without instructions by the evaluation of its operands,
-/// and makes a lone inline definition external. Appends to \p Before the
-/// conventional declarations of undeclared input functions.
+/// makes a lone inline definition external, and completes the parameters of
+/// callbacks. Appends to \p Before the conventional declarations of undeclared
+/// input functions.
 void normalizeDialect(clang::ASTContext &Context, const TokenBuffer &Tokens,
                       std::string &Before, Replacements &Edits);
 
 /// Makes the program exit where it would idle forever, as in `l: goto l;`, so
 /// that checks at the exit cover these executions. Does nothing if threads or
-/// signal handlers could still run.
+/// handlers could still run.
 void exitAtIdleLoops(clang::ASTContext &Context, const TokenBuffer &Tokens,
                      std::string &Before, Replacements &Edits);
+
+/// For executing a verification task: abandons the execution at assembly that
+/// compiles or runs only in a kernel.
+void trapKernelAssembly(clang::ASTContext &Context, const TokenBuffer &Tokens,
+                        Replacements &Edits);
 
 /// Returns a substitute `__world_fallback_NAME` for each undefined symbol of a
 /// verification task: zeros for a variable, and a trap for a function. The

@@ -95,6 +95,9 @@ static const long long special[] = {TRANSVER_CONSTANTS 0, 1, -1, 2, 3, 4, 5, 7, 
                                     9223372036854775807,
                                     -9223372036854775807 - 1};
 enum {
+  /* With TRANSVER_TASK, these bytes select 0, 1, 2 and so on. */
+  FIRST_SMALL = 160,
+  SMALL_COUNT = 32,
   SPECIAL_COUNT = sizeof special / sizeof *special,
   CONSTANT_COUNT = sizeof (long long[]){TRANSVER_CONSTANTS 0} / sizeof *special
 };
@@ -140,7 +143,14 @@ static void wants_variables(void) {
 #endif
 #endif
 
+/* Many verification tasks read values forever. Most executions therefore end soon after their bytes
+ * do. The others get a share of the work, since a task may first fill a large array. */
+enum { SURPLUS_PER_RUN = 200, INITIAL_SURPLUS = 1 << 21 };
+static long long surplus, max_surplus = LLONG_MAX; /* bytes requested beyond the input, in all executions */
+
 static unsigned next_byte(void) {
+  if (at >= byte_count && ++surplus > max_surplus)
+    give_up();
 #ifndef TRANSVER_AFL
   if (shared) /* `shared` is still null in constructors */
     shared->wants_choices = 1;
@@ -157,6 +167,10 @@ static unsigned long long note(const char *type, unsigned long long value) {
 
 static unsigned long long integer(unsigned size) {
   unsigned kind = next_byte();
+#ifdef TRANSVER_TASK
+  if (kind - FIRST_SMALL < SMALL_COUNT)
+    return kind - FIRST_SMALL;
+#endif
   if (kind < 192)
     return (unsigned long long)special[kind % SPECIAL_COUNT];
   if (kind < 224)
@@ -574,6 +588,9 @@ static void exit_if_input_fails(void) {
 }
 
 static void run_in_process(void) {
+#if defined TRANSVER_TASK && !defined TRANSVER_ENDS && !defined REPORTS_TIMEOUT
+  max_surplus = surplus < INITIAL_SURPLUS + 2LL * SURPLUS_PER_RUN * shared->runs ? LLONG_MAX : surplus + SURPLUS_PER_RUN;
+#endif
   shared->is_running = 1;
   if (!sigsetjmp(after_run, 1))
     run_input();

@@ -46,8 +46,7 @@ public:
     return true;
   }
   bool VisitLabelStmt(LabelStmt *S) override {
-    Labels.insert(S->getDecl());
-    return true;
+    return Labels.insert(S->getDecl()), true;
   }
   bool VisitAsmStmt(AsmStmt *) override { return !(IsUnstructured = true); }
   bool VisitStmt(Stmt *S) override {

@@ -203,8 +203,9 @@ bool buildWithMemorySanitizer(Session &S) {
   if (!Used)
     return consumeError(Used.takeError()), false;
   return all_of(*Used, [](StringRef Name) {
-    return Name == "_GLOBAL_OFFSET_TABLE_" || Name == "__VERIFIER_assume" ||
-           Name == "__VERIFIER_nondet_bool" ||
+    // The instrumentation calls memset() on the shadow.
+    return Name == "memset" || Name == "_GLOBAL_OFFSET_TABLE_" ||
+           Name == "__VERIFIER_assume" || Name == "__VERIFIER_nondet_bool" ||
            api::matches(Name, "__msan_* reach_error exit abort __assert_fail "
                               "__stack_chk_* __*di3");
   });

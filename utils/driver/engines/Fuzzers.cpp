@@ -120,6 +120,10 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
                     T.RuntimeDir + "/sections.h"};
   else
     HarnessFlags = {"-DTRANSVER_AFL"};
+  // Tracing the comparisons of a large task takes most of the time.
+  if (IsLibFuzzer && T.Facts.IsVerificationTask &&
+      StringRef(optimizationFlag(T)) == "-O0")
+    ProgramFlags.push_back("-fno-sanitize-coverage=trace-cmp");
   std::vector<std::string> Checks;
   if (Sanitizer == FuzzSanitizer::Address) {
     Checks = {"-fsanitize=address"};

@@ -44,6 +44,14 @@ public:
   /// Returns the source location of the innermost call in the user's code. \p
   /// Calls holds the return addresses on the stack, innermost first.
   SourceLine find(ArrayRef<StringRef> Calls) {
+    const auto [Entry, IsNew] = Known.try_emplace(join(Calls, " "));
+    if (IsNew)
+      Entry->second = locate(Calls);
+    return Entry->second;
+  }
+
+private:
+  SourceLine locate(ArrayRef<StringRef> Calls) {
     std::string Within;
     std::string Variable;
     bool IsAssumed = false, IsGuessed = false, IsSignal = false,
@@ -113,7 +121,6 @@ public:
     return Nowhere;
   }
 
-private:
   static symbolize::LLVMSymbolizer::Options options() {
     symbolize::LLVMSymbolizer::Options O;
     O.PathStyle = DILineInfoSpecifier::FileLineInfoKind::AbsoluteFilePath;
@@ -122,6 +129,7 @@ private:
   std::string Program, Dir;
   uint64_t Base;
   symbolize::LLVMSymbolizer Symbolizer;
+  std::map<std::string, SourceLine> Known; ///< By call stack.
 };
 
 /// Parses a log line `NAME OFFSET BYTES`, which gives bytes that an input file

@@ -3,6 +3,7 @@
 #include "analysis/shape/transfer/Objects.h"
 #include "analysis/shape/transfer/Evaluate.h"
 #include "analysis/shape/transfer/Memory.h"
+#include "support/ModelCode.h"
 
 using namespace clang;
 
@@ -158,6 +159,22 @@ Value objectOf(Path &Exec, const CompoundLiteralExpr &Literal) {
               : Value::pointer(New);
 }
 
+Int maxStackObject(const ASTContext &Context) {
+  const auto IsInputOfProgram = [&](const Decl *D) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || !F->getName().contains("__VERIFIER_nondet_"))
+      return false;
+    const PresumedLoc Place =
+        Context.getSourceManager().getPresumedLoc(F->getLocation());
+    return Place.isValid() &&
+           !StringRef(Place.getFilename()).contains(ModelPrefix);
+  };
+  if (llvm::none_of(Context.getTranslationUnitDecl()->decls(),
+                    IsInputOfProgram))
+    return MaxOnStack;
+  return Context.getTypeSize(Context.VoidPtrTy) < 64 ? INT32_MAX : Int(1) << 40;
+}
+
 void declare(Path &Exec, const VarDecl &V) {
   const std::optional<unsigned> Slot = Exec.S.top().Func->variable(&V);
   if (!Exec.require(Slot && !V.hasAttr<CleanupAttr>() && !V.isConstexpr(),
@@ -183,7 +200,8 @@ void declare(Path &Exec, const VarDecl &V) {
                     "unsupported use of a variable-size type"))
     return;
   const Value Length = consumeValue(Exec, Varies->getSizeExpr());
-  if (!Exec.require(Exec.numbers().isWithin(Length.N, {0, MaxOnStack / Size}),
+  if (!Exec.require(Exec.numbers().isWithin(
+                        Length.N, {0, maxStackObject(Exec.Ctx.AST) / Size}),
                     "an array may be too large for the stack"))
     return;
   if (!Exec.S.top().Func->IsLibrary && !Exec.numbers().isNotZero(Length.N))

@@ -13,6 +13,10 @@ Value objectOf(Path &Exec, const clang::VarDecl &V);
 Value objectOf(Path &Exec, const clang::StringLiteral &Literal);
 Value objectOf(Path &Exec, const clang::CompoundLiteralExpr &Literal);
 
+/// Returns the size in bytes up to which an array or alloca fits on the stack.
+/// SV-COMP does not limit the stack of a verification task.
+Int maxStackObject(const clang::ASTContext &Context);
+
 /// Executes the declaration of V, a local variable of the innermost function.
 void declare(Path &Exec, const clang::VarDecl &V);
 

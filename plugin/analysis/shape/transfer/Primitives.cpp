@@ -5,6 +5,7 @@
 #include "analysis/shape/abstraction/GarbageCollect.h"
 #include "analysis/shape/transfer/Arithmetic.h"
 #include "analysis/shape/transfer/Memory.h"
+#include "analysis/shape/transfer/Objects.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 
@@ -30,8 +31,9 @@ Value allocateOnStack(const PrimitiveCall &C) {
   if (!Exec.require(
           !Exec.S.top().Func->HasVLAs,
           "unsupported: alloca in a function with a variable-length array") ||
-      !Exec.require(Exec.numbers().isAtMost(C.number(0), MaxOnStack),
-                    "an alloca may be too large for the stack"))
+      !Exec.require(
+          Exec.numbers().isAtMost(C.number(0), maxStackObject(Exec.Ctx.AST)),
+          "an alloca may be too large for the stack"))
     return Value::any();
   const Value Block = allocate(Exec, C.number(0), Storage::Variable, false);
   unsigned Slot = FunctionInfo::Allocas;
