@@ -71,7 +71,7 @@ SmallVector<c::Substitution, 12> holesOfSet(const std::string &Stem,
   const bool IsCBMC = Opts.Prof == Profile::CBMC;
   // Output that is executed to confirm a counterexample can afford a large
   // table.
-  constexpr unsigned ReplayTableSize = 1000;
+  constexpr unsigned ReplayTableSize = 2000;
   SmallVector<c::Substitution, 12> Substitutions = {
       {"SET", Stem},
       {"WORD", Unit.AddressType},

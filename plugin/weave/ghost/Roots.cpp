@@ -150,8 +150,9 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
 bool Roots::isRoot(const VarDecl &V) const {
   ASTContext &Context = Unit.Context;
   QualType T = V.getType();
-  if (T->isIncompleteType() || T->isReferenceType() ||
-      (T.isConstQualified() && V.hasGlobalStorage()) ||
+  // The address of an undefined weak variable may be null.
+  if ((V.isWeak() && !V.hasDefinition()) || T->isIncompleteType() ||
+      T->isReferenceType() || (T.isConstQualified() && V.hasGlobalStorage()) ||
       (V.isFileVarDecl() && V.getStorageClass() == SC_Register))
     return false;
   QualType Element = Context.getBaseElementType(T);

@@ -171,6 +171,9 @@ bool Session::compile(StringRef Compiler, ArrayRef<std::string> Before,
   const ArrayRef<std::string> Native = nativeFlags();
   Command.insert(Command.end(), Native.begin(), Native.end());
   Command.insert(Command.end(), After.begin(), After.end());
+  if (is_contained(After, "-fsanitize=address"))
+    Command.push_back("-fsanitize-ignorelist=" + T.RuntimeDir +
+                      "/unchecked.txt");
   Command.insert(Command.end(),
                  {"-x", "c", "-c", T.Program, "-o", file(Output)});
   ProcessStatus E = run(Command);

@@ -50,6 +50,17 @@ public:
     return Entry->second;
   }
 
+  /// Whether the instruction at \p Address searches memory for leaks.
+  bool isLeakScan(uint64_t Address) {
+    Expected<DILineInfo> Info = Symbolizer.symbolizeCode(
+        Program, {Base + Address, object::SectionedAddress::UndefSection});
+    if (!Info)
+      return consumeError(Info.takeError()), false;
+    StringRef Function = Info->FunctionName;
+    return Function.consume_front("__transver_") &&
+           Function.consume_back("_scan");
+  }
+
 private:
   SourceLine locate(ArrayRef<StringRef> Calls) {
     std::string Within;
@@ -270,6 +281,9 @@ Undefined readReports(StringRef Dir, StringRef Prefix, Places &Find,
       if (Kind.empty() || !U.Fatal.empty() ||
           Line.ltrim().substr(0, 1) != "#" || Address.getAsInteger(16, Offset))
         continue;
+      // Such a fault is not the program's.
+      if (Find.isLeakScan(Offset))
+        break;
       std::string Call = "0x" + utohexstr(Offset + 1);
       SourceLine Where = Find.find(StringRef(Call));
       if (!Where.Line)
