@@ -167,7 +167,7 @@ static int is_persistent;
 #endif
 
 static long run_milliseconds(void) {
-#if defined TRANSVER_TASK && !defined TRANSVER_AFL && !defined TRANSVER_WORDS
+#if defined TRANSVER_TASK && !defined TRANSVER_AFL
   /* If executions time out before their first input, they are all the same. Let one run longer. */
   if (!shared->wants_choices && shared->timeouts == 1)
     return 100 * MILLISECONDS;
