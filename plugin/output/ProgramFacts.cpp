@@ -174,8 +174,8 @@ private:
         !hasOwnBody(F) && isInProgram(Use);
     Facts.IsVerificationTask |=
         compat::startsWith(Name, "__VERIFIER_") && isInProgram(Use);
-    // Benchmarks define their own helpers, such as assume_abort_if_not().
-    if (Name.contains("assume") && isInProgram(Use))
+    // A helper of the program that calls abort() excludes no execution.
+    if (Name.contains("assume") && isInProgram(Use) && !hasOwnBody(F))
       Facts.HasAssumptions = true;
   }
 
@@ -242,12 +242,13 @@ struct MarkerCollector : Visitor {
 
 bool runsOutsideMain(const Decl &D) {
   const auto *Section = D.getAttr<SectionAttr>();
-  // The sections .init.* are Linux's, and unknown to the loader.
   return D.hasAttr<ConstructorAttr>() || D.hasAttr<DestructorAttr>() ||
          D.hasAttr<IFuncAttr>() ||
-         (Section && !compat::startsWith(Section->getName(), ".init.") &&
-          startsWithAny(Section->getName(),
-                        {".preinit", ".init", ".fini", ".ctors", ".dtors"}));
+         (Section &&
+          (Section->getName() == ".init" || Section->getName() == ".fini" ||
+           startsWithAny(Section->getName(),
+                         {".preinit_array", ".init_array", ".fini_array",
+                          ".ctors", ".dtors"})));
 }
 
 std::vector<Decl *> findReachableDecls(ASTContext &Context) {

@@ -21,6 +21,7 @@
  *                     out is instead written to the file that TRANSVER_SLOW names, if any.
  *   TRANSVER_AFL      The bytes come from standard input, and AFL++ does the forking.
  *   TRANSVER_SIGNALS  The program may replace signal handlers.
+ *   TRANSVER_TASK     The program itself calls __VERIFIER_nondet_*().
  *   TRANSVER_FORKS    The program's state cannot be reset.
  *   TRANSVER_UBSAN    A report of that sanitizer is a candidate violation, marked `undefined`.
  *   TRANSVER_ASAN,    The program is built with that sanitizer, whose reports count as
@@ -94,6 +95,9 @@ static const long long special[] = {TRANSVER_CONSTANTS 0, 1, -1, 2, 3, 4, 5, 7, 
                                     9223372036854775807,
                                     -9223372036854775807 - 1};
 enum {
+  /* With TRANSVER_TASK, these bytes select 0, 1, 2 and so on. */
+  FIRST_SMALL = 160,
+  SMALL_COUNT = 32,
   SPECIAL_COUNT = sizeof special / sizeof *special,
   CONSTANT_COUNT = sizeof (long long[]){TRANSVER_CONSTANTS 0} / sizeof *special
 };
@@ -120,6 +124,10 @@ static struct {
 } *shared;
 #endif
 
+#if defined TRANSVER_TASK && !defined TRANSVER_AFL
+#include "mutate-values.h"
+#endif
+
 static int writes_files; /* the program may modify files */
 
 #ifdef TRANSVER_WORDS
@@ -135,32 +143,7 @@ static void wants_variables(void) {
 #endif
 #endif
 
-static unsigned next_byte(void) {
-#ifndef TRANSVER_AFL
-  if (shared) /* `shared` is still null in constructors */
-    shared->wants_choices = 1;
-#endif
-  return at < byte_count ? bytes[at++] : 0;
-}
-
-static unsigned long long note(const char *type, unsigned long long value) {
-  request_count++;
-  if (given_count < MAX_INPUTS)
-    given[given_count++] = (struct given){type, value};
-  return value;
-}
-
-static unsigned long long integer(unsigned size) {
-  unsigned kind = next_byte();
-  if (kind < 192)
-    return (unsigned long long)special[kind % SPECIAL_COUNT];
-  if (kind < 224)
-    return (unsigned long long)(long long)(signed char)next_byte();
-  unsigned long long value = 0;
-  for (unsigned i = 0; i < size; i++)
-    value |= (unsigned long long)next_byte() << 8 * i;
-  return value;
-}
+#include "fuzz-values.h"
 
 /*===-- Ending an execution ------------------------------------------------===*/
 
@@ -184,6 +167,11 @@ static int is_persistent;
 #endif
 
 static long run_milliseconds(void) {
+#if defined TRANSVER_TASK && !defined TRANSVER_AFL
+  /* If executions time out before their first input, they are all the same. Let one run longer. */
+  if (!shared->wants_choices && shared->timeouts == 1)
+    return 100 * MILLISECONDS;
+#endif
 #ifdef HAS_SANITIZER
   /* A sanitizer needs more time, unless that is wasted on executions that never end. */
   if (shared->timeouts < 3 || (shared->is_running && !is_persistent))
@@ -478,8 +466,8 @@ API float __VERIFIER_nondet_float(void) {
 POINTER(pointer, void *)
 POINTER(charp, char *)
 POINTER(pchar, char *)
-void __VERIFIER_atomic_begin(void) {}
-void __VERIFIER_atomic_end(void) {}
+API void __VERIFIER_atomic_begin(void) {}
+API void __VERIFIER_atomic_end(void) {}
 
 /*===-- Fuzzer entry points ------------------------------------------------===*/
 
@@ -569,6 +557,9 @@ static void exit_if_input_fails(void) {
 }
 
 static void run_in_process(void) {
+#if defined TRANSVER_TASK && !defined TRANSVER_ENDS && !defined REPORTS_TIMEOUT
+  max_surplus = surplus < INITIAL_SURPLUS + 2LL * SURPLUS_PER_RUN * shared->runs ? LLONG_MAX : surplus + SURPLUS_PER_RUN;
+#endif
   shared->is_running = 1;
   if (!sigsetjmp(after_run, 1))
     run_input();

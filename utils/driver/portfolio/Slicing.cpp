@@ -125,7 +125,7 @@ Answer SliceSearch::verify(Criterion C) {
                                     "/../models");
   Limits Within = S.limits();
   Within.Deadline = after(S.left() * (C.isExact() ? 0.7 : 0.4));
-  return runSubquery(optionsFor(pathOf(C)), Options, Within);
+  return runSubquery(optionsFor(pathOf(C)).within(Within), Options, Within);
 }
 
 Answer SliceSearch::completeInputs(Criterion C, const Answer &OfSlice) {

@@ -44,6 +44,25 @@ public:
   /// Returns the source location of the innermost call in the user's code. \p
   /// Calls holds the return addresses on the stack, innermost first.
   SourceLine find(ArrayRef<StringRef> Calls) {
+    const auto [Entry, IsNew] = Known.try_emplace(join(Calls, " "));
+    if (IsNew)
+      Entry->second = locate(Calls);
+    return Entry->second;
+  }
+
+  /// Whether the instruction at \p Address searches memory for leaks.
+  bool isLeakScan(uint64_t Address) {
+    Expected<DILineInfo> Info = Symbolizer.symbolizeCode(
+        Program, {Base + Address, object::SectionedAddress::UndefSection});
+    if (!Info)
+      return consumeError(Info.takeError()), false;
+    StringRef Function = Info->FunctionName;
+    return Function.consume_front("__transver_") &&
+           Function.consume_back("_scan");
+  }
+
+private:
+  SourceLine locate(ArrayRef<StringRef> Calls) {
     std::string Within;
     std::string Variable;
     bool IsAssumed = false, IsGuessed = false, IsSignal = false,
@@ -113,7 +132,6 @@ public:
     return Nowhere;
   }
 
-private:
   static symbolize::LLVMSymbolizer::Options options() {
     symbolize::LLVMSymbolizer::Options O;
     O.PathStyle = DILineInfoSpecifier::FileLineInfoKind::AbsoluteFilePath;
@@ -122,6 +140,7 @@ private:
   std::string Program, Dir;
   uint64_t Base;
   symbolize::LLVMSymbolizer Symbolizer;
+  std::map<std::string, SourceLine> Known; ///< By call stack.
 };
 
 /// Parses a log line `NAME OFFSET BYTES`, which gives bytes that an input file
@@ -262,6 +281,9 @@ Undefined readReports(StringRef Dir, StringRef Prefix, Places &Find,
       if (Kind.empty() || !U.Fatal.empty() ||
           Line.ltrim().substr(0, 1) != "#" || Address.getAsInteger(16, Offset))
         continue;
+      // Such a fault is not the program's.
+      if (Find.isLeakScan(Offset))
+        break;
       std::string Call = "0x" + utohexstr(Offset + 1);
       SourceLine Where = Find.find(StringRef(Call));
       if (!Where.Line)
@@ -274,13 +296,15 @@ Undefined readReports(StringRef Dir, StringRef Prefix, Places &Find,
 }
 
 /// Returns the linker inputs for the runtime compiled with \p Checks, or
-/// nothing on failure. Uses the prebuilt library if no flags are needed.
+/// nothing on failure. Uses the prebuilt library if there is one for the flags.
 std::vector<std::string> buildRuntime(Session &S,
                                       ArrayRef<std::string> Checks) {
   std::vector<std::string> Flags = harnessFlags(S.T);
   Flags.insert(Flags.end(), Checks.begin(), Checks.end());
-  if (const std::string Built = besideDriver("libtransver_rt.a");
-      Flags.empty() && sys::fs::exists(Built))
+  const bool IsPlain32 = Flags.size() == 1 && Flags[0] == "-m32";
+  if (const std::string Built =
+          besideDriver(IsPlain32 ? "libtransver_rt32.a" : "libtransver_rt.a");
+      (Flags.empty() || IsPlain32) && sys::fs::exists(Built))
     return {"-Wl,--whole-archive", Built, "-Wl,--no-whole-archive"};
   std::vector<std::string> Objects;
   for (StringRef Name : {"transver_rt", "explain", "files"}) {
@@ -318,9 +342,8 @@ bool build(Session &S, ArrayRef<std::string> Checks,
   Link.insert(Link.end(), Checks.begin(), Checks.end());
   Link.push_back(S.file(Object));
   Link.insert(Link.end(), Runtime.begin(), Runtime.end());
-  append_range(Link, libraryFlags(T));
   Link.insert(Link.end(), {"-lm", "-pthread", "-o", S.file(Output)});
-  if (!S.run(Link).exitedWith(0)) {
+  if (!S.link(Link, Failure)) {
     Reason = cannotBeLinked(S.log());
     return false;
   }
