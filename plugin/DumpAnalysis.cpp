@@ -3,6 +3,7 @@
 #include "DumpAnalysis.h"
 #include "analysis/init/AggregateInit.h"
 #include "analysis/ownership/Ownership.h"
+#include "analysis/races/Races.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "product/Product.h"
 
@@ -41,6 +42,7 @@ const struct {
      [](raw_ostream &OS, ASTContext &Unit) {
        analyzeOwnership(Unit, runValueAnalysis(Unit), /*MayFail=*/false, &OS);
      }},
+    {"races", dumpRaces},
 };
 
 } // namespace

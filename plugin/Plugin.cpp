@@ -20,7 +20,9 @@
 #include "output/ProgramFacts.h"
 #include "readable/Readable.h"
 #include "support/HostedScope.h"
+#include "support/Library.h"
 #include "support/Temporaries.h"
+#include "threads/Modular.h"
 #include "clang/Frontend/FrontendPluginRegistry.h"
 #include "clang/Frontend/MultiplexConsumer.h"
 #include "clang/Lex/Preprocessor.h"
@@ -189,6 +191,16 @@ public:
       New.Offsets.emplace();
     bool Good = false;
     compat::runOnThread(StackBytes, [&] {
+      if (Opts.Shapes != ShapesKind::None && Tokens->Unsupported.empty() &&
+          namesAny(Context, Trait::StartsThreads)) {
+        New.Text = threads::analyzeEachThread(
+                       CI, unitName(Input), Context, *Tokens,
+                       {Opts.Shapes == ShapesKind::All, Opts.AllocationsFail,
+                        Opts.ExportsInvariants})
+                       .asJSON();
+        Good = true;
+        return;
+      }
       Good = transform(Context, *Tokens, *Automata, Opts, Input, New) &&
              writeChecked(Context, New) &&
              (!Opts.IsReadable || restoreSource(Context, New));

@@ -12,6 +12,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "lower/Pass.h"
+#include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
 #include "weave/discharge/AutomatonQueries.h"
@@ -27,6 +28,9 @@ public:
 
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *Callee = Call->getDirectCallee(), *Definition = nullptr;
+    if (Callee && !Callee->hasBody() && has(*Callee, Trait::StartsThreads) &&
+        Call->getNumArgs() == 4)
+      wrapStartRoutine(*Call->getArg(2));
     if (!Callee || !Callee->hasBody(Definition) || Definition->isVariadic() ||
         Call->getNumArgs() <= Definition->getNumParams())
       return true;
@@ -48,6 +52,22 @@ public:
   }
 
 private:
+  /// Drops the argument of a thread whose start routine has no parameter.
+  void wrapStartRoutine(const Expr &Routine) {
+    const auto *F = dyn_cast_or_null<FunctionDecl>(
+        Routine.IgnoreParenCasts()->getReferencedDeclOfCallee());
+    F = F ? F->getDefinition() : nullptr;
+    if (!F || F->getNumParams() || !F->getReturnType()->isVoidPointerType() ||
+        Unit.rangeOf(Routine).empty())
+      return;
+    const std::string Name = Unit.Fresh.fresh("routine");
+    Unit.Prologue.push_back(c::statements("static void *$0(void *);", Name));
+    Unit.Epilogue.push_back(c::statements(
+        "static void *$0(void *__transver_unused) { return $1(); }", Name,
+        F->getName()));
+    Unit.Edits.replace(Unit.rangeOf(Routine), Name);
+  }
+
   LoweredUnit &Unit;
 };
 

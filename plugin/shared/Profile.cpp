@@ -151,7 +151,8 @@ constexpr AvoidableConstruct Constructs[] = {
     {"literals", AvoidLiterals},
     {"parameters", AvoidParameters},
     {"offsets", AvoidOffsets},
-    {"constructors", AvoidConstructors}};
+    {"constructors", AvoidConstructors},
+    {"blocking", AvoidBlocking}};
 
 } // namespace
 

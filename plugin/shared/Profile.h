@@ -56,7 +56,9 @@ enum Avoided : unsigned {
   /// Uses of `va_arg` past the last argument. They are rewritten so that they
   /// yield NoArgument when the program is executed.
   AvoidMissingArguments = 32768,
-  AvoidParameters = 65536 ///< parameters whose address is taken
+  AvoidParameters = 65536, ///< parameters whose address is taken
+  /// With AvoidThreads: assumptions that a thread is not blocked.
+  AvoidBlocking = 131072
 };
 
 /// The value that `va_arg` yields past the last argument: an address that is

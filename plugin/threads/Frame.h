@@ -49,6 +49,14 @@ public:
           "__transver_away = 1; $1 __transver_at$0: __transver_away = 0; }",
           ++Places, Leave));
   }
+  /// Emits a point at which the thread is suspended as long as \p IsBlocked
+  /// holds.
+  void wait(const Code &IsBlocked) {
+    turn();
+    add(c::statements("__transver_at$0: if (__transver_waits($1)) { "
+                      "__transver_pc[__transver_self] = $0; $2 }",
+                      ++Places, IsBlocked, Leave));
+  }
   /// Appends \p Text, which is a branch or an operation that may not return. If
   /// a context switch is pending, emits the suspension point first.
   void control(const Code &Text) { turn(), add(Text); }
@@ -126,8 +134,8 @@ protected:
   };
 
   StepKind stepKindOf(const clang::Expr *LValue) const {
-    return !IsLibrary && P.isShared(LValue) ? StepKind::Visible
-                                            : StepKind::Invisible;
+    return !IsLibrary && P.mayConflict(LValue) ? StepKind::Visible
+                                               : StepKind::Invisible;
   }
 
   const std::string &nameOf(const clang::VarDecl &V) {

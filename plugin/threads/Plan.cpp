@@ -2,9 +2,11 @@
 
 #include "threads/Plan.h"
 #include "Compat.h"
+#include "analysis/races/Races.h"
 #include "support/Children.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Types.h"
 #include "llvm/ADT/StringSwitch.h"
 
 using namespace clang;
@@ -45,6 +47,7 @@ Plan::Plan(LoweredUnit &Unit) : Unit(Unit), Definitions(Unit.Context) {
              "the program does not define 'main'");
     return;
   }
+  Racy = findRacyOperations(Unit.Context, /*UsesPointsTo=*/false);
   numberThreads();
   findConcurrentCode();
   findResumableFunctions();
@@ -193,6 +196,17 @@ bool Plan::isShared(const Expr *LValue) const {
     return false;
   return escapes(V) || (V->hasGlobalStorage() && !V->getTLSKind() &&
                         Written.count(V) && InOtherThreads.count(V));
+}
+
+bool Plan::mayConflict(const Expr *LValue) const {
+  const Expr *Root = rootOf(LValue);
+  const VarDecl *V = Root ? namedVariable(Root) : nullptr;
+  // What the instrumentation does with pointers depends on the profile.
+  const bool IsProtected = Racy && V && !escapes(V) &&
+                           !holdsPointer(V->getType(), Unit.Context) &&
+                           V->hasDefinition() && !isModelCode(*V) &&
+                           !Racy->count(LValue->IgnoreParens());
+  return !IsProtected && isShared(LValue);
 }
 
 StepKind Plan::stepKindOf(const CallExpr &E) const {

@@ -137,6 +137,10 @@ public:
   /// Returns true if another thread may observe an access to \p LValue or may
   /// modify \p LValue.
   bool isShared(const clang::Expr *LValue) const;
+  /// Like isShared(), but false if locks or the creation and joining of threads
+  /// order the load or store of \p LValue with all conflicting accesses. Such
+  /// an access commutes with the steps of other threads.
+  bool mayConflict(const clang::Expr *LValue) const;
   /// Returns true if the address of \p Object escapes. \p Object is the
   /// canonical declaration of a variable or a compound literal (see
   /// objectOf()).
@@ -182,6 +186,8 @@ private:
   /// when the functions whose address escapes are known.
   std::optional<CallGraph> Graph;
   llvm::DenseSet<const void *> Escaping, Written, InOtherThreads;
+  /// The accesses that may race, if they are known.
+  std::optional<llvm::DenseSet<const clang::Stmt *>> Racy;
   /// The functions whose address escapes.
   llvm::SetVector<const clang::FunctionDecl *> Taken;
   llvm::DenseMap<const clang::CallExpr *, const Call *> CallOf;

@@ -295,8 +295,21 @@ private:
       const Code Mutex = value(E->getArg(1));
       Out.step(c::statements("__transver_pthread_mutex_unlock($0);", Mutex),
                How);
+      if (Unit.Avoids & AvoidBlocking)
+        Out.wait(
+            c::quote("!__transver_away || __transver_is_locked($0)", Mutex));
       return perform(E, c::call("__transver_pthread_mutex_lock", Mutex), How,
                      IsUsed);
+    }
+    if (const bool Joins = Primitive == "pthread_join";
+        Unit.Avoids & AvoidBlocking && E->getNumArgs() &&
+        (Joins || Primitive == "pthread_mutex_lock")) {
+      Codes Arguments;
+      for (const Expr *Argument : E->arguments())
+        Arguments.push_back(value(Argument));
+      Out.wait(c::call(Joins ? "__transver_is_running" : "__transver_is_locked",
+                       Arguments[0]));
+      return perform(E, c::call(text(E->getCallee()), Arguments), How, IsUsed);
     }
     const Code Text = withOperands(E);
     if (Primitive.empty() || P.resumes(*E))
@@ -402,7 +415,8 @@ private:
     statement(First);
     // One iteration of a spin loop is enough; assuming the exit condition
     // spares the verifier from unwinding it.
-    const bool Waits = Test && !Next && onlySpins(Test) && onlySpins(Body),
+    const bool Waits = !(Unit.Avoids & AvoidBlocking) && Test && !Next &&
+                       onlySpins(Test) && onlySpins(Body),
                IsDo = isa<DoStmt>(S);
     const auto EmitTest = [&](const char *Form) {
       Out.At = Unit.rangeOf(*Test).Begin;

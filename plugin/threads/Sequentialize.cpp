@@ -110,6 +110,11 @@ public:
       writeStart(S);
     if (functionNamed(IsAlone, Context))
       Used.push_back(IsAlone);
+    if (IsForTesters && IsSequentialized) {
+      Unit.keep(P.Main->Decl->getLocation(), "the scheduler is for testers",
+                "it omits some schedules");
+      Unit.Left.back().Kind = Unlowered::Unsound;
+    }
     if (Unit.WaitsAreErrors)
       reportBlockingModels();
     bool UsesHeap = false;
@@ -133,6 +138,7 @@ public:
   bool VisitFunctionDecl(FunctionDecl *F) override {
     if (F->isMain() && IsSequentialized)
       Spelled.set(F->getLocation(), MainName);
+    renameIfAtomic(*F, F->getLocation());
     if (!F->hasAttrs() && !F->isNoReturn())
       return true;
     // Remove the attributes `noreturn`, `pure` and `const`, which no longer
@@ -202,10 +208,20 @@ public:
                   c::quote("$0[__transver_self]", V->getName()));
     if (F && F->isMain() && IsSequentialized)
       Spelled.set(E->getLocation(), MainName);
+    if (F)
+      renameIfAtomic(*F, E->getLocation());
     return true;
   }
 
 private:
+  /// Hides the name of an atomic function from verifiers, which would open an
+  /// atomic section of their own.
+  void renameIfAtomic(const FunctionDecl &F, SourceLocation At) {
+    if (StringRef Name = nameOf(&F); IsSequentialized && hasOwnBody(F) &&
+                                     Name.consume_front("__VERIFIER_atomic_"))
+      Spelled.set(At, "__sequential_atomic_" + Name.str());
+  }
+
   /// Reports calls of library models that implement blocking by assuming that
   /// their wait is over. Deadlock detection cannot see that such a call blocks.
   void reportBlockingModels() {
@@ -233,7 +249,9 @@ private:
       Any.push_back(c::quote("__transver_start($0, id, f, argument)", T));
     if (S.Count)
       Used.push_back("__transver_start");
-    Any.push_back(0);
+    if (IsForTesters)
+      Used.push_back("__transver_start_idle");
+    Any.push_back(IsForTesters ? "__transver_start_idle(id)" : "0");
     Own.push_back(
         c::statements("static int $0(void *id, const void *attributes, void "
                       "*(*f)(void *), void *argument) "
@@ -311,7 +329,7 @@ private:
         "    __transver_moved = 0;\n"
         "$3"
         "    if (__transver_takes_turn(0)) { __transver_begin_turn(0); $2 }\n"
-        "    __VERIFIER_assume(__transver_moved);\n"
+        "    __VERIFIER_assume(__transver_moved || __transver_tested);\n"
         "  }\n"
         "$4"
         "  return 0; }",
@@ -319,6 +337,9 @@ private:
         AsOne(P.Main->IsAtomic), Turn, c::paste(Others), Last));
     Used.insert(Used.end(), {"__transver_takes_turn", "__transver_begin_turn",
                              "__transver_end_turn", "__transver_yields"});
+    if (IsForTesters)
+      Used.insert(Used.end(), {"__transver_waits", "__transver_is_locked",
+                               "__transver_is_running"});
   }
 
   /// Returns the index of the `int` in pthread_mutex_t that holds the mutex
@@ -372,6 +393,7 @@ private:
         {"# 1 \"<turns>\"",
          TurnsText.part("numbers", {{"THREADS", P.Threads},
                                     {"KIND", mutexKindIndex()},
+                                    {"TESTED", int(IsForTesters)},
                                     {"WARY", int(ChecksDeadlock)}})});
     if (IsUsed("__transver_may_hang()")) {
       if (ChecksDeadlock)
@@ -386,6 +408,7 @@ private:
   ASTContext &Context;
   const Plan P;
   Spelling Spelled;
+  const bool IsForTesters = Unit.Avoids & AvoidBlocking;
   bool IsSequentialized = false;
   std::string MainName;
   Codes Own; ///< Functions to emit after those of turns.c.

@@ -3,12 +3,13 @@
 #define THREADS 2
 #define KIND 4
 #define WARY 1
+#define TESTED 0
 #define HANG
 extern _Bool __VERIFIER_nondet_bool(void);
 extern void __VERIFIER_assume(int);
 
 /*- numbers */
-enum { __transver_threads = THREADS, __transver_kind = KIND, __transver_wary = WARY };
+enum { __transver_threads = THREADS, __transver_kind = KIND, __transver_wary = WARY, __transver_tested = TESTED };
 
 /*- may_hang */
 static void __transver_may_hang(void) {HANG}
@@ -20,14 +21,19 @@ static void __transver_may_hang(void) {HANG}
  *
  *   enum { __transver_threads = the maximum number of threads; main is 0,
  *          __transver_kind = the index of a mutex's kind, or 0 if it has none,
- *          __transver_wary = whether a possible deadlock is an error };
+ *          __transver_wary = whether a possible deadlock is an error,
+ *          __transver_tested = whether the schedule is chosen by a tester };
  *   static void __transver_may_hang(void) { reports that error }
  *
  * A thread that would block can equally be scheduled later, so blocking is an
  * assumption and deadlocked executions are discarded. With __transver_wary, a
  * sufficient condition for deadlock freedom is checked: no thread blocks or
  * ends while holding a lock, and threads are joined only by lower-numbered
- * threads. */
+ * threads.
+ *
+ * Random choices rarely satisfy such assumptions. With __transver_tested, a
+ * blocked thread is suspended instead, and the schedule is round-robin where
+ * all choices are false. */
 
 /* `self` is the running thread. `away` is set from its suspension until it has
  * resumed at the same point; `ending` is also set if it is exiting. */
@@ -39,6 +45,8 @@ static struct {
   void *argument, *result;
   int locks; /* the number held; only with __transver_wary */
 } __transver_thread[__transver_threads] = {{1, 1, 0, 0, 0, 0, 0}};
+static int __transver_ticks, __transver_stalls, __transver_stays; /* for testers */
+static unsigned long __transver_idle; /* threads that never run */
 static int __transver_results; /* non-null results not yet joined */
 
 /* True if no other thread can hold a pointer, so that an automaton sees all
@@ -46,7 +54,7 @@ static int __transver_results; /* non-null results not yet joined */
 static int __transver_is_alone(void) {
   return __transver_wary ||
          (__transver_living == !__transver_thread[__transver_self].has_ended &&
-          !__transver_results);
+          !__transver_results && !__transver_idle);
 }
 
 /* Called before the running thread may block. */
@@ -75,6 +83,10 @@ static void __transver_count_lock(int more, int holder) {
 
 /* Chooses whether to suspend the running thread here. */
 static int __transver_yields(void) {
+  if (__transver_tested && __transver_stays)
+    return __transver_stays = 0;
+  if (__transver_tested && !__transver_atomic && ++__transver_ticks > 200)
+    return __transver_stalls = 0, 1;
   return __transver_living > 1 && !__transver_atomic && __VERIFIER_nondet_bool();
 }
 
@@ -82,6 +94,9 @@ static int __transver_yields(void) {
  * schedules, no thread follows itself, and no round begins with a thread that
  * could have ended the previous round. */
 static int __transver_takes_turn(int t) {
+  if (__transver_tested)
+    return __transver_ticks = 0, __transver_thread[t].exists && !__transver_thread[t].has_ended &&
+           !__VERIFIER_nondet_bool() && !__VERIFIER_nondet_bool();
   if (!__transver_thread[t].exists || __transver_thread[t].has_ended || t == __transver_self)
     return 0;
   if (!__transver_moved && __transver_self && (!t || t > __transver_self))
@@ -103,6 +118,8 @@ static void __transver_end_turn(void *result) {
   if (!__transver_away || __transver_ending) {
     __transver_thread[__transver_self].has_ended = 1;
     __transver_living--;
+    if (__transver_tested)
+      __VERIFIER_assume(__transver_living || !__transver_idle);
     __transver_results += __transver_thread[__transver_self].result != 0;
     if (__transver_wary && __transver_thread[__transver_self].locks)
       __transver_may_hang();
@@ -122,7 +139,30 @@ static int __transver_start(int t, void *id, void *(*start)(void *), void *argum
   return 1;
 }
 
+/* Starts a thread that never runs, for lack of a number. */
+static int __transver_start_idle(void *id) {
+  *(unsigned long *)id = __transver_threads + ++__transver_idle;
+  return __transver_stays = 1;
+}
+
+/* Suspends the running thread if it IS_BLOCKED. A deadlock ends the execution. */
+static int __transver_waits(int is_blocked) {
+  __transver_stalls = is_blocked ? __transver_stalls + 1 : 0;
+  __VERIFIER_assume(!is_blocked || (!__transver_atomic && __transver_stalls < 100 * __transver_threads));
+  return __transver_away = is_blocked;
+}
+
+static int __transver_is_running(unsigned long id) {
+  return id - 1 - __transver_threads < __transver_idle ||
+         (id - 1 < __transver_threads && id - 1 != (unsigned long)__transver_self &&
+                        __transver_thread[id - 1].exists && !__transver_thread[id - 1].has_ended);
+}
+
+static int __transver_is_locked(void *mutex) { return *(int *)mutex && *(int *)mutex != __transver_self + 1; }
+
 static int __transver_pthread_join(unsigned long id, void *result) {
+  if (__transver_tested)
+    __VERIFIER_assume(id - 1 - __transver_threads >= __transver_idle);
   if (id - 1 >= __transver_threads || !__transver_thread[id - 1].exists)
     return 3; /* ESRCH */
   if (id - 1 == (unsigned long)__transver_self)

@@ -5,6 +5,7 @@
 #include "analysis/effects/Literals.h"
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/ownership/Ownership.h"
+#include "analysis/races/Races.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "analysis/value/SimpleTermination.h"
 #include "analysis/value/StackUsage.h"
@@ -314,6 +315,10 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
   return Good;
 }
 
+bool onlyChecksRaces(const Automaton *A) {
+  return llvm::is_contained(A->Native, "static races");
+}
+
 /// Instruments the functions of a translation unit one at a time. For each
 /// function, the product of the program and the automata supplies the sites,
 /// that is, the CFA edges at which an automaton must act.
@@ -328,6 +333,9 @@ public:
     for (const Automaton *A : Unit.Automata)
       Of.push_back({declaresCaveats(*A),
                     Unit.BlockSets && Unit.BlockSets->canDropUpdates(*A)});
+    if (Opts.UsesValueAnalysis && CFAs.isWholeProgram() &&
+        llvm::any_of(Unit.Automata, onlyChecksRaces))
+      Racy = findRacyOperations(Unit.Context);
   }
 
   void weave(const CFA &C, std::vector<Site> &Sites);
@@ -358,6 +366,8 @@ private:
         return F.Decl->isMain();
       });
   bool EndIsWoven = false;
+  /// The operations that may race, if they are needed and known.
+  std::optional<llvm::DenseSet<const Stmt *>> Racy;
 };
 
 bool UnitWeaver::tryDischarge(Site &S, const FunctionDecl &F) {
@@ -399,6 +409,15 @@ void UnitWeaver::dischargeSites(const CFA &C, std::vector<Site> &Sites) {
     llvm::erase_if(Sites, [&](const Site &S) {
       return onlyChecks(S) && Unit.GhostsOf[S.Automaton].State.empty();
     });
+  llvm::erase_if(Sites, [&](const Site &S) {
+    if (!Racy || !onlyChecksRaces(Unit.Automata[S.Automaton]) ||
+        Racy->count(S.E->Op.Node) ||
+        (isModelCode(*C.Function) && !Racy->empty()))
+      return false;
+    Of[S.Automaton].HasMatched = true;
+    Report.add(S.Automaton, Unit.describe(S, *C.Function, "holds"));
+    return true;
+  });
   for (const Site &S : Sites) {
     Of[S.Automaton].HasMatched = true;
     if (Of[S.Automaton].HasCaveats)

@@ -368,6 +368,30 @@ PointsTo::Node PointsTo::call(const CallExpr *Call) {
     value(Call->getCallee());
   Node Result = NoObjects;
   const CallGraph::Node Callee = Graph.nodeOf(*Call);
+  // The result of a thread reaches the thread that joins it as if by escaping.
+  if (Direct && !Direct->hasBody() && Direct->getIdentifier()) {
+    const Node Escaped = Sets.ContentOf[Unknown];
+    if (Direct->getName() == "pthread_create" && Arguments.size() == 4) {
+      const auto *Routine = dyn_cast_or_null<FunctionDecl>(
+          Call->getArg(2)->IgnoreParenCasts()->getReferencedDeclOfCallee());
+      for (unsigned I : Routine ? Graph.definitionsOf(Graph.nodeOf(*Routine))
+                                : Calls.calledBack().vec()) {
+        Reached.push(I);
+        for (const ParmVarDecl *P : Unit.Functions[I].Decl->parameters())
+          Sets.include(Arguments[3], Sets.ContentOf[objectOf(P)]);
+        Sets.include(Results[I], Escaped);
+      }
+      if (Routine ? Routine->hasBody() : Calls.takenExternals().empty())
+        return NoObjects;
+    } else if (Direct->getName() == "pthread_join" && Arguments.size() == 2) {
+      Sets.store(Arguments[1], Escaped);
+    } else if (has(*Direct, Trait::ExitsThread) && !Arguments.empty()) {
+      Sets.include(Arguments[0], Escaped);
+    } else if (compat::startsWith(Direct->getName(), "__VERIFIER_atomic_") &&
+               Arguments.empty() && Call->getType()->isVoidType()) {
+      return NoObjects;
+    }
+  }
   // The external callee may call back into the program, so mark the callbacks
   // as reachable. callOutside() adds the constraints for their parameters.
   if (Callee == Graph.externalNode())

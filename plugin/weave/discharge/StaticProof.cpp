@@ -212,6 +212,9 @@ private:
       return std::nullopt;
     const Expr *E = Bound[N].E;
     Values V;
+    if (E->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent) &&
+        E->getType()->isPointerType())
+      return Values{number(0).Range, true};
     if (isNeverNull(E) || isKnownObject(E) || isBoundedString(E))
       return Values{{APInt(Bits, 1), APInt::getMaxValue(Bits - 1).zext(Bits)},
                     true};

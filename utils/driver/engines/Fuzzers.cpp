@@ -305,6 +305,30 @@ Answer runAFL(StringRef Program, Session &S) {
   return Answer::unknown("no violation found by fuzzing");
 }
 
+/// Fuzzes the sequentialized program, whose inputs include the schedule. Falls
+/// back to real threads if it cannot be generated.
+Answer fuzzSchedules(StringRef Executable, Session &S) {
+  const std::vector<std::string> Sequential = {"avoid=threads,blocking",
+                                               "skip=remark"};
+  Task T = S.T;
+  T.Program = S.file("sequential.c");
+  T.Facts.HasThreads = false;
+  // These would be confirmed on the unmodified program, without the schedule.
+  T.Property.UndefinedChecks.clear();
+  std::vector<std::string> Options = Sequential;
+  Options.insert(Options.end(), {"choices=none", "output=" + T.Program});
+  if (!S.runHere(T.Prepared.Analyse(Options)).exitedWith(0))
+    return runLibFuzzer(Executable, S);
+  Session Own(T, S, S.left());
+  Answer A = runLibFuzzer(Executable, Own);
+  if (A.K == Answer::Kind::False) {
+    A.Instead = Sequential;
+    if (A.Reason.empty())
+      A.Reason = "the thread schedule must be confirmed by replay";
+  }
+  return A;
+}
+
 class LibFuzzerEngine final : public Engine {
 public:
   LibFuzzerEngine()
@@ -315,8 +339,19 @@ public:
     Caps.Proves = false;
   }
 
+  Error prepare(const Preparation &In, Task &T) const override {
+    if (T.Facts.HasThreads)
+      T.Prepared.Analyse =
+          [&Source = In.Source,
+           Common = In.Program.PluginArgs](std::vector<std::string> Options) {
+            Options.insert(Options.begin(), Common.begin(), Common.end());
+            return Source.pluginCommand(Options, {"-w"});
+          };
+    return Engine::prepare(In, T);
+  }
   Answer run(StringRef Executable, Session &S) const override {
-    return runLibFuzzer(Executable, S);
+    return S.T.Prepared.Analyse ? fuzzSchedules(Executable, S)
+                                : runLibFuzzer(Executable, S);
   }
 };
 

@@ -1,0 +1,197 @@
+//===- Footprints.cpp - The memory that threads may share -----------------===//
+
+#include "analysis/races/Footprints.h"
+#include "Compat.h"
+#include "product/Access.h"
+#include "support/Children.h"
+
+using namespace clang;
+
+namespace transver::races {
+
+void Footprints::analyzePointers(ArrayRef<const Expr *> Passed) {
+  if (!Pointers.emplace(Unit).Problem.empty())
+    return Pointers.reset();
+  Escaped.set(PointsTo::Unknown);
+  for (const Expr *Argument : Passed)
+    Escaped |= Pointers->targets(Argument);
+  for (unsigned O = 0; O < Pointers->variables().size(); ++O)
+    if (const VarDecl *V = Pointers->variable(O); V && isGlobal(*V))
+      Escaped.set(O);
+  for (PointsTo::Objects New = Escaped; !New.empty(); Escaped |= New) {
+    PointsTo::Objects Held;
+    for (PointsTo::Object O : New)
+      Held |= Pointers->held(O);
+    New.intersectWithComplement(Held, Escaped);
+  }
+}
+
+uint64_t Footprints::sizeOf(QualType T) const {
+  return T.isNull() || T->isIncompleteType() || !T->isObjectType() ||
+                 !T->isConstantSizeType()
+             ? 0
+             : Unit.Context.getTypeSizeInChars(T).getQuantity();
+}
+
+void Footprints::narrow(Footprint &F, uint64_t Offset, QualType T) const {
+  if (!F.IsExact)
+    return;
+  const uint64_t Size = sizeOf(T);
+  F.IsExact = Size && Offset + Size <= F.End - F.Begin;
+  F.Begin += Offset;
+  F.End = F.IsExact ? F.Begin + Size : UINT64_MAX;
+}
+
+Footprint Footprints::of(const VarDecl &V) {
+  Footprint F;
+  F.Variable = V.getCanonicalDecl();
+  F.IsExact = true;
+  narrow(F, 0, V.getType());
+  if (Pointers)
+    F.Objects.set(Pointers->objectOf(&V));
+  return F;
+}
+
+static const Expr *decayedFrom(const Expr *Pointer) {
+  const auto *Cast = dyn_cast<CastExpr>(Pointer->IgnoreParens());
+  return Cast && Cast->getCastKind() == CK_ArrayToPointerDecay
+             ? Cast->getSubExpr()
+             : nullptr;
+}
+
+Footprint Footprints::of(const Expr *LValue, const KnownPointers &Known) {
+  LValue = LValue->IgnoreParens();
+  if (const VarDecl *V = namedVariable(LValue))
+    return of(*V);
+  if (const auto *U = dyn_cast<UnaryOperator>(LValue))
+    return U->getOpcode() == UO_Deref ? at(U->getSubExpr(), Known)
+                                      : of(U->getSubExpr(), Known);
+  if (const auto *M = dyn_cast<MemberExpr>(LValue)) {
+    Footprint F =
+        M->isArrow() ? at(M->getBase(), Known) : of(M->getBase(), Known);
+    const auto *Field = cast<FieldDecl>(M->getMemberDecl());
+    // Adjacent bit-fields are one memory location.
+    if (Field->isBitField()) {
+      F.IsExact = false;
+      return F;
+    }
+    narrow(F, Unit.Context.getFieldOffset(Field) / 8, Field->getType());
+    F.Members.push_back(Field);
+    return F;
+  }
+  if (const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue)) {
+    const Expr *Base = Element->getBase(), *Array = decayedFrom(Base);
+    if (!Array)
+      return Base->getType()->isPointerType() ? around(Base, Known)
+                                              : of(Base, Known);
+    Footprint F = of(Array, Known);
+    if (llvm::APSInt Index;
+        compat::evaluateInt(*Element->getIdx(), Unit.Context, Index) &&
+        !Index.isNegative() && Index.isIntN(31))
+      narrow(F, Index.getZExtValue() * sizeOf(Element->getType()),
+             Element->getType());
+    else
+      F.IsExact = false;
+    // Programs index such arrays beyond their declared length.
+    if (!F.IsExact && sizeOf(Array->getType()) <= sizeOf(Element->getType())) {
+      F.End = UINT64_MAX;
+      F.Members.clear();
+    }
+    return F;
+  }
+  if (const auto *Part = dyn_cast<ExtVectorElementExpr>(LValue))
+    return Part->isArrow() ? at(Part->getBase(), Known)
+                           : of(Part->getBase(), Known);
+  Footprint F;
+  if (const VarDecl *V = variableOf(LValue))
+    F = of(*V);
+  else if (Pointers)
+    F.Objects = Pointers->places(LValue);
+  F.IsExact = false;
+  return F;
+}
+
+Footprint Footprints::at(const Expr *Pointer, const KnownPointers &Known) {
+  const QualType T = Pointer->getType()->getPointeeType();
+  const Expr *E = Pointer->IgnoreParens();
+  for (const CastExpr *Cast;
+       (Cast = dyn_cast<CastExpr>(E)) &&
+       (Cast->getCastKind() == CK_BitCast || Cast->getCastKind() == CK_NoOp);)
+    E = Cast->getSubExpr()->IgnoreParens();
+  const auto *U = dyn_cast<UnaryOperator>(E);
+  Footprint F;
+  if (const Expr *Object =
+          U && U->getOpcode() == UO_AddrOf ? U->getSubExpr() : decayedFrom(E)) {
+    F = of(Object, Known);
+    if (sizeOf(T) > sizeOf(Object->getType())) {
+      F.IsExact = false;
+      F.End = UINT64_MAX;
+      F.Members.clear();
+    }
+    // The address of a part of a complex number is not that of the number.
+    F.IsExact &= !isa<UnaryOperator>(Object->IgnoreParens());
+  } else if (const auto Found =
+                 Known.find(namedVariable(E->IgnoreParenLValueCasts()));
+             Found != Known.end() && isa<ImplicitCastExpr>(E)) {
+    F = of(*Found->second.first);
+    narrow(F, Found->second.second, sizeOf(T) ? T : Unit.Context.CharTy);
+  } else if (Pointers) {
+    F.Objects = Pointers->targets(Pointer);
+    // A pointer into a variable of the pointee's size points to its start.
+    const VarDecl *Only = F.Objects.count() == 1
+                              ? Pointers->variable(F.Objects.find_first())
+                              : nullptr;
+    if (Only && isGlobal(*Only) && sizeOf(Only->getType()) == sizeOf(T))
+      return of(*Only);
+    if (F.Objects.test(PointsTo::Unknown))
+      F.Objects |= Pointers->held(PointsTo::Unknown);
+  }
+  return F;
+}
+
+Footprint Footprints::around(const Expr *Pointer, const KnownPointers &Known) {
+  Footprint Part = at(Pointer, Known), Whole;
+  Whole.Variable = Part.Variable;
+  Whole.Objects = std::move(Part.Objects);
+  return Whole;
+}
+
+bool Footprints::escapes(const Footprint &F) const {
+  if (F.Variable && isGlobal(*F.Variable))
+    return true;
+  if (F.Variable && !Unit.isAddressTaken(F.Variable))
+    return false;
+  return F.Objects.empty() || F.Objects.intersects(Escaped);
+}
+
+static bool areDifferentMembers(const Footprint &A, const Footprint &B) {
+  for (const FieldDecl *One : A.Members) {
+    if (One->getParent()->isUnion())
+      break;
+    for (const FieldDecl *Other : B.Members) {
+      if (Other->getParent()->isUnion())
+        break;
+      if (One != Other && One->getParent() == Other->getParent())
+        return true;
+    }
+  }
+  return false;
+}
+
+bool Footprints::mayOverlap(const Footprint &A, const Footprint &B) const {
+  if (A.Variable && B.Variable)
+    return A.Variable == B.Variable && isGlobal(*A.Variable) &&
+           A.Begin < B.End && B.Begin < A.End;
+  if (const VarDecl *V = A.Variable ? A.Variable : B.Variable) {
+    // The library may hand out the address of its own variables.
+    if (!V->hasDefinition())
+      return true;
+    if (!Unit.isAddressTaken(V))
+      return false;
+  }
+  return (A.Objects.empty() || B.Objects.empty() ||
+          A.Objects.intersects(B.Objects)) &&
+         !areDifferentMembers(A, B);
+}
+
+} // namespace transver::races

@@ -1,0 +1,37 @@
+//===- Modular.h - Thread-modular abstraction -------------------*- C++ -*-===//
+//
+// Turns a program with any number of threads into a sequential one in which
+// each execution follows a single thread. pthread_create either returns, or
+// runs the new thread and ends the program. Numbers that other threads may have
+// written (analysis/races/LockSets.h) become arbitrary: a global variable
+// without races whenever the thread synchronizes, and anything else whenever it
+// is read.
+//
+// Every operation that a thread can perform with some operands can be performed
+// with them in the result, so that proofs carry over and alarms do not. This
+// requires that threads neither change shared pointers nor end the lifetime of
+// shared objects; other programs are refused.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_THREADS_MODULAR_H
+#define TRANSVER_THREADS_MODULAR_H
+
+#include "analysis/shape/ShapeAnalysis.h"
+#include "source/TokenBuffer.h"
+#include "clang/Frontend/CompilerInstance.h"
+
+namespace transver::threads {
+
+/// Runs the shape analysis on the thread-modular abstraction of \p Unit, which
+/// \p CI has parsed from the file \p Name, or on \p Unit itself if no thread
+/// is found to start.
+shape::ShapeResult analyzeEachThread(clang::CompilerInstance &CI,
+                                     llvm::StringRef Name,
+                                     clang::ASTContext &Unit,
+                                     const TokenBuffer &Tokens,
+                                     shape::ShapeOptions Opts);
+
+} // namespace transver::threads
+
+#endif
