@@ -97,6 +97,58 @@ const FunctionDecl *functionIn(const Expr *E) {
   return Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
 }
 
+/// Returns the expression \p S without the automaton actions woven in front
+/// of it.
+static const Expr *withoutActions(const Stmt *S) {
+  const auto *E = dyn_cast_or_null<Expr>(S);
+  E = E ? E->IgnoreParenImpCasts() : nullptr;
+  const auto *B = dyn_cast_or_null<BinaryOperator>(E);
+  return B && B->isCommaOp() && !markOf(B->getLHS()->IgnoreParens()).empty()
+             ? withoutActions(B->getRHS())
+             : E;
+}
+
+unsigned iterationBoundOf(const Stmt &S, const FunctionDecl &F) {
+  const ASTContext &Context = F.getASTContext();
+  const auto Number = [&](const Expr *E) -> int64_t {
+    Expr::EvalResult Value;
+    return E && E->EvaluateAsInt(Value, Context) &&
+                   !Value.Val.getInt().isNegative()
+               ? int64_t(Value.Val.getInt().getLimitedValue(INT32_MAX))
+               : INT32_MAX;
+  };
+  if (const auto *Do = dyn_cast<DoStmt>(&S))
+    return Number(Do->getCond()) ? Plan::Many : 1;
+  const auto *For = dyn_cast<ForStmt>(&S);
+  if (!For)
+    return Plan::Many;
+  const auto *Test =
+      dyn_cast_or_null<BinaryOperator>(withoutActions(For->getCond()));
+  const auto *Step =
+      dyn_cast_or_null<UnaryOperator>(withoutActions(For->getInc()));
+  const VarDecl *I = Step ? namedVariable(Step->getSubExpr()) : nullptr;
+  if (!I || !Test || !Step->isIncrementOp() || !I->hasLocalStorage() ||
+      !I->getType()->isIntegerType() || I->getType()->isBooleanType() ||
+      (Test->getOpcode() != BO_LT && Test->getOpcode() != BO_LE) ||
+      namedVariable(withoutActions(Test->getLHS())) != I ||
+      Locals(F).AddressTaken.count(I) || writes(For->getBody(), I))
+    return Plan::Many;
+  const Expr *First = nullptr;
+  const auto *Set =
+      dyn_cast_or_null<BinaryOperator>(withoutActions(For->getInit()));
+  if (const auto *D = dyn_cast_or_null<DeclStmt>(For->getInit()))
+    First = D->isSingleDecl() && D->getSingleDecl() == I ? I->getInit() : First;
+  else if (Set && Set->getOpcode() == BO_Assign &&
+           namedVariable(Set->getLHS()) == I)
+    First = Set->getRHS();
+  const int64_t From = Number(First), To = Number(Test->getRHS());
+  // The counter must not wrap around.
+  const int64_t Limit = Context.getIntWidth(I->getType()) < 32 ? 100 : 1000000;
+  return From > Limit || To > Limit
+             ? Plan::Many
+             : std::max<int64_t>(To - From + (Test->getOpcode() == BO_LE), 1);
+}
+
 /// Records the calls, accesses and escaping objects of one function body or
 /// file-scope initializer.
 class Plan::Walker {
@@ -124,7 +176,8 @@ public:
       F.Accesses.push_back({nullptr, Top, true, false});
     InAction |= !markOf(S).empty();
     if (isa<ForStmt, WhileStmt, DoStmt>(S))
-      Times = llvm::SaturatingMultiply(Times, iterationBoundOf(*S));
+      Times = llvm::SaturatingMultiply(
+          Times, F.Decl ? iterationBoundOf(*S, *F.Decl) : Many);
     if (visitNode(S))
       for (const Stmt *Child : S->children()) {
         if (isa<CompoundStmt>(S) && Child != cast<CompoundStmt>(S)->body_back())
@@ -275,54 +328,6 @@ private:
       access(Object, true);
       walk(Object);
     }
-  }
-
-  /// Returns the expression \p S without the automaton actions woven in front
-  /// of it.
-  static const Expr *bare(const Stmt *S) {
-    const auto *E = dyn_cast_or_null<Expr>(S);
-    E = E ? E->IgnoreParenImpCasts() : nullptr;
-    const auto *B = dyn_cast_or_null<BinaryOperator>(E);
-    return B && B->isCommaOp() && !markOf(B->getLHS()->IgnoreParens()).empty()
-               ? bare(B->getRHS())
-               : E;
-  }
-
-  /// Returns a bound on the iterations of `do ... while (0)` or of a loop such
-  /// as `for (i = 0; i < 4; i++)`; Many for other loops.
-  unsigned iterationBoundOf(const Stmt &S) const {
-    const auto Number = [&](const Expr *E) -> int64_t {
-      Expr::EvalResult Value;
-      return E && E->EvaluateAsInt(Value, Context)
-                 ? int64_t(Value.Val.getInt().getLimitedValue(101))
-                 : 101;
-    };
-    if (const auto *Do = dyn_cast<DoStmt>(&S))
-      return Number(Do->getCond()) ? Many : 1;
-    const auto *For = dyn_cast<ForStmt>(&S);
-    if (!For)
-      return Many;
-    const auto *Test = dyn_cast_or_null<BinaryOperator>(bare(For->getCond()));
-    const auto *Step = dyn_cast_or_null<UnaryOperator>(bare(For->getInc()));
-    const VarDecl *I = Step ? namedVariable(Step->getSubExpr()) : nullptr;
-    if (!I || !Test || !Step->isIncrementOp() || !I->hasLocalStorage() ||
-        I->getType()->isBooleanType() ||
-        (Test->getOpcode() != BO_LT && Test->getOpcode() != BO_LE) ||
-        namedVariable(bare(Test->getLHS())) != I ||
-        Locals(*F.Decl).AddressTaken.count(I) || writes(For->getBody(), I))
-      return Many;
-    const Expr *First = nullptr;
-    const auto *Set = dyn_cast_or_null<BinaryOperator>(bare(For->getInit()));
-    if (const auto *D = dyn_cast_or_null<DeclStmt>(For->getInit()))
-      First =
-          D->isSingleDecl() && D->getSingleDecl() == I ? I->getInit() : First;
-    else if (Set && Set->getOpcode() == BO_Assign &&
-             namedVariable(Set->getLHS()) == I)
-      First = Set->getRHS();
-    const int64_t From = Number(First), To = Number(Test->getRHS());
-    return From > 100 || To > 100
-               ? Many
-               : std::max<int64_t>(To - From + (Test->getOpcode() == BO_LE), 1);
   }
 
   Plan &P;

@@ -13,6 +13,7 @@
 #include "support/ModelCode.h"
 #include "support/Temporaries.h"
 #include "support/Types.h"
+#include "threads/Counters.h"
 #include "threads/Plan.h"
 
 using namespace clang;
@@ -157,10 +158,14 @@ private:
       return fail(A.Operation->getBeginLoc(),
                   "another thread may change this pointer or aggregate");
     const VarDecl *V = namedVariable(A.LValue);
-    if (V && V->getMostRecentDecl()->isFileVarDecl() && !Sets.mayRace(A))
+    const bool IsProtected =
+        V && V->getMostRecentDecl()->isFileVarDecl() && !Sets.mayRace(A);
+    if (IsProtected)
       Protected[A.Thread].insert(V);
     else
       Unstable.insert(A.Operation);
+    unsigned &Spread = IsProtected ? Spreads[V] : Spreads[A.Operation];
+    Spread = std::max(Spread, Bounds.spreadOf(A).value_or(Plan::Many));
   }
   static bool isFree(const races::Access &A) {
     const auto *Call = dyn_cast<CallExpr>(A.Operation);
@@ -208,6 +213,20 @@ private:
               .str());
     return c::call(Name);
   }
+  /// Returns a value that other threads may have stored in place of \p Old,
+  /// which has type \p T. \p Key is that of Spreads.
+  Code changed(const Code &Old, QualType T, const void *Key) {
+    const Code Type = typeName(builtinTypeOf(T), Context);
+    const unsigned Spread = Spreads.lookup(Key);
+    const Code Body =
+        Spread == Plan::Many
+            ? c::statements("return $0;", anyValue(T))
+            : c::statements(
+                  "long long by = $0; __VERIFIER_assume(-$1 <= by); "
+                  "__VERIFIER_assume(by <= $1); return (int)(old + by);",
+                  anyValue(Context.LongLongTy), Spread);
+    return c::call(helper(Type, c::quote("$0 old", Type), Body), Old);
+  }
   /// Returns code that forgets the protected variables that \p Threads read.
   Code havoc(const std::set<races::ThreadId> &Threads) {
     llvm::SetVector<const VarDecl *> All;
@@ -215,8 +234,8 @@ private:
       All.set_union(Protected[Thread]);
     Codes Steps;
     for (const VarDecl *V : All)
-      Steps.push_back(
-          c::statements("$0 = $1;", V->getName(), anyValue(V->getType())));
+      Steps.push_back(c::statements("$0 = $1;", V->getName(),
+                                    changed(V->getName(), V->getType(), V)));
     return c::call(helper("void", "void", c::paste(Steps)));
   }
 
@@ -257,20 +276,16 @@ private:
     const Expr *Target = targetOf(E);
     if (!Target) {
       // The original read stays, because it may be invalid.
-      QualType T = Context.isPromotableBitField(const_cast<Expr *>(E));
-      T = builtinTypeOf(T.isNull() ? E->getType() : T);
-      const Code Type = typeName(T, Context);
-      return replace(E,
-                     c::call(helper(Type, c::quote("$0 old", Type),
-                                    c::statements("return $0;", anyValue(T))),
-                             textOf(E)));
+      const QualType T = Context.isPromotableBitField(const_cast<Expr *>(E));
+      return replace(E, changed(textOf(E), T.isNull() ? E->getType() : T, E));
     }
     for (const Stmt *Operand : E->children())
       if (cast<Expr>(Operand)->HasSideEffects(Context) &&
           !namedVariable(cast<Expr>(Operand)))
         fail(E->getExprLoc(), "an update of shared memory has side effects");
-    replace(E, c::quote("($0 = $1, $2)", textOf(Target),
-                        anyValue(Target->getType()), textOf(E)));
+    replace(E,
+            c::quote("($0 = $1, $2)", textOf(Target),
+                     changed(textOf(Target), Target->getType(), E), textOf(E)));
   }
 
   void rewriteCall(const CallExpr &Call) {
@@ -347,6 +362,7 @@ private:
   ASTContext &Context;
   const TokenBuffer &Tokens;
   races::LockSets Sets;
+  Counters Bounds{Sets};
   const bool AlwaysAllocates;
   Names Fresh{Tokens};
   EditSet Edits;
@@ -357,6 +373,9 @@ private:
   std::map<races::ThreadId, llvm::SetVector<const VarDecl *>> Protected;
   /// The other loads and updates that may see the value of another thread.
   llvm::DenseSet<const Stmt *> Unstable;
+  /// By how much other threads may change a protected variable or the operand
+  /// of an unstable operation, or Plan::Many.
+  llvm::DenseMap<const void *, unsigned> Spreads;
   llvm::DenseSet<const Stmt *> Rewritten;
   bool Allocates = false, ChangesPointers = false;
   bool ExitsEarly = false, MainMayExit = false; ///< By pthread_exit.
@@ -390,8 +409,6 @@ shape::ShapeResult analyzeEachThread(CompilerInstance &CI, StringRef Name,
   if (!Abstraction.findsThreads())
     return shape::analyzeShapes(Unit, Opts);
   const std::string Text = Abstraction.run();
-  if (getenv("H2DUMP"))
-    llvm::errs() << Text;
   shape::ShapeResult Result;
   Result.FailureReason = "unsupported with threads: " + Abstraction.Problem;
   if (!Abstraction.Problem.empty())

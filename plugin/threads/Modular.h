@@ -5,7 +5,7 @@
 // runs the new thread and ends the program. Numbers that other threads may have
 // written (analysis/races/LockSets.h) become arbitrary: a global variable
 // without races whenever the thread synchronizes, and anything else whenever it
-// is read.
+// is read. A counter changes only by a bounded amount (Counters.h).
 //
 // Every operation that a thread can perform with some operands can be performed
 // with them in the result, so that proofs carry over and alarms do not. This

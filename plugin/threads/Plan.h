@@ -62,6 +62,11 @@ const clang::Expr *lengthOf(const clang::VarDecl &V);
 /// if it is accessed through a pointer.
 const clang::Expr *rootOf(const clang::Expr *E);
 
+/// Returns a bound on the iterations of `do ... while (0)` or of a loop such
+/// as `for (i = 0; i < 4; i++)` in \p F; Plan::Many for other loops.
+unsigned iterationBoundOf(const clang::Stmt &Loop,
+                          const clang::FunctionDecl &F);
+
 /// How an operation is visible to other threads. By Lipton's reduction (1975),
 /// no context switch is needed after an Acquire (a lock or a join), which is a
 /// right mover, or before a Release, which is a left mover.

@@ -1,8 +1,8 @@
 // Threads with their own variables need no engine, however long they run. A check that may fail remains.
 // REQUIRES: sandbox
-// RUN: %check --engine explore --property data-race %s -- -DOTHER=down | %FileCheck %s
-// RUN: %check --engine explore --property memory-safety %s -- -DOTHER=down | %FileCheck %s
-// RUN: %not %check --engine explore --property data-race %s -- -DOTHER=up | %FileCheck %s --check-prefix RACE
+// RUN: %check --property data-race %s -- -DOTHER=down | %FileCheck %s
+// RUN: %check --property memory-safety %s -- -DOTHER=down | %FileCheck %s
+// RUN: %not %check --property data-race %s -- -DOTHER=up | %FileCheck %s --check-prefix RACE
 // CHECK: proved without an engine
 // RACE: false(
 #include <pthread.h>

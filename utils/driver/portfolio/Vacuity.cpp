@@ -76,9 +76,9 @@ void rejectVacuousProof(const ProgramOptions &Source,
                         const TemporaryDirectory &Dir, Verdict &V) {
   // Skip the vacuity check with --entry, because project/Preconditions.cpp
   // makes its own. Also skip it for a residual program, which may legitimately
-  // have no executions.
+  // have no executions, and for threads, which wait by means of assumptions.
   if (V.S != IsTrue || !P.T.Facts.HasAssumptions || Source.HasEntry ||
-      any_of(P.PluginArgs, excludesExecutions) ||
+      P.T.Facts.HasThreads || any_of(P.PluginArgs, excludesExecutions) ||
       !provesNoExit(Source, P, Dir, {}))
     return;
   V.S = IsUnknown;
