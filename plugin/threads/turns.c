@@ -142,7 +142,10 @@ static int __transver_start(int t, void *id, void *(*start)(void *), void *argum
 /* Starts a thread that never runs, for lack of a number. */
 static int __transver_start_idle(void *id) {
   *(unsigned long *)id = __transver_threads + ++__transver_idle;
-  return __transver_stays = 1;
+  /* Leave the choices for the code after a long loop, unless it seems endless. */
+  __VERIFIER_assume(__transver_idle < 31000);
+  __transver_stays = __transver_idle < 30000;
+  return 1;
 }
 
 /* Suspends the running thread if it IS_BLOCKED. A deadlock ends the execution. */

@@ -22,6 +22,7 @@
  *   TRANSVER_AFL      The bytes come from standard input, and AFL++ does the forking.
  *   TRANSVER_SIGNALS  The program may replace signal handlers.
  *   TRANSVER_FORKS    The program's state cannot be reset.
+ *   TRANSVER_AMPLE    An execution in which a large allocation fails does not count.
  *   TRANSVER_UBSAN    A report of that sanitizer is a candidate violation, marked `undefined`.
  *   TRANSVER_ASAN,    The program is built with that sanitizer, whose reports count as
  *   TRANSVER_MSAN     crashes. */
@@ -349,8 +350,9 @@ static void handle_signals(void) {
     return;
   are_handled = 1;
 #endif
-  /* The handler needs its own stack in case of a stack overflow. */
-  static char stack[1 << 16];
+  /* The handler needs its own stack in case of a stack overflow. AddressSanitizer requires it to be
+   * aligned. */
+  static char stack[1 << 16] __attribute__((aligned(16)));
   sigaltstack(&(stack_t){.ss_sp = stack, .ss_size = sizeof stack}, 0);
   struct sigaction by = {.sa_sigaction = end_by_signal, .sa_flags = SA_ONSTACK | SA_SIGINFO | SA_NODEFER};
   /* Only the common fatal signals, because this may run for every execution. */

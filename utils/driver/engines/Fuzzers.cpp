@@ -60,6 +60,8 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   if (T.Property.ChecksTermination &&
       findNondeterminism(T, S.file("program.o"), /*HasInput=*/true).empty())
     Harness.push_back("-DTRANSVER_ENDS");
+  if (T.Facts.IsVerificationTask && !T.Options.MallocMayFail)
+    Harness.push_back("-DTRANSVER_AMPLE");
   // Only a program that reads external input needs a dictionary.
   if (!findNondeterminism(T, S.file("program.o")).empty()) {
     std::string Dictionary;

@@ -341,9 +341,13 @@ ProcessStatus runIn(Session &S, StringRef Name,
   };
   // Remove the output of earlier executions.
   (void)sys::fs::remove_directories(S.written(""));
+  // In SV-COMP every allocation succeeds, however large it is.
+  const bool MayFail =
+      !S.T.Facts.IsVerificationTask || S.T.Options.MallocMayFail;
   const std::string Checks = "log_path=" + File("-checks") +
                              ":symbolize=0:detect_leaks=0:"
-                             "allocator_may_return_null=1" +
+                             "allocator_may_return_null=" +
+                             (MayFail ? "1" : "0") +
                              (GoesOn ? ":halt_on_error=0" : "");
   std::vector<std::string> Command = {S.file(Name)};
   if (EnvironmentInputs)
