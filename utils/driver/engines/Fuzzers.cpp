@@ -16,6 +16,7 @@
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
 #include <climits>
+#include <random>
 
 using namespace llvm;
 
@@ -204,12 +205,32 @@ bool readFound(Session &S, Answer &A) {
   return true;
 }
 
+/// Returns true if \p T was prepared for fuzzSchedules().
+bool isFuzzingSchedules(const Task &T) { return bool(T.Prepared.Analyse); }
+
+/// Adds long schedules to the seeds, which mutation would take long to grow:
+/// all with a short period, and random ones with more and more rare switches.
+bool writeScheduleSeeds(Session &S, Answer &Failure) {
+  constexpr unsigned Periodic = 128, All = 192, Length = 512;
+  std::minstd_rand Random;
+  for (unsigned Seed = 2; Seed < All; ++Seed) {
+    std::string Choices;
+    for (unsigned I = 0; I < Length; ++I)
+      Choices += Seed < Periodic ? Seed >> I % Log2_32(Seed) & 1
+                                 : Random() % (2 + (Seed - Periodic) / 4) == 0;
+    if (!S.write("seeds/schedule-" + utostr(Seed), Choices, Failure))
+      return false;
+  }
+  return true;
+}
+
 /// Builds the program and fuzzes it for the fraction \p Share of the remaining
 /// time and of the executions. Returns false if either step fails.
 bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
               std::vector<std::string> Environment = {}) {
   if (!build(S, S.T.Clang, /*IsLibFuzzer=*/true, Sanitizer, A) ||
-      !writeProgramSeeds(S, A))
+      !writeProgramSeeds(S, A) ||
+      (isFuzzingSchedules(S.T) && !writeScheduleSeeds(S, A)))
     return false;
   S.Done.Corpora = {S.written("corpus"), S.file("seeds")};
   (void)sys::fs::create_directory(S.Done.Corpora.front());
@@ -352,8 +373,8 @@ public:
     return Engine::prepare(In, T);
   }
   Answer run(StringRef Executable, Session &S) const override {
-    return S.T.Prepared.Analyse ? fuzzSchedules(Executable, S)
-                                : runLibFuzzer(Executable, S);
+    return isFuzzingSchedules(S.T) ? fuzzSchedules(Executable, S)
+                                   : runLibFuzzer(Executable, S);
   }
 };
 
