@@ -62,6 +62,11 @@ const clang::Expr *lengthOf(const clang::VarDecl &V);
 /// if it is accessed through a pointer.
 const clang::Expr *rootOf(const clang::Expr *E);
 
+/// Returns a bound on the iterations of `do ... while (0)` or of a loop such
+/// as `for (i = 0; i < 4; i++)` in \p F; Plan::Many for other loops.
+unsigned iterationBoundOf(const clang::Stmt &Loop,
+                          const clang::FunctionDecl &F);
+
 /// How an operation is visible to other threads. By Lipton's reduction (1975),
 /// no context switch is needed after an Acquire (a lock or a join), which is a
 /// right mover, or before a Release, which is a left mover.
@@ -137,6 +142,10 @@ public:
   /// Returns true if another thread may observe an access to \p LValue or may
   /// modify \p LValue.
   bool isShared(const clang::Expr *LValue) const;
+  /// Like isShared(), but false if locks or the creation and joining of threads
+  /// order the load or store of \p LValue with all conflicting accesses. Such
+  /// an access commutes with the steps of other threads.
+  bool mayConflict(const clang::Expr *LValue) const;
   /// Returns true if the address of \p Object escapes. \p Object is the
   /// canonical declaration of a variable or a compound literal (see
   /// objectOf()).
@@ -182,6 +191,8 @@ private:
   /// when the functions whose address escapes are known.
   std::optional<CallGraph> Graph;
   llvm::DenseSet<const void *> Escaping, Written, InOtherThreads;
+  /// The accesses that may race, if they are known.
+  std::optional<llvm::DenseSet<const clang::Stmt *>> Racy;
   /// The functions whose address escapes.
   llvm::SetVector<const clang::FunctionDecl *> Taken;
   llvm::DenseMap<const clang::CallExpr *, const Call *> CallOf;

@@ -16,6 +16,7 @@
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
 #include <climits>
+#include <random>
 
 using namespace llvm;
 
@@ -62,6 +63,8 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   if (T.Property.ChecksTermination &&
       findNondeterminism(T, S.file("program.o"), /*HasInput=*/true).empty())
     Harness.push_back("-DTRANSVER_ENDS");
+  if (T.Facts.IsVerificationTask && !T.Options.MallocMayFail)
+    Harness.push_back("-DTRANSVER_AMPLE");
   // Only a program that reads external input needs a dictionary.
   if (!findNondeterminism(T, S.file("program.o")).empty()) {
     std::string Dictionary;
@@ -209,12 +212,32 @@ bool readFound(Session &S, Answer &A) {
   return true;
 }
 
+/// Returns true if \p T was prepared for fuzzSchedules().
+bool isFuzzingSchedules(const Task &T) { return bool(T.Prepared.Analyse); }
+
+/// Adds long schedules to the seeds, which mutation would take long to grow:
+/// all with a short period, and random ones with more and more rare switches.
+bool writeScheduleSeeds(Session &S, Answer &Failure) {
+  constexpr unsigned Periodic = 128, All = 192, Length = 512;
+  std::minstd_rand Random;
+  for (unsigned Seed = 2; Seed < All; ++Seed) {
+    std::string Choices;
+    for (unsigned I = 0; I < Length; ++I)
+      Choices += Seed < Periodic ? Seed >> I % Log2_32(Seed) & 1
+                                 : Random() % (2 + (Seed - Periodic) / 4) == 0;
+    if (!S.write("seeds/schedule-" + utostr(Seed), Choices, Failure))
+      return false;
+  }
+  return true;
+}
+
 /// Builds the program and fuzzes it for the fraction \p Share of the remaining
 /// time and of the executions. Returns false if either step fails.
 bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
               std::vector<std::string> Environment = {}) {
   if (!build(S, S.T.Clang, /*IsLibFuzzer=*/true, Sanitizer, A) ||
-      !writeProgramSeeds(S, A))
+      !writeProgramSeeds(S, A) ||
+      (isFuzzingSchedules(S.T) && !writeScheduleSeeds(S, A)))
     return false;
   S.Done.Corpora = {S.written("corpus"), S.file("seeds")};
   (void)sys::fs::create_directory(S.Done.Corpora.front());
@@ -312,6 +335,30 @@ Answer runAFL(StringRef Program, Session &S) {
   return Answer::unknown("no violation found by fuzzing");
 }
 
+/// Fuzzes the sequentialized program, whose inputs include the schedule. Falls
+/// back to real threads if it cannot be generated.
+Answer fuzzSchedules(StringRef Executable, Session &S) {
+  const std::vector<std::string> Sequential = {"avoid=threads,blocking",
+                                               "skip=remark"};
+  Task T = S.T;
+  T.Program = S.file("sequential.c");
+  T.Facts.HasThreads = false;
+  // These would be confirmed on the unmodified program, without the schedule.
+  T.Property.UndefinedChecks.clear();
+  std::vector<std::string> Options = Sequential;
+  Options.insert(Options.end(), {"choices=none", "output=" + T.Program});
+  if (!S.runHere(T.Prepared.Analyse(Options)).exitedWith(0))
+    return runLibFuzzer(Executable, S);
+  Session Own(T, S, S.left());
+  Answer A = runLibFuzzer(Executable, Own);
+  if (A.K == Answer::Kind::False) {
+    A.Instead = Sequential;
+    if (A.Reason.empty())
+      A.Reason = "the thread schedule must be confirmed by replay";
+  }
+  return A;
+}
+
 class LibFuzzerEngine final : public Engine {
 public:
   LibFuzzerEngine()
@@ -322,8 +369,19 @@ public:
     Caps.Proves = false;
   }
 
+  Error prepare(const Preparation &In, Task &T) const override {
+    if (T.Facts.HasThreads)
+      T.Prepared.Analyse =
+          [&Source = In.Source,
+           Common = In.Program.PluginArgs](std::vector<std::string> Options) {
+            Options.insert(Options.begin(), Common.begin(), Common.end());
+            return Source.pluginCommand(Options, {"-w"});
+          };
+    return Engine::prepare(In, T);
+  }
   Answer run(StringRef Executable, Session &S) const override {
-    return runLibFuzzer(Executable, S);
+    return isFuzzingSchedules(S.T) ? fuzzSchedules(Executable, S)
+                                   : runLibFuzzer(Executable, S);
   }
 };
 
