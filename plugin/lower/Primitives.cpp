@@ -9,6 +9,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Compat.h"
+#include "analysis/races/Races.h"
 #include "lower/Pass.h"
 #include "support/Inputs.h"
 #include "support/Types.h"
@@ -311,6 +312,15 @@ private:
 
 void writePrimitives(LoweredUnit &Unit) {
   dropSurplusArguments(Unit);
+  // Outside of atomic sections, CBMC rejects such a write itself.
+  if (Unit.Avoids & AvoidCBMCBugs && !(Unit.Avoids & AvoidThreads) &&
+      mayWritePointerAtomically(Unit.Context)) {
+    const FunctionDecl *Main = functionNamed("main", Unit.Context);
+    Unit.keep(Main ? Main->getLocation() : SourceLocation(),
+              "an atomic section may change a shared pointer",
+              "CBMC may overlook its new target");
+    Unit.Left.back().Kind = Unlowered::Unsound;
+  }
   if (Unit.Avoids & AvoidLayouts)
     pinLayouts(Unit);
   if (Unit.Avoids & AvoidCBMCBugs)

@@ -249,6 +249,10 @@ void requestEdgeKinds(UnitCFAs &CFAs, const Options &Opts,
   CFAs.HasExitHandlers |= Opts.IsPart;
 }
 
+bool onlyChecksRaces(const Automaton *A) {
+  return llvm::is_contained(A->Native, "static races");
+}
+
 /// Adds each automaton to the report and chooses names for its ghost variables.
 /// If an automaton cannot be used with the current options, reports an error
 /// and returns false.
@@ -266,6 +270,11 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
     Report.setNative(Number, A->Native);
     if (A->IfLiterals && findWrittenLiteral(CFAs))
       Report.addSharedCaveat(Number, A->Caveat);
+    // No thread runs while such a write is in progress, so none observes it.
+    if (onlyChecksRaces(A) && !Unit.isNative() &&
+        mayRaceWithAtomicWrite(Unit.Context))
+      Report.addSharedCaveat(Number, "a read may race with a write in an "
+                                     "atomic section, which is not detected");
     Unit.GhostsOf.push_back(makeGhosts(*A, Unit.Fresh));
     if (Opts.IsPart && A->ForEach == Automaton::Each::Allocation) {
       Diags.Report(
@@ -313,10 +322,6 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
     Good = false;
   }
   return Good;
-}
-
-bool onlyChecksRaces(const Automaton *A) {
-  return llvm::is_contained(A->Native, "static races");
 }
 
 /// Instruments the functions of a translation unit one at a time. For each

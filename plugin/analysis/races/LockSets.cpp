@@ -229,6 +229,8 @@ private:
     };
     Intersect(Into.Locks, From.Locks);
     Intersect(Into.Handles, From.Handles);
+    Into.MayBeDeeper |=
+        From.MayBeDeeper || Into.AtomicDepth != From.AtomicDepth;
     Into.AtomicDepth = std::min(Into.AtomicDepth, From.AtomicDepth);
     Into.Started.insert(From.Started.begin(), From.Started.end());
     Into.Running.insert(From.Running.begin(), From.Running.end());

@@ -55,6 +55,7 @@ struct ThreadState {
   /// The locks that are certainly held; true if exclusively.
   std::map<Address, bool> Locks;
   unsigned AtomicDepth = 0; ///< A lower bound.
+  bool MayBeDeeper = false; ///< AtomicDepth is not exact.
   /// In the main thread: the threads that may have been started, those that may
   /// not have been joined, and those with several such instances.
   std::set<ThreadId> Started, Running, Repeated;
@@ -62,7 +63,8 @@ struct ThreadState {
   std::map<Address, ThreadId> Handles;
 
   auto members() const {
-    return std::tie(Locks, AtomicDepth, Started, Running, Repeated, Handles);
+    return std::tie(Locks, AtomicDepth, MayBeDeeper, Started, Running, Repeated,
+                    Handles);
   }
   bool operator<(const ThreadState &O) const { return members() < O.members(); }
 };

@@ -2,6 +2,9 @@
 
 #include "analysis/races/Races.h"
 #include "analysis/races/LockSets.h"
+#include "support/Children.h"
+#include "support/ModelCode.h"
+#include "support/Types.h"
 #include "clang/Basic/SourceManager.h"
 
 using namespace clang;
@@ -21,6 +24,54 @@ findRacyOperations(ASTContext &Unit, bool UsesPointsTo) {
         Racy.insert(A.LValue);
     }
   return Racy;
+}
+
+/// Returns true if a write in an atomic section may satisfy \p Matters.
+static bool hasAtomicWrite(
+    ASTContext &Unit,
+    llvm::function_ref<bool(const races::LockSets &, const races::Access &)>
+        Matters) {
+  if (!namesAny(Unit, Trait::StartsThreads) ||
+      llvm::none_of(Unit.getTranslationUnitDecl()->decls(), [](const Decl *D) {
+        const auto *F = dyn_cast<FunctionDecl>(D);
+        return F && F->isReferenced() && races::isAtomicFunction(*F);
+      }))
+    return false;
+  const races::LockSets Sets(Unit, /*UsesPointsTo=*/true);
+  if (!Sets.Problem.empty()) {
+    // The atomic sections of library models touch only their own data.
+    bool IsUsed = false;
+    for (const UnitCFAs::Function &F : Sets.Unit.Functions)
+      if (hasOwnBody(*F.Decl))
+        forEachIn(F.Decl->getBody(), [&](const Stmt *S) {
+          const auto *Name = dyn_cast<DeclRefExpr>(S);
+          const auto *G =
+              Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+          IsUsed |= G && races::isAtomicFunction(*G);
+        });
+    return IsUsed;
+  }
+  return llvm::any_of(Sets.Accesses, [&](const races::Access &A) {
+    return A.Writes && (A.State->AtomicDepth || A.State->MayBeDeeper) &&
+           Matters(Sets, A);
+  });
+}
+
+bool mayRaceWithAtomicWrite(ASTContext &Unit) {
+  return hasAtomicWrite(Unit, [](const auto &Sets, const auto &Write) {
+    return Sets.mayRace(Write) &&
+           llvm::any_of(Sets.Accesses, [&](const races::Access &Read) {
+             return !(Read.Writes && Read.LValue) && !Read.State->AtomicDepth &&
+                    Sets.Memory.mayOverlap(Read.Memory, Write.Memory) &&
+                    Sets.areParallel(Read, Write);
+           });
+  });
+}
+
+bool mayWritePointerAtomically(ASTContext &Unit) {
+  return hasAtomicWrite(Unit, [&](const auto &, const auto &Write) {
+    return !Write.LValue || holdsPointer(Write.LValue->getType(), Unit);
+  });
 }
 
 void dumpRaces(raw_ostream &OS, ASTContext &Unit) {

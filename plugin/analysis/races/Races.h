@@ -23,6 +23,13 @@ namespace transver {
 std::optional<llvm::DenseSet<const clang::Stmt *>>
 findRacyOperations(clang::ASTContext &Unit, bool UsesPointsTo = true);
 
+/// Returns true if a write in an atomic section may be simultaneous with a read
+/// of the same memory outside of one.
+bool mayRaceWithAtomicWrite(clang::ASTContext &Unit);
+
+/// Returns true if an atomic section may change a pointer that threads share.
+bool mayWritePointerAtomically(clang::ASTContext &Unit);
+
 /// Prints the lines of \p Unit that may race, or why it is not supported.
 void dumpRaces(llvm::raw_ostream &OS, clang::ASTContext &Unit);
 
