@@ -24,6 +24,7 @@
 #include "support/Inputs.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "weave/UnitReport.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "clang/AST/Attr.h"
@@ -157,14 +158,6 @@ bool mayNeedModels(const DeclContext &Scope, const ModelLibrary &W) {
       return true;
   }
   return false;
-}
-
-bool matchesExit(const Automaton &A) {
-  return llvm::any_of(A.States, [](const State &S) {
-    return llvm::any_of(S.Transitions, [](const Transition &T) {
-      return mentions(*T.When, Trigger::Kind::Exit);
-    });
-  });
 }
 
 /// Returns true if an idle loop should become an exit: leaks are checked or the

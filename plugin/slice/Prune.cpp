@@ -136,6 +136,14 @@ bool Pruner::VisitCompoundStmt(CompoundStmt *Block) {
       TokenRange Range = Ranges(Tokens).ofStatement(S);
       while (Tokens[Range.Begin - 1].is(tok::kw___extension__))
         --Range.Begin;
+      // An initializer may define a type that later statements use.
+      if (llvm::any_of(
+              Tokens.all().slice(Range.Begin, Range.End - Range.Begin),
+              [](const Token &T) {
+                return T.isOneOf(tok::kw_struct, tok::kw_union, tok::kw_enum) &&
+                       ((&T)[1].is(tok::l_brace) || (&T)[2].is(tok::l_brace));
+              }))
+        continue;
       Unit.Edits.replace(Range, "");
       Ignored.set(Range.Begin, Range.End);
     }

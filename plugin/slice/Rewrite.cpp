@@ -423,6 +423,13 @@ bool SliceWriter::rewrite(const Stmt *S) {
 
 void SliceWriter::rewrite(const FunctionDecl &F) {
   Function = &F;
+  // A compiler would delete the call of a pure function whose result the slice
+  // no longer uses, together with the checks in it.
+  for (const FunctionDecl *Each : F.redecls())
+    for (const Attr *A : Each->attrs())
+      if (isa<PureAttr, ConstAttr>(A) && !A->isImplicit() &&
+          !A->isInherited() && Slice.keepsEffects(&F))
+        Unit.Edits.replace(Unit.Tokens.rangeOf(A->getRange()), "");
   JumpTargets.clear();
   forEachIn(F.getBody(), [&](const Stmt *S) {
     // A local label must be defined even if it is not used.

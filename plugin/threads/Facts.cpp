@@ -128,7 +128,7 @@ unsigned iterationBoundOf(const Stmt &S, const FunctionDecl &F) {
       dyn_cast_or_null<UnaryOperator>(withoutActions(For->getInc()));
   const VarDecl *I = Step ? namedVariable(Step->getSubExpr()) : nullptr;
   if (!I || !Test || !Step->isIncrementOp() || !I->hasLocalStorage() ||
-      !I->getType()->isIntegerType() || I->getType()->isBooleanType() ||
+      !I->getType()->isIntegerType() || Context.getIntWidth(I->getType()) < 8 ||
       (Test->getOpcode() != BO_LT && Test->getOpcode() != BO_LE) ||
       namedVariable(withoutActions(Test->getLHS())) != I ||
       Locals(F).AddressTaken.count(I) || writes(For->getBody(), I))

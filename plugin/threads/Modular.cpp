@@ -28,9 +28,9 @@ public:
   ThreadAbstraction(ASTContext &Context, const TokenBuffer &Tokens,
                     bool AllocationsFail)
       : Context(Context), Tokens(Tokens), Sets(Context, /*UsesPointsTo=*/true),
+        IsTask(collectProgramFacts(Context).IsVerificationTask),
         // By the rules of SV-COMP, an allocation of any size succeeds.
-        AlwaysAllocates(!AllocationsFail &&
-                        collectProgramFacts(Context).IsVerificationTask) {}
+        AlwaysAllocates(!AllocationsFail && IsTask) {}
 
   bool findsThreads() const {
     return llvm::any_of(Sets.LibraryCalls, [](const auto &Call) {
@@ -127,8 +127,10 @@ private:
 
   /// \p IsOfMain means that \p V lives until main returns.
   void checkLifetime(const VarDecl &V, bool IsOfMain) {
+    // In a verification task, all threads end as soon as main returns.
     if (V.hasLocalStorage() &&
-        (!IsOfMain || MainMayExit || Sets.Unit.CallsMain) &&
+        (!IsOfMain || MainMayExit || Sets.Unit.CallsMain ||
+         (Sets.MayOutliveMain && !IsTask)) &&
         Sets.Memory.escapes(Sets.Memory.of(V)))
       fail(V.getLocation(), "a thread may outlive '" + V.getName() + "'");
   }
@@ -307,6 +309,10 @@ private:
       const bool IsObject = Kind != Sync::Exit &&
                             Argument->getType()->isPointerType() &&
                             (I == 0 || Kind == Sync::Wait || !isNull(Argument));
+      if (IsObject && (I == 0 || Kind == Sync::Wait))
+        if (const VarDecl *V = Sets.Memory.at(Argument, {}).Variable;
+            V && V->getType().isConstant(Context))
+          fail(Argument->getExprLoc(), "a lock is constant");
       Steps.push_back(IsObject ? requireValid(Argument)
                                : c::cast("void", textOf(Argument)));
     }
@@ -363,7 +369,7 @@ private:
   const TokenBuffer &Tokens;
   races::LockSets Sets;
   Counters Bounds{Sets};
-  const bool AlwaysAllocates;
+  const bool IsTask, AlwaysAllocates;
   Names Fresh{Tokens};
   EditSet Edits;
   PrintOptions Print;

@@ -26,6 +26,14 @@ using namespace clang;
 
 namespace transver {
 
+bool matchesExit(const Automaton &A) {
+  return llvm::any_of(A.States, [](const State &S) {
+    return llvm::any_of(S.Transitions, [](const Transition &T) {
+      return mentions(*T.When, Trigger::Kind::Exit);
+    });
+  });
+}
+
 static std::string findAddressBitsCaveat(UnitCFAs &CFAs, const Options &Opts) {
   // An abstract slice replaces every address by an arbitrary value.
   if (Opts.SliceDepth)
@@ -164,6 +172,7 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
             },
             &ReportBuilder::addUniversalCaveat);
   AddCaveat(usesAssigned, [&] { return Calls().findMissingValue(); });
+  AddCaveat(matchesExit, [&] { return Calls().findHiddenExit(); });
   AddCaveat([](const Automaton &A) { return !A.Shadows.empty(); },
             [&] { return Calls().findBlockingCall(); },
             &ReportBuilder::addUniversalCaveat);

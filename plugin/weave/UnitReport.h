@@ -18,6 +18,9 @@ reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs, const KnownValues &Known);
 /// if no report was requested.
 void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs);
 
+/// Returns true if \p A reacts to the end of the program.
+bool matchesExit(const Automaton &A);
+
 } // namespace transver
 
 #endif

@@ -1,7 +1,7 @@
 // An irrelevant endless loop is removed, unless non-termination must be preserved.
 // RUN: %reduce --slice %s -o %t.i && %clang -w %t.i -o %t && %not --crash %t
 // RUN: %reduce --slice --slice-loops all %s -o - | %FileCheck %s
-// RUN: %transform --property memory-cleanup --slice %s -o - | %FileCheck %s
+// RUN: %transform --property valid-memtrack --slice %s -o - | %FileCheck %s
 // CHECK: while (odd)
 // CHECK: odd += 2
 #include <stdlib.h>

@@ -191,7 +191,7 @@ bool Footprints::mayOverlap(const Footprint &A, const Footprint &B) const {
   }
   return (A.Objects.empty() || B.Objects.empty() ||
           A.Objects.intersects(B.Objects)) &&
-         !areDifferentMembers(A, B);
+         (StructsMayOverlap || !areDifferentMembers(A, B));
 }
 
 } // namespace transver::races

@@ -62,6 +62,9 @@ public:
   /// Returns true if \p A in one thread may overlap \p B in another.
   bool mayOverlap(const Footprint &A, const Footprint &B) const;
 
+  /// Two structs of one type may overlap partly, as parts of a union.
+  bool StructsMayOverlap = false;
+
 private:
   /// Restricts \p F to the object of type \p T at \p Offset in it.
   void narrow(Footprint &F, uint64_t Offset, clang::QualType T) const;

@@ -111,9 +111,19 @@ public:
       return;
     if (UsesPointsTo && !HidesPointers)
       Memory.analyzePointers(Passed);
-    enter({Main, MainThread, {}}, {});
+    const std::optional<ThreadState> Exit = enter({Main, MainThread, {}}, {});
     while (!Pending.empty())
       enter(Pending.pop_back_val(), {});
+    Result.MayOutliveMain =
+        Exit && (!Exit->Running.empty() || !Result.Nested.empty());
+    // A join in a cycle returns EDEADLK without waiting.
+    if (MainKnowsItself && OthersJoin)
+      fail("a thread may join the main thread");
+    for (const auto &Object : SyncObjects)
+      for (const Access &A : Result.Accesses)
+        if (A.Memory.Variable && (A.Memory.IsExact || !A.LValue) &&
+            Memory.mayOverlap(A.Memory, Object.second))
+          fail("a lock is accessed as data");
     for (const Address &Lock : AllLocks) {
       Footprint Word = Memory.of(*Lock.first);
       Word.Begin = Lock.second;
@@ -122,7 +132,9 @@ public:
         return Memory.mayOverlap(F, Word);
       };
       const auto Overwrites = [&](const Access &A) {
-        return A.Writes && A.Memory.Variable && Hits(A.Memory);
+        const bool IsBlock = !A.Memory.Objects.empty() &&
+                             (!A.LValue || A.LValue->getType()->isRecordType());
+        return A.Writes && (A.Memory.Variable || IsBlock) && Hits(A.Memory);
       };
       if (llvm::any_of(StrayUnlocks, Hits) ||
           llvm::any_of(Result.Accesses, Overwrites))
@@ -201,6 +213,11 @@ private:
       // An address may travel through a file or through text.
       const FunctionDecl *F = Call->getDirectCallee();
       HidesPointers |= F && !hasOwnBody(*F) && hasHiddenEffects(*F, *Call);
+    } else if (const auto *Member = dyn_cast<MemberExpr>(&S)) {
+      const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl());
+      Memory.StructsMayOverlap |=
+          Field && Field->getParent()->isUnion() &&
+          Field->getType()->getBaseElementTypeUnsafe()->isRecordType();
     } else if (const auto *Cast = dyn_cast<CastExpr>(&S)) {
       HidesPointers |= Cast->getCastKind() == CK_IntegralToPointer &&
                        !Cast->getType()->isVoidPointerType() && !isNull(Cast);
@@ -211,6 +228,9 @@ private:
           (hasSignificantAsmLabel(*D) &&
            !(F && F->hasBody() && !hasOwnBody(*F))))
         fail("an alias");
+      if (const IdentifierInfo *Id = Name->getDecl()->getIdentifier();
+          Id && Id->isStr("signgam"))
+        fail("the library writes 'signgam'");
       if (F && !Harmless.count(Name))
         Taken.insert(F);
       Detaches |= F && identifierOf(*F).contains("detach");
@@ -389,6 +409,14 @@ private:
     return After.has_value();
   }
 
+  /// Returns true if \p Call makes a stream use the memory of the program.
+  bool lendsBuffer(const FunctionDecl &F, const CallExpr &Call) const {
+    const StringRef Name = identifierOf(F);
+    if (Name == "setbuf" || Name == "setvbuf" || Name == "setbuffer")
+      return Call.getNumArgs() > 1 && !isNull(Call.getArg(1));
+    return Name == "fmemopen" || Name.contains("memstream");
+  }
+
   bool callLibrary(const Activation &In, const FunctionDecl &F,
                    const CallExpr &Call, ThreadState &S) {
     const bool IsHidden = hasHiddenEffects(F, Call);
@@ -396,7 +424,8 @@ private:
     if (has(F, Trait::StartsAsyncCode) || has(F, Trait::Cancels) ||
         has(F, Trait::ReturnsTwice) || Effect == External::Jumps ||
         identifierOf(F).contains("_mutexattr_setrobust") ||
-        (IsHidden && !Taken.empty()) || entersProgram(F))
+        lendsBuffer(F, Call) || (IsHidden && !Taken.empty()) ||
+        entersProgram(F))
       return fail("a call of '" + identifierOf(F) + "'");
     if (IsHidden) {
       // The callee may release any lock, and access memory meanwhile.
@@ -461,7 +490,17 @@ private:
     const auto At = [&](unsigned I) {
       return Memory.at(Call.getArg(I), In.Known);
     };
-    switch (const Sync Kind = syncOf(Call)) {
+    const Sync Kind = syncOf(Call);
+    if (In.Thread == MainThread)
+      MainKnowsItself |=
+          identifierOf(*Call.getDirectCallee()) == "pthread_self";
+    else
+      OthersJoin |= Kind == Sync::Join;
+    if (Kind != Sync::Create && Kind != Sync::Exit && Call.getNumArgs() &&
+        Call.getArg(0)->getType()->isPointerType())
+      if (const Footprint Object = At(0); Object.IsExact)
+        SyncObjects.emplace(Object.address(), Object);
+    switch (Kind) {
     case Sync::Create:
       create(In, Call, S);
       // The new thread may run before its ID is stored.
@@ -559,6 +598,9 @@ private:
   llvm::DenseSet<const FunctionDecl *> SeenModels;
   std::vector<const Expr *> Passed;
   bool HidesPointers = false, Detaches = false;
+  bool MainKnowsItself = false, OthersJoin = false;
+  /// The known objects that the thread library changes.
+  std::map<Address, Footprint> SyncObjects;
   std::map<std::pair<Activation, ThreadState>, Summary> Summaries;
   std::map<std::pair<const CallExpr *, KnownPointers>, ThreadId> Threads;
   SmallVector<Activation, 0> Pending;

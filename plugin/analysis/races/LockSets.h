@@ -100,6 +100,7 @@ public:
   UnitCFAs Unit;
   Footprints Memory{Unit};
   std::vector<Access> Accesses;
+  bool MayOutliveMain = false; ///< A thread may run when main returns.
   /// The functions that each thread may run.
   llvm::MapVector<const clang::FunctionDecl *, std::set<ThreadId>> Functions;
   /// The reachable calls of library functions.

@@ -355,6 +355,22 @@ static bool maySuspend(const CallExpr &Call, const ASTContext &Context) {
                                  /*SIGTTOU*/ 22});
 }
 
+std::string UncheckedCalls::findHiddenExit() const {
+  for (const CallExpr *Call : LibraryCalls) {
+    const FunctionDecl &F = *Call->getDirectCallee();
+    const StringRef Name = F.getName();
+    const bool MayExit =
+        F.isNoReturn() ||
+        (F.isVariadic() && (Name == "error" || Name == "error_at_line"));
+    if (MayExit && !F.hasBody() && !F.getBuiltinID() && !isProgramEnd(Name) &&
+        externalOf(F) != External::Jumps && !has(F, Trait::ExitsThread))
+      return appendLocation("'" + Name +
+                                "' has no model, and may end the program",
+                            Call->getExprLoc(), Context);
+  }
+  return "";
+}
+
 std::string UncheckedCalls::findBlockingCall() const {
   for (const CallExpr *Call : LibraryCalls)
     if (const FunctionDecl &F = *Call->getDirectCallee();

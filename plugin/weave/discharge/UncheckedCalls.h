@@ -47,6 +47,8 @@ public:
   std::string findUncheckedExtent() const;
   /// Finds a call that may block forever, whatever the environment does.
   std::string findBlockingCall() const;
+  /// Finds a call that may end the program although automata see no exit.
+  std::string findHiddenExit() const;
 
 private:
   std::string findOverlappingCopy() const;
