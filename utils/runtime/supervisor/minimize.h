@@ -105,6 +105,17 @@ static void minimize_data(const struct minimizer *m, struct tv_field *field) {
     continue;
 }
 
+/* Drops the first repetitions of CALL by starting with a later value of FIELD, whose data must be writable. */
+static void skip_repetitions(const struct minimizer *m, struct tv_call *call, struct tv_field *field) {
+  uint8_t *first = (uint8_t *)field->data;
+  for (unsigned less = 128; less && call->stride && field->size && *first; less /= 2) {
+    const uint8_t before = *first;
+    *first = 1 + (before - 1 + (uint8_t)(less * call->stride)) % 255;
+    if (call->repetitions < less || !TRY(m, call->repetitions, call->repetitions - less))
+      *first = before;
+  }
+}
+
 static void minimize(struct tv_sequence *sequence, struct fault fault) {
   const struct minimizer m = {sequence, fault, ticks + LONG_LIMIT};
   for (int round = 0; round < 2; round++) {
@@ -112,7 +123,10 @@ static void minimize(struct tv_sequence *sequence, struct fault fault) {
       minimize_calls(&m);
     while (remove_pair(&m));
     for (struct tv_call *call = sequence->calls; call < sequence->calls + sequence->count; call++)
-      for (unsigned i = 0; call->step->fields[i]; i++)
+      for (unsigned i = 0; call->step->fields[i]; i++) {
         (call->step->fields[i] == 'd' ? minimize_data : minimize_number)(&m, &call->fields[i]);
+        if (call->step->fields[i] == 'd')
+          skip_repetitions(&m, call, &call->fields[i]);
+      }
   }
 }
