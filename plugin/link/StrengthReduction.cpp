@@ -55,6 +55,10 @@ private:
                   *B = factorOf(*Product.getRHS());
     if (!A || !B || A == B)
       return false;
+    // Even an expression can declare an enumerator that hides a factor.
+    if (llvm::any_of(A->getDeclContext()->decls(),
+                     [](const Decl *D) { return isa<TagDecl>(D); }))
+      return false;
     const auto IsFactor = [&](const Expr *E) {
       return namedVariable(E) == A || namedVariable(E) == B;
     };

@@ -84,9 +84,17 @@ public:
     const FunctionDecl *F = Call->getDirectCallee();
     if (F && F->getName() == "alloca" && !F->hasBody() &&
         Call->getNumArgs() == 1 && F->getReturnType()->isVoidPointerType() &&
-        (!F->getBuiltinID() || isWrittenForVerifiers(Context)))
+        (!F->getBuiltinID() || isWrittenForVerifiers(Context))) {
       Edits.emplace_back(Tokens.rangeOf(Call->getCallee()->getSourceRange()),
                          "__builtin_alloca");
+      // Keep the conversion to a narrower parameter.
+      const QualType T = Call->getArg(0)->getType().getCanonicalType();
+      const TokenRange Size = Tokens.rangeOf(Call->getArg(0)->getSourceRange());
+      if (T->isBuiltinType() &&
+          Context.getTypeSize(T) < Context.getTypeSize(Context.getSizeType()))
+        Edits.emplace_back(
+            Size, c::quote("($0)($1)", typeName(T, Context), c::tokens(Size)));
+    }
     return true;
   }
 
@@ -169,6 +177,7 @@ struct IdleLoopFinder : Visitor {
   }
   bool VisitNamedDecl(NamedDecl *D) override {
     return !D->hasAttr<DestructorAttr>() &&
+           !(D->hasAttr<SectionAttr>() && runsOutsideMain(*D)) &&
            !(isa<VarDecl>(D) && D->getIdentifier() && D->getName() == "exit");
   }
   /// Finds `l: ; goto l;`.
@@ -213,7 +222,12 @@ struct IdleLoopFinder : Visitor {
 struct UndefinedSymbolFinder : Visitor {
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     if (const auto *V = dyn_cast<VarDecl>(E->getDecl())) {
-      if (V->isExternallyVisible() && !V->hasDefinition())
+      // Proofs by execution trust the symbols whose names they know.
+      if (V->isExternallyVisible() && !V->hasDefinition() &&
+          !isSVCompName(V->getName()) &&
+          !V->getName().contains("pthread_mutex") &&
+          !V->getName().contains("san_") && !V->getName().contains("__san") &&
+          !isNamed(V->getName()))
         Found.insert(V->getMostRecentDecl());
     } else if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl())) {
       if (isUnknown(*F) && !F->getBuiltinID() && !isSVCompName(F->getName()))
@@ -253,8 +267,12 @@ bool isWorthPruning(ASTContext &Context) {
                                   D->getLocation());
                      }) < MinUnused)
     return false;
-  // Assembly can register or call code that looks unreachable.
+  // Assembly and dlsym() can reach code that looks unreachable.
   struct : Visitor {
+    bool VisitDeclRefExpr(DeclRefExpr *E) override {
+      const IdentifierInfo *Name = E->getDecl()->getIdentifier();
+      return !Name || !(Name->isStr("dlsym") || Name->isStr("dlvsym"));
+    }
     bool VisitAsmStmt(AsmStmt *S) override {
       const std::string Text = S->generateAsmString(*Unit);
       return llvm::none_of(
@@ -283,7 +301,7 @@ void exitAtIdleLoops(ASTContext &Context, const TokenBuffer &Tokens,
                      std::string &Before, Replacements &Edits) {
   for (const NamedDecl *D :
        Context.getTranslationUnitDecl()->lookup(&Context.Idents.get("exit")))
-    if (!isa<FunctionDecl>(D) || D->hasBody() ||
+    if (!isa<FunctionDecl>(D) || D->hasBody() || D->hasAttr<AliasAttr>() ||
         !cast<FunctionDecl>(D)->getBuiltinID())
       return;
   IdleLoopFinder Finder(Context);

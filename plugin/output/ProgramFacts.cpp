@@ -75,6 +75,8 @@ public:
     Facts.HasAssembly |= hasSignificantAsmLabel(*D);
     Facts.HasCleanups |= D->hasAttr<CleanupAttr>();
     Facts.HasConstructors |= runsOutsideMain(*D);
+    // Verifiers ignore an entry in .init_array, like the equivalent assembly.
+    Facts.HasAssembly |= isa<VarDecl>(D) && runsOutsideMain(*D);
     return true;
   }
 
@@ -241,6 +243,10 @@ struct MarkerCollector : Visitor {
 } // namespace
 
 bool runsOutsideMain(const Decl &D) {
+  // The library's error() calls this hook, but its model does not.
+  if (const auto *V = dyn_cast<VarDecl>(&D);
+      V && identifierOf(*V) == "error_print_progname")
+    return V->hasInit() || V->isReferenced();
   const auto *Section = D.getAttr<SectionAttr>();
   return D.hasAttr<ConstructorAttr>() || D.hasAttr<DestructorAttr>() ||
          D.hasAttr<IFuncAttr>() ||
@@ -277,6 +283,10 @@ std::vector<Decl *> findReachableDecls(ASTContext &Context) {
       return !HasMain && Value->isExternallyVisible();
     if (!F->doesThisDeclarationHaveABody())
       return false;
+    // A static local can register a constructor even if F is never called.
+    if (llvm::any_of(F->decls(),
+                     [](const Decl *Local) { return runsOutsideMain(*Local); }))
+      return true;
     const bool IsExternal =
         F->isExternallyVisible() &&
         (!F->isInlined() || F->isInlineDefinitionExternallyVisible());

@@ -39,7 +39,8 @@ reported::LinkedCode collectLinkedCode(clang::ASTContext &Context);
 /// Returns the top-level declarations that an execution may use, in source order.
 std::vector<clang::Decl *> findReachableDecls(clang::ASTContext &Context);
 
-/// Whether the loader or the C runtime executes \p D before or after main.
+/// Whether the loader or the C runtime executes \p D without a visible call,
+/// for example before or after main.
 bool runsOutsideMain(const clang::Decl &D);
 
 } // namespace transver

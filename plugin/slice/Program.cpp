@@ -139,7 +139,10 @@ Program::Program(ASTContext &Context, bool IsAbstract)
   const Decls Reachable = reachedFrom(*Main);
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
     const auto *F = dyn_cast<FunctionDecl>(D);
-    if (isa<FileScopeAsmDecl>(D) || runsOutsideMain(*D))
+    if (isa<FileScopeAsmDecl>(D) || runsOutsideMain(*D) ||
+        (F && llvm::any_of(F->decls(), [](const Decl *Local) {
+           return runsOutsideMain(*Local);
+         })))
       refuse("code that runs outside of main", D->getLocation());
     if (F && F->isExternallyVisible() && hasOwnBody(*F) &&
         (F->getName() == "malloc" || F->getName() == "free"))
@@ -335,9 +338,9 @@ void Program::scanReference(const DeclRefExpr &Ref) {
         Own && hasOwnBody(*Own) && Own->isExternallyVisible() &&
         !Own->isInlined())
       refuse("its own definition of a builtin", Ref.getLocation());
-  // These observe floating-point operations, or make output run callbacks.
+  // These observe floating-point operations, or lead to hidden calls.
   static const llvm::Regex Others(
-      "^(fetest|feget|fopencookie|funopen|register_printf_)");
+      "^(fetest|feget|fopencookie|funopen|dlv?sym|register_printf_)");
   if (externalOf(*F) == External::Jumps || F->hasAttr<ReturnsTwiceAttr>() ||
       Others.match(Name) ||
       llvm::any_of(Irregular, [&](Trait T) { return has(*F, T); }))
