@@ -338,6 +338,11 @@ void Program::scanReference(const DeclRefExpr &Ref) {
         Own && hasOwnBody(*Own) && Own->isExternallyVisible() &&
         !Own->isInlined())
       refuse("its own definition of a builtin", Ref.getLocation());
+  // Such a call gets its conventional type only with the library models.
+  if (IsAbstract && F->isImplicit() &&
+      compat::startsWith(Name, "__VERIFIER_nondet_") &&
+      Name != "__VERIFIER_nondet_int")
+    refuse("an undeclared input function", Ref.getLocation());
   // These observe floating-point operations, or lead to hidden calls.
   static const llvm::Regex Others(
       "^(fetest|feget|fopencookie|funopen|dlv?sym|register_printf_)");
