@@ -137,8 +137,6 @@ public:
                      Opts,
                      Repetition,
                      Opts.Avoids,
-                     Opts.Threads,
-                     Opts.WaitsAreErrors,
                      getProfileInfo(Opts.Prof).Syntax,
                      Names(*Tokens),
                      {},

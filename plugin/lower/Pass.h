@@ -49,8 +49,6 @@ struct LoweredUnit {
   const Options &Opts;
   unsigned Repetition; ///< How often the pass has already run; see Again.
   unsigned Avoids;
-  unsigned Threads;    ///< A copy of Options::Threads.
-  bool WaitsAreErrors; ///< A copy of Options::WaitsAreErrors.
   const Primitives &Prims;
   Names Fresh;
   EditSet Edits;

@@ -146,7 +146,7 @@ private:
     ChangesPointers |= A.Writes && !IsCreation && !isFree(A) &&
                        !isa<DeclStmt>(A.Operation) &&
                        (!IsPlain || isInUnion(A.LValue));
-    if (isFree(A) && mayHaveCompany(A))
+    if (isFree(A) && mayRunInParallel(A))
       fail(A.Operation->getBeginLoc(), "shared memory may be freed");
     if (OnlyWrites || isa<DeclStmt>(A.Operation) ||
         (isFree(A) && Call->getType()->isVoidType()) ||
@@ -174,7 +174,7 @@ private:
     return Call && (externalOf(*Call->getDirectCallee()) == External::Frees ||
                     externalOf(*Call->getDirectCallee()) == External::Resizes);
   }
-  bool mayHaveCompany(const races::Moment &At) const {
+  bool mayRunInParallel(const races::Moment &At) const {
     return At.Thread != races::MainThread ||
            llvm::any_of(Sets.Functions, [&](const auto &Function) {
              return llvm::any_of(Function.second, [&](races::ThreadId Other) {

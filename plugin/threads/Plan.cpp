@@ -103,7 +103,7 @@ void Plan::numberThreads() {
       if (llvm::any_of(F->Calls, [&](const Call &Its) { return &Its == C; }))
         Times = llvm::SaturatingMultiply(count(*F, Known), C->Times);
     S.First = Threads;
-    S.Count = Unit.Threads          ? std::min(Times, Unit.Threads)
+    S.Count = Unit.Opts.Threads     ? std::min(Times, Unit.Opts.Threads)
               : Times <= MaxDefault ? Times
                                     : Usual;
     Threads += S.Count;

@@ -115,7 +115,7 @@ public:
                 "it omits some schedules");
       Unit.Left.back().Kind = Unlowered::Unsound;
     }
-    if (Unit.WaitsAreErrors)
+    if (Unit.Opts.WaitsAreErrors)
       reportBlockingModels();
     bool UsesHeap = false;
     std::vector<TokenRange> Bodies;
@@ -388,7 +388,7 @@ private:
       Lines.insert(Lines.begin(), Paragraph.trim());
       Used.push_back(Paragraph.str());
     }
-    const bool ChecksDeadlock = Unit.WaitsAreErrors;
+    const bool ChecksDeadlock = Unit.Opts.WaitsAreErrors;
     Unit.Prologue.append(
         {"# 1 \"<turns>\"",
          TurnsText.part("numbers", {{"THREADS", P.Threads},

@@ -23,7 +23,7 @@
  *   TRANSVER_SIGNALS  The program may replace signal handlers.
  *   TRANSVER_TASK     The program itself calls __VERIFIER_nondet_*().
  *   TRANSVER_FORKS    The program's state cannot be reset.
- *   TRANSVER_AMPLE    An execution in which a large allocation fails does not count.
+ *   TRANSVER_NO_OOM   An execution in which a large allocation fails does not count.
  *   TRANSVER_UBSAN    A report of that sanitizer is a candidate violation, marked `undefined`.
  *   TRANSVER_ASAN,    The program is built with that sanitizer, whose reports count as
  *   TRANSVER_MSAN     crashes. */

@@ -50,7 +50,7 @@ API void *__wrap_malloc(size_t size) {
   if (large_count == MAX_LARGE_BLOCKS)
     give_up();
   void *block = mmap(0, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-#ifdef TRANSVER_AMPLE
+#ifdef TRANSVER_NO_OOM
   if (block == MAP_FAILED)
     give_up();
 #endif

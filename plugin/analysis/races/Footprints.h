@@ -3,7 +3,7 @@
 // Over-approximates the memory that an lvalue designates. An lvalue that names
 // a variable has a range of bytes in it. Any other has the objects that the
 // points-to analysis finds or, if that fails, all memory whose address is
-// taken. Different members of one struct type never overlap.
+// taken. Different members of one struct type overlap only inside unions.
 //
 // An object escapes its thread if it is reachable from a global variable, from
 // the argument or result of a thread, or from outside the program.

@@ -64,7 +64,7 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
       findNondeterminism(T, S.file("program.o"), /*HasInput=*/true).empty())
     Harness.push_back("-DTRANSVER_ENDS");
   if (T.Facts.IsVerificationTask && !T.Options.MallocMayFail)
-    Harness.push_back("-DTRANSVER_AMPLE");
+    Harness.push_back("-DTRANSVER_NO_OOM");
   // Only a program that reads external input needs a dictionary.
   if (!findNondeterminism(T, S.file("program.o")).empty()) {
     std::string Dictionary;
