@@ -133,7 +133,7 @@ bool readAvoid(OptionReader &W, Options &Opts) {
                     "'; expected a list of " + llvm::join(Names, ", "));
     Opts.Avoids |= avoidableConstructs()[Found - Names.begin()].Bit;
   }
-  return W.checkUnique();
+  return true;
 }
 
 bool readExplain(OptionReader &W, Options &Opts) {

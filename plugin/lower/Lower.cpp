@@ -65,6 +65,8 @@ constexpr Step Steps[] = {
     {runHandlers, AvoidExitHandlers | AvoidConstructors},
     {sequentializeThreads, AvoidThreads},
     {sliceProgram, AvoidIrrelevantCode},
+    {sortStatements, AvoidBackwardJumps},
+    {annotateInputDomains, AvoidEquivalentInputs},
     {dropExtensions, AvoidExtensions},
     {splitSequences, AvoidSequences | AvoidHelpers},
     {dropHelpers, AvoidHelpers},
@@ -182,6 +184,7 @@ unsigned dropAbsentConstructs(unsigned Avoids, ASTContext &Context) {
   const std::pair<unsigned, bool (*)(ASTContext &)> Rare[] = {
       {AvoidLiterals, hasInnerLiterals},
       {AvoidParameters, hasAddressTakenParameters},
+      {AvoidBackwardJumps, hasNeedlessBackwardJumps},
       {AvoidOffsets, hasOffsetofIdioms},
       {AvoidConstructors, hasConstructors},
       {AvoidMissingArguments, usesVAArg}};

@@ -121,6 +121,11 @@ bool usesVAArg(clang::ASTContext &Context);
 void sequentializeThreads(LoweredUnit &Unit);
 /// Removes the code on which no check depends (plugin/slice).
 void sliceProgram(LoweredUnit &Unit);
+/// Reorders statements so that only loops jump backward (BackwardJumps.cpp).
+void sortStatements(LoweredUnit &Unit);
+bool hasNeedlessBackwardJumps(clang::ASTContext &Context);
+/// Lists the representative values of inputs (InputDomains.cpp).
+void annotateInputDomains(LoweredUnit &Unit);
 /// Removes language extensions that do not affect behavior (Extensions.cpp).
 void dropExtensions(LoweredUnit &Unit);
 /// Makes implicit conversions in initializers explicit (Initializers.cpp).

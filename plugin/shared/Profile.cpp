@@ -151,6 +151,8 @@ constexpr AvoidableConstruct Constructs[] = {
     {"literals", AvoidLiterals},
     {"parameters", AvoidParameters},
     {"offsets", AvoidOffsets},
+    {"backward-jumps", AvoidBackwardJumps},
+    {"equivalent-inputs", AvoidEquivalentInputs},
     {"constructors", AvoidConstructors},
     {"blocking", AvoidBlocking}};
 

@@ -52,8 +52,10 @@ enum Avoided : unsigned {
   AvoidThreads = 2048,     ///< threads are sequentialized (plugin/threads)
   AvoidLiterals = 4096,    ///< compound literals in nested blocks
   AvoidOffsets = 8192,     ///< `&((T *)0)->m`
-  AvoidIrrelevantCode = 1 << 24, ///< what no check depends on (plugin/slice)
-  AvoidConstructors = 16384,     ///< functions that run before main
+  AvoidIrrelevantCode = 1 << 24,   ///< what no check depends on (plugin/slice)
+  AvoidBackwardJumps = 1 << 25,    ///< those that no loop needs
+  AvoidEquivalentInputs = 1 << 26, ///< see InputDomain
+  AvoidConstructors = 16384,       ///< functions that run before main
   /// Uses of `va_arg` past the last argument. They are rewritten so that they
   /// yield NoArgument when the program is executed.
   AvoidMissingArguments = 32768,
@@ -61,6 +63,10 @@ enum Avoided : unsigned {
   /// With AvoidThreads: assumptions that a thread is not blocked.
   AvoidBlocking = 131072
 };
+
+/// The variable that points to the representative values of the next input
+/// (lower/InputDomains.cpp).
+constexpr const char *InputDomain = "__transver_domain";
 
 /// The value that `va_arg` yields past the last argument: an address that is
 /// never mapped.

@@ -490,6 +490,7 @@ private:
     } else if (T.Property.FaultIsError) {
       Options.push_back("avoid=parameters");
     }
+    Options.push_back("avoid=backward-jumps");
     if (!In.Program.Report.SplitsPointers)
       return Error::success();
     return addAutomaton(In, "overlays.ia", Overlays, Options);
