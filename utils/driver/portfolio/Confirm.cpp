@@ -95,6 +95,7 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   Answer &A = F.Reply;
   if (A.K != Answer::Kind::False || !P.Alarms.Refusal.empty())
     return;
+  Limits Urgent = Within.takePrecedence();
   // Avoid ':' in the directory name, because the path appears in sanitizer and
   // runtime options, which use ':' as a separator.
   std::string Name = "replay-" + F.Producer.Name;
@@ -123,9 +124,9 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
     Telling.Program = Program;
   // Allow a few extra seconds to replay an alarm that arrives near the
   // deadline.
-  Session S(Telling, Own,
-            Limits{std::min(std::max(Within.Deadline, after(5)), Last), 0,
-                   Within.Stop, 0});
+  Urgent.Deadline = std::min(std::max(Within.Deadline, after(5)), Last);
+  Urgent.Memory = 0;
+  Session S(Telling, Own, Urgent);
   Replay Run(S);
   Replayed &R = F.Run = Run.run(A, /*IsGuess=*/A.IsUndefined);
   acceptFaultAsViolation(P, R);

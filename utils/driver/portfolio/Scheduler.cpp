@@ -55,7 +55,9 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
   std::mutex Lock; // Guards Results and Running.
   std::condition_variable Finished;
   unsigned Running = 0;
-  std::atomic<bool> Stop(false);
+  std::atomic<bool> Stop(false), Yield(false);
+  if (!Within.Yield)
+    Within.Yield = &Yield;
   const std::atomic<bool> *const OuterStop = std::exchange(Within.Stop, &Stop);
 
   const auto RunOne = [&](const EngineInstance &Instance) {

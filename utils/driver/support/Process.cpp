@@ -22,6 +22,9 @@ namespace transver {
 
 static volatile std::sig_atomic_t ReceivedSignal = 0;
 
+/// Reduces the scheduling weight of a process to a quarter.
+constexpr int YieldNice = 6;
+
 static void note(int Signal) { ReceivedSignal = Signal; }
 
 int stopSignal() { return ReceivedSignal; }
@@ -103,6 +106,7 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
 
   Result.Termination = ProcessStatus::How::Exited;
   int Status = 0;
+  bool HasYielded = false;
   for (unsigned Pause = 500;; Pause = std::min(Pause * 2, 20000u)) {
     pid_t Done = waitpid(Child, &Status, WNOHANG);
     if (Done == Child || (Done < 0 && errno != EINTR))
@@ -116,6 +120,9 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
         ;
       break;
     }
+    if (Within.Yield && *Within.Yield && !std::exchange(HasYielded, true))
+      setpriority(PRIO_PGRP, Child,
+                  getpriority(PRIO_PROCESS, Child) + YieldNice);
     usleep(Pause);
   }
   kill(-Child, SIGKILL); // Kill any remaining descendants.

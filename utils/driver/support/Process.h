@@ -46,6 +46,16 @@ struct Limits {
   /// The amount by which the process's nice value is increased.
   int Nice = 0;
   WorkLimits Work = {};
+  /// Lowers the priority of the process when set. Concurrent engines share it.
+  std::atomic<bool> *Yield = nullptr;
+
+  /// Makes the other engines yield, and returns limits that are exempt. (An
+  /// unprivileged process cannot raise a priority.)
+  Limits takePrecedence() const {
+    if (Yield)
+      *Yield = true;
+    return {Deadline, Memory, Stop, /*Nice=*/0, Work};
+  }
 };
 
 struct ProcessStatus {
