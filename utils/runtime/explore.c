@@ -14,6 +14,7 @@
  *   EXPLORE_RUNS         total number of processes (200000)
  *   EXPLORE_MS           CPU milliseconds between two nondeterministic calls (250)
  *   EXPLORE_CRASH=cut    a fatal signal only cuts the execution off
+ *   EXPLORE_CHOICES=no   every _Bool is 0, and a failed assumption cuts the execution off
  *   EXPLORE_UNSET=error  a MemorySanitizer report is a violation
  *
  * An execution that exceeds a limit is cut off.
@@ -63,7 +64,7 @@ static struct {
 } *shared;
 
 static unsigned depth, max_depth, max_runs, milliseconds, value_count,
-    crash_is_cut;
+    crash_is_cut, skips_choices;
 static long long values[MAX_VALUES];
 
 static void end_run(int is_cut) {
@@ -134,6 +135,7 @@ static void begin(void) {
   milliseconds = bound("EXPLORE_MS", 250);
   const char *crash = getenv("EXPLORE_CRASH");
   crash_is_cut = crash && strcmp(crash, "cut") == 0;
+  skips_choices = getenv("EXPLORE_CHOICES") != 0;
   char *text = getenv("EXPLORE_VALUES"), *end;
   if (!text)
     text = "0,1,-1,2,3,2147483647,-2147483648";
@@ -262,7 +264,7 @@ void reach_error(void) {
 }
 API void __VERIFIER_assume(int holds) {
   if (!holds)
-    end_run(0);
+    end_run(skips_choices);
 }
 #define NONDET(name, type)                                                     \
   API type __VERIFIER_nondet_##name(void) { return (type)choose(8 * sizeof(type), #type);                                   \
@@ -271,7 +273,7 @@ API _Bool __VERIFIER_nondet_bool(void) {
   static const long long both[] = {0, 1};
   static const unsigned two = 2;
   begin();
-  return choose_from(both, &two, 8, "_Bool");
+  return !skips_choices && choose_from(both, &two, 8, "_Bool");
 }
 NONDET(char, char)
 NONDET(uchar, unsigned char)

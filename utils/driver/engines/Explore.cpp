@@ -185,14 +185,8 @@ bool buildWithMemorySanitizer(Session &S) {
   Answer Failure;
   if (!S.T.Is32)
     return build(S, sanitizerFlags(S.T), Failure);
-  std::vector<std::string> Flags = {
-      "-O0", "-Xclang", "-fsanitize=memory",
-      "-ftrivial-auto-var-init=uninitialized",
-      S.T.Property.OverflowMayDiverge ? "-ftrapv" : "-fwrapv"};
-  for (const std::string Option :
-       {"shadow-base=0", "xor-mask=0x80000000", "eager-checks",
-        "instrumentation-with-call-threshold=-1"})
-    Flags.insert(Flags.end(), {"-mllvm", "-msan-" + Option});
+  std::vector<std::string> Flags = minimalMemorySanitizerFlags();
+  Flags.push_back(S.T.Property.OverflowMayDiverge ? "-ftrapv" : "-fwrapv");
   for (const std::string Name : {"malloc", "calloc", "free", "memcpy",
                                  "memmove", "memset", "memcmp", "strlen"})
     Flags.push_back("-D" + Name + "=__msan_checked_" + Name);
@@ -302,6 +296,19 @@ Answer runExplore(StringRef, Session &S) {
       T.Property.UninitializedIsError && build(S, sanitizerFlags(T), Failure);
   if (!Follows && !build(S, {optimizationFlag(T), "-fwrapv"}, Failure, {"-O0"}))
     return Failure;
+
+  // A program without inputs terminates if its only execution does. The choices
+  // of the instrumentation only serve to find a repeated state.
+  if (T.Property.ChecksOnlyTermination && T.Facts.Nondet.empty() &&
+      findNondeterminism(T, S.file("program.o")).empty()) {
+    std::vector<std::string> Once = {"EXPLORE_CHOICES=no", "EXPLORE_DEPTH=0",
+                                     "EXPLORE_CRASH=cut"};
+    if (S.runProgram({S.file("program")}, Once).exitedWith(0) &&
+        verdictOf(S).contains("VERDICT true")) {
+      Once.push_back("EXPLORE_MS=20000");
+      return proveBy(S, Once, /*WasThere=*/false);
+    }
+  }
 
   std::string Few = "0,1,-1,2", Many = Few + ",2147483647,-2147483648,3";
   for (size_t I = 0; I < T.Constants.size() && I < 24; ++I) {

@@ -108,6 +108,16 @@ std::vector<std::string> harnessFlags(const Task &T) {
   return Flags;
 }
 
+std::vector<std::string> minimalMemorySanitizerFlags() {
+  std::vector<std::string> Flags = {"-O0", "-Xclang", "-fsanitize=memory",
+                                    "-ftrivial-auto-var-init=uninitialized"};
+  for (const std::string Option :
+       {"shadow-base=0", "xor-mask=0x80000000", "eager-checks",
+        "instrumentation-with-call-threshold=-1"})
+    Flags.insert(Flags.end(), {"-mllvm", "-msan-" + Option});
+  return Flags;
+}
+
 const char *optimizationFlag(const Task &T) {
   const uint64_t MaxBytes = T.Facts.IsVerificationTask ? 64 << 10 : 1 << 20;
   uint64_t Bytes = 0;

@@ -48,6 +48,9 @@ std::string findTargetDependence(const Task &T);
 /// take longer than testing it.
 const char *optimizationFlag(const Task &T);
 
+/// Returns the flags that instrument a program for runtime/msan32.c.
+std::vector<std::string> minimalMemorySanitizerFlags();
+
 } // namespace transver
 
 #endif
