@@ -74,6 +74,10 @@ void InvariantLearner::addOfOne(unsigned I) {
       Bits.Atoms.emplace_back(Op::Equal, Formula(Op::Mask, V, Mask), Rest);
     Bits.Atoms.emplace_back(Op::Equal, Formula(Op::Mask, V - Old, Mask), 0);
   }
+  // A larger power of two in the program may be the stride of the variable.
+  for (const Number C : reverse(Constants))
+    if (!ForRecurrentSet && C > 8 && C < INT32_MAX && isPowerOf2_64(C))
+      Bits.Atoms.emplace_back(Op::Equal, Formula(Op::Mask, V, C - 1), 0);
 }
 
 void InvariantLearner::addOfTwo(unsigned I, unsigned J) {
