@@ -69,6 +69,9 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
     }
     Limits Own = Within;
     Own.Nice = How.Nice;
+    if (Instance.capabilities().Scheduling == Priority::Early &&
+        Engines.size() > 1)
+      Own.Overdue = Clock::now() + (Own.Deadline - Clock::now()) / 4;
     EngineResult Result = Runner.run(Instance, Own);
     const bool IsDecisive = Runner.isDecisive(Result);
     if (!Stop || isDefinite(Result.Reply)) {

@@ -194,6 +194,13 @@ Answer SliceSearch::run(bool IsExact) {
       !E.exitedWith(0))
     return Answer::unknown("cannot slice the program: " + describe(E));
   (void)readCount("program", ProgramSize);
+  // If the checks depend on most of a large program even without its memory,
+  // coarser slices only take time from the other engines.
+  constexpr unsigned LargeProgram = 300;
+  if (unsigned Size; !IsExact && ProgramSize > LargeProgram &&
+                     readCount("slice", Size) &&
+                     Size > UsefulShare * ProgramSize)
+    return Answer::unknown("slicing does not make the program smaller");
   const std::string NoProof = soundnessClaim(readReport(Report)).Refusal;
   if (!IsExact && !NoProof.empty())
     return Answer::unknown(NoProof);

@@ -106,7 +106,7 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
 
   Result.Termination = ProcessStatus::How::Exited;
   int Status = 0;
-  bool HasYielded = false;
+  int Yielded = 0;
   for (unsigned Pause = 500;; Pause = std::min(Pause * 2, 20000u)) {
     pid_t Done = waitpid(Child, &Status, WNOHANG);
     if (Done == Child || (Done < 0 && errno != EINTR))
@@ -120,7 +120,9 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
         ;
       break;
     }
-    if (Within.Yield && *Within.Yield && !std::exchange(HasYielded, true))
+    const int Due =
+        (Within.Yield && *Within.Yield) + (Clock::now() > Within.Overdue);
+    for (; Yielded < Due; ++Yielded)
       setpriority(PRIO_PGRP, Child,
                   getpriority(PRIO_PROCESS, Child) + YieldNice);
     usleep(Pause);

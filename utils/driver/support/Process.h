@@ -48,6 +48,8 @@ struct Limits {
   WorkLimits Work = {};
   /// Lowers the priority of the process when set. Concurrent engines share it.
   std::atomic<bool> *Yield = nullptr;
+  /// The time after which the process is unlikely to succeed, and also yields.
+  Clock::time_point Overdue = Clock::time_point::max();
 
   /// Makes the other engines yield, and returns limits that are exempt. (An
   /// unprivileged process cannot raise a priority.)
