@@ -566,7 +566,16 @@ Replayed Replay::runWithoutAddressSanitizer(const Answer &A, Replayed R) {
   // the additional opt-in flag that Clang 14's driver requires.
   PlainFlags.insert(PlainFlags.end(),
                     {"-Xclang", "-ftrivial-auto-var-init=zero"});
-  return has("zeros", PlainFlags, Runtime) && Confirms("zeros") ? Seen : R;
+  if (has("zeros", PlainFlags, Runtime) && Confirms("zeros"))
+    return Seen;
+  // Verification tasks use uninitialized heap memory as an input.
+  if (!T.Facts.IsVerificationTask || !T.Facts.Allocates ||
+      T.Property.TracksAllocations || A.RanNatively)
+    return R;
+  std::vector<std::string> Filling = Runtime;
+  Filling.insert(Filling.end(),
+                 {"-Wl,--wrap=malloc", T.RuntimeDir + "/filled-heap.c"});
+  return has("filled", PlainFlags, Filling) && Confirms("filled") ? Seen : R;
 }
 
 } // namespace transver
