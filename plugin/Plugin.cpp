@@ -332,6 +332,8 @@ private:
     // not make the program's behavior depend on its environment.
     R.Program->HasVolatile = InputFacts.HasVolatile;
     R.Program->IsVerificationTask = InputFacts.IsVerificationTask;
+    R.Program->HasOnlyChoices =
+        InputFacts.Nondet.empty() && !R.Program->Nondet.empty();
     R.Linked = collectLinkedCode(Context);
     Report = R.Unlowered || R.Induction ? printSorted(R) : print(R);
   }

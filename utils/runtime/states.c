@@ -66,11 +66,6 @@ static _Noreturn void leave(enum outcome how) {
   _longjmp(own.search, how);
 }
 
-static _Noreturn void cut_off(const char *reason) {
-  own.incomplete = reason;
-  leave(ENDED);
-}
-
 static _Noreturn void finish(const char *result) {
   dprintf(1, "%s\n", result);
   _exit(0);
@@ -87,7 +82,8 @@ static void on_signal(int number) {
 #endif
   if (!own.is_running)
     finish("the program corrupts memory");
-  cut_off("an execution crashes");
+  own.incomplete = "an execution crashes";
+  leave(ENDED);
 }
 
 static char *transfer_region(char *copy, char *at, size_t size, int restores) {
@@ -189,8 +185,11 @@ static __attribute__((noinline)) _Noreturn void suspend(void) {
 }
 
 static __attribute__((noinline)) long long choose(const long long *domain, const char *type) {
-  if (!domain)
-    cut_off("an input has too many values");
+  static const long long zero[] = {1, 0};
+  if (!domain) {
+    own.incomplete = "an input has too many values";
+    domain = zero;
+  }
   __transver_domain = 0;
   jmp_buf registers;
   memset(registers, 0, sizeof registers);

@@ -299,7 +299,7 @@ Answer runExplore(StringRef, Session &S) {
 
   // A program without inputs terminates if its only execution does. The choices
   // of the instrumentation only serve to find a repeated state.
-  if (T.Property.ChecksOnlyTermination && T.Facts.Nondet.empty() &&
+  if (T.Property.ChecksOnlyTermination && T.Facts.HasOnlyChoices &&
       findNondeterminism(T, S.file("program.o")).empty()) {
     std::vector<std::string> Once = {"EXPLORE_CHOICES=no", "EXPLORE_DEPTH=0",
                                      "EXPLORE_CRASH=cut"};

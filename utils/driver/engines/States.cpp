@@ -101,8 +101,9 @@ public:
     const PropertyTraits &P = T.Property;
     const reported::ProgramFacts &F = T.Facts;
     return !P.FaultIsError && !P.TracksAllocations && !P.UninitializedIsError &&
-           !F.Nondet.empty() && !F.HasThreads && !F.HasAssembly &&
-           !F.HasConstructors && !F.Frees && !isCrossCompiled(T.Flags);
+           !F.Nondet.empty() && !F.HasOnlyChoices && !F.HasThreads &&
+           !F.HasAssembly && !F.HasConstructors && !F.Frees &&
+           !isCrossCompiled(T.Flags);
   }
 
   Error prepare(const Preparation &In, Task &T) const override {
