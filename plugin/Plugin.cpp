@@ -331,6 +331,7 @@ private:
     // The instrumentation scans memory through volatile pointers, which does
     // not make the program's behavior depend on its environment.
     R.Program->HasVolatile = InputFacts.HasVolatile;
+    R.Program->Untestable = InputFacts.Untestable;
     R.Program->IsVerificationTask = InputFacts.IsVerificationTask;
     R.Program->HasOnlyChoices =
         InputFacts.Nondet.empty() && !R.Program->Nondet.empty();

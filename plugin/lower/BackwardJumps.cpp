@@ -106,7 +106,8 @@ private:
 
 bool isMovable(const VarDecl *V) {
   if (!V || !V->hasLocalStorage() || V->hasAttrs() ||
-      !V->getType()->isScalarType() || V->getType().isVolatileQualified() ||
+      !V->getType()->isScalarType() || V->getType().hasQualifiers() ||
+      V->getASTContext().isAlignmentRequired(V->getType()) ||
       isa_and_nonnull<InitListExpr>(V->getInit()))
     return false;
   QualType T = V->getType();
@@ -136,7 +137,7 @@ Graph::Graph(const FunctionDecl &F) : Body(cast<CompoundStmt>(F.getBody())) {
       IsSupported &= isMovable(V) && !Variables.AddressTaken.count(V);
   // A moved declaration must not separate a tag from its uses.
   for (const Decl *D : F.decls())
-    IsSupported &= !isa<TagDecl>(D);
+    IsSupported &= !isa<TagDecl>(D) && !mayHideExpression(D);
   if (!IsSupported)
     return;
   for (Node &N : Nodes) {
@@ -154,10 +155,14 @@ bool Graph::findLabels(const Stmt *S) {
   bool Found = false;
   if (const auto *Label = dyn_cast<LabelStmt>(S)) {
     Labels[Label->getDecl()] = create(nullptr, nullptr, nullptr);
-    IsSupported &= !Label->getDecl()->isGnuLocal();
+    IsSupported &= !Label->getDecl()->isGnuLocal() &&
+                   !Label->getDecl()->getName().contains("__CPROVER_ASYNC");
     Found = true;
   } else if (const auto *Goto = dyn_cast<GotoStmt>(S)) {
     BackwardJumps += Labels.count(Goto->getLabel());
+  } else if (const auto *Attributed = dyn_cast<AttributedStmt>(S)) {
+    // A loop that starts with a pragma has no token range.
+    IsSupported &= isa<NullStmt>(Attributed->getSubStmt());
   } else if (isa<StmtExpr>(S)) {
     forEachIn(S, [&](const Stmt *Inner) {
       IsSupported &= !isa<GotoStmt, BreakStmt, ContinueStmt, LabelStmt>(Inner);

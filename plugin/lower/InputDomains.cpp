@@ -137,6 +137,7 @@ struct GuardEvaluator {
     const GuardEvaluator Callee{Context, F->getParamDecl(0), 0};
     return Callee.supports(F->getBody()) &&
            !containsStmt<ReturnStmt>(F->getBody()) &&
+           llvm::none_of(F->decls(), mayHideExpression) &&
            Locals(*F).AddressTaken.empty() &&
            Callee.leaves(F->getBody(), /*EntersCalls=*/false);
   }

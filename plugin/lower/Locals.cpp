@@ -91,6 +91,16 @@ bool writes(const Stmt *E, const VarDecl *V) {
   });
 }
 
+bool mayHideExpression(const Decl *D) {
+  QualType T;
+  if (const auto *V = dyn_cast<VarDecl>(D))
+    T = V->getType();
+  else if (const auto *Alias = dyn_cast<TypedefNameDecl>(D))
+    T = Alias->getUnderlyingType();
+  return D->hasAttr<AlignedAttr>() ||
+         (!T.isNull() && (T->isVariablyModifiedType() || T->isVectorType()));
+}
+
 bool isFixed(const Expr *E) {
   for (;;) {
     E = E->IgnoreParens();

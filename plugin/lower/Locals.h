@@ -28,6 +28,9 @@ bool writes(const clang::Stmt *S, const clang::VarDecl *V);
 /// constant-index element of one.
 bool isFixed(const clang::Expr *E);
 
+/// Whether \p D may contain an expression that Stmt::children() does not reach.
+bool mayHideExpression(const clang::Decl *D);
+
 } // namespace transver
 
 #endif

@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "output/ApproximateChecks.h"
 #include "shared/ModelLimits.h"
+#include "support/Children.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Reached.h"
@@ -60,6 +61,47 @@ bool replacesLibraryFunction(const FunctionDecl &F) {
               F.getFirstDecl()->getLocation()));
 }
 
+/// Whether a jump in \p Body enters the scope of a variable of an inner block.
+/// Clang emits no lifetime markers for it, so it keeps its previous value.
+bool bypassesDeclaration(const Stmt *Body) {
+  // A scope is an interval of preorder positions.
+  llvm::DenseMap<const Stmt *, unsigned> Position;
+  std::vector<std::pair<const Stmt *, const Stmt *>> Jumps;
+  std::vector<std::pair<unsigned, unsigned>> Scopes;
+  unsigned Count = 0;
+  const auto Walk = [&](const auto &Self, const Stmt *S) -> void {
+    if (isa<GotoStmt, LabelStmt, SwitchStmt, SwitchCase>(S))
+      Position[S] = Count++;
+    if (const auto *Goto = dyn_cast<GotoStmt>(S))
+      Jumps.emplace_back(S, Goto->getLabel()->getStmt());
+    else if (const auto *Address = dyn_cast<AddrLabelExpr>(S))
+      Jumps.emplace_back(Body, Address->getLabel()->getStmt());
+    else if (const auto *Switch = dyn_cast<SwitchStmt>(S))
+      for (const SwitchCase *Case = Switch->getSwitchCaseList(); Case;
+           Case = Case->getNextSwitchCase())
+        Jumps.emplace_back(S, Case);
+    SmallVector<unsigned, 4> Begins;
+    forEachChild(S, [&](const Stmt *Child) {
+      if (S != Body && isa_and_nonnull<DeclStmt>(Child))
+        Begins.push_back(++Count);
+      if (Child)
+        Self(Self, Child);
+      return true;
+    });
+    for (const unsigned Begin : Begins)
+      Scopes.emplace_back(Begin, Count);
+  };
+  Walk(Walk, Body);
+  for (const auto &Jump : Jumps) {
+    const unsigned From = Position.lookup(Jump.first),
+                   To = Position.lookup(Jump.second);
+    for (const auto &[Begin, End] : Scopes)
+      if (Begin <= To && To < End && (From < Begin || End <= From))
+        return true;
+  }
+  return false;
+}
+
 /// Records the features of the declarations that it traverses.
 class FeatureCollector : public Visitor {
 public:
@@ -81,6 +123,14 @@ public:
   }
 
   bool VisitFunctionDecl(FunctionDecl *F) override {
+    // These hide indeterminate values from MemorySanitizer.
+    if (F->doesThisDeclarationHaveABody() && !isModelCode(*F)) {
+      if (F->hasAttr<NoSanitizeAttr>() ||
+          F->hasAttr<DisableSanitizerInstrumentationAttr>())
+        Facts.Untestable = "a function that disables sanitizers";
+      else if (bypassesDeclaration(F->getBody()))
+        Facts.Untestable = "a jump past a declaration";
+    }
     if (F->isMain())
       Facts.UsesMainParameters |=
           llvm::any_of(F->parameters(),
@@ -103,6 +153,12 @@ public:
     // A call is visited before the references in its arguments.
     if (calls(*Call, "srand") && Call->getNumArgs() == 1)
       markSeeds(*Call->getArg(0));
+    // The harnesses define this function with an int parameter.
+    if (calls(*Call, "__VERIFIER_assume") && Call->getNumArgs() == 1)
+      if (const QualType T = Call->getArg(0)->getType();
+          T->isFloatingType() ||
+          Call->getDirectCallee()->getASTContext().getTypeSize(T) > 32)
+        Facts.Untestable = "an assumption that is not an int";
     return true;
   }
 
@@ -151,6 +207,8 @@ private:
     const StringRef Name = targetNameOf(F);
     if (compat::startsWith(Name, ModelLimitPrefix))
       return appendUnique(Facts.ModelLimits, Name);
+    if (Name == "__builtin_longjmp")
+      Facts.Untestable = "__builtin_longjmp";
     Facts.CallsMain |= Name == "main";
     Facts.CallsRealLibrary |= compat::startsWith(Name, "__world_real_");
     Facts.ReportsPreconditions |= Name == "__transver_need";

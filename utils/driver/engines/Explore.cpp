@@ -246,6 +246,8 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
     Reason = "the program uses threads";
   if (S.T.Facts.HasAssembly)
     Reason = "the program contains assembly code";
+  if (!S.T.Facts.Untestable.empty())
+    Reason = "the program has " + S.T.Facts.Untestable;
   if (isCrossCompiled(S.T.Flags))
     Reason = "it did not run on its own target";
   if (S.T.Options.MallocMayFail)

@@ -33,9 +33,12 @@ Answer inapplicable(const Twine &Reason) {
 Answer searchStates(Session &S, std::vector<std::string> Flags,
                     bool HasShadow) {
   Answer A;
-  // Unlike the others, emulated thread-local variables need an external symbol.
-  Flags.insert(Flags.end(), {"-fwrapv", "-fno-pie", "-femulated-tls",
-                             "-fstack-clash-protection"});
+  Flags.insert(Flags.end(),
+               {"-fwrapv", "-fno-pie", "-fstack-clash-protection"});
+  // Undefined behavior must not decide a proof.
+  if (HasShadow)
+    Flags.insert(Flags.end(), {"-fsanitize=array-bounds,shift-exponent",
+                               "-fsanitize-trap=array-bounds,shift-exponent"});
   if (!S.compile(S.T.Clang, {}, Flags, "program.o", A))
     return A;
   Expected<std::set<std::string>> Used =
@@ -48,6 +51,9 @@ Answer searchStates(Session &S, std::vector<std::string> Flags,
             "__VERIFIER_* reach_error exit abort __assert_fail memset memcpy "
             "__msan_* __stack_chk_* __*di3 _GLOBAL_OFFSET_TABLE_"))
       return inapplicable("the program uses '" + Name + "'");
+  // The library's memcpy() does not copy the shadow.
+  if (HasShadow && Used->count("memcpy"))
+    return Answer::unknown("an uninitialized value may go unnoticed");
 
   std::vector<std::string> Link = {
       S.T.Clang,
@@ -133,12 +139,17 @@ public:
     if (!(*Text)->getBuffer().contains(InputDomain) &&
         T.Facts.Nondet != std::vector<std::string>{"bool"})
       return inapplicable("no input has a small domain");
-    Answer A = searchStates(Own, {optimizationFlag(T)}, /*HasShadow=*/false);
+    // Emulation reveals thread-local variables by an external symbol.
+    Answer A = searchStates(Own, {optimizationFlag(T), "-femulated-tls"},
+                            /*HasShadow=*/false);
     if (A.K == Answer::Kind::True &&
         (T.Property.ChecksLiveness || T.Property.MustTerminate)) {
       A = Answer::unknown("no violation found");
     } else if (A.K == Answer::Kind::True) {
-      const std::string Reason = findNondeterminism(T, S.file("program.o"));
+      const std::string Reason =
+          T.Facts.Untestable.empty()
+              ? findNondeterminism(T, S.file("program.o"))
+              : "the program has " + T.Facts.Untestable;
       A = Reason.empty()
               ? searchStates(Own, minimalMemorySanitizerFlags(),
                              /*HasShadow=*/true)
