@@ -17,50 +17,26 @@ static StringRef identifierOf(const FunctionDecl &F) {
 }
 
 Sync syncOf(const CallExpr &Call) {
-  static const llvm::StringMap<std::pair<Sync, unsigned>> KindAndArity = {
-      {"pthread_create", {Sync::Create, 4}},
-      {"pthread_join", {Sync::Join, 2}},
-      {"pthread_exit", {Sync::Exit, 1}},
-      {"pthread_mutex_init", {Sync::Reset, 2}},
-      {"pthread_mutex_lock", {Sync::Lock, 1}},
-      {"pthread_mutex_trylock", {Sync::TryLock, 1}},
-      {"pthread_mutex_unlock", {Sync::Unlock, 1}},
-      {"pthread_mutex_destroy", {Sync::Other, 1}},
-      {"pthread_spin_init", {Sync::Reset, 2}},
-      {"pthread_spin_lock", {Sync::Lock, 1}},
-      {"pthread_spin_trylock", {Sync::TryLock, 1}},
-      {"pthread_spin_unlock", {Sync::Unlock, 1}},
-      {"pthread_spin_destroy", {Sync::Other, 1}},
-      {"pthread_rwlock_init", {Sync::Reset, 2}},
-      {"pthread_rwlock_rdlock", {Sync::ReadLock, 1}},
-      {"pthread_rwlock_wrlock", {Sync::Lock, 1}},
-      {"pthread_rwlock_unlock", {Sync::Unlock, 1}},
-      {"pthread_rwlock_destroy", {Sync::Other, 1}},
-      {"pthread_cond_init", {Sync::Other, 2}},
-      {"pthread_cond_wait", {Sync::Wait, 2}},
-      {"pthread_cond_signal", {Sync::Other, 1}},
-      {"pthread_cond_broadcast", {Sync::Other, 1}},
-      {"pthread_cond_destroy", {Sync::Other, 1}},
-      {"pthread_detach", {Sync::Other, 1}},
-      {"pthread_self", {Sync::Other, 0}},
-      {"pthread_equal", {Sync::Other, 2}},
-      {"pthread_barrier_init", {Sync::Other, 3}},
-      {"pthread_barrier_wait", {Sync::Other, 1}},
-      {"pthread_barrier_destroy", {Sync::Other, 1}},
-      {"sem_init", {Sync::Other, 3}},
-      {"sem_wait", {Sync::Other, 1}},
-      {"sem_post", {Sync::Other, 1}},
-      {"sem_destroy", {Sync::Other, 1}},
-      {"sched_yield", {Sync::Other, 0}},
-      {"sleep", {Sync::Other, 1}},
-      {"usleep", {Sync::Other, 1}},
-      {"__VERIFIER_atomic_begin", {Sync::BeginAtomic, 0}},
-      {"__VERIFIER_atomic_end", {Sync::EndAtomic, 0}}};
-  const FunctionDecl *F = Call.getDirectCallee();
-  if (!F || hasOwnBody(*F))
-    return Sync::None;
-  const auto [Kind, Arity] = KindAndArity.lookup(identifierOf(*F));
-  return Arity == Call.getNumArgs() ? Kind : Sync::None;
+  constexpr unsigned Any = ~0u;
+  static const std::tuple<Trait, Sync, unsigned> KindAndArity[] = {
+{*traitNamed("CREATES_PTHREAD"), Sync::Create, 4},
+{*traitNamed("JOINS_PTHREAD"), Sync::Join, 2},
+{*traitNamed("EXITS_PTHREAD"), Sync::Exit, 1},
+{*traitNamed("INITIALIZES_LOCK"), Sync::Reset, 2},
+{*traitNamed("ACQUIRES_LOCK"), Sync::Lock, 1},
+{*traitNamed("TRIES_LOCK"), Sync::TryLock, 1},
+{*traitNamed("ACQUIRES_READ_LOCK"), Sync::ReadLock, 1},
+{*traitNamed("RELEASES_LOCK"), Sync::Unlock, 1},
+{*traitNamed("WAITS_ON_CONDITION"), Sync::Wait, 2},
+{*traitNamed("BEGINS_ATOMIC_SECTION"), Sync::BeginAtomic, 0},
+{*traitNamed("ENDS_ATOMIC_SECTION"), Sync::EndAtomic, 0},
+{*traitNamed("KEEPS_LOCKS"), Sync::Other, Any},
+};
+  if (const FunctionDecl *F = Call.getDirectCallee(); F && !hasOwnBody(*F))
+    for (const auto &[Class, Kind, Arity] : KindAndArity)
+      if (has(*F, Class) && (Arity == Any || Arity == Call.getNumArgs()))
+        return Kind;
+  return Sync::None;
 }
 
 bool isAtomicFunction(const FunctionDecl &F) {
