@@ -262,6 +262,10 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
   ReportBuilder &Report = Unit.Report;
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   bool Good = true;
+  const bool BreaksLocks =
+      (Opts.Avoids & AvoidThreads ||
+       (!Unit.isNative() && llvm::any_of(Unit.Automata, onlyChecksRaces))) &&
+      mayOverwriteLock(Unit.Context);
   for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
     const Automaton *A = Unit.Automata[I];
     const unsigned Number = Report.addAutomaton(
@@ -270,6 +274,11 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
     Report.setNative(Number, A->Native);
     if (A->IfLiterals && findWrittenLiteral(CFAs))
       Report.addSharedCaveat(Number, A->Caveat);
+    // Races with the thread library are not observed, and sequentialization
+    // omits context switches where locks exclude other threads.
+    if (BreaksLocks)
+      Report.addSharedCaveat(Number,
+                             "a lock may be overwritten while it is in use");
     // No thread runs while such a write is in progress, so none observes it.
     if (onlyChecksRaces(A) && !Unit.isNative() &&
         mayRaceWithAtomicWrite(Unit.Context))

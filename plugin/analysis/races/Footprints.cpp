@@ -4,10 +4,34 @@
 #include "Compat.h"
 #include "product/Access.h"
 #include "support/Children.h"
+#include "support/ModelCode.h"
 
 using namespace clang;
 
 namespace transver::races {
+
+bool isAllocation(const Expr *E) {
+  const auto *Call = dyn_cast<CallExpr>(E->IgnoreParenCasts());
+  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+  return F && !hasOwnBody(*F) && externalOf(*F) == External::Allocates;
+}
+
+std::string spellConstantAddress(const Expr *Pointer, ASTContext &Context) {
+  const Expr *E = Pointer->IgnoreParenImpCasts();
+  if (E->isNullPointerConstant(Context, Expr::NPC_NeverValueDependent))
+    return "0";
+  if (const auto *U = dyn_cast<UnaryOperator>(E);
+      U && U->getOpcode() == UO_AddrOf)
+    E = U->getSubExpr()->IgnoreParens();
+  else if (!E->getType()->isFunctionType())
+    return "";
+  const auto *Name = dyn_cast<DeclRefExpr>(E);
+  const VarDecl *V = namedVariable(E);
+  return Name && Name->getDecl()->getLexicalDeclContext()->isFileContext() &&
+                 (!V || isGlobal(*V))
+             ? "&" + Name->getDecl()->getNameAsString()
+             : "";
+}
 
 void Footprints::analyzePointers(ArrayRef<const Expr *> Passed) {
   if (!Pointers.emplace(Unit).Problem.empty())
@@ -154,6 +178,15 @@ Footprint Footprints::around(const Expr *Pointer, const KnownPointers &Known) {
   Whole.Variable = Part.Variable;
   Whole.Objects = std::move(Part.Objects);
   return Whole;
+}
+
+std::vector<const VarDecl *> Footprints::variablesOf(const Footprint &F) const {
+  if (F.Variable || F.Objects.empty())
+    return {F.Variable};
+  std::vector<const VarDecl *> All;
+  for (PointsTo::Object O : F.Objects)
+    All.push_back(Pointers->variable(O));
+  return All;
 }
 
 bool Footprints::escapes(const Footprint &F) const {

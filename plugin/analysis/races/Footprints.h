@@ -42,6 +42,15 @@ inline bool isGlobal(const clang::VarDecl &V) {
   return V.hasGlobalStorage() && !V.getTLSKind();
 }
 
+/// Returns true if \p E, without casts, calls an allocator of the library.
+bool isAllocation(const clang::Expr *E);
+
+/// If \p Pointer is null or the address of a function or of a global variable at file
+/// scope, returns an expression for it that is valid at the end of the unit.
+/// Otherwise returns an empty string.
+std::string spellConstantAddress(const clang::Expr *Pointer,
+                                 clang::ASTContext &Context);
+
 class Footprints {
 public:
   explicit Footprints(UnitCFAs &Unit) : Unit(Unit) {}
@@ -56,6 +65,9 @@ public:
   /// Returns the whole objects that \p Pointer may point into.
   Footprint around(const clang::Expr *Pointer, const KnownPointers &Known);
   Footprint of(const clang::VarDecl &V);
+
+  /// Returns the variables that \p F may be in; null stands for other memory.
+  std::vector<const clang::VarDecl *> variablesOf(const Footprint &F) const;
 
   /// Returns true if more than one thread may access \p F.
   bool escapes(const Footprint &F) const;

@@ -3,6 +3,8 @@
 #include "analysis/races/LockSets.h"
 #include "Compat.h"
 #include "analysis/dataflow/Dataflow.h"
+#include "analysis/races/LockObjects.h"
+#include "analysis/races/Unpublished.h"
 #include "product/Access.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
@@ -19,24 +21,30 @@ static StringRef identifierOf(const FunctionDecl &F) {
 Sync syncOf(const CallExpr &Call) {
   constexpr unsigned Any = ~0u;
   static const std::tuple<Trait, Sync, unsigned> KindAndArity[] = {
-{*traitNamed("CREATES_PTHREAD"), Sync::Create, 4},
-{*traitNamed("JOINS_PTHREAD"), Sync::Join, 2},
-{*traitNamed("EXITS_PTHREAD"), Sync::Exit, 1},
-{*traitNamed("INITIALIZES_LOCK"), Sync::Reset, 2},
-{*traitNamed("ACQUIRES_LOCK"), Sync::Lock, 1},
-{*traitNamed("TRIES_LOCK"), Sync::TryLock, 1},
-{*traitNamed("ACQUIRES_READ_LOCK"), Sync::ReadLock, 1},
-{*traitNamed("RELEASES_LOCK"), Sync::Unlock, 1},
-{*traitNamed("WAITS_ON_CONDITION"), Sync::Wait, 2},
-{*traitNamed("BEGINS_ATOMIC_SECTION"), Sync::BeginAtomic, 0},
-{*traitNamed("ENDS_ATOMIC_SECTION"), Sync::EndAtomic, 0},
-{*traitNamed("KEEPS_LOCKS"), Sync::Other, Any},
-};
+      {*traitNamed("CREATES_PTHREAD"), Sync::Create, 4},
+      {*traitNamed("JOINS_PTHREAD"), Sync::Join, 2},
+      {*traitNamed("EXITS_PTHREAD"), Sync::Exit, 1},
+      {*traitNamed("INITIALIZES_LOCK"), Sync::Reset, 2},
+      {*traitNamed("ACQUIRES_LOCK"), Sync::Lock, 1},
+      {*traitNamed("TRIES_LOCK"), Sync::TryLock, 1},
+      {*traitNamed("ACQUIRES_READ_LOCK"), Sync::ReadLock, 1},
+      {*traitNamed("RELEASES_LOCK"), Sync::Unlock, 1},
+      {*traitNamed("WAITS_ON_CONDITION"), Sync::Wait, 2},
+      {*traitNamed("BEGINS_ATOMIC_SECTION"), Sync::BeginAtomic, 0},
+      {*traitNamed("ENDS_ATOMIC_SECTION"), Sync::EndAtomic, 0},
+      {*traitNamed("KEEPS_LOCKS"), Sync::Other, Any},
+  };
   if (const FunctionDecl *F = Call.getDirectCallee(); F && !hasOwnBody(*F))
     for (const auto &[Class, Kind, Arity] : KindAndArity)
       if (has(*F, Class) && (Arity == Any || Arity == Call.getNumArgs()))
         return Kind;
   return Sync::None;
+}
+
+bool isFree(const Access &A) {
+  const auto *Call = dyn_cast<CallExpr>(A.Operation);
+  return Call && (externalOf(*Call->getDirectCallee()) == External::Frees ||
+                  externalOf(*Call->getDirectCallee()) == External::Resizes);
 }
 
 bool isAtomicFunction(const FunctionDecl &F) {
@@ -95,11 +103,7 @@ public:
     // A join in a cycle returns EDEADLK without waiting.
     if (MainKnowsItself && OthersJoin)
       fail("a thread may join the main thread");
-    for (const auto &Object : SyncObjects)
-      for (const Access &A : Result.Accesses)
-        if (A.Memory.Variable && (A.Memory.IsExact || !A.LValue) &&
-            Memory.mayOverlap(A.Memory, Object.second))
-          fail("a lock is accessed as data");
+    checkLockObjects(UsesPointsTo);
     for (const Address &Lock : AllLocks) {
       Footprint Word = Memory.of(*Lock.first);
       Word.Begin = Lock.second;
@@ -152,6 +156,19 @@ private:
         Unit.Context, Expr::NPC_NeverValueDependent);
   }
 
+  void checkLockObjects(bool UsesPointsTo) {
+    for (const Access &A :
+         llvm::concat<Access>(Result.EarlyWrites, Result.Accesses)) {
+      // To use a lock after it is freed is a memory error.
+      if ((!UsesPointsTo && !A.Memory.Variable) || A.IsOpaque || isFree(A) ||
+          (A.isAlone() && A.State->Locks.empty()) || !Objects.mayBeTouchedBy(A))
+        continue;
+      Result.MayOverwriteLock |= A.Writes && !A.IsPrivate;
+      fail("a lock is accessed as data");
+    }
+    Result.MayOverwriteLock |= Objects.mayBeReinitialized();
+  }
+
   /// Collects the flow-insensitive facts, and returns main.
   const FunctionDecl *scanUnit() {
     const FunctionDecl *Main = nullptr;
@@ -175,6 +192,7 @@ private:
   }
 
   void scan(const Stmt &S) {
+    Objects.scan(S);
     if (const Expr *Target = targetOf(&S); Target && variableOf(Target))
       Modified.insert(variableOf(Target)->getCanonicalDecl());
     if (!Harmless.count(&S))
@@ -225,6 +243,7 @@ private:
     };
     Intersect(Into.Locks, From.Locks);
     Intersect(Into.Handles, From.Handles);
+    Intersect(Into.Unpublished, From.Unpublished);
     Into.MayBeDeeper |=
         From.MayBeDeeper || Into.AtomicDepth != From.AtomicDepth;
     Into.AtomicDepth = std::min(Into.AtomicDepth, From.AtomicDepth);
@@ -253,6 +272,8 @@ private:
     Own.Exit = dataflow::solve(C, Problem, Inside)[C.Exit];
     --Depth;
     Own.IsOpen = false;
+    if (Own.Exit)
+      Own.Exit->Unpublished = Entry.Unpublished;
     if (Own.Exit && isAtomicFunction(F))
       endAtomic(*Own.Exit);
     if (Own.IsRecursive && Own.Exit && Own.Exit->members() != Entry.members())
@@ -269,12 +290,17 @@ private:
   }
   /// Records an access. States before the fixpoint are recorded too, which is
   /// harmless because they only claim fewer races.
-  void record(const Activation &In, const ThreadState &S, const Stmt *Operation,
-              Footprint Where, bool Writes, const Expr *LValue = nullptr) {
-    if ((In.Thread != MainThread || !S.Started.empty()) &&
-        Memory.escapes(Where))
-      Result.Accesses.push_back(
-          {momentOf(In, S), Operation, LValue, std::move(Where), Writes});
+  Access *record(const Activation &In, const ThreadState &S,
+                 const Stmt *Operation, Footprint Where, bool Writes,
+                 const Expr *LValue = nullptr) {
+    if (!Memory.escapes(Where) || (!Writes && Moment{In.Thread, &S}.isAlone()))
+      return nullptr;
+    const Moment Now = momentOf(In, S);
+    std::vector<Access> &All =
+        Now.isAlone() ? Result.EarlyWrites : Result.Accesses;
+    All.push_back({Now, Operation, LValue, std::move(Where), Writes});
+    All.back().IsPrivate = LValue && S.Unpublished.count(basePointerOf(LValue));
+    return &All.back();
   }
 
   bool step(const Activation &In, const Operation &Op, ThreadState &S) {
@@ -290,6 +316,9 @@ private:
     switch (Op.K) {
     case Operation::Kind::Load:
       Record(cast<CastExpr>(Op.Node)->getSubExpr(), false);
+      if (const Expr *E = cast<CastExpr>(Op.Node)->getSubExpr();
+          !S.Unpublished.empty() && !Private.contains(E, *In.Function))
+        S.Unpublished.erase(namedVariable(E));
       break;
     case Operation::Kind::Evaluate:
       if (const Expr *Target = targetOf(Op.Node))
@@ -309,6 +338,9 @@ private:
         forgetHandles(Op.Var, S);
         if (Op.Var->hasInit())
           record(In, S, Op.Node, Memory.of(*Op.Var), true);
+        if (Op.Var->hasInit() && isAllocation(Op.Var->getInit()) &&
+            Op.Var->getType()->isPointerType() && !Modified.count(Op.Var))
+          S.Unpublished.insert(Op.Var);
       }
       break;
     case Operation::Kind::Assume:
@@ -377,11 +409,21 @@ private:
     }
     std::optional<ThreadState> After;
     for (const Activation &Callee :
-         resolve(In, Call.getCallee(), {Call.getArgs(), Call.getNumArgs()}))
-      if (const std::optional<ThreadState> Exit = enter(Callee, S))
+         resolve(In, Call.getCallee(), {Call.getArgs(), Call.getNumArgs()})) {
+      ThreadState Entry = S;
+      Entry.Unpublished.clear();
+      for (const auto [Parameter, Argument] :
+           llvm::zip(Callee.Function->parameters(),
+                     ArrayRef<const Expr *>(Call.getArgs(), Call.getNumArgs())))
+        if (S.Unpublished.count(namedVariable(Argument->IgnoreParenImpCasts())))
+          Entry.Unpublished.insert(Parameter);
+      if (const std::optional<ThreadState> Exit = enter(Callee, Entry))
         merge(After ? *After : After.emplace(*Exit), *Exit);
-    if (After)
+    }
+    if (After) {
+      After->Unpublished = S.Unpublished;
       S = *After;
+    }
     return After.has_value();
   }
 
@@ -407,8 +449,7 @@ private:
       // The callee may release any lock, and access memory meanwhile.
       if (!isNamed(identifierOf(F)) && !F.getBuiltinID())
         S.Locks.clear();
-      record(In, S, &Call, Footprint(), true);
-      return true;
+      record(In, S, &Call, Footprint(), true)->IsOpaque = true;
     }
     for (unsigned I = 0; I < Call.getNumArgs(); ++I) {
       const Expr *Argument = Call.getArg(I);
@@ -418,7 +459,7 @@ private:
       if (T.isNull() || isNull(Argument) ||
           isa<clang::StringLiteral, PredefinedExpr>(
               Argument->IgnoreParenCasts()) ||
-          (Effect == External::Output && !File.isNull() &&
+          ((IsHidden || Effect == External::Output) && !File.isNull() &&
            Unit.Context.hasSameUnqualifiedType(T, File)))
         continue;
       record(In, S, &Call, Memory.around(Argument, In.Known),
@@ -472,10 +513,11 @@ private:
           identifierOf(*Call.getDirectCallee()) == "pthread_self";
     else
       OthersJoin |= Kind == Sync::Join;
-    if (Kind != Sync::Create && Kind != Sync::Exit && Call.getNumArgs() &&
-        Call.getArg(0)->getType()->isPointerType())
-      if (const Footprint Object = At(0); Object.IsExact)
-        SyncObjects.emplace(Object.address(), Object);
+    if (Kind != Sync::Create && Kind != Sync::Exit && Kind != Sync::Join &&
+        Call.getNumArgs())
+      if (const QualType T = Call.getArg(0)->getType(); T->isPointerType())
+        Objects.add(momentOf(In, S), At(0), T->getPointeeType(),
+                    Kind == Sync::Reset);
     switch (Kind) {
     case Sync::Create:
       create(In, Call, S);
@@ -575,8 +617,8 @@ private:
   std::vector<const Expr *> Passed;
   bool HidesPointers = false, Detaches = false;
   bool MainKnowsItself = false, OthersJoin = false;
-  /// The known objects that the thread library changes.
-  std::map<Address, Footprint> SyncObjects;
+  LockObjects Objects{Result};
+  PrivateUses Private;
   std::map<std::pair<Activation, ThreadState>, Summary> Summaries;
   std::map<std::pair<const CallExpr *, KnownPointers>, ThreadId> Threads;
   SmallVector<Activation, 0> Pending;
@@ -622,10 +664,19 @@ bool LockSets::haveCommonLock(const ThreadState &A,
          });
 }
 
+bool LockSets::owns(const Moment &At, const Address &Lock) const {
+  if (Lock == AtomicSection)
+    return At.State->AtomicDepth;
+  const auto Held = At.State->Locks.find(Lock);
+  return Held != At.State->Locks.end() && Held->second &&
+         !BrokenLocks.count(Lock);
+}
+
 bool LockSets::mayRace(const Access &A) const {
-  return llvm::any_of(Accesses, [&](const Access &B) {
-    return (A.Writes || B.Writes) && Memory.mayOverlap(A.Memory, B.Memory) &&
-           areParallel(A, B) && !haveCommonLock(*A.State, *B.State);
+  return !A.IsPrivate && llvm::any_of(Accesses, [&](const Access &B) {
+    return !B.IsPrivate && (A.Writes || B.Writes) &&
+           Memory.mayOverlap(A.Memory, B.Memory) && areParallel(A, B) &&
+           !haveCommonLock(*A.State, *B.State);
   });
 }
 

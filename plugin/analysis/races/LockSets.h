@@ -50,6 +50,9 @@ bool isAtomicFunction(const clang::FunctionDecl &F);
 using ThreadId = unsigned;
 constexpr ThreadId MainThread = 0;
 
+/// Stands for the atomic section where a lock is expected.
+constexpr Address AtomicSection = {nullptr, 0};
+
 /// What is known at one point of one thread.
 struct ThreadState {
   /// The locks that are certainly held; true if exclusively.
@@ -61,10 +64,12 @@ struct ThreadState {
   std::set<ThreadId> Started, Running, Repeated;
   /// In the main thread: the variables that certainly identify a thread.
   std::map<Address, ThreadId> Handles;
+  /// The running function's pointers to allocations that no other thread knows.
+  std::set<const clang::VarDecl *> Unpublished;
 
   auto members() const {
     return std::tie(Locks, AtomicDepth, MayBeDeeper, Started, Running, Repeated,
-                    Handles);
+                    Handles, Unpublished);
   }
   bool operator<(const ThreadState &O) const { return members() < O.members(); }
 };
@@ -73,6 +78,11 @@ struct ThreadState {
 struct Moment {
   ThreadId Thread;
   const ThreadState *State;
+
+  /// Returns true if no thread has been created yet.
+  bool isAlone() const {
+    return Thread == MainThread && State->Started.empty();
+  }
 };
 
 struct Access : Moment {
@@ -81,7 +91,12 @@ struct Access : Moment {
   const clang::Expr *LValue; ///< Null except for the first three kinds.
   Footprint Memory;
   bool Writes;
+  bool IsPrivate = false; ///< No other thread has the address yet.
+  bool IsOpaque = false;  ///< Stands for the unknown effects of a call.
 };
+
+/// Returns true if \p A frees or reallocates its memory.
+bool isFree(const Access &A);
 
 class LockSets {
 public:
@@ -94,12 +109,22 @@ public:
   /// other than main may have passed it before.
   bool mayInterfere(const Moment &Earlier, const Moment &Later) const;
   bool mayRace(const Access &A) const;
+  /// Returns true if any other thread may be running at \p At.
+  bool mayRunInParallel(const Moment &At) const {
+    return At.Thread != MainThread || !At.State->Running.empty() ||
+           (!At.isAlone() && !Nested.empty());
+  }
+  /// Returns true if no other thread can hold \p Lock, or AtomicSection, at \p At.
+  bool owns(const Moment &At, const Address &Lock) const;
 
   /// The unsupported construct, if any. All results are invalid then.
   std::string Problem;
   UnitCFAs Unit;
   Footprints Memory{Unit};
-  std::vector<Access> Accesses;
+  /// The accesses after the first thread is created, and the writes before.
+  std::vector<Access> Accesses, EarlyWrites;
+  /// A lock may be overwritten while there are threads; valid despite Problem.
+  bool MayOverwriteLock = false;
   bool MayOutliveMain = false; ///< A thread may run when main returns.
   /// The functions that each thread may run.
   llvm::MapVector<const clang::FunctionDecl *, std::set<ThreadId>> Functions;

@@ -14,7 +14,7 @@ namespace transver {
 std::optional<llvm::DenseSet<const Stmt *>>
 findRacyOperations(ASTContext &Unit, bool UsesPointsTo) {
   const races::LockSets Sets(Unit, UsesPointsTo);
-  if (!Sets.Problem.empty())
+  if (!Sets.Problem.empty() || (UsesPointsTo && Sets.MayOverwriteLock))
     return std::nullopt;
   llvm::DenseSet<const Stmt *> Racy;
   for (const races::Access &A : Sets.Accesses)
@@ -72,6 +72,11 @@ bool mayWritePointerAtomically(ASTContext &Unit) {
   return hasAtomicWrite(Unit, [&](const auto &, const auto &Write) {
     return !Write.LValue || holdsPointer(Write.LValue->getType(), Unit);
   });
+}
+
+bool mayOverwriteLock(ASTContext &Unit) {
+  return namesAny(Unit, Trait::StartsThreads) &&
+         races::LockSets(Unit, /*UsesPointsTo=*/true).MayOverwriteLock;
 }
 
 void dumpRaces(raw_ostream &OS, ASTContext &Unit) {

@@ -30,6 +30,10 @@ bool mayRaceWithAtomicWrite(clang::ASTContext &Unit);
 /// Returns true if an atomic section may change a pointer that threads share.
 bool mayWritePointerAtomically(clang::ASTContext &Unit);
 
+/// Returns true if the program is found to overwrite or reinitialize memory
+/// that may be a lock, while there are threads.
+bool mayOverwriteLock(clang::ASTContext &Unit);
+
 /// Prints the lines of \p Unit that may race, or why it is not supported.
 void dumpRaces(llvm::raw_ostream &OS, clang::ASTContext &Unit);
 

@@ -1,0 +1,87 @@
+//===- LockObjects.cpp - Locks that are accessed as data ------------------===//
+
+#include "analysis/races/LockObjects.h"
+
+using namespace clang;
+
+namespace transver::races {
+
+static const Type *elementTypeOf(QualType T) {
+  return T.getCanonicalType()->getBaseElementTypeUnsafe();
+}
+
+void LockObjects::scan(const Stmt &S) {
+  if (const auto *Member = dyn_cast<MemberExpr>(&S)) {
+    const QualType Base = Member->getBase()->getType();
+    Opened.insert(
+        elementTypeOf(Member->isArrow() ? Base->getPointeeType() : Base));
+    // A union converts without a cast.
+    if (const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl());
+        Field && Field->getParent()->isUnion())
+      for (QualType T = Field->getType(); !T.isNull(); T = T->getPointeeType())
+        Converted.insert(elementTypeOf(T));
+  }
+  const auto *Cast = dyn_cast<CastExpr>(&S);
+  if (Cast &&
+      (Cast->getCastKind() == CK_BitCast ||
+       Cast->getCastKind() == CK_IntegralToPointer) &&
+      !isAllocation(Cast))
+    for (QualType T = Cast->getType(); T->isPointerType();)
+      Converted.insert(elementTypeOf(T = T->getPointeeType()));
+}
+
+void LockObjects::addType(QualType T) {
+  const Type *Element = elementTypeOf(T);
+  if (const RecordDecl *Record = Element->getAsRecordDecl();
+      Types.insert(Element).second && Record)
+    for (const FieldDecl *Field : Record->fields())
+      if (elementTypeOf(Field->getType())->isRecordType())
+        addType(Field->getType());
+}
+
+void LockObjects::add(const Moment &At, Footprint Memory, QualType T,
+                      bool Initializes) {
+  addType(T);
+  Uses.push_back({At, std::move(Memory), Initializes});
+}
+
+bool LockObjects::hasTypeOfData(const Access &A) const {
+  // pthread_create stores an ID.
+  if (const auto *Call = dyn_cast<CallExpr>(A.Operation);
+      Call && syncOf(*Call) == Sync::Create)
+    return !isa<CastExpr>(Call->getArg(0)->IgnoreParens());
+  if (!A.LValue ||
+      llvm::any_of(Types, [&](const Type *T) { return Opened.count(T); }))
+    return false;
+  const Type *T = elementTypeOf(A.LValue->getType());
+  const auto IsVariant = [](const FieldDecl *F) {
+    return F->getParent()->isUnion();
+  };
+  return T->isScalarType() && !Types.count(T) &&
+         llvm::none_of(A.Memory.Members, IsVariant) &&
+         (!A.Memory.Members.empty() || !Converted.count(T));
+}
+
+bool LockObjects::mayBeTouchedBy(const Access &A) const {
+  if (isa<DeclStmt>(A.Operation))
+    return false;
+  const bool IsData = hasTypeOfData(A);
+  return llvm::any_of(Uses, [&](const Use &U) {
+    return (!IsData || (A.Memory.IsExact && U.Memory.IsExact)) &&
+           (Sets.Memory.mayOverlap(A.Memory, U.Memory) ||
+            (A.Memory.Variable && A.Memory.Variable == U.Memory.Variable &&
+             A.Memory.Begin < U.Memory.End && U.Memory.Begin < A.Memory.End));
+  });
+}
+
+bool LockObjects::mayBeReinitialized() const {
+  return llvm::any_of(Uses, [&](const Use &Init) {
+    return Init.Initializes && Sets.Memory.escapes(Init.Memory) &&
+           llvm::any_of(Uses, [&](const Use &U) {
+             return Sets.areParallel(Init, U) &&
+                    Sets.Memory.mayOverlap(Init.Memory, U.Memory);
+           });
+  });
+}
+
+} // namespace transver::races
