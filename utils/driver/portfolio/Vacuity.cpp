@@ -40,10 +40,19 @@ static bool provesNoExit(const ProgramOptions &Source,
       PluginArgs.end(),
       {"automaton=" + Automaton, "abort=ignore",
        std::string("profile=") + cbmcEngine().capabilities().Profile});
+  // Threads wait by means of assumptions, so a possible deadlock must count as an exit.
+  const std::string Report = Own + "/report.json";
+  if (T.Facts.HasThreads)
+    PluginArgs.insert(PluginArgs.end(), {"avoid=threads", "skip=remark",
+                                         "waits=error", "report=" + Report});
   if (Program.empty() || Seconds <= 0 || sys::fs::create_directory(Own) ||
       writeWholeFile(Automaton, RunEnds) ||
       !transformAgain(Source, P, PluginArgs, T.Program))
     return false;
+  // Sequentialization may have cut off executions.
+  if (T.Facts.HasThreads)
+    if (const auto Left = readReport(Report).Unlowered; !Left || !Left->empty())
+      return false;
   Session S(T, Own, Limits{after(Seconds), 0, nullptr, 0});
   return cbmcEngine().run(Program, S).K == Answer::Kind::True;
 }
@@ -76,9 +85,9 @@ void rejectVacuousProof(const ProgramOptions &Source,
                         const TemporaryDirectory &Dir, Verdict &V) {
   // Skip the vacuity check with --entry, because project/Preconditions.cpp
   // makes its own. Also skip it for a residual program, which may legitimately
-  // have no executions, and for threads, which wait by means of assumptions.
+  // have no executions.
   if (V.S != IsTrue || !P.T.Facts.HasAssumptions || Source.HasEntry ||
-      P.T.Facts.HasThreads || any_of(P.PluginArgs, excludesExecutions) ||
+      any_of(P.PluginArgs, excludesExecutions) ||
       !provesNoExit(Source, P, Dir, {}))
     return;
   V.S = IsUnknown;
