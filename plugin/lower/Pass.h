@@ -134,6 +134,9 @@ std::string applyCBMCWorkarounds(clang::ASTContext &Context,
                                  const TokenBuffer &Tokens, EditSet &Edits);
 /// Returns a line that makes a verifier reject the program because of \p Construct.
 std::string refusalOf(llvm::StringRef Construct);
+/// Replaces global pointers that are only assigned constant addresses by numbers
+/// (SharedPointers.cpp). Returns false if there are none.
+bool numberSharedPointers(LoweredUnit &Unit);
 /// Removes call arguments that have no parameter (Arguments.cpp).
 void dropSurplusArguments(LoweredUnit &Unit);
 /// Defines the error, assume and input functions in terms of the verifier's own

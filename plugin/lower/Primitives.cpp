@@ -311,16 +311,19 @@ private:
 } // namespace
 
 void writePrimitives(LoweredUnit &Unit) {
-  dropSurplusArguments(Unit);
   // Outside of atomic sections, CBMC rejects such a write itself.
   if (Unit.Avoids & AvoidCBMCBugs && !(Unit.Avoids & AvoidThreads) &&
       mayWritePointerAtomically(Unit.Context)) {
+    Unit.Again = !Unit.Repetition && numberSharedPointers(Unit);
+    if (Unit.Again)
+      return;
     const FunctionDecl *Main = functionNamed("main", Unit.Context);
     Unit.keep(Main ? Main->getLocation() : SourceLocation(),
               "an atomic section may change a shared pointer",
               "CBMC may overlook its new target");
     Unit.Left.back().Kind = Unlowered::Unsound;
   }
+  dropSurplusArguments(Unit);
   if (Unit.Avoids & AvoidLayouts)
     pinLayouts(Unit);
   if (Unit.Avoids & AvoidCBMCBugs)
