@@ -196,7 +196,7 @@ public:
         New.Text = threads::analyzeEachThread(
                        CI, unitName(Input), Context, *Tokens,
                        {Opts.Shapes == ShapesKind::All, Opts.AllocationsFail,
-                        Opts.ExportsInvariants})
+                        Opts.ExportsInvariants, Opts.ShapeChecks})
                        .asJSON();
         Good = true;
         return;

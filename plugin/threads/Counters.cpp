@@ -3,6 +3,7 @@
 #include "threads/Counters.h"
 #include "Compat.h"
 #include "support/Children.h"
+#include "support/ModelCode.h"
 #include "threads/Plan.h"
 
 using namespace clang;
@@ -61,26 +62,114 @@ static bool isPlainInt(const Expr *LValue) {
          LValue->getType()->isSpecificBuiltinType(BuiltinType::Int);
 }
 
+static std::optional<int64_t> intValueOf(const Expr *E, ASTContext &Context) {
+  llvm::APSInt Value;
+  if (isPlainInt(E) && compat::evaluateInt(*E, Context, Value))
+    return Value.getExtValue();
+  return std::nullopt;
+}
+
+namespace {
+/// The value `Source + Offset`, where Source is an lvalue or null.
+struct Stored {
+  const Expr *Source;
+  int64_t Offset;
+};
+} // namespace
+
+/// Returns the value that \p Write stores in an `int`, if it has that form.
+static std::optional<Stored> storedBy(const races::Access &Write,
+                                      ASTContext &Context) {
+  if (!isPlainInt(Write.LValue))
+    return std::nullopt;
+  if (const auto *U = dyn_cast<UnaryOperator>(Write.Operation))
+    return Stored{Write.LValue, U->isIncrementOp() ? 1 : -1};
+  const auto *B = cast<BinaryOperator>(Write.Operation);
+  const Expr *Source = Write.LValue;
+  if (B->getOpcode() == BO_Assign) {
+    if (const auto Constant = intValueOf(B->getRHS(), Context))
+      return Stored{nullptr, *Constant};
+    Source = B->getRHS()->IgnoreParens();
+    B = dyn_cast<BinaryOperator>(Source);
+    Source = (B ? B->getLHS() : Source)->IgnoreParenImpCasts();
+    if (!Source->isLValue() || !isPlainInt(Source) ||
+        Source->getType().isVolatileQualified())
+      return std::nullopt;
+    if (!B)
+      return Stored{Source, 0};
+    if (!B->isAdditiveOp())
+      return std::nullopt;
+  } else if (B->getOpcode() != BO_AddAssign && B->getOpcode() != BO_SubAssign) {
+    return std::nullopt;
+  }
+  const bool Adds = B->getOpcode() == BO_Add || B->getOpcode() == BO_AddAssign;
+  if (const auto Amount = intValueOf(B->getRHS(), Context))
+    return Stored{Source, Adds ? *Amount : -*Amount};
+  return std::nullopt;
+}
+
 /// Returns the constant that \p Write adds or subtracts, or Plan::Many.
 static unsigned strideOf(const races::Access &Write, ASTContext &Context) {
-  if (!isPlainInt(Write.LValue))
+  const std::optional<Stored> Value = storedBy(Write, Context);
+  if (!Value || !Value->Source)
     return Plan::Many;
-  const auto *B = dyn_cast<BinaryOperator>(Write.Operation);
-  if (!B)
-    return 1;
-  if (B->getOpcode() != BO_AddAssign && B->getOpcode() != BO_SubAssign) {
-    const VarDecl *V =
-        B->getOpcode() == BO_Assign ? namedVariable(Write.LValue) : nullptr;
-    B = dyn_cast<BinaryOperator>(B->getRHS()->IgnoreParens());
-    if (!V || !B || !B->isAdditiveOp() ||
-        namedVariable(B->getLHS()->IgnoreParenImpCasts()) != V)
-      return Plan::Many;
-  }
-  llvm::APSInt Amount;
-  return isPlainInt(B->getRHS()) &&
-                 compat::evaluateInt(*B->getRHS(), Context, Amount)
-             ? Amount.abs().getLimitedValue(Plan::Many)
+  const VarDecl *V = namedVariable(Write.LValue);
+  return Value->Source == Write.LValue ||
+                 (V && V == namedVariable(Value->Source))
+             ? std::abs(Value->Offset)
              : Plan::Many;
+}
+
+/// Returns the initial value of each `int` in \p V, if it is global.
+static std::optional<int64_t> initialValueOf(const VarDecl *V) {
+  if (!V || !races::isGlobal(*V) || !V->hasDefinition() || isModelCode(*V))
+    return std::nullopt;
+  const Expr *Init = V->getAnyInitializer();
+  return Init ? intValueOf(Init, V->getASTContext()) : 0;
+}
+
+std::optional<std::pair<int, int>>
+Counters::rangeOf(const Expr *LValue, const races::Footprint &Where) {
+  if (!isPlainInt(LValue) || LValue->getType().isVolatileQualified() ||
+      Sets.Memory.StructsMayOverlap)
+    return std::nullopt;
+  // Each value is a constant plus the offsets of a chain of stores, in which no
+  // execution of a store occurs twice.
+  std::set<int64_t> Constants;
+  unsigned Up = 0, Down = 0;
+  llvm::DenseSet<const Stmt *> Seen;
+  for (SmallVector<races::Footprint, 2> Work = {Where}; !Work.empty();) {
+    const races::Footprint Memory = Work.pop_back_val();
+    for (const VarDecl *V : Sets.Memory.variablesOf(Memory)) {
+      if (!initialValueOf(V))
+        return std::nullopt;
+      Constants.insert(*initialValueOf(V));
+    }
+    for (const races::Access &A :
+         llvm::concat<races::Access>(Sets.EarlyWrites, Sets.Accesses)) {
+      if (!A.Writes || !Sets.Memory.mayOverlap(A.Memory, Memory) ||
+          !Seen.insert(A.Operation).second)
+        continue;
+      const std::optional<Stored> Value = storedBy(A, Sets.Unit.Context);
+      if (!Value)
+        return std::nullopt;
+      if (!Value->Source) {
+        Constants.insert(Value->Offset);
+        continue;
+      }
+      unsigned &Sum = Value->Offset < 0 ? Down : Up;
+      Sum = llvm::SaturatingMultiplyAdd<unsigned>(
+          std::abs(Value->Offset), executionsOf(A.Operation), Sum);
+      if (Value->Source != A.LValue)
+        Work.push_back(Sets.Memory.of(Value->Source, {}));
+    }
+  }
+  const int64_t Least = *Constants.begin() - Down,
+                Most = *Constants.rbegin() + Up;
+  if (Least <= INT32_MIN || Most >= INT32_MAX ||
+      Sets.Unit.Context.getIntWidth(Sets.Unit.Context.IntTy) != 32)
+    return std::nullopt;
+  return std::pair<int, int>(Least, Most);
 }
 
 std::optional<unsigned> Counters::spreadOf(const races::Access &Read) {

@@ -21,6 +21,11 @@ public:
   /// of \p Read has while there are threads, or nothing.
   std::optional<unsigned> spreadOf(const races::Access &Read);
 
+  /// Returns the least and the greatest value of \p LValue, which is in \p Where,
+  /// if it is global and all its values derive from constants.
+  std::optional<std::pair<int, int>> rangeOf(const clang::Expr *LValue,
+                                             const races::Footprint &Where);
+
 private:
   /// A statement runs at most Times times in each call of Function.
   struct Frequency {
@@ -31,7 +36,7 @@ private:
   /// Returns how often \p S runs in all threads together, or Plan::Many.
   unsigned executionsOf(const clang::Stmt *S);
 
-  const races::LockSets &Sets;
+  races::LockSets &Sets;
   llvm::DenseMap<const clang::Stmt *, Frequency> Frequencies;
   /// The calls that enter or start each definition.
   std::multimap<const clang::FunctionDecl *, const clang::Stmt *> Entries;

@@ -14,6 +14,7 @@
 #include "support/Temporaries.h"
 #include "support/Types.h"
 #include "threads/Counters.h"
+#include "threads/LockInvariants.h"
 #include "threads/Plan.h"
 
 using namespace clang;
@@ -47,9 +48,12 @@ public:
       checkCall(*Call, Moments);
     for (const races::Access &A : Sets.Accesses)
       findInterference(A);
+    if (!Problem.empty())
+      return "";
     Print.Prologue = undefinitions(Tokens);
     declareUnlessKnown("__VERIFIER_assume", Context.IntTy);
     declareUnlessKnown("_Exit", Context.IntTy);
+    addCandidates();
     for (const auto &[F, Threads] : Sets.Functions) {
       for (const ParmVarDecl *V : F->parameters())
         checkLifetime(*V, F->isMain());
@@ -57,7 +61,7 @@ public:
         rewrite(S, F->isMain() && isa<DeclStmt>(S));
       if (races::isAtomicFunction(*F))
         Edits.insertAfter(Tokens.indexOf(F->getBody()->getBeginLoc()),
-                          c::statement(havoc(Threads)));
+                          c::statement(acquire(withoutLocks(Threads))));
     }
     if (!Unstable.empty())
       fail({}, "a type depends on shared memory");
@@ -82,9 +86,22 @@ public:
       Result.Alarms[Check] = "unsupported with threads: this property";
   }
 
+  /// A candidate invariant is asserted and assumed if the enumerator Switch,
+  /// which the caller defines, is 1. A violation calls the function Probe.
+  struct Candidate : LockInvariant {
+    std::string Switch, Probe;
+  };
+  std::vector<Candidate> Candidates;
   std::string Problem;
 
 private:
+  /// What other threads may store in a variable or in an operation's operand.
+  struct Change {
+    unsigned Spread = 0; ///< The largest difference, or Plan::Many.
+    std::optional<std::pair<int, int>> Range;
+    std::set<std::string> Addresses; ///< For a pointer.
+  };
+
   void fail(SourceLocation At, const Twine &Reason) {
     const PresumedLoc Place = Context.getSourceManager().getPresumedLoc(At);
     if (Problem.empty())
@@ -99,9 +116,6 @@ private:
   }
   static bool isNumber(QualType T) {
     return T->isIntegerType() || T->isRealFloatingType();
-  }
-  static bool isAlone(const races::Moment &At) {
-    return At.Thread == races::MainThread && At.State->Started.empty();
   }
 
   void checkCall(const CallExpr &Call, ArrayRef<races::Moment> Moments) {
@@ -121,7 +135,8 @@ private:
                  Effect == External::Stateful;
     // The state of the library is shared too.
     if (has(F, Trait::OnStack) || nameOf(&F).contains("errno") ||
-        (Effect == External::Stateful && !llvm::all_of(Moments, isAlone)))
+        (Effect == External::Stateful &&
+         !llvm::all_of(Moments, std::mem_fn(&races::Moment::isAlone))))
       fail(Call.getExprLoc(), "a call of '" + nameOf(&F) + "'");
   }
 
@@ -146,7 +161,7 @@ private:
     ChangesPointers |= A.Writes && !IsCreation && !isFree(A) &&
                        !isa<DeclStmt>(A.Operation) &&
                        (!IsPlain || isInUnion(A.LValue));
-    if (isFree(A) && mayRunInParallel(A))
+    if (isFree(A) && Sets.mayRunInParallel(A))
       fail(A.Operation->getBeginLoc(), "shared memory may be freed");
     if (OnlyWrites || isa<DeclStmt>(A.Operation) ||
         (isFree(A) && Call->getType()->isVoidType()) ||
@@ -156,31 +171,57 @@ private:
                  Sets.mayInterfere(Other, A);
         }))
       return;
-    if (!IsPlain)
-      return fail(A.Operation->getBeginLoc(),
-                  "another thread may change this pointer or aggregate");
-    const VarDecl *V = namedVariable(A.LValue);
+    const VarDecl *V = A.Memory.Variable;
     const bool IsProtected =
-        V && V->getMostRecentDecl()->isFileVarDecl() && !Sets.mayRace(A);
+        V && A.LValue && A.Memory.IsExact &&
+        V->getMostRecentDecl()->isFileVarDecl() &&
+        Context.hasSameUnqualifiedType(V->getType(), A.LValue->getType()) &&
+        !Sets.mayRace(A);
+    const void *Key = IsProtected ? static_cast<const void *>(V) : A.Operation;
     if (IsProtected)
       Protected[A.Thread].insert(V);
     else
       Unstable.insert(A.Operation);
-    unsigned &Spread = IsProtected ? Spreads[V] : Spreads[A.Operation];
-    Spread = std::max(Spread, Bounds.spreadOf(A).value_or(Plan::Many));
+    const bool IsNew = !Changes.count(Key);
+    if (IsProtected && !IsNew)
+      return;
+    Change &Own = Changes[Key];
+    if (!IsPlain && !(IsProtected && findAddresses(A, Own)))
+      return fail(A.Operation->getBeginLoc(),
+                  "another thread may change this pointer or aggregate");
+    Own.Spread = std::max(Own.Spread, Bounds.spreadOf(A).value_or(Plan::Many));
+    // An operation is rewritten once for all calling contexts.
+    if (IsNew)
+      Own.Range = Bounds.rangeOf(
+          A.LValue, IsProtected ? A.Memory : Sets.Memory.of(A.LValue, {}));
+    if (const auto By = IsProtected ? findGuard(Sets, *V) : std::nullopt)
+      Guards[V] = *By;
   }
-  static bool isFree(const races::Access &A) {
-    const auto *Call = dyn_cast<CallExpr>(A.Operation);
-    return Call && (externalOf(*Call->getDirectCallee()) == External::Frees ||
-                    externalOf(*Call->getDirectCallee()) == External::Resizes);
+  /// Returns false unless \p Read reads a pointer that is only assigned constants.
+  bool findAddresses(const races::Access &Read, Change &Into) {
+    for (const races::Access &A : Sets.Accesses)
+      if (A.Writes && Sets.Memory.mayOverlap(A.Memory, Read.Memory)) {
+        const auto *Store = dyn_cast<BinaryOperator>(A.Operation);
+        if (!Store || Store->getOpcode() != BO_Assign ||
+            namedVariable(A.LValue) != Read.Memory.Variable)
+          return false;
+        Into.Addresses.insert(
+            races::spellConstantAddress(Store->getRHS(), Context));
+      }
+    return Read.LValue->getType()->isPointerType() && !Into.Addresses.count("");
   }
-  bool mayRunInParallel(const races::Moment &At) const {
-    return At.Thread != races::MainThread ||
-           llvm::any_of(Sets.Functions, [&](const auto &Function) {
-             return llvm::any_of(Function.second, [&](races::ThreadId Other) {
-               return Sets.areParallel(At, {Other, nullptr});
-             });
-           });
+
+  void addCandidates() {
+    for (LockInvariant &Guess : guessLockInvariants(Sets, Guards)) {
+      // A thread that writes one variable needs the current value of the other.
+      if (Guess.Variables.size() > 1)
+        for (races::ThreadId Thread : Guess.By.Threads)
+          Protected[Thread].set_union(Guess.Variables);
+      const std::string Switch = Fresh.fresh("enabled");
+      Candidates.push_back(
+          {std::move(Guess), Switch,
+           helper("void", "void", c::statements("(void)$0;", Switch)).str()});
+    }
   }
 
   void declareUnlessKnown(StringRef Name, QualType Parameter) {
@@ -216,29 +257,109 @@ private:
     return c::call(Name);
   }
   /// Returns a value that other threads may have stored in place of \p Old,
-  /// which has type \p T. \p Key is that of Spreads.
+  /// which has type \p T. \p Key is that of Changes.
   Code changed(const Code &Old, QualType T, const void *Key) {
     const Code Type = typeName(builtinTypeOf(T), Context);
-    const unsigned Spread = Spreads.lookup(Key);
-    const Code Body =
-        Spread == Plan::Many
-            ? c::statements("return $0;", anyValue(T))
-            : c::statements(
-                  "long long by = $0; __VERIFIER_assume(-$1 <= by); "
-                  "__VERIFIER_assume(by <= $1); return (int)(old + by);",
-                  anyValue(Context.LongLongTy), Spread);
-    return c::call(helper(Type, c::quote("$0 old", Type), Body), Old);
+    const Change &Own = Changes.at(Key);
+    const Code Head = c::quote("$0 old", Type);
+    if (Own.Spread == Plan::Many && !Own.Range)
+      return c::call(
+          helper(Type, Head, c::statements("return $0;", anyValue(T))), Old);
+    const char *Within =
+        "__VERIFIER_assume($1 <= $0); __VERIFIER_assume($0 <= $2);";
+    Codes Steps = {
+        c::statements("long long now = $0;", anyValue(Context.LongLongTy))};
+    if (Own.Spread != Plan::Many)
+      Steps.append({c::statements(Within, "now", c::quote("-$0", Own.Spread),
+                                  Own.Spread),
+                    "now += old;"});
+    if (Own.Range)
+      Steps.push_back(c::statements(Within, "now",
+                                    std::to_string(Own.Range->first),
+                                    std::to_string(Own.Range->second)));
+    Steps.push_back("return (int)now;");
+    return c::call(helper(Type, Head, c::paste(Steps)), Old);
   }
-  /// Returns code that forgets the protected variables that \p Threads read.
-  Code havoc(const std::set<races::ThreadId> &Threads) {
-    llvm::SetVector<const VarDecl *> All;
-    for (races::ThreadId Thread : Threads)
-      All.set_union(Protected[Thread]);
+
+  /// Returns code that asserts the candidates whose guard satisfies \p Applies.
+  Code assertInvariants(llvm::function_ref<bool(const Guard &)> Applies) {
     Codes Steps;
-    for (const VarDecl *V : All)
-      Steps.push_back(c::statements("$0 = $1;", V->getName(),
-                                    changed(V->getName(), V->getType(), V)));
+    // The test has a path of its own, so that it does not split the states.
+    for (const Candidate &Each : Candidates)
+      if (Applies(Each.By))
+        Steps.push_back(c::statements(
+            "if ($0 && $1) { if (!($2)) $3(); __VERIFIER_assume(0); }",
+            Each.Switch, anyValue(Context.BoolTy), Each.Condition, Each.Probe));
     return c::call(helper("void", "void", c::paste(Steps)));
+  }
+  Code assertAllInvariants() {
+    return assertInvariants([](const Guard &) { return true; });
+  }
+  static std::vector<races::Moment>
+  withoutLocks(const std::set<races::ThreadId> &Threads) {
+    static const races::ThreadState None;
+    std::vector<races::Moment> All;
+    for (races::ThreadId Thread : Threads)
+      All.push_back({Thread, &None});
+    return All;
+  }
+  /// Returns code that forgets the protected variables that other threads can
+  /// change at \p Moments, except for the lock invariants.
+  Code acquire(ArrayRef<races::Moment> Moments) {
+    const auto IsOpen = [&](const Guard &By) {
+      return llvm::any_of(Moments, [&](const races::Moment &At) {
+        return By.Threads.count(At.Thread) && !Sets.owns(At, By.Lock);
+      });
+    };
+    llvm::SetVector<const VarDecl *> All;
+    for (const races::Moment &At : Moments)
+      for (const VarDecl *V : Protected[At.Thread])
+        if (!Guards.count(V) || !Sets.owns(At, Guards[V].Lock))
+          All.insert(V);
+    // The thread may hold a lock already, and have broken its invariant.
+    Codes Steps = {c::statement(assertInvariants(IsOpen))};
+    for (const VarDecl *V : All) {
+      if (isNumber(V->getType()))
+        Steps.push_back(c::statements("$0 = $1;", V->getName(),
+                                      changed(V->getName(), V->getType(), V)));
+      for (const std::string &Address : Changes.at(V).Addresses)
+        Steps.push_back(c::statements("if ($0) $1 = $2;",
+                                      anyValue(Context.BoolTy), V->getName(),
+                                      Address));
+    }
+    for (const Candidate &Each : Candidates)
+      if (IsOpen(Each.By))
+        Steps.push_back(c::statements("if ($0 && !($1)) __VERIFIER_assume(0);",
+                                      Each.Switch, Each.Condition));
+    return c::call(helper("void", "void", c::paste(Steps)));
+  }
+  /// Returns the effect of \p Call, of the thread library, on the shared variables.
+  Code synchronize(const CallExpr &Call) {
+    std::vector<races::Moment> Moments = Sets.LibraryCalls[&Call];
+    llvm::erase_if(Moments, std::mem_fn(&races::Moment::isAlone));
+    std::set<races::ThreadId> Threads;
+    for (const races::Moment &At : Moments)
+      Threads.insert(At.Thread);
+    switch (races::syncOf(Call)) {
+    case Sync::Reset:
+    case Sync::Other:
+      return "(void)0";
+    case Sync::Exit:
+      return c::list({assertAllInvariants(), "_Exit(0)"});
+    case Sync::EndAtomic:
+      return assertInvariants([&](const Guard &By) {
+        return !Moments.empty() && By.Lock == races::AtomicSection;
+      });
+    case Sync::Unlock:
+      return assertInvariants([&](const Guard &By) {
+        const races::Footprint Lock = Sets.Memory.at(Call.getArg(0), {});
+        return !Moments.empty() && (!Lock.IsExact || By.Lock == Lock.address());
+      });
+    case Sync::Wait:
+      return acquire(withoutLocks(Threads));
+    default:
+      return acquire(Moments);
+    }
   }
 
   Code textOf(const Stmt *S) const {
@@ -316,15 +437,7 @@ private:
       Steps.push_back(IsObject ? requireValid(Argument)
                                : c::cast("void", textOf(Argument)));
     }
-    if (Kind == Sync::Exit)
-      Steps.push_back("_Exit(0)");
-    std::set<races::ThreadId> Threads;
-    if (Kind != Sync::Unlock && Kind != Sync::EndAtomic &&
-        Kind != Sync::Reset && Kind != Sync::Other)
-      for (const races::Moment &At : Sets.LibraryCalls[&Call])
-        if (!isAlone(At))
-          Threads.insert(At.Thread);
-    Steps.push_back(havoc(Threads));
+    Steps.push_back(synchronize(Call));
     if (!Call.getType()->isVoidType())
       Steps.push_back(anyValue(Call.getType()));
     replace(&Call, c::parens(c::list(Steps)));
@@ -357,10 +470,11 @@ private:
         "int",
         c::quote("$0 *__transver_id, void *__transver_argument",
                  typeName(builtinTypeOf(Id), Context)),
-        c::statements("*__transver_id = $0; if ($1) { $2; $3; _Exit(0); } "
-                      "return 0;",
+        c::statements("*__transver_id = $0; $4; if ($1) { $2; $3; $4; "
+                      "_Exit(0); } return 0;",
                       anyValue(Id), anyValue(Context.BoolTy),
-                      havoc(Sets.Functions.lookup(Routine)), Run));
+                      acquire(withoutLocks(Sets.Functions.lookup(Routine))),
+                      Run, assertAllInvariants()));
     replace(&Call,
             c::call(Start, {textOf(Call.getArg(0)), textOf(Call.getArg(3))}));
   }
@@ -379,30 +493,28 @@ private:
   std::map<races::ThreadId, llvm::SetVector<const VarDecl *>> Protected;
   /// The other loads and updates that may see the value of another thread.
   llvm::DenseSet<const Stmt *> Unstable;
-  /// By how much other threads may change a protected variable or the operand
-  /// of an unstable operation, or Plan::Many.
-  llvm::DenseMap<const void *, unsigned> Spreads;
+  /// The keys are the protected variables and the unstable operations.
+  std::map<const void *, Change> Changes;
+  GuardMap Guards; ///< For protected variables.
   llvm::DenseSet<const Stmt *> Rewritten;
   bool Allocates = false, ChangesPointers = false;
   bool ExitsEarly = false, MainMayExit = false; ///< By pthread_exit.
 };
 
 struct ShapeConsumer : ASTConsumer {
-  ShapeConsumer(shape::ShapeResult &Result, bool AllocationsFail)
-      : Result(Result), AllocationsFail(AllocationsFail) {}
+  ShapeConsumer(shape::ShapeResult &Result, const shape::ShapeOptions &Opts)
+      : Result(Result), Opts(Opts) {}
 
   void HandleTranslationUnit(ASTContext &Context) override {
     if (Context.getDiagnostics().hasErrorOccurred())
       return;
     dropTemporaries(Context);
     const HostedScope Hosted(Context);
-    Result = shape::analyzeShapes(Context,
-                                  {/*CheckTermination=*/false, AllocationsFail,
-                                   /*ExportInvariants=*/false});
+    Result = shape::analyzeShapes(Context, Opts);
   }
 
   shape::ShapeResult &Result;
-  const bool AllocationsFail;
+  const shape::ShapeOptions &Opts;
 };
 
 } // namespace
@@ -415,20 +527,50 @@ shape::ShapeResult analyzeEachThread(CompilerInstance &CI, StringRef Name,
   if (!Abstraction.findsThreads())
     return shape::analyzeShapes(Unit, Opts);
   const std::string Text = Abstraction.run();
-  shape::ShapeResult Result;
-  Result.FailureReason = "unsupported with threads: " + Abstraction.Problem;
+  shape::ShapeResult Refusal;
+  Refusal.FailureReason = "unsupported with threads: " + Abstraction.Problem;
   if (!Abstraction.Problem.empty())
+    return Refusal;
+  Refusal.FailureReason += "the abstraction does not compile";
+  Opts.CheckTermination = Opts.ExportInvariants = false;
+  llvm::BitVector Enabled(Abstraction.Candidates.size());
+  const auto Analyze = [&] {
+    Codes Switches;
+    for (size_t I = 0; I < Enabled.size(); ++I)
+      Switches.push_back(c::statements("enum { $0 = $1 };",
+                                       Abstraction.Candidates[I].Switch,
+                                       int(Enabled.test(I))));
+    shape::ShapeResult Result = Refusal;
+    IgnoringDiagConsumer Quiet;
+    parseText(
+        CI, c::paste(Switches).str() + "\n" + Text, Name,
+        [&](CompilerInstance &) {
+          return std::make_unique<ShapeConsumer>(Result, Opts);
+        },
+        &Quiet);
+    Abstraction.addAlarms(Result);
     return Result;
-  Result.FailureReason += "the abstraction does not compile";
-  IgnoringDiagConsumer Quiet;
-  parseText(
-      CI, Text, Name,
-      [&](CompilerInstance &) {
-        return std::make_unique<ShapeConsumer>(Result, Opts.AllocationsFail);
-      },
-      &Quiet);
-  Abstraction.addAlarms(Result);
-  return Result;
+  };
+  shape::ShapeResult Plain = Analyze(), Best;
+  Abstraction.addAlarms(Best);
+  const auto IsBetter = [&](const shape::ShapeResult &New) {
+    return New.FailureReason.empty() &&
+           (!Plain.FailureReason.empty() ||
+            llvm::any_of(Plain.Alarms, [&](const auto &Alarm) {
+              return Opts.wants(Alarm.first) && !New.Alarms.count(Alarm.first);
+            }));
+  };
+  // Best is what the remaining candidates would prove if they were invariants.
+  for (Enabled.set(); Enabled.any() && IsBetter(Best);) {
+    Best = Analyze();
+    const size_t Before = Enabled.count();
+    for (size_t I = 0; I < Enabled.size(); ++I)
+      if (Best.Alarms.count(shape::MayCall + Abstraction.Candidates[I].Probe))
+        Enabled.reset(I);
+    if (Enabled.count() == Before && IsBetter(Best))
+      return Best;
+  }
+  return Plain;
 }
 
 } // namespace transver::threads

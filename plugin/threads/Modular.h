@@ -5,12 +5,13 @@
 // runs the new thread and ends the program. Numbers that other threads may have
 // written (analysis/races/LockSets.h) become arbitrary: a global variable
 // without races whenever the thread synchronizes, and anything else whenever it
-// is read. A counter changes only by a bounded amount (Counters.h).
+// is read. A counter changes only by a bounded amount (Counters.h), and a
+// variable that a lock guards satisfies its invariant (LockInvariants.h).
 //
 // Every operation that a thread can perform with some operands can be performed
 // with them in the result, so that proofs carry over and alarms do not. This
-// requires that threads neither change shared pointers nor end the lifetime of
-// shared objects; other programs are refused.
+// requires that threads store only constants in shared pointers and do not end
+// the lifetime of shared objects; other programs are refused.
 //
 //===----------------------------------------------------------------------===//
 

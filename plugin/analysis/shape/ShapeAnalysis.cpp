@@ -137,6 +137,8 @@ static bool isWorthRefining(const ShapeResult &Found,
   return !Found.FailureReason.empty() ||
          llvm::any_of(Found.Alarms, [&](const auto &Alarm) {
            StringRef CheckName = Alarm.first;
+           if (!Opts.wants(CheckName))
+             return false;
            if (CheckName.consume_front(MayCall))
              return has(CheckName, Trait::Aborts) && CheckName != "abort";
            return !CheckName.contains(':') &&

@@ -56,6 +56,12 @@ struct ShapeOptions {
   bool AllocationsFail = false;
   /// Fill in ShapeResult::Loops.
   bool ExportInvariants = false;
+  /// The checks that are worth another attempt; all if empty.
+  std::vector<std::string> Wanted = {};
+
+  bool wants(llvm::StringRef Check) const {
+    return Wanted.empty() || llvm::is_contained(Wanted, Check);
+  }
 };
 
 /// Analyzes Unit, a whole program that includes the models of the library

@@ -36,8 +36,12 @@ bool isCheck(StringRef Word) {
 std::optional<json::Object> analyse(Session &S, bool ChecksTermination,
                                     Answer &Failure) {
   const std::string Output = S.file("shapes.json");
-  const std::vector<std::string> Command = S.T.Prepared.Analyse(
-      {ChecksTermination ? "shapes=all" : "shapes=safety", "output=" + Output});
+  std::vector<std::string> Options = {
+      ChecksTermination ? "shapes=all" : "shapes=safety", "output=" + Output};
+  for (const PreparedInput::Described &Each : S.T.Prepared.ForShapes)
+    for (const std::string &Check : Each.Checks)
+      Options.push_back("shape-check=" + Check);
+  const std::vector<std::string> Command = S.T.Prepared.Analyse(Options);
   const ProcessStatus E =
       Command.empty() ? ProcessStatus() : S.runHere(Command);
   auto Text = MemoryBuffer::getFile(Output);
