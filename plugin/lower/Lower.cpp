@@ -241,6 +241,10 @@ void addToReport(std::string &Report, const Options &Opts,
   R.Unlowered.emplace();
   for (const Unlowered &K : Left)
     R.Unlowered->push_back({K.File, K.Line, K.Column, K.Description, K.Reason});
+  for (const Unlowered &K : Left)
+    if (K.CausesFalseAlarms)
+      for (reported::Automaton &A : R.Automata)
+        A.Claims.NoFalseAlarms = {false, K.text()};
   const auto Caveat = llvm::find_if(
       Left, [](const Unlowered &K) { return K.Kind >= Unlowered::Unsound; });
   if (Caveat != Left.end())

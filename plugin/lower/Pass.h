@@ -37,6 +37,7 @@ struct Unlowered {
     /// error unless the option skip=remark is given.
     Refused
   } Kind = Stays;
+  bool CausesFalseAlarms = false;
 
   /// Returns the diagnostic text, including the location.
   std::string text() const;

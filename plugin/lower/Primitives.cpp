@@ -321,6 +321,7 @@ void writePrimitives(LoweredUnit &Unit) {
     Unit.keep(Main ? Main->getLocation() : SourceLocation(),
               "an atomic section may change a shared pointer",
               "CBMC may overlook its new target");
+    Unit.Left.back().CausesFalseAlarms = true;
     Unit.Left.back().Kind = Unlowered::Unsound;
   }
   dropSurplusArguments(Unit);
