@@ -6,6 +6,7 @@
 #include "product/Candidates.h"
 #include "support/Children.h"
 #include "support/Library.h"
+#include "support/Types.h"
 #include "weave/ghost/Watched.h"
 #include "weave/unit/Names.h"
 #include "weave/unit/SiteText.h"
@@ -116,7 +117,7 @@ private:
 Roots::~Roots() = default;
 
 Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
-    : Unit(Unit), Sets(Sets) {
+    : Unit(Unit), CFAs(CFAs), Sets(Sets) {
   size_t Count = CFAs.Functions.size();
   HasStatics.assign(Count, false);
   std::vector<CallGraph::Node> Exiting;
@@ -278,6 +279,61 @@ void Roots::registerAfter(const DeclStmt &S, const Stmt *Parent,
   Unit.Edits.insertLineAfter(R.End - 1, Text);
 }
 
+/// The callee cannot name its variadic arguments, so the caller \p F registers
+/// copies of them for the duration of the call \p E.
+void Roots::registerVarArgs(const FunctionDecl &F, const Edge &E,
+                            std::vector<Site> &Sites) {
+  ASTContext &Context = Unit.Context;
+  const auto *Call = cast<CallExpr>(E.Op.Node);
+  const QualType Callee = Call->getCallee()->getType()->getPointeeType();
+  const auto *Prototype =
+      Callee.isNull() ? nullptr : Callee->getAs<FunctionProtoType>();
+  bool IsUnknown = false;
+  if (!Prototype || !Prototype->isVariadic() ||
+      !(mayEnd(CFAs, Call) ||
+        llvm::any_of(CFAs.calls().targets(Call, IsUnknown),
+                     [&](unsigned To) { return ActiveAtExit.test(To); })))
+    return;
+  for (const Expr *Argument :
+       llvm::drop_begin(Call->arguments(), Prototype->getNumParams())) {
+    const QualType T = Argument->getType();
+    const bool IsRecord = T->isRecordType();
+    const VarDecl *V = namedVariable(Argument->IgnoreParenCasts());
+    if (!(IsRecord || T->isPointerType() || T->isIntegerType()) ||
+        Context.getTypeSize(T) < Context.getTypeSize(Context.VoidPtrTy) ||
+        Argument->isEvaluatable(Context) ||
+        (V && V->hasLocalStorage() && !AddressTaken.count(V)))
+      continue;
+    if (IsRecord && (!isNameable(T) || !isVisibleAtFileScope(T) ||
+                     T->castAs<RecordType>()->hasConstFields())) {
+      report(Argument->getExprLoc(),
+             "cannot determine whether this argument points to an allocation: "
+             "it cannot be copied");
+      continue;
+    }
+    const std::string Copy = Unit.Fresh.fresh("argument");
+    Unit.Edits.insertLineAfter(
+        Unit.Tokens.indexOf(F.getBody()->getBeginLoc()),
+        c::statements(
+            "$0;", declare(IsRecord ? T : Context.VoidPtrTy, Copy, Context)));
+    Codes Hold, Release;
+    for (const Code &Push : Sets.rootFunctions("PUSH")) {
+      Hold.push_back(c::quote("$0(&$1, sizeof $1)", Push, Copy));
+      Release.push_back(c::quote("$0(&$1, 0)", Push, Copy));
+    }
+    Site S;
+    S.E = &E;
+    S.Upkeep = [All = c::list(Release)](const auto &) { return All; };
+    Sites.push_back(S);
+    S.Before = true;
+    S.Upkeep = [=](const auto &Text) {
+      return c::quote("$0 = $1($2), $3", Copy, IsRecord ? "" : "(void *)",
+                      Text(Argument), c::list(Hold));
+    };
+    Sites.push_back(std::move(S));
+  }
+}
+
 void Roots::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   if (!concerns(I))
     return;
@@ -302,6 +358,8 @@ void Roots::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     Leave.push_back(c::call(RootFunction));
   std::vector<Site> Own;
   for (const Edge &E : C.Edges) {
+    if (E.Op.K == Operation::Kind::Call)
+      registerVarArgs(F, E, Own);
     bool IsEntry = E.Op.K == Operation::Kind::FunctionEntry;
     if (!IsEntry && E.Op.K != Operation::Kind::FunctionReturn)
       continue;

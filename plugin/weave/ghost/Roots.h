@@ -48,11 +48,14 @@ private:
   bool isRoot(const clang::VarDecl &V) const;
   void registerAfter(const clang::DeclStmt &S, const clang::Stmt *Parent,
                      bool WithLocals, const Body &Of);
+  void registerVarArgs(const clang::FunctionDecl &F, const Edge &E,
+                       std::vector<Site> &Sites);
   Code registration(const Code &RootFunction, const clang::VarDecl &V) const;
   void report(clang::SourceLocation Loc, const llvm::Twine &Reason);
   void refuse(const clang::VarDecl &V, llvm::StringRef Reason);
 
   UnitWeave &Unit;
+  UnitCFAs &CFAs;
   Blocks &Sets;
   /// For each function, whether it may be on the stack when the program exits.
   llvm::BitVector ActiveAtExit;
