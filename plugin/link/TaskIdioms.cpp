@@ -363,8 +363,17 @@ std::string emitFallbacks(ASTContext &Context, bool IsExecuted) {
   for (const ValueDecl *D : Finder.Found) {
     if (isInHostLibrary(D->getName()) || !Done.insert(D->getName()).second)
       continue;
-    const std::string Name = ("__world_fallback_" + D->getName()).str();
     const QualType T = D->getType();
+    const RecordDecl *Record = T->getAsRecordDecl();
+    const int64_t Size = T->isIncompleteType() || T->isFunctionType()
+                             ? 0
+                             : Context.getTypeSizeInChars(T).getQuantity();
+    const bool IsUnsized =
+        !T->isFunctionType() &&
+        (!Size || (Record && Record->hasFlexibleArrayMember()));
+    const std::string Name =
+        ((IsUnsized ? "__world_unsized_" : "__world_fallback_") + D->getName())
+            .str();
     if (!IsExecuted)
       Lines.push_back(c::statements("extern char $0[];\n", Name));
     else if (T->isFunctionType())
@@ -373,9 +382,7 @@ std::string emitFallbacks(ASTContext &Context, bool IsExecuted) {
     else
       Lines.push_back(
           c::statements("char $0[$1] __attribute__((__aligned__(64)));\n", Name,
-                        T->isIncompleteType() || Context.getTypeSize(T) == 0
-                            ? UnknownSize
-                            : Context.getTypeSizeInChars(T).getQuantity()));
+                        Size + (IsUnsized ? UnknownSize : 0)));
   }
   return Lines.empty()
              ? ""

@@ -58,7 +58,8 @@ void trapKernelAssembly(clang::ASTContext &Context, const TokenBuffer &Tokens,
 /// Returns a substitute `__world_fallback_NAME` for each undefined symbol of a
 /// verification task: zeros for a variable, and a trap for a function. The
 /// driver links it if no library has the symbol. Unless \p IsExecuted, the
-/// substitutes are only declared.
+/// substitutes are only declared. One whose size is a guess is called
+/// `__world_unsized_NAME`.
 std::string emitFallbacks(clang::ASTContext &Context, bool IsExecuted);
 
 } // namespace transver

@@ -194,10 +194,16 @@ static std::set<std::string> fallbackFlags(const Task &T, StringRef Log) {
   for (StringRef Line : split(Log, '\n'))
     for (StringRef Phrase : {"undefined reference to ", "undefined symbol: "}) {
       const std::string Name = Line.split(Phrase).second.trim("`'").str();
-      const std::string Fallback = "__world_fallback_" + Name;
-      if (Program && !Name.empty() &&
-          (*Program)->getBuffer().contains(Fallback))
-        Flags.insert("-Wl,--defsym=" + Name + "=" + Fallback);
+      const auto Bind = [&](const std::string &Fallback) {
+        if (Program && !Name.empty() &&
+            ((*Program)->getBuffer().contains(Fallback + "[") ||
+             (*Program)->getBuffer().contains(Fallback + "(")))
+          Flags.insert("-Wl,--defsym=" + Name + "=" + Fallback);
+      };
+      Bind("__world_fallback_" + Name);
+      // An access beyond a guessed size must not count as a violation.
+      if (!T.Property.FaultIsError && !T.Property.TracksAllocations)
+        Bind("__world_unsized_" + Name);
     }
   return Flags;
 }
