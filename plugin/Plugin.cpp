@@ -164,8 +164,7 @@ public:
     DiagnosticsEngine &Diags = CI.getDiagnostics();
     if (Diags.hasErrorOccurred() || Diags.hasUncompilableErrorOccurred())
       return;
-    Tokens->finish();
-    dropTemporaries(Context);
+    finishParsing(Context, *Tokens);
     const HostedScope Hosted(Context, Opts.Prof != Profile::Native);
     // Clang prints `bool` once it has seen that macro, but the output has no
     // macros.

@@ -3,6 +3,7 @@
 #include "Compat.h"
 #include "Units.h"
 #include "support/Temporaries.h"
+#include "clang/AST/Attr.h"
 #include "clang/Lex/Preprocessor.h"
 
 using namespace clang;
@@ -39,8 +40,7 @@ public:
     DiagnosticsEngine &Diags = CI.getDiagnostics();
     if (Diags.hasErrorOccurred() || Diags.hasUncompilableErrorOccurred())
       return;
-    Tokens->finish();
-    dropTemporaries(Context);
+    finishParsing(Context, *Tokens);
     compat::runOnThread(StackBytes,
                         [&] { buildUnitText(Context, *Tokens, Unit); });
   }
@@ -51,7 +51,53 @@ private:
   std::unique_ptr<TokenBuffer> Tokens;
 };
 
+/// Returns true if the declaration \p D spells the attribute \p Name.
+bool spellsAttribute(const Decl &D, StringRef Name, const TokenBuffer &Tokens) {
+  TokenIndex I = Tokens.indexOf(D.getLocation());
+  while (I > 0 && I < Tokens.size() &&
+         !Tokens[I - 1].isOneOf(tok::semi, tok::l_brace, tok::r_brace))
+    --I;
+  bool InAttribute = false;
+  for (int Depth = 0; I < Tokens.size() && Tokens[I].isNot(tok::semi); ++I) {
+    const Token &Tok = Tokens[I];
+    InAttribute |= Tok.isOneOf(tok::kw___attribute, tok::l_square);
+    if (!InAttribute)
+      continue;
+    if (Tok.isOneOf(tok::l_paren, tok::l_square))
+      ++Depth;
+    else if (Tok.isOneOf(tok::r_paren, tok::r_square))
+      InAttribute = --Depth > 0;
+    else if (Depth == 2 && Tok.is(tok::identifier) &&
+             Tok.getIdentifierInfo()->getName().trim('_') == Name)
+      return true;
+  }
+  return false;
+}
+
 } // namespace
+
+void finishParsing(ASTContext &Context, TokenBuffer &Tokens) {
+  Tokens.finish();
+  dropTemporaries(Context);
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    const auto *V = dyn_cast<VarDecl>(D);
+    if (!(F ? F->doesThisDeclarationHaveABody() : V && V->hasInit()))
+      continue;
+    // Clang drops the attributes that follow a definition from the AST.
+    for (const Decl *Later = D->getMostRecentDecl(); Later && Later != D;
+         Later = Later->getPreviousDecl())
+      for (const auto &[Name, IsKnown] :
+           {std::pair("constructor", D->hasAttr<ConstructorAttr>()),
+            std::pair("destructor", D->hasAttr<DestructorAttr>()),
+            std::pair("section", F || D->hasAttr<SectionAttr>())})
+        if (!IsKnown && spellsAttribute(*Later, Name, Tokens)) {
+          Tokens.UnsupportedAt = Later->getLocation();
+          Tokens.Unsupported = "an attribute after the definition, which GCC "
+                               "applies and Clang ignores,";
+        }
+  }
+}
 
 std::unique_ptr<PPCallbacks> createUnprintableDetector(TokenBuffer &Tokens) {
   return std::make_unique<UnprintableDetector>(Tokens);

@@ -28,6 +28,10 @@ void error(clang::DiagnosticsEngine &Diags, const llvm::Twine &Text);
 std::unique_ptr<clang::PPCallbacks>
 createUnprintableDetector(TokenBuffer &Tokens);
 
+/// Prepares a parsed unit for the transformation, and records in \p Tokens the
+/// attributes with which GCC would run code that Clang does not.
+void finishParsing(clang::ASTContext &Context, TokenBuffer &Tokens);
+
 /// Creates a consumer that stores the unit that CI is about to parse in Unit,
 /// ready to be linked with others.
 std::unique_ptr<clang::ASTConsumer>

@@ -191,7 +191,10 @@ static bool definesFunction(ASTContext &Context, StringRef Name) {
 
 bool hasSignificantAsmLabel(const Decl &D) {
   const auto *Label = D.getAttr<AsmLabelAttr>();
-  if (!Label || Label->isImplicit() ||
+  // The linker's own `#pragma redefine_extname` redirects no call.
+  if (!Label ||
+      (Label->isImplicit() &&
+       compat::startsWith(Label->getLabel(), "__world_")) ||
       D.getASTContext().getSourceManager().isInSystemHeader(
           Label->getLocation()))
     return false;
@@ -199,7 +202,7 @@ bool hasSignificantAsmLabel(const Decl &D) {
   // Darwin's labels have the form `_fopen` or `_fopen$VARIANT`.
   if (F && Label->getLabel().split('$').first == "_" + F->getNameAsString())
     return definesFunction(D.getASTContext(), Label->getLabel());
-  return !F || F->hasBody() ||
+  return !F || F->hasBody() || Label->isImplicit() ||
          definesFunction(D.getASTContext(), Label->getLabel()) ||
          !(compat::startsWith(Label->getLabel(), "__") ||
            compat::endsWith(Label->getLabel(), "64"));
