@@ -53,6 +53,9 @@ std::set<Residual::State> Evaluator::returnStates(const CallExpr *Call,
     Back.insert(To);
   for (unsigned Callee : Callees.Defined) {
     State Entry = Product.entry(Callee, To);
+    // Without a summary, the code after the call would look unreachable.
+    if (!Product.instances(Callee).count(Entry))
+      Result.reportProblem("cannot unfold a call that the product lacks");
     // The callee may overwrite the state variable.
     if (Entry != 0 && IsVariableSet)
       Result.reportProblem("cannot unfold an expression with two calls that "

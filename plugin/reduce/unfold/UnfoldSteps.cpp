@@ -8,7 +8,21 @@ using namespace clang;
 
 namespace transver {
 
+/// Returns true if \p S may have no edge in the CFA.
+static bool isEmptyStatement(const Stmt *S) {
+  if (const auto *Declaration = dyn_cast<DeclStmt>(S))
+    return llvm::none_of(Declaration->decls(), [](const Decl *D) {
+      return isa<VarDecl>(D) && cast<VarDecl>(D)->hasLocalStorage();
+    });
+  return isa<NullStmt, CompoundStmt, AttributedStmt>(S) &&
+         llvm::all_of(S->children(), isEmptyStatement);
+}
+
 Residual::State Jumps::normalize(ControlPoint P, State S) {
+  // An empty statement shares its location with the code that follows it in the
+  // source, which need not be its successor, as in `if (c) {} else f();`.
+  if (P.S && isEmptyStatement(P.S))
+    return S;
   auto Found = C.Places.find(P);
   return Found == C.Places.end() ? S : Product.at(I, Entry, Found->second, S);
 }
