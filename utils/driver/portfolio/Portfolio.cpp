@@ -37,6 +37,25 @@ void weaken(Answer &A, const InstrumentedProgram &P,
                         P.Alarms.Refusal);
 }
 
+/// Returns the limits for the transformations that precede the engines. They
+/// may overrun a short limit, since they often prove the property themselves.
+Limits preparationLimits(const CheckOptions &Options, const Limits &Within) {
+  return {std::max(Within.Deadline, Options.End) + std::chrono::seconds(5)};
+}
+
+/// Handles a transformation that has failed with \p Status. Returns 0 and makes
+/// \p V "unknown" if it has run out of time, and an exit status otherwise.
+int unknownIfLate(int Status, const Limits &Within, Verdict &V) {
+  if (int Signal = stopSignal())
+    return 128 + Signal;
+  if (Clock::now() < Within.Deadline)
+    return Status;
+  V.S = IsUnknown;
+  V.Notes = {"out of time while transforming the program; a larger "
+             "--timelimit may help"};
+  return 0;
+}
+
 /// The state of one query while its engines run.
 class Query final : public EngineRunner {
 public:
@@ -104,8 +123,9 @@ bool Query::prepareForTesters() {
   // built-ins.
   P.T.Flags.push_back("-fno-builtin");
   return !TestersDir.create() &&
-         !prepare(Source.withoutWarnings(), Options.Limits.MallocMayFail,
-                  TestersDir, *ForTesters);
+         !prepare(Source.withoutWarnings().within(
+                      preparationLimits(Options, Within)),
+                  Options.Limits.MallocMayFail, TestersDir, *ForTesters);
 }
 
 /// If the transformation is sound only while its log of memory writes does not
@@ -114,7 +134,8 @@ bool Query::prepareForTesters() {
 void Query::addProofInstances() {
   ProgramForProofs = Dir.file("program-for-proofs.c");
   if (!P.Proofs.IfLogSuffices ||
-      !transformAgain(Source, P, {FullLogIsError}, ProgramForProofs))
+      !transformAgain(Source.within(Within), P, {FullLogIsError},
+                      ProgramForProofs))
     return;
   for (size_t I = 0, Count = Engines.size(); I < Count; ++I) {
     const Capabilities &Caps = Engines[I].capabilities();
@@ -278,8 +299,13 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
 }
 
 int Query::solve(Verdict &V) {
-  if (!prepareForTesters())
-    return wrong("cannot transform the program without library models");
+  if (!prepareForTesters()) {
+    const int Status =
+        unknownIfLate(IsError, preparationLimits(Options, Within), V);
+    return Status == IsError
+               ? wrong("cannot transform the program without library models")
+               : Status;
+  }
   erase_if(Engines,
            [&](const EngineInstance &E) { return !E.E->supports(P.T); });
   uint64_t SourceBytes = 0;
@@ -334,8 +360,10 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
   append_range(P.PluginArgs, Options.PluginOptions);
   if (Options.ExportsInvariants)
     P.PluginArgs.push_back("invariants=yes");
-  if (int Status = prepare(Source, Options.Limits.MallocMayFail, Dir, P))
-    return Status;
+  const Limits Preparing = preparationLimits(Options, Within);
+  if (int Status = prepare(Source.within(Preparing),
+                           Options.Limits.MallocMayFail, Dir, P))
+    return unknownIfLate(Status, Preparing, V);
   const unsigned Ignored = countIgnored(P.Report);
   auto NoteIgnored = make_scope_exit([&] {
     if (Ignored && V.S != IsFalse)

@@ -42,7 +42,8 @@ static bool provesNoExit(const ProgramOptions &Source,
        std::string("profile=") + cbmcEngine().capabilities().Profile});
   if (Program.empty() || Seconds <= 0 || sys::fs::create_directory(Own) ||
       writeWholeFile(Automaton, RunEnds) ||
-      !transformAgain(Source, P, PluginArgs, T.Program))
+      !transformAgain(Source.within({after(Seconds)}), P, PluginArgs,
+                      T.Program))
     return false;
   Session S(T, Own, Limits{after(Seconds), 0, nullptr, 0});
   return cbmcEngine().run(Program, S).K == Answer::Kind::True;

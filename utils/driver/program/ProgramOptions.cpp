@@ -7,6 +7,7 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
+#include <cstring>
 
 using namespace llvm;
 
@@ -40,12 +41,21 @@ int ProgramOptions::runPlugin(ArrayRef<std::string> Options) const {
   TemporaryDirectory Dir;
   if (!Within || is_contained(Files, "-") || Dir.create())
     return runClang(Clang, Options, InputFlags);
-  const std::vector<std::string> Command = pluginCommand(Options);
+  std::vector<std::string> Flags;
+  if (errs().has_colors() && !getenv("NO_COLOR"))
+    Flags.push_back("-fcolor-diagnostics");
+  const std::vector<std::string> Command = pluginCommand(Options, Flags);
   if (Command.empty())
     return 1;
   const ProcessStatus E = runProcess(Command, "", Dir.file("log"), *Within);
   if (const auto Log = MemoryBuffer::getFile(Dir.file("log")))
     errs() << (*Log)->getBuffer();
+  if (E.Termination == ProcessStatus::How::NotRun)
+    fail("cannot run '" + Command[0] + "': " + E.Reason);
+  if (E.Termination == ProcessStatus::How::Killed) {
+    fail("clang crashed: '" + Command[0] + "': " + strsignal(E.Status));
+    return 128;
+  }
   return E.Termination == ProcessStatus::How::Exited ? E.Status : 1;
 }
 
