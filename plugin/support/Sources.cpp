@@ -232,31 +232,47 @@ bool mayRereadInput(ASTContext &Unit) {
   return Read.IsFound || classifyInputSources(Unit) == Sources::Endless;
 }
 
-bool mayOpenFile(const CallExpr *Call) {
+/// Returns true if one of \p Calls may open a file. Visits each function once.
+static bool mayOpenFile(ArrayRef<const CallExpr *> Calls) {
   const auto Opens = [](const Decl *D) {
     return isa<FunctionDecl>(D) &&
            has(*cast<FunctionDecl>(D), Trait::TakesFileName);
   };
-  const FunctionDecl *F = Call->getDirectCallee();
-  return !F || Opens(F) ||
-         (hasOwnBody(*F) &&
-          llvm::any_of(reachedFrom(*F->getDefinition()), Opens));
+  Decls Reached;
+  for (const CallExpr *Call : Calls) {
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (!F || Opens(F))
+      return true;
+    if (hasOwnBody(*F))
+      Reached.insert(F->getDefinition());
+  }
+  for (unsigned I = 0; I < Reached.size(); ++I)
+    Reached.set_union(namedIn(*Reached[I]));
+  return llvm::any_of(Reached, Opens);
+}
+
+bool mayOpenFile(const CallExpr *Call) {
+  return mayOpenFile(ArrayRef<const CallExpr *>(Call));
 }
 
 bool mayRepeatInput(ASTContext &Unit) {
-  bool Repeats = mayRereadInput(Unit) || namesAny(Unit, Trait::ConsumesNoInput);
+  if (mayRereadInput(Unit) || namesAny(Unit, Trait::ConsumesNoInput))
+    return true;
+  llvm::DenseSet<const Stmt *> Cycles;
   for (const Decl *D : Unit.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
       forEachIn(F->getBody(), [&](const Stmt *S) {
-        if (!Repeats && isa<WhileStmt, DoStmt, ForStmt, LabelStmt>(S))
-          forEachIn(isa<LabelStmt>(S) ? F->getBody() : S,
-                    [&](const Stmt *Each) {
-                      Repeats = Repeats || (isa<CallExpr>(Each) &&
-                                            mayOpenFile(cast<CallExpr>(Each)));
-                    });
+        if (isa<WhileStmt, DoStmt, ForStmt, LabelStmt>(S))
+          Cycles.insert(isa<LabelStmt>(S) ? F->getBody() : S);
       });
-  return Repeats;
+  std::vector<const CallExpr *> Repeated;
+  for (const Stmt *Cycle : Cycles)
+    forEachIn(Cycle, [&](const Stmt *S) {
+      if (const auto *Call = dyn_cast<CallExpr>(S))
+        Repeated.push_back(Call);
+    });
+  return mayOpenFile(Repeated);
 }
 
 Sources classifyInputSources(ASTContext &Unit) {
