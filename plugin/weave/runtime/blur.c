@@ -8,13 +8,18 @@
 /*- declarations */
 extern int VALID(const void *, WORD);
 extern unsigned char BYTE(void);
+extern WORD __CPROVER_POINTER_OFFSET(const void *);
 
 /*- blur: a write has ended just before `end`. If it ended inside
- * something that looks like a pointer, make that pointer arbitrary. */
-static void blur(WORD end) {
-  unsigned char *word = (unsigned char *)end - end % sizeof end;
+ * something that looks like a pointer, make that pointer arbitrary. CBMC
+ * simplifies the offset of a known pointer to a constant, but not its address.
+ * A test of the address would thus make the whole object symbolic. */
+static void blur(unsigned char *end) {
+  const WORD rest = __CPROVER_POINTER_OFFSET(end) % sizeof end;
+  unsigned char *word = end - rest;
   unsigned long long bits;
-  if (end % sizeof end == 0 || !VALID(word, sizeof end)) return;
+  if (rest == 0) return;
+  if (!VALID(word, sizeof end)) return;
   bits = *(WORD *)word;
   if (bits >> (8 * sizeof end - 16) && !(bits >> 32 & 0xffff)) word[sizeof end - 1] = BYTE();
 }

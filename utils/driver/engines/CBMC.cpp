@@ -228,7 +228,7 @@ public:
     for (const auto &[Loop, Bound] : Further)
       Own += (Own.empty() ? "" : ",") + Loop + ":" + std::to_string(Bound);
     std::vector<std::string> Options = {
-        "--unwind", std::to_string(std::min(Bounds[0], Limit))};
+        "--unwind", std::to_string(std::min(Default, Limit))};
     if (!Own.empty())
       Options.insert(Options.end(), {"--unwindset", Own});
     return Options;
@@ -252,6 +252,12 @@ public:
       else
         Short.push_back(std::move(Loop.Name));
     }
+    // Without inputs, later loops tend to traverse what a short first one has
+    // built. Discovering each of them would take a run of its own.
+    if (HasKnown && Further.size() == 1 &&
+        Further.begin()->second <= Bounds[2] && T.Facts.Allocates &&
+        !T.Facts.HasThreads && T.ProfileFacts && T.ProfileFacts->Nondet.empty())
+      Default = Further.begin()->second;
     if (Short.empty())
       return HasKnown;
     while (Most < std::size(Bounds) && all_of(
@@ -287,7 +293,7 @@ public:
 private:
   unsigned boundOf(const std::string &Loop) const {
     const auto Its = Further.find(Loop);
-    return Its == Further.end() ? Bounds[0] : Its->second;
+    return Its == Further.end() ? Default : Its->second;
   }
 
   static constexpr unsigned Bounds[] = {2,   5,    12,   36,   110,
@@ -296,6 +302,7 @@ private:
   const unsigned Limit; ///< The upper limit for all unwinding bounds.
   /// The index in Bounds of the largest unwinding bound used so far.
   size_t Most = 0;
+  unsigned Default = Bounds[0]; ///< The bound of the loops not in Further.
   std::map<std::string, unsigned> Further;
 };
 

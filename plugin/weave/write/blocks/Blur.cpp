@@ -19,12 +19,11 @@ Code expandBLUR(Firing &F, const CExpr &Call) {
                                            {"VALID", ValidMemory},
                                            {"BYTE", "nondet_transver_byte"}};
   Unit.Shared.line(BlurC.lines("declarations", Substitutions));
-  const Code Function =
-      Unit.Shared.function("blur", "void", c::quote("$0 end", Unit.AddressType),
-                           BlurC.body("blur", Substitutions));
+  const Code Function = Unit.Shared.function(
+      "blur", "void", "unsigned char *end", BlurC.body("blur", Substitutions));
   return c::call(
       Function,
-      c::cast(Unit.AddressType, c::primary(F.expression(*Call.Operands[1]))));
+      c::cast("unsigned char *", c::primary(F.expression(*Call.Operands[1]))));
 }
 
 } // namespace transver
