@@ -136,7 +136,7 @@ std::vector<State> Interpreter::call(const CallExpr &Call, bool Returns,
       Ctx.Recursive.insert(&F);
       Ctx.NeedsRestart = true;
     } else {
-      Exits = run(*Callee, std::move(Entries));
+      Exits = runCached(*Callee, std::move(Entries));
     }
     Ctx.CurrentLoc = Where;
     if (!Exits.empty() && !Returns)
@@ -145,6 +145,91 @@ std::vector<State> Interpreter::call(const CallExpr &Call, bool Returns,
       Path::explore(Ctx, Exit, [&](Path &Exec) { endCall(Exec, Call); }, Done);
   }
   return Done;
+}
+
+/// Returns true if \p S has only numbers and immortal strings, and its innermost
+/// function is passed only numbers.
+static bool isScalarCall(const State &S) {
+  return llvm::all_of(S.top().Slots,
+                      [&](const auto &Slot) {
+                        return S[Slot.second.To].V.K == Value::Number;
+                      }) &&
+         llvm::all_of(S.reachableNodes(), [&](NodeId N) {
+           const Node &Obj = S[N];
+           return Obj.K == Node::Invalid || Obj.Lifetime == Storage::Immortal ||
+                  (Obj.K == Node::Cell && Obj.Lifetime == Storage::Variable &&
+                   (Obj.V.K != Value::Pointer ||
+                    S[Obj.V.To].Lifetime == Storage::Immortal));
+         });
+}
+
+/// Returns a key that differs for states whose variables have different ranges.
+static std::string rangesOf(const State &S) {
+  std::string Key;
+  for (NodeId N : S.reachableNodes())
+    if (S[N].K == Node::Cell && S[N].V.K == Value::Number) {
+      const Interval Range = S.numbers().evalInterval(S[N].V.N);
+      Key.append(reinterpret_cast<const char *>(&Range), sizeof Range);
+    }
+  return Key;
+}
+
+bool Interpreter::callThrough(CallCache &Cache, State Caller,
+                              std::vector<State> &After) {
+  constexpr size_t MaxEntries = 200;
+  if (!Cache.IsUsable || Cache.Entries.size() > MaxEntries ||
+      !isScalarCall(Caller) || !normalize(Caller, Ctx))
+    return false;
+  const FunctionInfo &Func = *Caller.top().Func;
+  const HeapSplit Parts(std::move(Caller), Ctx);
+  const std::string Key = rangesOf(Parts.LocalHeap);
+  StateSet::Added Entry = Cache.Entries.add(Parts.LocalHeap, Key);
+  if (Entry.HasChanged) {
+    Cache.Exits.erase(Entry.Index);
+    Entry = Cache.Entries.add(Parts.LocalHeap, Key);
+  }
+  if (Entry.HasChanged)
+    return false;
+  if (!Cache.Exits.count(Entry.Index)) {
+    Cache.IsUsable = false;
+    const size_t InnerCallsBefore = InnerCalls;
+    StateSet Exits(Ctx, /*Widens=*/false);
+    for (State &Exit :
+         run(Func, {HeapSplit::withEntryGhosts(Cache.Entries[Entry.Index])}))
+      if (normalize(Exit, Ctx))
+        Exits.add(Exit, rangesOf(Exit));
+    Cache.Exits[Entry.Index] = Exits.states();
+    Cache.IsUsable = Solving.empty() || InnerCalls == InnerCallsBefore;
+  }
+  for (const State &Exit : Cache.Exits[Entry.Index])
+    Path::explore(
+        Ctx, Parts.Rest,
+        [&](Path &Exec) { Parts.applySummary(Exec, Exit, Entry.Values); },
+        After);
+  return true;
+}
+
+std::vector<State> Interpreter::runCached(const FunctionInfo &Func,
+                                          std::vector<State> Entries) {
+  constexpr size_t MinSteps = 1000, MinStepsPerCall = 30;
+  // Ranking functions and exported invariants concern the callers' frames too.
+  if (Ranks || Seen || Func.IsLibrary)
+    return run(Func, std::move(Entries));
+  CallCache &Cache = Caches.try_emplace(&Func, Ctx).first->second;
+  std::vector<State> Exits;
+  if (Cache.Steps > std::max(MinSteps, MinStepsPerCall * Cache.Calls))
+    llvm::erase_if(Entries, [&](const State &S) {
+      return !Ctx.isOver() && callThrough(Cache, S, Exits);
+    });
+  llvm::erase_if(Exits, [&](State &S) { return !normalize(S, Ctx); });
+  Exits = merge(std::move(Exits));
+  if (!Entries.empty()) {
+    const size_t StepsBefore = Ctx.StepsLeft;
+    llvm::append_range(Exits, run(Func, std::move(Entries)));
+    ++Cache.Calls;
+    Cache.Steps += StepsBefore - Ctx.StepsLeft;
+  }
+  return Exits;
 }
 
 void Interpreter::computeSummaries(Summaries &Known) {
@@ -174,6 +259,7 @@ std::vector<State> Interpreter::recurse(const FunctionInfo &Func,
   const auto Outer = llvm::find_if(
       Solving, [&](const Summaries *S) { return &S->Func == &Func; });
   const bool IsInner = Outer != Solving.end();
+  InnerCalls += IsInner;
   if (Ranks && IsInner && Outer + 1 == Solving.end())
     Ranks->end(Caller, {&Func, Func.Automaton->Entry}, /*Begun=*/2);
   else if (IsInner)

@@ -5,7 +5,8 @@
 // also folded and widened, and only new ones are propagated. An inner loop is
 // stabilized anew in each iteration of the outer loop (the recursive strategy
 // of Bourdoncle, 1993). A callee is analyzed anew at each call, unless it is
-// recursive (LocalHeap.h).
+// recursive (LocalHeap.h). Since that takes exponential time in a deep call graph,
+// the results of costly calls are reused if the state consists of scalars.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,6 +18,7 @@
 #include "analysis/shape/abstraction/StateSet.h"
 #include "analysis/shape/domain/Path.h"
 #include <deque>
+#include <map>
 #include <optional>
 
 namespace transver::shape {
@@ -52,6 +54,24 @@ private:
     bool HasChanged = false;
   };
 
+  /// The results of earlier calls of a function that is not recursive.
+  struct CallCache {
+    explicit CallCache(ShapeContext &Ctx) : Entries(Ctx, /*Widens=*/false) {}
+
+    StateSet Entries;
+    std::map<size_t, std::vector<State>> Exits; ///< By index in Entries.
+    size_t Calls = 0, Steps = 0; ///< The cost of the uncached calls.
+    /// False while a result is computed, and after one has depended on an
+    /// unfinished summary.
+    bool IsUsable = true;
+  };
+
+  /// Like run(), but may reuse the results of earlier calls.
+  std::vector<State> runCached(const FunctionInfo &Func,
+                               std::vector<State> Entries);
+  /// Appends the exit states for \p Caller to \p After. Returns false if
+  /// \p Cache does not apply.
+  bool callThrough(CallCache &Cache, State Caller, std::vector<State> &After);
   std::vector<State> step(const FunctionInfo &Func, const Edge &E,
                           std::vector<State> From);
   std::vector<State> call(const clang::CallExpr &Call, bool Returns,
@@ -74,6 +94,8 @@ private:
   Invariants *const Seen;
   std::vector<const FunctionInfo *> Running;
   std::vector<Summaries *> Solving;
+  std::map<const FunctionInfo *, CallCache> Caches;
+  size_t InnerCalls = 0; ///< Counts the uses of the summaries in Solving.
 };
 
 } // namespace transver::shape
