@@ -27,7 +27,8 @@ public:
   enum Kind : unsigned char {
     Plain,
     Counted, ///< Increases the distance by one.
-    Limited  ///< Applies only up to the maximum distance.
+    Limited, ///< Applies only up to the maximum distance.
+    Near     ///< Applies only up to a second, usually smaller distance.
   };
 
   Fact create() {
@@ -51,7 +52,7 @@ public:
   }
 
   /// Returns the set of facts that follow from Always.
-  llvm::BitVector solve(unsigned MaxDistance) const {
+  llvm::BitVector solve(unsigned MaxDistance, unsigned MaxNear = ~0u) const {
     llvm::BitVector Holds(Rules.size());
     std::vector<Fact> Current = {Always}, Next;
     for (unsigned Distance = 0; !Current.empty(); ++Distance) {
@@ -62,7 +63,9 @@ public:
           continue;
         Holds.set(F);
         for (const Rule &R : Rules[F])
-          if (Holds.test(R.Also) && (R.K != Limited || Distance <= MaxDistance))
+          if (Holds.test(R.Also) &&
+              (R.K != Limited || Distance <= MaxDistance) &&
+              (R.K != Near || Distance <= MaxNear))
             (R.K == Counted ? Next : Current).push_back(R.Then);
       }
       std::swap(Current, Next);

@@ -355,7 +355,11 @@ void Program::scanReference(const DeclRefExpr &Ref) {
 void Program::scanAssembly(const GCCAsmStmt &Asm) {
   ForgesPointers = true;
   const auto IsPart = [](char C) { return llvm::isAlnum(C) || C == '_'; };
-  const std::string Text = Asm.generateAsmString(Context);
+  std::string Text = Asm.generateAsmString(Context);
+  // A wrapper often has the name of its instruction, as in `inb %w1, %b0`.
+  static const llvm::Regex Mnemonic("(^|[\n;])[ \t]*[a-z]+( [(]?[$]|$)");
+  while (Mnemonic.match(Text))
+    Text = Mnemonic.sub(" $ ", Text);
   for (StringRef Rest = Text; !(Rest = Rest.drop_until(IsPart)).empty();
        Rest = Rest.drop_while(IsPart))
     for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(

@@ -59,10 +59,13 @@ private:
   void addCall(const CallExpr &Call, Fact Needed, Fact Reached);
   void addCallee(const void *Callee, const CallExpr &Call);
   void addExternalCall(const CallExpr &Call, Fact Kept);
+  /// Returns a new fact that holds if the check \p Call is in the chosen group.
+  Fact selectCheck(const CallExpr &Call);
   void addCheck(Fact Selected, Fact Kept);
   void addHalt(const Stmt *S);
   Fact addOperation(const Stmt *S, Fact Needed, Fact Reached);
   void addRead(Fact Kept, const Facts &Objects);
+  void addLoad(Fact Needed, const Expr *LValue);
   void addWrite(Fact Kept, const Facts &Objects, bool IsLocal = false);
   void addUnknownEffect(Fact Kept);
   Implications::Kind branchCost() const {
@@ -136,6 +139,17 @@ void RuleBuilder::addRead(Fact Kept, const Facts &Objects) {
     Rules.add(Kept, Content);
 }
 
+void RuleBuilder::addLoad(Fact Needed, const Expr *LValue) {
+  if (!IsAbstract)
+    return addRead(Needed, objectsOf(LValue, AllMemory));
+  if (!P.isScalar(LValue))
+    return;
+  // A global brings in every function that writes it, and their callers.
+  const VarDecl *V = namedVariable(LValue);
+  Rules.add(Needed, contentOf(V),
+            V->hasLocalStorage() ? Implications::Plain : Implications::Near);
+}
+
 void RuleBuilder::addWrite(Fact Kept, const Facts &Objects, bool IsLocal) {
   const Fact Any = Rules.create(), Matters = Rules.both(Any, Precedes);
   for (Fact Content : Objects)
@@ -158,6 +172,26 @@ RuleBuilder::Fact RuleBuilder::addOperation(const Stmt *S, Fact Needed,
   Rules.add(Needed, Kept);
   Rules.add(Kept, Reached);
   return Kept;
+}
+
+/// Returns true if \p Call of a guard has a condition of its own.
+static bool isConditional(const CallExpr &Call) {
+  const FunctionDecl *F = Call.getDirectCallee();
+  if (!F->hasBody(F))
+    return !F->isNoReturn() && Call.getNumArgs();
+  bool ReadsVariable = false;
+  forEachIn(F->getBody(), [&](const Stmt *S) {
+    ReadsVariable |= isa<DeclRefExpr>(S) && namedVariable(cast<Expr>(S));
+  });
+  return ReadsVariable;
+}
+
+RuleBuilder::Fact RuleBuilder::selectCheck(const CallExpr &Call) {
+  // The condition of `assert(c)` is the first step, as in `if (!c) error()`.
+  const Fact Selected = Rules.create();
+  Rules.add(Checks.emplace_back(Rules.create()), Selected,
+            isConditional(Call) ? Implications::Counted : Implications::Plain);
+  return Selected;
 }
 
 void RuleBuilder::addCheck(Fact Selected, Fact Kept) {
@@ -183,6 +217,15 @@ void RuleBuilder::addHalt(const Stmt *S) {
     });
   };
   AddVariables(S);
+  if (IsAbstract && isa<CallExpr>(S) && !Reasons.empty()) {
+    // An assumption about other variables is like one more branch.
+    const Fact Decides = Rules.create(), Needed = Rules.create();
+    for (StatementGraph::Index I : Step->Controllers)
+      Rules.add(fact(Steps[I].S, R::Kept), Decides, Implications::Counted);
+    Rules.add(Decides, Needed, Implications::Near);
+    Reasons.push_back(Needed);
+    return addWrite(Kept, Reasons, /*IsLocal=*/true);
+  }
   for (StatementGraph::Index I : Step->Controllers) {
     Reasons.push_back(fact(Steps[I].S, R::Kept));
     AddVariables(conditionOf(Steps[I].S));
@@ -246,9 +289,8 @@ void RuleBuilder::addExpr(const Expr *E, Fact Needed, Fact Reached) {
     Needed = addOperation(E, Needed, Reached);
     addUnknownEffect(Needed);
   } else if (const auto *Cast = dyn_cast<CastExpr>(E)) {
-    if (Needed != Never && Cast->getCastKind() == CK_LValueToRValue &&
-        (!IsAbstract || P.isScalar(Operands[0]->IgnoreParens())))
-      addRead(Needed, objectsOf(Operands[0], AllMemory));
+    if (Needed != Never && Cast->getCastKind() == CK_LValueToRValue)
+      addLoad(Needed, Operands[0]->IgnoreParens());
   } else if (const VarDecl *V = namedVariable(E);
              V && V->getType()->isVariablyModifiedType()) {
     Rules.add(Needed, fact(V, R::Used));
@@ -279,7 +321,7 @@ void RuleBuilder::addCall(const CallExpr &Call, Fact Needed, Fact Reached) {
       IsAbstract && (!Call.getDirectCallee() ||
                      (To.MayCallBack && Meaning == Role::Ordinary));
   if (Meaning == Role::Check && !IsGuard)
-    addCheck(Checks.emplace_back(Rules.create()), Kept);
+    addCheck(selectCheck(Call), Kept);
   else if (Meaning != Role::Ordinary)
     addHalt(&Call);
   else if (To.MayBeExternal && !IsAbstract)
@@ -473,7 +515,9 @@ llvm::BitVector RuleBuilder::solve() {
   for (uint64_t I = 0; I < Checks.size(); ++I)
     if (I * Opts.SliceParts / Checks.size() + 1 == Opts.SlicePart)
       Rules.add(Always, Checks[I]);
-  return Rules.solve(IsAbstract ? Opts.SliceDepth : UINT_MAX);
+  const unsigned Depth = IsAbstract ? Opts.SliceDepth : UINT_MAX;
+  return Rules.solve(Depth,
+                     /*MaxNear=*/std::max(std::min(Depth, 2u), Depth / 4));
 }
 
 Relevance::Relevance(Program &P, const Options &Opts) {

@@ -20,7 +20,7 @@
 // follows conditions only up to a given distance from the checks. All other values
 // are nondeterministic, so it has further executions: its proofs carry over to the
 // program, but its alarms do not. (Compare the value slices of Kumar, Sanyal and
-// Khedker, 2015.)
+// Khedker, 2015.) For globals the distance is shorter.
 //
 // Both assume that the program has no undefined behavior before the error, and
 // that assembly code affects only its operands and exposed memory.

@@ -21,7 +21,7 @@ namespace transver {
 namespace {
 
 /// The values of `slice-depth` for abstract slices, by increasing precision.
-constexpr unsigned SliceDepths[] = {1, 3, 1000000};
+constexpr unsigned SliceDepths[] = {1, 2, 8, 1000000};
 constexpr unsigned ExactLevel = std::size(SliceDepths);
 constexpr unsigned MaxCheckGroups = 16;
 /// A slice is worth a query if it has at most this share of the statements of
