@@ -47,7 +47,8 @@ static bool provesNoExit(const ProgramOptions &Source,
                                          "waits=error", "report=" + Report});
   if (Program.empty() || Seconds <= 0 || sys::fs::create_directory(Own) ||
       writeWholeFile(Automaton, RunEnds) ||
-      !transformAgain(Source, P, PluginArgs, T.Program))
+      !transformAgain(Source.within({after(Seconds)}), P, PluginArgs,
+                      T.Program))
     return false;
   // Sequentialization may have cut off executions.
   if (T.Facts.HasThreads)
