@@ -326,14 +326,7 @@ private:
   void addFacts(ASTContext &Context, std::string &Report) {
     reported::Report R = cantFail(reported::parse(Report));
     const reported::ProgramFacts InputFacts = collectProgramFacts(Context);
-    R.Program = OutputFacts ? *OutputFacts : InputFacts;
-    // The instrumentation scans memory through volatile pointers, which does
-    // not make the program's behavior depend on its environment.
-    R.Program->HasVolatile = InputFacts.HasVolatile;
-    R.Program->Untestable = InputFacts.Untestable;
-    R.Program->IsVerificationTask = InputFacts.IsVerificationTask;
-    R.Program->HasOnlyChoices =
-        InputFacts.Nondet.empty() && !R.Program->Nondet.empty();
+    R.Program = combineFacts(InputFacts, OutputFacts.value_or(InputFacts));
     R.Linked = collectLinkedCode(Context);
     Report = R.Unlowered || R.Induction ? printSorted(R) : print(R);
   }

@@ -300,6 +300,17 @@ struct MarkerCollector : Visitor {
 
 } // namespace
 
+reported::ProgramFacts combineFacts(const reported::ProgramFacts &Input,
+                                    reported::ProgramFacts Output) {
+  // The instrumentation scans memory through volatile pointers, which does
+  // not make the program's behavior depend on its environment.
+  Output.HasVolatile = Input.HasVolatile;
+  Output.Untestable = Input.Untestable;
+  Output.IsVerificationTask = Input.IsVerificationTask;
+  Output.HasOnlyChoices = Input.Nondet.empty() && !Output.Nondet.empty();
+  return Output;
+}
+
 bool runsOutsideMain(const Decl &D) {
   // The library's error() calls this hook, but its model does not.
   if (const auto *V = dyn_cast<VarDecl>(&D);

@@ -31,6 +31,11 @@ namespace transver {
 /// Returns the features that the reachable code of \p Context uses.
 reported::ProgramFacts collectProgramFacts(clang::ASTContext &Context);
 
+/// Returns the facts of the \p Output program, corrected by those that only its
+/// \p Input can tell.
+reported::ProgramFacts combineFacts(const reported::ProgramFacts &Input,
+                                    reported::ProgramFacts Output);
+
 /// Describes the library models, stubs and harness that were linked into
 /// \p Context. These are identified by their line markers (support/ModelCode.h),
 /// so \p Context must have been parsed from source that has them.
