@@ -134,6 +134,7 @@ bool UnitScan::VisitDeclRefExpr(DeclRefExpr *E) {
                         ? isGeneratedStub(*Body)
                         : F->getIdentifier() && !F->getBuiltinID() &&
                               !isKnown(F->getName()) &&
+                              !has(*F, Trait::Aborts) &&
                               !compat::startsWith(F->getName(), "__");
   }
   return true;
