@@ -120,11 +120,12 @@ void dumpAutomata(raw_ostream &OS, const LoadedAutomata &Automata,
 
 } // namespace
 
-/// Reads the results of a partial verification from the file \p Path
+/// Reads the results of a partial verification from the file Opts.Findings
 /// (shared/Findings.h), and prints a condition automaton that accepts the
 /// executions already verified.
-static bool writeCondition(const std::string &Path, ASTContext &Context,
+static bool writeCondition(const Options &Opts, ASTContext &Context,
                            const TokenBuffer &Tokens, raw_ostream &OS) {
+  const std::string &Path = Opts.Findings;
   DiagnosticsEngine &Diags = Context.getDiagnostics();
   auto Buffer = readInput(Path);
   if (!Buffer) {
@@ -137,7 +138,7 @@ static bool writeCondition(const std::string &Path, ASTContext &Context,
     error(Diags, "'" + Path + "': " + toString(Found.takeError()));
     return false;
   }
-  OS << produceCondition(*Found, Context, Tokens);
+  OS << produceCondition(*Found, Context, Tokens, Opts.UsesValueAnalysis);
   return true;
 }
 
@@ -402,7 +403,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
       }
     bool Good = true;
     if (!Opts.Findings.empty())
-      Good = writeCondition(Opts.Findings, Context, Tokens, OS);
+      Good = writeCondition(Opts, Context, Tokens, OS);
     if (Opts.isReducerDump()) {
       EditSet Unused;
       ReduceResult Reduced = reduce(Context, Tokens, Opts, Unused);

@@ -1,12 +1,14 @@
 //===- Produce.cpp - Generating conditions from results -------------------===//
 
 #include "reduce/produce/Produce.h"
+#include "analysis/value/IntervalAnalysis.h"
 #include "automaton/Lexer.h"
 #include "product/CallTargets.h"
 #include "reduce/Reduce.h"
 #include "reduce/condition/Steps.h"
 #include "reduce/produce/Bounds.h"
 #include "reduce/produce/Reachability.h"
+#include "support/ModelCode.h"
 #include "weave/unit/SiteText.h"
 #include "llvm/ADT/StringSet.h"
 #include <map>
@@ -58,9 +60,10 @@ public:
   bool findIterations(std::string &Reason);
   void findDifferences(const Outline &Base, const Outline &Own,
                        std::string &Reason);
+  void findInfeasible();
   void dropIrrelevant();
 
-  EdgeSet Goal, Done, Unproved, Iteration;
+  EdgeSet Goal, Done, Unproved, Iteration, Infeasible;
   std::vector<std::vector<const Finding *>> UnprovedCheck;
 
 private:
@@ -82,7 +85,7 @@ public:
   /// Returns the source of the condition automaton. If \p Base, an earlier
   /// version of the program, is not null, the steps that differ from it count
   /// as unproved.
-  std::string run(const Outline *Base);
+  std::string run(const Outline *Base, bool UsesIntervals = false);
 
 private:
   EdgeSet pendingOf(const EdgeSet &Met);
@@ -308,10 +311,26 @@ void EdgeMarks::findDifferences(const Outline &Base, const Outline &Own,
     }
 }
 
+/// Marks the edges that no execution takes according to the interval analysis.
+void EdgeMarks::findInfeasible() {
+  const KnownValues Known = analyzeValues(
+      Unit,
+      Unit.isWholeProgram() ? KnownCallers::All : KnownCallers::StaticOnly,
+      nullptr);
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const CFA &C = Unit.get(I);
+    // A library model also counts as unreachable if its calls are merely safe.
+    if (isModelCode(*C.Function))
+      continue;
+    for (EdgeId Id = 0; Id < C.Edges.size(); ++Id)
+      Infeasible[I][Id] = Known.Unreachable.count(C.Edges[Id].Op.Node);
+  }
+}
+
 EdgeMarks::EdgeMarks(const Findings &F, UnitCFAs &Unit) : F(F), Unit(Unit) {
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     const size_t Count = Unit.get(I).Edges.size();
-    for (EdgeSet *Set : {&Goal, &Done, &Unproved, &Iteration})
+    for (EdgeSet *Set : {&Goal, &Done, &Unproved, &Iteration, &Infeasible})
       Set->emplace_back(Count);
     UnprovedCheck.emplace_back(Count);
   }
@@ -371,6 +390,8 @@ void Producer::classify() {
   // taken. This does not apply to a call that only may lead to reach_error(),
   // such as an indirect call.
   auto IsDead = [&](unsigned I, EdgeId E) -> bool {
+    if (Marks->Infeasible[I][E])
+      return true;
     return !F.AreExecuted && Marks->Goal[I][E] && Marks->Done[I][E] &&
            isCallOf(Unit.get(I).Edges[E].Op, "reach_error");
   };
@@ -587,7 +608,7 @@ std::string Producer::text(bool AcceptsAtOnce, llvm::StringRef Reason) const {
   return OS.str();
 }
 
-std::string Producer::run(const Outline *Base) {
+std::string Producer::run(const Outline *Base, bool UsesIntervals) {
   std::string Reason;
   // outlineOf() configures the CFA builder to create additional edges, so it
   // must run before any CFA is built.
@@ -598,6 +619,11 @@ std::string Producer::run(const Outline *Base) {
     Marks->findDifferences(*Base, Own, Reason);
   } else {
     Summary = summaryOf(F);
+    if (UsesIntervals) {
+      Reason = explainIrregularCalls(Unit);
+      Marks->findInfeasible();
+      Summary += "; the branches that intervals show to be infeasible";
+    }
     if (Marks->findGoals(Tokens, RangeOf, Reason) &&
         Marks->findUnproved(Reason) && Marks->findIterations(Reason))
       Marks->dropIrrelevant();
@@ -620,8 +646,8 @@ std::string Producer::run(const Outline *Base) {
 } // namespace
 
 std::string produceCondition(const Findings &F, ASTContext &Context,
-                             const TokenBuffer &Tokens) {
-  return Producer(F, Context, Tokens).run(nullptr);
+                             const TokenBuffer &Tokens, bool UsesIntervals) {
+  return Producer(F, Context, Tokens).run(nullptr, UsesIntervals);
 }
 
 std::string produceCondition(const Outline &Base, ASTContext &Context,

@@ -36,8 +36,9 @@ namespace transver {
 /// accepts the paths which the results \p F have verified or executed. Warns,
 /// with the reason, if an unsupported feature prevents it from accepting any
 /// path.
+/// If \p UsesIntervals, the interval analysis rules out further paths.
 std::string produceCondition(const Findings &F, clang::ASTContext &Context,
-                             const TokenBuffer &Tokens);
+                             const TokenBuffer &Tokens, bool UsesIntervals);
 
 /// Returns the source of a condition automaton that accepts the executions
 /// which the program shares with its earlier version \p Base. The automaton

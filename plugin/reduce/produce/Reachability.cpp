@@ -20,6 +20,22 @@ Targets targetsOf(UnitCFAs &Unit, const Edge &E) {
   return T;
 }
 
+std::string explainIrregularCalls(UnitCFAs &Unit) {
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
+    const CFA &C = Unit.get(I);
+    if (C.Function->isMultiVersion())
+      return "a function has several versions";
+    if (C.Function->isNoReturn() && !C.Locations[C.Exit].In.empty())
+      return "a function declared 'noreturn' may return";
+    for (const Edge &E : C.Edges)
+      if (E.Op.K == Operation::Kind::Call &&
+          !cast<CallExpr>(E.Op.Node)->getDirectCallee() &&
+          targetsOf(Unit, E).Defined.size() < Unit.calls().calledBack().size())
+        return "an indirect call may enter a function of another type";
+  }
+  return "";
+}
+
 OpenEdgeReachability::OpenEdgeReachability(UnitCFAs &Unit, EdgeTest IsOpen,
                                            EdgeTest IsDead)
     : Unit(Unit), IsOpen(IsOpen), IsDead(IsDead) {

@@ -25,6 +25,10 @@ struct Targets {
 };
 Targets targetsOf(UnitCFAs &Unit, const Edge &E);
 
+/// Returns why a call may enter or leave a function in a way that the CFAs do
+/// not show, or an empty string.
+std::string explainIrregularCalls(UnitCFAs &Unit);
+
 class OpenEdgeReachability {
 public:
   /// A predicate on the edges of function I.

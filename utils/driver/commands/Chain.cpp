@@ -9,6 +9,9 @@
 // proved goals, reached bounds or executed branches. An engine that gives only
 // a verdict is queried goal by goal if it cannot decide all at once.
 //
+// A cut removes paths, but not the code that only they depended on, so a later
+// verifier first tries slices of the residual program.
+//
 // Tested paths are not verified, so there are two residual programs. The one
 // for verifiers omits only proved paths; the one for testers also omits paths
 // that have no uncovered goal.
@@ -22,11 +25,11 @@
 #include "driver/engines/Skipped.h"
 #include "driver/portfolio/Confirm.h"
 #include "driver/portfolio/Models.h"
+#include "driver/portfolio/Slicing.h"
 #include "driver/portfolio/Vacuity.h"
 #include "driver/portfolio/Verdict.h"
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/project/PluginOptions.h"
-#include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Process.h"
@@ -146,6 +149,25 @@ private:
   std::string directoryOf(unsigned I) const {
     return Dir.file("link-" + std::to_string(I + 1));
   }
+  bool usesConditions() const {
+    return Reducer != "identity" && Reducer != "slice";
+  }
+  /// Returns true if there is a residual program whose proof needs no knowledge
+  /// of the original, such as its caveats or the limits of its library models.
+  bool hasSelfContainedResidual() const {
+    return ForVerifiers != P.T.Program && P.Proofs.Refusal.empty() &&
+           P.T.Facts.ModelLimits.empty() && !P.T.Facts.HasAssembly &&
+           !P.T.Property.MustTerminate;
+  }
+  EngineResult runOnSource(const Engine &E, EngineResult F,
+                           const std::string &Own, const Limits &Its,
+                           bool OnResidual);
+  bool decidesSlices(unsigned I, Limits Its, EngineResult &F);
+  void replay(EngineResult &F) const {
+    // An alarm that arrives at the deadline still deserves its replay.
+    confirm(ProgramOptions(Args), P, Dir, Within, F,
+            Within.Deadline + std::chrono::seconds(1));
+  }
   Answer runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
                  PartialResult &Done);
   Answer runQuery(const std::string &Question, const Engine &E,
@@ -178,11 +200,9 @@ private:
 /// Runs the plugin within the limits, with its output redirected to the log.
 bool Chain::runPlugin(ArrayRef<std::string> PluginArgs,
                       const std::string &Input) {
-  std::vector<std::string> Flags = {"-fsyntax-only", "-w"}, Command;
-  Flags.insert(Flags.end(), Args.ClangFlags.begin(), Args.ClangFlags.end());
-  Flags.insert(Flags.end(), {"-x", "c", Input});
-  return clangCommand(clangPath(Args.get("--clang")), PluginArgs, Flags,
-                      Command) &&
+  const std::vector<std::string> Command =
+      derivedProgram(P.T, Input).pluginCommand(PluginArgs);
+  return !Command.empty() &&
          runProcess(Command, "", Dir.file("plugin.log"), Within).exitedWith(0);
 }
 
@@ -276,7 +296,7 @@ std::string Chain::reduceBy(const std::string &Condition,
 /// covers. Returns a description of the outcome for the user.
 std::string Chain::passOn(unsigned I, const std::string &Given,
                           PartialResult &Done, ArrayRef<Link> Rest) {
-  if (Rest.empty() || Reducer == "identity")
+  if (Rest.empty() || !usesConditions())
     return {};
   if (!Done.Condition.empty())
     return reduceBy(Done.Condition, Given, I, /*IsVerified=*/true);
@@ -400,13 +420,18 @@ Answer Chain::runLink(const Link &L, unsigned I, Task &T, const Limits &Its,
   if (const std::string DataModelError = E.checkDataModel(T);
       !DataModelError.empty())
     return Answer::unknown(DataModelError);
+  if (!E.supports(T))
+    return Answer::unknown("the engine does not support this property");
   T.Program = E.capabilities().Proves ? ForVerifiers : ForTesters;
   Session S(T, directoryOf(I), Its);
   if (std::optional<Answer> A =
-          E.analyzeGoals(L.Producer.Program, S, Done.Found))
-    return *A;
+          E.analyzeGoals(L.Producer.Program, S, Done.Found)) {
+    if (unlessSkipped(Answer::proof(), E, S).K != Answer::Kind::True)
+      Done = {};
+    return unlessSkipped(*A, E, S);
+  }
   Answer A = T.Options.IsFollowed && !E.capabilities().HasPartialResults &&
-                     Reducer != "identity"
+                     usesConditions()
                  ? runPerGoal(L, I, T, Its, Done.Found)
                  : runQuery(AllGoals, E, L.Producer.Program, T, directoryOf(I),
                             Its, Done);
@@ -426,7 +451,17 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
                        const Limits &Its, PartialResult &Done) {
   (void)sys::fs::create_directory(Own);
   const Capabilities &Caps = E.capabilities();
-  if (Caps.Profile || (Question != AllGoals && !Caps.SketchOption)) {
+  if (Caps.Profile && (T.Facts.Frees || P.Report.SplitsPointers)) {
+    // Only the adapter knows where the engine's model of memory is unsound.
+    InstrumentedProgram Input = P;
+    Input.PluginArgs = {Question};
+    if (Error Failure = E.prepare({derivedProgram(T, T.Program).within(Within),
+                                   Input, Dir, E.name().str()},
+                                  T))
+      return Answer::failed(toString(std::move(Failure)));
+    T.TripCounts.clear();
+    readTripCounts(readReport(T.Program + ".json"), T);
+  } else if (Caps.Profile || (Question != AllGoals && !Caps.SketchOption)) {
     const std::string Text = Own + "/program.c",
                       Profile = Caps.Profile ? Caps.Profile : "svcomp";
     if (!runPlugin({Question, "output=" + Text, "report=" + Text + ".json",
@@ -442,8 +477,6 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
     readTripCounts(readReport(Text + ".json"), T);
   }
   if (Caps.SketchOption) {
-    if (!E.supports(T))
-      return Answer::unknown("the engine does not support this property");
     T.Prepared.Transform =
         [this, Question, Given = T.Program](std::vector<std::string> PluginArgs,
                                             StringRef Output) {
@@ -464,6 +497,66 @@ Answer Chain::runQuery(const std::string &Question, const Engine &E,
   return A;
 }
 
+/// Completes \p F by running \p E, which transforms its input itself, in the
+/// directory \p Own. The input is the residual program or the original.
+EngineResult Chain::runOnSource(const Engine &E, EngineResult F,
+                                const std::string &Own, const Limits &Its,
+                                bool OnResidual) {
+  F.Producer.E = &E;
+  F.Reply = Answer::unknown("the engine does not support this program");
+  if (!E.supports(P.T) || !E.checkDataModel(P.T).empty() ||
+      sys::fs::create_directory(Own) ||
+      any_of(P.Report.Automata, [](const reported::Automaton &A) {
+        return !A.Unprovable.empty();
+      }))
+    return F;
+  ProgramOptions Source(Args);
+  InstrumentedProgram Input = P;
+  TemporaryDirectory InputDir;
+  if (OnResidual) {
+    Source = derivedProgram(P.T, ForVerifiers);
+    Input = {};
+    Input.PluginArgs = {AllGoals};
+    if (InputDir.create() ||
+        prepare(Source.within(Its), P.T.Options.MallocMayFail, InputDir, Input))
+      return F;
+    if (E.capabilities().Input == InputKind::Source)
+      copy_if(P.PluginArgs, std::back_inserter(Input.PluginArgs),
+              [](StringRef Arg) { return Arg.consume_front("model-dir="); });
+  }
+  Task T = P.T;
+  T.Options.SliceVerifier = F.Producer.Name;
+  if (errorToBool(E.prepare({Source, Input, Dir, F.Producer.Name}, T)))
+    return F;
+  Session S(T, Own, Its);
+  F.Reply = unlessSkipped(E.run(E.locate(), S), E, S);
+  // Contracts replace library models only in the original.
+  if (OnResidual && E.capabilities().Input == InputKind::Source &&
+      P.T.Linked.HasModels && !isDefinite(F.Reply))
+    return runOnSource(E, F, Own, Its, /*OnResidual=*/false);
+  F.Reply.Invariants.clear();
+  F.Reply.Proved.clear();
+  F.NoProof = F.Reply.IsUnconditional ? "" : T.Prepared.NoProof;
+  return F;
+}
+
+/// Gives the engine of \p F, link number \p I, two thirds of its time for slices
+/// of the residual program. Returns true and sets \p F if that decides.
+bool Chain::decidesSlices(unsigned I, Limits Its, EngineResult &F) {
+  if (!(Reducer.empty() || Reducer == "slice") ||
+      !F.Producer.capabilities().VerifiesSlices)
+    return false;
+  Its.Deadline -= (Its.Deadline - Clock::now()) / 3;
+  EngineResult Sliced =
+      runOnSource(sliceEngine(), F, directoryOf(I) + "-slices", Its,
+                  hasSelfContainedResidual());
+  replay(Sliced);
+  if (!isDefinite(Sliced.Reply))
+    return false;
+  F = std::move(Sliced);
+  return true;
+}
+
 Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
   std::vector<std::string> Notes;
   Verdict V;
@@ -479,12 +572,21 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
     EngineResult F;
     F.Producer = Links[I].Producer;
     F.Producer.IsForProof = IsStrict;
-    F.Reply = runLink(Links[I], I, T, Its, Done);
+    const bool IsSliced = I > 0 && !IsStrict && decidesSlices(I, Its, F);
+    if (!IsSliced && F.Producer.capabilities().Input == InputKind::Source)
+      F = runOnSource(*F.Producer.E, F, directoryOf(I), Its,
+                      hasSelfContainedResidual());
+    else if (!IsSliced)
+      F.Reply = runLink(Links[I], I, T, Its, Done);
     F.Seconds = std::chrono::duration<double>(Clock::now() - Begin).count();
     if (IsStrict && F.Reply.K == Answer::Kind::False && F.Reply.Reason.empty())
       F.Reply.Reason =
           "the log of memory writes used to compare states may overflow";
-    confirm(ProgramOptions(Args), P, Dir, Limits{after(120)}, F);
+    // A transformation that the deadline interrupts has not failed.
+    if (F.Reply.K == Answer::Kind::Failed && Clock::now() >= Within.Deadline)
+      F.Reply = Answer::unknown("out of time");
+    if (!IsSliced)
+      replay(F);
     const EngineResult *Alarm = nullptr;
     V = decide(F, P.Alarms.Refusal, P.Proofs.Refusal, Alarm);
     if (Alarm)

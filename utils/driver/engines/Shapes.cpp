@@ -170,7 +170,6 @@ public:
     Caps.Scheduling = Priority::Early;
     Caps.ProvesTermination = true;
     Caps.ChecksModelLimits = true;
-    Caps.RunsInChain = false;
     Caps.VerifiesSlices = true;
   }
 

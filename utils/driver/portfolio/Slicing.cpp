@@ -10,6 +10,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/portfolio/Slicing.h"
 #include "driver/engines/CBMC.h"
 #include "driver/portfolio/Portfolio.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -78,11 +79,7 @@ private:
 };
 
 ProgramOptions SliceSearch::optionsFor(const std::string &File) const {
-  Arguments Args;
-  Args.Files = {File};
-  Args.ClangFlags = S.T.Flags;
-  Args.Options.emplace_back("--clang", S.T.Clang);
-  return ProgramOptions(Args).withoutWarnings();
+  return derivedProgram(S.T, File);
 }
 
 bool SliceSearch::runSlicer(Criterion C, StringRef Kind,
@@ -116,7 +113,9 @@ bool SliceSearch::isWorthSplitting(Criterion C, unsigned Size) {
 Answer SliceSearch::verify(Criterion C) {
   CheckOptions Options;
   for (const Engine *E : allEngines())
-    if (E->capabilities().VerifiesSlices && !E->locate().empty())
+    if (E->capabilities().VerifiesSlices && !E->locate().empty() &&
+        (S.T.Options.SliceVerifier.empty() ||
+         S.T.Options.SliceVerifier == E->name()))
       Options.Engines.push_back({E, E->locate(), E->name().str()});
   Options.PluginOptions = {"property=unreach-call", "value-analysis=yes"};
   // The shape analysis needs the models. The exact slice already has them.

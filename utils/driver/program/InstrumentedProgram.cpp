@@ -183,6 +183,14 @@ std::string automatonForFault(StringRef Fault, const InstrumentedProgram &P) {
   return {};
 }
 
+ProgramOptions derivedProgram(const Task &T, const std::string &File) {
+  Arguments Args;
+  Args.Files = {File};
+  Args.ClangFlags = T.Flags;
+  Args.Options.emplace_back("--clang", T.Clang);
+  return ProgramOptions(Args).withoutWarnings();
+}
+
 bool isModelCode(StringRef File) { return File.contains("<models>/"); }
 
 } // namespace transver

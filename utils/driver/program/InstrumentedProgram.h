@@ -77,6 +77,10 @@ nativeOf(const reported::Automaton &A, llvm::StringRef Tool);
 /// belongs to a library model.
 bool isModelCode(llvm::StringRef File);
 
+/// Describes \p File, which the plugin has derived from the program of \p T, as
+/// an input for the plugin.
+ProgramOptions derivedProgram(const Task &T, const std::string &File);
+
 } // namespace transver
 
 #endif

@@ -57,6 +57,8 @@ struct EngineOptions {
   uint64_t InputSize = 1 << 30;
   /// Another engine continues with this one's partial result (Session::Done).
   bool IsFollowed = false;
+  /// If not empty, the name of the only engine that verifies slices.
+  std::string SliceVerifier;
   /// The path of an automaton that restricts executions to those that follow
   /// the witness being validated, or empty.
   std::string Guide;

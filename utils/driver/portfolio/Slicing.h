@@ -1,0 +1,15 @@
+//===- Slicing.h - Verifying slices of a large program ----------*- C++ -*-===//
+
+#ifndef TRANSVER_DRIVER_PORTFOLIO_SLICING_H
+#define TRANSVER_DRIVER_PORTFOLIO_SLICING_H
+
+#include "driver/engines/Engine.h"
+
+namespace transver {
+
+/// Returns the engine that runs other verifiers on slices of the program.
+const Engine &sliceEngine();
+
+} // namespace transver
+
+#endif
