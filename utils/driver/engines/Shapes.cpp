@@ -174,7 +174,6 @@ public:
     Caps.Scheduling = Priority::Early;
     Caps.ProvesTermination = true;
     Caps.ChecksModelLimits = true;
-    Caps.RunsInChain = false;
     Caps.VerifiesSlices = true;
   }
 
