@@ -32,7 +32,7 @@ const int **__ctype_tolower_loc(void), **__ctype_toupper_loc(void);
 static locale_t make(void) {
   locale_t new = __VERIFIER_nondet_bool() ? __world_nothing() : __world_block(sizeof *new);
   if (new)
-    *new = (struct __locale_struct){.__ctype_b = *__ctype_b_loc(), .__ctype_tolower = *__ctype_tolower_loc(), .__ctype_toupper = *__ctype_toupper_loc()};
+    *new = (__typeof__(*new)){.__ctype_b = *__ctype_b_loc(), .__ctype_tolower = *__ctype_tolower_loc(), .__ctype_toupper = *__ctype_toupper_loc()};
   return new;
 }
 #else
