@@ -1,4 +1,5 @@
 // After memset(), CBMC still propagates constants through a table of pointers, in each of several loops.
+// SLOW: CBMC takes seconds for the two verdicts.
 // REQUIRES: cbmc
 // RUN: %check --engine cbmc --property memory-safety %s -- -DFIRST=0
 // RUN: %check --engine cbmc --property memory-safety %s -- -DFIRST=1; test $? = 1
