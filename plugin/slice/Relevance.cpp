@@ -217,7 +217,8 @@ void RuleBuilder::addHalt(const Stmt *S) {
     });
   };
   AddVariables(S);
-  if (IsAbstract && isa<CallExpr>(S) && !Reasons.empty()) {
+  if (IsAbstract && isa<CallExpr>(S) && !Reasons.empty() &&
+      isConditional(*cast<CallExpr>(S))) {
     // An assumption about other variables is like one more branch.
     const Fact Decides = Rules.create(), Needed = Rules.create();
     for (StatementGraph::Index I : Step->Controllers)
