@@ -22,6 +22,14 @@ void LockObjects::scan(const Stmt &S) {
         Converted.insert(elementTypeOf(T));
   }
   const auto *Cast = dyn_cast<CastExpr>(&S);
+  // A call through a converted function pointer converts its arguments.
+  if (Cast && Cast->getCastKind() == CK_BitCast)
+    if (const QualType From = Cast->getSubExpr()->getType();
+        From->isFunctionPointerType())
+      if (const auto *F = From->getPointeeType()->getAs<FunctionProtoType>())
+        for (QualType T : F->param_types())
+          while (T->isPointerType())
+            Converted.insert(elementTypeOf(T = T->getPointeeType()));
   if (Cast &&
       (Cast->getCastKind() == CK_BitCast ||
        Cast->getCastKind() == CK_IntegralToPointer) &&
@@ -45,6 +53,27 @@ void LockObjects::add(const Moment &At, Footprint Memory, QualType T,
   Uses.push_back({At, std::move(Memory), Initializes});
 }
 
+bool LockObjects::containsLock(QualType T) const {
+  const RecordDecl *Record = elementTypeOf(T)->getAsRecordDecl();
+  return Types.count(elementTypeOf(T)) ||
+         (Record && llvm::any_of(Record->fields(), [&](const FieldDecl *F) {
+            return containsLock(F->getType());
+          }));
+}
+
+bool LockObjects::isPunned(const Access &A) const {
+  if (llvm::all_of(Sets.Memory.variablesOf(A.Memory), [&](const VarDecl *V) {
+        return V && Types.count(elementTypeOf(V->getType()));
+      }))
+    return true;
+  // A struct without a lock may have been laid over an object with one.
+  return !A.Memory.Objects.empty() && !A.Memory.Members.empty() &&
+         llvm::any_of(Converted, [&](const Type *T) {
+           return T->getAsRecordDecl() == A.Memory.Members[0]->getParent() &&
+                  !containsLock(QualType(T, 0));
+         });
+}
+
 bool LockObjects::hasTypeOfData(const Access &A) const {
   // pthread_create stores an ID.
   if (const auto *Call = dyn_cast<CallExpr>(A.Operation);
@@ -65,7 +94,7 @@ bool LockObjects::hasTypeOfData(const Access &A) const {
 bool LockObjects::mayBeTouchedBy(const Access &A) const {
   if (isa<DeclStmt>(A.Operation))
     return false;
-  const bool IsData = hasTypeOfData(A);
+  const bool IsData = hasTypeOfData(A) && !isPunned(A);
   return llvm::any_of(Uses, [&](const Use &U) {
     return (!IsData || (A.Memory.IsExact && U.Memory.IsExact)) &&
            (Sets.Memory.mayOverlap(A.Memory, U.Memory) ||

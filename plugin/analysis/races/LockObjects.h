@@ -35,6 +35,9 @@ private:
     bool Initializes;
   };
   void addType(clang::QualType T);
+  bool containsLock(clang::QualType T) const;
+  /// Returns true if \p A may use a type other than that of its target.
+  bool isPunned(const Access &A) const;
   bool hasTypeOfData(const Access &A) const;
 
   const LockSets &Sets;

@@ -92,7 +92,7 @@ public:
   void run(bool UsesPointsTo) {
     const FunctionDecl *Main = scanUnit();
     if (!Result.Problem.empty())
-      return;
+      return checkLockObjectsEverywhere();
     if (UsesPointsTo && !HidesPointers)
       Memory.analyzePointers(Passed);
     const std::optional<ThreadState> Exit = enter({Main, MainThread, {}}, {});
@@ -100,10 +100,13 @@ public:
       enter(Pending.pop_back_val(), {});
     Result.MayOutliveMain =
         Exit && (!Exit->Running.empty() || !Result.Nested.empty());
+    const bool IsIncomplete = !Result.Problem.empty();
     // A join in a cycle returns EDEADLK without waiting.
     if (MainKnowsItself && OthersJoin)
       fail("a thread may join the main thread");
     checkLockObjects(UsesPointsTo);
+    if (IsIncomplete)
+      checkLockObjectsEverywhere();
     for (const Address &Lock : AllLocks) {
       Footprint Word = Memory.of(*Lock.first);
       Word.Begin = Lock.second;
@@ -164,9 +167,48 @@ private:
           (A.isAlone() && A.State->Locks.empty()) || !Objects.mayBeTouchedBy(A))
         continue;
       Result.MayOverwriteLock |= A.Writes && !A.IsPrivate;
+      Result.MayRaceOnLock |= !A.IsPrivate && Result.mayRunInParallel(A);
       fail("a lock is accessed as data");
     }
     Result.MayOverwriteLock |= Objects.mayBeReinitialized();
+  }
+
+  void addLockObject(const Moment &At, const CallExpr &Call,
+                     const KnownPointers &Known) {
+    const Sync Kind = syncOf(Call);
+    if (Kind != Sync::None && Kind != Sync::Create && Kind != Sync::Exit &&
+        Kind != Sync::Join && Call.getNumArgs())
+      if (const QualType T = Call.getArg(0)->getType(); T->isPointerType())
+        Objects.add(At, Memory.at(Call.getArg(0), Known), T->getPointeeType(),
+                    Kind == Sync::Reset);
+  }
+
+  /// Looks for writes to locks regardless of control flow, after giving up.
+  void checkLockObjectsEverywhere() {
+    const Moment Any = momentOf({nullptr, MainThread, {}}, {});
+    std::vector<Access> Writes;
+    for (const Stmt *S : Effects) {
+      if (const Expr *Target = targetOf(S)) {
+        Writes.push_back({Any, S, Target, Memory.of(Target, {}), true});
+        continue;
+      }
+      const auto &Call = *cast<CallExpr>(S);
+      addLockObject(Any, Call, {});
+      const FunctionDecl *F = Call.getDirectCallee();
+      // Functions such as memset write objects of any type.
+      if (F && !hasOwnBody(*F) && syncOf(Call) == Sync::None &&
+          !compat::startsWith(identifierOf(*F), "__transver_"))
+        for (const Expr *Argument : Call.arguments())
+          if (Unit.Context.hasSameType(Argument->getType(),
+                                       Unit.Context.VoidPtrTy) &&
+              !isNull(Argument))
+            Writes.push_back(
+                {Any, S, nullptr, Memory.around(Argument, {}), true});
+    }
+    Result.MayRaceOnLock |= llvm::any_of(Writes, [&](const Access &A) {
+      return !isFree(A) && Memory.escapes(A.Memory) &&
+             Objects.mayBeTouchedBy(A);
+    });
   }
 
   /// Collects the flow-insensitive facts, and returns main.
@@ -193,6 +235,8 @@ private:
 
   void scan(const Stmt &S) {
     Objects.scan(S);
+    if (targetOf(&S) || isa<CallExpr>(S))
+      Effects.insert(&S);
     if (const Expr *Target = targetOf(&S); Target && variableOf(Target))
       Modified.insert(variableOf(Target)->getCanonicalDecl());
     if (!Harmless.count(&S))
@@ -309,6 +353,11 @@ private:
     if (++Steps > MaxSteps || Result.Accesses.size() > MaxAccesses ||
         Depth > MaxDepth || !Result.Problem.empty())
       return fail("the program is too large");
+    // The scan does not see all array bounds.
+    if ((Op.K == Operation::Kind::Call ||
+         (Op.K == Operation::Kind::Evaluate && targetOf(Op.Node))) &&
+        !Effects.count(Op.Node))
+      return fail("an array bound has side effects");
     const auto Record = [&](const Expr *LValue, bool Writes) {
       record(In, S, Op.Node, Memory.of(LValue, In.Known), Writes,
              LValue->IgnoreParens());
@@ -513,11 +562,7 @@ private:
           identifierOf(*Call.getDirectCallee()) == "pthread_self";
     else
       OthersJoin |= Kind == Sync::Join;
-    if (Kind != Sync::Create && Kind != Sync::Exit && Kind != Sync::Join &&
-        Call.getNumArgs())
-      if (const QualType T = Call.getArg(0)->getType(); T->isPointerType())
-        Objects.add(momentOf(In, S), At(0), T->getPointeeType(),
-                    Kind == Sync::Reset);
+    addLockObject(momentOf(In, S), Call, In.Known);
     switch (Kind) {
     case Sync::Create:
       create(In, Call, S);
@@ -610,6 +655,8 @@ private:
   /// The variables that anything but pthread_create may assign.
   llvm::SetVector<const VarDecl *> Modified;
   AddressCollector Addresses{Modified};
+  /// The assignments and calls that the scan has seen.
+  llvm::DenseSet<const Stmt *> Effects;
   /// The expressions that take an address which the program cannot keep.
   llvm::DenseSet<const Stmt *> Harmless;
   llvm::SetVector<const FunctionDecl *> Taken;

@@ -125,6 +125,8 @@ public:
   std::vector<Access> Accesses, EarlyWrites;
   /// A lock may be overwritten while there are threads; valid despite Problem.
   bool MayOverwriteLock = false;
+  /// An access may race with the thread library; valid despite Problem.
+  bool MayRaceOnLock = false;
   bool MayOutliveMain = false; ///< A thread may run when main returns.
   /// The functions that each thread may run.
   llvm::MapVector<const clang::FunctionDecl *, std::set<ThreadId>> Functions;

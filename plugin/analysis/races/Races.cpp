@@ -2,7 +2,6 @@
 
 #include "analysis/races/Races.h"
 #include "analysis/races/LockSets.h"
-#include "support/Children.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "clang/Basic/SourceManager.h"
@@ -31,26 +30,19 @@ static bool hasAtomicWrite(
     ASTContext &Unit,
     llvm::function_ref<bool(const races::LockSets &, const races::Access &)>
         Matters) {
-  if (!namesAny(Unit, Trait::StartsThreads) ||
+  if (!namesAny(Unit, Trait::StartsThreads))
+    return false;
+  // The atomic sections of library models touch only their own data.
+  if (!namesAny(Unit, *traitNamed("BEGINS_ATOMIC_SECTION")) &&
       llvm::none_of(Unit.getTranslationUnitDecl()->decls(), [](const Decl *D) {
         const auto *F = dyn_cast<FunctionDecl>(D);
-        return F && F->isReferenced() && races::isAtomicFunction(*F);
+        return F && F->isReferenced() && races::isAtomicFunction(*F) &&
+               hasOwnBody(*F);
       }))
     return false;
   const races::LockSets Sets(Unit, /*UsesPointsTo=*/true);
-  if (!Sets.Problem.empty()) {
-    // The atomic sections of library models touch only their own data.
-    bool IsUsed = false;
-    for (const UnitCFAs::Function &F : Sets.Unit.Functions)
-      if (hasOwnBody(*F.Decl))
-        forEachIn(F.Decl->getBody(), [&](const Stmt *S) {
-          const auto *Name = dyn_cast<DeclRefExpr>(S);
-          const auto *G =
-              Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
-          IsUsed |= G && races::isAtomicFunction(*G);
-        });
-    return IsUsed;
-  }
+  if (!Sets.Problem.empty())
+    return true;
   return llvm::any_of(Sets.Accesses, [&](const races::Access &A) {
     return A.Writes && (A.State->AtomicDepth || A.State->MayBeDeeper) &&
            Matters(Sets, A);
@@ -77,6 +69,11 @@ bool mayWritePointerAtomically(ASTContext &Unit) {
 bool mayOverwriteLock(ASTContext &Unit) {
   return namesAny(Unit, Trait::StartsThreads) &&
          races::LockSets(Unit, /*UsesPointsTo=*/true).MayOverwriteLock;
+}
+
+bool mayRaceOnLock(ASTContext &Unit) {
+  return namesAny(Unit, Trait::StartsThreads) &&
+         races::LockSets(Unit, /*UsesPointsTo=*/true).MayRaceOnLock;
 }
 
 void dumpRaces(raw_ostream &OS, ASTContext &Unit) {

@@ -34,6 +34,9 @@ bool mayWritePointerAtomically(clang::ASTContext &Unit);
 /// that may be a lock, while there are threads.
 bool mayOverwriteLock(clang::ASTContext &Unit);
 
+/// Returns true if an access to a lock may race with the thread library.
+bool mayRaceOnLock(clang::ASTContext &Unit);
+
 /// Prints the lines of \p Unit that may race, or why it is not supported.
 void dumpRaces(llvm::raw_ostream &OS, clang::ASTContext &Unit);
 
