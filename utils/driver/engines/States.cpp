@@ -115,11 +115,7 @@ public:
   Error prepare(const Preparation &In, Task &T) const override {
     if (Error Failure = Engine::prepare(In, T))
       return Failure;
-    Arguments Args;
-    Args.Files = {T.Program};
-    Args.ClangFlags = T.Flags;
-    Args.Options.emplace_back("--clang", T.Clang);
-    T.Prepared.Analyse = [Source = ProgramOptions(Args)](
+    T.Prepared.Analyse = [Source = derivedProgram(T, T.Program)](
                              const std::vector<std::string> &Options) {
       return Source.pluginCommand(Options, {"-w"});
     };
