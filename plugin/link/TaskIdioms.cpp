@@ -79,9 +79,19 @@ public:
     return true;
   }
 
-  /// No library defines alloca(), which is a builtin only with the right type.
   bool VisitCallExpr(CallExpr *Call) override {
     const FunctionDecl *F = Call->getDirectCallee();
+    // Compilers fold `strlen("abc")` even if the program defines the function.
+    if (Expr::EvalResult Folded; F && F->getBuiltinID() && F->hasBody() &&
+                                 Call->EvaluateAsInt(Folded, Context))
+      if (const TokenRange Range = Tokens.rangeOf(Call->getSourceRange());
+          !Range.empty())
+        Edits.emplace_back(
+            Range,
+            c::quote("(($0)$1)",
+                     typeName(Call->getType().getCanonicalType(), Context),
+                     Folded.Val.getInt().getExtValue()));
+    // No library defines alloca(), which is a builtin only with the right type.
     if (F && F->getName() == "alloca" && !F->hasBody() &&
         Call->getNumArgs() == 1 && F->getReturnType()->isVoidPointerType() &&
         (!F->getBuiltinID() || isWrittenForVerifiers(Context))) {
