@@ -24,6 +24,7 @@
 #include "support/Children.h"
 #include "support/Inputs.h"
 #include "support/Visitor.h"
+#include <optional>
 #include <set>
 
 using namespace clang;

@@ -11,6 +11,7 @@
 #include "support/ModelCode.h"
 #include "support/Reached.h"
 #include "support/Types.h"
+#include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
 #include "llvm/Support/Regex.h"
 
