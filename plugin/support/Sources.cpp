@@ -234,21 +234,28 @@ bool mayRereadInput(ASTContext &Unit) {
 
 /// Returns true if one of \p Calls may open a file. Visits each function once.
 static bool mayOpenFile(ArrayRef<const CallExpr *> Calls) {
-  const auto Opens = [](const Decl *D) {
-    return isa<FunctionDecl>(D) &&
-           has(*cast<FunctionDecl>(D), Trait::TakesFileName);
-  };
+  bool Opens = false;
   Decls Reached;
-  for (const CallExpr *Call : Calls) {
-    const FunctionDecl *F = Call->getDirectCallee();
-    if (!F || Opens(F))
-      return true;
-    if (hasOwnBody(*F))
+  const auto Scan = [&](const Stmt *S) {
+    if (const auto *Call = dyn_cast<CallExpr>(S))
+      Opens |= !Call->getDirectCallee();
+    const auto *Name = dyn_cast<DeclRefExpr>(S);
+    const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr;
+    Opens |= F && has(*F, Trait::TakesFileName);
+    if (F && hasOwnBody(*F))
       Reached.insert(F->getDefinition());
-  }
-  for (unsigned I = 0; I < Reached.size(); ++I)
+  };
+  for (const CallExpr *Call : Calls)
+    forEachIn(Call, Scan);
+  for (unsigned I = 0; I < Reached.size() && !Opens; ++I) {
+    if (const auto *F = dyn_cast<FunctionDecl>(Reached[I]);
+        F && !hasOwnBody(*F))
+      continue;
+    forEachIn(Reached[I]->getBody(), Scan);
+    // This adds cleanup functions and tables of callbacks.
     Reached.set_union(namedIn(*Reached[I]));
-  return llvm::any_of(Reached, Opens);
+  }
+  return Opens;
 }
 
 bool mayOpenFile(const CallExpr *Call) {
