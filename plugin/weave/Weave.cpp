@@ -281,7 +281,8 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
                              "a lock may be overwritten while it is in use");
     else if (onlyChecksRaces(A) && !Unit.isNative() &&
              mayRaceOnLock(Unit.Context))
-      Report.addSharedCaveat(Number, "a lock may be accessed as data");
+      Report.addSharedCaveat(
+          Number, "a lock may be accessed as data, or destroyed while in use");
     // No thread runs while such a write is in progress, so none observes it.
     if (onlyChecksRaces(A) && !Unit.isNative() &&
         mayRaceWithAtomicWrite(Unit.Context))

@@ -48,9 +48,9 @@ void LockObjects::addType(QualType T) {
 }
 
 void LockObjects::add(const Moment &At, Footprint Memory, QualType T,
-                      bool Initializes) {
+                      UseKind Kind) {
   addType(T);
-  Uses.push_back({At, std::move(Memory), Initializes});
+  Uses.push_back({At, std::move(Memory), Kind});
 }
 
 bool LockObjects::containsLock(QualType T) const {
@@ -103,12 +103,12 @@ bool LockObjects::mayBeTouchedBy(const Access &A) const {
   });
 }
 
-bool LockObjects::mayBeReinitialized() const {
-  return llvm::any_of(Uses, [&](const Use &Init) {
-    return Init.Initializes && Sets.Memory.escapes(Init.Memory) &&
-           llvm::any_of(Uses, [&](const Use &U) {
-             return Sets.areParallel(Init, U) &&
-                    Sets.Memory.mayOverlap(Init.Memory, U.Memory);
+bool LockObjects::mayBeInUseDuring(UseKind Kind) const {
+  return llvm::any_of(Uses, [&](const Use &Own) {
+    return Own.Kind == Kind && Sets.Memory.escapes(Own.Memory) &&
+           llvm::any_of(Uses, [&](const Use &Other) {
+             return Sets.areParallel(Own, Other) &&
+                    Sets.Memory.mayOverlap(Own.Memory, Other.Memory);
            });
   });
 }

@@ -16,23 +16,24 @@ namespace transver::races {
 /// The locks, condition variables and other objects of the thread library.
 class LockObjects {
 public:
+  enum class UseKind { Initialize, Synchronize, Destroy };
+
   explicit LockObjects(const LockSets &Sets) : Sets(Sets) {}
 
   /// Must be called for each statement and expression of the program.
   void scan(const clang::Stmt &S);
   /// Records that the thread library uses \p Memory, which has type \p T.
-  void add(const Moment &At, Footprint Memory, clang::QualType T,
-           bool Initializes);
+  void add(const Moment &At, Footprint Memory, clang::QualType T, UseKind Kind);
 
   /// Returns true if \p A may touch one of the objects.
   bool mayBeTouchedBy(const Access &A) const;
-  /// Returns true if a lock may be initialized while another thread uses it.
-  bool mayBeReinitialized() const;
+  /// Returns true if a use of kind \p Kind may overlap another thread's use.
+  bool mayBeInUseDuring(UseKind Kind) const;
 
 private:
   struct Use : Moment {
     Footprint Memory;
-    bool Initializes;
+    UseKind Kind;
   };
   void addType(clang::QualType T);
   bool containsLock(clang::QualType T) const;

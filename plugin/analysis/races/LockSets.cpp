@@ -126,6 +126,8 @@ public:
   }
 
 private:
+  using UseKind = LockObjects::UseKind;
+
   /// A function in one calling context.
   struct Activation {
     const FunctionDecl *Function;
@@ -170,17 +172,22 @@ private:
       Result.MayRaceOnLock |= !A.IsPrivate && Result.mayRunInParallel(A);
       fail("a lock is accessed as data");
     }
-    Result.MayOverwriteLock |= Objects.mayBeReinitialized();
+    Result.MayOverwriteLock |= Objects.mayBeInUseDuring(UseKind::Initialize);
+    Result.MayRaceOnLock |= Objects.mayBeInUseDuring(UseKind::Destroy);
   }
 
   void addLockObject(const Moment &At, const CallExpr &Call,
                      const KnownPointers &Known) {
+    static const Trait Destroys = *traitNamed("DESTROYS_LOCK");
     const Sync Kind = syncOf(Call);
     if (Kind != Sync::None && Kind != Sync::Create && Kind != Sync::Exit &&
         Kind != Sync::Join && Call.getNumArgs())
       if (const QualType T = Call.getArg(0)->getType(); T->isPointerType())
         Objects.add(At, Memory.at(Call.getArg(0), Known), T->getPointeeType(),
-                    Kind == Sync::Reset);
+                    Kind == Sync::Reset ? UseKind::Initialize
+                    : has(*Call.getDirectCallee(), Destroys)
+                        ? UseKind::Destroy
+                        : UseKind::Synchronize);
   }
 
   /// Looks for writes to locks regardless of control flow, after giving up.
@@ -205,10 +212,12 @@ private:
             Writes.push_back(
                 {Any, S, nullptr, Memory.around(Argument, {}), true});
     }
-    Result.MayRaceOnLock |= llvm::any_of(Writes, [&](const Access &A) {
-      return !isFree(A) && Memory.escapes(A.Memory) &&
-             Objects.mayBeTouchedBy(A);
-    });
+    Result.MayRaceOnLock |=
+        namesAny(Unit.Context, *traitNamed("DESTROYS_LOCK")) ||
+        llvm::any_of(Writes, [&](const Access &A) {
+          return !isFree(A) && Memory.escapes(A.Memory) &&
+                 Objects.mayBeTouchedBy(A);
+        });
   }
 
   /// Collects the flow-insensitive facts, and returns main.
