@@ -500,7 +500,7 @@ public:
         compileNothing(CI);
       return std::make_unique<ASTConsumer>();
     }
-    defineGCCCompatMacros(CI);
+    acceptGCCDialect(CI);
     std::string Name = nameOf(Input).str();
     if (Opts.Emit == EmitKind::Object)
       return compileTransformed(

@@ -5,6 +5,8 @@
 #include "code/Code.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Lex/Preprocessor.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Regex.h"
 
 using namespace clang;
 
@@ -21,13 +23,30 @@ static bool isKeywordIn(StringRef Text, StringRef Keyword) {
   return IsThere;
 }
 
-void defineGCCCompatMacros(CompilerInstance &CI) {
+/// Replaces the main file's prototypes of `__builtin_va_*` by spaces.
+static void blankBuiltinPrototypes(SourceManager &SM) {
+  const StringRef Text = SM.getBufferData(SM.getMainFileID());
+  const auto File = SM.getFileEntryRefForID(SM.getMainFileID());
+  if (!File || !Text.contains("void __builtin_va_"))
+    return;
+  const llvm::Regex Prototype(
+      "^(extern )?void __builtin_va_(start|copy|end) ?\\([^()]*\\) ?;");
+  std::string Edited = Text.str();
+  for (StringRef Line : llvm::split(Text, '\n'))
+    if (SmallVector<StringRef, 3> Match; Prototype.match(Line, &Match))
+      std::fill_n(&Edited[Line.data() - Text.data()], Match[0].size(), ' ');
+  SM.overrideFileContents(
+      *File, llvm::MemoryBuffer::getMemBufferCopy(Edited, File->getName()));
+}
+
+void acceptGCCDialect(CompilerInstance &CI) {
   if (llvm::none_of(CI.getFrontendOpts().Inputs,
                     [](const FrontendInputFile &Input) {
                       return Input.isPreprocessed();
                     }))
     return;
-  const SourceManager &SM = CI.getSourceManager();
+  SourceManager &SM = CI.getSourceManager();
+  blankBuiltinPrototypes(SM);
   const StringRef Text = SM.getBufferData(SM.getMainFileID());
   const std::pair<StringRef, StringRef> Types[] = {
       {"_Float32", "float"},

@@ -3,6 +3,7 @@
 // System headers test which compiler includes them, so a `.i` file from GCC can
 // contain constructs that Clang rejects: `_Float32` and related types, and
 // `__malloc__(free)`. Macros map them to what the same headers give Clang.
+// GCC also lets a program declare the builtins of <stdarg.h>, as CIL does.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,9 +14,9 @@
 
 namespace transver {
 
-/// Defines the macros that CI's input needs, if it is preprocessed. Must be
-/// called before the first token is read.
-void defineGCCCompatMacros(clang::CompilerInstance &CI);
+/// Makes CI's input acceptable to Clang, if it is preprocessed. Must be called
+/// before the first token is read.
+void acceptGCCDialect(clang::CompilerInstance &CI);
 
 } // namespace transver
 

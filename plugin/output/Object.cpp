@@ -51,7 +51,7 @@ protected:
   void ExecuteAction() override {
     CompilerInstance &CI = getCompilerInstance();
     Files.attachToPreprocessor(CI.getPreprocessor());
-    defineGCCCompatMacros(CI);
+    acceptGCCDialect(CI);
     CI.createASTContext();
     CI.setASTConsumer(Transformer(CI));
     CI.createSema(TU_Complete, nullptr);
