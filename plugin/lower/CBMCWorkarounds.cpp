@@ -21,6 +21,8 @@
 //       Differ from the machine's. They become nondeterministic.
 //   a - 1 < a
 //       Is false, since offsets are unsigned. The difference is compared with 0.
+//   (uintptr_t)(p + 8), where container_of has moved p before its object
+//       Carries from the offset into the object's number. A temporary is used.
 //   s.bits /= n
 //       Computes in the wrong type. The assignment is spelled out.
 //   _Generic, sizeof(a ? b : c), sizeof(va_list), __builtin_constant_p
@@ -68,6 +70,7 @@ constexpr uint64_t MaxElements = 1 << 17;
 struct FeatureFinder : Visitor {
   bool ReadsFloatBits = false; ///< The sign of a NaN may be read.
   bool MovesBackward = false;  ///< A pointer may come before its object.
+  bool HasContainerOf = false; ///< So may a pointer to a struct.
 
   bool VisitUnaryOperator(UnaryOperator *E) override {
     MovesBackward |= E->getType()->isPointerType() && E->isDecrementOp();
@@ -110,6 +113,12 @@ struct FeatureFinder : Visitor {
     const QualType From = E->getSubExpr()->getType()->getPointeeType();
     ReadsFloatBits |= E->getCastKind() == CK_BitCast && !From.isNull() &&
                       From->isRealFloatingType();
+    const auto *Moved =
+        dyn_cast<BinaryOperator>(E->getSubExpr()->IgnoreParenCasts());
+    HasContainerOf |= Moved && Moved->getOpcode() == BO_Sub &&
+                      E->getCastKind() == CK_BitCast &&
+                      E->getType()->isPointerType() &&
+                      E->getType()->getPointeeType()->isRecordType();
     return true;
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
@@ -292,6 +301,8 @@ public:
       Refused = "a cast of a vector";
     if (E->getCastKind() == CK_FloatingToIntegral)
       havocIfOutOfRange(*E);
+    if (E->getCastKind() == CK_PointerToIntegral && Features.HasContainerOf)
+      storeMemberAddress(*E->getSubExpr());
     if (From->isEnumeralType() && To->isRealType() && !To->isEnumeralType())
       castUnsignedEnum(*E->getSubExpr(), To);
     return true;
@@ -395,6 +406,21 @@ private:
     Value.convertToHexString(Digits, 0, false,
                              llvm::APFloat::rmNearestTiesToEven);
     rewrite(E, c::parens(std::string(Digits) + "L"));
+  }
+
+  /// Passes \p Address through a temporary if it adds a small constant to a
+  /// pointer. A large one could wrap around into the object.
+  void storeMemberAddress(const Expr &Address) {
+    constexpr unsigned MaxOffset = 1 << 16;
+    const auto *Sum = dyn_cast<BinaryOperator>(Address.IgnoreParens());
+    if (!Sum || Sum->getOpcode() != BO_Add || Sum->isEvaluatable(Context) ||
+        !Sum->getType()->getPointeeType()->isCharType())
+      return;
+    if (const auto *Offset = dyn_cast<IntegerLiteral>(Sum->getRHS());
+        Offset && Offset->getValue().ult(MaxOffset))
+      rewrite(*Sum,
+              c::quote("({ const void *__transver_at = $0; __transver_at; })",
+                       tokensOf(*Sum)));
   }
 
   void havocIfOutOfRange(const CastExpr &E) {
