@@ -49,20 +49,42 @@ Code mark(const char *Kind, unsigned Number, const char *End) {
   return c::paste({StringRef(&Mark, 1), Kind, Number, End});
 }
 
-/// Whether \p E calls `sqrt` on a constant; if so, sets \p Root to the result.
-/// Verifiers are too slow at computing square roots, and IEEE 754 makes the
-/// result the same on every platform.
-bool isKnownRoot(const CallExpr &E, double &Root) {
+/// Returns the square root of \p Value as a literal that ends in \p Suffix, or an
+/// empty string if the host's type \p T has another precision.
+template <typename T>
+std::string rootLiteral(const llvm::APFloat &Value, StringRef Suffix) {
+  if (llvm::APFloat::semanticsPrecision(Value.getSemantics()) !=
+      std::numeric_limits<T>::digits)
+    return "";
+  char Digits[64];
+  Value.convertToHexString(Digits, 0, false,
+                           llvm::APFloat::rmNearestTiesToEven);
+  const long double Root = std::sqrt(T(std::strtold(Digits, nullptr)));
+  std::snprintf(Digits, sizeof Digits, "%La", Root);
+  return (Digits + Suffix).str();
+}
+
+/// Returns the result of \p E as a literal if it is the square root of a positive
+/// constant, or else an empty string. Verifiers are too slow at computing square
+/// roots, and IEEE 754 makes the result the same on every platform.
+std::string foldSquareRoot(const CallExpr &E) {
   const FunctionDecl *F = E.getDirectCallee();
-  Expr::EvalResult Argument;
-  if (!F || !F->getIdentifier() || F->getName() != "sqrt" || F->hasBody() ||
-      E.getNumArgs() != 1 ||
-      !E.getArg(0)->getType()->isSpecificBuiltinType(BuiltinType::Double) ||
-      !E.getArg(0)->EvaluateAsRValue(Argument, F->getASTContext()) ||
-      !Argument.Val.isFloat() || Argument.HasSideEffects)
-    return false;
-  Root = std::sqrt(Argument.Val.getFloat().convertToDouble());
-  return Root > 0 && Root < 1e300;
+  if (!F || !F->getIdentifier() || F->hasBody() || E.getNumArgs() != 1)
+    return "";
+  const auto Is = [&](StringRef Name, BuiltinType::Kind Type) {
+    return F->getName() == Name && E.getType()->isSpecificBuiltinType(Type) &&
+           E.getArg(0)->getType()->isSpecificBuiltinType(Type);
+  };
+  const bool IsFloat = Is("sqrtf", BuiltinType::Float),
+             IsLong = Is("sqrtl", BuiltinType::LongDouble);
+  llvm::APFloat Value(0.0);
+  if (!(IsFloat || IsLong || Is("sqrt", BuiltinType::Double)) ||
+      !E.getArg(0)->EvaluateAsFloat(Value, F->getASTContext()) ||
+      !Value.isNormal() || Value.isNegative())
+    return "";
+  return IsFloat  ? rootLiteral<float>(Value, "f")
+         : IsLong ? rootLiteral<long double>(Value, "L")
+                  : rootLiteral<double>(Value, "");
 }
 
 /// The file-scope names that are private to a translation unit
@@ -152,10 +174,10 @@ public:
     return true;
   }
   bool VisitCallExpr(CallExpr *E) override {
-    if (double Root;
-        Unit.IsWhole && !Unit.ChangesRounding && isKnownRoot(*E, Root))
-      Constants.emplace_back(Tokens.rangeOf(E->getSourceRange()),
-                             llvm::formatv("{0:E17}", Root).str());
+    if (Unit.IsWhole && !Unit.ChangesRounding)
+      if (std::string Root = foldSquareRoot(*E); !Root.empty())
+        Constants.emplace_back(Tokens.rangeOf(E->getSourceRange()),
+                               std::move(Root));
     return true;
   }
   bool VisitTypedefTypeLoc(TypedefTypeLoc T) override {
