@@ -25,6 +25,12 @@ static unsigned long long note(const char *type, unsigned long long value) {
 }
 
 static unsigned long long integer(unsigned size) {
+#ifdef TRANSVER_TASK
+  /* Beyond the input, an integer is the program's first constant, which never ends `while (nondet())`.
+   * It is therefore 0 for a third of the inputs, including the empty one. */
+  if (at >= byte_count && byte_count % 3 == 0)
+    return next_byte();
+#endif
   unsigned kind = next_byte();
 #ifdef TRANSVER_TASK
   if (kind - FIRST_SMALL < SMALL_COUNT)
