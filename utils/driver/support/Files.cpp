@@ -33,7 +33,11 @@ std::error_code writeWholeFile(StringRef Path, StringRef Text) {
 
 json::Object objectIn(StringRef Path) {
   auto Text = MemoryBuffer::getFile(Path);
-  Expected<json::Value> Value = json::parse(Text ? (*Text)->getBuffer() : "");
+  return parseObject(Text ? (*Text)->getBuffer() : "");
+}
+
+json::Object parseObject(StringRef Text) {
+  Expected<json::Value> Value = json::parse(Text);
   if (!Value)
     consumeError(Value.takeError());
   return Value && Value->getAsObject() ? std::move(*Value->getAsObject())

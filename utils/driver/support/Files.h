@@ -16,6 +16,9 @@ std::error_code writeWholeFile(llvm::StringRef Path, llvm::StringRef Text);
 /// Returns the JSON object in the file \p Path, or an empty object on error.
 llvm::json::Object objectIn(llvm::StringRef Path);
 
+/// Returns the JSON object in \p Text, or an empty object on error.
+llvm::json::Object parseObject(llvm::StringRef Text);
+
 /// Returns the SHA-256 of a file in hexadecimal, or nothing if it is
 /// unreadable.
 std::optional<std::string> hashOfFile(llvm::StringRef Path);
