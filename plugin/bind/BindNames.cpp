@@ -99,8 +99,10 @@ public:
         addTests(*T.When, IsNeeded);
         for (Action &Act : T.Actions) {
           add(Act.Expr,
-              Act.K == Action::Kind::Assert ? ExprRole::Assertion
-                                            : ExprRole::Action,
+              // assume() has already turned assertions into assumptions.
+              Act.K == Action::Kind::Assert || Act.K == Action::Kind::Assume
+                  ? ExprRole::Assertion
+                  : ExprRole::Action,
               IsNeeded);
           if (Act.Body)
             addStatement(*Act.Body, IsNeeded);

@@ -109,6 +109,8 @@ COMPARES_PART(bcmp, void)
                                 INTEGER_SITES];                                                    \
       operands[0] = a;                                                                             \
       operands[1] = b;                                                                             \
+      if (++comparisons > max_comparisons)                                                         \
+        give_up();                                                                                 \
     }                                                                                              \
     __real___sanitizer_cov_trace_##name(a, b);                                                     \
   }

@@ -16,6 +16,7 @@
  *                     input or files (fuzz-input.h).
  *   TRANSVER_FAULTS   An invalid access is a candidate violation. The last line of the
  *                     file is `crash`.
+ *   TRANSVER_STACK    So is a stack overflow.
  *   TRANSVER_ENDS     A recurring state is a candidate violation (recurrence.h). The last
  *                     line of the file is `endless`. With a sanitizer, the first input that times
  *                     out is instead written to the file that TRANSVER_SLOW names, if any.
@@ -70,7 +71,7 @@ extern char **environ;
 
 /* Each nonzero value consumes a byte, and a fuzzer input has at most MAX_INPUTS bytes. Values
  * beyond that are therefore zero, which is also what a replay uses after the end of its file. */
-enum { MAX_INPUTS = 65536, MILLISECONDS = 40, FOUND_STATUS = 77, RETRY_STATUS = 78 };
+enum { MAX_INPUTS = 65536, MILLISECONDS = 40, FOUND_STATUS = 77, RETRY_STATUS = 78, MAX_SITE = 48 };
 
 /* The kind of candidate violation, or null if the program itself calls reach_error(). */
 static const char *candidate_kind;
@@ -103,6 +104,13 @@ enum {
   CONSTANT_COUNT = sizeof (long long[]){TRANSVER_CONSTANTS 0} / sizeof *special
 };
 
+static long long current_milliseconds(void) {
+  struct timespec time;
+  clock_gettime(CLOCK_MONOTONIC, &time);
+  return time.tv_sec * 1000LL + time.tv_nsec / 1000000;
+}
+
+static unsigned long long comparisons, max_comparisons = -1ull; /* of this execution */
 #if defined TRANSVER_WORDS && !defined TRANSVER_AFL
 #include "compare-log.h"
 #endif
@@ -120,6 +128,7 @@ static struct {
    * one per second. */
   time_t begun, recurrence_checks;
   long runs, timeouts;
+  char site[MAX_SITE]; /* of the violation found (fuzz-sites.h) */
   size_t size;
   unsigned char data[65536], counters[];
 } *shared;
@@ -157,6 +166,7 @@ static size_t counter_count(void) {
   return (size_t)(__stop___sancov_cntrs - __start___sancov_cntrs);
 }
 
+#include "fuzz-progress.h"
 #include "persistent.h"
 #ifdef HAS_SANITIZER
 #include "sanitizer-heap.h"
@@ -175,7 +185,7 @@ static long run_milliseconds(void) {
 #endif
 #ifdef HAS_SANITIZER
   /* A sanitizer needs more time, unless that is wasted on executions that never end. */
-  if (shared->timeouts < 3 || (shared->is_running && !is_persistent))
+  if (progress->timeouts < 2 || (shared->is_running && !is_persistent))
     return 5 * MILLISECONDS;
 #endif
   return MILLISECONDS;
@@ -233,6 +243,7 @@ static void end_run(int status) {
 }
 static sigjmp_buf before_crash;
 static char *stack_begin;
+static volatile int is_stack_exhausted;
 static void end_by_signal(int signal, siginfo_t *info, void *none) {
   (void)none, (void)info;
   if (!is_executing)
@@ -253,17 +264,25 @@ static void end_by_signal(int signal, siginfo_t *info, void *none) {
   }
   shared->timeouts += !is_overdue && (signal == SIGPROF || signal == SIGALRM);
 #endif
+  /* Ignore signals sent by kill(). */
+  if ((signal == SIGSEGV || signal == SIGBUS) && info->si_code > 0) {
+    const char *at = info->si_addr;
+    is_stack_exhausted = at <= stack_begin && stack_begin - at <= 64 << 20;
 #ifdef TRANSVER_FAULTS
-  /* Ignore stack overflows and signals sent by kill(). */
-  const char *at = info->si_addr;
-  if ((signal == SIGSEGV || signal == SIGBUS) && info->si_code > 0 &&
-      (at > stack_begin || stack_begin - at > 64 << 20))
-    siglongjmp(before_crash, 1);
+    if (!is_stack_exhausted)
+      siglongjmp(before_crash, 1);
 #endif
+#ifdef TRANSVER_STACK
+    if (is_stack_exhausted)
+      siglongjmp(before_crash, 1);
+#endif
+  }
   end_run(0);
 }
 static void end_by_exit(void) { end_run(0); }
 static void give_up(void) { end_run(0); }
+
+#include "fuzz-sites.h"
 
 static void write_found(void) {
   const char *name = getenv("TRANSVER_FOUND");
@@ -283,12 +302,17 @@ static void write_found(void) {
               given[i].value);
     }
   }
+  if (known_sites)
+    fprintf(file, "site %s\n", site);
   if (candidate_kind)
     fprintf(file, "%s\n", candidate_kind);
   fclose(file);
 }
 
-void reach_error(void) {
+/* Ends the execution, with a finding unless `site` is known. */
+static void fail(void) {
+  if (!is_new_site())
+    end_run(0);
 #ifndef TRANSVER_AFL
   if (is_persistent)
     _exit(RETRY_STATUS);
@@ -304,6 +328,26 @@ void reach_error(void) {
 #endif
   end_run(FOUND_STATUS);
 }
+static void fail_as(const char *kind, const char *name) {
+  candidate_kind = kind;
+  set_named_site(name);
+  fail();
+}
+void reach_error(void) {
+  set_call_site(__builtin_frame_address(0));
+  fail();
+}
+#ifdef TRANSVER_ASAN
+/* These replace the reports of invalid accesses (-Wl,--wrap), which the process would not survive. */
+#define REPLACE_REPORT(access)                                                 \
+  void __wrap___asan_report_##access(void) {                                   \
+    candidate_kind = "crash";                                                  \
+    set_call_site(__builtin_frame_address(0));                                 \
+    fail();                                                                    \
+  }
+#define REPLACE_REPORTS(size) REPLACE_REPORT(load##size) REPLACE_REPORT(store##size)
+REPLACE_REPORTS(1) REPLACE_REPORTS(2) REPLACE_REPORTS(4) REPLACE_REPORTS(8)
+#endif
 #ifdef HAS_SANITIZER
 /* Ends the execution at the first line of a report, because the rest is slow. Overlapping arguments
  * violate no property. */
@@ -313,16 +357,27 @@ void __sanitizer_on_print(const char *text) {
   __msan_unpoison_string(text);
 #endif
   if (is_executing && !candidate_kind && strstr(text, "Sanitizer: ") && !strstr(text, "param-overlap")) {
-    candidate_kind = "crash";
-    reach_error();
+    if (is_persistent) /* the sanitizer holds its locks */
+      _exit(RETRY_STATUS);
+    fail_as("crash", strstr(text, "Sanitizer: ") + strlen("Sanitizer: "));
   }
 }
 #endif
 #ifdef TRANSVER_UBSAN
+void __ubsan_get_current_report_data(const char **kind, const char **message, const char **file,
+                                     unsigned *line, unsigned *column, char **address);
 void __ubsan_on_report(void) {
-  if (is_executing && !candidate_kind) {
+  const char *unused;
+  char *address;
+  unsigned line, column;
+  if (!is_executing || candidate_kind)
+    return;
+  __ubsan_get_current_report_data(&unused, &unused, &unused, &line, &column, &address);
+  snprintf(site, sizeof site, "line%u", line);
+  /* The sanitizer holds its locks, so the execution continues after a known report. */
+  if (is_new_site()) {
     candidate_kind = "undefined";
-    reach_error();
+    fail();
   }
 }
 #endif
@@ -375,101 +430,28 @@ static void run_once(const unsigned char *data, size_t size) {
   if (shared->is_endless)
     start_recurrence_check();
 #endif
-  if (sigsetjmp(before_crash, 1)) {
-    candidate_kind = "crash";
-    reach_error();
-  }
+  if (sigsetjmp(before_crash, 1))
+    fail_as("crash", is_stack_exhausted ? "stack" : "segv");
   exit(transver_fuzzed_main(count, words, environ));
 }
 
 /*===-- Inputs -------------------------------------------------------------===*/
 
-#define INTEGER(name, type)                                                    \
-  API type __VERIFIER_nondet_##name(void) {                                        \
-    return (type)note(#type, (unsigned long long)(type)integer(sizeof(type))); \
-  }
 API _Bool __VERIFIER_nondet_bool(void) {
 #ifdef TRANSVER_ENDS
-  if (is_endless(__builtin_return_address(0), __builtin_frame_address(0))) {
-    candidate_kind = "endless";
-    reach_error();
-  }
+  if (is_endless(__builtin_return_address(0), __builtin_frame_address(0)))
+    fail_as("endless", "endless");
   if (checks_recurrence && at == byte_count)
     return 0;
 #endif
   return note("_Bool", (next_byte() & 7) == 1) != 0;
 }
 #ifdef TRANSVER_ENDS
-#define AT_JUMP(place, frame) (is_endless(place, frame) ? candidate_kind = "endless", reach_error() : (void)0)
+#define AT_JUMP(place, frame) (is_endless(place, frame) ? fail_as("endless", "endless") : (void)0)
 #else
 #define AT_JUMP(place, frame) ((void)0)
 #endif
 #include "jumps.h"
-INTEGER(char, char)
-INTEGER(schar, signed char)
-INTEGER(uchar, unsigned char)
-INTEGER(u8, unsigned char)
-INTEGER(short, short)
-INTEGER(ushort, unsigned short)
-INTEGER(u16, unsigned short)
-INTEGER(int, int)
-INTEGER(uint, unsigned)
-INTEGER(u32, unsigned)
-INTEGER(unsigned, unsigned)
-INTEGER(long, long)
-INTEGER(ulong, unsigned long)
-INTEGER(longlong, long long)
-INTEGER(ulonglong, unsigned long long)
-INTEGER(u64, unsigned long long)
-INTEGER(size_t, unsigned long)
-INTEGER(loff_t, long long)
-INTEGER(sector_t, unsigned long)
-#ifdef __SIZEOF_INT128__
-/* Only 64 bits are chosen, because a replay reads no more. */
-API __int128 __VERIFIER_nondet_int128(void) {
-  return (long long)note("__int128", integer(8));
-}
-API unsigned __int128 __VERIFIER_nondet_uint128(void) {
-  return note("unsigned __int128", integer(8));
-}
-#endif
-API void __VERIFIER_nondet_memory(void *block, size_t size) {
-  for (size_t i = 0; i < size; i++)
-    ((unsigned char *)block)[i] = __VERIFIER_nondet_uchar();
-}
-static double number(void) {
-  union {
-    double number;
-    unsigned long long bits;
-  } value;
-  unsigned kind = next_byte();
-  if (kind < 200)
-    value.number = (double)(long long)special[kind % SPECIAL_COUNT];
-  else if (kind < 220)
-    value.number = (double)(signed char)next_byte() / 4;
-  else
-    value.bits = integer(8);
-  return value.number;
-}
-static double note_number(double number) {
-  unsigned long long bits;
-  memcpy(&bits, &number, sizeof bits);
-  note("double", bits);
-  return number;
-}
-API double __VERIFIER_nondet_double(void) { return note_number(number()); }
-API float __VERIFIER_nondet_float(void) {
-  return (float)note_number((float)number());
-}
-#define POINTER(name, type)                                                    \
-  API type __VERIFIER_nondet_##name(void) {                                        \
-    return (type)(unsigned long)note("unsigned long", integer(1));             \
-  }
-POINTER(pointer, void *)
-POINTER(charp, char *)
-POINTER(pchar, char *)
-API void __VERIFIER_atomic_begin(void) {}
-API void __VERIFIER_atomic_end(void) {}
 
 /*===-- Fuzzer entry points ------------------------------------------------===*/
 
@@ -495,6 +477,8 @@ int main(void) {
  * this confirms a violation, libFuzzer restarts from its corpus. After MAX_RESTARTS, the supervisor
  * forks every execution; libFuzzer's process is too large to fork quickly. */
 enum { MAX_RESTARTS = 5 };
+static long long end_of_round = LLONG_MAX; /* in milliseconds */
+static int has_run_limit; /* the result should not depend on the speed of the machine */
 static int to_supervisor, from_supervisor, null_file;
 static char directory[PATH_MAX]; /* each execution starts in this empty directory */
 
@@ -548,12 +532,14 @@ static void exit_if_input_fails(void) {
   const int is_found = fails(shared->data, shared->size);
   shared->is_running = 0;
   shared->is_endless &= is_found;
-  if (!is_found)
+  if (!is_found) {
+    *shared->site = 0;
     return;
+  }
   if (getenv("TRANSVER_FAILING")) /* libFuzzer does not add this input to its corpus */
     write(open(getenv("TRANSVER_FAILING"), O_WRONLY | O_CREAT | O_TRUNC, 0644), shared->data, shared->size);
 #ifdef TRANSVER_WORDS
-  minimize(shared->data, shared->size, fails);
+  minimize(shared->data, shared->size, has_run_limit ? 2500 : 200, fails);
 #endif
   _exit(FOUND_STATUS);
 }
@@ -568,6 +554,8 @@ static void run_in_process(void) {
   restore_snapshot();
   close_range((unsigned)null_file + 1, ~0u, 0);
   at = given_count = 0;
+  candidate_kind = 0;
+  shared->is_endless = 0;
 #ifdef HAS_SANITIZER
   free_blocks();
 #endif
@@ -635,11 +623,15 @@ static int supervise(void) {
 }
 
 int LLVMFuzzerInitialize(int *count, char ***options) {
-  (void)count;
+  for (int i = 0; i < *count; i++)
+    has_run_limit |= strncmp((*options)[i], "-runs=", strlen("-runs=")) == 0;
   shared = mmap(0, sizeof *shared + counter_count(), PROT_READ | PROT_WRITE,
                 MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   null_file = open("/dev/null", O_RDWR | O_CLOEXEC);
-  require(shared != MAP_FAILED && null_file >= 0);
+  require(shared != MAP_FAILED && null_file >= 0 && open_progress());
+  known_sites = getenv("TRANSVER_KNOWN");
+  if (getenv("TRANSVER_SECONDS"))
+    end_of_round = current_milliseconds() + 1000 * atoll(getenv("TRANSVER_SECONDS"));
   shared->begun = time(0);
 #ifdef TRANSVER_WORDS
   char name[] = "run-XXXXXX";
@@ -658,25 +650,45 @@ int LLVMFuzzerInitialize(int *count, char ***options) {
   return 0;
 }
 
-int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {
-  /* Not earlier, because the snapshot includes libFuzzer's thread-local variables. */
-  if (is_persistent && !before_runs.copy)
-    is_persistent = save_snapshot();
-  shared->runs++;
+/* Returns whether the execution was abandoned after LIMIT comparisons. */
+static int execute(const unsigned char *data, size_t size, unsigned long long limit) {
+  const long timeouts = shared->timeouts;
+  comparisons = 0;
+  max_comparisons = limit;
   set_input(data, size);
   if (is_persistent)
     run_in_process();
   else
     run_in_new_process();
+  if (shared->timeouts != timeouts) {
+    progress->timeouts++;
+#ifdef REPORTS_TIMEOUT
+    if (!timeouts && getenv("TRANSVER_SLOW")) {
+      write(creat(getenv("TRANSVER_SLOW"), 0644), data, size);
+      if (!known_sites)
+        _exit(0);
+    }
+#endif
+  } else if (comparisons <= limit) {
+    progress->usual_comparisons = (31 * progress->usual_comparisons + comparisons) / 32;
+  }
+  return comparisons > limit;
+}
+
+int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {
+  /* Not earlier, because the snapshot includes libFuzzer's thread-local variables. */
+  if (is_persistent && !before_runs.copy)
+    is_persistent = save_snapshot();
+  shared->runs++;
+  progress->executions++;
+  const int is_abandoned = execute(data, size, comparison_limit());
+  if (add_coverage() && is_abandoned)
+    execute(data, size, -1ull);
   /* libFuzzer 14 gives up if no seed has any coverage. */
   __attribute__((section("__libfuzzer_extra_counters"), used)) static volatile unsigned long has_run;
   has_run = 1;
-#ifdef REPORTS_TIMEOUT
-  if (shared->timeouts && getenv("TRANSVER_SLOW")) {
-    write(creat(getenv("TRANSVER_SLOW"), 0644), data, size);
+  if (current_milliseconds() > end_of_round)
     _exit(0);
-  }
-#endif
   return 0;
 }
 #endif

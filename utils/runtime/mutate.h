@@ -447,16 +447,16 @@ size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t max,
 
 /*===-- Minimization -------------------------------------------------------===*/
 
-/* Shrinks the input while FAILS still holds, for at most 600 executions or about two seconds. */
-static void minimize(const unsigned char *data, size_t size,
+/* Shrinks the input while FAILS still holds, for at most 600 executions or MILLISECONDS. */
+static void minimize(const unsigned char *data, size_t size, long milliseconds,
                      int (*fails)(const unsigned char *, size_t)) {
   static struct fields best, other;
   static unsigned char packed[1 << 16];
   unsigned left = 600;
-  const time_t end = time(0) + 2;
+  const long long end = current_milliseconds() + milliseconds;
   unpack(&best, data, size);
 #define TRY(change)                                                            \
-  (left && time(0) <= end && (other = best, (change), --left) &&                                 \
+  (left && current_milliseconds() <= end && (other = best, (change), --left) &&                                 \
    (size = pack(&other, packed, sizeof packed)) && fails(packed, size) &&      \
    (best = other, 1))
   for (unsigned i = best.arguments; i-- > 0;)

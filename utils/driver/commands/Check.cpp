@@ -19,9 +19,11 @@
 #include "driver/project/OneFunction.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/project/Preconditions.h"
+#include "driver/project/ProofCache.h"
 #include "driver/project/Staged.h"
 #include "driver/project/Work.h"
 #include "driver/report/HtmlReport.h"
+#include "driver/report/OpenChecks.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Samples.h"
 #include "driver/support/TaskFile.h"
@@ -33,6 +35,39 @@ using namespace llvm;
 
 namespace transver {
 namespace {
+
+/// Decides the properties \p Names together, within the time limit. Returns 0,
+/// or an exit status after an error.
+int decideProperty(const Arguments &Args, const CheckOptions &W,
+                   ArrayRef<std::string> Names, const TemporaryDirectory &Dir,
+                   InstrumentedProgram &P, Verdict &V) {
+  const TimeLimitScope Limit(W.End);
+  ProofCache Cache(Args, W);
+  if (std::optional<Verdict> Known = Cache.lookup(V.Property)) {
+    V = std::move(*Known);
+    return 0;
+  }
+  if (int Status = checkQuery(Args, W, W.Limits.until(W.End), Dir, P, V))
+    return Status;
+  if (V.S == IsTrue && W.CrossChecks)
+    if (std::optional<Verdict> Found =
+            crossCheck(ProgramOptions(Args), P, Names, W.End)) {
+      Found->ReportFile = V.ReportFile;
+      V = std::move(*Found);
+    }
+  // Without time left, the tests of the proof may have been cut short.
+  if (V.S == IsTrue && secondsLeft({W.End}) > 0) {
+    Cache.insert(V);
+    Cache.save();
+  }
+  if (V.S != IsUnknown)
+    return 0;
+  V.ReportFile = W.ReportFile;
+  V.NextStep = suggestNextStep(Args, P, V);
+  if (!missingProverHint(Args).empty())
+    V.Notes.push_back(missingProverHint(Args));
+  return 0;
+}
 
 int checkProgram(const Arguments &Args, std::vector<QueryResult> &All) {
   InstrumentedProgram P;
@@ -51,19 +86,10 @@ int checkProgram(const Arguments &Args, std::vector<QueryResult> &All) {
   TemporaryDirectory Dir;
   if (!Dir.createOrReport())
     return IsError;
-  const Limits Within = W.Limits.until(after(W.Limits.Seconds));
   Verdict V;
   V.Property = join(Names, "+");
-  if (int Status = checkQuery(Args, W, Within, Dir, P, V))
+  if (int Status = decideProperty(Args, W, Names, Dir, P, V))
     return Status;
-  if (V.S == IsTrue && W.CrossChecks)
-    if (std::optional<Verdict> Found =
-            crossCheck(ProgramOptions(Args), P, Names, W.End)) {
-      Found->ReportFile = V.ReportFile;
-      V = std::move(*Found);
-    }
-  if (V.S == IsUnknown && !missingProverHint(Args).empty())
-    V.Notes.push_back(missingProverHint(Args));
   const int Status = reportResult(Args, P, Dir, V);
   All.push_back({std::move(Names), std::move(V)});
   return Status;
@@ -96,7 +122,9 @@ int checkTask(const Arguments &Args, std::vector<QueryResult> &All) {
   for (const TaskFile::Property &P : Task.Properties) {
     Arguments One = Each;
     One.Options.emplace_back("--property", P.File);
-    outs() << sys::path::filename(P.File) << ": ";
+    // The status line would overwrite an unfinished line.
+    outs() << sys::path::filename(P.File)
+           << (outs().is_displayed() ? ":\n" : ": ");
     outs().flush();
     int Status = checkProgram(One, All);
     if ((P.Expected == TaskFile::Verdict::True && Status == IsFalse) ||
@@ -111,7 +139,7 @@ int checkTask(const Arguments &Args, std::vector<QueryResult> &All) {
   return Worst;
 }
 
-int check(const Arguments &Given) {
+int checkInput(const Arguments &Given) {
   if (!checkPreconditionsOption(Given))
     return IsError;
   for (const std::string &Dir : corpusOptions(Given))
@@ -152,6 +180,16 @@ int check(const Arguments &Given) {
   else if (hasOneInput(Args, "check"))
     Status = checkTask(Args, All);
   return Status >= IsError || writeResults(Args, All) ? Status : IsError;
+}
+
+int check(const Arguments &Args) {
+  const StatusLine Progress;
+  const int Status = checkInput(Args);
+  outs().flush();
+  // The reader of a pipe may stop at the first violation.
+  if (outs().error() == std::errc::broken_pipe)
+    outs().clear_error();
+  return stopSignal() ? 128 + stopSignal() : Status;
 }
 
 std::vector<std::pair<std::string, std::string>> listEngines() {

@@ -3,6 +3,7 @@
 #include "driver/commands/CheckAll.h"
 #include "driver/commands/CheckOptions.h"
 #include "driver/commands/Commands.h"
+#include "driver/portfolio/BugSearch.h"
 #include "driver/portfolio/CrossCheck.h"
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Phases.h"
@@ -11,7 +12,9 @@
 #include "driver/project/CandidateBugs.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/project/Preconditions.h"
+#include "driver/project/ProofCache.h"
 #include "driver/report/HtmlReport.h"
+#include "driver/report/OpenChecks.h"
 #include "driver/report/PrintVerdict.h"
 #include "driver/report/RegressionTest.h"
 #include "driver/report/Summary.h"
@@ -26,6 +29,7 @@
 #include "llvm/Support/Path.h"
 #include "llvm/Support/raw_ostream.h"
 #include <deque>
+#include <future>
 
 using namespace llvm;
 
@@ -34,108 +38,12 @@ namespace {
 
 using Group = std::vector<Item *>;
 
-/// Decides the default properties, as runPhases() directs.
-class Checker final : public PropertyChecker {
-public:
-  Checker(const Arguments &Args, CheckOptions W) : Args(Args), W(std::move(W)) {
-    for (DefaultProperty &P : defaultProperties(Args.has(EntryOption.Name))) {
-      Items.emplace_back();
-      Items.back().Of = std::move(P);
-    }
-  }
-
-  /// Checks all default properties. Returns 0, or an exit status after an
-  /// error.
-  int run();
-  const std::deque<Item> &items() const { return Items; }
-
-  std::vector<PropertyStatus> status() const override {
-    std::vector<PropertyStatus> All;
-    for (const Item &I : Items)
-      All.push_back({I.Of.Cost, I.IsDone, I.HasNothingWoven});
-    return All;
-  }
-  /// Checks the properties \p Indices together, and repeats the query for the
-  /// undecided ones as long as each query decides at least one property.
-  int check(ArrayRef<size_t> Indices, std::vector<EngineInstance> Engines,
-            double Seconds) override;
-
-private:
-  /// Derives the verdict of each property in \p Of from the verdict \p V of the
-  /// query that checked them together.
-  void note(const Group &Of, const InstrumentedProgram &P, Verdict V);
-  /// Marks as true those properties in \p Of that an engine proved
-  /// individually, although the verdict \p V for all of them together is not
-  /// true.
-  void noteProved(const Group &Of, const InstrumentedProgram &P,
-                  const Verdict &V);
-
-  const Arguments &Args;
-  CheckOptions W;
-  /// The properties, in the order of the summary.
-  std::deque<Item> Items;
-  /// The preconditions of the entry function, accumulated over all queries.
-  std::vector<Precondition> Preconditions;
-  bool IsFirst = true;
-  /// The program of the first query, which has all properties.
-  InstrumentedProgram First;
-};
-
-void Checker::noteProved(const Group &Of, const InstrumentedProgram &P,
-                         const Verdict &V) {
-  // Proofs of individual properties are not checked for vacuity, so ignore them
-  // if the program has assumptions.
-  if (V.S == IsTrue || V.IsAssumed || P.T.Facts.HasAssumptions)
-    return;
-  const auto &Events = V.Alarm.Events;
-  for (Item *I : Of) {
-    const bool MayBeViolated =
-        V.S == IsFalse && (Of.size() == 1 || Events.empty() ||
-                           Events.back().Automaton == I->Of.Name);
-    if (MayBeViolated || !is_contained(V.Proved, I->Of.Name))
-      continue;
-    I->V = Verdict();
-    I->V.S = IsTrue;
-    I->V.Property = I->Of.Name;
-    I->V.DecidedBy = V.ProvedBy;
-    I->V.Engine = V.ProvedBy->name().str();
-    I->V.Notes = {"proved by " + I->V.Engine};
-    addAssumptions(ProgramOptions(Args), P.T, I->V);
-    I->IsDone = true;
-  }
-}
-
-void Checker::note(const Group &Of, const InstrumentedProgram &P, Verdict V) {
-  for (Item *I : Of) {
-    I->NoProof = soundnessClaim(P.Report, I->Of.Name).Refusal;
-    I->HasNothingWoven = hasNothingWoven(P.Report, I->Of.Name);
-  }
-  noteProved(Of, P, V);
-  if (V.S == IsFalse) {
-    // The replay identifies the violated property.
-    const auto &Events = V.Alarm.Events;
-    for (Item *I : Of)
-      if (Of.size() == 1 ||
-          (!Events.empty() && Events.back().Automaton == I->Of.Name)) {
-        V.Property = I->Of.Name;
-        I->V = std::move(V);
-        I->IsDone = true;
-        return;
-      }
-    V.S = IsUnknown;
-  }
-  for (Item *I : Of) {
-    if (I->IsDone)
-      continue;
-    I->V = V;
-    I->V.Property = I->Of.Name;
-    I->IsDone = V.S == IsTrue || (V.FoundNoViolation && I->NoProof.empty()) ||
-                (!P.T.Facts.HasAssembly && !V.IsAssumed &&
-                 holdsTrivially(P.Report, I->Of.Name));
-    I->V.S = I->IsDone ? IsTrue : IsUnknown;
-    erase_if(I->V.Preconditions,
-             [&](const Precondition &N) { return N.Automaton != I->Of.Name; });
-  }
+/// Returns false if the violations are known to be on different lines.
+bool isAtSameLine(const Counterexample &A, const Counterexample &B) {
+  if (A.Events.empty() || B.Events.empty())
+    return true;
+  const SourceLine &X = A.Events.back().Where, &Y = B.Events.back().Where;
+  return X.File == Y.File && X.Line == Y.Line;
 }
 
 /// Extends the user's library table to mark input functions as stateful, so
@@ -153,96 +61,366 @@ bool addLibrary(Arguments &Args, const std::string &Path) {
                              ": __VERIFIER_nondet\n");
 }
 
+/// Decides the default properties. The provers run as runPhases() directs, while
+/// another thread searches for bugs.
+class Checker final : public PropertyChecker, BugListener {
+public:
+  Checker(const Arguments &Args, const CheckOptions &W)
+      : Args(Args), Common(Args), W(W) {
+    for (DefaultProperty &P : defaultProperties(Args.has(EntryOption.Name))) {
+      Item &I = Items.emplace_back();
+      I.V.Property = P.Name;
+      I.Of = std::move(P);
+    }
+  }
+
+  /// Checks all default properties. Returns 0, or an exit status after an
+  /// error.
+  int run();
+  const std::deque<Item> &items() const { return Items; }
+
+private:
+  using Guard = std::unique_lock<std::recursive_mutex>;
+
+  std::vector<PropertyStatus> status() const override;
+  /// Checks the properties \p Indices together, and repeats the query for the
+  /// undecided ones as long as each query decides at least one property.
+  int check(ArrayRef<size_t> Indices, std::vector<EngineInstance> Engines,
+            double Seconds) override;
+
+  bool isOpen(StringRef Property) const override {
+    const Guard Held(Lock);
+    return any_of(Items, [&](const Item &I) {
+      return I.Of.Name == Property && !I.IsDone;
+    });
+  }
+  bool recovers(StringRef Property) const override {
+    return any_of(Items, [&](const Item &I) {
+      return I.Of.Name == Property && I.Of.Recovers;
+    });
+  }
+  void found(Verdict V, const InstrumentedProgram &P,
+             const TemporaryDirectory &Dir) override;
+
+  /// Runs one query on the properties in Current, releasing \p Held meanwhile.
+  int runQuery(CheckOptions &Options, Limits Within, Guard &Held);
+  /// Derives the verdict of each property in Current from the verdict \p V of
+  /// the query that checked them together, and assumed \p Assumed.
+  void note(const InstrumentedProgram &P, const TemporaryDirectory &Dir,
+            Verdict V, ArrayRef<std::string> Assumed);
+  /// Returns the proof of \p Property that is part of \p V, if any.
+  std::optional<Verdict> partialProof(const std::string &Property,
+                                      const InstrumentedProgram &P,
+                                      const Verdict &V) const;
+  /// Returns the violated properties, which later queries assume.
+  std::vector<std::string> violated() const;
+  void adoptCachedProofs();
+  /// Moves a fuzzer from W.Engines to a thread of its own, if there is one.
+  std::future<BugSearchSummary>
+  startBugSearch(std::vector<std::string> PluginArgs);
+  void crossCheckProofs();
+  void annotate(const BugSearchSummary &Search);
+  bool isAllDone() const {
+    const Guard Held(Lock);
+    return all_of(Items, [](const Item &I) { return I.IsDone; });
+  }
+
+  const Arguments &Args;
+  Arguments Common; ///< Args, with the options that every query adds.
+  CheckOptions W;
+  /// The preconditions of the entry function, accumulated over all queries.
+  std::vector<Precondition> Preconditions;
+  bool IsFirst = true;
+  /// The program of the first query, which has all properties.
+  InstrumentedProgram First;
+  std::atomic<bool> StopQuery{false}, StopSearch{false}, HasWriteError{false};
+
+  mutable std::recursive_mutex Lock; ///< Guards the following members.
+  /// The properties, in the order of the summary.
+  std::deque<Item> Items;
+  Group Current; ///< The properties of the running query.
+  std::optional<ProofCache> Cache;
+};
+
+std::vector<PropertyStatus> Checker::status() const {
+  const Guard Held(Lock);
+  std::vector<PropertyStatus> All;
+  for (const Item &I : Items)
+    All.push_back({I.Of.Cost, I.IsDone, I.HasNothingWoven});
+  return All;
+}
+
+std::vector<std::string> Checker::violated() const {
+  std::vector<std::string> Names;
+  for (const Item &I : Items)
+    if (I.V.S == IsFalse && !I.Of.Recovers)
+      Names.push_back(I.Of.Name);
+  return Names;
+}
+
+void Checker::adoptCachedProofs() {
+  for (Item &I : Items)
+    if (std::optional<Verdict> Known = Cache->lookup(I.Of.Name, violated());
+        Known && !I.IsDone) {
+      I.V = std::move(*Known);
+      I.IsDone = true;
+    }
+}
+
+void Checker::found(Verdict V, const InstrumentedProgram &P,
+                    const TemporaryDirectory &Dir) {
+  const Guard Held(Lock);
+  Item &I =
+      *find_if(Items, [&](const Item &I) { return I.Of.Name == V.Property; });
+  V.ReportFile.clear();
+  if (I.V.S == IsFalse) {
+    const auto IsSame = [&](const Verdict &Old) {
+      return isAtSameLine(V.Alarm, Old.Alarm);
+    };
+    if (!IsSame(I.V) && none_of(I.MoreViolations, IsSame))
+      printViolation(I.MoreViolations.emplace_back(std::move(V)));
+    return;
+  }
+  // After a violation, the proofs cover only the executions that avoid it.
+  if (I.V.S == IsTrue && violated().empty() &&
+      !is_contained(V.Notes, ContradictsProof))
+    V.Notes.push_back(ContradictsProof);
+  if (!W.ReportFile.empty())
+    V.ReportFile = fileOfProperty(W.ReportFile, V.Property, "html");
+  I.V = std::move(V);
+  I.IsDone = true;
+  printViolation(I.V);
+  Cache->erase(I.Of.Name);
+  adoptCachedProofs();
+  if (!IsFirst && all_of(Current, [](const Item *I) { return I->IsDone; }))
+    StopQuery = true;
+  Arguments Own = Common;
+  Own.Options.emplace_back("--property", I.Of.Name);
+  if ((Args.has(WriteTestOption.Name) &&
+       !writeTest(
+           Own, P, Dir,
+           fileOfProperty(Args.get(WriteTestOption.Name), I.Of.Name, "c"),
+           I.V)) ||
+      (!I.V.ReportFile.empty() && !writeReport(Own, P, Dir, I.V)))
+    HasWriteError = true;
+}
+
+std::optional<Verdict> Checker::partialProof(const std::string &Property,
+                                             const InstrumentedProgram &P,
+                                             const Verdict &V) const {
+  // Proofs of individual properties are not checked for vacuity, so ignore them
+  // if the program has assumptions.
+  if (V.S == IsTrue || V.IsAssumed || P.T.Facts.HasAssumptions ||
+      !is_contained(V.Proved, Property) ||
+      (V.S == IsFalse && V.violatedAutomaton().empty()))
+    return std::nullopt;
+  Verdict Proof;
+  Proof.S = IsTrue;
+  Proof.DecidedBy = V.ProvedBy;
+  Proof.Engine = V.ProvedBy->name().str();
+  Proof.Notes = {"proved by " + Proof.Engine};
+  addAssumptions(ProgramOptions(Args), P.T, Proof);
+  return Proof;
+}
+
+void Checker::note(const InstrumentedProgram &P, const TemporaryDirectory &Dir,
+                   Verdict V, ArrayRef<std::string> Assumed) {
+  // The replay identifies the violated property.
+  const auto Violated = find_if(Current, [&](const Item *I) {
+    return V.S == IsFalse &&
+           (Current.size() == 1 || V.violatedAutomaton() == I->Of.Name);
+  });
+  if (Violated != Current.end()) {
+    V.Property = (*Violated)->Of.Name;
+    found(V, P, Dir);
+  }
+  for (Item *I : Current) {
+    // A query that ended during the transformation has nothing to add.
+    if (I->IsDone || (!P.Report.Version && !I->V.Notes.empty()))
+      continue;
+    const std::string &Name = I->Of.Name;
+    I->NoProof = soundnessClaim(P.Report, Name).Refusal;
+    I->HasNothingWoven = hasNothingWoven(P.Report, Name);
+    const bool IsTrivial = !P.T.Facts.HasAssembly && !V.IsAssumed &&
+                           holdsTrivially(P.Report, Name);
+    if (std::optional<Verdict> Proof = partialProof(Name, P, V)) {
+      I->V = std::move(*Proof);
+    } else if (Violated == Current.end()) {
+      I->V = V;
+      I->V.S = V.S == IsTrue || IsTrivial ||
+                       (V.FoundNoViolation && I->NoProof.empty())
+                   ? IsTrue
+                   : IsUnknown;
+      if (IsTrivial && V.S != IsTrue)
+        I->V.Notes = {ProvedWithoutEngine};
+      erase_if(I->V.Preconditions,
+               [&](const Precondition &N) { return N.Automaton != Name; });
+    }
+    I->V.Property = Name;
+    I->V.Sites = collectCheckSites(P, Name);
+    I->IsDone = I->V.S == IsTrue;
+    if (I->IsDone)
+      Cache->insert(I->V, Assumed);
+  }
+}
+
+int Checker::runQuery(CheckOptions &Options, Limits Within, Guard &Held) {
+  Arguments Each = Common;
+  for (const Item *I : Current)
+    Each.Options.emplace_back("--property", I->Of.Name);
+  if (!IsFirst)
+    Each.ClangFlags.insert(Each.ClangFlags.begin(), "-w");
+  InstrumentedProgram P;
+  std::vector<std::string> Names;
+  TemporaryDirectory Dir;
+  if (!Dir.createOrReport() || !buildPluginOptions(Each, P.PluginArgs, Names))
+    return IsError;
+  const auto Assumed = IsFirst ? std::vector<std::string>() : violated();
+  for (const std::string &Name : Assumed)
+    P.PluginArgs.insert(P.PluginArgs.end(),
+                        {"property=" + Name, "assume=" + Name});
+  Verdict V;
+  V.Property = join(Names, "+");
+  V.Preconditions = Preconditions;
+  StopQuery = false;
+  Within.Stop = &StopQuery;
+  // Several provers run at once, and must leave a core to the fuzzer.
+  Within.Nice = W.HasBugSearch && !IsFirst ? 6 : 0;
+  Held.unlock();
+  const int Status = checkQuery(Each, Options, Within, Dir, P, V);
+  Held.lock();
+  if (Status)
+    return Status;
+  if (std::exchange(IsFirst, false))
+    First = P;
+  // Engines that analyze the uninstrumented source check all properties at
+  // once. Do not run them again, unless a violation interrupted them.
+  if (V.S != IsFalse || !V.Proved.empty())
+    erase_if(Options.Engines, [](const EngineInstance &C) {
+      return C.capabilities().Input == InputKind::Source;
+    });
+  Preconditions = V.Preconditions;
+  note(P, Dir, std::move(V), Assumed);
+  return 0;
+}
+
 int Checker::check(ArrayRef<size_t> Indices,
                    std::vector<EngineInstance> Engines, double Seconds) {
   CheckOptions Own = W;
   Own.Engines = std::move(Engines);
-  Group Open;
-  for (size_t Index : Indices)
-    if (!Items[Index].IsDone && findCandidateBug(Items[Index].V.Notes).empty())
-      Open.push_back(&Items[Index]);
-  const Clock::time_point End = after(Seconds);
-  // Even if no engine is selected, run the first query, because the plugin's
-  // static analyses may decide some properties.
-  while (!Open.empty() && (!Own.Engines.empty() || IsFirst) &&
-         Clock::now() < End) {
-    Arguments Each = Args;
-    InstrumentedProgram P;
-    std::vector<std::string> Names, Unused;
-    for (const Item *I : Open)
-      Each.Options.emplace_back("--property", I->Of.Name);
-    // Continue past operations that cannot be instrumented.
-    if (!Args.has("--skip"))
-      Each.Options.emplace_back("--skip", "remark");
+  const Limits Within = W.Limits.until(after(Seconds));
+  Guard Held(Lock);
+  Current.clear();
+  // The first query also has the properties with cached proofs, which the
+  // cross-check needs.
+  for (size_t Index = 0; Index < Items.size(); ++Index)
+    if (IsFirst || (is_contained(Indices, Index) &&
+                    findCandidateBug(Items[Index].V.Notes).empty()))
+      Current.push_back(&Items[Index]);
+  for (size_t Before = 0;;) {
     if (!IsFirst)
-      Each.ClangFlags.insert(Each.ClangFlags.begin(), "-w");
-    TemporaryDirectory Dir;
-    if (!Dir.createOrReport())
-      return IsError;
-    if (!addLibrary(Each, Dir.file("library.txt")))
-      return IsError;
-    if (!buildPluginOptions(Each, P.PluginArgs, Names))
-      return IsError;
-    for (const Item &I : Items)
-      if (I.V.S == IsFalse && !I.Of.Recovers) {
-        P.PluginArgs.push_back("property=" + I.Of.Name);
-        P.PluginArgs.push_back("assume=" + I.Of.Name);
-      }
-    Verdict V;
-    V.Property = join(Names, "+");
-    V.Preconditions = Preconditions;
-    const Limits Within = W.Limits.until(End);
-    if (int Status = checkQuery(Each, Own, Within, Dir, P, V))
-      return Status;
-    if (std::exchange(IsFirst, false))
-      First = P;
-    // Engines that analyze the uninstrumented source check all properties at
-    // once. Do not run them again, unless a violation interrupted them.
-    if (V.S != IsFalse || !V.Proved.empty())
-      erase_if(Own.Engines, [](const EngineInstance &C) {
-        return C.capabilities().Input == InputKind::Source;
-      });
-    Preconditions = V.Preconditions;
-    note(Open, P, std::move(V));
-    for (Item *I : Open)
-      if (I->V.S == IsFalse && Args.has(WriteTestOption.Name) &&
-          !writeTest(
-              Each, P, Dir,
-              fileOfProperty(Args.get(WriteTestOption.Name), I->Of.Name, "c"),
-              I->V))
-        return IsError;
-    for (Item *I : Open)
-      if (I->V.S == IsFalse && !W.ReportFile.empty()) {
-        I->V.ReportFile = fileOfProperty(W.ReportFile, I->Of.Name, "html");
-        if (!writeReport(Each, P, Dir, I->V))
-          return IsError;
-      }
-    const size_t Before = Open.size();
-    erase_if(Open, [](const Item *I) { return I->IsDone; });
-    if (Open.size() == Before)
+      erase_if(Current, [](const Item *I) { return I->IsDone; });
+    // Even if no engine is selected, run the first query, because the plugin's
+    // static analyses may decide some properties.
+    if (Current.empty() || Current.size() == Before ||
+        (Own.Engines.empty() && !IsFirst) || secondsLeft(Within) <= 0)
       return 0;
+    Before = Current.size();
+    if (int Status = runQuery(Own, Within, Held))
+      return Status;
   }
-  return 0;
+}
+
+std::future<BugSearchSummary>
+Checker::startBugSearch(std::vector<std::string> PluginArgs) {
+  const auto Found = find_if(W.Engines, [](const EngineInstance &E) {
+    return E.capabilities().FuzzesInRounds;
+  });
+  if (Found == W.Engines.end() || W.AtOnce == 1 || Args.has(EntryOption.Name) ||
+      is_contained(Args.Files, "-"))
+    return {};
+  const EngineInstance Fuzzer = *Found;
+  W.Engines.erase(Found);
+  W.HasBugSearch = true;
+  return std::async(std::launch::async, [this, Fuzzer, PluginArgs] {
+    Limits Within = W.Limits.until(W.End);
+    Within.Stop = &StopSearch;
+    return searchBugs(ProgramOptions(Common), PluginArgs, W, Fuzzer, Within,
+                      *this);
+  });
+}
+
+void Checker::crossCheckProofs() {
+  std::vector<std::string> Proved;
+  Guard Held(Lock);
+  for (const Item &I : Items) {
+    // After a violation, the proofs cover only the executions that avoid it.
+    if (I.V.S == IsFalse)
+      return;
+    if (I.V.S == IsTrue)
+      Proved.push_back(I.Of.Name);
+  }
+  Held.unlock();
+  TemporaryDirectory Dir;
+  if (std::optional<Verdict> Found =
+          crossCheck(ProgramOptions(Args), First, Proved, W.End)) {
+    (void)Dir.create();
+    found(std::move(*Found), First, Dir);
+  }
+}
+
+void Checker::annotate(const BugSearchSummary &Search) {
+  for (Item &I : Items) {
+    I.V.Sites = collectCheckSites(First, I.Of.Name);
+    if (I.IsDone)
+      continue;
+    I.V.Tested += Search.Tested;
+    I.V.NextStep = suggestNextStep(Args, First, I.V);
+    if (!Search.Reason.empty())
+      I.V.Notes.push_back(Search.Reason);
+  }
 }
 
 int Checker::run() {
-  if (int Status = runPhases(*this, W.Engines, W.Limits.Seconds,
-                             Args.has(EntryOption.Name), systemClock()))
-    return Status;
-  // After a violation, the proofs cover only the executions that avoid it.
-  if (!W.CrossChecks ||
-      any_of(Items, [](const Item &I) { return I.V.S == IsFalse; }))
-    return 0;
-  std::vector<std::string> Proved;
+  const TimeLimitScope Limit(W.End);
+  // Continue past operations that cannot be instrumented.
+  if (!Args.has("--skip"))
+    Common.Options.emplace_back("--skip", "remark");
+  TemporaryDirectory Dir;
+  if (!Dir.createOrReport() || !addLibrary(Common, Dir.file("library.txt")))
+    return IsError;
+  Arguments All = Common;
   for (const Item &I : Items)
-    if (I.V.S == IsTrue)
-      Proved.push_back(I.Of.Name);
-  if (std::optional<Verdict> Found =
-          crossCheck(ProgramOptions(Args), First, Proved, W.End))
-    find_if(Items, [&](const Item &I) {
-      return I.Of.Name == Found->Property;
-    })->V = *Found;
-  return 0;
+    All.Options.emplace_back("--property", I.Of.Name);
+  std::vector<std::string> PluginArgs, Names;
+  if (!buildPluginOptions(All, PluginArgs, Names))
+    return IsError;
+  Cache.emplace(Args, W);
+  adoptCachedProofs();
+  if (isAllDone())
+    return 0;
+
+  std::future<BugSearchSummary> Search = startBugSearch(std::move(PluginArgs));
+  const bool IsFunction = Args.has(EntryOption.Name);
+  const double ForCrossCheck =
+      W.CrossChecks && !IsFunction ? std::min(1.0, W.Limits.Seconds / 10) : 0;
+  const int Status =
+      runPhases(*this, W.Engines, secondsLeft({W.End}) - ForCrossCheck,
+                IsFunction, systemClock());
+  if (!Status && W.CrossChecks)
+    crossCheckProofs();
+  const bool IsCutShort = secondsLeft({W.End}) <= 0;
+  while (!Status && Search.valid() && !isAllDone() &&
+         Search.wait_for(std::chrono::milliseconds(10)) !=
+             std::future_status::ready)
+    continue;
+  StopSearch = true;
+  annotate(Search.valid() ? Search.get() : BugSearchSummary());
+  // A run that starts with an open property repeats the cross-check, but none
+  // repeats the test for vacuous proofs.
+  if (!Status && !(IsCutShort && (isAllDone() || First.T.Facts.HasAssumptions)))
+    Cache->save();
+  return HasWriteError ? IsError : Status;
 }
 
 } // namespace
@@ -262,8 +440,11 @@ int checkAll(const Arguments &Args, std::vector<QueryResult> &All) {
   Checker C(Args, W);
   if (int Status = C.run())
     return Status;
-  for (const Item &I : C.items())
+  for (const Item &I : C.items()) {
     All.push_back({{I.Of.Name}, I.V});
+    for (const Verdict &V : I.MoreViolations)
+      All.push_back({{I.Of.Name}, V});
+  }
   return printSummary(Args, C.items());
 }
 

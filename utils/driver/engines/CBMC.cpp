@@ -10,6 +10,8 @@
 #include "driver/engines/CBMC.h"
 #include "driver/engines/EngineError.h"
 #include "driver/engines/Skipped.h"
+#include "driver/support/Cache.h"
+#include "driver/support/Paths.h"
 #include "shared/ModelLimits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -290,6 +292,28 @@ public:
     Done.setBounds(std::move(Open), Least);
   }
 
+  /// Saves the bounds, so that a later run on the same program starts with them.
+  void save(const CacheKey &Key) const {
+    json::Object Loops;
+    for (const auto &[Name, Bound] : Further)
+      Loops[Name] = Bound;
+    writeCachedObject(Key, json::Object{{"step", int64_t(Most)},
+                                        {"default", Default},
+                                        {"loops", std::move(Loops)}});
+  }
+
+  /// Adopts the bounds that save() stored, if any. Any bounds are sound.
+  void restore(const CacheKey &Key) {
+    const json::Object Saved = readCachedObject(Key);
+    const json::Object *Loops = Saved.getObject("loops");
+    if (!Loops)
+      return;
+    Most = *Saved.getInteger("step");
+    Default = *Saved.getInteger("default");
+    for (const auto &Loop : *Loops)
+      Further[Loop.first.str()] = *Loop.second.getAsInteger();
+  }
+
 private:
   unsigned boundOf(const std::string &Loop) const {
     const auto Its = Further.find(Loop);
@@ -366,8 +390,17 @@ Answer runCBMC(StringRef Program, Session &S) {
                                F.Text.str());
     return Answer::proof();
   };
+  std::optional<CacheKey> Key;
+  if (!T.Options.IsFollowed && S.workLimits().areAbsent()) {
+    Key.emplace("unwinding")
+        .addAll(ArrayRef<std::string>(Common).drop_back())
+        .add(readRegularFile(T.Program));
+    Loops.restore(*Key);
+  }
   std::string ExceededLimit;
   do {
+    if (Key && !S.log().empty())
+      Loops.save(*Key);
     // Always request a trace. It is cheap compared with the search, and there
     // may be no time to repeat the search after a violation is found.
     std::vector<std::string> Options = Loops.options();

@@ -3,8 +3,10 @@
 #include "driver/engines/Engine.h"
 #include "driver/engines/EngineError.h"
 #include "driver/engines/Native.h"
+#include "driver/support/Cache.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Sandbox.h"
 #include "driver/support/Target.h"
 #include "llvm/ADT/APFloat.h"
@@ -68,6 +70,25 @@ ProcessStatus Session::run(ArrayRef<std::string> Command,
 
 ProcessStatus Session::runHere(ArrayRef<std::string> Command) {
   return runWithin(Command, {}, Within, 0, /*IsHere=*/true);
+}
+
+ProcessStatus Session::make(ArrayRef<std::string> Command, bool IsHere) {
+  const auto Option = std::find(Command.rbegin(), Command.rend(), "-o");
+  assert(Option != Command.rend() && Option != Command.rbegin() &&
+         "no output file");
+  const std::string &Output = *std::prev(Option), Stamp = Output + ".made";
+  CacheKey Key("make");
+  for (const std::string &Word : Command)
+    Key.add(Word).add(Word == Output || &Word == Command.begin()
+                          ? ""
+                          : readRegularFile(Word));
+  if (readRegularFile(Stamp) == Key.str())
+    return {ProcessStatus::How::Exited, 0, {}};
+  (void)sys::fs::remove(Stamp);
+  const ProcessStatus E = IsHere ? runHere(Command) : run(Command);
+  if (E.exitedWith(0))
+    (void)writeWholeFile(Stamp, Key.str());
+  return E;
 }
 
 ProcessStatus Session::runProgram(ArrayRef<std::string> Command,
@@ -176,7 +197,7 @@ bool Session::compile(StringRef Compiler, ArrayRef<std::string> Before,
                       "/unchecked.txt");
   Command.insert(Command.end(),
                  {"-x", "c", "-c", T.Program, "-o", file(Output)});
-  ProcessStatus E = run(Command);
+  ProcessStatus E = make(Command);
   if (!E.exitedWith(0))
     Failure = ended("the compiler", E);
   else if (IsOnHost)
@@ -211,11 +232,12 @@ static std::set<std::string> fallbackFlags(const Task &T, StringRef Log) {
 bool Session::link(ArrayRef<std::string> Command, Answer &Failure) {
   std::vector<std::string> Whole = Command;
   append_range(Whole, libraryFlags(T));
-  ProcessStatus E = run(Whole);
+  append_range(Whole, fastLinkerFlags(T, Whole));
+  ProcessStatus E = make(Whole);
   if (const std::set<std::string> Flags = fallbackFlags(T, Log);
       !E.exitedWith(0) && !Flags.empty()) {
     append_range(Whole, Flags);
-    E = run(Whole);
+    E = make(Whole);
   }
   if (E.Termination == ProcessStatus::How::Exited && E.Status)
     Failure = Answer::unknown(cannotBeLinked(Log));
@@ -224,9 +246,7 @@ bool Session::link(ArrayRef<std::string> Command, Answer &Failure) {
   return E.exitedWith(0);
 }
 
-double Session::left() const {
-  return std::chrono::duration<double>(Within.Deadline - Clock::now()).count();
-}
+double Session::left() const { return secondsLeft(Within); }
 
 Answer Session::ended(StringRef Program, const ProcessStatus &E) const {
   return diagnoseFailure(Program, E, Log);

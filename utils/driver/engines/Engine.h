@@ -25,6 +25,7 @@
 #include "driver/program/InstrumentedProgram.h"
 #include "driver/support/Process.h"
 #include "driver/support/ProgramInputs.h"
+#include "driver/support/Terminal.h"
 #include "shared/Findings.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
@@ -93,6 +94,13 @@ struct Answer {
   /// requested one: the plugin options that generate the program to replay.
   /// Otherwise empty.
   std::vector<std::string> Instead;
+
+  /// For a fuzzer's alarm: where the execution failed, in the form of
+  /// FuzzingRound::KnownSites.
+  std::string Site;
+  FuzzingProgress Tested;
+  /// An execution under a sanitizer timed out, so it may be endless.
+  bool HasTimeouts = false;
 
   static Answer unknown(std::string Reason) {
     Answer A;
@@ -175,6 +183,10 @@ public:
   /// Like run(), but in the user's working directory, so that the user's
   /// relative paths remain valid.
   ProcessStatus runHere(llvm::ArrayRef<std::string> Command);
+  /// Runs the compiler's \p Command, which names its output after `-o`, unless
+  /// that file already results from the same command and input files. \p IsHere
+  /// selects the working directory of runHere().
+  ProcessStatus make(llvm::ArrayRef<std::string> Command, bool IsHere = false);
   /// Like run(), for a command that executes the user's program. It runs in the
   /// sandbox (Sandbox.h) with only the variables in \p Environment, and can
   /// write only the session files that written() returns. \p HasShadow lifts
@@ -185,6 +197,8 @@ public:
   /// Returns the path of the file \p Name in the only directory that the
   /// sandboxed program may write to, and creates that directory.
   std::string written(llvm::StringRef Name) const;
+  /// Returns the path of the file for FuzzingProgress::read().
+  std::string progressFile() const { return file("written/progress"); }
   const std::string &log() const { return Log; }
   /// Returns the last nonempty line of the log.
   llvm::StringRef lastLine() const;
@@ -201,7 +215,7 @@ public:
   /// Runs a link command. On error, sets \p Failure and returns false. A linker
   /// error yields "unknown", because the engine is not at fault.
   bool link(llvm::ArrayRef<std::string> Command, Answer &Failure);
-  /// Seconds until the deadline.
+  /// Seconds until the deadline; 0 if the session is canceled.
   double left() const;
   /// Returns the time limit for a step that normally needs far less than
   /// \p Seconds: that many seconds, but at most the fraction \p Share of the
@@ -297,6 +311,8 @@ struct Capabilities {
   bool EnablesPreconditionSearch = false;
   /// The `slice` engine runs this engine on its slices.
   bool VerifiesSlices = false;
+  /// The engine supports EngineOptions::Round.
+  bool FuzzesInRounds = false;
   /// For smaller source files, the engine runs only if no other is selected.
   unsigned MinSourceBytes = 0;
   /// The engine can work on a residual program in `transver chain`.

@@ -10,6 +10,7 @@
 #include "driver/engines/Native.h"
 #include "driver/engines/ProgramCorpus.h"
 #include "driver/engines/Reached.h"
+#include "driver/support/Corpus.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -54,6 +55,8 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
   Harness.insert(Harness.end(), More.begin(), More.end());
   if (T.Property.FaultIsError)
     Harness.push_back("-DTRANSVER_FAULTS");
+  if (T.Property.StackOverflowIsError)
+    Harness.push_back("-DTRANSVER_STACK");
   if (T.Facts.IsVerificationTask)
     Harness.push_back("-DTRANSVER_TASK");
   if (mayHandleSignals(S.file("program.o")))
@@ -78,7 +81,7 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
     Harness.push_back(Flag);
   Harness.insert(Harness.end(),
                  {"-c", T.RuntimeDir + "/fuzz.c", "-o", S.file("harness.o")});
-  ProcessStatus E = S.run(Harness);
+  ProcessStatus E = S.make(Harness);
   if (!E.exitedWith(0))
     Failure = S.ended("the compiler", E);
   return E.exitedWith(0);
@@ -145,6 +148,8 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
     HarnessFlags.push_back("-DTRANSVER_UBSAN");
   }
   std::vector<std::string> Own = fuzzedProgramFlags();
+  if (T.Options.Round)
+    ProgramFlags.push_back("-fno-omit-frame-pointer");
   // The optimizer would remove dead stores and writes to string literals before
   // a sanitizer sees them. -fwrapv would disable the checks for overflow.
   if (Undefined.contains("overflow"))
@@ -170,10 +175,11 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
     append_range(Link, Checks);
     Link.push_back(
         "-Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=free");
-    // gold links the large runtime of a sanitizer faster.
-    if (sys::findProgramByName("ld.gold"))
-      Link.push_back("-fuse-ld=gold");
   }
+  if (Sanitizer == FuzzSanitizer::Address)
+    for (const std::string Size : {"1", "2", "4", "8"})
+      Link.push_back("-Wl,--wrap=__asan_report_load" + Size +
+                     ",--wrap=__asan_report_store" + Size);
   if (IsLibFuzzer) {
     Link.push_back("-fsanitize=fuzzer");
     if (!findNondeterminism(T, S.file("program.o")).empty())
@@ -192,6 +198,7 @@ bool readFound(Session &S, Answer &A) {
   auto Buffer = MemoryBuffer::getFile(Path);
   if (!Buffer)
     return false;
+  (void)sys::fs::remove(Path);
   A = Answer::alarm();
   A.HasInputs = A.RanNatively = true;
   SmallVector<StringRef, 32> Lines;
@@ -203,6 +210,8 @@ bool readFound(Session &S, Answer &A) {
       A.IsUndefined = true;
     else if (Line == "endless")
       A.IsEndless = true;
+    else if (Line.consume_front("site "))
+      A.Site = Line.str();
     else if (!Line.empty())
       A.Inputs.push_back(readInput(Line));
   }
@@ -241,6 +250,12 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
     return false;
   S.Done.Corpora = {S.written("corpus"), S.file("seeds")};
   (void)sys::fs::create_directory(S.Done.Corpora.front());
+  const std::optional<FuzzingRound> &Round = S.T.Options.Round;
+  if (Round) {
+    copyCorpus(Round->Corpus, S.Done.Corpora.front(), MaxProgramInputBytes);
+    Environment.push_back("TRANSVER_KNOWN= " + join(Round->KnownSites, " ") +
+                          " ");
+  }
   const WorkLimits &Work = S.workLimits();
   std::vector<std::string> Command = {
       S.file("program"),
@@ -260,12 +275,15 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
                       utostr(std::min<unsigned>(
                           static_cast<unsigned>(Work.Runs * Share), INT_MAX)));
   append_range(Command, S.Done.Corpora);
+  if (Round && Work.Runs == WorkLimits::Unlimited)
+    Environment.push_back("TRANSVER_SECONDS=" + utostr(Round->Seconds));
   const std::string Options =
       "_OPTIONS=symbolize=0:detect_leaks=0:allocator_may_return_null=1:"
       "malloc_context_size=0";
   Environment.insert(
       Environment.end(),
-      {"TRANSVER_FOUND=" + S.written("found"),
+      {"TRANSVER_PROGRESS=" + S.progressFile(),
+       "TRANSVER_FOUND=" + S.written("found"),
        "TRANSVER_GIVEN=" + S.written("given"),
        "TRANSVER_FAILING=" + S.written("corpus/failing"), "MSAN" + Options,
        "UBSAN_OPTIONS=symbolize=0",
@@ -276,6 +294,8 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
   ProcessStatus E = S.runProgram(
       Command, Environment, 0, /*HasShadow=*/Sanitizer != FuzzSanitizer::None);
   keepProgramCorpus(S, S.Done.Corpora.front());
+  if (Round)
+    copyCorpus(S.Done.Corpora.front(), Round->Corpus, MaxProgramInputBytes);
   if (readFound(S, A))
     return true;
   if (E.Termination == ProcessStatus::How::Exited && E.Status) {
@@ -295,11 +315,13 @@ Answer runLibFuzzer(StringRef, Session &S) {
   const std::string Slow = S.written("corpus/slow");
   // A sanitizer is not available everywhere.
   if (Sanitizer == FuzzSanitizer::None ||
-      !fuzzWith(S, Sanitizer, 1, A, {"TRANSVER_SLOW=" + Slow})) {
+      (!fuzzWith(S, Sanitizer, 1, A, {"TRANSVER_SLOW=" + Slow}) &&
+       S.left() > 0)) {
     fuzzWith(S, FuzzSanitizer::None, 1, A);
     return A;
   }
-  if (A.K == Answer::Kind::False || !sys::fs::exists(Slow))
+  A.HasTimeouts = sys::fs::exists(Slow);
+  if (A.K == Answer::Kind::False || !A.HasTimeouts || S.T.Options.Round)
     return A;
   // An execution may be endless, but a sanitizer hides recurring states.
   if (fuzzWith(S, FuzzSanitizer::None, 0.5, A) && A.K != Answer::Kind::False)
@@ -363,6 +385,7 @@ class LibFuzzerEngine final : public Engine {
 public:
   LibFuzzerEngine()
       : Engine("libfuzzer", "coverage-guided fuzzing with Clang's fuzzer") {
+    Caps.FuzzesInRounds = true;
     Caps.IsTester = true;
     Caps.ChecksModelLimits = true;
     Caps.HasPartialResults = true;
@@ -380,8 +403,10 @@ public:
     return Engine::prepare(In, T);
   }
   Answer run(StringRef Executable, Session &S) const override {
-    return isFuzzingSchedules(S.T) ? fuzzSchedules(Executable, S)
-                                   : runLibFuzzer(Executable, S);
+    Answer A = isFuzzingSchedules(S.T) ? fuzzSchedules(Executable, S)
+                                       : runLibFuzzer(Executable, S);
+    A.Tested = FuzzingProgress::read(S.progressFile());
+    return A;
   }
 };
 

@@ -96,6 +96,16 @@ std::vector<std::string> libraryFlags(const Task &T) {
   return {T.RuntimeDir + "/newlib.c", "-Wl,--gc-sections"};
 }
 
+std::vector<std::string> fastLinkerFlags(const Task &T,
+                                         ArrayRef<std::string> Command) {
+  static const bool HasGold = !findProgram({"ld.gold"}).empty();
+  if (!HasGold || isCrossCompiled(T.Flags) ||
+      selectFlags(Command, "-fsanitize=*").empty() ||
+      !selectFlags(T.Flags, "-fuse-ld=* --ld-path=* -flto* -Wl,* -T*").empty())
+    return {};
+  return {"-fuse-ld=gold"};
+}
+
 std::vector<std::string> harnessFlags(const Task &T) {
   if (!findEmulator(T).empty())
     return emulationFlags(T);

@@ -51,6 +51,11 @@ const char *optimizationFlag(const Task &T);
 /// Returns the flags that instrument a program for runtime/msan32.c.
 std::vector<std::string> minimalMemorySanitizerFlags();
 
+/// Returns the flags that speed up the link \p Command. gold links the large
+/// runtime of a sanitizer in half the time.
+std::vector<std::string> fastLinkerFlags(const Task &T,
+                                         llvm::ArrayRef<std::string> Command);
+
 } // namespace transver
 
 #endif

@@ -102,6 +102,7 @@ Error Engine::prepare(const Preparation &In, Task &T) const {
     if (!transformAgain(In.Source, In.Program, Options, Path))
       return prepareError("cannot generate the engine's input");
   } else if (Caps.isFuzzer() && !T.Facts.Nondet.empty() &&
+             !is_contained(In.Program.PluginArgs, "choices=none") &&
              transformAgain(In.Source, In.Program, {"choices=none"}, Path)) {
     T.Program = Path;
   }

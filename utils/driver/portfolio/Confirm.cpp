@@ -3,6 +3,7 @@
 #include "driver/portfolio/Confirm.h"
 #include "driver/portfolio/CrossCheck.h"
 #include "driver/portfolio/Models.h"
+#include "driver/support/Cache.h"
 #include "driver/support/Limits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -96,19 +97,9 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   if (A.K != Answer::Kind::False || !P.Alarms.Refusal.empty())
     return;
   Limits Urgent = Within.takePrecedence();
-  // Avoid ':' in the directory name, because the path appears in sanitizer and
-  // runtime options, which use ':' as a separator.
-  std::string Name = "replay-" + F.Producer.Name;
-  std::replace(Name.begin(), Name.end(), ':', '-');
-  const std::string Own = Dir.file(Name);
-  (void)sys::fs::create_directory(Own);
   // Build a variant of the program that explains its violation.
   Task Telling = P.T;
-  const std::string Program = Own + "/program-that-tells.c";
   std::vector<std::string> PluginArgs = {"explain=yes", "library=computes"};
-  const std::string Report = Program + ".json";
-  if (P.T.Facts.HasThreads || P.T.Options.MallocMayFail)
-    PluginArgs.push_back("report=" + Report);
   // Instrument loops that read input too, although their non-termination
   // assumes that the input repeats forever. The replay observes whether the
   // input really does repeat.
@@ -119,8 +110,21 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   if (F.Producer.capabilities().isFuzzer() ||
       F.Producer.capabilities().OmitsChoices)
     PluginArgs.push_back("choices=none");
-  if (transformAgain(Source.within({Last}), withOptions(P, A.Instead),
-                     PluginArgs, Program))
+  // An engine's later alarms reuse the files of the same variant.
+  const InstrumentedProgram Variant = withOptions(P, A.Instead);
+  const std::string Own = Dir.file("replay-" + CacheKey(F.Producer.Name)
+                                                   .addAll(Variant.PluginArgs)
+                                                   .addAll(PluginArgs)
+                                                   .str()
+                                                   .substr(0, 16)),
+                    Program = Own + "/program-that-tells.c",
+                    Report = Program + ".json";
+  (void)sys::fs::create_directory(Own);
+  if (P.T.Facts.HasThreads || P.T.Options.MallocMayFail)
+    PluginArgs.push_back("report=" + Report);
+  if (sys::fs::exists(Program) ||
+      transformAgain(Source.within({Last, 0, Within.Stop}), Variant, PluginArgs,
+                     Program))
     Telling.Program = Program;
   // Allow a few extra seconds to replay an alarm that arrives near the
   // deadline.

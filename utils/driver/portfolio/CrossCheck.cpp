@@ -1,6 +1,7 @@
 //===- CrossCheck.cpp - Testing a proof by execution ----------------------===//
 
 #include "driver/portfolio/CrossCheck.h"
+#include "driver/engines/Native.h"
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/replay/Reproducer.h"
 #include "driver/support/Clang.h"
@@ -79,10 +80,7 @@ Verdict contradiction(const std::string &Property, StringRef Fault,
   V.Engine = "cross-check";
   V.Confirmed = true;
   V.Notes = {"found by running the unmodified program under a sanitizer",
-             "this is also a bug in TransVer, which had proved the property; "
-             "please send us the preprocessed "
-             "program (clang -E), your command line, the output of 'transver "
-             "--version' and this message"};
+             ContradictsProof};
   V.Reproducer = std::move(Reproducer);
   Counterexample::Event &E = V.Alarm.Events.emplace_back();
   E.K = Counterexample::Event::Kind::Violation;
@@ -118,7 +116,8 @@ bool compileUnmodified(const ProgramOptions &Source, Session &S,
   append_range(Command, Source.Files);
   append_range(Command, lenientFlags(Source.ClangFlags));
   Command.push_back("-lm");
-  return S.runHere(Command).exitedWith(0);
+  append_range(Command, fastLinkerFlags(S.T, Command));
+  return S.make(Command, /*IsHere=*/true).exitedWith(0);
 }
 
 /// Builds the unmodified program for runSanitized(), with the flag \p Sanitizer.
@@ -212,6 +211,7 @@ std::optional<Verdict> crossCheck(const ProgramOptions &Source,
       Dir.create())
     return std::nullopt;
   Session S(P.T, Dir.path(), Limits{std::max(End, after(2))});
+  const Activity Running(join(Proved, "+"), "cross-check");
   const std::string Object = S.file("program.o");
   std::vector<std::string> Sanitizers = {
       "-fsanitize=address,integer-divide-by-zero,shift-exponent,alignment,"

@@ -48,6 +48,8 @@ struct Phase {
 /// testing finds most bugs of ordinary programs, and most proofs take only
 /// seconds.
 constexpr double TestersShare = 0.55;
+/// A shorter query would spend all its time on transforming the program.
+constexpr double MinQuerySeconds = 3;
 constexpr size_t EqualShares = SIZE_MAX;
 
 constexpr Phase ProgramPhases[] = {
@@ -117,12 +119,12 @@ int runPhases(PropertyChecker &Checker, ArrayRef<EngineInstance> Engines,
     const auto Groups = formGroups(P.Groups, Checker.status());
     size_t Waiting = Groups.size();
     for (ArrayRef<size_t> Group : Groups) {
-      if (const int Signal = stopSignal())
-        return 128 + Signal;
       const double Left = Deadline - Time.now();
-      if (Left <= 0)
+      if (Left <= 0 || stopSignal())
         return 0;
       double Share = P.Share * Left / std::min(Waiting--, P.MaxDivisor);
+      if (!IsFunction)
+        Share = std::max(Share, std::min(MinQuerySeconds, P.Share * Left));
       EngineFilter Filter = P.Engines;
       const std::vector<PropertyStatus> All = Checker.status();
       if (all_of(Group, [&](size_t I) { return All[I].HasNothingWoven; })) {
@@ -134,7 +136,7 @@ int runPhases(PropertyChecker &Checker, ArrayRef<EngineInstance> Engines,
         return Status;
     }
   }
-  return stopSignal() ? 128 + stopSignal() : 0;
+  return 0;
 }
 
 } // namespace transver

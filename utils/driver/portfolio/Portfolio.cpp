@@ -38,21 +38,24 @@ void weaken(Answer &A, const InstrumentedProgram &P,
 }
 
 /// Returns the limits for the transformations that precede the engines. They
-/// may overrun a short limit, since they often prove the property themselves.
+/// may exceed a query's share of the time, since they often prove the property
+/// themselves.
 Limits preparationLimits(const CheckOptions &Options, const Limits &Within) {
-  return {std::max(Within.Deadline, Options.End) + std::chrono::seconds(5)};
+  return {std::max(Within.Deadline, Options.End) + TimeLimitScope::Grace,
+          /*Memory=*/0, Within.Stop, Within.Nice};
 }
 
 /// Handles a transformation that has failed with \p Status. Returns 0 and makes
 /// \p V "unknown" if it has run out of time, and an exit status otherwise.
 int unknownIfLate(int Status, const Limits &Within, Verdict &V) {
-  if (int Signal = stopSignal())
-    return 128 + Signal;
-  if (Clock::now() < Within.Deadline)
+  if (secondsLeft(Within) > 0)
     return Status;
   V.S = IsUnknown;
-  V.Notes = {"out of time while transforming the program; a larger "
-             "--timelimit may help"};
+  V.IsOutOfTime = true;
+  V.Notes = {stopSignal()
+                 ? "interrupted"
+                 : "out of time while transforming the program; a larger "
+                   "--timelimit may help"};
   return 0;
 }
 
@@ -63,8 +66,7 @@ public:
         Limits Within, const TemporaryDirectory &Dir, InstrumentedProgram &P)
       : Source(Source), Options(Options), Within(Within), Dir(Dir), P(P),
         Engines(Options.Engines),
-        Last(std::max(Within.Deadline, Options.End) + std::chrono::seconds(1)) {
-  }
+        Last(std::max(Within.Deadline, Options.End) + TimeLimitScope::Grace) {}
 
   /// Runs the engines. Returns 0, or an exit status if there is no verdict.
   int solve(Verdict &V);
@@ -103,6 +105,9 @@ private:
   std::string ProgramForProofs;
   bool IsSubquery = false;
   bool HasNative = false;
+  std::string Property;
+  std::atomic<bool> IsOutOfTime{false};
+  std::timed_mutex Replaying;
   /// Whether some engine found no violation in the instrumented program, and
   /// whether some engine found none with its built-in checks.
   std::atomic<bool> WovenChecksPass{false}, NativeChecksPass{false};
@@ -168,6 +173,11 @@ void Query::addNativeInstances() {
 void Query::replay(EngineResult &Result, const Limits &Own) {
   if (IsSubquery)
     return;
+  // Engines often find the same violation, and one replay is faster alone.
+  std::unique_lock<std::timed_mutex> Turn(Replaying, std::defer_lock);
+  if (Result.Reply.K == Answer::Kind::False)
+    (void)Turn.try_lock_for(
+        std::chrono::duration<double>(std::min(1.0, secondsLeft(Own) / 2)));
   const InstrumentedProgram &Program = programFor(Result.Producer);
   confirm(Source, Program, Dir, Own, Result, Last);
   // decide() knows only the soundness caveats of P, so apply those of any other
@@ -191,12 +201,15 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
   if (E.capabilities().isFuzzer())
     T.Property.UndefinedChecks = confirmableChecks(Source, In.Program);
 
+  Session S(T, Directory, Own);
+  std::optional<Activity> Running;
+  if (!IsSubquery)
+    Running.emplace(Property, Instance.Name, S.progressFile());
   EngineResult Result;
   Result.Producer = Instance;
   Answer &A = Result.Reply;
   if (Error Failure = In.IsNative ? E.prepareNative(In, T) : E.prepare(In, T))
     A = Answer::failed(toString(std::move(Failure)));
-  Session S(T, Directory, Own);
   if (std::string Mismatch = E.checkDataModel(T); !Mismatch.empty())
     A = Answer::unknown(Mismatch);
   else if (A.K != Answer::Kind::Failed)
@@ -204,6 +217,8 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
   else if (S.left() <= 0)
     A = S.ended(Instance.Name, {ProcessStatus::How::TimedOut, 0, {}});
   Result.Seconds = elapsed();
+  if (!E.capabilities().IsTester && S.left() <= 0)
+    IsOutOfTime = true;
   Result.NoProof = T.Prepared.NoProof;
   if (A.IsUnconditional)
     Result.NoProof = "";
@@ -227,7 +242,7 @@ EngineResult Query::run(const EngineInstance &Instance, const Limits &Own) {
   EngineResult Retry = Result;
   std::string RetryDirectory = Directory;
   while (E.capabilities().IsTester && !isDefinite(Retry.Reply) &&
-         !isBadCall(Retry.Run) && S.left() > 1 && !*Own.Stop) {
+         !isBadCall(Retry.Run) && S.left() > 1) {
     if (IsUndefined && !T.Property.UndefinedChecks.empty())
       T.Property.UndefinedChecks.clear();
     else if (T.Property.FaultIsError && !Retry.Run.Fault.empty())
@@ -264,9 +279,13 @@ bool Query::isDecisive(const EngineResult &Result) {
 
 void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
   const EngineResult *Alarm = nullptr;
-  const std::string Property = V.Property;
   V = decide(Results, P.Alarms.Refusal, P.Proofs.Refusal, Alarm);
   V.Property = Property;
+  V.IsOutOfTime = IsOutOfTime;
+  if (V.S != IsTrue && V.S != IsFalse && stopSignal()) {
+    V.S = IsUnknown;
+    V.Notes = {"interrupted"};
+  }
   if (V.S == IsUnknown && !getSandboxError().empty())
     V.Notes.push_back(getSandboxError());
   V.ReportFile = Options.ReportFile;
@@ -299,6 +318,15 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
 }
 
 int Query::solve(Verdict &V) {
+  Property = V.Property;
+  // The remaining testers vary only the values of __VERIFIER_nondet_*().
+  if (Options.HasBugSearch && !P.T.Facts.IsVerificationTask &&
+      !P.T.Facts.HasThreads &&
+      (P.T.Facts.UsesMainParameters ||
+       is_contained(P.T.Facts.ModelAssumptions, "input-size")))
+    erase_if(Engines, [](const EngineInstance &E) {
+      return E.capabilities().IsTester && E.capabilities().Proves;
+    });
   if (!prepareForTesters()) {
     const int Status =
         unknownIfLate(IsError, preparationLimits(Options, Within), V);
@@ -321,8 +349,6 @@ int Query::solve(Verdict &V) {
   Begin = systemClock().now();
   const std::vector<EngineResult> Results =
       runEngines(Engines, *this, Within, Options.AtOnce, systemClock());
-  if (int Signal = stopSignal())
-    return 128 + Signal;
   conclude(Results, V);
   return 0;
 }
@@ -361,11 +387,15 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
   if (Options.ExportsInvariants)
     P.PluginArgs.push_back("invariants=yes");
   const Limits Preparing = preparationLimits(Options, Within);
-  if (int Status = prepare(Source.within(Preparing),
-                           Options.Limits.MallocMayFail, Dir, P))
-    return unknownIfLate(Status, Preparing, V);
+  {
+    const Activity Running(V.Property, "static analysis");
+    if (int Status = prepare(Source.within(Preparing),
+                             Options.Limits.MallocMayFail, Dir, P))
+      return unknownIfLate(Status, Preparing, V);
+  }
   const unsigned Ignored = countIgnored(P.Report);
-  auto NoteIgnored = make_scope_exit([&] {
+  auto Annotate = make_scope_exit([&] {
+    V.Sites = collectCheckSites(P);
     if (Ignored && V.S != IsFalse)
       V.Notes.push_back(ignoredText(Ignored));
   });
@@ -375,7 +405,7 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
   V.S = IsTrue;
   V.FoundNoViolation = true;
   V.ReportFile = Options.ReportFile;
-  V.Notes = {"proved without an engine: no operation can violate the property"};
+  V.Notes = {ProvedWithoutEngine};
   if (P.T.Property.ChecksTermination)
     append_range(V.Notes, terminationNotes(P.Report));
   addAssumptions(Source, P.T, V, /*HasEngine=*/false);

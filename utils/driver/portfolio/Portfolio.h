@@ -14,6 +14,10 @@
 
 namespace transver {
 
+/// The note on a proof by the plugin's static analyses.
+constexpr char ProvedWithoutEngine[] =
+    "proved without an engine: no operation can violate the property";
+
 /// The options of `check` that control the portfolio.
 struct CheckOptions {
   std::vector<EngineInstance> Engines;
@@ -34,6 +38,8 @@ struct CheckOptions {
   bool StopIfNoViolation = false;
   /// Run an engine even if the plugin discharges every check.
   bool RequiresEngine = false;
+  /// A BugSearch tests the program at the same time.
+  bool HasBugSearch = false;
 };
 
 /// Transforms \p Source with the plugin options P.PluginArgs into \p P, runs the

@@ -19,7 +19,7 @@ SchedulerClock &systemClock() {
     }
     void sleep(double Seconds, const std::atomic<bool> &Interrupt) override {
       const Clock::time_point End = after(Seconds);
-      while (!Interrupt && Clock::now() < End)
+      while (secondsLeft({End, 0, &Interrupt}) > 0)
         std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
   } System;
@@ -49,7 +49,8 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
                                      SchedulerClock &Time) {
   assert(MaxParallel > 0 && "no engine could start");
   // After a decisive result, wait this long before stopping the other engines,
-  // in case one of them is about to contradict that result.
+  // in case one of them is about to contradict that result. An execution needs
+  // no second opinion.
   constexpr double GraceSeconds = 0.1;
   std::vector<EngineResult> Results;
   std::mutex Lock; // Guards Results and Running.
@@ -63,23 +64,25 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
   const auto RunOne = [&](const EngineInstance &Instance) {
     const Launch How = planLaunch(Instance, Engines);
     if (How.Delay > 0) {
-      Time.sleep(How.Delay, Stop);
+      Time.sleep(std::min(How.Delay, secondsLeft(Within)), Stop);
       if (Stop)
         return;
     }
     Limits Own = Within;
-    Own.Nice = How.Nice;
+    Own.Nice += How.Nice;
     if (Instance.capabilities().Scheduling == Priority::Early &&
         Engines.size() > 1)
       Own.Overdue = Clock::now() + (Own.Deadline - Clock::now()) / 4;
     EngineResult Result = Runner.run(Instance, Own);
-    const bool IsDecisive = Runner.isDecisive(Result);
+    const bool IsDecisive = Runner.isDecisive(Result),
+               IsConfirmed = Result.Run.Confirmed;
     if (!Stop || isDefinite(Result.Reply)) {
       std::lock_guard<std::mutex> Held(Lock);
       Results.push_back(std::move(Result));
     }
     if (IsDecisive) {
-      Time.sleep(GraceSeconds, Stop);
+      if (!IsConfirmed)
+        Time.sleep(GraceSeconds, Stop);
       Stop = true;
     }
   };

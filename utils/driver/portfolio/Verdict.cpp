@@ -30,6 +30,18 @@ static bool isEndless(const Counterexample &C, const reported::Report &Report) {
   });
 }
 
+static ViolationKinds classifyViolation(const Verdict &V,
+                                        const InstrumentedProgram &P) {
+  const auto MayBe = [&](StringRef Fault) {
+    const std::string Name = automatonForFault(Fault, P);
+    return !Name.empty() &&
+           (V.violatedAutomaton().empty() || V.violatedAutomaton() == Name);
+  };
+  return {MayBe("leaked"), isEndless(V.Alarm, P.Report),
+          MayBe("use-of-uninitialized-value"),
+          MayBe("SEGV") || MayBe("attempting")};
+}
+
 bool isDefinite(const Answer &A) {
   return A.K == Answer::Kind::True || A.K == Answer::Kind::False;
 }
@@ -64,6 +76,7 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
         F.Reply.K == Answer::Kind::Failed ||
         (F.Reply.IsMinorReason && Done.size() > 1 && !isDefinite(F.Reply));
     append_range(V.Proved, F.Reply.Proved);
+    V.Tested += F.Reply.Tested;
   }
   const EngineResult *By = nullptr;
   if (True && IsProof(*True) && False && NoAlarm.empty()) {
@@ -146,8 +159,7 @@ static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
       Chosen.insert(S.Where.Within);
   const auto Violates = [&](StringRef Fault) {
     const std::string Name = automatonForFault(Fault, P);
-    return !Name.empty() && !V.Alarm.Events.empty() &&
-           V.Alarm.Events.back().Automaton == Name;
+    return !Name.empty() && V.violatedAutomaton() == Name;
   };
   // A verification task cannot be linked on its own.
   const bool IsSanitizable = !P.T.Facts.IsVerificationTask &&
@@ -210,8 +222,7 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
         V.Run.Was.value_or(ProgramInputs()));
     EnvironmentInputs.NeedsDirectory = P.T.NamesFiles;
     V.Reproducer = findReproducer(Source, EnvironmentInputs, V.Alarm,
-                                  !automatonForFault("leaked", P).empty(),
-                                  isEndless(V.Alarm, P.Report), End, S);
+                                  classifyViolation(V, P), S);
     if (V.Reproducer.empty())
       qualifyUnreproduced(P, FoundNote, V);
     if (V.S != IsFalse)
@@ -224,7 +235,7 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
     }
   }
   const auto Trace = [&](Traced Level) {
-    return traceAlarm(Source, P, Alarm.Reply, Dir, Level);
+    return traceAlarm(Source.within({End}), P, Alarm.Reply, Dir, Level);
   };
   if (Detail.Branches)
     if (Replayed Seen = Trace(Traced::Branches);

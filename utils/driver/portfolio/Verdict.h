@@ -11,6 +11,7 @@
 #define TRANSVER_DRIVER_PORTFOLIO_VERDICT_H
 
 #include "driver/portfolio/EngineSelection.h"
+#include "driver/program/CheckSites.h"
 #include "driver/program/Claims.h"
 #include "driver/program/InstrumentedProgram.h"
 #include "driver/replay/Counterexample.h"
@@ -80,6 +81,18 @@ struct Verdict {
   /// The preconditions of the entry function. The verdict holds for callers
   /// that satisfy them.
   std::vector<Precondition> Preconditions;
+
+  /// The property's checks, as the static analyses left them.
+  std::vector<CheckSite> Sites;
+  FuzzingProgress Tested;
+  bool IsOutOfTime = false; ///< A prover was still working at its deadline.
+  std::string NextStep; ///< For `unknown`: what is most likely to decide it.
+
+  /// Returns the name of the automaton that Alarm violates, if it is known.
+  llvm::StringRef violatedAutomaton() const {
+    return Alarm.Events.empty() ? llvm::StringRef()
+                                : Alarm.Events.back().Automaton;
+  }
 
   /// Returns true if the deciding engine takes its input in the form \p Kind.
   bool isDecidedFrom(InputKind Kind) const {

@@ -112,6 +112,8 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
       checkedAutomata(P).size() == 1 &&
       !automatonForFault("use-of-uninitialized-value", P).empty();
   T.Property.FaultIsError = !automatonForFault("SEGV", P).empty();
+  T.Property.StackOverflowIsError =
+      !automatonForFault("stack-overflow", P).empty();
   T.Property.TracksAllocations =
       T.Property.FaultIsError || !automatonForFault("attempting", P).empty();
   // A property may consist of several automata, of which only one declares the

@@ -4,6 +4,7 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Samples.h"
+#include "driver/support/Terminal.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
@@ -31,9 +32,17 @@ ProgramOptions ProgramOptions::withoutWarnings() const {
   return Quiet;
 }
 
+ProgramOptions ProgramOptions::silent() const {
+  ProgramOptions Quiet = withoutWarnings();
+  Quiet.IsSilent = true;
+  return Quiet;
+}
+
 ProgramOptions ProgramOptions::within(const Limits &L) const {
   ProgramOptions Limited = *this;
-  Limited.Within = Limits{L.Deadline, /*Memory=*/0, L.Stop};
+  Limited.Within =
+      Limits{L.Deadline, /*Memory=*/0, L.Stop, std::min(L.Nice, 3)};
+  Limited.Within->Yield = L.Yield;
   return Limited;
 }
 
@@ -42,12 +51,15 @@ int ProgramOptions::runPlugin(ArrayRef<std::string> Options) const {
   if (!Within || is_contained(Files, "-") || Dir.create())
     return runClang(Clang, Options, InputFlags);
   std::vector<std::string> Flags;
-  if (errs().has_colors() && !getenv("NO_COLOR"))
+  if (usesColor(errs()))
     Flags.push_back("-fcolor-diagnostics");
   const std::vector<std::string> Command = pluginCommand(Options, Flags);
   if (Command.empty())
     return 1;
   const ProcessStatus E = runProcess(Command, "", Dir.file("log"), *Within);
+  if (IsSilent)
+    return !E.exitedWith(0);
+  const OutputScope Printing;
   if (const auto Log = MemoryBuffer::getFile(Dir.file("log")))
     errs() << (*Log)->getBuffer();
   if (E.Termination == ProcessStatus::How::NotRun)

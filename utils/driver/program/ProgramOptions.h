@@ -30,6 +30,8 @@ struct ProgramOptions {
 
   /// Returns a copy with which Clang prints no warnings.
   ProgramOptions withoutWarnings() const;
+  /// Returns a copy that, within limits, does not even print errors.
+  ProgramOptions silent() const;
   /// Returns a copy whose runPlugin() fails at the deadline of \p L, or when
   /// \p L is canceled.
   ProgramOptions within(const Limits &L) const;
@@ -45,6 +47,7 @@ private:
   /// The end of Clang's command line: the user's flags and the input file.
   std::vector<std::string> InputFlags;
   std::optional<Limits> Within;
+  bool IsSilent = false;
 };
 
 } // namespace transver

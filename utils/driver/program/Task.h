@@ -39,6 +39,8 @@ struct PropertyTraits {
   bool HasCandidates = false;
   /// An invalid memory access violates one of the properties.
   bool FaultIsError = false;
+  /// A stack overflow violates one of the properties.
+  bool StackOverflowIsError = false;
   /// An invalid memory access or deallocation violates one of the properties.
   bool TracksAllocations = false;
   /// The only property forbids uses of uninitialized memory, so every report of
@@ -47,6 +49,16 @@ struct PropertyTraits {
   /// The checks of UndefinedBehaviorSanitizer whose reports are candidate
   /// violations, separated by commas.
   std::string UndefinedChecks;
+};
+
+/// One of several runs of a fuzzer that continue each other.
+struct FuzzingRound {
+  /// The time for fuzzing, excluding the build.
+  unsigned Seconds = 1;
+  /// The directory of the inputs that all rounds share.
+  std::string Corpus;
+  /// The failures that merely end an execution (runtime/fuzz-sites.h).
+  std::vector<std::string> KnownSites;
 };
 
 /// The settings that apply to every engine, as chosen by the user or by the
@@ -66,6 +78,8 @@ struct EngineOptions {
   /// Empty if they have no names, or if execution does not start at main.
   std::vector<std::string> SourceFiles;
   std::vector<std::string> CorpusDirs; ///< Directories of sample inputs.
+  /// Unset if a fuzzer runs only once, until its deadline.
+  std::optional<FuzzingRound> Round;
 };
 
 /// The data that Engine::prepare() produces for one engine in addition to the

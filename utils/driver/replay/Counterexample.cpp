@@ -2,6 +2,7 @@
 
 #include "driver/replay/Counterexample.h"
 #include "driver/program/InstrumentedProgram.h"
+#include "driver/support/Terminal.h"
 #include "llvm/ADT/StringExtras.h"
 #include <cstring>
 
@@ -243,6 +244,15 @@ static int signalAt(ArrayRef<Counterexample::Event> Events, size_t I) {
   return Number < 1 ? 1 : Number < 64 ? Number : 64;
 }
 
+raw_ostream &printDiagnosticPrefix(raw_ostream &OS, const SourceLine &Where,
+                                   unsigned Column, bool IsError) {
+  return OS << styled(OS, TextStyle::Bold,
+                      Where.File + ":" + Twine(Where.Line) +
+                          (Column ? ":" + std::to_string(Column) : "") + ": ")
+            << (IsError ? styled(OS, TextStyle::Error, "error: ")
+                        : styled(OS, TextStyle::Note, "note: "));
+}
+
 void printText(const Counterexample &C, raw_ostream &OS) {
   using Kind = Counterexample::Event::Kind;
   for (size_t I = 0; I < C.Events.size(); ++I) {
@@ -255,10 +265,8 @@ void printText(const Counterexample &C, raw_ostream &OS) {
         (E.Where.IsSignal && !signalAt(C.Events, I)))
       continue;
     if (E.Where.Line) {
-      OS << E.Where.File << ':' << E.Where.Line << ':';
-      if (E.K == Kind::Violation && E.Column)
-        OS << E.Column << ':';
-      OS << (E.K == Kind::Violation ? " error: " : " note: ");
+      printDiagnosticPrefix(OS, E.Where, E.K == Kind::Violation ? E.Column : 0,
+                            E.K == Kind::Violation);
     } else {
       OS << "  ";
     }
@@ -294,8 +302,10 @@ void printText(const Counterexample &C, raw_ostream &OS) {
       break;
     }
     OS << '\n';
+    if (E.K == Kind::Violation && E.Where.Line)
+      printSourceLine(OS, Sources().line(E.Where), E.Where.Line, E.Column);
     for (const auto &[Where, Text] : E.Notes)
-      OS << Where.File << ':' << Where.Line << ": note: " << Text << '\n';
+      printDiagnosticPrefix(OS, Where) << Text << '\n';
   }
 }
 

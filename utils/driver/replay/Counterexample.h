@@ -61,6 +61,12 @@ struct Counterexample {
 /// violation, the operation is looked up in \p Report.
 Counterexample explain(const Replayed &Run, const reported::Report &Report);
 
+/// Prints `FILE:LINE:COLUMN: note: ` or `... error: `, without a \p Column of 0.
+llvm::raw_ostream &printDiagnosticPrefix(llvm::raw_ostream &OS,
+                                         const SourceLine &Where,
+                                         unsigned Column = 0,
+                                         bool IsError = false);
+
 /// Prints one line per event, in the format of compiler diagnostics.
 void printText(const Counterexample &C, llvm::raw_ostream &OS);
 

@@ -315,7 +315,7 @@ std::vector<std::string> buildRuntime(Session &S,
         "-c",      (S.T.RuntimeDir + "/" + Name + ".c").str(),
         "-o",      Objects.back()};
     Compile.insert(Compile.end(), Flags.begin(), Flags.end());
-    if (!S.run(Compile).exitedWith(0))
+    if (!S.make(Compile).exitedWith(0))
       return {};
   }
   return Objects;

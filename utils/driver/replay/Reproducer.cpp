@@ -1,12 +1,12 @@
 //===- Reproducer.cpp - Reproducing a violation without TransVer ----------===//
 
 #include "driver/replay/Reproducer.h"
+#include "driver/engines/Native.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Process.h"
 #include "driver/support/Target.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
 
@@ -47,6 +47,36 @@ std::string nameOf(const std::string &Clang) {
   return Usual && sys::fs::equivalent(*Usual, Clang) ? "clang" : Clang;
 }
 
+/// Returns the flags of the builds that may show a violation of these \p Kinds.
+/// The last build is for targets without sanitizers.
+std::vector<std::vector<std::string>> candidateBuilds(ViolationKinds Kinds) {
+  std::vector<std::vector<std::string>> Builds = {
+      {"-fsanitize=address,undefined"}};
+  // At -O0 a stale pointer can hide a leak from the sanitizer.
+  if (Kinds.IsLeak || Kinds.ConcernsMemory)
+    Builds.push_back({"-O1", "-fsanitize=address,undefined"});
+  if (Kinds.IsUninitialized || Kinds.ConcernsMemory) {
+    Builds.insert(Kinds.IsUninitialized ? Builds.begin() : Builds.end(),
+                  {"-fsanitize=memory"});
+    // No sanitizer checks that a printed string is initialized, but the pattern
+    // leaves such a string without a terminator.
+    Builds.push_back({"-ftrivial-auto-var-init=pattern", "-fsanitize=address"});
+  }
+  Builds.emplace_back();
+  return Builds;
+}
+
+bool buildOriginal(const ProgramOptions &Source,
+                   std::vector<std::string> Command, const std::string &Output,
+                   Session &S) {
+  Command.insert(Command.begin(), {S.T.Clang, "-w"});
+  append_range(Command, Source.Files);
+  append_range(Command, Source.ClangFlags);
+  append_range(Command, fastLinkerFlags(S.T, Command));
+  Command.insert(Command.end(), {"-o", Output});
+  return S.make(Command, /*IsHere=*/true).exitedWith(0);
+}
+
 } // namespace
 
 std::string reproducerCommand(const ProgramOptions &Source,
@@ -64,57 +94,41 @@ std::string reproducerCommand(const ProgramOptions &Source,
 }
 
 std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
-                           const Counterexample &C, bool IsLeak, bool IsEndless,
-                           Clock::time_point End, Session &S) {
+                           const Counterexample &C, ViolationKinds Kinds,
+                           Session &S) {
   if (isCrossCompiled(Source.ClangFlags))
     return {};
   // The fallback result: a command that triggers a sanitizer report, although
   // the report names no line of the violation.
   std::string Other;
-  bool HasWaited = false;
-  const std::string Program = S.file("plain");
-  // Try several builds. -O1 is included because at -O0 a stale pointer can hide
-  // a leak from the sanitizer. Pattern initialization is included because no
-  // sanitizer checks that a printed string is initialized, but the pattern
-  // leaves such a string without a terminator.
-  for (StringRef Sanitizer :
-       {"-fsanitize=address,undefined", "-O1 -fsanitize=address,undefined",
-        "-fsanitize=memory",
-        "-ftrivial-auto-var-init=pattern -fsanitize=address", ""}) {
-    std::vector<std::string> Argv = {"-g"};
-    SmallVector<StringRef, 2> Own;
-    Sanitizer.split(Own, ' ', -1, /*KeepEmpty=*/false);
-    for (StringRef Arg : Own)
-      Argv.push_back(Arg.str());
-    std::vector<std::string> Compile = {S.T.Clang, "-w"};
-    append_range(Compile, Argv);
-    append_range(Compile, Source.Files);
-    append_range(Compile, Source.ClangFlags);
-    Compile.insert(Compile.end(), {"-o", Program});
-    // Compile in the user's directory, since file names are relative to it.
-    const Limits L{after(S.left())};
-    if (!runProcess(Compile, "", S.file("log"), L).exitedWith(0)) {
+  bool HasWaited = false, HasBuilt = false;
+  for (std::vector<std::string> Argv : candidateBuilds(Kinds)) {
+    if (Argv.empty() && HasBuilt)
+      break;
+    const std::string Program = S.file("plain" + join(Argv, ""));
+    Argv.insert(Argv.begin(), "-g");
+    if (!buildOriginal(Source, Argv, Program, S)) {
       // The target may lack this sanitizer. Give up only on undefined symbols,
       // as in programs written for verifiers.
-      auto Log = MemoryBuffer::getFile(S.file("log"));
-      if (Log && (*Log)->getBuffer().contains("undefined "))
-        return {};
+      if (StringRef(S.log()).contains("undefined ") || S.left() <= 0)
+        return Other;
       continue;
     }
+    HasBuilt = true;
     // Sanitizers look for the symbolizer in PATH.
     std::string Path =
         ("PATH=" + sys::path::parent_path(S.T.Clang) + ":/usr/bin:/bin").str();
     ProcessStatus E =
         S.runProgram({"/bin/sh", "-c", shellLine(G, Program)}, {Path},
-                     IsEndless ? 1.5 : S.timeForStep(3, 1),
+                     Kinds.IsEndless ? 1.5 : S.timeForStep(3, 1),
                      /*HasShadow=*/true);
     // If the violation is non-termination, a timeout reproduces it. Otherwise a
     // timeout probably means that the program waits for input, as it will in
     // the other builds too.
     const bool Waits = E.Termination == ProcessStatus::How::TimedOut;
-    if (Waits && Clock::now() >= End)
+    if (Waits && S.left() <= 0)
       break;
-    if (Waits && IsEndless)
+    if (Waits && Kinds.IsEndless)
       return reproducerCommand(Source, {"-g"}, G);
     const bool IsIt = mentionsViolation(S.log(), C);
     StringRef Summary = StringRef(S.log()).split("SUMMARY: ").second;
@@ -122,7 +136,7 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     if (IsIt)
       return reproducerCommand(Source, Argv, G);
     if (Other.empty() && !Summary.empty() &&
-        Summary.contains(" leaked in ") == IsLeak)
+        Summary.contains(" leaked in ") == Kinds.IsLeak)
       Other = reproducerCommand(Source, Argv, G);
     if (Waits && HasWaited)
       break;

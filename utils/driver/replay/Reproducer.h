@@ -10,14 +10,19 @@
 
 namespace transver {
 
+/// What a violation may be, which determines the sanitizers that can show it.
+struct ViolationKinds {
+  bool IsLeak = false, IsEndless = false, IsUninitialized = false;
+  bool ConcernsMemory = false; ///< An invalid access or deallocation.
+};
+
 /// Returns a tested shell command that compiles and runs the original program
 /// so that it shows the violation \p C, or an empty string. It prefers a
 /// sanitizer or assertion message that names a line of \p C, and falls back on
-/// any sanitizer report. \p IsLeak and \p IsEndless are true if the violation
-/// is a leak or non-termination. The search stops at \p End.
+/// any sanitizer report.
 std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
-                           const Counterexample &C, bool IsLeak, bool IsEndless,
-                           Clock::time_point End, Session &S);
+                           const Counterexample &C, ViolationKinds Kinds,
+                           Session &S);
 
 /// Returns a shell command that compiles the original program with the
 /// additional \p Flags, and runs it on \p Inputs.

@@ -3,6 +3,7 @@
 #include "driver/report/PrintVerdict.h"
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/report/HtmlReport.h"
+#include "driver/report/OpenChecks.h"
 #include "driver/report/Results.h"
 #include "driver/support/Limits.h"
 #include <cmath>
@@ -39,6 +40,7 @@ void printAttributes(const Verdict &V, json::OStream &JSON) {
     printJSON(V.Alarm, JSON);
     JSON.attributeEnd();
   }
+  printCheckAttributes(V, JSON);
 }
 
 static std::string asJSON(const Arguments &Args, const Verdict &V) {
@@ -70,7 +72,12 @@ bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
 }
 
 void printVerdict(const Verdict &V, raw_ostream &OS) {
-  OS << V.text() << '\n';
+  OS << styled(OS,
+               V.S == IsTrue      ? TextStyle::Success
+               : V.S == IsUnknown ? TextStyle::Warning
+                                  : TextStyle::Error,
+               V.text())
+     << '\n';
   for (const std::string &Note : V.Notes)
     OS << "  " << Note << '\n';
   for (const Precondition &N : V.Preconditions)
@@ -82,7 +89,15 @@ void printVerdict(const Verdict &V, raw_ostream &OS) {
 }
 
 bool printResult(const Arguments &Args, const Verdict &V) {
+  const OutputScope Printing;
   printVerdict(V, outs());
+  if (V.S == IsUnknown) {
+    printOpenChecks(V, "  ", /*MaxSites=*/10, outs());
+    if (V.Tested.Executions)
+      outs() << "  " << describeTesting(V.Tested) << '\n';
+    if (!V.NextStep.empty())
+      outs() << "  next step: " << V.NextStep << '\n';
+  }
   if (const std::string Description = describeExcluded(Args);
       !Description.empty() && V.S == IsTrue)
     outs() << "  not checked: " << Description << '\n';

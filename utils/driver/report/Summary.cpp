@@ -2,6 +2,7 @@
 
 #include "driver/report/Summary.h"
 #include "driver/program/ExcludedExecutions.h"
+#include "driver/report/OpenChecks.h"
 #include "driver/report/PrintVerdict.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/Format.h"
@@ -35,7 +36,8 @@ std::string explainUnknown(const Item &I) {
   if (!I.NoProof.empty() && (I.V.FoundNoViolation || I.HasNothingWoven))
     return I.NoProof;
   if (I.V.Notes.empty())
-    return "not checked: the time limit was reached";
+    return stopSignal() ? "interrupted"
+                        : "not checked: the time limit was reached";
   const auto [Engine, Reason] = StringRef(I.V.Notes.front()).split(": ");
   return (Reason.empty() || Engine.contains(' ') ? I.V.Notes.front()
                                                  : Reason.str());
@@ -67,6 +69,11 @@ std::string itemsAsJSON(const Arguments &Args, const std::deque<Item> &Items,
           JSON.attribute("property", I.Of.Name);
           JSON.attribute("finds", I.Of.Finds);
           printAttributes(I.V, JSON);
+          if (!I.MoreViolations.empty())
+            JSON.attributeArray("more_violations", [&] {
+              for (const Verdict &V : I.MoreViolations)
+                JSON.object([&] { printAttributes(V, JSON); });
+            });
         });
     });
   });
@@ -74,9 +81,44 @@ std::string itemsAsJSON(const Arguments &Args, const std::deque<Item> &Items,
   return Stream.str();
 }
 
+/// Prints how much was tested, and the next step for the undecided property that
+/// is closest to a proof.
+void printAdvice(const std::deque<Item> &Items) {
+  const Verdict *Closest = nullptr;
+  // Without open checks, the obstacle is one that the instrumentation misses.
+  const auto Distance = [](const Verdict &V) {
+    return countOpenChecks(V) ? countOpenChecks(V) : SIZE_MAX;
+  };
+  for (const Item &I : Items)
+    if (!I.V.NextStep.empty() &&
+        (!Closest || Distance(I.V) < Distance(*Closest)))
+      Closest = &I.V;
+  if (!Closest)
+    return;
+  if (Closest->Tested.Executions)
+    outs() << describeTesting(Closest->Tested) << '\n';
+  outs() << styled(outs(), TextStyle::Bold, "next step: ") << Closest->NextStep
+         << '\n';
+}
+
 } // namespace
 
+void printViolation(const Verdict &V) {
+  const OutputScope Printing;
+  printVerdict(V, outs());
+  if (!V.ReportFile.empty() && V.ReportFile != "-")
+    outs() << "  report: " << V.ReportFile << '\n';
+  outs() << '\n';
+}
+
 int printSummary(const Arguments &Args, const std::deque<Item> &Items) {
+  const OutputScope Printing;
+  const uint64_t Start = outs().tell();
+  for (const Item &I : Items)
+    if (!I.IsDone)
+      printOpenChecks(I.V, I.Of.Name + ": ", /*MaxSites=*/3, outs());
+  if (outs().tell() != Start)
+    outs() << '\n';
   std::vector<Line> Lines;
   for (const Item &I : Items) {
     auto Same =
@@ -93,14 +135,14 @@ int printSummary(const Arguments &Args, const std::deque<Item> &Items) {
     outs() << left_justify(L.Finds, Width + 2);
     if (const Item *I = L.found()) {
       Status = IsFalse;
-      outs() << "FOUND: " << withoutLocationSyntax(describeViolation(I->V))
-             << '\n';
+      outs() << styled(outs(), TextStyle::Error, "FOUND: ")
+             << withoutLocationSyntax(describeViolation(I->V)) << '\n';
     } else if (const Item *I = L.open()) {
       Status = Status == IsFalse ? IsFalse : IsUnknown;
-      outs() << "unknown: " << withoutLocationSyntax(explainUnknown(*I))
-             << '\n';
+      outs() << styled(outs(), TextStyle::Warning, "unknown: ")
+             << withoutLocationSyntax(explainUnknown(*I)) << '\n';
     } else {
-      outs() << "none\n";
+      outs() << styled(outs(), TextStyle::Success, "none") << '\n';
     }
     for (const Item *I : L.Of)
       for (const Precondition &N : I->V.Preconditions)
@@ -121,14 +163,7 @@ int printSummary(const Arguments &Args, const std::deque<Item> &Items) {
     outs() << describeFunctionProofs(/*ForDefaults=*/true) << '\n';
   if (Status == IsUnknown && !missingProverHint(Args).empty())
     outs() << missingProverHint(Args) << '\n';
-  for (const Line &L : Lines)
-    for (const Item *I : L.Of)
-      if (I->V.S == IsFalse) {
-        outs() << '\n';
-        printVerdict(I->V, outs());
-        if (!I->V.ReportFile.empty() && I->V.ReportFile != "-")
-          outs() << "  report: " << I->V.ReportFile << '\n';
-      }
+  printAdvice(Items);
   if (Args.has("--json") &&
       !writeFile(Args.get("--json"), itemsAsJSON(Args, Items, Status)))
     return IsError;
@@ -149,6 +184,9 @@ int printDefaultVerdicts(const Arguments &Args, ArrayRef<QueryResult> All) {
     for (const QueryResult &Each : All)
       if (Each.V.Property == P.Name)
         Items.push_back({P, Each.V.S != IsUnknown, Each.V, ""});
+  for (const Item &I : Items)
+    if (I.V.S == IsFalse)
+      printViolation(I.V);
   return printSummary(Args, Items);
 }
 

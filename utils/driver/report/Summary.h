@@ -23,13 +23,19 @@ struct Item {
   /// of them statically. Only a run under a sanitizer could still find a
   /// violation.
   bool HasNothingWoven = false;
+  /// The violations at other locations than that of V.
+  std::vector<Verdict> MoreViolations = {};
 };
+
+/// Prints the violation \p V of a default property, ahead of the summary.
+void printViolation(const Verdict &V);
 
 /// Prints a summary of the verdicts in \p Items, and writes them to the file
 /// given by `--json`, if any. Returns the exit status.
 int printSummary(const Arguments &Args, const std::deque<Item> &Items);
 
-/// Like printSummary(), for a list of verdicts on the default properties.
+/// Prints the violations among the verdicts \p All on the default properties,
+/// and then the summary.
 int printDefaultVerdicts(const Arguments &Args,
                          llvm::ArrayRef<QueryResult> All);
 

@@ -10,8 +10,10 @@
 #include <csignal>
 #include <cstring>
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <thread>
 #include <unistd.h>
@@ -28,6 +30,34 @@ constexpr int YieldNice = 6;
 static void note(int Signal) { ReceivedSignal = Signal; }
 
 int stopSignal() { return ReceivedSignal; }
+
+static std::atomic<Clock::time_point> FinalDeadline{Clock::time_point::max()};
+
+TimeLimitScope::TimeLimitScope(Clock::time_point End)
+    : Previous(FinalDeadline) {
+  FinalDeadline = std::min(Previous - Grace, End) + Grace;
+}
+
+TimeLimitScope::~TimeLimitScope() { FinalDeadline = Previous; }
+
+static bool isCanceled(const Limits &Within) {
+  return ReceivedSignal || (Within.Stop && *Within.Stop);
+}
+
+double secondsLeft(const Limits &Within) {
+  const std::chrono::duration<double> Left =
+      std::min(Within.Deadline, FinalDeadline.load()) - Clock::now();
+  return isCanceled(Within) ? 0 : std::max(0.0, Left.count());
+}
+
+/// Returns a descriptor that becomes readable when \p Child exits, or -1.
+static int watchExit([[maybe_unused]] pid_t Child) {
+#ifdef SYS_pidfd_open
+  return static_cast<int>(syscall(SYS_pidfd_open, Child, 0));
+#else
+  return -1;
+#endif
+}
 
 /// Sets up the forked child process and replaces it with the program \p Argv.
 /// On failure, writes errno to \p Pipe and exits.
@@ -107,14 +137,14 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
   Result.Termination = ProcessStatus::How::Exited;
   int Status = 0;
   int Yielded = 0;
-  for (unsigned Pause = 500;; Pause = std::min(Pause * 2, 20000u)) {
+  pollfd Exit = {watchExit(Child), POLLIN, 0};
+  for (int Pause = 1;; Pause = std::min(Pause * 2, 16)) {
     pid_t Done = waitpid(Child, &Status, WNOHANG);
     if (Done == Child || (Done < 0 && errno != EINTR))
       break;
-    bool IsLate = Clock::now() >= Within.Deadline;
-    if (IsLate || ReceivedSignal || (Within.Stop && *Within.Stop)) {
-      Result.Termination =
-          IsLate ? ProcessStatus::How::TimedOut : ProcessStatus::How::Stopped;
+    if (secondsLeft(Within) <= 0) {
+      Result.Termination = isCanceled(Within) ? ProcessStatus::How::Stopped
+                                              : ProcessStatus::How::TimedOut;
       kill(-Child, SIGKILL);
       while (waitpid(Child, &Status, 0) < 0 && errno == EINTR)
         ;
@@ -125,8 +155,10 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
     for (; Yielded < Due; ++Yielded)
       setpriority(PRIO_PGRP, Child,
                   getpriority(PRIO_PROCESS, Child) + YieldNice);
-    usleep(Pause);
+    poll(&Exit, 1, Pause);
   }
+  if (Exit.fd >= 0)
+    close(Exit.fd);
   kill(-Child, SIGKILL); // Kill any remaining descendants.
   if (Got == sizeof Error) {
     Result.Termination = ProcessStatus::How::NotRun;
@@ -187,7 +219,7 @@ CleanupScope::CleanupScope() {
   struct sigaction Action;
   std::memset(&Action, 0, sizeof Action);
   Action.sa_handler = note;
-  for (int Signal : {SIGINT, SIGTERM, SIGHUP})
+  for (int Signal : {SIGINT, SIGTERM, SIGHUP, SIGPIPE})
     sigaction(Signal, &Action, nullptr);
   if (const char *Previous = getenv("TMPDIR"))
     PreviousDir = Previous;

@@ -36,6 +36,12 @@ struct WorkLimits {
   /// counterexamples.
   unsigned Refinements = Unlimited;
   unsigned Seed = 1; ///< The fuzzers' random seed.
+
+  /// Returns true if no limit is set. Otherwise the result must be reproducible,
+  /// and so must not depend on earlier runs.
+  bool areAbsent() const {
+    return Runs == Unlimited && Unwind == Unlimited && Refinements == Unlimited;
+  }
 };
 
 /// The resource limits of a process.
@@ -90,6 +96,24 @@ std::string describe(const ProcessStatus &E);
 
 /// Returns the termination signal that the driver has received, or 0.
 int stopSignal();
+
+/// Enforces the user's time limit. While the object exists, runProcess() kills
+/// every process shortly after \p End, whatever its own deadline is.
+class TimeLimitScope {
+public:
+  /// The time after the limit in which a late alarm may still be replayed.
+  static constexpr std::chrono::milliseconds Grace{300};
+
+  explicit TimeLimitScope(Clock::time_point End);
+  ~TimeLimitScope();
+
+private:
+  Clock::time_point Previous;
+};
+
+/// Returns for how many seconds a process may still run, considering \p Within,
+/// the TimeLimitScope and signals. Returns 0 if none may start.
+double secondsLeft(const Limits &Within = {Clock::time_point::max()});
 
 /// Calls \p Body for each index below \p Count, in \p Jobs threads. Stops early
 /// on a signal.

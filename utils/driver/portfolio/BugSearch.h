@@ -1,0 +1,53 @@
+//===- BugSearch.h - Fuzzing for many properties at once --------*- C++ -*-===//
+//
+// A query (Portfolio.h) ends at its first violation. With a dozen properties,
+// most of the time would then go into transforming and compiling the program
+// again. The bug search instead builds the program once, with all properties,
+// and keeps fuzzing after a violation: the failing site is reported and from
+// then on only ends an execution. It proves nothing, and runs beside the provers.
+//
+// Two kinds of property need a build of their own, which shares the corpus:
+// uninitialized memory, because MemorySanitizer excludes AddressSanitizer, and
+// termination, because a sanitizer's heap keeps states from repeating. The builds
+// take turns in rounds of growing length.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_PORTFOLIO_BUGSEARCH_H
+#define TRANSVER_DRIVER_PORTFOLIO_BUGSEARCH_H
+
+#include "driver/portfolio/Portfolio.h"
+
+namespace transver {
+
+/// The receiver of a search's results.
+class BugListener {
+public:
+  virtual ~BugListener() = default;
+  /// Returns true if \p Property is neither proved nor violated.
+  virtual bool isOpen(llvm::StringRef Property) const = 0;
+  /// Returns true if executions should continue after violating \p Property.
+  virtual bool recovers(llvm::StringRef Property) const = 0;
+  /// Receives a violation of V.Property at a new location. \p P and \p Dir are
+  /// valid only during the call.
+  virtual void found(Verdict V, const InstrumentedProgram &P,
+                     const TemporaryDirectory &Dir) = 0;
+};
+
+/// The outcome of a search, apart from its violations.
+struct BugSearchSummary {
+  FuzzingProgress Tested;
+  std::string Reason; ///< The fuzzer's note for undecided properties.
+};
+
+/// Runs \p Fuzzer on \p Source, transformed with \p PluginArgs, until \p Within
+/// is exhausted or the program cannot be fuzzed. Prints nothing.
+BugSearchSummary searchBugs(const ProgramOptions &Source,
+                            std::vector<std::string> PluginArgs,
+                            const CheckOptions &Options,
+                            const EngineInstance &Fuzzer, const Limits &Within,
+                            BugListener &Listener);
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,59 @@
+//===- CheckSites.cpp - The checks in the user's code ---------------------===//
+
+#include "driver/program/CheckSites.h"
+#include "automaton/Liveness.h"
+
+using namespace llvm;
+
+namespace transver {
+
+json::Value toJSON(const CheckSite &Site) {
+  return json::Object{{"file", json::fixUTF8(Site.File)},
+                      {"line", Site.Line},
+                      {"column", Site.Column}};
+}
+
+bool fromJSON(const json::Value &Value, CheckSite &Site, json::Path Path) {
+  json::ObjectMapper Fields(Value, Path);
+  int Line = 0, Column = 0;
+  if (!Fields || !Fields.map("file", Site.File) || !Fields.map("line", Line) ||
+      !Fields.map("column", Column))
+    return false;
+  Site.Line = Line;
+  Site.Column = Column;
+  return true;
+}
+
+std::vector<CheckSite> collectCheckSites(const InstrumentedProgram &P,
+                                         StringRef Name) {
+  // The analyses do not see what happens in assembly or beyond a model's limit.
+  const bool IsTrusted = !P.T.Facts.HasAssembly && P.Report.ModelLimit.empty();
+  std::map<std::tuple<StringRef, unsigned, unsigned>, CheckSite> ByLocation;
+  const auto Add = [&](const std::string &File, unsigned Line, unsigned Column,
+                       const std::string &Text, bool IsProved) {
+    if (!Line || isModelCode(File))
+      return;
+    const CheckSite New = {File, Line, Column, Text, IsProved && IsTrusted};
+    // A macro puts several operations at one location.
+    CheckSite &Old =
+        ByLocation.try_emplace({File, Line, Column}, New).first->second;
+    if (Old.IsProved && !New.IsProved)
+      Old = New;
+  };
+  for (const reported::Automaton *A : checkedAutomata(P)) {
+    if (!Name.empty() && A->Name != Name)
+      continue;
+    for (const reported::Operation &O : A->Operations)
+      Add(O.File, O.Line, O.Column, O.Text.empty() ? O.Function + "()" : O.Text,
+          O.Outcome == "holds" || (O.Outcome == "woven" && A->IsHarmless));
+    if (A->Property == EndFormula)
+      for (const reported::TerminatingLoop &Loop : P.Report.TerminatingLoops)
+        Add(Loop.File, Loop.Line, 0, "", true);
+  }
+  std::vector<CheckSite> Sites;
+  for (auto &Entry : ByLocation)
+    Sites.push_back(std::move(Entry.second));
+  return Sites;
+}
+
+} // namespace transver

@@ -1,0 +1,53 @@
+//===- ProofCache.h - Proofs of earlier runs --------------------*- C++ -*-===//
+//
+// The key of a program's proofs covers its preprocessed text, the bytes of every
+// file that it includes, the options, the files that they name, the engines and
+// this build of TransVer. If something else could affect a verdict, such as an
+// automaton that includes other files, nothing is cached.
+//
+// Violations are not cached. The corpus keeps their inputs, so the fuzzer finds
+// them again at once, and they are replayed again.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_PROJECT_PROOFCACHE_H
+#define TRANSVER_DRIVER_PROJECT_PROOFCACHE_H
+
+#include "driver/portfolio/Portfolio.h"
+#include "driver/support/Cache.h"
+#include <set>
+
+namespace transver {
+
+class ProofCache {
+public:
+  /// Reads the proofs for the program and the options in \p Args.
+  ProofCache(const Arguments &Args, const CheckOptions &Options);
+
+  /// Returns the proof of \p Property, if it excluded no executions but those
+  /// that violate the properties \p Violated.
+  std::optional<Verdict>
+  lookup(llvm::StringRef Property,
+         llvm::ArrayRef<std::string> Violated = {}) const;
+  /// Records the proof \p V, which excludes the executions that violate \p Violated.
+  void insert(const Verdict &V, llvm::ArrayRef<std::string> Violated = {});
+  /// Forgets the proof of \p Property, which an execution has contradicted.
+  void erase(llvm::StringRef Property) { Proofs.erase(Property); }
+  /// Writes the proofs, unless a file has changed since the construction.
+  void save() const;
+
+private:
+  /// Adds the preprocessed \p File to the key. Returns false on failure.
+  bool addUnit(const ProgramOptions &Source, const std::string &File);
+  /// Returns a digest of the modification times of Files.
+  std::string stampOfFiles() const;
+
+  std::optional<CacheKey> Key; ///< Unset if nothing is cached.
+  std::set<std::string> Files;
+  std::string Stamp;
+  llvm::json::Object Proofs; ///< By property.
+};
+
+} // namespace transver
+
+#endif
