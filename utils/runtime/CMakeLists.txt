@@ -42,7 +42,7 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|aarch64")
 endif()
 
 # The harnesses are compiled with the program that they run.
-file(GLOB RUNTIME_SOURCES CONFIGURE_DEPENDS *.[ch] unchecked.txt)
+file(GLOB RUNTIME_SOURCES CONFIGURE_DEPENDS *.[ch] unchecked.txt uncovered.txt)
 foreach(source ${RUNTIME_SOURCES})
   get_filename_component(name ${source} NAME)
   configure_file(${source} ${CMAKE_BINARY_DIR}/share/transver/runtime/${name} COPYONLY)

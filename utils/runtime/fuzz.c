@@ -357,9 +357,11 @@ void __sanitizer_on_print(const char *text) {
   __msan_unpoison_string(text);
 #endif
   if (is_executing && !candidate_kind && strstr(text, "Sanitizer: ") && !strstr(text, "param-overlap")) {
-    if (is_persistent) /* the sanitizer holds its locks */
-      _exit(RETRY_STATUS);
-    fail_as("crash", strstr(text, "Sanitizer: ") + strlen("Sanitizer: "));
+    candidate_kind = "crash";
+    set_named_site(strstr(text, "Sanitizer: ") + strlen("Sanitizer: "));
+    if (!is_persistent || is_new_site())
+      fail();
+    max_comparisons = 0; /* ends the execution once the sanitizer has released its locks */
   }
 }
 #endif

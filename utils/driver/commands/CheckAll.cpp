@@ -94,10 +94,8 @@ private:
       return I.Of.Name == Property && !I.IsDone;
     });
   }
-  bool recovers(StringRef Property) const override {
-    return any_of(Items, [&](const Item &I) {
-      return I.Of.Name == Property && I.Of.Recovers;
-    });
+  const DefaultProperty &property(StringRef Name) const override {
+    return find_if(Items, [&](const Item &I) { return I.Of.Name == Name; })->Of;
   }
   void found(Verdict V, const InstrumentedProgram &P,
              const TemporaryDirectory &Dir) override;
@@ -285,7 +283,9 @@ int Checker::runQuery(CheckOptions &Options, Limits Within, Guard &Held) {
   StopQuery = false;
   Within.Stop = &StopQuery;
   // Several provers run at once, and must leave a core to the fuzzer.
-  Within.Nice = W.HasBugSearch && !IsFirst ? 6 : 0;
+  std::atomic<bool> Yield(W.HasBugSearch && !IsFirst);
+  if (Yield)
+    Within.Yield = &Yield;
   Held.unlock();
   const int Status = checkQuery(Each, Options, Within, Dir, P, V);
   Held.lock();

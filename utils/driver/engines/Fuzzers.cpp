@@ -122,8 +122,9 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
   }
   std::vector<std::string> ProgramFlags, HarnessFlags;
   if (IsLibFuzzer)
-    ProgramFlags = {"-fsanitize=fuzzer-no-link", "-include",
-                    T.RuntimeDir + "/sections.h"};
+    ProgramFlags = {
+        "-fsanitize=fuzzer-no-link", "-include", T.RuntimeDir + "/sections.h",
+        "-fsanitize-coverage-ignorelist=" + T.RuntimeDir + "/uncovered.txt"};
   else
     HarnessFlags = {"-DTRANSVER_AFL"};
   // Tracing the comparisons of a large task takes most of the time.

@@ -17,14 +17,22 @@ namespace {
 
 using PropertyList = std::vector<std::string>;
 
-/// The program with some of the properties, and the state of its fuzzer.
-struct FuzzedVariant {
+/// The program with some of the properties.
+struct SearchVariant {
   PropertyList Properties;
   TemporaryDirectory Dir;
   InstrumentedProgram P;
+  bool IsUsable = false;
+};
+
+/// One build for the fuzzer, and the state of its campaign.
+struct FuzzTarget {
+  const SearchVariant *Variant = nullptr; ///< Replays the alarms.
+  std::string Dir;
   Task T;
   FuzzingProgress Tested;
-  bool IsUsable = false;
+  unsigned Rounds = 0;
+  std::string Reason;       ///< The fuzzer's latest note.
   bool IsExhausted = false; ///< Another round would be useless.
 };
 
@@ -50,17 +58,23 @@ public:
 
 private:
   /// Returns the program with \p Properties, which is transformed on first use.
-  FuzzedVariant &variant(const PropertyList &Properties);
-  /// Fuzzes \p V until a new failure, for at most \p Seconds. Returns false if
-  /// \p V is exhausted.
-  bool fuzz(FuzzedVariant &V, unsigned Seconds);
+  SearchVariant &variant(const PropertyList &Properties);
+  /// Returns the build for \p Properties, or for Combined if that is empty.
+  FuzzTarget &target(PropertyList Properties, bool IsLight = false);
+  /// Fuzzes \p Target until a new failure, for at most \p Seconds. Returns true if
+  /// there was one.
+  bool fuzz(FuzzTarget &Target, double Seconds);
+  /// Gives turns to the builds other than the light one.
+  void fuzzOtherBuilds(const InstrumentedProgram &All);
+  double elapsed() const { return systemClock().now() - Begin; }
   /// Replays the alarm \p A on \p V, and reports the violation if it is new and,
   /// unless \p At is null, on that line. Returns it if it was reported.
-  std::optional<Counterexample::Event> triage(FuzzedVariant &V, const Answer &A,
+  std::optional<Counterexample::Event> triage(const SearchVariant &V,
+                                              const Answer &A,
                                               const SourceLine *At = nullptr);
   /// Reports another property that the operation \p E violates: a null
   /// dereference, for example, is first detected as an invalid access.
-  void triageSameOperation(const FuzzedVariant &V, const Answer &A,
+  void triageSameOperation(const SearchVariant &V, const Answer &A,
                            const Counterexample::Event &E);
 
   const ProgramOptions Source;
@@ -71,43 +85,71 @@ private:
   const double Begin = systemClock().now();
 
   std::vector<std::string> CommonArgs;
-  PropertyList Combined; ///< The properties of the main variant.
   /// Holds the corpus, and the builds for replays and reproducers.
   TemporaryDirectory Shared;
-  std::map<PropertyList, FuzzedVariant> Variants;
+  std::atomic<bool> HasTimeouts{false}, IsLightExhausted{false};
+
+  std::mutex Lock; ///< Guards the following members, and the builds in Shared.
+  PropertyList Combined; ///< The properties that are checked together.
+  std::map<PropertyList, SearchVariant> Variants;
+  std::map<std::pair<PropertyList, bool>, FuzzTarget> Targets;
   /// The property, file and line of each violation so far.
   std::set<std::tuple<std::string, std::string, unsigned>> Seen;
-  unsigned Rounds = 0;
-  bool HasTimeouts = false;
   std::string Reason;
 };
 
-FuzzedVariant &BugSearch::variant(const PropertyList &Properties) {
+SearchVariant &BugSearch::variant(const PropertyList &Properties) {
   const auto [Entry, IsNew] = Variants.try_emplace(Properties);
-  FuzzedVariant &V = Entry->second;
+  SearchVariant &V = Entry->second;
   if (!IsNew)
     return V;
   V.Properties = Properties;
   for (const std::string &Name : Properties)
     V.P.PluginArgs.push_back("property=" + Name);
   append_range(V.P.PluginArgs, CommonArgs);
-  if (V.Dir.create() ||
-      prepare(Source, Options.Limits.MallocMayFail, V.Dir, V.P))
-    return V;
-  V.T = V.P.T;
-  V.T.Property.UndefinedChecks = confirmableChecks(Source, V.P);
-  V.T.Options.Round.emplace().Corpus = Shared.file("corpus");
-  V.IsUsable =
-      !errorToBool(Fuzzer.E->prepare({Source, V.P, V.Dir, Fuzzer.Name}, V.T));
+  V.IsUsable = !V.Dir.create() &&
+               !prepare(Source, Options.Limits.MallocMayFail, V.Dir, V.P);
   return V;
 }
 
-std::optional<Counterexample::Event>
-BugSearch::triage(FuzzedVariant &V, const Answer &A, const SourceLine *At) {
+FuzzTarget &BugSearch::target(PropertyList Properties, bool IsLight) {
+  const std::lock_guard<std::mutex> Held(Lock);
+  if (Properties.empty())
+    Properties = Combined;
+  FuzzTarget &Target = Targets[{Properties, IsLight}];
+  if (Target.Variant)
+    return Target;
+  const SearchVariant &V = *(Target.Variant = &variant(Properties));
+  Target.Dir = V.Dir.file(IsLight ? "light" : "full");
+  Task &T = Target.T = V.P.T;
+  T.Property.UndefinedChecks = confirmableChecks(Source, V.P);
+  T.Options.Round.emplace().Corpus = Shared.file("corpus");
+  Target.IsExhausted =
+      !V.IsUsable || sys::fs::create_directory(Target.Dir) ||
+      errorToBool(Fuzzer.E->prepare({Source, V.P, V.Dir, Fuzzer.Name}, T));
+  if (!IsLight || Target.IsExhausted)
+    return Target;
+  std::vector<std::string> Stateless;
+  for (const std::string &Name : Properties)
+    if (Listener.property(Name).Cost == 0)
+      Stateless.push_back("property=" + Name);
+  T.Program = Target.Dir + "/program.c";
+  T.Property.UndefinedChecks =
+      T.Property.UndefinedChecks.empty() ? "" : "array-bounds";
+  // A thread schedule is valid only for the program in which it was found.
+  Target.IsExhausted =
+      Stateless.empty() || T.Facts.HasThreads ||
+      !transformAgain(Source, withOptions(V.P, Stateless), {}, T.Program);
+  return Target;
+}
+
+std::optional<Counterexample::Event> BugSearch::triage(const SearchVariant &V,
+                                                       const Answer &A,
+                                                       const SourceLine *At) {
   EngineResult Result;
   Result.Producer = Fuzzer;
   Result.Reply = A;
-  Result.Seconds = systemClock().now() - Begin;
+  Result.Seconds = elapsed();
   // A caveat counts only for the automaton that the replay identifies.
   InstrumentedProgram P = V.P;
   P.Alarms = {};
@@ -142,90 +184,112 @@ BugSearch::triage(FuzzedVariant &V, const Answer &A, const SourceLine *At) {
   return E;
 }
 
-void BugSearch::triageSameOperation(const FuzzedVariant &V, const Answer &A,
+void BugSearch::triageSameOperation(const SearchVariant &V, const Answer &A,
                                     const Counterexample::Event &E) {
+  // Always the same variant for one property, so that it is built only once.
   PropertyList Others;
-  for (const reported::Automaton &Each : V.P.Report.Automata) {
-    const auto IsHere = [&](const reported::Operation &O) {
-      return O.Outcome == "woven" && O.File == E.Where.File &&
-             O.Line == E.Where.Line;
-    };
-    if (Each.Places.empty() && Listener.isOpen(Each.Name) &&
-        !is_contained(Others, Each.Name) && any_of(Each.Operations, IsHere))
-      Others.push_back(Each.Name);
-  }
-  if (!Others.empty() && !A.IsEndless && variant(Others).IsUsable)
+  copy_if(V.Properties, std::back_inserter(Others), [&](StringRef Name) {
+    return Name != E.Automaton && Listener.property(Name).Cost == 0;
+  });
+  const auto IsCheckedHere = [&](const reported::Automaton &Each) {
+    return is_contained(Others, Each.Name) && Listener.isOpen(Each.Name) &&
+           any_of(Each.Operations, [&](const reported::Operation &O) {
+             return O.Outcome == "woven" && O.File == E.Where.File &&
+                    O.Line == E.Where.Line;
+           });
+  };
+  if (!A.IsEndless && any_of(V.P.Report.Automata, IsCheckedHere) &&
+      variant(Others).IsUsable)
     triage(variant(Others), A, &E.Where);
 }
 
-bool BugSearch::fuzz(FuzzedVariant &V, unsigned Seconds) {
-  if (!V.IsUsable || V.IsExhausted)
+bool BugSearch::fuzz(FuzzTarget &Target, double Seconds) {
+  if (Target.IsExhausted || secondsLeft(Within) <= 0)
     return false;
-  FuzzingRound &Round = *V.T.Options.Round;
-  Round.Seconds = Seconds;
-  const std::string Dir = V.Dir.file(Fuzzer.Name);
-  (void)sys::fs::create_directory(Dir);
+  const SearchVariant &V = *Target.Variant;
+  FuzzingRound &Round = *Target.T.Options.Round;
+  Round.Seconds = static_cast<unsigned>(std::max(1.0, Seconds));
   Limits Own = Within;
-  Own.Work.Seed += Rounds++;
+  Own.Work.Seed += Target.Rounds++;
   const bool HasRunLimit = Own.Work.Runs != WorkLimits::Unlimited;
   if (HasRunLimit)
-    Own.Work.Runs -= std::min<uint64_t>(Own.Work.Runs, V.Tested.Executions);
-  Session S(V.T, Dir, Own);
+    Own.Work.Runs -=
+        std::min<uint64_t>(Own.Work.Runs, Target.Tested.Executions);
+  Session S(Target.T, Target.Dir, Own);
   const Activity Running(join(V.Properties, "+"), Fuzzer.Name,
                          S.progressFile());
   const Answer A = Fuzzer.E->run(Fuzzer.Program, S);
-  const bool HasRun = A.Tested.Executions > V.Tested.Executions;
-  V.Tested = A.Tested;
-  HasTimeouts |= A.HasTimeouts;
+  const bool HasRun = A.Tested.Executions > Target.Tested.Executions;
+  Target.Tested = A.Tested;
+  if (A.HasTimeouts)
+    HasTimeouts = true;
   if (A.K != Answer::Kind::False) {
-    V.IsExhausted = HasRunLimit || !HasRun || A.K == Answer::Kind::Failed;
-    if (Reason.empty())
-      Reason = A.Reason;
-    return true;
+    Target.IsExhausted = HasRunLimit || !HasRun || A.K == Answer::Kind::Failed;
+    Target.Reason = A.Reason;
+    return false;
   }
   // A failure before main, for example, cannot be skipped.
-  const std::string Function = StringRef(A.Site).split(':').first.str();
-  V.IsExhausted =
-      A.Site.empty() || !HasRun || is_contained(Round.KnownSites, Function);
+  const std::string Place = StringRef(A.Site).split(':').first.str();
+  Target.IsExhausted =
+      A.Site.empty() || !HasRun || is_contained(Round.KnownSites, Place);
+  const std::lock_guard<std::mutex> Held(Lock);
   const std::optional<Counterexample::Event> E = triage(V, A);
-  // If this caller of the site brought nothing new, skip its other callers too.
-  Round.KnownSites.push_back(E ? A.Site : Function);
-  if (E && Listener.recovers(E->Automaton) && Combined.size() > 1)
+  // If this caller brought nothing new, skip the other callers too.
+  Round.KnownSites.push_back(E ? A.Site : Place);
+  if (E && Listener.property(E->Automaton).Recovers && Combined.size() > 1)
     erase_if(Combined, [&](StringRef Name) { return Name == E->Automaton; });
-  else if (E && Seen.size() <= 4)
+  else if (E)
     triageSameOperation(V, A, *E);
   return true;
 }
 
-BugSearchSummary BugSearch::run() {
-  if (Shared.create())
-    return {};
-  const InstrumentedProgram &All = variant(Combined).P;
+void BugSearch::fuzzOtherBuilds(const InstrumentedProgram &All) {
   const std::string Uninitialized =
       automatonForFault("use-of-uninitialized-value", All);
   std::string Termination;
   for (const reported::Automaton &A : All.Report.Automata)
     if (A.Property == EndFormula)
       Termination = A.Name;
-  // Other variants get a turn whenever the time spent has grown by half.
-  double NextTurn = 3;
-  while (secondsLeft(Within) > 0) {
-    const double Elapsed = systemClock().now() - Begin;
-    const unsigned Seconds = static_cast<unsigned>(std::max(1.0, Elapsed / 2));
-    bool HasWorked = fuzz(variant(Combined), Seconds);
-    if (HasWorked && systemClock().now() - Begin < NextTurn)
-      continue;
-    for (const std::string &Name :
-         {HasTimeouts ? Termination : "", Uninitialized})
-      if (Listener.isOpen(Name) && secondsLeft(Within) > 0)
-        HasWorked |= fuzz(variant({Name}), std::max(1u, Seconds / 3));
-    if (!HasWorked)
-      break;
-    NextTurn = 1.5 * (systemClock().now() - Begin);
+  for (bool HasWork = true; HasWork && secondsLeft(Within) > 0;) {
+    HasWork = !IsLightExhausted;
+    const auto GiveTurn = [&](const PropertyList &Properties) {
+      constexpr unsigned MaxFailures = 3;
+      for (unsigned I = 0; I < MaxFailures; ++I) {
+        if (!Properties.empty() && !Listener.isOpen(Properties.front()))
+          return;
+        FuzzTarget &Target = target(Properties);
+        HasWork |= !Target.IsExhausted;
+        if (!fuzz(Target, elapsed() / 10))
+          return;
+      }
+    };
+    GiveTurn({});
+    if (HasTimeouts)
+      GiveTurn({Termination});
+    GiveTurn({Uninitialized});
+    // Leave this core to the provers for a while.
+    systemClock().sleep(0.4 * elapsed(), IsLightExhausted);
   }
+}
+
+BugSearchSummary BugSearch::run() {
+  if (Shared.create())
+    return {};
+  FuzzTarget *Light = &target({}, /*IsLight=*/true);
+  fuzz(*Light, 1);
+  std::thread Others(
+      [this, &All = Light->Variant->P] { fuzzOtherBuilds(All); });
+  while (secondsLeft(Within) > 0 &&
+         !(Light = &target({}, /*IsLight=*/true))->IsExhausted)
+    fuzz(*Light, elapsed() / 2);
+  IsLightExhausted = true;
+  Others.join();
   BugSearchSummary Summary;
-  for (const auto &Entry : Variants)
+  for (const auto &Entry : Targets) {
     Summary.Tested += Entry.second.Tested;
+    if (Reason.empty())
+      Reason = Entry.second.Reason;
+  }
   if (!Reason.empty())
     Summary.Reason = Fuzzer.Name + ": " + Reason;
   return Summary;

@@ -6,10 +6,14 @@
 // and keeps fuzzing after a violation: the failing site is reported and from
 // then on only ends an execution. It proves nothing, and runs beside the provers.
 //
-// Two kinds of property need a build of their own, which shares the corpus:
-// uninitialized memory, because MemorySanitizer excludes AddressSanitizer, and
-// termination, because a sanitizer's heap keeps states from repeating. The builds
-// take turns in rounds of growing length.
+// Automata that keep state slow an execution down by orders of magnitude. Most of
+// the fuzzing therefore uses a light build, with the stateless automata and
+// AddressSanitizer, and only the replays use all automata. A second thread gives
+// short turns to three more builds, which share the corpus:
+//
+//   - all automata, for leaks and for what the sanitizer misses;
+//   - uninitialized memory, because MemorySanitizer excludes AddressSanitizer;
+//   - termination, because a sanitizer's heap keeps states from repeating.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,17 +21,18 @@
 #define TRANSVER_DRIVER_PORTFOLIO_BUGSEARCH_H
 
 #include "driver/portfolio/Portfolio.h"
+#include "driver/support/Defaults.h"
 
 namespace transver {
 
-/// The receiver of a search's results.
+/// The receiver of a search's results. It is called from several threads.
 class BugListener {
 public:
   virtual ~BugListener() = default;
   /// Returns true if \p Property is neither proved nor violated.
   virtual bool isOpen(llvm::StringRef Property) const = 0;
-  /// Returns true if executions should continue after violating \p Property.
-  virtual bool recovers(llvm::StringRef Property) const = 0;
+  /// Returns the declarations of the automaton \p Name.
+  virtual const DefaultProperty &property(llvm::StringRef Name) const = 0;
   /// Receives a violation of V.Property at a new location. \p P and \p Dir are
   /// valid only during the call.
   virtual void found(Verdict V, const InstrumentedProgram &P,

@@ -42,7 +42,11 @@ void weaken(Answer &A, const InstrumentedProgram &P,
 /// themselves.
 Limits preparationLimits(const CheckOptions &Options, const Limits &Within) {
   return {std::max(Within.Deadline, Options.End) + TimeLimitScope::Grace,
-          /*Memory=*/0, Within.Stop, Within.Nice};
+          /*Memory=*/0,
+          Within.Stop,
+          /*Nice=*/0,
+          /*Work=*/{},
+          Within.Yield};
 }
 
 /// Handles a transformation that has failed with \p Status. Returns 0 and makes

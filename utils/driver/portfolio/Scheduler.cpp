@@ -69,7 +69,7 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
         return;
     }
     Limits Own = Within;
-    Own.Nice += How.Nice;
+    Own.Nice = How.Nice;
     if (Instance.capabilities().Scheduling == Priority::Early &&
         Engines.size() > 1)
       Own.Overdue = Clock::now() + (Own.Deadline - Clock::now()) / 4;

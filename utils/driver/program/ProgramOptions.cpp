@@ -40,8 +40,7 @@ ProgramOptions ProgramOptions::silent() const {
 
 ProgramOptions ProgramOptions::within(const Limits &L) const {
   ProgramOptions Limited = *this;
-  Limited.Within =
-      Limits{L.Deadline, /*Memory=*/0, L.Stop, std::min(L.Nice, 3)};
+  Limited.Within = Limits{L.Deadline, /*Memory=*/0, L.Stop};
   Limited.Within->Yield = L.Yield;
   return Limited;
 }

@@ -113,10 +113,12 @@ void printViolation(const Verdict &V) {
 
 int printSummary(const Arguments &Args, const std::deque<Item> &Items) {
   const OutputScope Printing;
+  const size_t MaxSites =
+      count_if(Items, [](const Item &I) { return !I.IsDone; }) > 5 ? 2 : 4;
   const uint64_t Start = outs().tell();
   for (const Item &I : Items)
     if (!I.IsDone)
-      printOpenChecks(I.V, I.Of.Name + ": ", /*MaxSites=*/3, outs());
+      printOpenChecks(I.V, I.Of.Name + ": ", MaxSites, outs());
   if (outs().tell() != Start)
     outs() << '\n';
   std::vector<Line> Lines;

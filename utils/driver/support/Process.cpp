@@ -90,7 +90,17 @@ static int watchExit([[maybe_unused]] pid_t Child) {
 ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
                          StringRef Log, const Limits &Within,
                          ArrayRef<std::string> Environment) {
+  const auto CutShort = [&] {
+    return isCanceled(Within) ? ProcessStatus::How::Stopped
+                              : ProcessStatus::How::TimedOut;
+  };
   ProcessStatus Result;
+  if (secondsLeft(Within) <= 0) {
+    // The log may hold the output of an earlier process.
+    if (sys::fs::is_regular_file(Log))
+      (void)sys::fs::remove(Log);
+    return {CutShort(), 0, {}};
+  }
   // Allocate everything before fork(), since another thread may hold the
   // allocator's lock.
   std::vector<char *> Argv, Variables;
@@ -143,8 +153,7 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
     if (Done == Child || (Done < 0 && errno != EINTR))
       break;
     if (secondsLeft(Within) <= 0) {
-      Result.Termination = isCanceled(Within) ? ProcessStatus::How::Stopped
-                                              : ProcessStatus::How::TimedOut;
+      Result.Termination = CutShort();
       kill(-Child, SIGKILL);
       while (waitpid(Child, &Status, 0) < 0 && errno == EINTR)
         ;
