@@ -18,12 +18,14 @@
 #include <ctype.h>
 #include <fcntl.h>
 #include <ftw.h>
+#include <poll.h>
 #include <stdarg.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/select.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -248,6 +250,22 @@ WEAK unsigned transver_sleep(unsigned seconds) {
 WEAK int transver_usleep(unsigned microseconds) {
   (void)microseconds;
   return 0;
+}
+
+WEAK int transver_nanosleep(const struct timespec *time, struct timespec *left) {
+  (void)time, (void)left;
+  return 0;
+}
+/* Nothing becomes ready later, since an execution is alone. */
+WEAK int transver_select(int count, fd_set *in, fd_set *out, fd_set *errors, struct timeval *time) {
+  return select(count, in, out, errors, time ? &(struct timeval){0} : 0);
+}
+WEAK int transver_pselect(int count, fd_set *in, fd_set *out, fd_set *errors,
+                          const struct timespec *time, const sigset_t *mask) {
+  return pselect(count, in, out, errors, time ? &(struct timespec){0} : 0, mask);
+}
+WEAK int transver_poll(struct pollfd *files, nfds_t count, int milliseconds) {
+  return poll(files, count, milliseconds > 0 ? 0 : milliseconds);
 }
 
 /* Sets up standard input from `now` and returns argv. Stores argc in *COUNT. */

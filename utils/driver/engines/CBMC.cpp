@@ -511,6 +511,7 @@ public:
     Caps.ChecksModelLimits = true;
     Caps.HandlesImplicitCalls = true;
     Caps.OmitsChoices = true;
+    Caps.FindsShallowBugs = true;
     Caps.EnablesPreconditionSearch = true;
     Caps.HasPartialResults = true;
     Caps.VerifiesSlices = true;

@@ -311,6 +311,9 @@ struct Capabilities {
   bool EnablesPreconditionSearch = false;
   /// The `slice` engine runs this engine on its slices.
   bool VerifiesSlices = false;
+  /// In a program without external input, the engine tends to find a violation
+  /// first.
+  bool FindsShallowBugs = false;
   /// The engine supports EngineOptions::Round.
   bool FuzzesInRounds = false;
   /// For smaller source files, the engine runs only if no other is selected.

@@ -24,6 +24,8 @@ struct EngineInstance {
   bool IsForProof = false;
   /// Runs the engine's built-in checks on the uninstrumented program.
   bool IsNative = false;
+  /// The head start of the other engines, in seconds.
+  double Delay = 0;
 
   const Capabilities &capabilities() const { return E->capabilities(); }
 };

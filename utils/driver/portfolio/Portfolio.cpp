@@ -7,11 +7,14 @@
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Scheduler.h"
 #include "driver/portfolio/Vacuity.h"
+#include "driver/replay/Reproducer.h"
 #include "driver/support/Sandbox.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/ScopeExit.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Threading.h"
+#include <future>
 
 using namespace llvm;
 
@@ -63,6 +66,13 @@ int unknownIfLate(int Status, const Limits &Within, Verdict &V) {
   return 0;
 }
 
+/// Returns true if arguments, standard input or files determine the executions.
+bool isDrivenByInput(const Task &T) {
+  return !T.Facts.IsVerificationTask && !T.Facts.HasThreads &&
+         (T.Facts.UsesMainParameters ||
+          is_contained(T.Facts.ModelAssumptions, "input-size"));
+}
+
 /// The state of one query while its engines run.
 class Query final : public EngineRunner {
 public:
@@ -84,6 +94,7 @@ private:
   bool prepareForTesters();
   void addProofInstances();
   void addNativeInstances();
+  void giveHeadStart();
   void replay(EngineResult &Result, const Limits &Own);
   void conclude(ArrayRef<EngineResult> Results, Verdict &V);
 
@@ -174,6 +185,25 @@ void Query::addNativeInstances() {
       any_of(Engines, [](const EngineInstance &E) { return E.IsNative; });
 }
 
+/// If there are more engines than cores, lets the cheapest bug search and the
+/// quick provers run first.
+void Query::giveHeadStart() {
+  const bool Fuzzes = isDrivenByInput(P.T);
+  const auto IsCheapest = [&](const EngineInstance &E) {
+    return Fuzzes ? E.capabilities().isFuzzer()
+                  : E.capabilities().FindsShallowBugs && !E.IsForProof &&
+                        !E.IsNative;
+  };
+  if (Source.HasEntry || P.T.Facts.HasThreads || none_of(Engines, IsCheapest) ||
+      Options.AtOnce < Engines.size() ||
+      Options.Engines.size() <=
+          llvm::hardware_concurrency().compute_thread_count())
+    return;
+  for (EngineInstance &E : Engines)
+    if (!IsCheapest(E) && E.capabilities().Scheduling != Priority::Early)
+      E.Delay = std::min(Fuzzes ? 0.8 : 0.25, secondsLeft(Within) / 10);
+}
+
 void Query::replay(EngineResult &Result, const Limits &Own) {
   if (IsSubquery)
     return;
@@ -183,6 +213,14 @@ void Query::replay(EngineResult &Result, const Limits &Own) {
     (void)Turn.try_lock_for(
         std::chrono::duration<double>(std::min(1.0, secondsLeft(Own) / 2)));
   const InstrumentedProgram &Program = programFor(Result.Producer);
+  std::future<void> Building;
+  if (Turn && Result.Reply.RanNatively && isDrivenByInput(P.T) &&
+      !Source.HasEntry)
+    Building = std::async(std::launch::async, [&] {
+      Session S(Program.T, reproducerDirectory(Dir),
+                {Last, /*Memory=*/0, Own.Stop});
+      prebuildReproducer(Source, S);
+    });
   confirm(Source, Program, Dir, Own, Result, Last);
   // decide() knows only the soundness caveats of P, so apply those of any other
   // variant of the program here.
@@ -324,10 +362,7 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
 int Query::solve(Verdict &V) {
   Property = V.Property;
   // The remaining testers vary only the values of __VERIFIER_nondet_*().
-  if (Options.HasBugSearch && !P.T.Facts.IsVerificationTask &&
-      !P.T.Facts.HasThreads &&
-      (P.T.Facts.UsesMainParameters ||
-       is_contained(P.T.Facts.ModelAssumptions, "input-size")))
+  if (Options.HasBugSearch && isDrivenByInput(P.T))
     erase_if(Engines, [](const EngineInstance &E) {
       return E.capabilities().IsTester && E.capabilities().Proves;
     });
@@ -350,6 +385,7 @@ int Query::solve(Verdict &V) {
     });
   addProofInstances();
   addNativeInstances();
+  giveHeadStart();
   Begin = systemClock().now();
   const std::vector<EngineResult> Results =
       runEngines(Engines, *this, Within, Options.AtOnce, systemClock());

@@ -32,7 +32,7 @@ Launch planLaunch(const EngineInstance &Instance,
   if (Caps.Scheduling == Priority::Fallback && All.size() > 1)
     return {/*Nice=*/3, /*Delay=*/1};
   if (!Caps.IsTester)
-    return {};
+    return {/*Nice=*/0, Instance.Delay};
   // Testers find violations early or not at all, so they run at a lower
   // priority than verifiers. If there is no verifier, a low priority would only
   // benefit unrelated processes.
@@ -40,7 +40,7 @@ Launch planLaunch(const EngineInstance &Instance,
     return !Other.capabilities().IsTester &&
            Other.capabilities().Scheduling != Priority::Early;
   });
-  return {/*Nice=*/HasVerifier ? 10 : 2, /*Delay=*/0};
+  return {/*Nice=*/HasVerifier ? 10 : 2, Instance.Delay};
 }
 
 std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
@@ -65,6 +65,9 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
     const Launch How = planLaunch(Instance, Engines);
     if (How.Delay > 0) {
       Time.sleep(std::min(How.Delay, secondsLeft(Within)), Stop);
+      // A replay is under way, and will probably end the query.
+      if (Yield)
+        Time.sleep(std::min(0.5, secondsLeft(Within)), Stop);
       if (Stop)
         return;
     }

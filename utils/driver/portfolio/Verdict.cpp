@@ -215,8 +215,7 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
     return E.K == Counterexample::Event::Kind::Input && E.Where.Within.empty();
   });
   if (V.Run.Confirmed && !HasInputs && !Source.HasEntry) {
-    (void)sys::fs::create_directory(Dir.file("plainly"));
-    Session S(P.T, Dir.file("plainly"),
+    Session S(P.T, reproducerDirectory(Dir),
               Limits{std::min(after(600), End), 0, nullptr, 0});
     ProgramInputs EnvironmentInputs = Alarm.Reply.EnvironmentInputs.value_or(
         V.Run.Was.value_or(ProgramInputs()));

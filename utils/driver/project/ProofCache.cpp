@@ -3,10 +3,12 @@
 #include "driver/project/ProofCache.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/support/Clang.h"
+#include "driver/support/Files.h"
 #include "driver/support/Paths.h"
 #include "shared/LineMarker.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include <sys/stat.h>
 
 using namespace llvm;
 
@@ -29,43 +31,44 @@ static bool isCacheable(const Arguments &Args, const CheckOptions &Options) {
                 [](StringRef File) { return sys::fs::is_regular_file(File); });
 }
 
-bool ProofCache::addUnit(const ProgramOptions &Source,
-                         const std::string &File) {
+void ProofCache::digestProgram() {
   TemporaryDirectory Dir;
-  if (Dir.create())
-    return false;
-  std::vector<std::string> Command = lenientFlags(Source.ClangFlags);
-  Command.insert(Command.begin(), findProgram({Source.Clang}));
-  Command.insert(Command.end(), {"-w", "-E", "-dD", "-x", "c", File, "-o",
-                                 Dir.file("unit.i")});
-  if (!runProcess(Command, "", Dir.file("log"), {after(10)}).exitedWith(0))
-    return false;
-  const std::string Text = readRegularFile(Dir.file("unit.i"));
-  Key->add(Text);
-  // Comments may suppress checks, so the files themselves count too.
-  Files.insert(File);
-  for (StringRef Line : split(Text, '\n'))
-    if (const auto Marker = parseLineMarker(Line); Marker && Marker->EntersFile)
-      Files.insert(Marker->file());
-  return !Text.empty();
-}
-
-std::string ProofCache::stampOfFiles() const {
-  CacheKey Times("stamp");
+  if (!Key || !Digest.empty() || Dir.create())
+    return;
+  CacheKey Contents("program");
+  for (const std::string &File : Source.Files) {
+    std::vector<std::string> Command = lenientFlags(Source.ClangFlags);
+    Command.insert(Command.begin(), findProgram({Source.Clang}));
+    Command.insert(Command.end(), {"-w", "-E", "-dD", "-x", "c", File, "-o",
+                                   Dir.file("unit.i")});
+    if (!runProcess(Command, "", Dir.file("log"), {after(10)}).exitedWith(0))
+      return;
+    const std::string Text = readRegularFile(Dir.file("unit.i"));
+    Contents.add(Text);
+    // Comments may suppress checks, so the files themselves count too.
+    Files.insert(File);
+    for (StringRef Line : split(Text, '\n'))
+      if (const auto Marker = parseLineMarker(Line);
+          Marker && Marker->EntersFile)
+        Files.insert(Marker->file());
+  }
   for (const std::string &File : Files)
     if (sys::fs::is_regular_file(File))
-      Times.addProgram(File);
-  return Times.str();
+      Contents.add(File).add(hashOfFile(File).value_or(""));
+  Digest = Contents.str();
 }
 
-ProofCache::ProofCache(const Arguments &Args, const CheckOptions &Options) {
+ProofCache::ProofCache(const Arguments &Args, const CheckOptions &Options)
+    : Source(Args) {
   std::vector<std::string> Rules;
   if (!isCacheable(Args, Options) || !addProjectOptions(Args, Rules))
     return;
   Key.emplace("proofs")
       .addAll(Rules)
       .addAll(Args.ClangFlags)
-      .addAll(Args.Files);
+      .addAll(Args.Files)
+      .add(realPath("."))
+      .addProgram(Source.Clang);
   Files.insert(Args.ClangFlags.begin(), Args.ClangFlags.end());
   for (const EngineInstance &E : Options.Engines)
     Key->add(E.Name).add(E.Program);
@@ -82,17 +85,16 @@ ProofCache::ProofCache(const Arguments &Args, const CheckOptions &Options) {
         (!sys::fs::exists(Value) || sys::fs::is_regular_file(Value)) &&
         !StringRef(readRegularFile(realPath(Value))).contains("include");
   }
-  const ProgramOptions Source(Args);
-  for (const std::string &File : Args.Files)
-    IsComplete = IsComplete && addUnit(Source, File);
   if (!IsComplete) {
     Key.reset();
     return;
   }
-  Stamp = stampOfFiles();
-  for (const std::string &File : Files)
-    Key->add(readRegularFile(realPath(File)));
-  Proofs = readCachedObject(*Key);
+  json::Object Entry = readCachedObject(*Key);
+  if (Entry.empty())
+    return;
+  digestProgram();
+  if (json::Object *Known = Entry.getObject(Digest))
+    Proofs = std::move(*Known);
 }
 
 std::optional<Verdict>
@@ -118,6 +120,8 @@ ProofCache::lookup(StringRef Property, ArrayRef<std::string> Violated) const {
 
 void ProofCache::insert(const Verdict &V, ArrayRef<std::string> Violated) {
   assert(V.S == IsTrue && "only proofs are cached");
+  // After an interrupt, it would be too late to run the preprocessor.
+  digestProgram();
   Proofs[V.Property] = json::Object{{"engine", V.Engine},
                                     {"notes", V.Notes},
                                     {"assumes", V.Assumes},
@@ -125,9 +129,16 @@ void ProofCache::insert(const Verdict &V, ArrayRef<std::string> Violated) {
                                     {"excluded", Violated.vec()}};
 }
 
-void ProofCache::save() const {
-  if (Key && Stamp == stampOfFiles())
-    writeCachedObject(*Key, Proofs);
+void ProofCache::save() {
+  // Unlike the modification time, the change time cannot be set back.
+  const auto HasChanged = [&](const std::string &File) {
+    struct stat Status;
+    return !stat(File.c_str(), &Status) && S_ISREG(Status.st_mode) &&
+           sys::toTimePoint(Status.st_ctim.tv_sec, Status.st_ctim.tv_nsec) >=
+               Start;
+  };
+  if (!Digest.empty() && none_of(Files, HasChanged))
+    writeCachedObject(*Key, json::Object{{Digest, json::Object(Proofs)}});
 }
 
 } // namespace transver

@@ -15,6 +15,7 @@
 
 #include "driver/portfolio/Portfolio.h"
 #include "driver/support/Cache.h"
+#include "llvm/Support/Chrono.h"
 #include <set>
 
 namespace transver {
@@ -34,17 +35,19 @@ public:
   /// Forgets the proof of \p Property, which an execution has contradicted.
   void erase(llvm::StringRef Property) { Proofs.erase(Property); }
   /// Writes the proofs, unless a file has changed since the construction.
-  void save() const;
+  void save();
 
 private:
-  /// Adds the preprocessed \p File to the key. Returns false on failure.
-  bool addUnit(const ProgramOptions &Source, const std::string &File);
-  /// Returns a digest of the modification times of Files.
-  std::string stampOfFiles() const;
+  /// Sets Digest and Files, unless the program cannot be preprocessed.
+  void digestProgram();
 
-  std::optional<CacheKey> Key; ///< Unset if nothing is cached.
+  const ProgramOptions Source;
+  const llvm::sys::TimePoint<> Start = std::chrono::system_clock::now();
+  /// Covers the options and the names of the files. Unset if nothing is cached.
+  std::optional<CacheKey> Key;
+  /// Covers the program. A first run computes it only if it has a proof.
+  std::string Digest;
   std::set<std::string> Files;
-  std::string Stamp;
   llvm::json::Object Proofs; ///< By property.
 };
 

@@ -66,18 +66,33 @@ std::vector<std::vector<std::string>> candidateBuilds(ViolationKinds Kinds) {
   return Builds;
 }
 
-bool buildOriginal(const ProgramOptions &Source,
-                   std::vector<std::string> Command, const std::string &Output,
-                   Session &S) {
-  Command.insert(Command.begin(), {S.T.Clang, "-w"});
+/// Builds the original program with \p Flags, to which it adds `-g`.
+/// Returns the executable, or an empty string.
+std::string buildOriginal(const ProgramOptions &Source,
+                          std::vector<std::string> &Flags, Session &S) {
+  const std::string Output = S.file("plain" + join(Flags, ""));
+  Flags.insert(Flags.begin(), "-g");
+  std::vector<std::string> Command = {S.T.Clang, "-w"};
+  append_range(Command, Flags);
   append_range(Command, Source.Files);
   append_range(Command, Source.ClangFlags);
   append_range(Command, fastLinkerFlags(S.T, Command));
   Command.insert(Command.end(), {"-o", Output});
-  return S.make(Command, /*IsHere=*/true).exitedWith(0);
+  return S.make(Command, /*IsHere=*/true).exitedWith(0) ? Output : "";
 }
 
 } // namespace
+
+std::string reproducerDirectory(const TemporaryDirectory &Dir) {
+  (void)sys::fs::create_directory(Dir.file("reproducer"));
+  return Dir.file("reproducer");
+}
+
+void prebuildReproducer(const ProgramOptions &Source, Session &S) {
+  ViolationKinds Kinds;
+  Kinds.IsUninitialized = S.T.Property.UninitializedIsError;
+  buildOriginal(Source, candidateBuilds(Kinds).front(), S);
+}
 
 std::string reproducerCommand(const ProgramOptions &Source,
                               std::vector<std::string> Flags,
@@ -105,9 +120,8 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
   for (std::vector<std::string> Argv : candidateBuilds(Kinds)) {
     if (Argv.empty() && HasBuilt)
       break;
-    const std::string Program = S.file("plain" + join(Argv, ""));
-    Argv.insert(Argv.begin(), "-g");
-    if (!buildOriginal(Source, Argv, Program, S)) {
+    const std::string Program = buildOriginal(Source, Argv, S);
+    if (Program.empty()) {
       // The target may lack this sanitizer. Give up only on undefined symbols,
       // as in programs written for verifiers.
       if (StringRef(S.log()).contains("undefined ") || S.left() <= 0)

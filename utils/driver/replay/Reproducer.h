@@ -24,6 +24,12 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
                            const Counterexample &C, ViolationKinds Kinds,
                            Session &S);
 
+/// Creates and returns the directory in \p Dir for findReproducer()'s session.
+std::string reproducerDirectory(const TemporaryDirectory &Dir);
+
+/// Makes the build that findReproducer() will probably try first.
+void prebuildReproducer(const ProgramOptions &Source, Session &S);
+
 /// Returns a shell command that compiles the original program with the
 /// additional \p Flags, and runs it on \p Inputs.
 std::string reproducerCommand(const ProgramOptions &Source,
