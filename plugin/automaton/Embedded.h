@@ -54,25 +54,17 @@ inline std::unique_ptr<llvm::MemoryBuffer>
 loadProperty(llvm::StringRef Name, llvm::ArrayRef<std::string> Directories) {
   if (Name.empty() || Name.find_first_of("/\\") != llvm::StringRef::npos)
     return nullptr;
-  std::unique_ptr<llvm::MemoryBuffer> BuiltIn;
-  for (unsigned I = 0; I != EmbeddedAutomataCount; ++I)
-    if (Name == EmbeddedAutomata[I].Name)
-      BuiltIn = llvm::MemoryBuffer::getMemBuffer(
-          EmbeddedAutomata[I].Text, "<built-in>/" + Name.str() + ".ia");
   for (const std::string &Directory : Directories) {
     llvm::SmallString<256> Path(Directory);
     llvm::sys::path::append(Path, Name + ".ia");
-    auto Buffer = llvm::MemoryBuffer::getFile(Path);
-    if (!Buffer)
-      continue;
-    // An installed copy must behave like the built-in property, which ignores
-    // the program's macros.
-    if (BuiltIn && BuiltIn->getBuffer() == (*Buffer)->getBuffer() &&
-        &Directory == &Directories.back())
-      break;
-    return std::move(*Buffer);
+    if (auto Buffer = llvm::MemoryBuffer::getFile(Path))
+      return std::move(*Buffer);
   }
-  return BuiltIn;
+  for (unsigned I = 0; I != EmbeddedAutomataCount; ++I)
+    if (Name == EmbeddedAutomata[I].Name)
+      return llvm::MemoryBuffer::getMemBuffer(
+          EmbeddedAutomata[I].Text, "<built-in>/" + Name.str() + ".ia");
+  return nullptr;
 }
 
 /// The names of all properties, sorted.

@@ -53,7 +53,7 @@ def found_by_cbmc():
     cbmc = shutil.which("cbmc") or harness.cache() / "cbmc/cbmc"
     for case in sorted((harness.ROOT / "test/cases/no-overflow").glob("*.c")):
         keys = harness.header(case)
-        if keys.get("verdict") == "false" and "model" not in keys and "flags" not in keys:
+        if keys.get("verdict") == "false" and keys.get("model") != "ILP32":
             seconds, done = timed([cbmc, "--no-standard-checks", "--signed-overflow-check", "--unwind", "12", case], 1)
             if done and re.search(r"overflow.*FAILURE", done.out):
                 yield seconds, ["--property", "no-overflow", case]

@@ -62,6 +62,17 @@ SourceLocation locationOf(const Site &S, const FunctionDecl &F) {
   return S.Before ? F.getEndLoc() : F.getLocation();
 }
 
+/// Returns true if taking the transition \p T of \p A can be a violation.
+static bool canFail(const Transition &T, const Automaton &A) {
+  return T.To == Transition::Target::Error ||
+         T.To == Transition::Target::Goal ||
+         (T.To == Transition::Target::State && T.ToState < A.States.size() &&
+          A.States[T.ToState].IsTarget) ||
+         llvm::any_of(T.Actions, [](const Action &Act) {
+           return Act.K == Action::Kind::Assert;
+         });
+}
+
 ReportBuilder::Operation UnitWeave::describe(const Site &S,
                                              const FunctionDecl &F,
                                              const char *Outcome) const {
@@ -70,6 +81,13 @@ ReportBuilder::Operation UnitWeave::describe(const Site &S,
   if (!Report.keepsOperations())
     return O;
   setPlace(O, locationOf(S, F), Context.getSourceManager());
+  O.IsAuxiliary =
+      Context.getSourceManager().isInSystemHeader(F.getLocation()) ||
+      llvm::none_of(S.Reactions, [&](const Reaction &R) {
+        return llvm::any_of(R.Alternatives, [&](const Alternative &Alt) {
+          return canFail(*Alt.T, *Automata[S.Automaton]);
+        });
+      });
   O.Function = F.getNameAsString();
   O.Text = S.Statement ? firstTokens(S.Statement, Tokens, RangeOf)
                        : describeOperation(S.E->Op, Tokens, RangeOf);

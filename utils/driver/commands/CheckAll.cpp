@@ -128,6 +128,7 @@ private:
   CheckOptions W;
   /// The preconditions of the entry function, accumulated over all queries.
   std::vector<Precondition> Preconditions;
+  Clock::time_point EndOfQueries; ///< Leaves time for the cross-check.
   bool IsFirst = true;
   /// The program of the first query, which has all properties.
   InstrumentedProgram First;
@@ -308,7 +309,14 @@ int Checker::check(ArrayRef<size_t> Indices,
                    std::vector<EngineInstance> Engines, double Seconds) {
   CheckOptions Own = W;
   Own.Engines = std::move(Engines);
-  const Limits Within = W.Limits.until(after(Seconds));
+  // A query transforms the program several times before a prover starts.
+  constexpr double MinTransformations = 7;
+  if (!Args.has(EntryOption.Name))
+    Seconds = std::max(Seconds, MinTransformations * First.Seconds);
+  const Limits Within = W.Limits.until(std::min(after(Seconds), EndOfQueries));
+  if (W.HasBugSearch &&
+      secondsLeft(Within) < MinTransformations / 2 * First.Seconds)
+    return 0;
   Guard Held(Lock);
   Current.clear();
   // The first query also has the properties with cached proofs, which the
@@ -404,9 +412,9 @@ int Checker::run() {
   const bool IsFunction = Args.has(EntryOption.Name);
   const double ForCrossCheck =
       W.CrossChecks && !IsFunction ? std::min(1.0, W.Limits.Seconds / 10) : 0;
-  const int Status =
-      runPhases(*this, W.Engines, secondsLeft({W.End}) - ForCrossCheck,
-                IsFunction, systemClock());
+  EndOfQueries = after(secondsLeft({W.End}) - ForCrossCheck);
+  const int Status = runPhases(*this, W.Engines, secondsLeft({EndOfQueries}),
+                               IsFunction, systemClock());
   if (!Status && W.CrossChecks)
     crossCheckProofs();
   const bool IsCutShort = secondsLeft({W.End}) <= 0;

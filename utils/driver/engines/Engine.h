@@ -70,6 +70,8 @@ struct Answer {
   bool IsEndless = false;
   /// The alarm is a report of one of PropertyTraits::UndefinedChecks.
   bool IsUndefined = false;
+  /// No execution has shown the alarm, so one attempt to replay it suffices.
+  bool IsGuess = false;
   /// If not empty, the alarm is no violation, but an execution for which the
   /// property is undefined for this reason.
   std::string Undefined;

@@ -149,6 +149,7 @@ std::optional<Counterexample::Event> BugSearch::triage(const SearchVariant &V,
   EngineResult Result;
   Result.Producer = Fuzzer;
   Result.Reply = A;
+  Result.Reply.IsGuess |= At != nullptr;
   Result.Seconds = elapsed();
   // A caveat counts only for the automaton that the replay identifies.
   InstrumentedProgram P = V.P;
@@ -156,7 +157,7 @@ std::optional<Counterexample::Event> BugSearch::triage(const SearchVariant &V,
   const Clock::time_point Last = Options.End + TimeLimitScope::Grace;
   confirm(Source, P, Shared, Within, Result, Last);
   if (Result.Reply.K != Answer::Kind::False || !Result.Run.Confirmed) {
-    if (!At && !Result.Reply.Reason.empty())
+    if (!At && !A.IsGuess && !Result.Reply.Reason.empty())
       Reason = Result.Reply.Reason;
     return std::nullopt;
   }
@@ -191,11 +192,17 @@ void BugSearch::triageSameOperation(const SearchVariant &V, const Answer &A,
   copy_if(V.Properties, std::back_inserter(Others), [&](StringRef Name) {
     return Name != E.Automaton && Listener.property(Name).Cost == 0;
   });
+  std::set<StringRef> Texts;
+  for (const reported::Automaton &Each : V.P.Report.Automata)
+    for (const reported::Operation &O : Each.Operations)
+      if (Each.Name == E.Automaton && O.Line == E.Where.Line &&
+          O.Column == E.Column)
+        Texts.insert(O.Text);
   const auto IsCheckedHere = [&](const reported::Automaton &Each) {
     return is_contained(Others, Each.Name) && Listener.isOpen(Each.Name) &&
            any_of(Each.Operations, [&](const reported::Operation &O) {
-             return O.Outcome == "woven" && O.File == E.Where.File &&
-                    O.Line == E.Where.Line;
+             return O.Outcome == "woven" && O.Line == E.Where.Line &&
+                    Texts.count(O.Text);
            });
   };
   if (!A.IsEndless && any_of(V.P.Report.Automata, IsCheckedHere) &&
@@ -250,6 +257,9 @@ void BugSearch::fuzzOtherBuilds(const InstrumentedProgram &All) {
   for (const reported::Automaton &A : All.Report.Automata)
     if (A.Property == EndFormula)
       Termination = A.Name;
+  bool WantsLongInputs =
+      Listener.isOpen(automatonForFault("SEGV", All)) ||
+      Listener.isOpen(automatonForFault("stack-overflow", All));
   for (bool HasWork = true; HasWork && secondsLeft(Within) > 0;) {
     HasWork = !IsLightExhausted;
     const auto GiveTurn = [&](const PropertyList &Properties) {
@@ -267,6 +277,9 @@ void BugSearch::fuzzOtherBuilds(const InstrumentedProgram &All) {
     if (HasTimeouts)
       GiveTurn({Termination});
     GiveTurn({Uninitialized});
+    if (std::exchange(WantsLongInputs, false))
+      if (std::optional<Verdict> Found = testLongInputs(Source, All, Within))
+        Listener.found(std::move(*Found), All, Shared);
     // Leave this core to the provers for a while.
     systemClock().sleep(0.4 * elapsed(), IsLightExhausted);
   }

@@ -132,7 +132,7 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   Urgent.Memory = 0;
   Session S(Telling, Own, Urgent);
   Replay Run(S);
-  Replayed &R = F.Run = Run.run(A, /*IsGuess=*/A.IsUndefined);
+  Replayed &R = F.Run = Run.run(A, A.IsGuess || A.IsUndefined);
   acceptFaultAsViolation(P, R);
   if (A.IsUndefined && !R.Confirmed) {
     R = replayUnmodified(Source, P,

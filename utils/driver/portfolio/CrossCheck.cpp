@@ -45,6 +45,26 @@ std::vector<ProgramInputs> sampleInputs(const Task &T) {
   return All;
 }
 
+/// Returns a very long word, and deep nestings of the brackets that the program
+/// mentions, as standard input and as a file.
+std::vector<ProgramInputs> longInputs(const Task &T) {
+  std::vector<ProgramInputs> All;
+  for (const char Byte : StringRef("([{a")) {
+    const std::string Literal = {'\'', Byte, '\''},
+                      Text(std::min<uint64_t>(Byte == 'a' ? 100'000 : 1'000'000,
+                                              T.Options.InputSize),
+                           Byte);
+    if (Byte != 'a' && none_of(T.Literals, [&](StringRef Each) {
+          return Each.contains(Literal);
+        }))
+      continue;
+    All.push_back({{}, {}, Text, {}, T.NamesFiles});
+    if (T.Facts.UsesMainParameters && T.NamesFiles)
+      All.push_back({{"input"}, {}, "", {{"input", Text}}});
+  }
+  return All;
+}
+
 /// Returns the kind of fault that \p Log reports, or an empty string.
 StringRef faultIn(StringRef Log) {
   const StringRef Summary = Log.rsplit("SUMMARY: ")
@@ -72,15 +92,14 @@ SourceLine firstLocationIn(StringRef Log, ArrayRef<std::string> Files) {
   return {Files.front(), "", 1};
 }
 
-Verdict contradiction(const std::string &Property, StringRef Fault,
-                      SourceLine Where, std::string Reproducer) {
+Verdict sanitizerVerdict(const std::string &Property, StringRef Fault,
+                         SourceLine Where, std::string Reproducer) {
   Verdict V;
   V.S = IsFalse;
   V.Property = Property;
   V.Engine = "cross-check";
   V.Confirmed = true;
-  V.Notes = {"found by running the unmodified program under a sanitizer",
-             ContradictsProof};
+  V.Notes = {"found by running the unmodified program under a sanitizer"};
   V.Reproducer = std::move(Reproducer);
   Counterexample::Event &E = V.Alarm.Events.emplace_back();
   E.K = Counterexample::Event::Kind::Violation;
@@ -198,6 +217,43 @@ Replayed replayUnmodified(const ProgramOptions &Source,
   return R;
 }
 
+std::optional<Verdict> testLongInputs(const ProgramOptions &Source,
+                                      const InstrumentedProgram &P,
+                                      const Limits &Within) {
+  TemporaryDirectory Dir;
+  if (!coversUnmodifiedProgram(Source, P) || countIgnored(P.Report) ||
+      Dir.create())
+    return std::nullopt;
+  Session S(P.T, Dir.path(), Within);
+  const std::string Flag = "-fsanitize=address";
+  if (!buildSanitized(Source, S, Flag))
+    return std::nullopt;
+  for (const ProgramInputs &Inputs : longInputs(P.T)) {
+    const ProcessStatus E = runSanitized(S, Inputs, S.timeForStep(1, 1));
+    if (E.Termination == ProcessStatus::How::TimedOut)
+      break;
+    const std::string Fault = E.exitedWith(0) ? "" : faultIn(S.log()).str(),
+                      Property = automatonForFault(Fault, P);
+    // The fuzzer explains the other faults better.
+    if (!StringRef(Fault).contains("-overflow") || Property.empty())
+      continue;
+    const SourceLine Where = firstLocationIn(S.log(), Source.Files);
+    // The sanitizer enlarges the frames, so a plain build must crash too.
+    if (mayBeSuppressed(Property, Where.File, P) ||
+        (Fault == "stack-overflow" &&
+         (!buildSanitized(Source, S, "-O0") ||
+          runSanitized(S, Inputs, S.timeForStep(1, 1)).Termination !=
+              ProcessStatus::How::Killed)))
+      break;
+    Verdict V = sanitizerVerdict(
+        Property, Fault, Where,
+        reproducerCommand(Source, {"-g", Flag, "-lm"}, Inputs));
+    V.Engine = "long-inputs";
+    return V;
+  }
+  return std::nullopt;
+}
+
 std::optional<Verdict> crossCheck(const ProgramOptions &Source,
                                   const InstrumentedProgram &P,
                                   ArrayRef<std::string> Proved,
@@ -240,9 +296,11 @@ std::optional<Verdict> crossCheck(const ProgramOptions &Source,
       const std::string Property = automatonForFault(Fault, P);
       if (!is_contained(Proved, Property))
         return std::nullopt;
-      return contradiction(
+      Verdict V = sanitizerVerdict(
           Property, Fault, firstLocationIn(S.log(), Source.Files),
           reproducerCommand(Source, {"-g", Sanitizer, "-lm"}, Inputs));
+      V.Notes.push_back(ContradictsProof);
+      return V;
     }
   }
   return std::nullopt;

@@ -45,6 +45,13 @@ Replayed replayUnmodified(const ProgramOptions &Source,
                           const InstrumentedProgram &P, ProgramInputs Inputs,
                           Session &S);
 
+/// Runs the unmodified program on a few inputs that are far longer than the
+/// fuzzer's. Returns the first overflow of a buffer or of the stack, if that
+/// violates a property of \p P.
+std::optional<Verdict> testLongInputs(const ProgramOptions &Source,
+                                      const InstrumentedProgram &P,
+                                      const Limits &Within);
+
 } // namespace transver
 
 #endif

@@ -48,8 +48,6 @@ struct Phase {
 /// testing finds most bugs of ordinary programs, and most proofs take only
 /// seconds.
 constexpr double TestersShare = 0.55;
-/// A shorter query would spend all its time on transforming the program.
-constexpr double MinQuerySeconds = 3;
 constexpr size_t EqualShares = SIZE_MAX;
 
 constexpr Phase ProgramPhases[] = {
@@ -123,8 +121,6 @@ int runPhases(PropertyChecker &Checker, ArrayRef<EngineInstance> Engines,
       if (Left <= 0 || stopSignal())
         return 0;
       double Share = P.Share * Left / std::min(Waiting--, P.MaxDivisor);
-      if (!IsFunction)
-        Share = std::max(Share, std::min(MinQuerySeconds, P.Share * Left));
       EngineFilter Filter = P.Engines;
       const std::vector<PropertyStatus> All = Checker.status();
       if (all_of(Group, [&](size_t I) { return All[I].HasNothingWoven; })) {

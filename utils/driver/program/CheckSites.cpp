@@ -44,8 +44,10 @@ std::vector<CheckSite> collectCheckSites(const InstrumentedProgram &P,
     if (!Name.empty() && A->Name != Name)
       continue;
     for (const reported::Operation &O : A->Operations)
-      Add(O.File, O.Line, O.Column, O.Text.empty() ? O.Function + "()" : O.Text,
-          O.Outcome == "holds" || (O.Outcome == "woven" && A->IsHarmless));
+      if (!O.IsAuxiliary)
+        Add(O.File, O.Line, O.Column,
+            O.Text.empty() ? O.Function + "()" : O.Text,
+            O.Outcome == "holds" || (O.Outcome == "woven" && A->IsHarmless));
     if (A->Property == EndFormula)
       for (const reported::TerminatingLoop &Loop : P.Report.TerminatingLoops)
         Add(Loop.File, Loop.Line, 0, "", true);

@@ -22,7 +22,7 @@ bool fromJSON(const llvm::json::Value &Value, CheckSite &Site,
               llvm::json::Path Path);
 
 /// Returns the checks of the automata called \p Name, or of all checked automata
-/// if it is empty, sorted by location. Checks in library models are left out.
+/// if it is empty, sorted by location. Library models and system headers are left out.
 std::vector<CheckSite> collectCheckSites(const InstrumentedProgram &P,
                                          llvm::StringRef Name = "");
 

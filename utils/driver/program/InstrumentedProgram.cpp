@@ -70,8 +70,10 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   PluginArgs.push_back("report=" + Report);
   if (MallocMayFail)
     PluginArgs.push_back("allocations=may-fail");
+  const Clock::time_point Start = Clock::now();
   if (int Status = Source.runPlugin(PluginArgs))
     return Status == 128 ? 128 : IsError;
+  P.Seconds = std::chrono::duration<double>(Clock::now() - Start).count();
 
   auto ReportText = MemoryBuffer::getFile(Report);
   auto ProgramText = MemoryBuffer::getFile(T.Program);

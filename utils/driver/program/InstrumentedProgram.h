@@ -23,6 +23,7 @@ struct InstrumentedProgram {
   Task T;
   reported::Report Report;
   Claim Alarms, Proofs;
+  double Seconds = 0; ///< The duration of the transformation.
   /// An assumption about the environment on which alarms depend, and which the
   /// user has accepted, so that replay need not confirm it. Empty if there is
   /// none.

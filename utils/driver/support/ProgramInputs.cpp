@@ -52,6 +52,14 @@ std::string printfFormat(StringRef Text) {
   return Format;
 }
 
+/// Returns a shell command that prints \p Text.
+std::string printCommand(StringRef Text) {
+  if (Text.size() > 4096 && Text.count(Text[0]) == Text.size())
+    return "printf %" + utostr(Text.size()) + "s | tr ' ' " +
+           printfFormat(Text.take_front());
+  return "printf " + printfFormat(Text);
+}
+
 /// Quotes \p Text as one shell word. Since $(...) strips trailing newlines,
 /// each is appended separately as \p Newline, within double quotes.
 std::string quoteForShell(StringRef Text, StringRef Newline) {
@@ -109,10 +117,10 @@ std::string shellLine(const ProgramInputs &G, StringRef Program) {
   for (const auto &[Name, Text] : G.Files) {
     if (auto [Above, Last] = StringRef(Name).rsplit('/'); !Last.empty())
       Line += "mkdir -p " + Word(Above) + " && ";
-    Line += "printf " + printfFormat(Text) + " >" + Word(Name) + " && ";
+    Line += printCommand(Text) + " >" + Word(Name) + " && ";
   }
   if (!G.Input.empty())
-    Line += "printf " + printfFormat(G.Input) + " | ";
+    Line += printCommand(G.Input) + " | ";
   std::string UnsetCommands, Set;
   for (const std::string &Variable : G.Variables)
     if (size_t At = Variable.find('='); At == std::string::npos)
