@@ -156,6 +156,10 @@ add_subdirectory(utils/precond)
 add_subdirectory(utils/driver)
 add_subdirectory(utils/sandbox)
 add_subdirectory(test)
+
+# What `transver transform` and `transver check` need for a whole program. utils/demo builds only this.
+add_custom_target(minimal)
+add_dependencies(minimal transver models-index transver_rt)
 include(utils/cmake/Package.cmake)
 
 option(TRANSVER_FUZZERS "Build the fuzzers of utils/fuzz" OFF)

@@ -49,8 +49,8 @@ set_target_properties(transver PROPERTIES
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
 precompile(driver ${LLVM_HEADERS})
 by_folder(driver ${DRIVER_SOURCES})
-# The driver needs the plugin and the precondition engine at run time.
-add_dependencies(transver transver-loader transver-precond)
+# The driver needs the plugin at run time.
+add_dependencies(transver transver-loader)
 
 # transver-cc, a drop-in C compiler. It uses Clang's driver library to parse the command line.
 file(GLOB CC_SOURCES CONFIGURE_DEPENDS cc/*.cpp)
