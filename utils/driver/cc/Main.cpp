@@ -153,9 +153,7 @@ while the program runs:
 
 options:
 )";
-  for (const OptionInfo &O : optionsOf(ForCC))
-    outs() << "  " << O.Name << ' ' << O.Value << "\n      " << O.help()
-           << '\n';
+  printOptionHelp(ForCC);
   outs() << R"(
 The program reads TRANSVER_OPTIONS, a colon-separated list of:
   halt=0             continue after a violation, and report each location once

@@ -69,7 +69,7 @@ void complete(ArrayRef<const char *> Argv, CommandList Commands) {
     if (Last != Options.end() && Last->Value) {
       Candidates = valuesOf(*Last);
     } else if (Begun.substr(0, 1) == "-") {
-      Candidates = {"--help"};
+      Candidates = {"--help", "--help-all"};
       for (const OptionInfo &O : Options)
         Candidates.push_back(O.Name);
     }

@@ -13,7 +13,6 @@
 #include "transver/Config.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Format.h"
 #include "llvm/Support/raw_ostream.h"
 
 using namespace llvm;
@@ -24,28 +23,17 @@ static const CommandInfo *const Commands[] = {
     &ReduceCommand,    &ConditionCommand, &ChainCommand,   &JoinCommand,
     &DumpCFACommand,   &AutomataCommand};
 
-static void showCommands(raw_ostream &OS) {
-  OS << "usage: transver COMMAND [OPTION]... FILE [-- CLANG-FLAG...]\n\n"
-        "Rewrites C programs so that a violation of a property is a call of "
-        "reach_error().\n\n"
-        "commands:\n";
-  for (const CommandInfo *Command : Commands)
-    OS << "  " << left_justify(Command->Name, 12) << Command->Help << '\n';
-  OS << "\n'transver COMMAND --help' describes a command; 'transver --version' "
-        "prints the version.\n";
-}
-
 int main(int Count, const char **Argv) {
   DriverPath = sys::fs::getMainExecutable(
-      Argv[0], reinterpret_cast<void *>(&showCommands));
+      Argv[0], reinterpret_cast<void *>(&printCommands));
   ArrayRef<const char *> AllArgs(Argv, Count);
   if (Count < 2) {
-    showCommands(errs());
+    printCommands(Commands, errs());
     return 1;
   }
   StringRef Name = Argv[1];
-  if (Name == "--help" || Name == "-h") {
-    showCommands(outs());
+  if (Name == "--help" || Name == "--help-all" || Name == "-h") {
+    printCommands(Commands, outs());
     return 0;
   }
   if (Name == "--version") {
@@ -65,7 +53,11 @@ int main(int Count, const char **Argv) {
     if (Name == Command->Name) {
       Arguments Args;
       switch (parseArguments(*Command, AllArgs.drop_front(2), Args)) {
-      case Parsed::HelpShown:
+      case Parsed::Help:
+        printShortHelp(*Command);
+        return 0;
+      case Parsed::HelpAll:
+        printFullHelp(*Command);
         return 0;
       case Parsed::Error:
         return Command->ErrorStatus;

@@ -1,7 +1,6 @@
-//===- Manual.h - The manual page and shell completion ----------*- C++ -*-===//
+//===- Manual.h - Help, manual page and shell completion --------*- C++ -*-===//
 //
-// Both are generated from the commands' CommandInfo, as `--help` is
-// (Arguments.h).
+// All are generated from the commands' CommandInfo (Arguments.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,6 +12,15 @@
 namespace transver {
 
 using CommandList = llvm::ArrayRef<const CommandInfo *>;
+
+/// Prints the output of `transver --help`.
+void printCommands(CommandList Commands, llvm::raw_ostream &OS);
+
+/// Prints the common options of \p Command and examples, on one screen.
+void printShortHelp(const CommandInfo &Command);
+
+/// Prints all options and engines of \p Command.
+void printFullHelp(const CommandInfo &Command);
 
 /// Prints the manual page template \p Path with `@SYNOPSIS@`, `@COMMANDS@` and
 /// `@CC@` expanded. Returns the exit status.

@@ -2,10 +2,10 @@
 
 #include "driver/support/Arguments.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSwitch.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Format.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/raw_ostream.h"
 
@@ -131,30 +131,39 @@ void addPluginOptions(OptionGroup Group, const Arguments &Args,
           (O.Name + 2 + ("=" + (O.Value ? Args.get(O.Name) : "yes"))).str());
 }
 
-static void showHelp(const CommandInfo &Command) {
-  outs() << "usage: transver " << Command.Name << ' ' << Command.Usage << "\n\n"
-         << Command.Help << "\n\noptions:\n";
-  auto Show = [](StringRef Usage, StringRef Help) {
-    outs() << "  " << left_justify(Usage, 24) << ' ' << Help << '\n';
-  };
-  for (const OptionInfo &Option : optionsOf(Command.Groups))
-    Show(Option.Value ? (Twine(Option.Name) + " " + Option.Value).str()
-                      : Option.Name,
-         Option.help());
-  if (Command.ForwardsPluginArgs)
-    Show("--WORD=VALUE", "any other plugin option");
-  Show("-h, --help", "this help");
-  if (!Command.ListEngines)
-    return;
-  outs() << "\nengines:\n";
-  for (const auto &[Name, Description] : Command.ListEngines())
-    Show(Name, Description);
+void printWrapped(StringRef Head, StringRef Text, unsigned Indent) {
+  constexpr size_t Width = 80;
+  std::string Line = Head.str();
+  SmallVector<StringRef, 32> Words;
+  SplitString(Text, Words);
+  bool IsFirst = true;
+  for (const StringRef Word : Words) {
+    if (IsFirst ? Line.size() > Indent
+                : Line.size() + 1 + Word.size() > Width) {
+      outs() << StringRef(Line).rtrim() << '\n';
+      Line.clear();
+    }
+    Line.resize(Line.size() > Indent ? Line.size() + 1 : Indent, ' ');
+    Line += Word;
+    IsFirst = false;
+  }
+  outs() << Line << '\n';
+}
+
+void printHelpRow(StringRef Term, StringRef Description) {
+  printWrapped(("  " + Term + "  ").str(), Description, /*Indent=*/24);
+}
+
+void printOptionHelp(unsigned Groups) {
+  for (const OptionInfo &O : optionsOf(Groups))
+    printHelpRow(O.Value ? (Twine(O.Name) + " " + O.Value).str() : O.Name,
+                 O.help());
 }
 
 Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Argv,
                       Arguments &Result) {
   const std::vector<OptionInfo> Options = optionsOf(Command.Groups);
-  std::vector<std::string> Names = {"--help"};
+  std::vector<std::string> Names = {"--help", "--help-all"};
   for (const OptionInfo &Option : Options)
     Names.push_back(Option.Name);
 
@@ -164,10 +173,10 @@ Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Argv,
       Result.ClangFlags.assign(Argv.begin() + I + 1, Argv.end());
       break;
     }
-    if (Arg == "-h" || Arg == "--help") {
-      showHelp(Command);
-      return Parsed::HelpShown;
-    }
+    if (Arg == "-h" || Arg == "--help")
+      return Parsed::Help;
+    if (Arg == "--help-all")
+      return Parsed::HelpAll;
     if (Arg == "-" || Arg.empty() || Arg.front() != '-') {
       Result.Files.push_back(Arg.str());
       continue;

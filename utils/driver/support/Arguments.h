@@ -57,6 +57,15 @@ struct OptionInfo {
 /// Returns the options of the OptionGroup mask \p Groups, ordered by group.
 std::vector<OptionInfo> optionsOf(unsigned Groups);
 
+/// Prints \p Head, and \p Text wrapped between the columns \p Indent and 80.
+void printWrapped(llvm::StringRef Head, llvm::StringRef Text, unsigned Indent);
+
+/// Prints one entry of a list in the help.
+void printHelpRow(llvm::StringRef Term, llvm::StringRef Description);
+
+/// Prints an entry for each option of the OptionGroup mask \p Groups.
+void printOptionHelp(unsigned Groups);
+
 struct Arguments;
 
 /// A command's options and how it is used.
@@ -97,9 +106,9 @@ void addPluginOptions(OptionGroup Group, const Arguments &Args,
                       std::vector<std::string> &PluginArgs);
 
 /// The outcome of parseArguments().
-enum class Parsed { Arguments, HelpShown, Error };
+enum class Parsed { Arguments, Help, HelpAll, Error };
 
-/// Parses \p Argv into \p Result. Prints errors, and the help for `--help`.
+/// Parses \p Argv into \p Result. Prints errors.
 Parsed parseArguments(const CommandInfo &Command,
                       llvm::ArrayRef<const char *> Argv, Arguments &Result);
 
