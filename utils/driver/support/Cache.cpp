@@ -1,6 +1,7 @@
 //===- Cache.cpp - Results kept between runs ------------------------------===//
 
 #include "driver/support/Cache.h"
+#include "automaton/Embedded.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Paths.h"
@@ -47,6 +48,8 @@ std::string digestOfBuild() {
        {"libtransver-core.so", "libtransver_memory.so", "libtransver_rt.a",
         "libtransver_supervisor.a", "transver-precond"})
     Stamp += modificationStamp(besideDriver(Name));
+  for (const std::string &Dir : automataDirectories(DriverPath))
+    Stamp += modificationStamp(realPath(Dir));
   return hexDigest(Stamp);
 }
 
