@@ -2,12 +2,14 @@
 
 #include "driver/support/Toolchain.h"
 #include "api/Names.h"
+#include "driver/support/Cache.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Target.h"
 #include "llvm/ADT/StringSet.h"
+#include "llvm/BinaryFormat/Magic.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
@@ -78,6 +80,9 @@ public:
 
   /// Returns the flags, or nothing after reporting an error.
   std::optional<FlagList> translate() {
+    const std::optional<CacheKey> Key = keyOfQuery();
+    if (Key && readCache(*Key))
+      return Given;
     if (!Dir.createOrReport() || !writeProbe() || !identify())
       return std::nullopt;
     addTarget();
@@ -89,10 +94,31 @@ public:
       return std::nullopt;
     addHeaders();
     addIntegerTypes();
+    if (Key && Result == Given)
+      writeCache(*Key, "");
     return Result;
   }
 
 private:
+  /// Returns the key under which the cache notes that Clang needs no other flags.
+  /// A wrapper has none, because the compiler behind it may change unnoticed.
+  std::optional<CacheKey> keyOfQuery() const {
+    const ErrorOr<std::string> Found = sys::findProgramByName(Compiler[0]);
+    const std::string Path = realPath(Found ? *Found : "");
+    file_magic Kind;
+    if (Compiler.size() > 1 ||
+        !api::matches(sys::path::filename(Path), "*gcc* clang*") ||
+        identify_magic(Path, Kind) || Kind == file_magic::unknown)
+      return std::nullopt;
+    CacheKey Key("compiler");
+    Key.add(Name).addProgram(Path).addProgram(Clang).add(BuildDir).addAll(
+        Given);
+    for (const char *Variable :
+         {"CPATH", "C_INCLUDE_PATH", "COMPILER_PATH", "GCC_EXEC_PREFIX"})
+      Key.add(getenv(Variable) ? getenv(Variable) : "");
+    return Key;
+  }
+
   bool writeProbe() {
     std::string Text = "enum e { E };\nchar probe[] = {'<', 'T', 'V', '>'";
     for (const auto &Probe : DataModelProbes)
