@@ -15,6 +15,8 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/support/Cache.h"
+#include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/StringUtils.h"
 #include "precond/prove/Prove.h"
@@ -39,6 +41,32 @@ void writeAnswer(StringRef Path, const json::Value &Answer) {
   (void)writeWholeFile(Path, formatv("{0}\n", Answer).str());
 }
 
+/// The analysis of one function.
+struct Job {
+  const json::Object *Entry; ///< Its part of the request.
+  CacheKey Key = CacheKey("preconditions");
+  json::Object Known = {}; ///< The members that each of its answers has.
+  int64_t Attempts = 0;    ///< How many earlier runs ended before it did.
+
+  std::string path() const { return textOf(*Entry, "answer"); }
+  /// Writes the last answer.
+  void finish(json::Object Answer) const {
+    Answer["final"] = true;
+    writeAnswer(path(), std::move(Answer));
+  }
+  json::Object openAnswer(StringRef Reason) const {
+    json::Object Answer = Known;
+    Answer["open"] = json::Array{json::Object{{"what", Reason.str()}}};
+    return Answer;
+  }
+  /// Gives up because the deadline for all functions has passed.
+  void skip() const {
+    json::Object Answer = Known;
+    Answer["skipped"] = true;
+    finish(std::move(Answer));
+  }
+};
+
 class Engine {
 public:
   explicit Engine(const json::Object &Request) : Request(Request) {
@@ -60,9 +88,13 @@ private:
                            const json::Object &Known);
   /// Sets the options that say whether and how \p F is public.
   void readConventions(const Function &F, const json::Object *Conventions);
-  /// Returns the requested functions, those with the least reachable code
-  /// first.
-  std::vector<const json::Object *> schedule();
+  /// Answers from the cache where possible, and returns the other jobs. Those
+  /// with the fewest attempts and the least reachable code come first.
+  std::vector<Job> schedule();
+  /// Sets the key and the known members of \p J, which analyzes \p F.
+  void identify(const Function &F, Job &J);
+  /// Completes \p J, whose process has ended with \p Status.
+  void complete(const Job &J, int Status) const;
   bool isPastDeadline() const {
     return std::chrono::steady_clock::now() >= End;
   }
@@ -122,7 +154,7 @@ void Engine::answer(const Function &F, const std::string &Path,
                     const json::Object &Known) {
   const std::chrono::milliseconds Time(integerOf(Request, "milliseconds"));
   const auto Left = std::chrono::ceil<std::chrono::milliseconds>(
-      std::min<Deadline::duration>(Time + std::chrono::seconds(2),
+      std::min<Deadline::duration>(Time + std::chrono::milliseconds(400),
                                    End - std::chrono::steady_clock::now()));
   // A timer of zero would never expire.
   const int64_t Milliseconds = std::max<int64_t>(Left.count(), 1);
@@ -146,88 +178,97 @@ void Engine::answer(const Function &F, const std::string &Path,
   _exit(0);
 }
 
-std::vector<const json::Object *> Engine::schedule() {
-  std::multimap<uint64_t, const json::Object *> ByCost;
-  for (const json::Object *Entry : objectsOf(Request, "functions")) {
-    const Function *F = functionOf(*Entry);
-    ByCost.insert({F ? Units.costOf(*F) : 0, Entry});
+void Engine::identify(const Function &F, Job &J) {
+  J.Key.add(textOf(Request, "salt")).add(F.getName());
+  if (const json::Value *Conventions = J.Entry->get("conventions"))
+    J.Key.add(formatv("{0}", *Conventions).str());
+  // A cached result is valid while the modules reachable from F are unchanged.
+  json::Array Reached;
+  for (const Module *Unit : Units.reachedBy(F)) {
+    J.Key.add(utohexstr(Numbers[Unit].second) + " " +
+              itostr(Numbers[Unit].first));
+    if (Unit != Units.units().back().get())
+      Reached.push_back(Numbers[Unit].first);
   }
-  std::vector<const json::Object *> Order;
+  J.Known = json::Object{{"key", J.Key.str()}, {"units", std::move(Reached)}};
+}
+
+std::vector<Job> Engine::schedule() {
+  std::multimap<std::pair<int64_t, uint64_t>, Job> ByCost;
+  for (const json::Object *Entry : objectsOf(Request, "functions")) {
+    Job J = {Entry};
+    const Function *F = functionOf(*Entry);
+    if (!F) {
+      J.finish(J.openAnswer("the compiler emitted no code for this function"));
+      continue;
+    }
+    identify(*F, J);
+    json::Object Cached = integerOf(Request, "usesCache")
+                              ? readCachedObject(J.Key)
+                              : json::Object();
+    J.Attempts = integerOf(Cached, "attempts");
+    if (Cached.get("validUpTo") &&
+        integerOf(Request, "milliseconds") <= integerOf(Cached, "validUpTo"))
+      J.finish(std::move(Cached));
+    else
+      ByCost.insert({{J.Attempts, Units.costOf(*F)}, J});
+  }
+  std::vector<Job> Order;
   append_range(Order, make_second_range(ByCost));
   return Order;
 }
 
+void Engine::complete(const Job &J, int Status) const {
+  const bool IsLate = WIFSIGNALED(Status) && WTERMSIG(Status) == SIGALRM,
+             UsesCache = integerOf(Request, "usesCache");
+  json::Object Answer = objectIn(J.path());
+  // Do not cache the result of a function that did not get its full time.
+  if (IsLate && isPastDeadline()) {
+    if (UsesCache)
+      writeCachedObject(J.Key, json::Object{{"attempts", J.Attempts + 1}});
+    return Answer.empty() ? J.skip() : J.finish(std::move(Answer));
+  }
+  if (Answer.empty()) {
+    Answer = J.openAnswer(IsLate ? "out of time"
+                                 : "the engine 'preconditions' has failed");
+    Answer["breaksConvention"] = true; // No other engine checks them.
+  }
+  // The stages of an analysis get fractions of its time. More time does not
+  // improve a proof that stayed well below them.
+  const int64_t Limit = integerOf(Request, "milliseconds");
+  const auto Seconds = Answer.getNumber("seconds");
+  const bool IsQuickProof = !Status && Answer.getBoolean("proved") == true &&
+                            Seconds && 8 * 1000 * *Seconds < Limit;
+  Answer["validUpTo"] = IsQuickProof ? INT32_MAX : Limit;
+  // A crash may be due to the machine, such as a lack of memory.
+  if (UsesCache && (!Status || IsLate))
+    writeCachedObject(J.Key, Answer);
+  J.finish(std::move(Answer));
+}
+
 void Engine::run() {
-  struct Job {
-    std::string Path, CachePath;
-    json::Object Known;
-  };
   std::map<pid_t, Job> Running;
-  const auto Fail = [](Job J, const std::string &Reason) {
-    J.Known["open"] = json::Array{json::Object{{"what", Reason}}};
-    writeAnswer(J.Path, std::move(J.Known));
-  };
-  const auto Skip = [&](Job J) {
-    // No other engine checks the conventions.
-    J.Known["breaksConvention"] = true;
-    Fail(std::move(J), "not checked: the time limit was reached");
-  };
   const auto Wait = [&] {
     int Status = 0;
     const auto Ended = Running.extract(wait(&Status));
-    if (!Ended)
-      return Running.clear();
-    const Job &J = Ended.mapped();
-    const bool IsLate = WIFSIGNALED(Status) && WTERMSIG(Status) == SIGALRM;
-    // Do not cache the result of a function that did not get its full time.
-    if (IsLate && isPastDeadline())
-      return sys::fs::exists(J.Path) ? void() : Skip(J);
-    if (!sys::fs::exists(J.Path))
-      Fail(J, IsLate ? "out of time" : "the engine 'preconditions' has failed");
-    if (!J.CachePath.empty())
-      if (auto Answer = MemoryBuffer::getFile(J.Path))
-        (void)writeWholeFile(J.CachePath, (*Answer)->getBuffer());
+    Ended ? complete(Ended.mapped(), Status) : Running.clear();
   };
-  for (const json::Object *Each : schedule()) {
-    const json::Object &Entry = *Each;
-    Job J = {textOf(Entry, "answer"), "", {}};
-    const Function *F = functionOf(Entry);
-    if (!F) {
-      Fail(J, "the compiler emitted no code for this function");
-      continue;
-    }
-    // A cached result is valid while the modules reachable from F are
-    // unchanged.
-    std::string Key = (textOf(Request, "salt") + F->getName()).str();
-    if (const json::Value *Conventions = Entry.get("conventions"))
-      Key += formatv("{0}", *Conventions).str();
-    json::Array Reached;
-    for (const Module *Unit : Units.reachedBy(*F)) {
-      Key += utohexstr(Numbers[Unit].second) + " " +
-             std::to_string(Numbers[Unit].first);
-      if (Unit != Units.units().back().get())
-        Reached.push_back(Numbers[Unit].first);
-    }
-    Key = utohexstr(xxHash64(Key));
-    J.Known = json::Object{{"key", Key}, {"units", std::move(Reached)}};
-    if (!textOf(Request, "kept").empty())
-      J.CachePath = textOf(Request, "kept") + "/" + Key + ".json";
-    if (!J.CachePath.empty() && !sys::fs::copy_file(J.CachePath, J.Path))
-      continue;
+  for (const Job &J : schedule()) {
     while (int64_t(Running.size()) >=
            std::max<int64_t>(integerOf(Request, "jobs"), 1))
       Wait();
     if (isPastDeadline()) {
-      Skip(J);
+      J.skip();
       continue;
     }
     const pid_t Child = fork();
     if (Child == 0) {
-      readConventions(*F, Entry.getObject("conventions"));
-      answer(*F, J.Path, J.Known);
+      const Function &F = *functionOf(*J.Entry);
+      readConventions(F, J.Entry->getObject("conventions"));
+      answer(F, J.path(), J.Known);
     }
-    Child > 0 ? void(Running[Child] = std::move(J))
-              : Fail(J, "cannot start a process");
+    Child > 0 ? void(Running.emplace(Child, J))
+              : J.finish(J.openAnswer("cannot start a process"));
   }
   while (!Running.empty())
     Wait();
@@ -250,6 +291,7 @@ int main(int Argc, char **Argv) {
     Stack.rlim_cur = std::min<rlim_t>(Stack.rlim_max, 120 << 20);
     setrlimit(RLIMIT_STACK, &Stack);
   }
+  DriverPath = textOf(*Request->getAsObject(), "driver");
   Engine E(*Request->getAsObject());
   if (Error Failure = E.load()) {
     errs() << "error: cannot read translation unit: "

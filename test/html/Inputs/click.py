@@ -8,6 +8,9 @@ An action is one of:
   step:N       clicks the Nth step of the list, counting from 1
   note:N       clicks a note of the violation
   fold:N       clicks the number of line N
+  place:N      clicks the location in the Nth row of the overview
+  checks:N     clicks the status of line N
+  source       prints the status of each line, and the remarks below it
   filter:WORD  types into the filter of the report for all functions, whose table is printed
 
 A script added to a copy of the report sends the events to the page's own elements. After each action it prints the
@@ -29,6 +32,12 @@ window.addEventListener("error", e => found.push("error: " + e.message));
 function look(action) {
   const all = selector => [...document.querySelectorAll(selector)], text = e => e.textContent.replace(/\s+/g, " ").trim();
   found.push("== " + action);
+  if (action === "source") {
+    for (const each of all("#about .progress, #file option:checked")) found.push(text(each));
+    for (const each of all(".row[data-status], .remark").filter(e => e.offsetHeight))
+      found.push(each.dataset.line ? `${each.dataset.line} ${each.dataset.status}${each.matches(".selected") ? " (selected)" : ""}` : "remark: " + text(each));
+    return;
+  }
   if (document.getElementById("functions")) {
     for (const row of all("#functions tr").filter(r => !r.hidden)) found.push("row: " + [...row.cells].map(text).join(" | "));
     for (const link of all("#functions a")) found.push("link: " + link.getAttribute("href"));
@@ -54,7 +63,9 @@ for (const action of ACTIONS) {
   else if (kind === "step") document.querySelectorAll("#steps li[data-step]")[what - 1].click();
   else if (kind === "note") document.querySelectorAll("#now button")[what - 1].click();
   else if (kind === "fold") document.querySelector(`.row[data-line="${what}"] .n`).click();
-  else document.getElementById(kind).click();
+  else if (kind === "place") document.querySelector(`#functions tbody tr:nth-child(${what}) button`).click();
+  else if (kind === "checks") document.querySelector(`.row[data-line="${what}"] .badge`).click();
+  else if (kind !== "source") document.getElementById(kind).click();
   look(action);
 }
 document.body.append(Object.assign(document.createElement("pre"), {id: "found", textContent: found.join("\n")}));

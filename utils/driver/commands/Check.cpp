@@ -148,6 +148,9 @@ int checkInput(const Arguments &Given) {
   Arguments Args = Given;
   enableImplementation(Args);
   const bool IsOfOne = Args.has(EntryOption.Name);
+  if (Args.has(SlurmOption.Name) && !Args.has(WriteWorkOption.Name) &&
+      none_of(Args.Files, isWork))
+    return wrong("'--slurm' needs '--write-work DIR', or such a directory");
   if (Args.has(StagedOption.Name))
     return checkStaged(Args);
   if (any_of(Args.Files, isWork))

@@ -445,7 +445,8 @@ int checkAll(const Arguments &Args, std::vector<QueryResult> &All) {
     for (const Verdict &V : I.MoreViolations)
       All.push_back({{I.Of.Name}, V});
   }
-  return printSummary(Args, C.items());
+  const int Status = printSummary(Args, C.items());
+  return writeOverview(Args, All, W.ReportFile) ? Status : IsError;
 }
 
 } // namespace transver

@@ -7,9 +7,12 @@
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Sandbox.h"
+#include "driver/support/Terminal.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
+#include <future>
 #include <thread>
 
 using namespace llvm;
@@ -29,7 +32,7 @@ public:
   Campaign(Library &L, const CampaignOptions &Options,
            const TemporaryDirectory &Dir)
       : L(L), Options(Options), Dir(Dir),
-        Build(L, Dir, Options.Automata, Options.Jobs),
+        Build(L, Dir, Options.Automata, Options.Jobs, Options.HardDeadline),
         Faults(L, Build, Options.IsAssisted), Solver(L, Build.harnessSource()),
         HasTargets(Options.IsAssisted) {}
 
@@ -42,6 +45,10 @@ public:
     // Leave time to confirm the last candidates.
     End = std::max(after(1), Options.Within.Deadline - std::chrono::seconds(1) -
                                  (Options.Within.Deadline - Start) / 100);
+    End = std::min(
+        End, Options.HardDeadline -
+                 std::min<Clock::duration>(std::chrono::seconds(1),
+                                           (Options.HardDeadline - Start) / 3));
     std::vector<std::string> Logs(Options.Jobs);
     std::atomic<bool> HasEnded = false;
     std::thread Workers([&] {
@@ -49,7 +56,8 @@ public:
                  [&](size_t I) { Logs[I] = work(I); });
       HasEnded = true;
     });
-    while (!stopSignal() && Clock::now() < End) {
+    while (!isOver(End)) {
+      reportProgress();
       examineCandidates(End, /*IsFinal=*/false);
       if ((HasEnded || isStalled()) && !solveOnce() &&
           (HasEnded || Options.StopsWhenStalled))
@@ -60,18 +68,21 @@ public:
     Workers.join();
     Result.Seconds = secondsSince(Start);
     Result.Executions = readState().Executions;
-    if (!Result.Executions && !stopSignal())
-      return createStringError(inconvertibleErrorCode(),
-                               Twine("the fuzzer does not start: ") + Logs[0]);
-    examineCandidates(std::max(Options.Within.Deadline, after(3)),
-                      /*IsFinal=*/true);
+    if (!Result.Executions)
+      return createStringError(
+          inconvertibleErrorCode(),
+          Twine("the fuzzer does not start") +
+              (isOver(End) ? " within the time limit" : ": " + Logs[0]));
     keepCorpus();
+    Result.Coverage = coverage();
+    examineCandidates(std::min(Options.HardDeadline,
+                               std::max(Options.Within.Deadline, after(3))),
+                      /*IsFinal=*/true);
     Result.Bugs = Faults.bugs(Options.IsWanted);
     Result.Problems = Faults.problems();
     if (const size_t Count = Faults.countPendingSites())
       Result.Problems.insert("the budget ended before " + utostr(Count) +
                              " more faults were confirmed");
-    Result.Coverage = coverage();
     return std::move(Result);
   }
 
@@ -116,6 +127,13 @@ private:
     CampaignProgress Progress = {};
     readState(&Progress, sizeof Progress);
     return Progress;
+  }
+
+  void reportProgress() {
+    const CampaignProgress Progress = readState();
+    Shown = std::make_unique<Activity>(
+        "libfuzzer", formatv("{0:N} executions, {1} basic blocks",
+                             Progress.Executions, Progress.CoveredBlocks));
   }
 
   StringMap<LineCounts> coverage() const {
@@ -167,7 +185,7 @@ private:
           Index % 2 && !IsLimited && HasParser &&
               Clock::now() < endOfParsing());
       const uint64_t Executions = readState().Executions;
-      if (Stop || stopSignal() || Clock::now() >= End || !Executions ||
+      if (Stop || isOver(End) || !Executions ||
           (IsLimited && Executions >= Work.Runs))
         return Log;
     }
@@ -195,7 +213,14 @@ private:
     const Limits Within = {
         std::min(End, std::max(after(3), Begin + (End - Start) / 30)),
         uint64_t(4) << 30};
-    const std::vector<std::string> Inputs = Solver.solve(*Target, Within);
+    auto Solving = std::async(std::launch::async,
+                              [&] { return Solver.solve(*Target, Within); });
+    while (Solving.wait_for(std::chrono::milliseconds(100)) !=
+           std::future_status::ready) {
+      reportProgress();
+      examineCandidates(End, /*IsFinal=*/false);
+    }
+    const std::vector<std::string> Inputs = Solving.get();
     for (const std::string &Input : Inputs) {
       writeCorpusFile(Dir.file("solved"), Input);
 
@@ -229,9 +254,10 @@ private:
   }
 
   void examineCandidates(Clock::time_point Deadline, bool IsFinal) {
-    do
-      collectCandidates(IsFinal);
-    while (Clock::now() < Deadline && !stopSignal() && Faults.examineNext());
+    for (collectCandidates(IsFinal); !isOver(Deadline) && Faults.examineNext();
+         collectCandidates(IsFinal))
+      if (Options.OnBug)
+        Faults.announce(Options.IsWanted, Options.OnBug);
   }
 
   Library &L;
@@ -247,6 +273,8 @@ private:
   std::atomic<bool> Stop = false;
   std::vector<bool> IsQueued;
   CampaignResult Result;
+  std::unique_ptr<Activity> Shown =
+      std::make_unique<Activity>("libfuzzer", "compiling");
 };
 
 } // namespace

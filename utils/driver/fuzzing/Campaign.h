@@ -17,11 +17,15 @@ namespace transver {
 
 struct CampaignOptions {
   Limits Within;
+  /// Building and confirming may go on after Within.Deadline, but not after this.
+  Clock::time_point HardDeadline = Clock::time_point::max();
   unsigned Jobs = 1;
   bool StopsWhenStalled = true;
   bool IsAssisted = true; ///< Automata and a model checker help the fuzzer.
   std::vector<std::string> Automata; ///< Plugin options for further oracles.
   std::function<bool(const LibraryBug &)> IsWanted; ///< Filters the faults.
+  /// If set, receives each certain bug as soon as it is confirmed.
+  std::function<void(const LibraryBug &)> OnBug;
   std::string CorpusDir; ///< Where the corpus is kept between runs, or empty.
 };
 

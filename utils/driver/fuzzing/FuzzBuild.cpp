@@ -17,8 +17,12 @@ using namespace llvm;
 namespace transver {
 
 FuzzBuild::FuzzBuild(Library &L, const TemporaryDirectory &Dir,
-                     std::vector<std::string> Automata, unsigned Jobs)
-    : L(L), Dir(Dir), Automata(std::move(Automata)), Jobs(Jobs) {}
+                     std::vector<std::string> Automata, unsigned Jobs,
+                     Clock::time_point Deadline)
+    : L(L), Dir(Dir), Automata(std::move(Automata)), Jobs(Jobs),
+      Deadline(Deadline) {}
+
+static const char NotBuiltInTime[] = "the run ended before it was built";
 
 static Error buildError(const Twine &Text) {
   return createStringError(inconvertibleErrorCode(), Text);
@@ -29,12 +33,14 @@ Error FuzzBuild::runCompiler(std::vector<std::string> Flags,
                              ArrayRef<std::string> PluginOptions) const {
   Flags.insert(Flags.end(), {"-w", "-Qunused-arguments", "-o", Output});
   std::vector<std::string> Command;
-  if (clangCommand(clangPath(L.Units[0].Args.get(ClangOption.Name)),
+  if (!isOver(Deadline) &&
+      clangCommand(clangPath(L.Units[0].Args.get(ClangOption.Name)),
                    PluginOptions, lenientFlags(Flags), Command) &&
-      runProcess(Command, "", Output + ".log", {after(600)}, {"LC_ALL=C"})
+      runProcess(Command, "", Output + ".log", {Deadline}, {"LC_ALL=C"})
           .exitedWith(0))
     return Error::success();
-  return buildError(readRegularFile(Output + ".log"));
+  return buildError(isOver(Deadline) ? NotBuiltInTime
+                                     : readRegularFile(Output + ".log"));
 }
 
 std::vector<std::string> FuzzBuild::instrumentationFlags() const {
@@ -105,7 +111,7 @@ Error FuzzBuild::compileUnits(ArrayRef<std::string> Woven,
         Dir.file((&Into == &Objects ? "unit" : "monitored") + utostr(I) + ".o");
     Errors[I] = toString(runCompiler(std::move(Flags), Into[I], Options));
   });
-  const std::string All = join(Errors, "");
+  const std::string All = isOver(Deadline) ? NotBuiltInTime : join(Errors, "");
   return All.empty() ? Error::success() : buildError(All);
 }
 

@@ -17,9 +17,10 @@ namespace transver {
 class FuzzBuild {
 public:
   /// \p Automata are the plugin options for the properties to weave in. \p L
-  /// and \p Dir must outlive this object.
+  /// and \p Dir must outlive this object. Compilers are ended at \p Deadline.
   FuzzBuild(Library &L, const TemporaryDirectory &Dir,
-            std::vector<std::string> Automata, unsigned Jobs);
+            std::vector<std::string> Automata, unsigned Jobs,
+            Clock::time_point Deadline);
 
   /// Builds fuzzer(). Removes from the harness the steps that do not compile or
   /// link.
@@ -34,6 +35,7 @@ public:
       llvm::ArrayRef<std::string> Environment, const Limits &Within,
       llvm::StringRef LogName) const;
 
+  Clock::time_point deadline() const { return Deadline; }
   std::string fuzzer() const { return Dir.file("fuzzer"); }
   std::string reproducer() const { return Dir.file("reproducer"); }
   std::string harnessSource() const { return Dir.file("harness.c"); }
@@ -58,6 +60,7 @@ private:
   const TemporaryDirectory &Dir;
   const std::vector<std::string> Automata;
   const unsigned Jobs;
+  const Clock::time_point Deadline;
   std::vector<std::string> Objects, MonitoredObjects;
   bool HasUndefinedSymbols = false;
 };

@@ -4,6 +4,7 @@
 #include "api/Names.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
+#include "driver/support/Limits.h"
 #include "driver/support/Process.h"
 #include "driver/support/Samples.h"
 #include "llvm/ADT/StringExtras.h"
@@ -82,8 +83,18 @@ static std::string installedHeaders(const std::string &Dir) {
   return Patterns;
 }
 
+std::string installedHeadersOfBuild(const Arguments &Args) {
+  std::string Build = Args.get("-p").str();
+  if (sys::fs::is_directory(Build))
+    Build += "/compile_commands.json";
+  return Build.empty()
+             ? ""
+             : installedHeaders(sys::path::parent_path(realPath(Build)).str());
+}
+
 std::optional<Library> loadLibrary(const Arguments &Args,
-                                   std::vector<LibraryUnit> Units) {
+                                   std::vector<LibraryUnit> Units,
+                                   Clock::time_point Deadline) {
   TemporaryDirectory Dir;
   if (!Dir.createOrReport())
     return std::nullopt;
@@ -102,8 +113,13 @@ std::optional<Library> loadLibrary(const Arguments &Args,
                    {"harness=interface", "output=" + Dir.file("unit")});
     api::Interface Unit;
     json::Path::Root Ignored;
-    if (runOnInput(U.Args, Options, {"-fsyntax-only", "-w", "-UNDEBUG"}) ||
-        !fromJSON(objectIn(Dir.file("unit")), Unit, Ignored))
+    const bool IsParsed =
+        runOnInputUntil(U.Args, Options, {"-fsyntax-only", "-w", "-UNDEBUG"},
+                        Dir.file("log"), Deadline);
+    if (isOver(Deadline))
+      return Library();
+    errs() << readRegularFile(Dir.file("log"));
+    if (!IsParsed || !fromJSON(objectIn(Dir.file("unit")), Unit, Ignored))
       continue;
     if (any_of(Unit.Functions, [&](const api::Function &F) {
           return F.Name == "main" || F.Name == "tv_enter" ||
@@ -114,12 +130,7 @@ std::optional<Library> loadLibrary(const Arguments &Args,
     L.Units.push_back(std::move(U));
   }
   L.Interface = api::link(std::move(Descriptions));
-  if (const std::string Build = Args.get("-p").str(); !Build.empty())
-    L.Interface.InstalledHeaders = installedHeaders(
-        sys::path::parent_path(realPath(sys::fs::is_directory(Build)
-                                            ? Build + "/compile_commands.json"
-                                            : Build))
-            .str());
+  L.Interface.InstalledHeaders = installedHeadersOfBuild(Args);
   Expected<api::Harness> Plan = api::planHarness(L.Interface);
   if (!Plan) {
     fail(toString(Plan.takeError()));

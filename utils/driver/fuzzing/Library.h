@@ -11,6 +11,7 @@
 #include "api/Harness.h"
 #include "driver/support/Arguments.h"
 #include "driver/support/Paths.h"
+#include "driver/support/Process.h"
 #include <optional>
 
 namespace transver {
@@ -33,9 +34,13 @@ struct Library {
 };
 
 /// Selects the library among \p Units and plans its harness, which may have no
-/// steps. Returns nothing after reporting an error.
+/// steps. Returns nothing after reporting an error. The library is empty if \p Deadline passes.
 std::optional<Library> loadLibrary(const Arguments &Args,
-                                   std::vector<LibraryUnit> Units);
+                                   std::vector<LibraryUnit> Units,
+                                   Clock::time_point Deadline);
+
+/// Returns patterns for the headers that the CMake build of `-p` installs.
+std::string installedHeadersOfBuild(const Arguments &Args);
 
 /// If the input is a header-only library, adds the flags that compile its
 /// implementation.

@@ -84,6 +84,10 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
       Candidate.Calls.empty() ? "the harness" : Candidate.Calls.back();
   if (Error E =
           Build.buildReproducer(Candidate.Source, IsHang && ProvesHangs)) {
+    if (isOver(Build.deadline())) {
+      consumeError(std::move(E));
+      return {};
+    }
     Problems.insert("the reproducer for " + LastCall + " does not compile: " +
                     StringRef(toString(std::move(E)))
                         .split("error: ")
@@ -99,8 +103,10 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
                {"ASAN_OPTIONS=symbolize=0:handle_abort=1:allocator_may_return_"
                 "null=1:hard_rss_limit_mb=2048",
                 "UBSAN_OPTIONS=print_stacktrace=1"},
-               {after(30)}, "reproducer.out")
+               {std::min(Build.deadline(), after(30))}, "reproducer.out")
           .second;
+  if (isOver(Build.deadline()))
+    return {}; // The log may be incomplete.
   std::vector<LoggedFault> Logged = parseSanitizerLog(Log);
   const bool IsTimeout =
       IsHang && (Logged.empty() || Logged.back().Property != "termination");
@@ -212,10 +218,12 @@ bool Triage::examineNext() {
                        });
   if (Next == Pending.end())
     return false;
+  std::vector<LibraryBug> Found = reproduce(*Next);
+  if (Found.empty() && isOver(Build.deadline()))
+    return false;
   const FaultCandidate Candidate = std::move(*Next);
   Pending.erase(Next);
   Site &Known = Sites[Candidate.Site];
-  std::vector<LibraryBug> Found = reproduce(Candidate);
   if (Found.empty())
     ++Known.Failures;
   else
@@ -224,6 +232,7 @@ bool Triage::examineNext() {
     if (!classify(Bug))
       continue;
     Bug.Where = identifyingFrame(Bug);
+    Bug.Number = Faults.size();
     Faults.push_back(std::move(Bug));
   }
   return true;
@@ -234,8 +243,10 @@ Triage::bugs(function_ref<bool(const LibraryBug &)> IsWanted) const {
   std::vector<LibraryBug> BestFirst, Bugs;
   copy_if(Faults, std::back_inserter(BestFirst), IsWanted);
   llvm::sort(BestFirst, [](const LibraryBug &A, const LibraryBug &B) {
-    return std::pair(-rankOf(A.Trigger), A.Trigger.Source.size()) <
-           std::pair(-rankOf(B.Trigger), B.Trigger.Source.size());
+    return std::tuple(-rankOf(A.Trigger), !A.IsAnnounced,
+                      A.Trigger.Source.size()) <
+           std::tuple(-rankOf(B.Trigger), !B.IsAnnounced,
+                      B.Trigger.Source.size());
   });
   for (LibraryBug &Fault : BestFirst) {
     const auto Same = find_if(
@@ -259,6 +270,13 @@ Triage::bugs(function_ref<bool(const LibraryBug &)> IsWanted) const {
            std::tuple(!B.isCertain(), B.Where.File, B.Where.Line);
   });
   return Bugs;
+}
+
+void Triage::announce(function_ref<bool(const LibraryBug &)> IsWanted,
+                      function_ref<void(const LibraryBug &)> Report) {
+  for (const LibraryBug &Bug : bugs(IsWanted))
+    if (Bug.isCertain() && !std::exchange(Faults[Bug.Number].IsAnnounced, true))
+      Report(Bug);
 }
 
 } // namespace transver

@@ -28,6 +28,8 @@ struct LibraryBug {
   std::vector<CallStack> Stacks;
   FaultCandidate Trigger;
   SourceLine Where = {}; ///< The frame at which it is reported.
+  size_t Number = 0; ///< Counts the faults in the order of their confirmation.
+  bool IsAnnounced = false; ///< See Triage::announce().
 
   /// Returns false if the harness may have broken an unstated precondition.
   bool isCertain() const { return Trigger.Doubt.empty(); }
@@ -52,6 +54,10 @@ public:
   /// Returns the bugs, the certain ones first, ordered by location.
   std::vector<LibraryBug>
   bugs(llvm::function_ref<bool(const LibraryBug &)> IsWanted) const;
+  /// Passes the certain bugs that are new to \p Report. They stay among bugs(),
+  /// unless a more convincing trigger is found.
+  void announce(llvm::function_ref<bool(const LibraryBug &)> IsWanted,
+                llvm::function_ref<void(const LibraryBug &)> Report);
   /// Returns descriptions of the failures of the harness itself.
   const std::set<std::string> &problems() const { return Problems; }
 

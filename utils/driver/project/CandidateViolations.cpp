@@ -2,6 +2,7 @@
 
 #include "driver/project/CandidateViolations.h"
 #include "driver/report/RegressionTest.h"
+#include "driver/support/Cache.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
@@ -12,7 +13,6 @@
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
-#include "llvm/Support/xxhash.h"
 #include <array>
 #include <set>
 
@@ -50,11 +50,12 @@ std::string programWith(const ListedUnit &U, StringRef Main, StringRef Path) {
          "\"\n#undef main\n\n" + Main.str();
 }
 
-bool compiles(std::vector<std::string> Command, const std::string &Log) {
+bool compiles(std::vector<std::string> Command, const std::string &Log,
+              Clock::time_point Deadline) {
   const std::vector<std::string> Lenient = lenientFlags({});
   Command.insert(Command.begin() + 1, Lenient.begin(), Lenient.end());
   return findClang(std::string(Command[0]), Command[0]) &&
-         runProcess(Command, "", Log, Limits{after(120), 0, nullptr, 0})
+         runProcess(Command, "", Log, {std::min(Deadline, after(120))})
              .exitedWith(0);
 }
 
@@ -127,13 +128,14 @@ std::string ExampleRunner::objectOf(const ListedUnit &U) {
   if (IsNew) {
     std::vector<std::string> Command = sanitizing(U);
     Command.insert(Command.end(), {"-c", U.Args.Files[0], "-o", Known->second});
-    compiles(Command, Known->second + ".log");
+    compiles(Command, Known->second + ".log", Options.HardDeadline);
   }
   return Known->second;
 }
 
-bool ExampleRunner::fails(const FunctionAnswer &A, const json::Object &Suspect,
-                          const std::string &Own) {
+std::optional<bool> ExampleRunner::fails(const FunctionAnswer &A,
+                                         const json::Object &Suspect,
+                                         const std::string &Own) {
   const std::string Source = Own + "/test.c", Program = Own + "/test";
   std::vector<std::string> Command = sanitizing(*A.Unit);
   Command.insert(Command.end(), {Source, "-o", Program});
@@ -146,17 +148,19 @@ bool ExampleRunner::fails(const FunctionAnswer &A, const json::Object &Suspect,
                      programWith(*A.Unit,
                                  textOf(*Suspect.getObject("example"), "main"),
                                  Source)) ||
-      !compiles(Command, Own + "/log"))
-    return false;
+      !compiles(Command, Own + "/log", Options.HardDeadline))
+    return std::nullopt;
   const bool IsLeak = textOf(Suspect, "check") == "lost";
   const Task None;
-  Session S(None, Own, Limits{after(10), 0, nullptr, 0});
+  Session S(None, Own, Limits{std::min(Options.HardDeadline, after(10))});
   const ProcessStatus E = S.runProgram(
       {Program},
       {"ASAN_OPTIONS=symbolize=0:handle_abort=1:" + RunOptions.str() +
            ":detect_leaks=" + (IsLeak ? "1" : "0"),
        "UBSAN_OPTIONS=symbolize=0:print_stacktrace=1"},
       0, /*HasShadow=*/true);
+  if (isOver(Options.HardDeadline))
+    return std::nullopt;
   // Use only the first stack trace; later ones describe the allocation.
   const StringRef Report = S.log();
   const auto Lines = linesIn(IsLeak ? Report.split("Direct leak").second
@@ -173,21 +177,18 @@ bool ExampleRunner::confirms(const FunctionAnswer &A,
                              const json::Object &Suspect, StringRef Key) {
   if (!getSandboxError().empty() || isCrossCompiled(A.Unit->Args.ClangFlags))
     return false;
-  const std::string Name =
-      (Key + "-" +
-       utohexstr(
-           xxHash64(formatv("{0}", json::Value(json::Object(Suspect))).str())))
-          .str();
-  if (!SaveDir.empty())
-    if (auto Before = MemoryBuffer::getFile(SaveDir + "/" + Name + ".run"))
-      return (*Before)->getBuffer() == "fails";
-  if (Clock::now() >= Deadline)
+  CacheKey Test("test");
+  Test.add(Key)
+      .add(formatv("{0}", json::Value(json::Object(Suspect))).str())
+      .addAll(A.Unit->Args.ClangFlags);
+  if (const auto Before = Options.UsesCache ? readCache(Test) : std::nullopt)
+    return *Before == "fails";
+  if (isOver(Options.Deadline))
     return false;
-  const bool Fails = fails(A, Suspect, Dir + "/" + Name);
-  if (!SaveDir.empty() && !stopSignal())
-    (void)writeWholeFile(SaveDir + "/" + Name + ".run",
-                         Fails ? "fails" : "passes");
-  return Fails;
+  const std::optional<bool> Fails = fails(A, Suspect, Dir + "/" + Test.str());
+  if (Options.UsesCache && Fails.has_value())
+    writeCache(Test, *Fails ? "fails" : "passes");
+  return Fails.value_or(false);
 }
 
 } // namespace transver

@@ -19,11 +19,9 @@ std::string testOf(const FunctionAnswer &A, llvm::StringRef Path);
 /// compiled once. Thread-safe.
 class ExampleRunner {
 public:
-  /// The directory \p Dir must outlive this object. \p SaveDir is the cache
-  /// directory, or empty. No test is started after \p Deadline.
-  ExampleRunner(llvm::StringRef Dir, llvm::StringRef SaveDir,
-                Clock::time_point Deadline)
-      : Dir(Dir), SaveDir(SaveDir), Deadline(Deadline) {}
+  /// The directory \p Dir and \p Options must outlive this object.
+  ExampleRunner(llvm::StringRef Dir, const ProverOptions &Options)
+      : Dir(Dir), Options(Options) {}
   /// Runs the test program that the engine generated for the candidate
   /// violation \p Suspect of the function \p A. Returns true if a sanitizer
   /// reports a fault at the predicted locations. The result is cached under \p
@@ -33,11 +31,13 @@ public:
 
 private:
   std::string objectOf(const ListedUnit &U);
-  bool fails(const FunctionAnswer &A, const llvm::json::Object &Suspect,
-             const std::string &Own);
+  /// Returns nothing if the test could not be built or did not finish.
+  std::optional<bool> fails(const FunctionAnswer &A,
+                            const llvm::json::Object &Suspect,
+                            const std::string &Own);
 
-  const std::string Dir, SaveDir;
-  const Clock::time_point Deadline;
+  const std::string Dir;
+  const ProverOptions &Options;
   std::mutex Lock;
   std::map<const ListedUnit *, std::string> Objects;
 };

@@ -2,6 +2,7 @@
 
 #include "driver/project/Functions.h"
 #include "driver/support/StringUtils.h"
+#include "llvm/Support/FileSystem.h"
 #include <set>
 
 using namespace llvm;
@@ -29,7 +30,7 @@ std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
   return All;
 }
 
-void printFunction(const CheckedFunction &F, StringRef Verdict) {
+std::string describeFunction(const CheckedFunction &F, StringRef Verdict) {
   std::string Open = F.Description.empty() ? "open" : "open: ";
   if (F.CoveredPercent)
     Open = (*F.CoveredPercent
@@ -40,13 +41,54 @@ void printFunction(const CheckedFunction &F, StringRef Verdict) {
     Verdict = F.S == IsTrue    ? "proved"
               : F.S == IsFalse ? "FOUND: "
                                : Open.c_str();
-  outs() << lineWithPlace(F.File, F.Line, F.Name + ": " + Verdict.str(),
-                          F.Description);
+  std::string Line = lineWithPlace(
+      F.File, F.Line, F.Name + ": " + Verdict.str(), F.Description);
   if (!F.Preconditions.empty() && F.S == IsTrue)
-    outs() << "; it needs " << F.Preconditions;
+    Line += "; it needs " + F.Preconditions;
   if (!F.Assumes.empty() && F.S == IsTrue)
-    outs() << "; " << join(F.Assumes, "; ");
-  outs() << '\n';
+    Line += "; " + join(F.Assumes, "; ");
+  return Line + "\n";
+}
+
+json::Object checksOf(const CheckedFunction &F) {
+  std::map<std::tuple<std::string, unsigned, unsigned>, StringRef> Statuses;
+  const auto Mark = [&](const json::Array &Places, StringRef Status) {
+    for (const json::Value &Each : Places)
+      if (const json::Object *At = Each.getAsObject()) {
+        const std::string File = textOf(*At, "file");
+        Statuses[{File == F.File || sys::fs::equivalent(File, F.File) ? F.File
+                                                                      : File,
+                  numberOf(*At, "line"), numberOf(*At, "column")}] = Status;
+      }
+  };
+  Mark(F.Sites, F.S == IsTrue ? "proved" : "open");
+  Mark(F.Violations, "violated");
+  // A function that was not analyzed must not look as if nothing were left.
+  if (Statuses.empty() && F.S != IsTrue)
+    Statuses[{F.File, F.Line, 0}] = F.S == IsFalse ? "violated" : "open";
+  json::Array Sites;
+  for (const auto &[At, Status] : Statuses)
+    Sites.push_back(json::Object{{"file", utf8(std::get<0>(At))},
+                                 {"line", std::get<1>(At)},
+                                 {"column", std::get<2>(At)},
+                                 {"status", Status}});
+  const int64_t Total = Sites.size();
+  return json::Object{{"total", Total},
+                      {"proved", F.S == IsTrue ? Total : 0},
+                      {"sites", std::move(Sites)}};
+}
+
+std::string nextStepFor(const CheckedFunction &F) {
+  if (!F.NextStep.empty())
+    return F.NextStep;
+  if (StringRef(F.Description).contains(NotCheckedInTime))
+    return "run the command again to continue, or with a larger --budget";
+  if (F.IsCandidateBug)
+    return "fix " + F.Name +
+           "(), or state its precondition with '// transver: requires "
+           "CONDITION'";
+  return "check " + F.Name + "() alone and for longer, with --entry " + F.Name +
+         " --timelimit 5m";
 }
 
 /// The names of the verdicts in JSON output, indexed by Status.
@@ -71,10 +113,20 @@ json::Object asJSON(const CheckedFunction &F) {
     O["candidateBug"] = true;
   if (F.Seconds > 0)
     O["seconds"] = F.Seconds;
+  O["checks"] = checksOf(F);
+  if (F.S == IsUnknown)
+    O["next_step"] = utf8(nextStepFor(F));
   return O;
 }
 
-bool readJSON(const json::Object &O, CheckedFunction &F) {
+json::Object asRecord(const CheckedFunction &F) {
+  json::Object O = asJSON(F);
+  O["reports"] = asObject(F.Reports);
+  O["violations"] = json::Array(F.Violations);
+  return O;
+}
+
+bool readRecord(const json::Object &O, CheckedFunction &F) {
   const StringRef *Word = find(VerdictNames, textOf(O, "verdict"));
   if (Word == std::end(VerdictNames) || textOf(O, "function") != F.Name)
     return false;
@@ -91,6 +143,14 @@ bool readJSON(const json::Object &O, CheckedFunction &F) {
         F.Ignored.push_back(*Number);
   if (const auto Seconds = O.getNumber("seconds"))
     F.Seconds = *Seconds;
+  if (O.get("coveredPercent"))
+    F.CoveredPercent = numberOf(O, "coveredPercent");
+  if (const json::Object *Checks = O.getObject("checks"))
+    for (const json::Object *Site : objectsOf(*Checks, "sites"))
+      F.Sites.push_back(json::Object(*Site));
+  if (const json::Array *Violations = O.getArray("violations"))
+    F.Violations = *Violations;
+  F.Reports = textsByName(O, "reports");
   return true;
 }
 

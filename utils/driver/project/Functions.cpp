@@ -15,7 +15,6 @@
 #include "driver/project/Staged.h"
 #include "driver/project/Work.h"
 #include "driver/report/HtmlReport.h"
-#include "driver/report/MergeReports.h"
 #include "driver/report/PrintVerdict.h"
 #include "driver/report/RegressionTest.h"
 #include "driver/support/Clang.h"
@@ -28,14 +27,11 @@
 #include "driver/support/Target.h"
 #include "driver/witness/UserText.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
-#include "llvm/Support/xxhash.h"
 #include <deque>
 #include <mutex>
 #include <set>
@@ -46,18 +42,30 @@ using namespace llvm;
 namespace transver {
 namespace {
 
+/// Time limits count from the start of the process.
+const Clock::time_point StartOfRun = Clock::now();
+const auto DateOfRun = std::chrono::system_clock::now();
+
 /// The options that concern the whole run, and are not passed on to the process
 /// that checks one function.
-const StringRef OfAll[] = {
-    "--functions",    "-p",      "-j",       ChangedOption.Name, "--json",
-    "--sarif",        "--junit", "--report", "--witness",        "--write-test",
-    StagedOption.Name};
+const StringRef OfAll[] = {"--functions",
+                           "-p",
+                           "-j",
+                           ChangedOption.Name,
+                           "--json",
+                           "--sarif",
+                           "--junit",
+                           "--report",
+                           "--witness",
+                           "--write-test",
+                           StagedOption.Name,
+                           "--timelimit",
+                           "--budget"};
 
 /// Each option that requests a report, with the name of the file to which the
 /// check of a single function writes that report.
-const std::pair<StringRef, StringRef> OwnFiles[] = {{"--sarif", "found.sarif"},
-                                                    {"--junit", "tests.xml"},
-                                                    {"--report", "page.html"}};
+const std::pair<StringRef, StringRef> OwnFiles[] = {
+    {"--sarif", OwnSARIF}, {"--junit", OwnJUnit}, {"--report", OwnPage}};
 
 /// Sets \p Jobs to the value of `-j`, or to \p Otherwise if the option is
 /// absent. Returns false after reporting an error.
@@ -98,6 +106,7 @@ void readProperty(const json::Object &O, CheckedFunction &F,
     return;
   }
   F.S = IsFalse;
+  append_range(F.Violations, violationsOf(O));
   const json::Array *Events = O.getArray("counterexample");
   const json::Object *Last =
       Events && !Events->empty() ? Events->back().getAsObject() : nullptr;
@@ -132,17 +141,57 @@ bool readAnswer(const json::Object &O, CheckedFunction &F) {
   return true;
 }
 
-/// Returns the cache directory, or an empty string if there is none.
-std::string answerCacheDirectory() {
-  SmallString<256> Dir;
-  if (const char *Cache = getenv("XDG_CACHE_HOME"); Cache && *Cache)
-    Dir = Cache;
-  else if (!sys::path::home_directory(Dir))
-    return "";
-  else
-    sys::path::append(Dir, ".cache");
-  sys::path::append(Dir, "transver", "functions");
-  return sys::fs::create_directories(Dir) ? "" : Dir.str().str();
+/// Adds the checks of the JSON output \p O of `check --entry` that lie in \p F.
+void readSites(const json::Object &O, CheckedFunction &F) {
+  for (const json::Object *Property : objectsOf(O, "properties"))
+    readSites(*Property, F);
+  if (const json::Object *Checks = O.getObject("checks");
+      Checks && !F.Reaches.empty())
+    for (const json::Object *Site : objectsOf(*Checks, "sites"))
+      if (const unsigned Line = numberOf(*Site, "line");
+          textOf(*Site, "file") == F.File &&
+          F.Reaches[0].second.meets({Line, Line}))
+        F.Sites.push_back(json::Object(*Site));
+}
+
+/// Reads the reports of \p F from \p Dir. Keeps only the pages of violations.
+void readReports(const Arguments &Args, StringRef Dir, CheckedFunction &F) {
+  F.Reports.clear();
+  for (const std::string &Path : listDirectory(Dir))
+    if (F.S == IsFalse || sys::path::extension(Path) != ".html")
+      F.Reports[sys::path::filename(Path).str()] = readRegularFile(Path);
+  if (!Args.has("--property") && !Args.has("--automaton"))
+    F.Reports.erase(OwnPage); // It is the overview of the default properties.
+}
+
+/// Returns true if code of \p F may have been edited since it was indexed.
+bool isEditedDuringRun(const CheckedFunction &F) {
+  return any_of(F.Reaches, [](const auto &Each) {
+    sys::fs::file_status Status;
+    return !sys::fs::status(Each.first, Status) &&
+           Status.getLastModificationTime() > DateOfRun;
+  });
+}
+
+/// Returns true if --timelimit limits the whole run instead of each function.
+bool limitsWholeRun(const Arguments &Args) {
+  return fuzzesLibraries(Args) && !Args.has(BudgetOption.Name) &&
+         Args.has(TimeLimitOption.Name);
+}
+
+/// Returns the end of the run that \p Args asks for, or NoDeadline.
+Clock::time_point requestedEnd(const Arguments &Args) {
+  double Seconds = 0;
+  if (Args.has(WriteWorkOption.Name) ||
+      !parseSeconds(Args.get(limitsWholeRun(Args) ? TimeLimitOption.Name
+                                                  : BudgetOption.Name),
+                    Seconds))
+    return NoDeadline;
+  return StartOfRun + std::chrono::milliseconds(int64_t(1000 * Seconds));
+}
+
+std::string describeProgress(size_t Done, size_t Of) {
+  return utostr(Done) + " of " + utostr(Of) + " functions";
 }
 
 /// Returns true if the end of the source \p Text is inside an `#if`.
@@ -156,20 +205,20 @@ bool endsInConditional(StringRef Text) {
 }
 
 /// Warns about suppression comments that had no effect in the proved \p F.
-void warnUnusedSuppressions(const CheckedFunction &F) {
+void warnUnusedSuppressions(const CheckedFunction &F, std::string &Warnings) {
   for (const json::Object *Rule : objectsOf(*F.Listed, "ignores"))
     if (const unsigned Line = numberOf(*Rule, "line");
         Line && !is_contained(F.Ignored, Line))
-      errs() << F.File << ':' << Line
-             << ": warning: this suppression matches no check\n";
+      raw_string_ostream(Warnings)
+          << F.File << ':' << Line
+          << ": warning: this suppression matches no check\n";
 }
 
 } // namespace
 
-FunctionChecker::FunctionChecker(const Arguments &Args, const Arguments &First)
-    : Args(Args) {
-  // The cache key covers the options and the TransVer binaries.
-  std::string Of;
+FunctionChecker::FunctionChecker(const Arguments &Args, const Arguments &First,
+                                 Clock::time_point End)
+    : FunctionReporter(Args), End(End) {
   for (const auto &[Name, Value] :
        withoutPreconditionEngine(Args, HasOthers).Options)
     if (!is_contained(OfAll, Name)) {
@@ -177,320 +226,266 @@ FunctionChecker::FunctionChecker(const Arguments &Args, const Arguments &First)
       if (!Value.empty())
         Options.push_back(Value);
     }
-  if (!Args.has("--timelimit"))
-    Options.insert(Options.end(), {"--timelimit", "20s"});
   for (const std::string &Arg : Args.PluginArgs)
     Options.push_back("--" + Arg);
-  std::string Plugin;
-  (void)findPlugin(Plugin);
-  for (const std::string &Program : {Plugin, DriverPath})
-    if (sys::fs::file_status Status; !sys::fs::status(Program, Status))
-      Of += std::to_string(Status.getSize()) + " " +
-            std::to_string(
-                Status.getLastModificationTime().time_since_epoch().count()) +
-            " ";
-  // The cache key also covers the installed engines and the availability of
-  // the sandbox.
-  Of += getSandboxError();
+  (void)parseSeconds(Args.get("--timelimit", "20s"), SecondsPerFunction);
+  Common.addAll(Options).add(getSandboxError());
   for (const Engine *E : allEngines())
-    Of += E->locate();
-  std::vector<std::string> PluginArgs = Options;
-  (void)addProjectOptions(First, PluginArgs);
-  Same = utohexstr(xxHash64(Of + join(PluginArgs, " ")));
-  CacheDir = answerCacheDirectory();
-  // Cached results contain file names relative to the current directory.
-  SmallString<128> Dir;
-  (void)sys::fs::current_path(Dir);
-  Here = utohexstr(xxHash64(Dir));
+    Common.add(E->locate());
   for (const auto &Each : OwnFiles)
     if (Args.has(Each.first))
       Wanted.push_back(Each);
+  Record.IsBareMetal = isBareMetal(targetOfFlags(First.ClangFlags));
+  Record.IsComplete = getSandboxError().empty();
 }
 
-bool FunctionChecker::namePage() {
-  const StringRef Stem = Args.Files.size() == 1 && !isWork(Args.Files[0])
-                             ? sys::path::stem(Args.Files[0])
-                             : "functions";
-  return !Args.has("--report") ||
-         readReportOption(Args.get("--report"), Stem, Page);
+void FunctionChecker::requestAllReports() {
+  Wanted.assign(std::begin(OwnFiles), std::end(OwnFiles));
 }
 
-const TemporaryDirectory *FunctionChecker::createDirectory() {
-  TemporaryDirectory &Dir = Directories.emplace_back();
-  return Dir.createOrReport() ? &Dir : nullptr;
+CacheKey FunctionChecker::keyOf(const CheckedFunction &F) const {
+  // F.Key covers neither whether F is public nor its stated preconditions.
+  CacheKey Key = Common;
+  Key.add(F.Key)
+      .add(F.Listed->get("conventions") ? "public" : "")
+      .addAll(textsOf(*F.Listed, "requires"))
+      .addAll(semanticFlags(F.Unit->Args.ClangFlags))
+      .add(readRegularFile(realPath(projectFileOf(F.Unit->Args))));
+  return Key;
 }
 
-double FunctionChecker::secondsPerFunction() const {
-  double Seconds = 20;
-  (void)parseSeconds(Args.get("--timelimit", "20s"), Seconds);
-  return Seconds;
+std::string FunctionChecker::layoutOf(const CheckedFunction &F) const {
+  CacheKey Key("layout");
+  Key.add(realPath("."));
+  SourceLines Sources;
+  for (const auto &[File, Part] : F.Reaches)
+    Key.add(File).add(utostr(Part.First)).add(Sources.of(File, Part));
+  for (const auto &Each : Wanted)
+    Key.add(Each.first);
+  return Key.str();
 }
 
-void FunctionChecker::check(CheckedFunction &F, StringRef Dir,
+void FunctionChecker::check(CheckedFunction &F, const std::string &Dir,
                             Clock::time_point Deadline) {
   // Do not cache results that depend on other translation units, because the
-  // cache key covers only the unit that defines the function. Nor does it cover
-  // the user's automata, or the macros and headers that they refer to.
-  const bool IsKept =
-      !CacheDir.empty() && F.Others.empty() && !Args.has("--automaton");
-  // A cached result stays valid when a function moves within its file, unless
-  // the result mentions line numbers. The key of such a result includes the
-  // positions of all reachable functions.
-  std::string Places;
-  for (const auto &[File, Part] : F.Reaches)
-    Places += File + ":" + std::to_string(Part.First) + " ";
-  // F.Key covers neither whether F is public nor its stated preconditions.
-  const std::string Contract = (F.Listed->get("conventions") ? "public;" : "") +
-                               join(textsOf(*F.Listed, "requires"), ";");
-  const std::string Stem =
-                        CacheDir + "/" + F.Key + "-" +
-                        utohexstr(xxHash64(
-                            Same + Contract +
-                            join(semanticFlags(F.Unit->Args.ClangFlags), " "))),
-                    At = Stem + "-" + utohexstr(xxHash64(Places));
-  std::vector<std::string> Known = {Stem + ".json", At + ".json"};
-  if (!Wanted.empty()) {
-    F.Files = IsKept ? At + "-" + Here : (Dir + "/files").str();
-    Known = {F.Files + "/answer.json"};
-  }
-  for (const std::string &Each : Known)
-    if (IsKept && readAnswer(objectIn(Each), F))
-      return;
-  const double Left =
-      std::chrono::duration<double>(Deadline - Clock::now()).count();
-  if (Left < 0.1) {
-    F.Description = "not checked: the time limit was reached";
+  // cache key covers only the unit that defines the function.
+  const bool IsKept = F.Others.empty() && !hasUntrackedInputs(Args),
+             NeedsSites = F.Sites.empty();
+  const CacheKey Key = keyOf(F);
+  const std::string Layout = layoutOf(F);
+  json::Object Answer = IsKept ? readCachedObject(Key) : json::Object();
+  // A result stays valid when the code moves, unless it mentions locations.
+  const bool IsInPlace = textOf(Answer, "layout") == Layout;
+  if (const auto Limit = Answer.getNumber("validUpTo");
+      (!Limit || SecondsPerFunction <= *Limit) &&
+      (IsInPlace || (Wanted.empty() && !integerOf(Answer, "hasLines"))) &&
+      readAnswer(Answer, F)) {
+    if (NeedsSites && IsInPlace)
+      readSites(Answer, F);
+    F.Reports = textsByName(Answer, "reports");
     return;
   }
-  const std::string Answer = (Dir + "/" + F.Name + ".json").str();
-  std::vector<std::string> Command = {DriverPath, "check", "--json", Answer};
+  // The child process enforces its own time limit, and needs a moment to report.
+  const double Left = std::chrono::duration<double>(Deadline - Clock::now())
+                          .count(),
+               Seconds = std::min(Left - 0.2, SecondsPerFunction);
+  if (Left < 0.3 || isOver(Deadline)) {
+    F.Description = NotCheckedInTime;
+    return;
+  }
+  const std::string Output = Dir + "/answer.json", Log = Dir + "/log",
+                    Reports = Dir + "/reports";
+  (void)sys::fs::create_directories(Reports);
+  std::vector<std::string> Command = {DriverPath,    "check",
+                                      "--json",      Output,
+                                      "--timelimit", std::to_string(Seconds)};
   if (!F.isMain())
     Command.insert(Command.end(), {"--entry", F.Name});
-  Command.insert(Command.end(), Options.begin(), Options.end());
-  const bool IsShortened = Left < secondsPerFunction();
-  if (IsShortened)
-    Command.insert(Command.end(), {"--timelimit", std::to_string(Left)});
-  if (!Wanted.empty())
-    (void)sys::fs::create_directories(F.Files);
+  append_range(Command, Options);
   for (const auto &[Option, Name] : Wanted)
-    Command.insert(Command.end(), {Option.str(), F.Files + "/" + Name.str()});
+    Command.insert(Command.end(), {Option.str(), Reports + "/" + Name.str()});
   const std::vector<std::string> Files = filesOfProgram(*F.Unit, F.Others, Dir);
   if (Files.empty())
     return;
   append_range(Command, Files);
-  if (!F.Unit->Args.ClangFlags.empty())
-    Command.push_back("--");
-  Command.insert(Command.end(), F.Unit->Args.ClangFlags.begin(),
-                 F.Unit->Args.ClangFlags.end());
-  const std::string Log = (Dir + "/" + F.Name + ".log").str();
-  // The child process enforces its own time limit, and needs a moment to
-  // report.
-  const ProcessStatus E =
-      runProcess(Command, "", Log,
-                 Limits{after(std::min(3600.0, Left + 2)), 0, nullptr, 0},
-                 {std::string(SkipPreconditionEngine) + "=1"});
-  if (!readAnswer(objectIn(Answer), F)) {
-    auto Buffer = MemoryBuffer::getFile(Log);
-    const StringRef Error = "error: ";
-    F.Description =
-        Buffer
-            ? (*Buffer)->getBuffer().split(Error).second.split('\n').first.str()
-            : "";
+  Command.push_back("--");
+  append_range(Command, F.Unit->Args.ClangFlags);
+  const Clock::time_point Exhausted = after(0.8 * Seconds);
+  const ProcessStatus E = runProcess(
+      Command, "", Log, {after(std::min(Seconds + 3600, Left + 0.2))},
+      {std::string(SkipPreconditionEngine) + "=1"});
+  Answer = objectIn(Output);
+  const bool HasAnswer = readAnswer(Answer, F);
+  // A later run continues here, but only after the functions that had no turn.
+  const bool IsCutShort =
+      F.S == IsUnknown && (Seconds < SecondsPerFunction || isOver(Exhausted));
+  if (IsCutShort)
+    writeCache(CacheKey(Key).add("attempted"),
+               itostr(sys::toTimeT(std::chrono::system_clock::now())));
+  if (!HasAnswer) {
+    F.Description = StringRef(readRegularFile(Log))
+                        .split("error: ")
+                        .second.split('\n')
+                        .first.str();
     if (F.Description.empty())
-      F.Description = describe(E);
+      F.Description = isOver(Deadline) ? NotCheckedInTime : describe(E);
     return;
   }
-  const bool HasLines =
-      F.S == IsFalse || F.IsCandidateBug || !F.Preconditions.empty();
-  auto Text = MemoryBuffer::getFile(Answer);
-  if (!IsKept || !Text || (IsShortened && F.S == IsUnknown))
+  if (NeedsSites)
+    readSites(Answer, F);
+  readReports(Args, Reports, F);
+  if (!IsKept || IsCutShort || E.Termination != ProcessStatus::How::Exited ||
+      isEditedDuringRun(F))
     return;
-  (void)writeWholeFile((HasLines ? At : Stem) + ".json", (*Text)->getBuffer());
-  // Write answer.json last, because its presence marks the other cached files
-  // as complete.
-  if (!Wanted.empty())
-    (void)writeWholeFile(F.Files + "/answer.json", (*Text)->getBuffer());
+  if (F.S == IsUnknown)
+    Answer["validUpTo"] = Seconds;
+  Answer["reports"] = asObject(F.Reports);
+  Answer["layout"] = Layout;
+  Answer["hasLines"] =
+      int(F.S == IsFalse || F.IsCandidateBug || !F.Preconditions.empty());
+  writeCachedObject(Key, std::move(Answer));
 }
 
-/// Returns the name of each function in \p All whose check wrote the report
-/// file \p Name, together with the contents of that file.
-std::vector<Written> FunctionChecker::written(ArrayRef<CheckedFunction> All,
-                                              StringRef Name) const {
-  std::vector<Written> Result = Findings.lookup(Name);
-  for (const CheckedFunction &F : All)
-    if (auto Buffer = MemoryBuffer::getFile(F.Files + "/" + Name))
-      Result.emplace_back(F.Name, (*Buffer)->getBuffer().str());
-  return Result;
-}
-
-/// Copies the HTML reports of the violations of \p F next to the index page. \p
-/// Taken holds the names already in use.
-json::Array FunctionChecker::pagesOf(const CheckedFunction &F,
-                                     std::set<std::string> &Taken) const {
-  json::Array Pages;
-  std::vector<std::string> Files;
-  std::error_code Error;
-  for (sys::fs::directory_iterator I(F.Files, Error), End;
-       F.S == IsFalse && !Error && I != End; I.increment(Error))
-    if (sys::path::extension(I->path()) == ".html")
-      Files.push_back(I->path());
-  llvm::sort(Files);
-  const std::string Dir = (sys::path::stem(Page) + "-functions").str();
-  for (const std::string &File : Files) {
-    // The file is named `page.html` or `page.PROPERTY.html`.
-    StringRef Property = sys::path::stem(File);
-    Property = Property.split('.').second;
-    std::string Name = F.Name + (Property.empty() ? "" : "." + Property.str());
-    while (!Taken.insert(Name).second)
-      Name += "-" + std::to_string(F.Line);
-    SmallString<128> To(sys::path::parent_path(Page));
-    sys::path::append(To, Dir);
-    (void)sys::fs::create_directories(To);
-    sys::path::append(To, Name + ".html");
-    if (!sys::fs::copy_file(File, To))
-      Pages.push_back(
-          json::Object{{"name", Property.empty() ? "steps" : Property.str()},
-                       {"href", Dir + "/" + Name + ".html"}});
+bool FunctionChecker::adopt(const FunctionAnswer &A, bool IsCandidate,
+                            CheckedFunction &F) {
+  F.S = A.S;
+  F.Description = A.Description;
+  F.Preconditions = join(A.Preconditions, "; ");
+  F.Assumes = A.Assumes;
+  F.Ignored = A.Ignored;
+  F.Seconds = A.Seconds;
+  F.Others = A.Others;
+  F.Sites = A.Sites;
+  F.IsCandidateBug = A.IsCandidateBug;
+  F.AwaitsProver = A.IsSkipped;
+  F.Reports.clear();
+  const bool IsLeft = A.S == IsUnknown ||
+                      (F.isMain() && A.S == IsTrue && !A.Preconditions.empty());
+  const bool IsSeenWhole = all_of(A.Others, [&](const ListedUnit *U) {
+    return F.isMain() && U->Args.ClangFlags == F.Unit->Args.ClangFlags;
+  });
+  // Only the portfolio can execute code for another target.
+  const bool IsForPortfolio = (IsSeenWhole && !A.IsCandidateBug) ||
+                              isCrossCompiled(F.Unit->Args.ClangFlags);
+  // If the engine was stopped, it has not even reported the reachable units.
+  F.IsDone = !IsLeft || !IsForPortfolio || !HasOthers ||
+             (A.IsSkipped && isOver(End)) ||
+             (A.MayBreakConvention && !F.isMain()) ||
+             !textOf(F.Unit->List, "stated").empty();
+  if (A.S == IsFalse) {
+    const std::string Test =
+        (sys::path::stem(F.File) + "-" + F.Name + ".c").str();
+    if (const std::string Tests = Args.get(WriteTestOption.Name).str();
+        !Tests.empty()) {
+      (void)sys::fs::create_directories(Tests);
+      if (!writeFile(Tests + "/" + Test, testOf(A, Tests + "/" + Test)))
+        return false;
+    }
+    if (IsCandidate) {
+      F.S = IsUnknown;
+      F.IsDone = F.IsCandidateBug = true;
+      F.Description += ", but no public calls were found that cause it";
+      return true;
+    }
+    if (PrintsViolations)
+      print(describeFunction(F));
+    for (const QueryResult &Each : A.Properties)
+      if (Each.V.S == IsFalse) {
+        const Counterexample::Event &E = Each.V.Alarm.Events.back();
+        F.Violations.push_back(violationAt(E.Where.File, E.Where.Line, E.Column,
+                                           E.Operation, testOf(A, Test)));
+      }
   }
-  return Pages;
-}
-
-/// Writes the requested reports on all functions.
-bool FunctionChecker::writeFiles(ArrayRef<CheckedFunction> All) const {
-  std::vector<Written> Logs = written(All, "found.sarif");
-  // Write an empty SARIF log if no function produced one, for example because
-  // no function changed.
-  if (Logs.empty())
-    Logs.emplace_back("", asSARIF(Args, {}));
-  if (Args.has("--sarif") && !writeFile(Args.get("--sarif"), joinSARIF(Logs)))
+  if (Wanted.empty())
+    return true;
+  TemporaryDirectory Dir;
+  if (!Dir.createOrReport())
     return false;
-  if (Args.has("--junit") &&
-      !writeFile(Args.get("--junit"), joinJUnit(written(All, "tests.xml"))))
+  Arguments Own = F.Unit->Args;
+  erase_if(Own.Options,
+           [](const auto &O) { return is_contained(OfAll, O.first); });
+  Own.Options.emplace_back(EntryOption.Name, F.Name);
+  // A page takes several runs of the plugin.
+  for (const auto &[Option, Name] : Wanted)
+    if (Option != "--report" || (A.S == IsFalse && !isOver(End)))
+      Own.Options.emplace_back(Option, Dir.file(Name));
+  if (!reportAnswer(Own, A, /*Prints=*/false) && !isOver(End))
     return false;
-  json::Array Known;
-  std::set<std::string> Taken;
-  for (const CheckedFunction &F : All) {
-    json::Object O = asJSON(F);
-    if (!Page.empty())
-      O["pages"] = pagesOf(F, Taken);
-    Known.push_back(std::move(O));
-  }
-  if (Args.has("--json") &&
-      !writeFile(Args.get("--json"),
-                 formatv("{0:2}\n", json::Value(json::Array(Known))).str()))
-    return false;
-  return Page.empty() ||
-         writeFile(Page, writeIndexPage(std::move(Known), Args.Files));
-}
-
-void FunctionChecker::showProgress(size_t Done, size_t Of) const {
-  if (errs().is_displayed())
-    errs() << '\r' << Done << " of " << Of << " functions"
-           << (Done == Of ? "\r                              \r" : "");
+  readReports(Args, Dir.path(), F);
+  return true;
 }
 
 bool FunctionChecker::prove(const std::deque<ListedUnit> &Units,
                             MutableArrayRef<CheckedFunction> All,
-                            Clock::time_point Deadline) {
-  if (!canUsePreconditionEngine(Args) || All.empty())
+                            Clock::time_point Deadline,
+                            const StringSet<> &Candidates) {
+  if (!canUsePreconditionEngine(Args) ||
+      none_of(All, [](const CheckedFunction &F) { return F.AwaitsProver; }))
     return true;
-  const TemporaryDirectory *Dir = createDirectory();
-  if (!Dir)
-    return false;
-  unsigned Jobs;
+  // The others are asked for too, so that no caller is blamed for their faults.
   std::vector<FunctionAnswer> Answers;
   for (const CheckedFunction &F : All)
     Answers.push_back({F.Unit, F.Name, IsUnknown, ""});
-  if (!readJobs(Args, std::thread::hardware_concurrency(), Jobs) ||
-      !runPreconditionEngine(
-          Args, Units, Answers, Jobs, secondsPerFunction(), CacheDir,
-          [&](size_t Done) { showProgress(Done, All.size()); }, Deadline))
+  bool IsGood = true;
+  const auto Adopt = [&](size_t I) {
+    if (IsGood && All[I].AwaitsProver)
+      IsGood = adopt(Answers[I], Candidates.count(All[I].Name), All[I]);
+  };
+  ProverOptions Prover = {1, SecondsPerFunction, /*UsesCache=*/true, Deadline,
+                          End};
+  std::unique_ptr<Activity> Shown;
+  Prover.OnProgress = [&](size_t Done) {
+    Shown = std::make_unique<Activity>(describeProgress(Done, All.size()),
+                                       PreconditionEngine.str());
+  };
+  Prover.OnProgress(0);
+  Prover.OnViolation = Adopt;
+  if (!readJobs(Args, std::thread::hardware_concurrency(), Prover.Jobs) ||
+      !runPreconditionEngine(Args, Units, Answers, Prover))
     return false;
-  showProgress(All.size(), All.size());
-  for (size_t I = 0; I < All.size(); ++I) {
-    const FunctionAnswer &A = Answers[I];
-    CheckedFunction &F = All[I];
-    F.S = A.S;
-    F.Description = A.Description;
-    F.Preconditions = join(A.Preconditions, "; ");
-    F.Assumes = A.Assumes;
-    F.Ignored = A.Ignored;
-    F.Seconds = A.Seconds;
-    F.Others = A.Others;
-    F.IsCandidateBug = A.IsCandidateBug;
-    const bool IsLeft = A.S == IsUnknown || (F.isMain() && A.S == IsTrue &&
-                                             !A.Preconditions.empty());
-    const bool IsSeenWhole = all_of(A.Others, [&](const ListedUnit *U) {
-      return F.isMain() && U->Args.ClangFlags == F.Unit->Args.ClangFlags;
-    });
-    // Only the portfolio can execute code for another target.
-    const bool IsForPortfolio = (IsSeenWhole && !A.IsCandidateBug) ||
-                                isCrossCompiled(F.Unit->Args.ClangFlags);
-    F.IsDone = !IsLeft || !IsForPortfolio || !HasOthers ||
-               (A.MayBreakConvention && !F.isMain()) ||
-               !textOf(F.Unit->List, "stated").empty();
-    if (const StringRef Tests = Args.get(WriteTestOption.Name);
-        !Tests.empty() && A.S == IsFalse) {
-      const std::string Path =
-          (Tests + "/" + sys::path::stem(F.File) + "-" + F.Name + ".c").str();
-      (void)sys::fs::create_directories(Tests);
-      if (!writeFile(Path, testOf(A, Path)))
-        return false;
-    }
-    if (Wanted.empty())
-      continue;
-    F.Files = Dir->file("files-" + std::to_string(I));
-    (void)sys::fs::create_directory(F.Files);
-    Arguments Own = F.Unit->Args;
-    erase_if(Own.Options,
-             [](const auto &O) { return is_contained(OfAll, O.first); });
-    Own.Options.emplace_back(EntryOption.Name, F.Name);
-    for (const auto &[Option, Name] : Wanted)
-      if (Option != "--report" || A.S == IsFalse)
-        Own.Options.emplace_back(Option, F.Files + "/" + Name.str());
-    if (!reportAnswer(Own, A, /*Prints=*/false))
-      return false;
-  }
-  return true;
+  for (size_t I = 0; I < All.size(); ++I)
+    Adopt(I);
+  return IsGood;
 }
 
 bool FunctionChecker::runPortfolio(MutableArrayRef<CheckedFunction> All,
                                    Clock::time_point Deadline) {
-  const TemporaryDirectory *Dir = createDirectory();
+  TemporaryDirectory Dir;
   // By default, run half as many jobs as there are cores, because each run of
   // the portfolio uses several processes.
   unsigned Jobs;
-  if (!Dir || !readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs))
+  if (!Dir.createOrReport() ||
+      !readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs))
     return false;
-  std::vector<CheckedFunction *> Open;
+  // The deadline may cut the list short. Start with what has waited longest, with
+  // the application rather than its libraries, and with suspected violations.
+  std::vector<std::tuple<std::string, bool, bool, CheckedFunction *>> Open;
   for (CheckedFunction &F : All)
     if (!F.IsDone)
-      Open.push_back(&F);
-  // The deadline may cut the list short. Start with the application rather than
-  // its libraries, and with the functions that have a suspected violation.
-  const auto Rank = [](const CheckedFunction *F) {
-    return std::tuple(!F->Unit->function("main"),
-                      !StringRef(F->Description).contains("possible violation"),
-                      F);
-  };
-  llvm::sort(Open, [&](auto *A, auto *B) { return Rank(A) < Rank(B); });
+      Open.emplace_back(
+          readCache(keyOf(F).add("attempted")).value_or(""),
+          !F.Unit->function("main"),
+          !StringRef(F.Description).contains("possible violation"), &F);
+  llvm::sort(Open);
   std::mutex Lock;
-  size_t Done = 0;
   inParallel(Open.size(), Jobs, [&](size_t I) {
-    const std::string Own = Dir->file(std::to_string(I));
-    (void)sys::fs::create_directory(Own);
-    CheckedFunction F = *Open[I];
+    CheckedFunction &Before = *std::get<CheckedFunction *>(Open[I]), F = Before;
     F.Description.clear();
     F.Assumes.clear();
     F.S = IsUnknown;
-    check(F, Own, Deadline);
+    const Activity Shown(F.Name + " (" + describeProgress(I + 1, Open.size()) +
+                             ")",
+                         "portfolio");
+    check(F, Dir.file(std::to_string(I)), Deadline);
+    const std::lock_guard<std::mutex> Held(Lock);
+    Record.IsComplete &= F.S != IsUnknown;
+    if (F.S == IsFalse && PrintsViolations)
+      print(describeFunction(F));
     // If the portfolio cannot decide either, keep the earlier result of the
     // `preconditions` engine, whose explanation is more specific.
     if (F.S != IsUnknown || F.IsCandidateBug ||
-        (Open[I]->S == IsUnknown && Open[I]->Description.empty()))
-      *Open[I] = std::move(F);
-    const std::lock_guard<std::mutex> Held(Lock);
-    showProgress(++Done, Open.size());
+        (Before.S == IsUnknown && Before.Description.empty()))
+      Before = std::move(F);
   });
   // Without this warning, users in containers would silently get no findings.
   if (any_of(All,
@@ -499,71 +494,10 @@ bool FunctionChecker::runPortfolio(MutableArrayRef<CheckedFunction> All,
              }) &&
       !getSandboxError().empty())
     errs() << "transver: warning: " << getSandboxError() << '\n';
-  return !stopSignal();
-}
-
-void FunctionChecker::addFinding(const Arguments &Unit, StringRef Function,
-                                 const Result &Finding) {
-  Findings["found.sarif"].emplace_back(Function, asSARIF(Unit, Finding));
-  if (Finding.V->Confirmed)
-    Findings["tests.xml"].emplace_back(Function, asJUnit(Unit, Finding));
-}
-
-int FunctionChecker::reportResult(std::vector<CheckedFunction> &All) const {
-  // List the functions with violations first.
-  std::vector<CheckedFunction> Sorted;
-  for (Status S : {IsFalse, IsUnknown, IsTrue})
-    for (CheckedFunction &F : All)
-      if (F.S == S)
-        Sorted.push_back(std::move(F));
-  All = std::move(Sorted);
-  unsigned Count[3] = {0, 0, 0};
-  size_t Ignored = 0;
-  for (const CheckedFunction &F : All) {
-    ++Count[F.S];
-    printFunction(F);
-    Ignored += F.Ignored.size();
-  }
-  if (Count[IsTrue])
-    outs() << describeFunctionProofs(!Args.has("--property") &&
-                                     !Args.has("--automaton"))
-           << '\n';
-  if (Count[IsTrue] && All[0].Unit &&
-      isBareMetal(targetOfFlags(All[0].Unit->Args.ClangFlags)))
-    outs() << BareMetalAssumption << '\n';
-  outs() << All.size() << (All.size() == 1 ? " function: " : " functions: ")
-         << Count[IsTrue] << " proved, " << Count[IsFalse]
-         << " with violations, ";
-  const size_t Tested = count_if(All, [](const CheckedFunction &F) {
-    return F.S == IsUnknown && F.CoveredPercent > 0u;
-  });
-  if (All.empty() || !All[0].CoveredPercent)
-    outs() << Count[IsUnknown] << " open\n";
-  else
-    outs() << Tested << " only tested, " << Count[IsUnknown] - Tested
-           << " never reached\n";
-  if (Ignored)
-    outs() << ignoredText(Ignored) << '\n';
-  if (!writeFiles(All))
-    return IsError;
-  if (!Page.empty() && Page != "-")
-    outs() << "report: " << Page << '\n';
-  return Count[IsFalse] ? IsFalse : Count[IsUnknown] ? IsUnknown : IsTrue;
-}
-
-int reportFunctions(const Arguments &Args, std::vector<CheckedFunction> &All) {
-  FunctionChecker Each(Args);
-  return Each.namePage() ? Each.reportResult(All) : IsError;
+  return true;
 }
 
 int statusOfFailure() { return stopSignal() ? 128 + stopSignal() : IsError; }
-
-bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
-                     MutableArrayRef<CheckedFunction> All,
-                     Clock::time_point Deadline) {
-  FunctionChecker Each(Args, Units.front().Args);
-  return Each.prove(Units, All, Deadline) && Each.runPortfolio(All, Deadline);
-}
 
 bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
   // Look for main textually before running the compiler.
@@ -580,15 +514,36 @@ bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
           !endsInConditional((*Buffer)->getBuffer().take_front(At)))
         return false;
   }
+  const CleanupScope Tidy;
+  const Clock::time_point End = requestedEnd(Args);
+  std::vector<Arguments> Each;
+  if (!argumentsOfUnits(Args, Files, Each))
+    return false;
+  if (const auto Key = keyOfRun(Args, Each, End); Key && readCache(*Key))
+    return true;
   std::deque<ListedUnit> Units;
-  return listUnits(Args, Files, 1, Units) && Units.size() == Files.size() &&
+  return listUnits(Each, std::thread::hardware_concurrency(),
+                   /*Complains=*/true, Units, End) &&
+         (Units.size() == Files.size() || isOver(End)) &&
          none_of(functionsOf(Units),
-                 [](const CheckedFunction &F) { return F.Name == "main"; });
+                 [](const CheckedFunction &F) { return F.isMain(); });
+}
+
+/// Reports that the run has ended before the functions of \p Units were known.
+static int reportUnlisted(const Arguments &Args, ArrayRef<Arguments> Units) {
+  std::vector<CheckedFunction> All;
+  for (const Arguments &Unit : Units) {
+    CheckedFunction &F = All.emplace_back();
+    F.Name = "(all functions)";
+    F.File = Unit.Files[0];
+    F.Line = 1;
+    markUnchecked(F, IsUnknown, NotCheckedInTime);
+  }
+  FunctionReporter Reporter(Args);
+  return Reporter.namePage() ? Reporter.reportResult(All) : IsError;
 }
 
 int checkFunctions(const Arguments &Args) {
-  const Clock::time_point Start = Clock::now();
-  std::deque<ListedUnit> Units;
   std::vector<std::string> Files = Args.Files;
   if (!filesOfBuild(Args, Files))
     return IsError;
@@ -604,39 +559,70 @@ int checkFunctions(const Arguments &Args) {
       !fuzzesLibraries(Args))
     return wrong("'--write-test' requires a single function here; select it "
                  "with --entry");
-  if (diagnoseUnusableEngine(Args) ||
-      !listUnits(Args, Files, std::thread::hardware_concurrency(), Units))
+  if (double Budget; !parseSeconds(Args.get(BudgetOption.Name, "5m"), Budget))
+    return wrong("--budget must be a time such as 30s or 5m, not '" +
+                 Args.get(BudgetOption.Name) + "'");
+  const CleanupScope Tidy;
+  RequestedLimits Unused;
+  std::vector<Arguments> Sources;
+  if (!readLimits(Args, Unused) || diagnoseUnusableEngine(Args) ||
+      !argumentsOfUnits(Args, Files, Sources))
     return IsError;
-  std::vector<CheckedFunction> All = functionsOf(Units);
+  Clock::time_point End = requestedEnd(Args);
+  const std::optional<CacheKey> Key = keyOfRun(Args, Sources, End);
+  std::vector<CheckedFunction> All;
+  if (FunctionReporter Earlier(Args);
+      Key && loadRun(*Key, Earlier.Record, All)) {
+    errs() << "transver: note: nothing has changed, so these are the results "
+              "of an earlier run\n";
+    for (const std::string &Text : std::exchange(Earlier.Record.Printed, {}))
+      Earlier.print(Text);
+    return Earlier.namePage() ? Earlier.reportResult(All) : IsError;
+  }
+  std::deque<ListedUnit> Units;
+  if (!listUnits(Sources, std::thread::hardware_concurrency(),
+                 /*Complains=*/true, Units, End))
+    return IsError;
+  if (isOver(End))
+    return reportUnlisted(Args, Sources);
+  if (Units.empty())
+    return IsError;
+  All = functionsOf(Units);
   if (Args.has(ChangedOption.Name)) {
     Changes Changed;
     if (!changedSince(Args.get(ChangedOption.Name), Files[0], Changed))
       return IsError;
     keepChanged(All, Changed);
   }
-  const CleanupScope Tidy;
   if (Args.has(WriteWorkOption.Name))
     return writeWork(Args, Units, All);
-  FunctionChecker Each(Args, Units.front().Args);
+  const bool Fuzzes =
+      fuzzesLibraries(Args) && !isCrossCompiled(Units[0].Args.ClangFlags);
+  if (Fuzzes && End == NoDeadline)
+    End = after(5 * 60);
+  FunctionChecker Each(Args, Units.front().Args, End);
   if (!Each.namePage())
     return IsError;
+  Each.PrintsViolations = true;
+  if (limitsWholeRun(Args))
+    Each.SecondsPerFunction /= std::clamp<size_t>(All.size(), 1, 3);
   // Without fuzzing, the two kinds of provers share the budget.
-  double Budget = 0;
-  if (Args.has(BudgetOption.Name) &&
-      !parseSeconds(Args.get(BudgetOption.Name), Budget))
-    return wrong("--budget must be a time such as 30s or 5m, not '" +
-                 Args.get(BudgetOption.Name) + "'");
-  const Clock::time_point End =
-      Budget ? Start + std::chrono::milliseconds(int64_t(1000 * Budget))
-             : NoDeadline;
-  if (fuzzesLibraries(Args) && !isCrossCompiled(Units[0].Args.ClangFlags)
+  const Clock::time_point Start = Clock::now();
+  const bool Shares =
+      End != NoDeadline && Args.get(EngineOption.Name) != PreconditionEngine;
+  if (Fuzzes
           ? !checkLibrary(Args, Units, All, Each, Start)
-          : !Each.prove(Units, All, Budget ? Start + (End - Start) / 2 : End) ||
+          : !Each.prove(Units, All, Shares ? Start + (End - Start) / 2 : End) ||
                 !Each.runPortfolio(All, End))
     return statusOfFailure();
   for (const CheckedFunction &F : All)
     if (F.S == IsTrue && F.IsDone && !Args.has("--property"))
-      warnUnusedSuppressions(F);
+      warnUnusedSuppressions(F, Each.Record.Warnings);
+  // A file may have been edited in the meantime.
+  if (Key && !isOver(End) && Units.size() == Sources.size())
+    if (const auto Now = keyOfRun(Args, Sources, End);
+        Now && Now->str() == Key->str())
+      saveRun(*Key, Each.Record, All);
   return Each.reportResult(All);
 }
 

@@ -29,7 +29,11 @@ struct CheckedFunction {
   std::string Description;
   /// The inferred preconditions, separated by semicolons.
   std::string Preconditions;
-  std::string Files; ///< The directory that holds the function's report files.
+  /// The texts of the function's own report files, by file name.
+  std::map<std::string, std::string> Reports;
+  llvm::json::Array Sites; ///< The locations of its checks, as far as known.
+  llvm::json::Array Violations; ///< See violationAt().
+  std::string NextStep; ///< If set, replaces the advice of nextStepFor().
   std::vector<std::string> Assumes;
   std::vector<unsigned> Ignored; ///< Lines of suppressed operations.
   double Seconds = 0;
@@ -40,6 +44,8 @@ struct CheckedFunction {
   /// No further engine runs: the function is decided, or the other engines
   /// would not see all its callees.
   bool IsDone = false;
+  /// The `preconditions` engine has yet to analyze the function.
+  bool AwaitsProver = true;
   /// See FunctionAnswer::IsCandidateBug.
   bool IsCandidateBug = false;
 
@@ -52,29 +58,29 @@ struct CheckedFunction {
 /// only once, even if several units include it.
 std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units);
 
-/// Checks the functions in \p All, first with the `preconditions` engine and
-/// then, in order, with the slower portfolio. Both end at \p Deadline.
-/// Returns false after an error or a signal.
-bool decideFunctions(const Arguments &Args, const std::deque<ListedUnit> &Units,
-                     llvm::MutableArrayRef<CheckedFunction> All,
-                     Clock::time_point Deadline = NoDeadline);
-
-/// Returns the exit status after decideFunctions() has failed.
+/// Returns the exit status after a phase of FunctionChecker has failed.
 int statusOfFailure();
 
-/// Prints the one-line result of the function \p F. If \p Verdict is not empty,
-/// it is printed in place of "proved", "FOUND" or "open".
-void printFunction(const CheckedFunction &F, llvm::StringRef Verdict = "");
+/// Returns the one-line result of the function \p F. If \p Verdict is not empty,
+/// it replaces "proved", "FOUND" or "open".
+std::string describeFunction(const CheckedFunction &F,
+                             llvm::StringRef Verdict = "");
 
-/// Sorts \p All with violations first, prints the results and totals, and
-/// writes the requested files. Returns the exit status.
-int reportFunctions(const Arguments &Args, std::vector<CheckedFunction> &All);
+/// Returns the checks of \p F with their status, as `total`, `proved` and
+/// `sites`. No check counts as proved unless the whole function is.
+llvm::json::Object checksOf(const CheckedFunction &F);
+
+/// Returns the step that is most likely to decide the open function \p F.
+std::string nextStepFor(const CheckedFunction &F);
 
 /// Returns \p F in the format of `--json`.
 llvm::json::Object asJSON(const CheckedFunction &F);
 
-/// The inverse of asJSON(). Returns false if \p O is not a result for \p F.
-bool readJSON(const llvm::json::Object &O, CheckedFunction &F);
+/// Returns asJSON() and all else that a later run needs to report \p F.
+llvm::json::Object asRecord(const CheckedFunction &F);
+
+/// The inverse of asRecord(). Returns false if \p O is not a result for \p F.
+bool readRecord(const llvm::json::Object &O, CheckedFunction &F);
 
 /// Returns true if \p Files are C files that do not define main.
 bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files);

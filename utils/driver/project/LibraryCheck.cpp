@@ -5,6 +5,7 @@
 #include "driver/fuzzing/Campaign.h"
 #include "driver/project/CandidateBugs.h"
 #include "driver/project/PluginOptions.h"
+#include "driver/report/HtmlReport.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Corpus.h"
 #include "driver/support/Defaults.h"
@@ -23,12 +24,11 @@ namespace transver {
 
 namespace {
 
-void printCalls(ArrayRef<std::string> Calls) {
+void printCalls(ArrayRef<std::string> Calls, raw_ostream &OS) {
   constexpr size_t MaxLines = 12;
   for (size_t Lines = 0; !Calls.empty(); ++Lines) {
     if (Lines == MaxLines / 2 && Calls.size() > MaxLines) {
-      outs() << "    ... " << Calls.size() - MaxLines / 2
-             << " more calls ...\n";
+      OS << "    ... " << Calls.size() - MaxLines / 2 << " more calls ...\n";
       Calls = Calls.take_back(MaxLines / 2);
     }
     const size_t Count = Calls
@@ -36,18 +36,20 @@ void printCalls(ArrayRef<std::string> Calls) {
                                return Call == Calls[0];
                              })
                              .size();
-    outs() << "    " << Calls[0]
-           << (Count > 1 ? ", " + utostr(Count) + " times" : "") << '\n';
+    OS << "    " << Calls[0]
+       << (Count > 1 ? ", " + utostr(Count) + " times" : "") << '\n';
     Calls = Calls.drop_front(Count);
   }
 }
 
-void printLibraryBug(const Verdict &V) {
+std::string describeLibraryBug(const Verdict &V) {
+  std::string Text;
+  raw_string_ostream OS(Text);
   constexpr size_t MaxFrames = 8;
   const Counterexample::Event &Fault = V.Alarm.Events.back();
-  outs() << Fault.Where.File << ':' << Fault.Where.Line
-         << (V.Confirmed ? ": error: " : ": warning: ") << Fault.Operation
-         << " [" << V.Property << "]\n";
+  OS << Fault.Where.File << ':' << Fault.Where.Line
+     << (V.Confirmed ? ": error: " : ": warning: ") << Fault.Operation << " ["
+     << V.Property << "]\n";
   std::set<std::string> Similar;
   for (const CallStack &Stack : V.Alarm.Stacks) {
     if (Stack.Title == SimilarFaultTitle) {
@@ -55,20 +57,21 @@ void printLibraryBug(const Verdict &V) {
                      utostr(Stack.Frames[0].Line));
       continue;
     }
-    outs() << "  " << (!Stack.Title.empty() ? Stack.Title : "stack") << ":\n";
+    OS << "  " << (!Stack.Title.empty() ? Stack.Title : "stack") << ":\n";
     for (const SourceLine &Frame :
          ArrayRef<SourceLine>(Stack.Frames).take_front(MaxFrames))
-      outs() << "    " << Frame.Function << ", " << Frame.File << ", line "
-             << Frame.Line << '\n';
+      OS << "    " << Frame.Function << ", " << Frame.File << ", line "
+         << Frame.Line << '\n';
     if (Stack.Frames.size() > MaxFrames)
-      outs() << "    ...\n";
+      OS << "    ...\n";
   }
-  outs() << "  calls:\n";
-  printCalls(V.Alarm.Calls);
+  OS << "  calls:\n";
+  printCalls(V.Alarm.Calls, OS);
   if (!Similar.empty())
-    outs() << "  similar faults: " << join(Similar, ", ") << '\n';
+    OS << "  similar faults: " << join(Similar, ", ") << '\n';
   if (!V.Reproducer.empty())
-    outs() << "  reproducer: " << V.Reproducer << '\n';
+    OS << "  reproducer: " << V.Reproducer << '\n';
+  return OS.str();
 }
 
 class LibraryChecker {
@@ -82,9 +85,6 @@ public:
     RequestedLimits Requested;
     if (!readLimits(Args, Requested))
       return false;
-    if (!parseSeconds(Args.get(BudgetOption.Name, "5m"), Budget))
-      return bad("--budget must be a time such as 30s or 5m, not '" +
-                 Args.get(BudgetOption.Name) + "'");
     Options.IsAssisted = Args.get(AssistOption.Name, "yes") == "yes";
     if (!Options.IsAssisted && Args.get(AssistOption.Name) != "no")
       return bad("--assist must be 'yes' or 'no'");
@@ -94,9 +94,6 @@ public:
       return bad("-j must be a positive number, not '" + Args.get("-j") + "'");
     Options.StopsWhenStalled = !Args.has(BudgetOption.Name);
     Options.Within.Work = Requested.Work;
-    FuzzingSeconds = Options.StopsWhenStalled && Args.has(TimeLimitOption.Name)
-                         ? Requested.Seconds
-                         : Budget;
     for (const auto &[Option, Value] : Args.Options) {
       if (Option == AutomatonOption.Name)
         Options.Automata.push_back("automaton=" + Value);
@@ -124,37 +121,61 @@ public:
 
   bool run(const std::deque<ListedUnit> &Units, FunctionChecker &Checker,
            Clock::time_point Start) {
-    const auto At = [&](double Share) {
-      return Start + std::chrono::milliseconds(int64_t(1000 * Share * Budget));
-    };
+    const Clock::time_point End = Checker.deadline();
     const bool Proves =
         Options.IsAssisted && Args.get(EngineOption.Name, "auto") == "auto";
-    if (Proves &&
-        !Checker.prove(Units, All, At(L.Harness.Steps.empty() ? 1 : 0.2)))
+    // The prover makes up the arguments of private functions and the contents of
+    // objects, so its violations there are only candidates for the fuzzer.
+    StringSet<> Candidates;
+    for (const CheckedFunction &F : All)
+      if (const api::Step *S = L.Harness.findStep(F.Name);
+          Graph.isDefined(F.Name) && !(S && S->Needs.empty()))
+        Candidates.insert(F.Name);
+    if (Proves && !Checker.prove(
+                      Units, All,
+                      L.Harness.Steps.empty() ? End : Start + (End - Start) / 5,
+                      Candidates))
       return false;
-    demoteUnconfirmed();
+    // The output of a run with a work limit should not depend on timing.
+    if (!Args.has(MaxRunsOption.Name))
+      Options.OnBug = [&](const LibraryBug &Bug) {
+        Checker.print(describeLibraryBug(verdictOf(Bug)));
+      };
     std::vector<Verdict> Bugs;
-    if (!fuzz(std::min(At(1), after(FuzzingSeconds)), Bugs))
+    if (!fuzz(End, End, Bugs))
       return false;
-    for (const Verdict &V : Bugs) {
-      printLibraryBug(V);
-      Checker.addFinding(L.Units[0].Args, V.Alarm.Events[0].Where.Function,
-                         {V.Property, IsFalse, &V, ""});
+    for (const auto &[Bug, V] : zip(Tested.Bugs, Bugs)) {
+      if (!Bug.IsAnnounced)
+        Checker.print(describeLibraryBug(V));
+      else
+        for (const CallStack &Stack : Bug.Stacks)
+          if (Stack.Title == SimilarFaultTitle)
+            Checker.print(
+                formatv("{0}:{1}: note: a fault similar to that in {2}()\n",
+                        Stack.Frames[0].File, Stack.Frames[0].Line,
+                        Bug.Where.Function)
+                    .str());
+      Checker.addFinding(L.Units[0].Args, {V.Property, IsFalse, &V, ""});
     }
-    outs().flush();
+    for (const auto &[Number, File] : Reproducers)
+      Checker.Record.Reproducers.insert(File);
+    Checker.Record.IsComplete &= Tested.Problems.empty();
     if (Proves && (Options.StopsWhenStalled || !Tested.Executions) &&
-        !Checker.runPortfolio(All, At(1)))
+        ((!isOver(End) && !Checker.prove(Units, All, End, Candidates)) ||
+         !Checker.runPortfolio(All, End)))
       return false;
-    reportCoverage();
+    reportCoverage(Checker);
     return true;
   }
 
-  /// Fuzzes until \p Deadline. Returns false after an error or a signal.
-  bool fuzz(Clock::time_point Deadline, std::vector<Verdict> &Bugs) {
+  /// Fuzzes until \p Deadline. Returns false after an error.
+  bool fuzz(Clock::time_point Deadline, Clock::time_point HardDeadline,
+            std::vector<Verdict> &Bugs) {
     L.Harness.removeSteps([&](const api::Step &S) {
       return isUnnecessary(S) ? "it needs no test" : "";
     });
     Options.Within.Deadline = Deadline;
+    Options.HardDeadline = HardDeadline;
     Options.IsWanted = [&](const LibraryBug &Bug) { return isWanted(Bug); };
     if (!L.Harness.Steps.empty()) {
       Expected<CampaignResult> Outcome = runCampaign(Args, L, Options);
@@ -165,7 +186,7 @@ public:
             "the library is not fuzzed: " +
             StringRef(toString(Outcome.takeError())).rtrim().str());
     }
-    return !stopSignal() && recordBugs(Bugs);
+    return recordBugs(Bugs);
   }
 
 private:
@@ -173,20 +194,6 @@ private:
     auto *It =
         find_if(All, [&](const CheckedFunction &F) { return F.Name == Name; });
     return It == All.end() ? nullptr : It;
-  }
-
-  /// The prover makes up the arguments of private functions and the contents of
-  /// objects, so its violations there are only candidates for the fuzzer.
-  void demoteUnconfirmed() {
-    for (CheckedFunction &F : All) {
-      const api::Step *S = L.Harness.findStep(F.Name);
-      if (F.S != IsFalse || !Graph.isDefined(F.Name) || (S && S->Needs.empty()))
-        continue;
-      F.S = IsUnknown;
-      F.IsDone = F.IsCandidateBug = true;
-      F.Description += ", but no public calls were found that cause it";
-      F.Files.clear();
-    }
   }
 
   /// Returns true if \p S can show no violation, and no other step depends on
@@ -230,8 +237,12 @@ private:
            });
   }
 
-  /// Writes the reproducer of \p Bug and stores its path in \p V.
+  /// Writes the reproducer of \p Bug, once, and stores its path in \p V.
   bool writeReproducer(const LibraryBug &Bug, Verdict &V) {
+    if (const auto It = Reproducers.find(Bug.Number); It != Reproducers.end()) {
+      V.Reproducer = It->second.first;
+      return true;
+    }
     const std::string Dir = Args.get(WriteTestOption.Name, CacheDir).str();
     if (sys::fs::create_directories(Dir) && !Args.has(WriteTestOption.Name))
       return true;
@@ -254,12 +265,12 @@ private:
     Command += Bug.Trigger.Kind == "arithmetic" ? "all" : "bounds";
     for (const std::string &Word : Words)
       Command += " " + shellWord(Word);
-    return writeFile(V.Reproducer,
-                     formatv("// {0}:{1}: {2}\n// Run: {3} && ./a.out\n{4}",
-                             Bug.Where.File, Bug.Where.Line,
-                             V.Alarm.Events[0].Operation, Command,
-                             Bug.Trigger.Source)
-                         .str());
+    const std::string Text =
+        formatv("// {0}:{1}: {2}\n// Run: {3} && ./a.out\n{4}", Bug.Where.File,
+                Bug.Where.Line, V.Alarm.Events[0].Operation, Command,
+                Bug.Trigger.Source);
+    Reproducers[Bug.Number] = {V.Reproducer, Text};
+    return writeFile(V.Reproducer, Text);
   }
 
   /// Updates the results of the functions on the stack of \p Bug.
@@ -275,52 +286,65 @@ private:
       // A proof may not cover this property or a failing allocation, and the
       // prover may have found the same bug.
       if (F->S != IsFalse ||
-          (!F->Files.empty() && StringRef(F->Description).contains(Place))) {
+          (!F->Reports.empty() && StringRef(F->Description).contains(Place))) {
         F->S = IsInnermost ? IsFalse : IsUnknown;
         F->Description =
             IsInnermost ? Place + " " + Message.str()
                         : "it reaches the bug in " + Bug.Where.Function + "()";
-        F->Files.clear();
+        F->Reports.clear();
+        F->Violations.clear();
+        F->NextStep = "fix the bug in " + Bug.Where.Function + "()";
       }
+      if (const auto File = Reproducers.find(Bug.Number); IsInnermost)
+        F->Violations.push_back(
+            violationAt(Bug.Where.File, Bug.Where.Line, 0, Message,
+                        File == Reproducers.end() ? Bug.Trigger.Source
+                                                  : File->second.second));
       IsInnermost = false;
     }
   }
 
+  Verdict verdictOf(const LibraryBug &Bug) {
+    Verdict V;
+    V.Engine = "libfuzzer";
+    V.S = IsFalse;
+    V.Property = Bug.Property;
+    V.Confirmed = Bug.isCertain();
+    V.Alarm.Stacks = Bug.Stacks;
+    V.Alarm.Calls = Bug.Trigger.Calls;
+    Counterexample::Event &Fault = V.Alarm.Events.emplace_back();
+    Fault.K = Counterexample::Event::Kind::Violation;
+    Fault.Where = Bug.Where;
+    Fault.Automaton = Bug.Property;
+    Fault.Operation =
+        Bug.Message +
+        (!Bug.Trigger.FailedAllocation.empty() ? " after a failed allocation"
+                                               : "") +
+        (Bug.isCertain() ? "" : ", but " + Bug.Trigger.Doubt);
+    HasWriteError |= !writeReproducer(Bug, V);
+    return V;
+  }
+
   bool recordBugs(std::vector<Verdict> &Bugs) {
     for (const LibraryBug &Bug : Tested.Bugs) {
-      Verdict &V = Bugs.emplace_back();
-      V.Engine = "libfuzzer";
-      V.S = IsFalse;
-      V.Property = Bug.Property;
-      V.Confirmed = Bug.isCertain();
-      V.Alarm.Stacks = Bug.Stacks;
-      V.Alarm.Calls = Bug.Trigger.Calls;
-      Counterexample::Event &Fault = V.Alarm.Events.emplace_back();
-      Fault.K = Counterexample::Event::Kind::Violation;
-      Fault.Where = Bug.Where;
-      Fault.Automaton = Bug.Property;
-      Fault.Operation =
-          Bug.Message +
-          (!Bug.Trigger.FailedAllocation.empty() ? " after a failed allocation"
-                                                 : "") +
-          (Bug.isCertain() ? "" : ", but " + Bug.Trigger.Doubt);
-      if (!writeReproducer(Bug, V))
-        return false;
+      Bugs.push_back(verdictOf(Bug));
       if (Bug.isCertain())
-        blame(Bug, Fault.Operation);
+        blame(Bug, Bugs.back().Alarm.Events[0].Operation);
       // The portfolio's harness passes fewer arguments, such as no empty
       // buffer, and so might prove a function that has just failed.
       for (const CallStack &Stack : Bug.Stacks)
         for (const SourceLine &Frame : Stack.Frames)
-          if (CheckedFunction *F = find(Frame.Function))
+          if (CheckedFunction *F = find(Frame.Function)) {
             F->IsDone = true;
+            F->AwaitsProver = false;
+          }
     }
     for (const std::string &Problem : Tested.Problems)
       errs() << "transver: warning: " << Problem << '\n';
-    return true;
+    return !HasWriteError;
   }
 
-  void reportCoverage() {
+  void reportCoverage(FunctionChecker &Checker) {
     LineCounts Lines;
     for (CheckedFunction &F : All) {
       const LineCounts Own = Tested.Coverage.lookup(F.Name);
@@ -334,13 +358,13 @@ private:
                          ("not called because " + It->second);
     }
     if (Tested.Executions)
-      outs() << formatv("fuzzed for {0:f1} s: {1} executions, {2} of {3} lines",
-                        Tested.Seconds, Tested.Executions, Lines.Covered,
-                        Lines.Total)
-             << (Tested.SolvedBlocks ? ", " + utostr(Tested.SolvedBlocks) +
-                                           " basic blocks reached by cbmc"
-                                     : "")
-             << '\n';
+      Checker.print(
+          formatv("fuzzed for {0:f1} s: {1} executions, {2} of {3} lines{4}\n",
+                  Tested.Seconds, Tested.Executions, Lines.Covered, Lines.Total,
+                  Tested.SolvedBlocks ? ", " + utostr(Tested.SolvedBlocks) +
+                                            " basic blocks reached by cbmc"
+                                      : "")
+              .str());
   }
 
   const Arguments &Args;
@@ -349,10 +373,12 @@ private:
   Library L;
   const api::CallGraph Graph;
   CampaignOptions Options;
-  double Budget = 0, FuzzingSeconds = 0;
+  bool HasWriteError = false;
   std::vector<std::string> Properties; ///< Empty for the default properties.
   SmallString<128> CacheDir;
   StringMap<unsigned> ReproducerCounts;
+  /// The path and the text of each reproducer, by LibraryBug::Number.
+  std::map<size_t, std::pair<std::string, std::string>> Reproducers;
 };
 
 } // namespace
@@ -365,7 +391,7 @@ bool fuzzesLibraries(const Arguments &Args) {
 bool checkLibrary(const Arguments &Args, const std::deque<ListedUnit> &Units,
                   MutableArrayRef<CheckedFunction> All,
                   FunctionChecker &Checker, Clock::time_point Start) {
-  std::optional<Library> L = libraryOf(Args, Units);
+  std::optional<Library> L = libraryOf(Args, Units, Checker.deadline());
   if (!L)
     return false;
   LibraryChecker Whole(Args, All, std::move(*L));
@@ -374,7 +400,8 @@ bool checkLibrary(const Arguments &Args, const std::deque<ListedUnit> &Units,
 }
 
 bool fuzzFunction(Arguments Args, const std::deque<ListedUnit> &Units,
-                  FunctionAnswer &Answer, Clock::time_point Deadline) {
+                  FunctionAnswer &Answer, Clock::time_point Deadline,
+                  Clock::time_point HardDeadline) {
   // For one function, this option names a file that reportAnswer() writes.
   erase_if(Args.Options, [](const auto &Option) {
     return Option.first == WriteTestOption.Name;
@@ -382,12 +409,12 @@ bool fuzzFunction(Arguments Args, const std::deque<ListedUnit> &Units,
   std::vector<CheckedFunction> One = functionsOf(Units);
   erase_if(One,
            [&](const CheckedFunction &F) { return F.Name != Answer.Name; });
-  std::optional<Library> L = libraryOf(Args, Units);
+  std::optional<Library> L = libraryOf(Args, Units, HardDeadline);
   if (!L)
     return false;
   LibraryChecker Search(Args, One, std::move(*L));
   std::vector<Verdict> Bugs;
-  if (!Search.parseOptions() || !Search.fuzz(Deadline, Bugs))
+  if (!Search.parseOptions() || !Search.fuzz(Deadline, HardDeadline, Bugs))
     return false;
   for (const Verdict &Bug : Bugs)
     for (QueryResult &Each : Answer.Properties) {
@@ -404,14 +431,15 @@ bool fuzzFunction(Arguments Args, const std::deque<ListedUnit> &Units,
 }
 
 std::optional<Library> libraryOf(const Arguments &Args,
-                                 const std::deque<ListedUnit> &Units) {
+                                 const std::deque<ListedUnit> &Units,
+                                 Clock::time_point Deadline) {
   std::vector<LibraryUnit> Sources;
   for (const ListedUnit &U : Units)
     if (!addProjectOptions(
             U.Args,
             Sources.emplace_back(LibraryUnit{U.Args, {}}).ProjectOptions))
       return std::nullopt;
-  return loadLibrary(Args, std::move(Sources));
+  return loadLibrary(Args, std::move(Sources), Deadline);
 }
 
 } // namespace transver

@@ -2,7 +2,7 @@
 //
 // Proofs come first and get a fifth of the budget. The rest goes to fuzzing
 // what they leave open (fuzzing/Campaign.h). If coverage stalls early, the
-// portfolio gets the remainder.
+// provers get the remainder.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,20 +20,22 @@ bool fuzzesLibraries(const Arguments &Args);
 
 /// Calls loadLibrary() with the rules of the project's `.transver` file.
 std::optional<Library> libraryOf(const Arguments &Args,
-                                 const std::deque<ListedUnit> &Units);
+                                 const std::deque<ListedUnit> &Units,
+                                 Clock::time_point Deadline = NoDeadline);
 
 /// Proves and fuzzes the functions in \p All, and prints each bug. Leaves the
-/// other results in \p All for \p Checker to report. The budget counts from \p
-/// Start. Returns false after an error or a signal.
+/// other results in \p All for \p Checker to report. The budget lasts from \p
+/// Start to the deadline of \p Checker. Returns false after an error.
 bool checkLibrary(const Arguments &Args, const std::deque<ListedUnit> &Units,
                   llvm::MutableArrayRef<CheckedFunction> All,
                   FunctionChecker &Checker, Clock::time_point Start);
 
 /// Searches until \p Deadline for public calls that fail in the function of \p
 /// Answer, and records them there. Verdict::Reproducer is then the path of a C
-/// file. Returns false after an error or a signal.
+/// file. See CampaignOptions for \p HardDeadline. Returns false after an error.
 bool fuzzFunction(Arguments Args, const std::deque<ListedUnit> &Units,
-                  FunctionAnswer &Answer, Clock::time_point Deadline);
+                  FunctionAnswer &Answer, Clock::time_point Deadline,
+                  Clock::time_point HardDeadline);
 
 } // namespace transver
 

@@ -11,7 +11,6 @@
 #include "driver/report/RegressionTest.h"
 #include "driver/report/Summary.h"
 #include "driver/support/Clang.h"
-#include "driver/support/CompileCommands.h"
 #include "driver/support/Defaults.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
@@ -106,13 +105,14 @@ void addIgnored(const json::Object &F, size_t Unit,
   }
 }
 
-/// Compiles \p File to the bitcode that the engine reads. Diagnostics go to \p
-/// Log.
+/// Compiles \p File to the bitcode that the engine reads. Diagnostics go to a
+/// `.log` file next to \p Output.
 bool compileToBitcode(const Arguments &Unit, StringRef File,
                       ArrayRef<std::string> Flags, const std::string &Output,
-                      const std::string &Log) {
+                      Clock::time_point Deadline) {
   std::vector<std::string> Command(1);
-  if (!findClang(clangPath(Unit.get("--clang")), Command[0]))
+  if (isOver(Deadline) ||
+      !findClang(clangPath(Unit.get("--clang")), Command[0]))
     return false;
   append_range(Command, lenientFlags(Flags));
   // __NO_CTYPE: the engine models the ctype functions, not glibc's tables.
@@ -126,13 +126,13 @@ bool compileToBitcode(const Arguments &Unit, StringRef File,
         "-emit-llvm", "-c", "-o"})
     Command.push_back(Flag);
   Command.insert(Command.end(), {Output, File.str()});
-  return runProcess(Command, "", Log, Limits{after(600), 0, nullptr, 0})
-      .exitedWith(0);
+  return runProcess(Command, "", Output + ".log", {Deadline}).exitedWith(0);
 }
 
 /// Compiles a unit together with its declared preconditions, forcing code
 /// generation for unused and inline functions.
-bool compileUnit(const ListedUnit &U, const std::string &Output) {
+bool compileUnit(const ListedUnit &U, const std::string &Output,
+                 Clock::time_point Deadline) {
   const std::string &File = U.Args.Files[0];
   auto Own = MemoryBuffer::getFile(File);
   StringRef Code = Own ? (*Own)->getBuffer() : "";
@@ -154,8 +154,7 @@ bool compileUnit(const ListedUnit &U, const std::string &Output) {
   // Keep the temporary path out of the bitcode, so that it can be cached.
   Flags.push_back("-ffile-prefix-map=" + Output + "=unit");
   return !writeWholeFile(Output + ".c", OS.str()) &&
-         compileToBitcode(U.Args, Output + ".c", Flags, Output,
-                          Output + ".log");
+         compileToBitcode(U.Args, Output + ".c", Flags, Output, Deadline);
 }
 
 /// Returns the path of a file in share/transver.
@@ -278,6 +277,12 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
   A.Description = Confirmed      ? findingText(*Confirmed)
                   : Open.empty() ? ""
                                  : findingText(*Open[0]);
+  if ((A.IsSkipped = Answer.empty() || Answer.get("skipped"))) {
+    A.Description = NotCheckedInTime;
+    A.MayBreakConvention = true;
+  }
+  if (const json::Array *Sites = Answer.getArray("sites"))
+    A.Sites = *Sites;
   if (const json::Object *N = selectCandidateBug(Answer); N && A.S == IsTrue) {
     A.S = IsUnknown;
     A.IsCandidateBug = true;
@@ -332,32 +337,25 @@ void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
   }
 }
 
-/// Returns the modification time of \p Program, for cache keys.
-std::string stampOf(StringRef Program) {
-  sys::fs::file_status Status;
-  (void)sys::fs::status(Program, Status);
-  return std::to_string(
-      Status.getLastModificationTime().time_since_epoch().count());
-}
-
 /// Compiles \p Units and the library contracts into \p Dir. Returns false
-/// after reporting an error.
+/// after reporting an error. The files are incomplete if \p Deadline has passed.
 bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
-                const TemporaryDirectory &Dir, json::Array &Files) {
+                const TemporaryDirectory &Dir, json::Array &Files,
+                Clock::time_point Deadline) {
   std::vector<char> IsCompiled(Units.size() + 1);
   for (size_t I = 0; I <= Units.size(); ++I)
     Files.push_back(Dir.file(std::to_string(I) + ".bc"));
   inParallel(Files.size(), Jobs, [&](size_t I) {
     const std::string Output = Files[I].getAsString()->str();
     if (I < Units.size())
-      return void(IsCompiled[I] = compileUnit(Units[I], Output));
+      return void(IsCompiled[I] = compileUnit(Units[I], Output, Deadline));
     std::vector<std::string> Target = {"-std=gnu17"};
     append_range(Target, toolchainFlags(Units[0].Args.ClangFlags));
     IsCompiled[I] = compileToBitcode(
         Units[0].Args, sharedFile("models/contracts/preconditions.c"), Target,
-        Output, Output + ".log");
+        Output, Deadline);
   });
-  for (size_t I = 0; I < Files.size() && !stopSignal(); ++I) {
+  for (size_t I = 0; I < Files.size() && !isOver(Deadline); ++I) {
     if (IsCompiled[I])
       continue;
     const std::string Output = Files[I].getAsString()->str();
@@ -365,92 +363,135 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
     // use an empty module and leave the unit to the other engines.
     if (I < Units.size() && !textOf(Units[I].List, "stated").empty()) {
       auto Log = MemoryBuffer::getFile(Output + ".log");
+      const OutputScope Printing;
       errs() << (Log ? (*Log)->getBuffer() : "");
       return false;
     }
     std::vector<std::string> Flags = toolchainFlags(Units[0].Args.ClangFlags);
     Flags.push_back("-xc");
     if (!compileToBitcode(Units[0].Args, "/dev/null", Flags, Output,
-                          Output + ".log"))
+                          Deadline) &&
+        !isOver(Deadline))
       return bad("clang failed to generate LLVM IR for the engine '" +
                  PreconditionEngine + "'");
   }
-  return !stopSignal();
-}
-
-} // namespace
-
-const json::Object *ListedUnit::function(StringRef Name) const {
-  for (const json::Object *F : objectsOf(List, "functions"))
-    if (textOf(*F, "name") == Name)
-      return F;
-  return nullptr;
-}
-
-bool listUnits(const Arguments &Args, ArrayRef<std::string> Files,
-               unsigned Jobs, std::deque<ListedUnit> &Units) {
-  std::vector<Arguments> Each;
-  for (const std::string &File : Files) {
-    if (any_of(Each, [&](const Arguments &A) { return A.Files[0] == File; }))
-      continue;
-    Arguments &Own = Each.emplace_back(forOneFile(Args, File));
-    if (!useCompileCommands(Own) || !checkInputFiles(Own))
-      return false;
-  }
-  return listUnits(Each, Jobs, /*Complains=*/true, Units) && !Units.empty();
-}
-
-bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
-               std::deque<ListedUnit> &Units) {
-  TemporaryDirectory Dir;
-  if (!Dir.createOrReport())
-    return false;
-  std::vector<std::vector<std::string>> PluginArgs;
-  for (const Arguments &Own : Each) {
-    if (targetOfFlags(Own.ClangFlags) != targetOfFlags(Each[0].ClangFlags))
-      return bad("'" + Each[0].Files[0] + "' and '" + Own.Files[0] +
-                 "' are compiled for different targets; name the files of one "
-                 "target with --functions");
-    Units.push_back({Own});
-    PluginArgs.push_back(
-        {"dump-cfa=functions",
-         "output=" + Dir.file(std::to_string(PluginArgs.size()))});
-    if (!addProjectOptions(Own, PluginArgs.back()))
-      return false;
-  }
-  inParallel(Units.size(), Jobs, [&](size_t I) {
-    const Arguments &Own = Units[I].Args;
-    const std::string List = Dir.file(std::to_string(I));
-    const std::vector<std::string> Flags = {"-fsyntax-only", "-w"};
-    std::vector<std::string> Command;
-    if (Complains ? !runOnInput(Own, PluginArgs[I], Flags)
-                  : clangCommand(clangPath(Own.get("--clang")), PluginArgs[I],
-                                 withInput(Own, Flags), Command) &&
-                        runProcess(Command, "", List + ".log",
-                                   Limits{after(600), 0, nullptr, 0})
-                            .exitedWith(0))
-      Units[I].List = objectIn(List);
-  });
-  erase_if(Units, [](const ListedUnit &U) { return U.List.empty(); });
   return true;
 }
 
-std::vector<std::string> filesOfProgram(const ListedUnit &First,
-                                        ArrayRef<const ListedUnit *> Others,
-                                        StringRef Dir) {
-  std::vector<std::string> Files = {First.Args.Files[0]};
-  for (const ListedUnit *U : Others) {
-    Files.push_back(U->Args.Files[0]);
-    if (U->Args.ClangFlags == First.Args.ClangFlags)
-      continue;
-    Files.back() = (Dir + "/unit-" + Twine(Files.size()) + ".i").str();
-    if (semanticFlags(U->Args.ClangFlags) !=
-            semanticFlags(First.Args.ClangFlags) ||
-        runOnInput(U->Args, {}, {"-w", "-E", "-o", Files.back()}))
-      return {};
+/// Reads the engine's answers while it runs, and tests their candidate
+/// violations.
+class AnswerReader {
+public:
+  AnswerReader(const Arguments &Args, const std::deque<ListedUnit> &Units,
+               MutableArrayRef<FunctionAnswer> Answers,
+               ArrayRef<Described> Requested, const ProverOptions &Options,
+               const TemporaryDirectory &Dir)
+      : Args(Args), Units(Units), Answers(Answers), Requested(Requested),
+        Options(Options), Dir(Dir), Runs(Dir.path(), Options),
+        States(Answers.size()) {}
+
+  std::string fileOf(size_t I) const { return Dir.file(utostr(I) + ".json"); }
+
+  /// Processes the answers that have arrived. With \p IsLast, no more will.
+  void poll(bool IsLast) {
+    std::vector<size_t> Suspected;
+    for (size_t I = 0; I < States.size(); ++I) {
+      State &S = States[I];
+      if (S.IsFinal)
+        continue;
+      S.Output = objectIn(fileOf(I));
+      Answers[I].Others.clear();
+      if (const json::Array *Reached = S.Output.getArray("units"))
+        for (const json::Value &Number : drop_begin(*Reached))
+          Answers[I].Others.push_back(&Units[*Number.getAsInteger()]);
+      if (objectsOf(S.Output, "suspects").size() > S.Tested)
+        Suspected.push_back(I);
+      else
+        S.IsFinal = S.Output.get("final");
+    }
+    inParallel(Suspected.size(), Options.Jobs,
+               [&](size_t I) { test(Suspected[I]); });
+    conclude(IsLast);
   }
-  return Files;
-}
+
+private:
+  struct State {
+    json::Object Output;
+    size_t Tested = 0; ///< The engine only appends to its candidates.
+    std::vector<json::Object> Confirmed;
+    bool IsFinal = false, IsConcluded = false;
+  };
+
+  void test(size_t I) {
+    State &S = States[I];
+    for (const auto All = objectsOf(S.Output, "suspects");
+         S.Tested < All.size();) {
+      const json::Object &Suspect = *All[S.Tested++];
+      const bool Fails =
+          propertyOf(Suspect, Requested) &&
+          Runs.confirms(Answers[I], Suspect, textOf(S.Output, "key"));
+      const std::lock_guard<std::mutex> Held(Lock);
+      S.IsFinal = S.Tested == All.size() && S.Output.get("final");
+      if (!Fails)
+        continue;
+      S.Confirmed.push_back(Suspect);
+      Faults.insert(callPathText(Suspect, 0));
+      conclude(/*IsLast=*/false);
+    }
+  }
+
+  /// Returns the first confirmed violation that is not a callee's own, or null.
+  const json::Object *ownViolation(const State &S) const {
+    for (const json::Object &Suspect : S.Confirmed)
+      if (none_of(seq<size_t>(1, objectsOf(Suspect, "at").size()),
+                  [&](size_t From) {
+                    return Faults.count(callPathText(Suspect, From));
+                  }))
+        return &Suspect;
+    return nullptr;
+  }
+
+  /// Returns true if \p Suspect may yet turn out to be a callee's own violation.
+  bool awaitsCallee(const json::Object &Suspect) const {
+    const std::vector<const json::Object *> At = objectsOf(Suspect, "at");
+    for (const json::Object *Callee : drop_begin(At))
+      for (size_t I = 0; I < States.size(); ++I)
+        if (!States[I].IsFinal &&
+            Answers[I].Name == textOf(*Callee, "function"))
+          return true;
+    return false;
+  }
+
+  void conclude(bool IsLast) {
+    for (size_t I = 0; I < States.size(); ++I) {
+      State &S = States[I];
+      const json::Object *Own = S.IsConcluded ? nullptr : ownViolation(S);
+      if (S.IsConcluded || (!IsLast && (!Own || awaitsCallee(*Own))))
+        continue;
+      S.IsConcluded = true;
+      if (!Own && !S.Confirmed.empty())
+        S.Output["open"] = json::Array{json::Object(S.Confirmed[0])};
+      readEngineAnswer(Args, S.Output, Own, Requested, Answers[I]);
+      if (Own)
+        Options.OnViolation(I);
+    }
+    Options.OnProgress(
+        count_if(States, [](const State &S) { return S.IsFinal; }));
+  }
+
+  const Arguments &Args;
+  const std::deque<ListedUnit> &Units;
+  const MutableArrayRef<FunctionAnswer> Answers;
+  const ArrayRef<Described> Requested;
+  const ProverOptions &Options;
+  const TemporaryDirectory &Dir;
+  ExampleRunner Runs;
+  std::vector<State> States;
+  std::set<std::string> Faults; ///< The call paths of confirmed violations.
+  std::mutex Lock;
+};
+
+} // namespace
 
 bool canUsePreconditionEngine(const Arguments &Args) {
   const StringRef Known[] = {
@@ -463,7 +504,7 @@ bool canUsePreconditionEngine(const Arguments &Args) {
       "--write-work",      "--max-runs",  "--max-unwind",
       "--max-refinements", "--seed",      "--cross-check",
       "--preconditions",   "--budget",    "--corpus",
-      "--assist"};
+      "--assist",          "--slurm"};
   return all_of(Args.Options,
                 [&](auto &O) { return is_contained(Known, O.first); }) &&
          Args.PluginArgs.empty() && !is_contained(Args.Files, "-") &&
@@ -477,16 +518,19 @@ bool canUsePreconditionEngine(const Arguments &Args) {
 bool runPreconditionEngine(const Arguments &Args,
                            const std::deque<ListedUnit> &Units,
                            MutableArrayRef<FunctionAnswer> Answers,
-                           unsigned Jobs, double Seconds, StringRef CacheDir,
-                           function_ref<void(size_t)> Progress,
-                           Clock::time_point Deadline) {
+                           ProverOptions Options) {
+  const Clock::time_point Begin = Clock::now();
   TemporaryDirectory Dir;
   RequestedLimits Limit;
   json::Array Files, Checks, Ignored, Unseen, Functions;
   if (!Dir.createOrReport())
     return false;
-  if (!readLimits(Args, Limit) || !compileAll(Units, Jobs, Dir, Files))
+  if (!readLimits(Args, Limit) ||
+      !compileAll(Units, Options.Jobs, Dir, Files, Options.HardDeadline))
     return false;
+  // Otherwise compiling could use up a small share of the budget in every run.
+  Options.Deadline +=
+      std::min(Clock::now() - Begin, Options.HardDeadline - Options.Deadline);
   const std::vector<Described> Requested = describedProperties(Args);
   for (const Described &D : Requested)
     append_range(Checks, D.Checks);
@@ -503,13 +547,11 @@ bool runPreconditionEngine(const Arguments &Args,
     }
     Numbers.insert({&U, Numbers.size()});
   }
-  const auto FileOf = [&](size_t I) {
-    return Dir.file(std::to_string(I) + ".json");
-  };
+  AnswerReader Reader(Args, Units, Answers, Requested, Options, Dir);
   for (const FunctionAnswer &A : Answers) {
     json::Object Entry{{"unit", Numbers[A.Unit]},
                        {"name", A.Name},
-                       {"answer", FileOf(Functions.size())}};
+                       {"answer", Reader.fileOf(Functions.size())}};
     if (const json::Value *Conventions =
             A.Unit->function(A.Name)->get("conventions");
         Conventions && !allowsAnyPrecondition(Args))
@@ -522,74 +564,44 @@ bool runPreconditionEngine(const Arguments &Args,
                        {"ignored", std::move(Ignored)},
                        {"unseen", std::move(Unseen)},
                        {"mallocMayFail", int(Limit.MallocMayFail)},
-                       {"milliseconds", int64_t(1000 * Seconds)},
                        {"memory", int64_t(Limit.Memory)}};
-  Request["salt"] =
-      formatv("{0} {1}", json::Value(json::Object(Request)), stampOf(Engine))
-          .str();
+  Request["salt"] = formatv("{0}", json::Value(json::Object(Request))).str();
+  Request["milliseconds"] = int64_t(1000 * Options.Seconds);
+  Request["driver"] = utf8(DriverPath);
   Request["units"] = std::move(Files);
   Request["library"] = namesOfLibrary();
   Request["functions"] = std::move(Functions);
-  Request["jobs"] = Jobs;
-  Request["kept"] = CacheDir.str();
+  Request["jobs"] = Options.Jobs;
+  Request["usesCache"] = int(Options.UsesCache);
   // Leave some of the time for confirming candidate violations.
-  if (Deadline != NoDeadline)
+  if (Options.Deadline != NoDeadline)
     Request["totalMilliseconds"] =
-        int64_t(0.85 * std::chrono::duration<double, std::milli>(Deadline -
-                                                                 Clock::now())
+        int64_t(0.85 * std::chrono::duration<double, std::milli>(
+                           Options.Deadline - Clock::now())
                            .count());
   if (!writeFile(Dir.file("request"),
                  formatv("{0}", json::Value(std::move(Request))).str()))
     return false;
-  // The engine enforces its own time limit.
-  std::future<ProcessStatus> Running = std::async(std::launch::async, [&] {
-    return runProcess(
-        {Engine, Dir.file("request")}, "", Log,
-        Limits{after(60 + Answers.size() * (Seconds + 3)), 0, nullptr, 0});
-  });
-  while (Running.wait_for(std::chrono::milliseconds(200)) !=
-         std::future_status::ready)
-    Progress(count_if(seq<size_t>(0, Answers.size()),
-                      [&](size_t I) { return sys::fs::exists(FileOf(I)); }));
-  if (const ProcessStatus E = Running.get(); !E.exitedWith(0)) {
-    auto LogBuffer = MemoryBuffer::getFile(Log);
-    errs() << (LogBuffer ? (*LogBuffer)->getBuffer() : "");
-    return !stopSignal() && bad("the engine '" + PreconditionEngine +
-                                "' has failed: " + describe(E));
-  }
-  ExampleRunner Runs(Dir.path(), CacheDir, Deadline);
-  std::vector<json::Object> Outputs(Answers.size());
-  std::vector<std::vector<const json::Object *>> Confirmed(Answers.size());
-  inParallel(Answers.size(), Jobs, [&](size_t I) {
-    FunctionAnswer &A = Answers[I];
-    Outputs[I] = objectIn(FileOf(I));
-    if (const json::Array *Reached = Outputs[I].getArray("units"))
-      for (const json::Value &Number : drop_begin(*Reached))
-        A.Others.push_back(&Units[*Number.getAsInteger()]);
-    for (const json::Object *Suspect : objectsOf(Outputs[I], "suspects"))
-      if (propertyOf(*Suspect, Requested) &&
-          Runs.confirms(A, *Suspect, textOf(Outputs[I], "key")))
-        Confirmed[I].push_back(Suspect);
-  });
-  // Do not report a function's own violation again for each of its callers.
-  std::set<std::string> Faults;
-  for (const auto &Each : Confirmed)
-    for (const json::Object *Suspect : Each)
-      Faults.insert(callPathText(*Suspect, 0));
-  for (size_t I = 0; I < Answers.size(); ++I) {
-    const auto Own = find_if(Confirmed[I], [&](const json::Object *Suspect) {
-      return none_of(seq<size_t>(1, objectsOf(*Suspect, "at").size()),
-                     [&](size_t From) {
-                       return Faults.count(callPathText(*Suspect, From));
-                     });
+  if (!isOver(Options.HardDeadline)) {
+    std::future<ProcessStatus> Running = std::async(std::launch::async, [&] {
+      return runProcess(
+          {Engine, Dir.file("request")}, "", Log,
+          {std::min(Options.HardDeadline,
+                    after(60 + Answers.size() * (Options.Seconds + 3)))});
     });
-    if (Own == Confirmed[I].end() && !Confirmed[I].empty())
-      Outputs[I]["open"] = json::Array{json::Object(*Confirmed[I][0])};
-    readEngineAnswer(Args, Outputs[I],
-                     Own == Confirmed[I].end() ? nullptr : *Own, Requested,
-                     Answers[I]);
+    while (Running.wait_for(std::chrono::milliseconds(100)) !=
+           std::future_status::ready)
+      Reader.poll(/*IsLast=*/false);
+    if (const ProcessStatus E = Running.get();
+        !E.exitedWith(0) && !isOver(Options.HardDeadline)) {
+      const OutputScope Printing;
+      errs() << readRegularFile(Log);
+      return bad("the engine '" + PreconditionEngine +
+                 "' has failed: " + describe(E));
+    }
   }
-  return !stopSignal();
+  Reader.poll(/*IsLast=*/true);
+  return true;
 }
 
 /// Writes the HTML report for \p V, which has no execution trace.
@@ -626,7 +638,9 @@ bool reportAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints) {
     if (!writePageOf(Args, V))
       return false;
   }
-  if (Prints && !IsOne && printDefaultVerdicts(Args, All) == IsError)
+  if (Prints && !IsOne &&
+      (printDefaultVerdicts(Args, All) == IsError ||
+       !writeOverview(Args, All, Page)))
     return false;
   if (Prints && IsOne) {
     Verdict Whole = V;

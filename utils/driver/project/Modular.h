@@ -15,6 +15,9 @@
 //   ignored        lines with suppressed checks
 //   guessesCallee  true if an assumption guesses a callee's behavior
 //   breaksConvention  true if precond/exec/Conventions.h may be violated
+//   sites          [{file, line, column}]: the function's checks
+//   final          present if the engine will not replace this object
+//   skipped        present if the deadline came before any result
 //   units, key     the reachable units, and a hash that changes with them
 //
 // A finding about a null pointer or freed memory also has `fault`: "null" or
@@ -38,6 +41,10 @@ inline constexpr llvm::StringLiteral PreconditionEngine = "preconditions";
 /// A deadline that is never reached.
 inline constexpr Clock::time_point NoDeadline = Clock::time_point::max();
 
+/// The description of a function that the deadline has left unchecked.
+inline constexpr const char *NotCheckedInTime =
+    "not checked: the time limit was reached";
+
 /// A translation unit and its function index (plugin/harness/FunctionIndex.h).
 struct ListedUnit {
   Arguments Args;
@@ -45,6 +52,11 @@ struct ListedUnit {
   /// Returns the index entry of the function \p Name, or null.
   const llvm::json::Object *function(llvm::StringRef Name) const;
 };
+
+/// Appends to \p Each the arguments for each of \p Files, with its flags from
+/// the build. Returns false after reporting an error.
+bool argumentsOfUnits(const Arguments &Args, llvm::ArrayRef<std::string> Files,
+                      std::vector<Arguments> &Each);
 
 /// Indexes \p Files with their flags from the build, \p Jobs at a time. Files
 /// that do not compile are skipped. Returns false after reporting an error, or
@@ -54,9 +66,10 @@ bool listUnits(const Arguments &Args, llvm::ArrayRef<std::string> Files,
 
 /// Lists the functions of several translation units and appends the units to \p
 /// Units. \p Each holds the file and compiler flags of each unit. Compiler
-/// errors are shown only if \p Complains is true.
+/// errors are shown only if \p Complains is true. Once \p Deadline has passed, units may be missing.
 bool listUnits(llvm::ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
-               std::deque<ListedUnit> &Units);
+               std::deque<ListedUnit> &Units,
+               Clock::time_point Deadline = NoDeadline);
 
 /// The result of the `preconditions` engine for one function, after its
 /// candidate violations have been tested.
@@ -82,27 +95,37 @@ struct FunctionAnswer {
   /// The function is open because it is public and needs a precondition that is
   /// not admissible.
   bool IsCandidateBug = false;
+  bool IsSkipped = false;       ///< The deadline came before any result.
+  llvm::json::Array Sites = {}; ///< The locations of the function's checks.
 };
 
 /// Returns true if \p Args selects the `preconditions` engine, and that engine
 /// supports all options and properties in \p Args.
 bool canUsePreconditionEngine(const Arguments &Args);
 
-/// Runs the `preconditions` engine on the functions named in \p Answers and
-/// stores the results there. Checks \p Jobs functions at a time, each for at
-/// most \p Seconds. \p CacheDir is the cache directory, or empty. \p Progress
-/// receives the number of finished functions. Returns false after reporting an
+/// The limits and callbacks of runPreconditionEngine().
+struct ProverOptions {
+  unsigned Jobs = 1;
+  double Seconds = 0; ///< The time limit for each function.
+  bool UsesCache = false;
+  /// No function is analyzed, and no test started, after this time. It is
+  /// postponed by the time that compiling takes.
+  Clock::time_point Deadline = NoDeadline;
+  /// Ends compilers and running tests as well.
+  Clock::time_point HardDeadline = NoDeadline;
+  /// Receives the number of finished functions.
+  std::function<void(size_t)> OnProgress = [](size_t) {};
+  /// Receives the index of an answer as soon as it has a confirmed violation.
+  std::function<void(size_t)> OnViolation = [](size_t) {};
+};
+
+/// Runs the `preconditions` engine on the functions named in \p Answers, small
+/// ones first, and stores the results there. Returns false after reporting an
 /// error.
-///
-/// Small functions are checked first. Those that have no result by \p Deadline
-/// are open. The deadline does not interrupt the compiler.
 bool runPreconditionEngine(const Arguments &Args,
                            const std::deque<ListedUnit> &Units,
                            llvm::MutableArrayRef<FunctionAnswer> Answers,
-                           unsigned Jobs, double Seconds,
-                           llvm::StringRef CacheDir,
-                           llvm::function_ref<void(size_t)> Progress,
-                           Clock::time_point Deadline = NoDeadline);
+                           ProverOptions Options);
 
 /// Writes the requested output files for \p A, and prints it if \p Prints.
 /// Returns false after an error.

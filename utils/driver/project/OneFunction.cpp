@@ -73,14 +73,18 @@ std::optional<int> checkEntry(Arguments &Args, TemporaryDirectory &Dir) {
   if (Unit == Units.end())
     return std::nullopt;
   FunctionAnswer A = {&*Unit, Name, IsUnknown, ""};
-  if (!runPreconditionEngine(Own, Units, A, std::thread::hardware_concurrency(),
-                             Limit.Seconds / (HasOthers ? 2 : 1), "",
-                             [](size_t) {}))
+  const Clock::time_point End =
+      Begin + std::chrono::milliseconds(int64_t(1000 * Limit.Seconds));
+  ProverOptions Prover = {std::thread::hardware_concurrency(),
+                          Limit.Seconds / (HasOthers ? 2 : 1)};
+  Prover.Deadline = Prover.HardDeadline = End;
+  if (const Activity Shown(Name, PreconditionEngine.str());
+      !runPreconditionEngine(Own, Units, A, Prover))
     return stopSignal() ? 128 + stopSignal() : IsError;
   const bool IsCross = isCrossCompiled(Unit->Args.ClangFlags);
   if (A.S == IsUnknown && !IsCross && fuzzesLibraries(Own) &&
       !fuzzFunction(Own, Units, A,
-                    after(Limit.Seconds / (A.IsCandidateBug ? 2 : 4))))
+                    after(Limit.Seconds / (A.IsCandidateBug ? 2 : 4)), End))
     return statusOfFailure();
   bool IsForPortfolio =
       !A.IsCandidateBug && all_of(A.Others, [&](const ListedUnit *U) {
@@ -93,12 +97,12 @@ std::optional<int> checkEntry(Arguments &Args, TemporaryDirectory &Dir) {
     Args.Files = filesOfProgram(*Unit, A.Others, Dir.path());
     IsForPortfolio = !Args.Files.empty();
   }
-  if (A.S == IsUnknown && HasOthers && IsForPortfolio &&
+  if (A.S == IsUnknown && HasOthers && IsForPortfolio && !isOver(End) &&
       !A.MayBreakConvention && textOf(A.Unit->List, "stated").empty()) {
     const double Used =
         std::chrono::duration<double>(Clock::now() - Begin).count();
     Args.Options.emplace_back(
-        "--timelimit", std::to_string(std::max(Limit.Seconds - Used, 1.0)));
+        "--timelimit", std::to_string(std::max(Limit.Seconds - Used, 0.1)));
     return std::nullopt;
   }
   return reportAnswer(A.Unit->Args, A, /*Prints=*/true) ? A.S : IsError;

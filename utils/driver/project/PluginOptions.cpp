@@ -81,17 +81,22 @@ std::optional<Witness> witnessIn(StringRef Path, const Arguments &Args) {
   return {};
 }
 
-bool addProjectOptions(const Arguments &Args,
-                       std::vector<std::string> &PluginArgs) {
+std::string projectFileOf(const Arguments &Args) {
   SmallString<256> Dir(Args.Files.empty() ? "." : Args.Files[0]), Path;
   if (sys::fs::make_absolute(Dir))
-    return true;
+    return "";
   do {
     Dir.resize(sys::path::parent_path(Dir).size());
     Path = Dir;
     sys::path::append(Path, ".transver");
   } while (!sys::fs::is_regular_file(Path) &&
            sys::path::has_relative_path(Dir));
+  return Path.str().str();
+}
+
+bool addProjectOptions(const Arguments &Args,
+                       std::vector<std::string> &PluginArgs) {
+  const std::string Path = projectFileOf(Args);
   auto Text = MemoryBuffer::getFile(Path);
   if (!Text)
     return true;

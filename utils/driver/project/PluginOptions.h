@@ -40,6 +40,9 @@ std::optional<Witness> witnessIn(llvm::StringRef Path, const Arguments &Args);
 void addModelOptions(const Arguments &Args, bool Otherwise,
                      std::vector<std::string> &PluginArgs, bool &IsThere);
 
+/// Returns the path of the `.transver` file for \p Args, which may not exist.
+std::string projectFileOf(const Arguments &Args);
+
 } // namespace transver
 
 #endif

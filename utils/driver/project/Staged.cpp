@@ -261,7 +261,7 @@ struct ProjectVersion {
       return false;
     FunctionChecker Each(Args, Units.front().Args);
     return Each.prove(Units, Functions) &&
-           Each.runPortfolio(Functions, after(2 * Seconds));
+           Each.runPortfolio(Functions, after(2 * Seconds)) && !stopSignal();
   }
 };
 
@@ -351,7 +351,7 @@ int checkDifference(const Arguments &Args, const NextCommit &Commit) {
       Count[S] += !IsOld;
       if ((S == IsFalse && !IsOld) ||
           (IsEdited(F) && (S != IsTrue || !F.Preconditions.empty())))
-        printFunction(F, IsOld ? "pre-existing violation: " : "");
+        outs() << describeFunction(F, IsOld ? "pre-existing violation: " : "");
     }
   outs() << "transver: the commit affects " << All.size()
          << (All.size() == 1 ? " function: " : " functions: ") << Count[IsTrue]

@@ -1,6 +1,8 @@
 //===- Work.cpp - Distributing functions over machines --------------------===//
 
 #include "driver/project/Work.h"
+#include "driver/project/FunctionChecker.h"
+#include "driver/project/Slurm.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
@@ -25,10 +27,10 @@ constexpr StringLiteral WorkEnd = ".work", AnswerEnd = ".answer",
 /// The options that are allowed when summarizing a directory of work units
 /// (OfSummary) and when checking one work unit (OfMachine), and the options
 /// that are not copied into work units (OfChoice).
-const StringRef OfSummary[] = {"--json", "--report"},
+const StringRef OfSummary[] = {"--json",  "--report", "--sarif",
+                               "--junit", "--slurm",  "-j"},
                 OfMachine[] = {"--timelimit", "--memlimit", "--clang"},
-                OfChoice[] = {"--write-work", "--functions", "--changed-since",
-                              "-j"};
+                OfChoice[] = {"--write-work", "--functions", "--changed-since"};
 
 std::string answerOf(StringRef Work) {
   return (Work.drop_back(WorkEnd.size()) + AnswerEnd).str();
@@ -129,29 +131,82 @@ int doWork(const Arguments &Args, const json::Object &Work) {
     return wrong("'" + Its.Files[0] + "' no longer defines the function '" +
                  Requested.Name + "'; rerun --write-work");
   const CleanupScope Tidy;
-  if (!decideFunctions(Its, Units, All))
+  FunctionChecker Each(Its, Units.front().Args);
+  Each.requestAllReports();
+  if (!Each.prove(Units, All) || !Each.runPortfolio(All))
     return statusOfFailure();
-  const int Status = reportFunctions(Its, All);
+  const int Status = Each.reportResult(All);
+  if (stopSignal())
+    return Status; // Without an answer, the unit is run again.
   // Failing to write the answer file is only a warning, because the caller may
   // rely on the standard output alone.
-  if (std::error_code Error =
-          writeWholeFile(answerOf(Path),
-                         formatv("{0:2}\n", json::Value(asJSON(All[0]))).str()))
+  if (std::error_code Error = writeWholeFile(
+          answerOf(Path),
+          formatv("{0:2}\n", json::Value(asRecord(All[0]))).str()))
     errs() << "transver: warning: '" << answerOf(Path)
            << "' cannot be written: " << Error.message() << '\n';
   return Status;
 }
 
-int sumUp(const Arguments &Args) {
+/// Records in \p F why its unit \p Work has no answer.
+void explainMissingAnswer(const std::string &Work, CheckedFunction &F) {
+  F.NextStep = "run the unit alone: transver check " + shellWord(Work);
+  if (!sys::fs::exists(logOfWork(Work)) && !sys::fs::exists(answerOf(Work)))
+    return markUnchecked(F, IsUnknown,
+                         "'" + Work + "' has not been checked yet");
+  const std::string Log = readRegularFile(logOfWork(Work));
+  const StringRef Error =
+      StringRef(Log).rsplit("error: ").second.split('\n').first;
+  markUnchecked(F, IsError,
+                "'" + Work + "' is lost: " +
+                    (sys::fs::exists(answerOf(Work)) ? "its result is damaged"
+                     : Error.empty()
+                         ? "it was submitted, but no result has arrived"
+                         : Error.str()));
+}
+
+/// Reports the results of the units in \p Dir, after running them with --slurm.
+int sumUp(const Arguments &Args, StringRef Dir) {
+  FunctionReporter Reporter(Args);
+  unsigned AtOnce = 0;
+  if (Args.has("-j") && (Args.get("-j").getAsInteger(10, AtOnce) || !AtOnce))
+    return wrong("-j must be a positive number, not '" + Args.get("-j") + "'");
+  if (!Reporter.namePage())
+    return IsError;
+  const std::vector<std::string> Units = filesIn(Dir, WorkEnd);
   std::vector<CheckedFunction> All;
-  for (const std::string &Work : filesIn(Args.Files[0], WorkEnd)) {
-    CheckedFunction &F = All.emplace_back(functionOf(objectIn(Work)));
-    if (F.Name.empty())
-      return wrong("'" + Work + "' is not a work unit written by --write-work");
-    if (!readJSON(objectIn(answerOf(Work)), F))
-      F.Description = "'" + Work + "' has not been checked yet";
+  std::map<std::string, size_t> Awaited; // Indices, by the path of the answer.
+  for (const std::string &Path : Units) {
+    const json::Object Work = objectIn(Path);
+    Awaited[answerOf(Path)] = All.size();
+    Reporter.SourceRoot = textOf(Work, "folder");
+    if (All.emplace_back(functionOf(Work)).Name.empty())
+      return wrong("'" + Path + "' is not a work unit written by --write-work");
   }
-  return reportFunctions(Args, All);
+  // List the directory, because NFS clients remember that a file was missing.
+  const auto Collect = [&] {
+    for (const std::string &Answer : filesIn(Dir, AnswerEnd)) {
+      const auto It = Awaited.find(Answer);
+      if (It == Awaited.end() || !readRecord(objectIn(Answer), All[It->second]))
+        continue;
+      if (All[It->second].S == IsFalse)
+        Reporter.print(describeFunction(All[It->second]));
+      Awaited.erase(It);
+    }
+    return Awaited.size();
+  };
+  Collect();
+  if (Args.has(SlurmOption.Name) && !Awaited.empty()) {
+    std::vector<std::string> Missing;
+    for (const size_t I : make_second_range(Awaited))
+      Missing.push_back(Units[I]);
+    if (!runJobArray(Dir, Missing, AtOnce, Collect))
+      return statusOfFailure();
+    Collect();
+  }
+  for (const size_t I : make_second_range(Awaited))
+    explainMissingAnswer(Units[I], All[I]);
+  return Reporter.reportResult(All);
 }
 
 } // namespace
@@ -160,7 +215,7 @@ int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
               ArrayRef<CheckedFunction> All) {
   const std::string Dir = Args.get(WriteWorkOption.Name).str();
   for (StringRef Name : {"--json", "--report", "--sarif", "--junit"})
-    if (Args.has(Name))
+    if (Args.has(Name) && !Args.has(SlurmOption.Name))
       return wrong(
           "'--write-work' runs no checks and cannot be combined with '" + Name +
           "'");
@@ -177,19 +232,21 @@ int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
     Reaches.push_back({F.Unit, F.Name, IsUnknown, ""});
   if (canUsePreconditionEngine(Args) && !All.empty() &&
       !runPreconditionEngine(Args, Units, Reaches,
-                             std::thread::hardware_concurrency(), 0, "",
-                             [](size_t) {}))
+                             {std::thread::hardware_concurrency()}))
     return statusOfFailure();
+  // A unit without the files of its callees could hide violations.
+  if (stopSignal())
+    return wrong("interrupted; no work units were written");
   SmallString<256> Here;
   (void)sys::fs::current_path(Here);
   json::Array Options;
   for (const auto &[Name, Value] : Args.Options)
-    if (!is_contained(OfChoice, Name))
+    if (!is_contained(OfChoice, Name) && !is_contained(OfSummary, Name))
       Options.push_back(json::Object{{"name", Name}, {"value", utf8(Value)}});
   const auto Texts = [](ArrayRef<std::string> Each) {
     return json::Array(map_range(Each, utf8));
   };
-  for (StringRef End : {WorkEnd, AnswerEnd})
+  for (StringRef End : {WorkEnd, AnswerEnd, StringLiteral(".log")})
     for (const std::string &Old : filesIn(Dir, End))
       (void)sys::fs::remove(Old);
   double Seconds = 20;
@@ -213,7 +270,8 @@ int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
   }
   outs() << All.size() << (All.size() == 1 ? " unit" : " units")
          << " of work in " << Dir << '\n';
-  return 0;
+  outs().flush();
+  return Args.has(SlurmOption.Name) ? sumUp(Args, Dir) : 0;
 }
 
 bool isWork(StringRef Path) {
@@ -235,8 +293,10 @@ int checkWork(const Arguments &Args) {
                    ", which uses the options given to '--write-work'");
   if (!Args.PluginArgs.empty() || !Args.ClangFlags.empty())
     return wrong("a work unit takes no plugin options or compiler flags");
-  if (IsAll)
-    return sumUp(Args);
+  if (IsAll) {
+    const CleanupScope Tidy;
+    return sumUp(Args, Args.Files[0]);
+  }
   const json::Object Work = objectIn(Args.Files[0]);
   return functionOf(Work).Name.empty()
              ? wrong("'" + Args.Files[0] +

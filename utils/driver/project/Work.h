@@ -5,6 +5,7 @@
 //
 //   transver check DIR/NAME.work  checks it and writes DIR/NAME.answer
 //   transver check DIR            summarizes the available answers
+//   transver check DIR --slurm    first runs the other units as a job array
 //
 // DIR also receives a Makefile and a BenchExec definition that run the units.
 //

@@ -4,8 +4,11 @@
 #include "automaton/Parser.h"
 #include "automaton/print/PrintParts.h"
 #include "driver/replay/Steps.h"
+#include "driver/report/PrintVerdict.h"
 #include "driver/report/WovenSource.h"
 #include "driver/support/Clang.h"
+#include "driver/support/Files.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
 #include "transver/Config.h"
@@ -275,6 +278,17 @@ json::Array controlFlow(const ReportedProgram &P, const json::Array &Steps,
   return std::move(*All);
 }
 
+/// Adds the files in which \p Result has a location to \p Files.
+void addFilesOf(const json::Object &Result, std::set<std::string> &Files) {
+  std::vector<const json::Object *> Places = objectsOf(Result, "violations");
+  if (const json::Object *Checks = Result.getObject("checks"))
+    append_range(Places, objectsOf(*Checks, "sites"));
+  Places.push_back(&Result);
+  for (const json::Object *At : Places)
+    if (At->get("file"))
+      Files.insert(textOf(*At, "file"));
+}
+
 /// Replaces the first occurrence of \p Placeholder in \p Page by \p Value.
 void fill(std::string &Page, StringRef Placeholder, StringRef Value) {
   size_t At = Page.find(Placeholder.str());
@@ -320,6 +334,7 @@ std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,
   std::set<std::string> Mentioned = mentioned(Steps, "file");
   for (const std::string &File : P.Args.Files)
     Mentioned.insert(File);
+  addFilesOf(Shown.Result, Mentioned);
   json::Array CFAs = controlFlow(P, Steps, Dir);
 
   json::Object Data{
@@ -338,14 +353,109 @@ std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,
       {"sources", sources(P, Dir, Mentioned)},
       {"automata", automata(P.PluginArgs)},
       {"cfas", std::move(CFAs)},
+      {"results", json::Array{json::Object(Shown.Result)}},
   };
   return pageOf(report_page_html, report_page_js, std::move(Data));
 }
 
-std::string writeIndexPage(json::Value Functions, ArrayRef<std::string> Files) {
+json::Object violationAt(StringRef File, unsigned Line, unsigned Column,
+                         StringRef Text, StringRef Reproducer) {
+  return json::Object{{"file", utf8(File)},
+                      {"line", Line},
+                      {"column", Column},
+                      {"text", utf8(Text)},
+                      {"reproducer", utf8(Reproducer)}};
+}
+
+json::Array violationsOf(const json::Object &Result) {
+  const std::vector<const json::Object *> Events =
+      objectsOf(Result, "counterexample");
+  if (Events.empty())
+    return {};
+  std::string Reproducer = textOf(Result, "command");
+  if (Reproducer.empty())
+    for (const json::Object *E : Events)
+      if (textOf(*E, "kind") == "input") {
+        const std::string Name =
+            textOf(*E, E->get("argument") ? "argument" : "variable");
+        Reproducer +=
+            (Name.empty() ? "input" : Name) + " = " + textOf(*E, "value") +
+            (E->get("line") ? " (line " + utostr(numberOf(*E, "line")) + ")\n"
+                            : "\n");
+      }
+  const json::Object &Last = *Events.back();
+  return json::Array{violationAt(
+      textOf(Last, "file"), numberOf(Last, "line"), numberOf(Last, "column"),
+      textOf(Last, Last.get("text") ? "text" : "operation"), Reproducer)};
+}
+
+std::string writeIndexPage(json::Array Results, ArrayRef<std::string> Files,
+                           StringRef Root, StringRef Assumptions) {
+  std::set<std::string> Names;
+  for (const std::string &File : Files)
+    if (sys::path::extension(File) == ".c")
+      Names.insert(File);
+  for (const json::Value &Result : Results)
+    addFilesOf(*Result.getAsObject(), Names);
+  // The engines spell the name of a file in different ways.
+  const std::string Base = realPath(Root.empty() ? "." : Root);
+  std::map<std::string, std::vector<std::string>> Spellings;
+  for (const std::string &Name : Names)
+    Spellings[realPath(sys::path::is_absolute(Name) ? Name : Base + "/" + Name)]
+        .push_back(Name);
+  json::Array Sources;
+  for (const auto &[Path, Each] : Spellings)
+    if (const std::string Text = readRegularFile(Path); !Text.empty())
+      Sources.push_back(json::Object{{"file", utf8(relativeTo(Base, Path))},
+                                     {"names", rows(Each)},
+                                     {"text", utf8(Text)}});
   return pageOf(report_index_html, report_index_js,
-                json::Object{{"functions", std::move(Functions)},
+                json::Object{{"results", std::move(Results)},
+                             {"sources", std::move(Sources)},
+                             {"assumptions", utf8(Assumptions)},
                              {"files", rows(Files)}});
+}
+
+json::Object asPageResult(const Verdict &V) {
+  std::string Text;
+  raw_string_ostream OS(Text);
+  json::OStream JSON(OS);
+  JSON.object([&] { printAttributes(V, JSON); });
+  json::Object Result = parseObject(utf8(OS.str()));
+  Result["property"] = utf8(V.Property);
+  Result["violations"] = violationsOf(Result);
+  // Not erase(): a copy of the object would revive the destroyed member.
+  Result["counterexample"] = nullptr;
+  if (V.S == IsFalse && !V.ReportFile.empty())
+    Result["pages"] = json::Array{json::Object{
+        {"name", "steps"}, {"href", utf8(sys::path::filename(V.ReportFile))}}};
+  return Result;
+}
+
+bool writeOverview(const Arguments &Args, ArrayRef<QueryResult> All,
+                   StringRef Page) {
+  if (Page.empty())
+    return true;
+  json::Array Results;
+  for (const Status S : {IsFalse, IsError, IsUnknown, IsTrue})
+    for (const QueryResult &Each : All) {
+      if (Each.V.S != S)
+        continue;
+      json::Object Row = asPageResult(Each.V);
+      // Further violations of a property follow its first one.
+      if (json::Object *Last =
+              Results.empty() ? nullptr : Results.back().getAsObject();
+          Last && textOf(*Last, "property") == Each.V.Property)
+        append_range(*Last->getArray("violations"),
+                     *Row.getArray("violations"));
+      else
+        Results.push_back(std::move(Row));
+    }
+  if (!writeFile(Page, writeIndexPage(std::move(Results), Args.Files)))
+    return false;
+  if (Page != "-")
+    outs() << "report: " << Page << '\n';
+  return true;
 }
 
 } // namespace transver

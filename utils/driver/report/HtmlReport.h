@@ -15,6 +15,7 @@
 
 #include "driver/replay/Counterexample.h"
 #include "driver/replay/Replay.h"
+#include "driver/report/Results.h"
 #include "driver/support/Arguments.h"
 #include "driver/support/Process.h"
 
@@ -34,6 +35,7 @@ struct HtmlReport {
   bool IsViolation = false, IsConfirmed = false;
   Counterexample Alarm;
   Replayed Run; ///< The confirming replay, with its trace if recorded.
+  llvm::json::Object Result; ///< The verdict as a row of writeIndexPage().
 };
 
 /// The program that a report describes: the driver's command line, the plugin
@@ -51,11 +53,32 @@ struct ReportedProgram {
 std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,
                       const TemporaryDirectory &Dir);
 
-/// Returns the index page. \p Functions is an array of objects with `function`,
-/// `file`, `line`, `verdict`, `pages` (each with `name` and `href`), and
-/// optionally `what` and `preconditions`.
-std::string writeIndexPage(llvm::json::Value Functions,
-                           llvm::ArrayRef<std::string> Files);
+/// Returns a violation as the pages show it below its line. \p Reproducer is a
+/// command, a C program or a list of inputs.
+llvm::json::Object violationAt(llvm::StringRef File, unsigned Line,
+                               unsigned Column, llvm::StringRef Text,
+                               llvm::StringRef Reproducer);
+
+/// Returns violationAt() for the counterexample, if any, of the \p Result that
+/// `--json` writes for a property.
+llvm::json::Array violationsOf(const llvm::json::Object &Result);
+
+/// Returns the overview page, which lists \p Results and marks their checks in
+/// the source. Each is what `--json` writes for a `function` or a `property`, with
+/// its `violations` and its `pages` (each with `name` and `href`). File names are
+/// relative to \p Root, if given. \p Assumptions apply to all proofs.
+std::string writeIndexPage(llvm::json::Array Results,
+                           llvm::ArrayRef<std::string> Files,
+                           llvm::StringRef Root = "",
+                           llvm::StringRef Assumptions = "");
+
+/// Returns \p V as one of the results of writeIndexPage().
+llvm::json::Object asPageResult(const Verdict &V);
+
+/// Writes the overview of the properties \p All of one program to \p Page, unless
+/// that is empty. Returns false after reporting an error.
+bool writeOverview(const Arguments &Args, llvm::ArrayRef<QueryResult> All,
+                   llvm::StringRef Page);
 
 } // namespace transver
 

@@ -67,6 +67,7 @@ bool writeReport(const Arguments &Args, const InstrumentedProgram &P,
   Shown.IsConfirmed = V.Confirmed;
   Shown.Alarm = V.Alarm;
   Shown.Run = V.Run;
+  Shown.Result = asPageResult(V);
   return writeFile(V.ReportFile,
                    writeHtml(Shown, {Args, P.PluginArgs, P.T, P.Report}, Dir));
 }

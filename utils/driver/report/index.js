@@ -1,25 +1,89 @@
-// The index page: all functions, with violations first.
-const count = verdict => data.functions.filter(f => f.verdict === verdict).length;
-const violated = count("false"), open = count("unknown");
+// The overview: the functions of a project or the properties of a program, with violations first, next to the source.
+const kindOf = result => /^(true|false)/.exec(result.verdict)?.[0] || "unknown";
+const count = kind => data.results.filter(r => kindOf(r) === kind).length;
+const violated = count("false"), open = count("unknown"), hasProperties = data.results.some(r => r.property);
 byId("verdict").textContent = `${violated} with violations, ${open} open, ${count("true")} proved`;
 byId("verdict").className = violated ? "false" : open ? "unknown" : "true";
 byId("subject").textContent = data.files.join(" ");
 document.title = `${violated ? violated + " with violations" : open ? open + " open" : "proved"} – ${data.files.join(" ")}`;
+byId("about").append(make("p", "progress", describeProgress(data.results)),
+                     make("p", "claim", data.assumptions || [...new Set(data.results.flatMap(r => r.assumptions || []))].join("; ")));
 
-const words = {false: "violated", unknown: "open", true: "proved"}, body = document.querySelector("#functions tbody");
-const rows = data.functions.map(f => {
-  const row = make("tr", f.verdict), known = make("td"), name = make("td", "name", f.function);
-  known.append(make("b", "", words[f.verdict]), f.what ? `  ${f.what}` : "");
-  for (const page of f.pages) {
-    const link = make("a", "", page.name);
-    link.href = page.href;
-    known.append("  ", link);
+/* ---- The source ---- */
+
+let shownFile = -1, shownLine = 0;
+
+function show(index, number) {
+  const source = data.sources[index], box = byId("source");
+  if (!source) return;
+  if (index !== shownFile) {
+    const whole = document.createDocumentFragment();
+    source.text.replace(/\r?\n$/, "").split(/\r?\n/).forEach((text, i) => {
+      const row = make("div", "row");
+      row.dataset.line = i + 1;
+      row.append(make("span", "n", i + 1), make("span", "t", text));
+      whole.append(row, ...annotate(row, source, i + 1));
+    });
+    box.replaceChildren(whole);
   }
-  row.append(name, make("td", "where", `${f.file}:${f.line}`), known, make("td", "preconditions", f.preconditions || ""));
-  body.append(row);
+  byId("file").value = shownFile = index;
+  shownLine = number;
+  box.querySelector(".selected")?.classList.remove("selected");
+  const row = box.querySelector(`[data-line="${number}"]`);
+  row?.classList.add("selected");
+  box.scrollTop = row ? row.offsetTop - box.offsetTop - box.clientHeight / 3 : 0;
+}
+
+const unproved = data.sources.flatMap((source, index) => {
+  const lines = [...checksBySource.get(source)].sort((a, b) => a[0] - b[0]);
+  const counts = STATUSES.map(s => [lines.filter(([, l]) => l.status === s).length, s]).filter(([n]) => n).map(c => c.join(" "));
+  byId("file").append(new Option(source.file + (counts.length ? ` (lines: ${counts.join(", ")})` : ""), index));
+  return lines.filter(([, line]) => line.status !== "proved").map(([number]) => [index, number]);
+});
+byId("file").addEventListener("change", e => show(Number(e.target.value), 0));
+byId("next").disabled = !unproved.length;
+byId("next").addEventListener("click", () =>
+  show(...unproved.find(([index, number]) => index > shownFile || (index === shownFile && number > shownLine)) || unproved[0]));
+
+/* ---- The table ---- */
+
+const placeOf = r => r.violations?.[0] || obstacleOf(r) || sitesOf(r).find(s => s.status !== "proved") || r;
+const sourceOf = at => data.sources.findIndex(s => isNamed(s, at.file));
+
+function outcomeCell(r) {
+  const cell = make("td"), kind = kindOf(r);
+  const what = r.what || r.violations?.[0]?.text || (kind !== "true" && r.notes?.[0]);
+  cell.append(make("b", "", {false: "violated", unknown: "open", true: "proved"}[kind]), what ? `  ${what}` : "");
+  for (const page of r.pages || []) {
+    const link = make("a", "", page.name);
+    link.href = page.href.split("/").map(encodeURIComponent).join("/");
+    cell.append("  ", link);
+  }
+  const needs = Array.isArray(r.preconditions) ? r.preconditions.map(p => p.condition).join("; ") : r.preconditions;
+  for (const text of [needs && `it needs ${needs}`, kind === "true" && r.assumes,
+                      kind === "unknown" && r.coveredPercent !== undefined && `tests reached ${r.coveredPercent} % of its lines`,
+                      r.next_step && `next step: ${r.next_step}`])
+    if (text) cell.append(" ", make("p", "", text));
+  for (const each of r.violations || []) if (sourceOf(each) < 0) cell.append(violationBox({...each, result: r}));
+  return cell;
+}
+
+for (const title of [hasProperties ? "property" : "function", "location", "result", "proved"])
+  document.querySelector("#functions thead tr").append(make("th", "", title));
+const rows = data.results.map(r => {
+  const row = make("tr", kindOf(r)), where = make("td", "where"), at = placeOf(r), index = sourceOf(at);
+  if (at.file) {
+    const link = make("button", "link", `${data.sources[index]?.file || at.file}:${at.line}`);
+    link.addEventListener("click", () => show(index, at.line));
+    where.append(link);
+  }
+  row.append(make("td", "name", nameOf(r)), where, outcomeCell(r), make("td", "share", isUncounted(r) ? "none" : r.checks?.total ? `${r.checks.proved} of ${r.checks.total}` : ""));
+  document.querySelector("#functions tbody").append(row);
   return row;
 });
 byId("filter").addEventListener("input", e => {
   const wanted = e.target.value.toLowerCase();
   for (const row of rows) row.hidden = !row.textContent.toLowerCase().includes(wanted);
 });
+const worst = data.results.map(placeOf).find(at => sourceOf(at) >= 0);
+show(worst ? sourceOf(worst) : 0, worst?.line || 0);

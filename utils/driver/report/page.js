@@ -159,7 +159,7 @@ let shownFile = -1;
 
 function wovenRow(text, inside) {
   const row = make("div", "row woven" + (inside ? " inside" : ""));
-  row.append(make("span", "n", ""), make("span", "t", text));
+  row.append(make("span", "n", ""), make("span", "badge"), make("span", "t", text));
   return row;
 }
 
@@ -191,7 +191,7 @@ function showFile(index) {
         for (const each of before.concat(after)) each.hidden = folded;
       });
     }
-    chunk.append(...before, row, ...after);
+    chunk.append(...before, row, ...annotate(row, source, number), ...after);
   });
   byId("source").replaceChildren(whole);
 }
@@ -435,13 +435,17 @@ function about() {
   document.title = `${data.verdict} – ${data.files.join(" ")}`;
   const box = byId("about");
   for (const note of data.notes) box.append(make("p", "", note));
+  for (const text of [describeProgress(data.results), data.results[0].next_step && `next step: ${data.results[0].next_step}`])
+    if (text && !data.notes.includes(text)) box.append(make("p", "progress", text));
   if (data.violation && !data.traced) box.append(make("p", "claim", "no execution trace is available"));
+  const claims = data.claims.length > 4 ? box.appendChild(make("details")) : box;
+  if (claims !== box) claims.append(make("summary", "", `the instrumentation of ${data.claims.length} automata`));
   for (const [i, c] of data.claims.entries()) {
     if (i && !(c.woven + c.holds + c.skipped) && data.claims[i - 1].name === c.name) continue;
     const line = make("p", "claim"), claim = (words, what) => what.holds ? words : `not ${words} (${what.reason}${what.if ? "; if " + what.if : ""})`;
     line.append(make("b", "", c.name), ` ${c.property ? c.property + "  ·  " : ""}${c.woven} operation${c.woven === 1 ? "" : "s"} instrumented, ${c.holds} proved statically, ${c.skipped} not instrumented  ·  the transformation is: `,
                 claim("free of false alarms", c.claims.noFalseAlarms), ", ", claim("sound", c.claims.sound));
-    box.append(line);
+    claims.append(line);
     if (!c.notWoven.length) continue;
     const more = make("details"), list = make("ul");
     more.append(make("summary", "", "operations not instrumented"), list);

@@ -1,6 +1,8 @@
 //===- Limits.cpp - Parsing resource limits -------------------------------===//
 
 #include "driver/support/Limits.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Terminal.h"
 #include "llvm/Support/Format.h"
 #include "llvm/Support/raw_ostream.h"
 
@@ -63,6 +65,18 @@ bool readLimits(const Arguments &Args, RequestedLimits &Requested) {
     return Bad("--malloc must be 'never-fails' or 'may-fail', not '" + Malloc +
                "'");
   return true;
+}
+
+bool runOnInputUntil(const Arguments &Args, ArrayRef<std::string> PluginArgs,
+                     std::vector<std::string> Flags, StringRef Log,
+                     Clock::time_point Deadline) {
+  if (usesColor(errs()))
+    Flags.push_back("-fcolor-diagnostics");
+  std::vector<std::string> Command;
+  return !isOver(Deadline) &&
+         clangCommand(clangPath(Args.get("--clang")), PluginArgs,
+                      withInput(Args, std::move(Flags)), Command) &&
+         runProcess(Command, "", Log, {Deadline}).exitedWith(0);
 }
 
 std::string seconds(double Value) {

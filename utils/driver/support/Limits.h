@@ -41,6 +41,18 @@ inline Clock::time_point after(double Seconds) {
          std::chrono::milliseconds(static_cast<long long>(Seconds * 1000));
 }
 
+/// Returns true if \p Deadline has passed or the user has interrupted the run.
+inline bool isOver(Clock::time_point Deadline) {
+  return secondsLeft({Deadline}) <= 0;
+}
+
+/// Like runOnInput(), but ends Clang at \p Deadline, and writes its diagnostics
+/// to the file \p Log. Returns true if it succeeds.
+bool runOnInputUntil(const Arguments &Args,
+                     llvm::ArrayRef<std::string> PluginArgs,
+                     std::vector<std::string> Flags, llvm::StringRef Log,
+                     Clock::time_point Deadline);
+
 /// Formats a duration, as in "0.52 s".
 std::string seconds(double Value);
 

@@ -368,6 +368,28 @@ void Prover::runWithRecursiveCallees() {
   }
 }
 
+/// Returns the locations of the requested checks in the analyzed function. A
+/// check in a callee counts for the call.
+json::Array checkSites(const SymbolicExecutor &M) {
+  json::Array Sites;
+  DenseSet<const DILocation *> Seen;
+  for (const Step &S : M.Done.Steps) {
+    if (!S.At ||
+        !(S.K == Step::End ? S.Loop->MustTerminate
+                           : S.K == Step::Check && M.Q.Checks.count(S.CheckId)))
+      continue;
+    const Instruction *Own = S.At->outermost()->At;
+    const DILocation *Place = Own->getDebugLoc().get();
+    if (Own->getFunction() == &M.Entry && Place && Place->getLine() &&
+        Seen.insert(Place).second)
+      Sites.push_back(
+          json::Object{{"file", json::fixUTF8(Place->getFilename())},
+                       {"line", Place->getLine()},
+                       {"column", Place->getColumn()}});
+  }
+  return Sites;
+}
+
 json::Object Prover::answer() {
   std::vector<Precondition> Own;
   if (Open)
@@ -429,6 +451,7 @@ json::Object Prover::answer() {
       Ignored.push_back(I->getDebugLoc().getLine());
   return json::Object{
       {"proved", isProved()},
+      {"sites", checkSites(M)},
       {"preconditions", std::move(Preconditions)},
       {"open", Open ? json::Array{json::Object(*Open)} : json::Array()},
       {"assumes", json::Array(Assumes)},

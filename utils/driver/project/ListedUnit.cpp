@@ -1,0 +1,95 @@
+//===- ListedUnit.cpp - Indexing translation units ------------------------===//
+
+#include "driver/project/Modular.h"
+#include "driver/project/PluginOptions.h"
+#include "driver/support/Clang.h"
+#include "driver/support/CompileCommands.h"
+#include "driver/support/Files.h"
+#include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
+#include "driver/support/StringUtils.h"
+#include "driver/support/Target.h"
+
+using namespace llvm;
+
+namespace transver {
+
+const json::Object *ListedUnit::function(StringRef Name) const {
+  for (const json::Object *F : objectsOf(List, "functions"))
+    if (textOf(*F, "name") == Name)
+      return F;
+  return nullptr;
+}
+
+bool argumentsOfUnits(const Arguments &Args, ArrayRef<std::string> Files,
+                      std::vector<Arguments> &Each) {
+  for (const std::string &File : Files) {
+    if (any_of(Each, [&](const Arguments &A) { return A.Files[0] == File; }))
+      continue;
+    if (File == "-")
+      return bad("checking functions reads each file several times, so it "
+                 "cannot be standard input");
+    Arguments &Own = Each.emplace_back(forOneFile(Args, File));
+    if (!useCompileCommands(Own) || !checkInputFiles(Own))
+      return false;
+  }
+  return true;
+}
+
+bool listUnits(const Arguments &Args, ArrayRef<std::string> Files,
+               unsigned Jobs, std::deque<ListedUnit> &Units) {
+  std::vector<Arguments> Each;
+  return argumentsOfUnits(Args, Files, Each) &&
+         listUnits(Each, Jobs, /*Complains=*/true, Units) && !Units.empty();
+}
+
+bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
+               std::deque<ListedUnit> &Units, Clock::time_point Deadline) {
+  TemporaryDirectory Dir;
+  if (!Dir.createOrReport())
+    return false;
+  std::vector<std::vector<std::string>> PluginArgs;
+  for (const Arguments &Own : Each) {
+    if (targetOfFlags(Own.ClangFlags) != targetOfFlags(Each[0].ClangFlags))
+      return bad("'" + Each[0].Files[0] + "' and '" + Own.Files[0] +
+                 "' are compiled for different targets; name the files of one "
+                 "target with --functions");
+    Units.push_back({Own});
+    PluginArgs.push_back(
+        {"dump-cfa=functions",
+         "output=" + Dir.file(std::to_string(PluginArgs.size()))});
+    if (!addProjectOptions(Own, PluginArgs.back()))
+      return false;
+  }
+  inParallel(Units.size(), Jobs, [&](size_t I) {
+    const Arguments &Own = Units[I].Args;
+    const std::string List = Dir.file(std::to_string(I));
+    const Activity Parsing(Own.Files[0], "clang");
+    if (runOnInputUntil(Own, PluginArgs[I], {"-fsyntax-only", "-w"},
+                        List + ".log", Deadline))
+      Units[I].List = objectIn(List);
+  });
+  for (size_t I = 0; Complains && I < Units.size(); ++I)
+    errs() << readRegularFile(Dir.file(std::to_string(I) + ".log"));
+  erase_if(Units, [](const ListedUnit &U) { return U.List.empty(); });
+  return true;
+}
+
+std::vector<std::string> filesOfProgram(const ListedUnit &First,
+                                        ArrayRef<const ListedUnit *> Others,
+                                        StringRef Dir) {
+  std::vector<std::string> Files = {First.Args.Files[0]};
+  for (const ListedUnit *U : Others) {
+    Files.push_back(U->Args.Files[0]);
+    if (U->Args.ClangFlags == First.Args.ClangFlags)
+      continue;
+    Files.back() = (Dir + "/unit-" + Twine(Files.size()) + ".i").str();
+    if (semanticFlags(U->Args.ClangFlags) !=
+            semanticFlags(First.Args.ClangFlags) ||
+        runOnInput(U->Args, {}, {"-w", "-E", "-o", Files.back()}))
+      return {};
+  }
+  return Files;
+}
+
+} // namespace transver
