@@ -6,6 +6,7 @@ linear        scaling on 1 to 10 copies of a generated program of 100,000 lines
 run           instrumented programs at -O2, compared with -fsanitize=signed-integer-overflow
 monitors      the same programs, and two that write through pointers, with termination monitors
 shadows       CBMC's time for termination with shadow=live and shadow=all
+rerun         a second `transver check` of an unchanged project, compared with the first
 
 Times are medians of --runs runs; memory is the peak resident set size.
 """
@@ -19,6 +20,7 @@ import tempfile
 import time
 
 import harness
+from rerun import rerun
 
 KERNELS = ("matrix", "sort", "scan", "mod", "grid")
 
@@ -262,10 +264,11 @@ def main():
     parser.add_argument("--runs", type=int, default=5, help="runs per command (default: 5)")
     parser.add_argument("--file", help="input for transform (default: sqlite3.c)")
     parser.add_argument("parts", nargs="*",
-                        help="transform, instructions, linear, run, monitors, shadows (default: transform, linear and run)")
+                        help="transform, instructions, linear, run, monitors, shadows, rerun (default: transform, linear and run)")
     args = parser.parse_args()
     tools = harness.Tools(args.build)
-    parts = dict(transform=transform, instructions=instructions, linear=linear, run=run, monitors=monitors, shadows=shadows)
+    parts = dict(transform=transform, instructions=instructions, linear=linear, run=run, monitors=monitors, shadows=shadows,
+                 rerun=rerun)
     for part in args.parts or ["transform", "linear", "run"]:
         if part not in parts:
             parser.error(f"there is no part '{part}': " + ", ".join(parts))
