@@ -166,5 +166,7 @@ if any(map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))):
     config.available_features.add("chromium")
 if importlib.util.find_spec("benchexec"):
     config.available_features.add("benchexec")
+if all(shutil.which(name, path=os.environ["PATH"] + ":/usr/sbin") for name in ("sbatch", "slurmctld", "slurmd", "munged")):
+    config.available_features.add("slurm")
 if shutil.which("npm"):
     config.available_features.add("npm")
