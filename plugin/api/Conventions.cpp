@@ -141,6 +141,11 @@ private:
     }
   }
 
+  bool isVersionString(const Variable &P) const {
+    return pointee(P.Ty).IsPlainChar && pointee(P.Ty).IsConst &&
+           mentions(P.Name, "version ver") && mentions(F.Name, "init* create*");
+  }
+
   /// Returns true if \p P may point to several elements.
   bool mayBeArray(const Variable &P) const {
     const Type &Element = pointee(P.Ty);
@@ -202,10 +207,12 @@ private:
           !isSize(*All[I + 1].Var) &&
           matches(All[I + 2].Var->Name, "n len length count"))
         Pair(I, I + 2);
+    // In the ABI check `init(s, version, size)`, the size is that of a struct.
     for (const int Distance : {1, -1})
       for (size_t I = 0; I < All.size(); ++I)
-        if (Distance > 0 || I == 1 || F.Name.empty() ||
-            !pointee(All[I].Var->Ty).IsPlainChar)
+        if (!isVersionString(*All[I].Var) &&
+            (Distance > 0 || I == 1 || F.Name.empty() ||
+             !pointee(All[I].Var->Ty).IsPlainChar))
           Pair(I, I + Distance);
   }
 

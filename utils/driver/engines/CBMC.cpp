@@ -362,6 +362,25 @@ std::vector<std::string> baseCommand(StringRef Program, const Task &T) {
   return Common;
 }
 
+/// Reruns \p Command with overflow checks, because termination is proved only if
+/// no execution has a signed overflow.
+Answer proveWithoutOverflow(std::vector<std::string> Command, Session &S) {
+  Answer Unwritten;
+  if (!S.write("overflows.c", withOverflows(S.T.Program), Unwritten))
+    return Unwritten;
+  *llvm::find(Command, S.T.Program) = S.file("overflows.c");
+  Command.push_back("--signed-overflow-check");
+  ProcessStatus E = S.run(Command);
+  if (E.Termination != ProcessStatus::How::Exited)
+    return S.ended("cbmc", E);
+  for (const Failure &F : failures(S.log()))
+    if (F.Name.contains(".overflow."))
+      return Answer::unknown("all executions terminate, but some have a "
+                             "signed overflow, which is undefined: " +
+                             F.Text.str());
+  return Answer::proof();
+}
+
 Answer runCBMC(StringRef Program, Session &S) {
   const Task &T = S.T;
   const std::vector<std::string> Common = baseCommand(Program, T);
@@ -371,25 +390,6 @@ Answer runCBMC(StringRef Program, Session &S) {
     return Command;
   };
   Unwinding Loops(T, S.workLimits().Unwind);
-  // Reruns CBMC with overflow checks, because termination is proved only if no
-  // execution has a signed overflow.
-  auto WithoutOverflow = [&] {
-    Answer Unwritten;
-    if (!S.write("overflows.c", withOverflows(T.Program), Unwritten))
-      return Unwritten;
-    std::vector<std::string> Command = With(Loops.options());
-    *llvm::find(Command, T.Program) = S.file("overflows.c");
-    Command.push_back("--signed-overflow-check");
-    ProcessStatus E = S.run(Command);
-    if (E.Termination != ProcessStatus::How::Exited)
-      return S.ended("cbmc", E);
-    for (const Failure &F : failures(S.log()))
-      if (F.Name.contains(".overflow."))
-        return Answer::unknown("all executions terminate, but some have a "
-                               "signed overflow, which is undefined: " +
-                               F.Text.str());
-    return Answer::proof();
-  };
   std::optional<CacheKey> Key;
   if (!T.Options.IsFollowed && S.workLimits().areAbsent()) {
     Key.emplace("unwinding")
@@ -463,8 +463,9 @@ Answer runCBMC(StringRef Program, Session &S) {
              : T.Facts.HasCleanups
                  ? Answer::unknown(
                        "cbmc does not support the cleanup attribute")
-             : T.Property.OverflowMayDiverge ? WithoutOverflow()
-                                             : Answer::proof();
+             : T.Property.OverflowMayDiverge
+                 ? proveWithoutOverflow(With(Loops.options()), S)
+                 : Answer::proof();
     if (!Log.contains("VERIFICATION FAILED"))
       return diagnoseFailure("cbmc", E, Log);
     if (T.Options.IsFollowed && !T.Facts.HasCleanups &&

@@ -1,6 +1,6 @@
 //===- TaskFile.cpp - Verification tasks of SV-COMP -----------------------===//
 
-#include "driver/support/TaskFile.h"
+#include "driver/program/TaskFile.h"
 #include "driver/support/Arguments.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/MemoryBuffer.h"
