@@ -266,7 +266,11 @@ void print(const Code &Tree, std::string &Out,
 }
 
 std::string Code::str() const {
-  std::string Out;
+  if (is(Kind::Text))
+    return text().str();
+  // Growing the result in steps would cost more time and memory than a copy.
+  static thread_local std::string Out;
+  Out.clear();
   print(*this, Out, [](const Code &) {
     llvm::report_fatal_error(
         "transver: internal error: source tokens printed outside of an edit");

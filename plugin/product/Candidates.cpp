@@ -143,6 +143,10 @@ bool mayMatch(const Trigger &T, unsigned Kind, const FunctionDecl *Callee,
     return T.Pattern.K != CPattern::Kind::Expression ||
            mayMatch(*T.Pattern.Expr, Kind, Callee) ||
            (OfCPAchecker && mayAssign(*T.Pattern.Expr, Kind, Callee));
+  case Trigger::Kind::And:
+    return llvm::all_of(T.Operands, [&](const auto &Part) {
+      return mayMatch(*Part, Kind, Callee, OfCPAchecker);
+    });
   case Trigger::Kind::Or:
     return llvm::any_of(T.Operands, [&](const auto &Part) {
       return mayMatch(*Part, Kind, Callee, OfCPAchecker);

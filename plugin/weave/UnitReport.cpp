@@ -5,6 +5,7 @@
 #include "analysis/effects/Literals.h"
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/init/HeapInit.h"
+#include "analysis/races/Races.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "analysis/value/SimpleTermination.h"
 #include "output/Report.h"
@@ -85,6 +86,36 @@ llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
         Context.getSourceManager().getPresumedLoc(Each.Where).getLine(),
         Each.Iterations, Each.Altogether);
   return TerminatingLoops;
+}
+
+bool onlyChecksRaces(const Automaton *A) {
+  return llvm::is_contained(A->Native, "static races");
+}
+
+void reportSharedCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
+  ReportBuilder &Report = Unit.Report;
+  const bool BreaksLocks =
+      (Unit.Opts.Avoids & AvoidThreads ||
+       (!Unit.isNative() && llvm::any_of(Unit.Automata, onlyChecksRaces))) &&
+      mayOverwriteLock(Unit.Context);
+  for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
+    const Automaton *A = Unit.Automata[I];
+    if (A->IfLiterals && findWrittenLiteral(CFAs))
+      Report.addSharedCaveat(I, A->Caveat);
+    // Races with the thread library are not observed, and sequentialization
+    // omits context switches where locks exclude other threads.
+    if (BreaksLocks)
+      Report.addSharedCaveat(I, "a lock may be overwritten while it is in use");
+    else if (onlyChecksRaces(A) && !Unit.isNative() &&
+             mayRaceOnLock(Unit.Context))
+      Report.addSharedCaveat(
+          I, "a lock may be accessed as data, or destroyed while in use");
+    // No thread runs while such a write is in progress, so none observes it.
+    if (onlyChecksRaces(A) && !Unit.isNative() &&
+        mayRaceWithAtomicWrite(Unit.Context))
+      Report.addSharedCaveat(I, "a read may race with a write in an "
+                                "atomic section, which is not detected");
+  }
 }
 
 void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {

@@ -21,6 +21,13 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs);
 /// Returns true if \p A reacts to the end of the program.
 bool matchesExit(const Automaton &A);
 
+/// Returns true if the static race analysis decides the property of \p A.
+bool onlyChecksRaces(const Automaton *A);
+
+/// Reports the caveats about string literals and locks. They take analyses of
+/// the whole unit, and do not affect the output program.
+void reportSharedCaveats(UnitWeave &Unit, UnitCFAs &CFAs);
+
 } // namespace transver
 
 #endif

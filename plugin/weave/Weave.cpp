@@ -2,7 +2,6 @@
 
 #include "weave/Weave.h"
 #include "Compat.h"
-#include "analysis/effects/Literals.h"
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/ownership/Ownership.h"
 #include "analysis/races/Races.h"
@@ -249,10 +248,6 @@ void requestEdgeKinds(UnitCFAs &CFAs, const Options &Opts,
   CFAs.HasExitHandlers |= Opts.IsPart;
 }
 
-bool onlyChecksRaces(const Automaton *A) {
-  return llvm::is_contained(A->Native, "static races");
-}
-
 /// Adds each automaton to the report and chooses names for its ghost variables.
 /// If an automaton cannot be used with the current options, reports an error
 /// and returns false.
@@ -262,32 +257,12 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
   ReportBuilder &Report = Unit.Report;
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   bool Good = true;
-  const bool BreaksLocks =
-      (Opts.Avoids & AvoidThreads ||
-       (!Unit.isNative() && llvm::any_of(Unit.Automata, onlyChecksRaces))) &&
-      mayOverwriteLock(Unit.Context);
   for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
     const Automaton *A = Unit.Automata[I];
     const unsigned Number = Report.addAutomaton(
         Unit.Names[I], A->Property, A->IfLiterals ? std::string() : A->Caveat,
         A->States.size(), A->IfEndless);
     Report.setNative(Number, A->Native);
-    if (A->IfLiterals && findWrittenLiteral(CFAs))
-      Report.addSharedCaveat(Number, A->Caveat);
-    // Races with the thread library are not observed, and sequentialization
-    // omits context switches where locks exclude other threads.
-    if (BreaksLocks)
-      Report.addSharedCaveat(Number,
-                             "a lock may be overwritten while it is in use");
-    else if (onlyChecksRaces(A) && !Unit.isNative() &&
-             mayRaceOnLock(Unit.Context))
-      Report.addSharedCaveat(
-          Number, "a lock may be accessed as data, or destroyed while in use");
-    // No thread runs while such a write is in progress, so none observes it.
-    if (onlyChecksRaces(A) && !Unit.isNative() &&
-        mayRaceWithAtomicWrite(Unit.Context))
-      Report.addSharedCaveat(Number, "a read may race with a write in an "
-                                     "atomic section, which is not detected");
     Unit.GhostsOf.push_back(makeGhosts(*A, Unit.Fresh));
     if (Opts.IsPart && A->ForEach == Automaton::Each::Allocation) {
       Diags.Report(
@@ -334,6 +309,8 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
         << Unit.Names[I] << Reason;
     Good = false;
   }
+  if (Report.keepsOperations())
+    reportSharedCaveats(Unit, CFAs);
   return Good;
 }
 

@@ -164,8 +164,8 @@ UnitEffects::UnitEffects(UnitCFAs &Unit)
     CallsOut[I] = Own[I].CallsOut;
     Own[I].UsesOwnAddresses = computesWithOwnAddresses(*C.Function);
     OwnAddresses[I] = Own[I].UsesOwnAddresses;
-    if (Unit.Functions[I].HasNoLoop)
-      // Free the CFA: without a loop, it is unlikely to be needed again.
+    if (Unit.Functions[I].HasNoLoop && !Graph.isRecursive(I))
+      // Free the CFA: without a cycle, it is unlikely to be needed again.
       Unit.release(I);
   }
   HasConcurrency = Targets.startsThreadsOrHandlers();
