@@ -76,7 +76,7 @@ void findLiterals(const Stmt *S, InnerLiteral Here, const Stmt *Outermost,
       List && List->getSyntacticForm())
     S = List->getSyntacticForm();
   const auto *For = dyn_cast<ForStmt>(S);
-  for (const Stmt *Child : S->children()) {
+  forEachChild(S, [&](const Stmt *Child) {
     const auto *Part = dyn_cast_or_null<Expr>(Child);
     if (isa<CompoundStmt>(S))
       Here = {nullptr, S == Outermost ? nullptr : Child, false};
@@ -90,7 +90,8 @@ void findLiterals(const Stmt *S, InnerLiteral Here, const Stmt *Outermost,
               : Child,
           true};
     findLiterals(Child, Here, Outermost, Into);
-  }
+    return true;
+  });
 }
 
 /// Returns all compound literals whose lifetime ends before their function
@@ -167,7 +168,8 @@ void forEachOffset(ASTContext &Context,
         F && F->doesThisDeclarationHaveABody())
       forEachIn(F->getBody(), [&](const Stmt *S) {
         int64_t Offset = 0;
-        if (Seen.count(S) || !isOffset(*S, Context, Offset))
+        if (!isa<UnaryOperator>(S) || Seen.count(S) ||
+            !isOffset(*S, Context, Offset))
           return;
         forEachIn(S, [&](const Stmt *Part) { Seen.insert(Part); });
         Do(*cast<Expr>(S), Offset);

@@ -116,15 +116,20 @@ std::string dedupEnterMarkers(StringRef Text, StringRef Name) {
   return Result;
 }
 
-/// Records the tokens of the translation unit while it is parsed, runs one
-/// lowering pass on the AST, and prints the rewritten source.
+/// The state of lowering between two parses.
+struct LoweringState {
+  ArrayRef<Step> Remaining = Steps;
+  unsigned Repetition = 0; ///< Of the first remaining step.
+  std::vector<Unlowered> Left;
+};
+
+/// Records the tokens of the translation unit while it is parsed, runs lowering
+/// passes on the AST until one changes it, and prints the rewritten source.
 class PassConsumer : public ASTConsumer {
 public:
-  PassConsumer(CompilerInstance &CI, Pass Run, unsigned Repetition,
-               const Options &Opts, PrintOptions Print, std::string &Text,
-               std::vector<Unlowered> &Left, bool &Again)
-      : CI(CI), Run(Run), Repetition(Repetition), Opts(Opts),
-        Print(std::move(Print)), Text(Text), Left(Left), Again(Again),
+  PassConsumer(CompilerInstance &CI, const Options &Opts, PrintOptions Print,
+               std::string &Text, LoweringState &State)
+      : CI(CI), Opts(Opts), Print(std::move(Print)), Text(Text), State(State),
         Tokens(TokenBuffer::attach(CI.getPreprocessor())) {}
 
   void HandleTranslationUnit(ASTContext &Context) override {
@@ -134,47 +139,58 @@ public:
     Tokens->finish();
     dropTemporaries(Context);
     const HostedScope Hosted(Context);
-    LoweredUnit Unit{Context,
-                     *Tokens,
-                     Opts,
-                     Repetition,
-                     Opts.Avoids,
-                     getProfileInfo(Opts.Prof).Syntax,
-                     Names(*Tokens),
-                     {},
-                     {},
-                     {},
-                     {},
-                     false};
-    Run(Unit);
+    while (!Diags.hasErrorOccurred()) {
+      State.Remaining = State.Remaining.drop_while(
+          [&](const Step &S) { return S.For && !(S.For & Opts.Avoids); });
+      const Pass Run = State.Remaining.front().Run;
+      LoweredUnit Unit{Context,
+                       *Tokens,
+                       Opts,
+                       State.Repetition,
+                       Opts.Avoids,
+                       getProfileInfo(Opts.Prof).Syntax,
+                       Names(*Tokens),
+                       {},
+                       {},
+                       {},
+                       {},
+                       false};
+      Run(Unit);
+      if (!Unit.Again || ++State.Repetition == MaxRepetitions) {
+        llvm::append_range(State.Left, Unit.Left);
+        State.Remaining = State.Remaining.drop_front();
+        State.Repetition = 0;
+      }
+      Print.LineMarkers = Opts.LineMarkers || Run != writePrimitives;
+      if (State.Remaining.empty() || !Unit.Edits.empty() ||
+          !Unit.Prologue.empty() || !Unit.Epilogue.empty())
+        return print(Unit);
+    }
+  }
+
+private:
+  void print(const LoweredUnit &Unit) {
     for (const Code &Line : Unit.Prologue)
       Print.Prologue.push_back(Line.str());
     for (const Code &Line : Unit.Epilogue)
       Print.Epilogue.push_back(Line.str());
-    Left = std::move(Unit.Left);
-    Again = Unit.Again;
-    Text.clear();
     if (!Print.Offsets)
       return printUnit(Text, *Tokens, Unit.Edits, Print);
     std::vector<size_t> Own, &Earlier = *std::exchange(Print.Offsets, &Own);
     printUnit(Text, *Tokens, Unit.Edits, Print);
     Own.push_back(NotPrinted);
-    const SourceManager &SM = Context.getSourceManager();
+    const SourceManager &SM = CI.getSourceManager();
     for (size_t &Offset : Earlier)
       if (Offset != NotPrinted)
         Offset =
             Own[Tokens->indexOf(SM.getComposedLoc(SM.getMainFileID(), Offset))];
   }
 
-private:
   CompilerInstance &CI;
-  Pass Run;
-  unsigned Repetition;
   const Options &Opts;
   PrintOptions Print;
   std::string &Text;
-  std::vector<Unlowered> &Left;
-  bool &Again;
+  LoweringState &State;
   std::unique_ptr<TokenBuffer> Tokens;
 };
 
@@ -197,34 +213,23 @@ unsigned dropAbsentConstructs(unsigned Avoids, ASTContext &Context) {
 bool lower(CompilerInstance &CI, StringRef Name, const Options &Opts,
            std::string &Text, std::vector<Unlowered> &Left,
            DiagnosticConsumer &Listener, std::vector<size_t> *Offsets) {
-  for (const Step &S : Steps) {
-    if (S.For && !(S.For & Opts.Avoids))
-      continue;
-    std::vector<Unlowered> Here;
-    bool Again = true;
-    for (unsigned Repetition = 0; Again && Repetition < MaxRepetitions;
-         ++Repetition) {
-      PrintOptions Print;
-      Print.Prologue = undefinitionsOf(Text);
-      Print.LineMarkers = Opts.LineMarkers || S.Run != writePrimitives;
-      Print.Offsets = Offsets;
-      std::string New;
-      Here.clear();
-      Again = false;
-      if (!parseText(
-              CI, Text, Name,
-              [&](CompilerInstance &Nested) {
-                return std::make_unique<PassConsumer>(Nested, S.Run, Repetition,
-                                                      Opts, std::move(Print),
-                                                      New, Here, Again);
-              },
-              &Listener))
-        return false;
-      Text = std::move(New);
-    }
-    Left.insert(Left.end(), std::make_move_iterator(Here.begin()),
-                std::make_move_iterator(Here.end()));
+  LoweringState State;
+  while (!State.Remaining.empty()) {
+    PrintOptions Print;
+    Print.Prologue = undefinitionsOf(Text);
+    Print.Offsets = Offsets;
+    std::string New;
+    if (!parseText(
+            CI, Text, Name,
+            [&](CompilerInstance &Nested) {
+              return std::make_unique<PassConsumer>(
+                  Nested, Opts, std::move(Print), New, State);
+            },
+            &Listener))
+      return false;
+    Text = std::move(New);
   }
+  llvm::append_range(Left, State.Left);
   if (Opts.LineMarkers && !Offsets)
     Text = dedupEnterMarkers(tidyLineMarkers(Text), Name);
   return true;

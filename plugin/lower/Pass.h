@@ -2,7 +2,7 @@
 //
 // Each pass replaces one construct that some verifier's front end does not
 // support. The woven unit is parsed, a pass edits its tokens based on the AST,
-// and the result is parsed again for the next pass. A pass thus sees generated
+// and a changed result is parsed again for the next pass. A pass thus sees generated
 // code just like user code, and the passes are independent of each other.
 //
 // Passes preserve the program's behavior. A construct that cannot be replaced
