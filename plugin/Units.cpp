@@ -2,6 +2,7 @@
 
 #include "Units.h"
 #include "Compat.h"
+#include "ModelCache.h"
 #include "automaton/DiagnosticSink.h"
 #include "harness/ExternalStubs.h"
 #include "harness/InputUsage.h"
@@ -371,6 +372,18 @@ static std::unique_ptr<UnitText> readModel(CompilerInstance &CI,
   return Unit;
 }
 
+/// Like readModel(), but shares the library's own models with other runs.
+static std::unique_ptr<UnitText> loadModel(CompilerInstance &CI,
+                                           const std::string &Directory,
+                                           llvm::ArrayRef<std::string> Macros,
+                                           StringRef Path) {
+  const auto Parse = [&] { return readModel(CI, Directory, Macros, Path); };
+  if (!compat::startsWith(Path, Directory + "/"))
+    return Parse();
+  return getCachedModel(Path.str() + '\0' + describeModelFlags(CI, Macros),
+                        Parse);
+}
+
 /// Records in \p Program the rewrites that make implicit behavior explicit in
 /// the code: uninitialized reads, failing allocations, scanf formats, builtins
 /// and cleanup attributes. The helper functions that the rewritten code calls
@@ -621,7 +634,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     Macros.push_back("__WORLD_ROUNDS");
   ModelLibrary W(Given.Directory, Without, Given.HasLibrary,
                  [&](StringRef Path) {
-                   return readModel(CI, Given.Directory, Macros, Path);
+                   return loadModel(CI, Given.Directory, Macros, Path);
                  });
   std::string Reason;
   if (!W.open(Reason)) {

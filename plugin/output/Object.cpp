@@ -12,6 +12,7 @@
 #include "clang/Lex/PreprocessorOptions.h"
 #include "clang/Parse/ParseAST.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/StringSaver.h"
 
 using namespace clang;
 
@@ -95,6 +96,12 @@ private:
   bool IsInvalidC = false;
 };
 
+bool wasFreestanding(const CompilerInstance &Outer) {
+  return Outer.hasPreprocessor() &&
+         StringRef(Outer.getPreprocessor().getPredefines())
+             .contains("#define __STDC_HOSTED__ 0");
+}
+
 /// Creates a compiler with the language options that Outer had while parsing,
 /// before any HostedScope.
 std::unique_ptr<CompilerInstance>
@@ -102,9 +109,7 @@ createNested(CompilerInstance &Outer,
              std::shared_ptr<CompilerInvocation> Invocation,
              DiagnosticConsumer *Client) {
   auto Nested = compat::nestedCompiler(Outer, std::move(Invocation), Client);
-  if (Outer.hasPreprocessor() &&
-      StringRef(Outer.getPreprocessor().getPredefines())
-          .contains("#define __STDC_HOSTED__ 0"))
+  if (wasFreestanding(Outer))
     Nested->getLangOpts().Freestanding = true;
   return Nested;
 }
@@ -355,7 +360,8 @@ bool parseText(CompilerInstance &Outer, StringRef Text, StringRef Name,
          !Nested->getDiagnostics().hasErrorOccurred();
 }
 
-bool preprocessText(CompilerInstance &Outer, StringRef Text, StringRef Name,
+bool preprocessText(CompilerInstance &Outer, const std::string &Text,
+                    StringRef Name,
                     llvm::function_ref<void(Preprocessor &)> Run) {
   struct RunAction : PreprocessorFrontendAction {
     llvm::function_ref<void(Preprocessor &)> Run;
@@ -369,7 +375,7 @@ bool preprocessText(CompilerInstance &Outer, StringRef Text, StringRef Name,
   Invocation->getPreprocessorOpts().Includes.clear();
   Invocation->getPreprocessorOpts().MacroIncludes.clear();
   Invocation->getPreprocessorOpts().addRemappedFile(
-      Name, llvm::MemoryBuffer::getMemBufferCopy(Text, Name).release());
+      Name, llvm::MemoryBuffer::getMemBuffer(Text, Name).release());
   Invocation->getFrontendOpts().Inputs.emplace_back(Name,
                                                     InputKind(Language::C));
   Invocation->getDiagnosticOpts().IgnoreWarnings = true;
@@ -417,11 +423,9 @@ void parseSource(CompilerInstance &Outer, StringRef Text, StringRef Name,
       ->ExecuteAction(Action);
 }
 
-bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
-                    llvm::ArrayRef<std::string> Macros, Consumers Consumer) {
-  auto Buffer = llvm::MemoryBuffer::getFile(Path, /*IsText=*/true);
-  if (!Buffer)
-    return false;
+/// Returns Outer's invocation without the flags that concern only the program.
+static std::shared_ptr<CompilerInvocation>
+modelInvocation(CompilerInstance &Outer, llvm::ArrayRef<std::string> Macros) {
   std::shared_ptr<CompilerInvocation> Invocation = nestedInvocation(Outer);
   PreprocessorOptions &Preprocessing = Invocation->getPreprocessorOpts();
   Preprocessing.Includes.clear();
@@ -441,7 +445,42 @@ bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
   if (!Outer.getLangOpts().C99)
     for (const char *Word : {"inline=__inline", "restrict=__restrict"})
       Preprocessing.addMacroDef(Word);
-  Preprocessing.addRemappedFile(
+  HeaderSearchOptions &Headers = Invocation->getHeaderSearchOpts();
+  llvm::erase_if(Headers.UserEntries, [](const HeaderSearchOptions::Entry &E) {
+    return E.Group == frontend::Quoted || E.Group == frontend::Angled;
+  });
+  return Invocation;
+}
+
+std::string describeModelFlags(CompilerInstance &Outer,
+                               llvm::ArrayRef<std::string> Macros) {
+  const std::shared_ptr<CompilerInvocation> Invocation =
+      modelInvocation(Outer, Macros);
+  Invocation->getFrontendOpts().PluginArgs.clear();
+  Invocation->getCodeGenOpts().MainFileName.clear();
+  Invocation->getDiagnosticOpts().IgnoreWarnings = true;
+  llvm::BumpPtrAllocator Memory;
+  llvm::StringSaver Saver(Memory);
+  SmallVector<const char *> Flags;
+  Invocation->generateCC1CommandLine(
+      Flags, [&](const Twine &Flag) { return Saver.save(Flag).data(); });
+  if (wasFreestanding(Outer))
+    Flags.push_back("-ffreestanding");
+  SmallString<256> Text; // The flags may have relative paths.
+  (void)llvm::sys::fs::current_path(Text);
+  for (const char *Flag : Flags)
+    (Text += '\0') += Flag;
+  return Text.str().str();
+}
+
+bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
+                    llvm::ArrayRef<std::string> Macros, Consumers Consumer) {
+  auto Buffer = llvm::MemoryBuffer::getFile(Path, /*IsText=*/true);
+  if (!Buffer)
+    return false;
+  std::shared_ptr<CompilerInvocation> Invocation =
+      modelInvocation(Outer, Macros);
+  Invocation->getPreprocessorOpts().addRemappedFile(
       Path,
       llvm::MemoryBuffer::getMemBufferCopy(
           c::quote("# 1 $0 3\n$1", c::literal(ShownAs), (*Buffer)->getBuffer())
@@ -449,9 +488,6 @@ bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,
           Path)
           .release());
   HeaderSearchOptions &Headers = Invocation->getHeaderSearchOpts();
-  llvm::erase_if(Headers.UserEntries, [](const HeaderSearchOptions::Entry &E) {
-    return E.Group == frontend::Quoted || E.Group == frontend::Angled;
-  });
   // The driver passes no include paths for preprocessed input.
   if (Headers.UserEntries.empty())
     Headers.UserEntries = defaultIncludePaths(Outer);

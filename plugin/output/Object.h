@@ -75,7 +75,7 @@ bool parseText(clang::CompilerInstance &Outer, llvm::StringRef Text,
 /// Sets up a preprocessor with Outer's options for the source code Text, as the
 /// file Name, and calls Run. `-D`, `-U` and `-include` do not apply. Returns
 /// false, without a diagnostic, after an error.
-bool preprocessText(clang::CompilerInstance &Outer, llvm::StringRef Text,
+bool preprocessText(clang::CompilerInstance &Outer, const std::string &Text,
                     llvm::StringRef Name,
                     llvm::function_ref<void(clang::Preprocessor &)> Run);
 
@@ -102,6 +102,11 @@ bool parseModelFile(clang::CompilerInstance &Outer, llvm::StringRef Path,
 /// Makes \p CI compile an empty translation unit. \p CI must not have read a
 /// token yet.
 void compileNothing(clang::CompilerInstance &CI);
+
+/// Returns a string that identifies the flags with which parseModelFile() would
+/// compile a model.
+std::string describeModelFlags(clang::CompilerInstance &Outer,
+                               llvm::ArrayRef<std::string> Macros);
 
 } // namespace transver
 
