@@ -244,6 +244,22 @@ bool readOption(StringRef Text, OptionReader &W, Options &Opts) {
                 didYouMean(nearestWord(W.Key, Candidates)));
 }
 
+/// Returns true if `verify=auto` parses the output again.
+/// That doubles the time, so it is for options with which the user can cause
+/// a compile error: by writing C, or by using a name that a verifier reserves.
+bool verifiesByDefault(const Options &Opts) {
+  if (const char *Value = std::getenv("TRANSVER_VERIFY");
+      Value && StringRef(Value) == "yes")
+    return true;
+  return !Opts.Rank.empty() || !Opts.Condition.empty() ||
+         !Opts.Proved.empty() || !Opts.Library.empty() ||
+         Opts.LoopAbstraction != LoopAbstractionKind::None ||
+         needsLowering(Opts.Prof, Opts.Avoids) ||
+         llvm::any_of(Opts.Automata, [](const Options::Source &S) {
+           return S.IsFile || !isBuiltInProperty(S.Name, propertyDirectories());
+         });
+}
+
 /// Checks combinations of options and computes derived settings.
 bool finish(const OptionReader &Last, Options &Opts) {
   const auto &Seen = Last.Seen;
@@ -322,6 +338,8 @@ bool finish(const OptionReader &Last, Options &Opts) {
     Opts.Avoids |= AvoidExitHandlers;
   if (Opts.Avoids & AvoidLineMarkers)
     Opts.LineMarkers = false;
+  if (Opts.Verify == VerifyMode::Auto)
+    Opts.Verify = verifiesByDefault(Opts) ? VerifyMode::Yes : VerifyMode::No;
   if (Opts.Emit == EmitKind::Object && needsLowering(Opts.Prof, Opts.Avoids))
     return Fail(
         "verifier profiles and 'avoid' cannot be combined with 'emit=object'");

@@ -80,6 +80,8 @@ enum class CutKind { Assume, Abort, Exit };
 
 /// Whether the output keeps the user's source text (readable/Readable.h).
 enum class OutputForm { Auto, Readable, Preprocessed };
+/// Whether the output is parsed again. parseOptions() resolves Auto.
+enum class VerifyMode : unsigned char { No, Yes, Auto };
 
 /// What the slicer prints (slice/Rewrite.h).
 enum class SliceKind { None, Slice, Guide };

@@ -202,7 +202,7 @@ public:
       }
       Good = transform(Context, *Tokens, *Automata, Opts, Input, New) &&
              writeChecked(Context, New) &&
-             (!Opts.IsReadable || restoreSource(Context, New));
+             (!Opts.IsReadable || restoreSource(New));
       if (Good && needsFacts(New))
         addFacts(Context, New.Report);
     });
@@ -218,9 +218,9 @@ public:
   }
 
 private:
-  /// Converts \p New to the readable form. If that fails and the user has not
-  /// asked for it, transforms the unit again for the preprocessed form.
-  bool restoreSource(ASTContext &Context, Transformed &New) {
+  /// Converts \p New to the readable form, and frees the tokens. If that fails,
+  /// reports an error or writes the preprocessed form, and returns false.
+  bool restoreSource(Transformed &New) {
     const bool IsStream =
         Opts.Output == "-" || compat::startsWith(Opts.Output, "/dev/");
     llvm::SetVector<std::string, std::vector<std::string>,
@@ -229,7 +229,7 @@ private:
     for (const WovenAutomaton &Each : Automata->all())
       Names.insert(Each.Name);
     llvm::Expected<std::string> Text = makeReadable(
-        CI, *Tokens, Source, New.Text, *New.Offsets,
+        CI, std::move(Tokens), Source, New.Text, std::move(*New.Offsets),
         {IsStream ? "<stdout>" : StringRef(Opts.Output),
          Names.empty() ? "" : "/* " + llvm::join(Names, ", ") + " */",
          !Opts.Condition.empty()});
@@ -252,9 +252,11 @@ private:
     Opts.IsReadable = false;
     Opts.IsQuiet = true;
     Opts.Avoids &= AvoidIrrelevantCode;
-    New = {};
-    return transform(Context, *Tokens, *Automata, Opts, Input, New) &&
-           writeChecked(Context, New);
+    parseInNestedCompiler(CI, currentInput(CI), [&](CompilerInstance &Nested) {
+      Nested.getDiagnostics().setIgnoreAllWarnings(true);
+      return createTransformer(Nested, Opts, Automata, Input, nullptr);
+    });
+    return false;
   }
 
   void runSecondStage(const Transformed &First) {
@@ -296,7 +298,7 @@ private:
     const bool IsParsedAnyway = Result || Automata->Then;
     const bool MustCheck =
         !New.Unchanged &&
-        (Opts.FallsBack || (Opts.Verifies && !IsParsedAnyway));
+        (Opts.FallsBack || (Opts.Verify == VerifyMode::Yes && !IsParsedAnyway));
     if (!IsC || !(MustCheck || needsFacts(New)))
       return true;
     parseText(

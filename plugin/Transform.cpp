@@ -24,6 +24,7 @@
 #include "reduce/produce/Produce.h"
 #include "source/Printer.h"
 #include "source/Prologue.h"
+#include "support/LargePages.h"
 #include "support/Library.h"
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/ScopeExit.h"
@@ -284,10 +285,8 @@ bool loadAutomata(const Options &Opts, DiagnosticsEngine &Diags,
     }
     E->Parsed = parseAutomata(E->Text);
     // A built-in property means the same in every program, apart from RANK.
-    E->IsUnbound =
-        !Opts.Rank.empty() ||
-        !compat::startsWith(E->Text.Buffers[0]->getBufferIdentifier(),
-                            "<built-in>/");
+    E->IsUnbound = !Opts.Rank.empty() || Source.IsFile ||
+                   !isBuiltInProperty(Source.Name, Directories);
     if (!Opts.isDump())
       rejectBlankEdges(E->Parsed);
     showMessages(E->Text, E->Parsed.Diagnostics, Diags, SM);
@@ -414,11 +413,13 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     return Good;
   }
 
-  // The process exits soon, so do not spend time freeing the edits.
+  // The process exits soon, so do not spend time freeing the edits, unless the readable form needs their memory.
   auto Owned = std::make_unique<EditSet>();
   EditSet &Edits = *Owned;
-  auto Bury =
-      llvm::make_scope_exit([&] { llvm::BuryPointer(std::move(Owned)); });
+  auto Bury = llvm::make_scope_exit([&] {
+    if (!Opts.IsReadable)
+      llvm::BuryPointer(std::move(Owned));
+  });
   PrintOptions Print;
   bool AddsLines = false;
   const auto Avoid = [&](unsigned More) {
@@ -449,6 +450,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
         weave(Context, Tokens, Automata.all(), Opts, InputName, Edits);
     if (!Woven.Good)
       return false;
+    releaseFreePages();
     Print.Prologue.insert(Print.Prologue.end(), Woven.Prologue.begin(),
                           Woven.Prologue.end());
     Print.Epilogue = Woven.Epilogue;

@@ -94,6 +94,7 @@ config.substitutions += [
 ]
 
 config.environment["LC_ALL"] = "C"
+config.environment["TRANSVER_VERIFY"] = "yes"  # The plugin checks that its output compiles.
 if "HOME" in os.environ:
     config.environment["HOME"] = os.environ["HOME"]
 

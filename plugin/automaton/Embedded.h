@@ -67,6 +67,21 @@ loadProperty(llvm::StringRef Name, llvm::ArrayRef<std::string> Directories) {
   return nullptr;
 }
 
+/// Returns true if the property Name and the files that it includes have their
+/// embedded text, as the copies in an installation do.
+inline bool isBuiltInProperty(llvm::StringRef Name,
+                              llvm::ArrayRef<std::string> Directories) {
+  const auto Found = loadProperty(Name, Directories),
+             Embedded = loadProperty(Name, {});
+  if (!Found || !Embedded || Found->getBuffer() != Embedded->getBuffer())
+    return false;
+  for (llvm::StringRef Rest = Found->getBuffer();
+       !(Rest = Rest.split("\n#include \"").second).empty();)
+    if (!isBuiltInProperty(Rest.split(".ia").first, Directories))
+      return false;
+  return true;
+}
+
 /// The names of all properties, sorted.
 inline std::vector<std::string>
 propertyNames(llvm::ArrayRef<std::string> Directories) {

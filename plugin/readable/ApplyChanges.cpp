@@ -3,6 +3,7 @@
 #include "readable/ApplyChanges.h"
 #include "Compat.h"
 #include "code/Code.h"
+#include "support/LargePages.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/Support/Path.h"
 
@@ -25,6 +26,9 @@ public:
                 : "\n") {}
 
   std::string run() {
+    Out.reserve(SM.getBufferData(SM.getMainFileID()).size() +
+                2 * size_t(Tokens.back().Offset));
+    preferLargePages(Out.data(), Out.capacity());
     writeFile(SM.getMainFileID());
     return std::move(Out);
   }
@@ -88,7 +92,7 @@ private:
 
   void startLine(StringRef Indent = "") {
     Out.resize(trimmed().size());
-    if (!isLineBlank() || compat::endsWith(Out, ("\\" + Newline).str()))
+    if (!isLineBlank() || compat::endsWith(Out, Splice))
       Out += Newline;
     Out += Indent;
   }
@@ -127,11 +131,9 @@ private:
 
   /// Returns true if the preprocessor would replace token \p I at \p Loc.
   bool wouldExpand(unsigned I, SourceLocation Loc) const {
-    if (Tokens[I].Kind != tok::raw_identifier)
+    if (!Tokens[I].MayBeMacro)
       return false;
     const auto Entry = PP.getIdentifierTable().find(Output.spelling(I));
-    if (Entry == PP.getIdentifierTable().end())
-      return false;
     const MacroInfo *Macro =
         PP.getMacroDefinitionAtLoc(Entry->second, Loc).getMacroInfo();
     if (!Macro || Macro->isFunctionLike())
@@ -221,6 +223,7 @@ private:
   const PrintedUnit &Output;
   const ArrayRef<PrintedToken> Tokens;
   const StringRef DefaultComment, Newline;
+  const std::string Splice = ("\\" + Newline).str();
   std::string Out;
   bool HasLineDirectives = false;
   /// The latest offset in \c Out whose presumed location is known.

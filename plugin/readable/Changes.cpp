@@ -2,8 +2,9 @@
 
 #include "readable/Changes.h"
 #include "Compat.h"
+#include "source/LineFinder.h"
 #include "source/Printer.h"
-#include "llvm/ADT/StringSet.h"
+#include "support/LargePages.h"
 
 using namespace clang;
 
@@ -82,13 +83,15 @@ public:
       : Input(Input), PP(Input.preprocessor()), SM(PP.getSourceManager()),
         Record(Record), Output(Output), LineUses(Record.LineUses) {}
 
-  SourceChanges run(ArrayRef<size_t> Offsets, bool IsResidual) {
-    matchTokens(Offsets);
+  SourceChanges run(std::vector<size_t> Offsets, bool IsResidual) {
+    matchTokens(std::exchange(Offsets, {}));
+    releaseFreePages();
     matchRenamings();
     const FileID Main = SM.getMainFileID();
     const StringRef Text = SM.getBufferData(Main);
     Result.Top = endOfIntroduction(Text);
     collectSpans();
+    Matches = std::vector<unsigned>();
     keepIncreasingSpans();
     if (IsResidual)
       mergeRebuiltBodies();
@@ -123,22 +126,31 @@ private:
   void matchTokens(ArrayRef<size_t> Offsets) {
     Matches.assign(Input.size(), Unmatched);
     for (unsigned I = 0, At = 0; I < Input.size(); ++I) {
-      if (Output.Tokens[At].Offset != Offsets[I])
+      if (Offsets[I] == NotPrinted)
+        continue;
+      const auto Contains = [&](const PrintedToken &T) {
+        return Offsets[I] - T.Offset < T.Length;
+      };
+      // Most insertions are short.
+      for (const unsigned Limit = std::min(At + 8, Output.size());
+           At < Limit && !Contains(Output.Tokens[At]);)
+        ++At;
+      if (!Contains(Output.Tokens[At]))
         At = llvm::partition_point(Output.Tokens,
                                    [&](const PrintedToken &T) {
                                      return T.Kind != tok::eof &&
-                                            T.Offset < Offsets[I];
+                                            T.Offset + T.Length <= Offsets[I];
                                    }) -
              Output.Tokens.begin();
-      if (At < Output.size() && Output.Tokens[At].Offset == Offsets[I])
-        Output.Tokens[Matches[I] = At++].IsOriginal = true;
+      if (Contains(Output.Tokens[At]) && Output.Tokens[At].IsOriginal)
+        Matches[I] = At;
     }
   }
 
   /// Finds identifiers such as `__assert_fail` that are renamed everywhere.
   void matchRenamings() {
     std::vector<std::pair<TokenIndex, unsigned>> Renamed;
-    llvm::StringSet<> Names;
+
     for (TokenIndex I = 0; I + 1 < Input.size(); ++I) {
       if (Matches[I] != Unmatched || Input[I].isNot(tok::identifier) ||
           Input[I].getIdentifierInfo()->hadMacroDefinition() ||
@@ -147,19 +159,14 @@ private:
       const StringRef Old = Input[I].getIdentifierInfo()->getName();
       if (const unsigned At = Matches[I + 1] - 1;
           At < Output.size() && !Output.Tokens[At].IsOriginal &&
-          compat::endsWith(Output.spelling(At), Old)) {
+          compat::endsWith(Output.spelling(At), Old) && !Output.mentions(Old))
         Renamed.push_back({I, At});
-        Names.insert(Old);
-      }
     }
-    for (unsigned At = 0; At < Output.size() && !Names.empty(); ++At)
-      if (Output.Tokens[At].Kind == tok::raw_identifier)
-        Names.erase(Output.spelling(At));
     for (const auto &[I, At] : Renamed)
       if (const StringRef Old = Input[I].getIdentifierInfo()->getName();
-          Names.count(Old) &&
+
           Result.Renamings.insert({Old, Output.spelling(At)}).first->second ==
-              Output.spelling(At))
+          Output.spelling(At))
         Output.Tokens[Matches[I] = At].IsOriginal = true;
   }
 
@@ -167,7 +174,8 @@ private:
   /// Length is ignored for a token from a macro.
   void addToSpans(SourceLocation Loc, unsigned Length, unsigned At) {
     if (Loc.isMacroID()) {
-      const CharSourceRange Use = SM.getExpansionRange(Loc);
+      const SourceRange Use{Places.expansionOf(Loc),
+                            Places.endOfExpansion(Loc)};
       Loc = Use.getBegin();
       Length =
           Use.getEnd().getRawEncoding() - Loc.getRawEncoding() +
@@ -209,6 +217,8 @@ private:
 
   void collectSpans() {
     ArrayRef<LayoutEvent> Events = Input.events();
+    const IdentifierInfo *FileName =
+        PP.getIdentifierInfo("__builtin_FILE_NAME");
     Spans.reserve(Input.size() + 1);
     for (unsigned I = 0, From = 0;; ++I) {
       for (; !Events.empty() && Events[0].At <= I; Events = Events.drop_front())
@@ -220,7 +230,11 @@ private:
         return;
       const Token &Tok = Input[I];
       const size_t Count = Spans.size();
-      addToSpans(Tok.getLocation(), Tok.getLength(), Matches[I]);
+      if (!I || Matches[I] == Unmatched || Matches[I] != Matches[I - 1])
+        addToSpans(Tok.getLocation(), Tok.getLength(), Matches[I]);
+      else if (Tok.getLocation().isFileID()) // It continues a run.
+        Spans.back().End += Tok.getEndLoc().getRawEncoding() -
+                            Input[I - 1].getEndLoc().getRawEncoding();
       if (TokenRange &Expansion = Spans.back().Expansion;
           Spans.size() != Count && Tok.getLocation().isMacroID())
         Expansion = {I, I + 1};
@@ -229,7 +243,7 @@ private:
       if (Matches[I] != Unmatched)
         From = Matches[I] + 1;
       if (Tok.isOneOf(tok::kw___builtin_LINE, tok::kw___builtin_FILE) ||
-          (nameOf(Tok) && nameOf(Tok)->isStr("__builtin_FILE_NAME")))
+          nameOf(Tok) == FileName)
         LineUses.insert(SM.getExpansionLoc(Tok.getLocation()));
     }
   }
@@ -504,6 +518,7 @@ private:
   const SourceManager &SM;
   const SourceRecord &Record;
   PrintedUnit &Output;
+  LineFinder Places{SM};
   std::set<SourceLocation> LineUses;
   std::vector<unsigned> Matches; ///< The output token of each input token.
   std::vector<SourceSpan> Spans;
@@ -513,9 +528,10 @@ private:
 } // namespace
 
 SourceChanges findChanges(const TokenBuffer &Input, const SourceRecord &Record,
-                          ArrayRef<size_t> Offsets, PrintedUnit &Output,
+                          std::vector<size_t> Offsets, PrintedUnit &Output,
                           bool IsResidual) {
-  return ChangeFinder(Input, Record, Output).run(Offsets, IsResidual);
+  return ChangeFinder(Input, Record, Output)
+      .run(std::move(Offsets), IsResidual);
 }
 
 } // namespace transver

@@ -1,6 +1,6 @@
 //===- Changes.h - The output as changes to the source files ----*- C++ -*-===//
 //
-// The source is a sequence of spans: tokens, whole macro uses and pragmas. A
+// The source is a sequence of spans: runs of tokens, whole macro uses and pragmas. A
 // span is kept if its tokens appear in the output unchanged and next to each
 // other. Where the transformation has reordered such spans, a longest
 // increasing subsequence is kept. Everything between two kept spans is a
@@ -59,7 +59,7 @@ struct SourceChanges {
 /// In a residual program, a function whose control flow has changed is laid out
 /// anew.
 SourceChanges findChanges(const TokenBuffer &Input, const SourceRecord &Record,
-                          llvm::ArrayRef<size_t> Offsets, PrintedUnit &Output,
+                          std::vector<size_t> Offsets, PrintedUnit &Output,
                           bool IsResidual);
 
 /// Returns the length of the white space and comments that end the first line

@@ -5,13 +5,16 @@
 // far they are indented. It looks only at brackets and keywords; a wrong guess
 // affects the layout, but never the meaning.
 //
+// The output may have millions of tokens. A run of tokens on one line that no
+// change can divide is therefore stored as one.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_READABLE_PRINTEDUNIT_H
 #define TRANSVER_READABLE_PRINTEDUNIT_H
 
-#include "clang/Basic/LangOptions.h"
-#include "clang/Basic/TokenKinds.h"
+#include "source/TokenBuffer.h"
+#include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/StringMap.h"
 #include <string>
@@ -19,7 +22,7 @@
 
 namespace transver {
 
-/// A token of the output. A whole directive is one token of kind `hash`, and
+/// A token of the output, or a run with the kind of its last token. A whole directive is one token of kind `hash`, and
 /// keywords have the kind `raw_identifier`.
 struct PrintedToken {
   unsigned Offset, Length;
@@ -30,7 +33,8 @@ struct PrintedToken {
   bool HasSpace : 1, StartsLine : 1; ///< In the preprocessed text.
   bool IsOriginal : 1;               ///< It is a token of the input.
   bool IsBlockBrace : 1, IsAtFileScope : 1;
-  bool Breaks : 1; ///< It should start a line of the readable form.
+  bool MayBeMacro : 1; ///< The input has had a macro of this name.
+  bool Breaks : 1;     ///< It should start a line of the readable form.
 };
 
 /// Returns true if a substatement follows \p Word and its condition, if any.
@@ -39,8 +43,9 @@ bool isControlKeyword(llvm::StringRef Word);
 class PrintedUnit {
 public:
   /// Lexes \p Text, which must outlive this object. Omits line markers,
-  /// `#undef` lines and unused ghost variables.
-  PrintedUnit(const std::string &Text, const clang::LangOptions &Language);
+  /// `#undef` lines and unused ghost variables. \p Offsets is as in PrintOptions.
+  PrintedUnit(const std::string &Text, const TokenBuffer &Input,
+              llvm::ArrayRef<size_t> Offsets, bool JoinsRuns);
 
   /// Ends with a token of kind `eof`.
   std::vector<PrintedToken> Tokens;
@@ -50,6 +55,12 @@ public:
   llvm::StringRef spelling(unsigned I) const {
     return Text.substr(Tokens[I].Offset, Tokens[I].Length);
   }
+  /// Returns the first single token of \p Run, a suffix of a spelling().
+  llvm::StringRef firstToken(llvm::StringRef Run) const;
+  /// Returns true if a single token ends at \p End, which points into a spelling().
+  bool endsToken(const char *End) const { return Ends[End - Text.begin()]; }
+  /// Returns true if \p Name is an identifier of the output.
+  bool mentions(llvm::StringRef Name) const { return Words.count(Name); }
   /// Returns the comment directly before token \p I, or an empty string.
   llvm::StringRef commentBefore(unsigned I) const {
     return Comments.lookup(Tokens[I].Offset);
@@ -65,12 +76,18 @@ public:
   void completeIndents(llvm::StringRef Step);
 
 private:
-  void lex(const clang::LangOptions &Language);
-  void findStatements();
+  template <typename Callback>
+  void lex(const clang::LangOptions &Language, Callback Add);
   void dropUnusedGhosts();
   bool isLabel(unsigned I) const;
 
   llvm::StringRef Text;
+  llvm::BitVector Ends; ///< The offsets at which single tokens end.
+  struct Word {
+    unsigned Uses;
+    bool MayBeMacro, IsControl;
+  };
+  llvm::StringMap<Word> Words;
   llvm::DenseMap<unsigned, llvm::StringRef> Comments;
   llvm::StringMap<unsigned> IndentNumbers;
   std::vector<llvm::StringRef> Indents = {""};

@@ -5,6 +5,7 @@
 #include "output/Object.h"
 #include "readable/ApplyChanges.h"
 #include "readable/Includes.h"
+#include "support/LargePages.h"
 #include "llvm/Support/Path.h"
 
 using namespace clang;
@@ -20,63 +21,89 @@ static bool isHeaderName(const Token &Tok, const Preprocessor &PP) {
          PP.getSpelling(Tok) == '"' + SM.getFilename(Use).str() + '"';
 }
 
-/// Runs \p PP and returns the index of the first token of \p Expected that it
-/// does not yield, if any.
-static std::optional<unsigned> firstDifference(Preprocessor &PP,
-                                               const PrintedUnit &Expected) {
-  const std::unique_ptr<TokenBuffer> Actual = TokenBuffer::attach(PP);
+/// Runs \p PP and describes the first token of \p Expected that it does not
+/// yield. Returns an empty string if there is none.
+static std::string firstDifference(Preprocessor &PP,
+                                   const PrintedUnit &Expected) {
+  // Record only the pragmas; the tokens are compared as they come.
+  const std::unique_ptr<TokenBuffer> Layout = TokenBuffer::attach(PP);
+  PP.setTokenWatcher(nullptr);
   PP.EnterMainSourceFile();
-  Token Tok;
-  do
-    PP.Lex(Tok);
-  while (Tok.isNot(tok::eof));
-  Actual->finish();
-  ArrayRef<LayoutEvent> Events = Actual->events();
+  unsigned At = 0;
+  StringRef Rest = Expected.spelling(At);
+  const auto Consume = [&](StringRef Spelling) {
+    // Avoid calling memcmp for the many tokens of one character.
+    if (Rest.empty() ||
+        !(Spelling.size() == 1 ? Rest[0] == Spelling[0]
+                               : compat::startsWith(Rest, Spelling)) ||
+        !Expected.endsToken(Rest.begin() + Spelling.size()))
+      return false;
+    Rest = Rest.drop_front(Spelling.size());
+    Rest = Rest.empty() ? Expected.spelling(++At)
+                        : Rest.drop_front(Rest[0] == ' ');
+    return true;
+  };
+  const auto Describe = [&] {
+    return ("'" + Expected.firstToken(Rest) + "' in line " +
+            Twine(Expected.Tokens[At].Line))
+        .str();
+  };
   SmallString<64> Storage;
-  for (unsigned I = 0, At = 0;; ++I, ++At) {
-    for (; !Events.empty() && Events[0].At <= I; Events = Events.drop_front()) {
-      if (Events[0].K != LayoutEvent::Kind::Pragma)
-        continue;
-      if (Expected.spelling(At) == "#pragma " + Events[0].Text)
-        ++At;
-      else if (!compat::startsWith(Events[0].Text, "clang diagnostic "))
-        return At;
+  Token Tok;
+  for (size_t Event = 0;;) {
+    PP.Lex(Tok);
+    while (Event < Layout->events().size()) {
+      const LayoutEvent &E = Layout->events()[Event++];
+      if (E.K == LayoutEvent::Kind::Pragma && !Consume("#pragma " + E.Text) &&
+          !compat::startsWith(E.Text, "clang diagnostic "))
+        return Describe();
     }
-    if (I == Actual->size() && At == Expected.size())
-      return std::nullopt;
-    if (I == Actual->size() ||
-        (Actual->spelling(I, Storage) != Expected.spelling(At) &&
-         !(Expected.Tokens[At].Kind == tok::string_literal &&
-           isHeaderName((*Actual)[I], PP))))
-      return At;
+    if (Tok.is(tok::eof))
+      return Rest.empty() ? "" : Describe();
+    // Punctuators are most tokens, and their source text is slow to find.
+    if (const char *Punctuator = tok::getPunctuatorSpelling(Tok.getKind());
+        Punctuator && Consume(Punctuator[1] ? StringRef(Punctuator)
+                                            : StringRef(Punctuator, 1)))
+      continue;
+    if (Tok.isAnnotation() || Tok.is(tok::eod) ||
+        (nameOf(Tok) && Consume(nameOf(Tok)->getName())))
+      continue;
+    if (!Consume(PP.getSpelling(Tok, Storage)) &&
+        !(compat::startsWith(Rest, "\"") && isHeaderName(Tok, PP) &&
+          Consume(Expected.firstToken(Rest))))
+      return Describe();
   }
 }
 
 llvm::Expected<std::string>
-makeReadable(CompilerInstance &CI, const TokenBuffer &Input,
+makeReadable(CompilerInstance &CI, std::unique_ptr<TokenBuffer> Input,
              const SourceRecord &Record, const std::string &Preprocessed,
-             ArrayRef<size_t> Offsets, const ReadableOptions &Options) {
-  PrintedUnit Output(Preprocessed, CI.getLangOpts());
-  SourceChanges Changes =
-      findChanges(Input, Record, Offsets, Output, Options.IsResidual);
+             std::vector<size_t> Offsets, const ReadableOptions &Options) {
+  releaseFreePages();
+  PrintedUnit Output(Preprocessed, *Input, Offsets,
+                     /*JoinsRuns=*/!Options.IsResidual);
+  SourceChanges Changes = findChanges(*Input, Record, std::move(Offsets),
+                                      Output, Options.IsResidual);
   const StringRef Directory = llvm::sys::path::parent_path(Options.Path);
   changeDirectives(CI, Record, Directory.empty() ? "." : Directory, Changes);
-  std::string Text =
-      applyChanges(CI.getPreprocessor(), Changes, Output, Options.Comment);
+  Input.reset();
+  releaseFreePages();
+  std::string Text = applyChanges(CI.getPreprocessor(),
+                                  std::exchange(Changes, SourceChanges()),
+                                  Output, Options.Comment);
 
-  std::optional<unsigned> Difference;
+  std::string Difference;
   if (preprocessText(CI, Text, Options.Path,
                      [&](Preprocessor &PP) {
                        Difference = firstDifference(PP, Output);
                      }) &&
-      !Difference)
+      Difference.empty())
     return Text;
   return llvm::createStringError(
       llvm::inconvertibleErrorCode(),
-      Difference
-          ? "it would change the meaning of '" + Output.spelling(*Difference) +
-                "' in line " + Twine(Output.Tokens[*Difference].Line)
-          : Twine("its directives would not work in the output"));
+      Difference.empty()
+          ? Twine("its directives would not work in the output")
+          : "it would change the meaning of " + Twine(Difference));
 }
 
 } // namespace transver

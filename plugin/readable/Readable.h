@@ -37,12 +37,12 @@ struct ReadableOptions {
 };
 
 /// Returns the readable form of \p Preprocessed, which has line markers and was
-/// printed from \p Input. \p Offsets is as in PrintOptions. Fails if the two
+/// printed from \p Input. \p Offsets is as in PrintOptions. Both are freed early, to save memory. Fails if the two
 /// forms would differ in meaning.
 llvm::Expected<std::string>
-makeReadable(clang::CompilerInstance &CI, const TokenBuffer &Input,
+makeReadable(clang::CompilerInstance &CI, std::unique_ptr<TokenBuffer> Input,
              const SourceRecord &Record, const std::string &Preprocessed,
-             llvm::ArrayRef<size_t> Offsets, const ReadableOptions &Options);
+             std::vector<size_t> Offsets, const ReadableOptions &Options);
 
 } // namespace transver
 

@@ -88,7 +88,6 @@ public:
     LastOffset = Begin + Length;
   }
 
-private:
   /// Returns the expansion location of Loc. SLocEntries are ordered nearly like
   /// the tokens, so the search starts at the previous entry. SourceManager
   /// would search all entries for each level of macro nesting.
@@ -106,6 +105,19 @@ private:
     }
     return Expansion = Loc;
   }
+
+  /// Returns the last token of the macro use that the macro location Loc is from.
+  clang::SourceLocation endOfExpansion(clang::SourceLocation Loc) const {
+    if (offsetOf(Loc) >= SM.getNextLocalOffset())
+      return SM.getExpansionRange(Loc).getEnd();
+    for (unsigned At = Entry; Loc.isMacroID();) {
+      At = entryOf(offsetOf(Loc), At);
+      Loc = SM.getLocalSLocEntry(At).getExpansion().getExpansionLocEnd();
+    }
+    return Loc;
+  }
+
+private:
   static clang::SourceLocation::UIntTy offsetOf(clang::SourceLocation Loc) {
     constexpr clang::SourceLocation::UIntTy MacroBit =
         clang::SourceLocation::UIntTy(1)

@@ -274,7 +274,7 @@ private:
       Untouched = {I, Edits.nextTouched(I)};
     End = std::min({End, NextEventAt, Untouched.End});
     return I < End && To.PreviousIsToken && Previous + 1 == I &&
-                   isAsWritten(Tokens[I - 1]) && !Options.Offsets
+                   isAsWritten(Tokens[I - 1])
                ? copyRun(I, End)
                : I;
   }
@@ -307,6 +307,8 @@ private:
                      : At != Length) {
         break;
       }
+      if (Options.Offsets)
+        (*Options.Offsets)[Tok - All.begin()] = To.size() + At;
       Length = NewLength;
     }
     I = Tok - All.begin();

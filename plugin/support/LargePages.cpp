@@ -4,6 +4,7 @@
 #include "llvm/Support/Alignment.h"
 #include "llvm/Support/Process.h"
 #ifdef __linux__
+#include <malloc.h>
 #include <sys/mman.h>
 #endif
 
@@ -20,6 +21,12 @@ void preferLargePages(void *Begin, size_t Size) {
 #else
   (void)Begin;
   (void)Size;
+#endif
+}
+
+void releaseFreePages() {
+#ifdef __GLIBC__
+  malloc_trim(0);
 #endif
 }
 

@@ -16,6 +16,10 @@ namespace transver {
 /// huge pages. May have no effect.
 void preferLargePages(void *Begin, size_t Size);
 
+/// Returns freed memory to the system. Large buffers get new pages, so this
+/// lowers the peak if they follow a phase with many small objects.
+void releaseFreePages();
+
 } // namespace transver
 
 #endif

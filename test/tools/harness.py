@@ -15,6 +15,7 @@ import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PLUGIN_ARG = ["-Xclang", "-plugin-arg-transver", "-Xclang"]
+os.environ.setdefault("TRANSVER_VERIFY", "yes")  # The plugin checks that its output compiles.
 
 
 class Skip(Exception):

@@ -71,7 +71,7 @@ bool findPlugin(std::string &Path) {
 std::vector<std::string> withDefaults(std::vector<std::string> PluginArgs,
                                       OutputReader Reader) {
   const bool IsUser = Reader == OutputReader::User;
-  for (const StringRef Default : {IsUser ? "verify=yes" : "verify=no",
+  for (const StringRef Default : {IsUser ? "verify=auto" : "verify=no",
                                   IsUser ? "form=auto" : "form=preprocessed"})
     if (none_of(PluginArgs, [&](StringRef Arg) {
           return Arg.split('=').first == Default.split('=').first;
