@@ -1,8 +1,8 @@
 """Measures TransVer's overhead and prints Markdown tables.
 
-transform     time for sqlite3.c: clang -fsyntax-only, and the plugin with and without a property
+transform     time and memory for sqlite3.c with default options, relative to clang -fsyntax-only, and their targets
 instructions  the same as instruction counts from valgrind, which do not depend on machine load
-linear        scaling on 1 to 10 copies of a generated program of 100,000 lines
+linear        whether the ratio of times grows with the size of a generated program
 run           instrumented programs at -O2, compared with -fsanitize=signed-integer-overflow
 monitors      the same programs, and two that write through pointers, with termination monitors
 shadows       CBMC's time for termination with shadow=live and shadow=all
@@ -21,6 +21,10 @@ import time
 import harness
 
 KERNELS = ("matrix", "sort", "scan", "mod", "grid")
+# The targets for transforming, as multiples of what clang -fsyntax-only needs.
+TIME_TARGETS = {"no-overflow": 1.5, "termination": 1.5, "memory-cleanup": 1.5, "memory-safety": 2, "data-race": 2}
+MEMORY_TARGET = 1.5
+GROWTH_TARGET = 1.2  # of the time ratio with the size of the input; 1 is linear, and the rest allows for noise
 
 
 def measure(command, stdin=None):
@@ -54,10 +58,22 @@ def table(head, rows):
     print(flush=True)
 
 
-def versus(rows, names):
-    base_time, base_memory = rows[0]
-    for name, (seconds, memory) in zip(names, rows):
-        yield [name, f"{seconds:.2f} s", f"{seconds / base_time:.2f}", f"{memory:.0f} MiB", f"{memory / base_memory:.2f}"]
+def against(ratio, target):
+    """Returns two table cells: a ratio, and its upper limit if it has one."""
+    return [f"{ratio:.2f}", f"{target} {'met' if round(ratio, 2) <= target else 'MISSED'}" if target else ""]
+
+
+def relative(base, command, runs):
+    """Returns the time and peak memory of a command, and their ratios to those of `base`.
+
+    The speed of a machine drifts, so each run is compared with the runs of `base` before and after it."""
+    bases, own = [measure(base)], []
+    for _ in range(runs):
+        own.append(measure(command))
+        bases.append(measure(base))
+    memory = max(memory for _, memory in own)
+    ratio = statistics.median(2 * one[0] / (before[0] + after[0]) for one, before, after in zip(own, bases, bases[1:]))
+    return statistics.median(seconds for seconds, _ in own), memory, ratio, memory / bases[0][1]
 
 
 def real(name):
@@ -65,20 +81,28 @@ def real(name):
 
 
 def transformations(tools, args, folder):
-    """Returns the input file and, by name, the commands that parse it, print it, and instrument it for each property."""
+    """Returns the input file and, by name, the commands that parse it and instrument it for each property."""
     file = pathlib.Path(args.file) if args.file else real("sqlite") / "sqlite3.c"
-    flags = ["-w", "-fsyntax-only", file]
-    commands = {"clang -fsyntax-only": [tools.clang, *flags],
-                "printed unchanged": [*tools.with_plugin("verify=no", f"output={folder}/identity.c"), *flags]}
-    for name in args.property.split(","):
-        commands[name] = [*tools.with_plugin(*name.split("+"), "verify=no", f"output={folder}/woven.c"), *flags]
+    flags = ["-fsyntax-only", file]
+    commands = {"clang -fsyntax-only": [tools.clang, *flags]}
+    for name in args.properties:
+        commands[name] = [*tools.with_plugin(*name.split("+"), f"output={folder}/woven.c"), *flags]
     return file, commands
 
 
 def transform(tools, args, folder):
     file, commands = transformations(tools, args, folder)
-    print(f"### Transforming {file.name}\n")
-    table(["", "time", "ratio", "memory", "ratio"], versus(in_turn(list(commands.values()), args.runs), list(commands)))
+    print(f"### Transforming {file.name}, relative to clang -fsyntax-only\n")
+    base, rows = commands.pop("clang -fsyntax-only"), []
+    for name, plugin in commands.items():
+        ways, target = {"plugin": plugin}, None if args.file else TIME_TARGETS.get(name)
+        if "+" not in name:
+            ways["transver transform"] = [tools.transver, "transform", "--property", name, file, "-o", folder / "woven.c"]
+        for way, command in ways.items():
+            seconds, memory, time_ratio, memory_ratio = relative(base, command, args.runs)
+            rows.append([f"{name}, {way}", f"{seconds:.2f} s", *against(time_ratio, target), f"{memory:.0f} MiB",
+                         *against(memory_ratio, target and MEMORY_TARGET)])
+    table(["", "time", "ratio", "target", "memory", "ratio", "target"], rows)
 
 
 def instructions(tools, args, folder):
@@ -122,25 +146,24 @@ int NAME(struct s_NAME *s, int n, long m)
 """
 
 
-def generated(copies):
-    """Generates a program with 100,000 lines per copy."""
-    for number in range(copies * 100000 // FUNCTION.count("\n")):
+def generated(lines):
+    """Generates a program with this many lines."""
+    for number in range(lines // FUNCTION.count("\n")):
         yield FUNCTION.replace("NAME", f"f{number}").replace("NUMBER", str(number))
 
 
 def linear(tools, args, folder):
-    print("### Copies of a generated program of 100,000 lines\n")
+    print("### Transforming generated programs, relative to clang -fsyntax-only\n")
+    files = {lines: folder / f"lines{lines}.c" for lines in (50000, 200000)}
+    for lines, file in files.items():
+        file.write_text("".join(generated(lines)))
     rows = []
-    for copies in (1, 2, 5, 10):
-        file = folder / f"copies{copies}.c"
-        file.write_text("".join(generated(copies)))
-        flags = ["-w", "-fsyntax-only", file]
-        (base, base_memory), (woven, memory) = in_turn(
-            [[tools.clang, *flags], [*tools.with_plugin(args.property, "verify=no", f"output={folder}/woven.c"), *flags]],
-            max(1, args.runs // 2) if copies > 2 else args.runs)
-        rows.append([str(copies), f"{base:.2f} s", f"{woven:.2f} s", f"{woven / base:.2f}", f"{woven / copies:.2f} s",
-                     f"{memory:.0f} MiB", f"{memory / base_memory:.2f}"])
-    table(["copies", "clang -fsyntax-only", args.property, "ratio", "for each copy", "memory", "ratio"], rows)
+    for name in args.properties:
+        plugin = tools.with_plugin(*name.split("+"), f"output={folder}/woven.c")
+        small, large = (relative([tools.clang, "-fsyntax-only", file], [*plugin, "-fsyntax-only", file], (args.runs + 1) // 2)[2]
+                        for file in files.values())
+        rows.append([name, f"{small:.2f}", f"{large:.2f}", *against(large / small, GROWTH_TARGET)])
+    table(["", *(f"{lines:,} lines" for lines in files), "growth", "target"], rows)
 
 
 def builds(tools, args, folder, name, files, flags):
@@ -257,16 +280,19 @@ def shadows(tools, args, folder):
 
 def main():
     parser = harness.parser(__doc__)
-    parser.add_argument("--property", default="no-overflow",
+    parser.add_argument("--property",
                         help="transform accepts a list with options, e.g. shift,cover-branches+goal=1,mutex+skip=remark")
     parser.add_argument("--runs", type=int, default=5, help="runs per command (default: 5)")
     parser.add_argument("--file", help="input for transform (default: sqlite3.c)")
     parser.add_argument("parts", nargs="*",
-                        help="transform, instructions, linear, run, monitors, shadows (default: transform, linear and run)")
+                        help="transform, instructions, linear, run, monitors, shadows (default: transform and linear)")
     args = parser.parse_args()
+    args.properties = args.property.split(",") if args.property else list(TIME_TARGETS)
+    args.property = args.properties[0]
+    del os.environ["TRANSVER_VERIFY"]  # The module harness turns it on, for tests.
     tools = harness.Tools(args.build)
     parts = dict(transform=transform, instructions=instructions, linear=linear, run=run, monitors=monitors, shadows=shadows)
-    for part in args.parts or ["transform", "linear", "run"]:
+    for part in args.parts or ["transform", "linear"]:
         if part not in parts:
             parser.error(f"there is no part '{part}': " + ", ".join(parts))
         with tempfile.TemporaryDirectory() as name:
