@@ -167,18 +167,19 @@ auto usesOfPrefix(StringRef Prefix) {
 }
 
 /// Whether the program uses the function \p Name, and only in calls whose
-/// second argument satisfies \p Accepts.
+/// argument with the given \p Index satisfies \p Accepts.
 bool isOnlyCalledWith(const ASTContext &Context, StringRef Name,
-                      llvm::function_ref<bool(const Expr &)> Accepts) {
+                      llvm::function_ref<bool(const Expr &)> Accepts,
+                      unsigned Index = 1) {
   const auto IsUse = [&](const Stmt *S) {
     return usesOfPrefix(Name)(S) &&
            cast<DeclRefExpr>(S)->getDecl()->getName() == Name;
   };
   const auto IsAccepted = [&](const Stmt *S) {
     const auto *Call = dyn_cast<CallExpr>(S);
-    return Call && Call->getNumArgs() > 1 &&
+    return Call && Call->getNumArgs() > Index &&
            IsUse(Call->getCallee()->IgnoreParenImpCasts()) &&
-           Accepts(*Call->getArg(1));
+           Accepts(*Call->getArg(Index));
   };
   return isReferencedIn(Context, Name) &&
          countIn(Context, IsUse) == countIn(Context, IsAccepted);
@@ -230,6 +231,15 @@ void describeSystemCalls(const ASTContext &Context,
         return true;
       }))
     Macros.push_back(Requests);
+  const auto IsAddress = [](const Expr &Argument) {
+    const auto *U = dyn_cast<UnaryOperator>(Argument.IgnoreParenImpCasts());
+    const VarDecl *V = U && U->getOpcode() == UO_AddrOf
+                           ? namedVariable(U->getSubExpr())
+                           : nullptr;
+    return V && !V->isWeak();
+  };
+  if (isOnlyCalledWith(Context, "ioctl", IsAddress, /*Index=*/2))
+    Macros.push_back("__WORLD_IOCTL_GETS_VARIABLES");
 }
 
 /// Whether the program may read `optind` while getopt() permutes the arguments.
@@ -277,6 +287,19 @@ bool formatsFittingDate(const Stmt *S, const ASTContext &Context) {
     Length += Width->second;
   }
   return Length < Size.getLimitedValue();
+}
+
+/// In a strictly conforming mode, glibc prefixes the nonstandard members of `struct tm`. The models share the program's type, so they must do the same.
+void renameHiddenMembers(const ASTContext &Context,
+                         std::vector<std::string> &Macros) {
+  for (const Decl *D : Context.getTranslationUnitDecl()->lookup(
+           DeclarationName(&Context.Idents.get("tm"))))
+    if (const auto *Record = dyn_cast<RecordDecl>(D);
+        Record && Record->getDefinition())
+      for (const FieldDecl *Field : Record->getDefinition()->fields())
+        if (const StringRef Name = Field->getName();
+            compat::startsWith(Name, "__tm_"))
+          Macros.push_back((Name.drop_front(2) + "=" + Name).str());
 }
 
 bool startsWithCount(const Stmt *S) {
@@ -330,6 +353,7 @@ std::vector<std::string> macrosForModels(ASTContext &Context) {
   if (Read == Sources::Endless)
     Macros.push_back("__WORLD_READS_WITHOUT_END");
   describeSystemCalls(Context, Macros);
+  renameHiddenMembers(Context, Macros);
   return Macros;
 }
 

@@ -25,6 +25,11 @@ int ioctl(int file, unsigned long request, ...) {
     va_start(list, request);
     void *to = va_arg(list, void *);
     va_end(list);
+#ifdef __WORLD_IOCTL_GETS_VARIABLES
+    /* This test always fails. The static analyses do not follow variadic arguments. */
+    if (!to)
+      return __world_fail(-1);
+#endif
     __world_bytes(to, size);
   }
   return __world_natural();

@@ -5,10 +5,10 @@
 /* Keeps an arbitrary subset of FILES and returns the number of nonzero words. */
 static int keep_some(fd_set *files) {
   enum { size = sizeof(fd_set) / sizeof(long) };
-  long some[size], *requested = (long *)files;
-  int count = 0;
   if (!files)
     return 0;
+  long some[size], *requested = (long *)files;
+  int count = 0;
   __VERIFIER_nondet_memory(some, sizeof some);
   for (unsigned i = 0; i < size; i++) {
     requested[i] &= some[i];

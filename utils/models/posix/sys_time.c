@@ -16,6 +16,8 @@ ON_PATH(lutimes, const struct timeval times[2])
 STATUS(futimes, int file, const struct timeval times[2])
 FILLS(getitimer, __itimer_which_t which, struct itimerval *to)
 int setitimer(__itimer_which_t which, const struct itimerval *__restrict from, struct itimerval *__restrict old) {
+  if (from)
+    __world_reads(from, sizeof *from);
   if (old)
     __world_bytes(old, sizeof *old);
   return __world_status();
