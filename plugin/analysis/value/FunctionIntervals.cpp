@@ -133,6 +133,12 @@ ValueState FunctionIntervals::trackVariables(const Scanner &Body) {
     if (const auto Global = Globals.Mutable.find(V);
         Global != Globals.Mutable.end())
       Track(V, Global->second.Invariant);
+  // A library function is atomic with respect to signal handlers.
+  if (Globals.IsSequential || (Globals.HasHandlers && isModelCode(F)))
+    for (AccessPath &Path : findAccessPaths(F, Values)) {
+      Values.track(std::move(Path));
+      Entry.push_back({0, AnyValue.High});
+    }
   return Entry;
 }
 
@@ -187,7 +193,7 @@ void FunctionIntervals::narrow(State &Into, const State &From) const {
 /// that may have any value of their type.
 void FunctionIntervals::print(raw_ostream &OS, const State &S) const {
   llvm::ListSeparator Separator;
-  for (unsigned Slot = 0; Slot < S.size(); ++Slot) {
+  for (unsigned Slot = 0; Slot < Variables.size(); ++Slot) {
     const AbstractValue &Value = S[Slot];
     if (Value == Values.rangeOf(Slot))
       continue;
@@ -243,13 +249,26 @@ void FunctionIntervals::joinVisibleGlobals(GlobalIntervals &Into) const {
   }
   for (const Edge &E : C->Edges) {
     const bool IsCall = E.Op.K == Operation::Kind::Call;
-    if (!States[E.From] ||
-        (!IsCall && E.Op.K != Operation::Kind::FunctionReturn))
+    if (!States[E.From] || (!IsCall && !Globals.HasHandlers &&
+                            E.Op.K != Operation::Kind::FunctionReturn))
       continue;
     for (const VarDecl *V : Values.trackedGlobals())
-      if (!IsCall || Globals.HasCallbacks ||
+      if (!IsCall || Globals.HasCallbacks || Globals.HasHandlers ||
           mayReadGlobal(*cast<CallExpr>(E.Op.Node), *V, Values))
         Join(V, (*States[E.From])[Values.slotOf(V)]);
+  }
+}
+
+void FunctionIntervals::forEachCall(CallHandler OnCall) const {
+  for (const Edge &E : C->Edges) {
+    if (E.Op.K != Operation::Kind::Call || (!States.empty() && !States[E.From]))
+      continue;
+    const auto &Call = *cast<CallExpr>(E.Op.Node);
+    llvm::SmallVector<AbstractValue, 4> Arguments;
+    if (!States.empty())
+      for (const Expr *Argument : Call.arguments())
+        Arguments.push_back(Values.valueOf(Argument, *States[E.From]));
+    OnCall(Call, Arguments, {});
   }
 }
 
@@ -288,12 +307,8 @@ static bool isModelStringParameter(const CallExpr &Call, unsigned I) {
 void FunctionIntervals::record(KnownValues &Known, CallHandler OnCall,
                                const ValueDumps &Dumps) const {
   assert(Memory && "the buffer bounds analysis needs the memory rules");
-  if (States.empty()) {
-    for (const Edge &E : C->Edges)
-      if (E.Op.K == Operation::Kind::Call)
-        OnCall(*cast<CallExpr>(E.Op.Node), {}, {});
-    return;
-  }
+  if (States.empty())
+    return forEachCall(OnCall);
   recordLoopHeads(Known);
   BufferBounds Buffers(*C, Context, Values, States, *Memory);
   Buffers.run(Caller.Bounds, Caller.IsProgramEntry);

@@ -47,11 +47,14 @@ public:
   std::optional<AbstractValue> returnValue() const;
 
   /// Joins into \p Into the values that mutable globals have wherever another
-  /// function may read them: at calls and returns.
+  /// function may read them: at calls and returns, or everywhere if there are signal handlers.
   void joinVisibleGlobals(GlobalIntervals &Into) const;
 
   using CallHandler = llvm::function_ref<void(
       const clang::CallExpr &, llvm::ArrayRef<AbstractValue>, PassedBounds)>;
+
+  /// Calls \p OnCall for each reachable call, without bounds. The arguments are empty if they are unknown.
+  void forEachCall(CallHandler OnCall) const;
 
   /// Runs the buffer bounds analysis and adds the results of both analyses to
   /// \p Known. Calls \p OnCall with the arguments of each reachable call,

@@ -1,11 +1,12 @@
 //===- IntervalAnalysis.cpp - Interval analysis ---------------------------===//
 //
 // The interprocedural part. After classifying the globals, it analyzes the
-// functions in three phases:
+// functions in four phases:
 //
 // 1. Callees before callers, with unknown arguments, to find return values.
 // 2. The writers of mutable globals, repeatedly, to find an invariant for each.
-// 3. Callers before callees, propagating arguments, to record the results.
+// 3. All functions, repeatedly, to find non-null parameters and results.
+// 4. Callers before callees, propagating arguments, to record the results.
 //
 //===----------------------------------------------------------------------===//
 
@@ -39,11 +40,29 @@ Wide inputSizeOf(ASTContext &Context) {
   return 0;
 }
 
+/// Returns true if the arguments of the direct call \p Call have the types of the parameters, which only a prototype ensures.
+bool matchesParameters(const CallExpr &Call) {
+  const FunctionDecl *Declared = Call.getDirectCallee(),
+                     *Defined = Declared->getDefinition();
+  if (!Defined || (Declared->hasPrototype() && Defined->hasWrittenPrototype()))
+    return true;
+  return std::equal(Call.arg_begin(), Call.arg_end(), Defined->param_begin(),
+                    Defined->param_end(),
+                    [](const Expr *Argument, const ParmVarDecl *P) {
+                      return P->getASTContext().hasSameUnqualifiedType(
+                          Argument->getType(), P->getType());
+                    });
+}
+
 class UnitIntervals {
 public:
   UnitIntervals(UnitCFAs &Unit, KnownCallers Callers)
-      : Context(Unit.Context), Memory(memoryRulesOf(Unit)), Scan(Unit),
-        IsWholeProgram(Callers == KnownCallers::All && !Scan.CallsOutside) {}
+      : Unit(Unit), Context(Unit.Context), Memory(memoryRulesOf(Unit)),
+        Scan(Unit),
+        IsWholeProgram(Callers == KnownCallers::All && !Scan.CallsOutside) {
+    Globals.IsSequential = Callers == KnownCallers::All && !Memory.IsOpen;
+    Globals.HasHandlers = Memory.HasOnlyHandlers;
+  }
 
   KnownValues run(const FunctionDecl *Sample, const ValueDumps &Dumps) {
     Known.HasAsyncCode = Memory.IsOpen;
@@ -51,9 +70,13 @@ public:
     if (!Known.MayRereadInput)
       Globals.InputSize = inputSizeOf(Context);
     classifyGlobals();
+    for (const FunctionDecl *F : Scan.Definitions)
+      findNonNullTables(*F);
     const std::vector<const FunctionDecl *> Order = orderCallersFirst();
     inferReturnValues(Order);
     inferGlobalInvariants();
+    if (!Sample)
+      inferNonNull(Order);
     recordFunctions(Order, Sample, Dumps);
     for (const auto &[V, Global] : Globals.Mutable)
       Known.MutableGlobals.insert(V);
@@ -65,6 +88,10 @@ private:
   std::vector<const FunctionDecl *> orderCallersFirst() const;
   void inferReturnValues(ArrayRef<const FunctionDecl *> Order);
   void inferGlobalInvariants();
+  void findNonNullTables(const FunctionDecl &F);
+  void inferNonNull(ArrayRef<const FunctionDecl *> Order);
+  void addNonNullArguments(const FunctionDecl &F, CallContext &Caller) const;
+  bool hasOnlyKnownCalls(const FunctionDecl &F) const;
   void recordFunctions(ArrayRef<const FunctionDecl *> Order,
                        const FunctionDecl *Sample, const ValueDumps &Dumps);
   void addExternalCalls(const FunctionDecl &F, CallContext &Caller) const;
@@ -85,20 +112,33 @@ private:
            (IsWholeProgram || !V.isExternallyVisible());
   }
 
+  UnitCFAs &Unit;
   ASTContext &Context;
   const MemoryRules Memory;
   const UnitScan Scan;
   const bool IsWholeProgram;
   GlobalValues Globals;
   ReturnedValues Returned;
+  /// For a canonical function, the parameters that no call passes null to.
+  llvm::DenseMap<const FunctionDecl *, llvm::BitVector> NonNullParameters;
   KnownValues Known;
 };
 
 /// Returns true if every call of \p F is a direct call in this unit.
 bool UnitIntervals::hasOnlyDirectCalls(const FunctionDecl &F) const {
+  return !Scan.EscapedFunctions.count(F.getCanonicalDecl()) &&
+         hasOnlyKnownCalls(F);
+}
+
+/// Returns true if every call of \p F is a direct or indirect call in this unit.
+bool UnitIntervals::hasOnlyKnownCalls(const FunctionDecl &F) const {
   const FunctionDecl *Canonical = F.getCanonicalDecl();
-  return !F.isMain() && !Scan.EscapedFunctions.count(Canonical) &&
-         !Scan.Comparators.count(Canonical) && F.hasPrototype() &&
+  if (Scan.EscapedFunctions.count(Canonical) &&
+      (!IsWholeProgram || Scan.HasUnknownCallbacks ||
+       Scan.LibraryCallbacks.count(Canonical) ||
+       (Memory.IsOpen && !Memory.HasOnlyHandlers)))
+    return false;
+  return !F.isMain() && !Scan.Comparators.count(Canonical) &&
          !F.hasAttr<ConstructorAttr>() && !F.hasAttr<DestructorAttr>() &&
          !F.hasAttr<UsedAttr>() && !Scan.Aliased.count(F.getName()) &&
          (IsWholeProgram || !F.isExternallyVisible());
@@ -113,6 +153,12 @@ void UnitIntervals::classifyGlobals() {
                                    /*InModel=*/false);
   const auto InitialValue = [&](const VarDecl &V) {
     const Expr *Init = V.getAnyInitializer();
+    // Clang also folds references to other constants.
+    if (llvm::APSInt Folded; Init && Init->getType()->isIntegerType() &&
+                             compat::evaluateInt(*Init, Context, Folded) &&
+                             Folded.getBitWidth() <= 64 &&
+                             Folded.getActiveBits() < 64)
+      return AbstractValue{Folded.getExtValue(), Folded.getExtValue()};
     return Init ? Constants.valueOf(Init, {}) : AbstractValue{0, 0};
   };
   const auto IsUserDefined = [&](const VarDecl &V) {
@@ -121,10 +167,24 @@ void UnitIntervals::classifyGlobals() {
     return At.isValid() && !compat::startsWith(At.getFilename(), ModelPrefix);
   };
 
+  const auto IsCallback = [&](const FunctionDecl *F) {
+    return F && Scan.EscapedFunctions.count(F);
+  };
+  const auto ChangesAsynchronously = [&](const VarDecl *V) {
+    return Memory.HasOnlyHandlers
+               ? !IsWholeProgram || llvm::any_of(Scan.mayWrite(V), IsCallback)
+               : Memory.IsOpen;
+  };
+
   if (!Scan.CallsOutside && !Scan.HasAssembly) {
     Globals.GetoptAssignment = Scan.Getopt.only(Scan.WrittenAgain);
     Globals.OnlyGetoptWritesOptind = !Scan.Getopt.WritesOptind;
   }
+  if (Memory.HasOnlyHandlers &&
+      llvm::none_of(Scan.Defined, [&](const VarDecl *V) {
+        return isOptarg(*V) && !ChangesAsynchronously(V->getCanonicalDecl());
+      }))
+    Globals.GetoptAssignment = nullptr;
   for (const VarDecl *V : Scan.Defined) {
     if (!isPrivate(*V))
       continue;
@@ -134,7 +194,8 @@ void UnitIntervals::classifyGlobals() {
       if (!T.isVolatileQualified() && !T->isAtomicType() &&
           (T->isPointerType() || T->isIntegralOrEnumerationType()))
         Globals[Canonical] = InitialValue(*V);
-    } else if (!Memory.IsOpen && !Scan.Addressed.count(Canonical) &&
+    } else if (!ChangesAsynchronously(Canonical) &&
+               !Scan.Addressed.count(Canonical) &&
                (IsUserDefined(*V) ||
                 (isOptind(*V) && Globals.OnlyGetoptWritesOptind)) &&
                !V->hasAttr<AliasAttr>() && !V->hasAttr<SectionAttr>()) {
@@ -143,10 +204,7 @@ void UnitIntervals::classifyGlobals() {
       Global.Invariant = Constants.rangeOf(T);
       Global.Initial = InitialValue(*V);
       Global.Writers = Scan.mayWrite(Canonical);
-      Global.HasCallbackWriter =
-          llvm::any_of(Global.Writers, [&](const FunctionDecl *F) {
-            return F && Scan.EscapedFunctions.count(F);
-          });
+      Global.HasCallbackWriter = llvm::any_of(Global.Writers, IsCallback);
     }
   }
   for (const FunctionDecl *F : Scan.Definitions)
@@ -160,10 +218,47 @@ void UnitIntervals::classifyGlobals() {
       Globals.OnlyRead.insert(V);
 }
 
+/// Finds the local arrays of \p F that are initialized with the addresses of arrays and then only read.
+void UnitIntervals::findNonNullTables(const FunctionDecl &F) {
+  const auto IsArray = [](const Expr *E) {
+    const VarDecl *V = decayedArray(E);
+    return V ? !V->isWeak() : isa<StringLiteral>(E->IgnoreParenImpCasts());
+  };
+  // Consider only the declarations that no jump can bypass.
+  for (const Stmt *S : F.getBody()->children()) {
+    bool Jumps = false;
+    forEachIn(S, [&](const Stmt *Part) {
+      Jumps |= isa<GotoStmt, IndirectGotoStmt, AsmStmt>(Part);
+    });
+    if (Jumps)
+      return;
+    const auto *Declaration = dyn_cast<DeclStmt>(S);
+    if (!Declaration)
+      continue;
+    for (const Decl *D : Declaration->decls()) {
+      const auto *V = dyn_cast<VarDecl>(D);
+      const auto *List =
+          V ? dyn_cast_or_null<InitListExpr>(V->getInit()) : nullptr;
+      const auto *Array =
+          List ? Context.getAsConstantArrayType(V->getType()) : nullptr;
+      if (Array && V->hasLocalStorage() && !Scan.Uses.lookup(V) &&
+          Array->getElementType()->isPointerType() &&
+          Array->getSize() == List->getNumInits() &&
+          llvm::all_of(List->inits(), IsArray))
+        Globals.NonNullTables.insert(V);
+    }
+  }
+}
+
 /// Orders the definitions so that callers precede callees, except in cycles.
 std::vector<const FunctionDecl *> UnitIntervals::orderCallersFirst() const {
   std::vector<const FunctionDecl *> Order;
   llvm::DenseSet<const FunctionDecl *> Done;
+  const CallGraph &Graph = CallGraph::get(Unit);
+  const auto IsLower = [&](const FunctionDecl *A, const FunctionDecl *B) {
+    return Graph.componentOf(Graph.nodeOf(*A)) <
+           Graph.componentOf(Graph.nodeOf(*B));
+  };
   for (std::vector<const FunctionDecl *> Left = Scan.Definitions;
        !Left.empty();) {
     std::vector<const FunctionDecl *> Later;
@@ -173,14 +268,19 @@ std::vector<const FunctionDecl *> UnitIntervals::orderCallersFirst() const {
             return Caller && Caller != F->getCanonicalDecl() &&
                    !Done.count(Caller);
           });
-      const bool BreaksCycle =
-          F == Left.back() && Later.size() + 1 == Left.size();
-      if (HasPendingCaller && !BreaksCycle) {
+      if (HasPendingCaller) {
         Later.push_back(F);
         continue;
       }
       Order.push_back(F);
       Done.insert(F->getCanonicalDecl());
+    }
+    // Break the topmost cycle, so that the functions below it keep their callers' arguments.
+    if (Later.size() == Left.size()) {
+      const auto Top = std::max_element(Later.rbegin(), Later.rend(), IsLower);
+      Order.push_back(*Top);
+      Done.insert((*Top)->getCanonicalDecl());
+      Later.erase(std::next(Top).base());
     }
     Left = std::move(Later);
   }
@@ -191,6 +291,11 @@ void UnitIntervals::inferReturnValues(ArrayRef<const FunctionDecl *> Order) {
   for (const FunctionDecl *F : llvm::reverse(Order)) {
     const std::optional<AbstractValue> Value =
         FunctionIntervals(*F, Globals, Returned, {}, nullptr).returnValue();
+    if (!Value && !F->isWeak() && hasOwnBody(*F) && !F->hasAttr<NakedAttr>() &&
+        !F->isMultiVersion() &&
+        (!F->isExternallyVisible() ||
+         (Unit.isWholeProgram() && !F->isInlined())))
+      Globals.NeverReturn.insert(F->getCanonicalDecl());
     if (!Value || F->isWeak())
       continue;
     // A function may have both an inline and an external definition.
@@ -254,6 +359,72 @@ void UnitIntervals::inferGlobalInvariants() {
   }
 }
 
+/// Finds the parameters and results that are never null, also across recursive and indirect calls. This is a greatest fixpoint: it assumes that all are, and drops the assumptions that a function contradicts.
+void UnitIntervals::inferNonNull(ArrayRef<const FunctionDecl *> Order) {
+  constexpr size_t MaxFunctions = 600;
+  if (!Unit.isWholeProgram() || Scan.HasAssembly || Order.size() > MaxFunctions)
+    return;
+  llvm::DenseSet<const FunctionDecl *> Stale, NonNullResults;
+  for (const FunctionDecl *F : Order)
+    if (!Stale.insert(F->getCanonicalDecl()).second) // It has two definitions.
+      return;
+  for (const FunctionDecl *F : Order) {
+    const FunctionDecl *Canonical = F->getCanonicalDecl();
+    if (hasOnlyKnownCalls(*F))
+      for (const ParmVarDecl *P : F->parameters())
+        NonNullParameters[Canonical].push_back(P->getType()->isPointerType());
+    if (const auto Result = Returned.find(Canonical);
+        Result != Returned.end() && F->getReturnType()->isPointerType() &&
+        !Result->second.Low && Result->second.High) {
+      Result->second.Low = 1;
+      NonNullResults.insert(Canonical);
+    }
+  }
+  const CallGraph &Graph = CallGraph::get(Unit);
+  const auto CheckCall = [&](const CallExpr &Call,
+                             ArrayRef<AbstractValue> Arguments, PassedBounds) {
+    for (unsigned Index : Graph.definitionsOf(Graph.nodeOf(Call))) {
+      const FunctionDecl *Callee =
+          Unit.Functions[Index].Decl->getCanonicalDecl();
+      llvm::BitVector &NonNull = NonNullParameters[Callee];
+      for (unsigned I = 0; I < NonNull.size(); ++I)
+        if (NonNull[I] && (I >= Arguments.size() || Arguments[I].Low <= 0 ||
+                           !Call.getArg(I)->getType()->isPointerType())) {
+          NonNull.reset(I);
+          Stale.insert(Callee);
+        }
+    }
+  };
+  for (bool Changed = true; std::exchange(Changed, false);)
+    for (const FunctionDecl *F : Order) {
+      const FunctionDecl *Canonical = F->getCanonicalDecl();
+      if (!Stale.erase(Canonical))
+        continue;
+      Changed = true;
+      CallContext Caller;
+      addExternalCalls(*F, Caller);
+      addNonNullArguments(*F, Caller);
+      const FunctionIntervals Body(*F, Globals, Returned, Caller, nullptr);
+      Body.forEachCall(CheckCall);
+      if (const auto Result = Body.returnValue();
+          Result && Result->Low <= 0 && NonNullResults.erase(Canonical)) {
+        Returned[Canonical].Low = 0;
+        Stale.insert(callersOf(*F).begin(), callersOf(*F).end());
+      }
+    }
+}
+
+void UnitIntervals::addNonNullArguments(const FunctionDecl &F,
+                                        CallContext &Caller) const {
+  const llvm::BitVector NonNull =
+      NonNullParameters.lookup(F.getCanonicalDecl());
+  for (unsigned I : NonNull.set_bits()) {
+    if (Caller.Arguments.size() <= I)
+      Caller.Arguments.resize(I + 1, AnyValue);
+    Caller.Arguments[I].restrictTo(1, AnyValue.High);
+  }
+}
+
 /// Updates \p Caller with the arguments that \p F receives from outside the
 /// program: from the system if \p F is `main`, or from qsort() or a similar
 /// function if \p F is a comparator.
@@ -312,13 +483,14 @@ void UnitIntervals::recordFunctions(ArrayRef<const FunctionDecl *> Order,
       Caller = Called->second;
     Caller.StringsIntact = StringsIntact;
     addExternalCalls(*F, Caller);
+    addNonNullArguments(*F, Caller);
     const auto JoinCall = [&](const CallExpr &Call,
                               ArrayRef<AbstractValue> Arguments,
                               PassedBounds Bounds) {
       const FunctionDecl *Callee = Call.getDirectCallee();
       if (!Callee)
         return;
-      if (F == Sample) {
+      if (F == Sample || !matchesParameters(Call)) {
         Arguments = {};
         Bounds = {};
       }

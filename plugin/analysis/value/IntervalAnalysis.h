@@ -15,7 +15,7 @@
 // dereference or division by zero: afterward, the pointer or divisor is assumed
 // to be non-zero. An operation that may overflow yields any value of its type.
 // Floating-point values, integers wider than 64 bits and the contents of
-// mutable memory are not tracked. FunctionIntervals.h lists the constructs that
+// mutable memory (except for AccessPaths.h) are not tracked. FunctionIntervals.h lists the constructs that
 // disable the analysis of a function.
 //
 //===----------------------------------------------------------------------===//

@@ -78,6 +78,13 @@ bool IntervalTransfer::track(const VarDecl &V) {
   return true;
 }
 
+void IntervalTransfer::track(AccessPath Path) {
+  for (const Expr *E : Path.Occurrences)
+    PathOf[E] = Paths.size();
+  Types.push_back(Context.VoidPtrTy);
+  Paths.push_back(std::move(Path));
+}
+
 bool IntervalTransfer::mayChange(const CallExpr &Call, const VarDecl &V) const {
   const FunctionDecl *F = Call.getDirectCallee();
   return !F || Globals.Mutable.find(&V)->second.HasCallbackWriter ||
@@ -160,6 +167,16 @@ static bool joinInitializer(const IntervalTransfer &Values, const Expr *Init,
 
 AbstractValue IntervalTransfer::evaluateLoad(const Expr *E,
                                              const ValueState &S) const {
+  AbstractValue Value = storedValue(E, S);
+  const int Slot = S.empty() ? -1 : pathSlotOf(E);
+  if ((Slot >= 0 && S[Slot].Low > 0) ||
+      Globals.NonNullTables.count(elementOf(E)))
+    Value.restrictTo(1, AnyValue.High);
+  return Value;
+}
+
+AbstractValue IntervalTransfer::storedValue(const Expr *E,
+                                            const ValueState &S) const {
   const int Slot = valueSlotOf(E);
   if (Slot >= 0) // Static initializers are evaluated in an empty state.
     return S.empty() ? rangeOf(E->getType()) : S[Slot];
@@ -290,6 +307,10 @@ AbstractValue evaluateBinary(BinaryOperatorKind K, AbstractValue L,
     constexpr Wide Limit = (Wide)1 << 62;
     return X.Low > -Limit && X.High < Limit;
   };
+  if (L.Low == L.High && R.Low == R.High && (K == BO_And || K == BO_Or)) {
+    const Wide Bits = K == BO_And ? L.Low & R.Low : L.Low | R.Low;
+    return fitToType({Bits, Bits}, T, Context);
+  }
   std::optional<AbstractValue> Result;
   switch (K) {
   case BO_Add:
@@ -572,6 +593,9 @@ AbstractValue IntervalTransfer::valueOfCall(const CallExpr *Call,
       Found != Returned.end() ? fitToType(Found->second, T, Context) : All;
   if (const Expr *Limit = resultLimitOf(*Call))
     Value.restrictTo(AnyValue.Low, std::max<Wide>(valueOf(Limit, S).High, 0));
+  // No string fills the address space of a process.
+  if (isCallOf(Call, Trait::MeasuresString))
+    Value.restrictTo(AnyValue.Low, ((Wide)1 << 47) - 4096);
   if (isGetlineCall(Call))
     Value.restrictTo(-1, AnyValue.High);
   if (isCallOf(Call, Trait::ReturnsBetweenArgs) && Call->getNumArgs() == 2) {

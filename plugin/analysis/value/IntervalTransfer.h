@@ -9,6 +9,7 @@
 #ifndef TRANSVER_ANALYSIS_VALUE_INTERVALTRANSFER_H
 #define TRANSVER_ANALYSIS_VALUE_INTERVALTRANSFER_H
 
+#include "analysis/value/AccessPaths.h"
 #include "cfa/CFA.h"
 #include "support/Children.h"
 #include "support/IntervalArithmetic.h"
@@ -101,6 +102,14 @@ struct GlobalValues : llvm::DenseMap<const clang::VarDecl *, AbstractValue> {
   bool OnlyGetoptWritesOptind = false;
   /// The library may call back into the program, which may read the globals.
   bool HasCallbacks = false;
+  /// A signal handler may read the globals between any two operations.
+  bool HasHandlers = false;
+  /// Memory changes only through the operations of the running function.
+  bool IsSequential = false;
+  /// The local arrays whose elements are always non-null pointers.
+  llvm::DenseSet<const clang::VarDecl *> NonNullTables;
+  /// The functions that were inferred never to return.
+  llvm::DenseSet<const clang::FunctionDecl *> NeverReturn;
   /// The maximum number of bytes that can be read from a file, or 0 if unknown.
   Wide InputSize = 0;
 
@@ -126,7 +135,7 @@ struct CommandLine {
   const clang::Expr *indexOf(const clang::Expr *E) const;
 };
 
-/// The possible return values of each canonical function, for any arguments.
+/// The possible return values of each canonical function, at all its calls.
 using ReturnedValues =
     llvm::DenseMap<const clang::FunctionDecl *, AbstractValue>;
 
@@ -190,6 +199,13 @@ public:
   /// Starts tracking \p V by giving it the next index in a ValueState. Returns
   /// false if \p V is tracked already.
   bool track(const clang::VarDecl &V);
+  /// Gives \p Path the next index in a ValueState. Paths follow all variables.
+  void track(AccessPath Path);
+  /// Returns the slot of the access path that the lvalue \p E spells, or -1.
+  int pathSlotOf(const clang::Expr *E) const {
+    const auto Found = PathOf.find(E->IgnoreParens());
+    return Found == PathOf.end() ? -1 : int(Slots.size() + Found->second);
+  }
 
   CommandLine Arguments;
 
@@ -231,9 +247,10 @@ public:
   /// Returns true if the analysis may know more about the value of the lvalue
   /// \p E than the range of its type.
   bool isTracked(const clang::Expr *E) const {
-    return slotOf(E) >= 0 || Globals.count(namedVariable(E)) ||
-           Globals.tableOf(E) || Arguments.indexOf(E) ||
-           slotOf(Globals.optionLetterFor(E)) >= 0 ||
+    return slotOf(E) >= 0 || pathSlotOf(E) >= 0 ||
+           Globals.NonNullTables.count(elementOf(E)) ||
+           Globals.count(namedVariable(E)) || Globals.tableOf(E) ||
+           Arguments.indexOf(E) || slotOf(Globals.optionLetterFor(E)) >= 0 ||
            Globals.isBoundedOptind(E);
   }
   /// Returns the value stored in the lvalue \p E.
@@ -264,6 +281,11 @@ public:
   bool apply(const Edge &E, ValueState &S) const;
 
 private:
+  bool applyToVariables(const Edge &E, ValueState &S) const;
+  /// Invalidates the access paths that \p Op may change.
+  void invalidatePaths(const Operation &Op, ValueState &S) const;
+  /// Like evaluateLoad(), but ignores the access paths.
+  AbstractValue storedValue(const clang::Expr *E, const ValueState &S) const;
   /// Returns the pointer \p P advanced by \p By elements of type \p T.
   AbstractValue addOffset(AbstractValue P, AbstractValue By,
                           clang::QualType T) const;
@@ -289,6 +311,8 @@ private:
   llvm::DenseMap<const clang::VarDecl *, unsigned> Slots;
   std::vector<const clang::VarDecl *> TrackedGlobals;
   std::vector<clang::QualType> Types;
+  std::vector<AccessPath> Paths;
+  llvm::DenseMap<const clang::Expr *, unsigned> PathOf; ///< Indexes Paths.
 };
 
 /// Refines \p S by assuming that the atomic condition \p E has the value \p

@@ -3,6 +3,7 @@
 #include "Compat.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/Memory.h"
+#include "support/Formats.h"
 #include "support/Library.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -25,6 +26,8 @@ static bool constrain(const IntervalTransfer &Values, const Expr *E,
   };
   for (;;) {
     E = E->IgnoreParens();
+    if (const int Slot = Values.pathSlotOf(E); Slot >= 0)
+      return Keep(Slot, {Allowed.Low > 0, AnyValue.High});
     if (const auto *Cast = dyn_cast<CastExpr>(E)) {
       const Expr *Sub = Cast->getSubExpr();
       const CastKind K = Cast->getCastKind();
@@ -182,7 +185,62 @@ bool assume(const IntervalTransfer &Values, const Expr *E, bool Truth,
   }
 }
 
+/// Returns true if \p Call writes no pointer and no variable of the program.
+static bool preservesPointers(const CallExpr &Call) {
+  const FunctionDecl *F = libraryCallee(Call);
+  if (!F || Call.getType()->isVoidType()) // As for va_start().
+    return false;
+  return externalOf(*F) == External::Pure ||
+         (externalOf(*F) == External::Output && !outputMayWrite(Call));
+}
+
+void IntervalTransfer::invalidatePaths(const Operation &Op,
+                                       ValueState &S) const {
+  const auto Invalidate = [&](auto IsAffected) {
+    for (unsigned I = 0; I < Paths.size(); ++I)
+      if (IsAffected(Paths[I]))
+        S[Slots.size() + I].Low = 0;
+  };
+  const auto Write = [&](int Slot) {
+    Invalidate([&](const AccessPath &Path) {
+      return Slot < 0 || llvm::is_contained(Path.Inputs, Slot);
+    });
+  };
+  if (Op.K == Operation::Kind::Declare) {
+    Write(slotOf(Op.Var));
+  } else if (Op.K == Operation::Kind::Evaluate && targetOf(Op.Node)) {
+    Write(slotOf(targetOf(Op.Node)));
+  } else if (Op.K == Operation::Kind::Call) {
+    const bool IsHarmless = !InModel && !Globals.HasCallbacks &&
+                            preservesPointers(*cast<CallExpr>(Op.Node));
+    // Even a harmless call may set errno, which may be an index.
+    Invalidate(
+        [&](const AccessPath &Path) { return !IsHarmless || Path.IsNested; });
+  }
+}
+
 bool IntervalTransfer::apply(const Edge &E, ValueState &S) const {
+  if (Paths.empty())
+    return applyToVariables(E, S);
+  const Expr *Target =
+      E.Op.K == Operation::Kind::Evaluate ? targetOf(E.Op.Node) : nullptr;
+  const int Slot = Target ? pathSlotOf(Target) : -1;
+  bool StoresNonNull = false;
+  if (Slot >= 0 && !Paths[Slot - Slots.size()].IsNested) {
+    const auto *B = dyn_cast<BinaryOperator>(E.Op.Node);
+    StoresNonNull =
+        (B && B->getOpcode() == BO_Assign ? valueOf(B->getRHS(), S) : S[Slot])
+            .Low > 0;
+  }
+  if (!applyToVariables(E, S))
+    return false;
+  invalidatePaths(E.Op, S);
+  if (StoresNonNull)
+    S[Slot].Low = 1;
+  return true;
+}
+
+bool IntervalTransfer::applyToVariables(const Edge &E, ValueState &S) const {
   const Operation &Op = E.Op;
   switch (Op.K) {
   case Operation::Kind::Declare: {
@@ -210,6 +268,9 @@ bool IntervalTransfer::apply(const Edge &E, ValueState &S) const {
   }
   case Operation::Kind::Call: {
     const auto *Call = cast<CallExpr>(Op.Node);
+    if (const FunctionDecl *F = Call->getDirectCallee();
+        F && Globals.NeverReturn.count(F->getCanonicalDecl()))
+      return false;
     for (const VarDecl *V : TrackedGlobals)
       if (mayChange(*Call, *V))
         S[Slots.lookup(V)] = Globals.Mutable.find(V)->second.Invariant;

@@ -363,7 +363,7 @@ public:
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {
     const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
-    IsOpen |=
+    (F && has(*F, Trait::HandlesSignals) ? HasHandlers : IsOpen) |=
         F && (has(*F, Trait::StartsAsyncCode) ||
               has(*F, Trait::StartsThreads) || has(*F, Trait::ReturnsTwice));
     return true;
@@ -382,7 +382,8 @@ public:
 
   /// The functions whose own bodies may free or write memory.
   std::vector<CallGraph::Node> Releases, Writes;
-  bool IsOpen = false, KeepsTypes = true, KeepsBuffers = false;
+  bool IsOpen = false, HasHandlers = false, KeepsTypes = true,
+       KeepsBuffers = false;
 
 private:
   void mark(std::vector<CallGraph::Node> &Nodes) const {
@@ -414,7 +415,8 @@ MemoryRules memoryRulesOf(UnitCFAs &Unit) {
   Rules.KeepsBuffers = Read.KeepsBuffers;
   Rules.MayFree = Graph.declarationsIn(Graph.reaching(Read.Releases));
   Rules.MayWrite = Graph.declarationsIn(Graph.reaching(Read.Writes));
-  Rules.IsOpen = Read.IsOpen;
+  Rules.IsOpen = Read.IsOpen || Read.HasHandlers;
+  Rules.HasOnlyHandlers = Read.HasHandlers && !Read.IsOpen;
   return Rules;
 }
 

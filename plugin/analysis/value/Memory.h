@@ -40,6 +40,8 @@ struct MemoryRules {
   /// handlers or longjmp. No fact about memory then survives from one operation
   /// to the next.
   bool IsOpen = true;
+  /// Signal handlers are the only reason for IsOpen.
+  bool HasOnlyHandlers = false;
 };
 
 MemoryRules memoryRulesOf(UnitCFAs &Unit);

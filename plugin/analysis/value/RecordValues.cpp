@@ -9,25 +9,33 @@ using llvm::APInt;
 namespace transver {
 
 /// Records the value of \p E at the edge \p Where if it is a tracked variable
-/// or a call, possibly inside casts.
+/// or a call, or computes a pointer, possibly inside casts.
 static void recordValue(const Expr *E, const Edge &Where,
                         const IntervalTransfer &Values, const ValueState &S,
                         const BufferBounds *Buffers, bool InModel,
                         KnownValues &Known) {
+  const CastExpr *Innermost = nullptr;
   for (;;) {
     E = E->IgnoreParens();
     if (const auto *Cast = dyn_cast<CastExpr>(E))
-      E = Cast->getSubExpr();
+      E = (Innermost = Cast)->getSubExpr();
     else if (const auto *Full = dyn_cast<FullExpr>(E))
       E = Full->getSubExpr();
     else
       break;
   }
   const bool IsCall = isa<CallExpr>(E);
-  if (!IsCall && !Values.isTracked(E))
+  const bool IsArray =
+      Innermost && Innermost->getCastKind() == CK_ArrayToPointerDecay;
+  AbstractValue Value;
+  if (IsCall)
+    Value = Values.valueOf(E, S);
+  else if (IsArray || (E->getType()->isPointerType() && !E->isLValue()))
+    Value = {Values.valueOf(IsArray ? Innermost : E, S).Low > 0, AnyValue.High};
+  else if (Values.isTracked(E))
+    Value = Values.evaluateLoad(E, S);
+  else
     return;
-  AbstractValue Value =
-      IsCall ? Values.valueOf(E, S) : Values.evaluateLoad(E, S);
   if (IsCall && Buffers && E->getType()->isIntegerType())
     Value.restrictTo(AnyValue.Low, Buffers->upperBound(*E, Where));
   constexpr unsigned Bits = Interval::IntervalBits;
@@ -66,7 +74,13 @@ void recordOperands(const Edge &E, const IntervalTransfer &Values,
       recordValue(Array->getSizeExpr(), E, Values, S, Buffers, InModel, Known);
   if (E.Op.K == Operation::Kind::Return || !E.Op.Node)
     return;
-  if (const auto *Operation = dyn_cast<Expr>(E.Op.Node))
+  const auto *Operation = dyn_cast<Expr>(E.Op.Node);
+  // `&a[i]` is one operation.
+  if (const auto *U = dyn_cast<UnaryOperator>(E.Op.Node);
+      U && U->getOpcode() == UO_AddrOf &&
+      isa<ArraySubscriptExpr>(U->getSubExpr()->IgnoreParens()))
+    Operation = U->getSubExpr()->IgnoreParens();
+  if (Operation)
     for (const Stmt *Child : Operation->children())
       if (const auto *Operand = dyn_cast_or_null<Expr>(Child))
         recordValue(Operand, E, Values, S, Buffers, InModel, Known);

@@ -292,7 +292,7 @@ private:
     const auto *U =
         dyn_cast<UnaryOperator>((B ? B->getLHS() : E)->IgnoreParenImpCasts());
     if (!U || !U->isIncrementDecrementOp() || !U->isPostfix() ||
-        !Known.find(U->getSubExpr()->IgnoreParens()))
+        !writtenBy(U) || !Known.find(U->getSubExpr()->IgnoreParens()))
       return nullptr;
     const bool IsUnsigned = U->getType()->isUnsignedIntegerType();
     const bool Holds =
@@ -484,7 +484,7 @@ private:
     }
     const Interval *Before = Known.find(Target);
     const QualType T = Target->getType();
-    if (!Before)
+    if (!Before || !namedVariable(Target))
       return Monotonicity::Unknown;
     const Monotonicity Dir = Adds ? Monotonicity::Up : Monotonicity::Down;
     // For pointers, isBoundedPointer() excludes wrapping around.

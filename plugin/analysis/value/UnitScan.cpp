@@ -55,10 +55,37 @@ bool UnitScan::VisitFunctionDecl(FunctionDecl *F) {
   return true;
 }
 
+/// Returns true if \p T is a function, or leads to one through pointers, elements and members.
+static bool leadsToFunction(QualType T,
+                            llvm::SmallPtrSetImpl<const Decl *> &Seen) {
+  while (T->isPointerType() || T->isArrayType())
+    T = QualType(T->getPointeeOrArrayElementType(), 0);
+  const RecordDecl *Record = T->getAsRecordDecl();
+  return T->isFunctionType() ||
+         (Record && Seen.insert(Record).second &&
+          llvm::any_of(Record->fields(), [&](const FieldDecl *Field) {
+            return leadsToFunction(Field->getType(), Seen);
+          }));
+}
+
+void UnitScan::passToLibrary(const Expr &Argument) {
+  const Expr *Value = Argument.IgnoreParenCasts();
+  const auto *Name = dyn_cast<DeclRefExpr>(Value);
+  llvm::SmallPtrSet<const Decl *, 8> Seen;
+  if (const auto *F = Name ? dyn_cast<FunctionDecl>(Name->getDecl()) : nullptr)
+    LibraryCallbacks.insert(F->getCanonicalDecl());
+  else if (!isa<IntegerLiteral>(Value))
+    HasUnknownCallbacks |= leadsToFunction(Argument.getType(), Seen) ||
+                           leadsToFunction(Value->getType(), Seen);
+}
+
 bool UnitScan::VisitCallExpr(CallExpr *E) {
   if (isBuiltinAddressOf(*E) && E->getNumArgs())
     write(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
   if (const FunctionDecl *F = E->getDirectCallee()) {
+    if (!hasOwnBody(*F) && !isInModel())
+      for (const Expr *Argument : E->arguments())
+        passToLibrary(*Argument);
     Getopt.Calls +=
         isCallOf(E, Trait::ParsesOption) ||
         (F->getIdentifier() && compat::startsWith(F->getName(), "getopt_long"));
@@ -102,8 +129,23 @@ bool UnitScan::VisitUnaryOperator(UnaryOperator *E) {
   return true;
 }
 
+/// Returns true if the function pointer \p E may not have the parameters of the function that it points to.
+static bool mayHaveOtherType(const Expr &E) {
+  const auto *Cast = dyn_cast<CastExpr>(&E);
+  if (Cast && (Cast->getCastKind() == CK_BitCast ||
+               Cast->getCastKind() == CK_IntegralToPointer))
+    return !isa<IntegerLiteral>(E.IgnoreParenCasts());
+  return isInUnion(&E) ||
+         E.getType()->getPointeeType()->isFunctionNoProtoType();
+}
+
 bool UnitScan::VisitStmt(Stmt *S) {
   Addresses.visit(*S);
+  // The call graph omits calls with the wrong number of arguments.
+  if (const auto *E = dyn_cast<Expr>(S);
+      E && E->getType()->isFunctionPointerType() &&
+      !Named.count(E->IgnoreParenImpCasts()) && !isInModel())
+    HasUnknownCallbacks |= mayHaveOtherType(*E);
   return true;
 }
 
@@ -129,12 +171,15 @@ bool UnitScan::VisitDeclRefExpr(DeclRefExpr *E) {
   if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl())) {
     if (!Named.count(E))
       EscapedFunctions.insert(F->getCanonicalDecl());
+    HasUnknownCallbacks |= !Named.count(E) && !hasOwnBody(*F) && !isInModel();
     const FunctionDecl *Body = nullptr;
     CallsOutside |= F->hasBody(Body)
                         ? isGeneratedStub(*Body)
                         : F->getIdentifier() && !F->getBuiltinID() &&
                               !isKnown(F->getName()) &&
                               !has(*F, Trait::Aborts) &&
+                              !has(*F, Trait::HandlesSignals) &&
+                              !has(*F, Trait::RegistersExitHandler) &&
                               !compat::startsWith(F->getName(), "__");
   }
   return true;
@@ -159,12 +204,16 @@ GetoptUses::only(const llvm::DenseSet<const VarDecl *> &WrittenAgain) const {
                                                                      : nullptr;
 }
 
+bool UnitScan::isInModel() const {
+  return Caller && isModelCode(*Caller->getDefinition());
+}
+
 void UnitScan::write(const VarDecl *V) {
   if (!Written.insert(V).second)
     WrittenAgain.insert(V);
   if (V && V->hasGlobalStorage())
     Writers[V].insert(Caller);
-  if (!V || (Caller && isModelCode(*Caller->getDefinition())))
+  if (!V || isInModel())
     return;
   Getopt.WritesOptarg |= isOptarg(*V);
   Getopt.WritesOptind |= isOptind(*V);

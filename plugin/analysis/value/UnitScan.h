@@ -63,6 +63,10 @@ public:
   llvm::DenseSet<const clang::FunctionDecl *> EscapedFunctions;
   /// Functions passed as comparators to library functions such as `qsort`.
   llvm::DenseSet<const clang::FunctionDecl *> Comparators;
+  /// Functions that are named as an argument of a library function.
+  llvm::DenseSet<const clang::FunctionDecl *> LibraryCallbacks;
+  /// The library may also receive the addresses of other functions, or a function may be called through another type.
+  bool HasUnknownCallbacks = false;
   llvm::StringSet<> Aliased;
   std::vector<const clang::VarDecl *> Defined;
   /// Written holds the variables that are written or have their address taken
@@ -92,6 +96,8 @@ public:
 
 private:
   void write(const clang::VarDecl *V);
+  void passToLibrary(const clang::Expr &Argument);
+  bool isInModel() const;
 
   const CallGraph &Graph;
   AddressCollector Addresses{Addressed};

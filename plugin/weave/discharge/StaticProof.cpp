@@ -176,7 +176,8 @@ private:
   bool isKnownObject(const Expr *E) const {
     if (!Known || !E->getType()->isPointerType())
       return false;
-    E = withoutCasts(E);
+    const Expr *Array = objectAt(E);
+    E = Array && !withoutCasts(E) ? Array : withoutCasts(E);
     if (!E)
       return false;
     // The result of a library function that never returns null is valid, and so
