@@ -105,6 +105,11 @@ public:
         From->IgnoreParenCasts()->isNullPointerConstant(
             Context, Expr::NPC_NeverValueDependent))
       return true;
+    // A constant like SIG_IGN is not the address of a function of another type.
+    if (E->getType()->isFunctionPointerType() &&
+        From->getType()->isIntegerType() &&
+        From->isIntegerConstantExpr(Context))
+      return true;
     if (isAllocation(From)) {
       Found = alignmentOf(E) > HeapAlignment ? E : Found;
     } else if (E->getType()->isVoidPointerType()) {
@@ -143,8 +148,12 @@ public:
         (isa<StmtExpr>(E) || (U && U->getOpcode() != UO_Deref) ||
          (B && (B->isAdditiveOp() || B->isCompoundAssignmentOp()))))
       VoidAlignment = 1;
+    // This handler has no pointer parameters that another type could misalign.
+    if (B && B->getOpcode() == BO_Assign && isSignalHandler(B->getLHS()))
+      HandlerStores.insert(B->getLHS());
     const bool IsUntyped = isa<VAArgExpr, AtomicExpr>(E) ||
-                           (Member && fieldOf(*Member).getParent()->isUnion());
+                           (Member && fieldOf(*Member).getParent()->isUnion() &&
+                            !HandlerStores.count(E));
     if (IsUntyped && holdsPointer(E->getType(), Context) &&
         !(E->getType()->isPointerType() &&
           E->getType()->getPointeeType()->isCharType()))
@@ -155,6 +164,12 @@ public:
 private:
   static const FieldDecl &fieldOf(const MemberExpr &E) {
     return *cast<FieldDecl>(E.getMemberDecl());
+  }
+  bool isSignalHandler(const Expr *E) const {
+    const auto *Member = dyn_cast<MemberExpr>(E);
+    return Member && fieldOf(*Member).getName() == "sa_handler" &&
+           Context.getSourceManager().isInSystemHeader(
+               fieldOf(*Member).getLocation());
   }
   uint64_t alignmentOf(const Expr *Pointer) const {
     return getPointeeAlignment(Pointer->getType(), Context);
@@ -200,6 +215,7 @@ private:
   /// Arguments that a library function does not hand back, and expressions whose
   /// value is at most tested.
   llvm::DenseSet<const Stmt *> Consumed, Statements;
+  llvm::DenseSet<const Stmt *> HandlerStores;
   /// A library call that writes arbitrary bytes through a `void *`.
   const Expr *UntypedWrite = nullptr;
   const Expr *Found = nullptr;

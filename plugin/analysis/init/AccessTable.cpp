@@ -440,6 +440,28 @@ void AccessTable::applySummary(
   }
 }
 
+/// If the library function \p F accesses only leaves of \p Object through its argument \p I, and does not retain it, returns those that it reads.
+static std::optional<FlowPlace> leavesReadBy(const FunctionDecl &F, unsigned I,
+                                             FlowPlace Object) {
+  const RecordDecl *Record = Object.T->getAsRecordDecl();
+  if (!F.getIdentifier() || I >= F.getNumParams() || !Object.IsWhole ||
+      !Record || !F.getParamDecl(I)->getType()->isPointerType() ||
+      Record !=
+          F.getParamDecl(I)->getType()->getPointeeType()->getAsRecordDecl())
+    return std::nullopt;
+  if (F.getName() == "sigaddset" || F.getName() == "sigdelset")
+    return Object;
+  if (F.getName() != "sigaction" || I != 1)
+    return std::nullopt;
+  StringRef Last;
+  for (const FieldDecl *Field : Record->fields())
+    Last = Field->getName();
+  // The C library supplies its own restorer.
+  if (Last == "sa_restorer" && Object.End - Object.Begin > 1)
+    --Object.End;
+  return Object;
+}
+
 void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
   const FunctionDecl *Callee = Call->getDirectCallee(), *Body = nullptr;
   visit(Call->getCallee(), Node);
@@ -523,6 +545,12 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
   if (IsLibrary && Callee->getIdentifier() &&
       has(Callee->getName(), External::Frees))
     return;
+  for (unsigned I = 0; IsKnown && IsLibrary && I < Passed.size(); ++I)
+    if (const auto Read =
+            Passed[I] ? leavesReadBy(*Callee, I, *Passed[I]) : std::nullopt) {
+      addRead(*Read, Node);
+      Passed[I].reset();
+    }
   // A library model may read less than the real function does.
   if (Body && isModelCode(*Body) && !isModelCode(F) &&
       !has(*Callee, Trait::OnlyWrites))

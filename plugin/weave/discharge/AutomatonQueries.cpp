@@ -308,7 +308,8 @@ private:
     return Does == External::Allocates || Does == External::Resizes ||
            hasUnknownMemoryEffects(F) ||
            (Does == External::Stateful && F.getReturnType()->isPointerType() &&
-            !has(F, Trait::NoCapture) && !has(F, Trait::IsDeterministic));
+            !has(F, Trait::HandlesSignals) && !has(F, Trait::NoCapture) &&
+            !has(F, Trait::IsDeterministic));
   }
 
   const Adders &Wanted;

@@ -1,0 +1,13 @@
+// case: sigaction() reads the flags, but not the restorer.
+// property: uninitialized
+// provers: none
+// RUN: %faulty %s
+#include <signal.h>
+int main(void) {
+  struct sigaction action;
+  action.sa_handler = SIG_IGN;
+  sigemptyset(&action.sa_mask);
+  sigaddset(&action.sa_mask, SIGHUP);
+  BUG(, action.sa_flags = 0);
+  sigaction(SIGINT, &action, 0);
+}
