@@ -49,6 +49,10 @@ public:
     Unit.Automata[Automaton].Native = std::move(Native);
   }
   void add(unsigned Automaton, Operation O);
+  /// Returns true if code has been woven for the automaton.
+  bool hasWoven(unsigned Automaton) const {
+    return Unit.Automata[Automaton].Woven || Evidence[Automaton].ChecksAtExit;
+  }
   /// Counts an operation that the user suppressed.
   void addIgnored(unsigned Automaton) { ++Unit.Automata[Automaton].Ignored; }
   /// Counts a woven operation that only updates state and checks nothing.

@@ -179,7 +179,14 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   AddCaveat([](const Automaton &) { return true; },
             [&] { return Calls().findCallInParameter(); },
             &ReportBuilder::addUniversalCaveat);
-  AddCaveat([](const Automaton &) { return true; },
+  // Unlike the engines, the analyses that discharge assertions take an address as an arbitrary number.
+  const auto NeedsEngine = [&](const Automaton &A) {
+    return A.isPerLoopOrFunction() ||
+           A.ForEach == Automaton::Each::Allocation || !A.BlockSets.empty() ||
+           Unit.Report.hasWoven(llvm::find(Unit.Automata, &A) -
+                                Unit.Automata.begin());
+  };
+  AddCaveat(NeedsEngine,
             [&] { return findAddressBitsCaveat(CFAs, Unit.Opts); });
 }
 

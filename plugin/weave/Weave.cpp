@@ -405,9 +405,15 @@ bool UnitWeaver::tryDischarge(Site &S, const FunctionDecl &F) {
     return true;
   if ((Opts.IsPart && isConfigureProbe(S)) || Ghost.isNeedless(S))
     return true;
-  if (!holdsAlways(S, Unit))
+  if (!holdsAlways(S, Unit, Unit.Known))
     return false;
-  Report.add(S.Automaton, Unit.describe(S, F, "holds"));
+  ReportBuilder::Operation O = Unit.describe(S, F, "holds");
+  if (Unit.Known && !Opts.Report.empty() &&
+      llvm::is_contained(Unit.Automata[S.Automaton]->Native,
+                         "static own-code") &&
+      !holdsAlways(S, Unit, nullptr))
+    O.Reason = "relies on the value analysis";
+  Report.add(S.Automaton, std::move(O));
   return true;
 }
 

@@ -11,12 +11,13 @@ using namespace clang;
 
 namespace transver {
 
-bool holdsAlways(const Site &S, const UnitWeave &Unit) {
-  if (Unit.Known && S.E->Op.Node) {
+bool holdsAlways(const Site &S, const UnitWeave &Unit,
+                 const KnownValues *Known) {
+  if (Known && S.E->Op.Node) {
     const Stmt *Node = S.E->Op.Node;
     if (S.E->Op.K == Operation::Kind::Load)
       Node = cast<CastExpr>(Node)->getSubExpr()->IgnoreParens();
-    if (Unit.Known->Unreachable.count(Node))
+    if (Known->Unreachable.count(Node))
       return true;
   }
   if (S.Dynamic || S.Reactions.size() != 1 ||
@@ -36,7 +37,7 @@ bool holdsAlways(const Site &S, const UnitWeave &Unit) {
                [&](const Expr *Operation, Arith &A) {
                  return Unit.getArithmetic(Operation, A);
                },
-               S.Before ? Unit.Known : nullptr);
+               S.Before ? Known : nullptr);
   });
 }
 

@@ -15,7 +15,9 @@ namespace transver {
 
 /// Returns true if the site \p S needs no check, because it is unreachable or
 /// its only actions are assertions that provably hold.
-bool holdsAlways(const Site &S, const UnitWeave &Unit);
+/// \p Known, the result of the value analysis, may be null.
+bool holdsAlways(const Site &S, const UnitWeave &Unit,
+                 const KnownValues *Known);
 
 /// Returns true if one of \p Automata forbids calls of the input's own error
 /// function \p Name. Such calls can then be left unchanged.

@@ -63,7 +63,21 @@ bool hasNothingWoven(const reported::Report &Report, StringRef Name) {
 }
 
 bool holdsTrivially(const reported::Report &Report, StringRef Name) {
-  return hasNothingWoven(Report, Name) && Report.ModelLimit.empty() &&
+  // Unsupported code may falsify what the value analysis infers, but not what follows from types and constants. An operation that holds has a reason only in the first case.
+  const auto IsUnaffected = [&](StringRef Declaration) {
+    return all_of(
+        automataCalled(Report, Name), [&](const reported::Automaton &A) {
+          return is_contained(A.Native, Declaration) &&
+                 is_contained(A.Native, "static own-code") &&
+                 all_of(A.Operations, [](const reported::Operation &O) {
+                   return O.Reason.empty();
+                 });
+        });
+  };
+  const bool HasAssembly = Report.Program && Report.Program->HasAssembly;
+  return hasNothingWoven(Report, Name) &&
+         (Report.ModelLimit.empty() || IsUnaffected("static own-code")) &&
+         (!HasAssembly || IsUnaffected("static c-only")) &&
          soundnessClaim(Report, Name).Refusal.empty();
 }
 

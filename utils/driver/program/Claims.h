@@ -38,7 +38,7 @@ bool hasNothingWoven(const reported::Report &Report, llvm::StringRef Name = "");
 
 /// Returns true if the property \p Name (or every property, if \p Name is
 /// empty) is proved without an engine: no operation can violate it, the
-/// instrumentation is sound, and no bound of a library model can be exceeded.
+/// instrumentation is sound, and neither a model limit nor assembly can affect it.
 bool holdsTrivially(const reported::Report &Report, llvm::StringRef Name = "");
 
 /// Reads a report. On error, sets \p Reason and returns a report with Version 0.
