@@ -240,7 +240,7 @@ void Checker::note(const InstrumentedProgram &P, const TemporaryDirectory &Dir,
     const std::string &Name = I->Of.Name;
     I->NoProof = soundnessClaim(P.Report, Name).Refusal;
     I->HasNothingWoven = hasNothingWoven(P.Report, Name);
-    const bool IsTrivial = !P.T.Facts.HasAssembly && !V.IsAssumed &&
+    const bool IsTrivial = !V.IsAssumed &&
                            holdsTrivially(P.Report, Name);
     if (std::optional<Verdict> Proof = partialProof(Name, P, V)) {
       I->V = std::move(*Proof);

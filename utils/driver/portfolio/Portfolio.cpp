@@ -415,7 +415,7 @@ Answer runSubquery(const ProgramOptions &Source, const CheckOptions &Options,
   P.PluginArgs = Options.PluginOptions;
   if (Dir.create() || prepare(Source, Options.Limits.MallocMayFail, Dir, P))
     return Answer::failed("cannot transform the derived program");
-  if (!P.T.Facts.HasAssembly && holdsTrivially(P.Report))
+  if (holdsTrivially(P.Report))
     return Answer::proof();
   return Query(Source, Options, Within, Dir, P).solveSubquery();
 }
@@ -439,7 +439,7 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
     if (Ignored && V.S != IsFalse)
       V.Notes.push_back(ignoredText(Ignored));
   });
-  if (P.T.Facts.HasAssembly || !holdsTrivially(P.Report) ||
+  if (!holdsTrivially(P.Report) ||
       Options.RequiresEngine)
     return Query(Source, Options, Within, Dir, P).solve(V);
   V.S = IsTrue;

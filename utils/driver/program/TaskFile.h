@@ -5,8 +5,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_SUPPORT_TASKFILE_H
-#define TRANSVER_DRIVER_SUPPORT_TASKFILE_H
+#ifndef TRANSVER_DRIVER_PROGRAM_TASKFILE_H
+#define TRANSVER_DRIVER_PROGRAM_TASKFILE_H
 
 #include "llvm/ADT/StringRef.h"
 #include <string>
