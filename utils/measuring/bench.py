@@ -4,7 +4,8 @@ transform     time for sqlite3.c: clang -fsyntax-only, and the plugin with and w
 instructions  the same as instruction counts from valgrind, which do not depend on machine load
 linear        scaling on 1 to 10 copies of a generated program of 100,000 lines
 run           instrumented programs at -O2, compared with -fsanitize=signed-integer-overflow
-monitors      the same programs, and two that write through pointers, with termination monitors
+monitors      zlib, Lua and SQLite's speed test with monitors, compared with the sanitizers
+termination   the programs of `run`, and two that write through pointers, with termination monitors
 shadows       CBMC's time for termination with shadow=live and shadow=all
 
 Times are medians of --runs runs; memory is the peak resident set size.
@@ -19,6 +20,7 @@ import tempfile
 import time
 
 import harness
+import monitors
 
 KERNELS = ("matrix", "sort", "scan", "mod", "grid")
 
@@ -196,7 +198,7 @@ def run(tools, args, folder):
     table(["program", "plain", "UBSan", "emit=object", "to UBSan", "text", "to UBSan"], rows)
 
 
-def monitors(tools, args, folder):
+def termination(tools, args, folder):
     print("### Monitors of termination at -O2\n")
     source, ways = harness.ROOT / "utils/real-programs/kernels.c", [folder / "plain", folder / "monitored"]
     measure([tools.clang, "-O2", source, "-o", ways[0]])
@@ -262,10 +264,11 @@ def main():
     parser.add_argument("--runs", type=int, default=5, help="runs per command (default: 5)")
     parser.add_argument("--file", help="input for transform (default: sqlite3.c)")
     parser.add_argument("parts", nargs="*",
-                        help="transform, instructions, linear, run, monitors, shadows (default: transform, linear and run)")
+                        help="transform, instructions, linear, run, monitors, termination, shadows (default: transform, linear and run)")
     args = parser.parse_args()
     tools = harness.Tools(args.build)
-    parts = dict(transform=transform, instructions=instructions, linear=linear, run=run, monitors=monitors, shadows=shadows)
+    parts = dict(transform=transform, instructions=instructions, linear=linear, run=run, termination=termination, shadows=shadows,
+                 monitors=lambda *given: table(*monitors.compare(*given, in_turn)))
     for part in args.parts or ["transform", "linear", "run"]:
         if part not in parts:
             parser.error(f"there is no part '{part}': " + ", ".join(parts))
