@@ -250,15 +250,15 @@ private:
 /// function as the pipeline callback.
 std::shared_ptr<Origins> PendingOrigins;
 
-void addMoveRegions(llvm::PassBuilder &Passes) {
+} // namespace
+
+void addCoveragePass(llvm::PassBuilder &Passes) {
   Passes.registerPipelineStartEPCallback(
       [](llvm::ModulePassManager &Manager, llvm::OptimizationLevel) {
         if (PendingOrigins)
           Manager.addPass(MoveRegions(std::exchange(PendingOrigins, nullptr)));
       });
 }
-
-} // namespace
 
 void recordTokenOrigins(ASTContext &Context, const TokenBuffer &Tokens,
                         StringRef Text, ArrayRef<size_t> Offsets) {
@@ -321,9 +321,6 @@ void remapCoverageRegions(CompilerInstance &CI) {
         break;
     File = Path.str().str();
   }
-  compat::addPasses(CI.getCodeGenOpts(), addMoveRegions);
 }
 
 } // namespace transver
-
-TRANSVER_OFFER_PASSES(transver::addMoveRegions)

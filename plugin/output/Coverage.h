@@ -20,6 +20,10 @@
 #include "source/TokenBuffer.h"
 #include "clang/Frontend/CompilerInstance.h"
 
+namespace llvm {
+class PassBuilder;
+} // namespace llvm
+
 namespace transver {
 
 /// Records the original locations of the tokens, which are at Offsets in Text
@@ -27,9 +31,12 @@ namespace transver {
 void recordTokenOrigins(clang::ASTContext &Context, const TokenBuffer &Tokens,
                         llvm::StringRef Text, llvm::ArrayRef<size_t> Offsets);
 
-/// Adds a pass to CI that moves coverage regions to the recorded locations.
-/// Does nothing if none were recorded.
+/// Applies the path options of CI to the recorded locations, if there are any.
 void remapCoverageRegions(clang::CompilerInstance &CI);
+
+/// Adds a pass that moves coverage regions to the recorded locations. Does
+/// nothing if none were recorded.
+void addCoveragePass(llvm::PassBuilder &Passes);
 
 } // namespace transver
 

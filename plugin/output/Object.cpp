@@ -3,6 +3,7 @@
 #include "output/Object.h"
 #include "Compat.h"
 #include "code/Code.h"
+#include "optimize/MonitorPasses.h"
 #include "output/Coverage.h"
 #include "output/GCCCompat.h"
 #include "clang/Basic/TargetInfo.h"
@@ -236,6 +237,11 @@ std::unique_ptr<ASTConsumer> stop(CompilerInstance &Outer) {
   return std::make_unique<ASTConsumer>();
 }
 
+void addObjectPasses(llvm::PassBuilder &Passes) {
+  addCoveragePass(Passes);
+  addMonitorPasses(Passes);
+}
+
 /// Makes Outer compile Text, or the unchanged unit Name if Text is empty. Read
 /// and MoreFiles become its dependencies.
 std::unique_ptr<ASTConsumer>
@@ -266,6 +272,7 @@ continueWith(CompilerInstance &Outer, StringRef Text, StringRef Name,
   if (!Text.empty()) {
     replaceMainFile(Outer, Text, Name);
     remapCoverageRegions(Outer);
+    compat::addPasses(Outer.getCodeGenOpts(), addObjectPasses);
   }
   // Raise the bracket nesting limit. Instrumented code nests deeper than the
   // original, which has already been checked against the limit.
@@ -472,3 +479,5 @@ void compileNothing(CompilerInstance &CI) {
 }
 
 } // namespace transver
+
+TRANSVER_OFFER_PASSES(transver::addObjectPasses)

@@ -508,12 +508,17 @@ void Watched::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
 }
 
 Code Watched::prologue() const {
-  return WatchedC.part(
-      "all",
-      {{"WEAK", "extern __attribute__((weak, visibility(\"default\")))"},
-       {"INLINE", "extern __inline__ __attribute__((gnu_inline, always_inline, "
-                  "no_instrument_function))"},
-       {"WORD", Unit.AddressType}});
+  const c::Substitution Words[] = {
+      {"WEAK", "extern __attribute__((weak, visibility(\"default\")))"},
+      {"INLINE", "extern __inline__ __attribute__((gnu_inline, always_inline, "
+                 "no_instrument_function))"},
+      {"OPAQUE", "__attribute__((weak, visibility(\"hidden\"), noinline, "
+                 "not_tail_called, no_instrument_function))"},
+      {"WORD", Unit.AddressType}};
+  const bool ChecksAccesses = UsesWithin && Unit.isMonitor();
+  return c::list({WatchedC.part("all", Words),
+                  ChecksAccesses ? WatchedC.part("accesses", Words) : Code()},
+                 "\n");
 }
 
 Code Watched::epilogue() const {

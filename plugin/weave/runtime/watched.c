@@ -5,6 +5,8 @@
 #define WORD __UINTPTR_TYPE__
 #define WEAK extern __attribute__((weak))
 #define INLINE static inline
+#define OPAQUE __attribute__((weak)) /* A function that the optimizer does not look into. */
+void __transver_fails(const char *, const char *);
 WEAK long __transver_rt_write(int, const void *, unsigned long);
 
 /*- all */
@@ -36,4 +38,16 @@ __attribute__((constructor(101))) static void __transver_watched_warns(void) {
   if (__transver_memory_has || __transver_unwatched++) return;
   if (__transver_tell) __transver_tell(text);
   else if (__transver_rt_write) __transver_rt_write(2, text, sizeof text - 1), __transver_rt_write(2, "\n", 1);
+}
+
+/*- accesses: the checks of `pointer->member` and `pointer[index]`, and an empty
+ * bounds cache (shared/BoundsCache.h), which the allocator overrides. */
+WEAK int __transver_memory_access(WORD, WORD, WORD, WORD);
+__attribute__((weak, visibility("default"))) void *__transver_memory_cache[3] = {0, &__transver_memory_cache[2], (void *)((WORD)-1 / 2)};
+OPAQUE void __transver_watched_WITHIN_member(WORD pointer, WORD offset, WORD size, const char *where, const char *message) {
+  const WORD at = pointer + offset;
+  if (!pointer || !at || (__transver_memory_access && !__transver_memory_access(at, at, size, pointer))) __transver_fails(where, message);
+}
+OPAQUE void __transver_watched_WITHIN_element(WORD pointer, WORD offset, WORD size, const char *where, const char *message) {
+  if (!pointer || (__transver_memory_access && !__transver_memory_access(pointer, pointer + offset, size, pointer))) __transver_fails(where, message);
 }

@@ -90,6 +90,12 @@ Code translateStmt(Firing &F, const CStmt &S) {
 
 /// Translates an ASSERT or ASSUME action with condition \p E.
 Code translateAssertOrAssume(Firing &F, const Action &Act, const CExpr &E) {
+  if (Act.K == Action::Kind::Assert) {
+    SmallVector<const CExpr *, 4> Conjuncts;
+    addConjuncts(E, Conjuncts);
+    if (Code Access = emitMonitoredAccess(F, Act, Conjuncts); !Access.empty())
+      return Access;
+  }
   const Code Condition = F.expression(E);
   if (Act.K == Action::Kind::Assert)
     return c::check(Condition, violation(F, &Act));

@@ -34,7 +34,7 @@ const Alternative *certainAlternative(const Site &S) {
 const Alternative *templateOf(const Site &S, const UnitWeave &Unit) {
   const Automaton &A = *Unit.Automata[S.Automaton];
   if (Unit.Opts.Explain || A.States.size() != 1 || !A.ElementSets.empty() ||
-      S.Inst)
+      S.Inst || (Unit.isMonitor() && !A.BlockSets.empty()))
     return nullptr;
   const Alternative *Alt = certainAlternative(S);
   return Alt && Alt->T->To != Transition::Target::Goal ? Alt : nullptr;

@@ -4,6 +4,7 @@
  * for a whole program, but in a separate build, other libraries allocate and free memory
  * unobserved. Instrumented code therefore queries this allocator instead:
  *
+ *   cache.h      a cache of bounds, which answers most queries
  *   heap.h       malloc() and related functions, with lookup by address
  *   variables.h  stack and static variables that instrumented code registers
  *   leaks.h      leak detection
@@ -14,6 +15,7 @@
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif
+#include "shared/BoundsCache.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <malloc.h>
@@ -24,6 +26,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 #include <unwind.h>
@@ -32,6 +35,9 @@
 #define THREAD_LOCAL static __thread __attribute__((tls_model("initial-exec")))
 
 typedef uintptr_t word;
+
+static inline word lesser(word a, word b) { return a < b ? a : b; }
+static inline word greater(word a, word b) { return a < b ? b : a; }
 
 /* Returns whether [AT, AT + SIZE) lies within [START, START + LENGTH). */
 static inline int is_in(word start, word length, word at, word size) {
@@ -96,40 +102,46 @@ static void print_line(const char *line) {
   errno = error;
 }
 
+#include "cache.h"
 #include "heap.h"
 #include "variables.h"
 
 #include "leaks.h"
 
-/* The slow path of __transver_memory_within(). USED is the slot that contains AT. */
-static __attribute__((noinline)) int within_other(word base, word at, word size, const struct block *used) {
+/* Decides an access that the cache does not know, and tries to enter KEY for the next one. */
+static __attribute__((noinline)) int within_uncached(word base, word at, word size, word key) {
   if (!size)
     return 1;
+  const struct block *used = slot_at(at);
   if (used && (used->state != LIVE || !is_in(start_of(used), used->size, at, size)))
     return 0;
   const struct block *from = slot_at(base);
   if (from && from->state != UNUSED && overflows(start_of(from), from->size, base, at, size))
     return 0;
-  if (used)
+  if (used) {
+    remember_block(key, used);
     return 1;
+  }
 #ifdef __x86_64__
   if (at >> 57) /* not a user-space address */
     return 0;
 #endif
-  return is_on_stack(at) || is_on_stack(base) ? within_stack(base, at, size)
-                                              : within_statics(base, at, size);
+  if (is_on_stack(at) || is_on_stack(base))
+    return within_stack(base, at, size, key);
+  remember_static(key);
+  return within_statics(base, at, size);
+}
+
+/* Like __transver_memory_within(). POINTER is BASE, or the struct whose member BASE is. */
+API int __transver_memory_access(word base, word at, word size, word pointer) {
+  const word key = lesser(pointer, at);
+  return is_cached(key, at, size) || within_uncached(base, at, size, key);
 }
 
 /* Implements the set operation WITHIN of the automata language (docs/reference/automata.md):
  * returns whether SIZE bytes at AT may be accessed through the pointer BASE. */
 API int __transver_memory_within(word base, word at, word size) {
-  const struct block *used = slot_at(at);
-  if (__builtin_expect(used && used->state == LIVE, 1)) {
-    const word offset = at - start_of(used);
-    if (__builtin_expect(offset < used->size && size <= used->size - offset && base - start_of(used) <= used->size, 1))
-      return 1;
-  }
-  return within_other(base, at, size, used);
+  return __transver_memory_access(base, at, size, base);
 }
 
 /* Implements the automata's set operation HAS: returns whether a live allocation starts at AT. */
@@ -142,6 +154,7 @@ API int __transver_memory_has(word at) {
 }
 
 __attribute__((constructor(101))) static void begin(void) {
+  begin_cache();
   pthread_atfork(lock, unlock, unlock);
   /* Test whether the C library uses this malloc(), which a linker script may hide from it. */
   char *(*volatile copy)(const char *) = strdup;

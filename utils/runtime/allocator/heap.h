@@ -66,6 +66,15 @@ static inline struct block *slot_at(word at) {
   return chunk ? &chunk->blocks[(at - chunk->base) * chunk->inverse >> 40] : 0;
 }
 
+/* Enters KEY into the bounds cache if it points into BLOCK, which was just seen to be live. */
+static void remember_block(word key, const struct block *block) {
+  if (!remember_around(key, start_of(block), start_of(block) + block->size))
+    return;
+  __atomic_thread_fence(__ATOMIC_SEQ_CST);
+  if (block->state != LIVE)
+    forget_around(key);
+}
+
 /* Maps the LENGTH bytes at BASE to CHUNK in the table. Returns 0 if out of memory. */
 static int enter(word base, size_t length, struct chunk *chunk) {
   for (word at = base; at - base < length; at += GRAIN) {
@@ -108,6 +117,7 @@ static int fill(struct chunk *chunk, size_t length) {
     return 0;
   unmap(got, base - got);
   unmap(base + length, got + GRAIN - base);
+  forget(base, length); /* the program may have had a mapping here */
   chunk->base = base;
   chunk->length = length;
   if (enter(base, length, chunk))
@@ -183,6 +193,7 @@ static void *allocate(size_t size, size_t alignment) {
       start = (slot_begin(chunk_at(start_of(block)), block) + alignment) &
               -(word)alignment;
       *block = (struct block){-start, size, 0, 0, LIVE, 0};
+      remember(start, start + lesser(size, FILL_BYTES), start + size);
     }
     unlock();
   }
@@ -235,6 +246,7 @@ static void release(struct block *block) {
   lock();
   if (block->state == LIVE) {
     block->state = FREED;
+    forget(start_of(block), block->size);
     block->next = 0;
     *(heap.oldest ? &heap.youngest->next : &heap.oldest) = block;
     heap.youngest = block;

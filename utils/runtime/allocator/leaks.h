@@ -88,7 +88,7 @@ static void search_pages(word from, word to, int pages) {
     else if (mincore((void *)at, count * page, is_there) != 0)
       continue;
     for (size_t i = 0; i < count; i++)
-      if (is_there[i] & 1 && !chunk_at(at + i * page))
+      if (is_there[i] & 1 && !chunk_at(at + i * page) && !is_in_cache_table(at + i * page))
         search(at + i * page < from ? from : at + i * page,
                at + (i + 1) * page);
   }

@@ -17,21 +17,27 @@ struct local {
   word low,
       high; /* low is the stack pointer at registration, high the top of the frame */
   const void *caller; /* the function's return address */
+  word cached;        /* the bounds cache has no entries beyond this many bytes */
   enum kind kind;
 };
 
-enum { MAX_LOCALS = 1 << 15, RECENT = 64 };
+enum { MAX_LOCALS = 1 << 15, RECENT = 64, SMALL_LOCAL = 4 * GRANULE };
 
 THREAD_LOCAL struct {
   struct local *all;
   unsigned count;
   int is_out_of_order;
+  word marked_low, marked_high; /* a part of the stack that is ready for set_entries() */
   unsigned short
       recent[RECENT]; /* cache of indices, hashed by address */
 } locals;
 
+static void forget_local(const struct local *local) { forget(local->at, local->cached); }
+
 static pthread_key_t key_of_locals;
 static void end_locals(void *all) {
+  while (locals.count)
+    forget_local(&locals.all[--locals.count]);
   memset(&locals, 0, sizeof locals);
   unmap((word)all, MAX_LOCALS * sizeof *locals.all);
 }
@@ -46,41 +52,72 @@ static int begin_locals(void) {
   return 1;
 }
 
-/* Registers an object of KIND in the frame whose top is HIGH. Returns a handle for
- * __transver_memory_pop(). */
-API unsigned __transver_memory_push(int kind, word at, word size, word high,
-                                    const void *caller) {
-  const word low = (word)__builtin_frame_address(0);
+static inline unsigned append_local(unsigned count, struct local added) {
+  /* Until the entry is published, a signal handler may use it. That changes `low`. */
+  volatile struct local *local = &locals.all[count];
+  do {
+    *(volatile unsigned *)&locals.count = count;
+    local->low = added.low;
+    local->high = added.high, local->caller = added.caller, local->kind = added.kind;
+    local->at = added.at, local->size = added.size, local->cached = added.cached;
+    *(volatile unsigned *)&locals.count = count + 1;
+  } while (__builtin_expect(local->low != added.low, 0));
+  return count;
+}
+
+/* Returns whether the function of LOCAL has ended, given the current frame. */
+static inline int is_abandoned(const struct local *local, word high, const void *caller) {
+  return local->high < high + (local->caller != caller);
+}
+
+/* The general case of __transver_memory_push(). */
+static __attribute__((noinline)) unsigned push_slowly(int kind, word at, word size, word high,
+                                                      const void *caller, word low) {
   if (!locals.all && !begin_locals())
     return MAX_LOCALS;
   unsigned count = locals.count;
-  while (count && (locals.all[count - 1].high < high ||
-                   (locals.all[count - 1].high == high &&
-                    locals.all[count - 1].caller != caller))) {
-    count--;
+  while (count && is_abandoned(&locals.all[count - 1], high, caller)) {
+    forget_local(&locals.all[--count]);
     locals.is_out_of_order = 1;
   }
   if (count == MAX_LOCALS) {
     locals.is_out_of_order = 1;
     return count;
   }
-  /* A signal handler may run at any point here, so publish a harmless placeholder before filling
-   * in the entry. */
-  const struct local nothing = {0, 0, low, high, caller, OPEN_FRAME};
-  struct local *local = &locals.all[count];
-  *local = nothing;
-  __atomic_signal_fence(__ATOMIC_SEQ_CST);
-  locals.count = count + 1;
-  __atomic_signal_fence(__ATOMIC_SEQ_CST);
-  *local = nothing;
-  local->at = at;
-  local->size = size;
-  __atomic_signal_fence(__ATOMIC_SEQ_CST);
-  local->kind = (enum kind)kind;
+  mark_stack(low, high);
+  if (kind >= VARIABLE) /* an argument or the result may be in the caller's memory */
+    mark_stack(at, at + lesser(size, 2 * BoundsLimit));
+  /* On a stack in the heap, the bounds of its block matter too. */
+  if (cache && !chunk_at(low) && !chunk_at(high)) {
+    word from = low & -(word)REGION, to = high | (REGION - 1);
+    if (from <= locals.marked_high + 1 && locals.marked_low <= to + 1)
+      from = lesser(from, locals.marked_low), to = greater(to, locals.marked_high);
+    locals.marked_low = from, locals.marked_high = to;
+  }
+  return append_local(count, (struct local){at, size, low, high, caller, 0, (enum kind)kind});
+}
+
+/* Registers an object of KIND in the frame whose top is HIGH. Returns a handle for
+ * __transver_memory_pop(). */
+API unsigned __transver_memory_push(int kind, word at, word size, word high,
+                                    const void *caller) {
+  const word low = (word)__builtin_frame_address(0);
+  const unsigned count = locals.count;
+  if (__builtin_expect(low < locals.marked_low || high > locals.marked_high || count == MAX_LOCALS ||
+                           (count && is_abandoned(&locals.all[count - 1], high, caller)), 0))
+    return push_slowly(kind, at, size, high, caller, low);
+  if (kind < VARIABLE)
+    return append_local(count, (struct local){at, size, low, high, caller, 0, (enum kind)kind});
+  if (__builtin_expect(at < low || at > high || size > high - at, 0))
+    return push_slowly(kind, at, size, high, caller, low);
+  const word cached = lesser(size, SMALL_LOCAL);
+  append_local(count, (struct local){at, size, low, high, caller, cached, (enum kind)kind});
+  set_entries(at, at + cached, at + size);
   return count;
 }
 
-API void __transver_memory_pop(unsigned which) {
+/* The general case of __transver_memory_pop(). */
+static __attribute__((noinline)) void pop_slowly(unsigned which) {
   if (which >= locals.count) {
     locals.is_out_of_order = 1;
     return;
@@ -89,12 +126,26 @@ API void __transver_memory_pop(unsigned which) {
   const int is_variable = locals.all[which].kind == VARIABLE;
   const word high = locals.all[which].high;
   unsigned count = which;
-  for (unsigned i = which + 1; i < locals.count; i++)
+  forget_local(&locals.all[which]);
+  for (unsigned i = which + 1; i < locals.count; i++) {
+    forget_local(&locals.all[i]);
     if (locals.all[i].kind != UNTIL_RETURN || locals.all[i].high != high)
       locals.is_out_of_order = 1;
     else if (is_variable)
       locals.all[count++] = locals.all[i];
+  }
   locals.count = count;
+}
+
+API void __transver_memory_pop(unsigned which) {
+  if (__builtin_expect(which + 1 != locals.count || locals.all[which].cached > SMALL_LOCAL, 0)) {
+    pop_slowly(which);
+    return;
+  }
+  const struct local *local = &locals.all[which];
+  for (word at = (local->at + GRANULE - 1) & -(word)GRANULE, end = local->at + local->cached; at < end; at += GRANULE)
+    *entry_at(at) = 0;
+  locals.count = which;
 }
 
 static inline int is_on_stack(word at) {
@@ -144,12 +195,15 @@ static __attribute__((noinline)) int search_stack(word base, word at,
   return !wrong || !is_active(wrong);
 }
 
-static inline int within_stack(word base, word at, word size) {
+static inline int within_stack(word base, word at, word size, word key) {
   const unsigned i = locals.recent[at / 32 % RECENT];
-  return (i < locals.count &&
-          is_in(locals.all[i].at, locals.all[i].size, at, size) &&
-          base - locals.all[i].at <= locals.all[i].size) ||
-         search_stack(base, at, size);
+  struct local *local = &locals.all[i];
+  if (i >= locals.count || !is_in(local->at, local->size, at, size) || base - local->at > local->size)
+    return search_stack(base, at, size);
+  const word end = remember_around(key, local->at, local->at + local->size);
+  if (end)
+    local->cached = greater(local->cached, end - local->at);
+  return 1;
 }
 
 /* Static variables, sorted by address. A lock-free lookup may race with an insertion, so it is
@@ -162,7 +216,9 @@ enum { MAX_STATICS = 1 << 18 };
 static struct {
   struct fixed *all;
   size_t count;
+  unsigned version; /* odd during a change */
 } statics;
+static void next_version(void) { __atomic_fetch_add(&statics.version, 1, __ATOMIC_SEQ_CST); }
 
 /* Returns the number of variables that start at or before AT. */
 static inline size_t statics_upto(word at) {
@@ -176,9 +232,32 @@ static inline size_t statics_upto(word at) {
   return low;
 }
 
+/* Enters KEY into the bounds cache, as part of a static variable or of the unknown memory between
+ * two of them. Unknown memory is entered only up to the end of its region, because a chunk of the
+ * heap or a stack may follow. Null must always miss. */
+static void remember_static(word key) {
+  _Static_assert(GRAIN % REGION == 0, "a region is either in the heap or outside of it");
+  const unsigned version = __atomic_load_n(&statics.version, __ATOMIC_ACQUIRE);
+  if (!cache || version % 2 || key < REGION || (uint64_t)key >> 56 || region_at(key)->has_frames || chunk_at(key))
+    return;
+  const size_t i = statics_upto(key);
+  word start = i ? statics.all[i - 1].at : 0, end = i ? start + statics.all[i - 1].size : 0;
+  if (key >= end) {
+    start = end;
+    end = lesser((key | (REGION - 1)) + 1, i < statics.count ? statics.all[i].at : (word)-1);
+  }
+  if (!remember_around(key, start, end))
+    return;
+  __atomic_thread_fence(__ATOMIC_SEQ_CST);
+  if (statics.version != version || region_at(key)->has_frames)
+    forget_around(key);
+}
+
 API void __transver_memory_static(word at, word size, const void *unit) {
   if (!try_lock_briefly())
     return;
+  next_version();
+  forget(at - at % REGION, at % REGION + size);
   if (!statics.all)
     statics.all = map(MAX_STATICS * sizeof *statics.all);
   const size_t i = statics_upto(at);
@@ -192,6 +271,7 @@ API void __transver_memory_static(word at, word size, const void *unit) {
     statics.all[i] = (struct fixed){at, size, unit};
     __atomic_store_n(&statics.count, statics.count + 1, __ATOMIC_RELEASE);
   }
+  next_version();
   unlock();
 }
 
@@ -201,11 +281,15 @@ API void __transver_memory_ends(const void *unit) {
     statics.count = 0;
     return;
   }
+  next_version();
   size_t count = 0;
   for (size_t i = 0; i < statics.count; i++)
     if (statics.all[i].unit != unit)
       statics.all[count++] = statics.all[i];
+    else
+      forget(statics.all[i].at, statics.all[i].size);
   statics.count = count;
+  next_version();
   unlock();
 }
 
