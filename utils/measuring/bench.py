@@ -4,8 +4,12 @@ transform     time and memory for sqlite3.c with default options, relative to cl
 instructions  the same as instruction counts from valgrind, which do not depend on machine load
 linear        whether the ratio of times grows with the size of a generated program
 run           instrumented programs at -O2, compared with -fsanitize=signed-integer-overflow
-monitors      the same programs, and two that write through pointers, with termination monitors
+monitors      zlib, Lua and SQLite's speed test with monitors, compared with the sanitizers
+termination   the programs of `run`, and two that write through pointers, with termination monitors
 shadows       CBMC's time for termination with shadow=live and shadow=all
+latency       the time until `check` has reported an easy violation, compared with plain CBMC and libFuzzer
+answers       how many default properties `check` decides in 15 seconds
+rerun         a second `check` of an unchanged project, compared with the first
 
 Times are medians of --runs runs; memory is the peak resident set size.
 """
@@ -19,6 +23,9 @@ import tempfile
 import time
 
 import harness
+import monitors
+from answers import answers, latency
+from rerun import rerun
 
 KERNELS = ("matrix", "sort", "scan", "mod", "grid")
 # The targets for transforming, as multiples of what clang -fsyntax-only needs.
@@ -219,7 +226,7 @@ def run(tools, args, folder):
     table(["program", "plain", "UBSan", "emit=object", "to UBSan", "text", "to UBSan"], rows)
 
 
-def monitors(tools, args, folder):
+def termination(tools, args, folder):
     print("### Monitors of termination at -O2\n")
     source, ways = harness.ROOT / "utils/real-programs/kernels.c", [folder / "plain", folder / "monitored"]
     measure([tools.clang, "-O2", source, "-o", ways[0]])
@@ -284,15 +291,19 @@ def main():
                         help="transform accepts a list with options, e.g. shift,cover-branches+goal=1,mutex+skip=remark")
     parser.add_argument("--runs", type=int, default=5, help="runs per command (default: 5)")
     parser.add_argument("--file", help="input for transform (default: sqlite3.c)")
-    parser.add_argument("parts", nargs="*",
-                        help="transform, instructions, linear, run, monitors, shadows (default: transform and linear)")
+    parser.add_argument("--programs", type=pathlib.Path, default=harness.ROOT / "test/programs",
+                        help="for answers, a folder with one program per C file (default: test/programs)")
+    parser.add_argument("--afl", type=int, metavar="SECONDS", help="for answers, also run AFL++ on each program")
+    usual = ["transform", "linear", "monitors", "latency", "answers", "rerun"]
+    parser.add_argument("parts", nargs="*", default=usual, help=f"see above (default: {', '.join(usual)})")
     args = parser.parse_args()
     args.properties = args.property.split(",") if args.property else list(TIME_TARGETS)
     args.property = args.properties[0]
     del os.environ["TRANSVER_VERIFY"]  # The module harness turns it on, for tests.
     tools = harness.Tools(args.build)
-    parts = dict(transform=transform, instructions=instructions, linear=linear, run=run, monitors=monitors, shadows=shadows)
-    for part in args.parts or ["transform", "linear"]:
+    parts = dict(transform=transform, instructions=instructions, linear=linear, run=run, termination=termination, shadows=shadows,
+                 monitors=lambda *given: table(*monitors.compare(*given, in_turn)), latency=latency, answers=answers, rerun=rerun)
+    for part in args.parts:
         if part not in parts:
             parser.error(f"there is no part '{part}': " + ", ".join(parts))
         with tempfile.TemporaryDirectory() as name:
