@@ -268,7 +268,7 @@ def main():
     args = parser.parse_args()
     tools = harness.Tools(args.build)
     parts = dict(transform=transform, instructions=instructions, linear=linear, run=run, termination=termination, shadows=shadows,
-                 monitors=lambda *given: table(*monitors.compare(*given, in_turn)))
+                 monitors=lambda *given: table(*monitors.compare(*given)))
     for part in args.parts or ["transform", "linear", "run"]:
         if part not in parts:
             parser.error(f"there is no part '{part}': " + ", ".join(parts))

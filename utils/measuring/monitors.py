@@ -1,12 +1,15 @@
 """The part `monitors` of `measure bench`: real programs with monitors and with sanitizers."""
 import concurrent.futures
 import os
+import statistics
+import subprocess
 
 import harness
 
 # The name of each build, and its sanitizer or property.
 BUILDS = {"plain": [], "UBSan": ["-fsanitize=signed-integer-overflow"], "no-overflow": ["--property=no-overflow"],
           "ASan": ["-fsanitize=address"], "memory-safety": ["--property=memory-safety"]}
+GROUPS = (("plain", "UBSan", "no-overflow"), ("ASan", "memory-safety"))
 RATIOS = (("no-overflow", "plain"), ("no-overflow", "UBSan"), ("memory-safety", "ASan"))
 
 
@@ -30,15 +33,32 @@ def build(tools, name, sources, program):
     return program
 
 
-def compare(tools, args, folder, in_turn):
-    """Returns the head and the rows of a table. `in_turn` measures a list of commands."""
+def together(commands):
+    """Returns the CPU seconds of each command. They share one core, so changes in its speed affect all alike."""
+    core = min(os.sched_getaffinity(0))
+    processes = [subprocess.Popen(command, stdout=subprocess.DEVNULL, preexec_fn=lambda: os.sched_setaffinity(0, {core}))
+                 for command in commands]
+    seconds = []
+    for process in processes:
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+        if process.returncode:
+            raise harness.Fail(f"exit status {process.returncode}: {process.args[0]}")
+        seconds.append(usage.ru_utime + usage.ru_stime)
+    return seconds
+
+
+def compare(tools, args, folder):
+    """Returns the head and the rows of a table."""
     print("### Monitors and sanitizers at -O2\n")
     rows = []
     for title, (sources, arguments) in workloads().items():
         with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-            programs = list(pool.map(lambda name: build(tools, name, sources, folder / f"{title}-{name}"), BUILDS))
-        measured = in_turn([[program, *arguments] for program in programs], args.runs)
-        seconds = {name: time for name, (time, _) in zip(BUILDS, measured)}
-        rows.append([title, *(f"{time:.2f} s" for time in seconds.values()),
-                     *(f"{seconds[ours] / seconds[other]:.2f}" for ours, other in RATIOS)])
+            built = {name: pool.submit(build, tools, name, sources, folder / f"{title}-{name}") for name in BUILDS}
+        runs = [{} for _ in range(args.runs)]
+        for run in runs:
+            for group in GROUPS:
+                run.update(zip(group, together([[built[name].result(), *arguments] for name in group])))
+        rows.append([title, *(f"{statistics.median(run[name] for run in runs):.2f} s" for name in BUILDS),
+                     *(f"{statistics.median(run[ours] / run[other] for run in runs):.2f}" for ours, other in RATIOS)])
     return ["program", *BUILDS, *(f"{ours} to {other}" for ours, other in RATIOS)], rows
