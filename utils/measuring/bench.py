@@ -302,7 +302,7 @@ def main():
     del os.environ["TRANSVER_VERIFY"]  # The module harness turns it on, for tests.
     tools = harness.Tools(args.build)
     parts = dict(transform=transform, instructions=instructions, linear=linear, run=run, termination=termination, shadows=shadows,
-                 monitors=lambda *given: table(*monitors.compare(*given, in_turn)), latency=latency, answers=answers, rerun=rerun)
+                 monitors=lambda *given: table(*monitors.compare(*given)), latency=latency, answers=answers, rerun=rerun)
     for part in args.parts:
         if part not in parts:
             parser.error(f"there is no part '{part}': " + ", ".join(parts))
