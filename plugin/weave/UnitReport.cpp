@@ -88,6 +88,22 @@ llvm::DenseSet<const Stmt *> reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs,
   return TerminatingLoops;
 }
 
+static bool matchesCallOf(const Trigger &T, StringRef Name) {
+  const CExpr *E = T.Pattern.Expr.get();
+  return (E && E->K == CExpr::Kind::Call && E->Operands[0]->Text == Name) ||
+         llvm::any_of(T.Operands, [&](const auto &Part) {
+           return matchesCallOf(*Part, Name);
+         });
+}
+
+static bool matchesCallOf(const Automaton &A, StringRef Name) {
+  return llvm::any_of(A.States, [&](const State &S) {
+    return llvm::any_of(S.Transitions, [&](const Transition &T) {
+      return matchesCallOf(*T.When, Name);
+    });
+  });
+}
+
 bool onlyChecksRaces(const Automaton *A) {
   return llvm::is_contained(A->Native, "static races");
 }
@@ -100,6 +116,13 @@ void reportSharedCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
       mayOverwriteLock(Unit.Context);
   for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
     const Automaton *A = Unit.Automata[I];
+    if (!Unit.Opts.Report.empty())
+      if (const std::string Reason = perUnit<UncheckedCalls>(Unit.Context)
+                                         .findCallback([&](StringRef Name) {
+                                           return matchesCallOf(*A, Name);
+                                         });
+          !Reason.empty())
+        Report.addUniversalCaveat(I, Reason);
     if (A->IfLiterals && findWrittenLiteral(CFAs))
       Report.addSharedCaveat(I, A->Caveat);
     // Races with the thread library are not observed, and sequentialization
@@ -212,7 +235,8 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
             &ReportBuilder::addUniversalCaveat);
   // Unlike the engines, the analyses that discharge assertions take an address as an arbitrary number.
   const auto NeedsEngine = [&](const Automaton &A) {
-    return A.isPerLoopOrFunction() ||
+    return !llvm::is_contained(A.Native, "static own-code") ||
+           A.isPerLoopOrFunction() ||
            A.ForEach == Automaton::Each::Allocation || !A.BlockSets.empty() ||
            Unit.Report.hasWoven(llvm::find(Unit.Automata, &A) -
                                 Unit.Automata.begin());

@@ -62,6 +62,7 @@ public:
         IsWholeProgram(Callers == KnownCallers::All && !Scan.CallsOutside) {
     Globals.IsSequential = Callers == KnownCallers::All && !Memory.IsOpen;
     Globals.HasHandlers = Memory.HasOnlyHandlers;
+    Globals.KeepsBuffers = Memory.KeepsBuffers;
   }
 
   KnownValues run(const FunctionDecl *Sample, const ValueDumps &Dumps) {
@@ -292,7 +293,7 @@ void UnitIntervals::inferReturnValues(ArrayRef<const FunctionDecl *> Order) {
     const std::optional<AbstractValue> Value =
         FunctionIntervals(*F, Globals, Returned, {}, nullptr).returnValue();
     if (!Value && !F->isWeak() && hasOwnBody(*F) && !F->hasAttr<NakedAttr>() &&
-        !F->isMultiVersion() &&
+        !F->isMultiVersion() && !F->getBuiltinID() &&
         (!F->isExternallyVisible() ||
          (Unit.isWholeProgram() && !F->isInlined())))
       Globals.NeverReturn.insert(F->getCanonicalDecl());

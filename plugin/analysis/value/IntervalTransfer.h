@@ -106,6 +106,8 @@ struct GlobalValues : llvm::DenseMap<const clang::VarDecl *, AbstractValue> {
   bool HasHandlers = false;
   /// Memory changes only through the operations of the running function.
   bool IsSequential = false;
+  /// Output may go to the program's own memory, as after setvbuf().
+  bool KeepsBuffers = true;
   /// The local arrays whose elements are always non-null pointers.
   llvm::DenseSet<const clang::VarDecl *> NonNullTables;
   /// The functions that were inferred never to return.

@@ -212,6 +212,7 @@ void IntervalTransfer::invalidatePaths(const Operation &Op,
     Write(slotOf(targetOf(Op.Node)));
   } else if (Op.K == Operation::Kind::Call) {
     const bool IsHarmless = !InModel && !Globals.HasCallbacks &&
+                            !Globals.KeepsBuffers &&
                             preservesPointers(*cast<CallExpr>(Op.Node));
     // Even a harmless call may set errno, which may be an index.
     Invalidate(
@@ -228,9 +229,10 @@ bool IntervalTransfer::apply(const Edge &E, ValueState &S) const {
   bool StoresNonNull = false;
   if (Slot >= 0 && !Paths[Slot - Slots.size()].IsNested) {
     const auto *B = dyn_cast<BinaryOperator>(E.Op.Node);
-    StoresNonNull =
-        (B && B->getOpcode() == BO_Assign ? valueOf(B->getRHS(), S) : S[Slot])
-            .Low > 0;
+    const auto *U = dyn_cast<UnaryOperator>(E.Op.Node);
+    StoresNonNull = B && B->getOpcode() == BO_Assign
+                        ? valueOf(B->getRHS(), S).Low > 0
+                        : U && U->isIncrementOp() && S[Slot].Low > 0;
   }
   if (!applyToVariables(E, S))
     return false;

@@ -8,6 +8,17 @@ using llvm::APInt;
 
 namespace transver {
 
+/// Returns true if \p E has a subtraction, which in `container_of` can turn a
+/// non-null pointer into null.
+static bool subtractsFromPointer(const Expr *E) {
+  bool Found = false;
+  forEachIn(E, [&](const Stmt *S) {
+    const auto *B = dyn_cast<BinaryOperator>(S);
+    Found |= B && B->getOpcode() == BO_Sub && B->getType()->isPointerType();
+  });
+  return Found;
+}
+
 /// Records the value of \p E at the edge \p Where if it is a tracked variable
 /// or a call, or computes a pointer, possibly inside casts.
 static void recordValue(const Expr *E, const Edge &Where,
@@ -30,7 +41,8 @@ static void recordValue(const Expr *E, const Edge &Where,
   AbstractValue Value;
   if (IsCall)
     Value = Values.valueOf(E, S);
-  else if (IsArray || (E->getType()->isPointerType() && !E->isLValue()))
+  else if (IsArray || (E->getType()->isPointerType() && !E->isLValue() &&
+                       (InModel || !subtractsFromPointer(E))))
     Value = {Values.valueOf(IsArray ? Innermost : E, S).Low > 0, AnyValue.High};
   else if (Values.isTracked(E))
     Value = Values.evaluateLoad(E, S);

@@ -141,6 +141,12 @@ static bool mayHaveOtherType(const Expr &E) {
 
 bool UnitScan::VisitStmt(Stmt *S) {
   Addresses.visit(*S);
+  // A converted function pointer may reach the library unnoticed.
+  if (const auto *C = dyn_cast<CastExpr>(S);
+      C && !isInModel() &&
+      (C->getCastKind() == CK_BitCast ||
+       C->getCastKind() == CK_PointerToIntegral))
+    HasUnknownCallbacks |= C->getSubExpr()->getType()->isFunctionPointerType();
   // The call graph omits calls with the wrong number of arguments.
   if (const auto *E = dyn_cast<Expr>(S);
       E && E->getType()->isFunctionPointerType() &&

@@ -49,14 +49,19 @@ UncheckedCalls::UncheckedCalls(ASTContext &Context) : Context(Context) {
       continue;
     if (F)
       Functions.push_back(F);
-    llvm::DenseSet<const Stmt *> Values, Discarded;
+    llvm::DenseSet<const Stmt *> Values, Discarded, Callees;
     valuesOfStatementExpressions(Body, Values);
     forEachIn(Body, [&](const Stmt *S) {
       collectDiscardedCalls(S, Values, Discarded);
       if (const auto *Name = dyn_cast<DeclRefExpr>(S);
           Name && isa<FunctionDecl>(Name->getDecl()) && !Discarded.count(S))
         ResultIsUsed.insert(Name->getDecl()->getCanonicalDecl());
+      if (const auto *Name = dyn_cast<DeclRefExpr>(S);
+          Name && isa<FunctionDecl>(Name->getDecl()) && !Callees.count(S))
+        FunctionAddresses.push_back(Name);
       const auto *Call = dyn_cast<CallExpr>(S);
+      if (Call)
+        Callees.insert(Call->getCallee()->IgnoreParenImpCasts());
       if (const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
           Callee && Callee->getIdentifier() && !hasOwnBody(*Callee))
         LibraryCalls.push_back(Call);
@@ -353,6 +358,49 @@ static bool maySuspend(const CallExpr &Call, const ASTContext &Context) {
   return (Name == "kill" || Name == "killpg" || Name == "raise") &&
          MayBe(Name != "raise", {/*SIGSTOP*/ 19, /*SIGTSTP*/ 20, /*SIGTTIN*/ 21,
                                  /*SIGTTOU*/ 22});
+}
+
+/// Returns true if \p Argument may hand the function \p F to the callee.
+static bool mayPassFunction(const Expr &Argument, const ValueDecl *F) {
+  const Expr *Value = Argument.IgnoreParenCasts();
+  if (const auto *Name = dyn_cast<DeclRefExpr>(Value);
+      Name && isa<FunctionDecl>(Name->getDecl()))
+    return Name->getDecl()->getCanonicalDecl() == F->getCanonicalDecl();
+  const RecordDecl *Record =
+      Argument.getType()->getPointeeOrArrayElementType()->getAsRecordDecl();
+  return Argument.getType()->isFunctionPointerType() ||
+         (Record && llvm::is_contained(
+                        ArrayRef<StringRef>({"sigaction", "sigevent", "aiocb"}),
+                        Record->getName()));
+}
+
+std::string UncheckedCalls::findCallback(
+    llvm::function_ref<bool(StringRef)> IsObserved) const {
+  const auto Describe = [&](StringRef Name, const Expr *At) {
+    return appendLocation(
+        "'" + Name.str() +
+            "' may be called through the library, which is not checked",
+        At->getExprLoc(), Context);
+  };
+  for (const DeclRefExpr *Name : FunctionAddresses) {
+    const auto *F = cast<FunctionDecl>(Name->getDecl());
+    // The models check the library functions that serve as callbacks.
+    if (!IsObserved(F->getName()) ||
+        (!hasOwnBody(*F) && isKnown(F->getName()) && !has(*F, Trait::Aborts)))
+      continue;
+    for (const CallExpr *Call : LibraryCalls)
+      for (const Expr *Argument : Call->arguments())
+        if (mayPassFunction(*Argument, F))
+          return Describe(F->getName(), Call);
+  }
+  for (const CallExpr *Call : LibraryCalls)
+    if (Call->getDirectCallee()->getName() == "dlsym" &&
+        Call->getNumArgs() == 2)
+      if (const auto *Name =
+              dyn_cast<StringLiteral>(Call->getArg(1)->IgnoreParenCasts());
+          Name && IsObserved(Name->getBytes()))
+        return Describe(Name->getBytes(), Call);
+  return "";
 }
 
 std::string UncheckedCalls::findHiddenExit() const {

@@ -49,6 +49,10 @@ public:
   std::string findBlockingCall() const;
   /// Finds a call that may end the program although automata see no exit.
   std::string findHiddenExit() const;
+  /// Finds a function whose name satisfies \p IsObserved, and which the library may
+  /// call or look up, as in `atexit(reach_error)`.
+  std::string
+  findCallback(llvm::function_ref<bool(llvm::StringRef)> IsObserved) const;
 
 private:
   std::string findOverlappingCopy() const;
@@ -57,6 +61,8 @@ private:
   std::vector<const clang::FunctionDecl *> Functions;
   /// The direct calls of functions that the program does not define.
   std::vector<const clang::CallExpr *> LibraryCalls;
+  /// The references to functions other than as a callee.
+  std::vector<const clang::DeclRefExpr *> FunctionAddresses;
   /// The canonical declarations of the functions whose result may be used.
   llvm::DenseSet<const clang::Decl *> ResultIsUsed;
 };

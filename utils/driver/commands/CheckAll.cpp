@@ -191,7 +191,7 @@ void Checker::found(Verdict V, const InstrumentedProgram &P,
   printViolation(I.V);
   Cache->erase(I.Of.Name);
   adoptCachedProofs();
-  if (!IsFirst && all_of(Current, [](const Item *I) { return I->IsDone; }))
+  if (all_of(Current, [](const Item *I) { return I->IsDone; }))
     StopQuery = true;
   Arguments Own = Common;
   Own.Options.emplace_back("--property", I.Of.Name);
@@ -240,8 +240,7 @@ void Checker::note(const InstrumentedProgram &P, const TemporaryDirectory &Dir,
     const std::string &Name = I->Of.Name;
     I->NoProof = soundnessClaim(P.Report, Name).Refusal;
     I->HasNothingWoven = hasNothingWoven(P.Report, Name);
-    const bool IsTrivial = !V.IsAssumed &&
-                           holdsTrivially(P.Report, Name);
+    const bool IsTrivial = !V.IsAssumed && holdsTrivially(P.Report, Name);
     if (std::optional<Verdict> Proof = partialProof(Name, P, V)) {
       I->V = std::move(*Proof);
     } else if (Violated == Current.end()) {
@@ -379,7 +378,8 @@ void Checker::crossCheckProofs() {
 
 void Checker::annotate(const BugSearchSummary &Search) {
   for (Item &I : Items) {
-    I.V.Sites = collectCheckSites(First, I.Of.Name);
+    if (First.Report.Version)
+      I.V.Sites = collectCheckSites(First, I.Of.Name);
     if (I.IsDone)
       continue;
     I.V.Tested += Search.Tested;

@@ -88,13 +88,19 @@ void rejectVacuousProof(const ProgramOptions &Source,
   // makes its own. Also skip it for a residual program, which may legitimately
   // have no executions.
   if (V.S != IsTrue || !P.T.Facts.HasAssumptions || Source.HasEntry ||
-      any_of(P.PluginArgs, excludesExecutions) ||
-      !provesNoExit(Source, P, Dir, {}))
+      any_of(P.PluginArgs, excludesExecutions))
+    return;
+  // The test is often inconclusive, but the time limit must not prevent it.
+  const bool HasTime = secondsLeft() > 1,
+             IsVacuous = provesNoExit(Source, P, Dir, {});
+  if (!IsVacuous && !stopSignal() && (HasTime || secondsLeft() > 0))
     return;
   V.S = IsUnknown;
   V.FoundNoViolation = false;
-  V.Notes = {V.Engine + " finds no violation, but that is not a proof: no "
-                        "execution satisfies the program's assumptions"};
+  V.Notes = {V.Engine + " finds no violation, but that is not a proof: " +
+             (IsVacuous
+                  ? "no execution satisfies the program's assumptions"
+                  : "there was no time to test the program's assumptions")};
 }
 
 } // namespace transver

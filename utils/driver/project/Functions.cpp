@@ -311,9 +311,10 @@ void FunctionChecker::check(CheckedFunction &F, const std::string &Dir,
   Command.push_back("--");
   append_range(Command, F.Unit->Args.ClangFlags);
   const Clock::time_point Exhausted = after(0.8 * Seconds);
+  Limits Within = {after(std::min(Seconds + 3600, Left + 0.2))};
+  Within.ForwardsInterrupt = true;
   const ProcessStatus E = runProcess(
-      Command, "", Log, {after(std::min(Seconds + 3600, Left + 0.2))},
-      {std::string(SkipPreconditionEngine) + "=1"});
+      Command, "", Log, Within, {std::string(SkipPreconditionEngine) + "=1"});
   Answer = objectIn(Output);
   const bool HasAnswer = readAnswer(Answer, F);
   // A later run continues here, but only after the functions that had no turn.

@@ -472,6 +472,10 @@ private:
       if (!Own && !S.Confirmed.empty())
         S.Output["open"] = json::Array{json::Object(S.Confirmed[0])};
       readEngineAnswer(Args, S.Output, Own, Requested, Answers[I]);
+      // The deadline may have cut the proof or the tests short.
+      Answers[I].IsSkipped |= Answers[I].S == IsUnknown &&
+                              isOver(Options.Deadline) &&
+                              (!S.IsFinal || S.Tested);
       if (Own)
         Options.OnViolation(I);
     }

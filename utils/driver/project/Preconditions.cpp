@@ -450,6 +450,14 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
     } else if (V.S == IsTrue && !Preconditions.empty() &&
                hasUnsatisfiablePreconditions(Quiet, P, Dir)) {
       Refused.push_back(Preconditions);
+    } else if (V.S == IsTrue && !Preconditions.empty() && secondsLeft() <= 0) {
+      V.S = IsUnknown;
+      V.FoundNoViolation = false;
+      V.Proved.clear();
+      V.Notes = {
+          "out of time while testing that the preconditions are satisfiable"};
+      P.Report = {};
+      return 0;
     } else if (V.S == IsFalse && V.Run.Confirmed && !V.Preconditions.empty()) {
       // The violation occurs although all candidate conditions are already
       // assumed.
@@ -486,12 +494,18 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
 int checkQuery(const Arguments &Args, const CheckOptions &W, Limits Within,
                const TemporaryDirectory &Dir, InstrumentedProgram &P,
                Verdict &V) {
-  const ProgramOptions Source(Args);
+  const ProgramOptions Source =
+      ProgramOptions(Args).within({Clock::time_point::max()});
   if (!Source.HasEntry)
     return runPortfolio(Source, W, Within, Dir, P, V);
-  return PreconditionSearch(Source, W, Within, Dir, P, V,
-                            findAdmissibleCandidates(Args))
-      .run(Source);
+  const int Status = PreconditionSearch(Source, W, Within, Dir, P, V,
+                                        findAdmissibleCandidates(Args))
+                         .run(Source);
+  if (!Status || secondsLeft() > 0)
+    return Status;
+  V.S = IsUnknown;
+  V.Notes = {"out of time while transforming the program"};
+  return 0;
 }
 
 } // namespace transver

@@ -34,12 +34,15 @@ std::string readFile(StringRef Path) {
 }
 
 /// Runs the plugin with the options \p PluginArgs and \p More; returns its output.
-std::string runPlugin(const Arguments &Args, ArrayRef<std::string> PluginArgs,
+std::string runPlugin(const ReportedProgram &P,
+                      ArrayRef<std::string> PluginArgs,
                       ArrayRef<std::string> More, const std::string &Output) {
   std::vector<std::string> All(PluginArgs.begin(), PluginArgs.end());
   All.insert(All.end(), More.begin(), More.end());
   All.push_back("output=" + Output);
-  if (runOnInput(Args, All, {"-fsyntax-only", "-w"}) != 0)
+  // Without a report, the transformation has already run out of time once.
+  if (!P.Report.Version ||
+      runOnInput(P.Args, All, {"-fsyntax-only", "-w"}) != 0)
     return {};
   return readFile(Output);
 }
@@ -90,7 +93,7 @@ json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
                               "END AUTOMATON\n")) {
     std::vector<std::string> PluginArgs = inputPluginArgs(P.PluginArgs);
     PluginArgs.push_back("automaton=" + Nothing);
-    Plain = runPlugin(P.Args, PluginArgs, {}, Dir.file("plain.c"));
+    Plain = runPlugin(P, PluginArgs, {}, Dir.file("plain.c"));
   }
   std::string Woven = readFile(P.T.Program);
   auto PlainFiles = readMarkedLines(Plain), WovenFiles = readMarkedLines(Woven);
@@ -248,8 +251,8 @@ json::Array controlFlow(const ReportedProgram &P, const json::Array &Steps,
   constexpr size_t MaxLocations = 800, MaxInAll = 50000;
   json::Array Result;
   Expected<json::Value> Parsed =
-      json::parse(runPlugin(P.Args, inputPluginArgs(P.PluginArgs),
-                            {"dump-cfa=json"}, Dir.file("cfa.json")));
+      json::parse(runPlugin(P, inputPluginArgs(P.PluginArgs), {"dump-cfa=json"},
+                            Dir.file("cfa.json")));
   if (!Parsed) {
     consumeError(Parsed.takeError());
     return Result;

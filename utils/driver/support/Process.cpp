@@ -154,6 +154,8 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
       break;
     if (secondsLeft(Within) <= 0) {
       Result.Termination = CutShort();
+      if (Within.ForwardsInterrupt && ReceivedSignal && !kill(Child, SIGTERM))
+        poll(&Exit, 1, /*timeout=*/400);
       kill(-Child, SIGKILL);
       while (waitpid(Child, &Status, 0) < 0 && errno == EINTR)
         ;

@@ -57,6 +57,9 @@ struct Limits {
   /// The time after which the process is unlikely to succeed, and also yields.
   Clock::time_point Overdue = Clock::time_point::max();
 
+  /// On a signal, the process gets a moment to report what it knows.
+  bool ForwardsInterrupt = false;
+
   /// Makes the other engines yield, and returns limits that are exempt. (An
   /// unprivileged process cannot raise a priority.)
   Limits takePrecedence() const {
