@@ -116,13 +116,12 @@ void reportSharedCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
       mayOverwriteLock(Unit.Context);
   for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
     const Automaton *A = Unit.Automata[I];
-    if (!Unit.Opts.Report.empty())
-      if (const std::string Reason = perUnit<UncheckedCalls>(Unit.Context)
-                                         .findCallback([&](StringRef Name) {
-                                           return matchesCallOf(*A, Name);
-                                         });
-          !Reason.empty())
-        Report.addUniversalCaveat(I, Reason);
+    if (const std::string Reason = perUnit<UncheckedCalls>(Unit.Context)
+                                       .findCallback([&](StringRef Name) {
+                                         return matchesCallOf(*A, Name);
+                                       });
+        !Reason.empty())
+      Report.addUniversalCaveat(I, Reason);
     if (A->IfLiterals && findWrittenLiteral(CFAs))
       Report.addSharedCaveat(I, A->Caveat);
     // Races with the thread library are not observed, and sequentialization

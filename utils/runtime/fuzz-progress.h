@@ -50,7 +50,7 @@ static int add_coverage(void) {
  * often spin at the end of their input, and waiting for the timer would allow only 25 executions per
  * second. Some executions stay unlimited, for bugs that take many iterations. */
 static unsigned long long comparison_limit(void) {
-  enum { MIN_TIMEOUTS = 2, UNLIMITED_PERIOD = 512, MIN_LIMIT = 3000 };
+  enum { MIN_TIMEOUTS = 2, UNLIMITED_PERIOD = 512, MIN_LIMIT = 800 };
   return progress->timeouts < MIN_TIMEOUTS || progress->executions % UNLIMITED_PERIOD == 0
              ? -1ull
              : MIN_LIMIT + 4 * progress->usual_comparisons;

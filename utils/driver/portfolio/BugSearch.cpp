@@ -273,13 +273,18 @@ void BugSearch::fuzzOtherBuilds(const InstrumentedProgram &All) {
           return;
       }
     };
-    GiveTurn({});
+    // Apart from leaks, the full build seldom finds what the light one misses.
+    const bool MayLeak = Listener.isOpen(automatonForFault("leaked", All));
+    if (MayLeak)
+      GiveTurn({});
+    GiveTurn({Uninitialized});
     if (HasTimeouts)
       GiveTurn({Termination});
-    GiveTurn({Uninitialized});
     if (std::exchange(WantsLongInputs, false))
       if (std::optional<Verdict> Found = testLongInputs(Source, All, Within))
         Listener.found(std::move(*Found), All, Shared);
+    if (!MayLeak)
+      GiveTurn({});
     // Leave this core to the provers for a while.
     systemClock().sleep(0.4 * elapsed(), IsLightExhausted);
   }

@@ -47,6 +47,8 @@ std::string nameOf(const std::string &Clang) {
   return Usual && sys::fs::equivalent(*Usual, Clang) ? "clang" : Clang;
 }
 
+constexpr char FillWithPattern[] = "-ftrivial-auto-var-init=pattern";
+
 /// Returns the flags of the builds that may show a violation of these \p Kinds.
 /// The last build is for targets without sanitizers.
 std::vector<std::vector<std::string>> candidateBuilds(ViolationKinds Kinds) {
@@ -60,7 +62,7 @@ std::vector<std::vector<std::string>> candidateBuilds(ViolationKinds Kinds) {
                   {"-fsanitize=memory"});
     // No sanitizer checks that a printed string is initialized, but the pattern
     // leaves such a string without a terminator.
-    Builds.push_back({"-ftrivial-auto-var-init=pattern", "-fsanitize=address"});
+    Builds.push_back({FillWithPattern, "-fsanitize=address"});
   }
   Builds.emplace_back();
   return Builds;
@@ -120,6 +122,9 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
   for (std::vector<std::string> Argv : candidateBuilds(Kinds)) {
     if (Argv.empty() && HasBuilt)
       break;
+    // After a timeout, try only the build that is most like the replay's.
+    if (HasWaited && !is_contained(Argv, FillWithPattern))
+      continue;
     const std::string Program = buildOriginal(Source, Argv, S);
     if (Program.empty()) {
       // The target may lack this sanitizer. Give up only on undefined symbols,
@@ -134,7 +139,7 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
         ("PATH=" + sys::path::parent_path(S.T.Clang) + ":/usr/bin:/bin").str();
     ProcessStatus E =
         S.runProgram({"/bin/sh", "-c", shellLine(G, Program)}, {Path},
-                     Kinds.IsEndless ? 1.5 : S.timeForStep(3, 1),
+                     Kinds.IsEndless ? 1.5 : S.timeForStep(1, 1),
                      /*HasShadow=*/true);
     // If the violation is non-termination, a timeout reproduces it. Otherwise a
     // timeout probably means that the program waits for input, as it will in
@@ -152,8 +157,6 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     if (Other.empty() && !Summary.empty() &&
         Summary.contains(" leaked in ") == Kinds.IsLeak)
       Other = reproducerCommand(Source, Argv, G);
-    if (Waits && HasWaited)
-      break;
     HasWaited |= Waits;
   }
   return Other;
