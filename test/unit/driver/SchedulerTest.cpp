@@ -31,8 +31,8 @@ struct ScriptedRunner : EngineRunner {
   std::string schedule(std::vector<EngineInstance> Engines,
                        unsigned MaxParallel, SchedulerClock &Time) {
     std::vector<std::string> Names;
-    for (const EngineResult &R :
-         runEngines(Engines, *this, {}, MaxParallel, Time))
+    for (const EngineResult &R : runEngines(
+             Engines, *this, {Clock::time_point::max()}, MaxParallel, Time))
       Names.push_back(R.Producer.Name);
     return llvm::join(Names, " ");
   }

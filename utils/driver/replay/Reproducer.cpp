@@ -72,7 +72,10 @@ std::vector<std::vector<std::string>> candidateBuilds(ViolationKinds Kinds) {
 /// Returns the executable, or an empty string.
 std::string buildOriginal(const ProgramOptions &Source,
                           std::vector<std::string> &Flags, Session &S) {
-  const std::string Output = S.file("plain" + join(Flags, ""));
+  // env(1) would take a name with `=` for a variable.
+  std::string Name = "plain" + join(Flags, "");
+  std::replace(Name.begin(), Name.end(), '=', '-');
+  const std::string Output = S.file(Name);
   Flags.insert(Flags.begin(), "-g");
   std::vector<std::string> Command = {S.T.Clang, "-w"};
   append_range(Command, Flags);
