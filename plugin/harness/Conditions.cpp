@@ -19,7 +19,7 @@ Code both(const Code &A, const Code &B) {
 
 /// Returns the C condition that the integer input \p S of type \p T is either
 /// negative or below \p Limit. \p Less is the comparison operator, `<` or `<=`.
-Code fits(const AccessPath &S, QualType T, StringRef Less, const Code &Limit) {
+Code fits(const InputPath &S, QualType T, StringRef Less, const Code &Limit) {
   return c::quote(T->isSignedIntegerType()
                       ? "$0 < 0 || (unsigned long long)$0$1$2"
                       : "(unsigned long long)$0$1$2",
@@ -33,7 +33,7 @@ std::vector<Precondition> instantiateTemplates(const Arguments &Made,
   std::vector<Precondition> All;
   // Adds the candidate precondition that consists of the input S followed by
   // Relation, such as " != 0".
-  const auto Compare = [&](unsigned Cost, const AccessPath &S,
+  const auto Compare = [&](unsigned Cost, const InputPath &S,
                            const char *Relation) {
     All.emplace_back(Cost, S.Text + Relation, c::paste({S.LValue, Relation}),
                      S.If);

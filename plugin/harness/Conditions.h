@@ -20,7 +20,7 @@ namespace transver {
 
 /// An lvalue that is an input of the function, such as `p->next`. LValue is its
 /// spelling in the generated harness, and Text its spelling for the user.
-struct AccessPath {
+struct InputPath {
   Code LValue;
   std::string Text;
   /// The C condition under which the lvalue can be accessed: all pointers that
@@ -32,14 +32,14 @@ struct AccessPath {
   Code Through = {};
   std::string ThroughText = {};
 
-  AccessPath member(llvm::StringRef Name) const {
+  InputPath member(llvm::StringRef Name) const {
     return {Through.empty() ? c::quote("$0.$1", LValue, Name)
                             : c::quote("$0->$1", Through, Name),
             (ThroughText.empty() ? Text + "." : ThroughText + "->") +
                 Name.str(),
             If, Depth};
   }
-  AccessPath element(unsigned I) const {
+  InputPath element(unsigned I) const {
     return {c::quote("$0[$1]", LValue, I), Text + "[" + std::to_string(I) + "]",
             If, Depth};
   }
@@ -47,7 +47,7 @@ struct AccessPath {
   Code isNonNull() const { return c::list({If, LValue}, " && "); }
   /// Returns the lvalue that this pointer points to. \p Pointer is the same
   /// pointer without const qualification of the pointee.
-  AccessPath pointee(const Code &Pointer) const {
+  InputPath pointee(const Code &Pointer) const {
     return {c::quote("(*$0)", Pointer),
             "*" + Text,
             isNonNull(),
@@ -60,7 +60,7 @@ struct AccessPath {
 /// A pointer input. Count is the harness variable with its number of elements,
 /// or empty if it points to a single object.
 struct Pointer {
-  AccessPath S;
+  InputPath S;
   Code Count;
   clang::QualType To;
   /// The harness variable that holds the number of array elements before the
@@ -71,7 +71,7 @@ struct Pointer {
 /// The inputs of a function that preconditions can refer to.
 struct Arguments {
   std::vector<Pointer> Pointers;
-  std::vector<std::pair<AccessPath, clang::QualType>> Numbers;
+  std::vector<std::pair<InputPath, clang::QualType>> Numbers;
   /// The lengths of the arrays that the function indexes.
   std::set<uint64_t> Lengths;
   /// Whether the harness may make two pointer inputs point to the same object.

@@ -218,7 +218,7 @@ private:
   }
 
   /// Emits code that fills the object \p S with arbitrary bytes.
-  void bytes(const AccessPath &S, bool IsArray = false) {
+  void bytes(const InputPath &S, bool IsArray = false) {
     Out.addInitialization(
         S.Text,
         Out.Before.anyBytes(IsArray ? S.LValue : c::quote("&$0", S.LValue),
@@ -238,7 +238,7 @@ private:
   }
 
   /// Initializes \p S with an arbitrary value of type \p T.
-  void initialize(QualType T, AccessPath S, bool IsNeverNull = false) {
+  void initialize(QualType T, InputPath S, bool IsNeverNull = false) {
     if (const auto *Atomic = T->getAs<AtomicType>())
       T = Atomic->getValueType();
     if (T.isConstQualified() && !T->isArrayType()) {
@@ -276,7 +276,7 @@ private:
       Inputs.Numbers.push_back({S, Number});
   }
 
-  void initializeStruct(const RecordDecl &Any, const AccessPath &S) {
+  void initializeStruct(const RecordDecl &Any, const InputPath &S) {
     const RecordDecl *R = Any.getDefinition();
     if (!R)
       return Out.markIncomplete("'" + S.Text + "' is not initialized");
@@ -300,7 +300,7 @@ private:
     }
   }
 
-  void initializePointer(QualType T, const AccessPath &S, bool IsNeverNull) {
+  void initializePointer(QualType T, const InputPath &S, bool IsNeverNull) {
     const QualType To = T->getPointeeType();
     Out.add("$0 = 0;", S.LValue);
     if (S.Depth < 2)
@@ -356,7 +356,7 @@ private:
   /// Makes the pointer \p S of type \p T point to a new object. If \p Count is
   /// not empty, the object is an array, and \p Count is the harness variable
   /// for its number of elements.
-  void makeObject(QualType T, const AccessPath &S, const Code &Count) {
+  void makeObject(QualType T, const InputPath &S, const Code &Count) {
     const QualType To = T->getPointeeType();
     ++Objects;
     if (const auto *Function = To->getAs<FunctionType>())
@@ -369,7 +369,7 @@ private:
                      as(T, c::quote("&__entry_opaque_$0", Objects)));
     }
     const Code Size = To->isVoidType() ? "1" : c::quote("sizeof *$0", S.LValue);
-    const AccessPath Object = S.pointee(writable(To, S.LValue));
+    const InputPath Object = S.pointee(writable(To, S.LValue));
     if (Count.empty() && !Usage.MayFree && isVisibleAtFileScope(To)) {
       const std::string Name = "__entry_object_" + std::to_string(Objects);
       Out.variable(declare(To, c::assign(Name, "{0}").str(), Context));
@@ -420,9 +420,9 @@ private:
       return initialize(To.getUnqualifiedType(), Object);
     for (unsigned I = 0; I < MaxElements; ++I) {
       const Code IsThere = c::quote("$0 > $1", Count, I);
-      const AccessPath Array{Object.Through, S.Text,
-                             c::list({Object.If, IsThere}, " && "),
-                             Object.Depth};
+      const InputPath Array{Object.Through, S.Text,
+                            c::list({Object.If, IsThere}, " && "),
+                            Object.Depth};
       Out.add("if ($0) {", IsThere);
       initialize(To.getUnqualifiedType(), Array.element(I));
       Out.add("}");
@@ -433,7 +433,7 @@ private:
 
   /// Makes the pointer \p S point to a function that returns an arbitrary
   /// value.
-  void makeCallback(const FunctionType &Type, const AccessPath &S) {
+  void makeCallback(const FunctionType &Type, const InputPath &S) {
     const std::string Name = "__entry_callback_" + std::to_string(Objects);
     const QualType Result = Type.getReturnType();
     const bool IsVoid = Result->isVoidType();

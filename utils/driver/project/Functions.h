@@ -29,7 +29,7 @@ struct CheckedFunction {
   std::string Description;
   /// The inferred preconditions, separated by semicolons.
   std::string Preconditions;
-  /// The texts of the function's own report files, by file name.
+  /// The contents of the function's own report files, by file name.
   std::map<std::string, std::string> Reports;
   llvm::json::Array Sites; ///< The locations of its checks, as far as known.
   llvm::json::Array Violations; ///< See violationAt().

@@ -21,7 +21,7 @@ struct RunRecord {
   std::string Warnings;
   /// Reports that belong to no single function, each with its file name.
   std::vector<std::pair<std::string, std::string>> Findings;
-  std::map<std::string, std::string> Reproducers; ///< Their texts, by path.
+  std::map<std::string, std::string> Reproducers; ///< Contents by path.
   bool IsBareMetal = false;
   bool IsComplete = true; ///< No stage has failed or been left out.
 };

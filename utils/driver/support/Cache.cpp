@@ -26,7 +26,7 @@ std::string hexDigest(StringRef Bytes) {
   return toHex(SHA1::hash(arrayRefFromStringRef(Bytes)), /*LowerCase=*/true);
 }
 
-/// Returns a text that changes when the file \p Path, or one below it, does.
+/// Returns a string that changes when the file \p Path, or one below it, does.
 std::string modificationStamp(StringRef Path) {
   sys::fs::file_status Status;
   std::string Stamp = Path.str() + "\n";
