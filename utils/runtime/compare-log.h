@@ -98,8 +98,6 @@ COMPARES_PART(strncasecmp, char)
 COMPARES_PART(memcmp, void)
 COMPARES_PART(bcmp, void)
 
-static void at_comparison_limit(void);
-
 /* libFuzzer's own table mixes the operands of many executions, and the checks of the
  * instrumentation crowd out those that come from the input. */
 #define TRACES(name, type)                                                                         \
@@ -112,7 +110,7 @@ static void at_comparison_limit(void);
       operands[0] = a;                                                                             \
       operands[1] = b;                                                                             \
       if (++comparisons > max_comparisons)                                                         \
-        at_comparison_limit();                                                                     \
+        give_up();                                                                                 \
     }                                                                                              \
     __real___sanitizer_cov_trace_##name(a, b);                                                     \
   }
