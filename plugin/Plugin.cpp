@@ -612,30 +612,8 @@ private:
       Inputs.emplace_back(File, InputKind(Kind.getLanguage(), Kind.getFormat(),
                                           compat::endsWith(File, ".i")));
     }
-    std::vector<UnitText> Units(Inputs.size());
-    std::unique_ptr<ASTConsumer> Reader = compileJoined(
-        CI, Inputs, Automata->files(),
-        [&](CompilerInstance &Nested, unsigned I) {
-          Units[I].File = nameOf(Inputs[I]).str();
-          return recordingNames(Nested, *Automata,
-                                createUnitTextBuilder(Nested, Units[I]));
-        },
-        [&](std::string &Text) {
-          std::string Reason;
-          if (mergeUnits(Units, Text, Reason))
-            return true;
-          error(CI.getDiagnostics(), Reason);
-          return false;
-        });
-    // Pass the `#undef` lines of the units on through the options, because the
-    // token buffer does not record the directives at the top of the linked
-    // text.
-    for (const UnitText &Unit : Units)
-      for (const std::string &Line : Unit.Undefinitions)
-        if (!llvm::is_contained(Opts.Undefinitions, Line))
-          Opts.Undefinitions.push_back(Line);
     std::vector<std::unique_ptr<ASTConsumer>> Both;
-    Both.push_back(std::move(Reader));
+    Both.push_back(compileLinkedUnits(CI, Inputs, *Automata, Opts));
     Both.push_back(
         createFinalConsumer(CI, std::move(Opts), std::move(Automata), Name));
     return std::make_unique<MultiplexConsumer>(std::move(Both));

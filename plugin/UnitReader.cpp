@@ -1,10 +1,15 @@
 //===- UnitReader.cpp - Parsing a unit for linking ------------------------===//
 
+#include "Binding.h"
 #include "Compat.h"
+#include "UnitCache.h"
 #include "Units.h"
+#include "link/Link.h"
+#include "output/Object.h"
 #include "support/Temporaries.h"
 #include "clang/AST/Attr.h"
 #include "clang/Lex/Preprocessor.h"
+#include "llvm/Support/FileSystem.h"
 
 using namespace clang;
 
@@ -74,7 +79,74 @@ bool spellsAttribute(const Decl &D, StringRef Name, const TokenBuffer &Tokens) {
   return false;
 }
 
+/// Parses and links \p Inputs. Sets only the text and the `#undef` lines of the
+/// result. Returns null after reporting an error.
+std::unique_ptr<UnitText> parseAndLink(CompilerInstance &CI,
+                                       ArrayRef<FrontendInputFile> Inputs,
+                                       LoadedAutomata &Automata,
+                                       UnitParser Parse) {
+  auto Linked = std::make_unique<UnitText>();
+  std::vector<UnitText> Units;
+  for (const FrontendInputFile &Input : Inputs) {
+    UnitText &Unit = Units.emplace_back();
+    Unit.File = Input.isFile() ? Input.getFile().str() : "-";
+    if (!Parse(Input, [&](CompilerInstance &Nested) {
+          return recordingNames(Nested, Automata,
+                                createUnitTextBuilder(Nested, Unit));
+        }))
+      return nullptr;
+  }
+  if (std::string Reason; !mergeUnits(Units, Linked->Text, Reason)) {
+    error(CI.getDiagnostics(), Reason);
+    return nullptr;
+  }
+  for (const UnitText &Unit : Units)
+    llvm::append_range(Linked->Undefinitions, Unit.Undefinitions);
+  return Linked;
+}
+
+/// Returns the cache key of the linked \p Inputs, or an empty string if parsing
+/// them has other effects that this run needs.
+std::string linkedUnitsKey(CompilerInstance &CI,
+                           ArrayRef<FrontendInputFile> Inputs,
+                           const LoadedAutomata &Automata) {
+  if (!CI.getDependencyOutputOpts().OutputFile.empty() ||
+      llvm::any_of(Automata.Entries, [](auto &E) { return E->IsUnbound; }))
+    return "";
+  std::string Key = describeProgramFlags(CI);
+  for (const FrontendInputFile &Input : Inputs) {
+    if (!Input.isFile() || Input.getFile() == "-" ||
+        !llvm::sys::fs::is_regular_file(Input.getFile()))
+      return "";
+    const auto Hash = llvm::sys::fs::md5_contents(Input.getFile());
+    if (!Hash)
+      return "";
+    Key += '\0' + (Input.getFile() + Hash->digest()).str();
+  }
+  // A quiet run must not deprive another one of its warnings.
+  return Key + (CI.getDiagnostics().getIgnoreAllWarnings() ? " -w" : "");
+}
+
 } // namespace
+
+std::unique_ptr<ASTConsumer>
+compileLinkedUnits(CompilerInstance &CI, ArrayRef<FrontendInputFile> Inputs,
+                   LoadedAutomata &Automata, Options &Opts) {
+  const std::string Key = linkedUnitsKey(CI, Inputs, Automata);
+  const auto Join = [&](UnitParser Parse, std::string &Text) {
+    const auto Link = [&] { return parseAndLink(CI, Inputs, Automata, Parse); };
+    const std::unique_ptr<UnitText> Linked =
+        Key.empty() ? Link() : getCachedUnit(Key, Link);
+    if (!Linked)
+      return false;
+    Text = std::move(Linked->Text);
+    for (const std::string &Line : Linked->Undefinitions)
+      if (!llvm::is_contained(Opts.Undefinitions, Line))
+        Opts.Undefinitions.push_back(Line);
+    return true;
+  };
+  return compileJoined(CI, Inputs.front(), Automata.files(), Join);
+}
 
 void finishParsing(ASTContext &Context, TokenBuffer &Tokens) {
   Tokens.finish();

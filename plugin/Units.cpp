@@ -2,7 +2,7 @@
 
 #include "Units.h"
 #include "Compat.h"
-#include "ModelCache.h"
+#include "UnitCache.h"
 #include "automaton/DiagnosticSink.h"
 #include "harness/ExternalStubs.h"
 #include "harness/InputUsage.h"
@@ -380,8 +380,8 @@ static std::unique_ptr<UnitText> loadModel(CompilerInstance &CI,
   const auto Parse = [&] { return readModel(CI, Directory, Macros, Path); };
   if (!compat::startsWith(Path, Directory + "/"))
     return Parse();
-  return getCachedModel(Path.str() + '\0' + describeModelFlags(CI, Macros),
-                        Parse);
+  return getCachedUnit(Path.str() + '\0' + describeModelFlags(CI, Macros),
+                       Parse);
 }
 
 /// Records in \p Program the rewrites that make implicit behavior explicit in

@@ -37,6 +37,14 @@ void finishParsing(clang::ASTContext &Context, TokenBuffer &Tokens);
 std::unique_ptr<clang::ASTConsumer>
 createUnitTextBuilder(clang::CompilerInstance &CI, UnitText &Unit);
 
+/// Links \p Inputs, or takes the result from an earlier run (UnitCache.h), and makes
+/// \p CI parse it. Adds the units' `#undef` lines to \p Opts, because no token
+/// buffer records them.
+std::unique_ptr<clang::ASTConsumer>
+compileLinkedUnits(clang::CompilerInstance &CI,
+                   llvm::ArrayRef<clang::FrontendInputFile> Inputs,
+                   LoadedAutomata &Automata, Options &Opts);
+
 /// If \p Runs names an earlier version of the program (option base=), parses
 /// that file with the settings that \p CI uses for \p Input and stores its
 /// control-flow automata in \p Runs. Returns false after reporting an error.

@@ -309,25 +309,18 @@ compileTransformed(CompilerInstance &Outer, const FrontendInputFile &Input,
   return continueWith(Outer, Text, nameOf(Input), std::move(Read), MoreFiles);
 }
 
-std::unique_ptr<ASTConsumer> compileJoined(
-    CompilerInstance &Outer, llvm::ArrayRef<FrontendInputFile> Inputs,
-    llvm::ArrayRef<std::string> MoreFiles,
-    llvm::function_ref<std::unique_ptr<ASTConsumer>(CompilerInstance &,
-                                                    unsigned)>
-        Transformer,
-    llvm::function_ref<bool(std::string &Text)> Join) {
+std::unique_ptr<ASTConsumer>
+compileJoined(CompilerInstance &Outer, const FrontendInputFile &Input,
+              llvm::ArrayRef<std::string> MoreFiles,
+              llvm::function_ref<bool(UnitParser, std::string &Text)> Join) {
   ReadFiles Read;
-  for (unsigned I = 0; I < Inputs.size(); ++I)
-    if (!runNested(
-            Outer, Inputs[I],
-            [&](CompilerInstance &Nested) { return Transformer(Nested, I); },
-            Read, nullptr))
-      return stop(Outer);
+  const auto Parse = [&](const FrontendInputFile &Unit, Consumers Consumer) {
+    return runNested(Outer, Unit, Consumer, Read, nullptr);
+  };
   std::string Text;
-  if (!Join(Text))
+  if (!Join(Parse, Text))
     return stop(Outer);
-  return continueWith(Outer, Text, nameOf(Inputs[0]), std::move(Read),
-                      MoreFiles);
+  return continueWith(Outer, Text, nameOf(Input), std::move(Read), MoreFiles);
 }
 
 bool parseInNestedCompiler(CompilerInstance &Outer,
@@ -459,10 +452,9 @@ modelInvocation(CompilerInstance &Outer, llvm::ArrayRef<std::string> Macros) {
   return Invocation;
 }
 
-std::string describeModelFlags(CompilerInstance &Outer,
-                               llvm::ArrayRef<std::string> Macros) {
-  const std::shared_ptr<CompilerInvocation> Invocation =
-      modelInvocation(Outer, Macros);
+static std::string
+describeInvocation(CompilerInstance &Outer,
+                   const std::shared_ptr<CompilerInvocation> &Invocation) {
   Invocation->getFrontendOpts().PluginArgs.clear();
   Invocation->getCodeGenOpts().MainFileName.clear();
   Invocation->getDiagnosticOpts().IgnoreWarnings = true;
@@ -478,6 +470,15 @@ std::string describeModelFlags(CompilerInstance &Outer,
   for (const char *Flag : Flags)
     (Text += '\0') += Flag;
   return Text.str().str();
+}
+
+std::string describeModelFlags(CompilerInstance &Outer,
+                               llvm::ArrayRef<std::string> Macros) {
+  return describeInvocation(Outer, modelInvocation(Outer, Macros));
+}
+
+std::string describeProgramFlags(CompilerInstance &Outer) {
+  return describeInvocation(Outer, nestedInvocation(Outer));
 }
 
 bool parseModelFile(CompilerInstance &Outer, StringRef Path, StringRef ShownAs,

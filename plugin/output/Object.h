@@ -38,16 +38,23 @@ std::unique_ptr<clang::ASTConsumer> compileTransformed(
     llvm::ArrayRef<std::string> MoreFiles,
     const TransformerFactory &Transformer, bool FallsBack = false);
 
-/// Like compileTransformed(), for several units. Transformer receives the index
-/// of each unit, and Join combines the results or returns false on error.
+/// Parses a unit with the consumer that the callback creates. Returns false after
+/// reporting an error.
+using UnitParser = llvm::function_ref<bool(
+    const clang::FrontendInputFile &,
+    llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
+        clang::CompilerInstance &)>)>;
+
+/// Like compileTransformed(), for several units, of which Input is the first. Join parses and
+/// combines them, or returns false after reporting an error.
 std::unique_ptr<clang::ASTConsumer>
 compileJoined(clang::CompilerInstance &Outer,
-              llvm::ArrayRef<clang::FrontendInputFile> Inputs,
+              const clang::FrontendInputFile &Input,
               llvm::ArrayRef<std::string> MoreFiles,
-              llvm::function_ref<std::unique_ptr<clang::ASTConsumer>(
-                  clang::CompilerInstance &, unsigned)>
-                  Transformer,
-              llvm::function_ref<bool(std::string &Text)> Join);
+              llvm::function_ref<bool(UnitParser, std::string &Text)> Join);
+
+/// Returns a string that identifies the options with which a UnitParser parses.
+std::string describeProgramFlags(clang::CompilerInstance &Outer);
 
 /// Parses Input with Outer's options in a nested compiler. Returns false after
 /// reporting an error.

@@ -235,12 +235,12 @@ CleanupScope::CleanupScope() {
   if (const char *Previous = getenv("TMPDIR"))
     PreviousDir = Previous;
   if (!Dir.create())
-    for (const char *Name : {"TMPDIR", "TRANSVER_MODEL_CACHE"})
+    for (const char *Name : {"TMPDIR", "TRANSVER_UNIT_CACHE"})
       setenv(Name, Dir.path().c_str(), /*overwrite=*/1);
 }
 
 CleanupScope::~CleanupScope() {
-  unsetenv("TRANSVER_MODEL_CACHE");
+  unsetenv("TRANSVER_UNIT_CACHE");
   if (PreviousDir)
     setenv("TMPDIR", PreviousDir->c_str(), /*overwrite=*/1);
   else

@@ -1,6 +1,6 @@
-//===- ModelCache.cpp - Parsed library models, shared by runs -------------===//
+//===- UnitCache.cpp - Parsed and linked units, shared by runs ------------===//
 
-#include "ModelCache.h"
+#include "UnitCache.h"
 #include "output/Files.h"
 #include "llvm/Support/CRC.h"
 #include "llvm/Support/MD5.h"
@@ -54,7 +54,7 @@ template <typename Archive> void mapFields(Archive &Map, UnitText &Of) {
           IsPartial, External, Identifiers, Parameters, Undefinitions);
 }
 
-struct ModelWriter {
+struct EntryWriter {
   template <typename... Types> void all(Types &...Fields) {
     (map(Fields), ...);
   }
@@ -88,8 +88,8 @@ struct ModelWriter {
   std::string Out;
 };
 
-/// Reads the output of a ModelWriter, which must be intact.
-struct ModelReader {
+/// Reads the output of an EntryWriter, which must be intact.
+struct EntryReader {
   template <typename... Types> void all(Types &...Fields) {
     (map(Fields), ...);
   }
@@ -136,25 +136,25 @@ std::string checksumOf(StringRef Key, StringRef Data) {
 } // namespace
 
 std::unique_ptr<UnitText>
-getCachedModel(StringRef Key,
-               llvm::function_ref<std::unique_ptr<UnitText>()> Parse) {
-  const char *Directory = std::getenv("TRANSVER_MODEL_CACHE");
+getCachedUnit(StringRef Key,
+              llvm::function_ref<std::unique_ptr<UnitText>()> Parse) {
+  const char *Directory = std::getenv("TRANSVER_UNIT_CACHE");
   if (!Directory || !*Directory)
     return Parse();
   const std::string Path =
       std::string(Directory) + "/" +
-      llvm::toHex(llvm::MD5::hash(llvm::arrayRefFromStringRef(Key))) + ".model";
+      llvm::toHex(llvm::MD5::hash(llvm::arrayRefFromStringRef(Key))) + ".unit";
   if (const auto Entry = llvm::MemoryBuffer::getFile(Path))
     if (const auto [Checksum, Data] = (*Entry)->getBuffer().split('\n');
         Checksum == checksumOf(Key, Data)) {
       auto Unit = std::make_unique<UnitText>();
-      ModelReader{Data}.map(*Unit);
+      EntryReader{Data}.map(*Unit);
       return Unit;
     }
   std::unique_ptr<UnitText> Unit = Parse();
   if (!Unit)
     return nullptr;
-  ModelWriter Writer;
+  EntryWriter Writer;
   Writer.map(*Unit);
   const std::string Entry = checksumOf(Key, Writer.Out) + '\n' + Writer.Out;
   if (OutputFiles Files; !errorToBool(Files.add(Path, Entry)))
