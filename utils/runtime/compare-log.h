@@ -98,6 +98,8 @@ COMPARES_PART(strncasecmp, char)
 COMPARES_PART(memcmp, void)
 COMPARES_PART(bcmp, void)
 
+static void at_comparison_limit(void);
+
 /* libFuzzer's own table mixes the operands of many executions, and the checks of the
  * instrumentation crowd out those that come from the input. */
 #define TRACES(name, type)                                                                         \
@@ -110,7 +112,7 @@ COMPARES_PART(bcmp, void)
       operands[0] = a;                                                                             \
       operands[1] = b;                                                                             \
       if (++comparisons > max_comparisons)                                                         \
-        give_up();                                                                                 \
+        at_comparison_limit();                                                                     \
     }                                                                                              \
     __real___sanitizer_cov_trace_##name(a, b);                                                     \
   }

@@ -16,6 +16,7 @@
 #define TRANSVER_FUZZ_INPUT_H
 
 #include <ctype.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <ftw.h>
 #include <poll.h>
@@ -35,7 +36,7 @@ enum {
   MAX_VARIABLES = 3,
   MAX_FILES = 8,
   MAX_CHOICES = 255,
-  MAX_TEXT = 4096,
+  MAX_TEXT = 10000, /* more than BUFSIZ */
   PART = 0x1d,
   HEADER = 3
 };
@@ -190,7 +191,11 @@ WEAK int transver_open(const char *name, int flags, ...) {
   if (flags & (O_CREAT | O_WRONLY | O_RDWR))
     has_files = writes_files = 1;
   va_end(more);
-  if (!(flags & O_CREAT))
+  /* A file that the program would create exists only if the input has a separate part for it. */
+  size_t size;
+  if (!(flags & O_CREAT) ||
+      ((flags & (O_ACCMODE | O_TRUNC | O_EXCL)) == O_RDWR &&
+       part(requested.files + 1, &size) != part(requested.files, &size)))
     provide(name);
   return open(name, flags, mode);
 }
@@ -287,6 +292,14 @@ static char **take(int *count) {
   return words;
 }
 
+/* Returns how much of its standard input the program has consumed, or -1 if it closed it. */
+static long input_position(void) {
+  const int error = errno;
+  const long position = ftell(stdin);
+  errno = error;
+  return position;
+}
+
 static int remove_one(const char *name, const struct stat *info, int what,
                       struct FTW *at) {
   (void)info, (void)what;
@@ -302,7 +315,7 @@ static void empty(const char *directory) {
  * file `input`, and the directory `files`. */
 static void write_given(void) {
   const char *directory = getenv("TRANSVER_GIVEN");
-  char path[4096], strings[MAX_STRINGS * MAX_TEXT];
+  static char path[4096], strings[MAX_STRINGS * MAX_TEXT];
   size_t size = 0;
   if (!directory)
     return;

@@ -273,6 +273,22 @@ static int satisfy_integer_comparison(struct field *field) {
   return 0;
 }
 
+/* Pads the last part of FIELD to about a size that may be that of a buffer or a record. */
+static void pad_last_part(struct field *field) {
+  static const int deviations[] = {0, 0, 0, -1, 1, 2};
+  const char *separator = memrchr(field->text, PART, field->size);
+  const unsigned begin = separator ? (unsigned)(separator - field->text) + 1 : 0;
+  const long long size = random_below(2) ? 64 << random_below(8) : special[random_below(CONSTANT_COUNT)];
+  if (size < 2 || size + 0ull + begin + 2 >= MAX_TEXT)
+    return;
+  const unsigned end = begin + (unsigned)size + deviations[random_below(6)];
+  const unsigned period = field->size > begin && random_below(2) ? 1 + random_below(field->size - begin) : 0;
+  const char filler = "a\0"[random_below(2)];
+  for (; field->size < end; field->size++)
+    field->text[field->size] = period ? field->text[field->size - period] : filler;
+  field->text[field->size] = 0;
+}
+
 /* Mutates a string. IS_LONG: the string may have several words and lines. */
 static void mutate_text(struct field *field, int is_long) {
   struct words_out out = {"", 0};
@@ -402,9 +418,18 @@ static void mutate(struct fields *f) {
     return;
   unsigned strings = f->arguments + f->variables;
   unsigned which = random_below(18);
+#ifdef TRANSVER_NO_ARGUMENTS
+  if (which != 14 && which != 15 && which >= 11)
+    which = 0;
+#endif
+  /* Other arguments would probably keep the program from reading its input. */
+  if (shared->has_read && random_below(4))
+    which = 0;
   if (which == 15 && !shared->wants_variables)
     which = 14;
-  if (which < 7) {
+  if (which < 7 && shared->uses_files && random_below(16) == 0) {
+    replace(&f->text, random_below(2) ? f->text.size : 0, 0, (char[]){PART}, 1);
+  } else if (which < 7) {
     mutate_text(&f->text, 1);
   } else if (which < 11 && strings) {
     mutate_text(&f->strings[random_below(strings)], 0);
@@ -432,17 +457,40 @@ static void mutate(struct fields *f) {
   }
 }
 
+/* Runs the program on F, and answers the questions that remain at its end (fuzz-dialogue.h). */
+static void continue_dialogue(struct fields *f);
+/* Returns the size beyond which ordinary mutations should not grow an input. */
+static size_t usual_size_limit(void);
+
 size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t max,
                                unsigned seed) {
+  enum { TRIES = 4, DIALOGUE_PERIOD = 6, PADDING_PERIOD = 64 };
   state = seed * 0x9e3779b97f4a7c15u + 1;
-  unpack(&changed, data, size);
-  learn_line(&changed.text);
-  /* A further mutation would invalidate a checksum. */
-  if (random_below(8) || !satisfy_integer_comparison(&changed.text))
-    for (unsigned times = 1 + random_below(3); times; times--)
-      mutate(&changed);
-  size_t packed = pack(&changed, data, max);
-  return packed ? packed : size;
+  for (int tries = TRIES; tries; tries--) {
+    size_t limit = size < usual_size_limit() ? usual_size_limit() : size + 16;
+    unpack(&changed, data, size);
+    learn_line(&changed.text);
+    if (shared->asks_questions && random_below(DIALOGUE_PERIOD) == 0) {
+      continue_dialogue(&changed);
+      limit = max;
+    } else if ((shared->has_read || shared->uses_files) && random_below(PADDING_PERIOD) == 0) {
+      pad_last_part(&changed.text);
+      limit = max;
+    } else if (random_below(8) || !satisfy_integer_comparison(&changed.text)) {
+      /* Not after satisfying a comparison, which may be that of a checksum. */
+      for (unsigned times = 1 + random_below(3); times; times--)
+        mutate(&changed);
+    }
+    #if defined TRANSVER_ENDS && !defined TRANSVER_TASK
+    /* A saved state slows every iteration down, and most infinite loops are found without one. */
+    if (random_below(8))
+      changed.choices.size = 0;
+#endif
+    const size_t packed = pack(&changed, data, limit < max ? limit : max);
+    if (packed)
+      return packed;
+  }
+  return size;
 }
 
 /*===-- Minimization -------------------------------------------------------===*/

@@ -62,6 +62,8 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
     Harness.push_back("-DTRANSVER_TASK");
   if (mayHandleSignals(S.file("program.o")))
     Harness.push_back("-DTRANSVER_SIGNALS");
+  if (!T.Facts.UsesMainParameters)
+    Harness.push_back("-DTRANSVER_NO_ARGUMENTS");
   if (T.Facts.HasThreads)
     Harness.push_back("-DTRANSVER_FORKS");
   if (T.Property.ChecksTermination &&
@@ -99,6 +101,7 @@ std::vector<std::string> watchCalls() {
       "strtol strtoll strtoul strtoull __isoc23_strtol __isoc23_strtoll "
       "__isoc23_strtoul __isoc23_strtoull sscanf __isoc99_sscanf "
       "__isoc23_sscanf inet_pton inet_aton strptime "
+      "scanf __isoc99_scanf __isoc23_scanf fgets "
       "__sanitizer_cov_trace_cmp4 __sanitizer_cov_trace_cmp8 "
       "__sanitizer_cov_trace_const_cmp1 __sanitizer_cov_trace_const_cmp4 "
       "__sanitizer_cov_trace_const_cmp8";
@@ -259,10 +262,15 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
                           " ");
   }
   const WorkLimits &Work = S.workLimits();
+  // The mutator for external input controls the length itself.
+  const bool IsTask = S.T.Facts.IsVerificationTask,
+             ReadsInput = !IsTask &&
+                          !findNondeterminism(S.T, S.file("program.o")).empty();
   std::vector<std::string> Command = {
       S.file("program"),
-      "-max_len=" + utostr(MaxProgramInputBytes),
-      S.T.Facts.IsVerificationTask ? "-len_control=0" : "-len_control=20",
+      "-max_len=" +
+          utostr(ReadsInput ? MaxProgramInputBytes : MaxUsualInputBytes),
+      IsTask || ReadsInput ? "-len_control=0" : "-len_control=20",
       "-timeout=1000",
       "-rss_limit_mb=0",
       "-detect_leaks=0",
@@ -276,6 +284,8 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
     Command.push_back("-runs=" +
                       utostr(std::min<unsigned>(
                           static_cast<unsigned>(Work.Runs * Share), INT_MAX)));
+  else if (ReadsInput)
+    Command.push_back("-entropic_scale_per_exec_time=1");
   append_range(Command, S.Done.Corpora);
   if (Round && Work.Runs == WorkLimits::Unlimited)
     Environment.push_back("TRANSVER_SECONDS=" + utostr(Round->Seconds));

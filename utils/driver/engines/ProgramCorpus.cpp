@@ -45,7 +45,7 @@ static std::string encodeProgramSample(StringRef Sample, bool HasArgument) {
                        '\0'};
   if (HasArgument)
     Input += std::string("input") + '\0';
-  return Input + Sample.take_front(MaxProgramInputBytes - Input.size()).str();
+  return Input + Sample.take_front(MaxUsualInputBytes - Input.size()).str();
 }
 
 static void writeProgramSamples(const Task &T, StringRef Dir) {

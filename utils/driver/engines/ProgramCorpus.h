@@ -13,7 +13,9 @@
 namespace transver {
 
 /// The maximum size of a fuzzer's input for runtime/fuzz.c.
-constexpr size_t MaxProgramInputBytes = 4096;
+constexpr size_t MaxProgramInputBytes = 10000;
+/// The maximum size of a sample, and of the input of a verification task.
+constexpr size_t MaxUsualInputBytes = 4096;
 
 /// Creates the session's directory `seeds`, unless it exists. The program must
 /// already be compiled to program.o. On error, sets \p Failure and returns

@@ -8,6 +8,7 @@
 #include "driver/portfolio/Scheduler.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include <future>
 #include <set>
 
 using namespace llvm;
@@ -66,6 +67,7 @@ private:
   bool fuzz(FuzzTarget &Target, double Seconds);
   /// Gives turns to the builds other than the light one.
   void fuzzOtherBuilds(const InstrumentedProgram &All);
+  void tryLongInputs(const InstrumentedProgram &All);
   double elapsed() const { return systemClock().now() - Begin; }
   /// Replays the alarm \p A on \p V, and reports the violation if it is new and,
   /// unless \p At is null, on that line. Returns it if it was reported.
@@ -89,16 +91,19 @@ private:
   TemporaryDirectory Shared;
   std::atomic<bool> HasTimeouts{false}, IsLightExhausted{false};
 
-  std::mutex Lock; ///< Guards the following members, and the builds in Shared.
-  PropertyList Combined; ///< The properties that are checked together.
+  std::recursive_mutex Lock; ///< Guards the next three members.
+  PropertyList Combined;     ///< The properties that are checked together.
   std::map<PropertyList, SearchVariant> Variants;
   std::map<std::pair<PropertyList, bool>, FuzzTarget> Targets;
+  /// Guards the following members, and the builds in Shared.
+  std::mutex TriageLock;
   /// The property, file and line of each violation so far.
   std::set<std::tuple<std::string, std::string, unsigned>> Seen;
   std::string Reason;
 };
 
 SearchVariant &BugSearch::variant(const PropertyList &Properties) {
+  const std::lock_guard<std::recursive_mutex> Held(Lock);
   const auto [Entry, IsNew] = Variants.try_emplace(Properties);
   SearchVariant &V = Entry->second;
   if (!IsNew)
@@ -113,7 +118,7 @@ SearchVariant &BugSearch::variant(const PropertyList &Properties) {
 }
 
 FuzzTarget &BugSearch::target(PropertyList Properties, bool IsLight) {
-  const std::lock_guard<std::mutex> Held(Lock);
+  const std::lock_guard<std::recursive_mutex> Held(Lock);
   if (Properties.empty())
     Properties = Combined;
   FuzzTarget &Target = Targets[{Properties, IsLight}];
@@ -239,14 +244,17 @@ bool BugSearch::fuzz(FuzzTarget &Target, double Seconds) {
   const std::string Place = StringRef(A.Site).split(':').first.str();
   Target.IsExhausted =
       A.Site.empty() || !HasRun || is_contained(Round.KnownSites, Place);
-  const std::lock_guard<std::mutex> Held(Lock);
+  const std::lock_guard<std::mutex> Triaging(TriageLock);
   const std::optional<Counterexample::Event> E = triage(V, A);
   // If this caller brought nothing new, skip the other callers too.
   Round.KnownSites.push_back(E ? A.Site : Place);
-  if (E && Listener.property(E->Automaton).Recovers && Combined.size() > 1)
-    erase_if(Combined, [&](StringRef Name) { return Name == E->Automaton; });
-  else if (E)
+  if (E && Listener.property(E->Automaton).Recovers) {
+    const std::lock_guard<std::recursive_mutex> Held(Lock);
+    if (Combined.size() > 1)
+      erase_if(Combined, [&](StringRef Name) { return Name == E->Automaton; });
+  } else if (E) {
     triageSameOperation(V, A, *E);
+  }
   return true;
 }
 
@@ -257,37 +265,36 @@ void BugSearch::fuzzOtherBuilds(const InstrumentedProgram &All) {
   for (const reported::Automaton &A : All.Report.Automata)
     if (A.Property == EndFormula)
       Termination = A.Name;
-  bool WantsLongInputs =
-      Listener.isOpen(automatonForFault("SEGV", All)) ||
-      Listener.isOpen(automatonForFault("stack-overflow", All));
+  const std::future<void> LongInputs =
+      std::async(std::launch::async, [&] { tryLongInputs(All); });
   for (bool HasWork = true; HasWork && secondsLeft(Within) > 0;) {
     HasWork = !IsLightExhausted;
+    bool HasFailed = false;
     const auto GiveTurn = [&](const PropertyList &Properties) {
-      constexpr unsigned MaxFailures = 3;
-      for (unsigned I = 0; I < MaxFailures; ++I) {
-        if (!Properties.empty() && !Listener.isOpen(Properties.front()))
-          return;
-        FuzzTarget &Target = target(Properties);
-        HasWork |= !Target.IsExhausted;
-        if (!fuzz(Target, elapsed() / 10))
-          return;
-      }
+      if (!Properties.empty() && !Listener.isOpen(Properties.front()))
+        return;
+      FuzzTarget &Target = target(Properties);
+      HasWork |= !Target.IsExhausted;
+      HasFailed |= fuzz(Target, elapsed() / 10);
     };
-    // Apart from leaks, the full build seldom finds what the light one misses.
-    const bool MayLeak = Listener.isOpen(automatonForFault("leaked", All));
-    if (MayLeak)
-      GiveTurn({});
+    // By decreasing chance of finding what the light build misses.
     GiveTurn({Uninitialized});
     if (HasTimeouts)
       GiveTurn({Termination});
-    if (std::exchange(WantsLongInputs, false))
-      if (std::optional<Verdict> Found = testLongInputs(Source, All, Within))
-        Listener.found(std::move(*Found), All, Shared);
-    if (!MayLeak)
-      GiveTurn({});
+    GiveTurn({});
     // Leave this core to the provers for a while.
-    systemClock().sleep(0.4 * elapsed(), IsLightExhausted);
+    if (!HasFailed)
+      systemClock().sleep(0.4 * elapsed(), IsLightExhausted);
   }
+}
+
+void BugSearch::tryLongInputs(const InstrumentedProgram &All) {
+  const auto IsOpen = [&](StringRef Name) { return Listener.isOpen(Name); };
+  if (IsOpen(automatonForFault("SEGV", All)) ||
+      IsOpen(automatonForFault("stack-overflow", All)))
+    testLongInputs(Source, All, Within, IsOpen, [&](Verdict Found) {
+      Listener.found(std::move(Found), All, Shared);
+    });
 }
 
 BugSearchSummary BugSearch::run() {

@@ -45,11 +45,11 @@ std::vector<ProgramInputs> sampleInputs(const Task &T) {
   return All;
 }
 
-/// Returns a very long word, and deep nestings of the brackets that the program
+/// Returns a very long word, and deep nestings of the brackets and prefix operators that the program
 /// mentions, as standard input and as a file.
-std::vector<ProgramInputs> longInputs(const Task &T) {
+std::vector<ProgramInputs> longInputs(const Task &T, bool MayRecurse) {
   std::vector<ProgramInputs> All;
-  for (const char Byte : StringRef("([{a")) {
+  for (const char Byte : StringRef(MayRecurse ? "([{>-!<a" : "([{a")) {
     const std::string Literal = {'\'', Byte, '\''},
                       Text(std::min<uint64_t>(Byte == 'a' ? 100'000 : 1'000'000,
                                               T.Options.InputSize),
@@ -217,25 +217,27 @@ Replayed replayUnmodified(const ProgramOptions &Source,
   return R;
 }
 
-std::optional<Verdict> testLongInputs(const ProgramOptions &Source,
-                                      const InstrumentedProgram &P,
-                                      const Limits &Within) {
+void testLongInputs(const ProgramOptions &Source, const InstrumentedProgram &P,
+                    const Limits &Within, function_ref<bool(StringRef)> IsOpen,
+                    function_ref<void(Verdict)> Report) {
   TemporaryDirectory Dir;
   if (!coversUnmodifiedProgram(Source, P) || countIgnored(P.Report) ||
       Dir.create())
-    return std::nullopt;
+    return;
   Session S(P.T, Dir.path(), Within);
   const std::string Flag = "-fsanitize=address";
   if (!buildSanitized(Source, S, Flag))
-    return std::nullopt;
-  for (const ProgramInputs &Inputs : longInputs(P.T)) {
+    return;
+  unsigned Timeouts = 0;
+  for (const ProgramInputs &Inputs :
+       longInputs(P.T, IsOpen(automatonForFault("stack-overflow", P)))) {
     const ProcessStatus E = runSanitized(S, Inputs, S.timeForStep(1, 1));
-    if (E.Termination == ProcessStatus::How::TimedOut)
+    if (E.Termination == ProcessStatus::How::TimedOut && ++Timeouts == 3)
       break;
     const std::string Fault = E.exitedWith(0) ? "" : faultIn(S.log()).str(),
                       Property = automatonForFault(Fault, P);
     // The fuzzer explains the other faults better.
-    if (!StringRef(Fault).contains("-overflow") || Property.empty())
+    if (!StringRef(Fault).contains("-overflow") || !IsOpen(Property))
       continue;
     const SourceLine Where = firstLocationIn(S.log(), Source.Files);
     // The sanitizer enlarges the frames, so a plain build must crash too.
@@ -249,9 +251,10 @@ std::optional<Verdict> testLongInputs(const ProgramOptions &Source,
         Property, Fault, Where,
         reproducerCommand(Source, {"-g", Flag, "-lm"}, Inputs));
     V.Engine = "long-inputs";
-    return V;
+    Report(std::move(V));
+    if (Fault == "stack-overflow")
+      break;
   }
-  return std::nullopt;
 }
 
 std::optional<Verdict> crossCheck(const ProgramOptions &Source,

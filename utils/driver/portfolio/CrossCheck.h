@@ -46,11 +46,12 @@ Replayed replayUnmodified(const ProgramOptions &Source,
                           Session &S);
 
 /// Runs the unmodified program on a few inputs that are far longer than the
-/// fuzzer's. Returns the first overflow of a buffer or of the stack, if that
-/// violates a property of \p P.
-std::optional<Verdict> testLongInputs(const ProgramOptions &Source,
-                                      const InstrumentedProgram &P,
-                                      const Limits &Within);
+/// fuzzer's. Calls \p Report for an overflow of a buffer or of the stack, if that
+/// violates a property of \p P that \p IsOpen.
+void testLongInputs(const ProgramOptions &Source, const InstrumentedProgram &P,
+                    const Limits &Within,
+                    llvm::function_ref<bool(llvm::StringRef)> IsOpen,
+                    llvm::function_ref<void(Verdict)> Report);
 
 } // namespace transver
 
