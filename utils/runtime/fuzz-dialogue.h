@@ -107,7 +107,8 @@ static void at_comparison_limit(void) {
   size_t size;
   part(0, &size);
   const long position = input_position();
-  const int may_read = !requested.files && !position && size && comparisons < MAX_BEFORE_READING;
+  const int may_read =
+      shared->reads && !requested.files && !position && size && comparisons < MAX_BEFORE_READING;
   const int is_stuck = position <= checked_position && !may_read;
 #ifdef TRANSVER_ENDS
   if (is_stuck && !checks_recurrence && !writes_files) {

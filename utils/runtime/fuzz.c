@@ -122,7 +122,8 @@ static struct {
 #ifdef TRANSVER_WORDS
   struct compare_log compare_log;
   int has_read;                   /* the last execution has read standard input or a file */
-  int uses_files, asks_questions; /* some execution has opened a file, or called scanf() */
+  /* Some execution has read anything, opened a file, or called scanf(). */
+  int reads, uses_files, asks_questions;
   unsigned answers_left;          /* that this execution may append (fuzz-dialogue.h) */
 #endif
   /* These are set when an execution requests environment variables or nondeterministic values. */
@@ -240,6 +241,7 @@ static void end_run(int status) {
     is_executing = 0;
 #ifdef TRANSVER_WORDS
     shared->has_read = requested.files || lseek(0, 0, SEEK_CUR) > 0;
+    shared->reads |= shared->has_read;
     shared->uses_files |= has_files;
 #endif
     if (is_persistent)

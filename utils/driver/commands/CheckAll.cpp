@@ -152,7 +152,7 @@ std::vector<PropertyStatus> Checker::status() const {
 std::vector<std::string> Checker::violated() const {
   std::vector<std::string> Names;
   for (const Item &I : Items)
-    if (I.V.S == IsFalse && !I.Of.Recovers)
+    if (I.V.S == IsFalse && (!I.Of.Recovers || Args.has(EntryOption.Name)))
       Names.push_back(I.Of.Name);
   return Names;
 }
@@ -181,7 +181,8 @@ void Checker::found(Verdict V, const InstrumentedProgram &P,
     return;
   }
   // After a violation, the proofs cover only the executions that avoid it.
-  if (I.V.S == IsTrue && violated().empty() &&
+  if (I.V.S == IsTrue &&
+      none_of(Items, [](const Item &Other) { return Other.V.S == IsFalse; }) &&
       !is_contained(V.Notes, ContradictsProof))
     V.Notes.push_back(ContradictsProof);
   if (!W.ReportFile.empty())
@@ -380,6 +381,9 @@ void Checker::annotate(const BugSearchSummary &Search) {
   for (Item &I : Items) {
     if (First.Report.Version)
       I.V.Sites = collectCheckSites(First, I.Of.Name);
+    if (I.V.S == IsTrue && !violated().empty())
+      I.V.Assumes.push_back("for executions without an earlier violation of " +
+                            join(violated(), " or "));
     if (I.IsDone)
       continue;
     I.V.Tested += Search.Tested;

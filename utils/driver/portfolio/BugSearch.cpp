@@ -250,7 +250,9 @@ bool BugSearch::fuzz(FuzzTarget &Target, double Seconds) {
   Round.KnownSites.push_back(E ? A.Site : Place);
   if (E && Listener.property(E->Automaton).Recovers) {
     const std::lock_guard<std::recursive_mutex> Held(Lock);
-    if (Combined.size() > 1)
+    // Only a check in the light build hides other violations.
+    if (Combined.size() > 1 && V.Properties.size() > 1 &&
+        Listener.property(E->Automaton).Cost == 0)
       erase_if(Combined, [&](StringRef Name) { return Name == E->Automaton; });
   } else if (E) {
     triageSameOperation(V, A, *E);
@@ -259,6 +261,8 @@ bool BugSearch::fuzz(FuzzTarget &Target, double Seconds) {
 }
 
 void BugSearch::fuzzOtherBuilds(const InstrumentedProgram &All) {
+  if (secondsLeft(Within) <= 0)
+    return;
   const std::string Uninitialized =
       automatonForFault("use-of-uninitialized-value", All);
   std::string Termination;
@@ -301,9 +305,10 @@ BugSearchSummary BugSearch::run() {
   if (Shared.create())
     return {};
   FuzzTarget *Light = &target({}, /*IsLight=*/true);
-  fuzz(*Light, 1);
-  std::thread Others(
-      [this, &All = Light->Variant->P] { fuzzOtherBuilds(All); });
+  std::thread Others([this, &All = Light->Variant->P] {
+    systemClock().sleep(/*Seconds=*/1.5, IsLightExhausted);
+    fuzzOtherBuilds(All);
+  });
   while (secondsLeft(Within) > 0 &&
          !(Light = &target({}, /*IsLight=*/true))->IsExhausted)
     fuzz(*Light, elapsed() / 2);

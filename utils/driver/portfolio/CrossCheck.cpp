@@ -231,8 +231,8 @@ void testLongInputs(const ProgramOptions &Source, const InstrumentedProgram &P,
   unsigned Timeouts = 0;
   for (const ProgramInputs &Inputs :
        longInputs(P.T, IsOpen(automatonForFault("stack-overflow", P)))) {
-    const ProcessStatus E = runSanitized(S, Inputs, S.timeForStep(1, 1));
-    if (E.Termination == ProcessStatus::How::TimedOut && ++Timeouts == 3)
+    const ProcessStatus E = runSanitized(S, Inputs, S.timeForStep(2.5, 1));
+    if (E.Termination == ProcessStatus::How::TimedOut && ++Timeouts == 2)
       break;
     const std::string Fault = E.exitedWith(0) ? "" : faultIn(S.log()).str(),
                       Property = automatonForFault(Fault, P);

@@ -142,7 +142,7 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
         ("PATH=" + sys::path::parent_path(S.T.Clang) + ":/usr/bin:/bin").str();
     ProcessStatus E =
         S.runProgram({"/bin/sh", "-c", shellLine(G, Program)}, {Path},
-                     Kinds.IsEndless ? 1.5 : S.timeForStep(1, 1),
+                     Kinds.IsEndless ? 0.8 : S.timeForStep(1, 1),
                      /*HasShadow=*/true);
     // If the violation is non-termination, a timeout reproduces it. Otherwise a
     // timeout probably means that the program waits for input, as it will in
