@@ -6,6 +6,7 @@
 #include "weave/unit/Instance.h"
 #include "weave/unit/Places.h"
 #include "clang/AST/Decl.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
 
@@ -73,6 +74,23 @@ static bool canFail(const Transition &T, const Automaton &A) {
          });
 }
 
+/// Records the text around \p Loc in \p O, if it is in preprocessed code.
+static void setSurroundings(ReportBuilder::Operation &O, SourceLocation Loc,
+                            const SourceManager &SM) {
+  if (Loc.isInvalid() || Loc.isMacroID())
+    return;
+  const auto [File, Offset] = SM.getDecomposedLoc(Loc);
+  if (!SM.getSLocEntry(File).getFile().hasLineDirectives())
+    return;
+  constexpr size_t Length = 16;
+  const StringRef Text = SM.getBufferData(File);
+  StringRef Before = Text.take_front(Offset).take_back(Length);
+  while (!llvm::all_of(Before, llvm::isPrint))
+    Before = Before.drop_front();
+  O.Before = Before.str();
+  O.After = Text.substr(Offset, Length).take_while(llvm::isPrint).str();
+}
+
 ReportBuilder::Operation UnitWeave::describe(const Site &S,
                                              const FunctionDecl &F,
                                              const char *Outcome) const {
@@ -88,6 +106,8 @@ ReportBuilder::Operation UnitWeave::describe(const Site &S,
           return canFail(*Alt.T, *Automata[S.Automaton]);
         });
       });
+  if (!O.IsAuxiliary)
+    setSurroundings(O, locationOf(S, F), Context.getSourceManager());
   O.Function = F.getNameAsString();
   O.Text = S.Statement ? firstTokens(S.Statement, Tokens, RangeOf)
                        : describeOperation(S.E->Op, Tokens, RangeOf);

@@ -46,6 +46,15 @@ bool isAtSameLine(const Counterexample &A, const Counterexample &B) {
   return X.File == Y.File && X.Line == Y.Line;
 }
 
+/// Replaces an engine's note on a whole query by its note on \p Property.
+void specializeNotes(Verdict &V, const std::string &Property) {
+  const auto Own = V.NoteByProperty.find(Property);
+  if (Own == V.NoteByProperty.end())
+    return;
+  for (const auto &Other : V.NoteByProperty)
+    std::replace(V.Notes.begin(), V.Notes.end(), Other.second, Own->second);
+}
+
 /// Extends the user's library table to mark input functions as stateful, so
 /// that a loop that reads an input in each iteration is not reported as a hang.
 bool addLibrary(Arguments &Args, const std::string &Path) {
@@ -246,6 +255,7 @@ void Checker::note(const InstrumentedProgram &P, const TemporaryDirectory &Dir,
       I->V = std::move(*Proof);
     } else if (Violated == Current.end()) {
       I->V = V;
+      specializeNotes(I->V, Name);
       I->V.S = V.S == IsTrue || IsTrivial ||
                        (V.FoundNoViolation && I->NoProof.empty())
                    ? IsTrue

@@ -80,6 +80,8 @@ struct Answer {
   bool IsUnconditional = false;
   /// The properties that were proved, even if others were not.
   std::vector<std::string> Proved;
+  /// Why each of the others was not, if the engine tells them apart.
+  std::map<std::string, std::string> ReasonByProperty;
   /// Reason is of little interest and is printed after those of other
   /// verifiers.
   bool IsMinorReason = false;

@@ -132,10 +132,13 @@ Answer runShapes(StringRef, Session &S) {
       const json::Object &Open = *Found->getObject("open");
       const auto Caveat = find_if(
           Each.Checks, [&](const std::string &Word) { return Open.get(Word); });
-      if (Caveat == Each.Checks.end())
+      if (Caveat == Each.Checks.end()) {
         Proved.push_back(Each.Property);
-      else if (A.Reason.empty())
-        A.Reason = Open.getString(*Caveat)->str();
+        continue;
+      }
+      A.ReasonByProperty[Each.Property] = Open.getString(*Caveat)->str();
+      if (A.Reason.empty())
+        A.Reason = A.ReasonByProperty[Each.Property];
     }
     std::vector<reported::Loop> Loops;
     json::Path::Root Root;

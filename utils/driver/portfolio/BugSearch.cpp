@@ -201,7 +201,7 @@ void BugSearch::triageSameOperation(const SearchVariant &V, const Answer &A,
   for (const reported::Automaton &Each : V.P.Report.Automata)
     for (const reported::Operation &O : Each.Operations)
       if (Each.Name == E.Automaton && O.Line == E.Where.Line &&
-          O.Column == E.Column)
+          O.Column == E.PreprocessedColumn)
         Texts.insert(O.Text);
   const auto IsCheckedHere = [&](const reported::Automaton &Each) {
     return is_contained(Others, Each.Name) && Listener.isOpen(Each.Name) &&

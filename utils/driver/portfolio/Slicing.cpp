@@ -13,6 +13,7 @@
 #include "driver/portfolio/Slicing.h"
 #include "driver/engines/CBMC.h"
 #include "driver/portfolio/Portfolio.h"
+#include "llvm/ADT/StringMap.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"
 

@@ -76,6 +76,8 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
         F.Reply.K == Answer::Kind::Failed ||
         (F.Reply.IsMinorReason && Done.size() > 1 && !isDefinite(F.Reply));
     append_range(V.Proved, F.Reply.Proved);
+    for (const auto &[Property, Reason] : F.Reply.ReasonByProperty)
+      V.NoteByProperty[Property] = F.Producer.Name + ": " + Reason;
     V.Tested += F.Reply.Tested;
   }
   const EngineResult *By = nullptr;

@@ -56,6 +56,8 @@ struct Verdict {
   std::vector<std::string> Assumes;
   /// The properties that were proved, possibly a subset of those checked.
   std::vector<std::string> Proved;
+  /// For some of the others, an engine's note on that property alone.
+  std::map<std::string, std::string> NoteByProperty;
   /// The engine that proved the properties in Proved.
   const transver::Engine *ProvedBy = nullptr;
   const transver::Engine *DecidedBy = nullptr; ///< Null if no engine decided.

@@ -2,6 +2,7 @@
 
 #include "driver/program/CheckSites.h"
 #include "automaton/Liveness.h"
+#include "driver/program/SourceCache.h"
 
 using namespace llvm;
 
@@ -40,12 +41,15 @@ std::vector<CheckSite> collectCheckSites(const InstrumentedProgram &P,
     if (Old.IsProved && !New.IsProved)
       Old = New;
   };
+  SourceCache Files;
   for (const reported::Automaton *A : checkedAutomata(P)) {
     if (!Name.empty() && A->Name != Name)
       continue;
     for (const reported::Operation &O : A->Operations)
       if (!O.IsAuxiliary)
-        Add(O.File, O.Line, O.Column,
+        Add(O.File, O.Line,
+            findSourceColumn(Files.line(O.File, O.Line), O.Column, O.Before,
+                             O.After),
             O.Text.empty() ? O.Function + "()" : O.Text,
             O.Outcome == "holds" || (O.Outcome == "woven" && A->IsHarmless));
     if (A->Property == EndFormula)

@@ -2,6 +2,7 @@
 
 #include "driver/project/Changed.h"
 #include "driver/engines/Engine.h"
+#include "driver/program/SourceCache.h"
 #include "driver/project/Functions.h"
 #include "driver/support/Limits.h"
 #include "llvm/ADT/SmallString.h"
@@ -70,22 +71,9 @@ bool changedSince(StringRef Commit, StringRef File, Changes &Into) {
   return true;
 }
 
-std::string SourceLines::of(const std::string &File, Lines Part) {
-  auto [Known, IsNew] = Files.try_emplace(File);
-  if (IsNew)
-    if (auto Buffer = MemoryBuffer::getFile(File))
-      for (StringRef Line : split((*Buffer)->getBuffer(), '\n'))
-        Known->second.push_back(Line.str());
-  std::string Text;
-  for (size_t I = std::max(Part.First, 1u);
-       I <= std::min<size_t>(Part.Last, Known->second.size()); ++I)
-    Text += Known->second[I - 1] + "\n";
-  return Text;
-}
-
 void keepWithCallers(std::vector<CheckedFunction> &All,
                      function_ref<bool(const CheckedFunction &)> HaveChanged) {
-  SourceLines Sources;
+  SourceCache Sources;
   // For each function name, the functions in other units that mention it.
   std::map<std::string, std::vector<const CheckedFunction *>> Callers;
   std::set<std::pair<const ListedUnit *, std::string>> Defined;
@@ -102,7 +90,8 @@ void keepWithCallers(std::vector<CheckedFunction> &All,
   for (const CheckedFunction &F : All)
     for (const auto &[File, Part] : F.Reaches) {
       auto [Names, IsNew] = NamesAt.try_emplace({File, Part.First});
-      const std::string Text = IsNew ? Sources.of(File, Part) : "";
+      const StringRef Text =
+          IsNew ? Sources.lines(File, Part.First, Part.Last) : "";
       for (StringRef Rest = Text; !(Rest = Rest.drop_until(IsOfName)).empty();
            Rest = Rest.drop_while(IsOfName))
         if (std::string Name = Rest.take_while(IsOfName).str();

@@ -42,17 +42,6 @@ void keepWithCallers(
     std::vector<CheckedFunction> &All,
     llvm::function_ref<bool(const CheckedFunction &)> HaveChanged);
 
-/// A cache of source files, accessed by line range.
-class SourceLines {
-public:
-  /// Returns the text of the lines \p Part of \p File, or an empty string if
-  /// they do not exist.
-  std::string of(const std::string &File, Lines Part);
-
-private:
-  std::map<std::string, std::vector<std::string>> Files;
-};
-
 /// Runs git in \p Dir and captures its output. Returns false if it fails.
 bool runGit(llvm::StringRef Dir, const TemporaryDirectory &Temporary,
             std::vector<std::string> PluginArgs, std::string &Output,

@@ -2,6 +2,7 @@
 
 #include "driver/portfolio/Models.h"
 #include "driver/program/ExcludedExecutions.h"
+#include "driver/program/SourceCache.h"
 #include "driver/project/FunctionChecker.h"
 #include "driver/project/Work.h"
 #include "driver/report/HtmlReport.h"
@@ -55,9 +56,8 @@ void FunctionReporter::print(const std::string &Text) {
   unsigned Line = 0, Column = 0;
   Parts[3].consumeInteger(10, Line);
   Parts[4].consumeInteger(10, Column);
-  printSourceLine(
-      outs(), StringRef(SourceLines().of(Parts[2].str(), {Line, Line})).rtrim(),
-      Line, Column);
+  printSourceLine(outs(), SourceCache().line(Parts[2], Line).rtrim(), Line,
+                  Column);
   outs() << Rest;
 }
 

@@ -5,6 +5,7 @@
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Verdict.h"
 #include "driver/program/ExcludedExecutions.h"
+#include "driver/program/SourceCache.h"
 #include "driver/project/CandidateBugs.h"
 #include "driver/project/CandidateViolations.h"
 #include "driver/project/Changed.h"
@@ -257,9 +258,11 @@ CacheKey FunctionChecker::keyOf(const CheckedFunction &F) const {
 std::string FunctionChecker::layoutOf(const CheckedFunction &F) const {
   CacheKey Key("layout");
   Key.add(realPath("."));
-  SourceLines Sources;
+  SourceCache Sources;
   for (const auto &[File, Part] : F.Reaches)
-    Key.add(File).add(utostr(Part.First)).add(Sources.of(File, Part));
+    Key.add(File)
+        .add(utostr(Part.First))
+        .add(Sources.lines(File, Part.First, Part.Last));
   for (const auto &Each : Wanted)
     Key.add(Each.first);
   return Key.str();

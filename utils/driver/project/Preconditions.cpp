@@ -17,6 +17,7 @@
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Portfolio.h"
 #include "driver/portfolio/Vacuity.h"
+#include "driver/program/SourceCache.h"
 #include "driver/project/CandidateBugs.h"
 #include "driver/support/Files.h"
 #include "llvm/ADT/STLExtras.h"
@@ -56,7 +57,8 @@ struct BadCall {
     if (V.S == IsUnknown) {
       Description = V.Run.FaultAt.File + ":" +
                     std::to_string(V.Run.FaultAt.Line) + ": " + V.Run.Fault;
-      Operation = Sources().line(V.Run.FaultAt).str();
+      Operation =
+          SourceCache().line(V.Run.FaultAt.File, V.Run.FaultAt.Line).str();
     } else if (!V.Alarm.Events.empty()) {
       const Counterexample::Event &E = V.Alarm.Events.back();
       Automaton = E.Automaton;
@@ -65,7 +67,7 @@ struct BadCall {
         Description = E.Where.File + ":" + std::to_string(E.Where.Line) + ":" +
                       (E.Column ? std::to_string(E.Column) + ":" : "") + " " +
                       (Operation.empty() ? V.Property : Operation);
-      Operation += " " + Sources().line(E.Where).str();
+      Operation += " " + SourceCache().line(E.Where.File, E.Where.Line).str();
     }
     for (const Replayed::Condition &C : V.Run.Conditions)
       if (!C.Holds) {

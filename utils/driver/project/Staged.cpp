@@ -1,6 +1,7 @@
 //===- Staged.cpp - Checking the changes staged in git --------------------===//
 
 #include "driver/project/Staged.h"
+#include "driver/program/SourceCache.h"
 #include "driver/project/Changed.h"
 #include "driver/project/FunctionChecker.h"
 #include "driver/project/OneFunction.h"
@@ -225,17 +226,20 @@ struct ProjectVersion {
   const Snapshot &Copy;
   std::deque<ListedUnit> Units = {};
   std::vector<CheckedFunction> Functions = {};
-  SourceLines Sources = {};
+  SourceCache Sources = {};
 
   std::string bodyOf(const CheckedFunction &F) {
     return F.Reaches.empty()
                ? ""
-               : Sources.of(F.Reaches[0].first, F.Reaches[0].second);
+               : Sources
+                     .lines(F.Reaches[0].first, F.Reaches[0].second.First,
+                            F.Reaches[0].second.Last)
+                     .str();
   }
   /// Returns the source line of the violation of \p F, without whitespace.
   std::string faultOf(const CheckedFunction &F) {
     const auto [File, Line] = leadingPlace(F.Description);
-    return withoutBlanks(Sources.of(File, {Line, Line}));
+    return withoutBlanks(Sources.line(File, Line).str());
   }
   /// Changes to the snapshot's directory, to which its paths are relative.
   bool enter() const {

@@ -2,6 +2,7 @@
 
 #include "driver/replay/Counterexample.h"
 #include "driver/program/InstrumentedProgram.h"
+#include "driver/program/SourceCache.h"
 #include "driver/support/Terminal.h"
 #include "llvm/ADT/StringExtras.h"
 #include <cstring>
@@ -9,18 +10,6 @@
 using namespace llvm;
 
 namespace transver {
-
-StringRef Sources::line(const SourceLine &Where) {
-  auto &Buffer = Files[Where.File];
-  if (!Buffer) {
-    auto Read = MemoryBuffer::getFile(Where.File);
-    Buffer = Read ? std::move(*Read) : MemoryBuffer::getMemBuffer("");
-  }
-  StringRef Rest = Buffer->getBuffer();
-  for (unsigned I = 1; I < Where.Line; ++I)
-    Rest = Rest.split('\n').second;
-  return Rest.split('\n').first;
-}
 
 namespace {
 
@@ -76,17 +65,19 @@ static std::string withoutModels(StringRef Text) {
   return Result + Text.str();
 }
 
-/// Returns \p Column, or the start of the line's code if macro expansion has
-/// pushed the column past the end of the line.
-static unsigned columnIn(const SourceLine &Where, unsigned Column) {
-  auto Buffer = MemoryBuffer::getFile(Where.File);
-  StringRef Rest = Buffer ? (*Buffer)->getBuffer() : "";
-  for (unsigned Line = 1; Line < Where.Line; ++Line)
-    Rest = Rest.split('\n').second;
-  const StringRef Text = Rest.split('\n').first;
-  if (Text.empty() || Column <= Text.size())
-    return Column;
-  return 1 + Text.size() - Text.ltrim().size();
+/// Maps the column of the violation \p E to its source \p Line.
+static void adjustColumn(const reported::Report &Report, StringRef Line,
+                         Counterexample::Event &E) {
+  E.PreprocessedColumn = E.Column;
+  StringRef Before, After;
+  for (const reported::Automaton &A : Report.Automata)
+    for (const reported::Operation &O : A.Operations)
+      if (O.Line == E.Where.Line && O.Column == E.Column &&
+          O.File == E.Where.File && !O.After.empty()) {
+        Before = O.Before;
+        After = O.After;
+      }
+  E.Column = findSourceColumn(Line, E.Column, Before, After);
 }
 
 /// Fills in the violation \p E from \p Text, the JSON description that the
@@ -119,7 +110,7 @@ static bool readExplanation(StringRef Text, Counterexample::Event &E) {
   } else {
     E.Where.File = std::move(File);
     E.Where.Line = NumberOf(*Root, "line");
-    E.Column = columnIn(E.Where, NumberOf(*Root, "column"));
+    E.Column = NumberOf(*Root, "column");
   }
   if (const json::Array *Notes = Root->getArray("notes"))
     for (const json::Value &Each : *Notes)
@@ -145,7 +136,7 @@ static bool readExplanation(StringRef Text, Counterexample::Event &E) {
 
 Counterexample explain(const Replayed &Run, const reported::Report &Report) {
   Counterexample C;
-  Sources Files;
+  SourceCache Files;
   for (const Step &S : Run.Steps) {
     Counterexample::Event E;
     E.Type = S.Given.Type;
@@ -155,11 +146,12 @@ Counterexample explain(const Replayed &Run, const reported::Report &Report) {
       E.K = Counterexample::Event::Kind::Violation;
       if (!readExplanation(Run.Explanation, E))
         findOperation(Report, E);
+      adjustColumn(Report, Files.line(E.Where.File, E.Where.Line), E);
     } else {
       // Distinguish the program's inputs from the instrumentation's
       // nondeterministic choices. A choice is a Boolean or an address, and is
       // made on a line that has no input call in the source.
-      StringRef Line = S.Where.Line ? Files.line(S.Where) : StringRef();
+      StringRef Line = Files.line(S.Where.File, S.Where.Line);
       if (S.Where.IsShape || S.Where.IsContextSwitch)
         E.K = Counterexample::Event::Kind::Choice;
       else if (!S.Where.Argument.empty())
@@ -303,7 +295,8 @@ void printText(const Counterexample &C, raw_ostream &OS) {
     }
     OS << '\n';
     if (E.K == Kind::Violation && E.Where.Line)
-      printSourceLine(OS, Sources().line(E.Where), E.Where.Line, E.Column);
+      printSourceLine(OS, SourceCache().line(E.Where.File, E.Where.Line),
+                      E.Where.Line, E.Column);
     for (const auto &[Where, Text] : E.Notes)
       printDiagnosticPrefix(OS, Where) << Text << '\n';
   }

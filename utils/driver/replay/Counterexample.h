@@ -12,23 +12,11 @@
 
 #include "driver/replay/Replay.h"
 #include "shared/Reported.h"
-#include "llvm/ADT/StringMap.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
 
 namespace transver {
-
-/// A cache of source files, accessed by line.
-class Sources {
-public:
-  /// Returns the text of the source line at \p Where, or an empty string if the
-  /// line does not exist.
-  llvm::StringRef line(const SourceLine &Where);
-
-private:
-  llvm::StringMap<std::unique_ptr<llvm::MemoryBuffer>> Files;
-};
 
 struct CallStack {
   std::string
@@ -45,6 +33,8 @@ struct Counterexample {
     /// The column of the violation, or of the closing parenthesis of an input
     /// call; 0 if unknown.
     unsigned Column = 0;
+    /// The violation's column in the plugin's report and in traces.
+    unsigned PreprocessedColumn = 0;
     std::string Operation;    ///< The violating operation or its description.
     std::string Automaton;    ///< The automaton that is violated.
     bool IsExplained = false; ///< Operation is a message, not source code.

@@ -151,7 +151,7 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     if (Waits && S.left() <= 0)
       break;
     if (Waits && Kinds.IsEndless)
-      return reproducerCommand(Source, {"-g"}, G);
+      return reproducerCommand(Source, {"-g", "-lm"}, G);
     const bool IsIt = mentionsViolation(S.log(), C);
     StringRef Summary = StringRef(S.log()).split("SUMMARY: ").second;
     Summary = Summary.split('\n').first;

@@ -1,6 +1,7 @@
 //===- Sarif.cpp - Verdicts for code scanning and editors -----------------===//
 
 #include "driver/portfolio/Models.h"
+#include "driver/program/SourceCache.h"
 #include "driver/replay/Steps.h"
 #include "driver/report/Results.h"
 #include "driver/support/Property.h"
@@ -76,24 +77,12 @@ public:
 private:
   /// Converts Clang's byte column to a character column.
   int64_t characters(StringRef File, int64_t Line, int64_t Column) {
-    Text &T = Files[File];
-    if (!T.Buffer) {
-      auto Read = MemoryBuffer::getFile(File);
-      T.Buffer = Read ? std::move(*Read) : MemoryBuffer::getMemBuffer("");
-      T.Buffer->getBuffer().split(T.Lines, '\n');
-    }
-    if (Line > static_cast<int64_t>(T.Lines.size()))
-      return Column;
-    return Column - count_if(T.Lines[Line - 1].take_front(Column - 1),
+    return Column - count_if(Files.line(File, Line).take_front(Column - 1),
                              [](char C) { return (C & 0xc0) == 0x80; });
   }
 
-  struct Text {
-    std::unique_ptr<MemoryBuffer> Buffer;
-    SmallVector<StringRef, 0> Lines;
-  };
   SmallString<128> Dir;
-  StringMap<Text> Files;
+  SourceCache Files;
 };
 
 /// The list of rules in a SARIF run, one for each property. A rule's

@@ -56,8 +56,9 @@ struct WitnessRun {
     bool Idles;
   };
   std::vector<Branch> Branches;
-  SourceLine Where;    ///< The violation's location; line 0 if unknown.
-  unsigned Column = 0; ///< The violation's column; 0 if unknown.
+  SourceLine Where;         ///< The violation's location; line 0 if unknown.
+  unsigned Column = 0;      ///< The violation's column; 0 if unknown.
+  unsigned TraceColumn = 0; ///< The same after preprocessing.
   /// The violation is detected at program exit, but may have occurred earlier.
   bool IsLate = false;
 };

@@ -114,6 +114,7 @@ WitnessRun runOf(const Counterexample &C) {
     if (E.K == Event::Kind::Violation) {
       Run.Where = E.Where;
       Run.Column = E.Column;
+      Run.TraceColumn = E.PreprocessedColumn;
     }
     if (!IsReturn(E))
       continue;
@@ -159,7 +160,7 @@ void addBranches(StringRef Trace, bool IsEndless, WitnessRun &Run) {
     if (TextOf("file") != Run.Where.File)
       continue;
     const unsigned Line = NumberOf("line"), Column = NumberOf("column");
-    if (Kind == "saved" && Line == Run.Where.Line && Column == Run.Column)
+    if (Kind == "saved" && Line == Run.Where.Line && Column == Run.TraceColumn)
       Stem = {All.size(), Inputs};
     if (!isOneOf(Kind, {"holds", "fails", "idles"}))
       continue;
