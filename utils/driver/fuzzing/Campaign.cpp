@@ -56,6 +56,10 @@ public:
                  [&](size_t I) { Logs[I] = work(I); });
       HasEnded = true;
     });
+    std::promise<void> CorpusIsFinal;
+    const std::future<void> Keeper =
+        std::async(std::launch::async, &Campaign::keepCorpus, this,
+                   CorpusIsFinal.get_future());
     while (!isOver(End)) {
       reportProgress();
       examineCandidates(End, /*IsFinal=*/false);
@@ -66,6 +70,7 @@ public:
     }
     Stop = true;
     Workers.join();
+    CorpusIsFinal.set_value();
     Result.Seconds = secondsSince(Start);
     Result.Executions = readState().Executions;
     if (!Result.Executions)
@@ -73,7 +78,7 @@ public:
           inconvertibleErrorCode(),
           Twine("the fuzzer does not start") +
               (isOver(End) ? " within the time limit" : ": " + Logs[0]));
-    keepCorpus();
+
     Result.Coverage = coverage();
     examineCandidates(std::min(Options.HardDeadline,
                                std::max(Options.Within.Deadline, after(3))),
@@ -94,8 +99,10 @@ private:
       if (const std::error_code Failure = sys::fs::create_directories(Path))
         return Failure;
     writeLibrarySeeds(Args, L, Dir.file("seeds"));
-    if (!Options.CorpusDir.empty())
+    if (!Options.CorpusDir.empty()) {
+      keepNewestEntries(Options.CorpusDir, MaxKeptInputs);
       copyCorpus(Options.CorpusDir, Dir.file("seeds"), MaxInputBytes);
+    }
     if (const std::error_code Failure =
             writeWholeFile(Dir.file("dictionary"), makeDictionary(L)))
       return Failure;
@@ -103,12 +110,25 @@ private:
                           std::string(sizeof(CampaignState), 0));
   }
 
-  void keepCorpus() const {
+  /// Mirrors the corpus to the cache until \p Final is ready, and then deletes it. That
+  /// takes seconds for a large corpus, so it cannot wait for the deadline.
+  void keepCorpus(const std::future<void> &Final) const {
     if (Options.CorpusDir.empty())
       return;
-    for (const char *From : {"corpus", "candidates"})
-      copyCorpus(Build.writable(From), Options.CorpusDir, MaxInputBytes);
-    keepNewestEntries(Options.CorpusDir, MaxKeptInputs);
+    CorpusMirror Corpus(Build.writable("corpus"), Options.CorpusDir,
+                        MaxInputBytes),
+        Candidates(Build.writable("candidates"), Options.CorpusDir,
+                   MaxInputBytes);
+    for (bool IsLast = false; !IsLast;) {
+      IsLast =
+          Final.wait_for(std::chrono::seconds(1)) == std::future_status::ready;
+      Corpus.update();
+      Candidates.update();
+    }
+    for (const std::string &Path :
+         {Build.writable("corpus"), Dir.file("seeds")})
+      for (const std::string &File : listDirectory(Path))
+        (void)sys::fs::remove(File);
   }
 
   /// Copies the first \p Bytes of the shared state. It is not mapped, because

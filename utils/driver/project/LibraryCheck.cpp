@@ -142,7 +142,12 @@ public:
         Checker.print(describeLibraryBug(verdictOf(Bug)));
       };
     std::vector<Verdict> Bugs;
-    if (!fuzz(End, End, Bugs))
+    // Cleaning up and writing the reports take time in proportion to the library.
+    const Clock::time_point EndOfFuzzing =
+        End -
+        std::min<Clock::duration>(All.size() * std::chrono::milliseconds(2),
+                                  (End - Start) / 20);
+    if (!fuzz(EndOfFuzzing, EndOfFuzzing, Bugs))
       return false;
     for (const auto &[Bug, V] : zip(Tested.Bugs, Bugs)) {
       if (!Bug.IsAnnounced)

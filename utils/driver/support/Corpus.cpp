@@ -13,13 +13,15 @@ using namespace llvm;
 
 namespace transver {
 
+static std::string corpusPath(StringRef Dir, StringRef Input) {
+  return (Dir + "/" +
+          toHex(SHA1::hash(arrayRefFromStringRef(Input)), /*LowerCase=*/true))
+      .str();
+}
+
 void writeCorpusFile(StringRef Dir, StringRef Input) {
   std::error_code Error;
-  raw_fd_ostream OS(
-      (Dir + "/" +
-       toHex(SHA1::hash(arrayRefFromStringRef(Input)), /*LowerCase=*/true))
-          .str(),
-      Error, sys::fs::CD_CreateNew);
+  raw_fd_ostream OS(corpusPath(Dir, Input), Error, sys::fs::CD_CreateNew);
   if (Error)
     return;
   OS << Input;
@@ -27,13 +29,30 @@ void writeCorpusFile(StringRef Dir, StringRef Input) {
   OS.clear_error(); // Any bytes are a valid input.
 }
 
-void copyCorpus(StringRef From, StringRef To, size_t MaxBytes) {
+void CorpusMirror::update() {
   if (sys::fs::create_directories(To))
     return;
-  for (const std::string &File : listDirectory(From))
-    if (uint64_t Size; !sys::path::has_extension(File) &&
-                       !sys::fs::file_size(File, Size) && Size <= MaxBytes)
-      writeCorpusFile(To, readRegularFile(File));
+  StringMap<std::string> Stale = std::exchange(Copies, {});
+  for (const std::string &File : listDirectory(From)) {
+    if (const auto Known = Stale.find(File); Known != Stale.end()) {
+      Copies[File] = std::move(Known->second);
+      Stale.erase(Known);
+    } else if (uint64_t Size; !sys::path::has_extension(File) &&
+                              !sys::fs::file_size(File, Size) &&
+                              Size <= MaxBytes) {
+      const std::string Input = readRegularFile(File);
+      writeCorpusFile(To, Input);
+      // An empty file may be about to be written.
+      if (!Input.empty())
+        Copies[File] = corpusPath(To, Input);
+    }
+  }
+  for (const auto &Entry : Stale)
+    (void)sys::fs::remove(Entry.second);
+}
+
+void copyCorpus(StringRef From, StringRef To, size_t MaxBytes) {
+  CorpusMirror(From, To, MaxBytes).update();
 }
 
 void keepNewestEntries(StringRef Dir, size_t Count) {

@@ -10,6 +10,7 @@
 #define TRANSVER_DRIVER_SUPPORT_CORPUS_H
 
 #include "llvm/ADT/ArrayRef.h"
+#include "llvm/ADT/StringMap.h"
 #include "llvm/ADT/StringRef.h"
 #include <string>
 
@@ -29,6 +30,21 @@ void keepNewestEntries(llvm::StringRef Dir, size_t Count);
 /// the user's cache, or an empty string if there is no cache.
 std::string cacheDirectoryFor(llvm::StringRef Kind,
                               llvm::ArrayRef<std::string> Files);
+
+/// An incremental copyCorpus(), for a corpus that a running fuzzer changes.
+class CorpusMirror {
+public:
+  CorpusMirror(llvm::StringRef From, llvm::StringRef To, size_t MaxBytes)
+      : From(From), To(To), MaxBytes(MaxBytes) {}
+
+  /// Copies the new inputs, and removes its copies of those that have gone.
+  void update();
+
+private:
+  std::string From, To;
+  size_t MaxBytes;
+  llvm::StringMap<std::string> Copies; ///< By the path of the original.
+};
 
 } // namespace transver
 
