@@ -214,7 +214,8 @@ void Query::replay(EngineResult &Result, const Limits &Own) {
         std::chrono::duration<double>(std::min(1.0, secondsLeft(Own) / 2)));
   const InstrumentedProgram &Program = programFor(Result.Producer);
   std::future<void> Building;
-  if (Turn && Result.Reply.RanNatively && isDrivenByInput(P.T) &&
+  // A program that reads nondeterministic values has no reproducer.
+  if (Turn && (isDrivenByInput(P.T) || Result.Reply.Inputs.empty()) &&
       !Source.HasEntry)
     Building = std::async(std::launch::async, [&] {
       Session S(Program.T, reproducerDirectory(Dir),
@@ -439,8 +440,7 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
     if (Ignored && V.S != IsFalse)
       V.Notes.push_back(ignoredText(Ignored));
   });
-  if (!holdsTrivially(P.Report) ||
-      Options.RequiresEngine)
+  if (!holdsTrivially(P.Report) || Options.RequiresEngine)
     return Query(Source, Options, Within, Dir, P).solve(V);
   V.S = IsTrue;
   V.FoundNoViolation = true;
