@@ -60,9 +60,9 @@ public:
     const std::future<void> Keeper =
         std::async(std::launch::async, &Campaign::keepCorpus, this,
                    CorpusIsFinal.get_future());
-    while (!isOver(End)) {
+    while (!isOver(endOfFuzzing())) {
       reportProgress();
-      examineCandidates(End, /*IsFinal=*/false);
+      examineCandidates(/*IsFinal=*/false);
       if ((HasEnded || isStalled()) && !solveOnce() &&
           (HasEnded || Options.StopsWhenStalled))
         break;
@@ -80,9 +80,8 @@ public:
               (isOver(End) ? " within the time limit" : ": " + Logs[0]));
 
     Result.Coverage = coverage();
-    examineCandidates(std::min(Options.HardDeadline,
-                               std::max(Options.Within.Deadline, after(3))),
-                      /*IsFinal=*/true);
+    examineCandidates(
+        /*IsFinal=*/true);
     Result.Bugs = Faults.bugs(Options.IsWanted);
     Result.Problems = Faults.problems();
     if (const size_t Count = Faults.countPendingSites())
@@ -112,7 +111,7 @@ private:
 
   /// Mirrors the corpus to the cache until \p Final is ready, and then deletes it. That
   /// takes seconds for a large corpus, so it cannot wait for the deadline.
-  void keepCorpus(const std::future<void> &Final) const {
+  void keepCorpus(const std::future<void> &Final) {
     if (Options.CorpusDir.empty())
       return;
     CorpusMirror Corpus(Build.writable("corpus"), Options.CorpusDir,
@@ -124,6 +123,7 @@ private:
           Final.wait_for(std::chrono::seconds(1)) == std::future_status::ready;
       Corpus.update();
       Candidates.update();
+      CorpusSize = Corpus.size();
     }
     for (const std::string &Path :
          {Build.writable("corpus"), Dir.file("seeds")})
@@ -160,6 +160,11 @@ private:
     const auto State = std::make_unique<CampaignState>();
     readState(State.get(), sizeof *State);
     return measureLineCoverage(Build.fuzzer(), *State);
+  }
+
+  /// Returns End, less the time that a slow disk needs to delete the corpus.
+  Clock::time_point endOfFuzzing() const {
+    return End - CorpusSize.load() * std::chrono::microseconds(200);
   }
 
   /// Until then, every second worker fuzzes only the parsers. Otherwise their
@@ -231,14 +236,15 @@ private:
       return false;
     const Clock::time_point Begin = Clock::now();
     const Limits Within = {
-        std::min(End, std::max(after(3), Begin + (End - Start) / 30)),
+        std::min(endOfFuzzing(),
+                 std::max(after(3), Begin + (End - Start) / 30)),
         uint64_t(4) << 30};
     auto Solving = std::async(std::launch::async,
                               [&] { return Solver.solve(*Target, Within); });
     while (Solving.wait_for(std::chrono::milliseconds(100)) !=
            std::future_status::ready) {
       reportProgress();
-      examineCandidates(End, /*IsFinal=*/false);
+      examineCandidates(/*IsFinal=*/false);
     }
     const std::vector<std::string> Inputs = Solving.get();
     for (const std::string &Input : Inputs) {
@@ -269,12 +275,18 @@ private:
                               L.Harness)) {
           IsQueued[I] = true;
           Faults.enqueue(std::move(*Candidate));
+          for (const char *Each : {".minimal", ".original"})
+            (void)sys::fs::remove(Build.writable("candidates/") + Twine(I) +
+                                  Each);
         }
       }
   }
 
-  void examineCandidates(Clock::time_point Deadline, bool IsFinal) {
-    for (collectCandidates(IsFinal); !isOver(Deadline) && Faults.examineNext();
+  void examineCandidates(bool IsFinal) {
+    const Clock::time_point Last = std::min(
+        Options.HardDeadline, std::max(Options.Within.Deadline, after(3)));
+    for (collectCandidates(IsFinal);
+         !isOver(IsFinal ? Last : endOfFuzzing()) && Faults.examineNext();
          collectCandidates(IsFinal))
       if (Options.OnBug)
         Faults.announce(Options.IsWanted, Options.OnBug);
@@ -291,6 +303,7 @@ private:
   double LastDiscoverySeconds = 0, SolverSeconds = 0;
   Clock::time_point Start, End;
   std::atomic<bool> Stop = false;
+  std::atomic<unsigned> CorpusSize = 0;
   std::vector<bool> IsQueued;
   CampaignResult Result;
   std::unique_ptr<Activity> Shown =
