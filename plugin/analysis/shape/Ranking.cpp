@@ -254,7 +254,7 @@ void Ranking::exportRanking(const LoopInfo &Of,
         c::quote(Text.empty() ? "$0 $1 $2" : "$0 $1 $2 || ($0 == $2 && ($3))",
                  Name, Way == Decreases ? "<" : ">", earlier(Name), Text);
   }
-  Heads.setTransitionInvariant(Loop, Text.str(), Roots, /*IsSteady=*/false);
+  Heads.setTransitionInvariant(Loop, Text.str(), Roots, /*IsMonotone=*/false);
 }
 
 void Ranking::conclude(LoopHeads *Export) {

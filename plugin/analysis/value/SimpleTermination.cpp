@@ -676,7 +676,7 @@ exportLoopInvariants(const ASTContext &Unit, const KnownValues &Known,
     if (Argument.Variable)
       Heads.setTransitionInvariant(Loop, Argument.TransitionInvariant,
                                    Argument.Variable,
-                                   /*IsSteady=*/true);
+                                   /*IsMonotone=*/true);
   for (const auto &[Loop, V, Low, High] : Known.LoopHeadBounds) {
     if (!Heads.names(Loop, *V))
       continue;

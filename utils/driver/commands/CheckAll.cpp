@@ -124,7 +124,7 @@ private:
   void adoptCachedProofs();
   /// Moves a fuzzer from W.Engines to a thread of its own, if there is one.
   std::future<BugSearchSummary>
-  startBugSearch(std::vector<std::string> PluginArgs);
+  startBugSearch(const std::vector<std::string> &PluginArgs);
   void crossCheckProofs();
   void annotate(const BugSearchSummary &Search);
   bool isAllDone() const {
@@ -350,14 +350,14 @@ int Checker::check(ArrayRef<size_t> Indices,
 }
 
 std::future<BugSearchSummary>
-Checker::startBugSearch(std::vector<std::string> PluginArgs) {
+Checker::startBugSearch(const std::vector<std::string> &PluginArgs) {
   const auto Found = find_if(W.Engines, [](const EngineInstance &E) {
     return E.capabilities().FuzzesInRounds;
   });
   if (Found == W.Engines.end() || W.AtOnce == 1 || Args.has(EntryOption.Name) ||
       is_contained(Args.Files, "-"))
     return {};
-  const EngineInstance Fuzzer = *Found;
+  const EngineInstance Fuzzer = std::move(*Found);
   W.Engines.erase(Found);
   W.HasBugSearch = true;
   return std::async(std::launch::async, [this, Fuzzer, PluginArgs] {
@@ -422,7 +422,7 @@ int Checker::run() {
   if (isAllDone())
     return 0;
 
-  std::future<BugSearchSummary> Search = startBugSearch(std::move(PluginArgs));
+  std::future<BugSearchSummary> Search = startBugSearch(PluginArgs);
   const bool IsFunction = Args.has(EntryOption.Name);
   const double ForCrossCheck =
       W.CrossChecks && !IsFunction ? std::min(1.0, W.Limits.Seconds / 10) : 0;

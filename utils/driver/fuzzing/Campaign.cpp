@@ -87,6 +87,7 @@ public:
     if (const size_t Count = Faults.countPendingSites())
       Result.Problems.insert("the budget ended before " + utostr(Count) +
                              " more faults were confirmed");
+    Keeper.wait();
     return std::move(Result);
   }
 

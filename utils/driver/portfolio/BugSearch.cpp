@@ -290,6 +290,7 @@ void BugSearch::fuzzOtherBuilds(const InstrumentedProgram &All) {
     if (!HasFailed)
       systemClock().sleep(0.4 * elapsed(), IsLightExhausted);
   }
+  LongInputs.wait();
 }
 
 void BugSearch::tryLongInputs(const InstrumentedProgram &All) {

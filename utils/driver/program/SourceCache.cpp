@@ -25,12 +25,12 @@ StringRef SourceCache::lines(StringRef File, size_t First, size_t Last) {
 
 /// Returns the length of the common prefix, ignoring white space.
 template <typename Iterator>
-static size_t countMatching(Iterator A, Iterator EndOfA, Iterator B,
-                            Iterator EndOfB) {
-  for (size_t Count = 0;; ++Count) {
+static size_t countMatching(Iterator A, const Iterator &EndOfA, Iterator B,
+                            const Iterator &EndOfB) {
+  for (size_t Count = 0;; ++Count, ++A, ++B) {
     A = std::find_if_not(A, EndOfA, isSpace);
     B = std::find_if_not(B, EndOfB, isSpace);
-    if (A == EndOfA || B == EndOfB || *A++ != *B++)
+    if (A == EndOfA || B == EndOfB || *A != *B)
       return Count;
   }
 }
