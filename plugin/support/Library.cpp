@@ -105,7 +105,7 @@ bool isKnown(StringRef Name) {
 
 bool isNamed(StringRef Name) {
   return isKnown(Name) || llvm::any_of(traitsOf(Name), [](Trait T) {
-           return unsigned(T) < std::size(TraitKeywords);
+           return T < Trait::Stateless;
          });
 }
 

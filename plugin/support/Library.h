@@ -43,7 +43,7 @@ bool has(llvm::StringRef Name, External E);
 /// Returns true if the table lists an effect for \p Name.
 bool isKnown(llvm::StringRef Name);
 /// Returns true if the table lists an effect or a trait of Traits.def for \p
-/// Name.
+/// Name. The traits that only state recording uses do not count.
 bool isNamed(llvm::StringRef Name);
 /// Returns true if a file passed to addLibrary() mentions \p Name.
 bool isUserSpecified(llvm::StringRef Name);

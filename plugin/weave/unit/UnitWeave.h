@@ -23,6 +23,7 @@
 #include "source/Ranges.h"
 #include "support/Fits.h"
 #include "support/Types.h"
+#include "weave/unit/Gaps.h"
 #include "weave/unit/Ghosts.h"
 #include "weave/unit/Helpers.h"
 #include "weave/unit/UsedCaptures.h"
@@ -124,6 +125,7 @@ struct UnitWeave {
   const InferredFacts *Inferred = nullptr;
   /// True if some site iterates over a set of configurations.
   bool HasConfigurations = false;
+  std::vector<Gap> Gaps = {};
   Goals AllGoals = {};
   ProgramEnd End = {};
   llvm::DenseMap<const Transition *, UsedCaptures> Captures{};
