@@ -221,6 +221,9 @@ private:
   /// Converts \p New to the readable form, and frees the tokens. If that fails,
   /// reports an error or writes the preprocessed form, and returns false.
   bool restoreSource(Transformed &New) {
+    // Compilers do not preprocess such a file.
+    if (compat::endsWith(Opts.Output, ".i"))
+      return true;
     const bool IsStream =
         Opts.Output == "-" || compat::startsWith(Opts.Output, "/dev/");
     llvm::SetVector<std::string, std::vector<std::string>,

@@ -38,6 +38,13 @@ struct Closure {
       C = {&C.In->Values[C.Tree->tokens().Begin], C.In->Outer};
     return C;
   }
+  /// Like value(), but also skips parentheses.
+  Closure bare() const {
+    Closure C = value();
+    while (C.Tree->is(Kind::Parens))
+      C = C.part(0).value();
+    return C;
+  }
 };
 
 class TreePrinter {
@@ -99,6 +106,11 @@ public:
     case Kind::Cases:
       return casesAsExpression(C);
     case Kind::Check:
+      if (const Closure Holds = C.part(0).bare();
+          Holds.Tree->is(Kind::Negated)) {
+        quotation("($0 ? ", Holds);
+        return quotation("$1 : (void)0)", C);
+      }
       return quotation("($0 ? (void)0 : $1)", C);
     case Kind::Using:
       return expression(C.part(0));
@@ -140,7 +152,10 @@ private:
       return;
     case Kind::Check:
       write("if (");
-      negation(C.part(0));
+      if (const Closure Holds = C.part(0).bare(); Holds.Tree->is(Kind::Negated))
+        expression(Holds.part(0));
+      else
+        negation(Holds);
       write(") ");
       return statement(C.part(1));
     default:
@@ -184,10 +199,8 @@ private:
   }
 
   void negation(Closure C) {
-    for (C = C.value(); C.Tree->is(Kind::Parens);)
-      C = C.part(0).value();
     write("!(");
-    expression(C);
+    expression(C.bare());
     write(")");
   }
 

@@ -3,6 +3,7 @@
 #include "readable/ApplyChanges.h"
 #include "Compat.h"
 #include "code/Code.h"
+#include "readable/Wrap.h"
 #include "support/LargePages.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/Support/Path.h"
@@ -12,6 +13,8 @@ using namespace clang;
 namespace transver {
 
 namespace {
+
+constexpr StringRef ByteOrderMark = "\xEF\xBB\xBF";
 
 class ChangeWriter {
 public:
@@ -30,17 +33,17 @@ public:
                 2 * size_t(Tokens.back().Offset));
     preferLargePages(Out.data(), Out.capacity());
     writeFile(SM.getMainFileID());
+    wrapChangedLine();
     return std::move(Out);
   }
 
 private:
   void writeFile(FileID File) {
     const StringRef Text = SM.getBufferData(File);
-    size_t At =
-        !Out.empty() && compat::startsWith(Text, "\xEF\xBB\xBF") ? 3 : 0;
+    size_t At = !Out.empty() && compat::startsWith(Text, ByteOrderMark) ? 3 : 0;
     HasLineDirectives |= SM.getSLocEntry(File).getFile().hasLineDirectives();
     for (const SourceChange &Change : Changes.ByFile.at(File)) {
-      Out += Text.slice(At, Change.Begin);
+      writeSource(Text.slice(At, Change.Begin));
       At = std::max<size_t>(At, Change.End);
       const SourceLocation Loc =
           SM.getLocForStartOfFile(File).getLocWithOffset(Change.Begin);
@@ -50,6 +53,7 @@ private:
         At += resume(Text.substr(At), Change.New);
         break;
       case SourceChange::Kind::Lines:
+        wrapChangedLine();
         if (At == Text.size() && At)
           Out += Newline;
         writeTokens(Change.New, Loc, /*IsInline=*/false);
@@ -58,7 +62,19 @@ private:
           Out += Newline;
         break;
       case SourceChange::Kind::LineNumber:
+        // The line cannot be broken once its number is set.
+        if (FirstChange &&
+            Out.size() - startOfLine() +
+                    Text.substr(At, MaxLineLength).split('\n').first.size() >
+                MaxLineLength)
+          startLine("    ");
+        FirstChange.reset();
         restoreLineNumber(SM.getPresumedLoc(Loc));
+        break;
+      case SourceChange::Kind::Comment:
+        if (At == Text.size())
+          startLine();
+        writeCommentAbove(Change.Text);
         break;
       case SourceChange::Kind::Text:
         Out += llvm::join(llvm::split(Change.Text, "\n"), Newline);
@@ -68,7 +84,49 @@ private:
         break;
       }
     }
-    Out += Text.substr(At);
+    writeSource(Text.substr(At));
+  }
+
+  void writeSource(StringRef Text) {
+    if (const size_t End = FirstChange ? Text.find('\n') : StringRef::npos;
+        End != StringRef::npos) {
+      const StringRef Rest = Text.take_front(End).rtrim('\r');
+      Out += Rest;
+      wrapChangedLine();
+      Text = Text.drop_front(Rest.size());
+    }
+    Out += Text;
+  }
+
+  size_t startOfLine() const { return Out.rfind('\n') + 1; }
+
+  /// Breaks the current line if it has changed and is too long.
+  void wrapChangedLine() {
+    if (!FirstChange)
+      return;
+    const size_t From = *std::exchange(FirstChange, std::nullopt),
+                 Start = Out.rfind('\n', From) + 1;
+    if (const StringRef Line = StringRef(Out).substr(Start);
+        Line.size() > MaxLineLength)
+      Out.replace(Start, Line.size(),
+                  wrapLine(Line, From - std::min(From, Start), Newline));
+  }
+
+  /// Puts \p Comment above the current line. Starts a new line first if that one continues a comment or a line, or must keep its number.
+  void writeCommentAbove(StringRef Comment) {
+    const StringRef Above = StringRef(Out).take_front(startOfLine()),
+                    Line = StringRef(Out).substr(Above.size());
+    const std::string Indent =
+        Line.take_front(Line.find_first_not_of(" \t")).str();
+    if (Line.contains("*/") || compat::endsWith(Above, Splice) ||
+        compat::startsWith(Line, ByteOrderMark) ||
+        (Known.Line && Known.Offset >= Above.size()))
+      startLine(Indent);
+    const std::string Text =
+        wrapLine(Indent + Comment.str(), 0, Newline) + Newline.str();
+    Out.insert(startOfLine(), Text);
+    if (FirstChange)
+      *FirstChange += Text.size();
   }
 
   /// Also disables the warnings that Clang omits for headers.
@@ -92,6 +150,7 @@ private:
 
   void startLine(StringRef Indent = "") {
     Out.resize(trimmed().size());
+    wrapChangedLine();
     if (!isLineBlank() || compat::endsWith(Out, Splice))
       Out += Newline;
     Out += Indent;
@@ -161,14 +220,14 @@ private:
                              (Tokens[Begin - 1].Kind == tok::r_paren ||
                               isControlKeyword(Output.spelling(Begin - 1))) &&
                              !isLineBlank()));
-      for (const StringRef Moved : Changes.Comments.lookup(Begin)) {
-        startLine(Output.indentOf(Begin));
-        (Out += Moved) += Newline;
-      }
       if (Continues)
         separate(First.HasSpace, Output.spelling(Begin)[0]);
       else
         startLine(First.Kind == tok::hash ? "" : Output.indentOf(Begin));
+      for (const StringRef Above : Changes.Comments.lookup(Begin))
+        writeCommentAbove(Above);
+      if (!FirstChange && First.Kind != tok::hash)
+        FirstChange = trimmed().size();
       bool IsInserted = !Continues && !Depth && !First.IsBlockBrace &&
                         First.Kind != tok::hash;
       for (End = Begin; End == Begin || (End < New.End && !Tokens[End].Breaks);
@@ -209,7 +268,7 @@ private:
           compat::endsWith(Above.rtrim(), "\\"))
         startLine();
       Out.insert(
-          Out.rfind('\n') + 1,
+          startOfLine(),
           "#line " + std::to_string(Place.getLine()) +
               (IsSameFile ? "" : " " + c::literal(Place.getFilename()).str()) +
               Newline.str());
@@ -225,6 +284,8 @@ private:
   const StringRef DefaultComment, Newline;
   const std::string Splice = ("\\" + Newline).str();
   std::string Out;
+  /// The offset in \c Out of the first change in the current line.
+  std::optional<size_t> FirstChange;
   bool HasLineDirectives = false;
   /// The latest offset in \c Out whose presumed location is known.
   struct {

@@ -113,6 +113,7 @@ public:
         replace(Removed, New);
       else if (!New.empty())
         insert(Previous, Next, New);
+      placeComments(New, Next);
       if (contains(Next, LineUses))
         add(Next.File, {Kind::LineNumber, Next.Begin, Next.Begin});
       Previous = &Next;
@@ -443,9 +444,32 @@ private:
   }
 
   void add(FileID File, SourceChange Change) {
-    if (Change.K == Kind::LineNumber || Change.Begin != Change.End ||
-        !Change.New.empty())
+    if (Change.K == Kind::LineNumber || Change.K == Kind::Comment ||
+        Change.Begin != Change.End || !Change.New.empty())
       Result.ByFile[File].push_back(std::move(Change));
+  }
+
+  /// Places the comment lines that precede one of the tokens \p New, or a token of the kept span \p Next after them.
+  void placeComments(TokenRange New, const SourceSpan &Next) {
+    for (unsigned At = New.Begin;
+         !Unplaced.empty() &&
+         Unplaced[0].Offset < Output.Tokens[Next.Printed.End - 1].Offset;
+         Unplaced = Unplaced.drop_front()) {
+      const PrintedUnit::CommentLine &Line = Unplaced[0];
+      while (Output.Tokens[At].Offset < Line.Offset)
+        ++At;
+      unsigned First = At;
+      while (First > New.Begin && !Output.Tokens[First].Breaks)
+        --First;
+      if (At < New.End)
+        Result.Comments[First].push_back(Line.Text);
+      else if (Line.IsInPrologue)
+        add(SM.getMainFileID(),
+            {Kind::Comment, Result.Top, Result.Top, {}, Line.Text.str()});
+      else
+        add(Next.File,
+            {Kind::Comment, Next.Begin, Next.Begin, {}, Line.Text.str()});
+    }
   }
 
   /// Comments and directives between the removed spans stay.
@@ -518,6 +542,7 @@ private:
   const SourceManager &SM;
   const SourceRecord &Record;
   PrintedUnit &Output;
+  ArrayRef<PrintedUnit::CommentLine> Unplaced = Output.CommentLines;
   LineFinder Places{SM};
   std::set<SourceLocation> LineUses;
   std::vector<unsigned> Matches; ///< The output token of each input token.

@@ -26,6 +26,7 @@ struct SourceChange {
     Lines,  ///< By whole lines of output tokens. Begin is the start of a line.
     LineNumber, ///< By nothing, but the line must keep its number and file
                 ///< name.
+    Comment,    ///< By nothing, but \c Text goes above the line.
     Text,       ///< By \c Text.
     Header      ///< By the file \c Header with its own changes.
   };
@@ -48,7 +49,7 @@ struct SourceChanges {
     unsigned End;
   };
   llvm::DenseMap<unsigned, MacroUse> MacroUses;
-  /// Likewise, the comments above the statement that starts at the key.
+  /// The comments above the statement that starts at the key.
   llvm::DenseMap<unsigned, std::vector<llvm::StringRef>> Comments;
   /// The offset in the main file after its introductory comment.
   unsigned Top = 0;

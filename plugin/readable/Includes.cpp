@@ -93,7 +93,8 @@ private:
     Copied.insert(SM.getMainFileID());
     for (const auto &[File, Own] : Changes.ByFile)
       if (llvm::any_of(Own, [](const SourceChange &C) {
-            return C.K != SourceChange::Kind::LineNumber;
+            return C.K != SourceChange::Kind::LineNumber &&
+                   C.K != SourceChange::Kind::Comment;
           }))
         copyWithIncluders(File);
     for (size_t Count = 0;

@@ -174,6 +174,7 @@ void PrintedUnit::lex(const LangOptions &Language, Callback Add) {
   Raw.SetCommentRetentionState(true);
   unsigned Line = 1, End = 0;
   StringRef Comment;
+  bool IsInPrologue = true;
   for (Token Tok; Tokens.empty() || Tokens.back().Kind != tok::eof;) {
     Raw.LexFromRawLexer(Tok);
     PrintedToken New = {};
@@ -184,6 +185,9 @@ void PrintedUnit::lex(const LangOptions &Language, Callback Add) {
       continue;
     if (Tok.is(tok::comment)) {
       Comment = Text.substr(New.Offset, New.Length);
+      if (*Comment.end() == '\n' && Tok.isAtStartOfLine())
+        CommentLines.push_back(
+            {std::exchange(Comment, ""), New.Offset, IsInPrologue});
       continue;
     }
     const unsigned LineEnds = Text.slice(End, New.Offset).count('\n');
@@ -196,6 +200,7 @@ void PrintedUnit::lex(const LangOptions &Language, Callback Add) {
       New.Length = Directive.size();
       End = New.Offset + New.Length;
       const std::optional<LineMarker> Marker = parseLineMarker(Directive);
+      IsInPrologue &= !Marker;
       if (Marker)
         Line = Marker->Line - 1;
       if (Marker || compat::startsWith(Directive, "#undef "))

@@ -50,6 +50,14 @@ public:
   /// Ends with a token of kind `eof`.
   std::vector<PrintedToken> Tokens;
 
+  /// A comment that has a line of its own.
+  struct CommentLine {
+    llvm::StringRef Text;
+    unsigned Offset;
+    bool IsInPrologue; ///< It precedes all line markers.
+  };
+  std::vector<CommentLine> CommentLines;
+
   /// Returns the number of tokens, not counting the `eof`.
   unsigned size() const { return Tokens.size() - 1; }
   llvm::StringRef spelling(unsigned I) const {

@@ -422,6 +422,10 @@ std::string prototype(StringRef Name, QualType ReturnType, QualType Parameter,
   PrintingPolicy Policy = Context.getPrintingPolicy();
   Policy.Bool = false;
   Type.getAsStringInternal(Declared, Policy);
+  // Clang parenthesizes the name of a function.
+  if (const size_t At = Declared.find(("(" + Name + ")").str());
+      At != std::string::npos)
+    Declared.replace(At, Name.size() + 2, Name.str());
   return c::statements("$0$1;", Storage, Declared).str();
 }
 

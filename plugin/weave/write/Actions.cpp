@@ -1,10 +1,12 @@
 //===- Actions.cpp - Code for the actions of a transition -----------------===//
 
 #include "automaton/CParser.h"
+#include "code/Complement.h"
 #include "weave/unit/Instance.h"
 #include "weave/write/Explain.h"
 #include "weave/write/Monitor.h"
 #include "weave/write/Reactions.h"
+#include "weave/write/Templates.h"
 
 using namespace clang;
 
@@ -88,6 +90,50 @@ Code translateStmt(Firing &F, const CStmt &S) {
   llvm_unreachable("unknown statement kind");
 }
 
+bool isIntegerTypeName(StringRef Type) {
+  const StringRef Words[] = {"_Bool", "char",   "short",   "int",
+                             "long",  "signed", "unsigned"};
+  return llvm::all_of(llvm::split(Type, ' '), [&](StringRef Word) {
+    return llvm::is_contained(Words, Word);
+  });
+}
+
+/// Returns true if no part of \p E can be a NaN, at any site that shares the code of \p F (see templateOf()).
+bool isOrdered(const Firing &F, const CExpr &E) {
+  const auto OperandsAre = [&] {
+    return llvm::all_of(E.Operands,
+                        [&](const auto &Part) { return isOrdered(F, *Part); });
+  };
+  switch (E.K) {
+  case CExpr::Kind::Number:
+    return E.Text.find_first_of(".eEpP") == std::string::npos;
+  case CExpr::Kind::Capture:
+    // Outside a template, the comparisons within an operand are visible too.
+    if (const Expr *Operand = F.bound(E.Number).E;
+        Operand && !F.Template && !F.Helper)
+      if (const auto *B =
+              dyn_cast<BinaryOperator>(Operand->IgnoreParenImpCasts());
+          B && (B->isRelationalOp() || B->isLogicalOp()))
+        return false;
+    return F.A.BlockSets.empty() && !capturesFloat(F.S, *F.Alt);
+  case CExpr::Kind::Name:
+    if (const VarDecl *V = nullptr; !F.Template && !F.G.Locals.count(E.Text))
+      return !F.Program.lookupVariable(E.Text, V).empty() && V &&
+             V->getType()->isIntegerType();
+    return llvm::any_of(F.A.Locals, [&](const Local &L) {
+      return L.Name == E.Text && isIntegerTypeName(StringRef(L.Prefix).trim());
+    });
+  case CExpr::Kind::Cast:
+    return isIntegerTypeName(E.Text) && OperandsAre();
+  case CExpr::Kind::Prefix:
+    return E.Text != "*" && OperandsAre();
+  case CExpr::Kind::Binary:
+    return OperandsAre();
+  default:
+    return false;
+  }
+}
+
 /// Translates an ASSERT or ASSUME action with condition \p E.
 Code translateAssertOrAssume(Firing &F, const Action &Act, const CExpr &E) {
   if (Act.K == Action::Kind::Assert) {
@@ -96,9 +142,13 @@ Code translateAssertOrAssume(Firing &F, const Action &Act, const CExpr &E) {
     if (Code Access = emitMonitoredAccess(F, Act, Conjuncts); !Access.empty())
       return Access;
   }
-  const Code Condition = F.expression(E);
-  if (Act.K == Action::Kind::Assert)
+  Code Condition = F.expression(E);
+  if (Act.K == Action::Kind::Assert) {
+    // A check of `!x` is printed as `if (x)`.
+    if (F.Unit.Opts.IsReadable && !Condition.is(c::Kind::Hole))
+      Condition = c::negated(c::complement(Condition, isOrdered(F, E)));
     return c::check(Condition, violation(F, &Act));
+  }
   if (F.G.Monitor)
     return c::ifThen(c::negated(Condition), emitStop(F));
   // Compare the condition with 0 unless it is already a truth value.

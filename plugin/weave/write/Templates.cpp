@@ -31,12 +31,27 @@ const Alternative *certainAlternative(const Site &S) {
              : nullptr;
 }
 
+bool capturesFloat(const Site &S, const Alternative &Alt) {
+  const auto IsFloat = [](const auto *Node) {
+    return Node && Node->getType().getAtomicUnqualifiedType()->isFloatingType();
+  };
+  return (S.E->Op.K == Operation::Kind::Declare && IsFloat(S.E->Op.Var)) ||
+         llvm::any_of(Alt.Bound, [&](const Binding &B) {
+           return IsFloat(B.Variable) || IsFloat(B.E) ||
+                  (B.E && IsFloat(B.E->IgnoreParenImpCasts()));
+         });
+}
+
 const Alternative *templateOf(const Site &S, const UnitWeave &Unit) {
   const Automaton &A = *Unit.Automata[S.Automaton];
   if (Unit.Opts.Explain || A.States.size() != 1 || !A.ElementSets.empty() ||
       S.Inst || (Unit.isMonitor() && !A.BlockSets.empty()))
     return nullptr;
   const Alternative *Alt = certainAlternative(S);
+  // How a comparison is negated depends on whether an operand can be a NaN.
+  if (Alt && Unit.Opts.IsReadable && A.BlockSets.empty() &&
+      capturesFloat(S, *Alt))
+    return nullptr;
   return Alt && Alt->T->To != Transition::Target::Goal ? Alt : nullptr;
 }
 

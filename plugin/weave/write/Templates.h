@@ -33,6 +33,9 @@ bool dependsOnSite(const CExpr &E, const Ghosts &G);
 /// unconditionally, and null otherwise.
 const Alternative *certainAlternative(const Site &S);
 
+/// Returns true if an operand that \p Alt captures at \p S has a floating type.
+bool capturesFloat(const Site &S, const Alternative &Alt);
+
 /// Returns the matching transition of \p S if its code can be cached, and null
 /// otherwise. It must be unconditional, the automaton must have a single state
 /// and no set variables or per-loop instances, and explain=yes must be off.
