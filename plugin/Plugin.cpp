@@ -234,8 +234,7 @@ private:
     llvm::Expected<std::string> Text = makeReadable(
         CI, std::move(Tokens), Source, New.Text, std::move(*New.Offsets),
         {IsStream ? "<stdout>" : StringRef(Opts.Output),
-         Names.empty() ? "" : "/* " + llvm::join(Names, ", ") + " */",
-         !Opts.Condition.empty()});
+         llvm::join(Names, ", "), !Opts.Condition.empty(), Opts.Prof});
     if (Text) {
       New.Text = std::move(*Text);
       return true;

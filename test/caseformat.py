@@ -67,6 +67,9 @@ class CaseTest(lit.formats.FileBasedTest):
         transform = [config.transver, "transform", *what, *keys.get("flags", "").split(), path, "-o", output]
         commands = [transform + (["--", *narrow] if narrow else []),
                     self.explore(config, keys, narrow, keys["verdict"], output)]
+        if keys.get("property") in ("no-overflow", "unsigned-overflow") and "--form" not in keys.get("flags", ""):
+            # The two forms test for overflow in different ways.
+            commands += [[*transform[:2], "--form=preprocessed", *commands[0][2:]], commands[1]]
         return self.run(config, commands)
 
     def explore(self, config, keys, narrow, verdict, output):

@@ -210,7 +210,7 @@ Code ifThen(const Code &Condition, const Code &Then, const Code &Else = {});
 Code when(const Code &Condition, const Code &Step);
 /// An `if … else if …` chain from alternating conditions and bodies.
 Code cases(llvm::ArrayRef<Code> ConditionsAndBodies);
-/// Executes Failure if Condition is false.
+/// Executes Failure if Condition is false. For `negated(X)`, X itself is tested, so it must bind more tightly than `?:`.
 Code check(const Code &Condition, const Code &Failure);
 /// Returns Step as statements on one line, or empty code if Step contains no
 /// statement.

@@ -14,7 +14,15 @@ namespace transver {
 
 namespace {
 
-constexpr StringRef ByteOrderMark = "\xEF\xBB\xBF";
+/// Returns the end of the whole generated declarations that start \p Tokens.
+unsigned endOfSupportCode(ArrayRef<PrintedToken> Tokens) {
+  unsigned End = 0;
+  for (unsigned I = 0; I < Tokens.size() && !(I && Tokens[I - 1].IsOriginal);
+       ++I)
+    if (Tokens[I].Breaks && Tokens[I].IsAtFileScope)
+      End = I;
+  return End;
+}
 
 class ChangeWriter {
 public:
@@ -210,6 +218,12 @@ private:
       writeLine("#pragma push_macro(\"" + Name + "\")");
       writeLine("#undef " + Name);
     }
+    const unsigned SupportEnd =
+        New.Begin || DefaultComment.empty()
+            ? 0
+            : endOfSupportCode(Tokens.take_front(New.End + 1));
+    if (SupportEnd)
+      writeLine("/* begin of TransVer's support code */");
     StringRef Comment = DefaultComment;
     unsigned Depth = 0; // Of the blocks within a commented statement.
     for (unsigned Begin = New.Begin, End; Begin < New.End; Begin = End) {
@@ -249,8 +263,11 @@ private:
       if (const StringRef Own = Output.commentBefore(Begin);
           !Own.empty() || First.StartsLine)
         Comment = Own.empty() ? DefaultComment : Own;
-      if (IsInserted && Tokens[End].Breaks && !Comment.empty())
+      if (IsInserted && Tokens[End].Breaks && !Comment.empty() &&
+          End > SupportEnd)
         (Out += ' ') += Comment;
+      if (End == SupportEnd)
+        writeLine("/* end of TransVer's support code */");
     }
     for (const StringRef Name : Macros)
       writeLine("#pragma pop_macro(\"" + Name + "\")");

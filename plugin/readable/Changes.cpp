@@ -38,7 +38,7 @@ struct SourceSpan {
 /// Returns the offset after the comments that start \p Text, if a blank line or
 /// a directive follows them.
 unsigned endOfIntroduction(StringRef Text) {
-  size_t At = compat::startsWith(Text, "\xEF\xBB\xBF") ? 3 : 0, End = At;
+  size_t At = compat::startsWith(Text, ByteOrderMark) ? 3 : 0, End = At;
   while (const size_t Length = lengthOfLineEnd(Text.substr(At))) {
     const bool IsBlank = Text.substr(At, Length).trim().empty();
     At += Length;

@@ -19,6 +19,8 @@
 
 namespace transver {
 
+constexpr llvm::StringRef ByteOrderMark = "\xEF\xBB\xBF";
+
 /// Replaces the bytes [Begin, End) of a file.
 struct SourceChange {
   enum class Kind {

@@ -5,6 +5,7 @@
 #include "output/Object.h"
 #include "readable/ApplyChanges.h"
 #include "readable/Includes.h"
+#include "readable/Wrap.h"
 #include "support/LargePages.h"
 #include "llvm/Support/Path.h"
 
@@ -75,6 +76,43 @@ static std::string firstDifference(Preprocessor &PP,
   }
 }
 
+/// Adds the first comment, which says what the file is and how to use it.
+static void addIntroduction(const SourceManager &SM,
+                            const ReadableOptions &Options,
+                            const PrintedUnit &Output, SourceChanges &Changes) {
+  using llvm::sys::path::filename;
+  const FileID Main = SM.getMainFileID();
+  const std::string File =
+      Options.Path == "<stdout>" ? "FILE" : filename(Options.Path).str();
+  std::vector<std::string> Lines = {
+      ("/* " + filename(SM.getBufferName(SM.getLocForStartOfFile(Main))) +
+       ", instrumented by TransVer for " + Options.Properties + ".")
+          .str()};
+  if (Options.Prof == Profile::Native) {
+    Lines.push_back("   To run it, compile it in place of the original.");
+  } else if (Options.Prof != Profile::SvComp) {
+    Lines.push_back("   To verify it, use the tool of the profile " +
+                    std::string(getProfileInfo(Options.Prof).Name) + ".");
+  } else {
+    if (Output.mentions("reach_error"))
+      Lines[0] += " A violation calls reach_error.";
+    Lines.push_back("   To verify it, with all other units: cbmc "
+                    "--no-standard-checks --unwind 10 --unwinding-assertions " +
+                    File);
+    Lines.push_back("   To run it on generated inputs: transver check "
+                    "--property unreach-call " +
+                    File);
+  }
+  Lines.back() += " */";
+  std::string Text;
+  for (const std::string &Line : Lines)
+    Text += wrapLine(Line, 0, "\n") + "\n";
+  const unsigned At = compat::startsWith(SM.getBufferData(Main), ByteOrderMark)
+                          ? ByteOrderMark.size()
+                          : 0;
+  Changes.ByFile[Main].push_front({SourceChange::Kind::Text, At, At, {}, Text});
+}
+
 llvm::Expected<std::string>
 makeReadable(CompilerInstance &CI, std::unique_ptr<TokenBuffer> Input,
              const SourceRecord &Record, const std::string &Preprocessed,
@@ -86,11 +124,13 @@ makeReadable(CompilerInstance &CI, std::unique_ptr<TokenBuffer> Input,
                                       Output, Options.IsResidual);
   const StringRef Directory = llvm::sys::path::parent_path(Options.Path);
   changeDirectives(CI, Record, Directory.empty() ? "." : Directory, Changes);
+  if (!Options.Properties.empty())
+    addIntroduction(CI.getSourceManager(), Options, Output, Changes);
   Input.reset();
   releaseFreePages();
-  std::string Text = applyChanges(CI.getPreprocessor(),
-                                  std::exchange(Changes, SourceChanges()),
-                                  Output, Options.Comment);
+  std::string Text = applyChanges(
+      CI.getPreprocessor(), std::exchange(Changes, SourceChanges()), Output,
+      Options.Properties.empty() ? "" : "/* " + Options.Properties + " */");
 
   std::string Difference;
   if (preprocessText(CI, Text, Options.Path,

@@ -22,6 +22,7 @@
 #define TRANSVER_READABLE_READABLE_H
 
 #include "readable/SourceRecord.h"
+#include "shared/Profile.h"
 #include "source/TokenBuffer.h"
 #include "clang/Frontend/CompilerInstance.h"
 #include "llvm/Support/Error.h"
@@ -31,9 +32,10 @@ namespace transver {
 struct ReadableOptions {
   /// The file from whose directory the includes must work.
   llvm::StringRef Path;
-  /// The comment for inserted statements; may be empty.
-  std::string Comment;
+  /// The names of the woven properties, for comments; may be empty.
+  std::string Properties;
   bool IsResidual; ///< The program comes from a reducer.
+  Profile Prof;
 };
 
 /// Returns the readable form of \p Preprocessed, which has line markers and was

@@ -44,6 +44,13 @@ void EditSet::insertLine(TokenIndex At, const Code &Text, bool BeforePragmas,
   Lines[Known->second].push_back({Text.str(), BeforePragmas, Events});
 }
 
+void EditSet::takeLines(TokenIndex At,
+                        llvm::function_ref<bool(const std::string &)> Take) {
+  if (const auto Found = LinesOf.find(At); Found != LinesOf.end())
+    llvm::erase_if(Lines[Found->second],
+                   [&](const Line &L) { return Take(L.Text); });
+}
+
 void EditSet::insertAfter(TokenIndex At, const Code &Text) {
   touch(At);
   After[At].push_back({Text.str(), false});

@@ -46,6 +46,10 @@ public:
   void insertLine(TokenIndex At, const Code &Text, bool BeforePragmas = false,
                   unsigned Events = 0);
 
+  /// Offers the lines before token \p At to \p Take, in order, and removes those for which it returns true.
+  void takeLines(TokenIndex At,
+                 llvm::function_ref<bool(const std::string &)> Take);
+
   /// Inserts Text after token At. Insertions appear in call order.
   void insertAfter(TokenIndex At, const Code &Text);
 

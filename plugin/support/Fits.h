@@ -29,6 +29,12 @@ namespace transver {
 /// An integer operation that can overflow.
 enum class ArithKind { Add, Sub, Mul, Div, Rem, Shl, Neg };
 
+/// Returns a word for \p Kind, to be used in the names of generated functions.
+inline const char *mnemonicOf(ArithKind Kind) {
+  const char *const Words[] = {"add", "sub", "mul", "div", "rem", "shl", "neg"};
+  return Words[static_cast<unsigned>(Kind)];
+}
+
 /// An integer operation, with its operands and the types in which it is
 /// computed.
 struct Arith {
@@ -136,6 +142,8 @@ struct FitsOperands {
   Code Left, Right;
   bool LeftIsConverted = false; ///< Left already has the type Arith::Type.
   bool RightIsConverted = false;
+  /// Names for the limits of Arith::Type. If empty, literals are used.
+  Code Min = {}, Max = {};
 };
 
 /// Returns a C expression that is true if \p A does not overflow. \p Left and

@@ -134,10 +134,9 @@ static ShiftAmount shiftAmount(const Arith &A, const Code &R, unsigned Width,
 /// Returns the check that an unsigned operation does not wrap around. \p L and
 /// \p R have the operation's type, except that a shift amount keeps its own.
 static Code unsignedFits(const Arith &A, const Code &L, const Code &R,
-                         const ASTContext &Context, const Interval *Left,
-                         const Interval *Right) {
+                         const Code &Max, const ASTContext &Context,
+                         const Interval *Left, const Interval *Right) {
   unsigned Width = Context.getIntWidth(A.Type);
-  const Code Max = maxOf(A.Type, Context);
   // $0 and $1 are the operands, $2 is the largest value.
   const auto Format = [&](const char *Form, const Code &More = {}) {
     return c::quote(Form, L, R, Max, More);
@@ -188,6 +187,7 @@ Code fitsExpression(const Arith &A, const FitsOperands &Operands,
   QualType T = A.Type;
   unsigned Width = Context.getIntWidth(T);
   const Code &L = Operands.Left, &R = Operands.Right;
+  const Code Max = Operands.Max.empty() ? maxOf(T, Context) : Operands.Max;
   // Comparisons need both sides in the operation's type.
   Code LC = Operands.LeftIsConverted ? L : c::cast(typeName(T, Context), L);
   Code RC = Operands.RightIsConverted ? R : c::cast(typeName(T, Context), R);
@@ -197,13 +197,15 @@ Code fitsExpression(const Arith &A, const FitsOperands &Operands,
       LC = number(Left->Low);
     if (RPoint && Right->High.getActiveBits() < 32)
       RC = number(Right->Low);
-    return unsignedFits(A, LC, A.Kind == ArithKind::Shl ? R : RC, Context, Left,
-                        Right);
+    return unsignedFits(A, LC, A.Kind == ArithKind::Shl ? R : RC, Max, Context,
+                        Left, Right);
   }
   // $0 and $1 are the operands, $2 and $3 the smallest and the largest value.
   const auto Format = [&](const char *Form, const Code &More = {}) {
-    const Code Max = maxOf(T, Context);
-    return c::quote(Form, LC, RC, c::quote("(-$0 - 1)", Max), Max, More);
+    return c::quote(Form, LC, RC,
+                    Operands.Min.empty() ? c::quote("(-$0 - 1)", Max)
+                                         : Operands.Min,
+                    Max, More);
   };
   WiderType Wider =
       Width <= 32 && !T->isBitIntType() ? widerThan32(Context) : WiderType();
@@ -261,8 +263,7 @@ Code fitsExpression(const Arith &A, const FitsOperands &Operands,
   case ArithKind::Shl: {
     ShiftAmount Amount = shiftAmount(A, R, Width, Right);
     if (A.ShiftIsValue)
-      return shiftKeepsValue(A, LC, Amount.Text, maxOf(T, Context), Width, Left,
-                             Right);
+      return shiftKeepsValue(A, LC, Amount.Text, Max, Width, Left, Right);
     if (Amount.IsNever)
       return "0";
     const char *Form = "$0 >= 0 && $0 <= $3 >> $4";

@@ -28,6 +28,7 @@
 #include "weave/unit/Helpers.h"
 #include "weave/unit/Names.h"
 #include "weave/unit/SiteText.h"
+#include "weave/unit/SupportCode.h"
 #include "clang/Basic/TargetInfo.h"
 
 using namespace clang;
@@ -546,6 +547,8 @@ void addDefinitions(UnitWeave &Unit, GhostState &Ghost, bool KeepsError,
   else if (Prims.isUsed(c::UsesExplain))
     Add(Result.Prologue, explainDeclarations(Unit.Context));
   Add(Result.Prologue, Ghost.afterRuntime());
+  if (Unit.isForReader())
+    gatherSupportCode(Unit, Result.Prologue, Result.Epilogue);
 }
 
 } // namespace
@@ -624,7 +627,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                     isUsableAsErrorFunction(ReachError, Context);
   renameOwnErrors(Context, Tokens, Fresh, IsNative, Opts.IsPart,
                   KeepsError ? StringRef(ReachError) : StringRef(), Edits,
-                  Result.Epilogue);
+                  Result.Epilogue, Unit.isForReader());
 
   GhostState Ghost(Unit, CFAs);
   UnitWeaver Weaver(Unit, CFAs, Ghost, KeepsError);

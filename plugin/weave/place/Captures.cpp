@@ -165,7 +165,7 @@ void requestCaptures(FunctionWeave &W, const Site &S) {
          (IsLValue || !reads(Bare, Writes, [&](const VarDecl *V) {
             return W.Program.isPrivate(V);
           })));
-    if (IsStable)
+    if (IsStable || (IsCall && W.Program.isUnaffectedBy(E, Whole)))
       return;
     Operands::Capture &C = W.Program.Captured[Bare];
     C.IsLValue = IsLValue;

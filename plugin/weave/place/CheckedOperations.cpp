@@ -8,6 +8,7 @@
 
 #include "cfa/EvaluationOrder.h"
 #include "weave/place/FunctionWeave.h"
+#include "weave/write/Overflows.h"
 
 using namespace clang;
 
@@ -77,8 +78,7 @@ Code buildBuiltinCheck(FunctionWeave &W, const Expr *E, const Site &S,
 }
 
 /// Returns a call of a generated function that checks the arithmetic operation
-/// \p A for overflow and then performs it. Used where no temporary can be
-/// declared.
+/// \p A for overflow and then performs it. It needs no temporary.
 Code buildHelperCheck(FunctionWeave &W, const Site &S, const Arith &A) {
   const ASTContext &Context = W.Context;
   const char *const Results[] = {"a + b", "a - b",  "a * b", "a / b",
@@ -87,18 +87,26 @@ Code buildHelperCheck(FunctionWeave &W, const Site &S, const Arith &A) {
              Second = typeName(A.Kind == ArithKind::Shl ? A.AmountType : A.Type,
                                Context);
   const SiteWriter::HelperPlace Place = W.Write.placeForHelper(S, A);
-  const Code Fits =
-      fitsExpression(A, {"a", "b", true, true}, Context, nullptr, nullptr);
+  const bool IsForReader = W.Unit.isForReader();
+  const Code Fits = IsForReader ? c::negated(callOverflows(W.Unit, A, "a", "b"))
+                                : fitsExpression(A, {"a", "b", true, true},
+                                                 Context, nullptr, nullptr);
   const Code Name = W.Unit.Shared.function(
-      "value_" + typeSuffix(A.Type, Context), Type,
-      c::quote(A.Right ? "$0 a, $1 b, $2" : "$0 a, $2", Type, Second,
-               Place.Parameter),
+      IsForReader ? operationName("checked_", A, "", Context)
+                  : "value_" + typeSuffix(A.Type, Context),
+      Type,
+      c::list({c::quote(A.Right ? "$0 a, $1 b" : "$0 a", Type, Second),
+               Place.Parameter}),
       c::braces(c::sequence(
           {Place.Use, c::check(Fits, Place.Error),
            c::quote("return $0", Results[static_cast<unsigned>(A.Kind)])})));
   const auto Tokens = [&](const Expr *X) {
     return X ? c::tokens(W.Unit.RangeOf.of(X)) : Code();
   };
+  if (A.WritesLeft)
+    return c::assign(Tokens(A.Left),
+                     c::call(Name, {W.Program.textOf(A.Left), Tokens(A.Right),
+                                    Place.Argument}));
   return c::call(Name, {Tokens(A.Left), Tokens(A.Right), Place.Argument});
 }
 
@@ -128,6 +136,12 @@ private:
   /// Returns true if the only instrumentation is an overflow check that can be
   /// combined with the operation into one call, and sets \p A to the operation.
   bool plainFits(Arith &A) const;
+  bool isOrderIrrelevant(const Arith &A) const;
+  bool isIndependent(const Expr *X, const Expr *Other) const {
+    return W.Program.InfoOf.lookup(X).isPure() &&
+           W.Program.isUnaffectedBy(X, Other);
+  }
+  bool canPassThrough() const;
   bool asStatements(ExprInfo &I);
   bool asWrapper(ExprInfo &I);
   bool holdOperands(Form &F);
@@ -231,6 +245,36 @@ bool CheckedOperation::plainFits(Arith &A) const {
          isPlainFits(*Before[0], W.Unit) && W.Unit.getArithmetic(E, A);
 }
 
+/// Returns true if the operands of \p A can be the arguments of one call, which a compiler may evaluate in any order.
+bool CheckedOperation::isOrderIrrelevant(const Arith &A) const {
+  if (A.WritesLeft)
+    return A.Right && isIndependent(A.Left, A.Right) &&
+           W.Context.hasSameType(A.Left->getType(), A.Type);
+  if (!A.Right || isIndependent(A.Left, A.Right) ||
+      isIndependent(A.Right, A.Left))
+    return true;
+  return W.Program.InfoOf.lookup(A.Left).isPure() &&
+         W.Program.InfoOf.lookup(A.Right).isPure();
+}
+
+/// Returns true if the instrumentation after a call can take the result as an argument and return it, as in `p = track(malloc(n))`.
+bool CheckedOperation::canPassThrough() const {
+  if (!W.Unit.isForReader() || !ValueIsUsed || !isa<CallExpr>(E) ||
+      After.size() != 1 || !Held.empty() || !E->getType()->isScalarType() ||
+      !isVisibleAtFileScope(E->getType()) || tagless(E->getType()))
+    return false;
+  const Site &S = *After[0];
+  for (const Reaction &R : S.Reactions)
+    for (const Alternative &Alt : R.Alternatives)
+      if (Alt.GuardedCall || !W.Unit.capturesOf(*Alt.T).Located.empty())
+        return false;
+  return !S.Upkeep && !S.Inst && !S.Goal &&
+         W.Unit.Automata[S.Automaton]->BlockSets.empty() &&
+         !namesCapture(W.Unit, S, [&](unsigned, const Expr *X) {
+           return X && X != E && !isIndependent(X, E);
+         });
+}
+
 /// Tries to insert the checks as statements before the enclosing statement, or
 /// after it if this operation is the whole statement.
 bool CheckedOperation::asStatements(ExprInfo &I) {
@@ -318,9 +362,12 @@ bool CheckedOperation::holdOperands(Form &F) {
         !W.Temps.canDeclare(decayed(Operand->getType(), W.Context), U))
       return refuse(NoName);
     // An operand needs no temporary if no later operand can change it.
+    const auto Changes = [&](const Expr *Later) {
+      return Writes(Later) && !W.Program.isUnaffectedBy(Operand, Later);
+    };
     const bool LaterWrites =
-        (LValue && !LValueFirst && Writes(LValue)) ||
-        llvm::any_of(llvm::drop_begin(Values, N + 1), Writes);
+        (LValue && !LValueFirst && Changes(LValue)) ||
+        llvm::any_of(llvm::drop_begin(Values, N + 1), Changes);
     TookForm |= N == 0 && W.FormBuilder.isPlaced(Operand->IgnoreImplicit());
     Held[Operand] = W.FormBuilder.hold(Operand, U, LaterWrites, F.Steps);
   }
@@ -434,6 +481,11 @@ void CheckedOperation::weave(ExprInfo &I) {
   if (U.MustHoist)
     return (void)refuse(U.getHoistingFailure());
   const bool Rebuild = !Before.empty() && !AllRepeatable;
+  if (Rebuild && W.Unit.isForReader() && I.Depth < MaxNestedParentheses &&
+      plainFits(A) && isOrderIrrelevant(A)) {
+    ++I.Depth;
+    return AsValue(buildHelperCheck(W, *Before[0], A));
+  }
   if (Rebuild && !U.hasBlock()) {
     if (plainFits(A) && !A.WritesLeft)
       return AsValue(buildHelperCheck(W, *Before[0], A));
@@ -464,8 +516,13 @@ void CheckedOperation::weave(ExprInfo &I) {
       Atomic && ValueIsUsed)
     F.Value = c::quote("(($0)(($1) - 0))",
                        declare(Atomic->getValueType(), "", W.Context), F.Value);
-  if ((!After.empty() && !addAfter(F)) || (F.Steps.empty() && !Rebuild))
+  if (canPassThrough()) {
+    F.Value = W.Write.passThrough(*After[0], E, F.Value);
+    ++I.Depth;
+  } else if ((!After.empty() && !addAfter(F)) ||
+             (F.Steps.empty() && !Rebuild)) {
     return;
+  }
   // Merging the first operand's comma expression into this one adds no level of
   // parentheses.
   I.Depth += !W.FormBuilder.InParens.count(E) && !TookForm;

@@ -127,6 +127,13 @@ void weaveReturn(FunctionWeave &W, const ReturnStmt *S, bool IsPure,
     const HeldValue K =
         W.Temps.keep(Value, Value->getType(), {&Fr, false, true});
     F = {{K.store(c::tokens(R))}, K.Value};
+    if (W.Unit.isForReader() && !Fr.IsValue && !K.IsPointer) {
+      // Produces `t = value; action(); return t;`.
+      W.Unit.Edits.replace({R.Begin - 1, R.End}, F.Steps[0]);
+      W.Program.Captured[Value->IgnoreParenImpCasts()].Text = K.Value;
+      Fr.After.append(W.Write.statements(Sites));
+      return Fr.After.push_back(c::statements("return $0;", K.Value));
+    }
   }
   F.Steps.append(W.Write.calls(Sites, "T", [&](const Expr *E) {
     return E->IgnoreParenImpCasts() == Value->IgnoreParenImpCasts() &&

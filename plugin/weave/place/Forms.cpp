@@ -112,7 +112,9 @@ void Forms::place(const Expr *E, const Form &F) {
   const Code Steps = c::sequence(F.Steps),
              Whole = c::sequence({Steps, F.Value});
   // Reuse the parentheses around E if the source has them.
-  const Code Edit = InParens.count(E) ? Whole : c::parens(Whole);
+  const Code Edit = InParens.count(E) || (Steps.empty() && isa<CallExpr>(E))
+                        ? Whole
+                        : c::parens(Whole);
   Unit.Edits.replace(Unit.RangeOf.of(E), Edit);
   Placed[E] = {Steps, F.Value, Edit};
 }

@@ -9,8 +9,10 @@ namespace transver {
 Code Helpers::function(StringRef Stem, const Code &ResultType,
                        const Code &Parameters, const Code &Body) {
   const auto Named = [&](const Code &Name) {
-    return c::statements("static $0 $1($2) $3", ResultType, Name,
-                         Parameters.empty() ? "void" : Parameters, Body);
+    return c::statements(
+        ResultType.text().take_back() == "*" ? "static $0$1($2) $3"
+                                             : "static $0 $1($2) $3",
+        ResultType, Name, Parameters.empty() ? "void" : Parameters, Body);
   };
   // Look for an identical function. The lookup key is the whole definition with
   // Stem in place of the function's name, which no real definition uses.

@@ -25,7 +25,10 @@ public:
 
   /// Sets the insertion point to just before token \p At, which must begin an
   /// external declaration.
-  void moveTo(TokenIndex At) { Place = At; }
+  void moveTo(TokenIndex At) { Places.push_back(At); }
+
+  /// Returns all insertion points so far.
+  llvm::ArrayRef<TokenIndex> places() const { return Places; }
 
   /// Defines `static ResultType NAME(Parameters) Body` unless an identical
   /// function exists, and returns NAME, which is derived from \p Stem.
@@ -41,7 +44,7 @@ public:
 
   /// Inserts a line without checking for duplicates or remembering it.
   void newLine(const Code &Declaration) {
-    Edits.insertLine(Place, Declaration);
+    Edits.insertLine(Places.back(), Declaration);
   }
 
   /// Returns true if line() has inserted \p Declaration.
@@ -52,7 +55,7 @@ public:
 private:
   Names &Fresh;
   EditSet &Edits;
-  TokenIndex Place = 0;
+  std::vector<TokenIndex> Places = {0};
   llvm::StringMap<Code> Known;
 };
 

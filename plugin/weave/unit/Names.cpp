@@ -259,10 +259,17 @@ void renameIdentifiers(const llvm::StringMap<std::string> &NewNames,
 
 } // namespace
 
+bool isSystemFunction(StringRef Name, const ASTContext &Context) {
+  const FunctionDecl *F = functionNamed(Name, Context);
+  return F && llvm::all_of(F->redecls(), [&](const Decl *D) {
+           return Context.getSourceManager().isInSystemHeader(D->getLocation());
+         });
+}
+
 void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
                      Names &Fresh, bool KeepLibrary, bool IsPart,
                      StringRef Kept, EditSet &Edits,
-                     std::vector<std::string> &Epilogue) {
+                     std::vector<std::string> &Epilogue, bool KeepUnused) {
   auto IsElsewhere = [&](StringRef Name) {
     return IsPart && isVariableElsewhere(Name, Context);
   };
@@ -283,6 +290,10 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
   }
   llvm::StringMap<std::string> NewNames;
   auto Consider = [&](StringRef Name) {
+    if (KeepUnused && llvm::is_contained(LibraryErrors, Name) &&
+        isSystemFunction(Name, Context) &&
+        !functionNamed(Name, Context)->isReferenced())
+      return;
     if (Fresh.isUsed(Name) && !IsElsewhere(Name))
       NewNames[Name] = Fresh.fresh(("own_" + Name).str());
   };

@@ -78,10 +78,14 @@ private:
 /// same new names.
 /// \param Kept If not empty, an error function that keeps its name because the
 /// property is that it is never called.
+/// \param KeepUnused Keep the assertion functions that a system header declares but the unit does not use.
 void renameOwnErrors(clang::ASTContext &Context, const TokenBuffer &Tokens,
                      Names &Fresh, bool KeepLibrary, bool IsPart,
                      llvm::StringRef Kept, EditSet &Edits,
-                     std::vector<std::string> &Epilogue);
+                     std::vector<std::string> &Epilogue, bool KeepUnused);
+
+/// Returns true if \p Name is a function that only system headers declare.
+bool isSystemFunction(llvm::StringRef Name, const clang::ASTContext &Context);
 
 /// Returns true if the input declares \p Name as a function without parameters
 /// and does not define it, so that the instrumentation can call it to report an

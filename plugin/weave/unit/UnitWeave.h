@@ -129,11 +129,21 @@ struct UnitWeave {
   Goals AllGoals = {};
   ProgramEnd End = {};
   llvm::DenseMap<const Transition *, UsedCaptures> Captures{};
+  /// The functions that callOverflows() has defined, by operation and operand types.
+  std::map<std::tuple<ArithKind, const clang::Type *, const clang::Type *>,
+           Code>
+      OverflowTests{};
 
   /// Returns true if the output is compiled and executed rather than verified.
   bool isNative() const { return Opts.Prof == Profile::Native; }
   /// Returns true if the output calls the monitors' runtime library.
   bool isMonitor() const { return isNative() && Opts.IsPart; }
+
+  /// Returns true if the instrumentation is shaped for a human reader. Otherwise it is shaped for later passes and engines, which prefer fewer calls.
+  bool isForReader() const {
+    return Opts.IsReadable && Opts.Prof == Profile::SvComp && !Opts.Explain &&
+           !Opts.Avoids && Opts.Slice == SliceKind::None;
+  }
 
   /// Returns true if the verifier can test pointer validity itself, so that the
   /// instrumentation need not track allocations.

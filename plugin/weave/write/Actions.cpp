@@ -77,11 +77,20 @@ Code translateStmt(Firing &F, const CStmt &S) {
     Codes Steps;
     for (const auto &Child : S.Children)
       Steps.push_back(translateStmt(F, *Child));
+    if (F.Unit.isForReader() && Steps.size() == 1 &&
+        S.Children[0]->K == CStmt::Kind::If)
+      return Steps[0];
     return c::block(Steps);
   }
   case CStmt::Kind::If: {
     const Code Condition = conditionOf(F, *S.Expr, *S.Children[0]);
     const Code Then = translateStmt(F, *S.Children[0]);
+    if (F.Unit.isForReader() && S.Children.size() == 1 && Then.acts())
+      return Then.is(c::Kind::Paste)
+                 ? c::when(Condition, Then)
+                 : c::cases({Condition, Then.is(c::Kind::Block)
+                                            ? c::sequence(Then.parts())
+                                            : Then});
     return c::ifThen(Condition, Then,
                      S.Children.size() > 1 ? translateStmt(F, *S.Children[1])
                                            : Code());

@@ -273,6 +273,9 @@ Code HelperCall::pass(const Code &Argument, QualType Type, Firing &F) {
   if (Type->isPointerType() && !isVisibleAtFileScope(Type))
     Type =
         F.Context.getPointerType(F.Context.VoidTy.withConst().withVolatile());
+  // Without the program's typedefs, the helper can join the support code.
+  if (F.Unit.isForReader() && Type->isBuiltinType())
+    Type = Type.getCanonicalType();
   if (!isVisibleAtFileScope(Type))
     F.problem("the type of an operand cannot be spelled at file scope");
   add(F.Unit.Fresh.renamed(declare(Type, Name, F.Context)), Argument);
@@ -284,9 +287,10 @@ void HelperCall::add(const Code &Parameter, const Code &Argument) {
   Arguments.push_back(Argument);
 }
 
-Code HelperCall::finish(const Code &Body, Helpers &Shared) const {
+Code HelperCall::finish(const Code &Body, Helpers &Shared,
+                        const Code &ResultType) const {
   return c::call(
-      Shared.function(Stem, "void", c::list(Parameters), c::braces(Body)),
+      Shared.function(Stem, ResultType, c::list(Parameters), c::braces(Body)),
       Arguments);
 }
 

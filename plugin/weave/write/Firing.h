@@ -41,6 +41,8 @@ struct Firing {
   HelperCall *Helper = nullptr;
   SiteTemplate *Template = nullptr;
   ShapeHoles *Shape = nullptr;
+  /// The expression whose value the helper function returns, or null.
+  const clang::Expr *Returned = nullptr;
   /// While a helper function is generated, its parameter that holds the source
   /// location. where() returns it.
   Code Where = {};
@@ -96,7 +98,7 @@ public:
   /// function, and passes \p Argument for it.
   void add(const Code &Parameter, const Code &Argument);
   /// Defines the helper unless an identical one exists, and returns the call.
-  Code finish(const Code &Body, Helpers &Shared) const;
+  Code finish(const Code &Body, Helpers &Shared, const Code &ResultType) const;
 
   /// The string from which the helper function's name is derived.
   std::string Stem;

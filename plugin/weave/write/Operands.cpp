@@ -2,6 +2,7 @@
 
 #include "weave/write/Operands.h"
 #include "product/Access.h"
+#include "clang/AST/Attr.h"
 
 using namespace clang;
 
@@ -86,6 +87,47 @@ bool Operands::isPrivate(const VarDecl *V) {
     addressesTakenIn(F.getBody(), AddressTaken.emplace());
   return V->hasLocalStorage() && !AddressTaken->count(V->getCanonicalDecl()) &&
          !V->getType().isVolatileQualified();
+}
+
+/// Returns true if \p S uses \p V only to read it. Gives up after \p Budget nodes, so that long expressions take linear time.
+static bool onlyReads(const Stmt *S, const VarDecl *V, int &Budget) {
+  const auto *E = dyn_cast<Expr>(S);
+  // The size expressions of a type are not among the children.
+  if (!E || --Budget < 0 || E->getType()->isVariablyModifiedType())
+    return false;
+  if (const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(E))
+    return !Size->getTypeOfArgument()->isVariablyModifiedType();
+  if (const auto *Ref = dyn_cast<DeclRefExpr>(E->IgnoreParenLValueCasts()))
+    return Ref->getDecl() != V || !E->isLValue();
+  return llvm::all_of(E->children(), [&](const Stmt *Child) {
+    return !Child || onlyReads(Child, V, Budget);
+  });
+}
+
+bool Operands::isUnaffectedBy(const Expr *E, const Expr *Other) {
+  if (!Unit.isForReader() || Unit.RangeOf.of(E).size() > MaxRepeatedTokens ||
+      E->getType()->isVariablyModifiedType())
+    return false;
+  E = E->IgnoreParens();
+  if (const auto *Cast = dyn_cast<CastExpr>(E))
+    return isUnaffectedBy(Cast->getSubExpr(), Other);
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    return U->isArithmeticOp() && isUnaffectedBy(U->getSubExpr(), Other);
+  if (const auto *B = dyn_cast<BinaryOperator>(E))
+    return (B->isAdditiveOp() || B->isBitwiseOp() ||
+            B->getOpcode() == BO_Mul) &&
+           !B->getType()->isFloatingType() &&
+           isUnaffectedBy(B->getLHS(), Other) &&
+           isUnaffectedBy(B->getRHS(), Other);
+  if (const auto *Size = dyn_cast<UnaryExprOrTypeTraitExpr>(E))
+    return !Size->getTypeOfArgument()->isVariablyModifiedType();
+  const auto *Ref = dyn_cast<DeclRefExpr>(E);
+  const auto *V = Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
+  if (!V)
+    return isa<DeclRefExpr, IntegerLiteral, CharacterLiteral>(E);
+  int Budget = 200;
+  return V->getType()->isScalarType() && !V->hasAttr<BlocksAttr>() &&
+         isPrivate(V) && onlyReads(Other, V, Budget);
 }
 
 bool Operands::mayChangeConcurrently(const Expr *LValue) {

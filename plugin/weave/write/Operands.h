@@ -55,6 +55,10 @@ class Operands {
 public:
   Operands(UnitWeave &Unit, const clang::FunctionDecl &F) : Unit(Unit), F(F) {}
 
+  /// Returns true if \p E may as well be evaluated after \p Other: it is plain arithmetic on constants and on private variables that \p Other only reads.
+  /// Always false unless the output is for a reader.
+  bool isUnaffectedBy(const clang::Expr *E, const clang::Expr *Other);
+
   /// Returns the C code for \p E as a primary expression. If \p E was saved in
   /// a temporary for an automaton's action, this is the temporary; otherwise it
   /// is the source text of \p E.

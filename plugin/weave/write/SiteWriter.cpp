@@ -42,6 +42,14 @@ Code markAtomicStep(const Site &S, const Code &Text, bool IsCall,
   return IsCall ? c::parens(Both) : c::braces(Both);
 }
 
+/// Returns the function after which the helper for \p F is named, or null. Automata that track blocks match too many calls for that.
+const FunctionDecl *namesakeOf(const Firing &F) {
+  const auto *Call = dyn_cast_or_null<CallExpr>(F.S.E->Op.Node);
+  return Call && F.Unit.isForReader() && F.A.BlockSets.empty()
+             ? Call->getDirectCallee()
+             : nullptr;
+}
+
 } // namespace
 
 bool isPlainFits(const Site &S, const UnitWeave &Unit) {
@@ -91,7 +99,18 @@ Codes SiteWriter::calls(ArrayRef<const Site *> Sites, const char *Form,
   return All;
 }
 
-Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
+Code SiteWriter::passThrough(const Site &S, const Expr *E, const Code &Value) {
+  const Code Call = write(
+      S, [&](const Expr *X) { return X == E ? c::hole(0) : Program.textOf(X); },
+      /*IsCall=*/true, E);
+  if (Call.empty())
+    return Value;
+  Outcomes.woven(S, "V");
+  return c::fill(Call, Value);
+}
+
+Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall,
+                       const Expr *Returned) {
   const auto InRequestedForm = [&](const Code &Tree) {
     return IsCall ? Tree : c::statement(Tree);
   };
@@ -107,6 +126,7 @@ Code SiteWriter::write(const Site &S, const OperandText &Text, bool IsCall) {
   Unit.Prims.markUsed(c::UsesError);
   Firing F{Program, S, S.Inst ? S.Inst->G : Unit.GhostsOf[S.Automaton], Text};
   F.Goal = goal(F);
+  F.Returned = Returned;
   const Alternative *Certain = S.Goal ? certainAlternative(S) : nullptr;
   // The code for a coverage goal is already a single call, so a helper function
   // would save nothing.
@@ -169,7 +189,7 @@ Code SiteWriter::writeByShape(Firing &F, bool IsCall) {
   const auto Found =
       Templates.ByTransition.find({F.S.Automaton, Only ? Only->T : nullptr});
   if (Found == Templates.ByTransition.end() ||
-      !Found->second.DependsOnlyOnLValue)
+      !Found->second.DependsOnlyOnLValue || F.Returned || namesakeOf(F))
     return Write();
   F.Alt = Only;
   ShapeHoles Shape(IsCall);
@@ -220,11 +240,17 @@ Code SiteWriter::writeCall(Firing &F) {
         Entry.second = Text;
   }
   HelperCall Helper(F.A.Name);
+  if (const FunctionDecl *Callee = namesakeOf(F))
+    Helper.Stem +=
+        (F.S.Before ? "_before_" : "_after_") + Callee->getNameAsString();
   Firing Inside{Program, F.S, G, F.Text};
   Inside.Helper = &Helper;
   Inside.Where = "where";
   Inside.Shape = F.Shape;
   Inside.Goal = F.Goal;
+  const Code Result =
+      F.Returned ? Inside.pass(F.operand(F.Returned), F.Returned->getType())
+                 : Code();
   Code Body = reactions(Inside);
   if (!Inside.Problem.empty())
     return F.problem(Inside.Problem);
@@ -241,12 +267,24 @@ Code SiteWriter::writeCall(Firing &F) {
     Helper.add(Place.Parameter, Place.Argument);
     Body = c::sequence({Place.Use, Body});
   }
-  return Helper.finish(Body, Unit.Shared);
+  if (!F.Returned)
+    return Helper.finish(Body, Unit.Shared, "void");
+  const QualType Type = F.Returned->getType();
+  const auto Declare = [&](StringRef Name) {
+    return declareValue(Type->isBuiltinType() ? Type.getCanonicalType() : Type,
+                        Name, Unit);
+  };
+  const std::string Spelled = Declare("");
+  return Helper.finish(
+      c::sequence({Body, c::quote("return $0", Result)}), Unit.Shared,
+      StringRef(Spelled).contains('(') ? Unit.Shared.type(Declare) : Spelled);
 }
 
 Code SiteWriter::placeArgument(const Site &S) const {
   if (Unit.isNative())
     return c::literal(describeSite(S, Program.F, Unit));
+  if (Unit.Opts.IsReadable)
+    return {};
   const PresumedLoc Place =
       Unit.Context.getSourceManager().getPresumedLoc(locationOf(S, Program.F));
   return Place.isValid() ? Place.getLine() : 0;
@@ -254,6 +292,9 @@ Code SiteWriter::placeArgument(const Site &S) const {
 
 SiteWriter::HelperPlace SiteWriter::helperPlace(const Code &Argument) const {
   const Code Error = Unit.Prims.error("where");
+  // The line shows up in a verifier's trace. Only the preprocessed form keeps the lines of the input.
+  if (Unit.Opts.IsReadable && !Unit.isNative())
+    return {{}, {}, {}, Error};
   return Unit.isNative()
              ? HelperPlace{"const char *where", Argument, {}, Error}
              : HelperPlace{"int line", Argument, "(void)line", Error};

@@ -64,8 +64,12 @@ public:
   /// and `b` must be the operands of \p A.
   HelperPlace placeForHelper(const Site &S, const Arith &A);
 
+  /// Returns a call that takes \p Value, the code of the scalar \p E, runs the instrumentation of \p S, and returns the value.
+  Code passThrough(const Site &S, const clang::Expr *E, const Code &Value);
+
 private:
-  Code write(const Site &S, const OperandText &Text, bool IsCall);
+  Code write(const Site &S, const OperandText &Text, bool IsCall,
+             const clang::Expr *Returned = nullptr);
   Code writeByShape(Firing &F, bool IsCall);
   Code writeCall(Firing &F);
   Code reactions(Firing &F);

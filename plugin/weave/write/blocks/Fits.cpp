@@ -3,6 +3,7 @@
 #include "support/Convert.h"
 #include "weave/unit/SiteText.h"
 #include "weave/write/Firing.h"
+#include "weave/write/Overflows.h"
 
 using namespace clang;
 
@@ -13,15 +14,17 @@ namespace {
 /// inside a generated helper function. The operands become parameters of the
 /// helper and are thereby converted to the types of the operation.
 Code fitsInHelper(Firing &F, const Arith &A) {
-  const char *const OperationNames[] = {"add", "sub", "mul", "div",
-                                        "rem", "shl", "neg"};
-  F.Helper->Stem = std::string(OperationNames[static_cast<unsigned>(A.Kind)]) +
-                   "_" + typeSuffix(A.Type, F.Context);
+  F.Helper->Stem = F.Unit.isForReader()
+                       ? operationName("check_", A, "", F.Context)
+                       : std::string(mnemonicOf(A.Kind)) + "_" +
+                             typeSuffix(A.Type, F.Context);
   FitsOperands Texts;
   Texts.Left = F.pass(F.operand(A.Left), A.Type);
   if (A.Kind != ArithKind::Neg)
     Texts.Right = F.pass(A.Right ? F.operand(A.Right) : "1",
                          A.Kind == ArithKind::Shl ? A.AmountType : A.Type);
+  if (F.Unit.isForReader())
+    return c::negated(callOverflows(F.Unit, A, Texts.Left, Texts.Right));
   Texts.LeftIsConverted = Texts.RightIsConverted = true;
   return fitsExpression(A, Texts, F.Context, nullptr, nullptr);
 }
@@ -30,6 +33,14 @@ Code fitsInHelper(Firing &F, const Arith &A) {
 /// directly at the operation. Known value ranges of the operands are used to
 /// shorten the condition.
 Code fitsAtSite(Firing &F, const Arith &A) {
+  if (F.Unit.isForReader() && !isExternalInline(F.Program.F)) {
+    const auto Argument = [&](const Expr *E) {
+      const Code Text = F.operand(E);
+      return Text.is(c::Kind::Parens) ? Text.parts()[0] : Text;
+    };
+    return c::negated(callOverflows(F.Unit, A, Argument(A.Left),
+                                    A.Right ? Argument(A.Right) : "1"));
+  }
   const ASTContext &Context = F.Context;
   const auto IsConverted = [&](const Expr *Operand, QualType Type) {
     return !Operand->getSourceBitField() &&
