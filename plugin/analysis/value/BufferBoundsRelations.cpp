@@ -132,7 +132,7 @@ uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
       return Known | After;
     if (U->isDecrementOp())
       return Known | plusOne(After);
-    return E->getType()->isSignedIntegerOrEnumerationType() ||
+    return Vars.isOverflowUndefined(E->getType()) ||
                    range(E).High < Values.rangeOf(E->getType()).High
                ? Known | minusOne(After)
                : Known;
@@ -186,7 +186,6 @@ Bounds Evaluator::relationOfBinary(const BinaryOperator *B,
     return relationOf(Part, Column) & Mask;
   };
   const AbstractValue Left = range(L), Right = range(R);
-  const bool IsSigned = B->getType()->isSignedIntegerOrEnumerationType();
   switch (B->getOpcode()) {
   case BO_Add:
     if (Right.Low == Right.High && Right.Low >= 0)
@@ -197,7 +196,7 @@ Bounds Evaluator::relationOfBinary(const BinaryOperator *B,
       Known |= OfPart(L) & minusOne(OfPart(Other));
     return Known;
   case BO_Sub: {
-    if (Right.Low < 0 || !(IsSigned || Left.Low >= Right.High))
+    if (Right.Low < 0 || Vars.mayWrap(B->getType(), Left, Right.High))
       return Known;
     const Bounds From = OfPart(L);
     return Known | From | (Right.Low > 0 ? minusOne(From) : 0);

@@ -164,12 +164,10 @@ void Transfer::setPointer(unsigned Column, const Expr *Value) {
 }
 
 /// Returns true if subtracting \p By from a value \p Before of type \p T may
-/// wrap around. Only unsigned types and types narrower than int wrap.
+/// wrap around.
 bool TrackedVars::mayWrap(QualType T, const AbstractValue &Before,
                           Wide By) const {
-  return Before.Low - By < Values.rangeOf(T).Low &&
-         !(T->isSignedIntegerOrEnumerationType() &&
-           Context.getIntWidth(T) >= Context.getIntWidth(Context.IntTy));
+  return Before.Low - By < Values.rangeOf(T).Low && !isOverflowUndefined(T);
 }
 
 /// Assumes `Less <= More`, or `Less < More` if \p Strictly is true.
@@ -534,14 +532,20 @@ void Transfer::apply(const Edge &E) {
                              : BO_Sub;
     const AbstractValue Before = Values.evaluateLoad(LValue, N.V);
     const auto *Compound = dyn_cast_or_null<CompoundAssignOperator>(B);
+    const QualType T = V->getType(),
+                   Computed =
+                       Compound ? Compound->getComputationResultType() : T;
+    // The conversion from a wider type wraps around, even to a signed type.
+    const bool Wraps = !Vars.isOverflowUndefined(T) ||
+                       !Vars.isOverflowUndefined(Computed) ||
+                       Context.getIntWidth(Computed) != Context.getIntWidth(T);
     for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column) {
       Bounds &Facts = To.cell(Row, Column);
       if (K == BO_Add && By.Low == By.High && By.Low >= 0)
         Facts = addOffset(Facts, By.Low);
       else if (K == BO_Sub && By.Low >= 0 &&
-               !Vars.mayWrap(V->getType(), Before, By.High) &&
-               !(Compound && Vars.mayWrap(Compound->getComputationResultType(),
-                                          Before, By.High)))
+               !(Wraps && Before.Low - By.High < Values.rangeOf(T).Low) &&
+               !Vars.mayWrap(Computed, Before, By.High))
         Facts |= By.Low > 0 ? minusOne(Facts) : 0;
       else if (!((K == BO_Div || K == BO_Shr) && Before.Low >= 0 &&
                  By.Low >= (K == BO_Div ? 1 : 0)))
@@ -550,11 +554,7 @@ void Transfer::apply(const Edge &E) {
     // An increasing signed integer cannot become negative without undefined
     // behavior.
     Bounds &Sign = To.cell(Row, Vars.Pointers.size());
-    if (K != BO_Add || By.Low < 0 || !Vars.isOverflowUndefined(V->getType()) ||
-        (Compound &&
-         (!Vars.isOverflowUndefined(Compound->getComputationResultType()) ||
-          Context.getIntWidth(Compound->getComputationResultType()) !=
-              Context.getIntWidth(V->getType()))))
+    if (K != BO_Add || By.Low < 0 || Wraps)
       Sign = K == BO_Sub && By.leq({0, 1}) && implies(Sign, IsPositive)
                  ? IsNonNegative
                  : 0;

@@ -626,6 +626,10 @@ const Expr *IntervalTransfer::matchMidpoint(const BinaryOperator &E,
       !E.getType()->isSignedIntegerOrEnumerationType() ||
       valueOf(Half->getRHS(), S).Low < 2)
     return nullptr;
+  // With -fwrapv, the difference of operands of unlike sign may wrap around.
+  if (Context.getLangOpts().isSignedOverflowDefined() &&
+      valueOf(Offset->getLHS(), S).join(valueOf(Offset->getRHS(), S)).Low < 0)
+    return nullptr;
   // The result lies between the two operands of the subtraction only if all
   // conversions are to wider signed types.
   const VarDecl *X = namedVariable(E.getLHS()->IgnoreParenImpCasts());

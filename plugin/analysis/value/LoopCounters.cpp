@@ -206,7 +206,12 @@ void LoopCounters::narrow(const Edge &E, const Write &Own,
     }
     if (!Bound)
       return;
-    Value.restrictTo(Bound->Low + Added.Low, Bound->High + Added.High);
+    // A counter that wraps around at one end of its type violates the bound at
+    // the other end too.
+    const AbstractValue Total = {Bound->Low + Added.Low,
+                                 Bound->High + Added.High};
+    if (Total.leq(Values.rangeOf(unsigned(Own.Slot))))
+      Value.restrictTo(Total.Low, Total.High);
   }
 }
 

@@ -11,8 +11,9 @@
 //
 // This class refines the fixpoint of the interval analysis in that way. It also
 // handles sums, decreasing counters and nested loops, whose iteration counts
-// multiply. The result remains an over-approximation. Loops with several
-// entries, and functions with inline assembly, are not refined.
+// multiply. The result remains an over-approximation. Counters that may have
+// wrapped around, loops with several entries, and functions with inline
+// assembly are not refined.
 //
 //===----------------------------------------------------------------------===//
 
