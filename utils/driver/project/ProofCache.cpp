@@ -94,18 +94,19 @@ ProofCache::ProofCache(const Arguments &Args, const CheckOptions &Options)
     return;
   digestProgram();
   if (json::Object *Known = Entry.getObject(Digest))
-    Proofs = std::move(*Known);
+    for (auto &Each : *Known)
+      Proofs.emplace(Each.first.str(), std::move(Each.second));
 }
 
 std::optional<Verdict>
 ProofCache::lookup(StringRef Property, ArrayRef<std::string> Violated) const {
-  const json::Value *Entry = Proofs.get(Property);
-  if (!Entry)
+  const auto Entry = Proofs.find(Property.str());
+  if (Entry == Proofs.end())
     return std::nullopt;
   Verdict V;
   std::vector<std::string> Excluded;
   json::Path::Root Root;
-  json::ObjectMapper Fields(*Entry, Root);
+  json::ObjectMapper Fields(Entry->second, Root);
   if (!Fields || !Fields.map("engine", V.Engine) ||
       !Fields.map("notes", V.Notes) || !Fields.map("assumes", V.Assumes) ||
       !Fields.map("sites", V.Sites) || !Fields.map("excluded", Excluded) ||
@@ -122,11 +123,12 @@ void ProofCache::insert(const Verdict &V, ArrayRef<std::string> Violated) {
   assert(V.S == IsTrue && "only proofs are cached");
   // After an interrupt, it would be too late to run the preprocessor.
   digestProgram();
-  Proofs[V.Property] = json::Object{{"engine", V.Engine},
-                                    {"notes", V.Notes},
-                                    {"assumes", V.Assumes},
-                                    {"sites", V.Sites},
-                                    {"excluded", Violated.vec()}};
+  Proofs.insert_or_assign(V.Property,
+                          json::Object{{"engine", V.Engine},
+                                       {"notes", V.Notes},
+                                       {"assumes", V.Assumes},
+                                       {"sites", V.Sites},
+                                       {"excluded", Violated.vec()}});
 }
 
 void ProofCache::save() {
@@ -137,8 +139,12 @@ void ProofCache::save() {
            sys::toTimePoint(Status.st_ctim.tv_sec, Status.st_ctim.tv_nsec) >=
                Start;
   };
-  if (!Digest.empty() && none_of(Files, HasChanged))
-    writeCachedObject(*Key, json::Object{{Digest, json::Object(Proofs)}});
+  if (Digest.empty() || any_of(Files, HasChanged))
+    return;
+  json::Object All;
+  for (const auto &[Property, Proof] : Proofs)
+    All[Property] = Proof;
+  writeCachedObject(*Key, json::Object{{Digest, std::move(All)}});
 }
 
 } // namespace transver

@@ -16,6 +16,7 @@
 #include "driver/portfolio/Portfolio.h"
 #include "driver/support/Cache.h"
 #include "llvm/Support/Chrono.h"
+#include <map>
 #include <set>
 
 namespace transver {
@@ -33,7 +34,7 @@ public:
   /// Records the proof \p V, which excludes the executions that violate \p Violated.
   void insert(const Verdict &V, llvm::ArrayRef<std::string> Violated = {});
   /// Forgets the proof of \p Property, which an execution has contradicted.
-  void erase(llvm::StringRef Property) { Proofs.erase(Property); }
+  void erase(llvm::StringRef Property) { Proofs.erase(Property.str()); }
   /// Writes the proofs, unless a file has changed since the construction.
   void save();
 
@@ -48,7 +49,9 @@ private:
   /// Covers the program. A first run computes it only if it has a proof.
   std::string Digest;
   std::set<std::string> Files;
-  llvm::json::Object Proofs; ///< By property.
+  /// By property. Not a json::Object: a copy of one revives its erased keys,
+  /// and reads their destroyed values.
+  std::map<std::string, llvm::json::Value> Proofs;
 };
 
 } // namespace transver
