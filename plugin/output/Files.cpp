@@ -2,6 +2,8 @@
 
 #include "output/Files.h"
 #include "llvm/Support/raw_ostream.h"
+#include <cstdio>
+#include <fcntl.h>
 
 using namespace llvm;
 
@@ -37,6 +39,18 @@ Error writeDirectly(StringRef Path, StringRef Text) {
   OS << Text;
   OS.close();
   return takeError(OS);
+}
+
+/// Renames \p Temporary to \p Path atomically.
+Error moveIntoPlace(sys::fs::TempFile &Temporary, const std::string &Path) {
+#if defined(__linux__) && defined(RENAME_EXCHANGE)
+  // If rename() replaces a file, ext4 sends the new one to the disk at once, and
+  // freeing the old one may have to wait for that.
+  if (!renameat2(AT_FDCWD, Temporary.TmpName.c_str(), AT_FDCWD, Path.c_str(),
+                 RENAME_EXCHANGE))
+    return Temporary.discard();
+#endif
+  return Temporary.keep(Path);
 }
 
 } // namespace
@@ -75,7 +89,7 @@ Error OutputFiles::commit() {
   while (!Files.empty()) {
     File Last = std::move(Files.back());
     Files.pop_back();
-    if (Error E = Last.Temporary.keep(Last.Path))
+    if (Error E = moveIntoPlace(Last.Temporary, Last.Path))
       return named(Last.Path, std::move(E));
   }
   return Error::success();

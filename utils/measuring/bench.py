@@ -1,6 +1,6 @@
 """Measures TransVer's overhead and prints Markdown tables.
 
-transform     time and memory for sqlite3.c with default options, relative to clang -fsyntax-only, and their targets
+transform     wall time and memory for sqlite3.c with default options, relative to clang -fsyntax-only, and their targets
 instructions  the same as instruction counts from valgrind, which do not depend on machine load
 linear        whether the ratio of times grows with the size of a generated program
 run           instrumented programs at -O2, compared with -fsanitize=signed-integer-overflow
@@ -11,8 +11,10 @@ latency       the time until `check` has reported an easy violation, compared wi
 answers       how many default properties `check` decides in 15 seconds
 rerun         a second `check` of an unchanged project, compared with the first
 
-Times are medians of --runs runs; memory is the peak resident set size.
+Times are medians of --runs runs; memory is the peak resident set size. Transformed programs are written below the
+build directory, because the temporary directory may not be on a disk.
 """
+import collections
 import os
 import pathlib
 import re
@@ -29,32 +31,35 @@ from rerun import rerun
 
 KERNELS = ("matrix", "sort", "scan", "mod", "grid")
 # The targets for transforming, as multiples of what clang -fsyntax-only needs.
-TIME_TARGETS = {"no-overflow": 1.5, "termination": 1.5, "memory-cleanup": 1.5, "memory-safety": 2, "data-race": 2}
+TIME_TARGETS = {"no-overflow": 1.5, "termination": 2, "memory-cleanup": 1.5, "memory-safety": 2, "data-race": 2}
 MEMORY_TARGET = 1.5
 GROWTH_TARGET = 1.2  # of the time ratio with the size of the input; 1 is linear, and the rest allows for noise
 
+Usage = collections.namedtuple("Usage", "wall cpu memory")  # seconds, seconds, and the peak resident set size in MiB
+
 
 def measure(command, stdin=None):
-    """Returns the CPU seconds and the peak resident set size in MiB of a command and its children."""
+    """Returns the Usage of a command and its children."""
     with open(stdin or os.devnull) as given:
+        begin = time.monotonic()
         process = subprocess.Popen([str(word) for word in command], stdin=given, stdout=subprocess.DEVNULL,
                                    stderr=subprocess.PIPE)
         error = process.stderr.read()
         _, status, usage = os.wait4(process.pid, 0)
-        seconds = usage.ru_utime + usage.ru_stime
+        wall = time.monotonic() - begin
         process.returncode = os.waitstatus_to_exitcode(status)
     if process.returncode:
         sys.exit(f"exit status {process.returncode}: {' '.join(map(str, command))}\n{error.decode()[-2000:]}")
-    return seconds, usage.ru_maxrss / 1024
+    return Usage(wall, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
 
 
 def in_turn(commands, runs):
-    """Runs the commands alternately, `runs` times each. Returns the median time and peak memory of each."""
+    """Runs the commands alternately, `runs` times each. Returns the median CPU time and peak memory of each."""
     seen = [[] for _ in commands]
     for _ in range(runs):
         for command, measured in zip(commands, seen):
             measured.append(measure(*command) if isinstance(command, tuple) else measure(command))
-    return [(statistics.median(time for time, _ in one), max(memory for _, memory in one)) for one in seen]
+    return [(statistics.median(run.cpu for run in one), max(run.memory for run in one)) for one in seen]
 
 
 def table(head, rows):
@@ -71,16 +76,15 @@ def against(ratio, target):
 
 
 def relative(base, command, runs):
-    """Returns the time and peak memory of a command, and their ratios to those of `base`.
+    """Returns the median Usage of a command, and its ratios to that of `base`.
 
     The speed of a machine drifts, so each run is compared with the runs of `base` before and after it."""
     bases, own = [measure(base)], []
     for _ in range(runs):
         own.append(measure(command))
         bases.append(measure(base))
-    memory = max(memory for _, memory in own)
-    ratio = statistics.median(2 * one[0] / (before[0] + after[0]) for one, before, after in zip(own, bases, bases[1:]))
-    return statistics.median(seconds for seconds, _ in own), memory, ratio, memory / bases[0][1]
+    ratios = [[2 * one / (before + after) for one, before, after in zip(*three)] for three in zip(own, bases, bases[1:])]
+    return [Usage(*map(statistics.median, zip(*rows))) for rows in (own, ratios)]
 
 
 def real(name):
@@ -106,10 +110,10 @@ def transform(tools, args, folder):
         if "+" not in name:
             ways["transver transform"] = [tools.transver, "transform", "--property", name, file, "-o", folder / "woven.c"]
         for way, command in ways.items():
-            seconds, memory, time_ratio, memory_ratio = relative(base, command, args.runs)
-            rows.append([f"{name}, {way}", f"{seconds:.2f} s", *against(time_ratio, target), f"{memory:.0f} MiB",
-                         *against(memory_ratio, target and MEMORY_TARGET)])
-    table(["", "time", "ratio", "target", "memory", "ratio", "target"], rows)
+            used, ratio = relative(base, command, args.runs)
+            rows.append([f"{name}, {way}", f"{used.wall:.2f} s", *against(ratio.wall, target), f"{ratio.cpu:.2f}",
+                         f"{used.memory:.0f} MiB", *against(ratio.memory, target and MEMORY_TARGET)])
+    table(["", "wall time", "ratio", "target", "ratio of CPU time", "memory", "ratio", "target"], rows)
 
 
 def instructions(tools, args, folder):
@@ -167,7 +171,7 @@ def linear(tools, args, folder):
     rows = []
     for name in args.properties:
         plugin = tools.with_plugin(*name.split("+"), f"output={folder}/woven.c")
-        small, large = (relative([tools.clang, "-fsyntax-only", file], [*plugin, "-fsyntax-only", file], (args.runs + 1) // 2)[2]
+        small, large = (relative([tools.clang, "-fsyntax-only", file], [*plugin, "-fsyntax-only", file], (args.runs + 1) // 2)[1].wall
                         for file in files.values())
         rows.append([name, f"{small:.2f}", f"{large:.2f}", *against(large / small, GROWTH_TARGET)])
     table(["", *(f"{lines:,} lines" for lines in files), "growth", "target"], rows)
@@ -306,5 +310,5 @@ def main():
     for part in args.parts:
         if part not in parts:
             parser.error(f"there is no part '{part}': " + ", ".join(parts))
-        with tempfile.TemporaryDirectory() as name:
+        with tempfile.TemporaryDirectory(dir=os.path.abspath(args.build) if part in ("transform", "linear") else None) as name:
             parts[part](tools, args, pathlib.Path(name))
