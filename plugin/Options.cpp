@@ -268,6 +268,10 @@ bool finish(const OptionReader &Last, Options &Opts) {
     return Fail("a dump cannot be combined with 'emit=object'");
   if (Opts.isDump() && !Opts.Report.empty())
     return Fail("a dump cannot be combined with 'report'");
+  if (!Opts.OutputDir.empty() && (Opts.isDump() || !Opts.Output.empty()))
+    return Fail("'output-dir' cannot be combined with 'output' or a dump");
+  if (!Opts.SourceDir.empty() && Opts.OutputDir.empty())
+    return Fail("'source-dir' needs 'output-dir'");
   if (Seen.count("condition") + Seen.count("base") + Seen.count("part") > 1)
     return Fail("'condition', 'base' and 'part' are mutually exclusive");
   const bool Slices = Opts.Slice != SliceKind::None;

@@ -9,6 +9,7 @@
 #include "Plugin.h"
 #include "Binding.h"
 #include "Compat.h"
+#include "OutputPath.h"
 #include "Stages.h"
 #include "Units.h"
 #include "link/Link.h"
@@ -31,7 +32,6 @@
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Path.h"
 
 using namespace clang;
 
@@ -53,43 +53,6 @@ FrontendInputFile currentInput(const CompilerInstance &CI) {
 
 StringRef nameOf(const FrontendInputFile &Input) {
   return Input.isFile() ? Input.getFile() : StringRef("-");
-}
-
-/// Returns true if Path looks like a temporary object file of Clang's driver:
-/// Stem, `-` and six hexadecimal digits, in the temporary directory.
-bool isDriversTemporary(StringRef Path, StringRef Stem) {
-  SmallString<128> Temporary;
-  llvm::sys::path::system_temp_directory(true, Temporary);
-  StringRef Name = llvm::sys::path::stem(Path);
-  if (llvm::sys::path::parent_path(Path) != StringRef(Temporary) ||
-      !compat::startsWith(Name, (Stem + "-").str()))
-    return false;
-  StringRef Digits = Name.drop_front(Stem.size() + 1);
-  return Digits.size() == 6 && llvm::all_of(Digits, llvm::isHexDigit);
-}
-
-/// Returns the output path to use if the user gave none. The file is placed
-/// next to the object file, and its name includes the names of the automata, as
-/// in `prog.no-overflow.c`.
-std::string defaultOutput(const CompilerInstance &CI, const Options &Opts,
-                          StringRef Input) {
-  SmallString<128> Path(CI.getFrontendOpts().OutputFile);
-  StringRef Stem = Input == "-" ? "stdin" : llvm::sys::path::stem(Input);
-  if (Path.empty() || Path == "-" || compat::startsWith(Path, "/dev/") ||
-      isDriversTemporary(Path, Input == "-" ? "-" : Stem))
-    Path = Stem;
-  else
-    llvm::sys::path::replace_extension(Path, "");
-  if (Path == "-") // `clang -c -` writes `-.o`
-    Path = Stem;
-  for (const Options::Source &Source : Opts.Automata) {
-    Path += '.';
-    Path += Source.IsFile ? llvm::sys::path::stem(Source.Name)
-                          : StringRef(Source.Name);
-  }
-  if (Opts.Automata.empty())
-    Path += Opts.Condition.empty() ? ".identity" : ".residual";
-  return (Path + ".c").str();
 }
 
 /// A diagnostic consumer that records the first compile error and its presumed
@@ -498,7 +461,8 @@ public:
         !loadAutomata(Opts, CI.getDiagnostics(), CI.getSourceManager(),
                       *Automata) ||
         !planStages(Opts, *Automata, CI.getDiagnostics()) ||
-        !checkCoverage(CI, *Automata) || !chooseForm(CI, Input, *Automata)) {
+        !checkCoverage(CI, *Automata) || !chooseForm(CI, Input, *Automata) ||
+        !chooseOutput(CI, nameOf(Input), Opts)) {
       // A precompiled AST cannot be replaced by an empty unit.
       if (Input.getKind().getFormat() != InputKind::Precompiled)
         compileNothing(CI);
@@ -517,8 +481,6 @@ public:
       return mergeAndWeave(CI, Input, std::move(Automata), Name);
     if (!Opts.Condition.empty() && !Opts.Automata.empty() && !Opts.isDump())
       return reduceAndWeave(CI, Input, std::move(Automata), Name);
-    if (Opts.Output.empty())
-      Opts.Output = Opts.isDump() ? "-" : defaultOutput(CI, Opts, Name);
     // Include a precompiled header as source, so that its tokens are recorded.
     CI.getPreprocessorOpts().ImplicitPCHInclude.clear();
     return createFinalConsumer(CI, Opts, std::move(Automata), Name);
@@ -567,8 +529,6 @@ private:
   reduceAndWeave(CompilerInstance &CI, const FrontendInputFile &Input,
                  std::shared_ptr<LoadedAutomata> Automata,
                  const std::string &Name) {
-    if (Opts.Output.empty())
-      Opts.Output = defaultOutput(CI, Opts, Name);
     Options First = Opts, Then = Opts;
     First.Automata.clear();
     First.Output.clear();
@@ -601,8 +561,6 @@ private:
   mergeAndWeave(CompilerInstance &CI, const FrontendInputFile &Input,
                 std::shared_ptr<LoadedAutomata> Automata,
                 const std::string &Name) {
-    if (Opts.Output.empty())
-      Opts.Output = Opts.isDump() ? "-" : defaultOutput(CI, Opts, Name);
     std::vector<FrontendInputFile> Inputs = {Input};
     for (const std::string &File : Opts.With) {
       if (llvm::sys::fs::equivalent(File, Opts.Output)) {

@@ -136,6 +136,14 @@ private:
 
   /// Returns true if `#include "Name"` in the output finds \p File.
   bool isFoundAs(StringRef Name, StringRef File) const {
+    // A header beside the source needs no -I flag, and the user may not know of
+    // one that the build system has added.
+    SmallString<128> Beside(llvm::sys::path::parent_path(
+        SM.getFilename(SM.getLocForStartOfFile(SM.getMainFileID()))));
+    llvm::sys::path::append(Beside, Name);
+    if (llvm::sys::path::is_relative(Name) &&
+        llvm::sys::fs::equivalent(Beside, File))
+      return llvm::sys::fs::equivalent(Directory + "/" + Name, File);
     SmallVector<StringRef> Directories = {Directory};
     for (const HeaderSearchOptions::Entry &Entry :
          CI.getHeaderSearchOpts().UserEntries)
