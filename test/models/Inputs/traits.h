@@ -77,9 +77,6 @@ static void *object(size_t element) {
   const int value[64] = {1 + variant};
   return argument(value, element ? element : sizeof value, element);
 }
-static void *null_pointer(void) {
-  return argument(&(void *){0}, sizeof(void *), sizeof(void *));
-}
 static FILE *stream(void) { return streams[variant]; }
 
 /// Calls the function with new arguments, and checks its writes to them.

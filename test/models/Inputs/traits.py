@@ -50,7 +50,7 @@ BY_NAME = {
     r"rawmemchr": "_, 0",
     r"inet_ntop": "AF_INET, _, _, 32",
     r"inet_pton": 'AF_INET, "1.2.3.4"',
-    r"getline": "null_pointer()",
+    r"getline|getdelim": "&(char*){text(1)}, &(size_t){64}",
     r"strsep": '&(char*){text(0)}, " "',
     # Builtins, which no header declares.
     r"fpclassify": "0, 1, 2, 3, 4, 0.25 + variant",
