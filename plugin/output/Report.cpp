@@ -61,7 +61,17 @@ void ReportBuilder::addPlace(unsigned Automaton, Place P) {
   P.Claims = {alarmClaim(P.AlarmCaveat, P.OnlyUnboundedMemory),
               claim(P.Caveats.empty(), join(P.Caveats, "; "),
                     P.OnlyLog ? reported::IfLogSuffices : nullptr)};
-  Unit.Automata[Automaton].Places.push_back(P);
+  if (P.IsChecked) {
+    Unit.Automata[Automaton].Places.push_back(P);
+  } else {
+    Operation O;
+    std::tie(O.File, O.Line, O.Column, O.Function) =
+        std::tie(P.File, P.Line, P.Column, P.Function);
+    O.Outcome = P.Caveats.empty() ? "holds" : "skipped";
+    O.Reason = join(P.Caveats, "; ");
+    add(Automaton, std::move(O));
+    Evidence[Automaton].UncheckedPlaces += !P.Caveats.empty();
+  }
   Evidence[Automaton].Places.push_back(std::move(P));
 }
 
@@ -109,7 +119,7 @@ std::string ReportBuilder::json(StringRef Input, StringRef Output) {
     A.RequiresTermination = !G.NonterminationCaveat.empty();
     A.Matched = A.Woven + A.Holds + A.Skipped;
     A.IsHarmless = A.Woven && A.Woven == G.Notes && !G.ChecksAtExit;
-    A.Claims = {G.alarm(), G.soundness(A.Skipped)};
+    A.Claims = {G.alarm(), G.soundness(A.Skipped != G.UncheckedPlaces)};
   }
   return reported::print(Unit);
 }

@@ -32,6 +32,8 @@ public:
     /// memory is bounded. OnlyLog is true if a violation can be missed only
     /// because the log of memory writes overflows.
     bool OnlyUnboundedMemory = false, OnlyLog = false;
+    /// False if the check was left out because it could never fail.
+    bool IsChecked = true;
   };
 
   /// Lists individual operations if KeepOperations is set; otherwise only
@@ -141,6 +143,8 @@ private:
     std::string Caveat, NonterminationCaveat, AlarmCaveat;
     bool ChecksAtExit = false;
     unsigned Notes = 0, Weakened = 0;
+    /// The skipped operations whose caveats are in Places.
+    unsigned UncheckedPlaces = 0;
     std::vector<Place> Places;
 
     reported::Claim alarm() const;

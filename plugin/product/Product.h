@@ -128,6 +128,8 @@ struct Site {
   unsigned Goal = 0;
   /// True if the update in Upkeep uses the value of the edge's expression.
   bool NeedsValue = false;
+  /// True if the update in Upkeep may also run before the operands are evaluated.
+  bool MayPrecedeOperands = false;
 };
 
 /// The function definitions of a translation unit, their CFAs, and cached facts

@@ -10,39 +10,93 @@ namespace transver {
 
 NotePlan::NotePlan(UnitCFAs &Unit, const UnitEffects &Effects,
                    const PlanOptions &Opts)
-    : UsesLog(Opts.WholeProgram),
-      WholeFunctions(Unit.Functions.size(), Opts.WholeProgram), Unit(Unit),
-      Effects(Effects), Opts(Opts), LoggedCallees(Effects.graph().size()) {}
+    : UsesLog(Opts.WholeProgram), Unit(Unit), Effects(Effects), Opts(Opts) {}
 
-void NotePlan::addCallees(unsigned I, EdgeId E) {
-  EdgeFacts F = Effects.facts(I).edge(E);
-  if (!F.Call)
+/// True if function \p I discards the saved state when it is entered, since no
+/// code can be inserted at some of its hidden effects.
+static bool discardsAtEntry(const UnitEffects &Effects, unsigned I) {
+  return llvm::any_of(Effects.ofBody(I).Hidden,
+                      std::mem_fn(&HiddenEffect::isConstruct));
+}
+
+void NotePlan::extend(Scopes &All, unsigned I, ArrayRef<EdgeId> Edges) {
+  All[I].Edges.resize(Effects.facts(I).size());
+  for (EdgeId E : Edges) {
+    All[I].Edges.set(E);
+    const CallExpr *Call = Effects.facts(I).edge(E).Call;
+    if (!Call || Effects.isBarrier(I, E))
+      continue;
+    const CallGraph::Node Callee = Effects.graph().nodeOf(*Call);
+    for (unsigned Next : Callee == Effects.graph().externalNode()
+                             ? Effects.calleesOf(Callee)
+                             : Effects.graph().definitionsOf(Callee))
+      if (!Effects.isLibrary(Unit.Functions[Next].Decl) &&
+          (&All == &Logged || !Effects.of(Next).Hidden.empty()))
+        extend(All, Next);
+  }
+}
+
+void NotePlan::extend(Scopes &All, unsigned I) {
+  if (std::exchange(All[I].HasEntry, true))
     return;
-  const CallGraph &Graph = Effects.graph();
-  const CallGraph::Node Callee = Graph.nodeOf(*F.Call);
-  if (LoggedCallees.test(Callee))
+  const CFA &C = Unit.get(I);
+  if (discardsAtEntry(Effects, I))
+    return extend(All, I, C.Locations[C.Entry].Out);
+  std::vector<EdgeId> Edges;
+  const llvm::BitVector Reached =
+      Effects.reachedBeforeBarrier(I, C.Entry, nullptr);
+  for (LocationId L : Reached.set_bits())
+    llvm::append_range(Edges, C.Locations[L].Out);
+  extend(All, I, Edges);
+}
+
+void NotePlan::observe(const Place &P, unsigned I, ArrayRef<EdgeId> Edges) {
+  UsesLog |= P.UsesLog;
+  if (P.UsesLog && !Opts.WholeProgram)
+    extend(Logged, I, Edges);
+  if (P.MayDiscard && !Opts.WholeProgram)
+    extend(Discarding, I, Edges);
+}
+
+void NotePlan::observe(const Place &P, unsigned I) {
+  UsesLog |= P.UsesLog;
+  if (P.UsesLog && !Opts.WholeProgram)
+    extend(Logged, I);
+  if (P.MayDiscard && !Opts.WholeProgram)
+    extend(Discarding, I);
+}
+
+void NotePlan::add(unsigned I, NoteAt N) {
+  const auto Key = [](const NoteAt &X) {
+    return std::make_tuple(X.NoteKind, X.Subject, X.Owner,
+                           X.ByLibrary ? X.ByLibrary->Pointer : nullptr);
+  };
+  if (llvm::any_of(Added[I],
+                   [&](const NoteAt &Old) { return Key(Old) == Key(N); }))
     return;
-  LoggedCallees |= Graph.reachableFrom(Callee, LoggedCallees);
-  llvm::BitVector Functions = LoggedCallees;
-  Functions.resize(Graph.numFunctions());
-  WholeFunctions |= Functions;
+  const CFA &C = Unit.get(I);
+  for (N.Edge = 0; N.Edge < C.Edges.size(); ++N.Edge)
+    if (const Operation &Op = C.Edges[N.Edge].Op;
+        Op.Node == N.Subject &&
+        (Op.K == Operation::Kind::Evaluate || Op.K == Operation::Kind::Call))
+      return Added[I].push_back(N);
 }
 
 bool NotePlan::isLogged(unsigned I, const VarDecl *V) const {
-  return UsesLog && (WholeFunctions.test(I) || Regions.count(I)) &&
-         V->hasLocalStorage() && V->getIdentifier() &&
-         Effects.isAddressTaken(V) && V->getStorageClass() != SC_Register &&
+  return (Opts.WholeProgram || Logged.count(I)) && V->hasLocalStorage() &&
+         V->getIdentifier() && Effects.isAddressTaken(V) &&
+         V->getStorageClass() != SC_Register &&
          !V->getType()->isVariablyModifiedType() &&
          !containsVolatile(V->getType(), Unit.Context);
 }
 
 bool NotePlan::hasNotes(unsigned I) const {
-  return Flagged.count(I) || Mirrored.count(I) ||
-         (UsesLog && (WholeFunctions.test(I) || Regions.count(I)));
+  return Flagged.count(I) || Mirrored.count(I) || Opts.WholeProgram ||
+         Logged.count(I) || Discarding.count(I) || Added.count(I);
 }
 
 std::vector<NoteAt> NotePlan::notes(unsigned I) {
-  std::vector<NoteAt> Notes;
+  std::vector<NoteAt> Notes = Added.lookup(I);
   if (!hasNotes(I))
     return Notes;
   const CFA &C = Unit.get(I);
@@ -59,13 +113,16 @@ std::vector<NoteAt> NotePlan::notes(unsigned I) {
         Notes.push_back(
             {E, false, Note::Mirror,
              W->LValue ? cast<Expr>(C.Edges[E].Op.Node) : V->getInit(), V});
-  if (!UsesLog)
-    return Notes;
-  auto Region = Regions.find(I);
-  for (EdgeId E = 0; E < C.Edges.size(); ++E)
-    if (WholeFunctions.test(I) ||
-        (Region != Regions.end() && Region->second.test(C.Edges[E].From)))
-      note(I, E, Notes);
+  const llvm::BitVector All(C.Edges.size(), true);
+  const llvm::BitVector Writes =
+                            Opts.WholeProgram ? All : Logged.lookup(I).Edges,
+                        Barriers = Opts.WholeProgram
+                                       ? All
+                                       : Discarding.lookup(I).Edges;
+  for (EdgeId E : Barriers.set_bits())
+    noteHiddenEffect(I, E, Notes);
+  for (EdgeId E : Writes.set_bits())
+    noteWrites(I, E, Notes);
   return Notes;
 }
 
@@ -125,8 +182,6 @@ void NotePlan::noteWholeProgram(unsigned I, EdgeId E,
     if (Effects.usesOwnAddresses(I))
       Add(false, Note::OwnAddresses);
   }
-  if (F.IsAsm || F.KeepsLiteral || F.HasCleanup || F.ReadsVolatile)
-    Add(true, Note::Invalidate);
   if (const WriteFact *W = F.Write;
       W && W->LValue && W->Var && !W->Var->hasLocalStorage() &&
       !Hidden.count(W->Var->getCanonicalDecl()) &&
@@ -140,7 +195,30 @@ void NotePlan::noteWholeProgram(unsigned I, EdgeId E,
   }
 }
 
-void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
+/// Attaches a note to the edge on which the call at \p Call returns.
+void NotePlan::noteReturn(unsigned I, EdgeId Call, Note NoteKind,
+                          std::vector<NoteAt> &Into) {
+  const CFA &C = Unit.get(I);
+  for (EdgeId Back : C.Locations[C.Edges[Call].To].Out)
+    if (C.Edges[Back].Op.K == Operation::Kind::Return)
+      Into.push_back({Back, false, NoteKind, Effects.facts(I).edge(Call).Call});
+}
+
+void NotePlan::noteHiddenEffect(unsigned I, EdgeId E,
+                                std::vector<NoteAt> &Into) {
+  const HiddenEffect::Kind K = Effects.hiddenAt(I, E).K;
+  if (Effects.isBarrier(I, E))
+    Into.push_back({E, true, Note::Discard});
+  else if (K == HiddenEffect::Kind::Read)
+    noteReturn(I, E, Note::Read, Into);
+  else if (K == HiddenEffect::Kind::EndOfFileTest)
+    noteReturn(I, E, Note::EndOfFileTest, Into);
+  else if (Unit.get(I).Edges[E].Op.K == Operation::Kind::FunctionEntry &&
+           !Opts.WholeProgram && discardsAtEntry(Effects, I))
+    Into.push_back({E, false, Note::Discard});
+}
+
+void NotePlan::noteWrites(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   if (Opts.WholeProgram)
     noteWholeProgram(I, E, Into);
   const Operation &Op = Unit.get(I).Edges[E].Op;
@@ -175,42 +253,43 @@ void NotePlan::note(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
   if (Opts.WholeProgram && Effects.callsOut(F.Call))
     return Add(true, Callee && Callee->isImplicit() ? Note::Invalidate
                                                     : Note::CallOut);
-  switch (Effects.externalOfCall(F.Call)) {
-  case External::Pure:
-  case External::Output:
-  case External::Fresh:
-  case External::NoReturn:
-    return;
-  case External::Allocates: {
-    if (!Callee)
-      return;
-    // Without a prototype, the call may have the wrong arguments.
-    if (!F.Call->getType()->isPointerType() ||
-        F.Call->getNumArgs() < (has(*Callee, Trait::SizedByBoth) ? 2u : 1u))
-      return Add(true, Note::Invalidate);
-    // A log update after a call is attached to the call's return edge.
-    const CFA &C = Unit.get(I);
-    for (EdgeId Back : C.Locations[C.Edges[E].To].Out)
-      if (C.Edges[Back].Op.K == Operation::Kind::Return)
-        Into.push_back({Back, false, Note::Allocated, F.Call, nullptr});
-    return;
-  }
+  if (Effects.isLibrary(Callee) && !Effects.isBarrier(I, E))
+    noteLibraryWrites(I, E, Into);
+}
+
+void NotePlan::noteLibraryWrites(unsigned I, EdgeId E,
+                                 std::vector<NoteAt> &Into) {
+  const CallExpr &Call = *Effects.facts(I).edge(E).Call;
+  // Without a prototype, the call may have the wrong arguments.
+  const auto Add = [&](bool IsWellFormed, Note NoteKind) {
+    Into.push_back(
+        {E, true, IsWellFormed ? NoteKind : Note::Invalidate, &Call});
+  };
+  switch (effectOfLibraryCall(Call)) {
+  case External::Allocates:
+    if (!Call.getType()->isPointerType() ||
+        Call.getNumArgs() <
+            (has(*Call.getDirectCallee(), Trait::SizedByBoth) ? 2u : 1u))
+      return Add(false, Note::Allocated);
+    return noteReturn(I, E, Note::Allocated, Into);
   case External::Frees:
-    return Add(true, F.Call->getNumArgs() ? Note::Free : Note::Invalidate);
-  case External::Fills:
-    return Add(true,
-               F.Call->getNumArgs() >= 3 ? Note::Bytes : Note::Invalidate);
+    return Add(Call.getNumArgs(), Note::Free);
   case External::CopiesString:
-    return Add(true,
-               F.Call->getNumArgs() == 2 ? Note::CopyString : Note::Invalidate);
-  case External::Stateful:
-    if (Opts.Repeats)
-      return;
-    return Add(true, Note::Invalidate);
-  case External::Resizes:
-  case External::Jumps:
-    return Add(true, Note::Invalidate);
+    return Add(Call.getNumArgs() == 2, Note::CopyString);
+  default:
+    break;
   }
+  if (Effects.hiddenAt(Call).K == HiddenEffect::Kind::Stateful)
+    return;
+  for (const LibraryAccess &Access : accessesOfLibraryCall(Call))
+    if (Access.IsWrite) {
+      const Expr *Array = Access.Pointer->IgnoreParenImpCasts();
+      Add(Access.Extent != LibraryAccess::Size::Unknown ||
+              (isa<DeclRefExpr>(Array) &&
+               Array->getType()->isConstantArrayType()),
+          Note::LibraryWrite);
+      Into.back().ByLibrary = Access;
+    }
 }
 
 } // namespace transver

@@ -17,17 +17,6 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// True if the global V is declared with a complete type before F.
-bool isVisibleIn(const FunctionDecl &F, const VarDecl *V,
-                 const SourceManager &SM) {
-  for (const VarDecl *D : V->redecls())
-    if (D->getLexicalDeclContext()->isTranslationUnit() &&
-        !D->getType()->isIncompleteType() &&
-        SM.isBeforeInTranslationUnit(D->getBeginLoc(), F.getBeginLoc()))
-      return !V->getType()->isIncompleteType();
-  return false;
-}
-
 bool hasFlexibleMember(QualType T) {
   const RecordDecl *R = T->getAsRecordDecl();
   return R && R->hasFlexibleArrayMember();
@@ -39,13 +28,9 @@ bool mayBeExpandedElsewhere(const FunctionDecl &F) {
   return F.isInlined() && F.isExternallyVisible();
 }
 
-/// Returns the edges within Region.
-std::vector<EdgeId> edgesOf(const CFA &C, const llvm::BitVector &Region) {
-  std::vector<EdgeId> Edges;
-  for (EdgeId E = 0; E < C.Edges.size(); ++E)
-    if (Region.test(C.Edges[E].From) && Region.test(C.Edges[E].To))
-      Edges.push_back(E);
-  return Edges;
+bool mayDiscard(const UnitEffects &Effects, const Effect &Whole) {
+  return Whole.has(HiddenEffect::Kind::Read) ||
+         (!Whole.Hidden.empty() && Effects.isBarrier(Whole.Hidden[0]));
 }
 
 bool isWithin(const Stmt *Tree, const Stmt *S) {
@@ -94,17 +79,19 @@ bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
 }
 
 ShadowPlan::ShadowPlan(UnitCFAs &Unit, const PlanOptions &Opts)
-    : Unit(Unit), Effects(Unit), Opts(Opts), Notes(Unit, Effects, this->Opts) {
-  llvm::BitVector Chosen(Unit.Functions.size(), true);
-  if (Opts.WholeProgram && !Opts.AllFunctions && Opts.Only.empty())
-    Chosen = recursionPlaces(Unit, Effects, [&](unsigned I) {
-      return !mayBeExpandedElsewhere(*Unit.Functions[I].Decl);
-    });
+    : Unit(Unit), Effects(Unit, Opts), Opts(Opts),
+      Notes(Unit, Effects, this->Opts) {
+  const llvm::BitVector Chosen =
+      recursionPlaces(Unit, Effects, Opts.WholeProgram, [&](unsigned I) {
+        return !mayBeExpandedElsewhere(*Unit.Functions[I].Decl);
+      });
+  const bool OnlyChosen =
+      Opts.WholeProgram && !Opts.AllFunctions && Opts.Only.empty();
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     if (Opts.Functions &&
         (Opts.AllFunctions || Effects.graph().isRecursive(I)) &&
-        Chosen.test(I) && isWanted(I, nullptr))
-      planFunction(I);
+        (!OnlyChosen || Chosen.test(I)) && isWanted(I, nullptr))
+      planFunction(I, Chosen.test(I));
     if (!Opts.Loops || Unit.Functions[I].HasNoLoop)
       continue;
     const CFA &C = Unit.get(I);
@@ -138,29 +125,17 @@ static bool handlesSignals(const ASTContext &Context) {
 /// P, whose side effects are \p Whole. If not, stores the reason in `P.Refusal`
 /// and returns true.
 bool ShadowPlan::refuses(Place &P, const Effect &Whole) {
-  P.CallsOtherUnits = Opts.WholeProgram && Whole.CallsOut;
-  P.ReadsShared = P.CallsOtherUnits || Whole.Refs.any() || Whole.ReadsMemory;
-  // If the code calls other units, the constructs below may occur there unseen,
-  // so checking for them statically is pointless. Executing one of them
-  // invalidates the write log at run time instead.
-  if (Whole.HasAsm && !P.CallsOtherUnits)
-    P.Refusal = "it runs assembly code";
-  else if (Whole.Jumps && !P.CallsOtherUnits)
-    P.Refusal = "it contains a call of setjmp or longjmp";
-  else if (Whole.CallsUnknown && !P.CallsOtherUnits)
-    P.Refusal = "it calls an unknown function through a pointer";
-  else if (Whole.KeepsLiteral && !P.CallsOtherUnits)
-    P.Refusal = "it stores the address of a compound literal";
-  else if (Whole.HasCleanup && !P.CallsOtherUnits)
-    P.Refusal = "it declares a variable with a cleanup function";
-  else if (Whole.ReadsVolatile && !P.CallsOtherUnits && !Opts.Unfair)
-    P.Refusal = "it reads memory that is volatile or atomic, and may change "
-                "asynchronously";
-  else if (Effects.hasAliases())
+  P.CallsOtherUnits = Whole.CallsOut;
+  P.ReadsShared |= P.CallsOtherUnits;
+  if (Effects.hasAliases())
     P.Refusal = "a variable has an alias or an asm label";
-  else if ((Effects.hasConcurrency() || handlesSignals(Unit.Context)) &&
-           !Opts.Unfair && (Whole.Refs.any() || Whole.ReadsMemory))
+  else if (((Effects.hasConcurrency() && Opts.AllowsRaces) ||
+            handlesSignals(Unit.Context)) &&
+           !Opts.Unfair && P.ReadsShared)
     P.Refusal = "it reads state that a thread or a signal handler may write";
+  else if (Whole.Errno &&
+           !isVisibleIn(*Unit.Functions[P.Function].Decl, *Whole.Errno))
+    P.Refusal = "it depends on errno, which is declared later";
   return !P.Refusal.empty();
 }
 
@@ -179,10 +154,10 @@ void ShadowPlan::refusePolled(Place &P, const VarDecl *V) const {
   if (P.Refusal.empty() && !Opts.Unfair &&
       (!V->hasLocalStorage() || Effects.isAddressTaken(V)) &&
       containsVolatile(V->getType(), Unit.Context))
-    P.Refusal =
-        ("it depends on '" + V->getName() +
-         "', which is volatile or atomic, and may change asynchronously")
-            .str();
+    P.refuse(
+        {"it depends on '" + V->getNameAsString() +
+             "', which is volatile or atomic, and may change asynchronously",
+         caveatFor({HiddenEffect::Kind::Volatile}).Remedy});
 }
 
 bool ShadowPlan::passesOwnAddresses() {
@@ -203,81 +178,22 @@ bool ShadowPlan::takesAddressOfThreadStarter() const {
   });
 }
 
-std::string ShadowPlan::findOtherNontermination() const {
-  for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
-    if (const FunctionDecl &F = *Unit.Functions[I].Decl;
-        !F.isMain() && !F.hasAttr<ConstructorAttr>() &&
-        !F.hasAttr<DestructorAttr>())
-      continue;
-    const Effect &Whole = Effects.of(I);
-    if (Whole.Jumps)
-      return "it contains a call of setjmp or longjmp";
-    if (Whole.HasAsm)
-      return "it runs assembly code";
-    for (unsigned F : Whole.Stateful.set_bits())
-      if (has(*Effects.externals()[F], Trait::Waits))
-        return "it calls '" + Effects.externals()[F]->getNameAsString() +
-               "', which may block forever";
-  }
-  return {};
-}
-
 void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
   for (const ShadowVariable &S : P.Shadow) {
-    if (!S.IsMirrored)
-      refuseVolatile(P, S.V);
-    if (hasFlexibleMember(S.V->getType()))
+    if (!S.IsMirrored && S.Object.Steps.empty())
+      refuseVolatile(P, S.Object.Root);
+    if (hasFlexibleMember(S.Object.type()))
       P.Refusal =
-          ("the size of '" + S.V->getName() + "' differs from that of its type")
-              .str();
+          "the size of '" + S.Object.str() + "' differs from that of its type";
   }
-  if (Whole.Allocates) {
-    P.AlarmCaveat = "memory is unbounded";
-    P.Caveats.push_back("it allocates memory");
-  }
-  if (P.CallsOtherUnits) {
-    P.UsesLog = true;
-    P.AlarmCaveat = "memory is unbounded";
-    P.Caveats.push_back("it calls functions of other units");
-  }
-  if (P.UsesLog)
-    P.Caveats.push_back(
-        "only a limited number of its memory writes can be recorded");
-  if (!P.IsLoop && llvm::any_of(P.Shadow, [&](const ShadowVariable &S) {
-        return holdsPointer(S.V->getType(), Unit.Context) &&
-               (isa<ParmVarDecl>(S.V) || passesOwnAddresses());
-      }))
-    P.Caveats.push_back(
-        "addresses of its local variables may be passed to recursive calls");
-  // The maximum number of functions that the caveats name.
-  constexpr unsigned MaxListed = 4;
-  unsigned Named = 0;
-  for (unsigned F : Whole.Stateful.set_bits()) {
-    if (Named++ == MaxListed) {
-      P.Caveats.push_back("and " +
-                          std::to_string(Whole.Stateful.count() - MaxListed) +
-                          " more functions");
-      break;
-    }
-    std::string Name = Effects.externals()[F]->getNameAsString();
-    // If automata/library.txt declares the input functions stateful, a loop
-    // that consumes an input in each iteration counts as terminating.
-    if (compat::startsWith(Name, "__VERIFIER_nondet") &&
-        !Effects.externals()[F]->getReturnType()->isVoidType())
-      continue;
-    if (Opts.Repeats && P.AlarmCaveat.empty())
-      P.AlarmCaveat = "'" + Name + "' may repeat its results";
-    P.Caveats.push_back("it calls '" + Name +
-                        "', which may have internal state");
-  }
-  if (Effects.hasConcurrency() && Opts.Unfair)
-    P.AlarmCaveat = "threads and handlers may never run";
-  P.OnlyUnboundedMemory =
-      (Whole.Allocates || P.CallsOtherUnits) && !Opts.Repeats && !Opts.Unfair;
-  P.OnlyLog = P.UsesLog && P.Caveats.size() == 1;
-  if (Whole.Stateful.any() && !Opts.Repeats)
-    P.UsesLog = true;
-  Notes.UsesLog |= P.UsesLog && P.Refusal.empty();
+  P.Errno = Whole.Errno;
+  P.UsesLog |= P.CallsOtherUnits;
+  addCaveats(P, Whole);
+  P.TestsEndOfFile = Whole.has(HiddenEffect::Kind::Read) &&
+                     Whole.has(HiddenEffect::Kind::EndOfFileTest);
+  P.MayDiscard = mayDiscard(Effects, Whole);
+  // When executed, several loops have saved states. The log knows whose it is.
+  P.UsesLog |= P.MayDiscard && Opts.IsExecuted;
 }
 
 /// Finds the statements from which the loop P is entered.
@@ -318,140 +234,205 @@ static void findEntries(Place &P, const CFA &C, const llvm::BitVector &Region,
   }
 }
 
-// Decides which variables to save at the loop with head \p Head.
-//
-// This function is long because its steps share the sets of modified,
-// declared and live variables, and each step may reject the loop.
 void ShadowPlan::planLoop(unsigned I, LocationId Head,
                           const llvm::BitVector &Reached) {
-  const CFA &C = Unit.get(I);
-  llvm::BitVector Region = loopRegion(C, Head, Unit.Context);
-  std::vector<EdgeId> Edges = edgesOf(C, Region);
-  if (Edges.empty())
+  LoopCycles Loop(Unit, I, Head);
+  if (Loop.Edges.empty())
     return; // The loop's back edge is never taken.
   Place P;
   P.Function = I;
   P.Head = Head;
-  findEntries(P, C, Region, Reached);
-  if (!Opts.Shadows)
-    return addPlace(std::move(P));
+  findEntries(P, Loop.C, Loop.Locations, Reached);
+  P.Refusal = P.NoInstance;
+  if (Opts.Shadows && P.Refusal.empty())
+    planState(P, Loop);
+  addPlace(std::move(P));
+}
 
-  // The locations at which the state is compared.
-  llvm::SmallVector<LocationId, 4> At;
-  if (beginsIteration(C.Locations[Head]))
-    At.push_back(Head);
-  else
-    for (const Edge &E : C.Edges)
-      if (E.Statement && E.Statement == C.Locations[Head].Loop &&
-          loopOutcome(E) == LoopOutcome::Continues)
-        At.push_back(E.To);
+void ShadowPlan::planState(Place &P, LoopCycles &Loop) {
+  const unsigned I = P.Function;
+  // longjmp() would enter the loop with indeterminate ghost variables.
+  for (EdgeId E : Loop.Edges)
+    if (const Operation &Op = Loop.C.Edges[E].Op;
+        Op.K == Operation::Kind::Call && !Opts.WholeProgram)
+      if (const FunctionDecl *F = cast<CallExpr>(Op.Node)->getDirectCallee();
+          F && has(*F, Trait::ReturnsTwice)) {
+        P.refuse(caveatFor({HiddenEffect::Kind::Jump}));
+        return;
+      }
+  const auto SavesCounter =
+      [&](llvm::function_ref<bool(const VarDecl *, bool)> Accepts) {
+        const VarDecl *Counter =
+            Opts.All ? nullptr : Loop.findCounter(Effects, Accepts);
+        if (Counter)
+          addObject(P, Loop, {{Counter}});
+        return Counter != nullptr;
+      };
+  if (SavesCounter([](const VarDecl *, bool IsTested) { return IsTested; }))
+    return;
 
-  // The effect of one iteration.
   Effect Whole;
-  llvm::SetVector<const VarDecl *> Mods;
-  llvm::DenseSet<const VarDecl *> Declared;
-  bool ReadsShared = false;
-  for (EdgeId E : Edges) {
-    Whole.join(Effects.ownEffect(I, E));
-    EdgeFacts F = Effects.facts(I).edge(E);
-    if (F.Call)
-      Whole.join(Effects.ofCallees(F.Call));
-    if (F.Write && F.Write->Var) {
-      Mods.insert(F.Write->Var->getCanonicalDecl());
-      if (!F.Write->LValue)
-        Declared.insert(F.Write->Var->getCanonicalDecl());
+  std::vector<EdgeId> Observed;
+  for (EdgeId E : Loop.avoidBarriers(Effects)) {
+    if (const HiddenEffect Own = Effects.hiddenAt(I, E);
+        Own.isConstruct() && !Opts.WholeProgram) {
+      P.refuse(caveatFor(Own));
+      return;
     }
+    const Effect Its = Effects.ofEdge(I, E);
+    const bool IsBarrier = Effects.isBarrier(I, E);
+    for (HiddenEffect H : Its.Hidden)
+      Whole.add(H);
+    if (IsBarrier || Loop.contains(Loop.C.Edges[E]))
+      Observed.push_back(E);
+    if (!IsBarrier && Loop.contains(Loop.C.Edges[E]))
+      Whole.join(Its);
+  }
+  P.NeverRepeats = Loop.Edges.empty();
+  if (P.NeverRepeats)
+    return addCaveats(P, Whole);
+
+  std::optional<LoopSlice> Slice;
+  if (!Opts.All && !Opts.WholeProgram)
+    Slice = sliceLoop(Loop, Effects, Whole,
+                      Opts.IsExecuted && mayDiscard(Effects, Whole));
+  if (Slice && Whole.Hidden.empty() && Slice->NeedsLog &&
+      SavesCounter([&](const VarDecl *V, bool) {
+        return Slice->Deciding.count(V) != 0;
+      }))
+    return;
+  selectObjects(P, Loop, Whole, Slice ? &*Slice : nullptr);
+  if (refuses(P, Whole))
+    return;
+  findArgumentReads(P, Loop);
+  finishPlace(P, Whole);
+  if (!P.isChecked())
+    return;
+  Notes.observe(P, I, Observed);
+  const unsigned Owner = Places.size();
+  const auto Mark = [&](ArrayRef<const Expr *> Operations) {
+    for (const Expr *E : Operations)
+      Notes.add(I, {0, true, Note::Mark, E, nullptr, {}, Owner});
+  };
+  Mark(P.ArgumentReads);
+  if (!Slice)
+    return;
+  for (const SlicedObject &S :
+       llvm::concat<SlicedObject>(Slice->Saved, Slice->Unlogged))
+    Mark(S.ValidAfter);
+  for (const GuardedRead &Read : Slice->Reads)
+    Notes.add(Read.Function, {0, true, Note::Guard, Read.Where, nullptr,
+                              Read.ByLibrary, Owner});
+  P.Watched = std::move(Slice->Watched);
+  P.Unlogged = std::move(Slice->Unlogged);
+  P.FixedReads = std::move(Slice->FixedReads);
+}
+
+/// Decides which objects \p Loop saves, and whether it needs the log.
+void ShadowPlan::selectObjects(Place &P, const LoopCycles &Loop,
+                               const Effect &Whole, const LoopSlice *Slice) {
+  llvm::SetVector<const VarDecl *> Used, Mods;
+  for (EdgeId E : Loop.Edges) {
+    const EdgeFacts F = Effects.facts(P.Function).edge(E);
     for (const ReadFact &R : F.Reads)
-      ReadsShared |=
-          R.Var &&
-          (!R.Var->hasLocalStorage() || Effects.isAddressTaken(R.Var) ||
-           containsVolatile(R.Var->getType(), Unit.Context));
+      if (R.Var) {
+        Used.insert(R.Var->getCanonicalDecl());
+        P.ReadsShared |=
+            !R.Var->hasLocalStorage() || Effects.isAddressTaken(R.Var);
+      }
+    if (F.Write && F.Write->Var) {
+      Used.insert(F.Write->Var->getCanonicalDecl());
+      Mods.insert(F.Write->Var->getCanonicalDecl());
+    }
   }
   for (unsigned V : Whole.Mods.set_bits())
     Mods.insert(Effects.variables()[V]);
-  if (ReadsShared && Effects.hasConcurrency() && !Opts.Unfair)
-    P.Refusal = "it reads state that a thread or a signal handler may write";
-  if (!P.Refusal.empty() || refuses(P, Whole)) {
-    addPlace(std::move(P));
-    return;
-  }
-  P.ReadsShared |= ReadsShared;
-
-  llvm::SetVector<const VarDecl *> Live;
-  if (Opts.All) {
-    // Save every variable that the loop uses but does not declare, as the
-    // published state-recording tools do.
-    for (EdgeId E : Edges) {
-      EdgeFacts F = Effects.facts(I).edge(E);
-      for (const ReadFact &R : F.Reads)
-        if (R.Var)
-          Live.insert(R.Var->getCanonicalDecl());
-      if (F.Write && F.Write->Var)
-        Live.insert(F.Write->Var->getCanonicalDecl());
-    }
-    Live.remove_if([&](const VarDecl *V) { return Declared.count(V); });
-    Mods.insert(Live.begin(), Live.end());
-  } else {
-    Live = liveIn(Effects, I, C, Region, At);
-  }
-  bool EscapedLive = false;
-  const SourceManager &SM = Unit.Context.getSourceManager();
-  for (const VarDecl *V : Live) {
-    EscapedLive |= Effects.isAddressTaken(V);
-    if (!Mods.count(V)) {
+  // The published tools save every variable that the loop uses.
+  Used.remove_if([&](const VarDecl *V) { return Loop.Declared.count(V); });
+  bool ReadsMemory = Whole.ReadsMemory;
+  for (const VarDecl *V : Opts.All ? Used
+                                   : liveIn(Effects, P.Function, Loop.C,
+                                            Loop.Locations, Loop.Checks)) {
+    ReadsMemory |= Effects.isAddressTaken(V);
+    if (!Opts.All && !Mods.count(V) && (!Slice || Slice->Deciding.count(V)))
       refusePolled(P, V);
+    if (!Slice || Loop.Declared.count(V)) {
+      if (Opts.All || Mods.count(V))
+        addObject(P, Loop, {{V}});
       continue;
     }
-    if (!V->hasLocalStorage() && !isVisibleIn(*C.Function, V, SM)) {
-      Notes.Hidden.insert(V->getCanonicalDecl());
-      P.UsesLog = true;
-      refuseVolatile(P, V);
-      continue;
-    }
-    // A variable declared in the body is dead at the head of a structured loop.
-    // The head of a `goto` loop may be in its scope.
-    if (Declared.count(V) &&
-        (C.Locations[Head].Loop || !Effects.isAddressTaken(V)))
-      continue;
-    if (Declared.count(V)) {
+    for (const SlicedObject &S : Slice->Saved)
+      if (S.Object.Root == V && S.Object.isInVariable())
+        addObject(P, Loop, S);
+    // Saving other members does not show that a volatile one is unchanged.
+    if (Slice->Deciding.count(V) && !V->getType()->isScalarType())
+      refusePolled(P, V);
+  }
+  P.UsesLog |= Slice ? Slice->NeedsLog : Whole.WritesMemory && ReadsMemory;
+  P.ReadsShared = Slice ? Slice->ReadsShared
+                        : P.ReadsShared || ReadsMemory || Whole.Refs.any();
+  if (!Slice)
+    return;
+  for (const SlicedObject &S : Slice->Saved)
+    if (!S.Object.isInVariable())
+      P.Shadow.push_back({S});
+}
+
+/// Adds \p Object, a variable or a part of one, to the state of \p Loop.
+void ShadowPlan::addObject(Place &P, const LoopCycles &Loop,
+                           const SlicedObject &Object) {
+  const VarDecl *V = Object.Object.Root;
+  if (!V->hasLocalStorage() && !isVisibleIn(*Loop.C.Function, *V)) {
+    Notes.Hidden.insert(V);
+    P.UsesLog = true;
+    return refuseVolatile(P, V);
+  }
+  // A variable declared in the body is dead at the head of a structured loop.
+  // The head of a `goto` loop may be in its scope.
+  if (Loop.Declared.count(V)) {
+    if (!Loop.C.Locations[P.Head].Loop && Effects.isAddressTaken(V))
       P.Refusal = ("'" + V->getName() +
                    "' is declared in the loop and outlives an iteration")
                       .str();
-      continue;
-    }
-    ShadowVariable S{V, false};
-    if (V->hasLocalStorage() && !isa<ParmVarDecl>(V) && !V->getInit() &&
-        !Effects.isAddressTaken(V) && V->getType()->isScalarType()) {
-      llvm::BitVector Assigned = assignedAt(Effects, I, C, V);
-      for (LocationId L : At)
-        S.MaybeUninitialized |= !Assigned.test(L);
-    }
-    if (S.MaybeUninitialized)
-      Notes.Flagged[I].insert(V);
-    QualType Plain = V->getType();
-    if (Plain.isVolatileQualified() && Plain->isScalarType() &&
-        !Plain->isAtomicType() && V->hasLocalStorage() &&
-        !isa<ParmVarDecl>(V) && !Effects.isAddressTaken(V) &&
-        (!V->getInit() || V->getInit()->isEvaluatable(Unit.Context))) {
-      S.IsMirrored = true;
-      Notes.Mirrored[I].insert(V);
-    }
-    P.Shadow.push_back(S);
+    return;
   }
-  if (Whole.WritesMemory && (Whole.ReadsMemory || EscapedLive))
-    P.UsesLog = true;
+  ShadowVariable &S = P.Shadow.emplace_back(ShadowVariable{Object});
+  const QualType T = V->getType();
+  if (!V->hasLocalStorage() || isa<ParmVarDecl>(V) ||
+      Effects.isAddressTaken(V) || !T->isScalarType())
+    return;
+  S.MaybeUninitialized =
+      !V->getInit() && mayBeUnassigned(Loop.C, V, Loop.Checks);
+  if (S.MaybeUninitialized)
+    Notes.Flagged[P.Function].insert(V);
+  S.IsMirrored = T.isVolatileQualified() &&
+                 (!V->getInit() || V->getInit()->isEvaluatable(Unit.Context));
+  if (S.IsMirrored)
+    Notes.Mirrored[P.Function].insert(V);
+}
 
-  if (!P.NoInstance.empty())
-    P.Refusal = P.NoInstance;
-  finishPlace(P, Whole);
-  if (P.UsesLog && P.Refusal.empty()) {
-    llvm::BitVector &All = Notes.Regions[I];
-    All.resize(C.Locations.size());
-    All |= Region;
-    for (EdgeId E : Edges)
-      Notes.addCallees(I, E);
+/// Taking an argument from a va_list of the loop's own function is progress.
+/// The lists that callees create do not outlive the iteration.
+void ShadowPlan::findArgumentReads(Place &P, const LoopCycles &Loop) {
+  bool Restarts = false;
+  for (EdgeId E : Loop.Edges) {
+    const EdgeFacts F = Effects.facts(P.Function).edge(E);
+    if (F.NextArgument)
+      P.ArgumentReads.push_back(F.NextArgument);
+    if (!F.Call ||
+        llvm::none_of(F.Call->arguments(), [&](const Expr *Argument) {
+          return isArgumentList(Argument->IgnoreParenImpCasts()->getType(),
+                                Unit.Context);
+        }))
+      continue;
+    if (Effects.isLibrary(F.Call->getDirectCallee()) &&
+        !Effects.callsOut(F.Call))
+      Restarts = true;
+    else
+      P.ArgumentReads.push_back(F.Call);
   }
-  addPlace(std::move(P));
+  if (Restarts && !P.ArgumentReads.empty())
+    P.Caveats.push_back(caveatFor({HiddenEffect::Kind::ArgumentList}));
 }
 
 void ShadowPlan::addPlace(Place P) {
@@ -462,27 +443,106 @@ void ShadowPlan::addPlace(Place P) {
   Places.push_back(std::move(P));
 }
 
-void ShadowPlan::planFunction(unsigned I) {
-  const CFA &C = Unit.get(I);
+/// True if function \p I may call itself without leaving the unit and, if \p
+/// AvoidsBarriers is set, without passing a barrier.
+bool ShadowPlan::mayRecurse(unsigned I, bool AvoidsBarriers) {
+  const CallGraph &Graph = Effects.graph();
+  const auto CalleesOf = [&](CallGraph::Node N) -> ArrayRef<unsigned> {
+    if (!Graph.isFunction(N) && !Opts.Repeats &&
+        (N == Graph.externalNode() || !Unit.calls().hasMain()))
+      return {};
+    if (!Graph.isFunction(N) || !AvoidsBarriers)
+      return Graph.callees(N);
+    const auto [Known, IsNew] = EarlyCallees.try_emplace(N);
+    if (IsNew) {
+      const CFA &C = Unit.get(N);
+      const llvm::BitVector Reached =
+          Effects.reachedBeforeBarrier(N, C.Entry, nullptr);
+      for (EdgeId E = 0; E < C.Edges.size(); ++E)
+        if (const CallExpr *Call = Effects.facts(N).edge(E).Call;
+            Call && Reached.test(C.Edges[E].From) &&
+            !Effects.isBarrier(Effects.hiddenAt(*Call)))
+          Known->second.push_back(Graph.nodeOf(*Call));
+    }
+    return Known->second;
+  };
+  llvm::SetVector<unsigned> Reached;
+  Reached.insert(I);
+  for (size_t Next = 0; Next < Reached.size(); ++Next)
+    for (unsigned Callee : CalleesOf(Reached[Next])) {
+      if (Callee == I)
+        return true;
+      if (Graph.componentOf(Callee) == Graph.componentOf(I))
+        Reached.insert(Callee);
+    }
+  return false;
+}
+
+void ShadowPlan::planFunction(unsigned I, bool BreaksCycle) {
   Place P;
   P.Function = I;
   P.IsLoop = false;
   P.IsRecursive = Effects.graph().isRecursive(I);
-  if (mayBeExpandedElsewhere(*C.Function))
-    P.NoInstance = P.Refusal =
-        "it is an inline function that other units may inline";
+  if (mayBeExpandedElsewhere(*Unit.Functions[I].Decl))
+    P.NoInstance = "it is an inline function that other units may inline";
   if (!Opts.Shadows || !P.IsRecursive)
     return addPlace(std::move(P));
+  if (Opts.WholeProgram ||
+      (Effects.isLarge(I) ? BreaksCycle : mayRecurse(I, false))) {
+    planRecursion(P);
+  } else {
+    // Nearly every function may be on such a cycle, so one stands for all.
+    P.IsRecursive = !Unit.Context.getSourceManager().isInSystemHeader(
+                        Unit.Functions[I].Decl->getLocation()) &&
+                    !std::exchange(HasIndirectRecursion, true);
+    P.NeverRepeats = true;
+    P.Caveats.push_back(
+        {"it, or a later function, may recurse through code outside this unit",
+         nullptr});
+  }
+  if (P.IsRecursive || Opts.AllFunctions)
+    addPlace(std::move(P));
+}
+
+void ShadowPlan::planRecursion(Place &P) {
+  const unsigned I = P.Function;
+  const FunctionDecl &F = *Unit.Functions[I].Decl;
+  P.Refusal = P.NoInstance;
+  if (Effects.isLarge(I))
+    P.refuse(caveatFor({HiddenEffect::Kind::LargeCallee, &F}));
+  if (!P.Refusal.empty())
+    return;
+  const CFA &C = Unit.get(I);
   const Effect &Whole = Effects.of(I);
-  for (const Edge &E : C.Edges)
-    if (const auto *Return = dyn_cast_or_null<ReturnStmt>(E.Op.Node);
+  P.NeverRepeats =
+      !Opts.WholeProgram && !mayRecurse(I, /*AvoidsBarriers=*/true);
+  if (P.NeverRepeats)
+    return addCaveats(P, Whole);
+  for (EdgeId E = 0; E < C.Edges.size(); ++E) {
+    if (const auto *Return = dyn_cast_or_null<ReturnStmt>(C.Edges[E].Op.Node);
         Return && Unit.calls().isTailCall(Return))
       P.Refusal = "it contains a musttail call";
-  if (!P.Refusal.empty() || refuses(P, Whole))
-    return addPlace(std::move(P));
-  if (Whole.UsesOwnAddresses && !P.CallsOtherUnits) {
+    if (const HiddenEffect Own = Effects.hiddenAt(I, E);
+        Own.isConstruct() && !Opts.WholeProgram)
+      P.refuse(caveatFor(Own));
+  }
+  if (F.isVariadic() ||
+      llvm::any_of(F.parameters(), [&](const ParmVarDecl *Parameter) {
+        return isArgumentList(Parameter->getType(), Unit.Context);
+      })) {
+    P.NeverRepeats = true;
+    P.Caveats.push_back(caveatFor({HiddenEffect::Kind::ArgumentList}));
+    return addCaveats(P, Whole);
+  }
+  P.ReadsShared = Whole.Refs.any() || Whole.ReadsMemory;
+  if (refuses(P, Whole))
+    return;
+  if (!P.CallsOtherUnits &&
+      llvm::any_of(Effects.calleesOf(I), [&](unsigned Callee) {
+        return Effects.usesOwnAddresses(Callee);
+      })) {
     P.Refusal = "it computes with the addresses of its local variables";
-    return addPlace(std::move(P));
+    return;
   }
   llvm::DenseSet<const VarDecl *> Read;
   for (EdgeId E = 0; E < C.Edges.size(); ++E)
@@ -492,36 +552,39 @@ void ShadowPlan::planFunction(unsigned I) {
   for (const ParmVarDecl *Parameter : C.Function->parameters())
     if (Read.count(Parameter) ||
         (Whole.ReadsMemory && Effects.isAddressTaken(Parameter)))
-      P.Shadow.push_back({Parameter, false});
+      P.Shadow.push_back({{{Parameter}}});
   bool Escaped = false;
-  const SourceManager &SM = Unit.Context.getSourceManager();
   for (unsigned Bit = 0; Bit < Effects.variables().size(); ++Bit) {
     const VarDecl *V = Effects.variables()[Bit];
-    bool Read =
-        Bit < Whole.Refs.size() && Whole.Refs.test(Bit) && Effects.isRead(V);
+    bool Read = Bit < Whole.Refs.size() && Whole.Refs.test(Bit);
     Escaped |= Read && Effects.isAddressTaken(V);
     Read |= Whole.ReadsMemory && Effects.isAddressTaken(V);
     if (Read)
       refusePolled(P, V);
     if (!Read || Bit >= Whole.Mods.size() || !Whole.Mods.test(Bit))
       continue;
-    if (!isVisibleIn(*C.Function, V, SM)) {
+    if (!isVisibleIn(F, *V)) {
       Notes.Hidden.insert(V);
       P.UsesLog = true;
       refuseVolatile(P, V);
       continue;
     }
-    P.Shadow.push_back({V, false});
+    P.Shadow.push_back({{{V}}});
   }
   if (Whole.WritesMemory && (Whole.ReadsMemory || Escaped))
     P.UsesLog = true;
   finishPlace(P, Whole);
-  if (P.UsesLog && P.Refusal.empty()) {
-    Notes.WholeFunctions.set(I);
-    for (EdgeId E = 0; E < C.Edges.size(); ++E)
-      Notes.addCallees(I, E);
+  if (llvm::any_of(P.Shadow, [&](const ShadowVariable &S) {
+        return holdsPointer(S.Object.type(), Unit.Context) &&
+               (isa<ParmVarDecl>(S.Object.Root) || passesOwnAddresses());
+      })) {
+    P.Caveats.push_back(
+        {"addresses of its local variables may be passed to recursive calls",
+         UseOtherEngines});
+    P.OnlyLog = false;
   }
-  addPlace(std::move(P));
+  if (P.isChecked())
+    Notes.observe(P, I);
 }
 
 } // namespace transver

@@ -5,26 +5,31 @@
 // automaton FOR EACH LOOP or FOR EACH FUNCTION has one instance per place, that
 // is, per loop or recursive function. Its SHADOW is a copy of the objects that
 // may change before the place is reached again and that determine how execution
-// continues. Variables are copied; memory is compared using a log of the first
-// write to each cell since the copy was made.
+// continues. Objects that can be named are copied; other memory is compared
+// using a log of the first write to each cell since the copy was made.
 //
-// This file decides what each shadow contains, from mod/ref and liveness
-// information. weave/ghost/Shadows.h generates the code.
+// This file decides what each shadow contains. It tries these in order:
+//
+//   1. a counter, which alone tells all iterations apart (LoopCycles.h)
+//   2. the slice of the loop's exits (LoopSlice.h)
+//   3. all live variables that are modified, and the log
+//
+// weave/ghost/Shadows.h generates the code.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_SHADOW_PLAN_H
 #define TRANSVER_SHADOW_PLAN_H
 
-#include "analysis/effects/ModRef.h"
+#include "shadow/LoopSlice.h"
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/SetVector.h"
 #include <optional>
 
 namespace transver {
 
-struct ShadowVariable {
-  const clang::VarDecl *V;
+/// An object that is copied when the state is saved.
+struct ShadowVariable : SlicedObject {
   /// True if the variable is a local that may be uninitialized when the state
   /// is saved. The generated code must not read it in that case.
   bool MaybeUninitialized = false;
@@ -33,6 +38,22 @@ struct ShadowVariable {
   /// read the volatile object.
   bool IsMirrored = false;
 };
+
+/// A reason why finding no repeated state would not prove termination.
+struct PlaceCaveat {
+  std::string Reason;
+  /// What the user can do about it. Null means to merge the units.
+  const char *Remedy;
+  /// It applies even if a verifier shows that all executions end, because the
+  /// verifier does not model the construct either.
+  bool IsUnconditional = false;
+};
+
+/// The remedy for what state recording cannot decide.
+constexpr const char *UseOtherEngines =
+    "try 'transver check', which has other engines";
+
+PlaceCaveat caveatFor(HiddenEffect H);
 
 /// A loop or function that is monitored by its own instance of an automaton
 /// declared `FOR EACH LOOP` or `FOR EACH FUNCTION`.
@@ -45,9 +66,25 @@ struct Place {
   std::vector<ShadowVariable> Shadow;
   /// The state includes memory, which is compared using the write log.
   bool UsesLog = false;
+  /// The state is discarded at barriers, and when a read consumes input.
+  bool MayDiscard = false;
+  /// It both reads and tests for the end of a file. A cycle in which a read fails
+  /// but the test is negative does not repeat.
+  bool TestsEndOfFile = false;
+  /// The function behind errno, if errno is part of the state.
+  const clang::FunctionDecl *Errno = nullptr;
+  /// The operations that advance a va_list of the function.
+  llvm::SmallVector<const clang::Expr *, 0> ArgumentReads;
+  /// These are as in LoopSlice.
+  std::vector<SlicedObject> Watched, Unlogged;
+  std::vector<ObjectPath> FixedReads;
+  /// Every cycle passes a barrier, so a check could never fail. Caveats has the
+  /// reason, unless the barrier implies termination.
+  bool NeverRepeats = false;
   /// The reason why a repeated state cannot be detected at this loop or
   /// function. Empty if it can.
   std::string Refusal;
+  const char *Remedy = UseOtherEngines; ///< For Refusal, as in PlaceCaveat.
   /// The reason why this loop or function cannot be instrumented at all, even
   /// by an automaton that saves no state. Empty if it can.
   std::string NoInstance;
@@ -56,8 +93,7 @@ struct Place {
   /// The assumption under which a repeated state implies non-termination, such
   /// as "memory is unbounded". Empty if no assumption is needed.
   std::string AlarmCaveat;
-  /// The reasons why finding no repeated state would not prove termination.
-  std::vector<std::string> Caveats;
+  std::vector<PlaceCaveat> Caveats;
   /// True if a repeated state implies non-termination under the sole assumption
   /// that memory is unbounded.
   bool OnlyUnboundedMemory = false;
@@ -74,6 +110,12 @@ struct Place {
   /// If Loop is null, the bodies of enclosing loops that begin by entering this
   /// loop.
   std::vector<const clang::Stmt *> BodyEntries;
+
+  void refuse(const PlaceCaveat &Why) {
+    Refusal = Why.Reason;
+    Remedy = Why.Remedy;
+  }
+  bool isChecked() const { return Refusal.empty() && !NeverRepeats; }
 };
 
 /// A kind of bookkeeping code that is inserted before or after an edge. It
@@ -83,13 +125,18 @@ enum class Note {
   Write, ///< Subject is about to be written.
   /// Like Write, but logs bytes; for a bit-field, those of its struct.
   WriteBytes,
-  Bytes,         ///< The call Subject writes a counted byte range.
-  CopyString,    ///< The call Subject copies a string.
-  Free,          ///< The call Subject frees its first argument.
-  Allocated,     ///< The call Subject returned a new allocation.
-  Leave,         ///< The logged locals go out of scope.
-  Invalidate,    ///< The log is incomplete: report no recurrence.
-  Assigned,      ///< Variable becomes initialized.
+  LibraryWrite, ///< The call Subject is about to perform ByLibrary.
+  CopyString,   ///< The call Subject copies a string.
+  Free,         ///< The call Subject frees its first argument.
+  Allocated,    ///< The call Subject returned a new allocation.
+  Leave,        ///< The logged locals go out of scope.
+  Invalidate,   ///< A write cannot be logged.
+  Discard, ///< A barrier follows: the saved state cannot be known to repeat.
+  Read,    ///< The call Subject has read input, or found the end of the file.
+  EndOfFileTest, ///< The call Subject has tested for the end of the file.
+  Guard,    ///< Subject is about to read memory that Owner may have left out.
+  Mark,     ///< Subject is in ArgumentReads or a ValidAfter list of Owner.
+  Assigned, ///< Variable becomes initialized.
   Uninitialized, ///< Variable becomes uninitialized.
   Mirror,        ///< Variable was assigned the value of Subject.
   // The remaining kinds are used only if the program consists of separately
@@ -108,15 +155,18 @@ struct NoteAt {
   Note NoteKind = Note::None;
   const clang::Expr *Subject = nullptr;
   const clang::VarDecl *Variable = nullptr;
+  std::optional<LibraryAccess> ByLibrary = {};
+  unsigned Owner = 0; ///< An index into ShadowPlan::Places.
 };
 
 /// Returns true if the bookkeeping code of kind \p N needs the value of the
 /// expression NoteAt::Subject.
 inline bool needsValue(Note N) {
-  return N == Note::Allocated || N == Note::Mirror;
+  return N == Note::Allocated || N == Note::Mirror || N == Note::Read ||
+         N == Note::EndOfFileTest;
 }
 
-struct PlanOptions {
+struct PlanOptions : EffectOptions {
   /// Whether to instrument loops, and whether to instrument functions.
   bool Loops = false, Functions = false;
   /// Include functions that are not recursive.
@@ -124,14 +174,9 @@ struct PlanOptions {
   /// Also compute the variables to save at each loop or function.
   bool Shadows = false;
   bool All = false; ///< Save all variables used, not only the live ones.
-  /// Assume that stateful library functions may return the same results
-  /// forever.
-  bool Repeats = false;
-  /// Do not assume fairness: other threads and signal handlers may never run.
-  bool Unfair = false;
-  /// The unit is one of several that share one write log, so a loop also sees
-  /// the writes of other units.
-  bool WholeProgram = false;
+  /// Threads and signal handlers may change plain memory at any time, although
+  /// that is a data race.
+  bool AllowsRaces = false;
   /// The loops that are known to terminate and are therefore not instrumented.
   /// May be null.
   const llvm::DenseSet<const clang::Stmt *> *Ending = nullptr;
@@ -149,11 +194,6 @@ public:
   NotePlan(UnitCFAs &Unit, const UnitEffects &Effects, const PlanOptions &Opts);
 
   bool UsesLog;
-  /// The code whose writes to memory are logged. WholeFunctions is the set of
-  /// functions that are logged entirely. Regions maps the index of a function
-  /// to the CFA locations of its logged loops.
-  llvm::BitVector WholeFunctions;
-  llvm::DenseMap<unsigned, llvm::BitVector> Regions;
   /// The globals that are part of the state of a loop or function but are
   /// declared after it. The generated code cannot copy them by name there, so
   /// their writes are logged instead.
@@ -162,9 +202,13 @@ public:
   /// those that need a non-volatile mirror; see ShadowVariable.
   llvm::DenseMap<unsigned, llvm::SetVector<const clang::VarDecl *>> Flagged,
       Mirrored;
-  /// Adds to WholeFunctions all functions that may run during the call, if any,
-  /// at edge \p E of the function with index \p I.
-  void addCallees(unsigned I, EdgeId E);
+  /// Makes the \p Edges of function \p I, and their callees up to the barriers,
+  /// keep the log and the flags up to date that \p P compares.
+  void observe(const Place &P, unsigned I, llvm::ArrayRef<EdgeId> Edges);
+  /// Likewise for all of function \p I.
+  void observe(const Place &P, unsigned I);
+  /// Adds \p N before the operation N.Subject of function \p I.
+  void add(unsigned I, NoteAt N);
 
   // These implement the ShadowPlan methods of the same names.
   bool hasNotes(unsigned I) const;
@@ -172,7 +216,20 @@ public:
   bool isLogged(unsigned I, const clang::VarDecl *V) const;
 
 private:
-  void note(unsigned I, EdgeId E, std::vector<NoteAt> &Into);
+  /// The parts of a function that need one kind of bookkeeping.
+  struct Scope {
+    llvm::BitVector Edges;
+    bool HasEntry = false;
+  };
+  using Scopes = llvm::DenseMap<unsigned, Scope>;
+
+  void extend(Scopes &All, unsigned I, llvm::ArrayRef<EdgeId> Edges);
+  void extend(Scopes &All, unsigned I);
+  void noteWrites(unsigned I, EdgeId E, std::vector<NoteAt> &Into);
+  void noteLibraryWrites(unsigned I, EdgeId E, std::vector<NoteAt> &Into);
+  void noteHiddenEffect(unsigned I, EdgeId E, std::vector<NoteAt> &Into);
+  void noteReturn(unsigned I, EdgeId Call, Note NoteKind,
+                  std::vector<NoteAt> &Into);
   void noteWholeProgram(unsigned I, EdgeId E, std::vector<NoteAt> &Into);
   Note noteOfWrite(const clang::Expr *LValue) const;
   bool isEntered(unsigned I) const;
@@ -180,8 +237,9 @@ private:
   UnitCFAs &Unit;
   const UnitEffects &Effects;
   const PlanOptions &Opts;
-  /// The call graph nodes that addCallees has reached.
-  llvm::BitVector LoggedCallees;
+  /// By function, where writes are logged and where hidden effects are noted.
+  Scopes Logged, Discarding;
+  llvm::DenseMap<unsigned, std::vector<NoteAt>> Added;
 };
 
 class ShadowPlan {
@@ -206,9 +264,10 @@ public:
   bool isAddressTaken(const clang::VarDecl *V) const {
     return Effects.isAddressTaken(V);
   }
+  bool hasConcurrency() const { return Effects.hasConcurrency(); }
   /// Returns why the program may fail to terminate even if all loops and
-  /// recursions do, or an empty string.
-  std::string findOtherNontermination() const;
+  /// recursions do, and the function concerned. The reason may be empty.
+  std::pair<std::string, clang::SourceLocation> findOtherNontermination() const;
   /// True if the address of a function that starts threads or installs signal
   /// handlers is taken.
   bool takesAddressOfThreadStarter() const;
@@ -217,8 +276,17 @@ private:
   /// Adds the loop with head \p Head in the function with index \p I to Places.
   /// \p Reached holds the reachable locations of that function.
   void planLoop(unsigned I, LocationId Head, const llvm::BitVector &Reached);
-  void planFunction(unsigned I);
+  void planState(Place &P, LoopCycles &Loop);
+  void selectObjects(Place &P, const LoopCycles &Loop, const Effect &Whole,
+                     const LoopSlice *Slice);
+  void addObject(Place &P, const LoopCycles &Loop, const SlicedObject &Object);
+  void findArgumentReads(Place &P, const LoopCycles &Loop);
+  /// \p BreaksCycle is true if recursionPlaces() has chosen the function.
+  void planFunction(unsigned I, bool BreaksCycle);
+  void planRecursion(Place &P);
+  bool mayRecurse(unsigned I, bool AvoidsBarriers);
   bool refuses(Place &P, const Effect &Whole);
+  void addCaveats(Place &P, const Effect &Whole) const;
   void refuseVolatile(Place &P, const clang::VarDecl *V) const;
   void refusePolled(Place &P, const clang::VarDecl *V) const;
   /// True if a recursive function takes the address of one of its locals.
@@ -231,9 +299,12 @@ private:
   UnitEffects Effects;
   PlanOptions Opts;
   NotePlan Notes;
+  bool HasIndirectRecursion = false;
   std::optional<bool> PassesOwnAddresses; ///< Computed on demand.
   llvm::DenseMap<std::pair<unsigned, unsigned>, unsigned> LoopIndex;
   llvm::DenseMap<unsigned, unsigned> FunctionIndex;
+  /// For each function, the call graph nodes that it calls before any barrier.
+  llvm::DenseMap<unsigned, std::vector<unsigned>> EarlyCallees;
 };
 
 } // namespace transver

@@ -21,8 +21,10 @@ namespace transver {
 /// Returns the indices of the functions at which to check for infinite
 /// recursion, chosen so that each call cycle contains at least one. \p MayBe
 /// returns whether a function can be instrumented; a function that cannot is
-/// chosen only if its cycle contains none that can.
+/// chosen only if its cycle contains none that can. Unless \p AcrossUnits is
+/// set, only cycles of direct calls count.
 llvm::BitVector recursionPlaces(UnitCFAs &Unit, const UnitEffects &Effects,
+                                bool AcrossUnits,
                                 llvm::function_ref<bool(unsigned)> MayBe);
 
 } // namespace transver

@@ -6,17 +6,18 @@
 // REPORT: "function": "input",
 // REPORT-NEXT: "kind": "loop",
 // REPORT-NEXT: "shadow": [],
-// REPORT-NEXT: "memory": true,
+// REPORT-NEXT: "memory": false,
 // REPORT: "noFalseAlarms": {
 // REPORT-NEXT: "holds": true
 // REPORT: "sound": {
 // REPORT-NEXT: "holds": false,
-// REPORT-NEXT: "reason": "it calls 'getchar', which may have internal state"
+// REPORT-NEXT: "reason": "it calls 'getchar', which counts as progress except at the end of the file"
 // RUN: %transform --property termination --remarks all --environment repeats %s -o %t.repeats.c 2>&1 | %FileCheck %s --check-prefix=REPEATS
 // RUN: %transform --property termination --remarks all %s -o %t.h.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=HANDLER
 // RUN: %transform --property termination --remarks all --fairness none %s -o %t.u.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=UNFAIR
 // RUN: %transform --property termination %s -o %t.s.c -- -DHANDLER 2>&1 | %FileCheck %s --check-prefix=SUMMARY
-// SUMMARY: remark: transver: 2 loops or functions not checked; use 'remarks=all' to list them
+// SUMMARY: claims.c:{{.*}} warning: transver:
+// SUMMARY: note: {{.*}}this loop is not checked: it calls 'rand'
 extern int getchar(void);
 extern int rand(void);
 extern int __VERIFIER_nondet_int(void);
@@ -25,14 +26,14 @@ extern void *signal(int, void (*)(int));
 static int flag;
 static void handler(int n) { flag = n; }
 void input(void) {
-  // CHECK: claims.c:[[#@LINE+2]]:3: remark: transver: the state of this loop is memory; no false alarms; violations may be missed: it calls 'getchar', which may have internal state
+  // CHECK: claims.c:[[#@LINE+2]]:3: remark: transver: the state of this loop is empty; no false alarms; violations may be missed: it calls 'getchar', which counts as progress except at the end of the file
   // REPEATS: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; no false alarms if 'getchar' may repeat its results; violations may be missed: it calls 'getchar', which may have internal state
   while (getchar() != -1)
     ;
 }
 void random_walk(void) {
   int x = 5;
-  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is x and memory; no false alarms; violations may be missed: {{.*}}'rand'
+  // CHECK: claims.c:[[#@LINE+1]]:3: remark: transver: this loop is not checked: it calls 'rand', which may have internal state
   while (x > 0)
     x += rand() % 3 - 1;
 }
@@ -46,7 +47,7 @@ void waits(void) {
   signal(2, handler);
 #endif
   // CHECK: claims.c:[[#@LINE+3]]:3: remark: transver: the state of this loop is empty; no false alarms; no missed violations
-  // HANDLER: claims.c:[[#@LINE+2]]:3: remark: transver: this loop is not checked: it reads state that a thread or a signal handler may write
+  // HANDLER: claims.c:[[#@LINE+2]]:3: remark: transver: the state of this loop is empty; no false alarms if the program has no data race; no missed violations
   // UNFAIR: claims.c:[[#@LINE+1]]:3: remark: transver: the state of this loop is empty; no false alarms if threads and handlers may never run; no missed violations
   while (!flag)
     ;

@@ -148,6 +148,41 @@ void forEachOperandVariable(const Expr *E,
 
 } // namespace
 
+bool mayBeUndefined(const Expr *E, const ASTContext &Context) {
+  if (const auto *B = dyn_cast<BinaryOperator>(E))
+    if ((B->isAdditiveOp() || B->isCompoundAssignmentOp()) &&
+        B->getType()->isPointerType())
+      return true;
+  if (const auto *U = dyn_cast<UnaryOperator>(E))
+    if (U->isIncrementDecrementOp() && U->getType()->isPointerType())
+      return true;
+  if (const auto *B = dyn_cast<BinaryOperator>(E))
+    if (const auto *Literal =
+            dyn_cast<IntegerLiteral>(B->getRHS()->IgnoreParenImpCasts())) {
+      const BinaryOperatorKind Op =
+          B->isCompoundAssignmentOp()
+              ? BinaryOperator::getOpForCompoundAssignment(B->getOpcode())
+              : B->getOpcode();
+      const QualType Left = B->getLHS()->getType();
+      if (Op == BO_Div || Op == BO_Rem)
+        return Literal->getValue().isZero();
+      if (Left->isIntegerType() &&
+          (Op == BO_Shr || (Op == BO_Shl && Left->isUnsignedIntegerType())))
+        return Literal->getValue().uge(Context.getIntWidth(Left));
+    }
+  Arith A;
+  if (!getArith(E, Context, A))
+    return isa<BinaryOperator>(E) && cast<BinaryOperator>(E)->isShiftOp();
+  if (A.Kind == ArithKind::Div || A.Kind == ArithKind::Rem)
+    return true;
+  if (A.Kind == ArithKind::Shl)
+    return true;
+  return A.Type->isSignedIntegerType() &&
+         Context.getLangOpts().getSignedOverflowBehavior() ==
+             LangOptions::SOB_Trapping &&
+         !alwaysFits(A, Context);
+}
+
 class FactCollector {
 public:
   FactCollector(const CFA &C, ASTContext &Context)
@@ -181,32 +216,9 @@ private:
   bool canBeUndefined(const Expr *E) const {
     auto [Known, IsNew] = Undefined.try_emplace(E);
     if (IsNew)
-      Known->second = findUndefined(E);
+      Known->second = mayBeUndefined(E, Context);
     return Known->second;
   }
-  bool findUndefined(const Expr *E) const {
-    if (const auto *B = dyn_cast<BinaryOperator>(E))
-      if ((B->isAdditiveOp() || B->isCompoundAssignmentOp()) &&
-          B->getType()->isPointerType())
-        return true;
-    if (const auto *U = dyn_cast<UnaryOperator>(E))
-      if (U->isIncrementDecrementOp() && U->getType()->isPointerType())
-        return true;
-    Arith A;
-    if (!getArith(E, Context, A))
-      return isa<BinaryOperator>(E) && cast<BinaryOperator>(E)->isShiftOp();
-    if (A.Kind == ArithKind::Div || A.Kind == ArithKind::Rem)
-      return true;
-    if (A.Kind == ArithKind::Shl)
-      return true;
-    // Signed overflow counts only if it traps. Otherwise a loop whose counter
-    // would eventually overflow is treated as running forever.
-    return A.Type->isSignedIntegerType() &&
-           Context.getLangOpts().getSignedOverflowBehavior() ==
-               LangOptions::SOB_Trapping &&
-           !alwaysFits(A, Context);
-  }
-
   const Stmt *parentOf(const Stmt *S) const { return Above.of(S); }
 
   /// Returns where the value of \p E ends up: in a variable, in an operation
@@ -347,9 +359,8 @@ private:
   void read(const Expr *E, Sink To) {
     forEachOperandVariable(E, [&](const VarDecl *V) {
       if (V->getType().isConstQualified() &&
-          !V->getType().isVolatileQualified() && !isa<ParmVarDecl>(V))
-        // A const variable never changes, but a const parameter differs between
-        // calls.
+          !V->getType().isVolatileQualified() && !V->hasLocalStorage())
+        // A const local may differ between iterations and calls.
         return;
       if (isMemory(V)) // Liveness is not tracked for memory.
         readMemory(V->getType());
@@ -423,6 +434,7 @@ private:
         V && isa<DeclRefExpr>(LValue->IgnoreParens()) && !isUsedAround(V, Node);
     addWrite({V, LValue, Whole});
     if (V) {
+      Result.Assigned.insert(V);
       Result.Assignments.back().By = Node;
       Result.Assignments.back().OwnValue = valueSink(Node);
     }
@@ -569,7 +581,9 @@ private:
         read(Operand, Always);
     addRead({nullptr, Always});
     Result.Edges.back().ReadsVolatile |= isa<AtomicExpr>(E);
-    if (isa<AtomicExpr>(E) || isa<VAArgExpr>(E))
+    if (isa<VAArgExpr>(E))
+      Result.Edges.back().CallOrAsm.setPointer(E);
+    if (isa<AtomicExpr>(E))
       addWrite({nullptr, E, false});
   }
 
@@ -585,7 +599,8 @@ EdgeFacts FunctionFacts::edge(EdgeId E) const {
   unsigned Begin = E ? Edges[E - 1].ReadsEnd : 0;
   F.Reads =
       llvm::ArrayRef<ReadFact>(Reads).slice(Begin, Edges[E].ReadsEnd - Begin);
-  F.Call = Edges[E].CallOrAsm.getPointer();
+  F.Call = dyn_cast_or_null<CallExpr>(Edges[E].CallOrAsm.getPointer());
+  F.NextArgument = dyn_cast_or_null<VAArgExpr>(Edges[E].CallOrAsm.getPointer());
   F.IsAsm = Edges[E].CallOrAsm.getInt();
   F.HasCleanup = Edges[E].HasCleanup;
   F.KeepsLiteral = Edges[E].KeepsLiteral;

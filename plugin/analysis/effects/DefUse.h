@@ -54,6 +54,7 @@ struct EdgeFacts {
   llvm::ArrayRef<ReadFact> Reads;
   const WriteFact *Write = nullptr; ///< Null if nothing is written.
   const clang::CallExpr *Call = nullptr;
+  const clang::VAArgExpr *NextArgument = nullptr;
   /// If the edge writes a variable, Assignment is the assignment expression or
   /// the initialized declaration, as in Sink::By. OwnValue describes where the
   /// value of that expression goes, as in `f(x = 1)`.
@@ -63,10 +64,6 @@ struct EdgeFacts {
   bool KeepsLiteral = false;  ///< Stores the address of a compound literal.
   bool HasCleanup = false;    ///< Declares a variable with a cleanup attribute.
   bool ReadsVolatile = false; ///< Reads volatile or atomic memory.
-  bool isNothing() const {
-    return Reads.empty() && !Write && !Call && !IsAsm && !KeepsLiteral &&
-           !HasCleanup;
-  }
 };
 
 /// Returns the variable that an lvalue is a part of, or null if the lvalue
@@ -79,7 +76,10 @@ const clang::VarDecl *baseVariable(const clang::Expr *LValue);
 class FunctionFacts {
 public:
   EdgeFacts edge(EdgeId E) const;
+  unsigned size() const { return Edges.size(); }
   llvm::SetVector<const clang::VarDecl *> AddressTaken;
+  /// The variables that are written by name, other than by their initializers.
+  llvm::SmallPtrSet<const clang::VarDecl *, 8> Assigned;
 
 private:
   friend class FactCollector;
@@ -96,7 +96,8 @@ private:
     unsigned ReadsEnd = 0;
     bool HasCleanup = false, KeepsLiteral = false, ReadsVolatile = false;
     unsigned Written = 0; ///< 1 + an index into Assignments, or 0.
-    llvm::PointerIntPair<const clang::CallExpr *, 1, bool> CallOrAsm;
+    /// A call or a va_arg, and whether the edge is assembly.
+    llvm::PointerIntPair<const clang::Expr *, 1, bool> CallOrAsm;
   };
   std::vector<Entry> Edges;
   std::vector<ReadFact> Reads;
@@ -107,6 +108,11 @@ private:
 /// individually.
 void namedAddressesTakenIn(const clang::Stmt *S,
                            llvm::SetVector<const clang::VarDecl *> &Into);
+
+/// Returns true if the unary or binary operation \p E has undefined behavior for
+/// some operand values. Signed overflow counts only if it traps, so that a loop
+/// whose counter would eventually overflow is treated as running forever.
+bool mayBeUndefined(const clang::Expr *E, const clang::ASTContext &Context);
 
 FunctionFacts factsOf(const CFA &C, clang::ASTContext &Context);
 

@@ -1,6 +1,7 @@
 //===- Liveness.cpp - The variables that determine how a loop continues ---===//
 
 #include "analysis/effects/Liveness.h"
+#include "support/Children.h"
 
 using namespace clang;
 
@@ -91,18 +92,18 @@ private:
       indexOf(F.Assignment, false);
     if (F.Call) {
       CallReads &Reads = Calls[E];
-      Reads.Memory = Effects.ownEffect(I, E).ReadsMemory;
-      const Effect &Callees = Effects.ofCallees(F.Call);
-      Reads.Memory |= Callees.ReadsMemory;
+      const Effect Callees = Effects.ofEdge(I, E);
+      Reads.Memory = Callees.ReadsMemory;
       for (unsigned V : Callees.Refs.set_bits())
         Reads.Variables.push_back(indexOf(Effects.variables()[V]));
       Memory |= Reads.Memory;
     }
     if (Memory && !HasEscaped) {
       HasEscaped = true;
-      for (const VarDecl *V : Effects.addressTaken())
-        if (!V->hasLocalStorage() || Effects.facts(I).AddressTaken.count(V))
-          Escaped.push_back(indexOf(V));
+      for (const VarDecl *V : Effects.addressTakenGlobals())
+        Escaped.push_back(indexOf(V));
+      for (const VarDecl *V : Effects.facts(I).AddressTaken)
+        Escaped.push_back(indexOf(V));
     }
   }
 
@@ -179,33 +180,21 @@ llvm::SetVector<const VarDecl *> liveIn(const UnitEffects &Effects, unsigned I,
   return Live;
 }
 
-llvm::BitVector assignedAt(const UnitEffects &Effects, unsigned I, const CFA &C,
-                           const VarDecl *V) {
-  // Start with "assigned everywhere", and clear the locations that the
-  // declaration reaches without an assignment.
-  llvm::BitVector Assigned(C.Locations.size(), true);
-  std::vector<LocationId> Work;
-  for (EdgeId E = 0; E < C.Edges.size(); ++E)
-    if (C.Edges[E].Op.K == Operation::Kind::Declare && C.Edges[E].Op.Var == V &&
-        !V->getInit())
-      if (Assigned.test(C.Edges[E].To)) {
-        Assigned.reset(C.Edges[E].To);
-        Work.push_back(C.Edges[E].To);
-      }
-  while (!Work.empty()) {
-    LocationId L = Work.back();
-    Work.pop_back();
-    for (EdgeId E : C.Locations[L].Out) {
-      EdgeFacts F = Effects.facts(I).edge(E);
-      bool Writes = F.Write && F.Write->Var == V && F.Write->LValue;
-      LocationId To = C.Edges[E].To;
-      if (Writes || !Assigned.test(To))
+bool mayBeUnassigned(const CFA &C, const VarDecl *V, ArrayRef<LocationId> At) {
+  llvm::BitVector Seen(C.Locations.size());
+  for (SmallVector<LocationId, 16> Work(At.begin(), At.end()); !Work.empty();)
+    for (EdgeId Id : C.Locations[Work.pop_back_val()].In) {
+      const Edge &E = C.Edges[Id];
+      if (E.Op.K == Operation::Kind::Declare && E.Op.Var == V)
+        return true;
+      const Expr *Target =
+          E.Op.K == Operation::Kind::Evaluate ? targetOf(E.Op.Node) : nullptr;
+      if (Seen.test(E.From) || (Target && baseVariable(Target) == V))
         continue;
-      Assigned.reset(To);
-      Work.push_back(To);
+      Seen.set(E.From);
+      Work.push_back(E.From);
     }
-  }
-  return Assigned;
+  return false;
 }
 
 } // namespace transver

@@ -30,11 +30,10 @@ llvm::SetVector<const clang::VarDecl *> liveIn(const UnitEffects &Effects,
                                                const llvm::BitVector &Region,
                                                llvm::ArrayRef<LocationId> At);
 
-/// Returns the locations of C at which V, a local variable without an
-/// initializer, is definitely assigned. The result is unspecified for
-/// unreachable locations.
-llvm::BitVector assignedAt(const UnitEffects &Effects, unsigned I, const CFA &C,
-                           const clang::VarDecl *V);
+/// Returns true if a path of \p C leads from the declaration of the local scalar
+/// \p V to one of the locations \p At without an assignment to it.
+bool mayBeUnassigned(const CFA &C, const clang::VarDecl *V,
+                     llvm::ArrayRef<LocationId> At);
 
 } // namespace transver
 

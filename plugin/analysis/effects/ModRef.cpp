@@ -1,7 +1,10 @@
 //===- ModRef.cpp - Interprocedural mod/ref analysis ----------------------===//
 
 #include "analysis/effects/ModRef.h"
-#include "support/Formats.h"
+#include "Compat.h"
+#include "product/Access.h"
+#include "support/Children.h"
+#include "support/Types.h"
 #include "support/Visitor.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
@@ -17,27 +20,28 @@ static void unite(llvm::BitVector &Into, const llvm::BitVector &From) {
     Into |= From; // BitVector's |= resizes Into if necessary.
 }
 
-static void setBit(llvm::BitVector &Bits, unsigned Bit) {
-  if (Bits.size() <= Bit)
-    Bits.resize(Bit + 1);
-  Bits.set(Bit);
+void Effect::add(HiddenEffect H) {
+  if (H && !has(H.K))
+    Hidden.insert(
+        llvm::find_if(Hidden, [&](HiddenEffect Next) { return Next.K > H.K; }),
+        H);
+}
+
+bool Effect::has(HiddenEffect::Kind K) const {
+  return llvm::any_of(Hidden, [&](HiddenEffect H) { return H.K == K; });
 }
 
 void Effect::join(const Effect &Other) {
   unite(Mods, Other.Mods);
   unite(Refs, Other.Refs);
-  unite(Stateful, Other.Stateful);
+  for (HiddenEffect H : Other.Hidden)
+    add(H);
+  Errno = Errno ? Errno : Other.Errno;
   ReadsMemory |= Other.ReadsMemory;
   WritesMemory |= Other.WritesMemory;
-  HasAsm |= Other.HasAsm;
-  Jumps |= Other.Jumps;
-  ReadsVolatile |= Other.ReadsVolatile;
-  HasCleanup |= Other.HasCleanup;
-  KeepsLiteral |= Other.KeepsLiteral;
   Allocates |= Other.Allocates;
-  CallsUnknown |= Other.CallsUnknown;
+  Frees |= Other.Frees;
   CallsOut |= Other.CallsOut;
-  UsesOwnAddresses |= Other.UsesOwnAddresses;
 }
 
 /// Returns true if \p F converts the address of a local variable to an integer,
@@ -90,170 +94,363 @@ static bool computesWithOwnAddresses(const FunctionDecl &F) {
 // Calls
 //===----------------------------------------------------------------------===//
 
+/// The number of functions beyond which a callee counts as large.
+constexpr unsigned MaxSummarizedFunctions = 32;
+
+bool UnitEffects::isLibrary(const FunctionDecl *F) const {
+  return F && (!F->hasBody() || (isInlineLibraryFunction(*F) &&
+                                 !Targets.takesAddressOf(F->getName())));
+}
+
+/// Returns a function without a body that the indirect \p Call may invoke.
+const FunctionDecl *UnitEffects::takenExternal(const CallExpr &Call) const {
+  for (const FunctionDecl *Taken : Targets.takenExternals())
+    if (CallTargets::acceptsArguments(*Taken, Call.getNumArgs()))
+      return Taken;
+  return nullptr;
+}
+
 bool UnitEffects::callsOut(const CallExpr *Call) const {
   const FunctionDecl *F = Call->getDirectCallee();
   if (!F)
-    return !Targets.hasMain() || externalOfCall(Call) != External::Pure;
+    return !Targets.hasMain() || takenExternal(*Call);
   // The linker may replace a weak definition by one from another unit.
   if (F->hasBody())
-    return Targets.isPart() && F->isWeak();
-  return !F->getBuiltinID() && externalOfCall(Call) == External::Stateful;
+    return !Targets.hasMain() && F->isWeak();
+  return !F->getBuiltinID() && effectOfLibraryCall(*Call) == External::Stateful;
 }
 
-External UnitEffects::externalOfCall(const CallExpr *Call) const {
-  const FunctionDecl *F = Call->getDirectCallee();
-  if (F && F->hasBody())
-    return External::Pure;
-  if (!F) {
-    for (const FunctionDecl *Taken : Targets.takenExternals())
-      if (Taken->getNumParams() == Call->getNumArgs() || Taken->isVariadic() ||
-          !Taken->hasPrototype())
-        return External::Stateful;
-    return External::Pure;
+/// True if \p List, a va_list, is not simply a variable of the function.
+static bool isForeignList(const Expr *List) {
+  const VarDecl *V = namedVariable(List->IgnoreParenImpCasts());
+  return !V || !V->hasLocalStorage();
+}
+
+HiddenEffect UnitEffects::hiddenAt(const CallExpr &Call) const {
+  using Kind = HiddenEffect::Kind;
+  const auto Classify = [&]() -> HiddenEffect {
+    const FunctionDecl *F = Call.getDirectCallee();
+    if (Opts.WholeProgram && callsOut(&Call))
+      return {};
+    for (const Expr *Argument : Call.arguments())
+      if (isArgumentList(Argument->IgnoreParenImpCasts()->getType(),
+                         Unit.Context) &&
+          isForeignList(Argument))
+        return {Kind::ArgumentList};
+    if (!F) {
+      if (!Targets.hasMain())
+        return {Kind::UnknownPointer};
+      if (const FunctionDecl *Taken = takenExternal(Call))
+        return {Kind::Stateful, Taken};
+      bool Unknown = false;
+      return {Targets.targets(&Call, Unknown).empty() ? Kind::UnknownPointer
+                                                      : Kind::None};
+    }
+    if (!isLibrary(F))
+      return {callsOut(&Call)             ? Kind::Stateful
+              : isLarge(Graph.nodeOf(*F)) ? Kind::LargeCallee
+                                          : Kind::None,
+              F};
+    const External Its = effectOfLibraryCall(Call);
+    if (Its != External::Stateful)
+      return {Its == External::Jumps     ? Kind::Jump
+              : Its == External::Resizes ? Kind::Resize
+                                         : Kind::None,
+              F};
+    if (F->getIdentifier() &&
+        compat::startsWith(F->getName(), "__VERIFIER_nondet") &&
+        !F->getReturnType()->isVoidType())
+      return {Kind::Input, F};
+    if (Opts.IsExecuted || Opts.Repeats)
+      return {Kind::Stateful, F};
+    return {reportsEndOfFile(Call) ? Kind::Read
+            : has(*F, Trait::TestsEndOfFile) && Call.getType()->isIntegerType()
+                ? Kind::EndOfFileTest
+                : Kind::Stateful,
+            F};
+  };
+  const auto [Known, IsNew] = OfCall.try_emplace(&Call);
+  if (IsNew)
+    Known->second = Classify();
+  return Known->second;
+}
+
+HiddenEffect UnitEffects::hiddenAt(unsigned I, EdgeId E) const {
+  using Kind = HiddenEffect::Kind;
+  const EdgeFacts F = facts(I).edge(E);
+  if (F.IsAsm)
+    return {Kind::Assembly};
+  if (F.KeepsLiteral)
+    return {Kind::Literal};
+  if (F.HasCleanup)
+    return {Kind::Cleanup};
+  if (F.ReadsVolatile && !Opts.Unfair) {
+    const Operation &Op = Unit.get(I).Edges[E].Op;
+    return {Op.K == Operation::Kind::Evaluate && cast<Expr>(Op.Node)->isLValue()
+                ? Kind::Volatile
+                : Kind::Atomic};
   }
-  External LibraryEffect = externalOf(*F);
-  if (LibraryEffect != External::Output)
-    return LibraryEffect;
-  return outputMayWrite(*Call) ? External::Stateful : LibraryEffect;
+  if (F.NextArgument && isForeignList(F.NextArgument->getSubExpr()))
+    return {Kind::ArgumentList};
+  return F.Call ? hiddenAt(*F.Call) : HiddenEffect();
+}
+
+bool UnitEffects::isBarrier(HiddenEffect H) const {
+  using Kind = HiddenEffect::Kind;
+  return H && H.K < (Opts.Repeats ? Kind::Stateful : Kind::Read);
+}
+
+bool UnitEffects::isBarrier(unsigned I, EdgeId E) const {
+  if (isBarrier(hiddenAt(I, E)))
+    return true;
+  const CallExpr *Call = facts(I).edge(E).Call;
+  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+  if (!F || isLibrary(F) || Opts.WholeProgram)
+    return false;
+  const unsigned Callee = Graph.nodeOf(*F);
+  std::optional<bool> &Known = Cache[Callee].IsBarrier;
+  if (Known)
+    return *Known;
+  Known = false; // For recursive calls.
+  if (of(Callee).Hidden.empty())
+    return false;
+  const CFA &C = Unit.get(Callee);
+  Known = llvm::any_of(ofBody(Callee).Hidden,
+                       std::mem_fn(&HiddenEffect::isConstruct)) ||
+          !reachedBeforeBarrier(Callee, C.Entry, nullptr).test(C.Exit);
+  return *Known;
+}
+
+llvm::BitVector
+UnitEffects::reachedBeforeBarrier(unsigned I, ArrayRef<LocationId> Start,
+                                  const llvm::BitVector *Within) const {
+  const CFA &C = Unit.get(I);
+  llvm::BitVector Reached(C.Locations.size());
+  for (SmallVector<LocationId, 16> Work(Start.begin(), Start.end());
+       !Work.empty();) {
+    const LocationId L = Work.pop_back_val();
+    if (Reached.test(L))
+      continue;
+    Reached.set(L);
+    for (EdgeId E : C.Locations[L].Out)
+      if ((!Within || Within->test(C.Edges[E].To)) && !isBarrier(I, E))
+        Work.push_back(C.Edges[E].To);
+  }
+  return Reached;
+}
+
+std::vector<unsigned> UnitEffects::calleesOf(CallGraph::Node N) const {
+  llvm::SetVector<unsigned> Reached;
+  const auto Add = [&](CallGraph::Node Next) {
+    if (Graph.isFunction(Next)
+            ? !isLibrary(Unit.Functions[Next].Decl)
+            : Opts.WholeProgram || Opts.Repeats ||
+                  (Targets.hasMain() && Next != Graph.externalNode()))
+      Reached.insert(Next);
+  };
+  Add(N);
+  for (size_t I = 0;
+       I < Reached.size() &&
+       (FollowsAllCalls || Reached.size() <= MaxSummarizedFunctions);
+       ++I)
+    llvm::for_each(Graph.callees(Reached[I]), Add);
+  std::vector<unsigned> Functions;
+  llvm::copy_if(Reached, std::back_inserter(Functions),
+                [&](unsigned Each) { return Graph.isFunction(Each); });
+  return Functions;
+}
+
+bool UnitEffects::isLarge(CallGraph::Node N) const {
+  std::optional<bool> &Known = Cache[N].IsLarge;
+  if (!Known)
+    Known = !FollowsAllCalls && calleesOf(N).size() > MaxSummarizedFunctions;
+  return *Known;
 }
 
 //===----------------------------------------------------------------------===//
 // Effects
 //===----------------------------------------------------------------------===//
 
-UnitEffects::UnitEffects(UnitCFAs &Unit)
-    : Targets(Unit.calls()), Graph(CallGraph::get(Unit)) {
-  unsigned N = Unit.Functions.size();
-  Facts.resize(N);
-  OwnAddresses.resize(N);
-  CallsOut.resize(N);
-  std::vector<Effect> Own(N);
-  auto VariableBit = [&](const VarDecl *V) {
-    auto [Found, New] =
-        BitOf.try_emplace(V->getCanonicalDecl(), Variables.size());
-    if (New)
-      Variables.push_back(V->getCanonicalDecl());
-    return Found->second;
-  };
-  for (unsigned I = 0; I < N; ++I) {
-    const CFA &C = Unit.get(I);
-    Facts[I] = factsOf(C, Unit.Context);
-    AddressTaken.insert(Facts[I].AddressTaken.begin(),
-                        Facts[I].AddressTaken.end());
-    // A read that only updates the same variable, as in `n++`, is not a use.
-    llvm::DenseMap<const void *, const VarDecl *> Updates;
-    for (EdgeId E = 0; E < C.Edges.size(); ++E)
-      if (EdgeFacts F = Facts[I].edge(E);
-          F.Write && F.Assignment && F.OwnValue.K == Sink::Kind::Never)
-        Updates[F.Assignment] = F.Write->Var;
-    for (EdgeId E = 0; E < C.Edges.size(); ++E) {
-      EdgeFacts F = Facts[I].edge(E);
-      if (F.isNothing())
-        continue;
-      for (const ReadFact &R : F.Reads)
-        if (R.Var && !R.Var->hasLocalStorage() && R.To.K != Sink::Kind::Never &&
-            (R.To.K == Sink::Kind::Always ||
-             Updates.lookup(R.To.By) != R.Var)) {
-          setBit(Own[I].Refs, VariableBit(R.Var));
-          UsedGlobals.insert(R.Var->getCanonicalDecl());
-        }
-      if (F.Write && F.Write->Var && !F.Write->Var->hasLocalStorage())
-        setBit(Own[I].Mods, VariableBit(F.Write->Var));
-      Own[I].join(ownEffect(I, E));
+/// Returns the call targets of \p Unit. The same traversal collects the
+/// address-taken variables, and the functions that evidently have no loop.
+static const CallTargets &
+scanUnit(UnitCFAs &Unit, llvm::SetVector<const VarDecl *> &AddressTaken) {
+  struct Listener : UnitListener {
+    Listener(UnitCFAs &Unit, llvm::SetVector<const VarDecl *> &Into)
+        : Unit(Unit), Addresses(Into) {}
+    void enter(unsigned I) override {
+      Function = I;
+      MayLoop = false;
+      Labels.clear();
     }
-    CallsOut[I] = Own[I].CallsOut;
-    Own[I].UsesOwnAddresses = computesWithOwnAddresses(*C.Function);
-    OwnAddresses[I] = Own[I].UsesOwnAddresses;
-    if (Unit.Functions[I].HasNoLoop && !Graph.isRecursive(I))
-      // Free the CFA: without a cycle, it is unlikely to be needed again.
-      Unit.release(I);
-  }
-  HasConcurrency = Targets.startsThreadsOrHandlers();
-  // Find aliases, and the addresses taken in file-scope initializers.
+    void leave() override { Unit.Functions[Function].HasNoLoop |= !MayLoop; }
+    void visit(const Stmt &S) override {
+      Addresses.visit(S);
+      if (const auto *Label = dyn_cast<LabelStmt>(&S))
+        Labels.insert(Label->getDecl());
+      const auto *Goto = dyn_cast<GotoStmt>(&S);
+      MayLoop |=
+          Goto ? Labels.count(Goto->getLabel())
+               : isa<WhileStmt, DoStmt, ForStmt, IndirectGotoStmt, AsmStmt>(S);
+    }
+    UnitCFAs &Unit;
+    AddressCollector Addresses;
+    llvm::SmallPtrSet<const LabelDecl *, 8> Labels;
+    unsigned Function = 0;
+    bool MayLoop = false;
+  } Collect(Unit, AddressTaken);
+  return Unit.calls(&Collect);
+}
+
+UnitEffects::UnitEffects(UnitCFAs &Unit, const EffectOptions &Opts)
+    : Unit(Unit), Opts(Opts), Targets(scanUnit(Unit, AddressTaken)),
+      Graph(CallGraph::get(Unit)),
+      FollowsAllCalls(Targets.hasMain() || Opts.WholeProgram || Opts.Repeats),
+      Cache(Graph.size()) {
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *V = dyn_cast<VarDecl>(D);
-    Aliases |= V && (V->hasAttr<AliasAttr>() || V->hasAttr<WeakRefAttr>() ||
-                     V->hasAttr<AsmLabelAttr>());
-    if (V && V->getInit())
-      namedAddressesTakenIn(V->getInit(), AddressTaken);
+    if (!V)
+      continue;
+    Aliases |= V->hasAttr<AliasAttr>() || V->hasAttr<WeakRefAttr>() ||
+               V->hasAttr<AsmLabelAttr>();
+    // Another unit may pass in its address. A shared log records such writes.
+    if (!Targets.hasMain() && !Opts.WholeProgram && V->isExternallyVisible() &&
+        V->isReferenced() && !containsVolatile(V->getType(), Unit.Context) &&
+        !Unit.Context.getSourceManager().isInSystemHeader(V->getLocation()))
+      AddressTaken.insert(V->getCanonicalDecl());
   }
-  Effects = Graph.summarize(Own);
+  for (const VarDecl *V : AddressTaken)
+    if (!V->hasLocalStorage() && !V->isStaticLocal())
+      TakenGlobals.push_back(V);
+}
+
+const FunctionFacts &UnitEffects::facts(unsigned I) const {
+  std::optional<FunctionFacts> &Known = Cache[I].Facts;
+  if (!Known)
+    Known = factsOf(Unit.get(I), Unit.Context);
+  return *Known;
+}
+
+bool UnitEffects::usesOwnAddresses(unsigned I) const {
+  std::optional<bool> &Known = Cache[I].UsesOwnAddresses;
+  if (!Known)
+    Known = computesWithOwnAddresses(*Unit.Functions[I].Decl);
+  return *Known;
+}
+
+void UnitEffects::setBit(llvm::BitVector &Bits, const VarDecl *V) const {
+  const auto [Found, IsNew] =
+      BitOf.try_emplace(V->getCanonicalDecl(), Variables.size());
+  if (IsNew)
+    Variables.push_back(V->getCanonicalDecl());
+  if (Bits.size() <= Found->second)
+    Bits.resize(Found->second + 1);
+  Bits.set(Found->second);
+}
+
+void UnitEffects::addOwnEffect(unsigned I, EdgeId E, Effect &Into) const {
+  const EdgeFacts F = facts(I).edge(E);
+  for (const ReadFact &R : F.Reads)
+    Into.ReadsMemory |= !R.Var;
+  Into.WritesMemory |= F.Write && !F.Write->Var;
+  if (F.Write && F.Write->Var && !F.Write->Var->hasLocalStorage())
+    setBit(Into.Mods, F.Write->Var);
+  const HiddenEffect Hidden = hiddenAt(I, E);
+  Into.add(Hidden);
+  if (!F.Call || isBarrier(Hidden))
+    return;
+  const bool CallsOut = Opts.WholeProgram && callsOut(F.Call);
+  Into.CallsOut |= CallsOut;
+  if (CallsOut || Hidden.K == HiddenEffect::Kind::Stateful) {
+    if (llvm::any_of(F.Call->arguments(), [](const Expr *Argument) {
+          return Argument->getType()->isPointerType();
+        }))
+      Into.ReadsMemory = Into.WritesMemory = true;
+    return;
+  }
+  if (!isLibrary(F.Call->getDirectCallee()))
+    return;
+  const External Its = effectOfLibraryCall(*F.Call);
+  if (Its == External::NoReturn)
+    return;
+  Into.Errno = Into.Errno ? Into.Errno : errnoFunction(*F.Call);
+  Into.Allocates |= Its == External::Allocates;
+  if (Its == External::Frees)
+    Into.Frees = Into.WritesMemory = true;
+  for (const LibraryAccess &Access : accessesOfLibraryCall(*F.Call)) {
+    Into.ReadsMemory = true;
+    Into.WritesMemory |= Access.IsWrite;
+  }
+}
+
+const Effect &UnitEffects::ofBody(unsigned I) const {
+  if (Cache[I].Body)
+    return *Cache[I].Body;
+  Effect &Result = Cache[I].Body.emplace();
+  if (isLibrary(Unit.Functions[I].Decl))
+    return Result;
+  const FunctionFacts &Facts = facts(I);
+  // A read that only updates the same variable, as in `n++`, is not a use.
+  llvm::DenseMap<const void *, const VarDecl *> Updates;
+  for (EdgeId E = 0; E < Facts.size(); ++E)
+    if (EdgeFacts F = Facts.edge(E);
+        F.Write && F.Assignment && F.OwnValue.K == Sink::Kind::Never)
+      Updates[F.Assignment] = F.Write->Var;
+  for (EdgeId E = 0; E < Facts.size(); ++E) {
+    for (const ReadFact &R : Facts.edge(E).Reads)
+      if (R.Var && !R.Var->hasLocalStorage() && R.To.K != Sink::Kind::Never &&
+          (R.To.K == Sink::Kind::Always || Updates.lookup(R.To.By) != R.Var)) {
+        setBit(Result.Refs, R.Var);
+        UsedGlobals.insert(R.Var->getCanonicalDecl());
+      }
+    addOwnEffect(I, E, Result);
+  }
+  return Result;
+}
+
+void UnitEffects::summarizeAll() const {
+  if (!ByComponent.empty())
+    return;
+  std::vector<Effect> Own;
+  for (unsigned I = 0; I < Graph.numFunctions(); ++I) {
+    const bool IsInUse = Unit.Functions[I].Automaton != nullptr;
+    Own.push_back(ofBody(I));
+    // Free the CFA: without a cycle, it is unlikely to be needed again.
+    if (!IsInUse && Unit.Functions[I].HasNoLoop && !Graph.isRecursive(I))
+      Unit.release(I);
+  }
+  ByComponent = Graph.summarize(Own);
+}
+
+const Effect &UnitEffects::of(CallGraph::Node N) const {
+  if (FollowsAllCalls) {
+    summarizeAll();
+    return ByComponent[Graph.componentOf(N)];
+  }
+  std::optional<Effect> &Known = Cache[N].Whole;
+  if (!Known) {
+    Known.emplace();
+    for (unsigned I : calleesOf(N))
+      Known->join(ofBody(I));
+  }
+  return *Known;
+}
+
+Effect UnitEffects::ofEdge(unsigned I, EdgeId E) const {
+  Effect Result;
+  addOwnEffect(I, E, Result);
+  const CallExpr *Call = facts(I).edge(E).Call;
+  if (Call && !isBarrier(hiddenAt(*Call)) &&
+      (!isLibrary(Call->getDirectCallee()) || Result.CallsOut ||
+       Result.has(HiddenEffect::Kind::Stateful)))
+    Result.join(of(Graph.nodeOf(*Call)));
+  return Result;
 }
 
 bool UnitEffects::isRead(const VarDecl *V) const {
+  summarizeAll();
   return UsedGlobals.count(V->getCanonicalDecl()) || isAddressTaken(V) ||
          (V->isExternallyVisible() && !Targets.hasMain());
-}
-
-void UnitEffects::callEffect(const CallExpr *Call, Effect &Into) const {
-  const FunctionDecl *F = Call->getDirectCallee();
-  Into.CallsOut |= callsOut(Call);
-  if (F && F->hasBody())
-    return;
-  if (!F) {
-    bool Unknown = false;
-    bool Outside = externalOfCall(Call) != External::Pure;
-    // An external caller may pass in any function.
-    Into.CallsUnknown |= (Targets.targets(Call, Unknown).empty() && !Outside) ||
-                         !Targets.hasMain();
-    if (!Outside)
-      return;
-    F = Targets.takenExternals().front();
-  }
-  bool HasPointer = llvm::any_of(Call->arguments(), [](const Expr *E) {
-    return E->getType()->isPointerType();
-  });
-  switch (externalOfCall(Call)) {
-  case External::Pure:
-  case External::Output:
-    Into.ReadsMemory |= HasPointer;
-    return;
-  case External::Fresh:
-  case External::NoReturn:
-    return;
-  case External::Allocates:
-    Into.Allocates = true;
-    Into.ReadsMemory |= HasPointer;
-    return;
-  case External::Frees:
-    Into.WritesMemory = true;
-    return;
-  case External::Resizes:
-    Into.Allocates = Into.WritesMemory = Into.ReadsMemory = true;
-    return;
-  case External::Fills:
-  case External::CopiesString:
-    Into.WritesMemory = Into.ReadsMemory = true;
-    return;
-  case External::Jumps:
-    Into.Jumps = true;
-    return;
-  case External::Stateful: {
-    auto [Found, New] =
-        BitOf.try_emplace(F->getCanonicalDecl(), Externals.size());
-    if (New)
-      Externals.push_back(F->getCanonicalDecl());
-    setBit(Into.Stateful, Found->second);
-    Into.ReadsMemory |= HasPointer;
-    Into.WritesMemory |= HasPointer;
-    return;
-  }
-  }
-}
-
-Effect UnitEffects::ownEffect(unsigned I, EdgeId E) const {
-  Effect Result;
-  EdgeFacts F = Facts[I].edge(E);
-  for (const ReadFact &R : F.Reads)
-    Result.ReadsMemory |= !R.Var;
-  Result.WritesMemory = F.Write && !F.Write->Var;
-  Result.HasAsm = F.IsAsm;
-  Result.ReadsVolatile = F.ReadsVolatile;
-  Result.HasCleanup = F.HasCleanup;
-  Result.KeepsLiteral = F.KeepsLiteral;
-  if (F.Call)
-    callEffect(F.Call, Result);
-  return Result;
 }
 
 } // namespace transver

@@ -1,13 +1,13 @@
 //===- ModRef.h - Interprocedural mod/ref analysis --------------*- C++ -*-===//
 //
-// Computes for each function, including its transitive callees, the globals
-// that it may read and write by name, and whether it may read or write memory
+// Computes for a function, including its transitive callees, the globals that
+// it may read and write by name, and whether it may read or write memory
 // (Banning, 1979). The analysis is flow- and context-insensitive: it joins the
-// facts of all CFA edges (DefUse.h) and propagates them bottom-up over the call
-// graph.
+// facts of all CFA edges (DefUse.h) over the call graph.
 //
-// The result over-approximates. Constructs whose effects are not modeled, such
-// as assembly and longjmp, set a flag that clients must check.
+// The result over-approximates, apart from *hidden effects*: operations such as
+// assembly or a call of an unknown function, which may change state that the
+// analysis does not see. Clients must handle those.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,44 +16,78 @@
 
 #include "analysis/effects/CallGraph.h"
 #include "analysis/effects/DefUse.h"
+#include "analysis/effects/LibraryCalls.h"
 #include "product/Product.h"
-#include "support/Library.h"
 #include "llvm/ADT/BitVector.h"
 
 namespace transver {
 
-/// A mod/ref summary: the side effects and reads of a piece of code. The bit
-/// vectors are indexed like UnitEffects::variables() and
-/// UnitEffects::externals().
+/// An operation that may change or observe state outside the analysis.
+struct HiddenEffect {
+  enum class Kind {
+    None,
+    Assembly,
+    Literal,  ///< Stores the address of a compound literal.
+    Cleanup,  ///< Declares a variable with a cleanup attribute.
+    Atomic,   ///< Like Volatile, but not by `*`, `->` or `[]`.
+    Volatile, ///< Reads memory that may change asynchronously.
+    Jump,     ///< Calls setjmp or longjmp.
+    UnknownPointer,
+    LargeCallee,  ///< Calls more functions than are analyzed.
+    ArgumentList, ///< Uses a va_list that may belong to an older activation.
+    Resize,
+    Stateful, ///< Calls a function that may keep state, block or call back.
+    Input,    ///< Consumes a value of the verifier's finite input.
+    Read,     ///< Consumes input, unless it is at the end of its file.
+    EndOfFileTest, ///< Observes whether a read has failed.
+  };
+  Kind K = Kind::None;
+  const clang::FunctionDecl *Callee = nullptr; ///< Null if there is none.
+
+  explicit operator bool() const { return K != Kind::None; }
+  /// True for the constructs before which no code can be inserted in general.
+  bool isConstruct() const { return K != Kind::None && K < Kind::Volatile; }
+};
+
+/// A mod/ref summary: the side effects and reads of a piece of code.
 struct Effect {
-  /// The file-scope variables that may be written (Mods) and read (Refs).
+  /// The file-scope variables that may be written (Mods) and read (Refs),
+  /// indexed like UnitEffects::variables().
   llvm::BitVector Mods, Refs;
-  /// The functions without a body that the code calls and that may keep state,
-  /// block, or call back into the program.
-  llvm::BitVector Stateful;
+  /// One example of each kind of hidden effect, ordered by kind.
+  llvm::SmallVector<HiddenEffect, 2> Hidden;
+  /// The function behind errno, if the code uses errno.
+  const clang::FunctionDecl *Errno = nullptr;
   bool ReadsMemory = false, WritesMemory = false;
-  bool HasAsm = false, Jumps = false;
-  bool ReadsVolatile = false; ///< Reads memory that may change asynchronously.
-  /// The code stores the address of a compound literal. Each evaluation of the
-  /// literal overwrites the object at that address.
-  bool KeepsLiteral = false;
-  bool HasCleanup = false; ///< Declares a variable with a cleanup attribute.
-  bool Allocates = false;
-  /// Makes an indirect call whose target may be unknown.
-  bool CallsUnknown = false;
+  bool Allocates = false, Frees = false;
   /// May run code of other units, which may call back.
   bool CallsOut = false;
-  /// The code casts, compares or subtracts addresses of its local variables.
-  bool UsesOwnAddresses = false;
 
+  void add(HiddenEffect H);
+  bool has(HiddenEffect::Kind K) const;
   void join(const Effect &Other);
 };
 
-/// The mod/ref summaries of all functions of a unit, by function index.
+struct EffectOptions {
+  /// Assume that stateful library functions may return the same results
+  /// forever.
+  bool Repeats = false;
+  /// Do not assume fairness: other threads and signal handlers may never run.
+  bool Unfair = false;
+  /// The unit is one of several that share one write log, so the effects of
+  /// other units are not hidden.
+  bool WholeProgram = false;
+  /// The output is executed. A file may then grow after a read found its end.
+  bool IsExecuted = false;
+};
+
+/// The mod/ref summaries of the functions of a unit, by function index. They
+/// are computed on demand.
 class UnitEffects {
 public:
-  explicit UnitEffects(UnitCFAs &Unit);
+  UnitEffects(UnitCFAs &Unit, const EffectOptions &Opts);
 
+  UnitCFAs &unit() const { return Unit; }
   const CallGraph &graph() const { return Graph; }
 
   /// True if Call may run code outside the unit that the library table does
@@ -61,45 +95,57 @@ public:
   bool callsOut(const clang::CallExpr *Call) const;
   /// Returns true if the body of the function with index \p I contains a call
   /// for which the overload above returns true.
-  bool callsOut(unsigned I) const { return CallsOut.test(I); }
+  bool callsOut(unsigned I) const { return ofBody(I).CallsOut; }
+  /// True if the library table, and not a body, gives the effect of \p F.
+  bool isLibrary(const clang::FunctionDecl *F) const;
 
-  /// Returns the effect class of the function without a body that \p Call may
-  /// invoke, or External::Pure if all possible callees are defined in the unit.
-  External externalOfCall(const clang::CallExpr *Call) const;
+  const FunctionFacts &facts(unsigned I) const;
 
-  const FunctionFacts &facts(unsigned I) const { return Facts[I]; }
-  /// Returns the effect of function I and its transitive callees.
-  const Effect &of(unsigned I) const { return Effects[Graph.componentOf(I)]; }
-  /// Returns the combined effect of the functions defined in the unit that \p
-  /// Call may run. For the effect of a callee without a body, see ownEffect().
-  const Effect &ofCallees(const clang::CallExpr *Call) const {
-    return of(Graph.nodeOf(*Call));
-  }
+  /// Returns the effect of a call of \p N, which must not be isLarge().
+  const Effect &of(CallGraph::Node N) const;
+  /// Returns the effect of function \p I without its callees.
+  const Effect &ofBody(unsigned I) const;
+  /// Returns the effect of edge \p E of function \p I, including its callees.
+  Effect ofEdge(unsigned I, EdgeId E) const;
+  /// Returns the functions whose effects of() joins.
+  std::vector<unsigned> calleesOf(CallGraph::Node N) const;
+  /// True if \p N reaches too many functions to be summarized. This limits the
+  /// cost in a large library, and is false in a whole program.
+  bool isLarge(CallGraph::Node N) const;
+
+  /// Returns the hidden effect of the operation itself, without its callees.
+  HiddenEffect hiddenAt(unsigned I, EdgeId E) const;
+  HiddenEffect hiddenAt(const clang::CallExpr &Call) const;
+  /// True if no state can be known to repeat across an execution of \p H.
+  bool isBarrier(HiddenEffect H) const;
+  /// True if every execution of edge \p E of function \p I that continues after
+  /// the edge passes a barrier.
+  bool isBarrier(unsigned I, EdgeId E) const;
+  /// Returns the locations of function \p I that can be reached from \p Start
+  /// without passing a barrier or leaving \p Within, if that is not null.
+  llvm::BitVector reachedBeforeBarrier(unsigned I,
+                                       llvm::ArrayRef<LocationId> Start,
+                                       const llvm::BitVector *Within) const;
+
   /// Returns true if the body of the function with index \p I casts, compares
   /// or subtracts addresses of its local variables.
-  bool usesOwnAddresses(unsigned I) const { return OwnAddresses.test(I); }
-  /// Returns the effect of edge \p E of the function with index \p I. The
-  /// result omits the variables accessed by name (Mods and Refs are empty) and
-  /// the effects of callees that are defined in the unit.
-  Effect ownEffect(unsigned I, EdgeId E) const;
+  bool usesOwnAddresses(unsigned I) const;
 
   /// Maps the bits of Mods and Refs to variables.
   const std::vector<const clang::VarDecl *> &variables() const {
     return Variables;
   }
-  /// Maps the bits of Stateful to functions.
-  const std::vector<const clang::FunctionDecl *> &externals() const {
-    return Externals;
-  }
 
+  /// True if a pointer may point into \p V.
   bool isAddressTaken(const clang::VarDecl *V) const {
     return AddressTaken.count(V->getCanonicalDecl());
   }
-  const llvm::SetVector<const clang::VarDecl *> &addressTaken() const {
-    return AddressTaken;
+  /// The file-scope variables for which isAddressTaken() holds.
+  llvm::ArrayRef<const clang::VarDecl *> addressTakenGlobals() const {
+    return TakenGlobals;
   }
   /// True if threads or signal handlers may run concurrently.
-  bool hasConcurrency() const { return HasConcurrency; }
+  bool hasConcurrency() const { return Targets.startsThreadsOrHandlers(); }
   /// True if some variable has an alias, a weakref or an asm label.
   bool hasAliases() const { return Aliases; }
   /// True if the value of the global V may be used. A variable that other units
@@ -107,21 +153,34 @@ public:
   bool isRead(const clang::VarDecl *V) const;
 
 private:
-  void callEffect(const clang::CallExpr *Call, Effect &Into) const;
+  const clang::FunctionDecl *takenExternal(const clang::CallExpr &Call) const;
+  /// Adds the effect of an edge without its callees and its named reads.
+  void addOwnEffect(unsigned I, EdgeId E, Effect &Into) const;
+  void setBit(llvm::BitVector &Bits, const clang::VarDecl *V) const;
+  void summarizeAll() const;
 
+  UnitCFAs &Unit;
+  const EffectOptions Opts;
+  llvm::SetVector<const clang::VarDecl *> AddressTaken;
   const CallTargets &Targets;
   const CallGraph &Graph;
-  std::vector<FunctionFacts> Facts;
-  std::vector<Effect> Effects; ///< By call graph component.
-  llvm::BitVector OwnAddresses, CallsOut;
-  llvm::SetVector<const clang::VarDecl *> AddressTaken;
-  std::vector<const clang::VarDecl *> Variables;
-  // A function is assigned its bit when one of its calls is first queried.
-  mutable std::vector<const clang::FunctionDecl *> Externals;
+  /// True if indirect calls and callbacks are followed, without a size limit.
+  const bool FollowsAllCalls;
+  std::vector<const clang::VarDecl *> TakenGlobals;
+  bool Aliases = false;
+
+  struct FunctionCache {
+    std::optional<FunctionFacts> Facts;
+    std::optional<Effect> Body, Whole;
+    std::optional<bool> IsLarge, IsBarrier, UsesOwnAddresses;
+  };
+  mutable std::vector<FunctionCache> Cache; ///< By call graph node.
+  mutable std::vector<Effect> ByComponent;  ///< Only if FollowsAllCalls.
+  mutable std::vector<const clang::VarDecl *> Variables;
   mutable llvm::DenseMap<const clang::Decl *, unsigned> BitOf;
+  mutable llvm::DenseMap<const clang::CallExpr *, HiddenEffect> OfCall;
   /// Globals whose value is used.
-  llvm::DenseSet<const clang::VarDecl *> UsedGlobals;
-  bool HasConcurrency = false, Aliases = false;
+  mutable llvm::DenseSet<const clang::VarDecl *> UsedGlobals;
 };
 
 } // namespace transver

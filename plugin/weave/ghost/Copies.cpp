@@ -90,21 +90,60 @@ bool StateCopies::isHidden(const NamedDecl *D, const Place &P) {
                             checkOf(P, *Function, Unit));
 }
 
-const VarDecl *StateCopies::add(Instance &Inst, const std::string &Number) {
-  SmallVector<ShadowVariable, 8> Alone(Inst.P->Shadow.begin(),
-                                       Inst.P->Shadow.end());
-  const CopyGroup *T = takeGroup(*Inst.P, Alone);
-  for (const ShadowVariable &S : Alone)
-    if (!addVariable(Inst, S, Number))
-      return S.V;
+void StateCopies::declareGhost(Instance &Inst, const Code &Declaration) {
+  if (Inst.P->IsLoop)
+    Inst.Declarations.push_back(Declaration);
+  else
+    Unit.Shared.line(Storage.declarePersistent(Declaration));
+}
+
+const ObjectPath *StateCopies::addGuard(Instance &Inst) {
+  const Place &P = *Inst.P;
+  for (size_t I = 0; I < P.Watched.size(); ++I) {
+    const Code Object = spell(P.Watched[I].Object, P),
+               Valid = Qualifiers.isValid(Inst, P.Watched[I]);
+    if (Object.empty())
+      return &P.Watched[I].Object;
+    const Code Watch =
+        c::quote("$0 = ($1)&$2", Qualifiers.guardOf(P).Addresses[I],
+                 Unit.AddressType, Object);
+    Inst.Save.push_back(Valid.empty() ? Watch : c::when(Valid, Watch));
+  }
+  for (const ObjectPath &Read : P.FixedReads) {
+    const Code Object = spell(Read, P);
+    if (Object.empty())
+      return &Read;
+    Inst.Save.push_back(
+        c::quote("$0(&$1, sizeof $1)", Qualifiers.guardOf(P).Function, Object));
+  }
+  return nullptr;
+}
+
+const ObjectPath *StateCopies::add(Instance &Inst) {
+  const Place &P = *Inst.P;
+  SmallVector<const ShadowVariable *, 8> Alone(
+      llvm::make_pointer_range(P.Shadow));
+  const CopyGroup *T = takeGroup(P, Alone);
+  Codes IfAliased;
+  for (const ShadowVariable *S : Alone)
+    if (!addObject(Inst, *S, S->OnlyIfAliased ? IfAliased : Inst.Differs))
+      return &S->Object;
+  if (const ObjectPath *Failed = addGuard(Inst))
+    return Failed;
+  if (!IfAliased.empty())
+    Inst.Differs.push_back(c::quote("($0 && $1)", Qualifiers.guardOf(P).Aliased,
+                                    c::parens(c::list(IfAliased, " || "))));
+  if (P.Errno) {
+    const Code Value = c::quote("*$0()", P.Errno->getName()),
+               Copy = Unit.Fresh.fresh("old_errno_" + Inst.Number);
+    declareGhost(Inst, c::statements("int $0;", Copy));
+    Inst.Differs.push_back(c::quote("$0 != $1", Value, Copy));
+    Inst.Save.push_back(c::assign(Copy, Value));
+  }
   if (!T)
     return nullptr;
-  const Code Copy = Unit.Fresh.fresh("variables_" + Number),
-             Declared = c::statements("$0 $1;", T->Type, Copy);
-  if (Inst.P->IsLoop)
-    Inst.Declarations.push_back(Declared);
-  else
-    Unit.Shared.line(Storage.declarePersistent(Declared));
+  const Code Copy = Unit.Fresh.fresh("variables_" + Inst.Number);
+  declareGhost(Inst, c::statements("$0 $1;", T->Type, Copy));
   Inst.Differs.push_back(c::quote("$0(&$1)", T->Differs, Copy));
   Inst.Save.push_back(c::quote("$0(&$1)", T->Save, Copy));
   return nullptr;
@@ -112,33 +151,36 @@ const VarDecl *StateCopies::add(Instance &Inst, const std::string &Number) {
 
 const StateCopies::CopyGroup *
 StateCopies::takeGroup(const Place &P,
-                       SmallVectorImpl<ShadowVariable> &Variables) {
+                       SmallVectorImpl<const ShadowVariable *> &Variables) {
   if (!Unit.isNative() || Unit.Opts.SharedShadow || Unit.Opts.Explain)
     return nullptr;
   const auto CanGroup = [&](const ShadowVariable &S) {
-    const VarDecl *V = S.V;
+    const VarDecl *V = S.Object.Root;
     if (V->hasLocalStorage() || V->isStaticLocal() || !V->getIdentifier() ||
-        S.MaybeUninitialized || S.IsMirrored || isHidden(V, P))
+        !S.Object.isInVariable() || S.OnlyIfAliased || isHidden(V, P))
       return false;
-    QualType T = V->getType().getUnqualifiedType();
+    QualType T = S.Object.type().getUnqualifiedType();
     const RecordDecl *R = T->getAsRecordDecl();
     return isKnown(T) && !T->isVariablyModifiedType() &&
            !(R && R->hasFlexibleArrayMember());
   };
-  SmallVector<ShadowVariable, 8> Alone, Grouped;
-  for (const ShadowVariable &S : Variables)
-    (CanGroup(S) ? Grouped : Alone).push_back(S);
+  SmallVector<const ShadowVariable *, 8> Alone;
+  std::vector<ShadowVariable> Grouped;
+  for (const ShadowVariable *S : Variables)
+    if (CanGroup(*S))
+      Grouped.push_back(*S);
+    else
+      Alone.push_back(S);
   if (Grouped.size() < 2)
     return nullptr;
-  // Sort the variables by source position, so that loops that record the same
+  // Sort the variables by name, so that loops that record the same
   // set of variables share one struct type.
   llvm::sort(Grouped, [](const ShadowVariable &A, const ShadowVariable &B) {
-    return A.V->getLocation().getRawEncoding() <
-           B.V->getLocation().getRawEncoding();
+    return A.Object.str() < B.Object.str();
   });
-  std::vector<const VarDecl *> Key;
+  std::vector<std::string> Key;
   for (const ShadowVariable &S : Grouped)
-    Key.push_back(S.V->getCanonicalDecl());
+    Key.push_back(S.Object.str());
   CopyGroup &T = Structures[Key];
   if (T.Type.empty() && !defineGroup(Grouped, T))
     return nullptr;
@@ -152,10 +194,9 @@ bool StateCopies::defineGroup(ArrayRef<ShadowVariable> Variables,
   for (const ShadowVariable &S : Variables) {
     const std::string Member = "m" + std::to_string(Members.size());
     Members.push_back(
-        declareValue(S.V->getType().getUnqualifiedType(), Member, Unit));
-    const CopyCode Own =
-        buildCopyCode(S, Unit.Fresh.renamed(S.V->getName().str()),
-                      c::quote("__transver_to->$0", Member));
+        declareValue(S.Object.type().getUnqualifiedType(), Member, Unit));
+    const CopyCode Own = buildCopyCode(S, Unit.Fresh.renamed(S.Object.str()),
+                                       c::quote("__transver_to->$0", Member));
     if (Members.back().empty() || Own.Differs.empty())
       return false;
     Differs.push_back(Own.Differs);
@@ -190,23 +231,23 @@ std::string StateCopies::sharedCopy(QualType T, Instance &Inst) {
 StateCopies::CopyCode StateCopies::buildCopyCode(const ShadowVariable &S,
                                                  const Code &Value,
                                                  const Code &Copy) {
-  const VarDecl *V = S.V;
-  const QualType T = V->getType().getUnqualifiedType();
+  const VarDecl *V = S.Object.Root;
+  const QualType T = S.Object.type().getUnqualifiedType();
   Code Differs = Compare.differs(Value, Copy, T);
   if (Differs.empty())
     return {};
-  bool ByBytes =
+  const bool ByBytes =
       hasConstMember(T, Context) ||
       (T->isArrayType() && Context.getBaseElementType(T)->isBooleanType());
-  // Compare and copy an uninitialized _Bool as a byte if its address is taken,
-  // because it may hold a value other than 0 or 1.
-  if (T->isBooleanType() && V->hasLocalStorage() && !isa<ParmVarDecl>(V) &&
-      !V->getInit() && !S.MaybeUninitialized && !S.IsMirrored &&
-      Plan.isAddressTaken(V)) {
-    ByBytes = true;
-    Differs =
-        c::quote("*(unsigned char *)&$0 != *(unsigned char *)&$1", Value, Copy);
-  }
+  // Compare and copy a _Bool as a byte if it may be uninitialized and has no
+  // flag, because it may hold a value other than 0 or 1.
+  const bool IsUninitialized =
+      V->hasLocalStorage() && !isa<ParmVarDecl>(V) && !V->getInit();
+  if (T->isBooleanType() && !S.Object.isBitField() &&
+      (!S.Object.Steps.empty() || (IsUninitialized && Plan.isAddressTaken(V))))
+    return {
+        c::quote("*(unsigned char *)&$0 != *(unsigned char *)&$1", Value, Copy),
+        c::quote("*(unsigned char *)&$1 = *(unsigned char *)&$0", Value, Copy)};
   if (ByBytes) {
     const Code Copier = Unit.Shared.function(
         "copy_bytes", "void", "void *to, void *from, unsigned long n",
@@ -236,24 +277,82 @@ StateCopies::CopyCode StateCopies::buildCopyCode(const ShadowVariable &S,
                        Context.getConstantArrayElementCount(Array)})};
 }
 
-bool StateCopies::addVariable(Instance &Inst, const ShadowVariable &S,
-                              const std::string &Number) {
-  const VarDecl *V = S.V;
+Code StateCopies::spell(const ObjectPath &Object, const Place &P) {
+  const VarDecl *V = Object.Root;
   if (!V->getIdentifier())
-    return false;
-  const std::string Name = V->getName().str();
-  const QualType T = V->getType().getUnqualifiedType();
-  Code Value = Unit.Fresh.renamed(Name);
-  if (isHidden(V, *Inst.P)) {
+    return {};
+  std::string Name = V->getName().str();
+  if (isHidden(V, P)) {
     if (V->hasLocalStorage() || V->getTLSKind() != VarDecl::TLS_None ||
-        !isVisibleAtFileScope(T))
-      return false;
+        !isVisibleAtFileScope(V->getType()))
+      return {};
     const std::string Pointer = "__transver_at_" + Name;
     Unit.Shared.line(c::statements(
         "static $0 = &$1;",
-        declare(Context.getPointerType(T), Pointer, Context), Value));
-    Value = c::quote("(*$0)", Pointer);
+        declare(Context.getPointerType(V->getType()), Pointer, Context),
+        Unit.Fresh.renamed(Name)));
+    Name = c::quote("(*$0)", Pointer).str();
   }
+  return Unit.Fresh.renamed(Object.spell(Name));
+}
+
+Code StateCopies::declareCopy(Instance &Inst, const ObjectPath &Object) {
+  const VarDecl *V = Object.Root;
+  const QualType T = Object.type().getUnqualifiedType();
+  const bool IsShared = Unit.Opts.SharedShadow && isVisibleAtFileScope(T) &&
+                        !T->isVariablyModifiedType();
+  const std::string Copy =
+      IsShared ? sharedCopy(T, Inst)
+               : Unit.Fresh.fresh((Unit.Opts.IsReadable ? "old_" : "") +
+                                  Object.stem() + "_" + Inst.Number);
+  bool AtLoop = Inst.P->IsLoop && Inst.P->Loop;
+  // For a loop formed by goto, declare the copy right after the original
+  // variable, since the variable's type may be visible only there.
+  bool AfterVariable = Inst.P->IsLoop && !AtLoop && !isKnown(T);
+  if (T->isVariablyModifiedType() || (!Inst.P->IsLoop && !isKnown(T)))
+    return {};
+  if (AfterVariable && !canFollow(V, *Function))
+    return {};
+  if (V->getStorageClass() == SC_Register && Object.isInVariable() &&
+      (!V->getType()->isScalarType() || T->isAnyComplexType()))
+    return {}; // A register variable has no address.
+  if (AtLoop) {
+    SourceLocation Loc =
+        tagless(T) ? tagless(T)->getInnerLocStart() : definitionOf(T);
+    TokenIndex Defined = Unit.Tokens.indexOf(Loc);
+    TokenRange Loop = Unit.RangeOf.of(Inst.P->Loop);
+    if (Defined >= Loop.Begin && Defined < Loop.End)
+      return {}; // The copy would be declared before its type.
+  }
+  if (const NamedDecl *Named = namedBy(T))
+    if (Named->getIdentifier() && isHidden(Named, *Inst.P))
+      return {};
+  // The saved copies are compared in every iteration but rarely written.
+  // Declaring them volatile keeps them in memory rather than in registers,
+  // which saves compile time in functions that have dozens of copies.
+  bool InMemory = Storage.WholeProgram &&
+                  (T->isIntegralOrEnumerationType() || T->isPointerType());
+  const Code Declared = c::statement(declareValue(
+      T, c::list({InMemory ? "volatile" : "", Copy}, " ").str(), Unit));
+  if (Declared.empty())
+    return {};
+  if (!IsShared) {
+    if (AfterVariable)
+      Lines.AfterDeclaration[V].push_back(Declared);
+    else
+      declareGhost(Inst, Declared);
+  }
+  return Copy;
+}
+
+bool StateCopies::addObject(Instance &Inst, const ShadowVariable &S,
+                            Codes &Differs) {
+  const VarDecl *V = S.Object.Root;
+  const std::string Name = S.Object.str();
+  const QualType T = S.Object.type().getUnqualifiedType();
+  Code Value = spell(S.Object, *Inst.P);
+  if (Value.empty())
+    return false;
   if (S.IsMirrored) {
     Code &Mirror = Mirrors[V->getCanonicalDecl()];
     if (Mirror.empty()) {
@@ -265,75 +364,35 @@ bool StateCopies::addVariable(Instance &Inst, const ShadowVariable &S,
     }
     Value = Mirror;
   }
-  const bool IsShared = Unit.Opts.SharedShadow && isVisibleAtFileScope(T) &&
-                        !T->isVariablyModifiedType();
-  const std::string Copy =
-      IsShared ? sharedCopy(T, Inst)
-               : Unit.Fresh.fresh((Unit.Opts.IsReadable ? "old_" : "") + Name +
-                                  "_" + Number);
-  bool AtLoop = Inst.P->IsLoop && Inst.P->Loop;
-  // For a loop formed by goto, declare the copy right after the original
-  // variable, since the variable's type may be visible only there.
-  bool AfterVariable = Inst.P->IsLoop && !AtLoop && !isKnown(T);
-  if (T->isVariablyModifiedType() || (!Inst.P->IsLoop && !isKnown(T)))
-    return false;
-  if (AfterVariable && !canFollow(V, *Function))
-    return false;
-  if (V->getStorageClass() == SC_Register &&
-      (!T->isScalarType() || T->isAnyComplexType()))
-    return false; // A register variable has no address.
-  if (AtLoop) {
-    SourceLocation Loc =
-        tagless(T) ? tagless(T)->getInnerLocStart() : definitionOf(T);
-    TokenIndex Defined = Unit.Tokens.indexOf(Loc);
-    TokenRange Loop = Unit.RangeOf.of(Inst.P->Loop);
-    if (Defined >= Loop.Begin && Defined < Loop.End)
-      return false; // The copy would be declared before its type.
-  }
-  if (const NamedDecl *Named = namedBy(T))
-    if (Named->getIdentifier() && isHidden(Named, *Inst.P))
-      return false;
-  // The saved copies are compared in every iteration but rarely written.
-  // Declaring them volatile keeps them in memory rather than in registers,
-  // which saves compile time in functions that have dozens of copies.
-  bool InMemory = Storage.WholeProgram &&
-                  (T->isIntegralOrEnumerationType() || T->isPointerType());
-  const Code Declared = c::statement(declareValue(
-      T, c::list({InMemory ? "volatile" : "", Copy}, " ").str(), Unit));
-  if (Declared.empty())
-    return false;
-  if (!IsShared) {
-    if (AfterVariable)
-      Lines.AfterDeclaration[V].push_back(Declared);
-    else if (Inst.P->IsLoop)
-      Inst.Declarations.push_back(Declared);
-    else
-      Unit.Shared.line(Storage.declarePersistent(Declared));
-  }
-  const CopyCode Own = buildCopyCode(S, Value, Copy);
+  const Code Copy = declareCopy(Inst, S.Object);
+  const CopyCode Own =
+      Copy.empty() ? CopyCode() : buildCopyCode(S, Value, Copy);
   if (Own.Differs.empty())
     return false;
+  Code IsReadable = Qualifiers.isValid(Inst, S);
+  if (S.MaybeUninitialized) {
+    Code &Flag = Flags[V->getCanonicalDecl()];
+    if (Flag.empty()) {
+      Flag = Unit.Fresh.fresh(Name + "_assigned");
+      Lines.AtEntry.push_back(c::statements("int $0 = 0;", Flag));
+    }
+    const Code FlagCopy = Unit.Fresh.fresh(Name + "_assigned_" + Inst.Number);
+    Inst.Declarations.push_back(c::statements("int $0;", FlagCopy));
+    Differs.push_back(c::quote("$0 != $1", Flag, FlagCopy));
+    Inst.Save.push_back(c::assign(FlagCopy, Flag));
+    IsReadable = Flag;
+  }
   size_t Parts = Inst.State.size();
-  if (Unit.Opts.Explain)
+  if (Unit.Opts.Explain && !S.OnlyIfAliased)
     addParts(Name, Value, T, Unit.Fresh, Context, Parts + MaxShownParts,
              Inst.State);
-  if (!S.MaybeUninitialized) {
-    Inst.Differs.push_back(Own.Differs);
-    Inst.Save.push_back(Own.Save);
-    return true;
-  }
-  Code &Flag = Flags[V->getCanonicalDecl()];
-  if (Flag.empty()) {
-    Flag = Unit.Fresh.fresh(Name + "_assigned");
-    Lines.AtEntry.push_back(c::statements("int $0 = 0;", Flag));
-  }
   for (; Parts < Inst.State.size(); ++Parts)
-    Inst.State[Parts].IfAssigned = Flag;
-  const Code FlagCopy = Unit.Fresh.fresh(Name + "_assigned_" + Number);
-  Inst.Declarations.push_back(c::statements("int $0;", FlagCopy));
-  Inst.Differs.push_back(
-      c::quote("$0 != $1 || ($0 && $2)", Flag, FlagCopy, Own.Differs));
-  Inst.Save.append({c::assign(FlagCopy, Flag), c::when(Flag, Own.Save)});
+    Inst.State[Parts].IfAssigned = IsReadable;
+  Differs.push_back(IsReadable.empty()
+                        ? Own.Differs
+                        : c::quote("($0 && $1)", IsReadable, Own.Differs));
+  Inst.Save.push_back(IsReadable.empty() ? Own.Save
+                                         : c::when(IsReadable, Own.Save));
   return true;
 }
 

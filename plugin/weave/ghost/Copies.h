@@ -16,7 +16,7 @@
 #define TRANSVER_WEAVE_GHOST_COPIES_H
 
 #include "weave/ghost/Equality.h"
-#include "weave/unit/Instance.h"
+#include "weave/ghost/StateFlags.h"
 #include "weave/unit/LocalNames.h"
 #include <map>
 #include <optional>
@@ -29,16 +29,19 @@ namespace transver {
 class StateCopies {
 public:
   StateCopies(UnitWeave &Unit, const ShadowStorage &Storage,
-              const ShadowPlan &Plan, Equality &Compare, GhostLines &Lines)
+              const ShadowPlan &Plan, Equality &Compare, StateFlags &Qualifiers,
+              GhostLines &Lines)
       : Unit(Unit), Context(Unit.Context), Storage(Storage), Plan(Plan),
-        Compare(Compare), Lines(Lines) {}
+        Compare(Compare), Qualifiers(Qualifiers), Lines(Lines) {}
 
   /// Starts a new function; the following calls of add() refer to \p C.
   void begin(const CFA &C);
-  /// Creates the shadow copies of the variables in the state of the loop or
-  /// recursive function \p Inst, using \p Number in their names. Returns null
-  /// on success, and otherwise a variable that cannot be copied.
-  const clang::VarDecl *add(Instance &Inst, const std::string &Number);
+  /// Creates the shadow copies of the objects in the state of the loop or
+  /// recursive function \p Inst. Returns null on success, and otherwise an object
+  /// that cannot be copied.
+  const ObjectPath *add(Instance &Inst);
+  /// Returns \p Object as an lvalue at the check of \p P, or empty code.
+  Code spell(const ObjectPath &Object, const Place &P);
 
   /// Ghost variables for the variables of the current function, keyed by
   /// canonical declaration. An entry of Flags records whether the variable is
@@ -60,13 +63,19 @@ private:
 
   CopyCode buildCopyCode(const ShadowVariable &S, const Code &Value,
                          const Code &Copy);
-  bool addVariable(Instance &Inst, const ShadowVariable &S,
-                   const std::string &Number);
+  /// Adds the copy of \p S, and its comparison to \p Differs.
+  bool addObject(Instance &Inst, const ShadowVariable &S, Codes &Differs);
+  /// Declares the copy of \p Object and returns its name, or empty code.
+  Code declareCopy(Instance &Inst, const ObjectPath &Object);
+  void declareGhost(Instance &Inst, const Code &Declaration);
+  /// Makes \p Inst set up its guard when it saves. The result is as for add().
+  const ObjectPath *addGuard(Instance &Inst);
   /// Removes from \p Variables the global variables whose copies can be stored
   /// together in one struct, and returns that struct. Returns null and removes
   /// nothing if there are fewer than two such variables.
-  const CopyGroup *takeGroup(const Place &P,
-                             llvm::SmallVectorImpl<ShadowVariable> &Variables);
+  const CopyGroup *
+  takeGroup(const Place &P,
+            llvm::SmallVectorImpl<const ShadowVariable *> &Variables);
   bool defineGroup(llvm::ArrayRef<ShadowVariable> Variables, CopyGroup &T);
   /// Returns the next variable of type \p T from the pool of shadow copies that
   /// all loops and recursive functions share.
@@ -80,10 +89,11 @@ private:
   const ShadowStorage &Storage;
   const ShadowPlan &Plan;
   Equality &Compare;
+  StateFlags &Qualifiers;
   GhostLines &Lines;
   const CFA *Function = nullptr;
   std::optional<LocalNames> Locals; ///< Computed on first use.
-  std::map<std::vector<const clang::VarDecl *>, CopyGroup> Structures;
+  std::map<std::vector<std::string>, CopyGroup> Structures;
   /// The names of the shadow copies that all loops and recursive functions
   /// share, keyed by type.
   llvm::StringMap<std::vector<std::string>> Shared;

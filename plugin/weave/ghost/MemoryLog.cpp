@@ -30,10 +30,11 @@ unsigned cellsOf(const NoteAt &N, const ASTContext &Context) {
   case Note::WriteBytes:
     Bytes = Context.getTypeSizeInChars(N.Subject->getType()).getQuantity();
     break;
-  case Note::Bytes: {
+  case Note::LibraryWrite: {
     Expr::EvalResult Size;
-    const auto *Call = cast<CallExpr>(N.Subject);
-    if (Call->getArg(2)->EvaluateAsInt(Size, Context))
+    if (N.ByLibrary->Extent != LibraryAccess::Size::Counted)
+      Bytes = Max;
+    else if (cast<CallExpr>(N.Subject)->getArg(2)->EvaluateAsInt(Size, Context))
       Bytes = Size.Val.getInt().getLimitedValue(Max);
     break;
   }
@@ -268,8 +269,29 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
   }
   case Note::WriteBytes:
     return c::call(bytesFunction(), placeAndSize(N.Subject, Text));
-  case Note::Bytes:
-    return c::call(bytesFunction(), {Argument(0), Argument(2)});
+  case Note::LibraryWrite: {
+    const Expr *Pointer = N.ByLibrary->Pointer;
+    const LibraryAccess::Size Extent = N.ByLibrary->Extent;
+    if (Extent == LibraryAccess::Size::Counted)
+      return c::call(bytesFunction(), {Text(Pointer), Argument(2)});
+    const QualType T = Extent == LibraryAccess::Size::Object
+                           ? Pointer->getType()->getPointeeType()
+                           : Pointer->IgnoreParenImpCasts()->getType();
+    // An output parameter, such as that of strtol(), may be null.
+    const Code Function = Unit.Shared.function(
+        "log_output", "void", c::quote("void *p, $0 n", Unit.AddressType),
+        c::statements("{ if (p) $0(p, n); }", bytesFunction()));
+    return c::call(
+        Function, {Text(Pointer), Context.getTypeSizeInChars(T).getQuantity()});
+  }
+  case Note::Discard:
+  case Note::Invalidate:
+    use();
+    // The code that schedules saves tells an invalid log (2) from a full one.
+    if (Unit.isNative())
+      return "__transver_log_full |= 2";
+    return c::call(Unit.Shared.function("log_unknown", "void", {},
+                                        MemoryLogC.body("unknown", holes())));
   case Note::CopyString: {
     const Code Function = bytesFunction();
     return c::call(Function, {Argument(0), StringSize(Argument(1))});

@@ -48,13 +48,13 @@ static uint64_t getFirstSaveIteration(const Place &P,
   constexpr uint64_t BytesPerIteration = 64;
   uint64_t Bytes = 0;
   for (const ShadowVariable &V : P.Shadow)
-    if (!V.V->getType()->isIncompleteType() &&
-        !V.V->getType()->isVariablyModifiedType())
-      Bytes += Context.getTypeSizeInChars(V.V->getType()).getQuantity();
+    if (!V.Object.type()->isIncompleteType() &&
+        !V.Object.type()->isVariablyModifiedType())
+      Bytes += Context.getTypeSizeInChars(V.Object.type()).getQuantity();
   return std::max<uint64_t>(1, Bytes / BytesPerIteration);
 }
 
-void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
+void Shadows::addSchedule(Instance &Inst) {
   const Place &P = *Inst.P;
   const Code &Word = Unit.AddressType;
   // Normally, the nondeterministic choice to save the state is separate from
@@ -89,7 +89,7 @@ void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
     Unit.Shared.line(Storage.declarePersistent("int __transver_taken = 0"));
   }
   const Code First = getFirstSaveIteration(P, Unit.Context),
-             Turn = Unit.Fresh.fresh("turn_" + Number);
+             Turn = Unit.Fresh.fresh("turn_" + Inst.Number);
   if (!P.IsLoop) {
     Unit.Shared.line(
         Storage.declarePersistent(c::quote("$0 $1[5]", Word, Turn)));
@@ -104,7 +104,7 @@ void Shadows::addSchedule(Instance &Inst, const std::string &Number) {
       Inst.Resets.push_back(c::statements(Reset, Turn, First));
     Inst.Due = c::call(Helper("due", "$0 *turn", "loop_with_log"), Turn);
   } else {
-    const Code Next = Unit.Fresh.fresh("due_" + Number);
+    const Code Next = Unit.Fresh.fresh("due_" + Inst.Number);
     Inst.Declarations.push_back(
         c::statements("$0 $1 = 0, $2 = $3;", Word, Turn, Next, First));
     Inst.Resets.append({c::statement(c::assign(Turn, 0)),

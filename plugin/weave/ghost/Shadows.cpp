@@ -29,6 +29,8 @@ static PlanOptions getPlanOptions(const UnitWeave &Unit) {
   W.All = Unit.Opts.ShadowAll;
   W.Repeats = Unit.Opts.EnvironmentRepeats;
   W.Unfair = Unit.Opts.Unfair;
+  W.IsExecuted = Unit.isNative();
+  W.AllowsRaces = Unit.isNative() || Unit.Opts.Avoids & AvoidThreads;
   W.Only = Unit.Opts.Loops;
   if (llvm::all_of(Unit.Automata, [](const Automaton *A) {
         return A->ForEach != Automaton::Each::Loop ||
@@ -46,14 +48,15 @@ static ShadowStorage chooseStorage(const ShadowPlan &Plan, UnitWeave &Unit) {
   const PlanOptions Wanted = getPlanOptions(Unit);
   const bool IsNative = Unit.isNative() && Wanted.Shadows;
   ShadowStorage Storage;
-  if (IsNative && Unit.Context.getTargetInfo().isTLSSupported())
+  if ((IsNative || (Plan.hasConcurrency() && !Wanted.AllowsRaces)) &&
+      Unit.Context.getTargetInfo().isTLSSupported())
     Storage.StorageClass = "static __thread";
   if ((Storage.WholeProgram = Wanted.WholeProgram)) {
     Storage.Saving = "__transver_saving";
     Storage.StorageClass = c::list({NoDebug, Storage.StorageClass}, " ");
   } else if (Wanted.Shadows &&
              (Plan.usesLog() || llvm::count_if(Plan.Places, [](const Place &P) {
-                                  return P.Refusal.empty();
+                                  return P.isChecked();
                                 }) > 1)) {
     Storage.Saving = Unit.Fresh.fresh("saving");
     Storage.SavingLine = Storage.declarePersistent(c::quote(
@@ -98,10 +101,12 @@ void Shadows::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
       return true;
     auto [Found, New] = FormBuilder.try_emplace({S.Automaton, P}, nullptr);
     StringRef Refusal = HasShadow ? P->Refusal : P->NoInstance;
-    if (New)
-      Found->second = Refusal.empty() ? make(*P, S.Automaton, C) : nullptr;
     if (New && !Refusal.empty())
       refuse(*P, S.Automaton, C, Refusal);
+    else if (New && HasShadow && P->NeverRepeats)
+      report(*P, S.Automaton, C);
+    else if (New)
+      Found->second = make(*P, S.Automaton, C);
     S.Inst = Found->second;
     return !S.Inst;
   });
@@ -115,16 +120,27 @@ static SourceLocation locationOf(const Place &P, const CFA &C) {
   return Head.Loop ? Head.Loop->getBeginLoc() : Head.Where;
 }
 
+/// Records that \p P has no check, or one that may miss a violation.
+void Shadows::announce(const Place &P, const CFA &C, const PlaceCaveat &Caveat,
+                       bool IsChecked) {
+  const std::string Text =
+      std::string(P.IsLoop ? "this loop is "
+                           : "recursion of this function is ") +
+      (IsChecked ? "checked in part: " : "not checked: ") + Caveat.Reason;
+  Unit.Gaps.push_back({P.IsLoop ? locationOf(P, C) : C.Function->getBeginLoc(),
+                       Text, Caveat.Remedy ? Caveat.Remedy : MergeUnits});
+  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
+  if (Unit.Opts.AllRemarks && !IsChecked)
+    Diags.Report(
+        locationOf(P, C),
+        Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))
+        << Text;
+}
+
 void Shadows::refuse(const Place &P, unsigned Automaton, const CFA &C,
                      StringRef Reason) {
-  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
-  SourceLocation Loc = locationOf(P, C);
-  ++Refused;
-  if (Unit.Opts.AllRemarks)
-    Diags.Report(Loc,
-                 Diags.getCustomDiagID(DiagnosticsEngine::Remark,
-                                       "transver: this %0 is not checked: %1"))
-        << (P.IsLoop ? "loop" : "function") << Reason;
+  announce(P, C, {Reason.str(), P.Remedy}, /*IsChecked=*/false);
+  const SourceLocation Loc = locationOf(P, C);
   ReportBuilder::Operation O;
   O.Outcome = "skipped";
   setPlace(O, Loc, Unit.Context.getSourceManager());
@@ -134,6 +150,9 @@ void Shadows::refuse(const Place &P, unsigned Automaton, const CFA &C,
 }
 
 void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
+  // With 'full-log=error', a full log hides nothing.
+  if (!P.Caveats.empty() && !(P.OnlyLog && Unit.Opts.FullLogIsError))
+    announce(P, C, P.Caveats[0], !P.NeverRepeats);
   if (!Unit.Opts.AllRemarks && !Unit.Report.keepsOperations())
     return;
   SourceLocation Loc = locationOf(P, C);
@@ -142,13 +161,21 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
   R.Function = C.Function->getNameAsString();
   R.Kind = P.IsLoop ? "loop" : "function";
   for (const ShadowVariable &V : P.Shadow)
-    R.Shadow.push_back(V.V->getNameAsString());
+    if (!V.OnlyIfAliased)
+      R.Shadow.push_back(V.Object.str());
+  if (P.Errno)
+    R.Shadow.push_back("errno");
   R.Memory = P.UsesLog;
   R.AlarmCaveat = P.AlarmCaveat;
-  R.Caveats = P.Caveats;
+  R.IsChecked = !P.NeverRepeats;
+  for (const PlaceCaveat &Caveat : P.Caveats) {
+    R.Caveats.push_back(Caveat.Reason);
+    if (Caveat.IsUnconditional)
+      Unit.Report.addCaveat(Automaton, Caveat.Reason);
+  }
   R.OnlyUnboundedMemory = P.OnlyUnboundedMemory;
   R.OnlyLog = P.OnlyLog;
-  if (Unit.Opts.AllRemarks) {
+  if (Unit.Opts.AllRemarks && R.IsChecked) {
     std::string State = llvm::join(R.Shadow, ", ");
     if (R.Memory)
       State += State.empty() ? "memory" : " and memory";
@@ -176,7 +203,7 @@ static bool shouldDeclareAtEntry(const Instance &Inst, const CFA &C,
          llvm::any_of(C.Locations,
                       [](const Location &L) { return L.Label != nullptr; }) &&
          llvm::all_of(Inst.P->Shadow, [](const ShadowVariable &S) {
-           return isKnown(S.V->getType());
+           return isKnown(S.Object.type());
          });
 }
 
@@ -184,11 +211,11 @@ Instance *Shadows::make(const Place &P, unsigned Automaton, const CFA &C) {
   const transver::Automaton &A = *Unit.Automata[Automaton];
   Instance &Inst = *Instances.emplace_back(std::make_unique<Instance>());
   Inst.P = &P;
-  const std::string Number = std::to_string(Instances.size());
+  Inst.Number = std::to_string(Instances.size());
   if (!Storage.SavingLine.empty())
     Unit.Shared.line(Storage.SavingLine);
   const auto Define = [&](const std::string &Stem, const Local &L) {
-    const std::string Name = Unit.Fresh.fresh(Stem + "_" + Number);
+    const std::string Name = Unit.Fresh.fresh(Stem + "_" + Inst.Number);
     const Code Definition = defineLocal(L, Name);
     if (!P.IsLoop && !isAuto(L)) {
       Unit.Shared.line((A.Shadows.empty() ? ShadowStorage() : Storage)
@@ -211,27 +238,48 @@ Instance *Shadows::make(const Place &P, unsigned Automaton, const CFA &C) {
     Inst.G.State = Define(A.Name + "_state", State);
   }
   if (!A.Shadows.empty()) {
-    if (const VarDecl *V = Copies.add(Inst, Number)) {
-      refuse(P, Automaton, C,
-             ("'" + V->getName() + "' cannot be copied here").str());
+    Qualifiers.addDiscards(Inst);
+    if (const ObjectPath *Object = Copies.add(Inst)) {
+      refuse(P, Automaton, C, "'" + Object->str() + "' cannot be copied here");
+      Qualifiers.forget(Inst);
       return nullptr;
     }
     if (P.UsesLog && !Storage.WholeProgram) {
-      Log.use();
-      Inst.Differs.push_back(c::call("__transver_log_differs"));
-      Inst.Save.push_back(c::call("__transver_log_reset"));
+      addLog(Inst);
     } else if (Storage.WholeProgram && P.ReadsShared && !Unit.Opts.Unfair &&
                !P.UsesLog) {
       Inst.Differs.push_back("__transver_others");
     }
     if (Unit.isNative())
-      addSchedule(Inst, Number);
+      addSchedule(Inst);
     else if (!Storage.Saving.empty())
       Inst.Save.push_back(c::assign(Storage.Saving, 1));
     report(P, Automaton, C);
   }
   placeGhosts(Inst, C);
   return &Inst;
+}
+
+void Shadows::addLog(Instance &Inst) {
+  const Place &P = *Inst.P;
+  Log.use();
+  Codes Forget;
+  for (const SlicedObject &S : P.Unlogged)
+    if (const Code Object = Copies.spell(S.Object, P); !Object.empty()) {
+      const Code If = c::list(
+          {Qualifiers.isValid(Inst, S),
+           P.Watched.empty() ? Code()
+                             : c::quote("!$0", Qualifiers.guardOf(P).Aliased)},
+          " && ");
+      Forget.push_back(
+          If.empty() ? Log.forget(Object)
+                     : c::quote("$0 ? $1 : (void)0", If, Log.forget(Object)));
+    }
+  const Code Differs = c::call("__transver_log_differs");
+  Inst.Differs.push_back(Forget.empty()
+                             ? Differs
+                             : c::quote("($0, $1)", c::list(Forget), Differs));
+  Inst.Save.push_back(c::call("__transver_log_reset"));
 }
 
 void Shadows::placeGhosts(Instance &Inst, const CFA &C) {
@@ -269,7 +317,13 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
     if (!Unit.Automata[A]->Shadows.empty())
       Named = A;
   std::vector<Site> Entered;
-  for (const NoteAt &N : Plan.notes(I)) {
+  const std::vector<NoteAt> Notes = Plan.notes(I);
+  llvm::DenseMap<const Stmt *, unsigned> FlagsSetIn;
+  for (const NoteAt &N : Notes)
+    if (N.NoteKind >= Note::Discard && N.NoteKind <= Note::Mark &&
+        N.NoteKind != Note::Guard)
+      ++FlagsSetIn[C.Edges[N.Edge].Statement];
+  for (const NoteAt &N : Notes) {
     // Skip the update if no loop of this function records the variable through
     // an initialization flag or a mirror variable (Copies.h).
     const VarDecl *V = N.Variable ? N.Variable->getCanonicalDecl() : nullptr;
@@ -284,7 +338,11 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
       S.Statement = S.E->Op.Node;
     S.NeedsValue =
         needsValue(N.NoteKind) && S.E->Op.K != Operation::Kind::Declare;
-    S.Upkeep = [this, N](const OperandText &Text) { return noteText(N, Text); };
+    S.MayPrecedeOperands = N.NoteKind == Note::Discard && !Unit.isNative();
+    S.Upkeep = [this, N, IsAlone = FlagsSetIn.lookup(S.E->Statement) < 2](
+                   const OperandText &Text) {
+      return noteText(N, Text, IsAlone);
+    };
     if (N.NoteKind == Note::Write)
       S.Wrap = [this, N](const Code &Text) {
         return Log.wrap(*N.Subject, Text);
@@ -297,7 +355,7 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
                std::make_move_iterator(Entered.end()));
 }
 
-Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
+Code Shadows::noteText(const NoteAt &N, const OperandText &Text, bool IsAlone) {
   switch (N.NoteKind) {
   case Note::Assigned:
   case Note::Uninitialized:
@@ -318,13 +376,15 @@ Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
                           UnaryOperator::getOpcodeStr(U->getOpcode()))
                : Value;
   }
-  case Note::Invalidate:
-    Log.use();
-    // Mark the memory log as unusable. In output that is executed, the code
-    // that schedules saves distinguishes an invalidated log (value 2) from a
-    // full one (value 1).
-    return Unit.isNative() ? "__transver_log_full |= 2"
-                           : "__transver_log_full = 1";
+  case Note::Discard:
+    if (Unit.isNative())
+      return Log.note(N, Text);
+    [[fallthrough]];
+  case Note::Read:
+  case Note::EndOfFileTest:
+  case Note::Guard:
+  case Note::Mark:
+    return Qualifiers.note(N, Text, IsAlone);
   case Note::CallOut:
     return c::call("__transver_go_out",
                    c::cast(Unit.AddressType,
@@ -351,15 +411,12 @@ Code Shadows::noteText(const NoteAt &N, const OperandText &Text) {
 }
 
 Codes Shadows::epilogue() {
-  // With separate compilation, a remark for every unit would be noise.
-  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
-  if (Refused && !Unit.Opts.AllRemarks && !Unit.Opts.IsPart &&
-      !Diags.getIgnoreAllWarnings()) {
-    Diags.Report(Diags.getCustomDiagID(
-        DiagnosticsEngine::Remark, "transver: %0 loop%s0 or function%s0 not "
-                                   "checked; use 'remarks=all' to list them"))
-        << Refused;
-  }
+  if (getPlanOptions(Unit).Shadows && !Unit.Opts.IsPart)
+    if (const auto [Reason, Where] = Plan.findOtherNontermination();
+        !Reason.empty())
+      Unit.Gaps.push_back({Where,
+                           "this function may hang without a loop: " + Reason,
+                           UseOtherEngines});
   return Log.epilogue(Compare);
 }
 

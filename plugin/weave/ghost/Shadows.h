@@ -8,6 +8,7 @@
 //
 //   Copies.h     shadow copies of variables
 //   MemoryLog.h  memory reachable through pointers
+//   StateFlags.h what else has happened since the save
 //   Equality.h   comparison of a value with its copy
 //   Schedule.cpp when the native profile saves the state
 //
@@ -57,7 +58,7 @@ public:
   /// that the checks of its loops and recursive functions do not detect, and an
   /// empty string otherwise.
   std::string getSoundnessCaveat() const {
-    return Plan.findOtherNontermination();
+    return Plan.findOtherNontermination().first;
   }
   /// Returns the nondeterministic choice of whether to save the state. It is
   /// false once any state has been saved.
@@ -72,12 +73,15 @@ private:
   Instance *make(const Place &P, unsigned Automaton, const CFA &C);
   /// Generates the code that decides in which iterations \p Inst saves its
   /// state when the program is executed (Schedule.cpp).
-  void addSchedule(Instance &Inst, const std::string &Number);
+  void addSchedule(Instance &Inst);
+  void addLog(Instance &Inst);
   void placeGhosts(Instance &Inst, const CFA &C);
   void addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites);
-  Code noteText(const NoteAt &N, const OperandText &Text);
+  Code noteText(const NoteAt &N, const OperandText &Text, bool IsAlone);
   void refuse(const Place &P, unsigned Automaton, const CFA &C,
               llvm::StringRef Reason);
+  void announce(const Place &P, const CFA &C, const PlaceCaveat &Caveat,
+                bool IsChecked);
   void report(const Place &P, unsigned Automaton, const CFA &C);
 
   UnitWeave &Unit;
@@ -85,10 +89,11 @@ private:
   ShadowPlan Plan;
   const ShadowStorage Storage;
   Equality Compare{Unit, Storage};
-  StateCopies Copies{Unit, Storage, Plan, Compare, Lines};
+  StateFlags Qualifiers{Unit, Storage, Plan};
+  StateCopies Copies{Unit, Storage, Plan, Compare, Qualifiers, Lines};
   MemoryLog Log{Unit, Storage, Plan, unsigned(CFAs.Functions.size())};
   std::vector<std::unique_ptr<Instance>> Instances;
-  unsigned Refused = 0;
+
   unsigned Current = 0; ///< The function last passed to prepare().
 };
 

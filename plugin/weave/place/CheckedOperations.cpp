@@ -144,6 +144,7 @@ private:
   bool canPassThrough() const;
   bool asStatements(ExprInfo &I);
   bool asWrapper(ExprInfo &I);
+  bool asPrefix(ExprInfo &I);
   bool holdOperands(Form &F);
   bool readOnce(Form &F);
   Code rebuilt(Form &F) const;
@@ -321,6 +322,24 @@ bool CheckedOperation::asWrapper(ExprInfo &I) {
   return I.Woven = I.Replaced = true;
 }
 
+/// Tries to insert updates that do not depend on the operands in front of the
+/// whole operation, which then needs no temporaries.
+bool CheckedOperation::asPrefix(ExprInfo &I) {
+  if (!After.empty() || U.MustHoist ||
+      !llvm::all_of(Before, std::mem_fn(&Site::MayPrecedeOperands)))
+    return false;
+  if (U.isOnce() && !W.Sites.HasStatementExpressions) {
+    U.F->Before.append(W.Write.statements(Before));
+    return I.Woven = true;
+  }
+  const TokenRange R = W.Unit.RangeOf.of(E);
+  W.Unit.Edits.replace(
+      R,
+      c::parens(Form{W.Write.calls(Before, "C", Text), c::tokens(R)}.whole()));
+  ++I.Depth;
+  return I.Woven = I.Replaced = true;
+}
+
 Code CheckedOperation::textOf(const Expr *X) const {
   for (const Expr *Key : {X, X->IgnoreParenImpCasts()})
     if (const auto Found = Held.find(Key); Found != Held.end())
@@ -476,7 +495,7 @@ void CheckedOperation::weave(ExprInfo &I) {
       I.Depth += A.WritesLeft ? 2 : 1;
       return AsValue(Call);
     }
-  if (asStatements(I) || asWrapper(I))
+  if (asStatements(I) || asWrapper(I) || asPrefix(I))
     return;
   if (U.MustHoist)
     return (void)refuse(U.getHoistingFailure());

@@ -46,6 +46,11 @@ static void bytes(void *p, SIZE n) {
   for (i = 0; i < n; i++) BYTE((unsigned char *)p + i);
 }
 
+/*- unknown: a write whose old value cannot be read. */
+static void unknown(void) {
+  if (SAVING) { WHENFULL }
+}
+
 /*- blocks: the blocks allocated since the save. */
 STORAGE void *__transver_born_at[BLOCKS];
 STORAGE WORD __transver_born_size[BLOCKS];

@@ -13,6 +13,7 @@ namespace transver {
 /// by weave/ghost/Shadows.h.
 struct Instance {
   const Place *P = nullptr;
+  std::string Number; ///< The suffix of the names of its ghosts.
   Ghosts G;
   Codes Save; ///< The statements that save the program state (SAVE).
   /// The program state differs from the saved one (DIFFERS) if any of these
