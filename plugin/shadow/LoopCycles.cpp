@@ -40,22 +40,14 @@ void LoopCycles::collectEdges() {
 
 std::vector<EdgeId> LoopCycles::avoidBarriers(const UnitEffects &Effects) {
   // The state may also be saved after a barrier in the condition.
-  SmallVector<LocationId, 16> Work(Checks.begin(), Checks.end());
-  Work.push_back(Head);
+  SmallVector<LocationId, 4> Start = Checks;
+  Start.push_back(Head);
   const llvm::BitVector Forward =
-      Effects.reachedBeforeBarrier(Function, Work, &Locations);
+      Effects.reachedBeforeBarrier(Function, Start, &Locations);
   std::vector<EdgeId> Reached;
   llvm::copy_if(Edges, std::back_inserter(Reached),
                 [&](EdgeId E) { return Forward.test(C.Edges[E].From); });
-  Locations.reset();
-  for (Work = {Head}; !Work.empty();)
-    for (EdgeId E : C.Locations[Work.pop_back_val()].In)
-      if (const LocationId From = C.Edges[E].From;
-          Forward.test(From) && !Locations.test(From) &&
-          !Effects.isBarrier(Function, E)) {
-        Locations.set(From);
-        Work.push_back(From);
-      }
+  Locations = Effects.leadingTo(Function, Head, Forward);
   if (!Locations.test(Head))
     Locations.reset();
   collectEdges();

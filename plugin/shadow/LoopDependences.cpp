@@ -58,10 +58,19 @@ private:
       giveUp();
   }
 
+  void skipAllBut(const CFA &C, const llvm::BitVector &Kept) {
+    for (const Edge &E : C.Edges)
+      if (!Kept.test(E.From))
+        OffCycle.insert(E.Statement);
+    for (const Edge &E : C.Edges)
+      if (Kept.test(E.From))
+        OffCycle.erase(E.Statement);
+  }
+
   /// True if \p S belongs to a statement that is on no cycle.
   bool isSkipped(const Stmt *S, const Stmt *Statement) const {
     bool IsSkipped = OffCycle.count(Statement);
-    if (IsSkipped && Loop.C.HasStatementExpressions)
+    if (IsSkipped)
       forEachIn(S,
                 [&](const Stmt *Part) { IsSkipped &= !isa<StmtExpr>(Part); });
     return IsSkipped;
@@ -217,8 +226,7 @@ private:
       return libraryCall(Call, To);
     F = F->getDefinition();
     const unsigned Index = Effects.unit().indexOf(*F);
-    if (llvm::any_of(Effects.ofBody(Index).Hidden,
-                     std::mem_fn(&HiddenEffect::isConstruct)))
+    if (Effects.hasHiddenConstruct(Index))
       return executionDecides();
     if (llvm::is_contained(Stack, Index) ||
         Call.getNumArgs() < F->getNumParams())
@@ -231,6 +239,7 @@ private:
         value(Call.getArg(I), Variadic);
       }
     Paths.bind(*F, Call);
+    skipAllBut(Effects.unit().get(Index), Effects.clearPaths(Index));
     const llvm::SaveAndRestore<unsigned> Returns(Result, To),
         Entry(CallControl, Control);
     Stack.push_back(Index);

@@ -69,7 +69,7 @@ private:
       if (const auto [Entry, IsNew] = Known.try_emplace(L); !IsNew)
         return Entry->second;
       const auto &Out = C.Locations[L].Out;
-      if (Out.empty() || (!Depth && !Loop.Locations.test(L)))
+      if (!(Depth ? Effects.clearPaths(I) : Loop.Locations).test(L))
         return false;
       for (EdgeId E : Out) {
         const Operation &Op = C.Edges[E].Op;
@@ -98,7 +98,7 @@ private:
   bool mayInvalidate(EdgeId E) const {
     const EdgeFacts F = Effects.facts(Loop.Function).edge(E);
     const Effect Its = Effects.ofEdge(Loop.Function, E);
-    if (Its.Frees || (!Its.Hidden.empty() && Effects.isBarrier(Its.Hidden[0])))
+    if (Its.Frees || Effects.hasBarrier(Its))
       return true;
     if (Loop.contains(Loop.C.Edges[E]))
       return false;
@@ -238,8 +238,7 @@ const LoopSlicer::BaseInfo &LoopSlicer::baseOf(const ObjectPath &P) {
       return Info;
   ValidityProver Prover(Loop, Effects, Base);
   Info.IsUsable = Base.Steps.empty() || Prover.isValidAtCheck();
-  if (Info.IsUsable || Whole.Frees ||
-      (!Whole.Hidden.empty() && Effects.isBarrier(Whole.Hidden[0])))
+  if (Info.IsUsable || Whole.Frees || Effects.hasBarrier(Whole))
     return Info;
   // Nothing frees the object, so it exists from its first write on.
   for (const LoopAccess &Write : Graph.Writes) {

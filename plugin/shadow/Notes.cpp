@@ -12,13 +12,6 @@ NotePlan::NotePlan(UnitCFAs &Unit, const UnitEffects &Effects,
                    const PlanOptions &Opts)
     : UsesLog(Opts.WholeProgram), Unit(Unit), Effects(Effects), Opts(Opts) {}
 
-/// True if function \p I discards the saved state when it is entered, since no
-/// code can be inserted at some of its hidden effects.
-static bool discardsAtEntry(const UnitEffects &Effects, unsigned I) {
-  return llvm::any_of(Effects.ofBody(I).Hidden,
-                      std::mem_fn(&HiddenEffect::isConstruct));
-}
-
 void NotePlan::extend(Scopes &All, unsigned I, ArrayRef<EdgeId> Edges) {
   All[I].Edges.resize(Effects.facts(I).size());
   for (EdgeId E : Edges) {
@@ -40,13 +33,16 @@ void NotePlan::extend(Scopes &All, unsigned I) {
   if (std::exchange(All[I].HasEntry, true))
     return;
   const CFA &C = Unit.get(I);
-  if (discardsAtEntry(Effects, I))
+  if (Effects.hasHiddenConstruct(I))
     return extend(All, I, C.Locations[C.Entry].Out);
   std::vector<EdgeId> Edges;
   const llvm::BitVector Reached =
       Effects.reachedBeforeBarrier(I, C.Entry, nullptr);
   for (LocationId L : Reached.set_bits())
-    llvm::append_range(Edges, C.Locations[L].Out);
+    for (EdgeId E : C.Locations[L].Out)
+      if (Effects.clearPaths(I).test(L) ||
+          (&All == &Discarding && Effects.isBarrier(I, E)))
+        Edges.push_back(E);
   extend(All, I, Edges);
 }
 
@@ -214,7 +210,7 @@ void NotePlan::noteHiddenEffect(unsigned I, EdgeId E,
   else if (K == HiddenEffect::Kind::EndOfFileTest)
     noteReturn(I, E, Note::EndOfFileTest, Into);
   else if (Unit.get(I).Edges[E].Op.K == Operation::Kind::FunctionEntry &&
-           !Opts.WholeProgram && discardsAtEntry(Effects, I))
+           !Opts.WholeProgram && Effects.hasHiddenConstruct(I))
     Into.push_back({E, false, Note::Discard});
 }
 

@@ -29,8 +29,25 @@ bool mayBeExpandedElsewhere(const FunctionDecl &F) {
 }
 
 bool mayDiscard(const UnitEffects &Effects, const Effect &Whole) {
-  return Whole.has(HiddenEffect::Kind::Read) ||
-         (!Whole.Hidden.empty() && Effects.isBarrier(Whole.Hidden[0]));
+  return Whole.has(HiddenEffect::Kind::Read) || Effects.hasBarrier(Whole);
+}
+
+/// True if \p Label is within the block that declares \p V.
+bool isAliveAt(const VarDecl &V, const LabelDecl &Label) {
+  const SourceManager &SM = V.getASTContext().getSourceManager();
+  const auto Contains = [&](const Stmt *S, SourceLocation Loc) {
+    return SM.isPointWithin(Loc, S->getBeginLoc(), S->getEndLoc());
+  };
+  for (const Stmt *S = cast<Decl>(V.getDeclContext())->getBody();;) {
+    const auto Inner = llvm::find_if(S->children(), [&](const Stmt *Child) {
+      return Child && !isa<Expr>(Child) && Contains(Child, V.getLocation());
+    });
+    if (Inner == S->child_end())
+      return true;
+    S = *Inner;
+    if (isa<CompoundStmt>(S) && !Contains(S, Label.getLocation()))
+      return false;
+  }
 }
 
 bool isWithin(const Stmt *Tree, const Stmt *S) {
@@ -390,7 +407,9 @@ void ShadowPlan::addObject(Place &P, const LoopCycles &Loop,
   // A variable declared in the body is dead at the head of a structured loop.
   // The head of a `goto` loop may be in its scope.
   if (Loop.Declared.count(V)) {
-    if (!Loop.C.Locations[P.Head].Loop && Effects.isAddressTaken(V))
+    if (const Location &Head = Loop.C.Locations[P.Head];
+        !Head.Loop && Effects.isAddressTaken(V) &&
+        (!Head.Label || isAliveAt(*V, *Head.Label)))
       P.Refusal = ("'" + V->getName() +
                    "' is declared in the loop and outlives an iteration")
                       .str();

@@ -1,7 +1,7 @@
 // An object that was left out of the state is compared after all if the loop reads it through another pointer.
 // REQUIRES: cbmc
 // RUN: %clang %plugin %arg termination %arg output=%t.c -fsyntax-only %s
-// RUN: %S/Inputs/verify %cbmc %t.c
+// RUN: %S/Inputs/verify %program_cbmc %t.c
 #include <string.h>
 struct reader { const unsigned char *at; unsigned char records, mask; };
 static unsigned char zero;

@@ -2,7 +2,7 @@
 // REQUIRES: cbmc
 // RUN: %clang %plugin %arg termination %arg output=%t.c -fsyntax-only -fno-caret-diagnostics %s 2>&1 | %FileCheck %s
 // RUN: echo 'int busy(void) { static int n; return ++n < 4; }' >> %t.c
-// RUN: %S/Inputs/verify %cbmc %t.c
+// RUN: %S/Inputs/verify %program_cbmc %t.c
 // RUN: %clang %plugin-text %arg termination %arg output=- -fsyntax-only -DUNCHECKED %s | %not grep __transver_
 int busy(void);
 static int ask(void) { return busy(); }

@@ -1,7 +1,7 @@
 // A read at the end of a file changes nothing, and any other read is progress.
 // REQUIRES: cbmc
 // RUN: %clang %plugin %arg termination %arg output=%t.c -fsyntax-only %s
-// RUN: %S/Inputs/verify %cbmc %t.c
+// RUN: %S/Inputs/verify %program_cbmc %t.c
 // glibc defines some of these functions inline when optimizing.
 // RUN: %clang %plugin %arg termination %arg output=%t.inline.c -fsyntax-only -O2 -D_FORTIFY_SOURCE=2 %s
 // RUN: diff <(grep -o 'discarded |=' %t.c) <(grep -o 'discarded |=' %t.inline.c)

@@ -1,7 +1,7 @@
 // Threads exempt only the loops that they can end without a data race.
 // REQUIRES: cbmc
 // RUN: %clang %plugin %arg termination %arg remarks=all %arg output=%t.c -fsyntax-only -fno-caret-diagnostics %s 2>&1 | %FileCheck %s
-// RUN: %S/Inputs/verify %cbmc %t.c
+// RUN: %S/Inputs/verify %program_cbmc %t.c
 #include <pthread.h>
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static int step, position, done;

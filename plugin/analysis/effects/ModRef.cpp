@@ -215,9 +215,13 @@ bool UnitEffects::isBarrier(unsigned I, EdgeId E) const {
   if (of(Callee).Hidden.empty())
     return false;
   const CFA &C = Unit.get(Callee);
-  Known = llvm::any_of(ofBody(Callee).Hidden,
-                       std::mem_fn(&HiddenEffect::isConstruct)) ||
-          !reachedBeforeBarrier(Callee, C.Entry, nullptr).test(C.Exit);
+  const llvm::BitVector Reached =
+      reachedBeforeBarrier(Callee, C.Entry, nullptr);
+  bool IsClear = Reached.test(C.Exit);
+  // A recursion can repeat its state without ever returning.
+  for (EdgeId Next = 0; Next < C.Edges.size() && !IsClear; ++Next)
+    IsClear = Reached.test(C.Edges[Next].From) && mayReenter(Callee, Next);
+  Known = !IsClear || hasHiddenConstruct(Callee);
   return *Known;
 }
 
@@ -237,6 +241,45 @@ UnitEffects::reachedBeforeBarrier(unsigned I, ArrayRef<LocationId> Start,
         Work.push_back(C.Edges[E].To);
   }
   return Reached;
+}
+
+llvm::BitVector UnitEffects::leadingTo(unsigned I, ArrayRef<LocationId> Goals,
+                                       const llvm::BitVector &Within) const {
+  const CFA &C = Unit.get(I);
+  llvm::BitVector Leading(C.Locations.size());
+  for (SmallVector<LocationId, 16> Work(Goals.begin(), Goals.end());
+       !Work.empty();)
+    for (EdgeId E : C.Locations[Work.pop_back_val()].In)
+      if (const LocationId From = C.Edges[E].From;
+          Within.test(From) && !Leading.test(From) && !isBarrier(I, E)) {
+        Leading.set(From);
+        Work.push_back(From);
+      }
+  return Leading;
+}
+
+const llvm::BitVector &UnitEffects::clearPaths(unsigned I) const {
+  std::optional<llvm::BitVector> &Known = Cache[I].ClearPaths;
+  if (Known)
+    return *Known;
+  const CFA &C = Unit.get(I);
+  SmallVector<LocationId, 4> Goals = {C.Exit};
+  for (EdgeId E = 0; E < C.Edges.size(); ++E)
+    if (mayReenter(I, E))
+      Goals.push_back(C.Edges[E].To);
+  Known = leadingTo(I, Goals, reachedBeforeBarrier(I, C.Entry, nullptr));
+  return *Known;
+}
+
+/// True if edge \p E of function \p I is a call that may lead back to it within
+/// the unit.
+bool UnitEffects::mayReenter(unsigned I, EdgeId E) const {
+  const CallExpr *Call = facts(I).edge(E).Call;
+  if (!Call || isBarrier(hiddenAt(*Call)))
+    return false;
+  const CallGraph::Node Callee = Graph.nodeOf(*Call);
+  return Graph.componentOf(Callee) == Graph.componentOf(I) &&
+         (FollowsAllCalls || llvm::is_contained(calleesOf(Callee), I));
 }
 
 std::vector<unsigned> UnitEffects::calleesOf(CallGraph::Node N) const {

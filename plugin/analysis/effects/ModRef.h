@@ -116,6 +116,15 @@ public:
   /// Returns the hidden effect of the operation itself, without its callees.
   HiddenEffect hiddenAt(unsigned I, EdgeId E) const;
   HiddenEffect hiddenAt(const clang::CallExpr &Call) const;
+  /// True if the body of function \p I has a hidden effect before which no code
+  /// can be inserted. Entering the function then counts as a barrier.
+  bool hasHiddenConstruct(unsigned I) const {
+    return !ofBody(I).Hidden.empty() && ofBody(I).Hidden[0].isConstruct();
+  }
+  /// True if code with the effect \p Its may pass a barrier.
+  bool hasBarrier(const Effect &Its) const {
+    return !Its.Hidden.empty() && isBarrier(Its.Hidden[0]);
+  }
   /// True if no state can be known to repeat across an execution of \p H.
   bool isBarrier(HiddenEffect H) const;
   /// True if every execution of edge \p E of function \p I that continues after
@@ -126,6 +135,14 @@ public:
   llvm::BitVector reachedBeforeBarrier(unsigned I,
                                        llvm::ArrayRef<LocationId> Start,
                                        const llvm::BitVector *Within) const;
+
+  /// Returns the locations among \p Within from which a nonempty path leads to
+  /// one of \p Goals without passing a barrier or leaving \p Within.
+  llvm::BitVector leadingTo(unsigned I, llvm::ArrayRef<LocationId> Goals,
+                            const llvm::BitVector &Within) const;
+  /// Returns the locations of function \p I on the paths from its entry to its exit
+  /// or a recursive call that pass no barrier.
+  const llvm::BitVector &clearPaths(unsigned I) const;
 
   /// Returns true if the body of the function with index \p I casts, compares
   /// or subtracts addresses of its local variables.
@@ -158,6 +175,7 @@ private:
   void addOwnEffect(unsigned I, EdgeId E, Effect &Into) const;
   void setBit(llvm::BitVector &Bits, const clang::VarDecl *V) const;
   void summarizeAll() const;
+  bool mayReenter(unsigned I, EdgeId E) const;
 
   UnitCFAs &Unit;
   const EffectOptions Opts;
@@ -172,6 +190,7 @@ private:
   struct FunctionCache {
     std::optional<FunctionFacts> Facts;
     std::optional<Effect> Body, Whole;
+    std::optional<llvm::BitVector> ClearPaths;
     std::optional<bool> IsLarge, IsBarrier, UsesOwnAddresses;
   };
   mutable std::vector<FunctionCache> Cache; ///< By call graph node.

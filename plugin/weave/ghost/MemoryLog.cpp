@@ -113,7 +113,8 @@ SmallVector<c::Substitution, 12> MemoryLog::holes() const {
           {"SAVING", Storage.Saving},
           {"CELLS", Capacity},
           {"BLOCKS", MaxBlocks},
-          {"WHENFULL", c::statement(WhenFull)}};
+          {"WHENFULL", Unit.Opts.FullLogIsError ? c::braces(WhenFull)
+                                                : c::statement(WhenFull)}};
 }
 
 void MemoryLog::use() {
@@ -145,10 +146,14 @@ Code MemoryLog::functionFor(QualType T) {
        llvm::any_of(Logs, [&](const OfType &Log) { return Log.Stem == Stem; });
        ++Next)
     Stem = First + std::to_string(Next);
+  const auto Head = [&](const std::string &Name) {
+    return declare(Pointer, c::call(Name, {Parameter}).str(), Context);
+  };
   const auto DefineIfSaved = [&](const Code &Call) {
-    Unit.Shared.line(c::statements(
-        "static void $0($1) { if ($2 && !__transver_log_full) $3; }", Stem,
-        Parameter, Storage.Saving, Call));
+    Unit.Shared.line(
+        c::statements("static $0 { if ($1 && !__transver_log_full) $2; return "
+                      "__transver_p; }",
+                      Head(Stem), Storage.Saving, Call));
   };
   if (Storage.WholeProgram) {
     DefineIfSaved(
@@ -171,23 +176,19 @@ Code MemoryLog::functionFor(QualType T) {
         "if (__transver_log_meets(($0)__transver_p, sizeof *__transver_p)) $1",
         Unit.AddressType,
         Context.hasSameType(T, Context.UnsignedCharTy)
-            ? "return;"
-            : c::statements("{ for (i = 0; i < sizeof *__transver_p; i++) "
-                            "$0((unsigned char *)__transver_p + i); return; }",
+            ? "return __transver_p;"
+            : c::statements("for (i = 0; i < sizeof *__transver_p; i++) "
+                            "$0((unsigned char *)__transver_p + i); else",
                             functionFor(Context.UnsignedCharTy)));
   auto Substitutions = holes();
-  Substitutions.append(
-      {{"LOG", Stem},
-       {"IFMET", IfMet},
-       {"UNSAVED", Unit.isNative()
-                       ? Code()
-                       : c::statements("if (!$0) return;", Storage.Saving)}});
+  Substitutions.append({{"LOG", Stem}, {"IFMET", IfMet}});
   // The logging function is called at every write, so keep the compiler from
   // inlining it, which would dominate the code size.
-  Unit.Shared.line(c::statements(
-      Unit.isNative() ? "static __attribute__((noinline)) void $0_add($1) $2"
-                      : "static void $0($1) $2",
-      Stem, Parameter, MemoryLogC.body("add", Substitutions)));
+  Unit.Shared.line(c::statements(Unit.isNative()
+                                     ? "static __attribute__((noinline)) $0 $1"
+                                     : "static $0 $1",
+                                 Head(Unit.isNative() ? Stem + "_add" : Stem),
+                                 MemoryLogC.body("add", Substitutions)));
   if (Unit.isNative())
     DefineIfSaved(c::quote("$0_add(__transver_p)", Stem));
   return Logs.emplace_back(OfType{T, Parameter, Stem}).Stem;
@@ -234,19 +235,11 @@ Code MemoryLog::wrap(const Expr &LValue, const Code &Text) {
   const bool IsOther = !Context.hasSameType(Cell, Plain);
   if (IsOther && !isVisibleAtFileScope(Plain))
     return {};
-  const Code Log = functionFor(Cell), Logged = Log.str() + "ged";
-  const QualType Pointer = Context.getPointerType(Cell);
-  Unit.Shared.line(c::statements(
-      "static $0 { $1(__transver_p); return __transver_p; }",
-      declare(
-          Pointer,
-          c::call(Logged, {declare(Pointer, "__transver_p", Context)}).str(),
-          Context),
-      Log));
   const Code Address = c::quote("&$0", Text);
-  const Code Call = c::call(Logged, Context.hasSameType(Cell, T)
-                                        ? Address
-                                        : asPointerTo(Cell, Address, Context));
+  const Code Call =
+      c::call(functionFor(Cell), Context.hasSameType(Cell, T)
+                                     ? Address
+                                     : asPointerTo(Cell, Address, Context));
   return c::quote("(*$0)", IsOther ? asPointerTo(Plain, Call, Context) : Call);
 }
 

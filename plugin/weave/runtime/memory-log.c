@@ -8,7 +8,6 @@
 #define BLOCKS 8      /* The capacity for blocks allocated since the save. */
 #define WHENFULL __transver_log_full = 1;
 #define IFMET         /* Handles a cell that overlaps a logged one. */
-#define UNSAVED if (!SAVING) return;
 #define BYTE LOG_add  /* Logs a single byte. */
 static int saving;
 static unsigned char *LOG_at[CELLS], LOG_old[CELLS];
@@ -25,30 +24,28 @@ static int __transver_log_meets(WORD from, WORD size);
 /*- forget */
 static void __transver_log_forget(WORD from, WORD size);
 
-/*- add: in the native profile, the caller has already tested that a state
- * is saved. */
-static void LOG_add(unsigned char *__transver_p) {
+/*- add: returns its argument, so that a call can stand for the written lvalue. */
+static unsigned char *LOG_add(unsigned char *__transver_p) {
   unsigned i;
-  UNSAVED
-  for (i = 0; i < LOG_n; i++) if (LOG_at[i] == __transver_p) return;
+  if (!SAVING) return __transver_p;
+  for (i = 0; i < LOG_n; i++) if (LOG_at[i] == __transver_p) return __transver_p;
   IFMET
-  if (LOG_n == CELLS) { WHENFULL return; }
-  LOG_at[LOG_n] = __transver_p;
-  LOG_old[LOG_n] = *__transver_p;
-  LOG_n++;
+  if (LOG_n == CELLS) WHENFULL
+  else LOG_at[LOG_n] = __transver_p, LOG_old[LOG_n] = *__transver_p, LOG_n++;
+  return __transver_p;
 }
 
 /*- bytes */
 static void bytes(void *p, SIZE n) {
   SIZE i;
   if (!SAVING) return;
-  if (n > CELLS) { WHENFULL return; }
-  for (i = 0; i < n; i++) BYTE((unsigned char *)p + i);
+  if (n > CELLS) WHENFULL
+  else for (i = 0; i < n; i++) BYTE((unsigned char *)p + i);
 }
 
 /*- unknown: a write whose old value cannot be read. */
 static void unknown(void) {
-  if (SAVING) { WHENFULL }
+  if (SAVING) WHENFULL
 }
 
 /*- blocks: the blocks allocated since the save. */
