@@ -313,9 +313,10 @@ void ShadowPlan::planState(Place &P, LoopCycles &Loop) {
   if (!Opts.All && !Opts.WholeProgram)
     Slice = sliceLoop(Loop, Effects, Whole,
                       Opts.IsExecuted && mayDiscard(Effects, Whole));
-  if (Slice && Whole.Hidden.empty() && Slice->NeedsLog &&
+  if (Slice && Whole.Hidden.empty() &&
       SavesCounter([&](const VarDecl *V, bool) {
-        return Slice->Deciding.count(V) != 0;
+        return Slice->Deciding.count(V) &&
+               (Slice->NeedsLog || V->getType()->isPointerType());
       }))
     return;
   selectObjects(P, Loop, Whole, Slice ? &*Slice : nullptr);

@@ -42,6 +42,7 @@ def measure(tools, name, output, verbose):
           f"| {statistics.median(size):.0%} | {too_long} |", flush=True)
     for reason, count in collections.Counter(re.sub("'.*'", "F", text) for text in unchecked).most_common() if verbose else []:
         print(f"    {count:4} {reason}")
+    return lines
 
 
 def main():
@@ -53,5 +54,7 @@ def main():
         parser.error(f"unknown project '{unknown.pop()}'")
     print("| | loops | with a check | without a caveat | more lines | more bytes | long lines |\n|---" + "|---:" * 6 + "|")
     with tempfile.TemporaryDirectory() as work:
+        growth = []
         for name in args.projects or PROJECTS:
-            measure(harness.Tools(args.build), name, pathlib.Path(work, "output.c"), args.v)
+            growth += measure(harness.Tools(args.build), name, pathlib.Path(work, "output.c"), args.v)
+    print(f"\nThe median of all {len(growth)} files has {statistics.median(growth):.0%} more lines.")

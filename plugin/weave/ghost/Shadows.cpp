@@ -318,6 +318,7 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
       Named = A;
   std::vector<Site> Entered;
   const std::vector<NoteAt> Notes = Plan.notes(I);
+  const bool Recurses = Plan.functionAt(I) && !Plan.functionAt(I)->NeverRepeats;
   llvm::DenseMap<const Stmt *, unsigned> FlagsSetIn;
   for (const NoteAt &N : Notes)
     if (N.NoteKind >= Note::Discard && N.NoteKind <= Note::Mark &&
@@ -338,7 +339,9 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
       S.Statement = S.E->Op.Node;
     S.NeedsValue =
         needsValue(N.NoteKind) && S.E->Op.K != Operation::Kind::Declare;
-    S.MayPrecedeOperands = N.NoteKind == Note::Discard && !Unit.isNative();
+    // An operand may recurse forever, so that the barrier is never reached.
+    S.MayPrecedeOperands =
+        N.NoteKind == Note::Discard && !Unit.isNative() && !Recurses;
     S.Upkeep = [this, N, IsAlone = FlagsSetIn.lookup(S.E->Statement) < 2](
                    const OperandText &Text) {
       return noteText(N, Text, IsAlone);
