@@ -3,6 +3,7 @@
 #include "Binding.h"
 #include "bind/BindNames.h"
 #include "reduce/Reduce.h"
+#include "weave/unit/OtherUnits.h"
 #include "clang/Frontend/MultiplexConsumer.h"
 
 using namespace clang;
@@ -28,7 +29,9 @@ bool bindAutomata(CompilerInstance &CI, LoadedAutomata &Automata,
       continue;
     if (!Automata.Names.HasUnits)
       Automata.Names.addUnit(CI.getPreprocessor(), CI.getASTContext());
-    bindNames(CI, Automata.Names, Opts.IsPart, E->Text, E->Parsed);
+    bindNames(CI, Automata.Names,
+              Opts.IsPart || isOpenUnit(CI.getASTContext(), Opts), E->Text,
+              E->Parsed);
     if (E->Parsed.hasErrors() ||
         (!Opts.IsQuiet && !E->Parsed.Diagnostics.empty()))
       showMessages(E->Text, E->Parsed.Diagnostics, CI.getDiagnostics(),

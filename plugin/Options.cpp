@@ -3,6 +3,7 @@
 #include "Options.h"
 #include "automaton/DiagnosticSink.h"
 #include "automaton/Embedded.h"
+#include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
@@ -187,6 +188,13 @@ bool readDumpCfa(OptionReader &W, Options &Opts) {
   Opts.DumpCfa = DumpKind(int(DumpKind::Json) + More);
   return true;
 }
+bool readProgram(OptionReader &W, Options &Opts) {
+  enum class Program { Auto, Whole, Parts } Kind = Program::Auto;
+  if (!W.choice("auto|whole|parts", Kind))
+    return false;
+  Opts.IsPart = Kind == Program::Parts;
+  return true;
+}
 bool readDumpAutomaton(OptionReader &W, Options &Opts) {
   return W.dump(Opts.DumpAutomaton);
 }
@@ -258,6 +266,16 @@ bool verifiesByDefault(const Options &Opts) {
          llvm::any_of(Opts.Automata, [](const Options::Source &S) {
            return S.IsFile || !isBuiltInProperty(S.Name, propertyDirectories());
          });
+}
+
+/// Returns true if the output defines what a program may have only once, or
+/// results from an analysis of the whole program.
+bool isSelfContained(const Options &Opts) {
+  return Opts.Prof != Profile::SvComp ||
+         needsLowering(Opts.Prof, Opts.Avoids) ||
+         Opts.LoopAbstraction != LoopAbstractionKind::None ||
+         !Opts.Condition.empty() || Opts.Explain || Opts.Blocks == 1 ||
+         Opts.ChoosesNothing || Opts.OthersAllocate;
 }
 
 /// Checks combinations of options and computes derived settings.
@@ -342,6 +360,9 @@ bool finish(const OptionReader &Last, Options &Opts) {
     Opts.Avoids |= AvoidExitHandlers;
   if (Opts.Avoids & AvoidLineMarkers)
     Opts.LineMarkers = false;
+  if (!Opts.IsPart && Seen.lookup("program") != "whole" && Opts.With.empty())
+    Opts.Others =
+        isSelfContained(Opts) ? OtherUnits::Unobserved : OtherUnits::Linked;
   if (Opts.Verify == VerifyMode::Auto)
     Opts.Verify = verifiesByDefault(Opts) ? VerifyMode::Yes : VerifyMode::No;
   if (Opts.Emit == EmitKind::Object && needsLowering(Opts.Prof, Opts.Avoids))
@@ -378,9 +399,25 @@ bool parseOptions(const std::vector<std::string> &Args,
   return Good && option_parser::finish(W, Opts);
 }
 
+bool lacksProperty(const Options &Opts) {
+  return Opts.Automata.empty() && Opts.Output.empty() && !Opts.isDump() &&
+         Opts.Others == OtherUnits::Linked;
+}
+
 void error(DiagnosticsEngine &Diags, const Twine &Text) {
   Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error, "transver: %0"))
       << Text.str();
+}
+
+void advise(DiagnosticsEngine &Diags, DiagnosticsEngine::Level Level,
+            clang::SourceLocation Loc, const Twine &Text) {
+  const clang::SourceManager &SM = Diags.getSourceManager();
+  if (Loc.isInvalid())
+    Loc = SM.getLocForStartOfFile(SM.getMainFileID());
+  // Unlike other diagnostics, a stored one keeps its level under all flags.
+  Diags.Report(clang::StoredDiagnostic(
+      Level, Diags.getCustomDiagID(Level, "%0"), Text.str(),
+      clang::FullSourceLoc(Loc, SM), {}, {}));
 }
 
 } // namespace transver

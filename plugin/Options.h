@@ -117,6 +117,13 @@ constexpr int indexOfChoice(std::string_view Values, std::string_view Value) {
   }
 }
 
+/// How the output treats other units, unless `program=parts` is given.
+enum class OtherUnits {
+  None,       ///< The user has stated that this is the whole program.
+  Unobserved, ///< There may be others, but the output is self-contained.
+  Linked      ///< There may be others, whose output is linked with this one.
+};
+
 struct Options {
   // Fields generated from Options.def, one for each option that needs no custom
   // parser.
@@ -143,6 +150,9 @@ struct Options {
   DumpKind DumpProduct = DumpKind::None;
   Profile Prof = Profile::SvComp;
   bool ProfileGiven = false;
+  /// program=parts: the unit shares the state of monitors with other units.
+  bool IsPart = false;
+  OtherUnits Others = OtherUnits::None;
   /// The C constructs to eliminate from the output, as a bit mask of Avoided
   /// values. Combines the option avoid= with the output profile.
   unsigned Avoids = 0;
@@ -208,8 +218,17 @@ std::vector<std::string> propertyDirectories();
 bool parseOptions(const std::vector<std::string> &Args,
                   clang::DiagnosticsEngine &Diags, Options &Opts);
 
+/// Returns true if \p Opts ask for neither a check nor a particular output.
+bool lacksProperty(const Options &Opts);
+
 /// Reports an error without a source location.
 void error(clang::DiagnosticsEngine &Diags, const llvm::Twine &Text);
+
+/// Reports a warning that `-Werror` does not turn into an error, or a note on
+/// it. An invalid \p Loc stands for the start of the main file.
+void advise(clang::DiagnosticsEngine &Diags,
+            clang::DiagnosticsEngine::Level Level, clang::SourceLocation Loc,
+            const llvm::Twine &Text);
 
 } // namespace transver
 

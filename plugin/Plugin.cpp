@@ -433,14 +433,17 @@ public:
 
   bool ParseArgs(const CompilerInstance &CI,
                  const std::vector<std::string> &Args) override {
-    if (Args.empty() ||
-        CI.getFrontendOpts().ProgramAction == frontend::GeneratePCH ||
+    if (CI.getFrontendOpts().ProgramAction == frontend::GeneratePCH ||
         CI.getLangOpts().isCompilingModule())
       return false;
+    IsIdle = llvm::all_of(
+        Args, [](StringRef Arg) { return Arg.split('=').first == "warnings"; });
     std::vector<std::string> Others = Args;
     if (!takeModelOptions(Others, CI.getDiagnostics(), ModelOpts) ||
         !parseOptions(Others, CI.getDiagnostics(), Opts))
       return false;
+    if (!ModelOpts.Directory.empty())
+      Opts.Others = OtherUnits::None;
     if (ModelOpts.Directory.empty() ||
         (Opts.Emit == EmitKind::Text && !Opts.IsPart))
       return true;
@@ -454,7 +457,12 @@ public:
                                                  StringRef) override {
     FrontendInputFile Input = currentInput(CI);
     Opts.IsQuiet = CI.getDiagnostics().getIgnoreAllWarnings();
-    if (Opts.LeavesOthers && otherLanguage(CI, Input))
+    if (Opts.Warns && !Opts.IsQuiet && lacksProperty(Opts) &&
+        !otherLanguage(CI, Input))
+      advise(CI.getDiagnostics(), DiagnosticsEngine::Warning, {},
+             "transver: no property is given, so nothing is checked; name one "
+             "with '-fplugin-arg-transver-PROPERTY'");
+    if (IsIdle || (Opts.LeavesOthers && otherLanguage(CI, Input)))
       return std::make_unique<ASTConsumer>();
     auto Automata = std::make_shared<LoadedAutomata>();
     if (!checkLanguage(CI, Input) || !readBase(CI, Input, Opts.Condition) ||
@@ -625,6 +633,7 @@ private:
 
   Options Opts;
   ModelOptions ModelOpts;
+  bool IsIdle = false; ///< True if no option asks for any output.
 };
 
 FrontendPluginRegistry::Add<TransverAction>

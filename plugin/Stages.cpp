@@ -61,6 +61,9 @@ bool planStages(Options &Opts, LoadedAutomata &Automata,
     Lasso->Parsed = parseAutomata(Lasso->Text);
     Automata.SecondStageAutomata->Entries.push_back(std::move(Lasso));
   }
+  if (Opts.Others == OtherUnits::Linked)
+    Opts.Others = OtherUnits::Unobserved;
+  Then.Others = OtherUnits::None;
   Then.Condition.clear();
   Then.IgnoreRules.clear();
   Automata.Then = std::move(Then);

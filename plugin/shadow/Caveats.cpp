@@ -14,12 +14,12 @@ PlaceCaveat caveatFor(HiddenEffect H) {
       H.Callee ? "it calls '" + H.Callee->getNameAsString() + "'" : "";
   switch (H.K) {
   case Kind::Assembly:
-    return {"it runs assembly code", UseOtherEngines, true};
+    return {"it runs assembly code", TryOtherProvers, true};
   case Kind::Literal:
     return {"it stores the address of a compound literal",
             "use a named variable", true};
   case Kind::Cleanup:
-    return {"it declares a variable with a cleanup function", UseOtherEngines,
+    return {"it declares a variable with a cleanup function", TryOtherProvers,
             true};
   case Kind::Atomic:
   case Kind::Volatile:
@@ -27,7 +27,7 @@ PlaceCaveat caveatFor(HiddenEffect H) {
             "asynchronously",
             "use 'fairness=none' to assume that it does not", true};
   case Kind::Jump:
-    return {"it contains a call of setjmp or longjmp", UseOtherEngines, true};
+    return {"it contains a call of setjmp or longjmp", TryOtherProvers, true};
   case Kind::UnknownPointer:
     return {"it calls an unknown function through a pointer", nullptr, true};
   case Kind::LargeCallee:
@@ -35,9 +35,9 @@ PlaceCaveat caveatFor(HiddenEffect H) {
             nullptr, true};
   case Kind::ArgumentList:
     return {"it depends on variadic arguments, which cannot be saved",
-            UseOtherEngines};
+            TryOtherProvers};
   case Kind::Resize:
-    return {"it allocates memory", UseOtherEngines};
+    return {"it allocates memory", TryOtherProvers};
   case Kind::Stateful:
     return {Calls + ", which may have internal state",
             H.Callee->getASTContext().getSourceManager().isInSystemHeader(

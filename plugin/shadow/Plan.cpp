@@ -600,7 +600,7 @@ void ShadowPlan::planRecursion(Place &P) {
       })) {
     P.Caveats.push_back(
         {"addresses of its local variables may be passed to recursive calls",
-         UseOtherEngines});
+         TryOtherProvers});
     P.OnlyLog = false;
   }
   if (P.isChecked())

@@ -50,7 +50,7 @@ struct PlaceCaveat {
 };
 
 /// The remedy for what state recording cannot decide.
-constexpr const char *UseOtherEngines =
+constexpr const char *TryOtherProvers =
     "try 'transver check', which has other engines";
 
 PlaceCaveat caveatFor(HiddenEffect H);
@@ -84,7 +84,7 @@ struct Place {
   /// The reason why a repeated state cannot be detected at this loop or
   /// function. Empty if it can.
   std::string Refusal;
-  const char *Remedy = UseOtherEngines; ///< For Refusal, as in PlaceCaveat.
+  const char *Remedy = TryOtherProvers; ///< For Refusal, as in PlaceCaveat.
   /// The reason why this loop or function cannot be instrumented at all, even
   /// by an automaton that saves no state. Empty if it can.
   std::string NoInstance;

@@ -15,6 +15,7 @@
 #include "support/Locations.h"
 #include "support/PerUnit.h"
 #include "support/TripCountEstimate.h"
+#include "weave/OpenUnit.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/UncheckedCalls.h"
 #include "weave/discharge/UnsafeConversions.h"
@@ -22,6 +23,7 @@
 #include "weave/ghost/AssignedFlags.h"
 #include "weave/ghost/Blocks.h"
 #include "weave/ghost/Shadows.h"
+#include "weave/unit/OtherUnits.h"
 
 using namespace clang;
 
@@ -32,6 +34,39 @@ bool matchesExit(const Automaton &A) {
     return llvm::any_of(S.Transitions, [](const Transition &T) {
       return mentions(*T.When, Trigger::Kind::Exit);
     });
+  });
+}
+
+bool reactsAtEnd(const Automaton &A) {
+  return matchesExit(A) || !reactionsAtEnd(A).empty();
+}
+
+/// Returns true if further gaps are worth an analysis of the whole unit.
+static bool wantsMoreGaps(const UnitWeave &Unit) {
+  return announcesGaps(Unit) && Unit.Gaps.size() < MaxListedGaps;
+}
+
+static const UncheckedCalls &getUncheckedCalls(const UnitWeave &Unit) {
+  struct OfOpenUnit : UncheckedCalls {
+    explicit OfOpenUnit(ASTContext &Context)
+        : UncheckedCalls(Context, /*IsOpen=*/true) {}
+  };
+  return Unit.IsOpen ? perUnit<OfOpenUnit>(Unit.Context)
+                     : perUnit<UncheckedCalls>(Unit.Context);
+}
+
+/// Returns true if the unit uses an undefined function that satisfies \p Is.
+static bool usesExternal(const ASTContext &Context,
+                         llvm::function_ref<bool(const FunctionDecl &)> Is) {
+  return llvm::any_of(getLinkedDecls(Context), [&](const ValueDecl *D) {
+    return isa<FunctionDecl>(D) && D->isReferenced() && !D->hasBody() &&
+           Is(*cast<FunctionDecl>(D));
+  });
+}
+
+static bool hasVariablyModifiedParameter(const UnitCFAs::Function &F) {
+  return llvm::any_of(F.Decl->parameters(), [](const ParmVarDecl *P) {
+    return P->getOriginalType()->isVariablyModifiedType();
   });
 }
 
@@ -108,40 +143,62 @@ bool onlyChecksRaces(const Automaton *A) {
   return llvm::is_contained(A->Native, "static races");
 }
 
+/// Returns false if \p A observes no function that could serve as a callback.
+static bool mayObserveCallback(const Automaton &A, const ASTContext &Context) {
+  const llvm::StringSet<> Observed =
+      findObservedFunctions(A, getLinkedDecls(Context));
+  return llvm::any_of(Observed, [&](const auto &Each) {
+    return matchesCallOf(A, Each.getKey()) &&
+           (!isKnown(Each.getKey()) || has(Each.getKey(), Trait::Aborts));
+  });
+}
+
 void reportSharedCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   ReportBuilder &Report = Unit.Report;
+  const auto AddCaveat = [&](unsigned Automaton, StringRef Reason) {
+    Report.addSharedCaveat(Automaton, Reason);
+    addGap(Unit, Reason);
+  };
   const bool BreaksLocks =
       (Unit.Opts.Avoids & AvoidThreads ||
        (!Unit.isNative() && llvm::any_of(Unit.Automata, onlyChecksRaces))) &&
       mayOverwriteLock(Unit.Context);
   for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
     const Automaton *A = Unit.Automata[I];
-    if (const std::string Reason = perUnit<UncheckedCalls>(Unit.Context)
-                                       .findCallback([&](StringRef Name) {
-                                         return matchesCallOf(*A, Name);
-                                       });
-        !Reason.empty())
-      Report.addUniversalCaveat(I, Reason);
+    if (Report.keepsOperations() || mayObserveCallback(*A, Unit.Context))
+      if (const std::string Reason = getUncheckedCalls(Unit).findCallback(
+              [&](StringRef Name) { return matchesCallOf(*A, Name); });
+          !Reason.empty()) {
+        Report.addUniversalCaveat(I, Reason);
+        addGap(Unit, Reason, "pass a function of your own that calls it");
+      }
     if (A->IfLiterals && findWrittenLiteral(CFAs))
-      Report.addSharedCaveat(I, A->Caveat);
+      AddCaveat(I, A->Caveat);
     // Races with the thread library are not observed, and sequentialization
     // omits context switches where locks exclude other threads.
     if (BreaksLocks)
-      Report.addSharedCaveat(I, "a lock may be overwritten while it is in use");
+      AddCaveat(I, "a lock may be overwritten while it is in use");
     else if (onlyChecksRaces(A) && !Unit.isNative() &&
              mayRaceOnLock(Unit.Context))
-      Report.addSharedCaveat(
-          I, "a lock may be accessed as data, or destroyed while in use");
+      AddCaveat(I, "a lock may be accessed as data, or destroyed while in use");
     // No thread runs while such a write is in progress, so none observes it.
     if (onlyChecksRaces(A) && !Unit.isNative() &&
         mayRaceWithAtomicWrite(Unit.Context))
-      Report.addSharedCaveat(I, "a read may race with a write in an "
-                                "atomic section, which is not detected");
+      AddCaveat(I, "a read may race with a write in an "
+                   "atomic section, which is not detected");
   }
 }
 
 void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
-  if (Unit.Opts.Report.empty())
+  for (const Automaton *A : Unit.Automata)
+    if (!A->Caveat.empty() && !A->IfLiterals)
+      addGap(Unit, A->Caveat,
+             A->IfEndless ? "check that the program terminates"
+                          : UseOtherEngines);
+  if (!Unit.Report.keepsOperations() && wantsMoreGaps(Unit))
+    reportSharedCaveats(Unit, CFAs);
+  const bool HasReport = !Unit.Opts.Report.empty();
+  if (!HasReport && !wantsMoreGaps(Unit))
     return;
   ASTContext &Context = Unit.Context;
   // Adds a soundness caveat to each automaton that satisfies Concerns.
@@ -152,7 +209,10 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
       [&](llvm::function_ref<bool(const Automaton &)> Concerns,
           llvm::function_ref<std::string()> ComputeReason,
           void (ReportBuilder::*Add)(unsigned, StringRef) =
-              &ReportBuilder::addCaveat) {
+              &ReportBuilder::addCaveat,
+          bool IsGap = true) {
+        if (!HasReport && !(IsGap && wantsMoreGaps(Unit)))
+          return;
         std::optional<std::string> Reason;
         for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
           if (!Concerns(*Unit.Automata[I]))
@@ -162,12 +222,16 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
           if (!Reason->empty())
             (Unit.Report.*Add)(I, *Reason);
         }
+        if (IsGap && Reason && !Reason->empty())
+          addGap(Unit, *Reason);
       };
   AddCaveat(
       [&](const Automaton &A) { return Unit.Shadow && !A.Shadows.empty(); },
-      [&] { return Unit.Shadow->getSoundnessCaveat(); });
-  AddCaveat(usesAssigned,
-            [&] { return findUntrackedUninitRead(Context, Unit.Known); });
+      [&] { return Unit.Shadow->getSoundnessCaveat(); },
+      &ReportBuilder::addCaveat, /*IsGap=*/false);
+  AddCaveat(usesAssigned, [&] {
+    return findUntrackedUninitRead(Context, Unit.Known, Unit.IsOpen);
+  });
   AddCaveat(matchesAccesses, [&] { return findUnobservedAccess(Context); });
   AddCaveat(
       [&](const Automaton &A) {
@@ -190,9 +254,7 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
                              E->getExprLoc(), Context)
                        : "";
             });
-  const auto Calls = [&]() -> auto & {
-    return perUnit<UncheckedCalls>(Context);
-  };
+  const auto Calls = [&]() -> auto & { return getUncheckedCalls(Unit); };
   AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "INBOUNDS"); },
             [&] { return Calls().findInvalidAccess(); },
             &ReportBuilder::addSharedCaveat);
@@ -225,12 +287,20 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
             },
             &ReportBuilder::addUniversalCaveat);
   AddCaveat(usesAssigned, [&] { return Calls().findMissingValue(); });
-  AddCaveat(matchesExit, [&] { return Calls().findHiddenExit(); });
+  AddCaveat(matchesExit, [&] {
+    return usesExternal(Context, UncheckedCalls::isHiddenExit)
+               ? Calls().findHiddenExit()
+               : "";
+  });
   AddCaveat([](const Automaton &A) { return !A.Shadows.empty(); },
             [&] { return Calls().findBlockingCall(); },
             &ReportBuilder::addUniversalCaveat);
   AddCaveat([](const Automaton &) { return true; },
-            [&] { return Calls().findCallInParameter(); },
+            [&] {
+              return llvm::any_of(CFAs.Functions, hasVariablyModifiedParameter)
+                         ? Calls().findCallInParameter()
+                         : "";
+            },
             &ReportBuilder::addUniversalCaveat);
   // Unlike the engines, the analyses that discharge assertions take an address as an arbitrary number.
   const auto NeedsEngine = [&](const Automaton &A) {
@@ -240,8 +310,9 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
            Unit.Report.hasWoven(llvm::find(Unit.Automata, &A) -
                                 Unit.Automata.begin());
   };
-  AddCaveat(NeedsEngine,
-            [&] { return findAddressBitsCaveat(CFAs, Unit.Opts); });
+  AddCaveat(
+      NeedsEngine, [&] { return findAddressBitsCaveat(CFAs, Unit.Opts); },
+      &ReportBuilder::addCaveat, /*IsGap=*/false);
 }
 
 } // namespace transver

@@ -14,12 +14,14 @@ llvm::DenseSet<const clang::Stmt *>
 reportProgramFacts(UnitWeave &Unit, UnitCFAs &CFAs, const KnownValues &Known);
 
 /// Adds a soundness caveat for each automaton that cannot observe some
-/// construct of the unit. Call this after all functions are woven. Does nothing
-/// if no report was requested.
+/// construct of the unit. Call this after all functions are woven.
 void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs);
 
 /// Returns true if \p A reacts to the end of the program.
 bool matchesExit(const Automaton &A);
+
+/// Like matchesExit(), but a state `AT EXIT` counts too.
+bool reactsAtEnd(const Automaton &A);
 
 /// Returns true if the static race analysis decides the property of \p A.
 bool onlyChecksRaces(const Automaton *A);

@@ -15,6 +15,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "weave/ModelBounds.h"
+#include "weave/OpenUnit.h"
 #include "weave/UnitReport.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/discharge/InferredFacts.h"
@@ -27,9 +28,9 @@
 #include "weave/runtime/ProgramLog.h"
 #include "weave/unit/Helpers.h"
 #include "weave/unit/Names.h"
+#include "weave/unit/OtherUnits.h"
 #include "weave/unit/SiteText.h"
 #include "weave/unit/SupportCode.h"
-#include "clang/Basic/TargetInfo.h"
 
 using namespace clang;
 
@@ -131,42 +132,6 @@ void countReturns(const CFA &C, const Code &Depth, std::vector<Site> &Sites) {
     S.Upkeep = [Depth](const auto &) { return c::quote("$0--", Depth); };
     Sites.push_back(std::move(S));
   }
-}
-
-/// Defines the ghost variables that hold the variables and the current state of
-/// the automaton with index \p I.
-void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
-  const Automaton &A = *Unit.Automata[I];
-  const Ghosts &G = Unit.GhostsOf[I];
-  const bool IsPart = Unit.Opts.IsPart;
-  // With separate compilation, every unit defines the ghosts as weak symbols
-  // and the linker picks one definition.
-  const Code Linkage = IsPart ? WeakVariable : "static";
-  if (!G.State.empty())
-    Unit.Shared.line(
-        G.IsSet
-            ? c::statements("$0 unsigned long $1 = $2ul;", Linkage, G.State,
-                            1ull << A.Initial)
-            : c::statements("$0 int $1 = $2;", Linkage, G.State, A.Initial));
-  const auto Define = [&](Local L, const Code &Name) {
-    // Some verifiers do not support thread-local variables, so use them only if
-    // the program may have several threads.
-    const bool IsOwn = isThreadLocal(L) &&
-                       Unit.Context.getTargetInfo().isTLSSupported() &&
-                       (IsPart || CallTargets::startsThreadsOrHandlers(CFAs));
-    // libtool redeclares every symbol whose name has no dot as an ordinary
-    // variable, which would conflict with a thread-local one.
-    if (IsOwn && IsPart)
-      L.Suffix = c::quote("$0 __asm__(\"$1.thread\")", L.Suffix, Name).str();
-    Unit.Shared.line(
-        c::list({Linkage, IsOwn ? "__thread" : "", defineLocal(L, Name)}, " "));
-  };
-  for (const Local &L : A.Locals)
-    Define(L, G.Locals.lookup(L.Name));
-  if (G.Monitor)
-    Define(
-        {{}, "", G.Monitor->IsPerThread ? "__thread" : "", "void *", "", "0"},
-        G.Configurations);
 }
 
 /// Returns declarations of the verifier primitives that the instrumentation
@@ -423,7 +388,7 @@ void UnitWeaver::dischargeSites(const CFA &C, std::vector<Site> &Sites) {
   for (const Site &S : Sites) {
     Of[S.Automaton].HasMatched = true;
     if (Of[S.Automaton].HasCaveats)
-      reportDeclaredCaveats(S, Unit, Report);
+      reportDeclaredCaveats(S, *C.Function, Unit);
   }
   // Not std::remove_if: its predicate must not modify the element.
   auto End = Sites.begin();
@@ -452,6 +417,8 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
           C.Function->getLocation()))
     return;
   dischargeSites(C, Sites);
+  if (Unit.IsOpen)
+    reportCallsOfOtherUnits(Unit, Sites);
   const unsigned Index = CFAs.indexOf(*C.Function);
   if (Sites.empty() && !Unit.Shadow && !Ghost.concerns(Index) &&
       !C.Function->isMain())
@@ -499,8 +466,9 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   // With separate compilation, another unit may contain the matching
   // operations.
-  for (unsigned I = 0;
-       I < Unit.Automata.size() && !Opts.IsPart && !Opts.IsPruned; ++I) {
+  if (Opts.IsPart || Unit.IsOpen || Opts.IsPruned)
+    return;
+  for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
     if (!IsUsers[I] || !expectsOperations(*Unit.Automata[I]))
       continue;
     std::string Reason = explainVacuity(*Unit.Automata[I], Unit.Context);
@@ -515,13 +483,41 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
           << Unit.Names[I] << Reason;
     Report.addCaveat(I, Reason);
   }
-  if (!Opts.IsPruned && !Opts.IsPart && !Opts.IsQuiet)
+  if (!Opts.IsQuiet)
     Ignores.forEachUnused(Unit.Names, [&](const Ignored &Rule) {
       Diags.Report(Diags.getCustomDiagID(
           DiagnosticsEngine::Warning,
           "transver: %0:%1: this suppression matches no check"))
           << Rule.File << Rule.Line;
     });
+}
+
+/// Renames what verifiers would misread. Returns true if the input's error function keeps its name.
+bool renameReservedNames(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
+  ASTContext &Context = Unit.Context;
+  const Options &Opts = Unit.Opts;
+  const bool IsNative = Unit.isNative();
+  // System headers that stay includes adapt to each front end themselves.
+  const bool IncludesSystemHeaders =
+      Opts.IsReadable &&
+      llvm::any_of(Unit.Tokens.events(), [&](const LayoutEvent &E) {
+        const SourceManager &SM = Context.getSourceManager();
+        return E.FileKind != SrcMgr::C_User &&
+               SM.getIncludeLoc(SM.getFileID(E.Where)).isValid();
+      });
+  if (!IncludesSystemHeaders &&
+      (!IsNative || (Opts.Emit == EmitKind::Text && !Opts.IsPart)))
+    renameForeignKeywords(Context, Unit.Tokens, Unit.Fresh, Unit.Edits);
+  bool KeepsError = !IsNative && forbidsCallsOf(Unit.Automata, ReachError) &&
+                    isUsableAsErrorFunction(ReachError, Context);
+  // Even a unit that needs nothing else may take its error function from another.
+  const bool HasWeakStubs = Opts.IsPart || Unit.IsOpen ||
+                            (Opts.Others == OtherUnits::Linked && !KeepsError &&
+                             isUsableAsErrorFunction(ReachError, Context));
+  renameOwnErrors(Context, Unit.Tokens, Unit.Fresh, IsNative, HasWeakStubs,
+                  KeepsError ? StringRef(ReachError) : StringRef(), Unit.Edits,
+                  Epilogue, Unit.isForReader());
+  return KeepsError;
 }
 
 /// Adds the declarations and definitions that the instrumentation needs to the
@@ -568,7 +564,10 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   std::vector<WovenAutomaton> Woven = Given;
   std::vector<std::unique_ptr<Automaton>> Idle;
   UnitCFAs CFAs(Context);
+  const bool IsOpen = isOpenUnit(Context, Opts);
   CFAs.IsPart = Opts.IsPart;
+  if (IsOpen)
+    allowOtherUnits(CFAs, Given);
   KnownValues Known;
   if (Opts.UsesValueAnalysis)
     Known = analyzeValues(CFAs,
@@ -600,6 +599,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   ReportBuilder Report(NeedsReport);
   UnitWeave Unit{Context, Tokens, Edits,  Opts,    Automata, NameOf,
                  {},      Fresh,  Shared, RangeOf, Report};
+  Unit.IsOpen = IsOpen;
   const llvm::DenseSet<const Stmt *> TerminatingLoops =
       reportProgramFacts(Unit, CFAs, Known);
   if (Opts.UsesValueAnalysis) {
@@ -607,27 +607,13 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
     Unit.TerminatingLoops = &TerminatingLoops;
   }
   Unit.Inferred = Inferred ? &*Inferred : nullptr;
-  const bool IsNative = Unit.isNative();
   Result.Good = registerAutomata(Unit, CFAs, Observations);
-  Result.Good &= reportUnobserved(Context, Automata, Opts.SkipIsRemark, Report);
+  Result.Good &= reportUnobserved(Unit);
   if (!Result.Good)
     return Result;
-  // System headers that stay includes adapt to each front end themselves.
-  const bool IncludesSystemHeaders =
-      Opts.IsReadable &&
-      llvm::any_of(Tokens.events(), [&](const LayoutEvent &E) {
-        const SourceManager &SM = Context.getSourceManager();
-        return E.FileKind != SrcMgr::C_User &&
-               SM.getIncludeLoc(SM.getFileID(E.Where)).isValid();
-      });
-  if (!IncludesSystemHeaders &&
-      (!IsNative || (Opts.Emit == EmitKind::Text && !Opts.IsPart)))
-    renameForeignKeywords(Context, Tokens, Fresh, Edits);
-  bool KeepsError = !IsNative && forbidsCallsOf(Automata, ReachError) &&
-                    isUsableAsErrorFunction(ReachError, Context);
-  renameOwnErrors(Context, Tokens, Fresh, IsNative, Opts.IsPart,
-                  KeepsError ? StringRef(ReachError) : StringRef(), Edits,
-                  Result.Epilogue, Unit.isForReader());
+  const bool KeepsError = renameReservedNames(Unit, Result.Epilogue);
+  if (IsOpen)
+    declareIndirectCallees(Unit);
 
   GhostState Ghost(Unit, CFAs);
   UnitWeaver Weaver(Unit, CFAs, Ghost, KeepsError);
@@ -651,6 +637,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
       },
       [&](unsigned I) { return Ghost.concerns(I); },
       [&](const CFA &C, std::vector<Site> &Sites) { Weaver.weave(C, Sites); });
+  reportLimitsOfUnits(Unit, CFAs);
   reportUnitCaveats(Unit, CFAs);
   if (llvm::any_of(Automata,
                    [](const Automaton *A) { return matchesAccesses(*A); }))
@@ -668,6 +655,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   }
   Result.Good = !Unit.Failed;
   addDefinitions(Unit, Ghost, KeepsError, Result);
+  announceGaps(Unit, Result.Prologue);
   if (NeedsReport)
     Result.Report = Report.json(InputName, Opts.Output);
   return Result;

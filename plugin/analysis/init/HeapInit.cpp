@@ -270,7 +270,7 @@ findUninitializedMemory(const Decls &Code,
 }
 
 std::string findUntrackedUninitRead(ASTContext &Context,
-                                    const KnownValues *Known) {
+                                    const KnownValues *Known, bool IsOpen) {
   const FunctionDecl *Main = nullptr;
   // Whether the program has constructor or destructor functions.
   bool RunsOthers = false;
@@ -282,7 +282,7 @@ std::string findUntrackedUninitRead(ASTContext &Context,
         Main = F;
     }
   Decls Code;
-  if (Main && !RunsOthers)
+  if (Main && !RunsOthers && !IsOpen)
     Code = reachedFrom(*Main);
   else
     for (const Decl *D : Context.getTranslationUnitDecl()->decls())

@@ -37,8 +37,10 @@ findUninitializedMemory(const Decls &Code,
 /// initialization test ASSIGNED tracks only local scalars and treats all other
 /// objects as initialized. \p Known, the result of the value analysis, may be
 /// null.
+/// \p IsOpen means that other units may call any function.
 std::string findUntrackedUninitRead(clang::ASTContext &Context,
-                                    const KnownValues *Known);
+                                    const KnownValues *Known,
+                                    bool IsOpen = false);
 
 } // namespace transver
 

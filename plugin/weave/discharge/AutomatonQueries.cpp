@@ -471,6 +471,10 @@ bool missesComplex(const Automaton &A, ASTContext &Context) {
                       [&](const State &S) {
                         return llvm::any_of(S.Transitions, MatchesIntegers);
                       }) &&
+         llvm::any_of(Context.getTypes(),
+                      [](const Type *T) {
+                        return isa<ComplexType>(T) && T->isComplexIntegerType();
+                      }) &&
          !Finder().TraverseDecl(Context.getTranslationUnitDecl());
 }
 

@@ -6,6 +6,7 @@
 #include "support/ModelCode.h"
 #include "weave/discharge/InferredFacts.h"
 #include "weave/discharge/StaticProof.h"
+#include "weave/unit/SiteText.h"
 
 using namespace clang;
 
@@ -158,15 +159,18 @@ bool declaresCaveats(const Automaton &A) {
   });
 }
 
-void reportDeclaredCaveats(const Site &S, const UnitWeave &Unit,
-                           ReportBuilder &Report) {
+void reportDeclaredCaveats(const Site &S, const FunctionDecl &F,
+                           UnitWeave &Unit) {
   for (const Reaction &R : S.Reactions)
     for (const Alternative &Alt : R.Alternatives)
       if (const Action *Caveat = findCaveatAction(*Alt.T);
           Caveat &&
           !(Caveat->IfNonString && S.E->Op.K == Operation::Kind::Call &&
-            printsValidStrings(*cast<CallExpr>(S.E->Op.Node), Unit.Known)))
-        Report.addSharedCaveat(S.Automaton, Caveat->Message);
+            printsValidStrings(*cast<CallExpr>(S.E->Op.Node), Unit.Known))) {
+        Unit.Report.addSharedCaveat(S.Automaton, Caveat->Message);
+        Unit.Gaps.push_back(
+            {locationOf(S, F), Caveat->Message, UseOtherEngines});
+      }
 }
 
 } // namespace transver

@@ -58,10 +58,10 @@ bool needsMainDepth(llvm::ArrayRef<Site> Sites);
 /// soundness caveat.
 bool declaresCaveats(const Automaton &A);
 
-/// Adds to \p Report the soundness caveats that the automaton declares, with
-/// DOUBT actions, for the transitions at the site \p S.
-void reportDeclaredCaveats(const Site &S, const UnitWeave &Unit,
-                           ReportBuilder &Report);
+/// Reports the soundness caveats that the automaton declares, with
+/// DOUBT actions, for the transitions at the site \p S in \p F.
+void reportDeclaredCaveats(const Site &S, const clang::FunctionDecl &F,
+                           UnitWeave &Unit);
 
 } // namespace transver
 

@@ -10,6 +10,7 @@
 #include "support/Library.h"
 #include "support/Locations.h"
 #include "support/ModelCode.h"
+#include "weave/unit/OtherUnits.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;
@@ -38,8 +39,21 @@ static void collectDiscardedCalls(const Stmt *S,
     llvm::for_each(S->children(), Discard);
 }
 
-UncheckedCalls::UncheckedCalls(ASTContext &Context) : Context(Context) {
-  for (const Decl *D : findReachableDecls(Context)) {
+UncheckedCalls::UncheckedCalls(ASTContext &Context, bool IsOpen)
+    : Context(Context) {
+  std::vector<Decl *> Reachable;
+  if (IsOpen)
+    llvm::copy_if(Context.getTranslationUnitDecl()->decls(),
+                  std::back_inserter(Reachable), [&](const Decl *D) {
+                    const auto *F = dyn_cast<FunctionDecl>(D);
+                    return (!F || F->doesThisDeclarationHaveABody()) &&
+                           (D->isReferenced() ||
+                            !Context.getSourceManager().isInSystemHeader(
+                                D->getLocation()));
+                  });
+  else
+    Reachable = findReachableDecls(Context);
+  for (const Decl *D : Reachable) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     const auto *V = dyn_cast<VarDecl>(D);
     const Stmt *Body = V                       ? V->getInit()
@@ -49,6 +63,8 @@ UncheckedCalls::UncheckedCalls(ASTContext &Context) : Context(Context) {
       continue;
     if (F)
       Functions.push_back(F);
+    if (F && IsOpen && F->isExternallyVisible())
+      ResultIsUsed.insert(F->getCanonicalDecl());
     llvm::DenseSet<const Stmt *> Values, Discarded, Callees;
     valuesOfStatementExpressions(Body, Values);
     forEachIn(Body, [&](const Stmt *S) {
@@ -63,7 +79,8 @@ UncheckedCalls::UncheckedCalls(ASTContext &Context) : Context(Context) {
       if (Call)
         Callees.insert(Call->getCallee()->IgnoreParenImpCasts());
       if (const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
-          Callee && Callee->getIdentifier() && !hasOwnBody(*Callee))
+          Callee && Callee->getIdentifier() && !hasOwnBody(*Callee) &&
+          !(IsOpen && isDefinedInOtherUnit(*Callee)))
         LibraryCalls.push_back(Call);
     });
   }
@@ -403,19 +420,21 @@ std::string UncheckedCalls::findCallback(
   return "";
 }
 
+bool UncheckedCalls::isHiddenExit(const FunctionDecl &F) {
+  const StringRef Name = F.getName();
+  const bool MayExit =
+      F.isNoReturn() ||
+      (F.isVariadic() && (Name == "error" || Name == "error_at_line"));
+  return MayExit && !F.hasBody() && !F.getBuiltinID() && !isProgramEnd(Name) &&
+         externalOf(F) != External::Jumps && !has(F, Trait::ExitsThread);
+}
+
 std::string UncheckedCalls::findHiddenExit() const {
-  for (const CallExpr *Call : LibraryCalls) {
-    const FunctionDecl &F = *Call->getDirectCallee();
-    const StringRef Name = F.getName();
-    const bool MayExit =
-        F.isNoReturn() ||
-        (F.isVariadic() && (Name == "error" || Name == "error_at_line"));
-    if (MayExit && !F.hasBody() && !F.getBuiltinID() && !isProgramEnd(Name) &&
-        externalOf(F) != External::Jumps && !has(F, Trait::ExitsThread))
-      return appendLocation("'" + Name +
+  for (const CallExpr *Call : LibraryCalls)
+    if (const FunctionDecl &F = *Call->getDirectCallee(); isHiddenExit(F))
+      return appendLocation("'" + F.getName() +
                                 "' has no model, and may end the program",
                             Call->getExprLoc(), Context);
-  }
   return "";
 }
 

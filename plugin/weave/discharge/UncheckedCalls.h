@@ -22,7 +22,11 @@ namespace transver {
 
 class UncheckedCalls {
 public:
-  explicit UncheckedCalls(clang::ASTContext &Context);
+  /// \p IsOpen means that other units of the program are instrumented too.
+  explicit UncheckedCalls(clang::ASTContext &Context, bool IsOpen = false);
+
+  /// Returns true if \p F may end the program although automata see no exit.
+  static bool isHiddenExit(const clang::FunctionDecl &F);
 
   /// Finds a call that may access invalid memory through its variadic
   /// arguments, or jump into a function that has returned.

@@ -68,8 +68,10 @@ bool mayMatchCall(const Trigger &T, const FunctionDecl &F) {
 
 } // namespace
 
-bool reportUnobserved(ASTContext &Context, ArrayRef<const Automaton *> Automata,
-                      bool AsRemark, ReportBuilder &Report) {
+bool reportUnobserved(UnitWeave &Unit) {
+  ASTContext &Context = Unit.Context;
+  const ArrayRef<const Automaton *> Automata = Unit.Automata;
+  const bool AsRemark = Unit.Opts.SkipIsRemark;
   // Skip the AST traversal if the unit can contain neither block literals nor
   // `cleanup` attributes, which is the common case.
   auto IsKnown = [&](StringRef Keyword) {
@@ -87,7 +89,9 @@ bool reportUnobserved(ASTContext &Context, ArrayRef<const Automaton *> Automata,
     O.Outcome = "skipped";
     setPlace(O, Loc, Context.getSourceManager());
     O.Reason = Reason.str();
-    Report.add(Automaton, std::move(O));
+    Unit.Report.add(Automaton, std::move(O));
+    Unit.Gaps.push_back(
+        {Loc, Reason.str(), "call a function explicitly instead"});
   };
   bool Good = true;
   for (const BlockExpr *E : Found.Blocks) {

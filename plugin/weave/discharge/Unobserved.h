@@ -10,18 +10,13 @@
 #ifndef TRANSVER_WEAVE_DISCHARGE_UNOBSERVED_H
 #define TRANSVER_WEAVE_DISCHARGE_UNOBSERVED_H
 
-#include "automaton/Automaton.h"
-#include "output/Report.h"
-#include "clang/AST/ASTContext.h"
+#include "weave/unit/UnitWeave.h"
 
 namespace transver {
 
-/// Diagnoses the constructs that \p Automata cannot observe and adds them to \p
-/// Report as skipped. The diagnostics are remarks if \p AsRemark is set, and
-/// errors otherwise. Returns false if an error was reported.
-bool reportUnobserved(clang::ASTContext &Context,
-                      llvm::ArrayRef<const Automaton *> Automata, bool AsRemark,
-                      ReportBuilder &Report);
+/// Diagnoses the constructs that the automata cannot observe, and reports them
+/// as skipped. Returns false if that is an error.
+bool reportUnobserved(UnitWeave &Unit);
 
 } // namespace transver
 

@@ -367,9 +367,9 @@ std::string findUnobservedLifetimeEnd(ASTContext &Context) {
   return "";
 }
 
-std::string findUntrackedPointer(ASTContext &Context) {
+std::string findUntrackedPointer(ASTContext &Context, bool IsOpen) {
   const FunctionDecl *Main = functionNamed("main", Context);
-  if (!Main || !Main->hasBody())
+  if (IsOpen || !Main || !Main->hasBody())
     return FromElsewhere;
   UntrackedPointerFinder Finder(Context);
   Finder.run(*Main->getDefinition());

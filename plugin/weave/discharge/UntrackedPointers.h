@@ -20,7 +20,8 @@ namespace transver {
 /// Returns a caveat with a source location if the program may dereference a
 /// pointer that is not the start of a heap block, and an empty string
 /// otherwise.
-std::string findUntrackedPointer(clang::ASTContext &Context);
+/// \p IsOpen means that the program has other units.
+std::string findUntrackedPointer(clang::ASTContext &Context, bool IsOpen);
 
 /// Returns a caveat if a verifier may miss the end of a variable's lifetime,
 /// and an empty string otherwise. Verifiers see that end only if control passes

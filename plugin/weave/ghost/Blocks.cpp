@@ -33,6 +33,9 @@ constexpr c::Fixed KnownC{
 constexpr c::Fixed TableC{
 #include "transver/table-of-blocks.inc"
 };
+constexpr c::Fixed SharedGlobalsC{
+#include "transver/shared-globals.inc"
+};
 constexpr c::Fixed OwnedC{
 #include "transver/owned-block.inc"
 };
@@ -58,6 +61,9 @@ constexpr unsigned MaxHolders = 8;
 /// many pointer-sized words of each global variable or library-owned block.
 constexpr uint64_t MaxScannedWords = 8;
 
+constexpr const char *TableMayOverflow =
+    "paths with more live allocations than the table can hold are not checked";
+
 bool hasHolders(const UnitWeave &Unit) {
   return functionNamed("__world_hands", Unit.Context);
 }
@@ -74,6 +80,7 @@ SmallVector<c::Substitution, 12> holesOfSet(const std::string &Stem,
   constexpr unsigned ReplayTableSize = 2000;
   SmallVector<c::Substitution, 12> Substitutions = {
       {"SET", Stem},
+      {"LINKAGE", Unit.IsOpen ? WeakVariable : "static"},
       {"WORD", Unit.AddressType},
       {"SIZE", typeName(Unit.Context.getSizeType(), Unit.Context)},
       {"OWN", IsSequentialized ? "__thread" : ""},
@@ -220,8 +227,8 @@ void Blocks::declare(Set &S) {
     Unit.Prims.markUsed(c::UsesChoice);
     break;
   case Kind::Table:
-    Unit.Report.addCaveat(S.Automaton, "paths with more live allocations than "
-                                       "the table can hold are not checked");
+    Unit.Report.addCaveat(S.Automaton, TableMayOverflow);
+    addGap(Unit, TableMayOverflow, "enlarge the table with 'blocks=N'");
     break;
   case Kind::EachBlock:
   case Kind::Known:
@@ -272,9 +279,14 @@ Code Blocks::define(Set &S, StringRef Keyword) {
       Define(LateGuessC, "state");
   }
   if (Keyword == "WITHIN" && S.K == Kind::OneBlock)
-    if (const std::string Reason = findUntrackedPointer(Unit.Context);
-        !Reason.empty())
+    if (const std::string Reason =
+            findUntrackedPointer(Unit.Context, Unit.IsOpen);
+        !Reason.empty()) {
       Unit.Report.addCaveat(S.Automaton, Reason);
+      addGap(Unit, Reason,
+             Unit.IsOpen ? std::string(MergeUnits) + ", and use 'profile=cbmc'"
+                         : "use 'profile=cbmc'");
+    }
   const std::string Function = S.Stem + "_" + Keyword.str();
   if (Unit.isNative())
     return Function;
@@ -318,6 +330,11 @@ Codes Blocks::prologue() {
 }
 
 Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
+  // The leak check of another unit scans these variables too.
+  const bool SharesGlobals =
+      Unit.IsOpen && !Globals.empty() && !neverReportsLeaks();
+  if (SharesGlobals)
+    (void)rootFunctions("state");
   Codes Texts;
   for (const Set &S : Sets) {
     if (S.K == Kind::Owned) {
@@ -346,8 +363,11 @@ Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
         Texts.append(linesOf(OwnedC, "drop", S,
                              c::Substitution{"DROPS", c::list(Drops, " ")}));
     }
-    if (S.K != Kind::Table || !(Unit.isNative() || Unit.Shared.hasLine(linesOf(
-                                                       TableC, "LOST", S)[0])))
+    if (S.K != Kind::Table)
+      continue;
+    const bool HasCheck =
+        Unit.isNative() || Unit.Shared.hasLine(linesOf(TableC, "LOST", S)[0]);
+    if (!HasCheck && !SharesGlobals)
       continue;
     if (!Unit.isNative())
       Texts.append(linesOf(TableC, "scan", S));
@@ -355,8 +375,14 @@ Codes Blocks::epilogue(llvm::ArrayRef<Global> Globals) {
     for (const Global &G : Globals)
       Scans.push_back(
           c::statements("$0_scan(&$1, sizeof $1);", S.Stem, G.Name));
-    Texts.append(linesOf(TableC, "globals", S,
-                         c::Substitution{"GLOBALS", c::list(Scans, " ")}));
+    const c::Substitution ScanAll{"GLOBALS", c::list(Scans, " ")};
+    if (Unit.IsOpen)
+      Texts.append(linesOf(SharedGlobalsC, "units", S));
+    if (SharesGlobals)
+      Texts.append(linesOf(SharedGlobalsC, "register", S, ScanAll));
+    if (HasCheck)
+      Texts.append(linesOf(Unit.IsOpen ? SharedGlobalsC : TableC, "globals", S,
+                           ScanAll));
     if (Unit.isNative())
       Texts.append(linesOf(AllBlocksC, "register", S));
   }

@@ -18,10 +18,15 @@
 #include "weave/ghost/ElementSets.h"
 #include "weave/ghost/Roots.h"
 #include "weave/ghost/Shadows.h"
+#include "weave/ghost/SharedHandlers.h"
 #include "weave/ghost/Watched.h"
 #include <optional>
 
 namespace transver {
+
+/// Defines the ghost variables that hold the variables and the current state of
+/// the automaton with index \p I.
+void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I);
 
 /// Owns the generators of all ghost state in a unit.
 class GhostState {
@@ -61,6 +66,7 @@ private:
   ElementSets Elements{Unit};
   AssignedFlags Flags{Unit};
   std::optional<Roots> RootsOf;
+  std::optional<SharedHandlers> Handlers;
   std::optional<Watched> Watch;
   std::optional<Arrays> Pointed;
   bool Watches = false; ///< True if the output calls the allocator runtime.

@@ -9,6 +9,7 @@
 #include "support/Types.h"
 #include "weave/ghost/Watched.h"
 #include "weave/unit/Names.h"
+#include "weave/unit/OtherUnits.h"
 #include "weave/unit/SiteText.h"
 
 using namespace clang;
@@ -129,19 +130,21 @@ Roots::Roots(UnitWeave &Unit, UnitCFAs &CFAs, Blocks &Sets)
     const Body &Found = *Bodies[I];
     HasStatics[I] = Found.HasStatics;
     if (!Found.Threads.empty() && !std::exchange(Sets.HasThreads, true) &&
-        Sets.neverReportsLeaks() && !Unit.Opts.IsQuiet &&
-        Unit.Opts.Report.empty())
-      Unit.Context.getDiagnostics().Report(
-          Found.Threads[0]->getLocation(),
-          Unit.Context.getDiagnostics().getCustomDiagID(
-              DiagnosticsEngine::Warning,
-              "transver: leaks are not checked because a running thread may "
-              "still point to an allocation; use 'avoid=threads' to check "
-              "them"));
-    if (llvm::any_of(Targets.sitesIn(I).Calls,
-                     [&](const CallExpr *Call) { return mayEnd(CFAs, Call); }))
-      Exiting.push_back(I);
+        Sets.neverReportsLeaks())
+      Unit.Gaps.push_back({Found.Threads[0]->getLocation(),
+                           "leaks are not checked because a running thread may "
+                           "still point to an allocation",
+                           "use 'avoid=threads' to check them"});
   }
+  const auto MayEnd = [&](const CallExpr *Call) {
+    const FunctionDecl *F = Call->getDirectCallee();
+    return (Unit.IsOpen && !Sets.HasThreads &&
+            (!F || isDefinedInOtherUnit(*F))) ||
+           mayEnd(CFAs, Call);
+  };
+  for (unsigned I = 0; I < Count; ++I)
+    if (llvm::any_of(Targets.sitesIn(I).Calls, MayEnd))
+      Exiting.push_back(I);
   ActiveAtExit = CallGraph::get(CFAs).reaching(Exiting);
 }
 

@@ -67,6 +67,11 @@ Codes weaveProgramEnd(FunctionWeave &W, ArrayRef<Site> AtEnd) {
         Steps.push_back(Step);
   if (Steps.empty())
     return {};
+  if (Unit.Opts.Others == OtherUnits::Linked)
+    Unit.Gaps.push_back(
+        {W.F.getBeginLoc(),
+         "the last check is an exit handler, which some verifiers do not run",
+         "use your verifier's profile, such as 'profile=cbmc'"});
   const Code End = AsFunction(Steps);
   // Destructors run after atexit handlers, and the one with the lowest priority
   // that programs may use, 101, runs last.

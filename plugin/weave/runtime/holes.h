@@ -8,6 +8,7 @@
 #define CHOICE any_truth    /* Returns a nondeterministic Boolean. */
 #define ADDRESS any_address /* Returns a nondeterministic address. */
 #define OWN __thread        /* The storage class of per-thread variables. */
+#define LINKAGE static      /* That of program-wide variables. */
 #define WEAK __attribute__((weak))
 /* The placeholder SET stands for the name prefix of a set of memory blocks. It
  * needs no default value. */

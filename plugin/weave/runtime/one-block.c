@@ -5,7 +5,7 @@
 _Bool __VERIFIER_nondet_bool(void);
 
 /*- state */
-static WORD SET_at, SET_size; static int SET_chosen = 0, SET_gone = 0;
+LINKAGE WORD SET_at, SET_size; LINKAGE int SET_chosen = 0, SET_gone = 0;
 
 /*- ADD */
 static void SET_ADD(void *at, WORD size) {

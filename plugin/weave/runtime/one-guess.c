@@ -2,7 +2,7 @@
 #include "holes.h"
 
 /*- state */
-static WORD SET_guess; static int SET_guessed = 0, SET_has_it = 0;
+LINKAGE WORD SET_guess; LINKAGE int SET_guessed = 0, SET_has_it = 0;
 static int SET_is(WORD at) {
   if (!SET_guessed) { SET_guessed = 1; SET_guess = (WORD)ADDRESS(); }
   return at == SET_guess;

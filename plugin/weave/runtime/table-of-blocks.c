@@ -6,8 +6,8 @@
 #define GLOBALS /* Scans each global variable of the unit. */
 
 /*- state */
-static struct { char *at; WORD size; int kept, reached; } SET_block[ROOM];
-  static unsigned SET_n = 0; static int SET_full = 0;
+LINKAGE struct { char *at; WORD size; int kept, reached; } SET_block[ROOM];
+  LINKAGE unsigned SET_n = 0; LINKAGE int SET_full = 0;
 
 /*- ADD: an allocator's body may call another allocator, so avoid
  * duplicates. */
@@ -41,9 +41,9 @@ static void SET_KEEP(WORD at) {
 /*- roots: the roots of the search. SET_root holds static local variables;
  * SET_frame holds automatic variables, with a null entry before each stack
  * frame. */
-static struct SET_range { const volatile void *at; WORD size; } SET_root[ROOM]; static unsigned SET_roots = 0;
-static OWN struct SET_range SET_frame[ROOM];
-static OWN unsigned SET_frames;
+LINKAGE struct SET_range { const volatile void *at; WORD size; } SET_root[ROOM]; LINKAGE unsigned SET_roots = 0;
+LINKAGE OWN struct SET_range SET_frame[ROOM];
+LINKAGE OWN unsigned SET_frames;
 static void SET_scan(const volatile void *p, WORD size);
 static void SET_globals(void);
 

@@ -11,8 +11,11 @@
 
 #include "clang/Basic/SourceLocation.h"
 #include <string>
+#include <vector>
 
 namespace transver {
+
+struct UnitWeave;
 
 /// A place at which the output may miss a violation.
 struct Gap {
@@ -27,6 +30,25 @@ struct Gap {
 /// The remedy for what a unit cannot know about the other units.
 constexpr const char *MergeUnits =
     "merge the units with 'transver transform FILE...'";
+
+/// The remedy for what no instrumentation for a verifier observes.
+constexpr const char *UseOtherEngines =
+    "use 'transver check', which also executes the program";
+
+/// The number of gaps that the warning lists.
+constexpr unsigned MaxListedGaps = 4;
+
+/// Returns true if the gaps of \p Unit will be announced.
+bool announcesGaps(const UnitWeave &Unit);
+
+/// Adds a gap for a \p Caveat of the report, at the line that appendLocation()
+/// has put at its end, if any.
+void addGap(UnitWeave &Unit, llvm::StringRef Caveat,
+            llvm::StringRef Remedy = UseOtherEngines);
+
+/// Reports the warning and inserts the comments. Those about the unit as a
+/// whole are appended to \p Prologue.
+void announceGaps(UnitWeave &Unit, std::vector<std::string> &Prologue);
 
 } // namespace transver
 

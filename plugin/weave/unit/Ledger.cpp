@@ -31,6 +31,9 @@ void Ledger::refuse(ArrayRef<const Site *> Sites, StringRef Reason) {
                        "transver: '%0' cannot be checked here: %1"))
           << Unit.Names[S->Automaton] << Reason;
       Unit.Failed |= !Unit.Opts.SkipIsRemark;
+      Unit.Gaps.push_back({locationOf(*S, F),
+                           "this operation is not checked: " + Reason.str(),
+                           "move it into a statement of its own"});
     }
     ReportBuilder::Operation O = Unit.describe(*S, F, "skipped");
     O.Reason = Reason.str();
@@ -54,12 +57,16 @@ void Ledger::woven(const Site &S, const char *Form) {
   Arith A;
   bool IsWeakened = E && Unit.getArithmetic(E, A) && A.WritesLeft &&
                     A.Left->getType()->isAtomicType();
+  const char *NotAtomic = "the check and the update are not one atomic step";
+  if (IsWeakened)
+    Unit.Gaps.push_back({locationOf(S, F), NotAtomic,
+                         "hold a lock if other threads update the object"});
   if (!Unit.Report.keepsOperations())
     return Unit.Report.countWoven(S.Automaton, IsWeakened);
   ReportBuilder::Operation O = Unit.describe(S, F, "woven");
   O.Form = Form;
   if (IsWeakened)
-    O.Reason = "the check and the update are not one atomic step";
+    O.Reason = NotAtomic;
   Unit.Report.add(S.Automaton, std::move(O));
 }
 

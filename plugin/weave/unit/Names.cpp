@@ -271,7 +271,7 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
                      StringRef Kept, EditSet &Edits,
                      std::vector<std::string> &Epilogue, bool KeepUnused) {
   auto IsElsewhere = [&](StringRef Name) {
-    return IsPart && isVariableElsewhere(Name, Context);
+    return IsPart && KeepLibrary && isVariableElsewhere(Name, Context);
   };
   if (llvm::any_of(CalledFunctions,
                    [&](const char *Name) { return Fresh.isUsed(Name); })) {

@@ -126,6 +126,8 @@ struct UnitWeave {
   /// True if some site iterates over a set of configurations.
   bool HasConfigurations = false;
   std::vector<Gap> Gaps = {};
+  /// True if the output shares ghost state with other units (OtherUnits.h).
+  bool IsOpen = false;
   Goals AllGoals = {};
   ProgramEnd End = {};
   llvm::DenseMap<const Transition *, UsedCaptures> Captures{};

@@ -37,7 +37,13 @@ Code translateGuard(Firing &F) {
       // helper defined at the end of the unit.
       const Code Getter = ("__transver_address_of_" + Name).str(),
                  Head = c::quote("static void (*$0(void))(void)", Getter);
-      if (!Unit.Shared.hasLine(c::statement(Head)))
+      const bool IsNew = !Unit.Shared.hasLine(c::statement(Head));
+      if (IsNew && Unit.IsOpen && Named->isImplicit())
+        Unit.Edits.insertLine(
+            Unit.Tokens.size(),
+            c::statements("extern $0;", declare(Named->getType(),
+                                                Function.str(), F.Context)));
+      if (IsNew)
         Unit.Edits.insertLine(
             Unit.Tokens.size(),
             c::statements("$0 { return $1; }", Head, AsAny(Function)));

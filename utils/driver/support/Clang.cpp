@@ -70,9 +70,14 @@ bool findPlugin(std::string &Path) {
 
 std::vector<std::string> withDefaults(std::vector<std::string> PluginArgs,
                                       OutputReader Reader) {
-  const bool IsUser = Reader == OutputReader::User;
-  for (const StringRef Default : {IsUser ? "verify=auto" : "verify=no",
-                                  IsUser ? "form=auto" : "form=preprocessed"})
+  static const std::vector<StringRef> ForUser = {"verify=auto", "form=auto",
+                                                 "warnings=yes",
+                                                 "program=auto"},
+                                      ForEngine = {
+                                          "verify=no", "form=preprocessed",
+                                          "warnings=no", "program=whole"};
+  for (const StringRef Default :
+       Reader == OutputReader::User ? ForUser : ForEngine)
     if (none_of(PluginArgs, [&](StringRef Arg) {
           return Arg.split('=').first == Default.split('=').first;
         }))
@@ -88,7 +93,7 @@ bool clangCommand(StringRef Clang, ArrayRef<std::string> PluginArgs,
     return false;
   Command = {Program, "-fplugin=" + Plugin};
   for (const std::string &Arg :
-       PluginArgs.empty() ? PluginArgs.vec()
+       PluginArgs.empty() ? std::vector<std::string>{"warnings=no"}
                           : withDefaults(PluginArgs, OutputReader::Engine))
     Command.insert(Command.end(),
                    {"-Xclang", "-plugin-arg-transver", "-Xclang", Arg});

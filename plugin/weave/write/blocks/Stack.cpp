@@ -21,11 +21,12 @@ static bool usesLowerBound(const UnitWeave &Unit) {
 
 Code expandFRAME_SIZE(Firing &F, const CExpr &) {
   const FrameSize Size = estimateFrame(F.Program.F, F.Unit.Known);
-  if (Size.Unbounded.isValid())
-    F.Unit.Report.addCaveat(
-        F.S.Automaton,
-        appendLocation("no bound is known for this use of the stack",
-                       Size.Unbounded, F.Context));
+  if (Size.Unbounded.isValid()) {
+    const char *Reason = "no bound is known for this use of the stack";
+    F.Unit.Report.addCaveat(F.S.Automaton,
+                            appendLocation(Reason, Size.Unbounded, F.Context));
+    F.Unit.Gaps.push_back({Size.Unbounded, Reason, UseOtherEngines});
+  }
   if (!usesLowerBound(F.Unit))
     return Size.Upper;
   // longjmp() leaves functions without running their instrumentation.

@@ -1,0 +1,265 @@
+//===- OpenUnit.cpp - Weaving one of several units ------------------------===//
+
+#include "weave/OpenUnit.h"
+#include "product/CallTargets.h"
+#include "support/Children.h"
+#include "support/Library.h"
+#include "weave/UnitReport.h"
+#include "weave/ghost/Blocks.h"
+#include "weave/ghost/SharedHandlers.h"
+#include "weave/unit/OtherUnits.h"
+#include "llvm/Support/Regex.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// A library function that every open unit recognizes in an indirect call.
+struct IndirectCallee {
+  StringRef Name;
+  QualType Result;
+  SmallVector<QualType, 2> Parameters;
+};
+
+std::vector<IndirectCallee> getIndirectCallees(const ASTContext &Context) {
+  const QualType Void = Context.VoidTy, Int = Context.IntTy,
+                 Pointer = Context.VoidPtrTy,
+                 Size = Context.getCanonicalType(Context.getSizeType()),
+                 String = Context.getPointerType(Context.CharTy),
+                 ConstString =
+                     Context.getPointerType(Context.CharTy.withConst());
+  return {{"malloc", Pointer, {Size}},
+          {"calloc", Pointer, {Size, Size}},
+          {"realloc", Pointer, {Pointer, Size}},
+          {"strdup", String, {ConstString}},
+          {"free", Void, {Pointer}},
+          {"exit", Void, {Int}},
+          {"_Exit", Void, {Int}},
+          {"abort", Void, {}}};
+}
+
+bool namesCallee(const CExpr *E, StringRef Name) {
+  return E && ((E->K == CExpr::Kind::Call &&
+                (E->Operands[0]->Text == Name ||
+                 namesFunction(*E->Operands[0], Name))) ||
+               llvm::any_of(E->Operands, [&](const auto &Part) {
+                 return namesCallee(Part.get(), Name);
+               }));
+}
+
+bool namesCallee(const Trigger &T, StringRef Name) {
+  if (T.K == Trigger::Kind::FunctionCall)
+    return T.IsRegex ? llvm::Regex(T.Text).match(Name) : T.Text == Name;
+  return (T.K == Trigger::Kind::Exit && isProgramEnd(Name)) ||
+         namesCallee(T.Pattern.Expr.get(), Name) ||
+         namesCallee(T.Pattern.Init.get(), Name) ||
+         llvm::any_of(T.Operands, [&](const auto &Part) {
+           return namesCallee(*Part, Name);
+         });
+}
+
+bool hasTransition(const Automaton &A,
+                   llvm::function_ref<bool(const Transition &)> Is) {
+  return llvm::any_of(A.States, [&](const State &S) {
+    return llvm::any_of(S.Transitions, Is);
+  });
+}
+
+bool observesCallsOf(const Automaton &A, StringRef Name) {
+  return hasTransition(
+      A, [&](const Transition &T) { return namesCallee(*T.When, Name); });
+}
+
+/// Adds the names in \p E to \p Words.
+void addWords(const CExpr *E, llvm::StringSet<> &Words) {
+  if (!E)
+    return;
+  Words.insert(E->Text);
+  for (const auto &Part : E->Operands)
+    addWords(Part.get(), Words);
+}
+
+void addWords(const Trigger &T, llvm::StringSet<> &Words) {
+  addWords(T.Pattern.Expr.get(), Words);
+  addWords(T.Pattern.Init.get(), Words);
+  for (const auto &Part : T.Operands)
+    addWords(*Part, Words);
+}
+
+/// Returns true if \p A treats a call of \p Name differently if the unit defines it.
+bool dependsOnDefinition(const Automaton &A, StringRef Name) {
+  return hasTransition(A, [&](const Transition &T) {
+    return T.Where &&
+           (mentions(*T.Where, TypeTest::Kind::Defined) ||
+            mentions(*T.Where, TypeTest::Kind::Library)) &&
+           namesCallee(*T.When, Name);
+  });
+}
+
+bool callsProgramEnd(const FunctionDecl &F) {
+  bool Found = false;
+  forEachIn(F.getBody(), [&](const Stmt *S) {
+    const auto *Call = dyn_cast<CallExpr>(S);
+    Found |= Call && Call->getDirectCallee() &&
+             isProgramEnd(Call->getDirectCallee()->getName());
+  });
+  return Found;
+}
+
+/// Returns what \p A cannot observe across units because of \p D, as a clause whose subject is \p D, or null.
+const char *findLimit(const Automaton &A, const llvm::StringSet<> &Observed,
+                      const ValueDecl &D, UnitCFAs &CFAs) {
+  const auto *F = dyn_cast<FunctionDecl>(&D);
+  if (!F)
+    return D.isReferenced() &&
+                   cast<VarDecl>(D)
+                       .getMostRecentDecl()
+                       ->getType()
+                       ->isIncompleteArrayType() &&
+                   isDefinedInOtherUnit(D) && usesBuildingBlock(A, "INBOUNDS")
+               ? "has a length that only another unit knows"
+               : nullptr;
+  const StringRef Name = F->getName();
+  if (F->isMain() && F->isReferenced() && !F->hasBody() &&
+      (reactsAtEnd(A) || A.States[A.Initial].Where == At::Init ||
+       hasTransition(A, [](const Transition &T) {
+         return mentions(*T.When, Trigger::Kind::Entry);
+       })))
+    return "is called here, which its unit takes for a new run of the program";
+  if (F->doesThisDeclarationHaveABody() && F->isExternallyVisible() &&
+      !F->isInlined()) {
+    if (isProgramEnd(Name) && !F->isNoReturn() && !callsProgramEnd(*F))
+      return "may return, but other units assume that it ends the program";
+    if (Observed.contains(Name) && dependsOnDefinition(A, Name))
+      return "is defined here, but other units take it for the library's";
+  }
+  if (F->isFirstDecl() && F->isReferenced() && Observed.contains(Name) &&
+      llvm::none_of(
+          getIndirectCallees(CFAs.Context),
+          [&](const IndirectCallee &Known) { return Known.Name == Name; }) &&
+      CFAs.calls().takesAddressOf(Name))
+    return "may be called through a pointer, unnoticed in units that do not "
+           "declare it";
+  return nullptr;
+}
+
+bool hasProgramState(const Automaton &A) {
+  return !A.isPerLoopOrFunction() &&
+         (A.States.size() > 1 || !A.Locals.empty() || !A.BlockSets.empty() ||
+          !A.ElementSets.empty());
+}
+
+} // namespace
+
+bool isSharedByUnits(const Automaton &A) {
+  // Each unit numbers the allocations and the elements of sets differently.
+  return hasProgramState(A) && A.ForEach != Automaton::Each::Allocation &&
+         A.ElementSets.empty();
+}
+
+void allowOtherUnits(UnitCFAs &CFAs, ArrayRef<WovenAutomaton> Woven) {
+  CFAs.HasMain = false;
+  CFAs.IsPart = llvm::any_of(Woven, [](const WovenAutomaton &W) {
+    return isSharedByUnits(*W.A) && W.A->States.size() > 1;
+  });
+}
+
+llvm::StringSet<> findObservedFunctions(const Automaton &A,
+                                        ArrayRef<const ValueDecl *> Decls) {
+  // Comparing each of thousands of names with each pattern would be slow.
+  llvm::StringSet<> Words, Observed;
+  bool MayNameAny = false;
+  for (const State &S : A.States)
+    for (const Transition &T : S.Transitions) {
+      addWords(*T.When, Words);
+      MayNameAny |= mentions(*T.When, Trigger::Kind::FunctionCall);
+    }
+  for (const ValueDecl *D : Decls)
+    if (const StringRef Name = D->getName();
+        isa<FunctionDecl>(D) && (D->isReferenced() || D->hasBody()) &&
+        (MayNameAny || Words.contains(Name) || isNamed(Name) ||
+         isUserSpecified(Name)) &&
+        observesCallsOf(A, Name))
+      Observed.insert(Name);
+  return Observed;
+}
+
+void declareIndirectCallees(UnitWeave &Unit) {
+  ASTContext &Context = Unit.Context;
+  TranslationUnitDecl *Scope = Context.getTranslationUnitDecl();
+  const SourceManager &SM = Context.getSourceManager();
+  const SourceLocation End = SM.getLocForEndOfFile(SM.getMainFileID());
+  for (const IndirectCallee &Callee : getIndirectCallees(Context)) {
+    const DeclarationName Name(&Context.Idents.get(Callee.Name));
+    if (!Scope->lookup(Name).empty() ||
+        llvm::none_of(Unit.Automata, [&](const Automaton *A) {
+          return observesCallsOf(*A, Callee.Name);
+        }))
+      continue;
+    auto *F = FunctionDecl::Create(
+        Context, Scope, End, End, Name,
+        Context.getFunctionType(Callee.Result, Callee.Parameters,
+                                FunctionProtoType::ExtProtoInfo()),
+        nullptr, SC_Extern);
+    SmallVector<ParmVarDecl *, 2> Parameters;
+    for (const QualType Type : Callee.Parameters)
+      Parameters.push_back(ParmVarDecl::Create(
+          Context, F, End, End, nullptr, Type, nullptr, SC_None, nullptr));
+    F->setParams(Parameters);
+    F->setImplicit();
+    Scope->addDecl(F);
+  }
+}
+
+void reportCallsOfOtherUnits(UnitWeave &Unit, ArrayRef<Site> Sites) {
+  for (const Site &S : Sites) {
+    const auto *Call = dyn_cast_or_null<CallExpr>(S.E->Op.Node);
+    const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+    if (!F || !isDefinedInOtherUnit(*F))
+      continue;
+    for (const Reaction &R : S.Reactions)
+      for (const Alternative &Alt : R.Alternatives)
+        if (namesCallee(*Alt.T->When, "UNKNOWN")) {
+          Unit.Gaps.push_back({Call->getExprLoc(),
+                               "'" + F->getNameAsString() +
+                                   "' is treated as an unknown function",
+                               MergeUnits});
+          Unit.Report.addCaveat(S.Automaton, Unit.Gaps.back().Reason);
+        }
+  }
+}
+
+void reportLimitsOfUnits(UnitWeave &Unit, UnitCFAs &CFAs) {
+  const ASTContext &Context = Unit.Context;
+  if (Unit.Opts.Others == OtherUnits::None || !hasOtherUnits(Context))
+    return;
+  const std::vector<const ValueDecl *> Linked = getLinkedDecls(Context);
+  for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
+    const Automaton &A = *Unit.Automata[I];
+    const auto Report = [&](SourceLocation Loc, const Twine &Reason) {
+      if (Context.getSourceManager().isInSystemHeader(Loc))
+        Loc = {};
+      Unit.Gaps.push_back({Loc, Reason.str(), MergeUnits});
+      Unit.Report.addCaveat(I, Reason.str());
+      Unit.Report.addAlarmCaveat(I, "the merged program has it too");
+    };
+    if (hasProgramState(A) && !(Unit.IsOpen && isSharedByUnits(A)))
+      Report({}, "the state of automaton '" + A.Name +
+                     "' is not shared with other units");
+    if (!Unit.IsOpen)
+      continue;
+    if (const NamedDecl *D =
+            reactsAtEnd(A) ? SharedHandlers::findUnsupported(Context) : nullptr)
+      Report(
+          D->getLocation(),
+          "'" + D->getName() +
+              "' changes how the program ends, which other units do not know");
+    const llvm::StringSet<> Observed = findObservedFunctions(A, Linked);
+    for (const ValueDecl *D : Linked)
+      if (const char *Limit = findLimit(A, Observed, *D, CFAs))
+        Report(D->getLocation(), "'" + D->getName() + "' " + Limit);
+  }
+}
+
+} // namespace transver

@@ -1,0 +1,21 @@
+/* Replaces the part "globals" of table-of-blocks.c in a program of several units. */
+#include "holes.h"
+#define GLOBALS /* Scans each global variable of the unit. */
+
+/*- units */
+struct SET_unit { void (*scan_globals)(void); struct SET_unit *next; };
+LINKAGE struct SET_unit *SET_units = 0;
+
+/*- register */
+static void SET_scan_globals(void) { GLOBALS }
+__attribute__((constructor)) static void SET_register(void) {
+  static struct SET_unit unit = {SET_scan_globals, 0};
+  unit.next = SET_units;
+  SET_units = &unit;
+}
+
+/*- globals */
+static void SET_globals(void) {
+  struct SET_unit *unit;
+  for (unit = SET_units; unit; unit = unit->next) unit->scan_globals();
+}
