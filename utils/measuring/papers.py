@@ -146,6 +146,7 @@ def main():
     parser.add_argument("--seed", type=int, default=1, help="seed for drawing the tasks (1)")
     parser.add_argument("--timelimit", type=int, default=900, help="CPU seconds for each run (900, as in the papers)")
     parser.add_argument("--property", action="append", choices=FORMULAS, help="only these")
+    parser.add_argument("--column", action="append", help="only these, such as CBMC-R")
     parser.add_argument("--cpachecker", default=os.getenv("TRANSVER_CPACHECKER") or shutil.which("cpachecker"),
                         help="bin/cpachecker of a CPAchecker")
     parser.add_argument("-o", type=pathlib.Path, default=pathlib.Path("comparison"), help="the output directory (comparison)")
@@ -155,6 +156,9 @@ def main():
     options = ["--timelimit", f"{args.timelimit}s", "--memorylimit", "15GB", "--limitCores", "2", *sys.argv[end + 1:]]
     tools = harness.Tools(args.build)
     columns = find_columns(args, tools)
+    if unknown := set(args.column or []) - {column.name for column in columns}:
+        raise harness.Fail(f"no column '{unknown.pop()}'; there are {', '.join(column.name for column in columns)}")
+    columns = [column for column in columns if not args.column or column.name in args.column]
     candidates = collections.defaultdict(list)
     for task in evaluate.tasks_of(sorted(set(definitions(args.paths))), args.property or FORMULAS):
         candidates[task.property].append(task)
