@@ -189,71 +189,42 @@ void reportSharedCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   }
 }
 
-void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
-  for (const Automaton *A : Unit.Automata)
-    if (!A->Caveat.empty() && !A->IfLiterals)
-      addGap(Unit, A->Caveat,
-             A->IfEndless ? "check that the program terminates"
-                          : UseOtherEngines);
-  if (!Unit.Report.keepsOperations() && wantsMoreGaps(Unit))
-    reportSharedCaveats(Unit, CFAs);
-  const bool HasReport = !Unit.Opts.Report.empty();
-  if (!HasReport && !wantsMoreGaps(Unit))
-    return;
+namespace {
+
+/// Adds a soundness caveat to each automaton that satisfies a predicate.
+struct CaveatReporter {
+  /// \p ComputeReason returns the text of the caveat, or an empty string if there
+  /// is none, and is called at most once. \p Add determines to which engines the
+  /// caveat applies.
+  void operator()(llvm::function_ref<bool(const Automaton &)> Concerns,
+                  llvm::function_ref<std::string()> ComputeReason,
+                  void (ReportBuilder::*Add)(unsigned, StringRef) =
+                      &ReportBuilder::addCaveat,
+                  bool IsGap = true) const {
+    if (Unit.Opts.Report.empty() && !(IsGap && wantsMoreGaps(Unit)))
+      return;
+    std::optional<std::string> Reason;
+    for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
+      if (!Concerns(*Unit.Automata[I]))
+        continue;
+      if (!Reason)
+        Reason = ComputeReason();
+      if (!Reason->empty())
+        (Unit.Report.*Add)(I, *Reason);
+    }
+    if (IsGap && Reason && !Reason->empty())
+      addGap(Unit, *Reason);
+  }
+
+  UnitWeave &Unit;
+};
+
+} // namespace
+
+/// Reports the calls, conversions and array lengths that no check covers.
+static void reportUncheckedCalls(UnitWeave &Unit, UnitCFAs &CFAs) {
   ASTContext &Context = Unit.Context;
-  // Adds a soundness caveat to each automaton that satisfies Concerns.
-  // ComputeReason returns the text of the caveat, or an empty string if there
-  // is none, and is called at most once. Add determines to which engines the
-  // caveat applies.
-  const auto AddCaveat =
-      [&](llvm::function_ref<bool(const Automaton &)> Concerns,
-          llvm::function_ref<std::string()> ComputeReason,
-          void (ReportBuilder::*Add)(unsigned, StringRef) =
-              &ReportBuilder::addCaveat,
-          bool IsGap = true) {
-        if (!HasReport && !(IsGap && wantsMoreGaps(Unit)))
-          return;
-        std::optional<std::string> Reason;
-        for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
-          if (!Concerns(*Unit.Automata[I]))
-            continue;
-          if (!Reason)
-            Reason = ComputeReason();
-          if (!Reason->empty())
-            (Unit.Report.*Add)(I, *Reason);
-        }
-        if (IsGap && Reason && !Reason->empty())
-          addGap(Unit, *Reason);
-      };
-  AddCaveat(
-      [&](const Automaton &A) { return Unit.Shadow && !A.Shadows.empty(); },
-      [&] { return Unit.Shadow->getSoundnessCaveat(); },
-      &ReportBuilder::addCaveat, /*IsGap=*/false);
-  AddCaveat(usesAssigned, [&] {
-    return findUntrackedUninitRead(Context, Unit.Known, Unit.IsOpen);
-  });
-  AddCaveat(matchesAccesses, [&] { return findUnobservedAccess(Context); });
-  AddCaveat(
-      [&](const Automaton &A) {
-        return Unit.Opts.Prof != Profile::Native &&
-               usesBuildingBlock(A, "WITHIN");
-      },
-      [&] { return findUnobservedLifetimeEnd(Context); },
-      &ReportBuilder::addSharedCaveat);
-  AddCaveat([&](const Automaton &A) { return missesAtomics(A, Context); },
-            [] { return "accesses by atomic builtins are not checked"; });
-  AddCaveat([&](const Automaton &A) { return missesComplex(A, Context); },
-            [] { return "operations on complex integers are not checked"; },
-            &ReportBuilder::addSharedCaveat);
-  // Verifiers align every object more strictly than a compiler must.
-  AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "ALIGNED"); },
-            [&] {
-              const Expr *E = findMisalignedPointer(Context);
-              return E ? appendLocation(
-                             "the alignment of this pointer is not known",
-                             E->getExprLoc(), Context)
-                       : "";
-            });
+  const CaveatReporter AddCaveat{Unit};
   const auto Calls = [&]() -> auto & { return getUncheckedCalls(Unit); };
   AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "INBOUNDS"); },
             [&] { return Calls().findInvalidAccess(); },
@@ -302,6 +273,48 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
                          : "";
             },
             &ReportBuilder::addUniversalCaveat);
+}
+
+void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
+  for (const Automaton *A : Unit.Automata)
+    if (!A->Caveat.empty() && !A->IfLiterals)
+      addGap(Unit, A->Caveat,
+             A->IfEndless ? "check that the program terminates"
+                          : UseOtherEngines);
+  if (!Unit.Report.keepsOperations() && wantsMoreGaps(Unit))
+    reportSharedCaveats(Unit, CFAs);
+  ASTContext &Context = Unit.Context;
+  const CaveatReporter AddCaveat{Unit};
+  AddCaveat(
+      [&](const Automaton &A) { return Unit.Shadow && !A.Shadows.empty(); },
+      [&] { return Unit.Shadow->getSoundnessCaveat(); },
+      &ReportBuilder::addCaveat, /*IsGap=*/false);
+  AddCaveat(usesAssigned, [&] {
+    return findUntrackedUninitRead(Context, Unit.Known, Unit.IsOpen);
+  });
+  AddCaveat(matchesAccesses, [&] { return findUnobservedAccess(Context); });
+  AddCaveat(
+      [&](const Automaton &A) {
+        return Unit.Opts.Prof != Profile::Native &&
+               usesBuildingBlock(A, "WITHIN");
+      },
+      [&] { return findUnobservedLifetimeEnd(Context); },
+      &ReportBuilder::addSharedCaveat);
+  AddCaveat([&](const Automaton &A) { return missesAtomics(A, Context); },
+            [] { return "accesses by atomic builtins are not checked"; });
+  AddCaveat([&](const Automaton &A) { return missesComplex(A, Context); },
+            [] { return "operations on complex integers are not checked"; },
+            &ReportBuilder::addSharedCaveat);
+  // Verifiers align every object more strictly than a compiler must.
+  AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "ALIGNED"); },
+            [&] {
+              const Expr *E = findMisalignedPointer(Context);
+              return E ? appendLocation(
+                             "the alignment of this pointer is not known",
+                             E->getExprLoc(), Context)
+                       : "";
+            });
+  reportUncheckedCalls(Unit, CFAs);
   // Unlike the engines, the analyses that discharge assertions take an address as an arbitrary number.
   const auto NeedsEngine = [&](const Automaton &A) {
     return !llvm::is_contained(A.Native, "static own-code") ||

@@ -1,7 +1,7 @@
 // A loop that reads to the end of a file is not known to terminate if a callee may reopen the file.
-// RUN: %transform --value-analysis=yes --property termination --report %t.json %s -o %t.i -- -DREOPEN= && %not grep '"woven": *[1-9]' %t.json
-// RUN: %transform --value-analysis=yes --property termination --report %t.json %s -o %t.i -- '-DREOPEN=reopen()' && grep '"woven": *[1-9]' %t.json
-// RUN: %transform --value-analysis=yes --property termination --report %t.json %s -o %t.i -- '-DREOPEN=hook()' && grep '"woven": *[1-9]' %t.json
+// RUN: %transform --value-analysis=yes --property termination --report %t.json %s -o %t.i -- -DREOPEN= && grep terminatingLoops %t.json
+// RUN: %transform --value-analysis=yes --property termination --report %t.json %s -o %t.i -- '-DREOPEN=reopen()' && %not grep terminatingLoops %t.json
+// RUN: %transform --value-analysis=yes --property termination --report %t.json %s -o %t.i -- '-DREOPEN=hook()' && %not grep terminatingLoops %t.json
 #include <fcntl.h>
 #include <unistd.h>
 static void (*hook)(void);

@@ -18,7 +18,7 @@ int main(void) {
     if (i == 9)
       i = 4;
     else
-      i = 7 - i + *p - *p;
+      i = z.x + 3 - i + *p - *p;
     z.x = z.x;
     p = &a[i % 2];
     z.y = z.y / 2 + 0.25;

@@ -369,11 +369,13 @@ std::string findUnobservedLifetimeEnd(ASTContext &Context) {
 
 std::string findUntrackedPointer(ASTContext &Context, bool IsOpen) {
   const FunctionDecl *Main = functionNamed("main", Context);
-  if (IsOpen || !Main || !Main->hasBody())
+  if (!Main || !Main->hasBody())
     return FromElsewhere;
   UntrackedPointerFinder Finder(Context);
   Finder.run(*Main->getDefinition());
-  return Finder.Reason ? appendLocation(Finder.Reason, Finder.At, Context) : "";
+  if (Finder.Reason)
+    return appendLocation(Finder.Reason, Finder.At, Context);
+  return IsOpen ? FromElsewhere : "";
 }
 
 } // namespace transver

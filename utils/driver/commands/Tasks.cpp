@@ -184,10 +184,16 @@ public:
     }
     std::string Report = Dir.file("report" + std::to_string(Slot));
     std::string Log = Dir.file("log" + std::to_string(Slot));
-    std::vector<std::string> Command = {
-        DriverPath,   "transform",     "--form=preprocessed",
-        "--property", J.Property.File, "-o",
-        Program,      "--report",      Report};
+    std::vector<std::string> Command = {DriverPath,
+                                        "transform",
+                                        "--form=preprocessed",
+                                        "--program=whole",
+                                        "--property",
+                                        J.Property.File,
+                                        "-o",
+                                        Program,
+                                        "--report",
+                                        Report};
     Command.insert(Command.end(), Given.begin(), Given.end());
     Command.insert(Command.end(), {Input, "--"});
     if (J.Task.Is32)
