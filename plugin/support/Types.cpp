@@ -133,6 +133,16 @@ std::string typeSuffix(QualType Type, const ASTContext &Context) {
   return Suffix;
 }
 
+QualType writtenType(const Expr *E, QualType Type) {
+  const auto *L = dyn_cast<CompoundLiteralExpr>(E);
+  const auto *List = L && L->getLParenLoc().isInvalid()
+                         ? dyn_cast<InitListExpr>(L->getInitializer())
+                         : nullptr;
+  return List && List->getNumInits() == 1
+             ? List->getInit(0)->getType().getUnqualifiedType()
+             : Type;
+}
+
 bool isComma(const Expr &E) {
   const auto *B = dyn_cast<BinaryOperator>(E.IgnoreImpCasts());
   return B && B->getOpcode() == BO_Comma;

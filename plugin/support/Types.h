@@ -43,6 +43,11 @@ bool isKnown(clang::QualType Type);
 /// Returns an identifier fragment for Type, such as `unsigned_long` or `ptr`.
 std::string typeSuffix(clang::QualType Type, const clang::ASTContext &Context);
 
+/// Returns \p Type, the type of the argument \p E, unless the parameter is a
+/// transparent union, as in `accept(s, 0, 0)`. Clang then wraps the argument in
+/// an implicit compound literal, and the result is its type as written.
+clang::QualType writtenType(const clang::Expr *E, clang::QualType Type);
+
 /// Returns true if E is an unparenthesized comma expression.
 bool isComma(const clang::Expr &E);
 

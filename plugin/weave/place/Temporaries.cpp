@@ -100,19 +100,6 @@ bool BlockTemporaries::isUnnameableBefore(const TypeDecl &Named,
          Locals->isShadowed(&Named, At, Statement.Begin);
 }
 
-/// Returns the type of the argument \p E as written. For a transparent union
-/// parameter, as in `accept(s, 0, 0)`, Clang wraps the argument in an implicit
-/// compound literal.
-static QualType writtenType(const Expr *E, QualType Type) {
-  const auto *L = dyn_cast<CompoundLiteralExpr>(E);
-  const auto *FormBuilder = L && L->getLParenLoc().isInvalid()
-                                ? dyn_cast<InitListExpr>(L->getInitializer())
-                                : nullptr;
-  return FormBuilder && FormBuilder->getNumInits() == 1
-             ? FormBuilder->getInit(0)->getType().getUnqualifiedType()
-             : Type;
-}
-
 HeldValue BlockTemporaries::keep(const Expr *E, QualType Type, Use U) {
   Type = writtenType(E, Type);
   // A struct with const members cannot be assigned, so initialize a compound

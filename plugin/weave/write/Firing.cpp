@@ -63,7 +63,7 @@ Code captureText(Firing &F, unsigned Number) {
     return F.pass(F.Program.nameOf(B.Variable), B.Variable->getType());
   if (!B.E)
     return F.problem("'$" + Twine(Number) + "' is not bound here");
-  const Code Value = F.pass(F.operand(B.E), B.E->getType());
+  const Code Value = F.pass(F.operand(B.E), writtenType(B.E, B.E->getType()));
   const QualType Type = typeAsCalled(*F.Alt, B.E, F.Context);
   return Type.isNull() || !isVisibleAtFileScope(Type)
              ? Value
