@@ -178,8 +178,7 @@ Code SiteWriter::reactions(Firing &F) {
   if (!Only)
     return translateReactions(F);
   F.Alt = Only;
-  return Templates.ByTransition
-      .try_emplace({F.S.Automaton, Only->T}, F, translateReactions)
+  return Templates.ByTransition.try_emplace({F.S.Automaton, Only->T}, F)
       .first->second.fill(F);
 }
 

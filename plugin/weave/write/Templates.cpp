@@ -3,6 +3,7 @@
 #include "weave/write/Templates.h"
 #include "automaton/CParser.h"
 #include "automaton/print/Print.h"
+#include "weave/write/Reactions.h"
 
 using namespace clang;
 
@@ -55,13 +56,19 @@ const Alternative *templateOf(const Site &S, const UnitWeave &Unit) {
   return Alt && Alt->T->To != Transition::Target::Goal ? Alt : nullptr;
 }
 
-SiteTemplate::SiteTemplate(Firing F, llvm::function_ref<Code(Firing &)> Write) {
-  F.Template = this;
-  Tree = Write(F);
-  Problem = F.Problem;
+SiteTemplate::SiteTemplate(const Firing &F) {
+  buildTree(F, /*Ones=*/0);
   for (const auto &[E, Text] : Holes)
     if (E)
       noteDependencies(*E, F.G);
+}
+
+const Code &SiteTemplate::buildTree(Firing F, unsigned Ones) {
+  F.Template = this;
+  CurrentOnes = Ones;
+  const Code Tree = translateReactions(F);
+  Problem = F.Problem;
+  return Trees[Ones] = Tree;
 }
 
 void SiteTemplate::noteDependencies(const CExpr &E, const Ghosts &G) {
@@ -83,18 +90,25 @@ Code SiteTemplate::holeFor(const CExpr *E) {
     printExpr(OS, *E, nullptr);
   for (unsigned I = 0; I < Holes.size(); ++I)
     if (Holes[I].second == OS.str())
-      return c::hole(I);
+      return I < MaxOnes && CurrentOnes >> I & 1 ? Code(1) : c::hole(I);
   Holes.push_back({E, OS.str()});
   return c::hole(Holes.size() - 1);
 }
 
-Code SiteTemplate::fill(Firing &F) const {
+Code SiteTemplate::fill(Firing &F) {
   if (!Problem.empty())
     return F.problem(Problem);
   Codes Values;
   for (const auto &[E, Text] : Holes)
     Values.push_back(E ? F.expression(*E) : F.where());
-  return c::fill(Tree, Values);
+  // A reader should not see a conjunct that is true at this site.
+  unsigned Ones = 0;
+  for (unsigned I = 0; I < Values.size() && I < MaxOnes; ++I)
+    if (F.Unit.Opts.IsReadable && F.Problem.empty() && Values[I].text() == "1")
+      Ones |= 1u << I;
+  const auto Known = Trees.find(Ones);
+  return c::fill(Known != Trees.end() ? Known->second : buildTree(F, Ones),
+                 Values);
 }
 
 namespace {

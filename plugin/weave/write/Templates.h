@@ -46,8 +46,8 @@ const Alternative *templateOf(const Site &S, const UnitWeave &Unit);
 /// matches.
 class SiteTemplate {
 public:
-  /// Builds the template by calling \p Write on \p F.
-  SiteTemplate(Firing F, llvm::function_ref<Code(Firing &)> Write);
+  /// Builds the template for the transition F.Alt.
+  explicit SiteTemplate(const Firing &F);
 
   /// Returns the placeholder that stands for the automaton expression \p E in
   /// the template, or for the source location of the site if \p E is null.
@@ -55,7 +55,7 @@ public:
   Code holeFor(const CExpr *E);
   /// Returns the code for the site F.S, by filling in the template's
   /// placeholders.
-  Code fill(Firing &F) const;
+  Code fill(Firing &F);
 
   /// DependsOnlyOnLValue is true if the template depends on nothing at a site
   /// but the address and size of at most one captured lvalue. LValue is the
@@ -64,12 +64,17 @@ public:
   std::optional<unsigned> LValue;
 
 private:
+  const Code &buildTree(Firing F, unsigned Ones);
   void noteDependencies(const CExpr &E, const Ghosts &G);
 
   /// For each placeholder, the automaton expression that it stands for and
   /// the text of that expression.
   llvm::SmallVector<std::pair<const CExpr *, std::string>, 4> Holes;
-  Code Tree;
+  /// The variants of the code. A key has a bit for each of the first MaxOnes
+  /// placeholders, which is set if the variant has the constant 1 in its place.
+  llvm::SmallDenseMap<unsigned, Code, 2> Trees;
+  static constexpr unsigned MaxOnes = 8;
+  unsigned CurrentOnes = 0; ///< The key of the variant that is being built.
   /// The reason why the transition cannot be translated at any site, or an
   /// empty string.
   std::string Problem;

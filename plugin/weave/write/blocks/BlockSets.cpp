@@ -7,6 +7,12 @@ using namespace clang;
 
 namespace transver {
 
+/// True if \p E can be passed as an address or a size without a cast.
+static bool isUnsignedNumber(const CExpr &E) {
+  return E.K == CExpr::Kind::Number || isBlock(E, "BASE") ||
+         isBlock(E, "ADDRESS") || isBlock(E, "SIZE");
+}
+
 /// Translates an operation on a set of allocations to a call of the C function
 /// that implements it. Addresses are passed as integers, except that ADD
 /// receives a pointer.
@@ -21,12 +27,18 @@ static Code expandSetOperation(Firing &F, const CExpr &Call) {
   // validity, omit the base pointer argument, which that test does not take.
   const bool IsKnown = Function.text() == ValidMemory;
   Codes Arguments;
-  for (const auto &Each : llvm::drop_begin(Call.Operands, IsKnown ? 3 : 2))
-    Arguments.push_back(c::cast(!Arguments.empty() ? F.Unit.AddressType
-                                : IsKnown          ? "const void *"
-                                : Keyword == "ADD" ? "void *"
-                                                   : F.Unit.AddressType,
-                                c::primary(F.expression(*Each))));
+  for (const auto &Each : llvm::drop_begin(Call.Operands, IsKnown ? 3 : 2)) {
+    const bool TakesPointer =
+        Arguments.empty() && (IsKnown || Keyword == "ADD");
+    const Code Value = F.expression(*Each);
+    Arguments.push_back(!TakesPointer && F.Unit.isForReader() &&
+                                isUnsignedNumber(*Each)
+                            ? Value
+                            : c::cast(!TakesPointer ? F.Unit.AddressType
+                                      : IsKnown     ? "const void *"
+                                                    : "void *",
+                                      c::primary(Value)));
+  }
   const Code Whole = c::call(Function, Arguments);
   return Event.empty() ? Whole : c::parens(c::list({Event, Whole}));
 }
