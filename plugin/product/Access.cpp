@@ -115,12 +115,14 @@ bool isTrailing(const Expr *Array) {
   const auto *Member = dyn_cast<MemberExpr>(Array);
   const auto *Field =
       Member ? dyn_cast<FieldDecl>(Member->getMemberDecl()) : nullptr;
-  if (!Field)
-    return false;
-  unsigned Count = 0;
-  for ([[maybe_unused]] const FieldDecl *F : Field->getParent()->fields())
-    ++Count;
-  return Field->getParent()->isUnion() || Field->getFieldIndex() + 1 == Count;
+  return Field && isTrailing(*Field);
+}
+
+bool isTrailing(const FieldDecl &Array) {
+  const RecordDecl *Parent = Array.getParent();
+  return Parent->isUnion() ||
+         Array.getFieldIndex() + 1 ==
+             std::distance(Parent->field_begin(), Parent->field_end());
 }
 
 bool isIndirect(const Expr *LValue) {

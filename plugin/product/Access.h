@@ -71,6 +71,7 @@ void addressesTakenIn(const clang::Stmt *S,
 /// Returns true if \p Array is the last member of a struct or any member of a
 /// union, and so may extend past its declared length.
 bool isTrailing(const clang::Expr *Array);
+bool isTrailing(const clang::FieldDecl &Array);
 
 } // namespace transver
 

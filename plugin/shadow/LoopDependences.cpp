@@ -2,6 +2,7 @@
 
 #include "shadow/LoopDependences.h"
 #include "support/Children.h"
+#include "support/Fits.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace clang;
@@ -141,8 +142,23 @@ private:
     return Node;
   }
 
-  /// Visits the operands that determine which object \p LValue denotes.
-  void address(const Expr *LValue) {
+  /// Returns the array that \p E indexes, if types and constants show that the
+  /// index is valid, as in `ring[n % 4]`. Otherwise returns null.
+  const Expr *findSafelyIndexedArray(const ArraySubscriptExpr &E) const {
+    const Expr *Array = E.getBase()->IgnoreParenImpCasts();
+    const auto *Type = Context.getAsConstantArrayType(Array->getType());
+    Interval Index;
+    return Type && Array->isLValue() &&
+                   intervalOf(E.getIdx(), Context, Index) &&
+                   !Index.Low.isNegative() &&
+                   Index.High.ult(Type->getSize().getZExtValue())
+               ? Array
+               : nullptr;
+  }
+
+  /// Visits the operands that determine which object \p LValue denotes. Those that
+  /// cannot make it invalid matter only to the node \p To.
+  void address(const Expr *LValue, unsigned To) {
     LValue = LValue->IgnoreParens();
     requireFixedSize(LValue->getType());
     const auto *U = dyn_cast<UnaryOperator>(LValue);
@@ -151,8 +167,13 @@ private:
                  CompoundLiteralExpr, clang::StringLiteral, PredefinedExpr>(
                 LValue))
       return giveUp();
-    if (isa<ArraySubscriptExpr>(LValue))
+    if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(LValue)) {
+      if (const Expr *Array = findSafelyIndexedArray(*Subscript)) {
+        value(Subscript->getIdx(), To);
+        return address(Array, To);
+      }
       executionDecides();
+    }
     for (const Stmt *Child : LValue->children())
       value(cast<Expr>(Child), Decides);
   }
@@ -173,7 +194,7 @@ private:
                                                                       : To]
         .push_back(Stored);
     value(B ? B->getRHS() : nullptr, Stored);
-    address(Target);
+    address(Target, Stored);
     if (isErrno(Target))
       return;
     if (Reloads)
@@ -253,7 +274,7 @@ private:
       return;
     E = E->IgnoreParens();
     if (E->isGLValue())
-      return address(E);
+      return address(E, To);
     requireFixedSize(E->getType());
     if (const Expr *Target = targetOf(E))
       return assignment(*E, Target, To);
@@ -269,7 +290,7 @@ private:
       const Expr *From = Cast->getSubExpr();
       if (!isErrno(From))
         add(Reads, Paths.locate(From), To, From);
-      return address(From);
+      return address(From, To);
     }
     if (B && B->isCommaOp()) {
       value(B->getLHS(), Unused);

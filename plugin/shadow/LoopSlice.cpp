@@ -1,6 +1,7 @@
 //===- LoopSlice.cpp - The objects that decide a loop ---------------------===//
 
 #include "shadow/LoopSlice.h"
+#include "product/Access.h"
 #include "product/LoopOutcome.h"
 #include "support/Children.h"
 #include "support/Types.h"
@@ -165,8 +166,10 @@ private:
   bool isFixed(const ObjectPath &P) {
     return isNameable(P) && !P.isBitField() && baseOf(P).ValidAfter.empty();
   }
+  bool isPlainArray(const ObjectPath &P) const;
   bool canWatch(const ObjectPath &P) {
-    return P.type()->isScalarType() && !P.isBitField() && isNameable(P);
+    return (P.type()->isScalarType() || isPlainArray(P)) && !P.isBitField() &&
+           isNameable(P);
   }
   const Expr *findGuardPosition(const LoopAccess &Read) const;
   void need(unsigned Node);
@@ -253,10 +256,32 @@ const LoopSlicer::BaseInfo &LoopSlicer::baseOf(const ObjectPath &P) {
   return Info;
 }
 
+/// True if \p P is an aligned array of scalars that has its declared length, and
+/// is small enough to be copied.
+bool LoopSlicer::isPlainArray(const ObjectPath &P) const {
+  constexpr unsigned MaxBytes = 4096;
+  const auto *Array = Context.getAsConstantArrayType(P.type());
+  if (!Array || !isVisibleAtFileScope(P.type()) ||
+      Context.getTypeSizeInChars(Array).getQuantity() > MaxBytes)
+    return false;
+  const QualType Element = Context.getBaseElementType(Array);
+  if (!Element->isScalarType() ||
+      llvm::any_of(P.Steps, [&](const ObjectPath::Selector &Step) {
+        return Step.Field && Context.getDeclAlign(Step.Field) <
+                                 Context.getTypeAlignInChars(Element);
+      }))
+    return false;
+  if (P.isInVariable())
+    return true;
+  const FieldDecl *Field = P.Steps.back().Field;
+  return Field && (!isTrailing(*Field) ||
+                   (!Element->isCharType() && Array->getSize().ugt(1)));
+}
+
 bool LoopSlicer::isNameable(const ObjectPath &P) {
   const QualType T = P.type();
-  // Only the size of a scalar is certain: a struct may be allocated in part.
-  if (!P.Root || !(P.isInVariable() || T->isScalarType()) ||
+  // The size of a struct is not certain, because it may be allocated in part.
+  if (!P.Root || !(P.isInVariable() || T->isScalarType() || isPlainArray(P)) ||
       T->isIncompleteType() || containsVolatile(T, Context))
     return false;
   if (!P.Steps.empty() &&
@@ -354,7 +379,7 @@ void LoopSlicer::save(const LoopAccess &Write, bool OnlyIfAliased) {
     P = {P.Root};
   if (!IsByName &&
       !(isNameable(P) &&
-        (P.type()->isScalarType() ||
+        (P.type()->isScalarType() || (OnlyIfAliased && isPlainArray(P)) ||
          (Write.ByLibrary &&
           (Write.ByLibrary->Extent == LibraryAccess::Size::Unknown ||
            Context.getTypeSizeInChars(P.type()).getQuantity() <=

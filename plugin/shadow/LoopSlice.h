@@ -17,6 +17,8 @@
 //
 // The slice over-approximates. Types matter in one place: writing a number or a
 // member of another type is taken not to change a pointer on a path (C17 6.5p7).
+// An array has its declared length (6.5.6p8), unless it ends a struct and holds
+// characters or a single element.
 //
 //===----------------------------------------------------------------------===//
 

@@ -236,9 +236,9 @@ StateCopies::CopyCode StateCopies::buildCopyCode(const ShadowVariable &S,
   Code Differs = Compare.differs(Value, Copy, T);
   if (Differs.empty())
     return {};
-  const bool ByBytes =
-      hasConstMember(T, Context) ||
-      (T->isArrayType() && Context.getBaseElementType(T)->isBooleanType());
+  const bool ByBytes = hasConstMember(T, Context) ||
+                       (T->isArrayType() && !S.OnlyIfAliased &&
+                        Context.getBaseElementType(T)->isBooleanType());
   // Compare and copy a _Bool as a byte if it may be uninitialized and has no
   // flag, because it may hold a value other than 0 or 1.
   const bool IsUninitialized =
@@ -265,16 +265,26 @@ StateCopies::CopyCode StateCopies::buildCopyCode(const ShadowVariable &S,
   const auto Pointer = [&](StringRef Name) {
     return declare(Context.getPointerType(Element), Name, Context);
   };
+  const uint64_t Count = Context.getConstantArrayElementCount(Array);
+  // A verifier should not have to unwind a loop for an array that is left out.
+  if (S.OnlyIfAliased)
+    return {
+        Differs,
+        c::call(Unit.Shared.function(
+                    "copy_array", "void", "void *to, void *from",
+                    c::statements(
+                        "{ struct array { $0; } *p = to, *q = from; *p = *q; }",
+                        declare(Element, c::quote("elements[$0]", Count).str(),
+                                Context))),
+                {Copy, Value})};
   const Code Copier = Unit.Shared.function(
       "copy", "void",
       c::list({Pointer("__transver_to"), Pointer("__transver_from"),
                "unsigned long n"}),
       "{ unsigned long i; for (i = 0; i < n; i++) __transver_to[i] = "
       "__transver_from[i]; }");
-  return {
-      Differs,
-      c::call(Copier, {c::cast(Pointer(""), Copy), c::cast(Pointer(""), Value),
-                       Context.getConstantArrayElementCount(Array)})};
+  return {Differs, c::call(Copier, {c::cast(Pointer(""), Copy),
+                                    c::cast(Pointer(""), Value), Count})};
 }
 
 Code StateCopies::spell(const ObjectPath &Object, const Place &P) {

@@ -266,14 +266,13 @@ void Shadows::addLog(Instance &Inst) {
   Codes Forget;
   for (const SlicedObject &S : P.Unlogged)
     if (const Code Object = Copies.spell(S.Object, P); !Object.empty()) {
-      const Code If = c::list(
-          {Qualifiers.isValid(Inst, S),
-           P.Watched.empty() ? Code()
-                             : c::quote("!$0", Qualifiers.guardOf(P).Aliased)},
-          " && ");
-      Forget.push_back(
-          If.empty() ? Log.forget(Object)
-                     : c::quote("$0 ? $1 : (void)0", If, Log.forget(Object)));
+      Code Step = Log.forget(Object);
+      if (const Code Valid = Qualifiers.isValid(Inst, S); !Valid.empty())
+        Step = c::quote("$0 ? $1 : (void)0", Valid, Step);
+      if (!P.Watched.empty())
+        Step =
+            c::quote("$0 ? (void)0 : $1", Qualifiers.guardOf(P).Aliased, Step);
+      Forget.push_back(Step);
     }
   const Code Differs = c::call("__transver_log_differs");
   Inst.Differs.push_back(Forget.empty()

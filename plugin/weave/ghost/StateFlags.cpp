@@ -71,6 +71,17 @@ void StateFlags::forget(const Instance &Inst) {
       Flags.clear();
 }
 
+/// Returns the size of \p T, a scalar or an array of scalars, without naming a
+/// type of the program.
+static Code spellSize(QualType T, const ASTContext &Context) {
+  if (const auto *Array = Context.getAsConstantArrayType(T))
+    return c::quote("$0 * $1", Array->getSize().getZExtValue(),
+                    spellSize(Array->getElementType(), Context));
+  return c::quote("sizeof($0)", T->isPointerType()
+                                    ? "void *"
+                                    : typeName(bare(T, Context), Context));
+}
+
 const StateFlags::Guard &StateFlags::guardOf(const Place &P) {
   Guard &G = Guards[&P];
   if (!G.Aliased.empty())
@@ -79,14 +90,10 @@ const StateFlags::Guard &StateFlags::guardOf(const Place &P) {
   Codes Overlaps;
   for (const SlicedObject &S : P.Watched) {
     G.Addresses.push_back(Unit.Fresh.fresh(S.Object.stem() + "_address"));
-    const QualType T = S.Object.type();
-    Overlaps.push_back(
-        c::when(c::quote("($0)p < $1 + sizeof($2) && $1 < ($0)p + n",
-                         Unit.AddressType, G.Addresses.back(),
-                         T->isPointerType()
-                             ? "void *"
-                             : typeName(bare(T, Unit.Context), Unit.Context)),
-                c::assign(G.Aliased, 1)));
+    Overlaps.push_back(c::when(
+        c::quote("($0)p < $1 + $2 && $1 < ($0)p + n", Unit.AddressType,
+                 G.Addresses.back(), spellSize(S.Object.type(), Unit.Context)),
+        c::assign(G.Aliased, 1)));
   }
   Unit.Shared.line(Storage.declarePersistent(c::quote(
       "$0 $1, $2", Unit.AddressType, c::list(G.Addresses), G.Aliased)));
