@@ -349,9 +349,9 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
     New.push_back(effect(Call->getArg(1)));
     return End(c::quote("(long)($0)", Text.of(Call->getArg(0))));
   }
-  if (Plain == "constant_p" || Plain == "object_size")
+  if ((Plain == "constant_p" || Plain == "object_size") && F.getBuiltinID())
     return;
-  if (Plain == "unreachable" || Plain == "trap")
+  if ((Plain == "unreachable" || Plain == "trap") && F.getBuiltinID())
     return End(Stop);
   if (Emitter.Links && Effect == External::Allocates &&
       Known.allocatesUntracked(Call)) {

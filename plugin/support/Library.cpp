@@ -35,6 +35,8 @@ std::vector<std::string> &cachedProgramEnds() {
 /// decorations that headers and the compiler add (`__builtin___memcpy_chk`,
 /// `__isoc99_scanf`) and those of the library models (`__world_real_strtod`).
 StringRef withoutBuiltin(StringRef Name) {
+  if (compat::startsWith(Name, "__builtin_") && table().getEffect(Name))
+    return Name;
   Name.consume_front("__builtin_");
   StringRef Plain = Name;
   if (compat::startsWith(Name, ModelLimitPrefix))

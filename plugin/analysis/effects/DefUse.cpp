@@ -5,6 +5,7 @@
 #include "support/Children.h"
 #include "support/Fits.h"
 #include "support/Parents.h"
+#include "support/Types.h"
 #include "support/Visitor.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/ParentMap.h"
@@ -352,8 +353,18 @@ private:
 
   void readMemory(QualType T) {
     addRead({nullptr, {Sink::Kind::Always, nullptr}});
-    Result.Edges.back().ReadsVolatile |=
-        T.isVolatileQualified() || T->isAtomicType();
+    Result.Edges.back().ReadsVolatile |= containsVolatile(T, Context);
+  }
+
+  /// Records a read of \p LValue, or of the member of it that is selected with
+  /// `.`, which has no edge of its own.
+  void readMemory(const Expr *LValue) {
+    for (const Stmt *P = parentOf(LValue);
+         isa_and_nonnull<ParenExpr, MemberExpr>(P); P = parentOf(P))
+      LValue = cast<Expr>(P);
+    // The elements of an array are read at other edges.
+    readMemory(LValue->getType()->isArrayType() ? Context.VoidPtrTy
+                                                : LValue->getType());
   }
 
   void read(const Expr *E, Sink To) {
@@ -544,7 +555,7 @@ private:
       if (U->getOpcode() == UO_Deref) {
         read(U->getSubExpr(), Always);
         if (!isOnlyAssigned(U))
-          readMemory(U->getType());
+          readMemory(U);
         return;
       }
       read(U->getSubExpr(), canBeUndefined(U) ? Always : valueSink(U));
@@ -558,13 +569,13 @@ private:
       if (!isOnlyAssigned(E) && V)
         addRead({V, valueSink(E)});
       else if (!isOnlyAssigned(E))
-        readMemory(E->getType());
+        readMemory(E);
       return;
     }
     if (const auto *Member = dyn_cast<MemberExpr>(E)) {
       read(Member->getBase(), Always);
       if (!isOnlyAssigned(E))
-        readMemory(E->getType());
+        readMemory(E);
       return;
     }
     if (const auto *Cond = dyn_cast<ConditionalOperator>(E)) {

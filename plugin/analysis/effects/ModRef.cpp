@@ -152,6 +152,9 @@ HiddenEffect UnitEffects::hiddenAt(const CallExpr &Call) const {
                                           : Kind::None,
               F};
     const External Its = effectOfLibraryCall(Call);
+    if (Its == External::Output && HasMemoryStreams &&
+        !compat::startsWith(F->getName(), "__transver_"))
+      return {Kind::Stateful, F};
     if (Its != External::Stateful)
       return {Its == External::Jumps     ? Kind::Jump
               : Its == External::Resizes ? Kind::Resize
@@ -350,6 +353,9 @@ UnitEffects::UnitEffects(UnitCFAs &Unit, const EffectOptions &Opts)
       Graph(CallGraph::get(Unit)),
       FollowsAllCalls(Targets.hasMain() || Opts.WholeProgram || Opts.Repeats),
       Cache(Graph.size()) {
+  for (StringRef Name : functionsOf(Trait::OpensMemoryStream))
+    if (const FunctionDecl *F = functionNamed(Name, Unit.Context))
+      HasMemoryStreams |= F->isReferenced();
   for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls()) {
     const auto *V = dyn_cast<VarDecl>(D);
     if (!V)

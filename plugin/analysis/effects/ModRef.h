@@ -186,6 +186,8 @@ private:
   const bool FollowsAllCalls;
   std::vector<const clang::VarDecl *> TakenGlobals;
   bool Aliases = false;
+  bool HasMemoryStreams =
+      false; ///< Output may then change the program's state.
 
   struct FunctionCache {
     std::optional<FunctionFacts> Facts;
