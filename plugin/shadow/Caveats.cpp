@@ -74,6 +74,8 @@ void ShadowPlan::addCaveats(Place &P, const Effect &Whole) const {
     P.Caveats.push_back(
         {"only a limited number of its memory writes can be recorded",
          "use 'full-log=error' to report a full log"});
+  if (Whole.Errno && Whole.has(HiddenEffect::Kind::Read))
+    P.AlarmCaveat = "a read that has failed does so again";
   if (Effects.hasConcurrency() && (Opts.Unfair || P.ReadsShared)) {
     P.AlarmCaveat = Opts.Unfair ? "threads and handlers may never run"
                                 : "the program has no data race";

@@ -185,4 +185,29 @@ const VarDecl *LoopCycles::findCounter(
   return nullptr;
 }
 
+const ValueDecl *LoopCycles::findIdleMember(
+    llvm::function_ref<bool(const Expr *)> Accepts) const {
+  for (EdgeId Id : Edges) {
+    const Edge &Step = C.Edges[Id];
+    const auto *Member = dyn_cast_or_null<MemberExpr>(
+        Step.Op.K == Operation::Kind::Evaluate ? targetOf(Step.Op.Node)
+                                               : nullptr);
+    if (!Member || Member->isArrow() || Step.Op.Node != Step.Statement ||
+        !Member->getType()->isIntegerType() || stepOf(Step.Op.Node) <= 0 ||
+        !Accepts(Member) ||
+        hasCycle(Head, [&](const Edge &E) { return &E == &Step; }))
+      continue;
+    bool IsUsed = false;
+    for (EdgeId Other : Edges)
+      forEachIn(C.Edges[Other].Op.Node, [&](const Stmt *S) {
+        const auto *Use = dyn_cast<MemberExpr>(S);
+        IsUsed |= Use && Use != Member &&
+                  Use->getMemberDecl() == Member->getMemberDecl();
+      });
+    if (!IsUsed)
+      return Member->getMemberDecl();
+  }
+  return nullptr;
+}
+
 } // namespace transver

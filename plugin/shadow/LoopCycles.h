@@ -35,6 +35,11 @@ struct LoopCycles {
       const UnitEffects &Effects,
       llvm::function_ref<bool(const clang::VarDecl *, bool)> Accepts) const;
 
+  /// Returns an integer member that every cycle increments, and that the loop does
+  /// not mention otherwise, or null. \p Accepts receives the lvalue of a candidate.
+  const clang::ValueDecl *
+  findIdleMember(llvm::function_ref<bool(const clang::Expr *)> Accepts) const;
+
   bool contains(const Edge &E) const {
     return Locations.test(E.From) && Locations.test(E.To);
   }

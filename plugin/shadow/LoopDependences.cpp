@@ -12,8 +12,9 @@ namespace {
 
 class DependenceBuilder : LoopDependences {
 public:
-  DependenceBuilder(const LoopCycles &Loop, const UnitEffects &Effects)
-      : Loop(Loop), Effects(Effects) {}
+  DependenceBuilder(const LoopCycles &Loop, const UnitEffects &Effects,
+                    bool UsesErrno)
+      : Loop(Loop), Effects(Effects), UsesErrno(UsesErrno) {}
 
   std::optional<LoopDependences> run() {
     const Stmt *Root = Loop.C.Locations[Loop.Head].Loop;
@@ -77,6 +78,11 @@ private:
     return IsSkipped;
   }
 
+  static bool isZero(const Expr *E) {
+    const auto *Literal = dyn_cast<IntegerLiteral>(E->IgnoreParenImpCasts());
+    return Literal && Literal->getValue().isZero();
+  }
+
   void statement(const Stmt *S) {
     if (!S || S == Init || isa<NullStmt>(S) || Budget < 0)
       return;
@@ -97,10 +103,15 @@ private:
       return statement(If->getElse());
     }
     if (const auto *Return = dyn_cast<ReturnStmt>(S)) {
-      if (Control != CallControl)
-        executionDecides();
+      // An early return controls the result, and the rest of the function.
+      if (Control != CallControl) {
+        Needs[CallControl].push_back(Control);
+        Needs[Result].push_back(Control);
+      }
       return value(Return->getRetValue(), Result);
     }
+    if (const auto *Do = dyn_cast<DoStmt>(S); Do && isZero(Do->getCond()))
+      return statement(Do->getBody());
     if (isa<AsmStmt, CapturedStmt, IndirectGotoStmt>(S))
       return giveUp();
     if (!isa<CompoundStmt>(S))
@@ -202,15 +213,31 @@ private:
     add(Writes, Paths.locate(Target), Stored, Target);
   }
 
-  void libraryCall(const CallExpr &Call, unsigned To) {
+  /// True if the numbers that \p Call computes with or prints affect nothing but
+  /// its result and what it writes.
+  bool isDefinedForAllNumbers(const CallExpr &Call) const {
+    const External Effect = effectOfLibraryCall(Call);
+    if (Effect != External::Pure || UsesErrno)
+      return Effect == External::Output;
+    const auto IsNumber = [](const Expr *E) {
+      return E->getType()->isArithmeticType();
+    };
+    const StringRef Name = Call.getDirectCallee()->getName();
+    return Name.contains("snprintf") ||
+           (IsNumber(&Call) && llvm::all_of(Call.arguments(), IsNumber) &&
+            !Name.contains("assume"));
+  }
+
+  void libraryCall(const CallExpr &Call, unsigned Receiver) {
     const FunctionDecl &F = *Call.getDirectCallee();
-    // What is printed matters only through the result.
-    if (effectOfLibraryCall(Call) != External::Output) {
-      executionDecides();
-      To = Decides;
-    }
-    for (const Expr *Argument : Call.arguments())
-      value(Argument, Argument->getType()->isPointerType() ? Decides : To);
+    const unsigned To = newNode();
+    Needs[isDefinedForAllNumbers(Call) ? Receiver : Decides].push_back(To);
+    const bool HasSize = F.getName().contains("snprintf");
+    for (unsigned I = 0; I < Call.getNumArgs(); ++I)
+      value(Call.getArg(I), Call.getArg(I)->getType()->isPointerType() ||
+                                    (HasSize && I < F.getNumParams())
+                                ? Decides
+                                : To);
     for (const LibraryAccess &Access : accessesOfLibraryCall(Call)) {
       if (!Access.Pointer)
         Needs[To].push_back(Variadic);
@@ -222,6 +249,7 @@ private:
       if (!Access.IsWrite)
         continue;
       const unsigned Stored = newNode();
+      Needs[Stored].push_back(To);
       add(Writes, Paths.locate(Access, Call), Stored, &Call, Access);
     }
   }
@@ -262,7 +290,7 @@ private:
     Paths.bind(*F, Call);
     skipAllBut(Effects.unit().get(Index), Effects.clearPaths(Index));
     const llvm::SaveAndRestore<unsigned> Returns(Result, To),
-        Entry(CallControl, Control);
+        Body(Control, newNode()), Entry(CallControl, Control);
     Stack.push_back(Index);
     statement(F->getBody());
     Stack.pop_back();
@@ -334,6 +362,7 @@ private:
 
   const LoopCycles &Loop;
   const UnitEffects &Effects;
+  const bool UsesErrno;
   const ASTContext &Context = Effects.unit().Context;
   PathResolver Paths{Effects};
   /// The statements that have edges, but none on a cycle.
@@ -350,8 +379,9 @@ private:
 } // namespace
 
 std::optional<LoopDependences> findDependences(const LoopCycles &Loop,
-                                               const UnitEffects &Effects) {
-  return DependenceBuilder(Loop, Effects).run();
+                                               const UnitEffects &Effects,
+                                               bool UsesErrno) {
+  return DependenceBuilder(Loop, Effects, UsesErrno).run();
 }
 
 } // namespace transver

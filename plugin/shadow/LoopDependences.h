@@ -3,8 +3,9 @@
 // Builds a flow-insensitive dependence graph (Ferrante, Ottenstein and Warren,
 // 1987) of a loop with its callees inlined. A node is a value that may or may
 // not be needed: what an assignment stores, or the condition of an `if`. The node
-// Decides is always needed. It depends on all jumps, inner loops and library
-// calls, and on the addresses and operands that can make an operation undefined.
+// Decides is always needed. It depends on all jumps and inner loops, on most
+// library calls, and on the addresses and operands that can make an operation
+// undefined.
 //
 // The graph over-approximates: the operands of any other kind of expression
 // decide, too. Dependences through memory are left to LoopSlice.h. Indirect
@@ -45,7 +46,8 @@ struct LoopDependences {
 
 /// Returns the graph of \p Loop, unless that is unsupported or too large.
 std::optional<LoopDependences> findDependences(const LoopCycles &Loop,
-                                               const UnitEffects &Effects);
+                                               const UnitEffects &Effects,
+                                               bool UsesErrno);
 
 } // namespace transver
 

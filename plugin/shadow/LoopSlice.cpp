@@ -256,26 +256,24 @@ const LoopSlicer::BaseInfo &LoopSlicer::baseOf(const ObjectPath &P) {
   return Info;
 }
 
-/// True if \p P is an aligned array of scalars that has its declared length, and
-/// is small enough to be copied.
+/// True if \p P is an aligned array that has its declared length, and is either
+/// in a variable or small enough to be copied.
 bool LoopSlicer::isPlainArray(const ObjectPath &P) const {
   constexpr unsigned MaxBytes = 4096;
   const auto *Array = Context.getAsConstantArrayType(P.type());
   if (!Array || !isVisibleAtFileScope(P.type()) ||
-      Context.getTypeSizeInChars(Array).getQuantity() > MaxBytes)
-    return false;
-  const QualType Element = Context.getBaseElementType(Array);
-  if (!Element->isScalarType() ||
       llvm::any_of(P.Steps, [&](const ObjectPath::Selector &Step) {
-        return Step.Field && Context.getDeclAlign(Step.Field) <
-                                 Context.getTypeAlignInChars(Element);
+        return Step.Field &&
+               Context.getDeclAlign(Step.Field) <
+                   Context.getTypeAlignInChars(Array->getElementType());
       }))
     return false;
   if (P.isInVariable())
     return true;
   const FieldDecl *Field = P.Steps.back().Field;
-  return Field && (!isTrailing(*Field) ||
-                   (!Element->isCharType() && Array->getSize().ugt(1)));
+  return Field && Context.getTypeSizeInChars(Array).getQuantity() <= MaxBytes &&
+         (!isTrailing(*Field) ||
+          (!Array->getElementType()->isCharType() && Array->getSize().ugt(1)));
 }
 
 bool LoopSlicer::isNameable(const ObjectPath &P) {
@@ -436,7 +434,8 @@ std::optional<LoopSlice> sliceLoop(const LoopCycles &Loop,
   // An allocation may reuse an address, with other contents.
   if (Whole.Allocates && Whole.Frees)
     return std::nullopt;
-  std::optional<LoopDependences> Graph = findDependences(Loop, Effects);
+  std::optional<LoopDependences> Graph =
+      findDependences(Loop, Effects, Whole.Errno != nullptr);
   if (!Graph)
     return std::nullopt;
   return LoopSlicer(Loop, Effects, Whole, std::move(*Graph)).run(HasLog);

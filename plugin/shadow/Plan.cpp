@@ -6,6 +6,7 @@
 #include "analysis/value/SimpleTermination.h"
 #include "product/LoopOutcome.h"
 #include "shadow/RecursionPlaces.h"
+#include "support/Children.h"
 #include "support/Inputs.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
@@ -48,6 +49,33 @@ bool isAliveAt(const VarDecl &V, const LabelDecl &Label) {
     if (isa<CompoundStmt>(S) && !Contains(S, Label.getLocation()))
       return false;
   }
+}
+
+/// Returns an integer parameter that no branch of \p C mentions, and to which a
+/// recursive call adds a constant. Returns null if there is none.
+const ParmVarDecl *findIdleParameter(const CFA &C) {
+  llvm::SmallSetVector<const ParmVarDecl *, 4> Stepped;
+  for (const Edge &E : C.Edges) {
+    const auto *Call = dyn_cast_or_null<CallExpr>(E.Op.Node);
+    if (!Call || !declaresSameEntity(Call->getDirectCallee(), C.Function))
+      continue;
+    for (const auto &[Parameter, Argument] :
+         llvm::zip(C.Function->parameters(), Call->arguments()))
+      if (const auto *Sum =
+              dyn_cast<BinaryOperator>(Argument->IgnoreParenImpCasts());
+          Sum && Sum->getOpcode() == BO_Add &&
+          Sum->getType()->isIntegerType() &&
+          namedVariable(Sum->getLHS()->IgnoreParenImpCasts()) == Parameter &&
+          isa<IntegerLiteral>(Sum->getRHS()->IgnoreParenImpCasts()))
+        Stepped.insert(Parameter);
+  }
+  for (const Edge &E : C.Edges)
+    if (E.Op.K == Operation::Kind::Assume && !Stepped.empty())
+      forEachIn(E.Op.Node, [&](const Stmt *S) {
+        if (const auto *Name = dyn_cast<DeclRefExpr>(S))
+          Stepped.remove(dyn_cast<ParmVarDecl>(Name->getDecl()));
+      });
+  return Stepped.empty() ? nullptr : Stepped.front();
 }
 
 bool isWithin(const Stmt *Tree, const Stmt *S) {
@@ -259,6 +287,7 @@ void ShadowPlan::planLoop(unsigned I, LocationId Head,
   Place P;
   P.Function = I;
   P.Head = Head;
+  P.IsRecursive = Effects.graph().isRecursive(I);
   findEntries(P, Loop.C, Loop.Locations, Reached);
   P.Refusal = P.NoInstance;
   if (Opts.Shadows && P.Refusal.empty())
@@ -283,7 +312,7 @@ void ShadowPlan::planState(Place &P, LoopCycles &Loop) {
             Opts.All ? nullptr : Loop.findCounter(Effects, Accepts);
         if (Counter)
           addObject(P, Loop, {{Counter}});
-        return Counter != nullptr;
+        return P.IsCounted = Counter != nullptr;
       };
   if (SavesCounter([](const VarDecl *, bool IsTested) { return IsTested; }))
     return;
@@ -326,6 +355,12 @@ void ShadowPlan::planState(Place &P, LoopCycles &Loop) {
   finishPlace(P, Whole);
   if (!P.isChecked())
     return;
+  P.IdleCounter = Loop.findIdleMember([&](const Expr *Member) {
+    const ObjectPath Path = PathResolver(Effects).locate(Member);
+    return llvm::any_of(P.Shadow, [&](const ShadowVariable &S) {
+      return !S.OnlyIfAliased && S.Object.contains(Path);
+    });
+  });
   Notes.observe(P, I, Observed);
   const unsigned Owner = Places.size();
   const auto Mark = [&](ArrayRef<const Expr *> Operations) {
@@ -416,6 +451,12 @@ void ShadowPlan::addObject(Place &P, const LoopCycles &Loop,
                       .str();
     return;
   }
+  // A jump may bypass the declaration, as at the start of a switch.
+  if (const Stmt *Body = loopBody(Loop.C.Locations[P.Head].Loop);
+      Body && V->hasLocalStorage() &&
+      Unit.Context.getSourceManager().isPointWithin(
+          V->getLocation(), Body->getBeginLoc(), Body->getEndLoc()))
+    return;
   ShadowVariable &S = P.Shadow.emplace_back(ShadowVariable{Object});
   const QualType T = V->getType();
   if (!V->hasLocalStorage() || isa<ParmVarDecl>(V) ||
@@ -512,9 +553,11 @@ void ShadowPlan::planFunction(unsigned I, bool BreaksCycle) {
     planRecursion(P);
   } else {
     // Nearly every function may be on such a cycle, so one stands for all.
-    P.IsRecursive = !Unit.Context.getSourceManager().isInSystemHeader(
-                        Unit.Functions[I].Decl->getLocation()) &&
-                    !std::exchange(HasIndirectRecursion, true);
+    const FunctionDecl &F = *Unit.Functions[I].Decl;
+    P.IsRecursive =
+        !F.isMain() &&
+        !Unit.Context.getSourceManager().isInSystemHeader(F.getLocation()) &&
+        !std::exchange(HasIndirectRecursion, true);
     P.NeverRepeats = true;
     P.Caveats.push_back(
         {"it, or a later function, may recurse through code outside this unit",
@@ -603,6 +646,7 @@ void ShadowPlan::planRecursion(Place &P) {
          TryOtherProvers});
     P.OnlyLog = false;
   }
+  P.IdleCounter = findIdleParameter(C);
   if (P.isChecked())
     Notes.observe(P, I);
 }

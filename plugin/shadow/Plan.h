@@ -64,6 +64,8 @@ struct Place {
   /// The loop statement, if the loop is entered only at its head.
   const clang::Stmt *Loop = nullptr;
   std::vector<ShadowVariable> Shadow;
+  /// The state is a counter that cannot repeat unless it overflows.
+  bool IsCounted = false;
   /// The state includes memory, which is compared using the write log.
   bool UsesLog = false;
   /// The state is discarded at barriers, and when a read consumes input.
@@ -81,6 +83,10 @@ struct Place {
   /// Every cycle passes a barrier, so a check could never fail. Caveats has the
   /// reason, unless the barrier implies termination.
   bool NeverRepeats = false;
+  /// A member or parameter in the state that seems to do nothing but count. A
+  /// hang then repeats no state until it wraps around, which is sound, but beyond
+  /// any verifier.
+  const clang::ValueDecl *IdleCounter = nullptr;
   /// The reason why a repeated state cannot be detected at this loop or
   /// function. Empty if it can.
   std::string Refusal;

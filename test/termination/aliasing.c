@@ -19,3 +19,9 @@ void ends_in_the_library(void) { struct reader r = {&r.records}; compare(&r, 0);
 static void copy(unsigned *from, unsigned *to) { for (unsigned n = 0; !*from; n++) *to = n / 4; }
 void hangs_copying(void) { unsigned a = 0, b = 0; copy(&a, &b); }
 void ends_copying(void) { unsigned a = 0; copy(&a, &a); }
+
+// Reading a bit-field does not read its neighbors.
+struct flags { unsigned long records; unsigned end : 1, other : 9; };
+static void tally(struct flags *f, unsigned char *total) { while (!f->end) f->records++, ++*total; }
+void hangs_beside_a_bit_field(void) { struct flags f = {0}; unsigned char total = 0; tally(&f, &total); }
+void ends_on_a_bit_field(void) { struct flags f = {0}; tally(&f, (unsigned char *)(&f.records + 1)); }

@@ -22,3 +22,7 @@ struct small { const unsigned char *data; unsigned char count[2]; unsigned next;
 static void mark(struct small *s) { while (*s->data < 2) s->count[s->next++ % 2]++; }
 void hangs_beside_its_array(void) { struct small s = {zeros}; mark(&s); }
 void ends_on_its_array(void) { struct small s = {&s.count[1]}; mark(&s); }
+
+static struct flow { unsigned long packets; } flows[1024];
+static void classify(const unsigned char *p) { while (!*p) flows[*p].packets++; }
+void hangs_counting_in_structs(void) { struct flow *first = flows; first->packets = 1; classify(zeros); }

@@ -1,7 +1,8 @@
 """Measures the output of the property termination on zlib, Lua, libyaml and sqlite3.c.
 
-With each project's units merged, it counts the loops that get a check, and those whose check has no caveat. With the
-files transformed separately, it reports the growth of the median file, and the new lines of more than 160 characters.
+With each project's units merged, it counts the loops that get a check, and those whose check has no caveat. A loop with
+a counter cannot hang, so the share is also given for the other loops alone. With the files transformed separately, it
+reports the growth of the median file, and the new lines of more than 160 characters.
 """
 import collections
 import pathlib
@@ -30,6 +31,7 @@ def measure(tools, name, output, verbose):
     checked = re.findall(r"remark: transver: the state of this loop .*", remarks)
     unchecked = re.findall(r"remark: transver: this loop is not checked: (.*)", remarks)
     complete, loops = sum("no missed violations" in line for line in checked), len(checked) + len(unchecked)
+    counted = sum("the state is a counter" in line for line in checked)
     lines, size, too_long = [], [], 0
     for file in files:
         if len(files) > 1:
@@ -38,8 +40,8 @@ def measure(tools, name, output, verbose):
         lines.append(new.count(b"\n") / old.count(b"\n") - 1)
         size.append(len(new) / len(old) - 1)
         too_long += sum(len(line) > MAX_COLUMNS for line in set(new.splitlines()) - set(old.splitlines()))
-    print(f"| {name} | {loops} | {len(checked) / loops:.0%} | {complete / loops:.0%} | {statistics.median(lines):.0%} "
-          f"| {statistics.median(size):.0%} | {too_long} |", flush=True)
+    print(f"| {name} | {loops} | {len(checked) / loops:.0%} | {complete / loops:.0%} | {loops - counted} "
+          f"| {(len(checked) - counted) / (loops - counted):.0%} | {statistics.median(lines):.0%} | {statistics.median(size):.0%} | {too_long} |", flush=True)
     for reason, count in collections.Counter(re.sub("'.*'", "F", text) for text in unchecked).most_common() if verbose else []:
         print(f"    {count:4} {reason}")
     return lines
@@ -52,7 +54,8 @@ def main():
     args = parser.parse_args()
     if unknown := set(args.projects) - set(PROJECTS):
         parser.error(f"unknown project '{unknown.pop()}'")
-    print("| | loops | with a check | without a caveat | more lines | more bytes | long lines |\n|---" + "|---:" * 6 + "|")
+    print("| | loops | with a check | without a caveat | loops without a counter | with a check | more lines | more bytes | long lines |")
+    print("|---" + "|---:" * 8 + "|")
     with tempfile.TemporaryDirectory() as work:
         growth = []
         for name in args.projects or PROJECTS:

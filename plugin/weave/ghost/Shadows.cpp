@@ -44,6 +44,16 @@ static PlanOptions getPlanOptions(const UnitWeave &Unit) {
   return W;
 }
 
+/// True if several saved states might use the same unit-wide ghosts.
+static bool mayShareGhosts(const ShadowPlan &Plan) {
+  const auto IsReentered = [](const Place &P) {
+    return P.isChecked() && P.IsLoop && P.IsRecursive &&
+           (P.MayDiscard || !P.Watched.empty());
+  };
+  return Plan.usesLog() || llvm::any_of(Plan.Places, IsReentered) ||
+         llvm::count_if(Plan.Places, std::mem_fn(&Place::isChecked)) > 1;
+}
+
 static ShadowStorage chooseStorage(const ShadowPlan &Plan, UnitWeave &Unit) {
   const PlanOptions Wanted = getPlanOptions(Unit);
   const bool IsNative = Unit.isNative() && Wanted.Shadows;
@@ -54,10 +64,7 @@ static ShadowStorage chooseStorage(const ShadowPlan &Plan, UnitWeave &Unit) {
   if ((Storage.WholeProgram = Wanted.WholeProgram)) {
     Storage.Saving = "__transver_saving";
     Storage.StorageClass = c::list({NoDebug, Storage.StorageClass}, " ");
-  } else if (Wanted.Shadows &&
-             (Plan.usesLog() || llvm::count_if(Plan.Places, [](const Place &P) {
-                                  return P.isChecked();
-                                }) > 1)) {
+  } else if (Wanted.Shadows && mayShareGhosts(Plan)) {
     Storage.Saving = Unit.Fresh.fresh("saving");
     Storage.SavingLine = Storage.declarePersistent(c::quote(
         "$0 $1 = 0", IsNative ? "unsigned long" : "int", Storage.Saving));
@@ -153,6 +160,13 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
   // With 'full-log=error', a full log hides nothing.
   if (!P.Caveats.empty() && !(P.OnlyLog && Unit.Opts.FullLogIsError))
     announce(P, C, P.Caveats[0], !P.NeverRepeats);
+  else if (P.IdleCounter)
+    announce(P, C,
+             {"its state includes the counter '" +
+                  P.IdleCounter->getNameAsString() +
+                  "', and may not repeat until that wraps around",
+              "remove the counter while verifying"},
+             /*IsChecked=*/true);
   if (!Unit.Opts.AllRemarks && !Unit.Report.keepsOperations())
     return;
   SourceLocation Loc = locationOf(P, C);
@@ -185,6 +199,8 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
                        (R.Caveats.empty() ? "; no missed violations"
                                           : "; violations may be missed: " +
                                                 llvm::join(R.Caveats, "; "));
+    if (P.IsCounted)
+      Text += "; the state is a counter";
     DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
     Diags.Report(
         Loc, Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))

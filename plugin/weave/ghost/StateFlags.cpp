@@ -1,6 +1,7 @@
 //===- StateFlags.cpp - Flags that qualify a saved state ------------------===//
 
 #include "weave/ghost/StateFlags.h"
+#include "Compat.h"
 
 using namespace clang;
 
@@ -71,12 +72,13 @@ void StateFlags::forget(const Instance &Inst) {
       Flags.clear();
 }
 
-/// Returns the size of \p T, a scalar or an array of scalars, without naming a
-/// type of the program.
+/// Returns the size of \p T without naming a type of the program.
 static Code spellSize(QualType T, const ASTContext &Context) {
   if (const auto *Array = Context.getAsConstantArrayType(T))
     return c::quote("$0 * $1", Array->getSize().getZExtValue(),
                     spellSize(Array->getElementType(), Context));
+  if (!T->isScalarType())
+    return Context.getTypeSizeInChars(T).getQuantity();
   return c::quote("sizeof($0)", T->isPointerType()
                                     ? "void *"
                                     : typeName(bare(T, Context), Context));
@@ -122,11 +124,18 @@ Code StateFlags::guard(const NoteAt &N, const OperandText &Text) {
     Object = c::quote("$0[$1]", Text(Subscript->getBase()),
                       Text(Subscript->getIdx()));
   } else if (const auto *Member = dyn_cast<MemberExpr>(N.Subject)) {
-    Pointer = Member->getBase();
-    if (!Member->refersToBitField() && Member->getMemberDecl()->getIdentifier())
-      Object = c::quote(
-          "$0->$1", Text(Pointer),
-          Unit.Fresh.renamed(Member->getMemberDecl()->getNameAsString()));
+    const auto &Field = *cast<FieldDecl>(Member->getMemberDecl());
+    if (Field.isBitField() || !Field.getIdentifier()) {
+      const uint64_t Begin = Unit.Context.getFieldOffset(&Field),
+                     Bits = Field.isBitField()
+                                ? compat::bitWidth(Field, Unit.Context)
+                                : Unit.Context.getTypeSize(Field.getType());
+      return c::quote("$0((const volatile char *)$1 + $2, $3)", Function,
+                      Text(Member->getBase()), Begin / 8,
+                      llvm::divideCeil(Begin % 8 + Bits, 8));
+    }
+    Object = c::quote("$0->$1", Text(Member->getBase()),
+                      Unit.Fresh.renamed(Field.getNameAsString()));
   } else {
     Pointer = cast<UnaryOperator>(N.Subject)->getSubExpr();
   }
