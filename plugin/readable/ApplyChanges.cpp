@@ -142,12 +142,17 @@ private:
     const SourceLocation Start = SM.getLocForStartOfFile(Header);
     const StringRef Name = llvm::sys::path::filename(SM.getFilename(Start));
     writeLine("/* begin of " + Name + " */");
-    writeLine("#pragma clang diagnostic push");
-    writeLine(
-        Twine("#pragma clang diagnostic ignored ") +
-        (SM.isInSystemHeader(Start) ? "\"-Weverything\"" : "\"-Wunused\""));
+    writeLine("#pragma GCC diagnostic push");
+    for (const char *Kind : {"function", "variable", "const-variable"})
+      writeLine(Twine("#pragma GCC diagnostic ignored \"-Wunused-") + Kind +
+                "\"");
+    if (SM.isInSystemHeader(Start))
+      for (const char *Line :
+           {"#ifdef __clang__",
+            "#pragma GCC diagnostic ignored \"-Weverything\"", "#endif"})
+        writeLine(Line);
     writeFile(Header);
-    writeLine("#pragma clang diagnostic pop");
+    writeLine("#pragma GCC diagnostic pop");
     Out += ("/* end of " + Name + " */").str();
   }
 

@@ -49,6 +49,9 @@ public:
       Top += ("#define " + Old + " " + New + "\n").str();
     for (const SourceLocation Hash : Record.HeaderPragmas)
       replaceDirective(Hash);
+    for (const SourceRecord::CompilerTest &Test : Record.CompilerTests)
+      if (Copied.count(SM.getFileID(Test.Keyword)))
+        pinCondition(Test);
     for (const SourceRecord::Inclusion &Each : Record.Inclusions)
       if (const FileID Includer = SM.getFileID(Each.Name);
           Includer == PP.getPredefinesFileID())
@@ -154,12 +157,25 @@ private:
     return llvm::sys::path::is_absolute(Name);
   }
 
-  void changeInclusion(const SourceRecord::Inclusion &Each) {
-    const auto [File, Offset] = SM.getDecomposedLoc(Each.Name);
+  /// Returns the start of the directive that contains \p Loc, or an invalid location.
+  SourceLocation findHash(SourceLocation Loc) const {
+    const auto [File, Offset] = SM.getDecomposedLoc(Loc);
     const size_t Begin = SM.getBufferData(File).find_last_of("#%", Offset);
-    if (Begin == StringRef::npos)
+    return Begin == StringRef::npos ? SourceLocation()
+                                    : SM.getComposedLoc(File, Begin);
+  }
+
+  void pinCondition(const SourceRecord::CompilerTest &Test) {
+    if (const SourceLocation Hash = findHash(Test.Keyword); Hash.isValid())
+      replaceDirective(Hash).Text =
+          std::string(Test.IsElif ? "#elif " : "#if ") +
+          (Test.IsTaken ? "1" : "0") + " /* as with Clang */";
+  }
+
+  void changeInclusion(const SourceRecord::Inclusion &Each) {
+    const SourceLocation Hash = findHash(Each.Name);
+    if (Hash.isInvalid())
       return;
-    const SourceLocation Hash = SM.getComposedLoc(File, Begin);
     const StringRef Text = directiveAt(Hash, PP), Path = Each.File.getName();
     if (Copied.count(Each.Entered)) {
       SourceChange &Change = replaceDirective(Hash);

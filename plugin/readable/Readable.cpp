@@ -56,7 +56,7 @@ static std::string firstDifference(Preprocessor &PP,
     while (Event < Layout->events().size()) {
       const LayoutEvent &E = Layout->events()[Event++];
       if (E.K == LayoutEvent::Kind::Pragma && !Consume("#pragma " + E.Text) &&
-          !compat::startsWith(E.Text, "clang diagnostic "))
+          !compat::startsWith(E.Text, "GCC diagnostic "))
         return Describe();
     }
     if (Tok.is(tok::eof))

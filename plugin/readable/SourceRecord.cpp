@@ -58,6 +58,10 @@ public:
 
   void MacroExpands(const Token &Name, const MacroDefinition &Macro,
                     SourceRange, const MacroArgs *) override {
+    if (PP.isParsingIfOrElifDirective())
+      TestsCompiler |=
+          isClangMacro(Name) ||
+          compat::startsWith(Name.getIdentifierInfo()->getName(), "__GNUC_");
     if (!Macro.getMacroInfo()->isBuiltinMacro())
       return;
     const StringRef Word = Name.getIdentifierInfo()->getName();
@@ -70,7 +74,41 @@ public:
       Record.VaryingUses.insert(At);
   }
 
+  void Defined(const Token &Name, const MacroDefinition &,
+               SourceRange) override {
+    TestsCompiler |= isClangMacro(Name);
+  }
+  void If(SourceLocation Loc, SourceRange, ConditionValueKind Value) override {
+    endCondition({Loc, false, Value == CVK_True});
+  }
+  void Elif(SourceLocation Loc, SourceRange, ConditionValueKind Value,
+            SourceLocation) override {
+    endCondition({Loc, true, Value == CVK_True});
+  }
+  void Ifdef(SourceLocation Loc, const Token &Name,
+             const MacroDefinition &Macro) override {
+    TestsCompiler = isClangMacro(Name);
+    endCondition({Loc, false, bool(Macro)});
+  }
+  void Ifndef(SourceLocation Loc, const Token &Name,
+              const MacroDefinition &Macro) override {
+    TestsCompiler = isClangMacro(Name);
+    endCondition({Loc, false, !Macro});
+  }
+
 private:
+  static bool isClangMacro(const Token &Name) {
+    const StringRef Word = Name.getIdentifierInfo()->getName();
+    return compat::startsWith(Word, "__clang_") || Word == "__llvm__";
+  }
+
+  void endCondition(const SourceRecord::CompilerTest &Test) {
+    if (std::exchange(TestsCompiler, false) &&
+        !SM.isInSystemHeader(Test.Keyword))
+      Record.CompilerTests.push_back(Test);
+  }
+
+  bool TestsCompiler = false; ///< Of the condition that is being evaluated.
   const Preprocessor &PP;
   const SourceManager &SM;
   SourceRecord &Record;

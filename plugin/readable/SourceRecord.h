@@ -31,6 +31,14 @@ struct SourceRecord {
   std::set<clang::SourceLocation> LineUses;
   /// Likewise for macros such as `__COUNTER__`, which must be expanded.
   std::set<clang::SourceLocation> VaryingUses;
+  /// A conditional directive that tests for Clang or for the compiler's version.
+  struct CompilerTest {
+    clang::SourceLocation Keyword;
+    bool IsElif, IsTaken;
+  };
+  /// Those outside system headers. Another preprocessor could select a branch
+  /// that is not instrumented.
+  std::vector<CompilerTest> CompilerTests;
 };
 
 /// Returns the text of the directive whose `#` is at \p Hash, without a

@@ -117,7 +117,9 @@ const char *findLimit(const Automaton &A, const llvm::StringSet<> &Observed,
                        .getMostRecentDecl()
                        ->getType()
                        ->isIncompleteArrayType() &&
-                   isDefinedInOtherUnit(D) && usesBuildingBlock(A, "INBOUNDS")
+                   isDefinedInOtherUnit(D) &&
+                   (usesBuildingBlock(A, "INBOUNDS") ||
+                    usesBuildingBlock(A, "LENGTH"))
                ? "has a length that only another unit knows"
                : nullptr;
   const StringRef Name = F->getName();
@@ -142,6 +144,20 @@ const char *findLimit(const Automaton &A, const llvm::StringSet<> &Observed,
     return "may be called through a pointer, unnoticed in units that do not "
            "declare it";
   return nullptr;
+}
+
+/// Returns a constructor or destructor among \p Decls, if the unit of `main` may
+/// take itself for the whole program nevertheless.
+const ValueDecl *findUnannouncedEntry(ArrayRef<const ValueDecl *> Decls) {
+  const auto *Entry = llvm::find_if(Decls, [](const ValueDecl *D) {
+    return D->hasAttr<ConstructorAttr>() || D->hasAttr<DestructorAttr>();
+  });
+  const auto IsKnownToMain = [](const ValueDecl *D) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    return (F && F->isMain() && F->hasBody()) || isSharedDeclaration(*D);
+  };
+  return Entry == Decls.end() || llvm::any_of(Decls, IsKnownToMain) ? nullptr
+                                                                    : *Entry;
 }
 
 bool hasProgramState(const Automaton &A) {
@@ -255,6 +271,13 @@ void reportLimitsOfUnits(UnitWeave &Unit, UnitCFAs &CFAs) {
           D->getLocation(),
           "'" + D->getName() +
               "' changes how the program ends, which other units do not know");
+    if (const ValueDecl *D = hasProgramState(A) || reactsAtEnd(A)
+                                 ? findUnannouncedEntry(Linked)
+                                 : nullptr)
+      Report(D->getLocation(),
+             "'" + D->getName() +
+                 "' runs without being called, but no header tells the unit of "
+                 "'main' that there are others");
     const llvm::StringSet<> Observed = findObservedFunctions(A, Linked);
     for (const ValueDecl *D : Linked)
       if (const char *Limit = findLimit(A, Observed, *D, CFAs))

@@ -466,11 +466,21 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   // With separate compilation, another unit may contain the matching
   // operations.
-  if (Opts.IsPart || Unit.IsOpen || Opts.IsPruned)
+  if (Opts.IsPart || Opts.IsPruned)
     return;
   for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
     if (!IsUsers[I] || !expectsOperations(*Unit.Automata[I]))
       continue;
+    if (Unit.IsOpen) {
+      if (const std::string Typo = findMisspelledCallee(
+              *Unit.Automata[I], Unit.Context,
+              findObservedFunctions(*Unit.Automata[I],
+                                    getLinkedDecls(Unit.Context)));
+          !Typo.empty() && !Opts.IsQuiet)
+        advise(Diags, DiagnosticsEngine::Warning, {},
+               "transver: automaton '" + Unit.Names[I] + "': " + Typo);
+      continue;
+    }
     std::string Reason = explainVacuity(*Unit.Automata[I], Unit.Context);
     if (Of[I].HasMatched && Reason.empty())
       continue;
@@ -483,7 +493,7 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
           << Unit.Names[I] << Reason;
     Report.addCaveat(I, Reason);
   }
-  if (!Opts.IsQuiet)
+  if (!Opts.IsQuiet && !Unit.IsOpen)
     Ignores.forEachUnused(Unit.Names, [&](const Ignored &Rule) {
       Diags.Report(Diags.getCustomDiagID(
           DiagnosticsEngine::Warning,
@@ -564,7 +574,13 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   std::vector<WovenAutomaton> Woven = Given;
   std::vector<std::unique_ptr<Automaton>> Idle;
   UnitCFAs CFAs(Context);
-  const bool IsOpen = isOpenUnit(Context, Opts);
+  // CBMC runs exit handlers only if they are called explicitly, as in open units.
+  const bool IsOpen =
+      isOpenUnit(Context, Opts) ||
+      (Opts.Others == OtherUnits::Linked && CFAs.HasExitHandlers &&
+       !SharedHandlers::findUnsupported(Context) &&
+       llvm::any_of(Given,
+                    [](const WovenAutomaton &W) { return reactsAtEnd(*W.A); }));
   CFAs.IsPart = Opts.IsPart;
   if (IsOpen)
     allowOtherUnits(CFAs, Given);

@@ -141,6 +141,24 @@ std::string explainVacuity(const Automaton &A, const ASTContext &Context) {
   return Near.empty() ? Reason : Reason + "; did you mean '" + Near + "'?";
 }
 
+std::string findMisspelledCallee(const Automaton &A, const ASTContext &Context,
+                                 const llvm::StringSet<> &Observed) {
+  constexpr unsigned MaxEdits = 2;
+  const NameChecker Names(Context);
+  for (const State &S : A.States)
+    for (const Transition &T : S.Transitions) {
+      const StringRef Missing = Names.findUndeclared(*T.When);
+      const std::string Near =
+          Missing.empty() ? "" : Names.findClosestName(Missing);
+      if (!Near.empty() && Missing.edit_distance(Near) <= MaxEdits &&
+          !Observed.contains(Near) &&
+          functionNamed(Near, Context)->isReferenced())
+        return "this unit declares no function '" + Missing.str() +
+               "'; did you mean '" + Near + "'?";
+    }
+  return {};
+}
+
 bool onlyChecksLeaks(const Automaton &A) {
   bool Checks = false;
   const bool IsOnly = llvm::all_of(A.States, [&](const State &S) {

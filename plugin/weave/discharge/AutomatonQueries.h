@@ -28,6 +28,13 @@ namespace transver {
 std::string explainVacuity(const Automaton &A,
                            const clang::ASTContext &Context);
 
+/// Like explainVacuity(), for a unit that need not declare every function of the
+/// program. Returns a message only if a pattern names an undeclared function, and
+/// the unit uses one with nearly that name which is not in \p Observed.
+std::string findMisspelledCallee(const Automaton &A,
+                                 const clang::ASTContext &Context,
+                                 const llvm::StringSet<> &Observed);
+
 /// Returns true if automaton \p A checks only for memory leaks, that is, all
 /// its assertions have the form `!LOST(set)`.
 bool onlyChecksLeaks(const Automaton &A);

@@ -124,6 +124,12 @@ bool reportUnobserved(UnitWeave &Unit) {
       Skip(I, V->getLocation(),
            "the call of a cleanup function is not instrumented");
     }
+    if (!Matters && Unit.Opts.Others == OtherUnits::Linked &&
+        !Context.getSourceManager().isInSystemHeader(V->getLocation()))
+      Unit.Gaps.push_back(
+          {V->getLocation(),
+           "some verifiers, such as CBMC, do not call cleanup functions",
+           "call a function explicitly instead"});
     if (!Matters)
       continue;
     Diags.Report(V->getLocation(),

@@ -284,8 +284,9 @@ Code Blocks::define(Set &S, StringRef Keyword) {
         !Reason.empty()) {
       Unit.Report.addCaveat(S.Automaton, Reason);
       addGap(Unit, Reason,
-             Unit.IsOpen ? std::string(MergeUnits) + ", and use 'profile=cbmc'"
-                         : "use 'profile=cbmc'");
+             Unit.IsOpen
+                 ? std::string(MergeUnits) + ", and add '--profile cbmc'"
+                 : "use 'profile=cbmc'");
     }
   const std::string Function = S.Stem + "_" + Keyword.str();
   if (Unit.isNative())
@@ -298,6 +299,8 @@ Code Blocks::define(Set &S, StringRef Keyword) {
   if (S.K == Kind::Table && (Keyword == "LOST" || Keyword == "ROOT" ||
                              Keyword == "PUSH" || Keyword == "LEAVE"))
     Define(File, "roots");
+  if (S.K == Kind::Table && Keyword == "LOST")
+    Define(File, "scanners");
   Define(IsLate && LateGuessC.has(Keyword) ? LateGuessC : File, Keyword);
   if (HasHolders && Keyword != "LOST") {
     Define(File, Keyword.str() + "_TOO");

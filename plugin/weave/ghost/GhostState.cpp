@@ -14,7 +14,7 @@ namespace transver {
 
 void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
   const Automaton &A = *Unit.Automata[I];
-  const Ghosts &G = Unit.GhostsOf[I];
+  Ghosts &G = Unit.GhostsOf[I];
   const bool IsPart = Unit.Opts.IsPart;
   // With separate compilation, every unit defines the ghosts as weak symbols
   // and the linker picks one definition.
@@ -36,8 +36,13 @@ void defineGhosts(UnitWeave &Unit, UnitCFAs &CFAs, unsigned I) {
     // variable, which would conflict with a thread-local one.
     if (IsOwn && IsPart)
       L.Suffix = c::quote("$0 __asm__(\"$1.thread\")", L.Suffix, Name).str();
-    Unit.Shared.line(
-        c::list({Linkage, IsOwn ? "__thread" : "", defineLocal(L, Name)}, " "));
+    const Code Definition =
+        c::list({Linkage, IsOwn ? "__thread" : "", defineLocal(L, Name)}, " ");
+    // Unlike a static variable, an unused weak one cannot be removed later.
+    if (IsShared && !IsPart)
+      G.Deferred[L.Name] = Definition;
+    else
+      Unit.Shared.line(Definition);
   };
   for (const Local &L : A.Locals)
     Define(L, G.Locals.lookup(L.Name));

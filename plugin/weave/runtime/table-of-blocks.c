@@ -44,6 +44,8 @@ static void SET_KEEP(WORD at) {
 LINKAGE struct SET_range { const volatile void *at; WORD size; } SET_root[ROOM]; LINKAGE unsigned SET_roots = 0;
 LINKAGE OWN struct SET_range SET_frame[ROOM];
 LINKAGE OWN unsigned SET_frames;
+
+/*- scanners: declarations for the check */
 static void SET_scan(const volatile void *p, WORD size);
 static void SET_globals(void);
 

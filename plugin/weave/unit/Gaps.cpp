@@ -63,11 +63,12 @@ static void warnOfGaps(ArrayRef<Gap> Gaps, const ASTContext &Context) {
     return Context.getSourceManager().isInMainFile(G.Loc);
   });
   DiagnosticsEngine &Diags = Context.getDiagnostics();
-  advise(Diags, DiagnosticsEngine::Warning,
-         First == Gaps.end() ? SourceLocation() : First->Loc,
-         "transver: the output may miss a violation in " + Twine(Gaps.size()) +
-             (Gaps.size() == 1 ? " place" : " places") +
-             " (disable this warning with 'warnings=no')");
+  advise(
+      Diags, DiagnosticsEngine::Warning,
+      First == Gaps.end() ? SourceLocation() : First->Loc,
+      "transver: the output may miss a violation in " + Twine(Gaps.size()) +
+          (Gaps.size() == 1 ? " place" : " places") +
+          " (disable this warning with '-fplugin-arg-transver-warnings=no')");
   for (const Gap *G : Listed)
     advise(Diags, DiagnosticsEngine::Note, G->Loc,
            G->Reason + (G->Remedy.empty() ? "" : "; ") + G->Remedy);

@@ -29,7 +29,7 @@ struct Gap {
 
 /// The remedy for what a unit cannot know about the other units.
 constexpr const char *MergeUnits =
-    "merge the units with 'transver transform FILE...'";
+    "merge the units with 'transver transform --property NAME FILE...'";
 
 /// The remedy for what no instrumentation for a verifier observes.
 constexpr const char *UseOtherEngines =

@@ -20,6 +20,8 @@ struct Ghosts {
   /// The ghost variable for each automaton variable, keyed by the name that the
   /// automaton uses.
   llvm::StringMap<Code> Locals;
+  /// The definitions that are emitted only on first use, with the same keys.
+  llvm::StringMap<Code> Deferred = {};
   /// The variable that holds the automaton's current state. Empty if the state
   /// is known statically everywhere.
   Code State;

@@ -26,22 +26,37 @@ std::vector<const ValueDecl *> getLinkedDecls(const ASTContext &Context) {
   return All;
 }
 
+/// Returns true if \p D is declared by a header of the C library. A build may also
+/// name its own directories with `-isystem`, but those are not "extern C".
+static bool isSystemSymbol(const ValueDecl &D) {
+  const SourceManager &SM = D.getASTContext().getSourceManager();
+  return llvm::any_of(D.redecls(), [&](const Decl *Each) {
+    if (Each->getLocation().isInvalid())
+      return false;
+    const auto Kind = SM.getFileCharacteristic(Each->getLocation());
+    return Kind == SrcMgr::C_ExternCSystem ||
+           (SrcMgr::isSystem(Kind) &&
+            (!D.isReferenced() || isNamed(D.getName()) ||
+             compat::startsWith(D.getName(), "_")));
+  });
+}
+
 /// Returns true if \p D is external and belongs to neither the system nor the verifier.
 static bool isProjectSymbol(const ValueDecl &D) {
-  const SourceManager &SM = D.getASTContext().getSourceManager();
   const auto *F = dyn_cast<FunctionDecl>(&D);
-  if (!D.isExternallyVisible() || (F && F->getBuiltinID()) ||
-      llvm::any_of(D.redecls(), [&](const Decl *Each) {
-        return SM.isInSystemHeader(Each->getLocation());
-      }))
+  if (!D.isExternallyVisible() || (F && F->getBuiltinID()) || isSystemSymbol(D))
     return false;
   const StringRef Name = D.getName();
   for (const char *Prefix :
        {"__VERIFIER_", "__CPROVER_", "__ESBMC_", "nondet_"})
     if (compat::startsWith(Name, Prefix))
       return false;
-  if (!F || !isNamed(Name) || isUserSpecified(Name))
+  // Many projects have their own warn() or error().
+  if (!F || !isNamed(Name) || isUserSpecified(Name) ||
+      (has(Name, Trait::FormatsLikePrintf) && !isKnown(Name) &&
+       !has(Name, Trait::NoCapture)))
     return true;
+  const SourceManager &SM = D.getASTContext().getSourceManager();
   // Small programs declare library functions themselves, but not in headers.
   return !isProgramEnd(Name) &&
          !SM.isInMainFile(SM.getExpansionLoc(D.getLocation()));
@@ -54,16 +69,21 @@ bool isDefinedInOtherUnit(const ValueDecl &D) {
          isProjectSymbol(D);
 }
 
+bool isSharedDeclaration(const ValueDecl &D) {
+  const SourceManager &SM = D.getASTContext().getSourceManager();
+  return (D.isWeak() ||
+          !SM.isInMainFile(SM.getExpansionLoc(D.getLocation()))) &&
+         isProjectSymbol(D);
+}
+
 bool hasOtherUnits(const ASTContext &Context) {
   const auto Mains =
       Context.getTranslationUnitDecl()->lookup(&Context.Idents.get("main"));
   if (llvm::none_of(Mains, [](const Decl *D) { return D->hasBody(); }))
     return true;
-  const SourceManager &SM = Context.getSourceManager();
   return llvm::any_of(getLinkedDecls(Context), [&](const ValueDecl *D) {
-    if (D->isWeak() || !SM.isInMainFile(SM.getExpansionLoc(D->getLocation())))
-      return isProjectSymbol(*D);
-    return D->isReferenced() && isDefinedInOtherUnit(*D);
+    return isSharedDeclaration(*D) ||
+           (D->isReferenced() && isDefinedInOtherUnit(*D));
   });
 }
 

@@ -21,6 +21,9 @@ getLinkedDecls(const clang::ASTContext &Context);
 /// Returns true if neither this unit, nor the system, nor the verifier defines \p D.
 bool isDefinedInOtherUnit(const clang::ValueDecl &D);
 
+/// Returns true if \p D is weak, or is an external name in a header of the project.
+bool isSharedDeclaration(const clang::ValueDecl &D);
+
 /// Returns true if the unit has no `main`, uses a definition of another unit,
 /// or includes a header of the project that declares an external name.
 bool hasOtherUnits(const clang::ASTContext &Context);

@@ -75,6 +75,8 @@ Code captureText(Firing &F, unsigned Number) {
 /// address, so that the variable is read inside the helper and not when the
 /// arguments are evaluated.
 Code variableText(Firing &F, StringRef Name) {
+  if (const Code Definition = F.G.Deferred.lookup(Name); !Definition.empty())
+    F.Unit.Shared.line(Definition);
   if (const auto Ghost = F.G.Locals.find(Name); Ghost != F.G.Locals.end())
     return Ghost->second;
   const VarDecl *V;

@@ -59,6 +59,22 @@ Code Operands::nameOf(const VarDecl *V) const {
                                 : Unit.Fresh.renamed(V->getName().str());
 }
 
+/// Declares the global \p V before \p F if the program does so only later, as
+/// merged units may. Returns false if that is not possible.
+static bool makeVisible(const VarDecl &V, const FunctionDecl &F,
+                        UnitWeave &Unit) {
+  if (Unit.Context.getSourceManager().isBeforeInTranslationUnit(V.getLocation(),
+                                                                F.getEndLoc()))
+    return true;
+  const QualType T = V.getType().getCanonicalType();
+  if (!V.isExternallyVisible() || V.getTLSKind() || namedBy(T) ||
+      T.hasQualifiers())
+    return false;
+  Unit.Shared.line(
+      c::statements("extern $0;", declare(T, V.getName(), Unit.Context)));
+  return true;
+}
+
 Code Operands::lookupVariable(StringRef Name, const VarDecl *&Local) const {
   Local = nullptr;
   for (const VarDecl *V : llvm::reverse(Scope))
@@ -69,8 +85,11 @@ Code Operands::lookupVariable(StringRef Name, const VarDecl *&Local) const {
   const auto Found = Unit.Context.getTranslationUnitDecl()->lookup(
       &Unit.Context.Idents.get(Name));
   for (const NamedDecl *D : Found)
-    if (isa<VarDecl>(D))
-      return D->getLocation().isValid() ? Unit.Fresh.renamed(Name.str()) : "";
+    if (const auto *V = dyn_cast<VarDecl>(D))
+      return V->getLocation().isValid() &&
+                     makeVisible(*V->getFirstDecl(), F, Unit)
+                 ? Unit.Fresh.renamed(Name.str())
+                 : "";
   for (const NamedDecl *D : Found)
     if (isa<EnumConstantDecl>(D))
       return Name;
