@@ -1,6 +1,7 @@
 //===- OpenUnit.cpp - Weaving one of several units ------------------------===//
 
 #include "weave/OpenUnit.h"
+#include "analysis/effects/CallGraph.h"
 #include "product/CallTargets.h"
 #include "support/Children.h"
 #include "support/Library.h"
@@ -107,9 +108,26 @@ bool callsProgramEnd(const FunctionDecl &F) {
   return Found;
 }
 
+bool matchesText(const Automaton &A) {
+  return hasTransition(A, [](const Transition &T) {
+    return mentions(*T.When, Trigger::Kind::Text) ||
+           mentions(*T.When, Trigger::Kind::Regex);
+  });
+}
+
+/// Returns true if an automaton may act, or the program end, during a call of \p F.
+bool mayActWithin(const FunctionDecl &F, UnitCFAs &CFAs,
+                  ArrayRef<unsigned> WithSites) {
+  const CallGraph &Graph = CallGraph::get(CFAs);
+  const llvm::BitVector Reached = Graph.reachableFrom(Graph.nodeOf(F));
+  return Reached.test(Graph.externalNode()) || callsProgramEnd(F) ||
+         llvm::any_of(WithSites, [&](unsigned I) { return Reached.test(I); });
+}
+
 /// Returns what \p A cannot observe across units because of \p D, as a clause whose subject is \p D, or null.
 const char *findLimit(const Automaton &A, const llvm::StringSet<> &Observed,
-                      const ValueDecl &D, UnitCFAs &CFAs) {
+                      const ValueDecl &D, UnitCFAs &CFAs,
+                      ArrayRef<unsigned> WithSites) {
   const auto *F = dyn_cast<FunctionDecl>(&D);
   if (!F)
     return D.isReferenced() &&
@@ -135,6 +153,11 @@ const char *findLimit(const Automaton &A, const llvm::StringSet<> &Observed,
       return "may return, but other units assume that it ends the program";
     if (Observed.contains(Name) && dependsOnDefinition(A, Name))
       return "is defined here, but other units take it for the library's";
+    if (A.usesCPAcheckerSemantics() &&
+        (Observed.contains(Name) || matchesText(A)) && !F->isMain() &&
+        mayActWithin(*F, CFAs, WithSites))
+      return "is defined here, but in other units the automaton sees its calls "
+             "at another time";
   }
   if (F->isFirstDecl() && F->isReferenced() && Observed.contains(Name) &&
       llvm::none_of(
@@ -246,11 +269,12 @@ void reportCallsOfOtherUnits(UnitWeave &Unit, ArrayRef<Site> Sites) {
   }
 }
 
-void reportLimitsOfUnits(UnitWeave &Unit, UnitCFAs &CFAs) {
+void reportLimitsOfUnits(UnitWeave &Unit, UnitCFAs &CFAs,
+                         ArrayRef<unsigned> WithSites) {
   const ASTContext &Context = Unit.Context;
   if (Unit.Opts.Others == OtherUnits::None || !hasOtherUnits(Context))
     return;
-  const std::vector<const ValueDecl *> Linked = getLinkedDecls(Context);
+  const ArrayRef<const ValueDecl *> Linked = getLinkedDecls(Context);
   for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
     const Automaton &A = *Unit.Automata[I];
     const auto Report = [&](SourceLocation Loc, const Twine &Reason) {
@@ -280,7 +304,7 @@ void reportLimitsOfUnits(UnitWeave &Unit, UnitCFAs &CFAs) {
                  "'main' that there are others");
     const llvm::StringSet<> Observed = findObservedFunctions(A, Linked);
     for (const ValueDecl *D : Linked)
-      if (const char *Limit = findLimit(A, Observed, *D, CFAs))
+      if (const char *Limit = findLimit(A, Observed, *D, CFAs, WithSites))
         Report(D->getLocation(), "'" + D->getName() + "' " + Limit);
   }
 }

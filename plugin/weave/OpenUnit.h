@@ -34,8 +34,10 @@ void declareIndirectCallees(UnitWeave &Unit);
 void reportCallsOfOtherUnits(UnitWeave &Unit, llvm::ArrayRef<Site> Sites);
 
 /// Reports, as gaps and as caveats, why the separately transformed units may
-/// not mean what the merged program means.
-void reportLimitsOfUnits(UnitWeave &Unit, UnitCFAs &CFAs);
+/// not mean what the merged program means. \p WithSites holds the indices of the
+/// functions in which an automaton acts.
+void reportLimitsOfUnits(UnitWeave &Unit, UnitCFAs &CFAs,
+                         llvm::ArrayRef<unsigned> WithSites);
 
 } // namespace transver
 

@@ -304,6 +304,9 @@ public:
   /// unused suppression rules.
   void warn(const std::vector<bool> &IsUsers);
 
+  std::vector<unsigned>
+      WithSites; ///< The functions in which an automaton acts.
+
 private:
   /// Removes the sites (matched operations) that need no instrumentation.
   void dischargeSites(const CFA &C, std::vector<Site> &Sites);
@@ -420,6 +423,8 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
   if (Unit.IsOpen)
     reportCallsOfOtherUnits(Unit, Sites);
   const unsigned Index = CFAs.indexOf(*C.Function);
+  if (!Sites.empty())
+    WithSites.push_back(Index);
   if (Sites.empty() && !Unit.Shadow && !Ghost.concerns(Index) &&
       !C.Function->isMain())
     return;
@@ -653,7 +658,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
       },
       [&](unsigned I) { return Ghost.concerns(I); },
       [&](const CFA &C, std::vector<Site> &Sites) { Weaver.weave(C, Sites); });
-  reportLimitsOfUnits(Unit, CFAs);
+  reportLimitsOfUnits(Unit, CFAs, Weaver.WithSites);
   reportUnitCaveats(Unit, CFAs);
   if (llvm::any_of(Automata,
                    [](const Automaton *A) { return matchesAccesses(*A); }))

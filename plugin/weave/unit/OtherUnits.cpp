@@ -3,6 +3,7 @@
 #include "weave/unit/OtherUnits.h"
 #include "Compat.h"
 #include "support/Library.h"
+#include "support/PerUnit.h"
 
 using namespace clang;
 
@@ -20,10 +21,13 @@ static void addLinkedDecls(const DeclContext &Scope,
   }
 }
 
-std::vector<const ValueDecl *> getLinkedDecls(const ASTContext &Context) {
-  std::vector<const ValueDecl *> All;
-  addLinkedDecls(*Context.getTranslationUnitDecl(), All);
-  return All;
+ArrayRef<const ValueDecl *> getLinkedDecls(const ASTContext &Context) {
+  struct LinkedDecls : std::vector<const ValueDecl *> {
+    explicit LinkedDecls(const ASTContext &Context) {
+      addLinkedDecls(*Context.getTranslationUnitDecl(), *this);
+    }
+  };
+  return perUnit<LinkedDecls>(Context);
 }
 
 /// Returns true if \p D is declared by a header of the C library. A build may also

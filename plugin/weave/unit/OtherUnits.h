@@ -14,8 +14,8 @@
 namespace transver {
 
 /// Returns the declarations of functions and variables with linkage, including
-/// those at block scope.
-std::vector<const clang::ValueDecl *>
+/// those at block scope. \p Context owns the result.
+llvm::ArrayRef<const clang::ValueDecl *>
 getLinkedDecls(const clang::ASTContext &Context);
 
 /// Returns true if neither this unit, nor the system, nor the verifier defines \p D.
