@@ -4,7 +4,8 @@
 // RUN: %not %t 2>&1 | %FileCheck %s
 // CHECK: SUMMARY: ThreadSanitizer: data race
 #include <pthread.h>
-int shared, done;
+// The sanitizer keeps its records for each 8 bytes. Those of the flag must not displace those of the data.
+long long shared, done;
 void *work(void *unused) {
   shared = 1;
   __atomic_store_n(&done, 1, __ATOMIC_RELAXED);
