@@ -32,12 +32,6 @@ static bool testWidth(const TypeTest &Test, QualType Type,
                       : Width >= Test.Value;
 }
 
-static bool isInLibraryModel(const Expr &E, const ASTContext &Context) {
-  const PresumedLoc At =
-      Context.getSourceManager().getPresumedLoc(E.getExprLoc());
-  return At.isValid() && compat::startsWith(At.getFilename(), ModelPrefix);
-}
-
 bool testTypes(const TypeTest &Test, const Bindings &Bound, UnitCFAs &Unit) {
   ASTContext &Context = Unit.Context;
   using Kind = TypeTest::Kind;

@@ -22,6 +22,12 @@ static StringRef modelFileOf(const Decl &D) {
              : "";
 }
 
+bool isInLibraryModel(const Expr &E, const ASTContext &Context) {
+  const PresumedLoc At =
+      Context.getSourceManager().getPresumedLoc(E.getExprLoc());
+  return At.isValid() && compat::startsWith(At.getFilename(), ModelPrefix);
+}
+
 bool isModelCode(const FunctionDecl &F) {
   // Benchmarks define __VERIFIER_assume as an infinite loop, which must not
   // count as non-termination.

@@ -43,6 +43,8 @@ std::string nameInModel(const clang::FunctionDecl &F);
 /// Returns true if F is a library model, or the program's own definition of
 /// __VERIFIER_assume.
 bool isModelCode(const clang::FunctionDecl &F);
+/// Returns true if E is part of a library model.
+bool isInLibraryModel(const clang::Expr &E, const clang::ASTContext &Context);
 /// The files of utils/models/contracts.
 inline const llvm::StringRef ContractFiles[] = {"streams.c", "strings.c",
                                                 "tools.c"};

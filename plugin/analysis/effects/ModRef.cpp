@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "product/Access.h"
 #include "support/Children.h"
+#include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
 #include "clang/AST/Attr.h"
@@ -160,9 +161,11 @@ HiddenEffect UnitEffects::hiddenAt(const CallExpr &Call) const {
               : Its == External::Resizes ? Kind::Resize
                                          : Kind::None,
               F};
+    // A library model also draws the results of output, which is not finite.
     if (F->getIdentifier() &&
         compat::startsWith(F->getName(), "__VERIFIER_nondet") &&
-        !F->getReturnType()->isVoidType())
+        !F->getReturnType()->isVoidType() &&
+        !isInLibraryModel(Call, Unit.Context))
       return {Kind::Input, F};
     if (Opts.IsExecuted || Opts.Repeats)
       return {Kind::Stateful, F};
