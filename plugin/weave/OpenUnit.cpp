@@ -197,6 +197,18 @@ bool isSharedByUnits(const Automaton &A) {
          A.ElementSets.empty();
 }
 
+bool needsHandlerList(const UnitCFAs &CFAs, const Options &Opts,
+                      ArrayRef<WovenAutomaton> Woven) {
+  bool ReactsAtEnd = false;
+  for (const WovenAutomaton &W : Woven) {
+    if (hasProgramState(*W.A) && !isSharedByUnits(*W.A))
+      return false;
+    ReactsAtEnd |= reactsAtEnd(*W.A);
+  }
+  return ReactsAtEnd && Opts.Others == OtherUnits::Linked &&
+         CFAs.HasExitHandlers && !SharedHandlers::findUnsupported(CFAs.Context);
+}
+
 void allowOtherUnits(UnitCFAs &CFAs, ArrayRef<WovenAutomaton> Woven) {
   CFAs.HasMain = false;
   CFAs.IsPart = llvm::any_of(Woven, [](const WovenAutomaton &W) {

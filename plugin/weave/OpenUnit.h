@@ -17,6 +17,11 @@ namespace transver {
 /// Returns true if open units share the variables and the state of \p A.
 bool isSharedByUnits(const Automaton &A);
 
+/// Returns true if a whole program should be woven like an open unit, which calls
+/// its exit handlers explicitly. CBMC would not run them otherwise.
+bool needsHandlerList(const UnitCFAs &CFAs, const Options &Opts,
+                      llvm::ArrayRef<WovenAutomaton> Woven);
+
 /// Tells the analyses of \p CFAs that other units may call its functions, and change the states of \p Woven.
 void allowOtherUnits(UnitCFAs &CFAs, llvm::ArrayRef<WovenAutomaton> Woven);
 

@@ -579,13 +579,8 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   std::vector<WovenAutomaton> Woven = Given;
   std::vector<std::unique_ptr<Automaton>> Idle;
   UnitCFAs CFAs(Context);
-  // CBMC runs exit handlers only if they are called explicitly, as in open units.
   const bool IsOpen =
-      isOpenUnit(Context, Opts) ||
-      (Opts.Others == OtherUnits::Linked && CFAs.HasExitHandlers &&
-       !SharedHandlers::findUnsupported(Context) &&
-       llvm::any_of(Given,
-                    [](const WovenAutomaton &W) { return reactsAtEnd(*W.A); }));
+      isOpenUnit(Context, Opts) || needsHandlerList(CFAs, Opts, Given);
   CFAs.IsPart = Opts.IsPart;
   if (IsOpen)
     allowOtherUnits(CFAs, Given);

@@ -87,7 +87,7 @@ void GhostState::prepare(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   if (Watch)
     Watch->prepare(I, C, Sites);
   if (Handlers)
-    Handlers->prepare(Sites);
+    Handlers->prepare(*C.Function, Sites);
 }
 
 Codes GhostState::epilogue() {

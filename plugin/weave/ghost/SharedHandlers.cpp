@@ -131,10 +131,27 @@ SharedHandlers::runBefore(const Site &End, const List &L) {
   return [Run](const OperandText &) { return Run; };
 }
 
-void SharedHandlers::prepare(std::vector<Site> &Sites) {
+/// Returns true if \p S, a site in \p F, may react to the end of the program.
+/// CPAchecker's automata have no separate sites for that.
+static bool mayReactToEnd(const Site &S, const FunctionDecl &F) {
+  const Operation::Kind K = S.E->Op.K;
+  if (S.AtProgramEnd)
+    return true;
+  if (!S.Before ||
+      (K == Operation::Kind::FunctionReturn ? !F.isMain()
+                                            : K != Operation::Kind::Call))
+    return false;
+  return llvm::any_of(S.Reactions, [](const Reaction &R) {
+    return llvm::any_of(R.Alternatives, [](const Alternative &Alt) {
+      return mentions(*Alt.T->When, Trigger::Kind::Exit);
+    });
+  });
+}
+
+void SharedHandlers::prepare(const FunctionDecl &F, std::vector<Site> &Sites) {
   const Edge *Done = nullptr;
   for (size_t I = 0; I < Sites.size(); ++I) {
-    if (!Sites[I].AtProgramEnd || Sites[I].E == Done)
+    if (!mayReactToEnd(Sites[I], F) || Sites[I].E == Done)
       continue;
     Done = Sites[I].E;
     for (const List &L : {Normal, Quick}) {

@@ -25,8 +25,8 @@ public:
   static const clang::NamedDecl *
   findUnsupported(const clang::ASTContext &Context);
 
-  /// Adds sites that run the handlers before those \p Sites that end the program.
-  void prepare(std::vector<Site> &Sites);
+  /// Adds sites that run the handlers before those \p Sites of \p F that end the program.
+  void prepare(const clang::FunctionDecl &F, std::vector<Site> &Sites);
 
   /// The definitions for the top and the end of the output.
   Codes Prologue, Epilogue;
