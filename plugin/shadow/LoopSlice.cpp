@@ -23,6 +23,15 @@ bool isVisibleIn(const FunctionDecl &F, const ValueDecl &D) {
          });
 }
 
+bool canBeVisibleIn(const FunctionDecl &F, const VarDecl &V) {
+  const QualType T = V.getType().getCanonicalType();
+  return isVisibleIn(F, V) ||
+         (V.isFileVarDecl() && V.isExternallyVisible() && !V.getTLSKind() &&
+          !V.getMostRecentDecl()->hasAttrs() && !T.hasQualifiers() &&
+          !T->isIncompleteType() &&
+          T->getPointeeOrArrayElementType()->isBuiltinType());
+}
+
 namespace {
 
 /// Decides whether an object behind a pointer exists at the check of a loop:
@@ -199,7 +208,7 @@ bool LoopSlicer::isTemporary(const VarDecl &V) const {
 
 bool LoopSlicer::isInScope(const VarDecl &V) const {
   if (!V.hasLocalStorage())
-    return isVisibleIn(*Loop.C.Function, V);
+    return canBeVisibleIn(*Loop.C.Function, V);
   const Location &Head = Loop.C.Locations[Loop.Head];
   const SourceLocation Check =
       Head.Loop ? loopBody(Head.Loop)->getBeginLoc() : Head.Where;

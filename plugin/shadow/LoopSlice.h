@@ -76,6 +76,10 @@ std::optional<LoopSlice> sliceLoop(const LoopCycles &Loop,
 /// True if \p D is declared at file scope, with a complete type, before \p F.
 bool isVisibleIn(const clang::FunctionDecl &F, const clang::ValueDecl &D);
 
+/// True if the global \p V can be named in \p F, if necessary after inserting an
+/// `extern` declaration before \p F.
+bool canBeVisibleIn(const clang::FunctionDecl &F, const clang::VarDecl &V);
+
 } // namespace transver
 
 #endif

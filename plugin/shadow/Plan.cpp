@@ -435,7 +435,9 @@ void ShadowPlan::selectObjects(Place &P, const LoopCycles &Loop,
 void ShadowPlan::addObject(Place &P, const LoopCycles &Loop,
                            const SlicedObject &Object) {
   const VarDecl *V = Object.Object.Root;
-  if (!V->hasLocalStorage() && !isVisibleIn(*Loop.C.Function, *V)) {
+  if (!V->hasLocalStorage() &&
+      !(Opts.WholeProgram ? isVisibleIn(*Loop.C.Function, *V)
+                          : canBeVisibleIn(*Loop.C.Function, *V))) {
     Notes.Hidden.insert(V);
     P.UsesLog = true;
     return refuseVolatile(P, V);

@@ -90,6 +90,14 @@ bool StateCopies::isHidden(const NamedDecl *D, const Place &P) {
                             checkOf(P, *Function, Unit));
 }
 
+void StateCopies::declareIfLater(const VarDecl &V) {
+  if (V.isFileVarDecl() && !isVisibleIn(*Function->Function, V) &&
+      canBeVisibleIn(*Function->Function, V))
+    Unit.Shared.line(c::statements(
+        "extern $0;", declare(V.getType().getCanonicalType(),
+                              Unit.Fresh.renamed(V.getName().str()), Context)));
+}
+
 void StateCopies::declareGhost(Instance &Inst, const Code &Declaration) {
   if (Inst.P->IsLoop)
     Inst.Declarations.push_back(Declaration);
@@ -121,6 +129,8 @@ const ObjectPath *StateCopies::addGuard(Instance &Inst) {
 
 const ObjectPath *StateCopies::add(Instance &Inst) {
   const Place &P = *Inst.P;
+  for (const ShadowVariable &S : P.Shadow)
+    declareIfLater(*S.Object.Root);
   SmallVector<const ShadowVariable *, 8> Alone(
       llvm::make_pointer_range(P.Shadow));
   const CopyGroup *T = takeGroup(P, Alone);
@@ -291,6 +301,7 @@ Code StateCopies::spell(const ObjectPath &Object, const Place &P) {
   const VarDecl *V = Object.Root;
   if (!V->getIdentifier())
     return {};
+  declareIfLater(*V);
   std::string Name = V->getName().str();
   if (isHidden(V, P)) {
     if (V->hasLocalStorage() || V->getTLSKind() != VarDecl::TLS_None ||

@@ -67,6 +67,8 @@ private:
   bool addObject(Instance &Inst, const ShadowVariable &S, Codes &Differs);
   /// Declares the copy of \p Object and returns its name, or empty code.
   Code declareCopy(Instance &Inst, const ObjectPath &Object);
+  /// Declares \p V before the current function if it is a global that follows it.
+  void declareIfLater(const clang::VarDecl &V);
   void declareGhost(Instance &Inst, const Code &Declaration);
   /// Makes \p Inst set up its guard when it saves. The result is as for add().
   const ObjectPath *addGuard(Instance &Inst);
