@@ -149,11 +149,19 @@ install(PROGRAMS utils/hooks/pre-commit utils/get-engines DESTINATION ${CMAKE_IN
 install(DIRECTORY utils/benchexec DESTINATION ${CMAKE_INSTALL_DATADIR}/transver PATTERN __pycache__ EXCLUDE)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 
+include(utils/cmake/LinkLLVM.cmake)
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  set(TRANSVER_HAS_HANG_DETECTOR ON)
+endif()
+
 add_subdirectory(utils/loader)
 add_subdirectory(utils/runtime)
 add_subdirectory(utils/models)
 add_subdirectory(utils/precond)
 add_subdirectory(utils/driver)
+if(TRANSVER_HAS_HANG_DETECTOR)
+  add_subdirectory(utils/hangs)
+endif()
 add_subdirectory(utils/sandbox)
 add_subdirectory(test)
 

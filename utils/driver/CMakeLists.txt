@@ -2,8 +2,6 @@
 
 file(GLOB_RECURSE DRIVER_SOURCES CONFIGURE_DEPENDS *.cpp)
 list(FILTER DRIVER_SOURCES EXCLUDE REGEX "/driver/(cc/|commands/Main.cpp)")
-find_package(Threads REQUIRED)
-include(CheckCXXSourceCompiles)
 # Embed the page template of `check --report html`.
 set(REPORT ${CMAKE_BINARY_DIR}/EmbeddedReport.cpp)
 set(REPORT_FILES report/frame.html report/common.js report/page.html report/page.css report/page.js report/index.html report/index.js
@@ -16,37 +14,7 @@ add_custom_command(OUTPUT ${REPORT}
 # Everything but main(), so that the unit tests can link it.
 add_library(driver OBJECT ${DRIVER_SOURCES} ${REPORT})
 add_executable(transver commands/Main.cpp $<TARGET_OBJECTS:driver> $<TARGET_OBJECTS:automaton>)
-# Loading the shared LLVM library takes longer than most commands do. Link the few required components statically if
-# they and their dependencies are installed. LLVM's CMake targets would also require the dependencies' headers.
-set(LLVM_PARTS support object symbolize)
-execute_process(COMMAND ${LLVM_TOOLS_BINARY_DIR}/llvm-config --link-static --libfiles ${LLVM_PARTS}
-  OUTPUT_VARIABLE OWN_LLVM OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
-separate_arguments(OWN_LLVM)
-find_library(ZLIB_HERE NAMES z libz.so.1)
-find_library(ZSTD_HERE NAMES zstd libzstd.so.1)
-find_library(TINFO_HERE NAMES tinfo libtinfo.so.6)
-foreach(library ${ZLIB_HERE} ${ZSTD_HERE} ${TINFO_HERE})
-  if(library)
-    list(APPEND OWN_LLVM ${library})
-  endif()
-endforeach()
-set(OWN_LLVM -Wl,--gc-sections -Wl,--as-needed ${OWN_LLVM} Threads::Threads dl)
-set(CMAKE_REQUIRED_INCLUDES ${LLVM_INCLUDE_DIRS})
-set(CMAKE_REQUIRED_LIBRARIES ${OWN_LLVM})
-set(CMAKE_REQUIRED_FLAGS -fno-rtti)
-check_cxx_source_compiles("#include <llvm/DebugInfo/Symbolize/Symbolize.h>
-  int main(int, char **words) { return !llvm::symbolize::LLVMSymbolizer().symbolizeCode(std::string(words[0]), {0, 0}); }"
-  HAS_OWN_LLVM)
-if(HAS_OWN_LLVM)
-  target_link_libraries(transver PRIVATE ${OWN_LLVM})
-elseif(TARGET LLVM)
-  target_link_libraries(transver PRIVATE LLVM Threads::Threads)
-else()
-  llvm_map_components_to_libnames(LLVM_LIBS ${LLVM_PARTS})
-  target_link_libraries(transver PRIVATE ${LLVM_LIBS} Threads::Threads)
-endif()
-set_target_properties(transver PROPERTIES
-  BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
+link_llvm_parts(transver support object symbolize)
 precompile(driver ${LLVM_HEADERS})
 by_folder(driver ${DRIVER_SOURCES})
 # The driver needs the plugin at run time.

@@ -18,6 +18,26 @@ if(TRANSVER_HAS_M32)
   install(TARGETS transver_rt32 ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 endif()
 
+# The hang detector's runtime. A loop calls it without saving the vector registers.
+function(add_hang_runtime NAME)
+  add_library(${NAME} STATIC hangs/loops.c hangs/probe.c hangs/recursion.c)
+  target_compile_definitions(${NAME} PRIVATE _GNU_SOURCE)
+  target_compile_options(${NAME} PRIVATE -O2 -mgeneral-regs-only -fno-builtin -fno-lto -fexceptions ${ARGN})
+  set_target_properties(${NAME} PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
+  install(TARGETS ${NAME} ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
+  add_dependencies(hang-runtime ${NAME})
+endfunction()
+if(TRANSVER_HAS_HANG_DETECTOR)
+  add_library(hang-runtime MODULE hangs/attach.c)
+  set_target_properties(hang-runtime PROPERTIES OUTPUT_NAME transver_hangs)
+  target_link_libraries(hang-runtime PRIVATE -Wl,--whole-archive transver_hangs transver_rt -Wl,--no-whole-archive)
+  install(TARGETS hang-runtime LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
+  add_hang_runtime(transver_hangs)
+  if(TRANSVER_HAS_M32)
+    add_hang_runtime(transver_hangs32 -m32)
+  endif()
+endif()
+
 # The memory-checking allocator. Programs link it as an object file, because a linker may be set to hide the
 # symbols of an archive. Uninstrumented programs preload it as a library.
 add_library(transver_memory MODULE allocator/allocator.c)

@@ -76,6 +76,7 @@ Invocation::Invocation(StringRef Clang, ArrayRef<const char *> Argv) {
   Links =
       HasObjects && !StopsBefore && !Args.hasArg(options::OPT__HASH_HASH_HASH);
   Triple Target = targetOf(Clang, Args);
+  IsHosted = isThisMachine(Target) && !Args.hasArg(options::OPT_ffreestanding);
   MayBeDynamic = Links && Target.isOSBinFormatELF() &&
                  !Args.hasArg(options::OPT_r, options::OPT_static);
   TakesLibraries =

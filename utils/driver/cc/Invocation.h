@@ -19,6 +19,8 @@ struct Invocation {
   bool HasInput =
       /// If false, Clang only prints information (`--version`) or fails.
       false;
+  /// The code is for this machine and its C library.
+  bool IsHosted = false;
   bool Links = false; ///< The linker produces a program or a library.
   /// The output uses the host's C library, so the runtime library can be linked
   /// in.

@@ -15,6 +15,7 @@
 #include "driver/cc/Sharing.h"
 #include "driver/support/Arguments.h"
 #include "driver/support/Clang.h"
+#include "driver/support/HangDetector.h"
 #include "driver/support/Property.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
@@ -142,6 +143,18 @@ void announceFiles(ArrayRef<std::string> PluginArgs, StringRef Plugin) {
   setenv("CCACHE_EXTRAFILES", Files.c_str(), /*overwrite=*/1);
 }
 
+void addHangDetector(std::vector<std::string> &Command,
+                     const Invocation &Invoked) {
+  Command.push_back("--start-no-unused-arguments");
+  append_range(Command, hangCompilerFlags());
+  Command.push_back("--end-no-unused-arguments");
+  announceFiles({}, hangPassPath());
+  if (!Invoked.TakesLibraries)
+    return;
+  append_range(Command, hangLinkerFlags());
+  Command.push_back("-Wl,--wrap=pthread_create,--undefined=pthread_create");
+}
+
 void printUsage() {
   outs()
       << R"(usage: transver-cc --property NAME [OPTION]... [CLANG ARGUMENT]...
@@ -162,6 +175,7 @@ The program reads TRANSVER_OPTIONS, a colon-separated list of:
   brief=1            print only the first line of each report
   origin_frames=N    the depth of the stack kept for each object (default: 8)
   symbolizer=PATH    the llvm-symbolizer to run; empty to print only addresses
+  analyzer=PATH      where transver-hang-analyzer is, if TransVer has moved
 
 'transver automata' lists the properties. With a property, --help also prints
 Clang's options.
@@ -199,12 +213,15 @@ int main(int Count, const char **Argv) {
         "no property specified; use --property, --automaton or "
         "TRANSVER_PROPERTY (TRANSVER_PROPERTY=none disables instrumentation)");
   MonitorNeeds Needs;
-  if (Weaves && !findMonitorNeeds(S.PluginArgs, Needs))
+  if (Weaves && !findMonitorNeeds(S.PluginArgs,
+                                  Invoked.IsHosted && hasHangDetector(), Needs))
     return 1;
   if (!Needs.Sanitizer.empty())
     Command.insert(Command.end(), {"--start-no-unused-arguments",
                                    "-fsanitize=" + Needs.Sanitizer,
                                    "--end-no-unused-arguments"});
+  if (Needs.Hangs)
+    addHangDetector(Command, Invoked);
   Weaves = Needs.Plugin;
   if (Weaves) {
     std::string Plugin;
@@ -224,7 +241,7 @@ int main(int Count, const char **Argv) {
   }
   // Link the whole runtime library before the user's objects, so that its
   // definitions override the weak definitions in those objects.
-  if (Weaves && Invoked.TakesLibraries) {
+  if ((Weaves || Needs.Hangs) && Invoked.TakesLibraries) {
     std::string Runtime = besideDriver("libtransver_rt.a");
     if (sys::fs::exists(Runtime))
       for (const std::string &Arg : {std::string("--whole-archive"), Runtime,

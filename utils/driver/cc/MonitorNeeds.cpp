@@ -4,6 +4,7 @@
 #include "automaton/Monitors.h"
 #include "automaton/Parser.h"
 #include "driver/support/Arguments.h"
+#include "driver/support/HangDetector.h"
 #include "driver/support/Property.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -48,7 +49,8 @@ static StringRef replacingSanitizer(ArrayRef<Automaton> Automata) {
   return {};
 }
 
-bool findMonitorNeeds(ArrayRef<std::string> PluginArgs, MonitorNeeds &Needs) {
+bool findMonitorNeeds(ArrayRef<std::string> PluginArgs, bool CanDetectHangs,
+                      MonitorNeeds &Needs) {
   const bool SelectsGoal = any_of(
       PluginArgs, [](StringRef Arg) { return Arg.consume_front("goal="); });
   StringRef Replaced, Stateful;
@@ -63,6 +65,13 @@ bool findMonitorNeeds(ArrayRef<std::string> PluginArgs, MonitorNeeds &Needs) {
         !Sanitizer.empty()) {
       Needs.Sanitizer = Sanitizer.str();
       Replaced = Name;
+      Needs.PluginArgs.pop_back();
+      continue;
+    }
+    if (CanDetectHangs && !All.empty() && all_of(All, [](const Automaton &A) {
+          return is_contained(A.Native, MonitorsHangs);
+        })) {
+      Needs.Hangs = true;
       Needs.PluginArgs.pop_back();
       continue;
     }

@@ -11,18 +11,19 @@ namespace transver {
 
 /// What transver-cc must add to Clang's command line.
 struct MonitorNeeds {
-  /// The plugin options, without the property that a sanitizer replaces.
+  /// The plugin options, without the properties that are replaced.
   std::vector<std::string> PluginArgs;
   bool Plugin = false;      ///< Some automaton is woven.
   bool SharedState = false; ///< Some automaton has state (Sharing.h).
   bool Allocator = false;   ///< Some automaton queries TransVer's allocator.
+  bool Hangs = false;       ///< The hang detector replaces a property.
   std::string Sanitizer;    ///< The sanitizer that replaces a property, if any.
 };
 
 /// Computes \p Needs for the automata that the plugin options \p PluginArgs
 /// name. Reports an error and returns false if one cannot be monitored.
 bool findMonitorNeeds(llvm::ArrayRef<std::string> PluginArgs,
-                      MonitorNeeds &Needs);
+                      bool CanDetectHangs, MonitorNeeds &Needs);
 
 } // namespace transver
 

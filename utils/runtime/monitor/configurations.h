@@ -267,7 +267,7 @@ API int __transver_step_begin(void **set, const char *where, ...) {
     return 0;
   }
   step.saved_errno = errno;
-  step.violation = (struct violation){where, 0, 0};
+  step.violation = (struct violation){.where = where};
   step.general = 0;
   step.key = (struct variable){KEY, &step, 0};
   step.variable_count = step.values_size = step.result_count = 0;

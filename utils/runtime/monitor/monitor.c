@@ -4,6 +4,7 @@
  *   reports.h         prints and suppresses reports
  *   configurations.h  runs nondeterministic automata
  *   stack-limit.h     detects stack overflows
+ *   hang-reports.h    reports infinite loops and recursions
  *
  * This code runs in the middle of arbitrary programs. It preserves errno, and keeps its data away
  * from malloc(), which may be instrumented itself. */
@@ -32,8 +33,9 @@ static int print_monitor_report(void);
 static struct {
   int is_brief;
   unsigned origin_frames;
-  const char *symbolizer;
-} settings = {0, 8, 0};
+  const char *symbolizer, *analyzer;
+  const char *replies; /* the file in which `transver hangs` collects each HangReply */
+} settings = {.origin_frames = 8};
 
 /* One recursive lock protects all data. If a signal handler interrupts its holder, the data may be
  * inconsistent and the lock may never be released, so the lock can be abandoned. */
@@ -106,6 +108,7 @@ static uint64_t mix(uint64_t hash, uint64_t value) {
 #include "reports.h"
 
 #include "configurations.h"
+#include "hang-reports.h"
 #include "stack-limit.h"
 
 /* Applies an entry of TRANSVER_OPTIONS. Returns 0 if NAME is unknown. */
@@ -116,6 +119,10 @@ static int set_monitor_option(const char *name, const char *value) {
     settings.is_brief = strcmp(value, "0") != 0;
   } else if (strcmp(name, "symbolizer") == 0) {
     settings.symbolizer = copy_text(value, strlen(value));
+  } else if (strcmp(name, "analyzer") == 0) {
+    settings.analyzer = copy_text(value, strlen(value));
+  } else if (strcmp(name, "replies") == 0) {
+    settings.replies = copy_text(value, strlen(value));
   } else if (strcmp(name, "origin_frames") == 0) {
     char *end;
     const unsigned long count = strtoul(value, &end, 10);

@@ -17,6 +17,7 @@ struct violation {
   const char *where;
   const void *caller;
   struct finding *findings;
+  const char *details; /* lines that follow the stack, or null */
 };
 /* A program may replace __transver_violation() and reach_error(), so their parameters are fixed.
  * These variables are their further arguments. */
@@ -220,6 +221,8 @@ static int print_monitor_report(void) {
   }
   if (count > MAX_FINDINGS)
     append("  and %u more\n", count - MAX_FINDINGS);
+  if (violation.details)
+    append("%s", violation.details);
   append("SUMMARY: TransVer: %.*s %.*s%s%s", property.length, property.text, location_of(summary->where).length,
          summary->where, *function ? " in " : "", function);
   __transver_tell(report_text);
@@ -270,5 +273,5 @@ API int __transver_leaks(const char *where) {
 API void __transver_fails(const char *where, const char *message) {
   struct finding finding = {0, message, "", leak_origin, 0, 1};
   leak_origin = 0;
-  raise_violation((struct violation){where, __builtin_return_address(0), &finding});
+  raise_violation((struct violation){where, __builtin_return_address(0), &finding, 0});
 }

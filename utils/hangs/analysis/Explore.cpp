@@ -1,0 +1,127 @@
+//===- Explore.cpp - Showing that a cycle repeats forever -----------------===//
+
+#include "hangs/analysis/Explore.h"
+#include "hangs/machine/Library.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace transver::hangs {
+namespace {
+
+struct Path {
+  State S;
+  uint64_t Heads = 0;
+  /// The visits of each unknown branch since the last head.
+  SmallDenseMap<uint64_t, unsigned, 8> Visits = SmallDenseMap<uint64_t, unsigned, 8>();
+  /// The first branch at which the example values go the other way, or 0.
+  uint64_t Deviation = 0;
+};
+
+/// Keeping this many visits of a branch apart preserves the counters of short
+/// inner loops.
+constexpr unsigned MaxUnrolled = 32;
+/// The cost of a stored state, in instructions. It also limits the memory.
+constexpr unsigned StateCost = 1000;
+
+} // namespace
+
+bool explorePaths(Machine &M, const State &Start, uint64_t Heads,
+                  function_ref<bool(Event)> OnEnd, DenseSet<uint64_t> *Growing) {
+  const SaveAndRestore<bool> Abstract(M.IsAbstract, true);
+  std::map<std::vector<uint64_t>, State> Merged;
+  // Breadth first, because most loops have an exit nearby.
+  for (std::deque<Path> Queue = {{Start}}; !Queue.empty(); Queue.pop_front()) {
+    Path &P = Queue.front();
+    M.restore(P.S);
+    const uint64_t Allocations = M.library().Seen.Allocations;
+    Event End;
+    while ((End = M.run()) == Event::Head && ++P.Heads < Heads)
+      P.Visits.clear();
+    if (Growing && M.library().Seen.Allocations > Allocations)
+      Growing->insert(P.Deviation);
+    if (End == Event::OutOfBudget)
+      return false;
+    if (End != Event::UnknownBranch) {
+      if (End != Event::Undefined && !OnEnd(End))
+        return false;
+      continue;
+    }
+
+    M.Budget -= StateCost;
+    P.S = M.save();
+    std::vector<uint64_t> Key = {P.S.PC, P.S.sp(), P.Heads};
+    for (const Frame &F : P.S.Frames)
+      Key.push_back(F.ReturnAddress);
+    Key.push_back(std::min(
+        P.Visits[hash_combine_range(Key.begin(), Key.end()) / 2]++, MaxUnrolled));
+    // Paths that differ in their deviation must not hide each other.
+    if (Growing)
+      Key.push_back(P.Deviation);
+    const auto [Earlier, IsFirst] = Merged.try_emplace(std::move(Key));
+    if (!IsFirst && !M.Mem.join(P.S, Earlier->second))
+      continue;
+    Earlier->second = P.S;
+    const Instruction &Branch = M.next();
+    for (const bool Deviates : {true, false}) {
+      Path &Side = Queue.emplace_back(P);
+      Side.S.PC = M.takesBranch() != Deviates ? Branch.Immediate : Branch.end();
+      if (Deviates && !P.Deviation)
+        Side.Deviation = Branch.PC;
+    }
+  }
+  return true;
+}
+
+DenseSet<uint64_t> findGrowingBuffers(Machine &M, const Cycle &C) {
+  const SaveAndRestore<bool> Lenient(M.DropsUnknownStores, true);
+  State Both = C.Second;
+  M.Mem.join(Both, C.First);
+  DenseSet<uint64_t> Growing;
+  const int64_t Reserved = M.Budget / 2;
+  M.Budget -= Reserved;
+  explorePaths(M, Both, C.Heads, [](Event) { return true; }, &Growing);
+  M.Budget = std::max<int64_t>(M.Budget, 0) + Reserved;
+  Growing.erase(0);
+  return Growing;
+}
+
+/// Returns Event::Head on success, and otherwise the obstacle.
+static Event findRecurrenceSet(Machine &M, const Cycle &C,
+                               function_ref<bool(State &)> Normalize) {
+  State Old = C.First, New = C.Second;
+  while (!Normalize || Normalize(New)) {
+    M.Budget -= StateCost + 20 * New.Pages.size();
+    if (!M.Mem.join(New, Old))
+      return Event::Head;
+    Old = New;
+    Event Last = Event::None;
+    if (!explorePaths(M, Old, C.Heads, [&](Event End) {
+          const bool IsFirst = std::exchange(Last, End) == Event::None;
+          if (End != Event::Head)
+            return false;
+          State Arrived = M.save();
+          if (!IsFirst)
+            M.Mem.join(Arrived, New);
+          New = std::move(Arrived);
+          return true;
+        }))
+      return Last == Event::Head ? Event::OutOfBudget : Last;
+    if (Last == Event::None)
+      break;
+  }
+  return Event::Undefined;
+}
+
+bool repeatsForever(Machine &M, const Cycle &C,
+                    function_ref<bool(State &)> Normalize) {
+  const unsigned Blocks = M.Mem.countProcessBlocks();
+  const Event Result = findRecurrenceSet(M, C, Normalize);
+  if (Result != Event::UnknownStore || Normalize)
+    return Result == Event::Head;
+  findGrowingBuffers(M, C);
+  return M.Mem.countProcessBlocks() > Blocks &&
+         findRecurrenceSet(M, C, Normalize) == Event::Head;
+}
+
+} // namespace transver::hangs

@@ -1,0 +1,25 @@
+//===- Loop.h - Deciding whether a running loop is stuck --------*- C++ -*-===//
+
+#ifndef TRANSVER_HANGS_ANALYSIS_LOOP_H
+#define TRANSVER_HANGS_ANALYSIS_LOOP_H
+
+#include "hangs/analysis/Explore.h"
+
+namespace transver::hangs {
+
+struct LoopResult {
+  HangVerdict Verdict = HangUndecided;
+  State Start;         ///< A state at the head.
+  uint64_t Period = 0; ///< The iterations of the cycle, if there is one.
+  /// For HangNoProgress: the only way in which the loop can end, if known.
+  llvm::StringRef Unless;
+  std::vector<AddressRange> Watched; ///< See HangReply.
+};
+
+/// Examines the loop M.Target, at whose head the machine is. It emulates about
+/// \p Budget instructions, and more once the loop looks stuck.
+LoopResult examineLoop(Machine &M, int64_t Budget);
+
+} // namespace transver::hangs
+
+#endif

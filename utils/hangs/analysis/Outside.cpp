@@ -1,0 +1,129 @@
+//===- Outside.cpp - What else can end a cycle ----------------------------===//
+
+#include "hangs/analysis/Outside.h"
+#include "hangs/machine/Library.h"
+#include "llvm/Support/SaveAndRestore.h"
+#include <csignal>
+
+using namespace llvm;
+
+namespace transver::hangs {
+
+static bool isOneOf(int Signal, std::initializer_list<int> Signals) {
+  return std::count(Signals.begin(), Signals.end(), Signal);
+}
+
+/// Returns the asynchronous signals that the program itself handles.
+static std::vector<int> handledSignals(Process &P) {
+  std::vector<int> Signals;
+  for (int Signal = 1; Signal < int(std::size(P.Request.Handlers)); ++Signal)
+    if (const Mapping *Code = P.mappingAt(P.Request.Handlers[Signal]);
+        Code && !(Code->IsSystem && isOneOf(Signal, {32, 33})) &&
+        !isOneOf(Signal, {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT}) &&
+        !isListed(P.nameAt(P.Request.Handlers[Signal]),
+                  "_ZN6fuzzer* __transver*"))
+      Signals.push_back(Signal);
+  return Signals;
+}
+
+void findInterference(Machine &M) {
+  // libFuzzer has a thread that watches the memory usage.
+  M.Others = {M.P.countActiveThreads() > M.library().HasLibFuzzer,
+              !handledSignals(M.P).empty()};
+}
+
+HandlerEffects analyzeHandlers(Machine &M, const State &At) {
+  const SaveAndRestore<int64_t> OwnBudget(M.Budget);
+  const SaveAndRestore<Head> NoHead(M.Target, {});
+  const SaveAndRestore<bool> Lenient(M.DropsUnknownStores, true),
+      Alone(M.Others.HasThreads, false),
+      NoKernel(M.library().IgnoresSystemCalls, true),
+      NoOutput(M.library().SkipsFormatting, true);
+  const SaveAndRestore<decltype(Library::Seen)> Unseen(M.library().Seen);
+  HandlerEffects Effects;
+  bool IsGrowing = true;
+  const SaveAndRestore<decltype(M.OnAccess)> Observed(
+      M.OnAccess, [&](uint64_t Address, size_t Size, bool IsStore) {
+        // The C library's own state, such as errno, is not a means of waiting.
+        if (!IsStore || (M.next().IsSystem && !M.next().Model) ||
+            M.Mem.isEmulated(Address) ||
+            AddressRange{M.state().sp() - 128, At.sp()}.contains(Address))
+          return;
+        for (size_t I = 0; I < std::min<size_t>(Size, 4096); ++I)
+          IsGrowing |= M.Mem.addWriteOfHandler(Address + I);
+        Effects.WritesMemory = true;
+      });
+  const std::vector<int> Signals = handledSignals(M.P);
+  for (unsigned Round = 0; Round < 4 && std::exchange(IsGrowing, false); ++Round)
+    for (const int Signal : Signals) {
+      M.restore(At);
+      M.enter(M.P.Request.Handlers[Signal],
+              {{uint64_t(Signal)}, {0, Unknown}, {0, Unknown}});
+      M.Budget = 200000;
+      bool Exits = false, Jumps = false, IsUnderstood = true;
+      const bool IsComplete = explorePaths(M, M.save(), 1, [&](Event End) {
+        Exits |= End == Event::Ends;
+        Jumps |= End == Event::Left && M.state().PC;
+        IsUnderstood &= End == Event::Left;
+        return true;
+      });
+      const bool IsRequest = isOneOf(Signal, {SIGHUP, SIGINT, SIGQUIT, SIGTERM,
+                                              SIGPIPE, SIGXCPU, SIGXFSZ}),
+                 IsTimer = isOneOf(Signal, {SIGALRM, SIGVTALRM, SIGPROF});
+      Effects.EndsAtTimeout |= M.P.hasTimer(Signal) &&
+                               (Jumps || !IsUnderstood || !IsComplete);
+      Effects.MayLeave |= Jumps || (Exits && !IsRequest && !IsTimer);
+    }
+  return Effects;
+}
+
+/// Returns true if the loop ends normally once allocations and output fail.
+static bool endsOnFailure(Machine &M, const Cycle &C, bool MayExit) {
+  const SaveAndRestore<bool> Failing(M.library().Fails, true);
+  M.restore(C.Second);
+  M.library().discardOutput();
+  Event End = Event::Head;
+  for (uint64_t N = 0; End == Event::Head && N <= C.Heads; ++N)
+    End = M.run();
+  return End == Event::Left ||
+         (MayExit && End != Event::Head && End != Event::OutOfBudget);
+}
+
+StringRef findIntendedEnd(Machine &M, const Cycle &C) {
+  Library &Lib = M.library();
+  if (!M.Mem.FilesRead.empty() &&
+      (M.Others.HasThreads || (!Lib.HasAFL && M.P.hasWriter(M.Mem.FilesRead))))
+    return "a file that it reads changes";
+
+  const SaveAndRestore<int64_t> OwnBudget(M.Budget, 1000000);
+  DenseSet<uint64_t> Branches, Polled, Written;
+  M.restore(C.First);
+  Lib.Seen = {};
+  M.OnAccess = [&](uint64_t Address, size_t, bool IsStore) {
+    if (IsStore)
+      Written.insert(Address);
+  };
+  bool Returns = true;
+  for (uint64_t Heads = 0; Heads < C.Heads && Returns;) {
+    const Instruction &I = M.next();
+    if (I.K == Instruction::Branch && !I.IsSystem && !I.Model)
+      Branches.insert(I.PC);
+    if (I.K == Instruction::PollingLoad && M.state().Frames.size() < 2)
+      Polled.insert(M.addressOf(I, false).Bits);
+    const Event E = M.step();
+    Heads += E == Event::Head;
+    Returns = E <= Event::Head;
+  }
+  M.OnAccess = nullptr;
+  if (M.Others.HasThreads && any_of(Polled, [&](uint64_t Address) {
+        return !Written.count(Address);
+      }))
+    return "another thread changes its condition, in a data race";
+  // A loop that tests little else is meant to exhaust the resource.
+  if ((Lib.Seen.WritesPipe || Branches.size() <= 2) &&
+      endsOnFailure(M, C, /*MayExit=*/Lib.Seen.Outputs))
+    return Lib.Seen.Outputs ? "its output fails" : "an allocation fails";
+  return "";
+}
+
+} // namespace transver::hangs

@@ -1,0 +1,40 @@
+//===- Outside.h - What else can end a cycle --------------------*- C++ -*-===//
+//
+// Waiting is not hanging. A cycle that repeats by itself may still be ended by
+// another thread, a signal handler, another process, or a lack of resources.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_HANGS_ANALYSIS_OUTSIDE_H
+#define TRANSVER_HANGS_ANALYSIS_OUTSIDE_H
+
+#include "hangs/analysis/Explore.h"
+
+namespace transver::hangs {
+
+/// Sets M.Others. Call this before reading memory that other threads write.
+void findInterference(Machine &M);
+
+struct HandlerEffects {
+  bool WritesMemory = false;
+  /// The handler of a running timer does not always return.
+  bool EndsAtTimeout = false;
+  /// Some handler calls longjmp(), or exits on a signal that does not ask the
+  /// process to terminate.
+  bool MayLeave = false;
+};
+
+/// Emulates the program's signal handlers in the state \p At. What they write
+/// is unknown afterwards. The result is incomplete for a handler that is large
+/// or unsupported, but C lets a handler write only volatile and atomic objects,
+/// and those are unknown anyway.
+HandlerEffects analyzeHandlers(Machine &M, const State &At);
+
+/// Returns how \p C, which repeats forever by itself, may be meant to end, as a
+/// clause that follows "unless". Returns an empty string if there is no sign of
+/// that.
+llvm::StringRef findIntendedEnd(Machine &M, const Cycle &C);
+
+} // namespace transver::hangs
+
+#endif

@@ -1,0 +1,144 @@
+//===- Recursion.cpp - Explaining an exhausted stack ----------------------===//
+
+#include "hangs/analysis/Recursion.h"
+#include "hangs/analysis/Outside.h"
+#include "hangs/machine/Library.h"
+
+using namespace llvm;
+
+namespace transver::hangs {
+namespace {
+
+/// Returns the calls that recur on the real stack, outermost first.
+std::vector<RecursiveCall> cycleOnStack(const HangRequest &Request) {
+  const ArrayRef<uint64_t> Frames =
+      ArrayRef<uint64_t>(Request.Frames).take_while([](uint64_t F) { return F; });
+  std::vector<uint64_t> Sites;
+  for (const uint64_t Site : reverse(Frames))
+    if (count(Frames, Site) > 3 && !is_contained(Sites, Site))
+      Sites.push_back(Site);
+  // The report must not depend on where in the cycle the stack ran out.
+  std::rotate(Sites.begin(), std::min_element(Sites.begin(), Sites.end()),
+              Sites.end());
+  std::vector<RecursiveCall> Calls;
+  for (const uint64_t Site : Sites)
+    Calls.push_back({Site});
+  return Calls;
+}
+
+struct ActiveCall {
+  RecursiveCall Call;
+  /// If this is the head: its visits so far, and the state.
+  uint64_t Heads = 0;
+  std::shared_ptr<State> At = nullptr;
+};
+
+/// Emulates, and returns the calls that are active in the end.
+std::vector<ActiveCall> descend(Machine &M) {
+  constexpr unsigned MaxDepth = 2500;
+  std::vector<ActiveCall> Active;
+  for (uint64_t Heads = 0; Active.size() < MaxDepth;) {
+    const Instruction &I = M.next();
+    const Event E = M.step();
+    const State &S = M.state();
+    if (E > Event::Left || S.sp() < M.Mem.Stack.Begin + PageSize)
+      break;
+    Active.resize(S.Frames.size());
+    if (Active.empty())
+      continue;
+    RecursiveCall &Call = Active.back().Call;
+    if (I.K == Instruction::Call && S.Frames.back().ReturnAddress == I.end()) {
+      Call.ReturnAddress = I.end();
+      for (const uint16_t Register : ArgumentRegisters)
+        Call.Arguments.push_back(M.get(Register).Bits);
+    } else if (I.K == Instruction::FunctionEntry && !Call.Callee && M.Word == 8) {
+      Call.Callee = I.PC;
+      Call.Arguments.resize(Log2_64(I.Immediate));
+      for (size_t N = 0; N < Call.Arguments.size(); ++N)
+        if (!(I.Immediate >> N & 1))
+          Call.Arguments[N] = int32_t(Call.Arguments[N]);
+    }
+    if (E == Event::Head) {
+      Active.back().Heads = ++Heads;
+      Active.back().At = std::make_shared<State>(M.save());
+      Active.back().At->Frames = {};
+    }
+  }
+  return Active;
+}
+
+/// Moves the \p Size bytes of stack below \p Top up by their size.
+bool foldStack(Machine &M, State &S, uint64_t Top, uint64_t Size) {
+  if (S.sp() != Top - Size || S.Registers.get({reg::SP, M.Word}, M.Word).L)
+    return false;
+  const auto Adjust = [&](auto &Bytes, uint16_t End) {
+    for (uint16_t At = 0; At < End; At += M.Word)
+      if (const Value V = Bytes.get({At, M.Word}, M.Word);
+          !V.L && V.Bits - (Top - Size) < 2 * Size)
+        Bytes.set({At, M.Word}, {V.Bits + Size, V.Bits < Top ? Known : Unknown});
+  };
+  Adjust(S.Registers, reg::Operand);
+  for (auto &Entry : S.Pages)
+    Adjust(M.Mem.ownPage(S, Entry.first), PageSize);
+  for (uint64_t At = Top; At < Top + Size; ++At) {
+    Page &To = M.Mem.ownPage(S, At / PageSize);
+    const Page &From = M.Mem.page(S, (At - Size) / PageSize);
+    To.Values[At % PageSize] = From.Values[(At - Size) % PageSize];
+    To.Labels[At % PageSize] = From.Labels[(At - Size) % PageSize];
+  }
+  S.Frames.clear();
+  return true;
+}
+
+bool recursesForever(Machine &M, const ActiveCall &A, const ActiveCall &B) {
+  const uint64_t Top = A.At->sp(), Size = Top - B.At->sp();
+  return repeatsForever(M, {*A.At, *B.At, B.Heads - A.Heads}, [&](State &S) {
+    return S.PC == A.At->PC && foldStack(M, S, Top, Size);
+  });
+}
+
+} // namespace
+
+RecursionResult examineRecursion(Machine &M, int64_t Budget) {
+  RecursionResult Result;
+  Result.Cycle = cycleOnStack(M.P.Request);
+  if (Result.Cycle.empty())
+    return Result;
+  M.Target = {Result.Cycle[0].ReturnAddress, /*IsCall=*/true};
+  const State Start = M.save();
+  M.Budget = Budget / 2;
+  std::vector<ActiveCall> Active = descend(M);
+  if (M.next().K == Instruction::Branch && M.Budget > 0 &&
+      M.library().Seen.SkippedFormats) {
+    M.library().SkipsFormatting = false;
+    M.restore(Start);
+    Active = descend(M);
+  }
+  std::vector<size_t> Heads;
+  for (size_t N = 0; N < Active.size(); ++N)
+    if (Active[N].At)
+      Heads.push_back(N);
+
+  // The overwritten frames must be emulated ones, so that all pointers to them
+  // are in the state's own pages. Hence a cycle of K heads starts at head K + 1.
+  M.Budget = Budget / 2;
+  size_t Period = 0;
+  for (size_t K = 1; 2 * K + 1 < Heads.size() && M.Budget > 0; ++K) {
+    const ActiveCall &A = Active[Heads[K + 1]], &B = Active[Heads[2 * K + 1]];
+    const bool Repeats = A.Call.Arguments == B.Call.Arguments;
+    Result.IsInfinite = (K <= 16 || Repeats) && recursesForever(M, A, B);
+    if (Result.IsInfinite || (Repeats && !Period))
+      Period = K;
+    if (Result.IsInfinite)
+      break;
+  }
+  if (Period = std::max<size_t>(Period, 1); 2 * Period + 1 < Heads.size()) {
+    Result.Cycle.clear();
+    for (size_t N = Heads[Period + 1]; N < Heads[2 * Period + 1]; ++N)
+      Result.Cycle.push_back(Active[N].Call);
+    Result.Next = Active[Heads[2 * Period + 1]].Call;
+  }
+  return Result;
+}
+
+} // namespace transver::hangs

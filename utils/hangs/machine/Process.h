@@ -1,0 +1,103 @@
+//===- Process.h - A read-only view of the examined process -----*- C++ -*-===//
+//
+// The examined thread is suspended. The analyzer's working directory is the
+// entry in /proc of a helper that shares the program's memory and open files
+// (runtime/hangs/probe.c).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_HANGS_MACHINE_PROCESS_H
+#define TRANSVER_HANGS_MACHINE_PROCESS_H
+
+#include "runtime/hangs.h"
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/StringMap.h"
+#include "llvm/Object/ELFObjectFile.h"
+#include <map>
+
+namespace transver::hangs {
+
+inline bool hasPrefix(llvm::StringRef Text, llvm::StringRef Prefix) {
+  return Text.consume_front(Prefix);
+}
+
+/// Returns true if \p Name is among the space-separated \p Patterns. A pattern
+/// may end in `*`.
+bool isListed(llvm::StringRef Name, llvm::StringRef Patterns);
+
+/// A line of /proc/PID/maps.
+struct Mapping {
+  uint64_t Begin = 0, End = 0, Offset = 0, Inode = 0;
+  bool IsReadable = false, IsWritable = false, IsShared = false;
+  bool IsSystem = false; ///< It is part of the C library or the dynamic linker.
+  std::string Path;
+};
+
+/// An executable or shared library.
+struct Module {
+  llvm::object::OwningBinary<llvm::object::ObjectFile> File;
+  uint64_t Bias = 0; ///< Converts the file's addresses to those of the process.
+};
+
+struct Symbol {
+  uint64_t Address = 0;
+  bool IsResolver = false; ///< It returns the address of the real function.
+};
+
+/// A file descriptor of the process.
+struct OpenFile {
+  enum Kind {
+    Other,    ///< Its behavior cannot be predicted.
+    Regular,  ///< Copy is open on the same file.
+    Null,     ///< /dev/null, or an empty pipe without writers.
+    Terminal, ///< Or any other device.
+    Pipe,     ///< The blocking write end of a pipe.
+  } K = Other;
+  int Copy = -1;
+  unsigned Index = 0; ///< Counts the descriptors in the order of first use.
+  uint64_t Position = 0, Size = 0, Inode = 0;
+  bool IsReadable = false, IsWritable = false;
+};
+
+class Process {
+public:
+  /// \p Memory is a descriptor of /proc/PID/mem. \p Request must outlive this.
+  Process(const HangRequest &Request, int Memory);
+
+  const HangRequest &Request;
+
+  bool read(uint64_t Address, void *Into, size_t Size) const;
+  llvm::ArrayRef<Mapping> mappings() const { return Mappings; }
+  /// These two return null if there is none.
+  const Mapping *mappingAt(uint64_t Address) const;
+  const Module *moduleAt(uint64_t Address);
+
+  /// Visits the symbols of the executable, then those of the allocators,
+  /// sanitizers and C library that it has loaded.
+  void forEachSymbol(
+      llvm::function_ref<void(llvm::StringRef, Symbol, bool IsSystem)> Visit);
+  /// Returns the name of the symbol that contains \p Address, or "".
+  llvm::StringRef nameAt(uint64_t Address);
+
+  /// Returns the number of other threads that are not just waiting in
+  /// pthread_join().
+  unsigned countActiveThreads() const;
+  /// Returns true if a timer may send \p Signal.
+  bool hasTimer(int Signal) const;
+
+  const OpenFile &file(int Descriptor);
+  /// Returns true if another process is likely to write one of the files \p
+  /// Inodes: it has it open for writing, or it is a child.
+  bool hasWriter(const llvm::DenseSet<uint64_t> &Inodes) const;
+
+private:
+  int Memory;
+  std::string Owner; ///< The program's own directory in /proc.
+  std::vector<Mapping> Mappings;
+  llvm::StringMap<Module> Modules;
+  std::map<int, OpenFile> Files;
+};
+
+} // namespace transver::hangs
+
+#endif

@@ -1,0 +1,431 @@
+//===- CountLoops.cpp - The hang detector's instrumentation ---------------===//
+//
+// An LLVM pass plugin for x86 that gives each loop a counter (runtime/hangs.h),
+// and adds the markers of Markers.h. It runs after the optimizer and the
+// sanitizers, so it hinders neither, and a fuzzer sees no additional edges.
+//
+// A counter is one piece of inline assembly whose slow path preserves all
+// registers. Blocks are not split, and leaf functions stay leaves.
+//
+//===----------------------------------------------------------------------===//
+
+#include "hangs/pass/Markers.h"
+#include "runtime/hangs.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Analysis/CycleAnalysis.h"
+#include "llvm/Analysis/LoopInfo.h"
+#include "llvm/Analysis/ScalarEvolution.h"
+#include "llvm/IR/DebugInfoMetadata.h"
+#include "llvm/IR/Dominators.h"
+#include "llvm/IR/IRBuilder.h"
+#include "llvm/IR/Module.h"
+#include "llvm/IR/InlineAsm.h"
+#include "llvm/IR/InstIterator.h"
+#include "llvm/IR/IntrinsicInst.h"
+#include "llvm/Passes/PassBuilder.h"
+#include "llvm/Support/DJB.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Transforms/Utils/PromoteMemToReg.h"
+#include <dlfcn.h>
+#if __has_include("llvm/Plugins/PassPlugin.h")
+#include "llvm/Plugins/PassPlugin.h"
+#else
+#include "llvm/Passes/PassPlugin.h"
+#endif
+
+using namespace llvm;
+using namespace transver::hangs;
+
+namespace {
+
+/// The iterations before the first call of the runtime. Those of a loop without
+/// calls and inner loops are short.
+constexpr unsigned FirstTick = 128, FirstLeafTick = 8192;
+
+/// Returns \p Text in a form that needs no escaping in inline assembly.
+std::string quoteForAssembly(StringRef Text) {
+  std::string Quoted = "\"";
+  for (const unsigned char C : Text)
+    if (isAlnum(C) || StringRef("/.:_-").contains(C))
+      Quoted += C;
+    else
+      Quoted += {'\\', char('0' + C / 64), char('0' + C / 8 % 8),
+                 char('0' + C % 8)};
+  return Quoted + '"';
+}
+
+CallInst *insertAssembly(IRBuilder<> &B, const Twine &Text,
+                         StringRef Constraints = "", Value *Operand = nullptr) {
+  SmallVector<Type *, 1> Types;
+  SmallVector<Value *, 1> Operands;
+  if (Operand) {
+    Types.push_back(Operand->getType());
+    Operands.push_back(Operand);
+  }
+  Type *Result = Constraints.contains('=') ? Types[0] : B.getVoidTy();
+  CallInst *Call = B.CreateCall(
+      InlineAsm::get(FunctionType::get(Result, Types, false), Text.str(),
+                     Constraints, /*hasSideEffects=*/true),
+      Operands);
+  Call->setDoesNotThrow();
+  return Call;
+}
+
+void markLoad(Instruction &Load, Value *Pointer, unsigned Prefix) {
+  IRBuilder<> B(&Load);
+  Pointer = B.CreatePointerCast(
+      Pointer, PointerType::get(B.getInt8Ty(),
+                                Pointer->getType()->getPointerAddressSpace()));
+  insertAssembly(B, ".byte " + Twine(Prefix) + "; nopl $0", "*m", Pointer)
+      ->addParamAttr(0, Attribute::get(B.getContext(), Attribute::ElementType,
+                                       B.getInt8Ty()));
+}
+
+bool hasCall(const BasicBlock *Block) {
+  return any_of(*Block, [](const Instruction &I) {
+    const auto *Call = dyn_cast<CallBase>(&I);
+    return Call && (isa<MemIntrinsic>(I) ||
+                    (!isa<IntrinsicInst>(I) && !Call->isInlineAsm()));
+  });
+}
+
+unsigned inliningDepth(const DILocation *Location) {
+  return Location ? 1 + inliningDepth(Location->getInlinedAt()) : 0;
+}
+
+/// Returns the location of the loop statement from which \p C stems, or null.
+const DILocation *locationOf(const Cycle &C, const CycleInfo &Cycles) {
+  const DILocation *Best = nullptr;
+  const auto Consider = [&](const DILocation *L) {
+    if (L && L->getLine() &&
+        (!Best || std::pair(inliningDepth(L), L->getLine()) <
+                      std::pair(inliningDepth(Best), Best->getLine())))
+      Best = L;
+  };
+  const auto ConsiderLoopOf = [&](const BasicBlock *Latch) {
+    if (const MDNode *Loop =
+            Latch->getTerminator()->getMetadata(LLVMContext::MD_loop))
+      for (const MDOperand &Operand : Loop->operands())
+        Consider(dyn_cast_or_null<DILocation>(Operand));
+  };
+  for (const BasicBlock *Block : C.blocks())
+    if (Cycles.getCycle(Block) == &C ||
+        is_contained(successors(Block), C.getHeader()))
+      ConsiderLoopOf(Block);
+  // There is no metadata for `goto`, and the optimizer drops some.
+  if (!Best)
+    for (const BasicBlock *Block : C.blocks())
+      for (const Instruction &I : *Block)
+        if (I.isTerminator() || I.mayHaveSideEffects())
+          Consider(I.getDebugLoc());
+  return Best;
+}
+
+class FunctionInstrumenter {
+public:
+  FunctionInstrumenter(Function &F, FunctionAnalysisManager &Analyses,
+                       SetVector<LoadInst *> &Polls)
+      : F(F), Analyses(Analyses), Polls(Polls),
+        Outside(djbHash(F.getName()) << marker::LoopBits), Last(Outside) {}
+
+  void run() {
+    Cycles.compute(F);
+    for (const Cycle *C : Cycles.toplevel_cycles())
+      plan(*C);
+    markInstructions();
+    SmallVector<AllocaInst *, 8> Counters;
+    for (const CountedLoop &L : Loops)
+      Counters.push_back(count(L));
+    for (BasicBlock *Block : Exits) {
+      const Cycle *Around = Cycles.getCycle(Block);
+      IRBuilder<> B(&*Block->getFirstInsertionPt());
+      insertAssembly(B, ".byte 15, 31, " + Twine(unsigned(marker::Exit)) +
+                            "; .long " +
+                            Twine(Around ? Numbers[Around] : Outside));
+    }
+    markEntry();
+    if (!F.hasOptNone() && !Counters.empty())
+      PromoteMemToReg(Counters, Analyses.getResult<DominatorTreeAnalysis>(F));
+  }
+
+private:
+  struct CountedLoop {
+    const Cycle *C;
+    const DILocation *Location;
+    uint32_t First, Last;
+    bool IsBounded, IsLeaf;
+  };
+
+  bool contains(const Cycle &C, const BasicBlock *Block) const {
+    return C.contains(Cycles.getCycle(Block));
+  }
+
+  bool isBounded(const Cycle &C) {
+    if (F.hasOptNone() || !C.isReducible())
+      return false;
+    const Loop *L =
+        Analyses.getResult<LoopAnalysis>(F).getLoopFor(C.getHeader());
+    return L && L->getHeader() == C.getHeader() &&
+           !isa<SCEVCouldNotCompute>(
+               Analyses.getResult<ScalarEvolutionAnalysis>(F)
+                   .getSymbolicMaxBackedgeTakenCount(L));
+  }
+
+  void plan(const Cycle &C) {
+    const uint32_t First = Numbers[&C] = ++Last;
+    for (const Cycle *Inner : C.children())
+      plan(*Inner);
+    const bool IsLeaf = First == Last && none_of(C.blocks(), hasCall),
+               IsBounded = isBounded(C);
+    // Other bounded loops are counted only to explain a slow execution.
+    if (IsBounded && IsLeaf)
+      return;
+    Loops.push_back(
+        {&C, locationOf(C, Cycles), First, Last, IsBounded, IsLeaf});
+    for (BasicBlock *Block : C.blocks())
+      for (BasicBlock *Next : successors(Block)) {
+        if (contains(C, Next))
+          continue;
+        if (!succ_empty(Next) ||
+            (isa<ReturnInst>(Next->getTerminator()) && hasCall(Next)))
+          Exits.insert(Next);
+        SmallVector<LoadInst *, 4> Loads;
+        if (!IsBounded && isa<BranchInst, SwitchInst>(Block->getTerminator()) &&
+            isPolled(Block->getTerminator()->getOperand(0), C, Loads))
+          Polls.insert(Loads.begin(), Loads.end());
+      }
+  }
+
+  /// Returns true if \p V depends on no local variable that \p C changes, as in
+  /// `while (!job->done)`, and adds the other memory that it reads to \p Loads.
+  bool isPolled(Value *V, const Cycle &C, SmallVectorImpl<LoadInst *> &Loads,
+                unsigned Depth = 0) const {
+    auto *I = dyn_cast<Instruction>(V);
+    if (!I || isa<AllocaInst>(I) ||
+        (I->getFunction() == &F && !contains(C, I->getParent())))
+      return true;
+    // A Boolean phi joins the operands of && or ||.
+    if (Depth > 8 || (isa<PHINode>(I) && !I->getType()->isIntegerTy(1)))
+      return false;
+    if (auto *Load = dyn_cast<LoadInst>(I)) {
+      if (auto *Local = dyn_cast<AllocaInst>(Load->getPointerOperand());
+          Local && isAllocaPromotable(Local))
+        return all_of(Local->users(), [&](User *U) {
+          auto *Store = dyn_cast<StoreInst>(U);
+          return !Store || !contains(C, Store->getParent()) ||
+                 isPolled(Store->getValueOperand(), C, Loads, Depth + 3);
+        });
+      Loads.push_back(Load);
+    } else if (auto *Call = dyn_cast<CallBase>(I)) {
+      Function *Getter = Call->getCalledFunction();
+      if (!Getter || Getter->size() != 1 ||
+          !isPolled(Getter->front().getTerminator(), C, Loads, Depth + 1))
+        return false;
+    }
+    return all_of(I->operands(), [&](Value *Operand) {
+      return isPolled(Operand, C, Loads, Depth + 1);
+    });
+  }
+
+  AllocaInst *createCounter() {
+    IRBuilder<> B(&F.getEntryBlock().front());
+    return B.CreateAlloca(B.getInt32Ty());
+  }
+
+  AllocaInst *count(const CountedLoop &L) {
+    AllocaInst *Counter = createCounter();
+    for (BasicBlock *Entry : L.C->entries())
+      for (BasicBlock *Before : predecessors(Entry))
+        if (IRBuilder<> B(Before->getTerminator()); !contains(*L.C, Before))
+          B.CreateStore(B.getInt32((L.IsLeaf ? FirstLeafTick : FirstTick) *
+                                   HangCounterStep),
+                        Counter);
+    insertTick(&*L.C->getHeader()->getFirstInsertionPt(), Counter, L);
+    return Counter;
+  }
+
+  void insertTick(Instruction *Before, AllocaInst *Counter,
+                  const CountedLoop &L) {
+    IRBuilder<> B(Before);
+    std::string Location = F.getParent()->getSourceFileName() + ":0:0";
+    if (L.Location) {
+      B.SetCurrentDebugLocation(L.Location);
+      Location = (L.Location->getFilename() + ":" +
+                  Twine(L.Location->getLine()) + ":" +
+                  Twine(L.Location->getColumn()))
+                     .str();
+    }
+    const bool Is64 = F.getParent()->getDataLayout().getPointerSize() == 8;
+    const StringRef Stack = Is64 ? "(%rsp), %rsp" : "(%esp), %esp",
+                    Word = Is64 ? "${0:q}" : "$0";
+    std::string Text;
+    raw_string_ostream(Text)
+        << ".byte " << unsigned(marker::HeadPrefix) << "; subl $$"
+        << unsigned(HangCounterStep) << ", $0; jb .Ltick${:uid}\n"
+        << ".Lhead${:uid}: .subsection 1\n"
+        << ".Ltick${:uid}: lea -128" << Stack << "; push " << Word
+        << "; call __transver_tick; .byte 0xeb, " << sizeof(HangLoop)
+        << "; .long .Lhead${:uid} - ., .Lwhere${:uid} - ., " << L.First << ", "
+        << L.Last << "; .byte " << unsigned(L.IsBounded) << "; pop " << Word
+        << "; lea 128" << Stack << "; jmp .Lhead${:uid}; .previous\n"
+        << ".pushsection .rodata.str1.1, \"aMS\", @progbits, 1\n"
+        << ".Lwhere${:uid}: .asciz " << quoteForAssembly(Location)
+        << "; .popsection";
+    const bool IsVolatile = !L.C;
+    B.CreateStore(
+        insertAssembly(B, Text, "=r,0,~{flags}",
+                       B.CreateLoad(B.getInt32Ty(), Counter, IsVolatile)),
+        Counter, IsVolatile);
+  }
+
+  void markInstructions() {
+    for (Instruction &I : make_early_inc_range(instructions(F))) {
+      if (auto *Load = dyn_cast<LoadInst>(&I); Load && !Load->isSimple())
+        markLoad(I, Load->getPointerOperand(), marker::VolatilePrefix);
+      else if (isa<AtomicRMWInst, AtomicCmpXchgInst>(I))
+        markLoad(I, I.getOperand(0), marker::VolatilePrefix);
+      auto *Call = dyn_cast<CallInst>(&I);
+      if (!Call)
+        continue;
+      // Inline assembly may implement an atomic operation.
+      if (Call->isInlineAsm())
+        for (Value *Operand : Call->args())
+          if (Operand->getType()->isPointerTy())
+            markLoad(I, Operand, marker::VolatilePrefix);
+      // A cycle of tail calls would neither count nor exhaust the stack.
+      if (!Call->isMustTailCall())
+        Call->setTailCall(false);
+      // longjmp() forms a loop whose head follows setjmp().
+      if (Call->canReturnTwice()) {
+        AllocaInst *Counter = createCounter();
+        IRBuilder<> B(Call);
+        B.CreateStore(B.getInt32(FirstTick * HangCounterStep), Counter, true);
+        insertTick(Call->getNextNode(), Counter,
+                   {nullptr, Call->getDebugLoc(), Outside, Last, false, false});
+      }
+    }
+  }
+
+  void markEntry() {
+    constexpr unsigned ArgumentRegisters = 6;
+    unsigned Widths = 0, Count = 0;
+    for (const Argument &A : F.args())
+      if (A.getType()->isIntOrPtrTy() && !A.hasByValAttr() &&
+          Count < ArgumentRegisters)
+        Widths |= (A.getType()->isPointerTy() || A.getType()->isIntegerTy(64))
+                  << Count++;
+    IRBuilder<> B(&F.getEntryBlock().front());
+    B.SetCurrentDebugLocation({});
+    insertAssembly(B, ".byte 15, 31, " + Twine(unsigned(marker::Entry)) + ", " +
+                          Twine(Widths | 1 << Count));
+  }
+
+  Function &F;
+  FunctionAnalysisManager &Analyses;
+  SetVector<LoadInst *> &Polls;
+  CycleInfo Cycles;
+  const uint32_t Outside; ///< The number of the code outside of all loops.
+  uint32_t Last;
+  DenseMap<const Cycle *, uint32_t> Numbers;
+  std::vector<CountedLoop> Loops;
+  SetVector<BasicBlock *> Exits;
+};
+
+/// Loads the runtime as a shared library if another command than transver-cc
+/// links the program. The runtime's object file displaces this section group.
+constexpr const char *RuntimeLoader = R"(
+  .weak __transver_tick; .hidden __transver_tick
+  .weakref __transver_dlopen, dlopen; .weakref __transver_dlsym, dlsym
+  .pushsection .text.__transver_tick, "axG", @progbits, __transver_tick, comdat
+__transver_tick:
+.Ltransver_forward:
+  jmp *.Ltransver_target(%rip)
+.Ltransver_idle:
+  movl $-1, 8(%rsp); ret
+.Ltransver_load:
+  push %rax
+  lea __transver_tick(%rip), %rax; lea .Ltransver_forward(%rip), %rcx
+  cmp %rax, %rcx; jne 2f
+  mov __transver_dlopen@GOTPCREL(%rip), %rax; test %rax, %rax; jz 1f
+  lea .Ltransver_library(%rip), %rdi; mov $2, %esi; call *%rax
+  test %rax, %rax; jz 1f
+  mov %rax, %rdi; lea .Ltransver_symbol(%rip), %rsi
+  call *__transver_dlsym@GOTPCREL(%rip)
+  lea __transver_analyzer(%rip), %rdi; call *%rax
+  mov %rax, .Ltransver_target(%rip); jmp 2f
+1: mov $1, %eax; mov $2, %edi; lea 3f(%rip), %rsi; mov $(4f - 3f), %edx; syscall
+2: pop %rax; ret
+3: .ascii "transver: warning: hangs are not detected; link with transver-cc\n"
+4:
+  .section .init_array, "awG", @init_array, __transver_tick, comdat
+  .balign 8; .quad .Ltransver_load
+  .section .data.__transver_tick, "awG", @progbits, __transver_tick, comdat
+  .balign 8
+.Ltransver_target: .quad .Ltransver_idle
+.Ltransver_symbol: .asciz "__transver_attach"
+.Ltransver_library: .asciz )";
+
+/// Returns the path of the file \p Name beside this plugin.
+std::string quotedSibling(StringRef Name) {
+  Dl_info Self;
+  SmallString<128> Path;
+  if (dladdr(reinterpret_cast<void *>(&quotedSibling), &Self))
+    sys::fs::real_path(Self.dli_fname, Path);
+  return quoteForAssembly((sys::path::parent_path(Path) + "/" + Name).str());
+}
+
+void addSupportCode(Module &M) {
+  // Link-time optimization concatenates the assembly of all modules.
+  std::string Text = R"(.ifndef __transver_analyzer
+  .weak __transver_analyzer; .hidden __transver_analyzer
+  .pushsection .rodata.__transver_analyzer, "aG", @progbits, __transver_analyzer, comdat
+__transver_analyzer: .asciz )" +
+                     quotedSibling("transver-hang-analyzer") + "\n.popsection\n";
+  if (M.getDataLayout().getPointerSize() == 8)
+    Text += RuntimeLoader + quotedSibling("libtransver_hangs.so") +
+            "\n.popsection\n";
+  else
+    Text += ".hidden __transver_tick\n";
+  M.appendModuleInlineAsm(Text + ".endif");
+}
+
+struct CountLoops : PassInfoMixin<CountLoops> {
+  PreservedAnalyses run(Module &M, ModuleAnalysisManager &Analyses) {
+    if (StringRef(M.getModuleInlineAsm()).contains("__transver_analyzer"))
+      return PreservedAnalyses::all();
+    auto &Inner =
+        Analyses.getResult<FunctionAnalysisManagerModuleProxy>(M).getManager();
+    // Not every sanitizer invalidates what it has changed.
+    Inner.clear();
+    SetVector<LoadInst *> Polls;
+    for (Function &F : M)
+      if (!F.isDeclaration() && !F.hasFnAttribute(Attribute::Naked) &&
+          !F.hasFnAttribute(Attribute::DisableSanitizerInstrumentation)) {
+        FunctionInstrumenter(F, Inner, Polls).run();
+        Inner.clear(F, F.getName());
+      }
+    for (LoadInst *Load : Polls)
+      if (Load->isSimple())
+        markLoad(*Load, Load->getPointerOperand(), marker::PollPrefix);
+    addSupportCode(M);
+    return PreservedAnalyses::none();
+  }
+  static bool isRequired() { return true; }
+};
+
+void registerPass(PassBuilder &Passes) {
+  // Clang registers the sanitizers after loading plugins, and before it builds
+  // the pipeline.
+  Passes.registerPipelineStartEPCallback([&Passes](ModulePassManager &, auto) {
+    Passes.registerOptimizerLastEPCallback(
+        [](ModulePassManager &Last, auto...) { Last.addPass(CountLoops()); });
+  });
+}
+
+} // namespace
+
+extern "C" PassPluginLibraryInfo llvmGetPassPluginInfo() {
+  return {LLVM_PLUGIN_API_VERSION, "transver-hangs", "", registerPass};
+}

@@ -1,0 +1,171 @@
+/* See probe.h. A helper process shares the program's memory while the thread is suspended. It has
+ * its own descriptors, and ends without a signal. It starts the analyzer in its directory of /proc,
+ * with the memory as standard input. */
+#include "probe.h"
+#include <cpuid.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <sched.h>
+#include <signal.h>
+#include <sys/mman.h>
+#include <sys/time.h>
+#include <sys/wait.h>
+
+struct HangSettings __transver_hang_settings;
+
+/* Defined by instrumented code. */
+extern const char __transver_analyzer[] __attribute__((weak, visibility("hidden")));
+
+/* Calls FUNCTION(PROBE) in a new process on STACK, and returns its ID. */
+long __transver_clone(long flags, void *stack, void (*function)(struct probe *), struct probe *probe)
+    __attribute__((visibility("hidden")));
+
+__asm__(".pushsection .text\n"
+        ".globl __transver_syscall, __transver_clone\n"
+        ".hidden __transver_syscall, __transver_clone\n"
+#ifdef __x86_64__
+        "__transver_syscall:\n"
+        "  mov %rdi, %rax; mov %rsi, %rdi; mov %rdx, %rsi; mov %rcx, %rdx\n"
+        "  mov %r8, %r10; mov %r9, %r8; mov 8(%rsp), %r9; syscall; ret\n"
+        "__transver_clone:\n"
+        "  mov %rcx, %r9; and $-16, %rsi; mov $56, %eax; syscall; test %eax, %eax; jz 1f; ret\n"
+        "1: mov %r9, %rdi; call *%rdx; xor %edi, %edi; mov $60, %eax; syscall\n"
+#else
+        "__transver_syscall:\n"
+        "  push %ebx; push %esi; push %edi; push %ebp\n"
+        "  mov 20(%esp), %eax; mov 24(%esp), %ebx; mov 28(%esp), %ecx; mov 32(%esp), %edx\n"
+        "  mov 36(%esp), %esi; mov 40(%esp), %edi; mov 44(%esp), %ebp; int $128\n"
+        "  pop %ebp; pop %edi; pop %esi; pop %ebx; ret\n"
+        "__transver_clone:\n"
+        "  push %ebx; mov 8(%esp), %ebx; mov 12(%esp), %ecx; mov 16(%esp), %edx\n"
+        "  and $-16, %ecx; sub $16, %ecx; mov 20(%esp), %eax; mov %eax, (%ecx)\n"
+        "  mov $120, %eax; int $128; test %eax, %eax; jz 1f; pop %ebx; ret\n"
+        "1: call *%edx; xor %ebx, %ebx; mov $1, %eax; int $128\n"
+#endif
+        ".popsection");
+
+/* x87, SSE, AVX and AVX-512, which take less than 3 KB. */
+enum { SAVED_COMPONENTS = 0xe7 };
+
+static int has_xsave(void) {
+  unsigned a, b, c = 0, d;
+  __cpuid(1, a, b, c, d);
+  return c & bit_OSXSAVE;
+}
+
+void __transver_save_extended_state(void *area) {
+  if (has_xsave())
+    __asm__ volatile("xsave (%0)" : : "r"(area), "a"(SAVED_COMPONENTS), "d"(0) : "memory");
+  else
+    __asm__ volatile("fxsave (%0)" : : "r"(area) : "memory");
+}
+
+void __transver_deliver(const struct HangReply *reply) {
+  volatile char area[3072] __attribute__((aligned(64)));
+  for (unsigned i = 0; i < sizeof area; i++)
+    area[i] = 0;
+  __transver_save_extended_state((void *)area);
+  const int error = errno;
+  __transver_on_hang(reply);
+  errno = error;
+  if (has_xsave())
+    __asm__ volatile("xrstor (%0)" : : "r"(area), "a"(SAVED_COMPONENTS), "d"(0) : "memory");
+  else
+    __asm__ volatile("fxrstor (%0)" : : "r"(area) : "memory");
+}
+
+static void report_unavailable(const char *reason) {
+  static struct HangReply reply;
+  if (__atomic_exchange_n(&reply.Verdict, HangUnavailable, __ATOMIC_RELAXED))
+    return;
+  for (volatile char *to = reply.Message; (*to++ = *reason++);)
+    ;
+  __transver_deliver(&reply);
+}
+
+struct probe *__transver_new_probe(void) {
+#ifndef SYS_mmap2
+#define SYS_mmap2 SYS_mmap
+#endif
+  const unsigned long pages = SYSCALL(mmap2, 0, sizeof(struct probe), PROT_READ | PROT_WRITE,
+                                      MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (pages <= -4096ul)
+    return (struct probe *)pages;
+  report_unavailable("there is not enough memory");
+  return 0;
+}
+
+static void execute_analyzer(struct probe *probe) {
+  const char *path = __transver_hang_settings.analyzer ?: __transver_analyzer;
+  char address[17];
+  for (unsigned i = 0; i < 16; i++)
+    address[i] = "0123456789abcdef"[(uint64_t)(uintptr_t)&probe->request >> (60 - 4 * i) & 15];
+  address[16] = 0;
+  const char *arguments[] = {path, address, 0};
+  /* The helper has left its descriptors in the reply. */
+  const long memory = SYSCALL(fcntl, probe->reply.Watched[0].Address, F_DUPFD, 3),
+             output = SYSCALL(fcntl, probe->reply.Watched[0].Size, F_DUPFD, 3);
+  SYSCALL(dup2, memory, 0);
+  SYSCALL(dup2, output, 1);
+  SYSCALL(execve, path, arguments, arguments + 2);
+}
+
+static void run_helper(struct probe *probe) {
+  int ends[2];
+  const long memory = SYSCALL(open, "/proc/self/mem", O_RDONLY | O_LARGEFILE);
+  if (memory < 0 || SYSCALL(chdir, "/proc/self") < 0 || SYSCALL(pipe, ends) < 0)
+    return;
+  probe->reply.Watched[0].Address = memory;
+  probe->reply.Watched[0].Size = ends[1];
+  const long analyzer =
+      __transver_clone(CLONE_VM | CLONE_VFORK, probe->stacks + 2, execute_analyzer, probe);
+  SYSCALL(close, ends[1]);
+  char *next = (char *)&probe->reply, *end = next + sizeof probe->reply;
+  for (long count; (count = SYSCALL(read, ends[0], next, end - next)) > 0;)
+    next += count;
+  if (next != end)
+    probe->reply.Verdict = HangUnavailable;
+  if (analyzer > 0)
+    SYSCALL(wait4, analyzer, 0, __WALL);
+}
+
+static void describe_signals(struct HangRequest *request) {
+  for (int number = 1; number <= 64; number++) {
+    unsigned long action[5];
+    if (SYSCALL(rt_sigaction, number, 0, action, 8) == 0)
+      request->Handlers[number] = action[0];
+  }
+  for (int which = ITIMER_REAL; which <= ITIMER_PROF; which++) {
+    long timer[4];
+    static const char signals[] = {SIGALRM, SIGVTALRM, SIGPROF};
+    if (SYSCALL(getitimer, which, timer) == 0 && (timer[2] || timer[3]))
+      request->Expected |= 1 << (signals[which] - 1);
+  }
+}
+
+void __transver_run_probe(struct probe *probe) {
+  uintptr_t thread_pointer;
+#ifdef __x86_64__
+  __asm__("mov %%fs:0, %0" : "=r"(thread_pointer));
+#else
+  __asm__("mov %%gs:0, %0" : "=r"(thread_pointer));
+#endif
+  probe->request.ThreadPointer = thread_pointer;
+  probe->request.WordSize = sizeof(void *);
+  probe->request.DescribesProgress = __transver_hang_settings.describes_progress;
+  uint64_t all = -1, blocked;
+  SYSCALL(rt_sigprocmask, SIG_SETMASK, &all, &blocked, sizeof all);
+  if (!__transver_hang_settings.is_eager)
+    describe_signals(&probe->request);
+  /* A timer may have expired just now. */
+  if (SYSCALL(rt_sigpending, &all, sizeof all) == 0)
+    probe->request.Expected |= all;
+  probe->reply.Verdict = HangUnavailable;
+  const long helper = __transver_clone(CLONE_VM | CLONE_VFORK, probe->stacks + 1, run_helper, probe);
+  if (helper > 0)
+    SYSCALL(wait4, helper, 0, __WALL);
+  SYSCALL(rt_sigprocmask, SIG_SETMASK, &blocked, 0, sizeof blocked);
+  if (probe->reply.Verdict == HangUnavailable)
+    report_unavailable("transver-hang-analyzer is missing, has no access to /proc, or has run out "
+                       "of memory");
+}
