@@ -67,8 +67,6 @@ void ShadowPlan::addCaveats(Place &P, const Effect &Whole) const {
     return;
   if (Whole.Allocates && !Whole.has(HiddenEffect::Kind::Resize))
     P.Caveats.push_back(caveatFor({HiddenEffect::Kind::Resize}));
-  if (P.CallsOtherUnits)
-    P.Caveats.push_back({"it calls functions of other units", nullptr});
   P.OnlyLog = P.UsesLog && P.Caveats.empty();
   if (P.UsesLog)
     P.Caveats.push_back(
@@ -79,7 +77,7 @@ void ShadowPlan::addCaveats(Place &P, const Effect &Whole) const {
   if (Effects.hasConcurrency() && (Opts.Unfair || P.ReadsShared)) {
     P.AlarmCaveat = Opts.Unfair ? "threads and handlers may never run"
                                 : "the program has no data race";
-  } else if (Whole.Allocates || P.CallsOtherUnits) {
+  } else if (Whole.Allocates) {
     P.AlarmCaveat = "memory is unbounded";
     P.OnlyUnboundedMemory = !Opts.Repeats && !Opts.Unfair;
   }

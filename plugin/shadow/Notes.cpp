@@ -8,9 +8,8 @@ using namespace clang;
 
 namespace transver {
 
-NotePlan::NotePlan(UnitCFAs &Unit, const UnitEffects &Effects,
-                   const PlanOptions &Opts)
-    : UsesLog(Opts.WholeProgram), Unit(Unit), Effects(Effects), Opts(Opts) {}
+NotePlan::NotePlan(UnitCFAs &Unit, const UnitEffects &Effects)
+    : Unit(Unit), Effects(Effects) {}
 
 void NotePlan::extend(Scopes &All, unsigned I, ArrayRef<EdgeId> Edges) {
   All[I].Edges.resize(Effects.facts(I).size());
@@ -48,17 +47,17 @@ void NotePlan::extend(Scopes &All, unsigned I) {
 
 void NotePlan::observe(const Place &P, unsigned I, ArrayRef<EdgeId> Edges) {
   UsesLog |= P.UsesLog;
-  if (P.UsesLog && !Opts.WholeProgram)
+  if (P.UsesLog)
     extend(Logged, I, Edges);
-  if (P.MayDiscard && !Opts.WholeProgram)
+  if (P.MayDiscard)
     extend(Discarding, I, Edges);
 }
 
 void NotePlan::observe(const Place &P, unsigned I) {
   UsesLog |= P.UsesLog;
-  if (P.UsesLog && !Opts.WholeProgram)
+  if (P.UsesLog)
     extend(Logged, I);
-  if (P.MayDiscard && !Opts.WholeProgram)
+  if (P.MayDiscard)
     extend(Discarding, I);
 }
 
@@ -79,16 +78,15 @@ void NotePlan::add(unsigned I, NoteAt N) {
 }
 
 bool NotePlan::isLogged(unsigned I, const VarDecl *V) const {
-  return (Opts.WholeProgram || Logged.count(I)) && V->hasLocalStorage() &&
-         V->getIdentifier() && Effects.isAddressTaken(V) &&
-         V->getStorageClass() != SC_Register &&
+  return Logged.count(I) && V->hasLocalStorage() && V->getIdentifier() &&
+         Effects.isAddressTaken(V) && V->getStorageClass() != SC_Register &&
          !V->getType()->isVariablyModifiedType() &&
          !containsVolatile(V->getType(), Unit.Context);
 }
 
 bool NotePlan::hasNotes(unsigned I) const {
-  return Flagged.count(I) || Mirrored.count(I) || Opts.WholeProgram ||
-         Logged.count(I) || Discarding.count(I) || Added.count(I);
+  return Flagged.count(I) || Mirrored.count(I) || Logged.count(I) ||
+         Discarding.count(I) || Added.count(I);
 }
 
 std::vector<NoteAt> NotePlan::notes(unsigned I) {
@@ -109,12 +107,8 @@ std::vector<NoteAt> NotePlan::notes(unsigned I) {
         Notes.push_back(
             {E, false, Note::Mirror,
              W->LValue ? cast<Expr>(C.Edges[E].Op.Node) : V->getInit(), V});
-  const llvm::BitVector All(C.Edges.size(), true);
-  const llvm::BitVector Writes =
-                            Opts.WholeProgram ? All : Logged.lookup(I).Edges,
-                        Barriers = Opts.WholeProgram
-                                       ? All
-                                       : Discarding.lookup(I).Edges;
+  const llvm::BitVector Writes = Logged.lookup(I).Edges,
+                        Barriers = Discarding.lookup(I).Edges;
   for (EdgeId E : Barriers.set_bits())
     noteHiddenEffect(I, E, Notes);
   for (EdgeId E : Writes.set_bits())
@@ -157,40 +151,6 @@ Note NotePlan::noteOfWrite(const Expr *LValue) const {
   return Aligned ? Note::Write : Note::WriteBytes;
 }
 
-/// True if external code may call function I. External code is assumed never to
-/// call main.
-bool NotePlan::isEntered(unsigned I) const {
-  return !Unit.Functions[I].Decl->isMain() &&
-         Unit.calls().isEnteredFromOutside(I);
-}
-
-/// Adds the log updates at edge E that are needed by instrumented loops and
-/// functions in other units.
-void NotePlan::noteWholeProgram(unsigned I, EdgeId E,
-                                std::vector<NoteAt> &Into) {
-  auto Add = [&](bool Before, Note NoteKind, const Expr *Subject = nullptr) {
-    Into.push_back({E, Before, NoteKind, Subject, nullptr});
-  };
-  EdgeFacts F = Effects.facts(I).edge(E);
-  if (Unit.get(I).Edges[E].Op.K == Operation::Kind::FunctionEntry) {
-    if (isEntered(I))
-      Add(false, Note::Enter);
-    if (Effects.usesOwnAddresses(I))
-      Add(false, Note::OwnAddresses);
-  }
-  if (const WriteFact *W = F.Write;
-      W && W->LValue && W->Var && !W->Var->hasLocalStorage() &&
-      !Hidden.count(W->Var->getCanonicalDecl()) &&
-      !Effects.isAddressTaken(W->Var) && Effects.isRead(W->Var)) {
-    Note NoteKind = noteOfWrite(W->LValue);
-    Add(true,
-        NoteKind == Note::Write        ? Note::WriteWide
-        : NoteKind == Note::WriteBytes ? Note::WriteBytesWide
-                                       : NoteKind,
-        W->LValue);
-  }
-}
-
 /// Attaches a note to the edge on which the call at \p Call returns.
 void NotePlan::noteReturn(unsigned I, EdgeId Call, Note NoteKind,
                           std::vector<NoteAt> &Into) {
@@ -210,13 +170,11 @@ void NotePlan::noteHiddenEffect(unsigned I, EdgeId E,
   else if (K == HiddenEffect::Kind::EndOfFileTest)
     noteReturn(I, E, Note::EndOfFileTest, Into);
   else if (Unit.get(I).Edges[E].Op.K == Operation::Kind::FunctionEntry &&
-           !Opts.WholeProgram && Effects.hasHiddenConstruct(I))
+           Effects.hasHiddenConstruct(I))
     Into.push_back({E, false, Note::Discard});
 }
 
 void NotePlan::noteWrites(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
-  if (Opts.WholeProgram)
-    noteWholeProgram(I, E, Into);
   const Operation &Op = Unit.get(I).Edges[E].Op;
   if (Op.K == Operation::Kind::FunctionReturn && Op.Node &&
       llvm::any_of(Effects.facts(I).AddressTaken,
@@ -231,25 +189,8 @@ void NotePlan::noteWrites(unsigned I, EdgeId E, std::vector<NoteAt> &Into) {
        Effects.isAddressTaken(W->Var))) {
     Into.push_back({E, true, noteOfWrite(W->LValue), W->LValue, nullptr});
   }
-  if (!F.Call)
-    return;
-  const FunctionDecl *Callee = F.Call->getDirectCallee();
-  auto Add = [&](bool Before, Note NoteKind) {
-    Into.push_back({E, Before, NoteKind, F.Call, nullptr});
-  };
-  if (Opts.WholeProgram && Callee && has(*Callee, Trait::StartsAsyncCode))
-    Add(true, Note::StartsThreads);
-  // Invalidate the write log before exit(), so that an exit handler does not
-  // compare its state with one that was saved before the call.
-  if (Opts.WholeProgram && Callee && has(*Callee, Trait::RunsExitHandlers))
-    return Add(true, Note::Invalidate);
-  // The log update for a call into another unit refers to the callee. That is
-  // impossible before the call if the callee is declared implicitly, so
-  // invalidate the log instead.
-  if (Opts.WholeProgram && Effects.callsOut(F.Call))
-    return Add(true, Callee && Callee->isImplicit() ? Note::Invalidate
-                                                    : Note::CallOut);
-  if (Effects.isLibrary(Callee) && !Effects.isBarrier(I, E))
+  if (F.Call && Effects.isLibrary(F.Call->getDirectCallee()) &&
+      !Effects.isBarrier(I, E))
     noteLibraryWrites(I, E, Into);
 }
 

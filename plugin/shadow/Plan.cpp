@@ -124,18 +124,15 @@ bool ShadowPlan::isWanted(unsigned I, const LocationId *Head) {
 }
 
 ShadowPlan::ShadowPlan(UnitCFAs &Unit, const PlanOptions &Opts)
-    : Unit(Unit), Effects(Unit, Opts), Opts(Opts),
-      Notes(Unit, Effects, this->Opts) {
+    : Unit(Unit), Effects(Unit, Opts), Opts(Opts), Notes(Unit, Effects) {
   const llvm::BitVector Chosen =
-      recursionPlaces(Unit, Effects, Opts.WholeProgram, [&](unsigned I) {
+      recursionPlaces(Unit, Effects, [&](unsigned I) {
         return !mayBeExpandedElsewhere(*Unit.Functions[I].Decl);
       });
-  const bool OnlyChosen =
-      Opts.WholeProgram && !Opts.AllFunctions && Opts.Only.empty();
   for (unsigned I = 0; I < Unit.Functions.size(); ++I) {
     if (Opts.Functions &&
         (Opts.AllFunctions || Effects.graph().isRecursive(I)) &&
-        (!OnlyChosen || Chosen.test(I)) && isWanted(I, nullptr))
+        isWanted(I, nullptr))
       planFunction(I, Chosen.test(I));
     if (!Opts.Loops || Unit.Functions[I].HasNoLoop)
       continue;
@@ -170,8 +167,6 @@ static bool handlesSignals(const ASTContext &Context) {
 /// P, whose side effects are \p Whole. If not, stores the reason in `P.Refusal`
 /// and returns true.
 bool ShadowPlan::refuses(Place &P, const Effect &Whole) {
-  P.CallsOtherUnits = Whole.CallsOut;
-  P.ReadsShared |= P.CallsOtherUnits;
   if (Effects.hasAliases())
     P.Refusal = "a variable has an alias or an asm label";
   else if (((Effects.hasConcurrency() && Opts.AllowsRaces) ||
@@ -217,12 +212,6 @@ bool ShadowPlan::passesOwnAddresses() {
   return *PassesOwnAddresses;
 }
 
-bool ShadowPlan::takesAddressOfThreadStarter() const {
-  return llvm::any_of(Unit.calls().takenExternals(), [](const FunctionDecl *F) {
-    return has(*F, Trait::StartsAsyncCode);
-  });
-}
-
 void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
   for (const ShadowVariable &S : P.Shadow) {
     if (!S.IsMirrored && S.Object.Steps.empty())
@@ -232,7 +221,6 @@ void ShadowPlan::finishPlace(Place &P, const Effect &Whole) {
           "the size of '" + S.Object.str() + "' differs from that of its type";
   }
   P.Errno = Whole.Errno;
-  P.UsesLog |= P.CallsOtherUnits;
   addCaveats(P, Whole);
   P.TestsEndOfFile = Whole.has(HiddenEffect::Kind::Read) &&
                      Whole.has(HiddenEffect::Kind::EndOfFileTest);
@@ -299,8 +287,7 @@ void ShadowPlan::planState(Place &P, LoopCycles &Loop) {
   const unsigned I = P.Function;
   // longjmp() would enter the loop with indeterminate ghost variables.
   for (EdgeId E : Loop.Edges)
-    if (const Operation &Op = Loop.C.Edges[E].Op;
-        Op.K == Operation::Kind::Call && !Opts.WholeProgram)
+    if (const Operation &Op = Loop.C.Edges[E].Op; Op.K == Operation::Kind::Call)
       if (const FunctionDecl *F = cast<CallExpr>(Op.Node)->getDirectCallee();
           F && has(*F, Trait::ReturnsTwice)) {
         P.refuse(caveatFor({HiddenEffect::Kind::Jump}));
@@ -320,8 +307,7 @@ void ShadowPlan::planState(Place &P, LoopCycles &Loop) {
   Effect Whole;
   std::vector<EdgeId> Observed;
   for (EdgeId E : Loop.avoidBarriers(Effects)) {
-    if (const HiddenEffect Own = Effects.hiddenAt(I, E);
-        Own.isConstruct() && !Opts.WholeProgram) {
+    if (const HiddenEffect Own = Effects.hiddenAt(I, E); Own.isConstruct()) {
       P.refuse(caveatFor(Own));
       return;
     }
@@ -339,7 +325,7 @@ void ShadowPlan::planState(Place &P, LoopCycles &Loop) {
     return addCaveats(P, Whole);
 
   std::optional<LoopSlice> Slice;
-  if (!Opts.All && !Opts.WholeProgram)
+  if (!Opts.All)
     Slice = sliceLoop(Loop, Effects, Whole,
                       Opts.IsExecuted && mayDiscard(Effects, Whole));
   if (Slice && Whole.Hidden.empty() &&
@@ -435,9 +421,7 @@ void ShadowPlan::selectObjects(Place &P, const LoopCycles &Loop,
 void ShadowPlan::addObject(Place &P, const LoopCycles &Loop,
                            const SlicedObject &Object) {
   const VarDecl *V = Object.Object.Root;
-  if (!V->hasLocalStorage() &&
-      !(Opts.WholeProgram ? isVisibleIn(*Loop.C.Function, *V)
-                          : canBeVisibleIn(*Loop.C.Function, *V))) {
+  if (!V->hasLocalStorage() && !canBeVisibleIn(*Loop.C.Function, *V)) {
     Notes.Hidden.insert(V);
     P.UsesLog = true;
     return refuseVolatile(P, V);
@@ -550,8 +534,7 @@ void ShadowPlan::planFunction(unsigned I, bool BreaksCycle) {
     P.NoInstance = "it is an inline function that other units may inline";
   if (!Opts.Shadows || !P.IsRecursive)
     return addPlace(std::move(P));
-  if (Opts.WholeProgram ||
-      (Effects.isLarge(I) ? BreaksCycle : mayRecurse(I, false))) {
+  if (Effects.isLarge(I) ? BreaksCycle : mayRecurse(I, false)) {
     planRecursion(P);
   } else {
     // Nearly every function may be on such a cycle, so one stands for all.
@@ -579,16 +562,14 @@ void ShadowPlan::planRecursion(Place &P) {
     return;
   const CFA &C = Unit.get(I);
   const Effect &Whole = Effects.of(I);
-  P.NeverRepeats =
-      !Opts.WholeProgram && !mayRecurse(I, /*AvoidsBarriers=*/true);
+  P.NeverRepeats = !mayRecurse(I, /*AvoidsBarriers=*/true);
   if (P.NeverRepeats)
     return addCaveats(P, Whole);
   for (EdgeId E = 0; E < C.Edges.size(); ++E) {
     if (const auto *Return = dyn_cast_or_null<ReturnStmt>(C.Edges[E].Op.Node);
         Return && Unit.calls().isTailCall(Return))
       P.Refusal = "it contains a musttail call";
-    if (const HiddenEffect Own = Effects.hiddenAt(I, E);
-        Own.isConstruct() && !Opts.WholeProgram)
+    if (const HiddenEffect Own = Effects.hiddenAt(I, E); Own.isConstruct())
       P.refuse(caveatFor(Own));
   }
   if (F.isVariadic() ||
@@ -602,8 +583,7 @@ void ShadowPlan::planRecursion(Place &P) {
   P.ReadsShared = Whole.Refs.any() || Whole.ReadsMemory;
   if (refuses(P, Whole))
     return;
-  if (!P.CallsOtherUnits &&
-      llvm::any_of(Effects.calleesOf(I), [&](unsigned Callee) {
+  if (llvm::any_of(Effects.calleesOf(I), [&](unsigned Callee) {
         return Effects.usesOwnAddresses(Callee);
       })) {
     P.Refusal = "it computes with the addresses of its local variables";

@@ -106,10 +106,8 @@ struct Place {
   /// True if the only entry in Caveats is that the write log has limited
   /// capacity.
   bool OnlyLog = false;
-  /// The loop or function calls other units, which write to the same log.
-  bool CallsOtherUnits = false;
   /// True if the loop or function reads state that threads or signal handlers
-  /// started in other units may write.
+  /// may write.
   bool ReadsShared = false;
   /// If Loop is null, the statements from which control enters the loop.
   std::vector<const clang::Stmt *> Entries;
@@ -145,14 +143,6 @@ enum class Note {
   Assigned, ///< Variable becomes initialized.
   Uninitialized, ///< Variable becomes uninitialized.
   Mirror,        ///< Variable was assigned the value of Subject.
-  // The remaining kinds are used only if the program consists of separately
-  // compiled units; see PlanOptions::WholeProgram.
-  WriteWide,      ///< Subject, a named global, is about to be written.
-  WriteBytesWide, ///< Like WriteWide, but logs bytes.
-  CallOut,        ///< The call Subject may enter another unit.
-  Enter,          ///< The function was entered, maybe from another unit.
-  OwnAddresses,   ///< The function computes with its locals' addresses.
-  StartsThreads,  ///< Threads or signal handlers may run from here on.
 };
 
 struct NoteAt {
@@ -197,9 +187,9 @@ struct PlanOptions : EffectOptions {
 class NotePlan {
 public:
   /// The arguments must outlive this object.
-  NotePlan(UnitCFAs &Unit, const UnitEffects &Effects, const PlanOptions &Opts);
+  NotePlan(UnitCFAs &Unit, const UnitEffects &Effects);
 
-  bool UsesLog;
+  bool UsesLog = false;
   /// The globals that are part of the state of a loop or function but are
   /// declared after it. The generated code cannot copy them by name there, so
   /// their writes are logged instead.
@@ -236,13 +226,10 @@ private:
   void noteHiddenEffect(unsigned I, EdgeId E, std::vector<NoteAt> &Into);
   void noteReturn(unsigned I, EdgeId Call, Note NoteKind,
                   std::vector<NoteAt> &Into);
-  void noteWholeProgram(unsigned I, EdgeId E, std::vector<NoteAt> &Into);
   Note noteOfWrite(const clang::Expr *LValue) const;
-  bool isEntered(unsigned I) const;
 
   UnitCFAs &Unit;
   const UnitEffects &Effects;
-  const PlanOptions &Opts;
   /// By function, where writes are logged and where hidden effects are noted.
   Scopes Logged, Discarding;
   llvm::DenseMap<unsigned, std::vector<NoteAt>> Added;
@@ -274,9 +261,6 @@ public:
   /// Returns why the program may fail to terminate even if all loops and
   /// recursions do, and the function concerned. The reason may be empty.
   std::pair<std::string, clang::SourceLocation> findOtherNontermination() const;
-  /// True if the address of a function that starts threads or installs signal
-  /// handlers is taken.
-  bool takesAddressOfThreadStarter() const;
 
 private:
   /// Adds the loop with head \p Head in the function with index \p I to Places.

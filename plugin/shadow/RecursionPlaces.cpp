@@ -5,27 +5,14 @@
 namespace transver {
 
 llvm::BitVector recursionPlaces(UnitCFAs &Unit, const UnitEffects &Effects,
-                                bool AcrossUnits,
                                 llvm::function_ref<bool(unsigned)> MayBe) {
   const CallGraph &Graph = Effects.graph();
   unsigned N = Unit.Functions.size();
   llvm::BitVector Places(N);
-  for (unsigned I = 0; I < N; ++I)
-    if (AcrossUnits && Unit.calls().isEnteredFromOutside(I) &&
-        Effects.of(I).CallsOut && MayBe(I))
-      Places.set(I);
-  // If a function that other units can call cannot be instrumented, cover the
-  // cycles through it by choosing the functions that call other units instead.
-  for (unsigned I = 0; I < N; ++I)
-    if (AcrossUnits && Unit.calls().isEnteredFromOutside(I) &&
-        Effects.of(I).CallsOut && !MayBe(I))
-      for (unsigned K = 0; K < N; ++K)
-        if (Effects.callsOut(K) && MayBe(K))
-          Places.set(K);
   std::vector<std::vector<unsigned>> CalleesInUnit(N);
   for (unsigned I = 0; I < N; ++I)
     for (CallGraph::Node Callee : Graph.callees(I))
-      if (AcrossUnits || Graph.isFunction(Callee))
+      if (Graph.isFunction(Callee))
         llvm::append_range(CalleesInUnit[I], Graph.definitionsOf(Callee));
 
   enum : char { Unseen, Open, Left };

@@ -25,7 +25,6 @@
 #include "weave/ghost/GhostState.h"
 #include "weave/place/FunctionWeave.h"
 #include "weave/runtime/NativeRuntime.h"
-#include "weave/runtime/ProgramLog.h"
 #include "weave/unit/Helpers.h"
 #include "weave/unit/Names.h"
 #include "weave/unit/OtherUnits.h"
@@ -606,8 +605,6 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
   Names Fresh(Tokens);
   if (Opts.Explain)
     reserveExplainNames(Fresh);
-  if (Opts.IsPart)
-    reserveProgramLogNames(Fresh);
   Helpers Shared(Fresh, Edits);
   Ranges RangeOf(Tokens);
   const bool NeedsReport =

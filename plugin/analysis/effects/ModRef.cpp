@@ -42,7 +42,6 @@ void Effect::join(const Effect &Other) {
   WritesMemory |= Other.WritesMemory;
   Allocates |= Other.Allocates;
   Frees |= Other.Frees;
-  CallsOut |= Other.CallsOut;
 }
 
 /// Returns true if \p F converts the address of a local variable to an integer,
@@ -131,8 +130,6 @@ HiddenEffect UnitEffects::hiddenAt(const CallExpr &Call) const {
   using Kind = HiddenEffect::Kind;
   const auto Classify = [&]() -> HiddenEffect {
     const FunctionDecl *F = Call.getDirectCallee();
-    if (Opts.WholeProgram && callsOut(&Call))
-      return {};
     for (const Expr *Argument : Call.arguments())
       if (isArgumentList(Argument->IgnoreParenImpCasts()->getType(),
                          Unit.Context) &&
@@ -211,7 +208,7 @@ bool UnitEffects::isBarrier(unsigned I, EdgeId E) const {
     return true;
   const CallExpr *Call = facts(I).edge(E).Call;
   const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-  if (!F || isLibrary(F) || Opts.WholeProgram)
+  if (!F || isLibrary(F))
     return false;
   const unsigned Callee = Graph.nodeOf(*F);
   std::optional<bool> &Known = Cache[Callee].IsBarrier;
@@ -291,10 +288,9 @@ bool UnitEffects::mayReenter(unsigned I, EdgeId E) const {
 std::vector<unsigned> UnitEffects::calleesOf(CallGraph::Node N) const {
   llvm::SetVector<unsigned> Reached;
   const auto Add = [&](CallGraph::Node Next) {
-    if (Graph.isFunction(Next)
-            ? !isLibrary(Unit.Functions[Next].Decl)
-            : Opts.WholeProgram || Opts.Repeats ||
-                  (Targets.hasMain() && Next != Graph.externalNode()))
+    if (Graph.isFunction(Next) ? !isLibrary(Unit.Functions[Next].Decl)
+                               : Opts.Repeats || (Targets.hasMain() &&
+                                                  Next != Graph.externalNode()))
       Reached.insert(Next);
   };
   Add(N);
@@ -354,8 +350,7 @@ scanUnit(UnitCFAs &Unit, llvm::SetVector<const VarDecl *> &AddressTaken) {
 UnitEffects::UnitEffects(UnitCFAs &Unit, const EffectOptions &Opts)
     : Unit(Unit), Opts(Opts), Targets(scanUnit(Unit, AddressTaken)),
       Graph(CallGraph::get(Unit)),
-      FollowsAllCalls(Targets.hasMain() || Opts.WholeProgram || Opts.Repeats),
-      Cache(Graph.size()) {
+      FollowsAllCalls(Targets.hasMain() || Opts.Repeats), Cache(Graph.size()) {
   for (StringRef Name : functionsOf(Trait::OpensMemoryStream))
     if (const FunctionDecl *F = functionNamed(Name, Unit.Context))
       HasMemoryStreams |= F->isReferenced();
@@ -365,9 +360,9 @@ UnitEffects::UnitEffects(UnitCFAs &Unit, const EffectOptions &Opts)
       continue;
     Aliases |= V->hasAttr<AliasAttr>() || V->hasAttr<WeakRefAttr>() ||
                V->hasAttr<AsmLabelAttr>();
-    // Another unit may pass in its address. A shared log records such writes.
-    if (!Targets.hasMain() && !Opts.WholeProgram && V->isExternallyVisible() &&
-        V->isReferenced() && !containsVolatile(V->getType(), Unit.Context) &&
+    // Another unit may pass in its address.
+    if (!Targets.hasMain() && V->isExternallyVisible() && V->isReferenced() &&
+        !containsVolatile(V->getType(), Unit.Context) &&
         !Unit.Context.getSourceManager().isInSystemHeader(V->getLocation()))
       AddressTaken.insert(V->getCanonicalDecl());
   }
@@ -411,9 +406,7 @@ void UnitEffects::addOwnEffect(unsigned I, EdgeId E, Effect &Into) const {
   Into.add(Hidden);
   if (!F.Call || isBarrier(Hidden))
     return;
-  const bool CallsOut = Opts.WholeProgram && callsOut(F.Call);
-  Into.CallsOut |= CallsOut;
-  if (CallsOut || Hidden.K == HiddenEffect::Kind::Stateful) {
+  if (Hidden.K == HiddenEffect::Kind::Stateful) {
     if (llvm::any_of(F.Call->arguments(), [](const Expr *Argument) {
           return Argument->getType()->isPointerType();
         }))
@@ -451,10 +444,8 @@ const Effect &UnitEffects::ofBody(unsigned I) const {
   for (EdgeId E = 0; E < Facts.size(); ++E) {
     for (const ReadFact &R : Facts.edge(E).Reads)
       if (R.Var && !R.Var->hasLocalStorage() && R.To.K != Sink::Kind::Never &&
-          (R.To.K == Sink::Kind::Always || Updates.lookup(R.To.By) != R.Var)) {
+          (R.To.K == Sink::Kind::Always || Updates.lookup(R.To.By) != R.Var))
         setBit(Result.Refs, R.Var);
-        UsedGlobals.insert(R.Var->getCanonicalDecl());
-      }
     addOwnEffect(I, E, Result);
   }
   return Result;
@@ -493,16 +484,10 @@ Effect UnitEffects::ofEdge(unsigned I, EdgeId E) const {
   addOwnEffect(I, E, Result);
   const CallExpr *Call = facts(I).edge(E).Call;
   if (Call && !isBarrier(hiddenAt(*Call)) &&
-      (!isLibrary(Call->getDirectCallee()) || Result.CallsOut ||
+      (!isLibrary(Call->getDirectCallee()) ||
        Result.has(HiddenEffect::Kind::Stateful)))
     Result.join(of(Graph.nodeOf(*Call)));
   return Result;
-}
-
-bool UnitEffects::isRead(const VarDecl *V) const {
-  summarizeAll();
-  return UsedGlobals.count(V->getCanonicalDecl()) || isAddressTaken(V) ||
-         (V->isExternallyVisible() && !Targets.hasMain());
 }
 
 } // namespace transver

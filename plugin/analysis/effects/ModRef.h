@@ -60,8 +60,6 @@ struct Effect {
   const clang::FunctionDecl *Errno = nullptr;
   bool ReadsMemory = false, WritesMemory = false;
   bool Allocates = false, Frees = false;
-  /// May run code of other units, which may call back.
-  bool CallsOut = false;
 
   void add(HiddenEffect H);
   bool has(HiddenEffect::Kind K) const;
@@ -74,9 +72,6 @@ struct EffectOptions {
   bool Repeats = false;
   /// Do not assume fairness: other threads and signal handlers may never run.
   bool Unfair = false;
-  /// The unit is one of several that share one write log, so the effects of
-  /// other units are not hidden.
-  bool WholeProgram = false;
   /// The output is executed. A file may then grow after a read found its end.
   bool IsExecuted = false;
 };
@@ -93,9 +88,6 @@ public:
   /// True if Call may run code outside the unit that the library table does
   /// not describe.
   bool callsOut(const clang::CallExpr *Call) const;
-  /// Returns true if the body of the function with index \p I contains a call
-  /// for which the overload above returns true.
-  bool callsOut(unsigned I) const { return ofBody(I).CallsOut; }
   /// True if the library table, and not a body, gives the effect of \p F.
   bool isLibrary(const clang::FunctionDecl *F) const;
 
@@ -165,9 +157,6 @@ public:
   bool hasConcurrency() const { return Targets.startsThreadsOrHandlers(); }
   /// True if some variable has an alias, a weakref or an asm label.
   bool hasAliases() const { return Aliases; }
-  /// True if the value of the global V may be used. A variable that other units
-  /// can see counts as used.
-  bool isRead(const clang::VarDecl *V) const;
 
 private:
   const clang::FunctionDecl *takenExternal(const clang::CallExpr &Call) const;
@@ -201,7 +190,6 @@ private:
   mutable llvm::DenseMap<const clang::Decl *, unsigned> BitOf;
   mutable llvm::DenseMap<const clang::CallExpr *, HiddenEffect> OfCall;
   /// Globals whose value is used.
-  mutable llvm::DenseSet<const clang::VarDecl *> UsedGlobals;
 };
 
 } // namespace transver

@@ -348,13 +348,7 @@ Code StateCopies::declareCopy(Instance &Inst, const ObjectPath &Object) {
   if (const NamedDecl *Named = namedBy(T))
     if (Named->getIdentifier() && isHidden(Named, *Inst.P))
       return {};
-  // The saved copies are compared in every iteration but rarely written.
-  // Declaring them volatile keeps them in memory rather than in registers,
-  // which saves compile time in functions that have dozens of copies.
-  bool InMemory = Storage.WholeProgram &&
-                  (T->isIntegralOrEnumerationType() || T->isPointerType());
-  const Code Declared = c::statement(declareValue(
-      T, c::list({InMemory ? "volatile" : "", Copy}, " ").str(), Unit));
+  const Code Declared = c::statement(declareValue(T, Copy, Unit));
   if (Declared.empty())
     return {};
   if (!IsShared) {

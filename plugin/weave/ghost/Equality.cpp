@@ -72,10 +72,7 @@ Code Equality::differs(const Code &A, const Code &B, QualType T) {
       Counters.push_back(c::quote("unsigned long i$0", I));
     const QualType Pointer = Context.getPointerType(T);
     Comparer = Unit.Shared.function(
-        "differs",
-        // Keep the comparison function from being inlined: it has many call
-        // sites, and few of them are ever executed.
-        Storage.WholeProgram ? "__attribute__((noinline)) int" : "int",
+        "differs", "int",
         c::list({declareValue(Pointer, "__transver_x", Unit),
                  declareValue(Pointer, "__transver_y", Unit)}),
         c::braces(c::sequence(

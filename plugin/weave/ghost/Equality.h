@@ -10,8 +10,7 @@ namespace transver {
 /// Generates exact comparisons of scalars and aggregates, ignoring padding.
 class Equality {
 public:
-  Equality(UnitWeave &Unit, const ShadowStorage &Storage)
-      : Unit(Unit), Context(Unit.Context), Storage(Storage) {}
+  explicit Equality(UnitWeave &Unit) : Unit(Unit), Context(Unit.Context) {}
 
   /// Returns a condition that is true if the lvalues \p A and \p B of type \p T
   /// differ, or empty code if such values cannot be compared.
@@ -29,7 +28,6 @@ private:
 
   UnitWeave &Unit;
   clang::ASTContext &Context;
-  const ShadowStorage &Storage;
   /// Comparison helpers, by type.
   llvm::DenseMap<const clang::Type *, Code> Comparers;
 };

@@ -118,8 +118,7 @@ Codes GhostState::prologue() {
 }
 
 Codes GhostState::afterRuntime() const {
-  return {Watches ? Watch->prologue() : Code(),
-          Shadow ? Shadow->prologue() : Code()};
+  return {Watches ? Watch->prologue() : Code()};
 }
 
 } // namespace transver

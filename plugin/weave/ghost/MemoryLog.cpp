@@ -1,7 +1,6 @@
 //===- MemoryLog.cpp - Undo log for the recorded state --------------------===//
 
 #include "weave/ghost/MemoryLog.h"
-#include "weave/runtime/ProgramLog.h"
 
 using namespace clang;
 
@@ -82,9 +81,7 @@ MemoryLog::MemoryLog(UnitWeave &Unit, const ShadowStorage &Storage,
                      ShadowPlan &Plan, unsigned Functions)
     : Unit(Unit), Context(Unit.Context), Storage(Storage),
       Capacity(std::max(MaxCells, Unit.Opts.LogCells)) {
-  if (Storage.WholeProgram && Unit.Opts.FullLogIsError)
-    Unit.Prims.markUsed(c::UsesError);
-  if (Storage.WholeProgram || !Plan.usesLog())
+  if (!Plan.usesLog())
     return;
   unsigned Writes = 0;
   llvm::SmallPtrSet<const clang::Type *, 4> Types;
@@ -118,7 +115,7 @@ SmallVector<c::Substitution, 12> MemoryLog::holes() const {
 }
 
 void MemoryLog::use() {
-  if (Storage.WholeProgram || std::exchange(IsDeclared, true))
+  if (std::exchange(IsDeclared, true))
     return;
   Unit.Shared.line(Storage.SavingLine);
   Unit.Shared.line(MemoryLogC.lines("declarations", holes()));
@@ -128,7 +125,7 @@ void MemoryLog::use() {
 
 void MemoryLog::useForget() {
   use();
-  if (!Storage.WholeProgram && !std::exchange(Forgets, true))
+  if (!std::exchange(Forgets, true))
     Unit.Shared.line(MemoryLogC.lines("forget", holes()));
 }
 
@@ -149,17 +146,6 @@ Code MemoryLog::functionFor(QualType T) {
   const auto Head = [&](const std::string &Name) {
     return declare(Pointer, c::call(Name, {Parameter}).str(), Context);
   };
-  const auto DefineIfSaved = [&](const Code &Call) {
-    Unit.Shared.line(
-        c::statements("static $0 { if ($1 && !__transver_log_full) $2; return "
-                      "__transver_p; }",
-                      Head(Stem), Storage.Saving, Call));
-  };
-  if (Storage.WholeProgram) {
-    DefineIfSaved(
-        "__transver_log_add((void *)__transver_p, sizeof *__transver_p, 0)");
-    return Logs.emplace_back(OfType{T, Parameter, Stem}).Stem;
-  }
   Unit.Shared.line(
       {Storage.declarePersistent(declare(
            Pointer, c::quote("$0_at[$1]", Stem, Capacity).str(), Context)),
@@ -190,27 +176,24 @@ Code MemoryLog::functionFor(QualType T) {
                                  Head(Unit.isNative() ? Stem + "_add" : Stem),
                                  MemoryLogC.body("add", Substitutions)));
   if (Unit.isNative())
-    DefineIfSaved(c::quote("$0_add(__transver_p)", Stem));
+    Unit.Shared.line(c::statements(
+        "static $0 { if ($1 && !__transver_log_full) $2; return __transver_p; "
+        "}",
+        Head(Stem), Storage.Saving, c::quote("$0_add(__transver_p)", Stem)));
   return Logs.emplace_back(OfType{T, Parameter, Stem}).Stem;
 }
 
 Code MemoryLog::bytesFunction() {
   auto Substitutions = holes();
-  if (!Storage.WholeProgram)
-    Substitutions.push_back({"BYTE", functionFor(Context.UnsignedCharTy)});
+  Substitutions.push_back({"BYTE", functionFor(Context.UnsignedCharTy)});
   return Unit.Shared.function(
       "log_bytes", "void",
       c::quote("void *p, $0 n", typeName(Context.getSizeType(), Context)),
-      Storage.WholeProgram ? c::statements("{ if ($0 && !__transver_log_full) "
-                                           "__transver_log_add(p, n, 0); }",
-                                           Storage.Saving)
-                           : MemoryLogC.body("bytes", Substitutions));
+      MemoryLogC.body("bytes", Substitutions));
 }
 
 Code MemoryLog::blockFunction(StringRef Operation) {
   const std::string Stem = "log_" + Operation.str();
-  if (Storage.WholeProgram)
-    return "__transver_" + Stem;
   use();
   if (!std::exchange(HasBlocks, true))
     Unit.Shared.line(MemoryLogC.lines("blocks", holes()));
@@ -289,16 +272,6 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
     const Code Function = bytesFunction();
     return c::call(Function, {Argument(0), StringSize(Argument(1))});
   }
-  case Note::WriteWide:
-  case Note::WriteBytesWide:
-    return c::call(
-        Unit.Shared.function(
-            "log_wide", "void", c::quote("void *p, $0 n", Unit.AddressType),
-            c::statements(
-                "{ if (__transver_wide && $0 && !__transver_log_full) "
-                "__transver_log_add(p, n, 1); }",
-                Storage.Saving)),
-        placeAndSize(N.Subject, Text));
   case Note::Allocated: {
     const Code Function = blockFunction("born");
     const StringRef Name = Call->getDirectCallee()->getName();
@@ -318,13 +291,6 @@ Code MemoryLog::note(const NoteAt &N, const OperandText &Text) {
   default:
     llvm_unreachable("not a memory log note");
   }
-}
-
-Code MemoryLog::prologue(bool StartsAsyncCode) const {
-  return Storage.WholeProgram
-             ? programLog(Context, Capacity, Unit.Opts.FullLogIsError,
-                          StartsAsyncCode)
-             : Code();
 }
 
 Codes MemoryLog::epilogue(Equality &Compare) const {

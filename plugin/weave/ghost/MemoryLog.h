@@ -6,8 +6,7 @@
 // cell holds its old value again.
 //
 // Verifiers handle typed accesses best, so there is one log per written type
-// (runtime/memory-log.c). Separately compiled units share a single log of bytes
-// (runtime/ProgramLog.h).
+// (runtime/memory-log.c).
 //
 //===----------------------------------------------------------------------===//
 
@@ -44,8 +43,7 @@ public:
   /// of its lifetime.
   Code forget(const Code &Name);
 
-  /// Return the definitions, if any, for the top and the end of the output.
-  Code prologue(bool StartsAsyncCode) const;
+  /// Returns the definitions, if any, for the end of the output.
   Codes epilogue(Equality &Compare) const;
 
 private:

@@ -57,30 +57,17 @@ static uint64_t getFirstSaveIteration(const Place &P,
 void Shadows::addSchedule(Instance &Inst) {
   const Place &P = *Inst.P;
   const Code &Word = Unit.AddressType;
-  // Normally, the nondeterministic choice to save the state is separate from
-  // the test whether a save is scheduled. If all translation units share one
-  // memory log, the ghost variable Storage.Saving records every save, so one
-  // generated function can do both.
-  const bool DueChooses = Storage.WholeProgram && P.UsesLog;
   // The default implementation of __transver_choose always returns 0, and sets
   // __transver_unchosen. The generated code skips further calls once that flag
   // is set.
-  Inst.Choice =
-      DueChooses ? "0" : c::quote("!__transver_unchosen && $0", choice());
+  Inst.Choice = c::quote("!__transver_unchosen && $0", choice());
   const auto Helper = [&](StringRef Stem, const char *Parameters,
                           StringRef Part) {
-    SmallVector<c::Substitution, 4> Substitutions = {
-        {"WORD", Word},
-        {"SAVING", Storage.Saving},
-        {"CHOSEN", Unit.Prims.choice()}};
-    Substitutions.push_back({"ASK", DueChooses
-                                        ? ScheduleC.body("ask", Substitutions)
-                                        : "return 0;"});
-    return Unit.Shared.function(Stem, "__attribute__((noinline)) int",
-                                c::quote(Parameters, Word),
-                                ScheduleC.body(Part, Substitutions));
+    return Unit.Shared.function(
+        Stem, "__attribute__((noinline)) int", c::quote(Parameters, Word),
+        ScheduleC.body(Part, {{"WORD", Word}, {"SAVING", Storage.Saving}}));
   };
-  if (P.UsesLog && !Storage.WholeProgram) {
+  if (P.UsesLog) {
     Unit.Shared.line(
         Storage.declarePersistent("unsigned long __transver_saves = 0"));
     for (const char *Name : {"turns", "owner", "patience"})
@@ -114,21 +101,10 @@ void Shadows::addSchedule(Instance &Inst) {
   }
   if (!P.UsesLog)
     return;
-  if (!Storage.WholeProgram) {
     Inst.Differs.insert(Inst.Differs.begin(),
                         c::quote("$0[3] != $1", Turn, Storage.Saving));
     Inst.Save.push_back(
         c::quote("$0[3] = $1 = ++__transver_saves", Turn, Storage.Saving));
-    return;
-  }
-  // Keep the generated code short, because it is repeated at every loop and
-  // dominates the compile time of the output.
-  const int Flags =
-      (P.IsLoop ? 0 : 1) + (P.ReadsShared && !Unit.Opts.Unfair ? 2 : 0);
-  Inst.Differs.push_back(
-      c::quote("__transver_log_differs($0[3], $1)", Turn, Flags));
-  Inst.Save.push_back(
-      c::call("__transver_log_save", {Turn, int(P.CallsOtherUnits)}));
 }
 
 } // namespace transver

@@ -16,12 +16,10 @@ struct ShadowStorage {
   /// has saved its state. Empty if it is not needed.
   Code Saving;
   /// The definition of the ghost variable Saving. Empty if Saving is not
-  /// needed, or is defined by the memory log that all translation units share.
+  /// needed.
   Code SavingLine;
   /// The storage class of ghosts that outlive a function call.
   Code StorageClass = "static";
-  /// True if all translation units share one log of memory writes.
-  bool WholeProgram = false;
 
   /// Returns \p Declaration as a line with the storage class StorageClass.
   Code declarePersistent(const Code &Declaration) const {

@@ -9,11 +9,6 @@ using namespace clang;
 
 namespace transver {
 
-/// The attribute that keeps ghost variables out of the debug information, which
-/// they would otherwise dominate. It is specific to Clang, the only compiler
-/// that builds separately instrumented units.
-static constexpr const char *NoDebug = "__attribute__((nodebug))";
-
 /// Returns the options for the analysis that selects which state each loop and
 /// recursive function must record (shadow/Plan.h). They follow from the plugin
 /// options and the automata.
@@ -39,8 +34,6 @@ static PlanOptions getPlanOptions(const UnitWeave &Unit) {
     W.Ending = Unit.TerminatingLoops;
     W.SkipsCounted = Unit.Opts.Prof == Profile::Native;
   }
-  W.WholeProgram = Unit.Opts.IsPart && W.Shadows && !W.Repeats &&
-                   Unit.Opts.Prof == Profile::Native;
   return W;
 }
 
@@ -61,10 +54,7 @@ static ShadowStorage chooseStorage(const ShadowPlan &Plan, UnitWeave &Unit) {
   if ((IsNative || (Plan.hasConcurrency() && !Wanted.AllowsRaces)) &&
       Unit.Context.getTargetInfo().isTLSSupported())
     Storage.StorageClass = "static __thread";
-  if ((Storage.WholeProgram = Wanted.WholeProgram)) {
-    Storage.Saving = "__transver_saving";
-    Storage.StorageClass = c::list({NoDebug, Storage.StorageClass}, " ");
-  } else if (Wanted.Shadows && mayShareGhosts(Plan)) {
+  if (Wanted.Shadows && mayShareGhosts(Plan)) {
     Storage.Saving = Unit.Fresh.fresh("saving");
     Storage.SavingLine = Storage.declarePersistent(c::quote(
         "$0 $1 = 0", IsNative ? "unsigned long" : "int", Storage.Saving));
@@ -260,12 +250,8 @@ Instance *Shadows::make(const Place &P, unsigned Automaton, const CFA &C) {
       Qualifiers.forget(Inst);
       return nullptr;
     }
-    if (P.UsesLog && !Storage.WholeProgram) {
+    if (P.UsesLog)
       addLog(Inst);
-    } else if (Storage.WholeProgram && P.ReadsShared && !Unit.Opts.Unfair &&
-               !P.UsesLog) {
-      Inst.Differs.push_back("__transver_others");
-    }
     if (Unit.isNative())
       addSchedule(Inst);
     else if (!Storage.Saving.empty())
@@ -299,9 +285,6 @@ void Shadows::addLog(Instance &Inst) {
 
 void Shadows::placeGhosts(Instance &Inst, const CFA &C) {
   const Place &P = *Inst.P;
-  if (Storage.WholeProgram)
-    for (Code &Line : Inst.Declarations)
-      Line = c::list({NoDebug, Line}, " ");
   const bool HasStatement = P.IsLoop && P.Loop;
   if (HasStatement && !shouldDeclareAtEntry(Inst, C, Unit))
     return Lines.BeforeLoop[P.Loop].append(Inst.Declarations);
@@ -331,7 +314,6 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
   for (unsigned A = 0; A < Unit.Automata.size(); ++A)
     if (!Unit.Automata[A]->Shadows.empty())
       Named = A;
-  std::vector<Site> Entered;
   const std::vector<NoteAt> Notes = Plan.notes(I);
   const bool Recurses = Plan.functionAt(I) && !Plan.functionAt(I)->NeverRepeats;
   llvm::DenseMap<const Stmt *, unsigned> FlagsSetIn;
@@ -365,12 +347,8 @@ void Shadows::addNotes(unsigned I, const CFA &C, std::vector<Site> &Sites) {
       S.Wrap = [this, N](const Code &Text) {
         return Log.wrap(*N.Subject, Text);
       };
-    // Record the function entry before any check at the entry runs.
-    bool First = N.NoteKind == Note::Enter || N.NoteKind == Note::OwnAddresses;
-    (First ? Entered : Sites).push_back(std::move(S));
+    Sites.push_back(std::move(S));
   }
-  Sites.insert(Sites.begin(), std::make_move_iterator(Entered.begin()),
-               std::make_move_iterator(Entered.end()));
 }
 
 Code Shadows::noteText(const NoteAt &N, const OperandText &Text, bool IsAlone) {
@@ -403,26 +381,6 @@ Code Shadows::noteText(const NoteAt &N, const OperandText &Text, bool IsAlone) {
   case Note::Guard:
   case Note::Mark:
     return Qualifiers.note(N, Text, IsAlone);
-  case Note::CallOut:
-    return c::call("__transver_go_out",
-                   c::cast(Unit.AddressType,
-                           Text(cast<CallExpr>(N.Subject)->getCallee())));
-  case Note::Enter: {
-    const FunctionDecl *F = CFAs.Functions[Current].Decl;
-    // If a parameter shadows the function's name, its address is unavailable.
-    bool IsHidden = llvm::any_of(F->parameters(), [&](const ParmVarDecl *P) {
-      return P->getIdentifier() == F->getIdentifier();
-    });
-    return c::quote("(__transver_pending ? __transver_enter($0) : (void)0)",
-                    IsHidden
-                        ? "0"
-                        : c::cast(Unit.AddressType,
-                                  Unit.Fresh.renamed(F->getNameAsString())));
-  }
-  case Note::OwnAddresses:
-    return "__transver_deep = 1";
-  case Note::StartsThreads:
-    return "__transver_others = 1";
   default:
     return Log.note(N, Text);
   }

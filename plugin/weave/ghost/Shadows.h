@@ -63,10 +63,7 @@ public:
   /// Returns the nondeterministic choice of whether to save the state. It is
   /// false once any state has been saved.
   Code choice() const;
-  /// Return the definitions, if any, for the top and the end of the output.
-  Code prologue() const {
-    return Log.prologue(Plan.takesAddressOfThreadStarter());
-  }
+  /// Returns the definitions, if any, for the end of the output.
   Codes epilogue();
 
 private:
@@ -88,7 +85,7 @@ private:
   UnitCFAs &CFAs;
   ShadowPlan Plan;
   const ShadowStorage Storage;
-  Equality Compare{Unit, Storage};
+  Equality Compare{Unit};
   StateFlags Qualifiers{Unit, Storage, Plan};
   StateCopies Copies{Unit, Storage, Plan, Compare, Qualifiers, Lines};
   MemoryLog Log{Unit, Storage, Plan, unsigned(CFAs.Functions.size())};

@@ -1,8 +1,6 @@
 /* Decides when the native profile saves the state (weave/ghost/Schedule.cpp). */
 #include "holes.h"
 #define SAVING saving /* The number of the save that owns the log. */
-#define ASK return 0; /* Or the part "ask", if the helper makes the choice. */
-#define CHOSEN any_truth()
 WORD saving, __transver_turns, __transver_owner, __transver_patience;
 int __transver_taken, __transver_log_full, __transver_unchosen;
 
@@ -11,7 +9,7 @@ int __transver_taken, __transver_log_full, __transver_unchosen;
  * save, and the iteration of the first save. */
 static int loop_with_log(WORD *turn) {
   int mine = SAVING && turn[3] == SAVING, taken = __transver_taken;
-  if (!__transver_unchosen) ASK
+  if (!__transver_unchosen) return 0;
   if (mine && __transver_log_full & 2) turn[0] = 0, turn[1] = turn[4];
   turn[0]++;
   if (!turn[2]) turn[2] = ++__transver_turns;
@@ -31,7 +29,7 @@ static int loop_with_log(WORD *turn) {
  * states are merely saved less often. */
 static int recursion(WORD *turn, WORD frame, WORD first) {
   WORD depth;
-  if (!__transver_unchosen) ASK
+  if (!__transver_unchosen) return 0;
   if (frame >= turn[0]) turn[0] = turn[1] = frame;
   depth = turn[0] - frame;
   if (++turn[4] < first || (frame < turn[1] && depth < turn[2])) return 0;
@@ -45,7 +43,7 @@ static int recursion(WORD *turn, WORD frame, WORD first) {
 static int recursion_with_log(WORD *turn, WORD frame, WORD first) {
   WORD depth;
   int mine = SAVING && turn[3] == SAVING, taken = __transver_taken;
-  if (!__transver_unchosen) ASK
+  if (!__transver_unchosen) return 0;
   if (frame >= turn[0]) turn[0] = turn[1] = frame;
   depth = turn[0] - frame;
   if (!mine) taken = SAVING && !__transver_log_full;
@@ -59,12 +57,4 @@ static int recursion_with_log(WORD *turn, WORD frame, WORD first) {
   turn[2] = 2 * depth + 1;
   turn[4] = 0;
   return 1;
-}
-
-/*- ask: lets an overriding __transver_choose decide instead of the
- * schedule. */
-static int ask(void) {
-  if (SAVING) return 0;
-  if (CHOSEN) return 1;
-  if (!__transver_unchosen) return 0;
 }
