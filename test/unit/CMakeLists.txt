@@ -23,5 +23,13 @@ add_unit_tests(PluginTests plugin $<TARGET_OBJECTS:transver-plugin> clang-cpp LL
 add_dependencies(PluginTests transver-plugin)
 add_unit_tests(DriverTests driver $<TARGET_OBJECTS:driver> LLVM)
 add_dependencies(DriverTests driver)
+if(TRANSVER_HAS_HANG_DETECTOR)
+  # Runs functions both natively and in the hang analyzer's emulator (test/hangs/emulator.test).
+  add_executable(compare-emulator ../hangs/Inputs/CompareEmulator.cpp $<TARGET_OBJECTS:hang-machine>)
+  target_link_options(compare-emulator PRIVATE -no-pie)
+  link_llvm_parts(compare-emulator object x86desc x86disassembler x86info)
+  set_target_properties(compare-emulator PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/test)
+  add_dependencies(unit-tests compare-emulator)
+endif()
 
 configure_file(lit.site.cfg.py.in lit.site.cfg.py @ONLY)

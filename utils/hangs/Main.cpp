@@ -33,7 +33,8 @@ static Description answerForLoop(Machine &M, HangReply &Reply) {
       !(Result.Verdict == HangNoProgress && Request.MayWarn))
     return {};
   Description D = describeLoop(M, Result);
-  for (uint64_t At = Request.Loop + offsetof(HangLoop, Location) + Loop.Location;
+  for (uint64_t At =
+           Request.Loop + offsetof(HangLoop, Location) + Loop.Location;
        const char C = M.peek(At, 1).Bits; ++At)
     D.Location += C;
   return D;
@@ -57,7 +58,8 @@ int main(int Count, char **Arguments) {
   static HangRequest Request;
   uint64_t Address;
   if (Count != 2 || StringRef(Arguments[1]).getAsInteger(16, Address) ||
-      pread(STDIN_FILENO, &Request, sizeof Request, Address) != sizeof Request) {
+      pread(STDIN_FILENO, &Request, sizeof Request, Address) !=
+          sizeof Request) {
     errs() << "transver-hang-analyzer: only monitored programs run this\n";
     return EXIT_FAILURE;
   }

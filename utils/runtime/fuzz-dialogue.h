@@ -111,11 +111,8 @@ static void at_comparison_limit(void) {
       shared->reads && !requested.files && !position && size && comparisons < MAX_BEFORE_READING;
   const int is_stuck = position <= checked_position && !may_read;
 #ifdef TRANSVER_ENDS
-  if (is_stuck && !checks_recurrence && !writes_files) {
-    start_recurrence_check();
-    max_comparisons *= 2;
+  if (is_stuck && start_hang_check())
     return;
-  }
 #endif
   if (!max_comparisons || is_stuck)
     give_up();

@@ -170,7 +170,7 @@ static void provide(const char *name) {
 
 static void note_mode(const char *mode) {
   if (mode && (*mode != 'r' || strchr(mode, '+')))
-    has_files = writes_files = 1;
+    has_files = 1;
 }
 WEAK FILE *transver_fopen(const char *name, const char *mode) {
   note_mode(mode);
@@ -189,7 +189,7 @@ WEAK int transver_open(const char *name, int flags, ...) {
   va_start(more, flags);
   int mode = flags & O_CREAT ? va_arg(more, int) : 0;
   if (flags & (O_CREAT | O_WRONLY | O_RDWR))
-    has_files = writes_files = 1;
+    has_files = 1;
   va_end(more);
   /* A file that the program would create exists only if the input has a separate part for it. */
   size_t size;

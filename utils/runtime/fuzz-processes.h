@@ -91,7 +91,7 @@ static void run_in_process(void) {
   free_blocks();
 #endif
 #ifdef TRANSVER_ENDS
-  checks_recurrence = are_released = 0;
+  end_hang_check();
 #endif
 #ifdef TRANSVER_WORDS
   compare_log = 0;

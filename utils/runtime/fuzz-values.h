@@ -18,7 +18,6 @@ static unsigned next_byte(void) {
 }
 
 static unsigned long long note(const char *type, unsigned long long value) {
-  request_count++;
   if (given_count < MAX_INPUTS)
     given[given_count++] = (struct given){type, value};
   return value;

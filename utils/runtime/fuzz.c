@@ -18,7 +18,7 @@
  *   TRANSVER_FAULTS   An invalid access is a candidate violation. The last line of the
  *                     file is `crash`.
  *   TRANSVER_STACK    So is a stack overflow.
- *   TRANSVER_ENDS     A recurring state is a candidate violation (recurrence.h). The last
+ *   TRANSVER_ENDS     An infinite loop or recursion is a candidate violation (hangs.h). The last
  *                     line of the file is `endless`. With a sanitizer, the first input that times
  *                     out is instead written to the file that TRANSVER_SLOW names, if any.
  *   TRANSVER_AFL      The bytes come from standard input, and AFL++ does the forking.
@@ -30,13 +30,10 @@
  *   TRANSVER_ASAN,    The program is built with that sanitizer, whose reports count as
  *   TRANSVER_MSAN     crashes. */
 #define _GNU_SOURCE
-#ifdef TRANSVER_AFL
-#undef TRANSVER_ENDS /* AFL++ imposes its own time limit */
-#endif
 #if defined TRANSVER_ASAN || defined TRANSVER_MSAN
 #define HAS_SANITIZER
 #ifdef TRANSVER_ENDS
-#undef TRANSVER_ENDS /* a sanitizer's heap cannot be compared */
+#undef TRANSVER_ENDS /* a build without a sanitizer examines the input */
 #define REPORTS_TIMEOUT
 #endif
 #endif
@@ -85,7 +82,6 @@ static struct given {
   unsigned long long value;
 } given[MAX_INPUTS];
 static unsigned given_count;
-static unsigned long request_count; /* number of nondeterministic calls */
 
 #ifndef TRANSVER_CONSTANTS
 #define TRANSVER_CONSTANTS
@@ -130,9 +126,8 @@ static struct {
   int wants_variables, wants_choices;
   int is_running;                     /* an execution in libFuzzer's process has no result yet */
   int is_endless;                     /* the violation found is non-termination */
-  /* The start time and the number of checks for a recurring state, which are limited to about
-   * one per second. */
-  time_t begun, recurrence_checks;
+  time_t begun;
+  long long hang_check_time; /* in milliseconds */
   long runs, timeouts;
   char site[MAX_SITE]; /* of the violation found (fuzz-sites.h) */
   size_t size;
@@ -143,8 +138,6 @@ static struct {
 #if defined TRANSVER_TASK && !defined TRANSVER_AFL
 #include "mutate-values.h"
 #endif
-
-static int writes_files; /* the program may modify files */
 
 #ifdef TRANSVER_WORDS
 #include "fuzz-input.h"
@@ -207,29 +200,29 @@ static void start_watchdog(void) {
   set_timer(ITIMER_REAL, WATCHDOG_MILLISECONDS);
 }
 
-/* Slow executions are checked for a recurring state: only some of them, to leave time for fuzzing,
- * but always when a finding is repeated. */
+/* Slow executions are passed to the hang detector. They get a fifth of the time, unless a finding is
+ * being repeated. */
 #ifdef TRANSVER_ENDS
-#include "recurrence.h"
-enum { RECURRENCE_MILLISECONDS = 200 };
-static int checks_recurrence;
-static void start_recurrence_check(void) {
-  memset(&watched, 0, offsetof(__typeof__(watched), memory));
-  set_timer(ITIMER_PROF, RECURRENCE_MILLISECONDS);
-  set_timer(ITIMER_REAL, 10 * RECURRENCE_MILLISECONDS);
-  checks_recurrence = are_released = 1;
-}
-static int should_check_recurrence(void) {
-  return !checks_recurrence && !writes_files &&
-         (!is_persistent || shared->recurrence_checks++ < 3 + time(0) - shared->begun);
-}
-/* Returns whether the state has recurred at PLACE, where the program chooses whether to save its
- * state. */
-static int is_endless(const void *place, char *frame) {
-  if (!checks_recurrence || at < byte_count || !recurs(place, frame, request_count))
+#include "hangs.h"
+static long long hang_check_start; /* in milliseconds; 0 if this execution is not checked */
+static int start_hang_check(void) {
+  enum { CHECK_MILLISECONDS = 200 };
+  if (hang_check_start ||
+      (is_persistent && shared->hang_check_time > CHECK_MILLISECONDS * (5 + time(0) - shared->begun)))
     return 0;
-  shared->is_endless = 1;
+  set_timer(ITIMER_PROF, CHECK_MILLISECONDS);
+  set_timer(ITIMER_REAL, 50 * CHECK_MILLISECONDS);
+  hang_check_start = current_milliseconds();
+  max_comparisons = -1ull;
+  are_released = 1;
+  __transver_hang_settings.is_paused = 0;
   return 1;
+}
+__attribute__((constructor(101))) static void end_hang_check(void) {
+  if (hang_check_start)
+    shared->hang_check_time += current_milliseconds() - hang_check_start;
+  hang_check_start = are_released = 0;
+  __transver_hang_settings.is_paused = __transver_hang_settings.is_test = 1;
 }
 #endif
 
@@ -255,15 +248,13 @@ static void end_run(int status) {
 static sigjmp_buf before_crash;
 static char *stack_begin;
 static volatile int is_stack_exhausted;
-static void end_by_signal(int signal, siginfo_t *info, void *none) {
-  (void)none, (void)info;
+static void __transver_end_by_signal(int signal, siginfo_t *info, void *context) {
+  (void)context, (void)info;
   if (!is_executing)
     _exit(RETRY_STATUS);
 #ifdef TRANSVER_ENDS
-  if (signal == SIGPROF && should_check_recurrence()) {
-    start_recurrence_check();
+  if (signal == SIGPROF && start_hang_check())
     return;
-  }
 #endif
 #ifdef HAS_SANITIZER
   /* A jump out of the allocator could leave it locked. */
@@ -281,6 +272,10 @@ static void end_by_signal(int signal, siginfo_t *info, void *none) {
   if ((signal == SIGSEGV || signal == SIGBUS) && info->si_code > 0) {
     const char *at = info->si_addr;
     is_stack_exhausted = at <= stack_begin && stack_begin - at <= 64 << 20;
+#ifdef TRANSVER_ENDS
+    if (is_stack_exhausted && (hang_check_start || start_hang_check()))
+      __transver_examine_signal(HangAtOverflow, context);
+#endif
 #ifdef TRANSVER_FAULTS
     if (!is_stack_exhausted)
       siglongjmp(before_crash, 1);
@@ -346,6 +341,12 @@ static void fail_as(const char *kind, const char *name) {
   set_named_site(name);
   fail();
 }
+#ifdef TRANSVER_ENDS
+void __transver_on_hang(const struct HangReply *reply) {
+  if ((shared->is_endless = reply->Verdict == HangInfinite))
+    fail_as("endless", "endless");
+}
+#endif
 void reach_error(void) {
   set_call_site(__builtin_frame_address(0));
   fail();
@@ -412,7 +413,7 @@ static void handle_signals(void) {
    * aligned. */
   static char stack[1 << 16] __attribute__((aligned(16)));
   sigaltstack(&(stack_t){.ss_sp = stack, .ss_size = sizeof stack}, 0);
-  struct sigaction by = {.sa_sigaction = end_by_signal, .sa_flags = SA_ONSTACK | SA_SIGINFO | SA_NODEFER};
+  struct sigaction by = {.sa_sigaction = __transver_end_by_signal, .sa_flags = SA_ONSTACK | SA_SIGINFO | SA_NODEFER};
   /* Only the common fatal signals, because this may run for every execution. */
   static const int ends[] = {SIGHUP,  SIGINT,  SIGQUIT, SIGILL,  SIGABRT, SIGBUS,  SIGFPE,  SIGUSR1,
                              SIGSEGV, SIGUSR2, SIGPIPE, SIGALRM, SIGTERM, SIGVTALRM, SIGPROF};
@@ -443,7 +444,7 @@ static void run_once(const unsigned char *data, size_t size) {
   stack_begin = __builtin_frame_address(0);
 #ifdef TRANSVER_ENDS
   if (shared->is_endless)
-    start_recurrence_check();
+    start_hang_check();
 #endif
   if (sigsetjmp(before_crash, 1))
     fail_as("crash", is_stack_exhausted ? "stack" : "segv");
@@ -454,19 +455,11 @@ static void run_once(const unsigned char *data, size_t size) {
 
 API _Bool __VERIFIER_nondet_bool(void) {
 #ifdef TRANSVER_ENDS
-  if (is_endless(__builtin_return_address(0), __builtin_frame_address(0)))
-    fail_as("endless", "endless");
-  if (checks_recurrence && at == byte_count)
+  if (hang_check_start && at == byte_count)
     return 0;
 #endif
   return note("_Bool", (next_byte() & 7) == 1) != 0;
 }
-#ifdef TRANSVER_ENDS
-#define AT_JUMP(place, frame) (is_endless(place, frame) ? fail_as("endless", "endless") : (void)0)
-#else
-#define AT_JUMP(place, frame) ((void)0)
-#endif
-#include "jumps.h"
 
 /*===-- Fuzzer entry points ------------------------------------------------===*/
 

@@ -38,6 +38,7 @@ struct HangRequest {
   uint64_t Frames[HangMaxFrames]; /* return addresses, innermost first, up to a zero */
   uint64_t Expected; /* the set of signals that are pending or have an interval timer */
   uint32_t Question, WordSize;
+  uint64_t IsTest;            /* see HangSettings */
   uint32_t MayWarn;           /* describe a loop in which no progress is seen */
   uint32_t DescribesProgress; /* describe any loop */
 };
@@ -59,7 +60,7 @@ struct HangReply {
     uint64_t Address, Size;
   } Watched[HangMaxWatched];
   uint64_t PC; /* the loop's head, or the return address of the recursive call */
-  uint64_t SP; /* in a loop, the stack pointer; otherwise 0 */
+  uint64_t SP, Age; /* of a loop: its stack pointer, and its CPU time in microseconds; otherwise 0 */
   char Location[512], Message[512], Details[8192];
 };
 
@@ -70,14 +71,14 @@ struct HangReply {
 
 extern struct HangSettings {
   volatile int is_paused;
-  /* The program is a test of `transver check`. Its loops are examined early, and signal handlers
-   * belong to the harness. */
-  int is_eager;
+  /* The program is a test of `transver check`. Its loops are examined early, wrapped functions
+   * and other processes belong to the harness, and a device may change a volatile object. */
+  int is_test;
   int describes_progress; /* all replies go to the client, not only errors and warnings */
   const char *analyzer;   /* overrides the path that the compiler has recorded */
 } __transver_hang_settings;
 
-/* Defined by the client, which need not return. */
+/* Defined by the client. It need not return. */
 void __transver_on_hang(const struct HangReply *reply);
 
 /* Examines the thread that a signal has interrupted. CONTEXT is its ucontext_t. */

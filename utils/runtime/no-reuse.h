@@ -5,7 +5,7 @@
  * therefore compiled with -Dfree=transver_free, and likewise for realloc(), and memory is never
  * released. Executions are short enough for that.
  *
- * The search for a recurring state sets are_released, because it needs addresses to repeat. */
+ * The search for a hang sets are_released, because it needs addresses to repeat. */
 #ifndef TRANSVER_NO_REUSE_H
 #define TRANSVER_NO_REUSE_H
 

@@ -26,7 +26,7 @@ static int save_snapshot(void) {
 #endif
   mallopt(M_MMAP_MAX, 0); /* keep large allocations in the brk heap */
   free(calloc(1, 1));
-  find_memory(&before_runs, 0);
+  find_memory(&before_runs);
   heap_end = sbrk(0);
   return copy_memory(&before_runs);
 }

@@ -36,11 +36,6 @@ static void add_region(struct memory *m, char *begin, char *end) {
   m->size += (size_t)(end - begin);
 }
 
-/* Whether to include the executable's own thread-local variables. */
-#ifndef HAS_OWN_THREAD_VARIABLES
-#define HAS_OWN_THREAD_VARIABLES 1
-#endif
-
 /* Adds the C library's writable segments and this thread's thread-local storage. */
 static int add_variables(struct dl_phdr_info *info, size_t size, void *m) {
   (void)size;
@@ -54,8 +49,6 @@ static int add_variables(struct dl_phdr_info *info, size_t size, void *m) {
   for (unsigned i = 0; i < info->dlpi_phnum; i++) {
     const size_t length = info->dlpi_phdr[i].p_memsz;
     if (info->dlpi_phdr[i].p_type == PT_TLS) {
-      if (!HAS_OWN_THREAD_VARIABLES && !*info->dlpi_name)
-        continue;
       char *begin = info->dlpi_tls_data;
       add_region(m, begin, begin ? begin + length : 0);
     } else if (is_library && info->dlpi_phdr[i].p_type == PT_LOAD &&
@@ -67,9 +60,9 @@ static int add_variables(struct dl_phdr_info *info, size_t size, void *m) {
   return 0;
 }
 
-/* Finds the current regions, including the stack above FRAME unless that is null. Call
- * mallopt(M_MMAP_MAX, 0) first, so that large allocations are part of the heap. */
-static void find_memory(struct memory *m, char *frame) {
+/* Finds the current regions. Call mallopt(M_MMAP_MAX, 0) first, so that large allocations are
+ * part of the heap. */
+static void find_memory(struct memory *m) {
   char line[512], *heap = 0;
   unsigned long begin, end;
   m->count = 0;
@@ -83,8 +76,6 @@ static void find_memory(struct memory *m, char *frame) {
       continue;
     if (strstr(line, "[heap]"))
       heap = (char *)begin;
-    else if (frame >= (char *)begin && frame < (char *)end)
-      add_region(m, frame, (char *)end);
   }
   if (maps)
     fclose(maps);

@@ -14,8 +14,8 @@
  *   steps=FILE    Write the trace that led to it to FILE (steps.h).
  *   halt=0        Count a violation and continue instead of aborting.
  *   unread=1      See stub-results.h.
- *   endless=1     After the last input, make the program save its state once the process
- *                 state recurs (recurrence.h), and discard output. Needs TRANSVER_ENDS.
+ *   endless=1     After the last input, make the program save its state once the hang
+ *                 detector fires (hangs.h), and discard output. Needs TRANSVER_ENDS.
  *
  * Without replay or seed, every input is zero. The choices of a monitor are not inputs: see
  * monitor/configurations.h. */
@@ -57,10 +57,8 @@ static struct {
 } runtime;
 
 #ifdef TRANSVER_ENDS
-/* Leave thread-local variables out of the compared state. The runtime's belong to explain.c, and
- * the instrumented program compares its own. */
-#define HAS_OWN_THREAD_VARIABLES 0
-#include "recurrence.h"
+#include "hangs.h"
+#include <signal.h>
 #include <sys/time.h>
 #include <sys/wait.h>
 #endif
@@ -169,14 +167,6 @@ static void read_options(void) {
     }
   }
   free(options);
-#ifdef TRANSVER_ENDS
-  if (runtime.is_endless) {
-    mallopt(M_MMAP_MAX, 0);
-    const int nowhere = open("/dev/null", O_WRONLY);
-    dup2(nowhere, 1);
-    dup2(nowhere, 2);
-  }
-#endif
   errno = error;
 }
 
@@ -308,39 +298,60 @@ static double number(struct input_source *by) {
 #define SIGNED(name, type) INTEGER(name, type, "%lld", long long)
 #define UNSIGNED(name, type) INTEGER(name, type, "%llu", unsigned long long)
 
-/* Decides whether a non-terminating execution should save its state at PLACE. Once the process
- * state has recurred, a child process tries each location: the program then detects the recurrence
- * itself, unless the location is the head of an inner loop that terminates. */
 #ifdef TRANSVER_ENDS
-static int saves(const void *place, char *frame) {
+/* Returns 1 in a child process that may use MILLISECONDS of CPU time. The parent waits for it, and
+ * aborts if it does. */
+static int try_in_child(long milliseconds) {
+  const pid_t child = fork();
+  if (child == 0) {
+    signal(SIGPROF, SIG_DFL);
+    setitimer(ITIMER_PROF, &(struct itimerval){{0, 0}, {0, 1000 * milliseconds}}, 0);
+    return 1;
+  }
+  int status = 0;
+  if (child > 0 && waitpid(child, &status, 0) == child && WIFSIGNALED(status) &&
+      WTERMSIG(status) == SIGABRT)
+    abort();
+  return 0;
+}
+
+/* Decides whether the program saves its state at PLACE. Once the execution is known to be infinite,
+ * each place is tried, since some are the heads of inner loops that terminate. */
+static int saves(const void *place) {
   static const void *tried[MAX_PLACES];
   static unsigned count;
-  if (!count && !recurs(place, frame, 0))
+  if (!__transver_hang_settings.is_paused || count == MAX_PLACES)
     return 0;
   for (unsigned i = 0; i < count; i++)
     if (tried[i] == place)
       return 0;
-  if (count == MAX_PLACES)
-    return 0;
   tried[count++] = place;
-  const pid_t other = fork();
-  if (other == 0) {
-    const struct itimerval limit = {{0, 0}, {1, 0}};
-    signal(SIGPROF, SIG_DFL);
-    setitimer(ITIMER_PROF, &limit, 0);
-    return 1;
-  }
-  int status = 0;
-  if (other > 0 && waitpid(other, &status, 0) == other && WIFSIGNALED(status) &&
-      WTERMSIG(status) == SIGABRT)
-    _exit(0);
-  return 0;
+  return try_in_child(300);
+}
+
+/* The woven automaton gets the first chance, because it also yields the steps of the cycle. */
+void __transver_on_hang(const struct HangReply *reply) {
+  if (reply->Verdict != HangInfinite)
+    return;
+  __transver_hang_settings.is_paused = 1;
+  if (reply->SP && try_in_child(50))
+    return;
+  fprintf(runtime.log, "hang %s\nreach_error 0x%lx\n", reply->Message,
+          (unsigned long)((uintptr_t)reply->PC - (uintptr_t)__ehdr_start));
+  fflush(runtime.log);
+  abort();
+}
+
+__attribute__((constructor(101))) static void start_hang_detector(void) {
+  read_options();
+  const int nowhere = open("/dev/null", O_WRONLY);
+  dup2(nowhere, 1);
+  dup2(nowhere, 2);
+  __transver_hang_settings.is_test = 1;
+  __transver_catch_recursion();
 }
 #else
-static int saves(const void *place, char *frame) {
-  (void)place, (void)frame;
-  return 0;
-}
+#define saves(place) 0
 #endif
 
 /* Returns whether the replay file has another input. */
@@ -355,7 +366,7 @@ API _Bool __VERIFIER_nondet_bool(void) {
   static struct input_source by = {"bool", 0};
   read_options();
   if (runtime.is_endless && !has_input())
-    return saves(__builtin_return_address(0), __builtin_frame_address(0));
+    return saves(__builtin_return_address(0));
   _Bool value = integer(&by) & 1;
   note("_Bool", "%d", value);
   log_place();
@@ -533,8 +544,3 @@ API void reach_error(void) {
     runtime.places[runtime.place_count++] = place;
   report_violation();
 }
-
-#ifdef TRANSVER_ENDS
-#define AT_JUMP(place, frame) (read_options(), runtime.is_endless && recurs(place, frame, 0) ? reach_error() : (void)0)
-#include "jumps.h"
-#endif

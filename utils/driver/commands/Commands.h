@@ -10,6 +10,7 @@ namespace transver {
 extern const CommandInfo TransformCommand;
 extern const CommandInfo CheckCommand;
 extern const CommandInfo HarnessCommand;
+extern const CommandInfo HangsCommand;
 extern const CommandInfo TasksCommand;
 extern const CommandInfo ReduceCommand;
 extern const CommandInfo ConditionCommand;

@@ -19,9 +19,9 @@ using namespace llvm;
 using namespace transver;
 
 static const CommandInfo *const Commands[] = {
-    &TransformCommand, &CheckCommand,     &HarnessCommand, &TasksCommand,
-    &ReduceCommand,    &ConditionCommand, &ChainCommand,   &JoinCommand,
-    &DumpCFACommand,   &AutomataCommand};
+    &TransformCommand, &CheckCommand,   &HarnessCommand,   &HangsCommand,
+    &TasksCommand,     &ReduceCommand,  &ConditionCommand, &ChainCommand,
+    &JoinCommand,      &DumpCFACommand, &AutomataCommand};
 
 int main(int Count, const char **Argv) {
   DriverPath = sys::fs::getMainExecutable(

@@ -36,11 +36,6 @@ std::vector<std::string> singleProcessFlags() {
           "-ffunction-sections", "-fdata-sections"};
 }
 
-std::vector<std::string> jumpCheckFlags() {
-  return {"-Dlongjmp=transver_longjmp", "-D_longjmp=transver__longjmp",
-          "-Dsiglongjmp=transver_siglongjmp"};
-}
-
 std::vector<std::string> noReuseFlags() {
   return {"-Dfree=transver_free", "-Drealloc=transver_realloc"};
 }

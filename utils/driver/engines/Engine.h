@@ -131,10 +131,6 @@ struct Answer {
 /// Returns the compiler flags that confine a program in a harness to one
 /// process (runtime/single-process.h).
 std::vector<std::string> singleProcessFlags();
-/// Returns the compiler flags that make each longjmp() check for a repeated
-/// program state, as loop iterations do, to detect non-termination
-/// (runtime/jumps.h).
-std::vector<std::string> jumpCheckFlags();
 /// Returns the flags that prevent the reuse of freed memory
 /// (runtime/no-reuse.h).
 std::vector<std::string> noReuseFlags();

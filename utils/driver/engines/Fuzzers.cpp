@@ -11,6 +11,7 @@
 #include "driver/engines/ProgramCorpus.h"
 #include "driver/engines/Reached.h"
 #include "driver/support/Corpus.h"
+#include "driver/support/HangDetector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -66,9 +67,6 @@ bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
     Harness.push_back("-DTRANSVER_NO_ARGUMENTS");
   if (T.Facts.HasThreads)
     Harness.push_back("-DTRANSVER_FORKS");
-  if (T.Property.ChecksTermination &&
-      findNondeterminism(T, S.file("program.o"), /*HasInput=*/true).empty())
-    Harness.push_back("-DTRANSVER_ENDS");
   if (T.Facts.IsVerificationTask && !T.Options.MallocMayFail)
     Harness.push_back("-DTRANSVER_NO_OOM");
   // Only a program that reads external input needs a dictionary.
@@ -162,8 +160,12 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
   else
     Own.insert(Own.end(),
                {Checks.empty() ? optimizationFlag(T) : "-O0", "-fwrapv"});
-  if (T.Property.ChecksTermination)
-    append_range(Own, jumpCheckFlags());
+  const bool SeeksHangs =
+      IsLibFuzzer && T.Property.ChecksTermination && hasHangDetector();
+  if (SeeksHangs)
+    HarnessFlags.push_back("-DTRANSVER_ENDS");
+  if (SeeksHangs && Checks.empty())
+    append_range(Own, hangCompilerFlags());
   // AddressSanitizer must see deallocations, and delays reuse itself.
   if (T.Property.TracksAllocations && Sanitizer != FuzzSanitizer::Address)
     for (std::string &Flag : noReuseFlags())
@@ -176,6 +178,8 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
   std::vector<std::string> Link = {Compiler.str(), "-w", "-Wl,-z,now"};
   for (const std::string &Flag : harnessFlags(T))
     Link.push_back(Flag);
+  if (SeeksHangs && Checks.empty())
+    append_range(Link, hangLinkerFlags(T.Is32));
   if (!Checks.empty()) {
     append_range(Link, Checks);
     Link.push_back(
@@ -332,10 +336,10 @@ Answer runLibFuzzer(StringRef, Session &S) {
     fuzzWith(S, FuzzSanitizer::None, 1, A);
     return A;
   }
-  A.HasTimeouts = sys::fs::exists(Slow);
+  A.HasTimeouts = sys::fs::exists(Slow) || A.Site == "stack";
   if (A.K == Answer::Kind::False || !A.HasTimeouts || S.T.Options.Round)
     return A;
-  // An execution may be endless, but a sanitizer hides recurring states.
+  // An execution may be endless, but this build has no hang detector.
   if (fuzzWith(S, FuzzSanitizer::None, 0.5, A) && A.K != Answer::Kind::False)
     fuzzWith(S, Sanitizer, 1, A);
   return A;

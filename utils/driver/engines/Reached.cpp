@@ -63,10 +63,13 @@ private:
     Expected<uint32_t> Flags = Symbol.getFlags();
     if (!Flags)
       return Flags.takeError();
+    Expected<StringRef> Name = Symbol.getName();
+    if (!Name)
+      return Name.takeError();
+    // The hang detector's support code is not part of the program.
+    if (Name->contains("__transver_tick"))
+      return Error::success();
     if (*Flags & SymbolRef::SF_Undefined) {
-      Expected<StringRef> Name = Symbol.getName();
-      if (!Name)
-        return Name.takeError();
       if (!Name->empty())
         Outside.insert(Name->str());
       return Error::success();

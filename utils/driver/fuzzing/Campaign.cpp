@@ -33,8 +33,9 @@ public:
            const TemporaryDirectory &Dir)
       : L(L), Options(Options), Dir(Dir),
         Build(L, Dir, Options.Automata, Options.Jobs, Options.HardDeadline),
-        Faults(L, Build, Options.IsAssisted), Solver(L, Build.harnessSource()),
-        HasTargets(Options.IsAssisted) {}
+        Faults(L, Build,
+               Options.IsAssisted && Options.IsRequested("termination")),
+        Solver(L, Build.harnessSource()), HasTargets(Options.IsAssisted) {}
 
   Expected<CampaignResult> run(const Arguments &Args) {
     if (Error E = Build.buildFuzzer())
@@ -174,6 +175,24 @@ private:
     return Start + (End - Start) * 2 / 3;
   }
 
+  /// Returns the kinds of faults (runtime/supervisor/faults.h) that may violate a
+  /// requested property. No time is spent on the others.
+  std::string requestedFaults() const {
+    static constexpr std::pair<const char *, const char *> Kinds[] = {
+        {"memory", "valid-deref valid-free null-dereference division-by-zero "
+                   "no-overflow builtins"},
+        {"arithmetic", "no-overflow shift float-conversion"},
+        {"stack", "stack-overflow termination"},
+        {"leak", "valid-memtrack"},
+        {"hang", "termination"},
+        {"assertion", "errors"}};
+    std::string Requested = "automaton";
+    for (const auto &[Kind, Properties] : Kinds)
+      if (any_of(split(Properties, " "), Options.IsRequested))
+        (Requested += ' ') += Kind;
+    return Requested;
+  }
+
   std::string runFuzzer(std::vector<std::string> Command, StringRef LogName,
                         bool OnlyParses = false) const {
     // The supervisor handles timeouts, signals and leaks itself.
@@ -184,6 +203,7 @@ private:
     return Build
         .run(Command,
              {"TRANSVER_CAMPAIGN=" + Build.writable(""),
+              "TRANSVER_FAULTS=" + requestedFaults(),
               "TRANSVER_PARSERS_ONLY=" + utostr(OnlyParses),
               "ASAN_OPTIONS=halt_on_error=0:suppress_equal_pcs=0:symbolize=0:"
               "detect_leaks=0:malloc_context_size=0:quarantine_size_mb=8:"

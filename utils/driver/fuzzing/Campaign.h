@@ -21,8 +21,10 @@ struct CampaignOptions {
   Clock::time_point HardDeadline = Clock::time_point::max();
   unsigned Jobs = 1;
   bool StopsWhenStalled = true;
-  bool IsAssisted = true; ///< Automata and a model checker help the fuzzer.
+  bool IsAssisted = true; ///< The hang detector and CBMC help the fuzzer.
   std::vector<std::string> Automata; ///< Plugin options for further oracles.
+  /// Returns true for the names of the properties to check.
+  std::function<bool(llvm::StringRef)> IsRequested;
   std::function<bool(const LibraryBug &)> IsWanted; ///< Filters the faults.
   /// If set, receives each certain bug as soon as it is confirmed.
   std::function<void(const LibraryBug &)> OnBug;

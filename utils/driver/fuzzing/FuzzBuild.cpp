@@ -4,6 +4,7 @@
 #include "api/Names.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
+#include "driver/support/HangDetector.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Sandbox.h"
 #include "driver/support/Target.h"
@@ -85,31 +86,25 @@ std::vector<std::string> FuzzBuild::linkFlags() const {
   return Flags;
 }
 
-/// Returns the plugin options that compile one unit with \p Automata.
-static std::vector<std::string>
-monitorOptions(std::vector<std::string> Automata) {
-  Automata.insert(Automata.end(),
-                  {"emit=object", "program=parts", "skip=remark"});
-  return Automata;
-}
-
-Error FuzzBuild::compileUnits(ArrayRef<std::string> Woven,
-                              std::vector<std::string> &Into) const {
+Error FuzzBuild::compileUnits() {
   std::vector<std::string> Errors(L.Units.size());
-  Into.resize(L.Units.size());
-  inParallel(Into.size(), Jobs, [&](size_t I) {
+  Objects.resize(L.Units.size());
+  inParallel(Objects.size(), Jobs, [&](size_t I) {
     const LibraryUnit &U = L.Units[I];
     std::vector<std::string> Flags = U.Args.ClangFlags, Options;
-    if (!Woven.empty()) {
-      Options = monitorOptions(Woven);
+    if (!Automata.empty()) {
+      Options = Automata;
+      Options.insert(Options.end(),
+                     {"emit=object", "program=parts", "skip=remark"});
       append_range(Options, U.ProjectOptions);
     }
     append_range(Flags, instrumentationFlags());
     append_range(Flags, FuzzCoverageFlags);
+    if (hasHangDetector())
+      append_range(Flags, hangCompilerFlags());
     Flags.push_back(realPath(U.Args.Files[0]));
-    Into[I] =
-        Dir.file((&Into == &Objects ? "unit" : "monitored") + utostr(I) + ".o");
-    Errors[I] = toString(runCompiler(std::move(Flags), Into[I], Options));
+    Objects[I] = Dir.file("unit" + utostr(I) + ".o");
+    Errors[I] = toString(runCompiler(std::move(Flags), Objects[I], Options));
   });
   const std::string All = isOver(Deadline) ? NotBuiltInTime : join(Errors, "");
   return All.empty() ? Error::success() : buildError(All);
@@ -161,6 +156,8 @@ Error FuzzBuild::linkFuzzer() const {
 #include "runtime/supervisor/wrapped.def"
       "-fsanitize=fuzzer,address", "-Wl,--whole-archive",
       besideDriver("libtransver_supervisor.a"), "-Wl,--no-whole-archive"};
+  if (hasHangDetector())
+    append_range(Flags, hangLinkerFlags());
   append_range(Flags, Objects);
   Flags.push_back(Dir.file("harness.o"));
   append_range(Flags, linkFlags());
@@ -175,7 +172,7 @@ Error FuzzBuild::buildFuzzer() {
   // The state of an automaton connects calls that are otherwise independent.
   for (api::Step &S : L.Harness.Steps)
     S.IsStateful |= !Automata.empty();
-  if (Error E = compileUnits(Automata, Objects))
+  if (Error E = compileUnits())
     return E;
   if (Error E = compileHarness())
     return E;
@@ -198,27 +195,22 @@ Error FuzzBuild::buildFuzzer() {
   return linkFuzzer();
 }
 
-Error FuzzBuild::buildReproducer(StringRef Source, bool MonitorsTermination) {
-  if (MonitorsTermination && MonitoredObjects.empty() &&
-      errorToBool(compileUnits({"property=termination"}, MonitoredObjects)))
-    MonitoredObjects = Objects;
+Error FuzzBuild::buildReproducer(StringRef Source, bool ReportsHangs) {
   std::vector<std::string> Flags = L.clientFlags();
   append_range(Flags, instrumentationFlags());
-  std::string Client = reproducer() + ".c";
+  const std::string Client = reproducer() + ".c";
   if (const std::error_code Failure = writeWholeFile(Client, Source))
     return errorCodeToError(Failure);
   Flags.push_back("-O0");
-  // The monitor assumes that an uninstrumented callback changes the state.
-  if (MonitorsTermination && Source.contains("callback_")) {
-    std::vector<std::string> Compile = Flags;
-    Compile.insert(Compile.end(), {"-c", Client});
-    if (!errorToBool(runCompiler(std::move(Compile), reproducer() + ".o",
-                                 monitorOptions({"property=termination"}))))
-      Client = reproducer() + ".o";
-  }
+  if (hasHangDetector())
+    append_range(Flags, hangLinkerFlags());
+  if (ReportsHangs)
+    Flags.insert(Flags.end(),
+                 {"-Wl,--whole-archive", besideDriver("libtransver_rt.a"),
+                  "-Wl,--no-whole-archive"});
   // The library comes first, so that its definitions win over tentative ones in
   // its headers. The automaton takes the addresses of inline functions.
-  append_range(Flags, MonitorsTermination ? MonitoredObjects : Objects);
+  append_range(Flags, Objects);
   Flags.insert(Flags.end(), {Client, "-Wl,--unresolved-symbols=ignore-all"});
   append_range(Flags, linkFlags());
   return runCompiler(std::move(Flags), reproducer());

@@ -1,6 +1,6 @@
 //===- FuzzBuild.h - Building a library for fuzzing -------------*- C++ -*-===//
 //
-// The library is compiled once, with sanitizers and coverage. Both the fuzzer
+// The library is compiled once, with sanitizers, coverage and loop counters. Both the fuzzer
 // and the reproducers link these objects. They are not optimized, because the
 // optimizer deletes invalid reads, leaks and infinite loops.
 //
@@ -25,9 +25,9 @@ public:
   /// Builds fuzzer(). Removes from the harness the steps that do not compile or
   /// link.
   llvm::Error buildFuzzer();
-  /// Builds reproducer() from \p Source. With \p MonitorsTermination, it aborts
-  /// when a loop repeats its state.
-  llvm::Error buildReproducer(llvm::StringRef Source, bool MonitorsTermination);
+  /// Builds reproducer() from \p Source. With \p ReportsHangs, it aborts
+  /// in an infinite loop or recursion.
+  llvm::Error buildReproducer(llvm::StringRef Source, bool ReportsHangs);
   /// Runs \p Command in the sandbox, and returns what it printed. Thread-safe
   /// for different \p LogName.
   std::pair<ProcessStatus, std::string>
@@ -49,8 +49,7 @@ private:
   llvm::Error runCompiler(std::vector<std::string> Flags,
                           const std::string &Output,
                           llvm::ArrayRef<std::string> PluginOptions = {}) const;
-  llvm::Error compileUnits(llvm::ArrayRef<std::string> Woven,
-                           std::vector<std::string> &Into) const;
+  llvm::Error compileUnits();
   llvm::Error compileHarness();
   llvm::Error linkFuzzer() const;
   std::vector<std::string> instrumentationFlags() const;
@@ -61,7 +60,7 @@ private:
   const std::vector<std::string> Automata;
   const unsigned Jobs;
   const Clock::time_point Deadline;
-  std::vector<std::string> Objects, MonitoredObjects;
+  std::vector<std::string> Objects;
   bool HasUndefinedSymbols = false;
 };
 

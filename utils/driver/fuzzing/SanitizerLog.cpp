@@ -40,7 +40,9 @@ std::vector<LoggedFault> parseSanitizerLog(StringRef Log) {
       {Regex(".*: Assertion `(.*)' failed.*"), "errors",
        "the assertion '\\1' fails"},
       {Regex("^[^:]+:[0-9]+:[0-9]+: termination(: .*)?$"), "termination",
-       "infinite loop: the state repeats"},
+       "infinite loop"},
+      {Regex("^[^:]+:[0-9]+:[0-9]+: stack-overflow$"), "stack-overflow",
+       "stack overflow"},
       {Regex("^[^:]+:[0-9]+:[0-9]+: ([^ :]+)(: .*)?$"), "\\1",
        "violation of \\1\\2"}};
   std::vector<LoggedFault> Faults;
@@ -53,6 +55,11 @@ std::vector<LoggedFault> parseSanitizerLog(StringRef Log) {
         Faults.back().Stacks.back().second.push_back(Address);
       continue;
     }
+    // After the hang detector's report, the program is aborted.
+    if (Line.contains("SUMMARY: TransVer") ||
+        (Line.contains("Sanitizer: ") && !Faults.empty() &&
+         Faults.back().IsWarning))
+      break;
     // An indirect leak is reported only if it is part of a cycle.
     if (HasLeak && Line.contains("Indirect leak"))
       break;
@@ -69,6 +76,11 @@ std::vector<LoggedFault> parseSanitizerLog(StringRef Log) {
     }
     if (Faults.empty())
       continue;
+    if (Line.contains(": TransVer: ") && Faults.back().Line) {
+      Faults.back().Message = Line.split(": TransVer: ").second.str();
+      Faults.back().IsWarning = Line.contains("==WARNING");
+      continue;
+    }
     if (Line.contains(" of size ") && Line.contains(" thread T"))
       Faults.back().Message += " in a " + Line.split(" at ").first.lower();
     else if (!Faults.back().Stacks[0].second.empty() &&

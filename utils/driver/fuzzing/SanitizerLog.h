@@ -24,6 +24,7 @@ struct LoggedFault {
   /// stack of the fault, or of the allocation that has leaked.
   std::vector<std::pair<std::string, std::vector<uint64_t>>> Stacks = {{}};
   unsigned Line = 0; ///< The line of the head of an infinite loop.
+  bool IsWarning = false; ///< The hang detector has only seen no progress.
 };
 
 /// Returns the faults in \p Log in the order in which they occurred.

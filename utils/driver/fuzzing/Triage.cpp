@@ -4,6 +4,7 @@
 #include "api/Names.h"
 #include "driver/fuzzing/SanitizerLog.h"
 #include "driver/support/Limits.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"
 
 using namespace llvm;
@@ -19,7 +20,7 @@ static int rankOf(const FaultCandidate &C) {
 /// Returns the frame at which \p Bug is reported.
 static const SourceLine &identifyingFrame(const LibraryBug &Bug) {
   const ArrayRef<SourceLine> Frames = Bug.Stacks[0].Frames;
-  if (Bug.Trigger.Kind == "stack") {
+  if (Bug.Property == "stack-overflow") {
     // Several cycles of a recursive parser pass through one dispatcher.
     const auto Weight = [&](const SourceLine &A) {
       return std::pair(count_if(Frames,
@@ -82,8 +83,9 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
   const bool IsHang = Candidate.Kind == "hang";
   const std::string LastCall =
       Candidate.Calls.empty() ? "the harness" : Candidate.Calls.back();
-  if (Error E =
-          Build.buildReproducer(Candidate.Source, IsHang && ProvesHangs)) {
+  if (Error E = Build.buildReproducer(
+          Candidate.Source,
+          ProvesHangs && (IsHang || Candidate.Kind == "stack"))) {
     if (isOver(Build.deadline())) {
       consumeError(std::move(E));
       return {};
@@ -99,10 +101,11 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
   const std::string Log =
       Build
           .run({"/usr/bin/env", "timeout", "--foreground", "-sABRT",
-                IsHang ? "2" : "8", Build.reproducer()},
+                IsHang ? "3" : "8", Build.reproducer()},
                {"ASAN_OPTIONS=symbolize=0:handle_abort=1:allocator_may_return_"
                 "null=1:hard_rss_limit_mb=2048",
-                "UBSAN_OPTIONS=print_stacktrace=1"},
+                "UBSAN_OPTIONS=print_stacktrace=1",
+                "TRANSVER_OPTIONS=symbolizer="},
                {std::min(Build.deadline(), after(30))}, "reproducer.out")
           .second;
   if (isOver(Build.deadline()))
@@ -125,12 +128,15 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
             : Candidate.Kind == "arithmetic")
       continue;
     LibraryBug Bug = {Fault.Property,
-                      IsTimeout ? "the call does not return within 2 s"
+                      IsTimeout ? "the call does not return within 3 s"
                                 : Fault.Message,
                       {},
                       Candidate};
     if (IsTimeout)
       Bug.Trigger.Doubt = "no repeated state was found";
+    if (Fault.IsWarning)
+      Bug.Trigger.Doubt =
+          "the loop at line " + utostr(Fault.Line) + " may still end";
     if (Fault.Message == NullCallMessage && Candidate.FailedAllocation.empty())
       Bug.Trigger.Doubt = "the caller may have to provide this callback";
     for (const auto &[Title, Addresses] : Fault.Stacks) {
@@ -206,7 +212,7 @@ bool Triage::examineNext() {
   erase_if(Pending, [&](const FaultCandidate &Candidate) {
     return isRedundant(Candidate);
   });
-  // Confirming a hang needs a second build of the library, so it may wait.
+  // Confirming a hang may take seconds, so it may wait.
   const auto Priority = [](const FaultCandidate &C) {
     return std::tuple(C.Doubt.empty(), C.Derivation.empty(), rankOf(C),
                       C.Kind != "hang", -int(C.Calls.size()));

@@ -37,8 +37,8 @@ struct LibraryBug {
 
 class Triage {
 public:
-  /// With \p ProvesHangs, the termination automaton decides whether a timeout
-  /// is an infinite loop.
+  /// With \p ProvesHangs, the hang detector decides whether a timeout or a stack
+  /// overflow is infinite.
   Triage(const Library &L, FuzzBuild &Build, bool ProvesHangs)
       : L(L), Build(Build), ProvesHangs(ProvesHangs) {}
 

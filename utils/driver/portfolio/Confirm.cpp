@@ -146,12 +146,8 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
     R = Run.run(A);
     acceptFaultAsViolation(P, R);
   }
-  if (R.Confirmed && A.IsEndless &&
-      // The runtime gives no explanation for an infinite loop formed by
-      // longjmp(), so supply one.
-      R.Explanation.empty())
-    explainLast(R, "infinite loop: the program state repeats at this jump",
-                P.T.Property.TerminationName);
+  if (R.Confirmed && !R.Hang.empty())
+    explainLast(R, R.Hang, P.T.Property.TerminationName);
   if (!A.Undefined.empty()) {
     A.K = Answer::Kind::Unknown;
     A.Reason = A.Undefined;
@@ -173,6 +169,10 @@ void confirm(const ProgramOptions &Source, const InstrumentedProgram &P,
   } else if (!R.Confirmed && !P.T.Linked.Stubs.empty()) {
     Caveat = "no definition is available for '" + P.T.Linked.Stubs[0] +
              "', and " + R.Reason;
+  } else if (!R.Hang.empty() &&
+             (P.T.Facts.HasThreads || !P.T.Linked.Stubs.empty())) {
+    Caveat = "the execution may be infinite only if the scheduler or an "
+             "undefined function repeats one choice forever";
   } else if (R.Confirmed) {
     // A non-terminating execution must be free of undefined behavior. Other
     // violations stand even after an overflow.

@@ -181,6 +181,7 @@ public:
     });
     Options.Within.Deadline = Deadline;
     Options.HardDeadline = HardDeadline;
+    Options.IsRequested = [&](StringRef Name) { return isRequested(Name); };
     Options.IsWanted = [&](const LibraryBug &Bug) { return isWanted(Bug); };
     if (!L.Harness.Steps.empty()) {
       Expected<CampaignResult> Outcome = runCampaign(Args, L, Options);
@@ -221,6 +222,12 @@ private:
             }));
   }
 
+  bool isRequested(StringRef Property) const {
+    return (Properties.empty() && Options.Automata.empty()) ||
+           is_contained(Properties, Property) ||
+           (Property == "null-dereference" && isRequested("valid-deref"));
+  }
+
   bool isWanted(const LibraryBug &Bug) const {
     const SourceLine &Where = Bug.Where;
     if (const CheckedFunction *F = find(Where.Function))
@@ -231,12 +238,7 @@ private:
             (Names.empty() || is_contained(Names, Bug.Property)))
           return false;
       }
-    const bool IsRequested = (Properties.empty() && Options.Automata.empty()) ||
-                             Bug.Trigger.Kind == "automaton" ||
-                             is_contained(Properties, Bug.Property) ||
-                             (Bug.Property == "null-dereference" &&
-                              is_contained(Properties, "valid-deref"));
-    return IsRequested &&
+    return (Bug.Trigger.Kind == "automaton" || isRequested(Bug.Property)) &&
            any_of(Bug.Stacks[0].Frames, [&](const SourceLine &Frame) {
              return find(Frame.Function);
            });
@@ -260,6 +262,8 @@ private:
       Command = shellWord(DriverPath + "-cc");
       for (const std::string &Option : Options.Automata)
         Command += " " + shellWord("--" + Option);
+    } else if (Bug.Property == "termination") {
+      Command = shellWord(DriverPath + "-cc") + " --property termination";
     }
     std::vector<std::string> Words = L.clientFlags();
     append_range(Words, L.sourceArguments());

@@ -5,6 +5,7 @@
 #include "driver/engines/Native.h"
 #include "driver/program/InstrumentedProgram.h"
 #include "driver/support/Clang.h"
+#include "driver/support/HangDetector.h"
 #include "driver/support/Sandbox.h"
 #include "driver/support/Target.h"
 #include "shared/Profile.h"
@@ -84,8 +85,7 @@ private:
                          Function == "__transver_takes_turn";
       if (Info->Line == 0 || sys::path::filename(Info->FileName) == "<turns>" ||
           Function.substr(0, 11) == "__transver_" ||
-          sys::path::filename(Info->FileName) == "transver_rt.c" ||
-          (Function.contains("transver_") && Function.contains("longjmp")))
+          sys::path::filename(Info->FileName) == "transver_rt.c")
         continue;
       // Some distributions build the sanitizers with debug information.
       if (StringRef(Info->FileName).contains("compiler-rt/lib/"))
@@ -173,6 +173,10 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
   Log.split(Lines, '\n', -1, false);
   for (StringRef Line : Lines) {
     R.IsMisused |= Line == "misused";
+    if (Line.consume_front("hang ")) {
+      R.Hang = Line.str();
+      continue;
+    }
     if (Line.consume_front("need ")) {
       // The fields are HOLDS COST EXPRESSION-LENGTH TEXT.
       SmallVector<StringRef, 4> Fields;
@@ -340,6 +344,8 @@ bool build(Session &S, ArrayRef<std::string> Checks,
                                  "-l* -Wl,* -Xlinker *.a *.o *.so *.so.*",
                                  /*Matching=*/false));
   Link.insert(Link.end(), Checks.begin(), Checks.end());
+  if (is_contained(Checks, hangCompilerFlags().front()))
+    append_range(Link, hangLinkerFlags(T.Is32));
   Link.push_back(S.file(Object));
   Link.insert(Link.end(), Runtime.begin(), Runtime.end());
   Link.insert(Link.end(), {"-lm", "-pthread", "-o", S.file(Output)});
@@ -475,7 +481,8 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     runIn(S, Name, A.EnvironmentInputs,
           A.IsEndless ? 1 : S.timeForStep(5, 1.0 / 3), Seen, U, U.Overlaps,
           A.IsEndless);
-    if (Seen.Confirmed || U.Fatal.empty())
+    if (Seen.Confirmed || U.Fatal.empty() ||
+        (A.IsEndless && U.Fatal == "stack-overflow"))
       return false;
     Seen.IsRefuted = true;
     Seen.Reason = "the replay hits undefined behavior before the violation: " +
@@ -533,9 +540,8 @@ Replayed Replay::runWithoutAddressSanitizer(const Answer &A, Replayed R) {
   Replayed Seen;
   std::vector<std::string> PlainFlags;
   if (A.IsEndless) {
-    PlainFlags = {"-include", T.RuntimeDir + "/sections.h"};
+    PlainFlags = hangCompilerFlags();
     append_range(PlainFlags, overflowCheckFlags(T));
-    append_range(PlainFlags, jumpCheckFlags());
     Runtime = buildRuntime(S, {"-DTRANSVER_ENDS"});
   } else if (T.Property.TracksAllocations) {
     PlainFlags = noReuseFlags();

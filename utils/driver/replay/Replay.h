@@ -74,6 +74,8 @@ struct Replayed {
   bool IsIncomplete = false; ///< The program could not be built.
   std::string Reason;        ///< Why the alarm is not confirmed.
   std::string Overflow;      ///< The first signed overflow, if any.
+  /// The hang detector's message, if it has confirmed the violation.
+  std::string Hang;
   /// The sanitizer's name for the fault that ended the execution, such as
   /// `heap-use-after-free`, or empty.
   std::string Fault;

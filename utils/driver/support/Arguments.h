@@ -31,8 +31,9 @@ enum OptionGroup : unsigned {
   ForAutomata = 1 << 7,
   ForCC = 1 << 8, ///< The compiler wrapper transver-cc.
   ForHarness = 1 << 9,
-  ForWeaving = 1 << 10, ///< Commands that transform a program.
-  ForProgram = 1 << 11  ///< Commands that read a program and accept `-p`.
+  ForHangs = 1 << 10,
+  ForWeaving = 1 << 11, ///< Commands that transform a program.
+  ForProgram = 1 << 12  ///< Commands that read a program and accept `-p`.
 };
 
 /// An option that a command takes: a row of shared/Options.def.

@@ -33,9 +33,10 @@ inline std::vector<std::string> hangCompilerFlags() {
 /// Returns the linker's flags, which must precede the instrumented objects. The
 /// program must also have a client (runtime/hangs.h).
 inline std::vector<std::string> hangLinkerFlags(bool Is32Bit = false) {
-  return {"-Wl,--whole-archive", "-Xlinker",
-          besideDriver(Is32Bit ? "libtransver_hangs32.a" : "libtransver_hangs.a"),
-          "-Wl,--no-whole-archive"};
+  return {
+      "-Wl,--whole-archive", "-Xlinker",
+      besideDriver(Is32Bit ? "libtransver_hangs32.a" : "libtransver_hangs.a"),
+      "-Wl,--no-whole-archive"};
 }
 
 } // namespace transver

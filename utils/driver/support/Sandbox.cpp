@@ -2,6 +2,8 @@
 
 #include "driver/support/Sandbox.h"
 #include "driver/support/Clang.h"
+#include "driver/support/HangDetector.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Process.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/FileSystem.h"
@@ -80,12 +82,17 @@ void addReadOnly(std::vector<std::string> &To, StringRef Path) {
   add(To, {"--ro-bind", Path, Path});
 }
 
-/// Returns the libraries and the symbolizer of a Clang that is not part of the
-/// system, such as conda's. The programs that it builds need them.
-std::vector<std::string> toolchainPaths() {
+/// Returns Files.ReadOnly, and what programs need that is not part of the
+/// system: the hang analyzer, and the libraries and the symbolizer of a Clang
+/// such as conda's.
+std::vector<std::string> readablePaths(const Shown &Files) {
   const std::string Clang = builtForClang();
   StringRef Prefix = sys::path::parent_path(sys::path::parent_path(Clang));
-  std::vector<std::string> Paths;
+  std::vector<std::string> Paths = Files.ReadOnly;
+  if (hasHangDetector())
+    Paths.insert(Paths.end(), {realPath(hangAnalyzerPath()),
+                               realPath(besideDriver("libtransver_hangs.so"))});
+  erase_if(Paths, [](StringRef Path) { return Path.consume_front("/usr/"); });
   if (!is_contained(ArrayRef<StringRef>({"", "usr", "nix", "gnu"}),
                     Prefix.ltrim('/').split('/').first))
     for (const char *Part : {"/lib", "/bin/llvm-symbolizer"})
@@ -117,7 +124,7 @@ std::vector<std::string> buildLandlockCommand(const Tools &With,
     add(Line, {"--env", Variable});
   for (StringRef System : SystemPaths)
     add(Line, {"--read", System});
-  for (const std::string &Path : toolchainPaths())
+  for (const std::string &Path : readablePaths(Files))
     add(Line, {"--read", Path});
   for (StringRef Device :
        {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"})
@@ -163,7 +170,7 @@ std::vector<std::string> buildSandboxCommand(const Tools &With,
   addTemporary(Line, With, "/dev/shm");
   addTemporary(Line, With, "/tmp");
   add(Line, {"--perms", "0777", "--dir", "/tmp/home"});
-  for (const std::string &Path : toolchainPaths())
+  for (const std::string &Path : readablePaths(Files))
     addReadOnly(Line, Path);
   if (!Files.Dir.empty()) {
     addReadOnly(Line, Files.Dir);

@@ -37,6 +37,7 @@ struct Shown {
   /// Writable files and directories that the driver uses while the sandbox
   /// runs. Each is a mount point, so the program cannot replace it by a link.
   std::vector<std::string> Shared = {};
+  std::vector<std::string> ReadOnly = {}; ///< Further files, by canonical path.
 };
 
 /// Returns the command line that runs \p Command in the sandbox, with \p

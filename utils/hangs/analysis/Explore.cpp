@@ -13,7 +13,8 @@ struct Path {
   State S;
   uint64_t Heads = 0;
   /// The visits of each unknown branch since the last head.
-  SmallDenseMap<uint64_t, unsigned, 8> Visits = SmallDenseMap<uint64_t, unsigned, 8>();
+  SmallDenseMap<uint64_t, unsigned, 8> Visits =
+      SmallDenseMap<uint64_t, unsigned, 8>();
   /// The first branch at which the example values go the other way, or 0.
   uint64_t Deviation = 0;
 };
@@ -27,7 +28,8 @@ constexpr unsigned StateCost = 1000;
 } // namespace
 
 bool explorePaths(Machine &M, const State &Start, uint64_t Heads,
-                  function_ref<bool(Event)> OnEnd, DenseSet<uint64_t> *Growing) {
+                  function_ref<bool(Event)> OnEnd,
+                  DenseSet<uint64_t> *Growing) {
   const SaveAndRestore<bool> Abstract(M.IsAbstract, true);
   std::map<std::vector<uint64_t>, State> Merged;
   // Breadth first, because most loops have an exit nearby.
@@ -53,8 +55,9 @@ bool explorePaths(Machine &M, const State &Start, uint64_t Heads,
     std::vector<uint64_t> Key = {P.S.PC, P.S.sp(), P.Heads};
     for (const Frame &F : P.S.Frames)
       Key.push_back(F.ReturnAddress);
-    Key.push_back(std::min(
-        P.Visits[hash_combine_range(Key.begin(), Key.end()) / 2]++, MaxUnrolled));
+    Key.push_back(
+        std::min(P.Visits[hash_combine_range(Key.begin(), Key.end()) / 2]++,
+                 MaxUnrolled));
     // Paths that differ in their deviation must not hide each other.
     if (Growing)
       Key.push_back(P.Deviation);

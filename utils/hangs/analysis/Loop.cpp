@@ -34,7 +34,8 @@ public:
     Result.Start = M.save();
     // A loop that appends to a list gets slower as it runs.
     if (const int64_t Cost = Budget / 2 - M.Budget;
-        M.P.Request.MayWarn && M.library().Seen.Allocations - Allocations - 1 < 8)
+        M.P.Request.MayWarn &&
+        M.library().Seen.Allocations - Allocations - 1 < 8)
       M.Budget = std::max(M.Budget, std::min(10 * Cost, StuckBudget));
     const Trend T = observeTrend(M);
     if (End = T.End; End != Event::Head && End != Event::OutOfBudget)
@@ -44,7 +45,9 @@ public:
     if (search(T)) {
       Result.Verdict = HangInfinite;
       Result.Period = Found.Heads;
-    } else if (End != Event::OutOfBudget || T.Iterations < Trend::MinIterations) {
+      Result.IsExact = movingBytes(Found.Second, Found.First).empty();
+    } else if (End != Event::OutOfBudget ||
+               T.Iterations < Trend::MinIterations) {
       giveUp();
     } else {
       Result.Verdict = T.IsStuck ? HangNoProgress : HangProgress;
@@ -115,7 +118,8 @@ private:
       Cost += Before - M.Budget;
       const auto Differs = find_if(Failures, [&](const Bytes &Failure) {
         M.Budget -= Failure.size() / 4;
-        return all_of(Failure, [&](auto B) { return byteAt(B.first) != B.second; });
+        return all_of(Failure,
+                      [&](auto B) { return byteAt(B.first) != B.second; });
       });
       if (++Found.Heads == T.Period || Differs == Failures.end()) {
         Found.Second = M.save();

@@ -9,8 +9,9 @@ namespace transver::hangs {
 
 struct LoopResult {
   HangVerdict Verdict = HangUndecided;
-  State Start;         ///< A state at the head.
-  uint64_t Period = 0; ///< The iterations of the cycle, if there is one.
+  State Start;          ///< A state at the head.
+  uint64_t Period = 0;  ///< The iterations of the cycle, if there is one.
+  bool IsExact = false; ///< Nothing at all differs after the cycle.
   /// For HangNoProgress: the only way in which the loop can end, if known.
   llvm::StringRef Unless;
   std::vector<AddressRange> Watched; ///< See HangReply.

@@ -27,9 +27,13 @@ static std::vector<int> handledSignals(Process &P) {
 }
 
 void findInterference(Machine &M) {
-  // libFuzzer has a thread that watches the memory usage.
-  M.Others = {M.P.countActiveThreads() > M.library().HasLibFuzzer,
-              !handledSignals(M.P).empty()};
+  // libFuzzer starts a timer, and then a thread that watches the memory usage.
+  // Neither survives fork().
+  const bool HasWatchdog =
+      M.P.hasTimer(SIGALRM) && !M.P.hasArgument("-rss_limit_mb=0") &&
+      hasPrefix(M.P.nameAt(M.P.Request.Handlers[SIGALRM]), "_ZN6fuzzer");
+  M.Others = {M.P.countActiveThreads() > HasWatchdog,
+              M.P.Request.IsTest || !handledSignals(M.P).empty()};
 }
 
 HandlerEffects analyzeHandlers(Machine &M, const State &At) {
@@ -41,6 +45,10 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
       NoOutput(M.library().SkipsFormatting, true);
   const SaveAndRestore<decltype(Library::Seen)> Unseen(M.library().Seen);
   HandlerEffects Effects;
+  // For a verdict, an execution that alarm() kills has terminated.
+  for (const int Signal : {SIGALRM, SIGVTALRM, SIGPROF})
+    Effects.EndsAtTimeout |= M.P.Request.IsTest && M.P.hasTimer(Signal) &&
+                             !M.P.Request.Handlers[Signal];
   bool IsGrowing = true;
   const SaveAndRestore<decltype(M.OnAccess)> Observed(
       M.OnAccess, [&](uint64_t Address, size_t Size, bool IsStore) {
@@ -54,7 +62,8 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
         Effects.WritesMemory = true;
       });
   const std::vector<int> Signals = handledSignals(M.P);
-  for (unsigned Round = 0; Round < 4 && std::exchange(IsGrowing, false); ++Round)
+  for (unsigned Round = 0; Round < 4 && std::exchange(IsGrowing, false);
+       ++Round)
     for (const int Signal : Signals) {
       M.restore(At);
       M.enter(M.P.Request.Handlers[Signal],
@@ -70,8 +79,8 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
       const bool IsRequest = isOneOf(Signal, {SIGHUP, SIGINT, SIGQUIT, SIGTERM,
                                               SIGPIPE, SIGXCPU, SIGXFSZ}),
                  IsTimer = isOneOf(Signal, {SIGALRM, SIGVTALRM, SIGPROF});
-      Effects.EndsAtTimeout |= M.P.hasTimer(Signal) &&
-                               (Jumps || !IsUnderstood || !IsComplete);
+      Effects.EndsAtTimeout |=
+          M.P.hasTimer(Signal) && (Jumps || !IsUnderstood || !IsComplete);
       Effects.MayLeave |= Jumps || (Exits && !IsRequest && !IsTimer);
     }
   return Effects;
@@ -91,7 +100,7 @@ static bool endsOnFailure(Machine &M, const Cycle &C, bool MayExit) {
 
 StringRef findIntendedEnd(Machine &M, const Cycle &C) {
   Library &Lib = M.library();
-  if (!M.Mem.FilesRead.empty() &&
+  if (!M.Mem.FilesRead.empty() && !M.P.Request.IsTest &&
       (M.Others.HasThreads || (!Lib.HasAFL && M.P.hasWriter(M.Mem.FilesRead))))
     return "a file that it reads changes";
 
@@ -115,9 +124,8 @@ StringRef findIntendedEnd(Machine &M, const Cycle &C) {
     Returns = E <= Event::Head;
   }
   M.OnAccess = nullptr;
-  if (M.Others.HasThreads && any_of(Polled, [&](uint64_t Address) {
-        return !Written.count(Address);
-      }))
+  if (M.Others.HasThreads &&
+      any_of(Polled, [&](uint64_t Address) { return !Written.count(Address); }))
     return "another thread changes its condition, in a data race";
   // A loop that tests little else is meant to exhaust the resource.
   if ((Lib.Seen.WritesPipe || Branches.size() <= 2) &&

@@ -12,7 +12,9 @@ namespace {
 /// Returns the calls that recur on the real stack, outermost first.
 std::vector<RecursiveCall> cycleOnStack(const HangRequest &Request) {
   const ArrayRef<uint64_t> Frames =
-      ArrayRef<uint64_t>(Request.Frames).take_while([](uint64_t F) { return F; });
+      ArrayRef<uint64_t>(Request.Frames).take_while([](uint64_t F) {
+        return F;
+      });
   std::vector<uint64_t> Sites;
   for (const uint64_t Site : reverse(Frames))
     if (count(Frames, Site) > 3 && !is_contained(Sites, Site))
@@ -51,7 +53,8 @@ std::vector<ActiveCall> descend(Machine &M) {
       Call.ReturnAddress = I.end();
       for (const uint16_t Register : ArgumentRegisters)
         Call.Arguments.push_back(M.get(Register).Bits);
-    } else if (I.K == Instruction::FunctionEntry && !Call.Callee && M.Word == 8) {
+    } else if (I.K == Instruction::FunctionEntry && !Call.Callee &&
+               M.Word == 8) {
       Call.Callee = I.PC;
       Call.Arguments.resize(Log2_64(I.Immediate));
       for (size_t N = 0; N < Call.Arguments.size(); ++N)
@@ -75,7 +78,8 @@ bool foldStack(Machine &M, State &S, uint64_t Top, uint64_t Size) {
     for (uint16_t At = 0; At < End; At += M.Word)
       if (const Value V = Bytes.get({At, M.Word}, M.Word);
           !V.L && V.Bits - (Top - Size) < 2 * Size)
-        Bytes.set({At, M.Word}, {V.Bits + Size, V.Bits < Top ? Known : Unknown});
+        Bytes.set({At, M.Word},
+                  {V.Bits + Size, V.Bits < Top ? Known : Unknown});
   };
   Adjust(S.Registers, reg::Operand);
   for (auto &Entry : S.Pages)

@@ -46,7 +46,8 @@ public:
       return Result;
     // Appending to a list or a string may take longer in each iteration.
     IsUniform = isPeriodic(Lengths);
-    Result.IsStuck = (IsUniform || (Allocates && is_sorted(Lengths))) && isStuck();
+    Result.IsStuck =
+        (IsUniform || (Allocates && is_sorted(Lengths))) && isStuck();
     return Result;
   }
 
@@ -102,7 +103,8 @@ private:
       }
       if (Result.End == Event::Head) {
         const uint8_t *Files = M.state().Registers.Values + reg::Positions;
-        Positions.push_back(hash_combine_range(Files, Files + 8 * reg::MaxFiles));
+        Positions.push_back(
+            hash_combine_range(Files, Files + 8 * reg::MaxFiles));
         Paths.push_back(std::exchange(Path, 0));
         Lengths.push_back(std::exchange(Length, 0));
       }

@@ -60,7 +60,9 @@ public:
       General |= isGeneral(S) ? 1 << S.Offset / 8 : 0;
     // The analyzer's own stack pointer waits in a free caller-saved register.
     const bool UsesStack = General & 1 << 4;
-    const uint8_t Spare = !(General & 1 << 11) ? 3 : !(General & 1 << 10) ? 2 : 1;
+    const uint8_t Spare = !(General & 1 << 11)   ? 3
+                          : !(General & 1 << 10) ? 2
+                                                 : 1;
     constexpr uint8_t CalleeSaved[] = {3, 5, 12, 13, 14, 15};
 
     Code.clear();
@@ -147,7 +149,7 @@ private:
 /// encoding that 64-bit code has too.
 struct Normalized {
   SmallVector<uint8_t, 24> Bytes;
-  int Removed = 0;   ///< The original length less the new one.
+  int Removed = 0; ///< The original length less the new one.
   uint8_t Marker = 0;
   bool IsRepeated = false;
 
@@ -226,7 +228,7 @@ struct OpcodeTraits {
         {"xsave xsavec fxsave", I::Nop},
         {"xrstor fxrstor", I::RestoreVectors},
         {"stmxcsr", I::ReadFloatModes},
-{"ldmxcsr", I::WriteFloatModes},
+        {"ldmxcsr", I::WriteFloatModes},
         {"syscall", I::SystemCall},
         {"rd* cpuid lsl", I::ReadsClock}};
     for (const auto &[List, Kind] : reverse(Kinds))
@@ -246,12 +248,14 @@ struct OpcodeTraits {
       if (Is(List))
         Rule = Transfer;
     // With a register as the bit number, these reach beyond their operand.
-    if (Is("bt bts btr btc") && MemorySize && !isDigit(Text.rsplit(' ').second[0]))
+    if (Is("bt bts btr btc") && MemorySize &&
+        !isDigit(Text.rsplit(' ').second[0]))
       K = I::Unsupported;
     HasCondition = K == I::Branch || Is("set* cmov*");
     IsX87 = !ClearsUpper && Is("f*");
     IsHarmless = IsX87 || Is("div idiv xchg xadd cmpxchg* rc* clc stc cmc");
-    CancelsEqualInputs = Is("xor sub sbb pxor* xorp* psub* pcmpeq* kxor* kxnor*");
+    CancelsEqualInputs =
+        Is("xor sub sbb pxor* xorp* psub* pcmpeq* kxor* kxnor*");
     MayKeepOutput = Is("bsf bsr");
     if (Is("adc sbb"))
       FlagsRead = CarryFlag;
@@ -393,8 +397,9 @@ private:
     } else if (hasPrefix(Text, "\x0f\x1f") && Bytes[2] == marker::Entry) {
       I.K = Instruction::FunctionEntry;
       I.Immediate = Bytes[3];
-    } else if (WordSize == 4 && (Text == "\xcd\x80" || // call *%gs:16
-                                 Text == StringRef("\x65\xff\x15\x10\0\0\0", 7))) {
+    } else if (WordSize == 4 &&
+               (Text == "\xcd\x80" || // call *%gs:16
+                Text == StringRef("\x65\xff\x15\x10\0\0\0", 7))) {
       I.K = Instruction::SystemCall;
     } else if ((Last == 0xa4 || Last == 0xaa) &&
                (Size == 1 || (Size == 2 && Code.Bytes[0] == 0x48))) {
@@ -468,7 +473,8 @@ private:
     const ArrayRef<MCPhysReg> Uses = Desc.implicit_uses(),
                               Defs = Desc.implicit_defs();
 #else
-    const ArrayRef<MCPhysReg> Uses(Desc.ImplicitUses, Desc.getNumImplicitUses()),
+    const ArrayRef<MCPhysReg> Uses(Desc.ImplicitUses,
+                                   Desc.getNumImplicitUses()),
         Defs(Desc.ImplicitDefs, Desc.getNumImplicitDefs());
 #endif
     for (const bool IsOutput : {false, true})
@@ -478,7 +484,8 @@ private:
           I.FlagsChanged = Traits.FlagsChanged;
         } else if (nameOf(Register) == "EFLAGS") {
           I.FlagsRead = Traits.FlagsRead;
-        } else if (Slices[Register].Size && Slices[Register].Offset != reg::SP) {
+        } else if (Slices[Register].Size &&
+                   Slices[Register].Offset != reg::SP) {
           (IsOutput ? I.Outputs : I.Inputs).push_back(Slices[Register]);
         } else if (nameOf(Register) != "MXCSR") {
           return false;
@@ -492,8 +499,9 @@ private:
     const MCInstrDesc &Desc = Opcodes->get(Inst.getOpcode());
     const bool HasMemory = I.Loads || I.Stores;
     if (Desc.isBranch() || Desc.isCall() || Desc.isReturn() ||
-        (!Traits.IsHarmless && (Desc.hasUnmodeledSideEffects() ||
-                                HasMemory != (Desc.mayLoad() || Desc.mayStore()))) ||
+        (!Traits.IsHarmless &&
+         (Desc.hasUnmodeledSideEffects() ||
+          HasMemory != (Desc.mayLoad() || Desc.mayStore()))) ||
         HasMemory != (I.MemorySize != 0))
       return false;
     const bool Cancels = Traits.CancelsEqualInputs && !HasMemory &&

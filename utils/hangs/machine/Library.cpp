@@ -42,17 +42,21 @@ enum Model : uint8_t {
 
 /// An exact name takes precedence over a prefix.
 constexpr std::pair<Model, const char *> ModeledNames[] = {
-    {Ignored, "__sanitizer_cov_* __wrap___sanitizer_cov_* __sanitizer_weak_hook* "
-              "__asan_load* __asan_store* __asan_set_shadow* __asan_stack_free* "
-              "__asan_alloca* __asan_handle_no_return __ubsan_handle_* "
-              "__tsan_read* __tsan_write* __tsan_unaligned_* __tsan_func_* "
-              "__cmplog_*"},
+    {Ignored,
+     "__sanitizer_cov_* __sanitizer_weak_hook* "
+     "__asan_load* __asan_store* __asan_set_shadow* __asan_stack_free* "
+     "__asan_alloca* __asan_handle_no_return __ubsan_handle_* "
+     "__tsan_read* __tsan_write* __tsan_unaligned_* __tsan_func_* "
+     "__cmplog_*"},
     {ReturnsNull, "__asan_stack_malloc*"},
-    {Reports, "__asan_report_* __wrap___asan_report_* __stack_chk_fail"},
+    {Reports, "__asan_report_* __stack_chk_fail"},
     {Exits, "exit _exit quick_exit abort raise __assert_fail pthread_exit"},
     // A program that clears the end-of-file indicator expects a file to grow.
-    {Polls, "clearerr clearerr_unlocked sched_getcpu fetestexcept mallinfo* "
-            "fegetexceptflag __fpending sem_* __tsan_atomic*"},
+    {Polls,
+     "clearerr clearerr_unlocked sched_getcpu fetestexcept mallinfo* "
+     "fegetexceptflag __fpending sem_* __tsan_atomic* __VERIFIER_nondet_* "
+     "transver_sleep transver_usleep transver_nanosleep transver_select "
+     "transver_pselect transver_poll"},
     {Synchronizes, "pthread_mutex_* pthread_rwlock_* pthread_spin_* "
                    "pthread_cond_* pthread_barrier_* pthread_testcancel "
                    "pthread_tryjoin_np pthread_kill pthread_setcancel* mtx_* "
@@ -77,7 +81,9 @@ constexpr std::pair<Model, const char *> ModeledNames[] = {
     {CheckedPrintf, "__printf_chk __vprintf_chk"},
     {Fprintf, "fprintf vfprintf"},
     {CheckedFprintf, "__fprintf_chk __vfprintf_chk"},
-    {Data, "stdout _IO_list_all _IO_file_jumps __asan_init LLVMFuzzerMutate "
+    // In a test, this is a choice of the woven automaton, and always false.
+    {NoModel, "__VERIFIER_nondet_bool"},
+    {Data, "stdout _IO_list_all _IO_file_jumps __asan_init "
            "__afl_fuzz_ptr __sanitizer_get_allocated_size"}};
 
 /// Looks names up in ModeledNames. An executable may have 100,000 symbols.
@@ -148,7 +154,13 @@ void Library::findFunctions() {
     Name = Name.split('@').first;
     if (IsSystem && !Interceptors.empty())
       SystemSymbols.try_emplace(Name, Sym);
-    const Model Kind = Index.lookup(Name);
+    Model Kind = Index.lookup(Name);
+    if (Kind == Ignored &&
+        (Name.contains("_abort") || Name.contains("unreach")))
+      Kind = Reports;
+    if (!Kind && M.P.Request.IsTest && Name.consume_front("__wrap_") &&
+        !(Kind = Index.lookup(Name)))
+      Interceptors[Sym.Address] = Name;
     if (Kind == Intercepts)
       Interceptors[Sym.Address] = Name.split("interceptor_").second;
     else if (Kind)
@@ -156,7 +168,6 @@ void Library::findFunctions() {
     if (Kind == Data || Kind == UsableSize)
       Symbols.try_emplace(Name, Sym);
   });
-  HasLibFuzzer = resolve("LLVMFuzzerMutate");
   if (resolve("__asan_init"))
     M.Mem.Shadow = M.Word == 8 ? AddressRange{0x7fff8000, 0x10007fff8000}
                                : AddressRange{0x20000000, 0x40000000};
@@ -189,7 +200,8 @@ uint8_t Library::modelAt(uint64_t PC) {
     return Interceptors.count(PC) ? Intercepts : NoModel;
   // The marker follows the prologue, and so precedes any jump or return.
   LabeledBytes<Decoder::MaxLength> Code;
-  for (unsigned Count = 0; Count < 32 && !M.P.mappingAt(PC)->IsSystem; ++Count) {
+  for (unsigned Count = 0; Count < 32 && !M.P.mappingAt(PC)->IsSystem;
+       ++Count) {
     M.read(PC, sizeof Code.Values, Code.Values, Code.Labels);
     const Instruction I = M.Decode.decode(Code.Values, PC);
     if (I.K == Instruction::FunctionEntry)
@@ -337,7 +349,8 @@ void Library::discardOutput() {
   const StreamLayout Layout(M.Word);
   for (const uint64_t Stream : OutputStreams) {
     const Value Base = M.peek(Stream + Layout.WriteBase, M.Word);
-    if (M.peek(Stream + Layout.WritePointer, M.Word).Bits == Base.Bits && !Fails)
+    if (M.peek(Stream + Layout.WritePointer, M.Word).Bits == Base.Bits &&
+        !Fails)
       continue;
     if (const std::optional<int> Descriptor = descriptorOf({Stream});
         Descriptor && noteOutput(*Descriptor)) {
@@ -521,7 +534,8 @@ std::optional<Event> Library::call(uint8_t Kind) {
     return release(First);
   case UsableSize:
     if (First.L || M.Mem.isEmulated(First.Bits))
-      return finish(blockOf(First) ? Value{blockOf(First)->Size - 1} : Value{0, Unknown});
+      return finish(blockOf(First) ? Value{blockOf(First)->Size - 1}
+                                   : Value{0, Unknown});
     return std::nullopt;
   case Memmove:
     return finish(First, M.copy(First, Second, argument(2)));

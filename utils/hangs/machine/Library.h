@@ -31,7 +31,7 @@ public:
   /// Empties the buffers of the streams that write to files.
   void discardOutput();
 
-  bool HasLibFuzzer = false, HasAFL = false;
+  bool HasAFL = false;
   /// If set, printf() is not emulated. That is much faster, and works for
   /// unknown arguments, but the result is unknown.
   bool SkipsFormatting = true;
@@ -72,7 +72,7 @@ private:
   llvm::StringMap<Symbol> Symbols, SystemSymbols;
   llvm::DenseMap<uint64_t, uint8_t> Models;
   llvm::DenseMap<uint64_t, llvm::StringRef> Interceptors;
-  llvm::DenseSet<uint64_t> FilesWritten; ///< Inodes.
+  llvm::DenseSet<uint64_t> FilesWritten;              ///< Inodes.
   llvm::DenseMap<uint64_t, const OpenFile *> Readers; ///< By inode.
   std::vector<uint64_t> OutputStreams;
 };

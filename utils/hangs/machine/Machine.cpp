@@ -34,9 +34,9 @@ static void readExtendedState(const uint8_t *Area, uint8_t *Registers) {
                {7, 16, 64, reg::Vectors + 16 * 64, 64}};
   for (const auto &Part : Parts) {
     unsigned Start = 160, Unused;
-    if (Part.Component == 1 ||
-        (Area[512] >> Part.Component & 1 &&
-         __get_cpuid_count(13, Part.Component, &Unused, &Start, &Unused, &Unused)))
+    if (Part.Component == 1 || (Area[512] >> Part.Component & 1 &&
+                                __get_cpuid_count(13, Part.Component, &Unused,
+                                                  &Start, &Unused, &Unused)))
       for (unsigned I = 0; I < Part.Count; ++I)
         memcpy(Registers + Part.Offset + I * Part.Stride,
                Area + Start + I * Part.Size, Part.Size);
@@ -163,8 +163,8 @@ inline Event Machine::loadOperand(const Instruction &I, Value Address) {
   const bool IsMapped =
       read(Address.Bits, I.MemorySize, S.Registers.Values + reg::Operand,
            S.Registers.Labels + reg::Operand);
-  if (Address.L || ((Others.HasThreads || !Volatile.empty()) &&
-                    isShared(I, Address.Bits)))
+  if (Address.L ||
+      ((Others.HasThreads || !Volatile.empty()) && isShared(I, Address.Bits)))
     S.Registers.label({reg::Operand, I.MemorySize}, Unknown);
   if (OnAccess && !Address.L)
     OnAccess(Address.Bits, I.MemorySize, false);
@@ -317,7 +317,8 @@ const Instruction &Machine::fetch() {
     Budget -= 50;
     LabeledBytes<Decoder::MaxLength> Code;
     read(S.PC, sizeof Code.Values, Code.Values, Code.Labels);
-    Instruction &I = Instructions.emplace_back(Decode.decode(Code.Values, S.PC));
+    Instruction &I =
+        Instructions.emplace_back(Decode.decode(Code.Values, S.PC));
     const Mapping *M = P.mappingAt(S.PC);
     if (!M || M->IsWritable || M->IsShared) // The code may change.
       I.K = Instruction::Unsupported;
@@ -464,7 +465,8 @@ Event Machine::executeRare(const Instruction &I) {
   case Instruction::FillString:
     return executeString(I);
   case Instruction::ClearUpperVectors:
-    for (uint16_t At = reg::Vectors + 16; At < reg::Vectors + 16 * 64; At += 64) {
+    for (uint16_t At = reg::Vectors + 16; At < reg::Vectors + 16 * 64;
+         At += 64) {
       memset(R.Values + At, 0, 48);
       R.label({At, 48}, Known);
     }

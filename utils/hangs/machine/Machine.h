@@ -21,7 +21,8 @@ namespace transver::hangs {
 
 class Library;
 
-constexpr uint16_t ArgumentRegisters[] = {reg::DI, reg::SI, reg::DX, reg::CX, reg::R8, reg::R9};
+constexpr uint16_t ArgumentRegisters[] = {reg::DI, reg::SI, reg::DX,
+                                          reg::CX, reg::R8, reg::R9};
 
 enum class Event : uint8_t {
   None,

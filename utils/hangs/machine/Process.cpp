@@ -22,7 +22,8 @@ bool isListed(StringRef Name, StringRef Patterns) {
     End = std::find(At, Patterns.end(), ' ');
     if (StringRef Pattern(At, End - At);
         !Name.empty() && *At == Name[0] &&
-        (Pattern.consume_back("*") ? hasPrefix(Name, Pattern) : Name == Pattern))
+        (Pattern.consume_back("*") ? hasPrefix(Name, Pattern)
+                                   : Name == Pattern))
       return true;
   }
   return false;
@@ -184,7 +185,13 @@ unsigned Process::countActiveThreads() const {
 }
 
 bool Process::hasTimer(int Signal) const {
-  return Request.Expected >> (Signal - 1) & 1 || StringRef(readText(Owner + "/timers")).contains("signal: " + itostr(Signal) + "/");
+  return Request.Expected >> (Signal - 1) & 1 ||
+         StringRef(readText(Owner + "/timers"))
+             .contains("signal: " + itostr(Signal) + "/");
+}
+
+bool Process::hasArgument(StringRef Argument) const {
+  return StringRef(readText("cmdline")).contains(Argument);
 }
 
 const OpenFile &Process::file(int Descriptor) {

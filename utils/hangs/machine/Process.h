@@ -84,6 +84,7 @@ public:
   unsigned countActiveThreads() const;
   /// Returns true if a timer may send \p Signal.
   bool hasTimer(int Signal) const;
+  bool hasArgument(llvm::StringRef Argument) const;
 
   const OpenFile &file(int Descriptor);
   /// Returns true if another process is likely to write one of the files \p

@@ -45,8 +45,18 @@ struct Slice {
 /// The offsets in the register file.
 namespace reg {
 enum : uint16_t {
-  AX = 0, CX = 8, DX = 16, BX = 24, SP = 32, BP = 40, SI = 48, DI = 56,
-  R8 = 64, R9 = 72, R10 = 80, R11 = 88,
+  AX = 0,
+  CX = 8,
+  DX = 16,
+  BX = 24,
+  SP = 32,
+  BP = 40,
+  SI = 48,
+  DI = 56,
+  R8 = 64,
+  R9 = 72,
+  R10 = 80,
+  R11 = 88,
   /// The values are the results of SETO and LAHF. The first label is that of
   /// the carry flag, and the second that of the others.
   Flags = 128,
@@ -65,11 +75,16 @@ constexpr unsigned MaxFiles = (Masks - Positions) / 8;
 /// Like memcpy(), but faster for the sizes of integers.
 inline void copyBytes(void *To, const void *From, size_t Size) {
   switch (Size) {
-  case 1: return void(memcpy(To, From, 1));
-  case 2: return void(memcpy(To, From, 2));
-  case 4: return void(memcpy(To, From, 4));
-  case 8: return void(memcpy(To, From, 8));
-  default: memcpy(To, From, Size);
+  case 1:
+    return void(memcpy(To, From, 1));
+  case 2:
+    return void(memcpy(To, From, 2));
+  case 4:
+    return void(memcpy(To, From, 4));
+  case 8:
+    return void(memcpy(To, From, 8));
+  default:
+    memcpy(To, From, Size);
   }
 }
 

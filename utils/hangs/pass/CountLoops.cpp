@@ -19,10 +19,10 @@
 #include "llvm/IR/DebugInfoMetadata.h"
 #include "llvm/IR/Dominators.h"
 #include "llvm/IR/IRBuilder.h"
-#include "llvm/IR/Module.h"
 #include "llvm/IR/InlineAsm.h"
 #include "llvm/IR/InstIterator.h"
 #include "llvm/IR/IntrinsicInst.h"
+#include "llvm/IR/Module.h"
 #include "llvm/Passes/PassBuilder.h"
 #include "llvm/Support/DJB.h"
 #include "llvm/Support/FileSystem.h"
@@ -51,8 +51,8 @@ std::string quoteForAssembly(StringRef Text) {
     if (isAlnum(C) || StringRef("/.:_-").contains(C))
       Quoted += C;
     else
-      Quoted += {'\\', char('0' + C / 64), char('0' + C / 8 % 8),
-                 char('0' + C % 8)};
+      Quoted +=
+          {'\\', char('0' + C / 64), char('0' + C / 8 % 8), char('0' + C % 8)};
   return Quoted + '"';
 }
 
@@ -252,10 +252,10 @@ private:
     std::string Location = F.getParent()->getSourceFileName() + ":0:0";
     if (L.Location) {
       B.SetCurrentDebugLocation(L.Location);
-      Location = (L.Location->getFilename() + ":" +
-                  Twine(L.Location->getLine()) + ":" +
-                  Twine(L.Location->getColumn()))
-                     .str();
+      Location =
+          (L.Location->getFilename() + ":" + Twine(L.Location->getLine()) +
+           ":" + Twine(L.Location->getColumn()))
+              .str();
     }
     const bool Is64 = F.getParent()->getDataLayout().getPointerSize() == 8;
     const StringRef Stack = Is64 ? "(%rsp), %rsp" : "(%esp), %esp",
@@ -382,7 +382,8 @@ void addSupportCode(Module &M) {
   .weak __transver_analyzer; .hidden __transver_analyzer
   .pushsection .rodata.__transver_analyzer, "aG", @progbits, __transver_analyzer, comdat
 __transver_analyzer: .asciz )" +
-                     quotedSibling("transver-hang-analyzer") + "\n.popsection\n";
+                     quotedSibling("transver-hang-analyzer") +
+                     "\n.popsection\n";
   if (M.getDataLayout().getPointerSize() == 8)
     Text += RuntimeLoader + quotedSibling("libtransver_hangs.so") +
             "\n.popsection\n";

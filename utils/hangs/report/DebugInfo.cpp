@@ -25,11 +25,11 @@ static DWARFDie typeOf(DWARFDie Die) {
   do {
     const auto Type = Die.findRecursively(DW_AT_type);
     Die = Type ? Die.getAttributeValueAsReferencedDie(*Type) : DWARFDie();
-  } while (Die && is_contained(ArrayRef<Tag>({DW_TAG_typedef, DW_TAG_const_type,
-                                              DW_TAG_volatile_type,
-                                              DW_TAG_restrict_type,
-                                              DW_TAG_atomic_type}),
-                               Die.getTag()));
+  } while (Die && is_contained(
+                      ArrayRef<Tag>({DW_TAG_typedef, DW_TAG_const_type,
+                                     DW_TAG_volatile_type, DW_TAG_restrict_type,
+                                     DW_TAG_atomic_type}),
+                      Die.getTag()));
   return Die;
 }
 
@@ -61,7 +61,8 @@ std::string Object::print(uint64_t Value) const {
     return Value ? "0x" + utohexstr(Value, /*LowerCase=*/true) : "NULL";
   for (const DWARFDie Constant : Type.children())
     if (const auto Own = Constant.find(DW_AT_const_value);
-        Own && (Own->getRawUValue() & maskTrailingOnes<uint64_t>(Width)) == Value)
+        Own &&
+        (Own->getRawUValue() & maskTrailingOnes<uint64_t>(Width)) == Value)
       return nameOf(Constant);
   switch (char Text[32]; encodingOf(Type)) {
   case DW_ATE_float:
@@ -115,7 +116,8 @@ const SourceLine &DebugInfo::lineAt(uint64_t PC) {
 SmallVector<DWARFDie, 4> DebugInfo::functionsAt(uint64_t PC) {
   SmallVector<DWARFDie, 4> Chain;
   if (uint64_t Bias; DWARFContext *Context = contextAt(PC, Bias))
-    if (DWARFCompileUnit *Unit = Context->getDIEsForAddress(PC - Bias).CompileUnit)
+    if (DWARFCompileUnit *Unit =
+            Context->getDIEsForAddress(PC - Bias).CompileUnit)
       Unit->getInlinedChainForAddress(PC - Bias, Chain);
   return Chain;
 }
@@ -125,7 +127,7 @@ static uint16_t registerOffset(unsigned Number, unsigned WordSize) {
   constexpr uint16_t Wide[] = {reg::AX, reg::DX, reg::CX, reg::BX,
                                reg::SI, reg::DI, reg::BP, reg::SP};
   const unsigned FirstVector = WordSize == 8 ? 17 : 21;
-  return Number >= FirstVector         ? reg::Vectors + 64 * (Number - FirstVector)
+  return Number >= FirstVector ? reg::Vectors + 64 * (Number - FirstVector)
          : WordSize == 8 && Number < 8 ? Wide[Number]
                                        : 8 * Number;
 }
@@ -171,7 +173,9 @@ bool DebugInfo::locate(Object &Variable, ArrayRef<uint8_t> Expression,
     } else if (Stack.size() > 1 &&
                (Op == DW_OP_plus || Op == DW_OP_minus || Op == DW_OP_and)) {
       const uint64_t B = Stack.pop_back_val(), A = Stack.back();
-      Stack.back() = Op == DW_OP_plus ? A + B : Op == DW_OP_minus ? A - B : A & B;
+      Stack.back() = Op == DW_OP_plus    ? A + B
+                     : Op == DW_OP_minus ? A - B
+                                         : A & B;
     } else {
       Variable.Bits = Stack.empty() ? 0 : Stack.back();
       return Op == DW_OP_stack_value && At == Expression.size();
@@ -230,7 +234,8 @@ std::vector<Object> DebugInfo::partsOf(const Object &Whole) {
     if (const auto Offset = toUnsigned(Member.find(DW_AT_data_member_location));
         Offset && Type.getTag() != DW_TAG_union_type && typeOf(Member) &&
         !Member.find(DW_AT_bit_size) && !nameOf(Member).empty())
-      Parts.push_back({Prefix + nameOf(Member), typeOf(Member), Address + *Offset});
+      Parts.push_back(
+          {Prefix + nameOf(Member), typeOf(Member), Address + *Offset});
   return Parts;
 }
 

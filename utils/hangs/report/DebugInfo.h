@@ -25,7 +25,7 @@ struct SourceLine {
 /// A variable, or a part of the memory that it leads to.
 struct Object {
   std::string Name;
-  llvm::DWARFDie Type; ///< Without typedefs and qualifiers.
+  llvm::DWARFDie Type;  ///< Without typedefs and qualifiers.
   uint64_t Address = 0; ///< 0 if it is not in memory.
   uint64_t Bits = 0;    ///< The value, if it is not in memory.
   std::optional<uint16_t> Register = std::nullopt;
@@ -54,7 +54,8 @@ public:
 
 private:
   llvm::DWARFContext *contextAt(uint64_t PC, uint64_t &Bias);
-  bool locate(Object &Variable, llvm::ArrayRef<uint8_t> Expression, uint64_t PC);
+  bool locate(Object &Variable, llvm::ArrayRef<uint8_t> Expression,
+              uint64_t PC);
 
   Machine &M;
   std::map<const Module *, std::unique_ptr<llvm::DWARFContext>> Contexts;

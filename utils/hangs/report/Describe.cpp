@@ -33,24 +33,19 @@ public:
     recordValues();
   }
 
-  bool Prints = false, Allocates = false, HasChanges = false;
-
   std::string values() {
     // What the loop assigns in vain comes first.
     std::vector<std::pair<size_t, std::string>> Still, Moving;
     for (const auto &[Key, T] : Tracked) {
-      if (T.Values.empty())
+      if (T.Values.empty() || isAmbiguous(T))
         continue;
       const size_t Rank = T.Distance;
-      if (!all_of(T.Values, [&, &T = T](auto V) {
-            return V.second == T.Values.begin()->second;
-          }))
+      if (T.changes())
         Moving.emplace_back(Rank, T.O.Name + " " + describeChange(T));
       else
-        Still.emplace_back(
-            2 * Rank + !T.IsAssigned,
-            T.O.Name + (T.IsAssigned ? " stays " : " is ") +
-                T.O.print(T.Values.begin()->second));
+        Still.emplace_back(2 * Rank + !T.IsAssigned,
+                           T.O.Name + (T.IsAssigned ? " stays " : " is ") +
+                               T.O.print(T.Values.begin()->second));
     }
     std::string Text;
     for (auto *List : {&Still, &Moving}) {
@@ -75,7 +70,9 @@ public:
   std::string branches() {
     constexpr size_t MaxLines = 20;
     size_t MaxDepth = 8;
-    const auto IsShown = [&](const TakenBranch &B) { return B.Depth <= MaxDepth; };
+    const auto IsShown = [&](const TakenBranch &B) {
+      return B.Depth <= MaxDepth;
+    };
     while (MaxDepth && size_t(count_if(Branches, IsShown)) > MaxLines)
       --MaxDepth;
     std::string Text;
@@ -83,11 +80,11 @@ public:
     for (const TakenBranch &B : make_filter_range(Branches, IsShown)) {
       if (++Count > 2 * MaxLines)
         break;
-      std::string Line = std::string(4 + 2 * B.Depth, ' ') +
-                         sys::path::filename(B.From->str()).str() + " -> " +
-                         (B.To->File == B.From->File
-                              ? utostr(B.To->Line)
-                              : sys::path::filename(B.To->str()).str());
+      std::string Line =
+          std::string(4 + 2 * B.Depth, ' ') +
+          sys::path::filename(B.From->str()).str() + " -> " +
+          (B.To->Function == B.From->Function ? utostr(B.To->Line)
+                                              : B.To->Function + "()");
       Line.resize(std::max<size_t>(Line.size() + 2, 32), ' ');
       Text += StringRef(Line + B.From->text()).rtrim().str() + "\n";
     }
@@ -106,14 +103,35 @@ private:
     unsigned Distance = 0; ///< From the loop's own variables.
     bool IsAssigned = false;
     std::map<uint64_t, uint64_t> Values = {}; ///< By iteration.
+
+    bool changes() const {
+      return any_of(Values,
+                    [&](auto V) { return V.second != Values.begin()->second; });
+    }
   };
+
+  /// Returns true if the name of \p T denotes different objects over time.
+  bool isAmbiguous(const TrackedObject &T) const {
+    return any_of(Tracked, [&](const auto &Entry) {
+      const TrackedObject &Other = Entry.second;
+      StringRef Name = StringRef(T.O.Name).ltrim('*');
+      if (&Other == &T ||
+          !Name.consume_front(StringRef(Other.O.Name).ltrim('*')))
+        return false;
+      return T.O.Name == Other.O.Name
+                 ? Other.Distance <= T.Distance
+                 : Other.O.Name.size() < T.O.Name.size() &&
+                       (Name.empty() || Name[0] == '-') && Other.changes();
+    });
+  }
 
   static std::string wrap(std::string Text, ArrayRef<std::string> Items) {
     const std::string Indent = "\n" + std::string(Text.size(), ' ');
     for (const std::string &Item : Items) {
       if (&Item != Items.begin())
-        Text += Text.size() - Text.rfind('\n') + Item.size() > 100 ? ";" + Indent
-                                                                   : "; ";
+        Text += Text.size() - Text.rfind('\n') + Item.size() > 100
+                    ? ";" + Indent
+                    : "; ";
       Text += Item;
     }
     return Text + "\n";
@@ -130,7 +148,6 @@ private:
         Texts.push_back(T.O.print(V[N]));
       return "cycles through " + join(Texts, ", ");
     }
-    HasChanges = true;
     const int64_t Step = SignExtend64(V[1] - V[0], 8 * T.O.scalarSize());
     if (!isInt<20>(Step) || V.size() < 3 ||
         !std::equal(V.begin() + 1, V.end(), V.begin(), [&](auto A, auto B) {
@@ -140,7 +157,8 @@ private:
     const std::string Change = Step > 0 ? "grows by " : "falls by ";
     return T.O.Type.getTag() == dwarf::DW_TAG_pointer_type
                ? Change + countOf(std::abs(Step), "byte")
-               : Change + itostr(std::abs(Step)) + " (now " + T.O.print(V[0]) + ")";
+               : Change + itostr(std::abs(Step)) + " (now " + T.O.print(V[0]) +
+                     ")";
   }
 
   /// Calls \p Visit before each instruction, and \p AtHead after each iteration
@@ -242,6 +260,8 @@ private:
   }
 
   void trackMemory(Object O, unsigned Distance) {
+    if (Tracked.size() > 2000)
+      return;
     const bool IsAssigned = IsWritten.lookup(O.Address);
     Distance += isInformative(O, IsAssigned) ? 0 : 3;
     TrackedObject &T = Tracked[O.Address];
@@ -250,18 +270,23 @@ private:
   }
 
   void trackOwn(const Object &O, unsigned LoopLine) {
-    const uint64_t Place = O.Address ? O.Address & INT64_MAX : O.Register.value_or(reg::End);
+    const uint64_t Place =
+        O.Address ? O.Address & INT64_MAX : O.Register.value_or(reg::End);
     const bool IsInner = O.Declaration.getDeclLine() > LoopLine;
     if (!O.scalarSize() || (O.Address && !IsWritten.count(Place)))
       return;
     const bool IsAssigned = !IsInner && IsWritten.lookup(Place);
     TrackedObject &T = Tracked[~O.Declaration.getOffset() - 2];
     if (T.O.Name.empty())
-      T = {O, !IsInner && !IsWritten.count(Place) ? 4u : isInformative(O, IsAssigned) ? 0u : 2u,
+      T = {O,
+           !IsInner && !IsWritten.count(Place) ? 4u
+           : isInformative(O, IsAssigned)      ? 0u
+                                               : 2u,
            IsAssigned};
     T.O.Address = 0;
-    T.Values[Iteration] = (O.Address ? M.peek(O.Address, O.scalarSize()).Bits : O.Bits) &
-                          maskTrailingOnes<uint64_t>(8 * O.scalarSize());
+    T.Values[Iteration] =
+        (O.Address ? M.peek(O.Address, O.scalarSize()).Bits : O.Bits) &
+        maskTrailingOnes<uint64_t>(8 * O.scalarSize());
     Locals.insert(O.Address & INT64_MAX);
   }
 
@@ -287,7 +312,8 @@ private:
             trackParts(O, IsLoop ? 1 : 3, 0);
         }
         const DWARFDie Unit = Function.getDwarfUnit()->getUnitDIE();
-        if (Expanded.insert({Unit.getOffset(), M.P.moduleAt(I.PC)->Bias}).second)
+        if (Expanded.insert({Unit.getOffset(), M.P.moduleAt(I.PC)->Bias})
+                .second)
           for (const Object &O : Info.variablesOf(Unit, I.PC)) {
             if (O.scalarSize() && O.Address && IsWritten.count(O.Address))
               trackMemory(O, IsOwn ? 1 : 3);
@@ -296,7 +322,8 @@ private:
       }
     };
     replay(Visit, [] {});
-    Tracked.remove_if([&](const auto &Entry) { return Locals.count(Entry.first); });
+    Tracked.remove_if(
+        [&](const auto &Entry) { return Locals.count(Entry.first); });
     const auto Sample = [&](uint64_t Index) {
       for (auto &[Key, T] : Tracked)
         if (T.O.Address)
@@ -312,6 +339,7 @@ private:
   const State &Start;
   const uint64_t Period, Iterations;
   uint64_t Iteration = 0;
+  bool Prints = false, Allocates = false;
   /// Has an entry for each accessed address and register of the first frame.
   DenseMap<uint64_t, bool> IsWritten;
   DenseSet<uint64_t> Locals; ///< The addresses of the loop's own variables.
@@ -319,11 +347,21 @@ private:
   MapVector<uint64_t, TrackedObject> Tracked;
 };
 
+/// If the optimizer has merged several calls, the preceding line stands in.
+const SourceLine &callSite(DebugInfo &Info, const RecursiveCall &Call) {
+  for (unsigned Back = 1; Back < 128; ++Back)
+    if (Info.lineAt(Call.ReturnAddress - Back).Line)
+      return Info.lineAt(Call.ReturnAddress - Back);
+  return Info.lineAt(Call.ReturnAddress - 1);
+}
+
 std::string printCall(DebugInfo &Info, const RecursiveCall &Call,
                       const RecursiveCall &Following) {
-  const SourceLine &From = Info.lineAt(Call.ReturnAddress - 1);
-  const uint64_t Callee = Call.Callee ? Call.Callee : Following.ReturnAddress - 1;
-  std::string Text = "    " + From.str() + ": " + From.Function + " calls ";
+  const SourceLine &From = callSite(Info, Call);
+  const uint64_t Callee =
+      Call.Callee ? Call.Callee : Following.ReturnAddress - 1;
+  std::string Text = "    " + sys::path::filename(From.str()).str() + ": " +
+                     From.Function + " calls ";
   const SmallVector<DWARFDie, 4> Functions = Info.functionsAt(Callee);
   Text += !Functions.empty() && Functions.back().getShortName()
               ? Functions.back().getShortName()
@@ -333,7 +371,8 @@ std::string printCall(DebugInfo &Info, const RecursiveCall &Call,
   const std::vector<Object> Parameters = Info.parametersAt(Callee);
   std::vector<std::string> Arguments;
   for (const int64_t V : Call.Arguments)
-    if (const size_t N = Arguments.size(); Parameters.size() == Call.Arguments.size())
+    if (const size_t N = Arguments.size();
+        Parameters.size() == Call.Arguments.size())
       Arguments.push_back(Parameters[N].Name + " = " + Parameters[N].print(V));
     else
       Arguments.push_back(isInt<32>(V) ? itostr(V) : "0x" + utohexstr(V, true));
@@ -353,12 +392,13 @@ Description describeLoop(Machine &M, const LoopResult &Result) {
                                ? "in each iteration"
                                : "every " + countOf(Result.Period, "iteration");
   if (Result.Verdict == HangInfinite)
-    D.Message = (Describer.HasChanges || Describer.Allocates
-                     ? "infinite loop: all that decides its exit repeats "
-                     : "infinite loop: the state repeats ") +
-                Each;
+    D.Message =
+        (!Result.IsExact ? "infinite loop: all that decides its exit repeats "
+                         : "infinite loop: the state repeats ") +
+        Each;
   else if (!Result.Unless.empty())
-    D.Message = "no progress: the loop is infinite unless " + Result.Unless.str();
+    D.Message =
+        "no progress: the loop is infinite unless " + Result.Unless.str();
   else if (Result.Verdict == HangNoProgress)
     D.Message = "no progress: the same branches repeat " + Each +
                 ", and no exit comes closer";
@@ -370,7 +410,7 @@ Description describeLoop(Machine &M, const LoopResult &Result) {
 Description describeRecursion(Machine &M, const RecursionResult &Result) {
   DebugInfo Info(M);
   const ArrayRef<RecursiveCall> Calls = Result.Cycle;
-  Description D = {locationOf(Info.lineAt(Calls[0].ReturnAddress - 1)),
+  Description D = {locationOf(callSite(Info, Calls[0])),
                    Result.IsInfinite ? "infinite recursion: "
                                      : "recursion exhausts the stack: ",
                    "  the cycle of " + countOf(Calls.size(), "call") + ":\n"};
@@ -381,9 +421,8 @@ Description describeRecursion(Machine &M, const RecursionResult &Result) {
                      ? "the arguments repeat"
                      : "the arguments repeat, but other state changes";
   else
-    D.Message += Result.IsInfinite
-                     ? "the arguments that decide it repeat"
-                     : "the arguments do not repeat";
+    D.Message += Result.IsInfinite ? "the arguments that decide it repeat"
+                                   : "the arguments do not repeat";
   for (size_t N = 0; N < std::min<size_t>(Calls.size(), 16); ++N)
     D.Details += printCall(Info, Calls[N], Calls[(N + 1) % Calls.size()]);
   if (Result.Next && Result.Next->Callee)

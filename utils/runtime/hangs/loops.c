@@ -49,9 +49,9 @@ enum { STAMP_BITS = 10, STAMP_MASK = (1 << STAMP_BITS) - 1 };
 enum { FIRST_LEVEL = 8, LAST_LEVEL = 13, OLD = 14, IGNORED = 15 };
 
 /* Times are in microseconds of the thread's CPU time. */
-enum { FIRST_PROBE = 100000, FIRST_EAGER_PROBE = 1000, FIRST_WARNING = 700000 };
+enum { FIRST_PROBE = 100000, FIRST_TEST_PROBE = 1000, FIRST_WARNING = 700000 };
 /* The analyzer emulates about 25 instructions per microsecond. */
-enum { MIN_BUDGET = 100000, EAGER_BUDGET = 2000000, LARGE_BUDGET = 30000000 };
+enum { MIN_BUDGET = 100000, LARGE_BUDGET = 30000000 };
 
 enum { MAX_ACTIVATIONS = 256 };
 static struct activation {
@@ -136,7 +136,8 @@ static void examine(struct tick_frame *frame, struct activation *loop, int64_t a
   request->MayWarn = age >= FIRST_WARNING && loop->verdict != HangProgress && !loop->has_warned;
   __transver_run_probe(probe);
 
-  const struct HangReply *reply = &probe->reply;
+  struct HangReply *reply = &probe->reply;
+  reply->Age = age;
   loop->verdict = reply->Verdict;
   if (watch.owner == frame)
     watch.owner = 0;
@@ -170,10 +171,10 @@ static void examine_if_due(struct tick_frame *frame, struct activation *loop) {
     loop->start += age;
   if (age < loop->next_age)
     return;
-  loop->next_age = age < 2 * FIRST_PROBE ? 3 * FIRST_PROBE + age / 2 : 2 * age;
+  loop->next_age = age < FIRST_PROBE ? FIRST_PROBE : age < 2 * FIRST_PROBE ? FIRST_WARNING / 2 : 2 * age;
   examine(frame, loop, age,
-          settings->is_eager || settings->describes_progress ? EAGER_BUDGET + 4 * age
-                                                             : MIN_BUDGET + age / 2);
+          settings->is_test || settings->describes_progress ? 5 * MIN_BUDGET + 4 * age
+                                                            : MIN_BUDGET + age / 2);
 }
 
 static uint32_t make_counter(unsigned iterations, unsigned level, unsigned stamp) {
@@ -214,7 +215,7 @@ static uint32_t next_counter(struct tick_frame *frame) {
     return make_counter(1 << FIRST_LEVEL, FIRST_LEVEL, time_stamp());
   if (level == OLD)
     return count_old(frame, stamp);
-  if (((time_stamp() - stamp) & STAMP_MASK) < 8) {
+  if (((time_stamp() - stamp) & STAMP_MASK) < (settings->is_test ? 2 : 8)) {
     const unsigned next = level + (level < LAST_LEVEL);
     return make_counter(1 << next, next, stamp);
   }
@@ -223,7 +224,7 @@ static uint32_t next_counter(struct tick_frame *frame) {
   struct activation *entry = &activations[index];
   entry->frame = frame;
   entry->start = cpu_time(CLOCK_THREAD_CPUTIME_ID);
-  entry->next_age = settings->is_eager ? FIRST_EAGER_PROBE : FIRST_PROBE;
+  entry->next_age = settings->is_test ? FIRST_TEST_PROBE : FIRST_PROBE;
   entry->stamp = time_stamp();
   entry->interval = 1;
   entry->verdict = HangUndecided;

@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 
 struct HangSettings __transver_hang_settings;
+#pragma weak __transver_on_hang
 
 /* Defined by instrumented code. */
 extern const char __transver_analyzer[] __attribute__((weak, visibility("hidden")));
@@ -87,6 +88,8 @@ struct probe *__transver_new_probe(void) {
 #ifndef SYS_mmap2
 #define SYS_mmap2 SYS_mmap
 #endif
+  if (!&__transver_on_hang)
+    return 0;
   const unsigned long pages = SYSCALL(mmap2, 0, sizeof(struct probe), PROT_READ | PROT_WRITE,
                                       MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (pages <= -4096ul)
@@ -153,10 +156,10 @@ void __transver_run_probe(struct probe *probe) {
   probe->request.ThreadPointer = thread_pointer;
   probe->request.WordSize = sizeof(void *);
   probe->request.DescribesProgress = __transver_hang_settings.describes_progress;
+  probe->request.IsTest = __transver_hang_settings.is_test;
   uint64_t all = -1, blocked;
   SYSCALL(rt_sigprocmask, SIG_SETMASK, &all, &blocked, sizeof all);
-  if (!__transver_hang_settings.is_eager)
-    describe_signals(&probe->request);
+  describe_signals(&probe->request);
   /* A timer may have expired just now. */
   if (SYSCALL(rt_sigpending, &all, sizeof all) == 0)
     probe->request.Expected |= all;

@@ -1,6 +1,7 @@
 /* Part of monitor.c. The client of the hang detector (hangs.h), if that is linked. */
 
 #include "../hangs.h"
+#include <sys/resource.h>
 #pragma weak __transver_hang_settings
 #pragma weak __transver_catch_recursion
 #pragma weak __transver_examine_signal
@@ -71,6 +72,11 @@ void __transver_on_hang(const struct HangReply *reply) {
 static void __transver_on_sample(int number, siginfo_t *info, void *context) {
   (void)number, (void)info;
   __transver_examine_signal(HangAtSample, context);
+  /* A limit on the address space would not work with a sanitizer. */
+  enum { MAX_KILOBYTES = 3 << 20 };
+  struct rusage usage;
+  if (getrusage(RUSAGE_SELF, &usage) == 0 && usage.ru_maxrss > MAX_KILOBYTES)
+    raise(SIGKILL);
 }
 
 /* The time may be spent in a recursion, or in many short activations of a loop. */

@@ -203,7 +203,7 @@ void __transver_violation(const char *where) {
 static unsigned choices_until_yes;
 int __transver_choose(void) { return choices_until_yes && !--choices_until_yes; }
 
-static void on_signal(int number, siginfo_t *info, void *context) {
+static void __transver_on_signal(int number, siginfo_t *info, void *context) {
   const mcontext_t *registers = &((ucontext_t *)context)->uc_mcontext;
 #if defined(__x86_64__)
   const uintptr_t stack = registers->gregs[REG_RSP], code = registers->gregs[REG_RIP];
@@ -244,7 +244,7 @@ static void install_handlers(void) {
   __asan_set_error_report_callback(on_sanitizer_report);
   __sanitizer_set_report_fd((void *)(intptr_t)open("/dev/null", O_WRONLY));
   sigaltstack(&(stack_t){.ss_sp = handler_stack, .ss_size = sizeof handler_stack}, NULL);
-  const struct sigaction action = {.sa_sigaction = on_signal,
+  const struct sigaction action = {.sa_sigaction = __transver_on_signal,
                                    .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER | SA_RESTART};
   const int signals[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT, SIGALRM};
   for (size_t i = 0; i < sizeof signals / sizeof *signals; i++)

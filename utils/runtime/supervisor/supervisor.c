@@ -3,6 +3,7 @@
  * Compared with a plain build of the harness, each execution starts from the library's initial state, and a fault does
  * not end the process. Each new fault is minimized and written to $TRANSVER_CAMPAIGN/candidates as a trace of the
  * values drawn (driver/fuzzing/Candidate.h). Recovery is best effort: the driver trusts only the reproducer. */
+#include "../hangs.h"
 #include "shared-state.h"
 #include <dlfcn.h>
 #include <execinfo.h>
@@ -41,7 +42,7 @@ static int may_run(const struct tv_step *step), may_be_slow(void), next_variant(
 enum { SHORT_LIMIT = 1, NORMAL_LIMIT = 8, LONG_LIMIT = 150 };
 
 static struct CampaignState *campaign;
-static const char *directory;
+static const char *directory, *requested_faults;
 static unsigned chosen; /* The number of the automata's choice that is answered with yes. */
 
 static const char *hex(const uint8_t *data, size_t size) {
@@ -187,12 +188,26 @@ static void record(const uint8_t *data, size_t size, struct fault fault) {
   free(copy);
 }
 
+#pragma weak __transver_hang_settings
+static void pause_hang_detector(int is_paused) {
+  if (&__transver_hang_settings)
+    __transver_hang_settings = (struct HangSettings){.is_paused = is_paused, .is_test = 1};
+}
+
+/* Ends an infinite execution at the next tick. */
+void __transver_on_hang(const struct HangReply *reply) {
+  if (reply->Verdict == HangInfinite)
+    tick_limit = 0;
+}
+
 /* Distinguishes a hang from a slow execution. That is expensive, so it is tried a few times for each function. */
 static int is_hang(const struct tv_sequence *sequence, struct fault fault) {
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 16);
   if (!claim_one_of(mix(~fault.site, age), 2))
     return 0;
+  pause_hang_detector(0);
   execute(sequence, LONG_LIMIT);
+  pause_hang_detector(1);
   return outcome.is_slow;
 }
 
@@ -257,6 +272,8 @@ static void initialize(void) {
     s->initial = uninstrumented_memcpy(malloc(s->end - s->begin), s->begin, s->end - s->begin);
   suspended_until = calloc(tv_step_count, sizeof *suspended_until);
   tv_keeps_calls = atoi(getenv("TRANSVER_PARSERS_ONLY"));
+  requested_faults = getenv("TRANSVER_FAULTS");
+  pause_hang_detector(1);
   install_handlers();
 }
 
@@ -298,7 +315,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   if (outcome.count) {
     const struct outcome first = outcome;
     for (const struct fault *fault = first.faults; fault < first.faults + first.count; fault++)
-      if ((fault->kind != HANG || is_hang(&sequence, *fault)) && is_new(&sequence, *fault)) {
+      if (strstr(requested_faults, fault_names[fault->kind]) &&
+          (fault->kind != HANG || is_hang(&sequence, *fault)) && is_new(&sequence, *fault)) {
         record(data, size, *fault);
         is_rejected = 1;
       }
