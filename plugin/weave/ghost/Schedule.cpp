@@ -101,10 +101,10 @@ void Shadows::addSchedule(Instance &Inst) {
   }
   if (!P.UsesLog)
     return;
-    Inst.Differs.insert(Inst.Differs.begin(),
-                        c::quote("$0[3] != $1", Turn, Storage.Saving));
-    Inst.Save.push_back(
-        c::quote("$0[3] = $1 = ++__transver_saves", Turn, Storage.Saving));
+  Inst.Differs.insert(Inst.Differs.begin(),
+                      c::quote("$0[3] != $1", Turn, Storage.Saving));
+  Inst.Save.push_back(
+      c::quote("$0[3] = $1 = ++__transver_saves", Turn, Storage.Saving));
 }
 
 } // namespace transver

@@ -13,8 +13,7 @@ struct Path {
   State S;
   uint64_t Heads = 0;
   /// The visits of each unknown branch since the last head.
-  SmallDenseMap<uint64_t, unsigned, 8> Visits =
-      SmallDenseMap<uint64_t, unsigned, 8>();
+  std::map<size_t, unsigned> Visits = {};
   /// The first branch at which the example values go the other way, or 0.
   uint64_t Deviation = 0;
 };
@@ -36,7 +35,8 @@ bool explorePaths(Machine &M, const State &Start, uint64_t Heads,
   for (std::deque<Path> Queue = {{Start}}; !Queue.empty(); Queue.pop_front()) {
     Path &P = Queue.front();
     M.restore(P.S);
-    const uint64_t Allocations = M.library().Seen.Allocations;
+    const uint64_t Allocations = M.library().Seen.Allocations,
+                   Branches = M.KnownBranches;
     Event End;
     while ((End = M.run()) == Event::Head && ++P.Heads < Heads)
       P.Visits.clear();
@@ -55,9 +55,10 @@ bool explorePaths(Machine &M, const State &Start, uint64_t Heads,
     std::vector<uint64_t> Key = {P.S.PC, P.S.sp(), P.Heads};
     for (const Frame &F : P.S.Frames)
       Key.push_back(F.ReturnAddress);
-    Key.push_back(
-        std::min(P.Visits[hash_combine_range(Key.begin(), Key.end()) / 2]++,
-                 MaxUnrolled));
+    // A loop without a known condition has no counter to preserve.
+    unsigned &Visits = P.Visits[hash_combine_range(Key.begin(), Key.end())];
+    Visits += M.KnownBranches != Branches;
+    Key.push_back(std::min(Visits, MaxUnrolled));
     // Paths that differ in their deviation must not hide each other.
     if (Growing)
       Key.push_back(P.Deviation);

@@ -4,6 +4,7 @@
 #include "hangs/analysis/Outside.h"
 #include "hangs/analysis/Trend.h"
 #include "hangs/machine/Library.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -32,22 +33,23 @@ public:
     if ((End = M.run()) != Event::Head)
       return giveUp();
     Result.Start = M.save();
+    const int64_t Cost = Budget / 2 - M.Budget;
     // A loop that appends to a list gets slower as it runs.
-    if (const int64_t Cost = Budget / 2 - M.Budget;
-        M.P.Request.MayWarn &&
-        M.library().Seen.Allocations - Allocations - 1 < 8)
-      M.Budget = std::max(M.Budget, std::min(10 * Cost, StuckBudget));
-    const Trend T = observeTrend(M);
+    const bool MayAppend = M.P.Request.MayWarn &&
+                           M.library().Seen.Allocations - Allocations - 1 < 8;
+    const int64_t Observed = M.Budget =
+        std::min(std::max(M.Budget, MayAppend ? 10 * Cost : 0), StuckBudget);
+    const Trend T = Observed > 2 * Cost ? observeTrend(M) : Trend();
     if (End = T.End; End != Event::Head && End != Event::OutOfBudget)
       return giveUp();
-    M.Budget = std::max<int64_t>(M.Budget, 0) + Budget / 2 +
+    M.Budget = std::max(Budget - Cost - Observed + M.Budget, Budget / 2) +
                (T.IsStuck ? StuckBudget : 0);
     if (search(T)) {
       Result.Verdict = HangInfinite;
       Result.Period = Found.Heads;
       Result.IsExact = movingBytes(Found.Second, Found.First).empty();
     } else if (End != Event::OutOfBudget ||
-               T.Iterations < Trend::MinIterations) {
+               (!T.Period && T.Iterations < 4 * Trend::MinIterations)) {
       giveUp();
     } else {
       Result.Verdict = T.IsStuck ? HangNoProgress : HangProgress;
@@ -154,30 +156,30 @@ private:
     }
   }
 
-  bool decidesBranch(const State &At, uint64_t Word) {
-    State Changed = At;
-    if (Word < reg::End)
-      Changed.Registers.label({uint16_t(Word), 4}, Unknown);
+  bool decidesBranch(uint64_t Byte) {
+    State Changed = Result.Start;
+    if (Byte < reg::End)
+      Changed.Registers.Labels[Byte] = Unknown;
     else
-      M.Mem.ownPage(Changed, Word / PageSize)
-          .label({uint16_t(Word % PageSize), 4}, Unknown);
+      M.Mem.ownPage(Changed, Byte / PageSize).Labels[Byte % PageSize] = Unknown;
     M.restore(Changed);
-    M.Budget = 3000;
-    M.DropsUnknownStores = true;
-    const bool Decides = M.run() != Event::Head || M.run() != Event::Head;
-    M.DropsUnknownStores = false;
-    return Decides;
+    M.Budget = 1500;
+    const SaveAndRestore<bool> Lenient(M.DropsUnknownStores, true);
+    return M.run() != Event::Head || M.run() != Event::Head;
   }
 
   void watchDecidingWords() {
     M.Budget = 20000;
     const State Latest = M.run() == Event::Head ? M.save() : Found.Second;
-    for (uint64_t Word : movingWords(Latest, Result.Start))
-      if (decidesBranch(Result.Start, Word)) {
-        if (Word < reg::End)
-          Word = M.P.Request.SavedRegisters + Word / 8 * M.Word + Word % 8;
-        Result.Watched.push_back({Word, Word + 4});
-      }
+    for (uint64_t Word : movingWords(Latest, Result.Start)) {
+      unsigned Size = 4;
+      while (Size && !decidesBranch(Word + Size - 1))
+        Size /= 2;
+      if (Word < reg::End)
+        Word = M.P.Request.SavedRegisters + Word / 8 * M.Word + Word % 8;
+      if (Size)
+        Result.Watched.push_back({Word, Word + Size});
+    }
   }
 
   Machine &M;

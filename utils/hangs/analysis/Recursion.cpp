@@ -130,11 +130,10 @@ RecursionResult examineRecursion(Machine &M, int64_t Budget) {
   for (size_t K = 1; 2 * K + 1 < Heads.size() && M.Budget > 0; ++K) {
     const ActiveCall &A = Active[Heads[K + 1]], &B = Active[Heads[2 * K + 1]];
     const bool Repeats = A.Call.Arguments == B.Call.Arguments;
-    Result.IsInfinite = (K <= 16 || Repeats) && recursesForever(M, A, B);
-    if (Result.IsInfinite || (Repeats && !Period))
+    if (!Result.IsInfinite && (K <= 16 || Repeats))
+      Result.IsInfinite = recursesForever(M, A, B);
+    if (Repeats && !Period)
       Period = K;
-    if (Result.IsInfinite)
-      break;
   }
   if (Period = std::max<size_t>(Period, 1); 2 * Period + 1 < Heads.size()) {
     Result.Cycle.clear();

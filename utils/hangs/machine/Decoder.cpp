@@ -183,7 +183,7 @@ struct Normalized {
 struct OpcodeTraits {
   Instruction::Kind K = Instruction::Native;
   Instruction::Transfer Rule = Instruction::Any;
-  uint8_t MemorySize = 0;
+  uint8_t MemorySize = 0, Lane = 0;
   bool HasCondition = false, IsX87 = false, ClearsUpper = false;
   bool IsHarmless = false; ///< Although LLVM says that it has side effects.
   bool CancelsEqualInputs = false, MayKeepOutput = false;
@@ -241,12 +241,17 @@ struct OpcodeTraits {
          I::Shuffle},
         {"add inc dec", I::Add},
         {"sub", I::Subtract},
+        {"and", I::And},
         {"cmp ucomis* comis*", I::Compare},
         {"test", I::Test},
         {"div idiv", I::Divide}};
     for (const auto &[List, Transfer] : Rules)
       if (Is(List))
         Rule = Transfer;
+    Lane = Is("and or xor not")                    ? 1
+           : Is("paddd psubd")                     ? 4
+           : Is("add sub inc dec neg paddq psubq") ? 8
+                                                   : 0;
     // With a register as the bit number, these reach beyond their operand.
     if (Is("bt bts btr btc") && MemorySize &&
         !isDigit(Text.rsplit(' ').second[0]))
@@ -422,6 +427,10 @@ private:
     I.Scale = Operands[1].getImm();
     I.Displacement = Operands[3].getImm();
     I.IsThreadLocal = Segment;
+    // The upper bits do not affect a narrow result.
+    if (I.K == Instruction::LoadAddress && I.First.Size == 4)
+      for (Slice *Part : {&I.Base, &I.Index})
+        Part->Size = Part->Size == 4 ? WordSize : Part->Size;
     if (nameOf(Base) == "RIP")
       I.Displacement += I.end();
     else if (Base && I.Base.Size != WordSize)
@@ -529,6 +538,10 @@ private:
     for (const Slice S : I.Outputs)
       if (Traits.ClearsUpper && isVector(S))
         I.Cleared = {uint16_t(S.Offset + S.Size), uint16_t(64 - S.Size)};
+
+    if (I.Outputs.size() == 1 &&
+        all_of(I.Inputs, [&](Slice S) { return S.Size == I.Outputs[0].Size; }))
+      I.Lane = Traits.Lane;
 
     SmallString<16> Encoded;
     SmallVector<MCFixup, 1> Fixups;

@@ -53,10 +53,15 @@ struct Instruction {
     Shuffle, ///< It only rearranges bytes.
     Add,
     Subtract,
+    And,
     Compare,
     Test,
     Divide, ///< It may trap.
   } Rule = Any;
+
+  /// If not 0, the operands consist of lanes of this size, and a byte of the
+  /// result depends only on the same and the lower bytes of its lane.
+  uint8_t Lane = 0;
 
   uint8_t Length = 0;
   int8_t Condition = -1; ///< The x86 condition code, if it has one.

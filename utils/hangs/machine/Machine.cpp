@@ -331,6 +331,22 @@ const Instruction &Machine::fetch() {
   return *(Next = *Link = Found);
 }
 
+/// Returns a bit for each known byte of the result of \p I, which has lanes. The
+/// optimizer keeps a narrow counter in a wide register, whose other bytes grow.
+static uint64_t knownBytesOf(const Instruction &I, const RegisterFile &R) {
+  uint64_t Mask = 0;
+  bool IsKnown = true;
+  for (unsigned At = 0; At < I.Outputs[0].Size; ++At) {
+    IsKnown |= At % I.Lane == 0;
+    for (const Slice Input : I.Inputs)
+      IsKnown &= !R.Labels[Input.Offset + At];
+    const bool IsCleared = I.Rule == Instruction::And && !I.Last.Size &&
+                           !uint8_t(I.Immediate >> 8 * At);
+    Mask |= uint64_t(IsKnown || IsCleared) << At;
+  }
+  return Mask;
+}
+
 void Machine::executeWithUnknowns(const Instruction &I) {
   RegisterFile &R = S.Registers;
   if (I.Rule == Instruction::Shuffle && R.isKnown(I.FlagsRead)) {
@@ -352,17 +368,29 @@ void Machine::executeWithUnknowns(const Instruction &I) {
     R.set(FlagsRegister, {}); // It is greater than null.
     return;
   }
+  // Pointers to different objects are unequal, but their order is unknown.
+  if (const Value Other = A.L == Buffer ? B : A;
+      I.Rule == Instruction::Compare && (A.L == Buffer || B.L == Buffer) &&
+      !Other.L && !Mem.blockAt(Other.Bits)) {
+    R.set(FlagsRegister, {});
+    R.label({reg::Flags, 1}, Unknown);
+    return;
+  }
   Label Result = Unknown;
   if (I.First.Size == Word && I.Inputs.size() == 1 && A.L == Buffer &&
       (I.Rule == Instruction::Add || I.Rule == Instruction::Subtract))
     Result = Buffer;
   else if (I.First.Size == Word && I.Rule == Instruction::Add)
     Result = labelOfSum(A, B);
+  const uint64_t KnownBytes =
+      Result == Unknown && I.Lane ? knownBytesOf(I, R) : 0;
   // A division by an unknown number is assumed not to trap.
   if (I.Rule != Instruction::Divide)
     runStub(I);
   for (const Slice Output : I.Outputs) {
     R.label(Output, Result);
+    for (uint64_t Rest = KnownBytes; Rest; Rest &= Rest - 1)
+      R.Labels[Output.Offset + __builtin_ctzll(Rest)] = Known;
     R.set(clearedBy(Output), {});
   }
   R.label(I.FlagsChanged, Unknown);
@@ -502,9 +530,16 @@ inline Event Machine::execute(const Instruction &I) {
   case Instruction::Move:
     Result = executeNative(I);
     break;
-  case Instruction::LoadAddress:
-    set(I.First, addressOf(I, I.First.Size == Word));
+  case Instruction::LoadAddress: {
+    uint8_t *Labels = S.Registers.Labels;
+    const uint64_t Inputs = readInteger(Labels + I.Base.Offset, I.Base.Size) |
+                            readInteger(Labels + I.Index.Offset, I.Index.Size);
+    set(I.First, V = addressOf(I, I.First.Size == Word));
+    if (V.L == Unknown) // Carries only move up.
+      memset(Labels + I.First.Offset, Known,
+             std::min<size_t>(__builtin_ctzll(Inputs) / 8, I.First.Size));
     break;
+  }
   case Instruction::Push:
     if (I.MemorySize)
       Result = loadOperand(I, addressOf(I, false));
@@ -528,6 +563,7 @@ inline Event Machine::execute(const Instruction &I) {
   case Instruction::Branch:
     if (!S.Registers.isKnown(I.FlagsRead))
       return Event::UnknownBranch;
+    ++KnownBranches;
     S.PC = holds(I.Condition, get(FlagsRegister).Bits) ? I.Immediate : I.end();
     return Event::None;
   case Instruction::LoopHead:

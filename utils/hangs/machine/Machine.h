@@ -65,6 +65,7 @@ public:
   Head Target;
   Interference Others;
   int64_t Budget = 0; ///< The instructions that remain.
+  uint64_t KnownBranches = 0; ///< Counts those that have been executed.
   /// If set, the state is not that of one execution, and models may lose
   /// precision to make it converge.
   bool IsAbstract = false;

@@ -166,7 +166,7 @@ private:
   void replay(function_ref<void(const Instruction &)> Visit,
               function_ref<void()> AtHead) {
     M.restore(Start);
-    M.Budget = 3000000;
+    M.Budget = 1000000;
     for (Iteration = 0; Iteration < Iterations;) {
       Visit(M.next());
       if (M.step() > Event::Head) {

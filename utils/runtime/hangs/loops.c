@@ -65,10 +65,10 @@ static struct activation {
 static struct {
   const struct tick_frame *owner;
   struct iovec ranges[HangMaxWatched];
-  unsigned count, size;
+  unsigned count, size, misses;
   /* For this many iterations, the first word is compared in each. It is on the stack. */
   int64_t iterations;
-  uint32_t contents[HangWatchedBytes / 4];
+  uint8_t contents[HangWatchedBytes];
 } watch;
 
 /* Returns the time in units of 1 to 2 ms. A system call would be too slow. */
@@ -81,7 +81,7 @@ static int64_t cpu_time(clockid_t clock) {
 }
 
 /* The memory may have been unmapped, so the kernel reads it. */
-static int read_watched(uint32_t *contents) {
+static int read_watched(uint8_t *contents) {
   const struct iovec into = {contents, watch.size};
   const long self = SYSCALL(gettid);
   return SYSCALL(process_vm_readv, self, &into, 1, watch.ranges, watch.count) ==
@@ -97,26 +97,31 @@ static void start_watching(const struct tick_frame *frame, const struct HangRepl
     watch.ranges[i].iov_len = reply->Watched[i].Size;
   }
   watch.size = size;
+  watch.misses = 0;
   watch.iterations = age;
   watch.owner = read_watched(watch.contents) ? frame : 0;
 }
 
+static int is_as_watched(const uint8_t *bytes, unsigned size) {
+  for (unsigned i = 0; i < size; i++)
+    if (bytes[i] != watch.contents[i])
+      return 0;
+  return 1;
+}
+
 static int has_returned(const struct tick_frame *frame) {
-  const uint32_t *first = __atomic_load_n(&watch.ranges[0].iov_base, __ATOMIC_RELAXED);
+  const uint8_t *first = __atomic_load_n(&watch.ranges[0].iov_base, __ATOMIC_RELAXED);
   if ((uintptr_t)first - (uintptr_t)frame >= 4096)
     watch.iterations = 0;
-  else if (--watch.iterations, *first != watch.contents[0])
+  else if (--watch.iterations, !is_as_watched(first, watch.ranges[0].iov_len))
     return 0;
   watch.iterations -= 200; /* the cost of the system calls */
-  uint32_t now[HangWatchedBytes / 4];
+  uint8_t now[HangWatchedBytes];
   if (!read_watched(now)) {
     watch.owner = 0;
     return 0;
   }
-  for (unsigned i = 0; i < watch.size / 4; i++)
-    if (now[i] != watch.contents[i])
-      return 0;
-  return 1;
+  return is_as_watched(now, watch.size);
 }
 
 static void examine(struct tick_frame *frame, struct activation *loop, int64_t age,
@@ -187,6 +192,9 @@ static uint32_t count_old(struct tick_frame *frame, unsigned index) {
     return 0;
   if (watch.owner == frame && has_returned(frame))
     examine_recurrence(frame, loop);
+  /* The counter of an inner loop holds the time, so a short cycle needs recent contents. */
+  if (watch.owner == frame && ++watch.misses <= 64 && !(watch.misses & (watch.misses - 1)))
+    read_watched(watch.contents);
   const int is_watching = watch.owner == frame && watch.iterations > 0;
   if (loop->verdict != HangInfinite && (!is_watching || watch.iterations % 16 == 0)) {
     /* Intervals are powers of two, like the period of a counter that wraps around. */

@@ -1,0 +1,87 @@
+// Counters and buffers that grow are no progress. That is an error if they cannot end the loop, and a warning otherwise.
+// SLOW: a warning comes only after most of a second.
+// RUN: for level in -O0 -O2; do %monitored -g $level %s -o %t && %python %S/Inputs/ways.py %s %t || exit; done
+// RUN: %monitored -g -O1 -fsanitize=address,fuzzer-no-link %s -o %t && %python %S/Inputs/ways.py %s %t counter vector list
+#include "Inputs/ways.h"
+
+#define STUCK for (int at = 0; at < 60; at += packet[at])
+struct text { char *bytes; size_t size, capacity; };
+OPAQUE int append(struct text *t, const char *bytes, size_t size) {
+  if (t->size + size >= t->capacity) {
+    size_t capacity = t->capacity ? t->capacity : 16;
+    while (capacity <= t->size + size)
+      capacity *= 2;
+    char *larger = realloc(t->bytes, capacity);
+    if (!larger)
+      return 0;
+    t->bytes = larger, t->capacity = capacity;
+  }
+  memcpy(t->bytes + t->size, bytes, size);
+  t->bytes[t->size += size] = 0;
+  return 1;
+}
+struct node { struct node *next; char *name; };
+struct reader { long at, records, lines; unsigned checksum; };
+OPAQUE void advance(struct reader *r) {
+  r->at += packet[r->at], r->records++, r->lines += 2;
+  r->checksum = r->checksum * 31 + r->records;
+}
+
+CASE(counter) {
+  for (struct reader r = {0}; r.at < 60;) // error: r.at stays 12.*r.records grows by 1
+    advance(&r);
+}
+CASE(printed_counter) {
+  unsigned count = 0;
+  STUCK // error
+    printf("%u\n", count++);
+}
+CASE(vector) {
+  struct text t = {0};
+  STUCK // error: t.size grows by 3
+    if (!append(&t, "a", 1) || !append(&t, "bc", 2))
+      return;
+}
+CASE(formatted_counter) {
+  struct text t = {0};
+  char name[20];
+  int count = 0;
+  STUCK // error
+    snprintf(name, sizeof name, "%d", count++), append(&t, name, strlen(name));
+}
+CASE(exact_size) {
+  int *items = 0, count = 0;
+  STUCK // error
+    items = realloc(items, ++count * sizeof *items), items[count - 1] = at;
+  keep((long)items);
+}
+CASE(list) {
+  struct node *first = 0, *last = 0;
+  STUCK { // error: the heap grows
+    struct node *n = calloc(1, sizeof *n);
+    if (!n || !(n->name = strdup("a")))
+      return;
+    last = *(last ? &last->next : &first) = n;
+  }
+  keep((long)first);
+}
+CASE(size_limit) {
+  struct text t = {0};
+  STUCK // warning: t.size grows by 1
+    if (t.size > INT32_MAX || !append(&t, "a", 1))
+      return;
+}
+CASE(passed_bound) {
+  for (long block = 0; keep(block++) != -1;) // warning: block grows by 1
+    ;
+}
+CASE(walks_to_the_end) {
+  struct node first = {0};
+  STUCK { // warning
+    struct node *n = &first;
+    while (n->next)
+      n = n->next;
+    n->next = calloc(1, sizeof *n);
+  }
+  keep((long)&first);
+}

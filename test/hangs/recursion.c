@@ -1,0 +1,29 @@
+// An exhausted stack is reported with its cycle of calls. It violates termination only if the recursion is infinite.
+// RUN: for level in -O0 -O2; do %monitored -g $level %s -o %t && %python %S/Inputs/ways.py %s %t || exit; done
+// RUN: %monitored -g -fsanitize=address %s -o %t && %python %S/Inputs/ways.py %s %t
+#include "Inputs/ways.h"
+
+#define RUNS(call) { keep(call); } OPAQUE
+long ring(int), deeper(int, int), ping(int), down(long), consume(long *), on_stack(int *), worker(int);
+
+CASE(ring) RUNS(ring(0))
+long ring(int at) { return keep(ring((at + 1) % 3)); } // error: infinite recursion: the arguments repeat.*cycle of 3 calls
+
+CASE(depth) RUNS(deeper(5, 0))
+long deeper(int at, int depth) { return at ? keep(deeper(at, depth + 1)) : depth; } // error: arguments that decide it repeat
+
+CASE(tail_calls) RUNS(ping(1))
+long pong(int n) { return ping(n); } OPAQUE long ping(int n) { return pong(n); } // error: infinite.*ping calls pong\(n = 1\)
+
+CASE(local_variable) RUNS(on_stack(&one))
+long on_stack(int *p) { int copy = *p; return copy ? on_stack(&copy) : 0; } // error: infinite recursion
+
+CASE(finite) RUNS(down(1e9))
+long down(long n) { return n ? keep(down(n - 1)) : 0; } // error: arguments do not repeat.*SUMMARY: TransVer: stack-overflow
+
+CASE(finite_in_memory) RUNS(consume(&(long){1e9}))
+long consume(long *n) { return --*n ? keep(consume(n)) : 0; } // error: but other state changes.*TransVer: stack-overflow
+
+static void *start(void *unused) { return (void *)worker(1); }
+CASE(thread) RUNS((pthread_create(&(pthread_t){0}, 0, start, 0), pause()))
+long worker(int n) { return keep(worker(n)); } // error: infinite recursion
