@@ -15,6 +15,9 @@ target_compile_options(hang-machine PRIVATE -O2)
 set_target_properties(hang-machine transver-hang-analyzer PROPERTIES POSITION_INDEPENDENT_CODE OFF)
 target_link_options(transver-hang-analyzer PRIVATE -no-pie)
 link_llvm_parts(transver-hang-analyzer debuginfodwarf object x86desc x86disassembler x86info)
+if(HAS_OWN_LLVM)
+  target_link_options(transver-hang-analyzer PRIVATE -static-libstdc++ -static-libgcc)
+endif()
 set_target_properties(transver-hang-analyzer PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_LIBRARY_OUTPUT_DIRECTORY})
 
 install(TARGETS transver-loops transver-hang-analyzer

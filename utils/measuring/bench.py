@@ -5,7 +5,7 @@ instructions  the same as instruction counts from valgrind, which do not depend 
 linear        whether the ratio of times grows with the size of a generated program
 run           instrumented programs at -O2, compared with -fsanitize=signed-integer-overflow
 monitors      zlib, Lua and SQLite's speed test with monitors, compared with the sanitizers
-termination   the programs of `run`, and two that write through pointers, with termination monitors
+termination   the same programs and a fuzz target with the hang detector, compared with plain builds
 shadows       CBMC's time for termination with shadow=live and shadow=all
 latency       the time until `check` has reported an easy violation, compared with plain CBMC and libFuzzer
 answers       how many default properties `check` decides in 15 seconds
@@ -231,15 +231,10 @@ def run(tools, args, folder):
 
 
 def termination(tools, args, folder):
-    print("### Monitors of termination at -O2\n")
-    source, ways = harness.ROOT / "utils/real-programs/kernels.c", [folder / "plain", folder / "monitored"]
-    measure([tools.clang, "-O2", source, "-o", ways[0]])
-    measure([pathlib.Path(args.build) / "bin/transver-cc", "--property", "termination", "-O2", source, "-o", ways[1]])
-    rows = []
-    for kernel in (*KERNELS, "dot", "tally"):
-        plain, watched = (seconds for seconds, _ in in_turn([[way, kernel] for way in ways], args.runs))
-        rows.append([kernel, f"{plain:.2f} s", f"{watched:.2f} s", f"{watched / plain:.2f}"])
-    table(["program", "plain", "termination", "ratio"], rows)
+    print("### The hang detector at -O2, relative to the plain program\n")
+    table(["program", "build time", "target", "run time", "target", "peak memory", "target"],
+          ([title, *against(build, 1.3), *against(run, 1.1), *against(memory, 1.1)]
+           for title, build, run, memory in monitors.hang_detector(tools, args, folder)))
 
 
 HARNESS = """void reach_error(void) { __CPROVER_assert(0, "reach_error"); }
@@ -298,7 +293,7 @@ def main():
     parser.add_argument("--programs", type=pathlib.Path, default=harness.ROOT / "test/programs",
                         help="for answers, a folder with one program per C file (default: test/programs)")
     parser.add_argument("--afl", type=int, metavar="SECONDS", help="for answers, also run AFL++ on each program")
-    usual = ["transform", "linear", "monitors", "latency", "answers", "rerun"]
+    usual = ["transform", "linear", "monitors", "termination", "latency", "answers", "rerun"]
     parser.add_argument("parts", nargs="*", default=usual, help=f"see above (default: {', '.join(usual)})")
     args = parser.parse_args()
     args.properties = args.property.split(",") if args.property else list(TIME_TARGETS)

@@ -1,4 +1,4 @@
-"""The part `monitors` of `measure bench`: real programs with monitors and with sanitizers."""
+"""The parts `monitors` and `termination` of `measure bench`: real programs with monitors and with sanitizers."""
 import concurrent.futures
 import os
 import statistics
@@ -33,19 +33,23 @@ def build(tools, name, sources, program):
     return program
 
 
+def cpu(usage):
+    return usage.ru_utime + usage.ru_stime
+
+
 def together(commands):
-    """Returns the CPU seconds of each command. They share one core, so changes in its speed affect all alike."""
+    """Returns the resource usage of each command. They share one core, so changes in its speed affect all alike."""
     core = min(os.sched_getaffinity(0))
-    processes = [subprocess.Popen(command, stdout=subprocess.DEVNULL, preexec_fn=lambda: os.sched_setaffinity(0, {core}))
-                 for command in commands]
-    seconds = []
+    processes = [subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
+                                  preexec_fn=lambda: os.sched_setaffinity(0, {core})) for command in commands]
+    usages = []
     for process in processes:
         _, status, usage = os.wait4(process.pid, 0)
         process.returncode = os.waitstatus_to_exitcode(status)
         if process.returncode:
             raise harness.Fail(f"exit status {process.returncode}: {process.args[0]}")
-        seconds.append(usage.ru_utime + usage.ru_stime)
-    return seconds
+        usages.append(usage)
+    return usages
 
 
 def compare(tools, args, folder):
@@ -58,7 +62,23 @@ def compare(tools, args, folder):
         runs = [{} for _ in range(args.runs)]
         for run in runs:
             for group in GROUPS:
-                run.update(zip(group, together([[built[name].result(), *arguments] for name in group])))
+                run.update(zip(group, map(cpu, together([[built[name].result(), *arguments] for name in group]))))
         rows.append([title, *(f"{statistics.median(run[name] for run in runs):.2f} s" for name in BUILDS),
                      *(f"{statistics.median(run[ours] / run[other] for run in runs):.2f}" for ours, other in RATIOS)])
     return ["program", *BUILDS, *(f"{ours} to {other}" for ours, other in RATIOS)], rows
+
+
+def hang_detector(tools, args, folder):
+    """Yields each workload with its ratios of build time, run time and peak memory. They include the analyzer."""
+    compilers = {folder / "plain": [tools.clang],
+                 folder / "monitored": [tools.transver.with_name("transver-cc"), "--property=termination"]}
+    programs = workloads()
+    programs["zlib under libFuzzer"] = (
+        ["-fsanitize=fuzzer", *programs["zlib"][0][:-1], harness.ROOT / "utils/real-programs/fuzz-inflate.c"],
+        ["-seed=1", "-runs=20000"])
+    for title, (sources, arguments) in programs.items():
+        plain, monitored = together([[*compiler, "-O2", "-w", *sources, "-lm", "-o", program]
+                                     for program, compiler in compilers.items()])
+        runs = [together([[program, *arguments] for program in compilers]) for _ in range(args.runs)]
+        yield (title, cpu(monitored) / cpu(plain), statistics.median(cpu(new) / cpu(old) for old, new in runs),
+               statistics.median(new.ru_maxrss / old.ru_maxrss for old, new in runs))

@@ -1,5 +1,5 @@
 /* Compute kernels for utils/measure bench, in the type T (int, long). No operation overflows.
- * usage: kernels matrix|sort|scan|mod|grid|dot|tally */
+ * usage: kernels matrix|sort|scan|mod|grid */
 #include <stdio.h>
 #include <string.h>
 
@@ -100,33 +100,11 @@ static T cells(void) {
   return sum;
 }
 
-static void product(T *result, T x[N][N], T y[N][N], T row, T column) {
-  *result = 0;
-  for (T k = 0; k < N; k++)
-    *result += x[row][k] * y[k][column];
-}
-static T dot(void) {
-  for (T i = 0; i < N * N; i++)
-    a[i / N][i % N] = draw(100), b[i / N][i % N] = draw(100);
-  for (T round = 0; round < 16; round++)
-    for (T i = 0; i < N * N; i++)
-      product(&c[i / N][i % N], a, b, i / N, i % N);
-  return c[3][4];
-}
-
-/* The worst case for a monitor: no counter, and enough writes to fill its log. */
-static T tally(void) {
-  T *counts = list;
-  while (counts[0] < 300000)
-    counts[draw(60)]++;
-  return counts[1];
-}
-
 int main(int argc, char **argv) {
   static const struct {
     const char *name;
     T (*run)(void);
-  } kernels[] = {{"matrix", matrix}, {"sort", sort}, {"scan", scan}, {"mod", mod}, {"grid", cells}, {"dot", dot}, {"tally", tally}};
+  } kernels[] = {{"matrix", matrix}, {"sort", sort}, {"scan", scan}, {"mod", mod}, {"grid", cells}};
   for (unsigned i = 0; i < sizeof kernels / sizeof *kernels; i++)
     if (argc > 1 && !strcmp(argv[1], kernels[i].name)) {
       printf("%ld\n", (long)kernels[i].run());

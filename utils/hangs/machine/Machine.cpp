@@ -239,7 +239,8 @@ Label Machine::labelOfSum(Value A, Value B) {
     std::swap(A, B);
   // The optimizer may add the distance between two objects to a pointer.
   if (A.L == Buffer)
-    return B.L == Unknown || (!B.L && isInt<24>(SignExtend64(B.Bits, 8 * Word)))
+    return B.L == Unknown ||
+                   (!B.L && isIntN(24 + Word, SignExtend64(B.Bits, 8 * Word)))
                ? Buffer
                : Unknown;
   const Block *Around = A.L ? nullptr : Mem.blockAt(A.Bits);

@@ -64,23 +64,26 @@ CallInst *insertAssembly(IRBuilder<> &B, const Twine &Text,
     Types.push_back(Operand->getType());
     Operands.push_back(Operand);
   }
-  Type *Result = Constraints.contains('=') ? Types[0] : B.getVoidTy();
+  Type *Result = Constraints.contains('=') ? B.getInt32Ty() : B.getVoidTy();
   CallInst *Call = B.CreateCall(
       InlineAsm::get(FunctionType::get(Result, Types, false), Text.str(),
                      Constraints, /*hasSideEffects=*/true),
       Operands);
+  if (Constraints.contains('*'))
+    Call->addParamAttr(0, Attribute::get(B.getContext(), Attribute::ElementType,
+                                         B.getInt32Ty()));
   Call->setDoesNotThrow();
   return Call;
 }
 
 void markLoad(Instruction &Load, Value *Pointer, unsigned Prefix) {
   IRBuilder<> B(&Load);
-  Pointer = B.CreatePointerCast(
-      Pointer, PointerType::get(B.getInt8Ty(),
-                                Pointer->getType()->getPointerAddressSpace()));
-  insertAssembly(B, ".byte " + Twine(Prefix) + "; nopl $0", "*m", Pointer)
-      ->addParamAttr(0, Attribute::get(B.getContext(), Attribute::ElementType,
-                                       B.getInt8Ty()));
+  insertAssembly(
+      B, ".byte " + Twine(Prefix) + "; nopl $0", "*m",
+      B.CreatePointerCast(
+          Pointer,
+          PointerType::get(B.getInt32Ty(),
+                           Pointer->getType()->getPointerAddressSpace())));
 }
 
 bool hasCall(const BasicBlock *Block) {
@@ -126,8 +129,9 @@ const DILocation *locationOf(const Cycle &C, const CycleInfo &Cycles) {
 class FunctionInstrumenter {
 public:
   FunctionInstrumenter(Function &F, FunctionAnalysisManager &Analyses,
-                       SetVector<LoadInst *> &Polls)
-      : F(F), Analyses(Analyses), Polls(Polls),
+                       SetVector<LoadInst *> &Polls,
+                       const DenseSet<Function *> &Earlier)
+      : F(F), Analyses(Analyses), Polls(Polls), Earlier(Earlier),
         Outside(djbHash(F.getName()) << marker::LoopBits), Last(Outside) {}
 
   void run() {
@@ -137,7 +141,8 @@ public:
     markInstructions();
     SmallVector<AllocaInst *, 8> Counters;
     for (const CountedLoop &L : Loops)
-      Counters.push_back(count(L));
+      if (AllocaInst *Counter = count(L); L.IsLeaf)
+        Counters.push_back(Counter);
     for (BasicBlock *Block : Exits) {
       const Cycle *Around = Cycles.getCycle(Block);
       IRBuilder<> B(&*Block->getFirstInsertionPt());
@@ -234,6 +239,19 @@ private:
     return B.CreateAlloca(B.getInt32Ty());
   }
 
+  /// Returns a block through which each iteration passes once. Many loops, such
+  /// as hash lookups, usually end before they reach their latch.
+  BasicBlock *countingBlock(const Cycle &C) const {
+    SmallSetVector<BasicBlock *, 2> Latches;
+    for (BasicBlock *Before : predecessors(C.getHeader()))
+      if (contains(C, Before))
+        Latches.insert(Before);
+    return !F.hasOptNone() && Latches.size() == 1 &&
+                   Cycles.getCycle(Latches[0]) == &C
+               ? Latches[0]
+               : C.getHeader();
+  }
+
   AllocaInst *count(const CountedLoop &L) {
     AllocaInst *Counter = createCounter();
     for (BasicBlock *Entry : L.C->entries())
@@ -241,8 +259,8 @@ private:
         if (IRBuilder<> B(Before->getTerminator()); !contains(*L.C, Before))
           B.CreateStore(B.getInt32((L.IsLeaf ? FirstLeafTick : FirstTick) *
                                    HangCounterStep),
-                        Counter);
-    insertTick(&*L.C->getHeader()->getFirstInsertionPt(), Counter, L);
+                        Counter, /*isVolatile=*/!L.IsLeaf);
+    insertTick(&*countingBlock(*L.C)->getFirstInsertionPt(), Counter, L);
     return Counter;
   }
 
@@ -260,24 +278,29 @@ private:
     const bool Is64 = F.getParent()->getDataLayout().getPointerSize() == 8;
     const StringRef Stack = Is64 ? "(%rsp), %rsp" : "(%esp), %esp",
                     Word = Is64 ? "${0:q}" : "$0";
+    // Only a short iteration is worth a register.
     std::string Text;
     raw_string_ostream(Text)
         << ".byte " << unsigned(marker::HeadPrefix) << "; subl $$"
-        << unsigned(HangCounterStep) << ", $0; jb .Ltick${:uid}\n"
+        << unsigned(HangCounterStep) << (L.IsLeaf ? ", $0" : ", $1")
+        << "; jb .Ltick${:uid}\n"
         << ".Lhead${:uid}: .subsection 1\n"
-        << ".Ltick${:uid}: lea -128" << Stack << "; push " << Word
-        << "; call __transver_tick; .byte 0xeb, " << sizeof(HangLoop)
-        << "; .long .Lhead${:uid} - ., .Lwhere${:uid} - ., " << L.First << ", "
-        << L.Last << "; .byte " << unsigned(L.IsBounded) << "; pop " << Word
-        << "; lea 128" << Stack << "; jmp .Lhead${:uid}; .previous\n"
+        << ".Ltick${:uid}: " << (L.IsLeaf ? "" : "movl $1, $0; ") << "lea -128"
+        << Stack << "; push " << Word << "; call __transver_tick; .byte 0xeb, "
+        << sizeof(HangLoop) << "; .long .Lhead${:uid} - ., .Lwhere${:uid} - ., "
+        << L.First << ", " << L.Last << "; .byte " << unsigned(L.IsBounded)
+        << "; pop " << Word << "; lea 128" << Stack
+        << (L.IsLeaf ? "" : "; movl $0, $1")
+        << "; jmp .Lhead${:uid}; .previous\n"
         << ".pushsection .rodata.str1.1, \"aMS\", @progbits, 1\n"
         << ".Lwhere${:uid}: .asciz " << quoteForAssembly(Location)
         << "; .popsection";
-    const bool IsVolatile = !L.C;
-    B.CreateStore(
-        insertAssembly(B, Text, "=r,0,~{flags}",
-                       B.CreateLoad(B.getInt32Ty(), Counter, IsVolatile)),
-        Counter, IsVolatile);
+    if (L.IsLeaf)
+      B.CreateStore(insertAssembly(B, Text, "=r,0,~{flags}",
+                                   B.CreateLoad(B.getInt32Ty(), Counter)),
+                    Counter);
+    else
+      insertAssembly(B, Text, "=&r,=*m,~{flags}", Counter);
   }
 
   void markInstructions() {
@@ -295,7 +318,7 @@ private:
           if (Operand->getType()->isPointerTy())
             markLoad(I, Operand, marker::VolatilePrefix);
       // A cycle of tail calls would neither count nor exhaust the stack.
-      if (!Call->isMustTailCall())
+      if (!Call->isMustTailCall() && !Earlier.count(Call->getCalledFunction()))
         Call->setTailCall(false);
       // longjmp() forms a loop whose head follows setjmp().
       if (Call->canReturnTwice()) {
@@ -325,6 +348,7 @@ private:
   Function &F;
   FunctionAnalysisManager &Analyses;
   SetVector<LoadInst *> &Polls;
+  const DenseSet<Function *> &Earlier; ///< Those that are instrumented already.
   CycleInfo Cycles;
   const uint32_t Outside; ///< The number of the code outside of all loops.
   uint32_t Last;
@@ -401,10 +425,12 @@ struct CountLoops : PassInfoMixin<CountLoops> {
     // Not every sanitizer invalidates what it has changed.
     Inner.clear();
     SetVector<LoadInst *> Polls;
+    DenseSet<Function *> Earlier;
     for (Function &F : M)
       if (!F.isDeclaration() && !F.hasFnAttribute(Attribute::Naked) &&
           !F.hasFnAttribute(Attribute::DisableSanitizerInstrumentation)) {
-        FunctionInstrumenter(F, Inner, Polls).run();
+        FunctionInstrumenter(F, Inner, Polls, Earlier).run();
+        Earlier.insert(&F);
         Inner.clear(F, F.getName());
       }
     for (LoadInst *Load : Polls)

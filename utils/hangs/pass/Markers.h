@@ -5,7 +5,7 @@
 // and that have no effect. Unlike a table, these need no relocations, and
 // survive stripping and link-time optimization.
 //
-//   ds sub $HangCounterStep, %reg; jb   the head of a loop
+//   ds sub $HangCounterStep, N; jb      the head of a loop
 //   nopl ID(%rcx)                       a block that follows a loop
 //   nopl WIDTHS(%rdx)                   the entry of an instrumented function
 //   ds nopl ADDRESS                     a volatile or atomic load follows

@@ -49,7 +49,7 @@ enum { STAMP_BITS = 10, STAMP_MASK = (1 << STAMP_BITS) - 1 };
 enum { FIRST_LEVEL = 8, LAST_LEVEL = 13, OLD = 14, IGNORED = 15 };
 
 /* Times are in microseconds of the thread's CPU time. */
-enum { FIRST_PROBE = 100000, FIRST_TEST_PROBE = 1000, FIRST_WARNING = 700000 };
+enum { FIRST_PROBE = 200000, FIRST_TEST_PROBE = 1000, FIRST_WARNING = 700000 };
 /* The analyzer emulates about 25 instructions per microsecond. */
 enum { MIN_BUDGET = 100000, LARGE_BUDGET = 30000000 };
 
@@ -176,7 +176,7 @@ static void examine_if_due(struct tick_frame *frame, struct activation *loop) {
     loop->start += age;
   if (age < loop->next_age)
     return;
-  loop->next_age = age < FIRST_PROBE ? FIRST_PROBE : age < 2 * FIRST_PROBE ? FIRST_WARNING / 2 : 2 * age;
+  loop->next_age = age < FIRST_PROBE / 2 ? FIRST_PROBE / 2 : age < FIRST_WARNING ? FIRST_WARNING : 2 * age;
   examine(frame, loop, age,
           settings->is_test || settings->describes_progress ? 5 * MIN_BUDGET + 4 * age
                                                             : MIN_BUDGET + age / 2);
