@@ -23,6 +23,15 @@ CASE(selects_pointer) {
   for (long n = 0; !done;)
     *(int *)keep((long)(n++ == LATE ? &done : &other)) = 1;
 }
+static _Thread_local long of_thread;
+CASE(thread_local) {
+  while (keep(of_thread++) < LATE)
+    ;
+}
+CASE(descriptor_position) {
+  for (int file = fileno(tmpfile()); write(file, "a", 1) == 1 && lseek(file, 0, SEEK_CUR) < LATE;)
+    ;
+}
 CASE(floating_point) {
   for (double x = 0; x < LATE; x += one)
     keep(0);
