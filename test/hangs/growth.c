@@ -49,6 +49,23 @@ CASE(formatted_counter) {
   STUCK // error
     snprintf(name, sizeof name, "%d", count++), append(&t, name, strlen(name));
 }
+OPAQUE void log_line(const char *format, ...) {
+  char line[80];
+  __builtin_va_list values;
+  __builtin_va_start(values, format);
+  vsnprintf(line, sizeof line, format, values);
+  fputs(line, stdout);
+}
+CASE(logged_counter) {
+  int count = 0;
+  STUCK // error
+    log_line("record %d\n", count++);
+}
+CASE(beyond_the_end) {
+  FILE *file = tmpfile();
+  for (char kind = 0; kind != 'E'; fseek(file, 10, SEEK_CUR)) // warning
+    keep(fread(&kind, 1, 1, file));
+}
 CASE(exact_size) {
   int *items = 0, count = 0;
   STUCK // error

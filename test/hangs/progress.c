@@ -1,10 +1,12 @@
 // What looks like a mere counter or buffer ends these loops. A timer stops each after it has been examined.
 // SLOW: a warning comes only after most of a second.
-// RUN: for level in -O0 -O2; do %monitored -g $level %s -o %t && %python %S/Inputs/ways.py %s %t || exit; done
+// RUN: for level in -O0 -O2; do %monitored -g $level %s -lm -o %t && %python %S/Inputs/ways.py %s %t || exit; done
 #include "Inputs/ways.h"
+#include <fenv.h>
 
 static void *stop(void *unused) { await_examination(getpid()), _exit(0); }
 __attribute__((constructor)) static void start(void) { pthread_create(&(pthread_t){0}, 0, stop, 0); }
+double product;
 #define LATE 40000000000
 
 OPAQUE void attempt(long *attempts) { if (++*attempts == LATE) exit(0); }
@@ -35,6 +37,14 @@ CASE(descriptor_position) {
 CASE(floating_point) {
   for (double x = 0; x < LATE; x += one)
     keep(0);
+}
+CASE(temporary_allocations) {
+  for (long n = 0; keep(n) < LATE; n++)
+    free((void *)keep((long)malloc(8)));
+}
+CASE(floating_point_flags) {
+  for (double x = 1; !fetestexcept(FE_OVERFLOW);)
+    product = x *= 1.000000001;
 }
 CASE(library_state) {
   while (rand() || rand())

@@ -13,7 +13,7 @@ CASE(depth) RUNS(deeper(5, 0))
 long deeper(int at, int depth) { return at ? keep(deeper(at, depth + 1)) : depth; } // error: arguments that decide it repeat
 
 CASE(tail_calls) RUNS(ping(1))
-long pong(int n) { return ping(n); } OPAQUE long ping(int n) { return pong(n); } // error: infinite.*ping calls pong\(n = 1\)
+long pong(int n) { return ping(n); } OPAQUE long ping(int n) { return pong(n); } // error: infinite recursion
 
 CASE(local_variable) RUNS(on_stack(&one))
 long on_stack(int *p) { int copy = *p; return copy ? on_stack(&copy) : 0; } // error: infinite recursion
@@ -23,6 +23,18 @@ long down(long n) { return n ? keep(down(n - 1)) : 0; } // error: arguments do n
 
 CASE(finite_in_memory) RUNS(consume(&(long){1e9}))
 long consume(long *n) { return --*n ? keep(consume(n)) : 0; } // error: but other state changes.*TransVer: stack-overflow
+
+long guarded(char *base), even(long);
+CASE(stack_guard) RUNS(guarded(__builtin_frame_address(0)))
+long guarded(char *base) { return base - (char *)__builtin_frame_address(0) < 1 << 30 ? keep(guarded(base)) : 0; } // error: TransVer: stack-overflow
+
+#ifdef __OPTIMIZE__
+#define DEPTH 100000000
+#else
+#define DEPTH 100
+#endif
+CASE(finite_tail_calls) RUNS(even(DEPTH))
+long odd(long n) { return n ? even(n - 1) : 0; } OPAQUE long even(long n) { return n ? odd(n - 1) : 1; }
 
 static void *start(void *unused) { return (void *)worker(1); }
 CASE(thread) RUNS((pthread_create(&(pthread_t){0}, 0, start, 0), pause()))

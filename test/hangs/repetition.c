@@ -67,13 +67,15 @@ CASE(prints) {
 }
 CASE(end_of_file) {
   FILE *file = tmpfile();
-  for (char byte = 0; byte != '\n';) // error
-    keep(fread(&byte, 1, 1, file));
+  for (char byte = 0; keep(byte) != '\n' && keep(byte) != '\r';) // error
+    if (fread(&byte, 1, 1, file))
+      keep(0);
 }
 CASE(seeks_back) {
   FILE *file = fopen("/proc/self/exe", "r");
   for (char header[10]; fread(header, 10, 1, file) == 1;) // error
-    fseek(file, -10, SEEK_CUR);
+    if (fseek(file, 0, SEEK_END) || fseek(file, 0, SEEK_SET))
+      break;
 }
 
 static volatile sig_atomic_t interrupted;

@@ -42,6 +42,15 @@ CASE(locked_flag) {
 CASE(data_race) {
   for (start(); !plain;); // warning: in a data race
 }
+static int try_take(void) { return __sync_synchronize(), plain ? keep(1) : 0; }
+CASE(barrier) {
+  for (start(); !try_take();); // warning: in a data race
+}
+CASE(endless_worker) {
+  for (start();;); // warning: another thread cancels it or exits
+}
+static void close_input(int number) { close(0); }
+CASE(timer_closes) { for (in_a_second(close_input); read(0, &plain, 1) == 0;); }
 static void set_plain(int number) { plain = number; }
 CASE(plain_handler_flag) { for (signal(SIGUSR1, set_plain), in_a_second(set_plain); !plain;) keep(0); }
 static void finish(int number) { printf("%d\n", number), exit(0); }

@@ -14,7 +14,7 @@ enum { HangCounterStep = 1 << 14 };
 /* Follows the call of __transver_tick, after a jump of two bytes. */
 struct __attribute__((packed)) HangLoop {
   int32_t Head, Location; /* relative to these members; the latter is "FILE:LINE:COLUMN" */
-  uint32_t First, Last;   /* the numbers of this loop and of the last one within it */
+  uint32_t First, Last;   /* the numbers of this loop and of the last one within it; 0 for a tail call */
   uint8_t IsBounded;      /* the compiler has computed a bound on its iterations */
 };
 

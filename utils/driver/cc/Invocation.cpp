@@ -76,7 +76,8 @@ Invocation::Invocation(StringRef Clang, ArrayRef<const char *> Argv) {
   Links =
       HasObjects && !StopsBefore && !Args.hasArg(options::OPT__HASH_HASH_HASH);
   Triple Target = targetOf(Clang, Args);
-  IsHosted = isThisMachine(Target) && !Args.hasArg(options::OPT_ffreestanding);
+  IsHosted = isThisMachine(Target) &&
+             !Args.hasArg(options::OPT_ffreestanding, options::OPT_nostdlib);
   MayBeDynamic = Links && Target.isOSBinFormatELF() &&
                  !Args.hasArg(options::OPT_r, options::OPT_static);
   TakesLibraries =

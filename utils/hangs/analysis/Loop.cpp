@@ -71,7 +71,7 @@ private:
                          Request.SavedRegisters + 2 * M.Word * M.Word},
                         {Result.Start.sp(), Result.Start.sp() + 256}};
       for (const uint64_t Word : movingWords(M.save(), Result.Start))
-        if (Word >= reg::End)
+        if (Word >= reg::End && !Request.DescribesProgress)
           Result.Watched.push_back({Word, Word + 4});
     } else if (End != Event::Unsupported && End != Event::Undefined) {
       Result.Verdict = HangWaiting;
@@ -209,8 +209,10 @@ LoopResult examineLoop(Machine &M, int64_t Budget) {
     Result.Verdict = HangWaiting;
   if (Result.Verdict != HangInfinite)
     return Result;
-  Result.Unless = Handlers.MayLeave ? "a signal handler leaves it"
-                                    : findIntendedEnd(M, Attempt->Found);
+  Result.Unless =
+      Handlers.MayLeave || (Handlers.AffectsFiles && Lib.readsDescriptors())
+          ? "a signal handler ends it"
+          : findIntendedEnd(M, Attempt->Found);
   if (!Result.Unless.empty())
     Result.Verdict = HangNoProgress;
   return Result;

@@ -18,7 +18,7 @@ static std::vector<int> handledSignals(Process &P) {
   std::vector<int> Signals;
   for (int Signal = 1; Signal < int(std::size(P.Request.Handlers)); ++Signal)
     if (const Mapping *Code = P.mappingAt(P.Request.Handlers[Signal]);
-        Code && !(Code->IsSystem && isOneOf(Signal, {32, 33})) &&
+        Code && !isOneOf(Signal, {/*glibc:*/ 32, 33}) &&
         !isOneOf(Signal, {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT}) &&
         !isListed(P.nameAt(P.Request.Handlers[Signal]),
                   "_ZN6fuzzer* __transver*"))
@@ -69,6 +69,7 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
       M.enter(M.P.Request.Handlers[Signal],
               {{uint64_t(Signal)}, {0, Unknown}, {0, Unknown}});
       M.Budget = 200000;
+      M.library().Seen.Disrupts = false;
       bool Exits = false, Jumps = false, IsUnderstood = true;
       const bool IsComplete = explorePaths(M, M.save(), 1, [&](Event End) {
         Exits |= End == Event::Ends;
@@ -80,8 +81,10 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
                                               SIGPIPE, SIGXCPU, SIGXFSZ}),
                  IsTimer = isOneOf(Signal, {SIGALRM, SIGVTALRM, SIGPROF});
       Effects.EndsAtTimeout |=
-          M.P.hasTimer(Signal) && (Jumps || !IsUnderstood || !IsComplete);
+          M.P.hasTimer(Signal) &&
+          (Jumps || M.library().Seen.Disrupts || !IsUnderstood || !IsComplete);
       Effects.MayLeave |= Jumps || (Exits && !IsRequest && !IsTimer);
+      Effects.AffectsFiles |= M.library().Seen.Disrupts && !Exits;
     }
   return Effects;
 }
@@ -100,10 +103,6 @@ static bool endsOnFailure(Machine &M, const Cycle &C, bool MayExit) {
 
 StringRef findIntendedEnd(Machine &M, const Cycle &C) {
   Library &Lib = M.library();
-  if (!M.Mem.FilesRead.empty() && !M.P.Request.IsTest &&
-      (M.Others.HasThreads || (!Lib.HasAFL && M.P.hasWriter(M.Mem.FilesRead))))
-    return "a file that it reads changes";
-
   const SaveAndRestore<int64_t> OwnBudget(M.Budget, 1000000);
   DenseSet<uint64_t> Branches, Polled, Written;
   M.restore(C.First);
@@ -112,13 +111,17 @@ StringRef findIntendedEnd(Machine &M, const Cycle &C) {
     if (IsStore)
       Written.insert(Address);
   };
-  bool Returns = true;
+  bool Returns = true, HasCondition = false;
   for (uint64_t Heads = 0; Heads < C.Heads && Returns;) {
     const Instruction &I = M.next();
     if (I.K == Instruction::Branch && !I.IsSystem && !I.Model)
       Branches.insert(I.PC);
-    if (I.K == Instruction::PollingLoad && M.state().Frames.size() < 2)
-      Polled.insert(M.addressOf(I, false).Bits);
+    HasCondition |= I.K == Instruction::Branch && M.state().Frames.empty();
+    // A barrier has the address 0, and counts at any depth.
+    if (I.K == Instruction::PollingLoad)
+      if (const uint64_t Address = M.addressOf(I, false).Bits;
+          !Address || M.state().Frames.size() < 2)
+        Polled.insert(Address);
     const Event E = M.step();
     Heads += E == Event::Head;
     Returns = E <= Event::Head;
@@ -127,8 +130,18 @@ StringRef findIntendedEnd(Machine &M, const Cycle &C) {
   if (M.Others.HasThreads &&
       any_of(Polled, [&](uint64_t Address) { return !Written.count(Address); }))
     return "another thread changes its condition, in a data race";
-  // A loop that tests little else is meant to exhaust the resource.
-  if ((Lib.Seen.WritesPipe || Branches.size() <= 2) &&
+  if (const Module *Code = M.P.moduleAt(C.First.PC);
+      M.Others.HasThreads &&
+      (!HasCondition || !Code ||
+       Code->File.getBinary()->getData().contains("pthread_cancel")))
+    return "another thread cancels it or exits";
+  // A loop that tests little else is meant to wait for the file, or to exhaust
+  // the resource.
+  const bool IsSimple = Branches.size() <= 2;
+  if (!M.Mem.FilesRead.empty() && !M.P.Request.IsTest && !Lib.HasAFL &&
+      (IsSimple || M.Others.HasThreads || M.P.hasWriter(M.Mem.FilesRead)))
+    return "a file that it reads changes";
+  if ((Lib.Seen.WritesPipe || IsSimple) &&
       endsOnFailure(M, C, /*MayExit=*/Lib.Seen.Outputs))
     return Lib.Seen.Outputs ? "its output fails" : "an allocation fails";
   return "";

@@ -22,6 +22,8 @@ struct HandlerEffects {
   /// Some handler calls longjmp(), or exits on a signal that does not ask the
   /// process to terminate.
   bool MayLeave = false;
+  /// Some handler returns after a system call, such as close().
+  bool AffectsFiles = false;
 };
 
 /// Emulates the program's signal handlers in the state \p At. What they write

@@ -35,12 +35,31 @@ struct ActiveCall {
   std::shared_ptr<State> At = nullptr;
 };
 
+/// Returns true if \p I relates a recent frame to a fixed address near the stack,
+/// as a guard against deep recursion does. Moving frames would defeat it.
+bool measuresStack(Machine &M, const Instruction &I) {
+  if (I.IsSystem || I.First.Size != M.Word ||
+      (I.Rule != Instruction::Compare && I.Rule != Instruction::Subtract))
+    return false;
+  const auto Read = [&](Slice S) {
+    return S.Offset == reg::Operand
+               ? M.peek(M.addressOf(I, false).Bits, M.Word).Bits
+               : M.operand(I, S).Bits;
+  };
+  const AddressRange Recent = {M.state().sp() - 128,
+                               M.state().sp() + (1 << 15)};
+  const uint64_t A = Read(I.First), B = Read(I.Last);
+  return Recent.contains(A) != Recent.contains(B) &&
+         isIntN(M.Word == 8 ? 35 : 27, A - B);
+}
+
 /// Emulates, and returns the calls that are active in the end.
-std::vector<ActiveCall> descend(Machine &M) {
+std::vector<ActiveCall> descend(Machine &M, bool &MeasuresStack) {
   constexpr unsigned MaxDepth = 2500;
   std::vector<ActiveCall> Active;
   for (uint64_t Heads = 0; Active.size() < MaxDepth;) {
     const Instruction &I = M.next();
+    MeasuresStack |= measuresStack(M, I);
     const Event E = M.step();
     const State &S = M.state();
     if (E > Event::Left || S.sp() < M.Mem.Stack.Begin + PageSize)
@@ -53,8 +72,8 @@ std::vector<ActiveCall> descend(Machine &M) {
       Call.ReturnAddress = I.end();
       for (const uint16_t Register : ArgumentRegisters)
         Call.Arguments.push_back(M.get(Register).Bits);
-    } else if (I.K == Instruction::FunctionEntry && !Call.Callee &&
-               M.Word == 8) {
+    } else if (I.K == Instruction::FunctionEntry && I.Immediate &&
+               !Call.Callee && M.Word == 8) {
       Call.Callee = I.PC;
       Call.Arguments.resize(Log2_64(I.Immediate));
       for (size_t N = 0; N < Call.Arguments.size(); ++N)
@@ -111,12 +130,13 @@ RecursionResult examineRecursion(Machine &M, int64_t Budget) {
   M.Target = {Result.Cycle[0].ReturnAddress, /*IsCall=*/true};
   const State Start = M.save();
   M.Budget = Budget / 2;
-  std::vector<ActiveCall> Active = descend(M);
+  bool MeasuresStack = false;
+  std::vector<ActiveCall> Active = descend(M, MeasuresStack);
   if (M.next().K == Instruction::Branch && M.Budget > 0 &&
       M.library().Seen.SkippedFormats) {
     M.library().SkipsFormatting = false;
     M.restore(Start);
-    Active = descend(M);
+    Active = descend(M, MeasuresStack);
   }
   std::vector<size_t> Heads;
   for (size_t N = 0; N < Active.size(); ++N)
@@ -130,7 +150,7 @@ RecursionResult examineRecursion(Machine &M, int64_t Budget) {
   for (size_t K = 1; 2 * K + 1 < Heads.size() && M.Budget > 0; ++K) {
     const ActiveCall &A = Active[Heads[K + 1]], &B = Active[Heads[2 * K + 1]];
     const bool Repeats = A.Call.Arguments == B.Call.Arguments;
-    if (!Result.IsInfinite && (K <= 16 || Repeats))
+    if (!Result.IsInfinite && !MeasuresStack && (K <= 16 || Repeats))
       Result.IsInfinite = recursesForever(M, A, B);
     if (Repeats && !Period)
       Period = K;

@@ -33,16 +33,20 @@ public:
 
   Trend run() {
     C.First = M.save();
-    const uint64_t Allocations = M.library().Seen.Allocations;
+    const auto &Seen = M.library().Seen, Before = Seen;
     record();
-    Allocates = M.library().Seen.Allocations - Allocations >= Paths.size() / 2;
+    Allocates =
+        M.state().countAllocated() + Seen.Reallocations - Before.Reallocations >
+        C.First.countAllocated() + Paths.size() / 2;
     Result.Iterations = Paths.size();
     if (Result.End != Event::Head && Result.End != Event::OutOfBudget)
       return Result;
     for (size_t P = Paths.size() / Trend::MinIterations; P; --P)
       if (std::equal(Paths.begin() + P, Paths.end(), Paths.begin()))
         Result.Period = P;
-    if (!Result.Period || !isPeriodic(Positions))
+    // Seeking further beyond the end of a file is no progress.
+    if (!Result.Period ||
+        (Seen.BytesRead > Before.BytesRead && !isPeriodic(Positions)))
       return Result;
     // Appending to a list or a string may take longer in each iteration.
     IsUniform = isPeriodic(Lengths);
@@ -76,6 +80,11 @@ private:
         M.OnAccess, [&](uint64_t Address, size_t Size, bool IsStore) {
           if (M.Mem.isEmulated(Address) || M.Mem.Shadow.contains(Address) ||
               M.next().Base.Offset == reg::SP)
+            return;
+          // The C library's tables, such as that of digits, are not input.
+          if (const Mapping *Around =
+                  M.next().IsSystem ? M.P.mappingAt(Address) : nullptr;
+              Around && Around->IsSystem && !Around->IsWritable)
             return;
           if (!IsStore)
             addSample(M.next(), 0, Address, !Written.count(Address / 64));

@@ -2,6 +2,8 @@
 
 #include "hangs/machine/Library.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -37,6 +39,9 @@ enum Model : uint8_t {
   CheckedPrintf,
   Fprintf,
   CheckedFprintf,
+  Puts,
+  Fputs,
+  Fwrite,
   Data, ///< Only its address is needed.
 };
 
@@ -60,7 +65,7 @@ constexpr std::pair<Model, const char *> ModeledNames[] = {
     {Synchronizes, "pthread_mutex_* pthread_rwlock_* pthread_spin_* "
                    "pthread_cond_* pthread_barrier_* pthread_testcancel "
                    "pthread_tryjoin_np pthread_kill pthread_setcancel* mtx_* "
-                   "cnd_* aio_* gai_error flockfile ftrylockfile"},
+                   "cnd_* aio_* gai_error flockfile ftrylockfile feof ferror"},
     {Locks, "pthread_mutex_lock"},
     {Unlocks, "pthread_mutex_unlock"},
     {Intercepts, "__interceptor_* ___interceptor_*"},
@@ -74,13 +79,16 @@ constexpr std::pair<Model, const char *> ModeledNames[] = {
     {Memset, "memset __asan_memset __tsan_memset"},
     {Strlen, "strlen"},
     {Strcpy, "strcpy strncpy strcat strncat"},
-    {Sprintf, "sprintf vsprintf vsnprintf __sprintf_chk __vsnprintf_chk"},
-    {Snprintf, "snprintf"},
-    {CheckedSnprintf, "__snprintf_chk"},
+    {Sprintf, "sprintf vsprintf __sprintf_chk"},
+    {Snprintf, "snprintf vsnprintf"},
+    {CheckedSnprintf, "__snprintf_chk __vsnprintf_chk"},
     {Printf, "printf vprintf"},
     {CheckedPrintf, "__printf_chk __vprintf_chk"},
     {Fprintf, "fprintf vfprintf"},
     {CheckedFprintf, "__fprintf_chk __vfprintf_chk"},
+    {Puts, "puts"},
+    {Fputs, "fputs fputs_unlocked"},
+    {Fwrite, "fwrite fwrite_unlocked"},
     // In a test, this is a choice of the woven automaton, and always false.
     {NoModel, "__VERIFIER_nondet_bool"},
     {Data, "stdout _IO_list_all _IO_file_jumps __asan_init "
@@ -132,17 +140,15 @@ struct StreamLayout {
 /// A reallocation of more bytes than this copies lazily, or summarizes.
 constexpr uint64_t MaxCopied = 4096;
 
-/// Returns the number of arguments that \p Format consumes, or nothing if it
-/// writes through one.
-std::optional<unsigned> countConversions(StringRef Format) {
-  unsigned Count = Format.count('*');
-  for (; Format.contains('%'); ++Count) {
+/// Returns true if \p Format has no conversion that writes through its argument.
+bool onlyReadsArguments(StringRef Format) {
+  while (Format.contains('%')) {
     Format = Format.split('%').second.ltrim("0123456789$#-+ '.*hlqLjzt");
     if (Format.consume_front("n"))
-      return std::nullopt;
+      return false;
     Format = Format.substr(1);
   }
-  return Count;
+  return true;
 }
 
 } // namespace
@@ -277,6 +283,7 @@ Event Library::reallocate(Value Pointer, Value Size) {
   if (!Size.L && !Size.Bits)
     return release(Pointer);
   ++Seen.Allocations;
+  ++Seen.Reallocations;
   const Block *Old = blockOf(Pointer);
   if (!Old && !Pointer.L)
     return Event::Unsupported;
@@ -363,27 +370,40 @@ void Library::discardOutput() {
   }
 }
 
-std::optional<Event> Library::print(Value Stream, Value Format) {
+std::optional<Event> Library::putBytes(Value Stream, Value Result) {
   const std::optional<int> Descriptor = descriptorOf(Stream);
-  if (!SkipsFormatting || Fails || !Descriptor || !noteOutput(*Descriptor))
+  if ((Result.L && !SkipsFormatting) || Fails || !Descriptor ||
+      !noteOutput(*Descriptor))
     return std::nullopt;
-  const std::optional<std::string> Text = readString(Format);
-  if (!Text || !countConversions(*Text))
-    return std::nullopt;
-  ++Seen.SkippedFormats;
+  Seen.SkippedFormats += Result.L != Known;
   M.poke(Stream.Bits + StreamLayout(M.Word).Position, 8, {UINT64_MAX});
-  return finish({Text->size(), Unknown});
+  return finish(Result);
 }
 
+std::optional<Event> Library::print(Value Stream, Value Format) {
+  const std::optional<std::string> Text = readString(Format);
+  return Text && onlyReadsArguments(*Text)
+             ? putBytes(Stream, {Text->size(), Unknown})
+             : std::nullopt;
+}
+
+/// Emulates the real function. If an unknown argument stops that, the whole
+/// destination becomes unknown.
 std::optional<Event> Library::printToString(unsigned FormatIndex) {
-  const std::optional<std::string> Text = readString(argument(FormatIndex));
-  const std::optional<unsigned> Count =
-      Text ? countConversions(*Text) : std::nullopt;
-  for (unsigned N = 0; Count && N <= FormatIndex + *Count; ++N)
-    if (argument(N, 4).L)
-      return finish({0, Unknown},
-                    M.fill(argument(0), {0, Unknown}, argument(1)));
-  return std::nullopt;
+  const std::optional<std::string> Text =
+      M.IsAbstract && !IsFormatting ? readString(argument(FormatIndex))
+                                    : std::nullopt;
+  if (!Text || !onlyReadsArguments(*Text))
+    return std::nullopt;
+  const SaveAndRestore<bool> Nested(IsFormatting, true);
+  const State Before = M.save();
+  Event End = Event::None;
+  while (End == Event::None && S.sp() <= Before.sp())
+    End = M.step();
+  if (End < Event::UnknownBranch || End > Event::UnknownTarget)
+    return End;
+  M.restore(Before);
+  return finish({0, Unknown}, M.fill(argument(0), {0, Unknown}, argument(1)));
 }
 
 /// The real function also reads the bytes after a string, which may be unknown.
@@ -399,7 +419,7 @@ const OpenFile *Library::inputFile(Value Descriptor) {
   if (Descriptor.L || !F.IsReadable || F.Index >= reg::MaxFiles)
     return nullptr;
   if (F.K == OpenFile::Null)
-    return &F;
+    return Readers[0] = &F;
   // Two descriptors may share one position.
   if (F.Copy < 0 || FilesWritten.count(F.Inode) ||
       Readers.try_emplace(F.Inode, &F).first->second != &F)
@@ -432,6 +452,7 @@ Event Library::readFile(Value Descriptor, Value To, Value Size,
         pread(F->Copy, Data.Values, Part, From.Bits + Done) != Part ||
         !M.write(To.Bits + Done, Part, Data.Values, Data.Labels))
       return Event::Unsupported;
+  Seen.BytesRead += Count;
   if (Offset && M.OnAccess && Count) // Shows that the input advances.
     M.OnAccess(From.Bits | uint64_t(1) << 62, 1, false);
   if (!Offset)
@@ -458,6 +479,19 @@ Event Library::seekFile(Value Descriptor, Value Offset, Value Whence) {
   return Event::None;
 }
 
+Event Library::describeFile(Value Descriptor, Value To) {
+  const OpenFile *F = inputFile(Descriptor);
+  struct stat Status;
+  if (!F || To.L || fstat(F->Copy, &Status) ||
+      M.fill(To, {0, Unknown}, {sizeof Status}) != Event::None)
+    return Event::Waits;
+  // A program may wait for any other attribute to change.
+  M.poke(To.Bits + offsetof(struct stat, st_mode), 4, {Status.st_mode});
+  M.poke(To.Bits + offsetof(struct stat, st_size), 8, {F->Size});
+  M.set(reg::AX, {});
+  return Event::None;
+}
+
 Event Library::writeFile(Value Descriptor, Value Size) {
   if (Descriptor.L || !noteOutput(Descriptor.Bits))
     return Event::Waits;
@@ -478,6 +512,10 @@ Event Library::systemCall() {
   if (Is(SYS_exit_group, 252) || Is(SYS_exit, 1))
     return Event::Ends;
   if (IgnoresSystemCalls) {
+    Seen.Disrupts |= !Is(SYS_write, 4) && !Is(SYS_wait4, 114) &&
+                     !Is(SYS_rt_sigaction, 174) &&
+                     !Is(SYS_rt_sigprocmask, 175) && !Is(SYS_setitimer, 104) &&
+                     !Is(SYS_alarm, 27);
     M.set(reg::AX, {0, Unknown});
     return Event::None;
   }
@@ -486,6 +524,8 @@ Event Library::systemCall() {
                     Is(SYS_pread64) ? &Fourth : nullptr);
   if (Is(SYS_lseek))
     return seekFile(Argument(0, 4), Argument(1), Argument(2, 4));
+  if (Is(SYS_fstat) || (Is(SYS_newfstatat) && readString(Argument(1)) == ""))
+    return describeFile(Argument(0, 4), Argument(Is(SYS_fstat) ? 1 : 2));
   if (Is(SYS_write, 4))
     return writeFile(Argument(0, 4), Argument(2));
   // For sigsetjmp(). The analysis of handlers does not depend on the mask.
@@ -497,7 +537,7 @@ Event Library::systemCall() {
   return Event::Waits;
 }
 
-std::optional<Event> Library::call(uint8_t Kind) {
+std::optional<Event> Library::applyModel(uint8_t Kind) {
   const Value First = argument(0), Second = argument(1);
   switch (Model(Kind)) {
   case Ignored:
@@ -547,33 +587,39 @@ std::optional<Event> Library::call(uint8_t Kind) {
       return finish(Kind == Strcpy ? First : Value{0, Unknown});
     break;
   case Strlen:
-    if (const auto Result = measureString())
-      return Result;
-    break;
+    return measureString();
   case Snprintf:
   case CheckedSnprintf:
-    if (const auto Result = printToString(Kind == Snprintf ? 2 : 4))
-      return Result;
-    break;
+    return printToString(Kind == Snprintf ? 2 : 4);
   case Printf:
   case CheckedPrintf:
-    if (const auto Result = print(M.peek(resolve("stdout"), M.Word),
-                                  Kind == Printf ? First : Second))
-      return Result;
-    break;
+    return print(M.peek(resolve("stdout"), M.Word),
+                 Kind == Printf ? First : Second);
   case Fprintf:
   case CheckedFprintf:
-    if (const auto Result = print(First, argument(Kind == Fprintf ? 1 : 2)))
-      return Result;
-    break;
+    return print(First, argument(Kind == Fprintf ? 1 : 2));
+  case Puts:
+    return putBytes(M.peek(resolve("stdout"), M.Word), {1, Unknown});
+  case Fputs:
+    return putBytes(Second, {1});
+  case Fwrite:
+    return putBytes(argument(3), Second.L      ? Value{0, Unknown}
+                                 : Second.Bits ? argument(2)
+                                               : Value());
   case NoModel:
   case Intercepts:
   case Data:
     break;
   }
+  return std::nullopt;
+}
+
+std::optional<Event> Library::call(uint8_t Kind) {
+  if (const std::optional<Event> Result = applyModel(Kind))
+    return Result;
   // A sanitizer's interceptor is replaced by the function that it wraps.
   const auto Real = SystemSymbols.find(Interceptors.lookup(S.PC));
-  if (Real == SystemSymbols.end())
+  if (Real == SystemSymbols.end() || Real->first() == "malloc_usable_size")
     return std::nullopt;
   if (Symbol &Sym = Real->second; std::exchange(Sym.IsResolver, false))
     Sym.Address = M.evaluate(Sym.Address, 0).value_or(0);

@@ -31,6 +31,8 @@ public:
   /// Empties the buffers of the streams that write to files.
   void discardOutput();
 
+  bool readsDescriptors() const { return !Readers.empty(); }
+
   bool HasAFL = false;
   /// If set, printf() is not emulated. That is much faster, and works for
   /// unknown arguments, but the result is unknown.
@@ -42,11 +44,14 @@ public:
 
   /// What has been emulated so far, on any path.
   struct {
-    uint64_t Allocations = 0, Outputs = 0, SkippedFormats = 0;
+    uint64_t Allocations = 0, Reallocations = 0, BytesRead = 0, Outputs = 0,
+             SkippedFormats = 0;
     bool WritesPipe = false;
+    bool Disrupts = false; ///< An ignored system call may affect the thread.
   } Seen;
 
 private:
+  std::optional<Event> applyModel(uint8_t Model);
   Value argument(unsigned Index, uint16_t Size = 0);
   Event finish(Value Result, Event Effect = Event::None);
   uint64_t resolve(llvm::StringRef Name);
@@ -61,6 +66,8 @@ private:
   bool noteOutput(int Descriptor);
   std::optional<Event> print(Value Stream, Value Format);
   std::optional<Event> printToString(unsigned FormatIndex);
+  std::optional<Event> putBytes(Value Stream, Value Result);
+  Event describeFile(Value Descriptor, Value To);
   std::optional<Event> measureString();
   const OpenFile *inputFile(Value Descriptor);
   Event readFile(Value Descriptor, Value To, Value Size, const Value *Offset);
@@ -75,6 +82,7 @@ private:
   llvm::DenseSet<uint64_t> FilesWritten;              ///< Inodes.
   llvm::DenseMap<uint64_t, const OpenFile *> Readers; ///< By inode.
   std::vector<uint64_t> OutputStreams;
+  bool IsFormatting = false;
 };
 
 } // namespace transver::hangs

@@ -243,7 +243,7 @@ Label Machine::labelOfSum(Value A, Value B) {
                    (!B.L && isIntN(24 + Word, SignExtend64(B.Bits, 8 * Word)))
                ? Buffer
                : Unknown;
-  const Block *Around = A.L ? nullptr : Mem.blockAt(A.Bits);
+  const Block *Around = A.L ? nullptr : Mem.pointeeOf(A.Bits);
   if (!Around)
     return Unknown;
   S.summarize(*Around);
@@ -580,11 +580,13 @@ inline Event Machine::execute(const Instruction &I) {
     break;
   case Instruction::FunctionEntry:
     if (!S.Frames.empty())
-      S.Frames.back().IsInstrumented = true;
+      S.Frames.back().IsInstrumented = I.Immediate;
     break;
   case Instruction::VolatileLoad:
-    if (Others.HasThreads || Others.HasHandlers)
-      Volatile.insert(addressOf(I, false).Bits & INT64_MAX);
+    V = addressOf(I, false);
+    if (const Mapping *Around = P.mappingAt(V.Bits);
+        Others.HasThreads || Others.HasHandlers || (Around && Around->IsShared))
+      Volatile.insert(V.Bits & INT64_MAX);
     break;
   case Instruction::Nop:
   case Instruction::PollingLoad:

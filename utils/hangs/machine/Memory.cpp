@@ -169,7 +169,7 @@ bool Memory::joinBytes(LabeledBytes<N> &Into, const LabeledBytes<N> &From,
       continue;
     const Value A = Into.get({At, Word}, Word), B = From.get({At, Word}, Word);
     const auto IsPointer = [&](Value V) {
-      return V.L == Buffer || (V.L == Known && blockAt(V.Bits));
+      return V.L == Buffer || (V.L == Known && pointeeOf(V.Bits));
     };
     if (IsPointer(A) && IsPointer(B)) {
       for (const Value V : {A, B})

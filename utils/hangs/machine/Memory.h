@@ -55,6 +55,11 @@ public:
   const Block &addBlock(uint64_t Begin, uint64_t Size);
   /// Returns the block that contains \p Address or ends there, or null.
   const Block *blockAt(uint64_t Address) const;
+  /// Like blockAt(), for a value that may also be an integer.
+  const Block *pointeeOf(uint64_t Value) const {
+    const Block *B = blockAt(Value);
+    return B && (Value > UINT32_MAX || Value == B->Begin) ? B : nullptr;
+  }
   /// Returns the number of calls of addBlock().
   unsigned countProcessBlocks() const { return ProcessBlocks; }
   bool isEmulated(uint64_t Address) const { return Heap.contains(Address); }

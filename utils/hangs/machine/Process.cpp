@@ -149,7 +149,7 @@ void Process::forEachSymbol(function_ref<void(StringRef, Symbol, bool)> Visit) {
   DenseSet<uint64_t> Seen;
   for (const StringRef Names :
        {"", "libclang_rt* libasan* libtransver* libjemalloc* libtcmalloc*",
-        "libc.so* libc-2* libpthread*"})
+        "libc.so* libc-2* libm.so* libm-2* libpthread*"})
     for (const Mapping &M : Mappings)
       if ((M.Path == Executable ||
            isListed(sys::path::filename(M.Path), Names)) &&

@@ -21,6 +21,7 @@
 #include <array>
 #include <cstring>
 #include <memory>
+#include <numeric>
 #include <set>
 
 namespace transver::hangs {
@@ -169,6 +170,9 @@ struct State {
   bool isAllocated(const Block &B) const {
     return !B.Class ||
            (B.Index < Used[B.Class] && !Freed.count({B.Class, B.Index}));
+  }
+  size_t countAllocated() const {
+    return std::accumulate(Used.begin(), Used.end(), 0u) - Freed.size();
   }
   bool isSummarized(uint64_t Address) const {
     for (const Block *B : Summarized)

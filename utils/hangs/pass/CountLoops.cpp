@@ -16,6 +16,7 @@
 #include "llvm/Analysis/CycleAnalysis.h"
 #include "llvm/Analysis/LoopInfo.h"
 #include "llvm/Analysis/ScalarEvolution.h"
+#include "llvm/Analysis/TargetLibraryInfo.h"
 #include "llvm/IR/DebugInfoMetadata.h"
 #include "llvm/IR/Dominators.h"
 #include "llvm/IR/IRBuilder.h"
@@ -92,6 +93,18 @@ bool hasCall(const BasicBlock *Block) {
     return Call && (isa<MemIntrinsic>(I) ||
                     (!isa<IntrinsicInst>(I) && !Call->isInlineAsm()));
   });
+}
+
+/// Code from before C11 shares plain variables with the help of barriers.
+bool isBarrier(const Instruction &I) {
+  const auto *Call = dyn_cast<CallInst>(&I);
+  if (!Call)
+    return isa<FenceInst>(I);
+  if (const auto *Assembly = dyn_cast<InlineAsm>(Call->getCalledOperand()))
+    return Assembly->hasSideEffects();
+  const StringRef Name = Call->getCalledOperand()->getName();
+  return isa<IntrinsicInst>(I) &&
+         (Name.contains("fence") || Name.contains("pause"));
 }
 
 unsigned inliningDepth(const DILocation *Location) {
@@ -264,8 +277,7 @@ private:
     return Counter;
   }
 
-  void insertTick(Instruction *Before, AllocaInst *Counter,
-                  const CountedLoop &L) {
+  void insertTick(Instruction *Before, Value *Counter, const CountedLoop &L) {
     IRBuilder<> B(Before);
     std::string Location = F.getParent()->getSourceFileName() + ":0:0";
     if (L.Location) {
@@ -303,12 +315,53 @@ private:
       insertAssembly(B, Text, "=&r,=*m,~{flags}", Counter);
   }
 
+  /// Returns true if \p Call may become a jump that closes a cycle of functions.
+  bool mayCloseCycle(CallInst &Call) const {
+    Function *Callee = Call.getCalledFunction();
+    if (LibFunc Known;
+        !Call.isTailCall() || Call.isInlineAsm() || Earlier.count(Callee) ||
+        (Callee && (Callee->isIntrinsic() ||
+                    Analyses.getResult<TargetLibraryAnalysis>(F).getLibFunc(
+                        *Callee, Known))))
+      return false;
+    const Instruction *Next = Call.getNextNode();
+    for (unsigned Steps = 0; Steps < 16 && !isa<ReturnInst>(Next); ++Steps)
+      if (Next->isDebugOrPseudoInst() || Next->isLifetimeStartOrEnd() ||
+          isa<PHINode, CastInst>(Next))
+        Next = Next->getNextNode();
+      else if (isa<BranchInst>(Next) && Next->getNumSuccessors() == 1)
+        Next = &Next->getSuccessor(0)->front();
+    return isa<ReturnInst>(Next);
+  }
+
+  /// Such a cycle has no frame for a counter, and never exhausts the stack.
+  void countTailCall(CallInst &Call) {
+    constexpr StringRef Name = "__transver_tail_calls";
+    IRBuilder<> B(&Call);
+    GlobalVariable *Counter = F.getParent()->getNamedGlobal(Name);
+    if (!Counter) {
+      Counter =
+          new GlobalVariable(*F.getParent(), B.getInt32Ty(), false,
+                             GlobalValue::LinkOnceAnyLinkage, B.getInt32(0),
+                             Name, nullptr, GlobalValue::InitialExecTLSModel);
+      Counter->setVisibility(GlobalValue::HiddenVisibility);
+      Counter->setComdat(F.getParent()->getOrInsertComdat(Name));
+    }
+    insertTick(&Call, Counter,
+               {nullptr, Call.getDebugLoc(), 0, 0, false, false});
+    insertAssembly(B,
+                   ".byte 15, 31, " + Twine(unsigned(marker::Entry)) + ", 0");
+  }
+
   void markInstructions() {
     for (Instruction &I : make_early_inc_range(instructions(F))) {
       if (auto *Load = dyn_cast<LoadInst>(&I); Load && !Load->isSimple())
         markLoad(I, Load->getPointerOperand(), marker::VolatilePrefix);
       else if (isa<AtomicRMWInst, AtomicCmpXchgInst>(I))
         markLoad(I, I.getOperand(0), marker::VolatilePrefix);
+      else if (IRBuilder<> B(&I); isBarrier(I))
+        insertAssembly(B, ".byte " + Twine(unsigned(marker::PollPrefix)) +
+                              "; nopl 0");
       auto *Call = dyn_cast<CallInst>(&I);
       if (!Call)
         continue;
@@ -317,9 +370,8 @@ private:
         for (Value *Operand : Call->args())
           if (Operand->getType()->isPointerTy())
             markLoad(I, Operand, marker::VolatilePrefix);
-      // A cycle of tail calls would neither count nor exhaust the stack.
-      if (!Call->isMustTailCall() && !Earlier.count(Call->getCalledFunction()))
-        Call->setTailCall(false);
+      if (mayCloseCycle(*Call))
+        countTailCall(*Call);
       // longjmp() forms a loop whose head follows setjmp().
       if (Call->canReturnTwice()) {
         AllocaInst *Counter = createCounter();
@@ -362,6 +414,7 @@ private:
 constexpr const char *RuntimeLoader = R"(
   .weak __transver_tick; .hidden __transver_tick
   .weakref __transver_dlopen, dlopen; .weakref __transver_dlsym, dlsym
+  .weakref __transver_is_static, _dl_non_dynamic_init
   .pushsection .text.__transver_tick, "axG", @progbits, __transver_tick, comdat
 __transver_tick:
 .Ltransver_forward:
@@ -372,6 +425,7 @@ __transver_tick:
   push %rax
   lea __transver_tick(%rip), %rax; lea .Ltransver_forward(%rip), %rcx
   cmp %rax, %rcx; jne 2f
+  cmpq $0, __transver_is_static@GOTPCREL(%rip); jne 1f
   mov __transver_dlopen@GOTPCREL(%rip), %rax; test %rax, %rax; jz 1f
   lea .Ltransver_library(%rip), %rdi; mov $2, %esi; call *%rax
   test %rax, %rax; jz 1f
@@ -402,7 +456,8 @@ std::string quotedSibling(StringRef Name) {
 
 void addSupportCode(Module &M) {
   // Link-time optimization concatenates the assembly of all modules.
-  std::string Text = R"(.ifndef __transver_analyzer
+  std::string Text = R"(.att_syntax
+.ifndef __transver_analyzer
   .weak __transver_analyzer; .hidden __transver_analyzer
   .pushsection .rodata.__transver_analyzer, "aG", @progbits, __transver_analyzer, comdat
 __transver_analyzer: .asciz )" +

@@ -10,6 +10,8 @@
 //   nopl WIDTHS(%rdx)                   the entry of an instrumented function
 //   ds nopl ADDRESS                     a volatile or atomic load follows
 //   es nopl ADDRESS                     a plain load that may poll a flag
+//   es nopl 0                           a memory barrier
+//   nopl 0(%rdx)                        a tail call follows
 //
 // Loops are numbered in preorder, so those within a loop form a range. ID is
 // the number of the innermost loop around the block. WIDTHS has one bit for

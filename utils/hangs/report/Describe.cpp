@@ -6,7 +6,6 @@
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Path.h"
-#include <numeric>
 
 using namespace llvm;
 
@@ -227,11 +226,7 @@ private:
       }
     };
     std::vector<size_t> LiveBlocks;
-    replay(Visit, [&] {
-      const State &S = M.state();
-      LiveBlocks.push_back(std::accumulate(S.Used.begin(), S.Used.end(), 0u) -
-                           S.Freed.size());
-    });
+    replay(Visit, [&] { LiveBlocks.push_back(M.state().countAllocated()); });
     M.OnAccess = nullptr;
     Prints = M.library().Seen.Outputs;
     Allocates = LiveBlocks.size() > 2 && Period &&
@@ -393,9 +388,10 @@ Description describeLoop(Machine &M, const LoopResult &Result) {
                                : "every " + countOf(Result.Period, "iteration");
   if (Result.Verdict == HangInfinite)
     D.Message =
-        (!Result.IsExact ? "infinite loop: all that decides its exit repeats "
-                         : "infinite loop: the state repeats ") +
-        Each;
+        std::string(M.Target.LastLoop ? "infinite loop: "
+                                      : "infinite recursion of tail calls: ") +
+        (Result.IsExact ? "the state" : "all that decides its exit") +
+        " repeats " + Each;
   else if (!Result.Unless.empty())
     D.Message =
         "no progress: the loop is infinite unless " + Result.Unless.str();

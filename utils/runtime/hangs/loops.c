@@ -46,7 +46,7 @@ __asm__(".pushsection .text.__transver_tick, \"axG\", @progbits, __transver_tick
 /* The runtime's bits of a counter: a level, and a time stamp or the index of an activation. A
  * young activation of level N ticks after 2^N iterations. */
 enum { STAMP_BITS = 10, STAMP_MASK = (1 << STAMP_BITS) - 1 };
-enum { FIRST_LEVEL = 8, LAST_LEVEL = 13, OLD = 14, IGNORED = 15 };
+enum { FIRST_LEVEL = 5, LAST_LEVEL = 13, OLD = 14, IGNORED = 15 };
 
 /* Times are in microseconds of the thread's CPU time. */
 enum { FIRST_PROBE = 200000, FIRST_TEST_PROBE = 1000, FIRST_WARNING = 700000 };
@@ -151,8 +151,10 @@ static void examine(struct tick_frame *frame, struct activation *loop, int64_t a
     loop->has_warned |= warns;
     if (reply->WatchedCount && budget < LARGE_BUDGET)
       start_watching(frame, reply, age);
-    if (reply->Verdict == HangInfinite || warns || request->DescribesProgress)
+    if (reply->Verdict == HangInfinite)
       __transver_deliver(reply);
+    else if (warns || request->DescribesProgress) /* the program must survive, even on a small stack */
+      __transver_deliver_on(reply, probe->stacks + 2);
   }
   SYSCALL(munmap, probe, sizeof *probe);
 }
@@ -186,9 +188,13 @@ static uint32_t make_counter(unsigned iterations, unsigned level, unsigned stamp
   return (iterations - 1) * HangCounterStep | level << STAMP_BITS | (stamp & STAMP_MASK);
 }
 
-static uint32_t count_old(struct tick_frame *frame, unsigned index) {
+static uint32_t count_old(struct tick_frame *frame, unsigned index, int is_tail_call) {
   struct activation *loop = &activations[index % MAX_ACTIVATIONS];
-  if (loop->frame != frame) /* the entry has been reused */
+  /* The entry may have been reused. All tail calls of a thread share a counter, which never starts
+   * anew by itself, and the functions of a cycle have frames of different sizes. */
+  if (is_tail_call ? (uintptr_t)frame - (uintptr_t)loop->frame + 512 > 1024 ||
+                         loop->next_age > 3 * FIRST_WARNING
+                   : loop->frame != frame)
     return 0;
   if (watch.owner == frame && has_returned(frame))
     examine_recurrence(frame, loop);
@@ -220,11 +226,11 @@ static uint32_t next_counter(struct tick_frame *frame) {
   if (level == IGNORED || (loop->IsBounded && !settings->describes_progress))
     return make_counter(1 << 18, IGNORED, 0);
   if (level == 0 || settings->is_paused)
-    return make_counter(1 << FIRST_LEVEL, FIRST_LEVEL, time_stamp());
+    return make_counter(settings->is_paused ? 256 : 1 << FIRST_LEVEL, FIRST_LEVEL, time_stamp());
   if (level == OLD)
-    return count_old(frame, stamp);
+    return count_old(frame, stamp, !loop->Last);
   if (((time_stamp() - stamp) & STAMP_MASK) < (settings->is_test ? 2 : 8)) {
-    const unsigned next = level + (level < LAST_LEVEL);
+    const unsigned next = level < LAST_LEVEL ? level + 2 : level;
     return make_counter(1 << next, next, stamp);
   }
   static unsigned used;

@@ -22,8 +22,8 @@ long __transver_clone(long flags, void *stack, void (*function)(struct probe *),
     __attribute__((visibility("hidden")));
 
 __asm__(".pushsection .text\n"
-        ".globl __transver_syscall, __transver_clone\n"
-        ".hidden __transver_syscall, __transver_clone\n"
+        ".globl __transver_syscall, __transver_clone, __transver_deliver_on\n"
+        ".hidden __transver_syscall, __transver_clone, __transver_deliver_on\n"
 #ifdef __x86_64__
         "__transver_syscall:\n"
         "  mov %rdi, %rax; mov %rsi, %rdi; mov %rdx, %rsi; mov %rcx, %rdx\n"
@@ -31,6 +31,9 @@ __asm__(".pushsection .text\n"
         "__transver_clone:\n"
         "  mov %rcx, %r9; and $-16, %rsi; mov $56, %eax; syscall; test %eax, %eax; jz 1f; ret\n"
         "1: mov %r9, %rdi; call *%rdx; xor %edi, %edi; mov $60, %eax; syscall\n"
+        "__transver_deliver_on: .cfi_startproc\n"
+        "  push %rbp; mov %rsp, %rbp; .cfi_def_cfa %rbp, 16; .cfi_offset %rbp, -16\n"
+        "  and $-16, %rsi; mov %rsi, %rsp; call __transver_deliver; leave; ret; .cfi_endproc\n"
 #else
         "__transver_syscall:\n"
         "  push %ebx; push %esi; push %edi; push %ebp\n"
@@ -42,6 +45,7 @@ __asm__(".pushsection .text\n"
         "  and $-16, %ecx; sub $16, %ecx; mov 20(%esp), %eax; mov %eax, (%ecx)\n"
         "  mov $120, %eax; int $128; test %eax, %eax; jz 1f; pop %ebx; ret\n"
         "1: call *%edx; xor %ebx, %ebx; mov $1, %eax; int $128\n"
+        "__transver_deliver_on: jmp __transver_deliver\n" /* only tests run in this mode */
 #endif
         ".popsection");
 

@@ -14,7 +14,7 @@
 struct probe {
   struct HangRequest request;
   struct HangReply reply;
-  char stacks[2][1 << 13];
+  char stacks[2][1 << 16];
 };
 
 /* Returns the result of a system call, or a negated error number. */
@@ -34,6 +34,9 @@ void __transver_save_extended_state(void *area);
 
 /* Passes REPLY to the client, preserving errno and all registers. */
 void __transver_deliver(const struct HangReply *reply);
+
+/* Likewise, on the stack that ends at TOP. */
+void __transver_deliver_on(const struct HangReply *reply, void *top);
 
 void __transver_tick(void);
 
