@@ -28,7 +28,7 @@ OPAQUE void advance(struct reader *r) {
 }
 
 CASE(counter) {
-  for (struct reader r = {0}; r.at < 60;) // error: r.at stays 12.*r.records grows by 1
+  for (struct reader r = {0}; r.at < 60;) // error: at stays 12.*records grows by 1
     advance(&r);
 }
 CASE(printed_counter) {

@@ -17,6 +17,17 @@ CASE(inner_loop) {
     while (keep(i) == 100000) // error
       ;
 }
+CASE(merged_loops) {
+  for (const unsigned char *at = packet;;) {
+    for (;;) { // error
+      if (keep(*at) == 8)
+        break;
+      at += *at;
+    }
+    if (keep(*at++) == 9)
+      return;
+  }
+}
 CASE(irreducible) {
   if (zero) goto second;
   first: keep(1); second: if (keep(2)) goto first; // error

@@ -1,6 +1,7 @@
 # The hang detector's compiler pass and analyzer (README.md). Its runtime is in utils/runtime/hangs.
 
-add_library(transver-loops MODULE pass/CountLoops.cpp)
+add_library(transver-loops MODULE pass/CountLoops.cpp pass/SourceLoops.cpp)
+by_folder(transver-loops pass/CountLoops.cpp pass/SourceLoops.cpp)
 target_link_libraries(transver-loops PRIVATE ${CMAKE_DL_LIBS})
 
 file(GLOB MACHINE_SOURCES CONFIGURE_DEPENDS machine/*.cpp)

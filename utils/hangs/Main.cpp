@@ -32,12 +32,12 @@ static Description answerForLoop(Machine &M, HangReply &Reply) {
   if (Result.Verdict != HangInfinite && !Request.DescribesProgress &&
       !(Result.Verdict == HangNoProgress && Request.MayWarn))
     return {};
-  Description D = describeLoop(M, Result);
+  std::string Location;
   for (uint64_t At =
            Request.Loop + offsetof(HangLoop, Location) + Loop.Location;
        const char C = M.peek(At, 1).Bits; ++At)
-    D.Location += C;
-  return D;
+    Location += C;
+  return describeLoop(M, Result, Location);
 }
 
 static Description answer(Machine &M, HangReply &Reply) {

@@ -121,7 +121,7 @@ def monitors(folder):
         with open(path, "rb") as file:
             head = file.read(18)
             if head[:4] == b"\x7fELF" and head[16] in (2, 3) and "CMakeFiles" not in path.parts:
-                places.update(re.findall(rb"(?<=\0)[!-~]+:\d+:\d+(?:: [\w-]+)?(?=\0|: )", file.read()))
+                places.update(re.findall(rb"(?<=\0)[!-~]+:\d+:\d+(?:: [\w-]+)?(?=\0|\n|: )", file.read()))
     return len(places)
 
 

@@ -13,7 +13,9 @@ enum { HangCounterStep = 1 << 14 };
 
 /* Follows the call of __transver_tick, after a jump of two bytes. */
 struct __attribute__((packed)) HangLoop {
-  int32_t Head, Location; /* relative to these members; the latter is "FILE:LINE:COLUMN" */
+  /* Addresses, relative to these members. The location is "FILE:LINE:COLUMN", followed by
+   * "\nLINE:COLUMN-LASTLINE" for each inner loop that may have been merged, the innermost last. */
+  int32_t Head, Location;
   uint32_t First, Last;   /* the numbers of this loop and of the last one within it; 0 for a tail call */
   uint8_t IsBounded;      /* the compiler has computed a bound on its iterations */
 };
@@ -67,7 +69,6 @@ struct HangReply {
 /*--- The client ---*/
 
 #ifndef __cplusplus
-#pragma GCC visibility push(hidden)
 
 extern struct HangSettings {
   volatile int is_paused;
@@ -79,7 +80,7 @@ extern struct HangSettings {
 } __transver_hang_settings;
 
 /* Defined by the client. It need not return. */
-void __transver_on_hang(const struct HangReply *reply);
+__attribute__((visibility("hidden"))) void __transver_on_hang(const struct HangReply *reply);
 
 /* Examines the thread that a signal has interrupted. CONTEXT is its ucontext_t. */
 void __transver_examine_signal(enum HangQuestion question, void *context);
@@ -87,7 +88,6 @@ void __transver_examine_signal(enum HangQuestion question, void *context);
 /* Examines stack overflows from now on, unless the program handles SIGSEGV itself. */
 void __transver_catch_recursion(void);
 
-#pragma GCC visibility pop
 #endif
 
 #endif

@@ -44,6 +44,7 @@ public:
       return giveUp();
     M.Budget = std::max(Budget - Cost - Observed + M.Budget, Budget / 2) +
                (T.IsStuck ? StuckBudget : 0);
+    Result.KeepsPath = T.IsStuck;
     if (search(T)) {
       Result.Verdict = HangInfinite;
       Result.Period = Found.Heads;

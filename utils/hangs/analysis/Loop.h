@@ -12,6 +12,7 @@ struct LoopResult {
   State Start;          ///< A state at the head.
   uint64_t Period = 0;  ///< The iterations of the cycle, if there is one.
   bool IsExact = false; ///< Nothing at all differs after the cycle.
+  bool KeepsPath = false; ///< No other path is about to be taken.
   /// For HangNoProgress: the only way in which the loop can end, if known.
   llvm::StringRef Unless;
   std::vector<AddressRange> Watched; ///< See HangReply.

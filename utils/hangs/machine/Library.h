@@ -34,7 +34,7 @@ public:
   bool readsDescriptors() const { return !Readers.empty(); }
 
   bool HasAFL = false;
-  /// If set, printf() is not emulated. That is much faster, and works for
+  /// If set, printf() and puts() are not emulated. That is much faster, and works for
   /// unknown arguments, but the result is unknown.
   bool SkipsFormatting = true;
   bool Fails = false; ///< If set, allocations and output fail.

@@ -10,6 +10,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "hangs/pass/Markers.h"
+#include "hangs/pass/SourceLoops.h"
 #include "runtime/hangs.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -107,44 +108,18 @@ bool isBarrier(const Instruction &I) {
          (Name.contains("fence") || Name.contains("pause"));
 }
 
-unsigned inliningDepth(const DILocation *Location) {
-  return Location ? 1 + inliningDepth(Location->getInlinedAt()) : 0;
-}
-
-/// Returns the location of the loop statement from which \p C stems, or null.
-const DILocation *locationOf(const Cycle &C, const CycleInfo &Cycles) {
-  const DILocation *Best = nullptr;
-  const auto Consider = [&](const DILocation *L) {
-    if (L && L->getLine() &&
-        (!Best || std::pair(inliningDepth(L), L->getLine()) <
-                      std::pair(inliningDepth(Best), Best->getLine())))
-      Best = L;
-  };
-  const auto ConsiderLoopOf = [&](const BasicBlock *Latch) {
-    if (const MDNode *Loop =
-            Latch->getTerminator()->getMetadata(LLVMContext::MD_loop))
-      for (const MDOperand &Operand : Loop->operands())
-        Consider(dyn_cast_or_null<DILocation>(Operand));
-  };
-  for (const BasicBlock *Block : C.blocks())
-    if (Cycles.getCycle(Block) == &C ||
-        is_contained(successors(Block), C.getHeader()))
-      ConsiderLoopOf(Block);
-  // There is no metadata for `goto`, and the optimizer drops some.
-  if (!Best)
-    for (const BasicBlock *Block : C.blocks())
-      for (const Instruction &I : *Block)
-        if (I.isTerminator() || I.mayHaveSideEffects())
-          Consider(I.getDebugLoc());
-  return Best;
-}
+/// What the instrumentation of a module's functions has in common.
+struct ModuleFacts {
+  SourceLoops Source;
+  SetVector<LoadInst *> Polls; ///< These are marked last.
+  DenseSet<Function *> Instrumented;
+};
 
 class FunctionInstrumenter {
 public:
   FunctionInstrumenter(Function &F, FunctionAnalysisManager &Analyses,
-                       SetVector<LoadInst *> &Polls,
-                       const DenseSet<Function *> &Earlier)
-      : F(F), Analyses(Analyses), Polls(Polls), Earlier(Earlier),
+                       ModuleFacts &Facts)
+      : F(F), Analyses(Analyses), Facts(Facts),
         Outside(djbHash(F.getName()) << marker::LoopBits), Last(Outside) {}
 
   void run() {
@@ -171,7 +146,7 @@ public:
 private:
   struct CountedLoop {
     const Cycle *C;
-    const DILocation *Location;
+    LoopOrigin Origin;
     uint32_t First, Last;
     bool IsBounded, IsLeaf;
   };
@@ -201,7 +176,7 @@ private:
     if (IsBounded && IsLeaf)
       return;
     Loops.push_back(
-        {&C, locationOf(C, Cycles), First, Last, IsBounded, IsLeaf});
+        {&C, Facts.Source.originOf(C, Cycles), First, Last, IsBounded, IsLeaf});
     for (BasicBlock *Block : C.blocks())
       for (BasicBlock *Next : successors(Block)) {
         if (contains(C, Next))
@@ -212,7 +187,7 @@ private:
         SmallVector<LoadInst *, 4> Loads;
         if (!IsBounded && isa<BranchInst, SwitchInst>(Block->getTerminator()) &&
             isPolled(Block->getTerminator()->getOperand(0), C, Loads))
-          Polls.insert(Loads.begin(), Loads.end());
+          Facts.Polls.insert(Loads.begin(), Loads.end());
       }
   }
 
@@ -280,12 +255,11 @@ private:
   void insertTick(Instruction *Before, Value *Counter, const CountedLoop &L) {
     IRBuilder<> B(Before);
     std::string Location = F.getParent()->getSourceFileName() + ":0:0";
-    if (L.Location) {
-      B.SetCurrentDebugLocation(L.Location);
-      Location =
-          (L.Location->getFilename() + ":" + Twine(L.Location->getLine()) +
-           ":" + Twine(L.Location->getColumn()))
-              .str();
+    if (const DILocation *At = L.Origin.Location) {
+      B.SetCurrentDebugLocation(At);
+      Location = (At->getFilename() + ":" + Twine(At->getLine()) + ":" +
+                  Twine(At->getColumn()) + L.Origin.Merged)
+                     .str();
     }
     const bool Is64 = F.getParent()->getDataLayout().getPointerSize() == 8;
     const StringRef Stack = Is64 ? "(%rsp), %rsp" : "(%esp), %esp",
@@ -319,7 +293,8 @@ private:
   bool mayCloseCycle(CallInst &Call) const {
     Function *Callee = Call.getCalledFunction();
     if (LibFunc Known;
-        !Call.isTailCall() || Call.isInlineAsm() || Earlier.count(Callee) ||
+        !Call.isTailCall() || Call.isInlineAsm() ||
+        Facts.Instrumented.count(Callee) ||
         (Callee && (Callee->isIntrinsic() ||
                     Analyses.getResult<TargetLibraryAnalysis>(F).getLibFunc(
                         *Callee, Known))))
@@ -348,7 +323,7 @@ private:
       Counter->setComdat(F.getParent()->getOrInsertComdat(Name));
     }
     insertTick(&Call, Counter,
-               {nullptr, Call.getDebugLoc(), 0, 0, false, false});
+               {nullptr, {Call.getDebugLoc()}, 0, 0, false, false});
     insertAssembly(B,
                    ".byte 15, 31, " + Twine(unsigned(marker::Entry)) + ", 0");
   }
@@ -377,8 +352,9 @@ private:
         AllocaInst *Counter = createCounter();
         IRBuilder<> B(Call);
         B.CreateStore(B.getInt32(FirstTick * HangCounterStep), Counter, true);
-        insertTick(Call->getNextNode(), Counter,
-                   {nullptr, Call->getDebugLoc(), Outside, Last, false, false});
+        insertTick(
+            Call->getNextNode(), Counter,
+            {nullptr, {Call->getDebugLoc()}, Outside, Last, false, false});
       }
     }
   }
@@ -399,8 +375,7 @@ private:
 
   Function &F;
   FunctionAnalysisManager &Analyses;
-  SetVector<LoadInst *> &Polls;
-  const DenseSet<Function *> &Earlier; ///< Those that are instrumented already.
+  ModuleFacts &Facts;
   CycleInfo Cycles;
   const uint32_t Outside; ///< The number of the code outside of all loops.
   uint32_t Last;
@@ -471,7 +446,18 @@ __transver_analyzer: .asciz )" +
   M.appendModuleInlineAsm(Text + ".endif");
 }
 
+struct RecordLoops : PassInfoMixin<RecordLoops> {
+  std::shared_ptr<ModuleFacts> Facts;
+  PreservedAnalyses run(Module &M, ModuleAnalysisManager &) {
+    for (Function &F : M)
+      if (!F.isDeclaration() && !F.hasOptNone())
+        Facts->Source.record(F);
+    return PreservedAnalyses::all();
+  }
+};
+
 struct CountLoops : PassInfoMixin<CountLoops> {
+  std::shared_ptr<ModuleFacts> Facts;
   PreservedAnalyses run(Module &M, ModuleAnalysisManager &Analyses) {
     if (StringRef(M.getModuleInlineAsm()).contains("__transver_analyzer"))
       return PreservedAnalyses::all();
@@ -479,16 +465,14 @@ struct CountLoops : PassInfoMixin<CountLoops> {
         Analyses.getResult<FunctionAnalysisManagerModuleProxy>(M).getManager();
     // Not every sanitizer invalidates what it has changed.
     Inner.clear();
-    SetVector<LoadInst *> Polls;
-    DenseSet<Function *> Earlier;
     for (Function &F : M)
       if (!F.isDeclaration() && !F.hasFnAttribute(Attribute::Naked) &&
           !F.hasFnAttribute(Attribute::DisableSanitizerInstrumentation)) {
-        FunctionInstrumenter(F, Inner, Polls, Earlier).run();
-        Earlier.insert(&F);
+        FunctionInstrumenter(F, Inner, *Facts).run();
+        Facts->Instrumented.insert(&F);
         Inner.clear(F, F.getName());
       }
-    for (LoadInst *Load : Polls)
+    for (LoadInst *Load : Facts->Polls)
       if (Load->isSimple())
         markLoad(*Load, Load->getPointerOperand(), marker::PollPrefix);
     addSupportCode(M);
@@ -500,10 +484,15 @@ struct CountLoops : PassInfoMixin<CountLoops> {
 void registerPass(PassBuilder &Passes) {
   // Clang registers the sanitizers after loading plugins, and before it builds
   // the pipeline.
-  Passes.registerPipelineStartEPCallback([&Passes](ModulePassManager &, auto) {
-    Passes.registerOptimizerLastEPCallback(
-        [](ModulePassManager &Last, auto...) { Last.addPass(CountLoops()); });
-  });
+  Passes.registerPipelineStartEPCallback(
+      [&Passes](ModulePassManager &First, auto) {
+        const auto Facts = std::make_shared<ModuleFacts>();
+        First.addPass(RecordLoops{{}, Facts});
+        Passes.registerOptimizerLastEPCallback(
+            [Facts](ModulePassManager &Last, auto...) {
+              Last.addPass(CountLoops{{}, Facts});
+            });
+      });
 }
 
 } // namespace

@@ -32,6 +32,35 @@ public:
     recordValues();
   }
 
+  /// Returns the loop of HangLoop::Location that the iterations never leave.
+  std::string innermostLoop(StringRef Location) {
+    const auto [Outer, Merged] = Location.split('\n');
+    const SmallVector<DWARFDie, 4> Own = Info.functionsAt(Start.PC - 1);
+    std::set<uint64_t> Lines;
+    for (const uint64_t PC : OwnOperations) {
+      // An inlined function stands for the line of its call.
+      uint64_t Line = Info.lineAt(PC).Line;
+      for (const DWARFDie Function : Info.functionsAt(PC)) {
+        if (Own.empty() || Function == Own[0])
+          break;
+        Line = dwarf::toUnsigned(Function.find(dwarf::DW_AT_call_line), 0);
+      }
+      if (Line)
+        Lines.insert(Line);
+    }
+    std::string Innermost = Outer.str();
+    for (const StringRef Loop : split(Merged, "\n"))
+      if (unsigned First, Last;
+          Period && Period <= Iteration && !Lines.empty() &&
+          to_integer(Loop.split(':').first, First) &&
+          to_integer(Loop.split('-').second, Last) && First <= *Lines.begin() &&
+          *Lines.rbegin() <= Last)
+        Innermost = (Outer.rsplit(':').first.rsplit(':').first + ":" +
+                     Loop.split('-').first)
+                        .str();
+    return Innermost;
+  }
+
   std::string values() {
     // What the loop assigns in vain comes first.
     std::vector<std::pair<size_t, std::string>> Still, Moving;
@@ -58,6 +87,8 @@ public:
         Items.push_back("the heap grows");
       if (List == &Moving && Prints)
         Items.push_back("the output grows");
+      if (List == &Moving && Items.empty() && !Period)
+        Items.push_back("data that the debug information does not name");
       if (!Items.empty() && (Period || List == &Moving))
         Text += wrap(List == &Still ? "  unchanged: " : "  changing:  ", Items);
     }
@@ -197,6 +228,9 @@ private:
     const auto Visit = [&](const Instruction &I) {
       const State &S = M.state();
       if (S.Frames.empty()) {
+        if (I.K == Instruction::Branch || I.K == Instruction::Call ||
+            (I.Stores && I.Base.Offset != reg::SP))
+          OwnOperations.insert(I.PC);
         for (const Slice Used : I.Inputs)
           IsWritten.try_emplace(Used.Offset);
         for (const Slice Used : {I.Base, I.Index})
@@ -338,6 +372,8 @@ private:
   /// Has an entry for each accessed address and register of the first frame.
   DenseMap<uint64_t, bool> IsWritten;
   DenseSet<uint64_t> Locals; ///< The addresses of the loop's own variables.
+  DenseSet<uint64_t>
+      OwnOperations; ///< The first frame's branches, calls and stores.
   std::vector<TakenBranch> Branches;
   MapVector<uint64_t, TrackedObject> Tracked;
 };
@@ -376,12 +412,16 @@ std::string printCall(DebugInfo &Info, const RecursiveCall &Call,
 
 } // namespace
 
-Description describeLoop(Machine &M, const LoopResult &Result) {
+Description describeLoop(Machine &M, const LoopResult &Result,
+                         StringRef Location) {
   if (Result.Verdict == HangWaiting)
-    return {"", "the loop depends on input, a clock or another thread", ""};
+    return {Location.split('\n').first.str(),
+            "the loop depends on input, a clock or another thread", ""};
   DebugInfo Info(M);
   IterationDescriber Describer(M, Info, Result.Start, Result.Period);
   Description D;
+  D.Location = Result.KeepsPath ? Describer.innermostLoop(Location)
+                                : Location.split('\n').first.str();
   D.Details = Describer.values() + Describer.branches();
   const std::string Each = Result.Period == 1
                                ? "in each iteration"
@@ -436,7 +476,7 @@ Description describeSample(Machine &M) {
   };
   MapVector<const Instruction *, Candidate> Candidates;
   const ArrayRef<uint64_t> Stack(M.P.Request.Frames);
-  M.Budget = 1000000;
+  M.Budget = M.next().IsSystem ? 0 : 1000000;
   for (Event E = Event::None; E <= Event::Left;) {
     const Instruction &I = M.next();
     E = M.step();

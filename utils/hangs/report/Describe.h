@@ -9,13 +9,15 @@
 namespace transver::hangs {
 
 struct Description {
-  std::string Location; ///< "FILE:LINE:COLUMN". A loop has its own.
+  std::string Location; ///< "FILE:LINE:COLUMN".
   std::string Message;  ///< One line, without a newline.
   std::string Details;  ///< Indented lines.
 };
 
 /// Emulates some iterations again, to list their branches and variables.
-Description describeLoop(Machine &M, const LoopResult &Result);
+/// \p Location is that of HangLoop.
+Description describeLoop(Machine &M, const LoopResult &Result,
+                         llvm::StringRef Location);
 Description describeRecursion(Machine &M, const RecursionResult &Result);
 /// Describes the loop or recursion in which an interrupted thread is.
 Description describeSample(Machine &M);
