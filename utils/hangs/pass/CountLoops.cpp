@@ -267,7 +267,9 @@ private:
     // Only a short iteration is worth a register.
     std::string Text;
     raw_string_ostream(Text)
-        << ".byte " << unsigned(marker::HeadPrefix) << "; subl $$"
+        // Many Intel processors do not cache a jump at a 32-byte boundary.
+        << ".p2align 5,, " << (L.IsLeaf ? 13 : 14) << "; .byte "
+        << unsigned(marker::HeadPrefix) << "; subl $$"
         << unsigned(HangCounterStep) << (L.IsLeaf ? ", $0" : ", $1")
         << "; jb .Ltick${:uid}\n"
         << ".Lhead${:uid}: .subsection 1\n"
