@@ -38,7 +38,8 @@ public:
     const bool MayAppend = M.P.Request.MayWarn &&
                            M.library().Seen.Allocations - Allocations - 1 < 8;
     const int64_t Observed = M.Budget =
-        std::min(std::max(M.Budget, MayAppend ? 10 * Cost : 0), StuckBudget);
+        std::max(std::min(M.Budget, StuckBudget),
+                 MayAppend && Cost < StuckBudget / 2 ? 10 * Cost : 0);
     const Trend T = Observed > 2 * Cost ? observeTrend(M) : Trend();
     if (End = T.End; End != Event::Head && End != Event::OutOfBudget)
       return giveUp();

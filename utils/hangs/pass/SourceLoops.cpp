@@ -44,6 +44,22 @@ static const DILocation *startOf(const Cycle &C, const CycleInfo &Cycles) {
   return Start;
 }
 
+/// Returns the lines of the calls and stores of \p C, in the function of \p
+/// Context. The optimizer does not move those into a loop.
+static SmallVector<unsigned, 16> linesWithEffects(const Cycle &C,
+                                                  const DILocation &Context) {
+  SmallVector<unsigned, 16> Lines;
+  for (const BasicBlock *Block : C.blocks())
+    for (const Instruction &I : *Block)
+      if (I.mayWriteToMemory() && !I.isLifetimeStartOrEnd() &&
+          !I.hasMetadata("nosanitize"))
+        for (const DILocation *At = I.getDebugLoc(); At;
+             At = At->getInlinedAt())
+          if (At->getInlinedAt() == Context.getInlinedAt())
+            Lines.push_back(At->getLine());
+  return Lines;
+}
+
 void SourceLoops::record(Function &F) {
   CycleInfo Cycles;
   Cycles.compute(F);
@@ -80,6 +96,12 @@ LoopOrigin SourceLoops::originOf(const Cycle &C,
       Own = &Loop;
   if (!Own)
     return {Start};
+  // Of two merged loops, only the inner one may have kept its metadata.
+  for (const unsigned Line : linesWithEffects(C, *Start))
+    for (const Extent &Outer : reverse(Recorded->second))
+      if (!Own->contains(Line) && Outer.contains(Line) &&
+          Outer.contains(Own->LastLine))
+        Own = &Outer;
   LoopOrigin Origin = {DILocation::get(
       Start->getContext(), Own->Start->getLine(), Own->Start->getColumn(),
       Start->getScope(), Start->getInlinedAt())};
