@@ -36,6 +36,7 @@ struct HangRequest {
   uint64_t PC, Flags, ThreadPointer;
   uint64_t Loop, SavedRegisters; /* addresses, for HangAtLoop */
   uint64_t Budget;               /* the number of instructions to emulate */
+  uint64_t MaxPeriod;            /* the iterations after which the watched memory has returned, or 0 */
   uint64_t Handlers[65];         /* by signal number */
   uint64_t Frames[HangMaxFrames]; /* return addresses, innermost first, up to a zero */
   uint64_t Expected; /* the set of signals that are pending or have an interval timer */

@@ -151,7 +151,9 @@ private:
         Failures.clear();
       }
       // More iterations would only repeat the same attempt.
-      if (T.IsStuck && Found.Heads > 1024 && Cost > Budget) {
+      if (const uint64_t Max = M.P.Request.MaxPeriod;
+          Max ? Found.Heads > 2 * Max + 2
+              : T.IsStuck && Found.Heads > 1024 && Cost > Budget) {
         End = Event::OutOfBudget;
         return false;
       }

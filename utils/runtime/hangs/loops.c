@@ -68,6 +68,7 @@ static struct {
   unsigned count, size, misses;
   /* For this many iterations, the first word is compared in each. It is on the stack. */
   int64_t iterations;
+  uint64_t elapsed; /* iterations */
   uint8_t contents[HangWatchedBytes];
 } watch;
 
@@ -97,7 +98,7 @@ static void start_watching(const struct tick_frame *frame, const struct HangRepl
     watch.ranges[i].iov_len = reply->Watched[i].Size;
   }
   watch.size = size;
-  watch.misses = 0;
+  watch.elapsed = watch.misses = 0;
   watch.iterations = age;
   watch.owner = read_watched(watch.contents) ? frame : 0;
 }
@@ -125,7 +126,7 @@ static int has_returned(const struct tick_frame *frame) {
 }
 
 static void examine(struct tick_frame *frame, struct activation *loop, int64_t age,
-                    int64_t budget) {
+                    int64_t budget, uint64_t period) {
   struct probe *probe = __transver_new_probe();
   if (!probe)
     return;
@@ -138,6 +139,7 @@ static void examine(struct tick_frame *frame, struct activation *loop, int64_t a
   request->Loop = (uintptr_t)frame->return_address + 2;
   request->SavedRegisters = (uintptr_t)frame;
   request->Budget = budget;
+  request->MaxPeriod = period;
   request->MayWarn = age >= FIRST_WARNING && loop->verdict != HangProgress && !loop->has_warned;
   __transver_run_probe(probe);
 
@@ -149,7 +151,7 @@ static void examine(struct tick_frame *frame, struct activation *loop, int64_t a
   if (reply->Verdict != HangUnavailable) {
     const int warns = reply->Verdict == HangNoProgress && request->MayWarn;
     loop->has_warned |= warns;
-    if (reply->WatchedCount && budget < LARGE_BUDGET)
+    if (reply->WatchedCount && !period)
       start_watching(frame, reply, age);
     if (reply->Verdict == HangInfinite)
       __transver_deliver(reply);
@@ -167,7 +169,7 @@ static void examine_recurrence(struct tick_frame *frame, struct activation *loop
   watch.owner = 0;
   if (now < not_before)
     return;
-  examine(frame, loop, age, LARGE_BUDGET + 16 * age);
+  examine(frame, loop, age, LARGE_BUDGET + 16 * age, watch.elapsed);
   not_before = now + 8 * (age + 1000000);
 }
 
@@ -181,7 +183,8 @@ static void examine_if_due(struct tick_frame *frame, struct activation *loop) {
   loop->next_age = age < FIRST_PROBE / 2 ? FIRST_PROBE / 2 : age < FIRST_WARNING ? FIRST_WARNING : 2 * age;
   examine(frame, loop, age,
           settings->is_test || settings->describes_progress ? 5 * MIN_BUDGET + 4 * age
-                                                            : MIN_BUDGET + age / 2);
+                                                            : MIN_BUDGET + age / 2,
+          0);
 }
 
 static uint32_t make_counter(unsigned iterations, unsigned level, unsigned stamp) {
@@ -216,7 +219,10 @@ static uint32_t count_old(struct tick_frame *frame, unsigned index, int is_tail_
   }
   if (loop->verdict == HangInfinite)
     return make_counter(1, IGNORED, 0);
-  return make_counter(watch.owner == frame && watch.iterations > 0 ? 1 : loop->interval, OLD, index);
+  const unsigned interval = watch.owner == frame && watch.iterations > 0 ? 1 : loop->interval;
+  if (watch.owner == frame)
+    watch.elapsed += interval;
+  return make_counter(interval, OLD, index);
 }
 
 static uint32_t next_counter(struct tick_frame *frame) {

@@ -23,7 +23,7 @@ long __transver_syscall(long number, long a, long b, long c, long d, long e, lon
   __transver_syscall(number, (long)(a), (long)(b), (long)(c), (long)(d), (long)(e), (long)(f))
 #define SYSCALL(...) PAD_ARGUMENTS(SYS_##__VA_ARGS__, 0, 0, 0, 0, 0, 0, 0)
 
-/* Returns a zeroed probe, or null if there is no client or no memory. The client is told once. */
+/* Returns a zeroed probe, or null if there is no client or no memory, which is reported once. */
 struct probe *__transver_new_probe(void);
 
 /* Adds the signal handlers and timers to the request, and waits for the reply. */
