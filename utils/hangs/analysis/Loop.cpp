@@ -128,7 +128,9 @@ private:
       if (++Found.Heads == T.Period || Differs == Failures.end()) {
         Found.Second = M.save();
         const int64_t Left = M.Budget,
-                      Granted = std::min(ProofBudget / 2, 100000 + 500 * Cost) +
+                      Granted = std::min(ProofBudget / 2,
+                                         T.IsStuck ? StuckBudget
+                                                   : 100000 + 500 * Cost) +
                                 std::min(3 * Cost, Left);
         M.Budget = Granted;
         if (repeatsForever(M, Found))
