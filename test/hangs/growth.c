@@ -12,7 +12,7 @@ OPAQUE int append(struct text *t, const char *bytes, size_t size) {
     while (capacity <= t->size + size)
       capacity *= 2;
     char *larger = realloc(t->bytes, capacity);
-    if (!larger)
+    if (!larger && capacity)
       return 0;
     t->bytes = larger, t->capacity = capacity;
   }
@@ -65,6 +65,17 @@ CASE(beyond_the_end) {
   FILE *file = tmpfile();
   for (char kind = 0; kind != 'E'; fseek(file, 10, SEEK_CUR)) // warning
     keep(fread(&kind, 1, 1, file));
+}
+CASE(grows_by_copying) {
+  static struct text t;
+  STUCK { // error
+    if (t.size == t.capacity) {
+      char *larger = memcpy(malloc(2 * t.capacity + 8), t.bytes, t.capacity);
+      free(t.bytes);
+      t.bytes = (char *)keep((long)larger), t.capacity = 2 * t.capacity + 8;
+    }
+    t.bytes[t.size++] = keep(1);
+  }
 }
 CASE(exact_size) {
   int *items = 0, count = 0;

@@ -21,7 +21,7 @@ DETOURS = [
     "static char *pS; if (X) pS = malloc(1); keep(0); Y = pS != 0;",
     "static char *pS; free(pS); pS = malloc(9); Y = (char *)keep((long)(pS + X)) != pS;",
     "static long aS, bS; Y = bS, bS = aS, aS = X;", "static struct { unsigned a : 7, b : 3; } sS; sS.a++, sS.b = X; keep(0); Y = sS.b;",
-    "Y = keep(X + 255) >> 8;", "Y = (unsigned char)keep(X | n << 8);", 'Y = printf("%.*s", (int)X, "a");']
+    "Y = keep(X + 255) >> 8;", "if ((X | keep(0)) && (X & keep(1))) Y = keep(1);", "Y = (unsigned char)keep(X | n << 8);", 'Y = printf("%.*s", (int)X, "a");']
 
 print("""#include <stdio.h>
 #include <stdlib.h>

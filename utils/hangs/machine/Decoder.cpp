@@ -242,6 +242,7 @@ struct OpcodeTraits {
         {"add inc dec", I::Add},
         {"sub", I::Subtract},
         {"and", I::And},
+        {"or", I::Or},
         {"cmp ucomis* comis*", I::Compare},
         {"test", I::Test},
         {"div idiv", I::Divide}};

@@ -54,6 +54,7 @@ struct Instruction {
     Add,
     Subtract,
     And,
+    Or,
     Compare,
     Test,
     Divide, ///< It may trap.

@@ -75,6 +75,7 @@ State Machine::save() {
 void Machine::restore(const State &Saved) {
   Budget -= 50 + Saved.Pages.size();
   Cache.fill({});
+  ZeroFlagKnownAt = 0;
   S = Saved;
 }
 
@@ -189,7 +190,7 @@ inline Event Machine::storeOperand(const Instruction &I, Value Address) {
 }
 
 Event Machine::copy(Value To, Value From, Value Size) {
-  if (From.L || To.L || Size.L || !Size.Bits)
+  if (From.L || To.L || Size.L || !Size.Bits || isTooLarge(To, Size))
     return fill(To, {0, Unknown}, Size);
   if (Size.Bits / 16 > uint64_t(std::max<int64_t>(Budget, 0)))
     return Event::OutOfBudget;
@@ -214,7 +215,7 @@ Event Machine::copy(Value To, Value From, Value Size) {
 Event Machine::fill(Value To, Value Byte, Value Size) {
   if (!Size.L && !Size.Bits)
     return Event::None;
-  if (To.L || Size.L)
+  if (To.L || Size.L || isTooLarge(To, Size))
     return storeSomewhere(To);
   if (Size.Bits / 16 > uint64_t(std::max<int64_t>(Budget, 0)))
     return Event::OutOfBudget;
@@ -377,6 +378,12 @@ void Machine::executeWithUnknowns(const Instruction &I) {
     R.label({reg::Flags, 1}, Unknown);
     return;
   }
+  // The optimizer evaluates both operands of `pointer || !size`.
+  if (I.Rule == Instruction::Or || I.Rule == Instruction::And ||
+      I.Rule == Instruction::Test)
+    for (const Value V : {A, B})
+      if (!V.L && (V.Bits != 0) == (I.Rule == Instruction::Or))
+        ZeroFlagKnownAt = I.end();
   Label Result = Unknown;
   if (I.First.Size == Word && I.Inputs.size() == 1 && A.L == Buffer &&
       (I.Rule == Instruction::Add || I.Rule == Instruction::Subtract))
@@ -562,7 +569,8 @@ inline Event Machine::execute(const Instruction &I) {
   case Instruction::Return:
     return returnToCaller(I.Immediate);
   case Instruction::Branch:
-    if (!S.Registers.isKnown(I.FlagsRead))
+    if (!S.Registers.isKnown(I.FlagsRead) &&
+        !(std::exchange(ZeroFlagKnownAt, 0) == I.PC && I.Condition / 2 == 2))
       return Event::UnknownBranch;
     ++KnownBranches;
     S.PC = holds(I.Condition, get(FlagsRegister).Bits) ? I.Immediate : I.end();

@@ -132,6 +132,10 @@ private:
   /// These have the semantics of memmove() and memset().
   Event copy(Value To, Value From, Value Size);
   Event fill(Value To, Value Byte, Value Size);
+  /// Returns true if a store is so large that its block is summarized instead.
+  bool isTooLarge(Value To, Value Size) const {
+    return IsAbstract && Size.Bits > 1 << 16 && Mem.pointeeOf(To.Bits);
+  }
   /// Performs a store whose address or size is not known.
   Event storeSomewhere(Value Address);
 
@@ -149,6 +153,8 @@ private:
   std::deque<Instruction> Instructions;
   llvm::DenseMap<uint64_t, const Instruction *> InstructionAt;
   const Instruction *Next = nullptr;
+  /// If this is the next instruction, the zero flag is known despite its label.
+  uint64_t ZeroFlagKnownAt = 0;
   std::array<CachedPage, 128> Cache;
   llvm::DenseSet<uint64_t> Volatile; ///< The addresses that have been marked.
   std::unique_ptr<Library> Lib;
