@@ -320,7 +320,7 @@ private:
       Counter =
           new GlobalVariable(*F.getParent(), B.getInt32Ty(), false,
                              GlobalValue::LinkOnceAnyLinkage, B.getInt32(0),
-                             Name, nullptr, GlobalValue::InitialExecTLSModel);
+                             Name, nullptr, GlobalValue::LocalDynamicTLSModel);
       Counter->setVisibility(GlobalValue::HiddenVisibility);
       Counter->setComdat(F.getParent()->getOrInsertComdat(Name));
     }
