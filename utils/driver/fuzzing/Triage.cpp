@@ -97,13 +97,18 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
                         .first.str());
     return {};
   }
+  // A limit on resident memory starts a thread, which the hang detector would
+  // take for one of the program.
+  const std::string MemoryLimit =
+      IsHang ? "mmap_limit_mb=2048" : "hard_rss_limit_mb=2048";
   // The signal makes the sanitizer print the stack of a hang.
   const std::string Log =
       Build
           .run({"/usr/bin/env", "timeout", "--foreground", "-sABRT",
                 IsHang ? "3" : "8", Build.reproducer()},
                {"ASAN_OPTIONS=symbolize=0:handle_abort=1:allocator_may_return_"
-                "null=1:hard_rss_limit_mb=2048",
+                "null=1:" +
+                    MemoryLimit,
                 "UBSAN_OPTIONS=print_stacktrace=1",
                 "TRANSVER_OPTIONS=symbolizer="},
                {std::min(Build.deadline(), after(30))}, "reproducer.out")
