@@ -84,7 +84,7 @@ CASE(end_of_file) {
 }
 CASE(seeks_back) {
   FILE *file = fopen("/proc/self/exe", "r");
-  for (char header[10]; fread(header, 10, 1, file) == 1;) // error
+  for (char header[10]; fread(header, 10, 1, file) == 1;) // error: assuming that no other process changes
     if (fseek(file, 0, SEEK_END) || fseek(file, 0, SEEK_SET))
       break;
 }
@@ -101,7 +101,7 @@ CASE(unrelated_thread) {
   static pthread_mutex_t lock;
   static long records;
   pthread_create(&(pthread_t){0}, 0, idle, 0);
-  for (int at = 0; at < 60; at += packet[at]) // error
+  for (int at = 0; at < 60; at += packet[at]) // error: assuming that the loop has no data race
     pthread_mutex_lock(&lock), records++, pthread_mutex_unlock(&lock);
 }
 static void *work(void *unused);

@@ -42,6 +42,24 @@ CASE(locked_flag) {
 CASE(data_race) {
   for (start(); !plain;); // warning: in a data race
 }
+static int *counts[] = {&zero, &plain, &zero};
+CASE(racy_sum) {
+  start();
+  for (int sum = 0; !sum;) { // warning: in a data race
+    sum = 0;
+    for (int i = 0; i < 3; i++)
+      sum += *counts[i];
+  }
+}
+static int any_count(void) {
+  for (int i = 0; i < 3; i++)
+    if (*counts[i])
+      return 1;
+  return 0;
+}
+CASE(racy_predicate) {
+  for (start(); !any_count();); // warning: in a data race
+}
 static int try_take(void) { return __sync_synchronize(), plain ? keep(1) : 0; }
 CASE(barrier) {
   for (start(); !try_take();); // warning: in a data race

@@ -219,7 +219,9 @@ LoopResult examineLoop(Machine &M, int64_t Budget) {
       Handlers.MayLeave || (Handlers.AffectsFiles && Lib.readsDescriptors())
           ? "a signal handler ends it"
           : findIntendedEnd(M, Attempt->Found);
-  if (!Result.Unless.empty())
+  if (Result.Unless.empty())
+    Result.Assumptions = listAssumptions(M);
+  else
     Result.Verdict = HangNoProgress;
   return Result;
 }

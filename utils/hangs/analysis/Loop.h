@@ -15,6 +15,7 @@ struct LoopResult {
   bool KeepsPath = false; ///< No other path is about to be taken.
   /// For HangNoProgress: the only way in which the loop can end, if known.
   llvm::StringRef Unless;
+  std::vector<llvm::StringRef> Assumptions; ///< For HangInfinite.
   std::vector<AddressRange> Watched; ///< See HangReply.
 };
 

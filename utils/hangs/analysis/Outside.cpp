@@ -101,6 +101,20 @@ static bool endsOnFailure(Machine &M, const Cycle &C, bool MayExit) {
          (MayExit && End != Event::Head && End != Event::OutOfBudget);
 }
 
+/// A fuzzer's input files belong to one execution.
+static bool readsSharedFile(Machine &M) {
+  return !M.Mem.FilesRead.empty() && !M.P.Request.IsTest && !M.library().HasAFL;
+}
+
+std::vector<StringRef> listAssumptions(Machine &M) {
+  std::vector<StringRef> Assumptions;
+  if (M.Others.HasThreads)
+    Assumptions.push_back("the loop has no data race with another thread");
+  if (readsSharedFile(M))
+    Assumptions.push_back("no other process changes the files that it reads");
+  return Assumptions;
+}
+
 StringRef findIntendedEnd(Machine &M, const Cycle &C) {
   Library &Lib = M.library();
   const SaveAndRestore<int64_t> OwnBudget(M.Budget, 1000000);
@@ -138,7 +152,7 @@ StringRef findIntendedEnd(Machine &M, const Cycle &C) {
   // A loop that tests little else is meant to wait for the file, or to exhaust
   // the resource.
   const bool IsSimple = Branches.size() <= 2;
-  if (!M.Mem.FilesRead.empty() && !M.P.Request.IsTest && !Lib.HasAFL &&
+  if (readsSharedFile(M) &&
       (IsSimple || M.Others.HasThreads || M.P.hasWriter(M.Mem.FilesRead)))
     return "a file that it reads changes";
   if ((Lib.Seen.WritesPipe || IsSimple) &&

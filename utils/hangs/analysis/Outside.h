@@ -37,6 +37,10 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At);
 /// that.
 llvm::StringRef findIntendedEnd(Machine &M, const Cycle &C);
 
+/// Returns what an error about the emulated code must still assume, because the
+/// present state of the system cannot show it.
+std::vector<llvm::StringRef> listAssumptions(Machine &M);
+
 } // namespace transver::hangs
 
 #endif

@@ -108,6 +108,27 @@ bool isBarrier(const Instruction &I) {
          (Name.contains("fence") || Name.contains("pause"));
 }
 
+/// Returns true if \p I loads or stores a variable whose address is not taken.
+bool accessesLocal(const Instruction &I) {
+  const auto *Local =
+      dyn_cast_or_null<AllocaInst>(getLoadStorePointerOperand(&I));
+  return Local && isAllocaPromotable(Local);
+}
+
+/// Returns true if \p Callee is known to have no effect, and adds what it reads
+/// to \p Loads.
+bool onlyReads(Function *Callee, SmallVectorImpl<LoadInst *> &Loads) {
+  if (!Callee || Callee->isDeclaration() ||
+      any_of(*Callee, [](const BasicBlock &Block) { return hasCall(&Block); }))
+    return false;
+  for (Instruction &I : instructions(*Callee))
+    if (auto *Load = dyn_cast<LoadInst>(&I); Load && !accessesLocal(I))
+      Loads.push_back(Load);
+    else if (isa<StoreInst>(I) && !isa<AllocaInst>(I.getOperand(1)))
+      return false;
+  return true;
+}
+
 /// What the instrumentation of a module's functions has in common.
 struct ModuleFacts {
   SourceLoops Source;
@@ -184,42 +205,51 @@ private:
         if (!succ_empty(Next) ||
             (isa<ReturnInst>(Next->getTerminator()) && hasCall(Next)))
           Exits.insert(Next);
-        SmallVector<LoadInst *, 4> Loads;
-        if (!IsBounded && isa<BranchInst, SwitchInst>(Block->getTerminator()) &&
-            isPolled(Block->getTerminator()->getOperand(0), C, Loads))
-          Facts.Polls.insert(Loads.begin(), Loads.end());
+        if (!IsBounded && isa<BranchInst, SwitchInst>(Block->getTerminator()))
+          findPolls(Block->getTerminator()->getOperand(0), C);
       }
   }
 
-  /// Returns true if \p V depends on no local variable that \p C changes, as in
-  /// `while (!job->done)`, and adds the other memory that it reads to \p Loads.
-  bool isPolled(Value *V, const Cycle &C, SmallVectorImpl<LoadInst *> &Loads,
-                unsigned Depth = 0) const {
-    auto *I = dyn_cast<Instruction>(V);
-    if (!I || isa<AllocaInst>(I) ||
-        (I->getFunction() == &F && !contains(C, I->getParent())))
-      return true;
-    // A Boolean phi joins the operands of && or ||.
-    if (Depth > 8 || (isa<PHINode>(I) && !I->getType()->isIntegerTy(1)))
-      return false;
-    if (auto *Load = dyn_cast<LoadInst>(I)) {
-      if (auto *Local = dyn_cast<AllocaInst>(Load->getPointerOperand());
-          Local && isAllocaPromotable(Local))
-        return all_of(Local->users(), [&](User *U) {
-          auto *Store = dyn_cast<StoreInst>(U);
-          return !Store || !contains(C, Store->getParent()) ||
-                 isPolled(Store->getValueOperand(), C, Loads, Depth + 3);
-        });
-      Loads.push_back(Load);
-    } else if (auto *Call = dyn_cast<CallBase>(I)) {
-      Function *Getter = Call->getCalledFunction();
-      if (!Getter || Getter->size() != 1 ||
-          !isPolled(Getter->front().getTerminator(), C, Loads, Depth + 1))
-        return false;
+  /// Records the loads from which \p Condition is computed, unless it depends
+  /// on a position: a local variable that \p C updates from its previous value.
+  /// Examples are `while (!job->done)` and `while (sum(counts) < total)`.
+  void findPolls(Value *Condition, const Cycle &C) {
+    constexpr size_t MaxValues = 200;
+    SetVector<Value *> Slice;
+    SmallVector<LoadInst *, 4> Loads;
+    DenseMap<Value *, unsigned> CarriedReads;
+    Slice.insert(Condition);
+    for (size_t Index = 0; Index < Slice.size(); ++Index) {
+      auto *I = dyn_cast<Instruction>(Slice[Index]);
+      if (!I || !contains(C, I->getParent()))
+        continue;
+      if (Index > MaxValues ||
+          (isa<PHINode>(I) && is_contained(C.entries(), I->getParent())))
+        return;
+      Slice.insert(I->op_begin(), I->op_end());
+      if (auto *Call = dyn_cast<CallBase>(I);
+          Call && !onlyReads(Call->getCalledFunction(), Loads))
+        return;
+      if (!accessesLocal(*I)) {
+        if (auto *Load = dyn_cast<LoadInst>(I))
+          Loads.push_back(Load);
+        continue;
+      }
+      Value *Local = getLoadStorePointerOperand(I);
+      bool IsWritten = false, IsReset = false;
+      for (User *U : Local->users())
+        if (auto *Store = dyn_cast<StoreInst>(U);
+            Store && contains(C, Store->getParent())) {
+          Slice.insert(Store->getValueOperand());
+          IsWritten = true;
+          IsReset |=
+              Analyses.getResult<DominatorTreeAnalysis>(F).dominates(Store, I);
+        }
+      // The first read is a use, as in `while (!done) done = flag;`.
+      if (IsWritten && !IsReset && ++CarriedReads[Local] > 1)
+        return;
     }
-    return all_of(I->operands(), [&](Value *Operand) {
-      return isPolled(Operand, C, Loads, Depth + 1);
-    });
+    Facts.Polls.insert(Loads.begin(), Loads.end());
   }
 
   AllocaInst *createCounter() {

@@ -423,6 +423,8 @@ Description describeLoop(Machine &M, const LoopResult &Result,
   D.Location = Result.KeepsPath ? Describer.innermostLoop(Location)
                                 : Location.split('\n').first.str();
   D.Details = Describer.values() + Describer.branches();
+  for (const StringRef Assumption : Result.Assumptions)
+    D.Details += "  assuming that " + Assumption.str() + "\n";
   const std::string Each = Result.Period == 1
                                ? "in each iteration"
                                : "every " + countOf(Result.Period, "iteration");
