@@ -73,7 +73,7 @@ TokenRange Ranges::compute(const Stmt *S) {
   }
   if (const auto *E =
           // An OpenMP directive starts with a pragma, which has no tokens.
-          dyn_cast<OMPExecutableDirective>(S))
+      dyn_cast<OMPExecutableDirective>(S))
     return E->hasAssociatedStmt() ? of(E->getRawStmt()) : TokenRange();
   return Tokens.rangeOf(S->getSourceRange());
 }

@@ -27,9 +27,9 @@ extern void __transver_asks(size_t size) WEAK;
 
 #define HAS_FILES (__transver_opens != 0)
 /* Executes its arguments only if the simulated file system is linked. */
-#define IF_NATIVE(...)                                                            \
-  if (HAS_FILES) {                                                             \
-    __VA_ARGS__;                                                               \
+#define IF_NATIVE(...) \
+  if (HAS_FILES) {     \
+    __VA_ARGS__;       \
   }
 #define NATIVE_OR(call, guess) (HAS_FILES ? (call) : (guess))
 #else
@@ -43,6 +43,7 @@ extern void __transver_asks(size_t size) WEAK;
 #define AT(stream, guess) NATIVE_OR(__transver_at(stream), guess)
 #define READS(to, stream, guess) NATIVE_OR(__transver_reads(to, stream, guess), guess)
 /* Reads a line of at most MAX bytes to TO and yields its length. */
-#define LINE(to, stream, max, guess, last) NATIVE_OR(__transver_line(to, stream, max, guess, last), guess)
+#define LINE(to, stream, max, guess, last) \
+  NATIVE_OR(__transver_line(to, stream, max, guess, last), guess)
 
 #endif

@@ -34,7 +34,8 @@ static char *duplicate(const char *text) {
 #endif
 
 /* The arguments of main(). There is at least the program name, and Linux allows at most `max`.
- * The first seven are independent arbitrary strings; plugin/link/ModelMacros.cpp relies on that number. */
+ * The first seven are independent arbitrary strings; plugin/link/ModelMacros.cpp relies on that
+ * number. */
 #ifdef __WORLD_RUNS
 enum { capacity = 4096 };
 #else
@@ -56,8 +57,8 @@ int __world_arguments(void) {
   BEYOND_UNWINDING(count > independent, more_than_6_arguments);
 #endif
   all[i++] = any_string();
-#define APPEND(text)                                                      \
-  if (i < count)                                                               \
+#define APPEND(text) \
+  if (i < count)     \
     all[i++] = text;
   APPEND(any_string())
   APPEND(any_string())

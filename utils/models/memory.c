@@ -28,9 +28,7 @@ void *__world_object(size_t size) {
 extern void __transver_makes(void) __attribute__((weak));
 extern void __transver_hands(const void *block) __attribute__((weak));
 void __world_makes(void) { __transver_makes ? __transver_makes() : (void)0; }
-void __world_hands(const void *block) {
-  __transver_hands ? __transver_hands(block) : (void)0;
-}
+void __world_hands(const void *block) { __transver_hands ? __transver_hands(block) : (void)0; }
 #else
 void __world_makes(void) {}
 void __world_hands(const void *block) { (void)block; }

@@ -30,8 +30,7 @@
 #ifdef __WORLD_MAY_FAIL
 #include <malloc.h>
 #include <stdlib.h>
-#define OR_FAILS(call)                                                         \
-  (__VERIFIER_nondet_bool() ? (errno = ENOMEM, (void *)0) : (call))
+#define OR_FAILS(call) (__VERIFIER_nondet_bool() ? (errno = ENOMEM, (void *)0) : (call))
 #define malloc(size) OR_FAILS(malloc(size))
 #define calloc(count, size) OR_FAILS(calloc(count, size))
 #define realloc(block, size) OR_FAILS(realloc(block, size))
@@ -59,19 +58,18 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 
 /* Unrolls a loop body eight times, so that a bounded model checker covers eight characters of a
  * string per unwinding. */
-#define EIGHT_TIMES(...)                                                       \
-  __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__      \
-      __VA_ARGS__ __VA_ARGS__
+#define EIGHT_TIMES(...) \
+  __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__ __VA_ARGS__
 
 /* Marks a model limit: if CONDITION holds, the real function may do more than the model does. A
  * program that can reach a limit is not proved safe, and WHAT names the limit in the report
  * (plugin/shared/ModelLimits.h). Execution continues, so violations can still be found. */
 #ifdef __WORLD_HAS_BOUNDS
-#define BEYOND(condition, what)                                                    \
-  {                                                                            \
-    extern void __world_beyond_##what(void) __attribute__((weak));             \
-    if (condition)                                                                 \
-      __world_beyond_##what();                                                 \
+#define BEYOND(condition, what)                                    \
+  {                                                                \
+    extern void __world_beyond_##what(void) __attribute__((weak)); \
+    if (condition)                                                 \
+      __world_beyond_##what();                                     \
   }
 #else
 #define BEYOND(condition, what) ((void)0)
@@ -102,13 +100,16 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 /* Only the "C" locale is modeled. The enumerator makes the verdict state the assumption that the
  * user's locale "" behaves like it. */
 #ifdef __WORLD_NAMES_LOCALES
-#define TAKES_LOCALE(name)                                                     \
-  {                                                                            \
-    enum { __world_one_locale };                                               \
+#define TAKES_LOCALE(name)                                         \
+  {                                                                \
+    enum { __world_one_locale };                                   \
     BEYOND(name[0] && (name[0] != 'C' || name[1]), named_locales); \
   }
 #else
-#define TAKES_LOCALE(name) { enum { __world_one_locale }; }
+#define TAKES_LOCALE(name)       \
+  {                              \
+    enum { __world_one_locale }; \
+  }
 #endif
 
 /* Returns a nondeterministic value in [LOW, HIGH]. The value is clamped and not constrained by an
@@ -135,15 +136,15 @@ static __inline__ int __world_sign(int order) {
 #define COMPARED(name, arguments, order) COMPUTED(name, arguments, __world_sign(order))
 
 /* Evaluates VALUE on first use and yields the same result afterwards. */
-#define SAME(type, value)                                                      \
-  ({                                                                           \
-    static type __world_known;                                                 \
-    static _Bool __world_is_known;                                             \
-    if (!__world_is_known) {                                                   \
-      __world_is_known = 1;                                                    \
-      __world_known = value;                                                   \
-    }                                                                          \
-    __world_known;                                                             \
+#define SAME(type, value)          \
+  ({                               \
+    static type __world_known;     \
+    static _Bool __world_is_known; \
+    if (!__world_is_known) {       \
+      __world_is_known = 1;        \
+      __world_known = value;       \
+    }                              \
+    __world_known;                 \
   })
 
 /* Disables memory checks in a function whose accesses are valid whenever its arguments are. The
@@ -192,15 +193,16 @@ void __world_invalid_argument(void), __world_overlap(void);
 /* Allocates SIZE bytes that the program may free but that do not count as leaked. */
 void *__world_block(size_t size);
 /* Returns null or an arbitrary nonempty path in a heap block that has exactly its size. */
-#define NEW_PATH()                                                             \
-  ({                                                                           \
-    const size_t __world_length = (size_t)__world_within(1, 4095);             \
-    char *const __world_path = malloc(__world_length + 1);                     \
-    if (__world_path)                                                          \
+#define NEW_PATH()                                                                   \
+  ({                                                                                 \
+    const size_t __world_length = (size_t)__world_within(1, 4095);                   \
+    char *const __world_path = malloc(__world_length + 1);                           \
+    if (__world_path)                                                                \
       __world_bytes(__world_path, __world_length), __world_path[__world_length] = 0; \
-    __world_path;                                                              \
+    __world_path;                                                                    \
   })
-/* Allocates SIZE zero bytes that must not be passed to free(); __world_release() deallocates them. */
+/* Allocates SIZE zero bytes that must not be passed to free(); __world_release() deallocates them.
+ */
 void *__world_pages(size_t size);
 void __world_release(void *block);
 
@@ -218,15 +220,15 @@ extern void __transver_guesses(int begins) __attribute__((weak));
 /* If CONDITION holds, records SIZE bytes as input of the program: a command-line argument (HOW is
  * 'a'), standard input ('i') or an environment variable ('v'). */
 extern void __transver_given(char how, const void *from, size_t size) __attribute__((weak));
-#define GIVEN(condition, how, from, size)                                          \
+#define GIVEN(condition, how, from, size) \
   ((condition) && __transver_given ? __transver_given(how, from, size) : (void)0)
 #define REAL(name) extern __typeof__(name) __world_real_##name __asm__(#name);
-#define COMPUTED(name, arguments, guess)                                       \
-  ({                                                                           \
-    const int __world_errno = errno;                                           \
-    GUESSES(1), (void)(guess), GUESSES(0);                                     \
-    errno = __world_errno;                                                     \
-    __world_real_##name arguments;                                             \
+#define COMPUTED(name, arguments, guess)   \
+  ({                                       \
+    const int __world_errno = errno;       \
+    GUESSES(1), (void)(guess), GUESSES(0); \
+    errno = __world_errno;                 \
+    __world_real_##name arguments;         \
   })
 #define GUESS_AT(to) (&(__typeof__(*(to))){0})
 #else
@@ -251,7 +253,8 @@ static __inline__ int __world_status(void) {
 
 /* Records that the program consumed input or waited for an event. Input is finite, so a loop that
  * does this in every iteration is not an endless loop. */
-#if defined __WORLD_COUNTS_INPUT && !defined __WORLD_REPEATS_INPUT && __SIZEOF_LONG__ == 8 /* for termination proofs by the shape analysis */
+#if defined __WORLD_COUNTS_INPUT && !defined __WORLD_REPEATS_INPUT && \
+    __SIZEOF_LONG__ == 8 /* for termination proofs by the shape analysis */
 void __world_count_input(void);
 #define __world_took() __world_count_input()
 #else
@@ -265,23 +268,25 @@ static __inline__ void *__world_nothing(void) {
 }
 
 /* Macros that define a function whose only visible effect is to succeed or fail. */
-#define STATUS(name, ...)                                                      \
+#define STATUS(name, ...) \
   int name(__VA_ARGS__) { return __world_status(); }
-#define ON_PATH(name, ...)                                                     \
+#define ON_PATH(name, ...) \
   int name(const char *path, ##__VA_ARGS__) { return READS_STRING(path), __world_status(); }
-#define AT_PATH(name, ...)                                                     \
-  int name(int directory, const char *path, ##__VA_ARGS__) { return READS_STRING(path), __world_status(); }
-#define READS_FROM(name, ...)                                                  \
+#define AT_PATH(name, ...)                                   \
+  int name(int directory, const char *path, ##__VA_ARGS__) { \
+    return READS_STRING(path), __world_status();             \
+  }
+#define READS_FROM(name, ...) \
   int name(__VA_ARGS__) { return (void)*(const char *)from, __world_status(); }
-#define DESCRIPTOR(name, ...)                                                  \
+#define DESCRIPTOR(name, ...) \
   int name(__VA_ARGS__) { return __world_descriptor(); }
 /* Like STATUS, but success also havocs *to. */
-#define FILLS(name, ...)                                                       \
-  int name(__VA_ARGS__) {                                                      \
-    if (__VERIFIER_nondet_bool())                                              \
-      return __world_fail(-1);                                                 \
-    __world_bytes(to, sizeof *to);                                             \
-    return 0;                                                                  \
+#define FILLS(name, ...)           \
+  int name(__VA_ARGS__) {          \
+    if (__VERIFIER_nondet_bool())  \
+      return __world_fail(-1);     \
+    __world_bytes(to, sizeof *to); \
+    return 0;                      \
   }
 
 /* Returns a file descriptor that is not in use, or -1 with errno set. */
@@ -290,7 +295,9 @@ int __world_descriptor(void);
 extern _Bool __world_has_gaps;
 
 /* Returns a nonnegative value, or -1 with errno set. */
-static __inline__ int __world_number(void) { return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_natural(); }
+static __inline__ int __world_number(void) {
+  return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_natural();
+}
 
 /* Returns true and sets errno if the descriptor is negative. */
 static __inline__ _Bool __world_is_none(int file) {
@@ -302,7 +309,8 @@ static __inline__ _Bool __world_is_none(int file) {
 /* Returns a byte count of at most SIZE, or -1 with errno set. */
 static __inline__ long __world_count(size_t size) {
   const size_t max = (size_t)-1 / 2;
-  return __VERIFIER_nondet_bool() ? (__world_fail(0), -1) : __world_within(0, (long)(size < max ? size : max));
+  return __VERIFIER_nondet_bool() ? (__world_fail(0), -1)
+                                  : __world_within(0, (long)(size < max ? size : max));
 }
 /* Like __world_count(), and havocs that many bytes at TO. */
 static __inline__ long __world_take(void *to, size_t size) {

@@ -13,8 +13,8 @@ static pthread_mutex_t __world_turn __attribute__((unused)) = PTHREAD_MUTEX_INIT
 static pthread_cond_t __world_news = PTHREAD_COND_INITIALIZER;
 #define BEGIN_ATOMIC pthread_mutex_lock(&__world_turn)
 #define END_ATOMIC (pthread_cond_broadcast(&__world_news), pthread_mutex_unlock(&__world_turn))
-#define WAIT_UNTIL(condition)                                                       \
-  while (!(condition))                                                         \
+#define WAIT_UNTIL(condition) \
+  while (!(condition))        \
   pthread_cond_wait(&__world_news, &__world_turn)
 #else
 extern void __VERIFIER_assume(int);

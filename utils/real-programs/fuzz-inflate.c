@@ -1,4 +1,5 @@
-/* A fuzz target for zlib. It compresses its input, and then inflates both the result and the input itself. */
+/* A fuzz target for zlib. It compresses its input, and then inflates both the result and the input
+ * itself. */
 #include <zlib.h>
 
 int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {

@@ -92,7 +92,9 @@ static T cells(void) {
   for (T round = 0; round < 300; round++)
     for (T i = 1; i < G - 1; i++)
       for (T j = 1; j < G - 1; j++)
-        grid[i][j] = (grid[i - 1][j] + grid[i + 1][j] + grid[i][j - 1] + grid[i][j + 1] + 4 * grid[i][j]) / 8;
+        grid[i][j] =
+            (grid[i - 1][j] + grid[i + 1][j] + grid[i][j - 1] + grid[i][j + 1] + 4 * grid[i][j]) /
+            8;
   T sum = 0;
   for (T i = 0; i < G; i++)
     for (T j = 0; j < G; j++)

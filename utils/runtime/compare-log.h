@@ -6,7 +6,8 @@
  * parse strings with --wrap. Each wrapper records the string that it saw and what would have
  * matched. The mutator (mutate.h) finds the former in the input and substitutes the latter.
  *
- * Bytes that the wrapped function may not read are read in plain loops, which no sanitizer checks. */
+ * Bytes that the wrapped function may not read are read in plain loops, which no sanitizer checks.
+ */
 #ifndef TRANSVER_COMPARE_LOG_H
 #define TRANSVER_COMPARE_LOG_H
 
@@ -41,7 +42,7 @@ struct compare_log {
 static struct compare_log *compare_log;
 
 static void log_entry(enum compare_kind kind, const char *seen, size_t seen_size, const char *text,
-                 size_t text_size) {
+                      size_t text_size) {
   if (!compare_log || compare_log->in_run >= MAX_ENTRIES_PER_RUN || !seen_size ||
       seen_size > MAX_ENTRY_TEXT || text_size > MAX_ENTRY_TEXT)
     return;
@@ -75,21 +76,21 @@ static size_t begin_of(const char *text, size_t max) {
 }
 
 /* Wrappers for --wrap. */
-#define COMPARES(name)                                                                             \
-  int __real_##name(const char *, const char *);                                                   \
-  int __wrap_##name(const char *a, const char *b) {                                                \
-    const int order = __real_##name(a, b);                                                         \
-    if (order && compare_log)                                                                           \
-      differ(a, begin_of(a, ~0ul), b, begin_of(b, ~0ul));                                          \
-    return order;                                                                                  \
+#define COMPARES(name)                                    \
+  int __real_##name(const char *, const char *);          \
+  int __wrap_##name(const char *a, const char *b) {       \
+    const int order = __real_##name(a, b);                \
+    if (order && compare_log)                             \
+      differ(a, begin_of(a, ~0ul), b, begin_of(b, ~0ul)); \
+    return order;                                         \
   }
-#define COMPARES_PART(name, type)                                                                  \
-  int __real_##name(const type *, const type *, size_t);                                           \
-  int __wrap_##name(const type *a, const type *b, size_t size) {                                   \
-    const int order = __real_##name(a, b, size);                                                   \
-    if (order && compare_log)                                                                           \
-      differ(a, begin_of(a, size), b, begin_of(b, size));                                          \
-    return order;                                                                                  \
+#define COMPARES_PART(name, type)                                \
+  int __real_##name(const type *, const type *, size_t);         \
+  int __wrap_##name(const type *a, const type *b, size_t size) { \
+    const int order = __real_##name(a, b, size);                 \
+    if (order && compare_log)                                    \
+      differ(a, begin_of(a, size), b, begin_of(b, size));        \
+    return order;                                                \
   }
 COMPARES(strcmp)
 COMPARES(strcasecmp)
@@ -128,21 +129,21 @@ static void log_missing_suffix(const char *text, const char *other, size_t size)
     log_entry(WANTS_MORE, text, strcspn(text, "\n"), other, size);
 }
 
-#define FINDS_LETTER(name)                                                                         \
-  char *__real_##name(const char *, int);                                                          \
-  char *__wrap_##name(const char *text, int letter) {                                              \
-    char *found = __real_##name(text, letter);                                                     \
-    if (!found)                                                                                    \
-      log_missing_suffix(text, &(char){(char)letter}, 1);                                                   \
-    return found;                                                                                  \
+#define FINDS_LETTER(name)                                \
+  char *__real_##name(const char *, int);                 \
+  char *__wrap_##name(const char *text, int letter) {     \
+    char *found = __real_##name(text, letter);            \
+    if (!found)                                           \
+      log_missing_suffix(text, &(char){(char)letter}, 1); \
+    return found;                                         \
   }
-#define FINDS_TEXT(name, is_text)                                                                  \
-  char *__real_##name(const char *, const char *);                                                 \
-  char *__wrap_##name(const char *text, const char *other) {                                       \
-    char *found = __real_##name(text, other);                                                      \
-    if (!found)                                                                                    \
-      log_missing_suffix(text, other, is_text ? begin_of(other, ~0ul) : !!*other);                          \
-    return found;                                                                                  \
+#define FINDS_TEXT(name, is_text)                                                  \
+  char *__real_##name(const char *, const char *);                                 \
+  char *__wrap_##name(const char *text, const char *other) {                       \
+    char *found = __real_##name(text, other);                                      \
+    if (!found)                                                                    \
+      log_missing_suffix(text, other, is_text ? begin_of(other, ~0ul) : !!*other); \
+    return found;                                                                  \
   }
 FINDS_LETTER(strchr)
 FINDS_LETTER(strrchr)
@@ -152,12 +153,12 @@ FINDS_TEXT(strpbrk, 0)
 
 /* Wrappers for tokenizers. If the string has no separator, they suggest that the mutator append
  * one. */
-#define CUTS(name, parameters, arguments, text)                                                    \
-  char *__real_##name parameters;                                                                  \
-  char *__wrap_##name parameters {                                                                 \
-    if (text && !__real_strpbrk(text, separators))                                                 \
-      log_missing_suffix(text, separators, !!*separators);                                                  \
-    return __real_##name arguments;                                                                \
+#define CUTS(name, parameters, arguments, text)            \
+  char *__real_##name parameters;                          \
+  char *__wrap_##name parameters {                         \
+    if (text && !__real_strpbrk(text, separators))         \
+      log_missing_suffix(text, separators, !!*separators); \
+    return __real_##name arguments;                        \
   }
 CUTS(strtok, (char *from, const char *separators), (from, separators), from)
 CUTS(strtok_r, (char *from, const char *separators, char **rest), (from, separators, rest), from)
@@ -173,23 +174,23 @@ static void log_number(const char *text) {
     size++;
   log_entry(WANTS_NUMBER, text, size, "", 0);
 }
-#define READS_NUMBER(name, type)                                                                   \
-  type __real_##name(const char *);                                                                \
-  type __wrap_##name(const char *text) {                                                           \
-    log_number(text);                                                                             \
-    return __real_##name(text);                                                                    \
+#define READS_NUMBER(name, type)         \
+  type __real_##name(const char *);      \
+  type __wrap_##name(const char *text) { \
+    log_number(text);                    \
+    return __real_##name(text);          \
   }
-#define READS_NUMBER_TO(name, type)                                                                \
-  type __real_##name(const char *, char **);                                                       \
-  type __wrap_##name(const char *text, char **end) {                                               \
-    log_number(text);                                                                             \
-    return __real_##name(text, end);                                                               \
+#define READS_NUMBER_TO(name, type)                  \
+  type __real_##name(const char *, char **);         \
+  type __wrap_##name(const char *text, char **end) { \
+    log_number(text);                                \
+    return __real_##name(text, end);                 \
   }
-#define READS_NUMBER_OF(name, type)                                                                \
-  type __real_##name(const char *, char **, int) __attribute__((weak)); /* libc may lack it */        \
-  type __wrap_##name(const char *text, char **end, int base) {                                     \
-    log_number(text);                                                                             \
-    return __real_##name(text, end, base);                                                         \
+#define READS_NUMBER_OF(name, type)                                                            \
+  type __real_##name(const char *, char **, int) __attribute__((weak)); /* libc may lack it */ \
+  type __wrap_##name(const char *text, char **end, int base) {                                 \
+    log_number(text);                                                                          \
+    return __real_##name(text, end, base);                                                     \
   }
 READS_NUMBER(atoi, int)
 READS_NUMBER(atol, long)
@@ -205,15 +206,15 @@ READS_NUMBER_OF(__isoc23_strtoll, long long)
 READS_NUMBER_OF(__isoc23_strtoul, unsigned long)
 READS_NUMBER_OF(__isoc23_strtoull, unsigned long long)
 
-#define READS_FORMAT(name)                                                                         \
-  int __wrap_##name(const char *text, const char *format, ...) {                                   \
-    va_list into;                                                                                  \
-    va_start(into, format);                                                                        \
-    if (compare_log)                                                                                    \
-      log_entry(WANTS_FORMAT, text, begin_of(text, ~0ul), format, begin_of(format, ~0ul));              \
-    const int count = vsscanf(text, format, into);                                                 \
-    va_end(into);                                                                                  \
-    return count;                                                                                  \
+#define READS_FORMAT(name)                                                                 \
+  int __wrap_##name(const char *text, const char *format, ...) {                           \
+    va_list into;                                                                          \
+    va_start(into, format);                                                                \
+    if (compare_log)                                                                       \
+      log_entry(WANTS_FORMAT, text, begin_of(text, ~0ul), format, begin_of(format, ~0ul)); \
+    const int count = vsscanf(text, format, into);                                         \
+    va_end(into);                                                                          \
+    return count;                                                                          \
   }
 READS_FORMAT(sscanf)
 READS_FORMAT(__isoc99_sscanf)

@@ -60,15 +60,11 @@ static long read_file(int handle, void *to, size_t length) {
 }
 static void close_file(int handle) { syscall(SYS_close, handle); }
 #else
-static int open_file(const char *path, int flags) {
-  return open(path, flags | O_CLOEXEC, 0666);
-}
+static int open_file(const char *path, int flags) { return open(path, flags | O_CLOEXEC, 0666); }
 static long write_file(int handle, const void *from, size_t length) {
   return write(handle, from, length);
 }
-static long read_file(int handle, void *to, size_t length) {
-  return read(handle, to, length);
-}
+static long read_file(int handle, void *to, size_t length) { return read(handle, to, length); }
 static void close_file(int handle) { close(handle); }
 #endif
 
@@ -163,12 +159,10 @@ static void add_bytes(struct text *to, const char *from, size_t length) {
   }
 }
 
-static void add(struct text *to, const char *from) {
-  add_bytes(to, from, strlen(from));
-}
+static void add(struct text *to, const char *from) { add_bytes(to, from, strlen(from)); }
 
-__attribute__((format(printf, 2, 3))) static void
-add_format(struct text *to, const char *format, ...) {
+__attribute__((format(printf, 2, 3))) static void add_format(struct text *to, const char *format,
+                                                             ...) {
   char buffer[256];
   va_list arguments;
   va_start(arguments, format);
@@ -190,10 +184,10 @@ static void add_json(struct text *to, const char *from) {
   add(to, "\"");
   while (*c) {
     unsigned continuation_bytes = *c < 0x80                 ? 0
-                      : *c >= 0xc2 && *c < 0xe0 ? 1
-                      : *c >= 0xe0 && *c < 0xf0 ? 2
-                      : *c >= 0xf0 && *c < 0xf5 ? 3
-                                                : 4;
+                                  : *c >= 0xc2 && *c < 0xe0 ? 1
+                                  : *c >= 0xe0 && *c < 0xf0 ? 2
+                                  : *c >= 0xf0 && *c < 0xf5 ? 3
+                                                            : 4;
     unsigned n = 1;
     if (*c == '"' || *c == '\\') {
       char escape[2] = {'\\', (char)*c};
@@ -205,9 +199,8 @@ static void add_json(struct text *to, const char *from) {
         n++;
       int is_good = continuation_bytes < 4 && n == continuation_bytes + 1;
       /* Reject overlong encodings, surrogates and code points above U+10FFFF. */
-      if (is_good &&
-          ((*c == 0xe0 && c[1] < 0xa0) || (*c == 0xed && c[1] >= 0xa0) ||
-           (*c == 0xf0 && c[1] < 0x90) || (*c == 0xf4 && c[1] >= 0x90)))
+      if (is_good && ((*c == 0xe0 && c[1] < 0xa0) || (*c == 0xed && c[1] >= 0xa0) ||
+                      (*c == 0xf0 && c[1] < 0x90) || (*c == 0xf4 && c[1] >= 0x90)))
         is_good = 0;
       if (is_good)
         add_bytes(to, (const char *)c, n);
@@ -219,15 +212,13 @@ static void add_json(struct text *to, const char *from) {
   add(to, "\"");
 }
 
-static void add_json_location(struct text *to, const char *file, int line,
-                           int column) {
+static void add_json_location(struct text *to, const char *file, int line, int column) {
   add(to, "\"file\":");
   add_json(to, file);
   add_format(to, ",\"line\":%d,\"column\":%d", line, column);
 }
 
-static void add_json_values(struct text *to, const struct value *all,
-                            unsigned count) {
+static void add_json_values(struct text *to, const struct value *all, unsigned count) {
   unsigned i;
   add(to, "[");
   for (i = 0; i < count; i++) {
@@ -247,8 +238,7 @@ static int option_value(const char *word, char *path, size_t size) {
   const char *at = getenv("TRANSVER_OPTIONS");
   while (at && *at) {
     size_t length = strcspn(at, ": \t\n");
-    if (length > prefix && !strncmp(at, word, prefix) &&
-        length - prefix < size) {
+    if (length > prefix && !strncmp(at, word, prefix) && length - prefix < size) {
       memcpy(path, at + prefix, length - prefix);
       path[length - prefix] = 0;
       return 1;
@@ -283,11 +273,10 @@ void __transver_value_unsigned(const char *name, unsigned long long value) {
     snprintf(v->text, sizeof v->text, "%llu", value);
 }
 
-void __transver_value_wide(const char *name, int is_signed,
-                           unsigned long long high, unsigned long long low) {
+void __transver_value_wide(const char *name, int is_signed, unsigned long long high,
+                           unsigned long long low) {
   /* Long division by ten over four words, because 32-bit targets have no __int128. */
-  uint32_t word[4] = {(uint32_t)(high >> 32), (uint32_t)high,
-                      (uint32_t)(low >> 32), (uint32_t)low};
+  uint32_t word[4] = {(uint32_t)(high >> 32), (uint32_t)high, (uint32_t)(low >> 32), (uint32_t)low};
   int is_negative = is_signed && high >> 63, any, i;
   struct value *v = next_value(name);
   char *at;
@@ -335,8 +324,7 @@ void __transver_value_double(const char *name, double value) {
 void __transver_value_pointer(const char *name, const volatile void *value) {
   struct value *v = next_value(name);
   if (v)
-    snprintf(v->text, sizeof v->text, "0x%llx",
-             (unsigned long long)(uintptr_t)value);
+    snprintf(v->text, sizeof v->text, "0x%llx", (unsigned long long)(uintptr_t)value);
 }
 
 void __transver_note(const char *file, int line, int column, const char *text) {
@@ -345,18 +333,15 @@ void __transver_note(const char *file, int line, int column, const char *text) {
     notes[note_count++] = note;
 }
 
-static int is_same(const char *a, const char *b) {
-  return a == b || (a && b && !strcmp(a, b));
-}
+static int is_same(const char *a, const char *b) { return a == b || (a && b && !strcmp(a, b)); }
 
-static void record_event(const char *property, const char *name, const char *what,
-                     const char *file, int line, int column) {
+static void record_event(const char *property, const char *name, const char *what, const char *file,
+                         int line, int column) {
   struct event event = {property, name, what, file, line, column};
   unsigned i = 0;
-  step_moved(name ? "assigned" : "entered", name ? name : what, file, line,
-             column);
-  while (i < event_count && !(is_same(events[i].property, property) &&
-                              is_same(events[i].name, name)))
+  step_moved(name ? "assigned" : "entered", name ? name : what, file, line, column);
+  while (i < event_count &&
+         !(is_same(events[i].property, property) && is_same(events[i].name, name)))
     i++;
   if (i == MAX_EVENTS)
     return;
@@ -365,40 +350,35 @@ static void record_event(const char *property, const char *name, const char *wha
   events[i] = event;
 }
 
-void __transver_assigned(const char *property, const char *variable,
-                         const char *file, int line, int column) {
+void __transver_assigned(const char *property, const char *variable, const char *file, int line,
+                         int column) {
   record_event(property, variable, 0, file, line, column);
 }
 
-void __transver_entered(const char *property, const char *state,
-                        const char *file, int line, int column) {
+void __transver_entered(const char *property, const char *state, const char *file, int line,
+                        int column) {
   record_event(property, 0, state, file, line, column);
 }
 
 /* Returns the property's most recent allocation that contains AT. A null SET matches any set. */
-static struct block *block_at(const char *property, const char *set,
-                              unsigned long long at) {
+static struct block *block_at(const char *property, const char *set, unsigned long long at) {
   unsigned long i;
   for (i = block_count; i > 0 && i + MAX_BLOCKS > block_count; i--) {
     struct block *b = &blocks[(i - 1) % MAX_BLOCKS];
-    if (at - b->at <= b->size && is_same(b->property, property) &&
-        (!set || is_same(b->set, set)))
+    if (at - b->at <= b->size && is_same(b->property, property) && (!set || is_same(b->set, set)))
       return b;
   }
   return 0;
 }
 
-void __transver_added(const char *property, const char *set,
-                      unsigned long long at, unsigned long long size,
-                      const char *file, int line, int column) {
-  struct block block = {property, set, at, size, {file, line, column},
-                        {0, 0, 0}};
+void __transver_added(const char *property, const char *set, unsigned long long at,
+                      unsigned long long size, const char *file, int line, int column) {
+  struct block block = {property, set, at, size, {file, line, column}, {0, 0, 0}};
   blocks[block_count++ % MAX_BLOCKS] = block;
 }
 
-void __transver_removed(const char *property, const char *set,
-                        unsigned long long at, const char *file, int line,
-                        int column) {
+void __transver_removed(const char *property, const char *set, unsigned long long at,
+                        const char *file, int line, int column) {
   struct block *b = block_at(property, set, at);
   if (!b || b->at != at)
     return;
@@ -411,12 +391,11 @@ void __transver_asked(unsigned long long at) { queried_address = at; }
 
 /* Returns the lasso of a location. The entry with a null FILE counts the iterations of all
  * locations. When the table is full, its last entry is overwritten. */
-static struct lasso *lasso_of(const char *property, const char *file, int line,
-                              int column) {
+static struct lasso *lasso_of(const char *property, const char *file, int line, int column) {
   struct lasso lasso = {property, file, line, column, 0, 0}, *l;
   for (l = lassos; l < lassos + lasso_count; l++)
-    if (l->line == line && l->column == column &&
-        is_same(l->property, property) && is_same(l->file, file))
+    if (l->line == line && l->column == column && is_same(l->property, property) &&
+        is_same(l->file, file))
       return l;
   if (lasso_count < MAX_LASSOS)
     lasso_count++;
@@ -424,12 +403,9 @@ static struct lasso *lasso_of(const char *property, const char *file, int line,
   return &lassos[lasso_count - 1];
 }
 
-void __transver_round(const char *property) {
-  lasso_of(property, 0, 0, 0)->iterations++;
-}
+void __transver_round(const char *property) { lasso_of(property, 0, 0, 0)->iterations++; }
 
-void __transver_saved(const char *property, const char *file, int line,
-                      int column) {
+void __transver_saved(const char *property, const char *file, int line, int column) {
   unsigned long long iterations = lasso_of(property, 0, 0, 0)->iterations;
   lasso_of(property, file, line, column)->stem = iterations;
   step_saved(file, line, column);
@@ -437,8 +413,7 @@ void __transver_saved(const char *property, const char *file, int line,
 
 /* Appends the location at which the variable NAME was last assigned, or at which the queried
  * allocation was added to the set NAME. */
-static void add_origin(struct text *to, const char *property, const char *name,
-                       size_t length) {
+static void add_origin(struct text *to, const char *property, const char *name, size_t length) {
   struct block *b = block_at(property, 0, queried_address);
   const char *file = 0;
   int line = 0;
@@ -497,8 +472,7 @@ static void add_text(struct text *to, const char *property, const char *text) {
 }
 
 /* Appends the source line and a caret under the column. */
-static void add_source(struct text *to, const char *file, int line,
-                       int column) {
+static void add_source(struct text *to, const char *file, int line, int column) {
   char bytes[4096];
   struct text found;
   int handle, at = 1, i, is_found = 0;
@@ -544,8 +518,7 @@ static void add_note_text(struct text *to, const struct event *event) {
 
 /* Returns whether EVENT is relevant to the report: it is a state change, or the report mentions
  * its variable. */
-static int is_shown(const struct event *event, const char *property,
-                    const char *text) {
+static int is_shown(const struct event *event, const char *property, const char *text) {
   char place[64];
   unsigned i;
   if (!is_same(event->property, property))
@@ -563,9 +536,8 @@ static int is_shown(const struct event *event, const char *property,
 
 static const char *plural(unsigned long long n) { return n == 1 ? "" : "s"; }
 
-static void as_json(struct text *to, const char *file, int line, int column,
-                    const char *property, const char *text,
-                    const struct lasso *lasso) {
+static void as_json(struct text *to, const char *file, int line, int column, const char *property,
+                    const char *text, const struct lasso *lasso) {
   struct text part;
   unsigned i;
   const char *separator = "";
@@ -606,15 +578,13 @@ static void as_json(struct text *to, const char *file, int line, int column,
   if (lasso) {
     add(to, ",\"saved\":{");
     add_json_location(to, lasso->file, lasso->line, lasso->column);
-    add_format(to, ",\"stem\":%llu,\"loop\":%llu}", lasso->stem,
-               lasso->iterations - lasso->stem);
+    add_format(to, ",\"stem\":%llu,\"loop\":%llu}", lasso->stem, lasso->iterations - lasso->stem);
   }
   add(to, "}\n");
 }
 
-static void as_text(struct text *to, const char *file, int line, int column,
-                    const char *property, const char *text,
-                    const struct lasso *lasso) {
+static void as_text(struct text *to, const char *file, int line, int column, const char *property,
+                    const char *text, const struct lasso *lasso) {
   unsigned i;
   add_location(to, file, line, column);
   add_text(to, property, text);
@@ -652,15 +622,13 @@ static void as_text(struct text *to, const char *file, int line, int column,
 static void note_block(const char *property, const char *text) {
   struct block *b = queried_address ? block_at(property, 0, queried_address) : 0;
   if (b && !strstr(text, "%{"))
-    __transver_note(b->added.file, b->added.line, b->added.column,
-                    "the block was allocated here");
+    __transver_note(b->added.file, b->added.line, b->added.column, "the block was allocated here");
   if (b && b->removed.file)
-    __transver_note(b->removed.file, b->removed.line, b->removed.column,
-                    "it was freed here");
+    __transver_note(b->removed.file, b->removed.line, b->removed.column, "it was freed here");
 }
 
-int __transver_explain(const char *file, int line, int column,
-                       const char *property, const char *text) {
+int __transver_explain(const char *file, int line, int column, const char *property,
+                       const char *text) {
   static __thread struct text message;
   struct lasso *lasso = 0;
   char path[4096];
@@ -668,8 +636,8 @@ int __transver_explain(const char *file, int line, int column,
   unsigned i;
   for (i = 0; i < lasso_count; i++)
     if (lassos[i].file && is_same(lassos[i].property, property) &&
-        (!lasso || (lassos[i].line == line && lassos[i].column == column &&
-                    is_same(lassos[i].file, file))))
+        (!lasso ||
+         (lassos[i].line == line && lassos[i].column == column && is_same(lassos[i].file, file))))
       lasso = &lassos[i];
   if (lasso)
     lasso->iterations = lasso_of(property, 0, 0, 0)->iterations;

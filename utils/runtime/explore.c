@@ -31,7 +31,8 @@
  *   unknown  no execution called it, but some were cut off
  *   broken   an execution died of a signal other than SIGABRT
  *
- * The line ends with `exhaustive` if all nondeterministic values were Boolean and all were tried. */
+ * The line ends with `exhaustive` if all nondeterministic values were Boolean and all were tried.
+ */
 #define _GNU_SOURCE
 #include "no-reuse.h"
 #include "printf-msan.h"
@@ -63,8 +64,7 @@ static struct {
   long long guesses[MAX_GUESSES];
 } *shared;
 
-static unsigned depth, max_depth, max_runs, milliseconds, value_count,
-    crash_is_cut, skips_choices;
+static unsigned depth, max_depth, max_runs, milliseconds, value_count, crash_is_cut, skips_choices;
 static long long values[MAX_VALUES];
 
 static void end_run(int is_cut) {
@@ -81,8 +81,7 @@ static void found(int what) {
 }
 
 static void set_clock(unsigned milliseconds) {
-  struct itimerval limit = {{0, 0},
-                            {milliseconds / 1000, milliseconds % 1000 * 1000}};
+  struct itimerval limit = {{0, 0}, {milliseconds / 1000, milliseconds % 1000 * 1000}};
   setitimer(ITIMER_PROF, &limit, 0);
 }
 
@@ -115,8 +114,7 @@ static int fork_run(void) {
 }
 
 void reach_error(void);
-extern void __msan_set_death_callback(void (*callback)(void))
-    __attribute__((weak));
+extern void __msan_set_death_callback(void (*callback)(void)) __attribute__((weak));
 
 static unsigned bound(const char *name, unsigned otherwise) {
   const char *text = getenv(name);
@@ -146,8 +144,7 @@ static void begin(void) {
       _exit(2);
     }
   }
-  shared = mmap(0, sizeof *shared, PROT_READ | PROT_WRITE,
-                MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  shared = mmap(0, sizeof *shared, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (shared == MAP_FAILED) {
     perror("explore: mmap");
     _exit(2);
@@ -158,7 +155,8 @@ static void begin(void) {
     __msan_set_death_callback(reach_error);
   if (fork_run())
     return;
-  /* Avoid fflush() and exit(): the program may define the former and have handlers for the latter. */
+  /* Avoid fflush() and exit(): the program may define the former and have handlers for the latter.
+   */
   setvbuf(stdout, 0, _IONBF, 0);
   if (shared->found) {
     printf("answers:");
@@ -173,22 +171,19 @@ static void begin(void) {
          : shared->found == BROKEN ? "broken"
          : shared->cut             ? "unknown"
                                    : "true",
-         shared->runs, shared->cut,
-         shared->sampled || shared->cut ? "" : " exhaustive");
+         shared->runs, shared->cut, shared->sampled || shared->cut ? "" : " exhaustive");
   _exit(0);
 }
 
 /* Returns each of VALUES in a new process. *VALUE_COUNT may grow during the search. */
-static long long choose_from(const long long *values,
-                         const volatile unsigned *value_count, unsigned bits,
-                         const char *type) {
+static long long choose_from(const long long *values, const volatile unsigned *value_count,
+                             unsigned bits, const char *type) {
   if (depth >= max_depth)
     end_run(1);
   for (unsigned i = 0; i < *value_count; i++) {
     int repeated = 0; /* Skip a value that equals an earlier one in its low BITS bits. */
     for (unsigned j = 0; j < i; j++)
-      repeated |=
-          (unsigned long long)(values[i] ^ values[j]) << (64 - bits) == 0;
+      repeated |= (unsigned long long)(values[i] ^ values[j]) << (64 - bits) == 0;
     if (repeated)
       continue;
     if (shared->runs >= max_runs) {
@@ -266,9 +261,8 @@ API void __VERIFIER_assume(int holds) {
   if (!holds)
     end_run(skips_choices);
 }
-#define NONDET(name, type)                                                     \
-  API type __VERIFIER_nondet_##name(void) { return (type)choose(8 * sizeof(type), #type);                                   \
-  }
+#define NONDET(name, type) \
+  API type __VERIFIER_nondet_##name(void) { return (type)choose(8 * sizeof(type), #type); }
 API _Bool __VERIFIER_nondet_bool(void) {
   static const long long both[] = {0, 1};
   static const unsigned two = 2;
@@ -287,7 +281,7 @@ API unsigned long __VERIFIER_nondet_ulong(void) {
   begin();
   shared->sampled = 1;
   return (unsigned long)choose_from(shared->guesses, &shared->guess_count,
-                                8 * sizeof(unsigned long), "unsigned long");
+                                    8 * sizeof(unsigned long), "unsigned long");
 }
 NONDET(longlong, long long)
 NONDET(ulonglong, unsigned long long)

@@ -64,7 +64,8 @@ static struct file *new_file(const char *name) {
 
 static struct opened *find(const void *stream) {
   if (!all) {
-    all = mmap(0, sizeof *all, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+    all = mmap(0, sizeof *all, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE,
+               -1, 0);
     if (all == MAP_FAILED) {
       all = 0;
       return 0;
@@ -168,7 +169,9 @@ API long __transver_rest(const void *stream, long guess) {
   return f->end > o->at ? f->end - o->at : 0;
 }
 
-static _Bool continues_value(const struct file *f, unsigned char c) { return f->ends_word ? !isspace(c) : isalnum(c) || c == '.'; }
+static _Bool continues_value(const struct file *f, unsigned char c) {
+  return f->ends_word ? !isspace(c) : isalnum(c) || c == '.';
+}
 
 static void set(struct file *f, long at, unsigned char c, unsigned char known) {
   if (at < MAX_TEXT) {
@@ -235,7 +238,9 @@ API long __transver_line(char *to, const void *stream, long most, long guess, in
     const long at = o->at + size++;
     if (to)
       to[size - 1] = (char)byte_at(f, at, (unsigned char)(size > guess ? last : to[size - 1]));
-    if (to ? to[size - 1] == (char)last : is_known_at(f, at) ? f->bytes[at] == (unsigned char)last : size > guess)
+    if (to                   ? to[size - 1] == (char)last
+        : is_known_at(f, at) ? f->bytes[at] == (unsigned char)last
+                             : size > guess)
       break;
   }
   if (to) {

@@ -1,9 +1,9 @@
 /* Support for interactive programs. Part of fuzz.c.
  *
- * A menu or a game may ask dozens of questions before it does anything new, and one malformed answer
- * makes scanf() fail forever. Coverage gives no guidance there. One mutation therefore runs the
- * program, and whenever scanf() or fgets() would reach the end of standard input, appends an answer
- * that fits the call. The result is an ordinary input. */
+ * A menu or a game may ask dozens of questions before it does anything new, and one malformed
+ * answer makes scanf() fail forever. Coverage gives no guidance there. One mutation therefore runs
+ * the program, and whenever scanf() or fgets() would reach the end of standard input, appends an
+ * answer that fits the call. The result is an ordinary input. */
 #ifndef TRANSVER_FUZZ_DIALOGUE_H
 #define TRANSVER_FUZZ_DIALOGUE_H
 
@@ -39,7 +39,8 @@ static void put_plausible(struct words_out *out, const char *format) {
   }
 }
 
-/* Extends standard input if a read with FORMAT, or of a line if that is null, would reach its end. */
+/* Extends standard input if a read with FORMAT, or of a line if that is null, would reach its end.
+ */
 static void answer(const char *format) {
   if (!is_executing || !shared->answers_left || feof(stdin))
     return;
@@ -63,16 +64,16 @@ static void answer(const char *format) {
   shared->size = pack(&now, shared->data, sizeof shared->data);
 }
 
-#define ASKS(name)                                                             \
-  int __wrap_##name(const char *format, ...) {                                 \
-    va_list into;                                                              \
-    va_start(into, format);                                                    \
-    if (is_executing)                                                          \
-      shared->asks_questions = 1;                                              \
-    answer(format);                                                            \
-    const int count = vscanf(format, into);                                    \
-    va_end(into);                                                              \
-    return count;                                                              \
+#define ASKS(name)                             \
+  int __wrap_##name(const char *format, ...) { \
+    va_list into;                              \
+    va_start(into, format);                    \
+    if (is_executing)                          \
+      shared->asks_questions = 1;              \
+    answer(format);                            \
+    const int count = vscanf(format, into);    \
+    va_end(into);                              \
+    return count;                              \
   }
 ASKS(scanf)
 ASKS(__isoc99_scanf)

@@ -90,7 +90,8 @@ static size_t pack(const struct fields *f, unsigned char *data, size_t capacity)
   if (size > capacity)
     return 0;
   *data++ = (unsigned char)f->arguments;
-  *data++ = (unsigned char)(f->variables + (f->are_missing ? 128 : 0) + (f->is_single_part ? 64 : 0));
+  *data++ =
+      (unsigned char)(f->variables + (f->are_missing ? 128 : 0) + (f->is_single_part ? 64 : 0));
   *data++ = (unsigned char)f->choices.size;
   memcpy(data, f->choices.text, f->choices.size);
   data += f->choices.size;
@@ -157,9 +158,9 @@ static void make_directories(const char *name) {
 /* Creates the file NAME from the next part of the text, just before the program opens it. */
 static void provide(const char *name) {
   size_t size;
-  if (now.are_missing || requested.files == MAX_FILES || !name || !*name ||
-      *name == '/' || strstr(name, "..") || strlen(name) > 250 ||
-      name[strlen(name) - 1] == '/' || access(name, F_OK) == 0)
+  if (now.are_missing || requested.files == MAX_FILES || !name || !*name || *name == '/' ||
+      strstr(name, "..") || strlen(name) > 250 || name[strlen(name) - 1] == '/' ||
+      access(name, F_OK) == 0)
     return;
   make_directories(name);
   const char *text = part(requested.files + 1, &size);
@@ -193,9 +194,8 @@ WEAK int transver_open(const char *name, int flags, ...) {
   va_end(more);
   /* A file that the program would create exists only if the input has a separate part for it. */
   size_t size;
-  if (!(flags & O_CREAT) ||
-      ((flags & (O_ACCMODE | O_TRUNC | O_EXCL)) == O_RDWR &&
-       part(requested.files + 1, &size) != part(requested.files, &size)))
+  if (!(flags & O_CREAT) || ((flags & (O_ACCMODE | O_TRUNC | O_EXCL)) == O_RDWR &&
+                             part(requested.files + 1, &size) != part(requested.files, &size)))
     provide(name);
   return open(name, flags, mode);
 }
@@ -224,9 +224,8 @@ WEAK char *transver_getenv(const char *name) {
   for (unsigned i = 0; i < sizeof usual / sizeof *usual; i++)
     is_usual |= strcmp(name, usual[i]) == 0;
   for (unsigned i = 0; i < requested.count; i++)
-    is_usual &=
-        strncmp(requested.variables[i], name, length) != 0 ||
-        (requested.variables[i][length] != '=' && requested.variables[i][length] != 0);
+    is_usual &= strncmp(requested.variables[i], name, length) != 0 ||
+                (requested.variables[i][length] != '=' && requested.variables[i][length] != 0);
   if (is_usual && now.are_missing) {
     unsetenv(name);
     note_variable(strdup(name));
@@ -300,15 +299,12 @@ static long input_position(void) {
   return position;
 }
 
-static int remove_one(const char *name, const struct stat *info, int what,
-                      struct FTW *at) {
+static int remove_one(const char *name, const struct stat *info, int what, struct FTW *at) {
   (void)info, (void)what;
   return at->level ? remove(name) : 0;
 }
 /* Removes the contents of a directory. */
-static void empty(const char *directory) {
-  nftw(directory, remove_one, 8, FTW_DEPTH | FTW_PHYS);
-}
+static void empty(const char *directory) { nftw(directory, remove_one, 8, FTW_DEPTH | FTW_PHYS); }
 
 /* Writes the input to the directory that TRANSVER_GIVEN names: the files `arguments` and
  * `variables` (null-terminated strings; a variable is NAME=VALUE, or NAME if it is unset), the

@@ -3,9 +3,9 @@
 #define TRANSVER_FUZZ_PROCESSES_H
 
 /* The initial process never runs the program, and supervises a child that runs libFuzzer. If an
- * execution ends that child, as a violation does, the supervisor repeats it in a new process. Unless
- * this confirms a violation, libFuzzer restarts from its corpus. After MAX_RESTARTS, the supervisor
- * forks every execution; libFuzzer's process is too large to fork quickly. */
+ * execution ends that child, as a violation does, the supervisor repeats it in a new process.
+ * Unless this confirms a violation, libFuzzer restarts from its corpus. After MAX_RESTARTS, the
+ * supervisor forks every execution; libFuzzer's process is too large to fork quickly. */
 enum { MAX_RESTARTS = 5 };
 static long long end_of_round = LLONG_MAX; /* in milliseconds */
 static int has_run_limit; /* the result should not depend on the speed of the machine */
@@ -68,7 +68,8 @@ static void exit_if_input_fails(void) {
     return;
   }
   if (getenv("TRANSVER_FAILING")) /* libFuzzer does not add this input to its corpus */
-    write(open(getenv("TRANSVER_FAILING"), O_WRONLY | O_CREAT | O_TRUNC, 0644), shared->data, shared->size);
+    write(open(getenv("TRANSVER_FAILING"), O_WRONLY | O_CREAT | O_TRUNC, 0644), shared->data,
+          shared->size);
 #ifdef TRANSVER_WORDS
   minimize(shared->data, shared->size, has_run_limit ? 2500 : 200, fails);
 #endif
@@ -77,7 +78,9 @@ static void exit_if_input_fails(void) {
 
 static void run_in_process(void) {
 #if defined TRANSVER_TASK && !defined TRANSVER_ENDS && !defined REPORTS_TIMEOUT
-  max_surplus = surplus < INITIAL_SURPLUS + 2LL * SURPLUS_PER_RUN * shared->runs ? LLONG_MAX : surplus + SURPLUS_PER_RUN;
+  max_surplus = surplus < INITIAL_SURPLUS + 2LL * SURPLUS_PER_RUN * shared->runs
+                    ? LLONG_MAX
+                    : surplus + SURPLUS_PER_RUN;
 #endif
   shared->is_running = 1;
   if (!sigsetjmp(after_run, 1))
@@ -216,7 +219,8 @@ int LLVMFuzzerTestOneInput(const unsigned char *data, size_t size) {
   if (add_coverage() && is_abandoned)
     execute(data, size, -1ull);
   /* libFuzzer 14 gives up if no seed has any coverage. */
-  __attribute__((section("__libfuzzer_extra_counters"), used)) static volatile unsigned long has_run;
+  __attribute__((section("__libfuzzer_extra_counters"),
+                 used)) static volatile unsigned long has_run;
   has_run = 1;
   if (current_milliseconds() > end_of_round)
     _exit(0);

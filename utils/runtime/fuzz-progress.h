@@ -8,7 +8,7 @@ static struct {
   unsigned long long executions, edges, last_increase;
   unsigned long long counters, timeouts;
   unsigned long long usual_comparisons; /* a moving average over the complete executions */
-  unsigned char covered[];              /* 0xff for each counter that was ever nonzero */
+  unsigned char covered[]; /* 0xff for each counter that was ever nonzero */
 } *progress;
 
 /* Returns whether it succeeded. */
@@ -18,7 +18,8 @@ static int open_progress(void) {
   const int file = name ? open(name, O_RDWR | O_CREAT, 0644) : -1;
   if (file >= 0 && ftruncate(file, (off_t)size))
     return 0;
-  progress = mmap(0, size, PROT_READ | PROT_WRITE, MAP_SHARED | (file < 0 ? MAP_ANONYMOUS : 0), file, 0);
+  progress =
+      mmap(0, size, PROT_READ | PROT_WRITE, MAP_SHARED | (file < 0 ? MAP_ANONYMOUS : 0), file, 0);
   close(file);
   if (progress == MAP_FAILED)
     return 0;
@@ -35,7 +36,8 @@ static int add_coverage(void) {
   const unsigned long long before = progress->edges;
   const size_t count = counter_count();
   for (size_t i = 0; i < count; i++) {
-    if (i + 8 <= count && !(*(word *)(__start___sancov_cntrs + i) & ~*(word *)(progress->covered + i))) {
+    if (i + 8 <= count &&
+        !(*(word *)(__start___sancov_cntrs + i) & ~*(word *)(progress->covered + i))) {
       i += 7;
     } else if (__start___sancov_cntrs[i] && !progress->covered[i]) {
       progress->covered[i] = 0xff;
@@ -47,8 +49,8 @@ static int add_coverage(void) {
 }
 
 /* Returns the number of comparisons after which to abandon the next execution. Interactive programs
- * often spin at the end of their input, and waiting for the timer would allow only 25 executions per
- * second. Some executions stay unlimited, for bugs that take many iterations. */
+ * often spin at the end of their input, and waiting for the timer would allow only 25 executions
+ * per second. Some executions stay unlimited, for bugs that take many iterations. */
 static unsigned long long comparison_limit(void) {
   enum { MIN_TIMEOUTS = 2, UNLIMITED_PERIOD = 512, MIN_LIMIT = 800 };
   return progress->timeouts < MIN_TIMEOUTS || progress->executions % UNLIMITED_PERIOD == 0

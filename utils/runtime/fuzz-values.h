@@ -5,7 +5,8 @@
 /* Many verification tasks read values forever. Most executions therefore end soon after their bytes
  * do. The others get a share of the work, since a task may first fill a large array. */
 enum { SURPLUS_PER_RUN = 200, INITIAL_SURPLUS = 1 << 21 };
-static long long surplus, max_surplus = LLONG_MAX; /* bytes requested beyond the input, in all executions */
+static long long surplus,
+    max_surplus = LLONG_MAX; /* bytes requested beyond the input, in all executions */
 
 static unsigned next_byte(void) {
   if (at >= byte_count && ++surplus > max_surplus)
@@ -25,8 +26,8 @@ static unsigned long long note(const char *type, unsigned long long value) {
 
 static unsigned long long integer(unsigned size) {
 #ifdef TRANSVER_TASK
-  /* Beyond the input, an integer is the program's first constant, which never ends `while (nondet())`.
-   * It is therefore 0 for a third of the inputs, including the empty one. */
+  /* Beyond the input, an integer is the program's first constant, which never ends `while
+   * (nondet())`. It is therefore 0 for a third of the inputs, including the empty one. */
   if (at >= byte_count && byte_count % 3 == 0)
     return next_byte();
 #endif
@@ -46,7 +47,7 @@ static unsigned long long integer(unsigned size) {
 }
 
 #define INTEGER(name, type)                                                    \
-  API type __VERIFIER_nondet_##name(void) {                                        \
+  API type __VERIFIER_nondet_##name(void) {                                    \
     return (type)note(#type, (unsigned long long)(type)integer(sizeof(type))); \
   }
 INTEGER(char, char)
@@ -70,9 +71,7 @@ INTEGER(loff_t, long long)
 INTEGER(sector_t, unsigned long)
 #ifdef __SIZEOF_INT128__
 /* Only 64 bits are chosen, because a replay reads no more. */
-API __int128 __VERIFIER_nondet_int128(void) {
-  return (long long)note("__int128", integer(8));
-}
+API __int128 __VERIFIER_nondet_int128(void) { return (long long)note("__int128", integer(8)); }
 API unsigned __int128 __VERIFIER_nondet_uint128(void) {
   return note("unsigned __int128", integer(8));
 }
@@ -102,12 +101,10 @@ static double note_number(double number) {
   return number;
 }
 API double __VERIFIER_nondet_double(void) { return note_number(number()); }
-API float __VERIFIER_nondet_float(void) {
-  return (float)note_number((float)number());
-}
-#define POINTER(name, type)                                                    \
-  API type __VERIFIER_nondet_##name(void) {                                        \
-    return (type)(unsigned long)note("unsigned long", integer(1));             \
+API float __VERIFIER_nondet_float(void) { return (float)note_number((float)number()); }
+#define POINTER(name, type)                                        \
+  API type __VERIFIER_nondet_##name(void) {                        \
+    return (type)(unsigned long)note("unsigned long", integer(1)); \
   }
 POINTER(pointer, void *)
 POINTER(charp, char *)

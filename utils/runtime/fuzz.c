@@ -87,10 +87,32 @@ static unsigned given_count;
 #define TRANSVER_CONSTANTS
 #endif
 /* The special values that an input byte can select. The program's constants and 0 come first. */
-static const long long special[] = {TRANSVER_CONSTANTS 0, 1, -1, 2, 3, 4, 5, 7, 8, 10, 16, 100,
-                                    127, 128, -128, 255, 256, 32767, 32768,
-                                    -32768, 65535, 65536, 2147483647,
-                                    2147483646, -2147483648, 4294967295,
+static const long long special[] = {TRANSVER_CONSTANTS 0,
+                                    1,
+                                    -1,
+                                    2,
+                                    3,
+                                    4,
+                                    5,
+                                    7,
+                                    8,
+                                    10,
+                                    16,
+                                    100,
+                                    127,
+                                    128,
+                                    -128,
+                                    255,
+                                    256,
+                                    32767,
+                                    32768,
+                                    -32768,
+                                    65535,
+                                    65536,
+                                    2147483647,
+                                    2147483646,
+                                    -2147483648,
+                                    4294967295,
                                     9223372036854775807,
                                     -9223372036854775807 - 1};
 enum {
@@ -98,7 +120,7 @@ enum {
   FIRST_SMALL = 160,
   SMALL_COUNT = 32,
   SPECIAL_COUNT = sizeof special / sizeof *special,
-  CONSTANT_COUNT = sizeof (long long[]){TRANSVER_CONSTANTS 0} / sizeof *special
+  CONSTANT_COUNT = sizeof(long long[]){TRANSVER_CONSTANTS 0} / sizeof *special
 };
 
 static long long current_milliseconds(void) {
@@ -117,15 +139,15 @@ static long checked_position; /* in standard input, when max_comparisons was las
 static struct {
 #ifdef TRANSVER_WORDS
   struct compare_log compare_log;
-  int has_read;                   /* the last execution has read standard input or a file */
+  int has_read; /* the last execution has read standard input or a file */
   /* Some execution has read anything, opened a file, or called scanf(). */
   int reads, uses_files, asks_questions;
-  unsigned answers_left;          /* that this execution may append (fuzz-dialogue.h) */
+  unsigned answers_left; /* that this execution may append (fuzz-dialogue.h) */
 #endif
   /* These are set when an execution requests environment variables or nondeterministic values. */
   int wants_variables, wants_choices;
-  int is_running;                     /* an execution in libFuzzer's process has no result yet */
-  int is_endless;                     /* the violation found is non-termination */
+  int is_running; /* an execution in libFuzzer's process has no result yet */
+  int is_endless; /* the violation found is non-termination */
   time_t begun;
   long long hang_check_time; /* in milliseconds */
   long runs, timeouts;
@@ -157,10 +179,8 @@ static void wants_variables(void) {
 /*===-- Ending an execution ------------------------------------------------===*/
 
 #ifndef TRANSVER_AFL
-extern unsigned char __start___sancov_cntrs[]
-    __attribute__((weak, visibility("hidden")));
-extern unsigned char __stop___sancov_cntrs[]
-    __attribute__((weak, visibility("hidden")));
+extern unsigned char __start___sancov_cntrs[] __attribute__((weak, visibility("hidden")));
+extern unsigned char __stop___sancov_cntrs[] __attribute__((weak, visibility("hidden")));
 static size_t counter_count(void) {
   return (size_t)(__stop___sancov_cntrs - __start___sancov_cntrs);
 }
@@ -200,15 +220,15 @@ static void start_watchdog(void) {
   set_timer(ITIMER_REAL, WATCHDOG_MILLISECONDS);
 }
 
-/* Slow executions are passed to the hang detector. They get a fifth of the time, unless a finding is
- * being repeated. */
+/* Slow executions are passed to the hang detector. They get a fifth of the time, unless a finding
+ * is being repeated. */
 #ifdef TRANSVER_ENDS
 #include "hangs.h"
 static long long hang_check_start; /* in milliseconds; 0 if this execution is not checked */
 static int start_hang_check(void) {
   enum { CHECK_MILLISECONDS = 200 };
-  if (hang_check_start ||
-      (is_persistent && shared->hang_check_time > CHECK_MILLISECONDS * (5 + time(0) - shared->begun)))
+  if (hang_check_start || (is_persistent && shared->hang_check_time >
+                                                CHECK_MILLISECONDS * (5 + time(0) - shared->begun)))
     return 0;
   set_timer(ITIMER_PROF, CHECK_MILLISECONDS);
   set_timer(ITIMER_REAL, 50 * CHECK_MILLISECONDS);
@@ -306,8 +326,7 @@ static void write_found(void) {
       fprintf(file, "double %a\n", value);
     } else {
       int is_unsigned = strncmp(given[i].type, "unsigned", 8) == 0;
-      fprintf(file, is_unsigned ? "%s %llu\n" : "%s %lld\n", given[i].type,
-              given[i].value);
+      fprintf(file, is_unsigned ? "%s %llu\n" : "%s %lld\n", given[i].type, given[i].value);
     }
   }
   if (known_sites)
@@ -352,25 +371,29 @@ void reach_error(void) {
   fail();
 }
 #ifdef TRANSVER_ASAN
-/* These replace the reports of invalid accesses (-Wl,--wrap), which the process would not survive. */
-#define REPLACE_REPORT(access)                                                 \
-  void __wrap___asan_report_##access(void) {                                   \
-    candidate_kind = "crash";                                                  \
-    set_call_site(__builtin_frame_address(0));                                 \
-    fail();                                                                    \
+/* These replace the reports of invalid accesses (-Wl,--wrap), which the process would not survive.
+ */
+#define REPLACE_REPORT(access)                 \
+  void __wrap___asan_report_##access(void) {   \
+    candidate_kind = "crash";                  \
+    set_call_site(__builtin_frame_address(0)); \
+    fail();                                    \
   }
 #define REPLACE_REPORTS(size) REPLACE_REPORT(load##size) REPLACE_REPORT(store##size)
-REPLACE_REPORTS(1) REPLACE_REPORTS(2) REPLACE_REPORTS(4) REPLACE_REPORTS(8)
+REPLACE_REPORTS(1)
+REPLACE_REPORTS(2)
+REPLACE_REPORTS(4) REPLACE_REPORTS(8)
 #endif
 #ifdef HAS_SANITIZER
-/* Ends the execution at the first line of a report, because the rest is slow. Overlapping arguments
- * violate no property. */
-void __sanitizer_on_print(const char *text) {
+    /* Ends the execution at the first line of a report, because the rest is slow. Overlapping
+     * arguments violate no property. */
+    void __sanitizer_on_print(const char *text) {
 #ifdef TRANSVER_MSAN
   void __msan_unpoison_string(const volatile char *text);
   __msan_unpoison_string(text);
 #endif
-  if (is_executing && !candidate_kind && strstr(text, "Sanitizer: ") && !strstr(text, "param-overlap")) {
+  if (is_executing && !candidate_kind && strstr(text, "Sanitizer: ") &&
+      !strstr(text, "param-overlap")) {
     candidate_kind = "crash";
     set_named_site(strstr(text, "Sanitizer: ") + strlen("Sanitizer: "));
     if (!is_persistent || is_new_site())
@@ -413,10 +436,12 @@ static void handle_signals(void) {
    * aligned. */
   static char stack[1 << 16] __attribute__((aligned(16)));
   sigaltstack(&(stack_t){.ss_sp = stack, .ss_size = sizeof stack}, 0);
-  struct sigaction by = {.sa_sigaction = __transver_end_by_signal, .sa_flags = SA_ONSTACK | SA_SIGINFO | SA_NODEFER};
+  struct sigaction by = {.sa_sigaction = __transver_end_by_signal,
+                         .sa_flags = SA_ONSTACK | SA_SIGINFO | SA_NODEFER};
   /* Only the common fatal signals, because this may run for every execution. */
-  static const int ends[] = {SIGHUP,  SIGINT,  SIGQUIT, SIGILL,  SIGABRT, SIGBUS,  SIGFPE,  SIGUSR1,
-                             SIGSEGV, SIGUSR2, SIGPIPE, SIGALRM, SIGTERM, SIGVTALRM, SIGPROF};
+  static const int ends[] = {SIGHUP,  SIGINT,  SIGQUIT, SIGILL,    SIGABRT,
+                             SIGBUS,  SIGFPE,  SIGUSR1, SIGSEGV,   SIGUSR2,
+                             SIGPIPE, SIGALRM, SIGTERM, SIGVTALRM, SIGPROF};
   for (unsigned i = 0; i < sizeof ends / sizeof *ends; i++)
     sigaction(ends[i], &by, 0);
 }
@@ -471,8 +496,7 @@ int main(void) {
 #ifdef __AFL_INIT
   __AFL_INIT();
 #endif
-  while (all < sizeof input &&
-         (size = read(0, input + all, sizeof input - all)) > 0)
+  while (all < sizeof input && (size = read(0, input + all, sizeof input - all)) > 0)
     all += (size_t)size;
 #ifdef TRANSVER_WORDS
   unpack(&now, input, all);

@@ -20,9 +20,8 @@ static unsigned char unmapped[GOALS], *reached = unmapped;
 __attribute__((constructor)) static void map_file(void) {
   const char *name = getenv("TRANSVER_REACHED");
   int file = name ? open(name, O_RDWR) : -1;
-  void *memory = file < 0 ? MAP_FAILED
-                          : mmap(0, GOALS, PROT_READ | PROT_WRITE, MAP_SHARED,
-                                 file, 0);
+  void *memory =
+      file < 0 ? MAP_FAILED : mmap(0, GOALS, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
   if (memory == MAP_FAILED) {
     fprintf(stderr, "transver: cannot map the file specified by TRANSVER_REACHED\n");
     _exit(2);
@@ -31,6 +30,6 @@ __attribute__((constructor)) static void map_file(void) {
   close(file);
 }
 
-#define GOAL(N)                                                                \
+#define GOAL(N) \
   void __transver_goal_##N(void) { reached[N - 1] = 1; }
 #include TRANSVER_GOALS

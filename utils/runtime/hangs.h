@@ -16,8 +16,9 @@ struct __attribute__((packed)) HangLoop {
   /* Addresses, relative to these members. The location is "FILE:LINE:COLUMN", followed by
    * "\nLINE:COLUMN-LASTLINE" for each inner loop that may have been merged, the innermost last. */
   int32_t Head, Location;
-  uint32_t First, Last;   /* the numbers of this loop and of the last one within it; 0 for a tail call */
-  uint8_t IsBounded;      /* the compiler has computed a bound on its iterations */
+  uint32_t First,
+      Last; /* the numbers of this loop and of the last one within it; 0 for a tail call */
+  uint8_t IsBounded; /* the compiler has computed a bound on its iterations */
 };
 
 /*--- The analyzer. The layouts are the same for 32 and 64 bits. ---*/
@@ -25,35 +26,35 @@ struct __attribute__((packed)) HangLoop {
 enum { HangMaxFrames = 256, HangMaxWatched = 40, HangWatchedBytes = 640 };
 
 enum HangQuestion {
-  HangAtLoop,     /* the thread is at the head of a long-running loop */
+  HangAtLoop, /* the thread is at the head of a long-running loop */
   HangAtOverflow, /* it has exhausted its stack */
-  HangAtSample    /* a timer has interrupted it */
+  HangAtSample /* a timer has interrupted it */
 };
 
 struct HangRequest {
   uint8_t ExtendedState[4096]; /* as XSAVE writes it */
-  uint64_t Registers[16];      /* in the order of their encodings */
+  uint64_t Registers[16]; /* in the order of their encodings */
   uint64_t PC, Flags, ThreadPointer;
   uint64_t Loop, SavedRegisters; /* addresses, for HangAtLoop */
-  uint64_t Budget;               /* the number of instructions to emulate */
-  uint64_t MaxPeriod;            /* the iterations after which the watched memory has returned, or 0 */
-  uint64_t Handlers[65];         /* by signal number */
+  uint64_t Budget; /* the number of instructions to emulate */
+  uint64_t MaxPeriod; /* the iterations after which the watched memory has returned, or 0 */
+  uint64_t Handlers[65]; /* by signal number */
   uint64_t Frames[HangMaxFrames]; /* return addresses, innermost first, up to a zero */
   uint64_t Expected; /* the set of signals that are pending or have an interval timer */
   uint32_t Question, WordSize;
-  uint64_t IsTest;            /* see HangSettings */
-  uint32_t MayWarn;           /* describe a loop in which no progress is seen */
+  uint64_t IsTest; /* see HangSettings */
+  uint32_t MayWarn; /* describe a loop in which no progress is seen */
   uint32_t DescribesProgress; /* describe any loop */
 };
 
 enum HangVerdict {
-  HangUndecided,  /* the budget did not suffice, or the code is not supported */
-  HangProgress,   /* something moves towards an exit */
-  HangWaiting,    /* the loop depends on something outside of the thread */
+  HangUndecided, /* the budget did not suffice, or the code is not supported */
+  HangProgress, /* something moves towards an exit */
+  HangWaiting, /* the loop depends on something outside of the thread */
   HangNoProgress, /* observed, but not established */
   HangInfinite,
   HangDeepRecursion, /* the stack is exhausted, but the recursion may be finite */
-  HangUnavailable    /* the analyzer could not run */
+  HangUnavailable /* the analyzer could not run */
 };
 
 struct HangReply {
@@ -63,7 +64,8 @@ struct HangReply {
     uint64_t Address, Size;
   } Watched[HangMaxWatched];
   uint64_t PC; /* the loop's head, or the return address of the recursive call */
-  uint64_t SP, Age; /* of a loop: its stack pointer, and its CPU time in microseconds; otherwise 0 */
+  uint64_t SP,
+      Age; /* of a loop: its stack pointer, and its CPU time in microseconds; otherwise 0 */
   char Location[512], Message[512], Details[8192];
 };
 
@@ -77,7 +79,7 @@ extern struct HangSettings {
    * and other processes belong to the harness, and a device may change a volatile object. */
   int is_test;
   int describes_progress; /* all replies go to the client, not only errors and warnings */
-  const char *analyzer;   /* overrides the path that the compiler has recorded */
+  const char *analyzer; /* overrides the path that the compiler has recorded */
 } __transver_hang_settings;
 
 /* Defined by the client. It need not return. */

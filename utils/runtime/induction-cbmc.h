@@ -2,21 +2,66 @@
  * program with holes for loop invariants. This file is not preprocessed. */
 typedef __int128 __transver_wide;
 
-static _Bool __transver_any_bool(void) { unsigned char v; return v & 1; }
-static char __transver_any_char(void) { char v; return v; }
-static signed char __transver_any_schar(void) { signed char v; return v; }
-static unsigned char __transver_any_uchar(void) { unsigned char v; return v; }
-static short __transver_any_short(void) { short v; return v; }
-static unsigned short __transver_any_ushort(void) { unsigned short v; return v; }
-static int __transver_any_int(void) { int v; return v; }
-static unsigned __transver_any_uint(void) { unsigned v; return v; }
-static long __transver_any_long(void) { long v; return v; }
-static unsigned long __transver_any_ulong(void) { unsigned long v; return v; }
-static long long __transver_any_longlong(void) { long long v; return v; }
-static unsigned long long __transver_any_ulonglong(void) { unsigned long long v; return v; }
-static float __transver_any_float(void) { float v; return v; }
-static double __transver_any_double(void) { double v; return v; }
-static void *__transver_any_address(void) { void *v; return v; }
+static _Bool __transver_any_bool(void) {
+  unsigned char v;
+  return v & 1;
+}
+static char __transver_any_char(void) {
+  char v;
+  return v;
+}
+static signed char __transver_any_schar(void) {
+  signed char v;
+  return v;
+}
+static unsigned char __transver_any_uchar(void) {
+  unsigned char v;
+  return v;
+}
+static short __transver_any_short(void) {
+  short v;
+  return v;
+}
+static unsigned short __transver_any_ushort(void) {
+  unsigned short v;
+  return v;
+}
+static int __transver_any_int(void) {
+  int v;
+  return v;
+}
+static unsigned __transver_any_uint(void) {
+  unsigned v;
+  return v;
+}
+static long __transver_any_long(void) {
+  long v;
+  return v;
+}
+static unsigned long __transver_any_ulong(void) {
+  unsigned long v;
+  return v;
+}
+static long long __transver_any_longlong(void) {
+  long long v;
+  return v;
+}
+static unsigned long long __transver_any_ulonglong(void) {
+  unsigned long long v;
+  return v;
+}
+static float __transver_any_float(void) {
+  float v;
+  return v;
+}
+static double __transver_any_double(void) {
+  double v;
+  return v;
+}
+static void *__transver_any_address(void) {
+  void *v;
+  return v;
+}
 
 /* The bound keeps offsets far from wrapping around in CBMC. SketchEmitter::farthest() uses
  * the same bound. */
@@ -43,7 +88,9 @@ static unsigned long __transver_some(unsigned long n) {
 
 /* Returns P, expressed in terms of BASE so that CBMC's points-to analysis sees its target. */
 static void *__transver_from(const char *base, const void *p) {
-  return __CPROVER_same_object(base, p) ? base + (__CPROVER_POINTER_OFFSET(p) - __CPROVER_POINTER_OFFSET(base)) : p;
+  return __CPROVER_same_object(base, p)
+             ? base + (__CPROVER_POINTER_OFFSET(p) - __CPROVER_POINTER_OFFSET(base))
+             : p;
 }
 
 /* The amount of unread input. It is kept so far above 0 that one iteration cannot exhaust it. */
@@ -71,7 +118,8 @@ static void *__transver_new(void) {
   void *v;
   if (__transver_fails && __transver_any_bool())
     return 0;
-  __CPROVER_assume((unsigned long)v > __transver_clock + 0xffffffff && (unsigned long)v < 0xfff0000000000000);
+  __CPROVER_assume((unsigned long)v > __transver_clock + 0xffffffff &&
+                   (unsigned long)v < 0xfff0000000000000);
   __transver_clock = (unsigned long)v;
   return v;
 }

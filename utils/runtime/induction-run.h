@@ -17,8 +17,8 @@ unsigned __transver_ualarm(unsigned, unsigned) __asm__("ualarm");
 void *__transver_calloc(unsigned long, unsigned long) __asm__("calloc");
 
 static unsigned long long __transver_seed;
-static long __transver_steps;    /* steps remaining in this execution */
-static unsigned __transver_run;  /* index of this execution */
+static long __transver_steps; /* steps remaining in this execution */
+static unsigned __transver_run; /* index of this execution */
 static unsigned __transver_room; /* remaining output lines */
 
 static unsigned __transver_below(unsigned n) {
@@ -72,7 +72,8 @@ static void __transver_end_run(char how) {
   for (place = 0; place < __transver_places; place++)
     for (pair = 0; pair < 2; pair++)
       if (__transver_last[place][pair].count)
-        __transver_line_of("cp"[pair], place, __transver_last[place][pair].count, __transver_last[place][pair].values);
+        __transver_line_of("cp"[pair], place, __transver_last[place][pair].count,
+                           __transver_last[place][pair].values);
   __transver_text[__transver_used++] = how;
   __transver_text[__transver_used++] = '\n';
   __transver_write(1, __transver_text, __transver_used);
@@ -99,7 +100,9 @@ static void *__transver_paint(void *block, unsigned long size) {
     ((int *)block)[i] = (int)__transver_number();
   return block;
 }
-static void *__transver_block_of(unsigned long size) { return __transver_paint(__transver_calloc(size + 256, 1), size + 256); }
+static void *__transver_block_of(unsigned long size) {
+  return __transver_paint(__transver_calloc(size + 256, 1), size + 256);
+}
 
 __attribute__((destructor)) static void __transver_returned(void) { __transver_end_run('.'); }
 
@@ -108,7 +111,8 @@ __attribute__((constructor)) static void __transver_all_runs(void) {
   for (; __transver_run < 105 && slow < 2; __transver_run++) {
     __transver_seed = __transver_run * 0x9e3779b97f4a7c15ull + 1;
     __transver_room = 300;
-    /* If every execution so far hit the step limit, let one run long enough to leave a long loop. */
+    /* If every execution so far hit the step limit, let one run long enough to leave a long loop.
+     */
     __transver_steps = cut == 20 && __transver_run == 20 ? 4000000 : 3000;
     if (!__transver_fork()) {
       __transver_ualarm(200000, 0);
@@ -147,5 +151,6 @@ static int __transver_inside, __transver_other;
 #define __transver_some(n) (n)
 #define __builtin_alloca(n) __transver_block_of(n)
 #define __CPROVER_rw_ok(p, n) ((p) != 0)
-#define __CPROVER_assume(c) ((c) ? (void)0 : __transver_end_run(__builtin_strstr(#c, "_overflows") ? '!' : '.'))
+#define __CPROVER_assume(c) \
+  ((c) ? (void)0 : __transver_end_run(__builtin_strstr(#c, "_overflows") ? '!' : '.'))
 #define __CPROVER_assert(c, name) ((c) || *name != 'e' ? (void)0 : __transver_end_run('e'))

@@ -1,5 +1,5 @@
-/* A minimal runtime for MemorySanitizer on 32-bit x86, which LLVM can instrument but compiler-rt does
- * not support. It only tells whether an execution uses an uninitialized value.
+/* A minimal runtime for MemorySanitizer on 32-bit x86, which LLVM can instrument but compiler-rt
+ * does not support. It only tells whether an execution uses an uninitialized value.
  *
  * The program is not position-independent, so it occupies the lowest and the highest gigabyte. The
  * shadow of an address is in between, at the address with the highest bit flipped.
@@ -21,8 +21,8 @@ __thread uint64_t __msan_param_tls[100], __msan_retval_tls[100], __msan_va_arg_t
 void __msan_init(void) {
   static int is_mapped;
   void *const begin = (void *)0x40000000;
-  if (!is_mapped++ &&
-      mmap(begin, 0x80000000u, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0) != begin)
+  if (!is_mapped++ && mmap(begin, 0x80000000u, PROT_READ | PROT_WRITE,
+                           MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0) != begin)
     _exit(2);
 }
 
@@ -38,7 +38,9 @@ void *__msan_memmove(void *to, const void *from, size_t size) {
   memmove(SHADOW(to), SHADOW(from), size);
   return memmove(to, from, size);
 }
-void *__msan_memcpy(void *to, const void *from, size_t size) { return __msan_memmove(to, from, size); }
+void *__msan_memcpy(void *to, const void *from, size_t size) {
+  return __msan_memmove(to, from, size);
+}
 void *__msan_memset(void *to, int byte, size_t size) {
   memset(SHADOW(to), 0, size);
   return memset(to, byte, size);
@@ -66,9 +68,15 @@ void __msan_checked_free(void *block) {
   if (block)
     poison(block);
 }
-void *__msan_checked_memcpy(void *to, const void *from, size_t size) { return __msan_memmove(to, from, size); }
-void *__msan_checked_memmove(void *to, const void *from, size_t size) { return __msan_memmove(to, from, size); }
-void *__msan_checked_memset(void *to, int byte, size_t size) { return __msan_memset(to, byte, size); }
+void *__msan_checked_memcpy(void *to, const void *from, size_t size) {
+  return __msan_memmove(to, from, size);
+}
+void *__msan_checked_memmove(void *to, const void *from, size_t size) {
+  return __msan_memmove(to, from, size);
+}
+void *__msan_checked_memset(void *to, int byte, size_t size) {
+  return __msan_memset(to, byte, size);
+}
 int __msan_checked_memcmp(const void *a, const void *b, size_t size) {
   check(a, size);
   check(b, size);

@@ -1,8 +1,8 @@
 /* Mutates the bytes from which a verification task takes its nondeterministic values (fuzz.c).
  *
  * Such a task often reads hundreds of values and aborts unless each is one of a few small numbers.
- * Some mutations therefore continue a prefix of the input with values from a small random set, as in
- * swarm testing (Groce et al., 2012). */
+ * Some mutations therefore continue a prefix of the input with values from a small random set, as
+ * in swarm testing (Groce et al., 2012). */
 #ifndef TRANSVER_MUTATE_VALUES_H
 #define TRANSVER_MUTATE_VALUES_H
 

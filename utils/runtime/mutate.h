@@ -105,8 +105,7 @@ static void put_formatted(struct words_out *out, const char *format) {
 }
 
 /* Chooses a random word of FIELD, or a line if BY_LINE. */
-static void choose_range(const struct field *field, int by_line, unsigned *at,
-                         unsigned *size) {
+static void choose_range(const struct field *field, int by_line, unsigned *at, unsigned *size) {
   unsigned begin = field->size ? random_below(field->size) : 0, end = begin;
 #define ENDS(c) (by_line ? (c) == '\n' : !isalnum((unsigned char)(c)))
   while (begin > 0 && !ENDS(field->text[begin - 1]))
@@ -126,9 +125,8 @@ static struct fields changed;
  * earlier. */
 static void put_known(struct words_out *out) {
   unsigned i = random_below(changed.arguments + changed.variables + 2), at, size;
-  const struct field *from = i < changed.arguments + changed.variables
-                                 ? &changed.strings[i]
-                                 : &changed.text;
+  const struct field *from =
+      i < changed.arguments + changed.variables ? &changed.strings[i] : &changed.text;
   choose_range(from, 0, &at, &size);
   put(out, from->text + at, size);
 }
@@ -160,14 +158,13 @@ static void put_word(struct words_out *out) {
 }
 
 /* Replaces SIZE bytes at offset AT with OTHER. */
-static void replace(struct field *field, unsigned at, unsigned size,
-                    const char *other, unsigned other_size) {
+static void replace(struct field *field, unsigned at, unsigned size, const char *other,
+                    unsigned other_size) {
   static char copy[MAX_TEXT];
   if (field->size - size + other_size >= MAX_TEXT)
     return;
   memcpy(copy, other, other_size); /* OTHER may point into the field */
-  memmove(field->text + at + other_size, field->text + at + size,
-          field->size - at - size);
+  memmove(field->text + at + other_size, field->text + at + size, field->size - at - size);
   memcpy(field->text + at, copy, other_size);
   field->size += other_size - size;
   field->text[field->size] = 0;
@@ -225,11 +222,13 @@ static int satisfy_comparison(struct fields *f) {
     /* The input being mutated is often the one that ran last, so prefer its entries. */
     const unsigned last = all->in_run < RECENT_ENTRIES ? all->in_run : RECENT_ENTRIES;
     const struct log_entry *log_entry =
-        &all->all[last && tries % 2 ? all->last[random_below(last)] : all->taken[random_below(all->count)]];
+        &all->all[last && tries % 2 ? all->last[random_below(last)]
+                                    : all->taken[random_below(all->count)]];
     const unsigned which = random_below(strings + 1);
     struct field *field = which < strings ? &f->strings[which] : &f->text;
     const unsigned from = random_below(field->size + 1);
-    const char *at = memmem(field->text + from, field->size - from, log_entry->seen, log_entry->seen_size);
+    const char *at =
+        memmem(field->text + from, field->size - from, log_entry->seen, log_entry->seen_size);
     if (!at)
       at = memmem(field->text, field->size, log_entry->seen, log_entry->seen_size);
     if (!at)
@@ -260,7 +259,8 @@ static int satisfy_integer_comparison(struct field *field) {
     const uint64_t *operands = shared->compare_log.integers[random_below(INTEGER_SITES)];
     if (operands[0] == operands[1])
       continue;
-    const unsigned seen = random_below(2), from = random_below(2) ? 0 : random_below(field->size + 1);
+    const unsigned seen = random_below(2),
+                   from = random_below(2) ? 0 : random_below(field->size + 1);
     unsigned size = 1;
     while (size < 8 && (operands[0] | operands[1]) >> 8 * size)
       size *= 2;
@@ -278,11 +278,13 @@ static void pad_last_part(struct field *field) {
   static const int deviations[] = {0, 0, 0, -1, 1, 2};
   const char *separator = memrchr(field->text, PART, field->size);
   const unsigned begin = separator ? (unsigned)(separator - field->text) + 1 : 0;
-  const long long size = random_below(2) ? 64 << random_below(8) : special[random_below(CONSTANT_COUNT)];
+  const long long size =
+      random_below(2) ? 64 << random_below(8) : special[random_below(CONSTANT_COUNT)];
   if (size < 2 || size + 0ull + begin + 2 >= MAX_TEXT)
     return;
   const unsigned end = begin + (unsigned)size + deviations[random_below(6)];
-  const unsigned period = field->size > begin && random_below(2) ? 1 + random_below(field->size - begin) : 0;
+  const unsigned period =
+      field->size > begin && random_below(2) ? 1 + random_below(field->size - begin) : 0;
   const char filler = "a\0"[random_below(2)];
   for (; field->size < end; field->size++)
     field->text[field->size] = period ? field->text[field->size - period] : filler;
@@ -300,8 +302,8 @@ static void mutate_text(struct field *field, int is_long) {
   }
   switch (random_below(is_long ? 11 : 5)) {
   case 0: /* libFuzzer's byte mutations */
-    field->size = (unsigned)LLVMFuzzerMutate(
-        (uint8_t *)field->text, field->size, is_long ? MAX_TEXT - 1 : 200);
+    field->size = (unsigned)LLVMFuzzerMutate((uint8_t *)field->text, field->size,
+                                             is_long ? MAX_TEXT - 1 : 200);
     field->text[field->size] = 0;
     if (!is_long)
       field->size = (unsigned)strlen(field->text);
@@ -332,7 +334,8 @@ static void mutate_text(struct field *field, int is_long) {
   case 7: { /* delete lines; shorter inputs make later mutations more effective */
     const unsigned from = at, count = random_below(field->size - at + 1);
     const char *end = memchr(field->text + from + count, '\n', field->size - from - count);
-    replace(field, from, end ? (unsigned)(end - field->text) + 1 - from : field->size - from, "", 0);
+    replace(field, from, end ? (unsigned)(end - field->text) + 1 - from : field->size - from, "",
+            0);
     return;
   }
   default: /* add words */
@@ -349,8 +352,8 @@ static void mutate_text(struct field *field, int is_long) {
 static void mutate_choices(struct field *choices) {
   unsigned kind = random_below(4);
   if (kind > 1) {
-    choices->size = (unsigned)LLVMFuzzerMutate((uint8_t *)choices->text,
-                                               choices->size, MAX_CHOICES);
+    choices->size =
+        (unsigned)LLVMFuzzerMutate((uint8_t *)choices->text, choices->size, MAX_CHOICES);
     return;
   }
   choices->size = 1 + random_below(random_below(2) ? 3 : 30);
@@ -406,7 +409,8 @@ static void remove_argument(struct fields *f, unsigned at) {
 static void mutate(struct fields *f) {
 #ifdef TRANSVER_TASK
   if (random_below(4)) {
-    f->choices.size = (unsigned)mutate_values((unsigned char *)f->choices.text, f->choices.size, MAX_CHOICES);
+    f->choices.size =
+        (unsigned)mutate_values((unsigned char *)f->choices.text, f->choices.size, MAX_CHOICES);
     return;
   }
 #endif
@@ -437,8 +441,7 @@ static void mutate(struct fields *f) {
     unsigned at = random_below(f->arguments + 1);
     struct words_out out = {"", 0};
     put_word(&out);
-    memmove(&f->strings[at + 1], &f->strings[at],
-            (strings - at) * sizeof *f->strings);
+    memmove(&f->strings[at + 1], &f->strings[at], (strings - at) * sizeof *f->strings);
     set_field(&f->strings[at], out.text, out.size);
     f->arguments++;
   } else if (which == 13 && f->arguments) {
@@ -462,8 +465,7 @@ static void continue_dialogue(struct fields *f);
 /* Returns the size beyond which ordinary mutations should not grow an input. */
 static size_t usual_size_limit(void);
 
-size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t max,
-                               unsigned seed) {
+size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t max, unsigned seed) {
   enum { TRIES = 4, DIALOGUE_PERIOD = 6, PADDING_PERIOD = 64 };
   state = seed * 0x9e3779b97f4a7c15u + 1;
   for (int tries = TRIES; tries; tries--) {
@@ -481,7 +483,7 @@ size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t max,
       for (unsigned times = 1 + random_below(3); times; times--)
         mutate(&changed);
     }
-    #if defined TRANSVER_ENDS && !defined TRANSVER_TASK
+#if defined TRANSVER_ENDS && !defined TRANSVER_TASK
     /* A saved state slows every iteration down, and most infinite loops are found without one. */
     if (random_below(8))
       changed.choices.size = 0;
@@ -503,10 +505,9 @@ static void minimize(const unsigned char *data, size_t size, long milliseconds,
   unsigned left = 600;
   const long long end = current_milliseconds() + milliseconds;
   unpack(&best, data, size);
-#define TRY(change)                                                            \
-  (left && current_milliseconds() <= end && (other = best, (change), --left) &&                                 \
-   (size = pack(&other, packed, sizeof packed)) && fails(packed, size) &&      \
-   (best = other, 1))
+#define TRY(change)                                                             \
+  (left && current_milliseconds() <= end && (other = best, (change), --left) && \
+   (size = pack(&other, packed, sizeof packed)) && fails(packed, size) && (best = other, 1))
   for (unsigned i = best.arguments; i-- > 0;)
     TRY(remove_argument(&other, i));
   while (best.variables && TRY(other.variables--))

@@ -37,7 +37,8 @@ KEEPS void *transver_realloc(void *block, size_t size) {
 }
 
 /* MemorySanitizer does not mark *LIST as initialized if the directory is empty. */
-KEEPS int transver_scandir(const char *name, struct dirent ***list, int (*keeps)(const struct dirent *),
+KEEPS int transver_scandir(const char *name, struct dirent ***list,
+                           int (*keeps)(const struct dirent *),
                            int (*compares)(const struct dirent **, const struct dirent **)) {
   *list = 0;
   return scandir(name, list, keeps, compares);

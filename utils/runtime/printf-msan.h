@@ -16,7 +16,8 @@ void __msan_check_mem_is_initialized(const volatile void *at, size_t size);
 #endif
 
 /* Checks the arguments up to the first conversion of unknown type. */
-__attribute__((no_sanitize("memory"))) static void check_string_arguments(const char *format, va_list given) {
+__attribute__((no_sanitize("memory"))) static void check_string_arguments(const char *format,
+                                                                          va_list given) {
   va_list list;
   va_copy(list, given);
   for (const char *f = format; CHECKS_PRINTED && (f = strchr(f, '%')); f++) {
@@ -44,28 +45,30 @@ __attribute__((no_sanitize("memory"))) static void check_string_arguments(const 
     } else if (strchr("aAeEfFgG", *f)) {
       size == 'L' ? (void)va_arg(list, long double) : (void)va_arg(list, double);
     } else if (strchr("diouxXc", *f)) {
-      !size || *f == 'c' ? (void)va_arg(list, int) : strchr("qjL", size) ? (void)va_arg(list, long long) : (void)va_arg(list, long);
+      !size || *f == 'c'    ? (void)va_arg(list, int)
+      : strchr("qjL", size) ? (void)va_arg(list, long long)
+                            : (void)va_arg(list, long);
     }
   }
   va_end(list);
 }
 
 #define WITH(...) __VA_ARGS__
-#define WRAP(name, parameters, arguments)                                     \
-  int __real_v##name(WITH parameters const char *format, va_list list);        \
+#define WRAP(name, parameters, arguments)                                                      \
+  int __real_v##name(WITH parameters const char *format, va_list list);                        \
   __attribute__((weak)) int __wrap_v##name(WITH parameters const char *format, va_list list) { \
-    check_string_arguments(format, list);                                                \
-    return __real_v##name(WITH arguments format, list);                        \
-  }                                                                            \
-  __attribute__((weak)) int __wrap_##name(WITH parameters const char *format, ...) { \
-    va_list list;                                                              \
-    va_start(list, format);                                                    \
-    const int result = __wrap_v##name(WITH arguments format, list);            \
-    va_end(list);                                                              \
-    return result;                                                             \
+    check_string_arguments(format, list);                                                      \
+    return __real_v##name(WITH arguments format, list);                                        \
+  }                                                                                            \
+  __attribute__((weak)) int __wrap_##name(WITH parameters const char *format, ...) {           \
+    va_list list;                                                                              \
+    va_start(list, format);                                                                    \
+    const int result = __wrap_v##name(WITH arguments format, list);                            \
+    va_end(list);                                                                              \
+    return result;                                                                             \
   }
 WRAP(printf, (), ())
-WRAP(fprintf, (FILE *to, ), (to, ))
+WRAP(fprintf, (FILE * to, ), (to, ))
 WRAP(dprintf, (int to, ), (to, ))
 WRAP(sprintf, (char *to, ), (to, ))
 WRAP(snprintf, (char *to, size_t capacity, ), (to, capacity, ))

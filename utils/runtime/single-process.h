@@ -17,8 +17,7 @@ __attribute__((weak)) pid_t transver_fork(void) {
 }
 
 __attribute__((weak)) int transver_kill(pid_t process, int signal) {
-  if (process == 0 || process == -1 || process == getpid() ||
-      process == -getpgrp())
+  if (process == 0 || process == -1 || process == getpid() || process == -getpgrp())
     return signal ? raise(signal) : 0;
   errno = ESRCH;
   return -1;

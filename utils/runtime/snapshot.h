@@ -39,8 +39,7 @@ static void add_region(struct memory *m, char *begin, char *end) {
 /* Adds the C library's writable segments and this thread's thread-local storage. */
 static int add_variables(struct dl_phdr_info *info, size_t size, void *m) {
   (void)size;
-  const int is_library =
-      strstr(info->dlpi_name, "/libc.so") || strstr(info->dlpi_name, "/libc-");
+  const int is_library = strstr(info->dlpi_name, "/libc.so") || strstr(info->dlpi_name, "/libc-");
   char *base = (char *)info->dlpi_addr, *constant = 0;
   for (unsigned i = 0; i < info->dlpi_phnum; i++)
     if (info->dlpi_phdr[i].p_type == PT_GNU_RELRO)
@@ -90,7 +89,7 @@ static int copy_memory(struct memory *m) {
     return 0;
   if (!m->copy) {
     char *capacity = mmap(0, MAX_KEPT, PROT_READ | PROT_WRITE,
-                      MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+                          MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     if (capacity == MAP_FAILED)
       return 0;
     m->copy = capacity;

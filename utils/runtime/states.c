@@ -7,8 +7,8 @@
  * The search is breadth-first, but prefers states whose small values, which often encode a mode,
  * occur in a rare combination.
  *
- * The last line of output is `false`, preceded by the inputs, or `true: N states`, or the reason why
- * the search was incomplete. With TRANSVER_MSAN, a state includes MemorySanitizer's shadow. */
+ * The last line of output is `false`, preceded by the inputs, or `true: N states`, or the reason
+ * why the search was incomplete. With TRANSVER_MSAN, a state includes MemorySanitizer's shadow. */
 #undef _FORTIFY_SOURCE /* It forbids jumps between stacks. */
 #define _GNU_SOURCE
 #include <setjmp.h>
@@ -95,8 +95,9 @@ static char *transfer_region(char *copy, char *at, size_t size, int restores) {
 
 /* Copies the program's memory to or from S, and returns its size. */
 static size_t transfer(struct state *s, int restores) {
-  char *const regions[][2] = {
-      {__data_start, (char *)&own}, {(char *)(&own + 1), _end}, {s->stack_pointer, own.stack + sizeof own.stack}};
+  char *const regions[][2] = {{__data_start, (char *)&own},
+                              {(char *)(&own + 1), _end},
+                              {s->stack_pointer, own.stack + sizeof own.stack}};
   char *copy = (char *)s->words;
   for (int i = 0; i < 3; i++) {
     copy = transfer_region(copy, regions[i][0], regions[i][1] - regions[i][0], restores);
@@ -125,7 +126,11 @@ static void save(void) {
   s->value = own.value;
   for (size_t i = 0; i < variables; i++) {
     const int32_t word = s->words[i];
-    mode = mode * 131 + (word < -1024 ? 32 : word < 0 ? 33 : word < 32 ? word : word < 1024 ? 34 : 35);
+    mode = mode * 131 + (word < -1024  ? 32
+                         : word < 0    ? 33
+                         : word < 32   ? word
+                         : word < 1024 ? 34
+                                       : 35);
   }
   const unsigned rank = 32 - __builtin_clz(++own.mode_counts[mode % BUCKETS]);
   *(own.first[rank] ? &own.last[rank]->next_in_queue : &own.first[rank]) = s;
@@ -152,7 +157,8 @@ static void start(void) {
   leave(ENDED);
 }
 
-/* Runs the program from the current state, or from its start, until it ends or asks for an input. */
+/* Runs the program from the current state, or from its start, until it ends or asks for an input.
+ */
 static void step(void) {
   switch (_setjmp(own.search)) {
   case FAILED:
@@ -206,13 +212,19 @@ static __attribute__((noinline)) long long choose(const long long *domain, const
 
 int __wrap_main(int argc, char **argv) {
   unsigned long transitions = argc > 1 ? strtoul(argv[1], 0, 10) : -1;
-  own.fresh = mmap(0, MEMORY, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (own.fresh == MAP_FAILED || mprotect((void *)(((uintptr_t)own.stack + GUARD) & -GUARD), GUARD, PROT_NONE))
+  own.fresh =
+      mmap(0, MEMORY, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  if (own.fresh == MAP_FAILED ||
+      mprotect((void *)(((uintptr_t)own.stack + GUARD) & -GUARD), GUARD, PROT_NONE))
     finish("out of memory");
   own.memory_end = (char *)own.fresh + MEMORY;
   sigaltstack(&(stack_t){.ss_sp = own.signal_stack, .ss_size = sizeof own.signal_stack}, 0);
-  for (const int *number = (int[]){SIGPROF, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT, 0}; *number; number++)
-    sigaction(*number, &(struct sigaction){.sa_handler = on_signal, .sa_flags = SA_ONSTACK | SA_NODEFER | SA_RESTART}, 0);
+  for (const int *number = (int[]){SIGPROF, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT, 0};
+       *number; number++)
+    sigaction(*number,
+              &(struct sigaction){.sa_handler = on_signal,
+                                  .sa_flags = SA_ONSTACK | SA_NODEFER | SA_RESTART},
+              0);
   setitimer(ITIMER_PROF, &(struct itimerval){{0, 100000}, {0, 100000}}, 0);
 
   step();

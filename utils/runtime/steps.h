@@ -58,8 +58,8 @@ static struct step *next_step(const char *kind) {
 
 static void end_step(void) { __atomic_clear(&steps_lock, __ATOMIC_RELEASE); }
 
-void __transver_step(const char *file, int line, int column,
-                     const char *function, const char *kind, const char *text) {
+void __transver_step(const char *file, int line, int column, const char *function, const char *kind,
+                     const char *text) {
   struct step *s = next_step(kind);
   if (s) {
     s->file = file;
@@ -67,8 +67,7 @@ void __transver_step(const char *file, int line, int column,
     s->column = column;
     s->function = function;
     s->text = text;
-    for (; s->value_count < value_count && s->value_count < STEP_VALUES;
-         s->value_count++)
+    for (; s->value_count < value_count && s->value_count < STEP_VALUES; s->value_count++)
       s->values[s->value_count] = values[s->value_count];
     end_step();
   }
@@ -99,8 +98,7 @@ static void step_saved(const char *file, int line, int column) {
 }
 
 /* Records that the automaton `assigned` the variable NAME or `entered` the state NAME. */
-static void step_moved(const char *kind, const char *name, const char *file,
-                       int line, int column) {
+static void step_moved(const char *kind, const char *name, const char *file, int line, int column) {
   struct step *s = next_step(kind);
   if (!s)
     return;
@@ -154,8 +152,7 @@ void __transver_write_steps(void) {
   for (i = 0; i < first; i++)
     add_step(&out, &steps[i]);
   if (step_count > kept) {
-    add_format(&out, "{\"kind\":\"left-out\",\"count\":%llu}\n",
-               step_count - kept);
+    add_format(&out, "{\"kind\":\"left-out\",\"count\":%llu}\n", step_count - kept);
     for (i = step_count - LAST_STEPS; i < step_count; i++)
       add_step(&out, &steps[FIRST_STEPS + (i - FIRST_STEPS) % LAST_STEPS]);
   }

@@ -6,17 +6,13 @@
  * values that stubs use are not logged, and their results are poisoned. If the first fault is a
  * use after free or a double free of such a result, the line `misused` is logged. */
 
-extern void __asan_poison_memory_region(const volatile void *, size_t)
-    __attribute__((weak));
-extern void __asan_set_error_report_callback(void (*)(const char *))
-    __attribute__((weak));
+extern void __asan_poison_memory_region(const volatile void *, size_t) __attribute__((weak));
+extern void __asan_set_error_report_callback(void (*)(const char *)) __attribute__((weak));
 extern void *__asan_get_report_address(void) __attribute__((weak));
 extern int __asan_get_report_access_type(void) __attribute__((weak));
 extern const char *__asan_get_report_description(void) __attribute__((weak));
-extern int __sanitizer_get_ownership(const volatile void *)
-    __attribute__((weak));
-extern size_t __sanitizer_get_allocated_size(const volatile void *)
-    __attribute__((weak));
+extern int __sanitizer_get_ownership(const volatile void *) __attribute__((weak));
+extern size_t __sanitizer_get_allocated_size(const volatile void *) __attribute__((weak));
 
 enum { MAX_HANDED = 256 };
 static struct {
@@ -30,8 +26,7 @@ static void judge_fault(const char *report) {
   (void)report;
   if (strcmp(kind, "use-after-poison") == 0 && __asan_get_report_access_type())
     return; /* a write to a poisoned result does not depend on its contents */
-  if (strcmp(kind, "heap-use-after-free") == 0 ||
-      strcmp(kind, "double-free") == 0)
+  if (strcmp(kind, "heap-use-after-free") == 0 || strcmp(kind, "double-free") == 0)
     for (unsigned i = 0; i < handed_count; i++)
       if (at - handed[i].at < handed[i].size)
         fprintf(runtime.log, "misused\n");
@@ -48,8 +43,8 @@ API void __transver_makes(void) {
 API void __transver_hands(const void *block) {
   if (!runtime.is_unread)
     return;
-  if (!block || !__asan_poison_memory_region ||
-      !__sanitizer_get_ownership(block) || handed_count == MAX_HANDED)
+  if (!block || !__asan_poison_memory_region || !__sanitizer_get_ownership(block) ||
+      handed_count == MAX_HANDED)
     _exit(1);
   runtime.guesses--;
   handed[handed_count].at = (size_t)block;

@@ -95,13 +95,15 @@ static void run_start(void) {
   t->done = 1;
   schedule(0);
 }
-int pthread_create(pthread_t *id, const pthread_attr_t *attr, void *(*start)(void *), void *argument) {
+int pthread_create(pthread_t *id, const pthread_attr_t *attr, void *(*start)(void *),
+                   void *argument) {
   (void)attr;
   if (thread_count == MAX_THREADS)
     end_run(1);
   struct thread *t = &threads[thread_count];
   getcontext(&t->context);
-  t->context.uc_stack.ss_sp = mmap(0, STACK, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  t->context.uc_stack.ss_sp =
+      mmap(0, STACK, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   t->context.uc_stack.ss_size = STACK;
   t->start = start;
   t->argument = argument;
@@ -152,7 +154,9 @@ void *__emutls_get_address(struct emutls_control *v) {
 static int is_free(void *m) { return *(int *)m == 0; }
 #ifdef __GLIBC__
 static int *recursion_count(pthread_mutex_t *m) {
-  return m->__data.__kind == PTHREAD_MUTEX_RECURSIVE && *(int *)m == 1 + running ? (int *)&m->__data.__count : 0;
+  return m->__data.__kind == PTHREAD_MUTEX_RECURSIVE && *(int *)m == 1 + running
+             ? (int *)&m->__data.__count
+             : 0;
 }
 static void set_kind(pthread_mutex_t *m, const pthread_mutexattr_t *a) {
   m->__data.__count = 0;
@@ -164,7 +168,9 @@ static void set_kind(pthread_mutex_t *m, const pthread_mutexattr_t *a) {
 static int *recursion_count(pthread_mutex_t *m) { return (void)m, (int *)0; }
 static void set_kind(pthread_mutex_t *m, const pthread_mutexattr_t *a) { (void)m, (void)a; }
 #endif
-int pthread_mutex_init(pthread_mutex_t *m, const pthread_mutexattr_t *a) { return set_kind(m, a), *(int *)m = 0; }
+int pthread_mutex_init(pthread_mutex_t *m, const pthread_mutexattr_t *a) {
+  return set_kind(m, a), *(int *)m = 0;
+}
 int pthread_mutex_destroy(pthread_mutex_t *m) { return (void)m, 0; }
 int pthread_mutex_lock(pthread_mutex_t *m) {
   maybe_preempt();
@@ -188,11 +194,13 @@ int pthread_mutex_unlock(pthread_mutex_t *m) {
   return 0;
 }
 /* A condition variable counts how often it was signaled. */
-static struct { unsigned *count, seen; } waits[MAX_THREADS];
-static int is_signalled(void *w) {
-  return *waits[(intptr_t)w].count != waits[(intptr_t)w].seen;
+static struct {
+  unsigned *count, seen;
+} waits[MAX_THREADS];
+static int is_signalled(void *w) { return *waits[(intptr_t)w].count != waits[(intptr_t)w].seen; }
+int pthread_cond_init(pthread_cond_t *c, const pthread_condattr_t *a) {
+  return (void)a, *(int *)c = 0;
 }
-int pthread_cond_init(pthread_cond_t *c, const pthread_condattr_t *a) { return (void)a, *(int *)c = 0; }
 int pthread_cond_destroy(pthread_cond_t *c) { return (void)c, 0; }
 int pthread_cond_signal(pthread_cond_t *c) { return ++*(unsigned *)c, 0; }
 int pthread_cond_broadcast(pthread_cond_t *c) { return ++*(unsigned *)c, 0; }
@@ -225,11 +233,21 @@ WEAK_INT sem_getvalue(sem_t *s, int *to) { return *to = *(int *)s, 0; }
 /* A read-write lock is the number of readers, or -1 for a writer. */
 WEAK_INT pthread_rwlock_rdlock(pthread_rwlock_t *l) { return !step(l, is_not_negative, 1, 1); }
 WEAK_INT pthread_rwlock_wrlock(pthread_rwlock_t *l) { return !step(l, is_free, -1, 1); }
-WEAK_INT pthread_rwlock_tryrdlock(pthread_rwlock_t *l) { return step(l, is_not_negative, 1, 0) ? 0 : EBUSY; }
-WEAK_INT pthread_rwlock_trywrlock(pthread_rwlock_t *l) { return step(l, is_free, -1, 0) ? 0 : EBUSY; }
-WEAK_INT pthread_rwlock_timedrdlock(pthread_rwlock_t *l, const struct timespec *until) { return pthread_rwlock_rdlock(l); }
-WEAK_INT pthread_rwlock_timedwrlock(pthread_rwlock_t *l, const struct timespec *until) { return pthread_rwlock_wrlock(l); }
-WEAK_INT pthread_rwlock_unlock(pthread_rwlock_t *l) { return *(int *)l = is_positive(l) ? *(int *)l - 1 : 0, maybe_preempt(), 0; }
+WEAK_INT pthread_rwlock_tryrdlock(pthread_rwlock_t *l) {
+  return step(l, is_not_negative, 1, 0) ? 0 : EBUSY;
+}
+WEAK_INT pthread_rwlock_trywrlock(pthread_rwlock_t *l) {
+  return step(l, is_free, -1, 0) ? 0 : EBUSY;
+}
+WEAK_INT pthread_rwlock_timedrdlock(pthread_rwlock_t *l, const struct timespec *until) {
+  return pthread_rwlock_rdlock(l);
+}
+WEAK_INT pthread_rwlock_timedwrlock(pthread_rwlock_t *l, const struct timespec *until) {
+  return pthread_rwlock_wrlock(l);
+}
+WEAK_INT pthread_rwlock_unlock(pthread_rwlock_t *l) {
+  return *(int *)l = is_positive(l) ? *(int *)l - 1 : 0, maybe_preempt(), 0;
+}
 /* The state is -1 while the function runs, and 2 afterwards as in glibc. */
 WEAK_INT pthread_once(pthread_once_t *state, void (*call)(void)) {
   step(state, is_not_negative, 0, 1);
@@ -240,7 +258,8 @@ WEAK_INT pthread_once(pthread_once_t *state, void (*call)(void)) {
 struct barrier {
   unsigned generation, wanted, arrived;
 };
-WEAK_INT pthread_barrier_init(pthread_barrier_t *b, const pthread_barrierattr_t *a, unsigned count) {
+WEAK_INT pthread_barrier_init(pthread_barrier_t *b, const pthread_barrierattr_t *a,
+                              unsigned count) {
   return *(struct barrier *)b = (struct barrier){0, count, 0}, count ? 0 : EINVAL;
 }
 WEAK_INT pthread_barrier_destroy(pthread_barrier_t *b) { return 0; }

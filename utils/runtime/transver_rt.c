@@ -51,7 +51,7 @@ static struct {
   char report[1024];
   unsigned long violations;
   int guesses; /* while positive, inputs are not logged */
-  int skips;   /* while positive, inputs are zero and do not advance the replay file */
+  int skips; /* while positive, inputs are zero and do not advance the replay file */
   const void *places[MAX_PLACES]; /* violations already reported */
   unsigned place_count;
 } runtime;
@@ -69,8 +69,8 @@ static struct {
 #endif
 
 static void option_error(const char *what, const char *name) {
-  fprintf(stderr, "transver: TRANSVER_OPTIONS: %s '%s'%s%s\n", what, name,
-          errno ? ": " : "", errno ? strerror(errno) : "");
+  fprintf(stderr, "transver: TRANSVER_OPTIONS: %s '%s'%s%s\n", what, name, errno ? ": " : "",
+          errno ? strerror(errno) : "");
   exit(2);
 }
 
@@ -185,8 +185,7 @@ static void log_calls(void) {
   void *addresses[MAX_FRAMES];
   unsigned count = frames(addresses);
   for (unsigned i = 0; i < count; i++)
-    fprintf(runtime.log, " 0x%lx",
-            (unsigned long)((const char *)addresses[i] - __ehdr_start));
+    fprintf(runtime.log, " 0x%lx", (unsigned long)((const char *)addresses[i] - __ehdr_start));
   fprintf(runtime.log, "\n");
   fflush(runtime.log);
 }
@@ -240,8 +239,8 @@ static int next_text(struct input_source *by, char *text, size_t size) {
   do {
     if (!fgets(line, sizeof line, runtime.replay))
       return 0;
-  } while (runtime.is_by_name && (strncmp(line + 1, by->name, length) != 0 ||
-                                  line[length + 1] != ' '));
+  } while (runtime.is_by_name &&
+           (strncmp(line + 1, by->name, length) != 0 || line[length + 1] != ' '));
   by->at = ftell(runtime.replay);
   line[strcspn(line, "\n")] = 0;
   const char *value = strrchr(line, ' ');
@@ -271,8 +270,7 @@ static unsigned long long integer(struct input_source *by) {
   char text[256];
   read_options();
   if (next_text(by, text, sizeof text))
-    return text[0] == '-' ? (unsigned long long)strtoll(text, 0, 0)
-                          : strtoull(text, 0, 0);
+    return text[0] == '-' ? (unsigned long long)strtoll(text, 0, 0) : strtoull(text, 0, 0);
   return runtime.is_random && !runtime.replay ? draw_number() : 0;
 }
 
@@ -287,13 +285,13 @@ static double number(struct input_source *by) {
   return draw() % 2 ? small : small / 3;
 }
 
-#define INTEGER(name, type, format, printed)                                   \
-  API type __VERIFIER_nondet_##name(void) {                                        \
-    static struct input_source by = {#name, 0};                                       \
-    type value = (type)integer(&by);                                              \
-    note(#type, format, (printed)value);                                       \
-    log_place();                                                               \
-    return value;                                                              \
+#define INTEGER(name, type, format, printed)    \
+  API type __VERIFIER_nondet_##name(void) {     \
+    static struct input_source by = {#name, 0}; \
+    type value = (type)integer(&by);            \
+    note(#type, format, (printed)value);        \
+    log_place();                                \
+    return value;                               \
   }
 #define SIGNED(name, type) INTEGER(name, type, "%lld", long long)
 #define UNSIGNED(name, type) INTEGER(name, type, "%llu", unsigned long long)
@@ -407,23 +405,23 @@ API unsigned __int128 __VERIFIER_nondet_uint128(void) {
   return value;
 }
 #endif
-#define FLOATING(name, type)                                                   \
-  API type __VERIFIER_nondet_##name(void) {                                        \
-    static struct input_source by = {#name, 0};                                       \
-    type value = (type)number(&by);                                               \
-    note(#type, "%a", (double)value);                                          \
-    log_place();                                                               \
-    return value;                                                              \
+#define FLOATING(name, type)                    \
+  API type __VERIFIER_nondet_##name(void) {     \
+    static struct input_source by = {#name, 0}; \
+    type value = (type)number(&by);             \
+    note(#type, "%a", (double)value);           \
+    log_place();                                \
+    return value;                               \
   }
 FLOATING(float, float)
 FLOATING(double, double)
-#define POINTER(name, type)                                                    \
-  API type __VERIFIER_nondet_##name(void) {                                        \
-    static struct input_source by = {#name, 0};                                       \
-    type value = (type)(unsigned long)integer(&by);                               \
-    note(#type, "0x%lx", (unsigned long)value);                                \
-    log_place();                                                               \
-    return value;                                                              \
+#define POINTER(name, type)                         \
+  API type __VERIFIER_nondet_##name(void) {         \
+    static struct input_source by = {#name, 0};     \
+    type value = (type)(unsigned long)integer(&by); \
+    note(#type, "0x%lx", (unsigned long)value);     \
+    log_place();                                    \
+    return value;                                   \
   }
 POINTER(pointer, void *)
 POINTER(charp, char *)
@@ -535,8 +533,7 @@ API void reach_error(void) {
   }
   if (runtime.violations++ == 0 && !*runtime.report)
     atexit(report_count);
-  const void *place =
-      __transver_where ? __transver_where : __builtin_return_address(0);
+  const void *place = __transver_where ? __transver_where : __builtin_return_address(0);
   for (unsigned i = 0; i < runtime.place_count; i++)
     if (runtime.places[i] == place)
       return;

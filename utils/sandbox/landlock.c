@@ -42,8 +42,7 @@ void allow_path(struct ruleset rules, const char *path, bool is_writable) {
   struct __attribute__((packed)) {
     uint64_t rights;
     int32_t fd;
-  } rule = {is_writable ? all_rights(rules.abi)
-                        : EXECUTE | READ_FILE | READ_DIR,
+  } rule = {is_writable ? all_rights(rules.abi) : EXECUTE | READ_FILE | READ_DIR,
             open(path, O_PATH | O_CLOEXEC)};
   if (rule.fd < 0)
     return;

@@ -69,16 +69,13 @@ static void drop_privileges(void) {
   struct __user_cap_data_struct sets[2] = {{kept, kept, kept}, {0, 0, 0}};
   const char *message = "cannot give up root; run as another user";
   if (is_root)
-    require(!prctl(PR_SET_SECUREBITS, (long)SECBIT_NO_SETUID_FIXUP) &&
-                !setgroups(0, NULL) && !setgid(NOBODY) && !setuid(NOBODY),
+    require(!prctl(PR_SET_SECUREBITS, (long)SECBIT_NO_SETUID_FIXUP) && !setgroups(0, NULL) &&
+                !setgid(NOBODY) && !setuid(NOBODY),
             message);
   require(!syscall(SYS_capset, &header, sets), "cannot drop capabilities");
   if (is_root)
-    require(
-        !prctl(AMBIENT, (long)AMBIENT_RAISE, (long)CAP_DAC_OVERRIDE, 0L, 0L),
-        message);
-  require(!prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L),
-          "cannot set no_new_privs");
+    require(!prctl(AMBIENT, (long)AMBIENT_RAISE, (long)CAP_DAC_OVERRIDE, 0L, 0L), message);
+  require(!prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L), "cannot set no_new_privs");
 }
 
 static void lower_limit(int resource, rlim_t value) {
@@ -98,8 +95,7 @@ static int wait_for(pid_t child) {
 
 static rlim_t used_bytes;
 
-static int count_file(const char *path, const struct stat *status, int kind,
-                      struct FTW *position) {
+static int count_file(const char *path, const struct stat *status, int kind, struct FTW *position) {
   (void)path, (void)position;
   /* Even an empty file takes an inode. */
   if (kind != FTW_NS)
@@ -130,21 +126,19 @@ static int remove_file(const char *path, const struct stat *status, int kind,
 /* Runs `command` until it ends or the pipe `lifeline` is closed. Returns its
  * exit status after all its descendants have ended. */
 static int supervise(char **command, struct ruleset rules, int lifeline) {
-  int *listener = mmap(NULL, sizeof *listener, PROT_READ | PROT_WRITE,
-                       MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  int *listener =
+      mmap(NULL, sizeof *listener, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   require(listener != MAP_FAILED && !prctl(PR_SET_CHILD_SUBREAPER, 1L),
           "cannot start the supervisor");
   *listener = -1;
   /* The child shares our descriptors until it executes the program, which is
    * how we receive the listener. */
   int pidfd = -1;
-  const pid_t child = syscall(
-      SYS_clone, (long)(CLONE_FILES | CLONE_VFORK | WITH_PIDFD | SIGCHLD), NULL,
-      &pidfd, NULL, NULL);
+  const pid_t child = syscall(SYS_clone, (long)(CLONE_FILES | CLONE_VFORK | WITH_PIDFD | SIGCHLD),
+                              NULL, &pidfd, NULL, NULL);
   require(child >= 0, "cannot start the program");
   if (!child) {
-    require(!setpgid(0, 0) && !prctl(PR_SET_PDEATHSIG, (long)SIGKILL) &&
-                !chdir(home),
+    require(!setpgid(0, 0) && !prctl(PR_SET_PDEATHSIG, (long)SIGKILL) && !chdir(home),
             "cannot start the program");
     lower_limit(RLIMIT_NPROC, max_tasks);
     lower_limit(RLIMIT_FSIZE, max_bytes);
@@ -154,16 +148,13 @@ static int supervise(char **command, struct ruleset rules, int lifeline) {
     execvp(command[0], command);
     require(false, command[0]);
   }
-  struct pollfd events[] = {
-      {pidfd, POLLIN, 0}, {lifeline, POLLIN, 0}, {*listener, POLLIN, 0}};
-  while (poll(events, 3, 100) >= 0 && !events[0].revents &&
-         !events[1].revents && !is_home_full()) {
+  struct pollfd events[] = {{pidfd, POLLIN, 0}, {lifeline, POLLIN, 0}, {*listener, POLLIN, 0}};
+  while (poll(events, 3, 100) >= 0 && !events[0].revents && !events[1].revents && !is_home_full()) {
     if (events[2].revents & POLLIN)
       answer_syscall(*listener, child);
     /* Reap orphans. The child stays, so that its group ID is not reused. */
-    for (siginfo_t ended;
-         !waitid(P_ALL, 0, &ended, WEXITED | WNOHANG | WNOWAIT) &&
-         ended.si_pid && ended.si_pid != child;)
+    for (siginfo_t ended; !waitid(P_ALL, 0, &ended, WEXITED | WNOHANG | WNOWAIT) && ended.si_pid &&
+                          ended.si_pid != child;)
       waitpid(ended.si_pid, NULL, 0);
   }
   kill(-child, SIGKILL);
@@ -196,12 +187,10 @@ static char **apply_options(char **args, struct ruleset rules) {
 int main(int argc, char **argv) {
   close_inherited_files();
   const bool has_abi = argc > 2 && !strcmp(argv[1], "--abi");
-  const struct ruleset rules =
-      create_ruleset(has_abi ? atoi(argv[2]) : INT_MAX);
+  const struct ruleset rules = create_ruleset(has_abi ? atoi(argv[2]) : INT_MAX);
   const char *parent = getenv("TMPDIR");
   char name[PATH_MAX];
-  snprintf(name, sizeof name, "%s/sandbox-XXXXXX",
-           parent && *parent ? parent : "/tmp");
+  snprintf(name, sizeof name, "%s/sandbox-XXXXXX", parent && *parent ? parent : "/tmp");
   clearenv();
   char **command = apply_options(argv + (has_abi ? 3 : 1), rules);
 
@@ -214,8 +203,7 @@ int main(int argc, char **argv) {
   close(lifeline[1]);
   require(!setpgid(0, 0), "cannot start the supervisor");
   drop_privileges();
-  require(mkdtemp(name) && realpath(name, home),
-          "cannot create a temporary directory");
+  require(mkdtemp(name) && realpath(name, home), "cannot create a temporary directory");
   allow_path(rules, home, true);
   setenv("HOME", home, /*overwrite=*/0);
   setenv("TMPDIR", home, /*overwrite=*/0);

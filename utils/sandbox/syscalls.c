@@ -55,18 +55,16 @@ static const char harmless[] =
     "sched_get_priority_max";
 
 /* Calls that send a signal to the process in their first argument. */
-static const char signaling[] =
-    "kill tkill tgkill rt_sigqueueinfo rt_tgsigqueueinfo";
+static const char signaling[] = "kill tkill tgkill rt_sigqueueinfo rt_tgsigqueueinfo";
 
 static scmp_filter_ctx filter;
 
 /* Applies `action` to the calls in the list `names` if the bits `mask` of their
  * argument `index` equal `value`. */
-static void add_if(uint32_t action, const char *names, unsigned index,
-                   uint32_t mask, uint32_t value) {
+static void add_if(uint32_t action, const char *names, unsigned index, uint32_t mask,
+                   uint32_t value) {
   char name[32];
-  for (int length; sscanf(names, "%31s%n", name, &length) == 1;
-       names += length) {
+  for (int length; sscanf(names, "%31s%n", name, &length) == 1; names += length) {
     const int number = seccomp_syscall_resolve_name(name);
     if (number == __NR_SCMP_ERROR)
       continue;
@@ -76,9 +74,7 @@ static void add_if(uint32_t action, const char *names, unsigned index,
   }
 }
 
-static void add(uint32_t action, const char *names) {
-  add_if(action, names, 0, 0, 0);
-}
+static void add(uint32_t action, const char *names) { add_if(action, names, 0, 0, 0); }
 
 /* Adds the rules for the call `name`, whose argument `index` has the flags of
  * open(). Before ABI_TRUNCATE, O_TRUNC needs no right to write. */
@@ -100,8 +96,7 @@ int filter_syscalls(int abi) {
    * addition of that architecture. Unlike a stream, a pair of datagram sockets
    * could send to any address. */
   if (seccomp_arch_native() != SCMP_ARCH_X86) {
-    add_if(SCMP_ACT_ALLOW, "socketpair", 1, ~(SOCK_CLOEXEC | SOCK_NONBLOCK),
-           SOCK_STREAM);
+    add_if(SCMP_ACT_ALLOW, "socketpair", 1, ~(SOCK_CLOEXEC | SOCK_NONBLOCK), SOCK_STREAM);
     add(SCMP_ACT_ALLOW, "sendto sendmsg recvfrom recvmsg shutdown shmdt");
     add(SCMP_ACT_NOTIFY, "shmget shmat");
   }
@@ -122,13 +117,12 @@ int filter_syscalls(int abi) {
 
   /* F_SETOWN is missing because it directs signals at any process. */
   enum { GETLK64 = 12, SETLK64, SETLKW64 };
-  static const uint32_t commands[] = {
-      F_DUPFD, F_DUPFD_CLOEXEC, F_GETFD,  F_SETFD, F_GETFL, F_SETFL,
-      F_GETLK, F_SETLK,         F_SETLKW, GETLK64, SETLK64, SETLKW64};
+  static const uint32_t commands[] = {F_DUPFD,  F_DUPFD_CLOEXEC, F_GETFD, F_SETFD,
+                                      F_GETFL,  F_SETFL,         F_GETLK, F_SETLK,
+                                      F_SETLKW, GETLK64,         SETLK64, SETLKW64};
   for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
     add_if(SCMP_ACT_ALLOW, "fcntl fcntl64", 1, ~0u, commands[i]);
-  static const uint32_t requests[] = {TCGETS,  TIOCGWINSZ, FIONREAD,
-                                      FIONBIO, FIOCLEX,    FIONCLEX};
+  static const uint32_t requests[] = {TCGETS, TIOCGWINSZ, FIONREAD, FIONBIO, FIOCLEX, FIONCLEX};
   for (size_t i = 0; i < sizeof requests / sizeof *requests; i++)
     add_if(SCMP_ACT_ALLOW, "ioctl", 1, ~0u, requests[i]);
 
@@ -173,8 +167,7 @@ static bool is_in_group(pid_t target, pid_t group) {
 }
 
 static bool is_call(const struct seccomp_notif *call, const char *name) {
-  return call->data.nr ==
-         seccomp_syscall_resolve_name_arch(call->data.arch, name);
+  return call->data.nr == seccomp_syscall_resolve_name_arch(call->data.arch, name);
 }
 
 void answer_syscall(int listener, pid_t group) {
@@ -188,10 +181,8 @@ void answer_syscall(int listener, pid_t group) {
     if (is_call(call, "open") || is_call(call, "openat"))
       answer->val = add_unnamed_file(listener, call->id);
     else if (is_call(call, "shmget"))
-      answer->val =
-          first == IPC_PRIVATE ? create_segment(call->data.args[1]) : -1;
-    else if (is_call(call, "shmat") ? is_own_segment(first)
-                                    : is_in_group(first, group))
+      answer->val = first == IPC_PRIVATE ? create_segment(call->data.args[1]) : -1;
+    else if (is_call(call, "shmat") ? is_own_segment(first) : is_in_group(first, group))
       answer->flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE;
     else
       answer->val = -1;

@@ -139,8 +139,8 @@ public:
         if (const VarDecl *V = pointerVariable(Call->getArg(I)))
           Into.Passed.emplace_back(V,
                                    Body->getParamDecl(I)->getCanonicalDecl());
-    // A builtin such as __builtin_addressof(p) takes an lvalue and may expose
-    // it.
+      // A builtin such as __builtin_addressof(p) takes an lvalue and may expose
+      // it.
     } else if (Call->getBuiltinCallee()) {
       for (const Expr *Argument : Call->arguments())
         if (Argument->isLValue())

@@ -1,12 +1,13 @@
-/* The heap of one execution. Replacements for malloc() and its siblings record each block, so that ownership can be
- * decided by reachability, as in a conservative garbage collector. */
+/* The heap of one execution. Replacements for malloc() and its siblings record each block, so that
+ * ownership can be decided by reachability, as in a conservative garbage collector. */
 #include "harness-api.h"
 #include <errno.h>
 
 /* Hooks for the supervisor of `transver check`. */
 #ifndef TV_SUPERVISED
 #define TV_TRACE(...) ((void)0)
-#define TV_ALLOCATION_SITE() (uintptr_t)__builtin_frame_address(0) /* Sanitizers need the frame pointer. */
+#define TV_ALLOCATION_SITE() \
+  (uintptr_t)__builtin_frame_address(0) /* Sanitizers need the frame pointer. */
 #define TV_ON_LIMIT(is_one_block) ((void)0)
 #define TV_ON_UNKNOWN_FREE(pointer) ((void)0)
 #define TV_ON_LEAVE() ((void)0)
@@ -86,15 +87,15 @@ static void *tv_track(void *pointer, size_t size, enum tv_origin origin, uintptr
   if (!pointer || tv_block_count + 1 == TV_MAX_BLOCKS)
     return pointer;
   tv_remove_block(pointer); /* Another thread may have freed it. */
-  tv_blocks[++tv_block_count] =
-      (struct tv_block){.begin = (uintptr_t)pointer, .site = site, .size = size, .is_live = 1, .origin = origin};
+  tv_blocks[++tv_block_count] = (struct tv_block){
+      .begin = (uintptr_t)pointer, .site = site, .size = size, .is_live = 1, .origin = origin};
   tv_heap_size += size;
   tv_insert_block(tv_block_count);
   return pointer;
 }
 
-/* Marks the blocks that are reachable from the words in [BEGIN, BEGIN + SIZE) with tv_epoch. Returns 1 if one of
- * them, other than plain data, had the mark of the previous epoch. */
+/* Marks the blocks that are reachable from the words in [BEGIN, BEGIN + SIZE) with tv_epoch.
+ * Returns 1 if one of them, other than plain data, had the mark of the previous epoch. */
 static int tv_mark(uintptr_t begin, size_t size) {
   int is_shared = 0;
   for (unsigned pending = 0;; pending = tv_blocks[pending].next_to_scan) {
@@ -148,8 +149,8 @@ static void tv_forget_blocks(void) {
 }
 
 /* The next allocator is a sanitizer's, or else that of the GNU C library. */
-#define TV_DECLARE_NEXT(type, name, parameters)                                                                        \
-  __attribute__((weak)) type __interceptor_##name parameters;                                                          \
+#define TV_DECLARE_NEXT(type, name, parameters)               \
+  __attribute__((weak)) type __interceptor_##name parameters; \
   __attribute__((weak)) type __libc_##name parameters
 #define TV_NEXT(name) (__interceptor_##name ? __interceptor_##name : __libc_##name)
 TV_DECLARE_NEXT(void *, malloc, (size_t));
@@ -166,9 +167,11 @@ static enum tv_origin tv_origin_of(const char *caller) {
 
 static int tv_refuses(size_t size, enum tv_origin origin, uintptr_t site) {
   (void)site;
-  if (size > TV_MAX_BLOCK_SIZE || tv_heap_size > TV_MAX_HEAP_SIZE || tv_block_count > TV_MAX_BLOCKS - 1024)
+  if (size > TV_MAX_BLOCK_SIZE || tv_heap_size > TV_MAX_HEAP_SIZE ||
+      tv_block_count > TV_MAX_BLOCKS - 1024)
     TV_ON_LIMIT(size > TV_MAX_BLOCK_SIZE);
-  else if (origin == TV_BY_LIBRARY && size && tv_allocations_until_failure && !--tv_allocations_until_failure)
+  else if (origin == TV_BY_LIBRARY && size && tv_allocations_until_failure &&
+           !--tv_allocations_until_failure)
     TV_TRACE("failed %llx", (unsigned long long)site);
   else
     return 0;
@@ -176,18 +179,19 @@ static int tv_refuses(size_t size, enum tv_origin origin, uintptr_t site) {
   return 1;
 }
 
-/* This is a macro because it needs the return address of the function that the library has called. */
-#define TV_RETURN_ALLOCATION(size, allocation)                                                                         \
-  do {                                                                                                                 \
-    if (!tv_in_call)                                                                                                   \
-      return allocation;                                                                                               \
-    const enum tv_origin origin = tv_origin_of(__builtin_return_address(0));                                           \
-    if (tv_refuses(size, origin, TV_ALLOCATION_SITE()))                                                                \
-      return NULL;                                                                                                     \
-    tv_in_allocator = 1;                                                                                               \
-    void *result = tv_track(allocation, size, origin, TV_ALLOCATION_SITE());                                           \
-    tv_in_allocator = 0;                                                                                               \
-    return result;                                                                                                     \
+/* This is a macro because it needs the return address of the function that the library has called.
+ */
+#define TV_RETURN_ALLOCATION(size, allocation)                               \
+  do {                                                                       \
+    if (!tv_in_call)                                                         \
+      return allocation;                                                     \
+    const enum tv_origin origin = tv_origin_of(__builtin_return_address(0)); \
+    if (tv_refuses(size, origin, TV_ALLOCATION_SITE()))                      \
+      return NULL;                                                           \
+    tv_in_allocator = 1;                                                     \
+    void *result = tv_track(allocation, size, origin, TV_ALLOCATION_SITE()); \
+    tv_in_allocator = 0;                                                     \
+    return result;                                                           \
   } while (0)
 
 static void *tv_untrack(void *pointer) {
@@ -202,8 +206,12 @@ static char *tv_copy_string(const char *text, size_t length) {
 }
 
 void *malloc(size_t size) { TV_RETURN_ALLOCATION(size, TV_NEXT(malloc)(size)); }
-void *realloc(void *old, size_t size) { TV_RETURN_ALLOCATION(size, TV_NEXT(realloc)(tv_untrack(old), size)); }
-void *aligned_alloc(size_t alignment, size_t size) { TV_RETURN_ALLOCATION(size, TV_NEXT(memalign)(alignment, size)); }
+void *realloc(void *old, size_t size) {
+  TV_RETURN_ALLOCATION(size, TV_NEXT(realloc)(tv_untrack(old), size));
+}
+void *aligned_alloc(size_t alignment, size_t size) {
+  TV_RETURN_ALLOCATION(size, TV_NEXT(memalign)(alignment, size));
+}
 void *calloc(size_t count, size_t size) {
   const size_t total = size && count > SIZE_MAX / size ? SIZE_MAX : count * size;
   TV_RETURN_ALLOCATION(total, TV_NEXT(calloc)(count, size));

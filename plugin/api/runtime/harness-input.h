@@ -1,4 +1,5 @@
-/* The fuzzer's input, and the values that steps draw from it. Any bytes decode to a sequence of calls:
+/* The fuzzer's input, and the values that steps draw from it. Any bytes decode to a sequence of
+ * calls:
  *
  *   call   = name of the step, 0, the three bytes of tv_call, one field for each draw
  *   field  = number (8 bytes), and for data also its size (2 bytes) and its bytes
@@ -6,7 +7,13 @@
  * Integers are little-endian. The number 0 always selects the most ordinary value. */
 #include "harness-heap.h"
 
-enum { TV_MAX_CALLS = 32, TV_MAX_FIELDS = 24, TV_MAX_DATA = 0xffff, TV_MAX_PUMPED = 4 << 20, TV_PADDING = 4096 };
+enum {
+  TV_MAX_CALLS = 32,
+  TV_MAX_FIELDS = 24,
+  TV_MAX_DATA = 0xffff,
+  TV_MAX_PUMPED = 4 << 20,
+  TV_PADDING = 4096
+};
 
 struct tv_field {
   uint64_t number;
@@ -25,16 +32,19 @@ struct tv_sequence {
   struct tv_call calls[TV_MAX_CALLS];
 };
 
-/* The low byte of a pointer's number selects NULL or an alias. For data, the other bytes describe a "pump": extra
- * copies of a substring. Pumps make long and deeply nested inputs out of small files. */
+/* The low byte of a pointer's number selects NULL or an alias. For data, the other bytes describe a
+ * "pump": extra copies of a substring. Pumps make long and deeply nested inputs out of small files.
+ */
 enum { TV_USE_NULL = 0xff, TV_USE_ALIAS = 0xfe };
-#define TV_PUMP(start, length, copies) ((uint64_t)(start) << 8 | (uint64_t)(length) << 24 | (uint64_t)(copies) << 32)
+#define TV_PUMP(start, length, copies) \
+  ((uint64_t)(start) << 8 | (uint64_t)(length) << 24 | (uint64_t)(copies) << 32)
 #define TV_PUMP_START(number) ((size_t)((number) >> 8 & 0xffff))
 #define TV_PUMP_LENGTH(number) ((size_t)((number) >> 24 & 0xff))
 #define TV_PUMP_COPIES(number) ((size_t)((number) >> 32))
 #define TV_WITH_COPIES(number, copies) ((uint32_t)(number) | TV_PUMP(0, 0, copies))
 
-/* Returns the step whose name is closest. Avoids strcmp(), whose arguments the fuzzer would add to its dictionary. */
+/* Returns the step whose name is closest. Avoids strcmp(), whose arguments the fuzzer would add to
+ * its dictionary. */
 static const struct tv_step *tv_step_named(const void *name) {
   unsigned low = 0, high = tv_step_count - 1;
   while (low < high) {
@@ -92,7 +102,8 @@ static uint8_t *tv_write_number(uint8_t *at, uint64_t number, unsigned bytes) {
 /* Returns the size of the encoding. Omits the calls that do not fit. */
 static size_t tv_encode(const struct tv_sequence *sequence, uint8_t *out, size_t capacity) {
   uint8_t *at = out;
-  for (const struct tv_call *call = sequence->calls; call < sequence->calls + sequence->count; call++) {
+  for (const struct tv_call *call = sequence->calls; call < sequence->calls + sequence->count;
+       call++) {
     size_t size = strlen(call->step->name) + 4;
     for (unsigned i = 0; call->step->fields[i]; i++)
       size += 10 + call->fields[i].size;
@@ -167,7 +178,8 @@ static int tv_selects_null(struct tv_field field, int flags) {
 }
 
 static uint8_t *tv_buffer(size_t size, int flags) {
-  /* Sanitizers allow access to one byte of an empty allocation, so an empty buffer is the end of a block. */
+  /* Sanitizers allow access to one byte of an empty allocation, so an empty buffer is the end of a
+   * block. */
   const size_t offset = size ? 0 : 16;
   uint8_t *buffer = tv_track(TV_NEXT(calloc)(1, offset + size), offset + size, TV_BY_HARNESS, 0);
   tv_blocks[tv_block_count].is_data = 1;
@@ -208,11 +220,14 @@ static void *tv_data(struct tv_field field, size_t element_size, int flags) {
   return tv_expand(field, element_size, padding, flags);
 }
 
-void *tv_input(size_t element_size, int flags) { return tv_data(tv_next_field(), element_size, flags); }
+void *tv_input(size_t element_size, int flags) {
+  return tv_data(tv_next_field(), element_size, flags);
+}
 
 void *tv_string_or(const void *member, int flags) {
   struct tv_field field = tv_next_field();
-  const struct tv_block *b = &tv_blocks[(uint8_t)field.number == TV_USE_ALIAS ? tv_block_at((uintptr_t)member) : 0];
+  const struct tv_block *b =
+      &tv_blocks[(uint8_t)field.number == TV_USE_ALIAS ? tv_block_at((uintptr_t)member) : 0];
   if (member && b->begin == (uintptr_t)member && memchr(member, 0, b->size)) {
     TV_TRACE("alias");
     return (void *)member;
@@ -238,7 +253,8 @@ void *tv_output(size_t element_size, int flags) {
 }
 
 void *tv_zeroed(size_t size, int flags) {
-  return flags & TV_NULLABLE && tv_selects_null(tv_next_field(), flags) ? NULL : tv_buffer(size, flags);
+  return flags & TV_NULLABLE && tv_selects_null(tv_next_field(), flags) ? NULL
+                                                                        : tv_buffer(size, flags);
 }
 
 FILE *tv_stream(int flags) {

@@ -1,5 +1,6 @@
-/* A structure-aware mutator for libFuzzer. It edits the sequence of calls, as Hopper does (Chen et al., CCS 2023), and
- * leaves the contents of each argument to libFuzzer's own mutations and comparison tracing. */
+/* A structure-aware mutator for libFuzzer. It edits the sequence of calls, as Hopper does (Chen et
+ * al., CCS 2023), and leaves the contents of each argument to libFuzzer's own mutations and
+ * comparison tracing. */
 #include "harness-objects.h"
 
 __attribute__((weak)) size_t LLVMFuzzerMutate(uint8_t *data, size_t size, size_t capacity);
@@ -21,7 +22,8 @@ static uint64_t tv_mutate_number(uint64_t number) {
   case 1:
     return -(uint64_t)(1 + tv_random(2) * tv_random(20));
   case 2:
-    return ((uint64_t)1 << (tv_random(2) ? tv_random(64) : (8u << tv_random(4)) - 1)) + tv_random(3) - 1;
+    return ((uint64_t)1 << (tv_random(2) ? tv_random(64) : (8u << tv_random(4)) - 1)) +
+           tv_random(3) - 1;
   case 3:
     return number + tv_random(5) - 2;
   case 4:
@@ -40,11 +42,13 @@ static uint64_t tv_mutate_number(uint64_t number) {
 
 static void tv_mutate_pump(struct tv_field *field) {
   if (TV_PUMP_COPIES(field->number) && tv_random(2)) {
-    const size_t copies = TV_MAY_BE_SLOW() ? TV_MANY_COPIES : TV_PUMP_COPIES(field->number) + tv_random(3) - 1;
+    const size_t copies =
+        TV_MAY_BE_SLOW() ? TV_MANY_COPIES : TV_PUMP_COPIES(field->number) + tv_random(3) - 1;
     field->number = TV_WITH_COPIES(field->number, copies);
     return;
   }
-  const size_t start = tv_random(field->size), rest = field->size - start, most = 1u << tv_random(5);
+  const size_t start = tv_random(field->size), rest = field->size - start,
+               most = 1u << tv_random(5);
   const size_t copies = tv_random(8) || !TV_MAY_BE_SLOW() ? tv_random(10u << tv_random(6))
                         : tv_random(4)                    ? tv_random(TV_MODERATE_COPIES)
                                                           : TV_MANY_COPIES;
@@ -57,7 +61,8 @@ static struct tv_field *tv_pick_field(struct tv_sequence *sequence, const char k
   unsigned count = 0;
   for (struct tv_call *call = sequence->calls; call < sequence->calls + sequence->count; call++)
     for (unsigned i = 0; call->step->fields[i]; i++)
-      if ((call->step->fields[i] == kinds[0] || call->step->fields[i] == kinds[1]) && !tv_random(++count))
+      if ((call->step->fields[i] == kinds[0] || call->step->fields[i] == kinds[1]) &&
+          !tv_random(++count))
         field = &call->fields[i];
   return field;
 }
@@ -66,17 +71,21 @@ static int tv_has_short_pump(struct tv_field field) {
   return TV_PUMP_LENGTH(field.number) * TV_PUMP_COPIES(field.number) <= TV_SHORT_PUMP;
 }
 
-/* Copies the data of FIELD to OUT. Expands a short pump, so that each of its bytes can be mutated. */
+/* Copies the data of FIELD to OUT. Expands a short pump, so that each of its bytes can be mutated.
+ */
 static void tv_unpack(struct tv_field *field, uint8_t out[TV_MAX_DATA]) {
   const size_t start = TV_PUMP_START(field->number), length = TV_PUMP_LENGTH(field->number);
   size_t extra = 0;
-  if (tv_has_short_pump(*field) && start + length <= field->size && field->size + TV_SHORT_PUMP <= TV_MAX_DATA) {
+  if (tv_has_short_pump(*field) && start + length <= field->size &&
+      field->size + TV_SHORT_PUMP <= TV_MAX_DATA) {
     extra = length * TV_PUMP_COPIES(field->number);
     field->number = 0;
   }
   field->size += extra;
   for (size_t i = 0; i < field->size; i++)
-    out[i] = field->data[i < start ? i : i < start + extra ? start + (i - start) % length : i - extra];
+    out[i] = field->data[i < start           ? i
+                         : i < start + extra ? start + (i - start) % length
+                                             : i - extra];
 }
 
 static int tv_mutate_data(struct tv_sequence *sequence) {
@@ -86,7 +95,8 @@ static int tv_mutate_data(struct tv_sequence *sequence) {
   if (!field)
     return 0;
   /* A parser is explored fastest without the calls that use its result. */
-  if (field < sequence->calls[1].fields && sequence->calls[0].step->flags & TV_PARSER && tv_random(2))
+  if (field < sequence->calls[1].fields && sequence->calls[0].step->flags & TV_PARSER &&
+      tv_random(2))
     sequence->count = 1;
   if (choice == 0 || (choice > 44 && sequence->count > 1)) {
     field->number = tv_random(2) ? TV_USE_NULL : TV_USE_ALIAS;
@@ -101,7 +111,8 @@ static int tv_mutate_data(struct tv_sequence *sequence) {
     data[0] = 'a';
     tv_unpack(field, data);
     const size_t capacity = field->size + field->size / 8 + (tv_random(8) ? 12 : 80);
-    field->size = LLVMFuzzerMutate(data, field->size + !field->size, capacity < sizeof data ? capacity : sizeof data);
+    field->size = LLVMFuzzerMutate(data, field->size + !field->size,
+                                   capacity < sizeof data ? capacity : sizeof data);
     field->data = data;
     field->number &= ~(uint64_t)0xff;
   }
@@ -117,7 +128,8 @@ static int tv_insert_call(struct tv_sequence *sequence, unsigned at, struct tv_c
 }
 
 static void tv_remove_call(struct tv_sequence *sequence, unsigned at) {
-  memmove(&sequence->calls[at], &sequence->calls[at + 1], (--sequence->count - at) * sizeof *sequence->calls);
+  memmove(&sequence->calls[at], &sequence->calls[at + 1],
+          (--sequence->count - at) * sizeof *sequence->calls);
 }
 
 static unsigned tv_count_needs(const struct tv_step *step, int type) {
@@ -127,21 +139,23 @@ static unsigned tv_count_needs(const struct tv_step *step, int type) {
   return count;
 }
 
-/* Returns a random step that needs TYPE, or one that produces it without needing it. May return NULL. */
+/* Returns a random step that needs TYPE, or one that produces it without needing it. May return
+ * NULL. */
 static const struct tv_step *tv_pick_step(int type, int is_producer) {
   const struct tv_step *picked = NULL;
   unsigned count = 0;
   for (const struct tv_step *step = tv_steps; step < tv_steps + tv_step_count; step++)
-    if ((is_producer ? step->produces == type && !tv_count_needs(step, type) : tv_count_needs(step, type) > 0) &&
+    if ((is_producer ? step->produces == type && !tv_count_needs(step, type)
+                     : tv_count_needs(step, type) > 0) &&
         !tv_random(++count))
       picked = step;
   return picked;
 }
 
-/* Inserts a call of STEP at position AT, after calls that produce the objects it lacks. SAMPLE is data for their
- * arguments. Returns the position after the call. */
-static unsigned tv_insert_step(struct tv_sequence *sequence, unsigned at, const struct tv_step *step,
-                               struct tv_field sample, unsigned depth) {
+/* Inserts a call of STEP at position AT, after calls that produce the objects it lacks. SAMPLE is
+ * data for their arguments. Returns the position after the call. */
+static unsigned tv_insert_step(struct tv_sequence *sequence, unsigned at,
+                               const struct tv_step *step, struct tv_field sample, unsigned depth) {
   if (!step || depth > 3)
     return at;
   for (unsigned i = 0; i < TV_MAX_OBJECT_ARGUMENTS && step->needs[i]; i++) {
@@ -154,7 +168,9 @@ static unsigned tv_insert_step(struct tv_sequence *sequence, unsigned at, const 
   struct tv_call call = {.step = step};
   for (unsigned i = 0; step->fields[i]; i++)
     if (step->fields[i] == 'd')
-      call.fields[i] = tv_random(4) ? sample : (struct tv_field){TV_USE_ALIAS, (const uint8_t *)"ab", 1 + tv_random(2)};
+      call.fields[i] =
+          tv_random(4) ? sample
+                       : (struct tv_field){TV_USE_ALIAS, (const uint8_t *)"ab", 1 + tv_random(2)};
     else if (!tv_random(3))
       call.fields[i].number = tv_random(8);
   return at + tv_insert_call(sequence, at, call);
@@ -172,16 +188,16 @@ static int tv_data_index(const struct tv_step *step) {
   return -1;
 }
 
-/* Passes the data of CALL to a random step with the same kind of result. Wrappers of one parser share their coverage,
- * but only one of them may accept unterminated input. */
+/* Passes the data of CALL to a random step with the same kind of result. Wrappers of one parser
+ * share their coverage, but only one of them may accept unterminated input. */
 static int tv_switch_reader(struct tv_call *call) {
   const struct tv_step *picked = call->step;
   unsigned count = 0;
   if (tv_data_index(call->step) < 0)
     return 0;
   for (const struct tv_step *step = tv_steps; step < tv_steps + tv_step_count; step++)
-    if (step->flags & TV_PARSER && step->produces == call->step->produces && step->needs[0] == call->step->needs[0] &&
-        !tv_random(++count))
+    if (step->flags & TV_PARSER && step->produces == call->step->produces &&
+        step->needs[0] == call->step->needs[0] && !tv_random(++count))
       picked = step;
   if (picked == call->step)
     return 0;
@@ -195,7 +211,8 @@ static int tv_is_repeatable(const struct tv_step *step) {
   return step->flags & TV_UPDATES || (step->flags & TV_STATEFUL && !step->produces);
 }
 
-/* Adds a call that uses the result of an earlier one or, if RESTARTS, replaces the whole sequence. */
+/* Adds a call that uses the result of an earlier one or, if RESTARTS, replaces the whole sequence.
+ */
 static int tv_add_step(struct tv_sequence *sequence, int restarts) {
   const struct tv_field *data = tv_pick_field(sequence, "d");
   const struct tv_field sample = data ? *data : (struct tv_field){0, NULL, 0};
@@ -238,7 +255,8 @@ static int tv_mutate_once(struct tv_sequence *sequence) {
     return 0;
   if (choice < 90) {
     call->stride = tv_random(3) ? tv_random(2) : tv_random(256);
-    return tv_is_repeatable(call->step) && (call->repetitions = tv_random(tv_random(16) ? 8 << tv_random(3) : 256));
+    return tv_is_repeatable(call->step) &&
+           (call->repetitions = tv_random(tv_random(16) ? 8 << tv_random(3) : 256));
   }
   if (choice < 92)
     return tv_insert_call(sequence, at + tv_random(sequence->count - at + 1), *call);
@@ -279,14 +297,15 @@ size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t capacity, unsi
 /* Replaces the end of the data of TO, or all of it, by the data of FROM. */
 static void tv_splice(struct tv_field *to, struct tv_field from) {
   static uint8_t data[TV_MAX_DATA];
-  const size_t kept = tv_random(2) && to->size + from.size <= sizeof data ? tv_random(to->size + 1) : 0;
+  const size_t kept =
+      tv_random(2) && to->size + from.size <= sizeof data ? tv_random(to->size + 1) : 0;
   memcpy(data, to->data, kept);
   memcpy(data + kept, from.data, from.size);
   *to = (struct tv_field){0, data, kept + from.size};
 }
 
-size_t LLVMFuzzerCustomCrossOver(const uint8_t *data, size_t size, const uint8_t *other_data, size_t other_size,
-                                 uint8_t *out, size_t capacity, unsigned seed) {
+size_t LLVMFuzzerCustomCrossOver(const uint8_t *data, size_t size, const uint8_t *other_data,
+                                 size_t other_size, uint8_t *out, size_t capacity, unsigned seed) {
   static struct tv_sequence other;
   /* libFuzzer would use this function for every second mutation. */
   if (seed % 16 || tv_step_count == 1)

@@ -2,10 +2,11 @@
  *
  * Declarations do not say who owns an object, so the harness looks at the heap after each call:
  *
- *   - A result that is reachable from an argument is *borrowed* from it. It is never destroyed, and it becomes invalid
- *     when its owner is modified.
- *   - If two objects share memory, one *holds* the other, as a container holds an item or an iterator its container.
- *     A held object is not modified, stored or destroyed while its holder lives.
+ *   - A result that is reachable from an argument is *borrowed* from it. It is never destroyed, and
+ * it becomes invalid when its owner is modified.
+ *   - If two objects share memory, one *holds* the other, as a container holds an item or an
+ * iterator its container. A held object is not modified, stored or destroyed while its holder
+ * lives.
  *   - An object whose memory has been freed is gone. */
 #include "harness-input.h"
 
@@ -31,9 +32,13 @@ static int tv_is_alive(const struct tv_handle *h) {
          (!h->parent || tv_is_alive(h->parent));
 }
 
-static int tv_is_in_place(const struct tv_handle *h) { return tv_blocks[h->block].origin == TV_BY_HARNESS; }
+static int tv_is_in_place(const struct tv_handle *h) {
+  return tv_blocks[h->block].origin == TV_BY_HARNESS;
+}
 
-static struct tv_handle *tv_owner(struct tv_handle *h) { return h->parent ? tv_owner(h->parent) : h; }
+static struct tv_handle *tv_owner(struct tv_handle *h) {
+  return h->parent ? tv_owner(h->parent) : h;
+}
 
 /* Returns the representative of all objects that share memory with H. */
 static struct tv_handle *tv_group(struct tv_handle *h) {
@@ -42,8 +47,8 @@ static struct tv_handle *tv_group(struct tv_handle *h) {
 
 static int tv_is_argument(const struct tv_handle *h) {
   TV_FOR_ARGUMENTS(a)
-    if (a->handle == h)
-      return 1;
+  if (a->handle == h)
+    return 1;
   return 0;
 }
 
@@ -59,7 +64,9 @@ static int tv_may_pass(struct tv_handle *h, int flags) {
     return 0;
   TV_FOR_ARGUMENTS(a) {
     const int is_related = tv_group(a->handle) == tv_group(h), both = flags | a->flags;
-    if (is_related && (both & TV_STORED || (h->holder == a->handle && tv_is_in_place(h) && flags & TV_MODIFIED) || a->handle->type == h->type))
+    if (is_related &&
+        (both & TV_STORED || (h->holder == a->handle && tv_is_in_place(h) && flags & TV_MODIFIED) ||
+         a->handle->type == h->type))
       return 0;
     /* A part of one object is not passed together with another object of that kind. */
     if (!is_related && a->handle->type != h->type &&
@@ -76,8 +83,9 @@ void *tv_object(int type, int flags) {
   if (tv_selects_null(field, flags))
     return NULL;
   TV_FOR_HANDLES(h)
-    if (h->type == type && (!tv_to_destroy || !(flags & TV_DESTROYED) || h == tv_to_destroy) && tv_may_pass(h, flags))
-      candidates[count++] = h;
+  if (h->type == type && (!tv_to_destroy || !(flags & TV_DESTROYED) || h == tv_to_destroy) &&
+      tv_may_pass(h, flags))
+    candidates[count++] = h;
   if (!count) {
     tv_is_unavailable |= !(flags & TV_NULLABLE);
     TV_TRACE("null");
@@ -112,8 +120,8 @@ void tv_leave(void) {
   TV_FOR_ARGUMENTS(a) {
     if (a->flags & TV_MODIFIED)
       TV_FOR_HANDLES(h)
-        if (h->parent && tv_group(h) == tv_group(a->handle) && !tv_is_within(a->handle, h))
-          h->flags |= TV_DESTROYED;
+    if (h->parent && tv_group(h) == tv_group(a->handle) && !tv_is_within(a->handle, h))
+      h->flags |= TV_DESTROYED;
     if (a->flags & TV_DESTROYED && tv_is_alive(a->handle) && tv_is_in_place(a->handle) &&
         tv_blocks[a->handle->block].begin == (uintptr_t)a->handle->pointer) {
       TV_TRACE("free %d", (int)(a->handle - tv_handles));
@@ -164,21 +172,23 @@ void tv_add_object(int type, const void *object, int flags) {
   if (!is_new)
     return;
   tv_blocks[block].is_data = 0;
-  *tv_handles_end = (struct tv_handle){(void *)object, type, flags | (block ? 0 : TV_BORROWED), block, NULL, NULL};
+  *tv_handles_end = (struct tv_handle){(void *)object, type, flags | (block ? 0 : TV_BORROWED),
+                                       block,          NULL, NULL};
   tv_relate_result(tv_handles_end++);
 }
 
 /* Lets one of the owners A and B hold the other if they share memory. */
 static void tv_relate(struct tv_handle *a, struct tv_handle *b) {
-  if (!tv_is_alive(a) || !tv_is_alive(b) || tv_group(a) == tv_group(b) || !tv_share_memory(a->block, b->block))
+  if (!tv_is_alive(a) || !tv_is_alive(b) || tv_group(a) == tv_group(b) ||
+      !tv_share_memory(a->block, b->block))
     return;
   const int is_reversed = tv_reaches(b->block, a->block) && !tv_reaches(a->block, b->block);
   struct tv_handle *held = is_reversed ? a : b;
   tv_group(held)->holder = is_reversed ? b : a;
 }
 
-/* Returns true if the caller's struct H points to memory that the library has freed. A function that has copied the
- * struct has then taken over its contents. */
+/* Returns true if the caller's struct H points to memory that the library has freed. A function
+ * that has copied the struct has then taken over its contents. */
 static int tv_is_moved(const struct tv_handle *h) {
   const struct tv_block *own = &tv_blocks[h->block];
   if (!tv_is_alive(h) || !tv_is_in_place(h) || own->size > 256)
@@ -192,11 +202,11 @@ static int tv_is_moved(const struct tv_handle *h) {
 
 static void tv_update_holders(void) {
   TV_FOR_ARGUMENTS(a)
-    if (a != tv_arguments && tv_is_moved(a->handle))
-      a->handle->flags |= TV_ESCAPES;
+  if (a != tv_arguments && tv_is_moved(a->handle))
+    a->handle->flags |= TV_ESCAPES;
   TV_FOR_ARGUMENTS(a)
-    for (struct tv_argument *b = a + 1; b != tv_arguments_end; b++)
-      tv_relate(tv_owner(a->handle), tv_owner(b->handle));
+  for (struct tv_argument *b = a + 1; b != tv_arguments_end; b++)
+    tv_relate(tv_owner(a->handle), tv_owner(b->handle));
   TV_FOR_HANDLES(h) {
     if (h->holder && tv_is_argument(h->holder) && !tv_is_argument(h) && tv_is_moved(h))
       h->flags |= TV_ESCAPES;
@@ -207,8 +217,8 @@ static void tv_update_holders(void) {
       h->flags |= TV_ESCAPES;
     h->holder = NULL;
     TV_FOR_HANDLES(other)
-      if (!other->parent)
-        tv_relate(other, h);
+    if (!other->parent)
+      tv_relate(other, h);
   }
 }
 
@@ -237,16 +247,16 @@ static void tv_run_with_defaults(const struct tv_step *step) {
 
 static struct tv_handle *tv_next_to_destroy(void) {
   TV_FOR_HANDLES(h)
-    if (tv_is_alive(h) && !(h->flags & TV_BORROWED) && !h->holder)
-      return h;
+  if (tv_is_alive(h) && !(h->flags & TV_BORROWED) && !h->holder)
+    return h;
   return NULL;
 }
 
 static void tv_destroy_objects(void) {
   while ((tv_to_destroy = tv_next_to_destroy())) {
     struct tv_handle *h = tv_to_destroy;
-    const char *name =
-        tv_is_in_place(h) ? tv_destructors[h->type].allocated_by_caller : tv_destructors[h->type].allocated_by_library;
+    const char *name = tv_is_in_place(h) ? tv_destructors[h->type].allocated_by_caller
+                                         : tv_destructors[h->type].allocated_by_library;
     if (name)
       tv_run_with_defaults(tv_step_named(name));
     else if (tv_is_in_place(h))

@@ -1,15 +1,19 @@
-/* The same steps for a verifier, with nondeterministic values. A verifier cannot scan the heap, so this version keeps
- * one object of each type, and only objects that were made from no other object. It does not free its buffers. */
+/* The same steps for a verifier, with nondeterministic values. A verifier cannot scan the heap, so
+ * this version keeps one object of each type, and only objects that were made from no other object.
+ * It does not free its buffers. */
 #include "harness-api.h"
 
 #ifndef TV_CALLS
-#define TV_CALLS 3 /* The length of a sequence. Define TV_SEQUENCE as a list of step numbers to fix the sequence. */
+#define TV_CALLS                                                                                   \
+  3 /* The length of a sequence. Define TV_SEQUENCE as a list of step numbers to fix the sequence. \
+     */
 #endif
 #ifndef TV_ELEMENTS
 #define TV_ELEMENTS 4 /* The maximum length of an input. */
 #endif
 #ifndef TV_RECORD
-#define TV_RECORD(kind, value) ((void)0) /* Receives the fields of an equivalent input for the fuzzer. */
+#define TV_RECORD(kind, value) \
+  ((void)0) /* Receives the fields of an equivalent input for the fuzzer. */
 #endif
 
 long long __VERIFIER_nondet_longlong(void);
@@ -47,8 +51,9 @@ void *tv_object(int type, int flags) {
   struct tv_handle *h = &tv_handles[type];
   TV_RECORD("number", 0);
   tv_argument_count++;
-  tv_is_unavailable |= !h->pointer || h->is_argument || flags & (TV_PART | TV_STORED | TV_ESCAPES) ||
-                       (flags & TV_FREED && h->is_in_place) || (h->flags & TV_FINISHED && !(flags & TV_DESTROYED));
+  tv_is_unavailable |=
+      !h->pointer || h->is_argument || flags & (TV_PART | TV_STORED | TV_ESCAPES) ||
+      (flags & TV_FREED && h->is_in_place) || (h->flags & TV_FINISHED && !(flags & TV_DESTROYED));
   h->is_argument = 1;
   h->flags |= flags;
   return h->pointer;
@@ -77,7 +82,10 @@ static void *tv_data(size_t element_size, int flags, int is_string) {
 #ifdef TV_PADDED /* Constant sizes are easier to solve for, but hide accesses past the end. */
   uint8_t *buffer = tv_zeroed((TV_ELEMENTS + 1) * element_size, 0);
 #else
-  uint8_t *buffer = tv_zeroed(size + (flags & TV_GUESSED ? 4096 : flags & TV_TERMINATED ? element_size : 0), 0);
+  uint8_t *buffer = tv_zeroed(size + (flags & TV_GUESSED      ? 4096
+                                      : flags & TV_TERMINATED ? element_size
+                                                              : 0),
+                              0);
 #endif
   TV_RECORD("number", 0);
   for (size_t i = 0; i < TV_ELEMENTS; i++)
@@ -95,7 +103,8 @@ void *tv_input(size_t element_size, int flags) { return tv_data(element_size, fl
 void *tv_string(int flags) { return tv_data(1, flags | TV_TERMINATED, 1); }
 void *tv_string_or(const void *member, int flags) { return (void)member, tv_string(flags); }
 void *tv_output(size_t element_size, int flags) {
-  return tv_zeroed((tv_latest_count = tv_integer(1, TV_ELEMENTS)) * element_size, flags & ~TV_NULLABLE);
+  return tv_zeroed((tv_latest_count = tv_integer(1, TV_ELEMENTS)) * element_size,
+                   flags & ~TV_NULLABLE);
 }
 void *tv_element(void) {
   char *element = tv_zeroed(64, 0);

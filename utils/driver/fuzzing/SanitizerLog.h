@@ -23,7 +23,7 @@ struct LoggedFault {
   /// Code addresses, innermost first, each list with a title. The first is the
   /// stack of the fault, or of the allocation that has leaked.
   std::vector<std::pair<std::string, std::vector<uint64_t>>> Stacks = {{}};
-  unsigned Line = 0; ///< The line of the head of an infinite loop.
+  unsigned Line = 0;      ///< The line of the head of an infinite loop.
   bool IsWarning = false; ///< The hang detector has only seen no progress.
 };
 

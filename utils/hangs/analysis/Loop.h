@@ -9,14 +9,14 @@ namespace transver::hangs {
 
 struct LoopResult {
   HangVerdict Verdict = HangUndecided;
-  State Start;          ///< A state at the head.
-  uint64_t Period = 0;  ///< The iterations of the cycle, if there is one.
-  bool IsExact = false; ///< Nothing at all differs after the cycle.
+  State Start;            ///< A state at the head.
+  uint64_t Period = 0;    ///< The iterations of the cycle, if there is one.
+  bool IsExact = false;   ///< Nothing at all differs after the cycle.
   bool KeepsPath = false; ///< No other path is about to be taken.
   /// For HangNoProgress: the only way in which the loop can end, if known.
   llvm::StringRef Unless;
   std::vector<llvm::StringRef> Assumptions; ///< For HangInfinite.
-  std::vector<AddressRange> Watched; ///< See HangReply.
+  std::vector<AddressRange> Watched;        ///< See HangReply.
 };
 
 /// Examines the loop M.Target, at whose head the machine is. It emulates about

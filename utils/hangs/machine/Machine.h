@@ -64,7 +64,7 @@ public:
   const uint16_t Word; ///< The size of a pointer.
   Head Target;
   Interference Others;
-  int64_t Budget = 0; ///< The instructions that remain.
+  int64_t Budget = 0;         ///< The instructions that remain.
   uint64_t KnownBranches = 0; ///< Counts those that have been executed.
   /// If set, the state is not that of one execution, and models may lose
   /// precision to make it converge.

@@ -52,14 +52,14 @@ void __shape_close(void *block);
 
 /* The body of a function that returns a string that may be read-only, and that its next call may
  * invalidate. */
-#define TRANSIENT_STRING(max_length)                                          \
-  static char *last;                                                           \
-  if (last)                                                                    \
-    __shape_close(last);                                                       \
-  if (MAYBE())                                                                 \
-    return last = 0, __shape_text(max_length);                                 \
-  const size_t length = UP_TO(max_length);                                \
-  __shape_write_text(last = __shape_open(length + 1), length);                 \
+#define TRANSIENT_STRING(max_length)                           \
+  static char *last;                                           \
+  if (last)                                                    \
+    __shape_close(last);                                       \
+  if (MAYBE())                                                 \
+    return last = 0, __shape_text(max_length);                 \
+  const size_t length = UP_TO(max_length);                     \
+  __shape_write_text(last = __shape_open(length + 1), length); \
   return last
 
 /* Writes a string of LENGTH characters, truncated to SIZE bytes, as snprintf() does. */

@@ -36,7 +36,8 @@ static char *read_only_string(size_t max_length);
 #include <time.h>
 #include <unistd.h>
 
-/* Primitives that utils/precond/exec/Primitives.cpp implements, in addition to those of contracts.h. */
+/* Primitives that utils/precond/exec/Primitives.cpp implements, in addition to those of
+ * contracts.h. */
 
 /* __needs_block() returns an uninitialized heap allocation or null. The function after it frees
  * such an allocation. */
@@ -68,7 +69,9 @@ static char *read_only_string(size_t max_length) {
 }
 
 void *malloc(size_t size) { return __needs_block(size); }
-void *aligned_alloc(size_t alignment, size_t size) { return !alignment || alignment & (alignment - 1) ? 0 : __needs_block(size); }
+void *aligned_alloc(size_t alignment, size_t size) {
+  return !alignment || alignment & (alignment - 1) ? 0 : __needs_block(size);
+}
 void free(void *block) { __needs_free(block); }
 void *calloc(size_t count, size_t size) {
   size_t all;
@@ -114,8 +117,10 @@ struct lconv *localeconv(void) {
   all->decimal_point = __needs_read_only(point);
   return all;
 }
-#define WRITES_SECOND(type, name, second)                                      \
-  type name(type x, second *to) { return __world_bytes(to, sizeof *to), __VERIFIER_nondet_double(); }
+#define WRITES_SECOND(type, name, second)                             \
+  type name(type x, second *to) {                                     \
+    return __world_bytes(to, sizeof *to), __VERIFIER_nondet_double(); \
+  }
 WRITES_SECOND(double, frexp, int)
 WRITES_SECOND(double, modf, double)
 int clock_gettime(clockid_t clock, struct timespec *now) {
@@ -153,7 +158,9 @@ FILE *stdin = standard, *stdout = standard + 1, *stderr = standard + 2;
 #define OPEN(f) __shape_room(f, sizeof(FILE))
 #define NEW_STREAM() (RESET_INPUT(), MAYBE() ? (FILE *)__shape_open(sizeof(FILE)) : 0)
 
-FILE *fopen(const char *path, const char *mode) { return __shape_length(path), __shape_length(mode), NEW_STREAM(); }
+FILE *fopen(const char *path, const char *mode) {
+  return __shape_length(path), __shape_length(mode), NEW_STREAM();
+}
 FILE *fopen64(const char *path, const char *mode) { return fopen(path, mode); }
 FILE *fdopen(int file, const char *mode) { return __shape_length(mode), NEW_STREAM(); }
 FILE *tmpfile(void) { return NEW_STREAM(); }
@@ -169,13 +176,17 @@ long ftell(FILE *f) { return OPEN(f), __shape_between(-1, LONG_MAX); }
 int remove(const char *path) { return __shape_length(path), SUCCESS_OR_FAILURE(); }
 int unlink(const char *path) { return __shape_length(path), SUCCESS_OR_FAILURE(); }
 int access(const char *path, int mode) { return __shape_length(path), SUCCESS_OR_FAILURE(); }
-int rename(const char *old, const char *new) { return __shape_length(old), __shape_length(new), SUCCESS_OR_FAILURE(); }
+int rename(const char *old, const char *new) {
+  return __shape_length(old), __shape_length(new), SUCCESS_OR_FAILURE();
+}
 
 int fgetc(FILE *f) { return OPEN(f), take(1) ? (int)UP_TO(UCHAR_MAX) : EOF; }
 int getc(FILE *f) { return fgetc(f); }
 int getc_unlocked(FILE *f) { return fgetc(f); }
 int getchar(void) { return fgetc(stdin); }
-int ungetc(int c, FILE *f) { return OPEN(f), RESET_INPUT(), c == EOF || MAYBE() ? EOF : (unsigned char)c; }
+int ungetc(int c, FILE *f) {
+  return OPEN(f), RESET_INPUT(), c == EOF || MAYBE() ? EOF : (unsigned char)c;
+}
 char *fgets(char *to, int size, FILE *f) {
   OPEN(f);
   if (size <= 0)
@@ -202,7 +213,9 @@ size_t fread(void *to, size_t size, size_t count, FILE *f) {
 int fputc(int c, FILE *f) { return OPEN(f), (int)__shape_between(EOF, UCHAR_MAX); }
 int putc(int c, FILE *f) { return fputc(c, f); }
 int putchar(int c) { return fputc(c, stdout); }
-int fputs(const char *text, FILE *f) { return __shape_length(text), OPEN(f), __VERIFIER_nondet_int(); }
+int fputs(const char *text, FILE *f) {
+  return __shape_length(text), OPEN(f), __VERIFIER_nondet_int();
+}
 int puts(const char *text) { return fputs(text, stdout); }
 void perror(const char *text) {
   if (text)
@@ -215,11 +228,19 @@ size_t fwrite(const void *from, size_t size, size_t count, FILE *f) {
   const size_t written = __VERIFIER_nondet_ulong();
   return written < count ? written : count;
 }
-int printf(const char *format, ...) { return __needs_printed_here(format), __VERIFIER_nondet_int(); }
-int fprintf(FILE *f, const char *format, ...) { return OPEN(f), __needs_printed_here(format), __VERIFIER_nondet_int(); }
-int vprintf(const char *format, va_list list) { return __needs_printed_list(format, list), __VERIFIER_nondet_int(); }
+int printf(const char *format, ...) {
+  return __needs_printed_here(format), __VERIFIER_nondet_int();
+}
+int fprintf(FILE *f, const char *format, ...) {
+  return OPEN(f), __needs_printed_here(format), __VERIFIER_nondet_int();
+}
+int vprintf(const char *format, va_list list) {
+  return __needs_printed_list(format, list), __VERIFIER_nondet_int();
+}
 int vfprintf(FILE *f, const char *format, va_list list) { return OPEN(f), vprintf(format, list); }
-int snprintf(char *to, size_t size, const char *format, ...) { return print_into(to, size, __needs_printed_here(format)); }
+int snprintf(char *to, size_t size, const char *format, ...) {
+  return print_into(to, size, __needs_printed_here(format));
+}
 int vsnprintf(char *to, size_t size, const char *format, va_list list) {
   return print_into(to, size, __needs_printed_list(format, list));
 }
@@ -240,7 +261,9 @@ int fstat(int file, struct stat *to) {
   __shape_may_write(to, sizeof *to);
   return MAYBE() ? -1 : (__world_bytes(to, sizeof *to), 0);
 }
-int open(const char *path, int flags, ...) { return __shape_length(path), RESET_INPUT(), (int)__shape_between(-1, INT_MAX); }
+int open(const char *path, int flags, ...) {
+  return __shape_length(path), RESET_INPUT(), (int)__shape_between(-1, INT_MAX);
+}
 int open64(const char *path, int flags, ...) { return open(path, flags); }
 off_t lseek(int file, off_t by, int from) { return RESET_INPUT(), __shape_between(-1, LONG_MAX); }
 off64_t lseek64(int file, off64_t by, int from) {
@@ -258,7 +281,9 @@ ssize_t write(int file, const void *from, size_t size) {
 }
 
 /* If assertions are not checked, a failed one ends the execution. */
-void __assert_fail(const char *text, const char *file, unsigned line, const char *function) { abort(); }
+void __assert_fail(const char *text, const char *file, unsigned line, const char *function) {
+  abort();
+}
 
 #ifdef __NEWLIB__
 int *__errno(void) { return __errno_location(); }

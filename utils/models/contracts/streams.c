@@ -16,14 +16,16 @@ static source standard_input, standard_output, standard_error;
 FILE *stdin = (FILE *)&standard_input, *stdout = (FILE *)&standard_output,
      *stderr = (FILE *)&standard_error;
 
-#ifdef __WORLD_READS_WITHOUT_END /* the program may read an endless source, so the byte count is reset */
-#define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), ((source *)(f))->__world_taken = 0, (source *)(f))
+#ifdef __WORLD_READS_WITHOUT_END /* the program may read an endless source, so the byte count is \
+                                    reset */
+#define OPEN(f) \
+  (REQUIRE(!((source *)(f))->is_closed), ((source *)(f))->__world_taken = 0, (source *)(f))
 #else
 #define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), (source *)(f))
 #endif
 #define HAS_ENDED(f) (OPEN(f)->__world_taken >= __WORLD_INPUT_SIZE || MAYBE())
 /* Consumes between 1 and MAX bytes and assigns their number to the variable COUNT. */
-#define TAKE(f, count, max)                                                   \
+#define TAKE(f, count, max)                                                         \
   (count = __shape_between(1, __WORLD_INPUT_SIZE - ((source *)(f))->__world_taken), \
    AT_MOST(count, max), ((source *)(f))->__world_taken += count)
 #define NEW_STREAM() (MAYBE() ? (FILE *)(source *)__shape_open(sizeof(source)) : 0)
@@ -167,8 +169,12 @@ int __world_scan_count(void) { return (int)UP_TO(INT_MAX); }
 int fputc(int c, FILE *f) { return PUT(c, f); }
 int putc(int c, FILE *f) { return PUT(c, f); }
 int putchar(int c) { return PUT(c, stdout); }
-int fputs(const char *text, FILE *f) { return __shape_length(text), (void)OPEN(f), __VERIFIER_nondet_int(); }
-int puts(const char *text) { return __shape_length(text), (void)OPEN(stdout), __VERIFIER_nondet_int(); }
+int fputs(const char *text, FILE *f) {
+  return __shape_length(text), (void)OPEN(f), __VERIFIER_nondet_int();
+}
+int puts(const char *text) {
+  return __shape_length(text), (void)OPEN(stdout), __VERIFIER_nondet_int();
+}
 void perror(const char *text) {
   (void)OPEN(stderr);
   if (text)
@@ -183,13 +189,19 @@ size_t fwrite(const void *from, size_t size, size_t count, FILE *f) {
 }
 
 /* Starts the body of a function whose last named parameter is `format`. */
-#define PRINTED(to)                                                              \
-  va_list list;                                                                \
-  va_start(list, format);                                                      \
+#define PRINTED(to)       \
+  va_list list;           \
+  va_start(list, format); \
   const size_t length = __shape_printed(to, format, list)
 #define TO_STREAM(f) return (void)length, (void)OPEN(f), __VERIFIER_nondet_int()
-int printf(const char *format, ...) { PRINTED(0); TO_STREAM(stdout); }
-int fprintf(FILE *f, const char *format, ...) { PRINTED(0); TO_STREAM(f); }
+int printf(const char *format, ...) {
+  PRINTED(0);
+  TO_STREAM(stdout);
+}
+int fprintf(FILE *f, const char *format, ...) {
+  PRINTED(0);
+  TO_STREAM(f);
+}
 int vprintf(const char *format, va_list list) {
   const size_t length = __shape_printed(0, format, list);
   TO_STREAM(stdout);
@@ -199,17 +211,23 @@ int vfprintf(FILE *f, const char *format, va_list list) {
   TO_STREAM(f);
 }
 
-int sprintf(char *to, const char *format, ...) { PRINTED(to); return print_into(to, length + 1, length); }
-int snprintf(char *to, size_t size, const char *format, ...) { PRINTED(to); return print_into(to, size, length); }
+int sprintf(char *to, const char *format, ...) {
+  PRINTED(to);
+  return print_into(to, length + 1, length);
+}
+int snprintf(char *to, size_t size, const char *format, ...) {
+  PRINTED(to);
+  return print_into(to, size, length);
+}
 int vsnprintf(char *to, size_t size, const char *format, va_list list) {
   return print_into(to, size, __shape_printed(to, format, list));
 }
 
-#define WARNED                                                                 \
-  (void)OPEN(stderr);                                                          \
-  if (format) {                                                                \
-    PRINTED(0);                                                                \
-    (void)length;                                                              \
+#define WARNED        \
+  (void)OPEN(stderr); \
+  if (format) {       \
+    PRINTED(0);       \
+    (void)length;     \
   }
 void warn(const char *format, ...) { WARNED }
 void warnx(const char *format, ...) { WARNED }

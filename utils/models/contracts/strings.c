@@ -45,21 +45,22 @@ char *strncat(char *to, const char *from, size_t max) {
   return to;
 }
 
-#define NEW_STRING(length_of)                                                    \
-  const size_t length = length_of;                                             \
-  char *new = malloc(length + 1);                                              \
-  if (new)                                                                     \
-    __shape_write_text(new, length);                                           \
+#define NEW_STRING(length_of)        \
+  const size_t length = length_of;   \
+  char *new = malloc(length + 1);    \
+  if (new)                           \
+    __shape_write_text(new, length); \
   return new
 char *strdup(const char *text) { NEW_STRING(__shape_length(text)); }
 char *strndup(const char *text, size_t max) { NEW_STRING(__shape_length_up_to(text, max)); }
 
-/* Returns the result of a string comparison. It can be 0 only if the strings have the same length. */
-#define ORDER(length_of_a, length_of_b)                                        \
-  const size_t one = length_of_a, other = length_of_b;                         \
-  const int order = __VERIFIER_nondet_int();                                   \
-  if (!order)                                                                  \
-    AT_MOST(one, other), AT_MOST(other, one);                                  \
+/* Returns the result of a string comparison. It can be 0 only if the strings have the same length.
+ */
+#define ORDER(length_of_a, length_of_b)                \
+  const size_t one = length_of_a, other = length_of_b; \
+  const int order = __VERIFIER_nondet_int();           \
+  if (!order)                                          \
+    AT_MOST(one, other), AT_MOST(other, one);          \
   return order
 int strcmp(const char *a, const char *b) { ORDER(__shape_length(a), __shape_length(b)); }
 int strcasecmp(const char *a, const char *b) { ORDER(__shape_length(a), __shape_length(b)); }
@@ -77,23 +78,30 @@ int memcmp(const void *a, const void *b, size_t size) {
 }
 
 /* Returns null or the start of a substring of SIZE characters. */
-#define SOMEWHERE(text, size)                                                  \
-  const long last = (long)__shape_length(text) - (long)(size);                 \
+#define SOMEWHERE(text, size)                                  \
+  const long last = (long)__shape_length(text) - (long)(size); \
   return MAYBE() ? 0 : (char *)text + __shape_between(0, last)
-#define FIND(text, c)                                                          \
-  if (!(unsigned char)c)                                                       \
-    return (char *)text + __shape_length(text);                                \
+#define FIND(text, c)                           \
+  if (!(unsigned char)c)                        \
+    return (char *)text + __shape_length(text); \
   SOMEWHERE(text, 1)
 char *strchr(const char *text, int c) { FIND(text, c); }
 char *strrchr(const char *text, int c) { FIND(text, c); }
 char *strstr(const char *text, const char *part) { SOMEWHERE(text, __shape_length(part)); }
-char *strpbrk(const char *text, const char *set) { __shape_length(set); SOMEWHERE(text, 1); }
+char *strpbrk(const char *text, const char *set) {
+  __shape_length(set);
+  SOMEWHERE(text, 1);
+}
 void *memchr(const void *from, int c, size_t size) {
   __world_reads(from, size);
   return MAYBE() ? 0 : (char *)from + __shape_between(0, (long)size - 1);
 }
-size_t strspn(const char *text, const char *set) { return __shape_length(set), UP_TO(__shape_length(text)); }
-size_t strcspn(const char *text, const char *set) { return __shape_length(set), UP_TO(__shape_length(text)); }
+size_t strspn(const char *text, const char *set) {
+  return __shape_length(set), UP_TO(__shape_length(text));
+}
+size_t strcspn(const char *text, const char *set) {
+  return __shape_length(set), UP_TO(__shape_length(text));
+}
 
 static char *next_token(char *text, const char *set, char **rest) {
   if (!text)
@@ -135,14 +143,14 @@ char *strerror(int number) { TRANSIENT_STRING(1023); }
 char *strsignal(int number) { TRANSIENT_STRING(1023); }
 
 /* Character classes are those of ASCII, as in a UTF-8 locale. glibc's tables cover -128 to 255. */
-#define CLASS(name, ...)                                                       \
-  int (name)(int c) {                                                            \
-    REQUIRE(c >= -128 && c <= 255);                                            \
-    switch (c) {                                                               \
-      __VA_ARGS__ return (int)__shape_between(1, 65535);                       \
-    default:                                                                   \
-      return 0;                                                                \
-    }                                                                          \
+#define CLASS(name, ...)                                 \
+  int(name)(int c) {                                     \
+    REQUIRE(c >= -128 && c <= 255);                      \
+    switch (c) {                                         \
+      __VA_ARGS__ return (int)__shape_between(1, 65535); \
+    default:                                             \
+      return 0;                                          \
+    }                                                    \
   }
 #define DIGITS case '0' ... '9':
 #define UPPER case 'A' ... 'Z':
@@ -152,14 +160,14 @@ CLASS(isupper, UPPER)
 CLASS(islower, LOWER)
 CLASS(isalpha, UPPER LOWER)
 CLASS(isalnum, DIGITS UPPER LOWER)
-CLASS(isxdigit, DIGITS case 'A' ... 'F': case 'a' ... 'f':)
-CLASS(isspace, case '\t' ... '\r': case ' ':)
-CLASS(isblank, case '\t': case ' ':)
-CLASS(isprint, case ' ' ... '~':)
-CLASS(isgraph, case '!' ... '~':)
-CLASS(iscntrl, case 0 ... 31: case 127:)
-CLASS(ispunct, case '!' ... '/': case ':' ... '@': case '[' ... '`': case '{' ... '~':)
+CLASS(isxdigit, DIGITS case 'A' ... 'F' : case 'a' ... 'f' :)
+CLASS(isspace, case '\t' ... '\r' : case ' ' :)
+CLASS(isblank, case '\t' : case ' ' :)
+CLASS(isprint, case ' ' ... '~' :)
+CLASS(isgraph, case '!' ... '~' :)
+CLASS(iscntrl, case 0 ... 31 : case 127 :)
+CLASS(ispunct, case '!' ... '/' : case ':' ... '@' : case '[' ... '`' : case '{' ... '~' :)
 /* glibc maps a negative character to its unsigned value. */
 #define SAME_LETTER(c) (c < -1 && c >= -128 && MAYBE() ? c + 256 : c)
-int (tolower)(int c) { return c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : SAME_LETTER(c); }
-int (toupper)(int c) { return c >= 'a' && c <= 'z' ? c - ('a' - 'A') : SAME_LETTER(c); }
+int(tolower)(int c) { return c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : SAME_LETTER(c); }
+int(toupper)(int c) { return c >= 'a' && c <= 'z' ? c - ('a' - 'A') : SAME_LETTER(c); }

@@ -7,13 +7,13 @@
 #include <stdlib.h>
 #include <time.h>
 
-#define NUMBER(type, name, any, is_right, ...)                                    \
-  type name(const char *text, char **end, ##__VA_ARGS__) {                     \
-    const size_t length = __shape_length(text);                                \
-    REQUIRE(is_right);                                                         \
-    if (end)                                                                   \
-      *end = (char *)text + UP_TO(length);                                     \
-    return (type)any();                                                        \
+#define NUMBER(type, name, any, is_right, ...)             \
+  type name(const char *text, char **end, ##__VA_ARGS__) { \
+    const size_t length = __shape_length(text);            \
+    REQUIRE(is_right);                                     \
+    if (end)                                               \
+      *end = (char *)text + UP_TO(length);                 \
+    return (type)any();                                    \
   }
 #define IS_BASE(base) (base == 0 || (base >= 2 && base <= 36))
 extern unsigned long __VERIFIER_nondet_ulong(void);
@@ -148,11 +148,17 @@ int getopt(int count, char *const argv[], const char *letters) {
  * a loop invariant cannot express that the table continues at index i. */
 static int any_name(const struct option *names) {
   int i = 0;
-#define NEXT_NAME if (!names[i].name) return -1; if (MAYBE()) return i; i++;
+#define NEXT_NAME     \
+  if (!names[i].name) \
+    return -1;        \
+  if (MAYBE())        \
+    return i;         \
+  i++;
   EIGHT_TIMES(NEXT_NAME NEXT_NAME NEXT_NAME NEXT_NAME)
   return REQUIRE(0), -1;
 }
-int getopt_long(int count, char *const argv[], const char *letters, const struct option *names, int *which) {
+int getopt_long(int count, char *const argv[], const char *letters, const struct option *names,
+                int *which) {
   char *const word = next_argument(count, argv);
   if (!word)
     return -1;

@@ -20,8 +20,8 @@ T _Complex OF(conj)(T _Complex z) {
 
 #define REAL_OF(name) REAL(name)
 #define COMPUTED_BY(name, arguments, guess) COMPUTED(name, arguments, guess)
-#define COMPUTES(name)                                                         \
-  REAL_OF(OF(name))                                                            \
+#define COMPUTES(name) \
+  REAL_OF(OF(name))    \
   T _Complex OF(name)(T _Complex z) { return COMPUTED_BY(OF(name), (z), OF(any)()); }
 COMPUTES(cproj)
 COMPUTES(csqrt)
@@ -44,10 +44,16 @@ REAL_OF(OF(cabs))
 REAL_OF(OF(carg))
 T _Complex OF(cpow)(T _Complex x, T _Complex y) { return COMPUTED_BY(OF(cpow), (x, y), OF(any)()); }
 T OF(cabs)(T _Complex z) {
-  return COMPUTED_BY(OF(cabs), (z), __real__ z != __real__ z || __imag__ z != __imag__ z ? __real__ z + __imag__ z : OF(between)(0, (T)__builtin_inf()));
+  return COMPUTED_BY(OF(cabs), (z),
+                     __real__ z != __real__ z || __imag__ z != __imag__ z
+                         ? __real__ z + __imag__ z
+                         : OF(between)(0, (T)__builtin_inf()));
 }
 T OF(carg)(T _Complex z) {
-  return COMPUTED_BY(OF(carg), (z), __real__ z != __real__ z || __imag__ z != __imag__ z ? __real__ z + __imag__ z : OF(between)((T)-3.1416, (T)3.1416));
+  return COMPUTED_BY(OF(carg), (z),
+                     __real__ z != __real__ z || __imag__ z != __imag__ z
+                         ? __real__ z + __imag__ z
+                         : OF(between)((T)-3.1416, (T)3.1416));
 }
 
 #undef COMPUTES

@@ -3,20 +3,29 @@
 #include "models.h"
 #include <fenv.h>
 
-REAL(feclearexcept) REAL(feraiseexcept) REAL(fetestexcept) REAL(fegetexceptflag) REAL(fesetexceptflag) REAL(fegetenv) REAL(feholdexcept)
-static int failed(void) { return __VERIFIER_nondet_bool(); }
+REAL(feclearexcept)
+REAL(feraiseexcept)
+REAL(fetestexcept) REAL(fegetexceptflag) REAL(fesetexceptflag) REAL(fegetenv)
+    REAL(feholdexcept) static int failed(void) {
+  return __VERIFIER_nondet_bool();
+}
 static int saved(void *to, size_t size) {
   __world_bytes(to, size);
   return failed();
 }
 int feclearexcept(int which) { return COMPUTED(feclearexcept, (which), failed()); }
 int feraiseexcept(int which) { return COMPUTED(feraiseexcept, (which), failed()); }
-int fetestexcept(int which) { return COMPUTED(fetestexcept, (which), __VERIFIER_nondet_int() & which & FE_ALL_EXCEPT); }
-int fegetexceptflag(fexcept_t *to, int which) { return COMPUTED(fegetexceptflag, (to, which), saved(GUESS_AT(to), sizeof *to)); }
-int fesetexceptflag(const fexcept_t *from, int which) { return COMPUTED(fesetexceptflag, (from, which), ((void)*from, failed())); }
+int fetestexcept(int which) {
+  return COMPUTED(fetestexcept, (which), __VERIFIER_nondet_int() & which & FE_ALL_EXCEPT);
+}
+int fegetexceptflag(fexcept_t *to, int which) {
+  return COMPUTED(fegetexceptflag, (to, which), saved(GUESS_AT(to), sizeof *to));
+}
+int fesetexceptflag(const fexcept_t *from, int which) {
+  return COMPUTED(fesetexceptflag, (from, which), ((void)*from, failed()));
+}
 #ifdef __WORLD_RUNS
-REAL(fesetenv) REAL(feupdateenv)
-int fegetenv(fenv_t *to) { return __world_real_fegetenv(to); }
+REAL(fesetenv) REAL(feupdateenv) int fegetenv(fenv_t *to) { return __world_real_fegetenv(to); }
 int feholdexcept(fenv_t *to) { return __world_real_feholdexcept(to); }
 int fesetenv(const fenv_t *from) { return __world_real_fesetenv(from); }
 int feupdateenv(const fenv_t *from) { return __world_real_feupdateenv(from); }

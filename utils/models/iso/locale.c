@@ -18,11 +18,30 @@ char *setlocale(int category, const char *name) {
   return now;
 }
 struct lconv *localeconv(void) {
-  static struct lconv c = {.decimal_point = ".", .thousands_sep = "", .grouping = "", .int_curr_symbol = "", .currency_symbol = "",
-                           .mon_decimal_point = "", .mon_thousands_sep = "", .mon_grouping = "", .positive_sign = "", .negative_sign = "",
-                           .int_frac_digits = CHAR_MAX, .frac_digits = CHAR_MAX, .p_cs_precedes = CHAR_MAX, .p_sep_by_space = CHAR_MAX,
-                           .n_cs_precedes = CHAR_MAX, .n_sep_by_space = CHAR_MAX, .p_sign_posn = CHAR_MAX, .n_sign_posn = CHAR_MAX,
-                           CHAR_MAX, CHAR_MAX, CHAR_MAX, CHAR_MAX, CHAR_MAX, CHAR_MAX}; /* the six international variants */
+  static struct lconv c = {.decimal_point = ".",
+                           .thousands_sep = "",
+                           .grouping = "",
+                           .int_curr_symbol = "",
+                           .currency_symbol = "",
+                           .mon_decimal_point = "",
+                           .mon_thousands_sep = "",
+                           .mon_grouping = "",
+                           .positive_sign = "",
+                           .negative_sign = "",
+                           .int_frac_digits = CHAR_MAX,
+                           .frac_digits = CHAR_MAX,
+                           .p_cs_precedes = CHAR_MAX,
+                           .p_sep_by_space = CHAR_MAX,
+                           .n_cs_precedes = CHAR_MAX,
+                           .n_sep_by_space = CHAR_MAX,
+                           .p_sign_posn = CHAR_MAX,
+                           .n_sign_posn = CHAR_MAX,
+                           CHAR_MAX,
+                           CHAR_MAX,
+                           CHAR_MAX,
+                           CHAR_MAX,
+                           CHAR_MAX,
+                           CHAR_MAX}; /* the six international variants */
   return &c;
 }
 #ifdef __GLIBC__
@@ -32,11 +51,15 @@ const int **__ctype_tolower_loc(void), **__ctype_toupper_loc(void);
 static locale_t make(void) {
   locale_t new = __VERIFIER_nondet_bool() ? __world_nothing() : __world_block(sizeof *new);
   if (new)
-    *new = (__typeof__(*new)){.__ctype_b = *__ctype_b_loc(), .__ctype_tolower = *__ctype_tolower_loc(), .__ctype_toupper = *__ctype_toupper_loc()};
+    *new = (__typeof__(*new)){.__ctype_b = *__ctype_b_loc(),
+                              .__ctype_tolower = *__ctype_tolower_loc(),
+                              .__ctype_toupper = *__ctype_toupper_loc()};
   return new;
 }
 #else
-static locale_t make(void) { return __VERIFIER_nondet_bool() ? __world_nothing() : __world_block(1); }
+static locale_t make(void) {
+  return __VERIFIER_nondet_bool() ? __world_nothing() : __world_block(1);
+}
 #endif
 locale_t newlocale(int mask, const char *name, locale_t base) {
   READS_STRING(name);

@@ -1,5 +1,6 @@
 /* The functions of <math.h> for the type T. OF(name) adds the type's suffix. T_MIN and T_MAX are
- * the smallest normal and the largest finite value. Every value from T_INTEGRAL on is an integer. */
+ * the smallest normal and the largest finite value. Every value from T_INTEGRAL on is an integer.
+ */
 
 static T OF(any)(void) {
   T value;
@@ -19,11 +20,15 @@ static T OF(with_sign_of)(T x, T low, T high) {
   const T size = OF(magnitude)(OF(any)());
   return OF(signed_as)(size >= low && size <= high ? size : low, x);
 }
-static T OF(truncate_to_zero)(T x) { return x > -T_INTEGRAL && x < T_INTEGRAL ? OF(signed_as)((T)(long long)x, x) : x; }
+static T OF(truncate_to_zero)(T x) {
+  return x > -T_INTEGRAL && x < T_INTEGRAL ? OF(signed_as)((T)(long long)x, x) : x;
+}
 /* Rounds to the nearest integer. Ties go to even if IS_EVEN, and otherwise away from zero. */
 static T OF(nearest)(T x, _Bool is_even) {
   const T whole = OF(truncate_to_zero)(x), rest = OF(magnitude)(x - whole);
-  return rest > (T)0.5 || (rest == (T)0.5 && (!is_even || (long long)whole % 2)) ? whole + OF(signed_as)(1, x) : whole;
+  return rest > (T)0.5 || (rest == (T)0.5 && (!is_even || (long long)whole % 2))
+             ? whole + OF(signed_as)(1, x)
+             : whole;
 }
 /* Rounds in the current rounding mode. __WORLD_ROUNDS is defined if the program may change it. */
 static T OF(rounded)(T x) {
@@ -31,7 +36,8 @@ static T OF(rounded)(T x) {
   const T whole = OF(truncate_to_zero)(x);
   const int now = fegetround();
   if (whole != x && now != FE_TONEAREST)
-    return now == (__builtin_signbit(x) ? FE_DOWNWARD : FE_UPWARD) ? whole + OF(signed_as)(1, x) : whole;
+    return now == (__builtin_signbit(x) ? FE_DOWNWARD : FE_UPWARD) ? whole + OF(signed_as)(1, x)
+                                                                   : whole;
 #endif
   return OF(nearest)(x, 1);
 }
@@ -44,17 +50,18 @@ static T OF(with_errno)(T value, T x, T y) {
     if (x == x && y == y)
       errno = EDOM;
   } else if (OF(is_finite)(x) && OF(is_finite)(y) &&
-             (!OF(is_finite)(value) || ((x != 0 || y != 0) && OF(magnitude)(value) < T_MIN && __VERIFIER_nondet_bool()))) {
+             (!OF(is_finite)(value) ||
+              ((x != 0 || y != 0) && OF(magnitude)(value) < T_MIN && __VERIFIER_nondet_bool()))) {
     errno = ERANGE;
   }
   return value;
 }
 
-#define COMPUTES(name, ...)                                                    \
-  REAL_OF(OF(name))                                                            \
+#define COMPUTES(name, ...) \
+  REAL_OF(OF(name))         \
   T OF(name)(T x) { return COMPUTED_BY(OF(name), (x), OF(with_errno)(__VA_ARGS__, x, x)); }
-#define COMPUTES_2(name, ...)                                                  \
-  REAL_OF(OF(name))                                                            \
+#define COMPUTES_2(name, ...) \
+  REAL_OF(OF(name))           \
   T OF(name)(T x, T y) { return COMPUTED_BY(OF(name), (x, y), OF(with_errno)(__VA_ARGS__, x, y)); }
 #define NOT_A_NUMBER ((T)NAN)
 #define BETWEEN OF(between)
@@ -66,8 +73,12 @@ static T OF(with_errno)(T value, T x, T y) {
 T OF(fabs)(T x) { return SIZE; }
 T OF(copysign)(T x, T y) { return OF(signed_as)(x, y); }
 T OF(trunc)(T x) { return OF(truncate_to_zero)(x); }
-T OF(floor)(T x) { return OF(truncate_to_zero)(x) > x ? OF(truncate_to_zero)(x) - 1 : OF(truncate_to_zero)(x); }
-T OF(ceil)(T x) { return OF(truncate_to_zero)(x) < x ? AS_X(OF(truncate_to_zero)(x) + 1) : OF(truncate_to_zero)(x); }
+T OF(floor)(T x) {
+  return OF(truncate_to_zero)(x) > x ? OF(truncate_to_zero)(x) - 1 : OF(truncate_to_zero)(x);
+}
+T OF(ceil)(T x) {
+  return OF(truncate_to_zero)(x) < x ? AS_X(OF(truncate_to_zero)(x) + 1) : OF(truncate_to_zero)(x);
+}
 T OF(round)(T x) { return OF(nearest)(x, 0); }
 REAL_OF(OF(rint))
 REAL_OF(OF(nearbyint))
@@ -82,8 +93,12 @@ long OF(lround)(T x) { return (long)OF(to_integer)(OF(nearest)(x, 0), LONG_MIN);
 long long OF(llround)(T x) { return OF(to_integer)(OF(nearest)(x, 0), LLONG_MIN); }
 REAL_OF(OF(lrint))
 REAL_OF(OF(llrint))
-long OF(lrint)(T x) { return COMPUTED_BY(OF(lrint), (x), (long)OF(to_integer)(OF(rounded)(x), LONG_MIN)); }
-long long OF(llrint)(T x) { return COMPUTED_BY(OF(llrint), (x), OF(to_integer)(OF(rounded)(x), LLONG_MIN)); }
+long OF(lrint)(T x) {
+  return COMPUTED_BY(OF(lrint), (x), (long)OF(to_integer)(OF(rounded)(x), LONG_MIN));
+}
+long long OF(llrint)(T x) {
+  return COMPUTED_BY(OF(llrint), (x), OF(to_integer)(OF(rounded)(x), LLONG_MIN));
+}
 
 COMPUTES(sqrt, x == 0 || x != x ? x : x < 0 ? NOT_A_NUMBER : x < 1 ? BETWEEN(x, 1) : BETWEEN(1, x))
 COMPUTES(cbrt, x == 0 || !OF(is_finite)(x) ? x : SIZE < 1 ? LIKE_X(SIZE, 1) : LIKE_X(1, SIZE))
@@ -102,13 +117,27 @@ COMPUTES(atanh, !(x >= -1 && x <= 1) ? NOT_A_NUMBER : SIZE == 1 ? AS_X(LARGE) : 
 COMPUTES(exp, x != x ? x : x < 0 ? BETWEEN(0, 1) : BETWEEN(1, LARGE))
 COMPUTES(exp2, x != x ? x : x < 0 ? BETWEEN(0, 1) : BETWEEN(1, LARGE))
 COMPUTES(expm1, x != x || x == 0 ? x : x < 0 ? BETWEEN(-1, 0) : BETWEEN(x, LARGE))
-COMPUTES(log, x != x || x < 0 ? NOT_A_NUMBER : x == 0 ? -LARGE : x < 1 ? BETWEEN(-11400, 0) : BETWEEN(0, x))
-COMPUTES(log2, x != x || x < 0 ? NOT_A_NUMBER : x == 0 ? -LARGE : x < 1 ? BETWEEN(-16446, 0) : BETWEEN(0, x))
-COMPUTES(log10, x != x || x < 0 ? NOT_A_NUMBER : x == 0 ? -LARGE : x < 1 ? BETWEEN(-4952, 0) : BETWEEN(0, x))
-COMPUTES(log1p, x != x || x < -1 ? NOT_A_NUMBER : x == -1 ? -LARGE : x < 0 ? BETWEEN(-64, 0) : BETWEEN(0, x))
+COMPUTES(log, x != x || x < 0 ? NOT_A_NUMBER
+              : x == 0        ? -LARGE
+              : x < 1         ? BETWEEN(-11400, 0)
+                              : BETWEEN(0, x))
+COMPUTES(log2, x != x || x < 0 ? NOT_A_NUMBER
+               : x == 0        ? -LARGE
+               : x < 1         ? BETWEEN(-16446, 0)
+                               : BETWEEN(0, x))
+COMPUTES(log10, x != x || x < 0 ? NOT_A_NUMBER
+                : x == 0        ? -LARGE
+                : x < 1         ? BETWEEN(-4952, 0)
+                                : BETWEEN(0, x))
+COMPUTES(log1p, x != x || x < -1 ? NOT_A_NUMBER
+                : x == -1        ? -LARGE
+                : x < 0          ? BETWEEN(-64, 0)
+                                 : BETWEEN(0, x))
 COMPUTES(erf, x != x ? x : LIKE_X(0, 1))
 COMPUTES(erfc, x != x ? x : BETWEEN(0, 2))
-COMPUTES(tgamma, x != x || (x < 0 && OF(truncate_to_zero)(x) == x) ? NOT_A_NUMBER : x == 0 ? AS_X(LARGE) : OF(any)())
+COMPUTES(tgamma, x != x || (x < 0 && OF(truncate_to_zero)(x) == x) ? NOT_A_NUMBER
+                 : x == 0                                          ? AS_X(LARGE)
+                                                                   : OF(any)())
 #ifdef __USE_MISC
 COMPUTES(j0, x != x ? x : BETWEEN(-1, 1))
 COMPUTES(j1, x != x ? x : BETWEEN(-1, 1))
@@ -117,49 +146,87 @@ COMPUTES(y1, x != x || x < 0 ? NOT_A_NUMBER : x == 0 ? -LARGE : OF(any)())
 REAL_OF(OF(jn))
 REAL_OF(OF(yn))
 T OF(jn)(int n, T x) { return COMPUTED_BY(OF(jn), (n, x), x != x ? x : BETWEEN(-1, 1)); }
-T OF(yn)(int n, T x) { return COMPUTED_BY(OF(yn), (n, x), OF(with_errno)(x != x || x < 0 ? NOT_A_NUMBER : OF(any)(), x, x)); }
+T OF(yn)(int n, T x) {
+  return COMPUTED_BY(OF(yn), (n, x),
+                     OF(with_errno)(x != x || x < 0 ? NOT_A_NUMBER : OF(any)(), x, x));
+}
 #endif
 REAL_OF(OF(logb))
 T OF(logb)(T x) {
-  return COMPUTED_BY(OF(logb), (x), x != x ? x : x == 0 ? -LARGE : !OF(is_finite)(x) ? LARGE : OF(truncate_to_zero)(BETWEEN(-16446, 16384)));
+  return COMPUTED_BY(OF(logb), (x),
+                     x != x              ? x
+                     : x == 0            ? -LARGE
+                     : !OF(is_finite)(x) ? LARGE
+                                         : OF(truncate_to_zero)(BETWEEN(-16446, 16384)));
 }
 REAL_OF(OF(lgamma))
 T OF(lgamma)(T x) {
-  return COMPUTED_BY(OF(lgamma), (x), (signgam = __VERIFIER_nondet_bool() ? 1 : -1, OF(with_errno)(x != x ? x : OF(any)(), x, x)));
+  return COMPUTED_BY(
+      OF(lgamma), (x),
+      (signgam = __VERIFIER_nondet_bool() ? 1 : -1, OF(with_errno)(x != x ? x : OF(any)(), x, x)));
 }
 void OF(sincos)(T x, T *sine, T *cosine) {
-  *sine = COMPUTED_BY(OF(sin), (x), OF(with_errno)(!OF(is_finite)(x) ? NOT_A_NUMBER : BETWEEN(-1, 1), x, x));
+  *sine = COMPUTED_BY(OF(sin), (x),
+                      OF(with_errno)(!OF(is_finite)(x) ? NOT_A_NUMBER : BETWEEN(-1, 1), x, x));
   *cosine = COMPUTED_BY(OF(cos), (x), !OF(is_finite)(x) ? NOT_A_NUMBER : BETWEEN(-1, 1));
 }
 
-COMPUTES_2(pow, y == 0 || x == 1 ? 1 : x != x || y != y ? x + y : x < 0 && OF(is_finite)(x) && OF(truncate_to_zero)(y) != y ? NOT_A_NUMBER : x >= 0 ? BETWEEN(0, LARGE) : OF(any)())
+COMPUTES_2(pow, y == 0 || x == 1                                            ? 1
+                : x != x || y != y                                          ? x + y
+                : x < 0 && OF(is_finite)(x) && OF(truncate_to_zero)(y) != y ? NOT_A_NUMBER
+                : x >= 0                                                    ? BETWEEN(0, LARGE)
+                                                                            : OF(any)())
 COMPUTES_2(atan2, x != x || y != y ? NOT_A_NUMBER : BETWEEN((T)-3.1416, (T)3.1416))
-COMPUTES_2(hypot, !OF(is_finite)(x) || !OF(is_finite)(y) ? OF(magnitude)(x + y)
-                                                      : BETWEEN(SIZE > OF(magnitude)(y) ? SIZE : OF(magnitude)(y), SIZE + OF(magnitude)(y)))
+COMPUTES_2(hypot, !OF(is_finite)(x) || !OF(is_finite)(y)
+                      ? OF(magnitude)(x + y)
+                      : BETWEEN(SIZE > OF(magnitude)(y) ? SIZE : OF(magnitude)(y),
+                                SIZE + OF(magnitude)(y)))
 /* The remainder of x / y, or NaN if it is undefined. */
-#define REMAINDER(max, rest)                                                       \
+#define REMAINDER(max, rest) \
   x != x || y != y || !OF(is_finite)(x) || y == 0 ? NOT_A_NUMBER : SIZE < (max) ? x : rest
 COMPUTES_2(fmod, REMAINDER(OF(magnitude)(y), LIKE_X(0, OF(magnitude)(y))))
-#define IEEE_REMAINDER REMAINDER(OF(magnitude)(y) / 2, BETWEEN(-OF(magnitude)(y) / 2, OF(magnitude)(y) / 2))
+#define IEEE_REMAINDER \
+  REMAINDER(OF(magnitude)(y) / 2, BETWEEN(-OF(magnitude)(y) / 2, OF(magnitude)(y) / 2))
 COMPUTES_2(remainder, IEEE_REMAINDER)
 REAL_OF(OF(remquo))
 T OF(remquo)(T x, T y, int *times) {
-  return COMPUTED_BY(OF(remquo), (x, y, times), (*GUESS_AT(times) = __VERIFIER_nondet_int(), OF(with_errno)(IEEE_REMAINDER, x, y)));
+  return COMPUTED_BY(
+      OF(remquo), (x, y, times),
+      (*GUESS_AT(times) = __VERIFIER_nondet_int(), OF(with_errno)(IEEE_REMAINDER, x, y)));
 }
 /* fmin() and fmax() may return either of 0 and -0. */
-static _Bool OF(takes_second)(T x, T y) { return x != x || (x == 0 && y == 0 && __VERIFIER_nondet_bool()); }
+static _Bool OF(takes_second)(T x, T y) {
+  return x != x || (x == 0 && y == 0 && __VERIFIER_nondet_bool());
+}
 T OF(fmin)(T x, T y) { return y < x || OF(takes_second)(x, y) ? y : x; }
 T OF(fmax)(T x, T y) { return y > x || OF(takes_second)(x, y) ? y : x; }
-T OF(fdim)(T x, T y) { return x != x || y != y ? NOT_A_NUMBER : x > y ? OF(with_errno)(x - y, x, y) : 0; }
+T OF(fdim)(T x, T y) {
+  return x != x || y != y ? NOT_A_NUMBER : x > y ? OF(with_errno)(x - y, x, y) : 0;
+}
 REAL_OF(OF(fma))
-T OF(fma)(T x, T y, T z) { return COMPUTED_BY(OF(fma), (x, y, z), !OF(is_finite)(x) || !OF(is_finite)(y) || !OF(is_finite)(z) ? x * y + z : OF(with_errno)(OF(any)(), x, y)); }
+T OF(fma)(T x, T y, T z) {
+  return COMPUTED_BY(OF(fma), (x, y, z),
+                     !OF(is_finite)(x) || !OF(is_finite)(y) || !OF(is_finite)(z)
+                         ? x * y + z
+                         : OF(with_errno)(OF(any)(), x, y));
+}
 REAL_OF(OF(nextafter))
 T OF(nextafter)(T x, T y) {
-  return COMPUTED_BY(OF(nextafter), (x, y), OF(with_errno)(x != x || y != y ? NOT_A_NUMBER : x == y ? y : x < y ? BETWEEN(x, y) : BETWEEN(y, x), x, y == y ? x : y));
+  return COMPUTED_BY(OF(nextafter), (x, y),
+                     OF(with_errno)(x != x || y != y ? NOT_A_NUMBER
+                                    : x == y         ? y
+                                    : x < y          ? BETWEEN(x, y)
+                                                     : BETWEEN(y, x),
+                                    x, y == y ? x : y));
 }
 REAL_OF(OF(nexttoward))
 T OF(nexttoward)(T x, long double y) {
-  return COMPUTED_BY(OF(nexttoward), (x, y), OF(with_errno)(x != x || y != y ? NOT_A_NUMBER : x == y ? (T)y : x < y ? BETWEEN(x, LARGE) : BETWEEN(-LARGE, x), x, y == y ? x : (T)y));
+  return COMPUTED_BY(OF(nexttoward), (x, y),
+                     OF(with_errno)(x != x || y != y ? NOT_A_NUMBER
+                                    : x == y         ? (T)y
+                                    : x < y          ? BETWEEN(x, LARGE)
+                                                     : BETWEEN(-LARGE, x),
+                                    x, y == y ? x : (T)y));
 }
 T OF(nan)(const char *tag) { return READS_STRING(tag), NOT_A_NUMBER; }
 
@@ -175,7 +242,9 @@ static T OF(fraction)(T x, int *exponent) {
   return LIKE_X((T)0.5, 1);
 }
 REAL_OF(OF(frexp))
-T OF(frexp)(T x, int *exponent) { return COMPUTED_BY(OF(frexp), (x, exponent), OF(fraction)(x, GUESS_AT(exponent))); }
+T OF(frexp)(T x, int *exponent) {
+  return COMPUTED_BY(OF(frexp), (x, exponent), OF(fraction)(x, GUESS_AT(exponent)));
+}
 static T OF(scaled)(T x, long by) {
   if (x == 0 || !OF(is_finite)(x) || by == 0)
     return x;
@@ -202,7 +271,11 @@ int OF(__isinf)(T x) { return x > T_MAX ? 1 : x < -T_MAX ? -1 : 0; }
 int OF(__finite)(T x) { return OF(is_finite)(x); }
 int OF(__signbit)(T x) { return !!__builtin_signbit(x); }
 int OF(__fpclassify)(T x) {
-  return x != x ? FP_NAN : !OF(is_finite)(x) ? FP_INFINITE : x == 0 ? FP_ZERO : SIZE < T_MIN ? FP_SUBNORMAL : FP_NORMAL;
+  return x != x              ? FP_NAN
+         : !OF(is_finite)(x) ? FP_INFINITE
+         : x == 0            ? FP_ZERO
+         : SIZE < T_MIN      ? FP_SUBNORMAL
+                             : FP_NORMAL;
 }
 
 #undef COMPUTES

@@ -15,14 +15,17 @@ void __world_call_handler(void (*by)(int), int number, void *info);
 #define __world_call_handler(by, number, info) by(number)
 #endif
 
-/* The disposition of signal N is at index N - 1. The parent process may leave any signal ignored. */
+/* The disposition of signal N is at index N - 1. The parent process may leave any signal ignored.
+ */
 enum { last_signal = 64 };
 static __sighandler_t handlers[last_signal];
 static _Bool are_known[last_signal];
 static int flags[last_signal];
 static int last_handled; /* the last signal given a handler, or 0 */
 
-static _Bool is_function(int number) { return handlers[number - 1] != SIG_DFL && handlers[number - 1] != SIG_IGN; }
+static _Bool is_function(int number) {
+  return handlers[number - 1] != SIG_DFL && handlers[number - 1] != SIG_IGN;
+}
 #if __WORLD_SIGNALS > 0
 static _Bool is_handling;
 static void handle(int number) {
@@ -68,7 +71,8 @@ void __world_await_signal(void) {
 }
 
 static _Bool is_invalid(int number) {
-  if (number > 0 && number <= last_signal && number != SIGKILL && number != SIGSTOP && number != 32 && number != 33)
+  if (number > 0 && number <= last_signal && number != SIGKILL && number != SIGSTOP &&
+      number != 32 && number != 33)
     return 0;
   errno = EINVAL;
   return 1;
@@ -80,7 +84,8 @@ static __sighandler_t disposition(int number) {
   }
 #if __WORLD_SIGNALS > 0
   /* A one-shot handler may already have run and been reset. */
-  if (flags[number - 1] & (int)SA_RESETHAND && is_function(number) && !is_handling && __VERIFIER_nondet_bool())
+  if (flags[number - 1] & (int)SA_RESETHAND && is_function(number) && !is_handling &&
+      __VERIFIER_nondet_bool())
     handle(number);
 #endif
   return handlers[number - 1];
@@ -99,11 +104,20 @@ static __sighandler_t install_simply(int number, __sighandler_t handler, int how
   install(number, handler, how);
   return old;
 }
-__sighandler_t signal(int number, __sighandler_t handler) { return install_simply(number, handler, SA_RESTART); }
-__sighandler_t bsd_signal(int number, __sighandler_t handler) { return install_simply(number, handler, SA_RESTART); }
-__sighandler_t ssignal(int number, __sighandler_t handler) { return install_simply(number, handler, SA_RESTART); }
-__sighandler_t sysv_signal(int number, __sighandler_t handler) { return install_simply(number, handler, (int)SA_RESETHAND | SA_NODEFER); }
-int sigaction(int number, const struct sigaction *__restrict next, struct sigaction *__restrict old) {
+__sighandler_t signal(int number, __sighandler_t handler) {
+  return install_simply(number, handler, SA_RESTART);
+}
+__sighandler_t bsd_signal(int number, __sighandler_t handler) {
+  return install_simply(number, handler, SA_RESTART);
+}
+__sighandler_t ssignal(int number, __sighandler_t handler) {
+  return install_simply(number, handler, SA_RESTART);
+}
+__sighandler_t sysv_signal(int number, __sighandler_t handler) {
+  return install_simply(number, handler, (int)SA_RESETHAND | SA_NODEFER);
+}
+int sigaction(int number, const struct sigaction *__restrict next,
+              struct sigaction *__restrict old) {
   const struct sigaction copy = next ? *next : (struct sigaction){.sa_flags = 0};
   if (is_invalid(number))
     return -1;
@@ -168,9 +182,15 @@ int sigfillset(sigset_t *set) {
   __world_bytes(set, sizeof *set);
   return 0;
 }
-int sigaddset(sigset_t *set, int number) { return (void)number, __world_bytes(set, sizeof *set), __world_status(); }
-int sigdelset(sigset_t *set, int number) { return (void)number, __world_bytes(set, sizeof *set), __world_status(); }
-int sigismember(const sigset_t *set, int number) { return (void)*set, (void)number, (int)__world_within(-1, 1); }
+int sigaddset(sigset_t *set, int number) {
+  return (void)number, __world_bytes(set, sizeof *set), __world_status();
+}
+int sigdelset(sigset_t *set, int number) {
+  return (void)number, __world_bytes(set, sizeof *set), __world_status();
+}
+int sigismember(const sigset_t *set, int number) {
+  return (void)*set, (void)number, (int)__world_within(-1, 1);
+}
 int sigprocmask(int how, const sigset_t *__restrict set, sigset_t *__restrict old) {
   (void)how, (void)set;
   if (old)
@@ -178,7 +198,9 @@ int sigprocmask(int how, const sigset_t *__restrict set, sigset_t *__restrict ol
   return __world_status();
 }
 STATUS(killpg, pid_t group, int number)
-int sigaltstack(const stack_t *__restrict next, stack_t *__restrict old) { return __world_old(old), __world_status(); }
+int sigaltstack(const stack_t *__restrict next, stack_t *__restrict old) {
+  return __world_old(old), __world_status();
+}
 FILLS(sigpending, sigset_t *to)
 int sigsuspend(const sigset_t *mask) { return __world_fail(-1); }
 int sigwait(const sigset_t *__restrict set, int *__restrict to) {
@@ -191,7 +213,10 @@ static int waited(siginfo_t *to) {
   return __VERIFIER_nondet_bool() ? __world_fail(-1) : (int)__world_within(1, 64);
 }
 int sigwaitinfo(const sigset_t *__restrict set, siginfo_t *__restrict to) { return waited(to); }
-int sigtimedwait(const sigset_t *__restrict set, siginfo_t *__restrict to, const struct timespec *__restrict time) { return waited(to); }
+int sigtimedwait(const sigset_t *__restrict set, siginfo_t *__restrict to,
+                 const struct timespec *__restrict time) {
+  return waited(to);
+}
 int sigqueue(pid_t process, int number, const union sigval value) { return __world_status(); }
 int sigisemptyset(const sigset_t *set) { return (void)*set, __VERIFIER_nondet_bool(); }
 void psiginfo(const siginfo_t *info, const char *text) { (void)info->si_signo; }

@@ -15,29 +15,30 @@
 
 /* The model of FILE. */
 struct stream {
-  long at, size;     /* position and size in bytes */
+  long at, size; /* position and size in bytes */
   _Bool is_open;
   _Bool has_size; /* the size has been chosen */
   _Bool has_ended, has_failed;
-  _Bool is_output;   /* writable, so the size may grow */
-  _Bool is_pipe;     /* not seekable */
+  _Bool is_output; /* writable, so the size may grow */
+  _Bool is_pipe; /* not seekable */
   _Bool has_number;
   int number;
-  unsigned char pushback[8];        /* pushed back by ungetc(); further bytes are arbitrary */
+  unsigned char pushback[8]; /* pushed back by ungetc(); further bytes are arbitrary */
   long pushback_count;
-  char **text;                  /* open_memstream(): receives the buffer */
-  size_t *length;               /* open_memstream(): receives its length */
-  char *buffer;                 /* the program's buffer from setvbuf() */
-  char *block;                  /* fmemopen(): the buffer, if writable */
-  size_t capacity;                  /* fmemopen(): its size */
+  char **text; /* open_memstream(): receives the buffer */
+  size_t *length; /* open_memstream(): receives its length */
+  char *buffer; /* the program's buffer from setvbuf() */
+  char *block; /* fmemopen(): the buffer, if writable */
+  size_t capacity; /* fmemopen(): its size */
 };
 
 /* A proof for a program that uses this enumerator is reported with the assumed input size. */
 enum { __world_input_size = __WORLD_INPUT_SIZE };
 
-static struct stream standard[3] = {{.is_open = 1, .is_pipe = 1}, {.is_open = 1, .is_pipe = 1, .number = 1}, {.is_open = 1, .is_pipe = 1, .number = 2}};
-FILE *stdin = (FILE *)&standard[0], *stdout = (FILE *)&standard[1],
-     *stderr = (FILE *)&standard[2];
+static struct stream standard[3] = {{.is_open = 1, .is_pipe = 1},
+                                    {.is_open = 1, .is_pipe = 1, .number = 1},
+                                    {.is_open = 1, .is_pipe = 1, .number = 2}};
+FILE *stdin = (FILE *)&standard[0], *stdout = (FILE *)&standard[1], *stderr = (FILE *)&standard[2];
 
 /* Slots are used in order, so finding a free one needs no loop. */
 enum { max_streams = 64 };
@@ -47,7 +48,10 @@ static unsigned opened;
 static void begin(struct stream *s, const char *name, const char *mode) {
   const _Bool is_new = mode[0] == 'w';
   __world_has_gaps = 1;
-  *s = (struct stream){.is_open = 1, .has_size = is_new, .is_output = mode[0] != 'r' || mode[1] == '+' || (mode[1] && mode[2] == '+')};
+  *s =
+      (struct stream){.is_open = 1,
+                      .has_size = is_new,
+                      .is_output = mode[0] != 'r' || mode[1] == '+' || (mode[1] && mode[2] == '+')};
   IF_NATIVE(__transver_opens(s, name, is_new, mode[0] == 'a'))
 }
 /* Opens a stream on the file NAME, which is null for an unnamed stream. */
@@ -176,12 +180,17 @@ static size_t read_bytes(struct stream *s, char *to, size_t size) {
 }
 #endif
 
-FILE *fopen(const char *path, const char *mode) { return READS_STRING(path), READS_STRING(mode), open_stream(path, mode); }
-FILE *fopen64(const char *path, const char *mode) { return READS_STRING(path), READS_STRING(mode), open_stream(path, mode); }
+FILE *fopen(const char *path, const char *mode) {
+  return READS_STRING(path), READS_STRING(mode), open_stream(path, mode);
+}
+FILE *fopen64(const char *path, const char *mode) {
+  return READS_STRING(path), READS_STRING(mode), open_stream(path, mode);
+}
 FILE *fdopen(int file, const char *mode) {
   FILE *f = (READS_STRING(mode), open_stream(0, mode));
   if (f)
-    ((struct stream *)f)->is_pipe = ((struct stream *)f)->has_number = 1, ((struct stream *)f)->number = file;
+    ((struct stream *)f)->is_pipe = ((struct stream *)f)->has_number = 1,
+                    ((struct stream *)f)->number = file;
   IF_NATIVE(if (f && file != 1 && file != 2) __transver_is_also(f, FD_KEY(file)))
   return f;
 }
@@ -323,7 +332,8 @@ int getchar_unlocked(void) { return get((struct stream *)stdin); }
 static int unget(int c, struct stream *s) {
   check_not_closed(s);
   /* The standard guarantees only one byte of pushback. */
-  if (c == EOF || s->pushback_count == INT_MAX || (s->pushback_count >= (long)sizeof s->pushback && __VERIFIER_nondet_bool()))
+  if (c == EOF || s->pushback_count == INT_MAX ||
+      (s->pushback_count >= (long)sizeof s->pushback && __VERIFIER_nondet_bool()))
     return EOF;
   s->has_ended = 0;
   if (s->pushback_count < (long)sizeof s->pushback)
@@ -385,10 +395,15 @@ char *gets(char *to) {
     line[length - 1] = 0;
   return line;
 }
-char *fgets_unlocked(char *to, int size, FILE *f) { return read_line(to, size, (struct stream *)f); }
-char *__fgets_chk(char *to, size_t capacity, int size, FILE *f) { return read_line(to, size, (struct stream *)f); }
+char *fgets_unlocked(char *to, int size, FILE *f) {
+  return read_line(to, size, (struct stream *)f);
+}
+char *__fgets_chk(char *to, size_t capacity, int size, FILE *f) {
+  return read_line(to, size, (struct stream *)f);
+}
 
-/* Returns the size of a new buffer for a line of NEEDED bytes. glibc starts with 120 and at least doubles it. */
+/* Returns the size of a new buffer for a line of NEEDED bytes. glibc starts with 120 and at least
+ * doubles it. */
 static size_t line_capacity(size_t needed) {
   GUESSES(1);
   const size_t spare = (size_t)__world_within(0, (long)(needed < 120 ? 120 : needed));
@@ -408,7 +423,8 @@ static ssize_t get_line(char **line, size_t *size, int last, FILE *f) {
   }
   const long pushback_count = s->pushback_count;
   IF_NATIVE(__transver_goes(KEY(s), __transver_at(KEY(s)) - pushback_count))
-  const long guess = __world_within(1, available), longest = LINE(0, KEY(s), available, guess, last);
+  const long guess = __world_within(1, available),
+             longest = LINE(0, KEY(s), available, guess, last);
   const size_t needed = (size_t)(longest < guess ? guess : longest) + 1;
   const size_t capacity = line_capacity(needed);
   if (!to || *size < needed) {
@@ -432,10 +448,16 @@ static ssize_t get_line(char **line, size_t *size, int last, FILE *f) {
   s->pushback_count = 0;
   return length;
 }
-ssize_t getline(char **__restrict line, size_t *__restrict size, FILE *__restrict f) { return get_line(line, size, '\n', f); }
-ssize_t getdelim(char **__restrict line, size_t *__restrict size, int last, FILE *__restrict f) { return get_line(line, size, last, f); }
+ssize_t getline(char **__restrict line, size_t *__restrict size, FILE *__restrict f) {
+  return get_line(line, size, '\n', f);
+}
+ssize_t getdelim(char **__restrict line, size_t *__restrict size, int last, FILE *__restrict f) {
+  return get_line(line, size, last, f);
+}
 
-ssize_t __getdelim(char **__restrict line, size_t *__restrict size, int last, FILE *__restrict f) { return get_line(line, size, last, f); }
+ssize_t __getdelim(char **__restrict line, size_t *__restrict size, int last, FILE *__restrict f) {
+  return get_line(line, size, last, f);
+}
 
 static size_t read_all(void *to, size_t size, size_t count, FILE *f) {
   size_t all = size * count;
@@ -446,10 +468,14 @@ static size_t read_all(void *to, size_t size, size_t count, FILE *f) {
 }
 
 size_t fread(void *to, size_t size, size_t count, FILE *f) { return read_all(to, size, count, f); }
-size_t fread_unlocked(void *to, size_t size, size_t count, FILE *f) { return read_all(to, size, count, f); }
+size_t fread_unlocked(void *to, size_t size, size_t count, FILE *f) {
+  return read_all(to, size, count, f);
+}
 
 int feof(FILE *f) { return check_not_closed((struct stream *)f), ((struct stream *)f)->has_ended; }
-int feof_unlocked(FILE *f) { return check_not_closed((struct stream *)f), ((struct stream *)f)->has_ended; }
+int feof_unlocked(FILE *f) {
+  return check_not_closed((struct stream *)f), ((struct stream *)f)->has_ended;
+}
 static void clear(struct stream *s) {
   check_not_closed(s);
   /* After end of file, choose the size again, because a terminal may deliver more input. */
@@ -499,8 +525,12 @@ static int seek(struct stream *s, long offset, int whence, _Bool may_fail) {
   return 0;
 }
 int fseek(FILE *f, long offset, int whence) { return seek((struct stream *)f, offset, whence, 1); }
-int fseeko(FILE *f, off_t offset, int whence) { return seek((struct stream *)f, offset, whence, 1); }
-int fseeko64(FILE *f, __off64_t offset, int whence) { return seek((struct stream *)f, offset, whence, 1); }
+int fseeko(FILE *f, off_t offset, int whence) {
+  return seek((struct stream *)f, offset, whence, 1);
+}
+int fseeko64(FILE *f, __off64_t offset, int whence) {
+  return seek((struct stream *)f, offset, whence, 1);
+}
 /* rewind() cannot report failure, so it is assumed to succeed on a regular file. */
 void rewind(FILE *f) {
   seek((struct stream *)f, 0, SEEK_SET, ((struct stream *)f)->is_pipe);
@@ -530,7 +560,8 @@ static void note_failure(void *f, _Bool condition) {
 #endif
 static int has_failed(struct stream *s) {
   check_not_closed(s);
-  if (has_any_failed && (s->is_output || s == &standard[1] || s == &standard[2]) && __VERIFIER_nondet_bool())
+  if (has_any_failed && (s->is_output || s == &standard[1] || s == &standard[2]) &&
+      __VERIFIER_nondet_bool())
     s->has_failed = 1;
   return s->has_failed;
 }
@@ -556,7 +587,9 @@ static int put_character(int c, FILE *f) {
   const unsigned char byte = (unsigned char)c;
   return written_to(f, &byte, 1, byte);
 }
-static int put_string(const char *s, FILE *f) { return READS_STRING(s), written_to(f, s, NATIVE_OR(__builtin_strlen(s), 0), __world_natural()); }
+static int put_string(const char *s, FILE *f) {
+  return READS_STRING(s), written_to(f, s, NATIVE_OR(__builtin_strlen(s), 0), __world_natural());
+}
 int fputc(int c, FILE *f) { return put_character(c, f); }
 int putc(int c, FILE *f) { return put_character(c, f); }
 int putchar(int c) { return written((unsigned char)c); }
@@ -578,8 +611,12 @@ static size_t write_all(const void *from, size_t size, size_t count, FILE *f) {
   fill_block((struct stream *)f);
   return done;
 }
-size_t fwrite(const void *from, size_t size, size_t count, FILE *f) { return write_all(from, size, count, f); }
-size_t fwrite_unlocked(const void *from, size_t size, size_t count, FILE *f) { return write_all(from, size, count, f); }
+size_t fwrite(const void *from, size_t size, size_t count, FILE *f) {
+  return write_all(from, size, count, f);
+}
+size_t fwrite_unlocked(const void *from, size_t size, size_t count, FILE *f) {
+  return write_all(from, size, count, f);
+}
 static int flush_stream(FILE *f) {
   if (f)
     check_not_closed((struct stream *)f);
@@ -607,7 +644,9 @@ static int buffer_at(FILE *f, char *to, size_t size) {
     ((struct stream *)f)->buffer = to;
   return fails ? EOF : 0;
 }
-int setvbuf(FILE *f, char *buffer, int mode, size_t size) { return buffer_at(f, mode == _IONBF || !size ? 0 : buffer, size); }
+int setvbuf(FILE *f, char *buffer, int mode, size_t size) {
+  return buffer_at(f, mode == _IONBF || !size ? 0 : buffer, size);
+}
 void setbuf(FILE *f, char *buffer) { buffer_at(f, buffer, BUFSIZ); }
 void setlinebuf(FILE *f) { check_open((struct stream *)f); }
 int remove(const char *path) {
@@ -660,11 +699,11 @@ static int printed(const void *stream, const char *format, va_list list) {
   return result;
 #endif
 }
-#define LISTED(call)                                                           \
-  va_list list;                                                                \
-  va_start(list, format);                                                      \
-  int result = call;                                                           \
-  va_end(list);                                                                \
+#define LISTED(call)      \
+  va_list list;           \
+  va_start(list, format); \
+  int result = call;      \
+  va_end(list);           \
   return result
 int printf(const char *format, ...) { LISTED(printed(0, format, list)); }
 static int printed_to(FILE *f, const char *format, va_list list) {
@@ -678,16 +717,22 @@ int fprintf(FILE *f, const char *format, ...) { LISTED(printed_to(f, format, lis
 int vprintf(const char *format, va_list list) { return printed(0, format, list); }
 int vfprintf(FILE *f, const char *format, va_list list) { return printed_to(f, format, list); }
 int dprintf(int file, const char *format, ...) { LISTED(printed(FD_KEY(file), format, list)); }
-int vdprintf(int file, const char *format, va_list list) { return printed(FD_KEY(file), format, list); }
+int vdprintf(int file, const char *format, va_list list) {
+  return printed(FD_KEY(file), format, list);
+}
 
 #include "stdio_print.h"
 
 int vsnprintf(char *to, size_t size, const char *format, va_list list) {
   return print_into(to, size, format, list);
 }
-int vsprintf(char *to, const char *format, va_list list) { return print_into(to, (size_t)-1, format, list); }
+int vsprintf(char *to, const char *format, va_list list) {
+  return print_into(to, (size_t)-1, format, list);
+}
 int vasprintf(char **to, const char *format, va_list list) { return print_new(to, format, list); }
-int snprintf(char *to, size_t size, const char *format, ...) { LISTED(print_into(to, size, format, list)); }
+int snprintf(char *to, size_t size, const char *format, ...) {
+  LISTED(print_into(to, size, format, list));
+}
 int sprintf(char *to, const char *format, ...) { LISTED(print_into(to, (size_t)-1, format, list)); }
 int asprintf(char **to, const char *format, ...) { LISTED(print_new(to, format, list)); }
 
@@ -695,7 +740,9 @@ int fscanf(FILE *f, const char *format, ...) { LISTED(__world_scan(f, format, li
 int sscanf(const char *s, const char *format, ...) { LISTED(__world_scan_text(s, format, list)); }
 int scanf(const char *format, ...) { LISTED(__world_scan(stdin, format, list)); }
 int vfscanf(FILE *f, const char *format, va_list list) { return __world_scan(f, format, list); }
-int vsscanf(const char *s, const char *format, va_list list) { return __world_scan_text(s, format, list); }
+int vsscanf(const char *s, const char *format, va_list list) {
+  return __world_scan_text(s, format, list);
+}
 int vscanf(const char *format, va_list list) { return __world_scan(stdin, format, list); }
 
 int fgetpos(FILE *__restrict f, fpos_t *__restrict to) {
@@ -703,10 +750,14 @@ int fgetpos(FILE *__restrict f, fpos_t *__restrict to) {
   __world_bytes(to, sizeof *to);
   return __world_status();
 }
-static int go_back(struct stream *s) { return seek(s, __world_within(0, __world_input_size), SEEK_SET, 1); }
+static int go_back(struct stream *s) {
+  return seek(s, __world_within(0, __world_input_size), SEEK_SET, 1);
+}
 int fsetpos(FILE *f, const fpos_t *from) { return (void)*from, go_back((struct stream *)f); }
 #ifdef __WORLD_LARGE
-int fgetpos64(FILE *__restrict f, fpos64_t *__restrict to) { return (void)*(char *)f, __world_bytes(to, sizeof *to), __world_status(); }
+int fgetpos64(FILE *__restrict f, fpos64_t *__restrict to) {
+  return (void)*(char *)f, __world_bytes(to, sizeof *to), __world_status();
+}
 int fsetpos64(FILE *f, const fpos64_t *from) { return (void)*from, go_back((struct stream *)f); }
 #endif
 int putc_unlocked(int c, FILE *f) { return put_character(c, f); }
@@ -724,9 +775,7 @@ static char *temporary_name(char *to) {
 }
 char *tmpnam(char *to) { return temporary_name(to); }
 char *tmpnam_r(char *to) { return to ? temporary_name(to) : 0; }
-char *tempnam(const char *directory, const char *begin) {
-  return NEW_PATH();
-}
+char *tempnam(const char *directory, const char *begin) { return NEW_PATH(); }
 char *ctermid(char *to) {
   static char name[L_ctermid];
   to = to ? to : name;
@@ -735,8 +784,12 @@ char *ctermid(char *to) {
 }
 void setbuffer(FILE *f, char *buffer, size_t size) { buffer_at(f, buffer, size); }
 int ftrylockfile(FILE *f) { return __VERIFIER_nondet_bool(); }
-int renameat2(int directory, const char *old, int other, const char *new, unsigned flags) { return READS_STRING(old), READS_STRING(new), __world_status(); }
-int renameat(int directory, const char *old, int other, const char *new) { return READS_STRING(old), READS_STRING(new), __world_status(); }
+int renameat2(int directory, const char *old, int other, const char *new, unsigned flags) {
+  return READS_STRING(old), READS_STRING(new), __world_status();
+}
+int renameat(int directory, const char *old, int other, const char *new) {
+  return READS_STRING(old), READS_STRING(new), __world_status();
+}
 
 /* <stdio_ext.h> */
 size_t __fpending(FILE *f) { return (size_t)__world_natural(); }
@@ -746,16 +799,24 @@ int __fwriting(FILE *f) { return __VERIFIER_nondet_bool(); }
 int __freadable(FILE *f) { return __VERIFIER_nondet_bool(); }
 int __fwritable(FILE *f) { return __VERIFIER_nondet_bool(); }
 int __flbf(FILE *f) { return __VERIFIER_nondet_bool(); }
-void __fpurge(FILE *f) {
-  BEYOND(1, discarding_buffered_input);
-}
+void __fpurge(FILE *f) { BEYOND(1, discarding_buffered_input); }
 int __fsetlocking(FILE *f, int kind) { return (int)__world_within(1, 2); }
 
 /* Variants for -D_FORTIFY_SOURCE. */
-int __printf_chk(int flag, const char *format, ...) { (void)flag; LISTED(printed(0, format, list)); }
-int __fprintf_chk(FILE *f, int flag, const char *format, ...) { (void)flag; LISTED(printed(f, format, list)); }
-int __vprintf_chk(int flag, const char *format, va_list list) { return (void)flag, printed(0, format, list); }
-int __vfprintf_chk(FILE *f, int flag, const char *format, va_list list) { return (void)flag, printed(f, format, list); }
+int __printf_chk(int flag, const char *format, ...) {
+  (void)flag;
+  LISTED(printed(0, format, list));
+}
+int __fprintf_chk(FILE *f, int flag, const char *format, ...) {
+  (void)flag;
+  LISTED(printed(f, format, list));
+}
+int __vprintf_chk(int flag, const char *format, va_list list) {
+  return (void)flag, printed(0, format, list);
+}
+int __vfprintf_chk(FILE *f, int flag, const char *format, va_list list) {
+  return (void)flag, printed(f, format, list);
+}
 int __sprintf_chk(char *to, int flag, size_t capacity, const char *format, ...) {
   (void)flag, (void)capacity;
   LISTED(print_into(to, (size_t)-1, format, list));
@@ -764,10 +825,25 @@ int __snprintf_chk(char *to, size_t size, int flag, size_t capacity, const char 
   (void)flag, (void)capacity;
   LISTED(print_into(to, size, format, list));
 }
-int __vsprintf_chk(char *to, int flag, size_t capacity, const char *format, va_list list) { return print_into(to, (size_t)-1, format, list); }
-int __vsnprintf_chk(char *to, size_t size, int flag, size_t capacity, const char *format, va_list list) { return print_into(to, size, format, list); }
-int __asprintf_chk(char **to, int flag, const char *format, ...) { LISTED(print_new(to, format, list)); }
-int __vasprintf_chk(char **to, int flag, const char *format, va_list list) { return print_new(to, format, list); }
-int __dprintf_chk(int file, int flag, const char *format, ...) { LISTED(printed(FD_KEY(file), format, list)); }
-int __vdprintf_chk(int file, int flag, const char *format, va_list list) { return printed(FD_KEY(file), format, list); }
-size_t __fread_chk(void *to, size_t capacity, size_t size, size_t count, FILE *f) { return read_all(to, size, count, f); }
+int __vsprintf_chk(char *to, int flag, size_t capacity, const char *format, va_list list) {
+  return print_into(to, (size_t)-1, format, list);
+}
+int __vsnprintf_chk(char *to, size_t size, int flag, size_t capacity, const char *format,
+                    va_list list) {
+  return print_into(to, size, format, list);
+}
+int __asprintf_chk(char **to, int flag, const char *format, ...) {
+  LISTED(print_new(to, format, list));
+}
+int __vasprintf_chk(char **to, int flag, const char *format, va_list list) {
+  return print_new(to, format, list);
+}
+int __dprintf_chk(int file, int flag, const char *format, ...) {
+  LISTED(printed(FD_KEY(file), format, list));
+}
+int __vdprintf_chk(int file, int flag, const char *format, va_list list) {
+  return printed(FD_KEY(file), format, list);
+}
+size_t __fread_chk(void *to, size_t capacity, size_t size, size_t count, FILE *f) {
+  return read_all(to, size, count, f);
+}

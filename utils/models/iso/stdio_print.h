@@ -51,16 +51,22 @@ static void put_string_field(struct out *o, const struct directive *d, const cha
     put_times(o, ' ', d->width - size);
 }
 
-static char digit_of(unsigned value, char ten) { return (char)(value < 10 ? '0' + value : ten + value - 10); }
+static char digit_of(unsigned value, char ten) {
+  return (char)(value < 10 ? '0' + value : ten + value - 10);
+}
 
-static void put_integer(struct out *o, const struct directive *d, unsigned long long value, char sign) {
+static void put_integer(struct out *o, const struct directive *d, unsigned long long value,
+                        char sign) {
   char digits[22]; /* least significant first */
   int count = 0;
-  const unsigned base = d->kind == 'o' ? 8 : d->kind == 'x' || d->kind == 'X' || d->kind == 'p' ? 16 : 10;
+  const unsigned base = d->kind == 'o'                                       ? 8
+                        : d->kind == 'x' || d->kind == 'X' || d->kind == 'p' ? 16
+                                                                             : 10;
   const char ten = d->kind == 'X' ? 'A' : 'a';
   const _Bool is_zero = value == 0;
   for (;;) {
-    EIGHT_TIMES(if (value == 0) break; digits[count++] = digit_of((unsigned)(value % base), ten); value /= base;)
+    EIGHT_TIMES(if (value == 0) break; digits[count++] = digit_of((unsigned)(value % base), ten);
+                value /= base;)
   }
   long zeros = (d->has_precision ? d->precision : 1) - count;
   if (base == 8 && d->is_alternate && zeros < 1 && !(is_zero && count))
@@ -91,15 +97,16 @@ static void put_integer(struct out *o, const struct directive *d, unsigned long 
 static void put_digits(struct out *o, long count, _Bool is_hexadecimal) {
   for (; count > 0; count--) {
     unsigned char digit = __VERIFIER_nondet_uchar();
-    put(o, is_hexadecimal && digit > 9 ? (char)('a' + (digit > 15 ? 5 : digit - 10)) : (char)('0' + (digit > 9 ? 9 : digit)));
+    put(o, is_hexadecimal && digit > 9 ? (char)('a' + (digit > 15 ? 5 : digit - 10))
+                                       : (char)('0' + (digit > 9 ? 9 : digit)));
   }
 }
 
 /* Returns the number of digits before the decimal point. */
 static long digits_of(double value) {
-  return 1 + (value >= 1e1) + (value >= 1e2) + (value >= 1e3) + (value >= 1e4) + (value >= 1e5) + (value >= 1e6) +
-         (value >= 1e7) + (value >= 1e8) + (value >= 1e9) + (value >= 1e10) + (value >= 1e11) + (value >= 1e12) +
-         (value >= 1e13) + (value >= 1e14) + (value >= 1e15);
+  return 1 + (value >= 1e1) + (value >= 1e2) + (value >= 1e3) + (value >= 1e4) + (value >= 1e5) +
+         (value >= 1e6) + (value >= 1e7) + (value >= 1e8) + (value >= 1e9) + (value >= 1e10) +
+         (value >= 1e11) + (value >= 1e12) + (value >= 1e13) + (value >= 1e14) + (value >= 1e15);
 }
 /* Like digits_of(), after rounding to PRECISION decimals. A near tie may round either way. */
 static long integer_digits(double value, long precision) {
@@ -115,7 +122,10 @@ static long integer_digits(double value, long precision) {
 static void put_floating(struct out *o, const struct directive *d, double value) {
   const _Bool is_large = d->kind >= 'A' && d->kind <= 'Z', is_number = value - value == 0;
   const char kind = is_large ? (char)(d->kind - 'A' + 'a') : d->kind;
-  const char sign = value < 0 || (value == 0 && 1 / value < 0) || (value != value && __VERIFIER_nondet_bool()) ? '-' : d->sign;
+  const char sign =
+      value < 0 || (value == 0 && 1 / value < 0) || (value != value && __VERIFIER_nondet_bool())
+          ? '-'
+          : d->sign;
   const long precision = d->has_precision ? d->precision : 6;
   /* These count the digits before and after the decimal point, and in the exponent. */
   long before = 1, after = precision, exponent = 0;
@@ -133,7 +143,9 @@ static void put_floating(struct out *o, const struct directive *d, double value)
     exponent = __world_within(2, 3);
   }
   const _Bool has_point = after > 0 || d->is_alternate;
-  const long size = (sign != 0) + (!is_number ? 3 : (kind == 'a' ? 2 : 0) + before + has_point + after + (exponent ? 2 + exponent : 0));
+  const long size = (sign != 0) + (!is_number ? 3
+                                              : (kind == 'a' ? 2 : 0) + before + has_point + after +
+                                                    (exponent ? 2 + exponent : 0));
   const _Bool has_zeros = d->has_zeros && !d->is_left && is_number;
   if (!d->is_left && !has_zeros)
     put_times(o, ' ', d->width - size);
@@ -172,7 +184,8 @@ static void put_wide(struct out *o, wint_t c) {
     put(o, (char)(__VERIFIER_nondet_uchar() | 128));
 }
 
-/* Long because it is a single switch over the conversions, all of which take arguments from LIST. */
+/* Long because it is a single switch over the conversions, all of which take arguments from LIST.
+ */
 static int print(struct out *o, const char *f, va_list list) {
   for (;;) {
     for (;;) {
@@ -224,17 +237,26 @@ static int print(struct out *o, const char *f, va_list list) {
     f++;
     const _Bool is_long = d.length == 'L' || (d.length == 'l' && sizeof(long) == 8);
     switch (d.kind) {
-    case 'd': case 'i': {
-      long long value = is_long ? va_arg(list, long long) : d.length == 'l' ? va_arg(list, long) : va_arg(list, int);
+    case 'd':
+    case 'i': {
+      long long value = is_long           ? va_arg(list, long long)
+                        : d.length == 'l' ? va_arg(list, long)
+                                          : va_arg(list, int);
       if (d.length == 'h')
         value = (short)value;
       else if (d.length == 'H')
         value = (signed char)value;
-      put_integer(o, &d, value < 0 ? 0 - (unsigned long long)value : (unsigned long long)value, value < 0 ? '-' : d.sign);
+      put_integer(o, &d, value < 0 ? 0 - (unsigned long long)value : (unsigned long long)value,
+                  value < 0 ? '-' : d.sign);
       break;
     }
-    case 'u': case 'x': case 'X': case 'o': {
-      unsigned long long value = is_long ? va_arg(list, unsigned long long) : d.length == 'l' ? va_arg(list, unsigned long) : va_arg(list, unsigned);
+    case 'u':
+    case 'x':
+    case 'X':
+    case 'o': {
+      unsigned long long value = is_long           ? va_arg(list, unsigned long long)
+                                 : d.length == 'l' ? va_arg(list, unsigned long)
+                                                   : va_arg(list, unsigned);
       if (d.length == 'h')
         value = (unsigned short)value;
       else if (d.length == 'H')
@@ -250,11 +272,20 @@ static int print(struct out *o, const char *f, va_list list) {
         put_string_field(o, &d, "(nil)");
       break;
     }
-    case 'a': case 'A': case 'e': case 'E': case 'f': case 'F': case 'g': case 'G':
+    case 'a':
+    case 'A':
+    case 'e':
+    case 'E':
+    case 'f':
+    case 'F':
+    case 'g':
+    case 'G':
       PRINT_LIMIT(d.length == 'L' && (d.kind | 32) != 'g', printing_a_long_double);
-      put_floating(o, &d, d.length == 'L' ? (double)va_arg(list, long double) : va_arg(list, double));
+      put_floating(o, &d,
+                   d.length == 'L' ? (double)va_arg(list, long double) : va_arg(list, double));
       break;
-    case 'C': case 'c':
+    case 'C':
+    case 'c':
       if (!d.is_left)
         put_times(o, ' ', d.width - 1);
       if (d.kind == 'c' && d.length != 'l')
@@ -264,9 +295,11 @@ static int print(struct out *o, const char *f, va_list list) {
       if (d.is_left)
         put_times(o, ' ', d.width - 1);
       break;
-    case 's': case 'S': {
+    case 's':
+    case 'S': {
       const void *s = va_arg(list, const void *);
-      PRINT_LIMIT((d.kind == 'S' || d.length == 'l') && (d.has_precision || d.width), a_wide_string_with_a_width_or_precision);
+      PRINT_LIMIT((d.kind == 'S' || d.length == 'l') && (d.has_precision || d.width),
+                  a_wide_string_with_a_width_or_precision);
       if (s && (d.kind == 'S' || d.length == 'l'))
         for (const wchar_t *w = s; *w && !d.has_precision; w++)
           put_wide(o, (wint_t)*w);
@@ -313,7 +346,8 @@ static int print_into(char *to, size_t size, const char *format, va_list list) {
 #else
   const int result = print(&o, format, list);
 #endif
-  PRINT_LIMIT(size && o.disjoint_size <= (o.length < o.capacity ? o.length : o.capacity), a_string_argument_that_overlaps_the_output);
+  PRINT_LIMIT(size && o.disjoint_size <= (o.length < o.capacity ? o.length : o.capacity),
+              a_string_argument_that_overlaps_the_output);
   if (size)
     to[o.length < o.capacity ? o.length : o.capacity] = 0;
   return result;

@@ -5,11 +5,21 @@
 
 static void store_integer(void *to, char length, long long value) {
   switch (length) {
-  case 'H': *(signed char *)to = (signed char)value; break;
-  case 'h': *(short *)to = (short)value; break;
-  case 0: *(int *)to = (int)value; break;
-  case 'l': *(long *)to = (long)value; break;
-  default: *(long long *)to = value; break;
+  case 'H':
+    *(signed char *)to = (signed char)value;
+    break;
+  case 'h':
+    *(short *)to = (short)value;
+    break;
+  case 0:
+    *(int *)to = (int)value;
+    break;
+  case 'l':
+    *(long *)to = (long)value;
+    break;
+  default:
+    *(long long *)to = value;
+    break;
   }
 }
 
@@ -22,20 +32,38 @@ static void append_value(const void *to_stream, const struct conversion *c, cons
   char text[400];
   int size = 0;
   switch (c->kind) {
-  case 'd': case 'i': case 'u': case 'x': case 'X': case 'o': {
-    const char *format = c->kind == 'o' ? "%llo" : c->kind == 'u' ? "%llu" : c->kind == 'x' || c->kind == 'X' ? "%llx" : "%lld";
-    const long long value = c->length == 0 ? *(const int *)to : c->length == 'h' ? *(const short *)to : c->length == 'H' ? *(const signed char *)to : *(const long long *)to;
-    size = __world_real_snprintf(text, sizeof text, format, c->length == 0 && c->kind != 'd' && c->kind != 'i' ? value & 0xffffffff : value);
+  case 'd':
+  case 'i':
+  case 'u':
+  case 'x':
+  case 'X':
+  case 'o': {
+    const char *format = c->kind == 'o'                     ? "%llo"
+                         : c->kind == 'u'                   ? "%llu"
+                         : c->kind == 'x' || c->kind == 'X' ? "%llx"
+                                                            : "%lld";
+    const long long value = c->length == 0     ? *(const int *)to
+                            : c->length == 'h' ? *(const short *)to
+                            : c->length == 'H' ? *(const signed char *)to
+                                               : *(const long long *)to;
+    size = __world_real_snprintf(
+        text, sizeof text, format,
+        c->length == 0 && c->kind != 'd' && c->kind != 'i' ? value & 0xffffffff : value);
     break;
   }
-  case 'c': case 's': case '[':
-    __transver_adds(to_stream, to, c->kind == 'c' ? (c->width ? c->width : 1) : (long)__builtin_strlen(to), c->kind == 's' ? 's' : 0);
+  case 'c':
+  case 's':
+  case '[':
+    __transver_adds(to_stream, to,
+                    c->kind == 'c' ? (c->width ? c->width : 1) : (long)__builtin_strlen(to),
+                    c->kind == 's' ? 's' : 0);
     break;
   case 'p':
     size = __world_real_snprintf(text, sizeof text, "%p", *(void *const *)to);
     break;
   default:
-    size = __world_real_snprintf(text, sizeof text, "%.20g", c->length == 0 ? *(const float *)to : *(const double *)to);
+    size = __world_real_snprintf(text, sizeof text, "%.20g",
+                                 c->length == 0 ? *(const float *)to : *(const double *)to);
   }
   __transver_adds(to_stream, text, size, 'd');
 }
@@ -53,7 +81,8 @@ static void append_value(const void *to_stream, const struct conversion *c, cons
 #endif
 /* Returns the number of characters read: exactly the width for `%c`, and up to it for a string. */
 static size_t character_count(long width, _Bool is_string) {
-  size_t size = (size_t)(!is_string ? width ? width : 1 : __world_within(1, width ? width : MAX_SCANNED));
+  size_t size =
+      (size_t)(!is_string ? width ? width : 1 : __world_within(1, width ? width : MAX_SCANNED));
   NATIVE_ONLY(size = size < max_scanned_length ? size : max_scanned_length;)
   return size;
 }
@@ -64,7 +93,8 @@ void __world_scan_letters(void *to, long width, int is_string) {
   __world_bytes(to, size);
 }
 /* Scans wide characters, or allocates the result for `%m`. Returns false if allocation fails. */
-static _Bool scan_block(void *to, _Bool allocates, size_t character_size, long width, _Bool is_string) {
+static _Bool scan_block(void *to, _Bool allocates, size_t character_size, long width,
+                        _Bool is_string) {
   const size_t size = character_count(width, is_string) * character_size;
   if (allocates && !(*(char **)to = malloc(size + character_size)))
     return 0;
@@ -88,11 +118,11 @@ static int scan(const void *stream, const char *format, va_list list) {
     NATIVE_ONLY(const char *const begin = format;)
     format = next_conversion(format, &c);
     NATIVE_ONLY({ /* append the format's literal text before the conversion */
-      long size = 0;
-      while (begin[size] && begin[size] != '%')
-        size++;
-      if (stream)
-        __transver_adds(stream, begin, size, 0);
+                  long size = 0;
+                  while (begin[size] && begin[size] != '%')
+                    size++;
+                  if (stream)
+                    __transver_adds(stream, begin, size, 0);
     })
     const _Bool allocates = c.allocates;
     const char kind = c.kind, length = c.length;
@@ -103,7 +133,8 @@ static int scan(const void *stream, const char *format, va_list list) {
     if (!c.is_kept)
       continue;
     if (wanted <= done && (kind != 'n' || (may_fail && __VERIFIER_nondet_bool()))) {
-      NATIVE_ONLY(if (stream && wanted >= 0 && kind != 'c' && kind != 's') __transver_adds(stream, "?", 1, 0);)
+      NATIVE_ONLY(if (stream && wanted >= 0 && kind != 'c' && kind != 's')
+                      __transver_adds(stream, "?", 1, 0);)
       return done ? done : wanted < 0 ? EOF : 0;
     }
     may_fail = 0;
@@ -112,7 +143,12 @@ static int scan(const void *stream, const char *format, va_list list) {
     case 'n':
       store_integer(to, length, __world_natural());
       continue;
-    case 'd': case 'i': case 'u': case 'x': case 'X': case 'o':
+    case 'd':
+    case 'i':
+    case 'u':
+    case 'x':
+    case 'X':
+    case 'o':
       if (length == 'L' || (length == 'l' && sizeof(long) == 8))
         store_integer(to, length, __VERIFIER_nondet_longlong());
       else
@@ -121,7 +157,14 @@ static int scan(const void *stream, const char *format, va_list list) {
     case 'p':
       *(void **)to = (void *)__VERIFIER_nondet_long();
       break;
-    case 'a': case 'A': case 'e': case 'E': case 'f': case 'F': case 'g': case 'G':
+    case 'a':
+    case 'A':
+    case 'e':
+    case 'E':
+    case 'f':
+    case 'F':
+    case 'g':
+    case 'G':
       if (length == 0)
         *(float *)to = (float)__VERIFIER_nondet_double();
       else if (length == 'l')
@@ -131,7 +174,9 @@ static int scan(const void *stream, const char *format, va_list list) {
       break;
     default: /* c, s, [, and their wide variants */
       if (length == 'l' || kind == 'C' || kind == 'S' || allocates) {
-        if (!scan_block(to, allocates, length == 'l' || kind == 'C' || kind == 'S' ? sizeof(wchar_t) : 1, width, kind != 'c' && kind != 'C'))
+        if (!scan_block(to, allocates,
+                        length == 'l' || kind == 'C' || kind == 'S' ? sizeof(wchar_t) : 1, width,
+                        kind != 'c' && kind != 'C'))
           return done ? done : EOF;
       } else {
         __world_scan_letters(to, width, kind != 'c');
@@ -143,21 +188,41 @@ static int scan(const void *stream, const char *format, va_list list) {
   return done ? done : wanted < 0 ? EOF : 0;
 }
 #ifdef __WORLD_RUNS
-REAL(sscanf) REAL(vsnprintf)
+REAL(sscanf)
+REAL(vsnprintf)
 
 static size_t written_size(const struct conversion *c, const void *value) {
-  const size_t character_size = c->length == 'l' || c->kind == 'C' || c->kind == 'S' ? sizeof(wchar_t) : 1;
+  const size_t character_size =
+      c->length == 'l' || c->kind == 'C' || c->kind == 'S' ? sizeof(wchar_t) : 1;
   switch (c->kind) {
-  case 'd': case 'i': case 'u': case 'x': case 'X': case 'o':
-    return c->length == 'H' ? 1 : c->length == 'h' ? sizeof(short) : c->length == 0 ? sizeof(int) : c->length == 'l' ? sizeof(long) : sizeof(long long);
+  case 'd':
+  case 'i':
+  case 'u':
+  case 'x':
+  case 'X':
+  case 'o':
+    return c->length == 'H'   ? 1
+           : c->length == 'h' ? sizeof(short)
+           : c->length == 0   ? sizeof(int)
+           : c->length == 'l' ? sizeof(long)
+                              : sizeof(long long);
   case 'p':
     return sizeof(void *);
-  case 'a': case 'A': case 'e': case 'E': case 'f': case 'F': case 'g': case 'G':
+  case 'a':
+  case 'A':
+  case 'e':
+  case 'E':
+  case 'f':
+  case 'F':
+  case 'g':
+  case 'G':
     return c->length == 0 ? sizeof(float) : c->length == 'l' ? sizeof(double) : sizeof(long double);
-  case 'c': case 'C':
+  case 'c':
+  case 'C':
     return (c->width ? (size_t)c->width : 1) * character_size;
   default:
-    return ((character_size == 1 ? __builtin_strlen(value) : __builtin_wcslen(value)) + 1) * character_size;
+    return ((character_size == 1 ? __builtin_strlen(value) : __builtin_wcslen(value)) + 1) *
+           character_size;
   }
 }
 
@@ -183,7 +248,8 @@ static int scan_text(const char *text, const char *format, va_list list, long *u
       piece[i] = format[i];
     piece[length] = '%', piece[length + 1] = 'n', piece[length + 2] = 0;
     const _Bool has_value = to && c.kind != 'n';
-    const int result = has_value ? __world_real_sscanf(s, piece, value, &read) : __world_real_sscanf(s, piece, &read);
+    const int result = has_value ? __world_real_sscanf(s, piece, value, &read)
+                                 : __world_real_sscanf(s, piece, &read);
     if (read < 0)
       return done ? done : c.kind == 'n' ? 0 : result;
     s += read;
@@ -218,7 +284,8 @@ static int guess_scan(const void *stream, const char *format, ...) {
 }
 static char scratch[max_scanned_length + 8];
 #define SCRATCH_8 scratch, scratch, scratch, scratch, scratch, scratch, scratch, scratch
-#define SCRATCH_64 SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8
+#define SCRATCH_64 \
+  SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8
 
 int __world_scan_text(const char *text, const char *format, va_list list) {
   if (allocates(format))

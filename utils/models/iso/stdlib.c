@@ -25,7 +25,8 @@ static _Bool is_empty; /* clearenv() has been called */
 /* Returns true if NAME, up to any `=`, is the name of V. */
 static _Bool is_named(const struct variable *v, const char *name) {
   for (unsigned i = 0; i < sizeof v->name;) {
-    EIGHT_TIMES(if (!v->name[i]) return !name[i] || name[i] == '='; if (v->name[i] != name[i]) return 0; i++;)
+    EIGHT_TIMES(if (!v->name[i]) return !name[i] || name[i] == '=';
+                if (v->name[i] != name[i]) return 0; i++;)
   }
   return 0;
 }
@@ -40,7 +41,8 @@ static struct variable *entry_of(const char *name) {
       /* Read the value, to check that a string passed to putenv() is still valid. */
       if (variables[i].value)
         (void)*(volatile char *)variables[i].value;
-      BEYOND_UNWINDING(variables[i].entry && !is_named(&variables[i], variables[i].entry), changing_a_name_after_putenv);
+      BEYOND_UNWINDING(variables[i].entry && !is_named(&variables[i], variables[i].entry),
+                       changing_a_name_after_putenv);
       return &variables[i];
     }
   struct variable *v = &other;
@@ -48,7 +50,8 @@ static struct variable *entry_of(const char *name) {
     v = &variables[variable_count];
     unsigned i = 0;
     for (; i < sizeof v->name && name[i] && name[i] != '=';) {
-      EIGHT_TIMES(if (i == sizeof v->name || !name[i] || name[i] == '=') break; v->name[i] = name[i]; i++;)
+      EIGHT_TIMES(if (i == sizeof v->name || !name[i] || name[i] == '=') break;
+                  v->name[i] = name[i]; i++;)
     }
     if (i == sizeof v->name)
       v = &other;
@@ -127,7 +130,7 @@ int putenv(char *text) {
  * have to be unwound to the size of its object. Almost all numbers end within these steps. */
 struct number {
   unsigned long long value, max; /* max is the largest valid magnitude */
-  size_t length;                  /* characters consumed; 0 if there is no number */
+  size_t length; /* characters consumed; 0 if there is no number */
   int base;
   unsigned char skipped;
   _Bool is_signed, has_begun, has_prefix, has_digits, is_negative, is_large, has_ended;
@@ -182,9 +185,9 @@ static void step(struct number *n, const char *s, size_t i) {
     n->value = n->value * (unsigned)n->base + (unsigned)d;
 }
 
-#define STEPS_8(i)                                                             \
-  step(&n, s, i), step(&n, s, i + 1), step(&n, s, i + 2), step(&n, s, i + 3),  \
-      step(&n, s, i + 4), step(&n, s, i + 5), step(&n, s, i + 6), step(&n, s, i + 7)
+#define STEPS_8(i)                                                                                \
+  step(&n, s, i), step(&n, s, i + 1), step(&n, s, i + 2), step(&n, s, i + 3), step(&n, s, i + 4), \
+      step(&n, s, i + 5), step(&n, s, i + 6), step(&n, s, i + 7)
 
 /* Returns true and sets errno if BASE is invalid. */
 static _Bool is_invalid_base(int base) {
@@ -247,7 +250,9 @@ unsigned long long __world_unsigned(const char *s, char **end, int base, unsigne
 unsigned long strtoul(const char *__restrict s, char **__restrict end, int base) {
   return (unsigned long)__world_unsigned(s, end, base, ULONG_MAX);
 }
-unsigned long long strtoull(const char *__restrict s, char **__restrict end, int base) { return __world_unsigned(s, end, base, ULLONG_MAX); }
+unsigned long long strtoull(const char *__restrict s, char **__restrict end, int base) {
+  return __world_unsigned(s, end, base, ULLONG_MAX);
+}
 
 /* Floating-point parsing. Only the integer part is computed; a fraction or an exponent makes the
  * value nondeterministic within bounds. */
@@ -274,11 +279,13 @@ static double floating(const char *text, char **end) {
     value = is_infinite ? __builtin_inf() : __builtin_nan("");
     s += is_infinite && begins(s, "infinity") ? 8 : 3;
     BEYOND_UNWINDING(!is_infinite && *s == '(', the_payload_of_a_NaN);
-  } else if (*s == '0' && (s[1] | 32) == 'x' && (digit(s[2]) < 16 || (s[2] == '.' && digit(s[3]) < 16))) {
+  } else if (*s == '0' && (s[1] | 32) == 'x' &&
+             (digit(s[2]) < 16 || (s[2] == '.' && digit(s[3]) < 16))) {
     _Bool has_point = 0;
     for (s += 2; digit(*s) < 16 || (*s == '.' && !has_point); s++)
       has_point |= *s == '.';
-    if ((*s | 32) == 'p' && (digit(s[1]) < 10 || ((s[1] == '-' || s[1] == '+') && digit(s[2]) < 10)))
+    if ((*s | 32) == 'p' &&
+        (digit(s[1]) < 10 || ((s[1] == '-' || s[1] == '+') && digit(s[2]) < 10)))
       s += 2 + digits(s + 2, &ignored);
     value = __VERIFIER_nondet_double();
     value = value >= 0 ? value : 0;
@@ -299,7 +306,8 @@ static double floating(const char *text, char **end) {
     BEYOND_UNWINDING(before > 15 || after > 30, the_rounding_of_numbers_with_many_digits);
     const double any = after ? __VERIFIER_nondet_double() : value;
     value = any >= value && any <= value + 1 ? any : value;
-    if ((*s | 32) == 'e' && (digit(s[1]) < 10 || ((s[1] == '-' || s[1] == '+') && digit(s[2]) < 10))) {
+    if ((*s | 32) == 'e' &&
+        (digit(s[1]) < 10 || ((s[1] == '-' || s[1] == '+') && digit(s[2]) < 10))) {
       s += 2 + digits(s + 2, &ignored);
       const double scaled = __VERIFIER_nondet_double();
       value = scaled >= 0 && value > 0 ? scaled : 0;
@@ -311,23 +319,43 @@ static double floating(const char *text, char **end) {
     *end = (char *)s;
   return is_negative ? -value : value;
 }
-REAL(strtod) REAL(strtof) REAL(strtold)
-double __world_floating(const char *s, char **end) { return COMPUTED(strtod, (s, end), floating(s, end)); }
+REAL(strtod) REAL(strtof) REAL(strtold) double __world_floating(const char *s, char **end) {
+  return COMPUTED(strtod, (s, end), floating(s, end));
+}
 double atof(const char *s) { return COMPUTED(strtod, (s, 0), floating(s, 0)); }
-double strtod(const char *__restrict s, char **__restrict end) { return COMPUTED(strtod, (s, end), floating(s, end)); }
-float strtof(const char *__restrict s, char **__restrict end) { return COMPUTED(strtof, (s, end), (float)floating(s, end)); }
-long double strtold(const char *__restrict s, char **__restrict end) { return COMPUTED(strtold, (s, end), floating(s, end)); }
+double strtod(const char *__restrict s, char **__restrict end) {
+  return COMPUTED(strtod, (s, end), floating(s, end));
+}
+float strtof(const char *__restrict s, char **__restrict end) {
+  return COMPUTED(strtof, (s, end), (float)floating(s, end));
+}
+long double strtold(const char *__restrict s, char **__restrict end) {
+  return COMPUTED(strtold, (s, end), floating(s, end));
+}
 
 /* The locale argument is ignored. */
-double strtod_l(const char *__restrict s, char **__restrict end, locale_t l) { return COMPUTED(strtod, (s, end), floating(s, end)); }
-float strtof_l(const char *__restrict s, char **__restrict end, locale_t l) { return COMPUTED(strtof, (s, end), (float)floating(s, end)); }
-long double strtold_l(const char *__restrict s, char **__restrict end, locale_t l) { return COMPUTED(strtold, (s, end), floating(s, end)); }
-long strtol_l(const char *__restrict s, char **__restrict end, int base, locale_t l) { return (long)__world_integer(s, end, base, LONG_MIN, LONG_MAX); }
-long long strtoll_l(const char *__restrict s, char **__restrict end, int base, locale_t l) { return __world_integer(s, end, base, LLONG_MIN, LLONG_MAX); }
+double strtod_l(const char *__restrict s, char **__restrict end, locale_t l) {
+  return COMPUTED(strtod, (s, end), floating(s, end));
+}
+float strtof_l(const char *__restrict s, char **__restrict end, locale_t l) {
+  return COMPUTED(strtof, (s, end), (float)floating(s, end));
+}
+long double strtold_l(const char *__restrict s, char **__restrict end, locale_t l) {
+  return COMPUTED(strtold, (s, end), floating(s, end));
+}
+long strtol_l(const char *__restrict s, char **__restrict end, int base, locale_t l) {
+  return (long)__world_integer(s, end, base, LONG_MIN, LONG_MAX);
+}
+long long strtoll_l(const char *__restrict s, char **__restrict end, int base, locale_t l) {
+  return __world_integer(s, end, base, LLONG_MIN, LLONG_MAX);
+}
 unsigned long strtoul_l(const char *__restrict s, char **__restrict end, int base, locale_t l) {
   return (unsigned long)__world_unsigned(s, end, base, ULONG_MAX);
 }
-unsigned long long strtoull_l(const char *__restrict s, char **__restrict end, int base, locale_t l) { return __world_unsigned(s, end, base, ULLONG_MAX); }
+unsigned long long strtoull_l(const char *__restrict s, char **__restrict end, int base,
+                              locale_t l) {
+  return __world_unsigned(s, end, base, ULLONG_MAX);
+}
 
 int abs(int value) { return value < 0 ? -value : value; }
 long labs(long value) { return value < 0 ? -value : value; }
@@ -353,31 +381,42 @@ unsigned short *seed48(unsigned short state[3]) {
 }
 
 /* qsort() is not stable, so equal elements may end up in any order. */
-static _Bool goes_before(int order) { return order > 0 || (order == 0 && __VERIFIER_nondet_bool()); }
-/* An insertion sort by ORDER, an expression in the pointers `a` and `b`. Other algorithms compare other pairs of
- * elements, so one arbitrary pair is compared first. */
-#define SORT(order)                                                            \
-  char *all = base, *a, *b;                                                    \
-  if (count && size)                                                           \
-    (void)*(volatile char *)all;                                               \
-  if (count > 2) {                                                             \
-    GUESSES(1);                                                                \
-    a = all + size * (size_t)__world_within(0, (long)count - 1);               \
-    b = all + size * (size_t)__world_within(0, (long)count - 1);               \
-    GUESSES(0);                                                                \
-    if (a < b)                                                                 \
-      (void)(order);                                                           \
-  }                                                                            \
-  for (size_t i = 1; i < count; i++)                                           \
+static _Bool goes_before(int order) {
+  return order > 0 || (order == 0 && __VERIFIER_nondet_bool());
+}
+/* An insertion sort by ORDER, an expression in the pointers `a` and `b`. Other algorithms compare
+ * other pairs of elements, so one arbitrary pair is compared first. */
+#define SORT(order)                                                                \
+  char *all = base, *a, *b;                                                        \
+  if (count && size)                                                               \
+    (void)*(volatile char *)all;                                                   \
+  if (count > 2) {                                                                 \
+    GUESSES(1);                                                                    \
+    a = all + size * (size_t)__world_within(0, (long)count - 1);                   \
+    b = all + size * (size_t)__world_within(0, (long)count - 1);                   \
+    GUESSES(0);                                                                    \
+    if (a < b)                                                                     \
+      (void)(order);                                                               \
+  }                                                                                \
+  for (size_t i = 1; i < count; i++)                                               \
     for (b = all + i * size; b > all && (a = b - size, goes_before(order)); b = a) \
-      for (size_t j = 0; j < size;) {                                          \
-        EIGHT_TIMES(if (j == size) break; { const char c = b[j]; b[j] = a[j]; a[j] = c; j++; }) \
+      for (size_t j = 0; j < size;) {                                              \
+        EIGHT_TIMES(if (j == size) break; {                                        \
+          const char c = b[j];                                                     \
+          b[j] = a[j];                                                             \
+          a[j] = c;                                                                \
+          j++;                                                                     \
+        })                                                                         \
       }
-void qsort(void *base, size_t count, size_t size, int (*compare)(const void *, const void *)) { SORT(compare(a, b)) }
-void qsort_r(void *base, size_t count, size_t size, int (*compare)(const void *, const void *, void *), void *more) {
+void qsort(void *base, size_t count, size_t size, int (*compare)(const void *, const void *)) {
+  SORT(compare(a, b))
+}
+void qsort_r(void *base, size_t count, size_t size,
+             int (*compare)(const void *, const void *, void *), void *more) {
   SORT(compare(a, b, more))
 }
-void *bsearch(const void *key, const void *base, size_t count, size_t size, int (*compare)(const void *, const void *)) {
+void *bsearch(const void *key, const void *base, size_t count, size_t size,
+              int (*compare)(const void *, const void *)) {
   size_t low = 0;
   while (low < count) {
     const size_t middle = low + (count - low) / 2;
@@ -417,7 +456,9 @@ size_t malloc_usable_size(void *block) {
   return COMPUTED(malloc_usable_size, (block), block ? (size_t)__world_within(8, LONG_MAX) : 0);
 }
 void *valloc(size_t size) { return malloc(size); }
-void *pvalloc(size_t size) { return malloc(size + 4095 < size ? size : (size + 4095) / 4096 * 4096); }
+void *pvalloc(size_t size) {
+  return malloc(size + 4095 < size ? size : (size + 4095) / 4096 * 4096);
+}
 void *memalign(size_t alignment, size_t size) { return malloc(size); }
 void *aligned_alloc(size_t alignment, size_t size) { return (void)alignment, malloc(size); }
 void *reallocarray(void *block, size_t count, size_t size) {
@@ -444,7 +485,9 @@ static _Bool fill_name(char *name, int last) {
     to[i] = letters[__VERIFIER_nondet_uchar() % (sizeof letters - 1)];
   return 1;
 }
-static int make_file(char *name, int last) { return fill_name(name, last) ? __world_descriptor() : -1; }
+static int make_file(char *name, int last) {
+  return fill_name(name, last) ? __world_descriptor() : -1;
+}
 int mkstemp(char *name) { return make_file(name, 0); }
 int mkostemp(char *name, int flags) { return make_file(name, 0); }
 int mkstemps(char *name, int last) { return make_file(name, last); }
@@ -453,7 +496,9 @@ int mkstemp64(char *name) { return make_file(name, 0); }
 int mkostemp64(char *name, int flags) { return make_file(name, 0); }
 int mkstemps64(char *name, int last) { return make_file(name, last); }
 int mkostemps64(char *name, int last, int flags) { return make_file(name, last); }
-char *mkdtemp(char *name) { return fill_name(name, 0) && !__VERIFIER_nondet_bool() ? name : __world_nothing(); }
+char *mkdtemp(char *name) {
+  return fill_name(name, 0) && !__VERIFIER_nondet_bool() ? name : __world_nothing();
+}
 char *mktemp(char *name) {
   if (!fill_name(name, 0) || __VERIFIER_nondet_bool())
     *name = 0;
@@ -473,7 +518,9 @@ static char *absolute_path(const char *path, char *to) {
 }
 char *realpath(const char *__restrict path, char *__restrict to) { return absolute_path(path, to); }
 char *canonicalize_file_name(const char *path) { return absolute_path(path, 0); }
-char *__realpath_chk(const char *__restrict path, char *__restrict to, size_t capacity) { return absolute_path(path, to); }
+char *__realpath_chk(const char *__restrict path, char *__restrict to, size_t capacity) {
+  return absolute_path(path, to);
+}
 
 unsigned arc4random(void) { return __VERIFIER_nondet_uint(); }
 unsigned arc4random_uniform(unsigned max) {
@@ -497,7 +544,9 @@ char *initstate(unsigned seed, char *state, size_t size) {
 }
 char *setstate(char *state) { return (void)*state, keep_state(state); }
 /* Advances a 48-bit generator state. */
-static void step_48(unsigned short state[3]) { (void)*state, __world_uses(state, 3 * sizeof *state); }
+static void step_48(unsigned short state[3]) {
+  (void)*state, __world_uses(state, 3 * sizeof *state);
+}
 double erand48(unsigned short state[3]) { return step_48(state), drand48_value(); }
 long nrand48(unsigned short state[3]) { return step_48(state), __world_natural(); }
 long jrand48(unsigned short state[3]) { return step_48(state), __VERIFIER_nondet_int(); }
@@ -557,20 +606,23 @@ char *ptsname(int file) {
 }
 
 /* Obsolete conversions between numbers and strings. */
-REAL(a64l) REAL(l64a) REAL(gcvt) REAL(ecvt) REAL(fcvt)
-long a64l(const char *text) { return (void)*text, COMPUTED(a64l, (text), __VERIFIER_nondet_int()); }
+REAL(a64l) REAL(l64a) REAL(gcvt) REAL(ecvt) REAL(fcvt) long a64l(const char *text) {
+  return (void)*text, COMPUTED(a64l, (text), __VERIFIER_nondet_int());
+}
 static char digits_text[384];
 static char *any_digits(void) { return __world_text(digits_text, sizeof digits_text), digits_text; }
-char *l64a(long value) { return COMPUTED(l64a, (value), (__world_text(digits_text, 7), digits_text)); }
+char *l64a(long value) {
+  return COMPUTED(l64a, (value), (__world_text(digits_text, 7), digits_text));
+}
 char *gcvt(double value, int digits, char *to) {
   const size_t max = digits < 1 ? 1 : digits > 17 ? 17 : (size_t)digits;
   return COMPUTED(gcvt, (value, digits, to), (__world_text(to, max + 8), to));
 }
-#define DIGITS(name)                                                           \
+#define DIGITS(name)                                                                         \
   char *name(double value, int digits, int *__restrict point, int *__restrict is_negative) { \
-    *point = (int)__world_within(-400, 400);                                   \
-    *is_negative = __VERIFIER_nondet_bool();                                   \
-    return COMPUTED(name, (value, digits, point, is_negative), any_digits());  \
+    *point = (int)__world_within(-400, 400);                                                 \
+    *is_negative = __VERIFIER_nondet_bool();                                                 \
+    return COMPUTED(name, (value, digits, point, is_negative), any_digits());                \
   }
 DIGITS(ecvt)
 DIGITS(fcvt)

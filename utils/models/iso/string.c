@@ -29,7 +29,9 @@ static void *move(void *to, const void *from, size_t size) {
   return to;
 }
 void *memmove(void *to, const void *from, size_t size) { return move(to, from, size); }
-void *__memmove_chk(void *to, const void *from, size_t size, size_t capacity) { return move(to, from, size); }
+void *__memmove_chk(void *to, const void *from, size_t size, size_t capacity) {
+  return move(to, from, size);
+}
 void *memccpy(void *to, const void *from, int c, size_t size) {
   for (size_t i = 0; i < size; i++) {
     REQUIRE_DISJOINT(to, (char *)to + i + 1, from, (const char *)from + i + 1);
@@ -52,7 +54,9 @@ static int compare_bytes(const void *a, const void *b, size_t size) {
   return 0;
 }
 REAL(memcmp)
-int memcmp(const void *a, const void *b, size_t size) { return COMPARED(memcmp, (a, b, size), compare_bytes(a, b, size)); }
+int memcmp(const void *a, const void *b, size_t size) {
+  return COMPARED(memcmp, (a, b, size), compare_bytes(a, b, size));
+}
 void *memchr(const void *s, int c, size_t size) {
   for (size_t i = 0; i < size; i++)
     if (((const char *)s)[i] == (char)c)
@@ -108,16 +112,21 @@ static char *copy_text(char *to, const char *from) {
 
 size_t strlen(const char *s) { return length(s); }
 size_t strnlen(const char *s, size_t max) { return length_within(s, max); }
-REAL(strcmp) REAL(strncmp)
-int strcmp(const char *a, const char *b) { return COMPARED(strcmp, (a, b), compare(a, b, (size_t)-1)); }
-int strncmp(const char *a, const char *b, size_t max) { return COMPARED(strncmp, (a, b, max), compare(a, b, max)); }
+REAL(strcmp) REAL(strncmp) int strcmp(const char *a, const char *b) {
+  return COMPARED(strcmp, (a, b), compare(a, b, (size_t)-1));
+}
+int strncmp(const char *a, const char *b, size_t max) {
+  return COMPARED(strncmp, (a, b, max), compare(a, b, max));
+}
 /* The collation order depends on the locale, but only equal strings compare equal. */
 static int compare_words(const char *a, const char *b) {
   return __world_sign(compare(a, b, (size_t)-1) == 0 ? 0 : __VERIFIER_nondet_bool() ? -1 : 1);
 }
 int strcoll_l(const char *a, const char *b, locale_t l) { return compare_words(a, b); }
 #ifdef __WORLD_HAS_ONE_ORDER
-int strcoll(const char *a, const char *b) { return COMPARED(strcmp, (a, b), compare(a, b, (size_t)-1)); }
+int strcoll(const char *a, const char *b) {
+  return COMPARED(strcmp, (a, b), compare(a, b, (size_t)-1));
+}
 #else
 int strcoll(const char *a, const char *b) { return compare_words(a, b); }
 #endif
@@ -162,7 +171,9 @@ static char *append_some(char *to, const char *from, size_t max) {
   return to;
 }
 char *strncat(char *to, const char *from, size_t max) { return append_some(to, from, max); }
-char *__strncat_chk(char *to, const char *from, size_t max, size_t capacity) { return append_some(to, from, max); }
+char *__strncat_chk(char *to, const char *from, size_t max, size_t capacity) {
+  return append_some(to, from, max);
+}
 /* Writes an arbitrary collation key for a string of LENGTH characters. */
 static size_t transform(char *to, size_t length, size_t size) {
   const size_t other = (size_t)__world_within((long)length, 8 * (long)length + 8);
@@ -171,7 +182,9 @@ static size_t transform(char *to, size_t length, size_t size) {
     to[other] = 0;
   return other;
 }
-size_t strxfrm_l(char *to, const char *from, size_t size, locale_t l) { return transform(to, length(from), size); }
+size_t strxfrm_l(char *to, const char *from, size_t size, locale_t l) {
+  return transform(to, length(from), size);
+}
 size_t strxfrm(char *to, const char *from, size_t size) {
   size_t n = length(from);
 #ifndef __WORLD_HAS_ONE_ORDER
@@ -280,8 +293,9 @@ static char *message(void) {
   return text;
 }
 int __xpg_strerror_r(int error, char *to, size_t size); /* the XSI strerror_r() */
-REAL(strerror) REAL(strsignal) REAL(__xpg_strerror_r)
-char *strerror(int error) { return (void)error, COMPUTED(strerror, (error), message()); }
+REAL(strerror) REAL(strsignal) REAL(__xpg_strerror_r) char *strerror(int error) {
+  return (void)error, COMPUTED(strerror, (error), message());
+}
 char *strsignal(int number) { return (void)number, COMPUTED(strsignal, (number), message()); }
 char *strerror_l(int error, locale_t l) { return message(); }
 static int write_message(char *to, size_t size) {
@@ -315,7 +329,8 @@ char *strcasestr(const char *s, const char *word) {
   (void)length(word);
   for (;; s++) {
     size_t i = 0;
-    while (word[i] && (s[i] == word[i] || ((s[i] ^ word[i]) == 32 && (s[i] | 32) >= 'a' && (s[i] | 32) <= 'z')))
+    while (word[i] && (s[i] == word[i] ||
+                       ((s[i] ^ word[i]) == 32 && (s[i] | 32) >= 'a' && (s[i] | 32) <= 'z')))
       i++;
     if (!word[i])
       return (char *)s;

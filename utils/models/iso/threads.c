@@ -5,7 +5,11 @@
 #include <threads.h>
 
 static int result_of(int error) {
-  return error == 0 ? thrd_success : error == EBUSY ? thrd_busy : error == ENOMEM ? thrd_nomem : error == ETIMEDOUT ? thrd_timedout : thrd_error;
+  return error == 0           ? thrd_success
+         : error == EBUSY     ? thrd_busy
+         : error == ENOMEM    ? thrd_nomem
+         : error == ETIMEDOUT ? thrd_timedout
+                              : thrd_error;
 }
 
 /* The start routine and argument, allocated until the thread starts. */
@@ -65,23 +69,31 @@ int cnd_init(cnd_t *c) { return result_of(pthread_cond_init((pthread_cond_t *)c,
 void cnd_destroy(cnd_t *c) { pthread_cond_destroy((pthread_cond_t *)c); }
 int cnd_signal(cnd_t *c) { return result_of(pthread_cond_signal((pthread_cond_t *)c)); }
 int cnd_broadcast(cnd_t *c) { return result_of(pthread_cond_broadcast((pthread_cond_t *)c)); }
-int cnd_wait(cnd_t *c, mtx_t *m) { return result_of(pthread_cond_wait((pthread_cond_t *)c, (pthread_mutex_t *)m)); }
+int cnd_wait(cnd_t *c, mtx_t *m) {
+  return result_of(pthread_cond_wait((pthread_cond_t *)c, (pthread_mutex_t *)m));
+}
 
 int mtx_timedlock(mtx_t *__restrict m, const struct timespec *__restrict until) {
   (void)*until;
-  return __VERIFIER_nondet_bool() ? thrd_timedout : result_of(pthread_mutex_lock((pthread_mutex_t *)m));
+  return __VERIFIER_nondet_bool() ? thrd_timedout
+                                  : result_of(pthread_mutex_lock((pthread_mutex_t *)m));
 }
 /* Modeled as a spurious wakeup, which the standard allows. */
-int cnd_timedwait(cnd_t *__restrict c, mtx_t *__restrict m, const struct timespec *__restrict until) {
+int cnd_timedwait(cnd_t *__restrict c, mtx_t *__restrict m,
+                  const struct timespec *__restrict until) {
   (void)*until;
   pthread_mutex_unlock((pthread_mutex_t *)m);
   pthread_mutex_lock((pthread_mutex_t *)m);
   return __VERIFIER_nondet_bool() ? thrd_timedout : thrd_success;
 }
 
-int tss_create(tss_t *key, tss_dtor_t end) { return result_of(pthread_key_create((pthread_key_t *)key, end)); }
+int tss_create(tss_t *key, tss_dtor_t end) {
+  return result_of(pthread_key_create((pthread_key_t *)key, end));
+}
 void tss_delete(tss_t key) { pthread_key_delete(key); }
 void *tss_get(tss_t key) { return pthread_getspecific(key); }
 int tss_set(tss_t key, void *value) { return result_of(pthread_setspecific(key, value)); }
 
-void call_once(once_flag *flag, void (*call)(void)) { __world_once((int *)flag, call); } /* once_flag is or wraps an int */
+void call_once(once_flag *flag, void (*call)(void)) {
+  __world_once((int *)flag, call);
+} /* once_flag is or wraps an int */

@@ -38,13 +38,16 @@ static void find_zone(void) {
  * offset as TZ and keeps it. */
 #if defined __WORLD_RUNS && defined __WORLD_HAS_NO_VARIABLES
 #include <stdlib.h>
-REAL(setenv) REAL(tzset) REAL(snprintf)
-static long in_zone(long east) {
+REAL(setenv) REAL(tzset) REAL(snprintf) static long in_zone(long east) {
   static _Bool is_known;
   if (!is_known && east) {
-    struct { char name[64], value[32]; } zone = {"TZ"};
+    struct {
+      char name[64], value[32];
+    } zone = {"TZ"};
     const long far = east < 0 ? -east : east;
-    const int size = __world_real_snprintf(zone.value, sizeof zone.value, "ANY%c%ld:%02ld:%02ld", east < 0 ? '+' : '-', far / 3600, far / 60 % 60, far % 60);
+    const int size =
+        __world_real_snprintf(zone.value, sizeof zone.value, "ANY%c%ld:%02ld:%02ld",
+                              east < 0 ? '+' : '-', far / 3600, far / 60 % 60, far % 60);
     __world_real_setenv(zone.name, zone.value, 1);
     __world_real_tzset();
     GIVEN(1, 'v', &zone, sizeof zone.name + size + 1);
@@ -94,11 +97,13 @@ static struct tm *date_of(time_t time, long east, struct tm *to) {
     return date_in(70 + time / 31556952 + __world_within(-2, 1), to);
   /* Count from 1969-12-31. A day has 128 * 675 seconds, which allows cheaper 32-bit division. */
   const unsigned long long moment = (unsigned long long)time + (unsigned long long)(east + day);
-  const unsigned parts = (unsigned)(moment / 128), second = parts % 675 * 128 + (unsigned)(moment % 128);
+  const unsigned parts = (unsigned)(moment / 128),
+                 second = parts % 675 * 128 + (unsigned)(moment % 128);
   /* Count from March 1 of year 0, so that a leap day is the last day of its year. */
   const unsigned days = parts / 675 + 719467, of_era = days % 146097;
   const unsigned years = (of_era - of_era / 1460 + of_era / 36524 - of_era / 146096) / 365;
-  const unsigned of_year = of_era - (365 * years + years / 4 - years / 100), month = (5 * of_year + 2) / 153;
+  const unsigned of_year = of_era - (365 * years + years / 4 - years / 100),
+                 month = (5 * of_year + 2) / 153;
   const _Bool is_leap = years % 4 == 0 && (years % 100 != 0 || years == 0);
   to->tm_sec = second % 60 == 59 && __VERIFIER_nondet_bool() ? 60 : (int)(second % 60);
   to->tm_min = (int)(second / 60 % 60);
@@ -111,8 +116,10 @@ static struct tm *date_of(time_t time, long east, struct tm *to) {
   add_zone(east, to);
   return to;
 }
-REAL(localtime_r) REAL(gmtime_r) REAL(localtime) REAL(gmtime) REAL(mktime) REAL(timegm)
-struct tm *localtime_r(const time_t *__restrict from, struct tm *__restrict to) {
+REAL(localtime_r)
+REAL(gmtime_r)
+REAL(localtime) REAL(gmtime) REAL(mktime)
+    REAL(timegm) struct tm *localtime_r(const time_t *__restrict from, struct tm *__restrict to) {
   const long east = ANY_ZONE();
   return (void)*from, COMPUTED(localtime_r, (from, to), date_of(*from, east, GUESS_AT(to)));
 }
@@ -124,13 +131,20 @@ struct tm *localtime(const time_t *from) {
   const long east = ANY_ZONE();
   return (void)*from, find_zone(), COMPUTED(localtime, (from), date_of(*from, east, &shared));
 }
-struct tm *gmtime(const time_t *from) { return (void)*from, COMPUTED(gmtime, (from), date_of(*from, 0, &shared)); }
-#define READS_DATE(of)                                                         \
-  ((void)*(of), (void)(of)->tm_year, (void)(of)->tm_mon, (void)(of)->tm_mday,  \
-   (void)(of)->tm_hour, (void)(of)->tm_min, (void)(of)->tm_sec)
+struct tm *gmtime(const time_t *from) {
+  return (void)*from, COMPUTED(gmtime, (from), date_of(*from, 0, &shared));
+}
+#define READS_DATE(of)                                                                             \
+  ((void)*(of), (void)(of)->tm_year, (void)(of)->tm_mon, (void)(of)->tm_mday, (void)(of)->tm_hour, \
+   (void)(of)->tm_min, (void)(of)->tm_sec)
 static time_t seconds(struct tm *from) { return date(from) ? __VERIFIER_nondet_long() : -1; }
-time_t mktime(struct tm *from) { return READS_DATE(from), (void)from->tm_isdst, (void)in_zone(0), find_zone(), COMPUTED(mktime, (from), seconds(GUESS_AT(from))); }
-time_t timegm(struct tm *from) { return READS_DATE(from), COMPUTED(timegm, (from), seconds(GUESS_AT(from))); }
+time_t mktime(struct tm *from) {
+  return READS_DATE(from), (void)from->tm_isdst, (void)in_zone(0), find_zone(),
+         COMPUTED(mktime, (from), seconds(GUESS_AT(from)));
+}
+time_t timegm(struct tm *from) {
+  return READS_DATE(from), COMPUTED(timegm, (from), seconds(GUESS_AT(from)));
+}
 
 /* Writes arbitrary text in the layout of asctime(): "Thu Jan  1 00:00:00 1970\n". */
 static char *print_date(char *to) {
@@ -143,8 +157,8 @@ static char *print_date(char *to) {
   return to;
 }
 /* True if the month, the day and the time of day each print as at most two characters. */
-#define HAS_SHORT_FIELDS(of)                                                   \
-  ((unsigned)(of)->tm_mon < 99 && (unsigned)(of)->tm_mday < 100 &&             \
+#define HAS_SHORT_FIELDS(of)                                       \
+  ((unsigned)(of)->tm_mon < 99 && (unsigned)(of)->tm_mday < 100 && \
    (unsigned)(of)->tm_hour < 100 && (unsigned)(of)->tm_min < 100 && (unsigned)(of)->tm_sec < 100)
 /* The static buffer is large enough for any values of the fields. */
 static char *print_any_date(_Bool has_short_fields) {
@@ -157,11 +171,14 @@ static char *print_any_date(_Bool has_short_fields) {
   text[length] = 0;
   return text;
 }
-REAL(asctime) REAL(ctime) REAL(asctime_r) REAL(ctime_r) REAL(strftime)
-char *asctime(const struct tm *from) { return (void)*from, COMPUTED(asctime, (from), print_any_date(HAS_SHORT_FIELDS(from))); }
+REAL(asctime)
+REAL(ctime) REAL(asctime_r) REAL(ctime_r) REAL(strftime) char *asctime(const struct tm *from) {
+  return (void)*from, COMPUTED(asctime, (from), print_any_date(HAS_SHORT_FIELDS(from)));
+}
 char *ctime(const time_t *from) {
   const long east = ANY_ZONE();
-  return (void)*from, find_zone(), COMPUTED(ctime, (from), date_of(*from, east, &shared) ? print_any_date(1) : 0);
+  return (void)*from, find_zone(),
+         COMPUTED(ctime, (from), date_of(*from, east, &shared) ? print_any_date(1) : 0);
 }
 char *asctime_r(const struct tm *__restrict from, char *__restrict to) {
   return (void)*from, COMPUTED(asctime_r, (from, to), print_date(to));
@@ -190,12 +207,16 @@ static size_t print_any(char *to, size_t size, const struct tm *from) {
 #else
 #define READS_ZONE(of) ((of)->tm_zone ? (void)*(of)->tm_zone : (void)0)
 #endif
-size_t strftime(char *__restrict to, size_t size, const char *__restrict format, const struct tm *__restrict from) {
-  return READS_STRING(format), READS_DATE(from), READS_ZONE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size, from));
+size_t strftime(char *__restrict to, size_t size, const char *__restrict format,
+                const struct tm *__restrict from) {
+  return READS_STRING(format), READS_DATE(from), READS_ZONE(from),
+         COMPUTED(strftime, (to, size, format, from), print_any(to, size, from));
 }
 
-size_t strftime_l(char *__restrict to, size_t size, const char *__restrict format, const struct tm *__restrict from, locale_t l) {
-  return READS_STRING(format), READS_DATE(from), READS_ZONE(from), COMPUTED(strftime, (to, size, format, from), print_any(to, size, from));
+size_t strftime_l(char *__restrict to, size_t size, const char *__restrict format,
+                  const struct tm *__restrict from, locale_t l) {
+  return READS_STRING(format), READS_DATE(from), READS_ZONE(from),
+         COMPUTED(strftime, (to, size, format, from), print_any(to, size, from));
 }
 
 /* Reads a monotonic clock whose previous value is *LAST. */
@@ -216,13 +237,20 @@ int clock_gettime(clockid_t id, struct timespec *to) {
   static struct timespec steady, of_process, raw, coarse, since_boot;
   static _Thread_local struct timespec of_thread;
   switch (id) {
-  case CLOCK_MONOTONIC: return read_steady(&steady, to);
-  case CLOCK_PROCESS_CPUTIME_ID: return read_steady(&of_process, to);
-  case CLOCK_THREAD_CPUTIME_ID: return read_steady(&of_thread, to);
-  case CLOCK_MONOTONIC_RAW: return read_steady(&raw, to);
-  case CLOCK_MONOTONIC_COARSE: return read_steady(&coarse, to);
-  case CLOCK_BOOTTIME: return read_steady(&since_boot, to);
-  default: return read_clock(to);
+  case CLOCK_MONOTONIC:
+    return read_steady(&steady, to);
+  case CLOCK_PROCESS_CPUTIME_ID:
+    return read_steady(&of_process, to);
+  case CLOCK_THREAD_CPUTIME_ID:
+    return read_steady(&of_thread, to);
+  case CLOCK_MONOTONIC_RAW:
+    return read_steady(&raw, to);
+  case CLOCK_MONOTONIC_COARSE:
+    return read_steady(&coarse, to);
+  case CLOCK_BOOTTIME:
+    return read_steady(&since_boot, to);
+  default:
+    return read_clock(to);
   }
 }
 int clock_getres(clockid_t id, struct timespec *to) {
@@ -247,13 +275,16 @@ int nanosleep(const struct timespec *time, struct timespec *left) {
 void tzset(void) { find_zone(); }
 /* Timers send signals (signal.c). timer_create() has no model because it may start threads. */
 FILLS(timer_gettime, timer_t timer, struct itimerspec *to)
-int timer_settime(timer_t timer, int flags, const struct itimerspec *__restrict from, struct itimerspec *__restrict old) {
+int timer_settime(timer_t timer, int flags, const struct itimerspec *__restrict from,
+                  struct itimerspec *__restrict old) {
   (void)*from;
   return __world_old(old), __world_status();
 }
 STATUS(timer_delete, timer_t timer)
 int timer_getoverrun(timer_t timer) { return __world_number(); }
-int clock_getcpuclockid(pid_t process, clockid_t *to) { return __world_bytes(to, sizeof *to), __world_natural(); }
+int clock_getcpuclockid(pid_t process, clockid_t *to) {
+  return __world_bytes(to, sizeof *to), __world_natural();
+}
 READS_FROM(clock_settime, clockid_t id, const struct timespec *from)
 int clock_nanosleep(clockid_t id, int flags, const struct timespec *time, struct timespec *left) {
   (void)*time, __world_took();
@@ -275,8 +306,10 @@ static char *scan_date(const char *text, struct tm *to) {
     length++;
   return (char *)text + __world_within(0, length);
 }
-char *strptime(const char *__restrict text, const char *__restrict format, struct tm *__restrict to) {
+char *strptime(const char *__restrict text, const char *__restrict format,
+               struct tm *__restrict to) {
   BEYOND(1, which_fields_strptime_sets);
-  return READS_STRING(format), COMPUTED(strptime, (text, format, to), scan_date(text, GUESS_AT(to)));
+  return READS_STRING(format),
+         COMPUTED(strptime, (text, format, to), scan_date(text, GUESS_AT(to)));
 }
 #endif

@@ -15,7 +15,8 @@ static size_t length(const wchar_t *s) {
 }
 static int compare(const wchar_t *a, const wchar_t *b, size_t max) {
   for (size_t i = 0;;) {
-    EIGHT_TIMES(if (i == max) return 0; if (a[i] != b[i]) return a[i] < b[i] ? -1 : 1; if (!a[i]) return 0; i++;)
+    EIGHT_TIMES(if (i == max) return 0; if (a[i] != b[i]) return a[i] < b[i] ? -1 : 1;
+                if (!a[i]) return 0; i++;)
   }
 }
 static void copy(wchar_t *to, const wchar_t *from, size_t count) {
@@ -24,9 +25,12 @@ static void copy(wchar_t *to, const wchar_t *from, size_t count) {
 }
 
 size_t wcslen(const wchar_t *s) { return length(s); }
-REAL(wcscmp) REAL(wcsncmp)
-int wcscmp(const wchar_t *a, const wchar_t *b) { return COMPARED(wcscmp, (a, b), compare(a, b, (size_t)-1)); }
-int wcsncmp(const wchar_t *a, const wchar_t *b, size_t max) { return COMPARED(wcsncmp, (a, b, max), compare(a, b, max)); }
+REAL(wcscmp) REAL(wcsncmp) int wcscmp(const wchar_t *a, const wchar_t *b) {
+  return COMPARED(wcscmp, (a, b), compare(a, b, (size_t)-1));
+}
+int wcsncmp(const wchar_t *a, const wchar_t *b, size_t max) {
+  return COMPARED(wcsncmp, (a, b, max), compare(a, b, max));
+}
 wchar_t *wcscpy(wchar_t *__restrict to, const wchar_t *__restrict from) {
   copy(to, from, length(from) + 1);
   return to;
@@ -91,7 +95,9 @@ static size_t transform(wchar_t *to, const wchar_t *from, size_t size) {
     copy(to, from, n < size ? n + 1 : size);
   return n;
 }
-size_t wcsxfrm(wchar_t *__restrict to, const wchar_t *__restrict from, size_t size) { return transform(to, from, size); }
+size_t wcsxfrm(wchar_t *__restrict to, const wchar_t *__restrict from, size_t size) {
+  return transform(to, from, size);
+}
 /* The collation key depends on the locale and is arbitrary. */
 size_t wcsxfrm_l(wchar_t *__restrict to, const wchar_t *__restrict from, size_t size, locale_t l) {
   const long least = (long)length(from);
@@ -126,10 +132,18 @@ static int compare_words(const wchar_t *a, const wchar_t *b, size_t max) {
       return lower(a[i]) < lower(b[i]) ? -1 : lower(a[i]) > lower(b[i]);
   return 0;
 }
-int wcscasecmp_l(const wchar_t *a, const wchar_t *b, locale_t l) { return __world_sign(compare_words(a, b, (size_t)-1)); }
-int wcsncasecmp_l(const wchar_t *a, const wchar_t *b, size_t max, locale_t l) { return __world_sign(compare_words(a, b, max)); }
-int wcscasecmp(const wchar_t *a, const wchar_t *b) { return __world_sign(compare_words(a, b, (size_t)-1)); }
-int wcsncasecmp(const wchar_t *a, const wchar_t *b, size_t max) { return __world_sign(compare_words(a, b, max)); }
+int wcscasecmp_l(const wchar_t *a, const wchar_t *b, locale_t l) {
+  return __world_sign(compare_words(a, b, (size_t)-1));
+}
+int wcsncasecmp_l(const wchar_t *a, const wchar_t *b, size_t max, locale_t l) {
+  return __world_sign(compare_words(a, b, max));
+}
+int wcscasecmp(const wchar_t *a, const wchar_t *b) {
+  return __world_sign(compare_words(a, b, (size_t)-1));
+}
+int wcsncasecmp(const wchar_t *a, const wchar_t *b, size_t max) {
+  return __world_sign(compare_words(a, b, max));
+}
 static size_t span(const wchar_t *s, const wchar_t *set, _Bool inside) {
   size_t n = 0;
   for (; s[n]; n++) {
@@ -196,7 +210,9 @@ wchar_t *wmemchr(const wchar_t *s, wchar_t c, size_t size) {
       return (wchar_t *)s + i;
   return 0;
 }
-static int width_of(wchar_t c) { return c == 0 ? 0 : c < 32 || c == 127 ? -1 : c < 127 ? 1 : (int)__world_within(-1, 2); }
+static int width_of(wchar_t c) {
+  return c == 0 ? 0 : c < 32 || c == 127 ? -1 : c < 127 ? 1 : (int)__world_within(-1, 2);
+}
 int wcwidth(wchar_t c) { return width_of(c); }
 int wcswidth(const wchar_t *s, size_t max) {
   int width = 0;
@@ -218,14 +234,14 @@ static void narrow(const wchar_t *s, char *to) {
   BEYOND(i == max_narrowed - 1, wide_strings_of_127_or_more_characters);
   to[i] = 0;
 }
-#define NUMBER(type, name, read, ...)                                          \
+#define NUMBER(type, name, read, ...)                                               \
   type name(const wchar_t *__restrict s, wchar_t **__restrict end, ##__VA_ARGS__) { \
-    char text[max_narrowed], *after = text;                                    \
-    narrow(s, text);                                                           \
-    const type value = (type)read;                                             \
-    if (end)                                                                   \
-      *end = (wchar_t *)s + (after - text);                                   \
-    return value;                                                              \
+    char text[max_narrowed], *after = text;                                         \
+    narrow(s, text);                                                                \
+    const type value = (type)read;                                                  \
+    if (end)                                                                        \
+      *end = (wchar_t *)s + (after - text);                                         \
+    return value;                                                                   \
   }
 NUMBER(long, wcstol, __world_integer(text, &after, base, LONG_MIN, LONG_MAX), int base)
 NUMBER(long long, wcstoll, __world_integer(text, &after, base, LLONG_MIN, LLONG_MAX), int base)
@@ -275,16 +291,30 @@ size_t __world_encode(char *to, wchar_t c) {
 }
 size_t __ctype_get_mb_cur_max(void) { return (size_t)__world_within(1, 6); }
 int mbsinit(const mbstate_t *state) { return !state || __VERIFIER_nondet_bool(); }
-size_t mbrtowc(wchar_t *__restrict to, const char *__restrict from, size_t size, mbstate_t *__restrict state) {
+size_t mbrtowc(wchar_t *__restrict to, const char *__restrict from, size_t size,
+               mbstate_t *__restrict state) {
   return from ? __world_decode(to, from, size) : 0;
 }
-size_t mbrlen(const char *__restrict from, size_t size, mbstate_t *__restrict state) { return from ? __world_decode(0, from, size) : 0; }
+size_t mbrlen(const char *__restrict from, size_t size, mbstate_t *__restrict state) {
+  return from ? __world_decode(0, from, size) : 0;
+}
 static int short_length(size_t length) { return length == (size_t)-2 ? -1 : (int)length; }
-int mbtowc(wchar_t *__restrict to, const char *__restrict from, size_t size) { return from ? short_length(__world_decode(to, from, size)) : 0; }
-int mblen(const char *from, size_t size) { return from ? short_length(__world_decode(0, from, size)) : 0; }
-size_t wcrtomb(char *__restrict to, wchar_t c, mbstate_t *__restrict state) { return to ? __world_encode(to, c) : 1; }
+int mbtowc(wchar_t *__restrict to, const char *__restrict from, size_t size) {
+  return from ? short_length(__world_decode(to, from, size)) : 0;
+}
+int mblen(const char *from, size_t size) {
+  return from ? short_length(__world_decode(0, from, size)) : 0;
+}
+size_t wcrtomb(char *__restrict to, wchar_t c, mbstate_t *__restrict state) {
+  return to ? __world_encode(to, c) : 1;
+}
 int wctomb(char *to, wchar_t c) { return to ? (int)__world_encode(to, c) : 0; }
-wint_t btowc(int c) { return c >= 0 && c < 128 ? (wint_t)c : c == EOF ? WEOF : __VERIFIER_nondet_bool() ? WEOF : (wint_t)__world_within(128, 0x10ffff); }
+wint_t btowc(int c) {
+  return c >= 0 && c < 128          ? (wint_t)c
+         : c == EOF                 ? WEOF
+         : __VERIFIER_nondet_bool() ? WEOF
+                                    : (wint_t)__world_within(128, 0x10ffff);
+}
 int wctob(wint_t c) { return c < 128 ? (int)c : c == WEOF ? EOF : (int)__world_within(-1, 255); }
 
 /* Multibyte strings. *FROM is advanced, and becomes null after the terminator. */
@@ -330,18 +360,26 @@ static size_t encode_text(char *to, const wchar_t **from, size_t wides, size_t s
     count += length;
   }
 }
-size_t mbstowcs(wchar_t *__restrict to, const char *from, size_t size) { return decode_text(to, &from, any_size, size); }
-size_t mbsrtowcs(wchar_t *__restrict to, const char **__restrict from, size_t size, mbstate_t *__restrict state) {
+size_t mbstowcs(wchar_t *__restrict to, const char *from, size_t size) {
+  return decode_text(to, &from, any_size, size);
+}
+size_t mbsrtowcs(wchar_t *__restrict to, const char **__restrict from, size_t size,
+                 mbstate_t *__restrict state) {
   return decode_text(to, from, any_size, size);
 }
-size_t mbsnrtowcs(wchar_t *__restrict to, const char **__restrict from, size_t bytes, size_t size, mbstate_t *__restrict state) {
+size_t mbsnrtowcs(wchar_t *__restrict to, const char **__restrict from, size_t bytes, size_t size,
+                  mbstate_t *__restrict state) {
   return decode_text(to, from, bytes, size);
 }
-size_t wcstombs(char *__restrict to, const wchar_t *from, size_t size) { return encode_text(to, &from, (size_t)-1, size); }
-size_t wcsrtombs(char *__restrict to, const wchar_t **__restrict from, size_t size, mbstate_t *__restrict state) {
+size_t wcstombs(char *__restrict to, const wchar_t *from, size_t size) {
+  return encode_text(to, &from, (size_t)-1, size);
+}
+size_t wcsrtombs(char *__restrict to, const wchar_t **__restrict from, size_t size,
+                 mbstate_t *__restrict state) {
   return encode_text(to, from, (size_t)-1, size);
 }
-size_t wcsnrtombs(char *__restrict to, const wchar_t **__restrict from, size_t wides, size_t size, mbstate_t *__restrict state) {
+size_t wcsnrtombs(char *__restrict to, const wchar_t **__restrict from, size_t wides, size_t size,
+                  mbstate_t *__restrict state) {
   return encode_text(to, from, wides, size);
 }
 
@@ -366,7 +404,11 @@ static wint_t get(FILE *f) {
 wint_t fgetwc(FILE *f) { return get(f); }
 wint_t getwc(FILE *f) { return get(f); }
 wint_t getwchar(void) { return get(stdin); }
-wint_t ungetwc(wint_t c, FILE *f) { return c < 128 ? __world_unread((int)c, f) == EOF ? WEOF : c : __VERIFIER_nondet_bool() ? WEOF : c; }
+wint_t ungetwc(wint_t c, FILE *f) {
+  return c < 128                    ? __world_unread((int)c, f) == EOF ? WEOF : c
+         : __VERIFIER_nondet_bool() ? WEOF
+                                    : c;
+}
 wchar_t *fgetws(wchar_t *__restrict to, int size, FILE *__restrict f) {
   int count = 0;
   while (count < size - 1) {
@@ -382,7 +424,9 @@ wchar_t *fgetws(wchar_t *__restrict to, int size, FILE *__restrict f) {
   to[count] = 0;
   return to;
 }
-static wint_t put(wint_t c) { return __VERIFIER_nondet_bool() ? (wint_t)__world_fail((int)WEOF) : c; }
+static wint_t put(wint_t c) {
+  return __VERIFIER_nondet_bool() ? (wint_t)__world_fail((int)WEOF) : c;
+}
 wint_t fputwc(wchar_t c, FILE *f) { return put((wint_t)c); }
 wint_t putwc(wchar_t c, FILE *f) { return put((wint_t)c); }
 wint_t putwchar(wchar_t c) { return put((wint_t)c); }
@@ -401,7 +445,9 @@ static int printed(const wchar_t *format) {
 int wprintf(const wchar_t *__restrict format, ...) { return printed(format); }
 int fwprintf(FILE *__restrict f, const wchar_t *__restrict format, ...) { return printed(format); }
 int vwprintf(const wchar_t *__restrict format, va_list list) { return printed(format); }
-int vfwprintf(FILE *__restrict f, const wchar_t *__restrict format, va_list list) { return printed(format); }
+int vfwprintf(FILE *__restrict f, const wchar_t *__restrict format, va_list list) {
+  return printed(format);
+}
 static int print_into(wchar_t *to, size_t size, const wchar_t *format) {
   STORES_NO_COUNT();
   (void)*format;
@@ -428,24 +474,28 @@ static int scan(FILE *file, const wchar_t *wide, va_list list) {
   narrow(wide, format);
   return __world_scan(file, format, list);
 }
-#define SCAN(name, file, ...)                                                        \
-  int name(__VA_ARGS__ const wchar_t *__restrict format, ...) {                \
-    va_list list;                                                              \
-    va_start(list, format);                                                    \
-    const int result = scan(file, format, list);                                     \
-    va_end(list);                                                              \
-    return result;                                                             \
-  }                                                                            \
-  int v##name(__VA_ARGS__ const wchar_t *__restrict format, va_list list) { return scan(file, format, list); }
+#define SCAN(name, file, ...)                                               \
+  int name(__VA_ARGS__ const wchar_t *__restrict format, ...) {             \
+    va_list list;                                                           \
+    va_start(list, format);                                                 \
+    const int result = scan(file, format, list);                            \
+    va_end(list);                                                           \
+    return result;                                                          \
+  }                                                                         \
+  int v##name(__VA_ARGS__ const wchar_t *__restrict format, va_list list) { \
+    return scan(file, format, list);                                        \
+  }
 SCAN(wscanf, stdin, )
-SCAN(fwscanf, f, FILE *__restrict f,)
+SCAN(fwscanf, f, FILE *__restrict f, )
 static int scan_text(const wchar_t *s, const wchar_t *wide, va_list list) {
   char text[max_narrowed], format[max_narrowed];
   narrow(s, text);
   narrow(wide, format);
   return __world_scan_text(text, format, list);
 }
-int vswscanf(const wchar_t *__restrict s, const wchar_t *__restrict format, va_list list) { return scan_text(s, format, list); }
+int vswscanf(const wchar_t *__restrict s, const wchar_t *__restrict format, va_list list) {
+  return scan_text(s, format, list);
+}
 int swscanf(const wchar_t *__restrict s, const wchar_t *__restrict format, ...) {
   va_list list;
   va_start(list, format);
@@ -458,6 +508,8 @@ static size_t print_date(wchar_t *to, size_t size) {
   return length < 0 ? 0 : (size_t)length;
 }
 REAL(wcsftime)
-size_t wcsftime(wchar_t *__restrict to, size_t size, const wchar_t *__restrict format, const struct tm *__restrict from) {
-  return (void)*format, (void)*from, COMPUTED(wcsftime, (to, size, format, from), print_date(to, size));
+size_t wcsftime(wchar_t *__restrict to, size_t size, const wchar_t *__restrict format,
+                const struct tm *__restrict from) {
+  return (void)*format, (void)*from,
+         COMPUTED(wcsftime, (to, size, format, from), print_date(to, size));
 }

@@ -27,7 +27,8 @@ void error(int status, int number, const char *format, ...) {
   if (status)
     exit(status);
 }
-void error_at_line(int status, int number, const char *file, unsigned line, const char *format, ...) {
+void error_at_line(int status, int number, const char *file, unsigned line, const char *format,
+                   ...) {
   check_format(format);
   error_message_count++;
   if (status)

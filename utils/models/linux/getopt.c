@@ -139,12 +139,14 @@ CHECKED_AT_CALL static int option_of(const char *arg, const struct option *names
     if (like && first < 0)
       first = i;
     else if (like)
-      are_several |= names[i].has_arg != names[first].has_arg || names[i].flag != names[first].flag || names[i].val != names[first].val;
+      are_several |= names[i].has_arg != names[first].has_arg ||
+                     names[i].flag != names[first].flag || names[i].val != names[first].val;
   }
   return are_several ? -1 : first;
 }
 
-CHECKED_AT_CALL static int any(int count, char *const *argv, const char *letters, const struct option *names, int *which) {
+CHECKED_AT_CALL static int any(int count, char *const *argv, const char *letters,
+                               const struct option *names, int *which) {
   optarg = 0;
   optopt = last_invalid;
   if (optind == 0)
@@ -163,7 +165,8 @@ CHECKED_AT_CALL static int any(int count, char *const *argv, const char *letters
     return '?';
   while (*arg && *arg != '=')
     arg++;
-  if (*arg ? names[i].has_arg == no_argument : names[i].has_arg == required_argument && optind >= count) {
+  if (*arg ? names[i].has_arg == no_argument
+           : names[i].has_arg == required_argument && optind >= count) {
     last_invalid = optopt = names[i].val;
     return !*arg && *letters == ':' ? ':' : '?';
   }
@@ -182,10 +185,12 @@ CHECKED_AT_CALL static int any(int count, char *const *argv, const char *letters
 int getopt(int count, char *const *argv, const char *letters) {
   return (void)*letters, (void)argv[count], any(count, argv, letters, 0, 0);
 }
-int getopt_long(int count, char *const *argv, const char *letters, const struct option *names, int *which) {
+int getopt_long(int count, char *const *argv, const char *letters, const struct option *names,
+                int *which) {
   return (void)*letters, (void)argv[count], any(count, argv, letters, names, which);
 }
-int getopt_long_only(int count, char *const *argv, const char *letters, const struct option *names, int *which) {
+int getopt_long_only(int count, char *const *argv, const char *letters, const struct option *names,
+                     int *which) {
   BEYOND(count > 1, long_options_with_one_dash);
   return (void)*letters, (void)argv[count], any(count, argv, letters, names, which);
 }

@@ -2,7 +2,9 @@
 #include "models.h"
 #include <mntent.h>
 
-FILE *setmntent(const char *path, const char *mode) { return READS_STRING(path), READS_STRING(mode), __world_stream(path, mode); }
+FILE *setmntent(const char *path, const char *mode) {
+  return READS_STRING(path), READS_STRING(mode), __world_stream(path, mode);
+}
 int endmntent(FILE *f) {
   if (f)
     __world_stream_ends(f);
@@ -16,7 +18,12 @@ static struct mntent *entry(FILE *f, struct mntent *to, char *strings, size_t si
     return 0;
   for (int i = 0; i < 4; i++)
     __world_text(strings + i * capacity, capacity);
-  *to = (struct mntent){strings, strings + capacity, strings + 2 * capacity, strings + 3 * capacity, __VERIFIER_nondet_int(), __VERIFIER_nondet_int()};
+  *to = (struct mntent){strings,
+                        strings + capacity,
+                        strings + 2 * capacity,
+                        strings + 3 * capacity,
+                        __VERIFIER_nondet_int(),
+                        __VERIFIER_nondet_int()};
   return to;
 }
 struct mntent *getmntent(FILE *f) {
@@ -24,11 +31,13 @@ struct mntent *getmntent(FILE *f) {
   static char strings[4 * 4096];
   return entry(f, &now, strings, sizeof strings);
 }
-struct mntent *getmntent_r(FILE *__restrict f, struct mntent *__restrict to, char *__restrict strings, int size) {
+struct mntent *getmntent_r(FILE *__restrict f, struct mntent *__restrict to,
+                           char *__restrict strings, int size) {
   return entry(f, to, strings, (size_t)size);
 }
 int addmntent(FILE *__restrict f, const struct mntent *__restrict new) {
-  READS_STRING(new->mnt_fsname), READS_STRING(new->mnt_dir), READS_STRING(new->mnt_type), READS_STRING(new->mnt_opts);
+  READS_STRING(new->mnt_fsname), READS_STRING(new->mnt_dir), READS_STRING(new->mnt_type),
+      READS_STRING(new->mnt_opts);
   return (void)*(char *)f, __VERIFIER_nondet_bool();
 }
 /* Finds WORD, optionally followed by `=VALUE`, in the comma-separated options. */

@@ -13,7 +13,10 @@ static int open_two(int *ours, int *theirs, char *name) {
     __world_text(name, 32);
   return 0;
 }
-int openpty(int *ours, int *theirs, char *name, const struct termios *how, const struct winsize *size) { return open_two(ours, theirs, name); }
+int openpty(int *ours, int *theirs, char *name, const struct termios *how,
+            const struct winsize *size) {
+  return open_two(ours, theirs, name);
+}
 pid_t forkpty(int *ours, char *name, const struct termios *how, const struct winsize *size) {
   int theirs;
   return open_two(ours, &theirs, name) ? -1 : __world_child();

@@ -34,7 +34,9 @@ static int events(struct epoll_event *to, int max) {
   return count;
 }
 int epoll_wait(int set, struct epoll_event *to, int max, int time) { return events(to, max); }
-int epoll_pwait(int set, struct epoll_event *to, int max, int time, const sigset_t *mask) { return events(to, max); }
+int epoll_pwait(int set, struct epoll_event *to, int max, int time, const sigset_t *mask) {
+  return events(to, max);
+}
 
 DESCRIPTOR(eventfd, unsigned first, int flags)
 int eventfd_read(int file, eventfd_t *to) {
@@ -44,7 +46,9 @@ int eventfd_read(int file, eventfd_t *to) {
 STATUS(eventfd_write, int file, eventfd_t value)
 DESCRIPTOR(inotify_init, void)
 DESCRIPTOR(inotify_init1, int flags)
-int inotify_add_watch(int file, const char *path, uint32_t mask) { return READS_STRING(path), __world_number(); }
+int inotify_add_watch(int file, const char *path, uint32_t mask) {
+  return READS_STRING(path), __world_number();
+}
 STATUS(inotify_rm_watch, int file, int watch)
 DESCRIPTOR(signalfd, int file, const sigset_t *mask, int flags)
 DESCRIPTOR(timerfd_create, clockid_t clock, int flags)

@@ -24,30 +24,37 @@ int uname(struct utsname *to) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
   __world_bytes(to, sizeof *to);
-  to->sysname[sizeof to->sysname - 1] = to->nodename[sizeof to->nodename - 1] = to->release[sizeof to->release - 1] = 0;
+  to->sysname[sizeof to->sysname - 1] = to->nodename[sizeof to->nodename - 1] =
+      to->release[sizeof to->release - 1] = 0;
   to->version[sizeof to->version - 1] = to->machine[sizeof to->machine - 1] = 0;
   return 0;
 }
 /* Like FILLS, but the member UNIT, a block or unit size, is positive. */
-#define MEASURES(name, unit, ...)                                              \
-  int name(__VA_ARGS__) {                                                      \
-    if (__VERIFIER_nondet_bool())                                              \
-      return __world_fail(-1);                                                 \
-    __world_bytes(to, sizeof *to);                                             \
-    if (to->unit <= 0)                                                         \
-      to->unit = 1;                                                            \
-    return 0;                                                                  \
+#define MEASURES(name, unit, ...)  \
+  int name(__VA_ARGS__) {          \
+    if (__VERIFIER_nondet_bool())  \
+      return __world_fail(-1);     \
+    __world_bytes(to, sizeof *to); \
+    if (to->unit <= 0)             \
+      to->unit = 1;                \
+    return 0;                      \
   }
-static MEASURES(measure, f_frsize, struct statvfs *to)
-static MEASURES(measure_blocks, f_bsize, struct statfs *to)
-int statvfs(const char *__restrict path, struct statvfs *__restrict to) { return READS_STRING(path), measure(to); }
+static MEASURES(measure, f_frsize, struct statvfs *to) static MEASURES(
+    measure_blocks, f_bsize, struct statfs *to) int statvfs(const char *__restrict path,
+                                                            struct statvfs *__restrict to) {
+  return READS_STRING(path), measure(to);
+}
 int fstatvfs(int file, struct statvfs *to) { return measure(to); }
 int statfs(const char *path, struct statfs *to) { return READS_STRING(path), measure_blocks(to); }
 int fstatfs(int file, struct statfs *to) { return measure_blocks(to); }
 #ifdef __WORLD_LARGE
-int statvfs64(const char *__restrict path, struct statvfs64 *__restrict to) { return READS_STRING(path), measure((struct statvfs *)to); }
+int statvfs64(const char *__restrict path, struct statvfs64 *__restrict to) {
+  return READS_STRING(path), measure((struct statvfs *)to);
+}
 int fstatvfs64(int file, struct statvfs64 *to) { return measure((struct statvfs *)to); }
-int statfs64(const char *path, struct statfs64 *to) { return READS_STRING(path), measure_blocks((struct statfs *)to); }
+int statfs64(const char *path, struct statfs64 *to) {
+  return READS_STRING(path), measure_blocks((struct statfs *)to);
+}
 int fstatfs64(int file, struct statfs64 *to) { return measure_blocks((struct statfs *)to); }
 #endif
 MEASURES(sysinfo, mem_unit, struct sysinfo *to)
@@ -73,14 +80,28 @@ static ssize_t send_file(off_t *at, size_t size) {
   return sent;
 }
 ssize_t sendfile(int to, int from, off_t *at, size_t size) { return send_file(at, size); }
-ssize_t sendfile64(int to, int from, __off64_t *at, size_t size) { return send_file((off_t *)at, size); }
+ssize_t sendfile64(int to, int from, __off64_t *at, size_t size) {
+  return send_file((off_t *)at, size);
+}
 /* With a SIZE of 0, the result is the required size. */
-static ssize_t attribute(void *to, size_t size) { return size ? __world_take(to, size) : __world_number(); }
-ssize_t getxattr(const char *path, const char *name, void *to, size_t size) { return READS_STRING(path), READS_STRING(name), attribute(to, size); }
-ssize_t lgetxattr(const char *path, const char *name, void *to, size_t size) { return READS_STRING(path), READS_STRING(name), attribute(to, size); }
-ssize_t fgetxattr(int file, const char *name, void *to, size_t size) { return READS_STRING(name), attribute(to, size); }
-ssize_t listxattr(const char *path, char *to, size_t size) { return READS_STRING(path), attribute(to, size); }
-ssize_t llistxattr(const char *path, char *to, size_t size) { return READS_STRING(path), attribute(to, size); }
+static ssize_t attribute(void *to, size_t size) {
+  return size ? __world_take(to, size) : __world_number();
+}
+ssize_t getxattr(const char *path, const char *name, void *to, size_t size) {
+  return READS_STRING(path), READS_STRING(name), attribute(to, size);
+}
+ssize_t lgetxattr(const char *path, const char *name, void *to, size_t size) {
+  return READS_STRING(path), READS_STRING(name), attribute(to, size);
+}
+ssize_t fgetxattr(int file, const char *name, void *to, size_t size) {
+  return READS_STRING(name), attribute(to, size);
+}
+ssize_t listxattr(const char *path, char *to, size_t size) {
+  return READS_STRING(path), attribute(to, size);
+}
+ssize_t llistxattr(const char *path, char *to, size_t size) {
+  return READS_STRING(path), attribute(to, size);
+}
 ssize_t flistxattr(int file, char *to, size_t size) { return attribute(to, size); }
 ON_PATH(setxattr, const char *name, const void *from, size_t size, int flags)
 ON_PATH(lsetxattr, const char *name, const void *from, size_t size, int flags)
@@ -88,7 +109,8 @@ STATUS(fsetxattr, int file, const char *name, const void *from, size_t size, int
 ON_PATH(removexattr, const char *name)
 ON_PATH(lremovexattr, const char *name)
 STATUS(fremovexattr, int file, const char *name)
-STATUS(mount, const char *from, const char *to, const char *kind, unsigned long flags, const void *more)
+STATUS(mount, const char *from, const char *to, const char *kind, unsigned long flags,
+       const void *more)
 ON_PATH(umount)
 ON_PATH(umount2, int flags)
 unsigned long getauxval(unsigned long kind) { return (unsigned long)__VERIFIER_nondet_long(); }
@@ -107,7 +129,9 @@ int sched_getscheduler(pid_t process) { return __world_number(); }
 FILLS(sched_getparam, pid_t process, struct sched_param *to)
 READS_FROM(sched_setparam, pid_t process, const struct sched_param *from)
 int sched_getcpu(void) { return __world_number(); }
-int __sched_cpucount(size_t size, const cpu_set_t *set) { return (void)*set, (int)__world_within(0, (long)size * 8); }
+int __sched_cpucount(size_t size, const cpu_set_t *set) {
+  return (void)*set, (int)__world_within(0, (long)size * 8);
+}
 STATUS(sched_rr_get_interval, pid_t process, struct timespec *to)
 cpu_set_t *__sched_cpualloc(size_t count) { return __world_block((count + 63) / 64 * 8); }
 void __sched_cpufree(cpu_set_t *set) {}
@@ -126,7 +150,13 @@ int prctl(int what, ...) {
   case PR_SET_NAME:
     READS_STRING(va_arg(list, const char *));
     break;
-  case PR_GET_PDEATHSIG: case PR_GET_UNALIGN: case PR_GET_FPEMU: case PR_GET_FPEXC: case PR_GET_ENDIAN: case PR_GET_TSC: case PR_GET_CHILD_SUBREAPER:
+  case PR_GET_PDEATHSIG:
+  case PR_GET_UNALIGN:
+  case PR_GET_FPEMU:
+  case PR_GET_FPEXC:
+  case PR_GET_ENDIAN:
+  case PR_GET_TSC:
+  case PR_GET_CHILD_SUBREAPER:
     *va_arg(list, int *) = __VERIFIER_nondet_int();
     break;
   }
@@ -146,10 +176,15 @@ int adjtimex(struct timex *to) { return (void)to->modes, steer_clock(to); }
 int ntp_adjtime(struct timex *to) { return (void)to->modes, steer_clock(to); }
 
 /* Device numbers. */
-unsigned gnu_dev_major(dev_t device) { return (unsigned)((device >> 8 & 0xfff) | (device >> 32 & ~0xfffu)); }
-unsigned gnu_dev_minor(dev_t device) { return (unsigned)((device & 0xff) | (device >> 12 & ~0xffu)); }
+unsigned gnu_dev_major(dev_t device) {
+  return (unsigned)((device >> 8 & 0xfff) | (device >> 32 & ~0xfffu));
+}
+unsigned gnu_dev_minor(dev_t device) {
+  return (unsigned)((device & 0xff) | (device >> 12 & ~0xffu));
+}
 dev_t gnu_dev_makedev(unsigned major, unsigned minor) {
-  return (dev_t)(major & 0xfff) << 8 | (dev_t)(major & ~0xfffu) << 32 | (minor & 0xff) | (dev_t)(minor & ~0xffu) << 12;
+  return (dev_t)(major & 0xfff) << 8 | (dev_t)(major & ~0xfffu) << 32 | (minor & 0xff) |
+         (dev_t)(minor & ~0xffu) << 12;
 }
 
 /* Backtraces. */
@@ -192,4 +227,6 @@ int klogctl(int what, char *to, int size) {
   __world_bytes(to, (size_t)length);
   return length;
 }
-long ulimit(int what, ...) { return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_natural(); }
+long ulimit(int what, ...) {
+  return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_natural();
+}

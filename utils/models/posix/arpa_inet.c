@@ -8,7 +8,9 @@
 #undef ntohl
 #if __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__
 static uint16_t swap16(uint16_t n) { return (uint16_t)(n << 8 | n >> 8); }
-static uint32_t swap32(uint32_t n) { return n << 24 | (n & 0xff00) << 8 | (n >> 8 & 0xff00) | n >> 24; }
+static uint32_t swap32(uint32_t n) {
+  return n << 24 | (n & 0xff00) << 8 | (n >> 8 & 0xff00) | n >> 24;
+}
 #else
 static uint16_t swap16(uint16_t n) { return n; }
 static uint32_t swap32(uint32_t n) { return n; }
@@ -18,8 +20,9 @@ uint16_t ntohs(uint16_t n) { return swap16(n); }
 uint32_t htonl(uint32_t n) { return swap32(n); }
 uint32_t ntohl(uint32_t n) { return swap32(n); }
 
-REAL(inet_ntoa) REAL(inet_pton) REAL(inet_ntop)
-static _Bool is_digit(char c) { return c >= '0' && c <= '9'; }
+REAL(inet_ntoa) REAL(inet_pton) REAL(inet_ntop) static _Bool is_digit(char c) {
+  return c >= '0' && c <= '9';
+}
 /* Parses up to four numbers in C syntax. The last one fills the remaining bytes. */
 static _Bool read_address(const char *s, struct in_addr *to) {
   const int before = errno;
@@ -59,7 +62,9 @@ static char *print_address(void) {
   __world_bytes(text, sizeof text - 1);
   return text;
 }
-char *inet_ntoa(struct in_addr address) { return (void)address, COMPUTED(inet_ntoa, (address), print_address()); }
+char *inet_ntoa(struct in_addr address) {
+  return (void)address, COMPUTED(inet_ntoa, (address), print_address());
+}
 /* Parses four decimal numbers without leading zeros. */
 static _Bool read_four(const char *s, unsigned char *to) {
   unsigned char all[4];
@@ -98,16 +103,27 @@ static const char *print_any_address(char *to, socklen_t size) {
     __world_fail(0);
     return 0;
   }
-  const size_t length = (size_t)__world_within(1, size > INET6_ADDRSTRLEN ? INET6_ADDRSTRLEN - 1 : (long)size - 1);
+  const size_t length =
+      (size_t)__world_within(1, size > INET6_ADDRSTRLEN ? INET6_ADDRSTRLEN - 1 : (long)size - 1);
   __world_bytes(to, length);
   to[length] = 0;
   return to;
 }
-const char *inet_ntop(int family, const void *__restrict address, char *__restrict to, socklen_t size) {
-  return (void)family, (void)address, COMPUTED(inet_ntop, (family, address, to, size), print_any_address(to, size));
+const char *inet_ntop(int family, const void *__restrict address, char *__restrict to,
+                      socklen_t size) {
+  return (void)family, (void)address,
+         COMPUTED(inet_ntop, (family, address, to, size), print_any_address(to, size));
 }
-REAL(inet_network) REAL(inet_makeaddr) REAL(inet_lnaof) REAL(inet_netof)
-in_addr_t inet_network(const char *text) { return READS_STRING(text), COMPUTED(inet_network, (text), __VERIFIER_nondet_uint()); }
-struct in_addr inet_makeaddr(in_addr_t net, in_addr_t host) { return COMPUTED(inet_makeaddr, (net, host), (struct in_addr){__VERIFIER_nondet_uint()}); }
-in_addr_t inet_lnaof(struct in_addr of) { return COMPUTED(inet_lnaof, (of), __VERIFIER_nondet_uint()); }
-in_addr_t inet_netof(struct in_addr of) { return COMPUTED(inet_netof, (of), __VERIFIER_nondet_uint()); }
+REAL(inet_network)
+REAL(inet_makeaddr) REAL(inet_lnaof) REAL(inet_netof) in_addr_t inet_network(const char *text) {
+  return READS_STRING(text), COMPUTED(inet_network, (text), __VERIFIER_nondet_uint());
+}
+struct in_addr inet_makeaddr(in_addr_t net, in_addr_t host) {
+  return COMPUTED(inet_makeaddr, (net, host), (struct in_addr){__VERIFIER_nondet_uint()});
+}
+in_addr_t inet_lnaof(struct in_addr of) {
+  return COMPUTED(inet_lnaof, (of), __VERIFIER_nondet_uint());
+}
+in_addr_t inet_netof(struct in_addr of) {
+  return COMPUTED(inet_netof, (of), __VERIFIER_nondet_uint());
+}

@@ -10,7 +10,8 @@ struct directory {
 };
 
 static DIR *open_directory(void) {
-  struct directory *f = __VERIFIER_nondet_bool() ? __world_nothing() : malloc(sizeof(struct directory));
+  struct directory *f =
+      __VERIFIER_nondet_bool() ? __world_nothing() : malloc(sizeof(struct directory));
   __world_has_gaps = 1;
   if (f)
     f->file = 0;
@@ -55,7 +56,8 @@ int dirfd(DIR *d) {
 long telldir(DIR *d) { return (void)*(char *)d, __world_natural(); }
 void seekdir(DIR *d, long at) { (void)*(char *)d; }
 /* The caller must free the entries and the array. */
-static int scan(const char *path, struct dirent ***to, int (*is_kept)(const struct dirent *), int (*compare)(const struct dirent **, const struct dirent **)) {
+static int scan(const char *path, struct dirent ***to, int (*is_kept)(const struct dirent *),
+                int (*compare)(const struct dirent **, const struct dirent **)) {
   BEYOND(1, the_size_of_the_entries_from_scandir);
   READS_STRING(path);
   if (__VERIFIER_nondet_bool())
@@ -73,14 +75,17 @@ static int scan(const char *path, struct dirent ***to, int (*is_kept)(const stru
     }
     all = more;
     int i = count++;
-    for (; i > 0 && compare && compare((const struct dirent **)&all[i - 1], (const struct dirent **)&entry) > 0; i--)
+    for (; i > 0 && compare &&
+           compare((const struct dirent **)&all[i - 1], (const struct dirent **)&entry) > 0;
+         i--)
       all[i] = all[i - 1];
     all[i] = entry;
   }
   *to = all;
   return count;
 }
-int scandir(const char *__restrict path, struct dirent ***__restrict to, int (*is_kept)(const struct dirent *),
+int scandir(const char *__restrict path, struct dirent ***__restrict to,
+            int (*is_kept)(const struct dirent *),
             int (*compare)(const struct dirent **, const struct dirent **)) {
   return scan(path, to, is_kept, compare);
 }
@@ -89,18 +94,30 @@ static int compare_names(const char *x, const char *y) {
     ;
   return (unsigned char)*x - (unsigned char)*y;
 }
-int alphasort(const struct dirent **a, const struct dirent **b) { return compare_names((*a)->d_name, (*b)->d_name); }
+int alphasort(const struct dirent **a, const struct dirent **b) {
+  return compare_names((*a)->d_name, (*b)->d_name);
+}
 /* The order of different names is nondeterministic; glibc compares digits numerically. */
-static int compare_versions(const char *x, const char *y) { return compare_names(x, y) ? __world_sign(__VERIFIER_nondet_bool() ? -1 : 1) : 0; }
-int versionsort(const struct dirent **a, const struct dirent **b) { return compare_versions((*a)->d_name, (*b)->d_name); }
+static int compare_versions(const char *x, const char *y) {
+  return compare_names(x, y) ? __world_sign(__VERIFIER_nondet_bool() ? -1 : 1) : 0;
+}
+int versionsort(const struct dirent **a, const struct dirent **b) {
+  return compare_versions((*a)->d_name, (*b)->d_name);
+}
 #ifdef __WORLD_LARGE
 struct dirent64 *readdir64(DIR *d) { return (struct dirent64 *)next(d); }
-int scandir64(const char *__restrict path, struct dirent64 ***__restrict to, int (*is_kept)(const struct dirent64 *),
+int scandir64(const char *__restrict path, struct dirent64 ***__restrict to,
+              int (*is_kept)(const struct dirent64 *),
               int (*compare)(const struct dirent64 **, const struct dirent64 **)) {
-  return scan(path, (struct dirent ***)to, (int (*)(const struct dirent *))is_kept, (int (*)(const struct dirent **, const struct dirent **))compare);
+  return scan(path, (struct dirent ***)to, (int (*)(const struct dirent *))is_kept,
+              (int (*)(const struct dirent **, const struct dirent **))compare);
 }
-int alphasort64(const struct dirent64 **a, const struct dirent64 **b) { return compare_names((*a)->d_name, (*b)->d_name); }
-int versionsort64(const struct dirent64 **a, const struct dirent64 **b) { return compare_versions((*a)->d_name, (*b)->d_name); }
+int alphasort64(const struct dirent64 **a, const struct dirent64 **b) {
+  return compare_names((*a)->d_name, (*b)->d_name);
+}
+int versionsort64(const struct dirent64 **a, const struct dirent64 **b) {
+  return compare_versions((*a)->d_name, (*b)->d_name);
+}
 #endif
 void rewinddir(DIR *d) { (void)*(char *)d; }
 int closedir(DIR *d) {

@@ -30,19 +30,21 @@ static int control(int file, int command, va_list list) {
   __world_has_gaps |= command == F_DUPFD || command == F_DUPFD_CLOEXEC;
   return command == F_DUPFD || command == F_DUPFD_CLOEXEC ? __world_descriptor() : __world_number();
 }
-#define CONTROLS(name)                                                         \
-  int name(int file, int command, ...) {                                       \
-    va_list list;                                                              \
-    va_start(list, command);                                                   \
-    const int result = control(file, command, list);                           \
-    va_end(list);                                                              \
-    return result;                                                             \
+#define CONTROLS(name)                               \
+  int name(int file, int command, ...) {             \
+    va_list list;                                    \
+    va_start(list, command);                         \
+    const int result = control(file, command, list); \
+    va_end(list);                                    \
+    return result;                                   \
   }
 CONTROLS(fcntl)
 CONTROLS(fcntl64)
 int __open64_2(const char *path, int flags) { return open_file(path, flags); }
 int __openat64_2(int directory, const char *path, int flags) { return open_file(path, flags); }
-int posix_fadvise64(int file, __off64_t offset, __off64_t size, int advice) { return __world_natural(); }
+int posix_fadvise64(int file, __off64_t offset, __off64_t size, int advice) {
+  return __world_natural();
+}
 int posix_fallocate64(int file, __off64_t offset, __off64_t size) { return __world_natural(); }
 STATUS(fallocate64, int file, int mode, __off64_t offset, __off64_t size)
 STATUS(sync_file_range, int file, __off64_t offset, __off64_t size, unsigned flags)
@@ -52,7 +54,8 @@ int __openat_2(int directory, const char *path, int flags) { return open_file(pa
 int posix_fadvise(int file, off_t offset, off_t size, int advice) { return __world_natural(); }
 int posix_fallocate(int file, off_t offset, off_t size) { return __world_natural(); }
 STATUS(fallocate, int file, int mode, off_t offset, off_t size)
-ssize_t splice(int from, __off64_t *from_at, int to, __off64_t *to_at, size_t size, unsigned flags) {
+ssize_t splice(int from, __off64_t *from_at, int to, __off64_t *to_at, size_t size,
+               unsigned flags) {
   return __world_old(from_at), __world_old(to_at), __world_count(size);
 }
 ssize_t tee(int from, int to, size_t size, unsigned flags) { return __world_count(size); }

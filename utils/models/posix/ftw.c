@@ -31,11 +31,13 @@ int ftw(const char *path, int (*call)(const char *, const struct stat *, int), i
   return __world_status();
 }
 #ifdef __USE_XOPEN_EXTENDED
-int nftw(const char *path, int (*call)(const char *, const struct stat *, int, struct FTW *), int max, int flags) {
+int nftw(const char *path, int (*call)(const char *, const struct stat *, int, struct FTW *),
+         int max, int flags) {
   READS_STRING(path);
   while (__VERIFIER_nondet_bool()) {
     const long end = find_file();
-    struct FTW at = {.base = (int)__world_within(0, end - 1), .level = (int)__world_within(0, 2048)};
+    struct FTW at = {.base = (int)__world_within(0, end - 1),
+                     .level = (int)__world_within(0, 2048)};
     const int result = call(name, &status, (int)__world_within(FTW_F, FTW_SLN), &at);
     if (result)
       return result;

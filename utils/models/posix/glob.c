@@ -18,7 +18,8 @@ static int find(const char *pattern, int flags, glob_t *to) {
   GUESSES(0);
 #endif
   do {
-    char **all = realloc(to->gl_pathv, (to->gl_offs + to->gl_pathc + 2) * sizeof *all), *path = NEW_PATH();
+    char **all = realloc(to->gl_pathv, (to->gl_offs + to->gl_pathc + 2) * sizeof *all),
+         *path = NEW_PATH();
     if (all)
       to->gl_pathv = all;
     if (!all || !path) {
@@ -32,7 +33,8 @@ static int find(const char *pattern, int flags, glob_t *to) {
   } while (__VERIFIER_nondet_bool());
   return 0;
 }
-int glob(const char *__restrict pattern, int flags, int (*failed)(const char *, int), glob_t *__restrict to) {
+int glob(const char *__restrict pattern, int flags, int (*failed)(const char *, int),
+         glob_t *__restrict to) {
   BEYOND(failed, the_error_callback_of_glob);
   return find(pattern, flags, to);
 }
@@ -44,7 +46,8 @@ static void release(glob_t *g) {
 }
 void globfree(glob_t *g) { release(g); }
 #ifdef __WORLD_LARGE
-int glob64(const char *__restrict pattern, int flags, int (*failed)(const char *, int), glob64_t *__restrict to) {
+int glob64(const char *__restrict pattern, int flags, int (*failed)(const char *, int),
+           glob64_t *__restrict to) {
   BEYOND(failed, the_error_callback_of_glob);
   return find(pattern, flags, (glob_t *)to);
 }

@@ -12,10 +12,19 @@
 
 char *gettext(const char *text) { return READS_STRING(text), (char *)text; }
 char *dgettext(const char *domain, const char *text) { return READS_STRING(text), (char *)text; }
-char *dcgettext(const char *domain, const char *text, int category) { return READS_STRING(text), (char *)text; }
-char *ngettext(const char *one, const char *many, unsigned long n) { return (char *)(n == 1 ? one : many); }
-char *dngettext(const char *domain, const char *one, const char *many, unsigned long n) { return (char *)(n == 1 ? one : many); }
-char *dcngettext(const char *domain, const char *one, const char *many, unsigned long n, int category) { return (char *)(n == 1 ? one : many); }
+char *dcgettext(const char *domain, const char *text, int category) {
+  return READS_STRING(text), (char *)text;
+}
+char *ngettext(const char *one, const char *many, unsigned long n) {
+  return (char *)(n == 1 ? one : many);
+}
+char *dngettext(const char *domain, const char *one, const char *many, unsigned long n) {
+  return (char *)(n == 1 ? one : many);
+}
+char *dcngettext(const char *domain, const char *one, const char *many, unsigned long n,
+                 int category) {
+  return (char *)(n == 1 ? one : many);
+}
 static char *kept(const char *name) {
   static char text[256] = "messages";
   if (!name)
@@ -38,7 +47,10 @@ char *nl_langinfo_l(nl_item item, locale_t l) { return word(); }
 
 /* catgets() returns the caller's default or an arbitrary message. */
 static char catalogue;
-nl_catd catopen(const char *name, int flags) { return READS_STRING(name), __VERIFIER_nondet_bool() ? (nl_catd)(long)__world_fail(-1) : (nl_catd)&catalogue; }
+nl_catd catopen(const char *name, int flags) {
+  return READS_STRING(name),
+         __VERIFIER_nondet_bool() ? (nl_catd)(long)__world_fail(-1) : (nl_catd)&catalogue;
+}
 char *catgets(nl_catd from, int set, int number, const char *otherwise) {
   return __VERIFIER_nondet_bool() ? word() : (char *)otherwise;
 }

@@ -5,17 +5,27 @@
 mqd_t mq_open(const char *name, int flags, ...) { return READS_STRING(name), __world_descriptor(); }
 STATUS(mq_close, mqd_t queue)
 int mq_unlink(const char *name) { return READS_STRING(name), __world_status(); }
-static int send(const char *from, size_t size) { return __world_reads(from, size), __world_took(), __world_status(); }
-int mq_send(mqd_t queue, const char *from, size_t size, unsigned priority) { return send(from, size); }
-int mq_timedsend(mqd_t queue, const char *from, size_t size, unsigned priority, const struct timespec *until) { return (void)*until, send(from, size); }
+static int send(const char *from, size_t size) {
+  return __world_reads(from, size), __world_took(), __world_status();
+}
+int mq_send(mqd_t queue, const char *from, size_t size, unsigned priority) {
+  return send(from, size);
+}
+int mq_timedsend(mqd_t queue, const char *from, size_t size, unsigned priority,
+                 const struct timespec *until) {
+  return (void)*until, send(from, size);
+}
 static ssize_t receive(char *to, size_t size, unsigned *priority) {
   const ssize_t got = __world_take(to, size);
   if (got >= 0 && priority)
     *priority = (unsigned)__world_within(0, 32767);
   return got;
 }
-ssize_t mq_receive(mqd_t queue, char *to, size_t size, unsigned *priority) { return receive(to, size, priority); }
-ssize_t mq_timedreceive(mqd_t queue, char *__restrict to, size_t size, unsigned *__restrict priority, const struct timespec *__restrict until) {
+ssize_t mq_receive(mqd_t queue, char *to, size_t size, unsigned *priority) {
+  return receive(to, size, priority);
+}
+ssize_t mq_timedreceive(mqd_t queue, char *__restrict to, size_t size,
+                        unsigned *__restrict priority, const struct timespec *__restrict until) {
   return (void)*until, receive(to, size, priority);
 }
 static int get_attributes(struct mq_attr *to) {
@@ -23,9 +33,12 @@ static int get_attributes(struct mq_attr *to) {
     return __world_fail(-1);
   if (to) {
     __world_bytes(to, sizeof *to);
-    to->mq_maxmsg = __world_within(1, 65536), to->mq_msgsize = __world_within(1, 1 << 24), to->mq_curmsgs = __world_within(0, to->mq_maxmsg);
+    to->mq_maxmsg = __world_within(1, 65536), to->mq_msgsize = __world_within(1, 1 << 24),
+    to->mq_curmsgs = __world_within(0, to->mq_maxmsg);
   }
   return 0;
 }
 int mq_getattr(mqd_t queue, struct mq_attr *to) { return get_attributes(to); }
-int mq_setattr(mqd_t queue, const struct mq_attr *__restrict from, struct mq_attr *__restrict old) { return (void)*from, get_attributes(old); }
+int mq_setattr(mqd_t queue, const struct mq_attr *__restrict from, struct mq_attr *__restrict old) {
+  return (void)*from, get_attributes(old);
+}

@@ -11,7 +11,8 @@ static char *name(void) {
   return text;
 }
 
-int getaddrinfo(const char *__restrict host, const char *__restrict service, const struct addrinfo *__restrict hints, struct addrinfo **__restrict to) {
+int getaddrinfo(const char *__restrict host, const char *__restrict service,
+                const struct addrinfo *__restrict hints, struct addrinfo **__restrict to) {
   if (host)
     READS_STRING(host);
   if (service)
@@ -22,7 +23,9 @@ int getaddrinfo(const char *__restrict host, const char *__restrict service, con
     if (!a)
       break;
     *a = (struct addrinfo){.ai_next = first, .ai_addr = (struct sockaddr *)(a + 1)};
-    a->ai_family = hints && hints->ai_family ? hints->ai_family : __VERIFIER_nondet_bool() ? AF_INET : AF_INET6;
+    a->ai_family = hints && hints->ai_family  ? hints->ai_family
+                   : __VERIFIER_nondet_bool() ? AF_INET
+                                              : AF_INET6;
     a->ai_socktype = hints && hints->ai_socktype ? hints->ai_socktype : (int)__world_within(1, 3);
     a->ai_protocol = __world_natural();
     a->ai_addrlen = a->ai_family == AF_INET ? 16 : 28;
@@ -55,8 +58,9 @@ static char *message(void) {
   __world_text(words, sizeof words);
   return words;
 }
-REAL(gai_strerror) REAL(hstrerror)
-const char *gai_strerror(int error) { return COMPUTED(gai_strerror, (error), message()); }
+REAL(gai_strerror) REAL(hstrerror) const char *gai_strerror(int error) {
+  return COMPUTED(gai_strerror, (error), message());
+}
 #undef h_errno
 int h_errno;
 int *__h_errno_location(void) { return &h_errno; }
@@ -86,8 +90,12 @@ static struct hostent *host(int family) {
   return &entry;
 }
 struct hostent *gethostbyname(const char *name) { return READS_STRING(name), host(AF_INET); }
-struct hostent *gethostbyname2(const char *name, int family) { return READS_STRING(name), host(family); }
-struct hostent *gethostbyaddr(const void *address, socklen_t size, int family) { return host(family); }
+struct hostent *gethostbyname2(const char *name, int family) {
+  return READS_STRING(name), host(family);
+}
+struct hostent *gethostbyaddr(const void *address, socklen_t size, int family) {
+  return host(family);
+}
 struct hostent *gethostent(void) { return host(AF_INET); }
 void sethostent(int stays) {}
 void endhostent(void) {}
@@ -95,10 +103,13 @@ static struct servent *service(void) {
   static struct servent entry;
   if (__VERIFIER_nondet_bool())
     return 0;
-  entry = (struct servent){name(), aliases(), (int)__world_within(0, 65535), (char *)(__VERIFIER_nondet_bool() ? "tcp" : "udp")};
+  entry = (struct servent){name(), aliases(), (int)__world_within(0, 65535),
+                           (char *)(__VERIFIER_nondet_bool() ? "tcp" : "udp")};
   return &entry;
 }
-struct servent *getservbyname(const char *name, const char *protocol) { return READS_STRING(name), service(); }
+struct servent *getservbyname(const char *name, const char *protocol) {
+  return READS_STRING(name), service();
+}
 struct servent *getservbyport(int port, const char *protocol) { return service(); }
 struct servent *getservent(void) { return service(); }
 void setservent(int stays) {}
@@ -129,8 +140,10 @@ void setnetent(int stays) {}
 void endnetent(void) {}
 
 /* STRINGS is a buffer of SIZE bytes for everything that the entry points to. */
-static int host_into(int family, struct hostent *to, char *strings, size_t size, struct hostent **result, int *why) {
-  const size_t addresses = 2 * sizeof(char *) + 16, rest = (size_t)strings % sizeof(char *), begin = rest ? sizeof(char *) - rest : 0;
+static int host_into(int family, struct hostent *to, char *strings, size_t size,
+                     struct hostent **result, int *why) {
+  const size_t addresses = 2 * sizeof(char *) + 16, rest = (size_t)strings % sizeof(char *),
+               begin = rest ? sizeof(char *) - rest : 0;
   *result = 0;
   *why = 0;
   if (size < addresses + begin + 1 || __VERIFIER_nondet_bool()) {
@@ -145,44 +158,59 @@ static int host_into(int family, struct hostent *to, char *strings, size_t size,
   *result = to;
   return 0;
 }
-int gethostbyname_r(const char *__restrict name, struct hostent *__restrict to, char *__restrict strings, size_t size, struct hostent **__restrict result, int *__restrict why) {
+int gethostbyname_r(const char *__restrict name, struct hostent *__restrict to,
+                    char *__restrict strings, size_t size, struct hostent **__restrict result,
+                    int *__restrict why) {
   return READS_STRING(name), host_into(AF_INET, to, strings, size, result, why);
 }
-int gethostbyname2_r(const char *__restrict name, int family, struct hostent *__restrict to, char *__restrict strings, size_t size, struct hostent **__restrict result, int *__restrict why) {
+int gethostbyname2_r(const char *__restrict name, int family, struct hostent *__restrict to,
+                     char *__restrict strings, size_t size, struct hostent **__restrict result,
+                     int *__restrict why) {
   return READS_STRING(name), host_into(family, to, strings, size, result, why);
 }
-int gethostbyaddr_r(const void *__restrict address, socklen_t length, int family, struct hostent *__restrict to, char *__restrict strings, size_t size,
+int gethostbyaddr_r(const void *__restrict address, socklen_t length, int family,
+                    struct hostent *__restrict to, char *__restrict strings, size_t size,
                     struct hostent **__restrict result, int *__restrict why) {
   return __world_reads(address, length), host_into(family, to, strings, size, result, why);
 }
-#define ENTRY_INTO(type, ...)                                    \
-  *result = 0;                                                                 \
-  if (size < 1 || __VERIFIER_nondet_bool())                                    \
-    return size < 1 ? ERANGE : __world_natural();                              \
-  __world_text(strings, size);                                                   \
-  *to = (struct type){strings, aliases(), __VA_ARGS__};                               \
-  *result = to;                                                                \
+#define ENTRY_INTO(type, ...)                           \
+  *result = 0;                                          \
+  if (size < 1 || __VERIFIER_nondet_bool())             \
+    return size < 1 ? ERANGE : __world_natural();       \
+  __world_text(strings, size);                          \
+  *to = (struct type){strings, aliases(), __VA_ARGS__}; \
+  *result = to;                                         \
   return 0
 static int service_into(struct servent *to, char *strings, size_t size, struct servent **result) {
-  ENTRY_INTO(servent, (int)__world_within(0, 65535), (char *)(__VERIFIER_nondet_bool() ? "tcp" : "udp"));
+  ENTRY_INTO(servent, (int)__world_within(0, 65535),
+             (char *)(__VERIFIER_nondet_bool() ? "tcp" : "udp"));
 }
-int getservbyname_r(const char *__restrict name, const char *__restrict protocol, struct servent *__restrict to, char *__restrict strings, size_t size, struct servent **__restrict result) {
+int getservbyname_r(const char *__restrict name, const char *__restrict protocol,
+                    struct servent *__restrict to, char *__restrict strings, size_t size,
+                    struct servent **__restrict result) {
   return READS_STRING(name), service_into(to, strings, size, result);
 }
-int getservbyport_r(int port, const char *__restrict protocol, struct servent *__restrict to, char *__restrict strings, size_t size, struct servent **__restrict result) {
+int getservbyport_r(int port, const char *__restrict protocol, struct servent *__restrict to,
+                    char *__restrict strings, size_t size, struct servent **__restrict result) {
   return service_into(to, strings, size, result);
 }
-static int protocol_into(struct protoent *to, char *strings, size_t size, struct protoent **result) {
+static int protocol_into(struct protoent *to, char *strings, size_t size,
+                         struct protoent **result) {
   ENTRY_INTO(protoent, (int)__world_within(0, 255));
 }
-int getprotobyname_r(const char *__restrict name, struct protoent *__restrict to, char *__restrict strings, size_t size, struct protoent **__restrict result) {
+int getprotobyname_r(const char *__restrict name, struct protoent *__restrict to,
+                     char *__restrict strings, size_t size, struct protoent **__restrict result) {
   return READS_STRING(name), protocol_into(to, strings, size, result);
 }
-int getprotobynumber_r(int number, struct protoent *__restrict to, char *__restrict strings, size_t size, struct protoent **__restrict result) {
+int getprotobynumber_r(int number, struct protoent *__restrict to, char *__restrict strings,
+                       size_t size, struct protoent **__restrict result) {
   return protocol_into(to, strings, size, result);
 }
-int innetgr(const char *group, const char *host, const char *user, const char *domain) { return __VERIFIER_nondet_bool(); }
-int getnameinfo(const struct sockaddr *__restrict address, socklen_t size, char *__restrict host, socklen_t host_size, char *__restrict service, socklen_t service_size, int flags) {
+int innetgr(const char *group, const char *host, const char *user, const char *domain) {
+  return __VERIFIER_nondet_bool();
+}
+int getnameinfo(const struct sockaddr *__restrict address, socklen_t size, char *__restrict host,
+                socklen_t host_size, char *__restrict service, socklen_t service_size, int flags) {
   __world_reads(address, size);
   if (host && host_size)
     __world_text(host, host_size < 1025 ? host_size : 1025);
@@ -195,7 +223,9 @@ int getnameinfo(const struct sockaddr *__restrict address, socklen_t size, char 
 struct if_nameindex *if_nameindex(void) {
   enum { max = 16 };
   const long count = __world_within(0, max);
-  struct if_nameindex *all = __VERIFIER_nondet_bool() ? __world_nothing() : malloc((size_t)(count + 1) * sizeof *all + IF_NAMESIZE);
+  struct if_nameindex *all = __VERIFIER_nondet_bool()
+                                 ? __world_nothing()
+                                 : malloc((size_t)(count + 1) * sizeof *all + IF_NAMESIZE);
   if (!all)
     return 0;
   BEYOND(count > 1, more_than_one_network_interface);
@@ -226,7 +256,9 @@ int getifaddrs(struct ifaddrs **to) {
     if (!a)
       break;
     struct sockaddr *address = (struct sockaddr *)(a + 1);
-    *a = (struct ifaddrs){.ifa_next = first, .ifa_name = (char *)address + sizeof(struct sockaddr_storage), .ifa_flags = __VERIFIER_nondet_uint()};
+    *a = (struct ifaddrs){.ifa_next = first,
+                          .ifa_name = (char *)address + sizeof(struct sockaddr_storage),
+                          .ifa_flags = __VERIFIER_nondet_uint()};
     __world_text(a->ifa_name, IF_NAMESIZE);
     __world_bytes(address, sizeof(struct sockaddr_storage));
     a->ifa_addr = __VERIFIER_nondet_bool() ? address : 0;

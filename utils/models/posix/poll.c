@@ -9,11 +9,18 @@ static int ready(struct pollfd *files, nfds_t size) {
     return __world_fail(-1);
   int count = 0;
   for (nfds_t i = 0; i < size; i++) {
-    files[i].revents = files[i].fd < 0 ? 0 : (short)(__VERIFIER_nondet_int() & (files[i].events | POLLERR | POLLHUP | POLLNVAL));
+    files[i].revents =
+        files[i].fd < 0
+            ? 0
+            : (short)(__VERIFIER_nondet_int() & (files[i].events | POLLERR | POLLHUP | POLLNVAL));
     count += files[i].revents != 0;
   }
   return count;
 }
 int poll(struct pollfd *files, nfds_t size, int time) { return ready(files, size); }
-int __poll_chk(struct pollfd *files, nfds_t size, int time, size_t capacity) { return ready(files, size); }
-int ppoll(struct pollfd *files, nfds_t size, const struct timespec *time, const sigset_t *mask) { return ready(files, size); }
+int __poll_chk(struct pollfd *files, nfds_t size, int time, size_t capacity) {
+  return ready(files, size);
+}
+int ppoll(struct pollfd *files, nfds_t size, const struct timespec *time, const sigset_t *mask) {
+  return ready(files, size);
+}

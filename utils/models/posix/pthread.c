@@ -5,12 +5,12 @@
 #include <signal.h>
 
 /* These define functions that return 0 or an error number. */
-#define SETTER(name, ...)                                                       \
+#define SETTER(name, ...) \
   int name(__VA_ARGS__) { return __world_natural(); }
-#define GETTER(name, ...)                                                       \
-  int name(__VA_ARGS__) {                                                      \
-    __world_bytes(to, sizeof *to);                                             \
-    return __world_natural();                                                  \
+#define GETTER(name, ...)          \
+  int name(__VA_ARGS__) {          \
+    __world_bytes(to, sizeof *to); \
+    return __world_natural();      \
   }
 GETTER(pthread_attr_init, pthread_attr_t *to)
 SETTER(pthread_attr_destroy, pthread_attr_t *a)
@@ -21,7 +21,8 @@ SETTER(pthread_attr_setguardsize, pthread_attr_t *a, size_t value)
 SETTER(pthread_attr_setscope, pthread_attr_t *a, int value)
 SETTER(pthread_attr_setinheritsched, pthread_attr_t *a, int value)
 SETTER(pthread_attr_setschedpolicy, pthread_attr_t *a, int value)
-SETTER(pthread_attr_setschedparam, pthread_attr_t *__restrict a, const struct sched_param *__restrict value)
+SETTER(pthread_attr_setschedparam, pthread_attr_t *__restrict a,
+       const struct sched_param *__restrict value)
 GETTER(pthread_attr_getdetachstate, const pthread_attr_t *a, int *to)
 GETTER(pthread_attr_getstacksize, const pthread_attr_t *__restrict a, size_t *__restrict to)
 GETTER(pthread_condattr_init, pthread_condattr_t *to)
@@ -34,7 +35,9 @@ SETTER(pthread_setname_np, pthread_t thread, const char *name)
 SETTER(pthread_setschedparam, pthread_t thread, int policy, const struct sched_param *value)
 int pthread_setcancelstate(int state, int *old) { return __world_old(old), __world_natural(); }
 int pthread_setcanceltype(int type, int *old) { return __world_old(old), __world_natural(); }
-int pthread_sigmask(int how, const sigset_t *__restrict set, sigset_t *__restrict old) { return __world_old(old), __world_natural(); }
+int pthread_sigmask(int how, const sigset_t *__restrict set, sigset_t *__restrict old) {
+  return __world_old(old), __world_natural();
+}
 int pthread_getname_np(pthread_t thread, char *to, size_t size) {
   if (size < 16)
     return ERANGE;
@@ -45,19 +48,32 @@ int pthread_getname_np(pthread_t thread, char *to, size_t size) {
 /* Mutex attributes. Verifiers do not support recursive or error-checking mutexes, so selecting one
  * calls this undefined function, which prevents a proof. */
 extern int pthread_mutexattr_setkind_np(pthread_mutexattr_t *, int) __attribute__((weak));
-REAL(pthread_mutexattr_init) REAL(pthread_mutexattr_destroy) REAL(pthread_mutexattr_settype) REAL(pthread_mutexattr_gettype)
-static int initialize(void *to, size_t size) { return __world_bytes(to, size), 0; }
-int pthread_mutexattr_init(pthread_mutexattr_t *to) { return COMPUTED(pthread_mutexattr_init, (to), initialize(GUESS_AT(to), sizeof *to)); }
-int pthread_mutexattr_destroy(pthread_mutexattr_t *a) { return (void)*a, COMPUTED(pthread_mutexattr_destroy, (a), 0); }
+REAL(pthread_mutexattr_init)
+REAL(pthread_mutexattr_destroy)
+REAL(pthread_mutexattr_settype)
+    REAL(pthread_mutexattr_gettype) static int initialize(void *to, size_t size) {
+  return __world_bytes(to, size), 0;
+}
+int pthread_mutexattr_init(pthread_mutexattr_t *to) {
+  return COMPUTED(pthread_mutexattr_init, (to), initialize(GUESS_AT(to), sizeof *to));
+}
+int pthread_mutexattr_destroy(pthread_mutexattr_t *a) {
+  return (void)*a, COMPUTED(pthread_mutexattr_destroy, (a), 0);
+}
 #ifdef __WORLD_RUNS
-int pthread_mutexattr_settype(pthread_mutexattr_t *a, int kind) { return __world_real_pthread_mutexattr_settype(a, kind); }
+int pthread_mutexattr_settype(pthread_mutexattr_t *a, int kind) {
+  return __world_real_pthread_mutexattr_settype(a, kind);
+}
 #else
 int pthread_mutexattr_settype(pthread_mutexattr_t *a, int kind) {
-  return (void)*a, kind == 0 ? 0 : kind < 0 || kind > 3 ? EINVAL : pthread_mutexattr_setkind_np(a, kind);
+  return (void)*a, kind == 0              ? 0
+                   : kind < 0 || kind > 3 ? EINVAL
+                                          : pthread_mutexattr_setkind_np(a, kind);
 }
 #endif
 int pthread_mutexattr_gettype(const pthread_mutexattr_t *__restrict a, int *__restrict to) {
-  return COMPUTED(pthread_mutexattr_gettype, (a, to), (*GUESS_AT(to) = (int)__world_within(0, 3), 0));
+  return COMPUTED(pthread_mutexattr_gettype, (a, to),
+                  (*GUESS_AT(to) = (int)__world_within(0, 3), 0));
 }
 SETTER(pthread_mutexattr_setpshared, pthread_mutexattr_t *a, int value)
 SETTER(pthread_mutexattr_setprotocol, pthread_mutexattr_t *a, int value)
@@ -69,10 +85,12 @@ static int wait_until(pthread_mutex_t *m, const struct timespec *until) {
   pthread_mutex_lock(m);
   return __VERIFIER_nondet_bool() ? ETIMEDOUT : 0;
 }
-int pthread_cond_timedwait(pthread_cond_t *__restrict c, pthread_mutex_t *__restrict m, const struct timespec *__restrict until) {
+int pthread_cond_timedwait(pthread_cond_t *__restrict c, pthread_mutex_t *__restrict m,
+                           const struct timespec *__restrict until) {
   return wait_until(m, until);
 }
-int pthread_cond_clockwait(pthread_cond_t *__restrict c, pthread_mutex_t *__restrict m, clockid_t clock, const struct timespec *__restrict until) {
+int pthread_cond_clockwait(pthread_cond_t *__restrict c, pthread_mutex_t *__restrict m,
+                           clockid_t clock, const struct timespec *__restrict until) {
   return wait_until(m, until);
 }
 int pthread_once(pthread_once_t *done, void (*call)(void)) { return __world_once(done, call), 0; }
@@ -80,7 +98,8 @@ int pthread_once(pthread_once_t *done, void (*call)(void)) { return __world_once
 struct barrier {
   unsigned count_needed, arrived, generation;
 };
-int pthread_barrier_init(pthread_barrier_t *__restrict to, const pthread_barrierattr_t *__restrict a, unsigned count) {
+int pthread_barrier_init(pthread_barrier_t *__restrict to,
+                         const pthread_barrierattr_t *__restrict a, unsigned count) {
   *(struct barrier *)to = (struct barrier){count, 0, 0};
   return count ? 0 : EINVAL;
 }
@@ -117,16 +136,20 @@ static int enter(pthread_rwlock_t *lock, int as, _Bool waits) {
   END_ATOMIC;
   return may ? 0 : waits ? EDEADLK : EBUSY;
 }
-int pthread_rwlock_init(pthread_rwlock_t *__restrict to, const pthread_rwlockattr_t *__restrict a) { return *(int *)to = 0; }
+int pthread_rwlock_init(pthread_rwlock_t *__restrict to, const pthread_rwlockattr_t *__restrict a) {
+  return *(int *)to = 0;
+}
 int pthread_rwlock_destroy(pthread_rwlock_t *lock) { return (void)*(int *)lock, 0; }
 int pthread_rwlock_rdlock(pthread_rwlock_t *lock) { return enter(lock, 1, 1); }
 int pthread_rwlock_wrlock(pthread_rwlock_t *lock) { return enter(lock, -1, 1); }
 int pthread_rwlock_tryrdlock(pthread_rwlock_t *lock) { return enter(lock, 1, 0); }
 int pthread_rwlock_trywrlock(pthread_rwlock_t *lock) { return enter(lock, -1, 0); }
-int pthread_rwlock_timedrdlock(pthread_rwlock_t *__restrict lock, const struct timespec *__restrict until) {
+int pthread_rwlock_timedrdlock(pthread_rwlock_t *__restrict lock,
+                               const struct timespec *__restrict until) {
   return (void)*until, enter(lock, 1, 0) ? ETIMEDOUT : 0;
 }
-int pthread_rwlock_timedwrlock(pthread_rwlock_t *__restrict lock, const struct timespec *__restrict until) {
+int pthread_rwlock_timedwrlock(pthread_rwlock_t *__restrict lock,
+                               const struct timespec *__restrict until) {
   return (void)*until, enter(lock, -1, 0) ? ETIMEDOUT : 0;
 }
 int pthread_rwlock_unlock(pthread_rwlock_t *lock) {

@@ -14,17 +14,19 @@ static char *text(char *to, size_t capacity) {
   to[capacity - 1] = 0;
   return to;
 }
-#define STATIC_STRING()                                                            \
-  ({                                                                           \
-    static char kept[longest];                                                 \
-    text(kept, longest);                                                       \
+#define STATIC_STRING()        \
+  ({                           \
+    static char kept[longest]; \
+    text(kept, longest);       \
   })
 static struct passwd *user(void) {
   static struct passwd entry;
   if (__VERIFIER_nondet_bool())
     return __world_nothing();
   entry = (struct passwd){.pw_uid = __VERIFIER_nondet_uint(), .pw_gid = __VERIFIER_nondet_uint()};
-  entry.pw_name = STATIC_STRING(), entry.pw_passwd = STATIC_STRING(), entry.pw_gecos = STATIC_STRING(), entry.pw_dir = STATIC_STRING(), entry.pw_shell = STATIC_STRING();
+  entry.pw_name = STATIC_STRING(), entry.pw_passwd = STATIC_STRING(),
+  entry.pw_gecos = STATIC_STRING(), entry.pw_dir = STATIC_STRING(),
+  entry.pw_shell = STATIC_STRING();
   return &entry;
 }
 struct passwd *getpwnam(const char *name) { return READS_STRING(name), user(); }
@@ -39,15 +41,19 @@ static int user_into(struct passwd *to, char *strings, size_t size, struct passw
     return size < 5 ? ERANGE : __world_natural();
   const size_t capacity = size / 5;
   *to = (struct passwd){.pw_uid = __VERIFIER_nondet_uint(), .pw_gid = __VERIFIER_nondet_uint()};
-  to->pw_name = text(strings, capacity), to->pw_passwd = text(strings + capacity, capacity), to->pw_gecos = text(strings + 2 * capacity, capacity);
-  to->pw_dir = text(strings + 3 * capacity, capacity), to->pw_shell = text(strings + 4 * capacity, capacity);
+  to->pw_name = text(strings, capacity), to->pw_passwd = text(strings + capacity, capacity),
+  to->pw_gecos = text(strings + 2 * capacity, capacity);
+  to->pw_dir = text(strings + 3 * capacity, capacity),
+  to->pw_shell = text(strings + 4 * capacity, capacity);
   *result = to;
   return 0;
 }
-int getpwnam_r(const char *__restrict name, struct passwd *__restrict to, char *__restrict strings, size_t size, struct passwd **__restrict result) {
+int getpwnam_r(const char *__restrict name, struct passwd *__restrict to, char *__restrict strings,
+               size_t size, struct passwd **__restrict result) {
   return READS_STRING(name), user_into(to, strings, size, result);
 }
-int getpwuid_r(uid_t id, struct passwd *__restrict to, char *__restrict strings, size_t size, struct passwd **__restrict result) {
+int getpwuid_r(uid_t id, struct passwd *__restrict to, char *__restrict strings, size_t size,
+               struct passwd **__restrict result) {
   return user_into(to, strings, size, result);
 }
 
@@ -87,10 +93,12 @@ static int group_into(struct group *to, char *strings, size_t size, struct group
   *result = to;
   return 0;
 }
-int getgrnam_r(const char *__restrict name, struct group *__restrict to, char *__restrict strings, size_t size, struct group **__restrict result) {
+int getgrnam_r(const char *__restrict name, struct group *__restrict to, char *__restrict strings,
+               size_t size, struct group **__restrict result) {
   return READS_STRING(name), group_into(to, strings, size, result);
 }
-int getgrgid_r(gid_t id, struct group *__restrict to, char *__restrict strings, size_t size, struct group **__restrict result) {
+int getgrgid_r(gid_t id, struct group *__restrict to, char *__restrict strings, size_t size,
+               struct group **__restrict result) {
   return group_into(to, strings, size, result);
 }
 int getgrouplist(const char *name, gid_t first, gid_t *to, int *size) {
@@ -117,7 +125,8 @@ struct spwd *getspent(void) { return shadow(); }
 struct spwd *fgetspent(FILE *f) { return shadow(); }
 void setspent(void) {}
 void endspent(void) {}
-int getspnam_r(const char *name, struct spwd *to, char *strings, size_t size, struct spwd **result) {
+int getspnam_r(const char *name, struct spwd *to, char *strings, size_t size,
+               struct spwd **result) {
   READS_STRING(name);
   *result = 0;
   if (size < 2 || __VERIFIER_nondet_bool())
@@ -130,8 +139,10 @@ int getspnam_r(const char *name, struct spwd *to, char *strings, size_t size, st
 int lckpwdf(void) { return __world_status(); }
 int ulckpwdf(void) { return __world_status(); }
 /* Functions that write an entry to a stream. */
-#define WRITES_ENTRY(name, type, text)                                         \
-  int name(const struct type *entry, FILE *f) { return READS_STRING(entry->text), (void)*(char *)f, __world_status(); }
+#define WRITES_ENTRY(name, type, text)                                    \
+  int name(const struct type *entry, FILE *f) {                           \
+    return READS_STRING(entry->text), (void)*(char *)f, __world_status(); \
+  }
 WRITES_ENTRY(putpwent, passwd, pw_name)
 WRITES_ENTRY(putgrent, group, gr_name)
 WRITES_ENTRY(putspent, spwd, sp_namp)

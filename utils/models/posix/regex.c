@@ -9,8 +9,10 @@
 /* A compiled pattern owns an allocation until regfree(). In a native execution, its first element
  * holds the real library's pointer. The second is null if the pattern reports no ranges. */
 #define BLOCK(r) (*(void ***)(r))
-REAL(regcomp) REAL(regexec) REAL(regerror) REAL(regfree) REAL(fnmatch)
-static int failed(int least) { return (int)__world_within(least, 17); }
+REAL(regcomp)
+REAL(regexec) REAL(regerror) REAL(regfree) REAL(fnmatch) static int failed(int least) {
+  return (int)__world_within(least, 17);
+}
 static int compile(regex_t *to) {
   __world_bytes(to, sizeof *to);
   to->re_nsub = (size_t)__world_natural();
@@ -19,7 +21,8 @@ static int compile(regex_t *to) {
 int regcomp(regex_t *__restrict to, const char *__restrict pattern, int flags) {
   READS_STRING(pattern);
   void **block = malloc(2 * sizeof *block);
-  const int error = block ? COMPUTED(regcomp, (to, pattern, flags), compile(GUESS_AT(to))) : REG_ESPACE;
+  const int error =
+      block ? COMPUTED(regcomp, (to, pattern, flags), compile(GUESS_AT(to))) : REG_ESPACE;
   if (error)
     free(block), block = 0;
 #ifdef __WORLD_RUNS
@@ -52,8 +55,10 @@ static int match(const char *text, size_t count, regmatch_t *to) {
   }
   return 0;
 }
-int regexec(const regex_t *__restrict with, const char *__restrict text, size_t count, regmatch_t *__restrict to, int flags) {
-  return READS_STRING(text), COMPUTED(regexec, (REAL_PATTERN(with), text, count, to, flags), match(text, BLOCK(with)[1] ? count : 0, to));
+int regexec(const regex_t *__restrict with, const char *__restrict text, size_t count,
+            regmatch_t *__restrict to, int flags) {
+  return READS_STRING(text), COMPUTED(regexec, (REAL_PATTERN(with), text, count, to, flags),
+                                      match(text, BLOCK(with)[1] ? count : 0, to));
 }
 static size_t print(char *to, size_t size) {
   if (size)
@@ -71,5 +76,6 @@ void regfree(regex_t *r) {
   BLOCK(r) = 0;
 }
 int fnmatch(const char *pattern, const char *text, int flags) {
-  return READS_STRING(pattern), READS_STRING(text), COMPUTED(fnmatch, (pattern, text, flags), __VERIFIER_nondet_bool() ? FNM_NOMATCH : 0);
+  return READS_STRING(pattern), READS_STRING(text),
+         COMPUTED(fnmatch, (pattern, text, flags), __VERIFIER_nondet_bool() ? FNM_NOMATCH : 0);
 }

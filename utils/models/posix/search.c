@@ -4,16 +4,19 @@
 #include <stdlib.h>
 
 /* Linear search. */
-static void *find(const void *key, const void *base, size_t count, size_t size, int (*compare)(const void *, const void *)) {
+static void *find(const void *key, const void *base, size_t count, size_t size,
+                  int (*compare)(const void *, const void *)) {
   for (size_t i = 0; i < count; i++)
     if (compare(key, (const char *)base + i * size) == 0)
       return (char *)base + i * size;
   return 0;
 }
-void *lfind(const void *key, const void *base, size_t *count, size_t size, int (*compare)(const void *, const void *)) {
+void *lfind(const void *key, const void *base, size_t *count, size_t size,
+            int (*compare)(const void *, const void *)) {
   return find(key, base, *count, size, compare);
 }
-void *lsearch(const void *key, void *base, size_t *count, size_t size, int (*compare)(const void *, const void *)) {
+void *lsearch(const void *key, void *base, size_t *count, size_t size,
+              int (*compare)(const void *, const void *)) {
   char *found = find(key, base, *count, size, compare);
   if (found)
     return found;
@@ -50,7 +53,8 @@ struct node {
   const void *key;
   struct node *low, *high;
 };
-static struct node **place(const void *key, struct node **at, int (*compare)(const void *, const void *)) {
+static struct node **place(const void *key, struct node **at,
+                           int (*compare)(const void *, const void *)) {
   while (*at) {
     const int order = compare(key, (*at)->key);
     if (order == 0)
@@ -67,7 +71,8 @@ void *tsearch(const void *key, void **root, int (*compare)(const void *, const v
     return 0;
   struct node **at = place(key, (struct node **)root, compare);
   if (!*at) {
-    BEYOND(*root && (((struct node *)*root)->low || ((struct node *)*root)->high), the_balancing_of_search_trees);
+    BEYOND(*root && (((struct node *)*root)->low || ((struct node *)*root)->high),
+           the_balancing_of_search_trees);
     struct node *new = malloc(sizeof *new);
     if (!new)
       return 0;
@@ -76,7 +81,8 @@ void *tsearch(const void *key, void **root, int (*compare)(const void *, const v
   }
   return *at;
 }
-void *tdelete(const void *__restrict key, void **__restrict root, int (*compare)(const void *, const void *)) {
+void *tdelete(const void *__restrict key, void **__restrict root,
+              int (*compare)(const void *, const void *)) {
   if (!root || !*root)
     return 0;
   struct node *above = *root, **at = (struct node **)root;

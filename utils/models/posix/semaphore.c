@@ -58,10 +58,15 @@ int sem_trywait(sem_t *s) { return try(s, EAGAIN); }
 /* Acquires the semaphore, times out, or is interrupted. */
 static int take_until(sem_t *s, const struct timespec *until) {
   (void)*until;
-  return __VERIFIER_nondet_bool() ? take((struct semaphore *)s, 1) - 1 : try(s, __VERIFIER_nondet_bool() ? EINTR : ETIMEDOUT);
+  return __VERIFIER_nondet_bool() ? take((struct semaphore *)s, 1) - 1
+                                  : try(s, __VERIFIER_nondet_bool() ? EINTR : ETIMEDOUT);
 }
-int sem_timedwait(sem_t *__restrict s, const struct timespec *__restrict until) { return take_until(s, until); }
-int sem_clockwait(sem_t *__restrict s, clockid_t clock, const struct timespec *__restrict until) { return take_until(s, until); }
+int sem_timedwait(sem_t *__restrict s, const struct timespec *__restrict until) {
+  return take_until(s, until);
+}
+int sem_clockwait(sem_t *__restrict s, clockid_t clock, const struct timespec *__restrict until) {
+  return take_until(s, until);
+}
 int sem_getvalue(sem_t *__restrict from, int *__restrict to) {
   const struct semaphore *s = (const struct semaphore *)from;
   *to = s->is_shared ? __world_natural() : (int)s->value;

@@ -10,26 +10,54 @@ static int begun(pid_t *to) {
     *to = (pid_t)__world_within(1, 1 << 22);
   return why;
 }
-#define SPAWNS(name)                                                                                             \
-  int name(pid_t *__restrict to, const char *__restrict path, const posix_spawn_file_actions_t *__restrict files, \
-           const posix_spawnattr_t *__restrict how, char *const *__restrict argv, char *const *__restrict variables) { \
-    return READS_STRING(path), (void)*argv, begun(to);                                                                \
+#define SPAWNS(name)                                                              \
+  int name(pid_t *__restrict to, const char *__restrict path,                     \
+           const posix_spawn_file_actions_t *__restrict files,                    \
+           const posix_spawnattr_t *__restrict how, char *const *__restrict argv, \
+           char *const *__restrict variables) {                                   \
+    return READS_STRING(path), (void)*argv, begun(to);                            \
   }
 SPAWNS(posix_spawn)
 SPAWNS(posix_spawnp)
-int posix_spawn_file_actions_init(posix_spawn_file_actions_t *to) { return __world_bytes(to, sizeof *to), status(); }
-int posix_spawn_file_actions_destroy(posix_spawn_file_actions_t *to) { return (void)*(char *)to, status(); }
-int posix_spawn_file_actions_addopen(posix_spawn_file_actions_t *__restrict to, int file, const char *__restrict path, int flags, mode_t mode) {
+int posix_spawn_file_actions_init(posix_spawn_file_actions_t *to) {
+  return __world_bytes(to, sizeof *to), status();
+}
+int posix_spawn_file_actions_destroy(posix_spawn_file_actions_t *to) {
+  return (void)*(char *)to, status();
+}
+int posix_spawn_file_actions_addopen(posix_spawn_file_actions_t *__restrict to, int file,
+                                     const char *__restrict path, int flags, mode_t mode) {
   return READS_STRING(path), (void)*(char *)to, status();
 }
-int posix_spawn_file_actions_addclose(posix_spawn_file_actions_t *to, int file) { return (void)*(char *)to, status(); }
-int posix_spawn_file_actions_adddup2(posix_spawn_file_actions_t *to, int file, int as) { return (void)*(char *)to, status(); }
+int posix_spawn_file_actions_addclose(posix_spawn_file_actions_t *to, int file) {
+  return (void)*(char *)to, status();
+}
+int posix_spawn_file_actions_adddup2(posix_spawn_file_actions_t *to, int file, int as) {
+  return (void)*(char *)to, status();
+}
 int posix_spawnattr_init(posix_spawnattr_t *to) { return __world_bytes(to, sizeof *to), status(); }
 int posix_spawnattr_destroy(posix_spawnattr_t *to) { return (void)*(char *)to, status(); }
-int posix_spawnattr_setschedpolicy(posix_spawnattr_t *to, int policy) { return (void)*(char *)to, status(); }
-int posix_spawnattr_setschedparam(posix_spawnattr_t *__restrict to, const struct sched_param *__restrict from) { return (void)*(char *)to, (void)*(const char *)from, status(); }
-int posix_spawn_file_actions_addchdir_np(posix_spawn_file_actions_t *__restrict to, const char *__restrict path) { return READS_STRING(path), (void)*(char *)to, status(); }
-int posix_spawnattr_setflags(posix_spawnattr_t *to, short flags) { return (void)*(char *)to, status(); }
-int posix_spawnattr_setpgroup(posix_spawnattr_t *to, pid_t group) { return (void)*(char *)to, status(); }
-int posix_spawnattr_setsigmask(posix_spawnattr_t *__restrict to, const sigset_t *__restrict set) { return (void)*(char *)to, (void)*(const char *)set, status(); }
-int posix_spawnattr_setsigdefault(posix_spawnattr_t *__restrict to, const sigset_t *__restrict set) { return (void)*(char *)to, (void)*(const char *)set, status(); }
+int posix_spawnattr_setschedpolicy(posix_spawnattr_t *to, int policy) {
+  return (void)*(char *)to, status();
+}
+int posix_spawnattr_setschedparam(posix_spawnattr_t *__restrict to,
+                                  const struct sched_param *__restrict from) {
+  return (void)*(char *)to, (void)*(const char *)from, status();
+}
+int posix_spawn_file_actions_addchdir_np(posix_spawn_file_actions_t *__restrict to,
+                                         const char *__restrict path) {
+  return READS_STRING(path), (void)*(char *)to, status();
+}
+int posix_spawnattr_setflags(posix_spawnattr_t *to, short flags) {
+  return (void)*(char *)to, status();
+}
+int posix_spawnattr_setpgroup(posix_spawnattr_t *to, pid_t group) {
+  return (void)*(char *)to, status();
+}
+int posix_spawnattr_setsigmask(posix_spawnattr_t *__restrict to, const sigset_t *__restrict set) {
+  return (void)*(char *)to, (void)*(const char *)set, status();
+}
+int posix_spawnattr_setsigdefault(posix_spawnattr_t *__restrict to,
+                                  const sigset_t *__restrict set) {
+  return (void)*(char *)to, (void)*(const char *)set, status();
+}

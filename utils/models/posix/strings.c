@@ -11,18 +11,27 @@ static int compare(const char *a, const char *b, size_t max) {
   }
 }
 
-REAL(strcasecmp) REAL(strncasecmp) REAL(bcmp)
-int strcasecmp(const char *a, const char *b) { return COMPARED(strcasecmp, (a, b), compare(a, b, (size_t)-1)); }
-int strncasecmp(const char *a, const char *b, size_t max) { return COMPARED(strncasecmp, (a, b, max), compare(a, b, max)); }
-int strcasecmp_l(const char *a, const char *b, locale_t l) { return __world_sign(compare(a, b, (size_t)-1)); }
-int strncasecmp_l(const char *a, const char *b, size_t max, locale_t l) { return __world_sign(compare(a, b, max)); }
+REAL(strcasecmp) REAL(strncasecmp) REAL(bcmp) int strcasecmp(const char *a, const char *b) {
+  return COMPARED(strcasecmp, (a, b), compare(a, b, (size_t)-1));
+}
+int strncasecmp(const char *a, const char *b, size_t max) {
+  return COMPARED(strncasecmp, (a, b, max), compare(a, b, max));
+}
+int strcasecmp_l(const char *a, const char *b, locale_t l) {
+  return __world_sign(compare(a, b, (size_t)-1));
+}
+int strncasecmp_l(const char *a, const char *b, size_t max, locale_t l) {
+  return __world_sign(compare(a, b, max));
+}
 static int differ(const void *a, const void *b, size_t size) {
   for (size_t i = 0; i < size; i++)
     if (((const char *)a)[i] != ((const char *)b)[i])
       return __VERIFIER_nondet_bool() ? -1 : 1;
   return 0;
 }
-int bcmp(const void *a, const void *b, size_t size) { return COMPARED(bcmp, (a, b, size), differ(a, b, size)); }
+int bcmp(const void *a, const void *b, size_t size) {
+  return COMPARED(bcmp, (a, b, size), differ(a, b, size));
+}
 void bcopy(const void *from, void *to, size_t size) {
   const char *f = from;
   char *t = to;

@@ -5,9 +5,13 @@
 #include <sys/sem.h>
 #include <sys/shm.h>
 
-key_t ftok(const char *path, int project) { return READS_STRING(path), __VERIFIER_nondet_bool() ? __world_fail(-1) : __VERIFIER_nondet_int(); }
+key_t ftok(const char *path, int project) {
+  return READS_STRING(path), __VERIFIER_nondet_bool() ? __world_fail(-1) : __VERIFIER_nondet_int();
+}
 int msgget(key_t key, int flags) { return __world_number(); }
-int msgsnd(int queue, const void *from, size_t size, int flags) { return __world_reads(from, sizeof(long) + size), __world_status(); }
+int msgsnd(int queue, const void *from, size_t size, int flags) {
+  return __world_reads(from, sizeof(long) + size), __world_status();
+}
 ssize_t msgrcv(int queue, void *to, size_t size, long kind, int flags) {
   const ssize_t got = __world_count(size);
   if (got < 0)
@@ -26,7 +30,9 @@ int msgctl(int queue, int command, struct msqid_ds *to) {
   return 0;
 }
 static int semaphores = 1; /* the number of semaphores in the most recent semget() call */
-int semget(key_t key, int count, int flags) { return semaphores = count > 0 ? count : 1, __world_number(); }
+int semget(key_t key, int count, int flags) {
+  return semaphores = count > 0 ? count : 1, __world_number();
+}
 int semctl(int set, int number, int command, ...) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
@@ -42,7 +48,9 @@ int semctl(int set, int number, int command, ...) {
   va_end(list);
   return __world_natural();
 }
-int semop(int set, struct sembuf *what, size_t count) { return __world_reads(what, count * sizeof *what), __world_took(), __world_status(); }
+int semop(int set, struct sembuf *what, size_t count) {
+  return __world_reads(what, count * sizeof *what), __world_took(), __world_status();
+}
 
 /* Shared memory. The sizes of the last eight segments are recorded; any other segment has at least
  * one page. */

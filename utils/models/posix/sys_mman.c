@@ -14,7 +14,9 @@ static unsigned mapping_count;
 static void *mapped(size_t size, int flags) {
   BEYOND(flags & MAP_FIXED, mappings_at_a_fixed_address);
   BEYOND(flags & MAP_SHARED, memory_shared_between_processes);
-  char *new = WHOLE_PAGES(size) && !(flags & MAP_FIXED) && !__VERIFIER_nondet_bool() ? __world_pages(WHOLE_PAGES(size)) : 0;
+  char *new = WHOLE_PAGES(size) && !(flags & MAP_FIXED) && !__VERIFIER_nondet_bool()
+                  ? __world_pages(WHOLE_PAGES(size))
+                  : 0;
   if (!new)
     return (void *)(long)__world_fail(-1);
   if (!(flags & MAP_ANONYMOUS))
@@ -36,8 +38,12 @@ static void unmap(void *at, size_t size) {
   else if (mapping_count > 8)
     __world_release(at);
 }
-void *mmap(void *wish, size_t size, int protection, int flags, int file, off_t offset) { return mapped(size, flags); }
-void *mmap64(void *wish, size_t size, int protection, int flags, int file, __off64_t offset) { return mapped(size, flags); }
+void *mmap(void *wish, size_t size, int protection, int flags, int file, off_t offset) {
+  return mapped(size, flags);
+}
+void *mmap64(void *wish, size_t size, int protection, int flags, int file, __off64_t offset) {
+  return mapped(size, flags);
+}
 /* Keeps the old contents. Added bytes are arbitrary. */
 void *mremap(void *old, size_t old_size, size_t size, int flags, ...) {
   BEYOND(flags != 1, resizing_a_mapping_in_place);
@@ -50,7 +56,9 @@ void *mremap(void *old, size_t old_size, size_t size, int flags, ...) {
     unmap(old, old_size);
   return new;
 }
-int munmap(void *block, size_t size) { return !size || __VERIFIER_nondet_bool() ? __world_fail(-1) : (unmap(block, size), 0); }
+int munmap(void *block, size_t size) {
+  return !size || __VERIFIER_nondet_bool() ? __world_fail(-1) : (unmap(block, size), 0);
+}
 STATUS(mprotect, void *block, size_t size, int protection)
 STATUS(msync, void *block, size_t size, int flags)
 int madvise(void *block, size_t size, int advice) {
@@ -66,6 +74,10 @@ int mincore(void *block, size_t size, unsigned char *to) {
   __world_bytes(to, (size + 4095) / 4096);
   return __world_status();
 }
-int shm_open(const char *name, int flags, mode_t mode) { return READS_STRING(name), __world_descriptor(); }
+int shm_open(const char *name, int flags, mode_t mode) {
+  return READS_STRING(name), __world_descriptor();
+}
 int shm_unlink(const char *name) { return READS_STRING(name), __world_status(); }
-int memfd_create(const char *name, unsigned flags) { return READS_STRING(name), __world_descriptor(); }
+int memfd_create(const char *name, unsigned flags) {
+  return READS_STRING(name), __world_descriptor();
+}

@@ -23,12 +23,15 @@ static int ready(fd_set *reading, fd_set *writing, fd_set *others) {
   const int words = keep_some(reading) + keep_some(writing) + keep_some(others);
   return words ? (int)__world_within(words, words * 64) : 0;
 }
-int select(int count, fd_set *__restrict reading, fd_set *__restrict writing, fd_set *__restrict others, struct timeval *__restrict time) {
+int select(int count, fd_set *__restrict reading, fd_set *__restrict writing,
+           fd_set *__restrict others, struct timeval *__restrict time) {
   if (time)
     __world_bytes(time, sizeof *time);
   return ready(reading, writing, others);
 }
-int pselect(int count, fd_set *__restrict reading, fd_set *__restrict writing, fd_set *__restrict others, const struct timespec *__restrict time, const sigset_t *__restrict mask) {
+int pselect(int count, fd_set *__restrict reading, fd_set *__restrict writing,
+            fd_set *__restrict others, const struct timespec *__restrict time,
+            const sigset_t *__restrict mask) {
   return ready(reading, writing, others);
 }
 long __fdelt_chk(long file) { return file / 64; }

@@ -4,7 +4,8 @@
 #include <sys/socket.h>
 
 int socket(int domain, int type, int protocol) {
-  /* This name makes the verdict state the assumption that no operation on a socket blocks forever. */
+  /* This name makes the verdict state the assumption that no operation on a socket blocks forever.
+   */
   enum { __world_peers_respond };
   return (void)domain, (void)type, (void)protocol, __world_descriptor();
 }
@@ -30,16 +31,24 @@ static int accepted(struct sockaddr *to, socklen_t *size) {
     address(to, size);
   return result;
 }
-int accept(int s, struct sockaddr *__restrict to, socklen_t *__restrict size) { return accepted(to, size); }
-int accept4(int s, struct sockaddr *__restrict to, socklen_t *__restrict size, int flags) { return accepted(to, size); }
+int accept(int s, struct sockaddr *__restrict to, socklen_t *__restrict size) {
+  return accepted(to, size);
+}
+int accept4(int s, struct sockaddr *__restrict to, socklen_t *__restrict size, int flags) {
+  return accepted(to, size);
+}
 static int named(struct sockaddr *to, socklen_t *size) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
   address(to, size);
   return 0;
 }
-int getsockname(int s, struct sockaddr *__restrict to, socklen_t *__restrict size) { return named(to, size); }
-int getpeername(int s, struct sockaddr *__restrict to, socklen_t *__restrict size) { return named(to, size); }
+int getsockname(int s, struct sockaddr *__restrict to, socklen_t *__restrict size) {
+  return named(to, size);
+}
+int getpeername(int s, struct sockaddr *__restrict to, socklen_t *__restrict size) {
+  return named(to, size);
+}
 int shutdown(int s, int how) { return (void)s, (void)how, __world_status(); }
 
 /* With MSG_TRUNC, the result is the length of the message even if that exceeds SIZE. */
@@ -48,15 +57,21 @@ static ssize_t take_message(void *to, size_t size, int flags) {
   return flags & MSG_TRUNC && got >= 0 && (size_t)got == size ? __world_within(got, INT_MAX) : got;
 }
 ssize_t recv(int s, void *to, size_t size, int flags) { return take_message(to, size, flags); }
-ssize_t __recv_chk(int s, void *to, size_t size, size_t capacity, int flags) { return take_message(to, size, flags); }
-ssize_t recvfrom(int s, void *__restrict to, size_t size, int flags, struct sockaddr *__restrict from, socklen_t *__restrict from_size) {
+ssize_t __recv_chk(int s, void *to, size_t size, size_t capacity, int flags) {
+  return take_message(to, size, flags);
+}
+ssize_t recvfrom(int s, void *__restrict to, size_t size, int flags,
+                 struct sockaddr *__restrict from, socklen_t *__restrict from_size) {
   const ssize_t got = take_message(to, size, flags);
   if (got >= 0)
     address(from, from_size);
   return got;
 }
-ssize_t send(int s, const void *from, size_t size, int flags) { return __world_reads(from, size), __world_count(size); }
-ssize_t sendto(int s, const void *from, size_t size, int flags, const struct sockaddr *to, socklen_t to_size) {
+ssize_t send(int s, const void *from, size_t size, int flags) {
+  return __world_reads(from, size), __world_count(size);
+}
+ssize_t sendto(int s, const void *from, size_t size, int flags, const struct sockaddr *to,
+               socklen_t to_size) {
   if (to)
     __world_reads(to, to_size);
   return __world_reads(from, size), __world_count(size);
@@ -141,7 +156,9 @@ int sendmmsg(int s, struct mmsghdr *from, unsigned count, int flags) {
   return i ? (int)i : -1;
 }
 #endif
-int sockatmark(int s) { return __VERIFIER_nondet_bool() ? __world_fail(-1) : __VERIFIER_nondet_bool(); }
+int sockatmark(int s) {
+  return __VERIFIER_nondet_bool() ? __world_fail(-1) : __VERIFIER_nondet_bool();
+}
 int getsockopt(int s, int level, int name, void *__restrict to, socklen_t *__restrict size) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);

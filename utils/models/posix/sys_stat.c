@@ -36,16 +36,23 @@ static int file_status(int file, struct stat *to) {
 }
 int fstat(int file, struct stat *to) { return file_status(file, to); }
 #ifdef __WORLD_LARGE
-int stat64(const char *__restrict path, struct stat64 *__restrict to) { return path_status(path, (struct stat *)to); }
-int lstat64(const char *__restrict path, struct stat64 *__restrict to) { return path_status(path, (struct stat *)to); }
+int stat64(const char *__restrict path, struct stat64 *__restrict to) {
+  return path_status(path, (struct stat *)to);
+}
+int lstat64(const char *__restrict path, struct stat64 *__restrict to) {
+  return path_status(path, (struct stat *)to);
+}
 int fstat64(int file, struct stat64 *to) { return file_status(file, (struct stat *)to); }
-int fstatat64(int directory, const char *__restrict path, struct stat64 *__restrict to, int flags) { return READS_STRING(path), any_status((struct stat *)to); }
+int fstatat64(int directory, const char *__restrict path, struct stat64 *__restrict to, int flags) {
+  return READS_STRING(path), any_status((struct stat *)to);
+}
 #endif
 int fstatat(int directory, const char *__restrict path, struct stat *__restrict to, int flags) {
   return (void)directory, READS_STRING(path), (void)flags, any_status(to);
 }
 #ifdef __USE_GNU
-FILLS(statx, int directory, const char *__restrict path, int flags, unsigned mask, struct statx *__restrict to)
+FILLS(statx, int directory, const char *__restrict path, int flags, unsigned mask,
+      struct statx *__restrict to)
 #endif
 ON_PATH(chmod, mode_t mode)
 ON_PATH(lchmod, mode_t mode)

@@ -10,12 +10,15 @@ int gettimeofday(struct timeval *__restrict to, void *__restrict zone) {
   return 0;
 }
 STATUS(settimeofday, const struct timeval *time, const struct timezone *zone)
-int adjtime(const struct timeval *by, struct timeval *old) { return __world_old(old), __world_status(); }
+int adjtime(const struct timeval *by, struct timeval *old) {
+  return __world_old(old), __world_status();
+}
 ON_PATH(utimes, const struct timeval times[2])
 ON_PATH(lutimes, const struct timeval times[2])
 STATUS(futimes, int file, const struct timeval times[2])
 FILLS(getitimer, __itimer_which_t which, struct itimerval *to)
-int setitimer(__itimer_which_t which, const struct itimerval *__restrict from, struct itimerval *__restrict old) {
+int setitimer(__itimer_which_t which, const struct itimerval *__restrict from,
+              struct itimerval *__restrict old) {
   if (from)
     __world_reads(from, sizeof *from);
   if (old)

@@ -25,9 +25,21 @@ static ssize_t write_pieces(const struct iovec *pieces, int count) {
     __world_reads(pieces[i].iov_base, pieces[i].iov_len);
   return __world_count(size_of(pieces, count));
 }
-ssize_t readv(int file, const struct iovec *pieces, int count) { return read_pieces(pieces, count); }
-ssize_t writev(int file, const struct iovec *pieces, int count) { return write_pieces(pieces, count); }
-ssize_t preadv64(int file, const struct iovec *pieces, int count, __off64_t offset) { return read_pieces(pieces, count); }
-ssize_t pwritev64(int file, const struct iovec *pieces, int count, __off64_t offset) { return write_pieces(pieces, count); }
-ssize_t preadv(int file, const struct iovec *pieces, int count, off_t offset) { return read_pieces(pieces, count); }
-ssize_t pwritev(int file, const struct iovec *pieces, int count, off_t offset) { return write_pieces(pieces, count); }
+ssize_t readv(int file, const struct iovec *pieces, int count) {
+  return read_pieces(pieces, count);
+}
+ssize_t writev(int file, const struct iovec *pieces, int count) {
+  return write_pieces(pieces, count);
+}
+ssize_t preadv64(int file, const struct iovec *pieces, int count, __off64_t offset) {
+  return read_pieces(pieces, count);
+}
+ssize_t pwritev64(int file, const struct iovec *pieces, int count, __off64_t offset) {
+  return write_pieces(pieces, count);
+}
+ssize_t preadv(int file, const struct iovec *pieces, int count, off_t offset) {
+  return read_pieces(pieces, count);
+}
+ssize_t pwritev(int file, const struct iovec *pieces, int count, off_t offset) {
+  return write_pieces(pieces, count);
+}

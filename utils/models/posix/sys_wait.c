@@ -23,6 +23,10 @@ static pid_t ended_with(int *status, int options, struct rusage *usage) {
     __world_bytes(usage, sizeof *usage);
   return child;
 }
-pid_t wait3(int *status, int options, struct rusage *usage) { return ended_with(status, options, usage); }
-pid_t wait4(pid_t process, int *status, int options, struct rusage *usage) { return ended_with(status, options, usage); }
+pid_t wait3(int *status, int options, struct rusage *usage) {
+  return ended_with(status, options, usage);
+}
+pid_t wait4(pid_t process, int *status, int options, struct rusage *usage) {
+  return ended_with(status, options, usage);
+}
 FILLS(waitid, idtype_t kind, id_t id, siginfo_t *to, int options)

@@ -15,4 +15,6 @@ static void check_format(const char *format) {
 void syslog(int priority, const char *format, ...) { check_format(format); }
 void vsyslog(int priority, const char *format, va_list list) { check_format(format); }
 void __syslog_chk(int priority, int flag, const char *format, ...) { check_format(format); }
-void __vsyslog_chk(int priority, int flag, const char *format, va_list list) { check_format(format); }
+void __vsyslog_chk(int priority, int flag, const char *format, va_list list) {
+  check_format(format);
+}

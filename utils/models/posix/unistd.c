@@ -10,7 +10,9 @@
  * (__world_has_gaps), a verifier may choose any; a native execution ignores that choice. */
 static int last_file = 2, closed_high;
 static unsigned closed_files;
-static unsigned bit_of_file(int file) { return file >= 0 && file < 32 && file <= last_file ? 1u << file : 0; }
+static unsigned bit_of_file(int file) {
+  return file >= 0 && file < 32 && file <= last_file ? 1u << file : 0;
+}
 int __world_descriptor(void) {
   enum { max_files = 1 << 20 };
   if (last_file >= max_files || __VERIFIER_nondet_bool())
@@ -28,7 +30,8 @@ int __world_descriptor(void) {
   if (closed_files) {
     const unsigned least = closed_files & ~(closed_files - 1);
     closed_files ^= least;
-    return (least & 0xaaaaaaaa ? 1 : 0) | (least & 0xcccccccc ? 2 : 0) | (least & 0xf0f0f0f0 ? 4 : 0) | (least & 0xff00ff00 ? 8 : 0) |
+    return (least & 0xaaaaaaaa ? 1 : 0) | (least & 0xcccccccc ? 2 : 0) |
+           (least & 0xf0f0f0f0 ? 4 : 0) | (least & 0xff00ff00 ? 8 : 0) |
            (least & 0xffff0000 ? 16 : 0);
   }
   if (closed_high) {
@@ -59,24 +62,40 @@ static ssize_t take(int file, void *to, size_t size) {
   return got;
 }
 ssize_t read(int file, void *to, size_t size) { return take(file, to, size); }
-ssize_t __read_chk(int file, void *to, size_t size, size_t capacity) { return take(file, to, size); }
-static ssize_t take_from(int file, void *to, size_t size, long offset) {
-  IF_NATIVE(const long at = __transver_at(FD_KEY(file)); __transver_goes(FD_KEY(file), offset); const ssize_t got = take(file, to, size);
-         __transver_goes(FD_KEY(file), at); return got)
+ssize_t __read_chk(int file, void *to, size_t size, size_t capacity) {
   return take(file, to, size);
 }
-ssize_t pread(int file, void *to, size_t size, off_t offset) { return take_from(file, to, size, offset); }
-ssize_t pread64(int file, void *to, size_t size, __off64_t offset) { return take_from(file, to, size, (long)offset); }
-ssize_t readlink(const char *__restrict path, char *__restrict to, size_t size) { return READS_STRING(path), __world_take(to, size); }
-ssize_t readlinkat(int directory, const char *__restrict path, char *__restrict to, size_t size) { return READS_STRING(path), __world_take(to, size); }
+static ssize_t take_from(int file, void *to, size_t size, long offset) {
+  IF_NATIVE(const long at = __transver_at(FD_KEY(file)); __transver_goes(FD_KEY(file), offset);
+            const ssize_t got = take(file, to, size); __transver_goes(FD_KEY(file), at); return got)
+  return take(file, to, size);
+}
+ssize_t pread(int file, void *to, size_t size, off_t offset) {
+  return take_from(file, to, size, offset);
+}
+ssize_t pread64(int file, void *to, size_t size, __off64_t offset) {
+  return take_from(file, to, size, (long)offset);
+}
+ssize_t readlink(const char *__restrict path, char *__restrict to, size_t size) {
+  return READS_STRING(path), __world_take(to, size);
+}
+ssize_t readlinkat(int directory, const char *__restrict path, char *__restrict to, size_t size) {
+  return READS_STRING(path), __world_take(to, size);
+}
 ssize_t write(int file, const void *from, size_t size) {
-  const ssize_t done = (__world_reads(from, size), __world_is_none(file) ? -1 : __world_count(size));
+  const ssize_t done =
+      (__world_reads(from, size), __world_is_none(file) ? -1 : __world_count(size));
   IF_NATIVE(if (done > 0 && file > 2) __transver_writes(FD_KEY(file), from, done))
   return done;
 }
-ssize_t pwrite(int file, const void *from, size_t size, off_t offset) { return __world_reads(from, size), __world_count(size); }
-ssize_t pwrite64(int file, const void *from, size_t size, __off64_t offset) { return __world_reads(from, size), __world_count(size); }
-ssize_t copy_file_range(int from, __off64_t *from_at, int to, __off64_t *to_at, size_t size, unsigned flags) {
+ssize_t pwrite(int file, const void *from, size_t size, off_t offset) {
+  return __world_reads(from, size), __world_count(size);
+}
+ssize_t pwrite64(int file, const void *from, size_t size, __off64_t offset) {
+  return __world_reads(from, size), __world_count(size);
+}
+ssize_t copy_file_range(int from, __off64_t *from_at, int to, __off64_t *to_at, size_t size,
+                        unsigned flags) {
   return __world_old(from_at), __world_old(to_at), __world_count(size);
 }
 unsigned sleep(unsigned seconds) {
@@ -105,7 +124,9 @@ static off_t seek(int file, off_t offset, int whence) {
   return to;
 }
 off_t lseek(int file, off_t offset, int whence) { return seek(file, offset, whence); }
-__off64_t lseek64(int file, __off64_t offset, int whence) { return seek(file, (off_t)offset, whence); }
+__off64_t lseek64(int file, __off64_t offset, int whence) {
+  return seek(file, (off_t)offset, whence);
+}
 int unlink(const char *path) {
   const int result = (READS_STRING(path), __world_status());
   IF_NATIVE(if (result == 0) __transver_renames(path, 0))
@@ -124,10 +145,18 @@ ON_PATH(truncate64, __off64_t size)
 AT_PATH(unlinkat, int flags)
 AT_PATH(faccessat, int mode, int flags)
 AT_PATH(fchownat, uid_t user, gid_t group, int flags)
-int link(const char *from, const char *to) { return READS_STRING(from), READS_STRING(to), __world_status(); }
-int symlink(const char *from, const char *to) { return READS_STRING(from), READS_STRING(to), __world_status(); }
-int linkat(int directory, const char *from, int other, const char *to, int flags) { return READS_STRING(from), READS_STRING(to), __world_status(); }
-int symlinkat(const char *from, int directory, const char *to) { return READS_STRING(from), READS_STRING(to), __world_status(); }
+int link(const char *from, const char *to) {
+  return READS_STRING(from), READS_STRING(to), __world_status();
+}
+int symlink(const char *from, const char *to) {
+  return READS_STRING(from), READS_STRING(to), __world_status();
+}
+int linkat(int directory, const char *from, int other, const char *to, int flags) {
+  return READS_STRING(from), READS_STRING(to), __world_status();
+}
+int symlinkat(const char *from, int directory, const char *to) {
+  return READS_STRING(from), READS_STRING(to), __world_status();
+}
 STATUS(fchown, int file, uid_t user, gid_t group)
 STATUS(fchdir, int file)
 STATUS(ftruncate, int file, off_t size)
@@ -138,7 +167,9 @@ STATUS(syncfs, int file)
 STATUS(lockf, int file, int command, off_t size)
 STATUS(lockf64, int file, int command, __off64_t size)
 void closefrom(int first) { __world_has_gaps = 1; }
-int close_range(unsigned first, unsigned last, int flags) { return __world_has_gaps = 1, __world_status(); }
+int close_range(unsigned first, unsigned last, int flags) {
+  return __world_has_gaps = 1, __world_status();
+}
 void sync(void) {}
 int isatty(int file) { return (void)file, __VERIFIER_nondet_bool() ? 1 : __world_fail(0); }
 
@@ -150,8 +181,12 @@ static int duplicate(int file, int new) {
   return new;
 }
 int dup(int file) { return duplicate(file, __world_descriptor()); }
-int dup3(int file, int other, int flags) { return __VERIFIER_nondet_bool() ? __world_fail(-1) : duplicate(file, other); }
-int dup2(int file, int other) { return __VERIFIER_nondet_bool() ? __world_fail(-1) : duplicate(file, other); }
+int dup3(int file, int other, int flags) {
+  return __VERIFIER_nondet_bool() ? __world_fail(-1) : duplicate(file, other);
+}
+int dup2(int file, int other) {
+  return __VERIFIER_nondet_bool() ? __world_fail(-1) : duplicate(file, other);
+}
 static int connect_ends(int ends[2]) {
   if (__VERIFIER_nondet_bool())
     return __world_fail(-1);
@@ -211,7 +246,8 @@ pid_t vfork(void) { return fork_process(); } /* the child may only exec or exit 
 int __world_child(void) { return fork_process(); }
 unsigned alarm(unsigned seconds) { return (void)seconds, __VERIFIER_nondet_uint(); }
 int gethostname(char *to, size_t size) {
-  if (size == 0 || __VERIFIER_nondet_bool()) /* a name that does not fit is truncated, without a terminator */
+  if (size == 0 ||
+      __VERIFIER_nondet_bool()) /* a name that does not fit is truncated, without a terminator */
     return __world_bytes(to, size > 64 ? 0 : size), __world_fail(-1);
   const size_t length = (size_t)__world_within(0, size > 64 ? 64 : (long)size - 1);
   __world_bytes(to, length);
@@ -224,7 +260,8 @@ static char *directory(char *to, size_t size) {
     return 0;
   }
   const size_t length = (size_t)__world_within(1, size < 2 || size > 4096 ? 4095 : (long)size - 1);
-  if (!to && !(to = malloc(size < 2 ? length + 1 : size))) /* given a null buffer, glibc allocates one */
+  if (!to &&
+      !(to = malloc(size < 2 ? length + 1 : size))) /* given a null buffer, glibc allocates one */
     return 0;
   __world_bytes(to, length);
   to[0] = '/';
@@ -246,7 +283,7 @@ pid_t tcgetpgrp(int file) { return group(); }
 STATUS(setpgid, pid_t process, pid_t group)
 STATUS(setpgrp, void)
 STATUS(tcsetpgrp, int file, pid_t group)
-#define CHANGES_IDS(name, ...)                                                 \
+#define CHANGES_IDS(name, ...) \
   int name(__VA_ARGS__) { return have_ids_changed = 1, __world_status(); }
 CHANGES_IDS(setuid, uid_t id)
 CHANGES_IDS(setgid, gid_t id)
@@ -257,7 +294,8 @@ CHANGES_IDS(setregid, gid_t real, gid_t now)
 CHANGES_IDS(setresuid, uid_t real, uid_t now, uid_t saved)
 CHANGES_IDS(setresgid, gid_t real, gid_t now, gid_t saved)
 static int ids(unsigned *real, unsigned *now, unsigned *saved) {
-  *real = __VERIFIER_nondet_uint(), *now = __VERIFIER_nondet_uint(), *saved = __VERIFIER_nondet_uint();
+  *real = __VERIFIER_nondet_uint(), *now = __VERIFIER_nondet_uint(),
+  *saved = __VERIFIER_nondet_uint();
   return __world_status();
 }
 int getresuid(uid_t *real, uid_t *now, uid_t *saved) { return ids(real, now, saved); }
@@ -270,7 +308,9 @@ int getgroups(int size, gid_t to[]) {
     __world_bytes(to, (size_t)count * sizeof *to);
   return count;
 }
-int nice(int more) { return __VERIFIER_nondet_bool() ? __world_fail(-1) : (int)__world_within(-20, 19); }
+int nice(int more) {
+  return __VERIFIER_nondet_bool() ? __world_fail(-1) : (int)__world_within(-20, 19);
+}
 int daemon(int keeps_directory, int keeps_files) { return be_another_process(), __world_status(); }
 int pause(void) {
   __world_took();
@@ -296,19 +336,37 @@ static void reads_strings(char *const *strings) {
   for (; strings && *strings; strings++)
     READS_STRING(*strings);
 }
-int execv(const char *path, char *const argv[]) { return READS_STRING(path), reads_strings(argv), replaced(); }
-int execvp(const char *path, char *const argv[]) { return READS_STRING(path), reads_strings(argv), replaced(); }
-int execve(const char *path, char *const argv[], char *const variables[]) { return READS_STRING(path), reads_strings(argv), reads_strings(variables), replaced(); }
-int execvpe(const char *path, char *const argv[], char *const variables[]) { return READS_STRING(path), reads_strings(argv), reads_strings(variables), replaced(); }
-int fexecve(int file, char *const argv[], char *const variables[]) { return reads_strings(argv), reads_strings(variables), replaced(); }
-int execl(const char *path, const char *word, ...) { return READS_STRING(path), reads_argument(word), replaced(); }
-int execlp(const char *path, const char *word, ...) { return READS_STRING(path), reads_argument(word), replaced(); }
-int execle(const char *path, const char *word, ...) { return READS_STRING(path), reads_argument(word), replaced(); }
+int execv(const char *path, char *const argv[]) {
+  return READS_STRING(path), reads_strings(argv), replaced();
+}
+int execvp(const char *path, char *const argv[]) {
+  return READS_STRING(path), reads_strings(argv), replaced();
+}
+int execve(const char *path, char *const argv[], char *const variables[]) {
+  return READS_STRING(path), reads_strings(argv), reads_strings(variables), replaced();
+}
+int execvpe(const char *path, char *const argv[], char *const variables[]) {
+  return READS_STRING(path), reads_strings(argv), reads_strings(variables), replaced();
+}
+int fexecve(int file, char *const argv[], char *const variables[]) {
+  return reads_strings(argv), reads_strings(variables), replaced();
+}
+int execl(const char *path, const char *word, ...) {
+  return READS_STRING(path), reads_argument(word), replaced();
+}
+int execlp(const char *path, const char *word, ...) {
+  return READS_STRING(path), reads_argument(word), replaced();
+}
+int execle(const char *path, const char *word, ...) {
+  return READS_STRING(path), reads_argument(word), replaced();
+}
 
 /* System configuration. */
 int getpagesize(void) { return 4096; }
 int getdtablesize(void) { return __world_natural(); }
-static long limit(void) { return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_within(-1, LONG_MAX); }
+static long limit(void) {
+  return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_within(-1, LONG_MAX);
+}
 long sysconf(int name) {
   switch (name) {
   case _SC_PAGESIZE:

@@ -34,6 +34,8 @@ struct utmp *getutline(const struct utmp *like) { return (void)like->ut_line[0],
 struct utmp *pututline(const struct utmp *new) { return (void)new->ut_type, old_entry(); }
 ON_PATH(utmpname)
 void updwtmp(const char *path, const struct utmp *new) { READS_STRING(path), (void)new->ut_type; }
-void logwtmp(const char *line, const char *name, const char *host) { READS_STRING(line), READS_STRING(name), READS_STRING(host); }
+void logwtmp(const char *line, const char *name, const char *host) {
+  READS_STRING(line), READS_STRING(name), READS_STRING(host);
+}
 int logout(const char *line) { return READS_STRING(line), __VERIFIER_nondet_bool(); }
 void login(const struct utmp *new) { (void)new->ut_type; }

@@ -14,7 +14,8 @@ int wordexp(const char *__restrict text, wordexp_t *__restrict to, int flags) {
   if (__VERIFIER_nondet_bool())
     return (int)__world_within(WRDE_NOSPACE, WRDE_SYNTAX);
   do {
-    char **all = realloc(to->we_wordv, (to->we_offs + to->we_wordc + 2) * sizeof *all), *word = malloc(4096);
+    char **all = realloc(to->we_wordv, (to->we_offs + to->we_wordc + 2) * sizeof *all),
+         *word = malloc(4096);
     if (all)
       to->we_wordv = all;
     if (!all || !word) {

@@ -49,9 +49,8 @@ static inline int is_in(word start, word length, word at, word size) {
  * may point into any object. BASE therefore identifies the object only if it is the start of an
  * array. */
 static int overflows(word start, word length, word base, word at, word size) {
-  return !is_in(start, length, at, size) &&
-         (at - start < length || start - at < size ||
-          (base == start && at > start && length > size));
+  return !is_in(start, length, at, size) && (at - start < length || start - at < size ||
+                                             (base == start && at > start && length > size));
 }
 
 /* Use the system call directly, because the program may define an mmap() that allocates. */
@@ -74,9 +73,7 @@ static void unmap(word at, size_t size) {
 
 /* One spin lock protects all modifications. Queries do not take it. */
 static char is_busy;
-static int try_lock(void) {
-  return !__atomic_test_and_set(&is_busy, __ATOMIC_ACQUIRE);
-}
+static int try_lock(void) { return !__atomic_test_and_set(&is_busy, __ATOMIC_ACQUIRE); }
 static void lock(void) {
   while (!try_lock())
     syscall(SYS_sched_yield);

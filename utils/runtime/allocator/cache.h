@@ -11,8 +11,9 @@ enum {
   FILL_BYTES = 1024 /* the bytes that are entered after a miss */
 };
 
-API word __transver_memory_cache[] = {
-    [BoundsEntries] = (word)&__transver_memory_cache[BoundsNoEntry], [BoundsNoEntry] = (word)-1 / 2};
+API word __transver_memory_cache[] = {[BoundsEntries] =
+                                          (word)&__transver_memory_cache[BoundsNoEntry],
+                                      [BoundsNoEntry] = (word)-1 / 2};
 
 static word *cache; /* null if there is none */
 
@@ -27,7 +28,8 @@ static void begin_cache(void) {
   /* Leave a small address space to the program. */
   struct rlimit limit;
   if (sizeof(word) < 8 || syscall(SYS_prlimit64, 0L, (long)RLIMIT_AS, 0L, &limit) != 0 ||
-      limit.rlim_cur / 16 < CACHE_ENTRIES * sizeof *cache || !(cache = map(CACHE_ENTRIES * sizeof *cache)))
+      limit.rlim_cur / 16 < CACHE_ENTRIES * sizeof *cache ||
+      !(cache = map(CACHE_ENTRIES * sizeof *cache)))
     return;
   __transver_memory_cache[BoundsEntries] = (word)cache;
   __atomic_store_n(&__transver_memory_cache[BoundsMask], CACHE_ENTRIES - 1, __ATOMIC_RELEASE);
@@ -37,7 +39,8 @@ static inline int is_in_cache_table(word at) {
   return cache && at - (word)cache < CACHE_ENTRIES * sizeof *cache;
 }
 
-/* Returns whether the cache knows that the SIZE bytes at AT are in the object that KEY points into. */
+/* Returns whether the cache knows that the SIZE bytes at AT are in the object that KEY points into.
+ */
 static inline int is_cached(word key, word at, word size) {
   if (!cache)
     return 0;
@@ -72,8 +75,8 @@ static __attribute__((noinline)) void forget(word at, word size) {
   }
 }
 
-/* Enters the surroundings of KEY in the object [START, END). Returns the end of what was entered, or
- * 0 if that would not help. */
+/* Enters the surroundings of KEY in the object [START, END). Returns the end of what was entered,
+ * or 0 if that would not help. */
 static word remember_around(word key, word start, word end) {
   if (!cache || (key & -(word)GRANULE) < start || key >= end ||
       is_cached(key, key, lesser(end - key, BoundsLimit - FILL_BYTES)))

@@ -18,17 +18,13 @@ enum {
 enum state { UNUSED, LIVE, FREED };
 
 struct block {
-  word
-      hidden; /* the address, negated so that leak detection ignores it */
-  size_t size;       /* the requested size */
+  word hidden; /* the address, negated so that leak detection ignores it */
+  size_t size; /* the requested size */
   const char *place; /* the allocation site in instrumented code, or null */
-  struct block
-      *next; /* in the quarantine, a free list or the scan worklist */
+  struct block *next; /* in the quarantine, a free list or the scan worklist */
   unsigned char state, is_reached;
 };
-static inline word start_of(const struct block *block) {
-  return -block->hidden;
-}
+static inline word start_of(const struct block *block) { return -block->hidden; }
 
 struct chunk {
   word base;
@@ -55,8 +51,7 @@ static struct {
 
 static inline struct chunk *chunk_at(word at) {
   const uint64_t high = (uint64_t)at >> 32;
-  struct chunk **table =
-      high < sizeof heap.tables / sizeof *heap.tables ? heap.tables[high] : 0;
+  struct chunk **table = high < sizeof heap.tables / sizeof *heap.tables ? heap.tables[high] : 0;
   return table ? table[(uint32_t)at >> GRAIN_BITS] : 0;
 }
 
@@ -81,18 +76,17 @@ static int enter(word base, size_t length, struct chunk *chunk) {
     const uint64_t high = (uint64_t)at >> 32;
     if (high >= sizeof heap.tables / sizeof *heap.tables)
       return 0;
-    if (!heap.tables[high] &&
-        !(heap.tables[high] = map(sizeof chunk << (32 - GRAIN_BITS))))
+    if (!heap.tables[high] && !(heap.tables[high] = map(sizeof chunk << (32 - GRAIN_BITS))))
       return 0;
     heap.tables[high][(uint32_t)at >> GRAIN_BITS] = chunk;
   }
   return 1;
 }
 
-/* Allocates the metadata of a chunk with COUNT slots. It is never freed, so readers need no lock. */
+/* Allocates the metadata of a chunk with COUNT slots. It is never freed, so readers need no lock.
+ */
 static struct chunk *new_metadata(unsigned count) {
-  const size_t size =
-      (sizeof(struct chunk) + count * sizeof(struct block) + 15) / 16 * 16;
+  const size_t size = (sizeof(struct chunk) + count * sizeof(struct block) + 15) / 16 * 16;
   if (size > heap.metadata_left) {
     const size_t more = size + (1 << 20);
     char *metadata = map(more);
@@ -101,8 +95,7 @@ static struct chunk *new_metadata(unsigned count) {
     heap.metadata = metadata;
     heap.metadata_left = more;
   }
-  struct chunk *chunk =
-      (struct chunk *)(heap.metadata + (heap.metadata_left -= size));
+  struct chunk *chunk = (struct chunk *)(heap.metadata + (heap.metadata_left -= size));
   chunk->count = count;
   chunk->next = heap.all;
   return heap.all = chunk;
@@ -190,8 +183,7 @@ static void *allocate(size_t size, size_t alignment) {
     const size_t capacity = alignment + size + 1;
     lock();
     if ((block = capacity <= LARGEST_SLOT ? take_small(capacity) : take_large(capacity))) {
-      start = (slot_begin(chunk_at(start_of(block)), block) + alignment) &
-              -(word)alignment;
+      start = (slot_begin(chunk_at(start_of(block)), block) + alignment) & -(word)alignment;
       *block = (struct block){-start, size, 0, 0, LIVE, 0};
       remember(start, start + lesser(size, FILL_BYTES), start + size);
     }
@@ -261,9 +253,8 @@ static void release(struct block *block) {
  * then defer to the C library too. */
 static int is_active_allocator(void);
 static int is_hidden;
-__attribute__((weak)) void *__libc_malloc(size_t),
-    *__libc_calloc(size_t, size_t), *__libc_realloc(void *, size_t),
-    *__libc_memalign(size_t, size_t), __libc_free(void *);
+__attribute__((weak)) void *__libc_malloc(size_t), *__libc_calloc(size_t, size_t),
+    *__libc_realloc(void *, size_t), *__libc_memalign(size_t, size_t), __libc_free(void *);
 #define DEFERS_TO(function) (function && !is_active_allocator())
 
 static void *own_malloc(size_t size) {
@@ -286,10 +277,10 @@ static void *own_calloc(size_t count, size_t each) {
   if (DEFERS_TO(__libc_calloc))
     return __libc_calloc(count, each);
   size_t size;
-  void *at = allocate(
-      __builtin_mul_overflow(count, each, &size) ? SIZE_MAX : size, REDZONE);
-  return at && size < LARGEST_SLOT ? memset(at, 0, size)
-                                   : at; /* larger allocations use fresh pages, which are already zero */
+  void *at = allocate(__builtin_mul_overflow(count, each, &size) ? SIZE_MAX : size, REDZONE);
+  return at && size < LARGEST_SLOT
+             ? memset(at, 0, size)
+             : at; /* larger allocations use fresh pages, which are already zero */
 }
 
 static void *own_realloc(void *at, size_t size) {
@@ -333,8 +324,7 @@ REPLACES(own_realloc) void *realloc(void *, size_t);
 REPLACES(own_memalign) void *memalign(size_t, size_t);
 REPLACES(own_memalign) void *aligned_alloc(size_t, size_t);
 
-API __attribute__((weak)) int posix_memalign(void **into, size_t alignment,
-                                             size_t size) {
+API __attribute__((weak)) int posix_memalign(void **into, size_t alignment, size_t size) {
   if (alignment < sizeof(void *) || alignment & (alignment - 1))
     return EINVAL;
   const int error = errno;
@@ -342,14 +332,10 @@ API __attribute__((weak)) int posix_memalign(void **into, size_t alignment,
   errno = error;
   return at ? (*into = at, 0) : ENOMEM;
 }
-API __attribute__((weak)) void *valloc(size_t size) {
-  return own_memalign(getpagesize(), size);
-}
+API __attribute__((weak)) void *valloc(size_t size) { return own_memalign(getpagesize(), size); }
 API __attribute__((weak)) void *pvalloc(size_t size) {
   const size_t page = getpagesize();
-  return own_memalign(page, size > SIZE_MAX - page
-                                ? SIZE_MAX
-                                : (size + page - 1) / page * page);
+  return own_memalign(page, size > SIZE_MAX - page ? SIZE_MAX : (size + page - 1) / page * page);
 }
 API __attribute__((weak)) size_t malloc_usable_size(void *at) {
   const struct block *block = slot_at((word)at);
@@ -358,11 +344,9 @@ API __attribute__((weak)) size_t malloc_usable_size(void *at) {
 
 static int is_active_allocator(void) {
   /* Volatile, so that these comparisons reflect the linker's choice and are not folded. */
-  static void (*const volatile used[])(void) = {
-      (void (*)(void))malloc, (void (*)(void))free, (void (*)(void))calloc,
-      (void (*)(void))realloc};
+  static void (*const volatile used[])(void) = {(void (*)(void))malloc, (void (*)(void))free,
+                                                (void (*)(void))calloc, (void (*)(void))realloc};
   return !is_hidden && used[0] == (void (*)(void))own_malloc &&
-         used[1] == (void (*)(void))own_free &&
-         used[2] == (void (*)(void))own_calloc &&
+         used[1] == (void (*)(void))own_free && used[2] == (void (*)(void))own_calloc &&
          used[3] == (void (*)(void))own_realloc;
 }

@@ -19,9 +19,7 @@ API void __transver_memory_add(word at) {
 
 /* After main() has returned, its stale stack contents are not roots. */
 static int mains, has_returned;
-API void __transver_memory_main(int begins) {
-  has_returned = !(mains += begins ? 1 : -1);
-}
+API void __transver_memory_main(int begins) { has_returned = !(mains += begins ? 1 : -1); }
 extern void *__libc_stack_end __attribute__((weak));
 
 static struct block *to_search;
@@ -32,8 +30,7 @@ static word stride;
 
 static void search(word from, word to) {
   typedef word __attribute__((aligned(1))) any_word;
-  for (from = (from + stride - 1) & -stride; from + sizeof(word) <= to;
-       from += stride) {
+  for (from = (from + stride - 1) & -stride; from + sizeof(word) <= to; from += stride) {
     const word at = *(const volatile any_word *)from;
     struct block *block = slot_at(at);
     if (block && block->state == LIVE && !block->is_reached &&
@@ -57,8 +54,7 @@ static char *read_all(const char *name, size_t *capacity) {
     char *text = file < 0 ? 0 : map(*capacity);
     size_t length = 0;
     long got = -1;
-    while (text && (got = syscall(SYS_read, file, text + length,
-                                  *capacity - 1 - length)) > 0)
+    while (text && (got = syscall(SYS_read, file, text + length, *capacity - 1 - length)) > 0)
       length += got;
     syscall(SYS_close, file);
     if (text && got == 0 && length < *capacity - 1)
@@ -76,12 +72,10 @@ static void search_pages(word from, word to, int pages) {
   enum { AT_ONCE = 256 };
   const word page = getpagesize();
   for (word at = from & -page; at < to; at += AT_ONCE * page) {
-    const size_t count =
-        (to - at) / page < AT_ONCE ? (to - at) / page : AT_ONCE;
+    const size_t count = (to - at) / page < AT_ONCE ? (to - at) / page : AT_ONCE;
     uint64_t entries[AT_ONCE];
     unsigned char is_there[AT_ONCE];
-    if (pread64(pages, entries, count * sizeof *entries,
-                (off64_t)(at / page) * sizeof *entries) ==
+    if (pread64(pages, entries, count * sizeof *entries, (off64_t)(at / page) * sizeof *entries) ==
         (ssize_t)(count * sizeof *entries))
       for (size_t i = 0; i < count; i++)
         is_there[i] = entries[i] >> 62 != 0;
@@ -89,8 +83,7 @@ static void search_pages(word from, word to, int pages) {
       continue;
     for (size_t i = 0; i < count; i++)
       if (is_there[i] & 1 && !chunk_at(at + i * page) && !is_in_cache_table(at + i * page))
-        search(at + i * page < from ? from : at + i * page,
-               at + (i + 1) * page);
+        search(at + i * page < from ? from : at + i * page, at + (i + 1) * page);
   }
 }
 
@@ -106,8 +99,7 @@ static int search_outside(word top) {
     *end = 0;
     word from = strtoull(line, &line, 16);
     const word to = strtoull(line + 1, &line, 16);
-    if (strncmp(line, " rw", 3) != 0 ||
-        (strstr(line, " /dev/") && !strstr(line, " /dev/zero")))
+    if (strncmp(line, " rw", 3) != 0 || (strstr(line, " /dev/") && !strstr(line, " /dev/zero")))
       continue;
     if (top - from < to - from && strstr(line, " [stack]"))
       from = has_returned && &__libc_stack_end ? (word)__libc_stack_end : top;
@@ -123,8 +115,7 @@ static int search_outside(word top) {
 static int has_threads(void) {
   size_t capacity;
   char *status = read_all("/proc/self/status", &capacity);
-  const int has = status && strstr(status, "\nThreads:") &&
-                  !strstr(status, "\nThreads:\t1\n");
+  const int has = status && strstr(status, "\nThreads:") && !strstr(status, "\nThreads:\t1\n");
   unmap((word)status, status ? capacity : 0);
   return has;
 }
@@ -139,10 +130,8 @@ struct leak {
 static unsigned count_leaks(struct leak *leaks) {
   unsigned count = 0;
   for (struct chunk *chunk = heap.all; chunk; chunk = chunk->next)
-    for (struct block *block = chunk->blocks;
-         block < chunk->blocks + chunk->used; block++) {
-      const int is_leaked =
-          block->state == LIVE && block->place && !block->is_reached;
+    for (struct block *block = chunk->blocks; block < chunk->blocks + chunk->used; block++) {
+      const int is_leaked = block->state == LIVE && block->place && !block->is_reached;
       block->is_reached = 0;
       if (!is_leaked)
         continue;
@@ -162,8 +151,7 @@ static unsigned count_leaks(struct leak *leaks) {
 
 static int has_leak(void) {
   for (struct chunk *chunk = heap.all; chunk; chunk = chunk->next)
-    for (struct block *block = chunk->blocks;
-         block < chunk->blocks + chunk->used; block++)
+    for (struct block *block = chunk->blocks; block < chunk->blocks + chunk->used; block++)
       if (block->state == LIVE && block->place && !block->is_reached)
         return 1;
   return 0;
@@ -172,8 +160,7 @@ static int has_leak(void) {
 /* Rescans the allocations that are already marked. */
 static void search_reached(void) {
   for (struct chunk *chunk = heap.all; chunk; chunk = chunk->next)
-    for (struct block *block = chunk->blocks;
-         block < chunk->blocks + chunk->used; block++)
+    for (struct block *block = chunk->blocks; block < chunk->blocks + chunk->used; block++)
       if (block->is_reached)
         search(start_of(block), start_of(block) + block->size);
 }
@@ -207,20 +194,18 @@ static __attribute__((noinline)) int find_leaks(void) {
   unlock();
   if (!is_known)
     print_line("transver: warning: leak detection is disabled: /proc cannot be "
-         "read");
+               "read");
   int is_reported = 0;
   for (unsigned i = 0; i < count; i++) {
     char line[1024];
     const int is_gone =
-        syscall(SYS_faccessat, AT_FDCWD, leaks[i].place, F_OK) != 0 &&
-        errno == EFAULT;
+        syscall(SYS_faccessat, AT_FDCWD, leaks[i].place, F_OK) != 0 && errno == EFAULT;
     if (!is_gone && __transver_leaks && !__transver_leaks(leaks[i].place))
       continue;
     is_reported = 1;
     snprintf(line, sizeof line, "%.900s: %zu byte%s in %zu block%s leaked",
-             is_gone ? "transver: an unloaded library" : leaks[i].place,
-             leaks[i].bytes, leaks[i].bytes == 1 ? "" : "s", leaks[i].blocks,
-             leaks[i].blocks == 1 ? "" : "s");
+             is_gone ? "transver: an unloaded library" : leaks[i].place, leaks[i].bytes,
+             leaks[i].bytes == 1 ? "" : "s", leaks[i].blocks, leaks[i].blocks == 1 ? "" : "s");
     print_line(line);
   }
   return is_reported;

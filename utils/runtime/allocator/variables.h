@@ -14,10 +14,9 @@ enum kind { FRAME, OPEN_FRAME, VARIABLE, UNTIL_RETURN };
 
 struct local {
   word at, size;
-  word low,
-      high; /* low is the stack pointer at registration, high the top of the frame */
+  word low, high; /* low is the stack pointer at registration, high the top of the frame */
   const void *caller; /* the function's return address */
-  word cached;        /* the bounds cache has no entries beyond this many bytes */
+  word cached; /* the bounds cache has no entries beyond this many bytes */
   enum kind kind;
 };
 
@@ -28,8 +27,7 @@ THREAD_LOCAL struct {
   unsigned count;
   int is_out_of_order;
   word marked_low, marked_high; /* a part of the stack that is ready for set_entries() */
-  unsigned short
-      recent[RECENT]; /* cache of indices, hashed by address */
+  unsigned short recent[RECENT]; /* cache of indices, hashed by address */
 } locals;
 
 static void forget_local(const struct local *local) { forget(local->at, local->cached); }
@@ -99,12 +97,13 @@ static __attribute__((noinline)) unsigned push_slowly(int kind, word at, word si
 
 /* Registers an object of KIND in the frame whose top is HIGH. Returns a handle for
  * __transver_memory_pop(). */
-API unsigned __transver_memory_push(int kind, word at, word size, word high,
-                                    const void *caller) {
+API unsigned __transver_memory_push(int kind, word at, word size, word high, const void *caller) {
   const word low = (word)__builtin_frame_address(0);
   const unsigned count = locals.count;
-  if (__builtin_expect(low < locals.marked_low || high > locals.marked_high || count == MAX_LOCALS ||
-                           (count && is_abandoned(&locals.all[count - 1], high, caller)), 0))
+  if (__builtin_expect(low < locals.marked_low || high > locals.marked_high ||
+                           count == MAX_LOCALS ||
+                           (count && is_abandoned(&locals.all[count - 1], high, caller)),
+                       0))
     return push_slowly(kind, at, size, high, caller, low);
   if (kind < VARIABLE)
     return append_local(count, (struct local){at, size, low, high, caller, 0, (enum kind)kind});
@@ -143,18 +142,17 @@ API void __transver_memory_pop(unsigned which) {
     return;
   }
   const struct local *local = &locals.all[which];
-  for (word at = (local->at + GRANULE - 1) & -(word)GRANULE, end = local->at + local->cached; at < end; at += GRANULE)
+  for (word at = (local->at + GRANULE - 1) & -(word)GRANULE, end = local->at + local->cached;
+       at < end; at += GRANULE)
     *entry_at(at) = 0;
   locals.count = which;
 }
 
 static inline int is_on_stack(word at) {
-  return locals.count && at >= (word)__builtin_frame_address(0) &&
-         at < locals.all[0].high;
+  return locals.count && at >= (word)__builtin_frame_address(0) && at < locals.all[0].high;
 }
 
-static _Unwind_Reason_Code look_for_caller(struct _Unwind_Context *frame,
-                                           void *wanted) {
+static _Unwind_Reason_Code look_for_caller(struct _Unwind_Context *frame, void *wanted) {
   if (_Unwind_GetIP(frame) != *(word *)wanted)
     return _URC_NO_REASON;
   *(word *)wanted = 0;
@@ -167,8 +165,7 @@ static int is_active(const struct local *local) {
   return !caller;
 }
 
-static __attribute__((noinline)) int search_stack(word base, word at,
-                                                  word size) {
+static __attribute__((noinline)) int search_stack(word base, word at, word size) {
   const word max = (base < at ? at : base) + size;
   const struct local *left = 0, *frame = 0;
   int is_valid = 0, is_open = locals.is_out_of_order;
@@ -179,8 +176,7 @@ static __attribute__((noinline)) int search_stack(word base, word at,
         frame = local;
         is_open |= local->kind == OPEN_FRAME;
       }
-      is_open |=
-          local->size != 0; /* a nonzero size disables checks in the callers' frames too */
+      is_open |= local->size != 0; /* a nonzero size disables checks in the callers' frames too */
     } else if (!is_in(local->at, local->size, at, size)) {
       if (!left && overflows(local->at, local->size, base, at, size))
         left = local;
@@ -198,7 +194,8 @@ static __attribute__((noinline)) int search_stack(word base, word at,
 static inline int within_stack(word base, word at, word size, word key) {
   const unsigned i = locals.recent[at / 32 % RECENT];
   struct local *local = &locals.all[i];
-  if (i >= locals.count || !is_in(local->at, local->size, at, size) || base - local->at > local->size)
+  if (i >= locals.count || !is_in(local->at, local->size, at, size) ||
+      base - local->at > local->size)
     return search_stack(base, at, size);
   const word end = remember_around(key, local->at, local->at + local->size);
   if (end)
@@ -238,7 +235,8 @@ static inline size_t statics_upto(word at) {
 static void remember_static(word key) {
   _Static_assert(GRAIN % REGION == 0, "a region is either in the heap or outside of it");
   const unsigned version = __atomic_load_n(&statics.version, __ATOMIC_ACQUIRE);
-  if (!cache || version % 2 || key < REGION || (uint64_t)key >> 56 || region_at(key)->has_frames || chunk_at(key))
+  if (!cache || version % 2 || key < REGION || (uint64_t)key >> 56 || region_at(key)->has_frames ||
+      chunk_at(key))
     return;
   const size_t i = statics_upto(key);
   word start = i ? statics.all[i - 1].at : 0, end = i ? start + statics.all[i - 1].size : 0;
@@ -261,13 +259,11 @@ API void __transver_memory_static(word at, word size, const void *unit) {
   if (!statics.all)
     statics.all = map(MAX_STATICS * sizeof *statics.all);
   const size_t i = statics_upto(at);
-  if (i &&
-      statics.all[i - 1].at == at) { /* common symbols are registered more than once */
+  if (i && statics.all[i - 1].at == at) { /* common symbols are registered more than once */
     if (size > statics.all[i - 1].size)
       statics.all[i - 1].size = size;
   } else if (size && statics.all && statics.count < MAX_STATICS) {
-    memmove(&statics.all[i + 1], &statics.all[i],
-            (statics.count - i) * sizeof *statics.all);
+    memmove(&statics.all[i + 1], &statics.all[i], (statics.count - i) * sizeof *statics.all);
     statics.all[i] = (struct fixed){at, size, unit};
     __atomic_store_n(&statics.count, statics.count + 1, __ATOMIC_RELEASE);
   }
@@ -296,14 +292,12 @@ API void __transver_memory_ends(const void *unit) {
 static int leaves_static(word base, word at, word size) {
   const size_t last = statics_upto(at + size - 1);
   const struct fixed *near = last ? &statics.all[last - 1] : 0;
-  if (near && is_in(near->at, near->size, at, size) &&
-      base - near->at <= near->size)
+  if (near && is_in(near->at, near->size, at, size) && base - near->at <= near->size)
     return 0;
   if (near && overflows(near->at, near->size, base, at, size))
     return 1;
   const size_t from = statics_upto(base);
-  return from && overflows(statics.all[from - 1].at, statics.all[from - 1].size,
-                          base, at, size);
+  return from && overflows(statics.all[from - 1].at, statics.all[from - 1].size, base, at, size);
 }
 
 static int within_statics(word base, word at, word size) {
@@ -311,8 +305,7 @@ static int within_statics(word base, word at, word size) {
     word at, size;
   } recent[RECENT];
   __typeof__(&recent[0]) known = &recent[base / 64 % RECENT];
-  if (is_in(known->at, known->size, at, size) &&
-      base - known->at <= known->size)
+  if (is_in(known->at, known->size, at, size) && base - known->at <= known->size)
     return 1;
   if (!leaves_static(base, at, size)) {
     const size_t i = statics_upto(at);

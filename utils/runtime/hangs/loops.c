@@ -19,29 +19,30 @@ struct tick_frame {
   char red_zone[RED_ZONE];
 };
 
-__asm__(".pushsection .text.__transver_tick, \"axG\", @progbits, __transver_tick, comdat\n"
-        ".globl __transver_tick; .hidden __transver_tick; .type __transver_tick, @function\n"
-        "__transver_tick: .cfi_startproc; .cfi_remember_state\n"
+__asm__(
+    ".pushsection .text.__transver_tick, \"axG\", @progbits, __transver_tick, comdat\n"
+    ".globl __transver_tick; .hidden __transver_tick; .type __transver_tick, @function\n"
+    "__transver_tick: .cfi_startproc; .cfi_remember_state\n"
 #ifdef __x86_64__
-        "  .cfi_undefined %rip; push %rax\n"
-        "  .irp r, r15,r14,r13,r12,r11,r10,r9,r8,rdi,rsi,rbp,rsp,rbx,rdx,rcx,rax; push %\\r; .endr\n"
-        "  mov 136(%rsp), %rax; movslq 2(%rax), %rcx; lea 2(%rax,%rcx), %rax; mov %rax, 128(%rsp)\n"
-        "  mov %rsp, %rbx; .cfi_def_cfa %rbx, 280; .cfi_offset %rip, -152; .cfi_offset %rbx, -256\n"
-        "  and $-16, %rsp; mov %rbx, %rdi; call __transver_count\n"
-        "  mov %rbx, %rsp; .cfi_restore_state; .cfi_undefined %rip\n"
-        "  .irp r, rax,rcx,rdx,rbx,rbp,rbp,rsi,rdi,r8,r9,r10,r11; pop %\\r; .endr\n"
-        "  add $40, %rsp; ret\n"
+    "  .cfi_undefined %rip; push %rax\n"
+    "  .irp r, r15,r14,r13,r12,r11,r10,r9,r8,rdi,rsi,rbp,rsp,rbx,rdx,rcx,rax; push %\\r; .endr\n"
+    "  mov 136(%rsp), %rax; movslq 2(%rax), %rcx; lea 2(%rax,%rcx), %rax; mov %rax, 128(%rsp)\n"
+    "  mov %rsp, %rbx; .cfi_def_cfa %rbx, 280; .cfi_offset %rip, -152; .cfi_offset %rbx, -256\n"
+    "  and $-16, %rsp; mov %rbx, %rdi; call __transver_count\n"
+    "  mov %rbx, %rsp; .cfi_restore_state; .cfi_undefined %rip\n"
+    "  .irp r, rax,rcx,rdx,rbx,rbp,rbp,rsi,rdi,r8,r9,r10,r11; pop %\\r; .endr\n"
+    "  add $40, %rsp; ret\n"
 #else
-        "  .cfi_undefined %eip; push %eax\n"
-        "  .irp r, edi,esi,ebp,esp,ebx,edx,ecx,eax; push %\\r; .endr\n"
-        "  mov 36(%esp), %eax; add 2(%eax), %eax; add $2, %eax; mov %eax, 32(%esp)\n"
-        "  mov %esp, %ebx; .cfi_def_cfa %ebx, 172; .cfi_offset %eip, -140; .cfi_offset %ebx, -160\n"
-        "  and $-16, %esp; sub $12, %esp; push %ebx; call __transver_count\n"
-        "  mov %ebx, %esp; .cfi_restore_state; .cfi_undefined %eip\n"
-        "  .irp r, eax,ecx,edx,ebx; pop %\\r; .endr\n"
-        "  add $20, %esp; ret\n"
+    "  .cfi_undefined %eip; push %eax\n"
+    "  .irp r, edi,esi,ebp,esp,ebx,edx,ecx,eax; push %\\r; .endr\n"
+    "  mov 36(%esp), %eax; add 2(%eax), %eax; add $2, %eax; mov %eax, 32(%esp)\n"
+    "  mov %esp, %ebx; .cfi_def_cfa %ebx, 172; .cfi_offset %eip, -140; .cfi_offset %ebx, -160\n"
+    "  and $-16, %esp; sub $12, %esp; push %ebx; call __transver_count\n"
+    "  mov %ebx, %esp; .cfi_restore_state; .cfi_undefined %eip\n"
+    "  .irp r, eax,ecx,edx,ebx; pop %\\r; .endr\n"
+    "  add $20, %esp; ret\n"
 #endif
-        ".cfi_endproc; .size __transver_tick, . - __transver_tick; .popsection");
+    ".cfi_endproc; .size __transver_tick, . - __transver_tick; .popsection");
 
 /* The runtime's bits of a counter: a level, and a time stamp or the index of an activation. A
  * young activation of level N ticks after 2^N iterations. */
@@ -85,8 +86,7 @@ static int64_t cpu_time(clockid_t clock) {
 static int read_watched(uint8_t *contents) {
   const struct iovec into = {contents, watch.size};
   const long self = SYSCALL(gettid);
-  return SYSCALL(process_vm_readv, self, &into, 1, watch.ranges, watch.count) ==
-         (long)into.iov_len;
+  return SYSCALL(process_vm_readv, self, &into, 1, watch.ranges, watch.count) == (long)into.iov_len;
 }
 
 static void start_watching(const struct tick_frame *frame, const struct HangReply *reply,
@@ -125,8 +125,8 @@ static int has_returned(const struct tick_frame *frame) {
   return is_as_watched(now, watch.size);
 }
 
-static void examine(struct tick_frame *frame, struct activation *loop, int64_t age,
-                    int64_t budget, uint64_t period) {
+static void examine(struct tick_frame *frame, struct activation *loop, int64_t age, int64_t budget,
+                    uint64_t period) {
   struct probe *probe = __transver_new_probe();
   if (!probe)
     return;
@@ -155,7 +155,8 @@ static void examine(struct tick_frame *frame, struct activation *loop, int64_t a
       start_watching(frame, reply, age);
     if (reply->Verdict == HangInfinite)
       __transver_deliver(reply);
-    else if (warns || request->DescribesProgress) /* the program must survive, even on a small stack */
+    else if (warns ||
+             request->DescribesProgress) /* the program must survive, even on a small stack */
       __transver_deliver_on(reply, probe->stacks + 2);
   }
   SYSCALL(munmap, probe, sizeof *probe);
@@ -180,7 +181,9 @@ static void examine_if_due(struct tick_frame *frame, struct activation *loop) {
     loop->start += age;
   if (age < loop->next_age)
     return;
-  loop->next_age = age < FIRST_PROBE / 2 ? FIRST_PROBE / 2 : age < FIRST_WARNING ? FIRST_WARNING : 2 * age;
+  loop->next_age = age < FIRST_PROBE / 2 ? FIRST_PROBE / 2
+                   : age < FIRST_WARNING ? FIRST_WARNING
+                                         : 2 * age;
   examine(frame, loop, age,
           settings->is_test || settings->describes_progress ? 5 * MIN_BUDGET + 4 * age
                                                             : MIN_BUDGET + age / 2,

@@ -18,8 +18,8 @@ struct HangSettings __transver_hang_settings;
 extern const char __transver_analyzer[] __attribute__((weak, visibility("hidden")));
 
 /* Calls FUNCTION(PROBE) in a new process on STACK, and returns its ID. */
-long __transver_clone(long flags, void *stack, void (*function)(struct probe *), struct probe *probe)
-    __attribute__((visibility("hidden")));
+long __transver_clone(long flags, void *stack, void (*function)(struct probe *),
+                      struct probe *probe) __attribute__((visibility("hidden")));
 
 __asm__(".pushsection .text\n"
         ".globl __transver_syscall, __transver_clone, __transver_deliver_on\n"
@@ -168,7 +168,8 @@ void __transver_run_probe(struct probe *probe) {
   if (SYSCALL(rt_sigpending, &all, sizeof all) == 0)
     probe->request.Expected |= all;
   probe->reply.Verdict = HangUnavailable;
-  const long helper = __transver_clone(CLONE_VM | CLONE_VFORK, probe->stacks + 1, run_helper, probe);
+  const long helper =
+      __transver_clone(CLONE_VM | CLONE_VFORK, probe->stacks + 1, run_helper, probe);
   if (helper > 0)
     SYSCALL(wait4, helper, 0, __WALL);
   SYSCALL(rt_sigprocmask, SIG_SETMASK, &blocked, 0, sizeof blocked);

@@ -10,11 +10,13 @@
 
 #ifdef __x86_64__
 enum { PC = REG_RIP, SP = REG_RSP, LEGACY_STATE = 0 };
-static const int encoded[] = {REG_RAX, REG_RCX, REG_RDX, REG_RBX, REG_RSP, REG_RBP, REG_RSI, REG_RDI,
-                              REG_R8,  REG_R9,  REG_R10, REG_R11, REG_R12, REG_R13, REG_R14, REG_R15};
+static const int encoded[] = {REG_RAX, REG_RCX, REG_RDX, REG_RBX, REG_RSP, REG_RBP,
+                              REG_RSI, REG_RDI, REG_R8,  REG_R9,  REG_R10, REG_R11,
+                              REG_R12, REG_R13, REG_R14, REG_R15};
 #else
 enum { PC = REG_EIP, SP = REG_ESP, LEGACY_STATE = 112 };
-static const int encoded[] = {REG_EAX, REG_ECX, REG_EDX, REG_EBX, REG_ESP, REG_EBP, REG_ESI, REG_EDI};
+static const int encoded[] = {REG_EAX, REG_ECX, REG_EDX, REG_EBX,
+                              REG_ESP, REG_EBP, REG_ESI, REG_EDI};
 #endif
 
 struct unwinding {
@@ -75,7 +77,8 @@ static void *add_signal_stack(void) {
   stack_t stack;
   if (sigaltstack(0, &stack) || stack.ss_flags != SS_DISABLE)
     return 0;
-  void *pages = mmap(0, SIGNAL_STACK_SIZE, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  void *pages =
+      mmap(0, SIGNAL_STACK_SIZE, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (pages == MAP_FAILED)
     return 0;
   sigaltstack(&(stack_t){.ss_sp = pages, .ss_size = SIGNAL_STACK_SIZE}, 0);
@@ -125,8 +128,8 @@ static void *run_thread(void *data) {
 /* Gives each thread a stack for the handler, if the linker has the option --wrap=pthread_create. */
 __typeof__(pthread_create) __real_pthread_create __attribute__((weak));
 __attribute__((weak, visibility("hidden"))) int
-__wrap_pthread_create(pthread_t *thread, const pthread_attr_t *attributes, void *(*function)(void *),
-                      void *argument) {
+__wrap_pthread_create(pthread_t *thread, const pthread_attr_t *attributes,
+                      void *(*function)(void *), void *argument) {
   struct thread_start *start =
       mmap(0, sizeof *start, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   /* A sanitizer provides the stack itself, and must see the argument. */

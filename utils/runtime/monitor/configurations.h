@@ -35,14 +35,14 @@ struct configurations {
   struct group *groups;
   unsigned long initial_key;
   unsigned char *initial_values;
-  uint64_t layout;        /* a hash of the roles and sizes of the variables */
+  uint64_t layout; /* a hash of the roles and sizes of the variables */
   unsigned char common[]; /* the common variables at the start of the step */
 };
 
 static struct {
   struct configurations *set; /* its groups are the results so far */
-  struct group *pending;      /* the groups that have not run */
-  struct group *group;        /* the group that runs, represented by its first member */
+  struct group *pending; /* the groups that have not run */
+  struct group *group; /* the group that runs, represented by its first member */
   size_t result_count;
   struct variable {
     int role;
@@ -184,11 +184,13 @@ static void add_individual_result(void) {
   struct group *group = save_configuration();
   struct member *old = step.group->members, *member = group->members;
   const int has_new_key = member->key != old->key;
-  const int has_changed = has_new_key || memcmp(group->values, step.group->values, step.values_size) != 0;
+  const int has_changed =
+      has_new_key || memcmp(group->values, step.group->values, step.values_size) != 0;
   const int has_object = member->key != step.set->initial_key ||
                          memcmp(group->values, step.set->initial_values, step.values_size) != 0;
   if (has_object && (has_new_key || (has_changed && step.choices_made))) {
-    member->origin = record_stack(step.violation.where, step.violation.caller, settings.origin_frames);
+    member->origin =
+        record_stack(step.violation.where, step.violation.caller, settings.origin_frames);
   } else if (has_object && old->origin) {
     member->origin = old->origin;
     member->change = has_changed ? record_stack(step.violation.where, 0, 0) : old->change;
@@ -198,7 +200,8 @@ static void add_individual_result(void) {
 
 static void warn_untracked(const char *where, const char *reason) {
   char line[1024];
-  snprintf(line, sizeof line, "transver: warning: objects are no longer tracked: %s, at %s", reason, where);
+  snprintf(line, sizeof line, "transver: warning: objects are no longer tracked: %s, at %s", reason,
+           where);
   __transver_tell(line);
 }
 
@@ -349,7 +352,8 @@ API int __transver_step_discard(void) { return step.is_individual = step.is_disc
 API void __transver_step_uses_key(void) { step.is_individual = 1; }
 
 API void __transver_step_compares_key(unsigned long value) {
-  struct member *member = step.is_individual ? 0 : *find_member(step.group, key_at(low_bytes(&value)));
+  struct member *member =
+      step.is_individual ? 0 : *find_member(step.group, key_at(low_bytes(&value)));
   if (member == step.group->members) {
     step.is_individual = 1;
   } else if (member) {
@@ -369,7 +373,8 @@ API int __transver_step_fails(const char *where, const char *message, const char
   step.is_individual = 1;
   if (!*known || (*known)->message != message) {
     *known = allocate(sizeof **known);
-    **known = (struct finding){step.violation.findings, message, key, member->origin, member->change, 1};
+    **known =
+        (struct finding){step.violation.findings, message, key, member->origin, member->change, 1};
     step.violation.findings = *known;
   } else if (member->origin && !step.choices_fixed) {
     ++(*known)->count;

@@ -47,7 +47,8 @@ API void __transver_report_hang(const struct HangReply *reply) {
   while (where && strcmp(where->text, text) != 0)
     where = where->next;
   if (!where) {
-    *(where = allocate(sizeof *where)) = (struct location){locations, copy_text(text, strlen(text))};
+    *(where = allocate(sizeof *where)) =
+        (struct location){locations, copy_text(text, strlen(text))};
     locations = where;
   }
   unlock();
@@ -55,7 +56,8 @@ API void __transver_report_hang(const struct HangReply *reply) {
   if (reply->Verdict == HangNoProgress)
     warn_of_hang(where->text, reply);
   else
-    raise_violation((struct violation){where->text, (void *)(uintptr_t)reply->PC, &finding, reply->Details});
+    raise_violation(
+        (struct violation){where->text, (void *)(uintptr_t)reply->PC, &finding, reply->Details});
 }
 
 void __transver_on_hang(const struct HangReply *reply) {
@@ -81,7 +83,8 @@ static void __transver_on_sample(int number, siginfo_t *info, void *context) {
 
 /* The time may be spent in a recursion, or in many short activations of a loop. */
 static void start_sampling(void) {
-  const struct sigaction action = {.sa_sigaction = __transver_on_sample, .sa_flags = SA_SIGINFO | SA_RESTART};
+  const struct sigaction action = {.sa_sigaction = __transver_on_sample,
+                                   .sa_flags = SA_SIGINFO | SA_RESTART};
   struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGRTMAX - 3};
   struct sigaction old;
   int timer;

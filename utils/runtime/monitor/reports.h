@@ -7,10 +7,10 @@
 struct finding {
   struct finding *next;
   const char *message;
-  const char *key;      /* the automaton variable that identifies an object */
+  const char *key; /* the automaton variable that identifies an object */
   struct stack *origin; /* where the automaton chose the object, or null */
   struct stack *change; /* where it last changed the object's variables, or null */
-  unsigned long count;  /* of objects; 0 if the finding is suppressed */
+  unsigned long count; /* of objects; 0 if the finding is suppressed */
 };
 
 struct violation {
@@ -56,7 +56,8 @@ static void read_suppressions(const char *name) {
       option_error("expected a suppression PROPERTY:PATTERN, got", text);
     const char *pattern = colon + 1 + strspn(colon + 1, " \t");
     struct suppression *rule = allocate(sizeof *rule);
-    *rule = (struct suppression){suppressions, copy_text(text, colon - text), copy_text(pattern, end - pattern)};
+    *rule = (struct suppression){suppressions, copy_text(text, colon - text),
+                                 copy_text(pattern, end - pattern)};
     suppressions = rule;
   }
   fclose(file);
@@ -78,7 +79,8 @@ static int matches_name(const char *pattern, const char *name) {
   for (int begin = 0; begin < length; begin++)
     if (begin == 0 || name[begin - 1] == '/')
       for (int end = begin + 1; end <= length; end++)
-        if ((end == length || name[end] == ':') && matches(pattern, (struct slice){name + begin, end - begin}))
+        if ((end == length || name[end] == ':') &&
+            matches(pattern, (struct slice){name + begin, end - begin}))
           return 1;
   return 0;
 }
@@ -93,9 +95,9 @@ static int is_suppressed(const struct stack *stack) {
     for (unsigned i = 0; i < stack->count; i++) {
       const struct symbol *symbol = symbol_at(stack->addresses[i]);
       for (const struct frame *frame = symbol->frames; frame; frame = frame->caller)
-        if (!is_generated(frame) &&
-            (matches_name(rule->pattern, frame->function) || matches_name(rule->pattern, frame->location) ||
-             matches_name(rule->pattern, symbol->module)))
+        if (!is_generated(frame) && (matches_name(rule->pattern, frame->function) ||
+                                     matches_name(rule->pattern, frame->location) ||
+                                     matches_name(rule->pattern, symbol->module)))
           return 1;
     }
   }
@@ -141,8 +143,8 @@ static const char *append_stack(const struct stack *stack) {
         continue;
       if (number == 0)
         innermost = frame->function;
-      append("    #%u 0x%lx%s%s ", number++, (unsigned long)symbol->address, *frame->function ? " in " : "",
-             frame->function);
+      append("    #%u 0x%lx%s%s ", number++, (unsigned long)symbol->address,
+             *frame->function ? " in " : "", frame->function);
       /* Instrumentation preserves lines, but shifts columns. */
       const char *column = strrchr(frame->location, ':');
       if (column && !strstr(frame->location, ":0:0"))
@@ -211,10 +213,12 @@ static int print_monitor_report(void) {
     if (count == 1 && (has_operation || !finding->origin))
       function = append_stack(summary);
     if (finding->change)
-      append("  last changed at %.*s\n", location_of(finding->change->where).length, finding->change->where);
+      append("  last changed at %.*s\n", location_of(finding->change->where).length,
+             finding->change->where);
     if (!finding->origin)
       continue;
-    append("  tracked since %.*s\n", location_of(finding->origin->where).length, finding->origin->where);
+    append("  tracked since %.*s\n", location_of(finding->origin->where).length,
+           finding->origin->where);
     const char *creator = append_stack(finding->origin);
     if (count == 1 && !has_operation)
       summary = finding->origin, function = creator;
@@ -223,8 +227,8 @@ static int print_monitor_report(void) {
     append("  and %u more\n", count - MAX_FINDINGS);
   if (violation.details)
     append("%s", violation.details);
-  append("SUMMARY: TransVer: %.*s %.*s%s%s", property.length, property.text, location_of(summary->where).length,
-         summary->where, *function ? " in " : "", function);
+  append("SUMMARY: TransVer: %.*s %.*s%s%s", property.length, property.text,
+         location_of(summary->where).length, summary->where, *function ? " in " : "", function);
   __transver_tell(report_text);
   unlock();
   return 1;

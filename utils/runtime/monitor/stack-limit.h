@@ -8,7 +8,7 @@ enum { SIGNAL_STACK_SIZE = 1 << 18 };
 
 static __thread struct {
   uintptr_t outermost, latest; /* frame addresses */
-  const char *where;           /* the function that was entered last */
+  const char *where; /* the function that was entered last */
 } thread_stack;
 
 static void on_segmentation_fault(int number, siginfo_t *info, void *context) {
@@ -47,7 +47,8 @@ static void catch_stack_overflow(void) {
     is_installed = 1;
     if (sigaction(SIGSEGV, 0, &old) == 0 && old.sa_handler == SIG_DFL)
       sigaction(SIGSEGV, &own, 0);
-    has_key = pthread_key_create && pthread_setspecific && pthread_key_create(&key, free_signal_stack) == 0;
+    has_key = pthread_key_create && pthread_setspecific &&
+              pthread_key_create(&key, free_signal_stack) == 0;
   }
   unlock();
   stack_t stack;
@@ -68,7 +69,8 @@ API int __transver_stack_exceeds(unsigned long limit, void *frame, const char *w
   if (thread_stack.latest > thread_stack.outermost)
     thread_stack.outermost = thread_stack.latest;
   /* A shared library could be unloaded while its handler is installed. */
-  if (is_first && getauxval(AT_PHDR) == (uintptr_t)__ehdr_start + ((const ElfW(Ehdr) *)__ehdr_start)->e_phoff)
+  if (is_first &&
+      getauxval(AT_PHDR) == (uintptr_t)__ehdr_start + ((const ElfW(Ehdr) *)__ehdr_start)->e_phoff)
     catch_stack_overflow();
   return thread_stack.outermost - (uintptr_t)__builtin_frame_address(0) > limit;
 }

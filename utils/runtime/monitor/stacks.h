@@ -5,7 +5,7 @@
 struct stack {
   struct stack *next;
   uint64_t hash;
-  const char *where;       /* a copy, because its library may be unloaded */
+  const char *where; /* a copy, because its library may be unloaded */
   struct finding *finding; /* the current step's latest finding with this origin */
   unsigned count;
   uintptr_t addresses[];
@@ -63,7 +63,8 @@ static int find_module(struct dl_phdr_info *module, size_t size, void *data) {
   struct symbol *symbol = data;
   const uintptr_t offset = symbol->address - module->dlpi_addr;
   (void)size;
-  for (const ElfW(Phdr) *part = module->dlpi_phdr; part < module->dlpi_phdr + module->dlpi_phnum; part++) {
+  for (const ElfW(Phdr) *part = module->dlpi_phdr; part < module->dlpi_phdr + module->dlpi_phnum;
+       part++) {
     if (part->p_type != PT_LOAD || offset - part->p_vaddr >= part->p_memsz)
       continue;
     symbol->offset = offset;
@@ -92,7 +93,7 @@ static struct symbol *symbol_at(uintptr_t address) {
 /* Runs the symbolizer and returns its output, which is empty after a failure. */
 static char *run_symbolizer(char **arguments) {
   static char output[1 << 16], *no_environment[1];
-  const char *program = settings.symbolizer                     ? settings.symbolizer
+  const char *program = settings.symbolizer                      ? settings.symbolizer
                         : access(TRANSVER_SYMBOLIZER, X_OK) == 0 ? TRANSVER_SYMBOLIZER
                                                                  : "llvm-symbolizer";
   size_t length = 0;
@@ -138,7 +139,8 @@ static void symbolize(const struct stack *stack) {
     *symbol->frames = (struct frame){0, "", ""};
     if (!*symbol->module)
       continue;
-    snprintf(queries[count], sizeof *queries, "\"%.990s\" 0x%lx", symbol->module, (unsigned long)symbol->offset);
+    snprintf(queries[count], sizeof *queries, "\"%.990s\" 0x%lx", symbol->module,
+             (unsigned long)symbol->offset);
     arguments[count + 1] = queries[count];
     unknown[count++] = symbol->frames;
   }

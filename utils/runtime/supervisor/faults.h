@@ -1,11 +1,13 @@
 /* Detects faults, and abandons the execution instead of ending the process.
  *
- * A shallow bug makes a large share of all inputs fail, so a failure must cost microseconds. The driver links with
- * --wrap for each __wrap_ function below. A fault is identified by its kind and code address only; the sanitizers
- * describe it later, when the driver runs its reproducer. */
+ * A shallow bug makes a large share of all inputs fail, so a failure must cost microseconds. The
+ * driver links with
+ * --wrap for each __wrap_ function below. A fault is identified by its kind and code address only;
+ * the sanitizers describe it later, when the driver runs its reproducer. */
 
 enum fault_kind { MEMORY, ARITHMETIC, STACK, LEAK, HANG, ASSERTION, AUTOMATON };
-static const char *const fault_names[] = {"memory", "arithmetic", "stack", "leak", "hang", "assertion", "automaton"};
+static const char *const fault_names[] = {"memory", "arithmetic", "stack",    "leak",
+                                          "hang",   "assertion",  "automaton"};
 
 struct fault {
   enum fault_kind kind;
@@ -32,13 +34,16 @@ void __asan_unpoison_memory_region(const void *, size_t);
 int __sanitizer_get_ownership(const void *);
 void __sanitizer_set_report_fd(void *);
 
-/* SanitizerCoverage's table of basic blocks. The harness is linked last and so ends the library's code. */
+/* SanitizerCoverage's table of basic blocks. The harness is linked last and so ends the library's
+ * code. */
 extern const struct basic_block {
   uintptr_t address, is_entry;
 } __start___sancov_pcs[], __stop___sancov_pcs[];
 static uintptr_t library_begin = UINTPTR_MAX, library_end;
 
-static int is_in_library(const void *code) { return library_begin <= (uintptr_t)code && (uintptr_t)code < library_end; }
+static int is_in_library(const void *code) {
+  return library_begin <= (uintptr_t)code && (uintptr_t)code < library_end;
+}
 
 static uint64_t mix(uint64_t a, uint64_t b) { return ((a ^ a >> 29) + b) * 0x9e3779b97f4a7c15u; }
 
@@ -51,9 +56,9 @@ static uintptr_t call_site(void **frame, int count) {
 }
 
 enum stack_summary {
-  INNERMOST,   /* The library's innermost code address. */
+  INNERMOST, /* The library's innermost code address. */
   WITH_CALLER, /* A hash of that and the next one, since unrelated bugs fail in one helper. */
-  CYCLE        /* The lowest code address of a recursion. */
+  CYCLE /* The lowest code address of a recursion. */
 };
 
 static uintptr_t unwind(enum stack_summary summary) {
@@ -109,14 +114,17 @@ static _Noreturn void abandon_at(uintptr_t stack) {
 
 static _Noreturn void abandon(void) { abandon_at((uintptr_t)__builtin_frame_address(0)); }
 
-/* Returns true if an invalid access to ADDRESS may be the harness's fault: it is next to a buffer whose size was
- * guessed, or in a buffer of which the library was not expected to take ownership. */
+/* Returns true if an invalid access to ADDRESS may be the harness's fault: it is next to a buffer
+ * whose size was guessed, or in a buffer of which the library was not expected to take ownership.
+ */
 static int is_misuse(uintptr_t address) {
   const struct tv_block *nearest = NULL;
   uintptr_t least = 1024;
   for (const struct tv_block *b = tv_blocks + 1; b <= tv_blocks + tv_block_count; b++) {
     const uintptr_t end = b->begin + b->size;
-    const uintptr_t distance = address < b->begin ? b->begin - address : address > end ? address - end : 0;
+    const uintptr_t distance = address < b->begin ? b->begin - address
+                               : address > end    ? address - end
+                                                  : 0;
     if (distance <= least)
       least = distance, nearest = b;
   }
@@ -129,20 +137,22 @@ static _Noreturn void invalid_access(uintptr_t address, uintptr_t site) {
   abandon();
 }
 
-#define ON_ACCESS(name)                                                                                                \
-  void __wrap___asan_report_##name(uintptr_t address) { invalid_access(address, call_site(__builtin_frame_address(0), 2)); }
-#define ON_ARITHMETIC(name)                                                                                            \
-  void __wrap___ubsan_handle_##name(void) {                                                                            \
-    if (tv_in_call)                                                                                                    \
-      add_fault(ARITHMETIC, (uintptr_t)__builtin_return_address(0));                                                   \
+#define ON_ACCESS(name)                                                \
+  void __wrap___asan_report_##name(uintptr_t address) {                \
+    invalid_access(address, call_site(__builtin_frame_address(0), 2)); \
   }
-#define ON_FATAL(name, kind)                                                                                           \
-  void __wrap_##name(void) {                                                                                           \
-    add_fault(kind, call_site(__builtin_frame_address(0), 2));                                                         \
-    abandon();                                                                                                         \
+#define ON_ARITHMETIC(name)                                          \
+  void __wrap___ubsan_handle_##name(void) {                          \
+    if (tv_in_call)                                                  \
+      add_fault(ARITHMETIC, (uintptr_t)__builtin_return_address(0)); \
   }
-#define ON_EXIT(name)                                                                                                  \
-  void __real_##name(int);                                                                                             \
+#define ON_FATAL(name, kind)                                   \
+  void __wrap_##name(void) {                                   \
+    add_fault(kind, call_site(__builtin_frame_address(0), 2)); \
+    abandon();                                                 \
+  }
+#define ON_EXIT(name)      \
+  void __real_##name(int); \
   void __wrap_##name(int status) { tv_in_call ? abandon() : __real_##name(status); }
 #define CHECKED(name)
 #include "wrapped.def"
@@ -154,12 +164,12 @@ static void check_range(const void *begin, size_t size, const void *code) {
 }
 
 /* After its own report, AddressSanitizer would perform these writes and corrupt the process. */
-#define CHECK_WRITE(name, source_type)                                                                                 \
-  void *__real_##name(void *, source_type, size_t);                                                                    \
-  void *__wrap_##name(void *to, source_type from, size_t size) {                                                       \
-    if (tv_in_call)                                                                                                    \
-      check_range(to, size, __builtin_return_address(0));                                                              \
-    return __real_##name(to, from, size);                                                                              \
+#define CHECK_WRITE(name, source_type)                           \
+  void *__real_##name(void *, source_type, size_t);              \
+  void *__wrap_##name(void *to, source_type from, size_t size) { \
+    if (tv_in_call)                                              \
+      check_range(to, size, __builtin_return_address(0));        \
+    return __real_##name(to, from, size);                        \
   }
 CHECK_WRITE(__asan_memcpy, const void *)
 CHECK_WRITE(__asan_memmove, const void *)
@@ -167,8 +177,8 @@ CHECK_WRITE(__asan_memset, int)
 
 void __asan_on_error(void) { in_report = 1; }
 
-/* Handles an error in a function of the C library. AddressSanitizer holds locks here, so the execution continues
- * until the next tick or the end of the call. */
+/* Handles an error in a function of the C library. AddressSanitizer holds locks here, so the
+ * execution continues until the next tick or the end of the call. */
 static void on_sanitizer_report(const char *report) {
   (void)report;
   if (tv_in_call && !is_misuse((uintptr_t)__asan_get_report_address()))
@@ -227,7 +237,8 @@ static void __transver_on_signal(int number, siginfo_t *info, void *context) {
     if (number == SIGSEGV && address + 4096 - stack < 1 << 20)
       add_fault(STACK, unwind(CYCLE));
     else if (number != SIGABRT)
-      add_fault(MEMORY, code == address || is_in_library((void *)code) ? code : unwind(WITH_CALLER));
+      add_fault(MEMORY,
+                code == address || is_in_library((void *)code) ? code : unwind(WITH_CALLER));
   }
   abandon_at(stack);
 }
@@ -238,7 +249,8 @@ static void install_handlers(void) {
     library_begin = b->address < library_begin ? b->address : library_begin;
     library_end = b->address > library_end ? b->address : library_end;
   }
-  /* The sanitizer's longjmp() clears the shadow of the whole stack when a signal handler calls it. */
+  /* The sanitizer's longjmp() clears the shadow of the whole stack when a signal handler calls it.
+   */
   uninstrumented_longjmp = (void (*)(jmp_buf, int))dlsym(RTLD_NEXT, "_longjmp");
   unwind(INNERMOST); /* Loads the unwinder. */
   __asan_set_error_report_callback(on_sanitizer_report);

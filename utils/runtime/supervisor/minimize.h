@@ -1,5 +1,6 @@
-/* Shrinks a failing sequence by delta debugging (Zeller and Hildebrandt, 2002). The driver relies on the result: an
- * unusual argument or a failed allocation that remains is taken to be necessary for the fault. */
+/* Shrinks a failing sequence by delta debugging (Zeller and Hildebrandt, 2002). The driver relies
+ * on the result: an unusual argument or a failed allocation that remains is taken to be necessary
+ * for the fault. */
 
 struct minimizer {
   struct tv_sequence *sequence;
@@ -18,20 +19,21 @@ static int still_fails(const struct minimizer *m) {
 }
 
 /* Assigns VALUE to PLACE, unless the fault then disappears. Yields true if PLACE has changed. */
-#define TRY(m, place, value)                                                                                           \
-  ({                                                                                                                   \
-    const __typeof__(place) before = (place);                                                                          \
-    (place) = (value);                                                                                                 \
-    if ((place) != before && !still_fails(m))                                                                          \
-      (place) = before;                                                                                                \
-    (place) != before;                                                                                                 \
+#define TRY(m, place, value)                  \
+  ({                                          \
+    const __typeof__(place) before = (place); \
+    (place) = (value);                        \
+    if ((place) != before && !still_fails(m)) \
+      (place) = before;                       \
+    (place) != before;                        \
   })
 
 /* Tries the first allocations of one call in place of a late allocation of a repeated call. */
 static void minimize_failure(const struct minimizer *m, struct tv_call *call) {
   const struct tv_call before = *call;
   call->repetitions = 0;
-  for (call->failing_allocation = 1; call->failing_allocation < before.failing_allocation; call->failing_allocation++)
+  for (call->failing_allocation = 1; call->failing_allocation < before.failing_allocation;
+       call->failing_allocation++)
     if (still_fails(m))
       return;
   *call = before;
@@ -100,13 +102,16 @@ static void minimize_data(const struct minimizer *m, struct tv_field *field) {
       }
     }
   /* A recursion keeps its depth, so that it also overflows the smaller frames of other builds. */
-  while (m->fault.kind != STACK &&
-         TRY(m, field->number, TV_WITH_COPIES(field->number, TV_PUMP_COPIES(field->number) * 3 / 4)))
+  while (
+      m->fault.kind != STACK &&
+      TRY(m, field->number, TV_WITH_COPIES(field->number, TV_PUMP_COPIES(field->number) * 3 / 4)))
     continue;
 }
 
-/* Drops the first repetitions of CALL by starting with a later value of FIELD, whose data must be writable. */
-static void skip_repetitions(const struct minimizer *m, struct tv_call *call, struct tv_field *field) {
+/* Drops the first repetitions of CALL by starting with a later value of FIELD, whose data must be
+ * writable. */
+static void skip_repetitions(const struct minimizer *m, struct tv_call *call,
+                             struct tv_field *field) {
   uint8_t *first = (uint8_t *)field->data;
   for (unsigned less = 128; less && call->stride && field->size && *first; less /= 2) {
     const uint8_t before = *first;

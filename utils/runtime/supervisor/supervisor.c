@@ -1,8 +1,9 @@
 /* Runs a generated harness (plugin/api/runtime) inside libFuzzer's loop for `transver check`.
  *
- * Compared with a plain build of the harness, each execution starts from the library's initial state, and a fault does
- * not end the process. Each new fault is minimized and written to $TRANSVER_CAMPAIGN/candidates as a trace of the
- * values drawn (driver/fuzzing/Candidate.h). Recovery is best effort: the driver trusts only the reproducer. */
+ * Compared with a plain build of the harness, each execution starts from the library's initial
+ * state, and a fault does not end the process. Each new fault is minimized and written to
+ * $TRANSVER_CAMPAIGN/candidates as a trace of the values drawn (driver/fuzzing/Candidate.h).
+ * Recovery is best effort: the driver trusts only the reproducer. */
 #include "../hangs.h"
 #include "shared-state.h"
 #include <dlfcn.h>
@@ -22,7 +23,8 @@ static FILE *trace;
 static const char *hex(const uint8_t *data, size_t size);
 static uintptr_t call_site(void **frame, int count);
 static void on_limit(int is_one_block), on_unknown_free(void *pointer), on_leave(void);
-static int may_run(const struct tv_step *step), may_be_slow(void), next_variant(struct tv_sequence *sequence);
+static int may_run(const struct tv_step *step), may_be_slow(void),
+    next_variant(struct tv_sequence *sequence);
 
 #define TV_SUPERVISED
 #define TV_TRACE(...) (trace ? (void)(fprintf(trace, __VA_ARGS__), fputc('\n', trace)) : (void)0)
@@ -55,11 +57,12 @@ static const char *hex(const uint8_t *data, size_t size) {
 
 /*--- The library's global variables (sections.h) ---*/
 
-extern __attribute__((weak)) char __start_transver_data[], __stop_transver_data[], __start_transver_bss[],
-    __stop_transver_bss[];
+extern __attribute__((weak)) char __start_transver_data[], __stop_transver_data[],
+    __start_transver_bss[], __stop_transver_bss[];
 static struct section {
   char *begin, *end, *initial;
-} sections[] = {{__start_transver_data, __stop_transver_data, NULL}, {__start_transver_bss, __stop_transver_bss, NULL}};
+} sections[] = {{__start_transver_data, __stop_transver_data, NULL},
+                {__start_transver_bss, __stop_transver_bss, NULL}};
 #define FOR_SECTIONS(s) for (struct section *s = sections; s < sections + 2; s++)
 
 /* The sections contain red zones, which the sanitizer's memcpy() would report. */
@@ -67,7 +70,9 @@ static void *(*uninstrumented_memcpy)(void *, const void *, size_t);
 
 /*--- One execution ---*/
 
-static int is_unmarked(const struct tv_block *b) { return b->is_live && b->origin == TV_BY_LIBRARY && b->mark != tv_epoch; }
+static int is_unmarked(const struct tv_block *b) {
+  return b->is_live && b->origin == TV_BY_LIBRARY && b->mark != tv_epoch;
+}
 
 static int has_unmarked(void) {
   for (unsigned block = 1; block <= tv_block_count; block++)
@@ -82,8 +87,8 @@ static void find_leaks(void) {
     return;
   tv_mark_roots();
   FOR_SECTIONS(s)
-    if (has_unmarked())
-      tv_mark((uintptr_t)s->begin, s->end - s->begin);
+  if (has_unmarked())
+    tv_mark((uintptr_t)s->begin, s->end - s->begin);
   /* A structure is usually allocated from its root, so this reports only the root. */
   for (unsigned block = 1; block <= tv_block_count; block++)
     if (is_unmarked(&tv_blocks[block])) {
@@ -104,7 +109,8 @@ static void execute(const struct tv_sequence *sequence, unsigned limit) {
     tv_run_sequence(sequence);
     find_leaks();
   } else if ((uintptr_t)__builtin_frame_address(0) - abandoned_stack < 64 << 20) {
-    __asan_unpoison_memory_region((void *)abandoned_stack, (uintptr_t)__builtin_frame_address(0) - abandoned_stack);
+    __asan_unpoison_memory_region((void *)abandoned_stack,
+                                  (uintptr_t)__builtin_frame_address(0) - abandoned_stack);
   }
   tv_in_execution = 0;
   outcome.is_huge = tv_pumped_size > TV_PADDING;
@@ -113,7 +119,7 @@ static void execute(const struct tv_sequence *sequence, unsigned limit) {
       free((void *)b->begin);
   tv_end_execution();
   FOR_SECTIONS(s)
-    uninstrumented_memcpy(s->begin, s->initial, s->end - s->begin);
+  uninstrumented_memcpy(s->begin, s->initial, s->end - s->begin);
 }
 
 #include "minimize.h"
@@ -124,7 +130,8 @@ static void execute(const struct tv_sequence *sequence, unsigned limit) {
 static int claim(uint64_t key) {
   key |= 1;
   for (unsigned probe = 0; probe < 64; probe++) {
-    const uint64_t old = __sync_val_compare_and_swap(&campaign->Keys[((key >> 32) + probe) % CampaignMaxKeys], 0, key);
+    const uint64_t old = __sync_val_compare_and_swap(
+        &campaign->Keys[((key >> 32) + probe) % CampaignMaxKeys], 0, key);
     if (!old || old == key)
       return !old;
   }
@@ -139,8 +146,8 @@ static int claim_one_of(uint64_t key, unsigned count) {
   return 0;
 }
 
-/* The first sequence that fails at a site may depend on a guess, or on a failed allocation, and a later one may not.
- * A few variants of each site are therefore recorded. */
+/* The first sequence that fails at a site may depend on a guess, or on a failed allocation, and a
+ * later one may not. A few variants of each site are therefore recorded. */
 static int is_new(const struct tv_sequence *sequence, struct fault fault) {
   int fails_allocation = 0;
   for (unsigned i = 0; i < sequence->count; i++)
@@ -148,7 +155,8 @@ static int is_new(const struct tv_sequence *sequence, struct fault fault) {
   const uint64_t key = mix(fault.site, fails_allocation);
   const int is_expensive = fault.kind == HANG || fault.kind == STACK;
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 14);
-  return claim(mix(mix(key, age), (uintptr_t)fault.step)) && claim_one_of(mix(key, is_expensive ? 0 : age), is_expensive ? 1 : 3);
+  return claim(mix(mix(key, age), (uintptr_t)fault.step)) &&
+         claim_one_of(mix(key, is_expensive ? 0 : age), is_expensive ? 1 : 3);
 }
 
 static FILE *create_candidate(unsigned number, const char *suffix) {
@@ -200,7 +208,8 @@ void __transver_on_hang(const struct HangReply *reply) {
     tick_limit = 0;
 }
 
-/* Distinguishes a hang from a slow execution. That is expensive, so it is tried a few times for each function. */
+/* Distinguishes a hang from a slow execution. That is expensive, so it is tried a few times for
+ * each function. */
 static int is_hang(const struct tv_sequence *sequence, struct fault fault) {
   const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 16);
   if (!claim_one_of(mix(~fault.site, age), 2))
@@ -217,7 +226,9 @@ static unsigned *suspended_until, huge_ticks, slow_ticks;
 static int is_searching;
 
 /* A step that keeps timing out is suspended, so that the other steps get their share. */
-static int may_run(const struct tv_step *step) { return !is_searching || suspended_until[step - tv_steps] <= ticks; }
+static int may_run(const struct tv_step *step) {
+  return !is_searching || suspended_until[step - tv_steps] <= ticks;
+}
 
 /* Huge inputs get a tenth of the time. */
 static int may_be_slow(void) { return huge_ticks * 10 <= ticks; }
@@ -228,7 +239,8 @@ static void account_for_time(void) {
     huge_ticks += spent;
   } else if (outcome.is_slow) {
     slow_ticks += spent;
-    suspended_until[tv_current->step - tv_steps] = ticks + spent * (tv_step_count < 40 ? tv_step_count / 2 : 20);
+    suspended_until[tv_current->step - tv_steps] =
+        ticks + spent * (tv_step_count < 40 ? tv_step_count / 2 : 20);
   }
 }
 
@@ -269,7 +281,7 @@ static void initialize(void) {
     campaign->Addresses[i] = __start___sancov_pcs[i].address;
   uninstrumented_memcpy = (void *(*)(void *, const void *, size_t))dlsym(RTLD_NEXT, "memmove");
   FOR_SECTIONS(s)
-    s->initial = uninstrumented_memcpy(malloc(s->end - s->begin), s->begin, s->end - s->begin);
+  s->initial = uninstrumented_memcpy(malloc(s->end - s->begin), s->begin, s->end - s->begin);
   suspended_until = calloc(tv_step_count, sizeof *suspended_until);
   tv_keeps_calls = atoi(getenv("TRANSVER_PARSERS_ONLY"));
   requested_faults = getenv("TRANSVER_FAULTS");
@@ -281,7 +293,8 @@ static void initialize(void) {
 static int only_parses(const struct tv_sequence *sequence) {
   for (unsigned i = 0; i < sequence->count; i++)
     if (sequence->calls[i].step->flags & TV_PARSER)
-      return i + 1 == sequence->count && i <= (sequence->calls[i].step->needs[0] ? TV_MAX_OBJECT_ARGUMENTS : 0);
+      return i + 1 == sequence->count &&
+             i <= (sequence->calls[i].step->needs[0] ? TV_MAX_OBJECT_ARGUMENTS : 0);
   return 0;
 }
 
@@ -311,7 +324,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   if (has_new_block && !outcome.is_slow && !outcome.is_huge)
     enqueue_sweep(data, size);
   account_for_time();
-  int is_rejected = outcome.is_abandoned || outcome.is_huge || (is_long(&sequence) && !has_new_block);
+  int is_rejected =
+      outcome.is_abandoned || outcome.is_huge || (is_long(&sequence) && !has_new_block);
   if (outcome.count) {
     const struct outcome first = outcome;
     for (const struct fault *fault = first.faults; fault < first.faults + first.count; fault++)

@@ -1,10 +1,11 @@
-/* Systematic variants of each input that has reached a new basic block, like AFL's deterministic stage. The faults
- * that they aim at take no branch of their own, so coverage gives the fuzzer no hint: a truncated input, a container
- * that is exactly full, an unchecked allocation. */
+/* Systematic variants of each input that has reached a new basic block, like AFL's deterministic
+ * stage. The faults that they aim at take no branch of their own, so coverage gives the fuzzer no
+ * hint: a truncated input, a container that is exactly full, an unchecked allocation. */
 
 enum { SWEEP_CAPACITY = 4096, SWEPT_CALLS = 4, SWEPT_PREFIXES = 128, SWEPT_ALLOCATIONS = 10 };
 
-static struct tv_field sweep_queue[SWEEP_CAPACITY]; /* `number` counts the variants that have been tried. */
+static struct tv_field
+    sweep_queue[SWEEP_CAPACITY]; /* `number` counts the variants that have been tried. */
 static unsigned sweep_count;
 
 static void enqueue_sweep(const uint8_t *data, size_t size) {
@@ -35,8 +36,10 @@ static int vary_field(struct tv_call *call, unsigned position, size_t *index) {
     field->size = *index * field->size / (2 * prefixes);
     if (*index % 2)
       tv_switch_reader(call);
-  } else if (call->step->flags & TV_PARSER && field->size && field->size < SWEPT_PREFIXES && selects(index, 2 * 128)) {
-    /* Replace the last byte, or append one. libFuzzer learns nothing from comparisons of single bytes. */
+  } else if (call->step->flags & TV_PARSER && field->size && field->size < SWEPT_PREFIXES &&
+             selects(index, 2 * 128)) {
+    /* Replace the last byte, or append one. libFuzzer learns nothing from comparisons of single
+     * bytes. */
     static uint8_t extended[SWEPT_PREFIXES];
     field->data = memcpy(extended, field->data, field->size);
     field->size += *index % 2;
