@@ -304,17 +304,14 @@ std::string Chain::passOn(unsigned I, const std::string &Given,
   std::string Note;
   if (!Found.Bounds.empty())
     Note = "; verified " + summaryOf(Found);
-  if ((!Done.Corpora.empty() || !Done.Tests.empty()) &&
-      any_of(Rest,
-             [](const Link &L) { return !L.Producer.capabilities().Proves; })) {
+  if (!Done.Corpora.empty() && any_of(Rest, [](const Link &L) {
+        return !L.Producer.capabilities().Proves;
+      })) {
     Arguments Its = Args;
     Its.Files = {ForTesters};
     TemporaryDirectory Own;
     if (Own.create() ||
-        !(Done.Tests.empty() ? findByCorpus(Its, "cover-branches", Done.Corpora,
-                                            Own, Within, Found)
-                             : findByTests(Its, "cover-branches", Done.Tests,
-                                           Own, Within, Found)))
+        !findByCorpus(Its, "cover-branches", Done.Corpora, Own, Within, Found))
       return {};
     Note = "; executed " + doneOfAll(Found) + " branches";
   }

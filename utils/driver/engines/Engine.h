@@ -158,7 +158,6 @@ struct PartialResult {
   /// engine's input program.
   std::string Condition;
   std::vector<std::string> Corpora; ///< Directories of fuzzer inputs.
-  std::vector<std::string> Tests;   ///< Replay files.
 
   /// Records that the property holds in all executions that unwind each loop or
   /// recursion in \p Bounds at most \p Unwound times. Unwindings are counted as
