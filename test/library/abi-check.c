@@ -1,5 +1,5 @@
 // The size after a version string is that of a struct, not the length of the string.
-// RUN: %fuzz --assist no %s > %t; test $? = 0 -o $? = 2
+// RUN: %fuzz %s > %t; test $? = 0 -o $? = 2
 struct stream { int state; };
 
 int streamInit2_(struct stream *s, const char *version, int stream_size) {

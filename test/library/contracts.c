@@ -1,5 +1,5 @@
 // Stated preconditions, assertions, unsized outputs, suppressions and returned memory cause no report.
-// RUN: %open %fuzz --assist no %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
+// RUN: %open %fuzz %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
 // CHECK: 0 with violations, {{.*}} 0 never reached
 #include <assert.h>
 #include <stdlib.h>

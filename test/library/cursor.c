@@ -1,5 +1,5 @@
 // A cursor points into a block that ends at its limit, and a callback reads what it is given.
-// RUN: %not %fuzz --assist no %s | %FileCheck %s
+// RUN: %not %fuzz %s | %FileCheck %s
 #include <stddef.h>
 
 // CHECK: cursor.c:[[#@LINE+2]]: error: heap-buffer-overflow

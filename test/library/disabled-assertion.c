@@ -1,5 +1,5 @@
 // An assertion states a precondition even if the build disables it.
-// RUN: %open %fuzz --assist no %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
+// RUN: %open %fuzz %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
 // CHECK: 0 with violations, {{.*}} 0 never reached
 #include <stdlib.h>
 #define ITEM_ASSERT(condition)

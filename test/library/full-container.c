@@ -1,5 +1,5 @@
 // An operation is repeated until the container is exactly full.
-// RUN: rm -rf %t.bugs && %not %fuzz --assist no --sarif %t.sarif %s | %FileCheck %s
+// RUN: rm -rf %t.bugs && %not %fuzz --sarif %t.sarif %s | %FileCheck %s
 // RUN: %FileCheck %s --check-prefix=SARIF < %t.sarif
 // SARIF: "stacks"
 // SARIF: "logicalLocations"

@@ -1,5 +1,5 @@
 // Common idioms of correct libraries cause no error.
-// RUN: %open %fuzz --assist no %s 2>&1 | %FileCheck %s --implicit-check-not=error:
+// RUN: %open %fuzz %s 2>&1 | %FileCheck %s --implicit-check-not=error:
 // CHECK: 0 with violations, {{.*}} 0 never reached
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 // A container is neither modified nor destroyed while its iterator is in use.
-// RUN: %open %fuzz --assist no %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
+// RUN: %open %fuzz %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
 // CHECK: 0 with violations, {{.*}} 0 never reached
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
 // A list without a constructor starts as a null pointer.
-// RUN: %not %fuzz --assist no %s | %FileCheck %s --implicit-check-not=error:
+// RUN: %not %fuzz %s | %FileCheck %s --implicit-check-not=error:
 #include <stdlib.h>
 
 struct list { struct list *next; };

@@ -1,5 +1,5 @@
 // A project's own fuzz target is used instead of a generated harness.
-// RUN: rm -rf %t.bugs && %not %fuzz --assist no %s | %FileCheck %s
+// RUN: rm -rf %t.bugs && %not %fuzz %s | %FileCheck %s
 // The reproducer fails when it is built as its comment says.
 // RUN: cd %t.bugs && sed -n "s|^// Run: ||p" *.c > run && %not bash run 2>&1 | grep "heap-buffer-overflow"
 // CHECK: error: heap-buffer-overflow

@@ -1,5 +1,5 @@
 // Transferred, borrowed and detached objects are each destroyed once, and not used afterwards.
-// RUN: %open %fuzz --assist no %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
+// RUN: %open %fuzz %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
 // CHECK: 0 with violations, {{.*}} 0 never reached
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
 // An array of structs with a count is storage for the library, even if the function returns such a struct.
-// RUN: %not %fuzz --assist no %s | %FileCheck %s --implicit-check-not=error:
+// RUN: %not %fuzz %s | %FileCheck %s --implicit-check-not=error:
 struct token { const char *text; };
 
 const struct token *split(const char *text, struct token pool[], unsigned qty) {

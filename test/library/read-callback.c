@@ -1,5 +1,5 @@
 // A callback like read() supplies data.
-// RUN: rm -rf %t.bugs && %not %fuzz --assist no --max-runs 3000 %s | %FileCheck %s
+// RUN: rm -rf %t.bugs && %not %fuzz --max-runs 3000 %s | %FileCheck %s
 // CHECK: error: index {{.*}} out of bounds
 // CHECK: callback_feed("
 #include <stddef.h>

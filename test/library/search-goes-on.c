@@ -1,5 +1,5 @@
 // A bug that most inputs trigger does not hide another, and each is reported once.
-// RUN: rm -rf %t.bugs && %not %fuzz --assist no %s | %FileCheck %s
+// RUN: rm -rf %t.bugs && %not %fuzz %s | %FileCheck %s
 // CHECK: error: division by zero
 // CHECK-NOT: error: division
 // CHECK: error: index -{{[0-9]+}} out of bounds

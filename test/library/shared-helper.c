@@ -1,5 +1,5 @@
 // A fault in a helper does not hide the faults of its other callers.
-// RUN: %not %fuzz --assist no --max-runs 3000 --sarif %t.sarif %s
+// RUN: %not %fuzz --max-runs 3000 --sarif %t.sarif %s
 // RUN: grep '"name": "first"' %t.sarif && grep '"name": "second"' %t.sarif
 static int weight(int i) {
   static const int weights[4];

@@ -1,5 +1,5 @@
 // A stream gets its buffers through members. Its initializer is recognized by what it does.
-// RUN: %not %fuzz --assist no %s | %FileCheck %s --implicit-check-not=error:
+// RUN: %not %fuzz %s | %FileCheck %s --implicit-check-not=error:
 struct stream { const char *next_in; unsigned avail_in; char *next_out; unsigned avail_out; int total; };
 
 void stream_start(struct stream *s) { s->avail_in = 0, s->avail_out = 0, s->total = 0; }

@@ -1,6 +1,6 @@
 // A buffer has exactly the size that its length parameter says.
-// RUN: rm -rf %t.bugs && %not %fuzz --assist no %s | %FileCheck %s
-// RUN: %open %fuzz --assist no --max-runs 5000 %s -- -DFIXED
+// RUN: rm -rf %t.bugs && %not %fuzz %s | %FileCheck %s
+// RUN: %open %fuzz --max-runs 5000 %s -- -DFIXED
 // The reproducer fails when it is built as its comment says.
 // RUN: cd %t.bugs && sed -n "s|^// Run: ||p" *.c > run && %not bash run 2>&1 | grep "heap-buffer-overflow"
 // CHECK: error: heap-buffer-overflow in a read of size 1 [valid-deref]

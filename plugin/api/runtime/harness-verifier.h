@@ -11,10 +11,6 @@
 #ifndef TV_ELEMENTS
 #define TV_ELEMENTS 4 /* The maximum length of an input. */
 #endif
-#ifndef TV_RECORD
-#define TV_RECORD(kind, value) \
-  ((void)0) /* Receives the fields of an equivalent input for the fuzzer. */
-#endif
 
 long long __VERIFIER_nondet_longlong(void);
 unsigned char __VERIFIER_nondet_uchar(void);
@@ -31,17 +27,12 @@ static struct tv_handle {
 static int tv_is_unavailable, tv_argument_count;
 static size_t tv_latest_count;
 
-static int64_t tv_any(int64_t least, int64_t most) {
+int64_t tv_integer(int64_t least, int64_t most) {
   const int64_t value = __VERIFIER_nondet_longlong();
   TV_ASSUME(least <= value && value <= most);
   return value;
 }
 
-int64_t tv_integer(int64_t least, int64_t most) {
-  const int64_t value = tv_any(least, most);
-  TV_RECORD("number", value);
-  return value;
-}
 uint64_t tv_size(uint64_t most) { return tv_integer(0, TV_ELEMENTS) & most; }
 uint64_t tv_flags(uint64_t mask) { return tv_integer(0, INT64_MAX) & mask; }
 double tv_real(void) { return tv_integer(INT32_MIN, INT32_MAX) / 4.0; }
@@ -49,7 +40,6 @@ size_t tv_count(void) { return tv_latest_count; }
 
 void *tv_object(int type, int flags) {
   struct tv_handle *h = &tv_handles[type];
-  TV_RECORD("number", 0);
   tv_argument_count++;
   tv_is_unavailable |=
       !h->pointer || h->is_argument || flags & (TV_PART | TV_STORED | TV_ESCAPES) ||
@@ -70,30 +60,23 @@ void tv_add_object(int type, const void *object, int flags) {
 }
 
 void *tv_zeroed(size_t size, int flags) {
+  (void)flags;
   void *buffer = calloc(1, size);
   TV_ASSUME(buffer != NULL);
-  if (flags & TV_NULLABLE)
-    TV_RECORD("number", 0);
   return buffer;
 }
 
 static void *tv_data(size_t element_size, int flags, int is_string) {
-  const size_t size = (tv_latest_count = tv_any(0, TV_ELEMENTS)) * element_size;
-#ifdef TV_PADDED /* Constant sizes are easier to solve for, but hide accesses past the end. */
-  uint8_t *buffer = tv_zeroed((TV_ELEMENTS + 1) * element_size, 0);
-#else
+  const size_t size = (tv_latest_count = tv_integer(0, TV_ELEMENTS)) * element_size;
   uint8_t *buffer = tv_zeroed(size + (flags & TV_GUESSED      ? 4096
                                       : flags & TV_TERMINATED ? element_size
                                                               : 0),
                               0);
-#endif
-  TV_RECORD("number", 0);
   for (size_t i = 0; i < TV_ELEMENTS; i++)
     for (size_t at = i * element_size; at < (i + 1) * element_size; at++)
       if (at < size) {
         const int byte = __VERIFIER_nondet_uchar();
         TV_ASSUME(byte || !is_string);
-        TV_RECORD("byte", byte);
         buffer[at] = byte;
       }
   return buffer;
@@ -135,7 +118,7 @@ int main(void) {
     if (tv_steps[step].flags & TV_SETUP)
       tv_run_step(step);
   for (int i = 0; i < TV_CALLS; i++) {
-    const unsigned step = tv_any(0, tv_step_count - 1);
+    const unsigned step = tv_integer(0, tv_step_count - 1);
     if (!(tv_steps[step].flags & TV_SETUP))
       tv_run_step(step);
   }

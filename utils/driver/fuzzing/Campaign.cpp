@@ -1,7 +1,6 @@
 //===- Campaign.cpp - Fuzzing a library through its harness ---------------===//
 
 #include "driver/fuzzing/Campaign.h"
-#include "driver/fuzzing/BranchSolver.h"
 #include "driver/fuzzing/Seeds.h"
 #include "driver/support/Corpus.h"
 #include "driver/support/Files.h"
@@ -33,9 +32,7 @@ public:
            const TemporaryDirectory &Dir)
       : L(L), Options(Options), Dir(Dir),
         Build(L, Dir, Options.Automata, Options.Jobs, Options.HardDeadline),
-        Faults(L, Build,
-               Options.IsAssisted && Options.IsRequested("termination")),
-        Solver(L, Build.harnessSource()), HasTargets(Options.IsAssisted) {}
+        Faults(L, Build, Options.IsRequested("termination")) {}
 
   Expected<CampaignResult> run(const Arguments &Args) {
     if (Error E = Build.buildFuzzer())
@@ -64,8 +61,7 @@ public:
     while (!isOver(endOfFuzzing())) {
       reportProgress();
       examineCandidates(/*IsFinal=*/false);
-      if ((HasEnded || isStalled()) && !solveOnce() &&
-          (HasEnded || Options.StopsWhenStalled))
+      if (HasEnded || (isStalled() && Options.StopsWhenStalled))
         break;
       std::this_thread::sleep_for(std::chrono::milliseconds(100));
     }
@@ -96,7 +92,7 @@ private:
   std::error_code prepareFiles(const Arguments &Args) {
     for (const std::string &Path :
          {Build.writable("corpus"), Build.writable("candidates"),
-          Dir.file("seeds"), Dir.file("solved")})
+          Dir.file("seeds")})
       if (const std::error_code Failure = sys::fs::create_directories(Path))
         return Failure;
     writeLibrarySeeds(Args, L, Dir.file("seeds"));
@@ -246,41 +242,6 @@ private:
            secondsSince(Start) > 3 * LastDiscoverySeconds + 10;
   }
 
-  /// Lets the model checker try one step. Returns false if there is none, or if
-  /// the model checker has had its share of the time.
-  bool solveOnce() {
-    if (!HasTargets || SolverSeconds > 2 + secondsSince(Start) / 5)
-      return false;
-    const api::Step *Target = Solver.nextTarget(coverage());
-    HasTargets = Target;
-    if (!Target)
-      return false;
-    const Clock::time_point Begin = Clock::now();
-    const Limits Within = {
-        std::min(endOfFuzzing(),
-                 std::max(after(3), Begin + (End - Start) / 30)),
-        uint64_t(4) << 30};
-    auto Solving = std::async(std::launch::async,
-                              [&] { return Solver.solve(*Target, Within); });
-    while (Solving.wait_for(std::chrono::milliseconds(100)) !=
-           std::future_status::ready) {
-      reportProgress();
-      examineCandidates(/*IsFinal=*/false);
-    }
-    const std::vector<std::string> Inputs = Solving.get();
-    for (const std::string &Input : Inputs) {
-      writeCorpusFile(Dir.file("solved"), Input);
-
-      writeCorpusFile(Build.writable("corpus"), Input);
-    }
-    if (const uint64_t Before = readState().CoveredBlocks; !Inputs.empty()) {
-      runFuzzer({"-runs=0", Dir.file("solved")}, "solved.out");
-      Result.SolvedBlocks += readState().CoveredBlocks - Before;
-    }
-    SolverSeconds += secondsSince(Begin);
-    return true;
-  }
-
   /// Queues the new candidates. Unless \p IsFinal, waits for their
   /// minimization.
   void collectCandidates(bool IsFinal) {
@@ -318,10 +279,8 @@ private:
   const TemporaryDirectory &Dir;
   FuzzBuild Build;
   Triage Faults;
-  BranchSolver Solver;
-  bool HasTargets;
   uint64_t LastDiscovery = 0;
-  double LastDiscoverySeconds = 0, SolverSeconds = 0;
+  double LastDiscoverySeconds = 0;
   Clock::time_point Start, End;
   std::atomic<bool> Stop = false;
   std::atomic<unsigned> CorpusSize = 0;

@@ -2,8 +2,7 @@
 //
 // Several libFuzzer processes share a corpus and run until they are stopped; a
 // fault does not end them (utils/runtime/supervisor). Meanwhile the driver
-// confirms their candidates (Triage.h) and, when coverage stalls, asks a model
-// checker for seeds (BranchSolver.h). The corpus is kept in the cache.
+// confirms their candidates (Triage.h). The corpus is kept in the cache.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,7 +20,6 @@ struct CampaignOptions {
   Clock::time_point HardDeadline = Clock::time_point::max();
   unsigned Jobs = 1;
   bool StopsWhenStalled = true;
-  bool IsAssisted = true; ///< The hang detector and CBMC help the fuzzer.
   std::vector<std::string> Automata; ///< Plugin options for further oracles.
   /// Returns true for the names of the properties to check.
   std::function<bool(llvm::StringRef)> IsRequested;
@@ -36,7 +34,6 @@ struct CampaignResult {
   llvm::StringMap<LineCounts> Coverage;
   uint64_t Executions = 0;
   double Seconds = 0;
-  unsigned SolvedBlocks = 0; ///< The new basic blocks from the model checker.
   std::set<std::string> Problems; ///< Failures of the harness itself.
 };
 

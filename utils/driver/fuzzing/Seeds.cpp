@@ -11,8 +11,10 @@ using namespace llvm;
 
 namespace transver {
 
-std::string encodeCalls(ArrayRef<const api::Step *> Calls,
-                        function_ref<InputField(const api::Draw &)> FieldOf) {
+/// Encodes \p Calls as plugin/api/runtime/harness-input.h specifies. All numbers
+/// are zero, and all buffers hold \p Data.
+static std::string encodeCalls(ArrayRef<const api::Step *> Calls,
+                               StringRef Data) {
   std::string Input;
   const auto Append = [&](uint64_t Number, unsigned Bytes) {
     for (unsigned I = 0; I < Bytes; ++I)
@@ -24,12 +26,11 @@ std::string encodeCalls(ArrayRef<const api::Step *> Calls,
     for (const api::Draw &D : S->Draws) {
       if (!D.Field)
         continue;
-      const InputField Field = FieldOf(D);
-      Append(Field.Number, 8);
+      Append(0, 8);
       if (D.Field != 'd')
         continue;
-      Append(Field.Data.size(), 2);
-      Input += Field.Data;
+      Append(Data.size(), 2);
+      Input += Data;
     }
   }
   return Input;
@@ -47,9 +48,7 @@ void writeLibrarySeeds(const Arguments &Args, const Library &L, StringRef Dir) {
   const auto Write = [&](const api::Step &S, ArrayRef<std::string> Data) {
     const std::vector<const api::Step *> Calls = L.Harness.sequenceFor(S);
     for (const std::string &Sample : Data)
-      writeCorpusFile(Dir, encodeCalls(Calls, [&](const api::Draw &) {
-                        return InputField{0, Sample};
-                      }));
+      writeCorpusFile(Dir, encodeCalls(Calls, Sample));
   };
   const api::CallGraph Graph(L.Interface);
   std::multimap<size_t, const api::Step *, std::greater<>> Readers;

@@ -12,18 +12,6 @@
 
 namespace transver {
 
-/// The value of one draw in the fuzzer's input.
-struct InputField {
-  uint64_t Number = 0;
-  std::string Data = {};
-};
-
-/// Encodes \p Calls as plugin/api/runtime/harness-input.h specifies. \p FieldOf
-/// is called in order for each draw that has a field.
-std::string
-encodeCalls(llvm::ArrayRef<const api::Step *> Calls,
-            llvm::function_ref<InputField(const api::Draw &)> FieldOf);
-
 /// Writes seeds for the harness of \p L into the existing directory \p Dir.
 void writeLibrarySeeds(const Arguments &Args, const Library &L,
                        llvm::StringRef Dir);

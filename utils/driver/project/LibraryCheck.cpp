@@ -85,9 +85,6 @@ public:
     RequestedLimits Requested;
     if (!readLimits(Args, Requested))
       return false;
-    Options.IsAssisted = Args.get(AssistOption.Name, "yes") == "yes";
-    if (!Options.IsAssisted && Args.get(AssistOption.Name) != "no")
-      return bad("--assist must be 'yes' or 'no'");
     Options.Jobs = std::max(1u, std::thread::hardware_concurrency());
     if (Args.has("-j") &&
         (Args.get("-j").getAsInteger(10, Options.Jobs) || !Options.Jobs))
@@ -122,8 +119,7 @@ public:
   bool run(const std::deque<ListedUnit> &Units, FunctionChecker &Checker,
            Clock::time_point Start) {
     const Clock::time_point End = Checker.deadline();
-    const bool Proves =
-        Options.IsAssisted && Args.get(EngineOption.Name, "auto") == "auto";
+    const bool Proves = Args.get(EngineOption.Name, "auto") == "auto";
     // The prover makes up the arguments of private functions and the contents of
     // objects, so its violations there are only candidates for the fuzzer.
     StringSet<> Candidates;
@@ -368,11 +364,8 @@ private:
     }
     if (Tested.Executions)
       Checker.print(
-          formatv("fuzzed for {0:f1} s: {1} executions, {2} of {3} lines{4}\n",
-                  Tested.Seconds, Tested.Executions, Lines.Covered, Lines.Total,
-                  Tested.SolvedBlocks ? ", " + utostr(Tested.SolvedBlocks) +
-                                            " basic blocks reached by cbmc"
-                                      : "")
+          formatv("fuzzed for {0:f1} s: {1} executions, {2} of {3} lines\n",
+                  Tested.Seconds, Tested.Executions, Lines.Covered, Lines.Total)
               .str());
   }
 

@@ -498,17 +498,34 @@ private:
 } // namespace
 
 bool canUsePreconditionEngine(const Arguments &Args) {
-  const StringRef Known[] = {
-      "--property",        "--engine",    "--timelimit",
-      "--memlimit",        "-j",          "-p",
-      "--entry",           "--functions", "--changed-since",
-      "--strict",          "--malloc",    "--json",
-      "--sarif",           "--junit",     "--write-test",
-      "--report",          "--clang",     "--staged",
-      "--write-work",      "--max-runs",  "--max-unwind",
-      "--max-refinements", "--seed",      "--cross-check",
-      "--preconditions",   "--budget",    "--corpus",
-      "--assist",          "--slurm"};
+  const StringRef Known[] = {"--property",
+                             "--engine",
+                             "--timelimit",
+                             "--memlimit",
+                             "-j",
+                             "-p",
+                             "--entry",
+                             "--functions",
+                             "--changed-since",
+                             "--strict",
+                             "--malloc",
+                             "--json",
+                             "--sarif",
+                             "--junit",
+                             "--write-test",
+                             "--report",
+                             "--clang",
+                             "--staged",
+                             "--write-work",
+                             "--max-runs",
+                             "--max-unwind",
+                             "--max-refinements",
+                             "--seed",
+                             "--cross-check",
+                             "--preconditions",
+                             "--budget",
+                             "--corpus",
+                             "--slurm"};
   return all_of(Args.Options,
                 [&](auto &O) { return is_contained(Known, O.first); }) &&
          Args.PluginArgs.empty() && !is_contained(Args.Files, "-") &&
