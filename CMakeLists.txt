@@ -104,6 +104,7 @@ option(TRANSVER_UNITY "Compile each directory as one unit (faster full builds, s
 function(by_folder TARGET)
   set_target_properties(${TARGET} PROPERTIES UNITY_BUILD ${TRANSVER_UNITY} UNITY_BUILD_MODE GROUP)
   foreach(source ${ARGN})
+    cmake_path(ABSOLUTE_PATH source)
     cmake_path(GET source PARENT_PATH folder)
     string(REGEX REPLACE "(/plugin/(weave|reduce|analysis/shape))/.*" "\\1" folder ${folder})
     cmake_path(GET folder FILENAME folder)
@@ -111,7 +112,13 @@ function(by_folder TARGET)
   endforeach()
 endfunction()
 set(LLVM_HEADERS llvm/ADT/StringExtras.h llvm/Support/FileSystem.h llvm/Support/JSON.h llvm/Support/Path.h
-  llvm/Support/raw_ostream.h map)
+  llvm/Support/FormatVariadic.h llvm/Support/raw_ostream.h deque future map set)
+# For a TARGET that does little computing. Less inlining halves the time in the optimizer.
+function(optimize_lightly TARGET)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_FLAGS_RELEASE MATCHES -O2)
+    target_compile_options(${TARGET} PRIVATE -O1 "SHELL:-mllvm -inline-threshold=25 -mllvm -inlinehint-threshold=50")
+  endif()
+endfunction()
 
 # Embed the built-in property automata in the plugin and the driver.
 file(GLOB AUTOMATA CONFIGURE_DEPENDS automata/*.ia)
@@ -137,7 +144,9 @@ list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(api|automaton|code|shared|ske
 add_library(transver-plugin MODULE ${PLUGIN_SOURCES} $<TARGET_OBJECTS:automaton>)
 set_target_properties(transver-plugin PROPERTIES OUTPUT_NAME transver-core)
 target_link_options(transver-plugin PRIVATE -Wl,-z,now -Wl,-Bsymbolic-functions)
-precompile(transver-plugin clang/AST/ASTContext.h clang/AST/Attr.h clang/AST/RecursiveASTVisitor.h
+precompile(transver-plugin clang/AST/ASTContext.h clang/AST/Attr.h clang/AST/ExprCXX.h clang/AST/StmtOpenMP.h
+  clang/Basic/Builtins.h clang/Basic/TargetInfo.h clang/Frontend/CompilerInstance.h llvm/Option/ArgList.h
+  llvm/Support/FormatVariadic.h llvm/Support/thread.h deque set
   clang/Lex/Preprocessor.h llvm/ADT/BitVector.h llvm/ADT/SetVector.h llvm/ADT/StringExtras.h llvm/ADT/StringSet.h
   llvm/Support/JSON.h functional map optional)
 by_folder(transver-plugin ${PLUGIN_SOURCES})

@@ -15,6 +15,9 @@ function(add_unit_tests NAME DIRECTORY)
   target_include_directories(${NAME} SYSTEM PRIVATE ${Z3_HEADERS})
   set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}
     BUILD_RPATH ${LLVM_LIBRARY_DIR})
+  # Compiling the tests takes far longer than running them.
+  target_compile_options(${NAME} PRIVATE -O0)
+  by_folder(${NAME} ${SOURCES})
   add_dependencies(${NAME} automaton)
   add_dependencies(unit-tests ${NAME})
 endfunction()

@@ -17,6 +17,7 @@ add_executable(transver commands/Main.cpp $<TARGET_OBJECTS:driver> $<TARGET_OBJE
 link_llvm_parts(transver support object symbolize)
 precompile(driver ${LLVM_HEADERS})
 by_folder(driver ${DRIVER_SOURCES})
+optimize_lightly(driver)
 # The driver needs the plugin at run time.
 add_dependencies(transver transver-loader)
 
@@ -33,6 +34,7 @@ endif()
 set_target_properties(transver-cc PROPERTIES
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
 by_folder(transver-cc ${CC_SOURCES})
+optimize_lightly(transver-cc)
 add_dependencies(transver-cc transver-loader)
 # CMake looks for these tools next to the compiler, with the same name prefix. Otherwise it may find those of another
 # LLVM version, which cannot read our -flto objects.

@@ -25,5 +25,4 @@ install(TARGETS transver-loops transver-hang-analyzer
   LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR} RUNTIME DESTINATION ${CMAKE_INSTALL_LIBDIR})
 add_custom_target(hang-detector)
 add_dependencies(hang-detector transver-loops transver-hang-analyzer hang-runtime)
-add_dependencies(transver hang-detector)
 add_dependencies(transver-cc hang-detector)

@@ -18,5 +18,7 @@ endif()
 target_link_libraries(transver-precond PRIVATE ${PRECOND_LLVM} ${Z3_HERE})
 set_target_properties(transver-precond PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_LIBRARY_OUTPUT_DIRECTORY}
   BUILD_RPATH ${LLVM_LIBRARY_DIR} INSTALL_RPATH ${LLVM_LIBRARY_DIR})
+precompile(transver-precond ${LLVM_HEADERS} llvm/Analysis/LoopInfo.h llvm/IR/DebugInfoMetadata.h llvm/IR/IntrinsicInst.h
+  llvm/IR/Module.h)
 by_folder(transver-precond ${PRECOND_SOURCES})
 install(TARGETS transver-precond RUNTIME DESTINATION ${CMAKE_INSTALL_LIBDIR})
