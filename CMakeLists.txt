@@ -174,6 +174,11 @@ endif()
 add_subdirectory(utils/sandbox)
 add_subdirectory(test)
 
+set(TRANSVER_ASSERTIONS "" CACHE STRING "The targets that keep their assertions in a release build, such as driver")
+foreach(target ${TRANSVER_ASSERTIONS})
+  target_compile_options(${target} PRIVATE -UNDEBUG)
+endforeach()
+
 # What `transver transform` and `transver check` need for a whole program. utils/demo builds only this.
 add_custom_target(minimal)
 add_dependencies(minimal transver models-index transver_rt)
