@@ -556,6 +556,13 @@ ParsedAutomata parseAutomata(SourceText &Text, ParseOptions Options) {
   AutomatonReader In(Text, Result.Diagnostics, Options);
   parseFile(In, Result.Automata);
   sortByPlace(Result.Diagnostics);
+  assert((Result.hasErrors() ||
+          (!Result.Automata.empty() && llvm::all_of(Result.Automata,
+                                                    [](const Automaton &A) {
+                                                      return A.Initial <
+                                                             A.States.size();
+                                                    }))) &&
+         "an input yields either usable automata or an error");
   return Result;
 }
 

@@ -42,6 +42,21 @@ size_t usualLocations(const Stmt &Body) {
   return std::clamp(Length / Characters, Least, Most);
 }
 
+[[maybe_unused]] bool isWellFormed(const CFA &C) {
+  for (LocationId L = 0; L < C.Locations.size(); ++L)
+    if (llvm::any_of(C.Locations[L].Out,
+                     [&](EdgeId E) { return C.Edges[E].From != L; }) ||
+        llvm::any_of(C.Locations[L].In,
+                     [&](EdgeId E) { return C.Edges[E].To != L; }))
+      return false;
+  return C.Locations[C.Entry].Out.size() == 1 &&
+         llvm::all_of(C.Edges, [&](const Edge &E) {
+           return (E.From == C.Entry) ==
+                      (E.Op.K == Operation::Kind::FunctionEntry) &&
+                  (E.Op.K != Operation::Kind::FunctionReturn || E.To == C.Exit);
+         });
+}
+
 } // namespace
 
 //===----------------------------------------------------------------------===//
@@ -253,6 +268,7 @@ std::unique_ptr<CFA> CFA::build(const FunctionDecl &F, ASTContext &Context,
                                 CFADetail Wanted, std::unique_ptr<CFA> Old,
                                 Flow *Known) {
   const Stmt *Body = F.getBody();
+  assert(Body && "only a definition has a CFA");
   CFADraft Draft(F, Wanted.Places, Old.get(), usualLocations(*Body));
   CFA &G = *Draft.G;
   G.Locations[G.Entry].Where = F.getLocation();
@@ -280,6 +296,7 @@ std::unique_ptr<CFA> CFA::build(const FunctionDecl &F, ASTContext &Context,
   // CFGs, because a later build would not know where each CFG starts.
   if (Control.Parts > 1)
     Control = Flow();
+  assert(isWellFormed(G) && "the CFA breaks an invariant of CFA.h");
   return std::move(Draft.G);
 }
 

@@ -330,6 +330,8 @@ void LoopFinder::run() {
       bool Last = Depth == MaxDepth;
       for (LocationId Head :
            Last ? allHeads(Component) : chooseHeads(Component)) {
+        assert((Last || llvm::is_contained(Component, Head)) &&
+               "a head is outside of its loop");
         G.Locations[Head].IsLoopHead = true;
         G.Locations[Head].LoopDepth = Depth;
         TagOf[Head] = 0;

@@ -218,6 +218,12 @@ Site makeSite(unsigned Automaton, const Edge &E, EdgeReactions &R,
     Own.States.push_back(Q);
     Own.Alternatives = std::move(R.ByState[Q]);
   }
+  assert(llvm::none_of(S.Reactions,
+                       [](const Reaction &Each) {
+                         return Each.States.empty() ||
+                                Each.Alternatives.empty();
+                       }) &&
+         "a reaction is empty");
   S.Dynamic = S.Reactions.size() > 1 || (SomeDoNothing && !S.Reactions.empty());
   return S;
 }

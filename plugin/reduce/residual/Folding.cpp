@@ -11,6 +11,7 @@ MergedStates::MergedStates(ConditionRun &Run) : Run(Run) {
 }
 
 MergedStates::State MergedStates::intern(Members M, Context Around) {
+  assert(!M.empty() && "a state without members is Cut");
   llvm::sort(M);
   M.erase(std::unique(M.begin(), M.end()), M.end());
   if (M.front() == ConditionRun::Residual)
@@ -36,6 +37,7 @@ std::string MergedStates::describe(State S) const {
 MergedStates::State MergedStates::after(State From, const EdgeSteps &Edge) {
   if (From == 0 || Edge.Steps.empty())
     return From;
+  assert(From < Sets.size() && "a path continues after its cut");
   Members Next;
   bool Covered = true;
   llvm::SmallVector<ConditionRun::Id, 2> After;

@@ -1,0 +1,55 @@
+//===- ResidualTest.cpp - Tests for the residual program ------------------===//
+
+#include "reduce/residual/Residual.h"
+#include "Parsing.h"
+#include "source/Ranges.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "gtest/gtest.h"
+
+namespace transver {
+
+namespace {
+
+/// Returns the size of a loop's residual program. The condition covers the
+/// executions that leave the loop after fewer than \p Verified iterations.
+Residual::Size residualSize(unsigned Verified, Fold Folding = Fold::None) {
+  std::string Text = "CONDITION AUTOMATON Test\nINITIAL STATE S0;\n";
+  for (unsigned I = 0; I < Verified; ++I)
+    Text +=
+        llvm::formatv("STATE USEFIRST S{0} : MATCH \"[i < n]\" -> GOTO S{1};"
+                      "MATCH \"[!(i < n)]\" -> GOTO Done; TRUE -> GOTO S{0};\n",
+                      I, I + 1);
+  Text += llvm::formatv("STATE S{0} :\nACCEPTING STATE Done :\nEND AUTOMATON\n",
+                        Verified);
+  const auto C = readCondition(llvm::MemoryBuffer::getMemBufferCopy(Text), {});
+  EXPECT_FALSE(C->Parsed.hasErrors());
+  Residual::Size Size;
+  withUnit("int i, n; int main(void) { while (i < n) i++; return 0; }",
+           [&](UnitCFAs &Unit, const TokenBuffer &Tokens) {
+             Unit.Wanted.Places = true;
+             Ranges RangeOf(Tokens);
+             ProgramSteps Steps(Unit, Tokens, RangeOf, C.get());
+             ConditionRun Run(*C, Steps);
+             Size = Residual(Unit, Steps, Run, {Folding}).size();
+           });
+  return Size;
+}
+
+TEST(ResidualProgram, CutsExactlyTheVerifiedExits) {
+  for (const unsigned Verified : {0, 1, 5})
+    EXPECT_EQ(residualSize(Verified).Cuts, Verified);
+}
+
+TEST(ResidualProgram, GrowsLinearlyWithTheUnrollings) {
+  EXPECT_EQ(residualSize(9).Locations - residualSize(8).Locations,
+            residualSize(3).Locations - residualSize(2).Locations);
+}
+
+TEST(ResidualProgram, FoldingCutsNoUnverifiedPath) {
+  EXPECT_EQ(residualSize(5, Fold::Bound).Cuts, 2u);
+  EXPECT_EQ(residualSize(5, Fold::Loops).Cuts, 0u);
+}
+
+} // namespace
+
+} // namespace transver
