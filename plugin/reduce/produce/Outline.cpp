@@ -217,18 +217,18 @@ private:
   }
 
   hash_code parts(const clang::Type &T) {
-    if (const auto *P = dyn_cast<PointerType>(&T))
+    if (const auto *P = dyn_cast<clang::PointerType>(&T))
       return hash(P->getPointeeType());
     if (const auto *A = dyn_cast<AtomicType>(&T))
       return hash(A->getValueType());
-    if (const auto *A = dyn_cast<ArrayType>(&T)) {
+    if (const auto *A = dyn_cast<clang::ArrayType>(&T)) {
       const auto *Fixed = dyn_cast<ConstantArrayType>(A);
       const auto *Variable = dyn_cast<VariableArrayType>(A);
       return hash_combine(hash(A->getElementType()),
                           Fixed ? Fixed->getSize().getZExtValue() : 0,
                           hash(Variable ? Variable->getSizeExpr() : nullptr));
     }
-    if (const auto *F = dyn_cast<FunctionType>(&T)) {
+    if (const auto *F = dyn_cast<clang::FunctionType>(&T)) {
       hash_code Hash = hash_combine(hash(F->getReturnType()),
                                     F->getNoReturnAttr(), F->getCallConv());
       if (const auto *Proto = dyn_cast<FunctionProtoType>(F))
