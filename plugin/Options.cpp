@@ -182,7 +182,8 @@ bool readSlicePart(OptionReader &W, Options &Opts) {
 }
 
 bool readDumpCfa(OptionReader &W, Options &Opts) {
-  const int More = indexOfChoice("json|functions|variables|facts", W.Value);
+  const int More =
+      indexOfChoice("json|functions|variables|facts|main", W.Value);
   if (More < 0)
     return W.dump(Opts.DumpCfa);
   Opts.DumpCfa = DumpKind(int(DumpKind::Json) + More);

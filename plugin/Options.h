@@ -29,7 +29,8 @@ enum class DumpKind {
   Json,
   Functions, ///< a list of the functions (harness/FunctionIndex.h)
   Variables, ///< unaliased variables (reduce/produce/PlainVariables.h)
-  Facts      ///< the program facts (output/ProgramFacts.h)
+  Facts,     ///< the program facts (output/ProgramFacts.h)
+  Main       ///< `yes` if the unit defines main, and otherwise `no`
 };
 
 /// What is printed about the unit's public functions (api/Interface.h).

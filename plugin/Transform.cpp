@@ -109,6 +109,13 @@ void dumpCfas(raw_ostream &OS, ASTContext &Context, DumpKind Kind) {
       dumpCFA(OS, *C, Context);
 }
 
+/// Unlike FunctionDecl::isMain(), this also holds in freestanding code.
+bool definesMain(ASTContext &Context) {
+  return llvm::any_of(
+      Context.getTranslationUnitDecl()->lookup(&Context.Idents.get("main")),
+      [](const NamedDecl *D) { return D->hasBody(); });
+}
+
 void dumpAutomata(raw_ostream &OS, const LoadedAutomata &Automata,
                   DumpKind Kind) {
   for (const auto &E : Automata.Entries)
@@ -393,6 +400,8 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
       OS << listPlainVariables(Context);
     else if (Opts.DumpCfa == DumpKind::Facts)
       OS << toJSON(collectProgramFacts(Context)) << '\n';
+    else if (Opts.DumpCfa == DumpKind::Main)
+      OS << (definesMain(Context) ? "yes\n" : "no\n");
     else if (Opts.DumpCfa != DumpKind::None)
       dumpCfas(OS, Context, Opts.DumpCfa);
     if (!Opts.DumpAnalysis.empty())

@@ -23,7 +23,7 @@ add_dependencies(transver transver-loader)
 
 # transver-cc, a drop-in C compiler. It uses Clang's driver library to parse the command line.
 file(GLOB CC_SOURCES CONFIGURE_DEPENDS cc/*.cpp)
-add_executable(transver-cc ${CC_SOURCES} support/Arguments.cpp support/Clang.cpp support/Property.cpp
+add_executable(transver-cc ${CC_SOURCES} support/Arguments.cpp support/Clang.cpp support/Messages.cpp support/Property.cpp
   $<TARGET_OBJECTS:automaton>)
 if(TARGET LLVM)
   target_link_libraries(transver-cc PRIVATE clang-cpp LLVM)

@@ -4,7 +4,7 @@
 file(GLOB_RECURSE PRECOND_SOURCES CONFIGURE_DEPENDS *.cpp)
 find_path(Z3_HEADERS z3.h REQUIRED)
 find_library(Z3_HERE z3 REQUIRED)
-foreach(name Arguments Cache Clang Files Paths)
+foreach(name Cache Clang Files Messages Paths)
   list(APPEND PRECOND_SOURCES ${PROJECT_SOURCE_DIR}/utils/driver/support/${name}.cpp)
 endforeach()
 add_executable(transver-precond ${PRECOND_SOURCES})

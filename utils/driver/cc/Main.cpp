@@ -166,7 +166,7 @@ while the program runs:
 
 options:
 )";
-  printOptionHelp(ForCC);
+  printOptionHelp(optionsOf(ForCC));
   outs() << R"(
 The program reads TRANSVER_OPTIONS, a colon-separated list of:
   halt=0             continue after a violation, and report each location once

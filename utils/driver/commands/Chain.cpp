@@ -593,7 +593,7 @@ Verdict Chain::run(ArrayRef<Link> Links, bool IsStrict) {
       break;
     // The engine did not decide, so pass the unverified paths to the next one.
     std::string Note = V.Notes.empty() ? Links[I].Producer.Name + ": undecided"
-                                       : V.Notes.front();
+                                       : V.Notes.front().str();
     V.Notes.clear();
     if (!Done.Found.Goals.empty())
       Note = Links[I].Producer.Name + ": verified " + doneOfAll(Done.Found) +
@@ -618,17 +618,16 @@ int chain(const Arguments &Args) {
   // Without a property, check the program's own calls of reach_error().
   Arguments Given = Args;
   if (describeExcluded(Args).empty())
-    llvm::erase_if(Given.Options,
-                   [](const auto &O) { return O.first == "--reducer"; });
-  if (!Args.has("--property") && !Args.has("--automaton"))
-    Given.Options.emplace_back("--property", "unreach-call");
+    Given.setPluginArg("reducer", "");
+  if (Args.checksDefaults())
+    Given.Properties = {{"unreach-call"}};
   if (!readLinks(Args, Links) ||
       !buildPluginOptions(Given, P.PluginArgs, Names))
     return IsError;
   bool HasModels = false;
   addModelOptions(Given, /*Otherwise=*/true, P.PluginArgs, HasModels);
-  RequestedLimits Requested;
-  if (!readLimits(Args, Requested))
+  const RequestedLimits Requested = Args.limits();
+  if (!checkOutputPaths(Args))
     return IsError;
   if (Args.has("--keep"))
     if (std::error_code Error = sys::fs::create_directories(Args.get("--keep")))
@@ -638,10 +637,7 @@ int chain(const Arguments &Args) {
   TemporaryDirectory Dir;
   if (!Dir.createOrReport())
     return IsError;
-  Limits Within;
-  Within.Memory = Requested.Memory;
-  Within.Work = Requested.Work;
-  Within.Deadline = after(Requested.Seconds);
+  const Limits Within = Requested.until(Args.deadline());
   const ProgramOptions Source(Given);
   if (int Status = prepare(Source, Requested.MallocMayFail, Dir, P))
     return Status;

@@ -11,18 +11,16 @@ namespace transver {
 
 /// Adds the engines that `--engine` and `--engine-command` select. Returns false
 /// after reporting one that is unknown or not installed.
-static bool chooseEngines(const Arguments &Args,
+static bool chooseEngines(const CheckRequest &Request,
                           std::vector<EngineInstance> &Found) {
-  for (const auto &[Name, Value] : Args.Options)
-    if (Name == "--engine-command")
-      Found.push_back({&userCommandEngine(), Value,
-                       Found.empty() ? "engine-command"
-                                     : "engine-command-" +
-                                           std::to_string(Found.size() + 1)});
-  StringRef Requested = Args.get("--engine", Found.empty() ? "auto" : "");
-  SmallVector<StringRef, 4> Names;
-  Requested.split(Names, ',', -1, false);
-  for (StringRef Name : Names) {
+  for (const std::string &Value : Request.EngineCommands)
+    Found.push_back(
+        {&userCommandEngine(), Value,
+         Found.empty() ? "engine-command"
+                       : "engine-command-" + std::to_string(Found.size() + 1)});
+  for (StringRef Name : Request.namesEngines()
+                            ? Request.Engines
+                            : std::vector<std::string>{"auto"}) {
     // `none` selects no engine, so only the plugin's own static analyses run.
     if (Name == "none")
       continue;
@@ -60,36 +58,28 @@ static bool chooseEngines(const Arguments &Args,
   return true;
 }
 
-AlarmDetail parseAlarmDetail(const Arguments &Args) {
+AlarmDetail parseAlarmDetail(const CheckRequest &Request) {
   AlarmDetail Detail;
-  Detail.Branches = Args.has("--witness");
-  Detail.Steps = Args.has("--sarif");
+  Detail.Branches = !Request.Output.Witnesses.empty();
+  Detail.Steps = Request.Output.NeedsSteps;
   return Detail;
 }
 
-bool parseCheckOptions(const Arguments &Args, CheckOptions &Options) {
-  if (Args.has("-j") &&
-      (Args.get("-j").getAsInteger(10, Options.AtOnce) || !Options.AtOnce))
-    return bad("-j must be a positive number, not '" + Args.get("-j") + "'");
-  if (!readLimits(Args, Options.Limits))
-    return false;
-  const StringRef CrossCheck = Args.get(CrossCheckOption.Name, "yes");
-  Options.CrossChecks = CrossCheck == "yes";
-  if (!Options.CrossChecks && CrossCheck != "no")
-    return bad("--cross-check must be 'yes' or 'no', not '" + CrossCheck + "'");
-  Options.End = after(Options.Limits.Seconds);
-  addModelOptions(Args, /*Otherwise=*/true, Options.PluginOptions,
+bool parseCheckOptions(const CheckRequest &Request, CheckOptions &Options) {
+  Options.AtOnce = Request.Jobs.value_or(Options.AtOnce);
+  Options.Limits = Request.limits();
+  Options.CrossChecks = Request.CrossChecks;
+  Options.End = Request.deadline();
+  addModelOptions(Request, /*Otherwise=*/true, Options.PluginOptions,
                   Options.HasModels);
   // Enable the plugin's interval analysis only if no engine is named. A user
   // who names an engine wants the answer to come from that engine.
-  if (Args.get("--engine", "none") == "none" && !Args.has("--engine-command") &&
-      none_of(Args.PluginArgs, [](StringRef Option) {
-        return Option.split('=').first == "value-analysis";
-      }))
+  if ((!Request.namesEngines() || Request.usesOnly("none")) &&
+      Request.pluginArg("value-analysis").empty())
     Options.PluginOptions.push_back("value-analysis=yes");
-  Options.ExportsInvariants = Args.has("--witness");
-  Options.Detail = parseAlarmDetail(Args);
-  return chooseEngines(Args, Options.Engines);
+  Options.ExportsInvariants = !Request.Output.Witnesses.empty();
+  Options.Detail = parseAlarmDetail(Request);
+  return chooseEngines(Request, Options.Engines);
 }
 
 } // namespace transver

@@ -8,11 +8,11 @@
 namespace transver {
 
 /// Parses the portfolio's options. Returns false after reporting an error.
-bool parseCheckOptions(const Arguments &Args, CheckOptions &Options);
+bool parseCheckOptions(const CheckRequest &Request, CheckOptions &Options);
 
 /// Returns which traces of a violation must be recorded for the output files
-/// that \p Args requests.
-AlarmDetail parseAlarmDetail(const Arguments &Args);
+/// that \p Request requests.
+AlarmDetail parseAlarmDetail(const CheckRequest &Request);
 
 } // namespace transver
 

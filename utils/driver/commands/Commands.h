@@ -19,6 +19,13 @@ extern const CommandInfo JoinCommand;
 extern const CommandInfo DumpCFACommand;
 extern const CommandInfo AutomataCommand;
 
+/// Fills in the request of \p Args from its options. Returns false after
+/// reporting an invalid value.
+bool parseRequest(const CommandInfo &Command, Arguments &Args);
+
+/// Implements WorkerCommand (project/FunctionChecker.h).
+int runWorker(llvm::StringRef RequestFile, llvm::StringRef ResultFile);
+
 } // namespace transver
 
 #endif

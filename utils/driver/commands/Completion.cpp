@@ -63,7 +63,7 @@ void complete(ArrayRef<const char *> Argv, CommandList Commands) {
         Commands, [&](const CommandInfo *C) { return Before[0] == C->Name; });
     if (Command == Commands.end())
       return;
-    const std::vector<OptionInfo> Options = optionsOf((*Command)->Groups);
+    const std::vector<OptionInfo> Options = (*Command)->documentedOptions();
     const auto Last = find_if(
         Options, [&](const OptionInfo &O) { return Before.back() == O.Name; });
     if (Last != Options.end() && Last->Value) {

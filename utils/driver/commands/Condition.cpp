@@ -95,9 +95,7 @@ int condition(const Arguments &Args) {
   if (File == "-")
     return fail("cannot read the program from standard input: this command "
                 "reads it more than once");
-  RequestedLimits Requested;
-  if (!readLimits(Args, Requested))
-    return 1;
+
   std::vector<std::string> Tests;
   for (const std::string &Named : valuesOf(Args, "--tests"))
     if (!findTestFiles(Named, Tests))
@@ -112,7 +110,7 @@ int condition(const Arguments &Args) {
   if (!Dir.createOrReport())
     return 1;
   Limits Within;
-  Within.Deadline = after(Requested.Seconds);
+  Within.Deadline = Args.deadline();
   Findings Found;
   bool Good = From == "frama-c"
                   ? findByEva(Args, Dir, Within, Found)

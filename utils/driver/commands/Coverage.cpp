@@ -128,10 +128,10 @@ bool readGoals(StringRef Path, GoalProgram &P) {
 
 /// Instruments and compiles the program in the directory of \p S. On failure,
 /// returns false and sets \p Reason, unless Clang already reported the error.
-bool build(const Arguments &Args, StringRef Goals, Session &S, GoalProgram &P,
-           ArrayRef<std::string> Flags, std::string &Reason) {
+bool build(const CheckRequest &Request, StringRef Goals, Session &S,
+           GoalProgram &P, ArrayRef<std::string> Flags, std::string &Reason) {
   std::string Report = S.file("report.json");
-  if (runOnInput(Args,
+  if (runOnInput(Request,
                  {("property=" + Goals).str(), "output=" + P.T.Program,
                   "report=" + Report},
                  {"-fsyntax-only", "-w"}))
@@ -180,11 +180,11 @@ bool build(const Arguments &Args, StringRef Goals, Session &S, GoalProgram &P,
   return true;
 }
 
-Task taskFor(const Arguments &Args, StringRef Program) {
+Task taskFor(const CheckRequest &Request, StringRef Program) {
   Task T;
   T.Program = Program.str();
-  T.Clang = clangPath(Args.get("--clang"));
-  T.Flags = flagsForOutput(Args);
+  T.Clang = clangPath(Request.Clang);
+  T.Flags = flagsForOutput(Request);
   T.RuntimeDir = runtimeDirectory();
   T.Is32 = is_contained(T.Flags, "-m32");
   return T;
@@ -226,7 +226,7 @@ bool findTestFiles(StringRef Named, std::vector<std::string> &Found) {
   return true;
 }
 
-bool findByTests(const Arguments &Args, StringRef Goals,
+bool findByTests(const CheckRequest &Request, StringRef Goals,
                  ArrayRef<std::string> Tests, const TemporaryDirectory &Dir,
                  Limits Within, Findings &Found) {
   std::vector<std::string> AllInputs;
@@ -241,10 +241,10 @@ bool findByTests(const Arguments &Args, StringRef Goals,
                  "test case");
   }
   GoalProgram P;
-  P.T = taskFor(Args, Dir.file("program.c"));
+  P.T = taskFor(Request, Dir.file("program.c"));
   Session S(P.T, Dir.path(), Within);
   std::string Reason;
-  if (!build(Args, Goals, S, P, {}, Reason))
+  if (!build(Request, Goals, S, P, {}, Reason))
     return Reason.empty() ? false : bad(Reason);
   std::vector<std::string> Link = {P.T.Clang, "-w"};
   std::vector<std::string> Compile = {P.T.Clang, "-w", "-O1", "-c"};
@@ -276,17 +276,17 @@ bool findByTests(const Arguments &Args, StringRef Goals,
   return collect(P, Found) || bad("cannot read the coverage data");
 }
 
-bool findByCorpus(const Arguments &Args, StringRef Goals,
+bool findByCorpus(const CheckRequest &Request, StringRef Goals,
                   ArrayRef<std::string> Corpora, const TemporaryDirectory &Dir,
                   Limits Within, Findings &Found) {
   GoalProgram P;
-  P.T = taskFor(Args, Dir.file("program.c"));
+  P.T = taskFor(Request, Dir.file("program.c"));
   Session S(P.T, Dir.path(), Within);
   std::string Reason;
   Answer Failure;
   std::vector<std::string> Flags = fuzzedProgramFlags();
   Flags.push_back("-fsanitize=fuzzer-no-link");
-  if (!build(Args, Goals, S, P, Flags, Reason))
+  if (!build(Request, Goals, S, P, Flags, Reason))
     return false;
   if (!compileHarness(S, P.T.Clang, {}, Failure) ||
       !S.link({P.T.Clang, "-w", "-fsanitize=fuzzer", S.file("program.o"),

@@ -10,8 +10,8 @@
 #define TRANSVER_DRIVER_COMMANDS_COVERAGE_H
 
 #include "driver/engines/Engine.h"
-#include "driver/support/Arguments.h"
 #include "driver/support/Process.h"
+#include "driver/support/Request.h"
 #include "shared/Findings.h"
 
 namespace transver {
@@ -22,12 +22,12 @@ bool findTestFiles(llvm::StringRef Named, std::vector<std::string> &Found);
 
 /// Runs the program on each test and records in \p Found which goals of the
 /// property \p Goals were reached. Returns false after reporting an error.
-bool findByTests(const Arguments &Args, llvm::StringRef Goals,
+bool findByTests(const CheckRequest &Request, llvm::StringRef Goals,
                  llvm::ArrayRef<std::string> Tests,
                  const TemporaryDirectory &Dir, Limits Within, Findings &Found);
 
 /// Like findByTests(), for the libFuzzer corpus directories \p Corpora.
-bool findByCorpus(const Arguments &Args, llvm::StringRef Goals,
+bool findByCorpus(const CheckRequest &Request, llvm::StringRef Goals,
                   llvm::ArrayRef<std::string> Corpora,
                   const TemporaryDirectory &Dir, Limits Within,
                   Findings &Found);

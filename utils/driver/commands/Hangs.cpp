@@ -215,11 +215,7 @@ int sortTimeouts(const Arguments &Args) {
   if (!getSandboxError().empty())
     return wrong(getSandboxError());
   MonitoredProgram Program = {realPath(Args.Files[0]), Args.ClangFlags, {}};
-  unsigned Jobs;
-  if (!parseSeconds(Args.get(HangsTimeLimitOption.Name, "5"), Program.Seconds))
-    return wrong("--timelimit needs a time, such as 10s");
-  if (Args.get(HangsAtOnceOption.Name, "1").getAsInteger(10, Jobs) || !Jobs)
-    return wrong("-j needs a positive number");
+  Program.Seconds = Args.Seconds.value_or(5);
   if (!sys::fs::can_execute(Program.Path))
     return wrong("'" + Args.Files[0] + "' is not an executable");
   if (Program.Arguments.empty())
@@ -240,7 +236,7 @@ int sortTimeouts(const Arguments &Args) {
 
   std::vector<Diagnosis> Results(Inputs.size());
   std::atomic<const Diagnosis *> Failure = nullptr;
-  inParallel(Inputs.size(), Jobs, [&](size_t I) {
+  inParallel(Inputs.size(), Args.Jobs.value_or(1), [&](size_t I) {
     const Activity Running(Inputs[I], "running");
     if (Failure)
       return;

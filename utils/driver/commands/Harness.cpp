@@ -85,8 +85,7 @@ static int generateHarness(const Arguments &Given) {
   enableImplementation(Args);
   std::vector<std::string> Files = Args.Files;
   std::deque<ListedUnit> Units;
-  RequestedLimits Validated;
-  if (!readLimits(Args, Validated) || !filesOfBuild(Args, Files))
+  if (!filesOfBuild(Args, Files))
     return 1;
   if (Files.empty())
     return fail("no input file, see 'transver harness --help'");

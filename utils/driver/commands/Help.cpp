@@ -1,5 +1,6 @@
 //===- Help.cpp - The output of --help and --help-all ---------------------===//
 
+#include "driver/commands/Commands.h"
 #include "driver/commands/Manual.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/Format.h"
@@ -37,10 +38,9 @@ const ShortHelp ShortHelps[] = {
      "find bugs in a program or a library, or prove their absence",
      {{"--property NAME", "check only this property; may be repeated"},
       {"--automaton FILE", "check a property of your own"},
-      {"--timelimit TIME", "the time limit, such as 10s or 5m (default: 60s)"},
+      {"--timelimit TIME", "the time limit (default: 60s; 5m for a library)"},
       {"-p DIR", "check the project of DIR/compile_commands.json"},
-      {"--budget TIME",
-       "the time for a whole project or library (default: 5m)"},
+
       {"--entry FUNCTION", "check one function, for all its arguments"},
       {"--changed-since REV",
        "check only what a change since this commit can affect"},
@@ -49,7 +49,7 @@ const ShortHelp ShortHelps[] = {
       {"--write-test FILE.c", "write a violation as a failing C test"}},
      {"main.c util.c -- -Iinclude",
       "--property no-overflow --timelimit 10s prog.c",
-      "-p build --budget 2m --report html"}},
+      "-p build --timelimit 2m --report html"}},
     {"harness",
      "write a fuzzing harness for a library",
      {{"-o FILE", "the output file (default: standard output)"},
@@ -133,19 +133,18 @@ void printExamples(const ShortHelp &Help) {
 
 void printCommands(CommandList Commands, raw_ostream &OS) {
   OS << "usage: transver COMMAND [OPTION]... FILE [-- CLANG-FLAG...]\n"
-        "Rewrites C programs so that a violation of a property calls "
-        "reach_error(),\n"
-        "and runs verifiers and fuzzers on them.\n\ncommands:\n";
+        "Finds bugs in C code or proves their absence, with verifiers and "
+        "fuzzers.\n\neveryday commands:\n";
   for (const CommandInfo *Command : Commands)
-    OS << "  " << left_justify(Command->Name, 12)
+    OS << (Command == &TasksCommand ? "\nfor verification research:\n" : "")
+       << "  " << left_justify(Command->Name, 12)
        << shortHelpOf(*Command).Summary << '\n';
   OS << R"(
 examples:
   transver check prog.c
   transver transform --property no-overflow prog.c -o -
 
-'transver COMMAND --help' shows a command's common options, and '--help-all' all
-of them. 'transver --version' prints the version.
+'transver COMMAND --help' lists options, and 'transver --version' the engines.
 )";
 }
 
@@ -153,7 +152,7 @@ void printShortHelp(const CommandInfo &Command) {
   const ShortHelp Help = shortHelpOf(Command);
   printSynopsis(Command);
   if (Help.Options.empty())
-    printOptionHelp(Command.Groups);
+    printOptionHelp(Command.documentedOptions());
   for (const auto &[Usage, Description] : Help.Options)
     printHelpRow(Usage, Description);
   printHelpRow("--help-all", Command.ListEngines
@@ -162,18 +161,28 @@ void printShortHelp(const CommandInfo &Command) {
   printExamples(Help);
 }
 
-void printFullHelp(const CommandInfo &Command) {
-  printSynopsis(Command);
+static void printAllOptions(const CommandInfo &Command) {
   outs() << "options:\n";
-  printOptionHelp(Command.Groups & ~ForWeaving);
+  if (Command.Sections.empty())
+    printOptionHelp(optionsOf(Command.Groups & ~ForWeaving));
   printHelpRow("-h, --help", "list the common options");
-  printHelpRow("--help-all", "list all options");
+  for (const OptionSection &Section : Command.Sections) {
+    outs() << '\n' << Section.Title << ":\n";
+    printOptionHelp(Command.documentedOptions(&Section));
+  }
+  if (!Command.Sections.empty())
+    return;
   if (Command.Groups & ForWeaving) {
     outs() << "\noptions of the transformation:\n";
-    printOptionHelp(ForWeaving);
+    printOptionHelp(optionsOf(ForWeaving));
   }
   if (Command.ForwardsPluginArgs)
     printHelpRow("--WORD=VALUE", "any other plugin option");
+}
+
+void printFullHelp(const CommandInfo &Command) {
+  printSynopsis(Command);
+  printAllOptions(Command);
   if (Command.ListEngines) {
     outs() << "\nengines:\n";
     for (const auto &[Name, Description] : Command.ListEngines())

@@ -1,6 +1,7 @@
 //===- Join.cpp - transver join -------------------------------------------===//
 
 #include "driver/commands/Commands.h"
+#include "driver/result/Result.h"
 #include "driver/support/Files.h"
 #include "driver/support/Status.h"
 #include "driver/support/StringUtils.h"
@@ -13,9 +14,9 @@ namespace {
 
 /// The verdict for one part of the program.
 struct PartVerdict {
-  std::string File, Text;
+  std::string File, Text, Property;
   json::Object Part;
-  bool isViolation() const { return StringRef(Text).take_front(5) == "false"; }
+  bool isViolation() const { return Text == nameOf(IsFalse); }
 };
 
 bool readPartVerdict(const std::string &File, PartVerdict &Read) {
@@ -25,7 +26,7 @@ bool readPartVerdict(const std::string &File, PartVerdict &Read) {
       numberOf(*Part, "index") > numberOf(*Part, "of"))
     return bad("'" + File +
                "' was not written by 'check --part I/N --json FILE'");
-  Read = {File, textOf(Root, "verdict"), *Part};
+  Read = {File, textOf(Root, "verdict"), textOf(Root, "property"), *Part};
   return true;
 }
 
@@ -46,7 +47,7 @@ int joinParts(const Arguments &Args) {
         return wrong("'" + All[I].File + "' was produced for a different " +
                      Description + " than '" + All[0].File + "'");
     }
-    if (All[I].Text == "true" || All[I].isViolation())
+    if (All[I].Text == nameOf(IsTrue) || All[I].isViolation())
       (All[I].isViolation() ? Violated : Proved)
           .try_emplace(numberOf(All[I].Part, "index"), &All[I]);
   }
@@ -54,24 +55,26 @@ int joinParts(const Arguments &Args) {
   for (const auto &[Index, V] : Violated)
     if (Proved.count(Index)) {
       outs() << "unknown\n  the verdicts contradict each other: "
-             << Proved[Index]->File << " says true, " << V->File
-             << " says false\n";
+             << Proved[Index]->File << " says proved, " << V->File
+             << " says violated\n";
       return IsUnknown;
     }
   if (!Violated.empty()) {
-    outs() << Violated.begin()->second->Text << '\n';
+    const std::string &Property = Violated.begin()->second->Property;
+    outs() << "violated" << (Property.empty() ? "" : "(" + Property + ")")
+           << '\n';
     for (const auto &[Index, V] : Violated)
       outs() << "  in part " << Index << '/' << Parts << ", see " << V->File
              << '\n';
     return IsFalse;
   }
-  outs() << (Proved.size() == Parts ? "true" : "unknown")
+  outs() << (Proved.size() == Parts ? "proved" : "unknown")
          << "\n  proved: " << Proved.size() << " of " << Parts << " parts\n";
   constexpr unsigned MaxPrinted = 20;
   for (unsigned Index = 1, Printed = 0; Index <= Parts && Printed < MaxPrinted;
        ++Index)
     if (!Proved.count(Index)) {
-      outs() << "  open: --part " << Index << '/' << Parts << '\n';
+      outs() << "  unknown: --part " << Index << '/' << Parts << '\n';
       ++Printed;
     }
   return Proved.size() == Parts ? IsTrue : IsUnknown;

@@ -8,6 +8,7 @@
 
 #include "driver/commands/Commands.h"
 #include "driver/commands/Manual.h"
+#include "driver/project/FunctionChecker.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
 #include "transver/Config.h"
@@ -18,10 +19,11 @@
 using namespace llvm;
 using namespace transver;
 
+/// Those from `tasks` on are listed as commands for research.
 static const CommandInfo *const Commands[] = {
-    &TransformCommand, &CheckCommand,   &HarnessCommand,   &HangsCommand,
-    &TasksCommand,     &ReduceCommand,  &ConditionCommand, &ChainCommand,
-    &JoinCommand,      &DumpCFACommand, &AutomataCommand};
+    &CheckCommand,    &TransformCommand, &HangsCommand,  &HarnessCommand,
+    &AutomataCommand, &TasksCommand,     &ReduceCommand, &ConditionCommand,
+    &ChainCommand,    &JoinCommand,      &DumpCFACommand};
 
 int main(int Count, const char **Argv) {
   DriverPath = sys::fs::getMainExecutable(
@@ -29,7 +31,7 @@ int main(int Count, const char **Argv) {
   ArrayRef<const char *> AllArgs(Argv, Count);
   if (Count < 2) {
     printCommands(Commands, errs());
-    return 1;
+    return IsError;
   }
   StringRef Name = Argv[1];
   if (Name == "--help" || Name == "--help-all" || Name == "-h") {
@@ -41,9 +43,11 @@ int main(int Count, const char **Argv) {
               "\n";
     return 0;
   }
-  // Hidden options for the build and for shell completion.
+  // Hidden options for the build, child processes and shell completion.
   if (Name == "--manual" && Count == 3)
     return printManual(Argv[2], Commands);
+  if (Name == WorkerCommand && Count == 4)
+    return runWorker(Argv[2], Argv[3]);
   if (Name == "--complete") {
     complete(AllArgs.drop_front(2), Commands);
     return 0;
@@ -62,6 +66,8 @@ int main(int Count, const char **Argv) {
       case Parsed::Error:
         return Command->ErrorStatus;
       case Parsed::Arguments:
+        if (!parseRequest(*Command, Args))
+          return Command->ErrorStatus;
         // `check` and `harness` read the compilation database themselves, to
         // process each input file with that file's flags.
         if (Command->Groups & ForProgram && Command != &CheckCommand &&
@@ -73,6 +79,6 @@ int main(int Count, const char **Argv) {
     }
     Known.push_back(Command->Name);
   }
-  return fail("unknown command '" + Name + "'; the commands are " +
-              listOf(Known));
+  return wrong("unknown command '" + Name + "'; the commands are " +
+               listOf(Known));
 }

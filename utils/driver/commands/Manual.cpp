@@ -46,7 +46,7 @@ std::string commands(CommandList Commands) {
   raw_string_ostream OS(Result);
   const std::vector<OptionInfo> Shared = optionsOf(ForWeaving);
   for (const CommandInfo *C : Commands) {
-    std::vector<OptionInfo> Own = optionsOf(C->Groups);
+    std::vector<OptionInfo> Own = C->documentedOptions();
     const size_t Count = Own.size();
     erase_if(Own, [&](const OptionInfo &O) {
       return any_of(Shared, [&](const OptionInfo &S) {

@@ -1,31 +1,61 @@
 //===- Output.cpp - The outputs of a checking command ---------------------===//
 
 #include "driver/commands/Output.h"
+#include "driver/report/HtmlReport.h"
 #include "driver/report/RegressionTest.h"
+#include "driver/report/Reports.h"
+#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 
 using namespace llvm;
 
 namespace transver {
 
-int reportResult(const Arguments &Args, const InstrumentedProgram &P,
-                 const TemporaryDirectory &Dir, const Verdict &V) {
-  Verdict Printed = V;
-  if (sys::path::extension(Args.get("--property")) == ".prp")
+bool checkOutputPaths(const CheckRequest &Request) {
+  const OutputRequest &To = Request.Output;
+  std::vector<std::string> Paths = {
+      To.JSON, To.SARIF, To.JUnit,
+      To.NeedsPages && To.Page.empty() ? "report.html" : To.Page};
+  append_range(Paths, To.Witnesses);
+  return all_of(Paths, [&](const std::string &Path) {
+    for (const std::string &File : Request.Files)
+      if (sys::fs::equivalent(File, Path))
+        return bad("'" + Path + "' is both input and output");
+    return Path.empty() || checkWritable(Path);
+  });
+}
+
+bool publish(const CheckRequest &Request, const InstrumentedProgram &P,
+             const TemporaryDirectory &Dir, Verdict &V) {
+  const OutputRequest &To = Request.Output;
+  if (To.UsesCompetitionWords)
     if (const std::string Formula = violatedFormula(P, V); !Formula.empty())
-      Printed.Notes.push_back("violated formula: " + Formula);
-  if (!printResult(Args, Printed))
+      V.Notes.push_back("violated formula: " + Formula);
+  if (To.NeedsPages)
+    V.PagePath = pathOfPage(Request, V.Property);
+  printResult(Request, V, outs());
+  if (To.NeedsPages)
+    V.Page = renderPage(Request, P, Dir, V);
+  return (To.Test.empty() ||
+          writeTest(Request, P, Dir,
+                    pathOfProperty(Request, To.Test, V.Property, "c"), V)) &&
+         writeWitnesses(Request, P, V);
+}
+
+TargetResult targetOf(const CheckRequest &Request) {
+  TargetResult Target;
+  Target.Name = Request.Entry;
+  Target.File = Request.Files[0];
+  return Target;
+}
+
+int reportResult(const CheckRequest &Request, const InstrumentedProgram &P,
+                 const TemporaryDirectory &Dir, Verdict V) {
+  if (!publish(Request, P, Dir, V))
     return IsError;
-  if (!V.ReportFile.empty()) {
-    if (!writeReport(Args, P, Dir, V))
-      return IsError;
-    if (V.ReportFile != "-")
-      outs() << "  report: " << V.ReportFile << '\n';
-  }
-  if (Args.has(WriteTestOption.Name) &&
-      !writeTest(Args, P, Dir, Args.get(WriteTestOption.Name), V))
-    return IsError;
-  return writeWitnesses(Args, P, V) ? V.S : IsError;
+  TargetResult Target = targetOf(Request);
+  Target.Properties.push_back(V);
+  return reportTarget(Request, Target);
 }
 
 } // namespace transver

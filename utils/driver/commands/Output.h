@@ -3,7 +3,7 @@
 #ifndef TRANSVER_DRIVER_COMMANDS_OUTPUT_H
 #define TRANSVER_DRIVER_COMMANDS_OUTPUT_H
 
-#include "driver/report/PrintVerdict.h"
+#include "driver/report/Text.h"
 
 namespace transver {
 
@@ -13,13 +13,23 @@ std::string violatedFormula(const InstrumentedProgram &P, const Verdict &V);
 
 /// Writes the files of --witness, or prints why \p V has no witness. Returns
 /// false if a file cannot be written.
-bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P,
+bool writeWitnesses(const CheckRequest &Request, const InstrumentedProgram &P,
                     const Verdict &V);
 
-/// Prints the verdict \p V and writes the output files that \p Args requests.
-/// Returns the exit status.
-int reportResult(const Arguments &Args, const InstrumentedProgram &P,
-                 const TemporaryDirectory &Dir, const Verdict &V);
+/// Reports an error and returns false if a requested report cannot be written.
+bool checkOutputPaths(const CheckRequest &Request);
+
+/// Prints \p V, and produces what requires its program \p P: the page, the test
+/// and the witnesses. Returns false after reporting an error.
+bool publish(const CheckRequest &Request, const InstrumentedProgram &P,
+             const TemporaryDirectory &Dir, Verdict &V);
+
+/// Returns the program or function of \p Request, without results.
+TargetResult targetOf(const CheckRequest &Request);
+
+/// Publishes and reports a command's only verdict. Returns the exit status.
+int reportResult(const CheckRequest &Request, const InstrumentedProgram &P,
+                 const TemporaryDirectory &Dir, Verdict V);
 
 } // namespace transver
 

@@ -147,8 +147,7 @@ public:
       if (Args.has(Name))
         Given.insert(Given.end(), {Name.str(), Args.get(Name).str()});
     };
-    for (const OptionInfo &O : optionsOf(ForWeaving))
-      Give(O.Name);
+
     for (StringRef Name : {ProfileOption.Name, AvoidOption.Name,
                            InputSizeOption.Name, BoundsOption.Name, "--clang"})
       Give(Name);
@@ -272,9 +271,6 @@ int tasks(const Arguments &Args) {
   std::string Output = Args.get("-o").str();
   if (Output.empty())
     return fail("no output directory specified; use -o");
-  unsigned AtOnce = std::max(1u, std::thread::hardware_concurrency());
-  if (Args.has("-j") && (Args.get("-j").getAsInteger(10, AtOnce) || !AtOnce))
-    return fail("-j must be a positive number, not '" + Args.get("-j") + "'");
 
   std::set<std::string> Files;
   bool IsGood = true;
@@ -328,7 +324,8 @@ int tasks(const Arguments &Args) {
   std::atomic<size_t> Next(0);
   size_t Count[3] = {0, 0, 0}, Done = 0;
   std::vector<std::thread> Threads;
-  for (unsigned Slot = 0; Slot < std::min<size_t>(AtOnce, Jobs.size()); ++Slot)
+  for (unsigned Slot = 0; Slot < std::min<size_t>(Args.jobs(), Jobs.size());
+       ++Slot)
     Threads.emplace_back([&, Slot] {
       for (size_t I = Next++; I < Jobs.size() && !stopSignal(); I = Next++) {
         std::string Reason;

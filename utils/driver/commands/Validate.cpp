@@ -19,37 +19,32 @@ namespace {
 
 /// One validation query and its result.
 struct Attempt {
-  explicit Attempt(const Arguments &Given) : Args(Given) {
-    Args.ClangFlags.push_back("-w");
+  explicit Attempt(const CheckRequest &Given) : Request(Given) {
+    Request.ClangFlags.push_back("-w");
   }
 
-  void set(StringRef Option, StringRef Value) {
-    erase_if(Args.Options,
-             [&](const auto &Each) { return Each.first == Option; });
-    if (!Value.empty())
-      Args.Options.emplace_back(Option, Value);
-  }
   void prove(ArrayRef<Invariant> Invariants) {
-    set("--engine-command", "");
-    set("--engine", "ranking,invariants");
+    Request.EngineCommands.clear();
+    Request.Engines = {"ranking", "invariants"};
     for (const Invariant &I : Invariants)
-      Args.Options.emplace_back("--invariant", asCandidate(I));
+      Request.Hints.emplace_back("invariant", asCandidate(I));
   }
-  /// Runs the query for \p Share of the time limit, of which \p Spent seconds
-  /// are used up. Returns 0, or an exit status after an error.
-  int run(double Share = 1, double Spent = 0) {
+  /// Runs the query for \p Share of the remaining time. Returns 0, or an exit
+  /// status after an error.
+  int run(double Share = 1) {
     CheckOptions W;
     std::vector<std::string> Names;
-    if (!buildPluginOptions(Args, P.PluginArgs, Names) ||
-        !parseCheckOptions(Args, W))
+    if (!buildPluginOptions(Request, P.PluginArgs, Names) ||
+        !parseCheckOptions(Request, W))
       return IsError;
     if (!Dir.createOrReport())
       return IsError;
     V.Property = join(Names, "+");
-    W.RequiresEngine = Args.has(InvariantOption.Name);
-    return runPortfolio(
-        ProgramOptions(Args), W,
-        W.Limits.until(after((W.Limits.Seconds - Spent) * Share)), Dir, P, V);
+    W.RequiresEngine =
+        is_contained(make_first_range(Request.Hints), "invariant");
+    return runPortfolio(ProgramOptions(Request), W,
+                        W.Limits.until(after(secondsLeft({W.End}) * Share)),
+                        Dir, P, V);
   }
   /// Prints the result of the validation and returns the exit status. The
   /// witness is confirmed if the verdict equals \p Meant, the verdict that the
@@ -68,10 +63,10 @@ struct Attempt {
                                         : "the witness is not confirmed");
     if (!IsConfirmed && (V.S == Meant || V.S == IsTrue))
       V.S = IsUnknown;
-    return reportResult(Args, P, Dir, V);
+    return reportResult(Request, P, Dir, V);
   }
 
-  Arguments Args;
+  CheckRequest Request;
   TemporaryDirectory Dir;
   InstrumentedProgram P;
   Verdict V;
@@ -137,7 +132,7 @@ bool keepsTo(const Counterexample &C, ArrayRef<Waypoint> Stem,
          C.Events.back().Where.Line == Cycle.Line;
 }
 
-int validateNonTermination(const Arguments &Args, const Witness &W) {
+int validateNonTermination(const CheckRequest &Request, const Witness &W) {
   std::vector<Waypoint> Stem, Cycle;
   std::vector<std::string> Left, Names;
   std::vector<std::string> Avoiding;
@@ -156,8 +151,8 @@ int validateNonTermination(const Arguments &Args, const Witness &W) {
   TemporaryDirectory Own;
   InstrumentedProgram Requested;
   if (!Own.createOrReport() ||
-      !buildPluginOptions(Args, Requested.PluginArgs, Names) ||
-      prepare(ProgramOptions(Args), false, Own, Requested))
+      !buildPluginOptions(Request, Requested.PluginArgs, Names) ||
+      prepare(ProgramOptions(Request), false, Own, Requested))
     return IsError;
   if (!Requested.T.Property.ChecksOnlyTermination)
     return wrong(
@@ -173,53 +168,54 @@ int validateNonTermination(const Arguments &Args, const Witness &W) {
   const bool MayBeClosed =
       Cycle.size() == 1 && Cycle[0].IsAtLoop && Cycle[0].Value == "true" &&
       Cycle[0].Avoiding.empty() && !cbmcEngine().locate().empty();
-  if (Attempt Closed(Args); MayBeClosed) {
-    Closed.set("--engine", "recurrent-set");
+  if (Attempt Closed(Request); MayBeClosed) {
+    Closed.Request.Engines = {"recurrent-set"};
     Closed.P.T.Options.Guide = OfStem;
     if (int Status = Closed.run(0.5))
       return Status;
     if (Closed.V.S == IsFalse && keepsTo(Closed.V.Alarm, Stem, Cycle[0]))
       return Closed.reportValidation(IsFalse, Left);
   }
-  Attempt Lasso(Args);
-  Lasso.set("--property", "");
-  Lasso.set("--automaton", Guide);
-  const int Status = Lasso.run(MayBeClosed ? 0.5 : 1);
+  Attempt Lasso(Request);
+  Lasso.Request.Properties = {{Guide, /*IsAutomaton=*/true}};
+  const int Status = Lasso.run();
   return Status ? Status : Lasso.reportValidation(IsFalse, Left);
 }
 
 } // namespace
 
-int validate(const Arguments &Args) {
-  const std::optional<Witness> W = witnessIn(Args.get("--validate"), Args);
+int validate(const CheckRequest &Request) {
+  const std::optional<Witness> W =
+      witnessIn(Request.WitnessToValidate, Request);
   if (!W)
     return IsError;
   if (W->IsOfOtherProgram)
     return wrong(
-        "'" + Args.get("--validate") +
+        "'" + Request.WitnessToValidate +
         "' is a witness for a different program: the file hash does not match");
   const CleanupScope Tidy;
   if (W->IsOfViolation)
-    return validateNonTermination(Args, *W);
-  Attempt Proof(Args);
+    return validateNonTermination(Request, *W);
+  Attempt Proof(Request);
   if (!W->Invariants.empty())
     Proof.prove(W->Invariants);
   const int Status = Proof.run();
   return Status ? Status : Proof.reportValidation(IsTrue, W->Others);
 }
 
-std::vector<Invariant> inferInvariants(const Arguments &Args, double Spent) {
-  Attempt Proof(Args);
+std::vector<Invariant> inferInvariants(const CheckRequest &Request) {
+  Attempt Proof(Request);
   Proof.prove({});
   if (!cbmcEngine().locate().empty())
-    (void)Proof.run(0.25, Spent);
+    (void)Proof.run(0.25);
   return Proof.V.Proof.Invariants;
 }
 
-void keepProved(const Arguments &Args, std::vector<Invariant> &Invariants) {
+void keepProved(const CheckRequest &Request,
+                std::vector<Invariant> &Invariants) {
   if (none_of(Invariants, [](const Invariant &I) { return I.isTransition(); }))
     return;
-  Attempt Proof(Args);
+  Attempt Proof(Request);
   Proof.prove(Invariants);
   if (!cbmcEngine().locate().empty())
     (void)Proof.run();

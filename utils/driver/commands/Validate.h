@@ -15,17 +15,17 @@
 namespace transver {
 
 /// Implements `transver check --validate FILE`. Returns the exit status.
-int validate(const Arguments &Args);
+int validate(const CheckRequest &Request);
 
-/// Infers loop invariants for the program of \p Args by an inductive proof.
+/// Infers loop invariants for the program of \p Request by an inductive proof.
 /// They go into the witness if the engine that proved the property supplied
 /// none.
-/// The proof has already taken \p Spent seconds of the time limit.
-std::vector<Invariant> inferInvariants(const Arguments &Args, double Spent);
+std::vector<Invariant> inferInvariants(const CheckRequest &Request);
 
 /// Removes the transition invariants that cannot be proved for the original
 /// program.
-void keepProved(const Arguments &Args, std::vector<Invariant> &Invariants);
+void keepProved(const CheckRequest &Request,
+                std::vector<Invariant> &Invariants);
 
 } // namespace transver
 

@@ -91,15 +91,15 @@ void findViolatedPart(const InstrumentedProgram &P, const Verdict &V,
   }
 }
 
-std::vector<Invariant> invariantsOf(const Arguments &Args,
+std::vector<Invariant> invariantsOf(const CheckRequest &Request,
                                     const InstrumentedProgram &P,
                                     const Verdict &V) {
   std::vector<Invariant> Invariants = V.Proof.Invariants;
   if (auto Engines = MemoryBuffer::getFile(V.Proof.Witness);
       !V.Proof.Witness.empty() && Engines) {
     Invariants =
-        readInvariants((*Engines)->getBuffer(), Args.Files, V.Proof.Program);
-    keepProved(Args, Invariants);
+        readInvariants((*Engines)->getBuffer(), Request.Files, V.Proof.Program);
+    keepProved(Request, Invariants);
   }
   // Adds invariants, except duplicates and those at a loop that already has a
   // transition invariant. Invariants that were added earlier take precedence
@@ -126,17 +126,17 @@ std::vector<Invariant> invariantsOf(const Arguments &Args,
   // Bounded engines give no invariants, and invariants about memory are not
   // valid C, so some may have to be inferred separately.
   const bool WasTried =
-      V.isDecidedFrom(InputKind::Sketch) || Args.has("--engine");
+      V.isDecidedFrom(InputKind::Sketch) || Request.namesEngines();
   const size_t Ending =
       count_if(Invariants, [](const Invariant &I) { return I.isTransition(); });
   if (!Loops.empty() && !WasTried &&
       (P.T.Property.ChecksTermination ? Ending < Loops.size() : !HasOwn))
-    Add(inferInvariants(Args, V.Seconds));
+    Add(inferInvariants(Request));
   generalizeToAllVisits(Invariants, Loops);
   // Drop invariants whose loop has no known column, which validators require,
   // and those that use names absent from the source, as linking may rename
   // identifiers.
-  const UserText Text(Args.Files);
+  const UserText Text(Request.Files);
   erase_if(Invariants, [&](Invariant &I) {
     I.File = Text.inputNamed(I.File).str();
     I.Column = I.Column ? I.Column : loopAt(I.File, I.Line);
@@ -163,12 +163,13 @@ std::string explainMissingInvariants(const InstrumentedProgram &P,
 /// Prints the witness for the verdict \p V to \p OS, in GraphML if \p IsGraph
 /// and otherwise in YAML. Returns an empty string on success, or the reason why
 /// no witness can be written.
-std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
-                         const Verdict &V, bool IsGraph, raw_ostream &OS) {
+std::string printWitness(const CheckRequest &Request,
+                         const InstrumentedProgram &P, const Verdict &V,
+                         bool IsGraph, raw_ostream &OS) {
   if (V.S != IsTrue && V.S != IsFalse)
     return "the verdict is neither true nor false";
   WitnessTask Task;
-  for (const std::string &Input : Args.Files)
+  for (const std::string &Input : Request.Files)
     if (const std::optional<std::string> Hash = hashOfFile(Input))
       Task.Inputs.emplace_back(Input, *Hash);
     else
@@ -181,7 +182,7 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
   Task.Time = Time;
 
   if (V.S == IsTrue) {
-    if (const std::string Description = describeExcluded(Args);
+    if (const std::string Description = describeExcluded(Request);
         !Description.empty())
       return Description + " were not checked";
     if (IsGraph) {
@@ -190,7 +191,7 @@ std::string printWitness(const Arguments &Args, const InstrumentedProgram &P,
                 "YAML format\n";
       return "";
     }
-    const std::vector<Invariant> Invariants = invariantsOf(Args, P, V);
+    const std::vector<Invariant> Invariants = invariantsOf(Request, P, V);
     printYAML(Invariants, Task, OS);
     if (Invariants.empty())
       outs() << "  the witness has no invariants: "
@@ -231,15 +232,13 @@ std::string violatedFormula(const InstrumentedProgram &P, const Verdict &V) {
   return Task.Formulas.size() == 1 ? Task.Formulas.front() : "";
 }
 
-bool writeWitnesses(const Arguments &Args, const InstrumentedProgram &P,
+bool writeWitnesses(const CheckRequest &Request, const InstrumentedProgram &P,
                     const Verdict &V) {
-  for (const auto &[Option, File] : Args.Options) {
-    if (Option != "--witness")
-      continue;
+  for (const std::string &File : Request.Output.Witnesses) {
     std::string Text;
     raw_string_ostream OS(Text);
-    const std::string Refusal =
-        printWitness(Args, P, V, sys::path::extension(File) == ".graphml", OS);
+    const std::string Refusal = printWitness(
+        Request, P, V, sys::path::extension(File) == ".graphml", OS);
     if (!Refusal.empty())
       outs() << "  no witness: " << Refusal << '\n';
     else if (!writeFile(File, OS.str()))

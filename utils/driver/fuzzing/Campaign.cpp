@@ -34,10 +34,10 @@ public:
         Build(L, Dir, Options.Automata, Options.Jobs, Options.HardDeadline),
         Faults(L, Build, Options.IsRequested("termination")) {}
 
-  Expected<CampaignResult> run(const Arguments &Args) {
+  Expected<CampaignResult> run(const CheckRequest &Request) {
     if (Error E = Build.buildFuzzer())
       return E;
-    if (const std::error_code Failure = prepareFiles(Args))
+    if (const std::error_code Failure = prepareFiles(Request))
       return errorCodeToError(Failure);
     Start = Clock::now();
     // Leave time to confirm the last candidates.
@@ -61,7 +61,7 @@ public:
     while (!isOver(endOfFuzzing())) {
       reportProgress();
       examineCandidates(/*IsFinal=*/false);
-      if (HasEnded || (isStalled() && Options.StopsWhenStalled))
+      if (HasEnded || (isStalled() && Clock::now() >= Options.EarliestEnd))
         break;
       std::this_thread::sleep_for(std::chrono::milliseconds(100));
     }
@@ -89,13 +89,13 @@ public:
   }
 
 private:
-  std::error_code prepareFiles(const Arguments &Args) {
+  std::error_code prepareFiles(const CheckRequest &Request) {
     for (const std::string &Path :
          {Build.writable("corpus"), Build.writable("candidates"),
           Dir.file("seeds")})
       if (const std::error_code Failure = sys::fs::create_directories(Path))
         return Failure;
-    writeLibrarySeeds(Args, L, Dir.file("seeds"));
+    writeLibrarySeeds(Request, L, Dir.file("seeds"));
     if (!Options.CorpusDir.empty()) {
       keepNewestEntries(Options.CorpusDir, MaxKeptInputs);
       copyCorpus(Options.CorpusDir, Dir.file("seeds"), MaxInputBytes);
@@ -292,7 +292,7 @@ private:
 
 } // namespace
 
-Expected<CampaignResult> runCampaign(const Arguments &Args, Library &L,
+Expected<CampaignResult> runCampaign(const CheckRequest &Request, Library &L,
                                      const CampaignOptions &Options) {
   if (!getSandboxError().empty())
     return createStringError(inconvertibleErrorCode(),
@@ -300,7 +300,7 @@ Expected<CampaignResult> runCampaign(const Arguments &Args, Library &L,
   TemporaryDirectory Dir;
   if (const std::error_code Failure = Dir.create())
     return errorCodeToError(Failure);
-  return Campaign(L, Options, Dir).run(Args);
+  return Campaign(L, Options, Dir).run(Request);
 }
 
 } // namespace transver

@@ -19,7 +19,8 @@ struct CampaignOptions {
   /// Building and confirming may go on after Within.Deadline, but not after this.
   Clock::time_point HardDeadline = Clock::time_point::max();
   unsigned Jobs = 1;
-  bool StopsWhenStalled = true;
+  /// From this time on, the campaign ends if its coverage has stalled.
+  Clock::time_point EarliestEnd;
   std::vector<std::string> Automata; ///< Plugin options for further oracles.
   /// Returns true for the names of the properties to check.
   std::function<bool(llvm::StringRef)> IsRequested;
@@ -39,7 +40,8 @@ struct CampaignResult {
 
 /// Fuzzes \p L. Removes the steps that cannot be built from its harness. Fails
 /// if the fuzzer cannot be built or started.
-llvm::Expected<CampaignResult> runCampaign(const Arguments &Args, Library &L,
+llvm::Expected<CampaignResult> runCampaign(const CheckRequest &Request,
+                                           Library &L,
                                            const CampaignOptions &Options);
 
 } // namespace transver

@@ -35,8 +35,8 @@ Error FuzzBuild::runCompiler(std::vector<std::string> Flags,
   Flags.insert(Flags.end(), {"-w", "-Qunused-arguments", "-o", Output});
   std::vector<std::string> Command;
   if (!isOver(Deadline) &&
-      clangCommand(clangPath(L.Units[0].Args.get(ClangOption.Name)),
-                   PluginOptions, lenientFlags(Flags), Command) &&
+      clangCommand(clangPath(L.Units[0].Source.Clang), PluginOptions,
+                   lenientFlags(Flags), Command) &&
       runProcess(Command, "", Output + ".log", {Deadline}, {"LC_ALL=C"})
           .exitedWith(0))
     return Error::success();
@@ -61,7 +61,7 @@ std::vector<std::string> FuzzBuild::instrumentationFlags() const {
           "-fno-sanitize=all",
           "-fsanitize=address,array-bounds,integer-divide-by-zero,shift",
           "-fsanitize=float-cast-overflow,unreachable",
-          definesOverflow(L.Units[0].Args.ClangFlags)
+          definesOverflow(L.Units[0].Source.ClangFlags)
               ? "-fwrapv"
               : "-fsanitize=signed-integer-overflow",
           "-fsanitize-address-use-after-return=never",
@@ -82,7 +82,7 @@ std::vector<std::string> FuzzBuild::linkFlags() const {
     Flags.push_back("-fuse-ld=gold");
   if (HasUndefinedSymbols)
     Flags.push_back("-Wl,--unresolved-symbols=ignore-all");
-  append_range(Flags, linkerFlags(L.Units[0].Args.ClangFlags));
+  append_range(Flags, linkerFlags(L.Units[0].Source.ClangFlags));
   return Flags;
 }
 
@@ -91,7 +91,7 @@ Error FuzzBuild::compileUnits() {
   Objects.resize(L.Units.size());
   inParallel(Objects.size(), Jobs, [&](size_t I) {
     const LibraryUnit &U = L.Units[I];
-    std::vector<std::string> Flags = U.Args.ClangFlags, Options;
+    std::vector<std::string> Flags = U.Source.ClangFlags, Options;
     if (!Automata.empty()) {
       Options = Automata;
       Options.insert(Options.end(),
@@ -102,7 +102,7 @@ Error FuzzBuild::compileUnits() {
     append_range(Flags, FuzzCoverageFlags);
     if (hasHangDetector())
       append_range(Flags, hangCompilerFlags());
-    Flags.push_back(realPath(U.Args.Files[0]));
+    Flags.push_back(realPath(U.Source.Files[0]));
     Objects[I] = Dir.file("unit" + utostr(I) + ".o");
     Errors[I] = toString(runCompiler(std::move(Flags), Objects[I], Options));
   });
@@ -165,7 +165,7 @@ Error FuzzBuild::linkFuzzer() const {
 }
 
 Error FuzzBuild::buildFuzzer() {
-  if (any_of(L.Units[0].Args.ClangFlags, [](StringRef Flag) {
+  if (any_of(L.Units[0].Source.ClangFlags, [](StringRef Flag) {
         return api::matches(Flag, "-m32 -target --target*");
       }))
     return buildError("it is compiled for another target");

@@ -17,16 +17,16 @@ using namespace llvm;
 
 namespace transver {
 
-void enableImplementation(Arguments &Args) {
-  for (const std::string &File : Args.Files) {
+void enableImplementation(CheckRequest &Request) {
+  for (const std::string &File : Request.Files) {
     if (sys::path::extension(File) != ".h")
       continue;
-    Args.ClangFlags.push_back("-xc");
+    Request.ClangFlags.push_back("-xc");
     const std::string Text = readRegularFile(realPath(File));
     if (SmallVector<StringRef> Groups;
         Regex("# *if(def| +defined)[ (]*([A-Z0-9_]+_IMPL(EMENTATION)?)[^A-Z_]")
             .match(Text, &Groups))
-      Args.ClangFlags.push_back("-D" + Groups[2].str());
+      Request.ClangFlags.push_back("-D" + Groups[2].str());
   }
 }
 
@@ -34,7 +34,7 @@ std::vector<std::string> Library::clientFlags() const {
   std::vector<std::string> Flags;
   StringSet<> Seen;
   for (const LibraryUnit &U : Units)
-    for (auto It = U.Args.ClangFlags.begin(), End = U.Args.ClangFlags.end();
+    for (auto It = U.Source.ClangFlags.begin(), End = U.Source.ClangFlags.end();
          It != End; ++It) {
       std::string Flag = *It;
       if (api::matches(Flag, "-I -D -U -isystem -iquote -idirafter -include") &&
@@ -53,10 +53,10 @@ std::vector<std::string> Library::sourceArguments() const {
   std::vector<std::string> Words;
   // The client of a header-only library includes its implementation.
   for (const LibraryUnit &U : Units)
-    if (sys::path::extension(U.Args.Files[0]) != ".h")
-      Words.push_back(realPath(U.Args.Files[0]));
+    if (sys::path::extension(U.Source.Files[0]) != ".h")
+      Words.push_back(realPath(U.Source.Files[0]));
   copy_if(
-      Units[0].Args.ClangFlags, std::back_inserter(Words),
+      Units[0].Source.ClangFlags, std::back_inserter(Words),
       [](StringRef Flag) { return api::matches(Flag, "-l* -L* -D*_IMPL*"); });
   Words.push_back("-lm");
   return Words;
@@ -83,8 +83,8 @@ static std::string installedHeaders(const std::string &Dir) {
   return Patterns;
 }
 
-std::string installedHeadersOfBuild(const Arguments &Args) {
-  std::string Build = Args.get("-p").str();
+static std::string installedHeadersOfBuild(const CheckRequest &Request) {
+  std::string Build = Request.Database;
   if (sys::fs::is_directory(Build))
     Build += "/compile_commands.json";
   return Build.empty()
@@ -92,7 +92,7 @@ std::string installedHeadersOfBuild(const Arguments &Args) {
              : installedHeaders(sys::path::parent_path(realPath(Build)).str());
 }
 
-std::optional<Library> loadLibrary(const Arguments &Args,
+std::optional<Library> loadLibrary(const CheckRequest &Request,
                                    std::vector<LibraryUnit> Units,
                                    Clock::time_point Deadline) {
   TemporaryDirectory Dir;
@@ -101,12 +101,12 @@ std::optional<Library> loadLibrary(const Arguments &Args,
   Library L;
   std::vector<std::string> Files;
   for (const LibraryUnit &U : Units)
-    Files.push_back(U.Args.Files[0]);
+    Files.push_back(U.Source.Files[0]);
   L.Root = projectRoot(Files);
   std::vector<api::Interface> Descriptions;
   for (LibraryUnit &U : Units) {
-    const bool IsNamed = is_contained(Args.Files, U.Args.Files[0]);
-    if (!IsNamed && isTestName(relativeTo(L.Root, realPath(U.Args.Files[0]))))
+    const bool IsNamed = is_contained(Request.Files, U.Source.Files[0]);
+    if (!IsNamed && isTestName(relativeTo(L.Root, realPath(U.Source.Files[0]))))
       continue;
     std::vector<std::string> Options = U.ProjectOptions;
     Options.insert(Options.end(),
@@ -114,7 +114,7 @@ std::optional<Library> loadLibrary(const Arguments &Args,
     api::Interface Unit;
     json::Path::Root Ignored;
     const bool IsParsed =
-        runOnInputUntil(U.Args, Options, {"-fsyntax-only", "-w", "-UNDEBUG"},
+        runOnInputUntil(U.Source, Options, {"-fsyntax-only", "-w", "-UNDEBUG"},
                         Dir.file("log"), Deadline);
     if (isOver(Deadline))
       return Library();
@@ -130,15 +130,15 @@ std::optional<Library> loadLibrary(const Arguments &Args,
     L.Units.push_back(std::move(U));
   }
   L.Interface = api::link(std::move(Descriptions));
-  L.Interface.InstalledHeaders = installedHeadersOfBuild(Args);
+  L.Interface.InstalledHeaders = installedHeadersOfBuild(Request);
   Expected<api::Harness> Plan = api::planHarness(L.Interface);
   if (!Plan) {
     fail(toString(Plan.takeError()));
     return std::nullopt;
   }
   L.Harness = std::move(*Plan);
-  if (Args.has(MallocOption.Name))
-    L.Harness.FailsAllocations = Args.get(MallocOption.Name) == "may-fail";
+  if (Request.MallocMayFail.has_value())
+    L.Harness.FailsAllocations = *Request.MallocMayFail;
   return L;
 }
 

@@ -9,15 +9,15 @@
 #define TRANSVER_DRIVER_FUZZING_LIBRARY_H
 
 #include "api/Harness.h"
-#include "driver/support/Arguments.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Process.h"
+#include "driver/support/Request.h"
 #include <optional>
 
 namespace transver {
 
 struct LibraryUnit {
-  Arguments Args;                          ///< One file and its compiler flags.
+  Compilation Source;                      ///< One file and its compiler flags.
   std::vector<std::string> ProjectOptions; ///< Plugin options from `.transver`.
 };
 
@@ -35,16 +35,13 @@ struct Library {
 
 /// Selects the library among \p Units and plans its harness, which may have no
 /// steps. Returns nothing after reporting an error. The library is empty if \p Deadline passes.
-std::optional<Library> loadLibrary(const Arguments &Args,
+std::optional<Library> loadLibrary(const CheckRequest &Request,
                                    std::vector<LibraryUnit> Units,
                                    Clock::time_point Deadline);
 
-/// Returns patterns for the headers that the CMake build of `-p` installs.
-std::string installedHeadersOfBuild(const Arguments &Args);
-
 /// If the input is a header-only library, adds the flags that compile its
 /// implementation.
-void enableImplementation(Arguments &Args);
+void enableImplementation(CheckRequest &Request);
 
 } // namespace transver
 

@@ -36,11 +36,12 @@ static std::string encodeCalls(ArrayRef<const api::Step *> Calls,
   return Input;
 }
 
-void writeLibrarySeeds(const Arguments &Args, const Library &L, StringRef Dir) {
+void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
+                       StringRef Dir) {
   constexpr size_t MaxSeeds = 1600;
   SampleSearch Search;
   Search.Root = L.Root;
-  Search.CorpusDirs = corpusOptions(Args);
+  Search.CorpusDirs = Request.CorpusDirs;
   for (const std::string &Header : L.Harness.Headers)
     Search.LibraryNames += sys::path::stem(Header).str() + " ";
   const std::vector<std::string> Samples = collectSamples(Search);

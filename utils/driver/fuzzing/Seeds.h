@@ -13,7 +13,7 @@
 namespace transver {
 
 /// Writes seeds for the harness of \p L into the existing directory \p Dir.
-void writeLibrarySeeds(const Arguments &Args, const Library &L,
+void writeLibrarySeeds(const CheckRequest &Request, const Library &L,
                        llvm::StringRef Dir);
 
 /// Returns the keywords of the library's sources, in libFuzzer's syntax.

@@ -17,9 +17,6 @@
 
 namespace transver {
 
-/// The title of the stack of a fault that was merged into another.
-inline constexpr llvm::StringLiteral SimilarFaultTitle = "similar fault";
-
 /// A violation that a sequence of public calls causes.
 struct LibraryBug {
   std::string Property, Message;

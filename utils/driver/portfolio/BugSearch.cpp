@@ -181,7 +181,6 @@ std::optional<Counterexample::Event> BugSearch::triage(const SearchVariant &V,
   AlarmDetail Detail;
   if (Listener.isOpen(E.Automaton)) {
     Detail = Options.Detail;
-    Found.ReportFile = Options.ReportFile;
   }
   describeAlarm(Source, P, Result, Detail, Shared, Found, Last);
   if (Found.S != IsFalse)
@@ -322,7 +321,7 @@ BugSearchSummary BugSearch::run() {
       Reason = Entry.second.Reason;
   }
   if (!Reason.empty())
-    Summary.Reason = Fuzzer.Name + ": " + Reason;
+    Summary.Reason = Remark(Reason).by(Fuzzer.Name);
   return Summary;
 }
 

@@ -42,7 +42,7 @@ public:
 /// The outcome of a search, apart from its violations.
 struct BugSearchSummary {
   FuzzingProgress Tested;
-  std::string Reason; ///< The fuzzer's note for undecided properties.
+  Remark Reason; ///< The fuzzer's note for undecided properties.
 };
 
 /// Runs \p Fuzzer on \p Source, transformed with \p PluginArgs, until \p Within

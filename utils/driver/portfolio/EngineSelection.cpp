@@ -47,9 +47,8 @@ bool chooseEngine(StringRef Name, std::vector<std::string> Others,
          bad("the engine '" + Name + "' is unavailable: " + getSandboxError());
 }
 
-std::string missingProverHint(const Arguments &Args) {
-  return !Args.has("--engine") && !Args.has("--engine-command") &&
-                 cbmcEngine().locate().empty()
+std::string missingProverHint(const CheckRequest &Request) {
+  return !Request.namesEngines() && cbmcEngine().locate().empty()
              ? "cbmc is not installed; for more proofs, install it with "
                "utils/get-engines from TransVer's sources"
              : "";

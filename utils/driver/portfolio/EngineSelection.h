@@ -4,7 +4,7 @@
 #define TRANSVER_DRIVER_PORTFOLIO_ENGINESELECTION_H
 
 #include "driver/engines/Engine.h"
-#include "driver/support/Arguments.h"
+#include "driver/support/Request.h"
 #include <string>
 #include <vector>
 
@@ -43,7 +43,7 @@ bool chooseEngine(llvm::StringRef Name, std::vector<std::string> Others,
 
 /// Returns a hint to install CBMC if it would be used by default but is
 /// missing, and an empty string otherwise.
-std::string missingProverHint(const Arguments &Args);
+std::string missingProverHint(const CheckRequest &Request);
 
 } // namespace transver
 

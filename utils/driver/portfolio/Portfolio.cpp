@@ -331,7 +331,6 @@ void Query::conclude(ArrayRef<EngineResult> Results, Verdict &V) {
   }
   if (V.S == IsUnknown && !getSandboxError().empty())
     V.Notes.push_back(getSandboxError());
-  V.ReportFile = Options.ReportFile;
   V.FoundNoViolation = WovenChecksPass;
   if (V.S == IsTrue && P.T.Property.ChecksOnlyTermination &&
       V.Proof.Notes.empty())
@@ -404,7 +403,8 @@ Answer Query::solveSubquery() {
   const Verdict V = decide(Results, P.Alarms.Refusal, P.Proofs.Refusal, Alarm);
   if (Alarm)
     return Alarm->Reply;
-  return V.S == IsTrue ? Answer::proof() : Answer::unknown(join(V.Notes, "; "));
+  return V.S == IsTrue ? Answer::proof()
+                       : Answer::unknown(join(V.noteTexts(), "; "));
 }
 
 } // namespace
@@ -444,7 +444,6 @@ int runPortfolio(const ProgramOptions &Source, const CheckOptions &Options,
     return Query(Source, Options, Within, Dir, P).solve(V);
   V.S = IsTrue;
   V.FoundNoViolation = true;
-  V.ReportFile = Options.ReportFile;
   V.Notes = {ProvedWithoutEngine};
   if (P.T.Property.ChecksTermination)
     append_range(V.Notes, terminationNotes(P.Report));

@@ -32,7 +32,6 @@ struct CheckOptions {
   bool ExportsInvariants = false;
   bool CrossChecks = true; ///< Proofs are tested by execution (CrossCheck.h).
   AlarmDetail Detail;
-  std::string ReportFile; ///< The HTML report; empty if none is requested.
   /// Stop at the first engine that finds no violation, even if that does not
   /// prove all the properties.
   bool StopIfNoViolation = false;

@@ -77,14 +77,14 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
         (F.Reply.IsMinorReason && Done.size() > 1 && !isDefinite(F.Reply));
     append_range(V.Proved, F.Reply.Proved);
     for (const auto &[Property, Reason] : F.Reply.ReasonByProperty)
-      V.NoteByProperty[Property] = F.Producer.Name + ": " + Reason;
+      V.NoteByProperty[Property] = Remark(Reason).by(F.Producer.Name);
     V.Tested += F.Reply.Tested;
   }
   const EngineResult *By = nullptr;
   if (True && IsProof(*True) && False && NoAlarm.empty()) {
     V.Notes.push_back(
         "the engines contradict each other: " + True->Producer.Name +
-        " says true, " + False->Producer.Name + " says false");
+        " proves the property, " + False->Producer.Name + " finds a violation");
     return V;
   }
   if (True && IsProof(*True) && !(False && NoAlarm.empty())) {
@@ -144,7 +144,7 @@ Verdict decide(ArrayRef<EngineResult> Done, StringRef NoAlarm,
         V.Notes.push_back(F.Producer.Name + " failed: " + F.Reply.Reason);
       else if (F.Reply.K == Answer::Kind::Unknown &&
                (Done.size() == 1 || !F.Reply.IsInapplicable))
-        V.Notes.push_back(F.Producer.Name + ": " + F.Reply.Reason);
+        V.Notes.push_back(Remark(F.Reply.Reason).by(F.Producer.Name));
     }
   if (AllFailed)
     V.S = IsError;
@@ -184,7 +184,7 @@ static void qualifyUnreproduced(const InstrumentedProgram &P, size_t FoundNote,
     V.Alarm = {};
     V.Run = {};
   } else if (!Chosen.empty()) {
-    V.Notes[FoundNote] +=
+    V.Notes[FoundNote].Text +=
         " with library models (not reproduced with the real C library)";
   } else if (IsSanitizable && !isCrossCompiled(P.T.Flags)) {
     V.Notes.push_back(
@@ -242,7 +242,7 @@ void describeAlarm(const ProgramOptions &Source, const InstrumentedProgram &P,
     if (Replayed Seen = Trace(Traced::Branches);
         Seen.Confirmed && Seen.Steps.size() == V.Run.Steps.size())
       V.Branches = std::move(Seen.Trace);
-  if (!V.ReportFile.empty() || Detail.Steps) {
+  if (Detail.Steps) {
     Replayed Seen = Trace(Traced::Steps);
     // Take all details of the counterexample from the traced execution, because
     // addresses differ between executions.

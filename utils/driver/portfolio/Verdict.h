@@ -16,6 +16,7 @@
 #include "driver/program/InstrumentedProgram.h"
 #include "driver/replay/Counterexample.h"
 #include "driver/replay/Replay.h"
+#include "driver/result/Result.h"
 #include "driver/support/Process.h"
 #include <string>
 #include <vector>
@@ -39,73 +40,29 @@ bool isDefinite(const Answer &A);
 /// soundness caveat of the shared instrumented program, or empty.
 bool isProof(const EngineResult &F, llvm::StringRef NoProof);
 
-/// A condition that callers of the entry function (--entry) must satisfy.
-struct Precondition {
-  std::string Condition;
-  /// The violation that the condition prevents, with its location.
-  std::string Else;
-  std::string Automaton; ///< The automaton that reports that violation.
-};
-
-struct Verdict {
-  Status S = IsUnknown;
-  std::string Property;
-  /// Lines for the user: which engine decided, or why none did.
-  std::vector<std::string> Notes;
-  /// The assumptions of a proof, such as `for inputs of up to 1 GiB`.
-  std::vector<std::string> Assumes;
+/// A result, with what the portfolio and the witnesses need to know besides.
+struct Verdict : PropertyResult {
   /// The properties that were proved, possibly a subset of those checked.
   std::vector<std::string> Proved;
   /// For some of the others, an engine's note on that property alone.
-  std::map<std::string, std::string> NoteByProperty;
+  std::map<std::string, Remark> NoteByProperty;
   /// The engine that proved the properties in Proved.
   const transver::Engine *ProvedBy = nullptr;
   const transver::Engine *DecidedBy = nullptr; ///< Null if no engine decided.
-  /// The name of the deciding engine, or empty.
-  std::string Engine;
-  /// The time that the deciding engine took.
-  double Seconds = 0;
-  bool Confirmed = false;
   /// The result relies on stubs for undefined functions, which --strict does
   /// not accept.
   bool IsAssumed = false;
   bool FoundNoViolation = false; ///< Some engine found no violation.
-  Counterexample Alarm;          ///< The violation, if there is one.
-  Replayed Run;                  ///< The replay of the violation.
+  bool IsOutOfTime = false; ///< A prover was still working at its deadline.
+  Replayed Run;             ///< The replay of the violation.
   /// The branches that the violating execution took. They are recorded only if
   /// a witness is requested.
   std::string Branches;
-  /// A shell command that reproduces the violation without TransVer, or empty.
-  std::string Reproducer;
-  std::string ReportFile; ///< The path of the HTML report, or empty.
-  Answer Proof;           ///< The engine's answer, if it is a proof.
-
-  /// The preconditions of the entry function. The verdict holds for callers
-  /// that satisfy them.
-  std::vector<Precondition> Preconditions;
-
-  /// The property's checks, as the static analyses left them.
-  std::vector<CheckSite> Sites;
-  FuzzingProgress Tested;
-  bool IsOutOfTime = false; ///< A prover was still working at its deadline.
-  std::string NextStep; ///< For `unknown`: what is most likely to decide it.
-
-  /// Returns the name of the automaton that Alarm violates, if it is known.
-  llvm::StringRef violatedAutomaton() const {
-    return Alarm.Events.empty() ? llvm::StringRef()
-                                : Alarm.Events.back().Automaton;
-  }
+  Answer Proof; ///< The engine's answer, if it is a proof.
 
   /// Returns true if the deciding engine takes its input in the form \p Kind.
   bool isDecidedFrom(InputKind Kind) const {
     return DecidedBy && DecidedBy->capabilities().Input == Kind;
-  }
-
-  std::string text() const {
-    return S == IsTrue    ? "true"
-           : S == IsFalse ? "false(" + Property + ")"
-           : S == IsError ? "error"
-                          : "unknown";
   }
 };
 
@@ -125,7 +82,7 @@ Verdict decide(llvm::ArrayRef<EngineResult> Done, llvm::StringRef NoAlarm,
 /// Each trace costs another replay.
 struct AlarmDetail {
   bool Branches = false; ///< The branches taken, for a witness.
-  /// Record every step of the execution. An HTML report implies this.
+  /// Record every step of the execution.
   bool Steps = false;
 };
 

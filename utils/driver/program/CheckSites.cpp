@@ -8,23 +8,6 @@ using namespace llvm;
 
 namespace transver {
 
-json::Value toJSON(const CheckSite &Site) {
-  return json::Object{{"file", json::fixUTF8(Site.File)},
-                      {"line", Site.Line},
-                      {"column", Site.Column}};
-}
-
-bool fromJSON(const json::Value &Value, CheckSite &Site, json::Path Path) {
-  json::ObjectMapper Fields(Value, Path);
-  int Line = 0, Column = 0;
-  if (!Fields || !Fields.map("file", Site.File) || !Fields.map("line", Line) ||
-      !Fields.map("column", Column))
-    return false;
-  Site.Line = Line;
-  Site.Column = Column;
-  return true;
-}
-
 std::vector<CheckSite> collectCheckSites(const InstrumentedProgram &P,
                                          StringRef Name) {
   // The analyses do not see what happens in assembly or beyond a model's limit.

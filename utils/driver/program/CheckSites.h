@@ -4,6 +4,7 @@
 #define TRANSVER_DRIVER_PROGRAM_CHECKSITES_H
 
 #include "driver/program/InstrumentedProgram.h"
+#include "driver/support/Serialize.h"
 #include "llvm/Support/JSON.h"
 
 namespace transver {
@@ -14,12 +15,8 @@ struct CheckSite {
   unsigned Line = 0, Column = 0;
   std::string Text;      ///< The operation as C; may be empty.
   bool IsProved = false; ///< The plugin's static analyses discharged the check.
+  TRANSVER_FIELDS(File, Line, Column, Text, IsProved)
 };
-
-/// Converts the location of a site to and from JSON.
-llvm::json::Value toJSON(const CheckSite &Site);
-bool fromJSON(const llvm::json::Value &Value, CheckSite &Site,
-              llvm::json::Path Path);
 
 /// Returns the checks of the automata called \p Name, or of all checked automata
 /// if it is empty, sorted by location. Library models and system headers are left out.

@@ -9,13 +9,14 @@ using namespace llvm;
 
 namespace transver {
 
-std::string describeExcluded(const Arguments &Args) {
-  if (Args.has(BaseOption.Name))
-    return ("the executions shared with " + Args.get(BaseOption.Name)).str();
-  if (Args.has(PartOption.Name))
-    return ("the executions outside part " + Args.get(PartOption.Name)).str();
-  return Args.has("--condition") ? "the executions that the condition covers"
-                                 : "";
+std::string describeExcluded(const CheckRequest &Request) {
+  if (const StringRef Base = Request.pluginArg("base"); !Base.empty())
+    return "the executions shared with " + Base.str();
+  if (const StringRef Part = Request.pluginArg("part"); !Part.empty())
+    return "the executions outside part " + Part.str();
+  return Request.pluginArg("condition").empty()
+             ? ""
+             : "the executions that the condition covers";
 }
 
 bool excludesExecutions(StringRef Arg) {
@@ -26,37 +27,38 @@ bool excludesExecutions(StringRef Arg) {
 /// Returns a machine-independent description of the query, without engines,
 /// limits, outputs and paths. A file named by an option is represented by its
 /// hash.
-static std::string questionOf(const Arguments &Args) {
-  constexpr StringRef OfMachine[] = {
-      "--part",  "--engine",    "--engine-command", "--first",
-      "--then",  "--timelimit", "--memlimit",       "-j",
-      "--clang", "--reducer",   "--keep",           "--json",
-      "--sarif", "--junit",     "--report",         "--witness",
-      "-p",      "--write-test"};
-  std::vector<std::string> PluginArgs = Args.PluginArgs;
-  for (const auto &[Name, Value] : Args.Options)
-    if (!is_contained(OfMachine, Name))
-      PluginArgs.push_back(Name + "=" + hashOfFile(Value).value_or(Value));
-  for (StringRef Flag : Args.ClangFlags)
+static std::string questionOf(const CheckRequest &Request) {
+  Specification Portable = Request.specification();
+  Portable.setPluginArg("part", "");
+  Portable.setPluginArg("reducer", "");
+  const auto Hash = [](StringRef Text) {
+    return hashOfFile(Text).value_or(Text.str());
+  };
+  for (Specification::Property &P : Portable.Properties)
+    P.Name = Hash(P.Name);
+  for (std::string &Model : Portable.Models)
+    Model = Hash(Model);
+  for (std::string &Arg : Portable.PluginArgs)
+    Arg.replace(Arg.find('=') + 1, Arg.npos,
+                Hash(StringRef(Arg).split('=').second));
+  std::string Text = serialize(Portable);
+  for (StringRef Flag : Request.ClangFlags)
     if (Flag.take_front(2) == "-D" || !Flag.contains('/'))
-      PluginArgs.push_back(Flag.str());
-  return join(PluginArgs, " ");
+      Text += " " + Flag.str();
+  return Text;
 }
 
-void printLeftOut(const Arguments &Args, json::OStream &JSON) {
-  if (const std::string Description = describeExcluded(Args);
-      !Description.empty())
-    JSON.attribute("leftOut", utf8(Description));
+void addExcluded(const CheckRequest &Request, json::Object &To) {
+  if (const std::string Text = describeExcluded(Request); !Text.empty())
+    To["leftOut"] = utf8(Text);
   unsigned Part = 0, Parts = 0;
-  const auto [Index, Count] = Args.get(PartOption.Name).split('/');
-  if (Index.getAsInteger(10, Part) || Count.getAsInteger(10, Parts))
-    return;
-  JSON.attributeObject("part", [&] {
-    JSON.attribute("index", Part);
-    JSON.attribute("of", Parts);
-    JSON.attribute("sha256", hashOfFile(Args.Files[0]).value_or(""));
-    JSON.attribute("question", utf8(questionOf(Args)));
-  });
+  const auto [Index, Count] = Request.pluginArg("part").split('/');
+  if (!Index.getAsInteger(10, Part) && !Count.getAsInteger(10, Parts))
+    To["part"] =
+        json::Object{{"index", Part},
+                     {"of", Parts},
+                     {"sha256", hashOfFile(Request.Files[0]).value_or("")},
+                     {"question", utf8(questionOf(Request))}};
 }
 
 } // namespace transver

@@ -188,11 +188,11 @@ std::string automatonForFault(StringRef Fault, const InstrumentedProgram &P) {
 }
 
 ProgramOptions derivedProgram(const Task &T, const std::string &File) {
-  Arguments Args;
-  Args.Files = {File};
-  Args.ClangFlags = T.Flags;
-  Args.Options.emplace_back("--clang", T.Clang);
-  return ProgramOptions(Args).withoutWarnings();
+  CheckRequest Request;
+  Request.Files = {File};
+  Request.ClangFlags = T.Flags;
+  Request.Clang = T.Clang;
+  return ProgramOptions(Request).withoutWarnings();
 }
 
 bool isModelCode(StringRef File) { return File.contains("<models>/"); }

@@ -14,16 +14,15 @@ using namespace llvm;
 
 namespace transver {
 
-ProgramOptions::ProgramOptions(const Arguments &Args)
-    : Clang(clangPath(Args.get("--clang"))), Files(Args.Files),
-      ClangFlags(Args.ClangFlags), OutputFlags(flagsForOutput(Args)),
-      CorpusDirs(corpusOptions(Args)), HasEntry(Args.has(EntryOption.Name)),
-      IsStrict(Args.has("--strict")),
-      AllowsUnfairness(Args.get("--environment") == "repeats" ||
-                       Args.get("--fairness") == "none"),
-      InputFlags(withInput(Args, {"-fsyntax-only"})) {
-  if (uint64_t Size = 0; parseBytes(Args.get(InputSizeOption.Name), Size))
-    InputSize = Size;
+ProgramOptions::ProgramOptions(const CheckRequest &Request)
+    : Clang(clangPath(Request.Clang)), Files(Request.Files),
+      ClangFlags(Request.ClangFlags), OutputFlags(flagsForOutput(Request)),
+      CorpusDirs(Request.CorpusDirs), HasEntry(Request.hasEntry()),
+      IsStrict(Request.IsStrict),
+      AllowsUnfairness(Request.pluginArg("environment") == "repeats" ||
+                       Request.pluginArg("fairness") == "none"),
+      InputFlags(withInput(Request, {"-fsyntax-only"})) {
+  InputSize = Request.InputSize.value_or(InputSize);
 }
 
 ProgramOptions ProgramOptions::withoutWarnings() const {

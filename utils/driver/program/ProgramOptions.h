@@ -3,8 +3,8 @@
 #ifndef TRANSVER_DRIVER_PROGRAM_PROGRAMOPTIONS_H
 #define TRANSVER_DRIVER_PROGRAM_PROGRAMOPTIONS_H
 
-#include "driver/support/Arguments.h"
 #include "driver/support/Process.h"
+#include "driver/support/Request.h"
 #include <optional>
 
 namespace transver {
@@ -13,7 +13,7 @@ namespace transver {
 /// of its executions count. The commands parse these once; the layers below
 /// them do not see the command line.
 struct ProgramOptions {
-  explicit ProgramOptions(const Arguments &Args);
+  explicit ProgramOptions(const CheckRequest &Request);
 
   std::string Clang; ///< The path or name of the compiler.
   std::vector<std::string> Files;

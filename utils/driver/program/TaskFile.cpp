@@ -1,7 +1,7 @@
 //===- TaskFile.cpp - Verification tasks of SV-COMP -----------------------===//
 
 #include "driver/program/TaskFile.h"
-#include "driver/support/Arguments.h"
+#include "driver/support/Request.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"

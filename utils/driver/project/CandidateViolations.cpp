@@ -25,8 +25,8 @@ namespace {
 /// The program's main is renamed, so that a generated test can define its own
 /// main.
 std::vector<std::string> sanitizing(const ListedUnit &U) {
-  std::vector<std::string> Command = {clangPath(U.Args.get("--clang"))};
-  append_range(Command, U.Args.ClangFlags);
+  std::vector<std::string> Command = {clangPath(U.Source.Clang)};
+  append_range(Command, U.Source.ClangFlags);
   Command.insert(Command.end(),
                  {"-w", "-g", "-O0",
                   "-fsanitize=address,null,array-bounds,vla-bound,signed-"
@@ -46,7 +46,7 @@ const std::array<const char *, 5> LinkFlags = {
     "-Wl,--allow-multiple-definition", "-Wl,-z,lazy"};
 
 std::string programWith(const ListedUnit &U, StringRef Main, StringRef Path) {
-  return "#include \"" + includeFrom(Path, U.Args.Files[0]) +
+  return "#include \"" + includeFrom(Path, U.Source.Files[0]) +
          "\"\n#undef main\n\n" + Main.str();
 }
 
@@ -101,14 +101,14 @@ bool isOfKind(StringRef Report, const json::Object &Finding) {
 
 } // namespace
 
-std::string testOf(const FunctionAnswer &A, StringRef Path) {
-  std::string Text = "// " + A.Description + ".\n//\n//    ";
+std::string testOf(const CheckedFunction &A, StringRef Path) {
+  std::string Text = "// " + A.summary().str() + ".\n//\n//    ";
   std::vector<std::string> Command = sanitizing(*A.Unit);
   Command[0] = "clang";
   Command.push_back(sys::path::filename(Path).str());
   for (const ListedUnit *Other : A.Others)
-    Command.push_back(includeFrom(Path, Other->Args.Files[0]));
-  append_range(Command, linkerFlags(A.Unit->Args.ClangFlags));
+    Command.push_back(includeFrom(Path, Other->Source.Files[0]));
+  append_range(Command, linkerFlags(A.Unit->Source.ClangFlags));
   append_range(Command, LinkFlags);
   for (const std::string &Arg : Command)
     Text += " " + shellWord(Arg);
@@ -127,13 +127,14 @@ std::string ExampleRunner::objectOf(const ListedUnit &U) {
       &U, Dir + "/unit-" + std::to_string(Objects.size()) + ".o");
   if (IsNew) {
     std::vector<std::string> Command = sanitizing(U);
-    Command.insert(Command.end(), {"-c", U.Args.Files[0], "-o", Known->second});
+    Command.insert(Command.end(),
+                   {"-c", U.Source.Files[0], "-o", Known->second});
     compiles(Command, Known->second + ".log", Options.HardDeadline);
   }
   return Known->second;
 }
 
-std::optional<bool> ExampleRunner::fails(const FunctionAnswer &A,
+std::optional<bool> ExampleRunner::fails(const CheckedFunction &A,
                                          const json::Object &Suspect,
                                          const std::string &Own) {
   const std::string Source = Own + "/test.c", Program = Own + "/test";
@@ -141,7 +142,7 @@ std::optional<bool> ExampleRunner::fails(const FunctionAnswer &A,
   Command.insert(Command.end(), {Source, "-o", Program});
   for (const ListedUnit *Other : A.Others)
     Command.push_back(objectOf(*Other));
-  append_range(Command, linkerFlags(A.Unit->Args.ClangFlags));
+  append_range(Command, linkerFlags(A.Unit->Source.ClangFlags));
   append_range(Command, LinkFlags);
   if (sys::fs::create_directory(Own) ||
       writeWholeFile(Source,
@@ -173,14 +174,14 @@ std::optional<bool> ExampleRunner::fails(const FunctionAnswer &A,
          });
 }
 
-bool ExampleRunner::confirms(const FunctionAnswer &A,
+bool ExampleRunner::confirms(const CheckedFunction &A,
                              const json::Object &Suspect, StringRef Key) {
-  if (!getSandboxError().empty() || isCrossCompiled(A.Unit->Args.ClangFlags))
+  if (!getSandboxError().empty() || isCrossCompiled(A.Unit->Source.ClangFlags))
     return false;
   CacheKey Test("test");
   Test.add(Key)
       .add(formatv("{0}", json::Value(json::Object(Suspect))).str())
-      .addAll(A.Unit->Args.ClangFlags);
+      .addAll(A.Unit->Source.ClangFlags);
   if (const auto Before = Options.UsesCache ? readCache(Test) : std::nullopt)
     return *Before == "fails";
   if (isOver(Options.Deadline))

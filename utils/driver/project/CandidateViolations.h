@@ -11,7 +11,7 @@ namespace transver {
 
 /// Returns the C source of a regression test that triggers the violation in \p
 /// A. \p Path is where the test will be stored.
-std::string testOf(const FunctionAnswer &A, llvm::StringRef Path);
+std::string testOf(const CheckedFunction &A, llvm::StringRef Path);
 
 /// Confirms the candidate violations that the `preconditions` engine reports.
 /// Each comes with a main function that should trigger it, which this class
@@ -26,13 +26,13 @@ public:
   /// violation \p Suspect of the function \p A. Returns true if a sanitizer
   /// reports a fault at the predicted locations. The result is cached under \p
   /// Key.
-  bool confirms(const FunctionAnswer &A, const llvm::json::Object &Suspect,
+  bool confirms(const CheckedFunction &A, const llvm::json::Object &Suspect,
                 llvm::StringRef Key);
 
 private:
   std::string objectOf(const ListedUnit &U);
   /// Returns nothing if the test could not be built or did not finish.
-  std::optional<bool> fails(const FunctionAnswer &A,
+  std::optional<bool> fails(const CheckedFunction &A,
                             const llvm::json::Object &Suspect,
                             const std::string &Own);
 

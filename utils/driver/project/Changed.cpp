@@ -135,7 +135,7 @@ void keepChanged(std::vector<CheckedFunction> &All, const Changes &Changed) {
         IsInHeader |= sys::path::extension(File) == ".h";
       }
   keepWithCallers(All, [&](const CheckedFunction &F) {
-    return IsInHeader || Around.count(Real(F.Unit->Args.Files[0])) ||
+    return IsInHeader || Around.count(Real(F.Unit->Source.Files[0])) ||
            any_of(F.Reaches, [&](const auto &Each) {
              auto Parts = Changed.find(Real(Each.first));
              return Parts != Changed.end() &&

@@ -3,9 +3,9 @@
 #ifndef TRANSVER_DRIVER_PROJECT_CHANGED_H
 #define TRANSVER_DRIVER_PROJECT_CHANGED_H
 
-#include "driver/support/Arguments.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Process.h"
+#include "driver/support/Request.h"
 #include "llvm/ADT/STLExtras.h"
 #include <map>
 #include <string>

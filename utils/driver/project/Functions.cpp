@@ -1,169 +1,41 @@
-//===- Functions.cpp - Checking each function of a project ----------------===//
+//===- Functions.cpp - Checking all functions of a library or project -----===//
 
 #include "driver/project/Functions.h"
+#include "driver/engines/EngineError.h"
 #include "driver/portfolio/EngineSelection.h"
-#include "driver/portfolio/Models.h"
-#include "driver/portfolio/Verdict.h"
-#include "driver/program/ExcludedExecutions.h"
 #include "driver/program/SourceCache.h"
-#include "driver/project/CandidateBugs.h"
 #include "driver/project/CandidateViolations.h"
-#include "driver/project/Changed.h"
 #include "driver/project/FunctionChecker.h"
 #include "driver/project/LibraryCheck.h"
 #include "driver/project/OneFunction.h"
 #include "driver/project/PluginOptions.h"
-#include "driver/project/Staged.h"
 #include "driver/project/Work.h"
-#include "driver/report/HtmlReport.h"
-#include "driver/report/PrintVerdict.h"
-#include "driver/report/RegressionTest.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
-#include "driver/support/Defaults.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Sandbox.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
-#include "driver/witness/UserText.h"
-#include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/JSON.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
-#include <deque>
-#include <mutex>
-#include <set>
-#include <thread>
 
 using namespace llvm;
 
 namespace transver {
+
 namespace {
 
-/// Time limits count from the start of the process.
-const Clock::time_point StartOfRun = Clock::now();
 const auto DateOfRun = std::chrono::system_clock::now();
 
-/// The options that concern the whole run, and are not passed on to the process
-/// that checks one function.
-const StringRef OfAll[] = {"--functions",
-                           "-p",
-                           "-j",
-                           ChangedOption.Name,
-                           "--json",
-                           "--sarif",
-                           "--junit",
-                           "--report",
-                           "--witness",
-                           "--write-test",
-                           StagedOption.Name,
-                           "--timelimit",
-                           "--budget"};
-
-/// Each option that requests a report, with the name of the file to which the
-/// check of a single function writes that report.
-const std::pair<StringRef, StringRef> OwnFiles[] = {
-    {"--sarif", OwnSARIF}, {"--junit", OwnJUnit}, {"--report", OwnPage}};
-
-/// Sets \p Jobs to the value of `-j`, or to \p Otherwise if the option is
-/// absent. Returns false after reporting an error.
-bool readJobs(const Arguments &Args, unsigned Otherwise, unsigned &Jobs) {
-  Jobs = std::max(1u, Otherwise);
-  return !Args.has("-j") || (!Args.get("-j").getAsInteger(10, Jobs) && Jobs) ||
-         bad("-j must be a positive number, not '" + Args.get("-j") + "'");
-}
-
-/// Merges the JSON result for one property into \p F.
-void readProperty(const json::Object &O, CheckedFunction &F,
-                  std::vector<std::string> &Open,
-                  std::vector<std::string> &Preconditions) {
-  const std::string Verdict = textOf(O, "verdict");
-  if (const json::Array *Array = O.getArray("preconditions"))
-    for (const json::Value &V : *Array)
-      if (const json::Object *Precondition = V.getAsObject())
-        if (std::string Text = textOf(*Precondition, "condition");
-            !is_contained(Preconditions, Text))
-          Preconditions.push_back(std::move(Text));
-  for (const std::string &Assumption : textsOf(O, "assumptions"))
-    if (!is_contained(F.Assumes, Assumption) &&
-        Assumption != BareMetalAssumption)
-      F.Assumes.push_back(Assumption);
-  if (Verdict == "true")
-    return;
-  if (StringRef(Verdict).split('(').first != "false") {
-    if (const std::string Bug = findCandidateBug(textsOf(O, "notes"));
-        !Bug.empty() && !std::exchange(F.IsCandidateBug, true))
-      Open.insert(Open.begin(), Bug);
-    std::string Name = textOf(O, "finds");
-    const json::Array *Notes = O.getArray("notes");
-    if (Name.empty() && Notes && !Notes->empty())
-      if (auto Note = (*Notes)[0].getAsString())
-        Name = Note->str();
-    if (!is_contained(Open, Name))
-      Open.push_back(std::move(Name));
-    return;
-  }
-  F.S = IsFalse;
-  append_range(F.Violations, violationsOf(O));
-  const json::Array *Events = O.getArray("counterexample");
-  const json::Object *Last =
-      Events && !Events->empty() ? Events->back().getAsObject() : nullptr;
-  if (!F.Description.empty() || !Last)
-    return;
-  std::string Place = textOf(*Last, "file");
-  for (StringRef Key : {"line", "column"})
-    if (auto Number = Last->getInteger(Key))
-      Place += ":" + std::to_string(*Number);
-  const std::string Text = textOf(*Last, "text");
-  F.Description =
-      Place + ": " + (Text.empty() ? textOf(*Last, "operation") : Text);
-}
-
-/// Reads the JSON output of `check --entry`. Returns false if it has no
-/// verdict.
-bool readAnswer(const json::Object &O, CheckedFunction &F) {
-  if (textOf(O, "verdict").empty())
-    return false;
-  std::vector<std::string> Open, Preconditions;
-  F.S = IsTrue;
-  for (const json::Object *Property : objectsOf(O, "properties"))
-    readProperty(*Property, F, Open, Preconditions);
-  if (!O.get("properties"))
-    readProperty(O, F, Open, Preconditions);
-  F.Preconditions = join(Preconditions, "; ");
-  if (F.S == IsTrue && !Open.empty()) {
-    F.S = IsUnknown;
-    F.Description = F.IsCandidateBug ? Open[0] : join(Open, ", ");
-  }
-  F.IsCandidateBug &= F.S == IsUnknown;
-  return true;
-}
-
-/// Adds the checks of the JSON output \p O of `check --entry` that lie in \p F.
-void readSites(const json::Object &O, CheckedFunction &F) {
-  for (const json::Object *Property : objectsOf(O, "properties"))
-    readSites(*Property, F);
-  if (const json::Object *Checks = O.getObject("checks");
-      Checks && !F.Reaches.empty())
-    for (const json::Object *Site : objectsOf(*Checks, "sites"))
-      if (const unsigned Line = numberOf(*Site, "line");
-          textOf(*Site, "file") == F.File &&
-          F.Reaches[0].second.meets({Line, Line}))
-        F.Sites.push_back(json::Object(*Site));
-}
-
-/// Reads the reports of \p F from \p Dir. Keeps only the pages of violations.
-void readReports(const Arguments &Args, StringRef Dir, CheckedFunction &F) {
-  F.Reports.clear();
-  for (const std::string &Path : listDirectory(Dir))
-    if (F.S == IsFalse || sys::path::extension(Path) != ".html")
-      F.Reports[sys::path::filename(Path).str()] = readRegularFile(Path);
-  if (!Args.has("--property") && !Args.has("--automaton"))
-    F.Reports.erase(OwnPage); // It is the overview of the default properties.
-}
+/// The portfolio's result for one function.
+struct CachedFunction {
+  TargetResult Result;
+  std::string Layout; ///< See FunctionChecker::layoutOf().
+  double Seconds = 0; ///< The time limit that it had.
+  TRANSVER_FIELDS(Result, Layout, Seconds)
+};
 
 /// Returns true if code of \p F may have been edited since it was indexed.
 bool isEditedDuringRun(const CheckedFunction &F) {
@@ -174,74 +46,50 @@ bool isEditedDuringRun(const CheckedFunction &F) {
   });
 }
 
-/// Returns true if --timelimit limits the whole run instead of each function.
-bool limitsWholeRun(const Arguments &Args) {
-  return fuzzesLibraries(Args) && !Args.has(BudgetOption.Name) &&
-         Args.has(TimeLimitOption.Name);
-}
-
-/// Returns the end of the run that \p Args asks for, or NoDeadline.
-Clock::time_point requestedEnd(const Arguments &Args) {
-  double Seconds = 0;
-  if (Args.has(WriteWorkOption.Name) ||
-      !parseSeconds(Args.get(limitsWholeRun(Args) ? TimeLimitOption.Name
-                                                  : BudgetOption.Name),
-                    Seconds))
-    return NoDeadline;
-  return StartOfRun + std::chrono::milliseconds(int64_t(1000 * Seconds));
-}
-
 std::string describeProgress(size_t Done, size_t Of) {
   return utostr(Done) + " of " + utostr(Of) + " functions";
 }
 
-/// Returns true if the end of the source \p Text is inside an `#if`.
-bool endsInConditional(StringRef Text) {
-  int Depth = 0;
-  for (StringRef Line : split(Text, '\n'))
-    if (Line = Line.ltrim(); Line.consume_front("#"))
-      Depth += Line.ltrim().consume_front("if") -
-               Line.ltrim().consume_front("endif");
-  return Depth > 0;
-}
-
 /// Warns about suppression comments that had no effect in the proved \p F.
-void warnUnusedSuppressions(const CheckedFunction &F, std::string &Warnings) {
+void warnUnusedSuppressions(const CheckedFunction &F) {
   for (const json::Object *Rule : objectsOf(*F.Listed, "ignores"))
     if (const unsigned Line = numberOf(*Rule, "line");
         Line && !is_contained(F.Ignored, Line))
-      raw_string_ostream(Warnings)
-          << F.File << ':' << Line
-          << ": warning: this suppression matches no check\n";
+      errs() << F.File << ':' << Line
+             << ": warning: this suppression matches no check\n";
+}
+
+TargetResult unknownResult(UnknownReason Why, const Remark &Note) {
+  TargetResult Result;
+  Result.setUnknown(Why, Note);
+  return Result;
+}
+
+/// Keeps of a worker's \p Result what the reports on many functions show.
+void restrictTo(const CheckedFunction &F, TargetResult &Result) {
+  for (PropertyResult &R : Result.Properties) {
+    for (const CheckSite &Site : std::exchange(R.Sites, {}))
+      if (!F.Reaches.empty() && Site.File == F.File &&
+          F.Reaches[0].second.meets({Site.Line, Site.Line}))
+        Result.Sites.push_back(Site);
+    R.NextStep.clear();
+    if (R.S != IsFalse)
+      R.Page.clear();
+  }
 }
 
 } // namespace
 
-FunctionChecker::FunctionChecker(const Arguments &Args, const Arguments &First,
-                                 Clock::time_point End)
-    : FunctionReporter(Args), End(End) {
-  for (const auto &[Name, Value] :
-       withoutPreconditionEngine(Args, HasOthers).Options)
-    if (!is_contained(OfAll, Name)) {
-      Options.push_back(Name);
-      if (!Value.empty())
-        Options.push_back(Value);
-    }
-  for (const std::string &Arg : Args.PluginArgs)
-    Options.push_back("--" + Arg);
-  (void)parseSeconds(Args.get("--timelimit", "20s"), SecondsPerFunction);
-  Common.addAll(Options).add(getSandboxError());
+FunctionChecker::FunctionChecker(const CheckRequest &Request,
+                                 Clock::time_point End,
+                                 double SecondsPerFunction)
+    : Request(Request), End(End), SecondsPerFunction(SecondsPerFunction) {
+  Common.add(Request.key())
+      .addAll(Request.CorpusDirs)
+      .add(utostr(Request.Memory))
+      .add(getSandboxError());
   for (const Engine *E : allEngines())
     Common.add(E->locate());
-  for (const auto &Each : OwnFiles)
-    if (Args.has(Each.first))
-      Wanted.push_back(Each);
-  Record.IsBareMetal = isBareMetal(targetOfFlags(First.ClangFlags));
-  Record.IsComplete = getSandboxError().empty();
-}
-
-void FunctionChecker::requestAllReports() {
-  Wanted.assign(std::begin(OwnFiles), std::end(OwnFiles));
 }
 
 CacheKey FunctionChecker::keyOf(const CheckedFunction &F) const {
@@ -250,8 +98,8 @@ CacheKey FunctionChecker::keyOf(const CheckedFunction &F) const {
   Key.add(F.Key)
       .add(F.Listed->get("conventions") ? "public" : "")
       .addAll(textsOf(*F.Listed, "requires"))
-      .addAll(semanticFlags(F.Unit->Args.ClangFlags))
-      .add(readRegularFile(realPath(projectFileOf(F.Unit->Args))));
+      .addAll(semanticFlags(F.Unit->Source.ClangFlags))
+      .add(readRegularFile(realPath(projectFileOf(F.Unit->Source))));
   return Key;
 }
 
@@ -263,159 +111,110 @@ std::string FunctionChecker::layoutOf(const CheckedFunction &F) const {
     Key.add(File)
         .add(utostr(Part.First))
         .add(Sources.lines(File, Part.First, Part.Last));
-  for (const auto &Each : Wanted)
-    Key.add(Each.first);
-  return Key.str();
+  return Key.add(serialize(Request.Output)).str();
 }
 
-void FunctionChecker::check(CheckedFunction &F, const std::string &Dir,
-                            Clock::time_point Deadline) {
-  // Do not cache results that depend on other translation units, because the
-  // cache key covers only the unit that defines the function.
-  const bool IsKept = F.Others.empty() && !hasUntrackedInputs(Args),
-             NeedsSites = F.Sites.empty();
+TargetResult FunctionChecker::check(const CheckedFunction &F,
+                                    const std::string &Dir,
+                                    Clock::time_point Deadline) const {
+  // The key covers neither other units, nor what the options refer to.
+  const bool IsKept = F.Others.empty() && Request.namedFiles().empty() &&
+                      Request.EngineCommands.empty();
   const CacheKey Key = keyOf(F);
   const std::string Layout = layoutOf(F);
-  json::Object Answer = IsKept ? readCachedObject(Key) : json::Object();
-  // A result stays valid when the code moves, unless it mentions locations.
-  const bool IsInPlace = textOf(Answer, "layout") == Layout;
-  if (const auto Limit = Answer.getNumber("validUpTo");
-      (!Limit || SecondsPerFunction <= *Limit) &&
-      (IsInPlace || (Wanted.empty() && !integerOf(Answer, "hasLines"))) &&
-      readAnswer(Answer, F)) {
-    if (NeedsSites && IsInPlace)
-      readSites(Answer, F);
-    F.Reports = textsByName(Answer, "reports");
-    return;
+  if (auto Old = deserialize<CachedFunction>(readCache(Key).value_or(""));
+      Old && IsKept &&
+      (Old->Result.status() != IsUnknown ||
+       SecondsPerFunction <= Old->Seconds)) {
+    if (Old->Layout == Layout)
+      return Old->Result;
+    // A proof stays valid when the code moves, unless it mentions locations.
+    Old->Result.Sites.clear();
+    if (Old->Result.status() == IsTrue && Old->Result.preconditions().empty())
+      return Old->Result;
   }
-  // The child process enforces its own time limit, and needs a moment to report.
-  const double Left = std::chrono::duration<double>(Deadline - Clock::now())
-                          .count(),
+  // The worker enforces its own time limit, and needs a moment to report.
+  const double Left = secondsLeft({Deadline}),
                Seconds = std::min(Left - 0.2, SecondsPerFunction);
-  if (Left < 0.3 || isOver(Deadline)) {
-    F.Description = NotCheckedInTime;
-    return;
-  }
-  const std::string Output = Dir + "/answer.json", Log = Dir + "/log",
-                    Reports = Dir + "/reports";
-  (void)sys::fs::create_directories(Reports);
-  std::vector<std::string> Command = {DriverPath,    "check",
-                                      "--json",      Output,
-                                      "--timelimit", std::to_string(Seconds)};
-  if (!F.isMain())
-    Command.insert(Command.end(), {"--entry", F.Name});
-  append_range(Command, Options);
-  for (const auto &[Option, Name] : Wanted)
-    Command.insert(Command.end(), {Option.str(), Reports + "/" + Name.str()});
-  const std::vector<std::string> Files = filesOfProgram(*F.Unit, F.Others, Dir);
-  if (Files.empty())
-    return;
-  append_range(Command, Files);
-  Command.push_back("--");
-  append_range(Command, F.Unit->Args.ClangFlags);
+  if (Left < 0.3)
+    return unknownResult(UnknownReason::NotChecked, NotCheckedInTime);
+
+  (void)sys::fs::create_directories(Dir);
+  CheckRequest Own = forPortfolio(Request);
+  Own.source() = {filesOfProgram(*F.Unit, F.Others, Dir),
+                  F.Unit->Source.ClangFlags, Request.Clang, ""};
+  Own.Entry = F.isMain() ? "" : F.Name;
+  Own.Seconds = Seconds;
+  if (Own.Jobs)
+    Own.Jobs = 1;
+  if (Own.Files.empty() || writeWholeFile(Dir + "/request", serialize(Own)))
+    return {};
   const Clock::time_point Exhausted = after(0.8 * Seconds);
-  Limits Within = {after(std::min(Seconds + 3600, Left + 0.2))};
+  Limits Within = {after(Left + 0.2)};
   Within.ForwardsInterrupt = true;
-  const ProcessStatus E = runProcess(
-      Command, "", Log, Within, {std::string(SkipPreconditionEngine) + "=1"});
-  Answer = objectIn(Output);
-  const bool HasAnswer = readAnswer(Answer, F);
+  const ProcessStatus E =
+      runProcess({DriverPath, WorkerCommand, Dir + "/request", Dir + "/result"},
+                 "", Dir + "/log", Within);
+  auto Result = deserialize<TargetResult>(readRegularFile(Dir + "/result"));
   // A later run continues here, but only after the functions that had no turn.
-  const bool IsCutShort =
-      F.S == IsUnknown && (Seconds < SecondsPerFunction || isOver(Exhausted));
+  const bool IsCutShort = (!Result || Result->status() == IsUnknown) &&
+                          (Seconds < SecondsPerFunction || isOver(Exhausted));
   if (IsCutShort)
     writeCache(CacheKey(Key).add("attempted"),
                itostr(sys::toTimeT(std::chrono::system_clock::now())));
-  if (!HasAnswer) {
-    F.Description = StringRef(readRegularFile(Log))
-                        .split("error: ")
-                        .second.split('\n')
-                        .first.str();
-    if (F.Description.empty())
-      F.Description = isOver(Deadline) ? NotCheckedInTime : describe(E);
-    return;
+  if (!Result) {
+    const std::string Log = readRegularFile(Dir + "/log");
+    return isOver(Deadline)
+               ? unknownResult(UnknownReason::NotChecked, NotCheckedInTime)
+               : unknownResult(UnknownReason::Undecided,
+                               Log.empty() ? describe(E) : firstError(Log));
   }
-  if (NeedsSites)
-    readSites(Answer, F);
-  readReports(Args, Reports, F);
-  if (!IsKept || IsCutShort || E.Termination != ProcessStatus::How::Exited ||
-      isEditedDuringRun(F))
-    return;
-  if (F.S == IsUnknown)
-    Answer["validUpTo"] = Seconds;
-  Answer["reports"] = asObject(F.Reports);
-  Answer["layout"] = Layout;
-  Answer["hasLines"] =
-      int(F.S == IsFalse || F.IsCandidateBug || !F.Preconditions.empty());
-  writeCachedObject(Key, std::move(Answer));
+  restrictTo(F, *Result);
+  if (IsKept && !IsCutShort && E.exitedWith(0) && !isEditedDuringRun(F))
+    writeCache(Key, serialize(CachedFunction{*Result, Layout, Seconds}));
+  return *Result;
 }
 
-bool FunctionChecker::adopt(const FunctionAnswer &A, bool IsCandidate,
-                            CheckedFunction &F) {
-  F.S = A.S;
-  F.Description = A.Description;
-  F.Preconditions = join(A.Preconditions, "; ");
-  F.Assumes = A.Assumes;
-  F.Ignored = A.Ignored;
-  F.Seconds = A.Seconds;
-  F.Others = A.Others;
-  F.Sites = A.Sites;
-  F.IsCandidateBug = A.IsCandidateBug;
-  F.AwaitsProver = A.IsSkipped;
-  F.Reports.clear();
-  const bool IsLeft = A.S == IsUnknown ||
-                      (F.isMain() && A.S == IsTrue && !A.Preconditions.empty());
-  const bool IsSeenWhole = all_of(A.Others, [&](const ListedUnit *U) {
-    return F.isMain() && U->Args.ClangFlags == F.Unit->Args.ClangFlags;
+bool FunctionChecker::adopt(CheckedFunction &F, bool IsCandidate) {
+  const Status S = F.status();
+  const bool IsLeft = S == IsUnknown ||
+                      (F.isMain() && S == IsTrue && !F.preconditions().empty());
+  const bool IsSeenWhole = all_of(F.Others, [&](const ListedUnit *U) {
+    return F.isMain() && U->Source.ClangFlags == F.Unit->Source.ClangFlags;
   });
   // Only the portfolio can execute code for another target.
-  const bool IsForPortfolio = (IsSeenWhole && !A.IsCandidateBug) ||
-                              isCrossCompiled(F.Unit->Args.ClangFlags);
+  const bool IsForPortfolio =
+      (IsSeenWhole && !F.isUnknownFor(UnknownReason::CandidateBug)) ||
+      isCrossCompiled(F.Unit->Source.ClangFlags);
   // If the engine was stopped, it has not even reported the reachable units.
-  F.IsDone = !IsLeft || !IsForPortfolio || !HasOthers ||
-             (A.IsSkipped && isOver(End)) ||
-             (A.MayBreakConvention && !F.isMain()) ||
+  F.IsDone = !IsLeft || !IsForPortfolio ||
+             Request.usesOnly(PreconditionEngine) ||
+             (F.AwaitsProver && isOver(End)) ||
+             (F.MayBreakConvention && !F.isMain()) ||
              !textOf(F.Unit->List, "stated").empty();
-  if (A.S == IsFalse) {
+
+  for (PropertyResult &R : F.Properties) {
+    if (R.S != IsFalse)
+      continue;
     const std::string Test =
-        (sys::path::stem(F.File) + "-" + F.Name + ".c").str();
-    if (const std::string Tests = Args.get(WriteTestOption.Name).str();
-        !Tests.empty()) {
-      (void)sys::fs::create_directories(Tests);
-      if (!writeFile(Tests + "/" + Test, testOf(A, Tests + "/" + Test)))
-        return false;
-    }
+                          sys::path::stem(F.File).str() + "-" + F.Name + ".c",
+                      Path = Request.Output.Test + "/" + Test;
+    if (!Request.Output.Test.empty() && !writeFile(Path, testOf(F, Path)))
+      return false;
     if (IsCandidate) {
-      F.S = IsUnknown;
-      F.IsDone = F.IsCandidateBug = true;
-      F.Description += ", but no public calls were found that cause it";
-      return true;
+      Remark Fault = R.summary();
+      Fault.Text += ", but no public calls were found that cause it";
+      R.S = IsUnknown;
+      F.setUnknown(UnknownReason::CandidateBug, Fault);
+      break;
     }
-    if (PrintsViolations)
-      print(describeFunction(F));
-    for (const QueryResult &Each : A.Properties)
-      if (Each.V.S == IsFalse) {
-        const Counterexample::Event &E = Each.V.Alarm.Events.back();
-        F.Violations.push_back(violationAt(E.Where.File, E.Where.Line, E.Column,
-                                           E.Operation, testOf(A, Test)));
-      }
+    if (Printer)
+      Printer->print(F);
+    R.Test = testOf(F, Test);
+    // A page takes several runs of the plugin.
+    if (Request.Output.NeedsPages && !isOver(End))
+      R.Page = renderPage(Request, F, R);
   }
-  if (Wanted.empty())
-    return true;
-  TemporaryDirectory Dir;
-  if (!Dir.createOrReport())
-    return false;
-  Arguments Own = F.Unit->Args;
-  erase_if(Own.Options,
-           [](const auto &O) { return is_contained(OfAll, O.first); });
-  Own.Options.emplace_back(EntryOption.Name, F.Name);
-  // A page takes several runs of the plugin.
-  for (const auto &[Option, Name] : Wanted)
-    if (Option != "--report" || (A.S == IsFalse && !isOver(End)))
-      Own.Options.emplace_back(Option, Dir.file(Name));
-  if (!reportAnswer(Own, A, /*Prints=*/false) && !isOver(End))
-    return false;
-  readReports(Args, Dir.path(), F);
   return true;
 }
 
@@ -423,20 +222,20 @@ bool FunctionChecker::prove(const std::deque<ListedUnit> &Units,
                             MutableArrayRef<CheckedFunction> All,
                             Clock::time_point Deadline,
                             const StringSet<> &Candidates) {
-  if (!canUsePreconditionEngine(Args) ||
+  if (!canUsePreconditionEngine(Request) ||
       none_of(All, [](const CheckedFunction &F) { return F.AwaitsProver; }))
     return true;
   // The others are asked for too, so that no caller is blamed for their faults.
-  std::vector<FunctionAnswer> Answers;
-  for (const CheckedFunction &F : All)
-    Answers.push_back({F.Unit, F.Name, IsUnknown, ""});
+  std::vector<CheckedFunction> Answers = All.vec();
   bool IsGood = true;
   const auto Adopt = [&](size_t I) {
-    if (IsGood && All[I].AwaitsProver)
-      IsGood = adopt(Answers[I], Candidates.count(All[I].Name), All[I]);
+    if (!IsGood || !All[I].AwaitsProver)
+      return;
+    All[I] = Answers[I];
+    IsGood = adopt(All[I], Candidates.count(All[I].Name));
   };
-  ProverOptions Prover = {1, SecondsPerFunction, /*UsesCache=*/true, Deadline,
-                          End};
+  ProverOptions Prover = {Request.jobs(), SecondsPerFunction,
+                          /*UsesCache=*/true, Deadline, End};
   std::unique_ptr<Activity> Shown;
   Prover.OnProgress = [&](size_t Done) {
     Shown = std::make_unique<Activity>(describeProgress(Done, All.size()),
@@ -444,8 +243,7 @@ bool FunctionChecker::prove(const std::deque<ListedUnit> &Units,
   };
   Prover.OnProgress(0);
   Prover.OnViolation = Adopt;
-  if (!readJobs(Args, std::thread::hardware_concurrency(), Prover.Jobs) ||
-      !runPreconditionEngine(Args, Units, Answers, Prover))
+  if (!runPreconditionEngine(Request, Units, Answers, Prover))
     return false;
   for (size_t I = 0; I < All.size(); ++I)
     Adopt(I);
@@ -455,46 +253,40 @@ bool FunctionChecker::prove(const std::deque<ListedUnit> &Units,
 bool FunctionChecker::runPortfolio(MutableArrayRef<CheckedFunction> All,
                                    Clock::time_point Deadline) {
   TemporaryDirectory Dir;
-  // By default, run half as many jobs as there are cores, because each run of
-  // the portfolio uses several processes.
-  unsigned Jobs;
-  if (!Dir.createOrReport() ||
-      !readJobs(Args, std::thread::hardware_concurrency() / 2, Jobs))
+  if (!Dir.createOrReport())
     return false;
   // The deadline may cut the list short. Start with what has waited longest, with
   // the application rather than its libraries, and with suspected violations.
   std::vector<std::tuple<std::string, bool, bool, CheckedFunction *>> Open;
   for (CheckedFunction &F : All)
     if (!F.IsDone)
-      Open.emplace_back(
-          readCache(keyOf(F).add("attempted")).value_or(""),
-          !F.Unit->function("main"),
-          !StringRef(F.Description).contains("possible violation"), &F);
+      Open.emplace_back(readCache(keyOf(F).add("attempted")).value_or(""),
+                        !F.Unit->function("main"),
+                        !F.isUnknownFor(UnknownReason::Suspected), &F);
   llvm::sort(Open);
-  std::mutex Lock;
+  // By default, each run of the portfolio gets two cores for its engines.
+  const unsigned Jobs = Request.Jobs.value_or(std::max(1u, Request.jobs() / 2));
   inParallel(Open.size(), Jobs, [&](size_t I) {
-    CheckedFunction &Before = *std::get<CheckedFunction *>(Open[I]), F = Before;
-    F.Description.clear();
-    F.Assumes.clear();
-    F.S = IsUnknown;
+    CheckedFunction &F = *std::get<CheckedFunction *>(Open[I]);
     const Activity Shown(F.Name + " (" + describeProgress(I + 1, Open.size()) +
                              ")",
                          "portfolio");
-    check(F, Dir.file(std::to_string(I)), Deadline);
-    const std::lock_guard<std::mutex> Held(Lock);
-    Record.IsComplete &= F.S != IsUnknown;
-    if (F.S == IsFalse && PrintsViolations)
-      print(describeFunction(F));
+    TargetResult New = check(F, Dir.file(utostr(I)), Deadline);
     // If the portfolio cannot decide either, keep the earlier result of the
     // `preconditions` engine, whose explanation is more specific.
-    if (F.S != IsUnknown || F.IsCandidateBug ||
-        (Before.S == IsUnknown && Before.Description.empty()))
-      Before = std::move(F);
+    if (New.status() == IsUnknown && !F.Properties.empty() &&
+        !New.isUnknownFor(UnknownReason::CandidateBug))
+      return;
+    F.Properties = std::move(New.Properties);
+    if (F.Sites.empty())
+      F.Sites = std::move(New.Sites);
+    if (F.status() == IsFalse && Printer)
+      Printer->print(F);
   });
   // Without this warning, users in containers would silently get no findings.
   if (any_of(All,
              [](const CheckedFunction &F) {
-               return F.S == IsUnknown || !F.IsDone;
+               return F.status() == IsUnknown || !F.IsDone;
              }) &&
       !getSandboxError().empty())
     errs() << "transver: warning: " << getSandboxError() << '\n';
@@ -503,131 +295,111 @@ bool FunctionChecker::runPortfolio(MutableArrayRef<CheckedFunction> All,
 
 int statusOfFailure() { return stopSignal() ? 128 + stopSignal() : IsError; }
 
-bool isLibrary(const Arguments &Args, const std::vector<std::string> &Files) {
-  // Look for main textually before running the compiler.
-  for (StringRef File : Files) {
-    auto Buffer = MemoryBuffer::getFile(File);
-    StringRef Kind = sys::path::extension(File);
-    if (!Buffer || (Kind != ".c" && Kind != ".i" && Kind != ".h"))
+bool isLibrary(const CheckRequest &Request, ArrayRef<std::string> Files) {
+  for (const StringRef File : Files)
+    if (const StringRef Kind = sys::path::extension(File);
+        !sys::fs::is_regular_file(File) ||
+        (Kind != ".c" && Kind != ".i" && Kind != ".h"))
       return false;
-    const std::string Code = codeOf((*Buffer)->getBuffer());
-    const StringRef Text = Code; // Code has no comments or string literals.
-    for (size_t At = 0; (At = Text.find("main", At)) != StringRef::npos; ++At)
-      if ((At == 0 || !(isAlnum(Text[At - 1]) || Text[At - 1] == '_')) &&
-          Text.substr(At + strlen("main")).ltrim().take_front(1) == "(" &&
-          !endsInConditional((*Buffer)->getBuffer().take_front(At)))
-        return false;
-  }
   const CleanupScope Tidy;
-  const Clock::time_point End = requestedEnd(Args);
-  std::vector<Arguments> Each;
-  if (!argumentsOfUnits(Args, Files, Each))
+  TemporaryDirectory Dir;
+  std::vector<Compilation> Units;
+  if (Dir.create() || !argumentsOfUnits(Request, Files, Units))
     return false;
-  if (const auto Key = keyOfRun(Args, Each, End); Key && readCache(*Key))
-    return true;
-  std::deque<ListedUnit> Units;
-  return listUnits(Each, std::thread::hardware_concurrency(),
-                   /*Complains=*/true, Units, End) &&
-         (Units.size() == Files.size() || isOver(End)) &&
-         none_of(functionsOf(Units),
-                 [](const CheckedFunction &F) { return F.isMain(); });
+  std::atomic<bool> IsLibrary = true;
+  inParallel(Units.size(), Request.jobs(), [&](size_t I) {
+    const std::string Answer = Dir.file(utostr(I));
+    if (IsLibrary)
+      runOnInputUntil(Units[I], {"dump-cfa=main", "output=" + Answer},
+                      {"-fsyntax-only", "-w"}, Answer + ".log",
+                      Request.deadline());
+    if (readRegularFile(Answer) != "no\n")
+      IsLibrary = false;
+  });
+  return IsLibrary;
 }
 
-/// Reports that the run has ended before the functions of \p Units were known.
-static int reportUnlisted(const Arguments &Args, ArrayRef<Arguments> Units) {
-  std::vector<CheckedFunction> All;
-  for (const Arguments &Unit : Units) {
-    CheckedFunction &F = All.emplace_back();
-    F.Name = "(all functions)";
-    F.File = Unit.Files[0];
-    F.Line = 1;
-    markUnchecked(F, IsUnknown, NotCheckedInTime);
-  }
-  FunctionReporter Reporter(Args);
-  return Reporter.namePage() ? Reporter.reportResult(All) : IsError;
+/// Returns the time for one engine and one of \p Count functions. Most functions
+/// need far less, so this is more than an equal share of \p Seconds.
+static double secondsPerFunction(double Seconds, size_t Count) {
+  return std::max(std::min(20.0, Seconds / std::clamp<size_t>(Count, 1, 3)),
+                  Seconds / 15);
 }
 
-int checkFunctions(const Arguments &Args) {
-  std::vector<std::string> Files = Args.Files;
-  if (!filesOfBuild(Args, Files))
+int checkFunctions(const CheckRequest &Request) {
+  std::vector<std::string> Files = Request.Files;
+  if (!filesOfBuild(Request, Files))
     return IsError;
   if (Files.empty())
     return wrong("no input file, see 'transver check --help'");
-  if (Args.has(BaseOption.Name) || Args.has(PartOption.Name))
+  if (!Request.pluginArg("base").empty() || !Request.pluginArg("part").empty())
     return wrong("'--base' and '--part' apply to whole programs; use "
                  "--changed-since for functions");
-  if (Args.has("--witness"))
+  if (!Request.Output.Witnesses.empty())
     return wrong("'--witness' requires a single program; select a function "
                  "with --entry, or use --json");
-  if (Args.has(WriteTestOption.Name) && !canUsePreconditionEngine(Args) &&
-      !fuzzesLibraries(Args))
-    return wrong("'--write-test' requires a single function here; select it "
-                 "with --entry");
-  if (double Budget; !parseSeconds(Args.get(BudgetOption.Name, "5m"), Budget))
-    return wrong("--budget must be a time such as 30s or 5m, not '" +
-                 Args.get(BudgetOption.Name) + "'");
-  const CleanupScope Tidy;
-  RequestedLimits Unused;
-  std::vector<Arguments> Sources;
-  if (!readLimits(Args, Unused) || diagnoseUnusableEngine(Args) ||
-      !argumentsOfUnits(Args, Files, Sources))
-    return IsError;
-  Clock::time_point End = requestedEnd(Args);
-  const std::optional<CacheKey> Key = keyOfRun(Args, Sources, End);
-  std::vector<CheckedFunction> All;
-  if (FunctionReporter Earlier(Args);
-      Key && loadRun(*Key, Earlier.Record, All)) {
-    errs() << "transver: note: nothing has changed, so these are the results "
-              "of an earlier run\n";
-    for (const std::string &Text : std::exchange(Earlier.Record.Printed, {}))
-      Earlier.print(Text);
-    return Earlier.namePage() ? Earlier.reportResult(All) : IsError;
+  if (const std::string &Tests = Request.Output.Test; !Tests.empty()) {
+    if (!canUsePreconditionEngine(Request) && !fuzzesLibraries(Request))
+      return wrong("'--write-test' requires a single function here; select it "
+                   "with --entry");
+    (void)sys::fs::create_directories(Tests);
+    if (!checkWritable(Tests + "/test.c"))
+      return IsError;
   }
+  const CleanupScope Tidy;
+  const Clock::time_point End =
+      Request.WorkDir.empty() ? Request.deadline(CheckRequest::LibrarySeconds)
+                              : NoDeadline;
+  std::vector<Compilation> Sources;
   std::deque<ListedUnit> Units;
-  if (!listUnits(Sources, std::thread::hardware_concurrency(),
-                 /*Complains=*/true, Units, End))
+  if (diagnoseUnusableEngine(Request) ||
+      !argumentsOfUnits(Request, Files, Sources) ||
+      !listUnits(Sources, Request.jobs(), /*Complains=*/true, Units, End))
     return IsError;
-  if (isOver(End))
-    return reportUnlisted(Args, Sources);
-  if (Units.empty())
-    return IsError;
-  All = functionsOf(Units);
-  if (Args.has(ChangedOption.Name)) {
+  FunctionPrinter Printer;
+  if (isOver(End)) {
+    std::vector<TargetResult> Unlisted;
+    for (const Compilation &Unit : Sources) {
+      TargetResult &F = Unlisted.emplace_back(
+          unknownResult(UnknownReason::NotChecked, NotCheckedInTime));
+      std::tie(F.Name, F.File, F.Line) =
+          std::tuple("(all functions)", Unit.Files[0], 1);
+    }
+    return reportFunctions(Request, Unlisted, Printer);
+  }
+  std::vector<CheckedFunction> All = functionsOf(Units);
+  if (All.empty())
+    return Units.empty() ? IsError : wrong("the input defines no function");
+  if (!Request.ChangedSince.empty()) {
     Changes Changed;
-    if (!changedSince(Args.get(ChangedOption.Name), Files[0], Changed))
+    if (!changedSince(Request.ChangedSince, Files[0], Changed))
       return IsError;
     keepChanged(All, Changed);
   }
-  if (Args.has(WriteWorkOption.Name))
-    return writeWork(Args, Units, All);
-  const bool Fuzzes =
-      fuzzesLibraries(Args) && !isCrossCompiled(Units[0].Args.ClangFlags);
-  if (Fuzzes && End == NoDeadline)
-    End = after(5 * 60);
-  FunctionChecker Each(Args, Units.front().Args, End);
-  if (!Each.namePage())
-    return IsError;
-  Each.PrintsViolations = true;
-  if (limitsWholeRun(Args))
-    Each.SecondsPerFunction /= std::clamp<size_t>(All.size(), 1, 3);
-  // Without fuzzing, the two kinds of provers share the budget.
+  if (!Request.WorkDir.empty())
+    return writeWork(Request, Units, All);
+
+  FunctionChecker Each(
+      Request, End,
+      secondsPerFunction(Request.Seconds.value_or(CheckRequest::LibrarySeconds),
+                         All.size()));
+  Each.Printer = &Printer;
   const Clock::time_point Start = Clock::now();
-  const bool Shares =
-      End != NoDeadline && Args.get(EngineOption.Name) != PreconditionEngine;
-  if (Fuzzes
-          ? !checkLibrary(Args, Units, All, Each, Start)
-          : !Each.prove(Units, All, Shares ? Start + (End - Start) / 2 : End) ||
-                !Each.runPortfolio(All, End))
+  if (fuzzesLibraries(Request) &&
+      !isCrossCompiled(Units[0].Source.ClangFlags)) {
+    if (!checkLibrary(Request, Units, All, Each, Start))
+      return statusOfFailure();
+  } else if (!Each.prove(Units, All,
+                         Request.usesOnly(PreconditionEngine)
+                             ? End
+                             : Start + (End - Start) / 2) ||
+             !Each.runPortfolio(All, End)) {
     return statusOfFailure();
+  }
   for (const CheckedFunction &F : All)
-    if (F.S == IsTrue && F.IsDone && !Args.has("--property"))
-      warnUnusedSuppressions(F, Each.Record.Warnings);
-  // A file may have been edited in the meantime.
-  if (Key && !isOver(End) && Units.size() == Sources.size())
-    if (const auto Now = keyOfRun(Args, Sources, End);
-        Now && Now->str() == Key->str())
-      saveRun(*Key, Each.Record, All);
-  return Each.reportResult(All);
+    if (F.status() == IsTrue && F.IsDone && Request.checksDefaults())
+      warnUnusedSuppressions(F);
+  return reportFunctions(Request, {All.begin(), All.end()}, Printer);
 }
 
 } // namespace transver

@@ -24,79 +24,21 @@ namespace transver {
 
 namespace {
 
-void printCalls(ArrayRef<std::string> Calls, raw_ostream &OS) {
-  constexpr size_t MaxLines = 12;
-  for (size_t Lines = 0; !Calls.empty(); ++Lines) {
-    if (Lines == MaxLines / 2 && Calls.size() > MaxLines) {
-      OS << "    ... " << Calls.size() - MaxLines / 2 << " more calls ...\n";
-      Calls = Calls.take_back(MaxLines / 2);
-    }
-    const size_t Count = Calls
-                             .take_while([&](const std::string &Call) {
-                               return Call == Calls[0];
-                             })
-                             .size();
-    OS << "    " << Calls[0]
-       << (Count > 1 ? ", " + utostr(Count) + " times" : "") << '\n';
-    Calls = Calls.drop_front(Count);
-  }
-}
-
-std::string describeLibraryBug(const Verdict &V) {
-  std::string Text;
-  raw_string_ostream OS(Text);
-  constexpr size_t MaxFrames = 8;
-  const Counterexample::Event &Fault = V.Alarm.Events.back();
-  OS << Fault.Where.File << ':' << Fault.Where.Line
-     << (V.Confirmed ? ": error: " : ": warning: ") << Fault.Operation << " ["
-     << V.Property << "]\n";
-  std::set<std::string> Similar;
-  for (const CallStack &Stack : V.Alarm.Stacks) {
-    if (Stack.Title == SimilarFaultTitle) {
-      Similar.insert(Stack.Frames[0].Function + " line " +
-                     utostr(Stack.Frames[0].Line));
-      continue;
-    }
-    OS << "  " << (!Stack.Title.empty() ? Stack.Title : "stack") << ":\n";
-    for (const SourceLine &Frame :
-         ArrayRef<SourceLine>(Stack.Frames).take_front(MaxFrames))
-      OS << "    " << Frame.Function << ", " << Frame.File << ", line "
-         << Frame.Line << '\n';
-    if (Stack.Frames.size() > MaxFrames)
-      OS << "    ...\n";
-  }
-  OS << "  calls:\n";
-  printCalls(V.Alarm.Calls, OS);
-  if (!Similar.empty())
-    OS << "  similar faults: " << join(Similar, ", ") << '\n';
-  if (!V.Reproducer.empty())
-    OS << "  reproducer: " << V.Reproducer << '\n';
-  return OS.str();
-}
-
 class LibraryChecker {
 public:
-  LibraryChecker(const Arguments &Args, MutableArrayRef<CheckedFunction> All,
-                 Library L)
-      : Args(Args), All(All), L(std::move(L)), Graph(this->L.Interface) {}
+  LibraryChecker(const CheckRequest &Request,
+                 MutableArrayRef<CheckedFunction> All, Library L)
+      : Request(Request), All(All), L(std::move(L)), Graph(this->L.Interface) {}
 
   /// Returns false after reporting an invalid option.
   bool parseOptions() {
-    RequestedLimits Requested;
-    if (!readLimits(Args, Requested))
-      return false;
-    Options.Jobs = std::max(1u, std::thread::hardware_concurrency());
-    if (Args.has("-j") &&
-        (Args.get("-j").getAsInteger(10, Options.Jobs) || !Options.Jobs))
-      return bad("-j must be a positive number, not '" + Args.get("-j") + "'");
-    Options.StopsWhenStalled = !Args.has(BudgetOption.Name);
-    Options.Within.Work = Requested.Work;
-    for (const auto &[Option, Value] : Args.Options) {
-      if (Option == AutomatonOption.Name)
-        Options.Automata.push_back("automaton=" + Value);
+    Options.Jobs = Request.jobs();
+    Options.Within.Work = Request.Work;
+    for (const auto &[Value, IsAutomaton] : Request.Properties) {
       std::vector<std::string> Names, Implied;
-      if (Option == PropertyOption.Name &&
-          !resolveProperty(Value, Names, Implied))
+      if (IsAutomaton)
+        Options.Automata.push_back("automaton=" + Value);
+      else if (!resolveProperty(Value, Names, Implied))
         return false;
       for (const std::string &Name : Names)
         append_range(Properties, partsOfProperty(Name));
@@ -108,10 +50,10 @@ public:
         Options.Automata.push_back("property=" + Name);
     std::vector<std::string> Files;
     for (const LibraryUnit &U : L.Units)
-      Files.push_back(U.Args.Files[0]);
+      Files.push_back(U.Source.Files[0]);
     CacheDir = cacheDirectoryFor("libraries", Files);
     // A run with a work limit should not depend on earlier runs.
-    if (!CacheDir.empty() && !Args.has(MaxRunsOption.Name))
+    if (!CacheDir.empty() && Request.Work.Runs == WorkLimits::Unlimited)
       Options.CorpusDir = (CacheDir + "/corpus").str();
     return true;
   }
@@ -119,7 +61,7 @@ public:
   bool run(const std::deque<ListedUnit> &Units, FunctionChecker &Checker,
            Clock::time_point Start) {
     const Clock::time_point End = Checker.deadline();
-    const bool Proves = Args.get(EngineOption.Name, "auto") == "auto";
+    const bool Proves = Request.usesOnly("auto");
     // The prover makes up the arguments of private functions and the contents of
     // objects, so its violations there are only candidates for the fuzzer.
     StringSet<> Candidates;
@@ -133,45 +75,41 @@ public:
                       Candidates))
       return false;
     // The output of a run with a work limit should not depend on timing.
-    if (!Args.has(MaxRunsOption.Name))
+    if (Request.Work.Runs == WorkLimits::Unlimited)
       Options.OnBug = [&](const LibraryBug &Bug) {
-        Checker.print(describeLibraryBug(verdictOf(Bug)));
+        printLibraryBug(resultOf(Bug));
       };
-    std::vector<Verdict> Bugs;
+    // With an explicit limit, the provers get only its last part after a stall.
+    if (Request.Seconds)
+      Options.EarliestEnd =
+          End - std::max<Clock::duration>(std::chrono::seconds(20),
+                                          (End - Start) / 4);
     // Cleaning up and writing the reports take time in proportion to the library.
     const Clock::time_point EndOfFuzzing =
         End -
         std::min<Clock::duration>(All.size() * std::chrono::milliseconds(2),
                                   (End - Start) / 20);
-    if (!fuzz(EndOfFuzzing, EndOfFuzzing, Bugs))
+    if (!fuzz(EndOfFuzzing, EndOfFuzzing))
       return false;
-    for (const auto &[Bug, V] : zip(Tested.Bugs, Bugs)) {
+    for (const LibraryBug &Bug : Tested.Bugs) {
       if (!Bug.IsAnnounced)
-        Checker.print(describeLibraryBug(V));
-      else
-        for (const CallStack &Stack : Bug.Stacks)
-          if (Stack.Title == SimilarFaultTitle)
-            Checker.print(
-                formatv("{0}:{1}: note: a fault similar to that in {2}()\n",
-                        Stack.Frames[0].File, Stack.Frames[0].Line,
-                        Bug.Where.Function)
-                    .str());
-      Checker.addFinding(L.Units[0].Args, {V.Property, IsFalse, &V, ""});
+        printLibraryBug(resultOf(Bug));
+      for (const CallStack &Stack : Bug.Stacks)
+        if (Bug.IsAnnounced && Stack.Title == SimilarFaultTitle)
+          printDiagnosticPrefix(outs(), Stack.Frames[0])
+              << "a fault similar to that in " << Bug.Where.Function << "()\n";
     }
-    for (const auto &[Number, File] : Reproducers)
-      Checker.Record.Reproducers.insert(File);
-    Checker.Record.IsComplete &= Tested.Problems.empty();
-    if (Proves && (Options.StopsWhenStalled || !Tested.Executions) &&
+    // The second that a campaign leaves over is too short for the provers.
+    if (Proves && (secondsLeft({End}) > 2 || !Tested.Executions) &&
         ((!isOver(End) && !Checker.prove(Units, All, End, Candidates)) ||
          !Checker.runPortfolio(All, End)))
       return false;
-    reportCoverage(Checker);
+    reportCoverage();
     return true;
   }
 
   /// Fuzzes until \p Deadline. Returns false after an error.
-  bool fuzz(Clock::time_point Deadline, Clock::time_point HardDeadline,
-            std::vector<Verdict> &Bugs) {
+  bool fuzz(Clock::time_point Deadline, Clock::time_point HardDeadline) {
     L.Harness.removeSteps([&](const api::Step &S) {
       return isUnnecessary(S) ? "it needs no test" : "";
     });
@@ -180,7 +118,7 @@ public:
     Options.IsRequested = [&](StringRef Name) { return isRequested(Name); };
     Options.IsWanted = [&](const LibraryBug &Bug) { return isWanted(Bug); };
     if (!L.Harness.Steps.empty()) {
-      Expected<CampaignResult> Outcome = runCampaign(Args, L, Options);
+      Expected<CampaignResult> Outcome = runCampaign(Request, L, Options);
       if (Outcome)
         Tested = std::move(*Outcome);
       else
@@ -188,7 +126,7 @@ public:
             "the library is not fuzzed: " +
             StringRef(toString(Outcome.takeError())).rtrim().str());
     }
-    return recordBugs(Bugs);
+    return recordBugs();
   }
 
 private:
@@ -211,7 +149,7 @@ private:
         return Reached.count(Each.Name);
       });
     // By default, proofs assume that allocations succeed.
-    return F->S == IsTrue && F->Assumes.empty() &&
+    return F->status() == IsTrue && F->assumptions().empty() &&
            (!L.Harness.FailsAllocations ||
             none_of(Reached.keys(), [](StringRef Name) {
               return api::mentions(Name, "*alloc *dup");
@@ -241,19 +179,20 @@ private:
   }
 
   /// Writes the reproducer of \p Bug, once, and stores its path in \p V.
-  bool writeReproducer(const LibraryBug &Bug, Verdict &V) {
+  bool writeReproducer(const LibraryBug &Bug, PropertyResult &V) {
     if (const auto It = Reproducers.find(Bug.Number); It != Reproducers.end()) {
-      V.Reproducer = It->second.first;
+      std::tie(V.Reproducer, V.Test) = It->second;
       return true;
     }
-    const std::string Dir = Args.get(WriteTestOption.Name, CacheDir).str();
-    if (sys::fs::create_directories(Dir) && !Args.has(WriteTestOption.Name))
+    const std::string Dir = Request.Output.Test.empty() ? CacheDir.str().str()
+                                                        : Request.Output.Test;
+    if (sys::fs::create_directories(Dir) && Request.Output.Test.empty())
       return true;
     const std::string Stem = formatv("{0}/{1}-{2}", Dir, Bug.Where.Function,
                                      sys::path::filename(Bug.Property));
     const unsigned Number = ++ReproducerCounts[Stem];
     V.Reproducer = Stem + (Number > 1 ? "-" + utostr(Number) : "") + ".c";
-    std::string Command = shellWord(clangPath(Args.get(ClangOption.Name)));
+    std::string Command = shellWord(clangPath(Request.Clang));
     if (Bug.Trigger.Kind == "automaton") {
       Command = shellWord(DriverPath + "-cc");
       for (const std::string &Option : Options.Automata)
@@ -270,56 +209,67 @@ private:
     Command += Bug.Trigger.Kind == "arithmetic" ? "all" : "bounds";
     for (const std::string &Word : Words)
       Command += " " + shellWord(Word);
-    const std::string Text =
-        formatv("// {0}:{1}: {2}\n// Run: {3} && ./a.out\n{4}", Bug.Where.File,
-                Bug.Where.Line, V.Alarm.Events[0].Operation, Command,
-                Bug.Trigger.Source);
-    Reproducers[Bug.Number] = {V.Reproducer, Text};
-    return writeFile(V.Reproducer, Text);
+    V.Test = formatv("// {0}:{1}: {2}\n// Run: {3} && ./a.out\n{4}",
+                     Bug.Where.File, Bug.Where.Line,
+                     V.Alarm.Events[0].Operation, Command, Bug.Trigger.Source);
+    Reproducers[Bug.Number] = {V.Reproducer, V.Test};
+    return writeFile(V.Reproducer, V.Test);
+  }
+
+  /// Returns true if \p R is the prover's report of \p Bug.
+  static bool isDuplicate(const PropertyResult &R, const LibraryBug &Bug) {
+    if (R.S != IsFalse || !R.Alarm.Stacks.empty() || R.Alarm.Events.empty())
+      return false;
+    const Counterexample::Event &E = R.Alarm.Events.back();
+    const auto IsSame = [&](const SourceLine &At) {
+      return At.Line == Bug.Where.Line &&
+             sys::fs::equivalent(At.File, Bug.Where.File);
+    };
+    return IsSame(E.Where) || any_of(make_first_range(E.Notes), IsSame);
   }
 
   /// Updates the results of the functions on the stack of \p Bug.
-  void blame(const LibraryBug &Bug, StringRef Message) {
-    const std::string Place =
-        formatv("{0}:{1}:", Bug.Where.File, Bug.Where.Line);
+  void blame(const LibraryBug &Bug) {
+    const std::string Culprit = Bug.Where.Function + "()";
     bool IsInnermost = true, IsInWrapper = find(Bug.Where.Function);
     for (const SourceLine &Frame : Bug.Stacks[0].Frames) {
       CheckedFunction *F = find(Frame.Function);
       IsInWrapper &= Frame.Function != Bug.Where.Function;
       if (!F || IsInWrapper)
         continue;
-      // A proof may not cover this property or a failing allocation, and the
-      // prover may have found the same bug.
-      if (F->S != IsFalse ||
-          (!F->Reports.empty() && StringRef(F->Description).contains(Place))) {
-        F->S = IsInnermost ? IsFalse : IsUnknown;
-        F->Description =
-            IsInnermost ? Place + " " + Message.str()
-                        : "it reaches the bug in " + Bug.Where.Function + "()";
-        F->Reports.clear();
-        F->Violations.clear();
-        F->NextStep = "fix the bug in " + Bug.Where.Function + "()";
+      if (!Bug.isCertain())
+        return F->Warnings.push_back(resultOf(Bug));
+      for (PropertyResult &R : F->Properties)
+        if (isDuplicate(R, Bug))
+          R.S = IsUnknown;
+      // A proof may not cover this property, or a failing allocation.
+      if (std::exchange(IsInnermost, false)) {
+        F->addViolation(resultOf(Bug));
+        F->setUnknown(UnknownReason::OtherViolation,
+                      "another property is violated");
+      } else {
+        F->setUnknown(UnknownReason::OtherViolation,
+                      "it reaches the bug in " + Culprit,
+                      "fix the bug in " + Culprit);
       }
-      if (const auto File = Reproducers.find(Bug.Number); IsInnermost)
-        F->Violations.push_back(
-            violationAt(Bug.Where.File, Bug.Where.Line, 0, Message,
-                        File == Reproducers.end() ? Bug.Trigger.Source
-                                                  : File->second.second));
-      IsInnermost = false;
     }
   }
 
-  Verdict verdictOf(const LibraryBug &Bug) {
-    Verdict V;
+  PropertyResult resultOf(const LibraryBug &Bug) {
+    PropertyResult V;
     V.Engine = "libfuzzer";
     V.S = IsFalse;
     V.Property = Bug.Property;
     V.Confirmed = Bug.isCertain();
+    V.Notes = {"found by libfuzzer, confirmed by running it",
+               "calls: " + join(Bug.Trigger.Calls, "; ")};
+    V.Test = Bug.Trigger.Source;
     V.Alarm.Stacks = Bug.Stacks;
     V.Alarm.Calls = Bug.Trigger.Calls;
     Counterexample::Event &Fault = V.Alarm.Events.emplace_back();
     Fault.K = Counterexample::Event::Kind::Violation;
     Fault.Where = Bug.Where;
+    Fault.IsExplained = true;
     Fault.Automaton = Bug.Property;
     Fault.Operation =
         Bug.Message +
@@ -330,11 +280,9 @@ private:
     return V;
   }
 
-  bool recordBugs(std::vector<Verdict> &Bugs) {
+  bool recordBugs() {
     for (const LibraryBug &Bug : Tested.Bugs) {
-      Bugs.push_back(verdictOf(Bug));
-      if (Bug.isCertain())
-        blame(Bug, Bugs.back().Alarm.Events[0].Operation);
+      blame(Bug);
       // The portfolio's harness passes fewer arguments, such as no empty
       // buffer, and so might prove a function that has just failed.
       for (const CallStack &Stack : Bug.Stacks)
@@ -349,7 +297,7 @@ private:
     return !HasWriteError;
   }
 
-  void reportCoverage(FunctionChecker &Checker) {
+  void reportCoverage() {
     LineCounts Lines;
     for (CheckedFunction &F : All) {
       const LineCounts Own = Tested.Coverage.lookup(F.Name);
@@ -358,18 +306,16 @@ private:
         F.CoveredPercent =
             Own.Covered ? std::max(1u, 100 * Own.Covered / Own.Total) : 0;
       if (const auto It = L.Harness.Skipped.find(F.Name);
-          It != L.Harness.Skipped.end() && F.S == IsUnknown && !Own.Covered)
-        F.Description += (F.Description.empty() ? "" : "; ") +
-                         ("not called because " + It->second);
+          It != L.Harness.Skipped.end() && !Own.Covered)
+        F.NotCalled = It->second;
     }
     if (Tested.Executions)
-      Checker.print(
-          formatv("fuzzed for {0:f1} s: {1} executions, {2} of {3} lines\n",
-                  Tested.Seconds, Tested.Executions, Lines.Covered, Lines.Total)
-              .str());
+      outs() << formatv(
+          "fuzzed for {0:f1} s: {1} executions, {2} of {3} lines\n",
+          Tested.Seconds, Tested.Executions, Lines.Covered, Lines.Total);
   }
 
-  const Arguments &Args;
+  const CheckRequest &Request;
   const MutableArrayRef<CheckedFunction> All;
   CampaignResult Tested;
   Library L;
@@ -385,63 +331,45 @@ private:
 
 } // namespace
 
-bool fuzzesLibraries(const Arguments &Args) {
-  return !allowsAnyPrecondition(Args) && !Args.has(EngineCommandOption.Name) &&
-         api::matches(Args.get(EngineOption.Name, "auto"), "auto libfuzzer");
+bool fuzzesLibraries(const CheckRequest &Request) {
+  return !Request.AllowsAnyPrecondition &&
+         (Request.usesOnly("auto") || Request.usesOnly("libfuzzer"));
 }
 
-bool checkLibrary(const Arguments &Args, const std::deque<ListedUnit> &Units,
+bool checkLibrary(const CheckRequest &Request,
+                  const std::deque<ListedUnit> &Units,
                   MutableArrayRef<CheckedFunction> All,
                   FunctionChecker &Checker, Clock::time_point Start) {
-  std::optional<Library> L = libraryOf(Args, Units, Checker.deadline());
+  std::optional<Library> L = libraryOf(Request, Units, Checker.deadline());
   if (!L)
     return false;
-  LibraryChecker Whole(Args, All, std::move(*L));
+  LibraryChecker Whole(Request, All, std::move(*L));
   return Whole.parseOptions() &&
          (All.empty() || Whole.run(Units, Checker, Start));
 }
 
-bool fuzzFunction(Arguments Args, const std::deque<ListedUnit> &Units,
-                  FunctionAnswer &Answer, Clock::time_point Deadline,
+bool fuzzFunction(CheckRequest Request, const std::deque<ListedUnit> &Units,
+                  CheckedFunction &Answer, Clock::time_point Deadline,
                   Clock::time_point HardDeadline) {
-  // For one function, this option names a file that reportAnswer() writes.
-  erase_if(Args.Options, [](const auto &Option) {
-    return Option.first == WriteTestOption.Name;
-  });
-  std::vector<CheckedFunction> One = functionsOf(Units);
-  erase_if(One,
-           [&](const CheckedFunction &F) { return F.Name != Answer.Name; });
-  std::optional<Library> L = libraryOf(Args, Units, HardDeadline);
+  // For one function, this is no directory but a file, which the caller writes.
+  Request.Output.Test.clear();
+  std::optional<Library> L = libraryOf(Request, Units, HardDeadline);
   if (!L)
     return false;
-  LibraryChecker Search(Args, One, std::move(*L));
-  std::vector<Verdict> Bugs;
-  if (!Search.parseOptions() || !Search.fuzz(Deadline, HardDeadline, Bugs))
-    return false;
-  for (const Verdict &Bug : Bugs)
-    for (QueryResult &Each : Answer.Properties) {
-      if (!Bug.Confirmed || Each.V.S == IsFalse ||
-          (Each.V.Property != Bug.Property && Answer.Properties.size() > 1))
-        continue;
-      Answer.S = IsFalse;
-      Each.V = Bug;
-      Each.V.Alarm.Events[0].IsExplained = true;
-      Each.V.Notes = {"found by libfuzzer, confirmed by running it",
-                      "calls: " + join(Bug.Alarm.Calls, "; ")};
-    }
-  return true;
+  LibraryChecker Search(Request, Answer, std::move(*L));
+  return Search.parseOptions() && Search.fuzz(Deadline, HardDeadline);
 }
 
-std::optional<Library> libraryOf(const Arguments &Args,
+std::optional<Library> libraryOf(const CheckRequest &Request,
                                  const std::deque<ListedUnit> &Units,
                                  Clock::time_point Deadline) {
   std::vector<LibraryUnit> Sources;
   for (const ListedUnit &U : Units)
     if (!addProjectOptions(
-            U.Args,
-            Sources.emplace_back(LibraryUnit{U.Args, {}}).ProjectOptions))
+            U.Source,
+            Sources.emplace_back(LibraryUnit{U.Source, {}}).ProjectOptions))
       return std::nullopt;
-  return loadLibrary(Args, std::move(Sources), Deadline);
+  return loadLibrary(Request, std::move(Sources), Deadline);
 }
 
 } // namespace transver

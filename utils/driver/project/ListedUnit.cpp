@@ -21,35 +21,56 @@ const json::Object *ListedUnit::function(StringRef Name) const {
   return nullptr;
 }
 
-bool argumentsOfUnits(const Arguments &Args, ArrayRef<std::string> Files,
-                      std::vector<Arguments> &Each) {
+std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units) {
+  std::vector<CheckedFunction> All;
+  std::set<std::tuple<std::string, unsigned, std::string>> Seen;
+  for (const ListedUnit &U : Units)
+    for (const json::Object *O : objectsOf(U.List, "functions")) {
+      CheckedFunction F;
+      F.Name = textOf(*O, "name");
+      F.File = textOf(*O, "file");
+      F.Key = textOf(*O, "key");
+      F.Line = numberOf(*O, "line");
+      F.Unit = &U;
+      F.Listed = O;
+      for (const json::Object *At : objectsOf(*O, "reaches"))
+        F.Reaches.push_back({textOf(*At, "file"),
+                             {numberOf(*At, "first"), numberOf(*At, "last")}});
+      if (Seen.insert({F.File, F.Line, F.Name}).second)
+        All.push_back(std::move(F));
+    }
+  return All;
+}
+
+bool argumentsOfUnits(const Compilation &Source, ArrayRef<std::string> Files,
+                      std::vector<Compilation> &Each) {
   for (const std::string &File : Files) {
-    if (any_of(Each, [&](const Arguments &A) { return A.Files[0] == File; }))
+    if (any_of(Each, [&](const Compilation &A) { return A.Files[0] == File; }))
       continue;
     if (File == "-")
       return bad("checking functions reads each file several times, so it "
                  "cannot be standard input");
-    Arguments &Own = Each.emplace_back(forOneFile(Args, File));
+    Compilation &Own = Each.emplace_back(forOneFile(Source, File));
     if (!useCompileCommands(Own) || !checkInputFiles(Own))
       return false;
   }
   return true;
 }
 
-bool listUnits(const Arguments &Args, ArrayRef<std::string> Files,
+bool listUnits(const Compilation &Source, ArrayRef<std::string> Files,
                unsigned Jobs, std::deque<ListedUnit> &Units) {
-  std::vector<Arguments> Each;
-  return argumentsOfUnits(Args, Files, Each) &&
+  std::vector<Compilation> Each;
+  return argumentsOfUnits(Source, Files, Each) &&
          listUnits(Each, Jobs, /*Complains=*/true, Units) && !Units.empty();
 }
 
-bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
+bool listUnits(ArrayRef<Compilation> Each, unsigned Jobs, bool Complains,
                std::deque<ListedUnit> &Units, Clock::time_point Deadline) {
   TemporaryDirectory Dir;
   if (!Dir.createOrReport())
     return false;
   std::vector<std::vector<std::string>> PluginArgs;
-  for (const Arguments &Own : Each) {
+  for (const Compilation &Own : Each) {
     if (targetOfFlags(Own.ClangFlags) != targetOfFlags(Each[0].ClangFlags))
       return bad("'" + Each[0].Files[0] + "' and '" + Own.Files[0] +
                  "' are compiled for different targets; name the files of one "
@@ -62,7 +83,7 @@ bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
       return false;
   }
   inParallel(Units.size(), Jobs, [&](size_t I) {
-    const Arguments &Own = Units[I].Args;
+    const Compilation &Own = Units[I].Source;
     const std::string List = Dir.file(std::to_string(I));
     const Activity Parsing(Own.Files[0], "clang");
     if (runOnInputUntil(Own, PluginArgs[I], {"-fsyntax-only", "-w"},
@@ -78,15 +99,15 @@ bool listUnits(ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
 std::vector<std::string> filesOfProgram(const ListedUnit &First,
                                         ArrayRef<const ListedUnit *> Others,
                                         StringRef Dir) {
-  std::vector<std::string> Files = {First.Args.Files[0]};
+  std::vector<std::string> Files = {First.Source.Files[0]};
   for (const ListedUnit *U : Others) {
-    Files.push_back(U->Args.Files[0]);
-    if (U->Args.ClangFlags == First.Args.ClangFlags)
+    Files.push_back(U->Source.Files[0]);
+    if (U->Source.ClangFlags == First.Source.ClangFlags)
       continue;
     Files.back() = (Dir + "/unit-" + Twine(Files.size()) + ".i").str();
-    if (semanticFlags(U->Args.ClangFlags) !=
-            semanticFlags(First.Args.ClangFlags) ||
-        runOnInput(U->Args, {}, {"-w", "-E", "-o", Files.back()}))
+    if (semanticFlags(U->Source.ClangFlags) !=
+            semanticFlags(First.Source.ClangFlags) ||
+        runOnInput(U->Source, {}, {"-w", "-E", "-o", Files.back()}))
       return {};
   }
   return Files;

@@ -7,9 +7,8 @@
 #include "driver/project/CandidateViolations.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/report/HtmlReport.h"
-#include "driver/report/PrintVerdict.h"
 #include "driver/report/RegressionTest.h"
-#include "driver/report/Summary.h"
+#include "driver/report/Text.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Defaults.h"
 #include "driver/support/Files.h"
@@ -38,13 +37,15 @@ struct Described {
   std::vector<std::string> Checks, Sanitizers;
 };
 
-/// Returns the properties that \p Args requests. Returns an empty list if the
+/// Returns the properties that \p Request requests. Returns an empty list if the
 /// `preconditions` engine does not support all of them.
-std::vector<Described> describedProperties(const Arguments &Args) {
+std::vector<Described> describedProperties(const CheckRequest &Request) {
   std::vector<std::string> Names;
-  for (const auto &[Option, Value] : Args.Options)
-    if (Option == "--property")
-      Names.push_back(Value);
+  for (const auto &[Name, IsAutomaton] : Request.Properties) {
+    if (IsAutomaton)
+      return {};
+    Names.push_back(Name);
+  }
   if (Names.empty())
     for (const DefaultProperty &P : defaultProperties(/*ForFunction=*/true))
       Names.push_back(P.Name);
@@ -107,12 +108,11 @@ void addIgnored(const json::Object &F, size_t Unit,
 
 /// Compiles \p File to the bitcode that the engine reads. Diagnostics go to a
 /// `.log` file next to \p Output.
-bool compileToBitcode(const Arguments &Unit, StringRef File,
+bool compileToBitcode(const Compilation &Unit, StringRef File,
                       ArrayRef<std::string> Flags, const std::string &Output,
                       Clock::time_point Deadline) {
   std::vector<std::string> Command(1);
-  if (isOver(Deadline) ||
-      !findClang(clangPath(Unit.get("--clang")), Command[0]))
+  if (isOver(Deadline) || !findClang(clangPath(Unit.Clang), Command[0]))
     return false;
   append_range(Command, lenientFlags(Flags));
   // __NO_CTYPE: the engine models the ctype functions, not glibc's tables.
@@ -133,7 +133,7 @@ bool compileToBitcode(const Arguments &Unit, StringRef File,
 /// generation for unused and inline functions.
 bool compileUnit(const ListedUnit &U, const std::string &Output,
                  Clock::time_point Deadline) {
-  const std::string &File = U.Args.Files[0];
+  const std::string &File = U.Source.Files[0];
   auto Own = MemoryBuffer::getFile(File);
   StringRef Code = Own ? (*Own)->getBuffer() : "";
   Code.consume_front("\xEF\xBB\xBF");
@@ -150,11 +150,11 @@ bool compileUnit(const ListedUnit &U, const std::string &Output,
         textOf(*F, "name"));
   const StringRef Dir = sys::path::parent_path(File);
   std::vector<std::string> Flags = {"-iquote", Dir.empty() ? "." : Dir.str()};
-  append_range(Flags, U.Args.ClangFlags);
+  append_range(Flags, U.Source.ClangFlags);
   // Keep the temporary path out of the bitcode, so that it can be cached.
   Flags.push_back("-ffile-prefix-map=" + Output + "=unit");
   return !writeWholeFile(Output + ".c", OS.str()) &&
-         compileToBitcode(U.Args, Output + ".c", Flags, Output, Deadline);
+         compileToBitcode(U.Source, Output + ".c", Flags, Output, Deadline);
 }
 
 /// Returns the path of a file in share/transver.
@@ -179,16 +179,21 @@ std::string placeText(const json::Object &At) {
                                  : "");
 }
 
-/// Formats the message of the engine's \p Finding. If \p HasPlace, the message
-/// starts with the location in the checked function, even if the fault is in a
-/// callee.
-std::string findingText(const json::Object &Finding, bool HasPlace = true) {
+SourceLine lineAt(const json::Object &At) {
+  return {textOf(At, "file"), textOf(At, "function"), numberOf(At, "line")};
+}
+
+/// Returns the message of the engine's \p Finding. Its location is in the
+/// checked function, even if the fault is in a callee.
+Remark describeFinding(const json::Object &Finding) {
   const std::vector<const json::Object *> At = objectsOf(Finding, "at");
-  return (At.empty() || !HasPlace ? "" : placeText(*At[0]) + ": ") +
-         (At.size() > 1 ? "in " + textOf(*At.back(), "function") + "(), " +
-                              placeText(*At.back()) + ": "
-                        : "") +
-         textOf(Finding, "what");
+  const std::string Text =
+      (At.size() > 1 ? "in " + textOf(*At.back(), "function") + "(), " +
+                           placeText(*At.back()) + ": "
+                     : "") +
+      textOf(Finding, "what");
+  return At.empty() ? Text
+                    : Remark(lineAt(*At[0]), numberOf(*At[0], "column"), Text);
 }
 
 /// Formats the call path of a finding, omitting the first \p From locations.
@@ -198,10 +203,6 @@ std::string callPathText(const json::Object &Finding, size_t From) {
   for (const json::Object *Each : drop_begin(At, From))
     Text += placeText(*Each) + " ";
   return Text;
-}
-
-SourceLine lineAt(const json::Object &At) {
-  return {textOf(At, "file"), textOf(At, "function"), numberOf(At, "line")};
 }
 
 /// Returns the counterexample of a confirmed candidate violation.
@@ -221,7 +222,7 @@ Counterexample stepsOfSuspect(const json::Object &Suspect,
   Last.K = Counterexample::Event::Kind::Violation;
   Last.Where = lineAt(*At[0]);
   Last.Column = numberOf(*At[0], "column");
-  Last.Operation = findingText(Suspect, /*HasPlace=*/false);
+  Last.Operation = describeFinding(Suspect).Text;
   Last.Automaton = Property;
   Last.IsExplained = true;
   for (size_t I = 1; I < At.size(); ++I)
@@ -258,82 +259,91 @@ const json::Object *selectCandidateBug(const json::Object &Answer) {
   return nullptr;
 }
 
-/// Fills in \p A from the engine's JSON result \p Answer. \p Confirmed is the
-/// candidate violation that a test has confirmed, or null.
-void readEngineAnswer(const Arguments &Args, const json::Object &Answer,
-                      const json::Object *Confirmed,
-                      ArrayRef<Described> Requested, FunctionAnswer &A) {
-  const auto IsProved = Answer.getBoolean("proved");
-  const std::vector<std::string> Unknown = textsOf(Answer, "unknown");
+/// Returns the result that the engine's \p Answer gives for each property of \p
+/// F that is not violated.
+PropertyResult readCommonResult(const CheckRequest &Request,
+                                const json::Object &Answer, bool HasViolation,
+                                const CheckedFunction &F) {
+  const auto Holds = [&](StringRef Key) {
+    return Answer.getBoolean(Key) == true;
+  };
+  PropertyResult R;
+  R.Assumes = textsOf(Answer, "assumes");
+  const std::vector<std::string> Undefined = textsOf(Answer, "unknown");
+  if (!Undefined.empty())
+    R.Assumes.push_back(assumptionAbout(Undefined));
   const std::vector<const json::Object *> Open = objectsOf(Answer, "open");
-  A.Assumes = textsOf(Answer, "assumes");
-  if (const auto Breaks = Answer.getBoolean("breaksConvention"))
-    A.MayBreakConvention = *Breaks;
-  const auto GuessesCallee = Answer.getBoolean("guessesCallee");
-  const bool IsAssumed = !Unknown.empty() || (GuessesCallee && *GuessesCallee);
-  if (!Unknown.empty())
-    A.Assumes.push_back(assumptionAbout(Unknown));
-  A.S = Confirmed ? IsFalse : IsProved && *IsProved ? IsTrue : IsUnknown;
-  A.Description = Confirmed      ? findingText(*Confirmed)
-                  : Open.empty() ? ""
-                                 : findingText(*Open[0]);
-  if ((A.IsSkipped = Answer.empty() || Answer.get("skipped"))) {
-    A.Description = NotCheckedInTime;
-    A.MayBreakConvention = true;
-  }
-  if (const json::Array *Sites = Answer.getArray("sites"))
-    A.Sites = *Sites;
-  if (const json::Object *N = selectCandidateBug(Answer); N && A.S == IsTrue) {
-    A.S = IsUnknown;
-    A.IsCandidateBug = true;
-    A.Description =
-        describeCandidateBug(textOf(*N, "condition"), findingText(*N));
-  }
-  if (A.S == IsTrue && IsAssumed && Args.has(StrictOption.Name)) {
-    A.S = IsUnknown;
-    A.Description = "--strict does not accept a proof with this assumption: " +
-                    A.Assumes.back();
-  }
+  if (HasViolation)
+    R.setUnknown(UnknownReason::OtherViolation, "another property is violated");
+  else if (F.AwaitsProver)
+    R.setUnknown(UnknownReason::NotChecked, NotCheckedInTime);
+  else if (!Holds("proved"))
+    R.setUnknown(objectsOf(Answer, "suspects").empty()
+                     ? UnknownReason::Undecided
+                     : UnknownReason::Suspected,
+                 Open.empty() ? Remark() : describeFinding(*Open[0]));
+  else if (const json::Object *N = selectCandidateBug(Answer))
+    R.setUnknown(
+        UnknownReason::CandidateBug,
+        describeCandidateBug(textOf(*N, "condition"), describeFinding(*N)));
+  else if (Request.IsStrict && (!Undefined.empty() || Holds("guessesCallee")))
+    R.setUnknown(UnknownReason::Undecided,
+                 "--strict does not accept a proof with this assumption: " +
+                     R.Assumes.back());
+  else
+    R.S = IsTrue;
+
+  R.Engine = PreconditionEngine.str();
   if (const auto Seconds = Answer.getNumber("seconds"))
-    A.Seconds = *Seconds;
-  if (const json::Array *Lines = Answer.getArray("ignored"))
-    for (const json::Value &Line : *Lines)
-      A.Ignored.push_back(*Line.getAsInteger());
-  for (const json::Object *N : objectsOf(Answer, "preconditions"))
-    A.Preconditions.push_back(textOf(*N, "condition"));
-  for (const Described &D : Requested) {
-    Verdict V;
-    V.Property = D.Name;
-    V.Engine = PreconditionEngine.str();
-    V.Seconds = A.Seconds;
-    V.S = A.S == IsTrue ? IsTrue : IsUnknown;
-    if (V.S == IsTrue) {
-      V.Assumes = A.Assumes;
-      if (isBareMetal(targetOfFlags(A.Unit->Args.ClangFlags)))
-        V.Assumes.push_back(BareMetalAssumption);
-      V.Notes = V.Assumes;
-      V.Notes.push_back("proved by " + V.Engine + " in " + seconds(V.Seconds));
-      if (!A.Ignored.empty())
-        V.Notes.push_back(ignoredText(A.Ignored.size()));
-    } else if (Confirmed && propertyOf(*Confirmed, Requested) == &D) {
-      V.S = IsFalse;
-      V.Confirmed = true;
-      V.Notes = {"found by " + V.Engine + " in " + seconds(V.Seconds) +
+    R.Seconds = *Seconds;
+  if (R.S != IsTrue) {
+    R.Notes[0].Engine = R.Engine;
+    return R;
+  }
+  if (isBareMetal(targetOfFlags(F.Unit->Source.ClangFlags)))
+    R.Assumes.push_back(BareMetalAssumption);
+  append_range(R.Notes, R.Assumes);
+  R.Notes.push_back("proved by " + R.Engine + " in " + seconds(R.Seconds));
+  if (!F.Ignored.empty())
+    R.Notes.push_back(ignoredText(F.Ignored.size()));
+  return R;
+}
+
+/// Fills in \p F from the engine's JSON result \p Answer. \p Confirmed is the
+/// candidate violation that a test has confirmed, or null.
+void readEngineAnswer(const CheckRequest &Request, const json::Object &Answer,
+                      const json::Object *Confirmed,
+                      ArrayRef<Described> Requested, CheckedFunction &F) {
+  F.AwaitsProver = Answer.empty() || Answer.get("skipped");
+  F.MayBreakConvention =
+      F.AwaitsProver || Answer.getBoolean("breaksConvention") == true;
+  F.Sites.clear();
+  for (const json::Object *At : objectsOf(Answer, "sites"))
+    F.Sites.push_back({textOf(*At, "file"), numberOf(*At, "line"),
+                       numberOf(*At, "column"), ""});
+  F.Ignored.clear();
+  if (const json::Value *Lines = Answer.get("ignored"))
+    serialization::read(*Lines, F.Ignored);
+
+  F.Properties.assign(Requested.size(),
+                      readCommonResult(Request, Answer, Confirmed, F));
+  for (auto [D, R] : zip(Requested, F.Properties)) {
+    R.Property = D.Name;
+    if (Confirmed && propertyOf(*Confirmed, Requested) == &D) {
+      R.S = IsFalse;
+      R.Confirmed = true;
+      R.Notes = {"found by " + R.Engine + " in " + seconds(R.Seconds) +
                  ", confirmed by running it"};
-      V.Alarm = stepsOfSuspect(*Confirmed, *A.Unit->function(A.Name), D.Name);
-      A.Main = textOf(*Confirmed->getObject("example"), "main");
-    } else {
-      V.Notes = {V.Engine + ": " +
-                 (Confirmed ? "another property is violated" : A.Description)};
+      R.Alarm = stepsOfSuspect(*Confirmed, *F.Listed, D.Name);
+      F.Main = textOf(*Confirmed->getObject("example"), "main");
     }
     // A precondition that belongs to none of the requested properties is listed
     // under the first property.
     for (const json::Object *N : objectsOf(Answer, "preconditions"))
       if (const Described *For = propertyOf(*N, Requested);
           (For ? For : Requested.data()) == &D)
-        V.Preconditions.push_back(
-            {textOf(*N, "condition"), findingText(*N), D.Name});
-    A.Properties.push_back({{D.Name}, std::move(V)});
+        R.Preconditions.push_back(
+            {textOf(*N, "condition"), describeFinding(*N), D.Name});
   }
 }
 
@@ -350,9 +360,9 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
     if (I < Units.size())
       return void(IsCompiled[I] = compileUnit(Units[I], Output, Deadline));
     std::vector<std::string> Target = {"-std=gnu17"};
-    append_range(Target, toolchainFlags(Units[0].Args.ClangFlags));
+    append_range(Target, toolchainFlags(Units[0].Source.ClangFlags));
     IsCompiled[I] = compileToBitcode(
-        Units[0].Args, sharedFile("models/contracts/preconditions.c"), Target,
+        Units[0].Source, sharedFile("models/contracts/preconditions.c"), Target,
         Output, Deadline);
   });
   for (size_t I = 0; I < Files.size() && !isOver(Deadline); ++I) {
@@ -367,9 +377,9 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
       errs() << (Log ? (*Log)->getBuffer() : "");
       return false;
     }
-    std::vector<std::string> Flags = toolchainFlags(Units[0].Args.ClangFlags);
+    std::vector<std::string> Flags = toolchainFlags(Units[0].Source.ClangFlags);
     Flags.push_back("-xc");
-    if (!compileToBitcode(Units[0].Args, "/dev/null", Flags, Output,
+    if (!compileToBitcode(Units[0].Source, "/dev/null", Flags, Output,
                           Deadline) &&
         !isOver(Deadline))
       return bad("clang failed to generate LLVM IR for the engine '" +
@@ -382,11 +392,11 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
 /// violations.
 class AnswerReader {
 public:
-  AnswerReader(const Arguments &Args, const std::deque<ListedUnit> &Units,
-               MutableArrayRef<FunctionAnswer> Answers,
+  AnswerReader(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
+               MutableArrayRef<CheckedFunction> Answers,
                ArrayRef<Described> Requested, const ProverOptions &Options,
                const TemporaryDirectory &Dir)
-      : Args(Args), Units(Units), Answers(Answers), Requested(Requested),
+      : Request(Request), Units(Units), Answers(Answers), Requested(Requested),
         Options(Options), Dir(Dir), Runs(Dir.path(), Options),
         States(Answers.size()) {}
 
@@ -471,11 +481,11 @@ private:
       S.IsConcluded = true;
       if (!Own && !S.Confirmed.empty())
         S.Output["open"] = json::Array{json::Object(S.Confirmed[0])};
-      readEngineAnswer(Args, S.Output, Own, Requested, Answers[I]);
+      readEngineAnswer(Request, S.Output, Own, Requested, Answers[I]);
       // The deadline may have cut the proof or the tests short.
-      Answers[I].IsSkipped |= Answers[I].S == IsUnknown &&
-                              isOver(Options.Deadline) &&
-                              (!S.IsFinal || S.Tested);
+      Answers[I].AwaitsProver |= Answers[I].status() == IsUnknown &&
+                                 isOver(Options.Deadline) &&
+                                 (!S.IsFinal || S.Tested);
       if (Own)
         Options.OnViolation(I);
     }
@@ -483,9 +493,9 @@ private:
         count_if(States, [](const State &S) { return S.IsFinal; }));
   }
 
-  const Arguments &Args;
+  const CheckRequest &Request;
   const std::deque<ListedUnit> &Units;
-  const MutableArrayRef<FunctionAnswer> Answers;
+  const MutableArrayRef<CheckedFunction> Answers;
   const ArrayRef<Described> Requested;
   const ProverOptions &Options;
   const TemporaryDirectory &Dir;
@@ -497,62 +507,32 @@ private:
 
 } // namespace
 
-bool canUsePreconditionEngine(const Arguments &Args) {
-  const StringRef Known[] = {"--property",
-                             "--engine",
-                             "--timelimit",
-                             "--memlimit",
-                             "-j",
-                             "-p",
-                             "--entry",
-                             "--functions",
-                             "--changed-since",
-                             "--strict",
-                             "--malloc",
-                             "--json",
-                             "--sarif",
-                             "--junit",
-                             "--write-test",
-                             "--report",
-                             "--clang",
-                             "--staged",
-                             "--write-work",
-                             "--max-runs",
-                             "--max-unwind",
-                             "--max-refinements",
-                             "--seed",
-                             "--cross-check",
-                             "--preconditions",
-                             "--budget",
-                             "--corpus",
-                             "--slurm"};
-  return all_of(Args.Options,
-                [&](auto &O) { return is_contained(Known, O.first); }) &&
-         Args.PluginArgs.empty() && !is_contained(Args.Files, "-") &&
-         any_of(llvm::split(Args.get("--engine", "auto"), ','),
-                [](StringRef Name) {
-                  return Name == "auto" || Name == PreconditionEngine;
-                }) &&
-         !describedProperties(Args).empty();
+bool canUsePreconditionEngine(const CheckRequest &Request) {
+  return Request.PluginArgs.empty() && Request.Models.empty() &&
+         !Request.InputSize && Request.Hints.empty() &&
+         Request.EngineCommands.empty() && Request.Output.Witnesses.empty() &&
+         !is_contained(Request.Files, "-") &&
+         (Request.Engines.empty() || is_contained(Request.Engines, "auto") ||
+          is_contained(Request.Engines, PreconditionEngine)) &&
+         !describedProperties(Request).empty();
 }
 
-bool runPreconditionEngine(const Arguments &Args,
+bool runPreconditionEngine(const CheckRequest &Request,
                            const std::deque<ListedUnit> &Units,
-                           MutableArrayRef<FunctionAnswer> Answers,
+                           MutableArrayRef<CheckedFunction> Answers,
                            ProverOptions Options) {
   const Clock::time_point Begin = Clock::now();
   TemporaryDirectory Dir;
-  RequestedLimits Limit;
+  const RequestedLimits Limit = Request.limits();
   json::Array Files, Checks, Ignored, Unseen, Functions;
   if (!Dir.createOrReport())
     return false;
-  if (!readLimits(Args, Limit) ||
-      !compileAll(Units, Options.Jobs, Dir, Files, Options.HardDeadline))
+  if (!compileAll(Units, Options.Jobs, Dir, Files, Options.HardDeadline))
     return false;
   // Otherwise compiling could use up a small share of the budget in every run.
   Options.Deadline +=
       std::min(Clock::now() - Begin, Options.HardDeadline - Options.Deadline);
-  const std::vector<Described> Requested = describedProperties(Args);
+  const std::vector<Described> Requested = describedProperties(Request);
   for (const Described &D : Requested)
     append_range(Checks, D.Checks);
   DenseMap<const ListedUnit *, int64_t> Numbers;
@@ -568,40 +548,40 @@ bool runPreconditionEngine(const Arguments &Args,
     }
     Numbers.insert({&U, Numbers.size()});
   }
-  AnswerReader Reader(Args, Units, Answers, Requested, Options, Dir);
-  for (const FunctionAnswer &A : Answers) {
+  AnswerReader Reader(Request, Units, Answers, Requested, Options, Dir);
+  for (const CheckedFunction &A : Answers) {
     json::Object Entry{{"unit", Numbers[A.Unit]},
                        {"name", A.Name},
                        {"answer", Reader.fileOf(Functions.size())}};
     if (const json::Value *Conventions =
             A.Unit->function(A.Name)->get("conventions");
-        Conventions && !allowsAnyPrecondition(Args))
+        Conventions && !Request.AllowsAnyPrecondition)
       Entry["conventions"] = *Conventions;
     Functions.push_back(std::move(Entry));
   }
   const std::string Engine = besideDriver("transver-precond"),
                     Log = Dir.file("log");
-  json::Object Request{{"checks", std::move(Checks)},
-                       {"ignored", std::move(Ignored)},
-                       {"unseen", std::move(Unseen)},
-                       {"mallocMayFail", int(Limit.MallocMayFail)},
-                       {"memory", int64_t(Limit.Memory)}};
-  Request["salt"] = formatv("{0}", json::Value(json::Object(Request))).str();
-  Request["milliseconds"] = int64_t(1000 * Options.Seconds);
-  Request["driver"] = utf8(DriverPath);
-  Request["units"] = std::move(Files);
-  Request["library"] = namesOfLibrary();
-  Request["functions"] = std::move(Functions);
-  Request["jobs"] = Options.Jobs;
-  Request["usesCache"] = int(Options.UsesCache);
+  json::Object Query{{"checks", std::move(Checks)},
+                     {"ignored", std::move(Ignored)},
+                     {"unseen", std::move(Unseen)},
+                     {"mallocMayFail", int(Limit.MallocMayFail)},
+                     {"memory", int64_t(Limit.Memory)}};
+  Query["salt"] = formatv("{0}", json::Value(json::Object(Query))).str();
+  Query["milliseconds"] = int64_t(1000 * Options.Seconds);
+  Query["driver"] = utf8(DriverPath);
+  Query["units"] = std::move(Files);
+  Query["library"] = namesOfLibrary();
+  Query["functions"] = std::move(Functions);
+  Query["jobs"] = Options.Jobs;
+  Query["usesCache"] = int(Options.UsesCache);
   // Leave some of the time for confirming candidate violations.
   if (Options.Deadline != NoDeadline)
-    Request["totalMilliseconds"] =
+    Query["totalMilliseconds"] =
         int64_t(0.85 * std::chrono::duration<double, std::milli>(
                            Options.Deadline - Clock::now())
                            .count());
   if (!writeFile(Dir.file("request"),
-                 formatv("{0}", json::Value(std::move(Request))).str()))
+                 formatv("{0}", json::Value(std::move(Query))).str()))
     return false;
   if (!isOver(Options.HardDeadline)) {
     std::future<ProcessStatus> Running = std::async(std::launch::async, [&] {
@@ -625,64 +605,20 @@ bool runPreconditionEngine(const Arguments &Args,
   return true;
 }
 
-/// Writes the HTML report for \p V, which has no execution trace.
-static bool writePageOf(const Arguments &Args, Verdict &V) {
-  Arguments One = Args;
-  One.Options.emplace_back("--property", V.Property);
-  One.Options.emplace_back("--skip", "remark");
-  One.ClangFlags.push_back("-w");
+std::string renderPage(CheckRequest Request, const CheckedFunction &F,
+                       const PropertyResult &R) {
+  Request.source() = F.Unit->Source;
+  Request.ClangFlags.push_back("-w");
+  Request.Entry = F.Name;
+  Request.Properties = {{R.Property}};
+  Request.setPluginArg("skip", "remark");
   InstrumentedProgram P;
   TemporaryDirectory Dir;
   std::vector<std::string> Names;
-  return !Dir.create() && buildPluginOptions(One, P.PluginArgs, Names) &&
-         !prepare(ProgramOptions(One), false, Dir, P) &&
-         writeReport(One, P, Dir, V);
-}
-
-bool reportAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints) {
-  std::vector<QueryResult> All = A.Properties;
-  const bool IsOne = Args.has("--property");
-  std::string Page;
-  if (Args.has("--report") &&
-      !readReportOption(Args.get("--report"),
-                        (sys::path::stem(Args.Files[0]) +
-                         (IsOne ? "." + All[0].V.Property : ""))
-                            .str(),
-                        Page))
-    return false;
-  const auto Found =
-      find_if(All, [](const QueryResult &Each) { return Each.V.S == IsFalse; });
-  const size_t Worst = Found == All.end() ? 0 : Found - All.begin();
-  Verdict &V = All[Worst].V;
-  if (!Page.empty() && (IsOne || V.S == IsFalse)) {
-    V.ReportFile = IsOne ? Page : fileOfProperty(Page, V.Property, "html");
-    if (!writePageOf(Args, V))
-      return false;
-  }
-  if (Prints && !IsOne &&
-      (printDefaultVerdicts(Args, All) == IsError ||
-       !writeOverview(Args, All, Page)))
-    return false;
-  if (Prints && IsOne) {
-    Verdict Whole = V;
-    for (const QueryResult &Each : All)
-      if (&Each.V != &V)
-        append_range(Whole.Preconditions, Each.V.Preconditions);
-    if (!printResult(Args, Whole))
-      return false;
-    if (!Page.empty() && Page != "-")
-      outs() << "  report: " << Page << '\n';
-  }
-  if (const StringRef Test = Args.get(WriteTestOption.Name);
-      !Test.empty() && V.S == IsFalse) {
-    const std::string Path =
-        IsOne ? Test.str() : fileOfProperty(Test, V.Property, "c");
-    if (!writeFile(Path, A.Main.empty() ? readRegularFile(V.Reproducer)
-                                        : testOf(A, Path)))
-      return false;
-    outs() << "  test: " << Path << '\n';
-  }
-  return writeResults(Args, All);
+  if (Dir.create() || !buildPluginOptions(Request, P.PluginArgs, Names) ||
+      prepare(ProgramOptions(Request), false, Dir, P))
+    return "";
+  return renderPage(Request, P, Dir, R);
 }
 
 } // namespace transver

@@ -30,7 +30,9 @@
 #ifndef TRANSVER_DRIVER_PROJECT_MODULAR_H
 #define TRANSVER_DRIVER_PROJECT_MODULAR_H
 
-#include "driver/report/Results.h"
+#include "driver/portfolio/Verdict.h"
+#include "driver/project/Changed.h"
+#include "driver/report/Reports.h"
 #include "driver/support/Process.h"
 #include <deque>
 
@@ -41,13 +43,9 @@ inline constexpr llvm::StringLiteral PreconditionEngine = "preconditions";
 /// A deadline that is never reached.
 inline constexpr Clock::time_point NoDeadline = Clock::time_point::max();
 
-/// The description of a function that the deadline has left unchecked.
-inline constexpr const char *NotCheckedInTime =
-    "not checked: the time limit was reached";
-
 /// A translation unit and its function index (plugin/harness/FunctionIndex.h).
 struct ListedUnit {
-  Arguments Args;
+  Compilation Source;
   llvm::json::Object List = {};
   /// Returns the index entry of the function \p Name, or null.
   const llvm::json::Object *function(llvm::StringRef Name) const;
@@ -55,53 +53,56 @@ struct ListedUnit {
 
 /// Appends to \p Each the arguments for each of \p Files, with its flags from
 /// the build. Returns false after reporting an error.
-bool argumentsOfUnits(const Arguments &Args, llvm::ArrayRef<std::string> Files,
-                      std::vector<Arguments> &Each);
+bool argumentsOfUnits(const Compilation &Source,
+                      llvm::ArrayRef<std::string> Files,
+                      std::vector<Compilation> &Each);
 
 /// Indexes \p Files with their flags from the build, \p Jobs at a time. Files
 /// that do not compile are skipped. Returns false after reporting an error, or
 /// if no file compiles.
-bool listUnits(const Arguments &Args, llvm::ArrayRef<std::string> Files,
+bool listUnits(const Compilation &Source, llvm::ArrayRef<std::string> Files,
                unsigned Jobs, std::deque<ListedUnit> &Units);
 
 /// Lists the functions of several translation units and appends the units to \p
 /// Units. \p Each holds the file and compiler flags of each unit. Compiler
 /// errors are shown only if \p Complains is true. Once \p Deadline has passed, units may be missing.
-bool listUnits(llvm::ArrayRef<Arguments> Each, unsigned Jobs, bool Complains,
+bool listUnits(llvm::ArrayRef<Compilation> Each, unsigned Jobs, bool Complains,
                std::deque<ListedUnit> &Units,
                Clock::time_point Deadline = NoDeadline);
 
-/// The result of the `preconditions` engine for one function, after its
-/// candidate violations have been tested.
-struct FunctionAnswer {
-  const ListedUnit *Unit = nullptr;
-  std::string Name;
-
-  Status S = IsUnknown;
-  std::string
-      Description; ///< The violation or unproved check, with its location.
-  /// One verdict per property, each with its own preconditions.
-  std::vector<QueryResult> Properties = {};
-  std::vector<std::string> Preconditions = {}, Assumes = {};
-  std::vector<unsigned> Ignored = {}; ///< Lines of suppressed operations.
-  /// The C source of a main function that triggers the violation.
-  std::string Main = {};
-  /// The other translation units that define functions reachable from this one.
-  std::vector<const ListedUnit *> Others = {};
-  double Seconds = 0;
-  /// The function may break a convention that the other engines do not check,
-  /// so their proofs would be wrong.
+/// A function's result so far, and what decides which engines still run on it.
+struct CheckedFunction : TargetResult {
+  const ListedUnit *Unit = nullptr; ///< The unit that defines the function.
+  const llvm::json::Object *Listed =
+      nullptr;     ///< Its entry in the unit's index.
+  std::string Key; ///< Changes with the code that it can reach in that unit.
+  /// The locations of this function and of all functions that it can reach.
+  std::vector<std::pair<std::string, Lines>> Reaches;
+  /// The other units that define functions reachable from this one.
+  std::vector<const ListedUnit *> Others;
+  /// The C source of a main function that triggers the prover's violation.
+  std::string Main;
+  /// The function may break a convention that only the `preconditions` engine
+  /// checks, so the proofs of other engines would be wrong.
   bool MayBreakConvention = false;
-  /// The function is open because it is public and needs a precondition that is
-  /// not admissible.
-  bool IsCandidateBug = false;
-  bool IsSkipped = false;       ///< The deadline came before any result.
-  llvm::json::Array Sites = {}; ///< The locations of the function's checks.
+  /// The `preconditions` engine has yet to finish the function.
+  bool AwaitsProver = true;
+  /// No further engine runs: the function is decided, or the other engines
+  /// would not see all its callees.
+  bool IsDone = false;
+
+  /// Returns true for main. It is checked as a whole program, because it has no
+  /// caller that could establish preconditions.
+  bool isMain() const { return Name == "main"; }
 };
 
-/// Returns true if \p Args selects the `preconditions` engine, and that engine
-/// supports all options and properties in \p Args.
-bool canUsePreconditionEngine(const Arguments &Args);
+/// Returns the functions defined in \p Units. A function in a header is listed
+/// only once, even if several units include it.
+std::vector<CheckedFunction> functionsOf(const std::deque<ListedUnit> &Units);
+
+/// Returns true if \p Request selects the `preconditions` engine, and that engine
+/// supports all options and properties in \p Request.
+bool canUsePreconditionEngine(const CheckRequest &Request);
 
 /// The limits and callbacks of runPreconditionEngine().
 struct ProverOptions {
@@ -122,14 +123,15 @@ struct ProverOptions {
 /// Runs the `preconditions` engine on the functions named in \p Answers, small
 /// ones first, and stores the results there. Returns false after reporting an
 /// error.
-bool runPreconditionEngine(const Arguments &Args,
+bool runPreconditionEngine(const CheckRequest &Request,
                            const std::deque<ListedUnit> &Units,
-                           llvm::MutableArrayRef<FunctionAnswer> Answers,
+                           llvm::MutableArrayRef<CheckedFunction> Answers,
                            ProverOptions Options);
 
-/// Writes the requested output files for \p A, and prints it if \p Prints.
-/// Returns false after an error.
-bool reportAnswer(const Arguments &Args, const FunctionAnswer &A, bool Prints);
+/// Returns the HTML page for a result \p R of the `preconditions` engine on \p F,
+/// or an empty string.
+std::string renderPage(CheckRequest Request, const CheckedFunction &F,
+                       const PropertyResult &R);
 
 /// Returns the files of \p First and \p Others, all to be compiled with the
 /// flags of \p First. Units with other flags are preprocessed into \p Dir.

@@ -2,6 +2,7 @@
 
 #include "driver/project/OneFunction.h"
 #include "driver/portfolio/Models.h"
+#include "driver/project/CandidateViolations.h"
 #include "driver/project/LibraryCheck.h"
 #include "driver/project/Modular.h"
 #include "driver/support/CompileCommands.h"
@@ -15,97 +16,107 @@ using namespace llvm;
 
 namespace transver {
 
-Arguments withoutPreconditionEngine(Arguments Args, bool &HasOthers) {
-  HasOthers = true;
-  for (auto &[Name, Value] : Args.Options)
-    if (Name == "--engine") {
-      SmallVector<StringRef, 4> Names;
-      StringRef(Value).split(Names, ',', -1, false);
-      erase_if(Names,
-               [](StringRef Each) { return Each == PreconditionEngine; });
-      HasOthers = !Names.empty();
-      Value = join(Names, ",");
-    }
-  return Args;
+CheckRequest forPortfolio(CheckRequest Request) {
+  erase_if(Request.Engines,
+           [](StringRef Name) { return Name == PreconditionEngine; });
+  return Request;
 }
 
-bool diagnoseUnusableEngine(const Arguments &Args) {
-  return Args.get("--engine") == PreconditionEngine &&
-         !canUsePreconditionEngine(Args) &&
+bool diagnoseUnusableEngine(const CheckRequest &Request) {
+  return Request.usesOnly(PreconditionEngine) &&
+         !canUsePreconditionEngine(Request) &&
          wrong("the engine '" + PreconditionEngine +
                "' supports only built-in properties of functions, and no "
                "transformation options");
 }
 
-std::optional<int> checkEntry(Arguments &Args, TemporaryDirectory &Dir) {
-  bool HasOthers;
-  const Arguments Own =
-      std::exchange(Args, withoutPreconditionEngine(Args, HasOthers));
+/// Reports the final result \p F, and returns the exit status.
+static int reportEntry(CheckRequest Request, CheckedFunction &F) {
+  Request.source() = F.Unit->Source;
+  for (PropertyResult &R : F.Properties) {
+    if (Request.checksDefaults() ? R.S != IsFalse : &R != &F.worst())
+      continue;
+    if (Request.Output.NeedsPages) {
+      R.Page = renderPage(Request, F, R);
+      R.PagePath = pathOfPage(Request, R.Property);
+    }
+    // Properties that the user has named together share one headline.
+    PropertyResult Shown = R;
+    for (const PropertyResult &Other : F.Properties)
+      if (&Other != &R && !Request.checksDefaults())
+        append_range(Shown.Preconditions, Other.Preconditions);
+    printResult(Request, Shown, outs());
+    if (Request.Output.Test.empty() || R.S != IsFalse)
+      continue;
+    const std::string Path =
+        pathOfProperty(Request, Request.Output.Test, R.Property, "c");
+    if (!writeFile(Path, F.Main.empty() ? R.Test : testOf(F, Path)))
+      return IsError;
+    outs() << "  test: " << Path << '\n';
+  }
+  return reportTarget(Request, F);
+}
+
+std::optional<int> checkEntry(CheckRequest &Request, TemporaryDirectory &Dir) {
+  const bool HasOthers = !Request.usesOnly(PreconditionEngine);
+  const CheckRequest Own = std::exchange(Request, forPortfolio(Request));
   if (diagnoseUnusableEngine(Own))
     return IsError;
-  RequestedLimits Limit;
-  std::deque<ListedUnit> Units;
-  if (!canUsePreconditionEngine(Own) || (Own.Files.empty() && !Own.has("-p")) ||
-      getenv(SkipPreconditionEngine))
+  if (!canUsePreconditionEngine(Own) ||
+      (Own.Files.empty() && Own.Database.empty()))
     return std::nullopt;
   if (!Dir.createOrReport())
     return IsError;
   const CleanupScope Tidy;
-  const Clock::time_point Begin = Clock::now();
   std::vector<std::string> Files = Own.Files;
   // Callees may be defined in the other files of the build.
-  Arguments Build = Own;
+  Compilation Build = Own.source();
   Build.Files.clear();
-  if (std::vector<std::string> All; Own.has("-p") && filesOfBuild(Build, All))
+  if (std::vector<std::string> All; filesOfBuild(Build, All))
     copy_if(All, std::back_inserter(Files), [&](const std::string &Each) {
       return none_of(Own.Files, [&](auto &Named) {
         return sys::fs::equivalent(Named, Each);
       });
     });
-  if (!readLimits(Own, Limit) ||
-      !listUnits(Own, Files, std::thread::hardware_concurrency(), Units))
+  std::deque<ListedUnit> Units;
+  if (!listUnits(Own, Files, Own.jobs(), Units))
     return IsError;
-  const std::string Name = Own.get(EntryOption.Name).str();
-  const auto Unit =
-      find_if(Units, [&](const ListedUnit &U) { return U.function(Name); });
-  if (Unit == Units.end() && !HasOthers)
-    return wrong("no function '" + Name + "' is defined in the input files");
-  if (Unit == Units.end())
+  std::vector<CheckedFunction> Named = functionsOf(Units);
+  erase_if(Named,
+           [&](const CheckedFunction &F) { return F.Name != Own.Entry; });
+  if (Named.empty() && !HasOthers)
+    return wrong("no function '" + Own.Entry +
+                 "' is defined in the input files");
+  if (Named.empty())
     return std::nullopt;
-  FunctionAnswer A = {&*Unit, Name, IsUnknown, ""};
-  const Clock::time_point End =
-      Begin + std::chrono::milliseconds(int64_t(1000 * Limit.Seconds));
-  ProverOptions Prover = {std::thread::hardware_concurrency(),
-                          Limit.Seconds / (HasOthers ? 2 : 1)};
-  Prover.Deadline = Prover.HardDeadline = End;
-  if (const Activity Shown(Name, PreconditionEngine.str());
-      !runPreconditionEngine(Own, Units, A, Prover))
-    return stopSignal() ? 128 + stopSignal() : IsError;
-  const bool IsCross = isCrossCompiled(Unit->Args.ClangFlags);
-  if (A.S == IsUnknown && !IsCross && fuzzesLibraries(Own) &&
-      !fuzzFunction(Own, Units, A,
-                    after(Limit.Seconds / (A.IsCandidateBug ? 2 : 4)), End))
+
+  CheckedFunction &F = Named[0];
+  const double Seconds = Own.limits().Seconds;
+  const Clock::time_point End = Own.deadline();
+  if (const Activity Shown(F.Name, PreconditionEngine.str());
+      !runPreconditionEngine(Own, Units, F,
+                             {Own.jobs(), Seconds / (HasOthers ? 2 : 1),
+                              /*UsesCache=*/false, End, End}))
+    return statusOfFailure();
+  const bool IsCross = isCrossCompiled(F.Unit->Source.ClangFlags),
+             IsCandidate = F.isUnknownFor(UnknownReason::CandidateBug);
+  if (F.status() == IsUnknown && !IsCross && fuzzesLibraries(Own) &&
+      !fuzzFunction(Own, Units, F, after(Seconds / (IsCandidate ? 2 : 4)), End))
     return statusOfFailure();
   bool IsForPortfolio =
-      !A.IsCandidateBug && all_of(A.Others, [&](const ListedUnit *U) {
-        return is_contained(Own.Files, U->Args.Files[0]);
+      !IsCandidate && all_of(F.Others, [&](const ListedUnit *U) {
+        return is_contained(Own.Files, U->Source.Files[0]);
       });
   // Only the portfolio can execute code for another target.
-  if (A.S == IsUnknown && IsCross) {
-    erase_if(Args.Options, [](const auto &O) { return O.first == "-p"; });
-    Args.ClangFlags = Unit->Args.ClangFlags;
-    Args.Files = filesOfProgram(*Unit, A.Others, Dir.path());
-    IsForPortfolio = !Args.Files.empty();
+  if (F.status() == IsUnknown && IsCross) {
+    Request.source() = {filesOfProgram(*F.Unit, F.Others, Dir.path()),
+                        F.Unit->Source.ClangFlags, Own.Clang, ""};
+    IsForPortfolio = !Request.Files.empty();
   }
-  if (A.S == IsUnknown && HasOthers && IsForPortfolio && !isOver(End) &&
-      !A.MayBreakConvention && textOf(A.Unit->List, "stated").empty()) {
-    const double Used =
-        std::chrono::duration<double>(Clock::now() - Begin).count();
-    Args.Options.emplace_back(
-        "--timelimit", std::to_string(std::max(Limit.Seconds - Used, 0.1)));
+  if (F.status() == IsUnknown && HasOthers && IsForPortfolio && !isOver(End) &&
+      !F.MayBreakConvention && textOf(F.Unit->List, "stated").empty())
     return std::nullopt;
-  }
-  return reportAnswer(A.Unit->Args, A, /*Prints=*/true) ? A.S : IsError;
+  return reportEntry(Own, F);
 }
 
 } // namespace transver

@@ -9,28 +9,23 @@
 #ifndef TRANSVER_DRIVER_PROJECT_ONEFUNCTION_H
 #define TRANSVER_DRIVER_PROJECT_ONEFUNCTION_H
 
-#include "driver/support/Arguments.h"
 #include "driver/support/Process.h"
+#include "driver/support/Request.h"
 #include <optional>
 
 namespace transver {
 
-/// The name of an environment variable that tells a child process to skip the
-/// `preconditions` engine, because the parent process has already run it.
-inline constexpr char SkipPreconditionEngine[] = "TRANSVER_HAS_ASKED_NEEDS";
-
-/// Removes `preconditions` from `--engine`. Sets \p HasOthers to false if no
-/// engine remains.
-Arguments withoutPreconditionEngine(Arguments Args, bool &HasOthers);
+/// Returns \p Request without the engine `preconditions`.
+CheckRequest forPortfolio(CheckRequest Request);
 
 /// Reports an error and returns true if `preconditions` is the only selected
 /// engine but does not support the options.
-bool diagnoseUnusableEngine(const Arguments &Args);
+bool diagnoseUnusableEngine(const CheckRequest &Request);
 
 /// Runs the `preconditions` engine on the function of --entry. Returns the exit
-/// status if its result is final; otherwise adapts \p Args for the portfolio.
-/// The input files of \p Args may then be in \p Dir, which this function creates.
-std::optional<int> checkEntry(Arguments &Args, TemporaryDirectory &Dir);
+/// status if its result is final; otherwise adapts \p Request for the portfolio.
+/// The input files of \p Request may then be in \p Dir, which this function creates.
+std::optional<int> checkEntry(CheckRequest &Request, TemporaryDirectory &Dir);
 
 } // namespace transver
 

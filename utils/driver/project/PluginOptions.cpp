@@ -36,13 +36,13 @@ std::unique_ptr<MemoryBuffer> readOrDiagnose(StringRef Path) {
 
 /// Adds the options for --ranking-function, --invariant and --candidates.
 /// Returns false after reporting an error.
-bool addCandidateOptions(const Arguments &Args,
+bool addCandidateOptions(const CheckRequest &Request,
                          std::vector<std::string> &PluginArgs) {
-  for (const auto &[Name, Value] : Args.Options) {
-    if (Name == "--ranking-function" || Name == "--invariant")
-      PluginArgs.push_back(makePluginArg(Name.substr(2), Value));
-    if (Name != "--candidates")
+  for (const auto &[Name, Value] : Request.Hints) {
+    if (Name != "candidates") {
+      PluginArgs.push_back(makePluginArg(Name, Value));
       continue;
+    }
     const std::unique_ptr<MemoryBuffer> Text = readOrDiagnose(Value);
     if (!Text)
       return false;
@@ -50,7 +50,7 @@ bool addCandidateOptions(const Arguments &Args,
       for (line_iterator Line(*Text, /*SkipBlanks=*/true, '#');
            !Line.is_at_eof(); ++Line)
         PluginArgs.push_back(("candidate=" + Line->trim()).str());
-    } else if (const std::optional<Witness> W = witnessIn(Value, Args)) {
+    } else if (const std::optional<Witness> W = witnessIn(Value, Request)) {
       for (const Invariant &I : W->Invariants)
         PluginArgs.push_back(makePluginArg("invariant", asCandidate(I)));
     } else {
@@ -70,19 +70,19 @@ std::string asCandidate(const Invariant &I) {
   return Text;
 }
 
-std::optional<Witness> witnessIn(StringRef Path, const Arguments &Args) {
+std::optional<Witness> witnessIn(StringRef Path, const CheckRequest &Request) {
   const std::unique_ptr<MemoryBuffer> Text = readOrDiagnose(Path);
   if (!Text)
     return {};
-  Expected<Witness> Read = readWitness(*Text, Args.Files);
+  Expected<Witness> Read = readWitness(*Text, Request.Files);
   if (Read)
     return std::move(*Read);
   fail(toString(Read.takeError()));
   return {};
 }
 
-std::string projectFileOf(const Arguments &Args) {
-  SmallString<256> Dir(Args.Files.empty() ? "." : Args.Files[0]), Path;
+std::string projectFileOf(const Compilation &Request) {
+  SmallString<256> Dir(Request.Files.empty() ? "." : Request.Files[0]), Path;
   if (sys::fs::make_absolute(Dir))
     return "";
   do {
@@ -94,9 +94,9 @@ std::string projectFileOf(const Arguments &Args) {
   return Path.str().str();
 }
 
-bool addProjectOptions(const Arguments &Args,
+bool addProjectOptions(const Compilation &Request,
                        std::vector<std::string> &PluginArgs) {
-  const std::string Path = projectFileOf(Args);
+  const std::string Path = projectFileOf(Request);
   auto Text = MemoryBuffer::getFile(Path);
   if (!Text)
     return true;
@@ -123,18 +123,18 @@ bool addProjectOptions(const Arguments &Args,
   return true;
 }
 
-bool buildPluginOptions(const Arguments &Args,
+bool buildPluginOptions(const CheckRequest &Request,
                         std::vector<std::string> &PluginArgs,
                         std::vector<std::string> &Names) {
   // Keep the order of the options, because automata run in the order given.
-  for (const auto &[Name, Value] : Args.Options) {
-    if (Name == "--property") {
+  for (const auto &[Value, IsAutomaton] : Request.Properties) {
+    if (!IsAutomaton) {
       size_t First = Names.size();
       if (!resolveProperty(Value, Names, PluginArgs))
         return false;
       for (size_t I = First; I < Names.size(); ++I)
         PluginArgs.push_back("property=" + Names[I]);
-    } else if (Name == "--automaton") {
+    } else {
       PluginArgs.push_back("automaton=" + Value);
       Names.push_back(sys::path::stem(Value).str());
     }
@@ -143,51 +143,48 @@ bool buildPluginOptions(const Arguments &Args,
     fail("no property specified; use --property or --automaton");
     return false;
   }
-  if (!addProjectOptions(Args, PluginArgs) ||
-      !addCandidateOptions(Args, PluginArgs))
+  if (!addProjectOptions(Request, PluginArgs) ||
+      !addCandidateOptions(Request, PluginArgs))
     return false;
   // The first file is clang's input; the plugin reads the others.
   for (const std::string &Other :
-       ArrayRef<std::string>(Args.Files).drop_front()) {
-    if (Other == "-" || Args.Files[0] == "-") {
+       ArrayRef<std::string>(Request.Files).drop_front()) {
+    if (Other == "-" || Request.Files[0] == "-") {
       fail("standard input cannot be combined with other input files");
       return false;
     }
     PluginArgs.push_back("with=" + Other);
   }
-  addPluginOptions(ForWeaving, Args, PluginArgs);
-  PluginArgs.insert(PluginArgs.end(), Args.PluginArgs.begin(),
-                    Args.PluginArgs.end());
+  PluginArgs.insert(PluginArgs.end(), Request.PluginArgs.begin(),
+                    Request.PluginArgs.end());
   return true;
 }
 
-void addModelOptions(const Arguments &Args, bool Otherwise,
+void addModelOptions(const CheckRequest &Request, bool Otherwise,
                      std::vector<std::string> &PluginArgs, bool &IsThere) {
   // Library models provide only finite input, so they are not the default with
   // `--environment repeats`.
-  IsThere = (Otherwise && Args.get("--environment") != "repeats") ||
-            Args.has(EntryOption.Name);
+  IsThere = (Otherwise && Request.pluginArg("environment") != "repeats") ||
+            Request.hasEntry();
   std::vector<std::string> Models;
-  for (const auto &[Name, Value] : Args.Options) {
-    if (Name != "--models")
-      continue;
+  for (const std::string &Value : Request.Models) {
     IsThere = Value != "no";
     if (Value != "no" && Value != "yes")
       Models.push_back("model-file=" + Value);
   }
-  if (Args.has(EntryOption.Name))
-    PluginArgs.push_back("entry=" + Args.get(EntryOption.Name).str());
+  if (Request.hasEntry())
+    PluginArgs.push_back("entry=" + Request.Entry);
   if (!IsThere)
     return;
   SmallString<256> Dir(sys::path::parent_path(runtimeDirectory()));
   sys::path::append(Dir, "models");
   PluginArgs.push_back(("model-dir=" + Dir).str());
-  if (!Args.has("--malloc"))
+  if (!Request.MallocMayFail.has_value())
     PluginArgs.push_back("allocations=fail");
-  else if (Args.get("--malloc") == "may-fail")
+  else if (*Request.MallocMayFail)
     PluginArgs.push_back(FailuresAreInputs);
-  if (uint64_t Size = 0; parseBytes(Args.get(InputSizeOption.Name), Size))
-    PluginArgs.push_back("input-size=" + std::to_string(Size));
+  if (Request.InputSize)
+    PluginArgs.push_back("input-size=" + std::to_string(*Request.InputSize));
   PluginArgs.insert(PluginArgs.end(), Models.begin(), Models.end());
 }
 

@@ -20,6 +20,7 @@
 #include "driver/program/SourceCache.h"
 #include "driver/project/CandidateBugs.h"
 #include "driver/support/Files.h"
+#include "driver/support/Paths.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -46,7 +47,7 @@ bool names(StringRef Text, StringRef Word) {
 /// A call that ends in a violation or in other undefined behavior.
 struct BadCall {
   std::vector<Replayed::Condition> Broken;
-  std::string Description; ///< The violation, with its location.
+  Remark Description; ///< The violation.
   std::string Automaton;
   bool IsViolation;
 
@@ -55,18 +56,14 @@ struct BadCall {
         IsViolation(V.S == IsFalse) {
     std::string Operation;
     if (V.S == IsUnknown) {
-      Description = V.Run.FaultAt.File + ":" +
-                    std::to_string(V.Run.FaultAt.Line) + ": " + V.Run.Fault;
+      Description = {V.Run.FaultAt, 0, V.Run.Fault};
       Operation =
           SourceCache().line(V.Run.FaultAt.File, V.Run.FaultAt.Line).str();
     } else if (!V.Alarm.Events.empty()) {
       const Counterexample::Event &E = V.Alarm.Events.back();
       Automaton = E.Automaton;
       Operation = E.Operation;
-      if (E.Where.Line)
-        Description = E.Where.File + ":" + std::to_string(E.Where.Line) + ":" +
-                      (E.Column ? std::to_string(E.Column) + ":" : "") + " " +
-                      (Operation.empty() ? V.Property : Operation);
+      Description = V.summary();
       Operation += " " + SourceCache().line(E.Where.File, E.Where.Line).str();
     }
     for (const Replayed::Condition &C : V.Run.Conditions)
@@ -248,16 +245,6 @@ private:
   Replay Again{Runs};
 };
 
-/// Returns the paths of the entries of \p Dir.
-std::vector<std::string> contentOf(const TemporaryDirectory &Dir) {
-  std::vector<std::string> Paths;
-  std::error_code Error;
-  for (sys::fs::directory_iterator I(Dir.path(), Error), End;
-       !Error && I != End; I.increment(Error))
-    Paths.push_back(I->path());
-  return Paths;
-}
-
 /// Repeats one query on a function, refining its preconditions.
 class PreconditionSearch {
 public:
@@ -376,7 +363,7 @@ void PreconditionSearch::settle() {
 
 /// Runs the portfolio under the current preconditions.
 int PreconditionSearch::runQuery() {
-  for (const std::string &Path : contentOf(Dir))
+  for (const std::string &Path : listDirectory(Dir.path()))
     if (!is_contained(Before, Path) && sys::fs::remove(Path))
       sys::fs::remove_directories(Path);
   P = InstrumentedProgram();
@@ -395,11 +382,13 @@ int PreconditionSearch::runQuery() {
 /// otherwise the verdict is "unknown".
 int PreconditionSearch::giveUp() {
   const Precondition *Needed = findInadmissible();
-  const std::string Note =
-      Needed ? makeCandidateBugNote(
-                   describeCandidateBug(Needed->Condition, Needed->Else))
+  const Remark Note =
+      Needed ? describeCandidateBug(Needed->Condition, Needed->Else)
+                   .by("inference")
              : "no precondition was found that excludes all violating calls: " +
-                   Bad.back().Description;
+                   Bad.back().Description.str();
+  const auto Reason =
+      Needed ? UnknownReason::CandidateBug : UnknownReason::Undecided;
   Preconditions.clear();
   if (violatesOnEveryCall(left() / 2))
     return runQuery();
@@ -408,6 +397,7 @@ int PreconditionSearch::giveUp() {
   V.Property = Property;
   V.Preconditions = Known;
   V.Notes = {Note};
+  V.Reason = Reason;
   return 0;
 }
 
@@ -422,12 +412,12 @@ int PreconditionSearch::open(const ProgramOptions &Source) {
         return C.capabilities().EnablesPreconditionSearch;
       }))
     Search.emplace(Quiet, Plain, Known, Property, Dir, Within);
-  Before = contentOf(Dir);
+  Before = listDirectory(Dir.path());
   return 0;
 }
 
 int PreconditionSearch::run(const ProgramOptions &Source) {
-  Before = contentOf(Dir);
+  Before = listDirectory(Dir.path());
   // Known preconditions usually suffice, so postpone preparing the search.
   if (Known.empty())
     if (int Status = open(Source))
@@ -485,7 +475,7 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
     if (left() <= 0) {
       V.S = IsUnknown;
       V.Notes = {"out of time; some calls violate the property: " +
-                 Bad.back().Description};
+                 Bad.back().Description.str()};
       return 0;
     }
   }
@@ -493,15 +483,15 @@ int PreconditionSearch::run(const ProgramOptions &Source) {
 
 } // namespace
 
-int checkQuery(const Arguments &Args, const CheckOptions &W, Limits Within,
-               const TemporaryDirectory &Dir, InstrumentedProgram &P,
-               Verdict &V) {
+int checkQuery(const CheckRequest &Request, const CheckOptions &W,
+               Limits Within, const TemporaryDirectory &Dir,
+               InstrumentedProgram &P, Verdict &V) {
   const ProgramOptions Source =
-      ProgramOptions(Args).within({Clock::time_point::max()});
+      ProgramOptions(Request).within({Clock::time_point::max()});
   if (!Source.HasEntry)
     return runPortfolio(Source, W, Within, Dir, P, V);
   const int Status = PreconditionSearch(Source, W, Within, Dir, P, V,
-                                        findAdmissibleCandidates(Args))
+                                        findAdmissibleCandidates(Request))
                          .run(Source);
   if (!Status || secondsLeft() > 0)
     return Status;

@@ -11,9 +11,9 @@ namespace transver {
 /// preconditions can exclude the violations found. On entry, V.Preconditions
 /// holds the preconditions that are already known. The verdict is "unknown" if
 /// only inadmissible preconditions help (CandidateBugs.h).
-int checkQuery(const Arguments &Args, const CheckOptions &W, Limits Within,
-               const TemporaryDirectory &Dir, InstrumentedProgram &P,
-               Verdict &V);
+int checkQuery(const CheckRequest &Request, const CheckOptions &W,
+               Limits Within, const TemporaryDirectory &Dir,
+               InstrumentedProgram &P, Verdict &V);
 
 } // namespace transver
 

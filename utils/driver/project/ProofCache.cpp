@@ -1,6 +1,7 @@
 //===- ProofCache.cpp - Proofs of earlier runs ----------------------------===//
 
 #include "driver/project/ProofCache.h"
+#include "driver/program/ExcludedExecutions.h"
 #include "driver/project/PluginOptions.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
@@ -16,18 +17,24 @@ namespace transver {
 
 /// Returns true if the verdict depends only on what the key covers, and the
 /// output only on what an entry holds.
-static bool isCacheable(const Arguments &Args, const CheckOptions &Options) {
-  const StringRef Excluded[] = {
-      "--witness",        "--report", "--write-test", "--entry",
-      "--engine-command", "--base",   "--condition",  "--clang"};
-  return Options.Limits.Work.areAbsent() && Args.PluginArgs.empty() &&
+static bool isCacheable(const CheckRequest &Request) {
+  const OutputRequest &Output = Request.Output;
+  return Request.Work.areAbsent() && Output.Witnesses.empty() &&
+         !Output.NeedsPages && Output.Test.empty() && !Request.hasEntry() &&
+         Request.EngineCommands.empty() && Request.Clang.empty() &&
+         none_of(Request.PluginArgs, excludesExecutions) &&
          !getenv("TRANSVER_AUTOMATA") &&
-         none_of(Excluded, [&](StringRef Name) { return Args.has(Name); }) &&
-         none_of(Args.ClangFlags,
+         all_of(Request.namedFiles(),
+                [](StringRef File) {
+                  return sys::fs::is_regular_file(File) &&
+                         !StringRef(readRegularFile(realPath(File)))
+                              .contains("include");
+                }) &&
+         none_of(Request.ClangFlags,
                  [](StringRef Flag) {
                    return Flag.consume_front("@") || Flag == "-P";
                  }) &&
-         all_of(Args.Files,
+         all_of(Request.Files,
                 [](StringRef File) { return sys::fs::is_regular_file(File); });
 }
 
@@ -58,77 +65,58 @@ void ProofCache::digestProgram() {
   Digest = Contents.str();
 }
 
-ProofCache::ProofCache(const Arguments &Args, const CheckOptions &Options)
-    : Source(Args) {
+ProofCache::ProofCache(const CheckRequest &Request, const CheckOptions &Options)
+    : Source(Request) {
   std::vector<std::string> Rules;
-  if (!isCacheable(Args, Options) || !addProjectOptions(Args, Rules))
+  if (!isCacheable(Request) || !addProjectOptions(Request, Rules))
     return;
   Key.emplace("proofs")
+      .add(Request.key())
       .addAll(Rules)
-      .addAll(Args.ClangFlags)
-      .addAll(Args.Files)
+      .addAll(Request.ClangFlags)
+      .addAll(Request.Files)
       .add(realPath("."))
       .addProgram(Source.Clang);
-  Files.insert(Args.ClangFlags.begin(), Args.ClangFlags.end());
+  Files.insert(Request.ClangFlags.begin(), Request.ClangFlags.end());
   for (const EngineInstance &E : Options.Engines)
     Key->add(E.Name).add(E.Program);
-  const StringRef Irrelevant[] = {"--timelimit", "--memlimit", "-j",
-                                  "--seed",      "--corpus",   "--json",
-                                  "--sarif",     "--junit",    "-p"};
-  bool IsComplete = true;
-  for (const auto &[Name, Value] : Args.Options) {
-    if (is_contained(Irrelevant, Name))
-      continue;
-    Key->add(Name).add(Value);
-    Files.insert(Value);
-    IsComplete &=
-        (!sys::fs::exists(Value) || sys::fs::is_regular_file(Value)) &&
-        !StringRef(readRegularFile(realPath(Value))).contains("include");
-  }
-  if (!IsComplete) {
-    Key.reset();
-    return;
-  }
-  json::Object Entry = readCachedObject(*Key);
-  if (Entry.empty())
+  for (const std::string &File : Request.namedFiles())
+    Files.insert(File);
+  auto Entry = deserialize<std::pair<std::string, std::vector<Proof>>>(
+      readCache(*Key).value_or(""));
+  if (!Entry)
     return;
   digestProgram();
-  if (json::Object *Known = Entry.getObject(Digest))
-    for (auto &Each : *Known)
-      Proofs.emplace(Each.first.str(), std::move(Each.second));
+  if (Entry->first == Digest)
+    Proofs = std::move(Entry->second);
 }
 
 std::optional<Verdict>
 ProofCache::lookup(StringRef Property, ArrayRef<std::string> Violated) const {
-  const auto Entry = Proofs.find(Property.str());
-  if (Entry == Proofs.end())
-    return std::nullopt;
-  Verdict V;
-  std::vector<std::string> Excluded;
-  json::Path::Root Root;
-  json::ObjectMapper Fields(Entry->second, Root);
-  if (!Fields || !Fields.map("engine", V.Engine) ||
-      !Fields.map("notes", V.Notes) || !Fields.map("assumes", V.Assumes) ||
-      !Fields.map("sites", V.Sites) || !Fields.map("excluded", Excluded) ||
-      any_of(Excluded,
-             [&](StringRef Name) { return !is_contained(Violated, Name); }))
-    return std::nullopt;
-  V.S = IsTrue;
-  V.Property = Property.str();
-  V.Notes.push_back("the proof is from an earlier run");
-  return V;
+  for (const auto &[Known, Excluded] : Proofs) {
+    if (Known.Property != Property || any_of(Excluded, [&](StringRef Name) {
+          return !is_contained(Violated, Name);
+        }))
+      continue;
+    Verdict V;
+    V.PropertyResult::operator=(Known);
+    V.Notes.push_back("the proof is from an earlier run");
+    return V;
+  }
+  return std::nullopt;
+}
+
+void ProofCache::erase(StringRef Property) {
+  erase_if(Proofs,
+           [&](const Proof &P) { return P.first.Property == Property; });
 }
 
 void ProofCache::insert(const Verdict &V, ArrayRef<std::string> Violated) {
   assert(V.S == IsTrue && "only proofs are cached");
   // After an interrupt, it would be too late to run the preprocessor.
   digestProgram();
-  Proofs.insert_or_assign(V.Property,
-                          json::Object{{"engine", V.Engine},
-                                       {"notes", V.Notes},
-                                       {"assumes", V.Assumes},
-                                       {"sites", V.Sites},
-                                       {"excluded", Violated.vec()}});
+  erase(V.Property);
+  Proofs.emplace_back(V, Violated);
 }
 
 void ProofCache::save() {
@@ -141,10 +129,7 @@ void ProofCache::save() {
   };
   if (Digest.empty() || any_of(Files, HasChanged))
     return;
-  json::Object All;
-  for (const auto &[Property, Proof] : Proofs)
-    All[Property] = Proof;
-  writeCachedObject(*Key, json::Object{{Digest, std::move(All)}});
+  writeCache(*Key, serialize(std::pair(Digest, Proofs)));
 }
 
 } // namespace transver

@@ -14,6 +14,7 @@
 #define TRANSVER_DRIVER_PROJECT_PROOFCACHE_H
 
 #include "driver/portfolio/Portfolio.h"
+#include "driver/portfolio/Verdict.h"
 #include "driver/support/Cache.h"
 #include "llvm/Support/Chrono.h"
 #include <map>
@@ -23,8 +24,8 @@ namespace transver {
 
 class ProofCache {
 public:
-  /// Reads the proofs for the program and the options in \p Args.
-  ProofCache(const Arguments &Args, const CheckOptions &Options);
+  /// Reads the proofs for the program and the options in \p Request.
+  ProofCache(const CheckRequest &Request, const CheckOptions &Options);
 
   /// Returns the proof of \p Property, if it excluded no executions but those
   /// that violate the properties \p Violated.
@@ -34,7 +35,7 @@ public:
   /// Records the proof \p V, which excludes the executions that violate \p Violated.
   void insert(const Verdict &V, llvm::ArrayRef<std::string> Violated = {});
   /// Forgets the proof of \p Property, which an execution has contradicted.
-  void erase(llvm::StringRef Property) { Proofs.erase(Property.str()); }
+  void erase(llvm::StringRef Property);
   /// Writes the proofs, unless a file has changed since the construction.
   void save();
 
@@ -49,9 +50,9 @@ private:
   /// Covers the program. A first run computes it only if it has a proof.
   std::string Digest;
   std::set<std::string> Files;
-  /// By property. Not a json::Object: a copy of one revives its erased keys,
-  /// and reads their destroyed values.
-  std::map<std::string, llvm::json::Value> Proofs;
+  /// A proof, and the properties whose violations it excludes.
+  using Proof = std::pair<PropertyResult, std::vector<std::string>>;
+  std::vector<Proof> Proofs;
 };
 
 } // namespace transver

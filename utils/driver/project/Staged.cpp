@@ -28,7 +28,7 @@ struct Snapshot {
   /// The source files that git tracks, relative to Dir.
   std::set<std::string> Sources;
   /// The C files and their flags, relative to Dir.
-  std::vector<Arguments> Units;
+  std::vector<Compilation> Units;
 };
 
 struct NextCommit {
@@ -74,9 +74,9 @@ std::vector<std::string> guessedFlags(const std::set<std::string> &Sources) {
 
 class CommitReader {
 public:
-  CommitReader(const Arguments &Args, const TemporaryDirectory &Temporary,
+  CommitReader(const CheckRequest &Request, const TemporaryDirectory &Temporary,
                NextCommit &C)
-      : Args(Args), Temporary(Temporary), C(C) {}
+      : Request(Request), Temporary(Temporary), C(C) {}
 
   /// Creates the snapshots of the current repository. Returns false after an
   /// error.
@@ -128,14 +128,14 @@ private:
   }
 
   bool readBuild() {
-    std::string Build = Args.get("-p").str();
+    std::string Build = Request.Database;
     for (const std::string &Dir : {Root, Root + "/build"})
       if (Build.empty() && sys::fs::exists(Dir + "/compile_commands.json"))
         Build = Dir;
     if (!Build.empty() && !readCompileCommands(Build, Commands))
       return false;
     for (CompileCommand &Command : Commands) {
-      if (!translateForClang(clangPath(Args.get("--clang")), Command))
+      if (!translateForClang(clangPath(Request.Clang), Command))
         return false;
       Command.File = fromRoot(Command.File);
       for (std::string &Flag : Command.Flags)
@@ -188,8 +188,8 @@ private:
     const auto Add = [&](const std::string &File, ArrayRef<std::string> Flags) {
       if (!Added.insert(File).second)
         return;
-      Arguments &Unit = S.Units.emplace_back(Args);
-      erase_if(Unit.Options, [](const auto &O) { return O.first == "-p"; });
+      Compilation &Unit = S.Units.emplace_back(Request);
+      Unit.Database.clear();
       Unit.Files = {File[0] == '-' ? "./" + File : File};
       Unit.ClangFlags.insert(Unit.ClangFlags.begin(), Flags.begin(),
                              Flags.end());
@@ -214,7 +214,7 @@ private:
     }
   }
 
-  const Arguments &Args;
+  const CheckRequest &Request;
   const TemporaryDirectory &Temporary;
   NextCommit &C;
   std::string Root, Output;
@@ -238,8 +238,8 @@ struct ProjectVersion {
   }
   /// Returns the source line of the violation of \p F, without whitespace.
   std::string faultOf(const CheckedFunction &F) {
-    const auto [File, Line] = leadingPlace(F.Description);
-    return withoutBlanks(Sources.line(File, Line).str());
+    const Remark Fault = F.summary();
+    return withoutBlanks(Sources.line(Fault.File, Fault.Line).str());
   }
   /// Changes to the snapshot's directory, to which its paths are relative.
   bool enter() const {
@@ -253,29 +253,23 @@ struct ProjectVersion {
     Functions = functionsOf(Units);
     return !stopSignal();
   }
-  /// Checks the functions of this version. The user is waiting to commit, so
-  /// all runs of the slower engines together get only twice the time limit of
-  /// one function.
-  bool decide(const Arguments &Args) {
-    double Seconds = 0;
-    (void)parseSeconds(Args.get("--timelimit"), Seconds);
+  /// Checks the functions of this version until \p End.
+  bool decide(const CheckRequest &Request, Clock::time_point End) {
     if (Functions.empty())
       return true;
-    if (!enter())
-      return false;
-    FunctionChecker Each(Args, Units.front().Args);
-    return Each.prove(Units, Functions) &&
-           Each.runPortfolio(Functions, after(2 * Seconds)) && !stopSignal();
+    FunctionChecker Each(Request, End, Request.limits().Seconds / 6);
+    return enter() && Each.prove(Units, Functions, End) &&
+           Each.runPortfolio(Functions, End) && !stopSignal();
   }
 };
 
 /// Shows the compiler's errors for staged files that could not be checked.
 void warnUncompilableFiles(const NextCommit &Commit,
                            const ProjectVersion &After) {
-  for (const Arguments &Unit : Commit.After.Units)
+  for (const Compilation &Unit : Commit.After.Units)
     if (Commit.Touched.count(Unit.Files[0]) &&
         none_of(After.Units, [&](const ListedUnit &U) {
-          return U.Args.Files == Unit.Files;
+          return U.Source.Files == Unit.Files;
         })) {
       std::deque<ListedUnit> None;
       (void)listUnits(Unit, 1, /*Complains=*/true, None);
@@ -287,7 +281,7 @@ void warnUncompilableFiles(const NextCommit &Commit,
 
 /// Checks the functions that differ between the versions and prints new
 /// findings.
-int checkDifference(const Arguments &Args, const NextCommit &Commit) {
+int checkDifference(const CheckRequest &Request, const NextCommit &Commit) {
   ProjectVersion Before = {Commit.Before}, After = {Commit.After};
   std::set<std::string> Keys, Texts;
   if (!Before.list())
@@ -315,14 +309,14 @@ int checkDifference(const Arguments &Args, const NextCommit &Commit) {
   All.clear();
   for (const auto &Each : ByUrgency)
     append_range(All, Each.second);
-  if (!After.decide(Args))
+  if (!After.decide(Request, after(secondsLeft({Request.deadline()}) / 2)))
     return statusOfFailure();
 
   // A violation is pre-existing if, before the commit, the same function
   // (possibly renamed) had a violation on a line with identical text.
   std::map<const CheckedFunction *, std::string> Faults;
   for (const CheckedFunction &F : All)
-    if (F.S == IsFalse)
+    if (F.status() == IsFalse)
       Faults[&F] = After.faultOf(F);
   const auto Became = [&](const CheckedFunction &Old,
                           const CheckedFunction &F) {
@@ -336,12 +330,13 @@ int checkDifference(const Arguments &Args, const NextCommit &Commit) {
     return none_of(Faults,
                    [&](auto &Each) { return Became(Old, *Each.first); });
   });
-  if (!Before.decide(Args))
+  if (!Before.decide(Request, Request.deadline()))
     return statusOfFailure();
   std::set<const CheckedFunction *> Known;
   for (const CheckedFunction &Old : Before.Functions)
     for (const auto &[F, Fault] : Faults)
-      if (Old.S == IsFalse && Became(Old, *F) && Before.faultOf(Old) == Fault)
+      if (Old.status() == IsFalse && Became(Old, *F) &&
+          Before.faultOf(Old) == Fault)
         Known.insert(F);
 
   if (!After.enter())
@@ -349,47 +344,38 @@ int checkDifference(const Arguments &Args, const NextCommit &Commit) {
   unsigned Count[3] = {0, 0, 0};
   for (Status S : {IsFalse, IsUnknown, IsTrue})
     for (const CheckedFunction &F : All) {
-      if (F.S != S)
+      if (F.status() != S)
         continue;
       const bool IsOld = Known.count(&F);
       Count[S] += !IsOld;
       if ((S == IsFalse && !IsOld) ||
-          (IsEdited(F) && (S != IsTrue || !F.Preconditions.empty())))
-        outs() << describeFunction(F, IsOld ? "pre-existing violation: " : "");
+          (IsEdited(F) && (S != IsTrue || !F.preconditions().empty())))
+        FunctionPrinter().print(F, IsOld ? "violated before the commit" : "");
     }
   outs() << "transver: the commit affects " << All.size()
          << (All.size() == 1 ? " function: " : " functions: ") << Count[IsTrue]
-         << " proved, " << Count[IsFalse] << " with new violations, ";
+         << " proved, " << Count[IsFalse] << " newly violated, ";
   if (!Known.empty())
-    outs() << Known.size() << " with pre-existing violations, ";
-  outs() << Count[IsUnknown] << " open\n";
+    outs() << Known.size() << " violated before, ";
+  outs() << Count[IsUnknown] << " unknown\n";
   return Count[IsFalse] ? IsFalse : IsTrue;
 }
 
 } // namespace
 
-int checkStaged(const Arguments &Given) {
-  if (!Given.Files.empty())
+int checkStaged(const CheckRequest &Request) {
+  if (!Request.Files.empty())
     return wrong("'--staged' takes no input files; it checks the git index");
-  for (StringRef Option :
-       {"--entry", "--changed-since", "--base", "--part", "--json", "--sarif",
-        "--junit", "--report", "--witness", "--write-test"})
-    if (Given.has(Option))
-      return wrong("'--staged' cannot be combined with '" + Option + "'");
-  Arguments Args = Given;
-  if (!Args.has("--timelimit"))
-    Args.Options.emplace_back("--timelimit", "10s");
-  if (RequestedLimits Limit;
-      !readLimits(Args, Limit) || diagnoseUnusableEngine(Args))
+  if (diagnoseUnusableEngine(Request))
     return IsError;
   const CleanupScope Tidy;
   TemporaryDirectory Dir;
   if (!Dir.createOrReport())
     return IsError;
   NextCommit Commit;
-  if (!CommitReader(Args, Dir, Commit).read())
+  if (!CommitReader(Request, Dir, Commit).read())
     return statusOfFailure();
-  return Commit.Touched.empty() ? IsTrue : checkDifference(Args, Commit);
+  return Commit.Touched.empty() ? IsTrue : checkDifference(Request, Commit);
 }
 
 } // namespace transver

@@ -10,13 +10,13 @@
 #ifndef TRANSVER_DRIVER_PROJECT_STAGED_H
 #define TRANSVER_DRIVER_PROJECT_STAGED_H
 
-#include "driver/support/Arguments.h"
+#include "driver/support/Request.h"
 
 namespace transver {
 
 /// Checks the functions that the staged changes affect and prints new findings.
 /// Returns the exit status.
-int checkStaged(const Arguments &Args);
+int checkStaged(const CheckRequest &Request);
 
 } // namespace transver
 

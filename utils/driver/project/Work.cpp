@@ -4,6 +4,7 @@
 #include "driver/project/FunctionChecker.h"
 #include "driver/project/Slurm.h"
 #include "driver/support/Clang.h"
+#include "driver/support/CompileCommands.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/ProgramInputs.h"
@@ -24,13 +25,15 @@ namespace {
 constexpr StringLiteral WorkEnd = ".work", AnswerEnd = ".answer",
                         FirstLine = "# Made by transver check --write-work.";
 
-/// The options that are allowed when summarizing a directory of work units
-/// (OfSummary) and when checking one work unit (OfMachine), and the options
-/// that are not copied into work units (OfChoice).
-const StringRef OfSummary[] = {"--json",  "--report", "--sarif",
-                               "--junit", "--slurm",  "-j"},
-                OfMachine[] = {"--timelimit", "--memlimit", "--clang"},
-                OfChoice[] = {"--write-work", "--functions", "--changed-since"};
+/// The default time limit of a work unit.
+constexpr double UnitSeconds = 40;
+
+struct WorkUnit {
+  CheckRequest Request;  ///< Its first file defines the function.
+  std::string Directory; ///< The paths are relative to this.
+  TargetResult Function;
+  TRANSVER_FIELDS(Request, Directory, Function)
+};
 
 std::string answerOf(StringRef Work) {
   return (Work.drop_back(WorkEnd.size()) + AnswerEnd).str();
@@ -78,8 +81,7 @@ summary: $(patsubst %.work,%.answer,$(wildcard *.work))
       .str();
 }
 
-/// Returns the BenchExec definition. \p Seconds is each engine's time per
-/// function.
+/// Returns the BenchExec definition. \p Seconds is the time limit of a unit.
 std::string benchmark(double Seconds) {
   return formatv(R"(<?xml version="1.0"?>
 <!DOCTYPE benchmark PUBLIC "+//IDN sosy-lab.org//DTD BenchExec benchmark 2.3//EN" "https://www.sosy-lab.org/benchexec/benchmark-2.3.dtd">
@@ -88,41 +90,39 @@ std::string benchmark(double Seconds) {
   <tasks><include>*.work</include></tasks>
 </benchmark>
 )",
-                 int64_t(4 * Seconds) + 120);
+                 int64_t(2 * Seconds) + 120);
 }
 
-/// Returns the function that the work unit \p Work asks to check. The
-/// function's name is empty if \p Work is invalid.
-CheckedFunction functionOf(const json::Object &Work) {
-  CheckedFunction F;
-  F.Name = textsOf(Work, "files").empty() ? "" : textOf(Work, "function");
-  F.File = textOf(Work, "file");
-  F.Line = numberOf(Work, "line");
-  return F;
+/// Returns nothing after reporting an error.
+std::optional<WorkUnit> readWork(const std::string &Path) {
+  auto Work = deserialize<WorkUnit>(readRegularFile(realPath(Path)));
+  if (Work && !Work->Request.Files.empty())
+    return Work;
+  fail("'" + Path + "' is not a work unit written by --write-work");
+  return std::nullopt;
 }
 
-int doWork(const Arguments &Args, const json::Object &Work) {
-  SmallString<256> Path(Args.Files[0]);
+int doWork(const CheckRequest &Request, const WorkUnit &Work) {
+  SmallString<256> Path(Request.Files[0]);
   (void)sys::fs::make_absolute(Path);
-  const CheckedFunction Requested = functionOf(Work);
-  const std::string Dir = textOf(Work, "folder");
+  const TargetResult &Requested = Work.Function;
+  const std::string &Dir = Work.Directory;
   if (std::error_code Error = sys::fs::set_current_path(Dir))
     return wrong("cannot change to the project directory '" + Dir +
                  "': " + Error.message());
-  Arguments Its = {{},
-                   textsOf(Work, "words"),
-                   textsOf(Work, "files"),
-                   textsOf(Work, "flags")};
-  for (const json::Object *Each : objectsOf(Work, "options"))
-    Its.Options.emplace_back(textOf(*Each, "name"), textOf(*Each, "value"));
-  append_range(Its.Options, Args.Options);
+  CheckRequest Its = Work.Request;
+  Its.Seconds = Request.Seconds.value_or(Its.Seconds.value_or(UnitSeconds));
+  Its.Memory = Request.Memory ? Request.Memory : Its.Memory;
+  Its.Clang = Request.Clang.empty() ? Its.Clang : Request.Clang;
+  // The summary may be requested in any format.
+  Its.Output.NeedsPages = Its.Output.NeedsSteps = true;
   std::deque<ListedUnit> Units;
   if (!listUnits(Its, Its.Files, 1, Units))
     return IsError;
   // Fail if a file does not compile. Its functions would be replaced by stubs,
   // which could hide violations.
   if (Units.size() < Its.Files.size())
-    return wrong("not all files of '" + Args.Files[0] + "' compile");
+    return wrong("not all files of '" + Request.Files[0] + "' compile");
   std::vector<CheckedFunction> All = functionsOf(Units);
   erase_if(All, [&](const CheckedFunction &F) {
     return F.Name != Requested.Name || F.Unit != &Units.front();
@@ -131,94 +131,96 @@ int doWork(const Arguments &Args, const json::Object &Work) {
     return wrong("'" + Its.Files[0] + "' no longer defines the function '" +
                  Requested.Name + "'; rerun --write-work");
   const CleanupScope Tidy;
-  FunctionChecker Each(Its, Units.front().Args);
-  Each.requestAllReports();
-  if (!Each.prove(Units, All) || !Each.runPortfolio(All))
+  FunctionChecker Each(Its, Its.deadline(), *Its.Seconds / 2);
+  if (!Each.prove(Units, All, Each.deadline()) ||
+      !Each.runPortfolio(All, Each.deadline()))
     return statusOfFailure();
-  const int Status = Each.reportResult(All);
+  Its.Output = {};
+  FunctionPrinter Printer;
+  const int Status = reportFunctions(Its, {All[0]}, Printer);
   if (stopSignal())
     return Status; // Without an answer, the unit is run again.
   // Failing to write the answer file is only a warning, because the caller may
   // rely on the standard output alone.
-  if (std::error_code Error = writeWholeFile(
-          answerOf(Path),
-          formatv("{0:2}\n", json::Value(asRecord(All[0]))).str()))
+  if (std::error_code Error =
+          writeWholeFile(answerOf(Path), serialize<TargetResult>(All[0])))
     errs() << "transver: warning: '" << answerOf(Path)
            << "' cannot be written: " << Error.message() << '\n';
   return Status;
 }
 
 /// Records in \p F why its unit \p Work has no answer.
-void explainMissingAnswer(const std::string &Work, CheckedFunction &F) {
-  F.NextStep = "run the unit alone: transver check " + shellWord(Work);
-  if (!sys::fs::exists(logOfWork(Work)) && !sys::fs::exists(answerOf(Work)))
-    return markUnchecked(F, IsUnknown,
-                         "'" + Work + "' has not been checked yet");
+void explainMissingAnswer(const std::string &Work, TargetResult &F) {
+  const bool IsDamaged = sys::fs::exists(answerOf(Work)),
+             IsLost = IsDamaged || sys::fs::exists(logOfWork(Work));
+  // The error may also be one of Slurm or of the shell.
   const std::string Log = readRegularFile(logOfWork(Work));
   const StringRef Error =
       StringRef(Log).rsplit("error: ").second.split('\n').first;
-  markUnchecked(F, IsError,
-                "'" + Work + "' is lost: " +
-                    (sys::fs::exists(answerOf(Work)) ? "its result is damaged"
-                     : Error.empty()
-                         ? "it was submitted, but no result has arrived"
-                         : Error.str()));
+  const std::string Cause = IsDamaged ? "its result is damaged"
+                            : Error.empty()
+                                ? "it was submitted, but no result has arrived"
+                                : Error.str();
+  F.setUnknown(
+      UnknownReason::NotChecked,
+      "'" + Work +
+          (IsLost ? "' is lost: " + Cause : "' has not been checked yet"),
+      "run the unit alone: transver check " + shellWord(Work));
+  if (IsLost)
+    F.Properties[0].S = IsError;
 }
 
 /// Reports the results of the units in \p Dir, after running them with --slurm.
-int sumUp(const Arguments &Args, StringRef Dir) {
-  FunctionReporter Reporter(Args);
-  unsigned AtOnce = 0;
-  if (Args.has("-j") && (Args.get("-j").getAsInteger(10, AtOnce) || !AtOnce))
-    return wrong("-j must be a positive number, not '" + Args.get("-j") + "'");
-  if (!Reporter.namePage())
-    return IsError;
+int sumUp(CheckRequest Request, StringRef Dir) {
+  FunctionPrinter Printer;
   const std::vector<std::string> Units = filesIn(Dir, WorkEnd);
-  std::vector<CheckedFunction> All;
+  std::vector<TargetResult> All;
   std::map<std::string, size_t> Awaited; // Indices, by the path of the answer.
+  std::string SourceRoot;
   for (const std::string &Path : Units) {
-    const json::Object Work = objectIn(Path);
+    const std::optional<WorkUnit> Work = readWork(Path);
+    if (!Work)
+      return IsError;
     Awaited[answerOf(Path)] = All.size();
-    Reporter.SourceRoot = textOf(Work, "folder");
-    if (All.emplace_back(functionOf(Work)).Name.empty())
-      return wrong("'" + Path + "' is not a work unit written by --write-work");
+    All.push_back(Work->Function);
+    SourceRoot = Work->Directory;
+    Request.specification() = Work->Request.specification();
   }
   // List the directory, because NFS clients remember that a file was missing.
   const auto Collect = [&] {
     for (const std::string &Answer : filesIn(Dir, AnswerEnd)) {
       const auto It = Awaited.find(Answer);
-      if (It == Awaited.end() || !readRecord(objectIn(Answer), All[It->second]))
+      if (It == Awaited.end())
         continue;
-      if (All[It->second].S == IsFalse)
-        Reporter.print(describeFunction(All[It->second]));
+      const auto Result = deserialize<TargetResult>(readRegularFile(Answer));
+      if (!Result || Result->Name != All[It->second].Name)
+        continue;
+      All[It->second] = *Result;
+      if (Result->status() == IsFalse)
+        Printer.print(*Result);
       Awaited.erase(It);
     }
     return Awaited.size();
   };
   Collect();
-  if (Args.has(SlurmOption.Name) && !Awaited.empty()) {
+  if (Request.UsesSlurm && !Awaited.empty()) {
     std::vector<std::string> Missing;
     for (const size_t I : make_second_range(Awaited))
       Missing.push_back(Units[I]);
-    if (!runJobArray(Dir, Missing, AtOnce, Collect))
+    if (!runJobArray(Dir, Missing, Request.Jobs.value_or(0), Collect))
       return statusOfFailure();
     Collect();
   }
   for (const size_t I : make_second_range(Awaited))
     explainMissingAnswer(Units[I], All[I]);
-  return Reporter.reportResult(All);
+  return reportFunctions(Request, All, Printer, SourceRoot);
 }
 
 } // namespace
 
-int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
+int writeWork(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
               ArrayRef<CheckedFunction> All) {
-  const std::string Dir = Args.get(WriteWorkOption.Name).str();
-  for (StringRef Name : {"--json", "--report", "--sarif", "--junit"})
-    if (Args.has(Name) && !Args.has(SlurmOption.Name))
-      return wrong(
-          "'--write-work' runs no checks and cannot be combined with '" + Name +
-          "'");
+  const std::string Dir = Request.WorkDir;
   std::error_code Error = sys::fs::create_directories(Dir);
   if (Error)
     return wrong("cannot create the directory '" + Dir +
@@ -227,51 +229,37 @@ int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
       sys::fs::directory_iterator(Dir, Error) != sys::fs::directory_iterator())
     return wrong("'" + Dir + "' is not empty; specify a new directory");
   // With a time limit of 0, the engine only reports the reachable units.
-  std::vector<FunctionAnswer> Reaches;
-  for (const CheckedFunction &F : All)
-    Reaches.push_back({F.Unit, F.Name, IsUnknown, ""});
-  if (canUsePreconditionEngine(Args) && !All.empty() &&
-      !runPreconditionEngine(Args, Units, Reaches,
-                             {std::thread::hardware_concurrency()}))
+  std::vector<CheckedFunction> Reaches = All;
+  if (canUsePreconditionEngine(Request) && !All.empty() &&
+      !runPreconditionEngine(Request, Units, Reaches, {Request.jobs()}))
     return statusOfFailure();
   // A unit without the files of its callees could hide violations.
   if (stopSignal())
     return wrong("interrupted; no work units were written");
   SmallString<256> Here;
   (void)sys::fs::current_path(Here);
-  json::Array Options;
-  for (const auto &[Name, Value] : Args.Options)
-    if (!is_contained(OfChoice, Name) && !is_contained(OfSummary, Name))
-      Options.push_back(json::Object{{"name", Name}, {"value", utf8(Value)}});
-  const auto Texts = [](ArrayRef<std::string> Each) {
-    return json::Array(map_range(Each, utf8));
-  };
   for (StringRef End : {WorkEnd, AnswerEnd, StringLiteral(".log")})
     for (const std::string &Old : filesIn(Dir, End))
       (void)sys::fs::remove(Old);
-  double Seconds = 20;
-  (void)parseSeconds(Args.get("--timelimit", "20s"), Seconds);
   if (!writeFile(Dir + "/Makefile", makefile()) ||
-      !writeFile(Dir + "/benchmark.xml", benchmark(Seconds)))
+      !writeFile(Dir + "/benchmark.xml",
+                 benchmark(Request.Seconds.value_or(UnitSeconds))))
     return IsError;
   StringSet<> Taken;
   for (const auto &[F, Reach] : zip(All, Reaches)) {
-    std::vector<std::string> Files = F.Unit->Args.Files;
+    WorkUnit Work = {Request, Here.str().str(), F};
+    Work.Request.source() =
+        forOneFile(Request.source(), F.Unit->Source.Files[0]);
+    Work.Request.Jobs.reset();
     for (const ListedUnit *Other : Reach.Others)
-      Files.push_back(Other->Args.Files[0]);
-    const json::Value Work = json::Object{
-        {"function", utf8(F.Name)},        {"file", utf8(F.File)},
-        {"line", int64_t(F.Line)},         {"folder", utf8(Here)},
-        {"files", Texts(Files)},           {"options", json::Array(Options)},
-        {"words", Texts(Args.PluginArgs)}, {"flags", Texts(Args.ClangFlags)}};
-    if (!writeFile(Dir + "/" + nameOfWork(F, Taken),
-                   formatv("{0:2}\n", Work).str()))
+      Work.Request.Files.push_back(Other->Source.Files[0]);
+    if (!writeFile(Dir + "/" + nameOfWork(F, Taken), serialize(Work)))
       return IsError;
   }
   outs() << All.size() << (All.size() == 1 ? " unit" : " units")
          << " of work in " << Dir << '\n';
   outs().flush();
-  return Args.has(SlurmOption.Name) ? sumUp(Args, Dir) : 0;
+  return Request.UsesSlurm ? sumUp(Request, Dir) : 0;
 }
 
 bool isWork(StringRef Path) {
@@ -280,28 +268,17 @@ bool isWork(StringRef Path) {
               : sys::path::extension(Path) == WorkEnd;
 }
 
-int checkWork(const Arguments &Args) {
-  if (!hasOneInput(Args, "check"))
+int checkWork(const CheckRequest &Request) {
+  if (!hasOneInput(Request, "check"))
     return IsError;
-  const bool IsAll = sys::fs::is_directory(Args.Files[0]);
-  // Reject most options, because all work units that are summarized together
-  // must be checked with the same options.
-  for (const auto &[Name, Value] : Args.Options)
-    if (IsAll ? !is_contained(OfSummary, Name) : !is_contained(OfMachine, Name))
-      return wrong("'" + Name + "' cannot be used with " +
-                   (IsAll ? "a directory of work units" : "a work unit") +
-                   ", which uses the options given to '--write-work'");
-  if (!Args.PluginArgs.empty() || !Args.ClangFlags.empty())
+  if (!Request.PluginArgs.empty() || !Request.ClangFlags.empty())
     return wrong("a work unit takes no plugin options or compiler flags");
-  if (IsAll) {
+  if (sys::fs::is_directory(Request.Files[0])) {
     const CleanupScope Tidy;
-    return sumUp(Args, Args.Files[0]);
+    return sumUp(Request, Request.Files[0]);
   }
-  const json::Object Work = objectIn(Args.Files[0]);
-  return functionOf(Work).Name.empty()
-             ? wrong("'" + Args.Files[0] +
-                     "' is not a work unit written by --write-work")
-             : doWork(Args, Work);
+  const std::optional<WorkUnit> Work = readWork(Request.Files[0]);
+  return Work ? doWork(Request, *Work) : IsError;
 }
 
 } // namespace transver

@@ -20,14 +20,14 @@ namespace transver {
 
 /// Writes one work unit for each function in \p All to the directory given by
 /// --write-work. Returns the exit status.
-int writeWork(const Arguments &Args, const std::deque<ListedUnit> &Units,
+int writeWork(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
               llvm::ArrayRef<CheckedFunction> All);
 
 /// Returns true if \p Path is a unit of work or a directory from writeWork().
 bool isWork(llvm::StringRef Path);
 
 /// Checks a unit of work or summarizes a directory. Returns the exit status.
-int checkWork(const Arguments &Args);
+int checkWork(const CheckRequest &Request);
 
 } // namespace transver
 

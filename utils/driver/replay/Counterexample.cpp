@@ -136,6 +136,8 @@ static bool readExplanation(StringRef Text, Counterexample::Event &E) {
 
 Counterexample explain(const Replayed &Run, const reported::Report &Report) {
   Counterexample C;
+  C.Explanation = Run.Explanation;
+  C.Trace = Run.Trace;
   SourceCache Files;
   for (const Step &S : Run.Steps) {
     Counterexample::Event E;
@@ -300,48 +302,6 @@ void printText(const Counterexample &C, raw_ostream &OS) {
     for (const auto &[Where, Text] : E.Notes)
       printDiagnosticPrefix(OS, Where) << Text << '\n';
   }
-}
-
-void printJSON(const Counterexample &C, json::OStream &JSON) {
-  using Kind = Counterexample::Event::Kind;
-  JSON.array([&] {
-    for (const Counterexample::Event &E : C.Events)
-      JSON.object([&] {
-        JSON.attribute("kind", E.K == Kind::Input    ? "input"
-                               : E.K == Kind::Choice ? "choice"
-                                                     : "violation");
-        if (E.K != Kind::Violation) {
-          JSON.attribute("type", E.Type);
-          JSON.attribute("value", E.Value);
-        }
-        if (E.Where.Line) {
-          JSON.attribute("file", E.Where.File);
-          JSON.attribute("line", static_cast<int64_t>(E.Where.Line));
-          if (E.Column)
-            JSON.attribute("column", static_cast<int64_t>(E.Column));
-          JSON.attribute("function", E.Where.Function);
-          if (!E.Where.Within.empty())
-            JSON.attribute("within", E.Where.Within);
-          if (!E.Where.Argument.empty())
-            JSON.attribute("argument", E.Where.Argument);
-          if (!E.Where.Variable.empty())
-            JSON.attribute("variable", E.Where.Variable);
-        }
-        if (!E.Operation.empty()) {
-          JSON.attribute("automaton", E.Automaton);
-          JSON.attribute(E.IsExplained ? "text" : "operation", E.Operation);
-        }
-        if (!E.Notes.empty())
-          JSON.attributeArray("notes", [&] {
-            for (const auto &[Where, Text] : E.Notes)
-              JSON.object([&, &Where = Where, &Text = Text] {
-                JSON.attribute("file", Where.File);
-                JSON.attribute("line", static_cast<int64_t>(Where.Line));
-                JSON.attribute("text", Text);
-              });
-          });
-      });
-  });
 }
 
 } // namespace transver

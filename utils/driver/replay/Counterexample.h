@@ -11,6 +11,7 @@
 #define TRANSVER_DRIVER_REPLAY_COUNTEREXAMPLE_H
 
 #include "driver/replay/Replay.h"
+#include "driver/support/Serialize.h"
 #include "shared/Reported.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -18,10 +19,14 @@
 
 namespace transver {
 
+/// The title of the stack of a fault that was merged into another.
+inline constexpr llvm::StringLiteral SimilarFaultTitle = "similar fault";
+
 struct CallStack {
   std::string
       Title; ///< What happened here, such as "freed"; empty for a fault.
   std::vector<SourceLine> Frames; ///< Innermost first.
+  TRANSVER_FIELDS(Title, Frames)
 };
 
 struct Counterexample {
@@ -40,11 +45,15 @@ struct Counterexample {
     bool IsExplained = false; ///< Operation is a message, not source code.
     /// Notes on a violation, each with its location.
     std::vector<std::pair<SourceLine, std::string>> Notes;
+    TRANSVER_FIELDS(K, Type, Value, Where, Column, Operation, Automaton,
+                    IsExplained, Notes)
   };
   std::vector<Event> Events;
   /// For a bug in a library: its stacks, and the public calls that cause it.
   std::vector<CallStack> Stacks;
   std::vector<std::string> Calls;
+  std::string Explanation, Trace; ///< As in Replayed.
+  TRANSVER_FIELDS(Events, Stacks, Calls, Explanation, Trace)
 };
 
 /// Builds the counterexample of \p Run. If the execution did not explain its
@@ -59,9 +68,6 @@ llvm::raw_ostream &printDiagnosticPrefix(llvm::raw_ostream &OS,
 
 /// Prints one line per event, in the format of compiler diagnostics.
 void printText(const Counterexample &C, llvm::raw_ostream &OS);
-
-/// Writes the events as a JSON array.
-void printJSON(const Counterexample &C, llvm::json::OStream &JSON);
 
 } // namespace transver
 

@@ -13,6 +13,7 @@
 
 #include "driver/engines/Engine.h"
 #include "driver/support/ProgramInputs.h"
+#include "driver/support/Serialize.h"
 #include <map>
 
 namespace transver {
@@ -47,6 +48,8 @@ struct SourceLine {
   /// The return address of the call, which distinguishes calls on the same
   /// line.
   uint64_t Address = 0;
+  TRANSVER_FIELDS(File, Function, Line, Within, Variable, Argument, IsSignal,
+                  IsContextSwitch)
 
   /// The value is read from the volatile object that Variable names.
   bool isVolatile() const { return Variable.rfind("volatile ", 0) == 0; }

@@ -53,18 +53,18 @@ json::Object stepOf(const Counterexample::Event &E, StringRef Explanation) {
   return Step;
 }
 
-json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
+json::Array stepsOfRun(const Counterexample &Alarm) {
   using Kind = Counterexample::Event::Kind;
   json::Array Result;
   const auto &Events = Alarm.Events;
   if (Events.empty())
     return Result;
   SmallVector<StringRef, 0> Lines;
-  StringRef(Run.Trace).split(Lines, '\n', -1, false);
+  StringRef(Alarm.Trace).split(Lines, '\n', -1, false);
   if (Lines.empty()) {
     for (const Counterexample::Event &E : Events)
       if (E.K != Kind::Choice || (E.Type == "_Bool" && E.Value != "0"))
-        Result.push_back(stepOf(E, Run.Explanation));
+        Result.push_back(stepOf(E, Alarm.Explanation));
     return Result;
   }
   // The input steps of the trace correspond one-to-one to the counterexample's
@@ -117,7 +117,7 @@ json::Array stepsOfRun(const Counterexample &Alarm, const Replayed &Run) {
       Result.push_back(std::move(Given));
     }
   }
-  Result.push_back(stepOf(Events.back(), Run.Explanation));
+  Result.push_back(stepOf(Events.back(), Alarm.Explanation));
   return Result;
 }
 
@@ -188,10 +188,10 @@ std::array<std::string, 3> describeStep(const json::Object &Step) {
 
 } // namespace
 
-json::Array stepsOf(const Counterexample &Alarm, const Replayed &Run) {
+json::Array stepsOf(const Counterexample &Alarm) {
   json::Array Result;
   std::string Last;
-  for (json::Value &Each : stepsOfRun(Alarm, Run)) {
+  for (json::Value &Each : stepsOfRun(Alarm)) {
     json::Object *Step = Each.getAsObject();
     if (!Step)
       continue;

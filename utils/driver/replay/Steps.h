@@ -14,9 +14,9 @@
 
 namespace transver {
 
-/// Returns the steps of \p Run in order. Without a trace (see traceAlarm()),
+/// Returns the steps of \p Alarm in order. Without a trace (see traceAlarm()),
 /// these are just the events of \p Alarm.
-llvm::json::Array stepsOf(const Counterexample &Alarm, const Replayed &Run);
+llvm::json::Array stepsOf(const Counterexample &Alarm);
 
 } // namespace transver
 

@@ -4,10 +4,11 @@
 #include "automaton/Parser.h"
 #include "automaton/print/PrintParts.h"
 #include "driver/replay/Steps.h"
-#include "driver/report/PrintVerdict.h"
+#include "driver/report/Text.h"
 #include "driver/report/WovenSource.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
+#include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
@@ -28,6 +29,13 @@ extern const char report_frame_html[], report_common_js[], report_page_html[],
 
 namespace {
 
+struct ReportedProgram {
+  const Compilation &Source;
+  ArrayRef<std::string> PluginArgs;
+  const Task &T;
+  const reported::Report &Report;
+};
+
 std::string readFile(StringRef Path) {
   auto Buffer = MemoryBuffer::getFile(Path);
   return Buffer ? (*Buffer)->getBuffer().str() : std::string();
@@ -42,21 +50,9 @@ std::string runPlugin(const ReportedProgram &P,
   All.push_back("output=" + Output);
   // Without a report, the transformation has already run out of time once.
   if (!P.Report.Version ||
-      runOnInput(P.Args, All, {"-fsyntax-only", "-w"}) != 0)
+      runOnInput(P.Source, All, {"-fsyntax-only", "-w"}) != 0)
     return {};
   return readFile(Output);
-}
-
-bool writeTemporary(StringRef Path, StringRef Text) {
-  std::error_code Error;
-  raw_fd_ostream OS(Path, Error);
-  if (Error)
-    return false;
-  OS << Text;
-  OS.close();
-  bool IsGood = !OS.has_error();
-  OS.clear_error();
-  return IsGood;
 }
 
 /// Returns the plugin options that name additional input files.
@@ -88,9 +84,9 @@ json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
   // the instrumented program reveals the instrumentation.
   std::string Nothing = Dir.file("nothing.ia");
   std::string Plain;
-  if (writeTemporary(Nothing, "INSTRUMENTATION AUTOMATON Nothing\n"
-                              "INITIAL STATE Run;\nSTATE Run :\n"
-                              "END AUTOMATON\n")) {
+  if (!writeWholeFile(Nothing, "INSTRUMENTATION AUTOMATON Nothing\n"
+                               "INITIAL STATE Run;\nSTATE Run :\n"
+                               "END AUTOMATON\n")) {
     std::vector<std::string> PluginArgs = inputPluginArgs(P.PluginArgs);
     PluginArgs.push_back("automaton=" + Nothing);
     Plain = runPlugin(P, PluginArgs, {}, Dir.file("plain.c"));
@@ -131,7 +127,7 @@ json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
                                   {"woven", std::move(Changes)}});
   };
   std::set<std::string> Done;
-  for (const std::string &File : P.Args.Files)
+  for (const std::string &File : P.Source.Files)
     if (Done.insert(File).second)
       Add(File);
   for (const auto &Entry : WovenFiles)
@@ -319,80 +315,41 @@ std::string pageOf(StringRef Body, StringRef Script, json::Value Data) {
 
 } // namespace
 
-bool readReportOption(StringRef Value, StringRef Stem, std::string &File) {
-  if (Value == "html")
-    File = (Stem + ".html").str();
-  else if (Value.consume_front("html=") ||
-           sys::path::extension(Value) == ".html")
-    File = Value.str();
-  if (File.empty())
-    fail("--report must be 'html', 'html=FILE' or 'FILE.html', not '" + Value +
-         "'");
-  return !File.empty();
-}
-
-std::string writeHtml(const HtmlReport &Shown, const ReportedProgram &P,
-                      const TemporaryDirectory &Dir) {
-  json::Array Steps = stepsOf(Shown.Alarm, Shown.Run);
+std::string renderPage(const Compilation &Source,
+                       const InstrumentedProgram &Program,
+                       const TemporaryDirectory &Dir, const PropertyResult &R) {
+  const ReportedProgram P = {Source, Program.PluginArgs, Program.T,
+                             Program.Report};
+  json::Object Result = asJSON(R, /*IsForPage=*/true);
+  json::Array Steps = stepsOf(R.Alarm);
   std::set<std::string> Mentioned = mentioned(Steps, "file");
-  for (const std::string &File : P.Args.Files)
+  for (const std::string &File : P.Source.Files)
     Mentioned.insert(File);
-  addFilesOf(Shown.Result, Mentioned);
+  addFilesOf(Result, Mentioned);
   json::Array CFAs = controlFlow(P, Steps, Dir);
 
   json::Object Data{
       {"version", TRANSVER_VERSION},
-      {"verdict", utf8(Shown.Verdict)},
-      {"violation", Shown.IsViolation},
-      {"confirmed", Shown.IsConfirmed},
-      {"property", utf8(Shown.Property)},
-      {"engine", utf8(Shown.Engine)},
-      {"seconds", utf8(Shown.Seconds)},
-      {"files", rows(P.Args.Files)},
-      {"notes", rows(Shown.Notes)},
+      {"verdict", utf8(headline(R))},
+      {"violation", R.S == IsFalse},
+      {"confirmed", R.Confirmed},
+      {"property", utf8(R.Property)},
+      {"engine", utf8(R.Engine)},
+      {"seconds", R.Engine.empty() ? "" : seconds(R.Seconds)},
+      {"files", rows(P.Source.Files)},
+      {"notes", rows(R.noteTexts())},
       {"claims", claims(P.Report)},
-      {"traced", !Shown.Run.Trace.empty()},
+      {"traced", !R.Alarm.Trace.empty()},
       {"steps", std::move(Steps)},
       {"sources", sources(P, Dir, Mentioned)},
       {"automata", automata(P.PluginArgs)},
       {"cfas", std::move(CFAs)},
-      {"results", json::Array{json::Object(Shown.Result)}},
+      {"results", json::Array{std::move(Result)}},
   };
   return pageOf(report_page_html, report_page_js, std::move(Data));
 }
 
-json::Object violationAt(StringRef File, unsigned Line, unsigned Column,
-                         StringRef Text, StringRef Reproducer) {
-  return json::Object{{"file", utf8(File)},
-                      {"line", Line},
-                      {"column", Column},
-                      {"text", utf8(Text)},
-                      {"reproducer", utf8(Reproducer)}};
-}
-
-json::Array violationsOf(const json::Object &Result) {
-  const std::vector<const json::Object *> Events =
-      objectsOf(Result, "counterexample");
-  if (Events.empty())
-    return {};
-  std::string Reproducer = textOf(Result, "command");
-  if (Reproducer.empty())
-    for (const json::Object *E : Events)
-      if (textOf(*E, "kind") == "input") {
-        const std::string Name =
-            textOf(*E, E->get("argument") ? "argument" : "variable");
-        Reproducer +=
-            (Name.empty() ? "input" : Name) + " = " + textOf(*E, "value") +
-            (E->get("line") ? " (line " + utostr(numberOf(*E, "line")) + ")\n"
-                            : "\n");
-      }
-  const json::Object &Last = *Events.back();
-  return json::Array{violationAt(
-      textOf(Last, "file"), numberOf(Last, "line"), numberOf(Last, "column"),
-      textOf(Last, Last.get("text") ? "text" : "operation"), Reproducer)};
-}
-
-std::string writeIndexPage(json::Array Results, ArrayRef<std::string> Files,
+std::string renderOverview(json::Array Results, ArrayRef<std::string> Files,
                            StringRef Root, StringRef Assumptions) {
   std::set<std::string> Names;
   for (const std::string &File : Files)
@@ -417,48 +374,6 @@ std::string writeIndexPage(json::Array Results, ArrayRef<std::string> Files,
                              {"sources", std::move(Sources)},
                              {"assumptions", utf8(Assumptions)},
                              {"files", rows(Files)}});
-}
-
-json::Object asPageResult(const Verdict &V) {
-  std::string Text;
-  raw_string_ostream OS(Text);
-  json::OStream JSON(OS);
-  JSON.object([&] { printAttributes(V, JSON); });
-  json::Object Result = parseObject(utf8(OS.str()));
-  Result["property"] = utf8(V.Property);
-  Result["violations"] = violationsOf(Result);
-  // Not erase(): a copy of the object would revive the destroyed member.
-  Result["counterexample"] = nullptr;
-  if (V.S == IsFalse && !V.ReportFile.empty())
-    Result["pages"] = json::Array{json::Object{
-        {"name", "steps"}, {"href", utf8(sys::path::filename(V.ReportFile))}}};
-  return Result;
-}
-
-bool writeOverview(const Arguments &Args, ArrayRef<QueryResult> All,
-                   StringRef Page) {
-  if (Page.empty())
-    return true;
-  json::Array Results;
-  for (const Status S : {IsFalse, IsError, IsUnknown, IsTrue})
-    for (const QueryResult &Each : All) {
-      if (Each.V.S != S)
-        continue;
-      json::Object Row = asPageResult(Each.V);
-      // Further violations of a property follow its first one.
-      if (json::Object *Last =
-              Results.empty() ? nullptr : Results.back().getAsObject();
-          Last && textOf(*Last, "property") == Each.V.Property)
-        append_range(*Last->getArray("violations"),
-                     *Row.getArray("violations"));
-      else
-        Results.push_back(std::move(Row));
-    }
-  if (!writeFile(Page, writeIndexPage(std::move(Results), Args.Files)))
-    return false;
-  if (Page != "-")
-    outs() << "report: " << Page << '\n';
-  return true;
 }
 
 } // namespace transver

@@ -27,7 +27,8 @@ bool isInput(const Event &E) {
 }
 
 /// Returns the generated main function for --entry, or an empty string.
-std::string mainForEntry(const Arguments &Args, const InstrumentedProgram &P,
+std::string mainForEntry(const CheckRequest &Request,
+                         const InstrumentedProgram &P,
                          const TemporaryDirectory &Dir) {
   InstrumentedProgram Plain;
   copy_if(
@@ -37,7 +38,7 @@ std::string mainForEntry(const Arguments &Args, const InstrumentedProgram &P,
             [&](StringRef Key) { return Arg.substr(0, Key.size()) == Key; });
       });
   const std::string Program = Dir.file("program-for-test.c");
-  if (!transformAgain(ProgramOptions(Args), Plain, {}, Program))
+  if (!transformAgain(ProgramOptions(Request), Plain, {}, Program))
     return "";
   auto Text = MemoryBuffer::getFile(Program);
   StringRef Rest =
@@ -123,7 +124,7 @@ std::string includeFrom(StringRef Test, StringRef File) {
   return Path;
 }
 
-bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
+bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
                const TemporaryDirectory &Dir, StringRef Path,
                const Verdict &V) {
   const auto None = [&](const Twine &Reason) {
@@ -134,7 +135,7 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
     return None("there is no violation");
   if (!V.Confirmed)
     return None("the violation was not confirmed by replay");
-  const bool HasEntry = Args.has(EntryOption.Name);
+  const bool HasEntry = Request.hasEntry();
   if (V.Run.Was && !V.Run.Was->Arguments.empty())
     return None(V.Reproducer.empty()
                     ? "the program needs arguments"
@@ -147,12 +148,12 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
               ? "the violation depends on library calls or uninitialized values"
               : "use the command below to reproduce the violation");
   std::string Program;
-  for (const std::string &File : Args.Files)
+  for (const std::string &File : Request.Files)
     if (auto Buffer = MemoryBuffer::getFile(File))
       Program += (*Buffer)->getBuffer().str();
   std::string Main;
   if (HasEntry) {
-    Main = mainForEntry(Args, P, Dir);
+    Main = mainForEntry(Request, P, Dir);
     if (Main.empty())
       return None("cannot generate a call of the entry function");
   }
@@ -167,14 +168,14 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
   const std::string Flags =
       "-g -fsanitize=address,undefined -fno-sanitize-recover=all";
   std::string Own;
-  for (const std::string &Flag : Args.ClangFlags)
+  for (const std::string &Flag : Request.ClangFlags)
     Own += " " + Flag;
   Text +=
       ".\n//\n//     clang " + Flags + Own + " " + Name +
       " && timeout 10 ./a.out\n//\n// fails until the violation is fixed.\n";
   if (HasEntry)
     Text += "#define main main_of_program\n";
-  for (const std::string &File : Args.Files)
+  for (const std::string &File : Request.Files)
     Text += "#include \"" + includeFrom(Path, File) + "\"\n";
   if (HasEntry)
     Text += "#undef main\n";
@@ -196,7 +197,8 @@ bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
   StringRef(Flags).split(SplitFlags, ' ');
   for (StringRef Arg : SplitFlags)
     Compile.push_back(Arg.str());
-  Compile.insert(Compile.end(), Args.ClangFlags.begin(), Args.ClangFlags.end());
+  Compile.insert(Compile.end(), Request.ClangFlags.begin(),
+                 Request.ClangFlags.end());
   Compile.insert(Compile.end(), {New, "-o", Tried});
   const auto Within = [](int Seconds) {
     return Limits{Clock::now() + std::chrono::seconds(Seconds), 0, nullptr, 0};

@@ -20,7 +20,7 @@ std::string includeFrom(llvm::StringRef Test, llvm::StringRef File);
 /// Writes a regression test for the violation \p V to \p Path. The test is run
 /// first; if it does not fail, no file is written and the reason is printed.
 /// Returns false on an I/O error.
-bool writeTest(const Arguments &Args, const InstrumentedProgram &P,
+bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
                const TemporaryDirectory &Dir, llvm::StringRef Path,
                const Verdict &V);
 

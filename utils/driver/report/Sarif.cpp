@@ -3,7 +3,7 @@
 #include "driver/portfolio/Models.h"
 #include "driver/program/SourceCache.h"
 #include "driver/replay/Steps.h"
-#include "driver/report/Results.h"
+#include "driver/report/Reports.h"
 #include "driver/support/Property.h"
 #include "driver/support/StringUtils.h"
 #include "transver/Config.h"
@@ -89,7 +89,7 @@ private:
 /// description is the leading comment of the property's automaton file.
 class Rules {
 public:
-  explicit Rules(const Arguments &Args) : Args(Args) {}
+  explicit Rules(const CheckRequest &Request) : Request(Request) {}
 
   int64_t indexOf(const std::string &Name) {
     auto Known = find(Names, Name);
@@ -111,15 +111,15 @@ public:
 
 private:
   std::string about(StringRef Name) const {
-    for (const auto &[Option, Value] : Args.Options)
-      if (Option == "--automaton" && sys::path::stem(Value) == Name)
+    for (const auto &[Value, IsAutomaton] : Request.Properties)
+      if (IsAutomaton && sys::path::stem(Value) == Name)
         if (auto File = MemoryBuffer::getFile(Value))
           return aboutProperty((*File)->getBuffer());
     auto Text = propertyText(Name);
     return Text ? aboutProperty(Text->getBuffer()) : "";
   }
 
-  const Arguments &Args;
+  const CheckRequest &Request;
   std::vector<std::string> Names;
   json::Array All;
 };
@@ -139,10 +139,10 @@ json::Object stepLocation(const json::Object &Step, Locator &P) {
 
 /// Returns the steps of the counterexample in \p V as a SARIF `codeFlows`
 /// array.
-json::Array codeFlows(const Verdict &V, Locator &P) {
+json::Array codeFlows(const PropertyResult &V, Locator &P) {
   json::Array Locations;
   int64_t Depth = 0;
-  for (const json::Value &Each : stepsOf(V.Alarm, V.Run)) {
+  for (const json::Value &Each : stepsOf(V.Alarm)) {
     const json::Object &Step = *Each.getAsObject();
     const std::string Kind = textOf(Step, "kind");
     if (isModelCode(textOf(Step, "file")))
@@ -175,7 +175,7 @@ json::Array logicalLocations(const SourceLine &Where) {
 }
 
 /// Adds the stacks and the public calls of a library's bug to the result \p To.
-void addStacks(const Verdict &V, Locator &P, json::Object &To) {
+void addStacks(const PropertyResult &V, Locator &P, json::Object &To) {
   json::Array Stacks;
   for (const CallStack &Stack : V.Alarm.Stacks) {
     json::Array Frames;
@@ -189,18 +189,29 @@ void addStacks(const Verdict &V, Locator &P, json::Object &To) {
         {"frames", std::move(Frames)}});
   }
   To["stacks"] = std::move(Stacks);
-  To["properties"] = json::Object{{"calls", V.Alarm.Calls},
-                                  {"reproducer", utf8(V.Reproducer)}};
+  json::Object &Bag = *To.getObject("properties");
+  Bag["calls"] = json::Array(map_range(V.Alarm.Calls, utf8));
+  Bag["reproducer"] = utf8(V.Reproducer);
 }
 
-json::Object violation(const Arguments &Args, const Result &R, Rules &Known,
+json::Object propertyBag(const PropertyResult &R) {
+  json::Object Bag;
+  for (const ResultDetail &D : R.details())
+    Bag[D.Key] = utf8(D.Text);
+  Bag["assumptions"] =
+      R.S == IsTrue ? json::Array(map_range(R.Assumes, utf8)) : json::Array();
+  return Bag;
+}
+
+/// \p File stands in for an unknown location.
+json::Object violation(StringRef File, const PropertyResult &V, Rules &Known,
                        Locator &P) {
-  const Verdict &V = *R.V;
-  json::Object Found{{"level", V.Confirmed ? "error" : "warning"}};
+  json::Object Found{{"level", V.Confirmed ? "error" : "warning"},
+                     {"properties", propertyBag(V)}};
   const bool HasPlace =
       !V.Alarm.Events.empty() && V.Alarm.Events.back().Where.Line;
-  std::string Rule = R.Property, Text;
-  json::Object Where = P.at(Args.Files[0]);
+  std::string Rule = V.Property, Text;
+  json::Object Where = P.at(File);
   json::Array Related;
   if (!V.Alarm.Events.empty()) {
     const Counterexample::Event &E = V.Alarm.Events.back();
@@ -236,24 +247,31 @@ json::Object violation(const Arguments &Args, const Result &R, Rules &Known,
 
 } // namespace
 
-std::string asSARIF(const Arguments &Args, ArrayRef<Result> Results) {
+std::string asSARIF(const CheckRequest &Request, ArrayRef<TargetResult> All) {
   Locator P;
-  Rules Known(Args);
+  Rules Known(Request);
   json::Array Violations, Others;
-  for (const Result &R : Results)
-    if (R.S == IsFalse)
-      Violations.push_back(violation(Args, R, Known, P));
-    else
-      Others.push_back(json::Object{
-          {"level", "note"},
-          {"message", message(R.Property +
-                              (R.S == IsTrue ? " holds: " : " is undecided: ") +
-                              R.Reason)},
-          {"properties", json::Object{{"assumptions",
-                                       R.S == IsTrue ? json::Array(R.V->Assumes)
-                                                     : json::Array()}}},
-          {"associatedRule",
-           json::Object{{"index", Known.indexOf(R.Property)}}}});
+  std::set<std::string> Reported;
+  for (const TargetResult &Target : All) {
+    std::vector<const PropertyResult *> Faults = Target.violations();
+    append_range(Faults, make_pointer_range(Target.Warnings));
+    // Several functions may reach the same violation.
+    for (const PropertyResult *R : Faults)
+      if (Reported.insert(R->Property + R->summary().str()).second)
+        Violations.push_back(violation(Target.File, *R, Known, P));
+    const std::string Subject = Target.Name.empty() ? "" : Target.Name + ": ";
+    for (const PropertyResult &R : Target.Properties)
+      if (R.S != IsFalse)
+        Others.push_back(json::Object{
+            {"level", "note"},
+            {"message",
+             message(Subject + R.Property +
+                     (R.S == IsTrue ? " is proved: " : " is unknown: ") +
+                     join(R.noteTexts(), "; "))},
+            {"properties", propertyBag(R)},
+            {"associatedRule",
+             json::Object{{"index", Known.indexOf(R.Property)}}}});
+  }
   json::Object Driver{{"name", "TransVer"},
                       {"version", TRANSVER_VERSION},
                       {"semanticVersion", TRANSVER_VERSION},

@@ -12,19 +12,18 @@ function make(name, className, text) {
 
 /* ---- The checks of data.results, shown on the source ---- */
 
-const STATUSES = ["violated", "open", "proved"], SYMBOLS = {violated: "✗", open: "?", proved: "✓"};
+const STATUSES = ["violated", "unknown", "proved"], SYMBOLS = {violated: "✗", unknown: "?", proved: "✓"};
 const nameOf = result => result.function || result.property;
 const sitesOf = result => result.checks?.sites || [];
 // The checks of a function are not known before the prover has analyzed it.
-const isUncounted = result => !!result.function && result.verdict !== "true" && !sitesOf(result).some(site => site.column);
+const isUncounted = result => !!result.function && result.verdict !== "proved" && !sitesOf(result).some(site => site.column);
 const isNamed = (source, file) => source.file === file || !!source.names?.includes(file);
 
-// Returns where and why the proof of an open function stops.
+// Returns where and why the proof of an unknown function stops.
 function obstacleOf(result) {
-  if (result.verdict !== "unknown" || !result.function) return null;
-  const found = /^(.+?):(\d+)(?::\d+)?: (.*)/s.exec(result.what || "");
-  return found && data.sources.some(s => isNamed(s, found[1])) ? {file: found[1], line: Number(found[2]), text: found[3]}
-    : {file: result.file, line: result.line, text: result.what || "undecided"};
+  if (!result.obstacle) return null;
+  return data.sources.some(s => isNamed(s, result.obstacle.file)) ? result.obstacle
+    : {file: result.file, line: result.line, text: result.what || "unknown"};
 }
 
 // For each source, maps a line to its {sites, violations, obstacles, status}.
@@ -42,7 +41,7 @@ const checksBySource = new Map(data.sources.map(source => [source, new Map()]));
   for (const result of data.results) {
     for (const site of sitesOf(result)) add("sites", site, site.status, result);
     for (const each of result.violations || []) add("violations", each, "violated", result);
-    add("obstacles", obstacleOf(result), "open", result);
+    add("obstacles", obstacleOf(result), "unknown", result);
   }
 }
 
@@ -77,5 +76,5 @@ function annotate(row, source, number) {
   const list = make("div", "remark", badge.title);
   list.hidden = true;
   badge.addEventListener("click", () => list.hidden = !list.hidden);
-  return [list, ...line.violations.map(violationBox), ...line.obstacles.map(o => make("div", "remark open", `${o.text} [${nameOf(o.result)}]`))];
+  return [list, ...line.violations.map(violationBox), ...line.obstacles.map(o => make("div", "remark unknown", `${o.text} [${nameOf(o.result)}]`))];
 }

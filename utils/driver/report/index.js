@@ -1,11 +1,11 @@
-// The overview: the functions of a project or the properties of a program, with violations first, next to the source.
-const kindOf = result => /^(true|false)/.exec(result.verdict)?.[0] || "unknown";
+// The overview: the functions of a project or the properties of a program, violated first, next to the source.
+const kindOf = result => STATUSES.includes(result.verdict) ? result.verdict : "unknown";
 const count = kind => data.results.filter(r => kindOf(r) === kind).length;
-const violated = count("false"), open = count("unknown"), hasProperties = data.results.some(r => r.property);
-byId("verdict").textContent = `${violated} with violations, ${open} open, ${count("true")} proved`;
-byId("verdict").className = violated ? "false" : open ? "unknown" : "true";
+const violated = count("violated"), open = count("unknown"), hasProperties = data.results.some(r => r.property);
+byId("verdict").textContent = `${violated} violated, ${open} unknown, ${count("proved")} proved`;
+byId("verdict").className = violated ? "violated" : open ? "unknown" : "proved";
 byId("subject").textContent = data.files.join(" ");
-document.title = `${violated ? violated + " with violations" : open ? open + " open" : "proved"} – ${data.files.join(" ")}`;
+document.title = `${violated ? violated + " violated" : open ? open + " unknown" : "proved"} – ${data.files.join(" ")}`;
 byId("about").append(make("p", "progress", describeProgress(data.results)),
                      make("p", "claim", data.assumptions || [...new Set(data.results.flatMap(r => r.assumptions || []))].join("; ")));
 
@@ -52,17 +52,17 @@ const sourceOf = at => data.sources.findIndex(s => isNamed(s, at.file));
 
 function outcomeCell(r) {
   const cell = make("td"), kind = kindOf(r);
-  const what = r.what || r.violations?.[0]?.text || (kind !== "true" && r.notes?.[0]);
-  cell.append(make("b", "", {false: "violated", unknown: "open", true: "proved"}[kind]), what ? `  ${what}` : "");
+  const what = r.what || r.violations?.[0]?.text || (kind !== "proved" && r.notes?.[0]);
+  cell.append(make("b", "", kind), what ? `  ${what}` : "");
   for (const page of r.pages || []) {
     const link = make("a", "", page.name);
     link.href = page.href.split("/").map(encodeURIComponent).join("/");
     cell.append("  ", link);
   }
   const needs = Array.isArray(r.preconditions) ? r.preconditions.map(p => p.condition).join("; ") : r.preconditions;
-  for (const text of [needs && `it needs ${needs}`, kind === "true" && r.assumes,
+  for (const text of [needs && `it needs ${needs}`, kind === "proved" && r.assumes,
                       kind === "unknown" && r.coveredPercent !== undefined && `tests reached ${r.coveredPercent} % of its lines`,
-                      r.next_step && `next step: ${r.next_step}`])
+                      ...r.details || []])
     if (text) cell.append(" ", make("p", "", text));
   for (const each of r.violations || []) if (sourceOf(each) < 0) cell.append(violationBox({...each, result: r}));
   return cell;
@@ -77,7 +77,7 @@ const rows = data.results.map(r => {
     link.addEventListener("click", () => show(index, at.line));
     where.append(link);
   }
-  row.append(make("td", "name", nameOf(r)), where, outcomeCell(r), make("td", "share", isUncounted(r) ? "none" : r.checks?.total ? `${r.checks.proved} of ${r.checks.total}` : ""));
+  row.append(make("td", "name", nameOf(r)), where, outcomeCell(r), make("td", "share", isUncounted(r) ? "not counted" : r.checks?.total ? `${r.checks.proved} of ${r.checks.total}` : ""));
   document.querySelector("#functions tbody").append(row);
   return row;
 });

@@ -428,14 +428,14 @@ function fillSelect(id, names, chosen) {
 }
 
 function about() {
-  const kind = data.violation ? "false" : data.verdict === "true" ? "true" : "unknown";
+  const kind = data.violation ? "violated" : data.verdict === "proved" ? "proved" : "unknown";
   byId("verdict").textContent = data.verdict;
   byId("verdict").className = kind;
   byId("subject").textContent = data.files.join(" ");
   document.title = `${data.verdict} – ${data.files.join(" ")}`;
   const box = byId("about");
   for (const note of data.notes) box.append(make("p", "", note));
-  for (const text of [describeProgress(data.results), data.results[0].next_step && `next step: ${data.results[0].next_step}`])
+  for (const text of [describeProgress(data.results), ...data.results[0].details || []])
     if (text && !data.notes.includes(text)) box.append(make("p", "progress", text));
   if (data.violation && !data.traced) box.append(make("p", "claim", "no execution trace is available"));
   const claims = data.claims.length > 4 ? box.appendChild(make("details")) : box;

@@ -7,6 +7,7 @@
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
+#include "llvm/Support/Regex.h"
 #include "llvm/Support/raw_ostream.h"
 
 using namespace llvm;
@@ -25,79 +26,6 @@ bool Arguments::has(StringRef Name) const {
     if (Option.first == Name)
       return true;
   return false;
-}
-
-int fail(const Twine &Message) {
-  errs() << "transver: error: " << Message << '\n';
-  return 1;
-}
-
-bool hasOneInput(const Arguments &Args, StringRef Command) {
-  if (Args.Files.empty())
-    fail("no input file, see 'transver " + Command + " --help'");
-  else if (Args.Files.size() > 1)
-    fail("expected one input file, but got '" + Args.Files[0] + "' and '" +
-         Args.Files[1] + "' (flags for clang go after '--')");
-  return Args.Files.size() == 1;
-}
-
-bool checkInputFiles(const Arguments &Args) {
-  // An explicit language (`-x c` or `-xc`) overrides the file extensions.
-  bool HasLanguageFlag = llvm::any_of(Args.ClangFlags, [](StringRef Flag) {
-    return Flag.substr(0, 2) == "-x";
-  });
-  for (StringRef File : Args.Files) {
-    if (sys::fs::is_directory(File))
-      return !fail(
-          "'" + File +
-          "' is a directory: specify C files, or the 'compile_commands.json' "
-          "of a build");
-    if (!HasLanguageFlag && File != "-" && sys::fs::exists(File) &&
-        !StringSwitch<bool>(sys::path::extension(File).lower())
-             .Cases(".c", ".i", ".h", ".m", ".s", ".ll", ".bc", true)
-             .Cases(".yml", ".yaml", true) // SV-COMP task definitions
-             .Cases(".cc", ".cpp", ".cxx", ".c++", ".ii", ".mm", ".hpp", true)
-             .Default(false))
-      return !fail(
-          "'" + File +
-          "' does not have a C file extension; '-- -x c' reads it as one");
-  }
-  return true;
-}
-
-/// Returns the candidate with the least edit distance, if that is small
-/// relative to the length of \p Arg, or else one that contains \p Arg.
-static std::string nearest(StringRef Arg, ArrayRef<std::string> Candidates) {
-  std::string Best;
-  StringRef Letters = Arg.ltrim('-');
-  unsigned Least = Letters.size() / 3;
-  for (const std::string &Candidate : Candidates) {
-    unsigned Distance = Arg.edit_distance(Candidate, true, Least);
-    if (Distance <= Least && (Best.empty() || Distance < Least)) {
-      Best = Candidate;
-      Least = Distance;
-    }
-  }
-  if (Best.empty() && Letters.size() >= 4)
-    for (const std::string &Candidate : Candidates)
-      if (StringRef(Candidate).contains(Letters))
-        return Candidate;
-  return Best;
-}
-
-std::string didYouMean(StringRef Arg, ArrayRef<std::string> Candidates) {
-  std::string Best = nearest(Arg, Candidates);
-  return Best.empty() ? "" : ", did you mean '" + Best + "'?";
-}
-
-std::string listOf(ArrayRef<std::string> Names) {
-  std::string List;
-  for (size_t I = 0; I != Names.size(); ++I)
-    List += (I == 0                  ? "'"
-             : I + 1 == Names.size() ? " and '"
-                                     : ", '") +
-            Names[I] + "'";
-  return List;
 }
 
 std::string OptionInfo::help() const {
@@ -121,6 +49,17 @@ std::vector<OptionInfo> optionsOf(unsigned Groups) {
       if (For & Group & Groups)
         All.push_back(Option);
   return All;
+}
+
+std::vector<OptionInfo>
+CommandInfo::documentedOptions(const OptionSection *Only) const {
+  std::vector<OptionInfo> All = optionsOf(Groups), Listed;
+  for (const OptionSection &Section :
+       Only ? ArrayRef<OptionSection>(*Only) : Sections)
+    for (const StringRef Name : split(Section.Names, " "))
+      copy_if(All, std::back_inserter(Listed),
+              [&](const OptionInfo &O) { return Name == O.Name; });
+  return Sections.empty() ? All : Listed;
 }
 
 void addPluginOptions(OptionGroup Group, const Arguments &Args,
@@ -154,8 +93,8 @@ void printHelpRow(StringRef Term, StringRef Description) {
   printWrapped(("  " + Term + "  ").str(), Description, /*Indent=*/24);
 }
 
-void printOptionHelp(unsigned Groups) {
-  for (const OptionInfo &O : optionsOf(Groups))
+void printOptionHelp(ArrayRef<OptionInfo> Options) {
+  for (const OptionInfo &O : Options)
     printHelpRow(O.Value ? (Twine(O.Name) + " " + O.Value).str() : O.Name,
                  O.help());
 }
@@ -191,13 +130,21 @@ Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Argv,
     StringRef Value = !HasValue ? ""
                       : Long    ? Arg.substr(Equals + 1)
                                 : Arg.substr(2);
+    // `-pthread` and `-property` do not mean `-p` with a value.
+    const bool IsMistaken =
+        !Long && (is_contained(Names, "-" + Arg.split('=').first.str()) ||
+                  Regex("^-p(thread|edantic.*|ipe|ie|g)$").match(Arg));
     const OptionInfo *Known = nullptr;
     for (const OptionInfo &Option : Options)
-      if (Name == Option.Name)
+      if (Name == Option.Name && !IsMistaken)
         Known = &Option;
 
     if (!Known) {
-      std::string Hint = didYouMean(Name, Names);
+      std::string Hint =
+          didYouMean((Long ? "" : "-") + Arg.split('=').first.str(), Names);
+      if (Command.Groups & ForProgram &&
+          (Long ? Regex("^--(std|sysroot|target)$").match(Name) : Hint.empty()))
+        Hint = "; compiler flags go after '--'";
       if (Long && HasValue && Command.ForwardsPluginArgs && Hint.empty() &&
           Name.size() > 2) {
         Result.PluginArgs.push_back(Arg.substr(2).str());
@@ -213,17 +160,13 @@ Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Argv,
       fail("option '" + Name + "' takes no value");
       return Parsed::Error;
     }
-    if (Known->Value && !HasValue) {
-      if (I + 1 == Argv.size() || StringRef(Argv[I + 1]) == "--") {
-        fail("option '" + Name + "' needs a value: " + Known->Value);
-        return Parsed::Error;
-      }
+    if (Known->Value && !HasValue && I + 1 < Argv.size() &&
+        StringRef(Argv[I + 1]) != "--")
       Value = Argv[++I];
+    if (Known->Value && Value.empty()) {
+      fail("option '" + Name + "' needs a value: " + Known->Value);
+      return Parsed::Error;
     }
-    // Accept `needs` as an undocumented alias of the engine `preconditions`,
-    // because benchmark scripts use it.
-    if (Name == EngineOption.Name && Value == "needs")
-      Value = "preconditions";
     Result.Options.emplace_back(Name.str(), Value.str());
   }
   return Parsed::Arguments;

@@ -9,6 +9,7 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_ARGUMENTS_H
 #define TRANSVER_DRIVER_SUPPORT_ARGUMENTS_H
 
+#include "driver/support/Request.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include "llvm/ADT/Twine.h"
@@ -64,10 +65,15 @@ void printWrapped(llvm::StringRef Head, llvm::StringRef Text, unsigned Indent);
 /// Prints one entry of a list in the help.
 void printHelpRow(llvm::StringRef Term, llvm::StringRef Description);
 
-/// Prints an entry for each option of the OptionGroup mask \p Groups.
-void printOptionHelp(unsigned Groups);
+/// Prints an entry for each of \p Options.
+void printOptionHelp(llvm::ArrayRef<OptionInfo> Options);
 
 struct Arguments;
+
+/// A heading in the help, and the names of its options, separated by spaces.
+struct OptionSection {
+  const char *Title, *Names;
+};
 
 /// A command's options and how it is used.
 struct CommandInfo {
@@ -83,16 +89,21 @@ struct CommandInfo {
   /// Returns the names and descriptions of the engines for the help; may be
   /// null.
   std::vector<std::pair<std::string, std::string>> (*ListEngines)() = nullptr;
+  /// If there are sections, the options in none of them are hidden aliases.
+  llvm::ArrayRef<OptionSection> Sections = {};
+
+  /// Returns the options that are not hidden, or those of \p Only.
+  std::vector<OptionInfo>
+  documentedOptions(const OptionSection *Only = nullptr) const;
 };
 
-struct Arguments {
+/// A command line. Its base holds the options that several commands share, once
+/// parseRequest() has read them.
+struct Arguments : CheckRequest {
   std::vector<std::pair<std::string, std::string>>
       /// The options in command-line order, as pairs of name and value. The
       /// value is empty for an option that takes none.
       Options;
-  std::vector<std::string> PluginArgs; ///< Plugin options, as `name=value`.
-  std::vector<std::string> Files;
-  std::vector<std::string> ClangFlags;
 
   /// Returns the last value of the option \p Name, or \p Otherwise if it is
   /// absent.
@@ -112,26 +123,6 @@ enum class Parsed { Arguments, Help, HelpAll, Error };
 /// Parses \p Argv into \p Result. Prints errors.
 Parsed parseArguments(const CommandInfo &Command,
                       llvm::ArrayRef<const char *> Argv, Arguments &Result);
-
-/// Returns true if there is exactly one input file; otherwise reports an error.
-bool hasOneInput(const Arguments &Args, llvm::StringRef Command);
-
-/// Returns true if Clang will treat all input files as source files. Otherwise
-/// reports the first that Clang would silently pass to the linker.
-bool checkInputFiles(const Arguments &Args);
-
-/// Prints "transver: error: Message" and returns 1, an exit status.
-int fail(const llvm::Twine &Message);
-/// Like fail(), but returns false.
-inline bool bad(const llvm::Twine &Message) { return !fail(Message); }
-
-/// Returns ", did you mean 'x'?" for the closest of \p Candidates, or an empty
-/// string if none is close.
-std::string didYouMean(llvm::StringRef Arg,
-                       llvm::ArrayRef<std::string> Candidates);
-
-/// Formats \p Names as `'a', 'b' and 'c'`.
-std::string listOf(llvm::ArrayRef<std::string> Names);
 
 } // namespace transver
 

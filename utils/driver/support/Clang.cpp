@@ -131,34 +131,34 @@ std::vector<std::string> lenientFlags(ArrayRef<std::string> UserFlags) {
   return Flags;
 }
 
-std::vector<std::string> flagsForOutput(const Arguments &Args) {
+std::vector<std::string> flagsForOutput(const Compilation &Source) {
   std::vector<std::string> Flags = lenientFlags({});
-  for (size_t I = 0; I < Args.ClangFlags.size(); ++I) {
-    StringRef Rest = Args.ClangFlags[I];
+  for (size_t I = 0; I < Source.ClangFlags.size(); ++I) {
+    StringRef Rest = Source.ClangFlags[I];
     if (Rest.substr(0, 2) == "--")
       Rest = Rest.drop_front();
     if (!Rest.consume_front("-include-pch") &&
         !Rest.consume_front("-include") && !Rest.consume_front("-imacros"))
-      Flags.push_back(Args.ClangFlags[I]);
+      Flags.push_back(Source.ClangFlags[I]);
     else if (Rest.empty())
       ++I;
   }
   return Flags;
 }
 
-std::vector<std::string> withInput(const Arguments &Args,
+std::vector<std::string> withInput(const Compilation &Source,
                                    std::vector<std::string> Flags) {
-  append_range(Flags, lenientFlags(Args.ClangFlags));
-  if (Args.Files[0] == "-")
+  append_range(Flags, lenientFlags(Source.ClangFlags));
+  if (Source.Files[0] == "-")
     Flags.insert(Flags.end(), {"-x", "c"});
-  Flags.push_back(Args.Files[0]);
+  Flags.push_back(Source.Files[0]);
   return Flags;
 }
 
-int runOnInput(const Arguments &Args, ArrayRef<std::string> PluginArgs,
+int runOnInput(const Compilation &Source, ArrayRef<std::string> PluginArgs,
                std::vector<std::string> Flags) {
-  return runClang(clangPath(Args.get("--clang")), PluginArgs,
-                  withInput(Args, std::move(Flags)));
+  return runClang(clangPath(Source.Clang), PluginArgs,
+                  withInput(Source, std::move(Flags)));
 }
 
 bool definesOverflow(ArrayRef<std::string> Flags) {

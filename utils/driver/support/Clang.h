@@ -3,7 +3,7 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_CLANG_H
 #define TRANSVER_DRIVER_SUPPORT_CLANG_H
 
-#include "driver/support/Arguments.h"
+#include "driver/support/Request.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include <string>
@@ -56,7 +56,8 @@ int runClang(llvm::StringRef Clang, llvm::ArrayRef<std::string> PluginArgs,
 
 /// Calls runClang() on the input file, with \p Flags followed by the user's
 /// flags.
-int runOnInput(const Arguments &Args, llvm::ArrayRef<std::string> PluginArgs,
+int runOnInput(const Compilation &Source,
+               llvm::ArrayRef<std::string> PluginArgs,
                std::vector<std::string> Flags);
 
 /// Returns the user's flags, after flags with which Clang accepts the C that GCC
@@ -65,10 +66,10 @@ std::vector<std::string> lenientFlags(llvm::ArrayRef<std::string> UserFlags);
 
 /// Returns the user's flags without forced includes, which the plugin's output
 /// already contains.
-std::vector<std::string> flagsForOutput(const Arguments &Args);
+std::vector<std::string> flagsForOutput(const Compilation &Source);
 
 /// Returns \p Flags followed by the user's flags and the input file.
-std::vector<std::string> withInput(const Arguments &Args,
+std::vector<std::string> withInput(const Compilation &Source,
                                    std::vector<std::string> Flags);
 
 /// Returns true if \p Flags make signed overflow wrap around.

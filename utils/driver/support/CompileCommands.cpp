@@ -198,9 +198,9 @@ SmallString<256> databaseOf(StringRef Build) {
   return Path;
 }
 
-bool hasBuildAsInput(const Arguments &Args) {
-  return Args.Files.size() == 1 &&
-         sys::path::filename(Args.Files[0]) == DatabaseName;
+bool hasBuildAsInput(const Compilation &Source) {
+  return Source.Files.size() == 1 &&
+         sys::path::filename(Source.Files[0]) == DatabaseName;
 }
 
 } // namespace
@@ -209,23 +209,24 @@ bool readCompileCommands(StringRef Build, std::vector<CompileCommand> &Into) {
   return readDatabase(databaseOf(Build), Into);
 }
 
-Arguments forOneFile(Arguments Args, const std::string &File) {
-  if (hasBuildAsInput(Args) && !Args.has("-p"))
-    Args.Options.emplace_back("-p", Args.Files[0]);
-  Args.Files = {File};
-  return Args;
+Compilation forOneFile(Compilation Source, const std::string &File) {
+  if (hasBuildAsInput(Source) && Source.Database.empty())
+    Source.Database = Source.Files[0];
+  Source.Files = {File};
+  return Source;
 }
 
-/// Reads the database that \p Args names, if any. Sets \p Files to all its C
+/// Reads the database that \p Source names, if any. Sets \p Files to all its C
 /// files unless source files were given. Returns false after an error.
-static bool readBuild(const Arguments &Args, SmallVectorImpl<char> &Database,
+static bool readBuild(const Compilation &Source,
+                      SmallVectorImpl<char> &Database,
                       std::vector<CompileCommand> &Units,
                       std::vector<std::string> &Files) {
-  const bool IsInput = hasBuildAsInput(Args);
-  if (!Args.has("-p") && !IsInput)
+  const bool IsInput = hasBuildAsInput(Source);
+  if (Source.Database.empty() && !IsInput)
     return true;
   const SmallString<256> Path =
-      databaseOf(Args.has("-p") ? Args.get("-p") : StringRef(Args.Files[0]));
+      databaseOf(!Source.Database.empty() ? Source.Database : Source.Files[0]);
   Database = Path;
   if (!readDatabase(Path, Units))
     return false;
@@ -237,30 +238,30 @@ static bool readBuild(const Arguments &Args, SmallVectorImpl<char> &Database,
   return !Files.empty() || bad("'" + Path + "' lists no C files");
 }
 
-bool filesOfBuild(const Arguments &Args, std::vector<std::string> &Files) {
+bool filesOfBuild(const Compilation &Source, std::vector<std::string> &Files) {
   std::vector<CompileCommand> Units;
   SmallString<256> Path;
-  return readBuild(Args, Path, Units, Files);
+  return readBuild(Source, Path, Units, Files);
 }
 
-bool useCompileCommands(Arguments &Args) {
+bool useCompileCommands(Compilation &Source) {
   std::vector<CompileCommand> Units;
-  std::vector<std::string> Files = Args.Files;
+  std::vector<std::string> Files = Source.Files;
   SmallString<256> Path;
-  if (!readBuild(Args, Path, Units, Files))
+  if (!readBuild(Source, Path, Units, Files))
     return false;
   if (Units.empty())
     return true;
-  Args.Files = std::move(Files);
+  Source.Files = std::move(Files);
   std::optional<CompileCommand> First;
-  for (const std::string &File : Args.Files) {
+  for (const std::string &File : Source.Files) {
     const std::string Full = absolute(File, "");
     std::optional<CompileCommand> Found;
     for (const CompileCommand &Listed : Units) {
       if (Listed.File != Full)
         continue;
       CompileCommand U = Listed;
-      if (!translateForClang(clangPath(Args.get("--clang")), U))
+      if (!translateForClang(clangPath(Source.Clang), U))
         return false;
       if (!Found)
         Found = std::move(U);
@@ -277,8 +278,8 @@ bool useCompileCommands(Arguments &Args) {
     if (!First)
       First = std::move(Found);
   }
-  Args.ClangFlags.insert(Args.ClangFlags.begin(), First->Flags.begin(),
-                         First->Flags.end());
+  Source.ClangFlags.insert(Source.ClangFlags.begin(), First->Flags.begin(),
+                           First->Flags.end());
   return true;
 }
 

@@ -9,7 +9,7 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_COMPILECOMMANDS_H
 #define TRANSVER_DRIVER_SUPPORT_COMPILECOMMANDS_H
 
-#include "driver/support/Arguments.h"
+#include "driver/support/Request.h"
 
 namespace transver {
 
@@ -27,20 +27,20 @@ struct CompileCommand {
 bool readCompileCommands(llvm::StringRef Build,
                          std::vector<CompileCommand> &Into);
 
-/// Prepends to Args.ClangFlags the flags that the compilation database (`-p`)
-/// records for the input files. If \p Args has no input file, or the database
+/// Prepends to Source.ClangFlags the flags that the compilation database (`-p`)
+/// records for the input files. If \p Source has no input file, or the database
 /// itself is the input, all C files in the database become the inputs. The
 /// files form one program and must have the same flags. Reports an error and
 /// returns false on failure.
-bool useCompileCommands(Arguments &Args);
+bool useCompileCommands(Compilation &Source);
 
-/// Sets \p Files to the database's C files if \p Args has no input or the
+/// Sets \p Files to the database's C files if \p Source has no input or the
 /// database is the input. Reports an error and returns false on failure.
-bool filesOfBuild(const Arguments &Args, std::vector<std::string> &Files);
+bool filesOfBuild(const Compilation &Source, std::vector<std::string> &Files);
 
-/// Returns a copy of \p Args with \p File as the only input. If the input was a
+/// Returns a copy of \p Source with \p File as the only input. If the input was a
 /// compilation database, the copy names that database with `-p`.
-Arguments forOneFile(Arguments Args, const std::string &File);
+Compilation forOneFile(Compilation Source, const std::string &File);
 
 } // namespace transver
 

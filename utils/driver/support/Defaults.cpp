@@ -46,6 +46,14 @@ std::vector<DefaultProperty> defaultProperties(bool ForFunction) {
   return Found;
 }
 
+StringRef labelOfProperty(StringRef Name) {
+  static const std::vector<DefaultProperty> All = defaultProperties();
+  for (const DefaultProperty &P : All)
+    if (P.Name == Name)
+      return P.Finds;
+  return Name;
+}
+
 std::string describeFunctionProofs(bool ForDefaults) {
   std::vector<std::string> Unchecked;
   const std::vector<DefaultProperty> Checked =

@@ -3,6 +3,7 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_DEFAULTS_H
 #define TRANSVER_DRIVER_SUPPORT_DEFAULTS_H
 
+#include "llvm/ADT/StringRef.h"
 #include <string>
 #include <vector>
 
@@ -26,6 +27,9 @@ constexpr unsigned MaxCost = 2;
 /// Returns the default properties, sorted by rank. \p ForFunction omits those
 /// that are checked only for whole programs.
 std::vector<DefaultProperty> defaultProperties(bool ForFunction = false);
+
+/// Returns DefaultProperty::Finds, or \p Name itself for any other property.
+llvm::StringRef labelOfProperty(llvm::StringRef Name);
 
 /// Describes what the proof of a single function assumes and leaves unchecked.
 /// \p ForDefaults is true if the default properties were checked.

@@ -36,46 +36,16 @@ bool parseBytes(StringRef Text, uint64_t &Bytes) {
   return true;
 }
 
-bool readLimits(const Arguments &Args, RequestedLimits &Requested) {
-  auto Bad = [](const Twine &Message) {
-    fail(Message);
-    return false;
-  };
-  StringRef Time = Args.get("--timelimit", "60s");
-  if (!parseSeconds(Time, Requested.Seconds))
-    return Bad("--timelimit takes a duration such as '10s', not '" + Time +
-               "'");
-  StringRef Memory = Args.get("--memlimit");
-  if (Args.has("--memlimit") && !parseBytes(Memory, Requested.Memory))
-    return Bad("--memlimit takes a size such as '2G', not '" + Memory + "'");
-  for (auto [Name, Field] :
-       {std::pair{MaxRunsOption.Name, &Requested.Work.Runs},
-        std::pair{MaxUnwindOption.Name, &Requested.Work.Unwind},
-        std::pair{MaxRefinementsOption.Name, &Requested.Work.Refinements},
-        std::pair{SeedOption.Name, &Requested.Work.Seed}})
-    if (Args.has(Name) && (Args.get(Name).getAsInteger(10, *Field) || !*Field))
-      return Bad(Twine(Name) + " takes a positive number, not '" +
-                 Args.get(Name) + "'");
-  StringRef Input = Args.get("--input-size");
-  if (uint64_t Size = 0; Args.has("--input-size") && !parseBytes(Input, Size))
-    return Bad("--input-size takes a size such as '64K', not '" + Input + "'");
-  StringRef Malloc = Args.get("--malloc", "never-fails");
-  Requested.MallocMayFail = Malloc == "may-fail";
-  if (Malloc != "never-fails" && !Requested.MallocMayFail)
-    return Bad("--malloc must be 'never-fails' or 'may-fail', not '" + Malloc +
-               "'");
-  return true;
-}
-
-bool runOnInputUntil(const Arguments &Args, ArrayRef<std::string> PluginArgs,
+bool runOnInputUntil(const Compilation &Source,
+                     ArrayRef<std::string> PluginArgs,
                      std::vector<std::string> Flags, StringRef Log,
                      Clock::time_point Deadline) {
   if (usesColor(errs()))
     Flags.push_back("-fcolor-diagnostics");
   std::vector<std::string> Command;
   return !isOver(Deadline) &&
-         clangCommand(clangPath(Args.get("--clang")), PluginArgs,
-                      withInput(Args, std::move(Flags)), Command) &&
+         clangCommand(clangPath(Source.Clang), PluginArgs,
+                      withInput(Source, std::move(Flags)), Command) &&
          runProcess(Command, "", Log, {Deadline}).exitedWith(0);
 }
 

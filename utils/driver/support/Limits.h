@@ -3,8 +3,8 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_LIMITS_H
 #define TRANSVER_DRIVER_SUPPORT_LIMITS_H
 
-#include "driver/support/Arguments.h"
 #include "driver/support/Process.h"
+#include "driver/support/Request.h"
 
 namespace transver {
 
@@ -14,26 +14,6 @@ bool parseSeconds(llvm::StringRef Text, double &Seconds);
 
 /// Parses "2G", "500M" or a number of bytes. Returns false on error.
 bool parseBytes(llvm::StringRef Text, uint64_t &Bytes);
-
-/// The engine limits given on the command line.
-struct RequestedLimits {
-  /// The time limit (`--timelimit`) for all engines together.
-  double Seconds = 0;
-  /// The memory limit (`--memlimit`) of each engine, in bytes; 0 means no
-  /// limit.
-  uint64_t Memory = 0;
-  WorkLimits Work;
-  bool MallocMayFail = false;
-
-  /// The limits of an engine that may run until \p Deadline.
-  Limits until(Clock::time_point Deadline) const {
-    return {Deadline, Memory, /*Stop=*/nullptr, /*Nice=*/0, Work};
-  }
-};
-
-/// Reads the limit options. Reports an error and returns false if one is
-/// invalid.
-bool readLimits(const Arguments &Args, RequestedLimits &Requested);
 
 /// Returns the time \p Seconds from now.
 inline Clock::time_point after(double Seconds) {
@@ -48,7 +28,7 @@ inline bool isOver(Clock::time_point Deadline) {
 
 /// Like runOnInput(), but ends Clang at \p Deadline, and writes its diagnostics
 /// to the file \p Log. Returns true if it succeeds.
-bool runOnInputUntil(const Arguments &Args,
+bool runOnInputUntil(const Compilation &Source,
                      llvm::ArrayRef<std::string> PluginArgs,
                      std::vector<std::string> Flags, llvm::StringRef Log,
                      Clock::time_point Deadline);

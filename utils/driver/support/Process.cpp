@@ -1,7 +1,7 @@
 //===- Process.cpp - Running other programs -------------------------------===//
 
 #include "driver/support/Process.h"
-#include "driver/support/Arguments.h"
+#include "driver/support/Request.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"

@@ -12,6 +12,7 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_PROCESS_H
 #define TRANSVER_DRIVER_SUPPORT_PROCESS_H
 
+#include "driver/support/Serialize.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include <atomic>
@@ -36,6 +37,7 @@ struct WorkLimits {
   /// counterexamples.
   unsigned Refinements = Unlimited;
   unsigned Seed = 1; ///< The fuzzers' random seed.
+  TRANSVER_FIELDS(Runs, Unwind, Refinements, Seed)
 
   /// Returns true if no limit is set. Otherwise the result must be reproducible,
   /// and so must not depend on earlier runs.

@@ -122,14 +122,6 @@ std::string projectRoot(ArrayRef<std::string> Files) {
   return Root;
 }
 
-std::vector<std::string> corpusOptions(const Arguments &Args) {
-  std::vector<std::string> Dirs;
-  for (const auto &[Option, Value] : Args.Options)
-    if (Option == CorpusOption.Name)
-      Dirs.push_back(Value);
-  return Dirs;
-}
-
 std::vector<std::string> collectSamples(const SampleSearch &Search) {
   SampleCollector Collected{Search};
   if (!Search.Root.empty())

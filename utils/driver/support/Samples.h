@@ -8,7 +8,7 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_SAMPLES_H
 #define TRANSVER_DRIVER_SUPPORT_SAMPLES_H
 
-#include "driver/support/Arguments.h"
+#include "driver/support/Request.h"
 
 namespace transver {
 
@@ -22,9 +22,6 @@ std::vector<std::string> literalsIn(llvm::StringRef Source);
 /// Returns the absolute path of the top directory of the project that has the
 /// source files \p Files, of which there must be at least one.
 std::string projectRoot(llvm::ArrayRef<std::string> Files);
-
-/// Returns the directories that `--corpus` names.
-std::vector<std::string> corpusOptions(const Arguments &Args);
 
 /// Where to look for samples.
 struct SampleSearch {

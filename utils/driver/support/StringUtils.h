@@ -49,25 +49,6 @@ inline std::vector<std::string> textsOf(const llvm::json::Object &O,
   return All;
 }
 
-/// Returns \p Texts as a JSON object.
-inline llvm::json::Object
-asObject(const std::map<std::string, std::string> &Texts) {
-  llvm::json::Object O;
-  for (const auto &[Name, Text] : Texts)
-    O[utf8(Name)] = utf8(Text);
-  return O;
-}
-
-/// The inverse of asObject(), for the member \p Key of \p O.
-inline std::map<std::string, std::string>
-textsByName(const llvm::json::Object &O, llvm::StringRef Key) {
-  std::map<std::string, std::string> Texts;
-  if (const llvm::json::Object *Member = O.getObject(Key))
-    for (const auto &Each : *Member)
-      Texts[Each.first.str()] = textOf(*Member, Each.first);
-  return Texts;
-}
-
 /// Returns \p Text with all white space removed.
 inline std::string withoutBlanks(llvm::StringRef Text) {
   std::string Result = Text.str();

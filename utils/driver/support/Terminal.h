@@ -9,6 +9,7 @@
 #ifndef TRANSVER_DRIVER_SUPPORT_TERMINAL_H
 #define TRANSVER_DRIVER_SUPPORT_TERMINAL_H
 
+#include "driver/support/Serialize.h"
 #include "llvm/ADT/StringRef.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/raw_ostream.h"
@@ -24,6 +25,7 @@ struct FuzzingProgress {
   uint64_t Edges = 0; ///< The covered edges of the instrumented program.
   /// The coverage increased in the last third of the executions.
   bool IsGrowing = false;
+  TRANSVER_FIELDS(Executions, Edges, IsGrowing)
 
   /// Reads the file that runtime/fuzz-progress.h updates. A missing file means
   /// no progress.

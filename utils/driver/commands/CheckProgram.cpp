@@ -1,8 +1,9 @@
-//===- CheckAll.cpp - Checking the default properties ---------------------===//
+//===- CheckProgram.cpp - Checking a program with the portfolio -----------===//
 
-#include "driver/commands/CheckAll.h"
+#include "driver/commands/CheckProgram.h"
 #include "driver/commands/CheckOptions.h"
 #include "driver/commands/Commands.h"
+#include "driver/commands/Output.h"
 #include "driver/portfolio/BugSearch.h"
 #include "driver/portfolio/CrossCheck.h"
 #include "driver/portfolio/Models.h"
@@ -14,10 +15,9 @@
 #include "driver/project/Preconditions.h"
 #include "driver/project/ProofCache.h"
 #include "driver/report/HtmlReport.h"
-#include "driver/report/OpenChecks.h"
-#include "driver/report/PrintVerdict.h"
+#include "driver/report/NextStep.h"
 #include "driver/report/RegressionTest.h"
-#include "driver/report/Summary.h"
+#include "driver/report/Text.h"
 #include "driver/support/Defaults.h"
 #include "shared/Traits.h"
 #include "llvm/ADT/STLExtras.h"
@@ -36,7 +36,17 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-using Group = std::vector<Item *>;
+/// A default property, and how far it has come.
+struct PropertyState {
+  DefaultProperty Of;
+  Verdict V; ///< While it is unknown, its notes are from the latest attempt.
+  bool IsDone = false;
+  /// Why the instrumentation may miss violations; empty if it is sound.
+  std::string NoProof;
+  bool HasNothingWoven = false; ///< See PropertyStatus.
+};
+
+using Group = std::vector<PropertyState *>;
 
 /// Returns false if the violations are known to be on different lines.
 bool isAtSameLine(const Counterexample &A, const Counterexample &B) {
@@ -57,15 +67,15 @@ void specializeNotes(Verdict &V, const std::string &Property) {
 
 /// Extends the user's library table to mark input functions as stateful, so
 /// that a loop that reads an input in each iteration is not reported as a hang.
-bool addLibrary(Arguments &Args, const std::string &Path) {
+bool addLibrary(CheckRequest &Request, const std::string &Path) {
   std::string Text;
-  if (Args.has("--library")) {
-    auto Own = MemoryBuffer::getFile(Args.get("--library"));
+  if (!Request.pluginArg("library").empty()) {
+    auto Own = MemoryBuffer::getFile(Request.pluginArg("library"));
     if (!Own)
       return true; // The plugin will report the unreadable file.
     Text = (*Own)->getBuffer().str();
   }
-  Args.Options.emplace_back("--library", Path);
+  Request.setPluginArg("library", Path);
   return writeFile(Path, Text + "\n" + keywordOf(External::Stateful).str() +
                              ": __VERIFIER_nondet\n");
 }
@@ -74,10 +84,10 @@ bool addLibrary(Arguments &Args, const std::string &Path) {
 /// another thread searches for bugs.
 class Checker final : public PropertyChecker, BugListener {
 public:
-  Checker(const Arguments &Args, const CheckOptions &W)
-      : Args(Args), Common(Args), W(W) {
-    for (DefaultProperty &P : defaultProperties(Args.has(EntryOption.Name))) {
-      Item &I = Items.emplace_back();
+  Checker(const CheckRequest &Request, const CheckOptions &W)
+      : Request(Request), Common(Request), W(W) {
+    for (DefaultProperty &P : defaultProperties(Request.hasEntry())) {
+      PropertyState &I = Items.emplace_back();
       I.V.Property = P.Name;
       I.Of = std::move(P);
     }
@@ -86,7 +96,7 @@ public:
   /// Checks all default properties. Returns 0, or an exit status after an
   /// error.
   int run();
-  const std::deque<Item> &items() const { return Items; }
+  const std::deque<PropertyState> &items() const { return Items; }
 
 private:
   using Guard = std::unique_lock<std::recursive_mutex>;
@@ -99,12 +109,14 @@ private:
 
   bool isOpen(StringRef Property) const override {
     const Guard Held(Lock);
-    return any_of(Items, [&](const Item &I) {
+    return any_of(Items, [&](const PropertyState &I) {
       return I.Of.Name == Property && !I.IsDone;
     });
   }
   const DefaultProperty &property(StringRef Name) const override {
-    return find_if(Items, [&](const Item &I) { return I.Of.Name == Name; })->Of;
+    return find_if(Items,
+                   [&](const PropertyState &I) { return I.Of.Name == Name; })
+        ->Of;
   }
   void found(Verdict V, const InstrumentedProgram &P,
              const TemporaryDirectory &Dir) override;
@@ -129,11 +141,11 @@ private:
   void annotate(const BugSearchSummary &Search);
   bool isAllDone() const {
     const Guard Held(Lock);
-    return all_of(Items, [](const Item &I) { return I.IsDone; });
+    return all_of(Items, [](const PropertyState &I) { return I.IsDone; });
   }
 
-  const Arguments &Args;
-  Arguments Common; ///< Args, with the options that every query adds.
+  const CheckRequest &Request;
+  CheckRequest Common; ///< Request, with the options that every query adds.
   CheckOptions W;
   /// The preconditions of the entry function, accumulated over all queries.
   std::vector<Precondition> Preconditions;
@@ -145,7 +157,7 @@ private:
 
   mutable std::recursive_mutex Lock; ///< Guards the following members.
   /// The properties, in the order of the summary.
-  std::deque<Item> Items;
+  std::deque<PropertyState> Items;
   Group Current; ///< The properties of the running query.
   std::optional<ProofCache> Cache;
 };
@@ -153,21 +165,21 @@ private:
 std::vector<PropertyStatus> Checker::status() const {
   const Guard Held(Lock);
   std::vector<PropertyStatus> All;
-  for (const Item &I : Items)
+  for (const PropertyState &I : Items)
     All.push_back({I.Of.Cost, I.IsDone, I.HasNothingWoven});
   return All;
 }
 
 std::vector<std::string> Checker::violated() const {
   std::vector<std::string> Names;
-  for (const Item &I : Items)
-    if (I.V.S == IsFalse && (!I.Of.Recovers || Args.has(EntryOption.Name)))
+  for (const PropertyState &I : Items)
+    if (I.V.S == IsFalse && (!I.Of.Recovers || Request.hasEntry()))
       Names.push_back(I.Of.Name);
   return Names;
 }
 
 void Checker::adoptCachedProofs() {
-  for (Item &I : Items)
+  for (PropertyState &I : Items)
     if (std::optional<Verdict> Known = Cache->lookup(I.Of.Name, violated());
         Known && !I.IsDone) {
       I.V = std::move(*Known);
@@ -178,39 +190,30 @@ void Checker::adoptCachedProofs() {
 void Checker::found(Verdict V, const InstrumentedProgram &P,
                     const TemporaryDirectory &Dir) {
   const Guard Held(Lock);
-  Item &I =
-      *find_if(Items, [&](const Item &I) { return I.Of.Name == V.Property; });
-  V.ReportFile.clear();
+  PropertyState &I = *find_if(
+      Items, [&](const PropertyState &I) { return I.Of.Name == V.Property; });
   if (I.V.S == IsFalse) {
-    const auto IsSame = [&](const Verdict &Old) {
+    const auto IsSame = [&](const PropertyResult &Old) {
       return isAtSameLine(V.Alarm, Old.Alarm);
     };
-    if (!IsSame(I.V) && none_of(I.MoreViolations, IsSame))
-      printViolation(I.MoreViolations.emplace_back(std::move(V)));
+    if (!IsSame(I.V) && none_of(I.V.MoreViolations, IsSame))
+      printResult(Request, I.V.MoreViolations.emplace_back(V), outs());
     return;
   }
   // After a violation, the proofs cover only the executions that avoid it.
   if (I.V.S == IsTrue &&
-      none_of(Items, [](const Item &Other) { return Other.V.S == IsFalse; }) &&
+      none_of(
+          Items,
+          [](const PropertyState &Other) { return Other.V.S == IsFalse; }) &&
       !is_contained(V.Notes, ContradictsProof))
     V.Notes.push_back(ContradictsProof);
-  if (!W.ReportFile.empty())
-    V.ReportFile = fileOfProperty(W.ReportFile, V.Property, "html");
   I.V = std::move(V);
   I.IsDone = true;
-  printViolation(I.V);
   Cache->erase(I.Of.Name);
   adoptCachedProofs();
-  if (all_of(Current, [](const Item *I) { return I->IsDone; }))
+  if (all_of(Current, [](const PropertyState *I) { return I->IsDone; }))
     StopQuery = true;
-  Arguments Own = Common;
-  Own.Options.emplace_back("--property", I.Of.Name);
-  if ((Args.has(WriteTestOption.Name) &&
-       !writeTest(
-           Own, P, Dir,
-           fileOfProperty(Args.get(WriteTestOption.Name), I.Of.Name, "c"),
-           I.V)) ||
-      (!I.V.ReportFile.empty() && !writeReport(Own, P, Dir, I.V)))
+  if (!publish(Common, P, Dir, I.V))
     HasWriteError = true;
 }
 
@@ -228,14 +231,14 @@ std::optional<Verdict> Checker::partialProof(const std::string &Property,
   Proof.DecidedBy = V.ProvedBy;
   Proof.Engine = V.ProvedBy->name().str();
   Proof.Notes = {"proved by " + Proof.Engine};
-  addAssumptions(ProgramOptions(Args), P.T, Proof);
+  addAssumptions(ProgramOptions(Request), P.T, Proof);
   return Proof;
 }
 
 void Checker::note(const InstrumentedProgram &P, const TemporaryDirectory &Dir,
                    Verdict V, ArrayRef<std::string> Assumed) {
   // The replay identifies the violated property.
-  const auto Violated = find_if(Current, [&](const Item *I) {
+  const auto Violated = find_if(Current, [&](const PropertyState *I) {
     return V.S == IsFalse &&
            (Current.size() == 1 || V.violatedAutomaton() == I->Of.Name);
   });
@@ -243,7 +246,7 @@ void Checker::note(const InstrumentedProgram &P, const TemporaryDirectory &Dir,
     V.Property = (*Violated)->Of.Name;
     found(V, P, Dir);
   }
-  for (Item *I : Current) {
+  for (PropertyState *I : Current) {
     // A query that ended during the transformation has nothing to add.
     if (I->IsDone || (!P.Report.Version && !I->V.Notes.empty()))
       continue;
@@ -274,9 +277,9 @@ void Checker::note(const InstrumentedProgram &P, const TemporaryDirectory &Dir,
 }
 
 int Checker::runQuery(CheckOptions &Options, Limits Within, Guard &Held) {
-  Arguments Each = Common;
-  for (const Item *I : Current)
-    Each.Options.emplace_back("--property", I->Of.Name);
+  CheckRequest Each = Common;
+  for (const PropertyState *I : Current)
+    Each.Properties.push_back({I->Of.Name});
   if (!IsFirst)
     Each.ClangFlags.insert(Each.ClangFlags.begin(), "-w");
   InstrumentedProgram P;
@@ -321,7 +324,7 @@ int Checker::check(ArrayRef<size_t> Indices,
   Own.Engines = std::move(Engines);
   // A query transforms the program several times before a prover starts.
   constexpr double MinTransformations = 7;
-  if (!Args.has(EntryOption.Name))
+  if (!Request.hasEntry())
     Seconds = std::max(Seconds, MinTransformations * First.Seconds);
   const Limits Within = W.Limits.until(std::min(after(Seconds), EndOfQueries));
   if (W.HasBugSearch &&
@@ -333,11 +336,11 @@ int Checker::check(ArrayRef<size_t> Indices,
   // cross-check needs.
   for (size_t Index = 0; Index < Items.size(); ++Index)
     if (IsFirst || (is_contained(Indices, Index) &&
-                    findCandidateBug(Items[Index].V.Notes).empty()))
+                    Items[Index].V.Reason != UnknownReason::CandidateBug))
       Current.push_back(&Items[Index]);
   for (size_t Before = 0;;) {
     if (!IsFirst)
-      erase_if(Current, [](const Item *I) { return I->IsDone; });
+      erase_if(Current, [](const PropertyState *I) { return I->IsDone; });
     // Even if no engine is selected, run the first query, because the plugin's
     // static analyses may decide some properties.
     if (Current.empty() || Current.size() == Before ||
@@ -354,8 +357,8 @@ Checker::startBugSearch(const std::vector<std::string> &PluginArgs) {
   const auto Found = find_if(W.Engines, [](const EngineInstance &E) {
     return E.capabilities().FuzzesInRounds;
   });
-  if (Found == W.Engines.end() || W.AtOnce == 1 || Args.has(EntryOption.Name) ||
-      is_contained(Args.Files, "-"))
+  if (Found == W.Engines.end() || W.AtOnce == 1 || Request.hasEntry() ||
+      is_contained(Request.Files, "-"))
     return {};
   const EngineInstance Fuzzer = std::move(*Found);
   W.Engines.erase(Found);
@@ -371,7 +374,7 @@ Checker::startBugSearch(const std::vector<std::string> &PluginArgs) {
 void Checker::crossCheckProofs() {
   std::vector<std::string> Proved;
   Guard Held(Lock);
-  for (const Item &I : Items) {
+  for (const PropertyState &I : Items) {
     // After a violation, the proofs cover only the executions that avoid it.
     if (I.V.S == IsFalse)
       return;
@@ -381,14 +384,14 @@ void Checker::crossCheckProofs() {
   Held.unlock();
   TemporaryDirectory Dir;
   if (std::optional<Verdict> Found =
-          crossCheck(ProgramOptions(Args), First, Proved, W.End)) {
+          crossCheck(ProgramOptions(Request), First, Proved, W.End)) {
     (void)Dir.create();
     found(std::move(*Found), First, Dir);
   }
 }
 
 void Checker::annotate(const BugSearchSummary &Search) {
-  for (Item &I : Items) {
+  for (PropertyState &I : Items) {
     if (First.Report.Version)
       I.V.Sites = collectCheckSites(First, I.Of.Name);
     if (I.V.S == IsTrue && !violated().empty())
@@ -397,33 +400,37 @@ void Checker::annotate(const BugSearchSummary &Search) {
     if (I.IsDone)
       continue;
     I.V.Tested += Search.Tested;
-    I.V.NextStep = suggestNextStep(Args, First, I.V);
-    if (!Search.Reason.empty())
+    I.V.NextStep = suggestNextStep(Request, First, I.V);
+    if (!Search.Reason.Text.empty())
       I.V.Notes.push_back(Search.Reason);
+    if (!I.NoProof.empty() && (I.V.FoundNoViolation || I.HasNothingWoven))
+      I.V.Notes.insert(I.V.Notes.begin(), I.NoProof);
+    if (I.V.Notes.empty())
+      I.V.Notes = {stopSignal() ? "interrupted" : NotCheckedInTime};
   }
 }
 
 int Checker::run() {
   const TimeLimitScope Limit(W.End);
   // Continue past operations that cannot be instrumented.
-  if (!Args.has("--skip"))
-    Common.Options.emplace_back("--skip", "remark");
+  if (Request.pluginArg("skip").empty())
+    Common.setPluginArg("skip", "remark");
   TemporaryDirectory Dir;
   if (!Dir.createOrReport() || !addLibrary(Common, Dir.file("library.txt")))
     return IsError;
-  Arguments All = Common;
-  for (const Item &I : Items)
-    All.Options.emplace_back("--property", I.Of.Name);
+  CheckRequest All = Common;
+  for (const PropertyState &I : Items)
+    All.Properties.push_back({I.Of.Name});
   std::vector<std::string> PluginArgs, Names;
   if (!buildPluginOptions(All, PluginArgs, Names))
     return IsError;
-  Cache.emplace(Args, W);
+  Cache.emplace(Request, W);
   adoptCachedProofs();
   if (isAllDone())
     return 0;
 
   std::future<BugSearchSummary> Search = startBugSearch(PluginArgs);
-  const bool IsFunction = Args.has(EntryOption.Name);
+  const bool IsFunction = Request.hasEntry();
   const double ForCrossCheck =
       W.CrossChecks && !IsFunction ? std::min(1.0, W.Limits.Seconds / 10) : 0;
   EndOfQueries = after(secondsLeft({W.End}) - ForCrossCheck);
@@ -445,30 +452,73 @@ int Checker::run() {
   return HasWriteError ? IsError : Status;
 }
 
+/// Decides the properties \p Names together, within the time limit. Returns 0,
+/// or an exit status after an error.
+int decideProperty(const CheckRequest &Request, const CheckOptions &W,
+                   ArrayRef<std::string> Names, const TemporaryDirectory &Dir,
+                   InstrumentedProgram &P, Verdict &V) {
+  const TimeLimitScope Limit(W.End);
+  ProofCache Cache(Request, W);
+  if (std::optional<Verdict> Known = Cache.lookup(V.Property)) {
+    V = std::move(*Known);
+    return 0;
+  }
+  if (int Status = checkQuery(Request, W, W.Limits.until(W.End), Dir, P, V))
+    return Status;
+  if (V.S == IsTrue && W.CrossChecks)
+    if (std::optional<Verdict> Found =
+            crossCheck(ProgramOptions(Request), P, Names, W.End)) {
+      V = std::move(*Found);
+    }
+  // Without time left, the tests of the proof may have been cut short.
+  if (V.S == IsTrue && secondsLeft({W.End}) > 0) {
+    Cache.insert(V);
+    Cache.save();
+  }
+  if (V.S != IsUnknown)
+    return 0;
+  V.NextStep = suggestNextStep(Request, P, V);
+  if (!missingProverHint(Request).empty())
+    V.Notes.push_back(missingProverHint(Request));
+  return 0;
+}
+
+int checkNamed(const CheckRequest &Request, const CheckOptions &W,
+               TargetResult &Target) {
+  InstrumentedProgram P;
+  std::vector<std::string> Names;
+  TemporaryDirectory Dir;
+  if (!buildPluginOptions(Request, P.PluginArgs, Names) ||
+      !Dir.createOrReport())
+    return IsError;
+  Verdict V;
+  V.Property = join(Names, "+");
+  if (int Status = decideProperty(Request, W, Names, Dir, P, V))
+    return Status;
+  if (!publish(Request, P, Dir, V))
+    return IsError;
+  Target.addJoint(V, Names);
+  return 0;
+}
+
 } // namespace
 
-int checkAll(const Arguments &Args, std::vector<QueryResult> &All) {
+int checkProgram(const CheckRequest &Request, TargetResult &Target) {
   CheckOptions W;
-  if (!parseCheckOptions(Args, W))
-    return IsError;
-  W.StopIfNoViolation = true;
-  if (Args.has("--witness"))
-    return wrong("--witness requires a single property; use --property");
-  if (Args.has("--report") &&
-      !readReportOption(Args.get("--report"), sys::path::stem(Args.Files[0]),
-                        W.ReportFile))
+  if (!parseCheckOptions(Request, W))
     return IsError;
   const CleanupScope Tidy;
-  Checker C(Args, W);
+  if (!Request.checksDefaults())
+    return checkNamed(Request, W, Target);
+  if (!Request.Output.Witnesses.empty())
+    return wrong("--witness requires a single property; use --property");
+  W.StopIfNoViolation = true;
+  Checker C(Request, W);
   if (int Status = C.run())
     return Status;
-  for (const Item &I : C.items()) {
-    All.push_back({{I.Of.Name}, I.V});
-    for (const Verdict &V : I.MoreViolations)
-      All.push_back({{I.Of.Name}, V});
-  }
-  const int Status = printSummary(Args, C.items());
-  return writeOverview(Args, All, W.ReportFile) ? Status : IsError;
+  for (const PropertyState &I : C.items())
+    Target.Properties.push_back(I.V);
+  return 0;
 }
 
 } // namespace transver

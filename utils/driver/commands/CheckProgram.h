@@ -1,0 +1,29 @@
+//===- CheckProgram.h - Checking a program with the portfolio ---*- C++ -*-===//
+//
+// Properties that the user names are decided together, in one query that ends at
+// the first violation. Otherwise `check` takes the properties whose automata have
+// a DEFAULT clause.
+//
+//   DEFAULT 4 "signed overflow"
+//
+// lists the property fourth, under that label; properties with the same label
+// share a summary line. All share one time limit (portfolio/Phases.h). Once a
+// property is found violated, later queries assume it (automaton/Assume.h).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_COMMANDS_CHECKPROGRAM_H
+#define TRANSVER_DRIVER_COMMANDS_CHECKPROGRAM_H
+
+#include "driver/result/Result.h"
+
+namespace transver {
+
+/// Checks the program of \p Request, or a harness for its entry function. Prints
+/// results as they arrive, and adds them to \p Target. Returns 0, or an exit
+/// status after an error.
+int checkProgram(const CheckRequest &Request, TargetResult &Target);
+
+} // namespace transver
+
+#endif

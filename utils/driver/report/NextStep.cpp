@@ -1,0 +1,74 @@
+//===- NextStep.cpp - Advice for unknown results --------------------------===//
+
+#include "driver/report/NextStep.h"
+#include "automaton/Liveness.h"
+#include "driver/portfolio/EngineSelection.h"
+#include "driver/support/Sandbox.h"
+
+using namespace llvm;
+
+namespace transver {
+
+std::string suggestNextStep(const CheckRequest &Request,
+                            const InstrumentedProgram &P, const Verdict &V) {
+  const RequestedLimits Limits = Request.limits();
+  const std::string Longer =
+      "--timelimit " +
+      utostr(1 + static_cast<uint64_t>((Limits.Seconds - 0.5) / 12)) + "m";
+  const std::string Alone =
+      !Request.checksDefaults() ? "" : "--property " + V.Property + " ";
+  // First the obstacles that no amount of time overcomes.
+  if (stopSignal())
+    return "run the same command again, which continues from here";
+  if (!P.Report.Version)
+    return "run again with " + Longer;
+  if (Request.namesEngines())
+    return "let all engines try, by omitting the --engine options";
+  if (!getSandboxError().empty())
+    return "install bubblewrap, so that the program can be tested";
+  if (!P.T.Linked.Stubs.empty())
+    return "add the file that defines '" + P.T.Linked.Stubs.front() +
+           "', or a model of it with --models FILE.c";
+  if (!missingProverHint(Request).empty())
+    return "install cbmc";
+  if (!Limits.Work.areAbsent())
+    return "run again without the --max-* limits";
+  if (V.Tested.IsGrowing)
+    return "the coverage is still growing; continue with " + Longer;
+  if (!P.Report.ModelLimit.empty())
+    return "supply a model with --models FILE.c, since " + P.Report.ModelLimit;
+  const StringRef Name = Alone.empty() ? StringRef() : V.Property;
+  const auto Open =
+      find_if(V.Sites, [](const CheckSite &Site) { return !Site.IsProved; });
+  const bool IsTermination =
+      any_of(P.Report.Automata, [&](const reported::Automaton &A) {
+        return A.Name == V.Property && A.Property == EndFormula;
+      });
+  if (IsTermination && Open != V.Sites.end())
+    return "state what decreases in each iteration, with " + Alone +
+           "--ranking-function '" + utostr(Open->Line) + ":EXPRESSION'";
+  if (const Claim Sound = soundnessClaim(P.Report, Name);
+      !Sound.Refusal.empty() && !Sound.IfRunsEnd &&
+      !P.T.Facts.IsVerificationTask)
+    return "a proof is unlikely; give the fuzzer realistic inputs with "
+           "--corpus DIR";
+  if (V.IsOutOfTime || V.Notes.empty())
+    return "give the provers more time, with " + Alone + Longer;
+  return "supply a loop invariant, with " + Alone +
+         "--invariant 'LINE:CONDITION'";
+}
+
+std::string suggestNextStep(const TargetResult &F) {
+  if (!F.worst().NextStep.empty())
+    return F.worst().NextStep;
+  if (F.isUnknownFor(UnknownReason::NotChecked))
+    return "run the command again to continue, or with a larger --timelimit";
+  if (F.isUnknownFor(UnknownReason::CandidateBug))
+    return "fix " + F.Name +
+           "(), or state its precondition with '// transver: requires "
+           "CONDITION'";
+  return "check " + F.Name + "() alone and for longer, with --entry " + F.Name +
+         " --timelimit 5m";
+}
+
+} // namespace transver

@@ -1,0 +1,142 @@
+//===- Reports.cpp - Results in files -------------------------------------===//
+
+#include "driver/report/Reports.h"
+#include "driver/program/ExcludedExecutions.h"
+#include "driver/report/HtmlReport.h"
+#include "driver/support/Defaults.h"
+#include "llvm/ADT/StringSet.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace transver {
+
+std::string pathOfProperty(const CheckRequest &Request, StringRef File,
+                           StringRef Property, StringRef Extension) {
+  SmallString<128> Path(File);
+  if (File != "-" && Request.checksDefaults())
+    sys::path::replace_extension(Path, Property + "." + Extension);
+  return Path.str().str();
+}
+
+std::string pathOfPage(const CheckRequest &Request, std::string Property) {
+  if (!Request.Output.Page.empty())
+    return pathOfProperty(Request, Request.Output.Page, Property, "html");
+  std::replace(Property.begin(), Property.end(), '+', '.');
+  return sys::path::stem(Request.Files[0]).str() + "." + Property + ".html";
+}
+
+static bool writeFormats(const CheckRequest &Request,
+                         ArrayRef<TargetResult> All, const json::Value &JSON) {
+  const OutputRequest &To = Request.Output;
+  return (To.JSON.empty() ||
+          writeFile(To.JSON, formatv("{0:2}\n", JSON).str())) &&
+         (To.SARIF.empty() || writeFile(To.SARIF, asSARIF(Request, All))) &&
+         (To.JUnit.empty() || writeFile(To.JUnit, asJUnit(Request, All)));
+}
+
+static std::string pathOfOverview(const CheckRequest &Request, StringRef Stem) {
+  return Request.Output.Page.empty() ? Stem.str() + ".html"
+                                     : Request.Output.Page;
+}
+
+static bool writeOverview(StringRef Path, StringRef Page) {
+  if (!writeFile(Path, Page))
+    return false;
+  if (Path != "-")
+    outs() << "report: " << Path << '\n';
+  return true;
+}
+
+int reportTarget(const CheckRequest &Request, const TargetResult &Target) {
+  if (Request.checksDefaults())
+    printSummary(Request, Target);
+  json::Array Properties;
+  for (const PropertyResult &R : Target.Properties) {
+    if (!R.Page.empty() && !writeFile(R.PagePath, R.Page))
+      return IsError;
+    Properties.push_back(asJSON(R));
+  }
+  json::Object JSON = Properties.size() == 1
+                          ? std::move(*Properties[0].getAsObject())
+                          : json::Object{{"verdict", nameOf(Target.worst().S)},
+                                         {"properties", std::move(Properties)}};
+  addExcluded(Request, JSON);
+  if (!writeFormats(Request, Target, std::move(JSON)))
+    return IsError;
+  if (Request.Output.NeedsPages && Request.checksDefaults()) {
+    json::Array Rows;
+    for (const Status S : {IsFalse, IsError, IsUnknown, IsTrue})
+      for (const PropertyResult &R : Target.Properties)
+        if (R.S == S)
+          Rows.push_back(asJSON(R, /*IsForPage=*/true));
+    if (!writeOverview(
+            pathOfOverview(Request, sys::path::stem(Request.Files[0])),
+            renderOverview(std::move(Rows), Request.Files)))
+      return IsError;
+  }
+  return Target.worst().S;
+}
+
+/// Writes the overview, and beside it a directory with the violations' pages.
+static bool writeFunctionPages(const CheckRequest &Request,
+                               MutableArrayRef<TargetResult> All,
+                               StringRef SourceRoot) {
+  const std::string Overview =
+      pathOfOverview(Request, Request.Files.size() == 1 && SourceRoot.empty()
+                                  ? sys::path::stem(Request.Files[0])
+                                  : "functions");
+  json::Array Rows;
+  StringSet<> Taken;
+  for (TargetResult &F : All) {
+    for (PropertyResult &R : F.Properties) {
+      if (R.S != IsFalse || R.Page.empty())
+        continue;
+      std::string Name = F.Name + "." + R.Property;
+      while (!Taken.insert(Name).second)
+        Name += "-" + utostr(F.Line);
+      R.PagePath =
+          sys::path::stem(Overview).str() + "-functions/" + Name + ".html";
+      SmallString<128> Path(sys::path::parent_path(Overview));
+      sys::path::append(Path, R.PagePath);
+      (void)sys::fs::create_directories(sys::path::parent_path(Path));
+      if (!writeFile(Path, R.Page))
+        return false;
+    }
+    Rows.push_back(asJSON(F, /*IsForPage=*/true));
+  }
+  return writeOverview(
+      Overview,
+      renderOverview(std::move(Rows), Request.Files, SourceRoot,
+                     describeFunctionProofs(Request.checksDefaults())));
+}
+
+int reportFunctions(const CheckRequest &Request,
+                    const std::vector<TargetResult> &All,
+                    FunctionPrinter &Printer, StringRef SourceRoot) {
+  std::vector<TargetResult> Sorted;
+  for (const Status S : {IsFalse, IsUnknown, IsTrue})
+    copy_if(All, std::back_inserter(Sorted),
+            [&](const TargetResult &F) { return F.status() == S; });
+  Printer.printAll(Request, Sorted);
+  json::Array JSON;
+  for (const TargetResult &F : Sorted)
+    JSON.push_back(asJSON(F));
+  if (!writeFormats(Request, Sorted, std::move(JSON)) ||
+      (Request.Output.NeedsPages &&
+       !writeFunctionPages(Request, Sorted, SourceRoot)))
+    return IsError;
+  if (All.empty())
+    return IsTrue;
+  const auto IsUnchecked = [](const TargetResult &F) {
+    return (F.isUnknownFor(UnknownReason::NotChecked) && !F.CoveredPercent) ||
+           F.isUnknownFor(UnknownReason::Unsupported);
+  };
+  outs().flush();
+  return all_of(All, IsUnchecked) ? wrong("no function was checked")
+                                  : Sorted[0].status();
+}
+
+} // namespace transver

@@ -1,0 +1,40 @@
+//===- Text.h - Results on the terminal -------------------------*- C++ -*-===//
+
+#ifndef TRANSVER_DRIVER_REPORT_TEXT_H
+#define TRANSVER_DRIVER_REPORT_TEXT_H
+
+#include "driver/result/Result.h"
+#include <set>
+
+namespace transver {
+
+/// Returns `proved`, `violated(PROPERTY)`, `unknown` or `error`.
+std::string headline(const PropertyResult &R,
+                     bool UsesCompetitionWords = false);
+
+/// Prints \p R in full.
+void printResult(const CheckRequest &Request, const PropertyResult &R,
+                 llvm::raw_ostream &OS);
+
+/// Prints a line for each kind of fault that the default properties find.
+void printSummary(const CheckRequest &Request, const TargetResult &Target);
+
+/// Prints the violation \p R that a sequence of calls of a library causes.
+void printLibraryBug(const PropertyResult &R);
+
+/// Prints the results of functions, one line each.
+class FunctionPrinter {
+public:
+  /// Prints the line of \p F, unless it has been printed before. \p Verdict may
+  /// replace the name of its status.
+  void print(const TargetResult &F, llvm::StringRef Verdict = "");
+  /// Prints \p All and their totals.
+  void printAll(const CheckRequest &Request, llvm::ArrayRef<TargetResult> All);
+
+private:
+  std::set<std::string> Printed;
+};
+
+} // namespace transver
+
+#endif
