@@ -1,6 +1,7 @@
 //===- SchedulerTest.cpp - Tests for running engines concurrently ---------===//
 
 #include "FakeEngines.h"
+#include "driver/support/TimeSharing.h"
 #include "llvm/ADT/StringExtras.h"
 #include "gtest/gtest.h"
 #include <thread>
@@ -29,10 +30,10 @@ struct ScriptedRunner : EngineRunner {
 
   /// Returns the names of the engines whose results were kept.
   std::string schedule(std::vector<EngineInstance> Engines,
-                       unsigned MaxParallel, SchedulerClock &Time) {
+                       SchedulerClock &Time) {
     std::vector<std::string> Names;
-    for (const EngineResult &R : runEngines(
-             Engines, *this, {Clock::time_point::max()}, MaxParallel, Time))
+    for (const EngineResult &R :
+         runEngines(Engines, *this, {Clock::time_point::max()}, Time))
       Names.push_back(R.Producer.Name);
     return llvm::join(Names, " ");
   }
@@ -55,15 +56,15 @@ TEST(Scheduler, FallbackIsDelayedUnlessAlone) {
   ScriptedRunner Runner;
   FakeClock Time;
   Runner.Scripts = {{"fallback", giveUp}, {"verifier", giveUp}};
-  Runner.schedule({Fallback}, 1, Time);
+  Runner.schedule({Fallback}, Time);
   EXPECT_EQ(Time.now(), 0);
   Runner.Scripts["fallback"] = [&](const Limits &Within) {
     EXPECT_EQ(Time.now(), 1);
     EXPECT_EQ(Within.Nice, 3);
     return Answer::unknown("?");
   };
-  EXPECT_EQ(Runner.schedule({Verifier, Fallback}, 1, Time),
-            "verifier fallback");
+  EXPECT_NE(Runner.schedule({Verifier, Fallback}, Time).find("fallback"),
+            std::string::npos);
 }
 
 TEST(Scheduler, VerdictDuringTheDelayCancelsTheFallback) {
@@ -75,16 +76,52 @@ TEST(Scheduler, VerdictDuringTheDelayCancelsTheFallback) {
   } Time;
   ScriptedRunner Runner;
   Runner.Scripts = {{"fallback", mustNotRun}, {"verifier", prove}};
-  EXPECT_EQ(Runner.schedule({Fallback, Verifier}, 2, Time), "verifier");
+  EXPECT_EQ(Runner.schedule({Fallback, Verifier}, Time), "verifier");
 }
 
-TEST(Scheduler, VerdictCancelsWaitingEngines) {
-  ScriptedRunner Runner;
+/// Returns for how long each client runs in the next \p Seconds.
+std::map<int, double> simulate(TimeSharing &Turns, FakeClock &Time,
+                               double Seconds) {
+  constexpr double Tick = 0.01;
+  std::map<int, double> Used;
+  for (const double End = Time.now() + Seconds; Time.now() < End;
+       Time.advance(Tick))
+    for (const int Id : Turns.advance(Time.now()))
+      Used[Id] += Tick;
+  return Used;
+}
+
+TEST(Scheduler, SharesAreEqualWithAnyNumberOfJobs) {
+  for (unsigned Jobs = 1; Jobs <= 6; ++Jobs) {
+    FakeClock Time;
+    TimeSharing Turns(Jobs);
+    for (int Id = 0; Id < 5; ++Id)
+      Turns.set(Id, 0);
+    std::map<int, double> Used = simulate(Turns, Time, 10);
+    for (int Id = 0; Id < 5; ++Id)
+      EXPECT_NEAR(Used[Id], 2 * std::min(Jobs, 5u), 0.1) << Jobs;
+  }
+}
+
+TEST(Scheduler, FuzzerAndVerifierBothAdvanceWithOneJob) {
   FakeClock Time;
-  Runner.Scripts = {
-      {"fuzzer", giveUp}, {"verifier", prove}, {"other", mustNotRun}};
-  EXPECT_EQ(Runner.schedule({Fuzzer, Verifier, OtherVerifier}, 1, Time),
-            "fuzzer verifier");
+  TimeSharing Turns(1);
+  Turns.set(0, planLaunch(Fuzzer, {Fuzzer, Verifier}).Nice);
+  Turns.set(1, planLaunch(Verifier, {Fuzzer, Verifier}).Nice);
+  std::map<int, double> Used = simulate(Turns, Time, 10);
+  EXPECT_NEAR(Used[0], 1, 0.1);
+  EXPECT_NEAR(Used[1], 9, 0.1);
+}
+
+TEST(Scheduler, LatecomerDoesNotCatchUp) {
+  FakeClock Time;
+  TimeSharing Turns(1);
+  Turns.set(0, 0);
+  simulate(Turns, Time, 10);
+  Turns.set(1, 0);
+  EXPECT_NEAR(simulate(Turns, Time, 2)[0], 1, 0.1);
+  Turns.remove(1);
+  EXPECT_NEAR(simulate(Turns, Time, 2)[0], 2, 0.1);
 }
 
 TEST(Scheduler, InterruptedEnginesCountOnlyIfDefinite) {
@@ -99,7 +136,7 @@ TEST(Scheduler, InterruptedEnginesCountOnlyIfDefinite) {
   Runner.Scripts = {{"fuzzer", AfterStop(Answer::unknown("stopped"))},
                     {"other", AfterStop(Answer::alarm())},
                     {"verifier", prove}};
-  EXPECT_EQ(Runner.schedule({Fuzzer, OtherVerifier, Verifier}, 3, Time),
+  EXPECT_EQ(Runner.schedule({Fuzzer, OtherVerifier, Verifier}, Time),
             "verifier other");
 }
 

@@ -66,7 +66,7 @@ AlarmDetail parseAlarmDetail(const CheckRequest &Request) {
 }
 
 bool parseCheckOptions(const CheckRequest &Request, CheckOptions &Options) {
-  Options.AtOnce = Request.Jobs.value_or(Options.AtOnce);
+  Options.Jobs = Request.jobs();
   Options.Limits = Request.limits();
   Options.CrossChecks = Request.CrossChecks;
   Options.End = Request.deadline();

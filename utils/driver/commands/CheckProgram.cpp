@@ -19,6 +19,7 @@
 #include "driver/report/RegressionTest.h"
 #include "driver/report/Text.h"
 #include "driver/support/Defaults.h"
+#include "driver/support/TimeSharing.h"
 #include "shared/Traits.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
@@ -357,7 +358,7 @@ Checker::startBugSearch(const std::vector<std::string> &PluginArgs) {
   const auto Found = find_if(W.Engines, [](const EngineInstance &E) {
     return E.capabilities().FuzzesInRounds;
   });
-  if (Found == W.Engines.end() || W.AtOnce == 1 || Request.hasEntry() ||
+  if (Found == W.Engines.end() || Request.hasEntry() ||
       is_contained(Request.Files, "-"))
     return {};
   const EngineInstance Fuzzer = std::move(*Found);
@@ -508,6 +509,7 @@ int checkProgram(const CheckRequest &Request, TargetResult &Target) {
   if (!parseCheckOptions(Request, W))
     return IsError;
   const CleanupScope Tidy;
+  const JobLimit Cores(Request.jobs());
   if (!Request.checksDefaults())
     return checkNamed(Request, W, Target);
   if (!Request.Output.Witnesses.empty())

@@ -7,6 +7,7 @@
 #include "driver/engines/CBMC.h"
 #include "driver/portfolio/Portfolio.h"
 #include "driver/project/PluginOptions.h"
+#include "driver/support/TimeSharing.h"
 #include "driver/witness/UserText.h"
 #include "driver/witness/Witness.h"
 #include "llvm/ADT/StringExtras.h"
@@ -194,6 +195,7 @@ int validate(const CheckRequest &Request) {
         "'" + Request.WitnessToValidate +
         "' is a witness for a different program: the file hash does not match");
   const CleanupScope Tidy;
+  const JobLimit Cores(Request.jobs());
   if (W->IsOfViolation)
     return validateNonTermination(Request, *W);
   Attempt Proof(Request);

@@ -195,9 +195,8 @@ void Query::giveHeadStart() {
                         !E.IsNative;
   };
   if (Source.HasEntry || P.T.Facts.HasThreads || none_of(Engines, IsCheapest) ||
-      Options.AtOnce < Engines.size() ||
-      Options.Engines.size() <=
-          llvm::hardware_concurrency().compute_thread_count())
+
+      Options.Engines.size() <= Options.Jobs)
     return;
   for (EngineInstance &E : Engines)
     if (!IsCheapest(E) && E.capabilities().Scheduling != Priority::Early)
@@ -388,7 +387,7 @@ int Query::solve(Verdict &V) {
   giveHeadStart();
   Begin = systemClock().now();
   const std::vector<EngineResult> Results =
-      runEngines(Engines, *this, Within, Options.AtOnce, systemClock());
+      runEngines(Engines, *this, Within, systemClock());
   conclude(Results, V);
   return 0;
 }
@@ -398,7 +397,7 @@ Answer Query::solveSubquery() {
   erase_if(Engines,
            [&](const EngineInstance &E) { return !E.E->supports(P.T); });
   const std::vector<EngineResult> Results =
-      runEngines(Engines, *this, Within, Options.AtOnce, systemClock());
+      runEngines(Engines, *this, Within, systemClock());
   const EngineResult *Alarm = nullptr;
   const Verdict V = decide(Results, P.Alarms.Refusal, P.Proofs.Refusal, Alarm);
   if (Alarm)

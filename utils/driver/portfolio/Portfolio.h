@@ -23,7 +23,7 @@ struct CheckOptions {
   std::vector<EngineInstance> Engines;
   RequestedLimits Limits;
   Clock::time_point End; ///< The deadline for all queries together.
-  unsigned AtOnce = 64;  ///< The maximum number of concurrent engines.
+  unsigned Jobs = 1;     ///< The number of cores that the engines share.
   /// Plugin options for every query: library models and static analyses.
   std::vector<std::string> PluginOptions;
   bool HasModels = false; ///< PluginOptions enable the library models.

@@ -45,9 +45,8 @@ Launch planLaunch(const EngineInstance &Instance,
 
 std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
                                      EngineRunner &Runner, Limits Within,
-                                     unsigned MaxParallel,
+
                                      SchedulerClock &Time) {
-  assert(MaxParallel > 0 && "no engine could start");
   // After a decisive result, wait this long before stopping the other engines,
   // in case one of them is about to contradict that result. An execution needs
   // no second opinion.
@@ -55,7 +54,7 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
   std::vector<EngineResult> Results;
   std::mutex Lock; // Guards Results and Running.
   std::condition_variable Finished;
-  unsigned Running = 0;
+  size_t Running = Engines.size();
   std::atomic<bool> Stop(false), Yield(false);
   if (!Within.Yield)
     Within.Yield = &Yield;
@@ -92,11 +91,6 @@ std::vector<EngineResult> runEngines(ArrayRef<EngineInstance> Engines,
 
   std::vector<std::thread> Threads;
   for (const EngineInstance &Instance : Engines) {
-    std::unique_lock<std::mutex> Held(Lock);
-    Finished.wait(Held, [&] { return Running < MaxParallel; });
-    if (Stop || stopSignal())
-      break;
-    ++Running;
     Threads.emplace_back([&, Next = &Instance] {
       RunOne(*Next);
       std::lock_guard<std::mutex> Held(Lock);

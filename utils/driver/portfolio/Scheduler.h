@@ -52,12 +52,12 @@ public:
   virtual bool isDecisive(const EngineResult &Result) = 0;
 };
 
-/// Starts \p Engines in order, at most \p MaxParallel at a time, and stops all
-/// of them shortly after the first decisive result. Returns the results in the
-/// order of their arrival, without those of engines that were interrupted.
+/// Runs \p Engines at once (see JobLimit), and stops all of them shortly after
+/// the first decisive result. Returns the results in the order of their
+/// arrival, without those of engines that were interrupted.
 std::vector<EngineResult> runEngines(llvm::ArrayRef<EngineInstance> Engines,
                                      EngineRunner &Runner, Limits Within,
-                                     unsigned MaxParallel,
+
                                      SchedulerClock &Time);
 
 } // namespace transver

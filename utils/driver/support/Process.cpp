@@ -2,6 +2,7 @@
 
 #include "driver/support/Process.h"
 #include "driver/support/Request.h"
+#include "driver/support/TimeSharing.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
@@ -166,8 +167,10 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
     for (; Yielded < Due; ++Yielded)
       setpriority(PRIO_PGRP, Child,
                   getpriority(PRIO_PROCESS, Child) + YieldNice);
+    JobLimit::tick(Child, Within.Nice + Yielded * YieldNice);
     poll(&Exit, 1, Pause);
   }
+  JobLimit::release(Child);
   if (Exit.fd >= 0)
     close(Exit.fd);
   kill(-Child, SIGKILL); // Kill any remaining descendants.
