@@ -158,6 +158,17 @@ install(PROGRAMS utils/hooks/pre-commit utils/get-engines DESTINATION ${CMAKE_IN
 install(DIRECTORY utils/benchexec DESTINATION ${CMAKE_INSTALL_DATADIR}/transver PATTERN __pycache__ EXCLUDE)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 
+# CBMC, if utils/get-engines has unpacked it. A package leaves that to its user.
+set(DATA_HOME "$ENV{XDG_DATA_HOME}")
+if(NOT DATA_HOME)
+  set(DATA_HOME "$ENV{HOME}/.local/share")
+endif()
+file(MAKE_DIRECTORY ${CMAKE_LIBRARY_OUTPUT_DIRECTORY}/transver)
+file(CREATE_LINK "${DATA_HOME}/transver/cbmc" ${CMAKE_LIBRARY_OUTPUT_DIRECTORY}/transver/cbmc SYMBOLIC)
+install(CODE "if(NOT CMAKE_INSTALL_PREFIX MATCHES /_CPack_Packages/ AND \"\$ENV{DESTDIR}\" STREQUAL \"\")
+  file(INSTALL \"${DATA_HOME}/transver/cbmc\" DESTINATION \"\${CMAKE_INSTALL_PREFIX}/lib/transver\" OPTIONAL USE_SOURCE_PERMISSIONS)
+endif()")
+
 include(utils/cmake/LinkLLVM.cmake)
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   set(TRANSVER_HAS_HANG_DETECTOR ON)

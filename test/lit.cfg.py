@@ -139,11 +139,10 @@ for triple in ("arm-linux-gnueabihf", "aarch64-linux-gnu", "riscv64-linux-gnu"):
     qemu = "qemu-" + triple.split("-")[0]
     if shutil.which(qemu) and shutil.which(triple + "-ld") and os.path.exists(f"/usr/{triple}/lib/libc.a"):
         config.available_features.add(qemu)
-# The installed engines. utils/get-engines may have put CBMC into the cache.
 cache = os.environ.get("TRANSVER_CACHE") or os.path.join(
     os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache"), "transver")
 config.environment["TRANSVER_CACHE"] = cache  # Only downloads; slowformat.py sets XDG_CACHE_HOME.
-cbmc = shutil.which("cbmc") or os.path.join(cache, "cbmc", "cbmc")
+cbmc = shutil.which("cbmc") or os.path.join(config.build_dir, "lib", "transver", "cbmc", "cbmc")
 if os.access(cbmc, os.X_OK):
     config.available_features.add("cbmc")
     config.substitutions.append(("%program_cbmc", cbmc))

@@ -2,7 +2,7 @@
 
 # Prints the directory of the environment for version $1, whether or not it exists.
 environment_path() {
-  realpath -ms "${TRANSVER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/transver}/llvm-$1"
+  realpath -ms "${TRANSVER_CACHE:-${XDG_DATA_HOME:-$HOME/.local/share}/transver}/llvm-$1"
 }
 
 # Sets $environment to the environment for version $1 and puts its programs on PATH. If there is none, or its

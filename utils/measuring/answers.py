@@ -45,7 +45,7 @@ def check(tools, *words):
     """Like timed(), for `transver check` with an empty cache."""
     with tempfile.TemporaryDirectory() as cache:
         return timed([tools.transver, "check", *words], 120,
-                     env=dict(os.environ, XDG_CACHE_HOME=cache, TRANSVER_CACHE=str(harness.cache())))
+                     env=dict(os.environ, XDG_CACHE_HOME=cache))
 
 
 def found_by_cbmc():

@@ -124,7 +124,6 @@ def find_columns(args, tools):
         raise harness.Fail("cannot find benchexec; run 'pip install benchexec'")
     os.environ["PYTHONPATH"] = os.pathsep.join(filter(None, [str(harness.ROOT / "utils/benchexec"), os.getenv("PYTHONPATH")]))
     # BenchExec's container has another home directory.
-    os.environ["TRANSVER_CACHE"] = str(harness.cache())
     os.environ["TRANSVER_CBMC"] = os.path.abspath(
         os.getenv("TRANSVER_CBMC") or harness.must([harness.ROOT / "utils/get-engines"]).out.strip())
     wrapper = harness.ROOT / "utils/measuring/bin"

@@ -8,9 +8,11 @@
 
 #include "driver/commands/Commands.h"
 #include "driver/commands/Manual.h"
+#include "driver/portfolio/EngineSelection.h"
 #include "driver/project/FunctionChecker.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
+#include "driver/support/Sandbox.h"
 #include "transver/Config.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
@@ -24,6 +26,25 @@ static const CommandInfo *const Commands[] = {
     &CheckCommand,    &TransformCommand, &HangsCommand,  &HarnessCommand,
     &AutomataCommand, &TasksCommand,     &ReduceCommand, &ConditionCommand,
     &ChainCommand,    &JoinCommand,      &DumpCFACommand};
+
+static void printVersion() {
+  outs() << "transver " TRANSVER_VERSION " for clang " TRANSVER_CLANG_VERSION
+            "\nsandbox: "
+         << describeSandbox() << '\n';
+  std::map<std::string, std::vector<StringRef>> ByPath;
+  if (sys::fs::can_execute(besideDriver("transver-precond")))
+    ByPath["built in"].push_back(PreconditionEngine);
+  for (const Engine *E : allEngines()) {
+    const std::string Path = E->locate();
+    ByPath[Path.empty()     ? "not installed"
+           : Path[0] == '/' ? Path
+                            : "built in"]
+        .push_back(E->name());
+  }
+  outs() << "engines:\n";
+  for (const auto &[Path, Names] : ByPath)
+    outs() << "  " << join(Names, ", ") << ": " << Path << '\n';
+}
 
 int main(int Count, const char **Argv) {
   DriverPath = sys::fs::getMainExecutable(
@@ -39,8 +60,7 @@ int main(int Count, const char **Argv) {
     return 0;
   }
   if (Name == "--version") {
-    outs() << "transver " TRANSVER_VERSION " for clang " TRANSVER_CLANG_VERSION
-              "\n";
+    printVersion();
     return 0;
   }
   // Hidden options for the build, child processes and shell completion.

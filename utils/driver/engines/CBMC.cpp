@@ -11,6 +11,7 @@
 #include "driver/engines/EngineError.h"
 #include "driver/engines/Skipped.h"
 #include "driver/support/Cache.h"
+#include "driver/support/Clang.h"
 #include "driver/support/Paths.h"
 #include "shared/ModelLimits.h"
 #include "llvm/ADT/STLExtras.h"
@@ -28,24 +29,25 @@ using namespace llvm;
 namespace transver {
 namespace {
 
-/// Returns the path of CBMC, or an empty string. Searches PATH, and then the
-/// directory into which utils/get-engines installs it.
+/// Returns the path of CBMC, or an empty string. Searches PATH, TransVer's
+/// installation, and the directory of utils/get-engines.
 std::string findCBMC() {
-  std::string Path = findProgram({"cbmc"}, "TRANSVER_CBMC");
-  if (!Path.empty())
+  const auto Variable = [](const char *Name) -> std::string {
+    const char *Value = std::getenv(Name);
+    return Value ? Value : "";
+  };
+  if (Variable("TRANSVER_CBMC") == "none")
+    return "";
+  if (std::string Path = findProgram({"cbmc"}, "TRANSVER_CBMC"); !Path.empty())
     return Path;
-  SmallString<128> Cached;
-  if (const char *Cache = std::getenv("TRANSVER_CACHE")) {
-    Cached = Cache;
-  } else if (const char *XDG = std::getenv("XDG_CACHE_HOME")) {
-    Cached = XDG;
-    sys::path::append(Cached, "transver");
-  } else {
-    sys::path::home_directory(Cached);
-    sys::path::append(Cached, ".cache", "transver");
-  }
-  sys::path::append(Cached, "cbmc", "cbmc");
-  return sys::fs::can_execute(Cached) ? Cached.str().str() : std::string();
+  const std::string Data = Variable("XDG_DATA_HOME");
+  for (const std::string &Dir :
+       {besideDriver("transver"),
+        (Data.empty() ? Variable("HOME") + "/.local/share" : Data) +
+            "/transver"})
+    if (sys::fs::can_execute(Dir + "/cbmc/cbmc"))
+      return Dir + "/cbmc/cbmc";
+  return "";
 }
 
 /// Appends the inputs for a memory block of \p Size bytes. \p Values comes from

@@ -296,6 +296,13 @@ void give(const Shown &Files) {
 
 const std::string &getSandboxError() { return tools().Reason; }
 
+std::string describeSandbox() {
+  if (isSandboxOff() || !getSandboxError().empty())
+    return "none; " + (isSandboxOff() ? "TRANSVER_SANDBOX disables it"
+                                      : getSandboxError());
+  return tools().Landlock.empty() ? "bubblewrap" : "Landlock";
+}
+
 bool isSandboxOff() { return tools().IsOff; }
 
 std::vector<std::string> inSandbox(ArrayRef<std::string> Command,

@@ -29,6 +29,9 @@ const std::string &getSandboxError();
 /// Returns true if the user has disabled the sandbox.
 bool isSandboxOff();
 
+/// Returns the name of the sandbox in use, or why there is none.
+std::string describeSandbox();
+
 /// The host directories that are visible in the sandbox.
 struct Shown {
   /// The directory with the program and its inputs, which is mounted read-only.
