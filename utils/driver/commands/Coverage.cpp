@@ -1,6 +1,7 @@
 //===- Coverage.cpp - Which goals a test suite executes -------------------===//
 
 #include "driver/commands/Coverage.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/program/Claims.h"
 #include "driver/program/Inspect.h"
 #include "driver/support/Clang.h"
@@ -285,13 +286,14 @@ bool findByCorpus(const CheckRequest &Request, StringRef Goals,
   std::string Reason;
   Answer Failure;
   std::vector<std::string> Flags = fuzzedProgramFlags();
-  Flags.push_back("-fsanitize=fuzzer-no-link");
+  append_range(Flags, sanitizerFlags(Sanitize::Coverage));
   if (!build(Request, Goals, S, P, Flags, Reason))
     return false;
   if (!compileHarness(S, P.T.Clang, {}, Failure) ||
-      !S.link({P.T.Clang, "-w", "-fsanitize=fuzzer", S.file("program.o"),
-               S.file("goals.o"), S.file("harness.o"), "-lm", "-pthread", "-o",
-               S.file("program")},
+      !S.link(sanitizerFlags(Sanitize::LibFuzzer,
+                             {P.T.Clang, "-w", S.file("program.o"),
+                              S.file("goals.o"), S.file("harness.o"), "-lm",
+                              "-pthread", "-o", S.file("program")}),
               Failure))
     return false;
   // Copy the corpus into the session's directory, because other files are not

@@ -3,6 +3,7 @@
 #include "driver/engines/Engine.h"
 #include "driver/engines/EngineError.h"
 #include "driver/engines/Native.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/support/Cache.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
@@ -38,15 +39,6 @@ std::vector<std::string> singleProcessFlags() {
 
 std::vector<std::string> noReuseFlags() {
   return {"-Dfree=transver_free", "-Drealloc=transver_realloc"};
-}
-
-std::vector<std::string> memorySanitizerFlags() {
-  std::vector<std::string> Flags = {
-      "-fsanitize=memory", "-ftrivial-auto-var-init=uninitialized",
-      "-Dscandir=transver_scandir", "-DTRANSVER_SHOWS_PRINTED"};
-  for (const std::string Kind : {"", "f", "d", "s", "sn", "as"})
-    Flags.push_back("-Wl,--wrap=" + Kind + "printf,--wrap=v" + Kind + "printf");
-  return Flags;
 }
 
 Session::Session(const Task &T, const Session &Outer, double Seconds)
@@ -187,9 +179,9 @@ bool Session::compile(StringRef Compiler, ArrayRef<std::string> Before,
   const ArrayRef<std::string> Native = nativeFlags();
   Command.insert(Command.end(), Native.begin(), Native.end());
   Command.insert(Command.end(), After.begin(), After.end());
-  if (is_contained(After, "-fsanitize=address"))
-    Command.push_back("-fsanitize-ignorelist=" + T.RuntimeDir +
-                      "/unchecked.txt");
+  if (is_contained(After, sanitizerFlags(Sanitize::Addresses)[0]))
+    Command.push_back(ignoreListFlag(T.RuntimeDir + "/unchecked.txt",
+                                     /*FromCoverage=*/false));
   Command.insert(Command.end(),
                  {"-x", "c", "-c", T.Program, "-o", file(Output)});
   ProcessStatus E = make(Command);

@@ -134,9 +134,6 @@ std::vector<std::string> singleProcessFlags();
 /// Returns the flags that prevent the reuse of freed memory
 /// (runtime/no-reuse.h).
 std::vector<std::string> noReuseFlags();
-/// Returns the flags that detect uninitialized values with MemorySanitizer (see
-/// also runtime/printf-msan.h).
-std::vector<std::string> memorySanitizerFlags();
 
 /// Returns why two executions of the program, compiled to the file \p Object,
 /// may differ although they get the same nondeterministic values, or an empty

@@ -14,6 +14,8 @@
 #include "driver/engines/EngineError.h"
 #include "driver/engines/Native.h"
 #include "driver/engines/Reached.h"
+#include "driver/execution/SanitizerLog.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/support/Target.h"
 #include "shared/LibraryTable.h"
 #include "llvm/ADT/StringExtras.h"
@@ -144,10 +146,10 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure,
                Failure))
     return false;
   if (T.Facts.HasThreads)
-    Own.insert(Own.end(),
-               {"-fsanitize-coverage=bb,no-prune,trace-pc-guard", "-fno-inline",
-                "-fsanitize-coverage-ignorelist=" + S.file("atomic.txt"),
-                "-femulated-tls"});
+    append_range(Own, sanitizerFlags(Sanitize::Preemption,
+                                     {"-fno-inline", "-femulated-tls",
+                                      ignoreListFlag(S.file("atomic.txt"),
+                                                     /*FromCoverage=*/true)}));
   if (!S.compile(T.Clang, Own, Flags, "program.o", Failure))
     return false;
   std::vector<std::string> Link = {T.Clang, "-w"};
@@ -170,12 +172,12 @@ bool build(Session &S, ArrayRef<std::string> Flags, Answer &Failure,
 
 /// Returns the flags that detect uninitialized values and, where termination
 /// depends on it, signed overflow.
-std::vector<std::string> sanitizerFlags(const Task &T) {
+std::vector<std::string> determinismFlags(const Task &T) {
   std::vector<std::string> Flags = memorySanitizerFlags();
   Flags.push_back("-O0");
-  Flags.push_back(T.Property.OverflowMayDiverge
-                      ? "-fsanitize=signed-integer-overflow"
-                      : "-fwrapv");
+  if (T.Property.OverflowMayDiverge)
+    return sanitizerFlags(Sanitize::Overflow, Flags);
+  Flags.push_back("-fwrapv");
   return Flags;
 }
 
@@ -184,7 +186,7 @@ std::vector<std::string> sanitizerFlags(const Task &T) {
 bool buildWithMemorySanitizer(Session &S) {
   Answer Failure;
   if (!S.T.Is32)
-    return build(S, sanitizerFlags(S.T), Failure);
+    return build(S, determinismFlags(S.T), Failure);
   std::vector<std::string> Flags = minimalMemorySanitizerFlags();
   Flags.push_back(S.T.Property.OverflowMayDiverge ? "-ftrapv" : "-fwrapv");
   for (const std::string Name : {"malloc", "calloc", "free", "memcpy",
@@ -228,10 +230,11 @@ bool passesAddressSanitizer(Session &S, std::vector<std::string> Environment) {
   Environment.push_back(
       "ASAN_OPTIONS=symbolize=0:detect_leaks=0:allocator_may_return_null=1");
   Answer Failure;
-  return build(S, {"-fsanitize=address", "-O0", "-fwrapv"}, Failure) &&
+  return build(S, sanitizerFlags(Sanitize::Addresses, {"-O0", "-fwrapv"}),
+               Failure) &&
          S.runProgram({S.file("program")}, Environment, 0, /*HasShadow=*/true)
              .exitedWith(0) &&
-         !StringRef(S.log()).contains("ERROR: AddressSanitizer") &&
+         !mayHaveReported(S.log(), SanitizerReport::Address) &&
          verdictOf(S).contains(" exhaustive");
 }
 
@@ -264,16 +267,17 @@ Answer proveBy(Session &S, ArrayRef<std::string> Environment, bool WasThere) {
     if (!E.exitedWith(0))
       return diagnoseFailure("the program", E, "");
     if (S.T.Property.FaultIsError &&
-        StringRef(S.log()).contains("Sanitizer: SEGV")) {
+        any_of(parseSanitizerLog(S.log()),
+               [](const SanitizerReport &R) { return R.Fault == "SEGV"; })) {
       Answer A = Answer::alarm();
       // Replay the crash without inputs; it rarely depends on them.
       A.HasInputs = true;
       A.Reason = "an execution crashes";
       return A;
     }
-    if (StringRef(S.log()).contains("MemorySanitizer"))
+    if (mayHaveReported(S.log(), SanitizerReport::Memory))
       Reason = "execution depends on an uninitialized variable";
-    else if (StringRef(S.log()).contains("signed integer overflow"))
+    else if (mayHaveReported(S.log(), SanitizerReport::Undefined))
       Reason = "the program has a signed overflow, which is undefined";
     else if (!verdictOf(S).contains("VERDICT true") ||
              !verdictOf(S).contains(" exhaustive"))
@@ -295,7 +299,7 @@ Answer runExplore(StringRef, Session &S) {
   const Task &T = S.T;
   Answer Failure;
   const bool Follows =
-      T.Property.UninitializedIsError && build(S, sanitizerFlags(T), Failure);
+      T.Property.UninitializedIsError && build(S, determinismFlags(T), Failure);
   if (!Follows && !build(S, {optimizationFlag(T), "-fwrapv"}, Failure, {"-O0"}))
     return Failure;
 

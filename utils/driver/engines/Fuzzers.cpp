@@ -10,6 +10,7 @@
 #include "driver/engines/Native.h"
 #include "driver/engines/ProgramCorpus.h"
 #include "driver/engines/Reached.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/support/Corpus.h"
 #include "driver/support/HangDetector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -124,18 +125,19 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
   }
   std::vector<std::string> ProgramFlags, HarnessFlags;
   if (IsLibFuzzer)
-    ProgramFlags = {
-        "-fsanitize=fuzzer-no-link", "-include", T.RuntimeDir + "/sections.h",
-        "-fsanitize-coverage-ignorelist=" + T.RuntimeDir + "/uncovered.txt"};
+    ProgramFlags = sanitizerFlags(
+        Sanitize::Coverage, {"-include", T.RuntimeDir + "/sections.h",
+                             ignoreListFlag(T.RuntimeDir + "/uncovered.txt",
+                                            /*FromCoverage=*/true)});
   else
     HarnessFlags = {"-DTRANSVER_AFL"};
   // Tracing the comparisons of a large task takes most of the time.
   if (IsLibFuzzer && T.Facts.IsVerificationTask &&
       StringRef(optimizationFlag(T)) == "-O0")
-    ProgramFlags.push_back("-fno-sanitize-coverage=trace-cmp");
+    append_range(ProgramFlags, sanitizerFlags(Sanitize::NoComparisons));
   std::vector<std::string> Checks;
   if (Sanitizer == FuzzSanitizer::Address) {
-    Checks = {"-fsanitize=address"};
+    Checks = sanitizerFlags(Sanitize::Addresses);
     HarnessFlags = {"-DTRANSVER_ASAN"};
   } else if (Sanitizer == FuzzSanitizer::Memory) {
     // MemorySanitizer must see every write, so instrument the harness too.
@@ -147,7 +149,7 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
   const StringRef Undefined =
       IsLibFuzzer ? StringRef(T.Property.UndefinedChecks) : StringRef();
   if (!Undefined.empty()) {
-    ProgramFlags.push_back(("-fsanitize=" + Undefined).str());
+    ProgramFlags.push_back(checkFlag(Undefined));
     HarnessFlags.push_back("-DTRANSVER_UBSAN");
   }
   std::vector<std::string> Own = fuzzedProgramFlags();
@@ -190,7 +192,7 @@ bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
       Link.push_back("-Wl,--wrap=__asan_report_load" + Size +
                      ",--wrap=__asan_report_store" + Size);
   if (IsLibFuzzer) {
-    Link.push_back("-fsanitize=fuzzer");
+    append_range(Link, sanitizerFlags(Sanitize::LibFuzzer));
     if (!findNondeterminism(T, S.file("program.o")).empty())
       for (std::string &Flag : watchCalls())
         Link.push_back(std::move(Flag));

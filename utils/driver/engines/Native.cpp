@@ -1,6 +1,7 @@
 //===- Native.cpp - Compiler flags for native execution -------------------===//
 
 #include "driver/engines/Native.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Target.h"
 #include "llvm/ADT/STLExtras.h"
@@ -100,7 +101,7 @@ std::vector<std::string> fastLinkerFlags(const Task &T,
                                          ArrayRef<std::string> Command) {
   static const bool HasGold = !findProgram({"ld.gold"}).empty();
   if (!HasGold || isCrossCompiled(T.Flags) ||
-      selectFlags(Command, "-fsanitize=*").empty() ||
+      selectFlags(Command, checkFlag("*")).empty() ||
       !selectFlags(T.Flags, "-fuse-ld=* --ld-path=* -flto* -Wl,* -T*").empty())
     return {};
   return {"-fuse-ld=gold"};
@@ -115,16 +116,6 @@ std::vector<std::string> harnessFlags(const Task &T) {
   // The harness must extend char results in the same way as the program.
   if (is_contained(T.DataModelDeviations, CharIsUnsigned))
     Flags.push_back("-funsigned-char");
-  return Flags;
-}
-
-std::vector<std::string> minimalMemorySanitizerFlags() {
-  std::vector<std::string> Flags = {"-O0", "-Xclang", "-fsanitize=memory",
-                                    "-ftrivial-auto-var-init=uninitialized"};
-  for (const std::string Option :
-       {"shadow-base=0", "xor-mask=0x80000000", "eager-checks",
-        "instrumentation-with-call-threshold=-1"})
-    Flags.insert(Flags.end(), {"-mllvm", "-msan-" + Option});
   return Flags;
 }
 

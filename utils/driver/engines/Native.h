@@ -48,9 +48,6 @@ std::string findTargetDependence(const Task &T);
 /// take longer than testing it.
 const char *optimizationFlag(const Task &T);
 
-/// Returns the flags that instrument a program for runtime/msan32.c.
-std::vector<std::string> minimalMemorySanitizerFlags();
-
 /// Returns the flags that speed up the link \p Command. gold links the large
 /// runtime of a sanitizer in half the time.
 std::vector<std::string> fastLinkerFlags(const Task &T,

@@ -13,6 +13,7 @@
 #include "api/Names.h"
 #include "driver/engines/Native.h"
 #include "driver/engines/Reached.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/support/Target.h"
 #include "shared/Profile.h"
 #include "llvm/ADT/StringExtras.h"
@@ -37,8 +38,7 @@ Answer searchStates(Session &S, std::vector<std::string> Flags,
                {"-fwrapv", "-fno-pie", "-fstack-clash-protection"});
   // Undefined behavior must not decide a proof.
   if (HasShadow)
-    Flags.insert(Flags.end(), {"-fsanitize=array-bounds,shift-exponent",
-                               "-fsanitize-trap=array-bounds,shift-exponent"});
+    append_range(Flags, sanitizerFlags(Sanitize::TrapIndices));
   if (!S.compile(S.T.Clang, {}, Flags, "program.o", A))
     return A;
   Expected<std::set<std::string>> Used =

@@ -1,6 +1,7 @@
 //===- Campaign.cpp - Fuzzing a library through its harness ---------------===//
 
 #include "driver/fuzzing/Campaign.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/fuzzing/Seeds.h"
 #include "driver/support/Corpus.h"
 #include "driver/support/Files.h"
@@ -31,7 +32,11 @@ public:
   Campaign(Library &L, const CampaignOptions &Options,
            const TemporaryDirectory &Dir)
       : L(L), Options(Options), Dir(Dir),
-        Build(L, Dir, Options.Automata, Options.Jobs, Options.HardDeadline),
+        Checks(undefinedChecks(
+            L.Units[0].Source.ClangFlags,
+            [&](StringRef Fault) { return isRequested(Fault); })),
+        Build(L, Dir, Options.Automata, Checks, Options.Jobs,
+              Options.HardDeadline),
         Faults(L, Build, Options.IsRequested("termination")) {}
 
   Expected<CampaignResult> run(const CheckRequest &Request) {
@@ -171,20 +176,26 @@ private:
     return Start + (End - Start) * 2 / 3;
   }
 
+  bool isRequested(StringRef Fault) const {
+    return Options.IsRequested(propertyOfFault(Fault));
+  }
+
   /// Returns the kinds of faults (runtime/supervisor/faults.h) that may violate a
   /// requested property. No time is spent on the others.
   std::string requestedFaults() const {
     static constexpr std::pair<const char *, const char *> Kinds[] = {
-        {"memory", "valid-deref valid-free null-dereference division-by-zero "
-                   "no-overflow builtins"},
-        {"arithmetic", "no-overflow shift float-conversion"},
-        {"stack", "stack-overflow termination"},
-        {"leak", "valid-memtrack"},
-        {"hang", "termination"},
-        {"assertion", "errors"}};
-    std::string Requested = "automaton";
-    for (const auto &[Kind, Properties] : Kinds)
-      if (any_of(split(Properties, " "), Options.IsRequested))
+        {"memory", "SEGV bad-free null-pointer-use integer-divide-by-zero "
+                   "signed-integer-overflow unreachable-call"},
+        {"stack", "stack-overflow"},
+        {"leak", "leaked"},
+        {"assertion", "assertion"}};
+    std::string Requested =
+        Checks.empty() ? "automaton" : "automaton arithmetic";
+    if (Options.IsRequested("termination"))
+      Requested += " hang stack";
+    for (const auto &[Kind, Faults] : Kinds)
+      if (any_of(split(Faults, " "),
+                 [&](StringRef Fault) { return isRequested(Fault); }))
         (Requested += ' ') += Kind;
     return Requested;
   }
@@ -277,6 +288,7 @@ private:
   Library &L;
   const CampaignOptions &Options;
   const TemporaryDirectory &Dir;
+  const std::string Checks;
   FuzzBuild Build;
   Triage Faults;
   uint64_t LastDiscovery = 0;

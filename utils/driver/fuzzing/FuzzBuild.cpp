@@ -2,6 +2,7 @@
 
 #include "driver/fuzzing/FuzzBuild.h"
 #include "api/Names.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/HangDetector.h"
@@ -18,10 +19,10 @@ using namespace llvm;
 namespace transver {
 
 FuzzBuild::FuzzBuild(Library &L, const TemporaryDirectory &Dir,
-                     std::vector<std::string> Automata, unsigned Jobs,
-                     Clock::time_point Deadline)
-    : L(L), Dir(Dir), Automata(std::move(Automata)), Jobs(Jobs),
-      Deadline(Deadline) {}
+                     std::vector<std::string> Automata, std::string Checks,
+                     unsigned Jobs, Clock::time_point Deadline)
+    : L(L), Dir(Dir), Automata(std::move(Automata)), Checks(std::move(Checks)),
+      Jobs(Jobs), Deadline(Deadline) {}
 
 static const char NotBuiltInTime[] = "the run ended before it was built";
 
@@ -47,32 +48,20 @@ Error FuzzBuild::runCompiler(std::vector<std::string> Flags,
 std::vector<std::string> FuzzBuild::instrumentationFlags() const {
   // A project's own fuzz target is built as libFuzzer's users build it.
   // Assertions stay, since they state what callers must not do.
-  return {L.Harness.WrapsFuzzTarget ? "-O1" : "-O0",
-          "-gline-tables-only",
-          "-gdwarf-4",
-          "-fno-omit-frame-pointer",
-          "-fno-optimize-sibling-calls",
-          "-fno-lto",
-          "-fno-finite-loops",
-          "-fno-stack-protector",
-          "-fno-common",
-          "-UNDEBUG",
-          "-U_FORTIFY_SOURCE",
-          "-fno-sanitize=all",
-          "-fsanitize=address,array-bounds,integer-divide-by-zero,shift",
-          "-fsanitize=float-cast-overflow,unreachable",
-          definesOverflow(L.Units[0].Source.ClangFlags)
-              ? "-fwrapv"
-              : "-fsanitize=signed-integer-overflow",
-          "-fsanitize-address-use-after-return=never",
-          "-fno-sanitize-recover=array-bounds,integer-divide-by-zero",
-          "-DLLVMFuzzerTestOneInput=transver_fuzz_target",
-          "-include",
-          runtimeDirectory() + "/sections.h"};
+  std::vector<std::string> Flags = sanitizerFlags(
+      Sanitize::Library,
+      {L.Harness.WrapsFuzzTarget ? "-O1" : "-O0", "-gline-tables-only",
+       "-gdwarf-4", "-fno-omit-frame-pointer", "-fno-optimize-sibling-calls",
+       "-fno-lto", "-fno-finite-loops", "-fno-stack-protector", "-fno-common",
+       "-UNDEBUG", "-U_FORTIFY_SOURCE",
+       "-DLLVMFuzzerTestOneInput=transver_fuzz_target", "-include",
+       runtimeDirectory() + "/sections.h"});
+  if (definesOverflow(L.Units[0].Source.ClangFlags))
+    Flags.push_back("-fwrapv");
+  if (!Checks.empty())
+    Flags.push_back(checkFlag(Checks));
+  return Flags;
 }
-
-static constexpr std::array FuzzCoverageFlags = {
-    "-c", "-fsanitize=fuzzer-no-link", "-fsanitize-coverage=no-prune"};
 
 std::vector<std::string> FuzzBuild::linkFlags() const {
   std::vector<std::string> Flags = {"-no-pie",
@@ -99,7 +88,7 @@ Error FuzzBuild::compileUnits() {
       append_range(Options, U.ProjectOptions);
     }
     append_range(Flags, instrumentationFlags());
-    append_range(Flags, FuzzCoverageFlags);
+    append_range(Flags, sanitizerFlags(Sanitize::AllBlocks, {"-c"}));
     if (hasHangDetector())
       append_range(Flags, hangCompilerFlags());
     Flags.push_back(realPath(U.Source.Files[0]));
@@ -113,7 +102,7 @@ Error FuzzBuild::compileUnits() {
 Error FuzzBuild::compileHarness() {
   std::vector<std::string> Flags = L.clientFlags();
   append_range(Flags, instrumentationFlags());
-  append_range(Flags, FuzzCoverageFlags);
+  append_range(Flags, sanitizerFlags(Sanitize::AllBlocks, {"-c"}));
   Flags.insert(Flags.end(),
                {"-DTV_EXTERNAL_RUNTIME", "-ferror-limit=0", harnessSource()});
   while (!L.Harness.Steps.empty()) {
@@ -154,14 +143,16 @@ Error FuzzBuild::linkFuzzer() const {
 #define ON_FATAL(NAME, KIND) CHECKED(NAME)
 #define ON_EXIT(NAME) CHECKED(NAME)
 #include "runtime/supervisor/wrapped.def"
-      "-fsanitize=fuzzer,address", "-Wl,--whole-archive",
-      besideDriver("libtransver_supervisor.a"), "-Wl,--no-whole-archive"};
+      "-Wl,--whole-archive", besideDriver("libtransver_supervisor.a"),
+      "-Wl,--no-whole-archive"};
   if (hasHangDetector())
     append_range(Flags, hangLinkerFlags());
   append_range(Flags, Objects);
   Flags.push_back(Dir.file("harness.o"));
   append_range(Flags, linkFlags());
-  return runCompiler(std::move(Flags), fuzzer());
+  return runCompiler(
+      sanitizerFlags({Sanitize::LibFuzzer, Sanitize::Addresses}, Flags),
+      fuzzer());
 }
 
 Error FuzzBuild::buildFuzzer() {

@@ -19,8 +19,8 @@ public:
   /// \p Automata are the plugin options for the properties to weave in. \p L
   /// and \p Dir must outlive this object. Compilers are ended at \p Deadline.
   FuzzBuild(Library &L, const TemporaryDirectory &Dir,
-            std::vector<std::string> Automata, unsigned Jobs,
-            Clock::time_point Deadline);
+            std::vector<std::string> Automata, std::string Checks,
+            unsigned Jobs, Clock::time_point Deadline);
 
   /// Builds fuzzer(). Removes from the harness the steps that do not compile or
   /// link.
@@ -58,6 +58,7 @@ private:
   Library &L;
   const TemporaryDirectory &Dir;
   const std::vector<std::string> Automata;
+  const std::string Checks; ///< A result of undefinedChecks().
   const unsigned Jobs;
   const Clock::time_point Deadline;
   std::vector<std::string> Objects;

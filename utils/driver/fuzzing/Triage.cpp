@@ -2,7 +2,8 @@
 
 #include "driver/fuzzing/Triage.h"
 #include "api/Names.h"
-#include "driver/fuzzing/SanitizerLog.h"
+#include "driver/execution/SanitizerLog.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/support/Limits.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"
@@ -109,30 +110,33 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
                {"ASAN_OPTIONS=symbolize=0:handle_abort=1:allocator_may_return_"
                 "null=1:" +
                     MemoryLimit,
-                "UBSAN_OPTIONS=print_stacktrace=1",
+                "UBSAN_OPTIONS=print_stacktrace=1:report_error_type=1",
                 "TRANSVER_OPTIONS=symbolizer="},
                {std::min(Build.deadline(), after(30))}, "reproducer.out")
           .second;
   if (isOver(Build.deadline()))
     return {}; // The log may be incomplete.
-  std::vector<LoggedFault> Logged = parseSanitizerLog(Log);
-  const bool IsTimeout =
-      IsHang && (Logged.empty() || Logged.back().Property != "termination");
-  if (IsTimeout)
-    Logged =
-        parseSanitizerLog("-:0:0: termination\n" +
-                          StringRef(Log).split("Sanitizer: ABRT").second.str());
-
+  const std::vector<SanitizerReport> Logged =
+      parseSanitizerLog(Log, /*WithMonitors=*/true);
   symbolize::LLVMSymbolizer Symbolizer;
   const api::CallGraph Graph(L.Interface);
   std::vector<LibraryBug> Found;
-  for (const LoggedFault &Fault : Logged) {
+  for (const SanitizerReport &Fault : Logged) {
+    const bool IsTimeout = IsHang && Fault.Fault == "ABRT";
+    const StringRef Property =
+        IsTimeout ? "termination"
+        : Fault.Tool == SanitizerReport::Monitor
+            ? StringRef(Fault.Fault)
+            : propertyOfFault(Fault.IsNull && Fault.CrashAddress
+                                  ? "null-pointer-use"
+                                  : Fault.Fault);
     // The candidate is minimal only for its own kind of fault.
-    if (api::matches(Fault.Property, "no-overflow shift float-conversion")
-            ? Candidate.Kind != "arithmetic" && &Fault != &Logged.back()
-            : Candidate.Kind == "arithmetic")
+    if (Property.empty() || (IsHang && Property != "termination") ||
+        (Fault.Tool == SanitizerReport::Undefined
+             ? Candidate.Kind != "arithmetic" && &Fault != &Logged.back()
+             : Candidate.Kind == "arithmetic"))
       continue;
-    LibraryBug Bug = {Fault.Property,
+    LibraryBug Bug = {Property.str(),
                       IsTimeout ? "the call does not return within 3 s"
                                 : Fault.Message,
                       {},
@@ -142,16 +146,16 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
     if (Fault.IsWarning)
       Bug.Trigger.Doubt =
           "the loop at line " + utostr(Fault.Line) + " may still end";
-    if (Fault.Message == NullCallMessage && Candidate.FailedAllocation.empty())
+    if (Fault.IsNullCall && Candidate.FailedAllocation.empty())
       Bug.Trigger.Doubt = "the caller may have to provide this callback";
-    for (const auto &[Title, Addresses] : Fault.Stacks) {
+    for (const auto &[Title, Frames] : Fault.Stacks) {
       CallStack &Stack = Bug.Stacks.emplace_back(CallStack{Title, {}});
-      for (const uint64_t Address :
-           ArrayRef<uint64_t>(Addresses).take_front(48))
+      for (const SanitizerReport::Frame &At :
+           ArrayRef<SanitizerReport::Frame>(Frames).take_front(48))
         if (const auto Inlined =
                 expectedToOptional(Symbolizer.symbolizeInlinedCode(
                     Build.reproducer(),
-                    {Address, object::SectionedAddress::UndefSection})))
+                    {At.Address, object::SectionedAddress::UndefSection})))
           for (unsigned I = 0; I < Inlined->getNumberOfFrames(); ++I)
             if (const DILineInfo &Frame = Inlined->getFrame(I);
                 Graph.isDefined(Frame.FunctionName) ||
@@ -170,7 +174,7 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
     } else if (!IsTimeout || Candidate.ExtremeArgument.empty()) {
       erase_if(Bug.Stacks,
                [](const CallStack &Stack) { return Stack.Frames.empty(); });
-      if (Fault.Line)
+      if (Fault.Line && Property == "termination")
         Bug.Stacks[0].Frames[0].Line = Fault.Line;
       Found.push_back(std::move(Bug));
     }

@@ -2,6 +2,8 @@
 
 #include "driver/portfolio/CrossCheck.h"
 #include "driver/engines/Native.h"
+#include "driver/execution/SanitizerLog.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/replay/Reproducer.h"
 #include "driver/support/Clang.h"
@@ -63,21 +65,6 @@ std::vector<ProgramInputs> longInputs(const Task &T, bool MayRecurse) {
       All.push_back({{"input"}, {}, "", {{"input", Text}}});
   }
   return All;
-}
-
-/// Returns the kind of fault that \p Log reports, or an empty string.
-StringRef faultIn(StringRef Log) {
-  const StringRef Summary = Log.rsplit("SUMMARY: ")
-                                .second.split("Sanitizer: ")
-                                .second.split('\n')
-                                .first;
-  if (Summary.contains(" leaked in "))
-    return "leaked";
-  const StringRef Kind = Summary.split(' ').first;
-  // The sanitizer takes a _Bool for an enumeration unless it is spelled `bool`.
-  if (Kind == "invalid-enum-load")
-    return "invalid-bool-load";
-  return Kind == "ABRT" && Log.contains("Assertion ") ? "assertion" : Kind;
 }
 
 /// Returns the first location in \p Log that is in one of \p Files.
@@ -144,7 +131,8 @@ bool buildSanitized(const ProgramOptions &Source, Session &S,
                     const std::string &Sanitizer) {
   return compileUnmodified(
       Source, S,
-      {"-g", Sanitizer, "-fno-sanitize-recover=all", "-o", S.file("program")});
+      sanitizerFlags(Sanitize::StopAtFirst,
+                     {"-g", Sanitizer, "-o", S.file("program")}));
 }
 
 ProcessStatus runSanitized(Session &S, const ProgramInputs &Inputs,
@@ -165,31 +153,15 @@ ProcessStatus runSanitized(Session &S, const ProgramInputs &Inputs,
 
 std::string confirmableChecks(const ProgramOptions &Source,
                               const InstrumentedProgram &P) {
-  // Each check, and the name of its fault as in `NATIVE "clang ..."`.
-  const std::pair<StringRef, StringRef> Known[] = {
-      {"alignment", "misaligned-pointer-use"},
-      {"bool", "invalid-bool-load"},
-      {"builtin", "invalid-builtin-use"},
-      {"float-cast-overflow", "float-cast-overflow"},
-      {"function", "function-type-mismatch"},
-      {"integer-divide-by-zero", "integer-divide-by-zero"},
-      {"pointer-overflow", "pointer-overflow"},
-      {"shift-exponent", "invalid-shift-exponent"},
-      {"signed-integer-overflow", "signed-integer-overflow"},
-      {"unreachable", "unreachable-call"}};
   if (!coversUnmodifiedProgram(Source, P))
     return "";
-  std::vector<StringRef> Checks;
-  for (const auto &[Check, Fault] : Known) {
+  return undefinedChecks(P.T.Flags, [&](StringRef Fault) {
     const std::string Property = automatonForFault(Fault, P);
-    const auto IsSuppressed = [&](const reported::Automaton &A) {
-      return A.Name == Property && A.Ignored;
-    };
-    if (!Property.empty() && none_of(P.Report.Automata, IsSuppressed) &&
-        !(Check == "signed-integer-overflow" && definesOverflow(P.T.Flags)))
-      Checks.push_back(Check);
-  }
-  return join(Checks, ",");
+    return !Property.empty() &&
+           none_of(P.Report.Automata, [&](const reported::Automaton &A) {
+             return A.Name == Property && A.Ignored;
+           });
+  });
 }
 
 Replayed replayUnmodified(const ProgramOptions &Source,
@@ -199,20 +171,18 @@ Replayed replayUnmodified(const ProgramOptions &Source,
   R.Reason = "the unmodified program does not show it";
   Inputs.NeedsDirectory = P.T.NamesFiles;
   // After an invalid access, no later report would be meaningful.
-  if (!buildSanitized(Source, S,
-                      "-fsanitize=address," + confirmableChecks(Source, P)) ||
+  if (!buildSanitized(
+          Source, S,
+          checkFlag(confirmableChecks(Source, P), /*WithAddresses=*/true)) ||
       runSanitized(S, Inputs, S.timeForStep(5, 0.5)).exitedWith(0))
     return R;
-  // The line continues with `FAULT FILE:LINE:COLUMN`.
-  const StringRef Summary =
-      StringRef(S.log()).rsplit("SUMMARY: UndefinedBehaviorSanitizer: ").second;
-  const StringRef Fault = faultIn(S.log());
-  auto [File, Position] = Summary.split(' ').second.split(':');
-  if (!Fault.empty() && mayBeSuppressed(automatonForFault(Fault, P), File, P)) {
-    R.Reason = "a suppression may apply to it";
-  } else if (unsigned Line; !Position.consumeInteger(10, Line)) {
-    R.Fault = Fault.str();
-    R.FaultAt = {File.str(), "", Line};
+  for (const SanitizerReport &Seen : parseSanitizerLog(S.log())) {
+    if (mayBeSuppressed(automatonForFault(Seen.Fault, P), Seen.File, P)) {
+      R.Reason = "a suppression may apply to it";
+    } else if (Seen.Line) {
+      R.Fault = Seen.Fault;
+      R.FaultAt = {Seen.File, "", Seen.Line};
+    }
   }
   return R;
 }
@@ -225,7 +195,7 @@ void testLongInputs(const ProgramOptions &Source, const InstrumentedProgram &P,
       Dir.create())
     return;
   Session S(P.T, Dir.path(), Within);
-  const std::string Flag = "-fsanitize=address";
+  const std::string Flag = sanitizerFlags(Sanitize::Addresses)[0];
   if (!buildSanitized(Source, S, Flag))
     return;
   unsigned Timeouts = 0;
@@ -234,7 +204,7 @@ void testLongInputs(const ProgramOptions &Source, const InstrumentedProgram &P,
     const ProcessStatus E = runSanitized(S, Inputs, S.timeForStep(2.5, 1));
     if (E.Termination == ProcessStatus::How::TimedOut && ++Timeouts == 2)
       break;
-    const std::string Fault = E.exitedWith(0) ? "" : faultIn(S.log()).str(),
+    const std::string Fault = E.exitedWith(0) ? "" : lastFaultIn(S.log()),
                       Property = automatonForFault(Fault, P);
     // The fuzzer explains the other faults better.
     if (!StringRef(Fault).contains("-overflow") || !IsOpen(Property))
@@ -272,19 +242,21 @@ std::optional<Verdict> crossCheck(const ProgramOptions &Source,
   Session S(P.T, Dir.path(), Limits{std::max(End, after(2))});
   const Activity Running(join(Proved, "+"), "cross-check");
   const std::string Object = S.file("program.o");
+  // Invalid operands are common, and do not affect the other properties.
+  const StringRef Operands = propertyOfFault("pointer-overflow");
   std::vector<std::string> Sanitizers = {
-      "-fsanitize=address,integer-divide-by-zero,shift-exponent,alignment,"
-      "float-cast-overflow,unreachable,builtin"};
-  if (!definesOverflow(P.T.Flags))
-    Sanitizers[0] += ",signed-integer-overflow";
-  if (is_contained(Proved, automatonForFault("pointer-overflow", P)))
-    Sanitizers[0] += ",pointer-overflow,bool,function";
+      checkFlag(undefinedChecks(P.T.Flags,
+                                [&](StringRef Fault) {
+                                  return propertyOfFault(Fault) != Operands ||
+                                         is_contained(Proved, Operands);
+                                }),
+                /*WithAddresses=*/true)};
   // MemorySanitizer misses the writes of unusual library functions.
   if (is_contained(Proved,
                    automatonForFault("use-of-uninitialized-value", P)) &&
       compileUnmodified(Source, S, {"-c", "-o", Object}) &&
       findNondeterminism(P.T, Object, /*HasInput=*/true).empty())
-    Sanitizers.push_back("-fsanitize=memory");
+    append_range(Sanitizers, sanitizerFlags(Sanitize::Initialization));
   for (const std::string &Sanitizer : Sanitizers) {
     if (!buildSanitized(Source, S, Sanitizer))
       break;
@@ -292,7 +264,7 @@ std::optional<Verdict> crossCheck(const ProgramOptions &Source,
       const ProcessStatus E = runSanitized(S, Inputs, S.timeForStep(1, 1));
       if (E.Termination == ProcessStatus::How::TimedOut)
         return std::nullopt;
-      const StringRef Fault = E.exitedWith(0) ? "" : faultIn(S.log());
+      const std::string Fault = E.exitedWith(0) ? "" : lastFaultIn(S.log());
       if (Fault.empty() || Fault == "ABRT")
         continue;
       // After other undefined behavior, no later report is meaningful.

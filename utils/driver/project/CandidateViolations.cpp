@@ -1,6 +1,8 @@
 //===- CandidateViolations.cpp - Confirming candidate violations ----------===//
 
 #include "driver/project/CandidateViolations.h"
+#include "driver/execution/SanitizerLog.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/report/RegressionTest.h"
 #include "driver/support/Cache.h"
 #include "driver/support/Clang.h"
@@ -27,12 +29,9 @@ namespace {
 std::vector<std::string> sanitizing(const ListedUnit &U) {
   std::vector<std::string> Command = {clangPath(U.Source.Clang)};
   append_range(Command, U.Source.ClangFlags);
-  Command.insert(Command.end(),
-                 {"-w", "-g", "-O0",
-                  "-fsanitize=address,null,array-bounds,vla-bound,signed-"
-                  "integer-overflow,shift,integer-divide-by-zero",
-                  "-fno-sanitize-recover=all", "-Dmain=main_of_program"});
-  return Command;
+  Command.insert(Command.end(), {"-w", "-g", "-O0", "-Dmain=main_of_program"});
+  return sanitizerFlags({Sanitize::ProverFaults, Sanitize::StopAtFirst},
+                        Command);
 }
 
 /// The AddressSanitizer options under which a test reproduces the failure.
@@ -59,17 +58,16 @@ bool compiles(std::vector<std::string> Command, const std::string &Log,
              .exitedWith(0);
 }
 
-/// Returns the file names and lines in the stack traces of a sanitizer report.
-std::set<std::pair<std::string, unsigned>> linesIn(StringRef Report,
-                                                   const std::string &Program) {
+/// Returns the file names and lines in the first stack of a sanitizer report.
+std::set<std::pair<std::string, unsigned>>
+linesIn(const SanitizerReport &Report, const std::string &Program) {
   std::set<std::pair<std::string, unsigned>> Lines;
   symbolize::LLVMSymbolizer Symbolizer;
-  while (!(Report = Report.split("/test+0x").second).empty()) {
-    uint64_t Address = 0;
-    if (Report.consumeInteger(16, Address))
+  for (const SanitizerReport::Frame &Frame : Report.frames()) {
+    if (sys::path::filename(Frame.Module) != sys::path::filename(Program))
       continue;
     Expected<DIInliningInfo> Frames = Symbolizer.symbolizeInlinedCode(
-        Program, {Address, object::SectionedAddress::UndefSection});
+        Program, {Frame.Offset, object::SectionedAddress::UndefSection});
     if (!Frames) {
       consumeError(Frames.takeError());
       continue;
@@ -84,19 +82,18 @@ std::set<std::pair<std::string, unsigned>> linesIn(StringRef Report,
 /// Returns true if the sanitizer's \p Report shows the same kind of fault as
 /// the engine's \p Finding. Comparing locations is not enough, because one line
 /// may have several faults.
-bool isOfKind(StringRef Report, const json::Object &Finding) {
+bool isOfKind(const SanitizerReport &Report, const json::Object &Finding) {
   const std::string Fault = textOf(Finding, "fault");
   const bool IsCall = textOf(Finding, "check").rfind("call:", 0) == 0;
-  const bool IsNull =
-      Report.contains("null pointer") || Report.contains("zero page");
+  const StringRef Seen = Report.Fault;
   // An abort confirms only a finding about a call. Otherwise it comes from an
   // unrelated assertion in a callee, whose stack trace may contain the same
   // lines.
-  if (Report.contains("Sanitizer: ABRT") && !IsCall)
+  if ((Seen == "ABRT" || Seen == "assertion") && !IsCall)
     return false;
-  return IsNull == (Fault == "null") &&
-         (Report.contains("use-after-free") ||
-          Report.contains("double-free")) == (Fault == "freed");
+  return Report.IsNull == (Fault == "null") &&
+         (Seen.contains("use-after-free") || Seen.contains("double-free")) ==
+             (Fault == "freed");
 }
 
 } // namespace
@@ -162,15 +159,16 @@ std::optional<bool> ExampleRunner::fails(const CheckedFunction &A,
       0, /*HasShadow=*/true);
   if (isOver(Options.HardDeadline))
     return std::nullopt;
-  // Use only the first stack trace; later ones describe the allocation.
-  const StringRef Report = S.log();
-  const auto Lines = linesIn(IsLeak ? Report.split("Direct leak").second
-                                    : Report.split("\n\n").first,
-                             Program);
-  return !E.exitedWith(0) && isOfKind(Report, Suspect) &&
-         all_of(objectsOf(Suspect, "at"), [&](const json::Object *At) {
-           return Lines.count({sys::path::filename(textOf(*At, "file")).str(),
-                               numberOf(*At, "line")});
+  return !E.exitedWith(0) &&
+         any_of(parseSanitizerLog(S.log()), [&](const SanitizerReport &Report) {
+           const auto Lines = linesIn(Report, Program);
+           return IsLeak == (Report.Tool == SanitizerReport::Leak) &&
+                  isOfKind(Report, Suspect) &&
+                  all_of(objectsOf(Suspect, "at"), [&](const json::Object *At) {
+                    return Lines.count(
+                        {sys::path::filename(textOf(*At, "file")).str(),
+                         numberOf(*At, "line")});
+                  });
          });
 }
 

@@ -2,6 +2,7 @@
 
 #include "driver/project/LibraryCheck.h"
 #include "api/Names.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/fuzzing/Campaign.h"
 #include "driver/project/CandidateBugs.h"
 #include "driver/project/PluginOptions.h"
@@ -110,6 +111,15 @@ public:
 
   /// Fuzzes until \p Deadline. Returns false after an error.
   bool fuzz(Clock::time_point Deadline, Clock::time_point HardDeadline) {
+    if (Request.Properties.size() == 1 && Properties.size() == 1 &&
+        !untestedProperties().empty()) {
+      for (CheckedFunction &F : All)
+        if (Request.usesOnly("libfuzzer"))
+          F.setUnknown(UnknownReason::Unsupported,
+                       "the fuzzer does not support " + Properties[0] +
+                           " in libraries");
+      return true;
+    }
     L.Harness.removeSteps([&](const api::Step &S) {
       return isUnnecessary(S) ? "it needs no test" : "";
     });
@@ -156,8 +166,23 @@ private:
             }));
   }
 
+  /// Returns the requested properties whose violations the fuzzer would miss.
+  /// MemorySanitizer excludes AddressSanitizer. Checks of each pointer operation
+  /// slow the search for all other faults, so they must be asked for by name.
+  std::vector<StringRef> untestedProperties() const {
+    const StringRef Uninitialized =
+        propertyOfFault("use-of-uninitialized-value");
+    if (Request.checksDefaults())
+      return {Uninitialized, propertyOfFault("misaligned-pointer-use"),
+              propertyOfFault("pointer-overflow")};
+    if (is_contained(Properties, Uninitialized))
+      return {Uninitialized};
+    return {};
+  }
+
   bool isRequested(StringRef Property) const {
-    return (Properties.empty() && Options.Automata.empty()) ||
+    return (Request.checksDefaults() &&
+            !is_contained(untestedProperties(), Property)) ||
            is_contained(Properties, Property) ||
            (Property == "null-dereference" && isRequested("valid-deref"));
   }
@@ -205,8 +230,11 @@ private:
     Words.push_back(V.Reproducer);
     // Other undefined behavior on the way must not end the run early.
     Command +=
-        " -g -Wl,-zmuldefs -fsanitize=address,undefined -fno-sanitize-recover=";
-    Command += Bug.Trigger.Kind == "arithmetic" ? "all" : "bounds";
+        " -g -Wl,-zmuldefs " +
+        join(sanitizerFlags({Sanitize::Usual, Bug.Trigger.Kind == "arithmetic"
+                                                  ? Sanitize::StopAtFirst
+                                                  : Sanitize::StopAtBounds}),
+             " ");
     for (const std::string &Word : Words)
       Command += " " + shellWord(Word);
     V.Test = formatv("// {0}:{1}: {2}\n// Run: {3} && ./a.out\n{4}",
@@ -313,6 +341,8 @@ private:
       outs() << formatv(
           "fuzzed for {0:f1} s: {1} executions, {2} of {3} lines\n",
           Tested.Seconds, Tested.Executions, Lines.Covered, Lines.Total);
+    if (Tested.Executions && !untestedProperties().empty())
+      outs() << "not fuzzed for: " << join(untestedProperties(), ", ") << '\n';
   }
 
   const CheckRequest &Request;

@@ -2,6 +2,7 @@
 
 #include "driver/project/Modular.h"
 #include "automaton/Parser.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/portfolio/Models.h"
 #include "driver/project/CandidateBugs.h"
 #include "driver/project/CandidateViolations.h"
@@ -114,16 +115,14 @@ bool compileToBitcode(const Compilation &Unit, StringRef File,
   std::vector<std::string> Command(1);
   if (isOver(Deadline) || !findClang(clangPath(Unit.Clang), Command[0]))
     return false;
-  append_range(Command, lenientFlags(Flags));
+  append_range(Command,
+               sanitizerFlags(Sanitize::ProverChecks, lenientFlags(Flags)));
   // __NO_CTYPE: the engine models the ctype functions, not glibc's tables.
   for (const char *Flag :
        {"-w", "-O0", "-gdwarf-5", "-gcolumn-info", "-fstandalone-debug",
         "-fno-eliminate-unused-debug-types", "-fdebug-compilation-dir=.",
-        "-fno-lto", "-fno-sanitize=all",
-        "-fsanitize=signed-integer-overflow,shift,array-bounds,vla-bound",
-        "-fno-sanitize-recover=all", "-fno-sanitize-trap=all",
-        "-U_FORTIFY_SOURCE", "-D__NO_CTYPE", "-Xclang", "-disable-llvm-passes",
-        "-emit-llvm", "-c", "-o"})
+        "-fno-lto", "-U_FORTIFY_SOURCE", "-D__NO_CTYPE", "-Xclang",
+        "-disable-llvm-passes", "-emit-llvm", "-c", "-o"})
     Command.push_back(Flag);
   Command.insert(Command.end(), {Output, File.str()});
   return runProcess(Command, "", Output + ".log", {Deadline}).exitedWith(0);

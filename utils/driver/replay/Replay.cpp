@@ -3,9 +3,12 @@
 #include "driver/replay/Replay.h"
 #include "driver/engines/EngineError.h"
 #include "driver/engines/Native.h"
+#include "driver/execution/SanitizerLog.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/program/InstrumentedProgram.h"
 #include "driver/support/Clang.h"
 #include "driver/support/HangDetector.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Sandbox.h"
 #include "driver/support/Target.h"
 #include "shared/Profile.h"
@@ -14,6 +17,7 @@
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"
 #include "llvm/Object/ELFObjectFile.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 
@@ -249,51 +253,29 @@ struct Undefined {
 Undefined readReports(StringRef Dir, StringRef Prefix, Places &Find,
                       bool SkipsPoison) {
   Undefined U;
-  std::error_code Error;
-  for (sys::fs::directory_iterator I(Dir, Error), End; !Error && I != End;
-       I.increment(Error)) {
-    auto Buffer = MemoryBuffer::getFile(I->path());
-    if (sys::path::filename(I->path()).substr(0, Prefix.size()) != Prefix ||
-        !Buffer)
+  std::string Log;
+  for (const std::string &File : listDirectory(Dir))
+    if (sys::path::filename(File).consume_front(Prefix))
+      Log += readRegularFile(File) + "\n";
+  for (const SanitizerReport &R : parseSanitizerLog(Log)) {
+    if (R.Tool == SanitizerReport::Undefined && R.Line && U.First.empty())
+      U.First =
+          formatv("{0}:{1}:{2}: {3}", R.File, R.Line, R.Column, R.Message);
+    // The report of the actual buffer overflow follows that of an overlap.
+    const bool Overlaps = StringRef(R.Fault).contains("param-overlap");
+    U.Overlaps |= Overlaps;
+    if (Overlaps || (SkipsPoison && R.Fault == "use-after-poison") ||
+        (R.Tool != SanitizerReport::Address &&
+         R.Fault != "use-of-uninitialized-value"))
       continue;
-    SmallVector<StringRef, 64> Lines;
-    (*Buffer)->getBuffer().split(Lines, '\n', -1, false);
-    std::string Kind;
-    for (StringRef Line : Lines) {
-      if (U.First.empty() && Line.contains(": runtime error: ")) {
-        auto [Where, Description] = Line.split(": runtime error: ");
-        U.First = (Where + ": " + Description).str();
-      }
-      for (StringRef Begin :
-           {"ERROR: AddressSanitizer: ", "WARNING: MemorySanitizer: "})
-        if (Kind.empty())
-          Kind = Line.split(Begin).second.split(" on ").first;
-      if (Kind == "SEGV" && Line.contains("0000" + utohexstr(NoArgument, true)))
-        Kind = "SEGV no-argument";
-      // Skip a report of overlapping arguments, because the report of the
-      // actual buffer overflow follows it.
-      if (StringRef(Kind).contains("param-overlap")) {
-        U.Overlaps = true;
-        Kind.clear();
-      }
-      if (Kind == "use-after-poison" && SkipsPoison)
-        Kind.clear();
-      // The first stack trace is that of the faulting access. Its frames have
-      // the form `#0 0x… (PROGRAM+0x…)`.
-      StringRef Address = Line.rsplit("+0x").second.split(')').first;
-      uint64_t Offset;
-      if (Kind.empty() || !U.Fatal.empty() ||
-          Line.ltrim().substr(0, 1) != "#" || Address.getAsInteger(16, Offset))
-        continue;
-      // Such a fault is not the program's.
-      if (Find.isLeakScan(Offset))
+    for (const SanitizerReport::Frame &Frame : R.frames()) {
+      // A fault in the search for leaks is not the program's.
+      if (!U.Fatal.empty() || Find.isLeakScan(Frame.Offset))
         break;
-      std::string Call = "0x" + utohexstr(Offset + 1);
-      SourceLine Where = Find.find(StringRef(Call));
-      if (!Where.Line)
-        continue;
-      U.Fatal = Kind;
-      U.FatalAt = std::move(Where);
+      U.FatalAt = Find.find(StringRef("0x" + utohexstr(Frame.Offset + 1)));
+      if (U.FatalAt.Line)
+        U.Fatal = R.CrashAddress == uint64_t(NoArgument) ? "SEGV no-argument"
+                                                         : R.Fault;
     }
   }
   return U;
@@ -413,8 +395,7 @@ ProcessStatus runIn(Session &S, StringRef Name,
 std::vector<std::string> overflowCheckFlags(const Task &T) {
   if (definesOverflow(T.Flags))
     return {};
-  return {"-fsanitize=signed-integer-overflow",
-          "-fsanitize-recover=signed-integer-overflow"};
+  return sanitizerFlags(Sanitize::Overflow);
 }
 
 } // namespace
@@ -430,8 +411,7 @@ bool Replay::has(StringRef Name, ArrayRef<std::string> Checks,
 }
 
 bool Replay::isIndependentOfStubs(const Answer &A, const SourceLine &At) {
-  if (!has("unread", {"-fsanitize=address", "-fsanitize-recover=address"},
-           Runtime))
+  if (!has("unread", sanitizerFlags(Sanitize::AddressesAndContinue), Runtime))
     return false;
   Replayed Seen;
   Undefined U;
@@ -513,7 +493,7 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
         (Faults("watched") || Seen.Confirmed))
       return Seen;
   }
-  std::vector<std::string> Checks = {"-fsanitize=address"};
+  std::vector<std::string> Checks = sanitizerFlags(Sanitize::Addresses);
   append_range(Checks, overflowCheckFlags(T));
   if (findEmulator(T).empty() && has("checked", Checks, Runtime)) {
     if (Faults("checked"))
@@ -521,8 +501,8 @@ Replayed Replay::run(const Answer &A, bool IsGuess) {
     // The run stopped at a call with overlapping source and destination. Rerun
     // and continue past that call, because a more serious fault may follow.
     if (U.Overlaps && !Seen.Confirmed) {
-      std::vector<std::string> Lasting = Checks;
-      Lasting.push_back("-fsanitize-recover=address");
+      std::vector<std::string> Lasting =
+          sanitizerFlags(Sanitize::AddressesAndContinue, Checks);
       if (has("lasting", Lasting, Runtime) && Faults("lasting"))
         return Seen;
     }

@@ -2,6 +2,8 @@
 
 #include "driver/replay/Reproducer.h"
 #include "driver/engines/Native.h"
+#include "driver/execution/SanitizerLog.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Process.h"
 #include "driver/support/Target.h"
@@ -53,16 +55,16 @@ constexpr char FillWithPattern[] = "-ftrivial-auto-var-init=pattern";
 /// The last build is for targets without sanitizers.
 std::vector<std::vector<std::string>> candidateBuilds(ViolationKinds Kinds) {
   std::vector<std::vector<std::string>> Builds = {
-      {"-fsanitize=address,undefined"}};
+      sanitizerFlags(Sanitize::Usual)};
   // At -O0 a stale pointer can hide a leak from the sanitizer.
   if (Kinds.IsLeak || Kinds.ConcernsMemory)
-    Builds.push_back({"-O1", "-fsanitize=address,undefined"});
+    Builds.push_back(sanitizerFlags(Sanitize::Usual, {"-O1"}));
   if (Kinds.IsUninitialized || Kinds.ConcernsMemory) {
     Builds.insert(Kinds.IsUninitialized ? Builds.begin() : Builds.end(),
-                  {"-fsanitize=memory"});
+                  sanitizerFlags(Sanitize::Initialization));
     // No sanitizer checks that a printed string is initialized, but the pattern
     // leaves such a string without a terminator.
-    Builds.push_back({FillWithPattern, "-fsanitize=address"});
+    Builds.push_back(sanitizerFlags(Sanitize::Addresses, {FillWithPattern}));
   }
   Builds.emplace_back();
   return Builds;
@@ -153,12 +155,10 @@ std::string findReproducer(const ProgramOptions &Source, const ProgramInputs &G,
     if (Waits && Kinds.IsEndless)
       return reproducerCommand(Source, {"-g", "-lm"}, G);
     const bool IsIt = mentionsViolation(S.log(), C);
-    StringRef Summary = StringRef(S.log()).split("SUMMARY: ").second;
-    Summary = Summary.split('\n').first;
+    const std::string Fault = lastFaultIn(S.log());
     if (IsIt)
       return reproducerCommand(Source, Argv, G);
-    if (Other.empty() && !Summary.empty() &&
-        Summary.contains(" leaked in ") == Kinds.IsLeak)
+    if (Other.empty() && !Fault.empty() && (Fault == "leaked") == Kinds.IsLeak)
       Other = reproducerCommand(Source, Argv, G);
     HasWaited |= Waits;
   }

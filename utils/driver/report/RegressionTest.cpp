@@ -1,6 +1,7 @@
 //===- RegressionTest.cpp - Regression tests from violations --------------===//
 
 #include "driver/report/RegressionTest.h"
+#include "driver/execution/Sanitizers.h"
 #include "driver/portfolio/Models.h"
 #include "shared/LineMarker.h"
 #include "llvm/ADT/STLExtras.h"
@@ -165,13 +166,13 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
     Text += " at " + sys::path::filename(Last->Where.File).str() + ":" +
             std::to_string(Last->Where.Line) + ": " + Last->Operation;
   const std::string Name = sys::path::filename(Path).str();
-  const std::string Flags =
-      "-g -fsanitize=address,undefined -fno-sanitize-recover=all";
+  const std::vector<std::string> Flags =
+      sanitizerFlags({Sanitize::Usual, Sanitize::StopAtFirst}, {"-g"});
   std::string Own;
   for (const std::string &Flag : Request.ClangFlags)
     Own += " " + Flag;
   Text +=
-      ".\n//\n//     clang " + Flags + Own + " " + Name +
+      ".\n//\n//     clang " + join(Flags, " ") + Own + " " + Name +
       " && timeout 10 ./a.out\n//\n// fails until the violation is fixed.\n";
   if (HasEntry)
     Text += "#define main main_of_program\n";
@@ -193,10 +194,7 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
   auto Bury = make_scope_exit([&] { (void)sys::fs::remove(New); });
   const std::string Tried = Dir.file("test"), Log = Dir.file("test.log");
   std::vector<std::string> Compile = {P.T.Clang, "-w"};
-  SmallVector<StringRef, 8> SplitFlags;
-  StringRef(Flags).split(SplitFlags, ' ');
-  for (StringRef Arg : SplitFlags)
-    Compile.push_back(Arg.str());
+  append_range(Compile, Flags);
   Compile.insert(Compile.end(), Request.ClangFlags.begin(),
                  Request.ClangFlags.end());
   Compile.insert(Compile.end(), {New, "-o", Tried});

@@ -31,6 +31,10 @@ std::vector<DefaultProperty> defaultProperties(bool ForFunction) {
     P.Name = Name;
     for (const Automaton &A : Parsed.Automata) {
       P.Cost = std::max(P.Cost, costOf(A));
+      for (StringRef Line : A.Native)
+        if (Line.consume_front("clang "))
+          for (const StringRef Fault : split(Line, " "))
+            P.Faults.push_back(Fault.str());
       // Ignore the DEFAULT declarations of included files.
       if (A.Rank && A.NameRange.Buffer == 0 &&
           !(ForFunction && A.IsOnlyForPrograms))

@@ -20,6 +20,7 @@ struct DefaultProperty {
   /// Execution continues normally after a violation, which therefore must not
   /// hide later ones.
   bool Recovers = false;
+  std::vector<std::string> Faults; ///< The words of its `NATIVE "clang ..."`.
 };
 
 constexpr unsigned MaxCost = 2;

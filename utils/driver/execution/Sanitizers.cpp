@@ -1,0 +1,124 @@
+//===- Sanitizers.cpp - Which sanitizers a build gets ---------------------===//
+
+#include "driver/execution/Sanitizers.h"
+#include "driver/support/Clang.h"
+#include "driver/support/Defaults.h"
+
+using namespace llvm;
+
+namespace transver {
+
+static StringRef flagsFor(Sanitize Purpose) {
+  switch (Purpose) {
+  case Sanitize::Addresses:
+    return "-fsanitize=address";
+  case Sanitize::AddressesAndContinue:
+    return "-fsanitize=address -fsanitize-recover=address";
+  case Sanitize::Initialization:
+    return "-fsanitize=memory";
+  case Sanitize::Overflow:
+    return "-fsanitize=signed-integer-overflow "
+           "-fsanitize-recover=signed-integer-overflow";
+  case Sanitize::Usual:
+    return "-fsanitize=address,undefined";
+  case Sanitize::TrapIndices:
+    return "-fsanitize=array-bounds,shift-exponent "
+           "-fsanitize-trap=array-bounds,shift-exponent";
+  case Sanitize::ProverChecks:
+    return "-fno-sanitize=all "
+           "-fsanitize=signed-integer-overflow,shift,array-bounds,vla-bound "
+           "-fno-sanitize-recover=all -fno-sanitize-trap=all";
+  case Sanitize::ProverFaults:
+    return "-fsanitize=address,null,array-bounds,vla-bound,"
+           "signed-integer-overflow,shift,integer-divide-by-zero";
+  case Sanitize::Library:
+    return "-fno-sanitize=all -fsanitize=address,array-bounds,"
+           "integer-divide-by-zero,shift,unreachable "
+           "-fsanitize-address-use-after-return=never "
+           "-fno-sanitize-recover=array-bounds,integer-divide-by-zero";
+  case Sanitize::Coverage:
+    return "-fsanitize=fuzzer-no-link";
+  case Sanitize::AllBlocks:
+    return "-fsanitize=fuzzer-no-link -fsanitize-coverage=no-prune";
+  case Sanitize::NoComparisons:
+    return "-fno-sanitize-coverage=trace-cmp";
+  case Sanitize::Preemption:
+    return "-fsanitize-coverage=bb,no-prune,trace-pc-guard";
+  case Sanitize::LibFuzzer:
+    return "-fsanitize=fuzzer";
+  case Sanitize::StopAtFirst:
+    return "-fno-sanitize-recover=all";
+  case Sanitize::StopAtBounds:
+    return "-fno-sanitize-recover=bounds";
+  }
+  llvm_unreachable("unknown purpose");
+}
+
+std::vector<std::string> sanitizerFlags(ArrayRef<Sanitize> Purposes,
+                                        std::vector<std::string> Flags) {
+  for (const Sanitize Purpose : Purposes)
+    for (const StringRef Flag : split(flagsFor(Purpose), " "))
+      Flags.push_back(Flag.str());
+  return Flags;
+}
+
+std::string checkFlag(StringRef Checks, bool WithAddresses) {
+  return (WithAddresses ? "-fsanitize=address," : "-fsanitize=") + Checks.str();
+}
+
+std::string ignoreListFlag(StringRef File, bool FromCoverage) {
+  return (FromCoverage ? "-fsanitize-coverage-ignorelist="
+                       : "-fsanitize-ignorelist=") +
+         File.str();
+}
+
+std::vector<std::string> memorySanitizerFlags() {
+  std::vector<std::string> Flags = {
+      "-fsanitize=memory", "-ftrivial-auto-var-init=uninitialized",
+      "-Dscandir=transver_scandir", "-DTRANSVER_SHOWS_PRINTED"};
+  for (const std::string Kind : {"", "f", "d", "s", "sn", "as"})
+    Flags.push_back("-Wl,--wrap=" + Kind + "printf,--wrap=v" + Kind + "printf");
+  return Flags;
+}
+
+std::vector<std::string> minimalMemorySanitizerFlags() {
+  std::vector<std::string> Flags = {"-O0", "-Xclang", "-fsanitize=memory",
+                                    "-ftrivial-auto-var-init=uninitialized"};
+  for (const std::string Option :
+       {"shadow-base=0", "xor-mask=0x80000000", "eager-checks",
+        "instrumentation-with-call-threshold=-1"})
+    Flags.insert(Flags.end(), {"-mllvm", "-msan-" + Option});
+  return Flags;
+}
+
+std::string undefinedChecks(ArrayRef<std::string> Flags,
+                            function_ref<bool(StringRef)> Wanted) {
+  // Each check, and the name of its fault as in `NATIVE "clang ..."`.
+  const std::pair<StringRef, StringRef> Known[] = {
+      {"alignment", "misaligned-pointer-use"},
+      {"bool", "invalid-bool-load"},
+      {"builtin", "invalid-builtin-use"},
+      {"float-cast-overflow", "float-cast-overflow"},
+      {"function", "function-type-mismatch"},
+      {"integer-divide-by-zero", "integer-divide-by-zero"},
+      {"pointer-overflow", "pointer-overflow"},
+      {"shift-exponent", "invalid-shift-exponent"},
+      {"signed-integer-overflow", "signed-integer-overflow"},
+      {"unreachable", "unreachable-call"}};
+  std::vector<StringRef> Checks;
+  for (const auto &[Check, Fault] : Known)
+    if (Wanted(Fault) &&
+        !(Check == "signed-integer-overflow" && definesOverflow(Flags)))
+      Checks.push_back(Check);
+  return join(Checks, ",");
+}
+
+StringRef propertyOfFault(StringRef Fault) {
+  static const std::vector<DefaultProperty> All = defaultProperties();
+  for (const DefaultProperty &P : All)
+    if (any_of(P.Faults, [&](StringRef Part) { return Fault.contains(Part); }))
+      return P.Name;
+  return "";
+}
+
+} // namespace transver
