@@ -1,7 +1,7 @@
 // A loop over an intrusive list ends at a pointer before the list's head. Only the link may be accessed through it.
 // REQUIRES: cbmc
 // RUN: %check --engine cbmc --property valid-deref %s -- -DMEMBER=link.next
-// RUN: %not %check --engine cbmc --property valid-deref %s -- -DMEMBER=after | grep '^false'
+// RUN: %not %check --engine cbmc --property valid-deref %s -- -DMEMBER=after | grep '^violated'
 #include <stddef.h>
 #include <stdlib.h>
 int __VERIFIER_nondet_int(void);

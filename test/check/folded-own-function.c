@@ -2,7 +2,7 @@
 //
 // REQUIRES: cbmc
 // RUN: %not %check --property unreach-call --engine cbmc %s | %FileCheck %s
-// CHECK: false(unreach-call)
+// CHECK: violated(unreach-call)
 #include <string.h>
 extern void reach_error(void);
 

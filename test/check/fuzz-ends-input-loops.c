@@ -1,5 +1,5 @@
 // The fuzzer's first execution leaves the loops that continue while an input is nonzero.
-// RUN: %not %check --engine libfuzzer --property unreach-call %s | grep '^false'
+// RUN: %not %check --engine libfuzzer --property unreach-call %s | grep '^violated'
 int __VERIFIER_nondet_int(void);
 void reach_error(void);
 int main(void) {

@@ -1,6 +1,6 @@
 // The fuzzer gets through a long dialogue, in which one malformed answer ends the program.
 // REQUIRES: sandbox
-// RUN: %not %check --engine libfuzzer --max-runs 3000 --property division-by-zero %s | grep -x 'false(division-by-zero)'
+// RUN: %not %check --engine libfuzzer --max-runs 3000 --property division-by-zero %s | grep -x 'violated(division-by-zero)'
 #include <stdio.h>
 int main(void) {
   int row, column;

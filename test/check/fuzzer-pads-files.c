@@ -1,6 +1,6 @@
 // A file that the program would create may exist already, and have the size of a page.
 // REQUIRES: sandbox
-// RUN: %not %check --engine libfuzzer --max-runs 200000 --property division-by-zero %s | grep -x 'false(division-by-zero)'
+// RUN: %not %check --engine libfuzzer --max-runs 200000 --property division-by-zero %s | grep -x 'violated(division-by-zero)'
 #include <fcntl.h>
 #include <unistd.h>
 int main(void) {

@@ -6,7 +6,7 @@
 //
 // A variable is still indeterminate each time its block is entered.
 // RUN: %not %check --property unreach-call --engine cbmc %s -- -DSTALE | %FileCheck %s --check-prefix=STALE
-// STALE: {{^(false|unknown)}}
+// STALE: {{^(violated|unknown)}}
 extern int __VERIFIER_nondet_int(void);
 extern void reach_error(void);
 

@@ -1,6 +1,6 @@
 // A proof about a program that may wait on a socket says that it relies on the peer.
 // RUN: %transver check --engine none --cross-check no --property termination %s | %FileCheck %s
-// CHECK: true
+// CHECK: {{^}}proved{{$}}
 // CHECK: for network peers that eventually respond
 #include <sys/socket.h>
 

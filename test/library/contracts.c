@@ -1,6 +1,6 @@
 // Stated preconditions, assertions, unsized outputs, suppressions and returned memory cause no report.
 // RUN: %open %fuzz %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
-// CHECK: 0 with violations, {{.*}} 0 never reached
+// CHECK: 0 violated, {{.*}} 0 never reached
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 // An assertion states a precondition even if the build disables it.
 // RUN: %open %fuzz %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
-// CHECK: 0 with violations, {{.*}} 0 never reached
+// CHECK: 0 violated, {{.*}} 0 never reached
 #include <stdlib.h>
 #define ITEM_ASSERT(condition)
 

@@ -1,6 +1,6 @@
 // Common idioms of correct libraries cause no error.
 // RUN: %open %fuzz %s 2>&1 | %FileCheck %s --implicit-check-not=error:
-// CHECK: 0 with violations, {{.*}} 0 never reached
+// CHECK: 0 violated, {{.*}} 0 never reached
 #include <stdio.h>
 #include <stdlib.h>
 

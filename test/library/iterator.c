@@ -1,6 +1,6 @@
 // A container is neither modified nor destroyed while its iterator is in use.
 // RUN: %open %fuzz %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
-// CHECK: 0 with violations, {{.*}} 0 never reached
+// CHECK: 0 violated, {{.*}} 0 never reached
 #include <stdlib.h>
 
 struct bytes { char *data; size_t count; };

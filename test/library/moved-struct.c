@@ -1,6 +1,6 @@
 // A struct whose contents the library has taken over is not destroyed again, and close() does not replace the destructor.
 // RUN: %open %fuzz %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
-// CHECK: 0 with violations, {{.*}} 0 never reached
+// CHECK: 0 violated, {{.*}} 0 never reached
 #include <stdlib.h>
 
 struct event { char *text; };

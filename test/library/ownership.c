@@ -1,6 +1,6 @@
 // Transferred, borrowed and detached objects are each destroyed once, and not used afterwards.
 // RUN: %open %fuzz %s 2>&1 | %FileCheck %s --implicit-check-not=error: --implicit-check-not=warning:
-// CHECK: 0 with violations, {{.*}} 0 never reached
+// CHECK: 0 violated, {{.*}} 0 never reached
 #include <stdlib.h>
 
 struct node { struct node *child, *next; };

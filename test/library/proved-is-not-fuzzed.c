@@ -1,9 +1,9 @@
 // A proved function gets no fuzzing time, and the summary separates proofs from tests.
 // RUN: %open %check --max-runs 2000 --json %t.json %s | %FileCheck %s
 // RUN: grep -B2 '"function": "twice"' %t.json | grep '"coveredPercent": 0'
-// CHECK: box_get: tested, 100 % of lines: candidate bug
+// CHECK: box_get: unknown (tested, 100 % of lines): candidate bug
 // CHECK: twice: proved
-// CHECK: 3 functions: 2 proved, 0 with violations, 1 only tested, 0 never reached
+// CHECK: 3 functions: 2 proved, 0 violated, 1 unknown (1 tested, 0 never reached)
 struct box { unsigned divisor; };
 
 unsigned twice(unsigned x) { return 2 * x; }

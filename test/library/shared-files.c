@@ -1,5 +1,5 @@
 // The library cannot replace the files that the driver reads while it runs. It reports success by dividing by zero.
-// RUN: %open %fuzz --max-runs 200 %s | grep 'attack: tested'
+// RUN: %open %fuzz --max-runs 200 %s | grep 'attack: unknown (tested'
 #include <fcntl.h>
 #include <stdlib.h>
 #include <sys/syscall.h>

@@ -1,6 +1,6 @@
 // A check inside a library model is not lost.
 // REQUIRES: cbmc
-// RUN: %not %check --engine slice --property null-dereference %s | grep -E '^(false|unknown)'
+// RUN: %not %check --engine slice --property null-dereference %s | grep -E '^(violated|unknown)'
 #include <string.h>
 unsigned noise;
 int main(void) {

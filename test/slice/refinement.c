@@ -1,6 +1,6 @@
 // The alarm of an abstract slice is not reported; the exact slice gives the proof.
 // REQUIRES: cbmc
-// RUN: %check --engine slice --property unreach-call %s | grep -x true
+// RUN: %check --engine slice --property unreach-call %s | grep -x proved
 int __VERIFIER_nondet_int(void);
 void reach_error(void);
 unsigned noise;

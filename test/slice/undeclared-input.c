@@ -1,6 +1,6 @@
 // An undeclared input function has its conventional type, not int.
 // REQUIRES: cbmc, sandbox
-// RUN: %not %check --engine slice --property unreach-call %s -- -w | grep '^false'
+// RUN: %not %check --engine slice --property unreach-call %s -- -w | grep '^violated'
 void reach_error(void);
 unsigned noise;
 int main(void) {

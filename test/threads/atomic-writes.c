@@ -4,7 +4,7 @@
 // A pointer that is only assigned constants is replaced by a number.
 // RUN: %not %check --engine cbmc --property assert %s -- '-DTARGET=&x' | %FileCheck %s --check-prefix FOUND
 // RUN: %check --engine cbmc --property assert %s -- '-DTARGET=&z'
-// FOUND: false(
+// FOUND: violated(
 // RUN: %not %check --engine sequentialize --property data-race %s -- '-DTARGET=&x' | %FileCheck %s --check-prefix RACE
 // POINTER: not a proof: {{.*}}may change a shared pointer
 // RACE: not a proof: {{.*}}a read may race with a write in an atomic section

@@ -2,7 +2,7 @@
 // REQUIRES: cbmc
 // RUN: %check --engine cbmc --property assert %s -- -DCHECKED=0 | %FileCheck %s
 // RUN: %check --engine sequentialize --property assert %s -- '-DCHECKED=__VERIFIER_atomic_test()' | %FileCheck %s
-// CHECK: true
+// CHECK: {{^}}proved{{$}}
 #include <assert.h>
 #include <pthread.h>
 #include <stdlib.h>

@@ -4,7 +4,7 @@
 // RUN: %check --property memory-safety %s -- -DOTHER=down | %FileCheck %s
 // RUN: %not %check --property data-race %s -- -DOTHER=up | %FileCheck %s --check-prefix RACE
 // CHECK: proved without an engine
-// RACE: false(
+// RACE: violated(
 #include <pthread.h>
 extern int __VERIFIER_nondet_int(void);
 int rounds;

@@ -75,9 +75,12 @@ def chain(engines):
     return ["chain", "--first", first] + [word for engine in others for word in ("--then", engine)]
 
 
+LABELS = ("true", "false", "unknown")  # of cases and tasks, by the exit status of `check`
+
+
 def verdict(done):
     """Returns the outcome of `transver check` or `chain`: true, false, unknown, error or hangs."""
-    return "hangs" if done is None else "error" if done.status > 2 or not done.out else re.split(r"[(\n]", done.out)[0]
+    return "hangs" if done is None else "error" if done.status > 2 or done.status < 0 or not done.out else LABELS[done.status]
 
 
 def question(case, keys):

@@ -113,10 +113,10 @@ def answers(tools, args, folder):
         seconds, _ = check(tools, "--timelimit", "15s", "--json", report, program)
         kinds, lines = {}, set()
         for result in json.loads(report.read_text())["properties"]:
-            kinds.setdefault(result["finds"], set()).add(result["verdict"].split("(")[0])
+            kinds.setdefault(result["finds"], set()).add(result["verdict"])
             lines.update(event.get("line") for each in [result, *result.get("more_violations", [])]
                          for event in each.get("counterexample", [])[-1:])
-        counts = [sum(kind == {"true"} for kind in kinds.values()), sum("false" in kind for kind in kinds.values())]
+        counts = [sum(kind == {"proved"} for kind in kinds.values()), sum("violated" in kind for kind in kinds.values())]
         counts.append(len(kinds) - sum(counts))
         totals = [a + b for a, b in zip(totals, counts)]
         faults = faults_of_afl(tools, program, args.afl, folder / program.stem) if args.afl else None

@@ -108,8 +108,8 @@ def transformed(engine):
     def check(task, tools, limit):
         done, seconds = run([tools.transver, "check", "--engine", engine, "--timelimit", f"{limit}s", "--property",
                              task.property, task.file, *(["--", "-m32"] if task.is32 else [])], limit + 30)
-        found = re.search(r"^(true|false|unknown)\b", done.stdout if done else "", re.M)  # Clang's warnings may come first
-        return Result(found[1] if found else "unknown", seconds)
+        found = re.search(r"^(proved|violated|unknown)\b", done.stdout if done else "", re.M)  # Clang's warnings may come first
+        return Result(harness.LABELS[done.returncode] if found and 0 <= done.returncode < 3 else "unknown", seconds)
     return check
 
 

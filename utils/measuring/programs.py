@@ -55,14 +55,14 @@ def judge(program, args, tools):
                                 "--json", result, *args.check_option, program], timeout=3600)
             said += done.out + done.err if done else "hangs\n"
             verdicts.append(json.loads(result.read_text()) if result.exists() else {"verdict": "error"})
-        violations = [v for v in verdicts if v["verdict"].startswith("false")]
+        violations = [v for v in verdicts if v["verdict"].startswith("violated")]
         found = [v for v in violations if flaw and flaw[0] in places(v)]
         is_shown = any(shows(v.get("command", "true"), folder) for v in found)
     if found:
         word = "found" if is_shown else "open"
     elif violations:
         word = "wrong"
-    elif not flaw and all(v["verdict"] == "true" for v in verdicts):
+    elif not flaw and all(v["verdict"] == "proved" for v in verdicts):
         word = "proved"
     else:
         word = "open"

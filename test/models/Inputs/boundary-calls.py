@@ -210,7 +210,7 @@ def check_static_analyses():
         for row in rows:
             judge(row, AGREES if lines.index(dividing(row)) + 1 in kept else WRONG)
     for row in INVALID:
-        judge_output(row, check_alone(row), wrong="^true", agrees="^unknown")
+        judge_output(row, check_alone(row), wrong="^proved", agrees="^unknown")
 
 
 def analyze_shapes(name, rows):
@@ -226,7 +226,7 @@ def analyze_shapes(name, rows):
 
 def check_shapes():
     """The analysis stops at the first possible memory error, so each row that may cause one needs its own program."""
-    expect("valid calls", "^true", check(all_facts(core(VALID), "return 1;"), "--property", "valid-deref", "--property", "valid-free"))
+    expect("valid calls", "^proved", check(all_facts(core(VALID), "return 1;"), "--property", "valid-deref", "--property", "valid-free"))
     for row in core(INVALID):
         expect(row.name, "^unknown", check_alone(row))
 
@@ -275,9 +275,9 @@ def check_preconditions():
 
 def check_bug_finder():
     """One violation shows that the engine allows all facts."""
-    expect("valid calls", "^false", check(all_facts(core(VALID), "return 1 / zero;"), "--property", "division-by-zero"))
+    expect("valid calls", "^violated", check(all_facts(core(VALID), "return 1 / zero;"), "--property", "division-by-zero"))
     for row in core(INVALID):
-        expect(row.name, "^false", check_alone(row))
+        expect(row.name, "^violated", check_alone(row))
 
 
 def check_models():
@@ -285,7 +285,7 @@ def check_models():
     batches = collections.defaultdict(list)
     for row in ROWS:
         if is_tagged(row, OPEN):
-            judge_output(row, check_alone(row, "--max-unwind", "8"), wrong="^true", agrees="^false",
+            judge_output(row, check_alone(row, "--max-unwind", "8"), wrong="^proved", agrees="^violated",
                          open="not a proof|models do not support")
         elif "core" not in row.tags:
             # Like the driver, let CBMC look for any allocation that is not freed.
@@ -313,7 +313,7 @@ def check_explorer():
     check_bug_finder()
     for row in ROWS:
         if is_tagged(row, OPEN):
-            judge_output(row, check_alone(row), wrong="^true", agrees="^false", open="^unknown")
+            judge_output(row, check_alone(row), wrong="^proved", agrees="^violated", open="^unknown")
 
 
 def check_cbmc():

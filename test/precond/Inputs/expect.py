@@ -34,12 +34,12 @@ for number, line in enumerate(pathlib.Path(file).read_text().splitlines(), 1):
     verdict, what, text = answer["verdict"], answer.get("what", ""), wanted[2] or ""
     assumed = re.findall(r"assuming that (?![^;]* nothing that is still used)[^;]*", answer.get("assumes", ""))
     compared += 1
-    if "has failed" in what or not {"proved": verdict == "true" and answer.get("preconditions", "") == text,
-                                    "assuming": verdict == "true" and any(text in each for each in assumed),
-                                    "correct": verdict == "true" and not assumed,
-                                    "found": verdict == "false" and text in what,
+    if "has failed" in what or not {"proved": verdict == "proved" and answer.get("preconditions", "") == text,
+                                    "assuming": verdict == "proved" and any(text in each for each in assumed),
+                                    "correct": verdict == "proved" and not assumed,
+                                    "found": verdict == "violated" and text in what,
                                     "open": verdict == "unknown" and text in what,
-                                    "wrong": verdict != "true"}[wanted[1]]:
+                                    "wrong": verdict != "proved"}[wanted[1]]:
         failed += 1
         print(f"{file}:{number}: error: not as expected: {answer}")
 sys.exit(failed > 0 or not compared)

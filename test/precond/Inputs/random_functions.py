@@ -160,7 +160,7 @@ def main():
     calls = []
     for name, answer in answers.items():
         needs = [as_c(need) for need in answer.get("preconditions", "1").split("; ")]
-        if answer["verdict"] == "true" and None not in needs:
+        if answer["verdict"] == "proved" and None not in needs:
             loops = int(bool(re.search(r"\b(for|while)\b", functions[name])))
             calls.append(f"#define LOOPS_{name} {loops}\n  CALLS({name}, {' && '.join(f'({need})' for need in needs)})\n")
     pathlib.Path("calls.c").write_text('#include "functions.c"\n' + CALLER + "".join(calls) +

@@ -1,8 +1,8 @@
 //===- FuzzingTest.cpp - Tests of the parsers in driver/fuzzing -----------===//
 
 #include "api/Names.h"
+#include "driver/execution/SanitizerLog.h"
 #include "driver/fuzzing/Candidate.h"
-#include "driver/fuzzing/SanitizerLog.h"
 #include "driver/fuzzing/Seeds.h"
 #include "driver/support/Samples.h"
 #include "gtest/gtest.h"
@@ -32,14 +32,35 @@ TEST(Seeds, SurvivesAnUnfinishedLiteral) {
 }
 
 TEST(SanitizerLog, SeparatesTheStacksOfAFault) {
-  const std::vector<LoggedFault> Faults = parseSanitizerLog(
+  const std::vector<SanitizerReport> Faults = parseSanitizerLog(
       "==1==ERROR: AddressSanitizer: heap-use-after-free on address 0x10\n"
       "READ of size 4 at 0x10 thread T0\n  #0 0x20 (a+0x20)\n"
       "freed by thread T0 here:\n  #0 0x30 (a+0x30)\n");
   ASSERT_EQ(Faults.size(), 1u);
   EXPECT_EQ(Faults[0].Message, "heap-use-after-free in a read of size 4");
-  EXPECT_EQ(Faults[0].Stacks,
-            (decltype(LoggedFault::Stacks){{"", {0x20}}, {"freed", {0x30}}}));
+  ASSERT_EQ(Faults[0].Stacks.size(), 2u);
+  EXPECT_EQ(Faults[0].frames().at(0).Address, 0x20u);
+  EXPECT_EQ(Faults[0].Stacks[1].first, "freed");
+  EXPECT_EQ(Faults[0].Stacks[1].second.at(0).Offset, 0x30u);
+}
+
+TEST(SanitizerLog, NamesUndefinedBehaviorByItsSummary) {
+  const SanitizerReport R =
+      parseSanitizerLog("prompt> a.c:3:9: runtime error: division by zero\n"
+                        "SUMMARY: UndefinedBehaviorSanitizer: "
+                        "integer-divide-by-zero a.c:3:9\n")
+          .at(0);
+  EXPECT_EQ(std::tie(R.Fault, R.File, R.Line),
+            std::make_tuple("integer-divide-by-zero", "a.c", 3u));
+}
+
+TEST(SanitizerLog, AssertionNeedsAnAbort) {
+  const std::string Message = "a: a.c:1: f: Assertion `x' failed.\n";
+  EXPECT_EQ(lastFaultIn(Message), "");
+  EXPECT_EQ(
+      lastFaultIn(Message +
+                  "==1==ERROR: AddressSanitizer: ABRT on 0x1\nSUMMARY: ABRT"),
+      "assertion");
 }
 
 TEST(Candidate, RejectsEveryTruncatedTrace) {

@@ -101,7 +101,8 @@ TEST(Decide, EvenAnUncertainAlarmBlocksANativeProof) {
 TEST(Decide, ReasonsOfVerifiersPrecedeThoseOfTesters) {
   const Verdict V = combine({result(Fuzzer, Answer::unknown("a")),
                              result(Verifier, Answer::unknown("b"))});
-  EXPECT_EQ(V.Notes, (std::vector<std::string>{"verifier: b", "fuzzer: a"}));
+  EXPECT_EQ(V.noteTexts(),
+            (std::vector<std::string>{"verifier: b", "fuzzer: a"}));
 }
 
 TEST(Decide, KeepsPartialProofs) {

@@ -45,9 +45,10 @@ TEST(ResidualProgram, GrowsLinearlyWithTheUnrollings) {
             residualSize(3).Locations - residualSize(2).Locations);
 }
 
-TEST(ResidualProgram, FoldingCutsNoUnverifiedPath) {
-  EXPECT_EQ(residualSize(5, Fold::Bound).Cuts, 2u);
-  EXPECT_EQ(residualSize(5, Fold::Loops).Cuts, 0u);
+TEST(ResidualProgram, FoldingLimitsTheUnrollings) {
+  // The merged state includes the last verified iteration, so it lasts for one.
+  EXPECT_EQ(residualSize(5, Fold::Bound).Cuts, 3u);
+  EXPECT_EQ(residualSize(5, Fold::Loops).Cuts, 1u);
 }
 
 } // namespace

@@ -83,9 +83,10 @@ class Tool(BaseTool2):
 
     def determine_result(self, run):
         for line in run.output:
-            if line == "true" or line.startswith("1 function: 1 proved"):
+            line = re.sub(r"^violated\(", "false(", line)  # if the property is not given as a file
+            if line in ("true", "proved") or line.startswith("1 function: 1 proved"):
                 return result.RESULT_TRUE_PROP
-            if line.startswith(("false(", "1 function: 0 proved, 1 with violations")):
+            if line.startswith(("false(", "1 function: 0 proved, 1 violated")):
                 part = re.search(r"^  violated formula: G (\S+)$", run.output.text, re.M)
                 return VIOLATIONS.get(f"false({part[1]})" if part else line, result.RESULT_FALSE_PROP)
             if line == "unknown" or line.startswith("1 function: 0 proved"):
