@@ -116,6 +116,20 @@ bool definesMain(ASTContext &Context) {
       [](const NamedDecl *D) { return D->hasBody(); });
 }
 
+void dumpUnit(raw_ostream &OS, ASTContext &Context, const TokenBuffer &Tokens,
+              const Options &Opts) {
+  if (Opts.DumpCfa == DumpKind::Functions)
+    OS << listFunctions(Context, Tokens, Opts.IgnoreRules, Opts.Preconditions);
+  else if (Opts.DumpCfa == DumpKind::Variables)
+    OS << listPlainVariables(Context);
+  else if (Opts.DumpCfa == DumpKind::Facts)
+    OS << toJSON(collectProgramFacts(Context)) << '\n';
+  else if (Opts.DumpCfa == DumpKind::Main)
+    OS << (definesMain(Context) ? "yes\n" : "no\n");
+  else if (Opts.DumpCfa != DumpKind::None)
+    dumpCfas(OS, Context, Opts.DumpCfa);
+}
+
 void dumpAutomata(raw_ostream &OS, const LoadedAutomata &Automata,
                   DumpKind Kind) {
   for (const auto &E : Automata.Entries)
@@ -393,17 +407,7 @@ bool transform(ASTContext &Context, const TokenBuffer &Tokens,
     llvm::raw_string_ostream OS(Result.Text);
     if (Opts.DumpAutomaton != DumpKind::None)
       dumpAutomata(OS, Automata, Opts.DumpAutomaton);
-    if (Opts.DumpCfa == DumpKind::Functions)
-      OS << listFunctions(Context, Tokens, Opts.IgnoreRules,
-                          Opts.Preconditions);
-    else if (Opts.DumpCfa == DumpKind::Variables)
-      OS << listPlainVariables(Context);
-    else if (Opts.DumpCfa == DumpKind::Facts)
-      OS << toJSON(collectProgramFacts(Context)) << '\n';
-    else if (Opts.DumpCfa == DumpKind::Main)
-      OS << (definesMain(Context) ? "yes\n" : "no\n");
-    else if (Opts.DumpCfa != DumpKind::None)
-      dumpCfas(OS, Context, Opts.DumpCfa);
+    dumpUnit(OS, Context, Tokens, Opts);
     if (!Opts.DumpAnalysis.empty())
       if (llvm::Error E = dumpAnalysis(OS, Opts.DumpAnalysis, Context)) {
         error(Context.getDiagnostics(), toString(std::move(E)));

@@ -1,6 +1,6 @@
 // A fault of a private function is a violation only if public calls can cause it.
 // RUN: %open %check --max-runs 2000 %s | %FileCheck %s
-// CHECK: lookup: tested{{.*}}, but no public calls were found that cause it
+// CHECK: lookup: unknown (tested{{.*}}, but no public calls were found that cause it
 struct table { int mode; };
 
 static int lookup(int mode) {

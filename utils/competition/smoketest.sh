@@ -24,6 +24,6 @@ expect() {
 }
 
 "$transver" --version
-expect '^true' cbmc no-overflow -m64 -DSIZE=256
+expect '^proved' cbmc no-overflow -m64 -DSIZE=256
 expect 'confirmed by running it' cbmc memory-safety -m64 -DSIZE=8
 expect 'confirmed by running it' libfuzzer memory-safety -m32 -DSIZE=8

@@ -261,7 +261,7 @@ def check_preconditions():
     for row in core(VALID):
         expect(row.name, f": {row.name}_valid: proved", output)
     for row in core(ROWS):
-        expect(row.name, f": {row.name}: (FOUND|open: copying a string within one object)", output)
+        expect(row.name, f": {row.name}: (violated|unknown: copying a string within one object)", output)
 
     rows = [row for row in ROWS if "core" not in row.tags] + [CONTROL]
     source = pathlib.Path(write("all", rows, *map(dividing, rows)))

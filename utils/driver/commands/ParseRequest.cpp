@@ -84,8 +84,9 @@ bool parseRequest(const CommandInfo &Command, Arguments &Args) {
       {"--corpus", &R.CorpusDirs},
       {"--engine-command", &R.EngineCommands},
       {"--witness", &R.Output.Witnesses}};
-  if (Command.Groups & ForWeaving)
-    addPluginOptions(ForWeaving, Args, R.PluginArgs);
+  for (const OptionGroup Group : {ForWeaving, ForReduce})
+    if (Command.Groups & Group)
+      addPluginOptions(Group, Args, R.PluginArgs);
   for (const auto &[Option, Field] : Texts)
     *Field = Args.get(Option).str();
   for (const auto &[Name, Text] : Args.Options) {

@@ -27,7 +27,6 @@ static int reduce(const Arguments &Args) {
     Output =
         (File == "-" ? "stdin" : sys::path::stem(File).str()) + ".residual.c";
   std::vector<std::string> PluginArgs = {"output=" + Output};
-  addPluginOptions(ForReduce, Args, PluginArgs);
   PluginArgs.insert(PluginArgs.end(), Args.PluginArgs.begin(),
                     Args.PluginArgs.end());
 

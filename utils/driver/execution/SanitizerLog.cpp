@@ -92,7 +92,9 @@ static void readContinuation(StringRef Line, SanitizerReport &R) {
       R.File = Line.split(' ').second.split(':').first.str();
   } else if (R.Tool == SanitizerReport::Monitor &&
              Line.contains(": TransVer: ")) {
-    R.Message = Line.split(": TransVer: ").second.str();
+    R.Message = R.Fault == "stack-overflow"
+                    ? "stack overflow"
+                    : Line.split(": TransVer: ").second.str();
     R.IsWarning = Line.contains("==WARNING");
   } else if (Line.contains(" of size ") && Line.contains(" thread T")) {
     R.Message += " in a " + Line.split(" at ").first.lower();

@@ -336,13 +336,15 @@ void readEngineAnswer(const CheckRequest &Request, const json::Object &Answer,
       R.Alarm = stepsOfSuspect(*Confirmed, *F.Listed, D.Name);
       F.Main = textOf(*Confirmed->getObject("example"), "main");
     }
-    // A precondition that belongs to none of the requested properties is listed
-    // under the first property.
-    for (const json::Object *N : objectsOf(Answer, "preconditions"))
-      if (const Described *For = propertyOf(*N, Requested);
-          (For ? For : Requested.data()) == &D)
-        R.Preconditions.push_back(
-            {textOf(*N, "condition"), describeFinding(*N), D.Name});
+  }
+  // A precondition that belongs to none of the requested properties is listed
+  // under the first property.
+  unsigned Rank = 0;
+  for (const json::Object *N : objectsOf(Answer, "preconditions")) {
+    const Described *For = propertyOf(*N, Requested);
+    PropertyResult &R = F.Properties[For ? For - Requested.data() : 0];
+    R.Preconditions.push_back(
+        {textOf(*N, "condition"), describeFinding(*N), R.Property, Rank++});
   }
 }
 

@@ -194,7 +194,7 @@ json::Object asJSON(const TargetResult &F, bool IsForPage) {
   for (const PropertyResult &R : F.Properties) {
     addViolations(R, O);
     if (IsForPage)
-      addLink(R.Property, R.PagePath, O);
+      addLink(F.Properties.size() > 1 ? R.Property : "steps", R.PagePath, O);
   }
   return O;
 }

@@ -94,7 +94,8 @@ static bool writeFunctionPages(const CheckRequest &Request,
     for (PropertyResult &R : F.Properties) {
       if (R.S != IsFalse || R.Page.empty())
         continue;
-      std::string Name = F.Name + "." + R.Property;
+      std::string Name =
+          F.Name + (F.Properties.size() > 1 ? "." + R.Property : "");
       while (!Taken.insert(Name).second)
         Name += "-" + utostr(F.Line);
       R.PagePath =

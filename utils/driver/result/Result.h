@@ -48,7 +48,8 @@ struct Precondition {
   std::string Condition;
   Remark Else;           ///< The violation that the condition prevents.
   std::string Automaton; ///< The automaton that reports that violation.
-  TRANSVER_FIELDS(Condition, Else, Automaton)
+  unsigned Rank = 0;     ///< Orders the preconditions of all properties.
+  TRANSVER_FIELDS(Condition, Else, Automaton, Rank)
 };
 
 /// Why a result is unknown. A later reason deserves more attention.
