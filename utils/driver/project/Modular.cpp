@@ -1,6 +1,7 @@
 //===- Modular.cpp - Running the `preconditions` engine -------------------===//
 
 #include "driver/project/Modular.h"
+#include "api/Names.h"
 #include "automaton/Parser.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/portfolio/Models.h"
@@ -70,10 +71,11 @@ std::vector<Described> describedProperties(const CheckRequest &Request) {
       if (D.Checks.size() == Before)
         return {};
     }
-    // The engine analyzes single functions, so it cannot perform these
-    // whole-program checks.
-    if (any_of(D.Checks, [](StringRef CheckName) {
-          return CheckName == "unfreed" || CheckName.take_front(6) == "label:";
+    // The engine would find no fault of a kind that it does not know.
+    if (!all_of(D.Checks, [](StringRef Check) {
+          return api::matches(
+              Check,
+              "memory lost unset overflow division shift endless call:*");
         }))
       return {};
     All.push_back(std::move(D));
