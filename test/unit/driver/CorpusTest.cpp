@@ -1,6 +1,6 @@
 //===- CorpusTest.cpp - Tests for keeping a corpus ------------------------===//
 
-#include "driver/support/Corpus.h"
+#include "driver/execution/Corpus.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Process.h"
 #include "llvm/Support/FileSystem.h"

@@ -1,10 +1,10 @@
 //===- FuzzingTest.cpp - Tests of the parsers in driver/fuzzing -----------===//
 
 #include "api/Names.h"
+#include "driver/execution/Samples.h"
 #include "driver/execution/SanitizerLog.h"
 #include "driver/fuzzing/Candidate.h"
 #include "driver/fuzzing/Seeds.h"
-#include "driver/support/Samples.h"
 #include "gtest/gtest.h"
 
 namespace transver {

@@ -3,8 +3,8 @@
 #include "driver/cc/MonitorNeeds.h"
 #include "automaton/Monitors.h"
 #include "automaton/Parser.h"
+#include "driver/execution/HangDetector.h"
 #include "driver/support/Arguments.h"
-#include "driver/support/HangDetector.h"
 #include "driver/support/Property.h"
 #include "llvm/ADT/STLExtras.h"
 

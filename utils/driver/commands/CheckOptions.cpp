@@ -2,8 +2,8 @@
 
 #include "driver/commands/CheckOptions.h"
 #include "driver/engines/CommandLine.h"
+#include "driver/execution/Sandbox.h"
 #include "driver/project/PluginOptions.h"
-#include "driver/support/Sandbox.h"
 
 using namespace llvm;
 

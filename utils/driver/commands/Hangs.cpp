@@ -7,10 +7,10 @@
 
 #include "runtime/hangs.h"
 #include "driver/commands/Commands.h"
-#include "driver/support/HangDetector.h"
+#include "driver/execution/HangDetector.h"
+#include "driver/execution/Sandbox.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
-#include "driver/support/Sandbox.h"
 #include "driver/support/Status.h"
 #include "driver/support/Terminal.h"
 #include "llvm/ADT/StringExtras.h"

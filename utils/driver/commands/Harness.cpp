@@ -1,11 +1,11 @@
 //===- Harness.cpp - transver harness -------------------------------------===//
 
 #include "driver/commands/Commands.h"
+#include "driver/execution/ProgramInputs.h"
 #include "driver/fuzzing/Seeds.h"
 #include "driver/project/LibraryCheck.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
-#include "driver/support/ProgramInputs.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"

@@ -8,11 +8,11 @@
 
 #include "driver/commands/Commands.h"
 #include "driver/commands/Manual.h"
+#include "driver/execution/Sandbox.h"
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/project/FunctionChecker.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
-#include "driver/support/Sandbox.h"
 #include "transver/Config.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"

@@ -22,9 +22,9 @@
 #define TRANSVER_DRIVER_ENGINE_H
 
 #include "driver/engines/Invariant.h"
+#include "driver/execution/ProgramInputs.h"
 #include "driver/program/InstrumentedProgram.h"
 #include "driver/support/Process.h"
-#include "driver/support/ProgramInputs.h"
 #include "driver/support/Terminal.h"
 #include "shared/Findings.h"
 #include "llvm/ADT/ArrayRef.h"

@@ -3,8 +3,8 @@
 #include "driver/engines/ProgramCorpus.h"
 #include "api/Names.h"
 #include "driver/engines/Reached.h"
-#include "driver/support/Corpus.h"
-#include "driver/support/Samples.h"
+#include "driver/execution/Corpus.h"
+#include "driver/execution/Samples.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 

@@ -1,12 +1,12 @@
 //===- Campaign.cpp - Fuzzing a library through its harness ---------------===//
 
 #include "driver/fuzzing/Campaign.h"
+#include "driver/execution/Corpus.h"
+#include "driver/execution/Sandbox.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/fuzzing/Seeds.h"
-#include "driver/support/Corpus.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
-#include "driver/support/Sandbox.h"
 #include "driver/support/Terminal.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"

@@ -2,11 +2,11 @@
 
 #include "driver/fuzzing/Library.h"
 #include "api/Names.h"
+#include "driver/execution/Samples.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Process.h"
-#include "driver/support/Samples.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"

@@ -1,8 +1,8 @@
 //===- Seeds.cpp - The initial corpus and dictionary ----------------------===//
 
 #include "driver/fuzzing/Seeds.h"
-#include "driver/support/Corpus.h"
-#include "driver/support/Samples.h"
+#include "driver/execution/Corpus.h"
+#include "driver/execution/Samples.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Path.h"
 #include <set>

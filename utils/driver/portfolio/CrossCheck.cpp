@@ -2,6 +2,7 @@
 
 #include "driver/portfolio/CrossCheck.h"
 #include "driver/engines/Native.h"
+#include "driver/execution/Sandbox.h"
 #include "driver/execution/SanitizerLog.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/program/ExcludedExecutions.h"
@@ -9,7 +10,6 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
-#include "driver/support/Sandbox.h"
 #include "driver/support/Target.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Path.h"

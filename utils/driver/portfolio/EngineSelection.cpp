@@ -2,7 +2,7 @@
 
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/engines/CBMC.h"
-#include "driver/support/Sandbox.h"
+#include "driver/execution/Sandbox.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;

@@ -1,9 +1,9 @@
 //===- ProgramOptions.cpp - The user's program and its options ------------===//
 
 #include "driver/program/ProgramOptions.h"
+#include "driver/execution/Samples.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Limits.h"
-#include "driver/support/Samples.h"
 #include "driver/support/Terminal.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MemoryBuffer.h"

@@ -1,6 +1,7 @@
 //===- CandidateViolations.cpp - Confirming candidate violations ----------===//
 
 #include "driver/project/CandidateViolations.h"
+#include "driver/execution/Sandbox.h"
 #include "driver/execution/SanitizerLog.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/report/RegressionTest.h"
@@ -8,7 +9,6 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
-#include "driver/support/Sandbox.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"

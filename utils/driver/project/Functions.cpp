@@ -2,6 +2,7 @@
 
 #include "driver/project/Functions.h"
 #include "driver/engines/EngineError.h"
+#include "driver/execution/Sandbox.h"
 #include "driver/portfolio/EngineSelection.h"
 #include "driver/program/SourceCache.h"
 #include "driver/project/CandidateViolations.h"
@@ -15,7 +16,6 @@
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
-#include "driver/support/Sandbox.h"
 #include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "llvm/Support/FileSystem.h"

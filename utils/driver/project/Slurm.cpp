@@ -1,10 +1,10 @@
 //===- Slurm.cpp - Running work units as a Slurm job array ----------------===//
 
 #include "driver/project/Slurm.h"
+#include "driver/execution/ProgramInputs.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
-#include "driver/support/ProgramInputs.h"
 #include "driver/support/Status.h"
 #include "driver/support/Terminal.h"
 #include "llvm/ADT/StringExtras.h"

@@ -1,13 +1,13 @@
 //===- Work.cpp - Distributing functions over machines --------------------===//
 
 #include "driver/project/Work.h"
+#include "driver/execution/ProgramInputs.h"
 #include "driver/project/FunctionChecker.h"
 #include "driver/project/Slurm.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
-#include "driver/support/ProgramInputs.h"
 #include "driver/support/StringUtils.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringSet.h"

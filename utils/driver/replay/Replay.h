@@ -12,7 +12,7 @@
 #define TRANSVER_DRIVER_REPLAY_REPLAY_H
 
 #include "driver/engines/Engine.h"
-#include "driver/support/ProgramInputs.h"
+#include "driver/execution/ProgramInputs.h"
 #include "driver/support/Serialize.h"
 #include <map>
 

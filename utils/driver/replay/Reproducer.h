@@ -4,9 +4,9 @@
 #define TRANSVER_DRIVER_REPLAY_REPRODUCER_H
 
 #include "driver/engines/Engine.h"
+#include "driver/execution/ProgramInputs.h"
 #include "driver/program/ProgramOptions.h"
 #include "driver/replay/Counterexample.h"
-#include "driver/support/ProgramInputs.h"
 
 namespace transver {
 

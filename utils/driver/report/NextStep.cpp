@@ -2,8 +2,8 @@
 
 #include "driver/report/NextStep.h"
 #include "automaton/Liveness.h"
+#include "driver/execution/Sandbox.h"
 #include "driver/portfolio/EngineSelection.h"
-#include "driver/support/Sandbox.h"
 
 using namespace llvm;
 

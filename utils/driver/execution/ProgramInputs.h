@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_SUPPORT_PROGRAMINPUTS_H
-#define TRANSVER_DRIVER_SUPPORT_PROGRAMINPUTS_H
+#ifndef TRANSVER_DRIVER_EXECUTION_PROGRAMINPUTS_H
+#define TRANSVER_DRIVER_EXECUTION_PROGRAMINPUTS_H
 
 #include "llvm/ADT/StringRef.h"
 #include <optional>

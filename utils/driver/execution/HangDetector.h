@@ -1,7 +1,7 @@
 //===- HangDetector.h - Building with the hang detector ---------*- C++ -*-===//
 
-#ifndef TRANSVER_DRIVER_SUPPORT_HANGDETECTOR_H
-#define TRANSVER_DRIVER_SUPPORT_HANGDETECTOR_H
+#ifndef TRANSVER_DRIVER_EXECUTION_HANGDETECTOR_H
+#define TRANSVER_DRIVER_EXECUTION_HANGDETECTOR_H
 
 #include "driver/support/Clang.h"
 #include "llvm/Support/FileSystem.h"

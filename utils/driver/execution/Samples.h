@@ -5,8 +5,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_SUPPORT_SAMPLES_H
-#define TRANSVER_DRIVER_SUPPORT_SAMPLES_H
+#ifndef TRANSVER_DRIVER_EXECUTION_SAMPLES_H
+#define TRANSVER_DRIVER_EXECUTION_SAMPLES_H
 
 #include "driver/support/Request.h"
 

@@ -1,8 +1,8 @@
 //===- Sandbox.cpp - Isolating the user's program -------------------------===//
 
-#include "driver/support/Sandbox.h"
+#include "driver/execution/Sandbox.h"
+#include "driver/execution/HangDetector.h"
 #include "driver/support/Clang.h"
-#include "driver/support/HangDetector.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Process.h"
 #include "llvm/ADT/SmallString.h"

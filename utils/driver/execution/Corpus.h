@@ -6,8 +6,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_SUPPORT_CORPUS_H
-#define TRANSVER_DRIVER_SUPPORT_CORPUS_H
+#ifndef TRANSVER_DRIVER_EXECUTION_CORPUS_H
+#define TRANSVER_DRIVER_EXECUTION_CORPUS_H
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringMap.h"

@@ -1,6 +1,6 @@
 //===- Corpus.cpp - Keeping a fuzzer's inputs -----------------------------===//
 
-#include "driver/support/Corpus.h"
+#include "driver/execution/Corpus.h"
 #include "driver/support/Paths.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"

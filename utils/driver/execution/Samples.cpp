@@ -1,6 +1,6 @@
 //===- Samples.cpp - Sample inputs in a project ---------------------------===//
 
-#include "driver/support/Samples.h"
+#include "driver/execution/Samples.h"
 #include "api/Names.h"
 #include "driver/support/Paths.h"
 #include "llvm/ADT/StringExtras.h"

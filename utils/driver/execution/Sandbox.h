@@ -12,8 +12,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_DRIVER_SUPPORT_SANDBOX_H
-#define TRANSVER_DRIVER_SUPPORT_SANDBOX_H
+#ifndef TRANSVER_DRIVER_EXECUTION_SANDBOX_H
+#define TRANSVER_DRIVER_EXECUTION_SANDBOX_H
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"

@@ -1,6 +1,6 @@
 //===- ProgramInputs.cpp - The external inputs of a program ---------------===//
 
-#include "driver/support/ProgramInputs.h"
+#include "driver/execution/ProgramInputs.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
