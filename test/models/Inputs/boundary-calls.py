@@ -270,7 +270,7 @@ def check_preconditions():
     output = check(source, *options, "--property", "errors")
     for row in rows:
         alarm = "(?!.*(support|model|contract))" if row in INVALID else ".*divi.*zero"
-        judge_output(row, "".join(re.findall(f": {row.name}: (.*)", output)), wrong="^proved", agrees="^open: " + alarm, open="^open: ")
+        judge_output(row, "".join(re.findall(f": {row.name}: (.*)", output)), wrong="^proved", agrees="^unknown: " + alarm, open="^unknown: ")
 
 
 def check_bug_finder():

@@ -264,8 +264,9 @@ void Checker::note(const InstrumentedProgram &P, const TemporaryDirectory &Dir,
                        (V.FoundNoViolation && I->NoProof.empty())
                    ? IsTrue
                    : IsUnknown;
-      if (IsTrivial && V.S != IsTrue)
-        I->V.Notes = {ProvedWithoutEngine};
+      if (I->V.S == IsTrue && V.S != IsTrue)
+        I->V.Notes = {IsTrivial ? ProvedWithoutEngine
+                                : "proved together with other properties"};
       erase_if(I->V.Preconditions,
                [&](const Precondition &N) { return N.Automaton != Name; });
     }

@@ -132,7 +132,9 @@ int reportFunctions(const CheckRequest &Request,
   if (All.empty())
     return IsTrue;
   const auto IsUnchecked = [](const TargetResult &F) {
-    return (F.isUnknownFor(UnknownReason::NotChecked) && !F.CoveredPercent) ||
+    return ((F.Properties.empty() ||
+             F.isUnknownFor(UnknownReason::NotChecked)) &&
+            !F.CoveredPercent) ||
            F.isUnknownFor(UnknownReason::Unsupported);
   };
   outs().flush();

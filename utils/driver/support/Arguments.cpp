@@ -130,9 +130,10 @@ Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Argv,
     StringRef Value = !HasValue ? ""
                       : Long    ? Arg.substr(Equals + 1)
                                 : Arg.substr(2);
+    const std::string AsLong = (Long ? "" : "-") + Arg.split('=').first.str();
     // `-pthread` and `-property` do not mean `-p` with a value.
     const bool IsMistaken =
-        !Long && (is_contained(Names, "-" + Arg.split('=').first.str()) ||
+        !Long && (is_contained(Names, AsLong) ||
                   Regex("^-p(thread|edantic.*|ipe|ie|g)$").match(Arg));
     const OptionInfo *Known = nullptr;
     for (const OptionInfo &Option : Options)
@@ -140,10 +141,10 @@ Parsed parseArguments(const CommandInfo &Command, ArrayRef<const char *> Argv,
         Known = &Option;
 
     if (!Known) {
-      std::string Hint =
-          didYouMean((Long ? "" : "-") + Arg.split('=').first.str(), Names);
+      std::string Hint = didYouMean(AsLong, Names);
       if (Command.Groups & ForProgram &&
-          (Long ? Regex("^--(std|sysroot|target)$").match(Name) : Hint.empty()))
+          (Long ? Regex("^--(std|sysroot|target)$").match(Name)
+                : !is_contained(Names, AsLong)))
         Hint = "; compiler flags go after '--'";
       if (Long && HasValue && Command.ForwardsPluginArgs && Hint.empty() &&
           Name.size() > 2) {

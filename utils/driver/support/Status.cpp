@@ -13,7 +13,7 @@ namespace transver {
 static bool isSpecialFile(StringRef Path) {
   bool IsOther = false;
   return (!sys::fs::is_other(Path, IsOther) && IsOther) ||
-         sys::fs::is_symlink_file(Path);
+         (Path.take_front(5) == "/dev/" && sys::fs::is_symlink_file(Path));
 }
 
 bool checkWritable(StringRef Path) {
