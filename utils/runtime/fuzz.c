@@ -382,12 +382,13 @@ void reach_error(void) {
 #define REPLACE_REPORTS(size) REPLACE_REPORT(load##size) REPLACE_REPORT(store##size)
 REPLACE_REPORTS(1)
 REPLACE_REPORTS(2)
-REPLACE_REPORTS(4) REPLACE_REPORTS(8)
+REPLACE_REPORTS(4)
+REPLACE_REPORTS(8)
 #endif
 #ifdef HAS_SANITIZER
-    /* Ends the execution at the first line of a report, because the rest is slow. Overlapping
-     * arguments violate no property. */
-    void __sanitizer_on_print(const char *text) {
+/* Ends the execution at the first line of a report, because the rest is slow. Overlapping
+ * arguments violate no property. */
+void __sanitizer_on_print(const char *text) {
 #ifdef TRANSVER_MSAN
   void __msan_unpoison_string(const volatile char *text);
   __msan_unpoison_string(text);
