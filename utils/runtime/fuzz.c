@@ -386,8 +386,8 @@ REPLACE_REPORTS(4)
 REPLACE_REPORTS(8)
 #endif
 #ifdef HAS_SANITIZER
-/* Ends the execution at the first line of a report, because the rest is slow. Overlapping
- * arguments violate no property. */
+/* Ends the execution at the first line of a report, because the rest is slow. Overlapping arguments
+ * violate no property. */
 void __sanitizer_on_print(const char *text) {
 #ifdef TRANSVER_MSAN
   void __msan_unpoison_string(const volatile char *text);

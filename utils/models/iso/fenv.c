@@ -5,10 +5,12 @@
 
 REAL(feclearexcept)
 REAL(feraiseexcept)
-REAL(fetestexcept) REAL(fegetexceptflag) REAL(fesetexceptflag) REAL(fegetenv)
-    REAL(feholdexcept) static int failed(void) {
-  return __VERIFIER_nondet_bool();
-}
+REAL(fetestexcept)
+REAL(fegetexceptflag)
+REAL(fesetexceptflag)
+REAL(fegetenv)
+REAL(feholdexcept)
+static int failed(void) { return __VERIFIER_nondet_bool(); }
 static int saved(void *to, size_t size) {
   __world_bytes(to, size);
   return failed();
@@ -25,7 +27,9 @@ int fesetexceptflag(const fexcept_t *from, int which) {
   return COMPUTED(fesetexceptflag, (from, which), ((void)*from, failed()));
 }
 #ifdef __WORLD_RUNS
-REAL(fesetenv) REAL(feupdateenv) int fegetenv(fenv_t *to) { return __world_real_fegetenv(to); }
+REAL(fesetenv)
+REAL(feupdateenv)
+int fegetenv(fenv_t *to) { return __world_real_fegetenv(to); }
 int feholdexcept(fenv_t *to) { return __world_real_feholdexcept(to); }
 int fesetenv(const fenv_t *from) { return __world_real_fesetenv(from); }
 int feupdateenv(const fenv_t *from) { return __world_real_feupdateenv(from); }

@@ -319,7 +319,10 @@ static double floating(const char *text, char **end) {
     *end = (char *)s;
   return is_negative ? -value : value;
 }
-REAL(strtod) REAL(strtof) REAL(strtold) double __world_floating(const char *s, char **end) {
+REAL(strtod)
+REAL(strtof)
+REAL(strtold)
+double __world_floating(const char *s, char **end) {
   return COMPUTED(strtod, (s, end), floating(s, end));
 }
 double atof(const char *s) { return COMPUTED(strtod, (s, 0), floating(s, 0)); }
@@ -606,9 +609,12 @@ char *ptsname(int file) {
 }
 
 /* Obsolete conversions between numbers and strings. */
-REAL(a64l) REAL(l64a) REAL(gcvt) REAL(ecvt) REAL(fcvt) long a64l(const char *text) {
-  return (void)*text, COMPUTED(a64l, (text), __VERIFIER_nondet_int());
-}
+REAL(a64l)
+REAL(l64a)
+REAL(gcvt)
+REAL(ecvt)
+REAL(fcvt)
+long a64l(const char *text) { return (void)*text, COMPUTED(a64l, (text), __VERIFIER_nondet_int()); }
 static char digits_text[384];
 static char *any_digits(void) { return __world_text(digits_text, sizeof digits_text), digits_text; }
 char *l64a(long value) {

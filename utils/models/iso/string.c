@@ -112,7 +112,9 @@ static char *copy_text(char *to, const char *from) {
 
 size_t strlen(const char *s) { return length(s); }
 size_t strnlen(const char *s, size_t max) { return length_within(s, max); }
-REAL(strcmp) REAL(strncmp) int strcmp(const char *a, const char *b) {
+REAL(strcmp)
+REAL(strncmp)
+int strcmp(const char *a, const char *b) {
   return COMPARED(strcmp, (a, b), compare(a, b, (size_t)-1));
 }
 int strncmp(const char *a, const char *b, size_t max) {
@@ -293,9 +295,10 @@ static char *message(void) {
   return text;
 }
 int __xpg_strerror_r(int error, char *to, size_t size); /* the XSI strerror_r() */
-REAL(strerror) REAL(strsignal) REAL(__xpg_strerror_r) char *strerror(int error) {
-  return (void)error, COMPUTED(strerror, (error), message());
-}
+REAL(strerror)
+REAL(strsignal)
+REAL(__xpg_strerror_r)
+char *strerror(int error) { return (void)error, COMPUTED(strerror, (error), message()); }
 char *strsignal(int number) { return (void)number, COMPUTED(strsignal, (number), message()); }
 char *strerror_l(int error, locale_t l) { return message(); }
 static int write_message(char *to, size_t size) {

@@ -38,7 +38,10 @@ static void find_zone(void) {
  * offset as TZ and keeps it. */
 #if defined __WORLD_RUNS && defined __WORLD_HAS_NO_VARIABLES
 #include <stdlib.h>
-REAL(setenv) REAL(tzset) REAL(snprintf) static long in_zone(long east) {
+REAL(setenv)
+REAL(tzset)
+REAL(snprintf)
+static long in_zone(long east) {
   static _Bool is_known;
   if (!is_known && east) {
     struct {
@@ -118,8 +121,11 @@ static struct tm *date_of(time_t time, long east, struct tm *to) {
 }
 REAL(localtime_r)
 REAL(gmtime_r)
-REAL(localtime) REAL(gmtime) REAL(mktime)
-    REAL(timegm) struct tm *localtime_r(const time_t *__restrict from, struct tm *__restrict to) {
+REAL(localtime)
+REAL(gmtime)
+REAL(mktime)
+REAL(timegm)
+struct tm *localtime_r(const time_t *__restrict from, struct tm *__restrict to) {
   const long east = ANY_ZONE();
   return (void)*from, COMPUTED(localtime_r, (from, to), date_of(*from, east, GUESS_AT(to)));
 }
@@ -172,7 +178,11 @@ static char *print_any_date(_Bool has_short_fields) {
   return text;
 }
 REAL(asctime)
-REAL(ctime) REAL(asctime_r) REAL(ctime_r) REAL(strftime) char *asctime(const struct tm *from) {
+REAL(ctime)
+REAL(asctime_r)
+REAL(ctime_r)
+REAL(strftime)
+char *asctime(const struct tm *from) {
   return (void)*from, COMPUTED(asctime, (from), print_any_date(HAS_SHORT_FIELDS(from)));
 }
 char *ctime(const time_t *from) {

@@ -25,7 +25,9 @@ static void copy(wchar_t *to, const wchar_t *from, size_t count) {
 }
 
 size_t wcslen(const wchar_t *s) { return length(s); }
-REAL(wcscmp) REAL(wcsncmp) int wcscmp(const wchar_t *a, const wchar_t *b) {
+REAL(wcscmp)
+REAL(wcsncmp)
+int wcscmp(const wchar_t *a, const wchar_t *b) {
   return COMPARED(wcscmp, (a, b), compare(a, b, (size_t)-1));
 }
 int wcsncmp(const wchar_t *a, const wchar_t *b, size_t max) {

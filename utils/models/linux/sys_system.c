@@ -39,9 +39,9 @@ int uname(struct utsname *to) {
       to->unit = 1;                \
     return 0;                      \
   }
-static MEASURES(measure, f_frsize, struct statvfs *to) static MEASURES(
-    measure_blocks, f_bsize, struct statfs *to) int statvfs(const char *__restrict path,
-                                                            struct statvfs *__restrict to) {
+static MEASURES(measure, f_frsize, struct statvfs *to)
+static MEASURES(measure_blocks, f_bsize, struct statfs *to)
+int statvfs(const char *__restrict path, struct statvfs *__restrict to) {
   return READS_STRING(path), measure(to);
 }
 int fstatvfs(int file, struct statvfs *to) { return measure(to); }

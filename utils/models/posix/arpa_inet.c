@@ -20,9 +20,10 @@ uint16_t ntohs(uint16_t n) { return swap16(n); }
 uint32_t htonl(uint32_t n) { return swap32(n); }
 uint32_t ntohl(uint32_t n) { return swap32(n); }
 
-REAL(inet_ntoa) REAL(inet_pton) REAL(inet_ntop) static _Bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
+REAL(inet_ntoa)
+REAL(inet_pton)
+REAL(inet_ntop)
+static _Bool is_digit(char c) { return c >= '0' && c <= '9'; }
 /* Parses up to four numbers in C syntax. The last one fills the remaining bytes. */
 static _Bool read_address(const char *s, struct in_addr *to) {
   const int before = errno;
@@ -115,7 +116,10 @@ const char *inet_ntop(int family, const void *__restrict address, char *__restri
          COMPUTED(inet_ntop, (family, address, to, size), print_any_address(to, size));
 }
 REAL(inet_network)
-REAL(inet_makeaddr) REAL(inet_lnaof) REAL(inet_netof) in_addr_t inet_network(const char *text) {
+REAL(inet_makeaddr)
+REAL(inet_lnaof)
+REAL(inet_netof)
+in_addr_t inet_network(const char *text) {
   return READS_STRING(text), COMPUTED(inet_network, (text), __VERIFIER_nondet_uint());
 }
 struct in_addr inet_makeaddr(in_addr_t net, in_addr_t host) {

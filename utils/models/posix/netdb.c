@@ -58,9 +58,9 @@ static char *message(void) {
   __world_text(words, sizeof words);
   return words;
 }
-REAL(gai_strerror) REAL(hstrerror) const char *gai_strerror(int error) {
-  return COMPUTED(gai_strerror, (error), message());
-}
+REAL(gai_strerror)
+REAL(hstrerror)
+const char *gai_strerror(int error) { return COMPUTED(gai_strerror, (error), message()); }
 #undef h_errno
 int h_errno;
 int *__h_errno_location(void) { return &h_errno; }

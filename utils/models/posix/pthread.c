@@ -51,9 +51,8 @@ extern int pthread_mutexattr_setkind_np(pthread_mutexattr_t *, int) __attribute_
 REAL(pthread_mutexattr_init)
 REAL(pthread_mutexattr_destroy)
 REAL(pthread_mutexattr_settype)
-    REAL(pthread_mutexattr_gettype) static int initialize(void *to, size_t size) {
-  return __world_bytes(to, size), 0;
-}
+REAL(pthread_mutexattr_gettype)
+static int initialize(void *to, size_t size) { return __world_bytes(to, size), 0; }
 int pthread_mutexattr_init(pthread_mutexattr_t *to) {
   return COMPUTED(pthread_mutexattr_init, (to), initialize(GUESS_AT(to), sizeof *to));
 }

@@ -10,9 +10,11 @@
  * holds the real library's pointer. The second is null if the pattern reports no ranges. */
 #define BLOCK(r) (*(void ***)(r))
 REAL(regcomp)
-REAL(regexec) REAL(regerror) REAL(regfree) REAL(fnmatch) static int failed(int least) {
-  return (int)__world_within(least, 17);
-}
+REAL(regexec)
+REAL(regerror)
+REAL(regfree)
+REAL(fnmatch)
+static int failed(int least) { return (int)__world_within(least, 17); }
 static int compile(regex_t *to) {
   __world_bytes(to, sizeof *to);
   to->re_nsub = (size_t)__world_natural();

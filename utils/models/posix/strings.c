@@ -11,7 +11,10 @@ static int compare(const char *a, const char *b, size_t max) {
   }
 }
 
-REAL(strcasecmp) REAL(strncasecmp) REAL(bcmp) int strcasecmp(const char *a, const char *b) {
+REAL(strcasecmp)
+REAL(strncasecmp)
+REAL(bcmp)
+int strcasecmp(const char *a, const char *b) {
   return COMPARED(strcasecmp, (a, b), compare(a, b, (size_t)-1));
 }
 int strncasecmp(const char *a, const char *b, size_t max) {
