@@ -73,7 +73,7 @@ struct Settings {
       // Make the path absolute, since the build may run the compiler in other
       // directories.
       SmallString<128> Path(Value);
-      sys::fs::make_absolute(Path);
+      (void)sys::fs::make_absolute(Path);
       PluginArgs.push_back(("automaton=" + Path).str());
       Weaves = true;
     } else if (Name == "--on-error") {

@@ -14,6 +14,7 @@
 #include "driver/support/Status.h"
 #include "driver/support/Terminal.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringMap.h"
 #include "llvm/Support/Path.h"
 #include <cmath>
 #include <csignal>
@@ -80,7 +81,7 @@ const HangReply &findSlowestPlace(ArrayRef<HangReply> Replies) {
       [&](const auto &A, const auto &B) { return Rank(A) < Rank(B); });
 }
 
-Diagnosis diagnose(std::vector<HangReply> Replies, ProcessStatus End,
+Diagnosis diagnose(std::vector<HangReply> Replies, const ProcessStatus &End,
                    double Seconds) {
   erase_if(Replies, [](const HangReply &R) { return !*R.Message; });
   // The sandbox turns a signal into an exit status.

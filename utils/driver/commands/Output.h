@@ -3,6 +3,7 @@
 #ifndef TRANSVER_DRIVER_COMMANDS_OUTPUT_H
 #define TRANSVER_DRIVER_COMMANDS_OUTPUT_H
 
+#include "driver/portfolio/Verdict.h"
 #include "driver/report/Text.h"
 
 namespace transver {
