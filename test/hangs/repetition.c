@@ -104,6 +104,12 @@ CASE(unrelated_thread) {
   for (int at = 0; at < 60; at += packet[at]) // error: assuming that the loop has no data race
     pthread_mutex_lock(&lock), records++, pthread_mutex_unlock(&lock);
 }
+CASE(cyclic_list_beside_thread) {
+  void **node = (void **)keep((long)malloc(sizeof *node));
+  *node = node;
+  pthread_create(&(pthread_t){0}, 0, idle, 0);
+  while ((node = *node)); // error
+}
 static void *work(void *unused);
 CASE(in_thread) {
   pthread_t thread;

@@ -2,7 +2,7 @@
 // SLOW: a warning comes only after most of a second.
 // RUN: %clang -O1 -DPLAIN -c %s -o %t.o
 // RUN: %monitored -g -O0 %s %t.o -o %t && %python %S/Inputs/ways.py %s %t
-// RUN: %monitored -g -O2 %s %t.o -o %t && %python %S/Inputs/ways.py %s %t atomic_flag volatile_flag plain_handler_flag
+// RUN: %monitored -g -O2 %s %t.o -o %t && %python %S/Inputs/ways.py %s %t atomic_flag volatile_flag plain_handler_flag published_thread_local
 #ifdef PLAIN
 extern _Atomic int atomic;
 int is_set(void) { return atomic; }
@@ -60,12 +60,36 @@ static int any_count(void) {
 CASE(racy_predicate) {
   for (start(); !any_count();); // warning: in a data race
 }
+CASE(racy_guard) {
+  start();
+  for (int done = 0; !done;) // warning: in a data race
+    if (__builtin_fabs(plain) > 0.5)
+      done = 1;
+}
+static int hand_over(void) {
+  static pthread_mutex_t other;
+  pthread_mutex_lock(&other), pthread_mutex_unlock(&lock);
+  for (int i = 0; i < 999; i++) keep(i);
+  pthread_mutex_lock(&lock), pthread_mutex_unlock(&other);
+  return plain;
+}
+CASE(lock_held_at_head) { for (pthread_mutex_lock(&lock), start(); !hand_over();); }
+static __thread int own;
+static void *set_locked(void *it) { return await_examination(getpid()), pthread_mutex_lock(&lock), *(int *)it = 1, pthread_mutex_unlock(&lock), it; }
+OPAQUE int get_own(void) { pthread_mutex_lock(&lock); int it = own; return pthread_mutex_unlock(&lock), it; }
+CASE(published_thread_local) { for (pthread_create(&thread, 0, set_locked, &own); !get_own();); }
+static void *die_locked(void *it) { return await_examination(getpid()), pthread_mutex_lock(&lock), it; }
+CASE(robust_mutex) {
+  pthread_mutexattr_t robust;
+  pthread_mutexattr_init(&robust), pthread_mutexattr_setrobust(&robust, PTHREAD_MUTEX_ROBUST), pthread_mutex_init(&lock, &robust);
+  for (pthread_create(&thread, 0, die_locked, 0); pthread_mutex_lock(&lock) != EOWNERDEAD;) pthread_mutex_unlock(&lock);
+}
 static int try_take(void) { return __sync_synchronize(), plain ? keep(1) : 0; }
 CASE(barrier) {
   for (start(); !try_take();); // warning: in a data race
 }
 CASE(endless_worker) {
-  for (start();;); // warning: another thread cancels it or exits
+  for (start();;) if (keep(0)) keep(1); // warning: another thread cancels it or exits
 }
 static void close_input(int number) { close(0); }
 CASE(timer_closes) { for (in_a_second(close_input); read(0, &plain, 1) == 0;); }
@@ -76,6 +100,10 @@ CASE(timer_exits) { for (in_a_second(finish);;); }
 static sigjmp_buf out;
 static void leave(int number) { siglongjmp(out, number); }
 CASE(timer_jumps) { if (!sigsetjmp(out, 1)) for (in_a_second(leave);;); }
+static void leave_late(int number) { time(0), siglongjmp(out, number); }
+CASE(unsupported_handler) {
+  for (signal(SIGUSR1, leave_late);;); // warning: a signal handler ends it
+}
 CASE(clock) { for (time_t end = time(0) + 2; time(0) < end;); }
 CASE(shared_memory) {
   int *done = mmap(0, 4, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);

@@ -22,7 +22,8 @@ static Description answerForLoop(Machine &M, HangReply &Reply) {
   HangLoop Loop;
   if (!M.P.read(Request.Loop, &Loop, sizeof Loop))
     return {};
-  M.Target = {Request.PC, /*IsCall=*/false, Loop.First, Loop.Last};
+  M.Target = {Request.PC, /*IsCall=*/false, Loop.First, Loop.Last,
+              Loop.HasExit != 0};
   const LoopResult Result = examineLoop(M, Request.Budget);
   Reply.Verdict = Result.Verdict;
   Reply.PC = Request.PC;

@@ -19,6 +19,7 @@ struct __attribute__((packed)) HangLoop {
   uint32_t First,
       Last; /* the numbers of this loop and of the last one within it; 0 for a tail call */
   uint8_t IsBounded; /* the compiler has computed a bound on its iterations */
+  uint8_t HasExit; /* other than by a failed check, an exception or exit() */
 };
 
 /*--- The analyzer. The layouts are the same for 32 and 64 bits. ---*/

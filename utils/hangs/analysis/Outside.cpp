@@ -26,6 +26,12 @@ static std::vector<int> handledSignals(Process &P) {
   return Signals;
 }
 
+/// Returns true if the module at \p Address may use the symbol \p Name.
+static bool mayUse(Process &P, uint64_t Address, StringRef Name) {
+  const Module *Code = P.moduleAt(Address);
+  return !Code || Code->File.getBinary()->getData().contains(Name);
+}
+
 void findInterference(Machine &M) {
   // libFuzzer starts a timer, and then a thread that watches the memory usage.
   // Neither survives fork().
@@ -74,17 +80,21 @@ HandlerEffects analyzeHandlers(Machine &M, const State &At) {
       const bool IsComplete = explorePaths(M, M.save(), 1, [&](Event End) {
         Exits |= End == Event::Ends;
         Jumps |= End == Event::Left && M.state().PC;
-        IsUnderstood &= End == Event::Left;
+        IsUnderstood &= End == Event::Left || End == Event::Ends;
         return true;
       });
+      if (!IsUnderstood || !IsComplete) {
+        Exits = true;
+        Jumps |= mayUse(M.P, M.P.Request.Handlers[Signal], "longjmp");
+      }
       const bool IsRequest = isOneOf(Signal, {SIGHUP, SIGINT, SIGQUIT, SIGTERM,
                                               SIGPIPE, SIGXCPU, SIGXFSZ}),
                  IsTimer = isOneOf(Signal, {SIGALRM, SIGVTALRM, SIGPROF});
       Effects.EndsAtTimeout |=
-          M.P.hasTimer(Signal) &&
-          (Jumps || M.library().Seen.Disrupts || !IsUnderstood || !IsComplete);
+          M.P.hasTimer(Signal) && (Jumps || M.library().Seen.Disrupts || Exits);
       Effects.MayLeave |= Jumps || (Exits && !IsRequest && !IsTimer);
-      Effects.AffectsFiles |= M.library().Seen.Disrupts && !Exits;
+      Effects.AffectsFiles |=
+          M.library().Seen.Disrupts && (!Exits || !IsUnderstood || !IsComplete);
     }
   return Effects;
 }
@@ -125,12 +135,11 @@ StringRef findIntendedEnd(Machine &M, const Cycle &C) {
     if (IsStore)
       Written.insert(Address);
   };
-  bool Returns = true, HasCondition = false;
+  bool Returns = true;
   for (uint64_t Heads = 0; Heads < C.Heads && Returns;) {
     const Instruction &I = M.next();
     if (I.K == Instruction::Branch && !I.IsSystem && !I.Model)
       Branches.insert(I.PC);
-    HasCondition |= I.K == Instruction::Branch && M.state().Frames.empty();
     // A barrier has the address 0, and counts at any depth.
     if (I.K == Instruction::PollingLoad)
       if (const uint64_t Address = M.addressOf(I, false).Bits;
@@ -144,10 +153,8 @@ StringRef findIntendedEnd(Machine &M, const Cycle &C) {
   if (M.Others.HasThreads &&
       any_of(Polled, [&](uint64_t Address) { return !Written.count(Address); }))
     return "another thread changes its condition, in a data race";
-  if (const Module *Code = M.P.moduleAt(C.First.PC);
-      M.Others.HasThreads &&
-      (!HasCondition || !Code ||
-       Code->File.getBinary()->getData().contains("pthread_cancel")))
+  if (M.Others.HasThreads &&
+      (!M.Target.HasExit || mayUse(M.P, C.First.PC, "pthread_cancel")))
     return "another thread cancels it or exits";
   // A loop that tests little else is meant to wait for the file, or to exhaust
   // the resource.

@@ -29,7 +29,7 @@ struct HandlerEffects {
 /// Emulates the program's signal handlers in the state \p At. What they write
 /// is unknown afterwards. The result is incomplete for a handler that is large
 /// or unsupported, but C lets a handler write only volatile and atomic objects,
-/// and those are unknown anyway.
+/// and those are unknown anyway. Such a handler may also exit or jump.
 HandlerEffects analyzeHandlers(Machine &M, const State &At);
 
 /// Returns how \p C, which repeats forever by itself, may be meant to end, as a

@@ -537,6 +537,20 @@ Event Library::systemCall() {
   return Event::Waits;
 }
 
+/// Only a critical section that begins and ends within the emulation, and is not
+/// nested, is known to contain all reads of what other threads write.
+Event Library::changeLock(Value Mutex, bool Acquires) {
+  // An error-checking, robust or shared mutex may fail.
+  constexpr uint64_t TypeBits = 0xff, Recursive = 1;
+  const Value Held = M.get(reg::HeldMutex),
+              Type = M.peek(Mutex.Bits + 8 + M.Word, 4);
+  if (Mutex.L || Held.L || Held.Bits != (Acquires ? 0 : Mutex.Bits) || Type.L ||
+      (Type.Bits & TypeBits) > Recursive)
+    return Event::Waits;
+  M.set(reg::HeldMutex, Acquires ? Mutex : Value());
+  return finish({});
+}
+
 std::optional<Event> Library::applyModel(uint8_t Kind) {
   const Value First = argument(0), Second = argument(1);
   switch (Model(Kind)) {
@@ -556,11 +570,8 @@ std::optional<Event> Library::applyModel(uint8_t Kind) {
     break;
   case Locks:
   case Unlocks:
-    if (Value Depth = M.get(reg::LockDepth); M.Others.HasThreads) {
-      Depth.Bits += Kind == Locks ? 1 : Depth.Bits ? -1 : 0;
-      M.set(reg::LockDepth, Depth);
-      return finish({});
-    }
+    if (M.Others.HasThreads)
+      return changeLock(First, /*Acquires=*/Kind == Locks);
     break;
   case Malloc:
     return allocate(First);

@@ -6,7 +6,8 @@
 // buffer. An instrumented function never has one.
 //
 // Allocations and output are assumed to succeed. Of all other system calls,
-// only those that read a regular file or an exhausted pipe are modeled.
+// only sigprocmask() and those that read, seek or describe a regular file or an
+// exhausted pipe are modeled.
 //
 //===----------------------------------------------------------------------===//
 
@@ -56,6 +57,8 @@ private:
   Event finish(Value Result, Event Effect = Event::None);
   uint64_t resolve(llvm::StringRef Name);
   std::optional<std::string> readString(Value Address);
+
+  Event changeLock(Value Mutex, bool Acquires);
 
   const Block *blockOf(Value Pointer);
   Event allocate(Value Size, bool IsZeroed = false);

@@ -149,9 +149,11 @@ bool Machine::isShared(const Instruction &I, uint64_t Address) {
     return true;
   if (!Others.HasThreads || I.K == Instruction::Jump ||
       cachedPage(Address / PageSize).Kind == PageKind::ReadOnly ||
-      Mem.Shadow.contains(Address) || I.IsThreadLocal)
+      Mem.Shadow.contains(Address) ||
+      // The program may have published the address of its own such variables.
+      (I.IsThreadLocal && (I.IsSystem || Address >= P.Request.ThreadPointer)))
     return false;
-  if (const Value Locks = get(reg::LockDepth); Locks.Bits || Locks.L) {
+  if (const Value Locks = get(reg::HeldMutex); Locks.Bits || Locks.L) {
     // A local variable of the first frame may be shared too.
     return S.Frames.empty() ||
            !AddressRange{S.sp() - 128, S.Frames[0].SP}.contains(Address);
@@ -628,11 +630,6 @@ Event Machine::run() {
 
 bool Machine::takesBranch() {
   return holds(next().Condition, get(FlagsRegister).Bits);
-}
-
-void Machine::branch(bool IsTaken) {
-  assert(next().K == Instruction::Branch);
-  S.PC = IsTaken ? next().Immediate : next().end();
 }
 
 void Machine::enter(uint64_t Function, ArrayRef<Value> Arguments) {

@@ -46,6 +46,7 @@ struct Head {
   uint64_t PC = 0;
   bool IsCall = false;
   uint32_t FirstLoop = 0, LastLoop = 0; ///< See HangLoop.
+  bool HasExit = false;                 ///< Likewise.
 };
 
 /// What may change the memory of the process while the thread runs.
@@ -87,8 +88,6 @@ public:
   }
   Event step();
   Event run();
-  /// Resolves Event::UnknownBranch.
-  void branch(bool IsTaken);
   /// Returns whether the example values take the branch at next().
   bool takesBranch();
   /// Calls \p Function, whose return will be Event::Left.

@@ -65,7 +65,6 @@ static std::vector<Mapping> readMappings(const Twine &Path) {
     M.IsReadable = Fields[1].contains('r');
     M.IsWritable = Fields[1].contains('w');
     M.IsShared = Fields[1].contains('s');
-    Fields[2].getAsInteger(16, M.Offset);
     Fields[4].getAsInteger(10, M.Inode);
     M.Path = Fields.size() > 5 ? Fields[5].trim().str() : "";
     M.IsSystem = isListed(sys::path::filename(M.Path),

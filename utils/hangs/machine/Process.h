@@ -27,7 +27,7 @@ bool isListed(llvm::StringRef Name, llvm::StringRef Patterns);
 
 /// A line of /proc/PID/maps.
 struct Mapping {
-  uint64_t Begin = 0, End = 0, Offset = 0, Inode = 0;
+  uint64_t Begin = 0, End = 0, Inode = 0;
   bool IsReadable = false, IsWritable = false, IsShared = false;
   bool IsSystem = false; ///< It is part of the C library or the dynamic linker.
   std::string Path;
@@ -82,7 +82,7 @@ public:
   /// Returns the number of other threads that are not just waiting in
   /// pthread_join().
   unsigned countActiveThreads() const;
-  /// Returns true if a timer may send \p Signal.
+  /// Returns true if \p Signal is pending, or a timer may send it.
   bool hasTimer(int Signal) const;
   bool hasArgument(llvm::StringRef Argument) const;
 

@@ -57,11 +57,10 @@ enum : uint16_t {
   R8 = 64,
   R9 = 72,
   R10 = 80,
-  R11 = 88,
   /// The values are the results of SETO and LAHF. The first label is that of
   /// the carry flag, and the second that of the others.
   Flags = 128,
-  LockDepth = 136, ///< The number of mutexes that have been acquired.
+  HeldMutex = 136, ///< The mutex that the emulation has acquired, or 0.
   Positions = 144, ///< For each file, the distance from its first position.
   Masks = 256,
   X87 = 320, ///< As FXSAVE writes it.

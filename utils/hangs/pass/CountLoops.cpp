@@ -34,6 +34,7 @@
 #if __has_include("llvm/Plugins/PassPlugin.h")
 #include "llvm/Plugins/PassPlugin.h"
 #else
+#include "llvm/Analysis/ValueTracking.h"
 #include "llvm/Passes/PassPlugin.h"
 #endif
 
@@ -115,18 +116,37 @@ bool accessesLocal(const Instruction &I) {
   return Local && isAllocaPromotable(Local);
 }
 
-/// Returns true if \p Callee is known to have no effect, and adds what it reads
-/// to \p Loads.
+/// Returns true if \p Callee neither calls the program nor writes its memory, and
+/// adds what it reads to \p Loads. Sanitizers have already added their code.
 bool onlyReads(Function *Callee, SmallVectorImpl<LoadInst *> &Loads) {
-  if (!Callee || Callee->isDeclaration() ||
-      any_of(*Callee, [](const BasicBlock &Block) { return hasCall(&Block); }))
-    return false;
-  for (Instruction &I : instructions(*Callee))
+  if (!Callee || Callee->isDeclaration())
+    return Callee && Callee->doesNotAccessMemory();
+  for (Instruction &I : instructions(*Callee)) {
     if (auto *Load = dyn_cast<LoadInst>(&I); Load && !accessesLocal(I))
       Loads.push_back(Load);
-    else if (isa<StoreInst>(I) && !isa<AllocaInst>(I.getOperand(1)))
+    if (const auto *Call = dyn_cast<CallBase>(&I);
+        Call && !isa<IntrinsicInst>(I) && !Call->isInlineAsm() &&
+        Call->getCalledOperand()->getName().take_front(2) != "__")
       return false;
+    if (isa<StoreInst>(I) && !I.getMetadata("nosanitize") &&
+        !isa<AllocaInst, IntToPtrInst>(getUnderlyingObject(I.getOperand(1))))
+      return false;
+  }
   return true;
+}
+
+/// Returns true if the value of \p Load flows back into its own variable.
+bool updatesItself(LoadInst &Load) {
+  SetVector<Value *> Reached;
+  Reached.insert(&Load);
+  for (size_t Index = 0; Index < std::min<size_t>(Reached.size(), 200); ++Index)
+    for (User *U : Reached[Index]->users()) {
+      auto *Store = dyn_cast<StoreInst>(U);
+      Reached.insert(Store && isa<AllocaInst>(Store->getPointerOperand())
+                         ? Store->getPointerOperand()
+                         : U);
+    }
+  return Reached.count(Load.getPointerOperand());
 }
 
 /// What the instrumentation of a module's functions has in common.
@@ -169,7 +189,7 @@ private:
     const Cycle *C;
     LoopOrigin Origin;
     uint32_t First, Last;
-    bool IsBounded, IsLeaf;
+    bool IsBounded, IsLeaf, HasExit = false;
   };
 
   bool contains(const Cycle &C, const BasicBlock *Block) const {
@@ -205,6 +225,8 @@ private:
         if (!succ_empty(Next) ||
             (isa<ReturnInst>(Next->getTerminator()) && hasCall(Next)))
           Exits.insert(Next);
+        Loops.back().HasExit |=
+            !isa<UnreachableInst>(Next->getTerminator()) && !Next->isEHPad();
         if (!IsBounded && isa<BranchInst, SwitchInst>(Block->getTerminator()))
           findPolls(Block->getTerminator()->getOperand(0), C);
       }
@@ -217,7 +239,13 @@ private:
     constexpr size_t MaxValues = 200;
     SetVector<Value *> Slice;
     SmallVector<LoadInst *, 4> Loads;
-    DenseMap<Value *, unsigned> CarriedReads;
+    const DominatorTree &Tree = Analyses.getResult<DominatorTreeAnalysis>(F);
+    // As in `if (flag) done = 1;`.
+    const auto AddGuard = [&](const BasicBlock *Block) {
+      if (const BasicBlock *Before = Block->getSinglePredecessor();
+          Before && isa<BranchInst, SwitchInst>(Before->getTerminator()))
+        Slice.insert(Before->getTerminator()->getOperand(0));
+    };
     Slice.insert(Condition);
     for (size_t Index = 0; Index < Slice.size(); ++Index) {
       auto *I = dyn_cast<Instruction>(Slice[Index]);
@@ -241,12 +269,11 @@ private:
         if (auto *Store = dyn_cast<StoreInst>(U);
             Store && contains(C, Store->getParent())) {
           Slice.insert(Store->getValueOperand());
+          AddGuard(Store->getParent());
           IsWritten = true;
-          IsReset |=
-              Analyses.getResult<DominatorTreeAnalysis>(F).dominates(Store, I);
+          IsReset |= Tree.dominates(Store, I);
         }
-      // The first read is a use, as in `while (!done) done = flag;`.
-      if (IsWritten && !IsReset && ++CarriedReads[Local] > 1)
+      if (IsWritten && !IsReset && updatesItself(*cast<LoadInst>(I)))
         return;
     }
     Facts.Polls.insert(Loads.begin(), Loads.end());
@@ -307,8 +334,8 @@ private:
         << Stack << "; push " << Word << "; call __transver_tick; .byte 0xeb, "
         << sizeof(HangLoop) << "; .long .Lhead${:uid} - ., .Lwhere${:uid} - ., "
         << L.First << ", " << L.Last << "; .byte " << unsigned(L.IsBounded)
-        << "; pop " << Word << "; lea 128" << Stack
-        << (L.IsLeaf ? "" : "; movl $0, $1")
+        << ", " << unsigned(L.HasExit) << "; pop " << Word << "; lea 128"
+        << Stack << (L.IsLeaf ? "" : "; movl $0, $1")
         << "; jmp .Lhead${:uid}; .previous\n"
         << ".pushsection .rodata.str1.1, \"aMS\", @progbits, 1\n"
         << ".Lwhere${:uid}: .asciz " << quoteForAssembly(Location)
