@@ -129,6 +129,7 @@ std::string Session::written(StringRef Name) const {
 ProcessStatus Session::runWithin(ArrayRef<std::string> Command,
                                  ArrayRef<std::string> Environment, Limits L,
                                  double Seconds, bool IsHere) {
+  L.Latest = L.Deadline;
   if (Seconds > 0)
     L.Deadline = std::min(
         L.Deadline, Clock::now() + std::chrono::milliseconds(

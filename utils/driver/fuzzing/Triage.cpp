@@ -116,8 +116,11 @@ std::vector<LibraryBug> Triage::reproduce(const FaultCandidate &Candidate) {
           .second;
   if (isOver(Build.deadline()))
     return {}; // The log may be incomplete.
-  const std::vector<SanitizerReport> Logged =
+  std::vector<SanitizerReport> Logged =
       parseSanitizerLog(Log, /*WithMonitors=*/true);
+  // A library's own diagnostics may look like those of a monitor.
+  if (IsHang && !Logged.empty() && Logged.back().Fault != "termination")
+    Logged = parseSanitizerLog(Log);
   symbolize::LLVMSymbolizer Symbolizer;
   const api::CallGraph Graph(L.Interface);
   std::vector<LibraryBug> Found;

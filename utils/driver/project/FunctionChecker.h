@@ -45,9 +45,10 @@ private:
   CacheKey keyOf(const CheckedFunction &F) const;
   /// Returns a digest of where the code of \p F is, and of the wanted reports.
   std::string layoutOf(const CheckedFunction &F) const;
-  /// Returns the portfolio's results for the properties of \p F.
+  /// Returns the portfolio's results for the properties of \p F. \p Workers
+  /// such calls share the jobs.
   TargetResult check(const CheckedFunction &F, const std::string &Dir,
-                     Clock::time_point Deadline) const;
+                     Clock::time_point Deadline, size_t Workers) const;
 
   const CheckRequest &Request;
   const Clock::time_point End;

@@ -116,7 +116,8 @@ std::string FunctionChecker::layoutOf(const CheckedFunction &F) const {
 
 TargetResult FunctionChecker::check(const CheckedFunction &F,
                                     const std::string &Dir,
-                                    Clock::time_point Deadline) const {
+                                    Clock::time_point Deadline,
+                                    size_t Workers) const {
   // The key covers neither other units, nor what the options refer to.
   const bool IsKept = F.Others.empty() && Request.namedFiles().empty() &&
                       Request.EngineCommands.empty();
@@ -146,7 +147,7 @@ TargetResult FunctionChecker::check(const CheckedFunction &F,
   Own.Entry = F.isMain() ? "" : F.Name;
   Own.Seconds = Seconds;
   if (Own.Jobs)
-    Own.Jobs = 1;
+    *Own.Jobs /= Workers;
   if (Own.Files.empty() || writeWholeFile(Dir + "/request", serialize(Own)))
     return {};
   const Clock::time_point Exhausted = after(0.8 * Seconds);
@@ -271,7 +272,8 @@ bool FunctionChecker::runPortfolio(MutableArrayRef<CheckedFunction> All,
     const Activity Shown(F.Name + " (" + describeProgress(I + 1, Open.size()) +
                              ")",
                          "portfolio");
-    TargetResult New = check(F, Dir.file(utostr(I)), Deadline);
+    TargetResult New = check(F, Dir.file(utostr(I)), Deadline,
+                             std::min<size_t>(Jobs, Open.size()));
     // If the portfolio cannot decide either, keep the earlier result of the
     // `preconditions` engine, whose explanation is more specific.
     if (New.status() == IsUnknown && !F.Properties.empty() &&

@@ -267,9 +267,13 @@ private:
         continue;
       if (!Bug.isCertain())
         return F->Warnings.push_back(resultOf(Bug));
-      for (PropertyResult &R : F->Properties)
-        if (isDuplicate(R, Bug))
-          R.S = IsUnknown;
+      for (PropertyResult &R : F->Properties) {
+        if (!isDuplicate(R, Bug))
+          continue;
+        R.S = IsUnknown;
+        for (PropertyResult &Other : std::exchange(R.MoreViolations, {}))
+          F->addViolation(std::move(Other));
+      }
       // A proof may not cover this property, or a failing allocation.
       if (std::exchange(IsInnermost, false)) {
         F->addViolation(resultOf(Bug));

@@ -89,7 +89,7 @@ static int watchExit([[maybe_unused]] pid_t Child) {
 }
 
 ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
-                         StringRef Log, const Limits &Within,
+                         StringRef Log, Limits Within,
                          ArrayRef<std::string> Environment) {
   const auto CutShort = [&] {
     return isCanceled(Within) ? ProcessStatus::How::Stopped
@@ -167,7 +167,9 @@ ProcessStatus runProcess(ArrayRef<std::string> Command, StringRef Dir,
     for (; Yielded < Due; ++Yielded)
       setpriority(PRIO_PGRP, Child,
                   getpriority(PRIO_PROCESS, Child) + YieldNice);
-    JobLimit::tick(Child, Within.Nice + Yielded * YieldNice);
+    if (JobLimit::tick(Child, Within.Nice + Yielded * YieldNice) &&
+        Within.Deadline < Within.Latest)
+      Within.Deadline += std::chrono::milliseconds(Pause);
     poll(&Exit, 1, Pause);
   }
   JobLimit::release(Child);

@@ -61,6 +61,8 @@ struct Limits {
 
   /// On a signal, the process gets a moment to report what it knows.
   bool ForwardsInterrupt = false;
+  /// Waiting for a turn (JobLimit) postpones Deadline, but not beyond this.
+  Clock::time_point Latest = {};
 
   /// Makes the other engines yield, and returns limits that are exempt. (An
   /// unprivileged process cannot raise a priority.)
@@ -92,7 +94,7 @@ struct ProcessStatus {
 /// file \p Log. \p Environment holds additional `NAME=value` variables.
 ProcessStatus runProcess(llvm::ArrayRef<std::string> Command,
                          llvm::StringRef Dir, llvm::StringRef Log,
-                         const Limits &Within,
+                         Limits Within,
                          llvm::ArrayRef<std::string> Environment = {});
 
 /// Returns a short phrase for messages that states how a process ended, such as

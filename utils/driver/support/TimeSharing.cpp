@@ -103,13 +103,15 @@ JobLimit::~JobLimit() {
   AllJobs.Turns.reset();
 }
 
-void JobLimit::tick(int Process, int Nice) {
+bool JobLimit::tick(int Process, int Nice) {
   const std::lock_guard<std::mutex> Held(AllJobs.Lock);
   if (std::optional<TimeSharing> &Turns = AllJobs.Turns) {
     Turns->set(Process, Nice);
     AllJobs.Suspended.try_emplace(Process);
     AllJobs.reschedule(*Turns);
+    return !AllJobs.Suspended[Process].empty();
   }
+  return false;
 }
 
 void JobLimit::release(int Process) {

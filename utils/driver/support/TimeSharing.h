@@ -50,8 +50,9 @@ public:
   explicit JobLimit(unsigned Jobs);
   ~JobLimit();
 
-  /// runProcess() calls these regularly, and when \p Process has ended.
-  static void tick(int Process, int Nice);
+  /// runProcess() calls these regularly, and when \p Process has ended. tick()
+  /// returns true if the process is suspended.
+  static bool tick(int Process, int Nice);
   static void release(int Process);
 };
 
