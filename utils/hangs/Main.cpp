@@ -34,9 +34,8 @@ static Description answerForLoop(Machine &M, HangReply &Reply) {
       !(Result.Verdict == HangNoProgress && Request.MayWarn))
     return {};
   std::string Location;
-  for (uint64_t At =
-           Request.Loop + offsetof(HangLoop, Location) + Loop.Location;
-       const char C = M.peek(At, 1).Bits; ++At)
+  uint64_t At = Request.Loop + offsetof(HangLoop, Location) + Loop.Location;
+  for (char C = M.peek(At, 1).Bits; C; C = M.peek(++At, 1).Bits)
     Location += C;
   return describeLoop(M, Result, Location);
 }

@@ -503,8 +503,8 @@ Event Machine::executeRare(const Instruction &I) {
   case Instruction::FillString:
     return executeString(I);
   case Instruction::ClearUpperVectors:
-    for (uint16_t At = reg::Vectors + 16; At < reg::Vectors + 16 * 64;
-         At += 64) {
+    for (unsigned Vector = 0; Vector < 16; ++Vector) {
+      const uint16_t At = reg::Vectors + 64 * Vector + 16;
       memset(R.Values + At, 0, 48);
       R.label({At, 48}, Known);
     }

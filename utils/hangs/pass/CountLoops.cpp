@@ -483,8 +483,9 @@ __transver_tick:
 std::string quotedSibling(StringRef Name) {
   Dl_info Self;
   SmallString<128> Path;
-  if (dladdr(reinterpret_cast<void *>(&quotedSibling), &Self))
-    sys::fs::real_path(Self.dli_fname, Path);
+  if (dladdr(reinterpret_cast<void *>(&quotedSibling), &Self) &&
+      sys::fs::real_path(Self.dli_fname, Path))
+    Path = Self.dli_fname;
   return quoteForAssembly((sys::path::parent_path(Path) + "/" + Name).str());
 }
 
