@@ -4,6 +4,7 @@
 #include "support/Children.h"
 #include "support/Library.h"
 #include "support/Visitor.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/Basic/SourceManager.h"
 
@@ -104,9 +105,7 @@ public:
     if (E->getOpcode() == UO_AddrOf)
       for (const Expr *Part = E->getSubExpr();
            const MemberExpr *M = head(*Part); Part = M->getBase())
-        widen(E->getSubExpr()->getType(),
-              M->isArrow() ? M->getBase()->getType()->getPointeeType()
-                           : M->getBase()->getType());
+        widen(E->getSubExpr()->getType(), selectionOf(M).wholeType());
     return true;
   }
   bool VisitCastExpr(CastExpr *E) override {

@@ -3,6 +3,7 @@
 #include "harness/BodyFacts.h"
 #include "api/Names.h"
 #include "support/Children.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/AST/Expr.h"
 #include "clang/AST/ParentMap.h"
@@ -22,20 +23,6 @@ StringRef calledName(const CallExpr &Call) {
   StringRef Name = Callee && Callee->getIdentifier() ? Callee->getName() : "?";
   Name.consume_front("__builtin_");
   return Name;
-}
-
-/// Returns the variable that contains the lvalue \p E, or null if \p E is
-/// reached through a pointer.
-const VarDecl *enclosingVariable(const Expr *E) {
-  E = E->IgnoreParenImpCasts();
-  if (const auto *Member = dyn_cast<MemberExpr>(E))
-    return Member->isArrow() ? nullptr : enclosingVariable(Member->getBase());
-  if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E))
-    return Element->getBase()->IgnoreParenImpCasts()->getType()->isArrayType()
-               ? enclosingVariable(Element->getBase())
-               : nullptr;
-  const auto *Ref = dyn_cast<DeclRefExpr>(E);
-  return Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
 }
 
 class BodyScanner {
@@ -124,7 +111,7 @@ private:
   }
 
   void noteWrite(const Expr &Target) {
-    const VarDecl *Variable = enclosingVariable(&Target);
+    const VarDecl *Variable = variableOf(&Target);
     const QualType Pointee = Target.getType()->getPointeeType();
     if (Variable && Variable->hasGlobalStorage()) {
       Facts.Effects |= api::WritesGlobals;
@@ -260,7 +247,7 @@ private:
     }
     if (Binary.getLHS() == &E)
       return;
-    const VarDecl *Target = enclosingVariable(Binary.getLHS());
+    const VarDecl *Target = variableOf(Binary.getLHS());
     if (!Target)
       add(D, IsPointer || isa<MemberExpr>(Binary.getLHS()->IgnoreParens())
                  ? api::Stored
@@ -319,7 +306,8 @@ std::string successCondition(const FunctionDecl &F, unsigned Depth = 0) {
         Return->getRetValue()->EvaluateAsInt(Value, F.getASTContext()))
       return "== " + std::to_string(std::max<int64_t>(
                          0, Value.Val.getInt().extOrTrunc(64).getSExtValue()));
-    if (const VarDecl *V = enclosingVariable(Return->getRetValue());
+    if (const VarDecl *V =
+            variableOf(Return->getRetValue()->IgnoreParenImpCasts());
         V && api::mentions(V->getName(), "ok success valid found"))
       return "!= 0";
     const auto *Call =

@@ -4,6 +4,7 @@
 #include "support/Library.h"
 #include "support/Reached.h"
 #include "support/Visitor.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/ASTContext.h"
 
 using namespace clang;
@@ -15,31 +16,13 @@ const Type *plain(QualType T) {
   return T.getCanonicalType().getUnqualifiedType().getTypePtr();
 }
 
-/// Returns the reference to the variable that the lvalue \p E denotes or lies
-/// within, such as `s` for `s.a[i]`. Returns null if \p E dereferences a
-/// pointer.
-const DeclRefExpr *variableOf(const Expr *E) {
-  for (;;) {
-    E = E->IgnoreParens();
-    if (const auto *Cast = dyn_cast<ImplicitCastExpr>(E);
-        Cast && Cast->getCastKind() == CK_ArrayToPointerDecay)
-      E = Cast->getSubExpr();
-    else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E))
-      E = Element->getBase();
-    else if (const auto *Member = dyn_cast<MemberExpr>(E);
-             Member && !Member->isArrow())
-      E = Member->getBase();
-    else
-      return dyn_cast<DeclRefExpr>(E);
-  }
-}
-
 /// Finds the static variables that are used other than by reading them.
 class ChangeFinder : public Visitor {
 public:
   bool VisitImplicitCastExpr(ImplicitCastExpr *E) override {
     if (E->getCastKind() == CK_LValueToRValue)
-      if (const DeclRefExpr *Name = variableOf(E->getSubExpr()))
+      if (const auto *Name =
+              dyn_cast<DeclRefExpr>(rootOf(E->getSubExpr()).Object))
         Reads.insert(Name);
     return true;
   }

@@ -9,6 +9,7 @@
 #include "support/Inputs.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/ExprCXX.h"
 
@@ -35,18 +36,12 @@ void ExprEditor::replace(const Expr *E, const Code &New) {
 }
 
 bool ExprEditor::isAny(const Expr *E) {
-  return Known.isUntracked(E) &&
-         !(Emitter.KeepsMemory && !LoopModSet::named(E) &&
-           !E->getType().isVolatileQualified());
+  return Known.isUntracked(E) && !(Emitter.KeepsMemory && !variableOf(E) &&
+                                   !E->getType().isVolatileQualified());
 }
 
 Code ExprEditor::simple(const Expr *LValue) {
-  const Expr *E = LValue->IgnoreParens();
-  while (const auto *M = dyn_cast<MemberExpr>(E)) {
-    if (M->isArrow())
-      break;
-    E = M->getBase()->IgnoreParens();
-  }
+  const Expr *E = stripMembers(LValue);
   const VarDecl *P = LoopModSet::pointerOfCell(E);
   return !isa<DeclRefExpr>(E) && (!P || Known.isUntracked(P)) ? Code()
                                                               : written(LValue);

@@ -16,6 +16,7 @@
 #include "support/TripCountEstimate.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
+#include "support/ast/LValue.h"
 #include "weave/unit/UnitWeave.h"
 
 using namespace clang;
@@ -134,8 +135,7 @@ struct HiddenEffects : Visitor {
     const auto *E = dyn_cast<Expr>(S);
     if (!E || isa<CallExpr>(S) || (B && B->isAssignmentOp()) ||
         (U && U->isIncrementDecrementOp()) ||
-        (Reads && E->isLValue() &&
-         (!LoopModSet::named(E) || Known.isUntracked(E))))
+        (Reads && E->isLValue() && (!variableOf(E) || Known.isUntracked(E))))
       return false;
     return forEachChild(
         S, [&](const Stmt *Child) { return isPlain(Child, Reads); });

@@ -4,6 +4,7 @@
 #include "product/LoopOutcome.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
+#include "support/ast/LValue.h"
 
 using namespace clang;
 
@@ -50,10 +51,8 @@ struct CertainAccesses {
 };
 
 void CertainAccesses::visitAccess(const Expr *E) {
-  E = E->IgnoreParens();
-  if (const auto *M = dyn_cast<MemberExpr>(E); M && !M->isArrow())
-    visitAccess(M->getBase());
-  else if (isa<MemberExpr, ArraySubscriptExpr, UnaryOperator>(E))
+  E = stripMembers(E);
+  if (isa<MemberExpr, ArraySubscriptExpr, UnaryOperator>(E))
     Found.insert(pointerName(cast<Expr>(*E->child_begin())));
 }
 

@@ -5,6 +5,7 @@
 #include "support/Children.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/LValue.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -53,7 +54,7 @@ void Terms::read(const Stmt *S, const VarDecl *For, bool IsUsers) {
                 ? targetOf(Child)
                 : nullptr) {
       const VarDecl *Cell = LoopModSet::pointerOfCell(Target);
-      Fed = Cell && !isa<ParmVarDecl>(Cell) ? Cell : LoopModSet::named(Target);
+      Fed = Cell && !isa<ParmVarDecl>(Cell) ? Cell : variableOf(Target);
     }
     read(Child, Fed ? Fed->getCanonicalDecl() : nullptr, IsUsers);
     return true;
@@ -430,7 +431,7 @@ void Terms::Finder::addRead(const Stmt *S) {
   if (const auto *Load = dyn_cast<ImplicitCastExpr>(S);
       Load && Load->getCastKind() == CK_LValueToRValue &&
       Load->getType()->isIntegerType() && !elementIn(Load)) {
-    const VarDecl *V = LoopModSet::named(Load->getSubExpr());
+    const VarDecl *V = variableOf(Load->getSubExpr());
     V = V ? V : LoopModSet::pointerOfCell(Load->getSubExpr());
     if (V && All.Relevant.count(V->getCanonicalDecl()))
       addSide(Load);

@@ -13,6 +13,7 @@
 #include "induction/Havoc.h"
 #include "shared/ModelLimits.h"
 #include "support/ModelCode.h"
+#include "support/ast/LValue.h"
 
 using namespace clang;
 
@@ -70,9 +71,7 @@ Code TrapChecker::harmlessCall(const CallExpr &Call) {
 }
 
 Code TrapChecker::harmlessAccess(const Expr *LValue) {
-  const Expr *E = LValue->IgnoreParens();
-  for (const MemberExpr *M; (M = dyn_cast<MemberExpr>(E)) && !M->isArrow();)
-    E = M->getBase()->IgnoreParens();
+  const Expr *E = stripMembers(LValue);
   if (isa<DeclRefExpr>(E))
     return {};
   if (LValue->HasSideEffects(Context))

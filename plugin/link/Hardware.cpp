@@ -7,6 +7,7 @@
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
+#include "support/ast/LValue.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Lex/Lexer.h"
 #include "llvm/ADT/SetVector.h"
@@ -29,24 +30,6 @@ std::optional<uint64_t> numericAddress(const Expr &E,
   return std::nullopt;
 }
 
-/// Strips the selections of members and array elements from the lvalue \p E.
-const Expr *outermostObject(const Expr *E) {
-  for (;;) {
-    E = E->IgnoreParens();
-    const auto *Member = dyn_cast<MemberExpr>(E);
-    const auto *Element = dyn_cast<ArraySubscriptExpr>(E);
-    if (Member && !Member->isArrow())
-      E = Member->getBase();
-    else if (Element && Element->getBase()
-                            ->IgnoreParenImpCasts()
-                            ->getType()
-                            ->isArrayType())
-      E = Element->getBase()->IgnoreParenImpCasts();
-    else
-      return E;
-  }
-}
-
 /// Returns true for addresses like that in a hand-written offsetof().
 bool isBasedOnNull(const Stmt *S) {
   const auto *Cast = dyn_cast_or_null<CastExpr>(S);
@@ -58,17 +41,10 @@ bool isBasedOnNull(const Stmt *S) {
 
 /// Returns true if the lvalue \p E lies in a union with a volatile member.
 bool overlapsVolatile(const Expr *E) {
-  E = E->IgnoreParens();
-  if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E))
-    return outermostObject(E) != E &&
-           overlapsVolatile(Element->getBase()->IgnoreParenImpCasts());
-  const auto *Member = dyn_cast<MemberExpr>(E);
-  if (!Member)
-    return false;
-  const auto *Record =
-      cast<RecordDecl>(Member->getMemberDecl()->getDeclContext());
-  return (Record->isUnion() && Record->hasVolatileMember()) ||
-         (!Member->isArrow() && overlapsVolatile(Member->getBase()));
+  const Selection Part = selectionOf(E);
+  const RecordDecl *Record = Part.Field ? Part.Field->getParent() : nullptr;
+  return (Record && Record->isUnion() && Record->hasVolatileMember()) ||
+         (Part.Whole && overlapsVolatile(Part.Whole));
 }
 
 /// If \p S is an atomic builtin, returns the address that it accesses.
@@ -142,7 +118,7 @@ struct HardwareUses : Visitor {
     if (const uint64_t Address = numericAddress(Pointer, Context).value_or(0);
         Address && !isBasedOnNull(&Pointer))
       Devices.insert(Address);
-    if (const auto *Ref = dyn_cast<DeclRefExpr>(outermostObject(&Operand)))
+    if (const auto *Ref = dyn_cast<DeclRefExpr>(rootOf(&Operand).Object))
       AddressTaken.insert(Ref->getDecl());
   }
 
@@ -228,7 +204,7 @@ private:
   }
 
   void rewriteAccess(const Stmt &Operation, const Expr &LValue) {
-    const Expr *Object = outermostObject(&LValue);
+    const Expr *Object = rootOf(&LValue).Object;
     if (const auto *Ref = dyn_cast<DeclRefExpr>(Object))
       if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
           V && V->hasLocalStorage() && !Uses.AddressTaken.count(V))

@@ -7,6 +7,7 @@
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
+#include "support/ast/Attributes.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
@@ -89,7 +90,7 @@ public:
     return true;
   }
   bool VisitVarDecl(VarDecl *V) override {
-    HasAliases |= V->hasAttr<AliasAttr>() || V->hasAttr<AsmLabelAttr>();
+    HasAliases |= isAlias(*V) || V->hasAttr<AsmLabelAttr>();
     return true;
   }
   bool VisitFunctionDecl(FunctionDecl *F) override {
@@ -321,7 +322,7 @@ QualType passedType(const VarDecl &V, const ASTContext &Context) {
   if (const auto *Enum = dyn_cast_or_null<EnumDecl>(T->getAsTagDecl()))
     T = Context.getCanonicalType(Enum->getIntegerType());
   const QualType Last = T->isPointerType() ? T->getPointeeType() : T;
-  return !T.isNull() && !V.getTLSKind() && !V.hasAttr<AliasAttr>() &&
+  return !T.isNull() && !V.getTLSKind() && !isAlias(V) &&
                  (Last->isBuiltinType())
              ? T
              : QualType();

@@ -22,6 +22,7 @@
 #include "source/Ranges.h"
 #include "support/Children.h"
 #include "support/Types.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/StmtOpenMP.h"
 
 using namespace clang;
@@ -32,21 +33,8 @@ namespace {
 /// If \p S takes the address of a compound literal or of one of its members,
 /// returns that literal. Otherwise returns null.
 const CompoundLiteralExpr *pointedLiteral(const Stmt &S) {
-  const auto *Address = dyn_cast<UnaryOperator>(&S);
-  const auto *Decay = dyn_cast<ImplicitCastExpr>(&S);
-  const Expr *Object = Address && Address->getOpcode() == UO_AddrOf
-                           ? Address->getSubExpr()
-                       : Decay && Decay->getCastKind() == CK_ArrayToPointerDecay
-                           ? Decay->getSubExpr()
-                           : nullptr;
-  if (!Object)
-    return nullptr;
-  while (const auto *Member = dyn_cast<MemberExpr>(Object->IgnoreParens())) {
-    if (Member->isArrow())
-      return nullptr;
-    Object = Member->getBase();
-  }
-  return dyn_cast<CompoundLiteralExpr>(Object->IgnoreParens());
+  const Expr *Object = addressedBy(S);
+  return Object ? dyn_cast<CompoundLiteralExpr>(stripMembers(Object)) : nullptr;
 }
 
 /// A compound literal whose lifetime ends before its function returns.

@@ -1,7 +1,9 @@
 //===- Locals.cpp - Syntactic facts about local variables -----------------===//
 
 #include "lower/Locals.h"
+#include "support/Children.h"
 #include "support/Visitor.h"
+#include "support/ast/LValue.h"
 
 using namespace clang;
 
@@ -18,54 +20,15 @@ public:
       Found.Names.insert(D->getName());
     return true;
   }
-  bool VisitUnaryOperator(UnaryOperator *U) override {
-    if (U->getOpcode() == UO_AddrOf)
-      take(U->getSubExpr());
-    return true;
-  }
-  bool VisitImplicitCastExpr(ImplicitCastExpr *C) override {
-    if (C->getCastKind() == CK_ArrayToPointerDecay)
-      take(C->getSubExpr());
-    return true;
-  }
-  /// Treat the operands of inline assembly as address-taken.
-  bool VisitAsmStmt(AsmStmt *S) override {
-    for (const Stmt *Child : S->children())
-      if (const auto *E = dyn_cast_or_null<Expr>(Child))
-        take(E);
+  bool VisitStmt(Stmt *S) override {
+    Addresses.visit(*S);
     return true;
   }
 
 private:
-  void take(const Expr *E) {
-    E = E->IgnoreParenCasts();
-    while (const auto *M = dyn_cast<MemberExpr>(E)) {
-      if (M->isArrow())
-        return;
-      E = M->getBase()->IgnoreParenCasts();
-    }
-    if (const auto *R = dyn_cast<DeclRefExpr>(E))
-      if (const auto *V = dyn_cast<VarDecl>(R->getDecl()))
-        Found.AddressTaken.insert(V);
-  }
   Locals &Found;
+  AddressCollector Addresses{Found.AddressTaken, Exposure::References};
 };
-
-/// Returns the variable `v` if \p E has the form `v`, `v.a`, `v.a.b` and so on.
-/// Returns null otherwise.
-const VarDecl *variableOf(const Expr *E) {
-  E = E->IgnoreParenCasts();
-  for (;;)
-    if (const auto *M = dyn_cast<MemberExpr>(E)) {
-      if (M->isArrow())
-        return nullptr;
-      E = M->getBase()->IgnoreParenCasts();
-    } else if (const auto *R = dyn_cast<DeclRefExpr>(E)) {
-      return dyn_cast<VarDecl>(R->getDecl());
-    } else {
-      return nullptr;
-    }
-}
 
 } // namespace
 
@@ -78,12 +41,8 @@ Locals::Locals(const Stmt &S) {
 }
 
 bool writes(const Stmt *E, const VarDecl *V) {
-  if (const auto *B = dyn_cast<BinaryOperator>(E))
-    if (B->isAssignmentOp() && variableOf(B->getLHS()) == V)
-      return true;
-  if (const auto *U = dyn_cast<UnaryOperator>(E))
-    if (U->isIncrementDecrementOp() && variableOf(U->getSubExpr()) == V)
-      return true;
+  if (const Expr *Target = targetOf(E); Target && variableOf(Target) == V)
+    return true;
   if (isa<StmtExpr>(E) || isa<AtomicExpr>(E))
     return true; // Conservatively assume a write.
   return llvm::any_of(E->children(), [&](const Stmt *Child) {
@@ -102,21 +61,12 @@ bool mayHideExpression(const Decl *D) {
 }
 
 bool isFixed(const Expr *E) {
-  for (;;) {
-    E = E->IgnoreParens();
-    if (const auto *M = dyn_cast<MemberExpr>(E)) {
-      if (M->isArrow())
-        return false;
-      E = M->getBase();
-    } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
-      E = S->getBase()->IgnoreImpCasts();
-      if (!E->getType()->isArrayType() ||
-          !isa<IntegerLiteral>(S->getIdx()->IgnoreParenImpCasts()))
-        return false;
-    } else {
-      return isa<DeclRefExpr>(E);
-    }
-  }
+  const Selection Part = selectionOf(stripMembers(E));
+  if (!Part.Whole)
+    return isa<DeclRefExpr>(stripMembers(E));
+  return Part.wholeType()->isArrayType() &&
+         isa<IntegerLiteral>(Part.Index->IgnoreParenImpCasts()) &&
+         isFixed(Part.Whole);
 }
 
 } // namespace transver

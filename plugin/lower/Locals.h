@@ -5,7 +5,7 @@
 
 #include "clang/AST/Decl.h"
 #include "clang/AST/Expr.h"
-#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringSet.h"
 
 namespace transver {
@@ -13,7 +13,7 @@ namespace transver {
 /// The declarations and address-taken variables of a function or statement.
 struct Locals {
   /// The variables whose address is taken.
-  llvm::DenseSet<const clang::VarDecl *> AddressTaken;
+  llvm::SetVector<const clang::VarDecl *> AddressTaken;
   /// All declared names.
   llvm::StringSet<> Names;
 

@@ -8,8 +8,8 @@
 //===----------------------------------------------------------------------===//
 
 #include "lower/Pass.h"
-#include "product/Access.h"
 #include "support/Children.h"
+#include "support/ast/LValue.h"
 #include "clang/Basic/Builtins.h"
 
 using namespace clang;

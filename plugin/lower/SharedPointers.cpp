@@ -16,6 +16,7 @@
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
+#include "support/ast/Attributes.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
@@ -46,7 +47,7 @@ public:
   }
 
   bool VisitVarDecl(VarDecl *V) override {
-    return !V->hasAttr<AliasAttr>() && !hasSignificantAsmLabel(*V);
+    return !isAlias(*V) && !hasSignificantAsmLabel(*V);
   }
   bool VisitStmt(Stmt *S) override {
     const auto *Load = dyn_cast<ImplicitCastExpr>(S);

@@ -1,12 +1,12 @@
 //===- Product.cpp - The product of a program and its automata ------------===//
 
 #include "product/Product.h"
-#include "product/Access.h"
 #include "product/CallTargets.h"
 #include "product/Cases.h"
 #include "product/EdgeMatcher.h"
 #include "product/Reachability.h"
 #include "support/Library.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/SetVector.h"
 #include <algorithm>

@@ -1,6 +1,7 @@
 //===- TypeTests.cpp - Evaluation of WHERE clauses ------------------------===//
 
 #include "product/Match.h"
+#include "support/ast/LValue.h"
 
 #include "Compat.h"
 #include "product/Access.h"

@@ -5,6 +5,7 @@
 #include "product/LoopOutcome.h"
 #include "support/Children.h"
 #include "support/Types.h"
+#include "support/ast/LValue.h"
 #include "clang/Basic/SourceManager.h"
 #include <deque>
 
@@ -306,9 +307,7 @@ const Expr *LoopSlicer::findGuardPosition(const LoopAccess &Read) const {
   if (Read.ByLibrary)
     return Read.ByLibrary->Extent == LibraryAccess::Size::Unknown ? nullptr
                                                                   : Read.Where;
-  const Expr *E = Read.Where->IgnoreParens();
-  while (isa<MemberExpr>(E) && !cast<MemberExpr>(E)->isArrow())
-    E = cast<MemberExpr>(E)->getBase()->IgnoreParens();
+  const Expr *E = stripMembers(Read.Where);
   if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(E)) {
     // The guard evaluates the base again, after the index.
     bool IsStable = !Subscript->getBase()->HasSideEffects(Context);

@@ -11,6 +11,8 @@
 #include "support/ModelCode.h"
 #include "support/Reached.h"
 #include "support/Types.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
 #include "llvm/Support/Regex.h"
@@ -18,26 +20,6 @@
 using namespace clang;
 
 namespace transver::slice {
-
-Root rootOf(const Expr *LValue) {
-  const Expr *E = LValue->IgnoreParens(), *Base = nullptr;
-  if (namedVariable(E))
-    return {cast<DeclRefExpr>(E), nullptr};
-  if (const auto *Member = dyn_cast<MemberExpr>(E))
-    Base = Member->getBase();
-  else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E))
-    Base = Element->getBase();
-  else if (const auto *Unary = dyn_cast<UnaryOperator>(E))
-    Base = Unary->getSubExpr();
-  else
-    return {};
-  if (Base->isGLValue() || !Base->getType()->isPointerType())
-    return rootOf(Base);
-  const auto *Decay = dyn_cast<ImplicitCastExpr>(Base->IgnoreParens());
-  if (Decay && Decay->getCastKind() == CK_ArrayToPointerDecay)
-    return rootOf(Decay->getSubExpr());
-  return {nullptr, Base};
-}
 
 SmallVector<const Expr *, 4> operandsOf(const Expr *E,
                                         const ASTContext &Context) {
@@ -187,6 +169,7 @@ void Program::scan(const Stmt *S) {
     S = E = E->IgnoreParens();
   if (!isSupported(S))
     return refuse("an unsupported statement or expression", S->getBeginLoc());
+  Addresses.visit(*S);
   if (!E) {
     if (IsAbstract && isa<SwitchStmt>(S) &&
         inputFor(conditionOf(S)->getType()).empty())
@@ -201,14 +184,10 @@ void Program::scan(const Stmt *S) {
     return;
   }
 
-  if (const Expr *Target = targetOf(E)) {
-    Harmless.insert(rootOf(Target).Name);
-  } else if (const auto *Cast = dyn_cast<CastExpr>(E)) {
+  if (const auto *Cast = dyn_cast<CastExpr>(E)) {
     scanCast(*Cast);
   } else if (const auto *Member = dyn_cast<MemberExpr>(E)) {
-    const QualType Base = Member->getBase()->getType();
-    if (const QualType T = Member->isArrow() ? Base->getPointeeType() : Base;
-        T->isUnionType())
+    if (const QualType T = selectionOf(Member).wholeType(); T->isUnionType())
       markPunned(T);
   } else if (const auto *B = dyn_cast<BinaryOperator>(E)) {
     if (B->isEqualityOp())
@@ -239,8 +218,6 @@ void Program::scan(const Stmt *S) {
 
 void Program::scanCast(const CastExpr &Cast) {
   const CastKind Kind = Cast.getCastKind();
-  if (Kind == CK_LValueToRValue)
-    Harmless.insert(rootOf(Cast.getSubExpr()).Name);
   if (Harmless.erase(&Cast) ||
       (Kind != CK_BitCast && Kind != CK_IntegralToPointer &&
        Kind != CK_PointerToIntegral))
@@ -267,7 +244,7 @@ void Program::markPunned(QualType T) {
 void Program::scanDeclaration(const Decl &D) {
   if (isa<TagDecl>(D))
     DeclaredTags.insert(&D);
-  if (D.hasAttr<CleanupAttr>())
+  if (cleanupOf(D))
     refuse("a cleanup function", D.getLocation());
   QualType T;
   if (const auto *Typedef = dyn_cast<TypedefNameDecl>(&D)) {
@@ -290,9 +267,8 @@ void Program::scanDeclaration(const Decl &D) {
 void Program::scanReference(const DeclRefExpr &Ref) {
   const bool Escapes = !Harmless.erase(&Ref);
   const ValueDecl *D = Ref.getDecl();
-  for (const Decl *Each : D->redecls())
-    if (Each->hasAttr<AliasAttr>())
-      refuse("an alias", Ref.getLocation());
+  if (isAlias(*D))
+    refuse("an alias", Ref.getLocation());
   if (const auto *V = dyn_cast<VarDecl>(D)) {
     if (!V->hasDefinition() && (compat::startsWith(V->getName(), "__start_") ||
                                 compat::startsWith(V->getName(), "__stop_")))
@@ -300,7 +276,7 @@ void Program::scanReference(const DeclRefExpr &Ref) {
     LeaksCallbacks |= V->hasGlobalStorage() &&
                       V->getType()->isFunctionPointerType() &&
                       (!V->hasDefinition() || isLibraryVariable(V->getName()));
-    if (Escapes || V->hasAttr<AsmLabelAttr>())
+    if (V->hasAttr<AsmLabelAttr>())
       AddressTaken.insert(V->getCanonicalDecl());
     if (V->getMostRecentDecl()->hasAttr<AsmLabelAttr>() &&
         V->getStorageClass() != SC_Register)

@@ -18,6 +18,7 @@
 
 #include "analysis/effects/CallGraph.h"
 #include "slice/StatementGraph.h"
+#include "support/ast/LValue.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SetVector.h"
 #include <map>
@@ -32,14 +33,6 @@ enum class Role {
   Halt, ///< May end the execution: abort(), or an assumption.
   Check ///< May report an error.
 };
-
-/// Where an lvalue lies: in a variable, or in the target of a pointer. Both are
-/// null for literals and temporaries.
-struct Root {
-  const clang::DeclRefExpr *Name = nullptr;
-  const clang::Expr *Pointer = nullptr;
-};
-Root rootOf(const clang::Expr *LValue);
 
 /// Returns the operands that \p E may evaluate, in Clang's order. For a
 /// short-circuit operator the first one decides about the others. \p E must be
@@ -116,9 +109,10 @@ private:
   void scanAssembly(const clang::GCCAsmStmt &Asm);
   Role classifyGuard(const clang::FunctionDecl &Definition);
 
-  /// References and casts whose parent does not let an address escape.
+  /// Callees and casts whose parent does not let an address escape.
   llvm::DenseSet<const clang::Expr *> Harmless;
-  llvm::DenseSet<const clang::VarDecl *> AddressTaken;
+  llvm::SetVector<const clang::VarDecl *> AddressTaken;
+  AddressCollector Addresses{AddressTaken, Exposure::References};
   llvm::SetVector<const clang::FunctionDecl *> TakenFunctions;
   /// The function types whose pointers are cast, and the types whose pointers
   /// lie in a union or in memory whose address is cast.

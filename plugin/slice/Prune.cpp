@@ -4,6 +4,7 @@
 #include "source/Ranges.h"
 #include "support/Children.h"
 #include "support/Visitor.h"
+#include "support/ast/Attributes.h"
 #include "llvm/ADT/SetVector.h"
 
 using namespace clang;
@@ -33,8 +34,8 @@ public:
     if (const TokenIndex At = Tokens.indexOf(V->getLocation());
         V->getIdentifier() && At < Tokens.size())
       Ignored.set(At);
-    if (const auto *Cleanup = V->getAttr<CleanupAttr>())
-      use(*Cleanup->getFunctionDecl());
+    if (const FunctionDecl *Cleanup = cleanupOf(*V))
+      use(*Cleanup);
     return true;
   }
   bool VisitStmt(Stmt *S) override {

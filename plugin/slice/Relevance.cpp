@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "analysis/effects/PointsTo.h"
 #include "support/Children.h"
+#include "support/ast/LValue.h"
 #include "llvm/Support/Regex.h"
 #include <optional>
 
@@ -129,9 +130,9 @@ RuleBuilder::Facts RuleBuilder::targetsOf(const Expr *Pointer, Fact IfUnknown) {
 }
 
 RuleBuilder::Facts RuleBuilder::objectsOf(const Expr *LValue, Fact IfUnknown) {
-  const Root At = rootOf(LValue);
-  return At.Name ? Facts{contentOf(namedVariable(At.Name))}
-                 : targetsOf(At.Pointer, IfUnknown);
+  const LValueRoot At = rootOf(LValue);
+  const VarDecl *V = namedVariable(At.Object);
+  return V ? Facts{contentOf(V)} : targetsOf(At.Pointer, IfUnknown);
 }
 
 void RuleBuilder::addRead(Fact Kept, const Facts &Objects) {
@@ -280,10 +281,9 @@ void RuleBuilder::addExpr(const Expr *E, Fact Needed, Fact Reached) {
   }
 
   if (const Expr *Target = targetOf(E)) {
-    const DeclRefExpr *Name = rootOf(Target).Name;
+    const VarDecl *V = variableOf(Target);
     Needed = addOperation(E, Needed, Reached);
-    addWrite(Needed, objectsOf(Target, AnyMemory),
-             Name && namedVariable(Name)->hasLocalStorage());
+    addWrite(Needed, objectsOf(Target, AnyMemory), V && V->hasLocalStorage());
     if (!B || B->isCompoundAssignmentOp())
       addRead(Needed, objectsOf(Target, AllMemory));
   } else if (isa<VAArgExpr, AtomicExpr>(E)) {

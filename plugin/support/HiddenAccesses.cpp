@@ -5,6 +5,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
+#include "support/ast/LValue.h"
 
 using namespace clang;
 
@@ -17,13 +18,8 @@ bool isAlreadyVisible(const Expr *Pointer) {
     return Call->getDirectCallee() &&
            compat::startsWith(Call->getDirectCallee()->getName(),
                               AccessWrapperPrefix);
-  const auto *Address = dyn_cast<UnaryOperator>(Pointer);
-  if (!Address || Address->getOpcode() != UO_AddrOf)
-    return false;
-  const Expr *Place = Address->getSubExpr()->IgnoreParens();
-  for (const MemberExpr *M; (M = dyn_cast<MemberExpr>(Place)) && !M->isArrow();)
-    Place = M->getBase()->IgnoreParens();
-  return isa<DeclRefExpr>(Place);
+  const Expr *Object = addressedBy(*Pointer);
+  return Object && isa<DeclRefExpr>(stripMembers(Object));
 }
 
 struct AccessFinder : Visitor {

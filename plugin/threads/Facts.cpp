@@ -5,6 +5,8 @@
 #include "support/Children.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "threads/Plan.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/StmtOpenMP.h"
@@ -54,17 +56,10 @@ StringRef markOf(const Stmt *S) {
   return {};
 }
 
-/// Returns the array that decays to the pointer \p E, or null.
-static const Expr *arrayOf(const Expr *E) {
-  const auto *Cast = dyn_cast<ImplicitCastExpr>(E->IgnoreParens());
-  return Cast && Cast->getCastKind() == CK_ArrayToPointerDecay
-             ? Cast->getSubExpr()
-             : nullptr;
-}
-
 const Expr *pointeeOf(const Expr *E) {
   const auto *U = dyn_cast<UnaryOperator>(E->IgnoreParenCasts());
-  return U && U->getOpcode() == UO_AddrOf ? U->getSubExpr() : arrayOf(E);
+  return U && U->getOpcode() == UO_AddrOf ? U->getSubExpr()
+                                          : getDecayedArray(E);
 }
 
 const Expr *lengthOf(const VarDecl &V) {
@@ -74,21 +69,10 @@ const Expr *lengthOf(const VarDecl &V) {
              : nullptr;
 }
 
-const Expr *rootOf(const Expr *E) {
-  E = E->IgnoreParens();
-  if (const auto *M = dyn_cast<MemberExpr>(E))
-    return M->isArrow() ? nullptr : rootOf(M->getBase());
-  if (const auto *S = dyn_cast<ArraySubscriptExpr>(E))
-    return arrayOf(S->getBase()) ? rootOf(arrayOf(S->getBase())) : nullptr;
-  if (const auto *U = dyn_cast<UnaryOperator>(E))
-    return U->getOpcode() == UO_Deref ? nullptr : rootOf(U->getSubExpr());
-  return E;
-}
-
 const void *objectOf(const Expr *LValue) {
-  const Expr *Root = rootOf(LValue);
-  const VarDecl *V = Root ? namedVariable(Root) : nullptr;
-  return V ? static_cast<const void *>(V) : Root;
+  const auto [Root, Pointer] = rootOf(LValue);
+  const VarDecl *V = namedVariable(Root);
+  return V ? static_cast<const void *>(V) : Pointer ? nullptr : Root;
 }
 
 const FunctionDecl *functionIn(const Expr *E) {
@@ -204,8 +188,8 @@ private:
       return false;
     }
     if (const auto *E = dyn_cast<ArraySubscriptExpr>(S);
-        E && arrayOf(E->getBase()))
-      return walk(arrayOf(E->getBase())), walk(E->getIdx()), false;
+        E && getDecayedArray(E->getBase()))
+      return walk(getDecayedArray(E->getBase())), walk(E->getIdx()), false;
     if (const auto *E = dyn_cast<InitListExpr>(S); E && E->getSemanticForm())
       return walk(E->getSemanticForm()), false;
     if (const auto *E = dyn_cast<UnaryOperator>(S);
@@ -222,7 +206,7 @@ private:
       access(Cast->getSubExpr(), false);
     else if (U && U->getOpcode() == UO_AddrOf)
       take(U->getSubExpr());
-    else if (Cast && arrayOf(Cast))
+    else if (Cast && getDecayedArray(Cast))
       take(Cast->getSubExpr());
     else if (isa<AtomicExpr>(S))
       F.Accesses.push_back({nullptr, Top, true, InAction});
@@ -293,7 +277,7 @@ private:
 
   void name(const DeclRefExpr &Name) {
     const auto *G = dyn_cast<FunctionDecl>(Name.getDecl());
-    if (!G && Name.getDecl()->getMostRecentDecl()->hasAttr<AliasAttr>())
+    if (!G && isAlias(*Name.getDecl()))
       refuse(P.Unit, Name.getLocation(), "variable aliases are not supported");
     else if (G && isPrimitive(*G) && !InAction)
       refuse(P.Unit, Name.getLocation(),

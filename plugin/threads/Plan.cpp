@@ -7,6 +7,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/LValue.h"
 #include "llvm/ADT/StringSwitch.h"
 
 using namespace clang;
@@ -188,10 +189,10 @@ void Plan::findConcurrentCode() {
 }
 
 bool Plan::isShared(const Expr *LValue) const {
-  const Expr *Root = rootOf(LValue);
-  const VarDecl *V = Root ? namedVariable(Root) : nullptr;
+  const auto [Root, Pointer] = rootOf(LValue);
+  const VarDecl *V = namedVariable(Root);
   if (!V)
-    return !Root || (isa<CompoundLiteralExpr>(Root) && escapes(Root));
+    return Pointer || (isa<CompoundLiteralExpr>(Root) && escapes(Root));
   if (V->getType().isConstant(Unit.Context))
     return false;
   return escapes(V) || (V->hasGlobalStorage() && !V->getTLSKind() &&
@@ -199,8 +200,8 @@ bool Plan::isShared(const Expr *LValue) const {
 }
 
 bool Plan::mayConflict(const Expr *LValue) const {
-  const Expr *Root = rootOf(LValue);
-  const VarDecl *V = Root ? namedVariable(Root) : nullptr;
+  const auto [Root, Pointer] = rootOf(LValue);
+  const VarDecl *V = namedVariable(Root);
   // What the instrumentation does with pointers depends on the profile.
   const bool IsProtected = Racy && V && !escapes(V) &&
                            !holdsPointer(V->getType(), Unit.Context) &&

@@ -58,10 +58,6 @@ llvm::StringRef markOf(const clang::Stmt *S);
 /// Returns the length of \p V if it is a variable-length array, or null.
 const clang::Expr *lengthOf(const clang::VarDecl &V);
 
-/// Returns the variable or literal that the lvalue \p E is a part of, or null
-/// if it is accessed through a pointer.
-const clang::Expr *rootOf(const clang::Expr *E);
-
 /// Returns a bound on the iterations of `do ... while (0)` or of a loop such
 /// as `for (i = 0; i < 4; i++)` in \p F; Plan::Many for other loops.
 unsigned iterationBoundOf(const clang::Stmt &Loop,

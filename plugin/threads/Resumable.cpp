@@ -6,6 +6,7 @@
 #include "support/Children.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
+#include "support/ast/LValue.h"
 #include "threads/Frame.h"
 
 using namespace clang;
@@ -127,9 +128,9 @@ private:
     const auto *Cast = dyn_cast<ImplicitCastExpr>(S);
     if (!Cast || Cast->getCastKind() != CK_LValueToRValue)
       return nullptr;
-    const Expr *Root = rootOf(Cast->getSubExpr());
-    const VarDecl *V = Root ? namedVariable(Root) : nullptr;
-    return !Root || (V && (!V->hasLocalStorage() || isOnHeap(V))) ||
+    const auto [Root, Pointer] = rootOf(Cast->getSubExpr());
+    const VarDecl *V = namedVariable(Root);
+    return Pointer || (V && (!V->hasLocalStorage() || isOnHeap(V))) ||
                    isOnHeap(Root) ||
                    Cast->getSubExpr()->getType().isVolatileQualified()
                ? Cast->getSubExpr()

@@ -2,6 +2,7 @@
 
 #include "analysis/effects/CallGraph.h"
 #include "support/Library.h"
+#include "support/ast/Attributes.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/CharInfo.h"
 #include "llvm/ADT/SCCIterator.h"
@@ -30,14 +31,6 @@ template <> struct llvm::GraphTraits<const transver::SCCNode *> {
 };
 
 namespace transver {
-
-/// Returns the attribute of type T on any declaration of F, or null.
-template <typename T> static const T *findAttribute(const FunctionDecl &F) {
-  for (const FunctionDecl *D : F.redecls())
-    if (const auto *A = D->getAttr<T>())
-      return A;
-  return nullptr;
-}
 
 /// Returns the name of F in the object file.
 static StringRef symbolOf(const FunctionDecl &F) {

@@ -1,12 +1,13 @@
 //===- DefUse.cpp - The reads and writes of each CFA edge -----------------===//
 
 #include "analysis/effects/DefUse.h"
-#include "product/Access.h"
 #include "support/Children.h"
 #include "support/Fits.h"
 #include "support/Parents.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/ParentMap.h"
 
@@ -47,8 +48,7 @@ bool isVariableLength(const VarDecl *V) {
 /// True if V is treated as anonymous memory rather than tracked as a variable,
 /// because code inserted at a loop head could not copy it by name.
 bool isMemory(const VarDecl *V) {
-  return isVariableLength(V) || V->isStaticLocal() || V->hasAttr<AliasAttr>() ||
-         V->hasAttr<WeakRefAttr>();
+  return isVariableLength(V) || V->isStaticLocal() || isAlias(*V);
 }
 
 /// Returns the last expression of a statement expression, or null if it has no
@@ -481,7 +481,7 @@ private:
       return;
     }
     case Operation::Kind::Declare: {
-      Result.Edges.back().HasCleanup = Op.Var->hasAttr<CleanupAttr>();
+      Result.Edges.back().HasCleanup = cleanupOf(*Op.Var) != nullptr;
       if (!Op.Var->hasLocalStorage())
         return;
       keep(Op.Var->getInit());
@@ -632,22 +632,8 @@ const VarDecl *baseVariable(const Expr *LValue) {
       const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
       return V && !isMemory(V) ? V : nullptr;
     }
-    if (const auto *Member = dyn_cast<MemberExpr>(LValue)) {
-      if (Member->isArrow())
-        return nullptr;
-      LValue = Member->getBase();
-      continue;
-    }
-    if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(LValue)) {
-      if (Subscript->getBase()->getType()->isVectorType()) {
-        LValue = Subscript->getBase();
-        continue;
-      }
-      const auto *Decay =
-          dyn_cast<CastExpr>(stripWrappers(Subscript->getBase()));
-      if (!Decay || Decay->getCastKind() != CK_ArrayToPointerDecay)
-        return nullptr;
-      LValue = Decay->getSubExpr();
+    if (const Expr *Whole = selectionOf(LValue).Whole) {
+      LValue = Whole;
       continue;
     }
     if (const auto *Cast = dyn_cast<CastExpr>(LValue);

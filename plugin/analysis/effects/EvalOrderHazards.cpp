@@ -4,9 +4,10 @@
 #include "Compat.h"
 #include "analysis/effects/CallGraph.h"
 #include "cfa/EvaluationOrder.h"
-#include "product/Access.h"
 #include "support/Library.h"
 #include "support/Visitor.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "llvm/ADT/DenseMap.h"
 #include <deque>
 
@@ -157,7 +158,7 @@ private:
       Current->Objects |= Pointers->places(LValue);
     else if (!V)
       Current->ByPointer = true;
-    else if (V->hasAttr<AliasAttr>())
+    else if (isAlias(*V))
       Current->AnyGlobal = Current->ByPointer = true;
     else if (!V->hasLocalStorage() &&
              (!V->getIdentifier() ||
@@ -260,7 +261,7 @@ private:
   bool writesTo(const WriteSet &By, const VarDecl *V) const {
     V = V->getCanonicalDecl();
     return By.Named.count(V) || (By.AnyGlobal && V->hasGlobalStorage()) ||
-           (V->hasAttr<AliasAttr>() && By.any()) ||
+           (isAlias(*V) && By.any()) ||
            (By.ByPointer && Unit.isAddressTaken(V)) ||
            (Pointers && !By.Objects.empty() &&
             By.Objects.test(Pointers->objectOf(V)));

@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "product/TypePunning.h"
 #include "support/Children.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/ExprCXX.h"
 #include "llvm/ADT/SmallPtrSet.h"
 
@@ -51,50 +52,15 @@ bool Region::sees(const VarDecl *V) const {
   return Here && Here->getCanonicalDecl() == V->getCanonicalDecl();
 }
 
-const VarDecl *LoopModSet::named(const Expr *E) {
-  for (;;) {
-    E = E->IgnoreParens();
-    if (const auto *Ref = dyn_cast<DeclRefExpr>(E))
-      return dyn_cast<VarDecl>(Ref->getDecl());
-    if (const auto *M = dyn_cast<MemberExpr>(E); M && !M->isArrow()) {
-      E = M->getBase();
-    } else if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
-      const auto *Decay = dyn_cast<CastExpr>(S->getBase()->IgnoreParens());
-      if (!Decay || Decay->getCastKind() != CK_ArrayToPointerDecay)
-        return nullptr;
-      E = Decay->getSubExpr();
-    } else if (const auto *U = dyn_cast<UnaryOperator>(E);
-               U && (U->getOpcode() == UO_Extension ||
-                     U->getOpcode() == UO_Real || U->getOpcode() == UO_Imag)) {
-      E = U->getSubExpr();
-    } else {
-      return nullptr;
-    }
-  }
-}
-
 const VarDecl *LoopModSet::pointerOfCell(const Expr *E) {
-  for (;;) {
-    E = E->IgnoreParens();
-    const Expr *Pointer = nullptr;
-    if (const auto *M = dyn_cast<MemberExpr>(E)) {
-      if (!M->isArrow()) {
-        E = M->getBase();
-        continue;
-      }
-      Pointer = M->getBase();
-    } else if (const auto *U = dyn_cast<UnaryOperator>(E);
-               U && U->getOpcode() == UO_Deref) {
-      Pointer = U->getSubExpr();
-    }
-    if (!Pointer)
-      return nullptr;
-    const auto *Load = dyn_cast<ImplicitCastExpr>(Pointer->IgnoreParens());
-    if (!Load || Load->getCastKind() != CK_LValueToRValue)
-      return nullptr;
-    const auto *Ref = dyn_cast<DeclRefExpr>(Load->getSubExpr()->IgnoreParens());
-    return Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
-  }
+  const Selection Part = selectionOf(stripMembers(E));
+  if (!Part.Pointer || Part.Index)
+    return nullptr;
+  const auto *Load = dyn_cast<ImplicitCastExpr>(Part.Pointer->IgnoreParens());
+  if (!Load || Load->getCastKind() != CK_LValueToRValue)
+    return nullptr;
+  const auto *Ref = dyn_cast<DeclRefExpr>(Load->getSubExpr()->IgnoreParens());
+  return Ref ? dyn_cast<VarDecl>(Ref->getDecl()) : nullptr;
 }
 
 ProgramWrites::ProgramWrites(UnitCFAs &Unit)
@@ -204,7 +170,7 @@ bool LoopModSet::preservesMemory() {
       const FunctionDecl *F = W.Call->getDirectCallee();
       return F && F->getIdentifier() && F->getName() == AnyMemory;
     }
-    const VarDecl *V = named(W.LValue);
+    const VarDecl *V = variableOf(W.LValue);
     return !V || isUntracked(V);
   };
   for (const Region &R : Regions) {
@@ -278,7 +244,7 @@ static const VarDecl *pointerOfElement(const Expr *E) {
   while (const auto *S = dyn_cast<ArraySubscriptExpr>(E->IgnoreParens())) {
     E = S->getBase()->IgnoreParenImpCasts();
     if (E->getType()->isPointerType())
-      return isa<DeclRefExpr>(E) ? LoopModSet::named(E) : nullptr;
+      return isa<DeclRefExpr>(E) ? variableOf(E) : nullptr;
   }
   return nullptr;
 }
@@ -414,7 +380,7 @@ void LoopModSet::plan(Region &R) {
           change(R, O, IsOwn, W, false);
       return;
     }
-    const VarDecl *V = named(W.LValue);
+    const VarDecl *V = variableOf(W.LValue);
     if (V) {
       if (!Cells)
         change(R, Pointers.objectOf(V), IsOwn, W, true);
@@ -477,7 +443,7 @@ bool LoopModSet::keepsCall(const FunctionDecl &F) {
 bool LoopModSet::isUntracked(const Expr *E) {
   if (E->getType().isVolatileQualified())
     return true;
-  if (const VarDecl *V = named(E))
+  if (const VarDecl *V = variableOf(E))
     return isUntracked(V);
   const PointsTo::Objects &Where = Pointers.places(E);
   return Where.empty() || Where.intersects(Untracked);
@@ -505,7 +471,7 @@ LoopModSet::LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays,
         E && E->isLValue() &&
         (isa<UnaryOperator>(E) || isa<MemberExpr>(E) ||
          isa<ArraySubscriptExpr>(E)) &&
-        !named(E))
+        !variableOf(E))
       Accesses.push_back(E);
     // A volatile read yields an arbitrary pointer.
     if (const auto *Load = dyn_cast<ImplicitCastExpr>(S);
@@ -539,8 +505,9 @@ LoopModSet::LoopModSet(UnitCFAs &Unit, PointsTo &Pointers, bool TracksArrays,
           // The target of a volatile write becomes untracked, even if it is
           // read through a non-volatile lvalue elsewhere. So does a pointer
           // whose bytes are written, which a verifier represents differently.
-          named(W.LValue) ? untrack(Pointers.objectOf(named(W.LValue)))
-                          : untrackAll(Pointers.places(W.LValue));
+          variableOf(W.LValue)
+              ? untrack(Pointers.objectOf(variableOf(W.LValue)))
+              : untrackAll(Pointers.places(W.LValue));
       }
   do {
     Settled = true;

@@ -138,9 +138,6 @@ public:
     return Untracked.test(Pointers.objectOf(V));
   }
 
-  /// Returns the variable that the lvalue E is a part of, or null if it is
-  /// accessed through a pointer.
-  static const clang::VarDecl *named(const clang::Expr *E);
   /// Returns `v` if Argument is `&v`, or null. A variable passed in this way to
   /// an external function is havocked at the call.
   static const clang::Expr *

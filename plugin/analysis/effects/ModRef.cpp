@@ -2,11 +2,12 @@
 
 #include "analysis/effects/ModRef.h"
 #include "Compat.h"
-#include "product/Access.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/Visitor.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
 #include "llvm/ADT/STLExtras.h"
@@ -358,8 +359,7 @@ UnitEffects::UnitEffects(UnitCFAs &Unit, const EffectOptions &Opts)
     const auto *V = dyn_cast<VarDecl>(D);
     if (!V)
       continue;
-    Aliases |= V->hasAttr<AliasAttr>() || V->hasAttr<WeakRefAttr>() ||
-               V->hasAttr<AsmLabelAttr>();
+    Aliases |= isAlias(*V) || V->hasAttr<AsmLabelAttr>();
     // Another unit may pass in its address.
     if (!Targets.hasMain() && V->isExternallyVisible() && V->isReferenced() &&
         !containsVolatile(V->getType(), Unit.Context) &&

@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/ExprCXX.h"
 
 using namespace clang;
@@ -318,23 +319,20 @@ PointsTo::Node PointsTo::computePlace(const Expr *E) {
     const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
     return V ? Sets.AddressOf[objectOf(V)] : NoObjects;
   }
-  if (const auto *U = dyn_cast<UnaryOperator>(E)) {
-    if (U->getOpcode() == UO_Deref)
-      return value(U->getSubExpr());
-    if (U->getOpcode() == UO_Extension || U->getOpcode() == UO_Real ||
-        U->getOpcode() == UO_Imag)
-      return place(U->getSubExpr());
-  }
-  if (const auto *S = dyn_cast<ArraySubscriptExpr>(E))
+  // The index may hold the address, as in `((char *)0)[(uintptr_t)p]`.
+  if (const auto *S = dyn_cast<ArraySubscriptExpr>(E);
+      S && S->getBase()->getType()->isPointerType())
     return Sets.join(value(S->getLHS()), value(S->getRHS()));
-  if (const auto *M = dyn_cast<MemberExpr>(E)) {
-    if (M->isArrow())
-      return value(M->getBase());
-    if (M->getBase()->isLValue())
-      return place(M->getBase());
+  if (const Selection Part = selectionOf(E)) {
+    if (Part.Index)
+      value(Part.Index);
+    if (Part.Pointer)
+      return value(Part.Pointer);
+    if (Part.Whole->isLValue())
+      return place(Part.Whole);
     // An array member of an rvalue has a temporary address.
-    Object O = Sets.objectOf(M);
-    Sets.include(value(M->getBase()), Sets.ContentOf[O]);
+    Object O = Sets.objectOf(E);
+    Sets.include(value(Part.Whole), Sets.ContentOf[O]);
     return Sets.AddressOf[O];
   }
   if (isa<StringLiteral>(E) || isa<PredefinedExpr>(E))

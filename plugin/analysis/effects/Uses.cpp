@@ -3,6 +3,7 @@
 #include "analysis/effects/Uses.h"
 #include "support/Children.h"
 #include "support/Library.h"
+#include "support/ast/Attributes.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/ExprCXX.h"
 #include "clang/AST/StmtCXX.h"
@@ -45,7 +46,7 @@ private:
   bool isPlain(const VarDecl &V) const {
     const QualType T = V.getType().getCanonicalType();
     return !Irregular.count(V.getCanonicalDecl()) && !MayReturnTwice &&
-           !V.hasAttr<CleanupAttr>() &&
+           !cleanupOf(V) &&
            (T->isIntegralOrEnumerationType() || T->isRealFloatingType() ||
             T->isPointerType());
   }

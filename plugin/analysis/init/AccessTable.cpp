@@ -8,6 +8,8 @@
 #include "support/Inputs.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
 
@@ -81,6 +83,7 @@ static const CallExpr *allocationOf(const VarDecl &V, const VariableUses &Uses,
 AccessTable::AccessTable(const FunctionDecl &F, InitSummaries &All,
                          InitSummary &Result)
     : Uses(usesIn(F)), F(F), All(All), Context(All.Context), Result(Result) {
+  addressesTakenIn(F.getBody(), AddressTaken, Exposure::References);
   for (const VarDecl *V : Uses.Others)
     Parts.add(*V, /*IsPointee=*/false);
   // Also track the variables whose declaration a switch bypasses. ScalarInit
@@ -152,9 +155,6 @@ void AccessTable::visitPath(const Expr *E, const void *Node) {
       E = M->getBase();
     } else if (const auto *U = dyn_cast<UnaryOperator>(E)) {
       E = U->getSubExpr();
-      if (const std::optional<FlowPlace> Target =
-              U->getOpcode() == UO_AddrOf ? Parts.placeOf(E) : std::nullopt)
-        AddressTaken.insert(Target->V);
     } else if (const auto *Cast = dyn_cast<CastExpr>(E)) {
       E = Cast->getSubExpr();
     } else {
@@ -270,7 +270,6 @@ void AccessTable::visit(const Stmt *S, const void *Node) {
       Target = Parts.placeOf(E);
     if (Target) {
       addEscape(*Target, Node);
-      AddressTaken.insert(Target->V);
       return visitPath(E, Node);
     }
   }
@@ -467,7 +466,7 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
   visit(Call->getCallee(), Node);
   const bool IsLibrary = Callee &&
                          (!Callee->hasBody(Body) || isModelCode(*Body)) &&
-                         !Callee->getMostRecentDecl()->hasAttr<AliasAttr>();
+                         !isAlias(*Callee);
   const bool IsKnown = Node == Call && Call->getNumArgs();
   std::vector<std::optional<FlowPlace>> Passed;
   std::vector<bool> AreStrings;
@@ -558,8 +557,7 @@ void AccessTable::visitCall(const CallExpr *Call, const void *Node) {
       if (Target)
         addEscape(*Target, Node);
   if (IsKnown && Body && !isGeneratedStub(*Body) && !isOpaque(*Body) &&
-      !Body->hasAttr<WeakAttr>() &&
-      !Callee->getMostRecentDecl()->hasAttr<AliasAttr>())
+      !Body->hasAttr<WeakAttr>() && !isAlias(*Callee))
     return applySummary(Call, *Body, Passed);
   for (std::optional<FlowPlace> &Target : Passed)
     if (Target)

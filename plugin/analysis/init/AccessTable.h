@@ -88,7 +88,7 @@ public:
   llvm::DenseMap<const void *, std::vector<RequiredPlace>> Reads;
   llvm::DenseMap<const clang::Stmt *, std::vector<Place>> Writes;
   llvm::DenseMap<const clang::CallExpr *, Outcomes> Results;
-  llvm::DenseSet<const clang::VarDecl *> AddressTaken;
+  llvm::SetVector<const clang::VarDecl *> AddressTaken;
   /// Blocks maps each pointer variable that is assigned only the result of one
   /// malloc-like call to that call. Unproved is the set of those pointers whose
   /// allocation may be read uninitialized.

@@ -8,6 +8,7 @@
 #include "support/Children.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/ast/Attributes.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -377,7 +378,7 @@ void AggregateInitAnalysis::run() {
   for (const VarDecl *V : Uses.JumpedInto)
     Accesses.report(*V);
   for (const VarDecl *V : Uses.Others)
-    if (V->hasAttr<CleanupAttr>() && !V->getInit())
+    if (cleanupOf(*V) && !V->getInit())
       Accesses.report(*V);
 
   Accesses.collect(*C);

@@ -5,6 +5,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;
@@ -133,8 +134,7 @@ public:
     const auto *Member = dyn_cast<MemberExpr>(E->getSubExpr()->IgnoreParens());
     if (E->getOpcode() == UO_AddrOf && Member &&
         Member->getType()->isCharType() && !Passed.count(E))
-      expose(Member->isArrow() ? pointee(*Member->getBase())
-                               : Member->getBase()->getType());
+      expose(selectionOf(Member).wholeType());
     return true;
   }
   bool VisitMemberExpr(MemberExpr *E) override {
@@ -242,13 +242,7 @@ private:
   std::string Block;
   bool Reads = false;
   void addRead(const Expr *LValue) {
-    LValue = LValue->IgnoreParens();
-    while (const auto *M = dyn_cast<MemberExpr>(LValue)) {
-      if (M->isArrow())
-        break;
-      LValue = M->getBase()->IgnoreParens();
-    }
-    Reads |= !isa<DeclRefExpr>(LValue);
+    Reads |= !isa<DeclRefExpr>(stripMembers(LValue));
   }
 };
 

@@ -1,6 +1,7 @@
 //===- Leaves.cpp - Numbering of the parts of variables -------------------===//
 
 #include "analysis/init/Leaves.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/ASTContext.h"
 
 using namespace clang;
@@ -108,18 +109,15 @@ std::optional<Leaves::Place> Leaves::placeOf(const Expr *E) const {
     }
     return Target;
   }
-  const auto *Member = dyn_cast<MemberExpr>(E);
-  const auto *Field =
-      Member ? dyn_cast<FieldDecl>(Member->getMemberDecl()) : nullptr;
+  const Selection Part = selectionOf(E);
+  const FieldDecl *Field = Part.Field;
   if (!Field)
     return std::nullopt;
-  std::optional<Place> Target = Member->isArrow() ? pointeeOf(Member->getBase())
-                                                  : placeOf(Member->getBase());
+  std::optional<Place> Target =
+      Part.Whole ? placeOf(Part.Whole) : pointeeOf(Part.Pointer);
   if (!Target)
     return std::nullopt;
-  const QualType Whole = Member->isArrow()
-                             ? Member->getBase()->getType()->getPointeeType()
-                             : Member->getBase()->getType();
+  const QualType Whole = Part.wholeType();
   Target = viewAs(Whole, *Target, *this);
   // A struct inside a union has no leaves of its own.
   if (Target->IsWhole && membersOf(Whole) == Target->End - Target->Begin) {

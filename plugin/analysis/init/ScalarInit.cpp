@@ -3,6 +3,7 @@
 #include "analysis/init/ScalarInit.h"
 #include "support/Children.h"
 #include "support/Library.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/AST/ExprCXX.h"
 
@@ -19,12 +20,9 @@ constexpr unsigned MaxCells = 32;
 const VarDecl *pathOf(const Expr *LValue,
                       llvm::SmallVectorImpl<const FieldDecl *> &Path) {
   LValue = LValue->IgnoreParens();
-  if (const auto *Member = dyn_cast<MemberExpr>(LValue)) {
-    const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl());
-    if (Member->isArrow() || !Field)
-      return nullptr;
-    const VarDecl *V = pathOf(Member->getBase(), Path);
-    Path.push_back(Field);
+  if (const Selection Part = selectionOf(LValue); Part.Whole && Part.Field) {
+    const VarDecl *V = pathOf(Part.Whole, Path);
+    Path.push_back(Part.Field);
     return V;
   }
   const auto *Ref = dyn_cast<DeclRefExpr>(LValue);
@@ -38,8 +36,7 @@ class ScalarUses {
 public:
   llvm::DenseSet<const VarDecl *> Untrackable;
   bool MayReturnTwice = false; ///< A call may return twice, like setjmp().
-  llvm::DenseSet<const VarDecl *> AddressTaken;
-  bool Jumps = false; ///< The function contains a goto.
+  bool Jumps = false;          ///< The function contains a goto.
 
   void visit(const Stmt *S) {
     if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
@@ -71,12 +68,8 @@ public:
         Place = U->getSubExpr();
     }
     llvm::SmallVector<const FieldDecl *, 2> Path;
-    if (const VarDecl *V = Place ? pathOf(Place, Path) : nullptr) {
-      const auto *U = dyn_cast<UnaryOperator>(S);
-      if (U && U->getOpcode() == UO_AddrOf)
-        AddressTaken.insert(V->getCanonicalDecl());
+    if (Place && pathOf(Place, Path))
       return visit(Other);
-    }
     forEachChild(S, [this](const Stmt *Child) {
       visit(Child);
       return true;
@@ -139,7 +132,7 @@ ScalarInit::ScalarInit(const CFA &C, ASTContext &) {
   // A backward jump within a block executes a declaration again, but existing
   // pointers to the variable stay valid.
   if (Used.Jumps)
-    KeepsValue = std::move(Used.AddressTaken);
+    addressesTakenIn(C.Function->getBody(), KeepsValue);
   if (!Cells.empty())
     propagate(C);
 }

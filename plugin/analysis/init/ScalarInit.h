@@ -20,6 +20,7 @@
 #include "cfa/CFA.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/SmallVector.h"
 
 namespace transver {
@@ -62,7 +63,7 @@ private:
   llvm::DenseMap<const clang::VarDecl *, std::pair<unsigned, unsigned>> CellsOf;
   /// The variables that keep their value when their declaration is executed
   /// again: the address-taken variables of a function that contains a goto.
-  llvm::DenseSet<const clang::VarDecl *> KeepsValue;
+  llvm::SetVector<const clang::VarDecl *> KeepsValue;
   /// Two bit sets per location: the cells that may be uninitialized, then those
   /// that may be initialized. They share one array because they are many and
   /// small.

@@ -9,6 +9,7 @@
 #include "cfa/CFA.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
+#include "support/ast/Attributes.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/STLExtras.h"
 #include <optional>
@@ -28,7 +29,7 @@ void Program::add(const FunctionDecl &F) {
 
 bool Program::collect(ASTContext &Context) {
   for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
-    if (D->hasAttr<AliasAttr>() || D->hasAttr<IFuncAttr>())
+    if (isAlias(*D))
       return false;
     const auto *F = dyn_cast<FunctionDecl>(D);
     const FunctionDecl *Body = nullptr;

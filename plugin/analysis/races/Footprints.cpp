@@ -2,9 +2,9 @@
 
 #include "analysis/races/Footprints.h"
 #include "Compat.h"
-#include "product/Access.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
+#include "support/ast/LValue.h"
 
 using namespace clang;
 
@@ -76,24 +76,15 @@ Footprint Footprints::of(const VarDecl &V) {
   return F;
 }
 
-static const Expr *decayedFrom(const Expr *Pointer) {
-  const auto *Cast = dyn_cast<CastExpr>(Pointer->IgnoreParens());
-  return Cast && Cast->getCastKind() == CK_ArrayToPointerDecay
-             ? Cast->getSubExpr()
-             : nullptr;
-}
-
 Footprint Footprints::of(const Expr *LValue, const KnownPointers &Known) {
   LValue = LValue->IgnoreParens();
   if (const VarDecl *V = namedVariable(LValue))
     return of(*V);
-  if (const auto *U = dyn_cast<UnaryOperator>(LValue))
-    return U->getOpcode() == UO_Deref ? at(U->getSubExpr(), Known)
-                                      : of(U->getSubExpr(), Known);
-  if (const auto *M = dyn_cast<MemberExpr>(LValue)) {
-    Footprint F =
-        M->isArrow() ? at(M->getBase(), Known) : of(M->getBase(), Known);
-    const auto *Field = cast<FieldDecl>(M->getMemberDecl());
+  if (const Selection Part = selectionOf(LValue); Part && !Part.Index) {
+    Footprint F = Part.Whole ? of(Part.Whole, Known) : at(Part.Pointer, Known);
+    const FieldDecl *Field = Part.Field;
+    if (!Field)
+      return F;
     // Adjacent bit-fields are one memory location.
     if (Field->isBitField()) {
       F.IsExact = false;
@@ -104,7 +95,7 @@ Footprint Footprints::of(const Expr *LValue, const KnownPointers &Known) {
     return F;
   }
   if (const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue)) {
-    const Expr *Base = Element->getBase(), *Array = decayedFrom(Base);
+    const Expr *Base = Element->getBase(), *Array = getDecayedArray(Base);
     if (!Array)
       return Base->getType()->isPointerType() ? around(Base, Known)
                                               : of(Base, Known);
@@ -123,9 +114,6 @@ Footprint Footprints::of(const Expr *LValue, const KnownPointers &Known) {
     }
     return F;
   }
-  if (const auto *Part = dyn_cast<ExtVectorElementExpr>(LValue))
-    return Part->isArrow() ? at(Part->getBase(), Known)
-                           : of(Part->getBase(), Known);
   Footprint F;
   if (const VarDecl *V = variableOf(LValue))
     F = of(*V);
@@ -144,8 +132,9 @@ Footprint Footprints::at(const Expr *Pointer, const KnownPointers &Known) {
     E = Cast->getSubExpr()->IgnoreParens();
   const auto *U = dyn_cast<UnaryOperator>(E);
   Footprint F;
-  if (const Expr *Object =
-          U && U->getOpcode() == UO_AddrOf ? U->getSubExpr() : decayedFrom(E)) {
+  if (const Expr *Object = U && U->getOpcode() == UO_AddrOf
+                               ? U->getSubExpr()
+                               : getDecayedArray(E)) {
     F = of(Object, Known);
     if (sizeOf(T) > sizeOf(Object->getType())) {
       F.IsExact = false;

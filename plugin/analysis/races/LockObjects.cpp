@@ -1,6 +1,7 @@
 //===- LockObjects.cpp - Locks that are accessed as data ------------------===//
 
 #include "analysis/races/LockObjects.h"
+#include "support/ast/LValue.h"
 
 using namespace clang;
 
@@ -12,9 +13,7 @@ static const Type *elementTypeOf(QualType T) {
 
 void LockObjects::scan(const Stmt &S) {
   if (const auto *Member = dyn_cast<MemberExpr>(&S)) {
-    const QualType Base = Member->getBase()->getType();
-    Opened.insert(
-        elementTypeOf(Member->isArrow() ? Base->getPointeeType() : Base));
+    Opened.insert(elementTypeOf(selectionOf(Member).wholeType()));
     // A union converts without a cast.
     if (const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl());
         Field && Field->getParent()->isUnion())

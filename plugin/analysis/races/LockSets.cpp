@@ -5,9 +5,10 @@
 #include "analysis/dataflow/Dataflow.h"
 #include "analysis/races/LockObjects.h"
 #include "analysis/races/Unpublished.h"
-#include "product/Access.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;
@@ -271,9 +272,8 @@ private:
     } else if (const auto *Name = dyn_cast<DeclRefExpr>(&S)) {
       const Decl *D = Name->getDecl()->getMostRecentDecl();
       const auto *F = dyn_cast<FunctionDecl>(D);
-      if (D->hasAttr<AliasAttr>() || D->hasAttr<IFuncAttr>() ||
-          (hasSignificantAsmLabel(*D) &&
-           !(F && F->hasBody() && !hasOwnBody(*F))))
+      if (isAlias(*D) || (hasSignificantAsmLabel(*D) &&
+                          !(F && F->hasBody() && !hasOwnBody(*F))))
         fail("an alias");
       if (const IdentifierInfo *Id = Name->getDecl()->getIdentifier();
           Id && Id->isStr("signgam"))
@@ -283,7 +283,7 @@ private:
       Detaches |= F && identifierOf(*F).contains("detach");
     } else if (const auto *Declaration = dyn_cast<DeclStmt>(&S)) {
       for (const Decl *D : Declaration->decls())
-        if (D->hasAttr<CleanupAttr>() || D->hasAttr<SectionAttr>())
+        if (cleanupOf(*D) || D->hasAttr<SectionAttr>())
           fail("a cleanup or section attribute");
     }
   }

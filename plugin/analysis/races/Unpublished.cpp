@@ -3,20 +3,16 @@
 #include "analysis/races/Unpublished.h"
 #include "support/Children.h"
 #include "support/ModelCode.h"
+#include "support/ast/LValue.h"
 
 using namespace clang;
 
 namespace transver::races {
 
 static const Expr *dereferencedIn(const Expr *LValue) {
-  LValue = LValue->IgnoreParens();
-  if (const auto *M = dyn_cast<MemberExpr>(LValue))
-    return M->isArrow() ? M->getBase()->IgnoreParenImpCasts()
-                        : dereferencedIn(M->getBase());
-  const auto *U = dyn_cast<UnaryOperator>(LValue);
-  return U && U->getOpcode() == UO_Deref
-             ? U->getSubExpr()->IgnoreParenImpCasts()
-             : nullptr;
+  const Selection Part = selectionOf(stripMembers(LValue));
+  return Part.Pointer && !Part.Index ? Part.Pointer->IgnoreParenImpCasts()
+                                     : nullptr;
 }
 
 const VarDecl *basePointerOf(const Expr *LValue) {

@@ -1,6 +1,7 @@
 //===- BufferBoundsRelations.cpp - Relations of indices to pointers -------===//
 
 #include "analysis/value/BufferBoundsState.h"
+#include "support/ast/LValue.h"
 
 using namespace clang;
 
@@ -357,11 +358,9 @@ bool Evaluator::isInBounds(const Expr *LValue) const {
   LValue = LValue->IgnoreParens();
   if (LValue->getType()->isRecordType() && Values.isClobbered(LValue))
     return false;
-  if (const auto *Member = dyn_cast<MemberExpr>(LValue))
-    return Member->isArrow() ? isElement(Member->getBase(), nullptr)
-                             : isInBounds(Member->getBase());
-  if (const auto *U = dyn_cast<UnaryOperator>(LValue))
-    return U->getOpcode() == UO_Deref && isElement(U->getSubExpr(), nullptr);
+  if (const Selection Part = selectionOf(LValue); Part && !Part.Index)
+    return Part.Whole ? isInBounds(Part.Whole)
+                      : isElement(Part.Pointer, nullptr);
   const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue);
   if (!Element) {
     const auto *Name = dyn_cast<DeclRefExpr>(LValue);

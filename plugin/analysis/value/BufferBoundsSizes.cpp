@@ -1,6 +1,8 @@
 //===- BufferBoundsSizes.cpp - Capacities and string lengths --------------===//
 
 #include "analysis/value/BufferBoundsState.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;
@@ -17,8 +19,7 @@ BaseObject TrackedVars::baseOf(const VarDecl &V) const {
   // A variable that is defined elsewhere, or has another symbol name, may alias
   // other globals.
   const bool IsOther = V.hasDefinition(Context) == VarDecl::DeclarationOnly ||
-                       V.hasAttr<AliasAttr>() || V.hasAttr<AsmLabelAttr>() ||
-                       V.isWeak();
+                       isAlias(V) || V.hasAttr<AsmLabelAttr>() || V.isWeak();
   return {IsOther ? BaseObject::Preexisting : BaseObject::Static,
           V.getCanonicalDecl()};
 }
@@ -26,14 +27,8 @@ BaseObject TrackedVars::baseOf(const VarDecl &V) const {
 /// Returns the object that contains \p LValue.
 BaseObject Evaluator::baseAt(const Expr *LValue) const {
   LValue = LValue->IgnoreParens();
-  if (const auto *Member = dyn_cast<MemberExpr>(LValue))
-    return Member->isArrow() ? pointerInfo(Member->getBase()).Base
-                             : baseAt(Member->getBase());
-  if (const auto *Element = dyn_cast<ArraySubscriptExpr>(LValue))
-    return pointerInfo(Element->getBase()).Base;
-  if (const auto *U = dyn_cast<UnaryOperator>(LValue))
-    return U->getOpcode() == UO_Deref ? pointerInfo(U->getSubExpr()).Base
-                                      : BaseObject();
+  if (const Selection Part = selectionOf(LValue))
+    return Part.Whole ? baseAt(Part.Whole) : pointerInfo(Part.Pointer).Base;
   if (isa<StringLiteral>(LValue))
     return {BaseObject::Static, LValue};
   const VarDecl *V = namedVariable(LValue);

@@ -2,7 +2,7 @@
 
 #include "Compat.h"
 #include "analysis/value/BufferBoundsState.h"
-#include "product/Access.h"
+#include "support/ast/LValue.h"
 
 using namespace clang;
 

@@ -7,10 +7,10 @@
 #include "analysis/value/RecordValues.h"
 #include "analysis/value/SimpleTermination.h"
 #include "analysis/value/UnitScan.h"
-#include "product/Access.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
+#include "support/ast/LValue.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
@@ -35,7 +35,7 @@ public:
     ReadsInput |= isCallOf(E, Trait::ConsumesInputUnlessEOF) ||
                   isCallOf(E, Trait::ConsumesInputIfPositive);
     IsUnsupported |= F && has(*F, Trait::ReturnsTwice);
-    IsUnsupported |= isBuiltinAddressOf(*E);
+    IsUnsupported |= addressedBy(*E) != nullptr;
     if (const VarDecl *V = endPointerVariable(*E))
       --Escapes[V];
     else if (onlyBorrows(*E))

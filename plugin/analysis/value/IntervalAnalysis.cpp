@@ -19,6 +19,7 @@
 #include "product/Product.h"
 #include "support/ModelCode.h"
 #include "support/Sources.h"
+#include "support/ast/Attributes.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -199,7 +200,7 @@ void UnitIntervals::classifyGlobals() {
                !Scan.Addressed.count(Canonical) &&
                (IsUserDefined(*V) ||
                 (isOptind(*V) && Globals.OnlyGetoptWritesOptind)) &&
-               !V->hasAttr<AliasAttr>() && !V->hasAttr<SectionAttr>()) {
+               !isAlias(*V) && !V->hasAttr<SectionAttr>()) {
       MutableGlobal &Global = Globals.Mutable[Canonical];
       // inferGlobalInvariants() refines this range later.
       Global.Invariant = Constants.rangeOf(T);

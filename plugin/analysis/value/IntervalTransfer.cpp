@@ -4,6 +4,8 @@
 #include "Compat.h"
 #include "analysis/value/Memory.h"
 #include "support/Library.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -88,7 +90,7 @@ void IntervalTransfer::track(AccessPath Path) {
 bool IntervalTransfer::mayChange(const CallExpr &Call, const VarDecl &V) const {
   const FunctionDecl *F = Call.getDirectCallee();
   return !F || Globals.Mutable.find(&V)->second.HasCallbackWriter ||
-         F->hasAttr<AliasAttr>() || F->hasAttr<WeakRefAttr>() ||
+         isAlias(*F) ||
          Globals.Mutable.find(&V)->second.Writers.count(
              F->getCanonicalDecl()) ||
          llvm::any_of(Call.arguments(), [](const Expr *Argument) {
@@ -225,24 +227,11 @@ AbstractValue IntervalTransfer::storedValue(const Expr *E,
 }
 
 const VarDecl *elementOf(const Expr *E) {
-  E = E->IgnoreParens();
-  if (!isa<ArraySubscriptExpr, MemberExpr>(E) || E->refersToBitField())
+  const Selection Part = selectionOf(E);
+  if (!Part.Whole || E->refersToBitField() ||
+      !(Part.Field || Part.wholeType()->isArrayType()))
     return nullptr;
-  for (;;) {
-    E = E->IgnoreParens();
-    if (const auto *Member = dyn_cast<MemberExpr>(E)) {
-      if (Member->isArrow())
-        return nullptr;
-      E = Member->getBase();
-    } else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E)) {
-      const auto *Decay = dyn_cast<ImplicitCastExpr>(Element->getBase());
-      if (!Decay || Decay->getCastKind() != CK_ArrayToPointerDecay)
-        return nullptr;
-      E = Decay->getSubExpr();
-    } else {
-      return namedVariable(E);
-    }
-  }
+  return namedVariable(rootOf(E).Object);
 }
 
 const VarDecl *GlobalValues::tableOf(const Expr *E) const {
@@ -399,13 +388,13 @@ AbstractValue IntervalTransfer::addressOf(const Expr *LValue,
   }
   if (isa<CompoundLiteralExpr>(LValue))
     return NonNull(CallerLives);
-  if (const auto *Member = dyn_cast<MemberExpr>(LValue)) {
-    AbstractValue Base = Member->isArrow() ? valueOf(Member->getBase(), S)
-                                           : addressOf(Member->getBase(), S);
-    const auto *F = dyn_cast<FieldDecl>(Member->getMemberDecl());
-    const uint64_t Offset = F && !F->isBitField() ? Context.getFieldOffset(F) /
-                                                        Context.getCharWidth()
-                                                  : Base.Capacity;
+  if (const Selection Part = selectionOf(LValue); Part.Field) {
+    AbstractValue Base =
+        Part.Whole ? addressOf(Part.Whole, S) : valueOf(Part.Pointer, S);
+    const uint64_t Offset =
+        Part.Field->isBitField()
+            ? Base.Capacity
+            : Context.getFieldOffset(Part.Field) / Context.getCharWidth();
     if (Offset && Base.Low <= 0)
       return Unknown;
     Base.Capacity -= std::min(Base.Capacity, Offset);

@@ -5,6 +5,7 @@
 #include "analysis/value/Memory.h"
 #include "support/Formats.h"
 #include "support/Library.h"
+#include "support/ast/LValue.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;
@@ -349,9 +350,9 @@ bool IntervalTransfer::applyToVariables(const Edge &E, ValueState &S) const {
   }
   if (Op.IsPlaceOnly)
     return true;
-  if (const auto *Member = dyn_cast<MemberExpr>(Op.Node);
-      Member && Member->isArrow())
-    return assumeDereferenced(*this, Member->getBase(), S);
+  if (const auto *Member = dyn_cast<MemberExpr>(Op.Node))
+    if (const Expr *Pointer = selectionOf(Member).Pointer)
+      return assumeDereferenced(*this, Pointer, S);
   if (const auto *Element = dyn_cast<ArraySubscriptExpr>(Op.Node))
     return assumeDereferenced(*this, Element->getBase(), S);
   return true;

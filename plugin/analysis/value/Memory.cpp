@@ -9,6 +9,7 @@
 #include "support/Formats.h"
 #include "support/ModelCode.h"
 #include "support/Visitor.h"
+#include "support/ast/Attributes.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;
@@ -31,9 +32,7 @@ const FunctionDecl *libraryCallee(const CallExpr &Call) {
   if (Name.consume_front("__builtin_") &&
       isDefinedByProgram(Name, F->getASTContext()))
     return nullptr;
-  if (!F || !F->getIdentifier() || hasOwnBody(*F) ||
-      F->getMostRecentDecl()->hasAttr<AliasAttr>() ||
-      F->getMostRecentDecl()->hasAttr<IFuncAttr>())
+  if (!F || !F->getIdentifier() || hasOwnBody(*F) || isAlias(*F))
     return nullptr;
   // An asm label may redirect the call to one of the program's functions.
   const auto *Label = F->getMostRecentDecl()->getAttr<AsmLabelAttr>();
@@ -358,7 +357,7 @@ public:
     return true;
   }
   bool VisitVarDecl(VarDecl *V) override { // A cleanup may do anything.
-    IsOpen |= V->hasAttr<CleanupAttr>();
+    IsOpen |= cleanupOf(*V) != nullptr;
     return true;
   }
   bool VisitDeclRefExpr(DeclRefExpr *E) override {

@@ -7,6 +7,8 @@
 #include "support/Children.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;
@@ -16,15 +18,11 @@ namespace transver {
 bool isComplexPart(const UnaryOperator &E) {
   return E.getOpcode() == UO_Real || E.getOpcode() == UO_Imag;
 }
-bool isBuiltinAddressOf(const CallExpr &Call) {
-  const FunctionDecl *F = Call.getDirectCallee();
-  return F && F->getIdentifier() && F->getName() == "__builtin_addressof";
-}
 
 /// Adds the symbol that D refers to through an alias or an asm label.
 static void addAliasedSymbols(const Decl &D, llvm::StringSet<> &Aliased) {
-  if (const auto *A = D.getAttr<AliasAttr>())
-    Aliased.insert(A->getAliasee());
+  if (isAlias(D))
+    Aliased.insert(definingSymbolOf(D));
   if (const auto *A = D.getAttr<AsmLabelAttr>())
     Aliased.insert(A->getLabel());
 }
@@ -50,8 +48,6 @@ bool UnitScan::TraverseFunctionDecl(FunctionDecl *F) {
 
 bool UnitScan::VisitFunctionDecl(FunctionDecl *F) {
   addAliasedSymbols(*F, Aliased);
-  if (const auto *A = F->getAttr<IFuncAttr>())
-    Aliased.insert(A->getResolver());
   return true;
 }
 
@@ -80,8 +76,8 @@ void UnitScan::passToLibrary(const Expr &Argument) {
 }
 
 bool UnitScan::VisitCallExpr(CallExpr *E) {
-  if (isBuiltinAddressOf(*E) && E->getNumArgs())
-    write(namedVariable(E->getArg(0)->IgnoreParenImpCasts()));
+  if (const Expr *Object = addressedBy(*E))
+    write(namedVariable(Object));
   if (const FunctionDecl *F = E->getDirectCallee()) {
     if (!hasOwnBody(*F) && !isInModel())
       for (const Expr *Argument : E->arguments())
@@ -103,8 +99,8 @@ bool UnitScan::VisitCallExpr(CallExpr *E) {
 
 bool UnitScan::VisitVarDecl(VarDecl *V) {
   addAliasedSymbols(*V, Aliased);
-  if (const auto *A = V->getAttr<CleanupAttr>())
-    EscapedFunctions.insert(A->getFunctionDecl()->getCanonicalDecl());
+  if (const FunctionDecl *Cleanup = cleanupOf(*V))
+    EscapedFunctions.insert(Cleanup->getCanonicalDecl());
   if (V->hasGlobalStorage() && V->isFileVarDecl() &&
       V->isThisDeclarationADefinition() != VarDecl::DeclarationOnly)
     Defined.push_back(V);

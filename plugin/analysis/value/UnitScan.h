@@ -13,6 +13,7 @@
 #include "analysis/effects/CallGraph.h"
 #include "product/Access.h"
 #include "support/Visitor.h"
+#include "support/ast/LValue.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SetVector.h"
@@ -103,8 +104,6 @@ private:
   AddressCollector Addresses{Addressed};
 };
 
-/// True if Call is `__builtin_addressof`.
-bool isBuiltinAddressOf(const clang::CallExpr &Call);
 /// True for `__real__ x` and `__imag__ x`, which can be assigned.
 bool isComplexPart(const clang::UnaryOperator &E);
 

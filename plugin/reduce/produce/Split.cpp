@@ -5,6 +5,7 @@
 #include "product/LoopOutcome.h"
 #include "reduce/condition/Steps.h"
 #include "reduce/produce/Reachability.h"
+#include "support/ast/LValue.h"
 #include "llvm/ADT/SetVector.h"
 
 using namespace clang;
@@ -46,15 +47,9 @@ private:
   /// accessed through a pointer. The analysis treats all such memory as one
   /// object.
   static const Decl *holderOf(const Expr *E) {
-    E = E->IgnoreParenCasts();
-    if (const auto *Name = dyn_cast<DeclRefExpr>(E))
-      return Name->getDecl()->getCanonicalDecl();
-    if (const auto *Member = dyn_cast<MemberExpr>(E))
-      return Member->isArrow() ? nullptr : holderOf(Member->getBase());
-    if (const auto *Element = dyn_cast<ArraySubscriptExpr>(E))
-      if (Element->getBase()->IgnoreParenCasts()->getType()->isArrayType())
-        return holderOf(Element->getBase());
-    return nullptr;
+    const auto *Name =
+        dyn_cast<DeclRefExpr>(rootOf(E->IgnoreParenCasts()).Object);
+    return Name ? Name->getDecl()->getCanonicalDecl() : nullptr;
   }
 
   void call(const CallExpr &Call) {

@@ -10,6 +10,7 @@
 
 #include "reduce/Reduce.h"
 #include "reduce/unfold/Unfold.h"
+#include "support/ast/Attributes.h"
 #include "weave/unit/UnitWeave.h"
 #include "clang/AST/Attr.h"
 
@@ -131,8 +132,7 @@ private:
     const FunctionDecl *F = R.Unit.Functions[I].Decl;
     if (R.Product.instances(I).size() == 1 && !keepsOriginal(I))
       return nullptr;
-    if (F->hasAttr<WeakAttr>() || F->hasAttr<AliasAttr>() ||
-        F->hasAttr<NakedAttr>())
+    if (F->hasAttr<WeakAttr>() || isAlias(*F) || F->hasAttr<NakedAttr>())
       return "a function with these attributes cannot be copied";
     std::vector<const Stmt *> Pending = {F->getBody()};
     while (!Pending.empty()) {

@@ -4,11 +4,12 @@
 #include "Compat.h"
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/value/BufferBounds.h"
-#include "product/Access.h"
 #include "support/Children.h"
 #include "support/Convert.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/TargetInfo.h"
 #include "llvm/ADT/StringSwitch.h"
@@ -33,17 +34,18 @@ Values truth(bool MayFail, bool MayHold) {
 }
 Values number(uint64_t N) { return {{APInt(Bits, N), APInt(Bits, N)}}; }
 
+/// Returns true if \p A and \p B, where null stands for a literal, do not
+/// overlap.
+bool areDistinct(const VarDecl *A, const VarDecl *B) {
+  return A != B && llvm::none_of(std::array{A, B}, [](const VarDecl *V) {
+           return V && (isAlias(*V) || hasSignificantAsmLabel(*V));
+         });
+}
+
 /// Returns true if the lvalue \p E is part of a declared object or string
 /// literal.
 bool isInDeclaredObject(const Expr *E) {
-  E = E->IgnoreParens();
-  if (const auto *Member = dyn_cast<MemberExpr>(E))
-    return !Member->isArrow() && isInDeclaredObject(Member->getBase());
-  if (const auto *Subscript = dyn_cast<ArraySubscriptExpr>(E)) {
-    const auto *Decay = dyn_cast<ImplicitCastExpr>(Subscript->getBase());
-    return Decay && Decay->getCastKind() == CK_ArrayToPointerDecay &&
-           isInDeclaredObject(Decay->getSubExpr());
-  }
+  E = rootOf(E).Object;
   // A weak symbol may have a null address.
   const auto *Ref = dyn_cast<DeclRefExpr>(E);
   return isa<clang::StringLiteral>(E) || (Ref && !Ref->getDecl()->isWeak());
@@ -418,12 +420,7 @@ private:
       return false;
     if (isModelStringRead(E))
       return true;
-    const Expr *Access = E->IgnoreParens();
-    while (const auto *Member = dyn_cast<MemberExpr>(Access)) {
-      if (Member->isArrow())
-        break;
-      Access = Member->getBase()->IgnoreParens();
-    }
+    const Expr *Access = stripMembers(E);
     if (Known->InBounds.count(Access) || isa<CompoundLiteralExpr>(Access))
       return true;
     const uint64_t Size = sizeInBytes(E->getType(), Context);
@@ -468,7 +465,7 @@ private:
       return true;
     if (const Expr *X = objectAt(First), *Y = objectAt(Second);
         X && Y && isInDeclaredObject(X) && isInDeclaredObject(Y) &&
-        variableOf(X) != variableOf(Y))
+        areDistinct(variableOf(X), variableOf(Y)))
       return true;
     const auto *Call = dyn_cast_or_null<CallExpr>(Bound[0].E);
     return Call && Call->getNumArgs() > 1 && Known &&

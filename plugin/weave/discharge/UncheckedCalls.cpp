@@ -10,6 +10,7 @@
 #include "support/Library.h"
 #include "support/Locations.h"
 #include "support/ModelCode.h"
+#include "support/ast/LValue.h"
 #include "weave/unit/OtherUnits.h"
 #include "clang/AST/Attr.h"
 

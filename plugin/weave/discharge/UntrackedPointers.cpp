@@ -1,12 +1,13 @@
 //===- UntrackedPointers.cpp - Pointers outside heap blocks ---------------===//
 
 #include "weave/discharge/UntrackedPointers.h"
-#include "product/Access.h"
 #include "support/Children.h"
 #include "support/Library.h"
 #include "support/Locations.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/Attributes.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
 #include "clang/Basic/SourceManager.h"
@@ -132,7 +133,7 @@ private:
     const VarDecl *Initialized = nullptr;
     if (F && F->hasBody())
       Reached.insert(F->getDefinition());
-    else if (F || D.hasAttr<AliasAttr>() ||
+    else if (F || isAlias(D) ||
              (V && V->hasDefinition() == VarDecl::DeclarationOnly &&
               holdsPointer(V->getType(), Context)))
       note(Loc, FromElsewhere);

@@ -2,11 +2,11 @@
 
 #include "weave/ghost/Roots.h"
 #include "analysis/effects/CallGraph.h"
-#include "product/Access.h"
 #include "product/Candidates.h"
 #include "support/Children.h"
 #include "support/Library.h"
 #include "support/Types.h"
+#include "support/ast/LValue.h"
 #include "weave/ghost/Watched.h"
 #include "weave/unit/Names.h"
 #include "weave/unit/OtherUnits.h"

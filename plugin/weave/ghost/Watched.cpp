@@ -5,6 +5,7 @@
 #include "code/Fixed.h"
 #include "support/Library.h"
 #include "support/Types.h"
+#include "support/ast/Attributes.h"
 #include "weave/ghost/Blocks.h"
 #include "weave/unit/Places.h"
 #include "weave/unit/SiteText.h"
@@ -71,7 +72,7 @@ bool canRegisterStatic(const VarDecl &V) {
           mayHoldPointer(V.getType(), V.getASTContext())) &&
          (V.isUsed() || V.isExternallyVisible()) &&
          V.getStorageClass() != SC_Register && !V.isWeak() &&
-         !V.hasAttr<SectionAttr>() && !V.hasAttr<AliasAttr>() &&
+         !V.hasAttr<SectionAttr>() && !isAlias(V) &&
          !(Record && Record->hasFlexibleArrayMember()) &&
          !anyWithin(V.getAnyInitializer(), [](const Stmt &S) {
            const auto *Ref = dyn_cast<DeclRefExpr>(&S);

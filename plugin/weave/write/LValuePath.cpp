@@ -4,6 +4,7 @@
 #include "Compat.h"
 #include "product/Access.h"
 #include "support/Children.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/RecordLayout.h"
 
 using namespace clang;
@@ -42,14 +43,6 @@ std::optional<uint64_t> constantSize(QualType T, const ASTContext &Context) {
 }
 
 } // namespace
-
-const Expr *getDecayedArray(const Expr *E) {
-  E = E->IgnoreParens();
-  const auto *Cast = dyn_cast<ImplicitCastExpr>(E);
-  return Cast && Cast->getCastKind() == CK_ArrayToPointerDecay
-             ? Cast->getSubExpr()->IgnoreParens()
-             : nullptr;
-}
 
 const Expr *stripPointerArithmetic(const Expr *E) {
   for (;;) {

@@ -62,9 +62,6 @@ struct LValuePath {
 bool isConstantInBounds(const LValuePath::Index &I,
                         const clang::ASTContext &Context);
 
-/// Returns the array operand if \p E is an array-to-pointer decay, or null.
-const clang::Expr *getDecayedArray(const clang::Expr *E);
-
 /// Strips pointer arithmetic and pointer casts from \p E.
 const clang::Expr *stripPointerArithmetic(const clang::Expr *E);
 

@@ -1,7 +1,7 @@
 //===- Operands.cpp - Spelling operands in instrumentation ----------------===//
 
 #include "weave/write/Operands.h"
-#include "product/Access.h"
+#include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;

@@ -3,6 +3,7 @@
 #include "weave/write/Templates.h"
 #include "automaton/CParser.h"
 #include "automaton/print/Print.h"
+#include "support/ast/LValue.h"
 #include "weave/write/Reactions.h"
 
 using namespace clang;

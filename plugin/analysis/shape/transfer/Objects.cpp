@@ -4,6 +4,7 @@
 #include "analysis/shape/transfer/Evaluate.h"
 #include "analysis/shape/transfer/Memory.h"
 #include "support/ModelCode.h"
+#include "support/ast/Attributes.h"
 
 using namespace clang;
 
@@ -177,7 +178,7 @@ Int maxStackObject(const ASTContext &Context) {
 
 void declare(Path &Exec, const VarDecl &V) {
   const std::optional<unsigned> Slot = Exec.S.top().Func->variable(&V);
-  if (!Exec.require(Slot && !V.hasAttr<CleanupAttr>() && !V.isConstexpr(),
+  if (!Exec.require(Slot && !cleanupOf(V) && !V.isConstexpr(),
                     "unsupported form of variable declaration"))
     return;
   const VariableArrayType *Varies =

@@ -7,6 +7,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "support/ast/LValue.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "weave/write/Templates.h"
 
