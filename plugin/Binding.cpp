@@ -2,6 +2,7 @@
 
 #include "Binding.h"
 #include "bind/BindNames.h"
+#include "output/Input.h"
 #include "reduce/Reduce.h"
 #include "weave/unit/OtherUnits.h"
 #include "clang/Frontend/MultiplexConsumer.h"

@@ -3,7 +3,7 @@
 #ifndef TRANSVER_BINDING_H
 #define TRANSVER_BINDING_H
 
-#include "Transform.h"
+#include "LoadAutomata.h"
 #include "clang/Frontend/CompilerInstance.h"
 
 namespace transver {

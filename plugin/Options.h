@@ -183,7 +183,8 @@ struct Options {
   /// True if this stage writes the readable form.
   bool IsReadable = false;
   /// Information that the first stage, which weaves the automata, passes to the
-  /// second stage, which transforms the instrumented program again (Stages.h).
+  /// second stage, which transforms the instrumented program again
+  /// (SecondStage.h).
   struct {
     bool ChecksReachability = false, ChecksTermination = true;
     Liveness Waiting;

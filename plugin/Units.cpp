@@ -2,6 +2,7 @@
 
 #include "Units.h"
 #include "Compat.h"
+#include "Job.h"
 #include "UnitCache.h"
 #include "automaton/DiagnosticSink.h"
 #include "harness/ExternalStubs.h"
@@ -25,6 +26,7 @@
 #include "support/Inputs.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Types.h"
 #include "weave/UnitReport.h"
 #include "weave/discharge/AutomatonQueries.h"
 #include "weave/ghost/AssignedFlags.h"

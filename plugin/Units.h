@@ -9,9 +9,11 @@
 #ifndef TRANSVER_UNITS_H
 #define TRANSVER_UNITS_H
 
-#include "Plugin.h"
+#include "LoadAutomata.h"
 #include "harness/Entry.h"
 #include "link/UnitText.h"
+#include "clang/AST/ASTConsumer.h"
+#include "clang/Frontend/CompilerInstance.h"
 #include "clang/Frontend/FrontendOptions.h"
 
 namespace transver {
@@ -19,9 +21,6 @@ namespace transver {
 /// The stack size, in bytes, of the threads that traverse the AST recursively.
 /// It is large because real programs contain sums of 30,000 terms.
 constexpr unsigned StackBytes = 256u << 20;
-
-/// Reports an error without a source location.
-void error(clang::DiagnosticsEngine &Diags, const llvm::Twine &Text);
 
 /// Creates preprocessor callbacks that record in \p Tokens the first directive
 /// that cannot be reproduced in the output, such as `#embed`.

@@ -7,6 +7,7 @@
 #include "support/Formats.h"
 #include "support/Library.h"
 #include "support/Sources.h"
+#include "support/Types.h"
 #include "support/Visitor.h"
 #include "llvm/ADT/DenseSet.h"
 
@@ -310,13 +311,6 @@ bool startsWithCount(const Stmt *S) {
 }
 
 } // namespace
-
-bool isReferencedIn(const ASTContext &Context, StringRef Name) {
-  return llvm::any_of(
-      Context.getTranslationUnitDecl()->lookup(
-          DeclarationName(&Context.Idents.get(Name))),
-      [](const Decl *D) { return D->isReferenced() || D->isUsed(); });
-}
 
 std::vector<std::string> macrosForModels(ASTContext &Context) {
   std::vector<std::string> Macros;

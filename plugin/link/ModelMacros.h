@@ -15,9 +15,6 @@
 
 namespace transver {
 
-/// Whether the program refers to a file-scope declaration called \p Name.
-bool isReferencedIn(const clang::ASTContext &Context, llvm::StringRef Name);
-
 /// Returns the macros that specialize utils/models for this program.
 std::vector<std::string> macrosForModels(clang::ASTContext &Context);
 

@@ -117,11 +117,6 @@ bool hasOffsetofIdioms(clang::ASTContext &Context);
 /// Makes `va_arg` past the last argument crash at run time (Arguments.cpp).
 void guardVAArgs(LoweredUnit &Unit);
 bool usesVAArg(clang::ASTContext &Context);
-/// Translates a multithreaded program into a sequential one that simulates the
-/// threads (plugin/threads).
-void sequentializeThreads(LoweredUnit &Unit);
-/// Removes the code on which no check depends (plugin/slice).
-void sliceProgram(LoweredUnit &Unit);
 /// Reorders statements so that only loops jump backward (BackwardJumps.cpp).
 void sortStatements(LoweredUnit &Unit);
 bool hasNeedlessBackwardJumps(clang::ASTContext &Context);

@@ -42,4 +42,37 @@ Expected<std::unique_ptr<MemoryBuffer>> readInput(const std::string &Path) {
   return MemoryBuffer::getMemBufferCopy((*Text)->getBuffer(), Path);
 }
 
+void showMessages(const SourceText &Text,
+                  llvm::ArrayRef<AutomatonDiagnostic> Messages,
+                  clang::DiagnosticsEngine &Diags, clang::SourceManager &SM) {
+  using namespace clang;
+  std::vector<SourceLocation> Starts;
+  for (const auto &Buffer : Text.Buffers)
+    Starts.push_back(SM.getLocForStartOfFile(
+        SM.createFileID(llvm::MemoryBuffer::getMemBufferCopy(
+            Buffer->getBuffer(), Buffer->getBufferIdentifier()))));
+  for (const AutomatonDiagnostic &D : Messages) {
+    DiagnosticsEngine::Level Level =
+        D.L == AutomatonDiagnostic::Level::Error ? DiagnosticsEngine::Error
+        : D.L == AutomatonDiagnostic::Level::Warning
+            ? DiagnosticsEngine::Warning
+            : DiagnosticsEngine::Note;
+    unsigned Id = Diags.getCustomDiagID(Level, "%0");
+    if (D.Range.Buffer >= Starts.size()) {
+      Diags.Report(Id) << D.Message;
+      continue;
+    }
+    SourceLocation Begin =
+        Starts[D.Range.Buffer].getLocWithOffset(D.Range.Begin);
+    SourceLocation End = Starts[D.Range.Buffer].getLocWithOffset(
+        std::max(D.Range.Begin, D.Range.End));
+    DiagnosticBuilder Builder = Diags.Report(Begin, Id);
+    Builder << D.Message
+            << CharSourceRange::getCharRange(SourceRange(Begin, End));
+    if (!D.FixIt.empty())
+      Builder << FixItHint::CreateReplacement(
+          CharSourceRange::getCharRange(SourceRange(Begin, End)), D.FixIt);
+  }
+}
+
 } // namespace transver

@@ -3,6 +3,8 @@
 #ifndef TRANSVER_OUTPUT_INPUT_H
 #define TRANSVER_OUTPUT_INPUT_H
 
+#include "automaton/Parser.h"
+#include "clang/Basic/SourceManager.h"
 #include "llvm/Support/Error.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include <memory>
@@ -13,6 +15,12 @@ namespace transver {
 /// Reads the file at Path, decompressing it if it is in gzip format.
 llvm::Expected<std::unique_ptr<llvm::MemoryBuffer>>
 readInput(const std::string &Path);
+
+/// Reports an automaton's diagnostics through Clang's engine, so that they are
+/// formatted and counted like Clang's own.
+void showMessages(const SourceText &Text,
+                  llvm::ArrayRef<AutomatonDiagnostic> Messages,
+                  clang::DiagnosticsEngine &Diags, clang::SourceManager &SM);
 
 } // namespace transver
 

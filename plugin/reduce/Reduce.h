@@ -73,11 +73,6 @@ bool writeProduct(Reduction &R, std::string &Reason,
 /// Returns the hash of the main file in the form `sha256:…`.
 std::string hashOfInput(const clang::SourceManager &SM);
 
-/// Reports an automaton's diagnostics through Clang.
-void showMessages(const SourceText &Text,
-                  llvm::ArrayRef<AutomatonDiagnostic> Messages,
-                  clang::DiagnosticsEngine &Diags, clang::SourceManager &SM);
-
 } // namespace transver
 
 #endif

@@ -6,6 +6,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "slice/Slice.h"
 #include "output/ProgramFacts.h"
 #include "slice/Prune.h"
 #include "slice/Rewrite.h"

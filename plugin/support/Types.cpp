@@ -190,4 +190,11 @@ bool holdsPointer(QualType T, const ASTContext &Context) {
                       });
 }
 
+bool isReferencedIn(const ASTContext &Context, StringRef Name) {
+  return llvm::any_of(
+      Context.getTranslationUnitDecl()->lookup(
+          DeclarationName(&Context.Idents.get(Name))),
+      [](const Decl *D) { return D->isReferenced() || D->isUsed(); });
+}
+
 } // namespace transver

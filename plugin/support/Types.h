@@ -65,6 +65,9 @@ bool containsVolatile(clang::QualType T, const clang::ASTContext &Context);
 /// Returns true if an object of type T may contain a pointer.
 bool holdsPointer(clang::QualType T, const clang::ASTContext &Context);
 
+/// Whether the program refers to a file-scope declaration called \p Name.
+bool isReferencedIn(const clang::ASTContext &Context, llvm::StringRef Name);
+
 } // namespace transver
 
 #endif

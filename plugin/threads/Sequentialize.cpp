@@ -22,6 +22,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "threads/Sequentialize.h"
 #include "Compat.h"
 #include "code/Fixed.h"
 #include "support/Library.h"

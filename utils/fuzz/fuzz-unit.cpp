@@ -12,7 +12,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Compat.h"
-#include "Plugin.h"
+#include "Job.h"
 #include "clang/Basic/DiagnosticOptions.h"
 #include "clang/Frontend/CompilerInvocation.h"
 #include "clang/Frontend/FrontendActions.h"

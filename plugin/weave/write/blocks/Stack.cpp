@@ -6,9 +6,9 @@
 //===----------------------------------------------------------------------===//
 
 #include "analysis/value/StackUsage.h"
-#include "link/ModelMacros.h"
 #include "support/Library.h"
 #include "support/Locations.h"
+#include "support/Types.h"
 #include "weave/write/Firing.h"
 
 using namespace clang;

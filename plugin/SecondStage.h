@@ -1,4 +1,4 @@
-//===- Stages.h - Two-stage transformation ----------------------*- C++ -*-===//
+//===- SecondStage.h - Two-stage transformation -----------------*- C++ -*-===//
 //
 // After an automaton is woven, its state and variables are ordinary program
 // variables. Transformations that need the complete state therefore run as a
@@ -8,10 +8,10 @@
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TRANSVER_STAGES_H
-#define TRANSVER_STAGES_H
+#ifndef TRANSVER_SECONDSTAGE_H
+#define TRANSVER_SECONDSTAGE_H
 
-#include "Transform.h"
+#include "LoadAutomata.h"
 
 namespace transver {
 

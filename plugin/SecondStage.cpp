@@ -1,6 +1,6 @@
-//===- Stages.cpp - Two-stage transformation ------------------------------===//
+//===- SecondStage.cpp - Two-stage transformation -------------------------===//
 
-#include "Stages.h"
+#include "SecondStage.h"
 #include "Units.h"
 #include "shared/Reported.h"
 

@@ -1,0 +1,26 @@
+//===- Module.cpp - The entry point of the shape analysis -----------------===//
+
+#include "Job.h"
+#include "output/Object.h"
+#include "support/Library.h"
+#include "threads/Modular.h"
+
+using namespace clang;
+
+namespace transver {
+
+bool transverRunModule(Job &J) {
+  shape::ShapeOptions Opts = {J.Opts.Shapes == ShapesKind::All,
+                              J.Opts.AllocationsFail, J.Opts.ExportsInvariants};
+  if (!namesAny(*J.Context, Trait::StartsThreads)) {
+    J.New.Text = shape::analyzeShapes(*J.Context, Opts).asJSON();
+    return true;
+  }
+  Opts.Wanted = J.Opts.ShapeChecks;
+  J.New.Text = threads::analyzeEachThread(J.CI, unitName(J.Input), *J.Context,
+                                          *J.Tokens, Opts)
+                   .asJSON();
+  return true;
+}
+
+} // namespace transver

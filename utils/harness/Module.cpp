@@ -1,0 +1,35 @@
+//===- Module.cpp - The entry point of the harness generator --------------===//
+
+#include "Job.h"
+#include "api/Harness.h"
+#include "harness/DescribeInterface.h"
+#include "harness/FunctionIndex.h"
+
+using namespace clang;
+
+namespace transver {
+
+bool transverRunModule(Job &J) {
+  if (J.Opts.Harness == HarnessKind::None) {
+    J.New.Text = listFunctions(*J.Context, *J.Tokens, J.Opts.IgnoreRules,
+                               J.Opts.Preconditions);
+    return true;
+  }
+  api::Interface Unit =
+      describeInterface(*J.Context, *J.Tokens, J.Opts.Preconditions);
+  Unit.Conventions = J.Opts.Conventions;
+  if (J.Opts.Harness == HarnessKind::Interface) {
+    llvm::raw_string_ostream(J.New.Text) << toJSON(Unit) << '\n';
+    return true;
+  }
+  llvm::Expected<api::Harness> Plan =
+      api::planHarness(api::link({std::move(Unit)}));
+  if (!Plan)
+    return J.fail(toString(Plan.takeError()));
+  if (Plan->Steps.empty())
+    return J.fail(api::explainEmptyHarness(*Plan));
+  J.New.Text = api::printHarness(*Plan);
+  return true;
+}
+
+} // namespace transver
