@@ -2,6 +2,7 @@
 
 #include "api/Conventions.h"
 #include "api/Names.h"
+#include "api/Parameters.h"
 
 using namespace llvm;
 
@@ -13,20 +14,11 @@ void Convention::set(StringRef Flag, bool Value) {
     Flags.push_back(Flag);
 }
 
-bool isIndex(const Variable &V) {
-  return mentions(V.Name, "*index *idx i j pos position *offset off ofs start "
-                          "begin end from to at which row col");
-}
-
 bool isSize(const Variable &V) {
   const Type &T = V.Ty.Kind == TypeKind::Pointer ? pointee(V.Ty) : V.Ty;
   return T.Kind == TypeKind::Integer && !T.IsPlainChar &&
-         (T.Bytes > 1 || &T == &V.Ty) && !isIndex(V) &&
-         (mentions(V.Name, "*len *length *size *siz *sz *count *cnt n l nb nr "
-                           "num nmemb nelem* nitems *bytes cap capacity max "
-                           "qty argc avail* width height") ||
-          (matches(T.Name, "*size_t *sz_t *len_t") &&
-           !mentions(V.Name, "flag* opt* mode seed hash indent depth")));
+         (T.Bytes > 1 || &T == &V.Ty) &&
+         suggestsLength(V.Name, T.Name) != Hint::None;
 }
 
 namespace {
@@ -180,8 +172,7 @@ private:
            pointee(Extent.Ty).Spelling ==
                pointee(isCursor(Array) ? pointee(Array.Ty) : Array.Ty)
                    .Spelling &&
-           (mentions(Extent.Name, "*end limit last stop") ||
-            Extent.Name == "e");
+           suggestsEnd(Extent.Name) != Hint::None;
   }
 
   void pairExtents() {

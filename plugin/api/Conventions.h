@@ -67,8 +67,6 @@ CallConvention guessConvention(const Function &F, const PublicInterface &API);
 
 /// Returns true if \p V looks like a size, a count or a capacity.
 bool isSize(const Variable &V);
-/// Returns true if \p V looks like an index or an offset.
-bool isIndex(const Variable &V);
 
 } // namespace transver::api
 

@@ -3,6 +3,7 @@
 #include "api/StepBuilder.h"
 #include "api/Callbacks.h"
 #include "api/Names.h"
+#include "api/Parameters.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -232,11 +233,12 @@ std::string StepBuilder::drawNumber(const Convention &C) {
     return drawChoice(V, {"8", "1", "4", "24"});
   const std::string Limit =
       (T.IsSigned ? "INT" : "UINT") + itostr(8 * std::min<int64_t>(T.Bytes, 8));
-  const bool IsQuantity = isSize(V) || isIndex(V) || V.Summary & AllocationSize;
+  const bool IsQuantity =
+      isSize(V) || suggestsIndex(V.Name) || V.Summary & AllocationSize;
   const bool IsValidated = V.Summary & Validated;
   std::string Name;
-  if (!IsQuantity ||
-      (IsValidated && isIndex(V) && (!T.IsSigned || V.Summary & SignTested)))
+  if (!IsQuantity || (IsValidated && suggestsIndex(V.Name) &&
+                      (!T.IsSigned || V.Summary & SignTested)))
     Name = Number(T.Bytes >= 8 ? "tv_integer(INT64_MIN, INT64_MAX)"
                                : "tv_integer(" +
                                      (T.IsSigned ? Limit + "_MIN, " : "0, ") +
@@ -252,7 +254,7 @@ std::string StepBuilder::drawNumber(const Convention &C) {
       mentions(F.Name, "*set*") && V.Summary & Stored)
     S.Doubt = F.Name + "() may require a valid '" + V.Name + "'";
   // A size that is passed to an allocator describes no existing memory.
-  if (isIndex(V) && !IsValidated)
+  if (suggestsIndex(V.Name) && !IsValidated)
     S.Draws.back().IsDoubtful = Draw::Doubt::Always;
   else if (!(V.Summary & AllocationSize) && (!IsValidated || isSize(V)) &&
            (IsQuantity || V.Summary & (Subscript | Stored) || F.Name.empty()))

@@ -1,19 +1,15 @@
 //===- ParameterConventions.cpp - What callers must provide ---------------===//
 
 #include "harness/ParameterConventions.h"
+#include "api/Parameters.h"
 #include "harness/Conditions.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/Support/Path.h"
-#include "llvm/Support/Regex.h"
 
 using namespace clang;
 
 namespace transver {
 namespace {
-
-bool parameterNameMatches(const ParmVarDecl &P, StringRef Pattern) {
-  return llvm::Regex(Pattern, llvm::Regex::IgnoreCase).match(P.getName());
-}
 
 /// Returns true if \p P looks like a length or a pointer to one.
 bool suggestsLength(const ParmVarDecl &P) {
@@ -22,14 +18,9 @@ bool suggestsLength(const ParmVarDecl &P) {
     T = T->getPointeeType();
   if (!T->isIntegerType() || T->isBooleanType() || T->isEnumeralType())
     return false;
-  if (parameterNameMatches(
-          P, "^([nl]|num|cap|max|argc|nmemb|nelems?|nitems)$|^(n|num)_|"
-             "len|siz|sz|count|cnt|bytes|capacity|avail|remain"))
-    return true;
   const auto *Alias = P.getType()->getAs<TypedefType>();
-  return Alias && Alias->getDecl()->getName() == "size_t" &&
-         !parameterNameMatches(
-             P, "^([ijk]|at|from)$|index|idx|pos|off|start|begin");
+  return api::suggestsLength(P.getName(), Alias ? Alias->getDecl()->getName()
+                                                : "") == api::Hint::Strong;
 }
 
 /// Returns the length or end parameter next to the pointer parameter \p I of \p
@@ -46,7 +37,7 @@ const ParmVarDecl *findBoundParameter(const FunctionDecl &F, unsigned I) {
          F.getASTContext().hasSameUnqualifiedType(
              Next->getType()->getPointeeType(),
              F.getParamDecl(I)->getType()->getPointeeType()) &&
-         parameterNameMatches(*Next, "^e$|(^p?|_)(end|limit|stop)")))
+         api::suggestsEnd(Next->getName()) == api::Hint::Strong))
       return Next;
   }
   // A length further right probably belongs to an earlier pointer.

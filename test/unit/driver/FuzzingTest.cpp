@@ -1,6 +1,7 @@
 //===- FuzzingTest.cpp - Tests of the parsers in driver/fuzzing -----------===//
 
 #include "api/Names.h"
+#include "api/Parameters.h"
 #include "driver/execution/Samples.h"
 #include "driver/execution/SanitizerLog.h"
 #include "driver/fuzzing/Candidate.h"
@@ -11,6 +12,17 @@ namespace transver {
 namespace {
 
 using Strings = std::vector<std::string>;
+
+TEST(Parameters, TheLastWordSeparatesLengthsFromIndices) {
+  EXPECT_EQ(api::suggestsLength("from_len", "int"), api::Hint::Strong);
+  EXPECT_EQ(api::suggestsLength("size_index", "size_t"), api::Hint::None);
+}
+
+TEST(Parameters, AmbiguousNamesAreWeakHints) {
+  EXPECT_EQ(api::suggestsLength("max_depth", "int"), api::Hint::Weak);
+  EXPECT_EQ(api::suggestsEnd("append"), api::Hint::Weak);
+  EXPECT_EQ(api::suggestsEnd("srcEnd"), api::Hint::Strong);
+}
 
 TEST(Names, SplitsAtUnderscoresDigitsAndCase) {
   EXPECT_EQ(api::wordsOf("XMLParser_new2d"),
