@@ -1,6 +1,7 @@
 //===- Coverage.cpp - Which goals a test suite executes -------------------===//
 
 #include "driver/commands/Coverage.h"
+#include "driver/execution/LibFuzzer.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/program/Claims.h"
 #include "driver/program/Inspect.h"
@@ -308,12 +309,13 @@ bool findByCorpus(const CheckRequest &Request, StringRef Goals,
     for (const std::string &File : Files)
       (void)sys::fs::copy_file(File, Inputs + "/" + std::to_string(++Count));
   }
-  // Run each corpus file once, without fuzzing.
-  std::vector<std::string> Run = {
-      S.file("program"), "-runs=0",         "-max_len=4096", "-timeout=1000",
-      "-rss_limit_mb=0", "-detect_leaks=0", "-verbosity=0"};
-  Run.push_back(Inputs);
-  S.runProgram(Run, {"TRANSVER_REACHED=" + P.Reached});
+  LibFuzzerRun Run = {
+      S.file("program"), {Inputs}, /*MaxInputBytes=*/4096, /*Runs=*/0};
+  Run.Tuning = {"-timeout=1000", "-rss_limit_mb=0"};
+  superviseLibFuzzer(Run, [&](ArrayRef<std::string> Command) {
+    S.runProgram(Command, {"TRANSVER_REACHED=" + P.Reached});
+    return AfterFuzzer::Stop;
+  });
   return collect(P, Found);
 }
 

@@ -12,6 +12,7 @@
 #include "driver/engines/Reached.h"
 #include "driver/execution/Corpus.h"
 #include "driver/execution/HangDetector.h"
+#include "driver/execution/LibFuzzer.h"
 #include "driver/execution/Sanitizers.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -272,32 +273,25 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
   const bool IsTask = S.T.Facts.IsVerificationTask,
              ReadsInput = !IsTask &&
                           !findNondeterminism(S.T, S.file("program.o")).empty();
-  std::vector<std::string> Command = {
-      S.file("program"),
-      "-max_len=" +
-          utostr(ReadsInput ? MaxProgramInputBytes : MaxUsualInputBytes),
+  LibFuzzerRun Run = {S.file("program"), S.Done.Corpora,
+                      ReadsInput ? MaxProgramInputBytes : MaxUsualInputBytes};
+  Run.Seed = Work.Seed;
+  Run.Tuning = {
       IsTask || ReadsInput ? "-len_control=0" : "-len_control=20",
       "-timeout=1000",
       "-rss_limit_mb=0",
-      "-detect_leaks=0",
       "-purge_allocator_interval=-1",
-      "-verbosity=0",
       "-reload=0",
-      "-seed=" + utostr(Work.Seed),
       "-max_total_time=" +
           std::to_string(std::max(1, static_cast<int>(S.left() * Share)))};
   if (Work.Runs != WorkLimits::Unlimited)
-    Command.push_back("-runs=" +
-                      utostr(std::min<unsigned>(
-                          static_cast<unsigned>(Work.Runs * Share), INT_MAX)));
+    Run.Runs = Work.Runs * Share;
   else if (ReadsInput)
-    Command.push_back("-entropic_scale_per_exec_time=1");
-  append_range(Command, S.Done.Corpora);
+    Run.Tuning.push_back("-entropic_scale_per_exec_time=1");
   if (Round && Work.Runs == WorkLimits::Unlimited)
     Environment.push_back("TRANSVER_SECONDS=" + utostr(Round->Seconds));
   const std::string Options =
-      "_OPTIONS=symbolize=0:detect_leaks=0:allocator_may_return_null=1:"
-      "malloc_context_size=0";
+      std::string("_OPTIONS=") + FuzzingSanitizerOptions;
   Environment.insert(
       Environment.end(),
       {"TRANSVER_PROGRESS=" + S.progressFile(),
@@ -309,8 +303,12 @@ bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
        // page faults, and the frames to collect after each execution.
        "ASAN" + Options +
            ":halt_on_error=0:quarantine_size_mb=16:max_uar_stack_size_log=16"});
-  ProcessStatus E = S.runProgram(
-      Command, Environment, 0, /*HasShadow=*/Sanitizer != FuzzSanitizer::None);
+  ProcessStatus E;
+  superviseLibFuzzer(Run, [&](ArrayRef<std::string> Command) {
+    E = S.runProgram(Command, Environment, 0,
+                     /*HasShadow=*/Sanitizer != FuzzSanitizer::None);
+    return AfterFuzzer::Stop; // This runtime replaces a dead process itself.
+  });
   keepProgramCorpus(S, S.Done.Corpora.front());
   if (Round)
     copyCorpus(S.Done.Corpora.front(), Round->Corpus, MaxProgramInputBytes);

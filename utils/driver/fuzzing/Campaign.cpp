@@ -2,6 +2,7 @@
 
 #include "driver/fuzzing/Campaign.h"
 #include "driver/execution/Corpus.h"
+#include "driver/execution/LibFuzzer.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/fuzzing/Seeds.h"
@@ -200,22 +201,16 @@ private:
     return Requested;
   }
 
-  std::string runFuzzer(std::vector<std::string> Command, StringRef LogName,
-                        bool OnlyParses = false) const {
-    // The supervisor handles timeouts, signals and leaks itself.
-    Command.insert(Command.begin(),
-                   {Build.fuzzer(), "-timeout=0", "-detect_leaks=0",
-                    "-close_fd_mask=3", "-verbosity=0", "-print_funcs=0",
-                    "-max_len=" + utostr(MaxInputBytes)});
+  std::string runFuzzer(ArrayRef<std::string> Command, StringRef LogName,
+                        bool OnlyParses) const {
     return Build
         .run(Command,
              {"TRANSVER_CAMPAIGN=" + Build.writable(""),
               "TRANSVER_FAULTS=" + requestedFaults(),
               "TRANSVER_PARSERS_ONLY=" + utostr(OnlyParses),
-              "ASAN_OPTIONS=halt_on_error=0:suppress_equal_pcs=0:symbolize=0:"
-              "detect_leaks=0:malloc_context_size=0:quarantine_size_mb=8:"
-              "allocator_may_return_null=1:print_legend=0:print_summary=0:fast_"
-              "unwind_on_fatal=1"},
+              std::string("ASAN_OPTIONS=") + FuzzingSanitizerOptions +
+                  ":halt_on_error=0:suppress_equal_pcs=0:quarantine_size_mb=8"
+                  ":print_legend=0:print_summary=0:fast_unwind_on_fatal=1"},
              {OnlyParses ? endOfParsing() : End, 0, &Stop}, LogName)
         .second;
   }
@@ -226,22 +221,28 @@ private:
     const bool IsLimited = Work.Runs != WorkLimits::Unlimited;
     const bool HasParser =
         any_of(L.Harness.Steps, [](const api::Step &S) { return S.IsParser; });
-    for (unsigned Seed = Work.Seed * Options.Jobs + Index;;
-         Seed += Options.Jobs) {
-      std::string Log = runFuzzer(
-          {"-seed=" + utostr(Seed),
-           "-runs=" + (IsLimited ? utostr(Work.Runs / Options.Jobs + 1) : "-1"),
-           "-dict=" + Dir.file("dictionary"), "-reload=4",
-           "-entropic_scale_per_exec_time=1", Build.writable("corpus"),
-           Dir.file("seeds")},
-          "worker" + utostr(Index),
-          Index % 2 && !IsLimited && HasParser &&
-              Clock::now() < endOfParsing());
+    LibFuzzerRun Run = {Build.fuzzer(),
+                        {Build.writable("corpus"), Dir.file("seeds")},
+                        MaxInputBytes};
+    if (IsLimited)
+      Run.Runs = Work.Runs / Options.Jobs + 1;
+    Run.Seed = Work.Seed * Options.Jobs + Index;
+    Run.SeedStep = Options.Jobs;
+    Run.Tuning = {"-timeout=0",     "-close_fd_mask=3",
+                  "-print_funcs=0", "-dict=" + Dir.file("dictionary"),
+                  "-reload=4",      "-entropic_scale_per_exec_time=1"};
+    std::string Log;
+    superviseLibFuzzer(Run, [&](ArrayRef<std::string> Command) {
+      Log = runFuzzer(Command, "worker" + utostr(Index),
+                      Index % 2 && !IsLimited && HasParser &&
+                          Clock::now() < endOfParsing());
       const uint64_t Executions = readState().Executions;
-      if (Stop || isOver(End) || !Executions ||
-          (IsLimited && Executions >= Work.Runs))
-        return Log;
-    }
+      return Stop || isOver(End) || !Executions ||
+                     (IsLimited && Executions >= Work.Runs)
+                 ? AfterFuzzer::Stop
+                 : AfterFuzzer::Restart;
+    });
+    return Log;
   }
 
   bool isStalled() {
