@@ -71,9 +71,9 @@ add_definitions(${LLVM_DEFINITIONS_LIST})
 include_directories(plugin utils ${CMAKE_BINARY_DIR}/include)
 include_directories(SYSTEM ${CLANG_INCLUDE_DIRS} ${LLVM_INCLUDE_DIRS})
 
-configure_file(utils/cmake/Config.h.in include/transver/Config.h)
-# Embed the C support code of instrumented programs as string literals (plugin/code/Fixed.h).
-file(GLOB_RECURSE FIXED_C CONFIGURE_DEPENDS plugin/*.c plugin/api/runtime/*.h)
+configure_file(utils/packaging/cmake/Config.h.in include/transver/Config.h)
+# Embed the C support code of instrumented programs as string literals (plugin/shared/code/Fixed.h).
+file(GLOB_RECURSE FIXED_C CONFIGURE_DEPENDS plugin/*.c utils/runtime/fuzz/harness/*.h)
 foreach(TEXT ${FIXED_C})
   cmake_path(GET TEXT STEM NAME)
   file(READ ${TEXT} CONTENT)
@@ -98,6 +98,11 @@ function(precompile TARGET)
   list(TRANSFORM ARGN REPLACE "(.+)" "<\\1>")
   target_precompile_headers(${TARGET} PRIVATE ${ARGN})
 endfunction()
+function(reuse_precompiled TARGET OWNER)
+  if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+    target_precompile_headers(${TARGET} REUSE_FROM ${OWNER})
+  endif()
+endfunction()
 # Unity builds avoid instantiating the same templates repeatedly. The files of a directory are compiled as one
 # translation unit, so file-local names must be unique within the directory.
 option(TRANSVER_UNITY "Compile each directory as one unit (faster full builds, slower incremental builds)" ON)
@@ -106,7 +111,10 @@ function(by_folder TARGET)
   foreach(source ${ARGN})
     cmake_path(ABSOLUTE_PATH source)
     cmake_path(GET source PARENT_PATH folder)
-    string(REGEX REPLACE "(/plugin/(weave|reduce|analysis/shape))/.*" "\\1" folder ${folder})
+    string(REGEX REPLACE "(/(plugin/weave|plugin/reduce|engines/shapes))/.*" "\\1" group ${folder})
+    if(NOT folder MATCHES "/(shadow|numeric|threads)$")
+      set(folder ${group})
+    endif()
     cmake_path(GET folder FILENAME folder)
     set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder})
   endforeach()
@@ -125,37 +133,67 @@ file(GLOB AUTOMATA CONFIGURE_DEPENDS automata/*.ia)
 set(EMBEDDED ${CMAKE_BINARY_DIR}/EmbeddedAutomata.cpp)
 add_custom_command(OUTPUT ${EMBEDDED}
   COMMAND ${CMAKE_COMMAND} "-DOUTPUT=${EMBEDDED}" "-DFILES=${AUTOMATA}" "-DLIBRARY=${PROJECT_SOURCE_DIR}/automata/library.txt"
-          -P ${PROJECT_SOURCE_DIR}/utils/cmake/EmbedAutomata.cmake
-  DEPENDS ${AUTOMATA} automata/library.txt utils/cmake/EmbedAutomata.cmake
+          -P ${PROJECT_SOURCE_DIR}/utils/packaging/cmake/EmbedAutomata.cmake
+  DEPENDS ${AUTOMATA} automata/library.txt utils/packaging/cmake/EmbedAutomata.cmake
   COMMENT "Embedding the automata" VERBATIM)
 
 # Code that does not depend on Clang, shared by the plugin and the driver.
-file(GLOB_RECURSE AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/api/*.cpp plugin/automaton/*.cpp plugin/code/*.cpp
-  plugin/shared/*.cpp plugin/sketch/*.cpp)
+file(GLOB_RECURSE AUTOMATON_SOURCES CONFIGURE_DEPENDS plugin/automaton/*.cpp plugin/shared/*.cpp)
 add_library(automaton OBJECT ${AUTOMATON_SOURCES} ${EMBEDDED})
 precompile(automaton ${LLVM_HEADERS})
 by_folder(automaton ${AUTOMATON_SOURCES})
+optimize_lightly(automaton)
 
 # The plugin leaves LLVM's and Clang's symbols undefined and uses those of the clang that loads it; linking them
 # again would register their command-line options twice. `-z now` turns a missing symbol into a load-time error.
 # The plugin's own functions are bound at link time. Clang loads it through utils/loader.
 file(GLOB_RECURSE PLUGIN_SOURCES CONFIGURE_DEPENDS plugin/*.cpp)
-list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(api|automaton|code|shared|sketch)/")
-add_library(transver-plugin MODULE ${PLUGIN_SOURCES} $<TARGET_OBJECTS:automaton>)
-set_target_properties(transver-plugin PROPERTIES OUTPUT_NAME transver-core)
-target_link_options(transver-plugin PRIVATE -Wl,-z,now -Wl,-Bsymbolic-functions)
-precompile(transver-plugin clang/AST/ASTContext.h clang/AST/Attr.h clang/AST/ExprCXX.h clang/AST/StmtOpenMP.h
+list(FILTER PLUGIN_SOURCES EXCLUDE REGEX "/plugin/(automaton|shared)/")
+# Only these directories take a noticeable part of the time on a large program.
+set(HOT "/plugin/(analysis/(dataflow|value)|cfa|product|support|support/(ast|source))/[^/]*$")
+set(HOT_SOURCES ${PLUGIN_SOURCES})
+set(COLD_SOURCES ${PLUGIN_SOURCES})
+list(FILTER HOT_SOURCES INCLUDE REGEX ${HOT})
+list(FILTER COLD_SOURCES EXCLUDE REGEX ${HOT})
+add_library(plugin-hot OBJECT ${HOT_SOURCES})
+by_folder(plugin-hot ${HOT_SOURCES})
+precompile(plugin-hot clang/AST/ASTContext.h clang/AST/Attr.h clang/AST/ExprCXX.h clang/AST/StmtOpenMP.h
   clang/Basic/Builtins.h clang/Basic/TargetInfo.h clang/Frontend/CompilerInstance.h llvm/Option/ArgList.h
   llvm/Support/FormatVariadic.h llvm/Support/thread.h deque set
   clang/Lex/Preprocessor.h llvm/ADT/BitVector.h llvm/ADT/SetVector.h llvm/ADT/StringExtras.h llvm/ADT/StringSet.h
   llvm/Support/JSON.h functional map optional)
-by_folder(transver-plugin ${PLUGIN_SOURCES})
-install(TARGETS transver-plugin LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
+
+# Adds a library that is loaded into Clang, with the sources in the remaining arguments.
+function(add_clang_module TARGET)
+  add_library(${TARGET} MODULE ${ARGN})
+  set_target_properties(${TARGET} PROPERTIES DEFINE_SYMBOL "")
+  target_link_options(${TARGET} PRIVATE -Wl,-z,now -Wl,-Bsymbolic-functions)
+  reuse_precompiled(${TARGET} plugin-hot)
+  by_folder(${TARGET} ${ARGN})
+  install(TARGETS ${TARGET} LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
+endfunction()
+add_clang_module(transver-plugin ${COLD_SOURCES})
+target_link_libraries(transver-plugin PRIVATE automaton plugin-hot)
+set_target_properties(transver-plugin PROPERTIES OUTPUT_NAME transver-core)
+optimize_lightly(transver-plugin)
+
+# The modules that the plugin loads on demand (plugin/frontend/Modules.cpp).
+file(GLOB_RECURSE SHAPES_SOURCES CONFIGURE_DEPENDS utils/engines/shapes/*.cpp)
+add_clang_module(transver-shapes ${SHAPES_SOURCES})
+file(GLOB API_SOURCES CONFIGURE_DEPENDS utils/harness/api/*.cpp)
+add_library(api OBJECT ${API_SOURCES})
+reuse_precompiled(api automaton)
+by_folder(api ${API_SOURCES})
+optimize_lightly(api)
+file(GLOB HARNESS_SOURCES CONFIGURE_DEPENDS utils/harness/*.cpp)
+add_clang_module(transver-harness ${HARNESS_SOURCES})
+target_link_libraries(transver-harness PRIVATE api)
+optimize_lightly(transver-harness)
 
 install(FILES ${AUTOMATA} automata/library.txt DESTINATION ${CMAKE_INSTALL_DATADIR}/transver/automata)
 install(DIRECTORY docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR} PATTERN "*.1" EXCLUDE)
-install(PROGRAMS utils/hooks/pre-commit utils/get-engines DESTINATION ${CMAKE_INSTALL_DATADIR}/transver)
-install(DIRECTORY utils/benchexec DESTINATION ${CMAKE_INSTALL_DATADIR}/transver PATTERN __pycache__ EXCLUDE)
+install(PROGRAMS utils/packaging/hooks/pre-commit utils/get-engines DESTINATION ${CMAKE_INSTALL_DATADIR}/transver)
+install(DIRECTORY utils/packaging/benchexec DESTINATION ${CMAKE_INSTALL_DATADIR}/transver PATTERN __pycache__ EXCLUDE)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 
 # CBMC, if utils/get-engines has unpacked it. A package leaves that to its user.
@@ -169,7 +207,7 @@ install(CODE "if(NOT CMAKE_INSTALL_PREFIX MATCHES /_CPack_Packages/ AND \"\$ENV{
   file(INSTALL \"${DATA_HOME}/transver/cbmc\" DESTINATION \"\${CMAKE_INSTALL_PREFIX}/lib/transver\" OPTIONAL USE_SOURCE_PERMISSIONS)
 endif()")
 
-include(utils/cmake/LinkLLVM.cmake)
+include(utils/packaging/cmake/LinkLLVM.cmake)
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   set(TRANSVER_HAS_HANG_DETECTOR ON)
 endif()
@@ -177,7 +215,7 @@ endif()
 add_subdirectory(utils/loader)
 add_subdirectory(utils/runtime)
 add_subdirectory(utils/models)
-add_subdirectory(utils/precond)
+add_subdirectory(utils/engines/precond)
 add_subdirectory(utils/driver)
 if(TRANSVER_HAS_HANG_DETECTOR)
   add_subdirectory(utils/hangs)
@@ -192,10 +230,10 @@ endforeach()
 
 # What `transver transform` and `transver check` need for a whole program. utils/demo builds only this.
 add_custom_target(minimal)
-add_dependencies(minimal transver models-index transver_rt)
-include(utils/cmake/Package.cmake)
+add_dependencies(minimal transver transver-shapes models-index transver_rt)
+include(utils/packaging/cmake/Package.cmake)
 
-option(TRANSVER_FUZZERS "Build the fuzzers of utils/fuzz" OFF)
+option(TRANSVER_FUZZERS "Build the fuzzers of utils/dev/fuzz" OFF)
 if(TRANSVER_FUZZERS)
-  add_subdirectory(utils/fuzz)
+  add_subdirectory(utils/dev/fuzz)
 endif()

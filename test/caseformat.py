@@ -5,7 +5,7 @@ A case starts with `// key: value` lines:
   verdict                            true or false
   model                              LP64 or ILP32 (optional)
   flags                              options for `transver transform` (optional)
-  explore                            environment variables for utils/runtime/explore.c (optional)
+  explore                            environment variables for utils/runtime/explore/explore.c (optional)
 
 The transformed program is built with undefined-behavior traps and executed for every sequence of
 __VERIFIER_nondet_* values. The case passes if that gives the expected verdict. A case with a condition must give it

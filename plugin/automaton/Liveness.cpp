@@ -2,7 +2,7 @@
 
 #include "automaton/Liveness.h"
 #include "automaton/Parser.h"
-#include "code/Code.h"
+#include "shared/code/Code.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 

@@ -23,9 +23,9 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "Compat.h"
 #include "cfa/Builder.h"
 #include "cfa/EvaluationOrder.h"
+#include "support/Compat.h"
 
 #include "clang/Basic/Builtins.h"
 

@@ -18,7 +18,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "cfa/Flow.h"
-#include "Compat.h"
+#include "support/Compat.h"
 #include "clang/Analysis/CFG.h"
 
 using namespace clang;

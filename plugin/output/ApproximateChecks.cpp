@@ -1,12 +1,12 @@
 //===- ApproximateChecks.cpp - Sources of false alarms --------------------===//
 
 #include "output/ApproximateChecks.h"
-#include "Compat.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Reached.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 

@@ -1,8 +1,8 @@
 //===- Coverage.cpp - Source coverage of instrumented programs ------------===//
 
 #include "output/Coverage.h"
-#include "Compat.h"
-#include "source/Printer.h"
+#include "support/Compat.h"
+#include "support/source/Printer.h"
 #include "llvm/IR/Constants.h"
 #include "llvm/IR/Module.h"
 #include "llvm/Passes/PassBuilder.h"

@@ -17,7 +17,7 @@
 #ifndef TRANSVER_OUTPUT_COVERAGE_H
 #define TRANSVER_OUTPUT_COVERAGE_H
 
-#include "source/TokenBuffer.h"
+#include "support/source/TokenBuffer.h"
 #include "clang/Frontend/CompilerInstance.h"
 
 namespace llvm {

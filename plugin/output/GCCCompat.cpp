@@ -1,8 +1,8 @@
 //===- GCCCompat.cpp - Accepting files preprocessed by GCC ----------------===//
 
 #include "output/GCCCompat.h"
-#include "Compat.h"
-#include "code/Code.h"
+#include "shared/code/Code.h"
+#include "support/Compat.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Lex/Preprocessor.h"
 #include "llvm/ADT/StringExtras.h"

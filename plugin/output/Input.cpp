@@ -1,7 +1,7 @@
 //===- Input.cpp - Reading files that may be compressed -------------------===//
 
 #include "output/Input.h"
-#include "Compat.h"
+#include "support/Compat.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FileUtilities.h"

@@ -1,11 +1,11 @@
 //===- Object.cpp - Compiling the instrumented program --------------------===//
 
 #include "output/Object.h"
-#include "Compat.h"
-#include "code/Code.h"
-#include "optimize/MonitorPasses.h"
 #include "output/Coverage.h"
 #include "output/GCCCompat.h"
+#include "output/optimize/MonitorPasses.h"
+#include "shared/code/Code.h"
+#include "support/Compat.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Frontend/FrontendActions.h"
 #include "clang/Frontend/Utils.h"

@@ -1,14 +1,14 @@
 //===- ProgramFacts.cpp - Features that a program uses --------------------===//
 
 #include "output/ProgramFacts.h"
-#include "Compat.h"
 #include "output/ApproximateChecks.h"
 #include "shared/ModelLimits.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Reached.h"
-#include "support/Visitor.h"
+#include "support/ast/Children.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/StringSet.h"
 

@@ -1,7 +1,7 @@
 //===- Access.cpp - Reads and writes of memory ----------------------------===//
 
 #include "product/Access.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 
 using namespace clang;
 

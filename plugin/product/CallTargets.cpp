@@ -1,10 +1,10 @@
 //===- CallTargets.cpp - The possible callees of each call ----------------===//
 
 #include "product/CallTargets.h"
-#include "Compat.h"
 #include "product/Match.h"
+#include "support/Compat.h"
 #include "support/Library.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/SetVector.h"
 

@@ -2,7 +2,7 @@
 
 #include "product/ElementText.h"
 #include "automaton/print/Print.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/StringMap.h"
 

@@ -2,8 +2,8 @@
 
 #include "product/Match.h"
 
-#include "Compat.h"
 #include "product/Access.h"
+#include "support/Compat.h"
 #include "support/Convert.h"
 #include "support/Fits.h"
 #include "support/Library.h"

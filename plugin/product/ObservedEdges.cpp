@@ -4,7 +4,7 @@
 #include "automaton/CParser.h"
 #include "product/Access.h"
 #include "support/ModelCode.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/StringMap.h"
 

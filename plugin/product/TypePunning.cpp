@@ -4,7 +4,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 
 using namespace clang;
 

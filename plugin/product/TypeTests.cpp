@@ -3,9 +3,9 @@
 #include "product/Match.h"
 #include "support/ast/LValue.h"
 
-#include "Compat.h"
 #include "product/Access.h"
 #include "product/Product.h"
+#include "support/Compat.h"
 #include "support/Convert.h"
 #include "support/Fits.h"
 #include "support/Library.h"

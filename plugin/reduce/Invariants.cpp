@@ -2,9 +2,9 @@
 
 #include "reduce/Invariants.h"
 #include "shared/Findings.h"
-#include "source/Ranges.h"
-#include "support/Children.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
+#include "support/source/Ranges.h"
 #include "weave/unit/Names.h"
 #include "llvm/Support/MemoryBuffer.h"
 

@@ -14,7 +14,7 @@
 #ifndef TRANSVER_REDUCE_INVARIANTS_H
 #define TRANSVER_REDUCE_INVARIANTS_H
 
-#include "source/Edits.h"
+#include "support/source/Edits.h"
 #include "clang/AST/ASTContext.h"
 
 namespace transver {

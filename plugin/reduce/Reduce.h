@@ -18,10 +18,10 @@
 #ifndef TRANSVER_REDUCE_REDUCE_H
 #define TRANSVER_REDUCE_REDUCE_H
 
-#include "Options.h"
 #include "product/Product.h"
 #include "reduce/residual/Residual.h"
-#include "source/Edits.h"
+#include "support/options/Options.h"
+#include "support/source/Edits.h"
 #include "weave/unit/Names.h"
 
 namespace transver {

@@ -2,7 +2,7 @@
 //
 // The monitors' allocator (utils/runtime/allocator/cache.h) keeps a
 // direct-mapped cache from addresses to the ends of their objects, and optimized
-// code reads it inline (optimize/AccessChecks.h). This header is also C.
+// code reads it inline (output/optimize/AccessChecks.h). This header is also C.
 //
 // The *position* of a pointer P is, in unsigned arithmetic,
 //

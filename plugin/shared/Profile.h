@@ -5,7 +5,8 @@
 // (error, assumption and nondeterministic value). `svcomp` uses SV-COMP's
 // undefined functions `reach_error`, `__VERIFIER_assume` and
 // `__VERIFIER_nondet_T`. For other verifiers that output is parsed again and
-// rewritten (plugin/lower). `native` is woven differently from the start.
+// rewritten (plugin/passes/lower). `native` is woven differently from the
+// start.
 //
 //===----------------------------------------------------------------------===//
 
@@ -47,12 +48,13 @@ enum Avoided : unsigned {
   AvoidLateReads = 128,
   AvoidLayouts = 256, ///< structs with a non-default layout
   AvoidCBMCBugs =
-      512, ///< constructs that CBMC mistranslates (lower/CBMCWorkarounds.cpp)
+      512, ///< constructs that CBMC mistranslates (passes/lower/CBMCWorkarounds.cpp)
   AvoidConversions = 1024, ///< implicit conversions, as in `char *s = "abc";`
-  AvoidThreads = 2048,     ///< threads are sequentialized (plugin/threads)
-  AvoidLiterals = 4096,    ///< compound literals in nested blocks
-  AvoidOffsets = 8192,     ///< `&((T *)0)->m`
-  AvoidIrrelevantCode = 1 << 24,   ///< what no check depends on (plugin/slice)
+  AvoidThreads = 2048,  ///< threads are sequentialized (plugin/passes/threads)
+  AvoidLiterals = 4096, ///< compound literals in nested blocks
+  AvoidOffsets = 8192,  ///< `&((T *)0)->m`
+  AvoidIrrelevantCode =
+      1 << 24, ///< what no check depends on (plugin/passes/slice)
   AvoidBackwardJumps = 1 << 25,    ///< those that no loop needs
   AvoidEquivalentInputs = 1 << 26, ///< see InputDomain
   AvoidConstructors = 16384,       ///< functions that run before main
@@ -65,7 +67,7 @@ enum Avoided : unsigned {
 };
 
 /// The variable that points to the representative values of the next input
-/// (lower/InputDomains.cpp).
+/// (passes/lower/InputDomains.cpp).
 constexpr const char *InputDomain = "__transver_domain";
 
 /// The value that `va_arg` yields past the last argument: an address that is
@@ -147,7 +149,7 @@ struct AvoidableConstruct {
 };
 llvm::ArrayRef<AvoidableConstruct> avoidableConstructs();
 
-/// Returns true if the woven program must be rewritten by plugin/lower.
+/// Returns true if the woven program must be rewritten by plugin/passes/lower.
 bool needsLowering(Profile P, unsigned Avoids);
 
 } // namespace transver

@@ -1,7 +1,7 @@
 //===- Convert.cpp - Value-preserving conversions -------------------------===//
 
 #include "support/Convert.h"
-#include "Compat.h"
+#include "support/Compat.h"
 #include "support/Types.h"
 
 using namespace clang;

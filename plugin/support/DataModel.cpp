@@ -3,7 +3,7 @@
 #include "support/DataModel.h"
 #include "shared/Targets.h"
 #include "support/ModelCode.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "clang/Basic/TargetInfo.h"
 
 using namespace clang;

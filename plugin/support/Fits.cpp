@@ -1,7 +1,7 @@
 //===- Fits.cpp - Overflow checks for integer operations ------------------===//
 
 #include "support/Fits.h"
-#include "Compat.h"
+#include "support/Compat.h"
 #include "support/Types.h"
 #include "clang/Basic/TargetInfo.h"
 

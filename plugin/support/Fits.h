@@ -14,7 +14,7 @@
 #ifndef TRANSVER_SUPPORT_FITS_H
 #define TRANSVER_SUPPORT_FITS_H
 
-#include "code/Code.h"
+#include "shared/code/Code.h"
 #include "support/IntervalArithmetic.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/AST/Expr.h"

@@ -1,6 +1,6 @@
 //===- FitsExpression.cpp - C expressions for overflow checks -------------===//
 
-#include "Compat.h"
+#include "support/Compat.h"
 #include "support/Fits.h"
 #include "support/Types.h"
 #include "clang/Basic/TargetInfo.h"

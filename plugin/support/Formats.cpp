@@ -1,11 +1,11 @@
 //===- Formats.cpp - printf and scanf format strings ----------------------===//
 
 #include "support/Formats.h"
-#include "Compat.h"
+#include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/PerUnit.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/Expr.h"
 
 using namespace clang;

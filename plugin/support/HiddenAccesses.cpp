@@ -1,11 +1,11 @@
 //===- HiddenAccesses.cpp - Memory accessed by builtins -------------------===//
 
 #include "support/HiddenAccesses.h"
-#include "Compat.h"
+#include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "support/Visitor.h"
 #include "support/ast/LValue.h"
+#include "support/ast/Visitor.h"
 
 using namespace clang;
 

@@ -18,11 +18,12 @@ inline const llvm::StringRef FormattedInput[] = {
     "scanf",           "fscanf",         "__isoc99_scanf",
     "__isoc99_fscanf", "__isoc23_scanf", "__isoc23_fscanf"};
 
-/// The prefix of scanf functions specialized to one format (link/ScanfCalls.h).
-/// The original name and a number follow it.
+/// The prefix of scanf functions specialized to one format
+/// (passes/link/ScanfCalls.h). The original name and a number follow it.
 constexpr char ByFormat[] = "__world_by_format_";
 
-/// The generated function that calls a signal's handler (link/Signals.h).
+/// The generated function that calls a signal's handler
+/// (passes/link/Signals.h).
 constexpr char CallOfHandlers[] = "__world_call_handler";
 
 /// The function that library models call after consuming or waiting for input

@@ -1,9 +1,9 @@
 //===- InvariantExport.cpp - Loop invariants as C expressions -------------===//
 
 #include "support/InvariantExport.h"
-#include "code/Code.h"
-#include "support/Children.h"
+#include "shared/code/Code.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"

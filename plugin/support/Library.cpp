@@ -1,14 +1,14 @@
 //===- Library.cpp - Effects and traits of external functions -------------===//
 
 #include "support/Library.h"
-#include "Compat.h"
 #include "automaton/DiagnosticSink.h"
 #include "automaton/Embedded.h"
 #include "shared/LibraryTable.h"
 #include "shared/ModelLimits.h"
+#include "support/Compat.h"
 #include "support/Inputs.h"
 #include "support/ModelCode.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
@@ -122,7 +122,7 @@ bool has(StringRef Name, Trait T) {
 bool has(const FunctionDecl &F, Trait T) {
   if (T == Trait::ReturnsTwice && F.hasAttr<ReturnsTwiceAttr>())
     return true;
-  // The signal models make handler calls explicit; see link/Signals.h.
+  // The signal models make handler calls explicit; see passes/link/Signals.h.
   if (const FunctionDecl *Body = nullptr;
       T == Trait::StartsAsyncCode && F.hasBody(Body) && isModelCode(*Body))
     return false;

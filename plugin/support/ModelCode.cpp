@@ -1,7 +1,7 @@
 //===- ModelCode.cpp - Library models versus user code --------------------===//
 
 #include "support/ModelCode.h"
-#include "Compat.h"
+#include "support/Compat.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/Basic/SourceManager.h"
 

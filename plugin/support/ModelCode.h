@@ -1,8 +1,8 @@
 //===- ModelCode.h - Library models versus user code ------------*- C++ -*-===//
 //
-// Library models are linked into the program as ordinary code (link/Models.h),
-// but properties must not report what they compute. They are recognized by the
-// file names in their line markers.
+// Library models are linked into the program as ordinary code
+// (passes/link/Models.h), but properties must not report what they compute.
+// They are recognized by the file names in their line markers.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,7 +26,7 @@ constexpr char StubSuffix[] = "()", DeclaredStubSuffix[] = "(*)";
 constexpr char RenamedMain[] = "main_of_program";
 
 /// The name prefix of generated identity functions at which signals may be
-/// delivered (link/Signals.h).
+/// delivered (passes/link/Signals.h).
 constexpr char SignalPointPrefix[] = "__world_then_";
 
 /// Removes from Text the calls of functions named with SignalPointPrefix,
@@ -57,7 +57,7 @@ bool isModelCode(const clang::VarDecl &V);
 bool hasOwnBody(const clang::FunctionDecl &F);
 
 /// Returns the name of F in its original unit, without the number that linking
-/// appends to static functions with clashing names (link/Link.h).
+/// appends to static functions with clashing names (passes/link/Link.h).
 llvm::StringRef nameInUnit(const clang::FunctionDecl &F);
 
 /// The memory primitives of the library models (utils/models/memory.c).

@@ -9,7 +9,7 @@
 #ifndef TRANSVER_SUPPORT_MODELSOURCE_H
 #define TRANSVER_SUPPORT_MODELSOURCE_H
 
-#include "code/Code.h"
+#include "shared/code/Code.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "llvm/ADT/StringSet.h"

@@ -1,7 +1,7 @@
 //===- Reached.cpp - Declarations reachable by name -----------------------===//
 
 #include "support/Reached.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 
 using namespace clang;
 

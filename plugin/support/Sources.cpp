@@ -1,12 +1,12 @@
 //===- Sources.cpp - Classifies where a program reads from ----------------===//
 
 #include "support/Sources.h"
-#include "Compat.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Reached.h"
-#include "support/Visitor.h"
+#include "support/ast/Children.h"
+#include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/Support/Path.h"
 

@@ -1,7 +1,7 @@
 //===- TripCountEstimate.cpp - Estimates loop trip counts -----------------===//
 
 #include "support/TripCountEstimate.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/SaveAndRestore.h"

@@ -1,10 +1,10 @@
 //===- ModelBounds.cpp - Behavior at the limits of library models ---------===//
 
 #include "weave/ModelBounds.h"
-#include "Compat.h"
 #include "shared/ModelLimits.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "llvm/ADT/MapVector.h"
 
 using namespace clang;

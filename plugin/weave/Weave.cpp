@@ -1,7 +1,6 @@
 //===- Weave.cpp - Weaving automata into a program ------------------------===//
 
 #include "weave/Weave.h"
-#include "Compat.h"
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/ownership/Ownership.h"
 #include "analysis/races/Races.h"
@@ -12,6 +11,7 @@
 #include "output/Report.h"
 #include "product/Access.h"
 #include "product/Product.h"
+#include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "weave/ModelBounds.h"

@@ -12,10 +12,10 @@
 #ifndef TRANSVER_WEAVE_WEAVE_H
 #define TRANSVER_WEAVE_WEAVE_H
 
-#include "Options.h"
 #include "automaton/Automaton.h"
-#include "source/Edits.h"
-#include "source/TokenBuffer.h"
+#include "support/options/Options.h"
+#include "support/source/Edits.h"
+#include "support/source/TokenBuffer.h"
 #include "clang/AST/ASTContext.h"
 #include <string>
 #include <vector>
@@ -36,9 +36,9 @@ struct WeaveResult {
   std::vector<std::string> Prologue; ///< Lines for the top of the output.
   std::vector<std::string> Epilogue; ///< Lines for the end of the output.
   std::string Report;                ///< The report, as JSON.
-  /// The C constructs that must be replaced by lowering passes (plugin/lower)
-  /// whatever the target verifier is, because a violation could otherwise be
-  /// missed. A set of `Avoid...` bits.
+  /// The C constructs that must be replaced by lowering passes
+  /// (plugin/passes/lower) whatever the target verifier is, because a violation
+  /// could otherwise be missed. A set of `Avoid...` bits.
   unsigned Avoids = 0;
 };
 

@@ -1,5 +1,5 @@
 // A repeated state is explained with its variables and the stem and loop of the lasso, as text and as JSON.
-// RUN: %clang -c %utils/runtime/explain.c -o %t.rt.o
+// RUN: %clang -c %utils/runtime/replay/explain.c -o %t.rt.o
 // RUN: printf 'int __transver_choose(void) { static int n; return ++n == 3; }\n' > %t.choose.c && %clang -c %t.choose.c -o %t.choose.o
 // RUN: cd %S && %clang %plugin %arg termination %arg emit=object %arg explain=yes lasso.c %t.rt.o %t.choose.o -o %t
 // RUN: %not --crash %t 2>&1 | %FileCheck %s

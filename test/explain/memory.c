@@ -1,5 +1,5 @@
 // A leak is explained with the block's allocation site, however the pointer was passed on.
-// RUN: %clang -c %utils/runtime/explain.c -o %t.rt.o
+// RUN: %clang -c %utils/runtime/replay/explain.c -o %t.rt.o
 // RUN: printf 'int __transver_choose(void) { static int n; return n++ == 1; }\n' > %t.choose.c && %clang -c %t.choose.c -o %t.choose.o
 // RUN: cd %S && %clang %plugin %arg memory-cleanup %arg emit=object %arg explain=yes memory.c %t.rt.o %t.choose.o -o %t
 // RUN: env TRANSVER_OPTIONS=halt=0 %t 2>&1 | %FileCheck %s --implicit-check-not=note:

@@ -1,5 +1,5 @@
 // An overflow is explained with its location, values and type, and the definition site of a macro.
-// RUN: %clang -c %utils/runtime/explain.c -o %t.rt.o
+// RUN: %clang -c %utils/runtime/replay/explain.c -o %t.rt.o
 // RUN: cd %S && %clang %plugin %arg no-overflow %arg emit=object %arg explain=yes overflow.c %t.rt.o -o %t
 // RUN: (env TRANSVER_OPTIONS=halt=0 %t 2>&1 || true) | %FileCheck %s
 // Without the runtime library, the object prints the same as without explain=yes.

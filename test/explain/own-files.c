@@ -1,5 +1,5 @@
 // The runtime library can print even if the program defines functions with the names of system functions.
-// RUN: %clang -c %utils/runtime/explain.c -o %t.e.o && %clang -c %utils/runtime/transver_rt.c -o %t.r.o && rm -f %t.why %t.steps
+// RUN: %clang -c %utils/runtime/replay/explain.c -o %t.e.o && %clang -c %utils/runtime/replay/transver_rt.c -o %t.r.o && rm -f %t.why %t.steps
 // RUN: cd %S && %transform --explain --property no-overflow --automaton %utils/driver/report/steps.ia own-files.c -o %t.c
 // RUN: %clang -w %t.c %t.r.o %t.e.o -o %t && env TRANSVER_OPTIONS=explain=%t.why:steps=%t.steps %not --crash %t 2> %t.err
 // RUN: cat %t.why %t.steps | %FileCheck %s

@@ -1,5 +1,5 @@
 // An explanation has the ERROR message and the location where the automaton entered its state, with or without a ghost variable.
-// RUN: %clang -c %utils/runtime/explain.c -o %t.rt.o
+// RUN: %clang -c %utils/runtime/replay/explain.c -o %t.rt.o
 // RUN: cd %S && for way in 1 2 3; do %clang -DWAY=$way %plugin %arg lock %arg emit=object %arg explain=yes states.c %t.rt.o -o %t && %not --crash %t 2>&1 | %FileCheck %s --check-prefix WAY$way || exit 1; done
 void lock(int *m) { *m = 1; }
 void unlock(int *m) { *m = 0; }

@@ -1,5 +1,5 @@
 // Steps are printed in execution order, each with its location and values.
-// RUN: %clang -c %utils/runtime/explain.c -o %t.e.o && %clang -c %utils/runtime/transver_rt.c -o %t.r.o
+// RUN: %clang -c %utils/runtime/replay/explain.c -o %t.e.o && %clang -c %utils/runtime/replay/transver_rt.c -o %t.r.o
 // RUN: cd %S && %transform --explain --property assert --automaton %utils/driver/report/steps.ia steps.c -o %t.c
 // RUN: %clang -w %t.c %t.r.o %t.e.o -o %t && printf 'int 7\n' > %t.in
 // RUN: env TRANSVER_OPTIONS=replay=%t.in:steps=%t.steps %not --crash %t > %t.out 2> %t.err

@@ -1,5 +1,5 @@
 // Values of every type are printed for captures, automaton variables and program variables.
-// RUN: %clang -c %utils/runtime/explain.c -o %t.rt.o
+// RUN: %clang -c %utils/runtime/replay/explain.c -o %t.rt.o
 // RUN: cd %S && %clang -std=gnu2x %plugin %arg automaton=Inputs/values.ia %arg emit=object %arg explain=yes values.c %t.rt.o -o %t
 // RUN: env TRANSVER_OPTIONS=halt=0 %t 2>&1 | %FileCheck %s
 #define FUNCTION(name, type) static void name(type x) { (void)x; }

@@ -22,9 +22,10 @@ function(add_unit_tests NAME DIRECTORY)
   add_dependencies(unit-tests ${NAME})
 endfunction()
 
-add_unit_tests(PluginTests plugin $<TARGET_OBJECTS:transver-plugin> clang-cpp LLVM ${Z3_HERE})
-add_dependencies(PluginTests transver-plugin)
-add_unit_tests(DriverTests driver $<TARGET_OBJECTS:driver> LLVM)
+add_unit_tests(PluginTests plugin $<TARGET_OBJECTS:transver-plugin> $<TARGET_OBJECTS:transver-shapes>
+  plugin-hot clang-cpp LLVM ${Z3_HERE})
+add_dependencies(PluginTests transver-plugin transver-shapes)
+add_unit_tests(DriverTests driver $<TARGET_OBJECTS:driver> api LLVM)
 add_dependencies(DriverTests driver)
 if(TRANSVER_HAS_HANG_DETECTOR)
   # Runs functions both natively and in the hang analyzer's emulator (test/hangs/emulator.test).

@@ -8,12 +8,12 @@ set(REPORT_FILES report/frame.html report/common.js report/page.html report/page
   report/steps.ia report/ways.ia)
 add_custom_command(OUTPUT ${REPORT}
   COMMAND ${CMAKE_COMMAND} "-DOUTPUT=${REPORT}" "-DFOLDER=${CMAKE_CURRENT_SOURCE_DIR}/report"
-          -P ${PROJECT_SOURCE_DIR}/utils/cmake/EmbedReport.cmake
-  DEPENDS ${REPORT_FILES} ${PROJECT_SOURCE_DIR}/utils/cmake/EmbedReport.cmake
+          -P ${PROJECT_SOURCE_DIR}/utils/packaging/cmake/EmbedReport.cmake
+  DEPENDS ${REPORT_FILES} ${PROJECT_SOURCE_DIR}/utils/packaging/cmake/EmbedReport.cmake
   COMMENT "Embedding the report's page" VERBATIM)
 # Everything but main(), so that the unit tests can link it.
 add_library(driver OBJECT ${DRIVER_SOURCES} ${REPORT})
-add_executable(transver commands/Main.cpp $<TARGET_OBJECTS:driver> $<TARGET_OBJECTS:automaton>)
+add_executable(transver commands/Main.cpp $<TARGET_OBJECTS:driver> $<TARGET_OBJECTS:api> $<TARGET_OBJECTS:automaton>)
 link_llvm_parts(transver support object symbolize)
 precompile(driver ${LLVM_HEADERS})
 by_folder(driver ${DRIVER_SOURCES})

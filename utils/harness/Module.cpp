@@ -1,9 +1,9 @@
 //===- Module.cpp - The entry point of the harness generator --------------===//
 
-#include "Job.h"
-#include "api/Harness.h"
+#include "frontend/Job.h"
 #include "harness/DescribeInterface.h"
 #include "harness/FunctionIndex.h"
+#include "harness/api/Harness.h"
 
 using namespace clang;
 

@@ -4,8 +4,8 @@
 set(DIGEST ${CMAKE_CURRENT_BINARY_DIR}/Digest.c)
 add_custom_command(OUTPUT ${DIGEST}
   COMMAND ${CMAKE_COMMAND} "-DOUTPUT=${DIGEST}" "-DPLUGIN=$<TARGET_FILE:transver-plugin>"
-          -P ${PROJECT_SOURCE_DIR}/utils/cmake/EmbedDigest.cmake
-  DEPENDS transver-plugin ${PROJECT_SOURCE_DIR}/utils/cmake/EmbedDigest.cmake
+          -P ${PROJECT_SOURCE_DIR}/utils/packaging/cmake/EmbedDigest.cmake
+  DEPENDS transver-plugin ${PROJECT_SOURCE_DIR}/utils/packaging/cmake/EmbedDigest.cmake
   COMMENT "Hashing the plugin" VERBATIM)
 
 add_library(transver-loader MODULE Loader.cpp ${DIGEST})

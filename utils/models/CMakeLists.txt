@@ -28,8 +28,8 @@ target_compile_options(models PRIVATE -fno-builtin -O0)
 set_target_properties(models PROPERTIES C_STANDARD 17 C_EXTENSIONS ON)
 add_custom_command(OUTPUT ${MODELS}/index
   COMMAND ${CMAKE_COMMAND} "-DOUTPUT=${MODELS}/index" "-DNM=${CMAKE_NM}" "-DOBJECTS=$<TARGET_OBJECTS:models>"
-          -P ${PROJECT_SOURCE_DIR}/utils/cmake/ModelIndex.cmake
-  DEPENDS $<TARGET_OBJECTS:models> ${PROJECT_SOURCE_DIR}/utils/cmake/ModelIndex.cmake
+          -P ${PROJECT_SOURCE_DIR}/utils/packaging/cmake/ModelIndex.cmake
+  DEPENDS $<TARGET_OBJECTS:models> ${PROJECT_SOURCE_DIR}/utils/packaging/cmake/ModelIndex.cmake
   COMMENT "Indexing the models" VERBATIM)
 add_custom_target(models-index ALL DEPENDS ${MODELS}/index)
 install(FILES ${MODELS_SOURCES} ${MODELS_HEADERS} ${MODELS}/index DESTINATION ${CMAKE_INSTALL_DATADIR}/transver/models)

@@ -34,8 +34,8 @@ static char *duplicate(const char *text) {
 #endif
 
 /* The arguments of main(). There is at least the program name, and Linux allows at most `max`.
- * The first seven are independent arbitrary strings; plugin/link/ModelMacros.cpp relies on that
- * number. */
+ * The first seven are independent arbitrary strings; plugin/passes/link/ModelMacros.cpp relies on
+ * that number. */
 #ifdef __WORLD_RUNS
 enum { capacity = 4096 };
 #else

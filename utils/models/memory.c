@@ -23,7 +23,7 @@ void *__world_object(size_t size) {
 
 /* The stub of an undefined function calls __world_makes() before it builds its result. It then
  * calls __world_hands() with the result if that is a new allocation, or else with null
- * (utils/runtime/stub-results.h). */
+ * (utils/runtime/replay/stub-results.h). */
 #ifdef __WORLD_RUNS
 extern void __transver_makes(void) __attribute__((weak));
 extern void __transver_hands(const void *block) __attribute__((weak));

@@ -1,7 +1,7 @@
 # libtransver_rt supplies the inputs of an instrumented program and reports violations. Instrumented objects
 # have weak fallbacks, so they also link without it.
 
-add_library(transver_rt STATIC monitor/monitor.c explain.c files.c)
+add_library(transver_rt STATIC monitor/monitor.c replay/explain.c replay/files.c)
 target_compile_definitions(transver_rt PRIVATE TRANSVER_SYMBOLIZER="${LLVM_TOOLS_BINARY_DIR}/llvm-symbolizer")
 set_target_properties(transver_rt PROPERTIES
   ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib C_STANDARD 11 C_EXTENSIONS ON)
@@ -11,7 +11,7 @@ install(TARGETS transver_rt ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 include(CheckIncludeFile)
 check_include_file(errno.h TRANSVER_HAS_M32 -m32)
 if(TRANSVER_HAS_M32)
-  add_library(transver_rt32 STATIC transver_rt.c explain.c files.c)
+  add_library(transver_rt32 STATIC replay/transver_rt.c replay/explain.c replay/files.c)
   target_compile_options(transver_rt32 PRIVATE -m32 -O0 -w)
   set_target_properties(transver_rt32 PROPERTIES
     ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib C_STANDARD 11 C_EXTENSIONS ON)
@@ -55,18 +55,17 @@ install(FILES ${WATCH} DESTINATION ${CMAKE_INSTALL_LIBDIR})
 # Runs generated harnesses under libFuzzer. It replaces malloc(), so it is linked as a whole. It reads the registers of
 # a faulting thread, which depends on the processor.
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|aarch64")
-  add_library(transver_supervisor STATIC supervisor/supervisor.c)
+  add_library(transver_supervisor STATIC fuzz/library/supervisor.c)
   target_compile_options(transver_supervisor PRIVATE -O2 -fno-builtin -fno-omit-frame-pointer -U_FORTIFY_SOURCE)
   set_target_properties(transver_supervisor PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
   install(TARGETS transver_supervisor ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 endif()
 
 # The harnesses are compiled with the program that they run.
-file(GLOB RUNTIME_SOURCES CONFIGURE_DEPENDS *.[ch] unchecked.txt uncovered.txt)
+file(GLOB RUNTIME_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
+  common/* explore/* fuzz/program/* gcc/* hangs/hangs.h induction/* replay/*)
 foreach(source ${RUNTIME_SOURCES})
-  get_filename_component(name ${source} NAME)
-  configure_file(${source} ${CMAKE_BINARY_DIR}/share/transver/runtime/${name} COPYONLY)
+  cmake_path(GET source PARENT_PATH folder)
+  configure_file(${source} ${CMAKE_BINARY_DIR}/share/transver/runtime/${source} COPYONLY)
+  install(FILES ${source} DESTINATION ${CMAKE_INSTALL_DATADIR}/transver/runtime/${folder})
 endforeach()
-install(FILES ${RUNTIME_SOURCES} DESTINATION ${CMAKE_INSTALL_DATADIR}/transver/runtime)
-configure_file(gcc/stdint.h ${CMAKE_BINARY_DIR}/share/transver/runtime/gcc/stdint.h COPYONLY)
-install(DIRECTORY gcc DESTINATION ${CMAKE_INSTALL_DATADIR}/transver/runtime)

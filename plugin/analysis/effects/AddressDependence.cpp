@@ -2,7 +2,7 @@
 
 #include "analysis/effects/AddressDependence.h"
 #include "support/ModelCode.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/ASTContext.h"
 
 using namespace clang;

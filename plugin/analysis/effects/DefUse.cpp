@@ -1,13 +1,13 @@
 //===- DefUse.cpp - The reads and writes of each CFA edge -----------------===//
 
 #include "analysis/effects/DefUse.h"
-#include "support/Children.h"
 #include "support/Fits.h"
-#include "support/Parents.h"
 #include "support/Types.h"
-#include "support/Visitor.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
+#include "support/ast/Parents.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/ParentMap.h"
 

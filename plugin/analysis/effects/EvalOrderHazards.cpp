@@ -1,13 +1,13 @@
 //===- EvalOrderHazards.cpp - Order-dependent operands --------------------===//
 
 #include "analysis/effects/EvalOrderHazards.h"
-#include "Compat.h"
 #include "analysis/effects/CallGraph.h"
 #include "cfa/EvaluationOrder.h"
+#include "support/Compat.h"
 #include "support/Library.h"
-#include "support/Visitor.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/LValue.h"
+#include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseMap.h"
 #include <deque>
 

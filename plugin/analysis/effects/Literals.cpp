@@ -2,13 +2,13 @@
 
 #include "analysis/effects/Literals.h"
 #include "analysis/effects/PointsTo.h"
-#include "support/Children.h"
 #include "support/Formats.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
-#include "support/Visitor.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
+#include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseSet.h"
 
 using namespace clang;

@@ -1,7 +1,7 @@
 //===- Liveness.cpp - The variables that determine how a loop continues ---===//
 
 #include "analysis/effects/Liveness.h"
-#include "support/Children.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 

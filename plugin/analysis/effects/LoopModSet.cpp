@@ -1,9 +1,9 @@
 //===- LoopModSet.cpp - The objects that a loop may modify ----------------===//
 
 #include "analysis/effects/LoopModSet.h"
-#include "Compat.h"
 #include "product/TypePunning.h"
-#include "support/Children.h"
+#include "support/Compat.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/ExprCXX.h"
 #include "llvm/ADT/SmallPtrSet.h"

@@ -1,13 +1,13 @@
 //===- ModRef.cpp - Interprocedural mod/ref analysis ----------------------===//
 
 #include "analysis/effects/ModRef.h"
-#include "Compat.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
-#include "support/Visitor.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
 #include "llvm/ADT/STLExtras.h"

@@ -1,12 +1,12 @@
 //===- PointerAlignment.cpp - Sources of misaligned pointers --------------===//
 
 #include "analysis/effects/PointerAlignment.h"
-#include "Compat.h"
 #include "output/ProgramFacts.h"
+#include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "clang/Basic/Builtins.h"
 
 using namespace clang;

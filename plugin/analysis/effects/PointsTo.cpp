@@ -1,9 +1,9 @@
 //===- PointsTo.cpp - Inclusion-based points-to analysis ------------------===//
 
 #include "analysis/effects/PointsTo.h"
-#include "Compat.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/ExprCXX.h"
 

@@ -1,8 +1,8 @@
 //===- Regions.cpp - The loops and recursions that induction abstracts ----===//
 
-#include "Compat.h"
 #include "analysis/effects/LoopModSet.h"
-#include "support/Children.h"
+#include "support/Compat.h"
+#include "support/ast/Children.h"
 #include "clang/AST/ExprCXX.h"
 #include "llvm/ADT/SmallPtrSet.h"
 

@@ -1,9 +1,9 @@
 //===- Uses.cpp - A syntactic classification of local variables -----------===//
 
 #include "analysis/effects/Uses.h"
-#include "support/Children.h"
 #include "support/Library.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/ExprCXX.h"
 #include "clang/AST/StmtCXX.h"

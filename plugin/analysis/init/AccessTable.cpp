@@ -1,9 +1,9 @@
 //===- AccessTable.cpp - Reads and writes of each operation ---------------===//
 
 #include "analysis/init/AccessTable.h"
-#include "Compat.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/Memory.h"
+#include "support/Compat.h"
 #include "support/Formats.h"
 #include "support/Inputs.h"
 #include "support/Library.h"

@@ -5,10 +5,10 @@
 #include "analysis/init/AccessTable.h"
 #include "analysis/init/ScalarInit.h"
 #include "analysis/value/IntervalTransfer.h"
-#include "support/Children.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
 

@@ -4,8 +4,8 @@
 #include "analysis/init/AggregateInit.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "support/Visitor.h"
 #include "support/ast/LValue.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;

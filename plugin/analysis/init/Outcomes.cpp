@@ -1,7 +1,7 @@
 //===- Outcomes.cpp - Initialization that depends on a result -------------===//
 
 #include "analysis/init/Outcomes.h"
-#include "Compat.h"
+#include "support/Compat.h"
 
 using namespace clang;
 

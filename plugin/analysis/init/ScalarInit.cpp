@@ -1,8 +1,8 @@
 //===- ScalarInit.cpp - Initialization of scalar variables ----------------===//
 
 #include "analysis/init/ScalarInit.h"
-#include "support/Children.h"
 #include "support/Library.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/AST/ExprCXX.h"

@@ -1,14 +1,14 @@
 //===- OwnerTransfer.cpp - Transfer functions for ownership ---------------===//
 
-#include "Compat.h"
 #include "analysis/dataflow/Dataflow.h"
 #include "analysis/ownership/OwnerAnalysis.h"
 #include "analysis/ownership/OwnerUses.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/Memory.h"
 #include "cfa/CFA.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
 #include <optional>

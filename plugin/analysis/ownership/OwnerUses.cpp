@@ -4,9 +4,9 @@
 #include "analysis/effects/Uses.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/Memory.h"
-#include "support/Children.h"
 #include "support/ModelCode.h"
-#include "support/Visitor.h"
+#include "support/ast/Children.h"
+#include "support/ast/Visitor.h"
 
 using namespace clang;
 

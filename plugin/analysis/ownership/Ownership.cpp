@@ -1,15 +1,15 @@
 //===- Ownership.cpp - Ownership of heap allocations ----------------------===//
 
 #include "analysis/ownership/Ownership.h"
-#include "Compat.h"
 #include "analysis/ownership/OwnerAnalysis.h"
 #include "analysis/value/ClobberedOperands.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/Memory.h"
 #include "cfa/CFA.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/STLExtras.h"
 #include <optional>

@@ -1,9 +1,9 @@
 //===- Footprints.cpp - The memory that threads may share -----------------===//
 
 #include "analysis/races/Footprints.h"
-#include "Compat.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 
 using namespace clang;

@@ -1,13 +1,13 @@
 //===- LockSets.cpp - Who accesses memory, when, and how locked -----------===//
 
 #include "analysis/races/LockSets.h"
-#include "Compat.h"
 #include "analysis/dataflow/Dataflow.h"
 #include "analysis/races/LockObjects.h"
 #include "analysis/races/Unpublished.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 

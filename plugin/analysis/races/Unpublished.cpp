@@ -1,8 +1,8 @@
 //===- Unpublished.cpp - Allocations that no other thread knows -----------===//
 
 #include "analysis/races/Unpublished.h"
-#include "support/Children.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 
 using namespace clang;

@@ -7,7 +7,7 @@
 #include "support/Formats.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 
 using namespace clang;
 

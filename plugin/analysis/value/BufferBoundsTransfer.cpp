@@ -1,7 +1,7 @@
 //===- BufferBoundsTransfer.cpp - Buffer bounds transfer functions --------===//
 
-#include "Compat.h"
 #include "analysis/value/BufferBoundsState.h"
+#include "support/Compat.h"
 #include "support/ast/LValue.h"
 
 using namespace clang;

@@ -2,7 +2,7 @@
 
 #include "analysis/value/ClobberedOperands.h"
 #include "cfa/EvaluationOrder.h"
-#include "support/Children.h"
+#include "support/ast/Children.h"
 #include "clang/AST/ExprCXX.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallVector.h"

@@ -9,8 +9,8 @@
 #include "analysis/value/UnitScan.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "support/Visitor.h"
 #include "support/ast/LValue.h"
+#include "support/ast/Visitor.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace clang;

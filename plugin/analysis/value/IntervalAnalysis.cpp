@@ -11,12 +11,12 @@
 //===----------------------------------------------------------------------===//
 
 #include "analysis/value/IntervalAnalysis.h"
-#include "Compat.h"
 #include "analysis/value/Arguments.h"
 #include "analysis/value/FunctionIntervals.h"
 #include "analysis/value/SimpleTermination.h"
 #include "analysis/value/UnitScan.h"
 #include "product/Product.h"
+#include "support/Compat.h"
 #include "support/ModelCode.h"
 #include "support/Sources.h"
 #include "support/ast/Attributes.h"

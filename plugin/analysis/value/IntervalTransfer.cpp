@@ -1,8 +1,8 @@
 //===- IntervalTransfer.cpp - Interval evaluation of expressions ----------===//
 
 #include "analysis/value/IntervalTransfer.h"
-#include "Compat.h"
 #include "analysis/value/Memory.h"
+#include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/LValue.h"

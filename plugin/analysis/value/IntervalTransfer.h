@@ -11,8 +11,8 @@
 
 #include "analysis/value/AccessPaths.h"
 #include "cfa/CFA.h"
-#include "support/Children.h"
 #include "support/IntervalArithmetic.h"
+#include "support/ast/Children.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"

@@ -1,8 +1,8 @@
 //===- IntervalTransferEdges.cpp - Interval transfer of CFA edges ---------===//
 
-#include "Compat.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/Memory.h"
+#include "support/Compat.h"
 #include "support/Formats.h"
 #include "support/Library.h"
 #include "support/ast/LValue.h"

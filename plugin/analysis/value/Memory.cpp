@@ -1,15 +1,15 @@
 //===- Memory.cpp - Unit-wide facts about strings and allocations ---------===//
 
 #include "analysis/value/Memory.h"
-#include "Compat.h"
 #include "analysis/effects/CallGraph.h"
 #include "analysis/value/Arguments.h"
 #include "analysis/value/IntervalTransfer.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/Formats.h"
 #include "support/ModelCode.h"
-#include "support/Visitor.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
 
 using namespace clang;

@@ -1,7 +1,7 @@
 //===- RecordValues.cpp - Recording of operand values ---------------------===//
 
 #include "analysis/value/RecordValues.h"
-#include "support/Children.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 using llvm::APInt;

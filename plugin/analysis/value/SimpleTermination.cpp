@@ -1,16 +1,16 @@
 //===- SimpleTermination.cpp - Termination of simple loops ----------------===//
 
 #include "analysis/value/SimpleTermination.h"
-#include "Compat.h"
 #include "analysis/value/BufferBounds.h"
 #include "analysis/value/IntervalTransfer.h"
-#include "code/Code.h"
-#include "support/Children.h"
+#include "shared/code/Code.h"
+#include "support/Compat.h"
 #include "support/InvariantExport.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Sources.h"
-#include "support/Visitor.h"
+#include "support/ast/Children.h"
+#include "support/ast/Visitor.h"
 #include "llvm/ADT/STLExtras.h"
 #include <optional>
 

@@ -2,9 +2,9 @@
 
 #include "analysis/value/StackUsage.h"
 #include "analysis/effects/CallGraph.h"
-#include "support/Children.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 

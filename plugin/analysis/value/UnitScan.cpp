@@ -1,13 +1,13 @@
 //===- UnitScan.cpp - Unit-wide facts about globals and functions ---------===//
 
 #include "analysis/value/UnitScan.h"
-#include "Compat.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "analysis/value/Memory.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 

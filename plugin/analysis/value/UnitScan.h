@@ -12,8 +12,8 @@
 
 #include "analysis/effects/CallGraph.h"
 #include "product/Access.h"
-#include "support/Visitor.h"
 #include "support/ast/LValue.h"
+#include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SetVector.h"

@@ -1,8 +1,8 @@
 //===- CPAcheckerCFA.cpp - Model of CPAchecker's CFA ----------------------===//
 
 #include "reduce/condition/CPAcheckerCFA.h"
-#include "Compat.h"
 #include "cfa/EvaluationOrder.h"
+#include "support/Compat.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace clang;

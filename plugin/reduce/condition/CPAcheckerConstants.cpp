@@ -7,8 +7,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "Compat.h"
 #include "reduce/condition/CPAcheckerCFA.h"
+#include "support/Compat.h"
 
 using namespace clang;
 using llvm::APSInt;

@@ -1,13 +1,13 @@
 //===- Steps.cpp - The program steps that a condition reads ---------------===//
 
 #include "reduce/condition/Steps.h"
-#include "Compat.h"
 #include "automaton/Lexer.h"
 #include "automaton/Regex.h"
 #include "product/CallTargets.h"
 #include "product/EdgeText.h"
 #include "product/LoopOutcome.h"
 #include "product/Match.h"
+#include "support/Compat.h"
 #include "clang/Basic/SourceManager.h"
 #include "clang/Lex/Lexer.h"
 #include "llvm/ADT/STLExtras.h"

@@ -20,8 +20,8 @@
 #include "product/Product.h"
 #include "reduce/condition/CPAcheckerCFA.h"
 #include "reduce/condition/Condition.h"
-#include "source/Ranges.h"
-#include "source/TokenBuffer.h"
+#include "support/source/Ranges.h"
+#include "support/source/TokenBuffer.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
 #include <optional>

@@ -4,7 +4,7 @@
 #include "product/CallTargets.h"
 #include "reduce/condition/Steps.h"
 #include "support/Library.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "llvm/Support/JSON.h"
 
 using namespace clang;

@@ -27,7 +27,7 @@
 
 #include "reduce/produce/Outline.h"
 #include "shared/Findings.h"
-#include "source/TokenBuffer.h"
+#include "support/source/TokenBuffer.h"
 #include "clang/AST/ASTContext.h"
 
 namespace transver {

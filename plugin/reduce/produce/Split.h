@@ -16,7 +16,7 @@
 #ifndef TRANSVER_REDUCE_PRODUCE_SPLIT_H
 #define TRANSVER_REDUCE_PRODUCE_SPLIT_H
 
-#include "source/TokenBuffer.h"
+#include "support/source/TokenBuffer.h"
 #include "clang/AST/ASTContext.h"
 
 namespace transver {

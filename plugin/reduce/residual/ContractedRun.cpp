@@ -11,8 +11,8 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "Compat.h"
 #include "reduce/residual/Residual.h"
+#include "support/Compat.h"
 #include "llvm/ADT/STLExtras.h"
 
 namespace transver {

@@ -11,7 +11,7 @@
 #ifndef TRANSVER_REDUCE_UNFOLD_RESIDUALCODE_H
 #define TRANSVER_REDUCE_UNFOLD_RESIDUALCODE_H
 
-#include "code/Code.h"
+#include "shared/code/Code.h"
 #include "llvm/ADT/DenseSet.h"
 #include <vector>
 

@@ -18,7 +18,7 @@
 
 #include "reduce/unfold/Evaluation.h"
 #include "reduce/unfold/ResidualCode.h"
-#include "source/Ranges.h"
+#include "support/source/Ranges.h"
 #include "clang/AST/Stmt.h"
 
 namespace transver {

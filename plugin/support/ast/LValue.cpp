@@ -1,8 +1,8 @@
 //===- LValue.cpp - The decoder of lvalues --------------------------------===//
 
 #include "support/ast/LValue.h"
-#include "support/Children.h"
-#include "support/Visitor.h"
+#include "support/ast/Children.h"
+#include "support/ast/Visitor.h"
 #include "clang/Basic/Builtins.h"
 
 using namespace clang;

@@ -1,14 +1,14 @@
 //===- AutomatonQueries.cpp - What an automaton can detect ----------------===//
 
 #include "weave/discharge/AutomatonQueries.h"
-#include "Compat.h"
 #include "analysis/value/IntervalTransfer.h"
 #include "product/Access.h"
 #include "product/Match.h"
+#include "support/Compat.h"
 #include "support/HiddenAccesses.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/Decl.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/STLExtras.h"

@@ -1,14 +1,14 @@
 //===- StaticProof.cpp - Proving assertions statically --------------------===//
 
 #include "weave/discharge/StaticProof.h"
-#include "Compat.h"
 #include "analysis/effects/PointerAlignment.h"
 #include "analysis/value/BufferBounds.h"
-#include "support/Children.h"
+#include "support/Compat.h"
 #include "support/Convert.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/TargetInfo.h"

@@ -1,8 +1,8 @@
 //===- Suppressions.h - Checks suppressed by the user -----------*- C++ -*-===//
 //
 // A check can be suppressed by a `no_sanitize` attribute or by a rule
-// (source/Ignored.h). Only sites that merely check are dropped; all others are
-// needed to keep the automaton's state correct.
+// (support/source/Ignored.h). Only sites that merely check are dropped; all
+// others are needed to keep the automaton's state correct.
 //
 //===----------------------------------------------------------------------===//
 
@@ -10,7 +10,7 @@
 #define TRANSVER_WEAVE_DISCHARGE_SUPPRESSIONS_H
 
 #include "product/Product.h"
-#include "source/Ignored.h"
+#include "support/source/Ignored.h"
 
 namespace transver {
 

@@ -2,7 +2,7 @@
 
 #include "weave/discharge/Unobserved.h"
 #include "product/Match.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "weave/unit/Places.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/STLExtras.h"

@@ -2,10 +2,10 @@
 
 #include "weave/discharge/UnsafeConversions.h"
 #include "output/ProgramFacts.h"
-#include "support/Children.h"
 #include "support/Library.h"
 #include "support/Locations.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 
 using namespace clang;
 

@@ -1,12 +1,12 @@
 //===- UntrackedPointers.cpp - Pointers outside heap blocks ---------------===//
 
 #include "weave/discharge/UntrackedPointers.h"
-#include "support/Children.h"
 #include "support/Library.h"
 #include "support/Locations.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"

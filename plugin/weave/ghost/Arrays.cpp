@@ -1,10 +1,10 @@
 //===- Arrays.cpp - Bounds of arrays accessed via pointers ----------------===//
 
 #include "weave/ghost/Arrays.h"
-#include "code/Fixed.h"
-#include "support/Children.h"
+#include "shared/code/Fixed.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "weave/unit/Names.h"
 
 using namespace clang;

@@ -25,7 +25,7 @@
 #ifndef TRANSVER_WEAVE_GHOST_BLOCKS_H
 #define TRANSVER_WEAVE_GHOST_BLOCKS_H
 
-#include "code/Fixed.h"
+#include "shared/code/Fixed.h"
 #include "weave/unit/UnitWeave.h"
 
 namespace transver {

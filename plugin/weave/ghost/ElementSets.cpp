@@ -1,7 +1,7 @@
 //===- ElementSets.cpp - Set variables of automata ------------------------===//
 
 #include "weave/ghost/ElementSets.h"
-#include "Compat.h"
+#include "support/Compat.h"
 
 using namespace clang;
 

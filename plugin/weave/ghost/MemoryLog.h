@@ -13,9 +13,9 @@
 #ifndef TRANSVER_WEAVE_GHOST_MEMORYLOG_H
 #define TRANSVER_WEAVE_GHOST_MEMORYLOG_H
 
-#include "code/Fixed.h"
-#include "shadow/Plan.h"
+#include "shared/code/Fixed.h"
 #include "weave/ghost/Equality.h"
+#include "weave/shadow/Plan.h"
 
 namespace transver {
 

@@ -10,8 +10,8 @@ using namespace clang;
 namespace transver {
 
 /// Returns the options for the analysis that selects which state each loop and
-/// recursive function must record (shadow/Plan.h). They follow from the plugin
-/// options and the automata.
+/// recursive function must record (weave/shadow/Plan.h). They follow from the
+/// plugin options and the automata.
 static PlanOptions getPlanOptions(const UnitWeave &Unit) {
   PlanOptions W;
   for (const Automaton *A : Unit.Automata) {

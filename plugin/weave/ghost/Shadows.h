@@ -1,10 +1,10 @@
 //===- Shadows.h - State recording for loops and recursion ------*- C++ -*-===//
 //
-// Generates the ghosts that shadow/Plan.h selects for detecting a repeated
-// state. A loop's ghosts are declared just before the loop, so each activation
-// has its own. If a loop can be entered by a jump, they are declared at the
-// start of the function and reset at each entry. The ghosts of a recursive
-// function are static, because the next activation reads them.
+// Generates the ghosts that weave/shadow/Plan.h selects for detecting a
+// repeated state. A loop's ghosts are declared just before the loop, so each
+// activation has its own. If a loop can be entered by a jump, they are declared
+// at the start of the function and reset at each entry. The ghosts of a
+// recursive function are static, because the next activation reads them.
 //
 //   Copies.h     shadow copies of variables
 //   MemoryLog.h  memory reachable through pointers

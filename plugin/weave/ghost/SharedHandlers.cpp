@@ -1,11 +1,11 @@
 //===- SharedHandlers.cpp - Exit handlers of several units ----------------===//
 
 #include "weave/ghost/SharedHandlers.h"
-#include "Compat.h"
-#include "code/Fixed.h"
+#include "shared/code/Fixed.h"
+#include "support/Compat.h"
 #include "support/Library.h"
 #include "support/Types.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "weave/runtime/NativeRuntime.h"
 #include "clang/AST/Attr.h"
 

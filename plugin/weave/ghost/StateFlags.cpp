@@ -1,7 +1,7 @@
 //===- StateFlags.cpp - Flags that qualify a saved state ------------------===//
 
 #include "weave/ghost/StateFlags.h"
-#include "Compat.h"
+#include "support/Compat.h"
 
 using namespace clang;
 

@@ -2,7 +2,7 @@
 
 #include "weave/ghost/Watched.h"
 #include "analysis/effects/CallGraph.h"
-#include "code/Fixed.h"
+#include "shared/code/Fixed.h"
 #include "support/Library.h"
 #include "support/Types.h"
 #include "support/ast/Attributes.h"

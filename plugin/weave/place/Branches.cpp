@@ -1,7 +1,7 @@
 //===- Branches.cpp - Sites on the branches of conditions and switches ----===//
 
-#include "Compat.h"
 #include "product/LoopOutcome.h"
+#include "support/Compat.h"
 #include "weave/place/FunctionWeave.h"
 #include <map>
 

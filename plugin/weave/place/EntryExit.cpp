@@ -1,6 +1,6 @@
 //===- EntryExit.cpp - Sites at function entry, return and program end ----===//
 
-#include "code/Fixed.h"
+#include "shared/code/Fixed.h"
 #include "weave/ghost/AssignedFlags.h"
 #include "weave/ghost/Shadows.h"
 #include "weave/place/FunctionWeave.h"

@@ -1,8 +1,8 @@
 //===- NativeRuntime.cpp - Runtime of the native profile ------------------===//
 
 #include "weave/runtime/NativeRuntime.h"
-#include "Compat.h"
-#include "code/Fixed.h"
+#include "support/Compat.h"
+#include "shared/code/Fixed.h"
 #include "support/Types.h"
 #include "weave/unit/UnitWeave.h"
 #include "clang/AST/Decl.h"
@@ -36,7 +36,7 @@ Code nativePart(StringRef Part, const ASTContext &Context) {
 }
 
 /// The signature of a runtime function that helps explain a violation
-/// (utils/runtime/explain.h). The parameters are named a, b, and so on. In
+/// (utils/runtime/replay/explain.h). The parameters are named a, b, and so on. In
 /// Parameters, `$0` stands for `long long` and `$1` for `unsigned long long`.
 struct ExplainFunction {
   const char *Result, *Name, *Parameters;

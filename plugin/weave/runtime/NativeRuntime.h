@@ -39,11 +39,11 @@ struct RuntimeParts {
 };
 
 /// Reserves the names of the runtime functions that explain a violation
-/// (utils/runtime/explain.h), so that \p Fresh does not give them to anything
+/// (utils/runtime/replay/explain.h), so that \p Fresh does not give them to anything
 /// else.
 void reserveExplainNames(Names &Fresh);
 /// Returns declarations of the runtime functions that explain a violation
-/// (utils/runtime/explain.h).
+/// (utils/runtime/replay/explain.h).
 Code explainDeclarations(const clang::ASTContext &Context);
 /// Returns the integer type in which values are passed to the runtime functions
 /// that explain a violation: signed or unsigned `long long`, or in C89 a

@@ -1,4 +1,4 @@
-/* Default values for the placeholders (code/Fixed.h) that several of the C
+/* Default values for the placeholders (shared/code/Fixed.h) that several of the C
  * templates in this directory use. They let the tests compile each template on
  * its own. */
 #pragma once

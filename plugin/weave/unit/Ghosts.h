@@ -9,7 +9,7 @@
 #define TRANSVER_WEAVE_UNIT_GHOSTS_H
 
 #include "automaton/Monitors.h"
-#include "code/Code.h"
+#include "shared/code/Code.h"
 #include "llvm/ADT/StringMap.h"
 
 namespace transver {

@@ -11,7 +11,7 @@
 #ifndef TRANSVER_WEAVE_UNIT_HELPERS_H
 #define TRANSVER_WEAVE_UNIT_HELPERS_H
 
-#include "source/Edits.h"
+#include "support/source/Edits.h"
 #include "weave/unit/Names.h"
 #include "llvm/ADT/StringMap.h"
 #include <string>

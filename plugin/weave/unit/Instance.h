@@ -3,7 +3,7 @@
 #ifndef TRANSVER_WEAVE_UNIT_INSTANCE_H
 #define TRANSVER_WEAVE_UNIT_INSTANCE_H
 
-#include "shadow/Plan.h"
+#include "weave/shadow/Plan.h"
 #include "weave/unit/Ghosts.h"
 
 namespace transver {

@@ -1,7 +1,7 @@
 //===- LocalNames.cpp - Names declared in a function ----------------------===//
 
 #include "weave/unit/LocalNames.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 
 using namespace clang;
 

@@ -3,7 +3,7 @@
 #ifndef TRANSVER_WEAVE_UNIT_LOCALNAMES_H
 #define TRANSVER_WEAVE_UNIT_LOCALNAMES_H
 
-#include "source/Ranges.h"
+#include "support/source/Ranges.h"
 #include "clang/AST/Decl.h"
 #include <vector>
 

@@ -2,7 +2,7 @@
 
 #include "weave/unit/Names.h"
 #include "support/Types.h"
-#include "support/Visitor.h"
+#include "support/ast/Visitor.h"
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/StringExtras.h"
 

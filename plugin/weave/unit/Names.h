@@ -9,9 +9,9 @@
 #ifndef TRANSVER_WEAVE_UNIT_NAMES_H
 #define TRANSVER_WEAVE_UNIT_NAMES_H
 
-#include "Options.h"
-#include "source/Edits.h"
-#include "source/TokenBuffer.h"
+#include "support/options/Options.h"
+#include "support/source/Edits.h"
+#include "support/source/TokenBuffer.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/StringMap.h"

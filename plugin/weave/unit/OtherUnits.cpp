@@ -1,7 +1,7 @@
 //===- OtherUnits.cpp - Whether a unit is the whole program ---------------===//
 
 #include "weave/unit/OtherUnits.h"
-#include "Compat.h"
+#include "support/Compat.h"
 #include "support/Library.h"
 #include "support/PerUnit.h"
 

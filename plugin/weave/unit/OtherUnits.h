@@ -8,7 +8,7 @@
 #ifndef TRANSVER_WEAVE_UNIT_OTHERUNITS_H
 #define TRANSVER_WEAVE_UNIT_OTHERUNITS_H
 
-#include "Options.h"
+#include "support/options/Options.h"
 #include "clang/AST/ASTContext.h"
 
 namespace transver {

@@ -2,7 +2,7 @@
 
 #include "weave/unit/SiteText.h"
 #include "automaton/print/Print.h"
-#include "shadow/Plan.h"
+#include "weave/shadow/Plan.h"
 #include "weave/unit/Instance.h"
 #include "weave/unit/Places.h"
 #include "clang/AST/Decl.h"

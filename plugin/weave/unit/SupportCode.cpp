@@ -1,7 +1,7 @@
 //===- SupportCode.cpp - Gathering generated definitions ------------------===//
 
 #include "weave/unit/SupportCode.h"
-#include "Compat.h"
+#include "support/Compat.h"
 #include "clang/Lex/Lexer.h"
 
 using namespace clang;

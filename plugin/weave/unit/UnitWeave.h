@@ -16,13 +16,13 @@
 #ifndef TRANSVER_WEAVE_UNIT_UNITWEAVE_H
 #define TRANSVER_WEAVE_UNIT_UNITWEAVE_H
 
-#include "Options.h"
 #include "output/Report.h"
 #include "product/Product.h"
-#include "source/Edits.h"
-#include "source/Ranges.h"
 #include "support/Fits.h"
 #include "support/Types.h"
+#include "support/options/Options.h"
+#include "support/source/Edits.h"
+#include "support/source/Ranges.h"
 #include "weave/unit/Gaps.h"
 #include "weave/unit/Ghosts.h"
 #include "weave/unit/Helpers.h"

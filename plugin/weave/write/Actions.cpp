@@ -1,7 +1,7 @@
 //===- Actions.cpp - Code for the actions of a transition -----------------===//
 
 #include "automaton/CParser.h"
-#include "code/Complement.h"
+#include "shared/code/Complement.h"
 #include "weave/unit/Instance.h"
 #include "weave/write/Explain.h"
 #include "weave/write/Monitor.h"

@@ -2,7 +2,7 @@
 //
 // With explain=yes, the instrumentation describes a violation before it calls
 // reach_error(). It passes values and a message to the runtime
-// (utils/runtime/explain.h), which prints them:
+// (utils/runtime/replay/explain.h), which prints them:
 //
 //   (__transver_value_signed("a", (long long)(a)),
 //    __transver_value_signed("b", (long long)(b)),

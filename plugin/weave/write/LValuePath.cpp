@@ -1,9 +1,9 @@
 //===- LValuePath.cpp - The access path of an lvalue ----------------------===//
 
 #include "weave/write/LValuePath.h"
-#include "Compat.h"
 #include "product/Access.h"
-#include "support/Children.h"
+#include "support/Compat.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/RecordLayout.h"
 

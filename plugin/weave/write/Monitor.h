@@ -20,8 +20,8 @@ namespace transver {
 /// null, the error that the current transition leads to.
 Code emitMonitorViolation(Firing &F, const Action *Assertion);
 
-/// Returns code for \p Assertion that optimize/AccessChecks.h can speed up, if
-/// this is a monitor and \p Conjuncts are `BASE(x)`, `INBOUNDS(x)` and
+/// Returns code for \p Assertion that output/optimize/AccessChecks.h can speed
+/// up, if this is a monitor and \p Conjuncts are `BASE(x)`, `INBOUNDS(x)` and
 /// `WITHIN(set, BASE(x), ADDRESS(x), SIZE(x))`. Otherwise returns empty code.
 Code emitMonitoredAccess(Firing &F, const Action &Assertion,
                          llvm::ArrayRef<const CExpr *> Conjuncts);

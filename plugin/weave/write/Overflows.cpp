@@ -1,7 +1,7 @@
 //===- Overflows.cpp - Named tests for overflow ---------------------------===//
 
 #include "weave/write/Overflows.h"
-#include "code/Complement.h"
+#include "shared/code/Complement.h"
 
 using namespace clang;
 

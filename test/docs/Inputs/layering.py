@@ -1,11 +1,10 @@
 """Checks a source tree against the include order of docs/internals/architecture.md, and against the size limits.
 
-usage: layering.py DIRECTORY [EXCEPTIONS] < ORDER
+usage: layering.py DIRECTORY < ORDER
        layering.py --directory-sizes DIRECTORY
 
 ORDER lists layers, lowest first. A layer is a subdirectory with everything below it, or a top-level file with its
-header; `*` stands for the other top-level files. A file may include only its own layer and lower ones. EXCEPTIONS
-lists tolerated violations, one per line as this script prints them; an entry that no longer applies is an error.
+header; `*` stands for the other top-level files. A file may include only its own layer and lower ones.
 With --directory-sizes, only the number of source files per directory is checked.
 """
 import collections
@@ -19,7 +18,6 @@ MAX_FUNCTION_LINES = 120
 sizes_only = sys.argv[1] == "--directory-sizes"
 arguments = sys.argv[2:] if sizes_only else sys.argv[1:]
 top = Path(arguments[0]).resolve()
-exceptions = set(Path(arguments[1]).read_text().splitlines()) if arguments[1:] else set()
 order = [] if sizes_only else sys.stdin.read().split()
 sources = sorted(file for file in top.rglob("*") if file.suffix in (".c", ".cpp", ".def", ".h"))
 
@@ -63,7 +61,5 @@ def violations(file):
 found = [f"{file.relative_to(top)} {violation}" for file in sources if not sizes_only for violation in violations(file)]
 found += [f"{directory.relative_to(top)} has more than {MAX_FILES} source files"
           for directory, count in collections.Counter(file.parent for file in sources).items() if count > MAX_FILES]
-errors = [each for each in found if each not in exceptions]
-errors += [f"obsolete exception: {each}" for each in sorted(exceptions.difference(found))]
-print(*errors, sep="\n")
-sys.exit(bool(errors))
+print(*found, sep="\n")
+sys.exit(bool(found))

@@ -1,5 +1,5 @@
 /* The builtins of the profiles' verifiers, for executing each profile's output with
- * runtime/explore.c. Anything that the output defines (reach_error: -DDEFINES_ERROR, the inputs:
+ * runtime/explore/explore.c. Anything that the output defines (reach_error: -DDEFINES_ERROR, the inputs:
  * -DDEFINES_INPUTS) is renamed here, so that the builtins call the harness's own functions. */
 extern void oracle_error(void) __asm__("reach_error");
 extern void oracle_assume(int) __asm__("__VERIFIER_assume");

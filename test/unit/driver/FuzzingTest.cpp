@@ -1,11 +1,11 @@
 //===- FuzzingTest.cpp - Tests of the parsers in driver/fuzzing -----------===//
 
-#include "api/Names.h"
-#include "api/Parameters.h"
 #include "driver/execution/Samples.h"
 #include "driver/execution/SanitizerLog.h"
 #include "driver/fuzzing/Candidate.h"
 #include "driver/fuzzing/Seeds.h"
+#include "harness/api/Names.h"
+#include "harness/api/Parameters.h"
 #include "gtest/gtest.h"
 
 namespace transver {

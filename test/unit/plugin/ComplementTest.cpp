@@ -1,6 +1,6 @@
 //===- ComplementTest.cpp - Tests for negating conditions -----------------===//
 
-#include "code/Complement.h"
+#include "shared/code/Complement.h"
 #include "gtest/gtest.h"
 
 using namespace transver;

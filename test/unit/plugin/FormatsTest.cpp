@@ -6,7 +6,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "support/Formats.h"
-#include "precond/exec/FormatScanner.h"
+#include "engines/precond/exec/FormatScanner.h"
 #include "clang/Frontend/ASTUnit.h"
 #include "clang/Tooling/Tooling.h"
 #include "gtest/gtest.h"

@@ -1,6 +1,6 @@
-//===- ImplicationsTest.cpp - Tests of slice/Implications.h ---------------===//
+//===- ImplicationsTest.cpp - Tests of passes/slice/Implications.h ---------------===//
 
-#include "slice/Implications.h"
+#include "passes/slice/Implications.h"
 #include "gtest/gtest.h"
 
 using transver::slice::Implications;

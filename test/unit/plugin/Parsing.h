@@ -5,7 +5,7 @@
 
 #include "automaton/Parser.h"
 #include "product/Product.h"
-#include "source/TokenBuffer.h"
+#include "support/source/TokenBuffer.h"
 #include "clang/Frontend/CompilerInstance.h"
 #include "clang/Tooling/Tooling.h"
 #include "gtest/gtest.h"

@@ -2,7 +2,7 @@
 
 #include "reduce/residual/Residual.h"
 #include "Parsing.h"
-#include "source/Ranges.h"
+#include "support/source/Ranges.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "gtest/gtest.h"
 

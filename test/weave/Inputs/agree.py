@@ -18,7 +18,7 @@ import tempfile
 CLANG, PLUGIN, FILE, *FLAGS = sys.argv[1:]
 EXPLAIN = [flag for flag in FLAGS if flag == "explain=yes"]
 FLAGS = [flag for flag in FLAGS if flag not in EXPLAIN]
-RUNTIME = os.path.join(os.path.dirname(__file__), "../../../utils/runtime/explain.c")
+RUNTIME = os.path.join(os.path.dirname(__file__), "../../../utils/runtime/replay/explain.c")
 WARNINGS = ["-Wall", "-Wextra", "-pedantic", "-Wno-gnu-line-marker", "-fsyntax-only", "-ferror-limit=0"]
 REACH_ERROR = '#include <stdio.h>\nvoid reach_error(void) { fputs("1:1:1: no-overflow\\n", stderr); }\n'
 

@@ -1,7 +1,7 @@
 //===- Invocation.cpp - Classifying a Clang command line ------------------===//
 
 #include "driver/cc/Invocation.h"
-#include "Compat.h"
+#include "support/Compat.h"
 #include "llvm/ADT/StringSwitch.h"
 #include "llvm/Config/llvm-config.h"
 #include "llvm/Support/Allocator.h"

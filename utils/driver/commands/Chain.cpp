@@ -18,18 +18,18 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/adapters/Skipped.h"
+#include "driver/check/PluginOptions.h"
 #include "driver/commands/CheckOptions.h"
 #include "driver/commands/Commands.h"
 #include "driver/commands/Coverage.h"
 #include "driver/commands/Output.h"
-#include "driver/engines/Skipped.h"
 #include "driver/portfolio/Confirm.h"
 #include "driver/portfolio/Models.h"
 #include "driver/portfolio/Slicing.h"
 #include "driver/portfolio/Vacuity.h"
 #include "driver/portfolio/Verdict.h"
 #include "driver/program/ExcludedExecutions.h"
-#include "driver/project/PluginOptions.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Process.h"

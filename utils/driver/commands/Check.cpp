@@ -5,16 +5,16 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/check/Functions.h"
+#include "driver/check/LibraryCheck.h"
+#include "driver/check/OneFunction.h"
+#include "driver/check/Staged.h"
+#include "driver/check/Work.h"
 #include "driver/commands/CheckProgram.h"
 #include "driver/commands/Commands.h"
 #include "driver/commands/Output.h"
 #include "driver/commands/Validate.h"
 #include "driver/program/TaskFile.h"
-#include "driver/project/Functions.h"
-#include "driver/project/LibraryCheck.h"
-#include "driver/project/OneFunction.h"
-#include "driver/project/Staged.h"
-#include "driver/project/Work.h"
 #include "driver/report/Reports.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Paths.h"

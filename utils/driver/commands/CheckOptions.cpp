@@ -1,9 +1,9 @@
 //===- CheckOptions.cpp - Parsing the options of check --------------------===//
 
 #include "driver/commands/CheckOptions.h"
-#include "driver/engines/CommandLine.h"
+#include "driver/adapters/CommandLine.h"
+#include "driver/check/PluginOptions.h"
 #include "driver/execution/Sandbox.h"
-#include "driver/project/PluginOptions.h"
 
 using namespace llvm;
 

@@ -1,6 +1,10 @@
 //===- CheckProgram.cpp - Checking a program with the portfolio -----------===//
 
 #include "driver/commands/CheckProgram.h"
+#include "driver/check/CandidateBugs.h"
+#include "driver/check/PluginOptions.h"
+#include "driver/check/Preconditions.h"
+#include "driver/check/ProofCache.h"
 #include "driver/commands/CheckOptions.h"
 #include "driver/commands/Commands.h"
 #include "driver/commands/Output.h"
@@ -10,10 +14,6 @@
 #include "driver/portfolio/Phases.h"
 #include "driver/portfolio/Portfolio.h"
 #include "driver/program/ExcludedExecutions.h"
-#include "driver/project/CandidateBugs.h"
-#include "driver/project/PluginOptions.h"
-#include "driver/project/Preconditions.h"
-#include "driver/project/ProofCache.h"
 #include "driver/report/HtmlReport.h"
 #include "driver/report/NextStep.h"
 #include "driver/report/RegressionTest.h"

@@ -23,7 +23,7 @@ extern const CommandInfo AutomataCommand;
 /// reporting an invalid value.
 bool parseRequest(const CommandInfo &Command, Arguments &Args);
 
-/// Implements WorkerCommand (project/FunctionChecker.h).
+/// Implements WorkerCommand (check/FunctionChecker.h).
 int runWorker(llvm::StringRef RequestFile, llvm::StringRef ResultFile);
 
 } // namespace transver

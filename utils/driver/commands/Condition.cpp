@@ -6,9 +6,9 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/adapters/FramaC.h"
 #include "driver/commands/Commands.h"
 #include "driver/commands/Coverage.h"
-#include "driver/engines/FramaC.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"

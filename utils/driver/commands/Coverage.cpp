@@ -147,7 +147,7 @@ bool build(const CheckRequest &Request, StringRef Goals, Session &S,
     Reason = ("the program has no coverage goals for '" + Goals + "'").str();
     return false;
   }
-  // Replace the empty goal functions by those of runtime/goals.c.
+  // Replace the empty goal functions by those of runtime/replay/goals.c.
   std::string Program = (*Text)->getBuffer().str(), List;
   for (size_t N = 1; N <= P.Goals.size(); ++N) {
     std::string Name = "__transver_goal_" + std::to_string(N);
@@ -173,7 +173,7 @@ bool build(const CheckRequest &Request, StringRef Goals, Session &S,
     Compile.push_back("-m32");
   Compile.insert(Compile.end(),
                  {"-DTRANSVER_GOALS=\"" + S.file("goals.list") + "\"",
-                  P.T.RuntimeDir + "/goals.c", "-o", S.file("goals.o")});
+                  P.T.RuntimeDir + "/replay/goals.c", "-o", S.file("goals.o")});
   if (!S.compile(P.T.Clang, Before, {}, "program.o", Failure) ||
       !S.run(Compile).exitedWith(0)) {
     Reason = "the instrumented program cannot be compiled";
@@ -254,7 +254,7 @@ bool findByTests(const CheckRequest &Request, StringRef Goals,
     Link.push_back("-m32");
     Compile.push_back("-m32");
   }
-  Compile.insert(Compile.end(), {P.T.RuntimeDir + "/transver_rt.c", "-o",
+  Compile.insert(Compile.end(), {P.T.RuntimeDir + "/replay/transver_rt.c", "-o",
                                  S.file("transver_rt.o")});
   Link.insert(Link.end(),
               {S.file("transver_rt.o"), S.file("program.o"), S.file("goals.o"),

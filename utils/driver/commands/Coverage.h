@@ -9,7 +9,7 @@
 #ifndef TRANSVER_DRIVER_COMMANDS_COVERAGE_H
 #define TRANSVER_DRIVER_COMMANDS_COVERAGE_H
 
-#include "driver/engines/Engine.h"
+#include "driver/adapters/Engine.h"
 #include "driver/support/Process.h"
 #include "driver/support/Request.h"
 #include "shared/Findings.h"

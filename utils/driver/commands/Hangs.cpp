@@ -5,7 +5,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "runtime/hangs.h"
+#include "runtime/hangs/hangs.h"
 #include "driver/commands/Commands.h"
 #include "driver/execution/HangDetector.h"
 #include "driver/execution/Sandbox.h"

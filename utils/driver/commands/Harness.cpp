@@ -1,9 +1,9 @@
 //===- Harness.cpp - transver harness -------------------------------------===//
 
+#include "driver/check/LibraryCheck.h"
 #include "driver/commands/Commands.h"
 #include "driver/execution/ProgramInputs.h"
 #include "driver/fuzzing/Seeds.h"
-#include "driver/project/LibraryCheck.h"
 #include "driver/support/CompileCommands.h"
 #include "driver/support/Limits.h"
 #include "llvm/Support/FileSystem.h"

@@ -6,11 +6,11 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "driver/check/FunctionChecker.h"
 #include "driver/commands/Commands.h"
 #include "driver/commands/Manual.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/portfolio/EngineSelection.h"
-#include "driver/project/FunctionChecker.h"
 #include "driver/support/Clang.h"
 #include "driver/support/CompileCommands.h"
 #include "transver/Config.h"

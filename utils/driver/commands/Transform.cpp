@@ -1,8 +1,8 @@
 //===- Transform.cpp - transver transform ---------------------------------===//
 
+#include "driver/check/PluginOptions.h"
 #include "driver/commands/Commands.h"
 #include "driver/program/ExcludedExecutions.h"
-#include "driver/project/PluginOptions.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Property.h"
 #include "llvm/ADT/Twine.h"

@@ -1,12 +1,12 @@
 //===- Validate.cpp - Validating witnesses --------------------------------===//
 
 #include "driver/commands/Validate.h"
+#include "driver/adapters/CBMC.h"
+#include "driver/check/PluginOptions.h"
 #include "driver/commands/CheckOptions.h"
 #include "driver/commands/Commands.h"
 #include "driver/commands/Output.h"
-#include "driver/engines/CBMC.h"
 #include "driver/portfolio/Portfolio.h"
-#include "driver/project/PluginOptions.h"
 #include "driver/support/TimeSharing.h"
 #include "driver/witness/UserText.h"
 #include "driver/witness/Witness.h"

@@ -1,9 +1,9 @@
 //===- Validate.h - Validating witnesses ------------------------*- C++ -*-===//
 //
 // Witnesses are not trusted. Invariants become candidates of an inductive proof
-// (plugin/induction/Candidates.h), which asserts them. The waypoints of a
-// non-termination witness become an automaton that restricts executions to them
-// and accepts by repeating its cycle (plugin/automaton/Liveness.h).
+// (plugin/passes/induction/Candidates.h), which asserts them. The waypoints of
+// a non-termination witness become an automaton that restricts executions to
+// them and accepts by repeating its cycle (plugin/automaton/Liveness.h).
 //
 //===----------------------------------------------------------------------===//
 

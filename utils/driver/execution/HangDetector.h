@@ -31,7 +31,7 @@ inline std::vector<std::string> hangCompilerFlags() {
 }
 
 /// Returns the linker's flags, which must precede the instrumented objects. The
-/// program must also have a client (runtime/hangs.h).
+/// program must also have a client (runtime/hangs/hangs.h).
 inline std::vector<std::string> hangLinkerFlags(bool Is32Bit = false) {
   return {
       "-Wl,--whole-archive", "-Xlinker",

@@ -30,7 +30,8 @@ struct ProgramInputs {
   bool NeedsDirectory = false;
 };
 
-/// Reads the inputs that runtime/fuzz-input.h has written to \p Dir.
+/// Reads the inputs that runtime/fuzz/program/fuzz-input.h has written to \p
+/// Dir.
 std::optional<ProgramInputs> readProgramInputs(llvm::StringRef Dir);
 
 /// Quotes \p Text as one shell word.

@@ -1,8 +1,8 @@
 //===- Samples.cpp - Sample inputs in a project ---------------------------===//
 
 #include "driver/execution/Samples.h"
-#include "api/Names.h"
 #include "driver/support/Paths.h"
+#include "harness/api/Names.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"

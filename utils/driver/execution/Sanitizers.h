@@ -26,13 +26,13 @@ enum class Sanitize {
   Overflow,       ///< Reports signed overflow, and continues.
   Usual,          ///< What a user would choose, for reproducers.
   TrapIndices,    ///< Array indices and shift amounts, without a runtime.
-  ProverChecks,   ///< The checks that utils/precond reads from the IR.
-  ProverFaults,   ///< All faults that utils/precond predicts.
-  Library,        ///< What runtime/supervisor needs for any property.
+  ProverChecks,   ///< The checks that utils/engines/precond reads from the IR.
+  ProverFaults,   ///< All faults that utils/engines/precond predicts.
+  Library,        ///< What runtime/fuzz/library needs for any property.
   Coverage,       ///< For libFuzzer.
   AllBlocks,      ///< Coverage, precise enough to count lines.
   NoComparisons,  ///< Makes Coverage cheaper.
-  Preemption,     ///< A callback in each block, for runtime/threads.c.
+  Preemption,     ///< A callback in each block, for runtime/explore/threads.c.
   LibFuzzer,      ///< For the linker.
   StopAtFirst,    ///< Modifies the preceding flags.
   StopAtBounds,
@@ -48,10 +48,10 @@ std::string checkFlag(llvm::StringRef Checks, bool WithAddresses = false);
 std::string ignoreListFlag(llvm::StringRef File, bool FromCoverage);
 
 /// Returns the flags that detect uninitialized values with MemorySanitizer (see
-/// also runtime/printf-msan.h).
+/// also runtime/common/printf-msan.h).
 std::vector<std::string> memorySanitizerFlags();
 
-/// Returns the flags that instrument a program for runtime/msan32.c.
+/// Returns the flags that instrument a program for runtime/common/msan32.c.
 std::vector<std::string> minimalMemorySanitizerFlags();
 
 /// Returns the checks of UndefinedBehaviorSanitizer whose faults are \p Wanted,

@@ -181,8 +181,8 @@ private:
     return Options.IsRequested(propertyOfFault(Fault));
   }
 
-  /// Returns the kinds of faults (runtime/supervisor/faults.h) that may violate a
-  /// requested property. No time is spent on the others.
+  /// Returns the kinds of faults (runtime/fuzz/library/faults.h) that may
+  /// violate a requested property. No time is spent on the others.
   std::string requestedFaults() const {
     static constexpr std::pair<const char *, const char *> Kinds[] = {
         {"memory", "SEGV bad-free null-pointer-use integer-divide-by-zero "

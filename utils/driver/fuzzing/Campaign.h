@@ -1,7 +1,7 @@
 //===- Campaign.h - Fuzzing a library through its harness -------*- C++ -*-===//
 //
 // Several libFuzzer processes share a corpus and run until they are stopped; a
-// fault does not end them (utils/runtime/supervisor). Meanwhile the driver
+// fault does not end them (utils/runtime/fuzz/library). Meanwhile the driver
 // confirms their candidates (Triage.h). The corpus is kept in the cache.
 //
 //===----------------------------------------------------------------------===//

@@ -1,8 +1,8 @@
 //===- Candidate.cpp - From a failing execution to a reproducer -----------===//
 
 #include "driver/fuzzing/Candidate.h"
-#include "api/Names.h"
-#include "api/PublicInterface.h"
+#include "harness/api/Names.h"
+#include "harness/api/PublicInterface.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
 

@@ -1,6 +1,6 @@
 //===- Candidate.h - From a failing execution to a reproducer ---*- C++ -*-===//
 //
-// The supervisor (utils/runtime/supervisor) writes a trace of each new fault:
+// The supervisor (utils/runtime/fuzz/library) writes a trace of each new fault:
 //
 //   fault KIND SITE CHOICE
 //   step NAME                     begins a step; then for each draw one of
@@ -20,7 +20,7 @@
 #ifndef TRANSVER_DRIVER_FUZZING_CANDIDATE_H
 #define TRANSVER_DRIVER_FUZZING_CANDIDATE_H
 
-#include "api/Harness.h"
+#include "harness/api/Harness.h"
 #include <optional>
 
 namespace transver {

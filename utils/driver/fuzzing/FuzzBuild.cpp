@@ -1,7 +1,6 @@
 //===- FuzzBuild.cpp - Building a library for fuzzing ---------------------===//
 
 #include "driver/fuzzing/FuzzBuild.h"
-#include "api/Names.h"
 #include "driver/execution/HangDetector.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/Sanitizers.h"
@@ -9,6 +8,7 @@
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Target.h"
+#include "harness/api/Names.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Program.h"
@@ -55,7 +55,7 @@ std::vector<std::string> FuzzBuild::instrumentationFlags() const {
        "-fno-lto", "-fno-finite-loops", "-fno-stack-protector", "-fno-common",
        "-UNDEBUG", "-U_FORTIFY_SOURCE",
        "-DLLVMFuzzerTestOneInput=transver_fuzz_target", "-include",
-       runtimeDirectory() + "/sections.h"});
+       runtimeDirectory() + "/common/sections.h"});
   if (definesOverflow(L.Units[0].Source.ClangFlags))
     Flags.push_back("-fwrapv");
   if (!Checks.empty())
@@ -142,7 +142,7 @@ Error FuzzBuild::linkFuzzer() const {
 #define ON_ARITHMETIC(NAME) CHECKED(__ubsan_handle_##NAME)
 #define ON_FATAL(NAME, KIND) CHECKED(NAME)
 #define ON_EXIT(NAME) CHECKED(NAME)
-#include "runtime/supervisor/wrapped.def"
+#include "runtime/fuzz/library/wrapped.def"
       "-Wl,--whole-archive", besideDriver("libtransver_supervisor.a"),
       "-Wl,--no-whole-archive"};
   if (hasHangDetector())

@@ -1,12 +1,12 @@
 //===- Library.cpp - The sources of a library under test ------------------===//
 
 #include "driver/fuzzing/Library.h"
-#include "api/Names.h"
 #include "driver/execution/Samples.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Process.h"
+#include "harness/api/Names.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"

@@ -8,10 +8,10 @@
 #ifndef TRANSVER_DRIVER_FUZZING_LIBRARY_H
 #define TRANSVER_DRIVER_FUZZING_LIBRARY_H
 
-#include "api/Harness.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Process.h"
 #include "driver/support/Request.h"
+#include "harness/api/Harness.h"
 #include <optional>
 
 namespace transver {

@@ -10,7 +10,7 @@
 #ifndef TRANSVER_DRIVER_FUZZING_LINECOVERAGE_H
 #define TRANSVER_DRIVER_FUZZING_LINECOVERAGE_H
 
-#include "runtime/supervisor/shared-state.h"
+#include "runtime/fuzz/library/shared-state.h"
 #include "llvm/ADT/StringMap.h"
 #include <string>
 

@@ -11,8 +11,8 @@ using namespace llvm;
 
 namespace transver {
 
-/// Encodes \p Calls as plugin/api/runtime/harness-input.h specifies. All numbers
-/// are zero, and all buffers hold \p Data.
+/// Encodes \p Calls as utils/runtime/fuzz/harness/harness-input.h specifies.
+/// All numbers are zero, and all buffers hold \p Data.
 static std::string encodeCalls(ArrayRef<const api::Step *> Calls,
                                StringRef Data) {
   std::string Input;

@@ -1,10 +1,10 @@
 //===- Triage.cpp - Confirming and deduplicating faults -------------------===//
 
 #include "driver/fuzzing/Triage.h"
-#include "api/Names.h"
 #include "driver/execution/SanitizerLog.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/support/Limits.h"
+#include "harness/api/Names.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/DebugInfo/Symbolize/Symbolize.h"
 

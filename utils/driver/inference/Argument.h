@@ -3,8 +3,8 @@
 #ifndef TRANSVER_DRIVER_INFERENCE_ARGUMENT_H
 #define TRANSVER_DRIVER_INFERENCE_ARGUMENT_H
 
-#include "driver/engines/Engine.h"
-#include "sketch/Fill.h"
+#include "driver/adapters/Engine.h"
+#include "shared/sketch/Fill.h"
 
 namespace transver {
 

@@ -9,7 +9,7 @@
 #ifndef TRANSVER_DRIVER_INFERENCE_EQUALITIES_H
 #define TRANSVER_DRIVER_INFERENCE_EQUALITIES_H
 
-#include "sketch/Formula.h"
+#include "shared/sketch/Formula.h"
 
 namespace transver {
 

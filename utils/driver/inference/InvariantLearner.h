@@ -12,7 +12,7 @@
 #ifndef TRANSVER_DRIVER_INFERENCE_INVARIANTLEARNER_H
 #define TRANSVER_DRIVER_INFERENCE_INVARIANTLEARNER_H
 
-#include "sketch/Sketch.h"
+#include "shared/sketch/Sketch.h"
 #include <map>
 #include <optional>
 #include <set>

@@ -12,7 +12,7 @@
 #ifndef TRANSVER_DRIVER_INFERENCE_RANKINGSYNTHESIS_H
 #define TRANSVER_DRIVER_INFERENCE_RANKINGSYNTHESIS_H
 
-#include "sketch/Fill.h"
+#include "shared/sketch/Fill.h"
 
 namespace transver {
 

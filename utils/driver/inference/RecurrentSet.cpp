@@ -12,7 +12,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "driver/engines/CBMC.h"
+#include "driver/adapters/CBMC.h"
 #include "driver/inference/Argument.h"
 #include "driver/inference/InvariantLearner.h"
 #include "driver/inference/SketchEngine.h"

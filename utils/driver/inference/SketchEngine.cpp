@@ -1,7 +1,7 @@
 //===- SketchEngine.cpp - Engines that complete a sketch ------------------===//
 
 #include "driver/inference/SketchEngine.h"
-#include "driver/engines/CBMC.h"
+#include "driver/adapters/CBMC.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;

@@ -3,13 +3,14 @@
 #ifndef TRANSVER_DRIVER_INFERENCE_SKETCHENGINE_H
 #define TRANSVER_DRIVER_INFERENCE_SKETCHENGINE_H
 
-#include "driver/engines/Engine.h"
+#include "driver/adapters/Engine.h"
 
 namespace transver {
 
 /// The base class of the engines that guess invariants, ranking functions or
 /// recurrent sets and check them with CBMC. Their input is a sketch
-/// (plugin/sketch): a program with holes for these formulas at each loop.
+/// (plugin/shared/sketch): a program with holes for these formulas at each
+/// loop.
 class SketchEngine : public Engine {
 public:
   std::string locate() const override;

@@ -1,8 +1,8 @@
 //===- SketchOracle.cpp - Sampling states and checking guesses ------------===//
 
 #include "driver/inference/SketchOracle.h"
-#include "driver/engines/CBMC.h"
-#include "driver/engines/Native.h"
+#include "driver/adapters/CBMC.h"
+#include "driver/adapters/Native.h"
 #include "shared/Profile.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
@@ -51,7 +51,7 @@ Filling SketchOracle::blank() const {
 }
 
 std::string SketchOracle::runtime(StringRef Name) const {
-  auto Buffer = MemoryBuffer::getFile(S.T.RuntimeDir + "/" + Name);
+  auto Buffer = MemoryBuffer::getFile(S.T.RuntimeDir + "/induction/" + Name);
   return Buffer
              ? (*Buffer)->getBuffer().str()
              : "_Static_assert(0, \"" + Name.str() + " is not installed\");\n";

@@ -1,7 +1,7 @@
 //===- CrossCheck.cpp - Testing a proof by execution ----------------------===//
 
 #include "driver/portfolio/CrossCheck.h"
-#include "driver/engines/Native.h"
+#include "driver/adapters/Native.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/SanitizerLog.h"
 #include "driver/execution/Sanitizers.h"

@@ -1,7 +1,7 @@
 //===- EngineSelection.cpp - Selecting engines by name --------------------===//
 
 #include "driver/portfolio/EngineSelection.h"
-#include "driver/engines/CBMC.h"
+#include "driver/adapters/CBMC.h"
 #include "driver/execution/Sandbox.h"
 #include "llvm/ADT/STLExtras.h"
 

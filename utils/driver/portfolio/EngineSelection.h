@@ -3,7 +3,7 @@
 #ifndef TRANSVER_DRIVER_PORTFOLIO_ENGINESELECTION_H
 #define TRANSVER_DRIVER_PORTFOLIO_ENGINESELECTION_H
 
-#include "driver/engines/Engine.h"
+#include "driver/adapters/Engine.h"
 #include "driver/support/Request.h"
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 //===- Portfolio.cpp - Deciding one query with several engines ------------===//
 
 #include "driver/portfolio/Portfolio.h"
-#include "driver/engines/Skipped.h"
+#include "driver/adapters/Skipped.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/portfolio/Confirm.h"
 #include "driver/portfolio/CrossCheck.h"

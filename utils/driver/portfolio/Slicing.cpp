@@ -1,9 +1,9 @@
 //===- Slicing.cpp - Verifying slices of a large program ------------------===//
 //
-// Slices the instrumented program (plugin/slice/Relevance.h) and gives the slices
-// to the other verifiers. It starts with the coarsest abstract slice, and moves
-// to a more precise one unless it gets a proof. If a query is too hard, its
-// checks are split into two groups with a slice each.
+// Slices the instrumented program (plugin/passes/slice/Relevance.h) and gives
+// the slices to the other verifiers. It starts with the coarsest abstract
+// slice, and moves to a more precise one unless it gets a proof. If a query is
+// too hard, its checks are split into two groups with a slice each.
 //
 // Only the exact slice yields alarms. Their inputs are completed for the whole
 // program, on which the portfolio then replays them.
@@ -11,7 +11,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "driver/portfolio/Slicing.h"
-#include "driver/engines/CBMC.h"
+#include "driver/adapters/CBMC.h"
 #include "driver/portfolio/Portfolio.h"
 #include "llvm/ADT/StringMap.h"
 #include "llvm/Support/FormatVariadic.h"

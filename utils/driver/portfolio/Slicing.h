@@ -3,7 +3,7 @@
 #ifndef TRANSVER_DRIVER_PORTFOLIO_SLICING_H
 #define TRANSVER_DRIVER_PORTFOLIO_SLICING_H
 
-#include "driver/engines/Engine.h"
+#include "driver/adapters/Engine.h"
 
 namespace transver {
 

@@ -1,7 +1,7 @@
 //===- Vacuity.cpp - Detecting vacuous proofs -----------------------------===//
 
 #include "driver/portfolio/Vacuity.h"
-#include "driver/engines/CBMC.h"
+#include "driver/adapters/CBMC.h"
 #include "driver/portfolio/Models.h"
 #include "driver/program/ExcludedExecutions.h"
 #include "driver/support/Files.h"
@@ -84,7 +84,7 @@ bool hasUnsatisfiablePreconditions(const ProgramOptions &Source,
 void rejectVacuousProof(const ProgramOptions &Source,
                         const InstrumentedProgram &P,
                         const TemporaryDirectory &Dir, Verdict &V) {
-  // Skip the vacuity check with --entry, because project/Preconditions.cpp
+  // Skip the vacuity check with --entry, because check/Preconditions.cpp
   // makes its own. Also skip it for a residual program, which may legitimately
   // have no executions.
   if (V.S != IsTrue || !P.T.Facts.HasAssumptions || Source.HasEntry ||

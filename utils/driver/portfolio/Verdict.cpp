@@ -2,7 +2,7 @@
 
 #include "driver/portfolio/Verdict.h"
 #include "automaton/Liveness.h"
-#include "driver/engines/Native.h"
+#include "driver/adapters/Native.h"
 #include "driver/portfolio/Models.h"
 #include "driver/replay/Reproducer.h"
 #include "driver/replay/Trace.h"

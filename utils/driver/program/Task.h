@@ -57,7 +57,8 @@ struct FuzzingRound {
   unsigned Seconds = 1;
   /// The directory of the inputs that all rounds share.
   std::string Corpus;
-  /// The failures that merely end an execution (runtime/fuzz-sites.h).
+  /// The failures that merely end an execution
+  /// (runtime/fuzz/program/fuzz-sites.h).
   std::vector<std::string> KnownSites;
 };
 

@@ -1,8 +1,8 @@
 //===- Replay.cpp - Replaying alarms natively -----------------------------===//
 
 #include "driver/replay/Replay.h"
-#include "driver/engines/EngineError.h"
-#include "driver/engines/Native.h"
+#include "driver/adapters/EngineError.h"
+#include "driver/adapters/Native.h"
 #include "driver/execution/HangDetector.h"
 #include "driver/execution/Sandbox.h"
 #include "driver/execution/SanitizerLog.h"
@@ -298,7 +298,7 @@ std::vector<std::string> buildRuntime(Session &S,
         S.file((Name + (Checks.empty() ? ".o" : "-checked.o")).str()));
     std::vector<std::string> Compile = {
         S.T.Clang, "-w",
-        "-c",      (S.T.RuntimeDir + "/" + Name + ".c").str(),
+        "-c",      (S.T.RuntimeDir + "/replay/" + Name + ".c").str(),
         "-o",      Objects.back()};
     Compile.insert(Compile.end(), Flags.begin(), Flags.end());
     if (!S.make(Compile).exitedWith(0))
@@ -560,7 +560,7 @@ Replayed Replay::runWithoutAddressSanitizer(const Answer &A, Replayed R) {
     return R;
   std::vector<std::string> Filling = Runtime;
   Filling.insert(Filling.end(),
-                 {"-Wl,--wrap=malloc", T.RuntimeDir + "/filled-heap.c"});
+                 {"-Wl,--wrap=malloc", T.RuntimeDir + "/replay/filled-heap.c"});
   return has("filled", PlainFlags, Filling) && Confirms("filled") ? Seen : R;
 }
 

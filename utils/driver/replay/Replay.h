@@ -1,17 +1,17 @@
 //===- Replay.h - Replaying alarms natively ---------------------*- C++ -*-===//
 //
 // An alarm is a list of inputs. The instrumented program is compiled and run
-// with them (runtime/transver_rt.c). The alarm is confirmed if the program
-// calls reach_error() before a sanitizer detects undefined behavior. Line
-// markers make the debug information refer to the user's files, which gives the
-// source location of each input.
+// with them (runtime/replay/transver_rt.c). The alarm is confirmed if the
+// program calls reach_error() before a sanitizer detects undefined behavior.
+// Line markers make the debug information refer to the user's files, which
+// gives the source location of each input.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_DRIVER_REPLAY_REPLAY_H
 #define TRANSVER_DRIVER_REPLAY_REPLAY_H
 
-#include "driver/engines/Engine.h"
+#include "driver/adapters/Engine.h"
 #include "driver/execution/ProgramInputs.h"
 #include "driver/support/Serialize.h"
 #include <map>
@@ -72,7 +72,7 @@ struct Replayed {
   bool Confirmed = false;
   bool IsRefuted = false; ///< The replay showed no violation.
   /// The execution used an allocation returned by a stub after freeing it
-  /// (runtime/stub-results.h).
+  /// (runtime/replay/stub-results.h).
   bool IsMisused = false;
   bool IsIncomplete = false; ///< The program could not be built.
   std::string Reason;        ///< Why the alarm is not confirmed.
@@ -99,9 +99,10 @@ struct Replayed {
   /// The steps of the execution. If the program was not run, holds only the
   /// inputs, without locations.
   std::vector<Step> Steps;
-  /// The JSON description of the violation from runtime/explain.c, or empty.
+  /// The JSON description of the violation from runtime/replay/explain.c, or
+  /// empty.
   std::string Explanation;
-  /// The trace (runtime/steps.h), one JSON object per line, or empty.
+  /// The trace (runtime/replay/steps.h), one JSON object per line, or empty.
   std::string Trace;
 };
 
@@ -114,7 +115,7 @@ public:
   Replayed run(const Answer &A, bool IsGuess = false);
   /// Returns true if the violation at \p At, which run() confirmed for the
   /// alarm \p A, does not depend on how undefined functions behave, except that
-  /// they return new allocations (runtime/stub-results.h).
+  /// they return new allocations (runtime/replay/stub-results.h).
   bool isIndependentOfStubs(const Answer &A, const SourceLine &At);
 
 private:

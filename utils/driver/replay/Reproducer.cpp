@@ -1,7 +1,7 @@
 //===- Reproducer.cpp - Reproducing a violation without TransVer ----------===//
 
 #include "driver/replay/Reproducer.h"
-#include "driver/engines/Native.h"
+#include "driver/adapters/Native.h"
 #include "driver/execution/SanitizerLog.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/support/Limits.h"

@@ -3,7 +3,7 @@
 #ifndef TRANSVER_DRIVER_REPLAY_REPRODUCER_H
 #define TRANSVER_DRIVER_REPLAY_REPRODUCER_H
 
-#include "driver/engines/Engine.h"
+#include "driver/adapters/Engine.h"
 #include "driver/execution/ProgramInputs.h"
 #include "driver/program/ProgramOptions.h"
 #include "driver/replay/Counterexample.h"

@@ -1,7 +1,7 @@
 //===- Steps.h - The steps of a counterexample ------------------*- C++ -*-===//
 //
 // Prepares a trace for the HTML report and for SARIF. Each step is a JSON
-// object as written by runtime/steps.h, merged with the inputs and the
+// object as written by runtime/replay/steps.h, merged with the inputs and the
 // violation. The key `words` holds its display text as a prefix, the values,
 // and a suffix.
 //

@@ -45,7 +45,8 @@ std::string digestOfBuild() {
       modificationStamp(DriverPath) + modificationStamp(clangPath("")) +
       modificationStamp(sys::path::parent_path(runtimeDirectory()));
   for (const StringRef Name :
-       {"libtransver-core.so", "libtransver_memory.so", "libtransver_rt.a",
+       {"libtransver-core.so", "libtransver-harness.so",
+        "libtransver-shapes.so", "libtransver_memory.so", "libtransver_rt.a",
         "libtransver_supervisor.a", "transver-precond"})
     Stamp += modificationStamp(besideDriver(Name));
   for (const std::string &Dir : automataDirectories(DriverPath))

@@ -1,10 +1,10 @@
 //===- CompileCommands.cpp - Compilation databases ------------------------===//
 
 #include "driver/support/CompileCommands.h"
-#include "api/Names.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Target.h"
 #include "driver/support/Toolchain.h"
+#include "harness/api/Names.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/Allocator.h"

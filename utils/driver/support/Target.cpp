@@ -1,8 +1,8 @@
 //===- Target.cpp - The target that compiler flags select -----------------===//
 
 #include "driver/support/Target.h"
-#include "api/Names.h"
 #include "driver/support/Paths.h"
+#include "harness/api/Names.h"
 #include "llvm/Config/llvm-config.h"
 
 using namespace llvm;

@@ -27,8 +27,8 @@ struct FuzzingProgress {
   bool IsGrowing = false;
   TRANSVER_FIELDS(Executions, Edges, IsGrowing)
 
-  /// Reads the file that runtime/fuzz-progress.h updates. A missing file means
-  /// no progress.
+  /// Reads the file that runtime/fuzz/program/fuzz-progress.h updates. A
+  /// missing file means no progress.
   static FuzzingProgress read(llvm::StringRef Path);
   /// Adds the work on another build of the same program.
   FuzzingProgress &operator+=(const FuzzingProgress &Other);

@@ -1,13 +1,13 @@
 //===- Toolchain.cpp - Imitating a build's compiler -----------------------===//
 
 #include "driver/support/Toolchain.h"
-#include "api/Names.h"
 #include "driver/support/Cache.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Target.h"
+#include "harness/api/Names.h"
 #include "llvm/ADT/StringSet.h"
 #include "llvm/BinaryFormat/Magic.h"
 #include "llvm/Support/FileSystem.h"

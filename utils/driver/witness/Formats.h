@@ -68,8 +68,8 @@ struct WitnessRun {
 /// are omitted.
 WitnessRun runOf(const Counterexample &C);
 
-/// Adds the branches of \p Trace (runtime/steps.h) to \p Run. They keep a
-/// validator from exploring infeasible paths through loops.
+/// Adds the branches of \p Trace (runtime/replay/steps.h) to \p Run. They keep
+/// a validator from exploring infeasible paths through loops.
 void addBranches(llvm::StringRef Trace, bool IsEndless, WitnessRun &Run);
 
 /// Writes a violation sequence. Inputs become function returns, and the

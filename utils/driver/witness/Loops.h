@@ -14,7 +14,7 @@
 #ifndef TRANSVER_DRIVER_WITNESS_LOOPS_H
 #define TRANSVER_DRIVER_WITNESS_LOOPS_H
 
-#include "driver/engines/Invariant.h"
+#include "driver/adapters/Invariant.h"
 #include "shared/Reported.h"
 
 namespace transver {

@@ -14,7 +14,7 @@
 #ifndef TRANSVER_DRIVER_WITNESS_WITNESS_H
 #define TRANSVER_DRIVER_WITNESS_WITNESS_H
 
-#include "driver/engines/Invariant.h"
+#include "driver/adapters/Invariant.h"
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/StringRef.h"
 #include "llvm/Support/MemoryBuffer.h"

@@ -1,9 +1,9 @@
 //===- Module.cpp - The entry point of the shape analysis -----------------===//
 
-#include "Job.h"
+#include "engines/shapes/threads/Modular.h"
+#include "frontend/Job.h"
 #include "output/Object.h"
 #include "support/Library.h"
-#include "threads/Modular.h"
 
 using namespace clang;
 

@@ -9,7 +9,7 @@
 #ifndef TRANSVER_HANGS_MACHINE_PROCESS_H
 #define TRANSVER_HANGS_MACHINE_PROCESS_H
 
-#include "runtime/hangs.h"
+#include "runtime/hangs/hangs.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/StringMap.h"
 #include "llvm/Object/ELFObjectFile.h"

@@ -1,8 +1,9 @@
 //===- CountLoops.cpp - The hang detector's instrumentation ---------------===//
 //
-// An LLVM pass plugin for x86 that gives each loop a counter (runtime/hangs.h),
-// and adds the markers of Markers.h. It runs after the optimizer and the
-// sanitizers, so it hinders neither, and a fuzzer sees no additional edges.
+// An LLVM pass plugin for x86 that gives each loop a counter
+// (runtime/hangs/hangs.h), and adds the markers of Markers.h. It runs after the
+// optimizer and the sanitizers, so it hinders neither, and a fuzzer sees no
+// additional edges.
 //
 // A counter is one piece of inline assembly whose slow path preserves all
 // registers. Blocks are not split, and leaf functions stay leaves.
@@ -11,7 +12,7 @@
 
 #include "hangs/pass/Markers.h"
 #include "hangs/pass/SourceLoops.h"
-#include "runtime/hangs.h"
+#include "runtime/hangs/hangs.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Analysis/CycleAnalysis.h"

@@ -1,5 +1,5 @@
-/* Contracts of the most common library functions, for the shape analysis (plugin/analysis/shape)
- * and the precondition engine (utils/precond).
+/* Contracts of the most common library functions, for the shape analysis (utils/engines/shapes)
+ * and the precondition engine (utils/engines/precond).
  *
  * A model describes a function byte by byte. A contract states only its precondition and
  * postcondition, without loops, so it applies to strings of any length. The shape analysis uses

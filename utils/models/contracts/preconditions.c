@@ -1,4 +1,4 @@
-/* Contracts for the precondition engine (utils/precond), which analyzes each function in
+/* Contracts for the precondition engine (utils/engines/precond), which analyzes each function in
  * isolation.
  *
  * String and number functions use the same contracts as the shape analysis. Streams, files and
@@ -36,7 +36,7 @@ static char *read_only_string(size_t max_length);
 #include <time.h>
 #include <unistd.h>
 
-/* Primitives that utils/precond/exec/Primitives.cpp implements, in addition to those of
+/* Primitives that utils/engines/precond/exec/Primitives.cpp implements, in addition to those of
  * contracts.h. */
 
 /* __needs_block() returns an uninitialized heap allocation or null. The function after it frees
@@ -55,7 +55,8 @@ size_t __needs_printed_here(const char *format);
 size_t __needs_printed_list(const char *format, va_list list);
 /* Havocs the targets of the first COUNT variadic arguments, with the sizes that FORMAT gives. */
 void __needs_scanned(const char *format, int count);
-/* User-written preconditions have further primitives: see plugin/source/StatedPreconditions.cpp. */
+/* User-written preconditions have further primitives: see
+ * plugin/support/source/StatedPreconditions.cpp. */
 /* Adds the text WORDS to the assumptions that are reported with the verdict. */
 void __needs_assumes(const char *words);
 

@@ -145,7 +145,7 @@ size_t fread(void *to, size_t size, size_t count, FILE *f) {
   return got;
 }
 
-/* Helpers for scanf() calls with literal formats (plugin/link/ScanfCalls.h). */
+/* Helpers for scanf() calls with literal formats (plugin/passes/link/ScanfCalls.h). */
 void *__world_input(void) { return stdin; }
 long __world_scan_begins(void *f) { return OPEN(f)->__world_taken < __WORLD_INPUT_SIZE; }
 int __world_scan_ends(void *f, long there, int result) {

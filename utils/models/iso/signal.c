@@ -1,5 +1,5 @@
 /* <signal.h>. The plugin inserts a call of __world_signals() wherever the program could observe a
- * signal (plugin/link/Signals.h). */
+ * signal (plugin/passes/link/Signals.h). */
 #include "models.h"
 #include <signal.h>
 #include <stdlib.h>

@@ -6,7 +6,7 @@
 #ifndef TRANSVER_RUNTIME_HANGS_PROBE_H
 #define TRANSVER_RUNTIME_HANGS_PROBE_H
 
-#include "../hangs.h"
+#include "hangs.h"
 #include <sys/syscall.h>
 
 #pragma GCC visibility push(hidden)

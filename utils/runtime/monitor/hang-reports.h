@@ -1,6 +1,6 @@
 /* Part of monitor.c. The client of the hang detector (hangs.h), if that is linked. */
 
-#include "../hangs.h"
+#include "../hangs/hangs.h"
 #include <sys/resource.h>
 #pragma weak __transver_hang_settings
 #pragma weak __transver_catch_recursion

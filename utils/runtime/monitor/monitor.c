@@ -17,7 +17,7 @@ extern void reach_error(void) __attribute__((visibility("hidden")));
 #define TRANSVER_MONITOR
 static int set_monitor_option(const char *name, const char *value);
 static int print_monitor_report(void);
-#include "../transver_rt.c"
+#include "../replay/transver_rt.c"
 
 #include <link.h>
 #include <pthread.h>

@@ -1,6 +1,6 @@
 //===- Blur.cpp - BLUR ----------------------------------------------------===//
 
-#include "code/Fixed.h"
+#include "shared/code/Fixed.h"
 #include "weave/write/Firing.h"
 
 namespace transver {

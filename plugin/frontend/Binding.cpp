@@ -1,0 +1,45 @@
+//===- Binding.cpp - Binding the loaded automata to a program -------------===//
+
+#include "frontend/Binding.h"
+#include "output/Input.h"
+#include "product/bind/BindNames.h"
+#include "reduce/Reduce.h"
+#include "weave/unit/OtherUnits.h"
+#include "clang/Frontend/MultiplexConsumer.h"
+
+using namespace clang;
+
+namespace transver {
+
+std::unique_ptr<ASTConsumer>
+recordingNames(CompilerInstance &CI, LoadedAutomata &Automata,
+               std::unique_ptr<ASTConsumer> Consumer) {
+  if (llvm::none_of(Automata.Entries, [](auto &E) { return E->IsUnbound; }))
+    return Consumer;
+  std::vector<std::unique_ptr<ASTConsumer>> Both;
+  Both.push_back(createNameCollector(CI.getPreprocessor(), Automata.Names));
+  Both.push_back(std::move(Consumer));
+  return std::make_unique<MultiplexConsumer>(std::move(Both));
+}
+
+bool bindAutomata(CompilerInstance &CI, LoadedAutomata &Automata,
+                  const Options &Opts) {
+  bool Good = true;
+  for (const auto &E : Automata.Entries) {
+    if (Opts.isDump() || !std::exchange(E->IsUnbound, false))
+      continue;
+    if (!Automata.Names.HasUnits)
+      Automata.Names.addUnit(CI.getPreprocessor(), CI.getASTContext());
+    bindNames(CI, Automata.Names,
+              Opts.IsPart || isOpenUnit(CI.getASTContext(), Opts), E->Text,
+              E->Parsed);
+    if (E->Parsed.hasErrors() ||
+        (!Opts.IsQuiet && !E->Parsed.Diagnostics.empty()))
+      showMessages(E->Text, E->Parsed.Diagnostics, CI.getDiagnostics(),
+                   CI.getSourceManager());
+    Good &= !E->Parsed.hasErrors();
+  }
+  return Good;
+}
+
+} // namespace transver

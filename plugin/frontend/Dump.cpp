@@ -1,0 +1,160 @@
+//===- Dump.cpp - Output other than a program -----------------------------===//
+
+#include "analysis/init/AggregateInit.h"
+#include "analysis/ownership/Ownership.h"
+#include "analysis/races/Races.h"
+#include "analysis/value/IntervalAnalysis.h"
+#include "automaton/print/Print.h"
+#include "frontend/Job.h"
+#include "output/Input.h"
+#include "output/ProgramFacts.h"
+#include "product/Product.h"
+#include "reduce/Reduce.h"
+#include "reduce/produce/PlainVariables.h"
+#include "reduce/produce/Produce.h"
+
+using namespace clang;
+
+namespace transver {
+
+namespace {
+
+KnownValues runValueAnalysis(ASTContext &Unit, const ValueDumps &Dumps = {}) {
+  UnitCFAs CFAs(Unit);
+  return analyzeValues(CFAs,
+                       CFAs.isWholeProgram() ? KnownCallers::All
+                                             : KnownCallers::StaticOnly,
+                       /*Sample=*/nullptr, Dumps);
+}
+
+/// The analyses that can print their states. Add a row for a new one.
+const struct {
+  StringRef Name;
+  void (*Dump)(raw_ostream &OS, ASTContext &Unit);
+} DumpableAnalyses[] = {
+    {"intervals",
+     [](raw_ostream &OS, ASTContext &Unit) {
+       runValueAnalysis(Unit, {&OS, nullptr});
+     }},
+    {"buffer-bounds",
+     [](raw_ostream &OS, ASTContext &Unit) {
+       runValueAnalysis(Unit, {nullptr, &OS});
+     }},
+    {"aggregate-init",
+     [](raw_ostream &OS, ASTContext &Unit) {
+       const KnownValues Known = runValueAnalysis(Unit);
+       dumpAggregateInit(OS, Unit, &Known);
+     }},
+    {"ownership",
+     [](raw_ostream &OS, ASTContext &Unit) {
+       analyzeOwnership(Unit, runValueAnalysis(Unit), /*MayFail=*/false, &OS);
+     }},
+    {"races", dumpRaces},
+};
+
+void dumpCfas(raw_ostream &OS, ASTContext &Context, DumpKind Kind) {
+  std::vector<std::unique_ptr<CFA>> Automata;
+  std::vector<const CFA *> Pointers;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || !F->doesThisDeclarationHaveABody() ||
+        Context.getSourceManager().isInSystemHeader(F->getLocation()))
+      continue;
+    Automata.push_back(CFA::build(*F, Context));
+    Pointers.push_back(Automata.back().get());
+  }
+  if (Kind == DumpKind::Dot)
+    dumpCFAsAsDot(OS, Pointers, Context);
+  else if (Kind == DumpKind::Json)
+    dumpCFAsAsJSON(OS, Pointers, Context);
+  else
+    for (const CFA *C : Pointers)
+      dumpCFA(OS, *C, Context);
+}
+
+/// Unlike FunctionDecl::isMain(), this also holds in freestanding code.
+bool definesMain(ASTContext &Context) {
+  return llvm::any_of(
+      Context.getTranslationUnitDecl()->lookup(&Context.Idents.get("main")),
+      [](const NamedDecl *D) { return D->hasBody(); });
+}
+
+void dumpUnit(raw_ostream &OS, ASTContext &Context, const Options &Opts) {
+  if (Opts.DumpCfa == DumpKind::Variables)
+    OS << listPlainVariables(Context);
+  else if (Opts.DumpCfa == DumpKind::Facts)
+    OS << toJSON(collectProgramFacts(Context)) << '\n';
+  else if (Opts.DumpCfa == DumpKind::Main)
+    OS << (definesMain(Context) ? "yes\n" : "no\n");
+  else if (Opts.DumpCfa != DumpKind::None)
+    dumpCfas(OS, Context, Opts.DumpCfa);
+}
+
+void dumpAutomata(raw_ostream &OS, const LoadedAutomata &Automata,
+                  DumpKind Kind) {
+  for (const auto &E : Automata.Entries)
+    for (const Automaton &A : E->Parsed.Automata)
+      if (Kind == DumpKind::Dot)
+        printAutomatonAsDot(OS, A);
+      else
+        printAutomaton(OS, A);
+}
+
+} // namespace
+
+static llvm::Error dumpAnalysis(raw_ostream &OS, StringRef Name,
+                                ASTContext &Unit) {
+  std::string Names;
+  for (const auto &Analysis : DumpableAnalyses) {
+    if (Analysis.Name == Name) {
+      Analysis.Dump(OS, Unit);
+      return llvm::Error::success();
+    }
+    Names += (Names.empty() ? "" : ", ") + Analysis.Name.str();
+  }
+  return llvm::createStringError(
+      llvm::inconvertibleErrorCode(),
+      "invalid value '" + Name +
+          "' for option 'dump-analysis'; expected one of " + Names);
+}
+
+/// Reads the results of a partial verification from the file Opts.Findings
+/// (shared/Findings.h), and prints a condition automaton that accepts the
+/// executions already verified.
+static bool writeCondition(const Options &Opts, ASTContext &Context,
+                           const TokenBuffer &Tokens, raw_ostream &OS) {
+  const std::string &Path = Opts.Findings;
+  DiagnosticsEngine &Diags = Context.getDiagnostics();
+  auto Buffer = readInput(Path);
+  if (!Buffer) {
+    error(Diags, "cannot read findings '" + Path +
+                     "': " + toString(Buffer.takeError()));
+    return false;
+  }
+  auto Found = parseFindings((*Buffer)->getBuffer());
+  if (!Found) {
+    error(Diags, "'" + Path + "': " + toString(Found.takeError()));
+    return false;
+  }
+  OS << produceCondition(*Found, Context, Tokens, Opts.UsesValueAnalysis);
+  return true;
+}
+
+bool Job::dump() {
+  llvm::raw_string_ostream OS(New.Text);
+  if (Opts.DumpAutomaton != DumpKind::None)
+    dumpAutomata(OS, *Automata, Opts.DumpAutomaton);
+  dumpUnit(OS, *Context, Opts);
+  if (!Opts.DumpAnalysis.empty())
+    if (llvm::Error E = dumpAnalysis(OS, Opts.DumpAnalysis, *Context))
+      return fail(toString(std::move(E)));
+  if (!Opts.Findings.empty() && !writeCondition(Opts, *Context, *Tokens, OS))
+    return false;
+  if (!Opts.isReducerDump())
+    return true;
+  const ReduceResult Reduced = reduce(*Context, *Tokens, Opts, *Edits);
+  OS << Reduced.Dump;
+  return Reduced.Good;
+}
+
+} // namespace transver

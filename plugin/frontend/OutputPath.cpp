@@ -1,0 +1,141 @@
+//===- OutputPath.cpp - Where the output is written -----------------------===//
+
+#include "frontend/OutputPath.h"
+#include "support/Compat.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+namespace fs = llvm::sys::fs;
+namespace path = llvm::sys::path;
+
+/// Returns true if Path looks like a temporary object file of Clang's driver:
+/// Stem, `-` and six hexadecimal digits, in the temporary directory.
+bool isDriversTemporary(StringRef Path, StringRef Stem) {
+  SmallString<128> Temporary;
+  path::system_temp_directory(true, Temporary);
+  StringRef Name = path::stem(Path);
+  if (path::parent_path(Path) != StringRef(Temporary) ||
+      !compat::startsWith(Name, (Stem + "-").str()))
+    return false;
+  StringRef Digits = Name.drop_front(Stem.size() + 1);
+  return Digits.size() == 6 && llvm::all_of(Digits, llvm::isHexDigit);
+}
+
+StringRef stemOfInput(StringRef Input) {
+  return Input == "-" ? "stdin" : path::stem(Input);
+}
+
+/// Returns the path of the object file without its extension, or the stem of
+/// \p Input if the user gets no such file.
+std::string stemOfObject(const CompilerInstance &CI, StringRef Input) {
+  SmallString<128> Path(CI.getFrontendOpts().OutputFile);
+  const bool IsKept = !Path.empty() && !compat::startsWith(Path, "/dev/") &&
+                      !isDriversTemporary(Path, path::stem(Input));
+  path::replace_extension(Path, "");
+  // `clang -c -` writes `-.o`.
+  return (IsKept && Path != "-" ? Path.str() : stemOfInput(Input)).str();
+}
+
+/// Returns the end of the output's name, such as `.PROPERTY.c`.
+std::string outputSuffix(const Options &Opts) {
+  if (Opts.Automata.empty())
+    return Opts.Condition.empty() ? ".identity.c" : ".residual.c";
+  std::string Suffix;
+  for (const Options::Source &Source : Opts.Automata)
+    Suffix +=
+        "." + (Source.IsFile ? path::stem(Source.Name).str() : Source.Name);
+  return Suffix + ".c";
+}
+
+/// Returns the real path of the directory \p Path with a final slash, or an
+/// empty string if there is no such directory.
+std::string realDirectory(const Twine &Path) {
+  SmallString<256> Real;
+  if (!fs::is_directory(Path) || fs::real_path(Path, Real))
+    return "";
+  return (Real.str().rtrim('/') + "/").str();
+}
+
+/// Creates the directory below Opts.OutputDir that mirrors the directory of \p
+/// Input, and returns its path with a final slash.
+llvm::Expected<std::string> createMirror(StringRef Input, const Options &Opts) {
+  const auto Fail = [](const Twine &Text) {
+    return llvm::createStringError(llvm::inconvertibleErrorCode(), Text);
+  };
+  const auto Create = [&](const std::string &Path) -> llvm::Error {
+    const std::error_code EC =
+        fs::create_directories(Path, /*IgnoreExisting=*/true, fs::all_all);
+    if (fs::is_directory(Path))
+      return llvm::Error::success();
+    return Fail("cannot create the directory '" + Path +
+                "': " + (EC ? EC.message() : "a file has that name"));
+  };
+  if (llvm::Error E = Create(Opts.OutputDir))
+    return E;
+  // The working directory is no default: it varies within a recursive build, so
+  // that files of the same name would overwrite each other.
+  const std::string Root = realDirectory(
+      Opts.SourceDir.empty() ? Opts.OutputDir + "/.." : Opts.SourceDir);
+  if (Root.empty())
+    return Fail("'source-dir=" + Opts.SourceDir + "' is not a directory");
+  const std::string Source = realDirectory(
+      path::has_parent_path(Input) ? path::parent_path(Input) : ".");
+  const std::string Relative = compat::startsWith(Source, Root)
+                                   ? Source.substr(Root.size())
+                                   : "_outside" + Source;
+  SmallVector<StringRef> Names;
+  llvm::SplitString(Relative, Names, "/");
+  std::string Mirror = Opts.OutputDir;
+  for (const StringRef Name : Names) {
+    Mirror += ("/" + Name).str();
+    if (fs::is_symlink_file(Mirror))
+      return Fail("'" + Mirror +
+                  "' is a symbolic link, which may lead out of 'output-dir'");
+    if (llvm::Error E = Create(Mirror))
+      return E;
+  }
+  return Mirror + "/";
+}
+
+/// Returns true if ccache is recording this compilation. It then captures the
+/// diagnostics, and passes the original standard error as another descriptor.
+bool isRecordedByCcache() {
+  const char *Uncached = std::getenv("UNCACHED_ERR_FD");
+  fs::file_status Original, Current;
+  return Uncached && !fs::status(std::atoi(Uncached), Original) &&
+         !fs::status(fileno(stderr), Current) &&
+         !fs::equivalent(Original, Current);
+}
+
+} // namespace
+
+bool chooseOutput(const CompilerInstance &CI, StringRef Input, Options &Opts) {
+  DiagnosticsEngine &Diags = CI.getDiagnostics();
+  if (!Opts.OutputDir.empty()) {
+    llvm::Expected<std::string> Mirror = createMirror(Input, Opts);
+    if (!Mirror) {
+      error(Diags, toString(Mirror.takeError()));
+      return false;
+    }
+    Opts.Output = *Mirror + stemOfInput(Input).str() + outputSuffix(Opts);
+  } else if (Opts.Output.empty() && Opts.Emit == EmitKind::Text) {
+    Opts.Output =
+        Opts.isDump() ? "-" : stemOfObject(CI, Input) + outputSuffix(Opts);
+  }
+  // On a hit, the plugin does not run, but ccache repeats this message. It is
+  // not about the program, so neither -w nor -Werror applies to it.
+  for (const std::string &File : {Opts.Output, Opts.Report})
+    if (!File.empty() && File != "-" && isRecordedByCcache())
+      llvm::errs() << "warning: transver: ccache does not store '" << File
+                   << "', which is missing or stale after a cache hit; set "
+                      "CCACHE_DISABLE=1\n";
+  return true;
+}
+
+} // namespace transver

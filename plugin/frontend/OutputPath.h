@@ -1,0 +1,20 @@
+//===- OutputPath.h - Where the output is written ---------------*- C++ -*-===//
+
+#ifndef TRANSVER_FRONTEND_OUTPUTPATH_H
+#define TRANSVER_FRONTEND_OUTPUTPATH_H
+
+#include "support/options/Options.h"
+#include "clang/Frontend/CompilerInstance.h"
+
+namespace transver {
+
+/// Sets Opts.Output for the source file \p Input, unless the user has set it or
+/// wants only an object file. The default is a name like `prog.PROPERTY.c`, next
+/// to the object file or in a directory that is created below Opts.OutputDir.
+/// Returns false after reporting an error.
+bool chooseOutput(const clang::CompilerInstance &CI, llvm::StringRef Input,
+                  Options &Opts);
+
+} // namespace transver
+
+#endif

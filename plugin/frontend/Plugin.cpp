@@ -1,0 +1,162 @@
+//===- Plugin.cpp - The entry point of the Clang plugin -------------------===//
+//
+// With emit=text the plugin runs alongside a normal compilation and observes
+// its parse. With emit=object it replaces the compiled source
+// (output/Object.h).
+//
+//===----------------------------------------------------------------------===//
+
+#include "frontend/Job.h"
+#include "frontend/OutputPath.h"
+#include "frontend/SecondStage.h"
+#include "output/GCCCompat.h"
+#include "output/Object.h"
+#include "support/Compat.h"
+#include "clang/Frontend/FrontendPluginRegistry.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+StringRef nameOf(const FrontendInputFile &Input) {
+  return Input.isFile() ? Input.getFile() : StringRef("-");
+}
+
+class TransverAction : public PluginASTAction {
+public:
+  ActionType getActionType() override { return AddBeforeMainAction; }
+
+  bool ParseArgs(const CompilerInstance &CI,
+                 const std::vector<std::string> &Args) override {
+    if (CI.getFrontendOpts().ProgramAction == frontend::GeneratePCH ||
+        CI.getLangOpts().isCompilingModule())
+      return false;
+    IsIdle = llvm::all_of(
+        Args, [](StringRef Arg) { return Arg.split('=').first == "warnings"; });
+    std::vector<std::string> Others = Args;
+    if (!takeModelOptions(Others, CI.getDiagnostics(), ModelOpts) ||
+        !parseOptions(Others, CI.getDiagnostics(), Opts))
+      return false;
+    if (!ModelOpts.Directory.empty())
+      Opts.Others = OtherUnits::None;
+    if (ModelOpts.Directory.empty() ||
+        (Opts.Emit == EmitKind::Text && !Opts.IsPart))
+      return true;
+    error(
+        CI.getDiagnostics(),
+        "'model-dir' cannot be combined with 'emit=object' or 'program=parts'");
+    return false;
+  }
+
+  std::unique_ptr<ASTConsumer> CreateASTConsumer(CompilerInstance &CI,
+                                                 StringRef) override {
+    FrontendInputFile Input = currentInput(CI);
+    Opts.IsQuiet = CI.getDiagnostics().getIgnoreAllWarnings();
+    if (Opts.Warns && !Opts.IsQuiet && lacksProperty(Opts) &&
+        !otherLanguage(CI, Input))
+      advise(CI.getDiagnostics(), DiagnosticsEngine::Warning, {},
+             "transver: no property is given, so nothing is checked; name one "
+             "with '-fplugin-arg-transver-PROPERTY'");
+    if (IsIdle || (Opts.LeavesOthers && otherLanguage(CI, Input)))
+      return std::make_unique<ASTConsumer>();
+    auto Automata = std::make_shared<LoadedAutomata>();
+    if (!checkLanguage(CI, Input) || !readBase(CI, Input, Opts.Condition) ||
+        !loadAutomata(Opts, CI.getDiagnostics(), CI.getSourceManager(),
+                      *Automata) ||
+        !planStages(Opts, *Automata, CI.getDiagnostics()) ||
+        !checkCoverage(CI, *Automata) || !chooseForm(CI, Input, *Automata) ||
+        !chooseOutput(CI, nameOf(Input), Opts)) {
+      // A precompiled AST cannot be replaced by an empty unit.
+      if (Input.getKind().getFormat() != InputKind::Precompiled)
+        compileNothing(CI);
+      return std::make_unique<ASTConsumer>();
+    }
+    acceptGCCDialect(CI);
+    auto J = std::make_unique<Job>(CI, Opts, std::move(Automata),
+                                   nameOf(Input).str(), nullptr);
+    J->Models = ModelOpts;
+    return startJob(std::move(J));
+  }
+
+private:
+  /// Sets Opts.IsReadable. The readable form needs a single stage that turns one
+  /// source file into C.
+  bool chooseForm(const CompilerInstance &CI, const FrontendInputFile &Input,
+                  const LoadedAutomata &Automata) {
+    const char *Obstacle =
+        Opts.isDump() || Opts.Shapes != ShapesKind::None ||
+                Opts.Emit == EmitKind::Object
+            ? "output other than C"
+        : Input.isPreprocessed() ? "preprocessed input"
+        : !Opts.With.empty() || !ModelOpts.Directory.empty()
+            ? "several units or library models"
+        : Automata.Then || Opts.LoopAbstraction != LoopAbstractionKind::None
+            ? "loop abstraction or liveness automata"
+        : !Opts.Condition.empty() && !Opts.Automata.empty()
+            ? "a condition together with a property"
+            : nullptr;
+    Opts.IsReadable = !Obstacle && Opts.Form != OutputForm::Preprocessed;
+    // The markers tell to which line an insertion belongs.
+    Opts.LineMarkers |= Opts.IsReadable;
+    if (!Obstacle || Opts.Form != OutputForm::Readable)
+      return true;
+    error(CI.getDiagnostics(),
+          Twine("'form=readable' does not support ") + Obstacle);
+    return false;
+  }
+
+  /// Returns the name of the input's language, or null if it is C.
+  static const char *otherLanguage(const CompilerInstance &CI,
+                                   const FrontendInputFile &Input) {
+    const LangOptions &Language = CI.getLangOpts();
+    bool IsAST = Input.getKind().getFormat() == InputKind::Precompiled;
+    return IsAST                                 ? "a precompiled AST"
+           : Language.OpenCL                     ? "OpenCL"
+           : Language.CUDA                       ? "CUDA"
+           : Language.CPlusPlus && Language.ObjC ? "Objective-C++"
+           : Language.ObjC                       ? "Objective-C"
+           : Language.CPlusPlus                  ? "C++"
+                                                 : nullptr;
+  }
+
+  static bool checkLanguage(const CompilerInstance &CI,
+                            const FrontendInputFile &Input) {
+    const char *Name = otherLanguage(CI, Input);
+    if (!Name)
+      return true;
+    error(CI.getDiagnostics(),
+          Twine("cannot transform ") + Name + " input; only C is supported");
+    return false;
+  }
+
+  /// Reports an error and returns false if the requested source-based coverage
+  /// is unsupported. Coverage can be mapped back to the original source only if
+  /// the transformation is a single weaving stage, and never for MC/DC
+  /// (output/Coverage.h).
+  bool checkCoverage(const CompilerInstance &CI,
+                     const LoadedAutomata &Automata) const {
+    const CodeGenOptions &Code = CI.getCodeGenOpts();
+    if (Opts.Emit != EmitKind::Object || !Code.CoverageMapping)
+      return true;
+    if (compat::hasMCDCCoverage(Code))
+      error(CI.getDiagnostics(),
+            "'-fcoverage-mcdc' is not supported for instrumented programs; use "
+            "'-fcoverage-mapping' alone for line and branch coverage");
+    else if (!Opts.Condition.empty() || Automata.Then)
+      error(CI.getDiagnostics(),
+            "'-fcoverage-mapping' is not supported for residual programs or "
+            "two-stage transformations; use '--coverage' for line coverage");
+    return !CI.getDiagnostics().hasErrorOccurred();
+  }
+
+  Options Opts;
+  ModelOptions ModelOpts;
+  bool IsIdle = false; ///< True if no option asks for any output.
+};
+
+FrontendPluginRegistry::Add<TransverAction>
+    Registration("transver", "weaves automata into C programs");
+
+} // namespace
+} // namespace transver

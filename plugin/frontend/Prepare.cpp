@@ -1,0 +1,87 @@
+//===- Prepare.cpp - The stages that assemble the program -----------------===//
+
+#include "frontend/Binding.h"
+#include "frontend/Job.h"
+#include "output/Object.h"
+#include "support/Compat.h"
+#include "llvm/Support/FileSystem.h"
+
+using namespace clang;
+
+namespace transver {
+
+FrontendInputFile currentInput(const CompilerInstance &CI) {
+  const SourceManager &SM = CI.getSourceManager();
+  auto Main = SM.getFileEntryRefForID(SM.getMainFileID());
+  const auto &Inputs = CI.getFrontendOpts().Inputs;
+  for (const FrontendInputFile &File : Inputs)
+    if (Inputs.size() == 1 ||
+        (File.isFile() && Main && File.getFile() == Main->getName()))
+      return File;
+  return FrontendInputFile("-", InputKind(Language::C));
+}
+
+bool Job::compileObject() {
+  Replacement = compileTransformed(
+      CI, currentInput(CI), Automata->files(),
+      [&](CompilerInstance &Nested, std::string &Text) {
+        return createTransformer(Nested, Opts, Automata, Input, &Text);
+      },
+      Opts.FallsBack);
+  return false;
+}
+
+bool Job::linkUnits() {
+  std::vector<FrontendInputFile> Inputs = {currentInput(CI)};
+  const InputKind Kind = Inputs[0].getKind();
+  for (const std::string &File : Opts.With) {
+    if (llvm::sys::fs::equivalent(File, Opts.Output)) {
+      compileNothing(CI);
+      return fail("'" + File + "' is both input and output");
+    }
+    Inputs.emplace_back(File, InputKind(Kind.getLanguage(), Kind.getFormat(),
+                                        compat::endsWith(File, ".i")));
+  }
+  Replacement = compileLinkedUnits(CI, Inputs, *Automata, Opts);
+  return true;
+}
+
+/// Replaces the input by its residual program, into which this job weaves.
+bool Job::reduceFirst() {
+  Options First = Opts;
+  First.Automata.clear();
+  First.Output.clear();
+  First.Report.clear();
+  // Lowering for the profile happens after weaving.
+  if (First.Prof != Profile::Native)
+    First.Prof = Profile::SvComp;
+  First.Avoids = 0;
+  First.LineMarkers = true;
+  Opts.Condition.clear();
+  Replacement = compileTransformed(
+      CI, currentInput(CI), Automata->files(),
+      [&](CompilerInstance &Nested, std::string &Text) {
+        return recordingNames(
+            Nested, *Automata,
+            createTransformer(Nested, First, std::make_shared<LoadedAutomata>(),
+                              Input, &Text));
+      });
+  return true;
+}
+
+bool Job::bindNames() { return bindAutomata(CI, *Automata, Opts); }
+
+bool Job::linkModels() {
+  return !weaveWithModels(CI, *Context, *Tokens, Models, Opts, Automata, Input);
+}
+
+bool Job::rejectUnsupported() {
+  DiagnosticsEngine &Diags = CI.getDiagnostics();
+  Diags.Report(Tokens->UnsupportedAt,
+               Diags.getCustomDiagID(DiagnosticsEngine::Error,
+                                     "transver: %0 is not supported"))
+      << Tokens->Unsupported;
+  return false;
+}
+
+} // namespace transver

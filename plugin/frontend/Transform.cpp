@@ -1,0 +1,121 @@
+//===- Transform.cpp - The stages that edit the program -------------------===//
+
+#include "analysis/effects/AddressDependence.h"
+#include "frontend/Job.h"
+#include "passes/Lower.h"
+#include "passes/induction/LoopAbstraction.h"
+#include "product/ObservedEdges.h"
+#include "reduce/Invariants.h"
+#include "reduce/Reduce.h"
+#include "support/LargePages.h"
+#include "support/source/Prologue.h"
+#include "llvm/Support/BuryPointer.h"
+
+using namespace clang;
+
+namespace transver {
+
+void Job::avoid(unsigned Constructs) {
+  New.Avoids |= dropAbsentConstructs(Constructs, *Context);
+  // A lowering pass takes its source locations from the line markers.
+  Print.LineMarkers = Opts.LineMarkers || needsLowering(Opts.Prof, New.Avoids);
+}
+
+bool Job::addPrologue() {
+  if (Opts.IsReadable ||
+      (Opts.Emit == EmitKind::Object && CI.getCodeGenOpts().CoverageMapping))
+    New.Offsets.emplace();
+  avoid(Opts.Avoids);
+  Print.Prologue = undefinitions(*Tokens);
+  llvm::append_range(Print.Prologue, Opts.Undefinitions);
+  if (Opts.Prof != Profile::Native)
+    llvm::append_range(Print.Prologue, implicitDeclarations(*Context));
+  return true;
+}
+
+/// Depending on the kind of abstraction, the output is either C or a sketch,
+/// that is, a program with placeholders for invariants.
+bool Job::printAbstraction() {
+  const bool KeepsLoops = Opts.LoopAbstraction == LoopAbstractionKind::Plain;
+  if (KeepsLoops) {
+    Names Fresh(*Tokens);
+    enforceEvalOrder(*Context, *Tokens, Fresh, *Edits);
+    if (findAddressDependence(*Context))
+      Print.Epilogue.push_back(refusalOf("the value of an address"));
+  }
+  if (std::string Refusal = applyCBMCWorkarounds(*Context, *Tokens, *Edits);
+      !Refusal.empty())
+    Print.Epilogue.push_back(std::move(Refusal));
+  if (KeepsLoops) {
+    printUnit(New.Text, *Tokens, *Edits, Print);
+    return true;
+  }
+  LoopAbstractionResult Written =
+      abstractLoops(*Context, *Tokens, Opts, *Edits);
+  if (!Written.Good)
+    return false;
+  Sketch &K = Written.Holes;
+  llvm::append_range(Print.Prologue, Written.Prologue);
+  if (K.Refused.empty())
+    printUnit(K.Text, *Tokens, *Edits, Print);
+  const Filling With = getDefaultFilling(K);
+  New.Text = Opts.LoopAbstraction == LoopAbstractionKind::Induction
+                 ? fill(K, With)
+                 : K.write();
+  New.Report = reportClaims(K, With, Input);
+  return true;
+}
+
+bool Job::addInvariants() {
+  return assumeInvariants(Opts.Proved, *Context, *Tokens, *Edits,
+                          Print.Prologue);
+}
+
+bool Job::weaveAutomata() {
+  for (const WovenAutomaton &W : Automata->all())
+    if (W.A->usesCPAcheckerSemantics() && !Opts.IsQuiet)
+      warnOfUnseenCalls(*W.A, *Context);
+  WeaveResult Woven =
+      weave(*Context, *Tokens, Automata->all(), Opts, Input, *Edits);
+  if (!Woven.Good)
+    return false;
+  releaseFreePages();
+  llvm::append_range(Print.Prologue, Woven.Prologue);
+  Print.Epilogue = Woven.Epilogue;
+  AddsLines = !Woven.Prologue.empty() || !Woven.Epilogue.empty();
+  New.Report = std::move(Woven.Report);
+  // If a second stage follows, do not lower constructors yet, because that
+  // stage needs main unchanged. Do not lower anything if the text can be
+  // parsed only after the second stage has prepended its declarations.
+  if (Automata->Then)
+    Woven.Avoids &= Automata->Then->Woven.Waiting.Declarations.empty()
+                        ? ~AvoidConstructors
+                        : 0u;
+  if (Opts.Prof != Profile::Native && Opts.Emit == EmitKind::Text &&
+      !Opts.IsPart)
+    avoid(Woven.Avoids & ~Opts.Avoids);
+  return true;
+}
+
+bool Job::applyCondition() {
+  const ReduceResult Reduced = reduce(*Context, *Tokens, Opts, *Edits);
+  llvm::append_range(Print.Prologue, Reduced.Prologue);
+  Print.Epilogue = Reduced.Epilogue;
+  return Reduced.Good;
+}
+
+bool Job::printEdits() {
+  New.Unchanged = Edits->empty() && !AddsLines &&
+                  Opts.Slice == SliceKind::None && Opts.Condition.empty();
+  Print.Offsets = New.Offsets ? &*New.Offsets : nullptr;
+  printUnit(New.Text, *Tokens, *Edits, Print);
+  Print = {};
+  // The process exits soon, so do not spend time freeing the edits, unless the readable form needs their memory.
+  if (Opts.IsReadable)
+    Edits.reset();
+  else
+    llvm::BuryPointer(std::move(Edits));
+  return true;
+}
+
+} // namespace transver

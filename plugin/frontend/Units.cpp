@@ -1,0 +1,692 @@
+//===- Units.cpp - Linking other units and library models -----------------===//
+
+#include "frontend/Units.h"
+#include "automaton/DiagnosticSink.h"
+#include "frontend/Job.h"
+#include "frontend/UnitCache.h"
+#include "output/Object.h"
+#include "passes/entry/ExternalStubs.h"
+#include "passes/entry/InputUsage.h"
+#include "passes/link/AllocationFailures.h"
+#include "passes/link/BuiltinAccesses.h"
+#include "passes/link/BuiltinAliases.h"
+#include "passes/link/Cleanups.h"
+#include "passes/link/Hardware.h"
+#include "passes/link/Link.h"
+#include "passes/link/ModelMacros.h"
+#include "passes/link/Models.h"
+#include "passes/link/ScanfCalls.h"
+#include "passes/link/Signals.h"
+#include "passes/link/StrengthReduction.h"
+#include "passes/link/TaskIdioms.h"
+#include "passes/link/UninitializedInputs.h"
+#include "reduce/produce/Outline.h"
+#include "support/Compat.h"
+#include "support/Inputs.h"
+#include "support/Library.h"
+#include "support/ModelCode.h"
+#include "support/Types.h"
+#include "support/source/Prologue.h"
+#include "weave/UnitReport.h"
+#include "weave/discharge/AutomatonQueries.h"
+#include "weave/ghost/AssignedFlags.h"
+#include "clang/AST/Attr.h"
+#include "clang/Lex/Preprocessor.h"
+#include "clang/Lex/PreprocessorOptions.h"
+#include "llvm/Support/Path.h"
+
+using namespace clang;
+
+namespace transver {
+
+namespace {
+
+/// The macro that is defined while compiling the library models if the program
+/// will be executed and linked with the real C library.
+constexpr char NativeModelsMacro[] = "__WORLD_RUNS";
+
+/// A diagnostic consumer that forwards the transformation's diagnostics and
+/// records the first compile error. The program has already compiled without
+/// the library models, so such an error is caused by the code linked to it.
+class LinkErrorFinder : public DiagnosticConsumer {
+public:
+  explicit LinkErrorFinder(DiagnosticConsumer &Target) : Target(Target) {}
+
+  void HandleDiagnostic(DiagnosticsEngine::Level Level,
+                        const Diagnostic &Info) override {
+    SmallString<128> Message;
+    Info.FormatDiagnostic(Message);
+    if (Level >= DiagnosticsEngine::Error &&
+        !compat::startsWith(Message, "transver: ")) {
+      if (!Found && Info.hasSourceManager()) {
+        PresumedLoc Place = Info.getSourceManager().getPresumedLoc(
+            Info.getSourceManager().getExpansionLoc(Info.getLocation()));
+        if (Place.isValid()) {
+          File = Place.getFilename();
+          Line = Place.getLine();
+        }
+        Text = std::string(Message);
+      }
+      Found = true;
+    }
+    if (!Found)
+      Target.HandleDiagnostic(Level, Info);
+  }
+
+  bool Found = false;
+  std::string File, Text;
+  unsigned Line = 0;
+
+private:
+  DiagnosticConsumer &Target;
+};
+
+/// Generated code to put before and after the program. A function that the
+/// program uses without declaring it must be defined first, since tools
+/// disagree about its implicit type.
+struct AroundProgram {
+  std::string Before, After;
+  void add(const FunctionDecl &F, const std::string &Body) {
+    (isImplicitlyDeclared(F) ? Before : After) += Body;
+  }
+};
+
+/// Generates a stub for each function in \p Names that needs one and is
+/// declared, possibly implicitly, in \p Scope or a nested scope. Functions in
+/// \p Done are skipped, and newly stubbed ones are added to it. The pointer
+/// analysis \p Uses is computed when it is first needed, from the reachable
+/// code alone if execution \p StartsAtMain.
+void addAssumedBodies(const DeclContext &Scope,
+                      llvm::ArrayRef<std::string> Names,
+                      std::optional<PointerUses> &Uses, bool HasBounds,
+                      bool StartsAtMain, llvm::StringSet<> &Done,
+                      AroundProgram &Text) {
+  for (const Decl *D : Scope.decls()) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!F || !F->getIdentifier())
+      continue;
+    if (F->doesThisDeclarationHaveABody()) {
+      addAssumedBodies(*F, Names, Uses, HasBounds, StartsAtMain, Done, Text);
+    } else if (std::binary_search(Names.begin(), Names.end(), F->getName()) &&
+               needsStub(*F) && Done.insert(F->getName()).second) {
+      if (!Uses)
+        compat::runOnThread(StackBytes, [&] {
+          const ReachableScope Reachable(F->getASTContext(), StartsAtMain);
+          Uses.emplace(F->getASTContext());
+        });
+      emitStub(*F, *Uses, HasBounds, Text.Before, Text.After);
+    }
+  }
+}
+
+/// Returns the library functions that the program defines itself. They are
+/// renamed so that the real library and sanitizer runtimes do not call them.
+std::vector<std::string>
+findOverriddenLibraryFunctions(const ASTContext &Context,
+                               const ModelLibrary &W) {
+  std::vector<std::string> Names;
+  llvm::StringSet<> Aliased;
+  const bool IsTask = isWrittenForVerifiers(Context);
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls()) {
+    if (const auto *Alias = D->getAttr<AliasAttr>())
+      Aliased.insert(Alias->getAliasee());
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (F && F->doesThisDeclarationHaveABody() && F->isExternallyVisible() &&
+        F->getIdentifier() && !F->hasAttr<AsmLabelAttr>() &&
+        (W.mayHave(F->getName()) || (IsTask && isInHostLibrary(F->getName()))))
+      Names.push_back(F->getNameAsString());
+  }
+  llvm::erase_if(Names, [&](const auto &Name) { return Aliased.count(Name); });
+  return Names;
+}
+
+/// Returns true if \p Scope declares, possibly implicitly, a function or
+/// variable that the program uses but does not define, and that may need a
+/// library model or a stub.
+bool mayNeedModels(const DeclContext &Scope, const ModelLibrary &W) {
+  for (const Decl *D : Scope.decls()) {
+    const auto *Named = dyn_cast<NamedDecl>(D);
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody() && mayNeedModels(*F, W))
+      return true;
+    if (!Named || !Named->getIdentifier() || !D->isReferenced())
+      continue;
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    if (!W.mayHave(Named->getName()) &&
+        !(F && (needsStub(*F) || isVerifierIntrinsic(*F))))
+      continue;
+    const FunctionDecl *Definition = nullptr;
+    if (F ? !F->isDefined(Definition) || Definition->isInlined()
+          : isa<VarDecl>(D) && !cast<VarDecl>(D)->hasDefinition())
+      return true;
+  }
+  return false;
+}
+
+/// Returns true if an idle loop should become an exit: leaks are checked or the
+/// program \p IsTested, and no other automaton can tell the difference.
+bool mayExitWhenIdle(const LoadedAutomata &Automata, bool IsTested) {
+  bool ChecksLeaks = false;
+  for (const WovenAutomaton &W : Automata.all())
+    if (onlyChecksLeaks(*W.A))
+      ChecksLeaks = true;
+    else if (matchesExit(*W.A) || W.A->isPerLoopOrFunction() ||
+             W.A->States.size() > 1 || (W.IsUsers && W.A->BlockSets.empty()))
+      return false;
+  return ChecksLeaks || IsTested;
+}
+
+/// Returns true if the program contains the names that the user's own automata
+/// refer to.
+bool namesExist(const LoadedAutomata &Automata, const ASTContext &Context) {
+  return llvm::all_of(Automata.all(), [&](const WovenAutomaton &W) {
+    return !W.IsUsers || explainVacuity(*W.A, Context).empty();
+  });
+}
+
+/// Returns true if the source text of some automaton contains \p Part. This
+/// approximates whether an automaton matches a function with such a name.
+bool mentionsText(const LoadedAutomata &Automata, StringRef Part) {
+  return llvm::any_of(Automata.Entries, [&](const auto &Each) {
+    return llvm::any_of(Each->Text.Buffers, [&](const auto &Text) {
+      return Text->getBuffer().contains(Part);
+    });
+  });
+}
+
+/// Returns true if \p A has several states or an action other than an
+/// assertion, so that one event can affect later checks.
+bool hasState(const Automaton &A) {
+  return A.States.size() > 1 || llvm::any_of(A.States, [](const State &S) {
+           return llvm::any_of(S.Transitions, [](const Transition &T) {
+             return llvm::any_of(T.Actions, [](const Action &Each) {
+               return Each.K != Action::Kind::Assert;
+             });
+           });
+         });
+}
+
+/// Analyzes the program's use of signals. Signals are not modeled if an
+/// automaton could observe a handler's execution and not only its effects.
+Signals analyzeSignals(ASTContext &Context, const TokenBuffer &Tokens,
+                       const ModelOptions &Given,
+                       const LoadedAutomata &Automata, AroundProgram &Around) {
+  Signals Found;
+  std::string Functions;
+  compat::runOnThread(StackBytes, [&] {
+    Found = instrumentSignals(Context, Tokens, Functions);
+  });
+  if (Found.MaxSignals &&
+      (!Given.Main.Function.empty() ||
+       llvm::any_of(Automata.all(), [&](const WovenAutomaton &Each) {
+         // A user's automaton may observe that a handler ends the program or
+         // changes the automaton's state. The engines' built-in checks are not
+         // considered.
+         return (Each.IsUsers && (Found.MayEnd || hasState(*Each.A))) ||
+                (Found.MayEnd && matchesExit(*Each.A)) ||
+                (Found.Calls && Each.A->States.size() > 1);
+       }))) {
+    Found = Signals();
+    Found.AreModeled = false;
+  }
+  if (!Found.Passed.empty())
+    Around.Before += Functions;
+  return Found;
+}
+
+/// Returns the source of a main function that calls the function under check,
+/// Given.Main.Function. Returns an empty string after reporting an error.
+std::string generateHarness(const ModelOptions &Given,
+                            const ASTContext &Context, Options &Opts,
+                            const LoadedAutomata &Automata,
+                            DiagnosticsEngine &Diags) {
+  Entry Main = Given.Main;
+  std::string Nearest, Reason;
+  const FunctionDecl *F = findEntry(Context, Main.Function, Nearest);
+  if (!F) {
+    error(Diags, "no function '" + Main.Function + "' is defined here" +
+                     didYouMean(Nearest));
+    return "";
+  }
+  Main.LogsPreconditions = !needsLowering(Opts.Prof, 0) &&
+                           Opts.LoopAbstraction == LoopAbstractionKind::None;
+  Opts.CannotLeak = !InputUsage(*F).MayAllocate;
+  Main.ChecksExit =
+      !Given.ChecksReturn &&
+      llvm::any_of(Automata.all(), [&](const WovenAutomaton &A) {
+        return matchesExit(*A.A) && !(Opts.CannotLeak && onlyChecksLeaks(*A.A));
+      });
+  std::string Text = emitHarness(*F, Main, Reason);
+  if (Text.empty())
+    Diags.Report(
+        F->getLocation(),
+        Diags.getCustomDiagID(DiagnosticsEngine::Error, "transver: '%0': %1"))
+        << Main.Function << Reason;
+  return Text;
+}
+
+} // namespace
+
+bool takeModelOptions(std::vector<std::string> &Args, DiagnosticsEngine &Diags,
+                      ModelOptions &ModelOpts) {
+  std::vector<std::string> Others;
+  for (const std::string &Arg : Args) {
+    auto [Key, Value] = StringRef(Arg).split('=');
+    if (Key == "model-dir")
+      ModelOpts.Directory = Value.str();
+    else if (Key == "model-file")
+      ModelOpts.Models.push_back(Value.str());
+    else if (Key == "entry")
+      ModelOpts.Main.Function = Value.str();
+    else if (Arg == "precondition=any")
+      ModelOpts.Main.HasPreconditionSwitches = true;
+    else if (Key == "precondition")
+      ModelOpts.Main.Preconditions.push_back(Value.str());
+    else if (Arg == "entry-returns")
+      ModelOpts.ChecksReturn = true;
+    else if (Arg == "entry-called")
+      ModelOpts.Main.OmitsCall = ModelOpts.ChecksReturn = true;
+    else if (Arg == "allocations=fail")
+      ModelOpts.MayFail = true;
+    else if (Arg == "allocations=all-fail")
+      ModelOpts.AllMayFail = true;
+    else if (Arg == "library=real")
+      ModelOpts.HasLibrary = true;
+    else if (Arg == "library=computes")
+      ModelOpts.Macros.push_back(NativeModelsMacro);
+    else if (Key == "input-size")
+      ModelOpts.Macros.push_back("__WORLD_INPUT_SIZE=" + Value.str() + "L");
+    else
+      Others.push_back(Arg);
+  }
+  Args = std::move(Others);
+  if (!ModelOpts.Directory.empty() ||
+      (ModelOpts.Models.empty() && ModelOpts.Main.Function.empty()))
+    return true;
+  error(Diags, Twine("'") +
+                   (ModelOpts.Models.empty() ? "entry" : "model-file") +
+                   "' needs 'model-dir'");
+  return false;
+}
+
+/// Returns true if a function other than main is checked.
+static bool hasHarness(const ModelOptions &Given) {
+  return !Given.Main.Function.empty() && Given.Main.Function != "main";
+}
+
+/// Returns true if the library models call a marker function when they exceed
+/// one of their bounds (shared/ModelLimits.h). They do so unless the program is
+/// to be executed natively.
+static bool hasModelLimits(const ModelOptions &Given,
+                           llvm::ArrayRef<std::string> Macros) {
+  return !Given.HasLibrary && !llvm::is_contained(Macros, NativeModelsMacro);
+}
+
+/// Returns the macros that configure the models for these options.
+static std::vector<std::string> getModelMacros(ASTContext &Context,
+                                               const ModelOptions &Given,
+                                               const Options &Opts,
+                                               const LoadedAutomata &Automata) {
+  std::vector<std::string> Macros = Given.Macros;
+  if (Opts.Avoids & AvoidThreads)
+    Macros.push_back("__WORLD_TAKES_TURNS");
+  if (Given.AllMayFail)
+    Macros.push_back("__WORLD_MAY_FAIL");
+  compat::runOnThread(StackBytes, [&] {
+    llvm::append_range(Macros, macrosForModels(Context));
+  });
+  if (hasModelLimits(Given, Macros))
+    Macros.push_back("__WORLD_HAS_BOUNDS");
+  if (const LoopAbstractionKind Abstraction =
+          Automata.Then ? Automata.Then->LoopAbstraction : Opts.LoopAbstraction;
+      Abstraction == LoopAbstractionKind::Induction ||
+      Abstraction == LoopAbstractionKind::Search ||
+      Abstraction == LoopAbstractionKind::Exact)
+    Macros.push_back("__WORLD_IN_ROUNDS");
+  if (Opts.Shapes == ShapesKind::All &&
+      has("__VERIFIER_nondet", External::Stateful))
+    Macros.push_back("__WORLD_COUNTS_INPUT");
+  return Macros;
+}
+
+/// Parses the model file Path. Returns null if it does not compile.
+static std::unique_ptr<UnitText> readModel(CompilerInstance &CI,
+                                           const std::string &Directory,
+                                           llvm::ArrayRef<std::string> Macros,
+                                           StringRef Path) {
+  auto Unit = std::make_unique<UnitText>();
+  Unit->File = Path.str();
+  if (!parseModelFile(CI, Path,
+                      (ModelPrefix + llvm::sys::path::filename(Path)).str(),
+                      Macros, [&](CompilerInstance &Nested) {
+                        return createUnitTextBuilder(Nested, *Unit);
+                      }))
+    return nullptr;
+  // Rewrite the paths of headers in the model directory to start with
+  // ModelPrefix, so that their code is also recognized as model code.
+  const std::string Own = Directory + "/";
+  for (size_t At = 0;
+       (At = Unit->Text.find("\"" + Own, At)) != std::string::npos;)
+    Unit->Text.replace(At + 1, Own.size(), ModelPrefix);
+  for (UnitText::Declaration &D : Unit->Declarations)
+    if (compat::startsWith(D.File, Own))
+      D.File.replace(0, Own.size(), ModelPrefix);
+  return Unit;
+}
+
+/// Like readModel(), but shares the library's own models with other runs.
+static std::unique_ptr<UnitText> loadModel(CompilerInstance &CI,
+                                           const std::string &Directory,
+                                           llvm::ArrayRef<std::string> Macros,
+                                           StringRef Path) {
+  const auto Parse = [&] { return readModel(CI, Directory, Macros, Path); };
+  if (!compat::startsWith(Path, Directory + "/"))
+    return Parse();
+  return getCachedUnit(Path.str() + '\0' + describeModelFlags(CI, Macros),
+                       Parse);
+}
+
+/// Records in \p Program the rewrites that make implicit behavior explicit in
+/// the code: uninitialized reads, failing allocations, scanf formats, builtins
+/// and cleanup attributes. The helper functions that the rewritten code calls
+/// are added to \p Always.
+static void makeEffectsExplicit(ASTContext &Context, const TokenBuffer &Tokens,
+                                const ModelOptions &Given, const Options &Opts,
+                                const LoadedAutomata &Automata,
+                                const ModelLibrary &W, UnitText &Program,
+                                AroundProgram &Always) {
+  const bool HasSignals = !Program.Passed.empty();
+  if (Opts.Shapes == ShapesKind::None &&
+      llvm::none_of(Automata.all(), [](const WovenAutomaton &Each) {
+        return usesAssigned(*Each.A);
+      }))
+    compat::runOnThread(StackBytes, [&] {
+      Program.AddedInitializers = initializeWithInputs(Context, Always.Before);
+    });
+  if (Given.AllMayFail)
+    compat::runOnThread(StackBytes, [&] {
+      Program.Redirects =
+          injectAllocationFailures(Context, Always.Before, [&](StringRef Name) {
+            return W.mayHave(Name);
+          });
+    });
+  else if (Given.MayFail)
+    compat::runOnThread(StackBytes, [&] {
+      Program.Redirects = injectReallocFailures(Context, Always.Before);
+    });
+  if (!Given.HasLibrary && Opts.LoopAbstraction == LoopAbstractionKind::None &&
+      !llvm::is_contained(Given.Macros, NativeModelsMacro) &&
+      !mentionsText(Automata, "scanf"))
+    compat::runOnThread(StackBytes, [&] {
+      specializeScans(Context, Always.Before, Program.Redirects);
+    });
+  compat::runOnThread(StackBytes, [&] {
+    redirectBuiltinAliases(Context, Always.Before, Program.Redirects);
+    spellOutDataModel(Context, Tokens, Program.Rewritten);
+    modelHardware(Context, Tokens, hasModelLimits(Given, Given.Macros),
+                  Always.Before, Program.Rewritten);
+    llvm::append_range(Program.Rewritten, lowerCleanups(Context, Tokens));
+    if (!HasSignals &&
+        llvm::any_of(Automata.all(), [](const WovenAutomaton &Each) {
+          return matchesAccesses(*Each.A);
+        }))
+      exposeBuiltinAccesses(Context, Always.Before, Program.Passed);
+    if (Opts.LoopAbstraction == LoopAbstractionKind::Search && !Automata.Then &&
+        Opts.Candidates.empty() && !HasSignals && Program.Rewritten.empty())
+      reduceStrength(Context, Tokens, Program.Rewritten);
+    if (hasHarness(Given) || !Opts.Condition.empty())
+      return;
+    std::string Reason;
+    if (!Opts.IsReadable && isWorthPruning(Context) &&
+        namesExist(Automata, Context))
+      Program.EntryFunction = findEntry(Context, "main", Reason);
+    const ReachableScope Reachable(Context);
+    normalizeDialect(Context, Tokens, Always.Before, Program.Rewritten);
+    if (Opts.Shapes == ShapesKind::None &&
+        mayExitWhenIdle(Automata,
+                        Given.HasLibrary && isWrittenForVerifiers(Context)))
+      exitAtIdleLoops(Context, Tokens, Always.Before, Program.Rewritten);
+    const bool IsExecuted = !hasModelLimits(Given, Given.Macros);
+    if (IsExecuted)
+      trapKernelAssembly(Context, Tokens, Program.Rewritten);
+    Always.After += emitFallbacks(Context, IsExecuted);
+  });
+}
+
+/// Appends to \p Lines the preprocessor directives that the linked \p Units
+/// need. The directives rename the symbols of the library models, and of the
+/// library functions \p Own that the program defines itself, so that the real
+/// library does not bind to them. They also undefine command-line macros that
+/// clash with an identifier in a model.
+static void addLinkDirectives(CompilerInstance &CI, const ModelLibrary &W,
+                              llvm::ArrayRef<std::string> Own,
+                              llvm::ArrayRef<UnitText> Units,
+                              std::vector<std::string> &Lines) {
+  for (llvm::ArrayRef<std::string> Names :
+       {llvm::ArrayRef<std::string>(W.joined()),
+        llvm::ArrayRef<std::string>(Own)})
+    for (const std::string &Name : Names)
+      Lines.push_back(
+          c::quote("#pragma redefine_extname $0 __world_$0", Name).str());
+  for (const auto &[Macro, IsUndef] : CI.getPreprocessorOpts().Macros)
+    if (StringRef Name = StringRef(Macro).take_until(
+            [](char C) { return C == '=' || C == '('; });
+        !IsUndef && llvm::any_of(llvm::drop_begin(Units), [&](const auto &U) {
+          return U.Identifiers.count(Name);
+        }))
+      Lines.push_back(c::quote("#undef $0", Name).str());
+}
+
+/// Links \p Program with the library models it needs and transforms the result
+/// with the options \p Then. If the linked program does not compile, retries
+/// without the model or stub that caused the error. The return value has the
+/// same meaning as for weaveWithModels().
+static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
+                         const TokenBuffer &Tokens, const ModelOptions &Given,
+                         Options Then,
+                         const std::shared_ptr<LoadedAutomata> &Automata,
+                         const std::string &Input, ModelLibrary &W,
+                         UnitText Program, AroundProgram Always,
+                         llvm::SmallVectorImpl<StringRef> &Needed,
+                         llvm::ArrayRef<std::string> Own, bool HasBounds) {
+  DiagnosticsEngine &Diags = CI.getDiagnostics();
+  const bool HasEntry = hasHarness(Given);
+  const std::vector<std::string> Undefinitions = Then.Undefinitions;
+  std::string Reason;
+  Program.File = Input;
+  Program.IsWhole = true;
+  if (HasEntry && namesExist(*Automata, Context))
+    Program.EntryFunction = findEntry(Context, Given.Main.Function, Reason);
+  const UnitText Closed = Program;
+  const auto Open = [&] {
+    bool Good = false;
+    compat::runOnThread(
+        StackBytes, [&] { Good = buildUnitText(Context, Tokens, Program); });
+    return Good;
+  };
+  if (!Open())
+    return true;
+  for (const FunctionDecl *Builtin : Program.VerifierBuiltins)
+    Always.add(*Builtin, emitVerifierBuiltin(*Builtin));
+  std::optional<PointerUses> Uses;
+  llvm::StringSet<> NotAssumed;
+  for (;;) {
+    std::vector<UnitText> Units = W.join(Program, Needed);
+    std::string Text;
+    AroundProgram Around = Always;
+    llvm::StringSet<> Done = NotAssumed;
+    addAssumedBodies(*Context.getTranslationUnitDecl(), W.missing(), Uses,
+                     HasBounds, !HasEntry, Done, Around);
+    bool NeedsMore = false;
+    const std::string Assumed = Around.Before + Around.After;
+    const auto Require = [&](StringRef Name) {
+      if (llvm::is_contained(Needed, Name) ||
+          !StringRef(Assumed).contains(Name))
+        return;
+      Needed.push_back(Name);
+      NeedsMore = true;
+    };
+    llvm::for_each(OpaqueNames, Require);
+    llvm::for_each(ScanHelpers, Require);
+    llvm::for_each(StubHelpers, Require);
+    if (NeedsMore)
+      continue;
+    if (Own.empty() && Program.Rewritten.empty() && W.joined().empty() &&
+        Around.Before.empty() && Around.After.empty() && !Program.EntryFunction)
+      return false;
+    if (!mergeUnits(Units, Text, Reason)) {
+      if (HasEntry)
+        error(Diags, Reason);
+      return HasEntry;
+    }
+    Text = Around.Before + Text + Around.After;
+    Then.Undefinitions = Undefinitions;
+    llvm::append_range(Then.Undefinitions, Program.Undefinitions);
+    addLinkDirectives(CI, W, Own, Units, Then.Undefinitions);
+    Then.IsPruned = Program.EntryFunction;
+    LinkErrorFinder LinkError(*Diags.getClient());
+    parseText(
+        CI, Text, unitName(Input),
+        [&](CompilerInstance &Nested) {
+          return createTransformer(Nested, Then, Automata, Input, nullptr);
+        },
+        &LinkError);
+    if (!LinkError.Found)
+      return true;
+    // Generated code has a pseudo file name that identifies the function at
+    // fault: `<models>/f()` for the stub of f, and `<models>/f` for an input
+    // function f.
+    StringRef File = LinkError.File;
+    if (File.consume_front(ModelPrefix)) {
+      File.consume_back("()");
+      if (llvm::is_contained(W.missing(), File) &&
+          NotAssumed.insert(File).second)
+        continue;
+    }
+    if (W.disableModelAt(LinkError.File, LinkError.Line))
+      continue;
+    if (Program.EntryFunction) {
+      // Removing the code that is unreachable from the entry function may have
+      // removed something necessary, so retry with the whole program.
+      Program = Closed;
+      Program.EntryFunction = nullptr;
+      if (!Open())
+        return true;
+      continue;
+    }
+    if (HasEntry) {
+      error(Diags, "cannot generate a harness for '" + Given.Main.Function +
+                       "': " + LinkError.Text);
+      return true;
+    }
+    Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Warning,
+                                       "transver: not using the library "
+                                       "models: they conflict with the program "
+                                       "(%0:%1: %2)"))
+        << LinkError.File << LinkError.Line << LinkError.Text;
+    return false;
+  }
+}
+
+bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
+                     const TokenBuffer &Tokens, const ModelOptions &Given,
+                     const Options &Opts,
+                     const std::shared_ptr<LoadedAutomata> &Automata,
+                     const std::string &Input) {
+  DiagnosticsEngine &Diags = CI.getDiagnostics();
+  // Do not link models of these functions: the verification engines, the real
+  // library and the automata all handle them exactly, without a loop.
+  llvm::SmallVector<StringRef, 16> Without = {"memcpy", "memmove", "memset"};
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (hasSignificantAsmLabel(*D))
+      Without.push_back(cast<NamedDecl>(D)->getName());
+  // With loop abstraction, do not link models of the scanf family either. The
+  // abstraction only needs to know that these functions write to their
+  // arguments.
+  if (Opts.LoopAbstraction != LoopAbstractionKind::None)
+    Without.append(std::begin(FormattedInput), std::end(FormattedInput));
+  std::vector<std::string> Macros =
+      getModelMacros(Context, Given, Opts, *Automata);
+  const auto IsNamed = [&](StringRef Name) {
+    return isReferencedIn(Context, Name);
+  };
+  // Code that is added regardless of which models are linked.
+  AroundProgram Always;
+  UnitText Program;
+  // The shape analysis uses contracts for some functions, handles the arguments
+  // of main and uninitialized variables itself, and does not support signals.
+  const bool IsForShapes = Opts.Shapes != ShapesKind::None;
+  if (!Given.HasLibrary) {
+    Signals Come;
+    Come.AreModeled = false;
+    if (!IsForShapes)
+      Come = analyzeSignals(Context, Tokens, Given, *Automata, Always);
+    Program.Passed = Come.Passed;
+    if (Come.AreModeled && Come.MaxSignals)
+      Always.After += emitHandlerDispatch(Come.Handlers);
+    Macros.push_back("__WORLD_SIGNALS=" + std::to_string(Come.MaxSignals));
+    if (!Come.AreModeled)
+      for (const std::string &Name : functionsOf(Trait::HandlesSignals))
+        Without.push_back(Name);
+  }
+  const bool HasSignals = !Program.Passed.empty();
+  Program.ChangesRounding =
+      llvm::any_of(functionsOf(Trait::ChangesRoundingMode), IsNamed);
+  if (Program.ChangesRounding)
+    Macros.push_back("__WORLD_ROUNDS");
+  ModelLibrary W(Given.Directory, Without, Given.HasLibrary,
+                 [&](StringRef Path) {
+                   return loadModel(CI, Given.Directory, Macros, Path);
+                 });
+  std::string Reason;
+  if (!W.open(Reason)) {
+    error(Diags, Reason);
+    return true;
+  }
+  // Like a model, a contract is unavailable if the target's C library lacks its
+  // headers.
+  if (IsForShapes)
+    for (StringRef File : ContractFiles)
+      (void)W.addModels(Given.Directory + "/contracts/" + File.str());
+  for (const std::string &File : Given.Models)
+    if (!W.addModels(File)) {
+      error(Diags, "the models in '" + File + "' do not compile");
+      return true;
+    }
+  makeEffectsExplicit(Context, Tokens, Given, Opts, *Automata, W, Program,
+                      Always);
+  Options Then = Opts;
+  const bool HasEntry = hasHarness(Given);
+  if (HasEntry) {
+    Program.RenamedMain = RenamedMain;
+    Always.After = generateHarness(Given, Context, Then, *Automata, Diags);
+    if (Always.After.empty())
+      return true;
+  }
+  llvm::SmallVector<StringRef, 4> Needed;
+  if (const FunctionDecl *Main = findEntry(Context, "main", Reason);
+      Main && !HasEntry && !Given.HasLibrary && !IsForShapes &&
+      readsArguments(*Main)) {
+    Program.RenamedMain = RenamedMain;
+    Always.After += emitMainWithArguments(*Main);
+    Needed.push_back("__world_arguments");
+    if (readsEnvironment(*Main))
+      Needed.push_back("__world_variables");
+  }
+  if (HasSignals)
+    Needed.push_back(DeliverSignals);
+  const std::vector<std::string> Own =
+      findOverriddenLibraryFunctions(Context, W);
+  if (!HasEntry && Needed.empty() && Own.empty() &&
+      Program.AddedInitializers.empty() && Program.Redirects.empty() &&
+      Program.Passed.empty() && Program.Rewritten.empty() &&
+      !Program.EntryFunction && Always.Before.empty() && Always.After.empty() &&
+      !mayNeedModels(*Context.getTranslationUnitDecl(), W))
+    return false;
+
+  return linkAndWeave(CI, Context, Tokens, Given, std::move(Then), Automata,
+                      Input, W, std::move(Program), std::move(Always), Needed,
+                      Own, hasModelLimits(Given, Macros));
+}
+
+} // namespace transver

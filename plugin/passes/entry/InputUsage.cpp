@@ -1,0 +1,187 @@
+//===- InputUsage.cpp - How a function uses its inputs --------------------===//
+
+#include "passes/entry/InputUsage.h"
+#include "support/Library.h"
+#include "support/Reached.h"
+#include "support/ast/LValue.h"
+#include "support/ast/Visitor.h"
+#include "clang/AST/ASTContext.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+const Type *plain(QualType T) {
+  return T.getCanonicalType().getUnqualifiedType().getTypePtr();
+}
+
+/// Finds the static variables that are used other than by reading them.
+class ChangeFinder : public Visitor {
+public:
+  bool VisitImplicitCastExpr(ImplicitCastExpr *E) override {
+    if (E->getCastKind() == CK_LValueToRValue)
+      if (const auto *Name =
+              dyn_cast<DeclRefExpr>(rootOf(E->getSubExpr()).Object))
+        Reads.insert(Name);
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    // If this reference is only read, it is in Reads already, because the
+    // enclosing lvalue-to-rvalue cast is visited first.
+    if (const auto *V = dyn_cast<VarDecl>(E->getDecl());
+        V && V->hasGlobalStorage() && !Reads.count(E))
+      Changed.insert(V->getCanonicalDecl());
+    return true;
+  }
+  bool VisitFunctionDecl(FunctionDecl *F) override {
+    HasMain |= F->isMain();
+    return true;
+  }
+  llvm::DenseSet<const DeclRefExpr *> Reads;
+  llvm::DenseSet<const VarDecl *> Changed;
+  bool HasMain = false;
+};
+
+class Walker : public Visitor {
+public:
+  bool VisitMemberExpr(MemberExpr *E) override {
+    if (const auto *Member = dyn_cast<FieldDecl>(E->getMemberDecl()))
+      Members.insert(Member->getCanonicalDecl());
+    return true;
+  }
+  bool VisitArraySubscriptExpr(ArraySubscriptExpr *E) override {
+    Expr::EvalResult Index;
+    if (E->getIdx()->EvaluateAsInt(Index, *Context) &&
+        Index.Val.getInt().isSigned() && Index.Val.getInt().isNegative())
+      noteBackwardIndex(E->getBase()->getType());
+    const Expr *Base = E->getBase()->IgnoreParenImpCasts();
+    if (const auto *Array =
+            dyn_cast<ConstantArrayType>(Base->getType().getCanonicalType()))
+      Lengths.insert(Array->getSize().getLimitedValue());
+    else
+      count(E->getBase()->getType());
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->isAdditiveOp() || E->getOpcode() == BO_AddAssign ||
+        E->getOpcode() == BO_SubAssign) {
+      count(E->getLHS()->getType());
+      count(E->getRHS()->getType());
+      if ((E->getOpcode() == BO_Sub || E->getOpcode() == BO_SubAssign) &&
+          !E->getRHS()->getType()->isPointerType())
+        noteBackwardIndex(E->getLHS()->getType());
+    }
+    return true;
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    if (E->isIncrementDecrementOp())
+      count(E->getType());
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *E) override {
+    const FunctionDecl *F = E->getDirectCallee();
+    if (!F)
+      MayAllocate |= E->getType()->isPointerType();
+    if (!F || F->hasBody())
+      return true;
+    const External Does = externalOf(*F);
+    MayAllocate |= Does == External::Allocates || Does == External::Resizes ||
+                   (Does != External::Frees && !has(*F, Trait::NoCapture) &&
+                    !has(*F, Trait::IsDeterministic) &&
+                    (!F->getBuiltinID() || E->getType()->isPointerType()));
+    const bool Frees = Does == External::Frees || Does == External::Resizes;
+    MayFree |= Frees;
+    for (const Expr *Argument : E->arguments())
+      if (Does == External::Frees)
+        Released.insert(Argument);
+      else
+        count(Argument->IgnoreParenImpCasts()->getType());
+    return true;
+  }
+  bool VisitCastExpr(CastExpr *E) override {
+    const QualType From = E->getSubExpr()->getType(), To = E->getType();
+    if (From->isVoidPointerType() && To->isPointerType() &&
+        !To->isVoidPointerType())
+      if (const auto *Name =
+              dyn_cast<DeclRefExpr>(E->getSubExpr()->IgnoreParenImpCasts()))
+        if (const auto *P = dyn_cast<ParmVarDecl>(Name->getDecl())) {
+          const QualType T = To->getPointeeType().getUnqualifiedType();
+          auto [Known, IsNew] = CastPointee.try_emplace(P, T);
+          if (!IsNew && plain(Known->second) != plain(T))
+            Known->second = QualType();
+        }
+    if (From->isPointerType() && To->isPointerType() && !Released.count(E) &&
+        E->getCastKind() != CK_NullToPointer &&
+        plain(From->getPointeeType()) != plain(To->getPointeeType())) {
+      count(From);
+      // Casting a `void *` to an object type does not imply an array.
+      if (!From->isVoidPointerType())
+        count(To);
+    }
+    return true;
+  }
+
+  llvm::DenseSet<const FieldDecl *> Members;
+  llvm::DenseSet<const Type *> Indexed, IndexedBackward;
+  llvm::DenseMap<const VarDecl *, QualType> CastPointee;
+  std::set<uint64_t> Lengths;
+  bool MayFree = false, MayAllocate = false;
+
+  explicit Walker(const ASTContext &Context) : Context(&Context) {}
+
+private:
+  void noteBackwardIndex(QualType Pointer) {
+    if (const auto *P = Pointer->getAs<PointerType>())
+      IndexedBackward.insert(plain(P->getPointeeType()));
+  }
+  const ASTContext *Context;
+  void count(QualType Pointer) {
+    if (const auto *P = Pointer->getAs<PointerType>())
+      Indexed.insert(plain(P->getPointeeType()));
+  }
+  llvm::DenseSet<const Expr *> Released;
+};
+
+} // namespace
+
+InputUsage::InputUsage(const FunctionDecl &F) {
+  Walker Walk(F.getASTContext());
+  const Decls Reached = reachedFrom(F);
+  for (const Decl *D : Reached)
+    Walk.TraverseDecl(const_cast<Decl *>(D));
+  ChangeFinder Changes;
+  Changes.TraverseDecl(F.getASTContext().getTranslationUnitDecl());
+  const SourceManager &SM = F.getASTContext().getSourceManager();
+  for (const Decl *D : Reached) {
+    const auto *V = dyn_cast<VarDecl>(D);
+    if (!V ||
+        V->getASTContext()
+            .getBaseElementType(V->getType())
+            .isConstQualified() ||
+        SM.isInSystemHeader(V->getLocation()))
+      continue;
+    // A unit without main is linked with others, which may write the variable.
+    const bool IsExported = V->isExternallyVisible() && !Changes.HasMain;
+    if (!IsExported && !Changes.Changed.count(V->getCanonicalDecl()))
+      continue;
+    if (V->isStaticLocal())
+      MutableStaticLocal = V;
+    else
+      MutableGlobals.insert(V);
+  }
+  Members = std::move(Walk.Members);
+  CastPointee = std::move(Walk.CastPointee);
+  Indexed = std::move(Walk.Indexed);
+  IndexedBackward = std::move(Walk.IndexedBackward);
+  Lengths = std::move(Walk.Lengths);
+  MayFree = Walk.MayFree;
+  MayAllocate = Walk.MayAllocate;
+}
+
+bool InputUsage::isIndexed(QualType T) const { return Indexed.count(plain(T)); }
+bool InputUsage::isIndexedBackward(QualType T) const {
+  return IndexedBackward.count(plain(T));
+}
+
+} // namespace transver

@@ -1,0 +1,64 @@
+//===- InputUsage.h - How a function uses its inputs ------------*- C++ -*-===//
+//
+// A syntactic summary of the code that a function transitively refers to. The
+// harness uses it to omit inputs that the function cannot distinguish. For
+// example, code that does no arithmetic on pointers to T cannot observe whether
+// such a pointer points to one object or to an array.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_PASSES_ENTRY_INPUTUSAGE_H
+#define TRANSVER_PASSES_ENTRY_INPUTUSAGE_H
+
+#include "clang/AST/Decl.h"
+#include "llvm/ADT/DenseMap.h"
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SetVector.h"
+#include <cstdint>
+#include <set>
+
+namespace transver {
+
+struct InputUsage {
+  explicit InputUsage(const clang::FunctionDecl &F);
+
+  /// Whether the function or its callees do arithmetic on pointers to \p T, or
+  /// cast such pointers to or from another type.
+  bool isIndexed(clang::QualType T) const;
+  /// Whether the function or its callees may access memory before the target of
+  /// a pointer to \p T, by a negative index or a subtraction.
+  bool isIndexedBackward(clang::QualType T) const;
+  bool usesMember(const clang::FieldDecl *Member) const {
+    return Members.count(Member->getCanonicalDecl());
+  }
+
+  /// If the `void *` parameter \p P is cast to pointers to exactly one type,
+  /// returns that type; otherwise a null type.
+  clang::QualType getCastPointee(const clang::ParmVarDecl &P) const {
+    return CastPointee.lookup(&P);
+  }
+
+  /// The file-scope variables that the function or its callees refer to and
+  /// that may have been modified before the function is called.
+  llvm::SetVector<const clang::VarDecl *> MutableGlobals;
+  /// A static local variable that may have been modified, or null. The harness
+  /// cannot havoc it.
+  const clang::VarDecl *MutableStaticLocal = nullptr;
+  /// True if the function or its callees may free or reallocate memory.
+  bool MayFree = false;
+  /// True if the function or its callees may allocate memory.
+  bool MayAllocate = false;
+  /// The lengths of the arrays that the code indexes.
+  std::set<uint64_t> Lengths;
+
+private:
+  llvm::DenseMap<const clang::VarDecl *, clang::QualType> CastPointee;
+  llvm::DenseSet<const clang::FieldDecl *> Members;
+  /// The canonical pointee types for which isIndexed() and isIndexedBackward()
+  /// hold.
+  llvm::DenseSet<const clang::Type *> Indexed, IndexedBackward;
+};
+
+} // namespace transver
+
+#endif

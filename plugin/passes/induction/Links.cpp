@@ -1,0 +1,183 @@
+//===- Links.cpp - Allocation order in lists and trees --------------------===//
+
+#include "passes/induction/Links.h"
+#include "support/ModelCode.h"
+#include "support/ast/Children.h"
+#include "clang/AST/ExprCXX.h"
+#include "llvm/ADT/DenseSet.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+const RecordDecl *recordOf(QualType T) {
+  const auto *R = T->getAs<RecordType>();
+  return R ? R->getDecl()->getDefinition() : nullptr;
+}
+
+bool calls(const Expr *E, External Effect) {
+  const auto *Call = dyn_cast<CallExpr>(E->IgnoreParens());
+  const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
+  return F && !F->hasBody() && externalEffectOf(*F) == Effect;
+}
+
+/// Finds the struct members that point to structs and may thus link a list or
+/// tree. Excludes the members that may be written other than by direct
+/// assignment.
+class Finder {
+public:
+  llvm::SetVector<const FieldDecl *> Written;
+  llvm::DenseSet<const FieldDecl *> Excluded;
+  llvm::DenseSet<const RecordDecl *> ExcludedRecords;
+  bool AllExcluded = false;
+  /// The pointee types that are converted to or from `void *`.
+  llvm::SetVector<const Type *> VoidPointees;
+  bool CastsFromVoid = false, IsInModel = false;
+
+  void walk(const Stmt *S);
+  void exclude(QualType T);
+};
+
+/// Excludes all members of \p T and of nested structs, since \p T may be
+/// written as a whole.
+void Finder::exclude(QualType T) {
+  while (const ArrayType *A = T->getAsArrayTypeUnsafe())
+    T = A->getElementType();
+  const RecordDecl *R = recordOf(T);
+  if (!R || !ExcludedRecords.insert(R).second)
+    return;
+  for (const FieldDecl *F : R->fields())
+    exclude(F->getType());
+}
+
+void Finder::walk(const Stmt *S) {
+  if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
+    return;
+  if (const auto *M = dyn_cast<MemberExpr>(S))
+    if (const auto *F = dyn_cast<FieldDecl>(M->getMemberDecl()))
+      if (F->getType()->isPointerType() &&
+          recordOf(F->getType()->getPointeeType()) &&
+          !F->getParent()->isUnion())
+        Written.insert(F);
+  if (const auto *M = dyn_cast<MemberExpr>(S))
+    if (const auto *Of =
+            dyn_cast<RecordDecl>(M->getMemberDecl()->getDeclContext());
+        Of && Of->isUnion())
+      for (const FieldDecl *F : Of->fields())
+        exclude(F->getType());
+  // The program must not see the order of addresses, nor get a pointer without
+  // a visible conversion.
+  if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isRelationalOp())
+    AllExcluded |= B->getLHS()->getType()->isPointerType() &&
+                   !B->getLHS()
+                        ->IgnoreParenCasts()
+                        ->getType()
+                        ->getPointeeOrArrayElementType()
+                        ->isArithmeticType();
+  AllExcluded |= isa<VAArgExpr>(S) &&
+                 cast<Expr>(S)->getType()->isPointerType() && !IsInModel;
+  if (const auto *B = dyn_cast<BinaryOperator>(S); B && B->isAssignmentOp())
+    exclude(B->getType());
+  if (const auto *Step = dyn_cast<UnaryOperator>(S);
+      (Step && Step->isIncrementDecrementOp()) ||
+      isa<CompoundAssignOperator>(S)) {
+    const Expr *At =
+        Step ? Step->getSubExpr() : cast<CompoundAssignOperator>(S)->getLHS();
+    if (const auto *M = dyn_cast<MemberExpr>(At->IgnoreParens()))
+      if (const auto *F = dyn_cast<FieldDecl>(M->getMemberDecl()))
+        Excluded.insert(F);
+  }
+  if (const auto *L = dyn_cast<InitListExpr>(S))
+    exclude(L->getType());
+  if (const auto *U = dyn_cast<UnaryOperator>(S);
+      U && U->getOpcode() == UO_AddrOf)
+    if (const auto *M = dyn_cast<MemberExpr>(U->getSubExpr()->IgnoreParens()))
+      if (const auto *F = dyn_cast<FieldDecl>(M->getMemberDecl()))
+        Excluded.insert(F);
+  if (const auto *D = dyn_cast<DeclStmt>(S))
+    for (const Decl *Each : D->decls())
+      if (const auto *V = dyn_cast<VarDecl>(Each); V && V->getInit())
+        exclude(V->getType());
+  if (const auto *Cast = dyn_cast<CastExpr>(S)) {
+    // A pointer cast may reinterpret a struct as another type.
+    QualType From = Cast->getSubExpr()->getType(), To = Cast->getType();
+    if (Cast->getCastKind() == CK_LValueToRValue)
+      exclude(To);
+    if (From->isPointerType() && To->isPointerType()) {
+      From = From->getPointeeType();
+      To = To->getPointeeType();
+      const RecordDecl *A = recordOf(From), *B = recordOf(To);
+      if (A != B && !From->isVoidType() && !To->isVoidType()) {
+        exclude(From);
+        exclude(To);
+      } else if (From->isVoidType() != To->isVoidType() &&
+                 Cast->getCastKind() != CK_NullToPointer &&
+                 !calls(Cast->getSubExpr(), External::Allocates)) {
+        CastsFromVoid |= From->isVoidType();
+        VoidPointees.insert(
+            (From->isVoidType() ? To : From).getCanonicalType().getTypePtr());
+      }
+    } else if (To->isPointerType() && From->isIntegerType() &&
+               Cast->getCastKind() != CK_NullToPointer) {
+      AllExcluded = true;
+    }
+  }
+  if (const auto *Call = dyn_cast<CallExpr>(S)) {
+    if (calls(Call, External::Frees) && Call->getNumArgs() == 1)
+      return walk(Call->getArg(0)->IgnoreParenCasts());
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (F && !F->hasBody()) {
+      External Effect = externalEffectOf(*F);
+      if (Effect == External::Stateful || Effect == External::Fills ||
+          Effect == External::Resizes || Effect == External::CopiesString)
+        for (const Expr *Argument : Call->arguments()) {
+          if (!Argument->getType()->isPointerType())
+            continue;
+          const Type *To = Argument->IgnoreParenImpCasts()
+                               ->getType()
+                               ->getPointeeOrArrayElementType();
+          AllExcluded |= To->isVoidType() ||
+                         (To->isPointerType() && Effect == External::Fills);
+          exclude(QualType(To, 0));
+        }
+    }
+  }
+  forEachChild(S, [&](const Stmt *Child) {
+    walk(Child);
+    return true;
+  });
+}
+
+} // namespace
+
+Links::Links(UnitCFAs &Unit, const LoopModSet &Known) {
+  Finder Found;
+  for (unsigned I = 0; I < Unit.Functions.size(); ++I)
+    if (Known.isReached(I)) {
+      Found.IsInModel = isModelCode(*Unit.Functions[I].Decl);
+      Found.walk(Unit.Functions[I].Decl->getBody());
+    }
+  for (const Decl *D : Unit.Context.getTranslationUnitDecl()->decls())
+    if (const auto *V = dyn_cast<VarDecl>(D); V && V->getInit())
+      Found.walk(V->getInit());
+  if (Found.CastsFromVoid && Found.VoidPointees.size() > 1)
+    for (const Type *T : Found.VoidPointees)
+      Found.exclude(QualType(T, 0));
+  if (Found.AllExcluded ||
+      Unit.Context.getTypeSize(Unit.Context.VoidPtrTy) != 64)
+    return;
+  for (const FieldDecl *F : Found.Written)
+    if (!Found.Excluded.count(F) &&
+        !Found.ExcludedRecords.count(F->getParent()))
+      Members.insert(F);
+}
+
+int Links::memberOf(const Expr *E) const {
+  const auto *M = dyn_cast<MemberExpr>(E->IgnoreParens());
+  const auto *F = M ? dyn_cast<FieldDecl>(M->getMemberDecl()) : nullptr;
+  auto Found = llvm::find(Members, F);
+  return !F || Found == Members.end() ? -1 : int(Found - Members.begin());
+}
+
+} // namespace transver

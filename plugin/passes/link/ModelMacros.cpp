@@ -1,0 +1,354 @@
+//===- ModelMacros.cpp - Specialization of library models -----------------===//
+
+#include "passes/link/ModelMacros.h"
+#include "passes/link/Streams.h"
+#include "support/Compat.h"
+#include "support/Formats.h"
+#include "support/Library.h"
+#include "support/Sources.h"
+#include "support/Types.h"
+#include "support/ast/Children.h"
+#include "support/ast/Visitor.h"
+#include "llvm/ADT/DenseSet.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// Macros that disable optional parts of the library models. Each macro is
+/// defined if the program refers to none of the functions or variables listed
+/// with it.
+constexpr struct {
+  StringRef Macro, Names[3];
+} UnusedFeatures[] = {
+    {"__WORLD_NO_TEXT_STREAMS", {"open_memstream", "fmemopen"}},
+    {"__WORLD_SCANS_NO_TEXT", {"sscanf", "vsscanf", "swscanf"}},
+    {"__WORLD_GETS_NOTHING_BACK", {"ungetc", "ungetwc"}},
+    {"__WORLD_HAS_OWN_BUFFERS", {"setvbuf", "setbuf", "setbuffer"}},
+    {"__WORLD_HAS_ONE_THREAD", {"pthread_create", "thrd_create"}},
+    {"__WORLD_HAS_NO_HANDLERS", {"signal", "sigaction", "sigset"}},
+    {"__WORLD_HAS_NO_VARIABLES", {"setenv", "putenv", "getenv"}},
+    {"__WORLD_HAS_NO_ZONE", {"tzname", "__tzname"}},
+    {"__WORLD_ASKS_FOR_NO_ERROR", {"ferror", "ferror_unlocked"}},
+    {"__WORLD_IGNORES_ERRNO", {"__errno_location", "__errno", "errno"}},
+    {"__WORLD_HAS_ONE_ORDER", {"setlocale", "uselocale"}}};
+
+/// Whether the program declares \p Name to return a pointer. This distinguishes
+/// the GNU variant of a function from the POSIX one.
+bool returnsPointer(const ASTContext &Context, StringRef Name) {
+  return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
+                          DeclarationName(&Context.Idents.get(Name))),
+                      [](const Decl *D) {
+                        const auto *F = dyn_cast<FunctionDecl>(D);
+                        return F && F->getReturnType()->isPointerType();
+                      });
+}
+
+/// Whether the program may select a locale other than "" and "C".
+bool selectsOtherLocale(ASTContext &Context) {
+  struct Finder : Visitor {
+    explicit Finder(ASTContext &Context) : Context(Context) {}
+    bool VisitCallExpr(CallExpr *Call) override {
+      if (Call->getNumArgs() < 2)
+        return true;
+      const Expr *Name = Call->getArg(1)->IgnoreParenImpCasts();
+      const auto *Text = dyn_cast<clang::StringLiteral>(Name);
+      if (Text ? Text->getBytes().empty() || Text->getBytes() == "C"
+               : Name->isNullPointerConstant(Context,
+                                             Expr::NPC_ValueDependentIsNotNull))
+        Plain.insert(Call->getCallee()->IgnoreParenImpCasts());
+      return true;
+    }
+    bool VisitStmt(Stmt *S) override {
+      const auto *Use = dyn_cast<DeclRefExpr>(S);
+      const IdentifierInfo *Name =
+          Use ? Use->getDecl()->getIdentifier() : nullptr;
+      return !Name || Plain.count(Use) ||
+             !(Name->isStr("setlocale") || Name->isStr("newlocale"));
+    }
+    ASTContext &Context;
+    llvm::DenseSet<const Expr *> Plain;
+  } Uses(Context);
+  return !Uses.TraverseDecl(Context.getTranslationUnitDecl());
+}
+
+/// Checks that certain arrays are used only to read their first elements.
+class FirstElements : public Visitor {
+public:
+  /// \p IsArray identifies the arrays, and reads must have a constant index
+  /// below \p Count.
+  FirstElements(ASTContext &Context, int64_t Count,
+                llvm::function_ref<bool(const Expr &)> IsArray)
+      : Context(Context), Count(Count), IsArray(IsArray) {}
+
+  bool checkAllUses() { return TraverseDecl(Context.getTranslationUnitDecl()); }
+  /// Marks the permitted uses. A parent is visited before its operands.
+  bool VisitCastExpr(CastExpr *E) override {
+    const Expr *Sub = E->getSubExpr()->IgnoreParens();
+    if (E->getCastKind() == CK_ToVoid)
+      Allowed.insert(Sub->IgnoreParenImpCasts());
+    if (E->getCastKind() != CK_LValueToRValue)
+      return true;
+    llvm::APSInt Index;
+    if (const auto *Element = dyn_cast<ArraySubscriptExpr>(Sub);
+        Element && compat::evaluateInt(*Element->getIdx(), Context, Index) &&
+        Index < Count)
+      Allowed.insert(Element->getBase()->IgnoreParenImpCasts());
+    else if (const auto *First = dyn_cast<UnaryOperator>(Sub);
+             First && First->getOpcode() == UO_Deref && Count > 0)
+      Allowed.insert(First->getSubExpr()->IgnoreParenImpCasts());
+    return true;
+  }
+  bool VisitStmt(Stmt *S) override {
+    const auto *E = dyn_cast<Expr>(S);
+    return !E || !IsArray(*E) || Allowed.count(E);
+  }
+
+private:
+  ASTContext &Context;
+  const int64_t Count;
+  llvm::function_ref<bool(const Expr &)> IsArray;
+  llvm::DenseSet<const Expr *> Allowed;
+};
+
+/// Whether the program reads only those elements of argv for which
+/// utils/models/main.c has separate strings.
+bool readsOnlyFirstArguments(ASTContext &Context) {
+  const auto IsArgv = [](const Expr &E) {
+    const auto *Name = dyn_cast<DeclRefExpr>(&E);
+    const auto *P = Name ? dyn_cast<ParmVarDecl>(Name->getDecl()) : nullptr;
+    const auto *Of = P ? dyn_cast<FunctionDecl>(P->getDeclContext()) : nullptr;
+    return Of && Of->isMain() && P->getFunctionScopeIndex() == 1;
+  };
+  return FirstElements(Context, 7, IsArgv).checkAllUses();
+}
+
+/// Whether the program reads beyond the first member of a group or the first
+/// address of a host, or reads any alias of a host, service, protocol or
+/// network.
+bool readsLists(ASTContext &Context) {
+  const auto Reads = [&](int64_t Count, ArrayRef<StringRef> Members) {
+    const auto IsList = [&](const Expr &E) {
+      const auto *M = dyn_cast<MemberExpr>(&E);
+      return M && M->getMemberDecl()->getIdentifier() &&
+             llvm::is_contained(Members, M->getMemberDecl()->getName());
+    };
+    return !FirstElements(Context, Count, IsList).checkAllUses();
+  };
+  return Reads(1, {"gr_mem", "h_addr_list"}) ||
+         Reads(0, {"h_aliases", "s_aliases", "p_aliases", "n_aliases"});
+}
+
+/// Counts the statements and expressions in \p Code that satisfy \p Is.
+unsigned countIn(const Stmt *Code, llvm::function_ref<bool(const Stmt *)> Is) {
+  unsigned Count = 0;
+  forEachIn(Code, [&](const Stmt *S) { Count += Is(S); });
+  return Count;
+}
+unsigned countIn(const ASTContext &Context,
+                 llvm::function_ref<bool(const Stmt *)> Is) {
+  unsigned Count = 0;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *V = dyn_cast<VarDecl>(D))
+      Count += countIn(V->getInit(), Is);
+    else if (const auto *F = dyn_cast<FunctionDecl>(D);
+             F && F->doesThisDeclarationHaveABody())
+      Count += countIn(F->getBody(), Is);
+  return Count;
+}
+
+/// Returns a predicate for the uses of names that start with \p Prefix.
+auto usesOfPrefix(StringRef Prefix) {
+  return [=](const Stmt *S) {
+    const auto *Use = dyn_cast<DeclRefExpr>(S);
+    return Use && Use->getDecl()->getIdentifier() &&
+           compat::startsWith(Use->getDecl()->getName(), Prefix);
+  };
+}
+
+/// Whether the program uses the function \p Name, and only in calls whose
+/// argument with the given \p Index satisfies \p Accepts.
+bool isOnlyCalledWith(const ASTContext &Context, StringRef Name,
+                      llvm::function_ref<bool(const Expr &)> Accepts,
+                      unsigned Index = 1) {
+  const auto IsUse = [&](const Stmt *S) {
+    return usesOfPrefix(Name)(S) &&
+           cast<DeclRefExpr>(S)->getDecl()->getName() == Name;
+  };
+  const auto IsAccepted = [&](const Stmt *S) {
+    const auto *Call = dyn_cast<CallExpr>(S);
+    return Call && Call->getNumArgs() > Index &&
+           IsUse(Call->getCallee()->IgnoreParenImpCasts()) &&
+           Accepts(*Call->getArg(Index));
+  };
+  return isReferencedIn(Context, Name) &&
+         countIn(Context, IsUse) == countIn(Context, IsAccepted);
+}
+
+/// Whether \p Handler names a function that only assigns literals or its
+/// parameter to volatile integer variables.
+bool onlySetsFlags(const Expr &Handler) {
+  const auto Named = [](const Expr *E) {
+    const auto *Ref = dyn_cast<DeclRefExpr>(E->IgnoreParenCasts());
+    return Ref ? Ref->getDecl() : nullptr;
+  };
+  const auto IsHarmless = [&](const Stmt *S) {
+    if (const auto *Set = dyn_cast<BinaryOperator>(S)) {
+      const auto *Flag = dyn_cast_or_null<VarDecl>(Named(Set->getLHS()));
+      if (Set->getOpcode() != BO_Assign || !Flag ||
+          !Flag->getType().isVolatileQualified() ||
+          !Flag->getType()->isIntegerType())
+        return false;
+      S = Set->getRHS();
+    }
+    const auto *E = dyn_cast<Expr>(S);
+    return E && (isa<IntegerLiteral>(E->IgnoreParenImpCasts()) ||
+                 isa_and_nonnull<ParmVarDecl>(Named(E)));
+  };
+  const auto *F = dyn_cast_or_null<FunctionDecl>(Named(&Handler));
+  return F && F->hasBody() &&
+         llvm::all_of(F->getBody()->children(), IsHarmless);
+}
+
+/// Adds the macros that describe the arguments of signal() and ioctl().
+void describeSystemCalls(const ASTContext &Context,
+                         std::vector<std::string> &Macros) {
+  // Through its address, a flag could be read as an ordinary variable.
+  const auto IsAddressOfFlag = [](const Stmt *S) {
+    const auto *U = dyn_cast<UnaryOperator>(S);
+    return U && U->getOpcode() == UO_AddrOf &&
+           U->getSubExpr()->getType().isVolatileQualified();
+  };
+  if (isOnlyCalledWith(Context, "signal", onlySetsFlags) &&
+      !countIn(Context, IsAddressOfFlag))
+    Macros.push_back("__WORLD_HANDLERS_SET_FLAGS");
+  std::string Requests = "__WORLD_SOME_REQUEST(is)=0";
+  if (isOnlyCalledWith(Context, "ioctl", [&](const Expr &Request) {
+        llvm::APSInt Value;
+        if (!compat::evaluateInt(Request, Context, Value))
+          return false;
+        Requests += " || is(" + std::to_string(Value.getZExtValue()) + "u)";
+        return true;
+      }))
+    Macros.push_back(Requests);
+  const auto IsAddress = [](const Expr &Argument) {
+    const auto *U = dyn_cast<UnaryOperator>(Argument.IgnoreParenImpCasts());
+    const VarDecl *V = U && U->getOpcode() == UO_AddrOf
+                           ? namedVariable(U->getSubExpr())
+                           : nullptr;
+    return V && !V->isWeak();
+  };
+  if (isOnlyCalledWith(Context, "ioctl", IsAddress, /*Index=*/2))
+    Macros.push_back("__WORLD_IOCTL_GETS_VARIABLES");
+}
+
+/// Whether the program may read `optind` while getopt() permutes the arguments.
+bool observesPermutation(const ASTContext &Context) {
+  const auto IsPlainLoop = [](const Stmt *S) {
+    const auto *Loop = dyn_cast<WhileStmt>(S);
+    return Loop && countIn(Loop->getCond(), usesOfPrefix("getopt")) &&
+           !countIn(Loop, usesOfPrefix("optind"));
+  };
+  return isReferencedIn(Context, "optind") &&
+         countIn(Context, usesOfPrefix("getopt")) >
+             countIn(Context, IsPlainLoop);
+}
+
+/// Whether \p S calls strftime() with a buffer that suffices for any date whose fields are in range.
+bool formatsFittingDate(const Stmt *S, const ASTContext &Context) {
+  const auto *Call = dyn_cast<CallExpr>(S);
+  if (!Call || Call->getNumArgs() < 4 ||
+      !usesOfPrefix("strftime")(Call->getCallee()->IgnoreParenImpCasts()))
+    return false;
+  const auto *Literal =
+      dyn_cast<clang::StringLiteral>(Call->getArg(2)->IgnoreParenImpCasts());
+  llvm::APSInt Size;
+  if (!Literal || !compat::evaluateInt(*Call->getArg(1), Context, Size))
+    return false;
+  uint64_t Length = 0;
+  for (StringRef Format = Literal->getBytes(); !Format.empty();
+       Format = Format.drop_front()) {
+    if (!Format.consume_front("%")) {
+      ++Length;
+      continue;
+    }
+    // The widths in the "C" locale. A year may have eleven characters.
+    static constexpr std::pair<llvm::StringLiteral, unsigned> Widths[] = {
+        {"deHImMSyp%nt", 2},
+        {"abh", 3},
+        {"ABCDGRrTxXYzjuwUVW", 11},
+        {"F", 17},
+        {"cs", 31}};
+    const auto *Width = llvm::find_if(Widths, [&](const auto &Each) {
+      return !Format.empty() && Each.first.contains(Format.front());
+    });
+    if (Width == std::end(Widths))
+      return false;
+    Length += Width->second;
+  }
+  return Length < Size.getLimitedValue();
+}
+
+/// In a strictly conforming mode, glibc prefixes the nonstandard members of `struct tm`. The models share the program's type, so they must do the same.
+void renameHiddenMembers(const ASTContext &Context,
+                         std::vector<std::string> &Macros) {
+  for (const Decl *D : Context.getTranslationUnitDecl()->lookup(
+           DeclarationName(&Context.Idents.get("tm"))))
+    if (const auto *Record = dyn_cast<RecordDecl>(D);
+        Record && Record->getDefinition())
+      for (const FieldDecl *Field : Record->getDefinition()->fields())
+        if (const StringRef Name = Field->getName();
+            compat::startsWith(Name, "__tm_"))
+          Macros.push_back((Name.drop_front(2) + "=" + Name).str());
+}
+
+bool startsWithCount(const Stmt *S) {
+  const auto *Literal = dyn_cast<clang::StringLiteral>(S);
+  StringRef Format = Literal ? Literal->getBytes().ltrim() : "";
+  return Format.consume_front("%") &&
+         compat::startsWith(Format.ltrim("hljzt"), "n");
+}
+
+} // namespace
+
+std::vector<std::string> macrosForModels(ASTContext &Context) {
+  std::vector<std::string> Macros;
+  if (provesNoUseAfterClose(Context))
+    Macros.push_back("__WORLD_CLOSES_LAST");
+  for (const auto &Each : UnusedFeatures)
+    if (llvm::none_of(Each.Names, [&](StringRef Name) {
+          return isReferencedIn(Context, Name);
+        }))
+      Macros.push_back(Each.Macro.str());
+  if (returnsPointer(Context, "strerror_r"))
+    Macros.push_back("__WORLD_GIVES_MESSAGE");
+  if (mayUsePercentN(Context))
+    Macros.push_back("__WORLD_COUNTS_OUTPUT");
+  if (readsOnlyFirstArguments(Context))
+    Macros.push_back("__WORLD_NAMES_FIRST_WORDS");
+  if (selectsOtherLocale(Context))
+    Macros.push_back("__WORLD_NAMES_LOCALES");
+  if (readsLists(Context))
+    Macros.push_back("__WORLD_READS_LISTS");
+  if (observesPermutation(Context))
+    Macros.push_back("__WORLD_OBSERVES_PERMUTATION");
+  if (countIn(Context, startsWithCount))
+    Macros.push_back("__WORLD_SCANS_COUNT_FIRST");
+  if (countIn(Context, usesOfPrefix("strftime")) ==
+      countIn(Context,
+              [&](const Stmt *S) { return formatsFittingDate(S, Context); }))
+    Macros.push_back("__WORLD_DATES_FIT");
+  if (mayRepeatInput(Context))
+    Macros.push_back("__WORLD_REPEATS_INPUT");
+  const Sources Read = classifyInputSources(Context);
+  if (Read != Sources::Input)
+    Macros.push_back("__WORLD_READS_ANY_SIZE");
+  if (Read == Sources::Endless)
+    Macros.push_back("__WORLD_READS_WITHOUT_END");
+  describeSystemCalls(Context, Macros);
+  renameHiddenMembers(Context, Macros);
+  return Macros;
+}
+
+} // namespace transver

@@ -1,0 +1,23 @@
+//===- ModelMacros.h - Specialization of library models ---------*- C++ -*-===//
+//
+// The library models are cheaper to verify if they omit behavior that the
+// program cannot observe. Syntactic checks of the program determine the macros
+// with which the models are compiled.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_PASSES_LINK_MODELMACROS_H
+#define TRANSVER_PASSES_LINK_MODELMACROS_H
+
+#include "clang/AST/ASTContext.h"
+#include <string>
+#include <vector>
+
+namespace transver {
+
+/// Returns the macros that specialize utils/models for this program.
+std::vector<std::string> macrosForModels(clang::ASTContext &Context);
+
+} // namespace transver
+
+#endif

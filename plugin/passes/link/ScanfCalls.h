@@ -1,0 +1,43 @@
+//===- ScanfCalls.h - Specialization of scanf for constant formats -*- C++ -*-===//
+//
+// A general model of `scanf` interprets the format at run time, which few
+// verifiers can handle. A call with a constant format, such as
+//
+//     scanf("%d,%ld", &a, &b)
+//
+// is therefore redirected to a function generated for that format:
+//
+//     int wanted = any();
+//     if (wanted <= 0) return wanted < 0 ? EOF : 0;
+//     *(int *)a = any();
+//     if (wanted <= 1) return 1;
+//     *(long *)b = any();
+//     return 2;
+//
+// The function consumes the same inputs in the same order as the general model
+// in utils/models/iso/stdio.c, so that a verifier's counterexample can be replayed.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_PASSES_LINK_SCANFCALLS_H
+#define TRANSVER_PASSES_LINK_SCANFCALLS_H
+
+#include "passes/link/UnitText.h"
+
+namespace transver {
+
+/// Appends the redirections of scanf, fscanf and sscanf calls with a supported
+/// constant format to \p Calls. The generated functions are appended to \p
+/// Functions, which must precede the unit.
+void specializeScans(clang::ASTContext &Context, std::string &Functions,
+                     CallRedirects &Calls);
+
+/// The model helpers that the generated functions may call.
+inline const llvm::StringRef ScanHelpers[] = {
+    "__world_input",        "__world_scan_begins", "__world_scan_ends",
+    "__world_scan_letters", "__world_scan_count",  "__world_reads_text",
+    "__world_scans"};
+
+} // namespace transver
+
+#endif

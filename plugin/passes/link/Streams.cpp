@@ -1,0 +1,292 @@
+//===- Streams.cpp - Ruling out uses of closed streams --------------------===//
+
+#include "passes/link/Streams.h"
+#include "cfa/CFA.h"
+#include "support/ast/Children.h"
+#include "support/ast/Visitor.h"
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/StringSwitch.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+class StreamReader : public Visitor {
+public:
+  StreamReader(ASTContext &Context, QualType Stream)
+      : Context(Context), Stream(Stream) {}
+
+  bool TraverseFunctionDecl(FunctionDecl *F) override {
+    Function = F;
+    return Visitor::TraverseFunctionDecl(F);
+  }
+  /// Gives up if an expression of type `FILE *` occurs in a context that was
+  /// not marked as safe when its parent was visited.
+  bool VisitStmt(Stmt *S) override {
+    if (const auto *Choice = dyn_cast<ConditionalOperator>(S))
+      allow(Choice->getCond());
+    // Other statements do not store the values of their operands.
+    if (!isa<Expr, ReturnStmt, DeclStmt>(S))
+      forEachChild(S, [&](const Stmt *Child) {
+        if (const auto *E = dyn_cast_or_null<Expr>(Child))
+          allow(E);
+        return true;
+      });
+    if (const auto *E = dyn_cast<Expr>(S);
+        E && isStream(E) && !isa<CastExpr, ParenExpr, CallExpr>(E) &&
+        !Allowed.count(E))
+      IsSafe = false;
+    return IsSafe;
+  }
+  bool VisitCastExpr(CastExpr *E) override {
+    // A stream that is cast to another type can no longer be tracked.
+    IsSafe &= !isStream(E->getSubExpr()) || isStream(E) ||
+              E->getCastKind() == CK_PointerToBoolean ||
+              E->getCastKind() == CK_ToVoid;
+    return IsSafe;
+  }
+  bool VisitVarDecl(VarDecl *V) override {
+    if (isStream(V->getType()) && V->getInit())
+      allowNew(V->getInit(), V);
+    return true;
+  }
+  bool VisitUnaryOperator(UnaryOperator *E) override {
+    if (E->getOpcode() == UO_LNot)
+      allow(E->getSubExpr());
+    return true;
+  }
+  bool VisitBinaryOperator(BinaryOperator *E) override {
+    if (E->isComparisonOp() || E->isLogicalOp()) {
+      allow(E->getLHS());
+      allow(E->getRHS());
+    } else if (E->getOpcode() == BO_Assign && isStream(E)) {
+      allow(E->getLHS());
+      const VarDecl *V = variable(E->getLHS());
+      // Reassigning a standard stream would create an alias.
+      IsSafe &= !V || !isStandard(*V);
+      allowNew(E->getRHS(), V);
+    }
+    return true;
+  }
+  bool VisitCallExpr(CallExpr *Call) override {
+    const FunctionDecl *F = Call->getDirectCallee();
+    if (!F || !F->getIdentifier())
+      return true;
+    Callees.insert(Call->getCallee()->IgnoreParenImpCasts());
+    for (unsigned I = 0; I < std::min(Call->getNumArgs(), F->getNumParams());
+         ++I)
+      allow(Call->getArg(I));
+    const StringRef Name = F->getName();
+    if ((Name == "fclose" || Name == "pclose") && Call->getNumArgs() == 1)
+      Closes.emplace_back(Function, Call);
+    return true;
+  }
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
+    IsSafe &=
+        !F || !F->getIdentifier() ||
+        !llvm::StringSwitch<bool>(F->getName())
+             .Cases("fclose", "pclose", !Callees.count(E))
+             .Cases("freopen", "freopen64", "fcloseall", "endmntent", true)
+             .Default(false);
+    return IsSafe;
+  }
+
+  bool provesNoUseAfterClose() {
+    return IsSafe && llvm::all_of(Closes, [&](const auto &Each) {
+             return closesDeadVariable(*Each.first, *Each.second);
+           });
+  }
+
+private:
+  bool isStream(QualType T) const {
+    return Context.hasSameUnqualifiedType(T, Stream);
+  }
+  bool isStream(const Expr *E) const { return isStream(E->getType()); }
+  void allow(const Expr *E) {
+    E = E->IgnoreParenImpCasts();
+    // Struct members and array elements may have aliases, so they are not
+    // allowed.
+    const auto *B = dyn_cast<BinaryOperator>(E);
+    if (isa<DeclRefExpr, ConditionalOperator>(E) ||
+        (B && B->getOpcode() == BO_Assign))
+      Allowed.insert(E);
+    if (const auto *Choice = dyn_cast<ConditionalOperator>(E)) {
+      allow(Choice->getTrueExpr());
+      allow(Choice->getFalseExpr());
+    }
+  }
+  /// Requires the value \p E that is assigned to \p V to be null, the result of
+  /// a call, or a standard stream.
+  void allowNew(const Expr *E, const VarDecl *V) {
+    E = E->IgnoreParenCasts();
+    if (const auto *Choice = dyn_cast<ConditionalOperator>(E)) {
+      Allowed.insert(E);
+      allowNew(Choice->getTrueExpr(), V);
+      allowNew(Choice->getFalseExpr(), V);
+    } else if (const VarDecl *Standard = variable(E);
+               Standard && V && isStandard(*Standard)) {
+      Allowed.insert(E);
+      Standards.emplace_back(V, Standard);
+    } else {
+      IsSafe &= isa<CallExpr>(E) || E->isNullPointerConstant(
+                                        Context, Expr::NPC_NeverValueDependent);
+    }
+  }
+  static bool isStandard(const VarDecl &V) {
+    return V.hasExternalFormalLinkage() && V.getIdentifier() &&
+           llvm::StringSwitch<bool>(V.getName())
+               .Cases("stdin", "stdout", "stderr", true)
+               .Default(false);
+  }
+
+  static const VarDecl *variable(const Expr *E) {
+    const auto *Name = dyn_cast<DeclRefExpr>(E->IgnoreParenImpCasts());
+    return Name ? dyn_cast<VarDecl>(Name->getDecl()) : nullptr;
+  }
+  static bool mentions(const Stmt *S, const VarDecl *V, const Stmt *Without) {
+    if (!S || S == Without)
+      return false;
+    if (const auto *Name = dyn_cast<DeclRefExpr>(S))
+      return Name->getDecl() == V;
+    bool Is = false;
+    forEachChild(S, [&](const Stmt *Child) {
+      Is |= mentions(Child, V, Without);
+      return !Is;
+    });
+    return Is;
+  }
+  /// Returns the value that \p E assigns to \p V, or null.
+  static const Expr *getAssignedValue(const Edge &E, const VarDecl *V) {
+    if (E.Op.K == Operation::Kind::Declare)
+      return E.Op.Var == V ? V->getInit() : nullptr;
+    const auto *B = dyn_cast_or_null<BinaryOperator>(E.Op.Node);
+    return B && E.Op.K == Operation::Kind::Evaluate &&
+                   B->getOpcode() == BO_Assign && variable(B->getLHS()) == V
+               ? B->getRHS()
+               : nullptr;
+  }
+  /// Whether \p E is a branch on which \p V differs from \p Standard, as in `if
+  /// (in != stdin)`.
+  static bool excludes(const Edge &E, const VarDecl *V,
+                       const VarDecl *Standard) {
+    const auto *Condition = dyn_cast_or_null<Expr>(E.Op.Node);
+    const auto *B = E.Op.K == Operation::Kind::Assume && Condition
+                        ? dyn_cast<BinaryOperator>(Condition->IgnoreParens())
+                        : nullptr;
+    if (!B || !B->isEqualityOp() || E.Op.Truth != (B->getOpcode() == BO_NE))
+      return false;
+    const VarDecl *L = variable(B->getLHS()), *R = variable(B->getRHS());
+    return (L == V && R == Standard) || (L == Standard && R == V);
+  }
+  /// Whether every path from an assignment of \p Standard to \p V to the call
+  /// \p Close reassigns \p V or establishes that it differs from \p Standard.
+  static bool isExcluded(const CFA &C, const CallExpr &Close, const VarDecl *V,
+                         const VarDecl *Standard) {
+    std::vector<LocationId> Work;
+    llvm::DenseSet<LocationId> Seen;
+    for (const Edge &E : C.Edges)
+      if (const Expr *Value = getAssignedValue(E, V);
+          Value && mentions(Value, Standard, nullptr))
+        Work.push_back(E.To);
+    while (!Work.empty()) {
+      const LocationId L = Work.back();
+      Work.pop_back();
+      if (!Seen.insert(L).second)
+        continue;
+      for (EdgeId Id : C.Locations[L].Out) {
+        const Edge &E = C.Edges[Id];
+        if (E.Op.K == Operation::Kind::Call && E.Op.Node == &Close)
+          return false;
+        if (!getAssignedValue(E, V) && !excludes(E, V, Standard))
+          Work.push_back(E.To);
+      }
+    }
+    return true;
+  }
+
+  /// Whether \p Close closes a local variable that is dead afterwards.
+  bool closesDeadVariable(const FunctionDecl &F, const CallExpr &Close) const {
+    const VarDecl *V = variable(Close.getArg(0));
+    if (!V || !V->hasLocalStorage() || isa<ParmVarDecl>(V) ||
+        !isStream(V->getType()))
+      return false;
+    const std::unique_ptr<CFA> C = CFA::build(F, Context);
+    for (const auto &[Holder, Standard] : Standards)
+      if (Holder == V && !isExcluded(*C, Close, V, Standard))
+        return false;
+    std::vector<LocationId> Work;
+    llvm::DenseSet<LocationId> Seen;
+    const auto Reach = [&](LocationId L) {
+      if (Seen.insert(L).second)
+        Work.push_back(L);
+    };
+    for (const Edge &E : C->Edges)
+      if (E.Op.K == Operation::Kind::Call && E.Op.Node == &Close)
+        Reach(E.To);
+    while (!Work.empty()) {
+      const LocationId L = Work.back();
+      Work.pop_back();
+      for (EdgeId Id : C->Locations[L].Out) {
+        const Edge &E = C->Edges[Id];
+        if (E.Op.K == Operation::Kind::Call && E.Op.Node == &Close)
+          return false; // The stream may be closed twice.
+        if (E.Op.K == Operation::Kind::Declare && E.Op.Var == V)
+          continue;
+        const auto *B = dyn_cast_or_null<BinaryOperator>(E.Op.Node);
+        if (B && B->getOpcode() == BO_Assign && variable(B->getLHS()) == V &&
+            !mentions(B->getRHS(), V, &Close))
+          continue;
+        if (E.Op.K != Operation::Kind::Declare &&
+            !(E.Op.K == Operation::Kind::Assume && !isa<Expr>(E.Op.Node)) &&
+            mentions(E.Op.Node, V, &Close))
+          return false;
+        Reach(E.To);
+      }
+    }
+    return true;
+  }
+
+  ASTContext &Context;
+  const QualType Stream;
+  const FunctionDecl *Function = nullptr;
+  bool IsSafe = true;
+  llvm::DenseSet<const Expr *> Allowed, Callees;
+  /// Pairs of a variable and a standard stream that may be assigned to it.
+  std::vector<std::pair<const VarDecl *, const VarDecl *>> Standards;
+  std::vector<std::pair<const FunctionDecl *, const CallExpr *>> Closes;
+};
+
+} // namespace
+
+bool provesNoUseAfterClose(ASTContext &Context) {
+  // Take the stream type from the declarations of fclose and pclose, which must
+  // agree.
+  struct Finder : Visitor {
+    bool VisitDeclRefExpr(DeclRefExpr *E) override {
+      const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
+      if (!F || !F->getIdentifier() ||
+          (F->getName() != "fclose" && F->getName() != "pclose"))
+        return true;
+      const QualType T =
+          F->getNumParams() == 1 ? F->getParamDecl(0)->getType() : QualType();
+      IsOne &= !T.isNull() && T->isPointerType() &&
+               T->getPointeeType()->isRecordType() &&
+               (Stream.isNull() ||
+                F->getASTContext().hasSameUnqualifiedType(T, Stream));
+      Stream = T;
+      return IsOne;
+    }
+    QualType Stream;
+    bool IsOne = true;
+  } Closing;
+  Closing.TraverseDecl(Context.getTranslationUnitDecl());
+  if (!Closing.IsOne || Closing.Stream.isNull())
+    return Closing.IsOne;
+  StreamReader Reader(Context, Closing.Stream);
+  Reader.TraverseDecl(Context.getTranslationUnitDecl());
+  return Reader.provesNoUseAfterClose();
+}
+
+} // namespace transver

@@ -1,0 +1,93 @@
+//===- UninitializedInputs.cpp - Uninitialized variables as inputs --------===//
+
+#include "passes/link/UninitializedInputs.h"
+#include "passes/link/Added.h"
+#include "support/Inputs.h"
+#include "clang/AST/Attr.h"
+#include "clang/Analysis/Analyses/UninitializedValues.h"
+#include "clang/Analysis/AnalysisDeclContext.h"
+#include "clang/Analysis/CFG.h"
+#include "llvm/ADT/SetVector.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+class Collector : public UninitVariablesHandler {
+public:
+  void handleUseOfUninitVariable(const VarDecl *V, const UninitUse &) override {
+    Found.insert(V);
+  }
+  llvm::SetVector<const VarDecl *> Found;
+};
+
+void collect(const FunctionDecl &F, Collector &Into) {
+  AnalysisDeclContext AC(nullptr, &F);
+  // The analysis needs these expressions as separate CFG elements.
+  CFG::BuildOptions &Options = AC.getCFGBuildOptions();
+  Options.PruneTriviallyFalseEdges = true;
+  for (Stmt::StmtClass Class :
+       {Stmt::BinaryOperatorClass, Stmt::CompoundAssignOperatorClass,
+        Stmt::BlockExprClass, Stmt::CStyleCastExprClass, Stmt::DeclRefExprClass,
+        Stmt::ImplicitCastExprClass, Stmt::UnaryOperatorClass})
+    Options.setAlwaysAdd(Class);
+  UninitVariablesAnalysisStats Stats = {};
+  if (CFG *Graph = AC.getCFG())
+    runUninitializedVariablesAnalysis(F, *Graph, AC, Into, Stats);
+}
+
+/// Whether the unit declares \p Name as anything but a function that takes no
+/// arguments and returns \p T.
+bool hasConflictingDecl(StringRef Name, QualType T, const ASTContext &Context) {
+  return llvm::any_of(
+      Context.getTranslationUnitDecl()->lookup(
+          DeclarationName(&Context.Idents.get(Name))),
+      [&](const NamedDecl *D) {
+        const auto *F = dyn_cast<FunctionDecl>(D);
+        return !F || !Context.hasSameUnqualifiedType(F->getReturnType(), T) ||
+               F->getNumParams();
+      });
+}
+
+/// Returns the type of the input with which to initialize \p V, or a null type
+/// if \p V must be left alone.
+QualType getInputType(const VarDecl &V) {
+  if (V.getType().isConstQualified() || V.hasAttr<AsmLabelAttr>())
+    return {};
+  QualType T = V.getType().getCanonicalType().getAtomicUnqualifiedType();
+  if (const auto *Enum = dyn_cast_or_null<EnumDecl>(
+          // A local enum type is not visible where the helper is defined.
+          T->getAsTagDecl()))
+    T = Enum->getIntegerType();
+  return T;
+}
+
+} // namespace
+
+Initializers initializeWithInputs(ASTContext &Context, std::string &Functions) {
+  Collector Uninitialized;
+  for (const Decl *D : Context.getTranslationUnitDecl()->decls())
+    if (const auto *F = dyn_cast<FunctionDecl>(D);
+        F && F->doesThisDeclarationHaveABody())
+      collect(*F, Uninitialized);
+  Initializers All;
+  for (const VarDecl *V : Uninitialized.Found) {
+    const QualType T = getInputType(*V);
+    const StringRef Input = T.isNull() ? StringRef() : inputName(T);
+    const std::string InputFunction = ("__VERIFIER_nondet_" + Input).str();
+    if (Input.empty() || hasConflictingDecl(InputFunction, T, Context))
+      continue;
+    const std::string Name = "__world_" + V->getNameAsString() + "_" +
+                             std::to_string(All.size() + 1);
+    Functions += c::paste({modelLineMarker("=" + V->getName()),
+                           added("unset", {{"TYPE", typeName(T, Context)},
+                                           {"INPUT", InputFunction},
+                                           {"UNSET", Name}})})
+                     .str();
+    All.emplace_back(V, c::call(Name));
+  }
+  return All;
+}
+
+} // namespace transver

@@ -1,0 +1,75 @@
+//===- EvalOrder.cpp - Enforcing Clang's evaluation order -----------------===//
+//
+// An operand that a later operand may modify
+// (analysis/effects/EvalOrderHazards.h) is wrapped so that it is evaluated in
+// place: `({ +(g); }) + f()`. If both sides of an assignment contain calls, the
+// right side is first stored in a variable.
+//
+//===----------------------------------------------------------------------===//
+
+#include "analysis/effects/EvalOrderHazards.h"
+#include "passes/lower/Pass.h"
+#include "support/Types.h"
+
+using namespace clang;
+
+namespace transver {
+
+namespace {
+
+struct OrderWriter {
+  const ASTContext &Context;
+  const TokenBuffer &Tokens;
+  Names &Fresh;
+  EditSet &Edits;
+
+  TokenRange rangeOf(const Expr *E) const {
+    return Tokens.rangeOf(E->getSourceRange());
+  }
+
+  void keepValue(const Expr *E) {
+    const TokenRange Range = rangeOf(E);
+    const QualType T = E->getType();
+    if (Range.empty() || isa<InitListExpr>(E) || T->isVoidType())
+      return;
+    // The statement expression needs an rvalue: unary `+` promotes a bit-field,
+    // and `&a[0]` turns an array into a pointer.
+    const bool IsArray = E->IgnoreParenImpCasts()->getType()->isArrayType();
+    const char *Form = IsArray                 ? "({ &($0)[0]; })"
+                       : T->isArithmeticType() ? "({ +($0); })"
+                                               : "({ ($0); })";
+    Edits.replace(Range, c::quote(Form, c::tokens(Range)));
+  }
+
+  void takeRightFirst(const BinaryOperator *B) {
+    const QualType T = B->getLHS()->getType().getUnqualifiedType();
+    const TokenRange All = rangeOf(B), Left = rangeOf(B->getLHS()),
+                     Right = rangeOf(B->getRHS());
+    if (!T->isScalarType() || !isNameable(T) || All.empty() || Left.empty() ||
+        Right.empty())
+      return;
+    const std::string Name = Fresh.fresh("right");
+    Edits.replace(All, c::quote("({ $0 = ($1); $2 = $3; $3; })",
+                                declare(T, Name, Context), c::tokens(Right),
+                                c::tokens(Left), Name));
+  }
+};
+
+} // namespace
+
+void enforceEvalOrder(ASTContext &Context, const TokenBuffer &Tokens,
+                      Names &Fresh, EditSet &Edits) {
+  OrderWriter W{Context, Tokens, Fresh, Edits};
+  UnitCFAs Unit(Context);
+  for (const EvalOrderHazard &Each : findEvalOrderHazards(Unit))
+    if (Each.isAssignment())
+      W.takeRightFirst(cast<BinaryOperator>(Each.E));
+    else
+      W.keepValue(Each.E);
+}
+
+void enforceEvalOrder(LoweredUnit &Unit) {
+  enforceEvalOrder(Unit.Context, Unit.Tokens, Unit.Fresh, Unit.Edits);
+}
+
+} // namespace transver

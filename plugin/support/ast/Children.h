@@ -1,0 +1,121 @@
+//===- Children.h - Fast iteration over AST children ------------*- C++ -*-===//
+//
+// Stmt::children() costs a call and a heavyweight iterator per node. Nearly all
+// nodes of a C program belong to a few classes with one or two children, which
+// are handled inline here.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_SUPPORT_AST_CHILDREN_H
+#define TRANSVER_SUPPORT_AST_CHILDREN_H
+
+#include "clang/AST/Decl.h"
+#include "clang/AST/Expr.h"
+#include "clang/AST/Stmt.h"
+
+namespace transver {
+
+/// Calls Do for each element of S->children(), including null ones, until it
+/// returns false. Returns true if it never did.
+template <typename Function>
+bool forEachChild(const clang::Stmt *S, Function Do) {
+  using namespace clang;
+  switch (S->getStmtClass()) {
+  case Stmt::CharacterLiteralClass:
+  case Stmt::DeclRefExprClass:
+  case Stmt::IntegerLiteralClass:
+  case Stmt::StringLiteralClass:
+    return true;
+  case Stmt::CStyleCastExprClass:
+  case Stmt::ImplicitCastExprClass:
+    return Do(static_cast<const CastExpr *>(S)->getSubExpr());
+  case Stmt::ParenExprClass:
+    return Do(static_cast<const ParenExpr *>(S)->getSubExpr());
+  case Stmt::MemberExprClass:
+    return Do(static_cast<const MemberExpr *>(S)->getBase());
+  case Stmt::UnaryOperatorClass:
+    return Do(static_cast<const UnaryOperator *>(S)->getSubExpr());
+  case Stmt::BinaryOperatorClass:
+  case Stmt::CompoundAssignOperatorClass: {
+    const auto *B = static_cast<const BinaryOperator *>(S);
+    return Do(B->getLHS()) && Do(B->getRHS());
+  }
+  case Stmt::ArraySubscriptExprClass: {
+    const auto *E = static_cast<const ArraySubscriptExpr *>(S);
+    return Do(E->getLHS()) && Do(E->getRHS());
+  }
+  case Stmt::CompoundStmtClass: {
+    for (const Stmt *Child : static_cast<const CompoundStmt *>(S)->body())
+      if (!Do(Child))
+        return false;
+    return true;
+  }
+  default:
+    for (const Stmt *Child : S->children())
+      if (!Do(Child))
+        return false;
+    return true;
+  }
+}
+
+/// Calls Do for S and all its descendants, in preorder. S may be null.
+inline void forEachIn(const clang::Stmt *S,
+                      llvm::function_ref<void(const clang::Stmt *)> Do) {
+  if (!S)
+    return;
+  Do(S);
+  forEachChild(
+      S, [&](const clang::Stmt *Child) { return forEachIn(Child, Do), true; });
+}
+
+/// Returns the substatement of the label or case S.
+inline const clang::Stmt *labeledStmt(const clang::Stmt *S) {
+  const auto *Label = llvm::dyn_cast<clang::LabelStmt>(S);
+  return Label ? Label->getSubStmt()
+               : llvm::cast<clang::SwitchCase>(S)->getSubStmt();
+}
+
+/// Returns the condition of an `if`, a loop or a `?:`, or null.
+inline const clang::Expr *controllingExpression(const clang::Stmt *S) {
+  if (const auto *If = llvm::dyn_cast<clang::IfStmt>(S))
+    return If->getCond();
+  if (const auto *While = llvm::dyn_cast<clang::WhileStmt>(S))
+    return While->getCond();
+  if (const auto *Do = llvm::dyn_cast<clang::DoStmt>(S))
+    return Do->getCond();
+  if (const auto *For = llvm::dyn_cast<clang::ForStmt>(S))
+    return For->getCond();
+  const auto *Choice = llvm::dyn_cast<clang::ConditionalOperator>(S);
+  return Choice ? Choice->getCond() : nullptr;
+}
+
+/// Returns the lvalue that S assigns, increments or decrements, or null.
+inline const clang::Expr *targetOf(const clang::Stmt *S) {
+  if (const auto *U = llvm::dyn_cast<clang::UnaryOperator>(S))
+    return U->isIncrementDecrementOp() ? U->getSubExpr() : nullptr;
+  const auto *B = llvm::dyn_cast<clang::BinaryOperator>(S);
+  return B && B->isAssignmentOp() ? B->getLHS() : nullptr;
+}
+
+/// Returns the canonical declaration of the variable that E names, or null.
+inline const clang::VarDecl *namedVariable(const clang::Expr *E) {
+  const auto *Name = llvm::dyn_cast<clang::DeclRefExpr>(E->IgnoreParens());
+  const auto *V =
+      Name ? llvm::dyn_cast<clang::VarDecl>(Name->getDecl()) : nullptr;
+  return V ? V->getCanonicalDecl() : nullptr;
+}
+
+/// Returns the type of \p E, with the array size that a later declaration adds,
+/// as in `extern int a[]; ... int a[4];`.
+inline clang::QualType completedTypeOf(const clang::Expr *E) {
+  const clang::VarDecl *V = namedVariable(E);
+  if (V && E->getType()->isIncompleteArrayType())
+    for (const clang::VarDecl *Each : V->redecls())
+      if (Each->getType()->isConstantArrayType())
+        return Each->getType();
+  return E->getType();
+}
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,146 @@
+//===- CommandLine.cpp - Verifiers run from a command template ------------===//
+
+#include "driver/adapters/CommandLine.h"
+#include "driver/adapters/EngineError.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Regex.h"
+
+using namespace llvm;
+
+namespace transver {
+namespace {
+
+const char Property[] = "CHECK( init(main()), LTL(G ! call(reach_error())) )\n";
+const char Harness[] =
+    "extern void __assert_fail(const char *, const char *, unsigned, const "
+    "char *);\nextern void abort(void);\n"
+    "void reach_error(void) { __assert_fail(\"0\", \"reach_error\", 0, "
+    "\"reach_error\"); }\n"
+    "void __VERIFIER_assume(int c) { if (!c) abort(); }\n";
+
+/// Splits \p Command at white space, except within single or double quotes.
+std::vector<std::string> splitCommandLine(StringRef Command) {
+  std::vector<std::string> Argv;
+  bool Inside = false;
+  char Quote = 0;
+  for (char C : Command) {
+    if (!Quote && isSpace(C)) {
+      Inside = false;
+      continue;
+    }
+    if (!Inside)
+      Argv.emplace_back();
+    Inside = true;
+    if (Quote ? C == Quote : C == '\'' || C == '"')
+      Quote = Quote ? 0 : C;
+    else
+      Argv.back() += C;
+  }
+  return Argv;
+}
+
+} // namespace
+
+std::vector<std::string> commandOf(StringRef Line, Session &S,
+                                   Answer &Failure) {
+  if (!S.write("harness.c", Harness, Failure) ||
+      !S.write("unreach-call.prp", Property, Failure))
+    return {};
+  (void)sys::fs::create_directory(S.file("out"));
+  const std::pair<StringRef, std::string> Values[] = {
+      {"{file}", S.T.Program},
+      {"{harness}", S.file("harness.c")},
+      {"{prp}", S.file("unreach-call.prp")},
+      {"{out}", S.file("out")},
+      {"{bits}", S.T.Is32 ? "32" : "64"},
+      {"{model}", S.T.Is32 ? "ILP32" : "LP64"},
+      {"{seconds}", std::to_string(std::max(1, static_cast<int>(S.left())))}};
+  std::vector<std::string> Argv = splitCommandLine(Line);
+  for (std::string &Arg : Argv)
+    for (const auto &[Name, Value] : Values)
+      for (size_t At = Arg.find(Name.str()); At != std::string::npos;
+           At = Arg.find(Name.str(), At + Value.size()))
+        Arg.replace(At, Name.size(), Value);
+  if (Argv.empty())
+    Failure = Answer::failed("the engine's command is empty");
+  return Argv;
+}
+
+Answer readAnswer(StringRef Engine, const Session &S, const ProcessStatus &E,
+                  StringRef True, StringRef False) {
+  Regex IsTrue(True, Regex::IgnoreCase), IsFalse(False, Regex::IgnoreCase);
+  SmallVector<StringRef, 64> Lines;
+  StringRef(S.log()).split(Lines, '\n', -1, false);
+  for (StringRef Line : llvm::reverse(Lines)) {
+    if (IsFalse.match(Line))
+      return Answer::alarm();
+    if (IsTrue.match(Line))
+      return Answer::proof();
+  }
+  return diagnoseFailure(Engine, E, S.log());
+}
+
+CommandLineEngine::CommandLineEngine(const CommandLineTool &Tool)
+    : Engine(Tool.Name, Tool.Description), Tool(Tool) {
+  Caps.Profile = Tool.Profile;
+}
+
+std::string CommandLineEngine::locate() const {
+  return findProgram({Tool.Executable}, Tool.Variable);
+}
+
+Answer CommandLineEngine::run(StringRef Program, Session &S) const {
+  if (S.left() < Tool.MinSeconds)
+    return Answer::unknown("not started: the engine takes " +
+                           std::to_string(Tool.MinSeconds) +
+                           " s to start up; increase --timelimit");
+  Answer Failure;
+  std::vector<std::string> Command = commandOf(Tool.Arguments, S, Failure);
+  if (Command.empty())
+    return Failure;
+  Command.insert(Command.begin(), Program.str());
+  ProcessStatus E = S.run(Command);
+  Answer A = readAnswer(Tool.Name, S, E, Tool.True, Tool.False);
+  if (Tool.Witness && A.K == Answer::Kind::True) {
+    A.Witness = S.file("out") + "/" + Tool.Witness;
+    A.Program = S.T.Program;
+  }
+  return A;
+}
+
+namespace {
+
+class UserCommandEngine final : public Engine {
+public:
+  UserCommandEngine() : Engine("engine-command", "the user's command") {
+    // The user is responsible for configuring the tool to fit the program.
+    Caps.DataModels = DataModelSupport::Any;
+    Caps.HandlesImplicitCalls = true;
+  }
+
+  Answer run(StringRef Line, Session &S) const override {
+    Answer Failure;
+    std::vector<std::string> Command = commandOf(Line, S, Failure);
+    if (Command.empty())
+      return Failure;
+    std::string Program = findProgram({Command[0]});
+    if (Program.empty())
+      return Answer::failed("cannot find the executable '" + Command[0] + "'");
+    Command[0] = Program;
+    ProcessStatus E = S.run(Command);
+    return readAnswer(
+        "the engine", S, E,
+        "^(RESULT: |Verification result: |VERIFICATION )?(TRUE|SUCCESSFUL)",
+        "^(RESULT: |Verification result: |VERIFICATION )?(FALSE|FAILED)");
+  }
+};
+
+} // namespace
+
+const Engine &userCommandEngine() {
+  return engineSingleton<UserCommandEngine>();
+}
+
+} // namespace transver

@@ -1,0 +1,73 @@
+//===- CommandLine.h - Verifiers run from a command template ----*- C++ -*-===//
+//
+// A command template may contain these placeholders:
+//
+//   {file}     the program
+//   {harness}  a C file that defines reach_error() as a failing assertion
+//   {prp}      the property file
+//   {bits}     32 or 64
+//   {model}    ILP32 or LP64
+//   {seconds}  the remaining time
+//   {out}      a directory for the verifier's output
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_ADAPTERS_COMMANDLINE_H
+#define TRANSVER_DRIVER_ADAPTERS_COMMANDLINE_H
+
+#include "driver/adapters/Engine.h"
+
+namespace transver {
+
+/// Splits \p Line into arguments, substitutes the placeholders, and writes the
+/// files that they name. On error, sets \p Failure and returns no arguments.
+std::vector<std::string> commandOf(llvm::StringRef Line, Session &S,
+                                   Answer &Failure);
+
+/// Returns the verdict of the engine that ran in \p S: a proof or an alarm,
+/// according to the last log line that matches the regular expression \p True
+/// or \p False. If no line matches, diagnoses the failure from the process
+/// status \p E.
+Answer readAnswer(llvm::StringRef Engine, const Session &S,
+                  const ProcessStatus &E, llvm::StringRef True,
+                  llvm::StringRef False);
+
+/// A verifier that is described completely by its command line and output.
+struct CommandLineTool {
+  const char *Name, *Description;
+  /// The name of the executable, which is looked up in PATH.
+  const char *Executable;
+  /// The environment variable that overrides the executable's path.
+  const char *Variable;
+  /// The command-line arguments, with the placeholders listed at the top of
+  /// this file.
+  const char *Arguments;
+  /// Regular expressions for the output lines that report a proof and an alarm.
+  const char *True, *False;
+  /// The tool's dialect of C; see Capabilities::Profile.
+  const char *Profile = nullptr;
+  /// The name of the correctness witness that the tool writes to the directory
+  /// {out}, or null.
+  const char *Witness = nullptr;
+  /// The tool is not started if fewer seconds than this remain.
+  unsigned MinSeconds = 1;
+};
+
+/// The adapter for a CommandLineTool.
+class CommandLineEngine : public Engine {
+public:
+  explicit CommandLineEngine(const CommandLineTool &Tool);
+  std::string locate() const override;
+  Answer run(llvm::StringRef Executable, Session &S) const override;
+
+private:
+  CommandLineTool Tool;
+};
+
+/// Returns the engine for `--engine-command`. Its run() takes the user's whole
+/// command line in place of an executable.
+const Engine &userCommandEngine();
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,454 @@
+//===- Fuzzers.cpp - Adapters for libFuzzer and AFL++ ---------------------===//
+//
+// Fuzzers find violations but prove nothing. Both drive the program through
+// runtime/fuzz/program/fuzz.c, which decodes their bytes into inputs. libFuzzer
+// ships with Clang.
+//
+//===----------------------------------------------------------------------===//
+
+#include "driver/adapters/Engine.h"
+#include "driver/adapters/Native.h"
+#include "driver/adapters/ProgramCorpus.h"
+#include "driver/adapters/Reached.h"
+#include "driver/execution/Corpus.h"
+#include "driver/execution/HangDetector.h"
+#include "driver/execution/LibFuzzer.h"
+#include "driver/execution/Sanitizers.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/MemoryBuffer.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/Program.h"
+#include <climits>
+#include <random>
+
+using namespace llvm;
+
+namespace transver {
+
+std::vector<std::string> fuzzedProgramFlags() {
+  std::vector<std::string> Flags = singleProcessFlags();
+  Flags.push_back("-Dmain=transver_fuzzed_main");
+  for (StringRef Name :
+       {"fopen", "freopen", "open", "access", "stat", "lstat", "getenv",
+        "sleep", "usleep", "nanosleep", "select", "pselect", "poll"})
+    Flags.push_back(("-D" + Name + "=transver_" + Name).str());
+  Flags.insert(Flags.end(),
+               {"-Dfopen64=transver_fopen", "-Dfreopen64=transver_freopen",
+                "-Dopen64=transver_open"});
+  return Flags;
+}
+
+static bool mayHandleSignals(StringRef Object) {
+  Expected<std::set<std::string>> Used = findReachableExternals(Object);
+  if (!Used)
+    return consumeError(Used.takeError()), true;
+  return any_of(*Used, [](StringRef Name) { return Name.contains("sig"); });
+}
+
+bool compileHarness(Session &S, StringRef Compiler, ArrayRef<std::string> More,
+                    Answer &Failure) {
+  const Task &T = S.T;
+  std::string Constants;
+  for (const std::string &C : T.Constants)
+    Constants += C + "LL,";
+  // A short compile time matters more than a fast harness.
+  std::vector<std::string> Harness = {
+      Compiler.str(), "-w", "-O0", "-DTRANSVER_CONSTANTS=" + Constants,
+      "-DTRANSVER_INPUT_SIZE=" + std::to_string(T.Options.InputSize)};
+  Harness.insert(Harness.end(), More.begin(), More.end());
+  if (T.Property.FaultIsError)
+    Harness.push_back("-DTRANSVER_FAULTS");
+  if (T.Property.StackOverflowIsError)
+    Harness.push_back("-DTRANSVER_STACK");
+  if (T.Facts.IsVerificationTask)
+    Harness.push_back("-DTRANSVER_TASK");
+  if (mayHandleSignals(S.file("program.o")))
+    Harness.push_back("-DTRANSVER_SIGNALS");
+  if (!T.Facts.UsesMainParameters)
+    Harness.push_back("-DTRANSVER_NO_ARGUMENTS");
+  if (T.Facts.HasThreads)
+    Harness.push_back("-DTRANSVER_FORKS");
+  if (T.Facts.IsVerificationTask && !T.Options.MallocMayFail)
+    Harness.push_back("-DTRANSVER_NO_OOM");
+  // Only a program that reads external input needs a dictionary.
+  if (!findNondeterminism(T, S.file("program.o")).empty()) {
+    std::string Dictionary;
+    for (const std::string &Literal : T.Literals)
+      Dictionary += Literal + ",\n";
+    if (!S.write("words.h", Dictionary, Failure))
+      return false;
+    Harness.push_back("-DTRANSVER_WORDS=\"" + S.file("words.h") + "\"");
+  }
+  for (const std::string &Flag : harnessFlags(T))
+    Harness.push_back(Flag);
+  Harness.insert(Harness.end(), {"-c", T.RuntimeDir + "/fuzz/program/fuzz.c",
+                                 "-o", S.file("harness.o")});
+  ProcessStatus E = S.make(Harness);
+  if (!E.exitedWith(0))
+    Failure = S.ended("the compiler", E);
+  return E.exitedWith(0);
+}
+
+namespace {
+
+/// Returns the linker flags that redirect comparison and parsing
+/// functions (runtime/fuzz/program/compare-log.h) to the harness.
+std::vector<std::string> watchCalls() {
+  constexpr StringRef Names =
+      "strcmp strcasecmp strncmp strncasecmp memcmp bcmp strchr strrchr strstr "
+      "strcasestr strpbrk strtok strtok_r strsep atoi atol atoll atof strtod "
+      "strtol strtoll strtoul strtoull __isoc23_strtol __isoc23_strtoll "
+      "__isoc23_strtoul __isoc23_strtoull sscanf __isoc99_sscanf "
+      "__isoc23_sscanf inet_pton inet_aton strptime "
+      "scanf __isoc99_scanf __isoc23_scanf fgets "
+      "__sanitizer_cov_trace_cmp4 __sanitizer_cov_trace_cmp8 "
+      "__sanitizer_cov_trace_const_cmp1 __sanitizer_cov_trace_const_cmp4 "
+      "__sanitizer_cov_trace_const_cmp8";
+  std::vector<std::string> Flags;
+  for (StringRef Rest = Names, Name; !Rest.empty();) {
+    std::tie(Name, Rest) = Rest.split(' ');
+    Flags.push_back(("-Wl,--wrap=" + Name).str());
+  }
+  return Flags;
+}
+
+enum class FuzzSanitizer { None, Address, Memory };
+
+/// Compiles and links the program and the harness. On error, sets \p Failure
+/// and returns false.
+bool build(Session &S, StringRef Compiler, bool IsLibFuzzer,
+           FuzzSanitizer Sanitizer, Answer &Failure) {
+  const Task &T = S.T;
+  if (!findEmulator(T).empty()) {
+    Failure = Answer::unknown("fuzzers do not run under qemu-user");
+    return false;
+  }
+  std::vector<std::string> ProgramFlags, HarnessFlags;
+  if (IsLibFuzzer)
+    ProgramFlags = sanitizerFlags(
+        Sanitize::Coverage,
+        {"-include", T.RuntimeDir + "/common/sections.h",
+         ignoreListFlag(T.RuntimeDir + "/fuzz/program/uncovered.txt",
+                        /*FromCoverage=*/true)});
+  else
+    HarnessFlags = {"-DTRANSVER_AFL"};
+  // Tracing the comparisons of a large task takes most of the time.
+  if (IsLibFuzzer && T.Facts.IsVerificationTask &&
+      StringRef(optimizationFlag(T)) == "-O0")
+    append_range(ProgramFlags, sanitizerFlags(Sanitize::NoComparisons));
+  std::vector<std::string> Checks;
+  if (Sanitizer == FuzzSanitizer::Address) {
+    Checks = sanitizerFlags(Sanitize::Addresses);
+    HarnessFlags = {"-DTRANSVER_ASAN"};
+  } else if (Sanitizer == FuzzSanitizer::Memory) {
+    // MemorySanitizer must see every write, so instrument the harness too.
+    HarnessFlags = Checks = memorySanitizerFlags();
+    HarnessFlags.push_back("-DTRANSVER_MSAN");
+  }
+  append_range(ProgramFlags, Checks);
+  // libFuzzer always links the runtime of UndefinedBehaviorSanitizer.
+  const StringRef Undefined =
+      IsLibFuzzer ? StringRef(T.Property.UndefinedChecks) : StringRef();
+  if (!Undefined.empty()) {
+    ProgramFlags.push_back(checkFlag(Undefined));
+    HarnessFlags.push_back("-DTRANSVER_UBSAN");
+  }
+  std::vector<std::string> Own = fuzzedProgramFlags();
+  if (T.Options.Round)
+    ProgramFlags.push_back("-fno-omit-frame-pointer");
+  // The optimizer would remove dead stores and writes to string literals before
+  // a sanitizer sees them. -fwrapv would disable the checks for overflow.
+  if (Undefined.contains("overflow"))
+    Own.push_back("-O0");
+  else
+    Own.insert(Own.end(),
+               {Checks.empty() ? optimizationFlag(T) : "-O0", "-fwrapv"});
+  const bool SeeksHangs =
+      IsLibFuzzer && T.Property.ChecksTermination && hasHangDetector();
+  if (SeeksHangs)
+    HarnessFlags.push_back("-DTRANSVER_ENDS");
+  if (SeeksHangs && Checks.empty())
+    append_range(Own, hangCompilerFlags());
+  // AddressSanitizer must see deallocations, and delays reuse itself.
+  if (T.Property.TracksAllocations && Sanitizer != FuzzSanitizer::Address)
+    for (std::string &Flag : noReuseFlags())
+      Own.push_back(std::move(Flag));
+  if (!S.compile(Compiler, Own, ProgramFlags, "program.o", Failure))
+    return false;
+  if (!compileHarness(S, Compiler, HarnessFlags, Failure))
+    return false;
+  // Lazy binding would repeat the symbol lookups in every execution.
+  std::vector<std::string> Link = {Compiler.str(), "-w", "-Wl,-z,now"};
+  for (const std::string &Flag : harnessFlags(T))
+    Link.push_back(Flag);
+  if (SeeksHangs && Checks.empty())
+    append_range(Link, hangLinkerFlags(T.Is32));
+  if (!Checks.empty()) {
+    append_range(Link, Checks);
+    Link.push_back(
+        "-Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=free");
+  }
+  if (Sanitizer == FuzzSanitizer::Address)
+    for (const std::string Size : {"1", "2", "4", "8"})
+      Link.push_back("-Wl,--wrap=__asan_report_load" + Size +
+                     ",--wrap=__asan_report_store" + Size);
+  if (IsLibFuzzer) {
+    append_range(Link, sanitizerFlags(Sanitize::LibFuzzer));
+    if (!findNondeterminism(T, S.file("program.o")).empty())
+      for (std::string &Flag : watchCalls())
+        Link.push_back(std::move(Flag));
+  }
+  Link.insert(Link.end(), {S.file("program.o"), S.file("harness.o"), "-lm",
+                           "-pthread", "-o", S.file("program")});
+  return S.link(Link, Failure);
+}
+
+/// Reads into \p A the failing execution that the fuzzing harness has recorded.
+/// Returns false if it has recorded none.
+bool readFound(Session &S, Answer &A) {
+  std::string Path = S.written("found");
+  auto Buffer = MemoryBuffer::getFile(Path);
+  if (!Buffer)
+    return false;
+  (void)sys::fs::remove(Path);
+  A = Answer::alarm();
+  A.HasInputs = A.RanNatively = true;
+  SmallVector<StringRef, 32> Lines;
+  (*Buffer)->getBuffer().split(Lines, '\n', -1, false);
+  for (StringRef Line : Lines) {
+    if (Line == "crash")
+      A.Reason = "an execution crashes";
+    else if (Line == "undefined")
+      A.IsUndefined = true;
+    else if (Line == "endless")
+      A.IsEndless = true;
+    else if (Line.consume_front("site "))
+      A.Site = Line.str();
+    else if (!Line.empty())
+      A.Inputs.push_back(readInput(Line));
+  }
+  if (A.IsUndefined)
+    A.Reason = "a sanitizer reports undefined behavior";
+  A.EnvironmentInputs = readProgramInputs(S.written("given"));
+  return true;
+}
+
+/// Returns true if \p T was prepared for fuzzSchedules().
+bool isFuzzingSchedules(const Task &T) { return bool(T.Prepared.Analyse); }
+
+/// Adds long schedules to the seeds, which mutation would take long to grow:
+/// all with a short period, and random ones with more and more rare switches.
+bool writeScheduleSeeds(Session &S, Answer &Failure) {
+  constexpr unsigned Periodic = 128, All = 192, Length = 512;
+  std::minstd_rand Random;
+  for (unsigned Seed = 2; Seed < All; ++Seed) {
+    std::string Choices;
+    for (unsigned I = 0; I < Length; ++I)
+      Choices += Seed < Periodic ? Seed >> I % Log2_32(Seed) & 1
+                                 : Random() % (2 + (Seed - Periodic) / 4) == 0;
+    if (!S.write("seeds/schedule-" + utostr(Seed), Choices, Failure))
+      return false;
+  }
+  return true;
+}
+
+/// Builds the program and fuzzes it for the fraction \p Share of the remaining
+/// time and of the executions. Returns false if either step fails.
+bool fuzzWith(Session &S, FuzzSanitizer Sanitizer, double Share, Answer &A,
+              std::vector<std::string> Environment = {}) {
+  if (!build(S, S.T.Clang, /*IsLibFuzzer=*/true, Sanitizer, A) ||
+      !writeProgramSeeds(S, A) ||
+      (isFuzzingSchedules(S.T) && !writeScheduleSeeds(S, A)))
+    return false;
+  S.Done.Corpora = {S.written("corpus"), S.file("seeds")};
+  (void)sys::fs::create_directory(S.Done.Corpora.front());
+  const std::optional<FuzzingRound> &Round = S.T.Options.Round;
+  if (Round) {
+    copyCorpus(Round->Corpus, S.Done.Corpora.front(), MaxProgramInputBytes);
+    Environment.push_back("TRANSVER_KNOWN= " + join(Round->KnownSites, " ") +
+                          " ");
+  }
+  const WorkLimits &Work = S.workLimits();
+  // The mutator for external input controls the length itself.
+  const bool IsTask = S.T.Facts.IsVerificationTask,
+             ReadsInput = !IsTask &&
+                          !findNondeterminism(S.T, S.file("program.o")).empty();
+  LibFuzzerRun Run = {S.file("program"), S.Done.Corpora,
+                      ReadsInput ? MaxProgramInputBytes : MaxUsualInputBytes};
+  Run.Seed = Work.Seed;
+  Run.Tuning = {
+      IsTask || ReadsInput ? "-len_control=0" : "-len_control=20",
+      "-timeout=1000",
+      "-rss_limit_mb=0",
+      "-purge_allocator_interval=-1",
+      "-reload=0",
+      "-max_total_time=" +
+          std::to_string(std::max(1, static_cast<int>(S.left() * Share)))};
+  if (Work.Runs != WorkLimits::Unlimited)
+    Run.Runs = Work.Runs * Share;
+  else if (ReadsInput)
+    Run.Tuning.push_back("-entropic_scale_per_exec_time=1");
+  if (Round && Work.Runs == WorkLimits::Unlimited)
+    Environment.push_back("TRANSVER_SECONDS=" + utostr(Round->Seconds));
+  const std::string Options =
+      std::string("_OPTIONS=") + FuzzingSanitizerOptions;
+  Environment.insert(
+      Environment.end(),
+      {"TRANSVER_PROGRESS=" + S.progressFile(),
+       "TRANSVER_FOUND=" + S.written("found"),
+       "TRANSVER_GIVEN=" + S.written("given"),
+       "TRANSVER_FAILING=" + S.written("corpus/failing"), "MSAN" + Options,
+       "UBSAN_OPTIONS=symbolize=0",
+       // The harness decides which reports end an execution. The sizes limit
+       // page faults, and the frames to collect after each execution.
+       "ASAN" + Options +
+           ":halt_on_error=0:quarantine_size_mb=16:max_uar_stack_size_log=16"});
+  ProcessStatus E;
+  superviseLibFuzzer(Run, [&](ArrayRef<std::string> Command) {
+    E = S.runProgram(Command, Environment, 0,
+                     /*HasShadow=*/Sanitizer != FuzzSanitizer::None);
+    return AfterFuzzer::Stop; // This runtime replaces a dead process itself.
+  });
+  keepProgramCorpus(S, S.Done.Corpora.front());
+  if (Round)
+    copyCorpus(S.Done.Corpora.front(), Round->Corpus, MaxProgramInputBytes);
+  if (readFound(S, A))
+    return true;
+  if (E.Termination == ProcessStatus::How::Exited && E.Status) {
+    A = S.ended("libFuzzer", E);
+    return false;
+  }
+  A = Answer::unknown("no violation found by fuzzing");
+  return E.Termination != ProcessStatus::How::Killed;
+}
+
+Answer runLibFuzzer(StringRef, Session &S) {
+  Answer A;
+  const PropertyTraits &P = S.T.Property;
+  const FuzzSanitizer Sanitizer = P.UninitializedIsError ? FuzzSanitizer::Memory
+                                  : P.FaultIsError ? FuzzSanitizer::Address
+                                                   : FuzzSanitizer::None;
+  const std::string Slow = S.written("corpus/slow");
+  // A sanitizer is not available everywhere.
+  if (Sanitizer == FuzzSanitizer::None ||
+      (!fuzzWith(S, Sanitizer, 1, A, {"TRANSVER_SLOW=" + Slow}) &&
+       S.left() > 0)) {
+    fuzzWith(S, FuzzSanitizer::None, 1, A);
+    return A;
+  }
+  A.HasTimeouts = sys::fs::exists(Slow) || A.Site == "stack";
+  if (A.K == Answer::Kind::False || !A.HasTimeouts || S.T.Options.Round)
+    return A;
+  // An execution may be endless, but this build has no hang detector.
+  if (fuzzWith(S, FuzzSanitizer::None, 0.5, A) && A.K != Answer::Kind::False)
+    fuzzWith(S, Sanitizer, 1, A);
+  return A;
+}
+
+Answer runAFL(StringRef Program, Session &S) {
+  SmallString<128> Compiler(sys::path::parent_path(Program));
+  sys::path::append(Compiler, "afl-clang-fast");
+  if (!sys::fs::can_execute(Compiler))
+    return Answer::failed(
+        "cannot find afl-clang-fast in the directory of afl-fuzz");
+  Answer A;
+  if (!build(S, Compiler, /*IsLibFuzzer=*/false, FuzzSanitizer::None, A))
+    return A;
+  if (!writeProgramSeeds(S, A))
+    return A;
+  S.Done.Corpora = {S.written("out") + "/default/queue"};
+  ProcessStatus E = S.runProgram(
+      {Program.str(), "-i", S.file("seeds"), "-o", S.written("out"), "-V",
+       std::to_string(std::max(1, static_cast<int>(S.left()))), "-s",
+       utostr(S.workLimits().Seed), "-E", utostr(S.workLimits().Runs), "--",
+       S.file("program")},
+      {"TRANSVER_FOUND=" + S.written("found"),
+       "TRANSVER_GIVEN=" + S.written("given"), "AFL_NO_UI=1",
+       "AFL_SKIP_CPUFREQ=1", "AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1",
+       "AFL_NO_AFFINITY=1", "AFL_BENCH_UNTIL_CRASH=1", "AFL_QUIET=1"});
+  if (readFound(S, A))
+    return A;
+  if (E.Termination == ProcessStatus::How::Exited && E.Status)
+    return S.ended("afl-fuzz", E);
+  return Answer::unknown("no violation found by fuzzing");
+}
+
+/// Fuzzes the sequentialized program, whose inputs include the schedule. Falls
+/// back to real threads if it cannot be generated.
+Answer fuzzSchedules(StringRef Executable, Session &S) {
+  const std::vector<std::string> Sequential = {"avoid=threads,blocking",
+                                               "skip=remark"};
+  Task T = S.T;
+  T.Program = S.file("sequential.c");
+  T.Facts.HasThreads = false;
+  // These would be confirmed on the unmodified program, without the schedule.
+  T.Property.UndefinedChecks.clear();
+  std::vector<std::string> Options = Sequential;
+  Options.insert(Options.end(), {"choices=none", "output=" + T.Program});
+  if (!S.runHere(T.Prepared.Analyse(Options)).exitedWith(0))
+    return runLibFuzzer(Executable, S);
+  Session Own(T, S, S.left());
+  Answer A = runLibFuzzer(Executable, Own);
+  if (A.K == Answer::Kind::False) {
+    A.Instead = Sequential;
+    if (A.Reason.empty())
+      A.Reason = "the thread schedule must be confirmed by replay";
+  }
+  return A;
+}
+
+class LibFuzzerEngine final : public Engine {
+public:
+  LibFuzzerEngine()
+      : Engine("libfuzzer", "coverage-guided fuzzing with Clang's fuzzer") {
+    Caps.FuzzesInRounds = true;
+    Caps.IsTester = true;
+    Caps.ChecksModelLimits = true;
+    Caps.HasPartialResults = true;
+    Caps.Proves = false;
+  }
+
+  Error prepare(const Preparation &In, Task &T) const override {
+    if (T.Facts.HasThreads)
+      T.Prepared.Analyse =
+          [&Source = In.Source,
+           Common = In.Program.PluginArgs](std::vector<std::string> Options) {
+            Options.insert(Options.begin(), Common.begin(), Common.end());
+            return Source.pluginCommand(Options, {"-w"});
+          };
+    return Engine::prepare(In, T);
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    Answer A = isFuzzingSchedules(S.T) ? fuzzSchedules(Executable, S)
+                                       : runLibFuzzer(Executable, S);
+    A.Tested = FuzzingProgress::read(S.progressFile());
+    return A;
+  }
+};
+
+class AFLEngine final : public Engine {
+public:
+  AFLEngine() : Engine("afl++", "coverage-guided fuzzing") {
+    Caps.IsTester = true;
+    Caps.ChecksModelLimits = true;
+    Caps.HasPartialResults = true;
+    Caps.Proves = false;
+    Caps.IsDefault = false; // AFL++ would duplicate libFuzzer's work.
+  }
+
+  std::string locate() const override {
+    return findProgram({"afl-fuzz"}, "TRANSVER_AFL");
+  }
+  Answer run(StringRef Executable, Session &S) const override {
+    return runAFL(Executable, S);
+  }
+};
+
+} // namespace
+
+const Engine &libFuzzerEngine() { return engineSingleton<LibFuzzerEngine>(); }
+
+const Engine &aflEngine() { return engineSingleton<AFLEngine>(); }
+
+} // namespace transver

@@ -1,0 +1,58 @@
+//===- Native.h - Compiler flags for native execution -----------*- C++ -*-===//
+//
+// A compiler may assume that undefined behavior does not occur. After a branch
+// on an uninitialized variable, for example, control may fall through into the
+// next function, which may call reach_error(). Programs that are executed to
+// obtain a verdict are therefore compiled so that undefined operations behave
+// as on the machine, and so that control traps instead of leaving a function.
+//
+// A program for Linux on another processor runs under qemu-user if possible.
+// Other cross-compiled programs are preprocessed with the target's headers, and
+// compiled for the host with the target's data model.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_ADAPTERS_NATIVE_H
+#define TRANSVER_DRIVER_ADAPTERS_NATIVE_H
+
+#include "driver/adapters/Engine.h"
+#include <string>
+#include <vector>
+
+namespace transver {
+
+/// Returns the Clang flags for executing a program whose undefined behavior the
+/// compiler must not exploit. They must come after the user's flags, to
+/// override those.
+llvm::ArrayRef<std::string> nativeFlags();
+
+/// Returns the flags that make a harness ABI-compatible with the program of \p
+/// T.
+std::vector<std::string> harnessFlags(const Task &T);
+
+/// Returns the user's flags, adapted to the machine that runs the program.
+std::vector<std::string> programFlags(const Task &T);
+
+/// Returns the flags that follow the object files in a link command.
+std::vector<std::string> libraryFlags(const Task &T);
+
+/// Returns the path of the emulator for the program of \p T, or an empty string
+/// if it runs on the host.
+std::string findEmulator(const Task &T);
+
+/// Returns why the host cannot stand in for the target of \p T, or an empty
+/// string.
+std::string findTargetDependence(const Task &T);
+
+/// Returns the optimization level for a tester. Optimizing a large program would
+/// take longer than testing it.
+const char *optimizationFlag(const Task &T);
+
+/// Returns the flags that speed up the link \p Command. gold links the large
+/// runtime of a sanitizer in half the time.
+std::vector<std::string> fastLinkerFlags(const Task &T,
+                                         llvm::ArrayRef<std::string> Command);
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,30 @@
+//===- Functions.h - Checking each function of a project --------*- C++ -*-===//
+//
+// `transver check --functions lib.c`, or `-p build/` for a whole build, checks
+// each function as `--entry` does, in parallel and in separate processes. A
+// result is cached until something changes that the function can reach, as
+// reported by dump-cfa=functions.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_DRIVER_CHECK_FUNCTIONS_H
+#define TRANSVER_DRIVER_CHECK_FUNCTIONS_H
+
+#include "driver/check/Changed.h"
+#include "driver/check/Modular.h"
+
+namespace transver {
+
+/// Returns the exit status after a phase of FunctionChecker has failed.
+int statusOfFailure();
+
+/// Returns true if \p Files are C files that compile and do not define main.
+bool isLibrary(const CheckRequest &Request, llvm::ArrayRef<std::string> Files);
+
+/// Checks and reports all functions of the input files. Returns the exit
+/// status.
+int checkFunctions(const CheckRequest &Request);
+
+} // namespace transver
+
+#endif

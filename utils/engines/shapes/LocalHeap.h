@@ -1,0 +1,55 @@
+//===- LocalHeap.h - Local heaps for recursive calls ------------*- C++ -*-===//
+//
+// A recursive function is not inlined. It is analyzed once for each shape of
+// the memory that it can reach, its *local heap*. The result is then combined
+// with the rest of the caller's state, which the call cannot change (the frame
+// rule; O'Hearn, Reynolds and Yang, 2001). The targets of pointers from the
+// rest into the local heap are *cutpoints* (Rinetzky et al., 2005). Ghost slots
+// track them through the call, so that these pointers can be restored
+// afterwards.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TRANSVER_ENGINES_SHAPES_LOCALHEAP_H
+#define TRANSVER_ENGINES_SHAPES_LOCALHEAP_H
+
+#include "engines/shapes/domain/Path.h"
+#include "engines/shapes/numeric/Hull.h"
+
+namespace transver::shape {
+
+/// The state at a recursive call, split into the callee's local heap and the
+/// rest.
+class HeapSplit {
+public:
+  /// Splits Whole, which must be normalized. Its innermost frame belongs to the
+  /// function being entered.
+  HeapSplit(State Whole, ShapeContext &Ctx);
+
+  /// The part of the state that the callee can reach. It has three frames: one
+  /// for the static variables that the callee may use, a ghost frame for the
+  /// callers' pointers into this part, and the callee's own frame.
+  State LocalHeap;
+
+  /// Returns the callee's entry state \p Entry with a ghost variable added for
+  /// each numeric symbol. The ghost variables keep the entry values, so that
+  /// the exit states can be related to them.
+  static State withEntryGhosts(State Entry);
+  /// Combines \p Exit, an exit state from the callee's summary, with the state
+  /// of \p Exec, which must initially be a copy of Rest. \p Values maps the
+  /// symbols of the summary's entry state to the caller's expressions.
+  void applySummary(Path &Exec, const State &Exit,
+                    const Substitution &Values) const;
+  /// The part of the caller's state that the callee cannot reach.
+  State Rest;
+
+private:
+  std::vector<Value> Cutpoints;
+  /// The list segments in LocalHeap that Rest points to, each with its struct
+  /// type.
+  std::vector<std::pair<NodeId, const clang::Type *>> ListCutpoints;
+};
+
+} // namespace transver::shape
+
+#endif

@@ -1,0 +1,356 @@
+//===- BodyFacts.cpp - What a function does with its parameters -----------===//
+
+#include "harness/BodyFacts.h"
+#include "harness/api/Names.h"
+#include "support/ast/Children.h"
+#include "support/ast/LValue.h"
+#include "clang/AST/ASTContext.h"
+#include "clang/AST/Expr.h"
+#include "clang/AST/ParentMap.h"
+#include "clang/Basic/SourceManager.h"
+#include "clang/Lex/Lexer.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace clang;
+
+namespace transver {
+
+namespace {
+
+/// Returns the name of the function or function pointer that \p Call calls.
+StringRef calledName(const CallExpr &Call) {
+  const auto *Callee = dyn_cast_or_null<NamedDecl>(Call.getCalleeDecl());
+  StringRef Name = Callee && Callee->getIdentifier() ? Callee->getName() : "?";
+  Name.consume_front("__builtin_");
+  return Name;
+}
+
+class BodyScanner {
+public:
+  BodyScanner(const FunctionDecl &F, api::Function &Facts)
+      : Context(F.getASTContext()), Tree(F.getBody()), Facts(Facts) {
+    for (unsigned I = 0; I < F.getNumParams(); ++I)
+      Aliases[F.getParamDecl(I)] = {&Facts.Parameters[I], api::AllUses};
+  }
+
+  void scan(const Stmt *S) {
+    if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
+      return;
+    SmallVector<const Stmt *> Operands(S->child_begin(), S->child_end());
+    const auto *Binary = dyn_cast<BinaryOperator>(S);
+    if (Binary && Binary->isAssignmentOp())
+      std::swap(Operands[0], Operands[1]);
+    for (const Stmt *Operand : Operands)
+      scan(Operand);
+    if (const auto *E = dyn_cast<Expr>(S))
+      scanExpression(*E);
+  }
+
+private:
+  /// A value that is derived from a parameter. \c Mask has the uses of the
+  /// value that also count as uses of the parameter.
+  struct Derived {
+    api::Variable *Parameter;
+    int64_t Mask;
+    Derived without(int64_t Kinds) const { return {Parameter, Mask & ~Kinds}; }
+  };
+  static constexpr int64_t OfWholeOnly =
+      api::NullTested | api::UsedAsString | api::Cleared | api::SignTested;
+
+  void scanExpression(const Expr &E) {
+    if (const auto *Ref = dyn_cast<DeclRefExpr>(&E)) {
+      if (const auto *V = dyn_cast<VarDecl>(Ref->getDecl());
+          isa<FunctionDecl>(Ref->getDecl()) || (V && V->hasExternalStorage()))
+        addOnce(Facts.Callees, Ref->getDecl()->getNameAsString());
+      const auto It = Aliases.find(Ref->getDecl());
+      if (It != Aliases.end() && !isInAssertion(E))
+        followValue(E, It->second);
+      else if (It != Aliases.end() && E.getType()->isPointerType())
+        It->second.Parameter->Uses.emplace_back(); // Null is not allowed.
+    } else if (const auto *Call = dyn_cast<CallExpr>(&E)) {
+      if (api::mentions(calledName(*Call), "*free *realloc* dealloc* memmove"))
+        Facts.Effects |= api::ModifiesObjects;
+      if (mayCreateFile(*Call))
+        Facts.Effects |= api::CreatesFiles;
+      if (api::mentions(calledName(*Call), "*free dealloc* release *close"))
+        Facts.Effects |= api::Deallocates;
+      if (E.getType()->isPointerType() &&
+          api::mentions(calledName(*Call), "*alloc *allocate *strdup") &&
+          !isa_and_nonnull<ReturnStmt>(Tree.getParentIgnoreParenCasts(&E)))
+        ++Facts.UncheckedAllocations;
+    } else if (const Expr *Target = targetOf(&E)) {
+      noteWrite(*Target);
+    } else if (const auto *Unary = dyn_cast<UnaryOperator>(&E);
+               Unary && Unary->getOpcode() == UO_AddrOf &&
+               Unary->getSubExpr()->getType()->isScalarType()) {
+      addMember(Facts.WrittenMembers, *Unary->getSubExpr());
+    }
+    if (E.getType()->isPointerType() && isComparedWithZero(E))
+      addMember(Facts.NullTestedMembers, E);
+    if (Facts.UncheckedAllocations && E.getType()->isPointerType() &&
+        isComparedWithZero(E)) {
+      --Facts.UncheckedAllocations;
+      ++Facts.CheckedAllocations;
+    }
+  }
+
+  bool mayCreateFile(const CallExpr &Call) const {
+    if (!Call.getDirectCallee() || Call.getNumArgs() < 2 ||
+        !api::matches(calledName(Call),
+                      "fopen fopen64 freopen open open64 openat creat"))
+      return false;
+    const auto *Mode =
+        dyn_cast<StringLiteral>(Call.getArg(1)->IgnoreParenImpCasts());
+    return Mode ? !api::matches(Mode->getBytes(), "r rb rt re")
+                : signOf(*Call.getArg(1)) != 0;
+  }
+
+  static void addOnce(std::vector<std::string> &To, std::string Text) {
+    if (!llvm::is_contained(To, Text))
+      To.push_back(std::move(Text));
+  }
+
+  void noteWrite(const Expr &Target) {
+    const VarDecl *Variable = variableOf(&Target);
+    const QualType Pointee = Target.getType()->getPointeeType();
+    if (Variable && Variable->hasGlobalStorage()) {
+      Facts.Effects |= api::WritesGlobals;
+      if (!Pointee.isNull() && !Pointee.isConstQualified())
+        Facts.Effects |= api::StoresGlobalPointers;
+    }
+    if (Variable || !isa<MemberExpr>(Target.IgnoreParens()))
+      return;
+    Facts.Effects |= api::ModifiesObjects;
+    addMember(Facts.WrittenMembers, Target);
+  }
+
+  static void addMember(std::vector<std::string> &To, const Expr &E) {
+    if (const auto *Member = dyn_cast<MemberExpr>(E.IgnoreParenImpCasts()))
+      if (const auto *Field = dyn_cast<FieldDecl>(Member->getMemberDecl()))
+        addOnce(To, recordName(*Field->getParent()) + "." +
+                        Field->getNameAsString());
+  }
+
+  bool isInAssertion(const Expr &E) const {
+    const SourceManager &SM = Context.getSourceManager();
+    for (SourceLocation At = E.getExprLoc(); At.isMacroID();
+         At = SM.getImmediateMacroCallerLoc(At))
+      if (Lexer::getImmediateMacroName(At, SM, Context.getLangOpts())
+              .contains_insensitive("assert"))
+        return true;
+    return false;
+  }
+
+  /// Returns the sign of \p E if it is a constant, and otherwise 1.
+  int signOf(const Expr &E) const {
+    Expr::EvalResult Value;
+    if (!E.IgnoreParenCasts()->EvaluateAsInt(Value, Context))
+      return 1;
+    return Value.Val.getInt().isNegative() ? -1 : Value.Val.getInt() != 0;
+  }
+
+  static const Expr &otherOperand(const BinaryOperator &Binary, const Expr &E) {
+    return Binary.getLHS() == &E ? *Binary.getRHS() : *Binary.getLHS();
+  }
+
+  bool isComparedWithZero(const Expr &E) const {
+    const Stmt *Parent = Tree.getParent(&E);
+    if (const auto *Unary = dyn_cast_or_null<UnaryOperator>(Parent))
+      return Unary->getOpcode() == UO_LNot;
+    if (const auto *Binary = dyn_cast_or_null<BinaryOperator>(Parent))
+      return Binary->isLogicalOp() ||
+             (Binary->isEqualityOp() && !signOf(otherOperand(*Binary, E)));
+    return Parent && controllingExpression(Parent) == &E;
+  }
+
+  bool isLoopCondition(const Stmt *S) const {
+    while (isa_and_nonnull<Expr>(S))
+      S = Tree.getParent(S);
+    return S && isa<ForStmt, WhileStmt, DoStmt>(S);
+  }
+
+  static void add(Derived D, int64_t Kinds, StringRef Callee = "",
+                  int64_t Position = 0) {
+    Kinds &= D.Mask;
+    if (Kinds && llvm::none_of(D.Parameter->Uses, [&](const api::Use &U) {
+          return U.Kinds == Kinds && U.Callee == Callee &&
+                 U.Position == Position;
+        }))
+      D.Parameter->Uses.push_back({Kinds, Callee.str(), Position});
+  }
+
+  /// Records what the context of \p E does with its value.
+  void followValue(const Expr &E, Derived D) {
+    const Stmt *Parent = Tree.getParent(&E);
+    const bool IsPointer = D.Parameter->Ty.Kind == api::TypeKind::Pointer;
+    if (!Parent ||
+        (isa<CastExpr>(Parent) && cast<Expr>(Parent)->getType()->isVoidType()))
+      return;
+    if (!IsPointer && !isa<ParenExpr, CastExpr>(Parent))
+      add(D, api::Read);
+    if (isComparedWithZero(E))
+      return add(D, IsPointer ? api::NullTested : int64_t(0));
+    if (isa<ParenExpr, CastExpr, ConditionalOperator>(Parent))
+      return followValue(*cast<Expr>(Parent), D);
+    if (isa<SwitchStmt>(Parent))
+      return add(D, api::Validated);
+    if (isa<InitListExpr, DesignatedInitExpr>(Parent))
+      return add(D, api::Read | api::Indexed);
+    if (const auto *Binary = dyn_cast<BinaryOperator>(Parent))
+      return followOperand(*Binary, E, D, IsPointer);
+    if (const auto *Declarations = dyn_cast<DeclStmt>(Parent)) {
+      for (const Decl *Each : Declarations->decls())
+        if (const auto *V = dyn_cast<VarDecl>(Each); V && V->getInit() == &E)
+          Aliases.insert({V, D});
+    } else if (const auto *Call = dyn_cast<CallExpr>(Parent)) {
+      if (Call->getCallee() == &E)
+        add(D, api::Read);
+      for (unsigned I = 0; I < Call->getNumArgs(); ++I)
+        if (Call->getArg(I) == &E)
+          add(D, api::AllUses, calledName(*Call), I);
+    } else if (const auto *Element = dyn_cast<ArraySubscriptExpr>(Parent)) {
+      add(D, IsPointer ? api::Indexed : api::Subscript);
+      if (IsPointer)
+        followObject(*Element, D.without(api::Cleared));
+    } else if (const auto *Member = dyn_cast<MemberExpr>(Parent);
+               Member && Member->isArrow()) {
+      add(D, api::Structured);
+      followObject(*Member, asMember(D));
+    } else if (const auto *Unary = dyn_cast<UnaryOperator>(Parent)) {
+      if (Unary->getOpcode() == UO_Deref)
+        return followObject(*Unary, D);
+      if (Unary->getOpcode() == UO_AddrOf)
+        return add(D, api::Indexed | api::Read);
+      add(D, api::Indexed);
+      followValue(*Unary, D.without(OfWholeOnly));
+    }
+  }
+
+  static Derived asMember(Derived D) {
+    return D.without(~(api::Read | api::Written | api::WrittenFirst));
+  }
+
+  void followOperand(const BinaryOperator &Binary, const Expr &E, Derived D,
+                     bool IsPointer) {
+    if (Binary.isComparisonOp()) {
+      if (!IsPointer && !isLoopCondition(&Binary))
+        add(D, signOf(otherOperand(Binary, E)) <= 0 ? api::SignTested
+                                                    : api::Validated);
+      return;
+    }
+    if (Binary.getOpcode() != BO_Assign) {
+      if (Binary.getType()->isPointerType())
+        add(D, IsPointer ? api::Indexed : api::Subscript);
+      if (Binary.getType()->isPointerType() == IsPointer)
+        followValue(Binary, D.without(OfWholeOnly));
+      return;
+    }
+    if (Binary.getLHS() == &E)
+      return;
+    const VarDecl *Target = variableOf(Binary.getLHS());
+    if (!Target)
+      add(D, IsPointer || isa<MemberExpr>(Binary.getLHS()->IgnoreParens())
+                 ? api::Stored
+                 : api::Read);
+    else if (Target->hasGlobalStorage())
+      add(D, api::StoredGlobally);
+    else if (Target->getType()->isScalarType())
+      Aliases.insert({Target, D});
+    else
+      add(D, api::Read | api::Indexed);
+    followValue(Binary, D);
+  }
+
+  /// Records what the context does with the lvalue \p E, which lies in the
+  /// memory that the parameter points to.
+  void followObject(const Expr &E, Derived D) {
+    const auto *Parent = dyn_cast_or_null<Expr>(Tree.getParent(&E));
+    if (!Parent)
+      return;
+    if (isa<ParenExpr, MemberExpr>(Parent))
+      return followObject(*Parent, isa<MemberExpr>(Parent) ? asMember(D) : D);
+    const auto *Unary = dyn_cast<UnaryOperator>(Parent);
+    if (E.getType()->isArrayType() ||
+        (Unary && Unary->getOpcode() == UO_AddrOf))
+      return followValue(*Parent, D.without(OfWholeOnly));
+    if (Unary || isa<CompoundAssignOperator>(Parent))
+      return add(D, api::Read | api::Written);
+    if (isa<BinaryOperator>(Parent))
+      return add(D, api::Written | api::WrittenFirst | api::Cleared);
+    add(D, api::Read);
+    for (; Parent && (isa<ParenExpr, CastExpr>(Parent) ||
+                      (isa<BinaryOperator>(Parent) &&
+                       cast<BinaryOperator>(Parent)->isAssignmentOp()));
+         Parent = dyn_cast_or_null<Expr>(Tree.getParent(Parent)))
+      if (isComparedWithZero(*Parent))
+        add(D, api::Scanned);
+  }
+
+  ASTContext &Context;
+  const ParentMap Tree;
+  api::Function &Facts;
+  llvm::DenseMap<const Decl *, Derived> Aliases;
+};
+
+/// Guesses which results of \p F mean success, from its first unconditional
+/// return statement. Error paths usually return early or from a later label.
+std::string successCondition(const FunctionDecl &F, unsigned Depth = 0) {
+  if (api::mentions(F.getReturnType().getAsString(), "bool*") ||
+      F.getReturnType()->isPointerType())
+    return "!= 0";
+  for (const Stmt *S : F.getBody()->children()) {
+    const auto *Return = dyn_cast<ReturnStmt>(S);
+    if (!Return || !Return->getRetValue())
+      continue;
+    if (Expr::EvalResult Value;
+        Return->getRetValue()->EvaluateAsInt(Value, F.getASTContext()))
+      return "== " + std::to_string(std::max<int64_t>(
+                         0, Value.Val.getInt().extOrTrunc(64).getSExtValue()));
+    if (const VarDecl *V =
+            variableOf(Return->getRetValue()->IgnoreParenImpCasts());
+        V && api::mentions(V->getName(), "ok success valid found"))
+      return "!= 0";
+    const auto *Call =
+        dyn_cast<CallExpr>(Return->getRetValue()->IgnoreParenCasts());
+    if (const FunctionDecl *Callee = Call ? Call->getDirectCallee() : nullptr;
+        Callee && Callee->hasBody(Callee) && Depth < 4)
+      return successCondition(*Callee, Depth + 1);
+    if (Return->getRetValue()->isKnownToHaveBooleanValue())
+      return "!= 0";
+  }
+  return "== 0";
+}
+
+/// Returns the value of api::Function::Assertions. Reads the source text, since
+/// a disabled assertion leaves nothing in the AST.
+std::vector<std::string> leadingAssertions(const FunctionDecl &F) {
+  const ASTContext &Context = F.getASTContext();
+  const StringRef Body = Lexer::getSourceText(
+      CharSourceRange::getTokenRange(F.getBody()->getSourceRange()),
+      Context.getSourceManager(), Context.getLangOpts());
+  std::vector<std::string> Conditions;
+  for (const StringRef Statement : llvm::split(Body.substr(1), ";")) {
+    auto [Macro, Condition] = Statement.trim().split('(');
+    if (!Macro.contains_insensitive("assert") || Macro.rtrim().contains(' ') ||
+        !Condition.consume_back(")"))
+      break;
+    Conditions.push_back(llvm::json::fixUTF8(Condition));
+  }
+  return Conditions;
+}
+
+} // namespace
+
+std::string recordName(const RecordDecl &Record) {
+  const TypedefNameDecl *Typedef = Record.getTypedefNameForAnonDecl();
+  return Typedef ? Typedef->getNameAsString() : Record.getName().str();
+}
+
+void collectBodyFacts(const FunctionDecl &Definition, api::Function &Facts) {
+  BodyScanner(Definition, Facts).scan(Definition.getBody());
+  Facts.Assertions = leadingAssertions(Definition);
+  if (Definition.getReturnType()->isScalarType())
+    Facts.Success = successCondition(Definition);
+}
+
+} // namespace transver

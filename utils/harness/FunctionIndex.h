@@ -1,0 +1,32 @@
+//===- FunctionIndex.h - Function index for per-function checking -*- C++ -*-===//
+
+#ifndef TRANSVER_HARNESS_FUNCTIONINDEX_H
+#define TRANSVER_HARNESS_FUNCTIONINDEX_H
+
+#include "support/source/Ignored.h"
+#include "support/source/TokenBuffer.h"
+#include "clang/AST/ASTContext.h"
+#include <string>
+
+namespace transver {
+
+/// Returns a JSON object. Its array `functions` describes each function defined
+/// outside system headers:
+///
+///   name, file, line   its name and location
+///   key                a hash of its reachable code and of all declarations
+///   ignores            its suppressions
+///   unseen             the faults that its LLVM IR hides (HiddenFaults.h)
+///   conventions        only if it is public: see ParameterConventions.h
+///   requires           the preconditions that the user has stated for it
+///   reaches            the line ranges of the reachable functions
+///
+/// The string `stated` is emitPreconditionFunctions() applied to \p
+/// Preconditions.
+std::string listFunctions(clang::ASTContext &Context, const TokenBuffer &Tokens,
+                          llvm::ArrayRef<Ignored> Suppressions,
+                          llvm::ArrayRef<StatedPrecondition> Preconditions);
+
+} // namespace transver
+
+#endif

@@ -1,0 +1,91 @@
+//===- ParameterConventions.cpp - What callers must provide ---------------===//
+
+#include "harness/ParameterConventions.h"
+#include "harness/api/Parameters.h"
+#include "passes/entry/Conditions.h"
+#include "clang/Basic/SourceManager.h"
+#include "llvm/Support/Path.h"
+
+using namespace clang;
+
+namespace transver {
+namespace {
+
+/// Returns true if \p P looks like a length or a pointer to one.
+bool suggestsLength(const ParmVarDecl &P) {
+  QualType T = P.getType();
+  if (T->isPointerType() && !T->getPointeeType()->isCharType())
+    T = T->getPointeeType();
+  if (!T->isIntegerType() || T->isBooleanType() || T->isEnumeralType())
+    return false;
+  const auto *Alias = P.getType()->getAs<TypedefType>();
+  return api::suggestsLength(P.getName(), Alias ? Alias->getDecl()->getName()
+                                                : "") == api::Hint::Strong;
+}
+
+/// Returns the length or end parameter next to the pointer parameter \p I of \p
+/// F, or null.
+const ParmVarDecl *findBoundParameter(const FunctionDecl &F, unsigned I) {
+  const auto IsLength = [&](unsigned J) {
+    return F.getParamDecl(J)->getType()->isIntegerType() &&
+           suggestsLength(*F.getParamDecl(J));
+  };
+  if (I + 1 < F.getNumParams()) {
+    const ParmVarDecl *Next = F.getParamDecl(I + 1);
+    if (IsLength(I + 1) ||
+        (Next->getType()->isPointerType() &&
+         F.getASTContext().hasSameUnqualifiedType(
+             Next->getType()->getPointeeType(),
+             F.getParamDecl(I)->getType()->getPointeeType()) &&
+         api::suggestsEnd(Next->getName()) == api::Hint::Strong))
+      return Next;
+  }
+  // A length further right probably belongs to an earlier pointer.
+  return I == 1 && IsLength(0) ? F.getParamDecl(0) : nullptr;
+}
+
+} // namespace
+
+bool hasUnknownCallers(const FunctionDecl &F) {
+  ASTContext &Context = F.getASTContext();
+  for (const NamedDecl *D :
+       Context.getTranslationUnitDecl()->lookup(&Context.Idents.get("main")))
+    if (D->hasBody())
+      return false;
+  const PresumedLoc Place =
+      Context.getSourceManager().getPresumedLoc(F.getLocation());
+  return F.isExternallyVisible() ||
+         (Place.isValid() &&
+          llvm::sys::path::extension(Place.getFilename()) == ".h");
+}
+
+llvm::json::Object describeParameterConventions(const FunctionDecl &F) {
+  llvm::json::Array Lengths, Admissible{NoAliasCondition};
+  llvm::json::Object Bounds;
+  for (const ParmVarDecl *P : F.parameters()) {
+    const std::string Name = P->getNameAsString();
+    if (suggestsLength(*P))
+      Lengths.push_back(Name);
+    if (!P->getType()->isPointerType())
+      continue;
+    Admissible.push_back(nonNullCondition(Name));
+    const ParmVarDecl *Bound =
+        findBoundParameter(F, P->getFunctionScopeIndex());
+    if (Bound)
+      Bounds[Name] = Bound->getNameAsString();
+    else
+      Admissible.push_back(stringCondition(Name));
+    // Several pointers may share a length, as in memcpy().
+    for (const ParmVarDecl *Length : F.parameters())
+      if (Bound ? Length == Bound : suggestsLength(*Length))
+        Admissible.push_back(
+            capacityCondition(Length->getName() + " <= ", Name));
+    if (Bound && !P->getType()->getPointeeType()->isRecordType())
+      Admissible.push_back(Bound->getNameAsString() + NonNegativeRelation);
+  }
+  return llvm::json::Object{{"lengths", std::move(Lengths)},
+                            {"bounds", std::move(Bounds)},
+                            {"admissible", std::move(Admissible)}};
+}
+
+} // namespace transver

@@ -1,0 +1,176 @@
+//===- Interface.cpp - Facts about a library's functions ------------------===//
+
+#include "harness/api/Interface.h"
+#include "harness/api/Names.h"
+#include "llvm/ADT/DenseSet.h"
+#include <map>
+
+using namespace llvm;
+
+namespace transver::api {
+
+json::Value toJSON(TypeKind Kind) { return int(Kind); }
+
+bool fromJSON(const json::Value &V, TypeKind &Kind, json::Path P) {
+  int Number = 0;
+  const bool IsNumber = fromJSON(V, Number, P);
+  Kind = TypeKind(Number);
+  return IsNumber;
+}
+
+// clang-format off
+#define STRUCT(NAME) json::Value toJSON(const NAME &S) { json::Object O;
+#define FIELD(TYPE, NAME) O[#NAME] = S.NAME;
+#define END return O; }
+#include "harness/api/Interface.def"
+
+#define STRUCT(NAME)                                                           \
+  bool fromJSON(const json::Value &V, NAME &S, json::Path P) {                 \
+    json::ObjectMapper O(V, P);                                                \
+    return O
+#define FIELD(TYPE, NAME) && O.map(#NAME, S.NAME)
+#define END ; }
+#include "harness/api/Interface.def"
+// clang-format on
+
+const Type &pointee(const Type &T) {
+  static const Type None;
+  return T.Kind == TypeKind::Pointer ? T.Parts[0] : None;
+}
+
+std::string declare(StringRef Spelling, StringRef Name) {
+  const auto [Before, After] = Spelling.split('@');
+  return ((Name.empty() ? Before.rtrim() : Before) + Name + After).str();
+}
+
+namespace {
+
+/// Returns what an undefined function or a function pointer does with an
+/// argument, judging by its name.
+int64_t externalUse(StringRef Callee, int64_t Position) {
+  const auto Is = [&](StringRef Patterns) { return matches(Callee, Patterns); };
+  if (mentions(Callee, "*free dealloc* fclose"))
+    return Freed;
+  if (mentions(Callee, "*alloc allocate reallocate"))
+    return AllocationSize |
+           (mentions(Callee, "*realloc*") ? Freed : int64_t(0));
+  if (Position == 0 && Is("fopen* open open64 stat lstat access opendir"))
+    return Read | UsedAsPath;
+  if (Position == 0 && Is("memset bzero"))
+    return Written | WrittenFirst | Cleared | Indexed;
+  if (Position == 0 &&
+      Is("memcpy memmove str*cpy *sprintf *snprintf fread fgets"))
+    return Written | WrittenFirst | Indexed;
+  if (Position == 0 && Is("str*cat"))
+    return Written | Indexed;
+  if (Is("strlen strdup strcpy strcat strcmp strcasecmp"))
+    return Read | Indexed | Scanned | UsedAsString;
+  if (Is("str* ato* sscanf *printf *puts"))
+    return Read | Indexed | (Is("strn*") ? int64_t(0) : Scanned);
+  return Read | (Is("mem* fwrite") ? Indexed | Subscript : 0);
+}
+
+/// Summarizes functions bottom-up. A recursive call contributes what is known
+/// of its callee at that point.
+class Summarizer {
+public:
+  explicit Summarizer(Interface &Library) {
+    for (Function &F : Library.Functions)
+      ByName.insert({{F.Name, F.IsStatic ? F.Unit : -1}, &F});
+  }
+
+  void summarize(Function &F) {
+    if (!Visited.insert(&F).second)
+      return;
+    for (const std::string &Name : F.Callees)
+      if (Function *Callee = find(Name, F)) {
+        summarize(*Callee);
+        F.Effects |= Callee->Effects;
+      }
+    for (Variable &P : F.Parameters)
+      P.Summary = summaryOf(P, F);
+  }
+
+private:
+  Function *find(StringRef Name, const Function &Caller) const {
+    for (const int64_t Unit : {Caller.Unit, int64_t(-1)})
+      if (const auto It = ByName.find({Name, Unit}); It != ByName.end())
+        return It->second;
+    return nullptr;
+  }
+
+  int64_t kindsOf(const Use &U, const Function &F) const {
+    if (U.Callee.empty())
+      return U.Kinds;
+    const Function *Callee = find(U.Callee, F);
+    return U.Kinds & (Callee && size_t(U.Position) < Callee->Parameters.size()
+                          ? Callee->Parameters[U.Position].Summary
+                          : externalUse(U.Callee, U.Position));
+  }
+
+  int64_t summaryOf(const Variable &P, const Function &F) const {
+    int64_t All = 0;
+    bool IsAlwaysTested = !P.Uses.empty();
+    for (const Use &U : P.Uses) {
+      const int64_t Kinds = kindsOf(U, F);
+      IsAlwaysTested &= (Kinds & NullTested) != 0;
+      All |= Kinds & ~NullTested &
+             ~(All & (Read | Written) ? WrittenFirst | Cleared : 0);
+    }
+    const bool IsTestedFirst = !P.Uses.empty() && P.Uses[0].Kinds == NullTested;
+    return IsAlwaysTested || IsTestedFirst ? All | NullTested : All;
+  }
+
+  std::map<std::pair<StringRef, int64_t>, Function *> ByName;
+  DenseSet<const Function *> Visited;
+};
+
+} // namespace
+
+Interface link(std::vector<Interface> Units) {
+  Interface All;
+  const auto AddNew = [](auto &To, const auto &From) {
+    for (const std::string &Text : From)
+      if (!is_contained(To, Text))
+        To.push_back(Text);
+  };
+  for (Interface &Unit : Units) {
+    for (Function &F : Unit.Functions)
+      All.Functions.emplace_back(std::move(F)).Unit = &Unit - Units.data();
+    append_range(All.Records, Unit.Records);
+    AddNew(All.Declarations, Unit.Declarations);
+    AddNew(All.Conventions, Unit.Conventions);
+  }
+  StringSet<> Tested;
+  for (const Function &F : All.Functions)
+    for (const std::string &Member : F.NullTestedMembers)
+      Tested.insert(Member);
+  for (Record &R : All.Records)
+    for (Variable &Member : R.Members)
+      if (Tested.count(R.Name + "." + Member.Name))
+        Member.Summary = NullTested;
+  // The second pass completes the summaries of mutually recursive functions.
+  for (int Pass = 0; Pass < 2; ++Pass) {
+    Summarizer Summaries(All);
+    for (Function &F : All.Functions)
+      Summaries.summarize(F);
+  }
+  return All;
+}
+
+CallGraph::CallGraph(const Interface &Library) {
+  for (const Function &F : Library.Functions)
+    append_range(Callees[F.Name], F.Callees);
+}
+
+StringSet<> CallGraph::reachableFrom(StringRef Name) const {
+  StringSet<> Reached;
+  for (SmallVector<StringRef> Pending = {Name}; !Pending.empty();) {
+    const StringRef Next = Pending.pop_back_val();
+    if (Reached.insert(Next).second && isDefined(Next))
+      append_range(Pending, Callees.find(Next)->second);
+  }
+  return Reached;
+}
+
+} // namespace transver::api

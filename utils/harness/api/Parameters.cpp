@@ -1,0 +1,44 @@
+//===- Parameters.cpp - What a parameter stands for -----------------------===//
+
+#include "harness/api/Parameters.h"
+#include "harness/api/Names.h"
+
+using namespace llvm;
+
+namespace transver::api {
+
+constexpr StringLiteral LengthWords =
+    "*len *length *size *siz *sz *count *cnt *bytes capacity avail* remain*";
+
+bool suggestsIndex(StringRef Name) {
+  // The last word decides between `from_len` and `size_index`.
+  return mentions(Name, "*index *idx i j pos position *offset off ofs start "
+                        "begin end from to at which row col") &&
+         !matches(wordsOf(Name).back(), LengthWords);
+}
+
+Hint suggestsLength(StringRef Name, StringRef TypeName) {
+  if (suggestsIndex(Name))
+    return Hint::None;
+  if (mentions(Name, LengthWords) ||
+      matches(Name.lower(), "n l num cap max argc nmemb nelem* nitems n_* "
+                            "num_* len* siz* *lenp *sizep"))
+    return Hint::Strong;
+  if (matches(TypeName, "*size_t *sz_t *len_t") &&
+      !mentions(Name, "flag* opt* mode seed hash indent depth"))
+    return Name == "k" || matches(Name, "*pos *off") ? Hint::Weak
+                                                     : Hint::Strong;
+  return mentions(
+             Name,
+             "n l nb nr num nmemb nelem* nitems cap max qty argc width height")
+             ? Hint::Weak
+             : Hint::None;
+}
+
+Hint suggestsEnd(StringRef Name) {
+  if (Name == "e" || mentions(Name, "end endp* pend limit plimit stop pstop"))
+    return Hint::Strong;
+  return mentions(Name, "*end last") ? Hint::Weak : Hint::None;
+}
+
+} // namespace transver::api

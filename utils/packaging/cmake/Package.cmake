@@ -1,0 +1,30 @@
+# Installs the files for find_package(TransVer), and configures `cpack` to build a Debian package.
+
+include(CMakePackageConfigHelpers)
+set(TRANSVER_CONFIG ${CMAKE_INSTALL_LIBDIR}/cmake/TransVer)
+write_basic_package_version_file(${CMAKE_BINARY_DIR}/TransVerConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+file(CONFIGURE OUTPUT TransVerClang.cmake CONTENT [[
+set(TRANSVER_CLANG "@LLVM_TOOLS_BINARY_DIR@/clang")
+set(TRANSVER_CLANG_MAJOR @LLVM_VERSION_MAJOR@)
+]] @ONLY)
+install(FILES utils/packaging/cmake/TransVerConfig.cmake ${CMAKE_BINARY_DIR}/TransVerConfigVersion.cmake
+  ${CMAKE_BINARY_DIR}/TransVerClang.cmake DESTINATION ${TRANSVER_CONFIG})
+
+set(CPACK_GENERATOR DEB)
+set(CPACK_PACKAGE_NAME transver)
+set(CPACK_PACKAGE_CONTACT "The maintainers of TransVer <nobody@transver.invalid>" CACHE STRING "Who answers for the package")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "finds violations of properties in C programs, or proves that there are none")
+set(CPACK_PACKAGE_DESCRIPTION
+  "TransVer weaves a property into a C program, so that a verifier, a fuzzer or\nthe compiler can look for a violation.")
+set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
+set(CPACK_STRIP_FILES ON)
+set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+set(CPACK_DEBIAN_PACKAGE_SECTION devel)
+# The plugin works only with this Clang version. Checked programs run with its sanitizers, in a sandbox.
+set(CPACK_DEBIAN_PACKAGE_DEPENDS
+  "clang-${LLVM_VERSION_MAJOR}, libclang-rt-${LLVM_VERSION_MAJOR}-dev, bubblewrap")
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS cbmc)
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "frama-c-base, afl++, git, graphviz")
+set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_LIST_DIR}/DebianFiles.cmake)
+include(CPack)

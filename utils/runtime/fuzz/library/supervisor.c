@@ -1,0 +1,345 @@
+/* Runs a generated harness (utils/runtime/fuzz/harness) inside libFuzzer's loop for `transver
+ * check`.
+ *
+ * Compared with a plain build of the harness, each execution starts from the library's initial
+ * state, and a fault does not end the process. Each new fault is minimized and written to
+ * $TRANSVER_CAMPAIGN/candidates as a trace of the values drawn (driver/fuzzing/Candidate.h).
+ * Recovery is best effort: the driver trusts only the reproducer. */
+#include "../../hangs/hangs.h"
+#include "shared-state.h"
+#include <dlfcn.h>
+#include <execinfo.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <setjmp.h>
+#include <signal.h>
+#include <stdio.h>
+#include <sys/mman.h>
+#include <sys/time.h>
+#include <unistd.h>
+
+struct tv_step;
+struct tv_sequence;
+static FILE *trace;
+static const char *hex(const uint8_t *data, size_t size);
+static uintptr_t call_site(void **frame, int count);
+static void on_limit(int is_one_block), on_unknown_free(void *pointer), on_leave(void);
+static int may_run(const struct tv_step *step), may_be_slow(void),
+    next_variant(struct tv_sequence *sequence);
+
+#define TV_SUPERVISED
+#define TV_TRACE(...) (trace ? (void)(fprintf(trace, __VA_ARGS__), fputc('\n', trace)) : (void)0)
+#define TV_ALLOCATION_SITE() call_site(__builtin_frame_address(0), 3)
+#define TV_ON_LIMIT on_limit
+#define TV_ON_UNKNOWN_FREE on_unknown_free
+#define TV_ON_LEAVE on_leave
+#define TV_MAY_RUN may_run
+#define TV_NEXT_VARIANT next_variant
+#define TV_MAY_BE_SLOW may_be_slow
+#include "runtime/fuzz/harness/harness-mutator.h"
+
+#include "faults.h"
+#include "sweep.h"
+
+/* Time limits for one execution, in ticks. */
+enum { SHORT_LIMIT = 1, NORMAL_LIMIT = 8, LONG_LIMIT = 150 };
+
+static struct CampaignState *campaign;
+static const char *directory, *requested_faults;
+static unsigned chosen; /* The number of the automata's choice that is answered with yes. */
+
+static const char *hex(const uint8_t *data, size_t size) {
+  static char text[2 * TV_MAX_DATA + 1];
+  for (size_t i = 0; i < 2 * size; i++)
+    text[i] = "0123456789abcdef"[data[i / 2] >> (i % 2 ? 0 : 4) & 15];
+  text[2 * size] = 0;
+  return text;
+}
+
+/*--- The library's global variables (sections.h) ---*/
+
+extern __attribute__((weak)) char __start_transver_data[], __stop_transver_data[],
+    __start_transver_bss[], __stop_transver_bss[];
+static struct section {
+  char *begin, *end, *initial;
+} sections[] = {{__start_transver_data, __stop_transver_data, NULL},
+                {__start_transver_bss, __stop_transver_bss, NULL}};
+#define FOR_SECTIONS(s) for (struct section *s = sections; s < sections + 2; s++)
+
+/* The sections contain red zones, which the sanitizer's memcpy() would report. */
+static void *(*uninstrumented_memcpy)(void *, const void *, size_t);
+
+/*--- One execution ---*/
+
+static int is_unmarked(const struct tv_block *b) {
+  return b->is_live && b->origin == TV_BY_LIBRARY && b->mark != tv_epoch;
+}
+
+static int has_unmarked(void) {
+  for (unsigned block = 1; block <= tv_block_count; block++)
+    if (is_unmarked(&tv_blocks[block]))
+      return 1;
+  return 0;
+}
+
+static void find_leaks(void) {
+  tv_epoch++;
+  if (!has_unmarked())
+    return;
+  tv_mark_roots();
+  FOR_SECTIONS(s)
+  if (has_unmarked())
+    tv_mark((uintptr_t)s->begin, s->end - s->begin);
+  /* A structure is usually allocated from its root, so this reports only the root. */
+  for (unsigned block = 1; block <= tv_block_count; block++)
+    if (is_unmarked(&tv_blocks[block])) {
+      add_fault(LEAK, tv_blocks[block].site);
+      tv_mark_block(block);
+    }
+}
+
+/* Runs SEQUENCE for at most LIMIT ticks, sets `outcome`, and restores the initial state. */
+static void execute(const struct tv_sequence *sequence, unsigned limit) {
+  outcome.count = outcome.is_abandoned = outcome.is_slow = 0;
+  start_tick = ticks;
+  tick_limit = limit;
+  choices_until_yes = chosen;
+  tv_in_execution = 1;
+  if (!_setjmp(recovery)) {
+    tv_run_setup();
+    tv_run_sequence(sequence);
+    find_leaks();
+  } else if ((uintptr_t)__builtin_frame_address(0) - abandoned_stack < 64 << 20) {
+    __asan_unpoison_memory_region((void *)abandoned_stack,
+                                  (uintptr_t)__builtin_frame_address(0) - abandoned_stack);
+  }
+  tv_in_execution = 0;
+  outcome.is_huge = tv_pumped_size > TV_PADDING;
+  for (const struct tv_block *b = tv_blocks + 1; b <= tv_blocks + tv_block_count; b++)
+    if (b->is_live && b->origin != TV_BY_SYSTEM)
+      free((void *)b->begin);
+  tv_end_execution();
+  FOR_SECTIONS(s)
+  uninstrumented_memcpy(s->begin, s->initial, s->end - s->begin);
+}
+
+#include "minimize.h"
+
+/*--- Recording faults ---*/
+
+/* Returns true if no process has claimed KEY before. */
+static int claim(uint64_t key) {
+  key |= 1;
+  for (unsigned probe = 0; probe < 64; probe++) {
+    const uint64_t old = __sync_val_compare_and_swap(
+        &campaign->Keys[((key >> 32) + probe) % CampaignMaxKeys], 0, key);
+    if (!old || old == key)
+      return !old;
+  }
+  return 0;
+}
+
+/* Returns true the first COUNT times that it is called with KEY. */
+static int claim_one_of(uint64_t key, unsigned count) {
+  while (count--)
+    if (claim(mix(key, count)))
+      return 1;
+  return 0;
+}
+
+/* The first sequence that fails at a site may depend on a guess, or on a failed allocation, and a
+ * later one may not. A few variants of each site are therefore recorded. */
+static int is_new(const struct tv_sequence *sequence, struct fault fault) {
+  int fails_allocation = 0;
+  for (unsigned i = 0; i < sequence->count; i++)
+    fails_allocation |= sequence->calls[i].failing_allocation != 0;
+  const uint64_t key = mix(fault.site, fails_allocation);
+  const int is_expensive = fault.kind == HANG || fault.kind == STACK;
+  const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 14);
+  return claim(mix(mix(key, age), (uintptr_t)fault.step)) &&
+         claim_one_of(mix(key, is_expensive ? 0 : age), is_expensive ? 1 : 3);
+}
+
+static FILE *create_candidate(unsigned number, const char *suffix) {
+  char path[PATH_MAX];
+  snprintf(path, sizeof path, "%s/candidates/%u%s", directory, number, suffix);
+  return fopen(path, "w");
+}
+
+static void write_trace(const struct tv_sequence *sequence, struct fault fault, FILE *file) {
+  if (!(trace = file))
+    return;
+  TV_TRACE("fault %s %llx %u", fault_names[fault.kind], (unsigned long long)fault.site, chosen);
+  execute(sequence, NORMAL_LIMIT);
+  TV_TRACE("end");
+  fclose(trace);
+  trace = NULL;
+}
+
+static void record(const uint8_t *data, size_t size, struct fault fault) {
+  static struct tv_sequence sequence;
+  uint8_t *copy = memcpy(malloc(size), data, size);
+  tv_decode(copy, size, &sequence);
+  const unsigned number = __sync_fetch_and_add(&campaign->Progress.CandidateCount, 1);
+  if (claim(fault.site))
+    campaign->Progress.LastDiscovery = campaign->Progress.Executions;
+  /* The process may not survive the minimization of a fault that corrupts memory. */
+  write_trace(&sequence, fault, create_candidate(number, ".original"));
+  minimize(&sequence, fault);
+  write_trace(&sequence, fault, create_candidate(number, ".minimal"));
+  /* The input joins the kept corpus, so that the next campaign finds the fault at once. */
+  FILE *input = create_candidate(number, "");
+  if (input) {
+    static uint8_t encoded[2 * TV_MAX_DATA];
+    fwrite(encoded, 1, tv_encode(&sequence, encoded, sizeof encoded), input);
+    fclose(input);
+  }
+  free(copy);
+}
+
+#pragma weak __transver_hang_settings
+static void pause_hang_detector(int is_paused) {
+  if (&__transver_hang_settings)
+    __transver_hang_settings = (struct HangSettings){.is_paused = is_paused, .is_test = 1};
+}
+
+/* Ends an infinite execution at the next tick. */
+void __transver_on_hang(const struct HangReply *reply) {
+  if (reply->Verdict == HangInfinite)
+    tick_limit = 0;
+}
+
+/* Distinguishes a hang from a slow execution. That is expensive, so it is tried a few times for
+ * each function. */
+static int is_hang(const struct tv_sequence *sequence, struct fault fault) {
+  const unsigned age = 64 - __builtin_clzll(campaign->Progress.Executions | 1 << 16);
+  if (!claim_one_of(mix(~fault.site, age), 2))
+    return 0;
+  pause_hang_detector(0);
+  execute(sequence, LONG_LIMIT);
+  pause_hang_detector(1);
+  return outcome.is_slow;
+}
+
+/*--- Dividing the time ---*/
+
+static unsigned *suspended_until, huge_ticks, slow_ticks;
+static int is_searching;
+
+/* A step that keeps timing out is suspended, so that the other steps get their share. */
+static int may_run(const struct tv_step *step) {
+  return !is_searching || suspended_until[step - tv_steps] <= ticks;
+}
+
+/* Huge inputs get a tenth of the time. */
+static int may_be_slow(void) { return huge_ticks * 10 <= ticks; }
+
+static void account_for_time(void) {
+  const unsigned spent = ticks - start_tick;
+  if (outcome.is_huge) {
+    huge_ticks += spent;
+  } else if (outcome.is_slow) {
+    slow_ticks += spent;
+    suspended_until[tv_current->step - tv_steps] =
+        ticks + spent * (tv_step_count < 40 ? tv_step_count / 2 : 20);
+  }
+}
+
+extern uint8_t __start___sancov_cntrs[], __stop___sancov_cntrs[];
+extern __thread uintptr_t __sancov_lowest_stack;
+
+/* Returns true if the execution has reached a new basic block. */
+static int record_coverage(void) {
+  const size_t count = campaign->BlockCount;
+  uint8_t unseen = 0;
+  for (size_t i = 0; i < count; i++)
+    unseen |= __start___sancov_cntrs[i] & ~campaign->IsCovered[i];
+  if (!unseen)
+    return 0;
+  campaign->Progress.LastDiscovery = campaign->Progress.Executions;
+  for (size_t i = 0; i < count; i++)
+    if (__start___sancov_cntrs[i] && !campaign->IsCovered[i]) {
+      campaign->IsCovered[i] = 0xff;
+      campaign->Progress.CoveredBlocks++;
+    }
+  return 1;
+}
+
+static void initialize(void) {
+  char path[PATH_MAX];
+  directory = getenv("TRANSVER_CAMPAIGN");
+  snprintf(path, sizeof path, "%s/state", directory);
+  const int file = open(path, O_RDWR);
+  campaign = mmap(NULL, sizeof *campaign, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+  if (campaign == MAP_FAILED) {
+    perror(path);
+    _exit(EXIT_FAILURE);
+  }
+  close(file); /* The library may take any integer argument for a descriptor. */
+  const size_t blocks = __stop___sancov_pcs - __start___sancov_pcs;
+  campaign->BlockCount = blocks < CampaignMaxBlocks ? blocks : CampaignMaxBlocks;
+  for (size_t i = 0; i < campaign->BlockCount; i++)
+    campaign->Addresses[i] = __start___sancov_pcs[i].address;
+  uninstrumented_memcpy = (void *(*)(void *, const void *, size_t))dlsym(RTLD_NEXT, "memmove");
+  FOR_SECTIONS(s)
+  s->initial = uninstrumented_memcpy(malloc(s->end - s->begin), s->begin, s->end - s->begin);
+  suspended_until = calloc(tv_step_count, sizeof *suspended_until);
+  tv_keeps_calls = atoi(getenv("TRANSVER_PARSERS_ONLY"));
+  requested_faults = getenv("TRANSVER_FAULTS");
+  pause_hang_detector(1);
+  install_handlers();
+}
+
+/* Returns true if SEQUENCE only constructs the arguments of a parser and calls it. */
+static int only_parses(const struct tv_sequence *sequence) {
+  for (unsigned i = 0; i < sequence->count; i++)
+    if (sequence->calls[i].step->flags & TV_PARSER)
+      return i + 1 == sequence->count &&
+             i <= (sequence->calls[i].step->needs[0] ? TV_MAX_OBJECT_ARGUMENTS : 0);
+  return 0;
+}
+
+/* libFuzzer rewards higher execution counts, which any long sequence achieves. */
+static int is_long(const struct tv_sequence *sequence) {
+  unsigned length = 0;
+  for (unsigned i = 0; i < sequence->count; i++)
+    length += 3 + sequence->calls[i].repetitions;
+  return length > 32;
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+  static struct tv_sequence sequence;
+  if (!campaign)
+    initialize();
+  const uintptr_t lowest_stack = __sancov_lowest_stack;
+  tv_decode(data, size, &sequence);
+  tv_has_run = 1;
+  if (tv_keeps_calls && !only_parses(&sequence))
+    return 0;
+  __sync_fetch_and_add(&campaign->Progress.Executions, 1);
+  chosen = 1 + tv_random(1u << tv_random(5));
+  is_searching = 1;
+  execute(&sequence, slow_ticks * 4 > ticks ? SHORT_LIMIT : NORMAL_LIMIT);
+  is_searching = 0;
+  const int has_new_block = record_coverage();
+  if (has_new_block && !outcome.is_slow && !outcome.is_huge)
+    enqueue_sweep(data, size);
+  account_for_time();
+  int is_rejected =
+      outcome.is_abandoned || outcome.is_huge || (is_long(&sequence) && !has_new_block);
+  if (outcome.count) {
+    const struct outcome first = outcome;
+    for (const struct fault *fault = first.faults; fault < first.faults + first.count; fault++)
+      if (strstr(requested_faults, fault_names[fault->kind]) &&
+          (fault->kind != HANG || is_hang(&sequence, *fault)) && is_new(&sequence, *fault)) {
+        record(data, size, *fault);
+        is_rejected = 1;
+      }
+  }
+  /* An input without coverage does not enter the corpus. */
+  if (is_rejected) {
+    memset(__start___sancov_cntrs, 0, __stop___sancov_cntrs - __start___sancov_cntrs);
+    __sancov_lowest_stack = lowest_stack;
+  }
+  return 0;
+}
