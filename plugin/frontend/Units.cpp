@@ -43,7 +43,7 @@ namespace {
 
 /// The macro that is defined while compiling the library models if the program
 /// will be executed and linked with the real C library.
-constexpr char NativeModelsMacro[] = "__WORLD_RUNS";
+constexpr char NativeModelsMacro[] = "__MODEL_RUNS";
 
 /// A diagnostic consumer that forwards the transformation's diagnostics and
 /// records the first compile error. The program has already compiled without
@@ -295,7 +295,7 @@ bool takeModelOptions(std::vector<std::string> &Args, DiagnosticsEngine &Diags,
     else if (Arg == "library=computes")
       ModelOpts.Macros.push_back(NativeModelsMacro);
     else if (Key == "input-size")
-      ModelOpts.Macros.push_back("__WORLD_INPUT_SIZE=" + Value.str() + "L");
+      ModelOpts.Macros.push_back("__MODEL_INPUT_SIZE=" + Value.str() + "L");
     else
       Others.push_back(Arg);
   }
@@ -329,23 +329,23 @@ static std::vector<std::string> getModelMacros(ASTContext &Context,
                                                const LoadedAutomata &Automata) {
   std::vector<std::string> Macros = Given.Macros;
   if (Opts.Avoids & AvoidThreads)
-    Macros.push_back("__WORLD_TAKES_TURNS");
+    Macros.push_back("__MODEL_TAKES_TURNS");
   if (Given.AllMayFail)
-    Macros.push_back("__WORLD_MAY_FAIL");
+    Macros.push_back("__MODEL_MAY_FAIL");
   compat::runOnThread(StackBytes, [&] {
     llvm::append_range(Macros, macrosForModels(Context));
   });
   if (hasModelLimits(Given, Macros))
-    Macros.push_back("__WORLD_HAS_BOUNDS");
+    Macros.push_back("__MODEL_HAS_BOUNDS");
   if (const LoopAbstractionKind Abstraction =
           Automata.Then ? Automata.Then->LoopAbstraction : Opts.LoopAbstraction;
       Abstraction == LoopAbstractionKind::Induction ||
       Abstraction == LoopAbstractionKind::Search ||
       Abstraction == LoopAbstractionKind::Exact)
-    Macros.push_back("__WORLD_IN_ROUNDS");
+    Macros.push_back("__MODEL_IN_ROUNDS");
   if (Opts.Shapes == ShapesKind::All &&
       has("__VERIFIER_nondet", External::Stateful))
-    Macros.push_back("__WORLD_COUNTS_INPUT");
+    Macros.push_back("__MODEL_COUNTS_INPUT");
   return Macros;
 }
 
@@ -467,7 +467,7 @@ static void addLinkDirectives(CompilerInstance &CI, const ModelLibrary &W,
         llvm::ArrayRef<std::string>(Own)})
     for (const std::string &Name : Names)
       Lines.push_back(
-          c::quote("#pragma redefine_extname $0 __world_$0", Name).str());
+          c::quote("#pragma redefine_extname $0 __model_$0", Name).str());
   for (const auto &[Macro, IsUndef] : CI.getPreprocessorOpts().Macros)
     if (StringRef Name = StringRef(Macro).take_until(
             [](char C) { return C == '=' || C == '('; });
@@ -624,7 +624,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
     Program.Passed = Come.Passed;
     if (Come.AreModeled && Come.MaxSignals)
       Always.After += emitHandlerDispatch(Come.Handlers);
-    Macros.push_back("__WORLD_SIGNALS=" + std::to_string(Come.MaxSignals));
+    Macros.push_back("__MODEL_SIGNALS=" + std::to_string(Come.MaxSignals));
     if (!Come.AreModeled)
       for (const std::string &Name : functionsOf(Trait::HandlesSignals))
         Without.push_back(Name);
@@ -633,7 +633,7 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
   Program.ChangesRounding =
       llvm::any_of(functionsOf(Trait::ChangesRoundingMode), IsNamed);
   if (Program.ChangesRounding)
-    Macros.push_back("__WORLD_ROUNDS");
+    Macros.push_back("__MODEL_ROUNDS");
   ModelLibrary W(Given.Directory, Without, Given.HasLibrary,
                  [&](StringRef Path) {
                    return loadModel(CI, Given.Directory, Macros, Path);
@@ -669,9 +669,9 @@ bool weaveWithModels(CompilerInstance &CI, ASTContext &Context,
       readsArguments(*Main)) {
     Program.RenamedMain = RenamedMain;
     Always.After += emitMainWithArguments(*Main);
-    Needed.push_back("__world_arguments");
+    Needed.push_back("__model_arguments");
     if (readsEnvironment(*Main))
-      Needed.push_back("__world_variables");
+      Needed.push_back("__model_variables");
   }
   if (HasSignals)
     Needed.push_back(DeliverSignals);

@@ -210,7 +210,7 @@ private:
     if (Name == "__builtin_longjmp")
       Facts.Untestable = "__builtin_longjmp";
     Facts.CallsMain |= Name == "main";
-    Facts.CallsRealLibrary |= compat::startsWith(Name, "__world_real_");
+    Facts.CallsRealLibrary |= compat::startsWith(Name, "__model_real_");
     Facts.ReportsPreconditions |= Name == "__transver_need";
     Facts.UsesTime |= Name == "time" && !Seeds.count(&Use);
     Facts.HasThreads |= has(Name, Trait::StartsThreads);

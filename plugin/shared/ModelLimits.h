@@ -19,13 +19,13 @@ namespace transver {
 
 /// The name prefix of the undefined functions that a library model calls when
 /// it exceeds one of its limits.
-constexpr llvm::StringLiteral ModelLimitPrefix = "__world_beyond_";
+constexpr llvm::StringLiteral ModelLimitPrefix = "__model_beyond_";
 
 /// A marker function that takes a pointer and means that the whole object it
 /// points into may be modified. An engine that tracks objects havocs that
 /// object instead of giving up.
 constexpr llvm::StringLiteral HavocObjectLimit =
-    "__world_beyond_what_an_unknown_function_writes_around_its_argument";
+    "__model_beyond_what_an_unknown_function_writes_around_its_argument";
 
 /// The name suffix of the limit functions that matter only to engines that
 /// execute the library model on concrete values. An engine that treats the
@@ -64,19 +64,19 @@ struct ModelAssumption {
 };
 
 constexpr ModelAssumption ModelAssumptions[] = {
-    {"__world_input_size", "input-size", "for inputs of up to {}", false},
-    {"__world_one_locale", "c-locale", "for locales that behave like \"C\"",
+    {"__model_input_size", "input-size", "for inputs of up to {}", false},
+    {"__model_one_locale", "c-locale", "for locales that behave like \"C\"",
      false},
-    {"__world_files_stay", "stable-files",
+    {"__model_files_stay", "stable-files",
      "for files that can be reread and whose size no other process changes",
      true},
-    {"__world_short_entries", "short-user-entries",
+    {"__model_short_entries", "short-user-entries",
      "for user and group database entries with short strings", false},
-    {"__world_most_seconds", "bounded-cpu-time",
+    {"__model_most_seconds", "bounded-cpu-time",
      "for up to 34 years of processor time", true},
-    {"__world_peers_respond", "responsive-peers",
+    {"__model_peers_respond", "responsive-peers",
      "for network peers that eventually respond", false},
-    {"__world_ignores_no_signal", "default-signals",
+    {"__model_ignores_no_signal", "default-signals",
      "for a program that is started with no signal ignored or blocked", false}};
 
 } // namespace transver

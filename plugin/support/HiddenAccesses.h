@@ -10,7 +10,7 @@ namespace transver {
 
 /// The name prefix of generated functions that dereference their argument and
 /// return it, which makes a builtin's access visible to automata.
-constexpr char AccessWrapperPrefix[] = "__world_accesses_to_";
+constexpr char AccessWrapperPrefix[] = "__model_accesses_to_";
 
 /// Returns the pointers that atomic operations and other builtins dereference,
 /// outermost first. Addresses of variables and pointers that are already

@@ -20,15 +20,15 @@ inline const llvm::StringRef FormattedInput[] = {
 
 /// The prefix of scanf functions specialized to one format
 /// (passes/link/ScanfCalls.h). The original name and a number follow it.
-constexpr char ByFormat[] = "__world_by_format_";
+constexpr char ByFormat[] = "__model_by_format_";
 
 /// The generated function that calls a signal's handler
 /// (passes/link/Signals.h).
-constexpr char CallOfHandlers[] = "__world_call_handler";
+constexpr char CallOfHandlers[] = "__model_call_handler";
 
 /// The function that library models call after consuming or waiting for input
 /// (utils/models/models.h).
-constexpr char InputTaken[] = "__world_took";
+constexpr char InputTaken[] = "__model_took";
 
 } // namespace transver
 

@@ -33,7 +33,7 @@ std::vector<std::string> &cachedProgramEnds() {
 
 /// Returns the name under which the table lists \p Name. Removes the
 /// decorations that headers and the compiler add (`__builtin___memcpy_chk`,
-/// `__isoc99_scanf`) and those of the library models (`__world_real_strtod`).
+/// `__isoc99_scanf`) and those of the library models (`__model_real_strtod`).
 StringRef withoutBuiltin(StringRef Name) {
   if (compat::startsWith(Name, "__builtin_") && table().getEffect(Name))
     return Name;
@@ -43,13 +43,13 @@ StringRef withoutBuiltin(StringRef Name) {
     return ModelLimitPrefix.drop_back();
   if (Plain.consume_front(ByFormat))
     return Plain.rtrim("0123456789").rtrim('_');
-  if (Plain.consume_front("__world_real_") ||
+  if (Plain.consume_front("__model_real_") ||
       Plain.consume_front("__isoc99_") || Plain.consume_front("__isoc23_") ||
       (Plain.consume_front("__") && Plain.consume_back("_chk")))
     return Plain;
   // Linking appends a number to the static helpers of the models.
   if (StringRef Stem = Name.rtrim("0123456789");
-      compat::startsWith(Name, "__world_") && Stem.consume_back("__"))
+      compat::startsWith(Name, "__model_") && Stem.consume_back("__"))
     return Stem;
   return Name;
 }
@@ -196,7 +196,7 @@ bool hasSignificantAsmLabel(const Decl &D) {
   // The linker's own `#pragma redefine_extname` redirects no call.
   if (!Label ||
       (Label->isImplicit() &&
-       compat::startsWith(Label->getLabel(), "__world_")) ||
+       compat::startsWith(Label->getLabel(), "__model_")) ||
       D.getASTContext().getSourceManager().isInSystemHeader(
           Label->getLocation()))
     return false;

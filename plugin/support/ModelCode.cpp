@@ -10,7 +10,7 @@ using namespace clang;
 namespace transver {
 
 std::string nameInModel(const FunctionDecl &F) {
-  return "__world_" + F.getNameAsString();
+  return "__model_" + F.getNameAsString();
 }
 
 /// Returns the model file that declares D, or an empty string for user code.

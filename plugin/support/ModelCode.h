@@ -27,7 +27,7 @@ constexpr char RenamedMain[] = "main_of_program";
 
 /// The name prefix of generated identity functions at which signals may be
 /// delivered (passes/link/Signals.h).
-constexpr char SignalPointPrefix[] = "__world_then_";
+constexpr char SignalPointPrefix[] = "__model_then_";
 
 /// Removes from Text the calls of functions named with SignalPointPrefix,
 /// restoring the user's spelling.
@@ -62,8 +62,8 @@ llvm::StringRef nameInUnit(const clang::FunctionDecl &F);
 
 /// The memory primitives of the library models (utils/models/memory.c).
 inline const llvm::StringRef OpaqueNames[] = {
-    "__world_block",   "__world_pages",  "__world_keeps",
-    "__world_release", "__world_resize", "__world_reads_text"};
+    "__model_block",   "__model_pages",  "__model_keeps",
+    "__model_release", "__model_resize", "__model_reads_text"};
 
 /// Returns true if F is one of OpaqueNames. Automata match calls of such a
 /// function, but its body is not instrumented.

@@ -7,14 +7,14 @@
 /* Converts a file descriptor to the key that identifies it in the simulated file system. */
 #define FD_KEY(file) ((const void *)((long)(file) + 1))
 
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
 #define WEAK __attribute__((weak))
 extern void __transver_opens(const void *stream, const char *name, int empties, int appends) WEAK;
 extern void __transver_is_also(const void *stream, const void *other) WEAK;
 extern void __transver_connects(const void *from, const void *to) WEAK;
 extern void __transver_renames(const char *old, const char *name) WEAK;
 extern long __transver_at(const void *stream) WEAK;
-extern void __transver_goes(const void *stream, long at) WEAK;
+extern void __transver_seek(const void *stream, long at) WEAK;
 extern long __transver_rest(const void *stream, long guess) WEAK;
 extern long __transver_reads(void *to, const void *stream, long size) WEAK;
 extern long __transver_line(char *to, const void *stream, long max, long guess, int last) WEAK;

@@ -6,15 +6,15 @@ enum { max_length = 131071 };
 
 static char none[1]; /* used if allocation fails */
 static char *any_string(void) {
-  const size_t length = (size_t)__world_within(0, max_length);
-  char *text = __world_pages(length + 1);
+  const size_t length = (size_t)__model_within(0, max_length);
+  char *text = __model_pages(length + 1);
   if (!text)
     return none;
   __VERIFIER_nondet_memory(text, length);
   text[length] = 0;
   return text;
 }
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
 static void record_arguments(char **argv, int count) {
   for (int i = 1; i < count; i++)
     GIVEN(1, 'a', argv[i], __builtin_strlen(argv[i]));
@@ -23,10 +23,10 @@ static void record_arguments(char **argv, int count) {
 #define record_arguments(argv, count) ((void)0)
 #endif
 
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
 static char *duplicate(const char *text) {
   const size_t size = __builtin_strlen(text) + 1;
-  char *new = __world_pages(size);
+  char *new = __model_pages(size);
   for (size_t i = 0; new && i < size; i++)
     new[i] = text[i];
   return new ? new : none;
@@ -36,23 +36,23 @@ static char *duplicate(const char *text) {
 /* The arguments of main(). There is at least the program name, and Linux allows at most `max`.
  * The first seven are independent arbitrary strings; plugin/passes/link/ModelMacros.cpp relies on
  * that number. */
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
 enum { capacity = 4096 };
 #else
 enum { capacity = 62 };
 #endif
 enum { independent = 7, usual_max = 62, max = 1 << 21 };
-char *__world_words[capacity + 1];
-int __world_arguments(void) {
-  char **const all = __world_words;
+char *__model_words[capacity + 1];
+int __model_arguments(void) {
+  char **const all = __model_words;
   GUESSES(1);
   const int any = __VERIFIER_nondet_int();
   int count = any < 1 ? 1 : any > usual_max ? usual_max : any, i = 0;
-#if defined __WORLD_NAMES_FIRST_WORDS || defined __WORLD_IN_ROUNDS
+#if defined __MODEL_NAMES_FIRST_WORDS || defined __MODEL_IN_ROUNDS
   /* Counts above usual_max come from a second nondeterministic value. Otherwise an arbitrary large
    * value of `any` would give counterexamples a huge number of arguments. */
   if (count == usual_max)
-    count = (int)__world_within(usual_max, max);
+    count = (int)__model_within(usual_max, max);
 #else
   BEYOND_UNWINDING(count > independent, more_than_6_arguments);
 #endif
@@ -66,11 +66,11 @@ int __world_arguments(void) {
   APPEND(any_string())
   APPEND(any_string())
   APPEND(any_string())
-#if defined __WORLD_RUNS
+#if defined __MODEL_RUNS
   for (count = count < capacity ? count : capacity; i < count; i++)
     all[i] = duplicate(all[independent - 1]);
-#elif defined __WORLD_NAMES_FIRST_WORDS
-#elif defined __WORLD_IN_ROUNDS /* The loop abstraction havocs the array and its strings. */
+#elif defined __MODEL_NAMES_FIRST_WORDS
+#elif defined __MODEL_IN_ROUNDS /* The loop abstraction havocs the array and its strings. */
   for (; i < count; i++)
     all[i % capacity] = any_string();
 #else
@@ -83,9 +83,9 @@ int __world_arguments(void) {
 }
 
 /* Returns the third argument of main(): strings of the form `NAME=VALUE`. */
-char **__world_variables(void) {
+char **__model_variables(void) {
   static char *all[5];
-  const long count = __world_within(0, 4);
+  const long count = __model_within(0, 4);
   long i = 0;
   BEYOND(count == 4, more_than_3_variables_in_the_third_argument_of_main);
   APPEND(any_string())

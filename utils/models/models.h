@@ -4,7 +4,7 @@
  * the environment (a byte of input, whether a file can be opened) from `__VERIFIER_nondet_T()`. A
  * verifier therefore sees a closed program, and a native execution can replay the values in a
  * counterexample. Each file has the functions of one header. README.md has the rules for models
- * and lists the __WORLD_* configuration macros. */
+ * and lists the __MODEL_* configuration macros. */
 #ifndef TRANSVER_MODELS_H
 #define TRANSVER_MODELS_H
 
@@ -27,7 +27,7 @@
 #include <stddef.h>
 
 /* With --malloc may-fail, allocations in models fail nondeterministically like the program's. */
-#ifdef __WORLD_MAY_FAIL
+#ifdef __MODEL_MAY_FAIL
 #include <malloc.h>
 #include <stdlib.h>
 #define OR_FAILS(call) (__VERIFIER_nondet_bool() ? (errno = ENOMEM, (void *)0) : (call))
@@ -49,11 +49,11 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 
 /* The maximum size of an input in bytes. The user's limit does not apply to a program that may
  * read its own output, a device or a command's output (plugin/support/Sources.h). */
-#ifdef __WORLD_READS_ANY_SIZE
-#undef __WORLD_INPUT_SIZE
-#define __WORLD_INPUT_SIZE (__LONG_MAX__ / 4 * 3)
-#elif !defined __WORLD_INPUT_SIZE
-#define __WORLD_INPUT_SIZE (1L << 30)
+#ifdef __MODEL_READS_ANY_SIZE
+#undef __MODEL_INPUT_SIZE
+#define __MODEL_INPUT_SIZE (__LONG_MAX__ / 4 * 3)
+#elif !defined __MODEL_INPUT_SIZE
+#define __MODEL_INPUT_SIZE (1L << 30)
 #endif
 
 /* Unrolls a loop body eight times, so that a bounded model checker covers eight characters of a
@@ -64,34 +64,34 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 /* Marks a model limit: if CONDITION holds, the real function may do more than the model does. A
  * program that can reach a limit is not proved safe, and WHAT names the limit in the report
  * (plugin/shared/ModelLimits.h). Execution continues, so violations can still be found. */
-#ifdef __WORLD_HAS_BOUNDS
+#ifdef __MODEL_HAS_BOUNDS
 #define BEYOND(condition, what)                                    \
   {                                                                \
-    extern void __world_beyond_##what(void) __attribute__((weak)); \
+    extern void __model_beyond_##what(void) __attribute__((weak)); \
     if (condition)                                                 \
-      __world_beyond_##what();                                     \
+      __model_beyond_##what();                                     \
   }
 #else
 #define BEYOND(condition, what) ((void)0)
 #endif
 /* A limit that exists only to keep loops bounded. It does not apply under the inductive loop
- * abstraction (__WORLD_IN_ROUNDS), which havocs memory. */
+ * abstraction (__MODEL_IN_ROUNDS), which havocs memory. */
 #define BEYOND_UNWINDING(condition, what) BEYOND(condition, what##__unwinding)
 
 /* Marks a model that takes a printf() format but does not implement `%n`. */
-#ifdef __WORLD_COUNTS_OUTPUT
+#ifdef __MODEL_COUNTS_OUTPUT
 #define STORES_NO_COUNT() BEYOND(1, writes_through_the_arguments_of_this_format)
 #else
 #define STORES_NO_COUNT() ((void)0)
 #endif
 /* Marks a model that does not set errno if a number is out of range. */
-#ifdef __WORLD_IGNORES_ERRNO
+#ifdef __MODEL_IGNORES_ERRNO
 #define SETS_NO_ERRNO() ((void)0)
 #else
 #define SETS_NO_ERRNO() BEYOND_UNWINDING(1, errno_after_this_conversion)
 #endif
 /* Marks a model whose result has a list of names or addresses of bounded length. */
-#ifdef __WORLD_READS_LISTS
+#ifdef __MODEL_READS_LISTS
 #define HAS_SHORT_LISTS() BEYOND(1, long_lists_of_members_aliases_and_addresses)
 #else
 #define HAS_SHORT_LISTS() ((void)0)
@@ -99,52 +99,52 @@ extern void __VERIFIER_nondet_memory(void *block, size_t size);
 
 /* Only the "C" locale is modeled. The enumerator makes the verdict state the assumption that the
  * user's locale "" behaves like it. */
-#ifdef __WORLD_NAMES_LOCALES
+#ifdef __MODEL_NAMES_LOCALES
 #define TAKES_LOCALE(name)                                         \
   {                                                                \
-    enum { __world_one_locale };                                   \
+    enum { __model_one_locale };                                   \
     BEYOND(name[0] && (name[0] != 'C' || name[1]), named_locales); \
   }
 #else
 #define TAKES_LOCALE(name)       \
   {                              \
-    enum { __world_one_locale }; \
+    enum { __model_one_locale }; \
   }
 #endif
 
 /* Returns a nondeterministic value in [LOW, HIGH]. The value is clamped and not constrained by an
  * assumption, so a native execution continues with any input. */
-static __inline__ long __world_within(long low, long high) {
+static __inline__ long __model_within(long low, long high) {
   long value = __VERIFIER_nondet_long();
   return value < low ? low : value > high ? high : value;
 }
 
 /* Returns a nondeterministic nonnegative int. */
-static __inline__ int __world_natural(void) {
+static __inline__ int __model_natural(void) {
   int value = __VERIFIER_nondet_int();
   return value < 0 ? 0 : value;
 }
 
 /* Returns any value with the sign of ORDER, since comparison functions specify only the sign. */
-static __inline__ int __world_sign(int order) {
+static __inline__ int __model_sign(int order) {
   if (order == 0)
     return 0;
   const int any = __VERIFIER_nondet_int();
   return order < 0 ? (any < 0 ? any : -1) : any > 0 ? any : 1;
 }
 
-#define COMPARED(name, arguments, order) COMPUTED(name, arguments, __world_sign(order))
+#define COMPARED(name, arguments, order) COMPUTED(name, arguments, __model_sign(order))
 
 /* Evaluates VALUE on first use and yields the same result afterwards. */
 #define SAME(type, value)          \
   ({                               \
-    static type __world_known;     \
-    static _Bool __world_is_known; \
-    if (!__world_is_known) {       \
-      __world_is_known = 1;        \
-      __world_known = value;       \
+    static type __model_known;     \
+    static _Bool __model_is_known; \
+    if (!__model_is_known) {       \
+      __model_is_known = 1;        \
+      __model_known = value;       \
     }                              \
-    __world_known;                 \
+    __model_known;                 \
   })
 
 /* Disables memory checks in a function whose accesses are valid whenever its arguments are. The
@@ -153,7 +153,7 @@ static __inline__ int __world_sign(int order) {
 
 /* Havocs SIZE bytes at TO. The last byte is first written separately, so that memory-safety checks
  * see the extent of the access. */
-static __inline__ void __world_bytes(void *to, size_t size) {
+static __inline__ void __model_bytes(void *to, size_t size) {
   if (size) {
     ((char *)to)[size - 1] = 0;
     __VERIFIER_nondet_memory(to, size);
@@ -161,59 +161,59 @@ static __inline__ void __world_bytes(void *to, size_t size) {
 }
 
 /* Models a read of SIZE bytes at FROM. Memory-safety checks need only the first and last byte. */
-static __inline__ void __world_reads(const void *from, size_t size) {
+static __inline__ void __model_reads(const void *from, size_t size) {
   if (size)
     (void)((const char *)from)[0], (void)((const char *)from)[size - 1];
 }
 
 /* Defined if the large-file functions are declared and use the same types as the plain ones. */
 #if defined __USE_LARGEFILE64 && __SIZEOF_LONG__ == 8
-#define __WORLD_LARGE 1
+#define __MODEL_LARGE 1
 #endif
 
 /* Havocs *TO, an optional output parameter that receives the previous setting. */
-#define __world_old(to) ((to) ? __world_bytes(to, sizeof *(to)) : (void)0)
+#define __model_old(to) ((to) ? __model_bytes(to, sizeof *(to)) : (void)0)
 
 /* Havocs a buffer that the library takes over. Its bytes are not reported as program input. */
-#define __world_uses(to, size) (GUESSES(1), __world_bytes(to, size), GUESSES(0))
+#define __model_uses(to, size) (GUESSES(1), __model_bytes(to, size), GUESSES(0))
 
 /* Models a read of the string S up to its terminator. Automata check the call itself, which avoids
  * a loop that would have to be unwound to the length of the string. */
-void __world_reads_text(const char *s);
-#define READS_STRING(s) ((void)*(s), __world_reads_text(s))
+void __model_reads_text(const char *s);
+#define READS_STRING(s) ((void)*(s), __model_reads_text(s))
 
 /* Preconditions of the C standard that no single memory access violates. The property valid-deref
  * forbids the calls of these two functions. Execution continues after them. */
-void __world_invalid_argument(void), __world_overlap(void);
-#define PRECONDITION(condition) ((condition) ? (void)0 : __world_invalid_argument())
+void __model_invalid_argument(void), __model_overlap(void);
+#define PRECONDITION(condition) ((condition) ? (void)0 : __model_invalid_argument())
 /* Requires that the byte ranges [A, A_END) and [B, B_END) do not overlap. */
 #define REQUIRE_DISJOINT(a, a_end, b, b_end) \
-  ((size_t)(a_end) <= (size_t)(b) || (size_t)(b_end) <= (size_t)(a) ? (void)0 : __world_overlap())
+  ((size_t)(a_end) <= (size_t)(b) || (size_t)(b_end) <= (size_t)(a) ? (void)0 : __model_overlap())
 
 /* Allocates SIZE bytes that the program may free but that do not count as leaked. */
-void *__world_block(size_t size);
+void *__model_block(size_t size);
 /* Returns null or an arbitrary nonempty path in a heap block that has exactly its size. */
 #define NEW_PATH()                                                                   \
   ({                                                                                 \
-    const size_t __world_length = (size_t)__world_within(1, 4095);                   \
-    char *const __world_path = malloc(__world_length + 1);                           \
-    if (__world_path)                                                                \
-      __world_bytes(__world_path, __world_length), __world_path[__world_length] = 0; \
-    __world_path;                                                                    \
+    const size_t __model_length = (size_t)__model_within(1, 4095);                   \
+    char *const __model_path = malloc(__model_length + 1);                           \
+    if (__model_path)                                                                \
+      __model_bytes(__model_path, __model_length), __model_path[__model_length] = 0; \
+    __model_path;                                                                    \
   })
-/* Allocates SIZE zero bytes that must not be passed to free(); __world_release() deallocates them.
+/* Allocates SIZE zero bytes that must not be passed to free(); __model_release() deallocates them.
  */
-void *__world_pages(size_t size);
-void __world_release(void *block);
+void *__model_pages(size_t size);
+void __model_release(void *block);
 
 /* Some functions are deterministic but too complex for a verifier, so their models choose the
- * result nondeterministically. A native execution (__WORLD_RUNS) consumes the same
+ * result nondeterministically. A native execution (__MODEL_RUNS) consumes the same
  * nondeterministic values, to keep later inputs in order, and then calls the real function.
  *
  * COMPUTED(NAME, (ARGUMENTS), GUESS) yields GUESS for a verifier and the real result natively. It
  * requires REAL(NAME) at file scope. GUESS_AT(TO) is the address to which GUESS writes an output:
  * TO for a verifier, and a temporary natively. */
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
 /* Nondeterministic values between GUESSES(1) and GUESSES(0) are not reported as inputs. */
 extern void __transver_guesses(int begins) __attribute__((weak));
 #define GUESSES(begins) (__transver_guesses ? __transver_guesses(begins) : (void)0)
@@ -222,13 +222,13 @@ extern void __transver_guesses(int begins) __attribute__((weak));
 extern void __transver_given(char how, const void *from, size_t size) __attribute__((weak));
 #define GIVEN(condition, how, from, size) \
   ((condition) && __transver_given ? __transver_given(how, from, size) : (void)0)
-#define REAL(name) extern __typeof__(name) __world_real_##name __asm__(#name);
+#define REAL(name) extern __typeof__(name) __model_real_##name __asm__(#name);
 #define COMPUTED(name, arguments, guess)   \
   ({                                       \
-    const int __world_errno = errno;       \
+    const int __model_errno = errno;       \
     GUESSES(1), (void)(guess), GUESSES(0); \
-    errno = __world_errno;                 \
-    __world_real_##name arguments;         \
+    errno = __model_errno;                 \
+    __model_real_##name arguments;         \
   })
 #define GUESS_AT(to) (&(__typeof__(*(to))){0})
 #else
@@ -240,131 +240,131 @@ extern void __transver_given(char how, const void *from, size_t size) __attribut
 #endif
 
 /* Sets errno to a nondeterministic positive value and returns RESULT. */
-static __inline__ int __world_fail(int result) {
+static __inline__ int __model_fail(int result) {
   int why = __VERIFIER_nondet_int();
   errno = why <= 0 ? EIO : why;
   return result;
 }
 
 /* Returns 0, or -1 with errno set, as most system calls do. */
-static __inline__ int __world_status(void) {
-  return __VERIFIER_nondet_bool() ? (__world_fail(0), -1) : 0;
+static __inline__ int __model_status(void) {
+  return __VERIFIER_nondet_bool() ? (__model_fail(0), -1) : 0;
 }
 
 /* Records that the program consumed input or waited for an event. Input is finite, so a loop that
  * does this in every iteration is not an endless loop. */
-#if defined __WORLD_COUNTS_INPUT && !defined __WORLD_REPEATS_INPUT && \
+#if defined __MODEL_COUNTS_INPUT && !defined __MODEL_REPEATS_INPUT && \
     __SIZEOF_LONG__ == 8 /* for termination proofs by the shape analysis */
-void __world_count_input(void);
-#define __world_took() __world_count_input()
+void __model_count_input(void);
+#define __model_took() __model_count_input()
 #else
-static __inline__ void __world_took(void) {}
+static __inline__ void __model_took(void) {}
 #endif
 
 /* Sets errno and returns null. */
-static __inline__ void *__world_nothing(void) {
-  __world_fail(0);
+static __inline__ void *__model_nothing(void) {
+  __model_fail(0);
   return 0;
 }
 
 /* Macros that define a function whose only visible effect is to succeed or fail. */
 #define STATUS(name, ...) \
-  int name(__VA_ARGS__) { return __world_status(); }
+  int name(__VA_ARGS__) { return __model_status(); }
 #define ON_PATH(name, ...) \
-  int name(const char *path, ##__VA_ARGS__) { return READS_STRING(path), __world_status(); }
+  int name(const char *path, ##__VA_ARGS__) { return READS_STRING(path), __model_status(); }
 #define AT_PATH(name, ...)                                   \
   int name(int directory, const char *path, ##__VA_ARGS__) { \
-    return READS_STRING(path), __world_status();             \
+    return READS_STRING(path), __model_status();             \
   }
 #define READS_FROM(name, ...) \
-  int name(__VA_ARGS__) { return (void)*(const char *)from, __world_status(); }
+  int name(__VA_ARGS__) { return (void)*(const char *)from, __model_status(); }
 #define DESCRIPTOR(name, ...) \
-  int name(__VA_ARGS__) { return __world_descriptor(); }
+  int name(__VA_ARGS__) { return __model_descriptor(); }
 /* Like STATUS, but success also havocs *to. */
 #define FILLS(name, ...)           \
   int name(__VA_ARGS__) {          \
     if (__VERIFIER_nondet_bool())  \
-      return __world_fail(-1);     \
-    __world_bytes(to, sizeof *to); \
+      return __model_fail(-1);     \
+    __model_bytes(to, sizeof *to); \
     return 0;                      \
   }
 
 /* Returns a file descriptor that is not in use, or -1 with errno set. */
-int __world_descriptor(void);
+int __model_descriptor(void);
 /* True once descriptors may have been opened or closed without being tracked, as by fopen(). */
-extern _Bool __world_has_gaps;
+extern _Bool __model_has_gaps;
 
 /* Returns a nonnegative value, or -1 with errno set. */
-static __inline__ int __world_number(void) {
-  return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_natural();
+static __inline__ int __model_number(void) {
+  return __VERIFIER_nondet_bool() ? __model_fail(-1) : __model_natural();
 }
 
 /* Returns true and sets errno if the descriptor is negative. */
-static __inline__ _Bool __world_is_none(int file) {
+static __inline__ _Bool __model_is_none(int file) {
   if (file < 0)
     errno = EBADF;
   return file < 0;
 }
 
 /* Returns a byte count of at most SIZE, or -1 with errno set. */
-static __inline__ long __world_count(size_t size) {
+static __inline__ long __model_count(size_t size) {
   const size_t max = (size_t)-1 / 2;
-  return __VERIFIER_nondet_bool() ? (__world_fail(0), -1)
-                                  : __world_within(0, (long)(size < max ? size : max));
+  return __VERIFIER_nondet_bool() ? (__model_fail(0), -1)
+                                  : __model_within(0, (long)(size < max ? size : max));
 }
-/* Like __world_count(), and havocs that many bytes at TO. */
-static __inline__ long __world_take(void *to, size_t size) {
+/* Like __model_count(), and havocs that many bytes at TO. */
+static __inline__ long __model_take(void *to, size_t size) {
   const size_t max = (size_t)-1 / 2;
-  const long got = __world_within(-1, (long)(size < max ? size : max));
+  const long got = __model_within(-1, (long)(size < max ? size : max));
   if (got < 0)
-    return __world_fail(0), -1;
+    return __model_fail(0), -1;
   if (got) /* A result of 0 means end of file, which consumes no input. */
-    __world_took();
+    __model_took();
   if (got > 0)
-    __world_bytes(to, (size_t)got);
+    __model_bytes(to, (size_t)got);
   return got;
 }
 
 /* Calendar time in seconds. It is not monotonic, because the clock can be set. No Linux clock
  * reaches the end of the year 9999. */
 #define LAST_SECOND (sizeof(long) == 8 ? (long)253402300799 : __LONG_MAX__)
-#define __world_now() __world_within(0, LAST_SECOND)
+#define __model_now() __model_within(0, LAST_SECOND)
 
 /* Writes an arbitrary string of less than SIZE characters to TO and returns its length. */
-static __inline__ size_t __world_text(char *to, size_t size) {
-  const size_t length = (size_t)__world_within(0, (long)size - 1);
-  __world_bytes(to, length);
+static __inline__ size_t __model_text(char *to, size_t size) {
+  const size_t length = (size_t)__model_within(0, (long)size - 1);
+  __model_bytes(to, length);
   to[length] = 0;
   return length;
 }
 
 /* vfscanf() and vsscanf(). FILE is null if no stream is read. */
-int __world_scan(void *file, const char *format, va_list list);
-int __world_scan_text(const char *text, const char *format, va_list list);
+int __model_scan(void *file, const char *format, va_list list);
+int __model_scan_text(const char *text, const char *format, va_list list);
 
 /* strtol() for the range [LOW, HIGH], strtoul() for [0, HIGH], and strtod(). */
-long long __world_integer(const char *s, char **end, int base, long long low, long long high);
-unsigned long long __world_unsigned(const char *s, char **end, int base, unsigned long long high);
+long long __model_integer(const char *s, char **end, int base, long long low, long long high);
+unsigned long long __model_unsigned(const char *s, char **end, int base, unsigned long long high);
 
-double __world_floating(const char *s, char **end);
+double __model_floating(const char *s, char **end);
 
 /* The models of fgetc(), ungetc() and feof(), for use by other models. */
-int __world_byte(void *file);
-int __world_unread(int c, void *file);
-_Bool __world_has_ended(void *file);
+int __model_byte(void *file);
+int __model_unread(int c, void *file);
+_Bool __model_has_ended(void *file);
 
 /* mbrtowc() and wcrtomb() without shift state. */
-size_t __world_decode(wchar_t *to, const char *from, size_t size);
-size_t __world_encode(char *to, wchar_t c);
+size_t __model_decode(wchar_t *to, const char *from, size_t size);
+size_t __model_encode(char *to, wchar_t c);
 
 /* The model of fork(), for use by other models. */
-int __world_child(void);
+int __model_child(void);
 /* The models of fopen() and fclose(), for use by other models. */
-void *__world_stream(const char *path, const char *mode);
-int __world_stream_ends(void *file);
+void *__model_stream(const char *path, const char *mode);
+int __model_stream_ends(void *file);
 /* Returns true if the program has called getpid() and PROCESS is its result. */
-_Bool __world_is_this(int process);
+_Bool __model_is_this(int process);
 /* Runs a signal handler of the program, if one is installed. */
-void __world_await_signal(void);
+void __model_await_signal(void);
 
 #endif

@@ -7,20 +7,20 @@
 
 /* The mutex for atomic sections. Its use also signals to the termination check that the program
  * may block. */
-static pthread_mutex_t __world_turn __attribute__((unused)) = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t __model_turn __attribute__((unused)) = PTHREAD_MUTEX_INITIALIZER;
 
-#if defined __WORLD_RUNS && !defined __WORLD_TAKES_TURNS
-static pthread_cond_t __world_news = PTHREAD_COND_INITIALIZER;
-#define BEGIN_ATOMIC pthread_mutex_lock(&__world_turn)
-#define END_ATOMIC (pthread_cond_broadcast(&__world_news), pthread_mutex_unlock(&__world_turn))
+#if defined __MODEL_RUNS && !defined __MODEL_TAKES_TURNS
+static pthread_cond_t __model_news = PTHREAD_COND_INITIALIZER;
+#define BEGIN_ATOMIC pthread_mutex_lock(&__model_turn)
+#define END_ATOMIC (pthread_cond_broadcast(&__model_news), pthread_mutex_unlock(&__model_turn))
 #define WAIT_UNTIL(condition) \
   while (!(condition))        \
-  pthread_cond_wait(&__world_news, &__world_turn)
+  pthread_cond_wait(&__model_news, &__model_turn)
 #else
 extern void __VERIFIER_assume(int);
-#ifdef __WORLD_HAS_ONE_THREAD
-#define BEGIN_ATOMIC pthread_mutex_lock(&__world_turn)
-#define END_ATOMIC pthread_mutex_unlock(&__world_turn)
+#ifdef __MODEL_HAS_ONE_THREAD
+#define BEGIN_ATOMIC pthread_mutex_lock(&__model_turn)
+#define END_ATOMIC pthread_mutex_unlock(&__model_turn)
 #else
 extern void __VERIFIER_atomic_begin(void), __VERIFIER_atomic_end(void);
 #define BEGIN_ATOMIC __VERIFIER_atomic_begin()
@@ -32,7 +32,7 @@ extern void __VERIFIER_atomic_begin(void), __VERIFIER_atomic_end(void);
 #endif
 
 /* Calls CALL once. *STATE is 0 before, 1 during and 2 after the call. */
-static __inline__ void __world_once(int *state, void (*call)(void)) {
+static __inline__ void __model_once(int *state, void (*call)(void)) {
   BEGIN_ATOMIC;
   WAIT_UNTIL(*state != 1);
   const _Bool is_first = !*state;

@@ -368,7 +368,7 @@ OwnerValue OwnerAnalysis::resultOf(const CallExpr &Call, int To, State &S) {
                                 : OwnerValue::other();
   // The program need not free memory that the environment model allocates.
   const FunctionDecl *F = Call.getDirectCallee();
-  return F && F->getIdentifier() && F->getName() == "__world_block"
+  return F && F->getIdentifier() && F->getName() == "__model_block"
              ? OwnerValue::block(0)
              : OwnerValue::other();
 }

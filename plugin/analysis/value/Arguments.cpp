@@ -217,7 +217,7 @@ private:
 /// arguments, or null if the unit has no such model.
 const VarDecl *findModelArgv(ASTContext &Unit) {
   for (const NamedDecl *D : Unit.getTranslationUnitDecl()->lookup(
-           DeclarationName(&Unit.Idents.get("__world_words"))))
+           DeclarationName(&Unit.Idents.get("__model_words"))))
     if (const auto *V = dyn_cast<VarDecl>(D))
       return V->getCanonicalDecl();
   return nullptr;

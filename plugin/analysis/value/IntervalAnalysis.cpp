@@ -35,7 +35,7 @@ constexpr Wide MaxArguments = 1 << 21;
 /// or 0 if the unit has no such model.
 Wide inputSizeOf(ASTContext &Context) {
   for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
-           DeclarationName(&Context.Idents.get("__world_input_size"))))
+           DeclarationName(&Context.Idents.get("__model_input_size"))))
     if (const auto *Size = dyn_cast<EnumConstantDecl>(D))
       return Size->getInitVal().getLimitedValue(~uint64_t(0) >> 1);
   return 0;

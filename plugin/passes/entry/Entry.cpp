@@ -562,8 +562,8 @@ bool readsEnvironment(const FunctionDecl &Main) {
 }
 
 std::string emitMainWithArguments(const FunctionDecl &Main) {
-  const Code Values[] = {"count", "__world_words",
-                         readsEnvironment(Main) ? "__world_variables()" : "0"};
+  const Code Values[] = {"count", "__model_words",
+                         readsEnvironment(Main) ? "__model_variables()" : "0"};
   Codes Given;
   for (unsigned I = 0; I < Main.getNumParams(); ++I)
     Given.push_back(
@@ -571,11 +571,11 @@ std::string emitMainWithArguments(const FunctionDecl &Main) {
                         Main.getASTContext()),
                 Values[I]));
   return c::statements(
-             "$0extern int __world_arguments(void);\n"
-             "extern char *__world_words[];\n"
-             "$1int main(void) { int count = __world_arguments(); $2 }\n",
+             "$0extern int __model_arguments(void);\n"
+             "extern char *__model_words[];\n"
+             "$1int main(void) { int count = __model_arguments(); $2 }\n",
              modelLineMarker("main.c"),
-             readsEnvironment(Main) ? "extern char **__world_variables(void);\n"
+             readsEnvironment(Main) ? "extern char **__model_variables(void);\n"
                                     : "",
              c::statements(Main.getReturnType()->isVoidType() ? "$0; return 0;"
                                                               : "return $0;",

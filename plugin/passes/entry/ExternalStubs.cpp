@@ -182,8 +182,8 @@ public:
     // These helpers are defined in utils/models/memory.c.
     const Code Size = To->isVoidType() ? "1" : c::quote("sizeof *$0", LValue);
     if (To->isVoidType() || To->isArithmeticType())
-      return Set(Before.memory("__world_object", Size));
-    const Code Block = Set(Before.memory("__world_block", Size)),
+      return Set(Before.memory("__model_object", Size));
+    const Code Block = Set(Before.memory("__model_block", Size)),
                Object = objectAs(To, LValue, Context);
     return c::sequence(
         {Block,
@@ -247,8 +247,8 @@ public:
 
   /// Lets \p Pointer escape, so that its allocation does not count as leaked.
   Code escape(const Code &Pointer) {
-    Any.Before.add("extern void __world_keeps(const void *);");
-    return c::call("__world_keeps", Pointer);
+    Any.Before.add("extern void __model_keeps(const void *);");
+    return c::call("__model_keeps", Pointer);
   }
 
   /// Havocs the non-const parts of \p LValue and the memory reachable from it.
@@ -388,9 +388,9 @@ public:
       Steps.append({c::assign("const _Bool fails", Any.Before.choice()),
                     c::sequence(New)});
     if (unsigned(Freed) < F.getNumParams()) {
-      Any.Before.add("extern void __world_release(void *);");
+      Any.Before.add("extern void __model_release(void *);");
       Steps.push_back(
-          c::quote("__world_release((void *)$0)", parameter(Freed)));
+          c::quote("__model_release((void *)$0)", parameter(Freed)));
     }
     const QualType Plain = Result.getUnqualifiedType();
     if ((Effect == External::Allocates || Effect == External::Resizes) &&
@@ -490,10 +490,10 @@ private:
   Code allocate(QualType T, const Code &LValue, bool Resizes = false) {
     const Code Size = sizeFor(T, LValue);
     if (Resizes) {
-      Any.Before.add(c::statements("extern void *__world_resize(void *, $0);",
+      Any.Before.add(c::statements("extern void *__model_resize(void *, $0);",
                                    Any.Before.Size));
       return c::assign(
-          LValue, converted(T, c::quote("__world_resize((void *)p0, $0)", Size),
+          LValue, converted(T, c::quote("__model_resize((void *)p0, $0)", Size),
                             Context));
     }
     const Code Block = converted(T, Any.Before.memory("malloc", Size), Context);
@@ -565,18 +565,18 @@ private:
       return c::sequence(
           {Declaration, Any.fill(T, "result", 0), "return result"});
     Any.Before.add(
-        "extern void __world_makes(void), __world_hands(const void *);");
-    Codes Steps = {Declaration, "__world_makes()", Any.fill(Made, "result", 0)};
+        "extern void __model_makes(void), __model_hands(const void *);");
+    Codes Steps = {Declaration, "__model_makes()", Any.fill(Made, "result", 0)};
     if (const int Size = sizeArgument(); Size >= 0) {
       const Code Bytes = Any.Before.anyBytes("result", parameter(Size));
       Steps.push_back(c::statements(
-          "if (result) { result = $0; if (result) $1; } __world_hands((void "
+          "if (result) { result = $0; if (result) $1; } __model_hands((void "
           "*)result);",
-          Any.Before.memory("__world_block", parameter(Size)), Bytes));
+          Any.Before.memory("__model_block", parameter(Size)), Bytes));
     } else {
       Steps.append({"void *const made = (void *)result",
                     chooseArgument(Made, "result"),
-                    "__world_hands(result == made ? made : (void *)0)"});
+                    "__model_hands(result == made ? made : (void *)0)"});
     }
     Steps.push_back(c::quote("return $0", converted(T, "result", Context)));
     return c::sequence(Steps);

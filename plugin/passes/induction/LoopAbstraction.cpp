@@ -588,7 +588,7 @@ std::string reportClaims(const Sketch &K, const Filling &With,
                                                               : "loop",
                              P.Function, P.File, unsigned(P.Line)};
     for (const Measure &M :
-         With.Guesses[I].Order.value_or(std::vector<Measure>()))
+         With.Guesses[I].Ranking.value_or(std::vector<Measure>()))
       Point.RankingFunction.push_back(P.toSource(M.Of));
     for (const Formula &F : With.Guesses[I].Facts)
       Point.Invariants.push_back(P.toSource(F));

@@ -166,9 +166,9 @@ CallRedirects emitFailingWrappers(llvm::ArrayRef<const CallExpr *> Calls,
     const std::string Real = F.getNameAsString(),
                       Result = declare(F.getReturnType().getCanonicalType(), "",
                                        Context),
-                      Name = "__world_" + Real + "_" +
+                      Name = "__model_" + Real + "_" +
                              std::to_string(All.size() + 1);
-    const Code Fails = "__world_fails_" + Real;
+    const Code Fails = "__model_fails_" + Real;
     Codes Parameters, Arguments;
     for (unsigned I = 0; I < Call->getNumArgs(); ++I) {
       const std::string Each = "p" + std::to_string(I);

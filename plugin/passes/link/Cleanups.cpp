@@ -102,8 +102,8 @@ void CleanupWriter::jump(const Stmt &S, TokenIndex To) {
   Made.push_back(
       {All,
        c::statements(
-           IsVoid ? "{ ($1); $2$3; }" : "{ $0 = ($1); $2$3 __world_result; }",
-           transver::declare(Result, "__world_result", F.getASTContext()),
+           IsVoid ? "{ ($1); $2$3; }" : "{ $0 = ($1); $2$3 __model_result; }",
+           transver::declare(Result, "__model_result", F.getASTContext()),
            c::tokens({All.Begin + 1, All.End - 1}), Calls,
            c::tokens({All.Begin, All.Begin + 1}))});
 }

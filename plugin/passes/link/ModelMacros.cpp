@@ -22,17 +22,17 @@ namespace {
 constexpr struct {
   StringRef Macro, Names[3];
 } UnusedFeatures[] = {
-    {"__WORLD_NO_TEXT_STREAMS", {"open_memstream", "fmemopen"}},
-    {"__WORLD_SCANS_NO_TEXT", {"sscanf", "vsscanf", "swscanf"}},
-    {"__WORLD_GETS_NOTHING_BACK", {"ungetc", "ungetwc"}},
-    {"__WORLD_HAS_OWN_BUFFERS", {"setvbuf", "setbuf", "setbuffer"}},
-    {"__WORLD_HAS_ONE_THREAD", {"pthread_create", "thrd_create"}},
-    {"__WORLD_HAS_NO_HANDLERS", {"signal", "sigaction", "sigset"}},
-    {"__WORLD_HAS_NO_VARIABLES", {"setenv", "putenv", "getenv"}},
-    {"__WORLD_HAS_NO_ZONE", {"tzname", "__tzname"}},
-    {"__WORLD_ASKS_FOR_NO_ERROR", {"ferror", "ferror_unlocked"}},
-    {"__WORLD_IGNORES_ERRNO", {"__errno_location", "__errno", "errno"}},
-    {"__WORLD_HAS_ONE_ORDER", {"setlocale", "uselocale"}}};
+    {"__MODEL_NO_TEXT_STREAMS", {"open_memstream", "fmemopen"}},
+    {"__MODEL_SCANS_NO_TEXT", {"sscanf", "vsscanf", "swscanf"}},
+    {"__MODEL_GETS_NOTHING_BACK", {"ungetc", "ungetwc"}},
+    {"__MODEL_HAS_OWN_BUFFERS", {"setvbuf", "setbuf", "setbuffer"}},
+    {"__MODEL_HAS_ONE_THREAD", {"pthread_create", "thrd_create"}},
+    {"__MODEL_HAS_NO_HANDLERS", {"signal", "sigaction", "sigset"}},
+    {"__MODEL_HAS_NO_VARIABLES", {"setenv", "putenv", "getenv"}},
+    {"__MODEL_HAS_NO_ZONE", {"tzname", "__tzname"}},
+    {"__MODEL_ASKS_FOR_NO_ERROR", {"ferror", "ferror_unlocked"}},
+    {"__MODEL_IGNORES_ERRNO", {"__errno_location", "__errno", "errno"}},
+    {"__MODEL_HAS_ONE_ORDER", {"setlocale", "uselocale"}}};
 
 /// Whether the program declares \p Name to return a pointer. This distinguishes
 /// the GNU variant of a function from the POSIX one.
@@ -222,8 +222,8 @@ void describeSystemCalls(const ASTContext &Context,
   };
   if (isOnlyCalledWith(Context, "signal", onlySetsFlags) &&
       !countIn(Context, IsAddressOfFlag))
-    Macros.push_back("__WORLD_HANDLERS_SET_FLAGS");
-  std::string Requests = "__WORLD_SOME_REQUEST(is)=0";
+    Macros.push_back("__MODEL_HANDLERS_SET_FLAGS");
+  std::string Requests = "__MODEL_SOME_REQUEST(is)=0";
   if (isOnlyCalledWith(Context, "ioctl", [&](const Expr &Request) {
         llvm::APSInt Value;
         if (!compat::evaluateInt(Request, Context, Value))
@@ -240,7 +240,7 @@ void describeSystemCalls(const ASTContext &Context,
     return V && !V->isWeak();
   };
   if (isOnlyCalledWith(Context, "ioctl", IsAddress, /*Index=*/2))
-    Macros.push_back("__WORLD_IOCTL_GETS_VARIABLES");
+    Macros.push_back("__MODEL_IOCTL_GETS_VARIABLES");
 }
 
 /// Whether the program may read `optind` while getopt() permutes the arguments.
@@ -315,37 +315,37 @@ bool startsWithCount(const Stmt *S) {
 std::vector<std::string> macrosForModels(ASTContext &Context) {
   std::vector<std::string> Macros;
   if (provesNoUseAfterClose(Context))
-    Macros.push_back("__WORLD_CLOSES_LAST");
+    Macros.push_back("__MODEL_CLOSES_LAST");
   for (const auto &Each : UnusedFeatures)
     if (llvm::none_of(Each.Names, [&](StringRef Name) {
           return isReferencedIn(Context, Name);
         }))
       Macros.push_back(Each.Macro.str());
   if (returnsPointer(Context, "strerror_r"))
-    Macros.push_back("__WORLD_GIVES_MESSAGE");
+    Macros.push_back("__MODEL_GIVES_MESSAGE");
   if (mayUsePercentN(Context))
-    Macros.push_back("__WORLD_COUNTS_OUTPUT");
+    Macros.push_back("__MODEL_COUNTS_OUTPUT");
   if (readsOnlyFirstArguments(Context))
-    Macros.push_back("__WORLD_NAMES_FIRST_WORDS");
+    Macros.push_back("__MODEL_NAMES_FIRST_WORDS");
   if (selectsOtherLocale(Context))
-    Macros.push_back("__WORLD_NAMES_LOCALES");
+    Macros.push_back("__MODEL_NAMES_LOCALES");
   if (readsLists(Context))
-    Macros.push_back("__WORLD_READS_LISTS");
+    Macros.push_back("__MODEL_READS_LISTS");
   if (observesPermutation(Context))
-    Macros.push_back("__WORLD_OBSERVES_PERMUTATION");
+    Macros.push_back("__MODEL_OBSERVES_PERMUTATION");
   if (countIn(Context, startsWithCount))
-    Macros.push_back("__WORLD_SCANS_COUNT_FIRST");
+    Macros.push_back("__MODEL_SCANS_COUNT_FIRST");
   if (countIn(Context, usesOfPrefix("strftime")) ==
       countIn(Context,
               [&](const Stmt *S) { return formatsFittingDate(S, Context); }))
-    Macros.push_back("__WORLD_DATES_FIT");
+    Macros.push_back("__MODEL_DATES_FIT");
   if (mayRepeatInput(Context))
-    Macros.push_back("__WORLD_REPEATS_INPUT");
+    Macros.push_back("__MODEL_REPEATS_INPUT");
   const Sources Read = classifyInputSources(Context);
   if (Read != Sources::Input)
-    Macros.push_back("__WORLD_READS_ANY_SIZE");
+    Macros.push_back("__MODEL_READS_ANY_SIZE");
   if (Read == Sources::Endless)
-    Macros.push_back("__WORLD_READS_WITHOUT_END");
+    Macros.push_back("__MODEL_READS_WITHOUT_END");
   describeSystemCalls(Context, Macros);
   renameHiddenMembers(Context, Macros);
   return Macros;

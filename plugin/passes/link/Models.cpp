@@ -37,7 +37,7 @@ bool ModelLibrary::open(std::string &Error) {
     SmallVector<StringRef, 64> Each;
     Names.split(Each, ' ', -1, false);
     for (StringRef Name : Each)
-      if (!OnlyHelpers || compat::startsWith(Name, "__world_"))
+      if (!OnlyHelpers || compat::startsWith(Name, "__model_"))
         FileOf.try_emplace(Name, File.str());
   }
   return true;

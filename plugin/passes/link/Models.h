@@ -32,7 +32,7 @@ public:
 
   /// Uses the models in the directory \p Directory, except for those of the names
   /// in \p Excluded. If \p OnlyHelpers is true, the program will be linked with the
-  /// real library, and only the `__world_` helpers are taken from the models.
+  /// real library, and only the `__model_` helpers are taken from the models.
   ModelLibrary(std::string Directory, llvm::ArrayRef<llvm::StringRef> Excluded,
                bool OnlyHelpers, Reader Read);
 

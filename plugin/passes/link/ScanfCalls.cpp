@@ -57,7 +57,7 @@ public:
     switch (Kind) {
     case Conversion::nArg:
       UsesCount = true;
-      return Number(integer(L), "__world_scan_count()");
+      return Number(integer(L), "__model_scan_count()");
     case Conversion::dArg:
     case Conversion::iArg:
     case Conversion::uArg:
@@ -99,7 +99,7 @@ public:
       UsesChars = true;
       const bool HasWidth = Width.getHowSpecified() ==
                             analyze_format_string::OptionalAmount::Constant;
-      Body.push_back(c::statements("  __world_scan_letters($0, $1, $2);\n", To,
+      Body.push_back(c::statements("  __model_scan_letters($0, $1, $2);\n", To,
                                    HasWidth ? Width.getConstantAmount() : 0,
                                    int(Kind != Conversion::cArg)));
       return true;
@@ -112,8 +112,8 @@ public:
   Code body() const {
     return c::statements("$0  $1\n", c::paste(Body), emitReturn());
   }
-  /// Whether the generated body calls the model helpers __world_scan_count()
-  /// and __world_scan_letters(), respectively.
+  /// Whether the generated body calls the model helpers __model_scan_count()
+  /// and __model_scan_letters(), respectively.
   bool UsesCount = false, UsesChars = false;
 
 private:
@@ -203,15 +203,15 @@ private:
     if (Count == 0)
       Before = {modelLineMarker("stdio.c"), added("scans")};
     if (IsString)
-      Before.push_back("extern void __world_reads_text(const char *), "
-                       "__world_scans(void);\n");
+      Before.push_back("extern void __model_reads_text(const char *), "
+                       "__model_scans(void);\n");
     else if (!std::exchange(ReadsFiles, true))
       Before.push_back(added("scans_files"));
     if (Statements.UsesCount)
-      Before.push_back("extern int __world_scan_count(void);\n");
+      Before.push_back("extern int __model_scan_count(void);\n");
     if (Statements.UsesChars)
       Before.push_back(
-          "extern void __world_scan_letters(void *, long, int);\n");
+          "extern void __model_scan_letters(void *, long, int);\n");
     const std::string Function =
         (ByFormat + Plain + "_" + std::to_string(++Count)).str();
     Codes Parameters, Arguments;
@@ -223,14 +223,14 @@ private:
     const Code Around =
         IsString
             ? c::statements(
-                  "  (void)*from, __world_reads_text(from), __world_scans();\n"
+                  "  (void)*from, __model_reads_text(from), __model_scans();\n"
                   "  return $0;\n",
                   Read)
             : c::statements(
                   "  $0;\n"
-                  "  const long there = __world_scan_begins(from);\n"
-                  "  return __world_scan_ends(from, there, there ? $1 : 0);\n",
-                  IsInput ? "void *from = __world_input()"
+                  "  const long there = __model_scan_begins(from);\n"
+                  "  return __model_scan_ends(from, there, there ? $1 : 0);\n",
+                  IsInput ? "void *from = __model_input()"
                           : "(void)*(const char *)from",
                   Read);
     Functions +=

@@ -34,9 +34,9 @@ void specializeScans(clang::ASTContext &Context, std::string &Functions,
 
 /// The model helpers that the generated functions may call.
 inline const llvm::StringRef ScanHelpers[] = {
-    "__world_input",        "__world_scan_begins", "__world_scan_ends",
-    "__world_scan_letters", "__world_scan_count",  "__world_reads_text",
-    "__world_scans"};
+    "__model_input",        "__model_scan_begins", "__model_scan_ends",
+    "__model_scan_letters", "__model_scan_count",  "__model_reads_text",
+    "__model_scans"};
 
 } // namespace transver
 

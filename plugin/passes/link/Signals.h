@@ -4,7 +4,7 @@
 // reduction, its position matters only relative to accesses to the variables
 // that it uses, so it suffices to deliver signals after each such access:
 //
-//   while (!stop)     becomes     while (!__world_then_int(stop))
+//   while (!stop)     becomes     while (!__model_then_int(stop))
 //
 // The helper nondeterministically delivers signals (utils/models/iso/signal.c) and
 // returns its argument. The argument has already been read, so a handler can
@@ -49,7 +49,7 @@ std::string
 emitHandlerDispatch(llvm::ArrayRef<const clang::FunctionDecl *> Handlers);
 
 /// The model function that delivers signals.
-constexpr char DeliverSignals[] = "__world_signals";
+constexpr char DeliverSignals[] = "__model_signals";
 
 } // namespace transver
 

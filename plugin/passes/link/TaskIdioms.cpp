@@ -124,7 +124,7 @@ public:
         isOnlyConvertedTo(*F, E->getType()))
       Edits.emplace_back(
           Tokens.rangeOf(SourceRange(F->getFunctionTypeLoc().getRParenLoc())),
-          "void *__world_unused)");
+          "void *__model_unused)");
     return true;
   }
 
@@ -382,7 +382,7 @@ std::string emitFallbacks(ASTContext &Context, bool IsExecuted) {
         !T->isFunctionType() &&
         (!Size || (Record && Record->hasFlexibleArrayMember()));
     const std::string Name =
-        ((IsUnsized ? "__world_unsized_" : "__world_fallback_") + D->getName())
+        ((IsUnsized ? "__model_unsized_" : "__model_fallback_") + D->getName())
             .str();
     if (!IsExecuted)
       Lines.push_back(c::statements("extern char $0[];\n", Name));

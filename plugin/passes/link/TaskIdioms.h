@@ -55,11 +55,11 @@ void exitAtIdleLoops(clang::ASTContext &Context, const TokenBuffer &Tokens,
 void trapKernelAssembly(clang::ASTContext &Context, const TokenBuffer &Tokens,
                         Replacements &Edits);
 
-/// Returns a substitute `__world_fallback_NAME` for each undefined symbol of a
+/// Returns a substitute `__model_fallback_NAME` for each undefined symbol of a
 /// verification task: zeros for a variable, and a trap for a function. The
 /// driver links it if no library has the symbol. Unless \p IsExecuted, the
 /// substitutes are only declared. One whose size is a guess is called
-/// `__world_unsized_NAME`.
+/// `__model_unsized_NAME`.
 std::string emitFallbacks(clang::ASTContext &Context, bool IsExecuted);
 
 } // namespace transver

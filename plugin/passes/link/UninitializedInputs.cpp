@@ -78,7 +78,7 @@ Initializers initializeWithInputs(ASTContext &Context, std::string &Functions) {
     const std::string InputFunction = ("__VERIFIER_nondet_" + Input).str();
     if (Input.empty() || hasConflictingDecl(InputFunction, T, Context))
       continue;
-    const std::string Name = "__world_" + V->getNameAsString() + "_" +
+    const std::string Name = "__model_" + V->getNameAsString() + "_" +
                              std::to_string(All.size() + 1);
     Functions += c::paste({modelLineMarker("=" + V->getName()),
                            added("unset", {{"TYPE", typeName(T, Context)},

@@ -50,9 +50,9 @@ extern long long __VERIFIER_nondet_longlong(void);
 extern double __VERIFIER_nondet_double(void);
 
 /*- scans_files */
-extern void *__world_input(void);
-extern long __world_scan_begins(void *);
-extern int __world_scan_ends(void *, long, int);
+extern void *__model_input(void);
+extern long __model_scan_begins(void *);
+extern int __model_scan_ends(void *, long, int);
 
 /*- read: replaces the value of a volatile object by an input (Hardware.cpp). */
 extern TYPE INPUT(void);
@@ -97,7 +97,7 @@ static void *DEVICE(const volatile void *p) {
 
 /*- unmodeled: a volatile read that is not an input prevents proofs. */
 static void UNMODELED(void) {
-  extern void __world_beyond_volatile_pointers_and_structs(void)
+  extern void __model_beyond_volatile_pointers_and_structs(void)
       __attribute__((weak));
-  __world_beyond_volatile_pointers_and_structs();
+  __model_beyond_volatile_pointers_and_structs();
 }

@@ -230,7 +230,7 @@ private:
       for (const Plan::Call &C : F->Calls)
         for (const Plan::Function *G : C.Targets)
           if (StringRef Name = nameOf(G->Decl);
-              Name.consume_front("__world_"),
+              Name.consume_front("__model_"),
               isModelCode(*G->Decl) && (has(Name, Trait::Waits) ||
                                         has(Name, Trait::OrdersThreads))) {
             Unit.keep(C.E->getBeginLoc(),

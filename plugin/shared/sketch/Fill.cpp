@@ -33,9 +33,9 @@ Code typeOf(const Term &T) {
 /// Generates the proof code for one loop head or recursive function (cut
 /// point). Its ghost variables are the iteration number (r) and, for each term,
 /// its value now (v), at loop entry (e) and at the start of the iteration (q).
-class Filler {
+class CutPointEmitter {
 public:
-  Filler(const Sketch &K, const Filling &With, unsigned Index);
+  CutPointEmitter(const Sketch &K, const Filling &With, unsigned Index);
   Code text(Hole Which) const;
 
 private:
@@ -90,7 +90,8 @@ private:
   BitVector Used; ///< The terms that need ghost variables.
 };
 
-Filler::Filler(const Sketch &K, const Filling &With, unsigned Index)
+CutPointEmitter::CutPointEmitter(const Sketch &K, const Filling &With,
+                                 unsigned Index)
     : K(K), With(With), Index(Index), P(K.Places[Index]),
       G(With.Guesses[Index]),
       HasRecurrentSet(any_of(
@@ -102,8 +103,8 @@ Filler::Filler(const Sketch &K, const Filling &With, unsigned Index)
   for_each(G.Facts, Use);
   if (G.Closed)
     for_each(*G.Closed, Use);
-  if (G.Order)
-    for (const Measure &M : *G.Order)
+  if (G.Ranking)
+    for (const Measure &M : *G.Ranking)
       Use(M.Of);
   for (unsigned I = 0; I < P.Terms.size(); ++I) {
     const Term &T = P.Terms[I];
@@ -115,7 +116,7 @@ Filler::Filler(const Sketch &K, const Filling &With, unsigned Index)
   }
 }
 
-Code Filler::declare(StringRef Storage, StringRef Stems) const {
+Code CutPointEmitter::declare(StringRef Storage, StringRef Stems) const {
   Codes All;
   for (char Stem : Stems)
     for (unsigned I : Used.set_bits())
@@ -124,21 +125,21 @@ Code Filler::declare(StringRef Storage, StringRef Stems) const {
   return c::paste(All);
 }
 
-Code Filler::readTerms() const {
+Code CutPointEmitter::readTerms() const {
   Codes Steps;
   for (unsigned I : Used.set_bits())
     Steps.push_back(c::assign(ghost('v', I), P.Terms[I].Code));
   return c::sequence(Steps);
 }
 
-Code Filler::copy(char To, char From) const {
+Code CutPointEmitter::copy(char To, char From) const {
   Codes Steps;
   for (unsigned I : Used.set_bits())
     Steps.push_back(c::assign(ghost(To, I), ghost(From, I)));
   return c::sequence(Steps);
 }
 
-Code Filler::trace(TraceTag Tag, char Earlier) const {
+Code CutPointEmitter::trace(TraceTag Tag, char Earlier) const {
   if (!With.TracesIterations ||
       (!With.TracesHeads &&
        (Tag == TraceTag::Checked || Tag == TraceTag::Assumed)))
@@ -162,14 +163,14 @@ Code Filler::trace(TraceTag Tag, char Earlier) const {
        c::call("__CPROVER_output", {name(Tag), c::list(Values)})});
 }
 
-Code Filler::checkFacts() const {
+Code CutPointEmitter::checkFacts() const {
   Codes Steps = {trace(TraceTag::Checked)};
   for (const Formula &F : G.Facts)
     Steps.push_back(check(code(F), TraceTag::Checked));
   return c::sequence(Steps);
 }
 
-Code Filler::havocState() const {
+Code CutPointEmitter::havocState() const {
   Codes Steps = {deserializeSteps(P.Havoc), readTerms()};
   for (const Formula &F : G.Facts)
     Steps.push_back(assume(code(F)));
@@ -181,7 +182,8 @@ Code Filler::havocState() const {
 /// each dropped term, appends to \p Unchanged the condition that its value is
 /// the same as at the start of the iteration. A solver proves that `i` grows
 /// much faster than that `n - i` decreases.
-Formula Filler::dropInvariantTerms(const Formula &F, Codes &Unchanged) const {
+Formula CutPointEmitter::dropInvariantTerms(const Formula &F,
+                                            Codes &Unchanged) const {
   if (F.op() == Formula::Op::Plus || F.op() == Formula::Op::Minus) {
     const Formula Left = dropInvariantTerms(F.left(), Unchanged),
                   Right = dropInvariantTerms(F.right(), Unchanged);
@@ -195,11 +197,11 @@ Formula Filler::dropInvariantTerms(const Formula &F, Codes &Unchanged) const {
   return 0;
 }
 
-Code Filler::checkRanking() const {
-  if (!G.Order)
+Code CutPointEmitter::checkRanking() const {
+  if (!G.Ranking)
     return {};
   Code Decreases = P.Recurs.empty() ? Code() : c::quote("!$0", ghost('s'));
-  for (const Measure &M : reverse(*G.Order)) {
+  for (const Measure &M : reverse(*G.Ranking)) {
     Codes Unchanged;
     const Formula Part = dropInvariantTerms(M.Of, Unchanged),
                   Above(Formula::Op::AtLeast, M.Of, M.Floor);
@@ -224,7 +226,7 @@ Code Filler::checkRanking() const {
       {trace(TraceTag::Pair, 'q'), check(Decreases, TraceTag::Pair)});
 }
 
-Code Filler::enter() const {
+Code CutPointEmitter::enter() const {
   return c::sequence(
       {copy('e'), checkFacts(),
        HasRecurrentSet ? c::assign(ghost('i'), "__transver_inside") : Code()});
@@ -235,14 +237,14 @@ Code Filler::enter() const {
 /// here only if it was already in the set when it entered this loop, since the
 /// havoc then covers the remaining iterations of this inner loop. Otherwise the
 /// path has left the loop that the recurrent set belongs to.
-Code Filler::staysInside() const {
+Code CutPointEmitter::staysInside() const {
   return HasRecurrentSet
              ? check(c::quote("!__transver_inside || $0", ghost('i')),
                      TraceTag::Way)
              : Code();
 }
 
-Code Filler::begin() const {
+Code CutPointEmitter::begin() const {
   Codes First = {copy('q')}, Last = {checkRanking(), staysInside()};
   if (G.Closed) {
     Codes Inside = {"!__transver_inside", AnyBool},
@@ -257,12 +259,12 @@ Code Filler::begin() const {
     Last = {onlyIf(ghost('m'), Again, Last)};
   }
   Last.push_back(assume(0));
-  return all({G.Order || G.Closed ? readTerms() : Code(),
+  return all({G.Ranking || G.Closed ? readTerms() : Code(),
               onlyIf(c::quote("$0 == 1", Iteration), First),
               onlyIf(c::quote("$0 > $1", Iteration, G.Span), Last)});
 }
 
-Code Filler::fillLoopHole(Hole Which) const {
+Code CutPointEmitter::fillLoopHole(Hole Which) const {
   const Code IsOutside =
       G.Closed ? check(c::quote("!$0", ghost('m')), TraceTag::Way) : Code();
   // This ghost flag is set if the state at the loop head was havocked. The loop
@@ -311,8 +313,8 @@ Code Filler::fillLoopHole(Hole Which) const {
 /// outermost call may run the function's body from an arbitrary state, and that
 /// path ends when the body returns. All other calls skip the body and return
 /// any result that the claimed postcondition allows.
-Code Filler::fillRecursionHole(Hole Which) const {
-  const Filler Result(K, With, Index + 1);
+Code CutPointEmitter::fillRecursionHole(Hole Which) const {
+  const CutPointEmitter Result(K, With, Index + 1);
   const Code Called = c::sequence({deserializeSteps(P.MaySave),
                                    Result.readTerms(), Result.copy('e')}),
              Runs = ghost('h');
@@ -341,7 +343,7 @@ Code Filler::fillRecursionHole(Hole Which) const {
   }
 }
 
-Code Filler::fillTracingHole(Hole Which) const {
+Code CutPointEmitter::fillTracingHole(Hole Which) const {
   const Code State = c::sequence({readTerms(),
                                   onlyIf(c::quote("!$0", Iteration), copy('e')),
                                   trace(TraceTag::Checked)}),
@@ -355,7 +357,7 @@ Code Filler::fillTracingHole(Hole Which) const {
     return Which == Hole::Head    ? all({State, deserializeSteps(P.MaySave)})
            : Which == Hole::Begin ? all({Pair, c::assign(Iteration, 1)})
                                   : fillLoopHole(Which);
-  const Filler Result(K, With, Index + 1);
+  const CutPointEmitter Result(K, With, Index + 1);
   switch (Which) {
   case Hole::Ghosts:
     return c::paste({fillRecursionHole(Which), declare("", "o")});
@@ -374,7 +376,7 @@ Code Filler::fillTracingHole(Hole Which) const {
   }
 }
 
-Code Filler::text(Hole Which) const {
+Code CutPointEmitter::text(Hole Which) const {
   return With.For == Reader::Run  ? fillTracingHole(Which)
          : P.Is == Kind::Function ? fillRecursionHole(Which)
                                   : fillLoopHole(Which);
@@ -384,13 +386,13 @@ Code Filler::text(Hole Which) const {
 
 Guess firstGuess(const Sketch &K, const CutPoint &P) {
   Guess G;
-  std::vector<Measure> Order;
+  std::vector<Measure> Ranking;
   for (unsigned I = 0; I < P.Terms.size(); ++I)
     if (P.Terms[I].IsGiven && P.Terms[I].Is == Term::Role::Measure)
-      Order.push_back({Formula::now(I)});
+      Ranking.push_back({Formula::now(I)});
     else if (P.Terms[I].IsGiven)
       G.Facts.push_back(Formula::now(I));
-  if (Order.empty() && P.Recurs.empty() && !P.Comparisons.empty()) {
+  if (Ranking.empty() && P.Recurs.empty() && !P.Comparisons.empty()) {
     const Comparison &C = P.Comparisons.front();
     // Choose the order of subtraction so that the difference is likely to
     // decrease. The first comparison is typically `if (n <= 0) return` in a
@@ -398,11 +400,11 @@ Guess firstGuess(const Sketch &K, const CutPoint &P) {
     const bool FromLeft =
         P.Terms[C.Right].Is == Term::Role::Constant &&
         (P.Is == Kind::Function || C.Op == Formula::Op::Unequal);
-    Order.push_back({FromLeft ? P.now(C.Left) - P.now(C.Right)
-                              : P.now(C.Right) - P.now(C.Left)});
+    Ranking.push_back({FromLeft ? P.now(C.Left) - P.now(C.Right)
+                                : P.now(C.Right) - P.now(C.Left)});
   }
   if (K.ChecksTermination && P.Is != Kind::Result)
-    G.Order = std::move(Order);
+    G.Ranking = std::move(Ranking);
   return G;
 }
 
@@ -433,7 +435,7 @@ std::string fill(const Sketch &K, const Filling &With) {
                           ? "__CPROVER_constant_infinity_uint"
                           : Code(Index));
     else if (Index < K.Places.size())
-      Parts.push_back(Filler(K, With, Index).text(Which));
+      Parts.push_back(CutPointEmitter(K, With, Index).text(Which));
   }
   return c::paste(Parts).str();
 }

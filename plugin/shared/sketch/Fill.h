@@ -48,7 +48,7 @@ struct Guess {
   /// The components of a lexicographic ranking function. An empty vector claims
   /// that the loop has no second iteration. If the optional has no value,
   /// termination is not checked.
-  std::optional<std::vector<Measure>> Order;
+  std::optional<std::vector<Measure>> Ranking;
   /// The number of iterations after which the ranking function must have
   /// decreased.
   unsigned Span = 1;

@@ -225,7 +225,7 @@ bool onlyChecksFrees(const Automaton &A) {
     // them. Also ignore the transition for mapped pages, which that analysis
     // does not treat as heap blocks.
     if (traitNamed(Callee) == Trait::Frees2 ||
-        traitNamed(Callee) == Trait::Frees3 || Callee == "__world_pages")
+        traitNamed(Callee) == Trait::Frees3 || Callee == "__model_pages")
       continue;
     const auto AllocatesViaParameter = [](StringRef Name) {
       return has(Name, Trait::AllocatesAt1);

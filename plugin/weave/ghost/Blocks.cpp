@@ -65,7 +65,7 @@ constexpr const char *TableMayOverflow =
     "paths with more live allocations than the table can hold are not checked";
 
 bool hasHolders(const UnitWeave &Unit) {
-  return functionNamed("__world_hands", Unit.Context);
+  return functionNamed("__model_hands", Unit.Context);
 }
 
 /// Returns the substitutions for the placeholders in the C templates

@@ -159,7 +159,7 @@ def functions_in(source, keyword):
     code = output_of(tool, "-w", "-fno-builtin", "-D__NO_CTYPE", "-S", "-emit-llvm", source, "-o", "-")
     names = re.findall(rf"^{keyword} (?!internal)[^@]*@(?:__isoc\d+_)?(\w+)\(", code, re.MULTILINE)
     assert names, source
-    return {name for name in names if not name.startswith(("__world_", "__unused_"))}
+    return {name for name in names if not name.startswith(("__model_", "__unused_"))}
 
 
 def check_coverage():

@@ -7,7 +7,7 @@
  * the same errno. Candidates are the numbers of that outcome, and bytes come from
  * the real blocks.
  *
- *   models WORLD.so [-n ROUNDS] [-s SEED] [CASE]...
+ *   models MODELS.so [-n ROUNDS] [-s SEED] [CASE]...
  */
 #define _GNU_SOURCE
 #define __NO_CTYPE 1
@@ -235,7 +235,7 @@ void __VERIFIER_nondet_memory(void *to, size_t size) {
 }
 
 /* The library of models, and the initial values of its variables. */
-static void *world;
+static void *model_library;
 static char *variables, *saved;
 static size_t variables_size;
 
@@ -252,7 +252,7 @@ static int find_variables(struct dl_phdr_info *info, size_t size, void *name) {
 }
 
 static void *model_of(const char *name) {
-  void *found = dlsym(world, name);
+  void *found = dlsym(model_library, name);
   if (!found) {
     fprintf(stderr, "models: utils/models has no '%s'\n", name);
     exit(2);
@@ -367,13 +367,13 @@ int main(int count, char **words) {
       return 2;
   sigset_t none; /* the parent process may have blocked some */
   sigemptyset(&none), sigprocmask(SIG_SETMASK, &none, 0);
-  const int world_word = optind; /* cases change it */
-  world = dlopen(words[world_word], RTLD_NOW | RTLD_LOCAL);
-  if (!world) {
+  const int library_index = optind; /* cases change it */
+  model_library = dlopen(words[library_index], RTLD_NOW | RTLD_LOCAL);
+  if (!model_library) {
     fprintf(stderr, "models: %s\n", dlerror());
     return 2;
   }
-  dl_iterate_phdr(find_variables, strrchr(words[world_word], '/'));
+  dl_iterate_phdr(find_variables, strrchr(words[library_index], '/'));
   saved = malloc(variables_size);
   memcpy(saved, variables, variables_size);
   struct sigaction action = {.sa_handler = crash};
@@ -381,8 +381,8 @@ int main(int count, char **words) {
   sigaction(SIGBUS, &action, 0);
   sigaction(SIGFPE, &action, 0);
   for (const struct test *t = __start_tests; t < __stop_tests; t++) {
-    _Bool is_asked = world_word + 1 == count;
-    for (int i = world_word + 1; i < count; i++)
+    _Bool is_asked = library_index + 1 == count;
+    for (int i = library_index + 1; i < count; i++)
       is_asked |= !strcmp(words[i], t->name);
     if (!is_asked)
       continue;

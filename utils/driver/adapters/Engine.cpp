@@ -209,10 +209,10 @@ static std::set<std::string> fallbackFlags(const Task &T, StringRef Log) {
              (*Program)->getBuffer().contains(Fallback + "(")))
           Flags.insert("-Wl,--defsym=" + Name + "=" + Fallback);
       };
-      Bind("__world_fallback_" + Name);
+      Bind("__model_fallback_" + Name);
       // An access beyond a guessed size must not count as a violation.
       if (!T.Property.FaultIsError && !T.Property.TracksAllocations)
-        Bind("__world_unsized_" + Name);
+        Bind("__model_unsized_" + Name);
     }
   return Flags;
 }

@@ -70,7 +70,7 @@ std::string findUnportableExternal(const std::string &Object) {
         (!isDeterministic(Name, /*HasInput=*/false) &&
          !api::matches(
              Name,
-             "_ctype_ __world_* __start_* __stop_* __*di3 "
+             "_ctype_ __model_* __start_* __stop_* __*di3 "
              "__executable_start __stack_chk_* _end _etext __data_start")))
       return Name.str();
   }

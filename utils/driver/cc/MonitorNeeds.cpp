@@ -82,8 +82,9 @@ bool findMonitorNeeds(ArrayRef<std::string> PluginArgs, bool CanDetectHangs,
         Plan.Refusal = "it marks coverage goals, which are not violations; use "
                        "--coverage to measure coverage";
       if (!Plan.Refusal.empty())
-        return bad("automaton '" + A.Name +
-                   "' cannot be monitored at run time: " + Plan.Refusal);
+        return reportFailure(
+            "automaton '" + A.Name +
+            "' cannot be monitored at run time: " + Plan.Refusal);
       if (remembers(A) || Plan.KeepsConfigurations)
         Stateful = Name;
       Needs.Allocator |= is_contained(A.Native, MonitorsHeap);
@@ -92,9 +93,9 @@ bool findMonitorNeeds(ArrayRef<std::string> PluginArgs, bool CanDetectHangs,
   Needs.SharedState = !Stateful.empty();
   // The sanitizer would also check the variables of the other monitors.
   if (!Replaced.empty() && Needs.SharedState)
-    return bad("'" + Replaced +
-               "' is monitored by -fsanitize=" + Needs.Sanitizer +
-               " and cannot be combined with '" + Stateful + "'");
+    return reportFailure("'" + Replaced +
+                         "' is monitored by -fsanitize=" + Needs.Sanitizer +
+                         " and cannot be combined with '" + Stateful + "'");
   return true;
 }
 

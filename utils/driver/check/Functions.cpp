@@ -333,17 +333,20 @@ int checkFunctions(const CheckRequest &Request) {
   if (!filesOfBuild(Request, Files))
     return IsError;
   if (Files.empty())
-    return wrong("no input file, see 'transver check --help'");
+    return reportErrorStatus("no input file, see 'transver check --help'");
   if (!Request.pluginArg("base").empty() || !Request.pluginArg("part").empty())
-    return wrong("'--base' and '--part' apply to whole programs; use "
-                 "--changed-since for functions");
+    return reportErrorStatus(
+        "'--base' and '--part' apply to whole programs; use "
+        "--changed-since for functions");
   if (!Request.Output.Witnesses.empty())
-    return wrong("'--witness' requires a single program; select a function "
-                 "with --entry, or use --json");
+    return reportErrorStatus(
+        "'--witness' requires a single program; select a function "
+        "with --entry, or use --json");
   if (const std::string &Tests = Request.Output.Test; !Tests.empty()) {
     if (!canUsePreconditionEngine(Request) && !fuzzesLibraries(Request))
-      return wrong("'--write-test' requires a single function here; select it "
-                   "with --entry");
+      return reportErrorStatus(
+          "'--write-test' requires a single function here; select it "
+          "with --entry");
     (void)sys::fs::create_directories(Tests);
     if (!checkWritable(Tests + "/test.c"))
       return IsError;
@@ -371,7 +374,8 @@ int checkFunctions(const CheckRequest &Request) {
   }
   std::vector<CheckedFunction> All = functionsOf(Units);
   if (All.empty())
-    return Units.empty() ? IsError : wrong("the input defines no function");
+    return Units.empty() ? IsError
+                         : reportErrorStatus("the input defines no function");
   if (!Request.ChangedSince.empty()) {
     Changes Changed;
     if (!changedSince(Request.ChangedSince, Files[0], Changed))

@@ -48,8 +48,9 @@ bool argumentsOfUnits(const Compilation &Source, ArrayRef<std::string> Files,
     if (any_of(Each, [&](const Compilation &A) { return A.Files[0] == File; }))
       continue;
     if (File == "-")
-      return bad("checking functions reads each file several times, so it "
-                 "cannot be standard input");
+      return reportFailure(
+          "checking functions reads each file several times, so it "
+          "cannot be standard input");
     Compilation &Own = Each.emplace_back(forOneFile(Source, File));
     if (!useCompileCommands(Own) || !checkInputFiles(Own))
       return false;
@@ -72,9 +73,10 @@ bool listUnits(ArrayRef<Compilation> Each, unsigned Jobs, bool Complains,
   std::vector<std::vector<std::string>> PluginArgs;
   for (const Compilation &Own : Each) {
     if (targetOfFlags(Own.ClangFlags) != targetOfFlags(Each[0].ClangFlags))
-      return bad("'" + Each[0].Files[0] + "' and '" + Own.Files[0] +
-                 "' are compiled for different targets; name the files of one "
-                 "target with --functions");
+      return reportFailure(
+          "'" + Each[0].Files[0] + "' and '" + Own.Files[0] +
+          "' are compiled for different targets; name the files of one "
+          "target with --functions");
     Units.push_back({Own});
     PluginArgs.push_back(
         {"dump-cfa=functions",

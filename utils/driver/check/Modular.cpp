@@ -385,8 +385,8 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
     if (!compileToBitcode(Units[0].Source, "/dev/null", Flags, Output,
                           Deadline) &&
         !isOver(Deadline))
-      return bad("clang failed to generate LLVM IR for the engine '" +
-                 PreconditionEngine + "'");
+      return reportFailure("clang failed to generate LLVM IR for the engine '" +
+                           PreconditionEngine + "'");
   }
   return true;
 }
@@ -600,8 +600,8 @@ bool runPreconditionEngine(const CheckRequest &Request,
         !E.exitedWith(0) && !isOver(Options.HardDeadline)) {
       const OutputScope Printing;
       errs() << readRegularFile(Log);
-      return bad("the engine '" + PreconditionEngine +
-                 "' has failed: " + describe(E));
+      return reportFailure("the engine '" + PreconditionEngine +
+                           "' has failed: " + describe(E));
     }
   }
   Reader.poll(/*IsLast=*/true);

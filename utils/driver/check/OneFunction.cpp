@@ -25,9 +25,10 @@ CheckRequest forPortfolio(CheckRequest Request) {
 bool diagnoseUnusableEngine(const CheckRequest &Request) {
   return Request.usesOnly(PreconditionEngine) &&
          !canUsePreconditionEngine(Request) &&
-         wrong("the engine '" + PreconditionEngine +
-               "' supports only built-in properties of functions, and no "
-               "transformation options");
+         reportErrorStatus(
+             "the engine '" + PreconditionEngine +
+             "' supports only built-in properties of functions, and no "
+             "transformation options");
 }
 
 /// Reports the final result \p F, and returns the exit status.
@@ -85,8 +86,8 @@ std::optional<int> checkEntry(CheckRequest &Request, TemporaryDirectory &Dir) {
   erase_if(Named,
            [&](const CheckedFunction &F) { return F.Name != Own.Entry; });
   if (Named.empty() && !HasOthers)
-    return wrong("no function '" + Own.Entry +
-                 "' is defined in the input files");
+    return reportErrorStatus("no function '" + Own.Entry +
+                             "' is defined in the input files");
   if (Named.empty())
     return std::nullopt;
 

@@ -113,7 +113,7 @@ bool runJobArray(StringRef Dir, ArrayRef<std::string> Units, unsigned AtOnce,
   if (!Submission.Succeeded || Job.empty()) {
     for (const std::string &Work : Units)
       (void)sys::fs::remove(logOfWork(Work));
-    return bad("cannot submit the job array: " + Submission.Errors);
+    return reportFailure("cannot submit the job array: " + Submission.Errors);
   }
   errs() << "transver: submitted " << Units.size()
          << (Units.size() == 1 ? " unit" : " units") << " as Slurm job " << Job
@@ -134,9 +134,9 @@ bool runJobArray(StringRef Dir, ArrayRef<std::string> Units, unsigned AtOnce,
       return true;
     Failures = HasEnded.has_value() ? 0 : Failures + 1;
     if (const OutputScope Printing; Failures == MaxFailures)
-      return bad("squeue does not answer, and job " + Job +
-                 " may still be running; 'transver check " + Dir +
-                 "' reports its results");
+      return reportFailure("squeue does not answer, and job " + Job +
+                           " may still be running; 'transver check " + Dir +
+                           "' reports its results");
   }
   Shown.reset();
   const SlurmReply Canceled = askSlurm({"scancel", Job}, Scratch);

@@ -112,7 +112,8 @@ private:
   bool git(std::vector<std::string> Argv,
            ArrayRef<std::string> Environment = {}) {
     return runGit(Root, Temporary, std::move(Argv), Output, Environment) ||
-           bad("--staged: " + StringRef(Output).trim().split('\n').first);
+           reportFailure("--staged: " +
+                         StringRef(Output).trim().split('\n').first);
   }
 
   bool isOfGit(const std::string &File) const {
@@ -244,7 +245,7 @@ struct ProjectVersion {
   /// Changes to the snapshot's directory, to which its paths are relative.
   bool enter() const {
     return !sys::fs::set_current_path(Copy.Dir) ||
-           bad("cannot change to the directory '" + Copy.Dir + "'");
+           reportFailure("cannot change to the directory '" + Copy.Dir + "'");
   }
   bool list() {
     if (!enter() || !listUnits(Copy.Units, std::thread::hardware_concurrency(),
@@ -365,7 +366,8 @@ int checkDifference(const CheckRequest &Request, const NextCommit &Commit) {
 
 int checkStaged(const CheckRequest &Request) {
   if (!Request.Files.empty())
-    return wrong("'--staged' takes no input files; it checks the git index");
+    return reportErrorStatus(
+        "'--staged' takes no input files; it checks the git index");
   if (diagnoseUnusableEngine(Request))
     return IsError;
   const CleanupScope Tidy;

@@ -108,8 +108,8 @@ int doWork(const CheckRequest &Request, const WorkUnit &Work) {
   const TargetResult &Requested = Work.Function;
   const std::string &Dir = Work.Directory;
   if (std::error_code Error = sys::fs::set_current_path(Dir))
-    return wrong("cannot change to the project directory '" + Dir +
-                 "': " + Error.message());
+    return reportErrorStatus("cannot change to the project directory '" + Dir +
+                             "': " + Error.message());
   CheckRequest Its = Work.Request;
   Its.Seconds = Request.Seconds.value_or(Its.Seconds.value_or(UnitSeconds));
   Its.Memory = Request.Memory ? Request.Memory : Its.Memory;
@@ -122,14 +122,16 @@ int doWork(const CheckRequest &Request, const WorkUnit &Work) {
   // Fail if a file does not compile. Its functions would be replaced by stubs,
   // which could hide violations.
   if (Units.size() < Its.Files.size())
-    return wrong("not all files of '" + Request.Files[0] + "' compile");
+    return reportErrorStatus("not all files of '" + Request.Files[0] +
+                             "' compile");
   std::vector<CheckedFunction> All = functionsOf(Units);
   erase_if(All, [&](const CheckedFunction &F) {
     return F.Name != Requested.Name || F.Unit != &Units.front();
   });
   if (All.empty())
-    return wrong("'" + Its.Files[0] + "' no longer defines the function '" +
-                 Requested.Name + "'; rerun --write-work");
+    return reportErrorStatus("'" + Its.Files[0] +
+                             "' no longer defines the function '" +
+                             Requested.Name + "'; rerun --write-work");
   const CleanupScope Tidy;
   FunctionChecker Each(Its, Its.deadline(), *Its.Seconds / 2);
   if (!Each.prove(Units, All, Each.deadline()) ||
@@ -223,11 +225,12 @@ int writeWork(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
   const std::string Dir = Request.WorkDir;
   std::error_code Error = sys::fs::create_directories(Dir);
   if (Error)
-    return wrong("cannot create the directory '" + Dir +
-                 "': " + Error.message());
+    return reportErrorStatus("cannot create the directory '" + Dir +
+                             "': " + Error.message());
   if (!isWork(Dir) &&
       sys::fs::directory_iterator(Dir, Error) != sys::fs::directory_iterator())
-    return wrong("'" + Dir + "' is not empty; specify a new directory");
+    return reportErrorStatus("'" + Dir +
+                             "' is not empty; specify a new directory");
   // With a time limit of 0, the engine only reports the reachable units.
   std::vector<CheckedFunction> Reaches = All;
   if (canUsePreconditionEngine(Request) && !All.empty() &&
@@ -235,7 +238,7 @@ int writeWork(const CheckRequest &Request, const std::deque<ListedUnit> &Units,
     return statusOfFailure();
   // A unit without the files of its callees could hide violations.
   if (stopSignal())
-    return wrong("interrupted; no work units were written");
+    return reportErrorStatus("interrupted; no work units were written");
   SmallString<256> Here;
   (void)sys::fs::current_path(Here);
   for (StringRef End : {WorkEnd, AnswerEnd, StringLiteral(".log")})
@@ -272,7 +275,8 @@ int checkWork(const CheckRequest &Request) {
   if (!hasOneInput(Request, "check"))
     return IsError;
   if (!Request.PluginArgs.empty() || !Request.ClangFlags.empty())
-    return wrong("a work unit takes no plugin options or compiler flags");
+    return reportErrorStatus(
+        "a work unit takes no plugin options or compiler flags");
   if (sys::fs::is_directory(Request.Files[0])) {
     const CleanupScope Tidy;
     return sumUp(Request, Request.Files[0]);

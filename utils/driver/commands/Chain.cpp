@@ -87,8 +87,8 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
     // Some engines require the property's automaton, but a chain passes on only
     // the instrumented program.
     if (!L.Producer.capabilities().RunsInChain)
-      return bad("'" + Engine +
-                 "' cannot be used in a chain; use it with 'check'");
+      return reportFailure("'" + Engine +
+                           "' cannot be used in a chain; use it with 'check'");
     Links.push_back(std::move(L));
   }
   if (Links.empty())
@@ -610,8 +610,9 @@ int chain(const Arguments &Args) {
   if (!hasOneInput(Args, "chain"))
     return IsError;
   if (Args.Files[0] == "-")
-    return wrong("cannot read the program from standard input: this command "
-                 "reads it more than once");
+    return reportErrorStatus(
+        "cannot read the program from standard input: this command "
+        "reads it more than once");
   std::vector<Link> Links;
   InstrumentedProgram P;
   std::vector<std::string> Names;
@@ -631,8 +632,8 @@ int chain(const Arguments &Args) {
     return IsError;
   if (Args.has("--keep"))
     if (std::error_code Error = sys::fs::create_directories(Args.get("--keep")))
-      return wrong("cannot create the directory '" + Args.get("--keep") +
-                   "': " + Error.message());
+      return reportErrorStatus("cannot create the directory '" +
+                               Args.get("--keep") + "': " + Error.message());
   const CleanupScope Tidy;
   TemporaryDirectory Dir;
   if (!Dir.createOrReport())

@@ -39,8 +39,8 @@ int checkTask(CheckRequest Request) {
   if (!hasOneInput(Request, "check") || !readTaskFile(Request.Files[0], Task))
     return IsError;
   if (!Task.IsC || Task.Inputs.empty())
-    return wrong("'" + Task.Path +
-                 "' is not a verification task for a C program");
+    return reportErrorStatus("'" + Task.Path +
+                             "' is not a verification task for a C program");
   Request.Files = Task.Inputs;
   if (Task.Is32)
     Request.ClangFlags.insert(Request.ClangFlags.begin(), "-m32");
@@ -79,7 +79,8 @@ bool checkCombination(const Arguments &Args) {
   const bool IsWork = any_of(Args.Files, isWork),
              IsSummary = IsWork && sys::fs::is_directory(Args.Files[0]);
   if (Args.UsesSlurm && Args.WorkDir.empty() && !IsWork)
-    return bad("'--slurm' needs '--write-work DIR', or such a directory");
+    return reportFailure(
+        "'--slurm' needs '--write-work DIR', or such a directory");
   for (const std::string &Name : make_first_range(Args.Options)) {
     const auto IsAmong = [&](StringRef Names) {
       return is_contained(split(Names, " "), Name);
@@ -89,16 +90,18 @@ bool checkCombination(const Arguments &Args) {
         (IsReport ||
          IsAmong(
              "--entry --changed-since --base --part --witness --write-test")))
-      return bad("'--staged' cannot be combined with '" + Name + "'");
+      return reportFailure("'--staged' cannot be combined with '" + Name + "'");
     if (IsReport && !Args.WorkDir.empty() && !Args.UsesSlurm)
-      return bad("'--write-work' runs no checks and cannot be combined with '" +
-                 Name + "'");
+      return reportFailure(
+          "'--write-work' runs no checks and cannot be combined with '" + Name +
+          "'");
     // Units that are summarized together must answer the same question.
     if (IsWork && !(IsSummary ? IsReport || IsAmong("--slurm -j")
                               : IsAmong("--timelimit --memlimit --clang")))
-      return bad("'" + Name + "' cannot be used with " +
-                 (IsSummary ? "a directory of work units" : "a work unit") +
-                 ", which uses the options given to '--write-work'");
+      return reportFailure(
+          "'" + Name + "' cannot be used with " +
+          (IsSummary ? "a directory of work units" : "a work unit") +
+          ", which uses the options given to '--write-work'");
   }
   return true;
 }
@@ -106,7 +109,7 @@ bool checkCombination(const Arguments &Args) {
 int checkInput(CheckRequest Request) {
   for (const std::string &Dir : Request.CorpusDirs)
     if (!sys::fs::is_directory(Dir))
-      return wrong("'" + Dir + "' is not a directory");
+      return reportErrorStatus("'" + Dir + "' is not a directory");
   enableImplementation(Request);
   if (Request.IsStaged)
     return checkStaged(Request);
@@ -132,7 +135,7 @@ int checkInput(CheckRequest Request) {
   if (!useCompileCommands(Request) || !checkInputFiles(Request))
     return IsError;
   if (Request.Files.empty())
-    return wrong("no input file, see 'transver check --help'");
+    return reportErrorStatus("no input file, see 'transver check --help'");
   if (!Request.WitnessToValidate.empty())
     return validate(Request);
   return isTaskFile(Request.Files[0]) ? checkTask(Request)
@@ -178,7 +181,7 @@ constexpr OptionSection CheckSections[] = {
 int runWorker(StringRef RequestFile, StringRef ResultFile) {
   const auto Request = deserialize<CheckRequest>(readRegularFile(RequestFile));
   if (!Request || Request->Files.empty())
-    return wrong("'" + RequestFile + "' is not a request");
+    return reportErrorStatus("'" + RequestFile + "' is not a request");
   TargetResult Target;
   if (const int Status = checkProgram(*Request, Target))
     return Status;

@@ -27,7 +27,8 @@ static bool chooseEngines(const CheckRequest &Request,
     if (Name.consume_front("no-")) {
       const std::vector<std::string> Known = engineNames();
       if (!is_contained(Known, Name))
-        return bad("unknown engine '" + Name + "'" + didYouMean(Name, Known));
+        return reportFailure("unknown engine '" + Name + "'" +
+                             didYouMean(Name, Known));
       erase_if(Found, [&](const EngineInstance &C) { return C.Name == Name; });
       continue;
     }

@@ -514,7 +514,8 @@ int checkProgram(const CheckRequest &Request, TargetResult &Target) {
   if (!Request.checksDefaults())
     return checkNamed(Request, W, Target);
   if (!Request.Output.Witnesses.empty())
-    return wrong("--witness requires a single property; use --property");
+    return reportErrorStatus(
+        "--witness requires a single property; use --property");
   W.StopIfNoViolation = true;
   Checker C(Request, W);
   if (int Status = C.run())

@@ -212,7 +212,7 @@ bool collect(GoalProgram &P, Findings &Found) {
 bool findTestFiles(StringRef Named, std::vector<std::string> &Found) {
   if (!sys::fs::is_directory(Named)) {
     if (!sys::fs::exists(Named))
-      return bad("no such test: '" + Named + "'");
+      return reportFailure("no such test: '" + Named + "'");
     Found.push_back(Named.str());
     return true;
   }
@@ -223,7 +223,8 @@ bool findTestFiles(StringRef Named, std::vector<std::string> &Found) {
     if (sys::fs::is_regular_file(It->path()))
       Sorted.insert(It->path());
   if (Error)
-    return bad("cannot read the directory '" + Named + "': " + Error.message());
+    return reportFailure("cannot read the directory '" + Named +
+                         "': " + Error.message());
   Found.insert(Found.end(), Sorted.begin(), Sorted.end());
   return true;
 }
@@ -238,16 +239,17 @@ bool findByTests(const CheckRequest &Request, StringRef Goals,
     if (Inputs)
       AllInputs.push_back(std::move(*Inputs));
     else if (!IsOther)
-      return bad("'" + Test +
-                 "' is not a test: expected a list of inputs or a Test-Comp "
-                 "test case");
+      return reportFailure(
+          "'" + Test +
+          "' is not a test: expected a list of inputs or a Test-Comp "
+          "test case");
   }
   GoalProgram P;
   P.T = taskFor(Request, Dir.file("program.c"));
   Session S(P.T, Dir.path(), Within);
   std::string Reason;
   if (!build(Request, Goals, S, P, {}, Reason))
-    return Reason.empty() ? false : bad(Reason);
+    return Reason.empty() ? false : reportFailure(Reason);
   std::vector<std::string> Link = {P.T.Clang, "-w"};
   std::vector<std::string> Compile = {P.T.Clang, "-w", "-O1", "-c"};
   if (P.T.Is32) {
@@ -260,22 +262,23 @@ bool findByTests(const CheckRequest &Request, StringRef Goals,
               {S.file("transver_rt.o"), S.file("program.o"), S.file("goals.o"),
                "-lm", "-pthread", "-o", S.file("program")});
   if (!S.run(Compile).exitedWith(0) || !S.run(Link).exitedWith(0))
-    return bad("the instrumented program cannot be linked");
+    return reportFailure("the instrumented program cannot be linked");
   for (const std::string &Inputs : AllInputs) {
     Answer Failure;
     if (!S.write("inputs", Inputs, Failure))
-      return bad(Failure.Reason);
+      return reportFailure(Failure.Reason);
     ProcessStatus E =
         S.runProgram({S.file("program")},
                      {"TRANSVER_OPTIONS=replay=" + S.file("inputs"),
                       "TRANSVER_REACHED=" + P.Reached},
                      SecondsPerTest);
     if (E.Termination == ProcessStatus::How::NotRun)
-      return bad("the instrumented program cannot be run: " + E.Reason);
+      return reportFailure("the instrumented program cannot be run: " +
+                           E.Reason);
     if (E.Termination == ProcessStatus::How::Stopped)
       return false;
   }
-  return collect(P, Found) || bad("cannot read the coverage data");
+  return collect(P, Found) || reportFailure("cannot read the coverage data");
 }
 
 bool findByCorpus(const CheckRequest &Request, StringRef Goals,

@@ -208,17 +208,17 @@ Status printGroups(ArrayRef<std::string> Inputs, ArrayRef<Diagnosis> Results) {
 
 int sortTimeouts(const Arguments &Args) {
   if (Args.Files.size() < 2)
-    return wrong(
+    return reportErrorStatus(
         "expected a program and its inputs, see 'transver hangs --help'");
   if (!hasHangDetector())
-    return wrong("the hang detector needs x86-64 Linux");
+    return reportErrorStatus("the hang detector needs x86-64 Linux");
   const CleanupScope Cleanup;
   if (!getSandboxError().empty())
-    return wrong(getSandboxError());
+    return reportErrorStatus(getSandboxError());
   MonitoredProgram Program = {realPath(Args.Files[0]), Args.ClangFlags, {}};
   Program.Seconds = Args.Seconds.value_or(5);
   if (!sys::fs::can_execute(Program.Path))
-    return wrong("'" + Args.Files[0] + "' is not an executable");
+    return reportErrorStatus("'" + Args.Files[0] + "' is not an executable");
   if (Program.Arguments.empty())
     Program.Arguments = {"@@"};
   Program.Libraries = sharedLibrariesOf(Program.Path);
@@ -231,9 +231,10 @@ int sortTimeouts(const Arguments &Args) {
     else if (sys::fs::is_regular_file(Path))
       Inputs.push_back(Path);
     else
-      return wrong("'" + Path + "' is neither a file nor a directory");
+      return reportErrorStatus("'" + Path +
+                               "' is neither a file nor a directory");
   if (Inputs.empty())
-    return wrong("there are no inputs in '" + Args.Files[1] + "'");
+    return reportErrorStatus("there are no inputs in '" + Args.Files[1] + "'");
 
   std::vector<Diagnosis> Results(Inputs.size());
   std::atomic<const Diagnosis *> Failure = nullptr;
@@ -247,7 +248,7 @@ int sortTimeouts(const Arguments &Args) {
   });
   const Status Verdict =
       Failure == Results.data() ? IsError : printGroups(Inputs, Results);
-  return Failure        ? wrong(Failure.load()->Message)
+  return Failure        ? reportErrorStatus(Failure.load()->Message)
          : stopSignal() ? 128 + stopSignal()
                         : Verdict;
 }

@@ -67,7 +67,7 @@ static bool writeOSSFuzzProject(const Arguments &Args, const Library &L,
                                 const std::string &Dir) {
   if (const std::error_code Failure =
           sys::fs::create_directories(Dir + "/seeds"))
-    return bad("cannot create '" + Dir + "': " + Failure.message());
+    return reportFailure("cannot create '" + Dir + "': " + Failure.message());
   writeLibrarySeeds(Args, L, Dir + "/seeds");
   const std::string Inside = pathBetween(L.Root, realPath(Dir));
   return writeHarness(L.Harness, Dir + "/harness.c") &&

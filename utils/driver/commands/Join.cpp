@@ -24,15 +24,15 @@ bool readPartVerdict(const std::string &File, PartVerdict &Read) {
   const json::Object *Part = Root.getObject("part");
   if (!Part || numberOf(*Part, "index") == 0 ||
       numberOf(*Part, "index") > numberOf(*Part, "of"))
-    return bad("'" + File +
-               "' was not written by 'check --part I/N --json FILE'");
+    return reportFailure("'" + File +
+                         "' was not written by 'check --part I/N --json FILE'");
   Read = {File, textOf(Root, "verdict"), textOf(Root, "property"), *Part};
   return true;
 }
 
 int joinParts(const Arguments &Args) {
   if (Args.Files.empty())
-    return wrong("no input file, see 'transver join --help'");
+    return reportErrorStatus("no input file, see 'transver join --help'");
   std::vector<PartVerdict> All(Args.Files.size());
   std::map<unsigned, const PartVerdict *> Proved, Violated;
   for (size_t I = 0; I < All.size(); ++I) {
@@ -44,8 +44,9 @@ int joinParts(const Arguments &Args) {
       const json::Value *Its = All[I].Part.get(Key),
                         *First = All[0].Part.get(Key);
       if (!Its || !First || *Its != *First)
-        return wrong("'" + All[I].File + "' was produced for a different " +
-                     Description + " than '" + All[0].File + "'");
+        return reportErrorStatus("'" + All[I].File +
+                                 "' was produced for a different " +
+                                 Description + " than '" + All[0].File + "'");
     }
     if (All[I].Text == nameOf(IsTrue) || All[I].isViolation())
       (All[I].isViolation() ? Violated : Proved)

@@ -99,6 +99,6 @@ int main(int Count, const char **Argv) {
     }
     Known.push_back(Command->Name);
   }
-  return wrong("unknown command '" + Name + "'; the commands are " +
-               listOf(Known));
+  return reportErrorStatus("unknown command '" + Name + "'; the commands are " +
+                           listOf(Known));
 }

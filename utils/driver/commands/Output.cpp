@@ -20,7 +20,7 @@ bool checkOutputPaths(const CheckRequest &Request) {
   return all_of(Paths, [&](const std::string &Path) {
     for (const std::string &File : Request.Files)
       if (sys::fs::equivalent(File, Path))
-        return bad("'" + Path + "' is both input and output");
+        return reportFailure("'" + Path + "' is both input and output");
     return Path.empty() || checkWritable(Path);
   });
 }

@@ -17,7 +17,7 @@ struct OptionValue {
   const std::string &Text;
 
   bool expect(bool IsValid, const Twine &Rule) const {
-    return IsValid || bad(Name + " " + Rule + ", not '" + Text + "'");
+    return IsValid || reportFailure(Name + " " + Rule + ", not '" + Text + "'");
   }
   bool count(unsigned &To) const {
     return expect(to_integer(Text, To, 10) && To, "takes a positive number");

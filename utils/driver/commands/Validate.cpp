@@ -147,8 +147,9 @@ int validateNonTermination(const CheckRequest &Request, const Witness &W) {
       (Each.Action == "cycle" ? Cycle : Stem).push_back(std::move(Each));
     }
   if (Cycle.empty())
-    return wrong("only violation witnesses for termination can be validated, "
-                 "and this witness has no supported cycle");
+    return reportErrorStatus(
+        "only violation witnesses for termination can be validated, "
+        "and this witness has no supported cycle");
   TemporaryDirectory Own;
   InstrumentedProgram Requested;
   if (!Own.createOrReport() ||
@@ -156,7 +157,7 @@ int validateNonTermination(const CheckRequest &Request, const Witness &W) {
       prepare(ProgramOptions(Request), false, Own, Requested))
     return IsError;
   if (!Requested.T.Property.ChecksOnlyTermination)
-    return wrong(
+    return reportErrorStatus(
         "the witness describes non-termination, which does not violate '" +
         join(Names, "+") + "'");
   const std::string Guide =
@@ -191,7 +192,7 @@ int validate(const CheckRequest &Request) {
   if (!W)
     return IsError;
   if (W->IsOfOtherProgram)
-    return wrong(
+    return reportErrorStatus(
         "'" + Request.WitnessToValidate +
         "' is a witness for a different program: the file hash does not match");
   const CleanupScope Tidy;

@@ -47,14 +47,14 @@ static std::string transitionInvariant(const CutPoint &P, const Guess &G) {
       P.find(Term::Role::Waits) >= 0)
     return "";
   Code Decreases;
-  for (const Measure &M : reverse(*G.Order)) {
+  for (const Measure &M : reverse(*G.Ranking)) {
     const auto Both = [&](StringRef Relation) {
       return c::quote("($0) $1 ($2)", sourceOf(P, M.Of), Relation,
                       sourceOf(P, M.Of, /*Earlier=*/true));
     };
     if (sourceOf(P, M.Of).empty())
       return "";
-    if (G.Order->size() == 1) {
+    if (G.Ranking->size() == 1) {
       Decreases = Both("<");
       break;
     }
@@ -83,7 +83,7 @@ static std::string transitionInvariant(const CutPoint &P, const Guess &G) {
 
 static std::string describeRanking(const CutPoint &P, const Guess &G) {
   std::vector<std::string> Parts;
-  for (const Measure &M : *G.Order)
+  for (const Measure &M : *G.Ranking)
     Parts.push_back(P.toSource(M.Of));
   if (Parts.empty())
     return P.Recurs.empty() ? "the loop has no second iteration"
@@ -126,7 +126,7 @@ static void addInvariants(const CutPoint &P, const Guess &G, Answer &A) {
     Add(F.op() == Op::Now && P.Terms[F.number()].IsGiven
             ? P.Terms[F.number()].Spelling
             : sourceOf(P, F));
-  if (G.Order && !G.Order->empty())
+  if (G.Ranking && !G.Ranking->empty())
     Add(transitionInvariant(P, G));
 }
 
@@ -138,7 +138,7 @@ Answer argumentOf(const Sketch &K, const Filling &Proved) {
     const Guess &G = Proved.Guesses[I];
     if (isModelCode(P.File))
       continue;
-    if (G.Order)
+    if (G.Ranking)
       A.Notes.push_back((P.find(Term::Role::Waits) < 0
                              ? "terminates: "
                              : "progress in a pending state: ") +
@@ -152,8 +152,8 @@ Answer argumentOf(const Sketch &K, const Filling &Proved) {
         return F.op() == Op::Now && F.number() == T;
       };
       if (P.Terms[T].IsGiven && none_of(G.Facts, IsIt) &&
-          !(G.Order &&
-            any_of(*G.Order, [&](const Measure &M) { return IsIt(M.Of); })))
+          !(G.Ranking &&
+            any_of(*G.Ranking, [&](const Measure &M) { return IsIt(M.Of); })))
         A.Unproved.push_back("'" + P.Terms[T].Spelling + "' (" + P.where() +
                              ")");
     }

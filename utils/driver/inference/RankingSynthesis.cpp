@@ -9,13 +9,13 @@ namespace {
 
 using Op = Formula::Op;
 using Role = Term::Role;
-using Order = std::vector<Measure>;
+using Ranking = std::vector<Measure>;
 
 /// The candidate ranking functions of a cut point, simplest first.
 struct Candidates {
   const CutPoint &P;
   std::vector<Formula> Distances = {}, Variables = {}, Conditions = {};
-  Order All = {};
+  Ranking All = {};
 
   void add(const Formula &F, Number Floor = 0) {
     bool Changes = false;
@@ -91,7 +91,7 @@ struct Candidates {
 
   void addRest() {
     constexpr Number Below = -1024;
-    for (const Measure &M : Order(All))
+    for (const Measure &M : Ranking(All))
       add(M.Of, Below);
     Variables.resize(std::min<size_t>(Variables.size(), 5));
     for (size_t I = 0; I < Variables.size(); ++I)
@@ -116,17 +116,17 @@ struct Iteration {
   Sample Before, After;
 };
 
-bool decreasesIn(const Order &O, const Iteration &R) {
+bool decreasesIn(const Ranking &O, const Iteration &R) {
   for (const Measure &M : O)
     if (M.in(R.After) != M.in(R.Before))
       return M.in(R.After) < M.in(R.Before);
   return false;
 }
 
-std::optional<Order> greedily(ArrayRef<Measure> From,
-                              ArrayRef<Iteration> Iterations) {
+std::optional<Ranking> greedily(ArrayRef<Measure> From,
+                                ArrayRef<Iteration> Iterations) {
   constexpr size_t Longest = 6;
-  Order Found;
+  Ranking Found;
   for (std::vector<Iteration> Left = Iterations; !Left.empty();) {
     const Measure *Best = nullptr;
     size_t Most = 0;
@@ -151,7 +151,7 @@ std::optional<Order> greedily(ArrayRef<Measure> From,
     });
   }
   for (size_t I = Found.size(); I-- > 0;) {
-    Order Fewer = Found;
+    Ranking Fewer = Found;
     Fewer.erase(Fewer.begin() + I);
     if (all_of(Iterations,
                [&](const Iteration &R) { return decreasesIn(Fewer, R); }))
@@ -162,21 +162,21 @@ std::optional<Order> greedily(ArrayRef<Measure> From,
 
 } // namespace
 
-std::optional<Order> findRanking(const CutPoint &P, ArrayRef<Sample> Seen,
-                                 Effort Most) {
+std::optional<Ranking> findRanking(const CutPoint &P, ArrayRef<Sample> Seen,
+                                   Effort Most) {
   std::vector<Iteration> Iterations;
   // Start with the latest samples, which are the most useful.
   for (const Sample &S : reverse(Seen))
     Iterations.push_back({{S.AtEntry, {}}, {S.Now, {}}});
   Candidates From{P};
-  std::optional<Order> Best;
+  std::optional<Ranking> Best;
   for (Effort E : {Effort::Plain, Effort::Pairs, Effort::All}) {
     if (E > Most || (Best && Best->size() <= 2))
       break;
     E == Effort::Plain   ? From.addPlain()
     : E == Effort::Pairs ? From.addPairs()
                          : From.addRest();
-    if (std::optional<Order> Found = greedily(From.All, Iterations);
+    if (std::optional<Ranking> Found = greedily(From.All, Iterations);
         Found && (!Best || Found->size() < Best->size()))
       Best = std::move(Found);
   }

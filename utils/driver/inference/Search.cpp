@@ -49,7 +49,7 @@ void Search::sampleExecutions() {
     Here.At = any_of(Here.P.Terms, [](const Term &T) { return T.IsGiven; })
                   ? Stage::WithFacts
                   : Stage::Alone;
-    if (Here.G.Order && !Here.HasDecreased && Here.At == Stage::Alone)
+    if (Here.G.Ranking && !Here.HasDecreased && Here.At == Stage::Alone)
       findRanking(Here);
   }
 }
@@ -115,15 +115,15 @@ void Search::findRanking(Place &Here) {
       else if (Here.Run[I - 1].Now == Here.Run[I].AtEntry)
         Iterations.push_back({Here.Run[I].Now, Here.Run[I - 1].AtEntry});
     append_range(Iterations, Here.Shown);
-    Here.G.Order = transver::findRanking(Here.P, Iterations,
-                                         Here.At == Stage::Alone ? Effort::Pairs
-                                                                 : Effort::All);
-    if (Here.G.Order && Here.At == Stage::WithConditions)
+    Here.G.Ranking = transver::findRanking(
+        Here.P, Iterations,
+        Here.At == Stage::Alone ? Effort::Pairs : Effort::All);
+    if (Here.G.Ranking && Here.At == Stage::WithConditions)
       allowConditions();
-    if (Here.G.Order)
+    if (Here.G.Ranking)
       return;
   }
-  Here.G.Order.reset();
+  Here.G.Ranking.reset();
 }
 
 void Search::learn(ArrayRef<Path> Paths) {
@@ -154,11 +154,11 @@ void Search::learn(ArrayRef<Path> Paths) {
         findRanking(Here);
         continue;
       }
-      const auto Order =
+      const auto Ranking =
           transver::findRanking(Here.P, Here.Shown, Effort::Plain);
-      if (Order && Order->size() == 1 && Here.Shown.size() <= 2 &&
+      if (Ranking && Ranking->size() == 1 && Here.Shown.size() <= 2 &&
           none_of(Here.P.Terms, [](const Term &T) { return T.IsGiven; }))
-        Here.G.Order = Order, HasLearnt = true;
+        Here.G.Ranking = Ranking, HasLearnt = true;
       else
         IsStuck = true;
     }
@@ -195,7 +195,7 @@ bool Search::run(double Spare) {
     bool IsAll = true;
     for (size_t I = 0; I < Places.size(); ++I)
       if (Places[I].HasDecreased)
-        Now.Guesses[I].Order.reset(), IsAll = false;
+        Now.Guesses[I].Ranking.reset(), IsAll = false;
     // Let the query use part of the time reserved by Spare, because all its
     // work is lost if it is interrupted.
     const auto Paths = Oracle.check(Now, Oracle.S.left() - Spare * 2 / 3);
@@ -205,7 +205,7 @@ bool Search::run(double Spare) {
       return false;
     }
     for (size_t I = 0; I < Places.size(); ++I)
-      Places[I].HasDecreased = !Paths->empty() && Places[I].G.Order &&
+      Places[I].HasDecreased = !Paths->empty() && Places[I].G.Ranking &&
                                none_of(*Paths, [&](const Path &P) {
                                  return P.Fails == TraceTag::Pair && P.Of == I;
                                });

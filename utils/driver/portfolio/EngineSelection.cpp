@@ -35,16 +35,19 @@ bool chooseEngine(StringRef Name, std::vector<std::string> Others,
   }
   if (!Found.E) {
     std::string Hint = didYouMean(Name, Others);
-    return bad("unknown engine '" + Name + "'" +
-               (Hint.empty() ? "; the engines are " + listOf(Others) : Hint));
+    return reportFailure(
+        "unknown engine '" + Name + "'" +
+        (Hint.empty() ? "; the engines are " + listOf(Others) : Hint));
   }
   Found.Name = Found.E->name().str();
   Found.Program = Found.E->locate();
   if (Found.Program.empty())
-    return bad("the engine '" + Name +
-               "' was not found in PATH; install it or omit --engine");
+    return reportFailure(
+        "the engine '" + Name +
+        "' was not found in PATH; install it or omit --engine");
   return !Found.E->capabilities().IsTester || getSandboxError().empty() ||
-         bad("the engine '" + Name + "' is unavailable: " + getSandboxError());
+         reportFailure("the engine '" + Name +
+                       "' is unavailable: " + getSandboxError());
 }
 
 std::string missingProverHint(const CheckRequest &Request) {

@@ -369,7 +369,8 @@ int Query::solve(Verdict &V) {
     const int Status =
         unknownIfLate(IsError, preparationLimits(Options, Within), V);
     return Status == IsError
-               ? wrong("cannot transform the program without library models")
+               ? reportErrorStatus(
+                     "cannot transform the program without library models")
                : Status;
   }
   erase_if(Engines,

@@ -78,16 +78,17 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
   auto ReportText = MemoryBuffer::getFile(Report);
   auto ProgramText = MemoryBuffer::getFile(T.Program);
   if (!ReportText || !ProgramText)
-    return wrong("the transformed program cannot be read");
+    return reportErrorStatus("the transformed program cannot be read");
   Expected<reported::Report> Parsed =
       reported::parse((*ReportText)->getBuffer());
   if (!Parsed)
-    return wrong("the report of the transformation is malformed: " +
-                 toString(Parsed.takeError()));
+    return reportErrorStatus("the report of the transformation is malformed: " +
+                             toString(Parsed.takeError()));
   P.Report = std::move(*Parsed);
   if (!P.Report.Program || !P.Report.Linked)
-    return wrong("the report of the transformation lacks the description of "
-                 "the program");
+    return reportErrorStatus(
+        "the report of the transformation lacks the description of "
+        "the program");
   T.Facts = *P.Report.Program;
   T.Linked = *P.Report.Linked;
   if (const auto &Model = P.Report.DataModel) {

@@ -109,14 +109,14 @@ private:
           Variable = Own.str();
           continue;
         }
-        Function.consume_front("__world_");
+        Function.consume_front("__model_");
         IsSignal |= Function == "may_come";
         Within = Function.str();
         IsAssumed = Own.consume_back("()");
         IsGuessed |= IsAssumed || Own.consume_back("(*)");
         continue;
       }
-      if (Function.substr(0, 8) == "__world_")
+      if (Function.substr(0, 8) == "__model_")
         continue; // Skip a generated wrapper of the call on this line.
       // Make the path relative to the user's working directory.
       StringRef File = Info->FileName;

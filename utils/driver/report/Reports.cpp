@@ -138,7 +138,7 @@ int reportFunctions(const CheckRequest &Request,
            F.isUnknownFor(UnknownReason::Unsupported);
   };
   outs().flush();
-  return all_of(All, IsUnchecked) ? wrong("no function was checked")
+  return all_of(All, IsUnchecked) ? reportErrorStatus("no function was checked")
                                   : Sorted[0].status();
 }
 

@@ -146,20 +146,22 @@ std::vector<std::string> flagsOf(ArrayRef<std::string> Argv, StringRef Dir) {
 bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
   auto Buffer = MemoryBuffer::getFile(Path);
   if (!Buffer)
-    return bad("cannot read '" + Path + "': " + Buffer.getError().message());
+    return reportFailure("cannot read '" + Path +
+                         "': " + Buffer.getError().message());
   Expected<json::Value> Parsed = json::parse((*Buffer)->getBuffer());
   if (!Parsed)
-    return bad("'" + Path + "': " + toString(Parsed.takeError()));
+    return reportFailure("'" + Path + "': " + toString(Parsed.takeError()));
   const json::Array *Entries = Parsed->getAsArray();
   if (!Entries)
-    return bad("'" + Path + "' is not a compilation database: not a list");
+    return reportFailure("'" + Path +
+                         "' is not a compilation database: not a list");
   for (const json::Value &Entry : *Entries) {
     const json::Object *Object = Entry.getAsObject();
     if (!Object || !Object->getString("directory") ||
         !Object->getString("file"))
-      return bad("'" + Path +
-                 "' is not a compilation database: an entry has no "
-                 "'directory' or no 'file'");
+      return reportFailure("'" + Path +
+                           "' is not a compilation database: an entry has no "
+                           "'directory' or no 'file'");
     auto Dir = Object->getString("directory");
     auto File = Object->getString("file");
     if (sys::path::extension(*File) != ".c" &&
@@ -173,8 +175,8 @@ bool readDatabase(StringRef Path, std::vector<CompileCommand> &Units) {
     } else if (auto Command = Object->getString("command")) {
       appendWords(*Command, Argv);
     } else {
-      return bad("'" + Path + "' is not a compilation database: '" + *File +
-                 "' has neither 'arguments' nor 'command'");
+      return reportFailure("'" + Path + "' is not a compilation database: '" +
+                           *File + "' has neither 'arguments' nor 'command'");
     }
     CompileCommand U;
     U.File = absolute(*File, *Dir);
@@ -235,7 +237,7 @@ static bool readBuild(const Compilation &Source,
   Files.clear();
   for (const CompileCommand &U : Units)
     Files.push_back(U.File);
-  return !Files.empty() || bad("'" + Path + "' lists no C files");
+  return !Files.empty() || reportFailure("'" + Path + "' lists no C files");
 }
 
 bool filesOfBuild(const Compilation &Source, std::vector<std::string> &Files) {
@@ -266,15 +268,17 @@ bool useCompileCommands(Compilation &Source) {
       if (!Found)
         Found = std::move(U);
       else if (targetOfFlags(U.Flags) != targetOfFlags(Found->Flags))
-        return bad("'" + Path + "' compiles '" + File +
-                   "' for several targets; use a database for one of them");
+        return reportFailure(
+            "'" + Path + "' compiles '" + File +
+            "' for several targets; use a database for one of them");
     }
     if (!Found)
-      return bad("'" + Path + "' has no command for '" + File + "'");
+      return reportFailure("'" + Path + "' has no command for '" + File + "'");
     if (First && First->Flags != Found->Flags)
-      return bad("'" + First->File + "' and '" + Found->File +
-                 "' are compiled with different flags; the files of one "
-                 "program must use the same flags");
+      return reportFailure(
+          "'" + First->File + "' and '" + Found->File +
+          "' are compiled with different flags; the files of one "
+          "program must use the same flags");
     if (!First)
       First = std::move(Found);
   }

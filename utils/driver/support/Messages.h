@@ -14,7 +14,7 @@ namespace transver {
 int fail(const llvm::Twine &Message);
 
 /// Like fail(), but returns false.
-inline bool bad(const llvm::Twine &Message) { return !fail(Message); }
+inline bool reportFailure(const llvm::Twine &Message) { return !fail(Message); }
 
 /// Returns ", did you mean 'x'?" for the closest of \p Candidates, or an empty
 /// string if none is close.

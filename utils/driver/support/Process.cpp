@@ -216,8 +216,8 @@ std::error_code TemporaryDirectory::create() {
 
 bool TemporaryDirectory::createOrReport() {
   const std::error_code Error = create();
-  return !Error ||
-         bad("cannot create a temporary directory: " + Error.message());
+  return !Error || reportFailure("cannot create a temporary directory: " +
+                                 Error.message());
 }
 
 TemporaryDirectory::~TemporaryDirectory() {

@@ -110,7 +110,7 @@ template <typename T> bool read(const llvm::json::Value &From, T &To) {
 
 } // namespace serialization
 
-/// Returns \p Record as text. Equal records give equal texts.
+/// Returns \p Record as a string. Equal records give equal strings.
 template <typename T> std::string serialize(const T &Record) {
   std::string Text;
   llvm::raw_string_ostream(Text) << serialization::write(Record) << '\n';

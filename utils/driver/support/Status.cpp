@@ -24,7 +24,8 @@ bool checkWritable(StringRef Path) {
   if (!sys::fs::is_directory(Path) &&
       !(Error = sys::fs::createUniqueFile(Path + ".%%%%%%", Probe)))
     (void)sys::fs::remove(Probe);
-  return !Error || bad("cannot write '" + Path + "': " + Error.message());
+  return !Error ||
+         reportFailure("cannot write '" + Path + "': " + Error.message());
 }
 
 static std::error_code overwrite(StringRef Path, StringRef Text) {

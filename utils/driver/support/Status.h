@@ -11,7 +11,7 @@ namespace transver {
 enum Status : int { IsTrue = 0, IsFalse = 1, IsUnknown = 2, IsError = 3 };
 
 /// Reports an error and returns IsError.
-inline int wrong(const llvm::Twine &Message) {
+inline int reportErrorStatus(const llvm::Twine &Message) {
   fail(Message);
   return IsError;
 }

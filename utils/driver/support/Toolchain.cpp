@@ -124,7 +124,7 @@ private:
     for (const auto &Probe : DataModelProbes)
       Text += std::string(", '0' + (") + Probe.second + ")";
     return !writeWholeFile(Dir.file("probe.c"), Text + "};\n") ||
-           bad("cannot write to '" + Dir.path() + "'");
+           reportFailure("cannot write to '" + Dir.path() + "'");
   }
 
   /// Runs \p Command on the probe, and stores its messages in Log.
@@ -194,13 +194,13 @@ private:
     else if (api::matches(sys::path::filename(Name), "arm-none-eabi-gcc*"))
       assumeArmEmbeddedGCC();
     else
-      return bad(Failure + "it is not installed");
+      return reportFailure(Failure + "it is not installed");
     Macros = macrosOf(Compiler, Given);
     Configuration = Log;
     if (!Macros.empty())
       Model = measure(Compiler, Given);
     return (!Model.empty() && !valueInLog(Configuration, "Target:").empty()) ||
-           bad(Failure + firstError());
+           reportFailure(Failure + firstError());
   }
 
   void addTarget() {
@@ -262,8 +262,9 @@ private:
         const bool IsOwn = !macro("__clang__").empty() && !ClangModel.empty();
         if (!IsOwn && (IsEssential || (!api::matches(Flag, HarmlessFlags) &&
                                        !isOptimization(Flag))))
-          return bad("Clang does not support the flag '" + Flag + "' of '" +
-                     Name + "', which may change the meaning of the program");
+          return reportFailure(
+              "Clang does not support the flag '" + Flag + "' of '" + Name +
+              "', which may change the meaning of the program");
         erase_if(Result, [&](StringRef Each) { return Each == Flag; });
         if (Noted.insert(Flag).second)
           Dropped.push_back(Flag);
@@ -289,10 +290,11 @@ private:
     const std::string Failure =
         "Clang cannot compile for the target of '" + Name + "': ";
     if (ClangModel.empty())
-      return bad(Failure + firstError());
+      return reportFailure(Failure + firstError());
     for (size_t I = 0; I < Model.size(); ++I)
       if (Model[I] != ClangModel[I])
-        return bad(Failure + "they disagree on " + DataModelProbes[I].first);
+        return reportFailure(Failure + "they disagree on " +
+                             DataModelProbes[I].first);
     return true;
   }
 

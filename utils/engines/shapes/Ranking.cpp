@@ -299,7 +299,7 @@ void Ranking::conclude(LoopHeads *Export) {
       });
       Order.emplace_back(Name, Best.second);
       Reason += Reason.empty() ? "" : ", or else ";
-      Reason += Name.contains("__world_taken")
+      Reason += Name.contains("__model_taken")
                     ? "input is consumed"
                     : Name.str() + (Best.second == Decreases ? " decreases"
                                                              : " increases");

@@ -12,8 +12,8 @@
 
 #include "../models.h"
 
-/* Primitives that the analyses implement (Primitives.cpp in each), in addition to `__world_bytes`,
- * `__world_reads` and `__world_reads_text` of models.h. Each requires the memory that it refers to
+/* Primitives that the analyses implement (Primitives.cpp in each), in addition to `__model_bytes`,
+ * `__model_reads` and `__model_reads_text` of models.h. Each requires the memory that it refers to
  * to be valid. */
 
 /* Returns any value in [LOW, HIGH]. The path is infeasible if the range is empty. */
@@ -67,7 +67,7 @@ static __inline__ int print_into(char *to, size_t size, size_t length) {
   __shape_room(to, size);
   if (size) {
     const size_t count = length < size ? length : size - 1;
-    __world_bytes(to, count);
+    __model_bytes(to, count);
     to[count] = 0;
   }
   return length <= __INT_MAX__ ? (int)length : -1;

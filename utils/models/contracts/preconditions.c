@@ -13,8 +13,8 @@
  * be initialized. */
 void __needs_bytes(void *to, size_t size);
 void __needs_reads(const void *from, size_t size);
-#define __world_bytes __needs_bytes
-#define __world_reads __needs_reads
+#define __model_bytes __needs_bytes
+#define __model_reads __needs_reads
 #include "contracts.h"
 static char *read_only_string(size_t max_length);
 #define __shape_text read_only_string
@@ -112,7 +112,7 @@ int *__errno_location(void) { return __needs_changing(sizeof(int)); }
 struct lconv *localeconv(void) {
   struct lconv *all = __shape_open(sizeof *all);
   const size_t length = (size_t)__shape_between(1, 8);
-  __world_bytes(all, sizeof *all);
+  __model_bytes(all, sizeof *all);
   char *const point = __shape_open(length + 1);
   __shape_write_text(point, length);
   all->decimal_point = __needs_read_only(point);
@@ -120,18 +120,18 @@ struct lconv *localeconv(void) {
 }
 #define WRITES_SECOND(type, name, second)                             \
   type name(type x, second *to) {                                     \
-    return __world_bytes(to, sizeof *to), __VERIFIER_nondet_double(); \
+    return __model_bytes(to, sizeof *to), __VERIFIER_nondet_double(); \
   }
 WRITES_SECOND(double, frexp, int)
 WRITES_SECOND(double, modf, double)
 int clock_gettime(clockid_t clock, struct timespec *now) {
   __shape_may_write(now, sizeof *now);
-  return MAYBE() ? -1 : (__world_bytes(now, sizeof *now), 0);
+  return MAYBE() ? -1 : (__model_bytes(now, sizeof *now), 0);
 }
 int gettimeofday(struct timeval *now, void *zone) {
   if (zone)
-    __world_bytes(zone, sizeof(struct timezone));
-  return __world_bytes(now, sizeof *now), 0;
+    __model_bytes(zone, sizeof(struct timezone));
+  return __model_bytes(now, sizeof *now), 0;
 }
 
 /* Input is finite. This counter is the ranking function of loops that read. */
@@ -198,7 +198,7 @@ char *fgets(char *to, int size, FILE *f) {
   const long count = take(size - 1);
   if (!count)
     return 0;
-  __world_bytes(to, count);
+  __model_bytes(to, count);
   to[count] = 0;
   return to;
 }
@@ -207,7 +207,7 @@ size_t fread(void *to, size_t size, size_t count, FILE *f) {
   __shape_may_write(to, size * count);
   REQUIRE(!size || count <= LONG_MAX);
   const size_t got = size ? (size_t)take((long)count) : 0;
-  __world_bytes(to, size * got);
+  __model_bytes(to, size * got);
   return got;
 }
 
@@ -224,7 +224,7 @@ void perror(const char *text) {
 }
 size_t fwrite(const void *from, size_t size, size_t count, FILE *f) {
   OPEN(f);
-  __world_reads(from, size * count);
+  __model_reads(from, size * count);
   /* UP_TO() would make the path infeasible for a count above LONG_MAX. */
   const size_t written = __VERIFIER_nondet_ulong();
   return written < count ? written : count;
@@ -260,7 +260,7 @@ int stat(const char *path, struct stat *to) { return __shape_length(path), fstat
 int lstat(const char *path, struct stat *to) { return stat(path, to); }
 int fstat(int file, struct stat *to) {
   __shape_may_write(to, sizeof *to);
-  return MAYBE() ? -1 : (__world_bytes(to, sizeof *to), 0);
+  return MAYBE() ? -1 : (__model_bytes(to, sizeof *to), 0);
 }
 int open(const char *path, int flags, ...) {
   return __shape_length(path), RESET_INPUT(), (int)__shape_between(-1, INT_MAX);
@@ -274,11 +274,11 @@ off64_t lseek64(int file, off64_t by, int from) {
 ssize_t read(int file, void *to, size_t size) {
   __shape_may_write(to, size);
   const long got = take((long)size);
-  __world_bytes(to, got);
+  __model_bytes(to, got);
   return got ? got : SUCCESS_OR_FAILURE();
 }
 ssize_t write(int file, const void *from, size_t size) {
-  return __world_reads(from, size), __shape_between(-1, (long)size);
+  return __model_reads(from, size), __shape_between(-1, (long)size);
 }
 
 /* If assertions are not checked, a failed one ends the execution. */

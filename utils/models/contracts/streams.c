@@ -6,38 +6,38 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-struct __world_source {
-  long __world_taken;
+struct __model_source {
+  long __model_taken;
   _Bool is_closed;
 };
-typedef struct __world_source source;
+typedef struct __model_source source;
 
 static source standard_input, standard_output, standard_error;
 FILE *stdin = (FILE *)&standard_input, *stdout = (FILE *)&standard_output,
      *stderr = (FILE *)&standard_error;
 
-#ifdef __WORLD_READS_WITHOUT_END /* the program may read an endless source, so the byte count is \
+#ifdef __MODEL_READS_WITHOUT_END /* the program may read an endless source, so the byte count is \
                                     reset */
 #define OPEN(f) \
-  (REQUIRE(!((source *)(f))->is_closed), ((source *)(f))->__world_taken = 0, (source *)(f))
+  (REQUIRE(!((source *)(f))->is_closed), ((source *)(f))->__model_taken = 0, (source *)(f))
 #else
 #define OPEN(f) (REQUIRE(!((source *)(f))->is_closed), (source *)(f))
 #endif
-#define HAS_ENDED(f) (OPEN(f)->__world_taken >= __WORLD_INPUT_SIZE || MAYBE())
+#define HAS_ENDED(f) (OPEN(f)->__model_taken >= __MODEL_INPUT_SIZE || MAYBE())
 /* Consumes between 1 and MAX bytes and assigns their number to the variable COUNT. */
 #define TAKE(f, count, max)                                                         \
-  (count = __shape_between(1, __WORLD_INPUT_SIZE - ((source *)(f))->__world_taken), \
-   AT_MOST(count, max), ((source *)(f))->__world_taken += count)
+  (count = __shape_between(1, __MODEL_INPUT_SIZE - ((source *)(f))->__model_taken), \
+   AT_MOST(count, max), ((source *)(f))->__model_taken += count)
 #define NEW_STREAM() (MAYBE() ? (FILE *)(source *)__shape_open(sizeof(source)) : 0)
 #define STATUS_OF(f) ((void)OPEN(f), (int)__shape_between(-1, 0))
 
-void __world_count_input(void) {
-  static long __world_taken;
-  AT_MOST(__world_taken, LONG_MAX / 2);
-  __world_taken++;
+void __model_count_input(void) {
+  static long __model_taken;
+  AT_MOST(__model_taken, LONG_MAX / 2);
+  __model_taken++;
 }
 
-int __world_descriptor(void) { return (int)__shape_between(-1, 1 << 20); }
+int __model_descriptor(void) { return (int)__shape_between(-1, 1 << 20); }
 
 FILE *fopen(const char *path, const char *mode) {
   __shape_length(path), __shape_length(mode);
@@ -66,9 +66,9 @@ int setvbuf(FILE *f, char *buffer, int mode, size_t size) {
   return REQUIRE(!buffer), (void)OPEN(f), __VERIFIER_nondet_int();
 }
 void setbuf(FILE *f, char *buffer) { REQUIRE(!buffer), (void)OPEN(f); }
-void rewind(FILE *f) { OPEN(f)->__world_taken = __shape_between(0, __WORLD_INPUT_SIZE); }
+void rewind(FILE *f) { OPEN(f)->__model_taken = __shape_between(0, __MODEL_INPUT_SIZE); }
 int fseek(FILE *f, long by, int from) {
-  OPEN(f)->__world_taken = __shape_between(0, __WORLD_INPUT_SIZE);
+  OPEN(f)->__model_taken = __shape_between(0, __MODEL_INPUT_SIZE);
   return (int)__shape_between(-1, 0);
 }
 long ftell(FILE *f) { return (void)OPEN(f), __shape_between(-1, LONG_MAX); }
@@ -77,15 +77,15 @@ int rename(const char *old, const char *new) {
   return __shape_length(old), __shape_length(new), (int)__shape_between(-1, 0);
 }
 
-#define GET(f) (HAS_ENDED(f) ? EOF : (((source *)(f))->__world_taken++, (int)UP_TO(UCHAR_MAX)))
+#define GET(f) (HAS_ENDED(f) ? EOF : (((source *)(f))->__model_taken++, (int)UP_TO(UCHAR_MAX)))
 int fgetc(FILE *f) { return GET(f); }
 int getc(FILE *f) { return GET(f); }
 int getchar(void) { return GET(stdin); }
 int ungetc(int c, FILE *f) {
   source *s = OPEN(f);
-  if (c == EOF || s->__world_taken <= -(1L << 29) || MAYBE())
+  if (c == EOF || s->__model_taken <= -(1L << 29) || MAYBE())
     return EOF;
-  s->__world_taken--;
+  s->__model_taken--;
   return (unsigned char)c;
 }
 
@@ -103,7 +103,7 @@ char *fgets(char *to, int size, FILE *f) {
     return 0;
   }
   TAKE(f, count, size - 1);
-  __world_bytes(to, count);
+  __model_bytes(to, count);
   to[count] = 0;
   return to;
 }
@@ -117,13 +117,13 @@ static ssize_t read_line(char **line, size_t *size, FILE *f) {
     return -1;
   }
   long count;
-  TAKE(f, count, __WORLD_INPUT_SIZE);
+  TAKE(f, count, __MODEL_INPUT_SIZE);
   const size_t capacity = (size_t)__shape_between(count + 1, LONG_MAX);
   char *new = malloc(capacity);
   if (!new)
     return -1;
   free(*line);
-  __world_bytes(new, count);
+  __model_bytes(new, count);
   new[count] = 0;
   *line = new;
   *size = capacity;
@@ -141,29 +141,29 @@ size_t fread(void *to, size_t size, size_t count, FILE *f) {
     return 0;
   long got;
   TAKE(f, got, count);
-  __world_bytes(to, size * got);
+  __model_bytes(to, size * got);
   return got;
 }
 
 /* Helpers for scanf() calls with literal formats (plugin/passes/link/ScanfCalls.h). */
-void *__world_input(void) { return stdin; }
-long __world_scan_begins(void *f) { return OPEN(f)->__world_taken < __WORLD_INPUT_SIZE; }
-int __world_scan_ends(void *f, long there, int result) {
+void *__model_input(void) { return stdin; }
+long __model_scan_begins(void *f) { return OPEN(f)->__model_taken < __MODEL_INPUT_SIZE; }
+int __model_scan_ends(void *f, long there, int result) {
   source *s = f;
   if (!there) /* Even if no input is left, the format may match and yield 0 instead of EOF. */
     return (int)__shape_between(EOF, 0);
-  s->__world_taken = __shape_between(s->__world_taken + (result > 0), __WORLD_INPUT_SIZE);
+  s->__model_taken = __shape_between(s->__model_taken + (result > 0), __MODEL_INPUT_SIZE);
   return result;
 }
-void __world_scan_letters(void *to, long width, int is_string) {
+void __model_scan_letters(void *to, long width, int is_string) {
   const long max = width ? width : is_string ? LONG_MAX - 1 : 1;
   __shape_room(to, max + is_string);
   const long count = __shape_between(1, max);
-  __world_bytes(to, count);
+  __model_bytes(to, count);
   if (is_string)
     ((char *)to)[count] = 0;
 }
-int __world_scan_count(void) { return (int)UP_TO(INT_MAX); }
+int __model_scan_count(void) { return (int)UP_TO(INT_MAX); }
 
 #define PUT(c, f) ((void)OPEN(f), (int)__shape_between(EOF, UCHAR_MAX))
 int fputc(int c, FILE *f) { return PUT(c, f); }
@@ -184,7 +184,7 @@ size_t fwrite(const void *from, size_t size, size_t count, FILE *f) {
   if (!size)
     return (void)OPEN(f), 0;
   REQUIRE(size <= INT_MAX && count <= LONG_MAX / size);
-  __world_reads(from, size * count);
+  __model_reads(from, size * count);
   return (void)OPEN(f), UP_TO(count);
 }
 

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
-void __world_invalid_argument(void) { __shape_require(0); }
-void __world_overlap(void) { __shape_require(0); }
+void __model_invalid_argument(void) { __shape_require(0); }
+void __model_overlap(void) { __shape_require(0); }
 
 size_t strlen(const char *text) { return __shape_length(text); }
 size_t strnlen(const char *text, size_t max) { return __shape_length_up_to(text, max); }
@@ -27,7 +27,7 @@ char *strncpy(char *to, const char *from, size_t size) {
   const size_t length = __shape_length_up_to(from, size);
   __shape_apart(to, from);
   if (length == size) {
-    __world_bytes(to, size);
+    __model_bytes(to, size);
   } else {
     __shape_write_text(to, length);
     __builtin_memset(to + length, 0, size - length);
@@ -74,7 +74,7 @@ int strcoll(const char *a, const char *b) {
   return __shape_length(a), __shape_length(b), __VERIFIER_nondet_int();
 }
 int memcmp(const void *a, const void *b, size_t size) {
-  return __world_reads(a, size), __world_reads(b, size), __VERIFIER_nondet_int();
+  return __model_reads(a, size), __model_reads(b, size), __VERIFIER_nondet_int();
 }
 
 /* Returns null or the start of a substring of SIZE characters. */
@@ -93,7 +93,7 @@ char *strpbrk(const char *text, const char *set) {
   SOMEWHERE(text, 1);
 }
 void *memchr(const void *from, int c, size_t size) {
-  __world_reads(from, size);
+  __model_reads(from, size);
   return MAYBE() ? 0 : (char *)from + __shape_between(0, (long)size - 1);
 }
 size_t strspn(const char *text, const char *set) {

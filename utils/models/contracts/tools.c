@@ -176,18 +176,18 @@ int getopt_long(int count, char *const argv[], const char *letters, const struct
   return 0;
 }
 
-#ifdef __WORLD_HANDLERS_SET_FLAGS
+#ifdef __MODEL_HANDLERS_SET_FLAGS
 /* The analysis takes every read of a volatile flag as arbitrary, so one call covers all signals. */
 void (*signal(int number, void (*handler)(int)))(int) {
   void (*old)(int);
   if (MAYBE())
     handler(number);
-  __world_bytes(&old, sizeof old);
+  __model_bytes(&old, sizeof old);
   return old;
 }
 #endif
 
-#ifdef __WORLD_SOME_REQUEST
+#ifdef __MODEL_SOME_REQUEST
 #include <sys/ioctl.h>
 /* Only the requests that store a size. */
 int ioctl(int file, unsigned long request, ...) {
@@ -198,7 +198,7 @@ int ioctl(int file, unsigned long request, ...) {
   va_end(list);
   if (MAYBE())
     return -1;
-  __world_bytes(to, request == FIONREAD ? sizeof(int) : sizeof(struct winsize));
+  __model_bytes(to, request == FIONREAD ? sizeof(int) : sizeof(struct winsize));
   return 0;
 }
 #endif

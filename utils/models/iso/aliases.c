@@ -6,7 +6,7 @@
   int name(__VA_ARGS__ const char *format, ...) {        \
     va_list list;                                        \
     va_start(list, format);                              \
-    const int result = __world_scan(file, format, list); \
+    const int result = __model_scan(file, format, list); \
     va_end(list);                                        \
     return result;                                       \
   }
@@ -14,13 +14,13 @@
   int name(const char *s, const char *format, ...) {       \
     va_list list;                                          \
     va_start(list, format);                                \
-    const int result = __world_scan_text(s, format, list); \
+    const int result = __model_scan_text(s, format, list); \
     va_end(list);                                          \
     return result;                                         \
   }
 #define SCAN_LIST(name, file, ...)                         \
   int name(__VA_ARGS__ const char *format, va_list list) { \
-    return __world_scan(file, format, list);               \
+    return __model_scan(file, format, list);               \
   }
 
 SCAN(__isoc99_scanf, stdin, )
@@ -34,8 +34,8 @@ SCAN_LIST(__isoc23_vscanf, stdin, )
 SCAN_LIST(__isoc99_vfscanf, f, FILE *f, )
 SCAN_LIST(__isoc23_vfscanf, f, FILE *f, )
 int __isoc99_vsscanf(const char *s, const char *format, va_list list) {
-  return __world_scan_text(s, format, list);
+  return __model_scan_text(s, format, list);
 }
 int __isoc23_vsscanf(const char *s, const char *format, va_list list) {
-  return __world_scan_text(s, format, list);
+  return __model_scan_text(s, format, list);
 }

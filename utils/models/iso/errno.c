@@ -2,7 +2,7 @@
 #include "models.h"
 
 /* This flag (see models.h) is defined here because errno.c is always linked. */
-_Bool __world_has_gaps;
+_Bool __model_has_gaps;
 
 static _Thread_local int number;
 

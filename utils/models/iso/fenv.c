@@ -12,7 +12,7 @@ REAL(fegetenv)
 REAL(feholdexcept)
 static int failed(void) { return __VERIFIER_nondet_bool(); }
 static int saved(void *to, size_t size) {
-  __world_bytes(to, size);
+  __model_bytes(to, size);
   return failed();
 }
 int feclearexcept(int which) { return COMPUTED(feclearexcept, (which), failed()); }
@@ -26,16 +26,16 @@ int fegetexceptflag(fexcept_t *to, int which) {
 int fesetexceptflag(const fexcept_t *from, int which) {
   return COMPUTED(fesetexceptflag, (from, which), ((void)*from, failed()));
 }
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
 REAL(fesetenv)
 REAL(feupdateenv)
-int fegetenv(fenv_t *to) { return __world_real_fegetenv(to); }
-int feholdexcept(fenv_t *to) { return __world_real_feholdexcept(to); }
-int fesetenv(const fenv_t *from) { return __world_real_fesetenv(from); }
-int feupdateenv(const fenv_t *from) { return __world_real_feupdateenv(from); }
+int fegetenv(fenv_t *to) { return __model_real_fegetenv(to); }
+int feholdexcept(fenv_t *to) { return __model_real_feholdexcept(to); }
+int fesetenv(const fenv_t *from) { return __model_real_fesetenv(from); }
+int feupdateenv(const fenv_t *from) { return __model_real_feupdateenv(from); }
 #else
 static int save(fenv_t *to) {
-  __world_bytes(to, sizeof *to);
+  __model_bytes(to, sizeof *to);
   *(int *)to = fegetround();
   return failed();
 }

@@ -14,7 +14,7 @@ char *setlocale(int category, const char *name) {
     return 0;
   if (name != now)
     TAKES_LOCALE(name);
-  __world_bytes(now, sizeof now - 1);
+  __model_bytes(now, sizeof now - 1);
   return now;
 }
 struct lconv *localeconv(void) {
@@ -49,7 +49,7 @@ struct lconv *localeconv(void) {
 const unsigned short **__ctype_b_loc(void);
 const int **__ctype_tolower_loc(void), **__ctype_toupper_loc(void);
 static locale_t make(void) {
-  locale_t new = __VERIFIER_nondet_bool() ? __world_nothing() : __world_block(sizeof *new);
+  locale_t new = __VERIFIER_nondet_bool() ? __model_nothing() : __model_block(sizeof *new);
   if (new)
     *new = (__typeof__(*new)){.__ctype_b = *__ctype_b_loc(),
                               .__ctype_tolower = *__ctype_tolower_loc(),
@@ -58,7 +58,7 @@ static locale_t make(void) {
 }
 #else
 static locale_t make(void) {
-  return __VERIFIER_nondet_bool() ? __world_nothing() : __world_block(1);
+  return __VERIFIER_nondet_bool() ? __model_nothing() : __model_block(1);
 }
 #endif
 locale_t newlocale(int mask, const char *name, locale_t base) {

@@ -30,9 +30,9 @@ static T OF(nearest)(T x, _Bool is_even) {
              ? whole + OF(signed_as)(1, x)
              : whole;
 }
-/* Rounds in the current rounding mode. __WORLD_ROUNDS is defined if the program may change it. */
+/* Rounds in the current rounding mode. __MODEL_ROUNDS is defined if the program may change it. */
 static T OF(rounded)(T x) {
-#ifdef __WORLD_ROUNDS
+#ifdef __MODEL_ROUNDS
   const T whole = OF(truncate_to_zero)(x);
   const int now = fegetround();
   if (whole != x && now != FE_TONEAREST)
@@ -238,7 +238,7 @@ static T OF(fraction)(T x, int *exponent) {
   *exponent = 0;
   if (x == 0 || !OF(is_finite)(x))
     return x;
-  *exponent = (int)__world_within(-16445, 16384);
+  *exponent = (int)__model_within(-16445, 16384);
   return LIKE_X((T)0.5, 1);
 }
 REAL_OF(OF(frexp))
@@ -258,7 +258,7 @@ T OF(scalbn)(T x, int by) { return COMPUTED_BY(OF(scalbn), (x, by), OF(scaled)(x
 T OF(scalbln)(T x, long by) { return COMPUTED_BY(OF(scalbln), (x, by), OF(scaled)(x, by)); }
 static int OF(exponent)(T x) {
   if (x != 0 && OF(is_finite)(x))
-    return (int)__world_within(-16446, 16383);
+    return (int)__model_within(-16446, 16383);
   errno = EDOM;
   return x == 0 ? FP_ILOGB0 : x != x ? FP_ILOGBNAN : INT_MAX;
 }

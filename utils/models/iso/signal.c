@@ -1,18 +1,18 @@
-/* <signal.h>. The plugin inserts a call of __world_signals() wherever the program could observe a
+/* <signal.h>. The plugin inserts a call of __model_signals() wherever the program could observe a
  * signal (plugin/passes/link/Signals.h). */
 #include "models.h"
 #include <signal.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-/* __WORLD_SIGNALS is the number of signals that each call of __world_signals() may deliver, or 0
- * if the program has no handler. If it is defined, the plugin also defines __world_call_handler(),
+/* __MODEL_SIGNALS is the number of signals that each call of __model_signals() may deliver, or 0
+ * if the program has no handler. If it is defined, the plugin also defines __model_call_handler(),
  * which calls the handlers directly. */
-#ifdef __WORLD_SIGNALS
-void __world_call_handler(void (*by)(int), int number, void *info);
+#ifdef __MODEL_SIGNALS
+void __model_call_handler(void (*by)(int), int number, void *info);
 #else
-#define __WORLD_SIGNALS 1
-#define __world_call_handler(by, number, info) by(number)
+#define __MODEL_SIGNALS 1
+#define __model_call_handler(by, number, info) by(number)
 #endif
 
 /* The disposition of signal N is at index N - 1. The parent process may leave any signal ignored.
@@ -26,7 +26,7 @@ static int last_handled; /* the last signal given a handler, or 0 */
 static _Bool is_function(int number) {
   return handlers[number - 1] != SIG_DFL && handlers[number - 1] != SIG_IGN;
 }
-#if __WORLD_SIGNALS > 0
+#if __MODEL_SIGNALS > 0
 static _Bool is_handling;
 static void handle(int number) {
   const __sighandler_t by = handlers[number - 1];
@@ -34,36 +34,36 @@ static void handle(int number) {
     handlers[number - 1] = SIG_DFL;
   siginfo_t info;
   if (flags[number - 1] & SA_SIGINFO)
-    __world_bytes(&info, sizeof info), info.si_signo = number;
+    __model_bytes(&info, sizeof info), info.si_signo = number;
   is_handling = 1;
-  __world_call_handler(by, number, &info);
+  __model_call_handler(by, number, &info);
   is_handling = 0;
 }
 /* May deliver one arbitrary signal. The driver recognizes signals in a replayed counterexample by
  * the name of this function (replay/Replay.cpp). */
 __attribute__((noinline)) static void may_come(void) {
-  const int number = (int)__world_within(1, last_signal);
+  const int number = (int)__model_within(1, last_signal);
   if (is_function(number) && __VERIFIER_nondet_bool())
     handle(number);
 }
 #endif
-void __world_signals(void) {
-#if __WORLD_SIGNALS > 0
+void __model_signals(void) {
+#if __MODEL_SIGNALS > 0
   if (!last_handled || is_handling)
     return;
   may_come();
-#if __WORLD_SIGNALS > 1
+#if __MODEL_SIGNALS > 1
   may_come();
 #endif
-#if __WORLD_SIGNALS > 2
+#if __MODEL_SIGNALS > 2
   may_come();
   may_come();
 #endif
 #endif
 }
-void __world_await_signal(void) {
-#if __WORLD_SIGNALS > 0
-  int number = (int)__world_within(1, last_signal);
+void __model_await_signal(void) {
+#if __MODEL_SIGNALS > 0
+  int number = (int)__model_within(1, last_signal);
   number = is_function(number) ? number : last_handled;
   if (number && !is_handling && is_function(number))
     handle(number);
@@ -82,7 +82,7 @@ static __sighandler_t disposition(int number) {
     are_known[number - 1] = 1;
     handlers[number - 1] = __VERIFIER_nondet_bool() ? SIG_IGN : SIG_DFL;
   }
-#if __WORLD_SIGNALS > 0
+#if __MODEL_SIGNALS > 0
   /* A one-shot handler may already have run and been reset. */
   if (flags[number - 1] & (int)SA_RESETHAND && is_function(number) && !is_handling &&
       __VERIFIER_nondet_bool())
@@ -95,7 +95,7 @@ static void install(int number, __sighandler_t handler, int how) {
   handlers[number - 1] = handler;
   flags[number - 1] = how;
   last_handled = is_function(number) ? number : last_handled;
-  __world_signals();
+  __model_signals();
 }
 static __sighandler_t install_simply(int number, __sighandler_t handler, int how) {
   if (is_invalid(number))
@@ -123,7 +123,7 @@ int sigaction(int number, const struct sigaction *__restrict next,
     return -1;
   if (old) {
     const __sighandler_t was = disposition(number);
-    __world_bytes(old, sizeof *old);
+    __model_bytes(old, sizeof *old);
     old->sa_handler = was;
     old->sa_flags = flags[number - 1];
   }
@@ -135,14 +135,14 @@ int sigaction(int number, const struct sigaction *__restrict next,
 static int send(int number) {
   /* This name makes the verdict state the assumption that the program starts with no signal
    * ignored or blocked. */
-  enum { __world_ignores_no_signal };
+  enum { __model_ignores_no_signal };
   if (number < 0 || number > last_signal) {
     errno = EINVAL;
     return -1;
   }
   if (number == 0 || handlers[number - 1] == SIG_IGN)
     return 0;
-#if __WORLD_SIGNALS > 0
+#if __MODEL_SIGNALS > 0
   if (is_function(number)) {
     handle(number);
     return 0;
@@ -166,58 +166,58 @@ static int send(int number) {
 }
 int raise(int number) { return send(number); }
 int kill(pid_t process, int number) {
-#if __WORLD_SIGNALS > 0
-  if (number > 0 && number <= last_signal && __world_is_this(process) && is_function(number)) {
+#if __MODEL_SIGNALS > 0
+  if (number > 0 && number <= last_signal && __model_is_this(process) && is_function(number)) {
     handle(number);
     return 0;
   }
 #endif
-  return __world_status();
+  return __model_status();
 }
 int sigemptyset(sigset_t *set) {
   *set = (sigset_t){0};
   return 0;
 }
 int sigfillset(sigset_t *set) {
-  __world_bytes(set, sizeof *set);
+  __model_bytes(set, sizeof *set);
   return 0;
 }
 int sigaddset(sigset_t *set, int number) {
-  return (void)number, __world_bytes(set, sizeof *set), __world_status();
+  return (void)number, __model_bytes(set, sizeof *set), __model_status();
 }
 int sigdelset(sigset_t *set, int number) {
-  return (void)number, __world_bytes(set, sizeof *set), __world_status();
+  return (void)number, __model_bytes(set, sizeof *set), __model_status();
 }
 int sigismember(const sigset_t *set, int number) {
-  return (void)*set, (void)number, (int)__world_within(-1, 1);
+  return (void)*set, (void)number, (int)__model_within(-1, 1);
 }
 int sigprocmask(int how, const sigset_t *__restrict set, sigset_t *__restrict old) {
   (void)how, (void)set;
   if (old)
-    __world_bytes(old, sizeof *old);
-  return __world_status();
+    __model_bytes(old, sizeof *old);
+  return __model_status();
 }
 STATUS(killpg, pid_t group, int number)
 int sigaltstack(const stack_t *__restrict next, stack_t *__restrict old) {
-  return __world_old(old), __world_status();
+  return __model_old(old), __model_status();
 }
 FILLS(sigpending, sigset_t *to)
-int sigsuspend(const sigset_t *mask) { return __world_fail(-1); }
+int sigsuspend(const sigset_t *mask) { return __model_fail(-1); }
 int sigwait(const sigset_t *__restrict set, int *__restrict to) {
-  *to = (int)__world_within(1, 64);
-  return __world_natural();
+  *to = (int)__model_within(1, 64);
+  return __model_natural();
 }
 static int waited(siginfo_t *to) {
   if (to)
-    __world_bytes(to, sizeof *to);
-  return __VERIFIER_nondet_bool() ? __world_fail(-1) : (int)__world_within(1, 64);
+    __model_bytes(to, sizeof *to);
+  return __VERIFIER_nondet_bool() ? __model_fail(-1) : (int)__model_within(1, 64);
 }
 int sigwaitinfo(const sigset_t *__restrict set, siginfo_t *__restrict to) { return waited(to); }
 int sigtimedwait(const sigset_t *__restrict set, siginfo_t *__restrict to,
                  const struct timespec *__restrict time) {
   return waited(to);
 }
-int sigqueue(pid_t process, int number, const union sigval value) { return __world_status(); }
+int sigqueue(pid_t process, int number, const union sigval value) { return __model_status(); }
 int sigisemptyset(const sigset_t *set) { return (void)*set, __VERIFIER_nondet_bool(); }
 void psiginfo(const siginfo_t *info, const char *text) { (void)info->si_signo; }
 STATUS(siginterrupt, int number, int interrupts)

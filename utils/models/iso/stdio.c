@@ -33,7 +33,7 @@ struct stream {
 };
 
 /* A proof for a program that uses this enumerator is reported with the assumed input size. */
-enum { __world_input_size = __WORLD_INPUT_SIZE };
+enum { __model_input_size = __MODEL_INPUT_SIZE };
 
 static struct stream standard[3] = {{.is_open = 1, .is_pipe = 1},
                                     {.is_open = 1, .is_pipe = 1, .number = 1},
@@ -47,7 +47,7 @@ static unsigned opened;
 
 static void begin(struct stream *s, const char *name, const char *mode) {
   const _Bool is_new = mode[0] == 'w';
-  __world_has_gaps = 1;
+  __model_has_gaps = 1;
   *s =
       (struct stream){.is_open = 1,
                       .has_size = is_new,
@@ -56,16 +56,16 @@ static void begin(struct stream *s, const char *name, const char *mode) {
 }
 /* Opens a stream on the file NAME, which is null for an unnamed stream. */
 static FILE *open_stream(const char *name, const char *mode) {
-#ifdef __WORLD_IN_ROUNDS /* loop abstraction havocs `opened`, so allow any number of streams */
-  struct stream *s = opened < max_streams ? &files[opened++] : __world_pages(sizeof *s);
+#ifdef __MODEL_IN_ROUNDS /* loop abstraction havocs `opened`, so allow any number of streams */
+  struct stream *s = opened < max_streams ? &files[opened++] : __model_pages(sizeof *s);
   if (!s)
-    return __world_nothing();
+    return __model_nothing();
 #else
   BEYOND_UNWINDING(opened >= max_streams, more_than_64_streams);
   struct stream *s = &files[opened++ % max_streams];
 #endif
   if (s->is_open || __VERIFIER_nondet_bool()) {
-    __world_fail(0);
+    __model_fail(0);
     return 0;
   }
   begin(s, name, mode);
@@ -73,7 +73,7 @@ static FILE *open_stream(const char *name, const char *mode) {
 }
 
 /* A buffer from setvbuf() must stay valid while the stream is used. */
-#ifdef __WORLD_HAS_OWN_BUFFERS
+#ifdef __MODEL_HAS_OWN_BUFFERS
 #define use_buffer(s) ((void)0)
 #else
 static void use_buffer(const struct stream *s) {
@@ -85,7 +85,7 @@ static void use_buffer(const struct stream *s) {
 /* Using a closed stream is modeled as an invalid memory access. The `used` attribute keeps the
  * compiler from removing that access. */
 static _Bool has_closed;
-#ifdef __WORLD_CLOSES_LAST /* defined if the program never uses a stream after closing it */
+#ifdef __MODEL_CLOSES_LAST /* defined if the program never uses a stream after closing it */
 #define check_not_closed(s) ((void)(s)->is_open)
 #else
 static void check_not_closed(const struct stream *s) {
@@ -103,13 +103,13 @@ static void check_not_closed(const struct stream *s) {
 /* Returns the number of unread bytes, choosing the size of the stream on first use. */
 static long remaining(struct stream *s) {
   check_open(s);
-#ifdef __WORLD_READS_WITHOUT_END
-  if (s->at > __world_input_size / 2 && !s->has_ended)
+#ifdef __MODEL_READS_WITHOUT_END
+  if (s->at > __model_input_size / 2 && !s->has_ended)
     s->at = s->has_size = 0;
 #endif
   if (!s->has_size) {
     s->has_size = 1;
-    s->size = s->at + __world_within(0, __world_input_size - s->at);
+    s->size = s->at + __model_within(0, __model_input_size - s->at);
   }
   return REST(KEY(s), s->size > s->at ? s->size - s->at : 0);
 }
@@ -120,7 +120,7 @@ static _Bool fails(struct stream *s) {
   if (!s->has_ended && __VERIFIER_nondet_bool()) {
     s->has_failed = 1;
     s->has_size = 0;
-    __world_fail(0);
+    __model_fail(0);
     return 1;
   }
   s->has_ended = 1;
@@ -138,7 +138,7 @@ static unsigned char last_pushback(const struct stream *s) {
 }
 static int take_pushback(struct stream *s) {
   const unsigned char c = last_pushback(s);
-  __world_took();
+  __model_took();
   s->pushback_count--;
   return c;
 }
@@ -149,7 +149,7 @@ static int get(struct stream *s) {
     return end(s);
   s->at++;
   unsigned char c = __VERIFIER_nondet_uchar();
-  __world_took();
+  __model_took();
   (void)READS(&c, KEY(s), 1);
   return c;
 }
@@ -161,15 +161,15 @@ static size_t read_new(struct stream *s, char *to, size_t size) {
     size = available;
     end(s);
   }
-  __world_bytes(to, size);
+  __model_bytes(to, size);
   if (size)
-    __world_took();
+    __model_took();
   (void)READS(to, KEY(s), (long)size);
   s->at += (long)size;
   return size;
 }
 /* Like read_new(), but delivers pushed-back bytes first. */
-#ifdef __WORLD_GETS_NOTHING_BACK
+#ifdef __MODEL_GETS_NOTHING_BACK
 #define read_bytes read_new
 #else
 static size_t read_bytes(struct stream *s, char *to, size_t size) {
@@ -203,7 +203,7 @@ FILE *popen(const char *command, const char *mode) {
   return f;
 }
 /* Flushing a stream from open_memstream() gives the caller a buffer with the output. */
-#ifdef __WORLD_NO_TEXT_STREAMS
+#ifdef __MODEL_NO_TEXT_STREAMS
 #define flush_memstream(s) 0
 #define fill_block(s) ((void)0)
 #else
@@ -211,7 +211,7 @@ FILE *popen(const char *command, const char *mode) {
 static void fill_block(struct stream *s) {
   if (!s->block)
     return;
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
   if (HAS_FILES) {
     long length;
     const char *text = __transver_text(s, 0, &length);
@@ -221,7 +221,7 @@ static void fill_block(struct stream *s) {
     return;
   }
 #endif
-  __world_bytes(s->block, s->capacity);
+  __model_bytes(s->block, s->capacity);
 }
 static int flush_memstream(struct stream *s) {
   fill_block(s);
@@ -229,8 +229,8 @@ static int flush_memstream(struct stream *s) {
   size_t *const measured = s->length;
   if (!to || !measured)
     return 0;
-  size_t length = (size_t)__world_within(0, __world_input_size);
-#ifdef __WORLD_RUNS
+  size_t length = (size_t)__model_within(0, __model_input_size);
+#ifdef __MODEL_RUNS
   const size_t guess = length;
   const char *text = "";
   if (HAS_FILES)
@@ -238,15 +238,15 @@ static int flush_memstream(struct stream *s) {
 #endif
   char *new = realloc(*to, length + 1);
   if (!new)
-    return __world_fail(EOF);
-#ifdef __WORLD_RUNS
+    return __model_fail(EOF);
+#ifdef __MODEL_RUNS
   if (HAS_FILES) {
     __transver_asks(guess);
     for (size_t i = 0; i < length; i++)
       new[i] = text[i];
   } else
 #endif
-    __world_bytes(new, length);
+    __model_bytes(new, length);
   new[length] = 0;
   *to = new;
   *measured = length;
@@ -269,37 +269,37 @@ FILE *fmemopen(void *block, size_t size, const char *mode) {
   IF_NATIVE(if (f && block && mode[0] != 'w') {
     __transver_opens(f, 0, 1, 0);
     __transver_writes(f, block, (long)size);
-    __transver_goes(f, 0);
+    __transver_seek(f, 0);
   })
   struct stream *s = (struct stream *)f;
   if (f && block && s->is_output)
     s->block = block, s->capacity = size;
   else if (block)
-    __world_reads(block, size);
+    __model_reads(block, size);
   return f;
 }
 static int close_stream(FILE *f) {
   struct stream *s = (struct stream *)f;
-#ifndef __WORLD_CLOSES_LAST
+#ifndef __MODEL_CLOSES_LAST
   if (!s->is_open) /* Closing a stream twice is modeled as an invalid free(). */
     free(s);
 #endif
   s->is_open = 0;
-  has_closed = __world_has_gaps = 1;
-  return flush_memstream(s) ? EOF : __world_status();
+  has_closed = __model_has_gaps = 1;
+  return flush_memstream(s) ? EOF : __model_status();
 }
 int fclose(FILE *f) { return close_stream(f); }
-void *__world_stream(const char *path, const char *mode) { return open_stream(path, mode); }
-int __world_stream_ends(void *f) { return close_stream(f); }
+void *__model_stream(const char *path, const char *mode) { return open_stream(path, mode); }
+int __model_stream_ends(void *f) { return close_stream(f); }
 int pclose(FILE *f) {
   struct stream *s = (struct stream *)f;
-#ifndef __WORLD_CLOSES_LAST
+#ifndef __MODEL_CLOSES_LAST
   if (!s->is_open)
     free(s);
 #endif
   s->is_open = 0;
   has_closed = 1;
-  return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_natural();
+  return __VERIFIER_nondet_bool() ? __model_fail(-1) : __model_natural();
 }
 static FILE *open_again(const char *path, const char *mode, FILE *f) {
   READS_STRING(mode);
@@ -310,7 +310,7 @@ static FILE *open_again(const char *path, const char *mode, FILE *f) {
   const _Bool has_number = s->has_number;
   *s = (struct stream){0};
   if (__VERIFIER_nondet_bool()) {
-    __world_fail(0);
+    __model_fail(0);
     return 0;
   }
   begin(s, path, mode);
@@ -321,8 +321,8 @@ static FILE *open_again(const char *path, const char *mode, FILE *f) {
 FILE *freopen(const char *path, const char *mode, FILE *f) { return open_again(path, mode, f); }
 FILE *freopen64(const char *path, const char *mode, FILE *f) { return open_again(path, mode, f); }
 
-int __world_byte(void *f) { return get(f); }
-_Bool __world_has_ended(void *f) { return ((struct stream *)f)->has_ended; }
+int __model_byte(void *f) { return get(f); }
+_Bool __model_has_ended(void *f) { return ((struct stream *)f)->has_ended; }
 int fgetc(FILE *f) { return get((struct stream *)f); }
 int getc(FILE *f) { return get((struct stream *)f); }
 int getchar(void) { return get((struct stream *)stdin); }
@@ -341,7 +341,7 @@ static int unget(int c, struct stream *s) {
   s->pushback_count++;
   return (unsigned char)c;
 }
-int __world_unread(int c, void *f) { return unget(c, f); }
+int __model_unread(int c, void *f) { return unget(c, f); }
 int ungetc(int c, FILE *f) { return unget(c, (struct stream *)f); }
 
 static char *read_line(char *to, int size, struct stream *s) {
@@ -350,7 +350,7 @@ static char *read_line(char *to, int size, struct stream *s) {
   long count = 0, max = size - 1;
   /* Pushed-back bytes are rare, so a slow byte-by-byte loop suffices for them. */
   if (max && s->pushback_count) {
-    __world_took();
+    __model_took();
     while (count < max) {
       int c = get(s);
       if (c == EOF && (count == 0 || !s->has_ended))
@@ -369,15 +369,15 @@ static char *read_line(char *to, int size, struct stream *s) {
     }
     if (available < max)
       max = available;
-    count = __world_within(1, max);
+    count = __model_within(1, max);
     /* This test always fails. It shows the range of `count` to intraprocedural analyses. */
     if (count < 1 || count > max)
       return 0;
-    __world_bytes(to, (size_t)count);
+    __model_bytes(to, (size_t)count);
     s->at += count;
     if (count < max) /* only a newline stops the read early */
       to[count - 1] = '\n';
-    __world_took();
+    __model_took();
     count = LINE(to, KEY(s), max, count, '\n');
     if (count == max && count < size - 1 && to[count - 1] != '\n' && fails(s))
       return 0;
@@ -406,7 +406,7 @@ char *__fgets_chk(char *to, size_t capacity, int size, FILE *f) {
  * doubles it. */
 static size_t line_capacity(size_t needed) {
   GUESSES(1);
-  const size_t spare = (size_t)__world_within(0, (long)(needed < 120 ? 120 : needed));
+  const size_t spare = (size_t)__model_within(0, (long)(needed < 120 ? 120 : needed));
   GUESSES(0);
   return needed + spare;
 }
@@ -422,26 +422,26 @@ static ssize_t get_line(char **line, size_t *size, int last, FILE *f) {
     return end(s);
   }
   const long pushback_count = s->pushback_count;
-  IF_NATIVE(__transver_goes(KEY(s), __transver_at(KEY(s)) - pushback_count))
-  const long guess = __world_within(1, available),
+  IF_NATIVE(__transver_seek(KEY(s), __transver_at(KEY(s)) - pushback_count))
+  const long guess = __model_within(1, available),
              longest = LINE(0, KEY(s), available, guess, last);
   const size_t needed = (size_t)(longest < guess ? guess : longest) + 1;
   const size_t capacity = line_capacity(needed);
   if (!to || *size < needed) {
     to = realloc(to, capacity);
     if (!to)
-      return __world_fail(-1);
+      return __model_fail(-1);
     *line = to;
     *size = capacity;
   }
   if (guess == available && fails(s))
     return -1;
-  __world_bytes(to, (size_t)guess);
+  __model_bytes(to, (size_t)guess);
   if (pushback_count)
     to[0] = (char)last_pushback(s);
   if (guess < available)
     to[guess - 1] = (char)last;
-  __world_took();
+  __model_took();
   const long length = LINE(to, KEY(s), longest, guess, last);
   to[length] = 0;
   s->at += length - pushback_count;
@@ -489,7 +489,7 @@ static int number_of(FILE *f) {
   check_not_closed(s);
   if (!s->has_number && s != &standard[0] && s != &standard[1] && s != &standard[2]) {
     s->has_number = 1;
-    const int number = __world_descriptor();
+    const int number = __model_descriptor();
     s->number = number < 0 ? 1 << 20 : number;
     IF_NATIVE(if (s->number > 2) __transver_is_also(FD_KEY(s->number), f))
   }
@@ -501,27 +501,27 @@ int fileno_unlocked(FILE *f) { return number_of(f); }
 /* Returns the current file position. */
 static long position(struct stream *s) {
   if (s->is_output)
-    s->at = __world_within(s->pushback_count, __world_input_size);
+    s->at = __model_within(s->pushback_count, __model_input_size);
   s->at = AT(KEY(s), s->at);
   return s->at - s->pushback_count;
 }
 static int seek(struct stream *s, long offset, int whence, _Bool may_fail) {
   /* This name makes the verdict state the assumption that files can be read again and that no
    * other process changes their length. */
-  enum { __world_files_stay };
+  enum { __model_files_stay };
   check_not_closed(s);
   long base = whence == SEEK_SET ? 0 : position(s);
   if (whence == SEEK_END)
     base += s->pushback_count + remaining(s);
   if (offset < -base || offset > LONG_MAX - base || (may_fail && __VERIFIER_nondet_bool()))
-    return __world_fail(-1);
+    return __model_fail(-1);
   s->at = base + offset;
   s->pushback_count = s->has_ended = 0;
   s->has_size &= !s->is_output;
-#ifdef __WORLD_READS_ANY_SIZE /* the program may have written the file through another stream */
+#ifdef __MODEL_READS_ANY_SIZE /* the program may have written the file through another stream */
   s->has_size = 0;
 #endif
-  IF_NATIVE(__transver_goes(KEY(s), s->at))
+  IF_NATIVE(__transver_seek(KEY(s), s->at))
   return 0;
 }
 int fseek(FILE *f, long offset, int whence) { return seek((struct stream *)f, offset, whence, 1); }
@@ -539,7 +539,7 @@ void rewind(FILE *f) {
 static long position_or_error(struct stream *s) {
   check_not_closed(s);
   BEYOND_UNWINDING(s->is_pipe, the_position_of_an_inherited_descriptor);
-  return __VERIFIER_nondet_bool() ? __world_fail(-1) : position(s);
+  return __VERIFIER_nondet_bool() ? __model_fail(-1) : position(s);
 }
 long ftell(FILE *f) { return position_or_error((struct stream *)f); }
 off_t ftello(FILE *f) { return position_or_error((struct stream *)f); }
@@ -548,7 +548,7 @@ __off64_t ftello64(FILE *f) { return position_or_error((struct stream *)f); }
 /* Output. */
 
 /* Sets the error indicator of F if CONDITION holds. Null stands for any output stream. */
-#ifdef __WORLD_ASKS_FOR_NO_ERROR
+#ifdef __MODEL_ASKS_FOR_NO_ERROR
 #define note_failure(f, condition) ((void)0)
 #define has_any_failed 0
 #else
@@ -571,7 +571,7 @@ static int written_on(FILE *f, int result) {
   use_buffer(&standard[1]);
   const _Bool fails = __VERIFIER_nondet_bool();
   note_failure(f, fails);
-  return fails ? __world_fail(EOF) : result;
+  return fails ? __model_fail(EOF) : result;
 }
 #define written(result) written_on(stdout, result)
 /* Like written_on(), but a native execution also stores the SIZE bytes at FROM in the simulated
@@ -588,25 +588,25 @@ static int put_character(int c, FILE *f) {
   return written_to(f, &byte, 1, byte);
 }
 static int put_string(const char *s, FILE *f) {
-  return READS_STRING(s), written_to(f, s, NATIVE_OR(__builtin_strlen(s), 0), __world_natural());
+  return READS_STRING(s), written_to(f, s, NATIVE_OR(__builtin_strlen(s), 0), __model_natural());
 }
 int fputc(int c, FILE *f) { return put_character(c, f); }
 int putc(int c, FILE *f) { return put_character(c, f); }
 int putchar(int c) { return written((unsigned char)c); }
 int fputs(const char *s, FILE *f) { return put_string(s, f); }
-int puts(const char *s) { return READS_STRING(s), written(__world_natural()); }
+int puts(const char *s) { return READS_STRING(s), written(__model_natural()); }
 int fputc_unlocked(int c, FILE *f) { return put_character(c, f); }
 int fputs_unlocked(const char *s, FILE *f) { return put_string(s, f); }
 static size_t write_all(const void *from, size_t size, size_t count, FILE *f) {
   if (size == 0 || count == 0)
     return 0;
-  __world_reads(from, size * count);
+  __model_reads(from, size * count);
   check_open((struct stream *)f);
   size_t done = (size_t)__VERIFIER_nondet_long();
   done = done < count ? done : count;
   note_failure(f, done < count);
   if (done < count)
-    __world_fail(0);
+    __model_fail(0);
   IF_NATIVE(if (f != stdout && f != stderr) __transver_writes(f, from, (long)(done * size)))
   fill_block((struct stream *)f);
   return done;
@@ -638,7 +638,7 @@ void perror(const char *s) {
 static int buffer_at(FILE *f, char *to, size_t size) {
   check_not_closed((struct stream *)f);
   if (to)
-    __world_uses(to, size);
+    __model_uses(to, size);
   const _Bool fails = __VERIFIER_nondet_bool();
   if (!fails)
     ((struct stream *)f)->buffer = to;
@@ -650,26 +650,26 @@ int setvbuf(FILE *f, char *buffer, int mode, size_t size) {
 void setbuf(FILE *f, char *buffer) { buffer_at(f, buffer, BUFSIZ); }
 void setlinebuf(FILE *f) { check_open((struct stream *)f); }
 int remove(const char *path) {
-  const int result = (READS_STRING(path), __world_status());
+  const int result = (READS_STRING(path), __model_status());
   IF_NATIVE(if (result == 0) __transver_renames(path, 0))
   return result;
 }
 int rename(const char *old, const char *new) {
-  const int result = (READS_STRING(old), READS_STRING(new), __world_status());
+  const int result = (READS_STRING(old), READS_STRING(new), __model_status());
   IF_NATIVE(if (result == 0) __transver_renames(old, new))
   return result;
 }
 
 #include "stdio_scan.h"
 
-#ifdef __WORLD_COUNTS_OUTPUT
+#ifdef __MODEL_COUNTS_OUTPUT
 static int print_into(char *to, size_t size, const char *format, va_list list);
 #endif
 /* Returns the result of printing to a stream: any length, or a negative value on failure. */
 static int printed(const void *stream, const char *format, va_list list) {
   const int result = __VERIFIER_nondet_int();
   READS_STRING(format), (void)list;
-#ifdef __WORLD_COUNTS_OUTPUT /* a format may contain `%n`, so perform its stores */
+#ifdef __MODEL_COUNTS_OUTPUT /* a format may contain `%n`, so perform its stores */
   va_list counted;
   __builtin_va_copy(counted, list);
   if (result >= 0 || __VERIFIER_nondet_bool())
@@ -679,20 +679,20 @@ static int printed(const void *stream, const char *format, va_list list) {
   if (!stream)
     use_buffer(&standard[1]), note_failure(stdout, result < 0);
   if (result < 0)
-    __world_fail(0);
-#ifdef __WORLD_RUNS
+    __model_fail(0);
+#ifdef __MODEL_RUNS
   /* A native execution ignores a chosen failure on standard output: it is buffered, so no input
    * can make this particular call fail. */
   if (result < 0 && stream && stream != stdout)
     return result;
   va_list again;
   __builtin_va_copy(again, list);
-  const int size = __world_real_vsnprintf(0, 0, format, again);
+  const int size = __model_real_vsnprintf(0, 0, format, again);
   va_end(again);
   if (size < 0 || !HAS_FILES || !stream || stream == stdout || stream == stderr)
     return size;
   char text[size + 1];
-  __world_real_vsnprintf(text, sizeof text, format, list);
+  __model_real_vsnprintf(text, sizeof text, format, list);
   __transver_writes(stream, text, size);
   return size;
 #else
@@ -736,27 +736,27 @@ int snprintf(char *to, size_t size, const char *format, ...) {
 int sprintf(char *to, const char *format, ...) { LISTED(print_into(to, (size_t)-1, format, list)); }
 int asprintf(char **to, const char *format, ...) { LISTED(print_new(to, format, list)); }
 
-int fscanf(FILE *f, const char *format, ...) { LISTED(__world_scan(f, format, list)); }
-int sscanf(const char *s, const char *format, ...) { LISTED(__world_scan_text(s, format, list)); }
-int scanf(const char *format, ...) { LISTED(__world_scan(stdin, format, list)); }
-int vfscanf(FILE *f, const char *format, va_list list) { return __world_scan(f, format, list); }
+int fscanf(FILE *f, const char *format, ...) { LISTED(__model_scan(f, format, list)); }
+int sscanf(const char *s, const char *format, ...) { LISTED(__model_scan_text(s, format, list)); }
+int scanf(const char *format, ...) { LISTED(__model_scan(stdin, format, list)); }
+int vfscanf(FILE *f, const char *format, va_list list) { return __model_scan(f, format, list); }
 int vsscanf(const char *s, const char *format, va_list list) {
-  return __world_scan_text(s, format, list);
+  return __model_scan_text(s, format, list);
 }
-int vscanf(const char *format, va_list list) { return __world_scan(stdin, format, list); }
+int vscanf(const char *format, va_list list) { return __model_scan(stdin, format, list); }
 
 int fgetpos(FILE *__restrict f, fpos_t *__restrict to) {
   check_open((struct stream *)f);
-  __world_bytes(to, sizeof *to);
-  return __world_status();
+  __model_bytes(to, sizeof *to);
+  return __model_status();
 }
 static int go_back(struct stream *s) {
-  return seek(s, __world_within(0, __world_input_size), SEEK_SET, 1);
+  return seek(s, __model_within(0, __model_input_size), SEEK_SET, 1);
 }
 int fsetpos(FILE *f, const fpos_t *from) { return (void)*from, go_back((struct stream *)f); }
-#ifdef __WORLD_LARGE
+#ifdef __MODEL_LARGE
 int fgetpos64(FILE *__restrict f, fpos64_t *__restrict to) {
-  return (void)*(char *)f, __world_bytes(to, sizeof *to), __world_status();
+  return (void)*(char *)f, __model_bytes(to, sizeof *to), __model_status();
 }
 int fsetpos64(FILE *f, const fpos64_t *from) { return (void)*from, go_back((struct stream *)f); }
 #endif
@@ -770,7 +770,7 @@ static char *temporary_name(char *to) {
   to = to ? to : name;
   if (__VERIFIER_nondet_bool())
     return 0;
-  __world_text(to, L_tmpnam);
+  __model_text(to, L_tmpnam);
   return to;
 }
 char *tmpnam(char *to) { return temporary_name(to); }
@@ -779,28 +779,28 @@ char *tempnam(const char *directory, const char *begin) { return NEW_PATH(); }
 char *ctermid(char *to) {
   static char name[L_ctermid];
   to = to ? to : name;
-  __world_text(to, L_ctermid);
+  __model_text(to, L_ctermid);
   return to;
 }
 void setbuffer(FILE *f, char *buffer, size_t size) { buffer_at(f, buffer, size); }
 int ftrylockfile(FILE *f) { return __VERIFIER_nondet_bool(); }
 int renameat2(int directory, const char *old, int other, const char *new, unsigned flags) {
-  return READS_STRING(old), READS_STRING(new), __world_status();
+  return READS_STRING(old), READS_STRING(new), __model_status();
 }
 int renameat(int directory, const char *old, int other, const char *new) {
-  return READS_STRING(old), READS_STRING(new), __world_status();
+  return READS_STRING(old), READS_STRING(new), __model_status();
 }
 
 /* <stdio_ext.h> */
-size_t __fpending(FILE *f) { return (size_t)__world_natural(); }
-size_t __fbufsize(FILE *f) { return (size_t)__world_natural(); }
+size_t __fpending(FILE *f) { return (size_t)__model_natural(); }
+size_t __fbufsize(FILE *f) { return (size_t)__model_natural(); }
 int __freading(FILE *f) { return __VERIFIER_nondet_bool(); }
 int __fwriting(FILE *f) { return __VERIFIER_nondet_bool(); }
 int __freadable(FILE *f) { return __VERIFIER_nondet_bool(); }
 int __fwritable(FILE *f) { return __VERIFIER_nondet_bool(); }
 int __flbf(FILE *f) { return __VERIFIER_nondet_bool(); }
 void __fpurge(FILE *f) { BEYOND(1, discarding_buffered_input); }
-int __fsetlocking(FILE *f, int kind) { return (int)__world_within(1, 2); }
+int __fsetlocking(FILE *f, int kind) { return (int)__model_within(1, 2); }
 
 /* Variants for -D_FORTIFY_SOURCE. */
 int __printf_chk(int flag, const char *format, ...) {

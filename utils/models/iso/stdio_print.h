@@ -7,8 +7,8 @@ struct out {
   size_t disjoint_size; /* bytes at TO that overlap no `%s` argument */
 };
 /* The model limits of printing do not apply under the inductive loop abstraction
- * (__WORLD_IN_ROUNDS), which havocs the format and the output. */
-#ifdef __WORLD_IN_ROUNDS
+ * (__MODEL_IN_ROUNDS), which havocs the format and the output. */
+#ifdef __MODEL_IN_ROUNDS
 #define PRINT_LIMIT(condition, what) ((void)0)
 #define note_string_argument(o, s, size) ((void)0)
 #else
@@ -114,9 +114,9 @@ static long integer_digits(double value, long precision) {
   for (; precision > 0 && half > 0; precision--)
     half /= 10;
   if (value >= 1e16 || value + half >= 1e16)
-    return __world_within(17, 309);
+    return __model_within(17, 309);
   const double tolerance = half * 1e-3 + value * 1e-15;
-  return __world_within(digits_of(value + half - tolerance), digits_of(value + half + tolerance));
+  return __model_within(digits_of(value + half - tolerance), digits_of(value + half + tolerance));
 }
 
 static void put_floating(struct out *o, const struct directive *d, double value) {
@@ -133,14 +133,14 @@ static void put_floating(struct out *o, const struct directive *d, double value)
     before = integer_digits(value < 0 ? -value : value, precision);
   } else if (kind == 'g') { /* %g: the shorter of %e and %f, without trailing zeros */
     const long all = precision ? precision : 1;
-    exponent = __VERIFIER_nondet_bool() ? __world_within(2, 3) : 0;
-    before = exponent ? 1 : __world_within(1, all);
-    after = __world_within(0, before > 1 ? all - before : exponent ? all - 1 : all + 3);
+    exponent = __VERIFIER_nondet_bool() ? __model_within(2, 3) : 0;
+    before = exponent ? 1 : __model_within(1, all);
+    after = __model_within(0, before > 1 ? all - before : exponent ? all - 1 : all + 3);
   } else if (kind == 'a') {
-    after = d->has_precision ? precision : __world_within(0, 13);
-    exponent = __world_within(1, 4);
+    after = d->has_precision ? precision : __model_within(0, 13);
+    exponent = __model_within(1, 4);
   } else if (kind == 'e') {
-    exponent = __world_within(2, 3);
+    exponent = __model_within(2, 3);
   }
   const _Bool has_point = after > 0 || d->is_alternate;
   const long size = (sign != 0) + (!is_number ? 3
@@ -180,7 +180,7 @@ static void put_wide(struct out *o, wint_t c) {
     put(o, (char)c);
     return;
   }
-  for (long remaining = __world_within(1, 4); remaining > 0; remaining--)
+  for (long remaining = __model_within(1, 4); remaining > 0; remaining--)
     put(o, (char)(__VERIFIER_nondet_uchar() | 128));
 }
 
@@ -308,7 +308,7 @@ static int print(struct out *o, const char *f, va_list list) {
       break;
     }
     case 'm':
-      put_times(o, 'E', __world_within(1, 60));
+      put_times(o, 'E', __model_within(1, 60));
       break;
     case 'n':
       store_integer(va_arg(list, void *), d.length, (long long)o->length);
@@ -321,12 +321,12 @@ static int print(struct out *o, const char *f, va_list list) {
       return -1;
     }
   }
-  return o->length > INT_MAX ? __world_fail(-1) : (int)o->length;
+  return o->length > INT_MAX ? __model_fail(-1) : (int)o->length;
 }
 
 static int print_into(char *to, size_t size, const char *format, va_list list) {
   struct out o = {.to = to, .capacity = size ? size - 1 : 0, .disjoint_size = (size_t)-1};
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
   /* A native execution calls the real function, and copies its output in this model so that
    * memory-safety checks see the writes. */
   struct out guess = {0};
@@ -337,10 +337,10 @@ static int print_into(char *to, size_t size, const char *format, va_list list) {
   GUESSES(0);
   va_end(again);
   __builtin_va_copy(again, list);
-  const int result = __world_real_vsnprintf(0, 0, format, again);
+  const int result = __model_real_vsnprintf(0, 0, format, again);
   va_end(again);
   char text[result < 0 ? 1 : result + 1];
-  __world_real_vsnprintf(text, sizeof text, format, list);
+  __model_real_vsnprintf(text, sizeof text, format, list);
   for (int i = 0; i < result; i++)
     put(&o, text[i]);
 #else

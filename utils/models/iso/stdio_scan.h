@@ -23,7 +23,7 @@ static void store_integer(void *to, char length, long long value) {
   }
 }
 
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
 /* The longest string that a native execution scans. */
 enum { max_scanned_length = 1 << 20 };
 REAL(snprintf)
@@ -46,7 +46,7 @@ static void append_value(const void *to_stream, const struct conversion *c, cons
                             : c->length == 'h' ? *(const short *)to
                             : c->length == 'H' ? *(const signed char *)to
                                                : *(const long long *)to;
-    size = __world_real_snprintf(
+    size = __model_real_snprintf(
         text, sizeof text, format,
         c->length == 0 && c->kind != 'd' && c->kind != 'i' ? value & 0xffffffff : value);
     break;
@@ -59,10 +59,10 @@ static void append_value(const void *to_stream, const struct conversion *c, cons
                     c->kind == 's' ? 's' : 0);
     break;
   case 'p':
-    size = __world_real_snprintf(text, sizeof text, "%p", *(void *const *)to);
+    size = __model_real_snprintf(text, sizeof text, "%p", *(void *const *)to);
     break;
   default:
-    size = __world_real_snprintf(text, sizeof text, "%.20g",
+    size = __model_real_snprintf(text, sizeof text, "%.20g",
                                  c->length == 0 ? *(const float *)to : *(const double *)to);
   }
   __transver_adds(to_stream, text, size, 'd');
@@ -74,23 +74,23 @@ static void append_value(const void *to_stream, const struct conversion *c, cons
 
 /* The maximum length of a scanned string. It may exceed the input size if the program calls
  * sscanf(), which reads from memory. */
-#ifdef __WORLD_SCANS_NO_TEXT
-#define MAX_SCANNED __world_input_size
+#ifdef __MODEL_SCANS_NO_TEXT
+#define MAX_SCANNED __model_input_size
 #else
-#define MAX_SCANNED (__world_input_size < 1L << 30 ? 1L << 30 : __world_input_size)
+#define MAX_SCANNED (__model_input_size < 1L << 30 ? 1L << 30 : __model_input_size)
 #endif
 /* Returns the number of characters read: exactly the width for `%c`, and up to it for a string. */
 static size_t character_count(long width, _Bool is_string) {
   size_t size =
-      (size_t)(!is_string ? width ? width : 1 : __world_within(1, width ? width : MAX_SCANNED));
+      (size_t)(!is_string ? width ? width : 1 : __model_within(1, width ? width : MAX_SCANNED));
   NATIVE_ONLY(size = size < max_scanned_length ? size : max_scanned_length;)
   return size;
 }
-void __world_scan_letters(void *to, long width, int is_string) {
+void __model_scan_letters(void *to, long width, int is_string) {
   const size_t size = character_count(width, is_string);
   if (is_string)
     ((char *)to)[size] = 0;
-  __world_bytes(to, size);
+  __model_bytes(to, size);
 }
 /* Scans wide characters, or allocates the result for `%m`. Returns false if allocation fails. */
 static _Bool scan_block(void *to, _Bool allocates, size_t character_size, long width,
@@ -103,10 +103,10 @@ static _Bool scan_block(void *to, _Bool allocates, size_t character_size, long w
     text[size] = 0;
   else if (is_string)
     *(wchar_t *)(text + size) = 0;
-  __world_bytes(text, size);
+  __model_bytes(text, size);
   return 1;
 }
-int __world_scan_count(void) { return __world_natural(); }
+int __model_scan_count(void) { return __model_natural(); }
 
 /* Writes arbitrary values through LIST. In a native execution, also appends text that yields these
  * values to STREAM, unless it is null. */
@@ -141,7 +141,7 @@ static int scan(const void *stream, const char *format, va_list list) {
     void *to = va_arg(list, void *);
     switch (kind) {
     case 'n':
-      store_integer(to, length, __world_natural());
+      store_integer(to, length, __model_natural());
       continue;
     case 'd':
     case 'i':
@@ -179,7 +179,7 @@ static int scan(const void *stream, const char *format, va_list list) {
                         kind != 'c' && kind != 'C'))
           return done ? done : EOF;
       } else {
-        __world_scan_letters(to, width, kind != 'c');
+        __model_scan_letters(to, width, kind != 'c');
       }
     }
     NATIVE_ONLY(if (stream) append_value(stream, &c, allocates ? *(void **)to : to);)
@@ -187,7 +187,7 @@ static int scan(const void *stream, const char *format, va_list list) {
   }
   return done ? done : wanted < 0 ? EOF : 0;
 }
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
 REAL(sscanf)
 REAL(vsnprintf)
 
@@ -248,8 +248,8 @@ static int scan_text(const char *text, const char *format, va_list list, long *u
       piece[i] = format[i];
     piece[length] = '%', piece[length + 1] = 'n', piece[length + 2] = 0;
     const _Bool has_value = to && c.kind != 'n';
-    const int result = has_value ? __world_real_sscanf(s, piece, value, &read)
-                                 : __world_real_sscanf(s, piece, &read);
+    const int result = has_value ? __model_real_sscanf(s, piece, value, &read)
+                                 : __model_real_sscanf(s, piece, &read);
     if (read < 0)
       return done ? done : c.kind == 'n' ? 0 : result;
     s += read;
@@ -287,7 +287,7 @@ static char scratch[max_scanned_length + 8];
 #define SCRATCH_64 \
   SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8, SCRATCH_8
 
-int __world_scan_text(const char *text, const char *format, va_list list) {
+int __model_scan_text(const char *text, const char *format, va_list list) {
   if (allocates(format))
     return scan(0, format, list);
   GUESSES(1);
@@ -301,7 +301,7 @@ int __world_scan_text(const char *text, const char *format, va_list list) {
  * them, and then returns what the real sscanf() reads from that text. */
 static int scan_file(struct stream *s, long available, const char *format, va_list list) {
   const void *key = KEY(s);
-  __transver_goes(key, __transver_at(key) - s->pushback_count);
+  __transver_seek(key, __transver_at(key) - s->pushback_count);
   s->pushback_count = 0;
   const void *open = __transver_is_open(key) ? key : 0;
   const _Bool is_direct = allocates(format);
@@ -311,7 +311,7 @@ static int scan_file(struct stream *s, long available, const char *format, va_li
   if (guess < 0 && end(s) && s->has_failed != had_failed)
     return EOF;
   if (guess >= 0)
-    left = __world_within(0, available - (guess > 0));
+    left = __model_within(0, available - (guess > 0));
   if (guess >= 0 && left == 0)
     (void)__VERIFIER_nondet_bool();
   const char *text = __transver_text(key, -1, &size);
@@ -320,34 +320,34 @@ static int scan_file(struct stream *s, long available, const char *format, va_li
   const int result = is_direct ? guess : scan_text(text, format, list, &used);
   s->at = __transver_at(key) + (is_direct ? size : used);
   s->size = s->at + left;
-  __transver_goes(key, s->at);
+  __transver_seek(key, s->at);
   /* Every conversion but a final `%c` looks one character ahead and can see end of file. */
   while (*format && format[1])
     format++;
   s->has_ended = (result < 0 || *format != 'c') && __transver_rest(key, left) == 0;
   if (result > 0 || used)
-    __world_took();
+    __model_took();
   return result;
 }
 #else
-int __world_scan_text(const char *text, const char *format, va_list list) {
+int __model_scan_text(const char *text, const char *format, va_list list) {
   SETS_NO_ERRNO();
   return READS_STRING(text), scan(0, format, list);
 }
 #endif
 
-void *__world_input(void) { return stdin; }
+void *__model_input(void) { return stdin; }
 /* Returns the number of bytes available to a scanf() call. */
-long __world_scan_begins(void *file) {
+long __model_scan_begins(void *file) {
   struct stream *s = file;
   return s ? remaining(s) + s->pushback_count : 1;
 }
 /* Advances the stream after a scanf() call with the given RESULT. A successful call consumes at
  * least one byte, and a call that consumes all input may set the end-of-file indicator. */
-int __world_scan_ends(void *file, long available, int result) {
+int __model_scan_ends(void *file, long available, int result) {
   struct stream *s = file;
   SETS_NO_ERRNO();
-#ifdef __WORLD_SCANS_COUNT_FIRST
+#ifdef __MODEL_SCANS_COUNT_FIRST
   BEYOND_UNWINDING(available == 0, a_leading_count_at_the_end_of_a_file);
 #endif
   if (!s)
@@ -357,16 +357,16 @@ int __world_scan_ends(void *file, long available, int result) {
   s->pushback_count = 0;
   if (result < 0)
     return end(s);
-  const long left = __world_within(0, available - (result > 0));
+  const long left = __model_within(0, available - (result > 0));
   if (left < available) /* input that does not match stays unread */
-    __world_took();
+    __model_took();
   s->at = s->size - left;
   if (left == 0 && __VERIFIER_nondet_bool())
     s->has_ended = 1;
   return result;
 }
-int __world_scan(void *file, const char *format, va_list list) {
-  const long available = __world_scan_begins(file);
+int __model_scan(void *file, const char *format, va_list list) {
+  const long available = __model_scan_begins(file);
   IF_NATIVE(if (file && available) return scan_file(file, available, format, list))
-  return __world_scan_ends(file, available, available ? scan(0, format, list) : 0);
+  return __model_scan_ends(file, available, available ? scan(0, format, list) : 0);
 }

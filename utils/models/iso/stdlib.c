@@ -6,10 +6,10 @@
 #include <stdlib.h>
 
 void srand(unsigned seed) { (void)seed; }
-int rand(void) { return __world_natural(); }
-int rand_r(unsigned *seed) { return *seed = __VERIFIER_nondet_uint(), __world_natural(); }
+int rand(void) { return __model_natural(); }
+int rand_r(unsigned *seed) { return *seed = __VERIFIER_nondet_uint(), __model_natural(); }
 void srandom(unsigned seed) { (void)seed; }
-long random(void) { return __world_natural(); }
+long random(void) { return __model_natural(); }
 
 /* Environment variables have arbitrary values. The first 16 names that the program queries keep
  * their values; any other may change between calls. */
@@ -60,12 +60,12 @@ static struct variable *entry_of(const char *name) {
   }
   v->value = 0;
   if ((!is_empty || v == &other) && __VERIFIER_nondet_bool()) {
-    const size_t length = (size_t)__world_within(0, max_value_length);
-    char *const text = v->value = __world_pages(length + 1);
+    const size_t length = (size_t)__model_within(0, max_value_length);
+    char *const text = v->value = __model_pages(length + 1);
     if (text)
       __VERIFIER_nondet_memory(text, length);
   }
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
   const size_t size = sizeof v->name + (v->value ? __builtin_strlen(v->value) + 1 : 0);
   char entry[size];
   for (size_t i = 0; i < size; i++)
@@ -86,20 +86,20 @@ char *secure_getenv(const char *name) {
 }
 int setenv(const char *name, const char *value, int overwrites) {
   if (!*name)
-    return __world_fail(-1);
+    return __model_fail(-1);
   /* Look up the variable before the nondeterministic failure, so that variable_count stays a
    * constant for a verifier. */
   struct variable *v = variable_of(name);
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   if (v->value && !overwrites)
     return 0;
   size_t length = 0;
   while (value[length])
     length++;
-  char *const text = __world_pages(length + 1);
+  char *const text = __model_pages(length + 1);
   if (!text)
-    return __world_fail(-1);
+    return __model_fail(-1);
   for (size_t i = 0; i < length; i++)
     text[i] = value[i];
   v->value = text;
@@ -108,7 +108,7 @@ int setenv(const char *name, const char *value, int overwrites) {
 }
 int unsetenv(const char *name) {
   if (!*name)
-    return __world_fail(-1);
+    return __model_fail(-1);
   struct variable *v = variable_of(name);
   v->entry = v->value = 0;
   return 0;
@@ -120,7 +120,7 @@ int putenv(char *text) {
     value++;
   struct variable *v = entry_of(text);
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   v->entry = *value ? text : 0;
   v->value = *value ? value + 1 : 0;
   return 0;
@@ -196,7 +196,7 @@ static _Bool is_invalid_base(int base) {
   errno = EINVAL;
   return 1;
 }
-long long __world_integer(const char *s, char **end, int base, long long low, long long high) {
+long long __model_integer(const char *s, char **end, int base, long long low, long long high) {
   if (is_invalid_base(base))
     return 0;
   struct number n = {.max = (unsigned long long)high, .base = base, .is_signed = 1};
@@ -224,15 +224,15 @@ int atoi(const char *s) {
     return errno = ERANGE, n.is_negative ? 0 : -1;
   return (int)(n.is_negative ? 0 - n.value : n.value);
 }
-long atol(const char *s) { return (long)__world_integer(s, 0, 10, LONG_MIN, LONG_MAX); }
-long long atoll(const char *s) { return __world_integer(s, 0, 10, LLONG_MIN, LLONG_MAX); }
+long atol(const char *s) { return (long)__model_integer(s, 0, 10, LONG_MIN, LONG_MAX); }
+long long atoll(const char *s) { return __model_integer(s, 0, 10, LLONG_MIN, LLONG_MAX); }
 long strtol(const char *__restrict s, char **__restrict end, int base) {
-  return (long)__world_integer(s, end, base, LONG_MIN, LONG_MAX);
+  return (long)__model_integer(s, end, base, LONG_MIN, LONG_MAX);
 }
 long long strtoll(const char *__restrict s, char **__restrict end, int base) {
-  return __world_integer(s, end, base, LLONG_MIN, LLONG_MAX);
+  return __model_integer(s, end, base, LLONG_MIN, LLONG_MAX);
 }
-unsigned long long __world_unsigned(const char *s, char **end, int base, unsigned long long high) {
+unsigned long long __model_unsigned(const char *s, char **end, int base, unsigned long long high) {
   if (is_invalid_base(base))
     return 0;
   struct number n = {.max = high, .base = base};
@@ -248,10 +248,10 @@ unsigned long long __world_unsigned(const char *s, char **end, int base, unsigne
   return n.is_negative ? (0 - n.value) & high : n.value;
 }
 unsigned long strtoul(const char *__restrict s, char **__restrict end, int base) {
-  return (unsigned long)__world_unsigned(s, end, base, ULONG_MAX);
+  return (unsigned long)__model_unsigned(s, end, base, ULONG_MAX);
 }
 unsigned long long strtoull(const char *__restrict s, char **__restrict end, int base) {
-  return __world_unsigned(s, end, base, ULLONG_MAX);
+  return __model_unsigned(s, end, base, ULLONG_MAX);
 }
 
 /* Floating-point parsing. Only the integer part is computed; a fraction or an exponent makes the
@@ -322,7 +322,7 @@ static double floating(const char *text, char **end) {
 REAL(strtod)
 REAL(strtof)
 REAL(strtold)
-double __world_floating(const char *s, char **end) {
+double __model_floating(const char *s, char **end) {
   return COMPUTED(strtod, (s, end), floating(s, end));
 }
 double atof(const char *s) { return COMPUTED(strtod, (s, 0), floating(s, 0)); }
@@ -347,17 +347,17 @@ long double strtold_l(const char *__restrict s, char **__restrict end, locale_t 
   return COMPUTED(strtold, (s, end), floating(s, end));
 }
 long strtol_l(const char *__restrict s, char **__restrict end, int base, locale_t l) {
-  return (long)__world_integer(s, end, base, LONG_MIN, LONG_MAX);
+  return (long)__model_integer(s, end, base, LONG_MIN, LONG_MAX);
 }
 long long strtoll_l(const char *__restrict s, char **__restrict end, int base, locale_t l) {
-  return __world_integer(s, end, base, LLONG_MIN, LLONG_MAX);
+  return __model_integer(s, end, base, LLONG_MIN, LLONG_MAX);
 }
 unsigned long strtoul_l(const char *__restrict s, char **__restrict end, int base, locale_t l) {
-  return (unsigned long)__world_unsigned(s, end, base, ULONG_MAX);
+  return (unsigned long)__model_unsigned(s, end, base, ULONG_MAX);
 }
 unsigned long long strtoull_l(const char *__restrict s, char **__restrict end, int base,
                               locale_t l) {
-  return __world_unsigned(s, end, base, ULLONG_MAX);
+  return __model_unsigned(s, end, base, ULLONG_MAX);
 }
 
 int abs(int value) { return value < 0 ? -value : value; }
@@ -372,14 +372,14 @@ static double drand48_value(void) {
   return value >= 0 && value < 1 ? value : 0;
 }
 double drand48(void) { return drand48_value(); }
-long lrand48(void) { return __world_natural(); }
+long lrand48(void) { return __model_natural(); }
 long mrand48(void) { return __VERIFIER_nondet_int(); }
 void srand48(long seed) { (void)seed; }
-void lcong48(unsigned short state[7]) { __world_reads(state, 7 * sizeof *state); }
+void lcong48(unsigned short state[7]) { __model_reads(state, 7 * sizeof *state); }
 unsigned short *seed48(unsigned short state[3]) {
   static unsigned short before[3];
-  __world_reads(state, 3 * sizeof *state);
-  __world_uses(before, sizeof before);
+  __model_reads(state, 3 * sizeof *state);
+  __model_uses(before, sizeof before);
   return before;
 }
 
@@ -395,8 +395,8 @@ static _Bool goes_before(int order) {
     (void)*(volatile char *)all;                                                   \
   if (count > 2) {                                                                 \
     GUESSES(1);                                                                    \
-    a = all + size * (size_t)__world_within(0, (long)count - 1);                   \
-    b = all + size * (size_t)__world_within(0, (long)count - 1);                   \
+    a = all + size * (size_t)__model_within(0, (long)count - 1);                   \
+    b = all + size * (size_t)__model_within(0, (long)count - 1);                   \
     GUESSES(0);                                                                    \
     if (a < b)                                                                     \
       (void)(order);                                                               \
@@ -451,12 +451,12 @@ int posix_memalign(void **to, size_t alignment, size_t size) {
 }
 REAL(malloc_usable_size) /* the real result may exceed the requested size */
 size_t malloc_usable_size(void *block) {
-#ifndef __WORLD_RUNS /* The block may be empty, so this read must not confirm a violation. */
+#ifndef __MODEL_RUNS /* The block may be empty, so this read must not confirm a violation. */
   if (block)
     (void)*(char *)block;
   BEYOND(block, testing_that_a_pointer_starts_an_allocation);
 #endif
-  return COMPUTED(malloc_usable_size, (block), block ? (size_t)__world_within(8, LONG_MAX) : 0);
+  return COMPUTED(malloc_usable_size, (block), block ? (size_t)__model_within(8, LONG_MAX) : 0);
 }
 void *valloc(size_t size) { return malloc(size); }
 void *pvalloc(size_t size) {
@@ -489,7 +489,7 @@ static _Bool fill_name(char *name, int last) {
   return 1;
 }
 static int make_file(char *name, int last) {
-  return fill_name(name, last) ? __world_descriptor() : -1;
+  return fill_name(name, last) ? __model_descriptor() : -1;
 }
 int mkstemp(char *name) { return make_file(name, 0); }
 int mkostemp(char *name, int flags) { return make_file(name, 0); }
@@ -500,7 +500,7 @@ int mkostemp64(char *name, int flags) { return make_file(name, 0); }
 int mkstemps64(char *name, int last) { return make_file(name, last); }
 int mkostemps64(char *name, int last, int flags) { return make_file(name, last); }
 char *mkdtemp(char *name) {
-  return fill_name(name, 0) && !__VERIFIER_nondet_bool() ? name : __world_nothing();
+  return fill_name(name, 0) && !__VERIFIER_nondet_bool() ? name : __model_nothing();
 }
 char *mktemp(char *name) {
   if (!fill_name(name, 0) || __VERIFIER_nondet_bool())
@@ -511,9 +511,9 @@ char *mktemp(char *name) {
 /* Writes an absolute path to TO, or to a new allocation if TO is null. */
 static char *absolute_path(const char *path, char *to) {
   if (!path || (READS_STRING(path), !*path) || __VERIFIER_nondet_bool())
-    return __world_nothing();
+    return __model_nothing();
   if (to)
-    __world_text(to, 4096);
+    __model_text(to, 4096);
   else if (!(to = NEW_PATH()))
     return 0;
   to[0] = '/';
@@ -530,7 +530,7 @@ unsigned arc4random_uniform(unsigned max) {
   const unsigned value = __VERIFIER_nondet_uint();
   return max ? value % max : 0;
 }
-void arc4random_buf(void *to, size_t size) { __world_bytes(to, size); }
+void arc4random_buf(void *to, size_t size) { __model_bytes(to, size); }
 /* Sets the state buffer of random() and returns the previous one. */
 static char *keep_state(char *at) {
   static char own[128], *now = own;
@@ -541,17 +541,17 @@ static char *keep_state(char *at) {
 char *initstate(unsigned seed, char *state, size_t size) {
   BEYOND(1, a_random_state_in_the_memory_of_the_program);
   if (size < 8)
-    return __world_nothing();
-  __world_uses(state, size);
+    return __model_nothing();
+  __model_uses(state, size);
   return keep_state(state);
 }
 char *setstate(char *state) { return (void)*state, keep_state(state); }
 /* Advances a 48-bit generator state. */
 static void step_48(unsigned short state[3]) {
-  (void)*state, __world_uses(state, 3 * sizeof *state);
+  (void)*state, __model_uses(state, 3 * sizeof *state);
 }
 double erand48(unsigned short state[3]) { return step_48(state), drand48_value(); }
-long nrand48(unsigned short state[3]) { return step_48(state), __world_natural(); }
+long nrand48(unsigned short state[3]) { return step_48(state), __model_natural(); }
 long jrand48(unsigned short state[3]) { return step_48(state), __VERIFIER_nondet_int(); }
 
 int clearenv(void) {
@@ -560,7 +560,7 @@ int clearenv(void) {
   return 0;
 }
 int getloadavg(double to[], int count) {
-  const int got = (int)__world_within(-1, count < 3 ? count : 3);
+  const int got = (int)__model_within(-1, count < 3 ? count : 3);
   for (int i = 0; i < got; i++)
     to[i] = drand48_value();
   return got;
@@ -589,22 +589,22 @@ int getsubopt(char **__restrict at, char *const *__restrict names, char **__rest
   *value = word;
   return -1;
 }
-int rpmatch(const char *answer) { return READS_STRING(answer), (int)__world_within(-1, 1); }
-int posix_openpt(int flags) { return __world_descriptor(); }
-int grantpt(int file) { return __world_status(); }
-int unlockpt(int file) { return __world_status(); }
-int getpt(void) { return __world_descriptor(); }
+int rpmatch(const char *answer) { return READS_STRING(answer), (int)__model_within(-1, 1); }
+int posix_openpt(int flags) { return __model_descriptor(); }
+int grantpt(int file) { return __model_status(); }
+int unlockpt(int file) { return __model_status(); }
+int getpt(void) { return __model_descriptor(); }
 int ptsname_r(int file, char *to, size_t size) {
   if (size == 0 || __VERIFIER_nondet_bool())
-    return size ? __world_fail(ENOTTY) : ERANGE;
-  __world_text(to, size);
+    return size ? __model_fail(ENOTTY) : ERANGE;
+  __model_text(to, size);
   return 0;
 }
 char *ptsname(int file) {
   static char name[32];
   if (__VERIFIER_nondet_bool())
-    return __world_nothing();
-  __world_text(name, sizeof name);
+    return __model_nothing();
+  __model_text(name, sizeof name);
   return name;
 }
 
@@ -616,17 +616,17 @@ REAL(ecvt)
 REAL(fcvt)
 long a64l(const char *text) { return (void)*text, COMPUTED(a64l, (text), __VERIFIER_nondet_int()); }
 static char digits_text[384];
-static char *any_digits(void) { return __world_text(digits_text, sizeof digits_text), digits_text; }
+static char *any_digits(void) { return __model_text(digits_text, sizeof digits_text), digits_text; }
 char *l64a(long value) {
-  return COMPUTED(l64a, (value), (__world_text(digits_text, 7), digits_text));
+  return COMPUTED(l64a, (value), (__model_text(digits_text, 7), digits_text));
 }
 char *gcvt(double value, int digits, char *to) {
   const size_t max = digits < 1 ? 1 : digits > 17 ? 17 : (size_t)digits;
-  return COMPUTED(gcvt, (value, digits, to), (__world_text(to, max + 8), to));
+  return COMPUTED(gcvt, (value, digits, to), (__model_text(to, max + 8), to));
 }
 #define DIGITS(name)                                                                         \
   char *name(double value, int digits, int *__restrict point, int *__restrict is_negative) { \
-    *point = (int)__world_within(-400, 400);                                                 \
+    *point = (int)__model_within(-400, 400);                                                 \
     *is_negative = __VERIFIER_nondet_bool();                                                 \
     return COMPUTED(name, (value, digits, point, is_negative), any_digits());                \
   }

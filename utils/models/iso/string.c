@@ -2,7 +2,7 @@
 #include "models.h"
 #include <stdlib.h>
 /* Hide the header's declaration of strerror_r(), because its GNU and XSI variants differ. */
-#define strerror_r __world_another_strerror_r
+#define strerror_r __model_another_strerror_r
 #include <string.h>
 #undef strerror_r
 
@@ -95,7 +95,7 @@ static int compare(const char *a, const char *b, size_t max) {
   }
 }
 /* Returns the first C in S, or the terminator. */
-static const char *__world_find(const char *s, char c) {
+static const char *__model_find(const char *s, char c) {
   for (;;) {
     EIGHT_TIMES(if (!*s || *s == c) return s; s++;)
   }
@@ -122,10 +122,10 @@ int strncmp(const char *a, const char *b, size_t max) {
 }
 /* The collation order depends on the locale, but only equal strings compare equal. */
 static int compare_words(const char *a, const char *b) {
-  return __world_sign(compare(a, b, (size_t)-1) == 0 ? 0 : __VERIFIER_nondet_bool() ? -1 : 1);
+  return __model_sign(compare(a, b, (size_t)-1) == 0 ? 0 : __VERIFIER_nondet_bool() ? -1 : 1);
 }
 int strcoll_l(const char *a, const char *b, locale_t l) { return compare_words(a, b); }
-#ifdef __WORLD_HAS_ONE_ORDER
+#ifdef __MODEL_HAS_ONE_ORDER
 int strcoll(const char *a, const char *b) {
   return COMPARED(strcmp, (a, b), compare(a, b, (size_t)-1));
 }
@@ -178,8 +178,8 @@ char *__strncat_chk(char *to, const char *from, size_t max, size_t capacity) {
 }
 /* Writes an arbitrary collation key for a string of LENGTH characters. */
 static size_t transform(char *to, size_t length, size_t size) {
-  const size_t other = (size_t)__world_within((long)length, 8 * (long)length + 8);
-  __world_bytes(to, other < size ? other + 1 : size);
+  const size_t other = (size_t)__model_within((long)length, 8 * (long)length + 8);
+  __model_bytes(to, other < size ? other + 1 : size);
   if (other < size)
     to[other] = 0;
   return other;
@@ -189,7 +189,7 @@ size_t strxfrm_l(char *to, const char *from, size_t size, locale_t l) {
 }
 size_t strxfrm(char *to, const char *from, size_t size) {
   size_t n = length(from);
-#ifndef __WORLD_HAS_ONE_ORDER
+#ifndef __MODEL_HAS_ONE_ORDER
   if (__VERIFIER_nondet_bool())
     return transform(to, n, size);
 #endif
@@ -199,10 +199,10 @@ size_t strxfrm(char *to, const char *from, size_t size) {
 }
 
 char *strchr(const char *s, int c) {
-  s = __world_find(s, (char)c);
+  s = __model_find(s, (char)c);
   return *s == (char)c ? (char *)s : 0;
 }
-char *strchrnul(const char *s, int c) { return (char *)__world_find(s, (char)c); }
+char *strchrnul(const char *s, int c) { return (char *)__model_find(s, (char)c); }
 char *strrchr(const char *s, int c) {
   const char *last = 0;
   for (;; s++) {
@@ -215,7 +215,7 @@ char *strrchr(const char *s, int c) {
 static size_t span(const char *s, const char *set, _Bool inside) {
   size_t n = 0;
   (void)length(set);
-  while (s[n] && (*__world_find(set, s[n]) != 0) == inside)
+  while (s[n] && (*__model_find(set, s[n]) != 0) == inside)
     n++;
   return n;
 }
@@ -238,7 +238,7 @@ char *strstr(const char *s, const char *word) {
   }
 }
 void *memmem(const void *s, size_t size, const void *word, size_t length) {
-  __world_reads(s, size), __world_reads(word, length);
+  __model_reads(s, size), __model_reads(word, length);
   for (size_t i = 0; i + length <= size; i++) {
     size_t j = 0;
     while (j < length && ((const char *)s)[i + j] == ((const char *)word)[j])
@@ -291,7 +291,7 @@ char *strndup(const char *s, size_t max) { return copy(s, length_within(s, max))
 /* The messages for errors and signals are implementation-defined, so the string is arbitrary. */
 static char *message(void) {
   static char text[64];
-  __world_bytes(text, sizeof text - 1);
+  __model_bytes(text, sizeof text - 1);
   return text;
 }
 int __xpg_strerror_r(int error, char *to, size_t size); /* the XSI strerror_r() */
@@ -305,14 +305,14 @@ static int write_message(char *to, size_t size) {
   const int failure = __VERIFIER_nondet_bool() ? EINVAL : ERANGE;
   if (size == 0)
     return failure;
-  __world_bytes(to, size - 1);
+  __model_bytes(to, size - 1);
   to[size - 1] = 0;
   return __VERIFIER_nondet_bool() ? failure : 0;
 }
 int __xpg_strerror_r(int error, char *to, size_t size) {
   return (void)error, COMPUTED(__xpg_strerror_r, (error, to, size), write_message(to, size));
 }
-#ifdef __WORLD_GIVES_MESSAGE
+#ifdef __MODEL_GIVES_MESSAGE
 char *strerror_r(int error, char *to, size_t size) {
   if (__VERIFIER_nondet_bool())
     return message();
@@ -354,7 +354,7 @@ static int compare_versions(const char *a, const char *b) {
     return *x < *y ? -1 : 1;
   return __VERIFIER_nondet_bool() ? -1 : 1;
 }
-int strverscmp(const char *a, const char *b) { return __world_sign(compare_versions(a, b)); }
+int strverscmp(const char *a, const char *b) { return __model_sign(compare_versions(a, b)); }
 const char *sigabbrev_np(int number) { return __VERIFIER_nondet_bool() ? 0 : message(); }
 const char *sigdescr_np(int number) { return __VERIFIER_nondet_bool() ? 0 : message(); }
 const char *strerrorname_np(int number) { return __VERIFIER_nondet_bool() ? 0 : message(); }

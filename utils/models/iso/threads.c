@@ -49,7 +49,7 @@ int thrd_sleep(const struct timespec *time, struct timespec *left) {
   if (!__VERIFIER_nondet_bool())
     return 0;
   if (left)
-    __world_bytes(left, sizeof *left);
+    __model_bytes(left, sizeof *left);
   return __VERIFIER_nondet_bool() ? -1 : -2;
 }
 
@@ -95,5 +95,5 @@ void *tss_get(tss_t key) { return pthread_getspecific(key); }
 int tss_set(tss_t key, void *value) { return result_of(pthread_setspecific(key, value)); }
 
 void call_once(once_flag *flag, void (*call)(void)) {
-  __world_once((int *)flag, call);
+  __model_once((int *)flag, call);
 } /* once_flag is or wraps an int */

@@ -4,7 +4,7 @@
 #include <time.h>
 
 time_t time(time_t *to) {
-  const time_t now = __world_now();
+  const time_t now = __model_now();
   if (to)
     *to = now;
   return now;
@@ -13,30 +13,30 @@ time_t time(time_t *to) {
 clock_t clock(void) {
   static clock_t used;
   /* This name makes the verdict state the assumed bound on processor time. */
-  enum { __world_most_seconds = 1 << 30 };
+  enum { __model_most_seconds = 1 << 30 };
   if (sizeof used < 8)
     return __VERIFIER_nondet_long();
-  used = __world_within(used, (long)(__world_most_seconds * 1000000LL));
+  used = __model_within(used, (long)(__model_most_seconds * 1000000LL));
   return used;
 }
 double difftime(time_t a, time_t b) { return (double)a - (double)b; }
 
 /* The names of the local time zone, set by the functions that use local time. */
-#ifdef __WORLD_HAS_NO_ZONE
+#ifdef __MODEL_HAS_NO_ZONE
 #define find_zone() ((void)0)
 #else
 #undef tzname
 static char zones[2][8] = {"GMT", "GMT"};
 char *tzname[2] = {zones[0], zones[1]};
 static void find_zone(void) {
-  __world_text(zones[0], sizeof zones[0]);
-  __world_text(zones[1], sizeof zones[1]);
+  __model_text(zones[0], sizeof zones[0]);
+  __model_text(zones[1], sizeof zones[1]);
 }
 #endif
 
 /* Yields EAST, the offset of the local time zone in seconds. A native execution installs the first
  * offset as TZ and keeps it. */
-#if defined __WORLD_RUNS && defined __WORLD_HAS_NO_VARIABLES
+#if defined __MODEL_RUNS && defined __MODEL_HAS_NO_VARIABLES
 #include <stdlib.h>
 REAL(setenv)
 REAL(tzset)
@@ -49,10 +49,10 @@ static long in_zone(long east) {
     } zone = {"TZ"};
     const long far = east < 0 ? -east : east;
     const int size =
-        __world_real_snprintf(zone.value, sizeof zone.value, "ANY%c%ld:%02ld:%02ld",
+        __model_real_snprintf(zone.value, sizeof zone.value, "ANY%c%ld:%02ld:%02ld",
                               east < 0 ? '+' : '-', far / 3600, far / 60 % 60, far % 60);
-    __world_real_setenv(zone.name, zone.value, 1);
-    __world_real_tzset();
+    __model_real_setenv(zone.name, zone.value, 1);
+    __model_real_tzset();
     GIVEN(1, 'v', &zone, sizeof zone.name + size + 1);
   }
   is_known = 1;
@@ -62,32 +62,32 @@ static long in_zone(long east) {
 #define in_zone(east) (east)
 #endif
 enum { day = 86400 };
-#define ANY_ZONE() in_zone(__world_within(1 - day, day - 1))
+#define ANY_ZONE() in_zone(__model_within(1 - day, day - 1))
 
 static void add_zone(long east, struct tm *to) {
-  to->tm_isdst = (int)__world_within(-1, 1);
+  to->tm_isdst = (int)__model_within(-1, 1);
 #ifdef __USE_MISC
   to->tm_gmtoff = east;
   static char zone[8];
-  __world_text(zone, sizeof zone);
+  __model_text(zone, sizeof zone);
   to->tm_zone = zone;
 #endif
 }
 /* Writes an arbitrary date in YEAR. Fails if the year does not fit in an int. */
 static struct tm *date_in(long long year, struct tm *to) {
   if (year != (int)year || __VERIFIER_nondet_bool()) {
-    __world_fail(0);
+    __model_fail(0);
     return 0;
   }
-  to->tm_sec = (int)__world_within(0, 60);
-  to->tm_min = (int)__world_within(0, 59);
-  to->tm_hour = (int)__world_within(0, 23);
-  to->tm_mday = (int)__world_within(1, 31);
-  to->tm_mon = (int)__world_within(0, 11);
+  to->tm_sec = (int)__model_within(0, 60);
+  to->tm_min = (int)__model_within(0, 59);
+  to->tm_hour = (int)__model_within(0, 23);
+  to->tm_mday = (int)__model_within(1, 31);
+  to->tm_mon = (int)__model_within(0, 11);
   to->tm_year = (int)year;
-  to->tm_wday = (int)__world_within(0, 6);
-  to->tm_yday = (int)__world_within(0, 365);
-  add_zone(__world_within(-day, day), to);
+  to->tm_wday = (int)__model_within(0, 6);
+  to->tm_yday = (int)__model_within(0, 365);
+  add_zone(__model_within(-day, day), to);
   return to;
 }
 static struct tm *date(struct tm *to) { return date_in(__VERIFIER_nondet_int(), to); }
@@ -97,7 +97,7 @@ static struct tm *date(struct tm *to) { return date_in(__VERIFIER_nondet_int(), 
  * operations make each range obvious to a verifier. */
 static struct tm *date_of(time_t time, long east, struct tm *to) {
   if (time < 0 || time > LAST_SECOND)
-    return date_in(70 + time / 31556952 + __world_within(-2, 1), to);
+    return date_in(70 + time / 31556952 + __model_within(-2, 1), to);
   /* Count from 1969-12-31. A day has 128 * 675 seconds, which allows cheaper 32-bit division. */
   const unsigned long long moment = (unsigned long long)time + (unsigned long long)(east + day);
   const unsigned parts = (unsigned)(moment / 128),
@@ -156,8 +156,8 @@ time_t timegm(struct tm *from) {
 static char *print_date(char *to) {
   if (__VERIFIER_nondet_bool())
     return 0;
-  const long length = __world_within(22, 25); /* the year has up to four digits */
-  __world_bytes(to, 26);
+  const long length = __model_within(22, 25); /* the year has up to four digits */
+  __model_bytes(to, 26);
   to[length - 1] = '\n';
   to[length] = 0;
   return to;
@@ -169,10 +169,10 @@ static char *print_date(char *to) {
 /* The static buffer is large enough for any values of the fields. */
 static char *print_any_date(_Bool has_short_fields) {
   static char text[68];
-  const long length = __world_within(22, has_short_fields ? 32 : 67);
+  const long length = __model_within(22, has_short_fields ? 32 : 67);
   if (__VERIFIER_nondet_bool())
     return 0;
-  __world_bytes(text, (size_t)length);
+  __model_bytes(text, (size_t)length);
   text[length - 1] = '\n';
   text[length] = 0;
   return text;
@@ -196,7 +196,7 @@ char *asctime_r(const struct tm *__restrict from, char *__restrict to) {
 char *ctime_r(const time_t *__restrict from, char *__restrict to) {
   return (void)*from, (void)in_zone(0), COMPUTED(ctime_r, (from, to), print_date(to));
 }
-#ifdef __WORLD_DATES_FIT
+#ifdef __MODEL_DATES_FIT
 #define FITS(of) HAS_SHORT_FIELDS(of)
 #else
 #define FITS(of) 0
@@ -204,15 +204,15 @@ char *ctime_r(const time_t *__restrict from, char *__restrict to) {
 static size_t print_any(char *to, size_t size, const struct tm *from) {
   /* A date that does not fit leaves the buffer without a terminator. */
   if (__VERIFIER_nondet_bool() && !FITS(from))
-    return __world_bytes(to, size), 0;
+    return __model_bytes(to, size), 0;
   if (size == 0)
     return 0;
-  const size_t length = (size_t)__world_within(0, size > 1 << 20 ? 1 << 20 : (long)size - 1);
-  __world_bytes(to, length);
+  const size_t length = (size_t)__model_within(0, size > 1 << 20 ? 1 << 20 : (long)size - 1);
+  __model_bytes(to, length);
   to[length] = 0;
   return length;
 }
-#if defined __WORLD_DATES_FIT || defined __WORLD_RUNS /* the former excludes `%Z` */
+#if defined __MODEL_DATES_FIT || defined __MODEL_RUNS /* the former excludes `%Z` */
 #define READS_ZONE(of) ((void)0)
 #else
 #define READS_ZONE(of) ((of)->tm_zone ? (void)*(of)->tm_zone : (void)0)
@@ -232,9 +232,9 @@ size_t strftime_l(char *__restrict to, size_t size, const char *__restrict forma
 /* Reads a monotonic clock whose previous value is *LAST. */
 static int read_steady(struct timespec *last, struct timespec *to) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
-  const long seconds = __world_within(last->tv_sec, LAST_SECOND);
-  last->tv_nsec = __world_within(seconds == last->tv_sec ? last->tv_nsec : 0, 999999999);
+    return __model_fail(-1);
+  const long seconds = __model_within(last->tv_sec, LAST_SECOND);
+  last->tv_nsec = __model_within(seconds == last->tv_sec ? last->tv_nsec : 0, 999999999);
   last->tv_sec = seconds;
   to->tv_sec = seconds, to->tv_nsec = last->tv_nsec;
   return 0;
@@ -265,22 +265,22 @@ int clock_gettime(clockid_t id, struct timespec *to) {
 }
 int clock_getres(clockid_t id, struct timespec *to) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   if (to)
-    *to = (struct timespec){0, __world_within(1, 999999999)};
+    *to = (struct timespec){0, __model_within(1, 999999999)};
   return 0;
 }
 int timespec_get(struct timespec *to, int base) { return read_clock(to) ? 0 : base; }
 int nanosleep(const struct timespec *time, struct timespec *left) {
-  __world_took();
+  __model_took();
   const time_t max = time->tv_sec;
   if (!__VERIFIER_nondet_bool())
     return 0;
   if (left) {
-    left->tv_sec = __world_within(0, max < 0 ? 0 : max);
-    left->tv_nsec = __world_within(0, 999999999);
+    left->tv_sec = __model_within(0, max < 0 ? 0 : max);
+    left->tv_nsec = __model_within(0, 999999999);
   }
-  return __world_fail(-1);
+  return __model_fail(-1);
 }
 void tzset(void) { find_zone(); }
 /* Timers send signals (signal.c). timer_create() has no model because it may start threads. */
@@ -288,19 +288,19 @@ FILLS(timer_gettime, timer_t timer, struct itimerspec *to)
 int timer_settime(timer_t timer, int flags, const struct itimerspec *__restrict from,
                   struct itimerspec *__restrict old) {
   (void)*from;
-  return __world_old(old), __world_status();
+  return __model_old(old), __model_status();
 }
 STATUS(timer_delete, timer_t timer)
-int timer_getoverrun(timer_t timer) { return __world_number(); }
+int timer_getoverrun(timer_t timer) { return __model_number(); }
 int clock_getcpuclockid(pid_t process, clockid_t *to) {
-  return __world_bytes(to, sizeof *to), __world_natural();
+  return __model_bytes(to, sizeof *to), __model_natural();
 }
 READS_FROM(clock_settime, clockid_t id, const struct timespec *from)
 int clock_nanosleep(clockid_t id, int flags, const struct timespec *time, struct timespec *left) {
-  (void)*time, __world_took();
+  (void)*time, __model_took();
   if (left && __VERIFIER_nondet_bool())
     read_clock(left);
-  return __world_natural();
+  return __model_natural();
 }
 #ifdef __USE_XOPEN
 REAL(strptime)
@@ -314,7 +314,7 @@ static char *scan_date(const char *text, struct tm *to) {
   long length = 0;
   while (text[length])
     length++;
-  return (char *)text + __world_within(0, length);
+  return (char *)text + __model_within(0, length);
 }
 char *strptime(const char *__restrict text, const char *__restrict format,
                struct tm *__restrict to) {

@@ -7,7 +7,7 @@ static char32_t rest; /* a pending low surrogate, or 0 */
 size_t mbrtoc32(char32_t *__restrict to, const char *__restrict from, size_t size,
                 mbstate_t *__restrict state) {
   wchar_t c = 0;
-  const size_t length = from ? __world_decode(&c, from, size) : 0;
+  const size_t length = from ? __model_decode(&c, from, size) : 0;
   if (to && length <= size)
     *to = (char32_t)c;
   return length;
@@ -21,7 +21,7 @@ size_t mbrtoc16(char16_t *__restrict to, const char *__restrict from, size_t siz
     return (size_t)-3;
   }
   wchar_t c = 0;
-  const size_t length = from ? __world_decode(&c, from, size) : 0;
+  const size_t length = from ? __model_decode(&c, from, size) : 0;
   if (c > 0xffff) {
     rest = 0xdc00 + (((char32_t)c - 0x10000) & 0x3ff);
     c = (wchar_t)(0xd800 + (((char32_t)c - 0x10000) >> 10 & 0x3ff));
@@ -31,8 +31,8 @@ size_t mbrtoc16(char16_t *__restrict to, const char *__restrict from, size_t siz
   return length;
 }
 size_t c32rtomb(char *__restrict to, char32_t c, mbstate_t *__restrict state) {
-  return to ? __world_encode(to, (wchar_t)c) : 1;
+  return to ? __model_encode(to, (wchar_t)c) : 1;
 }
 size_t c16rtomb(char *__restrict to, char16_t c, mbstate_t *__restrict state) {
-  return !to ? 1 : c >= 0xd800 && c < 0xdc00 ? 0 : __world_encode(to, (wchar_t)c);
+  return !to ? 1 : c >= 0xd800 && c < 0xdc00 ? 0 : __model_encode(to, (wchar_t)c);
 }

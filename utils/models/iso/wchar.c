@@ -89,7 +89,7 @@ wchar_t *wmemset(wchar_t *to, wchar_t c, size_t size) {
 
 int wcscoll(const wchar_t *a, const wchar_t *b) { return compare(a, b, (size_t)-1); }
 int wcscoll_l(const wchar_t *a, const wchar_t *b, locale_t l) {
-  return __world_sign(compare(a, b, (size_t)-1) == 0 ? 0 : __VERIFIER_nondet_bool() ? -1 : 1);
+  return __model_sign(compare(a, b, (size_t)-1) == 0 ? 0 : __VERIFIER_nondet_bool() ? -1 : 1);
 }
 static size_t transform(wchar_t *to, const wchar_t *from, size_t size) {
   const size_t n = length(from);
@@ -103,8 +103,8 @@ size_t wcsxfrm(wchar_t *__restrict to, const wchar_t *__restrict from, size_t si
 /* The collation key depends on the locale and is arbitrary. */
 size_t wcsxfrm_l(wchar_t *__restrict to, const wchar_t *__restrict from, size_t size, locale_t l) {
   const long least = (long)length(from);
-  const size_t other = (size_t)__world_within(least, 8 * least + 8);
-  __world_bytes(to, (other < size ? other + 1 : size) * sizeof *to);
+  const size_t other = (size_t)__model_within(least, 8 * least + 8);
+  __model_bytes(to, (other < size ? other + 1 : size) * sizeof *to);
   if (other < size)
     to[other] = 0;
   return other;
@@ -135,16 +135,16 @@ static int compare_words(const wchar_t *a, const wchar_t *b, size_t max) {
   return 0;
 }
 int wcscasecmp_l(const wchar_t *a, const wchar_t *b, locale_t l) {
-  return __world_sign(compare_words(a, b, (size_t)-1));
+  return __model_sign(compare_words(a, b, (size_t)-1));
 }
 int wcsncasecmp_l(const wchar_t *a, const wchar_t *b, size_t max, locale_t l) {
-  return __world_sign(compare_words(a, b, max));
+  return __model_sign(compare_words(a, b, max));
 }
 int wcscasecmp(const wchar_t *a, const wchar_t *b) {
-  return __world_sign(compare_words(a, b, (size_t)-1));
+  return __model_sign(compare_words(a, b, (size_t)-1));
 }
 int wcsncasecmp(const wchar_t *a, const wchar_t *b, size_t max) {
-  return __world_sign(compare_words(a, b, max));
+  return __model_sign(compare_words(a, b, max));
 }
 static size_t span(const wchar_t *s, const wchar_t *set, _Bool inside) {
   size_t n = 0;
@@ -203,7 +203,7 @@ wchar_t *wmempcpy(wchar_t *__restrict to, const wchar_t *__restrict from, size_t
 int wmemcmp(const wchar_t *a, const wchar_t *b, size_t size) {
   for (size_t i = 0; i < size; i++)
     if (a[i] != b[i])
-      return __world_sign(a[i] < b[i] ? -1 : 1);
+      return __model_sign(a[i] < b[i] ? -1 : 1);
   return 0;
 }
 wchar_t *wmemchr(const wchar_t *s, wchar_t c, size_t size) {
@@ -213,7 +213,7 @@ wchar_t *wmemchr(const wchar_t *s, wchar_t c, size_t size) {
   return 0;
 }
 static int width_of(wchar_t c) {
-  return c == 0 ? 0 : c < 32 || c == 127 ? -1 : c < 127 ? 1 : (int)__world_within(-1, 2);
+  return c == 0 ? 0 : c < 32 || c == 127 ? -1 : c < 127 ? 1 : (int)__model_within(-1, 2);
 }
 int wcwidth(wchar_t c) { return width_of(c); }
 int wcswidth(const wchar_t *s, size_t max) {
@@ -245,19 +245,19 @@ static void narrow(const wchar_t *s, char *to) {
       *end = (wchar_t *)s + (after - text);                                         \
     return value;                                                                   \
   }
-NUMBER(long, wcstol, __world_integer(text, &after, base, LONG_MIN, LONG_MAX), int base)
-NUMBER(long long, wcstoll, __world_integer(text, &after, base, LLONG_MIN, LLONG_MAX), int base)
-NUMBER(unsigned long, wcstoul, __world_unsigned(text, &after, base, ULONG_MAX), int base)
-NUMBER(unsigned long long, wcstoull, __world_unsigned(text, &after, base, ULLONG_MAX), int base)
-NUMBER(intmax_t, wcstoimax, __world_integer(text, &after, base, INTMAX_MIN, INTMAX_MAX), int base)
-NUMBER(uintmax_t, wcstoumax, __world_unsigned(text, &after, base, UINTMAX_MAX), int base)
-NUMBER(double, wcstod, __world_floating(text, &after))
-NUMBER(float, wcstof, __world_floating(text, &after))
-NUMBER(long double, wcstold, __world_floating(text, &after))
+NUMBER(long, wcstol, __model_integer(text, &after, base, LONG_MIN, LONG_MAX), int base)
+NUMBER(long long, wcstoll, __model_integer(text, &after, base, LLONG_MIN, LLONG_MAX), int base)
+NUMBER(unsigned long, wcstoul, __model_unsigned(text, &after, base, ULONG_MAX), int base)
+NUMBER(unsigned long long, wcstoull, __model_unsigned(text, &after, base, ULLONG_MAX), int base)
+NUMBER(intmax_t, wcstoimax, __model_integer(text, &after, base, INTMAX_MIN, INTMAX_MAX), int base)
+NUMBER(uintmax_t, wcstoumax, __model_unsigned(text, &after, base, UINTMAX_MAX), int base)
+NUMBER(double, wcstod, __model_floating(text, &after))
+NUMBER(float, wcstof, __model_floating(text, &after))
+NUMBER(long double, wcstold, __model_floating(text, &after))
 
 /* Multibyte characters. */
 
-size_t __world_decode(wchar_t *to, const char *from, size_t size) {
+size_t __model_decode(wchar_t *to, const char *from, size_t size) {
   if (size == 0)
     return (size_t)-2;
   if ((unsigned char)*from < 128) {
@@ -265,7 +265,7 @@ size_t __world_decode(wchar_t *to, const char *from, size_t size) {
       *to = *from;
     return *from != 0;
   }
-  const long length = __world_within(-2, 6);
+  const long length = __model_within(-2, 6);
   if (length == -1 || length == 0) {
     errno = EILSEQ;
     return (size_t)-1;
@@ -273,51 +273,51 @@ size_t __world_decode(wchar_t *to, const char *from, size_t size) {
   if (length < 0 || (size_t)length > size)
     return (size_t)-2;
   if (to)
-    *to = (wchar_t)__world_within(128, 0x10ffff);
+    *to = (wchar_t)__model_within(128, 0x10ffff);
   return (size_t)length;
 }
-size_t __world_encode(char *to, wchar_t c) {
+size_t __model_encode(char *to, wchar_t c) {
   if (c >= 0 && c < 128) {
     if (to)
       *to = (char)c;
     return 1;
   }
-  const size_t length = (size_t)__world_within(0, 6);
+  const size_t length = (size_t)__model_within(0, 6);
   if (length == 0) {
     errno = EILSEQ;
     return (size_t)-1;
   }
   if (to)
-    __world_bytes(to, length);
+    __model_bytes(to, length);
   return length;
 }
-size_t __ctype_get_mb_cur_max(void) { return (size_t)__world_within(1, 6); }
+size_t __ctype_get_mb_cur_max(void) { return (size_t)__model_within(1, 6); }
 int mbsinit(const mbstate_t *state) { return !state || __VERIFIER_nondet_bool(); }
 size_t mbrtowc(wchar_t *__restrict to, const char *__restrict from, size_t size,
                mbstate_t *__restrict state) {
-  return from ? __world_decode(to, from, size) : 0;
+  return from ? __model_decode(to, from, size) : 0;
 }
 size_t mbrlen(const char *__restrict from, size_t size, mbstate_t *__restrict state) {
-  return from ? __world_decode(0, from, size) : 0;
+  return from ? __model_decode(0, from, size) : 0;
 }
 static int short_length(size_t length) { return length == (size_t)-2 ? -1 : (int)length; }
 int mbtowc(wchar_t *__restrict to, const char *__restrict from, size_t size) {
-  return from ? short_length(__world_decode(to, from, size)) : 0;
+  return from ? short_length(__model_decode(to, from, size)) : 0;
 }
 int mblen(const char *from, size_t size) {
-  return from ? short_length(__world_decode(0, from, size)) : 0;
+  return from ? short_length(__model_decode(0, from, size)) : 0;
 }
 size_t wcrtomb(char *__restrict to, wchar_t c, mbstate_t *__restrict state) {
-  return to ? __world_encode(to, c) : 1;
+  return to ? __model_encode(to, c) : 1;
 }
-int wctomb(char *to, wchar_t c) { return to ? (int)__world_encode(to, c) : 0; }
+int wctomb(char *to, wchar_t c) { return to ? (int)__model_encode(to, c) : 0; }
 wint_t btowc(int c) {
   return c >= 0 && c < 128          ? (wint_t)c
          : c == EOF                 ? WEOF
          : __VERIFIER_nondet_bool() ? WEOF
-                                    : (wint_t)__world_within(128, 0x10ffff);
+                                    : (wint_t)__model_within(128, 0x10ffff);
 }
-int wctob(wint_t c) { return c < 128 ? (int)c : c == WEOF ? EOF : (int)__world_within(-1, 255); }
+int wctob(wint_t c) { return c < 128 ? (int)c : c == WEOF ? EOF : (int)__model_within(-1, 255); }
 
 /* Multibyte strings. *FROM is advanced, and becomes null after the terminator. */
 static const size_t any_size = (size_t)-1 / 2;
@@ -329,7 +329,7 @@ static size_t decode_text(wchar_t *to, const char **from, size_t bytes, size_t s
       return count;
     }
     wchar_t c = 0;
-    const size_t length = __world_decode(&c, s, bytes);
+    const size_t length = __model_decode(&c, s, bytes);
     if (length > bytes) {
       *from = to ? s : *from;
       return length == (size_t)-2 ? count : length;
@@ -348,7 +348,7 @@ static size_t encode_text(char *to, const wchar_t **from, size_t wides, size_t s
   const wchar_t *s = *from;
   for (size_t count = 0;; s++, wides--) {
     char bytes[6];
-    const size_t length = wides ? __world_encode(bytes, *s) : 0;
+    const size_t length = wides ? __model_encode(bytes, *s) : 0;
     if (!wides || length == (size_t)-1 || (to && count + length > size)) {
       *from = to ? s : *from;
       return length == (size_t)-1 ? length : count;
@@ -390,11 +390,11 @@ static wint_t get(FILE *f) {
   char bytes[6];
   wchar_t c = 0;
   for (size_t size = 0; size < sizeof bytes;) {
-    const int byte = __world_byte(f);
+    const int byte = __model_byte(f);
     if (byte == EOF)
       return WEOF;
     bytes[size++] = (char)byte;
-    const size_t length = __world_decode(&c, bytes, size);
+    const size_t length = __model_decode(&c, bytes, size);
     if (length == (size_t)-1)
       return WEOF;
     if (length != (size_t)-2)
@@ -407,7 +407,7 @@ wint_t fgetwc(FILE *f) { return get(f); }
 wint_t getwc(FILE *f) { return get(f); }
 wint_t getwchar(void) { return get(stdin); }
 wint_t ungetwc(wint_t c, FILE *f) {
-  return c < 128                    ? __world_unread((int)c, f) == EOF ? WEOF : c
+  return c < 128                    ? __model_unread((int)c, f) == EOF ? WEOF : c
          : __VERIFIER_nondet_bool() ? WEOF
                                     : c;
 }
@@ -415,7 +415,7 @@ wchar_t *fgetws(wchar_t *__restrict to, int size, FILE *__restrict f) {
   int count = 0;
   while (count < size - 1) {
     const wint_t c = get(f);
-    if (c == WEOF && (count == 0 || !__world_has_ended(f)))
+    if (c == WEOF && (count == 0 || !__model_has_ended(f)))
       return 0;
     if (c == WEOF)
       break;
@@ -427,14 +427,14 @@ wchar_t *fgetws(wchar_t *__restrict to, int size, FILE *__restrict f) {
   return to;
 }
 static wint_t put(wint_t c) {
-  return __VERIFIER_nondet_bool() ? (wint_t)__world_fail((int)WEOF) : c;
+  return __VERIFIER_nondet_bool() ? (wint_t)__model_fail((int)WEOF) : c;
 }
 wint_t fputwc(wchar_t c, FILE *f) { return put((wint_t)c); }
 wint_t putwc(wchar_t c, FILE *f) { return put((wint_t)c); }
 wint_t putwchar(wchar_t c) { return put((wint_t)c); }
 int fputws(const wchar_t *__restrict s, FILE *__restrict f) {
   (void)*s;
-  return __VERIFIER_nondet_bool() ? __world_fail(EOF) : __world_natural();
+  return __VERIFIER_nondet_bool() ? __model_fail(EOF) : __model_natural();
 }
 int fwide(FILE *f, int mode) { return __VERIFIER_nondet_int(); }
 
@@ -442,7 +442,7 @@ int fwide(FILE *f, int mode) { return __VERIFIER_nondet_int(); }
 static int printed(const wchar_t *format) {
   STORES_NO_COUNT();
   (void)*format;
-  return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_natural();
+  return __VERIFIER_nondet_bool() ? __model_fail(-1) : __model_natural();
 }
 int wprintf(const wchar_t *__restrict format, ...) { return printed(format); }
 int fwprintf(FILE *__restrict f, const wchar_t *__restrict format, ...) { return printed(format); }
@@ -455,10 +455,10 @@ static int print_into(wchar_t *to, size_t size, const wchar_t *format) {
   (void)*format;
   if (size == 0)
     return -1;
-  const size_t length = (size_t)__world_within(0, (long)(size < INT_MAX ? size - 1 : INT_MAX));
-  __world_bytes(to, length * sizeof *to);
+  const size_t length = (size_t)__model_within(0, (long)(size < INT_MAX ? size - 1 : INT_MAX));
+  __model_bytes(to, length * sizeof *to);
   to[length] = 0;
-  return __VERIFIER_nondet_bool() ? __world_fail(-1) : (int)length;
+  return __VERIFIER_nondet_bool() ? __model_fail(-1) : (int)length;
 }
 REAL(vswprintf)
 int vswprintf(wchar_t *__restrict to, size_t size, const wchar_t *__restrict format, va_list list) {
@@ -474,7 +474,7 @@ int swprintf(wchar_t *__restrict to, size_t size, const wchar_t *__restrict form
 static int scan(FILE *file, const wchar_t *wide, va_list list) {
   char format[max_narrowed];
   narrow(wide, format);
-  return __world_scan(file, format, list);
+  return __model_scan(file, format, list);
 }
 #define SCAN(name, file, ...)                                               \
   int name(__VA_ARGS__ const wchar_t *__restrict format, ...) {             \
@@ -493,7 +493,7 @@ static int scan_text(const wchar_t *s, const wchar_t *wide, va_list list) {
   char text[max_narrowed], format[max_narrowed];
   narrow(s, text);
   narrow(wide, format);
-  return __world_scan_text(text, format, list);
+  return __model_scan_text(text, format, list);
 }
 int vswscanf(const wchar_t *__restrict s, const wchar_t *__restrict format, va_list list) {
   return scan_text(s, format, list);

@@ -17,7 +17,7 @@ CHECKED_AT_CALL static const char *find(const char *letters, char letter) {
 CHECKED_AT_CALL static _Bool is_option(const char *arg) { return arg[0] == '-' && arg[1]; }
 
 /* find_option() moves the next option to index optind, and returns false if there is none. */
-#if defined __WORLD_RUNS || defined __WORLD_OBSERVES_PERMUTATION
+#if defined __MODEL_RUNS || defined __MODEL_OBSERVES_PERMUTATION
 /* The operands that were skipped have the indices [first, last). */
 static int first = 1, last = 1;
 /* Moves the options that followed the skipped operands in front of them. */
@@ -66,7 +66,7 @@ CHECKED_AT_CALL static _Bool find_option(int count, char **argv) {
     return 0;
   if (is_option(argv[optind]))
     return 1;
-  const int next = (int)__world_within(optind, count - 1);
+  const int next = (int)__model_within(optind, count - 1);
   if (!is_option(argv[next]))
     return 0;
   exchange(&argv[optind], &argv[next]);

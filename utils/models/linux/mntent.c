@@ -3,11 +3,11 @@
 #include <mntent.h>
 
 FILE *setmntent(const char *path, const char *mode) {
-  return READS_STRING(path), READS_STRING(mode), __world_stream(path, mode);
+  return READS_STRING(path), READS_STRING(mode), __model_stream(path, mode);
 }
 int endmntent(FILE *f) {
   if (f)
-    __world_stream_ends(f);
+    __model_stream_ends(f);
   return 1;
 }
 /* The four strings of the entry share the SIZE bytes at STRINGS. */
@@ -17,7 +17,7 @@ static struct mntent *entry(FILE *f, struct mntent *to, char *strings, size_t si
   if (!capacity || __VERIFIER_nondet_bool())
     return 0;
   for (int i = 0; i < 4; i++)
-    __world_text(strings + i * capacity, capacity);
+    __model_text(strings + i * capacity, capacity);
   *to = (struct mntent){strings,
                         strings + capacity,
                         strings + 2 * capacity,

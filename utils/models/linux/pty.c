@@ -4,13 +4,13 @@
 #include <utmp.h>
 
 static int open_two(int *ours, int *theirs, char *name) {
-  const int first = __world_descriptor(), second = first < 0 ? -1 : __world_descriptor();
+  const int first = __model_descriptor(), second = first < 0 ? -1 : __model_descriptor();
   if (second < 0)
     return -1;
   *ours = first;
   *theirs = second;
   if (name)
-    __world_text(name, 32);
+    __model_text(name, 32);
   return 0;
 }
 int openpty(int *ours, int *theirs, char *name, const struct termios *how,
@@ -19,6 +19,6 @@ int openpty(int *ours, int *theirs, char *name, const struct termios *how,
 }
 pid_t forkpty(int *ours, char *name, const struct termios *how, const struct winsize *size) {
   int theirs;
-  return open_two(ours, &theirs, name) ? -1 : __world_child();
+  return open_two(ours, &theirs, name) ? -1 : __model_child();
 }
 STATUS(login_tty, int file)

@@ -15,18 +15,18 @@ static epoll_data_t known[64];
 static unsigned known_count;
 int epoll_ctl(int set, int what, int file, struct epoll_event *event) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   BEYOND(known_count >= 64, more_than_64_calls_of_epoll_ctl);
   if (what != EPOLL_CTL_DEL)
     known[known_count++ % 64] = event->data;
   return 0;
 }
 static int events(struct epoll_event *to, int max) {
-  __world_took();
+  __model_took();
   if (max <= 0 || __VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   const unsigned there = known_count < 64 ? known_count : 64;
-  const int count = there ? (int)__world_within(0, max) : 0;
+  const int count = there ? (int)__model_within(0, max) : 0;
   for (int i = 0; i < count; i++) {
     to[i].events = __VERIFIER_nondet_uint();
     to[i].data = known[__VERIFIER_nondet_uint() % there];
@@ -41,13 +41,13 @@ int epoll_pwait(int set, struct epoll_event *to, int max, int time, const sigset
 DESCRIPTOR(eventfd, unsigned first, int flags)
 int eventfd_read(int file, eventfd_t *to) {
   *to = (eventfd_t)__VERIFIER_nondet_longlong();
-  return __world_status();
+  return __model_status();
 }
 STATUS(eventfd_write, int file, eventfd_t value)
 DESCRIPTOR(inotify_init, void)
 DESCRIPTOR(inotify_init1, int flags)
 int inotify_add_watch(int file, const char *path, uint32_t mask) {
-  return READS_STRING(path), __world_number();
+  return READS_STRING(path), __model_number();
 }
 STATUS(inotify_rm_watch, int file, int watch)
 DESCRIPTOR(signalfd, int file, const sigset_t *mask, int flags)
@@ -55,6 +55,6 @@ DESCRIPTOR(timerfd_create, clockid_t clock, int flags)
 FILLS(timerfd_gettime, int file, struct itimerspec *to)
 int timerfd_settime(int file, int flags, const struct itimerspec *from, struct itimerspec *old) {
   if (old)
-    __world_bytes(old, sizeof *old);
-  return __world_status();
+    __model_bytes(old, sizeof *old);
+  return __model_status();
 }

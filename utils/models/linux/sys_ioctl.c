@@ -13,27 +13,27 @@
    : r >> 31 & 1               ? r >> 16 & 0x3fff                                          \
                                : 0)
 #define IS_UNKNOWN(r) (!SIZE_OF(r) && r < 0x10000 && r != FIONBIO && r != TIOCSWINSZ)
-#ifndef __WORLD_SOME_REQUEST
-#define __WORLD_SOME_REQUEST(is) 1
+#ifndef __MODEL_SOME_REQUEST
+#define __MODEL_SOME_REQUEST(is) 1
 #endif
 
 int ioctl(int file, unsigned long request, ...) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   const size_t size = SIZE_OF(request);
-  enum { may_be_unknown = __WORLD_SOME_REQUEST(IS_UNKNOWN) };
+  enum { may_be_unknown = __MODEL_SOME_REQUEST(IS_UNKNOWN) };
   BEYOND(may_be_unknown && IS_UNKNOWN(request), this_ioctl_request);
   if (size) {
     va_list list;
     va_start(list, request);
     void *to = va_arg(list, void *);
     va_end(list);
-#ifdef __WORLD_IOCTL_GETS_VARIABLES
+#ifdef __MODEL_IOCTL_GETS_VARIABLES
     /* This test always fails. The static analyses do not follow variadic arguments. */
     if (!to)
-      return __world_fail(-1);
+      return __model_fail(-1);
 #endif
-    __world_bytes(to, size);
+    __model_bytes(to, size);
   }
-  return __world_natural();
+  return __model_natural();
 }

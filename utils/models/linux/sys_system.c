@@ -22,8 +22,8 @@
 
 int uname(struct utsname *to) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
-  __world_bytes(to, sizeof *to);
+    return __model_fail(-1);
+  __model_bytes(to, sizeof *to);
   to->sysname[sizeof to->sysname - 1] = to->nodename[sizeof to->nodename - 1] =
       to->release[sizeof to->release - 1] = 0;
   to->version[sizeof to->version - 1] = to->machine[sizeof to->machine - 1] = 0;
@@ -33,8 +33,8 @@ int uname(struct utsname *to) {
 #define MEASURES(name, unit, ...)  \
   int name(__VA_ARGS__) {          \
     if (__VERIFIER_nondet_bool())  \
-      return __world_fail(-1);     \
-    __world_bytes(to, sizeof *to); \
+      return __model_fail(-1);     \
+    __model_bytes(to, sizeof *to); \
     if (to->unit <= 0)             \
       to->unit = 1;                \
     return 0;                      \
@@ -47,7 +47,7 @@ int statvfs(const char *__restrict path, struct statvfs *__restrict to) {
 int fstatvfs(int file, struct statvfs *to) { return measure(to); }
 int statfs(const char *path, struct statfs *to) { return READS_STRING(path), measure_blocks(to); }
 int fstatfs(int file, struct statfs *to) { return measure_blocks(to); }
-#ifdef __WORLD_LARGE
+#ifdef __MODEL_LARGE
 int statvfs64(const char *__restrict path, struct statvfs64 *__restrict to) {
   return READS_STRING(path), measure((struct statvfs *)to);
 }
@@ -61,20 +61,20 @@ MEASURES(sysinfo, mem_unit, struct sysinfo *to)
 clock_t times(struct tms *to) {
   static clock_t now;
   if (to) {
-    to->tms_utime = __world_natural();
-    to->tms_stime = __world_natural();
-    to->tms_cutime = __world_natural();
-    to->tms_cstime = __world_natural();
+    to->tms_utime = __model_natural();
+    to->tms_stime = __model_natural();
+    to->tms_cutime = __model_natural();
+    to->tms_cstime = __model_natural();
   }
-  now = __world_within(now, sizeof(long) == 8 ? (long)(1LL << 40) : 2147483647);
+  now = __model_within(now, sizeof(long) == 8 ? (long)(1LL << 40) : 2147483647);
   return now;
 }
-int get_nprocs(void) { return (int)__world_within(1, 65536); }
-int get_nprocs_conf(void) { return (int)__world_within(1, 65536); }
+int get_nprocs(void) { return (int)__model_within(1, 65536); }
+int get_nprocs_conf(void) { return (int)__model_within(1, 65536); }
 STATUS(flock, int file, int how)
-ssize_t getrandom(void *to, size_t size, unsigned flags) { return __world_take(to, size); }
+ssize_t getrandom(void *to, size_t size, unsigned flags) { return __model_take(to, size); }
 static ssize_t send_file(off_t *at, size_t size) {
-  const ssize_t sent = __world_count(size);
+  const ssize_t sent = __model_count(size);
   if (at && sent > 0)
     *at += sent;
   return sent;
@@ -85,7 +85,7 @@ ssize_t sendfile64(int to, int from, __off64_t *at, size_t size) {
 }
 /* With a SIZE of 0, the result is the required size. */
 static ssize_t attribute(void *to, size_t size) {
-  return size ? __world_take(to, size) : __world_number();
+  return size ? __model_take(to, size) : __model_number();
 }
 ssize_t getxattr(const char *path, const char *name, void *to, size_t size) {
   return READS_STRING(path), READS_STRING(name), attribute(to, size);
@@ -120,32 +120,32 @@ int sched_yield(void) { return 0; }
 int sched_get_priority_max(int policy) { return __VERIFIER_nondet_int(); }
 int sched_get_priority_min(int policy) { return __VERIFIER_nondet_int(); }
 int sched_getaffinity(pid_t process, size_t size, cpu_set_t *to) {
-  __world_bytes(to, size);
-  return __world_status();
+  __model_bytes(to, size);
+  return __model_status();
 }
 STATUS(sched_setaffinity, pid_t process, size_t size, const cpu_set_t *from)
 READS_FROM(sched_setscheduler, pid_t process, int policy, const struct sched_param *from)
-int sched_getscheduler(pid_t process) { return __world_number(); }
+int sched_getscheduler(pid_t process) { return __model_number(); }
 FILLS(sched_getparam, pid_t process, struct sched_param *to)
 READS_FROM(sched_setparam, pid_t process, const struct sched_param *from)
-int sched_getcpu(void) { return __world_number(); }
+int sched_getcpu(void) { return __model_number(); }
 int __sched_cpucount(size_t size, const cpu_set_t *set) {
-  return (void)*set, (int)__world_within(0, (long)size * 8);
+  return (void)*set, (int)__model_within(0, (long)size * 8);
 }
 STATUS(sched_rr_get_interval, pid_t process, struct timespec *to)
-cpu_set_t *__sched_cpualloc(size_t count) { return __world_block((count + 63) / 64 * 8); }
+cpu_set_t *__sched_cpualloc(size_t count) { return __model_block((count + 63) / 64 * 8); }
 void __sched_cpufree(cpu_set_t *set) {}
 STATUS(setns, int file, int kind)
 STATUS(unshare, int flags)
 
 int prctl(int what, ...) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   va_list list;
   va_start(list, what);
   switch (what) {
   case PR_GET_NAME:
-    __world_text(va_arg(list, char *), 16);
+    __model_text(va_arg(list, char *), 16);
     break;
   case PR_SET_NAME:
     READS_STRING(va_arg(list, const char *));
@@ -161,16 +161,16 @@ int prctl(int what, ...) {
     break;
   }
   va_end(list);
-  return __world_natural();
+  return __model_natural();
 }
 ON_PATH(swapon, int flags)
 ON_PATH(swapoff)
 STATUS(personality, unsigned long kind)
 static int steer_clock(struct timex *to) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
-  __world_bytes(to, sizeof *to);
-  return (int)__world_within(0, 5);
+    return __model_fail(-1);
+  __model_bytes(to, sizeof *to);
+  return (int)__model_within(0, 5);
 }
 int adjtimex(struct timex *to) { return (void)to->modes, steer_clock(to); }
 int ntp_adjtime(struct timex *to) { return (void)to->modes, steer_clock(to); }
@@ -189,15 +189,15 @@ dev_t gnu_dev_makedev(unsigned major, unsigned minor) {
 
 /* Backtraces. */
 int backtrace(void **to, int size) {
-  const int count = (int)__world_within(0, size < 0 ? 0 : size);
-  __world_bytes(to, (size_t)count * sizeof *to);
+  const int count = (int)__model_within(0, size < 0 ? 0 : size);
+  __model_bytes(to, (size_t)count * sizeof *to);
   return count;
 }
 char **backtrace_symbols(void *const *addresses, int count) {
   static char text[256];
   BEYOND(count > 0, backtrace_symbols);
   char **all = __VERIFIER_nondet_bool() ? 0 : malloc((size_t)(count > 0 ? count : 1) * sizeof *all);
-  __world_text(text, sizeof text);
+  __model_text(text, sizeof text);
   for (int i = 0; all && i < count; i++)
     all[i] = text;
   return all;
@@ -210,7 +210,7 @@ int malloc_trim(size_t left) { return __VERIFIER_nondet_bool(); }
 void malloc_stats(void) {}
 struct mallinfo mallinfo(void) {
   struct mallinfo about;
-  __world_bytes(&about, sizeof about);
+  __model_bytes(&about, sizeof about);
   return about;
 }
 
@@ -220,13 +220,13 @@ STATUS(vhangup, void)
 STATUS(acct, const char *path)
 int klogctl(int what, char *to, int size) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   if (what < 2 || what > 4)
-    return __world_natural();
-  const int length = (int)__world_within(0, size < 0 ? 0 : size);
-  __world_bytes(to, (size_t)length);
+    return __model_natural();
+  const int length = (int)__model_within(0, size < 0 ? 0 : size);
+  __model_bytes(to, (size_t)length);
   return length;
 }
 long ulimit(int what, ...) {
-  return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_natural();
+  return __VERIFIER_nondet_bool() ? __model_fail(-1) : __model_natural();
 }

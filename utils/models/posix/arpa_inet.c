@@ -33,7 +33,7 @@ static _Bool read_address(const char *s, struct in_addr *to) {
       return 0;
     char *end;
     errno = 0;
-    const unsigned long long part = __world_unsigned(s, &end, 0, 0xffffffff);
+    const unsigned long long part = __model_unsigned(s, &end, 0, 0xffffffff);
     const _Bool is_large = errno != 0;
     errno = before;
     s = end;
@@ -60,7 +60,7 @@ in_addr_t inet_addr(const char *text) {
 int inet_aton(const char *text, struct in_addr *to) { return read_address(text, to); }
 static char *print_address(void) {
   static char text[16];
-  __world_bytes(text, sizeof text - 1);
+  __model_bytes(text, sizeof text - 1);
   return text;
 }
 char *inet_ntoa(struct in_addr address) {
@@ -88,10 +88,10 @@ static _Bool read_four(const char *s, unsigned char *to) {
 }
 static int read_any_address(int family, unsigned char *to) {
   if (family != AF_INET6)
-    return __world_fail(-1);
+    return __model_fail(-1);
   if (__VERIFIER_nondet_bool())
     return 0;
-  __world_bytes(to, 16);
+  __model_bytes(to, 16);
   return 1;
 }
 int inet_pton(int family, const char *__restrict text, void *__restrict to) {
@@ -101,12 +101,12 @@ int inet_pton(int family, const char *__restrict text, void *__restrict to) {
 }
 static const char *print_any_address(char *to, socklen_t size) {
   if (size < 2 || __VERIFIER_nondet_bool()) {
-    __world_fail(0);
+    __model_fail(0);
     return 0;
   }
   const size_t length =
-      (size_t)__world_within(1, size > INET6_ADDRSTRLEN ? INET6_ADDRSTRLEN - 1 : (long)size - 1);
-  __world_bytes(to, length);
+      (size_t)__model_within(1, size > INET6_ADDRSTRLEN ? INET6_ADDRSTRLEN - 1 : (long)size - 1);
+  __model_bytes(to, length);
   to[length] = 0;
   return to;
 }

@@ -11,15 +11,15 @@ struct directory {
 
 static DIR *open_directory(void) {
   struct directory *f =
-      __VERIFIER_nondet_bool() ? __world_nothing() : malloc(sizeof(struct directory));
-  __world_has_gaps = 1;
+      __VERIFIER_nondet_bool() ? __model_nothing() : malloc(sizeof(struct directory));
+  __model_has_gaps = 1;
   if (f)
     f->file = 0;
   return (DIR *)f;
 }
 /* Havocs ENTRY, leaving a nonempty, terminated name. */
 static void fill(struct dirent *entry) {
-  __world_bytes(entry, sizeof *entry);
+  __model_bytes(entry, sizeof *entry);
   if (!entry->d_name[0])
     entry->d_name[0] = '.';
   entry->d_name[sizeof entry->d_name - 1] = 0;
@@ -28,8 +28,8 @@ static struct dirent *next(DIR *d) {
   struct directory *f = (struct directory *)d;
   (void)*(char *)f;
   if (__VERIFIER_nondet_bool())
-    return __VERIFIER_nondet_bool() ? __world_nothing() : 0;
-  __world_took();
+    return __VERIFIER_nondet_bool() ? __model_nothing() : 0;
+  __model_took();
   fill(&f->entry);
   return &f->entry;
 }
@@ -39,8 +39,8 @@ int readdir_r(DIR *__restrict d, struct dirent *__restrict to, struct dirent **_
   (void)*(char *)d;
   *result = 0;
   if (__VERIFIER_nondet_bool())
-    return __world_natural();
-  __world_took();
+    return __model_natural();
+  __model_took();
   fill(to);
   *result = to;
   return 0;
@@ -50,10 +50,10 @@ DIR *fdopendir(int file) { return open_directory(); }
 int dirfd(DIR *d) {
   struct directory *f = (struct directory *)d;
   if (!f->file)
-    f->file = __world_descriptor();
+    f->file = __model_descriptor();
   return f->file;
 }
-long telldir(DIR *d) { return (void)*(char *)d, __world_natural(); }
+long telldir(DIR *d) { return (void)*(char *)d, __model_natural(); }
 void seekdir(DIR *d, long at) { (void)*(char *)d; }
 /* The caller must free the entries and the array. */
 static int scan(const char *path, struct dirent ***to, int (*is_kept)(const struct dirent *),
@@ -61,7 +61,7 @@ static int scan(const char *path, struct dirent ***to, int (*is_kept)(const stru
   BEYOND(1, the_size_of_the_entries_from_scandir);
   READS_STRING(path);
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   int count = 0;
   struct dirent **all = 0;
   while (__VERIFIER_nondet_bool()) {
@@ -99,12 +99,12 @@ int alphasort(const struct dirent **a, const struct dirent **b) {
 }
 /* The order of different names is nondeterministic; glibc compares digits numerically. */
 static int compare_versions(const char *x, const char *y) {
-  return compare_names(x, y) ? __world_sign(__VERIFIER_nondet_bool() ? -1 : 1) : 0;
+  return compare_names(x, y) ? __model_sign(__VERIFIER_nondet_bool() ? -1 : 1) : 0;
 }
 int versionsort(const struct dirent **a, const struct dirent **b) {
   return compare_versions((*a)->d_name, (*b)->d_name);
 }
-#ifdef __WORLD_LARGE
+#ifdef __MODEL_LARGE
 struct dirent64 *readdir64(DIR *d) { return (struct dirent64 *)next(d); }
 int scandir64(const char *__restrict path, struct dirent64 ***__restrict to,
               int (*is_kept)(const struct dirent64 *),
@@ -122,5 +122,5 @@ int versionsort64(const struct dirent64 **a, const struct dirent64 **b) {
 void rewinddir(DIR *d) { (void)*(char *)d; }
 int closedir(DIR *d) {
   free(d);
-  return __world_status();
+  return __model_status();
 }

@@ -5,7 +5,7 @@
 #include <sys/types.h>
 
 static int open_file(const char *path, int flags) {
-  const int file = (READS_STRING(path), __world_descriptor());
+  const int file = (READS_STRING(path), __model_descriptor());
   IF_NATIVE(if (file > 2) __transver_opens(FD_KEY(file), path, flags & O_TRUNC, flags & O_APPEND))
   return file;
 }
@@ -16,19 +16,19 @@ int open64(const char *path, int flags, ...) { return open_file(path, flags); }
 int openat64(int directory, const char *path, int flags, ...) { return open_file(path, flags); }
 int creat64(const char *path, mode_t mode) { return open_file(path, O_TRUNC); }
 static int control(int file, int command, va_list list) {
-  if (__world_is_none(file))
+  if (__model_is_none(file))
     return -1;
   if (command == F_GETLK) {
     struct flock *to = va_arg(list, struct flock *);
-    __world_bytes(to, sizeof *to);
+    __model_bytes(to, sizeof *to);
   }
 #ifdef F_GETOWN
   if (command == F_GETOWN) /* The result may be negative, which denotes a process group. */
     return __VERIFIER_nondet_int();
 #endif
   /* Duplication may skip free descriptors, so the next free one is no longer known. */
-  __world_has_gaps |= command == F_DUPFD || command == F_DUPFD_CLOEXEC;
-  return command == F_DUPFD || command == F_DUPFD_CLOEXEC ? __world_descriptor() : __world_number();
+  __model_has_gaps |= command == F_DUPFD || command == F_DUPFD_CLOEXEC;
+  return command == F_DUPFD || command == F_DUPFD_CLOEXEC ? __model_descriptor() : __model_number();
 }
 #define CONTROLS(name)                               \
   int name(int file, int command, ...) {             \
@@ -43,19 +43,19 @@ CONTROLS(fcntl64)
 int __open64_2(const char *path, int flags) { return open_file(path, flags); }
 int __openat64_2(int directory, const char *path, int flags) { return open_file(path, flags); }
 int posix_fadvise64(int file, __off64_t offset, __off64_t size, int advice) {
-  return __world_natural();
+  return __model_natural();
 }
-int posix_fallocate64(int file, __off64_t offset, __off64_t size) { return __world_natural(); }
+int posix_fallocate64(int file, __off64_t offset, __off64_t size) { return __model_natural(); }
 STATUS(fallocate64, int file, int mode, __off64_t offset, __off64_t size)
 STATUS(sync_file_range, int file, __off64_t offset, __off64_t size, unsigned flags)
-ssize_t readahead(int file, __off64_t offset, size_t size) { return __world_status(); }
+ssize_t readahead(int file, __off64_t offset, size_t size) { return __model_status(); }
 int __open_2(const char *path, int flags) { return open_file(path, flags); }
 int __openat_2(int directory, const char *path, int flags) { return open_file(path, flags); }
-int posix_fadvise(int file, off_t offset, off_t size, int advice) { return __world_natural(); }
-int posix_fallocate(int file, off_t offset, off_t size) { return __world_natural(); }
+int posix_fadvise(int file, off_t offset, off_t size, int advice) { return __model_natural(); }
+int posix_fallocate(int file, off_t offset, off_t size) { return __model_natural(); }
 STATUS(fallocate, int file, int mode, off_t offset, off_t size)
 ssize_t splice(int from, __off64_t *from_at, int to, __off64_t *to_at, size_t size,
                unsigned flags) {
-  return __world_old(from_at), __world_old(to_at), __world_count(size);
+  return __model_old(from_at), __model_old(to_at), __model_count(size);
 }
-ssize_t tee(int from, int to, size_t size, unsigned flags) { return __world_count(size); }
+ssize_t tee(int from, int to, size_t size, unsigned flags) { return __model_count(size); }

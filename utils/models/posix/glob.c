@@ -11,7 +11,7 @@ static int find(const char *pattern, int flags, glob_t *to) {
     to->gl_offs = flags & GLOB_DOOFFS ? to->gl_offs : 0;
   }
   if (__VERIFIER_nondet_bool())
-    return (int)__world_within(GLOB_NOSPACE, GLOB_NOMATCH);
+    return (int)__model_within(GLOB_NOSPACE, GLOB_NOMATCH);
 #ifdef __GLIBC__
   GUESSES(1);
   to->gl_flags = __VERIFIER_nondet_bool() ? flags | GLOB_MAGCHAR : flags;
@@ -45,7 +45,7 @@ static void release(glob_t *g) {
   g->gl_pathv = 0; /* glibc leaves gl_pathc unchanged */
 }
 void globfree(glob_t *g) { release(g); }
-#ifdef __WORLD_LARGE
+#ifdef __MODEL_LARGE
 int glob64(const char *__restrict pattern, int flags, int (*failed)(const char *, int),
            glob64_t *__restrict to) {
   BEYOND(failed, the_error_callback_of_glob);

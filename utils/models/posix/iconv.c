@@ -6,25 +6,25 @@
 iconv_t iconv_open(const char *to, const char *from) {
   READS_STRING(to), READS_STRING(from);
   void *new = __VERIFIER_nondet_bool() ? 0 : calloc(1, 1);
-  return new ? (iconv_t) new : (iconv_t)(long)__world_fail(-1);
+  return new ? (iconv_t) new : (iconv_t)(long)__model_fail(-1);
 }
 size_t iconv(iconv_t with, char **__restrict from, size_t *__restrict from_size,
              char **__restrict to, size_t *__restrict to_size) {
   (void)*(char *)with;
   if (from && *from) {
-    const size_t read = (size_t)__world_within(
+    const size_t read = (size_t)__model_within(
         0, (long)(*from_size < (size_t)-1 / 2 ? *from_size : (size_t)-1 / 2));
-    __world_reads(*from, read);
+    __model_reads(*from, read);
     *from += read;
     *from_size -= read;
   }
   if (to && *to) {
     const size_t written =
-        (size_t)__world_within(0, (long)(*to_size < (size_t)-1 / 2 ? *to_size : (size_t)-1 / 2));
-    __world_bytes(*to, written);
+        (size_t)__model_within(0, (long)(*to_size < (size_t)-1 / 2 ? *to_size : (size_t)-1 / 2));
+    __model_bytes(*to, written);
     *to += written;
     *to_size -= written;
   }
-  return __VERIFIER_nondet_bool() ? (size_t)__world_fail(-1) : (size_t)__world_natural();
+  return __VERIFIER_nondet_bool() ? (size_t)__model_fail(-1) : (size_t)__model_natural();
 }
-int iconv_close(iconv_t with) { return with == (iconv_t)-1 ? __world_fail(-1) : (free(with), 0); }
+int iconv_close(iconv_t with) { return with == (iconv_t)-1 ? __model_fail(-1) : (free(with), 0); }

@@ -30,8 +30,8 @@ static char *kept(const char *name) {
   if (!name)
     return text;
   if (__VERIFIER_nondet_bool())
-    return __world_nothing();
-  __world_text(text, sizeof text);
+    return __model_nothing();
+  __model_text(text, sizeof text);
   return text;
 }
 char *textdomain(const char *domain) { return kept(domain); }
@@ -39,7 +39,7 @@ char *bindtextdomain(const char *domain, const char *directory) { return kept(di
 char *bind_textdomain_codeset(const char *domain, const char *set) { return kept(set); }
 static char *word(void) {
   static char text[256];
-  __world_text(text, sizeof text);
+  __model_text(text, sizeof text);
   return text;
 }
 char *nl_langinfo(nl_item item) { return word(); }
@@ -49,7 +49,7 @@ char *nl_langinfo_l(nl_item item, locale_t l) { return word(); }
 static char catalogue;
 nl_catd catopen(const char *name, int flags) {
   return READS_STRING(name),
-         __VERIFIER_nondet_bool() ? (nl_catd)(long)__world_fail(-1) : (nl_catd)&catalogue;
+         __VERIFIER_nondet_bool() ? (nl_catd)(long)__model_fail(-1) : (nl_catd)&catalogue;
 }
 char *catgets(nl_catd from, int set, int number, const char *otherwise) {
   return __VERIFIER_nondet_bool() ? word() : (char *)otherwise;

@@ -5,7 +5,7 @@
 
 static ssize_t print(char *to, size_t size, const char *format) {
   READS_STRING(format);
-  return size && !__VERIFIER_nondet_bool() ? (ssize_t)__world_text(to, size) : __world_fail(-1);
+  return size && !__VERIFIER_nondet_bool() ? (ssize_t)__model_text(to, size) : __model_fail(-1);
 }
 ssize_t strfmon(char *__restrict to, size_t size, const char *__restrict format, ...) {
   return print(to, size, format);

@@ -2,11 +2,11 @@
 #include "models.h"
 #include <mqueue.h>
 
-mqd_t mq_open(const char *name, int flags, ...) { return READS_STRING(name), __world_descriptor(); }
+mqd_t mq_open(const char *name, int flags, ...) { return READS_STRING(name), __model_descriptor(); }
 STATUS(mq_close, mqd_t queue)
-int mq_unlink(const char *name) { return READS_STRING(name), __world_status(); }
+int mq_unlink(const char *name) { return READS_STRING(name), __model_status(); }
 static int send(const char *from, size_t size) {
-  return __world_reads(from, size), __world_took(), __world_status();
+  return __model_reads(from, size), __model_took(), __model_status();
 }
 int mq_send(mqd_t queue, const char *from, size_t size, unsigned priority) {
   return send(from, size);
@@ -16,9 +16,9 @@ int mq_timedsend(mqd_t queue, const char *from, size_t size, unsigned priority,
   return (void)*until, send(from, size);
 }
 static ssize_t receive(char *to, size_t size, unsigned *priority) {
-  const ssize_t got = __world_take(to, size);
+  const ssize_t got = __model_take(to, size);
   if (got >= 0 && priority)
-    *priority = (unsigned)__world_within(0, 32767);
+    *priority = (unsigned)__model_within(0, 32767);
   return got;
 }
 ssize_t mq_receive(mqd_t queue, char *to, size_t size, unsigned *priority) {
@@ -30,11 +30,11 @@ ssize_t mq_timedreceive(mqd_t queue, char *__restrict to, size_t size,
 }
 static int get_attributes(struct mq_attr *to) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   if (to) {
-    __world_bytes(to, sizeof *to);
-    to->mq_maxmsg = __world_within(1, 65536), to->mq_msgsize = __world_within(1, 1 << 24),
-    to->mq_curmsgs = __world_within(0, to->mq_maxmsg);
+    __model_bytes(to, sizeof *to);
+    to->mq_maxmsg = __model_within(1, 65536), to->mq_msgsize = __model_within(1, 1 << 24),
+    to->mq_curmsgs = __model_within(0, to->mq_maxmsg);
   }
   return 0;
 }

@@ -7,7 +7,7 @@
 
 static char *name(void) {
   static char text[256];
-  __world_text(text, sizeof text);
+  __model_text(text, sizeof text);
   return text;
 }
 
@@ -26,10 +26,10 @@ int getaddrinfo(const char *__restrict host, const char *__restrict service,
     a->ai_family = hints && hints->ai_family  ? hints->ai_family
                    : __VERIFIER_nondet_bool() ? AF_INET
                                               : AF_INET6;
-    a->ai_socktype = hints && hints->ai_socktype ? hints->ai_socktype : (int)__world_within(1, 3);
-    a->ai_protocol = __world_natural();
+    a->ai_socktype = hints && hints->ai_socktype ? hints->ai_socktype : (int)__model_within(1, 3);
+    a->ai_protocol = __model_natural();
     a->ai_addrlen = a->ai_family == AF_INET ? 16 : 28;
-    __world_bytes(a->ai_addr, sizeof(struct sockaddr_storage));
+    __model_bytes(a->ai_addr, sizeof(struct sockaddr_storage));
     a->ai_addr->sa_family = (sa_family_t)a->ai_family;
     /* Only the head of the list keeps a canonical name. */
     if (hints && hints->ai_flags & AI_CANONNAME)
@@ -55,7 +55,7 @@ void freeaddrinfo(struct addrinfo *a) {
 /* Error messages are implementation-defined, so the string is arbitrary. */
 static char *message(void) {
   static char words[64];
-  __world_text(words, sizeof words);
+  __model_text(words, sizeof words);
   return words;
 }
 REAL(gai_strerror)
@@ -78,11 +78,11 @@ static struct hostent *host(int family) {
   static char all[max][16], *addresses[max + 1];
   static struct hostent entry;
   if (__VERIFIER_nondet_bool()) {
-    h_errno = (int)__world_within(1, 4);
+    h_errno = (int)__model_within(1, 4);
     return 0;
   }
-  const long count = __world_within(1, max);
-  __world_bytes(all, sizeof all);
+  const long count = __model_within(1, max);
+  __model_bytes(all, sizeof all);
   for (long i = 0; i < count; i++)
     addresses[i] = all[i];
   addresses[count] = 0;
@@ -103,7 +103,7 @@ static struct servent *service(void) {
   static struct servent entry;
   if (__VERIFIER_nondet_bool())
     return 0;
-  entry = (struct servent){name(), aliases(), (int)__world_within(0, 65535),
+  entry = (struct servent){name(), aliases(), (int)__model_within(0, 65535),
                            (char *)(__VERIFIER_nondet_bool() ? "tcp" : "udp")};
   return &entry;
 }
@@ -118,7 +118,7 @@ static struct protoent *protocol(void) {
   static struct protoent entry;
   if (__VERIFIER_nondet_bool())
     return 0;
-  entry = (struct protoent){name(), aliases(), (int)__world_within(0, 255)};
+  entry = (struct protoent){name(), aliases(), (int)__model_within(0, 255)};
   return &entry;
 }
 struct protoent *getprotobyname(const char *name) { return READS_STRING(name), protocol(); }
@@ -147,13 +147,13 @@ static int host_into(int family, struct hostent *to, char *strings, size_t size,
   *result = 0;
   *why = 0;
   if (size < addresses + begin + 1 || __VERIFIER_nondet_bool()) {
-    *why = (int)__world_within(-1, 4);
-    return size < addresses + begin + 1 ? ERANGE : __world_natural();
+    *why = (int)__model_within(-1, 4);
+    return size < addresses + begin + 1 ? ERANGE : __model_natural();
   }
   char **all = (char **)(strings + begin), *address = (char *)(all + 2);
-  __world_bytes(address, 16);
+  __model_bytes(address, 16);
   all[0] = address, all[1] = 0;
-  __world_text(address + 16, size - addresses - begin);
+  __model_text(address + 16, size - addresses - begin);
   *to = (struct hostent){address + 16, aliases(), family, family == AF_INET6 ? 16 : 4, all};
   *result = to;
   return 0;
@@ -171,18 +171,18 @@ int gethostbyname2_r(const char *__restrict name, int family, struct hostent *__
 int gethostbyaddr_r(const void *__restrict address, socklen_t length, int family,
                     struct hostent *__restrict to, char *__restrict strings, size_t size,
                     struct hostent **__restrict result, int *__restrict why) {
-  return __world_reads(address, length), host_into(family, to, strings, size, result, why);
+  return __model_reads(address, length), host_into(family, to, strings, size, result, why);
 }
 #define ENTRY_INTO(type, ...)                           \
   *result = 0;                                          \
   if (size < 1 || __VERIFIER_nondet_bool())             \
-    return size < 1 ? ERANGE : __world_natural();       \
-  __world_text(strings, size);                          \
+    return size < 1 ? ERANGE : __model_natural();       \
+  __model_text(strings, size);                          \
   *to = (struct type){strings, aliases(), __VA_ARGS__}; \
   *result = to;                                         \
   return 0
 static int service_into(struct servent *to, char *strings, size_t size, struct servent **result) {
-  ENTRY_INTO(servent, (int)__world_within(0, 65535),
+  ENTRY_INTO(servent, (int)__model_within(0, 65535),
              (char *)(__VERIFIER_nondet_bool() ? "tcp" : "udp"));
 }
 int getservbyname_r(const char *__restrict name, const char *__restrict protocol,
@@ -196,7 +196,7 @@ int getservbyport_r(int port, const char *__restrict protocol, struct servent *_
 }
 static int protocol_into(struct protoent *to, char *strings, size_t size,
                          struct protoent **result) {
-  ENTRY_INTO(protoent, (int)__world_within(0, 255));
+  ENTRY_INTO(protoent, (int)__model_within(0, 255));
 }
 int getprotobyname_r(const char *__restrict name, struct protoent *__restrict to,
                      char *__restrict strings, size_t size, struct protoent **__restrict result) {
@@ -211,26 +211,26 @@ int innetgr(const char *group, const char *host, const char *user, const char *d
 }
 int getnameinfo(const struct sockaddr *__restrict address, socklen_t size, char *__restrict host,
                 socklen_t host_size, char *__restrict service, socklen_t service_size, int flags) {
-  __world_reads(address, size);
+  __model_reads(address, size);
   if (host && host_size)
-    __world_text(host, host_size < 1025 ? host_size : 1025);
+    __model_text(host, host_size < 1025 ? host_size : 1025);
   if (service && service_size)
-    __world_text(service, service_size < 32 ? service_size : 32);
-  return __VERIFIER_nondet_bool() ? (int)__world_within(-12, -1) : 0;
+    __model_text(service, service_size < 32 ? service_size : 32);
+  return __VERIFIER_nondet_bool() ? (int)__model_within(-12, -1) : 0;
 }
 
 /* <net/if.h> and <ifaddrs.h> */
 struct if_nameindex *if_nameindex(void) {
   enum { max = 16 };
-  const long count = __world_within(0, max);
+  const long count = __model_within(0, max);
   struct if_nameindex *all = __VERIFIER_nondet_bool()
-                                 ? __world_nothing()
+                                 ? __model_nothing()
                                  : malloc((size_t)(count + 1) * sizeof *all + IF_NAMESIZE);
   if (!all)
     return 0;
   BEYOND(count > 1, more_than_one_network_interface);
   char *text = (char *)(all + count + 1);
-  __world_text(text, IF_NAMESIZE);
+  __model_text(text, IF_NAMESIZE);
   for (long i = 0; i < count; i++)
     all[i] = (struct if_nameindex){(unsigned)i + 1, text};
   all[count] = (struct if_nameindex){0, 0};
@@ -238,19 +238,19 @@ struct if_nameindex *if_nameindex(void) {
 }
 void if_freenameindex(struct if_nameindex *all) { free(all); }
 unsigned if_nametoindex(const char *name) {
-  const int index = __world_natural();
-  return READS_STRING(name), (unsigned)(index ? index : __world_fail(0));
+  const int index = __model_natural();
+  return READS_STRING(name), (unsigned)(index ? index : __model_fail(0));
 }
 char *if_indextoname(unsigned index, char *to) {
   if (__VERIFIER_nondet_bool())
-    return __world_nothing();
-  __world_text(to, IF_NAMESIZE);
+    return __model_nothing();
+  __model_text(to, IF_NAMESIZE);
   return to;
 }
 int getifaddrs(struct ifaddrs **to) {
   struct ifaddrs *first = 0;
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   while (__VERIFIER_nondet_bool()) {
     struct ifaddrs *a = malloc(sizeof *a + sizeof(struct sockaddr_storage) + IF_NAMESIZE);
     if (!a)
@@ -259,8 +259,8 @@ int getifaddrs(struct ifaddrs **to) {
     *a = (struct ifaddrs){.ifa_next = first,
                           .ifa_name = (char *)address + sizeof(struct sockaddr_storage),
                           .ifa_flags = __VERIFIER_nondet_uint()};
-    __world_text(a->ifa_name, IF_NAMESIZE);
-    __world_bytes(address, sizeof(struct sockaddr_storage));
+    __model_text(a->ifa_name, IF_NAMESIZE);
+    __model_bytes(address, sizeof(struct sockaddr_storage));
     a->ifa_addr = __VERIFIER_nondet_bool() ? address : 0;
     a->ifa_netmask = __VERIFIER_nondet_bool() ? address : 0;
     first = a;

@@ -4,9 +4,9 @@
 #include <signal.h>
 
 static int ready(struct pollfd *files, nfds_t size) {
-  __world_took();
+  __model_took();
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   int count = 0;
   for (nfds_t i = 0; i < size; i++) {
     files[i].revents =

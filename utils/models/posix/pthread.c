@@ -6,11 +6,11 @@
 
 /* These define functions that return 0 or an error number. */
 #define SETTER(name, ...) \
-  int name(__VA_ARGS__) { return __world_natural(); }
+  int name(__VA_ARGS__) { return __model_natural(); }
 #define GETTER(name, ...)          \
   int name(__VA_ARGS__) {          \
-    __world_bytes(to, sizeof *to); \
-    return __world_natural();      \
+    __model_bytes(to, sizeof *to); \
+    return __model_natural();      \
   }
 GETTER(pthread_attr_init, pthread_attr_t *to)
 SETTER(pthread_attr_destroy, pthread_attr_t *a)
@@ -33,16 +33,16 @@ GETTER(pthread_rwlockattr_init, pthread_rwlockattr_t *to)
 SETTER(pthread_rwlockattr_destroy, pthread_rwlockattr_t *a)
 SETTER(pthread_setname_np, pthread_t thread, const char *name)
 SETTER(pthread_setschedparam, pthread_t thread, int policy, const struct sched_param *value)
-int pthread_setcancelstate(int state, int *old) { return __world_old(old), __world_natural(); }
-int pthread_setcanceltype(int type, int *old) { return __world_old(old), __world_natural(); }
+int pthread_setcancelstate(int state, int *old) { return __model_old(old), __model_natural(); }
+int pthread_setcanceltype(int type, int *old) { return __model_old(old), __model_natural(); }
 int pthread_sigmask(int how, const sigset_t *__restrict set, sigset_t *__restrict old) {
-  return __world_old(old), __world_natural();
+  return __model_old(old), __model_natural();
 }
 int pthread_getname_np(pthread_t thread, char *to, size_t size) {
   if (size < 16)
     return ERANGE;
-  __world_text(to, 16);
-  return __world_natural();
+  __model_text(to, 16);
+  return __model_natural();
 }
 
 /* Mutex attributes. Verifiers do not support recursive or error-checking mutexes, so selecting one
@@ -52,16 +52,16 @@ REAL(pthread_mutexattr_init)
 REAL(pthread_mutexattr_destroy)
 REAL(pthread_mutexattr_settype)
 REAL(pthread_mutexattr_gettype)
-static int initialize(void *to, size_t size) { return __world_bytes(to, size), 0; }
+static int initialize(void *to, size_t size) { return __model_bytes(to, size), 0; }
 int pthread_mutexattr_init(pthread_mutexattr_t *to) {
   return COMPUTED(pthread_mutexattr_init, (to), initialize(GUESS_AT(to), sizeof *to));
 }
 int pthread_mutexattr_destroy(pthread_mutexattr_t *a) {
   return (void)*a, COMPUTED(pthread_mutexattr_destroy, (a), 0);
 }
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
 int pthread_mutexattr_settype(pthread_mutexattr_t *a, int kind) {
-  return __world_real_pthread_mutexattr_settype(a, kind);
+  return __model_real_pthread_mutexattr_settype(a, kind);
 }
 #else
 int pthread_mutexattr_settype(pthread_mutexattr_t *a, int kind) {
@@ -72,7 +72,7 @@ int pthread_mutexattr_settype(pthread_mutexattr_t *a, int kind) {
 #endif
 int pthread_mutexattr_gettype(const pthread_mutexattr_t *__restrict a, int *__restrict to) {
   return COMPUTED(pthread_mutexattr_gettype, (a, to),
-                  (*GUESS_AT(to) = (int)__world_within(0, 3), 0));
+                  (*GUESS_AT(to) = (int)__model_within(0, 3), 0));
 }
 SETTER(pthread_mutexattr_setpshared, pthread_mutexattr_t *a, int value)
 SETTER(pthread_mutexattr_setprotocol, pthread_mutexattr_t *a, int value)
@@ -92,7 +92,7 @@ int pthread_cond_clockwait(pthread_cond_t *__restrict c, pthread_mutex_t *__rest
                            clockid_t clock, const struct timespec *__restrict until) {
   return wait_until(m, until);
 }
-int pthread_once(pthread_once_t *done, void (*call)(void)) { return __world_once(done, call), 0; }
+int pthread_once(pthread_once_t *done, void (*call)(void)) { return __model_once(done, call), 0; }
 
 struct barrier {
   unsigned count_needed, arrived, generation;

@@ -9,8 +9,8 @@ enum { longest = 4096 };
 /* Fills CAPACITY bytes at TO with an arbitrary string, without a loop. */
 static char *text(char *to, size_t capacity) {
   /* This name makes the verdict state the assumption that user and group entries are short. */
-  enum { __world_short_entries };
-  __world_bytes(to, capacity - 1);
+  enum { __model_short_entries };
+  __model_bytes(to, capacity - 1);
   to[capacity - 1] = 0;
   return to;
 }
@@ -22,7 +22,7 @@ static char *text(char *to, size_t capacity) {
 static struct passwd *user(void) {
   static struct passwd entry;
   if (__VERIFIER_nondet_bool())
-    return __world_nothing();
+    return __model_nothing();
   entry = (struct passwd){.pw_uid = __VERIFIER_nondet_uint(), .pw_gid = __VERIFIER_nondet_uint()};
   entry.pw_name = STATIC_STRING(), entry.pw_passwd = STATIC_STRING(),
   entry.pw_gecos = STATIC_STRING(), entry.pw_dir = STATIC_STRING(),
@@ -38,7 +38,7 @@ void endpwent(void) {}
 static int user_into(struct passwd *to, char *strings, size_t size, struct passwd **result) {
   *result = 0;
   if (size < 5 || __VERIFIER_nondet_bool())
-    return size < 5 ? ERANGE : __world_natural();
+    return size < 5 ? ERANGE : __model_natural();
   const size_t capacity = size / 5;
   *to = (struct passwd){.pw_uid = __VERIFIER_nondet_uint(), .pw_gid = __VERIFIER_nondet_uint()};
   to->pw_name = text(strings, capacity), to->pw_passwd = text(strings + capacity, capacity),
@@ -61,7 +61,7 @@ static struct group *group(void) {
   static struct group entry;
   static char *members[3];
   if (__VERIFIER_nondet_bool())
-    return __world_nothing();
+    return __model_nothing();
   HAS_SHORT_LISTS();
   members[0] = __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;
   members[1] = members[0] && __VERIFIER_nondet_bool() ? STATIC_STRING() : 0;
@@ -80,7 +80,7 @@ static int group_into(struct group *to, char *strings, size_t size, struct group
   /* Reserve three pointers for the member list, and one for alignment padding. */
   const size_t pointers = 4 * sizeof(char *);
   if (size < pointers + 4 || __VERIFIER_nondet_bool())
-    return size < pointers + 4 ? ERANGE : __world_natural();
+    return size < pointers + 4 ? ERANGE : __model_natural();
   HAS_SHORT_LISTS();
   const size_t rest = (size_t)strings % sizeof(char *), begin = rest ? sizeof(char *) - rest : 0;
   const size_t capacity = (size - pointers) / 4;
@@ -103,10 +103,10 @@ int getgrgid_r(gid_t id, struct group *__restrict to, char *__restrict strings, 
 }
 int getgrouplist(const char *name, gid_t first, gid_t *to, int *size) {
   READS_STRING(name);
-  const int count = (int)__world_within(1, 65536), capacity = *size;
+  const int count = (int)__model_within(1, 65536), capacity = *size;
   *size = count;
   if (capacity > 0)
-    __world_bytes(to, (size_t)(count < capacity ? count : capacity) * sizeof *to);
+    __model_bytes(to, (size_t)(count < capacity ? count : capacity) * sizeof *to);
   return count > capacity ? -1 : count;
 }
 ON_PATH(initgroups, gid_t first)
@@ -115,8 +115,8 @@ STATUS(setgroups, size_t size, const gid_t *from)
 static struct spwd *shadow(void) {
   static struct spwd entry;
   if (__VERIFIER_nondet_bool())
-    return __world_nothing();
-  __world_bytes(&entry, sizeof entry);
+    return __model_nothing();
+  __model_bytes(&entry, sizeof entry);
   entry.sp_namp = STATIC_STRING(), entry.sp_pwdp = STATIC_STRING();
   return &entry;
 }
@@ -130,18 +130,18 @@ int getspnam_r(const char *name, struct spwd *to, char *strings, size_t size,
   READS_STRING(name);
   *result = 0;
   if (size < 2 || __VERIFIER_nondet_bool())
-    return size < 2 ? ERANGE : __world_natural();
-  __world_bytes(to, sizeof *to);
+    return size < 2 ? ERANGE : __model_natural();
+  __model_bytes(to, sizeof *to);
   to->sp_namp = text(strings, size / 2), to->sp_pwdp = text(strings + size / 2, size / 2);
   *result = to;
   return 0;
 }
-int lckpwdf(void) { return __world_status(); }
-int ulckpwdf(void) { return __world_status(); }
+int lckpwdf(void) { return __model_status(); }
+int ulckpwdf(void) { return __model_status(); }
 /* Functions that write an entry to a stream. */
 #define WRITES_ENTRY(name, type, text)                                    \
   int name(const struct type *entry, FILE *f) {                           \
-    return READS_STRING(entry->text), (void)*(char *)f, __world_status(); \
+    return READS_STRING(entry->text), (void)*(char *)f, __model_status(); \
   }
 WRITES_ENTRY(putpwent, passwd, pw_name)
 WRITES_ENTRY(putgrent, group, gr_name)

@@ -14,10 +14,10 @@ REAL(regexec)
 REAL(regerror)
 REAL(regfree)
 REAL(fnmatch)
-static int failed(int least) { return (int)__world_within(least, 17); }
+static int failed(int least) { return (int)__model_within(least, 17); }
 static int compile(regex_t *to) {
-  __world_bytes(to, sizeof *to);
-  to->re_nsub = (size_t)__world_natural();
+  __model_bytes(to, sizeof *to);
+  to->re_nsub = (size_t)__model_natural();
   return failed(0);
 }
 int regcomp(regex_t *__restrict to, const char *__restrict pattern, int flags) {
@@ -27,7 +27,7 @@ int regcomp(regex_t *__restrict to, const char *__restrict pattern, int flags) {
       block ? COMPUTED(regcomp, (to, pattern, flags), compile(GUESS_AT(to))) : REG_ESPACE;
   if (error)
     free(block), block = 0;
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
   else
     *block = BLOCK(to);
 #endif
@@ -36,7 +36,7 @@ int regcomp(regex_t *__restrict to, const char *__restrict pattern, int flags) {
   BLOCK(to) = block;
   return error;
 }
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
 static regex_t real_pattern(const regex_t *r) {
   regex_t own = *r;
   BLOCK(&own) = BLOCK(r) ? *BLOCK(r) : 0;
@@ -52,8 +52,8 @@ static int match(const char *text, size_t count, regmatch_t *to) {
   while (count && text[length])
     length++;
   for (size_t i = 0; i < count; i++) {
-    to[i].rm_so = (regoff_t)__world_within(i ? -1 : 0, length);
-    to[i].rm_eo = to[i].rm_so < 0 ? -1 : (regoff_t)__world_within(to[i].rm_so, length);
+    to[i].rm_so = (regoff_t)__model_within(i ? -1 : 0, length);
+    to[i].rm_eo = to[i].rm_so < 0 ? -1 : (regoff_t)__model_within(to[i].rm_so, length);
   }
   return 0;
 }
@@ -64,15 +64,15 @@ int regexec(const regex_t *__restrict with, const char *__restrict text, size_t 
 }
 static size_t print(char *to, size_t size) {
   if (size)
-    __world_text(to, size < 256 ? size : 256);
-  return (size_t)__world_within(1, 256);
+    __model_text(to, size < 256 ? size : 256);
+  return (size_t)__model_within(1, 256);
 }
 size_t regerror(int error, const regex_t *__restrict of, char *__restrict to, size_t size) {
   return COMPUTED(regerror, (error, of, to, size), print(to, size));
 }
 void regfree(regex_t *r) {
-#ifdef __WORLD_RUNS
-  __world_real_regfree(REAL_PATTERN(r));
+#ifdef __MODEL_RUNS
+  __model_real_regfree(REAL_PATTERN(r));
 #endif
   free(BLOCK(r));
   BLOCK(r) = 0;

@@ -40,7 +40,7 @@ static _Bool take(struct semaphore *s, _Bool waits) {
 }
 /* A signal may interrupt the wait. */
 int sem_wait(sem_t *s) {
-#ifndef __WORLD_HAS_NO_HANDLERS
+#ifndef __MODEL_HAS_NO_HANDLERS
   if (__VERIFIER_nondet_bool()) {
     errno = EINTR;
     return -1;
@@ -69,17 +69,17 @@ int sem_clockwait(sem_t *__restrict s, clockid_t clock, const struct timespec *_
 }
 int sem_getvalue(sem_t *__restrict from, int *__restrict to) {
   const struct semaphore *s = (const struct semaphore *)from;
-  *to = s->is_shared ? __world_natural() : (int)s->value;
+  *to = s->is_shared ? __model_natural() : (int)s->value;
   return 0;
 }
 /* A named semaphore is process-shared. */
 sem_t *sem_open(const char *name, int flags, ...) {
   READS_STRING(name);
-  struct semaphore *s = __VERIFIER_nondet_bool() ? __world_nothing() : __world_block(sizeof(sem_t));
+  struct semaphore *s = __VERIFIER_nondet_bool() ? __model_nothing() : __model_block(sizeof(sem_t));
   if (!s)
     return SEM_FAILED;
   *s = (struct semaphore){0, 1};
   return (sem_t *)s;
 }
 STATUS(sem_close, sem_t *s)
-int sem_unlink(const char *name) { return READS_STRING(name), __world_status(); }
+int sem_unlink(const char *name) { return READS_STRING(name), __model_status(); }

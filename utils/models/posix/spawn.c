@@ -3,11 +3,11 @@
 #include <spawn.h>
 
 /* These functions return 0 or an error number. */
-static int status(void) { return __world_natural(); }
+static int status(void) { return __model_natural(); }
 static int begun(pid_t *to) {
   const int why = status();
   if (!why && to)
-    *to = (pid_t)__world_within(1, 1 << 22);
+    *to = (pid_t)__model_within(1, 1 << 22);
   return why;
 }
 #define SPAWNS(name)                                                              \
@@ -20,7 +20,7 @@ static int begun(pid_t *to) {
 SPAWNS(posix_spawn)
 SPAWNS(posix_spawnp)
 int posix_spawn_file_actions_init(posix_spawn_file_actions_t *to) {
-  return __world_bytes(to, sizeof *to), status();
+  return __model_bytes(to, sizeof *to), status();
 }
 int posix_spawn_file_actions_destroy(posix_spawn_file_actions_t *to) {
   return (void)*(char *)to, status();
@@ -35,7 +35,7 @@ int posix_spawn_file_actions_addclose(posix_spawn_file_actions_t *to, int file) 
 int posix_spawn_file_actions_adddup2(posix_spawn_file_actions_t *to, int file, int as) {
   return (void)*(char *)to, status();
 }
-int posix_spawnattr_init(posix_spawnattr_t *to) { return __world_bytes(to, sizeof *to), status(); }
+int posix_spawnattr_init(posix_spawnattr_t *to) { return __model_bytes(to, sizeof *to), status(); }
 int posix_spawnattr_destroy(posix_spawnattr_t *to) { return (void)*(char *)to, status(); }
 int posix_spawnattr_setschedpolicy(posix_spawnattr_t *to, int policy) {
   return (void)*(char *)to, status();

@@ -21,10 +21,10 @@ int strncasecmp(const char *a, const char *b, size_t max) {
   return COMPARED(strncasecmp, (a, b, max), compare(a, b, max));
 }
 int strcasecmp_l(const char *a, const char *b, locale_t l) {
-  return __world_sign(compare(a, b, (size_t)-1));
+  return __model_sign(compare(a, b, (size_t)-1));
 }
 int strncasecmp_l(const char *a, const char *b, size_t max, locale_t l) {
-  return __world_sign(compare(a, b, max));
+  return __model_sign(compare(a, b, max));
 }
 static int differ(const void *a, const void *b, size_t size) {
   for (size_t i = 0; i < size; i++)

@@ -15,12 +15,12 @@ static void *mapped(size_t size, int flags) {
   BEYOND(flags & MAP_FIXED, mappings_at_a_fixed_address);
   BEYOND(flags & MAP_SHARED, memory_shared_between_processes);
   char *new = WHOLE_PAGES(size) && !(flags & MAP_FIXED) && !__VERIFIER_nondet_bool()
-                  ? __world_pages(WHOLE_PAGES(size))
+                  ? __model_pages(WHOLE_PAGES(size))
                   : 0;
   if (!new)
-    return (void *)(long)__world_fail(-1);
+    return (void *)(long)__model_fail(-1);
   if (!(flags & MAP_ANONYMOUS))
-    __world_bytes(new, size);
+    __model_bytes(new, size);
   mappings[mapping_count++ % 8] = (struct mapping){new, WHOLE_PAGES(size)};
   return new;
 }
@@ -29,14 +29,14 @@ static void *mapped(size_t size, int flags) {
 static void unmap(void *at, size_t size) {
   struct mapping *m = mappings, *its = 0;
   EIGHT_TIMES(if ((size_t)at - (size_t)m->at < m->size) its = m; m++;)
-#ifdef __WORLD_RUNS
+#ifdef __MODEL_RUNS
   if (!its || its->at != at || WHOLE_PAGES(size) < its->size)
     return;
 #endif
   if (its)
-    __world_release(its->at), its->size = 0;
+    __model_release(its->at), its->size = 0;
   else if (mapping_count > 8)
-    __world_release(at);
+    __model_release(at);
 }
 void *mmap(void *wish, size_t size, int protection, int flags, int file, off_t offset) {
   return mapped(size, flags);
@@ -57,27 +57,27 @@ void *mremap(void *old, size_t old_size, size_t size, int flags, ...) {
   return new;
 }
 int munmap(void *block, size_t size) {
-  return !size || __VERIFIER_nondet_bool() ? __world_fail(-1) : (unmap(block, size), 0);
+  return !size || __VERIFIER_nondet_bool() ? __model_fail(-1) : (unmap(block, size), 0);
 }
 STATUS(mprotect, void *block, size_t size, int protection)
 STATUS(msync, void *block, size_t size, int flags)
 int madvise(void *block, size_t size, int advice) {
   BEYOND(advice >= MADV_DONTNEED, discarding_pages);
-  return __world_status();
+  return __model_status();
 }
-int posix_madvise(void *block, size_t size, int advice) { return __world_natural(); }
+int posix_madvise(void *block, size_t size, int advice) { return __model_natural(); }
 STATUS(mlock, const void *block, size_t size)
 STATUS(munlock, const void *block, size_t size)
 STATUS(mlockall, int flags)
 STATUS(munlockall, void)
 int mincore(void *block, size_t size, unsigned char *to) {
-  __world_bytes(to, (size + 4095) / 4096);
-  return __world_status();
+  __model_bytes(to, (size + 4095) / 4096);
+  return __model_status();
 }
 int shm_open(const char *name, int flags, mode_t mode) {
-  return READS_STRING(name), __world_descriptor();
+  return READS_STRING(name), __model_descriptor();
 }
-int shm_unlink(const char *name) { return READS_STRING(name), __world_status(); }
+int shm_unlink(const char *name) { return READS_STRING(name), __model_status(); }
 int memfd_create(const char *name, unsigned flags) {
-  return READS_STRING(name), __world_descriptor();
+  return READS_STRING(name), __model_descriptor();
 }

@@ -17,16 +17,16 @@ static int keep_some(fd_set *files) {
   return count;
 }
 static int ready(fd_set *reading, fd_set *writing, fd_set *others) {
-  __world_took();
+  __model_took();
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   const int words = keep_some(reading) + keep_some(writing) + keep_some(others);
-  return words ? (int)__world_within(words, words * 64) : 0;
+  return words ? (int)__model_within(words, words * 64) : 0;
 }
 int select(int count, fd_set *__restrict reading, fd_set *__restrict writing,
            fd_set *__restrict others, struct timeval *__restrict time) {
   if (time)
-    __world_bytes(time, sizeof *time);
+    __model_bytes(time, sizeof *time);
   return ready(reading, writing, others);
 }
 int pselect(int count, fd_set *__restrict reading, fd_set *__restrict writing,

@@ -5,8 +5,8 @@
 
 static int any_status(struct stat *to) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
-  __world_bytes(to, sizeof *to);
+    return __model_fail(-1);
+  __model_bytes(to, sizeof *to);
   if (to->st_size < 0)
     to->st_size = 0;
   if (to->st_blksize <= 0)
@@ -35,7 +35,7 @@ static int file_status(int file, struct stat *to) {
   return result;
 }
 int fstat(int file, struct stat *to) { return file_status(file, to); }
-#ifdef __WORLD_LARGE
+#ifdef __MODEL_LARGE
 int stat64(const char *__restrict path, struct stat64 *__restrict to) {
   return path_status(path, (struct stat *)to);
 }

@@ -4,14 +4,14 @@
 
 int gettimeofday(struct timeval *__restrict to, void *__restrict zone) {
   if (zone)
-    __world_bytes(zone, sizeof(struct timezone));
-  to->tv_sec = __world_now();
-  to->tv_usec = __world_within(0, 999999);
+    __model_bytes(zone, sizeof(struct timezone));
+  to->tv_sec = __model_now();
+  to->tv_usec = __model_within(0, 999999);
   return 0;
 }
 STATUS(settimeofday, const struct timeval *time, const struct timezone *zone)
 int adjtime(const struct timeval *by, struct timeval *old) {
-  return __world_old(old), __world_status();
+  return __model_old(old), __model_status();
 }
 ON_PATH(utimes, const struct timeval times[2])
 ON_PATH(lutimes, const struct timeval times[2])
@@ -20,8 +20,8 @@ FILLS(getitimer, __itimer_which_t which, struct itimerval *to)
 int setitimer(__itimer_which_t which, const struct itimerval *__restrict from,
               struct itimerval *__restrict old) {
   if (from)
-    __world_reads(from, sizeof *from);
+    __model_reads(from, sizeof *from);
   if (old)
-    __world_bytes(old, sizeof *old);
-  return __world_status();
+    __model_bytes(old, sizeof *old);
+  return __model_status();
 }

@@ -9,21 +9,21 @@ static size_t size_of(const struct iovec *pieces, int count) {
   return size;
 }
 static ssize_t read_pieces(const struct iovec *pieces, int count) {
-  const ssize_t got = __world_count(size_of(pieces, count));
+  const ssize_t got = __model_count(size_of(pieces, count));
   size_t left = got < 0 ? 0 : (size_t)got;
   if (left)
-    __world_took();
+    __model_took();
   for (int i = 0; i < count && left; i++) {
     const size_t size = pieces[i].iov_len < left ? pieces[i].iov_len : left;
-    __world_bytes(pieces[i].iov_base, size);
+    __model_bytes(pieces[i].iov_base, size);
     left -= size;
   }
   return got;
 }
 static ssize_t write_pieces(const struct iovec *pieces, int count) {
   for (int i = 0; i < count; i++)
-    __world_reads(pieces[i].iov_base, pieces[i].iov_len);
-  return __world_count(size_of(pieces, count));
+    __model_reads(pieces[i].iov_base, pieces[i].iov_len);
+  return __model_count(size_of(pieces, count));
 }
 ssize_t readv(int file, const struct iovec *pieces, int count) {
   return read_pieces(pieces, count);

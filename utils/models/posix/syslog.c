@@ -7,7 +7,7 @@ void openlog(const char *name, int options, int facility) {
     READS_STRING(name);
 }
 void closelog(void) {}
-int setlogmask(int mask) { return __world_natural(); }
+int setlogmask(int mask) { return __model_natural(); }
 static void check_format(const char *format) {
   STORES_NO_COUNT();
   READS_STRING(format);

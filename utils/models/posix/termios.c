@@ -8,20 +8,20 @@ STATUS(tcflush, int file, int which)
 STATUS(tcdrain, int file)
 STATUS(tcflow, int file, int how)
 STATUS(tcsendbreak, int file, int time)
-pid_t tcgetsid(int file) { return __world_number(); }
+pid_t tcgetsid(int file) { return __model_number(); }
 speed_t cfgetospeed(const struct termios *t) { return t->c_ospeed; }
 speed_t cfgetispeed(const struct termios *t) { return t->c_ispeed; }
 int cfsetospeed(struct termios *t, speed_t speed) {
   t->c_ospeed = speed;
-  return __world_status();
+  return __model_status();
 }
 int cfsetispeed(struct termios *t, speed_t speed) {
   t->c_ispeed = speed;
-  return __world_status();
+  return __model_status();
 }
 int cfsetspeed(struct termios *t, speed_t speed) {
   t->c_ispeed = t->c_ospeed = speed;
-  return __world_status();
+  return __model_status();
 }
 void cfmakeraw(struct termios *t) {
   t->c_iflag &= ~(tcflag_t)(IGNBRK | BRKINT | PARMRK | ISTRIP | INLCR | IGNCR | ICRNL | IXON);

@@ -7,23 +7,23 @@
 
 /* File descriptors. The lowest closed descriptor is reused first. Closed descriptors below 32 are
  * tracked exactly, and one higher one is remembered. Once descriptors are untracked
- * (__world_has_gaps), a verifier may choose any; a native execution ignores that choice. */
+ * (__model_has_gaps), a verifier may choose any; a native execution ignores that choice. */
 static int last_file = 2, closed_high;
 static unsigned closed_files;
 static unsigned bit_of_file(int file) {
   return file >= 0 && file < 32 && file <= last_file ? 1u << file : 0;
 }
-int __world_descriptor(void) {
+int __model_descriptor(void) {
   enum { max_files = 1 << 20 };
   if (last_file >= max_files || __VERIFIER_nondet_bool())
-    return __world_fail(-1);
-  const int next = (int)__world_within(last_file + 1, max_files);
+    return __model_fail(-1);
+  const int next = (int)__model_within(last_file + 1, max_files);
   GUESSES(1);
   /* A nonzero guess is the chosen descriptor plus 1, and 0 selects the lowest free one. */
-  const int guess = (int)__world_within(0, max_files);
+  const int guess = (int)__model_within(0, max_files);
   GUESSES(0);
-#ifndef __WORLD_RUNS
-  if (__world_has_gaps && guess)
+#ifndef __MODEL_RUNS
+  if (__model_has_gaps && guess)
     return guess - 1;
 #endif
   (void)guess;
@@ -42,19 +42,19 @@ int __world_descriptor(void) {
   return last_file = next;
 }
 int close(int file) {
-  if (__world_is_none(file))
+  if (__model_is_none(file))
     return -1;
   closed_files |= bit_of_file(file); /* The descriptor is released even if close() fails. */
   if (file >= 32 && file <= last_file) {
-    __world_has_gaps |= closed_high != 0;
+    __model_has_gaps |= closed_high != 0;
     closed_high = file;
   }
-  return __world_status();
+  return __model_status();
 }
 static ssize_t take(int file, void *to, size_t size) {
-  if (__world_is_none(file))
+  if (__model_is_none(file))
     return -1;
-  const ssize_t got = __world_take(to, size);
+  const ssize_t got = __model_take(to, size);
   IF_NATIVE(if (got >= 0) {
     const long available = got || !size ? got : __transver_rest(FD_KEY(file), 0);
     return __transver_reads(to, FD_KEY(file), available < (long)size ? available : (long)size);
@@ -66,8 +66,8 @@ ssize_t __read_chk(int file, void *to, size_t size, size_t capacity) {
   return take(file, to, size);
 }
 static ssize_t take_from(int file, void *to, size_t size, long offset) {
-  IF_NATIVE(const long at = __transver_at(FD_KEY(file)); __transver_goes(FD_KEY(file), offset);
-            const ssize_t got = take(file, to, size); __transver_goes(FD_KEY(file), at); return got)
+  IF_NATIVE(const long at = __transver_at(FD_KEY(file)); __transver_seek(FD_KEY(file), offset);
+            const ssize_t got = take(file, to, size); __transver_seek(FD_KEY(file), at); return got)
   return take(file, to, size);
 }
 ssize_t pread(int file, void *to, size_t size, off_t offset) {
@@ -77,47 +77,47 @@ ssize_t pread64(int file, void *to, size_t size, __off64_t offset) {
   return take_from(file, to, size, (long)offset);
 }
 ssize_t readlink(const char *__restrict path, char *__restrict to, size_t size) {
-  return READS_STRING(path), __world_take(to, size);
+  return READS_STRING(path), __model_take(to, size);
 }
 ssize_t readlinkat(int directory, const char *__restrict path, char *__restrict to, size_t size) {
-  return READS_STRING(path), __world_take(to, size);
+  return READS_STRING(path), __model_take(to, size);
 }
 ssize_t write(int file, const void *from, size_t size) {
   const ssize_t done =
-      (__world_reads(from, size), __world_is_none(file) ? -1 : __world_count(size));
+      (__model_reads(from, size), __model_is_none(file) ? -1 : __model_count(size));
   IF_NATIVE(if (done > 0 && file > 2) __transver_writes(FD_KEY(file), from, done))
   return done;
 }
 ssize_t pwrite(int file, const void *from, size_t size, off_t offset) {
-  return __world_reads(from, size), __world_count(size);
+  return __model_reads(from, size), __model_count(size);
 }
 ssize_t pwrite64(int file, const void *from, size_t size, __off64_t offset) {
-  return __world_reads(from, size), __world_count(size);
+  return __model_reads(from, size), __model_count(size);
 }
 ssize_t copy_file_range(int from, __off64_t *from_at, int to, __off64_t *to_at, size_t size,
                         unsigned flags) {
-  return __world_old(from_at), __world_old(to_at), __world_count(size);
+  return __model_old(from_at), __model_old(to_at), __model_count(size);
 }
 unsigned sleep(unsigned seconds) {
-  __world_took();
+  __model_took();
   unsigned left = __VERIFIER_nondet_uint();
   return left < seconds ? left : seconds;
 }
-int usleep(useconds_t time) { return __world_took(), __world_status(); }
+int usleep(useconds_t time) { return __model_took(), __model_status(); }
 
 static off_t seek(int file, off_t offset, int whence) {
-  if (__world_is_none(file) || __VERIFIER_nondet_bool())
-    return __world_fail(-1);
-  const long to = __world_within(0, LONG_MAX);
-#ifdef __WORLD_RUNS
+  if (__model_is_none(file) || __VERIFIER_nondet_bool())
+    return __model_fail(-1);
+  const long to = __model_within(0, LONG_MAX);
+#ifdef __MODEL_RUNS
   if (HAS_FILES) {
     const void *key = FD_KEY(file);
     long from = whence == SEEK_SET ? 0 : __transver_at(key);
     if (whence == SEEK_END)
       from += __transver_rest(key, to > from + offset ? to - from - offset : 0);
     if (from + offset < 0)
-      return __world_fail(-1);
-    __transver_goes(key, from + offset);
+      return __model_fail(-1);
+    __transver_seek(key, from + offset);
     return from + offset;
   }
 #endif
@@ -128,7 +128,7 @@ __off64_t lseek64(int file, __off64_t offset, int whence) {
   return seek(file, (off_t)offset, whence);
 }
 int unlink(const char *path) {
-  const int result = (READS_STRING(path), __world_status());
+  const int result = (READS_STRING(path), __model_status());
   IF_NATIVE(if (result == 0) __transver_renames(path, 0))
   return result;
 }
@@ -146,16 +146,16 @@ AT_PATH(unlinkat, int flags)
 AT_PATH(faccessat, int mode, int flags)
 AT_PATH(fchownat, uid_t user, gid_t group, int flags)
 int link(const char *from, const char *to) {
-  return READS_STRING(from), READS_STRING(to), __world_status();
+  return READS_STRING(from), READS_STRING(to), __model_status();
 }
 int symlink(const char *from, const char *to) {
-  return READS_STRING(from), READS_STRING(to), __world_status();
+  return READS_STRING(from), READS_STRING(to), __model_status();
 }
 int linkat(int directory, const char *from, int other, const char *to, int flags) {
-  return READS_STRING(from), READS_STRING(to), __world_status();
+  return READS_STRING(from), READS_STRING(to), __model_status();
 }
 int symlinkat(const char *from, int directory, const char *to) {
-  return READS_STRING(from), READS_STRING(to), __world_status();
+  return READS_STRING(from), READS_STRING(to), __model_status();
 }
 STATUS(fchown, int file, uid_t user, gid_t group)
 STATUS(fchdir, int file)
@@ -166,12 +166,12 @@ STATUS(fdatasync, int file)
 STATUS(syncfs, int file)
 STATUS(lockf, int file, int command, off_t size)
 STATUS(lockf64, int file, int command, __off64_t size)
-void closefrom(int first) { __world_has_gaps = 1; }
+void closefrom(int first) { __model_has_gaps = 1; }
 int close_range(unsigned first, unsigned last, int flags) {
-  return __world_has_gaps = 1, __world_status();
+  return __model_has_gaps = 1, __model_status();
 }
 void sync(void) {}
-int isatty(int file) { return (void)file, __VERIFIER_nondet_bool() ? 1 : __world_fail(0); }
+int isatty(int file) { return (void)file, __VERIFIER_nondet_bool() ? 1 : __model_fail(0); }
 
 /* Makes NEW, if it is valid, a duplicate of FILE. */
 static int duplicate(int file, int new) {
@@ -180,17 +180,17 @@ static int duplicate(int file, int new) {
   IF_NATIVE(if (new > 2 || new == 0) __transver_is_also(FD_KEY(new), FD_KEY(file)))
   return new;
 }
-int dup(int file) { return duplicate(file, __world_descriptor()); }
+int dup(int file) { return duplicate(file, __model_descriptor()); }
 int dup3(int file, int other, int flags) {
-  return __VERIFIER_nondet_bool() ? __world_fail(-1) : duplicate(file, other);
+  return __VERIFIER_nondet_bool() ? __model_fail(-1) : duplicate(file, other);
 }
 int dup2(int file, int other) {
-  return __VERIFIER_nondet_bool() ? __world_fail(-1) : duplicate(file, other);
+  return __VERIFIER_nondet_bool() ? __model_fail(-1) : duplicate(file, other);
 }
 static int connect_ends(int ends[2]) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
-  const int from = __world_descriptor(), to = from < 0 ? -1 : __world_descriptor();
+    return __model_fail(-1);
+  const int from = __model_descriptor(), to = from < 0 ? -1 : __model_descriptor();
   if (to < 0)
     return -1;
   ends[0] = from;
@@ -206,18 +206,18 @@ enum { max_processes = 1 << 22 };
 static pid_t this_process; /* 0 until getpid() is called */
 pid_t getpid(void) {
   if (!this_process)
-    this_process = (pid_t)__world_within(1, max_processes);
+    this_process = (pid_t)__model_within(1, max_processes);
   return this_process;
 }
-_Bool __world_is_this(int process) { return process && process == this_process; }
+_Bool __model_is_this(int process) { return process && process == this_process; }
 static void be_another_process(void) {
   const pid_t before = this_process;
   if (before) {
-    this_process = (pid_t)__world_within(1, max_processes - 1);
+    this_process = (pid_t)__model_within(1, max_processes - 1);
     this_process += this_process >= before;
   }
 }
-pid_t getppid(void) { return __world_natural(); }
+pid_t getppid(void) { return __model_natural(); }
 static _Bool have_ids_changed;
 /* User and group IDs are constant until the program sets one of them. */
 static unsigned id_of(int which) {
@@ -235,35 +235,35 @@ gid_t getegid(void) { return id_of(3); }
 /* Execution continues nondeterministically as the parent or as the child. */
 static pid_t fork_process(void) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
-  const pid_t child = __world_natural();
+    return __model_fail(-1);
+  const pid_t child = __model_natural();
   if (!child)
     be_another_process();
   return child;
 }
 pid_t fork(void) { return fork_process(); }
 pid_t vfork(void) { return fork_process(); } /* the child may only exec or exit */
-int __world_child(void) { return fork_process(); }
+int __model_child(void) { return fork_process(); }
 unsigned alarm(unsigned seconds) { return (void)seconds, __VERIFIER_nondet_uint(); }
 int gethostname(char *to, size_t size) {
   if (size == 0 ||
       __VERIFIER_nondet_bool()) /* a name that does not fit is truncated, without a terminator */
-    return __world_bytes(to, size > 64 ? 0 : size), __world_fail(-1);
-  const size_t length = (size_t)__world_within(0, size > 64 ? 64 : (long)size - 1);
-  __world_bytes(to, length);
+    return __model_bytes(to, size > 64 ? 0 : size), __model_fail(-1);
+  const size_t length = (size_t)__model_within(0, size > 64 ? 64 : (long)size - 1);
+  __model_bytes(to, length);
   to[length] = 0;
   return 0;
 }
 static char *directory(char *to, size_t size) {
   if ((to && size < 2) || __VERIFIER_nondet_bool()) {
-    __world_fail(0);
+    __model_fail(0);
     return 0;
   }
-  const size_t length = (size_t)__world_within(1, size < 2 || size > 4096 ? 4095 : (long)size - 1);
+  const size_t length = (size_t)__model_within(1, size < 2 || size > 4096 ? 4095 : (long)size - 1);
   if (!to &&
       !(to = malloc(size < 2 ? length + 1 : size))) /* given a null buffer, glibc allocates one */
     return 0;
-  __world_bytes(to, length);
+  __model_bytes(to, length);
   to[0] = '/';
   to[length] = 0;
   return to;
@@ -272,10 +272,10 @@ char *getcwd(char *to, size_t size) { return directory(to, size); }
 char *get_current_dir_name(void) { return directory(0, 0); }
 
 /* Process attributes. */
-pid_t gettid(void) { return (pid_t)__world_within(1, max_processes); }
+pid_t gettid(void) { return (pid_t)__model_within(1, max_processes); }
 /* The ID is 0 if the group leader is outside the PID namespace, as in a container. */
-static pid_t group(void) { return __world_number(); }
-pid_t getpgrp(void) { return __world_natural(); }
+static pid_t group(void) { return __model_number(); }
+pid_t getpgrp(void) { return __model_natural(); }
 pid_t getpgid(pid_t process) { return group(); }
 pid_t getsid(pid_t process) { return group(); }
 pid_t setsid(void) { return group(); }
@@ -284,7 +284,7 @@ STATUS(setpgid, pid_t process, pid_t group)
 STATUS(setpgrp, void)
 STATUS(tcsetpgrp, int file, pid_t group)
 #define CHANGES_IDS(name, ...) \
-  int name(__VA_ARGS__) { return have_ids_changed = 1, __world_status(); }
+  int name(__VA_ARGS__) { return have_ids_changed = 1, __model_status(); }
 CHANGES_IDS(setuid, uid_t id)
 CHANGES_IDS(setgid, gid_t id)
 CHANGES_IDS(seteuid, uid_t id)
@@ -296,25 +296,25 @@ CHANGES_IDS(setresgid, gid_t real, gid_t now, gid_t saved)
 static int ids(unsigned *real, unsigned *now, unsigned *saved) {
   *real = __VERIFIER_nondet_uint(), *now = __VERIFIER_nondet_uint(),
   *saved = __VERIFIER_nondet_uint();
-  return __world_status();
+  return __model_status();
 }
 int getresuid(uid_t *real, uid_t *now, uid_t *saved) { return ids(real, now, saved); }
 int getresgid(gid_t *real, gid_t *now, gid_t *saved) { return ids(real, now, saved); }
 int getgroups(int size, gid_t to[]) {
-  const int count = (int)__world_within(0, 65536);
+  const int count = (int)__model_within(0, 65536);
   if (size < 0 || (size && count > size) || __VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   if (size)
-    __world_bytes(to, (size_t)count * sizeof *to);
+    __model_bytes(to, (size_t)count * sizeof *to);
   return count;
 }
 int nice(int more) {
-  return __VERIFIER_nondet_bool() ? __world_fail(-1) : (int)__world_within(-20, 19);
+  return __VERIFIER_nondet_bool() ? __model_fail(-1) : (int)__model_within(-20, 19);
 }
-int daemon(int keeps_directory, int keeps_files) { return be_another_process(), __world_status(); }
+int daemon(int keeps_directory, int keeps_files) { return be_another_process(), __model_status(); }
 int pause(void) {
-  __world_took();
-  __world_await_signal();
+  __model_took();
+  __model_await_signal();
   errno = EINTR;
   return -1;
 }
@@ -324,7 +324,7 @@ STATUS(brk, void *to)
 /* A successful exec ends this program. */
 static int replaced(void) {
   if (__VERIFIER_nondet_bool())
-    return __world_fail(-1);
+    return __model_fail(-1);
   _exit(0);
 }
 static void reads_argument(const char *word) {
@@ -363,9 +363,9 @@ int execle(const char *path, const char *word, ...) {
 
 /* System configuration. */
 int getpagesize(void) { return 4096; }
-int getdtablesize(void) { return __world_natural(); }
+int getdtablesize(void) { return __model_natural(); }
 static long limit(void) {
-  return __VERIFIER_nondet_bool() ? __world_fail(-1) : __world_within(-1, LONG_MAX);
+  return __VERIFIER_nondet_bool() ? __model_fail(-1) : __model_within(-1, LONG_MAX);
 }
 long sysconf(int name) {
   switch (name) {
@@ -376,7 +376,7 @@ long sysconf(int name) {
 #ifdef _SC_NPROCESSORS_ONLN
   case _SC_NPROCESSORS_ONLN:
   case _SC_NPROCESSORS_CONF:
-    return __world_within(1, 1 << 16);
+    return __model_within(1, 1 << 16);
 #endif
   default:
     return limit();
@@ -385,9 +385,9 @@ long sysconf(int name) {
 long pathconf(const char *path, int name) { return READS_STRING(path), limit(); }
 long fpathconf(int file, int name) { return limit(); }
 size_t confstr(int name, char *to, size_t size) {
-  const size_t length = (size_t)__world_within(0, 4096);
+  const size_t length = (size_t)__model_within(0, 4096);
   if (length && size) {
-    __world_bytes(to, length < size ? length : size);
+    __model_bytes(to, length < size ? length : size);
     to[(length < size ? length : size) - 1] = 0;
   }
   return length;
@@ -397,8 +397,8 @@ ON_PATH(sethostname, size_t size)
 ON_PATH(setdomainname, size_t size)
 static int name_into(char *to, size_t size) {
   if (size == 0 || __VERIFIER_nondet_bool())
-    return __world_fail(-1);
-  __world_text(to, size < 256 ? size : 256);
+    return __model_fail(-1);
+  __model_text(to, size < 256 ? size : 256);
   return 0;
 }
 int getdomainname(char *to, size_t size) { return name_into(to, size); }
@@ -413,8 +413,8 @@ char *ttyname(int file) { return any_name(); }
 char *getpass(const char *question) { return READS_STRING(question), any_name(); }
 int getentropy(void *to, size_t size) {
   if (size > 256 || __VERIFIER_nondet_bool())
-    return __world_fail(-1);
-  __world_bytes(to, size);
+    return __model_fail(-1);
+  __model_bytes(to, size);
   return 0;
 }
 void swab(const void *__restrict from, void *__restrict to, ssize_t size) {

@@ -6,8 +6,8 @@
 static struct utmpx *entry(void) {
   static struct utmpx now;
   if (__VERIFIER_nondet_bool())
-    return __world_nothing();
-  __world_bytes(&now, sizeof now); /* the strings need not be terminated */
+    return __model_nothing();
+  __model_bytes(&now, sizeof now); /* the strings need not be terminated */
   return &now;
 }
 void setutxent(void) {}
@@ -22,8 +22,8 @@ void updwtmpx(const char *path, const struct utmpx *new) { READS_STRING(path), (
 static struct utmp *old_entry(void) {
   static struct utmp now;
   if (__VERIFIER_nondet_bool())
-    return __world_nothing();
-  __world_bytes(&now, sizeof now);
+    return __model_nothing();
+  __model_bytes(&now, sizeof now);
   return &now;
 }
 void setutent(void) {}

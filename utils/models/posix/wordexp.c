@@ -12,7 +12,7 @@ int wordexp(const char *__restrict text, wordexp_t *__restrict to, int flags) {
     to->we_offs = flags & WRDE_DOOFFS ? to->we_offs : 0;
   }
   if (__VERIFIER_nondet_bool())
-    return (int)__world_within(WRDE_NOSPACE, WRDE_SYNTAX);
+    return (int)__model_within(WRDE_NOSPACE, WRDE_SYNTAX);
   do {
     char **all = realloc(to->we_wordv, (to->we_offs + to->we_wordc + 2) * sizeof *all),
          *word = malloc(4096);
@@ -24,7 +24,7 @@ int wordexp(const char *__restrict text, wordexp_t *__restrict to, int flags) {
     }
     for (size_t i = 0; to->we_wordc == 0 && i < to->we_offs; i++)
       all[i] = 0;
-    __world_text(word, 4096);
+    __model_text(word, 4096);
     all[to->we_offs + to->we_wordc++] = word;
     all[to->we_offs + to->we_wordc] = 0;
   } while (__VERIFIER_nondet_bool());

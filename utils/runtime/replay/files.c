@@ -148,7 +148,7 @@ API long __transver_at(const void *stream) {
   const struct opened *o = find(stream);
   return o ? o->at : 0;
 }
-API void __transver_goes(const void *stream, long at) {
+API void __transver_seek(const void *stream, long at) {
   struct opened *o = find(stream);
   if (o && at >= 0)
     o->at = at;

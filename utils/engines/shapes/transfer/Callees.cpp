@@ -57,7 +57,7 @@ static bool isModelIncomplete(const FunctionDecl &F, const CallExpr &Call) {
   // The arguments after the condition of an assertion function are only a
   // message.
   if (StringRef Name = F.getName();
-      Name.consume_front("__world_") && has(Name, Trait::Asserts))
+      Name.consume_front("__model_") && has(Name, Trait::Asserts))
     return false;
   for (unsigned I = 0; I < Call.getNumArgs(); ++I)
     if (I < F.getNumParams()

@@ -103,7 +103,7 @@ Value assume(const PrimitiveCall &C) {
   // A library model expresses a blocking call as an assumption, so the call may
   // never return.
   if (const FunctionDecl &In = C.Exec.S.top().Func->Function;
-      isModelCode(In) && !compat::startsWith(In.getName(), "__world___"))
+      isModelCode(In) && !compat::startsWith(In.getName(), "__model___"))
     C.Exec.reportAlarm(MayDiverge, "a library call may block forever");
   if (C[0].K == Value::Number
           ? C.Exec.decideZero(C.number(0))
@@ -219,10 +219,10 @@ const Primitive Primitives[] = {
   {"__VERIFIER_assume", "?", assume},
   // Declared in utils/models/models.h.
   {"__VERIFIER_nondet_memory", "ps", anyBytes},
-  {"__world_within", "nn", within},
-  {"__world_bytes", "ps", anyBytes},
-  {"__world_reads", "ps", [](const PrimitiveCall &C) { return requireBytes(C.Exec, C[0], C.number(1), true), Value(); }},
-  {"__world_reads_text", "p", [](const PrimitiveCall &C) { return stringLength(C.Exec, C[0]), Value(); }},
+  {"__model_within", "nn", within},
+  {"__model_bytes", "ps", anyBytes},
+  {"__model_reads", "ps", [](const PrimitiveCall &C) { return requireBytes(C.Exec, C[0], C.number(1), true), Value(); }},
+  {"__model_reads_text", "p", [](const PrimitiveCall &C) { return stringLength(C.Exec, C[0]), Value(); }},
   // Declared in utils/models/contracts/contracts.h.
   {"__shape_between", "nn", [](const PrimitiveCall &C) { return Value::number(C.Exec.between(C.number(0), C.number(1))); }},
   {"__shape_require", "n", [](const PrimitiveCall &C) {
@@ -253,7 +253,7 @@ const Primitive *primitiveOf(const FunctionDecl &F) {
   StringRef Name = F.getName();
   // Linking adds a numeric suffix to the static helpers of each model file.
   if (StringRef Stem = Name.rtrim("0123456789");
-      compat::startsWith(Name, "__world_") && Stem.consume_back("__"))
+      compat::startsWith(Name, "__model_") && Stem.consume_back("__"))
     Name = Stem;
   Name.consume_front("__builtin_");
   const auto *Found = llvm::find_if(
