@@ -567,6 +567,11 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                   const std::vector<WovenAutomaton> &Given,
                   const Options &Requested, StringRef InputName,
                   EditSet &Edits) {
+  assert(llvm::none_of(Automata,
+                       [](const WovenAutomaton &W) {
+                         return W.A->K == Automaton::Kind::Condition;
+                       }) &&
+         "a condition is reduced, not woven");
   // Analyses that are being tested must not discharge checks.
   const bool IsAudit = llvm::any_of(
       Given, [](const WovenAutomaton &W) { return usesInferredFacts(*W.A); });

@@ -19,6 +19,8 @@ static bool onlyEmitsTrace(const Site &S) {
 }
 
 void Ledger::refuse(ArrayRef<const Site *> Sites, StringRef Reason) {
+  assert((Sites.empty() || !Reason.empty()) &&
+         "a check is dropped without a reason");
   DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   for (const Site *S : Sites) {
     if (!Settled.insert(S).second)
@@ -53,6 +55,8 @@ void Ledger::woven(const Site &S, const char *Form) {
   Settled.insert(&S);
   if (S.Upkeep)
     return;
+  assert(S.E && S.Automaton < Unit.Names.size() &&
+         "a site belongs to an edge and an automaton");
   const auto *E = dyn_cast_or_null<Expr>(S.E->Op.Node);
   Arith A;
   bool IsWeakened = E && Unit.getArithmetic(E, A) && A.WritesLeft &&

@@ -75,6 +75,7 @@ std::string Names::nameTag(const TagDecl &Tag, EditSet &Edits) {
 }
 
 void Names::rename(TokenIndex At, StringRef To) {
+  assert(At < Tokens.size() && "not a token of this unit");
   Renamed[At] = To.str();
   // Record the new name for use in types and members that Clang prints. Exclude
   // the label `ERROR`: labels have their own name space, so a type or member of
