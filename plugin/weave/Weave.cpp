@@ -567,7 +567,7 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                   const std::vector<WovenAutomaton> &Given,
                   const Options &Requested, StringRef InputName,
                   EditSet &Edits) {
-  assert(llvm::none_of(Automata,
+  assert(llvm::none_of(Given,
                        [](const WovenAutomaton &W) {
                          return W.A->K == Automaton::Kind::Condition;
                        }) &&

@@ -656,6 +656,7 @@ int chain(const Arguments &Args) {
     More.push_back(FullLogIsError);
   if (!transformAgain(Source, P, More, Chained.T.Program))
     return IsError;
+  const TimeLimitScope Limit(Within.Deadline);
   Verdict V = Chain(Given, Chained, Dir, Within, Args.get("--reducer").str())
                   .run(Links, P.Proofs.IfLogSuffices);
   if (int Signal = stopSignal())

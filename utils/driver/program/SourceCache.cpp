@@ -1,6 +1,7 @@
 //===- SourceCache.cpp - The lines of the user's files --------------------===//
 
 #include "driver/program/SourceCache.h"
+#include "driver/support/Paths.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -11,8 +12,8 @@ namespace transver {
 StringRef SourceCache::lines(StringRef File, size_t First, size_t Last) {
   Entry &E = Files[File];
   if (!E.Buffer) {
-    auto Read = MemoryBuffer::getFile(File);
-    E.Buffer = Read ? std::move(*Read) : MemoryBuffer::getMemBuffer("");
+    // A line marker may name any file, such as a pipe or /dev/zero.
+    E.Buffer = MemoryBuffer::getMemBufferCopy(readRegularFile(realPath(File)));
     E.Buffer->getBuffer().split(E.Lines, '\n');
   }
   First = std::max<size_t>(First, 1);

@@ -76,7 +76,8 @@ static int watchExit([[maybe_unused]] pid_t Child) {
     setpriority(PRIO_PROCESS, 0, getpriority(PRIO_PROCESS, 0) + Nice);
     struct rlimit NoCore = {0, 0};
     setrlimit(RLIMIT_CORE, &NoCore);
-    if (Memory) {
+    // A sanitized plugin reserves terabytes of address space.
+    if (Memory && !LLVM_ADDRESS_SANITIZER_BUILD) {
       struct rlimit Most = {Memory, Memory};
       setrlimit(RLIMIT_AS, &Most);
     }

@@ -64,20 +64,22 @@ static void answer(const char *format) {
   shared->size = pack(&now, shared->data, sizeof shared->data);
 }
 
-#define ASKS(name)                             \
-  int __wrap_##name(const char *format, ...) { \
-    va_list into;                              \
-    va_start(into, format);                    \
-    if (is_executing)                          \
-      shared->asks_questions = 1;              \
-    answer(format);                            \
-    const int count = vscanf(format, into);    \
-    va_end(into);                              \
-    return count;                              \
+/* The versions for C89, C99 and C23 differ in %as and in binary numbers. */
+#define ASKS(version)                                                                         \
+  int scan_##version(const char *, va_list) __asm__(#version "vscanf") __attribute__((weak)); \
+  int __wrap_##version##scanf(const char *format, ...) {                                      \
+    va_list into;                                                                             \
+    va_start(into, format);                                                                   \
+    if (is_executing)                                                                         \
+      shared->asks_questions = 1;                                                             \
+    answer(format);                                                                           \
+    const int count = scan_##version(format, into);                                           \
+    va_end(into);                                                                             \
+    return count;                                                                             \
   }
-ASKS(scanf)
-ASKS(__isoc99_scanf)
-ASKS(__isoc23_scanf)
+ASKS()
+ASKS(__isoc99_)
+ASKS(__isoc23_)
 
 char *__real_fgets(char *, int, FILE *);
 char *__wrap_fgets(char *into, int size, FILE *file) {
