@@ -12,17 +12,29 @@
 
 namespace transver {
 
-/// Returns `Reason (FILE:LINE)`.
-inline std::string appendLocation(const llvm::Twine &Reason,
-                                  clang::SourceLocation Loc,
-                                  const clang::ASTContext &Context) {
-  const clang::SourceManager &SM = Context.getSourceManager();
-  const clang::PresumedLoc At = SM.getPresumedLoc(SM.getExpansionLoc(Loc));
-  return At.isValid() ? (Reason + " (" + At.getFilename() + ":" +
-                         llvm::Twine(At.getLine()) + ")")
-                            .str()
-                      : Reason.str();
-}
+/// A reason for which a violation may be missed, and the code that causes it.
+struct LocatedReason {
+  /// An empty \p Reason means that there is none.
+  LocatedReason(const char *Reason = "") : Reason(Reason) {}
+  LocatedReason(std::string Reason) : Reason(std::move(Reason)) {}
+  LocatedReason(const llvm::Twine &Reason, clang::SourceLocation At,
+                const clang::ASTContext &Context)
+      : Reason(Reason.str()),
+        Loc(Context.getSourceManager().getExpansionLoc(At)),
+        Place(Context.getSourceManager().getPresumedLoc(Loc)) {}
+
+  bool empty() const { return Reason.empty(); }
+  /// Returns `REASON (FILE:LINE)`.
+  std::string str() const {
+    return Place.isValid() ? Reason + " (" + Place.getFilename() + ":" +
+                                 std::to_string(Place.getLine()) + ")"
+                           : Reason;
+  }
+
+  std::string Reason;
+  clang::SourceLocation Loc;
+  clang::PresumedLoc Place;
+};
 
 } // namespace transver
 

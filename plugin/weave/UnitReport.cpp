@@ -157,7 +157,7 @@ void reportSharedCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   ReportBuilder &Report = Unit.Report;
   const auto AddCaveat = [&](unsigned Automaton, StringRef Reason) {
     Report.addSharedCaveat(Automaton, Reason);
-    addGap(Unit, Reason);
+    addGap(Unit, Reason.str());
   };
   const bool BreaksLocks =
       (Unit.Opts.Avoids & AvoidThreads ||
@@ -166,10 +166,10 @@ void reportSharedCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
     const Automaton *A = Unit.Automata[I];
     if (Report.keepsOperations() || mayObserveCallback(*A, Unit.Context))
-      if (const std::string Reason = getUncheckedCalls(Unit).findCallback(
+      if (const LocatedReason Reason = getUncheckedCalls(Unit).findCallback(
               [&](StringRef Name) { return matchesCallOf(*A, Name); });
           !Reason.empty()) {
-        Report.addUniversalCaveat(I, Reason);
+        Report.addUniversalCaveat(I, Reason.str());
         addGap(Unit, Reason, "pass a function of your own that calls it");
       }
     if (A->IfLiterals && findWrittenLiteral(CFAs))
@@ -197,20 +197,20 @@ struct CaveatReporter {
   /// is none, and is called at most once. \p Add determines to which engines the
   /// caveat applies.
   void operator()(llvm::function_ref<bool(const Automaton &)> Concerns,
-                  llvm::function_ref<std::string()> ComputeReason,
+                  llvm::function_ref<LocatedReason()> ComputeReason,
                   void (ReportBuilder::*Add)(unsigned, StringRef) =
                       &ReportBuilder::addCaveat,
                   bool IsGap = true) const {
     if (Unit.Opts.Report.empty() && !(IsGap && wantsMoreGaps(Unit)))
       return;
-    std::optional<std::string> Reason;
+    std::optional<LocatedReason> Reason;
     for (unsigned I = 0; I < Unit.Automata.size(); ++I) {
       if (!Concerns(*Unit.Automata[I]))
         continue;
       if (!Reason)
         Reason = ComputeReason();
       if (!Reason->empty())
-        (Unit.Report.*Add)(I, *Reason);
+        (Unit.Report.*Add)(I, Reason->str());
     }
     if (IsGap && Reason && !Reason->empty())
       addGap(Unit, *Reason);
@@ -309,7 +309,7 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   AddCaveat([](const Automaton &A) { return usesBuildingBlock(A, "ALIGNED"); },
             [&] {
               const Expr *E = findMisalignedPointer(Context);
-              return E ? appendLocation(
+              return E ? LocatedReason(
                              "the alignment of this pointer is not known",
                              E->getExprLoc(), Context)
                        : "";

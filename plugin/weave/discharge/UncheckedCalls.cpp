@@ -7,7 +7,6 @@
 #include "product/Access.h"
 #include "support/Formats.h"
 #include "support/Library.h"
-#include "support/Locations.h"
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
@@ -89,7 +88,7 @@ UncheckedCalls::UncheckedCalls(ASTContext &Context, bool IsOpen)
 
 constexpr char MismatchedFormat[] = "the arguments may not match the format";
 
-std::string UncheckedCalls::findInvalidAccess() const {
+LocatedReason UncheckedCalls::findInvalidAccess() const {
   for (const CallExpr *Call : LibraryCalls) {
     const FunctionDecl &F = *Call->getDirectCallee();
     const auto IsNull = [&](const Expr *E) {
@@ -109,7 +108,7 @@ std::string UncheckedCalls::findInvalidAccess() const {
       Reason =
           "the accesses of a library function without a model are not checked";
     if (Reason)
-      return appendLocation(Reason, Call->getExprLoc(), Context);
+      return LocatedReason(Reason, Call->getExprLoc(), Context);
   }
   const Expr *Data = nullptr;
   for (const FunctionDecl *F : Functions)
@@ -120,12 +119,12 @@ std::string UncheckedCalls::findInvalidAccess() const {
             From->isObjectPointerType() || From->isArrayType())
           Data = Cast;
     });
-  return Data ? appendLocation("a pointer to data may be called",
-                               Data->getExprLoc(), Context)
+  return Data ? LocatedReason("a pointer to data may be called",
+                              Data->getExprLoc(), Context)
               : findOverlappingCopy();
 }
 
-std::string UncheckedCalls::findOverlappingCopy() const {
+LocatedReason UncheckedCalls::findOverlappingCopy() const {
   // Two structs of one type overlap partly only if one is placed at a computed
   // offset.
   llvm::DenseSet<const Decl *> Placed;
@@ -145,8 +144,8 @@ std::string UncheckedCalls::findOverlappingCopy() const {
     });
   for (const Expr *Copy : Copies)
     if (Placed.count(Copy->getType()->getAsRecordDecl()))
-      return appendLocation("the structs of this assignment may overlap",
-                            Copy->getExprLoc(), Context);
+      return LocatedReason("the structs of this assignment may overlap",
+                           Copy->getExprLoc(), Context);
   return "";
 }
 
@@ -165,7 +164,7 @@ static bool isEvidentPointer(const Expr *E, ASTContext &Context) {
               V->getName()));
 }
 
-std::string UncheckedCalls::findIgnoredPointer() const {
+LocatedReason UncheckedCalls::findIgnoredPointer() const {
   for (const CallExpr *Call : LibraryCalls) {
     const FunctionDecl *Model = Call->getDirectCallee()->getDefinition();
     if (!Model || !isModelCode(*Model) || isGeneratedStub(*Model) ||
@@ -177,14 +176,14 @@ std::string UncheckedCalls::findIgnoredPointer() const {
       if (P->getType()->isObjectPointerType() &&
           !Context.hasSameUnqualifiedType(P->getType(), Context.VoidPtrTy) &&
           !P->isReferenced() && !isEvidentPointer(Argument, Context))
-        return appendLocation("the model of '" + Model->getName() +
-                                  "' does not check this argument",
-                              Argument->getExprLoc(), Context);
+        return LocatedReason("the model of '" + Model->getName() +
+                                 "' does not check this argument",
+                             Argument->getExprLoc(), Context);
   }
   return "";
 }
 
-std::string UncheckedCalls::findKeptLibraryString(
+LocatedReason UncheckedCalls::findKeptLibraryString(
     llvm::function_ref<bool()> MayWrite) const {
   llvm::DenseSet<const Expr *> OnlyPrinted;
   llvm::DenseMap<const Decl *, unsigned> NumCalls;
@@ -203,10 +202,9 @@ std::string UncheckedCalls::findKeptLibraryString(
         (has(F, Trait::ReturnsString) || F.getName() == "setlocale") &&
         ResultIsUsed.count(F.getCanonicalDecl()) && !OnlyPrinted.count(Call) &&
         (NumCalls[F.getCanonicalDecl()] > 1 || MayWrite()))
-      return appendLocation(
-          "the result of '" + F.getName() +
-              "' may be modified, or used after the next call",
-          Call->getExprLoc(), Context);
+      return LocatedReason("the result of '" + F.getName() +
+                               "' may be modified, or used after the next call",
+                           Call->getExprLoc(), Context);
   return "";
 }
 
@@ -222,18 +220,18 @@ static bool mayReturnWithoutValue(const FunctionDecl &F) {
   });
 }
 
-std::string UncheckedCalls::findMissingValue() const {
+LocatedReason UncheckedCalls::findMissingValue() const {
   for (const CallExpr *Call : LibraryCalls)
     if (checkFormatArguments(*Call) != FormatMatch::Matches)
-      return appendLocation(MismatchedFormat, Call->getExprLoc(), Context);
+      return LocatedReason(MismatchedFormat, Call->getExprLoc(), Context);
   for (const FunctionDecl *F : Functions)
     if (ResultIsUsed.count(F->getCanonicalDecl()) && mayReturnWithoutValue(*F))
-      return appendLocation("'" + F->getName() + "' may return without a value",
-                            F->getEndLoc(), Context);
+      return LocatedReason("'" + F->getName() + "' may return without a value",
+                           F->getEndLoc(), Context);
   return "";
 }
 
-std::string UncheckedCalls::findUncheckedAttribute() const {
+LocatedReason UncheckedCalls::findUncheckedAttribute() const {
   const auto Returns = [](const Edge &E) {
     return E.Op.K == Operation::Kind::FunctionReturn;
   };
@@ -242,25 +240,25 @@ std::string UncheckedCalls::findUncheckedAttribute() const {
         !Context.getSourceManager().isInSystemHeader(F->getLocation()) &&
         (has(F->getName(), External::Fills) ||
          F->getName().ltrim('l') == "abs"))
-      return appendLocation("the compiler may use its own '" + F->getName() +
-                                "' instead of this definition",
-                            F->getLocation(), Context);
+      return LocatedReason("the compiler may use its own '" + F->getName() +
+                               "' instead of this definition",
+                           F->getLocation(), Context);
     if (F->hasAttr<AssumeAlignedAttr>() && !F->getBuiltinID())
-      return appendLocation("the alignment that '" + F->getName() +
-                                "' promises is not checked",
-                            F->getLocation(), Context);
+      return LocatedReason("the alignment that '" + F->getName() +
+                               "' promises is not checked",
+                           F->getLocation(), Context);
     if (F->isNoReturn() &&
         llvm::any_of(CFA::build(*F, Context)->Edges, Returns))
-      return appendLocation("'" + F->getName() +
-                                "' is declared noreturn, but may return",
-                            F->getEndLoc(), Context);
+      return LocatedReason("'" + F->getName() +
+                               "' is declared noreturn, but may return",
+                           F->getEndLoc(), Context);
     if (!Context.getSourceManager().isInSystemHeader(F->getLocation()) &&
         (F->hasAttr<NonNullAttr>() || F->hasAttr<ReturnsNonNullAttr>() ||
          llvm::any_of(F->parameters(),
                       [](const Decl *P) { return P->hasAttr<NonNullAttr>(); })))
-      return appendLocation("the nonnull attribute of '" + F->getName() +
-                                "' is not checked",
-                            F->getLocation(), Context);
+      return LocatedReason("the nonnull attribute of '" + F->getName() +
+                               "' is not checked",
+                           F->getLocation(), Context);
   }
   return "";
 }
@@ -276,7 +274,7 @@ static void forEachArraySize(QualType T, const ASTContext &Context,
   }
 }
 
-std::string UncheckedCalls::findCallInParameter() const {
+LocatedReason UncheckedCalls::findCallInParameter() const {
   const Stmt *Found = nullptr;
   for (const FunctionDecl *F : Functions)
     for (const ParmVarDecl *P : F->parameters())
@@ -284,14 +282,14 @@ std::string UncheckedCalls::findCallInParameter() const {
         forEachIn(Size,
                   [&](const Stmt *S) { Found = isa<CallExpr>(S) ? S : Found; });
       });
-  return Found ? appendLocation(
+  return Found ? LocatedReason(
                      "a call in the type of a parameter is not analyzed",
                      Found->getBeginLoc(), Context)
                : "";
 }
 
-std::string UncheckedCalls::findEmptyArray(const KnownValues *Known,
-                                           bool InTypes) const {
+LocatedReason UncheckedCalls::findEmptyArray(const KnownValues *Known,
+                                             bool InTypes) const {
   const Expr *Found = nullptr;
   const auto Check = [&](const Expr *Size) {
     if (Interval Range; !intervalOf(Size, Context, Range, Known) ||
@@ -316,12 +314,12 @@ std::string UncheckedCalls::findEmptyArray(const KnownValues *Known,
         forEachArraySize(Cast->getType(), Context, Check);
     });
   }
-  return Found ? appendLocation("the length of an array may not be positive",
-                                Found->getExprLoc(), Context)
+  return Found ? LocatedReason("the length of an array may not be positive",
+                               Found->getExprLoc(), Context)
                : "";
 }
 
-std::string UncheckedCalls::findUncheckedExtent() const {
+LocatedReason UncheckedCalls::findUncheckedExtent() const {
   for (const CallExpr *Call : LibraryCalls)
     for (const Expr *Argument : Call->arguments()) {
       const auto *Member = dyn_cast<MemberExpr>(Argument->IgnoreParenCasts());
@@ -340,7 +338,7 @@ std::string UncheckedCalls::findUncheckedExtent() const {
               cast<RecordDecl>(Member->getMemberDecl()->getDeclContext())
                   ->fields(),
               [](const FieldDecl *F) { return F->getType()->isBooleanType(); }))
-        return appendLocation(
+        return LocatedReason(
             "a write past this member may leave an invalid value in the next",
             Member->getExprLoc(), Context);
     }
@@ -355,7 +353,7 @@ std::string UncheckedCalls::findUncheckedExtent() const {
           sizeInBytes(B->getType()->getPointeeType(), Context) > MaxElementSize)
         Found = B;
     });
-  return Found ? appendLocation(
+  return Found ? LocatedReason(
                      "the offset of a very large element is not checked",
                      Found->getExprLoc(), Context)
                : "";
@@ -392,10 +390,10 @@ static bool mayPassFunction(const Expr &Argument, const ValueDecl *F) {
                         Record->getName()));
 }
 
-std::string UncheckedCalls::findCallback(
+LocatedReason UncheckedCalls::findCallback(
     llvm::function_ref<bool(StringRef)> IsObserved) const {
   const auto Describe = [&](StringRef Name, const Expr *At) {
-    return appendLocation(
+    return LocatedReason(
         "'" + Name.str() +
             "' may be called through the library, which is not checked",
         At->getExprLoc(), Context);
@@ -430,22 +428,22 @@ bool UncheckedCalls::isHiddenExit(const FunctionDecl &F) {
          externalOf(F) != External::Jumps && !has(F, Trait::ExitsThread);
 }
 
-std::string UncheckedCalls::findHiddenExit() const {
+LocatedReason UncheckedCalls::findHiddenExit() const {
   for (const CallExpr *Call : LibraryCalls)
     if (const FunctionDecl &F = *Call->getDirectCallee(); isHiddenExit(F))
-      return appendLocation("'" + F.getName() +
-                                "' has no model, and may end the program",
-                            Call->getExprLoc(), Context);
+      return LocatedReason("'" + F.getName() +
+                               "' has no model, and may end the program",
+                           Call->getExprLoc(), Context);
   return "";
 }
 
-std::string UncheckedCalls::findBlockingCall() const {
+LocatedReason UncheckedCalls::findBlockingCall() const {
   for (const CallExpr *Call : LibraryCalls)
     if (const FunctionDecl &F = *Call->getDirectCallee();
         has(F, Trait::EnablesSelfDeadlock) || maySuspend(*Call, Context))
-      return appendLocation("the program calls '" + F.getName() +
-                                "', and may then block forever",
-                            Call->getExprLoc(), Context);
+      return LocatedReason("the program calls '" + F.getName() +
+                               "', and may then block forever",
+                           Call->getExprLoc(), Context);
   return "";
 }
 

@@ -14,6 +14,7 @@
 #define TRANSVER_WEAVE_DISCHARGE_UNCHECKEDCALLS_H
 
 #include "support/Fits.h"
+#include "support/Locations.h"
 #include "clang/AST/Expr.h"
 #include <string>
 #include <vector>
@@ -30,36 +31,37 @@ public:
 
   /// Finds a call that may access invalid memory through its variadic
   /// arguments, or jump into a function that has returned.
-  std::string findInvalidAccess() const;
+  LocatedReason findInvalidAccess() const;
   /// Finds a pointer argument that the callee's library model does not use.
-  std::string findIgnoredPointer() const;
+  LocatedReason findIgnoredPointer() const;
   /// Finds a string of the library that the program keeps, and may misuse. \p MayWrite returns whether any read-only string may be written.
-  std::string findKeptLibraryString(llvm::function_ref<bool()> MayWrite) const;
+  LocatedReason
+  findKeptLibraryString(llvm::function_ref<bool()> MayWrite) const;
   /// Finds a call that may read a missing argument, or whose missing result may
   /// be used.
-  std::string findMissingValue() const;
+  LocatedReason findMissingValue() const;
   /// Finds a function that may break the promise of a noreturn or nonnull attribute.
-  std::string findUncheckedAttribute() const;
+  LocatedReason findUncheckedAttribute() const;
   /// Finds a call in an array size of a parameter, which is outside of any
   /// function body.
-  std::string findCallInParameter() const;
+  LocatedReason findCallInParameter() const;
   /// Finds a variable-length array whose length may not be positive. \p Known
   /// may be null.
   /// Looks at array variables, or with \p InTypes at all other uses of such types.
-  std::string findEmptyArray(const KnownValues *Known, bool InTypes) const;
+  LocatedReason findEmptyArray(const KnownValues *Known, bool InTypes) const;
   /// Finds a write or an offset whose extent the assertions do not limit enough.
-  std::string findUncheckedExtent() const;
+  LocatedReason findUncheckedExtent() const;
   /// Finds a call that may block forever, whatever the environment does.
-  std::string findBlockingCall() const;
+  LocatedReason findBlockingCall() const;
   /// Finds a call that may end the program although automata see no exit.
-  std::string findHiddenExit() const;
+  LocatedReason findHiddenExit() const;
   /// Finds a function whose name satisfies \p IsObserved, and which the library may
   /// call or look up, as in `atexit(reach_error)`.
-  std::string
+  LocatedReason
   findCallback(llvm::function_ref<bool(llvm::StringRef)> IsObserved) const;
 
 private:
-  std::string findOverlappingCopy() const;
+  LocatedReason findOverlappingCopy() const;
 
   clang::ASTContext &Context;
   std::vector<const clang::FunctionDecl *> Functions;

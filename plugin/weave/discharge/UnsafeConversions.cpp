@@ -3,7 +3,6 @@
 #include "weave/discharge/UnsafeConversions.h"
 #include "output/ProgramFacts.h"
 #include "support/Library.h"
-#include "support/Locations.h"
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
 
@@ -150,7 +149,7 @@ void TypeConfusion::visit(const Stmt *S) {
 
 } // namespace
 
-std::string findUnsafeConversion(ASTContext &Context) {
+LocatedReason findUnsafeConversion(ASTContext &Context) {
   TypeConfusion Bools(Context,
                       [](const Type *T) { return T->isBooleanType(); }),
       Functions(Context, [](const Type *T) {
@@ -170,10 +169,10 @@ std::string findUnsafeConversion(ASTContext &Context) {
     });
   }
   if (const Expr *E = Bools.found())
-    return appendLocation("a _Bool may be written through another type",
-                          E->getExprLoc(), Context);
+    return LocatedReason("a _Bool may be written through another type",
+                         E->getExprLoc(), Context);
   if (const Expr *E = Functions.found(); E && HasIndirectCall)
-    return appendLocation(
+    return LocatedReason(
         "a function may be called through an incompatible type",
         E->getExprLoc(), Context);
   return "";

@@ -11,6 +11,7 @@
 #ifndef TRANSVER_WEAVE_DISCHARGE_UNSAFECONVERSIONS_H
 #define TRANSVER_WEAVE_DISCHARGE_UNSAFECONVERSIONS_H
 
+#include "support/Locations.h"
 #include "clang/AST/ASTContext.h"
 #include <string>
 
@@ -18,7 +19,7 @@ namespace transver {
 
 /// Returns the reason with its location, or an empty string if the reachable
 /// code has no such conversion.
-std::string findUnsafeConversion(clang::ASTContext &Context);
+LocatedReason findUnsafeConversion(clang::ASTContext &Context);
 
 } // namespace transver
 

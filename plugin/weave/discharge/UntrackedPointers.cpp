@@ -2,7 +2,6 @@
 
 #include "weave/discharge/UntrackedPointers.h"
 #include "support/Library.h"
-#include "support/Locations.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
 #include "support/ast/Attributes.h"
@@ -357,25 +356,25 @@ SourceLocation findMissedLifetimeEnd(const FunctionDecl &F) {
 
 } // namespace
 
-std::string findUnobservedLifetimeEnd(ASTContext &Context) {
+LocatedReason findUnobservedLifetimeEnd(ASTContext &Context) {
   for (const Decl *D : Context.getTranslationUnitDecl()->decls())
     if (const auto *F = dyn_cast<FunctionDecl>(D);
         F && F->doesThisDeclarationHaveABody() && !isModelCode(*F))
       if (const SourceLocation At = findMissedLifetimeEnd(*F); At.isValid())
-        return appendLocation("a pointer may outlive this object, and "
-                              "verifiers do not detect the end of its lifetime",
-                              At, Context);
+        return LocatedReason("a pointer may outlive this object, and "
+                             "verifiers do not detect the end of its lifetime",
+                             At, Context);
   return "";
 }
 
-std::string findUntrackedPointer(ASTContext &Context, bool IsOpen) {
+LocatedReason findUntrackedPointer(ASTContext &Context, bool IsOpen) {
   const FunctionDecl *Main = functionNamed("main", Context);
   if (!Main || !Main->hasBody())
     return FromElsewhere;
   UntrackedPointerFinder Finder(Context);
   Finder.run(*Main->getDefinition());
   if (Finder.Reason)
-    return appendLocation(Finder.Reason, Finder.At, Context);
+    return LocatedReason(Finder.Reason, Finder.At, Context);
   return IsOpen ? FromElsewhere : "";
 }
 

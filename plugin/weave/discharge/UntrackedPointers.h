@@ -12,6 +12,7 @@
 #ifndef TRANSVER_WEAVE_DISCHARGE_UNTRACKEDPOINTERS_H
 #define TRANSVER_WEAVE_DISCHARGE_UNTRACKEDPOINTERS_H
 
+#include "support/Locations.h"
 #include "clang/AST/ASTContext.h"
 #include <string>
 
@@ -21,12 +22,12 @@ namespace transver {
 /// pointer that is not the start of a heap block, and an empty string
 /// otherwise.
 /// \p IsOpen means that the program has other units.
-std::string findUntrackedPointer(clang::ASTContext &Context, bool IsOpen);
+LocatedReason findUntrackedPointer(clang::ASTContext &Context, bool IsOpen);
 
 /// Returns a caveat if a verifier may miss the end of a variable's lifetime,
 /// and an empty string otherwise. Verifiers see that end only if control passes
 /// the declaration and does not leave the block by a computed goto.
-std::string findUnobservedLifetimeEnd(clang::ASTContext &Context);
+LocatedReason findUnobservedLifetimeEnd(clang::ASTContext &Context);
 
 } // namespace transver
 

@@ -279,10 +279,10 @@ Code Blocks::define(Set &S, StringRef Keyword) {
       Define(LateGuessC, "state");
   }
   if (Keyword == "WITHIN" && S.K == Kind::OneBlock)
-    if (const std::string Reason =
+    if (const LocatedReason Reason =
             findUntrackedPointer(Unit.Context, Unit.IsOpen);
         !Reason.empty()) {
-      Unit.Report.addCaveat(S.Automaton, Reason);
+      Unit.Report.addCaveat(S.Automaton, Reason.str());
       addGap(Unit, Reason,
              Unit.IsOpen
                  ? std::string(MergeUnits) + ", and add '--profile cbmc'"

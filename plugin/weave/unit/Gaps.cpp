@@ -78,18 +78,9 @@ bool announcesGaps(const UnitWeave &Unit) {
   return Unit.Opts.Warns && !Unit.isMonitor();
 }
 
-void addGap(UnitWeave &Unit, StringRef Caveat, StringRef Remedy) {
-  if (!announcesGaps(Unit))
-    return;
-  const SourceManager &SM = Unit.Context.getSourceManager();
-  const auto [Reason, Place] = Caveat.rsplit(" (");
-  const auto [Name, Number] = Place.rtrim(')').rsplit(':');
-  SourceLocation Loc;
-  if (unsigned Line; !Number.getAsInteger(10, Line) && Line)
-    if (const auto File = SM.getFileManager().getOptionalFileRef(Name))
-      Loc = SM.translateFileLineCol(&File->getFileEntry(), Line, 1);
-  Unit.Gaps.push_back(
-      {Loc, (Loc.isValid() ? Reason : Caveat).str(), Remedy.str()});
+void addGap(UnitWeave &Unit, const LocatedReason &Caveat, StringRef Remedy) {
+  if (announcesGaps(Unit))
+    Unit.Gaps.push_back({Caveat.Loc, Caveat.Reason, Remedy.str()});
 }
 
 void announceGaps(UnitWeave &Unit, std::vector<std::string> &Prologue) {

@@ -9,6 +9,7 @@
 #ifndef TRANSVER_WEAVE_UNIT_GAPS_H
 #define TRANSVER_WEAVE_UNIT_GAPS_H
 
+#include "support/Locations.h"
 #include "clang/Basic/SourceLocation.h"
 #include <string>
 #include <vector>
@@ -41,9 +42,8 @@ constexpr unsigned MaxListedGaps = 4;
 /// Returns true if the gaps of \p Unit will be announced.
 bool announcesGaps(const UnitWeave &Unit);
 
-/// Adds a gap for a \p Caveat of the report, at the line that appendLocation()
-/// has put at its end, if any.
-void addGap(UnitWeave &Unit, llvm::StringRef Caveat,
+/// Adds a gap for a \p Caveat of the report.
+void addGap(UnitWeave &Unit, const LocatedReason &Caveat,
             llvm::StringRef Remedy = UseOtherEngines);
 
 /// Reports the warning and inserts the comments. Those about the unit as a

@@ -23,8 +23,8 @@ Code expandFRAME_SIZE(Firing &F, const CExpr &) {
   const FrameSize Size = estimateFrame(F.Program.F, F.Unit.Known);
   if (Size.Unbounded.isValid()) {
     const char *Reason = "no bound is known for this use of the stack";
-    F.Unit.Report.addCaveat(F.S.Automaton,
-                            appendLocation(Reason, Size.Unbounded, F.Context));
+    F.Unit.Report.addCaveat(
+        F.S.Automaton, LocatedReason(Reason, Size.Unbounded, F.Context).str());
     F.Unit.Gaps.push_back({Size.Unbounded, Reason, UseOtherEngines});
   }
   if (!usesLowerBound(F.Unit))
