@@ -82,7 +82,9 @@ def make(folder):
 
 
 def compile(clang, flags, path):
-    run = subprocess.run([*clang.split(), "-w", "-ferror-limit=3", *flags, path],
+    # Clang itself crashes on some inputs, and would spend seconds on each stack trace.
+    run = subprocess.run([*clang.split(), "-w", "-ferror-limit=3", "-fno-crash-diagnostics", *flags, path],
+                         env=dict(os.environ, LLVM_DISABLE_SYMBOLIZATION="1"),
                          stdout=subprocess.PIPE, stderr=subprocess.PIPE, timeout=300)
     text = run.stdout.decode(errors="replace"), run.stderr.decode(errors="replace")
     crashed = run.returncode < 0 or run.returncode > 1

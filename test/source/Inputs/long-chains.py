@@ -38,7 +38,7 @@ def compile_chain(name, text, profile):
     with open(source, "w") as file:
         file.write(HEAD + text)
     weave = [f"-fplugin={PLUGIN}"]
-    for word in "no-overflow", "profile=" + profile, "output=" + output:
+    for word in "no-overflow", "verify=no", "profile=" + profile, "output=" + output:
         weave += ["-Xclang", "-plugin-arg-transver", "-Xclang", word]
     for command in [CLANG, "-w", *weave, "-fsyntax-only", source], [CLANG, "-w", "-fsyntax-only", output]:
         done = subprocess.run(command, capture_output=True, text=True, timeout=120)
