@@ -323,7 +323,9 @@ PointsTo::Node PointsTo::computePlace(const Expr *E) {
   if (const auto *S = dyn_cast<ArraySubscriptExpr>(E);
       S && S->getBase()->getType()->isPointerType())
     return Sets.join(value(S->getLHS()), value(S->getRHS()));
-  if (const Selection Part = selectionOf(E)) {
+  // Loop abstraction cannot havoc a selection of lanes.
+  if (const Selection Part = selectionOf(E);
+      Part && !isa<ExtVectorElementExpr>(E)) {
     if (Part.Index)
       value(Part.Index);
     if (Part.Pointer)
@@ -358,6 +360,8 @@ PointsTo::Node PointsTo::computePlace(const Expr *E) {
 }
 
 PointsTo::Node PointsTo::call(const CallExpr *Call) {
+  if (const Expr *Object = addressedBy(*Call))
+    return place(Object);
   llvm::SmallVector<Node, 8> Arguments;
   for (const Expr *Argument : Call->arguments())
     Arguments.push_back(value(Argument));

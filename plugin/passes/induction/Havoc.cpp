@@ -144,16 +144,14 @@ Code HavocRewriter::nondetFor(const Expr *E) {
 
 void HavocRewriter::place(const Expr *E) {
   E = E->IgnoreParens();
-  if (const auto *M = dyn_cast<MemberExpr>(E))
-    return !M->isArrow() && M->getBase()->isLValue() ? place(M->getBase())
-                                                     : value(M->getBase());
   if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
     value(S->getLHS());
     return value(S->getRHS());
   }
-  if (const auto *U = dyn_cast<UnaryOperator>(E))
-    return U->getOpcode() == UO_Deref ? value(U->getSubExpr())
-                                      : place(U->getSubExpr());
+  if (const Selection Part = selectionOf(E))
+    return Part.Whole && Part.Whole->isLValue()
+               ? place(Part.Whole)
+               : value(Part.Whole ? Part.Whole : Part.Pointer);
   if (const auto *L = dyn_cast<CompoundLiteralExpr>(E))
     return value(L->getInitializer());
   if (const auto *Cast = dyn_cast<CastExpr>(E))

@@ -51,6 +51,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "clang/Basic/Builtins.h"
@@ -140,6 +141,16 @@ public:
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     const llvm::SaveAndRestore<bool> Outer(IsInModel, isModelCode(*F));
     return Visitor::TraverseFunctionDecl(F);
+  }
+
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    // CBMC substitutes an alias like a macro, from its declaration on.
+    if (const auto *Alias = findAttribute<AliasAttr>(*E->getDecl()))
+      if (Alias->getLocation().isValid() && E->getLocation().isValid() &&
+          Context.getSourceManager().isBeforeInTranslationUnit(
+              E->getLocation(), Alias->getLocation()))
+        Refused = "an alias that is used before its declaration";
+    return true;
   }
 
   bool VisitDesignatedInitExpr(DesignatedInitExpr *E) override {

@@ -204,10 +204,8 @@ private:
       access(U->getSubExpr(), true);
     else if (Cast && Cast->getCastKind() == CK_LValueToRValue)
       access(Cast->getSubExpr(), false);
-    else if (U && U->getOpcode() == UO_AddrOf)
-      take(U->getSubExpr());
-    else if (Cast && getDecayedArray(Cast))
-      take(Cast->getSubExpr());
+    else if (const Expr *Object = addressedBy(*S))
+      take(Object);
     else if (isa<AtomicExpr>(S))
       F.Accesses.push_back({nullptr, Top, true, InAction});
     else if (const auto *Name = dyn_cast<DeclRefExpr>(S))
@@ -287,6 +285,8 @@ private:
   }
 
   void call(const CallExpr &E) {
+    if (addressedBy(E))
+      refuse(P.Unit, E.getBeginLoc(), "__builtin_addressof is not supported");
     F.Calls.push_back({&E, Top, Top >= F.FirstLabel ? Many : Times, InAction});
     const FunctionDecl *G = E.getDirectCallee();
     const StringRef Name = primitiveOf(E);
