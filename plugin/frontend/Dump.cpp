@@ -86,7 +86,8 @@ void dumpUnit(raw_ostream &OS, ASTContext &Context, const Options &Opts) {
     OS << toJSON(collectProgramFacts(Context)) << '\n';
   else if (Opts.DumpCfa == DumpKind::Main)
     OS << (definesMain(Context) ? "yes\n" : "no\n");
-  else if (Opts.DumpCfa != DumpKind::None)
+  else if (Opts.DumpCfa != DumpKind::None &&
+           Opts.DumpCfa != DumpKind::Functions)
     dumpCfas(OS, Context, Opts.DumpCfa);
 }
 

@@ -41,7 +41,7 @@ struct Stage {
 Stage::Goal goalOf(const Options &Opts) {
   if (Opts.Shapes != ShapesKind::None)
     return Stage::Shapes;
-  if (Opts.Harness != HarnessKind::None || Opts.DumpCfa == DumpKind::Functions)
+  if (Opts.Harness != HarnessKind::None)
     return Stage::Harness;
   if (Opts.isDump())
     return Stage::Dump;
@@ -72,6 +72,7 @@ constexpr Stage Stages[] = {
   STAGE(Parsed, rejectUnsupported, Any,      !J.Tokens->Unsupported.empty())
   STAGE(Edit,   runShapeModule,    Shapes,   true)
   STAGE(Edit,   runHarnessModule,  Harness,  true)
+  STAGE(Edit,   runHarnessModule,  Dump,     J.Opts.DumpCfa == DumpKind::Functions)
   STAGE(Edit,   dump,              Dump,     true)
   STAGE(Edit,   addPrologue,       Program,  true)
   STAGE(Edit,   printAbstraction,  Abstract, true)

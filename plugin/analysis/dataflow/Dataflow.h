@@ -39,7 +39,7 @@
 // per-function data such as variable types and widening thresholds.
 //
 // To add an analysis, write such a class, call solve(), and add a row to the
-// table in plugin/DumpAnalysis.cpp so that `dump-analysis=NAME` prints its
+// table in plugin/frontend/Dump.cpp so that `dump-analysis=NAME` prints its
 // states. test/unit/plugin/DataflowTest.cpp has small examples.
 //
 //===----------------------------------------------------------------------===//

@@ -36,7 +36,9 @@ class ScalarUses {
 public:
   llvm::DenseSet<const VarDecl *> Untrackable;
   bool MayReturnTwice = false; ///< A call may return twice, like setjmp().
-  bool Jumps = false;          ///< The function contains a goto.
+  llvm::SetVector<const VarDecl *> AddressTaken;
+  AddressCollector Addresses{AddressTaken};
+  bool Jumps = false; ///< The function contains a goto.
 
   void visit(const Stmt *S) {
     if (!S || isa<UnaryExprOrTypeTraitExpr>(S))
@@ -53,6 +55,7 @@ public:
       MayReturnTwice |= F && F->getIdentifier() && has(*F, Trait::ReturnsTwice);
       return;
     }
+    Addresses.visit(*S);
     Jumps |= isa<GotoStmt, IndirectGotoStmt>(S);
     const Expr *Place = nullptr, *Other = nullptr;
     if (const auto *Cast = dyn_cast<ImplicitCastExpr>(S)) {
@@ -132,7 +135,7 @@ ScalarInit::ScalarInit(const CFA &C, ASTContext &) {
   // A backward jump within a block executes a declaration again, but existing
   // pointers to the variable stay valid.
   if (Used.Jumps)
-    addressesTakenIn(C.Function->getBody(), KeepsValue);
+    KeepsValue = std::move(Used.AddressTaken);
   if (!Cells.empty())
     propagate(C);
 }

@@ -77,7 +77,7 @@ std::vector<std::string> SketchEmitter::prologue(const Names &Fresh,
                       check(Younger, "l" + std::to_string(Up))));
   }
   // With CBMC's primitives, the remaining helper functions are defined in
-  // utils/runtime/induction-*.h.
+  // utils/runtime/induction/induction-*.h.
   if (ForSearch)
     return Lines;
   Add(NondetC.part("wide", {{"WIDE", Is32 ? "long long" : "__int128"}}));

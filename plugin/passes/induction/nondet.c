@@ -1,5 +1,5 @@
 /* The prologue of a sketch for generic verifiers (NondetEmitter.cpp). Sketches
- * for CBMC use utils/runtime/induction-*.h instead. */
+ * for CBMC use utils/runtime/induction/induction-*.h instead. */
 #define WIDE long long
 #define TYPE unsigned long
 #define ANY __transver_any_ulong
@@ -13,6 +13,4 @@ typedef WIDE __transver_wide;
 static TYPE ANY(void) { return INPUT(); }
 
 /*- pointer */
-static void *__transver_any_pointer(void) {
-  return (void *)__transver_any_ulong();
-}
+static void *__transver_any_pointer(void) { return (void *)__transver_any_ulong(); }

@@ -25,22 +25,13 @@ static void *TOUCH(const volatile void *p) {
 
 /*- fails: decides whether an allocation fails (AllocationFailures.cpp). */
 extern _Bool __VERIFIER_nondet_bool(void);
-static _Bool FAILS(void) {
-  if (!__VERIFIER_nondet_bool())
-    return 0;
-  {
-    ERRNO return 1;
-  }
-}
+static _Bool FAILS(void) { if (!__VERIFIER_nondet_bool()) return 0; { ERRNO return 1; } }
 
 /*- signals (Signals.cpp) */
 extern void COME(void);
 
 /*- passes: delivers signals and returns its argument (Signals.cpp). */
-static TYPE PASS(TYPE value) {
-  COME();
-  return value;
-}
+static TYPE PASS(TYPE value) { COME(); return value; }
 
 /*- scans: the inputs of specialized scanf calls (ScanfCalls.cpp). */
 extern _Bool __VERIFIER_nondet_bool(void);
@@ -56,38 +47,25 @@ extern int __model_scan_ends(void *, long, int);
 
 /*- read: replaces the value of a volatile object by an input (Hardware.cpp). */
 extern TYPE INPUT(void);
-static TYPE READ(TYPE stored) {
-  (void)stored;
-  return INPUT();
-}
+static TYPE READ(TYPE stored) { (void)stored; return INPUT(); }
 
 /*- bits: the same for a bit-field, whose type is promoted. */
 extern TYPE INPUT(void);
-static PROMOTED BITS(TYPE stored) {
-  stored = INPUT();
-  return stored >> WIDTH == 0 || stored >> WIDTH == SIGN ? stored : 0;
-}
+static PROMOTED BITS(TYPE stored) { stored = INPUT(); return stored >> WIDTH == 0 || stored >> WIDTH == SIGN ? stored : 0; }
 
 /*- refresh: stores an input in a volatile object that is about to be updated. */
 extern TYPE INPUT(void);
-static volatile TYPE *REFRESH(volatile void *p) {
-  *(volatile TYPE *)p = INPUT();
-  return (volatile TYPE *)p;
-}
+static volatile TYPE *REFRESH(volatile void *p) { *(volatile TYPE *)p = INPUT(); return (volatile TYPE *)p; }
 
 /*- register: the scratch object for a numeric address. */
 static TYPE *REGISTER(unsigned long address) {
   static TYPE scratch[COUNT] __attribute__((__aligned__(ALIGNMENT)));
-  if (!address)
-    return 0;
+  if (!address) return 0;
   return scratch;
 }
 
 /*- offset: all elements at a numeric address share one scratch object. */
-static int OFFSET(long offset) {
-  (void)offset;
-  return 0;
-}
+static int OFFSET(long offset) { (void)offset; return 0; }
 
 /*- device: the scratch object if a pointer holds a numeric address. */
 static void *DEVICE(const volatile void *p) {
@@ -97,7 +75,6 @@ static void *DEVICE(const volatile void *p) {
 
 /*- unmodeled: a volatile read that is not an input prevents proofs. */
 static void UNMODELED(void) {
-  extern void __model_beyond_volatile_pointers_and_structs(void)
-      __attribute__((weak));
+  extern void __model_beyond_volatile_pointers_and_structs(void) __attribute__((weak));
   __model_beyond_volatile_pointers_and_structs();
 }

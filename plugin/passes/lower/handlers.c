@@ -20,22 +20,15 @@ extern void quick_exit(int);
 static void (*EXIT_handlers[32])(void);
 static unsigned EXIT_count = 0;
 int EXIT_atexit(void (*handler)(void)) {
-  if (EXIT_count == 32)
-    return -1;
+  if (EXIT_count == 32) return -1;
   EXIT_handlers[EXIT_count] = handler;
   EXIT_count++;
   return 0;
 }
 static void EXIT_run(int status) {
-  while (EXIT_count > 0) {
-    EXIT_count--;
-    EXIT_handlers[EXIT_count]();
-  }
+  while (EXIT_count > 0) { EXIT_count--; EXIT_handlers[EXIT_count](); }
 }
-void EXIT_exit(int status) {
-  EXIT_run(status);
-  exit(status);
-}
+void EXIT_exit(int status) { EXIT_run(status); exit(status); }
 
 /*- full: also on_exit handlers, which receive the exit status. */
 static struct {
@@ -45,15 +38,13 @@ static struct {
 } FULL_handlers[32];
 static unsigned FULL_count = 0;
 int FULL_atexit(void (*handler)(void)) {
-  if (FULL_count == 32)
-    return -1;
+  if (FULL_count == 32) return -1;
   FULL_handlers[FULL_count].plain = handler;
   FULL_count++;
   return 0;
 }
 int FULL_on_exit(void (*handler)(int, void *), void *what) {
-  if (FULL_count == 32)
-    return -1;
+  if (FULL_count == 32) return -1;
   FULL_handlers[FULL_count].plain = 0;
   FULL_handlers[FULL_count].full = handler;
   FULL_handlers[FULL_count].what = what;
@@ -63,23 +54,17 @@ int FULL_on_exit(void (*handler)(int, void *), void *what) {
 static void FULL_run(int status) {
   while (FULL_count > 0) {
     FULL_count--;
-    if (FULL_handlers[FULL_count].plain)
-      FULL_handlers[FULL_count].plain();
-    else
-      FULL_handlers[FULL_count].full(status, FULL_handlers[FULL_count].what);
+    if (FULL_handlers[FULL_count].plain) FULL_handlers[FULL_count].plain();
+    else FULL_handlers[FULL_count].full(status, FULL_handlers[FULL_count].what);
   }
 }
-void FULL_exit(int status) {
-  FULL_run(status);
-  exit(status);
-}
+void FULL_exit(int status) { FULL_run(status); exit(status); }
 
 /*- quick: the handlers for quick_exit(). */
 static void (*EXIT_quick_handlers[32])(void);
 static unsigned EXIT_quick_count = 0;
 int EXIT_at_quick_exit(void (*handler)(void)) {
-  if (EXIT_quick_count == 32)
-    return -1;
+  if (EXIT_quick_count == 32) return -1;
   EXIT_quick_handlers[EXIT_quick_count] = handler;
   EXIT_quick_count++;
   return 0;

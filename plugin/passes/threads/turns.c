@@ -9,15 +9,10 @@ extern _Bool __VERIFIER_nondet_bool(void);
 extern void __VERIFIER_assume(int);
 
 /*- numbers */
-enum {
-  __transver_threads = THREADS,
-  __transver_kind = KIND,
-  __transver_wary = WARY,
-  __transver_tested = TESTED
-};
+enum { __transver_threads = THREADS, __transver_kind = KIND, __transver_wary = WARY, __transver_tested = TESTED };
 
 /*- may_hang */
-static void __transver_may_hang(void) { HANG }
+static void __transver_may_hang(void) {HANG}
 
 /*- paragraphs */
 /* The runtime of a sequentialized program (Sequentialize.cpp). The output
@@ -50,10 +45,9 @@ static struct {
   void *argument, *result;
   int locks; /* the number held; only with __transver_wary */
 } __transver_thread[__transver_threads] = {{1, 1, 0, 0, 0, 0, 0}};
-static int __transver_ticks, __transver_stalls,
-    __transver_stays;                 /* for testers */
+static int __transver_ticks, __transver_stalls, __transver_stays; /* for testers */
 static unsigned long __transver_idle; /* threads that never run */
-static int __transver_results;        /* non-null results not yet joined */
+static int __transver_results; /* non-null results not yet joined */
 
 /* True if no other thread can hold a pointer, so that an automaton sees all
  * roots. */
@@ -93,8 +87,7 @@ static int __transver_yields(void) {
     return __transver_stays = 0;
   if (__transver_tested && !__transver_atomic && ++__transver_ticks > 200)
     return __transver_stalls = 0, 1;
-  return __transver_living > 1 && !__transver_atomic &&
-         __VERIFIER_nondet_bool();
+  return __transver_living > 1 && !__transver_atomic && __VERIFIER_nondet_bool();
 }
 
 /* Chooses whether T runs in this round; main runs last. To avoid equivalent
@@ -102,11 +95,9 @@ static int __transver_yields(void) {
  * could have ended the previous round. */
 static int __transver_takes_turn(int t) {
   if (__transver_tested)
-    return __transver_ticks = 0,
-           __transver_thread[t].exists && !__transver_thread[t].has_ended &&
-               !__VERIFIER_nondet_bool() && !__VERIFIER_nondet_bool();
-  if (!__transver_thread[t].exists || __transver_thread[t].has_ended ||
-      t == __transver_self)
+    return __transver_ticks = 0, __transver_thread[t].exists && !__transver_thread[t].has_ended &&
+           !__VERIFIER_nondet_bool() && !__VERIFIER_nondet_bool();
+  if (!__transver_thread[t].exists || __transver_thread[t].has_ended || t == __transver_self)
     return 0;
   if (!__transver_moved && __transver_self && (!t || t > __transver_self))
     return 0;
@@ -137,8 +128,7 @@ static void __transver_end_turn(void *result) {
 }
 
 /* Starts thread T unless it was started before. Returns true on success. */
-static int __transver_start(int t, void *id, void *(*start)(void *),
-                            void *argument) {
+static int __transver_start(int t, void *id, void *(*start)(void *), void *argument) {
   if (__transver_thread[t].exists)
     return 0;
   __transver_thread[t].exists = 1;
@@ -161,23 +151,17 @@ static int __transver_start_idle(void *id) {
 /* Suspends the running thread if it IS_BLOCKED. A deadlock ends the execution. */
 static int __transver_waits(int is_blocked) {
   __transver_stalls = is_blocked ? __transver_stalls + 1 : 0;
-  __VERIFIER_assume(
-      !is_blocked ||
-      (!__transver_atomic && __transver_stalls < 100 * __transver_threads));
+  __VERIFIER_assume(!is_blocked || (!__transver_atomic && __transver_stalls < 100 * __transver_threads));
   return __transver_away = is_blocked;
 }
 
 static int __transver_is_running(unsigned long id) {
   return id - 1 - __transver_threads < __transver_idle ||
-         (id - 1 < __transver_threads &&
-          id - 1 != (unsigned long)__transver_self &&
-          __transver_thread[id - 1].exists &&
-          !__transver_thread[id - 1].has_ended);
+         (id - 1 < __transver_threads && id - 1 != (unsigned long)__transver_self &&
+                        __transver_thread[id - 1].exists && !__transver_thread[id - 1].has_ended);
 }
 
-static int __transver_is_locked(void *mutex) {
-  return *(int *)mutex && *(int *)mutex != __transver_self + 1;
-}
+static int __transver_is_locked(void *mutex) { return *(int *)mutex && *(int *)mutex != __transver_self + 1; }
 
 static int __transver_pthread_join(unsigned long id, void *result) {
   if (__transver_tested)
@@ -203,13 +187,9 @@ static void __transver_pthread_exit(void *result) {
   __transver_away = __transver_ending = 1;
 }
 
-static unsigned long __transver_pthread_self(void) {
-  return __transver_self + 1ul;
-}
+static unsigned long __transver_pthread_self(void) { return __transver_self + 1ul; }
 
-static int __transver_pthread_equal(unsigned long a, unsigned long b) {
-  return a == b;
-}
+static int __transver_pthread_equal(unsigned long a, unsigned long b) { return a == b; }
 
 static int __transver_pthread_detach(unsigned long id) { return (void)id, 0; }
 
@@ -221,9 +201,7 @@ static void __transver___VERIFIER_atomic_end(void) { __transver_atomic--; }
 
 /* A mutex holds its owner and its recursion count. Its kind is stored where
  * glibc's initializers put it: 1 is recursive, 2 is error-checking. */
-static int __transver_kind_of(int *m) {
-  return __transver_kind ? m[__transver_kind] : 0;
-}
+static int __transver_kind_of(int *m) { return __transver_kind ? m[__transver_kind] : 0; }
 
 static int __transver_pthread_mutex_init(void *mutex, const void *attributes) {
   int *m = mutex;
@@ -254,8 +232,7 @@ static int __transver_pthread_mutex_lock(void *mutex) {
 }
 
 static int __transver_pthread_mutex_timedlock(void *mutex, const void *until) {
-  return (void)until,
-         __transver_pthread_mutex_trylock(mutex) ? 110 /* ETIMEDOUT */ : 0;
+  return (void)until, __transver_pthread_mutex_trylock(mutex) ? 110 /* ETIMEDOUT */ : 0;
 }
 
 static int __transver_pthread_mutex_unlock(void *mutex) {
@@ -270,25 +247,17 @@ static int __transver_pthread_mutex_unlock(void *mutex) {
   return 0;
 }
 
-static int __transver_pthread_mutex_destroy(void *mutex) {
-  return *(int *)mutex ? 16 /* EBUSY */ : 0;
-}
+static int __transver_pthread_mutex_destroy(void *mutex) { return *(int *)mutex ? 16 /* EBUSY */ : 0; }
 
-static int __transver_pthread_mutexattr_init(void *attributes) {
-  return *(int *)attributes = 0;
-}
+static int __transver_pthread_mutexattr_init(void *attributes) { return *(int *)attributes = 0; }
 
-static int __transver_pthread_mutexattr_destroy(void *attributes) {
-  return (void)attributes, 0;
-}
+static int __transver_pthread_mutexattr_destroy(void *attributes) { return (void)attributes, 0; }
 
 static int __transver_pthread_mutexattr_settype(void *attributes, int kind) {
-  return kind < 0 || kind > 3 ? 22 /* EINVAL */
-                              : (*(int *)attributes = kind, 0);
+  return kind < 0 || kind > 3 ? 22 /* EINVAL */ : (*(int *)attributes = kind, 0);
 }
 
-static int __transver_pthread_mutexattr_gettype(const void *attributes,
-                                                int *kind) {
+static int __transver_pthread_mutexattr_gettype(const void *attributes, int *kind) {
   return *kind = *(const int *)attributes, 0;
 }
 
@@ -314,9 +283,7 @@ static int __transver_pthread_spin_unlock(volatile void *lock) {
   return *(volatile int *)lock = 0;
 }
 
-static int __transver_pthread_spin_destroy(volatile void *lock) {
-  return (void)lock, 0;
-}
+static int __transver_pthread_spin_destroy(volatile void *lock) { return (void)lock, 0; }
 
 /* POSIX allows spurious wakeups, so signaling a condition adds no executions. */
 static int __transver_pthread_cond_wait(void *condition, void *mutex) {
@@ -325,19 +292,12 @@ static int __transver_pthread_cond_wait(void *condition, void *mutex) {
   return __transver_pthread_mutex_lock(mutex);
 }
 
-static int __transver_pthread_cond_init(void *condition,
-                                        const void *attributes) {
+static int __transver_pthread_cond_init(void *condition, const void *attributes) {
   return (void)condition, (void)attributes, 0;
 }
 
-static int __transver_pthread_cond_signal(void *condition) {
-  return (void)condition, 0;
-}
+static int __transver_pthread_cond_signal(void *condition) { return (void)condition, 0; }
 
-static int __transver_pthread_cond_broadcast(void *condition) {
-  return (void)condition, 0;
-}
+static int __transver_pthread_cond_broadcast(void *condition) { return (void)condition, 0; }
 
-static int __transver_pthread_cond_destroy(void *condition) {
-  return (void)condition, 0;
-}
+static int __transver_pthread_cond_destroy(void *condition) { return (void)condition, 0; }

@@ -15,11 +15,13 @@ using Strings = std::vector<std::string>;
 
 TEST(Parameters, TheLastWordSeparatesLengthsFromIndices) {
   EXPECT_EQ(api::suggestsLength("from_len", "int"), api::Hint::Strong);
+  EXPECT_EQ(api::suggestsLength("bytes_to_read", "int"), api::Hint::Strong);
   EXPECT_EQ(api::suggestsLength("size_index", "size_t"), api::Hint::None);
 }
 
 TEST(Parameters, AmbiguousNamesAreWeakHints) {
   EXPECT_EQ(api::suggestsLength("max_depth", "int"), api::Hint::Weak);
+  EXPECT_EQ(api::suggestsLength("offs", "size_t"), api::Hint::Weak);
   EXPECT_EQ(api::suggestsEnd("append"), api::Hint::Weak);
   EXPECT_EQ(api::suggestsEnd("srcEnd"), api::Hint::Strong);
 }

@@ -26,9 +26,9 @@
 namespace transver {
 
 struct FaultCandidate {
-  std::string Kind;   ///< One of `fault_names` in supervisor/faults.h.
-  std::string Site;   ///< Equal for faults at the same code address.
-  std::string Source; ///< The reproducer.
+  std::string Kind; ///< One of `fault_names` in runtime/fuzz/library/faults.h.
+  std::string Site; ///< Equal for faults at the same code address.
+  std::string Source;             ///< The reproducer.
   std::vector<std::string> Calls; ///< Its public calls, abbreviated.
   /// Identifies the code whose allocation fails; empty if none does.
   std::string FailedAllocation;

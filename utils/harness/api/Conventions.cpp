@@ -17,7 +17,7 @@ void Convention::set(StringRef Flag, bool Value) {
 bool isSize(const Variable &V) {
   const Type &T = V.Ty.Kind == TypeKind::Pointer ? pointee(V.Ty) : V.Ty;
   return T.Kind == TypeKind::Integer && !T.IsPlainChar &&
-         (T.Bytes > 1 || &T == &V.Ty) &&
+         (T.Bytes > 1 || &T == &V.Ty) && !suggestsIndex(V.Name) &&
          suggestsLength(V.Name, T.Name) != Hint::None;
 }
 

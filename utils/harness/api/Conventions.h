@@ -41,7 +41,7 @@ enum class Role {
 struct Convention {
   const Variable *Var;
   Role R = Role::Unsupported;
-  /// The names of TV_ flags (runtime/harness-api.h).
+  /// The names of TV_ flags (runtime/fuzz/harness/harness-api.h).
   std::vector<llvm::StringRef> Flags = {};
   /// The index of the parameter with the role Extent.
   std::optional<size_t> Extent = {};

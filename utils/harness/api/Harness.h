@@ -12,8 +12,8 @@
 //   }
 //
 // A fuzzer or verifier chooses the order of the steps and the value of each
-// draw (runtime/harness-api.h). The steps are kept as data, so that
-// substituting the values of a failing execution for the draws yields a
+// draw (runtime/fuzz/harness/harness-api.h). The steps are kept as data, so
+// that substituting the values of a failing execution for the draws yields a
 // stand-alone reproducer. In all code fragments, `$name` refers to a draw or to
 // `$result`.
 //

@@ -2,6 +2,7 @@
 
 #include "harness/api/Parameters.h"
 #include "harness/api/Names.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
@@ -11,13 +12,17 @@ constexpr StringLiteral LengthWords =
     "*len *length *size *siz *sz *count *cnt *bytes capacity avail* remain*";
 
 bool suggestsIndex(StringRef Name) {
-  // The last word decides between `from_len` and `size_index`.
+  // The last word decides between `from_len` and `size_index`. `bytes_to_read`
+  // is a length too.
   return mentions(Name, "*index *idx i j pos position *offset off ofs start "
                         "begin end from to at which row col") &&
-         !matches(wordsOf(Name).back(), LengthWords);
+         !matches(wordsOf(Name).back(), LengthWords) &&
+         !matches(join(wordsOf(Name), "_"), "*_to_*");
 }
 
 Hint suggestsLength(StringRef Name, StringRef TypeName) {
+  if (TypeName == "size_t" && Name == "end")
+    return Hint::Strong;
   if (suggestsIndex(Name))
     return Hint::None;
   if (mentions(Name, LengthWords) ||
@@ -26,8 +31,11 @@ Hint suggestsLength(StringRef Name, StringRef TypeName) {
     return Hint::Strong;
   if (matches(TypeName, "*size_t *sz_t *len_t") &&
       !mentions(Name, "flag* opt* mode seed hash indent depth"))
-    return Name == "k" || matches(Name, "*pos *off") ? Hint::Weak
-                                                     : Hint::Strong;
+    return TypeName != "size_t" ||
+                   matches(Name.lower(),
+                           "k *pos* *off* *start* *begin* *idx* *index*")
+               ? Hint::Weak
+               : Hint::Strong;
   return mentions(
              Name,
              "n l nb nr num nmemb nelem* nitems cap max qty argc width height")
@@ -36,7 +44,7 @@ Hint suggestsLength(StringRef Name, StringRef TypeName) {
 }
 
 Hint suggestsEnd(StringRef Name) {
-  if (Name == "e" || mentions(Name, "end endp* pend limit plimit stop pstop"))
+  if (Name == "e" || mentions(Name, "end* pend limit plimit stop pstop"))
     return Hint::Strong;
   return mentions(Name, "*end last") ? Hint::Weak : Hint::None;
 }
