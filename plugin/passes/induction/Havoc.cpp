@@ -65,7 +65,7 @@ Code ExprEditor::nondetLike(const Expr *Like) {
           Context.isPromotableBitField(const_cast<Expr *>(Like));
       !Promoted.isNull())
     T = Promoted;
-  const Code Any = Emitter.any(T, Context);
+  Code Any = Emitter.any(T, Context);
   if (!Any.empty() && !T->isPointerType())
     return Any;
   // The operand of __typeof__ is not evaluated.

@@ -534,8 +534,9 @@ private:
     for (size_t I = 0; I < Text.size(); ++I) {
       if (IsWide && !isASCII(Text[I]))
         return true;
-      if (Text[I] != '\\' || ++I == Text.size())
+      if (Text[I] != '\\' || I + 1 == Text.size())
         continue;
+      ++I;
       if (Text[I] == 'e' || Text[I] == 'E')
         return true;
       size_t End = I;
