@@ -1,5 +1,5 @@
 // The runtime library handles malicious strings, more data than it can store, and threads.
-// RUN: %clang -Wall -Wextra -pedantic -std=c99 -Werror -fsanitize=address,undefined -pthread -I%utils/runtime %s %utils/runtime/replay/explain.c -o %t
+// RUN: %clang -Wall -Wextra -pedantic -std=c99 -Werror -fsanitize=address,undefined -pthread -I%utils/runtime/replay %s %utils/runtime/replay/explain.c -o %t
 // RUN: rm -f %t.json && env "TRANSVER_OPTIONS=halt=0 explain=%t.json" %t && %python -c "import json, sys; [print(ascii(json.loads(l)['text'])) for l in open(sys.argv[1], encoding='utf-8')]" %t.json | %FileCheck %s
 // RUN: env TRANSVER_OPTIONS=explain=/none/of/it %t > %t.out 2>&1; test $? = 3
 // Source lines are not read from a terminal, a pipe or a missing file.
