@@ -62,14 +62,15 @@ static void printUnprovedChecks(const PropertyResult &R, StringRef Prefix,
 }
 
 static void printDetails(const PropertyResult &R, unsigned Indent,
-                         raw_ostream &OS) {
-  if (R.S == IsUnknown && R.Tested.Executions)
+                         raw_ostream &OS, bool IsOverview = false) {
+  if (R.S == IsUnknown && R.Tested.Executions && !IsOverview)
     OS.indent(Indent) << formatv(
         "tested with {0:N} executions, which covered {1:N} edges\n",
         R.Tested.Executions, R.Tested.Edges);
   for (const ResultDetail &D : R.details())
-    OS.indent(Indent) << styled(OS, TextStyle::Bold, D.Label + ": ") << D.Text
-                      << '\n';
+    if (D.IsInOverview || !IsOverview)
+      OS.indent(Indent) << styled(OS, TextStyle::Bold, D.Label + ": ") << D.Text
+                        << '\n';
 }
 
 std::string headline(const PropertyResult &R, bool UsesCompetitionWords) {
@@ -138,6 +139,7 @@ void printSummary(const CheckRequest &Request, const TargetResult &Target) {
            << escapeLocations(Row.worst().summary().str()) << '\n';
     for (const PropertyResult &R : Row.Properties)
       printPreconditions(R, Width, outs());
+    printDetails(Row.worst(), Width, outs(), /*IsOverview=*/true);
   }
   for (const std::string &Each : Target.assumptions())
     outs() << Each << '\n';
@@ -237,6 +239,7 @@ void FunctionPrinter::print(const TargetResult &F, StringRef Verdict) {
     printFault(Summary, F.Name + ": ", Word, TextStyle::Error);
   else
     outs() << Line << '\n';
+  printDetails(F.worst(), 2, outs(), /*IsOverview=*/true);
 }
 
 /// If a function is unknown, prints how much is proved and how to go on.

@@ -5,8 +5,10 @@
 // a reason for "unknown". Child processes, work units and caches exchange these
 // records, and every report is rendered from them (report/Reports.h).
 //
-// To add a field, declare it, list it in TRANSVER_FIELDS and in details(), and
-// set it where it is known. All reports then show it.
+// To add a field, declare it, and list it in TRANSVER_FIELDS and in details() of
+// Result.cpp. All reports then show it; an overview shows the value of its worst
+// property. Results are made in portfolio/Verdict.cpp (programs),
+// check/Modular.cpp (functions) and check/LibraryCheck.cpp (fuzzed libraries).
 //
 //===----------------------------------------------------------------------===//
 
@@ -70,6 +72,7 @@ struct ResultDetail {
   llvm::StringRef Key;   ///< Its name in JSON and SARIF.
   llvm::StringRef Label; ///< What precedes it in text and HTML.
   std::string Text;
+  bool IsInOverview = true; ///< The terminal's lists of many results show it.
 };
 
 struct PropertyResult {
