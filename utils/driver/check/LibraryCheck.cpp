@@ -140,10 +140,15 @@ public:
   }
 
 private:
-  CheckedFunction *find(StringRef Name) const {
-    auto *It =
-        find_if(All, [&](const CheckedFunction &F) { return F.Name == Name; });
-    return It == All.end() ? nullptr : It;
+  /// Returns the checked function that contains \p At, or null. Static functions
+  /// may share a name, and `#line` may hide the file.
+  CheckedFunction *find(const SourceLine &At) const {
+    CheckedFunction *Found = nullptr;
+    for (CheckedFunction &F : All)
+      if (F.Name == At.Function &&
+          (!Found || sys::fs::equivalent(F.File, At.File)))
+        Found = &F;
+    return Found;
   }
 
   /// Returns true if \p S can show no violation, and no other step depends on
@@ -153,13 +158,17 @@ private:
         S.Function.empty())
       return false;
     const StringSet<> Reached = Graph.reachableFrom(S.Function);
-    const CheckedFunction *F = find(S.Function);
-    if (!F)
+    const auto Named = make_filter_range(
+        All, [&](const CheckedFunction &F) { return F.Name == S.Function; });
+    if (Named.begin() == Named.end())
       return none_of(All, [&](const CheckedFunction &Each) {
         return Reached.count(Each.Name);
       });
     // By default, proofs assume that allocations succeed.
-    return F->status() == IsTrue && F->assumptions().empty() &&
+    return all_of(Named,
+                  [](const CheckedFunction &F) {
+                    return F.status() == IsTrue && F.assumptions().empty();
+                  }) &&
            (!L.Harness.FailsAllocations ||
             none_of(Reached.keys(), [](StringRef Name) {
               return api::mentions(Name, "*alloc *dup");
@@ -189,7 +198,7 @@ private:
 
   bool isWanted(const LibraryBug &Bug) const {
     const SourceLine &Where = Bug.Where;
-    if (const CheckedFunction *F = find(Where.Function))
+    if (const CheckedFunction *F = find(Where))
       for (const json::Object *Rule : objectsOf(*F->Listed, "ignores")) {
         const std::vector<std::string> Names = textsOf(*Rule, "properties");
         const unsigned Line = numberOf(*Rule, "line");
@@ -198,9 +207,8 @@ private:
           return false;
       }
     return (Bug.Trigger.Kind == "automaton" || isRequested(Bug.Property)) &&
-           any_of(Bug.Stacks[0].Frames, [&](const SourceLine &Frame) {
-             return find(Frame.Function);
-           });
+           any_of(Bug.Stacks[0].Frames,
+                  [&](const SourceLine &Frame) { return find(Frame); });
   }
 
   /// Writes the reproducer of \p Bug, once, and stores its path in \p V.
@@ -259,9 +267,9 @@ private:
   /// Updates the results of the functions on the stack of \p Bug.
   void blame(const LibraryBug &Bug) {
     const std::string Culprit = Bug.Where.Function + "()";
-    bool IsInnermost = true, IsInWrapper = find(Bug.Where.Function);
+    bool IsInnermost = true, IsInWrapper = find(Bug.Where);
     for (const SourceLine &Frame : Bug.Stacks[0].Frames) {
-      CheckedFunction *F = find(Frame.Function);
+      CheckedFunction *F = find(Frame);
       IsInWrapper &= Frame.Function != Bug.Where.Function;
       if (!F || IsInWrapper)
         continue;
@@ -319,7 +327,7 @@ private:
       // buffer, and so might prove a function that has just failed.
       for (const CallStack &Stack : Bug.Stacks)
         for (const SourceLine &Frame : Stack.Frames)
-          if (CheckedFunction *F = find(Frame.Function)) {
+          if (CheckedFunction *F = find(Frame)) {
             F->IsDone = true;
             F->AwaitsProver = false;
           }
@@ -332,7 +340,10 @@ private:
   void reportCoverage() {
     LineCounts Lines;
     for (CheckedFunction &F : All) {
-      const LineCounts Own = Tested.Coverage.lookup(F.Name);
+      LineCounts Own;
+      for (const auto &[File, Counts] : Tested.Coverage.lookup(F.Name))
+        if (find({File, F.Name}) == &F || sys::fs::equivalent(File, F.File))
+          Own += Counts;
       Lines += Own;
       if (Tested.Executions)
         F.CoveredPercent =

@@ -83,13 +83,12 @@ public:
               (isOver(End) ? " within the time limit" : ": " + Logs[0]));
 
     Result.Coverage = coverage();
-    examineCandidates(
-        /*IsFinal=*/true);
+    examineCandidates(/*IsFinal=*/true);
     Result.Bugs = Faults.bugs(Options.IsWanted);
     Result.Problems = Faults.problems();
     if (const size_t Count = Faults.countPendingSites())
-      Result.Problems.insert("the budget ended before " + utostr(Count) +
-                             " more faults were confirmed");
+      Result.Problems.insert("the time limit was reached before " +
+                             utostr(Count) + " more faults were confirmed");
     Keeper.wait();
     return std::move(Result);
   }
@@ -160,7 +159,7 @@ private:
                              Progress.Executions, Progress.CoveredBlocks));
   }
 
-  StringMap<LineCounts> coverage() const {
+  FunctionCoverage coverage() const {
     const auto State = std::make_unique<CampaignState>();
     readState(State.get(), sizeof *State);
     return measureLineCoverage(Build.fuzzer(), *State);

@@ -32,7 +32,7 @@ struct CampaignOptions {
 
 struct CampaignResult {
   std::vector<LibraryBug> Bugs;
-  llvm::StringMap<LineCounts> Coverage;
+  FunctionCoverage Coverage;
   uint64_t Executions = 0;
   double Seconds = 0;
   std::set<std::string> Problems; ///< Failures of the harness itself.

@@ -10,12 +10,12 @@ using namespace llvm;
 
 namespace transver {
 
-StringMap<LineCounts> measureLineCoverage(const std::string &Executable,
-                                          const CampaignState &State) {
+FunctionCoverage measureLineCoverage(const std::string &Executable,
+                                     const CampaignState &State) {
   std::map<uint64_t, bool> Blocks;
   for (size_t I = 0; I < State.BlockCount && I < CampaignMaxBlocks; ++I)
     Blocks[State.Addresses[I]] |= State.IsCovered[I] != 0;
-  StringMap<LineCounts> Result;
+  FunctionCoverage Result;
   const auto File =
       expectedToOptional(object::ObjectFile::createObjectFile(Executable));
   if (!File)
@@ -33,8 +33,12 @@ StringMap<LineCounts> measureLineCoverage(const std::string &Executable,
              {*Begin, object::SectionedAddress::UndefSection}, Size))
       if (Where.Line && Address >= *Begin)
         Lines[Where.Line] |= std::prev(Blocks.upper_bound(Address))->second;
+    const DILineInfoTable Entry = Debug->getLineInfoForAddressRange(
+        {*Begin, object::SectionedAddress::UndefSection}, 1,
+        DILineInfoSpecifier::FileLineInfoKind::AbsoluteFilePath);
     for (const auto &Line : Lines)
-      Result[*Name] += {Line.second, 1};
+      Result[*Name][Entry.empty() ? "" : Entry[0].second.FileName] +=
+          {Line.second, 1};
   }
   return Result;
 }

@@ -12,6 +12,7 @@
 
 #include "runtime/fuzz/library/shared-state.h"
 #include "llvm/ADT/StringMap.h"
+#include <map>
 #include <string>
 
 namespace transver {
@@ -24,9 +25,12 @@ struct LineCounts {
   }
 };
 
-/// Returns the coverage of each instrumented function of \p Executable by name.
-llvm::StringMap<LineCounts> measureLineCoverage(const std::string &Executable,
-                                                const CampaignState &State);
+/// Indexed by the name of a function, and then by its file.
+using FunctionCoverage = llvm::StringMap<std::map<std::string, LineCounts>>;
+
+/// Returns the coverage of each instrumented function of \p Executable.
+FunctionCoverage measureLineCoverage(const std::string &Executable,
+                                     const CampaignState &State);
 
 } // namespace transver
 
