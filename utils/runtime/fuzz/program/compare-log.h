@@ -206,19 +206,21 @@ READS_NUMBER_OF(__isoc23_strtoll, long long)
 READS_NUMBER_OF(__isoc23_strtoul, unsigned long)
 READS_NUMBER_OF(__isoc23_strtoull, unsigned long long)
 
-#define READS_FORMAT(name)                                                                 \
-  int __wrap_##name(const char *text, const char *format, ...) {                           \
-    va_list into;                                                                          \
-    va_start(into, format);                                                                \
-    if (compare_log)                                                                       \
-      log_entry(WANTS_FORMAT, text, begin_of(text, ~0ul), format, begin_of(format, ~0ul)); \
-    const int count = vsscanf(text, format, into);                                         \
-    va_end(into);                                                                          \
-    return count;                                                                          \
+#define READS_FORMAT(version)                                                                \
+  int scan_string_##version(const char *, const char *, va_list) __asm__(#version "vsscanf") \
+      __attribute__((weak));                                                                 \
+  int __wrap_##version##sscanf(const char *text, const char *format, ...) {                  \
+    va_list into;                                                                            \
+    va_start(into, format);                                                                  \
+    if (compare_log)                                                                         \
+      log_entry(WANTS_FORMAT, text, begin_of(text, ~0ul), format, begin_of(format, ~0ul));   \
+    const int count = scan_string_##version(text, format, into);                             \
+    va_end(into);                                                                            \
+    return count;                                                                            \
   }
-READS_FORMAT(sscanf)
-READS_FORMAT(__isoc99_sscanf)
-READS_FORMAT(__isoc23_sscanf)
+READS_FORMAT()
+READS_FORMAT(__isoc99_)
+READS_FORMAT(__isoc23_)
 
 /* Suggests that the mutator replace TEXT with an IPv4 address, whatever the address family. */
 static void log_address(const char *text) {

@@ -123,12 +123,4 @@ static void at_comparison_limit(void) {
   max_comparisons += max_comparisons / 4 + 500;
 }
 
-static size_t usual_size_limit(void) {
-#ifdef TRANSVER_TASK
-  return MAX_TEXT;
-#else
-  return 128 + progress->executions / 20;
-#endif
-}
-
 #endif

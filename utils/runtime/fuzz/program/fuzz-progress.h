@@ -48,6 +48,16 @@ static int add_coverage(void) {
   return progress->edges > before;
 }
 
+#ifdef TRANSVER_WORDS
+static size_t usual_size_limit(void) {
+#ifdef TRANSVER_TASK
+  return MAX_TEXT;
+#else
+  return 128 + progress->executions / 20;
+#endif
+}
+#endif
+
 /* Returns the number of comparisons after which to abandon the next execution. Interactive programs
  * often spin at the end of their input, and waiting for the timer would allow only 25 executions
  * per second. Some executions stay unlimited, for bugs that take many iterations. */

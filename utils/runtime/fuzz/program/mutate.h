@@ -300,16 +300,19 @@ static void mutate_text(struct field *field, int is_long) {
     add_lines(field);
     return;
   }
-  switch (random_below(is_long ? 11 : 5)) {
-  case 0: /* libFuzzer's byte mutations */
+  enum { BYTES, REPLACE, INSERT, DELETE, REPEAT, DELETE_LINES, ADD_WORDS };
+  static const char weighted[] = {
+      BYTES,  REPLACE,      REPLACE,      INSERT,    DELETE, /* only if long: */
+      REPEAT, DELETE_LINES, DELETE_LINES, ADD_WORDS, ADD_WORDS, ADD_WORDS};
+  switch (weighted[random_below(is_long ? sizeof weighted : 5)]) {
+  case BYTES:
     field->size = (unsigned)LLVMFuzzerMutate((uint8_t *)field->text, field->size,
                                              is_long ? MAX_TEXT - 1 : 200);
     field->text[field->size] = 0;
     if (!is_long)
       field->size = (unsigned)strlen(field->text);
     return;
-  case 1:
-  case 2: /* replace the chosen word with another, possibly overlong one */
+  case REPLACE: /* possibly with an overlong word */
     /* Replace a number with a nearby one. */
     if (size && isdigit((unsigned char)field->text[at]) && random_below(2))
       put_value(&out, strtoll(field->text + at, 0, 10) % INT_MAX + random_below(5) - 2);
@@ -319,26 +322,25 @@ static void mutate_text(struct field *field, int is_long) {
       put_run(&out, 1 + random_below(random_below(2) ? 40 : 255));
     replace(field, at, size, out.text, out.size);
     return;
-  case 3: /* insert a word before or after the chosen word */
+  case INSERT:
     put_word(&out);
     replace(field, random_below(2) ? at : at + size, 0, out.text, out.size);
     return;
-  case 4: /* delete the chosen word */
+  case DELETE:
     replace(field, at, size, "", 0);
     return;
-  case 5: /* repeat the chosen word */
+  case REPEAT:
     for (unsigned times = random_below(4) ? 1 : 1 + random_below(60); size && times; times--)
       replace(field, at, 0, field->text + at, size);
     return;
-  case 6:
-  case 7: { /* delete lines; shorter inputs make later mutations more effective */
+  case DELETE_LINES: { /* shorter inputs make later mutations more effective */
     const unsigned from = at, count = random_below(field->size - at + 1);
     const char *end = memchr(field->text + from + count, '\n', field->size - from - count);
     replace(field, from, end ? (unsigned)(end - field->text) + 1 - from : field->size - from, "",
             0);
     return;
   }
-  default: /* add words */
+  case ADD_WORDS:
     for (unsigned count = 1 + random_below(3); count; count--) {
       put_word(&out);
       put(&out, &" \n\n"[random_below(3)], 1);
@@ -421,36 +423,38 @@ static void mutate(struct fields *f) {
   if (random_below(3) == 0 && satisfy_comparison(f))
     return;
   unsigned strings = f->arguments + f->variables;
-  unsigned which = random_below(18);
+  /* Each mutation has the numbers up to the next one's. */
+  enum { TEXT, STRING = 7, INSERT = 11, REMOVE = 13, MISSING, VARIABLE, NEW_ARGUMENTS, END = 18 };
+  unsigned which = random_below(END);
 #ifdef TRANSVER_NO_ARGUMENTS
-  if (which != 14 && which != 15 && which >= 11)
-    which = 0;
+  if (which != MISSING && which != VARIABLE && which >= INSERT)
+    which = TEXT;
 #endif
   /* Other arguments would probably keep the program from reading its input. */
   if (shared->has_read && random_below(4))
-    which = 0;
-  if (which == 15 && !shared->wants_variables)
-    which = 14;
-  if (which < 7 && shared->uses_files && random_below(16) == 0) {
+    which = TEXT;
+  if (which == VARIABLE && !shared->wants_variables)
+    which = MISSING;
+  if (which < STRING && shared->uses_files && random_below(16) == 0) {
     replace(&f->text, random_below(2) ? f->text.size : 0, 0, (char[]){PART}, 1);
-  } else if (which < 7) {
+  } else if (which < STRING) {
     mutate_text(&f->text, 1);
-  } else if (which < 11 && strings) {
+  } else if (which < INSERT && strings) {
     mutate_text(&f->strings[random_below(strings)], 0);
-  } else if (which < 13 && f->arguments < MAX_STRINGS) {
+  } else if (which < REMOVE && f->arguments < MAX_STRINGS) {
     unsigned at = random_below(f->arguments + 1);
     struct words_out out = {"", 0};
     put_word(&out);
     memmove(&f->strings[at + 1], &f->strings[at], (strings - at) * sizeof *f->strings);
     set_field(&f->strings[at], out.text, out.size);
     f->arguments++;
-  } else if (which == 13 && f->arguments) {
+  } else if (which == REMOVE && f->arguments) {
     remove_argument(f, random_below(f->arguments));
-  } else if (which > 15) {
+  } else if (which >= NEW_ARGUMENTS) {
     new_arguments(f);
-  } else if (which == 14 && random_below(4) == 0) {
+  } else if (which == MISSING && random_below(4) == 0) {
     f->are_missing = !f->are_missing;
-  } else if (which == 15 && f->variables < MAX_VARIABLES) {
+  } else if (which == VARIABLE && f->variables < MAX_VARIABLES) {
     struct words_out out = {"", 0};
     put_letters(&out);
     set_field(&f->strings[strings], out.text, out.size);
