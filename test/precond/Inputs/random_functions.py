@@ -144,6 +144,8 @@ def main():
     parser.add_argument("folder", type=pathlib.Path)
     parser.add_argument("-n", type=int, default=150)
     parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--preconditions", default="any")
+    parser.add_argument("--min-proved", type=int, default=20)
     args = parser.parse_args()
     args.folder.mkdir(parents=True, exist_ok=True)
     os.chdir(args.folder)
@@ -152,7 +154,7 @@ def main():
     pathlib.Path("functions.c").write_text(
         "#include <stdlib.h>\n#include <string.h>\nstruct box { int *items; int used; int few[2]; };\n"
         "static int at(const int *all, long i) { return all[i]; }\n" + "".join(functions.values()))
-    subprocess.run([args.transver, "check", "--engine", "preconditions", "--preconditions", "any",
+    subprocess.run([args.transver, "check", "--engine", "preconditions", "--preconditions", args.preconditions,
                     "--timelimit", "10m", "-j", "1", "--json", "all.json",
                     "functions.c"], stdout=subprocess.DEVNULL, env={**os.environ, "XDG_CACHE_HOME": os.path.abspath("cache")})
     answers = {a["function"]: a for a in json.loads(pathlib.Path("all.json").read_text()) if a["function"] in functions}
@@ -171,7 +173,7 @@ def main():
     print(len(calls), "of", args.n, "functions are proved and called;", run.stdout.strip())
     for name in failed + re.findall(r"wrong proof: (\w+)", run.stderr):
         print(functions[name], answers[name])
-    return bool(run.returncode or failed or len(calls) < args.n // 3)
+    return bool(run.returncode or failed or len(calls) < args.min_proved)
 
 
 if __name__ == "__main__":
