@@ -43,9 +43,14 @@ bool Job::printAbstraction() {
     if (findAddressDependence(*Context))
       Print.Epilogue.push_back(refusalOf("the value of an address"));
   }
-  if (std::string Refusal = applyCBMCWorkarounds(*Context, *Tokens, *Edits);
-      !Refusal.empty())
-    Print.Epilogue.push_back(std::move(Refusal));
+  if (const char *Refused = applyCBMCWorkarounds(*Context, *Tokens, *Edits)) {
+    if (Opts.LoopAbstraction == LoopAbstractionKind::Induction) {
+      error(CI.getDiagnostics(),
+            std::string("loop abstraction does not support ") + Refused);
+      return false;
+    }
+    Print.Epilogue.push_back(refusalOf(Refused));
+  }
   if (KeepsLoops) {
     printUnit(New.Text, *Tokens, *Edits, Print);
     return true;

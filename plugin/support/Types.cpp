@@ -45,6 +45,16 @@ bool hasLocalSpelling(QualType Type, const ASTContext &Context) {
 
 } // namespace
 
+bool canDeclareEarlier(const VarDecl &V) {
+  const QualType T = V.getType().getCanonicalType();
+  const Type *Leaf = T.getTypePtr();
+  while (Leaf != Leaf->getPointeeOrArrayElementType())
+    Leaf = Leaf->getPointeeOrArrayElementType();
+  return V.isFileVarDecl() && V.isExternallyVisible() && !V.getTLSKind() &&
+         !V.getMostRecentDecl()->hasAttrs() && !T.hasQualifiers() &&
+         Leaf->isBuiltinType();
+}
+
 const TypeDecl *namedBy(QualType Type) {
   for (;;) {
     if (const auto *Typedef = Type->getAs<TypedefType>())

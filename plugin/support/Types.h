@@ -23,6 +23,10 @@ std::string declare(clang::QualType Type, llvm::StringRef Name,
 /// pointers and arrays, or null.
 const clang::TypeDecl *namedBy(clang::QualType Type);
 
+/// Returns true if an `extern` declaration of V with its canonical type is valid
+/// at the start of the unit, and does not change what V means.
+bool canDeclareEarlier(const clang::VarDecl &V);
+
 /// Returns the unnamed struct, union or enum that prevents Type from being
 /// spelled, or null.
 const clang::TagDecl *tagless(clang::QualType Type);

@@ -45,13 +45,12 @@ Code TrapChecker::harmlessCall(const CallExpr &Call) {
     return never();
   if (hasOwnBody(*F))
     return {};
-  if (!passesNoMemory(Call) || has(*F, Trait::Assumes))
+  if (!passesNoMemory(Call) || has(*F, Trait::DiscardsExecutions))
     return never();
   const External Effect = externalEffectOf(*F);
   if (!F->hasBody())
-    return (Effect == External::Pure || Effect == External::Fresh ||
-            Effect == External::Output) &&
-                   !F->getName().contains("assume")
+    return Effect == External::Pure || Effect == External::Fresh ||
+                   Effect == External::Output
                ? Code()
                : never();
   if (isGeneratedStub(*F->getDefinition()))

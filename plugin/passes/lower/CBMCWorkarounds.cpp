@@ -660,12 +660,12 @@ private:
 
 } // namespace
 
-std::string applyCBMCWorkarounds(ASTContext &Context, const TokenBuffer &Tokens,
+const char *applyCBMCWorkarounds(ASTContext &Context, const TokenBuffer &Tokens,
                                  EditSet &Edits) {
   WorkaroundWriter S(Context, Tokens, Edits);
   S.TraverseDecl(Context.getTranslationUnitDecl());
   S.finish();
-  return S.Refused ? refusalOf(S.Refused) : std::string();
+  return S.Refused;
 }
 
 std::string refusalOf(StringRef Construct) {

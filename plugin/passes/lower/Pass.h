@@ -129,9 +129,8 @@ void writeConversions(LoweredUnit &Unit);
 /// Adds pragmas and assertions that pin down struct layouts (Layouts.cpp).
 void pinLayouts(LoweredUnit &Unit);
 /// Rewrites constructs that CBMC misinterprets (CBMCWorkarounds.cpp). If one
-/// cannot be rewritten, returns a line for the end of the output that makes
-/// CBMC reject the program. Otherwise returns an empty string.
-std::string applyCBMCWorkarounds(clang::ASTContext &Context,
+/// cannot be rewritten, returns its description, and otherwise null.
+const char *applyCBMCWorkarounds(clang::ASTContext &Context,
                                  const TokenBuffer &Tokens, EditSet &Edits);
 /// Returns a line that makes a verifier reject the program because of \p Construct.
 std::string refusalOf(llvm::StringRef Construct);

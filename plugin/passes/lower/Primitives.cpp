@@ -328,10 +328,9 @@ void writePrimitives(LoweredUnit &Unit) {
   if (Unit.Avoids & AvoidLayouts)
     pinLayouts(Unit);
   if (Unit.Avoids & AvoidCBMCBugs)
-    if (std::string Refusal =
-            applyCBMCWorkarounds(Unit.Context, Unit.Tokens, Unit.Edits);
-        !Refusal.empty())
-      Unit.Epilogue.push_back(std::move(Refusal));
+    if (const char *Refused =
+            applyCBMCWorkarounds(Unit.Context, Unit.Tokens, Unit.Edits))
+      Unit.Epilogue.push_back(refusalOf(Refused));
   PrimitiveWriter(Unit).run();
 }
 

@@ -222,17 +222,17 @@ private:
     const auto IsNumber = [](const Expr *E) {
       return E->getType()->isArithmeticType();
     };
-    const StringRef Name = Call.getDirectCallee()->getName();
-    return Name.contains("snprintf") ||
+    const FunctionDecl &F = *Call.getDirectCallee();
+    return has(F, Trait::FormatsWithinSize) ||
            (IsNumber(&Call) && llvm::all_of(Call.arguments(), IsNumber) &&
-            !Name.contains("assume"));
+            !has(F, Trait::DiscardsExecutions));
   }
 
   void libraryCall(const CallExpr &Call, unsigned Receiver) {
     const FunctionDecl &F = *Call.getDirectCallee();
     const unsigned To = newNode();
     Needs[isDefinedForAllNumbers(Call) ? Receiver : Decides].push_back(To);
-    const bool HasSize = F.getName().contains("snprintf");
+    const bool HasSize = has(F, Trait::FormatsWithinSize);
     for (unsigned I = 0; I < Call.getNumArgs(); ++I)
       value(Call.getArg(I), Call.getArg(I)->getType()->isPointerType() ||
                                     (HasSize && I < F.getNumParams())

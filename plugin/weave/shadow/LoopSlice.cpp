@@ -25,12 +25,8 @@ bool isVisibleIn(const FunctionDecl &F, const ValueDecl &D) {
 }
 
 bool canBeVisibleIn(const FunctionDecl &F, const VarDecl &V) {
-  const QualType T = V.getType().getCanonicalType();
   return isVisibleIn(F, V) ||
-         (V.isFileVarDecl() && V.isExternallyVisible() && !V.getTLSKind() &&
-          !V.getMostRecentDecl()->hasAttrs() && !T.hasQualifiers() &&
-          !T->isIncompleteType() &&
-          T->getPointeeOrArrayElementType()->isBuiltinType());
+         (canDeclareEarlier(V) && !V.getType()->isIncompleteType());
 }
 
 namespace {
@@ -102,7 +98,7 @@ private:
     const FunctionDecl *F = Call.getDirectCallee();
     return Effects.isLibrary(F) &&
            effectOfLibraryCall(Call) != External::NoReturn &&
-           !F->getName().contains("assume");
+           !has(*F, Trait::DiscardsExecutions);
   }
 
   /// True if \p E may free the object or change a pointer on its path.

@@ -67,8 +67,7 @@ static bool makeVisible(const VarDecl &V, const FunctionDecl &F,
                                                                 F.getEndLoc()))
     return true;
   const QualType T = V.getType().getCanonicalType();
-  if (!V.isExternallyVisible() || V.getTLSKind() || namedBy(T) ||
-      T.hasQualifiers())
+  if (!canDeclareEarlier(V))
     return false;
   Unit.Shared.line(
       c::statements("extern $0;", declare(T, V.getName(), Unit.Context)));

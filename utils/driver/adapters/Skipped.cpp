@@ -64,7 +64,8 @@ static std::string findSkippedCode(const Engine &E, const Task &T,
       !Own.ModelLimits.empty())
     return describeModelLimit(Own.ModelLimits.front());
   if (T.Facts.HasAssembly && !E.capabilities().HandlesAssembly)
-    return "the engine ignores the program's inline assembly";
+    return "the engine ignores the program's inline assembly, renamed symbols "
+           "or start-up hooks";
   SmallVector<StringRef, 64> Lines;
   Log.split(Lines, '\n', -1, false);
   for (const Warning &W : Warnings) {

@@ -59,11 +59,11 @@ bool isAtSameLine(const Counterexample &A, const Counterexample &B) {
 
 /// Replaces an engine's note on a whole query by its note on \p Property.
 void specializeNotes(Verdict &V, const std::string &Property) {
-  const auto Own = V.NoteByProperty.find(Property);
-  if (Own == V.NoteByProperty.end())
-    return;
-  for (const auto &Other : V.NoteByProperty)
-    std::replace(V.Notes.begin(), V.Notes.end(), Other.second, Own->second);
+  if (const auto Own = V.NoteByProperty.find(Property);
+      Own != V.NoteByProperty.end())
+    for (Remark &Note : V.Notes)
+      if (Note.Engine == Own->second.Engine)
+        Note = Own->second;
 }
 
 /// Extends the user's library table to mark input functions as stateful, so

@@ -14,7 +14,7 @@ static int find(const char *pattern, int flags, glob_t *to) {
     return (int)__model_within(GLOB_NOSPACE, GLOB_NOMATCH);
 #ifdef __GLIBC__
   GUESSES(1);
-  to->gl_flags = __VERIFIER_nondet_bool() ? flags | GLOB_MAGCHAR : flags;
+  to->gl_flags = __VERIFIER_nondet_bool() ? flags | 1 << 8 /* GLOB_MAGCHAR */ : flags;
   GUESSES(0);
 #endif
   do {
