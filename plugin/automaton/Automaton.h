@@ -90,6 +90,7 @@ struct TypeTest {
   enum class Kind {
 #define TEST(WORD, KIND) KIND,
 #include "automaton/TypeTests.def"
+#include "llvm/ADT/STLExtras.h"
     Not,
     And,
     Or ///< Not, And and Or combine the type tests in Operands.
@@ -291,6 +292,11 @@ struct Automaton {
   std::vector<State> States;
   unsigned Initial = 0;
 
+  template <typename Predicate> bool anyTransition(Predicate Is) const {
+    return llvm::any_of(States, [&](const State &S) {
+      return llvm::any_of(S.Transitions, Is);
+    });
+  }
   /// Returns true for OBSERVER and CONTROL automata.
   bool usesCPAcheckerSemantics() const {
     return K == Kind::Observer || K == Kind::Control;

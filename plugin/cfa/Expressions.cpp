@@ -37,24 +37,9 @@ namespace {
 /// Strips wrappers that do not affect evaluation, including _Generic and
 /// __builtin_choose_expr. Does not strip casts.
 const Expr *stripTransparent(const Expr *E) {
-  for (;;) {
-    if (const auto *P = dyn_cast<ParenExpr>(E)) {
-      E = P->getSubExpr();
-    } else if (const auto *C = dyn_cast<ConstantExpr>(E)) {
-      E = C->getSubExpr();
-    } else if (const auto *U = dyn_cast<UnaryOperator>(E);
-               U && U->getOpcode() == UO_Extension) {
-      E = U->getSubExpr();
-    } else if (const auto *G = dyn_cast<GenericSelectionExpr>(E);
-               G && !G->isResultDependent()) {
-      E = G->getResultExpr();
-    } else if (const auto *Ch = dyn_cast<ChooseExpr>(E);
-               Ch && !Ch->isConditionDependent()) {
-      E = Ch->getChosenSubExpr();
-    } else {
-      return E;
-    }
-  }
+  while (const auto *C = dyn_cast<ConstantExpr>(E->IgnoreParens()))
+    E = C->getSubExpr();
+  return E->IgnoreParens();
 }
 
 bool isLogical(const Expr *E) {

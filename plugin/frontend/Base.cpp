@@ -5,7 +5,6 @@
 #include "reduce/produce/Outline.h"
 #include "support/Compat.h"
 #include "support/ast/Temporaries.h"
-#include "clang/AST/Attr.h"
 
 using namespace clang;
 

@@ -12,6 +12,7 @@
 #include "reduce/Reduce.h"
 #include "reduce/produce/PlainVariables.h"
 #include "reduce/produce/Produce.h"
+#include "support/Types.h"
 
 using namespace clang;
 
@@ -72,20 +73,13 @@ void dumpCfas(raw_ostream &OS, ASTContext &Context, DumpKind Kind) {
       dumpCFA(OS, *C, Context);
 }
 
-/// Unlike FunctionDecl::isMain(), this also holds in freestanding code.
-bool definesMain(ASTContext &Context) {
-  return llvm::any_of(
-      Context.getTranslationUnitDecl()->lookup(&Context.Idents.get("main")),
-      [](const NamedDecl *D) { return D->hasBody(); });
-}
-
 void dumpUnit(raw_ostream &OS, ASTContext &Context, const Options &Opts) {
   if (Opts.DumpCfa == DumpKind::Variables)
     OS << listPlainVariables(Context);
   else if (Opts.DumpCfa == DumpKind::Facts)
     OS << toJSON(collectProgramFacts(Context)) << '\n';
   else if (Opts.DumpCfa == DumpKind::Main)
-    OS << (definesMain(Context) ? "yes\n" : "no\n");
+    OS << (definesFunction(Context, "main") ? "yes\n" : "no\n");
   else if (Opts.DumpCfa != DumpKind::None &&
            Opts.DumpCfa != DumpKind::Functions)
     dumpCfas(OS, Context, Opts.DumpCfa);

@@ -197,13 +197,11 @@ bool mentionsText(const LoadedAutomata &Automata, StringRef Part) {
 /// Returns true if \p A has several states or an action other than an
 /// assertion, so that one event can affect later checks.
 bool hasState(const Automaton &A) {
-  return A.States.size() > 1 || llvm::any_of(A.States, [](const State &S) {
-           return llvm::any_of(S.Transitions, [](const Transition &T) {
-             return llvm::any_of(T.Actions, [](const Action &Each) {
-               return Each.K != Action::Kind::Assert;
-             });
-           });
-         });
+  return A.States.size() > 1 || A.anyTransition([](const Transition &T) {
+    return llvm::any_of(T.Actions, [](const Action &Each) {
+      return Each.K != Action::Kind::Assert;
+    });
+  });
 }
 
 /// Analyzes the program's use of signals. Signals are not modeled if an

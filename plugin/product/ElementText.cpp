@@ -2,6 +2,7 @@
 
 #include "product/ElementText.h"
 #include "automaton/print/Print.h"
+#include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Decl.h"
 #include "llvm/ADT/StringMap.h"
@@ -35,11 +36,8 @@ void ElementText::nameVariables(const FunctionDecl *F) {
   Variables.TraverseDecl(const_cast<FunctionDecl *>(F));
   llvm::StringMap<unsigned> Used;
   auto IsTaken = [&](StringRef Name) {
-    if (Used.count(Name))
-      return true;
-    return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
-                            DeclarationName(&Context.Idents.get(Name))),
-                        [](const NamedDecl *D) { return isa<VarDecl>(D); });
+    return Used.count(Name) ||
+           lookupGlobal(Name, Context).find_first<VarDecl>();
   };
   for (const VarDecl *V : Variables.Found) {
     std::string Name = V->getNameAsString();

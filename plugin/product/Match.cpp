@@ -8,6 +8,7 @@
 #include "support/Fits.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Types.h"
 #include "clang/Basic/Builtins.h"
 #include "clang/Lex/Lexer.h"
 #include "llvm/ADT/FoldingSet.h"
@@ -370,8 +371,7 @@ bool mayHold(const CallExpr *Call, StringRef Name, ASTContext &Context) {
   const auto *Type = Callee->getAs<FunctionType>();
   if (!Type)
     return false;
-  for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
-           DeclarationName(&Context.Idents.get(Name)))) {
+  for (const NamedDecl *D : lookupGlobal(Name, Context)) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     // alloca is a builtin and has no address.
     if (!F || F->getLocation().isInvalid() ||

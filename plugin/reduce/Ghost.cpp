@@ -11,7 +11,6 @@
 #include "reduce/StateValues.h"
 #include "weave/place/FunctionWeave.h"
 #include "weave/unit/Helpers.h"
-#include "llvm/ADT/SetVector.h"
 
 using namespace clang;
 

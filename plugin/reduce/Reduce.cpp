@@ -342,12 +342,9 @@ void cutAtMain(Reduction &R) {
 
 std::string hashOfInput(const SourceManager &SM) {
   StringRef Text = SM.getBufferData(SM.getMainFileID());
-  auto Digest = llvm::SHA256::hash(llvm::ArrayRef<uint8_t>(
-      reinterpret_cast<const uint8_t *>(Text.data()), Text.size()));
-  return "sha256:" + llvm::toHex(llvm::StringRef(reinterpret_cast<const char *>(
-                                                     Digest.data()),
-                                                 Digest.size()),
-                                 /*LowerCase=*/true);
+  return "sha256:" +
+         llvm::toHex(llvm::SHA256::hash(llvm::arrayRefFromStringRef(Text)),
+                     /*LowerCase=*/true);
 }
 
 ReduceResult reduce(ASTContext &Context, const TokenBuffer &Tokens,

@@ -3,6 +3,7 @@
 #include "support/Convert.h"
 #include "support/Compat.h"
 #include "support/Types.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
 using llvm::APInt;
@@ -11,9 +12,7 @@ namespace transver {
 namespace {
 
 std::string decimal(const APInt &Value) {
-  llvm::SmallString<64> Text;
-  Value.toString(Text, 10, /*Signed=*/true);
-  return Text.str().str();
+  return llvm::toString(Value, 10, /*Signed=*/true);
 }
 
 /// An integer constant as C text.

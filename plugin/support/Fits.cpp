@@ -229,7 +229,6 @@ bool getArith(const Expr *E, const ASTContext &Context, Arith &A) {
       return false;
     A.Left = B->getLHS();
     A.Right = B->getRHS();
-    A.OperatorLoc = B->getOperatorLoc();
     const auto *Compound = dyn_cast<CompoundAssignOperator>(B);
     A.WritesLeft = Compound != nullptr;
     QualType Type =
@@ -250,7 +249,6 @@ bool getArith(const Expr *E, const ASTContext &Context, Arith &A) {
   if (!U)
     return false;
   A.Left = U->getSubExpr();
-  A.OperatorLoc = U->getOperatorLoc();
   if (U->getOpcode() == UO_Minus) {
     A.Kind = ArithKind::Neg;
     if (!U->getType()->isIntegerType())

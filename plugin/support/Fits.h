@@ -48,7 +48,6 @@ struct Arith {
   /// For Shl: only an unrepresentable result is a violation. A negative left
   /// operand or an out-of-range amount is not.
   bool ShiftIsValue = false;
-  clang::SourceLocation OperatorLoc;
 };
 
 /// Returns true and fills \p A if \p E is an integer `+ - * / % <<`, a compound

@@ -4,6 +4,7 @@
 #include "support/Fits.h"
 #include "support/Types.h"
 #include "clang/Basic/TargetInfo.h"
+#include "llvm/ADT/StringExtras.h"
 
 using namespace clang;
 using llvm::APInt;
@@ -12,9 +13,7 @@ namespace transver {
 namespace {
 
 std::string number(const APInt &Value) {
-  llvm::SmallString<40> Text;
-  Value.toString(Text, 10, /*Signed=*/true);
-  return Text.str().str();
+  return llvm::toString(Value, 10, /*Signed=*/true);
 }
 
 /// The names and the literal suffix of a 64-bit integer type. All are null if

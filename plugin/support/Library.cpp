@@ -8,11 +8,10 @@
 #include "support/Compat.h"
 #include "support/Inputs.h"
 #include "support/ModelCode.h"
+#include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/ADT/StringMap.h"
-#include "llvm/ADT/StringSet.h"
 #include <optional>
 
 using namespace clang;
@@ -182,13 +181,6 @@ int freedArgument(const FunctionDecl &F) {
          : has(F, Trait::Frees2)            ? 1
          : externalOf(F) == External::Frees ? 0
                                             : -1;
-}
-
-/// Whether the translation unit defines a function named \p Name.
-static bool definesFunction(ASTContext &Context, StringRef Name) {
-  return llvm::any_of(
-      Context.getTranslationUnitDecl()->lookup(&Context.Idents.get(Name)),
-      [](const NamedDecl *D) { return D->hasBody(); });
 }
 
 bool hasSignificantAsmLabel(const Decl &D) {

@@ -2,6 +2,7 @@
 
 #include "support/ModelCode.h"
 #include "support/Compat.h"
+#include "support/Types.h"
 #include "clang/AST/ASTContext.h"
 #include "clang/Basic/SourceManager.h"
 
@@ -83,9 +84,7 @@ StringRef nameInUnit(const FunctionDecl &F) {
       !hasOwnBody(F))
     return Name;
   ASTContext &Unit = F.getASTContext();
-  return Unit.getTranslationUnitDecl()->lookup(&Unit.Idents.get(Stem)).empty()
-             ? Name
-             : Stem;
+  return lookupGlobal(Stem, Unit).empty() ? Name : Stem;
 }
 
 } // namespace transver

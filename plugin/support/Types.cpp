@@ -167,13 +167,18 @@ QualType bare(QualType T, const ASTContext &Context) {
   return T.getUnqualifiedType();
 }
 
+DeclContextLookupResult lookupGlobal(StringRef Name,
+                                     const ASTContext &Context) {
+  return Context.getTranslationUnitDecl()->lookup(&Context.Idents.get(Name));
+}
+
+bool definesFunction(const ASTContext &Context, StringRef Name) {
+  return llvm::any_of(lookupGlobal(Name, Context),
+                      [](const NamedDecl *D) { return D->hasBody(); });
+}
+
 const FunctionDecl *functionNamed(StringRef Name, const ASTContext &Context) {
-  IdentifierInfo &II = Context.Idents.get(Name);
-  for (const NamedDecl *D :
-       Context.getTranslationUnitDecl()->lookup(DeclarationName(&II)))
-    if (const auto *F = dyn_cast<FunctionDecl>(D))
-      return F;
-  return nullptr;
+  return lookupGlobal(Name, Context).find_first<FunctionDecl>();
 }
 
 bool containsVolatile(QualType T, const ASTContext &Context) {
@@ -201,10 +206,9 @@ bool holdsPointer(QualType T, const ASTContext &Context) {
 }
 
 bool isReferencedIn(const ASTContext &Context, StringRef Name) {
-  return llvm::any_of(
-      Context.getTranslationUnitDecl()->lookup(
-          DeclarationName(&Context.Idents.get(Name))),
-      [](const Decl *D) { return D->isReferenced() || D->isUsed(); });
+  return llvm::any_of(lookupGlobal(Name, Context), [](const Decl *D) {
+    return D->isReferenced() || D->isUsed();
+  });
 }
 
 } // namespace transver

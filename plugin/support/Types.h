@@ -72,6 +72,11 @@ bool holdsPointer(clang::QualType T, const clang::ASTContext &Context);
 /// Whether the program refers to a file-scope declaration called \p Name.
 bool isReferencedIn(const clang::ASTContext &Context, llvm::StringRef Name);
 
+/// Returns the declarations of Name at file scope.
+clang::DeclContextLookupResult lookupGlobal(llvm::StringRef Name,
+                                            const clang::ASTContext &Context);
+bool definesFunction(const clang::ASTContext &Context, llvm::StringRef Name);
+
 } // namespace transver
 
 #endif

@@ -60,16 +60,9 @@ bool namesCallee(const Trigger &T, StringRef Name) {
          });
 }
 
-bool hasTransition(const Automaton &A,
-                   llvm::function_ref<bool(const Transition &)> Is) {
-  return llvm::any_of(A.States, [&](const State &S) {
-    return llvm::any_of(S.Transitions, Is);
-  });
-}
-
 bool observesCallsOf(const Automaton &A, StringRef Name) {
-  return hasTransition(
-      A, [&](const Transition &T) { return namesCallee(*T.When, Name); });
+  return A.anyTransition(
+      [&](const Transition &T) { return namesCallee(*T.When, Name); });
 }
 
 /// Adds the names in \p E to \p Words.
@@ -90,7 +83,7 @@ void addWords(const Trigger &T, llvm::StringSet<> &Words) {
 
 /// Returns true if \p A treats a call of \p Name differently if the unit defines it.
 bool dependsOnDefinition(const Automaton &A, StringRef Name) {
-  return hasTransition(A, [&](const Transition &T) {
+  return A.anyTransition([&](const Transition &T) {
     return T.Where &&
            (mentions(*T.Where, TypeTest::Kind::Defined) ||
             mentions(*T.Where, TypeTest::Kind::Library)) &&
@@ -109,7 +102,7 @@ bool callsProgramEnd(const FunctionDecl &F) {
 }
 
 bool matchesText(const Automaton &A) {
-  return hasTransition(A, [](const Transition &T) {
+  return A.anyTransition([](const Transition &T) {
     return mentions(*T.When, Trigger::Kind::Text) ||
            mentions(*T.When, Trigger::Kind::Regex);
   });
@@ -143,7 +136,7 @@ const char *findLimit(const Automaton &A, const llvm::StringSet<> &Observed,
   const StringRef Name = F->getName();
   if (F->isMain() && F->isReferenced() && !F->hasBody() &&
       (reactsAtEnd(A) || A.States[A.Initial].Where == At::Init ||
-       hasTransition(A, [](const Transition &T) {
+       A.anyTransition([](const Transition &T) {
          return mentions(*T.When, Trigger::Kind::Entry);
        })))
     return "is called here, which its unit takes for a new run of the program";

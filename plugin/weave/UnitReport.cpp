@@ -30,10 +30,8 @@ using namespace clang;
 namespace transver {
 
 bool matchesExit(const Automaton &A) {
-  return llvm::any_of(A.States, [](const State &S) {
-    return llvm::any_of(S.Transitions, [](const Transition &T) {
-      return mentions(*T.When, Trigger::Kind::Exit);
-    });
+  return A.anyTransition([](const Transition &T) {
+    return mentions(*T.When, Trigger::Kind::Exit);
   });
 }
 
@@ -132,11 +130,8 @@ static bool matchesCallOf(const Trigger &T, StringRef Name) {
 }
 
 static bool matchesCallOf(const Automaton &A, StringRef Name) {
-  return llvm::any_of(A.States, [&](const State &S) {
-    return llvm::any_of(S.Transitions, [&](const Transition &T) {
-      return matchesCallOf(*T.When, Name);
-    });
-  });
+  return A.anyTransition(
+      [&](const Transition &T) { return matchesCallOf(*T.When, Name); });
 }
 
 bool onlyChecksRaces(const Automaton *A) {

@@ -50,10 +50,7 @@ Ghosts makeGhosts(const Automaton &A, Names &Fresh) {
 /// a single function. The operations of that `main` itself are assumed to be
 /// correct and are not checked.
 bool isHarnessMain(const FunctionDecl &F) {
-  const PresumedLoc Place =
-      F.getASTContext().getSourceManager().getPresumedLoc(F.getLocation());
-  return F.isMain() && Place.isValid() &&
-         compat::startsWith(Place.getFilename(), ModelPrefix);
+  return F.isMain() && isModelCode(F);
 }
 
 /// Returns the `main` function of a generated harness if the harness is marked

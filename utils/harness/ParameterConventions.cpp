@@ -3,6 +3,7 @@
 #include "harness/ParameterConventions.h"
 #include "harness/api/Parameters.h"
 #include "passes/entry/Conditions.h"
+#include "support/Types.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/Support/Path.h"
 
@@ -48,10 +49,8 @@ const ParmVarDecl *findBoundParameter(const FunctionDecl &F, unsigned I) {
 
 bool hasUnknownCallers(const FunctionDecl &F) {
   ASTContext &Context = F.getASTContext();
-  for (const NamedDecl *D :
-       Context.getTranslationUnitDecl()->lookup(&Context.Idents.get("main")))
-    if (D->hasBody())
-      return false;
+  if (definesFunction(Context, "main"))
+    return false;
   const PresumedLoc Place =
       Context.getSourceManager().getPresumedLoc(F.getLocation());
   return F.isExternallyVisible() ||

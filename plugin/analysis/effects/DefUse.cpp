@@ -19,19 +19,11 @@ namespace {
 /// Strips the wrappers around E that neither compute nor convert a value.
 const Expr *stripWrappers(const Expr *E) {
   for (;;) {
-    if (const auto *P = dyn_cast<ParenExpr>(E))
-      E = P->getSubExpr();
-    else if (const auto *C = dyn_cast<ConstantExpr>(E))
+    E = E->IgnoreParens();
+    if (const auto *C = dyn_cast<ConstantExpr>(E))
       E = C->getSubExpr();
-    else if (const auto *G = dyn_cast<GenericSelectionExpr>(E);
-             G && !G->isResultDependent())
-      E = G->getResultExpr();
-    else if (const auto *Ch = dyn_cast<ChooseExpr>(E);
-             Ch && !Ch->isConditionDependent())
-      E = Ch->getChosenSubExpr();
     else if (const auto *U = dyn_cast<UnaryOperator>(E);
-             U && (U->getOpcode() == UO_Extension ||
-                   U->getOpcode() == UO_Real || U->getOpcode() == UO_Imag))
+             U && (U->getOpcode() == UO_Real || U->getOpcode() == UO_Imag))
       E = U->getSubExpr();
     else if (const auto *B = dyn_cast<BinaryOperator>(E);
              B && B->getOpcode() == BO_Comma)

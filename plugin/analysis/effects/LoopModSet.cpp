@@ -6,7 +6,6 @@
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/ExprCXX.h"
-#include "llvm/ADT/SmallPtrSet.h"
 
 using namespace clang;
 

@@ -4,7 +4,6 @@
 #include "support/Library.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
-#include "clang/AST/Attr.h"
 #include "clang/AST/ExprCXX.h"
 #include "clang/AST/StmtCXX.h"
 

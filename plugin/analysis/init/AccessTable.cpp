@@ -9,6 +9,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 #include "clang/Basic/Builtins.h"
@@ -19,23 +20,7 @@ namespace transver {
 
 using FlowPlace = Leaves::Place;
 
-namespace {
-
-/// Returns the condition of \p S if it is a branch or a loop, else null.
-const Expr *conditionOf(const Stmt &S) {
-  if (const auto *If = dyn_cast<IfStmt>(&S))
-    return If->getCond();
-  if (const auto *While = dyn_cast<WhileStmt>(&S))
-    return While->getCond();
-  if (const auto *Do = dyn_cast<DoStmt>(&S))
-    return Do->getCond();
-  if (const auto *For = dyn_cast<ForStmt>(&S))
-    return For->getCond();
-  const auto *Choice = dyn_cast<ConditionalOperator>(&S);
-  return Choice ? Choice->getCond() : nullptr;
-}
-
-} // namespace
+namespace {} // namespace
 
 llvm::BitVector bitsOf(const FlowPlace &Access, unsigned Size) {
   llvm::BitVector Bits(Size);
@@ -278,7 +263,7 @@ void AccessTable::visit(const Stmt *S, const void *Node) {
       if (const std::optional<FlowPlace> Target =
               Parts.all(Captured.getVariable()))
         addRead(*Target, nullptr);
-  const Expr *Condition = conditionOf(*S);
+  const Expr *Condition = controllingExpression(S);
   for (const Stmt *Child : S->children()) {
     const auto *Value = dyn_cast_or_null<Expr>(Child);
     if (Value && Value == Condition) {

@@ -9,7 +9,6 @@
 #include "support/Compat.h"
 #include "support/ModelCode.h"
 #include "support/ast/Children.h"
-#include "clang/AST/Attr.h"
 #include "llvm/ADT/StringExtras.h"
 #include <optional>
 

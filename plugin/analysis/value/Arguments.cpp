@@ -7,6 +7,7 @@
 #include "support/Formats.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Types.h"
 #include "support/ast/Visitor.h"
 
 using namespace clang;
@@ -216,11 +217,8 @@ private:
 /// Returns the array in which the environment model stores the program's
 /// arguments, or null if the unit has no such model.
 const VarDecl *findModelArgv(ASTContext &Unit) {
-  for (const NamedDecl *D : Unit.getTranslationUnitDecl()->lookup(
-           DeclarationName(&Unit.Idents.get("__model_words"))))
-    if (const auto *V = dyn_cast<VarDecl>(D))
-      return V->getCanonicalDecl();
-  return nullptr;
+  const auto *V = lookupGlobal("__model_words", Unit).find_first<VarDecl>();
+  return V ? V->getCanonicalDecl() : nullptr;
 }
 
 } // namespace

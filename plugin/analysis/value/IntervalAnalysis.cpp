@@ -19,6 +19,7 @@
 #include "support/Compat.h"
 #include "support/ModelCode.h"
 #include "support/Sources.h"
+#include "support/Types.h"
 #include "support/ast/Attributes.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/STLExtras.h"
@@ -34,8 +35,7 @@ constexpr Wide MaxArguments = 1 << 21;
 /// Returns the maximum size in bytes of an input file in the environment model,
 /// or 0 if the unit has no such model.
 Wide inputSizeOf(ASTContext &Context) {
-  for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
-           DeclarationName(&Context.Idents.get("__model_input_size"))))
+  for (const NamedDecl *D : lookupGlobal("__model_input_size", Context))
     if (const auto *Size = dyn_cast<EnumConstantDecl>(D))
       return Size->getInitVal().getLimitedValue(~uint64_t(0) >> 1);
   return 0;

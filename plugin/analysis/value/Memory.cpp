@@ -7,6 +7,7 @@
 #include "support/Compat.h"
 #include "support/Formats.h"
 #include "support/ModelCode.h"
+#include "support/Types.h"
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
@@ -18,12 +19,10 @@ namespace transver {
 
 /// True if the program itself defines a function with this name.
 static bool isDefinedByProgram(StringRef Name, const ASTContext &Context) {
-  return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
-                          DeclarationName(&Context.Idents.get(Name))),
-                      [](const NamedDecl *D) {
-                        const auto *Own = dyn_cast<FunctionDecl>(D);
-                        return Own && hasOwnBody(*Own);
-                      });
+  return llvm::any_of(lookupGlobal(Name, Context), [](const NamedDecl *D) {
+    const auto *Own = dyn_cast<FunctionDecl>(D);
+    return Own && hasOwnBody(*Own);
+  });
 }
 
 const FunctionDecl *libraryCallee(const CallExpr &Call) {

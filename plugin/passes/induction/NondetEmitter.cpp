@@ -4,7 +4,6 @@
 #include "shared/code/Fixed.h"
 #include "support/Inputs.h"
 #include "support/Types.h"
-#include "clang/AST/Attr.h"
 #include "clang/AST/ExprCXX.h"
 
 using namespace clang;

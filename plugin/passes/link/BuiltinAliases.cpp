@@ -2,6 +2,7 @@
 
 #include "passes/link/BuiltinAliases.h"
 #include "support/Compat.h"
+#include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "support/source/Prologue.h"
 #include "clang/Basic/Builtins.h"
@@ -32,9 +33,7 @@ public:
     const unsigned Plain = Context.Idents.get(Name).getBuiltinID();
     if (!Plain || !Context.BuiltinInfo.isPredefinedLibFunction(Plain))
       return true;
-    const DeclContext::lookup_result Known =
-        Context.getTranslationUnitDecl()->lookup(
-            DeclarationName(&Context.Idents.get(Name)));
+    const DeclContext::lookup_result Known = lookupGlobal(Name, Context);
     if (!Known.empty() && !isa<FunctionDecl>(*Known.begin()))
       return true;
     if (Known.empty() && Declared.insert(Name).second)

@@ -37,12 +37,8 @@ constexpr struct {
 /// Whether the program declares \p Name to return a pointer. This distinguishes
 /// the GNU variant of a function from the POSIX one.
 bool returnsPointer(const ASTContext &Context, StringRef Name) {
-  return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
-                          DeclarationName(&Context.Idents.get(Name))),
-                      [](const Decl *D) {
-                        const auto *F = dyn_cast<FunctionDecl>(D);
-                        return F && F->getReturnType()->isPointerType();
-                      });
+  const FunctionDecl *F = functionNamed(Name, Context);
+  return F && F->getReturnType()->isPointerType();
 }
 
 /// Whether the program may select a locale other than "" and "C".
@@ -293,8 +289,7 @@ bool formatsFittingDate(const Stmt *S, const ASTContext &Context) {
 /// In a strictly conforming mode, glibc prefixes the nonstandard members of `struct tm`. The models share the program's type, so they must do the same.
 void renameHiddenMembers(const ASTContext &Context,
                          std::vector<std::string> &Macros) {
-  for (const Decl *D : Context.getTranslationUnitDecl()->lookup(
-           DeclarationName(&Context.Idents.get("tm"))))
+  for (const Decl *D : lookupGlobal("tm", Context))
     if (const auto *Record = dyn_cast<RecordDecl>(D);
         Record && Record->getDefinition())
       for (const FieldDecl *Field : Record->getDefinition()->fields())

@@ -137,6 +137,7 @@ public:
     const StringRef Type = llvm::StringSwitch<StringRef>(Name)
 #define NONDET(NAME, TYPE) .Case(NAME, TYPE)
 #include "shared/Nondet.def"
+#include "support/Types.h"
                                .Default("");
     if (!Type.empty() && Declared.insert(Name).second)
       Before += c::statements("extern $0 $1();\n",
@@ -309,8 +310,7 @@ void normalizeDialect(ASTContext &Context, const TokenBuffer &Tokens,
 
 void exitAtIdleLoops(ASTContext &Context, const TokenBuffer &Tokens,
                      std::string &Before, Replacements &Edits) {
-  for (const NamedDecl *D :
-       Context.getTranslationUnitDecl()->lookup(&Context.Idents.get("exit")))
+  for (const NamedDecl *D : lookupGlobal("exit", Context))
     if (!isa<FunctionDecl>(D) || D->hasBody() || D->hasAttr<AliasAttr>() ||
         !cast<FunctionDecl>(D)->getBuiltinID())
       return;

@@ -3,6 +3,7 @@
 #include "passes/link/UninitializedInputs.h"
 #include "passes/link/Added.h"
 #include "support/Inputs.h"
+#include "support/Types.h"
 #include "clang/AST/Attr.h"
 #include "clang/Analysis/Analyses/UninitializedValues.h"
 #include "clang/Analysis/AnalysisDeclContext.h"
@@ -40,14 +41,11 @@ void collect(const FunctionDecl &F, Collector &Into) {
 /// Whether the unit declares \p Name as anything but a function that takes no
 /// arguments and returns \p T.
 bool hasConflictingDecl(StringRef Name, QualType T, const ASTContext &Context) {
-  return llvm::any_of(
-      Context.getTranslationUnitDecl()->lookup(
-          DeclarationName(&Context.Idents.get(Name))),
-      [&](const NamedDecl *D) {
-        const auto *F = dyn_cast<FunctionDecl>(D);
-        return !F || !Context.hasSameUnqualifiedType(F->getReturnType(), T) ||
-               F->getNumParams();
-      });
+  return llvm::any_of(lookupGlobal(Name, Context), [&](const NamedDecl *D) {
+    const auto *F = dyn_cast<FunctionDecl>(D);
+    return !F || !Context.hasSameUnqualifiedType(F->getReturnType(), T) ||
+           F->getNumParams();
+  });
 }
 
 /// Returns the type of the input with which to initialize \p V, or a null type

@@ -163,8 +163,7 @@ private:
   /// the verifier's function of that name. Also reports an error if the program
   /// declares \p Name as something other than a function.
   bool isDeclared(StringRef Name) const {
-    for (const NamedDecl *D : Unit.Context.getTranslationUnitDecl()->lookup(
-             DeclarationName(&Unit.Context.Idents.get(Name)))) {
+    for (const NamedDecl *D : lookupGlobal(Name, Unit.Context)) {
       const auto *F = dyn_cast<FunctionDecl>(D);
       DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
       if (!F)

@@ -17,7 +17,6 @@
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
-#include "clang/AST/Attr.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
 

@@ -16,6 +16,7 @@
 #include "passes/lower/Parts.h"
 #include "support/Compat.h"
 #include "support/ast/Visitor.h"
+#include "support/source/Ranges.h"
 
 using namespace clang;
 
@@ -117,23 +118,7 @@ private:
 };
 
 TokenIndex Splitter::endOf(const Stmt *S) const {
-  for (;;)
-    if (const auto *If = dyn_cast<IfStmt>(S))
-      S = If->getElse() ? If->getElse() : If->getThen();
-    else if (const auto *While = dyn_cast<WhileStmt>(S))
-      S = While->getBody();
-    else if (const auto *For = dyn_cast<ForStmt>(S))
-      S = For->getBody();
-    else if (const auto *Switch = dyn_cast<SwitchStmt>(S))
-      S = Switch->getBody();
-    else if (const auto *Label = dyn_cast<LabelStmt>(S))
-      S = Label->getSubStmt();
-    else if (const auto *Case = dyn_cast<SwitchCase>(S))
-      S = Case->getSubStmt();
-    else if (const auto *Attributed = dyn_cast<AttributedStmt>(S))
-      S = Attributed->getSubStmt();
-    else
-      break;
+  S = trailingStatement(S);
   TokenIndex End = Unit.rangeOf(*S).End - 1;
   if (!isa<CompoundStmt>(S) && !Unit.Tokens[End].is(tok::semi) &&
       End + 1 < Unit.Tokens.size() && Unit.Tokens[End + 1].is(tok::semi))

@@ -339,8 +339,7 @@ void Program::scanAssembly(const GCCAsmStmt &Asm) {
     Text = Mnemonic.sub(" $ ", Text);
   for (StringRef Rest = Text; !(Rest = Rest.drop_until(IsPart)).empty();
        Rest = Rest.drop_while(IsPart))
-    for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
-             &Context.Idents.get(Rest.take_while(IsPart)))) {
+    for (const NamedDecl *D : lookupGlobal(Rest.take_while(IsPart), Context)) {
       if (const auto *V = dyn_cast<VarDecl>(D))
         AddressTaken.insert(V->getCanonicalDecl());
       if (const auto *F = dyn_cast<FunctionDecl>(D);

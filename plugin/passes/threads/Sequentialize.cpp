@@ -347,8 +347,7 @@ private:
   /// kind, or 0 if there is none.
   unsigned mutexKindIndex() const {
     const unsigned Place = Context.getTypeSize(Context.VoidPtrTy) == 64 ? 4 : 3;
-    for (const NamedDecl *D : Context.getTranslationUnitDecl()->lookup(
-             &Context.Idents.get("pthread_mutex_t")))
+    for (const NamedDecl *D : lookupGlobal("pthread_mutex_t", Context))
       if (const auto *T = dyn_cast<TypedefNameDecl>(D);
           T && !T->getUnderlyingType()->isIncompleteType() &&
           Context.getTypeSize(T->getUnderlyingType()) >

@@ -11,7 +11,7 @@
 #include "clang/Basic/SourceManager.h"
 #include "clang/Lex/Lexer.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/Support/Path.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Regex.h"
 
 using namespace clang;
@@ -56,9 +56,7 @@ bool isAssignment(const Stmt *S) {
 }
 
 std::string valueText(const llvm::APSInt &Value) {
-  llvm::SmallString<24> Text;
-  Value.toString(Text, 10);
-  return Text.str().str();
+  return llvm::toString(Value, 10);
 }
 
 //===----------------------------------------------------------------------===//

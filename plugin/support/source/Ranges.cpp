@@ -100,13 +100,7 @@ TokenIndex Ranges::beforeAttributes(TokenIndex At) const {
   }
 }
 
-TokenRange Ranges::ofStatement(const Stmt *S) {
-  TokenRange R = of(S);
-  if (R.empty())
-    return R;
-  // The innermost trailing statement determines whether a `;` follows, as in
-  // `if (a) if (b) x = 1;`.
-  const Stmt *Last = S;
+const Stmt *trailingStatement(const Stmt *Last) {
   for (;;) {
     if (const auto *If = dyn_cast<IfStmt>(Last))
       Last = If->getElse() ? If->getElse() : If->getThen();
@@ -128,8 +122,15 @@ TokenRange Ranges::ofStatement(const Stmt *S) {
     else if (const auto *Captured = dyn_cast<CapturedStmt>(Last))
       Last = Captured->getCapturedStmt();
     else
-      break;
+      return Last;
   }
+}
+
+TokenRange Ranges::ofStatement(const Stmt *S) {
+  TokenRange R = of(S);
+  if (R.empty())
+    return R;
+  const Stmt *Last = trailingStatement(S);
   TokenRange End = Last == S ? R : of(Last);
   if (End.empty())
     return {};

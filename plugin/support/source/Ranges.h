@@ -59,6 +59,10 @@ private:
   llvm::DenseMap<const clang::Stmt *, TokenRange> Known;
 };
 
+/// Returns the innermost statement with which \p Last ends, such as the assignment
+/// in `if (a) if (b) x = 1;`. It determines whether a `;` follows.
+const clang::Stmt *trailingStatement(const clang::Stmt *Last);
+
 } // namespace transver
 
 #endif

@@ -360,15 +360,13 @@ bool neverAddsBlocks(const Automaton &A, ASTContext &Context,
 }
 
 bool matchesAccesses(const Automaton &A) {
-  return llvm::any_of(A.States, [](const State &S) {
-    return llvm::any_of(S.Transitions, [](const Transition &T) {
-      const CExpr *Pattern = T.When->K == Trigger::Kind::Pattern
-                                 ? T.When->Pattern.Expr.get()
-                                 : nullptr;
-      return (T.Where && mentions(*T.Where, TypeTest::Kind::Access)) ||
-             (Pattern && Pattern->K == CExpr::Kind::Call &&
-              Pattern->Operands[0]->Text == "ACCESS");
-    });
+  return A.anyTransition([](const Transition &T) {
+    const CExpr *Pattern = T.When->K == Trigger::Kind::Pattern
+                               ? T.When->Pattern.Expr.get()
+                               : nullptr;
+    return (T.Where && mentions(*T.Where, TypeTest::Kind::Access)) ||
+           (Pattern && Pattern->K == CExpr::Kind::Call &&
+            Pattern->Operands[0]->Text == "ACCESS");
   });
 }
 
@@ -454,10 +452,7 @@ bool missesAtomics(const Automaton &A, ASTContext &Context) {
   const auto MatchesShared = [](const Transition &T) {
     return T.Where && mentions(*T.Where, TypeTest::Kind::Shared);
   };
-  return llvm::any_of(A.States,
-                      [&](const State &S) {
-                        return llvm::any_of(S.Transitions, MatchesShared);
-                      }) &&
+  return A.anyTransition(MatchesShared) &&
          !Finder().TraverseDecl(Context.getTranslationUnitDecl());
 }
 
@@ -485,10 +480,7 @@ bool missesComplex(const Automaton &A, ASTContext &Context) {
             mentions(*T.Where, TypeTest::Kind::Integer)) &&
            calleeOf(*T.When).empty() && T.When->K == Trigger::Kind::Pattern;
   };
-  return llvm::any_of(A.States,
-                      [&](const State &S) {
-                        return llvm::any_of(S.Transitions, MatchesIntegers);
-                      }) &&
+  return A.anyTransition(MatchesIntegers) &&
          llvm::any_of(Context.getTypes(),
                       [](const Type *T) {
                         return isa<ComplexType>(T) && T->isComplexIntegerType();

@@ -55,10 +55,8 @@ static bool forbids(const Transition &T, StringRef Name) {
 
 bool forbidsCallsOf(ArrayRef<const Automaton *> Automata, StringRef Name) {
   return llvm::any_of(Automata, [&](const Automaton *A) {
-    return llvm::any_of(A->States, [&](const State &S) {
-      return llvm::any_of(
-          S.Transitions, [&](const Transition &T) { return forbids(T, Name); });
-    });
+    return A->anyTransition(
+        [&](const Transition &T) { return forbids(T, Name); });
   });
 }
 
@@ -154,9 +152,7 @@ static const Action *findCaveatAction(const Transition &T) {
 }
 
 bool declaresCaveats(const Automaton &A) {
-  return llvm::any_of(A.States, [](const State &S) {
-    return llvm::any_of(S.Transitions, findCaveatAction);
-  });
+  return A.anyTransition(findCaveatAction);
 }
 
 void reportDeclaredCaveats(const Site &S, const FunctionDecl &F,

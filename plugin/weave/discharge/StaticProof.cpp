@@ -10,7 +10,6 @@
 #include "support/ast/Attributes.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
-#include "clang/AST/Attr.h"
 #include "clang/Basic/TargetInfo.h"
 #include "llvm/ADT/StringSwitch.h"
 

@@ -109,15 +109,13 @@ bool reportUnobserved(UnitWeave &Unit) {
     const FunctionDecl *F = V->getAttr<CleanupAttr>()->getFunctionDecl();
     bool Matters = false;
     for (unsigned I = 0; I < Automata.size(); ++I) {
-      if (llvm::none_of(Automata[I]->States, [&](const State &S) {
-            return llvm::any_of(S.Transitions, [&](const Transition &T) {
-              const CExpr *E = T.When->Pattern.Expr.get();
-              if (E && E->K == CExpr::Kind::Call && T.Where &&
-                  E->Operands[0]->K == CExpr::Kind::Capture &&
-                  excludesFunctions(*T.Where, E->Operands[0]->Number))
-                return false;
-              return mayMatchCall(*T.When, *F);
-            });
+      if (!Automata[I]->anyTransition([&](const Transition &T) {
+            const CExpr *E = T.When->Pattern.Expr.get();
+            if (E && E->K == CExpr::Kind::Call && T.Where &&
+                E->Operands[0]->K == CExpr::Kind::Capture &&
+                excludesFunctions(*T.Where, E->Operands[0]->Number))
+              return false;
+            return mayMatchCall(*T.When, *F);
           }))
         continue;
       Matters = true;

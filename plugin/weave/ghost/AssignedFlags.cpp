@@ -57,11 +57,8 @@ bool isOnlyAssertion(const Site &S) {
 } // namespace
 
 bool usesAssigned(const Automaton &A) {
-  return llvm::any_of(A.States, [](const State &S) {
-    return llvm::any_of(S.Transitions, [](const Transition &T) {
-      return !getAssignedCaptures(T).empty();
-    });
-  });
+  return A.anyTransition(
+      [](const Transition &T) { return !getAssignedCaptures(T).empty(); });
 }
 
 bool AssignedFlags::mayBeUninitialized(unsigned Cell, const Site &S) const {

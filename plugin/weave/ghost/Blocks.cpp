@@ -136,11 +136,9 @@ bool usesBuildingBlock(const Action &Act, StringRef Keyword) {
 }
 
 bool usesBuildingBlock(const Automaton &A, StringRef Keyword) {
-  return llvm::any_of(A.States, [&](const State &S) {
-    return llvm::any_of(S.Transitions, [&](const Transition &T) {
-      return llvm::any_of(T.Actions, [&](const Action &Act) {
-        return usesBuildingBlock(Act, Keyword);
-      });
+  return A.anyTransition([&](const Transition &T) {
+    return llvm::any_of(T.Actions, [&](const Action &Act) {
+      return usesBuildingBlock(Act, Keyword);
     });
   });
 }
@@ -155,12 +153,10 @@ bool Blocks::canDropUpdates(const Automaton &A) const {
   return (isWatched() ||
           (Unit.hasValidityTest() && !usesBuildingBlock(A, "HAS"))) &&
          !A.BlockSets.empty() && !usesBuildingBlock(A, "LOST") &&
-         llvm::none_of(A.States, [&](const State &S) {
-           return llvm::any_of(S.Transitions, [&](const Transition &T) {
-             return llvm::any_of(T.Actions, [&](const Action &Act) {
-               return Act.K != Action::Kind::Do && Act.Expr &&
-                      reads(*Act.Expr, A.Locals);
-             });
+         !A.anyTransition([&](const Transition &T) {
+           return llvm::any_of(T.Actions, [&](const Action &Act) {
+             return Act.K != Action::Kind::Do && Act.Expr &&
+                    reads(*Act.Expr, A.Locals);
            });
          });
 }

@@ -116,9 +116,7 @@ Code explainDeclarations(const ASTContext &Context) {
 }
 
 bool listsWovenSymbols(const ASTContext &Context) {
-  return llvm::any_of(Context.getTranslationUnitDecl()->lookup(
-                          &Context.Idents.get("__transver_violation")),
-                      [](const NamedDecl *D) { return isa<VarDecl>(D); });
+return lookupGlobal("__transver_violation", Context).find_first<VarDecl>();
 }
 
 bool isUndefined(StringRef Name, const ASTContext &Context) {

@@ -10,7 +10,6 @@
 #include "support/Types.h"
 #include "support/ast/Children.h"
 #include "weave/shadow/RecursionPlaces.h"
-#include "clang/AST/Attr.h"
 #include "clang/Basic/SourceManager.h"
 
 using namespace clang;

@@ -130,9 +130,7 @@ constexpr const char *CalledFunctions[] = {"__VERIFIER_assume",
 
 /// Returns true if \p Name is declared at file scope without external linkage.
 bool isInternal(StringRef Name, const ASTContext &Context) {
-  IdentifierInfo &II = Context.Idents.get(Name);
-  for (const NamedDecl *D :
-       Context.getTranslationUnitDecl()->lookup(DeclarationName(&II)))
+  for (const NamedDecl *D : lookupGlobal(Name, Context))
     if (D->getLocation().isValid() && !D->isExternallyVisible())
       return true;
   return false;
@@ -141,12 +139,8 @@ bool isInternal(StringRef Name, const ASTContext &Context) {
 /// Returns true if \p Name is declared as a variable but not defined. libtool
 /// declares all symbols of an object file this way when it probes `nm`.
 bool isVariableElsewhere(StringRef Name, const ASTContext &Context) {
-  IdentifierInfo &II = Context.Idents.get(Name);
-  for (const NamedDecl *D :
-       Context.getTranslationUnitDecl()->lookup(DeclarationName(&II)))
-    if (const auto *V = dyn_cast<VarDecl>(D))
-      return V->hasExternalStorage() && !V->hasDefinition();
-  return false;
+  const auto *V = lookupGlobal(Name, Context).find_first<VarDecl>();
+  return V && V->hasExternalStorage() && !V->hasDefinition();
 }
 
 /// Collects every occurrence of the label `ERROR`.
@@ -355,10 +349,8 @@ void renameOwnErrors(ASTContext &Context, const TokenBuffer &Tokens,
 }
 
 bool isUsableAsErrorFunction(StringRef Name, const ASTContext &Context) {
-  IdentifierInfo &II = Context.Idents.get(Name);
   bool Found = false;
-  for (const NamedDecl *D :
-       Context.getTranslationUnitDecl()->lookup(DeclarationName(&II))) {
+  for (const NamedDecl *D : lookupGlobal(Name, Context)) {
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (!F || F->getNumParams() || F->isVariadic() || F->hasBody())
       return false;
@@ -401,10 +393,7 @@ void renameForeignKeywords(ASTContext &Context, const TokenBuffer &Tokens,
   llvm::StringMap<std::string> NewNames;
   for (const char *Name : {"_Float16", "_Float32", "_Float64", "_Float128",
                            "_Float32x", "_Float64x", "_Float128x"}) {
-    auto Types = Context.getTranslationUnitDecl()->lookup(
-        DeclarationName(&Context.Idents.get(Name)));
-    if (llvm::any_of(Types,
-                     [](const Decl *D) { return isa<TypedefDecl>(D); }) &&
+    if (lookupGlobal(Name, Context).find_first<TypedefDecl>() &&
         Fresh.isUsed(Name))
       NewNames[Name] = Fresh.fresh(Name);
   }

@@ -4,6 +4,7 @@
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/PerUnit.h"
+#include "support/Types.h"
 
 using namespace clang;
 
@@ -81,9 +82,7 @@ bool isSharedDeclaration(const ValueDecl &D) {
 }
 
 bool hasOtherUnits(const ASTContext &Context) {
-  const auto Mains =
-      Context.getTranslationUnitDecl()->lookup(&Context.Idents.get("main"));
-  if (llvm::none_of(Mains, [](const Decl *D) { return D->hasBody(); }))
+  if (!definesFunction(Context, "main"))
     return true;
   return llvm::any_of(getLinkedDecls(Context), [&](const ValueDecl *D) {
     return isSharedDeclaration(*D) ||

@@ -2,6 +2,7 @@
 
 #include "weave/unit/SupportCode.h"
 #include "support/Compat.h"
+#include "support/Types.h"
 #include "clang/Lex/Lexer.h"
 
 using namespace clang;
@@ -101,7 +102,7 @@ private:
   }
 
   DeclContextLookupResult lookup(StringRef Name) const {
-    return Context.getTranslationUnitDecl()->lookup(&Context.Idents.get(Name));
+    return lookupGlobal(Name, Context);
   }
 
   bool isValidInPrologue(const Mention &M) const {

@@ -1,6 +1,7 @@
 //===- Operands.cpp - Spelling operands in instrumentation ----------------===//
 
 #include "weave/write/Operands.h"
+#include "support/Types.h"
 #include "support/ast/LValue.h"
 #include "clang/AST/Attr.h"
 
@@ -81,8 +82,7 @@ Code Operands::lookupVariable(StringRef Name, const VarDecl *&Local) const {
       Local = V;
       return Unit.Fresh.renamed(Name.str());
     }
-  const auto Found = Unit.Context.getTranslationUnitDecl()->lookup(
-      &Unit.Context.Idents.get(Name));
+  const auto Found = lookupGlobal(Name, Unit.Context);
   for (const NamedDecl *D : Found)
     if (const auto *V = dyn_cast<VarDecl>(D))
       return V->getLocation().isValid() &&

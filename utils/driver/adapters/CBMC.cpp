@@ -13,13 +13,11 @@
 #include "driver/support/Cache.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Paths.h"
+#include "driver/support/StringUtils.h"
 #include "shared/ModelLimits.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/MemoryBuffer.h"
-#include "llvm/Support/Path.h"
 #include <cstdlib>
 #include <iterator>
 #include <map>
@@ -57,11 +55,9 @@ std::string findCBMC() {
 void addBytes(StringRef Values, uint64_t Size, Answer &A) {
   constexpr uint64_t MaxSingle = 4096;
   Values = Values.split('{').second.split('}').first;
-  SmallVector<StringRef, 64> Entries;
-  Values.split(Entries, ',', -1, false);
   std::vector<std::string> Bytes(std::min(Size, MaxSingle), "0");
   uint64_t At = 0;
-  for (StringRef Byte : Entries) {
+  for (StringRef Byte : splitNonEmpty(Values, ',')) {
     Byte = Byte.trim();
     if (Byte.consume_front("[")) {
       // An index may be an expression with its value in a comment:
@@ -101,9 +97,8 @@ bool isValidityQuery(StringRef Line) {
 /// Returns true if the only failed checks in CBMC's output \p Log are harmless
 /// ones about pointer-validity queries (see isValidityQuery()).
 bool hasOnlyValidityFailures(StringRef Log) {
-  SmallVector<StringRef, 64> Lines;
-  Log.split(Lines, '\n', -1, false);
-  return Log.contains("VERIFICATION FAILED") && all_of(Lines, [](StringRef L) {
+  return Log.contains("VERIFICATION FAILED") &&
+         all_of(splitNonEmpty(Log, '\n'), [](StringRef L) {
            return !L.contains(": FAILURE") || isValidityQuery(L);
          });
 }
@@ -112,9 +107,7 @@ bool hasOnlyValidityFailures(StringRef Log) {
 /// assertions, calls of functions without a body, and pointer-validity queries.
 SmallVector<Failure, 8> failures(StringRef Log) {
   SmallVector<Failure, 8> All;
-  SmallVector<StringRef, 64> Lines;
-  Log.split(Lines, '\n', -1, false);
-  for (StringRef Line : Lines)
+  for (StringRef Line : splitNonEmpty(Log, '\n'))
     if (auto [Name, Text] = Line.split("] ");
         Name.consume_front("[") && Text.consume_back(": FAILURE") &&
         (!Name.contains(".assertion.") || Text.contains("reach_error")) &&
@@ -142,10 +135,8 @@ bool readTrace(StringRef Log, StringRef Violated, Answer &A) {
   // In the trace, each state consists of a line with its location, followed by
   // assignments.
   bool GivesBytes = false, UsesBytes = false;
-  SmallVector<StringRef, 64> Lines;
-  Log.split(Lines, '\n', -1, false);
   StringRef Bytes;
-  for (StringRef Line : Lines) {
+  for (StringRef Line : splitNonEmpty(Log, '\n')) {
     if (Line.consume_front("Trace for ")) {
       IsOurs = Line.substr(0, Violated.size()) == Violated;
       A.HasInputs |= IsOurs;
@@ -187,9 +178,7 @@ bool readTrace(StringRef Log, StringRef Violated, Answer &A) {
 /// IsBound, considers only the marker functions that a library model calls on
 /// exceeding one of its bounds; otherwise considers only the other functions.
 StringRef findBodilessCallee(StringRef Log, bool IsBound = false) {
-  SmallVector<StringRef, 64> Lines;
-  Log.split(Lines, '\n', -1, false);
-  for (StringRef Line : Lines) {
+  for (StringRef Line : splitNonEmpty(Log, '\n')) {
     // CBMC 5 prints a warning; CBMC 6 reports a failed property.
     StringRef Name = Line.split("no body for function ").second.rtrim();
     if (Name.empty() && Line.contains(": FAILURE"))
@@ -335,8 +324,7 @@ private:
 /// Returns the source in the file \p Program without the pragma that disables
 /// signed-overflow checks, or an empty string if it cannot be read.
 std::string withOverflows(StringRef Program) {
-  auto Buffer = MemoryBuffer::getFile(Program);
-  std::string Text = Buffer ? (*Buffer)->getBuffer().str() : std::string();
+  std::string Text = readTrustedFile(Program);
   const StringRef Off = "#pragma CPROVER check disable \"signed-overflow\"";
   if (size_t At = Text.find(Off.str()); At != std::string::npos)
     Text.replace(At, Off.size(), "");

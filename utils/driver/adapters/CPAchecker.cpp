@@ -38,8 +38,7 @@ const std::pair<const char *, const char *> UnsoundWarnings[] = {
      "it assumes that functions without a body have no side effects"}};
 
 std::string findUnsoundWarning(StringRef Log) {
-  SmallVector<StringRef, 64> Lines;
-  Log.split(Lines, '\n', -1, false);
+  auto Lines = splitNonEmpty(Log, '\n');
   for (const auto &[Pattern, Reason] : UnsoundWarnings)
     for (StringRef Line : Lines) {
       SmallVector<StringRef, 2> Groups;
@@ -59,11 +58,9 @@ std::string findUnsoundWarning(StringRef Log) {
 void readHarness(StringRef Text, Answer &A) {
   Regex Head("^[^;]*__VERIFIER_nondet_([A-Za-z_0-9]+) ?\\(.*\\{$"),
       Value("retval = (\\([^0-9)]*\\))?\\(?([^;()]+)\\)?;");
-  SmallVector<StringRef, 64> Lines;
-  Text.split(Lines, '\n', -1, false);
   StringRef Function;
   A.HasInputs = true;
-  for (StringRef Line : Lines) {
+  for (StringRef Line : splitNonEmpty(Text, '\n')) {
     SmallVector<StringRef, 2> Groups;
     if (Head.match(Line, &Groups))
       Function = Groups[1];

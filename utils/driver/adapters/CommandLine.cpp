@@ -2,6 +2,7 @@
 
 #include "driver/adapters/CommandLine.h"
 #include "driver/adapters/EngineError.h"
+#include "driver/support/StringUtils.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -71,8 +72,7 @@ std::vector<std::string> commandOf(StringRef Line, Session &S,
 Answer readAnswer(StringRef Engine, const Session &S, const ProcessStatus &E,
                   StringRef True, StringRef False) {
   Regex IsTrue(True, Regex::IgnoreCase), IsFalse(False, Regex::IgnoreCase);
-  SmallVector<StringRef, 64> Lines;
-  StringRef(S.log()).split(Lines, '\n', -1, false);
+  auto Lines = splitNonEmpty(S.log(), '\n');
   for (StringRef Line : llvm::reverse(Lines)) {
     if (IsFalse.match(Line))
       return Answer::alarm();

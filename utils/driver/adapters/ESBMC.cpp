@@ -8,6 +8,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "driver/adapters/CommandLine.h"
+#include "driver/support/StringUtils.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -22,11 +23,9 @@ const StringRef InputPrefix = "__transver_input_";
 /// Reads the inputs from a trace. Each state is a line `State N file F line L
 /// column C function NAME thread T` followed by `VARIABLE = VALUE (BITS)`.
 void readTrace(StringRef Log, Answer &A) {
-  SmallVector<StringRef, 64> Lines;
-  Log.split(Lines, '\n', -1, false);
   bool IsInput = false;
   A.HasInputs = Log.contains("[Counterexample]");
-  for (StringRef Line : Lines) {
+  for (StringRef Line : splitNonEmpty(Log, '\n')) {
     if (Line.substr(0, 6) == "State ")
       IsInput = Line.contains(" function __VERIFIER_nondet_");
     auto [Variable, Rest] = Line.trim().split(" = ");

@@ -137,9 +137,7 @@ ProcessStatus Session::runWithin(ArrayRef<std::string> Command,
   std::string Printed = file("log");
   ProcessStatus E =
       runProcess(Command, IsHere ? "" : Dir, Printed, L, Environment);
-  Log.clear();
-  if (auto Buffer = MemoryBuffer::getFile(Printed))
-    Log = (*Buffer)->getBuffer().str();
+  Log = readTrustedFile(Printed);
   return E;
 }
 

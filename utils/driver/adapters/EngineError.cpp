@@ -1,6 +1,7 @@
 //===- EngineError.cpp - Diagnosing engine failures -----------------------===//
 
 #include "driver/adapters/EngineError.h"
+#include "driver/support/StringUtils.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/Regex.h"
@@ -58,10 +59,8 @@ std::string firstError(StringRef Log) {
   Regex Error("(^|[^a-z_])(error|exception|fatal|fail(ed|ure)|cannot|unable)"
               "([^a-z_]|$)",
               Regex::IgnoreCase);
-  SmallVector<StringRef, 64> Lines;
-  Log.split(Lines, '\n', -1, false);
   StringRef Last;
-  for (StringRef Line : Lines) {
+  for (StringRef Line : splitNonEmpty(Log, '\n')) {
     // Skip informational lines, such as CPAchecker's "Error path found,
     // starting … (…, INFO)".
     if (Line.trim().take_back(7) == ", INFO)")
@@ -99,8 +98,7 @@ Answer diagnoseFailure(StringRef Engine, const ProcessStatus &E,
   const std::string Ends =
       (Log.take_front(First) + Log.substr(First).take_back(Last)).str();
   Log = Ends;
-  SmallVector<StringRef, 64> Lines;
-  Log.split(Lines, '\n', -1, false);
+  auto Lines = splitNonEmpty(Log, '\n');
   for (const Cause &C : Causes) {
     Regex Pattern(C.Pattern, Regex::IgnoreCase);
     for (StringRef Line : Lines)

@@ -15,11 +15,11 @@
 #include "driver/adapters/Reached.h"
 #include "driver/execution/SanitizerLog.h"
 #include "driver/execution/Sanitizers.h"
+#include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "harness/api/Names.h"
 #include "shared/LibraryTable.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/ADT/StringSwitch.h"
 
 using namespace llvm;
 
@@ -112,9 +112,8 @@ void readInputs(StringRef Log, Answer &A) {
   if (At == StringRef::npos)
     return;
   A.HasInputs = true;
-  SmallVector<StringRef, 32> Lines;
-  Log.substr(At).split('\n').second.split(Lines, '\n', -1, false);
-  for (StringRef Line : Lines) {
+  for (StringRef Line :
+       splitNonEmpty(Log.substr(At).split('\n').second, '\n')) {
     if (Line.consume_front("VERDICT"))
       return;
     A.Inputs.push_back(readInput(Line));

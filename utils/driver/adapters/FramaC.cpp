@@ -12,10 +12,10 @@
 
 #include "driver/adapters/FramaC.h"
 #include "driver/support/OriginalLines.h"
+#include "driver/support/StringUtils.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/MemoryBuffer.h"
-#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -206,8 +206,7 @@ bool readTable(StringRef Table, const OriginalLines &Lines, Findings &Found) {
     Property,
     Count
   };
-  SmallVector<StringRef, 64> Rows;
-  Table.split(Rows, '\n', -1, false);
+  auto Rows = splitNonEmpty(Table, '\n');
   if (Rows.empty() || !Rows[0].contains("status"))
     return false;
   for (StringRef Row : ArrayRef<StringRef>(Rows).drop_front()) {

@@ -14,6 +14,7 @@
 #include "driver/execution/HangDetector.h"
 #include "driver/execution/LibFuzzer.h"
 #include "driver/execution/Sanitizers.h"
+#include "driver/support/StringUtils.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
@@ -214,9 +215,7 @@ bool readFound(Session &S, Answer &A) {
   (void)sys::fs::remove(Path);
   A = Answer::alarm();
   A.HasInputs = A.RanNatively = true;
-  SmallVector<StringRef, 32> Lines;
-  (*Buffer)->getBuffer().split(Lines, '\n', -1, false);
-  for (StringRef Line : Lines) {
+  for (StringRef Line : splitNonEmpty((*Buffer)->getBuffer(), '\n')) {
     if (Line == "crash")
       A.Reason = "an execution crashes";
     else if (Line == "undefined")

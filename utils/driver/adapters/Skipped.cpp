@@ -1,6 +1,7 @@
 //===- Skipped.cpp - Proofs that skip part of the program -----------------===//
 
 #include "driver/adapters/Skipped.h"
+#include "driver/support/StringUtils.h"
 #include "shared/ModelLimits.h"
 #include "llvm/Support/Regex.h"
 
@@ -66,8 +67,7 @@ static std::string findSkippedCode(const Engine &E, const Task &T,
   if (T.Facts.HasAssembly && !E.capabilities().HandlesAssembly)
     return "the engine ignores the program's inline assembly, renamed symbols "
            "or start-up hooks";
-  SmallVector<StringRef, 64> Lines;
-  Log.split(Lines, '\n', -1, false);
+  auto Lines = splitNonEmpty(Log, '\n');
   for (const Warning &W : Warnings) {
     Regex Pattern(W.Pattern, Regex::IgnoreCase);
     for (StringRef Line : Lines) {

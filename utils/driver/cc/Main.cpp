@@ -17,9 +17,9 @@
 #include "driver/support/Arguments.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Property.h"
+#include "driver/support/StringUtils.h"
 #include "llvm/ADT/Twine.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Path.h"
 #include "llvm/Support/Program.h"
 #include "llvm/Support/WithColor.h"
 #include "llvm/Support/raw_ostream.h"
@@ -46,9 +46,7 @@ struct Settings {
 
   /// Adds a comma-separated list of properties, or `none`.
   bool addProperties(StringRef Given) {
-    SmallVector<StringRef, 4> Parts;
-    Given.split(Parts, ',', -1, /*KeepEmpty=*/false);
-    for (StringRef Part : Parts) {
+    for (StringRef Part : splitNonEmpty(Given, ',')) {
       if (Part == "none") {
         IsPlain = true;
         continue;
@@ -77,10 +75,9 @@ struct Settings {
       PluginArgs.push_back(("automaton=" + Path).str());
       Weaves = true;
     } else if (Name == "--on-error") {
-      if (Value != "fail" && Value != "plain") {
-        fail("--on-error must be 'fail' or 'plain', not '" + Value + "'");
-        return false;
-      }
+      if (Value != "fail" && Value != "plain")
+        return reportFailure("--on-error must be 'fail' or 'plain', not '" +
+                             Value + "'");
       FallsBack = Value == "plain";
     } else if (Name == "--plugin-arg") {
       PluginArgs.push_back(Value.str());
@@ -104,10 +101,8 @@ bool read(ArrayRef<const char *> CommandArgs, Settings &S) {
       continue;
     }
     if (Name.size() == strlen(CommandArgs[I])) {
-      if (I + 1 == CommandArgs.size()) {
-        fail("option '" + Name + "' needs a value");
-        return false;
-      }
+      if (I + 1 == CommandArgs.size())
+        return reportFailure("option '" + Name + "' needs a value");
       Value = CommandArgs[++I];
     }
     if (!S.take(Name, Value))
@@ -117,9 +112,7 @@ bool read(ArrayRef<const char *> CommandArgs, Settings &S) {
     if (!S.addProperties(Property))
       return false;
   if (const char *More = std::getenv("TRANSVER_CC_ARGS")) {
-    SmallVector<StringRef, 4> Parts;
-    StringRef(More).split(Parts, ' ', -1, /*KeepEmpty=*/false);
-    for (StringRef Part : Parts)
+    for (StringRef Part : splitNonEmpty(More, ' '))
       S.PluginArgs.push_back(Part.str());
   }
   return true;

@@ -19,11 +19,8 @@ static bool remembers(const Automaton &A) {
 }
 
 static bool marksGoals(const Automaton &A) {
-  return any_of(A.States, [](const State &S) {
-    return any_of(S.Transitions, [](const Transition &T) {
-      return T.To == Transition::Target::Goal;
-    });
-  });
+  return A.anyTransition(
+      [](const Transition &T) { return T.To == Transition::Target::Goal; });
 }
 
 /// Returns the automata of a property or file. The plugin reports any errors.

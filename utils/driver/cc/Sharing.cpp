@@ -95,10 +95,8 @@ bool shareState(std::vector<std::string> &Command) {
   int File;
   SmallString<128> Path;
   if (std::error_code Error =
-          sys::fs::createTemporaryFile("transver", "map", File, Path)) {
-    fail("cannot write a version script: " + Error.message());
-    return false;
-  }
+          sys::fs::createTemporaryFile("transver", "map", File, Path))
+    return reportFailure("cannot write a version script: " + Error.message());
   sys::fs::remove(Path);
   fcntl(File, F_SETFD, 0);
   raw_fd_ostream(File, /*shouldClose=*/false)

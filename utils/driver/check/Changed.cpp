@@ -5,11 +5,11 @@
 #include "driver/check/Functions.h"
 #include "driver/program/SourceCache.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
+#include "driver/support/StringUtils.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/SmallVector.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/FileSystem.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 #include <set>
 
@@ -30,8 +30,7 @@ bool runGit(StringRef Dir, const TemporaryDirectory &Temporary,
                      "diff.relative=false"});
   const ProcessStatus E = runProcess(
       PluginArgs, Dir, Log, Limits{after(60), 0, nullptr, 0}, Environment);
-  if (auto Text = MemoryBuffer::getFile(Log))
-    Output = (*Text)->getBuffer().str();
+  Output = readTrustedFile(Log);
   return E.exitedWith(0);
 }
 
@@ -46,13 +45,11 @@ bool changedSince(StringRef Commit, StringRef File, Changes &Into) {
                "--no-prefix", Commit.str(), "--"},
               Diff)) {
     const std::string &Output = Diff.empty() ? Root : Diff;
-    fail("--changed-since: " + StringRef(Output).trim().split('\n').first);
-    return false;
+    return reportFailure("--changed-since: " +
+                         StringRef(Output).trim().split('\n').first);
   }
-  SmallVector<StringRef, 0> Rows;
-  StringRef(Diff).split(Rows, '\n', -1, false);
   std::vector<Lines> *Of = nullptr;
-  for (StringRef Row : Rows) {
+  for (StringRef Row : splitNonEmpty(Diff, '\n')) {
     if (Row.consume_front("+++ ")) {
       SmallString<256> Path(StringRef(Root).trim());
       sys::path::append(Path, Row.rtrim());

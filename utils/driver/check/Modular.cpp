@@ -21,7 +21,6 @@
 #include "harness/api/Names.h"
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
 #include <future>
@@ -61,8 +60,7 @@ std::vector<Described> describedProperties(const CheckRequest &Request) {
     for (const Automaton &A : parseAutomata(Text).Automata) {
       const size_t Before = D.Checks.size();
       for (StringRef Directive : A.Native) {
-        SmallVector<StringRef, 8> Fields;
-        Directive.split(Fields, ' ', -1, false);
+        auto Fields = splitNonEmpty(Directive, ' ');
         for (StringRef CheckName : drop_begin(Fields))
           if (Fields[0] == "shapes" || Fields[0] == "sanitizer")
             (Fields[0] == "shapes" ? D.Checks : D.Sanitizers)
@@ -375,9 +373,8 @@ bool compileAll(const std::deque<ListedUnit> &Units, unsigned Jobs,
     // An invalid declared precondition is the user's error. For other failures,
     // use an empty module and leave the unit to the other engines.
     if (I < Units.size() && !textOf(Units[I].List, "stated").empty()) {
-      auto Log = MemoryBuffer::getFile(Output + ".log");
       const OutputScope Printing;
-      errs() << (Log ? (*Log)->getBuffer() : "");
+      errs() << readTrustedFile(Output + ".log");
       return false;
     }
     std::vector<std::string> Flags = toolchainFlags(Units[0].Source.ClangFlags);

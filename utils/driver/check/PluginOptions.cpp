@@ -111,13 +111,12 @@ bool addProjectOptions(const Compilation &Request,
       PluginArgs.push_back(("convention=" + Rule).str());
       continue;
     }
-    if (!Rule.consume_front("ignore ")) {
-      fail(Path + ":" + Twine(Line.line_number()) +
-           ": expected 'ignore PROPERTY... in FILE' or 'ignore PROPERTY... in "
-           "function NAME' or 'FUNCTION needs CONDITION', not '" +
-           Rule + "'");
-      return false;
-    }
+    if (!Rule.consume_front("ignore "))
+      return reportFailure(
+          Path + ":" + Twine(Line.line_number()) +
+          ": expected 'ignore PROPERTY... in FILE' or 'ignore PROPERTY... in "
+          "function NAME' or 'FUNCTION needs CONDITION', not '" +
+          Rule + "'");
     PluginArgs.push_back(("ignore=" + Rule).str());
   }
   return true;
@@ -139,20 +138,18 @@ bool buildPluginOptions(const CheckRequest &Request,
       Names.push_back(sys::path::stem(Value).str());
     }
   }
-  if (Names.empty()) {
-    fail("no property specified; use --property or --automaton");
-    return false;
-  }
+  if (Names.empty())
+    return reportFailure(
+        "no property specified; use --property or --automaton");
   if (!addProjectOptions(Request, PluginArgs) ||
       !addCandidateOptions(Request, PluginArgs))
     return false;
   // The first file is clang's input; the plugin reads the others.
   for (const std::string &Other :
        ArrayRef<std::string>(Request.Files).drop_front()) {
-    if (Other == "-" || Request.Files[0] == "-") {
-      fail("standard input cannot be combined with other input files");
-      return false;
-    }
+    if (Other == "-" || Request.Files[0] == "-")
+      return reportFailure(
+          "standard input cannot be combined with other input files");
     PluginArgs.push_back("with=" + Other);
   }
   PluginArgs.insert(PluginArgs.end(), Request.PluginArgs.begin(),

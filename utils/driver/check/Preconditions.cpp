@@ -25,7 +25,6 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include <functional>
 
 using namespace llvm;
@@ -155,8 +154,7 @@ public:
                         Running.Program) ||
         !transformAgain(Source, P, PluginArgs, All))
       return;
-    if (auto Buffer = MemoryBuffer::getFile(All))
-      Text = (*Buffer)->getBuffer().str();
+    Text = readTrustedFile(All);
   }
 
   /// Returns a failing call that satisfies \p Preconditions, and variations of
@@ -169,8 +167,7 @@ public:
             return N.Condition == Conditions[I];
           }))
         turnOn(Program, I);
-    const double Left =
-        std::chrono::duration<double>(Within.Deadline - Clock::now()).count();
+    const double Left = secondsLeft({Within.Deadline});
     if (Text.empty() || Left <= 0 || writeWholeFile(Searched.Program, Program))
       return {};
     Limits Soon = Within;
@@ -263,10 +260,7 @@ public:
   int run(const ProgramOptions &Source);
 
 private:
-  double left() const {
-    return std::chrono::duration<double>(Within.Deadline - Clock::now())
-        .count();
-  }
+  double left() const { return secondsLeft({Within.Deadline}); }
   std::vector<Precondition> all() const {
     std::vector<Precondition> All = Known;
     All.insert(All.end(), Preconditions.begin(), Preconditions.end());

@@ -7,7 +7,6 @@
 #include "driver/support/Defaults.h"
 #include "driver/support/Property.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Format.h"
 #include "llvm/Support/raw_ostream.h"
 

@@ -69,19 +69,15 @@ bool readLinks(const Arguments &Args, std::vector<Link> &Links) {
   for (const auto &[Name, Value] : Args.Options) {
     if (Name != "--first" && Name != "--then")
       continue;
-    if ((Name == "--first") != Links.empty()) {
-      fail(
+    if ((Name == "--first") != Links.empty())
+      return reportFailure(
           Links.empty()
               ? "--then must be preceded by --first"
               : "--first may be given only once; use --then for later engines");
-      return false;
-    }
     auto [Engine, Time] = StringRef(Value).split(':');
     Link L;
-    if (!Time.empty() && !parseSeconds(Time, L.Seconds)) {
-      fail("'" + Time + "' is not a duration such as '10s'");
-      return false;
-    }
+    if (!Time.empty() && !parseSeconds(Time, L.Seconds))
+      return reportFailure("'" + Time + "' is not a duration such as '10s'");
     if (!chooseEngine(Engine, {}, L.Producer))
       return false;
     // Some engines require the property's automaton, but a chain passes on only

@@ -12,9 +12,9 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Process.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/raw_ostream.h"
 
@@ -27,10 +27,8 @@ namespace {
 bool findByEva(const Arguments &Args, const TemporaryDirectory &Dir,
                Limits Within, Findings &Found) {
   std::string Program = framaCEngine().locate();
-  if (Program.empty()) {
-    fail("frama-c was not found in PATH");
-    return false;
-  }
+  if (Program.empty())
+    return reportFailure("frama-c was not found in PATH");
   Task T;
   T.Program = Dir.file("preprocessed.c");
   T.Clang = clangPath(Args.get("--clang"));
@@ -43,22 +41,18 @@ bool findByEva(const Arguments &Args, const TemporaryDirectory &Dir,
       runOnInput(Args, {"dump-cfa=facts", "output=" + FactsFile},
                  {"-fsyntax-only", "-w"}))
     return false;
-  auto Text = MemoryBuffer::getFile(FactsFile);
   Expected<reported::ProgramFacts> Facts =
-      json::parse<reported::ProgramFacts>(Text ? (*Text)->getBuffer() : "");
-  if (!Facts) {
-    fail("cannot read the plugin's description of the program: " +
-         toString(Facts.takeError()));
-    return false;
-  }
+      json::parse<reported::ProgramFacts>(readTrustedFile(FactsFile));
+  if (!Facts)
+    return reportFailure(
+        "cannot read the plugin's description of the program: " +
+        toString(Facts.takeError()));
   T.Facts = std::move(*Facts);
   Session S(T, Dir.path(), Within);
   Answer A = findWithEva(Program, S, Args.Files[0], Found);
   if (Found.Goals.empty() && Found.Unproved.empty() &&
-      A.K != Answer::Kind::True) {
-    fail("frama-c: " + A.Reason);
-    return false;
-  }
+      A.K != Answer::Kind::True)
+    return reportFailure("frama-c: " + A.Reason);
   return true;
 }
 

@@ -6,11 +6,10 @@
 #include "driver/program/Claims.h"
 #include "driver/program/Inspect.h"
 #include "driver/support/Clang.h"
+#include "driver/support/StringUtils.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/JSON.h"
 #include "llvm/Support/MemoryBuffer.h"
-#include "llvm/Support/Path.h"
 #include <optional>
 #include <set>
 
@@ -73,9 +72,7 @@ std::string readTestCase(StringRef XML) {
 
 /// Returns true if each line of \p Text is `TYPE VALUE` or `VALUE`.
 bool isReplay(StringRef Text) {
-  SmallVector<StringRef, 0> Lines;
-  Text.split(Lines, '\n', -1, false);
-  return llvm::all_of(Lines, [](StringRef Line) {
+  return llvm::all_of(splitNonEmpty(Text, '\n'), [](StringRef Line) {
     StringRef Value = Line.rtrim().rsplit(' ').second;
     if (Value.empty())
       Value = Line.rtrim();

@@ -5,7 +5,6 @@
 #include "driver/report/RegressionTest.h"
 #include "driver/report/Reports.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Path.h"
 
 using namespace llvm;
 

@@ -11,7 +11,9 @@
 #include "driver/program/TaskFile.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Files.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Process.h"
+#include "driver/support/StringUtils.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
@@ -62,10 +64,9 @@ bool findTasks(StringRef Named, StringRef Output,
     return true;
   }
   auto Buffer = MemoryBuffer::getFile(Named);
-  if (!Buffer) {
-    fail("cannot read '" + Named + "': " + Buffer.getError().message());
-    return false;
-  }
+  if (!Buffer)
+    return reportFailure("cannot read '" + Named +
+                         "': " + Buffer.getError().message());
   SmallVector<StringRef, 0> Lines;
   (*Buffer)->getBuffer().split(Lines, '\n');
   unsigned Number = 0;
@@ -202,9 +203,8 @@ public:
     ProcessStatus E =
         runProcess(Command, "", Log,
                    {Clock::now() + std::chrono::minutes(30), 0, nullptr});
-    auto Printed = MemoryBuffer::getFile(Log);
     if (!E.exitedWith(0)) {
-      Reason = firstError(Printed ? (*Printed)->getBuffer() : "", E);
+      Reason = firstError(readTrustedFile(Log), E);
       return Outcome::Failed;
     }
     Claim Alarm, Soundness;
@@ -224,9 +224,7 @@ private:
   }
 
   static std::string firstError(StringRef Log, const ProcessStatus &E) {
-    SmallVector<StringRef, 16> Lines;
-    Log.split(Lines, '\n', -1, false);
-    for (StringRef Line : Lines)
+    for (StringRef Line : splitNonEmpty(Log, '\n'))
       if (Line.contains("error: "))
         return Line.str();
     return describe(E);

@@ -11,7 +11,6 @@
 #include "driver/witness/UserText.h"
 #include "driver/witness/Witness.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/Path.h"
 
 using namespace llvm;
 

@@ -5,7 +5,6 @@
 #include "driver/support/Clang.h"
 #include "driver/support/Paths.h"
 #include "driver/support/Process.h"
-#include "llvm/ADT/SmallString.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"

@@ -10,7 +10,6 @@
 #include "driver/support/Target.h"
 #include "harness/api/Names.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Program.h"
 #include <array>
 

@@ -7,8 +7,6 @@
 #include "driver/support/Target.h"
 #include "shared/ModelLimits.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SmallString.h"
-#include "llvm/Support/Path.h"
 
 using namespace llvm;
 

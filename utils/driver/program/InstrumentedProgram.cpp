@@ -5,6 +5,7 @@
 #include "driver/program/Inspect.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Limits.h"
+#include "driver/support/StringUtils.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSet.h"
@@ -156,8 +157,7 @@ int prepare(const ProgramOptions &Source, bool MallocMayFail,
 std::optional<SmallVector<StringRef, 4>> nativeOf(const reported::Automaton &A,
                                                   StringRef Tool) {
   for (StringRef Text : A.Native) {
-    SmallVector<StringRef, 4> Fields;
-    Text.split(Fields, ' ', -1, false);
+    auto Fields = splitNonEmpty(Text, ' ');
     if (!Fields.empty() && Fields[0] == Tool) {
       Fields.erase(Fields.begin());
       return Fields;

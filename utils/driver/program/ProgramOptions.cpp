@@ -4,9 +4,9 @@
 #include "driver/execution/Samples.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Limits.h"
+#include "driver/support/Paths.h"
 #include "driver/support/Terminal.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/raw_ostream.h"
 #include <cstring>
 
@@ -58,8 +58,7 @@ int ProgramOptions::runPlugin(ArrayRef<std::string> Options) const {
   if (IsSilent)
     return !E.exitedWith(0);
   const OutputScope Printing;
-  if (const auto Log = MemoryBuffer::getFile(Dir.file("log")))
-    errs() << (*Log)->getBuffer();
+  errs() << readTrustedFile(Dir.file("log"));
   if (E.Termination == ProcessStatus::How::NotRun)
     fail("cannot run '" + Command[0] + "': " + E.Reason);
   if (E.Termination == ProcessStatus::How::Killed) {

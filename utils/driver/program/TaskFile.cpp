@@ -175,10 +175,9 @@ bool isTaskFile(StringRef Path) {
 bool readTaskFile(StringRef Path, TaskFile &Task) {
   Task.Path = Path.str();
   auto Buffer = MemoryBuffer::getFile(Path);
-  if (!Buffer) {
-    fail("cannot read '" + Path + "': " + Buffer.getError().message());
-    return false;
-  }
+  if (!Buffer)
+    return reportFailure("cannot read '" + Path +
+                         "': " + Buffer.getError().message());
   return Reader(Task, std::move(*Buffer)).read();
 }
 

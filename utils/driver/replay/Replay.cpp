@@ -10,6 +10,7 @@
 #include "driver/program/InstrumentedProgram.h"
 #include "driver/support/Clang.h"
 #include "driver/support/Paths.h"
+#include "driver/support/StringUtils.h"
 #include "driver/support/Target.h"
 #include "shared/Profile.h"
 #include "llvm/ADT/SmallVector.h"
@@ -173,9 +174,7 @@ void takeFile(StringRef Line, ProgramInputs &To) {
 /// ADDRESS...` (a nondeterministic input and its call stack) and `reach_error
 /// ADDRESS...` (the violation).
 void readLog(StringRef Log, Places &Find, Replayed &R) {
-  SmallVector<StringRef, 64> Lines;
-  Log.split(Lines, '\n', -1, false);
-  for (StringRef Line : Lines) {
+  for (StringRef Line : splitNonEmpty(Log, '\n')) {
     R.IsMisused |= Line == "misused";
     if (Line.consume_front("hang ")) {
       R.Hang = Line.str();
@@ -215,8 +214,7 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
       continue;
     }
     Step S;
-    SmallVector<StringRef, 32> Pieces;
-    Line.split(Pieces, ' ', -1, false);
+    auto Pieces = splitNonEmpty(Line, ' ');
     bool IsViolation = Line.consume_front("reach_error ");
     size_t First = 0; // The index in Pieces of the first return address.
     if (IsViolation) {
@@ -385,8 +383,7 @@ ProcessStatus runIn(Session &S, StringRef Name,
     return E;
   if (auto Buffer = MemoryBuffer::getFile(File("-why")))
     Seen.Explanation = (*Buffer)->getBuffer().split('\n').first.str();
-  if (auto Buffer = MemoryBuffer::getFile(File("-steps")))
-    Seen.Trace = (*Buffer)->getBuffer().str();
+  Seen.Trace = readRegularFile(File("-steps"));
   return E;
 }
 

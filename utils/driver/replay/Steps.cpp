@@ -59,8 +59,7 @@ json::Array stepsOfRun(const Counterexample &Alarm) {
   const auto &Events = Alarm.Events;
   if (Events.empty())
     return Result;
-  SmallVector<StringRef, 0> Lines;
-  StringRef(Alarm.Trace).split(Lines, '\n', -1, false);
+  auto Lines = splitNonEmpty(Alarm.Trace, '\n');
   if (Lines.empty()) {
     for (const Counterexample::Event &E : Events)
       if (E.K != Kind::Choice || (E.Type == "_Bool" && E.Value != "0"))

@@ -14,7 +14,6 @@
 #include "driver/support/StringUtils.h"
 #include "transver/Config.h"
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/MemoryBuffer.h"
 #include "llvm/Support/Path.h"
@@ -36,11 +35,6 @@ struct ReportedProgram {
   const reported::Report &Report;
 };
 
-std::string readFile(StringRef Path) {
-  auto Buffer = MemoryBuffer::getFile(Path);
-  return Buffer ? (*Buffer)->getBuffer().str() : std::string();
-}
-
 /// Runs the plugin with the options \p PluginArgs and \p More; returns its output.
 std::string runPlugin(const ReportedProgram &P,
                       ArrayRef<std::string> PluginArgs,
@@ -52,7 +46,7 @@ std::string runPlugin(const ReportedProgram &P,
   if (!P.Report.Version ||
       runOnInput(P.Source, All, {"-fsyntax-only", "-w"}) != 0)
     return {};
-  return readFile(Output);
+  return readTrustedFile(Output);
 }
 
 /// Returns the plugin options that name additional input files.
@@ -91,11 +85,11 @@ json::Array sources(const ReportedProgram &P, const TemporaryDirectory &Dir,
     PluginArgs.push_back("automaton=" + Nothing);
     Plain = runPlugin(P, PluginArgs, {}, Dir.file("plain.c"));
   }
-  std::string Woven = readFile(P.T.Program);
+  std::string Woven = readTrustedFile(P.T.Program);
   auto PlainFiles = readMarkedLines(Plain), WovenFiles = readMarkedLines(Woven);
   json::Array Result;
   auto Add = [&](const std::string &File) {
-    std::string Text = readFile(File);
+    std::string Text = readTrustedFile(File);
     const FileLines &Lines = PlainFiles[File];
     if (Text.empty()) {
       // If the file cannot be read, as with standard input or a name from

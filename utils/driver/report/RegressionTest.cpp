@@ -3,6 +3,7 @@
 #include "driver/report/RegressionTest.h"
 #include "driver/execution/Sanitizers.h"
 #include "driver/portfolio/Models.h"
+#include "driver/support/Paths.h"
 #include "shared/LineMarker.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/ScopeExit.h"
@@ -150,8 +151,7 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
               : "use the command below to reproduce the violation");
   std::string Program;
   for (const std::string &File : Request.Files)
-    if (auto Buffer = MemoryBuffer::getFile(File))
-      Program += (*Buffer)->getBuffer().str();
+    Program += readTrustedFile(File);
   std::string Main;
   if (HasEntry) {
     Main = mainForEntry(Request, P, Dir);
@@ -208,10 +208,8 @@ bool writeTest(const CheckRequest &Request, const InstrumentedProgram &P,
     return None(V.Reproducer.empty()
                     ? "no sanitizer detects this violation"
                     : "use the command below to reproduce the violation");
-  if (std::error_code Error = sys::fs::rename(New, Path)) {
-    fail("cannot write '" + Path + "': " + Error.message());
-    return false;
-  }
+  if (std::error_code Error = sys::fs::rename(New, Path))
+    return reportFailure("cannot write '" + Path + "': " + Error.message());
   outs() << "  test: " << Path << '\n';
   return true;
 }

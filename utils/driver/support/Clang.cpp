@@ -64,8 +64,7 @@ bool findPlugin(std::string &Path) {
   Path = besideDriver("libtransver.so");
   if (sys::fs::exists(Path))
     return true;
-  fail("cannot find the plugin: '" + Path + "'");
-  return false;
+  return reportFailure("cannot find the plugin: '" + Path + "'");
 }
 
 std::vector<std::string> withDefaults(std::vector<std::string> PluginArgs,

@@ -1,6 +1,7 @@
 //===- Files.cpp - File utilities -----------------------------------------===//
 
 #include "driver/support/Files.h"
+#include "driver/support/Paths.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/Twine.h"
@@ -32,8 +33,7 @@ std::error_code writeWholeFile(StringRef Path, StringRef Text) {
 }
 
 json::Object objectIn(StringRef Path) {
-  auto Text = MemoryBuffer::getFile(Path);
-  return parseObject(Text ? (*Text)->getBuffer() : "");
+  return parseObject(readTrustedFile(Path));
 }
 
 json::Object parseObject(StringRef Text) {
@@ -48,13 +48,8 @@ std::optional<std::string> hashOfFile(StringRef Path) {
   auto Input = MemoryBuffer::getFile(Path);
   if (!Input)
     return std::nullopt;
-  StringRef Bytes = (*Input)->getBuffer();
-  auto Digest =
-      SHA256::hash(ArrayRef<uint8_t>(Bytes.bytes_begin(), Bytes.bytes_end()));
-  return toHex(
-      ArrayRef<uint8_t>(reinterpret_cast<const uint8_t *>(Digest.data()),
-                        Digest.size()),
-      /*LowerCase=*/true);
+  return toHex(SHA256::hash(arrayRefFromStringRef((*Input)->getBuffer())),
+               /*LowerCase=*/true);
 }
 
 } // namespace transver

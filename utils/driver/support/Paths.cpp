@@ -2,7 +2,7 @@
 
 #include "driver/support/Paths.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/Path.h"
+#include "llvm/Support/MemoryBuffer.h"
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -24,6 +24,11 @@ std::string readRegularFile(const Twine &Path) {
   }
   close(File);
   return Text;
+}
+
+std::string readTrustedFile(const Twine &Path) {
+  const auto Buffer = MemoryBuffer::getFile(Path);
+  return Buffer ? (*Buffer)->getBuffer().str() : "";
 }
 
 std::vector<std::string> listDirectory(const Twine &Dir) {

@@ -17,6 +17,9 @@ namespace transver {
 /// a symbolic link, which a program in the sandbox may have planted.
 std::string readRegularFile(const llvm::Twine &Path);
 
+/// Returns the whole of a file that no program under test can have replaced.
+std::string readTrustedFile(const llvm::Twine &Path);
+
 /// Returns the paths of the entries of \p Dir, sorted.
 std::vector<std::string> listDirectory(const llvm::Twine &Dir);
 

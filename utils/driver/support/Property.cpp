@@ -134,10 +134,9 @@ static std::string propertyOfFormulas(std::vector<std::string> Formulas) {
 static bool readPropertyFile(StringRef Path, std::vector<std::string> &Names,
                              std::vector<std::string> &Options) {
   auto Buffer = MemoryBuffer::getFile(Path);
-  if (!Buffer) {
-    fail("cannot read '" + Path + "': " + Buffer.getError().message());
-    return false;
-  }
+  if (!Buffer)
+    return reportFailure("cannot read '" + Path +
+                         "': " + Buffer.getError().message());
   Regex Check("^(CHECK|COVER)\\(init\\([A-Za-z_0-9]+\\(\\)\\),"
               "(LTL|FQL)\\((.*)\\)\\)$");
   SmallVector<StringRef, 4> Lines;
@@ -153,29 +152,26 @@ static bool readPropertyFile(StringRef Path, std::vector<std::string> &Names,
     SmallVector<StringRef, 4> Groups;
     std::string Dense = withoutBlanks(Line);
     if (!Check.match(Dense, &Groups) ||
-        (Groups[1] == "CHECK") != (Groups[2] == "LTL")) {
-      fail(Path + ":" + Twine(Number) +
-           ": expected 'CHECK( init(main()), LTL(...) )' or 'COVER( "
-           "init(main()), FQL(...) )'");
-      return false;
-    }
+        (Groups[1] == "CHECK") != (Groups[2] == "LTL"))
+      return reportFailure(
+          Path + ":" + Twine(Number) +
+          ": expected 'CHECK( init(main()), LTL(...) )' or 'COVER( "
+          "init(main()), FQL(...) )'");
     Formulas.push_back(Groups[3].str());
     std::string Name = propertyOfFormula(Groups[3].str(), Options);
     if (Name.empty()) {
       StringRef Formula =
           Line.substr(Line.find(Groups[2])).drop_front(3).ltrim().drop_front();
       Formula = Formula.rtrim().drop_back().rtrim().drop_back().trim();
-      fail(Path + ":" + Twine(Number) + ": no property matches the formula '" +
-           Formula + "'");
-      return false;
+      return reportFailure(Path + ":" + Twine(Number) +
+                           ": no property matches the formula '" + Formula +
+                           "'");
     }
     if (!is_contained(Names, Name))
       Names.push_back(Name);
   }
-  if (Names.size() == Before) {
-    fail(Path + ": the file has no CHECK(...)");
-    return false;
-  }
+  if (Names.size() == Before)
+    return reportFailure(Path + ": the file has no CHECK(...)");
   // Several formulas together may form one property.
   std::string Together =
       Formulas.size() > 1 ? propertyOfFormulas(Formulas) : std::string();
@@ -193,15 +189,15 @@ bool resolveProperty(StringRef Given, std::vector<std::string> &Names,
   std::vector<std::string> Known = allProperties();
   if (!is_contained(Known, Given)) {
     std::string Hint = didYouMean(Given, Known);
-    fail("unknown property '" + Given + "'" +
-         (!Hint.empty() ? Hint
-          : Known.empty()
-              ? ""
-              : "; the available " +
-                    std::string(Known.size() == 1 ? "property is "
-                                                  : "properties are ") +
-                    listOf(Known)));
-    return false;
+    return reportFailure(
+        "unknown property '" + Given + "'" +
+        (!Hint.empty() ? Hint
+         : Known.empty()
+             ? ""
+             : "; the available " +
+                   std::string(Known.size() == 1 ? "property is "
+                                                 : "properties are ") +
+                   listOf(Known)));
   }
   Names.push_back(Given.str());
   return true;

@@ -49,6 +49,14 @@ inline std::vector<std::string> textsOf(const llvm::json::Object &O,
   return All;
 }
 
+/// Returns the parts between the separators. They point into \p Text.
+inline llvm::SmallVector<llvm::StringRef> splitNonEmpty(llvm::StringRef Text,
+                                                        char Separator) {
+  llvm::SmallVector<llvm::StringRef> Parts;
+  Text.split(Parts, Separator, -1, /*KeepEmpty=*/false);
+  return Parts;
+}
+
 /// Returns \p Text with all white space removed.
 inline std::string withoutBlanks(llvm::StringRef Text) {
   std::string Result = Text.str();
