@@ -15,6 +15,7 @@
 #define TRANSVER_AUTOMATON_AUTOMATON_H
 
 #include "automaton/CExpr.h"
+#include "llvm/ADT/STLExtras.h"
 #include <memory>
 #include <string>
 #include <vector>
@@ -90,7 +91,6 @@ struct TypeTest {
   enum class Kind {
 #define TEST(WORD, KIND) KIND,
 #include "automaton/TypeTests.def"
-#include "llvm/ADT/STLExtras.h"
     Not,
     And,
     Or ///< Not, And and Or combine the type tests in Operands.

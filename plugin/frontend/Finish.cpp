@@ -109,9 +109,7 @@ bool Job::lowerForProfile(FirstError &Found) {
     if (K.Kind == Unlowered::Refused && !Opts.SkipIsRemark)
       error(Diags, K.text() + "; use 'skip=remark' to continue anyway");
     else if (!Diags.getIgnoreAllWarnings())
-      Diags.Report(
-          Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))
-          << K.text();
+      diagnose(Diags, DiagnosticsEngine::Remark, {}, "%0") << K.text();
   if (!New.Report.empty())
     addToReport(New.Report, Opts, Left);
   return !Diags.hasErrorOccurred();
@@ -149,18 +147,16 @@ bool Job::verify(FirstError &Found) {
 bool Job::reportOutputError(const FirstError &Found) {
   // With emit=object, compileTransformed() handles the fallback.
   const bool FallsBack = Opts.FallsBack && !Result;
-  DiagnosticsEngine &Diags = CI.getDiagnostics();
   SourceManager &SM = CI.getSourceManager();
   const auto File = CI.getFileManager().getOptionalFileRef(Found.File);
   const SourceLocation Loc =
       File ? SM.translateFileLineCol(&File->getFileEntry(), Found.Line, 1)
            : SourceLocation();
-  Diags.Report(
-      Loc,
-      Diags.getCustomDiagID(
-          FallsBack ? DiagnosticsEngine::Warning : DiagnosticsEngine::Error,
-          "transver: internal error: the code generated here does not "
-          "compile: %0%select{|; writing the program unchanged}1"))
+  diagnose(CI.getDiagnostics(),
+           FallsBack ? DiagnosticsEngine::Warning : DiagnosticsEngine::Error,
+           Loc,
+           "internal error: the code generated here does not compile: "
+           "%0%select{|; writing the program unchanged}1")
       << Found.Message << FallsBack;
   return FallsBack;
 }
@@ -216,9 +212,8 @@ bool Job::restoreSource() {
     return false;
   }
   if (!Opts.IsQuiet)
-    Diags.Report(
-        Diags.getCustomDiagID(DiagnosticsEngine::Remark,
-                              "transver: %0; writing the preprocessed form"))
+    diagnose(Diags, DiagnosticsEngine::Remark, {},
+             "%0; writing the preprocessed form")
         << Reason;
   Opts.IsReadable = false;
   Opts.IsQuiet = true;

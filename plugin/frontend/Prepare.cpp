@@ -76,10 +76,7 @@ bool Job::linkModels() {
 }
 
 bool Job::rejectUnsupported() {
-  DiagnosticsEngine &Diags = CI.getDiagnostics();
-  Diags.Report(Tokens->UnsupportedAt,
-               Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                     "transver: %0 is not supported"))
+  errorAt(CI.getDiagnostics(), Tokens->UnsupportedAt, "%0 is not supported")
       << Tokens->Unsupported;
   return false;
 }

@@ -256,10 +256,7 @@ std::string generateHarness(const ModelOptions &Given,
       });
   std::string Text = emitHarness(*F, Main, Reason);
   if (Text.empty())
-    Diags.Report(
-        F->getLocation(),
-        Diags.getCustomDiagID(DiagnosticsEngine::Error, "transver: '%0': %1"))
-        << Main.Function << Reason;
+    errorAt(Diags, F->getLocation(), "'%0': %1") << Main.Function << Reason;
   return Text;
 }
 
@@ -577,10 +574,9 @@ static bool linkAndWeave(CompilerInstance &CI, ASTContext &Context,
                        "': " + LinkError.Text);
       return true;
     }
-    Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Warning,
-                                       "transver: not using the library "
-                                       "models: they conflict with the program "
-                                       "(%0:%1: %2)"))
+    diagnose(Diags, DiagnosticsEngine::Warning, {},
+             "not using the library models: they conflict with the program "
+             "(%0:%1: %2)")
         << LinkError.File << LinkError.Line << LinkError.Text;
     return false;
   }

@@ -6,6 +6,7 @@
 #include "output/optimize/MonitorPasses.h"
 #include "shared/code/Code.h"
 #include "support/Compat.h"
+#include "support/options/Options.h"
 #include "clang/Basic/TargetInfo.h"
 #include "clang/Frontend/FrontendActions.h"
 #include "clang/Frontend/Utils.h"
@@ -170,10 +171,8 @@ bool runNested(CompilerInstance &Outer, const FrontendInputFile &Input,
   NestedAction Action(Transformer, Files);
   bool Good = Nested->ExecuteAction(Action);
   if (Reason && !Reason->empty()) {
-    DiagnosticsEngine &Diags = Nested->getDiagnostics();
-    Diags.Report(Diags.getCustomDiagID(
-        DiagnosticsEngine::Note,
-        "transver: compiling this translation unit without instrumentation"));
+    diagnose(Nested->getDiagnostics(), DiagnosticsEngine::Note, {},
+             "compiling this translation unit without instrumentation");
   }
   return Good && !Nested->getDiagnostics().hasErrorOccurred();
 }
@@ -234,8 +233,7 @@ std::unique_ptr<ASTConsumer> stop(CompilerInstance &Outer) {
         Own ? Diags.takeClient().release() : Diags.getClient();
     IgnoringDiagConsumer Ignore;
     Diags.setClient(&Ignore, /*ShouldOwnClient=*/false);
-    Diags.Report(
-        Diags.getCustomDiagID(DiagnosticsEngine::Error, "transver: stopped"));
+    errorAt(Diags, {}, "stopped");
     Diags.setClient(Client, Own);
   }
   compileNothing(Outer);

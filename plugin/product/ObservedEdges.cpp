@@ -5,6 +5,7 @@
 #include "product/Access.h"
 #include "support/ModelCode.h"
 #include "support/ast/Visitor.h"
+#include "support/options/Options.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/StringMap.h"
 
@@ -316,12 +317,10 @@ struct UnseenCalls : Visitor {
       Edges.emplace(*A, *Caller, F->getASTContext());
     if (!Edges->isDropped(*Call))
       return true;
-    DiagnosticsEngine &Diags = F->getASTContext().getDiagnostics();
-    Diags.Report(Call->getExprLoc(),
-                 Diags.getCustomDiagID(
-                     DiagnosticsEngine::Warning,
-                     "transver: automaton '%0' does not match calls of '%1' "
-                     "whose result is unused; match them with {%1($?)}"))
+    diagnose(F->getASTContext().getDiagnostics(), DiagnosticsEngine::Warning,
+             Call->getExprLoc(),
+             "automaton '%0' does not match calls of '%1' whose result is "
+             "unused; match them with {%1($?)}")
         << A->Name << F->getName();
     Seen.erase(Found); // Warn once per function.
     return true;

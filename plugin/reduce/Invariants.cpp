@@ -37,9 +37,7 @@ bool assumeInvariants(StringRef File, ASTContext &Context,
       Buffer ? parseFindings((*Buffer)->getBuffer())
              : llvm::errorCodeToError(Buffer.getError());
   if (!Found) {
-    DiagnosticsEngine &Diags = Context.getDiagnostics();
-    Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                       "transver: cannot read '%0': %1"))
+    errorAt(Context.getDiagnostics(), {}, "cannot read '%0': %1")
         << File << toString(Found.takeError());
     return false;
   }

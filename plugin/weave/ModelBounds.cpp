@@ -67,12 +67,10 @@ void defineBounds(UnitWeave &Unit, std::vector<std::string> &Epilogue) {
     else if (Kind == BoundsKind::Error)
       Unit.Report.addAlarmCaveat(
           I, "the execution stays within the model limits: " + Reason);
-  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   if (Kind == BoundsKind::Pass && !Unit.Opts.IsQuiet)
-    Diags.Report(Diags.getCustomDiagID(
-        DiagnosticsEngine::Remark,
-        "transver: violations may be missed: %0 (use 'bounds=error' to report "
-        "executions that exceed the limit)"))
+    diagnose(Unit.Context.getDiagnostics(), DiagnosticsEngine::Remark, {},
+             "violations may be missed: %0 (use 'bounds=error' to report "
+             "executions that exceed the limit)")
         << Reason;
 }
 

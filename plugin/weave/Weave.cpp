@@ -227,13 +227,10 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
     Report.setNative(Number, A->Native);
     Unit.GhostsOf.push_back(makeGhosts(*A, Unit.Fresh));
     if (Opts.IsPart && A->ForEach == Automaton::Each::Allocation) {
-      Diags.Report(
-          Observations[I].OwnAllocation->getExprLoc(),
-          Diags.getCustomDiagID(
-              DiagnosticsEngine::Error,
-              "transver: automaton '%0' tracks this allocation through the "
-              "whole program, but this unit is compiled separately; use "
-              "'transver transform' to link the units first"))
+      errorAt(Diags, Observations[I].OwnAllocation->getExprLoc(),
+              "automaton '%0' tracks this allocation through the whole "
+              "program, but this unit is compiled separately; use 'transver "
+              "transform' to link the units first")
           << A->Name;
       return false;
     }
@@ -241,11 +238,10 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
         !A->BlockSets.empty() &&
         !(Unit.isNative() && llvm::is_contained(A->Native, MonitorsHeap));
     if (Opts.IsPart && (KeepsBlocks || !A->ElementSets.empty())) {
-      Diags.Report(Diags.getCustomDiagID(
-          DiagnosticsEngine::Error,
-          "transver: automaton '%0' tracks %select{the allocations|a set}1 of "
-          "the whole program, but this unit is compiled separately; use "
-          "'transver transform' to link the units first"))
+      errorAt(Diags, {},
+              "automaton '%0' tracks %select{the allocations|a set}1 of the "
+              "whole program, but this unit is compiled separately; use "
+              "'transver transform' to link the units first")
           << A->Name << !KeepsBlocks;
       return false;
     }
@@ -264,10 +260,9 @@ bool registerAutomata(UnitWeave &Unit, UnitCFAs &CFAs,
       Reason = "it has an instance for each loop or function";
     if (Reason.empty())
       continue;
-    Diags.Report(
-        Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                              "transver: automaton '%0' is nondeterministic "
-                              "and cannot be monitored at run time: %1"))
+    errorAt(Diags, {},
+            "automaton '%0' is nondeterministic and cannot be monitored at run "
+            "time: %1")
         << Unit.Names[I] << Reason;
     Good = false;
   }
@@ -424,13 +419,10 @@ void UnitWeaver::weave(const CFA &C, std::vector<Site> &Sites) {
   if (Sites.empty() && !Unit.Shadow && !Ghost.concerns(Index) &&
       !C.Function->isMain())
     return;
-  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   TokenIndex Begin = Unit.Tokens.indexOf(C.Function->getBeginLoc());
   if (Begin == Unit.Tokens.size()) {
-    Diags.Report(C.Function->getLocation(),
-                 Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                       "transver: cannot instrument a function "
-                                       "that has no source tokens"));
+    errorAt(Unit.Context.getDiagnostics(), C.Function->getLocation(),
+            "cannot instrument a function that has no source tokens");
     Unit.Failed = true;
     return;
   }
@@ -489,16 +481,14 @@ void UnitWeaver::warn(const std::vector<bool> &IsUsers) {
                                : "0 operations matched") +
              (Reason.empty() ? Reason : ": " + Reason);
     if (!Opts.IsQuiet)
-      Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Warning,
-                                         "transver: automaton '%0': %1"))
+      diagnose(Diags, DiagnosticsEngine::Warning, {}, "automaton '%0': %1")
           << Unit.Names[I] << Reason;
     Report.addCaveat(I, Reason);
   }
   if (!Opts.IsQuiet && !Unit.IsOpen)
     Ignores.forEachUnused(Unit.Names, [&](const Ignored &Rule) {
-      Diags.Report(Diags.getCustomDiagID(
-          DiagnosticsEngine::Warning,
-          "transver: %0:%1: this suppression matches no check"))
+      diagnose(Diags, DiagnosticsEngine::Warning, {},
+               "%0:%1: this suppression matches no check")
           << Rule.File << Rule.Line;
     });
 }
@@ -660,11 +650,9 @@ WeaveResult weave(ASTContext &Context, const TokenBuffer &Tokens,
                      (Opts.Explain ? AvoidMissingArguments : 0u) |
                      (Unit.hasValidityTest() ? AvoidParameters : 0u);
   Weaver.warn(IsUsers);
-  DiagnosticsEngine &Diags = Context.getDiagnostics();
   if (Opts.Goal > Unit.AllGoals.Count) {
-    Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                       "transver: goal %0 does not exist; the "
-                                       "number of goals in this unit is %1"))
+    errorAt(Context.getDiagnostics(), {},
+            "goal %0 does not exist; the number of goals in this unit is %1")
         << Opts.Goal << Unit.AllGoals.Count;
     Unit.Failed = true;
   }

@@ -198,11 +198,8 @@ void Writer::refuse(const std::string &Reason, SourceLocation At) {
   if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
     return;
   Result.Good = false;
-  DiagnosticsEngine &Diags = Context.getDiagnostics();
-  Diags.Report(
-      At, Diags.getCustomDiagID(
-              DiagnosticsEngine::Error,
-              "transver: loop abstraction does not support this program: %0"))
+  errorAt(Context.getDiagnostics(), At,
+          "loop abstraction does not support this program: %0")
       << Reason;
 }
 
@@ -400,7 +397,6 @@ void Writer::addPlaces(const Region &R, const Terms &Collected,
 }
 
 void Writer::addCandidates(LoopModSet &Known) {
-  DiagnosticsEngine &Diags = Context.getDiagnostics();
   for (const std::string &Each : Opts.Candidates)
     if (llvm::Error E =
             addCandidate(Each, RegionOf, K.Places, Known, Emitter, Context)) {
@@ -408,9 +404,7 @@ void Writer::addCandidates(LoopModSet &Known) {
       if (Emitter.ForSearch)
         continue;
       Result.Good = false;
-      Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                         "transver: candidate %0"))
-          << K.Unused.back();
+      errorAt(Context.getDiagnostics(), {}, "candidate %0") << K.Unused.back();
     }
 }
 

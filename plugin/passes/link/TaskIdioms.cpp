@@ -7,6 +7,7 @@
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ModelSource.h"
+#include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "clang/Basic/TargetInfo.h"
@@ -137,7 +138,6 @@ public:
     const StringRef Type = llvm::StringSwitch<StringRef>(Name)
 #define NONDET(NAME, TYPE) .Case(NAME, TYPE)
 #include "shared/Nondet.def"
-#include "support/Types.h"
                                .Default("");
     if (!Type.empty() && Declared.insert(Name).second)
       Before += c::statements("extern $0 $1();\n",

@@ -7,6 +7,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/ast/Visitor.h"
+#include "support/options/Options.h"
 #include "support/source/Edits.h"
 #include "support/source/Printer.h"
 #include "support/source/Prologue.h"
@@ -442,21 +443,16 @@ void scanMarks(StringRef Text, llvm::function_ref<void(StringRef)> OnText,
 static bool checkPrintable(ASTContext &Context, const TokenBuffer &Tokens) {
   DiagnosticsEngine &Diags = Context.getDiagnostics();
   if (!Tokens.Unsupported.empty()) {
-    Diags.Report(
-        Tokens.UnsupportedAt,
-        Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                              "transver: %0 cannot be printed as C source"))
+    errorAt(Diags, Tokens.UnsupportedAt, "%0 cannot be printed as C source")
         << Tokens.Unsupported;
     return false;
   }
   for (TokenIndex I = 0; I < Tokens.size(); ++I)
     if (Tokens[I].isLiteral() &&
         Tokens.spelling(I).find(Mark) != std::string::npos) {
-      Diags.Report(Tokens[I].getLocation(),
-                   Diags.getCustomDiagID(
-                       DiagnosticsEngine::Error,
-                       "transver: cannot link a literal that contains the raw "
-                       "byte 0x01; write it as '\\1'"));
+      errorAt(Diags, Tokens[I].getLocation(),
+              "cannot link a literal that contains the raw byte 0x01; write it "
+              "as '\\1'");
       return false;
     }
 

@@ -165,13 +165,10 @@ private:
   bool isDeclared(StringRef Name) const {
     for (const NamedDecl *D : lookupGlobal(Name, Unit.Context)) {
       const auto *F = dyn_cast<FunctionDecl>(D);
-      DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
       if (!F)
-        Diags.Report(D->getLocation(),
-                     Diags.getCustomDiagID(
-                         DiagnosticsEngine::Error,
-                         "transver: '%0' is not declared as a function, but "
-                         "the profile needs a function of that name"))
+        errorAt(Unit.Context.getDiagnostics(), D->getLocation(),
+                "'%0' is not declared as a function, but the profile needs a "
+                "function of that name")
             << Name;
       if (!F || (F->getLocation().isValid() && !F->isImplicit() &&
                  !F->getReturnType()->isVoidType()))

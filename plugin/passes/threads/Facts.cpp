@@ -16,10 +16,8 @@ using namespace clang;
 namespace transver::threads {
 
 void refuse(LoweredUnit &Unit, SourceLocation Loc, const Twine &Reason) {
-  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
-  Diags.Report(
-      Loc, Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                 "transver: cannot sequentialize threads: %0"))
+  errorAt(Unit.Context.getDiagnostics(), Loc,
+          "cannot sequentialize threads: %0")
       << Reason.str();
 }
 

@@ -636,9 +636,8 @@ std::string Producer::run(const Outline *Base, bool UsesIntervals) {
       nameSteps();
   }
   if (!Reason.empty())
-    Context.getDiagnostics().Report(Context.getDiagnostics().getCustomDiagID(
-        DiagnosticsEngine::Warning,
-        "transver: no execution can be treated as verified: %0"))
+    diagnose(Context.getDiagnostics(), DiagnosticsEngine::Warning, {},
+             "no execution can be treated as verified: %0")
         << Reason;
   return text(CoversAll, Reason);
 }

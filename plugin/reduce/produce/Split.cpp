@@ -6,6 +6,7 @@
 #include "reduce/condition/Steps.h"
 #include "reduce/produce/Reachability.h"
 #include "support/ast/LValue.h"
+#include "support/options/Options.h"
 #include "llvm/ADT/SetVector.h"
 
 using namespace clang;
@@ -158,9 +159,8 @@ std::string conditionOfPart(unsigned Part, unsigned Parts, ASTContext &Context,
   const std::vector<Choice> Choices =
       Reason.empty() ? choicesOf(Unit, Steps) : std::vector<Choice>();
   if (Choices.empty() && Parts > 1)
-    Context.getDiagnostics().Report(Context.getDiagnostics().getCustomDiagID(
-        DiagnosticsEngine::Warning, "transver: cannot split the program, so "
-                                    "each part is the whole program: %0"))
+    diagnose(Context.getDiagnostics(), DiagnosticsEngine::Warning, {},
+             "cannot split the program, so each part is the whole program: %0")
         << (Reason.empty()
                 ? "no branch depends on the input and has two outcomes "
                   "that lead to further branches"

@@ -405,9 +405,16 @@ bool lacksProperty(const Options &Opts) {
          Opts.Others == OtherUnits::Linked;
 }
 
+clang::DiagnosticBuilder diagnose(DiagnosticsEngine &Diags,
+                                  DiagnosticsEngine::Level Level,
+                                  clang::SourceLocation Loc, StringRef Format) {
+  return Diags.Report(Loc, Diags.getDiagnosticIDs()->getCustomDiagID(
+                               clang::DiagnosticIDs::Level(Level),
+                               ("transver: " + Format).str()));
+}
+
 void error(DiagnosticsEngine &Diags, const Twine &Text) {
-  Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error, "transver: %0"))
-      << Text.str();
+  errorAt(Diags, {}, "%0") << Text.str();
 }
 
 void advise(DiagnosticsEngine &Diags, DiagnosticsEngine::Level Level,

@@ -225,6 +225,17 @@ bool parseOptions(const std::vector<std::string> &Args,
 /// Returns true if \p Opts ask for neither a check nor a particular output.
 bool lacksProperty(const Options &Opts);
 
+/// Starts a diagnostic with the prefix "transver: ". \p Loc may be invalid.
+clang::DiagnosticBuilder diagnose(clang::DiagnosticsEngine &Diags,
+                                  clang::DiagnosticsEngine::Level Level,
+                                  clang::SourceLocation Loc,
+                                  llvm::StringRef Format);
+inline clang::DiagnosticBuilder errorAt(clang::DiagnosticsEngine &Diags,
+                                        clang::SourceLocation Loc,
+                                        llvm::StringRef Format) {
+  return diagnose(Diags, clang::DiagnosticsEngine::Error, Loc, Format);
+}
+
 /// Reports an error without a source location.
 void error(clang::DiagnosticsEngine &Diags, const llvm::Twine &Text);
 

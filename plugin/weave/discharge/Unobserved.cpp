@@ -95,11 +95,8 @@ bool reportUnobserved(UnitWeave &Unit) {
   };
   bool Good = true;
   for (const BlockExpr *E : Found.Blocks) {
-    Diags.Report(
-        E->getCaretLocation(),
-        Diags.getCustomDiagID(
-            Level,
-            "transver: the body of a block literal is not instrumented"));
+    diagnose(Diags, Level, E->getCaretLocation(),
+             "the body of a block literal is not instrumented");
     for (unsigned I = 0; I < Automata.size(); ++I)
       Skip(I, E->getCaretLocation(),
            "the body of a block literal is not instrumented");
@@ -130,10 +127,8 @@ bool reportUnobserved(UnitWeave &Unit) {
            "call a function explicitly instead"});
     if (!Matters)
       continue;
-    Diags.Report(V->getLocation(),
-                 Diags.getCustomDiagID(Level,
-                                       "transver: the call of cleanup function "
-                                       "%0 for %1 is not instrumented"))
+    diagnose(Diags, Level, V->getLocation(),
+             "the call of cleanup function %0 for %1 is not instrumented")
         << F << V;
     Good = AsRemark;
   }

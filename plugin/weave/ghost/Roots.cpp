@@ -177,11 +177,10 @@ Code Roots::registration(const Code &RootFunction, const VarDecl &V) const {
 }
 
 void Roots::report(SourceLocation Loc, const llvm::Twine &Reason) {
-  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
-  Diags.Report(Loc, Diags.getCustomDiagID(Unit.Opts.SkipIsRemark
-                                              ? DiagnosticsEngine::Remark
-                                              : DiagnosticsEngine::Error,
-                                          "transver: %0"))
+  diagnose(Unit.Context.getDiagnostics(),
+           Unit.Opts.SkipIsRemark ? DiagnosticsEngine::Remark
+                                  : DiagnosticsEngine::Error,
+           Loc, "%0")
       << Reason.str();
   Unit.Failed |= !Unit.Opts.SkipIsRemark;
 }

@@ -66,9 +66,7 @@ Shadows::Shadows(UnitWeave &Unit, UnitCFAs &CFAs)
     : Unit(Unit), CFAs(CFAs), Plan(CFAs, getPlanOptions(Unit)),
       Storage(chooseStorage(Plan, Unit)) {
   if (!Unit.Opts.Loops.empty() && Plan.Places.empty()) {
-    DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
-    Diags.Report(Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                       "transver: no loop matches 'loops=%0'"))
+    errorAt(Unit.Context.getDiagnostics(), {}, "no loop matches 'loops=%0'")
         << Unit.Opts.Loops;
     Unit.Failed = true;
   }
@@ -126,11 +124,9 @@ void Shadows::announce(const Place &P, const CFA &C, const PlaceCaveat &Caveat,
       (IsChecked ? "checked in part: " : "not checked: ") + Caveat.Reason;
   Unit.Gaps.push_back({P.IsLoop ? locationOf(P, C) : C.Function->getBeginLoc(),
                        Text, Caveat.Remedy ? Caveat.Remedy : MergeUnits});
-  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   if (Unit.Opts.AllRemarks && !IsChecked)
-    Diags.Report(
-        locationOf(P, C),
-        Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))
+    diagnose(Unit.Context.getDiagnostics(), DiagnosticsEngine::Remark,
+             locationOf(P, C), "%0")
         << Text;
 }
 
@@ -191,9 +187,8 @@ void Shadows::report(const Place &P, unsigned Automaton, const CFA &C) {
                                                 llvm::join(R.Caveats, "; "));
     if (P.IsCounted)
       Text += "; the state is a counter";
-    DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
-    Diags.Report(
-        Loc, Diags.getCustomDiagID(DiagnosticsEngine::Remark, "transver: %0"))
+    diagnose(Unit.Context.getDiagnostics(), DiagnosticsEngine::Remark, Loc,
+             "%0")
         << Text;
   }
   Unit.Report.addPlace(Automaton, std::move(R));

@@ -36,11 +36,8 @@ void finish(FunctionWeave &W, Frame &Fr) {
     return;
   TokenRange R = W.Unit.RangeOf.ofStatement(Fr.S);
   if (R.empty()) {
-    DiagnosticsEngine &Diags = W.Context.getDiagnostics();
-    Diags.Report(Fr.S->getBeginLoc(),
-                 Diags.getCustomDiagID(DiagnosticsEngine::Error,
-                                       "transver: cannot instrument a "
-                                       "statement that has no source tokens"));
+    errorAt(W.Context.getDiagnostics(), Fr.S->getBeginLoc(),
+            "cannot instrument a statement that has no source tokens");
     W.Unit.Failed = true;
     return;
   }

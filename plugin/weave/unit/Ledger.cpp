@@ -21,16 +21,14 @@ static bool onlyEmitsTrace(const Site &S) {
 void Ledger::refuse(ArrayRef<const Site *> Sites, StringRef Reason) {
   assert((Sites.empty() || !Reason.empty()) &&
          "a check is dropped without a reason");
-  DiagnosticsEngine &Diags = Unit.Context.getDiagnostics();
   for (const Site *S : Sites) {
     if (!Settled.insert(S).second)
       continue;
     if (!onlyEmitsTrace(*S)) {
-      Diags.Report(locationOf(*S, F),
-                   Diags.getCustomDiagID(
-                       Unit.Opts.SkipIsRemark ? DiagnosticsEngine::Remark
-                                              : DiagnosticsEngine::Error,
-                       "transver: '%0' cannot be checked here: %1"))
+      diagnose(Unit.Context.getDiagnostics(),
+               Unit.Opts.SkipIsRemark ? DiagnosticsEngine::Remark
+                                      : DiagnosticsEngine::Error,
+               locationOf(*S, F), "'%0' cannot be checked here: %1")
           << Unit.Names[S->Automaton] << Reason;
       Unit.Failed |= !Unit.Opts.SkipIsRemark;
       Unit.Gaps.push_back({locationOf(*S, F),
