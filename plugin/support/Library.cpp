@@ -113,6 +113,9 @@ bool isNamed(StringRef Name) {
 bool isUserSpecified(StringRef Name) { return table().isUserSpecified(Name); }
 
 bool has(StringRef Name, Trait T) {
+  if (T == Trait::DiscardsExecutions &&
+      (Name.contains("assume") || has(Name, Trait::Assumes)))
+    return true;
   return llvm::any_of(traitsOf(Name), [&](Trait Its) {
     return Its == T || (T == Trait::NoCapture && Its == Trait::IsDeterministic);
   });

@@ -1,6 +1,7 @@
 //===- Types.cpp - The names of types in generated code -------------------===//
 
 #include "support/Types.h"
+#include "clang/AST/Attr.h"
 #include "clang/AST/Decl.h"
 #include "clang/AST/PrettyPrinter.h"
 
@@ -45,14 +46,25 @@ bool hasLocalSpelling(QualType Type, const ASTContext &Context) {
 
 } // namespace
 
+static bool mayMentionTag(const Type *T) {
+  if (T != T->getPointeeOrArrayElementType())
+    return mayMentionTag(T->getPointeeOrArrayElementType());
+  const auto In = [](QualType Part) {
+    return mayMentionTag(Part.getTypePtr());
+  };
+  if (const auto *F = T->getAs<FunctionProtoType>())
+    return In(F->getReturnType()) || llvm::any_of(F->param_types(), In);
+  return !QualType(T, 0).getAtomicUnqualifiedType()->isBuiltinType() &&
+         !T->isAnyComplexType();
+}
+
 bool canDeclareEarlier(const VarDecl &V) {
   const QualType T = V.getType().getCanonicalType();
-  const Type *Leaf = T.getTypePtr();
-  while (Leaf != Leaf->getPointeeOrArrayElementType())
-    Leaf = Leaf->getPointeeOrArrayElementType();
   return V.isFileVarDecl() && V.isExternallyVisible() && !V.getTLSKind() &&
-         !V.getMostRecentDecl()->hasAttrs() && !T.hasQualifiers() &&
-         Leaf->isBuiltinType();
+         !T.hasQualifiers() && !mayMentionTag(T.getTypePtr()) &&
+         llvm::all_of(V.getMostRecentDecl()->attrs(), [](const Attr *A) {
+           return isa<UsedAttr, UnusedAttr, AlignedAttr>(A);
+         });
 }
 
 const TypeDecl *namedBy(QualType Type) {

@@ -20,8 +20,6 @@ namespace transver {
 
 using FlowPlace = Leaves::Place;
 
-namespace {} // namespace
-
 llvm::BitVector bitsOf(const FlowPlace &Access, unsigned Size) {
   llvm::BitVector Bits(Size);
   Bits.set(Access.Begin, Access.End);

@@ -8,6 +8,7 @@
 #include "support/HiddenAccesses.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/Types.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Decl.h"
 #include "clang/Basic/SourceManager.h"

@@ -116,7 +116,7 @@ Code explainDeclarations(const ASTContext &Context) {
 }
 
 bool listsWovenSymbols(const ASTContext &Context) {
-return lookupGlobal("__transver_violation", Context).find_first<VarDecl>();
+  return lookupGlobal("__transver_violation", Context).find_first<VarDecl>();
 }
 
 bool isUndefined(StringRef Name, const ASTContext &Context) {

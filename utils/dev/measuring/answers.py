@@ -1,11 +1,9 @@
 """The parts `latency` and `answers` of bench.py: how soon `transver check` answers, and how often."""
 import json
 import os
-import pathlib
 import re
 import shutil
 import statistics
-import subprocess
 import tempfile
 import time
 
@@ -48,9 +46,9 @@ def check(tools, *words):
                      env=dict(os.environ, XDG_CACHE_HOME=cache))
 
 
-def found_by_cbmc():
+def found_by_cbmc(tools):
     """Yields the time of plain CBMC, and the arguments of `check`, for the overflows that CBMC finds in a second."""
-    cbmc = shutil.which("cbmc") or harness.cache() / "cbmc/cbmc"
+    cbmc = shutil.which("cbmc") or tools.plugin.parent / "transver/cbmc/cbmc"
     for case in sorted((harness.ROOT / "test/cases/no-overflow").glob("*.c")):
         keys = harness.header(case)
         if keys.get("verdict") == "false" and keys.get("model") != "ILP32":
@@ -74,7 +72,7 @@ def found_by_libfuzzer(tools, folder):
 def latency(tools, args, folder):
     print("### The time until `check` has exited, for violations that a plain tool finds in a second (medians)\n")
     print("| tool | programs | tool | check | check / (2 × tool + 0.5 s) | target |\n| --- | ---: | ---: | ---: | ---: | ---: |")
-    for name, found in ("CBMC", found_by_cbmc()), ("libFuzzer", found_by_libfuzzer(tools, folder)):
+    for name, found in ("CBMC", found_by_cbmc(tools)), ("libFuzzer", found_by_libfuzzer(tools, folder)):
         rows = []
         for plain, words in found:
             ours, done = check(tools, "--timelimit", "15s", *words)
@@ -85,41 +83,18 @@ def latency(tools, args, folder):
     print()
 
 
-def faults_of_afl(tools, program, seconds, folder):
-    """Returns the lines at which plain AFL++ makes a sanitizer report. A file NAME.args holds the program's arguments."""
-    (folder / "seeds").mkdir(parents=True)
-    (folder / "seeds/one").write_text("1\n")
-    words = program.with_suffix(".args").read_text().split() if program.with_suffix(".args").exists() else []
-    harness.must(["afl-clang-fast", *SANITIZERS, program, "-lm", "-o", folder / "program"])
-    harness.run([*sandbox(folder), "env", "AFL_NO_UI=1", "AFL_SKIP_CPUFREQ=1", "AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1",
-                 "afl-fuzz", "-V", seconds, "-i", "seeds", "-o", "out", "--", "./program", *words], seconds + 30)
-    lines = set()
-    for crash in [folder / "seeds/one", *folder.glob("out/default/crashes/id*")]:
-        with open(crash) as given:
-            log = subprocess.run(
-                ["timeout", "2", *sandbox(folder), "./program", *(crash if word == "@@" else word for word in words)],
-                stdin=given, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, errors="replace",
-                env={"ASAN_OPTIONS": "detect_leaks=0", "PATH": f"{pathlib.Path(tools.clang).parent}:{os.defpath}"}).stderr
-        lines.update(map(int, re.findall(re.escape(program.name) + r":(\d+)", log)[:1]))
-    return lines
-
-
 def answers(tools, args, folder):
     print("### The default properties, with 15 seconds per program\n")
-    print("| program | proved | violated | unknown | time | faults of AFL++ | missed |\n| --- |" + " ---: |" * 6)
+    print("| program | proved | violated | unknown | time |\n| --- |" + " ---: |" * 4)
     totals = [0, 0, 0]
     for program in sorted(args.programs.resolve().glob("*.c")):
         report = folder / f"{program.stem}.json"
         seconds, _ = check(tools, "--timelimit", "15s", "--json", report, program)
-        kinds, lines = {}, set()
+        kinds = {}
         for result in json.loads(report.read_text())["properties"]:
             kinds.setdefault(result["finds"], set()).add(result["verdict"])
-            lines.update(event.get("line") for each in [result, *result.get("more_violations", [])]
-                         for event in each.get("counterexample", [])[-1:])
         counts = [sum(kind == {"proved"} for kind in kinds.values()), sum("violated" in kind for kind in kinds.values())]
         counts.append(len(kinds) - sum(counts))
         totals = [a + b for a, b in zip(totals, counts)]
-        faults = faults_of_afl(tools, program, args.afl, folder / program.stem) if args.afl else None
-        cells = ["", ""] if faults is None else [len(faults), len(faults - lines)]
-        print("|", " | ".join(map(str, [program.name, *counts, f"{seconds:.1f} s", *cells])), "|", flush=True)
-    print("| total |", " | ".join(map(str, totals)), "| | | |\n")
+        print("|", " | ".join(map(str, [program.name, *counts, f"{seconds:.1f} s"])), "|", flush=True)
+    print("| total |", " | ".join(map(str, totals)), "| |\n")

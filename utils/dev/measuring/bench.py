@@ -292,7 +292,6 @@ def main():
     parser.add_argument("--file", help="input for transform (default: sqlite3.c)")
     parser.add_argument("--programs", type=pathlib.Path, default=harness.ROOT / "test/programs",
                         help="for answers, a folder with one program per C file (default: test/programs)")
-    parser.add_argument("--afl", type=int, metavar="SECONDS", help="for answers, also run AFL++ on each program")
     usual = ["transform", "linear", "monitors", "termination", "latency", "answers", "rerun"]
     parser.add_argument("parts", nargs="*", default=usual, help=f"see above (default: {', '.join(usual)})")
     args = parser.parse_args()

@@ -2,7 +2,7 @@
 
 usage: measure chains [OPTION]... [FILE|FOLDER|FILE.set]... [-- CLANG-FLAG...]
 
-Each case (see `measure cases`; default: test/chain/Inputs) is run --runs times with --chain, and once each with
+Each case (as in test/cases; default: test/chain/Inputs) is run --runs times with --chain, and once each with
 the same chain and `--reducer identity`, with every engine in --alone, and with every --command. Each run is limited
 to --seconds. Prints a Markdown table of verdicts and total CPU seconds. Exits with status 1 if a verdict is wrong,
 a run fails, or the runs of the chain disagree.

@@ -375,14 +375,13 @@ ProcessStatus runIn(Session &S, StringRef Name,
   // An emulated program is not position-independent.
   Places Find(S.file(Name), S.file(""),
               findEmulator(S.T).empty() ? 0 : imageBaseOf(S.file(Name)));
-  if (auto Buffer = MemoryBuffer::getFile(File("-log")))
-    readLog((*Buffer)->getBuffer(), Find, Seen);
+  readLog(readRegularFile(File("-log")), Find, Seen);
   U = readReports(S.written(""), (Name + "-checks").str(), Find, IsUnread);
   Seen.Confirmed = !Seen.Steps.empty() && Seen.Steps.back().isViolation();
   if (!Seen.Confirmed)
     return E;
-  if (auto Buffer = MemoryBuffer::getFile(File("-why")))
-    Seen.Explanation = (*Buffer)->getBuffer().split('\n').first.str();
+  Seen.Explanation =
+      StringRef(readRegularFile(File("-why"))).split('\n').first.str();
   Seen.Trace = readRegularFile(File("-steps"));
   return E;
 }
