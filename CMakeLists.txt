@@ -228,9 +228,9 @@ foreach(target ${TRANSVER_ASSERTIONS})
   target_compile_options(${target} PRIVATE -UNDEBUG)
 endforeach()
 
-# What `transver transform` and `transver check` need for a whole program. utils/demo builds only this.
+# What `transver transform` and `transver check` need to find a violation in a program. utils/demo builds only this.
 add_custom_target(minimal)
-add_dependencies(minimal transver transver-shapes models-index transver_rt)
+add_dependencies(minimal transver models-index transver_rt)
 include(utils/packaging/cmake/Package.cmake)
 
 option(TRANSVER_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)

@@ -2,7 +2,6 @@
 
 #include "support/source/StatedPreconditions.h"
 #include "shared/code/Fixed.h"
-#include "support/options/Options.h"
 #include "clang/Basic/SourceManager.h"
 #include "llvm/ADT/MapVector.h"
 #include "llvm/Support/Regex.h"
@@ -72,8 +71,11 @@ emitPreconditionFunctions(ASTContext &Context,
   for (const StatedPrecondition &N : Preconditions) {
     const FunctionDecl *F = declarationFor(N, Context);
     if (!F && N.Function.empty())
-      errorAt(Context.getDiagnostics(), N.At,
-              "a precondition must precede a function declaration");
+      Context.getDiagnostics().Report(
+          N.At,
+          Context.getDiagnostics().getCustomDiagID(
+              DiagnosticsEngine::Error,
+              "transver: a precondition must precede a function declaration"));
     if (!F)
       continue;
     const PresumedLoc Place =

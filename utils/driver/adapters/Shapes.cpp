@@ -9,7 +9,9 @@
 
 #include "driver/adapters/Engine.h"
 #include "driver/program/Claims.h"
+#include "driver/support/Clang.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/FileSystem.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/MemoryBuffer.h"
 
@@ -178,6 +180,12 @@ public:
     Caps.ProvesTermination = true;
     Caps.ChecksModelLimits = true;
     Caps.VerifiesSlices = true;
+  }
+
+  std::string locate() const override {
+    return sys::fs::exists(besideDriver("libtransver-shapes.so"))
+               ? Engine::locate()
+               : "";
   }
 
   Error prepare(const Preparation &In, Task &T) const override {
