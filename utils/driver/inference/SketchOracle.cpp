@@ -3,7 +3,6 @@
 #include "driver/inference/SketchOracle.h"
 #include "driver/adapters/CBMC.h"
 #include "driver/adapters/Native.h"
-#include "driver/support/Paths.h"
 #include "shared/Profile.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
@@ -29,7 +28,8 @@ std::vector<std::string> boundedCommand(StringRef CBMC, const Task &T,
 }
 
 bool SketchOracle::read(StringRef File) {
-  Expected<Sketch> Read = Sketch::read(readTrustedFile(File));
+  auto Buffer = MemoryBuffer::getFile(File);
+  Expected<Sketch> Read = Sketch::read(Buffer ? (*Buffer)->getBuffer() : "");
   if (!Read) {
     Failure = Answer::failed(
         "cannot read the program template for invariant inference: " +
@@ -87,18 +87,6 @@ static Number fromBits(StringRef Value) {
   return Number(N);
 }
 
-/// Returns the functions that give CBMC an arbitrary number of each type.
-static std::string arbitraryNumbers() {
-  std::string Text;
-#define NONDET(NAME, TYPE)
-#define NONDET_FOR(NAME, TYPE, KIND)                                           \
-  if (StringRef(NAME) != "bool")                                               \
-    Text += "static " TYPE " __transver_any_" NAME "(void) { " TYPE            \
-            " v; return v; }\n";
-#include "shared/Nondet.def"
-  return Text;
-}
-
 std::optional<std::vector<Path>> SketchOracle::check(const Filling &With,
                                                      double Seconds) {
   // CBMC tracks the lifetimes of variables only if pointer checks are enabled.
@@ -107,8 +95,8 @@ std::optional<std::vector<Path>> SketchOracle::check(const Filling &With,
                               getProfileInfo(Profile::CBMC).Syntax.WithValid
                         : "";
   if (!S.write("rounds.i",
-               Pragma + "\n" + settings(With) + arbitraryNumbers() +
-                   runtime("induction-cbmc.h") + fill(K, With),
+               Pragma + "\n" + settings(With) + runtime("induction-cbmc.h") +
+                   fill(K, With),
                Failure))
     return {};
   unsigned UnwindBound = K.UnwindBound;

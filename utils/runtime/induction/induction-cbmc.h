@@ -1,11 +1,62 @@
 /* The definitions that precede a sketch when it is passed to CBMC. A sketch (plugin/shared/sketch)
- * is the program with holes for loop invariants. This file is not preprocessed.
- * SketchOracle.cpp generates the functions for the other types of Nondet.def. */
+ * is the program with holes for loop invariants. This file is not preprocessed. */
 typedef __int128 __transver_wide;
 
 static _Bool __transver_any_bool(void) {
   unsigned char v;
   return v & 1;
+}
+static char __transver_any_char(void) {
+  char v;
+  return v;
+}
+static signed char __transver_any_schar(void) {
+  signed char v;
+  return v;
+}
+static unsigned char __transver_any_uchar(void) {
+  unsigned char v;
+  return v;
+}
+static short __transver_any_short(void) {
+  short v;
+  return v;
+}
+static unsigned short __transver_any_ushort(void) {
+  unsigned short v;
+  return v;
+}
+static int __transver_any_int(void) {
+  int v;
+  return v;
+}
+static unsigned __transver_any_uint(void) {
+  unsigned v;
+  return v;
+}
+static long __transver_any_long(void) {
+  long v;
+  return v;
+}
+static unsigned long __transver_any_ulong(void) {
+  unsigned long v;
+  return v;
+}
+static long long __transver_any_longlong(void) {
+  long long v;
+  return v;
+}
+static unsigned long long __transver_any_ulonglong(void) {
+  unsigned long long v;
+  return v;
+}
+static float __transver_any_float(void) {
+  float v;
+  return v;
+}
+static double __transver_any_double(void) {
+  double v;
+  return v;
 }
 static void *__transver_any_address(void) {
   void *v;
