@@ -117,7 +117,7 @@ public:
     unsigned Line;
     std::string Falls;
   };
-  void addTerminatingLoop(Ending Loop) {
+  void addTerminatingLoop(const Ending &Loop) {
     Unit.TerminatingLoops.push_back({Loop.Falls, Loop.File, Loop.Line});
   }
   /// Records the loop invariants (support/InvariantExport.h).

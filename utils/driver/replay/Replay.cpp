@@ -205,7 +205,7 @@ void readLog(StringRef Log, Places &Find, Replayed &R) {
         // An environment variable: its name, padded to NameSize bytes as in
         // utils/models/iso/stdlib.c, then its value if it is set.
         constexpr size_t NameSize = 64;
-        std::string Variable = Text.c_str();
+        std::string Variable = Text.substr(0, Text.find('\0'));
         if (Text.size() > NameSize)
           Variable += "=" + std::string(Text.c_str() + NameSize);
         R.Was->Variables.push_back(std::move(Variable));
