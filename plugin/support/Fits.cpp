@@ -60,29 +60,6 @@ APInt wide(const llvm::APSInt &Value) {
 
 Interval point(const APInt &Value) { return {Value, Value}; }
 
-/// Returns an interval for the mathematical result of `L Kind R`, if the
-/// operands are supported.
-std::optional<Interval> evaluate(ArithKind Kind, const Interval &L,
-                                 const Interval &R) {
-  switch (Kind) {
-  case ArithKind::Add:
-    return interval::add(L, R);
-  case ArithKind::Sub:
-    return interval::sub(L, R);
-  case ArithKind::Neg:
-    return interval::neg(L);
-  case ArithKind::Mul:
-    return interval::mul(L, R);
-  case ArithKind::Div:
-    return interval::div(L, R);
-  case ArithKind::Rem:
-    return interval::rem(L, R);
-  case ArithKind::Shl:
-    return interval::shl(L, R, /*AmountLimit=*/128);
-  }
-  llvm_unreachable("unknown operation");
-}
-
 /// Computes the range of the bit-field that \p E denotes. Returns false if it
 /// is not a bit-field.
 bool bitFieldInterval(const Expr *E, const ASTContext &Context,
@@ -117,13 +94,9 @@ bool computeBinary(const BinaryOperator *B, const ASTContext &Context,
       !compute(B->getLHS(), Context, Depth - 1, Known, L) ||
       !compute(B->getRHS(), Context, Depth - 1, Known, R))
     return false;
-  std::optional<Interval> Value;
-  if (ArithKind Kind; arithKind(B->getOpcode(), Kind))
-    Value = evaluate(Kind, L, R);
-  else if (B->getOpcode() == BO_And)
-    Value = interval::bitAnd(L, R);
-  else if (B->getOpcode() == BO_Shr && R.isPoint())
-    Value = interval::shr(L, R, Bits);
+  const unsigned Width = Context.getIntWidth(B->getType());
+  std::optional<Interval> Value =
+      Width > 128 ? std::nullopt : interval::apply(B->getOpcode(), L, R, Width);
   if (Value)
     Result = std::move(*Value);
   return Value.has_value();
@@ -359,11 +332,16 @@ bool alwaysFits(const Arith &A, const ASTContext &Context,
       return false;
     return L.High.shl(R.High).sle(Type.High);
   }
-  default: {
-    const std::optional<Interval> Result = evaluate(A.Kind, L, R);
-    return Result && interval::leq(*Result, Type);
+  case ArithKind::Add:
+    return interval::leq(interval::add(L, R), Type);
+  case ArithKind::Sub:
+    return interval::leq(interval::sub(L, R), Type);
+  case ArithKind::Mul:
+    return interval::leq(interval::mul(L, R), Type);
+  case ArithKind::Neg:
+    return interval::leq(interval::neg(L), Type);
   }
-  }
+  llvm_unreachable("unknown operation");
 }
 
 } // namespace transver

@@ -8,14 +8,18 @@
 // The interval type is any aggregate that starts with the members Low and High.
 // Two bound types are supported: __int128, which keeps dataflow states small,
 // and llvm::APInt, for results of operations on 128-bit integers. The caller
-// must ensure that results are representable in the bound type, and handles
-// wraparound in the C type of the operation.
+// must ensure that results are representable in the bound type. MachineInt.h
+// adds the wrap-around of C's types.
+//
+// Division and right shifts are those of llvm::ConstantRange. Its bitwise
+// operations are too imprecise in older versions of LLVM.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TRANSVER_SUPPORT_INTERVALARITHMETIC_H
 #define TRANSVER_SUPPORT_INTERVALARITHMETIC_H
 
+#include "clang/AST/OperationKinds.h"
 #include "llvm/ADT/APInt.h"
 #include <cassert>
 #include <optional>
@@ -25,27 +29,29 @@ namespace transver {
 /// An integer that holds every signed and unsigned 64-bit value.
 __extension__ typedef __int128 Wide;
 
+inline llvm::APInt asAPInt(Wide Value) {
+  const uint64_t Words[] = {uint64_t(Value), uint64_t(Value >> 64)};
+  return llvm::APInt(128, Words);
+}
+inline Wide asWide(const llvm::APInt &Value) {
+  assert(Value.getBitWidth() >= 128 && Value.isSignedIntN(128) && "not a Wide");
+  return Wide(int64_t(Value.getRawData()[1])) * (Wide(1) << 64) +
+         Value.getRawData()[0];
+}
+
 namespace interval {
 namespace detail {
 
 // The operations that the two bound types spell differently.
 inline bool less(Wide A, Wide B) { return A < B; }
-inline Wide quotient(Wide A, Wide B) { return A / B; }
 inline Wide shiftLeft(Wide A, Wide B) { return A << unsigned(B); }
-inline Wide shiftRight(Wide A, Wide B) { return A >> unsigned(B); }
 inline Wide constant(Wide, unsigned Value) { return Value; }
 
 inline bool less(const llvm::APInt &A, const llvm::APInt &B) {
   return A.slt(B);
 }
-inline llvm::APInt quotient(const llvm::APInt &A, const llvm::APInt &B) {
-  return A.sdiv(B);
-}
 inline llvm::APInt shiftLeft(const llvm::APInt &A, const llvm::APInt &B) {
   return A.shl(B);
-}
-inline llvm::APInt shiftRight(const llvm::APInt &A, const llvm::APInt &B) {
-  return A.ashr(B);
 }
 inline llvm::APInt constant(const llvm::APInt &Like, unsigned Value) {
   return llvm::APInt(Like.getBitWidth(), Value);
@@ -67,6 +73,27 @@ template <typename T> T lowBitMask(const T &A) {
   while (less(Mask, A))
     Mask = Mask + Mask + 1;
   return Mask;
+}
+
+using Bounds = std::pair<llvm::APInt, llvm::APInt>;
+
+/// Computes `/`, `%` or `>>` with llvm::ConstantRange. The bounds must be so
+/// wide that no result wraps around.
+Bounds onConstantRanges(clang::BinaryOperatorKind Op, const Bounds &L,
+                        const Bounds &R);
+
+template <typename I>
+I onRanges(clang::BinaryOperatorKind Op, const I &L, const I &R) {
+  if constexpr (std::is_same_v<decltype(L.Low), Wide>) {
+    const auto [Low, High] =
+        onConstantRanges(Op, {asAPInt(L.Low), asAPInt(L.High)},
+                         {asAPInt(R.Low), asAPInt(R.High)});
+    return {asWide(Low), asWide(High)};
+  } else {
+    const auto [Low, High] =
+        onConstantRanges(Op, {L.Low, L.High}, {R.Low, R.High});
+    return {Low, High};
+  }
 }
 
 } // namespace detail
@@ -107,26 +134,22 @@ template <typename I> I mul(const I &L, const I &R) {
   return {smin(smin(A, B), smin(C, D)), smax(smax(A, B), smax(C, D))};
 }
 
-/// Returns an interval for `L / R`, or std::nullopt unless all divisors are
-/// positive.
+/// Returns an interval for `L / R`, or std::nullopt if a divisor may be zero.
 template <typename I> std::optional<I> div(const I &L, const I &R) {
   using namespace detail;
   assert(isValid(L) && isValid(R) && "empty interval");
-  if (isNegative(R.Low - 1))
+  if (isNegative(R.Low - 1) && !isNegative(R.High))
     return std::nullopt;
-  return I{quotient(L.Low, isNegative(L.Low) ? R.Low : R.High),
-           quotient(L.High, isNegative(L.High) ? R.High : R.Low)};
+  return onRanges(clang::BO_Div, L, R);
 }
 
 /// Bounds the remainder for the non-zero divisors in \p R, if there are any.
 template <typename I> std::optional<I> rem(const I &L, const I &R) {
   using namespace detail;
   assert(isValid(L) && isValid(R) && "empty interval");
-  // a % b has the sign of a, |a % b| < |b|, and |a % b| <= |a|.
-  const auto Max = smax(R.High, -R.Low) - 1, Zero = constant(Max, 0);
-  if (isNegative(Max))
+  if (R.Low == 0 && R.High == 0)
     return std::nullopt;
-  return I{smin(Zero, smax(L.Low, -Max)), smax(Zero, smin(L.High, Max))};
+  return onRanges(clang::BO_Rem, L, R);
 }
 
 /// Returns an interval for `L << R`, or std::nullopt unless both operands are
@@ -141,16 +164,15 @@ std::optional<I> shl(const I &L, const I &R, unsigned AmountLimit) {
   return I{shiftLeft(L.Low, R.Low), shiftLeft(L.High, R.High)};
 }
 
-/// Returns an interval for `L >> R`, or std::nullopt unless both operands are
-/// non-negative and the shift amount is below \p AmountLimit.
+/// Returns an interval for `L >> R`, or std::nullopt unless the shift amount is
+/// non-negative and below \p AmountLimit.
 template <typename I>
 std::optional<I> shr(const I &L, const I &R, unsigned AmountLimit) {
   using namespace detail;
   assert(isValid(L) && isValid(R) && "empty interval");
-  if (isNegative(L.Low) || isNegative(R.Low) ||
-      !isNegative(R.High - AmountLimit))
+  if (isNegative(R.Low) || !isNegative(R.High - AmountLimit))
     return std::nullopt;
-  return I{shiftRight(L.Low, R.High), shiftRight(L.High, R.Low)};
+  return onRanges(clang::BO_Shr, L, R);
 }
 
 /// Returns an interval for `L & R`, or std::nullopt if both operands may be
@@ -182,6 +204,39 @@ template <typename I> std::optional<I> bitOr(const I &L, const I &R) {
   if (Result)
     Result->Low = detail::smax(L.Low, R.Low);
   return Result;
+}
+
+/// Returns an interval for the mathematical result of `L Op R` in a type of
+/// \p Width bits, or std::nullopt if the operator or the operands are not
+/// supported.
+template <typename I>
+std::optional<I> apply(clang::BinaryOperatorKind Op, const I &L, const I &R,
+                       unsigned Width) {
+  const bool ArePoints = L.Low == L.High && R.Low == R.High;
+  switch (Op) {
+  case clang::BO_Add:
+    return add(L, R);
+  case clang::BO_Sub:
+    return sub(L, R);
+  case clang::BO_Mul:
+    return mul(L, R);
+  case clang::BO_Div:
+    return div(L, R);
+  case clang::BO_Rem:
+    return rem(L, R);
+  case clang::BO_Shl:
+    return shl(L, R, Width);
+  case clang::BO_Shr:
+    return shr(L, R, Width);
+  case clang::BO_And:
+    return ArePoints ? I{L.Low & R.Low, L.Low & R.Low} : bitAnd(L, R);
+  case clang::BO_Or:
+    return ArePoints ? I{L.Low | R.Low, L.Low | R.Low} : bitOr(L, R);
+  case clang::BO_Xor:
+    return bitXor(L, R);
+  default:
+    return std::nullopt;
+  }
 }
 
 } // namespace interval

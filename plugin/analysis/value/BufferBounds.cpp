@@ -62,6 +62,7 @@ TrackedVars::TrackedVars(const CFA &C, ASTContext &Context,
         for (const Decl *Each : D->decls())
           if (const auto *V = dyn_cast<VarDecl>(Each))
             Outermost.insert(V->getCanonicalDecl());
+  HasInnerObjects = mentionsInnerScope(C.Function->getBody());
 }
 
 BufferBounds::BufferBounds(const CFA &C, ASTContext &Context,

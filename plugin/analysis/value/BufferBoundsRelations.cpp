@@ -29,18 +29,10 @@ const Expr *Evaluator::stripValueCasts(const Expr *E) const {
                   Cast->getCastKind() != CK_NoOp &&
                   Cast->getCastKind() != CK_IntegralCast))
       return E;
-    const Expr *Sub = Cast->getSubExpr();
-    if (!range(Sub).leq(Values.rangeOf(E->getType())))
+    if (Cast->getCastKind() == CK_IntegralCast && !resultOf(Cast).isExact())
       return E;
-    E = Sub;
+    E = Cast->getSubExpr();
   }
-}
-
-/// Returns true if overflow in the type \p T is undefined behavior.
-bool TrackedVars::isOverflowUndefined(QualType T) const {
-  return T->isSignedIntegerOrEnumerationType() &&
-         Context.getIntWidth(T) >= Context.getIntWidth(Context.IntTy) &&
-         !Context.getLangOpts().isSignedOverflowDefined();
 }
 
 uint8_t Evaluator::signOf(const Expr *E) const {
@@ -54,10 +46,7 @@ uint8_t Evaluator::signOf(const Expr *E) const {
       const int Row = Vars.rowAt(Sub);
       return Row < 0 ? 0 : S.cell(Row, Vars.Pointers.size());
     }
-    return Cast->getCastKind() == CK_IntegralCast &&
-                   Sub->getType()->isSignedIntegerOrEnumerationType() &&
-                   Context.getIntWidth(E->getType()) >=
-                       Context.getIntWidth(Sub->getType())
+    return Cast->getCastKind() == CK_IntegralCast && !resultOf(Cast).MayOverflow
                ? signOf(Sub)
                : 0;
   }
@@ -70,7 +59,7 @@ uint8_t Evaluator::signOf(const Expr *E) const {
                                                               : 0;
   }
   const auto *B = dyn_cast<BinaryOperator>(E);
-  if (!B || !Vars.isOverflowUndefined(E->getType()))
+  if (!B || !Values.typeOf(E).isOverflowUndefined())
     return 0;
   const auto Both = [&] { // Returns the sign facts that both operands have.
     return uint8_t(signOf(B->getLHS()) & signOf(B->getRHS()));
@@ -113,13 +102,9 @@ uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
       const int Row = Vars.rowAt(Sub);
       return Row < 0 ? Known : Known | S.cell(Row, Column);
     }
-    // A conversion can only decrease a non-negative value.
     if ((Cast->getCastKind() == CK_IntegralCast ||
          Cast->getCastKind() == CK_NoOp) &&
-        (range(Sub).Low >= 0 ||
-         (E->getType()->isSignedIntegerOrEnumerationType() &&
-          Context.getIntWidth(E->getType()) >=
-              Context.getIntWidth(Sub->getType()))))
+        !resultOf(Cast).MayUnderflow)
       return Known | relationOf(Sub, Column);
     return Known;
   }
@@ -133,10 +118,7 @@ uint8_t Evaluator::relationOf(const Expr *E, unsigned Column) const {
       return Known | After;
     if (U->isDecrementOp())
       return Known | plusOne(After);
-    return Vars.isOverflowUndefined(E->getType()) ||
-                   range(E).High < Values.rangeOf(E->getType()).High
-               ? Known | minusOne(After)
-               : Known;
+    return mayWrap(U) ? Known : Known | minusOne(After);
   }
   if (const auto *Choice = dyn_cast<ConditionalOperator>(E)) {
     State True = S, False = S;
@@ -174,7 +156,9 @@ Bounds Evaluator::relationOfBinary(const BinaryOperator *B,
       !B->getRHS()->getType()->isIntegralOrEnumerationType())
     return Known;
   const Expr *L = B->getLHS(), *R = B->getRHS();
-  if (B->getOpcode() == BO_Comma || B->getOpcode() == BO_Assign) {
+  // A store to a bit-field converts its value without a cast.
+  if (B->getOpcode() == BO_Comma ||
+      (B->getOpcode() == BO_Assign && !L->refersToBitField())) {
     const int Row = B->getOpcode() == BO_Assign ? Vars.rowAt(L) : -1;
     return Row < 0 ? relationOf(R, Column) : S.cell(Row, Column);
   }
@@ -197,16 +181,16 @@ Bounds Evaluator::relationOfBinary(const BinaryOperator *B,
       Known |= OfPart(L) & minusOne(OfPart(Other));
     return Known;
   case BO_Sub: {
-    if (Right.Low < 0 || Vars.mayWrap(B->getType(), Left, Right.High))
+    if (Right.Low < 0 || mayWrapUpward(B))
       return Known;
     const Bounds From = OfPart(L);
     return Known | From | (Right.Low > 0 ? minusOne(From) : 0);
   }
   case BO_Div:
   case BO_Shr:
-    if (const auto *Sum = dyn_cast<BinaryOperator>(L->IgnoreParenImpCasts());
-        Sum && Sum->getOpcode() == BO_Add && Left.Low >= 0 &&
-        Right.Low >= (B->getOpcode() == BO_Div ? 2 : 1))
+    if (const auto *Sum = dyn_cast<BinaryOperator>(stripValueCasts(L));
+        Sum && Sum->getOpcode() == BO_Add && !mayWrapUpward(Sum) &&
+        Left.Low >= 0 && Right.Low >= (B->getOpcode() == BO_Div ? 2 : 1))
       Known |= (OfPart(Sum->getLHS()) & minusOne(OfPart(Sum->getRHS()))) |
                (minusOne(OfPart(Sum->getLHS())) & OfPart(Sum->getRHS()));
     if (Left.Low >= 0 && Right.Low >= (B->getOpcode() == BO_Div ? 1 : 0))

@@ -177,7 +177,8 @@ PointerInfo Evaluator::pointerInfo(const Expr *Pointer) const {
 /// the variable s.
 bool Evaluator::isStrlenPlusOne(const Expr *Size, const Expr *String) const {
   const auto *Sum = dyn_cast<BinaryOperator>(stripValueCasts(Size));
-  if (!Sum || Sum->getOpcode() != BO_Add || range(Sum->getRHS()).Low < 1)
+  if (!Sum || Sum->getOpcode() != BO_Add || range(Sum->getRHS()).Low < 1 ||
+      (range(Sum->getRHS()).High > 1 && !resultOf(Sum).isExact()))
     return false;
   const Expr *Length = stripValueCasts(Sum->getLHS());
   const VarDecl *V = Vars.variableAt(String->IgnoreParenImpCasts());
@@ -236,7 +237,7 @@ Wide Evaluator::upperBound(const Expr *E) const {
   const Wide High = range(E).High;
   E = stripValueCasts(E);
   if (const auto *B = dyn_cast<BinaryOperator>(E);
-      B && B->getOpcode() == BO_Add)
+      B && B->getOpcode() == BO_Add && !mayWrapUpward(B))
     return std::min(High, upperBound(B->getLHS()) + upperBound(B->getRHS()));
   if (!Vars.isCall(E, Trait::MeasuresString) ||
       !cast<CallExpr>(E)->getNumArgs())

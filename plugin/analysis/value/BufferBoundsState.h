@@ -167,6 +167,7 @@ public:
   llvm::DenseSet<const clang::VarDecl *> Outermost;
   /// The function declares a variable-length array.
   bool HasVariableLength = false;
+  bool HasInnerObjects = false; ///< mentionsInnerScope() holds for the body.
 
   /// Returns the variable that the lvalue \p E names. Returns null if there is
   /// none, or if a later operand may have modified it (ClobberedOperands.h).
@@ -186,8 +187,6 @@ public:
 
   BaseObject baseOf(const clang::VarDecl &V) const;
   bool mentionsInnerScope(const clang::Stmt *E) const;
-  bool isOverflowUndefined(clang::QualType T) const;
-  bool mayWrap(clang::QualType T, const AbstractValue &Before, Wide By) const;
   void declare(unsigned Column, State &S) const;
   void setPointerInfo(unsigned Column, PointerInfo Facts, State &S) const;
 };
@@ -208,6 +207,24 @@ public:
 
   AbstractValue range(const clang::Expr *E) const {
     return IsArgument ? Values.evaluateArgument(E, V) : Values.valueOf(E, V);
+  }
+
+  template <typename Node> IntResult resultOf(const Node *E) const {
+    return Values.resultOf(E, V);
+  }
+  /// Returns true if the value of \p E may be larger than its mathematical
+  /// result, without undefined behavior.
+  bool mayWrapUpward(const clang::BinaryOperator *E) const {
+    return !Values.typeOf(E).isOverflowUndefined() && resultOf(E).MayUnderflow;
+  }
+  /// Returns true if the postfix `++` or `--` \p E may wrap around, without
+  /// undefined behavior.
+  bool mayWrap(const clang::UnaryOperator *E) const {
+    const MachineInt T = Values.typeOf(E);
+    return !T.isOverflowUndefined() &&
+           !T.apply(E->isIncrementOp() ? clang::BO_Add : clang::BO_Sub,
+                    range(E), {1, 1})
+                .isExact();
   }
 
   // Relations between integers and pointers (BufferBoundsRelations.cpp).

@@ -50,8 +50,7 @@ void Transfer::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
                                  std::make_pair(B->getRHS(), B->getLHS())}) {
       const AbstractValue Scale = N.range(Other), Number = N.range(Factor);
       if (Scale.Low == Scale.High && Scale.Low >= Wide(Size) &&
-          Number.Low >= 0 &&
-          Number.High * Scale.Low <= Values.rangeOf(B->getType()).High)
+          Number.Low >= 0 && N.resultOf(B).isExact())
         allocate(Column, Factor, 1);
     }
     return;
@@ -62,8 +61,7 @@ void Transfer::allocate(unsigned Column, const Expr *Bytes, uint64_t Size) {
   if (!B || B->getOpcode() != BO_Add)
     return;
   const AbstractValue Left = N.range(B->getLHS()), Right = N.range(B->getRHS());
-  if (Left.Low < 0 || Right.Low < 0 ||
-      Left.High + Right.High > Values.rangeOf(B->getType()).High)
+  if (Left.Low < 0 || Right.Low < 0 || !N.resultOf(B).isExact())
     return;
   for (auto [Part, Other] : {std::make_pair(B->getLHS(), Right),
                              std::make_pair(B->getRHS(), Left)}) {
@@ -89,7 +87,10 @@ void TrackedVars::setPointerInfo(unsigned Column, PointerInfo Facts,
 /// Adds the fact that the pointer in \p Column points to a string of at most \p
 /// Last characters. \p Last may be Extent::Unbounded.
 void Transfer::addTerminator(unsigned Column, uint64_t Last) {
-  if (!mayHoldString(*Vars.Pointers[Column]))
+  // Nothing would invalidate the fact at the end of an inner scope.
+  if (!mayHoldString(*Vars.Pointers[Column]) ||
+      (Vars.HasInnerObjects && !N.S.cell(Zero, Column) &&
+       N.S.Infos[Column].Base.K == BaseObject::Any))
     return;
   To.cell(Zero, Column) |= AtMostLength;
   To.Infos[Column].addTerminator(0, Last);
@@ -163,13 +164,6 @@ void Transfer::setPointer(unsigned Column, const Expr *Value) {
       To.cell(Row, Column) = N.S.cell(Row, Same);
 }
 
-/// Returns true if subtracting \p By from a value \p Before of type \p T may
-/// wrap around.
-bool TrackedVars::mayWrap(QualType T, const AbstractValue &Before,
-                          Wide By) const {
-  return Before.Low - By < Values.rangeOf(T).Low && !isOverflowUndefined(T);
-}
-
 /// Assumes `Less <= More`, or `Less < More` if \p Strictly is true.
 void Transfer::assumeLess(const Expr *Less, const Expr *More, bool Strictly) {
   Wide Added = 0; ///< The operand Less has the form `variable + Added`.
@@ -186,16 +180,12 @@ void Transfer::assumeLess(const Expr *Less, const Expr *More, bool Strictly) {
       // sound here.
       if ((Cast->getCastKind() != CK_IntegralCast &&
            Cast->getCastKind() != CK_NoOp) ||
-          (!N.range(Sub).leq(Values.rangeOf(Less->getType())) &&
-           (!Sub->getType()->isSignedIntegerOrEnumerationType() ||
-            Context.getIntWidth(Less->getType()) <
-                Context.getIntWidth(Sub->getType()))))
+          N.resultOf(Cast).MayOverflow)
         return;
       Less = Sub;
     } else if (const auto *U = dyn_cast<UnaryOperator>(Less)) {
       if (!U->isIncrementDecrementOp() ||
-          (U->getOpcode() == UO_PostDec &&
-           Vars.mayWrap(U->getType(), N.range(U), 1)))
+          (U->getOpcode() == UO_PostDec && N.mayWrap(U)))
         return;
       Row = Vars.rowAt(U->getSubExpr());
       if (U->isPostfix())
@@ -206,23 +196,19 @@ void Transfer::assumeLess(const Expr *Less, const Expr *More, bool Strictly) {
         Row = Vars.rowAt(B->getLHS());
         break;
       }
-      const AbstractValue By = N.range(B->getRHS()),
-                          From = N.range(B->getLHS());
+      if (!N.resultOf(B).isExact())
+        return;
+      const AbstractValue By = N.range(B->getRHS());
       // Since `i <= i * i` without overflow, a bound on the square also bounds
       // i.
       if (const VarDecl *V =
               Vars.variableAt(B->getLHS()->IgnoreParenImpCasts());
           B->getOpcode() == BO_Mul && V &&
-          V == Vars.variableAt(B->getRHS()->IgnoreParenImpCasts()) &&
-          std::max(From.High, -From.Low) < (Wide)1 << 32 &&
-          std::max(From.High * From.High, From.Low * From.Low) <=
-              Values.rangeOf(B->getType()).High) {
+          V == Vars.variableAt(B->getRHS()->IgnoreParenImpCasts())) {
         Less = B->getLHS();
         continue;
       }
-      if (B->getOpcode() != BO_Add || By.Low != By.High || By.Low < 0 ||
-          !AbstractValue{From.Low + By.Low, From.High + By.Low}.leq(
-              Values.rangeOf(B->getType())))
+      if (B->getOpcode() != BO_Add || By.Low != By.High || By.Low < 0)
         return;
       Added += By.Low;
       Less = B->getLHS();
@@ -536,16 +522,17 @@ void Transfer::apply(const Edge &E) {
                    Computed =
                        Compound ? Compound->getComputationResultType() : T;
     // The conversion from a wider type wraps around, even to a signed type.
-    const bool Wraps = !Vars.isOverflowUndefined(T) ||
-                       !Vars.isOverflowUndefined(Computed) ||
-                       Context.getIntWidth(Computed) != Context.getIntWidth(T);
+    const MachineInt Stored(T, Context);
+    const bool Wraps = !Stored.isOverflowUndefined() ||
+                       !MachineInt(Computed, Context).isOverflowUndefined() ||
+                       Context.getIntWidth(Computed) != Context.getIntWidth(T),
+               MayWrapUpward =
+                   Wraps && Stored.apply(K, Before, By).MayUnderflow;
     for (unsigned Column = 0; Column < Vars.Pointers.size(); ++Column) {
       Bounds &Facts = To.cell(Row, Column);
       if (K == BO_Add && By.Low == By.High && By.Low >= 0)
         Facts = addOffset(Facts, By.Low);
-      else if (K == BO_Sub && By.Low >= 0 &&
-               !(Wraps && Before.Low - By.High < Values.rangeOf(T).Low) &&
-               !Vars.mayWrap(Computed, Before, By.High))
+      else if (K == BO_Sub && By.Low >= 0 && !MayWrapUpward)
         Facts |= By.Low > 0 ? minusOne(Facts) : 0;
       else if (!((K == BO_Div || K == BO_Shr) && Before.Low >= 0 &&
                  By.Low >= (K == BO_Div ? 1 : 0)))

@@ -26,9 +26,12 @@ bool isGetlineCall(const Expr *E) {
 }
 
 const VarDecl *getlineBuffer(const Expr *E) {
+  if (!E->getType()->isSignedIntegerType())
+    return nullptr;
   for (E = E->IgnoreParenImpCasts(); isa<BinaryOperator>(E);
        E = cast<BinaryOperator>(E)->getRHS()->IgnoreParenImpCasts())
-    if (cast<BinaryOperator>(E)->getOpcode() != BO_Assign)
+    if (cast<BinaryOperator>(E)->getOpcode() != BO_Assign ||
+        !E->getType()->isSignedIntegerType())
       return nullptr;
   return isGetlineCall(E) ? addressedVariable(cast<CallExpr>(E)->getArg(0))
                           : nullptr;
@@ -56,9 +59,11 @@ static bool takesArgument(const Expr *Call, Wide Letter) {
 }
 
 bool onlyBorrows(const CallExpr &Call) {
-  // A returned pointer may alias an argument, and a callback may retain one.
+  // A returned pointer may alias an argument, and a callback may retain one. A
+  // printed address can be read back.
   return (isCallOf(&Call, Trait::NoCapture) || isGetlineCall(&Call)) &&
          !Call.getType()->isPointerType() &&
+         !Call.getDirectCallee()->getName().contains("printf") &&
          llvm::none_of(Call.arguments(), [](const Expr *Argument) {
            return Argument->getType()->isFunctionPointerType();
          });
@@ -252,17 +257,8 @@ const VarDecl *GlobalValues::tableOf(const Expr *E) const {
 }
 
 AbstractValue valuesOfType(QualType T, const ASTContext &Context) {
-  T = Context.getCanonicalType(T).getUnqualifiedType();
-  if (T->isAnyPointerType())
-    return {0, AnyValue.High};
-  if (!T->isIntegralOrEnumerationType() || Context.getIntWidth(T) > 64)
-    return AnyValue;
-  if (T->isBooleanType())
-    return {0, 1};
-  const unsigned Width = Context.getIntWidth(T);
-  const Wide Half = (Wide)1 << (Width - 1);
-  return T->isSignedIntegerOrEnumerationType() ? AbstractValue{-Half, Half - 1}
-                                               : AbstractValue{0, 2 * Half - 1};
+  const auto [Low, High] = MachineInt(T, Context).range();
+  return {T->isAnyPointerType() ? 0 : Low, High};
 }
 
 AbstractValue fitToType(AbstractValue R, QualType T,
@@ -288,61 +284,12 @@ bool IntervalTransfer::canTrack(const VarDecl &V) const {
 AbstractValue evaluateBinary(BinaryOperatorKind K, AbstractValue L,
                              AbstractValue R, QualType T,
                              const ASTContext &Context) {
-  const AbstractValue All = valuesOfType(T, Context);
-  if (isTooWide(T, Context))
-    return All;
-  // Products and left shifts of larger operands could overflow Wide.
-  const auto IsSmall = [](const AbstractValue &X) {
-    constexpr Wide Limit = (Wide)1 << 62;
-    return X.Low > -Limit && X.High < Limit;
-  };
-  if (L.Low == L.High && R.Low == R.High && (K == BO_And || K == BO_Or)) {
-    const Wide Bits = K == BO_And ? L.Low & R.Low : L.Low | R.Low;
-    return fitToType({Bits, Bits}, T, Context);
-  }
-  std::optional<AbstractValue> Result;
-  switch (K) {
-  case BO_Add:
-    Result = interval::add(L, R);
-    break;
-  case BO_Sub:
-    Result = interval::sub(L, R);
-    break;
-  case BO_Mul:
-    if (IsSmall(L) && IsSmall(R))
-      Result = interval::mul(L, R);
-    break;
-  case BO_Div:
-    Result = interval::div(L, R);
-    break;
-  case BO_Rem:
-    Result = interval::rem(L, R);
-    break;
-  case BO_And:
-    Result = interval::bitAnd(L, R);
-    break;
-  case BO_Or:
-    Result = interval::bitOr(L, R);
-    break;
-  case BO_Xor:
-    Result = interval::bitXor(L, R);
-    break;
-  case BO_Shr:
-    Result = interval::shr(L, R, /*AmountLimit=*/64);
-    break;
-  case BO_Shl:
-    if (IsSmall(L))
-      Result = interval::shl(L, R, /*AmountLimit=*/32);
-    break;
-  default:
-    break;
-  }
-  return Result ? fitToType(*Result, T, Context) : All;
+  const auto [Low, High] = MachineInt(T, Context).apply(K, L, R).Values;
+  return {Low, High};
 }
 
 void printWide(raw_ostream &OS, Wide Value) {
-  const uint64_t Words[] = {uint64_t(Value), uint64_t(Value >> 64)};
-  llvm::APInt(128, Words).print(OS, /*isSigned=*/true);
+  asAPInt(Value).print(OS, /*isSigned=*/true);
 }
 
 uint64_t sizeInBytes(QualType T, const ASTContext &Context) {
@@ -523,14 +470,8 @@ AbstractValue IntervalTransfer::valueOfUnary(const UnaryOperator *U,
     const int Slot = valueSlotOf(U->getSubExpr());
     if (Slot < 0 || T->isPointerType())
       return All;
-    const AbstractValue After = S[Slot];
-    if (U->getOpcode() == UO_PostInc)
-      return After.Low == All.Low
-                 ? All
-                 : AbstractValue{After.Low - 1, After.High - 1};
-    return After.High == All.High
-               ? All
-               : AbstractValue{After.Low + 1, After.High + 1};
+    return evaluateBinary(U->isIncrementOp() ? BO_Sub : BO_Add, S[Slot], {1, 1},
+                          T, Context);
   }
   default:
     return All;
@@ -615,9 +556,7 @@ const Expr *IntervalTransfer::matchMidpoint(const BinaryOperator &E,
       !E.getType()->isSignedIntegerOrEnumerationType() ||
       valueOf(Half->getRHS(), S).Low < 2)
     return nullptr;
-  // With -fwrapv, the difference of operands of unlike sign may wrap around.
-  if (Context.getLangOpts().isSignedOverflowDefined() &&
-      valueOf(Offset->getLHS(), S).join(valueOf(Offset->getRHS(), S)).Low < 0)
+  if (!typeOf(Offset).isOverflowUndefined() && !resultOf(Offset, S).isExact())
     return nullptr;
   // The result lies between the two operands of the subtraction only if all
   // conversions are to wider signed types.

@@ -11,7 +11,7 @@
 
 #include "analysis/value/AccessPaths.h"
 #include "cfa/CFA.h"
-#include "support/IntervalArithmetic.h"
+#include "support/MachineInt.h"
 #include "support/ast/Children.h"
 #include "clang/AST/ASTContext.h"
 #include "llvm/ADT/DenseMap.h"
@@ -36,6 +36,7 @@ struct AbstractValue {
   /// The integer is less than argc.
   bool IsBelowArgc = false;
 
+  operator WideInterval() const { return {Low, High}; }
   bool operator==(const AbstractValue &O) const {
     return Low == O.Low && High == O.High && Capacity == O.Capacity &&
            IsString == O.IsString && IsBelowArgc == O.IsBelowArgc;
@@ -162,8 +163,8 @@ bool isOptarg(const clang::VarDecl &V);
 /// Returns true if \p V is the C library's `optind`.
 bool isOptind(const clang::VarDecl &V);
 
-/// If \p E is `getline(&line, ...)` or an assignment of its result, returns
-/// `line`. Otherwise returns null.
+/// If \p E is `getline(&line, ...)` or an assignment of its result, in signed
+/// types, returns `line`. Otherwise returns null.
 const clang::VarDecl *getlineBuffer(const clang::Expr *E);
 
 /// If \p Call is `strtol(s, &end, ...)` or similar, returns the canonical
@@ -245,6 +246,20 @@ public:
     return valuesOfType(T, Context);
   }
   AbstractValue rangeOf(unsigned Slot) const { return rangeOf(Types[Slot]); }
+
+  MachineInt typeOf(unsigned Slot) const { return {Types[Slot], Context}; }
+  MachineInt typeOf(const clang::Expr *E) const {
+    return {E->getType(), Context};
+  }
+  /// Tell whether the integer operation or conversion \p E may wrap around.
+  IntResult resultOf(const clang::BinaryOperator *E,
+                     const ValueState &S) const {
+    return typeOf(E).apply(E->getOpcode(), valueOf(E->getLHS(), S),
+                           valueOf(E->getRHS(), S));
+  }
+  IntResult resultOf(const clang::CastExpr *E, const ValueState &S) const {
+    return typeOf(E).convert(valueOf(E->getSubExpr(), S));
+  }
 
   /// Returns true if the analysis may know more about the value of the lvalue
   /// \p E than the range of its type.

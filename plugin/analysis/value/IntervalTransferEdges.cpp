@@ -35,8 +35,7 @@ static bool constrain(const IntervalTransfer &Values, const Expr *E,
       const bool IsSame =
           K == CK_LValueToRValue || K == CK_NoOp ||
           (K == CK_BitCast && Sub->getType()->isPointerType()) ||
-          (K == CK_IntegralCast &&
-           Values.valueOf(Sub, S).leq(Values.rangeOf(Cast->getType())));
+          (K == CK_IntegralCast && Values.resultOf(Cast, S).isExact());
       if (!IsSame)
         return true;
       E = Sub;
@@ -52,12 +51,10 @@ static bool constrain(const IntervalTransfer &Values, const Expr *E,
         return Keep(Slot, Allowed);
       // Allowed constrains the value before the `++` or `--`. Shift it to
       // the new value, unless the variable may have wrapped around.
-      const AbstractValue All = Values.rangeOf(U->getType());
-      if (U->getType()->isPointerType() ||
-          (U->isIncrementOp() ? Allowed.High >= All.High
-                              : Allowed.Low <= All.Low))
-        return true;
       const Wide By = U->isIncrementOp() ? 1 : -1;
+      const IntResult After = Values.typeOf(U).apply(BO_Add, Allowed, {By, By});
+      if (U->isIncrementOp() ? After.MayOverflow : After.MayUnderflow)
+        return true;
       return Keep(Slot, {Allowed.Low + By, Allowed.High + By});
     }
     if (const auto *B = dyn_cast<BinaryOperator>(E)) {
@@ -70,9 +67,7 @@ static bool constrain(const IntervalTransfer &Values, const Expr *E,
         if (Slot < 0 || Allowed.High < 0 ||
             Slot != Values.valueSlotOf(B->getRHS()->IgnoreParenImpCasts()))
           return true;
-        const Wide Limit = std::max(S[Slot].High, -S[Slot].Low);
-        if (Limit >= (Wide)1 << 32 ||
-            Limit * Limit > Values.rangeOf(B->getType()).High)
+        if (!Values.resultOf(B, S).isExact())
           return true;
         Wide Root = 0;
         for (Wide Bit = (Wide)1 << 32; Bit; Bit >>= 1)
@@ -83,14 +78,10 @@ static bool constrain(const IntervalTransfer &Values, const Expr *E,
       // From a bound on `i + c` or `i - c` with a constant c, derive one on i.
       if (B->getOpcode() != BO_Add && B->getOpcode() != BO_Sub)
         return true;
-      const AbstractValue Right = Values.valueOf(B->getRHS(), S),
-                          Left = Values.valueOf(B->getLHS(), S);
-      if (!B->getType()->isIntegerType() || Right.Low != Right.High)
+      const AbstractValue Right = Values.valueOf(B->getRHS(), S);
+      if (Right.Low != Right.High || !Values.resultOf(B, S).isExact())
         return true;
       const Wide By = B->getOpcode() == BO_Add ? Right.Low : -Right.Low;
-      if (!AbstractValue{Left.Low + By, Left.High + By}.leq(
-              Values.rangeOf(B->getType())))
-        return true;
       Allowed = {Allowed.Low - By, Allowed.High - By};
       E = B->getLHS();
       continue;
@@ -345,7 +336,7 @@ bool IntervalTransfer::applyToVariables(const Edge &E, ValueState &S) const {
     if (T->isPointerType())
       S[Slot] = addOffset(S[Slot], AnyValue, T->getPointeeType());
     else
-      S[Slot] = fitToType({S[Slot].Low + By, S[Slot].High + By}, T, Context);
+      S[Slot] = evaluateBinary(BO_Add, S[Slot], {By, By}, T, Context);
     return true;
   }
   if (Op.IsPlaceOnly)

@@ -82,10 +82,8 @@ void LoopCounters::findInductionVariable(Loop &L) const {
       continue;
     const Write &W = *Only;
     const Edge &E = *W.At;
-    const AbstractValue Type = Values.rangeOf(unsigned(Slot));
-    const AbstractValue Before = (*At[E.From])[Slot];
-    if (Before.High + W.By.High > Type.High || Before.Low + W.By.Low < Type.Low)
-      continue; // The variable may wrap around.
+    if (!Values.typeOf(Slot).apply(BO_Add, (*At[E.From])[Slot], W.By).isExact())
+      continue;
     llvm::BitVector Seen(C.Locations.size());
     llvm::SmallVector<LocationId, 32> Todo = {L.Head};
     bool Avoids = false;
@@ -210,7 +208,8 @@ void LoopCounters::narrow(const Edge &E, const Write &Own,
     // the other end too.
     const AbstractValue Total = {Bound->Low + Added.Low,
                                  Bound->High + Added.High};
-    if (Total.leq(Values.rangeOf(unsigned(Own.Slot))))
+    if (interval::isValid(Total) &&
+        Values.typeOf(Own.Slot).convert(Total).isExact())
       Value.restrictTo(Total.Low, Total.High);
   }
 }
@@ -227,9 +226,7 @@ const ValueState &LoopCounters::before(const Edge &E) {
   if (Written.empty() || !Written.front().Adds)
     return Known;
   const Write &Own = Written.front();
-  const AbstractValue All = Values.rangeOf(unsigned(Own.Slot));
-  const AbstractValue &Value = Known[Own.Slot];
-  if (Value.High + Own.By.High <= All.High && Value.Low + Own.By.Low >= All.Low)
+  if (Values.typeOf(Own.Slot).apply(BO_Add, Known[Own.Slot], Own.By).isExact())
     return Known;
   Narrowed = Known;
   narrow(E, Own, Narrowed[Own.Slot]);

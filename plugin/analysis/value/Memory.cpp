@@ -261,7 +261,8 @@ bool isNewAllocation(const Expr *E, bool AllowsWrapper = true) {
 /// characters may be accessed as another type.
 class MemoryReader : public Visitor {
 public:
-  explicit MemoryReader(const CallGraph &Graph) : Graph(Graph) {}
+  explicit MemoryReader(UnitCFAs &Unit)
+      : Unit(Unit), Graph(CallGraph::get(Unit)) {}
 
   /// True if the cast E from `From *` to `To *` cannot make a string writable
   /// through another type.
@@ -332,10 +333,11 @@ public:
                      Effect != External::Allocates;
   }
   /// Marks the current function as writing memory, unless \p LValue names a
-  /// non-character scalar variable, whose assignment changes no string.
+  /// non-character scalar variable that no string of a caller can be in.
   void write(const Expr *LValue) {
     const VarDecl *V = namedVariable(LValue);
-    if (!V || !V->getType()->isScalarType() || V->getType()->isCharType())
+    if (!V || !V->getType()->isScalarType() || V->getType()->isCharType() ||
+        (V->hasGlobalStorage() && Unit.isAddressTaken(V)))
       mark(Writes);
   }
   bool VisitBinaryOperator(BinaryOperator *E) override {
@@ -389,8 +391,7 @@ private:
       Nodes.push_back(Caller);
   }
 
-  /// Some function returns a non-character pointer as `void *`, and some call
-  /// converts such a result to a character pointer.
+  UnitCFAs &Unit;
   const CallGraph &Graph;
   /// The call graph node of the function being traversed. Outside any function,
   /// it is the library node, which mark() ignores.
@@ -406,7 +407,7 @@ llvm::DenseSet<const VarDecl *> privateArrays(Stmt *Body) {
 
 MemoryRules memoryRulesOf(UnitCFAs &Unit) {
   const CallGraph &Graph = CallGraph::get(Unit);
-  MemoryReader Read(Graph);
+  MemoryReader Read(Unit);
   Read.TraverseDecl(Unit.Context.getTranslationUnitDecl());
   MemoryRules Rules;
   Rules.KeepsTypes = Read.KeepsTypes;

@@ -4,7 +4,6 @@
 #include "support/ast/Children.h"
 
 using namespace clang;
-using llvm::APInt;
 
 namespace transver {
 
@@ -48,14 +47,15 @@ static void recordValue(const Expr *E, const Edge &Where,
     Value = Values.evaluateLoad(E, S);
   else
     return;
+  // This interval does not cover a type of more than 64 bits.
+  if (E->getType()->isIntegerType() &&
+      !Values.typeOf(E).convert({0, 0}).isExact())
+    return;
   if (IsCall && Buffers && E->getType()->isIntegerType())
     Value.restrictTo(AnyValue.Low, Buffers->upperBound(*E, Where));
   constexpr unsigned Bits = Interval::IntervalBits;
-  const auto ToAPInt = [](Wide Value) {
-    const uint64_t Words[] = {uint64_t(Value), uint64_t(Value >> 64)};
-    return APInt(128, Words).sext(Bits);
-  };
-  const Interval Current = {ToAPInt(Value.Low), ToAPInt(Value.High)};
+  const Interval Current = {asAPInt(Value.Low).sext(Bits),
+                            asAPInt(Value.High).sext(Bits)};
   if (E->getType()->isPointerType()) {
     // An expression may be an operand of several edges; a fact must hold at all
     // of them.

@@ -9,6 +9,7 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Sources.h"
+#include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/STLExtras.h"
@@ -224,9 +225,7 @@ public:
                          return W.first == V;
                        }) == 1;
                    const bool Overflows =
-                       T->isSignedIntegerType() &&
-                       Context.getTypeSize(T) >= 32 &&
-                       !Context.getLangOpts().isSignedOverflowDefined();
+                       MachineInt(T, Context).isOverflowUndefined();
                    return !Stops && !Overflows && Context.getTypeSize(T) < 64
                               ? Monotonicity::Unknown
                           : Adds ? Monotonicity::Up
@@ -494,9 +493,12 @@ private:
     Interval Amount = {One, One};
     if (By && !intervalOf(By, Context, Amount, &Known))
       return Monotonicity::Unknown;
-    const Interval All = intervalOfType(T, Context);
-    const bool Fits = Adds ? (Before->High + Amount.High).sle(All.High)
-                           : (Before->Low - Amount.High).sge(All.Low);
+    const bool Fits = Amount.High.isIntN(64) &&
+                      MachineInt(T, Context)
+                          .apply(Adds ? BO_Add : BO_Sub,
+                                 {asWide(Before->Low), asWide(Before->High)},
+                                 {asWide(Amount.Low), asWide(Amount.High)})
+                          .isExact();
     return Fits ? Dir : Monotonicity::Unknown;
   }
 
@@ -545,22 +547,11 @@ private:
     return exitsWithoutInput(B->getLHS(), Loop, [&](int64_t Result) {
       if (Result < 0 && IsUnsigned)
         return true;
-      switch (B->getOpcode()) {
-      case BO_EQ:
-        return Result == K;
-      case BO_NE:
-        return Result != K;
-      case BO_LT:
-        return Result < K;
-      case BO_GT:
-        return Result > K;
-      case BO_LE:
-        return Result <= K;
-      case BO_GE:
-        return Result >= K;
-      default:
-        return true;
-      }
+      const BinaryOperatorKind Op = B->getOpcode();
+      if (Result == K)
+        return Op == BO_EQ || Op == BO_LE || Op == BO_GE;
+      return Op == BO_NE || (Result < K ? Op == BO_LT || Op == BO_LE
+                                        : Op == BO_GT || Op == BO_GE);
     });
   }
 
@@ -591,7 +582,7 @@ private:
         // In `(c = getchar()) != EOF`, the type of c may change the value of
         // EOF.
         B && B->getOpcode() == BO_Assign) {
-      const QualType T = B->getLHS()->getType();
+      const QualType T = B->getLHS()->getType().getAtomicUnqualifiedType();
       if (B->getLHS()->refersToBitField())
         return false;
       if (T->isIntegerType() && !T->isSignedIntegerType())
@@ -609,8 +600,11 @@ private:
       if (mayBeStream(Argument) && !isLoopInvariant(Argument, Loop))
         return false;
     // A descriptor that is closed and opened again gets the same number.
-    if (Call->getNumArgs() && Call->getArg(0)->getType()->isIntegerType() &&
-        has(Name, Trait::ConsumesInputIfPositive) &&
+    const FunctionDecl *Close = functionNamed("close", Context);
+    const bool TakesNumber =
+        Call->getNumArgs() && Call->getArg(0)->getType()->isIntegerType();
+    if ((TakesNumber || (Close && Close->isUsed())) &&
+        !has(Name, Trait::ParsesOption) &&
         llvm::any_of(Loop.Calls, mayOpenFile))
       return false;
     if (has(Name, Trait::ConsumesInputUnlessEOF))

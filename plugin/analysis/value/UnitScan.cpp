@@ -82,9 +82,6 @@ bool UnitScan::VisitCallExpr(CallExpr *E) {
     if (!hasOwnBody(*F) && !isInModel())
       for (const Expr *Argument : E->arguments())
         passToLibrary(*Argument);
-    Getopt.Calls +=
-        isCallOf(E, Trait::ParsesOption) ||
-        (F->getIdentifier() && compat::startsWith(F->getName(), "getopt_long"));
     Named.insert(E->getCallee()->IgnoreParenImpCasts());
     if (has(*F, Trait::CallsComparator) && E->getNumArgs() && !hasOwnBody(*F))
       if (const auto *By = dyn_cast<DeclRefExpr>(
@@ -110,8 +107,10 @@ bool UnitScan::VisitVarDecl(VarDecl *V) {
 bool UnitScan::VisitBinaryOperator(BinaryOperator *E) {
   if (E->isAssignmentOp())
     write(namedVariable(E->getLHS()));
+  // A recursive call would change optarg, but not the caller's letter.
   if (E->getOpcode() == BO_Assign &&
-      isCallOf(E->getRHS()->IgnoreParenImpCasts(), Trait::ParsesOption))
+      isCallOf(E->getRHS()->IgnoreParenImpCasts(), Trait::ParsesOption) &&
+      Caller && !Graph.isRecursive(Graph.nodeOf(*Caller)))
     Getopt.Last = E;
   return true;
 }
@@ -171,6 +170,9 @@ bool UnitScan::VisitUnaryExprOrTypeTraitExpr(UnaryExprOrTypeTraitExpr *E) {
 bool UnitScan::VisitDeclRefExpr(DeclRefExpr *E) {
   ++Uses[namedVariable(E)];
   if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl())) {
+    Getopt.Calls +=
+        has(*F, Trait::ParsesOption) ||
+        (F->getIdentifier() && compat::startsWith(F->getName(), "getopt_long"));
     if (!Named.count(E))
       EscapedFunctions.insert(F->getCanonicalDecl());
     HasUnknownCallbacks |= !Named.count(E) && !hasOwnBody(*F) && !isInModel();
@@ -202,8 +204,10 @@ GetoptUses::only(const llvm::DenseSet<const VarDecl *> &WrittenAgain) const {
       cast<CallExpr>(Last->getRHS()->IgnoreParenImpCasts())->getNumArgs() != 3)
     return nullptr;
   const VarDecl *Letter = namedVariable(Last->getLHS());
-  return Letter && !Letter->getInit() && !WrittenAgain.count(Letter) ? Last
-                                                                     : nullptr;
+  return Letter && !isa<ParmVarDecl>(Letter) && !Letter->getAnyInitializer() &&
+                 !WrittenAgain.count(Letter)
+             ? Last
+             : nullptr;
 }
 
 bool UnitScan::isInModel() const {

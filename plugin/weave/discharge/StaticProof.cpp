@@ -264,12 +264,14 @@ private:
     const APInt &A = L->Range.Low, &B = L->Range.High;
     const APInt &C = R->Range.Low, &D = R->Range.High;
     if (E.Text == "*" || E.Text == "+") {
-      // Give up if the result could wrap around.
-      if (A.isNegative() || C.isNegative() ||
-          B.getActiveBits() + D.getActiveBits() > 62)
+      // The type of the result is not known, but it is at least as wide as int.
+      if (A.isNegative() || C.isNegative() || !B.isIntN(64) || !D.isIntN(64))
         return std::nullopt;
-      return E.Text == "*" ? Values{{A * C, B * D}, true}
-                           : Values{{A + C, B + D}, true};
+      const Interval Exact = E.Text == "*" ? interval::mul(L->Range, R->Range)
+                                           : interval::add(L->Range, R->Range);
+      if (!interval::leq(Exact, intervalOfType(Context.IntTy, Context)))
+        return std::nullopt;
+      return Values{Exact, true};
     }
     // A comparison with zero is unaffected by conversion to an unsigned type.
     if (E.Text == "!=" || E.Text == "==") {

@@ -2,6 +2,7 @@
 
 #include "weave/shadow/LoopCycles.h"
 #include "product/LoopOutcome.h"
+#include "support/MachineInt.h"
 #include "support/ast/Children.h"
 #include "clang/AST/Attr.h"
 #include "llvm/ADT/MapVector.h"
@@ -127,9 +128,7 @@ static bool overflowIsUndefined(QualType T, const ASTContext &Context) {
     return !T->isVariablyModifiedType() &&
            !T->getPointeeType()->isIncompleteType() &&
            Context.getTypeSize(T->getPointeeType());
-  return T->isSignedIntegerType() &&
-         Context.getIntWidth(T) >= Context.getIntWidth(Context.IntTy) &&
-         !Context.getLangOpts().isSignedOverflowDefined();
+  return MachineInt(T, Context).isOverflowUndefined();
 }
 
 const VarDecl *LoopCycles::findCounter(

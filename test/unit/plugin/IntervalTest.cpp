@@ -143,7 +143,7 @@ TEST(Interval, Mul) {
 
 TEST(Interval, Div) {
   check(OPERATION(div(L, R)), CONCRETE(R ? L / R : Undefined), Precision::Exact,
-        [](IntRange, IntRange R) { return R.Low > 0; });
+        [](IntRange, IntRange R) { return R.Low > 0 || R.High < 0; });
 }
 
 TEST(Interval, Rem) {
@@ -159,7 +159,8 @@ TEST(Interval, Shl) {
 
 TEST(Interval, Shr) {
   check(OPERATION(shr(L, R, 8)), CONCRETE(R >= 0 && R < 8 ? L >> R : Undefined),
-        Precision::Exact, isByteShift);
+        Precision::Exact,
+        [](IntRange, IntRange R) { return isByteShift(R, R); });
 }
 
 TEST(Interval, And) {
