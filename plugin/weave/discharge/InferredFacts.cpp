@@ -1,11 +1,13 @@
 //===- InferredFacts.cpp - Facts for the audit ----------------------------===//
 
 #include "weave/discharge/InferredFacts.h"
+#include "analysis/effects/PointerAlignment.h"
 #include "analysis/init/HeapInit.h"
 #include "analysis/value/BufferBounds.h"
 #include "analysis/value/IntervalAnalysis.h"
 #include "support/Types.h"
 #include "weave/discharge/AutomatonQueries.h"
+#include "weave/discharge/StaticProof.h"
 
 using namespace clang;
 
@@ -18,6 +20,7 @@ InferredFacts::InferredFacts(UnitCFAs &Unit)
                                                 : KnownCallers::StaticOnly,
                           nullptr)),
       Loops(findTerminatingLoops(Context, Known)) {
+  ArePointersAligned = Unit.isWholeProgram() && !findMisalignedPointer(Context);
   const SanitizerSet Enabled = Context.getLangOpts().Sanitize;
   if (Unit.HasMain && Enabled.has(SanitizerKind::Address))
     Owned = analyzeOwnership(Context, Known, /*MayFail=*/false);
@@ -27,7 +30,8 @@ InferredFacts::InferredFacts(UnitCFAs &Unit)
 
 bool usesInferredFacts(const Automaton &A) {
   const StringRef Blocks[] = {"INFERRED",    "REACHABLE", "RANKING",
-                              "INITIALIZED", "OWNED",     "LEAK_FREE"};
+                              "INITIALIZED", "OWNED",     "LEAK_FREE",
+                              "IF_PROVED"};
   return llvm::any_of(
       Blocks, [&](StringRef Block) { return usesBuildingBlock(A, Block); });
 }
@@ -58,12 +62,24 @@ ValueFacts InferredFacts::about(const Expr *E, const Site &S) const {
   return Facts;
 }
 
+bool InferredFacts::proves(const CExpr &Condition,
+                           const Bindings &Bound) const {
+  if (Condition.K == CExpr::Kind::Call &&
+      Condition.Operands[0]->Text == "ALIGNED")
+    return ArePointersAligned;
+  const auto ArithOf = [&](const Expr *E, Arith &A) {
+    return getArith(E, Context, A);
+  };
+  return holdsForAll(Condition, Bound, Context, ArithOf, &Known);
+}
+
 bool InferredFacts::isVacuous(const CExpr &Condition, const Bindings &Bound,
                               const Site &S) const {
   if (Condition.K != CExpr::Kind::Call)
     return false;
   const StringRef Block = Condition.Operands[0]->Text;
   return (Block == "REACHABLE" && isReachable(S)) ||
+         (Block == "IF_PROVED" && !proves(*Condition.Operands[1], Bound)) ||
          (Block == "OWNED" && !Owned.HasNoInvalidFree) ||
          (Block == "LEAK_FREE" && !Owned.HasNoLeak) ||
          (Block == "INFERRED" &&

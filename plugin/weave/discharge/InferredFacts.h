@@ -38,6 +38,8 @@ struct InferredFacts {
   bool isReachable(const Site &S) const {
     return !Known.Unreachable.count(S.E->Op.Node);
   }
+  /// Returns true if an assertion of \p Condition would be discharged.
+  bool proves(const CExpr &Condition, const Bindings &Bound) const;
   /// Returns true if \p Condition is a use of such a building block at \p S for
   /// which there is nothing to test.
   bool isVacuous(const CExpr &Condition, const Bindings &Bound,
@@ -51,6 +53,7 @@ struct InferredFacts {
   /// No aggregate or allocation is read uninitialized, and MemorySanitizer is
   /// there to test that.
   bool IsMemoryInitialized = false;
+  bool ArePointersAligned = false;
 };
 
 /// Returns true if \p A asserts inferred facts.

@@ -35,6 +35,13 @@ Code expandINFERRED(Firing &F, const CExpr &Call) {
                             Facts.IsNonNull ? "0" : "1"));
 }
 
+Code expandIF_PROVED(Firing &F, const CExpr &Call) {
+  const CExpr &Condition = *Call.Operands[1];
+  return F.Unit.Inferred->proves(Condition, F.Alt->Bound)
+             ? c::parens(F.expression(Condition))
+             : "1";
+}
+
 Code expandINITIALIZED(Firing &F, const CExpr &Call) {
   const Code Flag = expandASSIGNED(F, Call);
   if (!F.Unit.Inferred->IsMemoryInitialized)
