@@ -17,6 +17,7 @@
 #include "support/TripCountEstimate.h"
 #include "weave/OpenUnit.h"
 #include "weave/discharge/AutomatonQueries.h"
+#include "weave/discharge/SupportedSubset.h"
 #include "weave/discharge/UncheckedCalls.h"
 #include "weave/discharge/UnsafeConversions.h"
 #include "weave/discharge/UntrackedPointers.h"
@@ -321,6 +322,9 @@ void reportUnitCaveats(UnitWeave &Unit, UnitCFAs &CFAs) {
   AddCaveat(
       NeedsEngine, [&] { return findAddressBitsCaveat(CFAs, Unit.Opts); },
       &ReportBuilder::addCaveat, /*IsGap=*/false);
+  AddCaveat([](const Automaton &) { return true; },
+            [&] { return findUnsupportedConstruct(Context); },
+            &ReportBuilder::addUniversalCaveat, /*IsGap=*/false);
 }
 
 } // namespace transver
