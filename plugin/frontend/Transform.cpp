@@ -43,6 +43,9 @@ bool Job::printAbstraction() {
     if (findAddressDependence(*Context))
       Print.Epilogue.push_back(refusalOf("the value of an address"));
   }
+  if (Opts.LoopAbstraction != LoopAbstractionKind::Induction)
+    for (const Code &Line : pinLayouts(*Context, *Tokens, *Edits))
+      Print.Epilogue.push_back(Line.str());
   if (const char *Refused = applyCBMCWorkarounds(*Context, *Tokens, *Edits)) {
     if (Opts.LoopAbstraction == LoopAbstractionKind::Induction) {
       error(CI.getDiagnostics(),

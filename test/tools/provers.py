@@ -31,12 +31,13 @@ REPORTS = [
 OPTIONS = "symbolize=0:allocator_may_return_null=1:detect_stack_use_after_return=1:hard_rss_limit_mb=2000"
 
 
-def run_sandboxed(program, seconds, text=""):
+def run_sandboxed(program, seconds, text="", arguments=()):
     """Runs a program in an empty directory, without network or write access. Returns None on timeout."""
-    environment = dict(os.environ, ASAN_OPTIONS=OPTIONS, MSAN_OPTIONS="symbolize=0")
+    environment = dict(os.environ, ASAN_OPTIONS=OPTIONS, MSAN_OPTIONS="symbolize=0", UBSAN_OPTIONS="symbolize=0",
+                       TSAN_OPTIONS="symbolize=0:halt_on_error=1")
     return harness.run(["bwrap", "--ro-bind", "/", "/", "--dev", "/dev", "--proc", "/proc", "--tmpfs", "/tmp",
                         "--ro-bind", program, "/tmp/program", "--chdir", "/tmp", "--unshare-all", "--die-with-parent",
-                        "sh", "-c", "ulimit -s 8192; ulimit -f 200000; exec ./program >/dev/null"],
+                        "sh", "-c", 'ulimit -s 8192; ulimit -f 200000; exec ./program "$@" >/dev/null', "sh", *arguments],
                        seconds, env=environment, stdin=None, input=text.encode())
 
 
@@ -54,7 +55,8 @@ def observe(tools, source, sanitizer, folder, seconds, text="", flags=()):
     """Runs a program under a sanitizer. Returns the violated property, "crash", "timeout", or None for a clean run."""
     program = folder / "sanitized"
     built = harness.run([tools.clang, "-w", f"-fsanitize={sanitizer}", "-fno-sanitize-recover=all", *flags, source,
-                         *(link_flags(tools.clang) if sanitizer == ADDRESS else []), "-lm", "-o", program])
+                         *["-fno-sanitize=signed-integer-overflow"] * ("-fwrapv" in flags),
+                         *(link_flags(tools.clang) if sanitizer == ADDRESS and "-m32" not in flags else []), "-lm", "-o", program])
     if built is None or built.status:
         raise harness.Skip("does not compile")
     done = run_sandboxed(program, seconds, text)

@@ -1,7 +1,9 @@
 //===- AddressDependence.cpp - Uses of numeric addresses ------------------===//
 
 #include "analysis/effects/AddressDependence.h"
+#include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/ASTContext.h"
 
@@ -63,15 +65,23 @@ public:
   explicit AddressTaint(ASTContext &Context) : Context(Context) {}
 
   const Expr *solve() {
+    if (PointerAsBytes && ComparesBytes)
+      return PointerAsBytes;
     for (bool Grows = HasSource && !Masked; std::exchange(Grows, false);)
       for (const auto &[Holder, Value] : Flows)
-        if (!Tainted.count(Holder) && isAddress(Value))
-          Grows = Tainted.insert(Holder).second;
+        if (!Tainted.count(storageOf(Holder)) && isAddress(Value))
+          Grows = Tainted.insert(storageOf(Holder)).second;
     if (Masked || !HasSource)
       return Masked;
     const auto Found =
         llvm::find_if(Inspected, [&](const Expr *E) { return isAddress(E); });
-    return Found == Inspected.end() ? nullptr : *Found;
+    if (Found != Inspected.end())
+      return *Found;
+    for (const BinaryOperator *E : Paired)
+      if (isAddress(E->getLHS()) && isAddress(E->getRHS()) &&
+          (mayBeStale(E->getLHS()) || mayBeStale(E->getRHS())))
+        return E;
+    return nullptr;
   }
 
   bool TraverseFunctionDecl(FunctionDecl *F) override {
@@ -86,7 +96,47 @@ public:
     return flow(Current ? Current->getCanonicalDecl() : nullptr,
                 S->getRetValue());
   }
+  bool VisitStmt(Stmt *S) override {
+    if (const auto *Switch = dyn_cast<SwitchStmt>(S))
+      Inspected.push_back(Switch->getCond());
+    if (const Expr *Object = addressedBy(*S))
+      Aliased.insert(addressHolder(Object));
+    const auto *Name = dyn_cast<DeclRefExpr>(S);
+    if (const auto *F = Name && Name != Callee
+                            ? dyn_cast<FunctionDecl>(Name->getDecl())
+                            : nullptr;
+        F && F->hasBody(F)) {
+      Aliased.insert(F->getCanonicalDecl());
+      Aliased.insert(F->param_begin(), F->param_end());
+    }
+    const auto *List = dyn_cast<InitListExpr>(S);
+    if (!List)
+      return true;
+    List = List->getSemanticForm() ? List->getSemanticForm() : List;
+    const RecordDecl *Record = List->getType()->getAsRecordDecl();
+    for (const Expr *Init : List->inits()) {
+      if (!Init ||
+          isa<IntegerLiteral, ImplicitValueInitExpr>(Init->IgnoreParenCasts()))
+        continue;
+      if (!Record)
+        flow(nullptr, Init);
+      else
+        for (const FieldDecl *F : Record->fields())
+          if (Context.hasSameUnqualifiedType(F->getType(), Init->getType()))
+            flow(F, Init);
+    }
+    return true;
+  }
   bool VisitCallExpr(CallExpr *Call) override {
+    Callee = Call->getCallee()->IgnoreParenImpCasts();
+    if (!Call->getDirectCallee())
+      for (const Expr *Argument : Call->arguments())
+        flow(nullptr, Argument);
+    if (const FunctionDecl *F = Call->getDirectCallee();
+        F && Call->getNumArgs() &&
+        (externalOf(*F) == External::Frees ||
+         externalOf(*F) == External::Resizes))
+      Freed.insert(addressHolder(Call->getArg(0)->IgnoreParenCasts()));
     if (const FunctionDecl *F = Call->getDirectCallee(); F && F->hasBody(F))
       for (const auto &[P, Argument] :
            llvm::zip(F->parameters(), Call->arguments()))
@@ -97,6 +147,10 @@ public:
     const CastKind Kind = E->getCastKind();
     HasSource |= Kind == CK_PointerToIntegral;
     HasNumbersInPointers |= Kind == CK_IntegralToPointer;
+    if (const QualType From = E->getSubExpr()->getType()->getPointeeType();
+        Kind == CK_BitCast && !From.isNull() && From->isPointerType() &&
+        E->getType()->getPointeeType()->isCharType())
+      PointerAsBytes = E;
     if (Kind == CK_IntegralToFloating ||
         ((Kind == CK_IntegralCast || Kind == CK_PointerToIntegral) &&
          Context.getTypeSize(E->getType()) <
@@ -114,6 +168,12 @@ public:
       return true;
     if (E->isAssignmentOp())
       flow(addressHolder(Left), Right);
+    if (E->isEqualityOp() || Op == BO_Sub || Op == BO_Xor)
+      Paired.push_back(E);
+    ComparesBytes |= E->isComparisonOp() &&
+                     Left->IgnoreParenImpCasts()->getType()->isCharType();
+    if (!Masked && (Op == BO_And || Op == BO_Shr) && overlaysPointer(Left))
+      Masked = E;
     if (!Masked && (Op == BO_Rem || Op == BO_And) &&
         (convertedPointer(Left) || convertedPointer(Right)))
       Masked = E;
@@ -126,10 +186,34 @@ public:
   }
 
 private:
+  const Decl *storageOf(const Decl *Holder) const {
+    return Aliased.count(Holder) ? nullptr : Holder;
+  }
+  /// Returns true if \p E is a member of a union that also has a pointer.
+  static bool overlaysPointer(const Expr *E) {
+    const FieldDecl *Member = selectionOf(E->IgnoreParenImpCasts()).Field;
+    return Member && Member->getParent()->isUnion() &&
+           llvm::any_of(Member->getParent()->fields(), [](const FieldDecl *F) {
+             return F->getType()->isPointerType();
+           });
+  }
+  static bool isTypedAddress(const Expr *E) {
+    const QualType T = E->IgnoreParenCasts()->getType();
+    return T->isArrayType() || (T->isPointerType() && !T->isVoidPointerType());
+  }
   bool flow(const Decl *Holder, const Expr *Value) {
+    if (Holder && Value && Value->getType()->isVoidPointerType() &&
+        isTypedAddress(Value))
+      HoldsObject.insert(Holder);
     if (Value && Value->getType()->isIntegerType())
       Flows.emplace_back(Holder, Value);
     return true;
+  }
+  /// Returns true if the address \p E may have outlived its object, so that a
+  /// later object may have it too.
+  bool mayBeStale(const Expr *E) const {
+    const Expr *Pointer = convertedPointer(E);
+    return !Pointer || Freed.count(addressHolder(Pointer->IgnoreParenCasts()));
   }
   bool isNonZeroConstant(const Expr *E) const {
     Expr::EvalResult Value;
@@ -141,7 +225,10 @@ private:
     if (const Expr *Pointer = convertedPointer(E)) {
       Expr::EvalResult Offset; // As in `(size_t)&((T *)0)->m`.
       return !E->EvaluateAsInt(Offset, Context) &&
-             !(HasNumbersInPointers && Pointer->getType()->isVoidPointerType());
+             !(HasNumbersInPointers &&
+               Pointer->getType()->isVoidPointerType() &&
+               !isTypedAddress(Pointer) &&
+               !HoldsObject.count(addressHolder(Pointer->IgnoreParenCasts())));
     }
     E = E->IgnoreParenCasts();
     if (const auto *B = dyn_cast<BinaryOperator>(E))
@@ -152,7 +239,7 @@ private:
       return isAddress(Choice->getTrueExpr()) ||
              isAddress(Choice->getFalseExpr());
     if (E->isLValue() || isa<CallExpr>(E))
-      return Tainted.count(addressHolder(E)) &&
+      return Tainted.count(storageOf(addressHolder(E))) &&
              Context.getTypeSize(E->getType()) >=
                  Context.getTypeSize(Context.VoidPtrTy);
     const auto *U = dyn_cast<UnaryOperator>(E);
@@ -164,8 +251,14 @@ private:
   std::vector<std::pair<const Decl *, const Expr *>> Flows;
   /// The operands whose numeric value matters.
   std::vector<const Expr *> Inspected;
-  llvm::DenseSet<const Decl *> Tainted;
-  const Expr *Masked = nullptr;
+  /// The operations whose value matters if both operands are addresses.
+  std::vector<const BinaryOperator *> Paired;
+  llvm::DenseSet<const Decl *> Tainted, Freed;
+  /// The holders that are also reached indirectly, and those of type `void *`
+  /// that are assigned the address of an object.
+  llvm::DenseSet<const Decl *> Aliased, HoldsObject;
+  const Expr *Masked = nullptr, *PointerAsBytes = nullptr, *Callee = nullptr;
+  bool ComparesBytes = false;
   bool HasSource = false, HasNumbersInPointers = false;
 };
 

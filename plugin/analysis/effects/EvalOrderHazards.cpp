@@ -6,6 +6,7 @@
 #include "support/Compat.h"
 #include "support/Library.h"
 #include "support/ast/Attributes.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "llvm/ADT/DenseMap.h"
@@ -14,11 +15,6 @@
 using namespace clang;
 
 namespace transver {
-
-bool EvalOrderHazard::isAssignment() const {
-  const auto *B = dyn_cast<BinaryOperator>(E);
-  return B && B->getOpcode() == BO_Assign;
-}
 
 namespace {
 
@@ -77,6 +73,7 @@ public:
         if (const auto *Cleanup = D->getAttr<CleanupAttr>())
           Into.join(ByComponent[Graph.componentOf(
               Graph.nodeOf(*Cleanup->getFunctionDecl()))]);
+    Into.ByPointer |= isa<AtomicExpr>(S);
     if (isa<AsmStmt>(S))
       Into.ByPointer = Into.AnyGlobal = true;
   }
@@ -90,6 +87,11 @@ public:
   bool VisitUnaryOperator(UnaryOperator *U) override {
     if (U->isIncrementDecrementOp())
       write(U->getSubExpr());
+    return true;
+  }
+
+  bool VisitStmt(Stmt *S) override {
+    Current->ByPointer |= isa<AtomicExpr>(S);
     return true;
   }
 
@@ -188,13 +190,17 @@ public:
     return Continues;
   }
   bool VisitBinaryOperator(BinaryOperator *B) override {
-    if (B->getOpcode() == BO_Assign && takesRightFirst(*B)) {
+    if (B->isCompoundAssignmentOp() ||
+        (B->isAssignmentOp() && takesRightFirst(*B))) {
       const WriteSet *Left = effectOf(B->getLHS());
       if (Left && (B->getRHS()->HasSideEffects(Context) ||
                    readsModified(B->getRHS(), *Left)))
-        add(B);
-    } else if (!B->isAssignmentOp() && !B->isLogicalOp() &&
-               B->getOpcode() != BO_Comma) {
+        add(B, EvalOrderHazard::Assignment);
+    } else if (B->isAssignmentOp()) {
+      if (const WriteSet *Right = effectOf(B->getRHS());
+          Right && changesAddress(*Right, B->getLHS()))
+        add(B->getLHS(), EvalOrderHazard::Address);
+    } else if (!B->isLogicalOp() && B->getOpcode() != BO_Comma) {
       inOrder({B->getLHS(), B->getRHS()});
     }
     return true;
@@ -206,25 +212,27 @@ public:
   bool VisitCallExpr(CallExpr *Call) override {
     // Some builtins inspect the form of their arguments, which must not be
     // rewritten.
-    const FunctionDecl *F = Call->getDirectCallee();
-    if (!F || !F->getIdentifier() ||
-        !compat::startsWith(F->getName(), "__builtin_"))
-      inOrder(llvm::SmallVector<const Expr *, 8>(Call->arg_begin(),
-                                                 Call->arg_end()));
+    if (Call->isUnevaluatedBuiltinCall(Context))
+      return true;
+    llvm::SmallVector<const Expr *, 8> Operands = {Call->getCallee()};
+    llvm::append_range(Operands, Call->arguments());
+    inOrder(Operands, Call);
     return true;
   }
   bool VisitStmt(Stmt *S) override {
     const auto *List = dyn_cast<InitListExpr>(S);
     if (List)
       inOrder(llvm::SmallVector<const Expr *, 8>(List->inits().begin(),
-                                                 List->inits().end()));
+                                                 List->inits().end()),
+              List);
     return true;
   }
 
 private:
-  void add(const Expr *E) {
-    if (Seen.insert(E).second) // Initializer lists are visited in two forms.
-      Found.push_back({E});
+  void add(const Expr *E, EvalOrderHazard::Kind K) {
+    if (Seen.insert({E, K})
+            .second) // Initializer lists are visited in two forms.
+      Found.push_back({E, K});
   }
 
   /// Returns the writes of the calls within S, or null if there are none.
@@ -246,15 +254,6 @@ private:
       return EffectAt[S] = 0, nullptr;
     EffectAt[S] = Effects.size();
     return &Effects.back();
-  }
-
-  /// Returns true if the writes in \p By may change the value of an operand
-  /// that names the variable \p V.
-  bool changes(const WriteSet &By, const VarDecl *V) const {
-    V = V->getCanonicalDecl();
-    if (V->getType()->isArrayType() || V->getType().isConstQualified())
-      return false; // An array operand is only its address.
-    return V->getType().isVolatileQualified() || writesTo(By, V);
   }
 
   /// Returns true if the writes in \p By may modify \p V or a part of it.
@@ -280,52 +279,91 @@ private:
            });
   }
 
-  /// Returns true if the writes in \p By may modify an object that \p E reads.
-  /// Calls and assignments within \p E are ignored, because verifiers evaluate
-  /// them in the right order.
-  bool readsModified(const Expr *E, const WriteSet &By) const {
-    E = E->IgnoreParenCasts();
-    if (const auto *R = dyn_cast<DeclRefExpr>(E)) {
-      const auto *V = dyn_cast<VarDecl>(R->getDecl());
-      return V && changes(By, V);
-    }
-    if (const auto *U = dyn_cast<UnaryOperator>(E)) {
-      if (U->getOpcode() == UO_AddrOf) // `&p->m` reads p.
-        return !variableOf(U->getSubExpr()) &&
-               readsModified(U->getSubExpr(), By);
-      return !U->isIncrementDecrementOp() &&
-             ((U->getOpcode() == UO_Deref && changesMemory(By, U)) ||
-              readsModified(U->getSubExpr(), By));
-    }
-    if (const auto *B = dyn_cast<BinaryOperator>(E))
-      return !B->isAssignmentOp() &&
-             ((B->getOpcode() != BO_Comma && readsModified(B->getLHS(), By)) ||
-              readsModified(B->getRHS(), By));
-    if (const auto *C = dyn_cast<ConditionalOperator>(E))
-      return readsModified(C->getCond(), By) ||
-             readsModified(C->getTrueExpr(), By) ||
-             readsModified(C->getFalseExpr(), By);
-    if (const auto *M = dyn_cast<MemberExpr>(E))
-      return (M->isArrow() && !M->getType()->isArrayType() &&
-              changesMemory(By, M)) ||
-             readsModified(M->getBase(), By);
-    if (const auto *S = dyn_cast<ArraySubscriptExpr>(E)) {
-      const VarDecl *V = variableOf(S);
-      return (V ? writesTo(By, V) : changesMemory(By, S)) ||
-             readsModified(S->getBase(), By) || readsModified(S->getIdx(), By);
-    }
-    return false;
+  /// Returns true if the writes in \p By may change which object \p LValue
+  /// denotes.
+  bool changesAddress(const WriteSet &By, const Expr *LValue) const {
+    const Selection Part = selectionOf(LValue);
+    if (const auto *Literal =
+            dyn_cast<CompoundLiteralExpr>(LValue->IgnoreParens()))
+      return readsModified(Literal->getInitializer(), By);
+    return (Part.Index && readsModified(Part.Index, By)) ||
+           (Part.Pointer && readsModified(Part.Pointer, By)) ||
+           (Part.Whole && changesAddress(By, Part.Whole));
   }
 
-  void inOrder(llvm::ArrayRef<const Expr *> Operands) {
+  /// Returns true if a verifier that moves the side effects of \p E before it
+  /// would then read an object that \p By may modify.
+  bool readsModified(const Expr *E, const WriteSet &By) const {
+    E = E->IgnoreParens();
+    if (const Expr *Object = addressedBy(*E))
+      return changesAddress(By, Object);
+    // The values of these are constant, or are kept in a temporary.
+    const auto *U = dyn_cast<UnaryOperator>(E);
+    if (isa<CallExpr, StmtExpr, UnaryExprOrTypeTraitExpr>(E) ||
+        (U && U->isPostfix()))
+      return false;
+    if (const Expr *Target = targetOf(E))
+      return readsModified(Target, By);
+    if (const auto *B = dyn_cast<BinaryOperator>(E); B && B->isCommaOp())
+      return readsModified(B->getRHS(), By);
+    if (!E->isLValue())
+      return llvm::any_of(E->children(), [&](const Stmt *Child) {
+        return isa_and_nonnull<Expr>(Child) &&
+               readsModified(cast<Expr>(Child), By);
+      });
+    const VarDecl *V = variableOf(E);
+    return changesAddress(By, E) ||
+           (V ? V->getType().isVolatileQualified() ||
+                    (!V->getType().isConstQualified() && writesTo(By, V))
+              : rootOf(E).Pointer && changesMemory(By, E));
+  }
+
+  /// \p Parent is the call or the list to which \p Operands belong, if any.
+  void inOrder(llvm::ArrayRef<const Expr *> Operands,
+               const Expr *Parent = nullptr) {
     WriteSet LaterWrites;
-    for (size_t I = Operands.size(); I-- > 0;) {
-      if (!Operands[I])
+    for (size_t I = IsInFunction ? Operands.size() : 0; I-- > 0;) {
+      const Expr *E = Operands[I];
+      if (!E)
         continue;
-      if (LaterWrites.any() && readsModified(Operands[I], LaterWrites))
-        add(Operands[I]);
-      if (const WriteSet *Of = I ? effectOf(Operands[I]) : nullptr)
+      // Clang copies a struct argument only at the call.
+      const Expr *Struct = E->IgnoreImpCasts();
+      if (isa_and_nonnull<CallExpr>(Parent) && E->getType()->isRecordType() &&
+          Struct->isLValue() &&
+          !isa<CompoundLiteralExpr>(Struct->IgnoreParens())) {
+        if (LaterWrites.any() && changesAddress(LaterWrites, Struct))
+          add(Struct, EvalOrderHazard::Address);
+      } else if (LaterWrites.any()) {
+        keepValue(E, LaterWrites);
+      }
+      if (const WriteSet *Of = I ? effectOf(E) : nullptr)
         LaterWrites.join(*Of);
+      // Unlike operands, initializers are sequenced, and may assign.
+      forEachIn(I && isa_and_nonnull<InitListExpr>(Parent) ? E : nullptr,
+                [&](const Stmt *S) {
+                  if (const VarDecl *V =
+                          targetOf(S) ? variableOf(targetOf(S)) : nullptr)
+                    LaterWrites.Named.insert(V->getCanonicalDecl());
+                  else
+                    LaterWrites.ByPointer |= targetOf(S) != nullptr;
+                });
+    }
+  }
+
+  void keepValue(const Expr *E, const WriteSet &Later) {
+    if (const auto *Designated = dyn_cast<DesignatedInitExpr>(E))
+      return keepValue(Designated->getInit(), Later);
+    // A literal must stay in its block, so only its initializers are wrapped.
+    const Expr *Object = addressedBy(*E->IgnoreParenCasts());
+    if (const auto *Literal = dyn_cast<CompoundLiteralExpr>(
+            (Object ? Object : E)->IgnoreParenCasts()))
+      return keepValue(Literal->getInitializer(), Later);
+    if (const auto *List = dyn_cast<InitListExpr>(E)) {
+      for (const Expr *Init : List->inits())
+        if (Init)
+          keepValue(Init, Later);
+    } else if (readsModified(E, Later)) {
+      add(E, EvalOrderHazard::Value);
     }
   }
 
@@ -338,7 +376,7 @@ private:
   /// if it contains no call that writes anything.
   llvm::DenseMap<const Stmt *, unsigned> EffectAt;
   std::deque<WriteSet> Effects;
-  llvm::DenseSet<const Expr *> Seen;
+  llvm::DenseSet<std::pair<const Expr *, int>> Seen;
 };
 
 } // namespace

@@ -22,11 +22,14 @@ namespace transver {
 
 /// An expression whose value depends on the order of evaluation.
 struct EvalOrderHazard {
-  /// Either an operand whose value a call in a later operand may change, or an
-  /// assignment in which a call on the left side may change the value of the
-  /// right side. (Clang evaluates the right side first.)
   const clang::Expr *E;
-  bool isAssignment() const;
+  enum Kind {
+    Value,   ///< A later operand may change the value of E.
+    Address, ///< A later operand may change which struct the lvalue E denotes.
+    /// The left side of the assignment E may change its right side, which Clang
+    /// evaluates first.
+    Assignment
+  } K;
 };
 
 /// Returns the expressions of \p Unit whose value depends on the order of

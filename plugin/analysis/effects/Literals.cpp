@@ -20,7 +20,11 @@ namespace {
 /// writes.
 class LiteralFinder : public Visitor {
 public:
-  explicit LiteralFinder(const ASTContext &Context) : Context(Context) {}
+  explicit LiteralFinder(UnitCFAs &Unit)
+      : Context(Unit.Context),
+        TakesLibraryFunction(llvm::any_of(
+            Unit.calls().takenFunctions(),
+            [](const FunctionDecl *F) { return !hasOwnBody(*F); })) {}
 
   /// Literals converted to non-const pointers.
   std::vector<const Expr *> Literals;
@@ -89,8 +93,21 @@ public:
     const bool IsLibrary = F && !hasOwnBody(*F);
     const unsigned Named = F ? F->getNumParams() : 0;
     if (IsLibrary &&
-        (has(*F, Trait::ReturnsString) || F->getNameAsString() == "setlocale"))
+        (has(*F, Trait::ReturnsString) || F->getNameAsString() == "setlocale" ||
+         StringRef(F->getNameAsString()).contains("nl_langinfo")))
       LibraryStrings.push_back(Call);
+    if (IsLibrary && has(*F, Trait::CopiesPrefix) && Call->getNumArgs() > 1) {
+      const auto TypeAt = [&](unsigned I) {
+        return Call->getArg(I)
+            ->IgnoreParenCasts()
+            ->getType()
+            ->getPointeeOrArrayElementType()
+            ->getCanonicalTypeUnqualified();
+      };
+      PunsConst |=
+          TypeAt(0) != TypeAt(1) && (holdsPointer(TypeAt(0), Context) ||
+                                     holdsPointer(TypeAt(1), Context));
+    }
     // strchr(), strtol() and others hand a const argument back without `const`.
     if (IsLibrary && Call->getType()->isPointerType())
       Opened.push_back(Call);
@@ -102,6 +119,9 @@ public:
         Opened.push_back(Argument);
       if (IsLibrary && I < Named && !pointsToConst(Argument->getType()))
         PassedAsMutable.push_back(Argument);
+      if (F ? IsLibrary && I < Named && isTypedOutput(*Argument)
+            : TakesLibraryFunction && !pointsToConst(Argument->getType()))
+        WrittenAt.push_back(Argument);
       if (!IsLibrary || !mayWriteThrough(*Call, *F, I))
         continue;
       Opened.push_back(Argument);
@@ -113,6 +133,19 @@ public:
 private:
   bool pointsToConst(QualType T) const {
     return T->isPointerType() && T->getPointeeType().isConstant(Context);
+  }
+  /// Returns true if \p Argument points to a mutable object that is not a
+  /// buffer. A model may leave it alone, as that of a mutex does, although the
+  /// real function writes it.
+  bool isTypedOutput(const Expr &Argument) const {
+    const QualType To = Argument.getType()->getPointeeType();
+    const Expr *Object = addressedBy(*Argument.IgnoreParens());
+    return !To.isConstant(Context) && !To->isFunctionType() &&
+           !To->isVoidType() && !To->isCharType() &&
+           !(Object && variableOf(Object)) &&
+           !isa<IntegerLiteral>(Argument.IgnoreParenCasts()) &&
+           (Context.getFILEType().isNull() ||
+            !Context.hasSameType(To, Context.getFILEType()));
   }
   bool mayWriteThrough(const CallExpr &Call, const FunctionDecl &F,
                        unsigned I) const {
@@ -136,13 +169,14 @@ private:
   }
 
   const ASTContext &Context;
+  const bool TakesLibraryFunction;
   llvm::DenseSet<const Expr *> Seen;
 };
 
 } // namespace
 
 const Expr *findWrittenLiteral(UnitCFAs &Unit) {
-  LiteralFinder Own(Unit.Context), FromModel(Unit.Context);
+  LiteralFinder Own(Unit), FromModel(Unit);
   for (const UnitCFAs::Function &F : Unit.Functions)
     (isModelCode(*F.Decl) ? FromModel : Own)
         .TraverseDecl(const_cast<FunctionDecl *>(F.Decl));

@@ -280,6 +280,15 @@ void LoopModSet::changeByPointer(Region &R, PointsTo::Object O, bool IsOwn,
   untrackAll(Pointers.held(O));
 }
 
+/// Returns true if \p Member belongs to \p T or to a struct within it.
+static bool hasMember(QualType T, const FieldDecl *Member) {
+  const RecordDecl *Record = T->getBaseElementTypeUnsafe()->getAsRecordDecl();
+  return Member && Record &&
+         llvm::any_of(Record->fields(), [&](const FieldDecl *F) {
+           return F == Member || hasMember(F->getType(), Member);
+         });
+}
+
 void LoopModSet::change(Region &R, PointsTo::Object O, bool IsOwn,
                         const Write &W, bool IsDirect) {
   if (Untracked.test(O))
@@ -317,8 +326,8 @@ void LoopModSet::change(Region &R, PointsTo::Object O, bool IsOwn,
   // Havocking the members of a struct would miss its padding.
   const bool MayWritePadding =
       !IsDirect && W.LValue && W.LValue->getType()->isArithmeticType() &&
-      !isa<MemberExpr>(W.LValue->IgnoreParens()) && Element->isRecordType() &&
-      !Element->isIncompleteType() &&
+      !hasMember(Element, selectionOf(W.LValue).Field) &&
+      Element->isRecordType() && !Element->isIncompleteType() &&
       !Unit.Context.hasUniqueObjectRepresentations(Element);
   if (!R.sees(V) || MayWritePadding ||
       !canBeHavocked(IsArray ? Element : V->getType(), Unit.Context))

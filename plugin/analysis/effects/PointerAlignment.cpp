@@ -6,6 +6,8 @@
 #include "support/Library.h"
 #include "support/ModelCode.h"
 #include "support/Types.h"
+#include "support/ast/Children.h"
+#include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/Basic/Builtins.h"
 
@@ -28,17 +30,14 @@ public:
   explicit MisalignmentFinder(ASTContext &Context) : Context(Context) {}
 
   const Expr *result() const {
-    for (const Expr *E : FromVoid) {
-      const QualType To = E->getType()->getPointeeType().getCanonicalType();
-      const bool MayBePunned =
-          VoidTypes.size() > VoidTypes.count(To.getTypePtr());
+    const bool HoldsPointers = llvm::any_of(VoidTypes, [&](const Type *T) {
+      return holdsPointer(QualType(T, 0), Context);
+    });
+    for (const Expr *E : FromVoid)
       if (alignmentOf(E) > VoidAlignment ||
-          (MayBePunned && holdsPointer(To, Context)))
+          (HoldsPointers && VoidTypes.size() > 1))
         return E;
-    }
-    if (UntypedWrite && llvm::any_of(VoidTypes, [&](const Type *T) {
-          return holdsPointer(QualType(T, 0), Context);
-        }))
+    if (UntypedWrite && HoldsPointers)
       return UntypedWrite;
     return Found;
   }
@@ -47,7 +46,20 @@ public:
     return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
 
+  bool VisitDeclRefExpr(DeclRefExpr *E) override {
+    // The rules for the library apply only to direct calls.
+    if (const auto *F = dyn_cast<FunctionDecl>(E->getDecl());
+        F && !hasOwnBody(*F) && !Callees.count(E) &&
+        externalOf(*F) != External::Frees &&
+        llvm::any_of(F->parameters(), [](const ParmVarDecl *P) {
+          return P->getType()->isVoidPointerType();
+        }))
+      Found = E;
+    return true;
+  }
+
   bool VisitCallExpr(CallExpr *Call) override {
+    Callees.insert(Call->getCallee()->IgnoreParenImpCasts());
     const FunctionDecl *F = Call->getDirectCallee();
     if (!F || hasOwnBody(*F)) {
       // Without a prototype, arguments are not converted.
@@ -59,7 +71,11 @@ public:
         Found = Call;
       return true;
     }
-    if (F->getBuiltinID() == Builtin::BI__builtin_assume_aligned)
+    const std::string Name = F->getNameAsString();
+    if (F->getBuiltinID() == Builtin::BI__builtin_assume_aligned ||
+        (compat::startsWith(Name, "__sync_") &&
+         Call->getType()->isPointerType()) ||
+        (StringRef(Name).contains("scanf") && !F->isVariadic()))
       Found = Call;
     const External Effect = externalOf(*F);
     const bool Copies = has(*F, Trait::CopiesPrefix);
@@ -74,6 +90,15 @@ public:
               : 1;
       return true;
     }
+    // A thread gets its argument unchanged. Any other callback may get any
+    // address.
+    const bool CallsBack = llvm::any_of(Call->arguments(), takesVoidPointer);
+    if (CallsBack && !has(*F, Trait::StartsThreads))
+      VoidAlignment = 1;
+    const bool Clears =
+        has(*F, Trait::WritesBytes) &&
+        (Call->getNumArgs() < 3 || Call->getArg(1)->isNullPointerConstant(
+                                       Context, Expr::NPC_NeverValueDependent));
     for (unsigned I = 0; I < Call->getNumArgs(); ++I) {
       const Expr *Argument = Call->getArg(I);
       // Bytes that come from elsewhere may be read as a pointer.
@@ -82,14 +107,19 @@ public:
               ? has(*F, Trait::Scans)
               : Argument->getType()->isVoidPointerType() &&
                     !Argument->getType()->getPointeeType().isConstQualified() &&
-                    (Copies || (Effect == External::Stateful &&
-                                !has(*F, Trait::WritesBytes)));
-      if (IsUntyped && pointeeOf(Argument)->isVoidType())
+                    !Clears &&
+                    (Copies || Effect == External::Stateful ||
+                     has(*F, Trait::WritesBytes));
+      if (IsUntyped && I < F->getNumParams() && mayPassMember(*Call, *Argument))
+        Found = Call;
+      else if (IsUntyped && pointeeOf(Argument)->isVoidType())
         UntypedWrite = Call;
       else if (IsUntyped && holdsPointer(pointeeOf(Argument), Context) &&
                !(Copies && pointeeOf(Argument) == pointeeOf(Call->getArg(1))))
         Found = Call;
-      if (Effect != External::Stateful || has(*F, Trait::NoCapture))
+      if (!CallsBack && !has(*F, Trait::ExitsThread) &&
+          (Effect != External::Resizes || Typed.count(Call)) &&
+          (Effect != External::Stateful || has(*F, Trait::NoCapture)))
         Consumed.insert(Argument->IgnoreParens());
     }
     return true;
@@ -97,8 +127,6 @@ public:
 
   bool VisitCastExpr(CastExpr *E) override {
     const Expr *From = E->getSubExpr();
-    if (E->getCastKind() == CK_ArrayToPointerDecay)
-      takeAddress(E, From);
     if ((E->getCastKind() != CK_BitCast &&
          E->getCastKind() != CK_IntegralToPointer) ||
         !E->getType()->isPointerType() ||
@@ -111,7 +139,11 @@ public:
         From->isIntegerConstantExpr(Context))
       return true;
     if (isAllocation(From)) {
-      Found = alignmentOf(E) > HeapAlignment ? E : Found;
+      Typed.insert(From->IgnoreParens());
+      if (alignmentOf(E) > HeapAlignment ||
+          retypesContents(*cast<CallExpr>(From->IgnoreParens()),
+                          elementType(E->getType())))
+        Found = E;
     } else if (E->getType()->isVoidPointerType()) {
       if (!Consumed.count(E)) {
         VoidAlignment = std::min(VoidAlignment, alignmentOf(From));
@@ -119,6 +151,7 @@ public:
       }
     } else if (From->getType()->isVoidPointerType()) {
       FromVoid.push_back(E);
+      VoidTypes.insert(elementType(E->getType()).getTypePtr());
     } else if (alignmentOf(E) > alignmentOf(From) ||
                E->getType()->isFunctionPointerType() ||
                holdsPointer(E->getType()->getPointeeType(), Context) ||
@@ -142,8 +175,8 @@ public:
     const auto *U = dyn_cast<UnaryOperator>(E);
     const auto *B = dyn_cast<BinaryOperator>(E);
     const auto *Member = dyn_cast<MemberExpr>(E);
-    if (U && U->getOpcode() == UO_AddrOf)
-      takeAddress(E, U->getSubExpr());
+    if (const Expr *Object = addressedBy(*E))
+      takeAddress(E, Object);
     if (E->getType()->isVoidPointerType() &&
         (isa<StmtExpr>(E) || (U && U->getOpcode() != UO_Deref) ||
          (B && (B->isAdditiveOp() || B->isCompoundAssignmentOp()))))
@@ -177,7 +210,9 @@ private:
 
   /// Returns the pointee type of \p E before its casts, or char for an integer.
   QualType pointeeOf(const Expr *E) const {
-    const QualType T = E->IgnoreParenCasts()->getType();
+    return elementType(E->IgnoreParenCasts()->getType());
+  }
+  QualType elementType(QualType T) const {
     return Context
         .getBaseElementType(T->isArrayType()     ? T
                             : T->isPointerType() ? T->getPointeeType()
@@ -186,22 +221,96 @@ private:
         .getUnqualifiedType();
   }
 
+  /// Returns true if \p Call may write from the member at \p To into a later
+  /// pointer of the same struct.
+  bool mayPassMember(const CallExpr &Call, const Expr &To) const {
+    const Expr *Member = addressedBy(*To.IgnoreParenCasts());
+    if (!Member || !selectionOf(Member).Field ||
+        Member->getType()->isArrayType() ||
+        !holdsPointer(selectionOf(Member).wholeType(), Context))
+      return false;
+    return llvm::any_of(llvm::drop_begin(Call.arguments()), [&](const Expr *E) {
+      llvm::APSInt Size;
+      return E->getType()->isUnsignedIntegerType() &&
+             (!compat::evaluateInt(*E, Context, Size) ||
+              Size.ugt(
+                  Context.getTypeSizeInChars(Member->getType()).getQuantity()));
+    });
+  }
+
+  static bool takesVoidPointer(const Expr *Callback) {
+    const auto *Signature =
+        Callback->getType()->isFunctionPointerType()
+            ? Callback->getType()->getPointeeType()->getAs<FunctionProtoType>()
+            : nullptr;
+    return Signature && llvm::any_of(Signature->param_types(), [](QualType T) {
+             return T->isVoidPointerType();
+           });
+  }
+
+  static bool isAllocator(const FunctionDecl &F) {
+    return !hasOwnBody(F) &&
+           (has(F, Trait::SizedBy1) || has(F, Trait::SizedBy2) ||
+            has(F, Trait::SizedByBoth));
+  }
+  /// Returns true if \p F, like xmalloc(), can return only a new allocation,
+  /// and keeps no copy of it.
+  static bool wrapsAllocator(const FunctionDecl &F) {
+    bool Wraps = hasOwnBody(F) && F.getReturnType()->isVoidPointerType();
+    llvm::DenseSet<const Stmt *> Resized;
+    forEachIn(Wraps ? F.getBody() : nullptr, [&](const Stmt *S) {
+      const auto IsUntyped = [](const Stmt *Each) {
+        return isa_and_nonnull<Expr>(Each) &&
+               cast<Expr>(Each)->getType()->isVoidPointerType();
+      };
+      if (!isa<Expr>(S) ||
+          (!IsUntyped(S) && llvm::none_of(S->children(), IsUntyped)))
+        return;
+      if (const auto *Call = dyn_cast<CallExpr>(S)) {
+        Wraps &=
+            Call->getDirectCallee() && isAllocator(*Call->getDirectCallee());
+        for (const Expr *Argument : Call->arguments())
+          Resized.insert(Argument->IgnoreImpCasts());
+      } else if (const VarDecl *V = namedVariable(cast<Expr>(S))) {
+        Wraps &=
+            V->hasLocalStorage() && (!isa<ParmVarDecl>(V) || Resized.count(S));
+      } else if (const auto *Cast = dyn_cast<CastExpr>(S)) {
+        Wraps &= Cast->getCastKind() == CK_LValueToRValue ||
+                 Cast->getCastKind() == CK_NullToPointer;
+      } else if (const auto *B = dyn_cast<BinaryOperator>(S)) {
+        Wraps &= B->isEqualityOp() || B->isLogicalOp() ||
+                 B->getOpcode() == BO_Assign;
+      } else {
+        const auto *U = dyn_cast<UnaryOperator>(S);
+        Wraps &= isa<ParenExpr>(S) || (U && U->getOpcode() == UO_LNot);
+      }
+    });
+    return Wraps;
+  }
   static bool isAllocation(const Expr *E) {
     const auto *Call = dyn_cast<CallExpr>(E->IgnoreParens());
     const FunctionDecl *F = Call ? Call->getDirectCallee() : nullptr;
-    return F && !hasOwnBody(*F) &&
-           (has(*F, Trait::SizedBy1) || has(*F, Trait::SizedBy2) ||
-            has(*F, Trait::SizedByBoth));
+    return F && (isAllocator(*F) || wrapsAllocator(*F));
+  }
+  /// Returns true if \p Call resizes memory of another type, which is then read
+  /// as the pointers in \p To.
+  bool retypesContents(const CallExpr &Call, QualType To) const {
+    return holdsPointer(To, Context) &&
+           llvm::any_of(Call.arguments(), [&](const Expr *Old) {
+             return Old->getType()->isVoidPointerType() &&
+                    !isa<IntegerLiteral>(Old->IgnoreParenCasts()) &&
+                    pointeeOf(Old) != To;
+           });
   }
 
   /// Checks \p Pointer, the address of \p Object, which may be packed.
   void takeAddress(const Expr *Pointer, const Expr *Object) {
     const uint64_t Required =
         getPointeeAlignment(Pointer->getType().getCanonicalType(), Context);
-    for (const MemberExpr *M;
-         (M = dyn_cast<MemberExpr>(Object->IgnoreParens()));
-         Object = M->getBase())
-      if (uint64_t(Context.getDeclAlign(&fieldOf(*M)).getQuantity()) < Required)
+    for (Selection Part; Object && (Part = selectionOf(Object));
+         Object = Part.Whole)
+      if (Part.Field &&
+          uint64_t(Context.getDeclAlign(Part.Field).getQuantity()) < Required)
         Found = Pointer;
   }
 
@@ -215,7 +324,8 @@ private:
   /// Arguments that a library function does not hand back, and expressions whose
   /// value is at most tested.
   llvm::DenseSet<const Stmt *> Consumed, Statements;
-  llvm::DenseSet<const Stmt *> HandlerStores;
+  llvm::DenseSet<const Stmt *> HandlerStores, Callees;
+  llvm::DenseSet<const Stmt *> Typed; ///< Allocations that are cast at once.
   /// A library call that writes arbitrary bytes through a `void *`.
   const Expr *UntypedWrite = nullptr;
   const Expr *Found = nullptr;

@@ -228,6 +228,7 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
       return place(Sub);
     case CK_FunctionToPointerDecay:
     case CK_BuiltinFnToFnPtr:
+      value(Sub);
       return NoObjects; // The call graph tracks function pointers.
     default:
       return value(Sub);
@@ -292,6 +293,8 @@ PointsTo::Node PointsTo::computeValue(const Expr *E) {
       All = Sets.join(All, value(Init));
     return All;
   }
+  if (isa<OffsetOfExpr>(E) && !E->isEvaluatable(Unit.Context))
+    problem("an offsetof with a variable index", E->getExprLoc());
   if (isa<UnaryExprOrTypeTraitExpr>(E) || isa<IntegerLiteral>(E) ||
       isa<CharacterLiteral>(E) || isa<FloatingLiteral>(E) ||
       isa<ImaginaryLiteral>(E) || isa<OffsetOfExpr>(E) ||

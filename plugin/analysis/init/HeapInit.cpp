@@ -4,6 +4,7 @@
 #include "analysis/init/AggregateInit.h"
 #include "support/Library.h"
 #include "support/ModelCode.h"
+#include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
 #include "clang/AST/Attr.h"
@@ -121,6 +122,9 @@ public:
         Context.hasSameUnqualifiedType(Context.getBaseElementType(From),
                                        Context.getBaseElementType(To)))
       return true;
+    if (const Expr *Object = addressedBy(*Sub);
+        Object && !To->isVoidType() && selectionOf(Object).Field)
+      expose(selectionOf(Object).wholeType());
     const bool IsPadded = hasPadding(From, Context);
     if (IsPadded && Type.isNull())
       Type = From.getUnqualifiedType();
@@ -141,7 +145,9 @@ public:
     const auto *Field = dyn_cast<FieldDecl>(E->getMemberDecl());
     if (!Field || !Field->getParent()->isUnion())
       return true;
-    expose(Field->getType());
+    // An initializer may have written any member.
+    for (const FieldDecl *Each : Field->getParent()->fields())
+      expose(Each->getType());
     for (const FieldDecl *Other : Field->getParent()->fields())
       if (Other != Field && Other->getType()->isPointerType() &&
           Field->getType()->isPointerType())
@@ -221,6 +227,21 @@ public:
       addRead(E->getSubExpr());
     return true;
   }
+  bool VisitVarDecl(VarDecl *V) override {
+    // In a loop, it would count as initialized by the previous iteration.
+    forEachIn(
+        V->hasLocalStorage() ? V->getInit() : nullptr, [&](const Stmt *S) {
+          if (isa<UnaryExprOrTypeTraitExpr>(S))
+            forEachIn(S, [&](const Stmt *Part) { Unevaluated.insert(Part); });
+          const auto *Load = dyn_cast<ImplicitCastExpr>(S);
+          if (!Load || Load->getCastKind() != CK_LValueToRValue ||
+              variableOf(Load->getSubExpr()) != V || Unevaluated.count(S))
+            return;
+          Block = "'" + V->getNameAsString() + "' in its own initializer";
+          Reads = true;
+        });
+    return true;
+  }
   bool VisitAsmStmt(AsmStmt *) override { return Reads = true; }
   bool VisitStmt(Stmt *S) override {
     Reads |= isa<AtomicExpr>(S);
@@ -239,6 +260,7 @@ public:
 
 private:
   const llvm::DenseSet<const Expr *> &Ignored;
+  llvm::DenseSet<const Stmt *> Unevaluated;
   std::string Block;
   bool Reads = false;
   void addRead(const Expr *LValue) {

@@ -8,7 +8,8 @@ using namespace clang;
 namespace transver {
 namespace {
 
-/// Returns true if `x Op Number` holds for some value x of \p O.
+/// Returns true if `x Op Number` holds for some value x of \p O. The limits of
+/// int64_t stand for no bound.
 bool canBe(const Outcome &O, BinaryOperatorKind Op, int64_t Number) {
   switch (Op) {
   case BO_EQ:
@@ -16,11 +17,11 @@ bool canBe(const Outcome &O, BinaryOperatorKind Op, int64_t Number) {
   case BO_NE:
     return O.Low != Number || O.High != Number;
   case BO_LT:
-    return O.Low < Number;
+    return O.Low < Number || O.Low == INT64_MIN;
   case BO_LE:
     return O.Low <= Number;
   case BO_GT:
-    return O.High > Number;
+    return O.High > Number || O.High == INT64_MAX;
   case BO_GE:
     return O.High >= Number;
   default:

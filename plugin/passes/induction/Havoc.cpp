@@ -1,6 +1,7 @@
 //===- Havoc.cpp - Abstracting untracked objects --------------------------===//
 
 #include "passes/induction/Havoc.h"
+#include "cfa/EvaluationOrder.h"
 #include "shared/ModelLimits.h"
 #include "shared/Profile.h"
 #include "support/Compat.h"
@@ -10,6 +11,7 @@
 #include "support/Types.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
+#include "weave/discharge/UnsafeConversions.h"
 #include "clang/AST/Attr.h"
 #include "clang/AST/ExprCXX.h"
 
@@ -115,8 +117,8 @@ Code HavocRewriter::effectsOf(const Expr *E) {
   // are finite, and out-of-bounds accesses violate a different property
   // than the one being proved.
   const auto *Index = dyn_cast<DeclRefExpr>(S->getIdx()->IgnoreParenImpCasts());
-  if (detectsOverflow() && !Emitter.ForRecurrentSet && Index &&
-      !Text.isAny(Index))
+  if (Emitter.ForSearch && !Emitter.ForSafety && !Emitter.ForRecurrentSet &&
+      Index && !Text.isAny(Index))
     Out.push_back(Emitter.assume(
         c::quote("$0 <= $1", Text.written(Index), Emitter.maxOffset())));
   return c::list(Out);
@@ -180,7 +182,7 @@ static const char *checkedBuiltin(BinaryOperatorKind K) {
 
 Code HavocRewriter::checked(const char *Builtin, QualType T, const Code &Left,
                             const Code &Right) {
-  const Code Any = Emitter.ForRecurrentSet ? Emitter.any(T, Context) : Code();
+  const Code Any = Emitter.any(T, Context);
   // Unary `+` promotes a `_Bool` operand, which CBMC rejects.
   return c::quote(
       "({ $0 __transver_v; _Bool __transver_o = $1(+($2), +($3), "
@@ -212,7 +214,7 @@ void HavocRewriter::assignment(const BinaryOperator *B) {
     value(Right);
     if (const Code Link = linkOf(Left, Text.of(Right)); !Link.empty())
       return Text.replace(B, Link);
-    // Clang evaluates the right operand first.
+    // Clang evaluates the right operand first, unless it is a struct.
     const Code Effects = effectsOf(Left);
     if (B->isCompoundAssignmentOp() || Left->refersToBitField())
       return Text.replace(
@@ -220,7 +222,8 @@ void HavocRewriter::assignment(const BinaryOperator *B) {
                                 Text.nondetLike(Left)})));
     // The store is dropped, but the value of the assignment must still be
     // converted to the type of the left operand.
-    if (!Effects.empty() && (Right->HasSideEffects(Context) || hasCall(Right)))
+    if (!Effects.empty() && takesRightFirst(*B) &&
+        (Right->HasSideEffects(Context) || hasCall(Right)))
       return Text.replace(
           B, c::quote(
                  "({ __typeof__($0) __transver_r = ($1); $2; __transver_r; })",
@@ -401,6 +404,20 @@ void HavocRewriter::rewriteExternalCall(const CallExpr *Call,
   End(c::quote("$0--, $1", InputsLeft, Text.nondetLike(Call)));
 }
 
+/// Returns true if the program converts a function pointer, even if only for a
+/// library model to call it.
+static bool castsFunction(const UnitCFAs &Unit) {
+  bool Casts = false;
+  for (const UnitCFAs::Function &F : Unit.Functions)
+    forEachIn(isModelCode(*F.Decl) ? nullptr : F.Decl->getBody(),
+              [&](const Stmt *S) {
+                const auto *Cast = dyn_cast<CastExpr>(S);
+                Casts |= Cast && Cast->getCastKind() == CK_BitCast &&
+                         Cast->getSubExpr()->getType()->isFunctionPointerType();
+              });
+  return Casts;
+}
+
 void HavocRewriter::rewriteIndirectCall(const CallExpr *Call) {
   bool Outside = false;
   const Code First = effect(Call->getCallee());
@@ -433,6 +450,17 @@ void HavocRewriter::rewriteIndirectCall(const CallExpr *Call) {
         return Text.problem("a variable shadows the target of an indirect call",
                             D->getLocation());
     Calls.push_back(c::call(F->getName(), Arguments));
+  }
+  // Types exclude the other functions only if no conversion disregards them.
+  if (Calls.size() < Unit.calls().takenFunctions().size()) {
+    if (!ConvertsFunctions)
+      ConvertsFunctions =
+          findFunctionConversion(Context) || castsFunction(Unit);
+    if (*ConvertsFunctions ||
+        Call->getCallee()->getType()->getPointeeType()->isFunctionNoProtoType())
+      return Text.problem(
+          "an indirect call that may target a function of another type",
+          Call->getExprLoc());
   }
   // Choose one of the possible targets nondeterministically.
   Code Rest =

@@ -184,7 +184,7 @@ private:
   Code checked(const char *Builtin, clang::QualType T, const Code &Left,
                const Code &Right);
   bool detectsOverflow() const {
-    return Emitter.ForSearch && !Emitter.ForSafety;
+    return Emitter.ForSearch && (!Emitter.ForSafety || Emitter.ForTermination);
   }
   void place(const clang::Expr *E);
   void assignment(const clang::BinaryOperator *B);
@@ -215,6 +215,7 @@ private:
   const Links &Order;
   SketchEmitter &Emitter;
   TrapChecker Ends;
+  std::optional<bool> ConvertsFunctions; ///< Computed on first use.
 };
 
 /// The ghost that counts the remaining input when the input is assumed finite.

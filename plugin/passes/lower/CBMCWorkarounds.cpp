@@ -9,15 +9,15 @@
 //       Reads p->a after writing it. The literal goes through a temporary.
 //   log("%d", c); f(a == b);
 //       Omits the default argument promotions. They become explicit casts.
-//   "\0002", "\e[1m", wide literals with non-ASCII characters
-//       Misparses the escapes. The literal is respelled from its values.
+//   "\0002", "\u20ac", '\377a', 0.1L
+//       Has other values. All but plain literals are respelled (Constants.cpp).
 //   enum { A, B } e; e >= 0
 //       Treats an unsigned enum as signed. A cast is added.
 //   extern int a[]; ... int a[3];
 //       Has no size before the definition. The size is added.
 //   (int)x with a floating x that is out of range
 //       Has one fixed result. The result becomes nondeterministic.
-//   long double arithmetic; the sign of a NaN
+//   long double arithmetic; the bits of a NaN
 //       Differ from the machine's. They become nondeterministic.
 //   a - 1 < a
 //       Is false, since offsets are unsigned. The difference is compared with 0.
@@ -25,7 +25,7 @@
 //       Carries from the offset into the object's number. A temporary is used.
 //   s.bits /= n
 //       Computes in the wrong type. The assignment is spelled out.
-//   _Generic, sizeof(a ? b : c), sizeof(va_list), __builtin_constant_p
+//   _Generic, sizeof(a ? b : c), sizeof(va_list), _Alignof, __builtin_constant_p
 //       Follow other typing rules. Clang's result is substituted.
 //   __c11_atomic_load(p, order)
 //       Is unknown. GCC's __atomic builtin is used instead.
@@ -34,7 +34,8 @@
 //
 //   (long long)v         converts the elements of a vector, not its bits
 //   z == 0               distinguishes 0 and -0 in complex numbers
-//   z / w                overflows where the compiler's runtime does not
+//   z / w, z * w         overflow where the compiler's runtime does not
+//   again:; int x;       makes x a new object after `goto again`
 //   pthread_cancel(t)    does not stop t
 //   a recursive mutex    deadlocks when it is locked twice
 //
@@ -45,6 +46,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "passes/lower/Locals.h"
 #include "passes/lower/Pass.h"
 #include "support/Compat.h"
 #include "support/Convert.h"
@@ -55,7 +57,6 @@
 #include "support/ast/Children.h"
 #include "support/ast/Visitor.h"
 #include "clang/Basic/Builtins.h"
-#include "clang/Basic/CharInfo.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -69,7 +70,8 @@ constexpr uint64_t MaxElements = 1 << 17;
 
 /// Determines which of the costly workarounds the program needs.
 struct FeatureFinder : Visitor {
-  bool ReadsFloatBits = false; ///< The sign of a NaN may be read.
+  bool ReadsFloatBits = false; ///< The bits of a NaN may be read.
+  bool ReadsLongDoubleBits = false;
   bool MovesBackward = false;  ///< A pointer may come before its object.
   bool HasContainerOf = false; ///< So may a pointer to a struct.
 
@@ -102,18 +104,29 @@ struct FeatureFinder : Visitor {
   bool TraverseFunctionDecl(FunctionDecl *F) override {
     return isModelCode(*F) || Visitor::TraverseFunctionDecl(F);
   }
+  /// Records that an object of type \p T may be read with another type.
+  void expose(QualType T) {
+    const Type *Element = T->getBaseElementTypeUnsafe();
+    ReadsFloatBits |= Element->isFloatingType();
+    ReadsLongDoubleBits |=
+        Element->isSpecificBuiltinType(BuiltinType::LongDouble);
+    if (const RecordDecl *Record = Element->getAsRecordDecl())
+      for (const FieldDecl *F : Record->fields())
+        expose(F->getType());
+  }
   bool VisitMemberExpr(MemberExpr *E) override {
     if (const auto *Record =
             dyn_cast<RecordDecl>(E->getMemberDecl()->getDeclContext());
         Record && Record->isUnion())
       for (const FieldDecl *F : Record->fields())
-        ReadsFloatBits |= F->getType()->isRealFloatingType();
+        expose(F->getType());
     return true;
   }
   bool VisitCastExpr(CastExpr *E) override {
     const QualType From = E->getSubExpr()->getType()->getPointeeType();
-    ReadsFloatBits |= E->getCastKind() == CK_BitCast && !From.isNull() &&
-                      From->isRealFloatingType();
+    if (E->getCastKind() == CK_BitCast && !From.isNull() &&
+        !From->isRecordType())
+      expose(From);
     const auto *Moved =
         dyn_cast<BinaryOperator>(E->getSubExpr()->IgnoreParenCasts());
     HasContainerOf |= Moved && Moved->getOpcode() == BO_Sub &&
@@ -169,6 +182,10 @@ public:
     if (B->getRHS()->getType()->isComplexType() && !IsInModel &&
         (B->getOpcode() == BO_Div || B->getOpcode() == BO_DivAssign))
       Refused = "a division of complex numbers";
+    if (B->getLHS()->getType()->isComplexType() &&
+        B->getRHS()->getType()->isComplexType() && !IsInModel &&
+        (B->getOpcode() == BO_Mul || B->getOpcode() == BO_MulAssign))
+      Refused = "a product of complex numbers";
     if (B->isRelationalOp() && Features.MovesBackward && !IsInModel &&
         B->getLHS()->getType()->isObjectPointerType() &&
         !B->isEvaluatable(Context))
@@ -229,7 +246,11 @@ public:
     if (Operand && Operand->getType()->isVariableArrayType() &&
         Operand->HasSideEffects(Context))
       Refused = "a side effect in the operand of sizeof";
-    if ((Operand && !Operand->isLValue()) ||
+    // CBMC infers the type of an allocation from a sizeof, so the plain ones
+    // stay.
+    if (E->getKind() != UETT_SizeOf ||
+        (Operand && (!Operand->isLValue() ||
+                     isa<StringLiteral, PredefinedExpr>(Operand))) ||
         containsVAList(E->getTypeOfArgument()))
       foldInteger(*E);
     return true;
@@ -240,8 +261,11 @@ public:
     if (F && F->getBuiltinID() == Builtin::BI__builtin_expect &&
         Call->getArg(1)->HasSideEffects(Context))
       Refused = "a side effect in the second argument of __builtin_expect";
-    if (F && F->getBuiltinID() == Builtin::BI__builtin_constant_p)
-      foldInteger(*Call);
+    // If the size of an object is not constant, it depends on the optimizer.
+    if (Call->isUnevaluatedBuiltinCall(Context) &&
+        Call->getType()->isIntegerType())
+      Call->isEvaluatable(Context) ? foldInteger(*Call)
+                                   : rewrite(*Call, anyValue(Call->getType()));
     if (F && has(*F, Trait::Cancels))
       Refused = "thread cancellation";
     // A function without a body never reads its variadic arguments, so they
@@ -270,6 +294,8 @@ public:
   }
 
   bool VisitVarDecl(VarDecl *V) override {
+    if (V->getInit() && V->getType()->getContainedAutoType())
+      stateType(*V->getInit());
     const auto *Whole =
         Context.getAsConstantArrayType(V->getMostRecentDecl()->getType());
     if (const TokenIndex Name = Tokens.indexOf(V->getLocation());
@@ -289,19 +315,17 @@ public:
       if (isNonDefaultMutex(*List))
         Refused = "a mutex of a non-default kind";
     }
-    if (!isa<StringLiteral, CharacterLiteral>(S))
+    const auto *E = dyn_cast<Expr>(S);
+    if (!E || E->getType().isNull())
       return true;
-    const TokenRange Range = Tokens.rangeOf(S->getSourceRange());
-    const auto *Text = dyn_cast<StringLiteral>(S);
-    if (Range.empty() || !(hasMisparsedEscape(Tokens.text(Range)) ||
-                           (Text && Text->getCharByteWidth() > 1 &&
-                            Text->getNumConcatenated() > 1)))
-      return true;
-    if (Text)
-      replace(Range, spelled(*Text));
-    else if (const auto *C = dyn_cast<CharacterLiteral>(S))
-      replace(Range, c::quote("(($0)$1)", typeName(C->getType(), Context),
-                              int(C->getValue())));
+    if (Features.ReadsLongDoubleBits && !IsInModel && isExtended(E->getType()))
+      Refused = "the representation of a long double";
+    if (const auto *P = dyn_cast<ParenExpr>(E))
+      if (const TokenIndex Open = Tokens.indexOf(P->getLParen());
+          Open && Open < Tokens.size() && Tokens[Open - 1].is(tok::kw_typeof))
+        stateType(*P->getSubExpr());
+    if (Code Value = respellLiteral(*E, Tokens, Context); !Value.empty())
+      rewrite(*E, std::move(Value));
     return true;
   }
 
@@ -310,6 +334,9 @@ public:
     if (E->getCastKind() == CK_BitCast &&
         (From->isVectorType() || To->isVectorType()))
       Refused = "a cast of a vector";
+    if (isExtended(To) && !isExtended(From) && !IsInModel &&
+        Context.getTypeSize(From) > 64)
+      Refused = "a rounding conversion to long double";
     if (E->getCastKind() == CK_FloatingToIntegral)
       havocIfOutOfRange(*E);
     if (E->getCastKind() == CK_PointerToIntegral && Features.HasContainerOf)
@@ -320,6 +347,8 @@ public:
   }
 
   bool VisitFunctionDecl(FunctionDecl *F) override {
+    if (F->doesThisDeclarationHaveABody() && jumpsBackOverObject(*F->getBody()))
+      Refused = "a jump back over the declaration of an addressed variable";
     for (const ParmVarDecl *P : F->parameters())
       if (const auto *Array =
               Context.getAsVariableArrayType(P->getOriginalType());
@@ -378,6 +407,14 @@ private:
                           typeName(bare(E.getType(), Context), Context),
                           Value.Val.getInt().getZExtValue()));
   }
+  /// Casts \p E, from which a type is inferred, to the type that it has in
+  /// Clang.
+  void stateType(const Expr &E) {
+    if (E.getType()->isIntegerType() && !E.IgnoreParenImpCasts()->isLValue())
+      replace(E, c::quote("($0)($1)",
+                          typeName(bare(E.getType(), Context), Context),
+                          tokensOf(E)));
+  }
   Code anyValue(QualType T) const {
     return c::quote("({ $0 __transver_any; __transver_any; })",
                     typeName(T, Context));
@@ -400,9 +437,9 @@ private:
       return Value;
     if (isExtended(T))
       return c::quote("((void)($0), $1)", Value, anyValue(T));
-    return c::quote("({ $0 $1 = ($2); $1 != $1 && $3 ? -$1 : $1; })",
+    return c::quote("({ $0 $1 = ($2), $3; $1 != $1 && $3 != $3 ? $3 : $1; })",
                     typeName(T, Context), "__transver_float", Value,
-                    anyValue(Context.IntTy));
+                    "__transver_nan");
   }
   void approximateResult(const BinaryOperator &E) {
     if (!isInexact(E.getType()))
@@ -411,12 +448,8 @@ private:
     llvm::APFloat Value(0.0);
     if (!E.EvaluateAsFloat(Value, Context, Expr::SE_AllowUndefinedBehavior))
       return rewrite(E, approximated(tokensOf(E), E.getType()));
-    if (!isExtended(E.getType()) || !Value.isFinite())
-      return;
-    char Digits[64];
-    Value.convertToHexString(Digits, 0, false,
-                             llvm::APFloat::rmNearestTiesToEven);
-    rewrite(E, c::parens(std::string(Digits) + "L"));
+    if (isExtended(E.getType()) && Value.isFinite())
+      rewrite(E, spellLongDouble(Value));
   }
 
   /// Passes \p Address through a temporary if it adds a small constant to a
@@ -498,55 +531,6 @@ private:
       Each.push_back(Text->getCodeUnit(I));
     Each.push_back(0);
     replace(Range, c::quote("{$0}", c::list(Each)));
-  }
-
-  /// Respells \p E using only plain characters and numeric escapes.
-  static Code spelled(const StringLiteral &E) {
-    const char *Form = E.isWide()    ? "L\"$0\""
-                       : E.isUTF16() ? "u\"$0\""
-                       : E.isUTF32() ? "U\"$0\""
-                                     : "\"$0\"";
-    Codes Literals;
-    std::string Text;    // The contents of the current literal.
-    bool IsOpen = false; // True if Text ends in a numeric escape sequence.
-    for (unsigned I = 0; I < E.getLength(); ++I) {
-      const uint32_t C = E.getCodeUnit(I);
-      const bool IsPlain = C >= ' ' && C < 127 && !strchr("\"\\?", int(C));
-      if (IsOpen && (!IsPlain || isHexDigit(char(C))))
-        Literals.push_back(c::quote(Form, std::exchange(Text, {})));
-      if (IsPlain)
-        Text += char(C);
-      else if (E.getCharByteWidth() == 1)
-        Text += {'\\', char('0' + C / 64), char('0' + C / 8 % 8),
-                 char('0' + C % 8)};
-      else
-        Text += "\\x" + llvm::utohexstr(C);
-      IsOpen = !IsPlain;
-    }
-    Literals.push_back(c::quote(Form, Text));
-    return c::list(Literals, " ");
-  }
-
-  /// Returns true if the literal spelled \p Text has an escape that CBMC
-  /// misparses, or is wide and contains a non-ASCII character.
-  static bool hasMisparsedEscape(StringRef Text) {
-    const bool IsWide = Text.front() != '"' && Text.front() != '\'';
-    for (size_t I = 0; I < Text.size(); ++I) {
-      if (IsWide && !isASCII(Text[I]))
-        return true;
-      if (Text[I] != '\\' || I + 1 == Text.size())
-        continue;
-      ++I;
-      if (Text[I] == 'e' || Text[I] == 'E')
-        return true;
-      size_t End = I;
-      while (End < Text.size() && End < I + 3 && Text[End] >= '0' &&
-             Text[End] <= '7')
-        ++End;
-      if (End > I && End < Text.size() && isDigit(Text[End]))
-        return true;
-    }
-    return false;
   }
 
   /// Returns true if \p E initializes a mutex of a non-default kind, such as a

@@ -30,28 +30,39 @@ struct OrderWriter {
   void keepValue(const Expr *E) {
     const TokenRange Range = rangeOf(E);
     const QualType T = E->getType();
-    if (Range.empty() || isa<InitListExpr>(E) || T->isVoidType())
+    if (Range.empty() || T->isVoidType())
       return;
     // The statement expression needs an rvalue: unary `+` promotes a bit-field,
     // and `&a[0]` turns an array into a pointer.
     const bool IsArray = E->IgnoreParenImpCasts()->getType()->isArrayType();
-    const char *Form = IsArray                 ? "({ &($0)[0]; })"
+    const char *Form = IsArray ? "({ &($0)[0]; })"
+                       : E->IgnoreParenImpCasts()->getType()->isFunctionType()
+                           ? "({ &($0); })"
                        : T->isArithmeticType() ? "({ +($0); })"
                                                : "({ ($0); })";
     Edits.replace(Range, c::quote(Form, c::tokens(Range)));
   }
 
+  void keepAddress(const Expr *E) {
+    if (const TokenRange Range = rangeOf(E); !Range.empty())
+      Edits.replace(Range, c::quote("(*({ &($0); }))", c::tokens(Range)));
+  }
+
   void takeRightFirst(const BinaryOperator *B) {
-    const QualType T = B->getLHS()->getType().getUnqualifiedType();
+    const QualType T = B->getRHS()->getType().getUnqualifiedType();
     const TokenRange All = rangeOf(B), Left = rangeOf(B->getLHS()),
                      Right = rangeOf(B->getRHS());
     if (!T->isScalarType() || !isNameable(T) || All.empty() || Left.empty() ||
         Right.empty())
       return;
     const std::string Name = Fresh.fresh("right");
-    Edits.replace(All, c::quote("({ $0 = ($1); $2 = $3; $3; })",
-                                declare(T, Name, Context), c::tokens(Right),
-                                c::tokens(Left), Name));
+    const char *Form =
+        B->getType()->isArithmeticType() ? "({ $0 = ($1); +($2 $4 $3); })"
+        : B->isCompoundAssignmentOp()    ? "({ $0 = ($1); ($2 $4 $3) + 0; })"
+                                         : "({ $0 = ($1); $2 $4 $3; $3; })";
+    Edits.replace(All,
+                  c::quote(Form, declare(T, Name, Context), c::tokens(Right),
+                           c::tokens(Left), Name, B->getOpcodeStr()));
   }
 };
 
@@ -61,8 +72,12 @@ void enforceEvalOrder(ASTContext &Context, const TokenBuffer &Tokens,
                       Names &Fresh, EditSet &Edits) {
   OrderWriter W{Context, Tokens, Fresh, Edits};
   UnitCFAs Unit(Context);
-  for (const EvalOrderHazard &Each : findEvalOrderHazards(Unit))
-    if (Each.isAssignment())
+  // Of two edits of the same tokens, the later is the outer one.
+  const std::vector<EvalOrderHazard> Hazards = findEvalOrderHazards(Unit);
+  for (const EvalOrderHazard &Each : llvm::reverse(Hazards))
+    if (Each.K == EvalOrderHazard::Address)
+      W.keepAddress(Each.E);
+    else if (Each.K == EvalOrderHazard::Assignment)
       W.takeRightFirst(cast<BinaryOperator>(Each.E));
     else
       W.keepValue(Each.E);

@@ -1,6 +1,8 @@
 //===- Locals.cpp - Syntactic facts about local variables -----------------===//
 
 #include "passes/lower/Locals.h"
+#include "analysis/value/IntervalTransfer.h"
+#include "analysis/value/Memory.h"
 #include "support/ast/Children.h"
 #include "support/ast/LValue.h"
 #include "support/ast/Visitor.h"
@@ -58,6 +60,64 @@ bool mayHideExpression(const Decl *D) {
     T = Alias->getUnderlyingType();
   return D->hasAttr<AlignedAttr>() ||
          (!T.isNull() && (T->isVariablyModifiedType() || T->isVectorType()));
+}
+
+bool jumpsBackOverObject(const Stmt &Body) {
+  llvm::SetVector<const VarDecl *> Addressed;
+  AddressCollector Addresses(Addressed);
+  llvm::DenseSet<const Stmt *> Borrowed;
+  bool HasLabels = false;
+  forEachIn(&Body, [&](const Stmt *S) {
+    if (const auto *Call = dyn_cast<CallExpr>(S);
+        Call && onlyBorrows(*Call) && !isCallOf(Call, Trait::StoresEndPointer))
+      Borrowed.insert(Call->arg_begin(), Call->arg_end());
+    HasLabels |= isa<LabelStmt>(S);
+    if (!Borrowed.count(S))
+      Addresses.visit(*S);
+  });
+  // Labels are numbered in source order. For each addressed variable in scope,
+  // Before holds the labels from the start of its block to its declaration.
+  llvm::DenseMap<const LabelDecl *, unsigned> Labels;
+  std::vector<std::pair<unsigned, unsigned>> Before;
+  bool Jumps = false;
+  const auto Walk = [&](const auto &Self, const Stmt *S) -> void {
+    if (const auto *Label = dyn_cast<LabelStmt>(S))
+      Labels.try_emplace(Label->getDecl(), Labels.size());
+    Jumps |= isa<IndirectGotoStmt>(S) && !Before.empty();
+    if (const auto *Goto = dyn_cast<GotoStmt>(S);
+        Goto && Labels.count(Goto->getLabel()))
+      for (const auto &[Begin, End] : Before)
+        Jumps |=
+            Begin <= Labels[Goto->getLabel()] && Labels[Goto->getLabel()] < End;
+    const unsigned First = Labels.size(), Outer = Before.size();
+    forEachChild(S, [&](const Stmt *Child) {
+      if (!Child)
+        return true;
+      Self(Self, Child);
+      // A compound literal is an object of its block, too.
+      forEachIn(First < Labels.size() &&
+                        isa<Expr, DeclStmt>(Child->stripLabelLikeStatements())
+                    ? Child
+                    : nullptr,
+                [&](const Stmt *Part) {
+                  if (const Expr *Object = addressedBy(*Part);
+                      Object && isa<CompoundLiteralExpr>(rootOf(Object).Object))
+                    Before.emplace_back(First, Labels.size());
+                });
+      if (const auto *Declaration =
+              dyn_cast<DeclStmt>(Child->stripLabelLikeStatements()))
+        for (const Decl *D : Declaration->decls())
+          if (const auto *V = dyn_cast<VarDecl>(D);
+              V && V->hasLocalStorage() && Addressed.count(V) &&
+              !V->getType()->isVariableArrayType() && First < Labels.size())
+            Before.emplace_back(First, Labels.size());
+      return true;
+    });
+    Before.resize(Outer);
+  };
+  if (HasLabels)
+    Walk(Walk, &Body);
+  return Jumps;
 }
 
 bool isFixed(const Expr *E) {

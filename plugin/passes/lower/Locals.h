@@ -31,6 +31,11 @@ bool isFixed(const clang::Expr *E);
 /// Whether \p D may contain an expression that Stmt::children() does not reach.
 bool mayHideExpression(const clang::Decl *D);
 
+/// Returns true if a `goto` in \p Body may jump to before the declaration of a
+/// variable whose address is taken, without leaving its block. The object then
+/// stays alive.
+bool jumpsBackOverObject(const clang::Stmt &Body);
+
 } // namespace transver
 
 #endif

@@ -127,11 +127,19 @@ void dropExtensions(LoweredUnit &Unit);
 /// Makes implicit conversions in initializers explicit (Initializers.cpp).
 void writeConversions(LoweredUnit &Unit);
 /// Adds pragmas and assertions that pin down struct layouts (Layouts.cpp).
-void pinLayouts(LoweredUnit &Unit);
+/// Returns the lines for the end of the output.
+Codes pinLayouts(clang::ASTContext &Context, const TokenBuffer &Tokens,
+                 EditSet &Edits);
 /// Rewrites constructs that CBMC misinterprets (CBMCWorkarounds.cpp). If one
 /// cannot be rewritten, returns its description, and otherwise null.
 const char *applyCBMCWorkarounds(clang::ASTContext &Context,
                                  const TokenBuffer &Tokens, EditSet &Edits);
+/// Returns another spelling of \p E if it is a literal that a verifier may
+/// misread, and otherwise empty code (Constants.cpp).
+Code respellLiteral(const clang::Expr &E, const TokenBuffer &Tokens,
+                    clang::ASTContext &Context);
+/// Returns an exact literal for the finite \p Value.
+Code spellLongDouble(const llvm::APFloat &Value);
 /// Returns a line that makes a verifier reject the program because of \p Construct.
 std::string refusalOf(llvm::StringRef Construct);
 /// Replaces global pointers that are only assigned constant addresses by numbers

@@ -322,7 +322,8 @@ void writePrimitives(LoweredUnit &Unit) {
   }
   dropSurplusArguments(Unit);
   if (Unit.Avoids & AvoidLayouts)
-    pinLayouts(Unit);
+    llvm::append_range(Unit.Epilogue,
+                       pinLayouts(Unit.Context, Unit.Tokens, Unit.Edits));
   if (Unit.Avoids & AvoidCBMCBugs)
     if (const char *Refused =
             applyCBMCWorkarounds(Unit.Context, Unit.Tokens, Unit.Edits))

@@ -147,31 +147,42 @@ void TypeConfusion::visit(const Stmt *S) {
     convert(Cast, addressedType(Cast), addressedType(Cast->getSubExpr()));
 }
 
-} // namespace
-
-LocatedReason findUnsafeConversion(ASTContext &Context) {
-  TypeConfusion Bools(Context,
-                      [](const Type *T) { return T->isBooleanType(); }),
-      Functions(Context, [](const Type *T) {
-        return T->isFunctionType() || T->isFunctionPointerType();
-      });
-  bool HasIndirectCall = false;
+const Expr *findConfusion(ASTContext &Context,
+                          bool (*IsSensitive)(const Type *),
+                          bool NeedsIndirectCall) {
+  TypeConfusion Confusion(Context, IsSensitive);
   for (const Decl *D : findReachableDecls(Context)) {
     const auto *V = dyn_cast<VarDecl>(D);
     const auto *F = dyn_cast<FunctionDecl>(D);
     if (V ? isModelCode(*V) : !F || isModelCode(*F))
       continue;
     forEachIn(V ? V->getInit() : D->getBody(), [&](const Stmt *S) {
-      Bools.visit(S);
-      Functions.visit(S);
+      Confusion.visit(S);
       const auto *Call = dyn_cast<CallExpr>(S);
-      HasIndirectCall |= Call && !Call->getDirectCallee();
+      NeedsIndirectCall &= !Call || Call->getDirectCallee();
     });
   }
-  if (const Expr *E = Bools.found())
+  return NeedsIndirectCall ? nullptr : Confusion.found();
+}
+
+} // namespace
+
+const Expr *findFunctionConversion(ASTContext &Context) {
+  return findConfusion(
+      Context,
+      [](const Type *T) {
+        return T->isFunctionType() || T->isFunctionPointerType();
+      },
+      /*NeedsIndirectCall=*/true);
+}
+
+LocatedReason findUnsafeConversion(ASTContext &Context) {
+  if (const Expr *E = findConfusion(
+          Context, [](const Type *T) { return T->isBooleanType(); },
+          /*NeedsIndirectCall=*/false))
     return LocatedReason("a _Bool may be written through another type",
                          E->getExprLoc(), Context);
-  if (const Expr *E = Functions.found(); E && HasIndirectCall)
+  if (const Expr *E = findFunctionConversion(Context))
     return LocatedReason(
         "a function may be called through an incompatible type",
         E->getExprLoc(), Context);

@@ -21,6 +21,10 @@ namespace transver {
 /// code has no such conversion.
 LocatedReason findUnsafeConversion(clang::ASTContext &Context);
 
+/// Returns such a conversion of a function pointer that the program may call,
+/// or null.
+const clang::Expr *findFunctionConversion(clang::ASTContext &Context);
+
 } // namespace transver
 
 #endif

@@ -21,6 +21,9 @@ struct Cause {
 };
 
 const Cause Causes[] = {
+    // The static assertions of plugin/passes/lower.
+    {"would be misinterpreted by this verifier|differs from the compiler's",
+     "the engine would verify a different program", "try another engine", true},
     {"bad_alloc|out ?of ?memory|cannot allocate memory|memory exhausted|"
      "could not (reserve|allocate|create)|memory limit|insufficient memory",
      "out of memory", "a larger --memlimit may help", true},

@@ -18,8 +18,8 @@ static bool hasOtherName(const FunctionDecl &F) {
     // uses such labels to redirect, for example, `scanf` to `__isoc99_scanf`.
     const auto *Label = Each->getAttr<AsmLabelAttr>();
     return Each->hasAttr<AliasAttr>() || Each->isMultiVersion() ||
-           (Label &&
-            (hasOwnBody(F) || !Label->getLabel().contains(F.getName())));
+           (Label && (hasOwnBody(F) || hasSignificantAsmLabel(*Each) ||
+                      !Label->getLabel().contains(F.getName())));
   });
 }
 
